@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func slip() { panic("a slip") }
@@ -68,8 +68,8 @@ func TestRaceAPageStopsWaitingForAJobThatPanics(t *testing.T) {
 	ui.Load(d.work, new(ui.Latest), func(context.Context) (int, error) { panic("a slip") }, func(_ int, err error) { loaded = err })
 	d.shell.Long("Saving", func(context.Context, func(int, int)) error { panic("a slip") }, func(err error) { ended = err })
 	d.until("both end", func() bool { return !d.work.Busy() })
-	expect.Contains(t, marketplace.Sentence(loaded), "Sorry")
-	expect.Contains(t, marketplace.Sentence(ended), "Sorry")
+	expect.Contains(t, core.Sentence(loaded), "Sorry")
+	expect.Contains(t, core.Sentence(ended), "Sorry")
 }
 
 func escapes(f func()) (escaped bool) {

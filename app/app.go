@@ -29,7 +29,8 @@ import (
 	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -225,7 +226,7 @@ func (a *App) renew(ctx context.Context) error {
 	done, err := a.store.Reissue(ctx)
 	if err != nil {
 		// The data stays readable, and the sharing page says what to do.
-		a.notice = marketplace.Sentence(err)
+		a.notice = core.Sentence(err)
 		return nil
 	}
 	why := "This data folder was copied from another computer. "
@@ -238,7 +239,7 @@ func (a *App) renew(ctx context.Context) error {
 
 // opened is the data that the window needs at start.
 type opened struct {
-	me        marketplace.Me
+	me        command.Me
 	settings  map[string]string
 	joining   *replication.Joining // nil for a member
 	demo      bool
@@ -285,15 +286,15 @@ func (a *App) show(start opened, err error) {
 		} else {
 			a.enter(start)
 		}
-	case errors.Is(err, marketplace.ErrNotAMember), errors.Is(err, fs.ErrNotExist):
+	case errors.Is(err, core.ErrNotAMember), errors.Is(err, fs.ErrNotExist):
 		a.startPage = firstrun.NewStart(a.window, a.work, a.reference, &firstRun{a: a})
 		a.window.SetContent(a.startPage.Content())
 		a.painted()
-	case errors.Is(err, marketplace.ErrDamaged):
+	case errors.Is(err, core.ErrDamaged):
 		a.startPage = firstrun.NewTrouble(a.window, a.work, err, &firstRun{a: a})
 		a.window.SetContent(a.startPage.Content())
 		a.painted()
-	case errors.Is(err, marketplace.ErrLocked):
+	case errors.Is(err, core.ErrLocked):
 		a.passphrase = "" // a wrong guess must not lock the next key
 		firstrun.Lock(a.window, a.work, err, &firstRun{a: a})
 		a.painted()
@@ -350,7 +351,7 @@ func (a *App) enter(start opened) {
 		a.shell.Toast("Settle is also open in another window. You can use both windows, and your changes will appear in each.", nil)
 	}
 	if warning := a.store.Misplaced(); warning != "" {
-		a.shell.Fail(marketplace.Errorf(marketplace.Unavailable, "%s", warning))
+		a.shell.Fail(core.Errorf(core.Unavailable, "%s", warning))
 	}
 	if a.notice != "" {
 		a.shell.Toast(a.notice, nil)

@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/internal/autostart"
 	"settle.example/settle/app/internal/tray"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
@@ -171,7 +171,7 @@ func (m machine) StartsAtLogOn() (on, hasTray bool) {
 // SetStartAtLogOn changes the setting.
 func (m machine) SetStartAtLogOn(on bool) error {
 	if err := autostart.Set(m.a.logOnCommand(), on); err != nil {
-		e := marketplace.Errorf(marketplace.Unavailable, "Settle could not change whether it starts when you log on. "+
+		e := core.Errorf(core.Unavailable, "Settle could not change whether it starts when you log on. "+
 			"Ask your IT team for help.")
 		e.Err = err
 		return e

@@ -19,23 +19,28 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // placing is one data folder, open in the window and in settlectl, with a guest and two hosts.
 type placing struct {
 	*desktop
 	program                       string
-	guest, first, second, booking m.ID
-	offer                         m.ID
+	guest, first, second, booking core.ID
+	offer                         core.ID
 }
 
 var (
 	placingNow    = time.Date(2037, time.March, 2, 9, 0, 0, 0, time.UTC)
-	placingNights = m.Range{From: m.NewDate(2037, time.March, 10), To: m.NewDate(2037, time.April, 7)}
-	laterNights   = m.Range{From: placingNights.From + 7, To: placingNights.To + 7} // they outlast the gas check
+	placingNights = core.Range{From: core.NewDate(2037, time.March, 10), To: core.NewDate(2037, time.April, 7)}
+	laterNights   = core.Range{From: placingNights.From + 7, To: placingNights.To + 7} // they outlast the gas check
 )
 
 const placingRooms = `Title,Host,Email,Address,Postcode,Weekly rent,Max guests,Gas check,Smoke alarm,CO alarm,Electrical check
@@ -56,10 +61,10 @@ func newPlacing(t *testing.T, program string) *placing {
 	expect.NoError(t, err)
 	p.outside = p.store
 	expect.NoError(t, p.store.SetSetting(t.Context(), ui.SettingApart, "yes"))
-	p.guest = firstOf[m.ArrivalRow](t)(p.store.Arrivals(t.Context(), m.ArrivalFilter{})).Arrival
-	hits, err := p.store.FindRooms(t.Context(), m.RoomSearch{Dates: placingNights})
+	p.guest = firstOf[guests.ArrivalRow](t)(p.store.Arrivals(t.Context(), guests.ArrivalFilter{})).Arrival
+	hits, err := p.store.FindRooms(t.Context(), core.RoomSearch{Dates: placingNights})
 	expect.NoError(t, err)
-	rooms := map[string]m.ID{}
+	rooms := map[string]core.ID{}
 	for _, h := range hits {
 		rooms[h.Outcode] = h.Room
 	}
@@ -80,12 +85,12 @@ func (p *placing) imports(kind, list string) {
 	p.settlectl("import", kind, file)
 }
 
-func (p *placing) lands(on m.Date) {
+func (p *placing) lands(on core.Date) {
 	p.imports("arrivals", "Name,Email,Role,Arrival date,Time,Nights,Needs\nAda Guest,ada@example.org,Nurse,"+on.String()+",10:00,28,parking\n")
 }
 
-func (p *placing) request(room m.ID) m.Command {
-	return m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: placingNights}
+func (p *placing) request(room core.ID) command.Command {
+	return bookings.RequestBooking{Room: room, Arrivals: []core.ID{p.guest}, Dates: placingNights}
 }
 
 func (p *placing) requestForm() ui.Route {
@@ -95,20 +100,20 @@ func (p *placing) requestForm() ui.Route {
 
 func (p *placing) bookFirst() {
 	p.booking = p.do(p.request(p.first)).Began[0]
-	p.do(m.AcceptBooking{Booking: p.booking, Via: m.ViaPhone})
-	p.do(m.ConfirmBooking{Booking: p.booking})
+	p.do(bookings.AcceptBooking{Booking: p.booking, Via: core.ViaPhone})
+	p.do(bookings.ConfirmBooking{Booking: p.booking})
 }
 
-func (p *placing) secondAccepts() m.Command {
-	p.do(m.CallHosts{Arrivals: []m.ID{p.guest}, Nights: placingNights, Rooms: []m.ID{p.second}})
-	p.booking = firstOf[m.CallRow](p.t)(p.store.Calls(p.t.Context())).Booking
-	p.do(m.AcceptBooking{Booking: p.booking, Via: m.ViaPhone})
-	return m.ConfirmBooking{Booking: p.booking}
+func (p *placing) secondAccepts() command.Command {
+	p.do(bookings.CallHosts{Arrivals: []core.ID{p.guest}, Nights: placingNights, Rooms: []core.ID{p.second}})
+	p.booking = firstOf[bookings.CallRow](p.t)(p.store.Calls(p.t.Context())).Booking
+	p.do(bookings.AcceptBooking{Booking: p.booking, Via: core.ViaPhone})
+	return bookings.ConfirmBooking{Booking: p.booking}
 }
 
 func (p *placing) noteOnBuddy() {
-	buddy := m.PersonOf(p.do(m.InvitePerson{Name: "Dario Vale", Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
-	p.offer = p.do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: buddy, Capacity: 1}}).Began[0]
+	buddy := core.PersonOf(p.do(members.InvitePerson{Name: "Dario Vale", Org: "RA2", Roles: core.RoleVolunteer}).Refs[0])
+	p.offer = p.do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Volunteer: buddy, Capacity: 1}}).Began[0]
 	p.do(diary.Add{About: buddy, Text: "On leave until May"})
 }
 
@@ -155,7 +160,7 @@ var (
 			return said
 		},
 		"today": func(p *placing) string {
-			defer p.do(m.ConfirmBooking{Booking: p.booking})
+			defer p.do(bookings.ConfirmBooking{Booking: p.booking})
 			return p.settlectl("today", "--kind=confirm_booking", "--json")
 		},
 		"booking page": func(p *placing) string {
@@ -220,22 +225,22 @@ func TestEveryRouteGivesTheSameCautions(t *testing.T) {
 	for name, c := range map[string]struct {
 		routes  routes
 		caution string
-		arrange func(*placing) m.Command
+		arrange func(*placing) command.Command
 	}{
-		"confirm for a reported guest": {toConfirm, "Speak to a coordinator", func(p *placing) m.Command {
+		"confirm for a reported guest": {toConfirm, "Speak to a coordinator", func(p *placing) command.Command {
 			confirm := p.secondAccepts()
 			p.reportGuest()
 			return confirm
 		}},
-		"confirm with a reported host": {toConfirm, "Behaviour incident about Nora", func(p *placing) m.Command {
+		"confirm with a reported host": {toConfirm, "Behaviour incident about Nora", func(p *placing) command.Command {
 			p.reportHost()
 			return p.secondAccepts()
 		}},
-		"request a reported host": {toRequest, "Behaviour incident about Nora", func(p *placing) m.Command {
+		"request a reported host": {toRequest, "Behaviour incident about Nora", func(p *placing) command.Command {
 			p.reportHost()
 			return p.request(p.second)
 		}},
-		"confirm a traceable room": {toConfirm, m.TraceWarning, func(p *placing) m.Command {
+		"confirm a traceable room": {toConfirm, bookings.TraceWarning, func(p *placing) command.Command {
 			p.do(p.request(p.first))
 			confirm := p.secondAccepts()
 			room, err := p.store.RoomDetail(p.t.Context(), p.first)
@@ -244,49 +249,49 @@ func TestEveryRouteGivesTheSameCautions(t *testing.T) {
 			p.do(safety.StopPlacements{Subject: p.first})
 			return confirm
 		}},
-		"confirm a replacement": {toConfirm, "also cancels", func(p *placing) m.Command {
+		"confirm a replacement": {toConfirm, "also cancels", func(p *placing) command.Command {
 			p.bookFirst()
 			p.do(safety.StopPlacements{Subject: p.first})
 			return p.secondAccepts()
 		}},
-		"confirm one of two rooms": {toConfirm, "Another host has also accepted", func(p *placing) m.Command {
+		"confirm one of two rooms": {toConfirm, "Another host has also accepted", func(p *placing) command.Command {
 			rival := p.do(p.request(p.first)).Began[0]
 			confirm := p.secondAccepts()
-			p.do(m.AcceptBooking{Booking: rival, Via: m.ViaPhone})
+			p.do(bookings.AcceptBooking{Booking: rival, Via: core.ViaPhone})
 			return confirm
 		}},
-		"confirm after an earlier flight": {toConfirm, "The guest arrives on 7 March", func(p *placing) m.Command {
+		"confirm after an earlier flight": {toConfirm, "The guest arrives on 7 March", func(p *placing) command.Command {
 			confirm := p.secondAccepts()
 			p.lands(placingNights.From - 3)
 			return confirm
 		}},
-		"request for a reported guest": {toRequest, "Speak to a coordinator", func(p *placing) m.Command {
+		"request for a reported guest": {toRequest, "Speak to a coordinator", func(p *placing) command.Command {
 			p.reportGuest()
 			return p.request(p.second)
 		}},
-		"ask a volunteer with a note": {toAsk, "On leave", func(p *placing) m.Command {
+		"ask a volunteer with a note": {toAsk, "On leave", func(p *placing) command.Command {
 			p.noteOnBuddy()
-			return m.AskVolunteer{Offer: p.offer, Arrival: p.guest}
+			return volunteers.AskVolunteer{Offer: p.offer, Arrival: p.guest}
 		}},
-		"ask volunteers in turn": {toAskInTurn, "On leave", func(p *placing) m.Command {
+		"ask volunteers in turn": {toAskInTurn, "On leave", func(p *placing) command.Command {
 			p.noteOnBuddy()
-			return match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: p.guest, Kind: m.OfferBuddy}}}}
+			return match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: p.guest, Kind: core.OfferBuddy}}}}
 		}},
-		"replace a room with its own terms": {toRequest, "keeps the terms", func(p *placing) m.Command {
+		"replace a room with its own terms": {toRequest, "keeps the terms", func(p *placing) command.Command {
 			p.bookFirst()
 			p.settlectl("book", "pays", p.booking.String(), "--payer=trust")
-			p.do(m.CancelBooking{Booking: p.booking, Side: m.SideGuest})
+			p.do(bookings.CancelBooking{Booking: p.booking, Side: core.SideGuest})
 			return p.request(p.second)
 		}},
-		"propose dates after the gas check": {toPropose, "gas check", func(p *placing) m.Command {
+		"propose dates after the gas check": {toPropose, "gas check", func(p *placing) command.Command {
 			p.bookFirst()
 			p.lands(laterNights.From)
-			return m.ProposeChange{Booking: p.booking, Dates: laterNights}
+			return bookings.ProposeChange{Booking: p.booking, Dates: laterNights}
 		}},
-		"agree to dates after the gas check": {toAgree, "gas check", func(p *placing) m.Command {
+		"agree to dates after the gas check": {toAgree, "gas check", func(p *placing) command.Command {
 			p.bookFirst()
-			p.do(m.ProposeChange{Booking: p.booking, Side: m.SideGuest, Dates: laterNights})
-			return m.AnswerChange{Booking: p.booking, Agree: true}
+			p.do(bookings.ProposeChange{Booking: p.booking, Side: core.SideGuest, Dates: laterNights})
+			return bookings.AnswerChange{Booking: p.booking, Agree: true}
 		}},
 	} {
 		for route, follow := range c.routes {

@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/sharing"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
@@ -182,7 +182,7 @@ func (c *connection) sharing(ctx context.Context, st replication.Status) (ui.Sha
 	}
 	others, self := 0, c.store.Device()
 	for id, s := range standings {
-		if s == sqlite.AdmissionMember && marketplace.DeviceID(id) != self {
+		if s == sqlite.AdmissionMember && core.DeviceID(id) != self {
 			others++
 		}
 	}
@@ -261,7 +261,7 @@ func (c *connection) watch() {
 }
 
 // want asks the others for a photo that is not here.
-func (c *connection) want(id marketplace.BlobID) {
+func (c *connection) want(id core.BlobID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.session != nil {
@@ -272,7 +272,7 @@ func (c *connection) want(id marketplace.BlobID) {
 // add adds a peer address.
 func (c *connection) add(address string) error {
 	if err := gossip.CheckAddress(address); err != nil {
-		e := marketplace.Errorf(marketplace.Invalid, "“%.60s” is not a valid address. Enter a computer name or IP address "+
+		e := core.Errorf(core.Invalid, "“%.60s” is not a valid address. Enter a computer name or IP address "+
 			"and a port, such as node.trust.example:7946.", address)
 		e.Err = err
 		return e
@@ -281,9 +281,9 @@ func (c *connection) add(address string) error {
 	defer c.mu.Unlock()
 	switch {
 	case c.session == nil:
-		return marketplace.Errorf(marketplace.Refused, "Sharing is turned off for this system. Turn on sharing first.")
+		return core.Errorf(core.Refused, "Sharing is turned off for this system. Turn on sharing first.")
 	case c.session.Status().Elsewhere:
-		return marketplace.Errorf(marketplace.Refused, "Sharing is already running in another Settle window or in "+
+		return core.Errorf(core.Refused, "Sharing is already running in another Settle window or in "+
 			"settlectl on this computer. Add the address there instead.")
 	}
 	c.session.AddPeers(gossip.Address{Address: address})

@@ -5,11 +5,12 @@ import (
 	"slices"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/query"
 )
 
 // askContact asks someone who has just joined for their contact details.
-func (a *App) askContact(me marketplace.Me) {
+func (a *App) askContact(me command.Me) {
 	if !a.newMember {
 		return
 	}
@@ -21,7 +22,7 @@ func (a *App) askContact(me marketplace.Me) {
 			return false, err
 		}
 		members, err := store.Members(ctx) // someone with another computer has been asked there
-		return slices.ContainsFunc(members, func(m marketplace.MemberRow) bool { return m.This && len(m.Devices) == 1 }), err
+		return slices.ContainsFunc(members, func(m query.MemberRow) bool { return m.This && len(m.Devices) == 1 }), err
 	}, func(ask bool, err error) {
 		if ask && err == nil {
 			ui.AskContact(shell)

@@ -15,8 +15,10 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // counts returns each count on a page with the route that it opens: figures, and lines or buttons that start with a number.
@@ -84,13 +86,13 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "9 need a bed")
 	})
 	t.Run("the same people are ready to travel", func(t *testing.T) {
-		meera := firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(t.Context(), marketplace.ArrivalFilter{Text: "Meera"}))
-		pairings, err := d.store.Pairings(t.Context(), marketplace.PairingFilter{Arrival: meera.Arrival})
+		meera := firstOf[guests.ArrivalRow](t)(d.store.Arrivals(t.Context(), guests.ArrivalFilter{Text: "Meera"}))
+		pairings, err := d.store.Pairings(t.Context(), volunteers.PairingFilter{Arrival: meera.Arrival})
 		expect.NoError(t, err)
-		pickup := pairings[slices.IndexFunc(pairings, func(p marketplace.PairingRow) bool { return p.Kind == marketplace.OfferPickup })]
+		pickup := pairings[slices.IndexFunc(pairings, func(p volunteers.PairingRow) bool { return p.Kind == core.OfferPickup })]
 		expect.Equal(t, whoIsReady(t, desk)[meera.Name], true)
 		for _, phone := range []string{"07700 900123", ""} {
-			_, err := d.store.Do(t.Context(), marketplace.GivePhone{Pairing: pickup.Pairing, Phone: phone})
+			_, err := d.store.Do(t.Context(), volunteers.GivePhone{Pairing: pickup.Pairing, Phone: phone})
 			expect.NoError(t, err)
 			expect.Equal(t, whoIsReady(t, desk)[meera.Name], false, "after the driver’s number changed to "+phone)
 		}

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/firstrun"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -20,13 +20,13 @@ import (
 const demoFolder = "demo"
 
 // DemoAs switches to a role's folder in the demo, and builds the demo the first time.
-func (f *firstRun) DemoAs(ctx context.Context, role marketplace.Roles, progress func(done, total int)) error {
+func (f *firstRun) DemoAs(ctx context.Context, role core.Roles, progress func(done, total int)) error {
 	if err := f.release(); err != nil {
 		return err
 	}
 	demo := f.demoDir()
 	dir := setup.DemoFolder(demo, role)
-	if role == marketplace.RoleCoordinator && sqlite.Exists(demo) && !sqlite.Exists(dir) {
+	if role == core.RoleCoordinator && sqlite.Exists(demo) && !sqlite.Exists(dir) {
 		dir = demo // in an earlier version's demo, the founder is the coordinator
 	}
 	if !sqlite.Exists(dir) {
@@ -65,7 +65,7 @@ func (f *firstRun) DiscardDemo(ctx context.Context) error {
 		return err
 	}
 	if !isDemo {
-		return marketplace.Errorf(marketplace.Refused, "Settle has not deleted %s, because it contains a system that is not the demo.", f.demoDir())
+		return core.Errorf(core.Refused, "Settle has not deleted %s, because it contains a system that is not the demo.", f.demoDir())
 	}
 	return os.RemoveAll(f.demoDir())
 }
@@ -83,7 +83,7 @@ func (a *App) shareDemo() {
 			}
 		})
 	}
-	store.Subscribe(func(marketplace.Change) { work.Deliver(share) }) // until the store is closed
+	store.Subscribe(func(core.Change) { work.Deliver(share) }) // until the store is closed
 	share()
 }
 
@@ -101,7 +101,7 @@ func (a *App) leaveDemo() {
 			_, err = moveAside(a.dir, demoFolder) // earlier versions left the demo there
 		}
 		if err != nil {
-			a.notice = marketplace.Sentence(err)
+			a.notice = core.Sentence(err)
 		} else {
 			a.passphrase = ""
 		}
@@ -118,7 +118,7 @@ func (a *App) leaveDemo() {
 func moveAside(dir, folder string) (string, error) {
 	for n, name := 2, folder; ; n, name = n+1, fmt.Sprint(folder, "-", n) {
 		to := filepath.Join(dir, name)
-		if err := sqlite.Move(dir, to); !errors.Is(err, marketplace.ErrRefused) {
+		if err := sqlite.Move(dir, to); !errors.Is(err, core.ErrRefused) {
 			return to, err
 		}
 	}

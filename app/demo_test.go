@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -47,7 +47,7 @@ func TestLeavingTheDemoFreesTheDataFolderAndKeepsTheDemo(t *testing.T) {
 	_, err = os.Stat(notes)
 	expect.NoError(t, err, "other files stay")
 
-	expect.NoError(t, first.DemoAs(t.Context(), marketplace.RoleCoordinator, nil))
+	expect.NoError(t, first.DemoAs(t.Context(), core.RoleCoordinator, nil))
 	first.Open()
 	d.untilItSays("Leave the demo")
 	expect.Equal(t, d.store.Device(), device)
@@ -69,7 +69,7 @@ func TestStartingTheDemoAgainDeletesNoOtherSystem(t *testing.T) {
 	expect.NoError(t, d.outside.Close())
 	_, err := moveAside(d.dir, demoFolder)
 	expect.NoError(t, err)
-	expect.Equal(t, marketplace.CodeOf(first.DiscardDemo(t.Context())), marketplace.Refused)
+	expect.Equal(t, core.CodeOf(first.DiscardDemo(t.Context())), core.Refused)
 	expect.Equal(t, first.HasDemo(), true)
 }
 
@@ -81,20 +81,20 @@ func TestEachRoleOfTheDemoOpensOnItsOwnHome(t *testing.T) {
 	d.putDemo()
 	d.dir = folder
 	for _, c := range []struct {
-		role marketplace.Roles
+		role core.Roles
 		job  string
 	}{
-		{marketplace.RoleHost, "Decline"},
-		{marketplace.RoleVolunteer, "Decline"},
-		{marketplace.RoleLead, "Ancy Cherian arrives on"},
-		{marketplace.RoleCoordinator, "Take incident"},
-		{marketplace.RoleGuardian, "Check Speak up for concerns"},
+		{core.RoleHost, "Decline"},
+		{core.RoleVolunteer, "Decline"},
+		{core.RoleLead, "Ancy Cherian arrives on"},
+		{core.RoleCoordinator, "Take incident"},
+		{core.RoleGuardian, "Check Speak up for concerns"},
 	} {
 		expect.NoError(t, first.DemoAs(t.Context(), c.role, nil))
 		first.Open()
 		d.untilItSays(c.job)
 		expect.Equal(t, d.shell.Me().Roles, c.role)
-		if c.role != marketplace.RoleCoordinator {
+		if c.role != core.RoleCoordinator {
 			expect.Lacks(t, d.says(), "Safety incident")
 		}
 		for address, words := range ownRoutes[c.role] {
@@ -108,7 +108,7 @@ func TestEachRoleOfTheDemoOpensOnItsOwnHome(t *testing.T) {
 	}
 
 	// Leaving a role that was opened with --data would take its folder out of the demo.
-	d.dir = setup.DemoFolder(first.demoDir(), marketplace.RoleHost)
+	d.dir = setup.DemoFolder(first.demoDir(), core.RoleHost)
 	first.Open()
 	d.untilItSays("Decline")
 	expect.Lacks(t, d.says(), "Leave the demo")
@@ -120,7 +120,7 @@ func TestOnlyTheDemoCanBeLeft(t *testing.T) {
 		expect.NoError(t, d.store.Close())
 		var err error
 		d.store, err = setup.Found(t.Context(), t.TempDir(), d.reference, setup.Founding{
-			System: "Surrey Heartlands demo", Person: "Megan Ellis", Org: "RA2", Roles: marketplace.RoleLead, Rehearsal: practice,
+			System: "Surrey Heartlands demo", Person: "Megan Ellis", Org: "RA2", Roles: core.RoleLead, Rehearsal: practice,
 		}, sqlite.Options{})
 		expect.NoError(t, err)
 		expect.NoError(t, d.store.SetSetting(t.Context(), ui.SettingApart, "yes"))
@@ -151,10 +151,10 @@ func TestMovingTheDemoAsideOverwritesNothing(t *testing.T) {
 }
 
 // ownRoutes has words from each page of a host or volunteer. Only Home is in their menu.
-var ownRoutes = map[marketplace.Roles]map[string]string{
-	marketplace.RoleHost: {
+var ownRoutes = map[core.Roles]map[string]string{
+	core.RoleHost: {
 		"home": "Report a problem", "home?tasks=all": "Back to Home", "my-rooms": "My rooms", "my-rooms?view=tax": "Earned so far",
 		"bookings?view=list&state=any": "Lincy Chacko",
 	},
-	marketplace.RoleVolunteer: {"home": "How we contact you", "welcome": "My volunteering", "welcome?view=mine": "1 request to answer"},
+	core.RoleVolunteer: {"home": "How we contact you", "welcome": "My volunteering", "welcome?view=mine": "1 request to answer"},
 }

@@ -8,8 +8,13 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestAPackIsSavedAndMarkedWithTheLastConfirmation(t *testing.T) {
@@ -19,7 +24,7 @@ func TestAPackIsSavedAndMarkedWithTheLastConfirmation(t *testing.T) {
 	first.Open()
 	d.untilItSays("Leave the demo")
 	d.outside = d.store
-	meera := firstOf[m.ArrivalRow](t)(d.store.Arrivals(t.Context(), m.ArrivalFilter{Text: "Meera"})).Arrival
+	meera := firstOf[guests.ArrivalRow](t)(d.store.Arrivals(t.Context(), guests.ArrivalFilter{Text: "Meera"})).Arrival
 	read := func() *pack.Pack {
 		p, err := pack.Read(t.Context(), d.store, meera, d.o.Now)
 		expect.NoError(t, err)
@@ -29,11 +34,11 @@ func TestAPackIsSavedAndMarkedWithTheLastConfirmation(t *testing.T) {
 		on, changed := read().Sent()
 		return !on.IsZero() && changed == ""
 	}
-	d.do(read().Journey.Tick(m.StepPack, m.StepOpen, 0))
+	d.do(read().Journey.Tick(core.StepPack, core.StepOpen, 0))
 
 	desk := tour{uitest.New(t), d.screens()}
 	desk.Person, desk.Time = d.shell.Me(), d.o.Now
-	desk.Do = func(c m.Command) (m.Receipt, error) { return d.store.Do(t.Context(), c) }
+	desk.Do = func(c command.Command) (command.Receipt, error) { return d.store.Do(t.Context(), c) }
 	save := func() {
 		desk.Dialogs = nil
 		desk.open(ui.To(ui.PageCallSheet).Set("text", "meera"))
@@ -43,17 +48,17 @@ func TestAPackIsSavedAndMarkedWithTheLastConfirmation(t *testing.T) {
 	}
 
 	save()
-	pairings, err := d.store.Pairings(t.Context(), m.PairingFilter{Arrival: meera, Open: true})
+	pairings, err := d.store.Pairings(t.Context(), volunteers.PairingFilter{Arrival: meera, Open: true})
 	expect.NoError(t, err)
 	for _, p := range pairings {
-		if p.Kind == m.OfferPickup {
-			d.do(m.GivePhone{Pairing: p.Pairing, Phone: "07700 900123"})
+		if p.Kind == core.OfferPickup {
+			d.do(volunteers.GivePhone{Pairing: p.Pairing, Phone: "07700 900123"})
 		}
 	}
 	uitest.All[*xwidget.CheckBox](desk.Dialogs[0].Content)[0].Checked = false
 	desk.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, isSent(), false, "the saved pack has the driver’s old number")
-	expect.Contains(t, m.Sentence(desk.Failed[0]), "Meera Krishnan")
+	expect.Contains(t, core.Sentence(desk.Failed[0]), "Meera Krishnan")
 
 	save()
 	desk.Dialogs[0].Verbs[1].Do()
@@ -63,13 +68,15 @@ func TestAPackIsSavedAndMarkedWithTheLastConfirmation(t *testing.T) {
 }
 
 func TestAnEmailedPackStaysOnlyUntilItIsNotNeeded(t *testing.T) {
-	for name, ends := range map[string]func(guest m.ID) m.Command{
-		"sent":   func(guest m.ID) m.Command { return m.TickStep{Arrival: guest, Step: m.StepPack, State: m.StepDone} },
-		"erased": func(guest m.ID) m.Command { return m.EraseSubject{Subject: guest} },
+	for name, ends := range map[string]func(guest core.ID) command.Command{
+		"sent": func(guest core.ID) command.Command {
+			return arrivals.TickStep{Arrival: guest, Step: core.StepPack, State: core.StepDone}
+		},
+		"erased": func(guest core.ID) command.Command { return amend.EraseSubject{Subject: guest} },
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, source, guest := addedGuest(t)
-			_, err := source.Do(t.Context(), m.EditPersonal{Arrival: guest.ID, Edit: func(p *m.Personal) { p.Email = "ancy@example.org" }})
+			_, err := source.Do(t.Context(), arrivals.EditPersonal{Arrival: guest.ID, Edit: func(p *core.Personal) { p.Email = "ancy@example.org" }})
 			expect.NoError(t, err)
 			d.Data = source.Dir()
 			d.Put(packscreen.New(d, source, ui.ToID(ui.PagePack, guest.ID)))

@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/filekind"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 )
 
@@ -33,10 +33,10 @@ func invitation(path, system string) error {
 	case err != nil:
 		return err // it expired
 	case i.Name == system:
-		return marketplace.Errorf(marketplace.Refused, "This computer has already joined %.80s. "+
+		return core.Errorf(core.Refused, "This computer has already joined %.80s. "+
 			"Open the invitation on the computer that needs to join. If this computer has been removed from the system, go "+
 			"to the Sharing page.", system)
 	}
-	return marketplace.Errorf(marketplace.Refused, "This is an invitation to %.80s, but this computer has already joined "+
+	return core.Errorf(core.Refused, "This is an invitation to %.80s, but this computer has already joined "+
 		"%.80s. Open the invitation on the computer that needs to join, or ask your IT team to move your records.", cmp.Or(i.Name, "another system"), system)
 }

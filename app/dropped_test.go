@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/internal/invitefile"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 )
 
@@ -35,7 +35,7 @@ func TestAnInvitationOnTheWindowOfAMember(t *testing.T) {
 	for _, c := range []struct{ name, path, says string }{
 		{"of this system", write("own.inv", "Surrey", soon), "This computer has already joined Surrey. Open the invitation on the computer that needs to join. If this computer has been removed from the system, go to the Sharing page."},
 		{"of another", write("other.inv", "Kent", soon), "This is an invitation to Kent, but this computer has already joined Surrey. Open the invitation on the computer that needs to join, or ask your IT team to move your records."},
-		{"that ran out", write("late.inv", "Kent", time.Date(2026, 1, 5, 12, 0, 0, 0, time.UTC)), "This invitation expired on 5 January 2026. The date on this computer is " + marketplace.DateOf(time.Now()).Long() + ". If that date is correct, ask for a new invitation."},
+		{"that ran out", write("late.inv", "Kent", time.Date(2026, 1, 5, 12, 0, 0, 0, time.UTC)), "This invitation expired on 5 January 2026. The date on this computer is " + core.DateOf(time.Now()).Long() + ". If that date is correct, ask for a new invitation."},
 		{"a spreadsheet", other("rooms.csv", "title,outcode\n"), ""},
 		{"half an invitation", other("half.inv", "settle invitation 1\nSETTLE1"), ""},
 		{"a large file", other("large.bundle", strings.Repeat("x", invitefile.MaxText+1)), ""},
@@ -44,7 +44,7 @@ func TestAnInvitationOnTheWindowOfAMember(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			err := invitation(c.path, "Surrey")
-			if (err == nil) != (c.says == "") || err != nil && marketplace.Sentence(err) != c.says {
+			if (err == nil) != (c.says == "") || err != nil && core.Sentence(err) != c.says {
 				t.Errorf("it says %v, want %q", err, c.says)
 			}
 		})

@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui/firstrun"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -41,7 +42,7 @@ func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {
 		return err
 	}
 	f.a.founded = true
-	_, err = s.Do(context.WithoutCancel(ctx), marketplace.ChooseSteps{Short: true}) // the system exists by now
+	_, err = s.Do(context.WithoutCancel(ctx), arrivals.ChooseSteps{Short: true}) // the system exists by now
 	return errors.Join(err, s.Close())
 }
 
@@ -53,7 +54,7 @@ func (f *firstRun) Restore(ctx context.Context, given firstrun.Restoring, progre
 	s, restored, err := sqlite.Restore(ctx, given.File, f.a.dir, sqlite.Restoring{
 		Recovery: given.Recovery, Passphrase: given.Passphrase, AsRegistrar: given.AsRegistrar, Progress: progress, Options: f.options(),
 	})
-	if errors.Is(err, marketplace.ErrLocked) {
+	if errors.Is(err, core.ErrLocked) {
 		f.a.passphrase = "" // a wrong guess must not lock the next key
 	}
 	if err != nil {

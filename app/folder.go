@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // SharedFolder implements folderform.Source.
@@ -30,7 +30,7 @@ func (d data) UseFolder(ctx context.Context, path string, sure bool) (string, er
 	if apart, err := d.Setting(ctx, ui.SettingApart); err != nil {
 		return "", err
 	} else if apart != "" {
-		return "", marketplace.Errorf(marketplace.Refused, "Sharing is turned off for this system. Turn it on from the Sharing page first.")
+		return "", core.Errorf(core.Refused, "Sharing is turned off for this system. Turn it on from the Sharing page first.")
 	}
 	report, err := replication.SharedFolder(d.Store, nil).Use(ctx, path, sure)
 	return cmp.Or(report.Problem, report.Company()), err

@@ -5,11 +5,12 @@ import (
 
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/mailmerge"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // InviteMany implements importer.Store.
-func (p peopleData) InviteMany(ctx context.Context, people []marketplace.KnownMember, path string, today marketplace.Instant,
+func (p peopleData) InviteMany(ctx context.Context, people []members.KnownMember, path string, today core.Instant,
 	progress func(done, all int),
 ) (string, error) {
 	if err := location.RefuseInvitation(ctx, p.Store, path); err != nil {
@@ -19,7 +20,7 @@ func (p peopleData) InviteMany(ctx context.Context, people []marketplace.KnownMe
 	if err != nil {
 		return "", err
 	}
-	until := marketplace.InstantOf(today.Time().AddDate(0, 0, mailmerge.Days))
+	until := core.InstantOf(today.Time().AddDate(0, 0, mailmerge.Days))
 	job := mailmerge.Job{People: people, Path: path, Until: until, Addresses: addresses, Progress: progress}
 	n, err := job.Run(ctx, p.Store)
 	if err != nil && n == 0 {

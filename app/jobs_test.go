@@ -14,7 +14,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/roomoffer"
@@ -26,7 +31,7 @@ import (
 func (h *hosting) workingDesk(user *storetest.Computer) tour {
 	h.world.Share()
 	desk := h.deskOf(user)
-	desk.Do = func(c m.Command) (m.Receipt, error) {
+	desk.Do = func(c command.Command) (command.Receipt, error) {
 		defer h.world.Share()
 		return user.Do(h.t.Context(), c)
 	}
@@ -84,8 +89,8 @@ func TestAnyLeadTakesDownANewHostAndRoom(t *testing.T) {
 	tasks := lea.open(ui.To(ui.PageHome).Set("tasks", "all"))
 	uitest.Wants(t, tasks, "Hazel Trent is waiting for a coordinator")
 	uitest.Lacks(t, tasks, "Publish the room")
-	_, err := h.lea.Do(t.Context(), m.MoveRoom{Room: room, To: m.RoomLive})
-	expect.Contains(t, m.Sentence(err), "until its host has been added")
+	_, err := h.lea.Do(t.Context(), bookings.MoveRoom{Room: room, To: core.RoomLive})
+	expect.Contains(t, core.Sentence(err), "until its host has been added")
 	uitest.Lacks(t, h.workingDesk(h.otto).open(ui.ToID(ui.PageRoom, room)), "Hazel", "900321", "Invented Lane")
 
 	cora := h.workingDesk(h.cora)
@@ -93,7 +98,7 @@ func TestAnyLeadTakesDownANewHostAndRoom(t *testing.T) {
 	uitest.Press(t, cora.Desk, "Add host")
 	d, err := h.lea.RoomDetail(t.Context(), room)
 	expect.NoError(t, err)
-	expect.Equal(t, []any{d.State, d.HostName, d.OwnerDetails.Phone, d.Address}, []any{m.RoomLive, "Hazel Trent", "07700 900321", "9 Invented Lane, GU2 7XX"})
+	expect.Equal(t, []any{d.State, d.HostName, d.OwnerDetails.Phone, d.Address}, []any{core.RoomLive, "Hazel Trent", "07700 900321", "9 Invented Lane, GU2 7XX"})
 
 	choose(fieldCalled(lea.open(ui.AddRoom()), "Whose room").Control.(*xwidget.Select), "My own")
 	expect.Equal(t, lea.Routes[len(lea.Routes)-1], ui.OfferOwnRoom())
@@ -102,8 +107,8 @@ func TestAnyLeadTakesDownANewHostAndRoom(t *testing.T) {
 func TestEachPhoneButtonOpensItsOwnCall(t *testing.T) {
 	p := newPlacing(t, buildSettlectl(t))
 	p.imports("arrivals", "Name,Role,Arrival date,Time,Nights\nBea Next,Nurse,2037-03-05,10:00,7\n")
-	bea := firstOf[m.ArrivalRow](t)(p.store.Arrivals(t.Context(), m.ArrivalFilter{Text: "Bea"})).Arrival
-	p.do(m.RequestBooking{Room: p.second, Arrivals: []m.ID{bea}, Dates: m.Range{From: placingNights.From - 5, To: placingNights.From + 2}})
+	bea := firstOf[guests.ArrivalRow](t)(p.store.Arrivals(t.Context(), guests.ArrivalFilter{Text: "Bea"})).Arrival
+	p.do(bookings.RequestBooking{Room: p.second, Arrivals: []core.ID{bea}, Dates: core.Range{From: placingNights.From - 5, To: placingNights.From + 2}})
 	p.bookFirst()
 	desk := p.ownDesk()
 	callee := func(page fyne.CanvasObject) string {
@@ -116,7 +121,7 @@ func TestEachPhoneButtonOpensItsOwnCall(t *testing.T) {
 		all, err := p.store.Notices(t.Context(), p.booking)
 		expect.NoError(t, err)
 		for _, n := range notice.CallSheet(all) {
-			p.do(n.Told(m.InstantOf(placingNow)))
+			p.do(n.Told(core.InstantOf(placingNow)))
 		}
 	}
 	tellHana()
@@ -144,9 +149,9 @@ func TestTheGuestsPageStartsWithHerStay(t *testing.T) {
 		return h.workingDesk(user).open(ui.ToID(ui.PageArrival, h.guest))
 	}
 	hasChange := func() bool { return uitest.Button(page(h.lea), "Change") != nil }
-	pastoral := h.join(m.InvitePerson{Name: "Pia Care", Org: "RA2", Roles: m.RoleVolunteer})
-	h.world.Do(h.cora, m.NameTeam{Arrival: h.guest, Role: m.TeamPastoral, Person: pastoral.Person})
-	h.world.Do(h.cora, payment.SetDefault{Org: "RA2", From: m.DateOf(placingNow), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 2}})
+	pastoral := h.join(members.InvitePerson{Name: "Pia Care", Org: "RA2", Roles: core.RoleVolunteer})
+	h.world.Do(h.cora, arrivals.NameTeam{Arrival: h.guest, Role: core.TeamPastoral, Person: pastoral.Person})
+	h.world.Do(h.cora, payment.SetDefault{Org: "RA2", From: core.DateOf(placingNow), Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 2}})
 	uitest.Wants(t, page(h.lea), "Next stay is with Hana Host from Tuesday 10 March", "1 Test Lane", "Tuesday 17 March", "£100 a week", "£71.43")
 	uitest.Wants(t, page(pastoral), "Ada Guest")
 	for _, other := range []*storetest.Computer{h.otto, pastoral} {
@@ -154,16 +159,16 @@ func TestTheGuestsPageStartsWithHerStay(t *testing.T) {
 	}
 
 	h.world.Now = placingNow.AddDate(0, 0, 10)
-	tonight := m.DateOf(h.world.Now)
+	tonight := core.DateOf(h.world.Now)
 	uitest.Wants(t, page(h.lea), "Booked with Hana Host from Tuesday 10 March", "Nobody has recorded that they moved in")
-	h.world.Do(h.lea, m.MarkArrived{Booking: h.booking, On: placingNights.From})
+	h.world.Do(h.lea, bookings.MarkArrived{Booking: h.booking, On: placingNights.From})
 	uitest.Wants(t, page(h.lea), "Staying with Hana Host for 5 more nights")
 	expect.Equal(t, hasChange(), true)
 
 	h.world.Do(h.cora, safety.StopPlacements{Subject: h.first})
 	uitest.Wants(t, page(h.lea), "needs another room")
 	uitest.Lacks(t, page(h.lea), "Test Lane", "Staying with")
-	h.world.Do(h.lea, m.Arrange{Arrival: h.guest, Gap: m.GapBed, Nights: m.Range{From: tonight, To: tonight + 3}, Address: "Mill Hotel"})
+	h.world.Do(h.lea, arrivals.Arrange{Arrival: h.guest, Gap: core.GapBed, Nights: core.Range{From: tonight, To: tonight + 3}, Address: "Mill Hotel"})
 	uitest.Wants(t, page(h.lea), "Staying in a bed arranged outside Settle", "Sunday 15 March")
 	expect.Equal(t, hasChange(), false)
 	uitest.Lacks(t, page(h.hana), "Mill Hotel", "outside Settle")
@@ -184,7 +189,7 @@ func TestACallThatWasPutOffHasOneButton(t *testing.T) {
 
 func TestChangeShowsWhatItsSaveAgreesTo(t *testing.T) {
 	p := newPlacing(t, buildSettlectl(t))
-	p.do(payment.SetDefault{Org: "RA2", From: m.DateOf(placingNow), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 2}})
+	p.do(payment.SetDefault{Org: "RA2", From: core.DateOf(placingNow), Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 2}})
 	p.bookFirst()
 	p.reopenOn(placingNights.From + 10)
 	open := func() *xwidget.Dialog {
@@ -214,12 +219,12 @@ func TestChangeShowsWhatItsSaveAgreesTo(t *testing.T) {
 	p.press("Cancel")
 	xwidget.CloseOverlays(p.window.Canvas())
 
-	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
+	p.do(bookings.MarkArrived{Booking: p.booking, On: placingNights.From})
 	dialog = open()
 	extend(dialog)
 	wantInView(dialog, "I have read this to the host")
 	what := uitest.All[*xwidget.Select](dialog)[0]
-	for label, from := range map[string]m.Date{"The rent, from tonight": placingNights.From + 10, "The rent, from the start of the stay": placingNights.From} {
+	for label, from := range map[string]core.Date{"The rent, from tonight": placingNights.From + 10, "The rent, from the start of the stay": placingNights.From} {
 		choose(what, label)
 		expect.Equal(t, ui.DateIn(fieldCalled(dialog, "From the night").Control.(*xwidget.DateField)), from, label)
 	}
@@ -259,21 +264,21 @@ func TestAHostIsAskedToReturnTheDepositOnceTheStayHasEnded(t *testing.T) {
 	h.world.Do(h.hana, roomoffer.Claim{Room: h.first})
 	h.world.Do(h.cora, payment.Set{Booking: h.booking, Deposit: 150_00})
 	h.world.Now = placingNow.AddDate(0, 0, 12)
-	h.world.Do(h.cora, m.MarkArrived{Booking: h.booking, On: placingNights.From})
+	h.world.Do(h.cora, bookings.MarkArrived{Booking: h.booking, On: placingNights.From})
 	uitest.Lacks(t, page(), words)
-	h.world.Do(h.cora, m.MarkLeft{Booking: h.booking})
+	h.world.Do(h.cora, bookings.MarkLeft{Booking: h.booking})
 	uitest.Wants(t, page(), "no longer held. If you have the "+words)
 }
 
 func TestNothingTellsALeadToContactAStoppedHost(t *testing.T) {
 	h := newHosting(t, buildSettlectl(t))
 	h.world.Now = placingNow.AddDate(0, 0, 10)
-	h.world.Do(h.cora, m.MarkArrived{Booking: h.booking, On: placingNights.From})
+	h.world.Do(h.cora, bookings.MarkArrived{Booking: h.booking, On: placingNights.From})
 	booking := func() fyne.CanvasObject { return h.workingDesk(h.lea).open(ui.ToID(ui.PageBooking, h.booking)) }
 	uitest.Wants(t, booking(), "Ask them to do it now", "cannot read messages")
 	h.world.Do(h.cora, safety.StopPlacements{Subject: h.first})
 	uitest.Lacks(t, booking(), "Ask them to do it now", "cannot read messages")
-	checks, err := h.cora.Agenda(t.Context(), today.Query{Kind: m.TaskRightToRent, Limit: 5})
+	checks, err := h.cora.Agenda(t.Context(), today.Query{Kind: command.TaskRightToRent, Limit: 5})
 	expect.NoError(t, err)
-	expect.Contains(t, checks.Tasks[0].Detail, m.AskBeforeContact)
+	expect.Contains(t, checks.Tasks[0].Detail, command.AskBeforeContact)
 }

@@ -12,13 +12,14 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/firstrun"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // ReadInvitation reads an invitation's file.
 func (f *firstRun) ReadInvitation(_ context.Context, path string) (firstrun.Invitation, error) {
 	if handover.Identify(path).Transfer {
-		return firstrun.Invitation{}, marketplace.Errorf(marketplace.Invalid,
+		return firstrun.Invitation{}, core.Errorf(core.Invalid,
 			"This is a transfer file, which you can import after you join. Open your invitation first.")
 	}
 	return f.keep(replication.ReadInvitation(path))
@@ -46,13 +47,13 @@ func (f *firstRun) keep(i replication.Invitation, err error) (firstrun.Invitatio
 // Join starts joining with the last invitation read.
 func (f *firstRun) Join(ctx context.Context) error {
 	if f.invited == nil {
-		return marketplace.Errorf(marketplace.Invalid, "Choose your invitation file or enter the code.")
+		return core.Errorf(core.Invalid, "Choose your invitation file or enter the code.")
 	}
 	if err := f.release(); err != nil {
 		return err
 	}
 	s, err := replication.Join(ctx, f.a.dir, *f.invited, f.options())
-	if errors.Is(err, marketplace.ErrLocked) {
+	if errors.Is(err, core.ErrLocked) {
 		f.a.passphrase = "" // a wrong guess must not lock the next key
 	}
 	if err != nil {
@@ -114,7 +115,7 @@ func (a *App) joined(ctx context.Context) {
 }
 
 // welcome prepares what a new member sees when the shell opens.
-func (a *App) welcome(me marketplace.Me) {
+func (a *App) welcome(me command.Me) {
 	a.newMember, a.notice = true, "You have joined "+me.System+" as "+me.Name+". You can also use Settle offline."
 }
 

@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestEveryControlOnEveryScreenHasALabel(t *testing.T) {
@@ -30,7 +30,7 @@ func TestEveryControlOnEveryScreenHasALabel(t *testing.T) {
 	}
 	d.receive(invitation)
 	d.wantLabels("the invitation")
-	d.show(opened{}, marketplace.Errorf(marketplace.Locked, "Locked."))
+	d.show(opened{}, core.Errorf(core.Locked, "Locked."))
 	d.wantLabels("the locked page")
 	firstrun.NewWaiting(d.window, d.work, firstrun.Invitation{}, first)
 	d.wantLabels("joining")

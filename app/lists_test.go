@@ -15,7 +15,9 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 )
 
 // rowsInView returns the height of the page's rows that is inside the window, without headings, and how many whole
@@ -40,7 +42,7 @@ func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 	first.Open()
 	d.until("the demo is open", func() bool { return !d.work.Busy() })
 	inviter := peopleData{data{Store: d.store, status: func() replication.Status { return replication.Status{} }}}
-	_, err := inviter.Invitation(t.Context(), marketplace.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: marketplace.RoleLead}, nil)
+	_, err := inviter.Invitation(t.Context(), members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}, nil)
 	expect.NoError(t, err)
 	laptop := fyne.NewSize(1366, 768)
 	d.window.Resize(laptop)
@@ -67,7 +69,7 @@ func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 	}
 	open("find?arrive=2027-02-01&leave=2027-03-01&near=RA201")
 	check("find", 6)
-	arrivals, err := d.store.Arrivals(t.Context(), marketplace.ArrivalFilter{WithoutBed: true})
+	arrivals, err := d.store.Arrivals(t.Context(), guests.ArrivalFilter{WithoutBed: true})
 	expect.NoError(t, err)
 	full := 0
 	for _, a := range arrivals { // their budget and family put the filters on two lines

@@ -16,7 +16,11 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -58,7 +62,7 @@ func newDesktop(t *testing.T) *desktop {
 	}
 	dir := t.TempDir()
 	outside, err := setup.Found(t.Context(), dir, ref, setup.Founding{
-		System: "Surrey", Person: "Siân Rees", Org: "RA2", Roles: marketplace.RoleLead | marketplace.RoleHost | marketplace.RoleVolunteer,
+		System: "Surrey", Person: "Siân Rees", Org: "RA2", Roles: core.RoleLead | core.RoleHost | core.RoleVolunteer,
 	}, sqlite.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -143,7 +147,7 @@ func (d *desktop) says() string {
 	return strings.Join(all, " | ")
 }
 
-func (d *desktop) do(c marketplace.Command) marketplace.Receipt {
+func (d *desktop) do(c command.Command) command.Receipt {
 	d.t.Helper()
 	r, err := d.outside.Do(d.t.Context(), c)
 	expect.NoError(d.t, err, c)
@@ -151,39 +155,39 @@ func (d *desktop) do(c marketplace.Command) marketplace.Receipt {
 }
 
 // list lists a live room.
-func (d *desktop) list(title string) marketplace.ID {
+func (d *desktop) list(title string) core.ID {
 	d.t.Helper()
-	home := d.do(marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+	home := d.do(rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 	return d.do(liveRoom(home, title)).Began[0]
 }
 
-func liveRoom(home marketplace.ID, title string) marketplace.ListRoom {
-	today := marketplace.DateOf(time.Now())
-	return marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: 1,
-			Bed: marketplace.BedDouble, Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes,
-			Household: marketplace.Household{Adults: 2, Languages: []string{"en"}}, Guards: marketplace.Furnished,
+func liveRoom(home core.ID, title string) rooms.ListRoom {
+	today := core.DateOf(time.Now())
+	return rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: 1,
+			Bed: core.BedDouble, Bathroom: core.BathroomShared, Shared: core.SharedYes,
+			Household: core.Household{Adults: 2, Languages: []string{"en"}}, Guards: core.Furnished,
 		},
-		Words:  marketplace.RoomWords{Title: title},
-		Safety: marketplace.RoomSafety{VouchedBy: "Ward manager", Gas: today - 60, SmokeAlarm: today - 5, COAlarm: today - 5, Electrical: today - 400},
+		Words:  rooms.RoomWords{Title: title},
+		Safety: rooms.RoomSafety{VouchedBy: "Ward manager", Gas: today - 60, SmokeAlarm: today - 5, COAlarm: today - 5, Electrical: today - 400},
 		Week:   9000, Live: true,
 	}
 }
 
 // expect records an arrival so many days from now.
-func (d *desktop) expect(family string, days int) marketplace.ID {
+func (d *desktop) expect(family string, days int) core.ID {
 	d.t.Helper()
-	return d.do(marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(time.Now().AddDate(0, 0, days)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: family},
+	return d.do(arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(time.Now().AddDate(0, 0, days)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze", Family: family},
 	}).Began[0]
 }
 
 // TestRaceWhatOthersChangeShowsAndMovesNothing changes the store from outside while somebody types, has a row chosen and has
 // scrolled, on each of the busiest pages.
 func TestRaceWhatOthersChangeShowsAndMovesNothing(t *testing.T) {
-	day := func(n int) string { return (marketplace.DateOf(time.Now()) + marketplace.Date(n)).String() }
+	day := func(n int) string { return (core.DateOf(time.Now()) + core.Date(n)).String() }
 	for _, c := range []struct {
 		page   string
 		route  ui.Route
@@ -204,8 +208,8 @@ func TestRaceWhatOthersChangeShowsAndMovesNothing(t *testing.T) {
 		{
 			page: "bookings", route: ui.To(ui.PageBookings), typed: "Adaeze", change: func(d *desktop) {
 				room, arrival := d.list("Quiet double room"), d.expect("Nwosu", 35)
-				from := marketplace.DateOf(time.Now()) + 36
-				d.do(marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival}, Dates: marketplace.Range{From: from, To: from + 28}})
+				from := core.DateOf(time.Now()) + 36
+				d.do(bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival}, Dates: core.Range{From: from, To: from + 28}})
 			}, shows: "Nwosu",
 		},
 		{page: "nights", route: ui.To(ui.PageNights), change: func(d *desktop) { d.expect("Nwosu", 5) }},
@@ -231,7 +235,7 @@ func TestRaceWhatOthersChangeShowsAndMovesNothing(t *testing.T) {
 			}
 			focused := d.window.Canvas().Focused()
 			heard := false
-			defer d.store.Subscribe(func(marketplace.Change) { d.queue <- func() { heard = true } })()
+			defer d.store.Subscribe(func(core.Change) { d.queue <- func() { heard = true } })()
 			c.change(d)
 			d.until("the change is heard of", func() bool { return heard && !d.work.Busy() })
 			if c.shows != "" {

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -48,7 +48,7 @@ func TestADamagedFileLeadsToJoiningAgain(t *testing.T) {
 	first := &firstRun{a: d.App}
 	me, err := d.store.Me(t.Context())
 	expect.NoError(t, err)
-	invitation, err := d.store.Invite(t.Context(), marketplace.InvitePerson{Person: me.Person})
+	invitation, err := d.store.Invite(t.Context(), members.InvitePerson{Person: me.Person})
 	expect.NoError(t, errors.Join(err, d.outside.Close(), first.release()))
 	expect.NoError(t, os.Truncate(filepath.Join(d.dir, "settle.db"), 20_000))
 

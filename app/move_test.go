@@ -12,7 +12,10 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -32,8 +35,8 @@ func (p *placing) answerMove(answer string) {
 	p.idle()
 }
 
-func (p *placing) states(next m.ID) (all []m.BookingState) {
-	for _, id := range []m.ID{p.booking, next} {
+func (p *placing) states(next core.ID) (all []core.BookingState) {
+	for _, id := range []core.ID{p.booking, next} {
 		b, err := p.store.BookingDetail(p.t.Context(), id)
 		expect.NoError(p.t, err)
 		all = append(all, b.State)
@@ -44,8 +47,8 @@ func (p *placing) states(next m.ID) (all []m.BookingState) {
 func (p *placing) isAskedToRecordMove() bool {
 	agenda, err := p.store.Agenda(p.t.Context(), today.Query{Every: true, Current: true, Limit: 50})
 	expect.NoError(p.t, err)
-	return slices.ContainsFunc(agenda.Tasks, func(t m.Task) bool {
-		return slices.ContainsFunc(t.Ways(), func(w m.Way) bool { return w.Label == "Record move" })
+	return slices.ContainsFunc(agenda.Tasks, func(t command.Task) bool {
+		return slices.ContainsFunc(t.Ways(), func(w command.Way) bool { return w.Label == "Record move" })
 	})
 }
 
@@ -54,17 +57,17 @@ func TestOnlyTheLeadsAnswerEndsTheOldStay(t *testing.T) {
 	for name, c := range map[string]struct {
 		answer    string
 		stopped   bool
-		old, next m.BookingState
+		old, next core.BookingState
 	}{
-		"no answer":                   {"", false, m.StateArrived, m.StateAccepted},
-		"not yet":                     {"not yet", false, m.StateArrived, m.StateConfirmed},
-		"not yet, from a stopped one": {"not yet", true, m.StateArrived, m.StateConfirmed},
-		"moved":                       {"moved", false, m.StateMoved, m.StateArrived},
-		"moved, from a stopped one":   {"moved", true, m.StateMoved, m.StateArrived},
+		"no answer":                   {"", false, core.StateArrived, core.StateAccepted},
+		"not yet":                     {"not yet", false, core.StateArrived, core.StateConfirmed},
+		"not yet, from a stopped one": {"not yet", true, core.StateArrived, core.StateConfirmed},
+		"moved":                       {"moved", false, core.StateMoved, core.StateArrived},
+		"moved, from a stopped one":   {"moved", true, core.StateMoved, core.StateArrived},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newUnrecordedStay(t, program)
-			p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
+			p.do(bookings.MarkArrived{Booking: p.booking, On: placingNights.From})
 			if c.stopped {
 				p.do(safety.StopPlacements{Subject: p.first})
 			}
@@ -74,7 +77,7 @@ func TestOnlyTheLeadsAnswerEndsTheOldStay(t *testing.T) {
 			p.idle()
 			uitest.Wants(t, p.window.Canvas().Overlays().Top(), "Have they left Hana Host’s home?", "£242.86 for 17 nights", "Hana Host will see")
 			p.answerMove(c.answer)
-			expect.Equal(t, p.states(next), []m.BookingState{c.old, c.next})
+			expect.Equal(t, p.states(next), []core.BookingState{c.old, c.next})
 			if c.answer != "" {
 				expect.Equal(t, p.isAskedToRecordMove(), c.answer == "not yet")
 			}
@@ -89,44 +92,44 @@ func TestAMoveKeepsNightsThatNobodyRecorded(t *testing.T) {
 	p.press("Move guest")
 	p.answerMove("moved")
 	uitest.Wants(t, p.window.Canvas().Overlays().Top(), "Did Ada Guest move in with Hana Host?")
-	expect.Equal(t, p.states(next), []m.BookingState{m.StateConfirmed, m.StateAccepted})
+	expect.Equal(t, p.states(next), []core.BookingState{core.StateConfirmed, core.StateAccepted})
 	p.answerMove("yes")
-	expect.Equal(t, p.states(next), []m.BookingState{m.StateMoved, m.StateArrived})
+	expect.Equal(t, p.states(next), []core.BookingState{core.StateMoved, core.StateArrived})
 }
 
 func TestARoomCanBeSwappedBeforeTheFlight(t *testing.T) {
 	p := newPlacing(t, buildSettlectl(t))
 	p.bookFirst()
-	request := m.RequestBooking{Room: p.second, Arrivals: []m.ID{p.guest}, Dates: placingNights, Instead: p.booking}
-	next := p.do(m.BookByPhone{Request: &request}).Began[0]
+	request := bookings.RequestBooking{Room: p.second, Arrivals: []core.ID{p.guest}, Dates: placingNights, Instead: p.booking}
+	next := p.do(bookings.BookByPhone{Request: &request}).Began[0]
 	p.open(ui.ToID(ui.PageBooking, next), fyne.NewSize(1280, 800))
 	p.press("Move guest")
 	p.idle()
 	uitest.Wants(t, p.window.Canvas().Overlays().Top(), "has not been approved", "no safety check dates")
 	p.answerMove("not yet")
-	expect.Equal(t, p.states(next), []m.BookingState{m.StateConfirmed, m.StateAccepted})
+	expect.Equal(t, p.states(next), []core.BookingState{core.StateConfirmed, core.StateAccepted})
 	p.press("Move guest")
 	p.answerMove("moved")
-	expect.Equal(t, p.states(next), []m.BookingState{m.StateMoved, m.StateConfirmed})
+	expect.Equal(t, p.states(next), []core.BookingState{core.StateMoved, core.StateConfirmed})
 }
 
 func TestAMoveThatBeginsOnHomeEndsThere(t *testing.T) {
 	p := newUnrecordedStay(t, buildSettlectl(t))
-	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
+	p.do(bookings.MarkArrived{Booking: p.booking, On: placingNights.From})
 	next := p.nextRoom()
-	p.do(m.ConfirmBooking{Booking: next})
+	p.do(bookings.ConfirmBooking{Booking: next})
 	p.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
 	p.press("Record move")
 	p.answerMove("moved")
-	expect.Equal(t, p.states(next), []m.BookingState{m.StateMoved, m.StateArrived})
+	expect.Equal(t, p.states(next), []core.BookingState{core.StateMoved, core.StateArrived})
 	uitest.Wants(t, p.window.Content(), "Good morning, Lea")
 }
 
 func TestALateMoveShowsTheNightsThatItWillSave(t *testing.T) {
 	p := newUnrecordedStay(t, buildSettlectl(t))
-	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
+	p.do(bookings.MarkArrived{Booking: p.booking, On: placingNights.From})
 	next := p.nextRoom()
-	p.do(m.ConfirmBooking{Booking: next})
+	p.do(bookings.ConfirmBooking{Booking: next})
 	p.reopenOn(restOfStay.From + 2)
 	p.open(ui.ToID(ui.PageBooking, next), fyne.NewSize(1280, 800))
 	p.press("Move guest")
@@ -140,8 +143,8 @@ func TestALateMoveShowsTheNightsThatItWillSave(t *testing.T) {
 
 func TestALeadWhoExtendsPastTheNextHomeIsNotAskedTwice(t *testing.T) {
 	p := newUnrecordedStay(t, buildSettlectl(t))
-	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
-	p.do(m.PlanNextHome{Arrival: p.guest, Home: m.NextHome{State: m.HomeFound, From: placingNights.To}})
+	p.do(bookings.MarkArrived{Booking: p.booking, On: placingNights.From})
+	p.do(arrivals.PlanNextHome{Arrival: p.guest, Home: core.NextHome{State: core.HomeFound, From: placingNights.To}})
 	p.open(ui.ToID(ui.PageBooking, p.booking), fyne.NewSize(1280, 800))
 	p.press("Change")
 	p.idle()
@@ -155,5 +158,5 @@ func TestALeadWhoExtendsPastTheNextHomeIsNotAskedTwice(t *testing.T) {
 	b, err := p.store.BookingDetail(t.Context(), p.booking)
 	expect.NoError(t, err)
 	expect.Equal(t, b.Dates.To, placingNights.To+14)
-	expect.Equal(t, b.Gap.Cause, m.CauseNone)
+	expect.Equal(t, b.Gap.Cause, command.CauseNone)
 }

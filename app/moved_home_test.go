@@ -10,7 +10,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestAnotherFlatIsAskedAboutOnSaving(t *testing.T) {
@@ -21,11 +23,11 @@ func TestAnotherFlatIsAskedAboutOnSaving(t *testing.T) {
 	} {
 		t.Run(button, func(t *testing.T) {
 			p := newPlacing(t, program)
-			rooms := []m.ID{p.first}
-			p.do(m.SayIfMoved{Command: m.GiveAddress{Rooms: rooms, Address: was, DoorNotes: "By the gate"}, Moved: true})
+			theRooms := []core.ID{p.first}
+			p.do(rooms.SayIfMoved{Command: rooms.GiveAddress{Rooms: theRooms, Address: was, DoorNotes: "By the gate"}, Moved: true})
 			p.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
 			ended := false
-			p.shell.Try(m.GiveAddress{Rooms: rooms, Address: is}, "", func(m.Receipt) { ended = true }, func(error) { ended = true })
+			p.shell.Try(rooms.GiveAddress{Rooms: theRooms, Address: is}, "", func(command.Receipt) { ended = true }, func(error) { ended = true })
 			p.until("the question is shown", func() bool { return !p.work.Busy() })
 			uitest.Wants(t, p.window.Canvas().Overlays().Top(), "Is this a correction or a move?", was, is)
 			p.press(button)

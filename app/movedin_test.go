@@ -13,12 +13,16 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
-var restOfStay = m.Range{From: placingNights.From + 17, To: placingNights.To}
+var restOfStay = core.Range{From: placingNights.From + 17, To: placingNights.To}
 
 // newUnrecordedStay is 17 nights into a booking whose arrival nobody has recorded.
 func newUnrecordedStay(t *testing.T, program string) *placing {
@@ -28,17 +32,17 @@ func newUnrecordedStay(t *testing.T, program string) *placing {
 	return p
 }
 
-func (p *placing) reopenOn(day m.Date) {
+func (p *placing) reopenOn(day core.Date) {
 	expect.NoError(p.t, p.store.Close())
-	p.o.Now = placingNow.AddDate(0, 0, int(day-m.DateOf(placingNow)))
+	p.o.Now = placingNow.AddDate(0, 0, int(day-core.DateOf(placingNow)))
 	store, err := setup.Open(p.t.Context(), p.dir, setup.Options(p.o.Now, ""))
 	expect.NoError(p.t, err)
 	p.store, p.outside = store, store
 }
 
-func (p *placing) nextRoom() m.ID {
-	next := p.do(m.RequestBooking{Room: p.second, Arrivals: []m.ID{p.guest}, Dates: restOfStay, Instead: p.booking}).Began[0]
-	p.do(m.AcceptBooking{Booking: next, Via: m.ViaPhone})
+func (p *placing) nextRoom() core.ID {
+	next := p.do(bookings.RequestBooking{Room: p.second, Arrivals: []core.ID{p.guest}, Dates: restOfStay, Instead: p.booking}).Began[0]
+	p.do(bookings.AcceptBooking{Booking: next, Via: core.ViaPhone})
 	return next
 }
 
@@ -65,73 +69,73 @@ func (p *placing) answerMovedIn(answer string) {
 
 func TestChangingAnUnrecordedStayAsksFirst(t *testing.T) {
 	program := buildSettlectl(t)
-	cancel := func(why m.Reason) func(*placing) m.Command {
-		return func(p *placing) m.Command { return m.CancelBooking{Booking: p.booking, Reason: why} }
+	cancel := func(why core.Reason) func(*placing) command.Command {
+		return func(p *placing) command.Command { return bookings.CancelBooking{Booking: p.booking, Reason: why} }
 	}
-	closeRecord := func(why m.Reason) func(*placing) m.Command {
-		return func(p *placing) m.Command {
-			return m.CloseArrival{Arrival: p.guest, Reason: why, Open: &m.Agreed{Bookings: []m.ID{p.booking}}}
+	closeRecord := func(why core.Reason) func(*placing) command.Command {
+		return func(p *placing) command.Command {
+			return arrivals.CloseArrival{Arrival: p.guest, Reason: why, Open: &arrivals.Agreed{Bookings: []core.ID{p.booking}}}
 		}
 	}
-	change := func(first m.Date) func(*placing) m.Command {
-		return func(p *placing) m.Command {
-			return m.ProposeChange{Booking: p.booking, Dates: m.Range{From: first, To: placingNights.To + 1}}
+	change := func(first core.Date) func(*placing) command.Command {
+		return func(p *placing) command.Command {
+			return bookings.ProposeChange{Booking: p.booking, Dates: core.Range{From: first, To: placingNights.To + 1}}
 		}
 	}
-	move := func(p *placing) m.Command { return m.MoveBooking{Booking: p.booking, To: p.nextRoom()} }
-	confirm := func(p *placing) m.Command { return m.ConfirmBooking{Booking: p.nextRoom()} }
-	flee := func(p *placing) m.Command {
+	move := func(p *placing) command.Command { return bookings.MoveBooking{Booking: p.booking, To: p.nextRoom()} }
+	confirm := func(p *placing) command.Command { return bookings.ConfirmBooking{Booking: p.nextRoom()} }
+	flee := func(p *placing) command.Command {
 		p.do(safety.StopPlacements{Subject: p.first})
-		return m.Batch{Commands: []m.Command{confirm(p)}}
+		return command.Batch{Commands: []command.Command{confirm(p)}}
 	}
 	const refused, asked, incident = true, "stay_records_differ", "see_incident"
 	for name, c := range map[string]struct {
-		command func(*placing) m.Command
+		command func(*placing) command.Command
 		answer  string
 		refused bool
-		state   m.BookingState
+		state   core.BookingState
 		nights  int
-		task    m.TaskKind
+		task    core.TaskKind
 	}{
-		"cancel without answering": {cancel(m.ReasonOther), "", refused, m.StateConfirmed, 0, ""},
-		"cancel, yes":              {cancel(m.ReasonOther), "yes", false, m.StateArrived, 17, ""},
-		"cancel, no":               {cancel(m.ReasonOther), "no", false, m.StateCancelled, 0, ""},
-		"cancel, not known":        {cancel(m.ReasonOther), "not known", false, m.StateCancelled, 0, asked},
-		"cancel for safety, yes":   {cancel(m.ReasonSafety), "yes", false, m.StateArrived, 17, incident},
-		"close, yes":               {closeRecord(m.ReasonOther), "yes", false, m.StateArrived, 17, ""},
-		"close as not coming, yes": {closeRecord(m.ReasonArrivalCancelled), "yes", refused, m.StateConfirmed, 0, ""},
-		"extend, yes":              {change(placingNights.From), "yes", false, m.StateArrived, 17, ""},
-		"extend, no":               {change(placingNights.From), "no", refused, m.StateConfirmed, 0, ""},
-		"postpone, yes":            {change(restOfStay.From), "yes", refused, m.StateConfirmed, 0, ""},
-		"move, yes":                {move, "yes", false, m.StateMoved, 17, ""},
-		"confirm, yes":             {confirm, "yes", false, m.StateArrived, 17, ""},
-		"confirm for safety, yes":  {flee, "yes", false, m.StateArrived, 17, ""},
-		"confirm for safety, no":   {flee, "no", false, m.StateCancelled, 0, ""},
+		"cancel without answering": {cancel(core.ReasonOther), "", refused, core.StateConfirmed, 0, ""},
+		"cancel, yes":              {cancel(core.ReasonOther), "yes", false, core.StateArrived, 17, ""},
+		"cancel, no":               {cancel(core.ReasonOther), "no", false, core.StateCancelled, 0, ""},
+		"cancel, not known":        {cancel(core.ReasonOther), "not known", false, core.StateCancelled, 0, asked},
+		"cancel for safety, yes":   {cancel(core.ReasonSafety), "yes", false, core.StateArrived, 17, incident},
+		"close, yes":               {closeRecord(core.ReasonOther), "yes", false, core.StateArrived, 17, ""},
+		"close as not coming, yes": {closeRecord(core.ReasonArrivalCancelled), "yes", refused, core.StateConfirmed, 0, ""},
+		"extend, yes":              {change(placingNights.From), "yes", false, core.StateArrived, 17, ""},
+		"extend, no":               {change(placingNights.From), "no", refused, core.StateConfirmed, 0, ""},
+		"postpone, yes":            {change(restOfStay.From), "yes", refused, core.StateConfirmed, 0, ""},
+		"move, yes":                {move, "yes", false, core.StateMoved, 17, ""},
+		"confirm, yes":             {confirm, "yes", false, core.StateArrived, 17, ""},
+		"confirm for safety, yes":  {flee, "yes", false, core.StateArrived, 17, ""},
+		"confirm for safety, no":   {flee, "no", false, core.StateCancelled, 0, ""},
 	} {
 		for _, from := range []string{"form", "button"} {
 			t.Run(name+" from a "+from, func(t *testing.T) {
 				p := newUnrecordedStay(t, program)
-				command, saved := c.command(p), false
-				done := func(m.Receipt) { saved = true }
+				theCommand, saved := c.command(p), false
+				done := func(command.Receipt) { saved = true }
 				p.open(ui.To(ui.PageBookings), fyne.NewSize(1280, 800))
 				if from == "form" {
-					ui.ActForm{Title: name, Verb: "Continue", Command: func() m.Command { return command }, Done: done}.Show(p.shell)
+					ui.ActForm{Title: name, Verb: "Continue", Command: func() command.Command { return theCommand }, Done: done}.Show(p.shell)
 					p.press("Continue")
 				} else {
-					p.shell.Act(command, "", done)
+					p.shell.Act(theCommand, "", done)
 				}
 				p.answerMovedIn(c.answer)
 				expect.Equal(t, saved, !c.refused)
 
 				b, err := p.store.BookingDetail(t.Context(), p.booking)
 				expect.NoError(t, err)
-				nights, _ := b.Fold.SleptBy(restOfStay.From)
+				nights, _ := nights.SleptBy(&b.Fold, restOfStay.From)
 				expect.Equal(t, b.State, c.state)
 				expect.Equal(t, nights, c.nights)
 				agenda, err := p.store.Agenda(t.Context(), today.Query{Every: true, Limit: 99})
 				expect.NoError(t, err)
-				for _, kind := range []m.TaskKind{asked, incident} {
-					expect.Equal(t, slices.ContainsFunc(agenda.Tasks, func(x m.Task) bool { return x.Kind == kind }), kind == c.task, kind)
+				for _, kind := range []core.TaskKind{asked, incident} {
+					expect.Equal(t, slices.ContainsFunc(agenda.Tasks, func(x command.Task) bool { return x.Kind == kind }), kind == c.task, kind)
 				}
 			})
 		}
@@ -145,7 +149,7 @@ func TestCancellingAStayThatHasBegunAsksWhenItEnds(t *testing.T) {
 	uitest.Button(p.window.Content(), "Cancel booking").OnTapped()
 	p.until("the question is shown", idle)
 	uitest.All[*xwidget.RadioGroup](overlays.Top())[0].SetValue("yes")
-	uitest.All[*xwidget.Select](overlays.Top())[0].SetValue(m.ReasonPlansChanged.String())
+	uitest.All[*xwidget.Select](overlays.Top())[0].SetValue(core.ReasonPlansChanged.String())
 	p.press("End booking")
 	p.until("the arrival is saved", idle)
 	uitest.Wants(t, overlays.Top(), "When does the stay end?", "They have left", "Change leaving date")
@@ -170,5 +174,5 @@ func TestAHostWhoWithdrawsKeepsNightsThatNobodyRecorded(t *testing.T) {
 	p.until("the answers are saved", idle)
 	after, err := p.store.BookingDetail(t.Context(), p.booking)
 	expect.NoError(t, err)
-	expect.Equal(t, m.Range{From: after.ArrivedOn, To: after.Dates.To}, m.Range{From: placingNights.From, To: restOfStay.From + 2})
+	expect.Equal(t, core.Range{From: after.ArrivedOn, To: after.Dates.To}, core.Range{From: placingNights.From, To: restOfStay.From + 2})
 }

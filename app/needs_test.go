@@ -18,7 +18,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -46,8 +46,8 @@ func TestTheDemoSaysTheSameOfEachPersonEverywhere(t *testing.T) {
 	t.Run("someone who lands this week without a bed is under Today", func(t *testing.T) {
 		agenda, err := d.store.Agenda(t.Context(), today.Query{Summary: true})
 		expect.NoError(t, err)
-		expect.Equal(t, slices.ContainsFunc(agenda.First, func(task marketplace.Task) bool {
-			return task.Kind == marketplace.TaskPlaceArrival && strings.Contains(task.Title, "Rosalie")
+		expect.Equal(t, slices.ContainsFunc(agenda.First, func(task command.Task) bool {
+			return task.Kind == command.TaskPlaceArrival && strings.Contains(task.Title, "Rosalie")
 		}), true)
 	})
 	t.Run("Home and Gaps count the same beds", func(t *testing.T) {

@@ -13,7 +13,8 @@ import (
 	"settle.example/settle/app/ui/sharing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -30,7 +31,7 @@ func (n network) State(ctx context.Context) (sharing.State, error) {
 	c.watched = time.Now()
 	s := sharing.State{Connection: c.how, Problem: cmp.Or(status.Problem, status.Proxy), Elsewhere: status.Elsewhere, Listens: reachable(status), PortTaken: status.PortTaken, TroubleAt: status.TroubleAt}
 	c.mu.Unlock()
-	if device := n.a.store.Device(); device != (marketplace.DeviceID{}) { // a read-only folder has none
+	if device := n.a.store.Device(); device != (core.DeviceID{}) { // a read-only folder has none
 		s.Digits = device.String()[:4]
 	}
 	var err error
@@ -68,7 +69,7 @@ type owner struct {
 
 // machines names the devices in a status. It omits callers not known as members, which may belong to another system.
 func (n network) machines(ctx context.Context, status replication.Status) ([]sharing.Machine, error) {
-	members, err := n.a.store.Members(ctx)
+	theMembers, err := n.a.store.Members(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -76,10 +77,10 @@ func (n network) machines(ctx context.Context, status replication.Status) ([]sha
 	if err != nil {
 		return nil, err
 	}
-	names := marketplace.OrgNames{Recorded: orgs}
-	owners := map[marketplace.DeviceID]owner{}
-	var roles marketplace.Roles
-	for _, m := range members {
+	names := members.OrgNames{Recorded: orgs}
+	owners := map[core.DeviceID]owner{}
+	var roles core.Roles
+	for _, m := range theMembers {
 		if m.This {
 			roles = m.Person.Roles
 		}
@@ -92,7 +93,7 @@ func (n network) machines(ctx context.Context, status replication.Status) ([]sha
 		return nil, err
 	}
 	var all []sharing.Machine
-	listed := map[marketplace.DeviceID]bool{n.a.store.Device(): true}
+	listed := map[core.DeviceID]bool{n.a.store.Device(): true}
 	for _, c := range status.Unlinked(standing) {
 		o := owners[c.Device]
 		m := sharing.Machine{Person: o.person, Org: o.org, Mine: o.mine, AlwaysOn: c.AlwaysOn}
@@ -103,10 +104,10 @@ func (n network) machines(ctx context.Context, status replication.Status) ([]sha
 		all, listed[c.Device] = append(all, m), true
 	}
 	for _, p := range status.Peers {
-		if listed[marketplace.DeviceID(p.Device)] {
+		if listed[core.DeviceID(p.Device)] {
 			continue
 		}
-		o, known := owners[marketplace.DeviceID(p.Device)]
+		o, known := owners[core.DeviceID(p.Device)]
 		if !known && !p.Linked && !p.Seen.IsZero() {
 			continue
 		}
@@ -215,7 +216,7 @@ func exportSummary(c replication.Contents, file string) string {
 // Import imports a bundle.
 func (n network) Import(ctx context.Context, file string, progress func(done, total int)) (string, error) {
 	if isInvitation(file) {
-		return "", marketplace.Errorf(marketplace.Invalid, "This file is an invitation. Choose a transfer file instead.")
+		return "", core.Errorf(core.Invalid, "This file is an invitation. Choose a transfer file instead.")
 	}
 	done, err := replication.Import(ctx, n.a.store, file, replication.Importing{Progress: progress})
 	return importSummary(done), err

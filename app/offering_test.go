@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -64,7 +64,7 @@ func TestRaceAnOfferGoesFromTheStartPageToApprovals(t *testing.T) {
 	d.press("Copy email")
 	expect.Contains(t, fyne.CurrentApp().Clipboard().Content(), "How can you help? A spare room\nPostcode: GU2 7XX")
 
-	expect.NoError(t, first.Found(t.Context(), firstrun.Founding{System: "Surrey", Person: "Ada Price", Org: "RA2", Roles: marketplace.RoleLead}))
+	expect.NoError(t, first.Found(t.Context(), firstrun.Founding{System: "Surrey", Person: "Ada Price", Org: "RA2", Roles: core.RoleLead}))
 	store, err := sqlite.Open(t.Context(), d.dir, first.options())
 	expect.NoError(t, err)
 	expect.NoError(t, store.SetSetting(t.Context(), ui.SettingApart, "yes")) // no port is opened here

@@ -14,7 +14,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -22,7 +23,7 @@ import (
 func (d *desktop) inviteByFile() (invitation, transfer handover.File) {
 	d.t.Helper()
 	p := peopleData{data{Store: d.outside, status: func() replication.Status { return replication.Status{} }}}
-	i, err := p.Invitation(d.t.Context(), marketplace.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: marketplace.RoleLead}, nil)
+	i, err := p.Invitation(d.t.Context(), members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}, nil)
 	expect.NoError(d.t, err)
 	first, second := filepath.Join(d.t.TempDir(), "a.settle"), filepath.Join(d.t.TempDir(), "a.settle")
 	expect.NoError(d.t, i.Save(d.t.Context(), first, "", nil))

@@ -8,7 +8,7 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui/people"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -82,7 +82,7 @@ func localAddresses(s replication.Status) []string {
 }
 
 // Invitation creates an invitation. An unknown address is assumed to be this machine's.
-func (p peopleData) Invitation(ctx context.Context, c marketplace.InvitePerson, at []string) (people.Invitation, error) {
+func (p peopleData) Invitation(ctx context.Context, c members.InvitePerson, at []string) (people.Invitation, error) {
 	known, err := p.reachable(ctx)
 	if err != nil {
 		return people.Invitation{}, err

@@ -11,7 +11,8 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -25,7 +26,7 @@ func TestAnInvitationKnowsWhereThisMachineIsReached(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := time.Now()
-	store, err := setup.Found(ctx, t.TempDir(), reference, setup.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Roles: marketplace.RoleHost}, sqlite.Options{})
+	store, err := setup.Found(ctx, t.TempDir(), reference, setup.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Roles: core.RoleHost}, sqlite.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,8 +46,8 @@ func TestAnInvitationKnowsWhereThisMachineIsReached(t *testing.T) {
 	if err != nil || !slices.Equal(at, []string{"node.invented.example:7946", "10.0.0.7:7946"}) {
 		t.Fatalf("it is reached at %q (%v)", at, err)
 	}
-	c := marketplace.InvitePerson{Name: "Grace Okoro", Org: "RA2", Roles: marketplace.RoleLead}
-	if _, err := p.Invitation(ctx, c, []string{"nowhere"}); marketplace.CodeOf(err) != marketplace.Invalid {
+	c := members.InvitePerson{Name: "Grace Okoro", Org: "RA2", Roles: core.RoleLead}
+	if _, err := p.Invitation(ctx, c, []string{"nowhere"}); core.CodeOf(err) != core.Invalid {
 		t.Errorf("an address that is none is told as %v", err)
 	}
 	i, err := p.Invitation(ctx, c, append(at, "other.invented.example:7946"))

@@ -11,8 +11,15 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -39,7 +46,7 @@ func (u *randomUser) changeElsewhere() {
 		return
 	}
 	records := u.records(u.outside)
-	id := func(name string) marketplace.ID {
+	id := func(name string) core.ID {
 		for _, ids := range records[name] {
 			if slices.Contains(ids, u.subject) {
 				return u.subject
@@ -48,30 +55,30 @@ func (u *randomUser) changeElsewhere() {
 		return pick(u, u.oneOfEach(records[name]))
 	}
 	room, booking, arrival, pairing := id("{room}"), id("{booking}"), id("{arrival}"), id("{pairing}")
-	today := marketplace.DateOf(u.now())
-	from := today + marketplace.Date(u.IntN(60))
-	nights, reason := marketplace.Range{From: from, To: from + 14}, marketplace.ReasonOther
-	commands := []marketplace.Command{
-		marketplace.RecordArrival{
-			Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(from.Time()), Airport: "LHR", Nights: 28},
-			Personal: marketplace.Personal{Given: "Adaeze", Family: pick(u, randomWords)},
+	today := core.DateOf(u.now())
+	from := today + core.Date(u.IntN(60))
+	nights, reason := core.Range{From: from, To: from + 14}, core.ReasonOther
+	commands := []command.Command{
+		arrivals.RecordArrival{
+			Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(from.Time()), Airport: "LHR", Nights: 28},
+			Personal: core.Personal{Given: "Adaeze", Family: pick(u, randomWords)},
 		},
-		marketplace.CloseArrival{Arrival: arrival, Reason: reason},
-		marketplace.EraseSubject{Subject: arrival},
-		marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival}, Dates: nights},
-		marketplace.AcceptBooking{Booking: booking},
-		marketplace.ConfirmBooking{Booking: booking},
-		marketplace.WithdrawBooking{Booking: booking},
-		marketplace.CancelBooking{Booking: booking, Reason: reason},
-		marketplace.ProposeChange{Booking: booking, Dates: nights},
-		marketplace.MarkArrived{Booking: booking, On: today},
-		marketplace.MarkLeft{Booking: booking, On: today, Reason: reason},
-		marketplace.WriteLetter{About: booking, Text: pick(u, randomPastes)},
-		marketplace.BlockDates{Room: room, Ranges: []marketplace.Range{nights}},
-		marketplace.MoveRoom{Room: room, To: marketplace.RoomPaused},
-		marketplace.AskVolunteer{Offer: id("{offer}"), Arrival: arrival},
-		marketplace.AnswerPairing{Pairing: pairing, Accept: true},
-		marketplace.TakeBackPairing{Pairing: pairing, Reason: reason},
+		arrivals.CloseArrival{Arrival: arrival, Reason: reason},
+		amend.EraseSubject{Subject: arrival},
+		bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival}, Dates: nights},
+		bookings.AcceptBooking{Booking: booking},
+		bookings.ConfirmBooking{Booking: booking},
+		bookings.WithdrawBooking{Booking: booking},
+		bookings.CancelBooking{Booking: booking, Reason: reason},
+		bookings.ProposeChange{Booking: booking, Dates: nights},
+		bookings.MarkArrived{Booking: booking, On: today},
+		bookings.MarkLeft{Booking: booking, On: today, Reason: reason},
+		bookings.WriteLetter{About: booking, Text: pick(u, randomPastes)},
+		rooms.BlockDates{Room: room, Ranges: []core.Range{nights}},
+		bookings.MoveRoom{Room: room, To: core.RoomPaused},
+		volunteers.AskVolunteer{Offer: id("{offer}"), Arrival: arrival},
+		volunteers.AnswerPairing{Pairing: pairing, Accept: true},
+		volunteers.TakeBackPairing{Pairing: pairing, Reason: reason},
 	}
 	for _, i := range u.Perm(len(commands)) {
 		if u.doElsewhere(commands[i]) {
@@ -81,7 +88,7 @@ func (u *randomUser) changeElsewhere() {
 }
 
 // doElsewhere reports whether the other computer could make a change.
-func (u *randomUser) doElsewhere(c marketplace.Command) bool {
+func (u *randomUser) doElsewhere(c command.Command) bool {
 	if _, err := u.outside.Do(u.t.Context(), c); err != nil || u.shell == nil {
 		return false
 	}
@@ -95,23 +102,23 @@ func (u *randomUser) doElsewhere(c marketplace.Command) bool {
 func (u *randomUser) complicate() {
 	u.returnToSystem()
 	ctx, me, records := u.t.Context(), u.shell.Me(), u.records(u.store)
-	either := func(c marketplace.Command) { // each computer may do only some of these
+	either := func(c command.Command) { // each computer may do only some of these
 		if !u.doElsewhere(c) {
 			_, _ = u.store.Do(ctx, c)
 		}
 	}
-	if invitation, err := u.outside.Invite(ctx, marketplace.InvitePerson{Person: me.Person}); err == nil && u.round == 0 {
+	if invitation, err := u.outside.Invite(ctx, members.InvitePerson{Person: me.Person}); err == nil && u.round == 0 {
 		second := must(sqlite.Join(ctx, u.t.TempDir(), invitation, setup.Options(u.o.Now, "")))
 		u.exchange(second)
-		_, _ = second.Do(ctx, marketplace.PlaceNode{Addresses: []string{"node.example:7946"}})
+		_, _ = second.Do(ctx, members.PlaceNode{Addresses: []string{"node.example:7946"}})
 		u.exchange(second)
 		expect.NoError(u.t, second.Close())
 	}
-	either(marketplace.RecordColleague{Org: me.Org, Group: "nurse", Personal: marketplace.Personal{Given: "Mira", Family: "Das"}})
-	either(marketplace.MoveArrival{Arrival: pick(u, u.oneOfEach(records["{arrival}"])), Org: "RTK"})
-	for _, b := range allowed(u.store.Bookings(ctx, marketplace.BookingFilter{From: marketplace.DateOf(u.now())})) {
+	either(arrivals.RecordColleague{Org: me.Org, Group: "nurse", Personal: core.Personal{Given: "Mira", Family: "Das"}})
+	either(arrivals.MoveArrival{Arrival: pick(u, u.oneOfEach(records["{arrival}"])), Org: "RTK"})
+	for _, b := range allowed(u.store.Bookings(ctx, bookings.BookingFilter{From: core.DateOf(u.now())})) {
 		if u.IntN(4) == 0 {
-			either(marketplace.ProposeChange{Booking: b.Booking, Dates: marketplace.Range{From: b.Dates.From, To: b.Dates.To - 1}})
+			either(bookings.ProposeChange{Booking: b.Booking, Dates: core.Range{From: b.Dates.From, To: b.Dates.To - 1}})
 		}
 	}
 	for range 10 {
@@ -124,9 +131,9 @@ func (u *randomUser) loseAccess() {
 	u.goTo(pick(u, u.routes()))
 	me := u.shell.Me()
 	u.useFor(50)
-	u.doElsewhere(marketplace.ChangeRoles{Person: me.Person, Org: me.Org, Roles: marketplace.RoleVolunteer, AtOnce: true})
+	u.doElsewhere(members.ChangeRoles{Person: me.Person, Org: me.Org, Roles: core.RoleVolunteer, AtOnce: true})
 	u.useFor(50)
-	u.doElsewhere(marketplace.RevokeDevice{Device: me.Device, Reason: marketplace.ReasonOther})
+	u.doElsewhere(members.RevokeDevice{Device: me.Device, Reason: core.ReasonOther})
 	u.useFor(20)
 	u.round++
 	u.explore(ui.To(ui.PageSharing), func() bool { return !u.t.Failed() })

@@ -16,7 +16,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/query"
 )
 
 var (
@@ -299,7 +299,7 @@ func (u *randomUser) fromTheDesktop() {
 		u.event(u.closeWindow)
 	case n == 2 && u.shell != nil:
 		u.trail.add("hear that the clock is wrong")
-		u.shell.Share(ui.Sharing{Linked: 1, Clock: marketplace.ClockOff{Ahead: 48 * time.Hour}}, u.now())
+		u.shell.Share(ui.Sharing{Linked: 1, Clock: query.ClockOff{Ahead: 48 * time.Hour}}, u.now())
 	case n == 1 && !u.demo:
 		u.trail.add("open %s", filepath.Base(file))
 		u.event(func() { u.receive(handover.Identify(file)) })

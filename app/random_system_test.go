@@ -27,9 +27,14 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const arrivalsFile = "Given name,Family name,Staff group,Arrival date,Airport\nAda,Eze,nurse,2027-01-12,LHR\n,,?,31/2,\n"
@@ -49,15 +54,15 @@ type randomUser struct {
 	pages         string // scripts/screens.txt
 	files, pastes []string
 	tried         map[string]bool // see kindOf
-	subject       marketplace.ID  // of the last route
-	reminder      marketplace.ID  // see addReminder
+	subject       core.ID         // of the last route
+	reminder      core.ID         // see addReminder
 	opener        string          // the kind of the last control tried on the page itself
 	barriers      []string        // to using the keyboard
 	round         int
 	changes       int
 
-	known    map[string]map[string][]marketplace.ID // the records when a dialog was first sought
-	fruitful []ui.Route                             // those that have led to a dialog
+	known    map[string]map[string][]core.ID // the records when a dialog was first sought
+	fruitful []ui.Route                      // those that have led to a dialog
 }
 
 // prepare keeps the window off the network and the password store, and gives it a home folder.
@@ -129,7 +134,7 @@ func (u *randomUser) makeComputers() {
 	case u.demo && own != dir:
 		expect.NoError(u.t, os.Rename(own, u.folder))
 	default:
-		invite := marketplace.InvitePerson{Name: "Joy Bello", Org: "RA2", Roles: u.roles}
+		invite := members.InvitePerson{Name: "Joy Bello", Org: "RA2", Roles: u.roles}
 		store := must(sqlite.Join(ctx, u.folder, must(u.outside.Invite(ctx, invite)), options))
 		u.exchange(store)
 		u.exchange(store)
@@ -142,7 +147,7 @@ func (u *randomUser) makeComputers() {
 
 // makeFiles gives the user something to open, drop and paste.
 func (u *randomUser) makeFiles() {
-	invitation := must(u.outside.Invite(u.t.Context(), marketplace.InvitePerson{Name: "Li Wei", Org: "RA2", Roles: marketplace.RoleHost}))
+	invitation := must(u.outside.Invite(u.t.Context(), members.InvitePerson{Name: "Li Wei", Org: "RA2", Roles: core.RoleHost}))
 	signUps := must(os.ReadFile("docs/examples/sign-ups.csv"))
 	reply := "From: ada@example.org\nSubject: Re: a room\n\nYes\n"
 	u.pastes = append(slices.Clone(randomPastes), must(invitation.Code()), reply)
@@ -150,7 +155,7 @@ func (u *randomUser) makeFiles() {
 		"arrivals.csv": []byte(arrivalsFile), "sign-ups.csv": signUps, "empty.xlsx": nil, "reply.eml": []byte(reply),
 		"figures.csv": []byte("Year,Group,Headcount,Leavers\n2023,all,200,3\n2024,all,200,21\n"),
 		"rooms.csv":   []byte("Room,Postcode,Rent pw,Area,Supply\nB1,GU2 7JG,90,Guildford,home\nB2,KT16 0PZ,90,Guildford,home\n"),
-		"room.jpg":    must(uitest.Photo(marketplace.BlobID{})),
+		"room.jpg":    must(uitest.Photo(core.BlobID{})),
 	}
 	if !u.demo {
 		invitation, transfer := u.inviteByFile()
@@ -237,28 +242,28 @@ func (u *randomUser) route() ui.Route {
 }
 
 // records returns the IDs that a store shows, by their names in scripts/screens.txt and then by state.
-func (u *randomUser) records(s *sqlite.Store) map[string]map[string][]marketplace.ID {
-	ctx, all := u.t.Context(), map[string]map[string][]marketplace.ID{}
-	add := func(name string, id marketplace.ID, state ...any) {
+func (u *randomUser) records(s *sqlite.Store) map[string]map[string][]core.ID {
+	ctx, all := u.t.Context(), map[string]map[string][]core.ID{}
+	add := func(name string, id core.ID, state ...any) {
 		if all[name] == nil {
-			all[name] = map[string][]marketplace.ID{}
+			all[name] = map[string][]core.ID{}
 		}
 		key := fmt.Sprint(state...)
 		all[name][key] = append(all[name][key], id)
 	}
-	for _, r := range allowed(s.Rooms(ctx, marketplace.RoomFilter{})) {
+	for _, r := range allowed(s.Rooms(ctx, rooms.RoomFilter{})) {
 		add("{room}", r.Room, r.State, r.Owner.IsZero())
 	}
-	for _, r := range allowed(s.Bookings(ctx, marketplace.BookingFilter{})) {
+	for _, r := range allowed(s.Bookings(ctx, bookings.BookingFilter{})) {
 		add("{booking}", r.Booking, r.State, r.Side, r.HasChange, r.People > 1)
 	}
-	for i, r := range allowed(s.Arrivals(ctx, marketplace.ArrivalFilter{})) {
+	for i, r := range allowed(s.Arrivals(ctx, guests.ArrivalFilter{})) {
 		add("{arrival}", r.Arrival, i%6)
 	}
-	for i, r := range allowed(s.Offers(ctx, marketplace.OfferFilter{})) {
+	for i, r := range allowed(s.Offers(ctx, volunteers.OfferFilter{})) {
 		add("{offer}", r.Offer, i%4)
 	}
-	for _, r := range allowed(s.Pairings(ctx, marketplace.PairingFilter{})) {
+	for _, r := range allowed(s.Pairings(ctx, volunteers.PairingFilter{})) {
 		add("{pairing}", r.Pairing, r.State, r.Side, r.At.IsZero())
 	}
 	for _, r := range allowed(s.Members(ctx)) {
@@ -274,12 +279,12 @@ func (u *randomUser) records(s *sqlite.Store) map[string]map[string][]marketplac
 func allowed[Row any](rows []Row, _ error) []Row { return rows }
 
 // oneOfEach picks a record in each state, or one that does not exist.
-func (u *randomUser) oneOfEach(byState map[string][]marketplace.ID) (ids []marketplace.ID) {
+func (u *randomUser) oneOfEach(byState map[string][]core.ID) (ids []core.ID) {
 	for _, state := range slices.Sorted(maps.Keys(byState)) {
 		ids = append(ids, pick(u, byState[state]))
 	}
 	if len(ids) == 0 {
-		return []marketplace.ID{marketplace.PersonOf(marketplace.Ref{Seq: 1})}
+		return []core.ID{core.PersonOf(core.Ref{Seq: 1})}
 	}
 	return ids
 }

@@ -25,7 +25,7 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 var (
@@ -37,27 +37,27 @@ var (
 type seat struct {
 	name  string
 	demo  bool
-	roles marketplace.Roles
+	roles core.Roles
 	share int // of the events, in percent
 }
 
-const everyRole = marketplace.RoleGuardian<<1 - 1
+const everyRole = core.RoleGuardian<<1 - 1
 
 var seats = []seat{
-	{"demo-host", true, marketplace.RoleHost, 8},
-	{"demo-volunteer", true, marketplace.RoleVolunteer, 4},
-	{"demo-lead", true, marketplace.RoleLead, 16},
+	{"demo-host", true, core.RoleHost, 8},
+	{"demo-volunteer", true, core.RoleVolunteer, 4},
+	{"demo-lead", true, core.RoleLead, 16},
 	{"demo-founder", true, everyRole, 34},
-	{"demo-coordinator", true, marketplace.RoleCoordinator, 4},
-	{"demo-registrar", true, marketplace.RoleRegistrar, 4},
-	{"demo-guardian", true, marketplace.RoleGuardian, 2},
-	{"empty-host", false, marketplace.RoleHost, 3},
-	{"empty-volunteer", false, marketplace.RoleVolunteer, 2},
-	{"empty-lead", false, marketplace.RoleLead, 3},
+	{"demo-coordinator", true, core.RoleCoordinator, 4},
+	{"demo-registrar", true, core.RoleRegistrar, 4},
+	{"demo-guardian", true, core.RoleGuardian, 2},
+	{"empty-host", false, core.RoleHost, 3},
+	{"empty-volunteer", false, core.RoleVolunteer, 2},
+	{"empty-lead", false, core.RoleLead, 3},
 	{"empty-founder", false, everyRole, 10},
-	{"empty-coordinator", false, marketplace.RoleCoordinator, 2},
-	{"empty-registrar", false, marketplace.RoleRegistrar, 2},
-	{"empty-guardian", false, marketplace.RoleGuardian, 2},
+	{"empty-coordinator", false, core.RoleCoordinator, 2},
+	{"empty-registrar", false, core.RoleRegistrar, 2},
+	{"empty-guardian", false, core.RoleGuardian, 2},
 	{"start", false, 0, 4},
 }
 

@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // newGuest fills in the form for a guest who flies, without saving it.
@@ -20,7 +21,7 @@ func newGuest(t *testing.T) (*uitest.Desk, data) {
 	controlOf(d, "Staff group").(*xwidget.Select).SetValue("nurse")
 	controlOf(d, "Workplace").(*xwidget.Select).SetValue("RA201")
 	controlOf(d, "Airport").(*xwidget.Select).SetValue("LHR")
-	controlOf(d, "Landing date").(*xwidget.DateField).SetValue((marketplace.DateOf(d.Now()) + 20).Time())
+	controlOf(d, "Landing date").(*xwidget.DateField).SetValue((core.DateOf(d.Now()) + 20).Time())
 	return d, source
 }
 
@@ -74,9 +75,9 @@ func TestAnotherArrivalKeepsOnlyWhatIsShared(t *testing.T) {
 	uitest.Press(t, d, "Save and add another")
 	typeAt(d, "Given name", "Bea")
 	uitest.Press(t, d, "Add arrival")
-	first, second := d.Done[0].(marketplace.RecordArrival), d.Done[1].(marketplace.RecordArrival)
+	first, second := d.Done[0].(arrivals.RecordArrival), d.Done[1].(arrivals.RecordArrival)
 	expect.Equal(t, first.Personal.Email, "ancy@example.org")
-	expect.Equal(t, second.Personal, marketplace.Personal{Given: "Bea"})
+	expect.Equal(t, second.Personal, core.Personal{Given: "Bea"})
 	expect.Equal(t, second.Facts, first.Facts)
 }
 
@@ -90,7 +91,7 @@ func TestAButtonOpensItsField(t *testing.T) {
 	d.Put(page)
 	page.(ui.Shower).Shown()
 	expect.Equal(t, hasCursor("First working day"), true)
-	start := marketplace.DateOf(d.Now()) + 25
+	start := core.DateOf(d.Now()) + 25
 	controlOf(d, "First working day").(*xwidget.DateField).SetValue(start.Time())
 	uitest.Press(t, d, "Save changes")
 	uitest.Wants(t, uitest.Unfold(d.Page()), start.Long())

@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/synced"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // settingKeepLocked is set once the user has chosen to keep the recovery file locked on this computer.
@@ -20,7 +21,7 @@ var openToPrint = launch.File
 
 // mustAskAboutRecovery reports whether to start by asking. Locking the only recovery file could lock a scheme out of its
 // records, and leaving it unlocked undoes the passphrase, so the window does neither without an answer.
-func (a *App) mustAskAboutRecovery(ctx context.Context, me marketplace.Me) (bool, error) {
+func (a *App) mustAskAboutRecovery(ctx context.Context, me command.Me) (bool, error) {
 	recovery := a.store.Recovery()
 	if !recovery.Locked || me.Rehearsal {
 		return recovery.Exposed, nil
@@ -39,7 +40,7 @@ func (m machine) MoveRecovery(ctx context.Context, folder string) (string, error
 		risk = "This folder is on this computer, so the recovery file would be lost with it."
 	}
 	if risk != "" {
-		return "", marketplace.Errorf(marketplace.Refused, "%s Print the file instead, or choose a USB stick.", risk)
+		return "", core.Errorf(core.Refused, "%s Print the file instead, or choose a USB stick.", risk)
 	}
 	return autobackup.MoveRecovery(ctx, m.a.store, folder)
 }
@@ -54,7 +55,7 @@ func (m machine) PrintRecovery(context.Context) error {
 	}
 	if openToPrint(m.Recovery().Path) != nil {
 		m.EndPrinting()
-		return marketplace.Errorf(marketplace.Unavailable, "This computer does not have a program that can open the file. "+
+		return core.Errorf(core.Unavailable, "This computer does not have a program that can open the file. "+
 			"Move it to a USB stick instead.")
 	}
 	return nil

@@ -7,7 +7,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/guests"
 )
 
 func TestAReportedFlightChangeShowsUntilItIsFollowedUp(t *testing.T) {
@@ -19,8 +20,8 @@ func TestAReportedFlightChangeShowsUntilItIsFollowedUp(t *testing.T) {
 	desk := tour{uitest.New(t), d.screens()}
 	desk.Person, desk.Time, desk.SayYes = d.shell.Me(), d.o.Now, false
 
-	meera := firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(t.Context(), marketplace.ArrivalFilter{Text: "Meera"}))
-	_, err := d.store.Do(t.Context(), marketplace.RecordMessage{Arrival: meera.Arrival, Topic: marketplace.MessageFlight, Words: "Now ZZ 417"})
+	meera := firstOf[guests.ArrivalRow](t)(d.store.Arrivals(t.Context(), guests.ArrivalFilter{Text: "Meera"}))
+	_, err := d.store.Do(t.Context(), arrivals.RecordMessage{Arrival: meera.Arrival, Topic: arrivals.MessageFlight, Words: "Now ZZ 417"})
 	expect.NoError(t, err)
 	expect.Equal(t, whoIsReady(t, desk)[meera.Name], false)
 	uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "Flight change", "New flight")
@@ -37,7 +38,7 @@ func TestAReportedFlightChangeShowsUntilItIsFollowedUp(t *testing.T) {
 	expect.Equal(t, whoIsReady(t, desk)[meera.Name], true)
 
 	// Saving the form deals with the email only if the flight is new.
-	_, err = d.store.Do(t.Context(), marketplace.RecordMessage{Arrival: meera.Arrival, Topic: marketplace.MessageFlight, Words: "Now ZZ 418"})
+	_, err = d.store.Do(t.Context(), arrivals.RecordMessage{Arrival: meera.Arrival, Topic: arrivals.MessageFlight, Words: "Now ZZ 418"})
 	expect.NoError(t, err)
 	for _, flight := range []string{"", "ZZ 418"} {
 		desk.open(ui.ToID(ui.PageArrival, meera.Arrival))

@@ -14,24 +14,28 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // releasedRoutes has words that each route must show in the demo. People keep routes in shortcuts, so remove none.
-var releasedRoutes = map[marketplace.Roles]map[string]string{
-	marketplace.RoleHost: {
+var releasedRoutes = map[core.Roles]map[string]string{
+	core.RoleHost: {
 		"my-rooms":          "Room by the river",
 		"my-rooms?view=tax": "Rent a Room",
 		"list-room":         "Weekly rent",
 		"bookings":          "Bookings",
 	},
-	marketplace.RoleVolunteer: {
+	core.RoleVolunteer: {
 		"welcome":            "Airport pickup",
 		"welcome?view=mine":  "Airport pickup",
 		"welcome?view=asked": "Airport pickup",
 	},
-	marketplace.RoleCoordinator: {
+	core.RoleCoordinator: {
 		"home":                   "Your tasks",
 		"home?tasks=all":         "Back to Home",
 		"home?view=reminders":    "Open reminders",
@@ -91,7 +95,7 @@ func TestEveryReleasedRouteOpensItsContent(t *testing.T) {
 			first.Open()
 			d.untilItSays("Directory")
 			ids := strings.NewReplacer()
-			if role == marketplace.RoleCoordinator {
+			if role == core.RoleCoordinator {
 				ids = d.firstRecords()
 			}
 			for address, words := range routes {
@@ -120,9 +124,9 @@ func (d *desktop) page() fyne.CanvasObject {
 func (d *desktop) firstRecords() *strings.Replacer {
 	t, ctx := d.t, d.t.Context()
 	return strings.NewReplacer(
-		"{room}", firstOf[marketplace.RoomRow](t)(d.store.Rooms(ctx, marketplace.RoomFilter{})).Room.String(),
-		"{booking}", firstOf[marketplace.BookingRow](t)(d.store.Bookings(ctx, marketplace.BookingFilter{})).Booking.String(),
-		"{arrival}", firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(ctx, marketplace.ArrivalFilter{})).Arrival.String(),
+		"{room}", firstOf[rooms.RoomRow](t)(d.store.Rooms(ctx, rooms.RoomFilter{})).Room.String(),
+		"{booking}", firstOf[bookings.BookingRow](t)(d.store.Bookings(ctx, bookings.BookingFilter{})).Booking.String(),
+		"{arrival}", firstOf[guests.ArrivalRow](t)(d.store.Arrivals(ctx, guests.ArrivalFilter{})).Arrival.String(),
 		"{incident}", firstOf[safety.Incident](t)(safety.ReadAll(ctx, d.store, safety.Incidents)).ID.String(),
-		"{offer}", firstOf[marketplace.OfferRow](t)(d.store.Offers(ctx, marketplace.OfferFilter{})).Offer.String())
+		"{offer}", firstOf[volunteers.OfferRow](t)(d.store.Offers(ctx, volunteers.OfferFilter{})).Offer.String())
 }

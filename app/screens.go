@@ -33,7 +33,7 @@ import (
 	"settle.example/settle/app/ui/steps"
 	"settle.example/settle/app/ui/welcome"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // screens maps each page to its screen.
@@ -80,8 +80,8 @@ func (a *App) screens() map[ui.Page]ui.Maker {
 // listRoom opens the form that the user's roles allow. With own=yes, it is for a room in the user's home.
 func (a *App) listRoom(d ui.Desk, seen data, r ui.Route) ui.Screen {
 	roles := d.Me().Roles
-	listsOthers := roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) && r.Get("own") == ""
-	if r.ID.IsZero() && !roles.Has(marketplace.RoleHost) && !listsOthers {
+	listsOthers := roles.Has(core.RoleLead|core.RoleCoordinator) && r.Get("own") == ""
+	if r.ID.IsZero() && !roles.Has(core.RoleHost) && !listsOthers {
 		return firstrun.NewMemberOffer(d, seen, &firstRun{a: a})
 	}
 	return listroom.New(d, seen, r)

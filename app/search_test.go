@@ -7,12 +7,12 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // searches has what each role might type, by the title that must come first.
-var searches = map[marketplace.Roles]map[string]string{
-	marketplace.RoleLead: {
+var searches = map[core.Roles]map[string]string{
+	core.RoleLead: {
 		"Report that someone is not safe":                  "not safe; unsafe; she doesn't feel safe; guest is scared of her host; safeguarding; safety concern; host touched her",
 		"Report a problem with a room, money or behaviour": "boiler broken; guest is behind with rent",
 		"Correct a mistake in a booking":                   "marked arrived by mistake",
@@ -48,14 +48,14 @@ var searches = map[marketplace.Roles]map[string]string{
 		"Samuel Addo":                                      "Samuel Addo; addo",
 		noResults:                                          "xyzzy; what is the",
 	},
-	marketplace.RoleCoordinator: {
+	core.RoleCoordinator: {
 		"Add or invite a person":           "invite someone; new user",
 		"Change someone’s roles":           "make someone a lead; permissions",
 		"Remove a lost or stolen computer": "laptop stolen; lost laptop",
 		"Record that a colleague has left": "a lead has left; remove user",
 		"Change the rent cap":              "raise the rent cap",
 	},
-	marketplace.RoleHost: {
+	core.RoleHost: {
 		"Report a problem with a guest":    "not safe; I feel unsafe; my lodger threatened me",
 		"Block nights in your room":        "on leave; going on holiday; block dates",
 		"Check what you have been paid":    "when do I get paid; I haven't been paid; pay hosts",
@@ -68,7 +68,7 @@ var searches = map[marketplace.Roles]map[string]string{
 		"Who to tell about a lodger":       "do I tell my insurer",
 		noResults:                          "board paper",
 	},
-	marketplace.RoleVolunteer: {
+	core.RoleVolunteer: {
 		"Report a problem with someone you help":       "not safe",
 		"Add days when you cannot help":                "on leave; holiday",
 		"Stop helping someone":                         "cancel; I can't make it",
@@ -76,7 +76,7 @@ var searches = map[marketplace.Roles]map[string]string{
 		"Record whether a pickup or outing took place": "no show",
 		noResults: "board paper",
 	},
-	marketplace.RoleGuardian: {
+	core.RoleGuardian: {
 		"Read concerns sent to you":         "new concerns; reply to a concern",
 		"Change your details as a guardian": "on leave",
 		"Raise a concern with a guardian":   "not safe; bullying",

@@ -16,7 +16,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -25,13 +26,13 @@ import (
 func alone(t *testing.T) (*uitest.Desk, data) {
 	t.Helper()
 	d := uitest.New(t)
-	founding := setup.Founding{System: "Surrey", Person: "Cora Vale", Org: "RA2", Roles: marketplace.RoleLead, Rehearsal: true}
+	founding := setup.Founding{System: "Surrey", Person: "Cora Vale", Org: "RA2", Roles: core.RoleLead, Rehearsal: true}
 	store, err := setup.Found(t.Context(), t.TempDir(), d.Reference(), founding, sqlite.Options{Now: d.Now})
 	expect.NoError(t, err)
 	t.Cleanup(func() { expect.NoError(t, store.Close()) })
 	d.Person, err = store.Me(t.Context())
 	expect.NoError(t, err)
-	d.Do = func(c marketplace.Command) (marketplace.Receipt, error) { return store.Do(t.Context(), c) }
+	d.Do = func(c command.Command) (command.Receipt, error) { return store.Do(t.Context(), c) }
 	return d, data{Store: store, status: func() replication.Status { return replication.Status{} }}
 }
 
@@ -77,18 +78,18 @@ func TestOnePageRecordsTheSchemesDetails(t *testing.T) {
 	d.Put(scheme.New(d, source, ui.To(ui.PageScheme)))
 	uitest.Lacks(t, d.Page(), "Guardian’s phone number", "Your work phone number")
 	expect.Equal(t, control("Work email").(*xwidget.TextField).Text(), "nhs.net")
-	_, err = d.Do(marketplace.SetWords{Org: "RA2", Topic: "mailbox", Text: "newer@example.org"})
+	_, err = d.Do(command.SetWords{Org: "RA2", Topic: "mailbox", Text: "newer@example.org"})
 	expect.NoError(t, err)
 	save(nil)
 	words, err := source.Words(t.Context(), "RA2")
 	expect.NoError(t, err)
-	expect.Equal(t, words.Current("RA2", "mailbox", marketplace.English).Text, "newer@example.org")
+	expect.Equal(t, words.Current("RA2", "mailbox", command.English).Text, "newer@example.org")
 }
 
 func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 	d, source := alone(t)
 	show := func(r ui.Route) { d.Put(people.New(d, peoplePage{peopleData: peopleData{source}}, r)) }
-	_, err := d.Do(marketplace.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
+	_, err := d.Do(command.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
 	expect.NoError(t, err)
 	d.Pick = filepath.Join(t.TempDir(), "note.txt")
 	show(ui.AlwaysOnComputer())
@@ -101,7 +102,7 @@ func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 
 	for _, view := range []string{"people", "approvals"} {
 		show(ui.To(ui.PagePeople).Set("view", view))
-		uitest.Lacks(t, d.Page(), marketplace.AlwaysOnName)
+		uitest.Lacks(t, d.Page(), core.AlwaysOnName)
 		expect.Len(t, uitest.All[*xwidget.Tabs](d.Page())[0].Options, 4)
 	}
 	expect.Contains(t, firstStepsOf(t, source), string(today.StepInvite))
@@ -114,7 +115,7 @@ func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 		return replication.Join(t.Context(), dir, i, sqlite.Options{Now: d.Now})
 	}
 	_, err = join(note[:len(note)-101])
-	expect.Contains(t, marketplace.Sentence(err), "The invitation file is damaged or incomplete")
+	expect.Contains(t, core.Sentence(err), "The invitation file is damaged or incomplete")
 	server, err := join(note)
 	expect.NoError(t, err)
 	defer server.Close()
@@ -135,7 +136,7 @@ func TestANewArrivalCanHaveATaxiAndAFirstWorkingDay(t *testing.T) {
 	d, source := alone(t)
 	d.Put(arrival.New(d, source, ui.To(ui.PageArrival)))
 	control := func(label string) xwidget.Input { return controlOf(d, label) }
-	lands := marketplace.DateOf(d.Now()) + 20
+	lands := core.DateOf(d.Now()) + 20
 	control("Given name").(*xwidget.TextField).SetText("Ada")
 	control("Staff group").(*xwidget.Select).SetValue(d.Reference().StaffGroupsByLabel()[0].Code)
 	control("Workplace").(*xwidget.Select).SetValue("RA201")

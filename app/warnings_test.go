@@ -17,10 +17,16 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // hosting is separate computers. Hana is a host, a buddy and a lead. Ada is booked with her, Bea has been accepted, and Cai
@@ -31,33 +37,33 @@ type hosting struct {
 	dirs             map[*storetest.Computer]string
 	cora             *storetest.Computer
 	lea, otto, hana  *storetest.Computer // Otto leads another trust
-	bea, cai         m.ID
-	accepted, paired m.ID
+	bea, cai         core.ID
+	accepted, paired core.ID
 }
 
-var caisNights = m.Range{From: placingNights.From + 20, To: placingNights.From + 27}
+var caisNights = core.Range{From: placingNights.From + 20, To: placingNights.From + 27}
 
 func newHosting(t *testing.T, program string) *hosting {
 	h := &hosting{placing: newPlacing(t, program), world: storetest.World{T: t, Now: placingNow}, dirs: map[*storetest.Computer]string{}}
 	h.cora = h.world.Add(setup.Open(t.Context(), h.dir, h.world.Options()))
 	room, err := h.cora.RoomDetail(t.Context(), h.first)
 	expect.NoError(t, err)
-	h.lea = h.join(m.InvitePerson{Name: "Lea Second", Org: "RA2", Roles: m.RoleLead})
-	h.otto = h.join(m.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: m.RoleLead})
+	h.lea = h.join(members.InvitePerson{Name: "Lea Second", Org: "RA2", Roles: core.RoleLead})
+	h.otto = h.join(members.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: core.RoleLead})
 	h.imports("arrivals", "Name,Role,Arrival date,Time,Nights\nBea Next,Nurse,2037-03-20,10:00,7\nCai Last,Nurse,2037-03-30,10:00,7\n")
-	h.bea = firstOf[m.ArrivalRow](t)(h.cora.Arrivals(t.Context(), m.ArrivalFilter{Text: "Bea"})).Arrival
-	h.cai = firstOf[m.ArrivalRow](t)(h.cora.Arrivals(t.Context(), m.ArrivalFilter{Text: "Cai"})).Arrival
+	h.bea = firstOf[guests.ArrivalRow](t)(h.cora.Arrivals(t.Context(), guests.ArrivalFilter{Text: "Bea"})).Arrival
+	h.cai = firstOf[guests.ArrivalRow](t)(h.cora.Arrivals(t.Context(), guests.ArrivalFilter{Text: "Cai"})).Arrival
 	h.booking, h.accepted = h.accept(h.guest, placingNights.From), h.accept(h.bea, placingNights.From+10)
-	h.do(m.ConfirmBooking{Booking: h.booking})
-	h.do(m.MoveRoom{Room: h.second, To: m.RoomPaused})
-	h.do(m.ChangeRoles{Person: room.HostPerson(), Org: "RA2", Roles: m.RoleHost | m.RoleVolunteer | m.RoleLead})
-	h.offer = h.do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: room.HostPerson(), Capacity: 3}}).Began[0]
-	h.paired = h.do(m.AskVolunteer{Offer: h.offer, Arrival: h.guest}).Began[0]
-	h.hana = h.join(m.InvitePerson{Person: room.HostPerson()})
+	h.do(bookings.ConfirmBooking{Booking: h.booking})
+	h.do(bookings.MoveRoom{Room: h.second, To: core.RoomPaused})
+	h.do(members.ChangeRoles{Person: room.HostPerson(), Org: "RA2", Roles: core.RoleHost | core.RoleVolunteer | core.RoleLead})
+	h.offer = h.do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Volunteer: room.HostPerson(), Capacity: 3}}).Began[0]
+	h.paired = h.do(volunteers.AskVolunteer{Offer: h.offer, Arrival: h.guest}).Began[0]
+	h.hana = h.join(members.InvitePerson{Person: room.HostPerson()})
 	return h
 }
 
-func (h *hosting) join(c m.InvitePerson) *storetest.Computer {
+func (h *hosting) join(c members.InvitePerson) *storetest.Computer {
 	invitation, err := h.cora.Invite(h.t.Context(), c)
 	expect.NoError(h.t, err)
 	dir := h.t.TempDir()
@@ -66,9 +72,9 @@ func (h *hosting) join(c m.InvitePerson) *storetest.Computer {
 	return joined
 }
 
-func (h *hosting) accept(guest m.ID, from m.Date) m.ID {
-	booking := h.do(m.RequestBooking{Room: h.first, Arrivals: []m.ID{guest}, Dates: m.Range{From: from, To: from + 7}}).Began[0]
-	h.do(m.AcceptBooking{Booking: booking, Via: m.ViaPhone})
+func (h *hosting) accept(guest core.ID, from core.Date) core.ID {
+	booking := h.do(bookings.RequestBooking{Room: h.first, Arrivals: []core.ID{guest}, Dates: core.Range{From: from, To: from + 7}}).Began[0]
+	h.do(bookings.AcceptBooking{Booking: booking, Via: core.ViaPhone})
 	return booking
 }
 
@@ -84,7 +90,7 @@ func (h *hosting) deskOf(user *storetest.Computer) tour {
 // a key is its type. TestEveryRouteGivesTheSameCautions follows the actions through their dialogs.
 func (h *hosting) everything(user *storetest.Computer) map[string]string {
 	said, desk := map[string]string{}, h.deskOf(user)
-	arrive, leave, buddy := caisNights.From.String(), caisNights.To.String(), match.Need{Arrival: h.cai, Kind: m.OfferBuddy}
+	arrive, leave, buddy := caisNights.From.String(), caisNights.To.String(), match.Need{Arrival: h.cai, Kind: core.OfferBuddy}
 	for name, route := range map[string]ui.Route{
 		"choice host": ui.ToID(ui.PagePeople, h.hana.Person), "choice room": ui.ToID(ui.PageRoom, h.first),
 		"choice offer": ui.ToID(ui.PageOffer, h.offer), "choice booking": ui.ToID(ui.PageBooking, h.accepted),
@@ -112,10 +118,10 @@ func (h *hosting) everything(user *storetest.Computer) map[string]string {
 			said[name+" command"+format] = string(out)
 		}
 	}
-	for name, command := range map[string]m.Command{
-		"request": m.RequestBooking{Room: h.first, Arrivals: []m.ID{h.cai}, Dates: caisNights},
-		"search":  m.CallHosts{Rooms: []m.ID{h.first}, Arrivals: []m.ID{h.cai}, Nights: caisNights},
-		"confirm": m.ConfirmBooking{Booking: h.accepted}, "ask": m.AskVolunteer{Offer: h.offer, Arrival: h.cai},
+	for name, command := range map[string]command.Command{
+		"request": bookings.RequestBooking{Room: h.first, Arrivals: []core.ID{h.cai}, Dates: caisNights},
+		"search":  bookings.CallHosts{Rooms: []core.ID{h.first}, Arrivals: []core.ID{h.cai}, Nights: caisNights},
+		"confirm": bookings.ConfirmBooking{Booking: h.accepted}, "ask": volunteers.AskVolunteer{Offer: h.offer, Arrival: h.cai},
 		"ask in turn": match.AskInTurn{Requests: []match.Request{{Need: buddy}}},
 	} {
 		said["choice to "+name] = strings.Join(caution.Load(h.t.Context(), user, command).WithNames(), " ")
@@ -132,17 +138,19 @@ func buildSettlectl(t *testing.T) string {
 
 func TestEveryWarningReachesItsReadersAndNobodyElse(t *testing.T) {
 	h := newHosting(t, buildSettlectl(t))
-	badly := func(from m.Side) m.Command {
-		return safety.Answers{Booking: h.booking, From: from, Safe: m.WishYes, Going: safety.GoingBadly}
+	badly := func(from core.Side) command.Command {
+		return safety.Answers{Booking: h.booking, From: from, Safe: core.WishYes, Going: safety.GoingBadly}
 	}
-	misfile := func(id m.ID) m.Command { return safety.CorrectIncident{Incident: id, Text: "It was someone else."} }
+	misfile := func(id core.ID) command.Command {
+		return safety.CorrectIncident{Incident: id, Text: "It was someone else."}
+	}
 	everywhere := []string{"choice", "record", "tag"}
 	before := map[*storetest.Computer]map[string]string{h.otto: h.everything(h.otto), h.hana: h.everything(h.hana)}
 	for _, c := range []struct {
 		words string
 		on    []string
-		raise m.Command
-		end   func(m.ID) m.Command
+		raise command.Command
+		end   func(core.ID) command.Command
 	}{
 		{"Behaviour incident about Hana Host", everywhere, safety.Report{Booking: h.booking, Kind: safety.KindBehaviour, Text: "Shouts"}, misfile},
 		{"Money incident about Hana Host", everywhere, safety.Report{Pairing: h.paired, Kind: safety.KindMoney, Text: "Borrows"}, misfile},
@@ -152,13 +160,13 @@ func TestEveryWarningReachesItsReadersAndNobodyElse(t *testing.T) {
 			safety.Report{Booking: h.booking, AboutGuest: true, Kind: safety.KindMoney, Text: "Pays late"},
 			misfile,
 		},
-		{"Ada Guest is unhappy", everywhere, badly(m.SideGuest), func(m.ID) m.Command { return safety.FollowUpGuest{Booking: h.booking} }},
-		{"Hana Host is unhappy", everywhere, badly(m.SideHost), func(m.ID) m.Command { return safety.FollowUpHost{Booking: h.booking} }},
+		{"Ada Guest is unhappy", everywhere, badly(core.SideGuest), func(core.ID) command.Command { return safety.FollowUpGuest{Booking: h.booking} }},
+		{"Hana Host is unhappy", everywhere, badly(core.SideHost), func(core.ID) command.Command { return safety.FollowUpHost{Booking: h.booking} }},
 		{
 			"Ring first",
 			[]string{"choice", "tag Find a volunteer"},
 			diary.Add{About: h.hana.Person, Text: "Ring first"},
-			func(id m.ID) m.Command { return diary.Erase{Note: id} },
+			func(id core.ID) command.Command { return diary.Erase{Note: id} },
 		},
 	} {
 		check := func(open bool) {
@@ -195,9 +203,9 @@ func TestEveryWarningReachesItsReadersAndNobodyElse(t *testing.T) {
 func TestAHostWhoWouldNotHostAgainIsNotProposed(t *testing.T) {
 	h := newHosting(t, buildSettlectl(t))
 	h.world.Online = slices.DeleteFunc(h.world.Online, func(c *storetest.Computer) bool { return c == h.hana })
-	sue := h.join(m.InvitePerson{Name: "Sue New", Org: "RA2", Roles: m.RoleLead})
+	sue := h.join(members.InvitePerson{Name: "Sue New", Org: "RA2", Roles: core.RoleLead})
 	h.world.Online = append(h.world.Online, h.hana) // she answers before she hears of Sue
-	h.world.Do(h.hana, safety.Answers{Booking: h.booking, From: m.SideHost, Safe: m.WishYes, Again: m.WishNo})
+	h.world.Do(h.hana, safety.Answers{Booking: h.booking, From: core.SideHost, Safe: core.WishYes, Again: core.WishNo})
 	uitest.Lacks(t, h.deskOf(sue).open(ui.To(ui.PageCohort)), "Attic")
 	h.world.Do(sue, safety.FollowUpHost{Booking: h.booking})
 	uitest.Wants(t, h.deskOf(sue).open(ui.To(ui.PageCohort)), "Attic")
@@ -206,9 +214,9 @@ func TestAHostWhoWouldNotHostAgainIsNotProposed(t *testing.T) {
 func TestABookingAndItsGuestOfferTheSameNextStep(t *testing.T) {
 	h := newHosting(t, buildSettlectl(t))
 	booking, guest := ui.ToID(ui.PageBooking, h.booking), ui.ToID(ui.PageArrival, h.guest)
-	h.do(m.CancelBooking{Booking: h.accepted, Side: m.SideGuest})
+	h.do(bookings.CancelBooking{Booking: h.accepted, Side: core.SideGuest})
 	uitest.Wants(t, h.deskOf(h.cora).open(ui.ToID(ui.PageBooking, h.accepted)), "Find another room")
-	h.do(m.CloseArrival{Arrival: h.bea, Reason: m.ReasonArrivalCancelled})
+	h.do(arrivals.CloseArrival{Arrival: h.bea, Reason: core.ReasonArrivalCancelled})
 	uitest.Lacks(t, h.deskOf(h.cora).open(ui.ToID(ui.PageBooking, h.accepted)), "Find another room")
 
 	h.imports("arrivals", "Name,Email,Role,Arrival date,Time,Nights,Needs\nAda Guest,ada@example.org,Nurse,2037-03-10,10:00,7,step-free\n")
@@ -222,7 +230,7 @@ func TestABookingAndItsGuestOfferTheSameNextStep(t *testing.T) {
 	}
 
 	h.world.Now = (placingNights.From + 1).Time()
-	h.world.Do(h.cora, m.MarkNoShow{Booking: h.booking})
+	h.world.Do(h.cora, bookings.MarkNoShow{Booking: h.booking})
 	uitest.Lacks(t, h.deskOf(h.cora).open(booking), "Find another room")
 	desk := h.deskOf(h.cora)
 	desk.open(guest)

@@ -8,16 +8,18 @@ import (
 	"sync/atomic"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
 // Store is what a Sender reads and writes.
 type Store interface {
-	Do(context.Context, marketplace.Command) (marketplace.Receipt, error)
-	Subscribe(func(marketplace.Change)) (cancel func())
-	WithView(context.Context, func(marketplace.View) error) error
-	DueEmails(ctx context.Context, began marketplace.Instant) ([]notice.Email, error)
+	Do(context.Context, command.Command) (command.Receipt, error)
+	Subscribe(func(core.Change)) (cancel func())
+	WithView(context.Context, func(command.View) error) error
+	DueEmails(ctx context.Context, began core.Instant) ([]notice.Email, error)
 	Setting(ctx context.Context, key string) (string, error)
 	SetSetting(ctx context.Context, key, value string) error
 }
@@ -46,9 +48,9 @@ type Sender struct {
 	status      Status
 	recent      []time.Time // attempts in the last minute
 	relay       backoff
-	people      map[marketplace.ID]backoff // whose email a working relay did not take
-	unconfirmed map[string]int             // copies that the relay may have delivered, by email ID
-	unrecorded  marketplace.RecordNotices
+	people      map[core.ID]backoff // whose email a working relay did not take
+	unconfirmed map[string]int      // copies that the relay may have delivered, by email ID
+	unrecorded  bookings.RecordNotices
 }
 
 // backoff doubles the wait after each failure.
@@ -79,7 +81,7 @@ func (s *Sender) Run(ctx context.Context) {
 		return
 	}
 	var changed atomic.Bool
-	defer s.Store.Subscribe(func(marketplace.Change) { changed.Store(true) })()
+	defer s.Store.Subscribe(func(core.Change) { changed.Store(true) })()
 	tick := time.NewTicker(checkEvery)
 	defer tick.Stop()
 	for next := time.Now(); ; {
@@ -98,7 +100,7 @@ func (s *Sender) Run(ctx context.Context) {
 func (s *Sender) check(ctx context.Context) time.Time {
 	status, next := Status{}, time.Now().Add(recheckEvery)
 	var now int64
-	err := s.Store.WithView(ctx, func(v marketplace.View) error {
+	err := s.Store.WithView(ctx, func(v command.View) error {
 		if status.State, now = s.stateIn(v), v.Now().Unix(); s.status.Began == 0 {
 			s.status.Began = now
 		}
@@ -117,15 +119,15 @@ func (s *Sender) check(ctx context.Context) time.Time {
 	if err != nil && ctx.Err() == nil {
 		s.Failures.Add(1)
 		s.Log.Error("could not read the emails waiting to be sent, or record which were sent", slog.Any("err", err))
-		status, next = Status{State: failing, Problem: marketplace.Sentence(err)}, time.Now().Add(firstRetry)
+		status, next = Status{State: failing, Problem: core.Sentence(err)}, time.Now().Add(firstRetry)
 	}
 	s.publish(ctx, status)
 	return next
 }
 
-func (s *Sender) stateIn(v marketplace.View) string {
+func (s *Sender) stateIn(v command.View) string {
 	me, sys := v.Actor(), v.System()
-	if node := sys.NodeOf(me.Org, marketplace.DateOf(v.Now())); !node.Active || node.Device != me.Device {
+	if node := sys.NodeOf(me.Org, core.DateOf(v.Now())); !node.Active || node.Device != me.Device {
 		return notNamed
 	}
 	for id, d := range sys.Devices {
@@ -140,12 +142,12 @@ func (s *Sender) sendDue(ctx context.Context) (status Status, next time.Time, er
 	if err := s.record(ctx); err != nil {
 		return status, next, err
 	}
-	due, err := s.Store.DueEmails(ctx, marketplace.Instant(s.status.Began))
+	due, err := s.Store.DueEmails(ctx, core.Instant(s.status.Began))
 	if len(due) > 0 && s.status.State != sending && s.status.State != failing {
 		s.publish(ctx, Status{State: sending, Waiting: len(due)}) // the first email may take minutes
 	}
 	read, before := time.Now(), s.people
-	status, next, s.people = Status{State: sending}, read.Add(recheckEvery), map[marketplace.ID]backoff{}
+	status, next, s.people = Status{State: sending}, read.Add(recheckEvery), map[core.ID]backoff{}
 	for _, e := range due {
 		s.people[e.Person] = before[e.Person]
 		allowed := s.unconfirmed[e.ID] < mostCopies && !time.Now().Before(s.allowedAt(e))
@@ -199,10 +201,10 @@ func (s *Sender) attempt(ctx context.Context, e notice.Email) bool {
 	case err == nil:
 		s.Sent.Add(1)
 		s.Log.Info("email sent", slog.String("email", e.ID))
-		s.unrecorded, s.people[e.Person] = e.Record(marketplace.NoticeMailed), backoff{}
+		s.unrecorded, s.people[e.Person] = e.Record(core.NoticeMailed), backoff{}
 		delete(s.unconfirmed, e.ID)
 	case then == unknownAddress:
-		s.unrecorded = e.Record(marketplace.NoticeRefused)
+		s.unrecorded = e.Record(core.NoticeRefused)
 	case then == retryAll, then == restAll:
 		s.relay = s.relay.after(err, then.leastWait())
 		return false

@@ -14,9 +14,14 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // node is a store that has asked some volunteers. It runs on synctest's clock.
@@ -27,7 +32,7 @@ type node struct {
 	status   Status // at the end of the last run
 }
 
-func newNode(t *testing.T, volunteers int) *node {
+func newNode(t *testing.T, theVolunteers int) *node {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	now := time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC)
@@ -36,33 +41,33 @@ func newNode(t *testing.T, volunteers int) *node {
 	expect.NoError(t, err)
 	t.Cleanup(func() { expect.NoError(t, store.Close()) })
 	n := &node{Store: store, t: t}
-	n.do(m.NameNode{Device: store.Device()})
-	facts := m.ArrivalFacts{Group: "nurse", At: m.InstantOf(now.AddDate(0, 1, 0))}
-	guest := n.do(m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Ada", Family: "Obi"}}).Began[0]
-	for i := range volunteers {
-		person := m.PersonOf(n.do(m.InvitePerson{Name: fmt.Sprint("Volunteer ", i), Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
-		n.do(m.SetContact{Person: person, Email: new(fmt.Sprint(i, "@example.org"))})
-		offer := n.do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: person, Capacity: 1}}).Began[0]
-		n.do(m.AskVolunteer{Offer: offer, Arrival: guest})
+	n.do(members.NameNode{Device: store.Device()})
+	facts := core.ArrivalFacts{Group: "nurse", At: core.InstantOf(now.AddDate(0, 1, 0))}
+	guest := n.do(arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Ada", Family: "Obi"}}).Began[0]
+	for i := range theVolunteers {
+		person := core.PersonOf(n.do(members.InvitePerson{Name: fmt.Sprint("Volunteer ", i), Org: "RA2", Roles: core.RoleVolunteer}).Refs[0])
+		n.do(amend.SetContact{Person: person, Email: new(fmt.Sprint(i, "@example.org"))})
+		offer := n.do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Volunteer: person, Capacity: 1}}).Began[0]
+		n.do(volunteers.AskVolunteer{Offer: offer, Arrival: guest})
 	}
 	return n
 }
 
-func (n *node) do(c m.Command) m.Receipt {
+func (n *node) do(c command.Command) command.Receipt {
 	r, err := n.Store.Do(n.t.Context(), c)
 	expect.NoError(n.t, err)
 	return r
 }
 
-func (n *node) Do(ctx context.Context, c m.Command) (m.Receipt, error) {
+func (n *node) Do(ctx context.Context, c command.Command) (command.Receipt, error) {
 	if n.diskFull {
-		return m.Receipt{}, errors.New("disk full")
+		return command.Receipt{}, errors.New("disk full")
 	}
 	return n.Store.Do(ctx, c)
 }
 
 // Subscribe spares the store its polling during the simulated hours.
-func (n *node) Subscribe(func(m.Change)) func() { return func() {} }
+func (n *node) Subscribe(func(core.Change)) func() { return func() {} }
 
 // run starts a sender and returns the seconds at which it tried to send.
 func (n *node) run(d time.Duration, relay func(to string) error) (attempts []int) {
@@ -106,7 +111,7 @@ func TestOneFailureDoesNotSpread(t *testing.T) {
 		}
 		expect.Equal(t, fmt.Sprint(n.run(20*time.Second, func(to string) error { return failures[to] })), "[0 0 0 5 15]")
 		expect.Equal(t, n.status.Waiting, 1)
-		n.do(m.NameNode{Device: n.Device(), Stop: true})
+		n.do(members.NameNode{Device: n.Device(), Stop: true})
 		expect.Len(t, n.run(time.Minute, working), 0)
 		expect.Equal(t, n.status.State, notNamed)
 	})
@@ -128,7 +133,7 @@ func TestAnUnconfirmedEmailIsSentTwiceAtMost(t *testing.T) {
 		failures := map[string]error{"0@example.org": describeFailure(atEnd, io.EOF)}
 		expect.Equal(t, fmt.Sprint(n.run(time.Hour, func(to string) error { return failures[to] })), "[0 0 900]")
 		expect.Contains(t, n.status.Sentence(), "stopped resending 1 email")
-		due, err := n.DueEmails(t.Context(), m.Instant(n.status.Began))
+		due, err := n.DueEmails(t.Context(), core.Instant(n.status.Began))
 		expect.NoError(t, err)
 		expect.Len(t, due, 1, "it is not recorded as sent, so a lead is asked to phone")
 	})

@@ -11,7 +11,9 @@ import (
 
 	"settle.example/settle/app/mailmerge"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -33,16 +35,16 @@ func exists(path string) bool {
 func TestOnlyHostsAndVolunteersWithoutAccessAreInvited(t *testing.T) {
 	s, job := listed(t, 8)
 	p := job.People
-	invite := func(person marketplace.ID) { must(s.Invite(t.Context(), marketplace.InvitePerson{Person: person})) }
-	p[0].Name, p[0].Roles = "a host and volunteer", marketplace.RoleHost|marketplace.RoleVolunteer
-	p[1].Name, p[1].Roles = "also a lead", marketplace.RoleHost|marketplace.RoleLead
-	p[2].Name, p[2].Roles = "a guardian", marketplace.RoleGuardian
+	invite := func(person core.ID) { must(s.Invite(t.Context(), members.InvitePerson{Person: person})) }
+	p[0].Name, p[0].Roles = "a host and volunteer", core.RoleHost|core.RoleVolunteer
+	p[1].Name, p[1].Roles = "also a lead", core.RoleHost|core.RoleLead
+	p[2].Name, p[2].Roles = "a guardian", core.RoleGuardian
 	p[3].Name, p[3].Roles = "has left", 0
 	p[4].Name, p[4].Contact.Email = "no email address", ""
 	p[5].Name, p[5].ID = "has a computer", must(s.Me(t.Context())).Person
 	p[6].Name, p[7].Name = "invitation withdrawn", "invitation open"
 	invite(p[6].ID)
-	must(s.Do(t.Context(), marketplace.WithdrawInvitation{Invitation: must(s.Invitations(t.Context()))[0].Ref}))
+	must(s.Do(t.Context(), members.WithdrawInvitation{Invitation: must(s.Invitations(t.Context()))[0].Ref}))
 	invite(p[7].ID)
 
 	expect.Equal(t, must(job.Run(t.Context(), s)), 2)
@@ -68,7 +70,7 @@ func TestEarlierCodesAreNeverOverwritten(t *testing.T) {
 	s, job := listed(t, 1)
 	expect.NoError(t, os.WriteFile(job.Path, []byte("earlier codes"), 0o600))
 	_, err := job.Run(t.Context(), s)
-	expect.Equal(t, marketplace.CodeOf(err), marketplace.Refused)
+	expect.Equal(t, core.CodeOf(err), core.Refused)
 	expect.Equal(t, string(must(os.ReadFile(job.Path))), "earlier codes")
 	expect.Len(t, must(s.Invitations(t.Context())), 0)
 }
@@ -76,8 +78,8 @@ func TestEarlierCodesAreNeverOverwritten(t *testing.T) {
 // unlogged cannot write to the access log.
 type unlogged struct{ *sqlite.Store }
 
-func (unlogged) Do(context.Context, marketplace.Command) (marketplace.Receipt, error) {
-	return marketplace.Receipt{}, errNotSaved
+func (unlogged) Do(context.Context, command.Command) (command.Receipt, error) {
+	return command.Receipt{}, errNotSaved
 }
 
 func TestAFailureBeforeTheFirstCodeLeavesNoFileInTheWay(t *testing.T) {

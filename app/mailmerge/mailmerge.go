@@ -12,8 +12,11 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
 	"settle.example/settle/sync/identity"
@@ -29,9 +32,9 @@ const Days = 14
 type Store interface {
 	accesslog.Recorder
 	safety.Source
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-	Invitations(ctx context.Context) ([]marketplace.InvitationRow, error)
-	InviteMany(ctx context.Context, people []marketplace.InvitePerson, addresses []identity.Address, save func([]identity.Invitation) error) error
+	Members(ctx context.Context) ([]query.MemberRow, error)
+	Invitations(ctx context.Context) ([]query.InvitationRow, error)
+	InviteMany(ctx context.Context, people []members.InvitePerson, addresses []identity.Address, save func([]identity.Invitation) error) error
 }
 
 // batchSize is how many people are invited in one transaction, between reports of progress.
@@ -39,9 +42,9 @@ const batchSize = 100
 
 // Job invites those of People who have an email address, but no computer and no open invitation.
 type Job struct {
-	People    []marketplace.KnownMember
+	People    []members.KnownMember
 	Path      string // of a new file
-	Until     marketplace.Instant
+	Until     core.Instant
 	Addresses []identity.Address
 	Progress  func(done, all int) // may be nil
 }
@@ -83,10 +86,10 @@ func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 }
 
 // inviteBatch saves the codes before the invitations, and takes them out of the file again if those are not saved.
-func (j Job) inviteBatch(ctx context.Context, store Store, file *os.File, people []marketplace.KnownMember) error {
-	commands := make([]marketplace.InvitePerson, len(people))
+func (j Job) inviteBatch(ctx context.Context, store Store, file *os.File, people []members.KnownMember) error {
+	commands := make([]members.InvitePerson, len(people))
 	for i, p := range people {
-		commands[i] = marketplace.InvitePerson{Person: p.ID, Until: j.Until}
+		commands[i] = members.InvitePerson{Person: p.ID, Until: j.Until}
 	}
 	before, err := file.Seek(0, io.SeekCurrent)
 	if err != nil {
@@ -101,7 +104,7 @@ func (j Job) inviteBatch(ctx context.Context, store Store, file *os.File, people
 	return nil
 }
 
-func (j Job) writeCodes(file *os.File, people []marketplace.KnownMember, invitations []identity.Invitation) error {
+func (j Job) writeCodes(file *os.File, people []members.KnownMember, invitations []identity.Invitation) error {
 	var rows bytes.Buffer
 	for i, p := range people {
 		code, err := invitations[i].Code()
@@ -125,30 +128,30 @@ func (j Job) Summary(n int) string {
 		"your mail merge. Until " + j.Until.Date().Long() + ", anyone who has a person’s code can join as that person."
 }
 
-func uninvited(ctx context.Context, store Store, people []marketplace.KnownMember) ([]marketplace.KnownMember, error) {
-	members, err := store.Members(ctx)
+func uninvited(ctx context.Context, store Store, people []members.KnownMember) ([]members.KnownMember, error) {
+	theMembers, err := store.Members(ctx)
 	if err != nil {
 		return nil, err
 	}
-	hasAccess := map[marketplace.ID]bool{}
-	for _, m := range members {
-		hasAccess[m.Person.ID] = slices.ContainsFunc(m.Devices, func(d marketplace.Device) bool { return !d.Revoked })
+	hasAccess := map[core.ID]bool{}
+	for _, m := range theMembers {
+		hasAccess[m.Person.ID] = slices.ContainsFunc(m.Devices, func(d core.Device) bool { return !d.Revoked })
 	}
 	invitations, err := store.Invitations(ctx)
 	for _, i := range invitations {
-		hasAccess[i.Person] = hasAccess[i.Person] || i.State == marketplace.InvitationOpen
+		hasAccess[i.Person] = hasAccess[i.Person] || i.State == core.InvitationOpen
 	}
 	// A list must not become a way into the account of a lead or coordinator.
-	return slices.DeleteFunc(slices.Clone(people), func(p marketplace.KnownMember) bool {
-		return hasAccess[p.ID] || p.Contact.Email == "" || p.Roles == 0 || p.Roles&^marketplace.ImportedRoles != 0
+	return slices.DeleteFunc(slices.Clone(people), func(p members.KnownMember) bool {
+		return hasAccess[p.ID] || p.Contact.Email == "" || p.Roles == 0 || p.Roles&^members.ImportedRoles != 0
 	}), err
 }
 
 // withoutStopped leaves out anyone whose invitation would be refused, so that the others still get theirs.
-func withoutStopped(ctx context.Context, store Store, people []marketplace.KnownMember) ([]marketplace.KnownMember, error) {
-	err := store.WithView(ctx, func(v marketplace.View) error {
-		people = slices.DeleteFunc(people, func(p marketplace.KnownMember) bool {
-			return marketplace.CodeOf(safety.Guards{}.MayInvite(v, p.Person)) == marketplace.Refused
+func withoutStopped(ctx context.Context, store Store, people []members.KnownMember) ([]members.KnownMember, error) {
+	err := store.WithView(ctx, func(v command.View) error {
+		people = slices.DeleteFunc(people, func(p members.KnownMember) bool {
+			return core.CodeOf(safety.Guards{}.MayInvite(v, p.Person)) == core.Refused
 		})
 		return nil
 	})
@@ -165,10 +168,10 @@ func writeError(path string, cause error) error {
 	if cause == nil {
 		return nil
 	}
-	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be saved. Check that the folder exists and the disk has "+
+	e := core.Errorf(core.Unavailable, "%s could not be saved. Check that the folder exists and the disk has "+
 		"enough space.", filepath.Base(path))
 	if errors.Is(cause, fs.ErrExist) {
-		e = marketplace.Errorf(marketplace.Refused, "%s already exists and may contain invitation codes that have not been "+
+		e = core.Errorf(core.Refused, "%s already exists and may contain invitation codes that have not been "+
 			"used. Choose another folder.", filepath.Base(path))
 	}
 	e.Err = cause

@@ -12,8 +12,11 @@ import (
 
 	"settle.example/settle/app/mailmerge"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -28,19 +31,19 @@ func must[T any](v T, err error) T {
 
 // listed returns a system with people who have no computer, and the job that invites them.
 func listed(t *testing.T, people int) (*sqlite.Store, mailmerge.Job) {
-	ctx, f := t.Context(), markettest.Founding(marketplace.DateOf(markettest.Start))
+	ctx, f := t.Context(), markettest.Founding(core.DateOf(markettest.Start))
 	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
 	s := must(sqlite.Found(ctx, t.TempDir(), founding, sqlite.Options{Now: func() time.Time { return markettest.Start }}))
 	t.Cleanup(func() { expect.NoError(t, s.Close()) })
-	var batch marketplace.Batch
+	var batch command.Batch
 	for i := range people {
-		batch.Commands = append(batch.Commands, marketplace.InvitePerson{Name: fmt.Sprint("Host ", i), Org: f.Org, Roles: marketplace.RoleHost})
+		batch.Commands = append(batch.Commands, members.InvitePerson{Name: fmt.Sprint("Host ", i), Org: f.Org, Roles: core.RoleHost})
 	}
-	job := mailmerge.Job{Path: filepath.Join(t.TempDir(), mailmerge.FileName), Until: marketplace.InstantOf(markettest.Start.AddDate(0, 0, mailmerge.Days))}
+	job := mailmerge.Job{Path: filepath.Join(t.TempDir(), mailmerge.FileName), Until: core.InstantOf(markettest.Start.AddDate(0, 0, mailmerge.Days))}
 	for i, ref := range must(s.Do(ctx, batch)).Refs {
-		job.People = append(job.People, marketplace.KnownMember{
-			Person: &marketplace.Person{ID: marketplace.PersonOf(ref), Roles: marketplace.RoleHost},
-			Name:   fmt.Sprint("Host ", i), Contact: marketplace.ContactDetails{Email: fmt.Sprintf("host%d@example.org", i)},
+		job.People = append(job.People, members.KnownMember{
+			Person: &core.Person{ID: core.PersonOf(ref), Roles: core.RoleHost},
+			Name:   fmt.Sprint("Host ", i), Contact: members.ContactDetails{Email: fmt.Sprintf("host%d@example.org", i)},
 		})
 	}
 	return s, job
@@ -84,7 +87,7 @@ type failing struct {
 	calls int
 }
 
-func (f *failing) InviteMany(ctx context.Context, people []marketplace.InvitePerson, at []identity.Address, save func([]identity.Invitation) error) error {
+func (f *failing) InviteMany(ctx context.Context, people []members.InvitePerson, at []identity.Address, save func([]identity.Invitation) error) error {
 	if f.calls++; f.calls == 1 {
 		return f.Store.InviteMany(ctx, people, at, save)
 	}
@@ -105,13 +108,13 @@ func TestAfterAFailureTheFileHasExactlyTheInvitationsThatExist(t *testing.T) {
 func TestSomeoneWhoIsKeptFromAGuestIsLeftOut(t *testing.T) {
 	s, job := listed(t, 3)
 	ctx, stopped := t.Context(), job.People[1].ID
-	guest := must(s.Do(ctx, marketplace.RecordArrival{
-		Facts: marketplace.ArrivalFacts{
-			Org: must(s.Me(ctx)).Org, Group: "nurse", At: marketplace.InstantOf(markettest.Start.AddDate(0, 0, 9)), Airport: "LHR", Nights: 7,
+	guest := must(s.Do(ctx, arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{
+			Org: must(s.Me(ctx)).Org, Group: "nurse", At: core.InstantOf(markettest.Start.AddDate(0, 0, 9)), Airport: "LHR", Nights: 7,
 		},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	})).Began[0]
-	must(s.Do(ctx, marketplace.NameTeam{Arrival: guest, Role: marketplace.TeamPastoral, Person: stopped}))
+	must(s.Do(ctx, arrivals.NameTeam{Arrival: guest, Role: core.TeamPastoral, Person: stopped}))
 	must(s.Do(ctx, safety.StopPlacements{Subject: stopped}))
 	expect.Equal(t, must(job.Run(ctx, s)), 2)
 	expect.Lacks(t, string(must(os.ReadFile(job.Path))), "Host 1")

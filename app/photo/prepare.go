@@ -12,7 +12,7 @@ import (
 	"golang.org/x/image/draw"
 	_ "golang.org/x/image/webp" // likewise
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Input limits.
@@ -27,8 +27,8 @@ const (
 // qualities are tried in turn until the photo is small enough to be stored.
 var qualities = []int{85, 75, 60, 40}
 
-// Prepare converts a JPEG, PNG or WebP picture to an upright JPEG without metadata, within [marketplace.MaxPhotoSide]
-// and [marketplace.MaxPhotoBytes], and returns it with its width and height. An error is a [marketplace.Error] of code
+// Prepare converts a JPEG, PNG or WebP picture to an upright JPEG without metadata, within [core.MaxPhotoSide]
+// and [core.MaxPhotoBytes], and returns it with its width and height. An error is a [core.Error] of code
 // Invalid with advice for the user. It can take two seconds, so do not call it on the UI goroutine.
 func Prepare(r io.Reader) (stored []byte, width, height int, err error) {
 	file, err := io.ReadAll(io.LimitReader(r, MaxBytes+1))
@@ -51,7 +51,7 @@ func Prepare(r io.Reader) (stored []byte, width, height int, err error) {
 		if err := jpeg.Encode(&b, upright, &jpeg.Options{Quality: q}); err != nil {
 			return nil, 0, 0, refuse(err, "This photo cannot be saved. Choose another one.")
 		}
-		if b.Len() <= marketplace.MaxPhotoBytes {
+		if b.Len() <= core.MaxPhotoBytes {
 			return b.Bytes(), upright.Bounds().Dx(), upright.Bounds().Dy(), nil
 		}
 	}
@@ -107,15 +107,15 @@ func isHEIF(file []byte) bool {
 }
 
 func refuse(cause error, sentence string) error {
-	return &marketplace.Error{Code: marketplace.Invalid, Message: sentence, Field: "photo", Err: cause}
+	return &core.Error{Code: core.Invalid, Message: sentence, Field: "photo", Err: cause}
 }
 
 // fit scales the picture down to the stored size and flattens transparency onto white.
 func fit(img image.Image) *image.RGBA {
 	b := img.Bounds()
 	w, h := b.Dx(), b.Dy()
-	if longer := max(w, h); longer > marketplace.MaxPhotoSide {
-		w, h = max(1, w*marketplace.MaxPhotoSide/longer), max(1, h*marketplace.MaxPhotoSide/longer)
+	if longer := max(w, h); longer > core.MaxPhotoSide {
+		w, h = max(1, w*core.MaxPhotoSide/longer), max(1, h*core.MaxPhotoSide/longer)
 	}
 	out := image.NewRGBA(image.Rect(0, 0, w, h))
 	draw.Draw(out, out.Bounds(), image.NewUniform(color.White), image.Point{}, draw.Src)

@@ -14,7 +14,7 @@ import (
 	"testing/iotest"
 
 	"settle.example/settle/app/photo"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // half is an invented picture whose left half is red and whose right half is blue.
@@ -155,7 +155,7 @@ func TestPrepareSaysWhatToChooseInstead(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			_, _, _, err := photo.Prepare(tc.file)
-			if !errors.Is(err, marketplace.ErrInvalid) || !strings.Contains(marketplace.Sentence(err), tc.want) {
+			if !errors.Is(err, core.ErrInvalid) || !strings.Contains(core.Sentence(err), tc.want) {
 				t.Errorf("says %v, want %q", err, tc.want)
 			}
 		})
@@ -174,12 +174,12 @@ func FuzzPrepare(f *testing.F) {
 	f.Fuzz(func(t *testing.T, file []byte) {
 		stored, w, h, err := photo.Prepare(bytes.NewReader(file))
 		if err != nil {
-			if !errors.Is(err, marketplace.ErrInvalid) {
+			if !errors.Is(err, core.ErrInvalid) {
 				t.Errorf("%v", err)
 			}
 			return
 		}
-		if w < 1 || h < 1 || w > marketplace.MaxPhotoSide || h > marketplace.MaxPhotoSide || len(stored) > marketplace.MaxPhotoBytes {
+		if w < 1 || h < 1 || w > core.MaxPhotoSide || h > core.MaxPhotoSide || len(stored) > core.MaxPhotoBytes {
 			t.Errorf("%d × %d, %d bytes", w, h, len(stored))
 		}
 	})

@@ -3,7 +3,8 @@ package replication_test
 import (
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -13,9 +14,9 @@ func TestAddressIsTheHostsAlone(t *testing.T) {
 	for _, org := range []string{"RA2", "RTP"} {
 		t.Run(org, func(t *testing.T) {
 			coordinator := found(t)
-			theirs := marketplace.InvitePerson{Name: "Ann Lee", Org: org, Roles: marketplace.RoleHost}
+			theirs := members.InvitePerson{Name: "Ann Lee", Org: org, Roles: core.RoleHost}
 			hosts := join(t, invited(t, coordinator, theirs))
-			theirs.Name, theirs.Roles = "Tom Price", marketplace.RoleLead
+			theirs.Name, theirs.Roles = "Tom Price", core.RoleLead
 			leads := join(t, invited(t, coordinator, theirs))
 			all := []*sqlite.Store{coordinator, hosts, leads}
 			share(t, all)

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
@@ -35,7 +35,7 @@ func history(b *testing.B, entries int) *sqlite.Store {
 	}
 	s, err := sqlite.Open(b.Context(), dir, options)
 	switch {
-	case errors.Is(err, marketplace.ErrNotAMember):
+	case errors.Is(err, core.ErrNotAMember):
 		return market(b, foundIn(b, dir), entries)
 	case err != nil:
 		b.Fatal(err)
@@ -237,7 +237,7 @@ func (f *fifty) act(lasts time.Duration, rate int) {
 	began, used := time.Now(), processorTime()
 	ctx, end := context.WithTimeout(b.Context(), lasts)
 	defer end()
-	written := make([][]marketplace.Ref, len(f.stores))
+	written := make([][]core.Ref, len(f.stores))
 	var all sync.WaitGroup
 	for i, s := range f.stores {
 		all.Go(func() {

@@ -11,7 +11,7 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
@@ -135,7 +135,7 @@ func covers(has, want oplog.VersionVector) bool {
 // grows signals when a store has changed.
 func grows(b testing.TB, s *sqlite.Store) <-chan struct{} {
 	grown := make(chan struct{}, 1)
-	b.Cleanup(s.Subscribe(func(marketplace.Change) {
+	b.Cleanup(s.Subscribe(func(core.Change) {
 		select {
 		case grown <- struct{}{}:
 		default:

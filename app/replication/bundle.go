@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -38,19 +38,19 @@ type Progress func(done, total int)
 
 // Errors of bundles.
 var (
-	errNoBundle = marketplace.Errorf(marketplace.Invalid, "This is not a Settle transfer file. "+
+	errNoBundle = core.Errorf(core.Invalid, "This is not a Settle transfer file. "+
 		"Choose the transfer file that was saved on the other computer.")
-	errTorn = marketplace.Errorf(marketplace.Damaged, "This transfer file is damaged or incomplete, so Settle could only "+
+	errTorn = core.Errorf(core.Damaged, "This transfer file is damaged or incomplete, so Settle could only "+
 		"import the first part. Copy the file again, then import the new copy.")
-	errNotForHere = marketplace.Errorf(marketplace.NotAllowed, "This transfer file cannot be opened on this computer. "+
+	errNotForHere = core.Errorf(core.NotAllowed, "This transfer file cannot be opened on this computer. "+
 		"If you have already joined, your invitation may have been withdrawn or this computer removed. "+
 		"Before you do any more work, check with your Settle registrar (who manages access). "+
 		"If you still have access, give the sender a transfer file from this computer, then ask for a new file. "+
 		"If you are still joining, you need the transfer file "+
 		"that was made for your invitation. If there is none, ask for a new invitation with its own transfer file.")
-	errForeign = marketplace.Errorf(marketplace.Refused, "This transfer file belongs to a different Settle system. "+
+	errForeign = core.Errorf(core.Refused, "This transfer file belongs to a different Settle system. "+
 		"Nothing has been imported.")
-	errNewer = marketplace.Errorf(marketplace.Invalid, "This transfer file was saved in a newer version of Settle. "+
+	errNewer = core.Errorf(core.Invalid, "This transfer file was saved in a newer version of Settle. "+
 		"Install the latest version, then import the file again.")
 )
 
@@ -72,7 +72,7 @@ func unreadable(err error, sentence string) error {
 	if err == nil {
 		return nil
 	}
-	e := marketplace.Errorf(marketplace.Unavailable, "%s", sentence)
+	e := core.Errorf(core.Unavailable, "%s", sentence)
 	e.Err = err
 	return e
 }

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -40,7 +40,7 @@ func Export(ctx context.Context, store *sqlite.Store, file string, o Exporting) 
 		return Contents{}, err
 	}
 	if _, err := os.Lstat(file); err == nil && !o.Replace {
-		return Contents{}, marketplace.Errorf(marketplace.Refused, "A file with that name already exists. Choose another name.")
+		return Contents{}, core.Errorf(core.Refused, "A file with that name already exists. Choose another name.")
 	}
 	const full = "The transfer file could not be saved. Check that the USB stick is plugged in, has enough space and is " +
 		"not read-only. Then try again."
@@ -110,11 +110,11 @@ func readersOf(ctx context.Context, store *sqlite.Store, o Exporting) ([]identit
 	}
 	switch {
 	case len(to) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "You cannot save a transfer file until this computer has "+
+		return nil, core.Errorf(core.Refused, "You cannot save a transfer file until this computer has "+
 			"another member’s details. First, import the transfer file that was made for your invitation. "+
 			"If there is none, ask for a new invitation with its own transfer file.")
 	case len(to) > identity.MaxReaders:
-		return nil, marketplace.Errorf(marketplace.Refused, "You cannot save a transfer file because this system has more "+
+		return nil, core.Errorf(core.Refused, "You cannot save a transfer file because this system has more "+
 			"than %d computers.", identity.MaxReaders)
 	}
 	return to, nil
@@ -129,7 +129,7 @@ type exporter struct {
 	contents Contents
 	ranges   []oplog.Range
 	removals []oplog.Range // written before the ranges, which they may overlap
-	photos   []marketplace.BlobID
+	photos   []core.BlobID
 	done     int
 }
 
@@ -179,7 +179,7 @@ func (e *exporter) checkReaders(to audience) error {
 	now, err := e.store.Standings(e.ctx)
 	for id, is := range now {
 		if is == sqlite.AdmissionRevoked && to.members[id] != is {
-			return marketplace.Errorf(marketplace.Changed, "A computer was removed while Settle was saving the file. Save it again.")
+			return core.Errorf(core.Changed, "A computer was removed while Settle was saving the file. Save it again.")
 		}
 	}
 	return err
@@ -240,7 +240,7 @@ func (e *exporter) plan() error {
 }
 
 func (e *exporter) planPhotos(seen []uint64) error {
-	var after marketplace.BlobID
+	var after core.BlobID
 	for len(e.contents.Shown) < maxShown {
 		ids, err := e.store.HeldBlobs(e.ctx, after, 1000)
 		if err != nil || len(ids) == 0 {

@@ -7,7 +7,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 )
 
@@ -47,7 +48,7 @@ func FuzzBundle(f *testing.F) {
 	f.Add(append(bytes.Clone(whole), 'E'))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		_, err := replication.ImportPlain(t.Context(), second, b)
-		if err != nil && marketplace.CodeOf(err) == "internal" {
+		if err != nil && core.CodeOf(err) == "internal" {
 			t.Errorf("no sentence for %v", err)
 		}
 	})
@@ -70,7 +71,7 @@ func TestEveryByteOfABundleCounts(t *testing.T) {
 	for n := 0; n < len(whole); n += 1 + len(whole)/200 {
 		b := bytes.Clone(whole)
 		b[n] ^= 0x10
-		if _, err := replication.ImportPlain(t.Context(), second, b); err != nil && marketplace.CodeOf(err) == "internal" {
+		if _, err := replication.ImportPlain(t.Context(), second, b); err != nil && core.CodeOf(err) == "internal" {
 			t.Errorf("byte %d: no sentence for %v", n, err)
 		}
 	}
@@ -92,7 +93,7 @@ func BenchmarkBundle(b *testing.B) {
 	file, c := bundle(b, first, replication.Exporting{})
 	take(b, second, file)
 	for n := int(c.Entries); n < entries; n += 500 {
-		var batch marketplace.Batch
+		var batch command.Batch
 		for range 500 {
 			batch.Commands = append(batch.Commands, anArrival())
 		}

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/filekind"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -323,7 +323,7 @@ func (i *importer) parts(run *oplog.Run) error {
 			continue
 		}
 		switch err := i.store.PutPart(i.ctx, at, run.Records[n].Private); {
-		case errors.Is(err, marketplace.ErrInvalid):
+		case errors.Is(err, core.ErrInvalid):
 			i.done.Faults++ // the part does not match its hash
 		case err != nil:
 			return err
@@ -405,13 +405,13 @@ func (i *importer) photo() error {
 		return torn(f.err)
 	}
 	i.step(1)
-	id := marketplace.BlobID(sha256.Sum256(jpeg))
+	id := core.BlobID(sha256.Sum256(jpeg))
 	if _, here, err := i.store.Blob(i.ctx, id); err != nil || here {
 		return err
 	}
 	err := i.store.PutBlob(i.ctx, jpeg)
 	switch {
-	case errors.Is(err, marketplace.ErrRefused), errors.Is(err, marketplace.ErrInvalid):
+	case errors.Is(err, core.ErrRefused), errors.Is(err, core.ErrInvalid):
 		return nil
 	case err == nil:
 		i.done.NewPhotos++

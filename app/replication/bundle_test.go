@@ -11,7 +11,9 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -45,28 +47,28 @@ func digest(t testing.TB, s *sqlite.Store) string {
 	return d
 }
 
-func aRoom(home marketplace.ID) marketplace.ListRoom {
-	return marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Area: "Guildford",
-			Bed: marketplace.BedDouble, Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes, Guests: 1,
-			Household: marketplace.Household{Adults: 2, Languages: []string{"en"}}, Guards: marketplace.Furnished,
+func aRoom(home core.ID) rooms.ListRoom {
+	return rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford",
+			Bed: core.BedDouble, Bathroom: core.BathroomShared, Shared: core.SharedYes, Guests: 1,
+			Household: core.Household{Adults: 2, Languages: []string{"en"}}, Guards: core.Furnished,
 		},
-		Words: marketplace.RoomWords{Title: "Quiet double room near the hospital"}, Week: 11000,
+		Words: rooms.RoomWords{Title: "Quiet double room near the hospital"}, Week: 11000,
 	}
 }
 
 // room lists one with a photo.
-func room(t testing.TB, s *sqlite.Store) marketplace.BlobID {
+func room(t testing.TB, s *sqlite.Store) core.BlobID {
 	t.Helper()
-	home := do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+	home := do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 	r := do(t, s, aRoom(home)).Began[0]
 	jpeg := []byte("\xff\xd8\xff a picture")
 	id, err := s.PutPhoto(t.Context(), jpeg)
 	if err != nil {
 		t.Fatal(err)
 	}
-	do(t, s, marketplace.AddPhoto{Room: r, Photo: id, Width: 800, Height: 600, Size: len(jpeg)})
+	do(t, s, rooms.AddPhoto{Room: r, Photo: id, Width: 800, Height: 600, Size: len(jpeg)})
 	return id
 }
 
@@ -74,27 +76,27 @@ func TestARemovalDuringAnExportSpoilsTheFile(t *testing.T) {
 	cora := found(t)
 	hana := join(t, invited(t, cora, host))
 	carry(t, hana, cora)
-	remove := sync.OnceFunc(func() { do(t, cora, marketplace.RevokeDevice{Device: hana.Device()}) })
+	remove := sync.OnceFunc(func() { do(t, cora, members.RevokeDevice{Device: hana.Device()}) })
 	_, err := replication.Export(t.Context(), cora, filepath.Join(t.TempDir(), "file"), replication.Exporting{Progress: func(int, int) { remove() }})
-	expect.Equal(t, marketplace.CodeOf(err), marketplace.Changed)
+	expect.Equal(t, core.CodeOf(err), core.Changed)
 }
 
 func TestAFileOfChangesCarriesARecentRemoval(t *testing.T) {
 	cora := found(t)
 	lea, hana := join(t, invited(t, cora, lead)), join(t, invited(t, cora, host))
-	colleague := join(t, invited(t, cora, marketplace.InvitePerson{Name: "Max Lead", Org: "RA2", Roles: marketplace.RoleLead}))
+	colleague := join(t, invited(t, cora, members.InvitePerson{Name: "Max Lead", Org: "RA2", Roles: core.RoleLead}))
 	for _, s := range []*sqlite.Store{lea, hana, colleague} {
 		carry(t, s, cora, s, cora)
 	}
 	carry(t, cora, colleague)
-	do(t, cora, marketplace.RevokeDevice{Device: hana.Device()})
+	do(t, cora, members.RevokeDevice{Device: hana.Device()})
 	carry(t, cora, lea)
 	hers, err := replication.Inspect(t.Context(), lea, must(bundle(t, cora, replication.Exporting{})), nil)
 	expect.NoError(t, err)
 	do(t, lea, anArrival())
 	take(t, colleague, must(bundle(t, lea, replication.Exporting{Since: &hers})))
 	_, err = replication.Import(t.Context(), hana, must(bundle(t, colleague, replication.Exporting{})), replication.Importing{})
-	expect.Equal(t, marketplace.CodeOf(err), marketplace.NotAllowed)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }
 
 func TestABundleBringsASystemToAJoinerWithoutANetwork(t *testing.T) {
@@ -167,7 +169,7 @@ func TestAJoinersFirstBundleIsForTheInviter(t *testing.T) {
 	}
 	third := join(t, typed)
 	_, err = replication.Export(t.Context(), third, filepath.Join(t.TempDir(), "b"), replication.Exporting{})
-	if !errors.Is(err, marketplace.ErrRefused) {
+	if !errors.Is(err, core.ErrRefused) {
 		t.Errorf("with a code: %v", err)
 	}
 }
@@ -212,15 +214,15 @@ func TestABundleIsRefusedWithASentence(t *testing.T) {
 				t.Fatal(err)
 			}
 			_, err := replication.Import(t.Context(), c.at, path, replication.Importing{})
-			if got := marketplace.Sentence(err); err == nil || len(got) < len(c.want) || got[:len(c.want)] != c.want {
+			if got := core.Sentence(err); err == nil || len(got) < len(c.want) || got[:len(c.want)] != c.want {
 				t.Errorf("it says %q (%v)", got, err)
 			}
 		})
 	}
-	if _, err := replication.Export(t.Context(), first, file, replication.Exporting{}); !errors.Is(err, marketplace.ErrRefused) {
+	if _, err := replication.Export(t.Context(), first, file, replication.Exporting{}); !errors.Is(err, core.ErrRefused) {
 		t.Errorf("over a file: %v", err)
 	}
-	if _, err := replication.Import(t.Context(), first, filepath.Join(t.TempDir(), "none"), replication.Importing{}); marketplace.CodeOf(err) != marketplace.Unavailable {
+	if _, err := replication.Import(t.Context(), first, filepath.Join(t.TempDir(), "none"), replication.Importing{}); core.CodeOf(err) != core.Unavailable {
 		t.Errorf("no file: %v", err)
 	}
 }

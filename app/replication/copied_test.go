@@ -49,7 +49,7 @@ func TestACopiedDiskIsNoticedAndBothGoOn(t *testing.T) {
 		sessions[i].AddPeers(at(founder, a))
 	}
 	eventually(t, "what both did is everywhere, without anyone renewing a key", func() bool {
-		return arrivals(t, founder) == 3 && arrivals(t, copies[0]) == 3 && arrivals(t, copies[1]) == 3
+		return theArrivals(t, founder) == 3 && theArrivals(t, copies[0]) == 3 && theArrivals(t, copies[1]) == 3
 	})
 	equal(t, founder, copies[0])
 	equal(t, founder, copies[1])
@@ -106,7 +106,7 @@ func TestAFolderThatWasSetBackGivesWay(t *testing.T) {
 					once(t, old, at(founder, a))
 				}
 				cuts, err := founder.Cuts(t.Context())
-				if n := arrivals(t, founder); n != 3+since || len(cuts) > 0 || err != nil || old.Device() == fresh.Device() {
+				if n := theArrivals(t, founder); n != 3+since || len(cuts) > 0 || err != nil || old.Device() == fresh.Device() {
 					t.Errorf("%d arrivals and %d cuts (%v)", n, len(cuts), err)
 				}
 				equal(t, founder, old)

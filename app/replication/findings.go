@@ -6,7 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
 )
@@ -14,7 +15,7 @@ import (
 // findings caches what was last saved about clocks, nodes and revoked callers. Service.polling guards it. A failed save
 // is retried at the next poll.
 type findings struct {
-	clock    *marketplace.ClockOff
+	clock    *query.ClockOff
 	clockAt  time.Time
 	silent   []oplog.DeviceID
 	silentAt time.Time
@@ -39,7 +40,7 @@ const (
 
 // pollClock compares this computer's clock with those of recent peers. If the clock was set, the service becomes
 // outdated, so that both ends of each link compare again.
-func (s *Service) pollClock(ctx context.Context, peers []Peer) (marketplace.ClockOff, error) {
+func (s *Service) pollClock(ctx context.Context, peers []Peer) (query.ClockOff, error) {
 	f := &s.found
 	now, shown := time.Now(), s.now().Round(0)
 	if !f.polled.IsZero() && (shown.Sub(f.shown)-now.Sub(f.polled)).Abs() > clockJump {
@@ -59,7 +60,7 @@ func (s *Service) pollClock(ctx context.Context, peers []Peer) (marketplace.Cloc
 		ahead = append(ahead, r.ahead)
 	}
 	s.mu.Unlock()
-	off := marketplace.JudgeClock(ahead)
+	off := query.JudgeClock(ahead)
 	news := f.clock == nil || *f.clock != off || now.Sub(f.clockAt) > clockNotedFor
 	if len(ahead) > 0 && news && !s.clockSet.Load() && s.store.NoteClock(ctx, off) == nil {
 		f.clock, f.clockAt = &off, now
@@ -127,7 +128,7 @@ func (s *Service) pollCallers(ctx context.Context) {
 	s.callers = nil
 	s.mu.Unlock()
 	for _, id := range callers {
-		if time.Since(s.found.callers[id]) > time.Minute && s.store.NoteCall(ctx, marketplace.DeviceID(id)) == nil {
+		if time.Since(s.found.callers[id]) > time.Minute && s.store.NoteCall(ctx, core.DeviceID(id)) == nil {
 			s.found.callers[id] = time.Now()
 		}
 	}

@@ -11,7 +11,7 @@ import (
 
 	"settle.example/settle/app/internal/folder"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -68,7 +68,7 @@ func (t transfer) Header(ctx context.Context) (folder.Header, error) {
 	return folder.Header(e.contents), err
 }
 
-func (t transfer) Write(ctx context.Context, w io.Writer, h folder.Header, entries []oplog.Range, photos []marketplace.BlobID) error {
+func (t transfer) Write(ctx context.Context, w io.Writer, h folder.Header, entries []oplog.Range, photos []core.BlobID) error {
 	e := exporter{ctx: ctx, store: t.store, w: bufio.NewWriter(w), contents: Contents(h), ranges: entries, photos: photos}
 	e.contents.Entries, e.contents.Photos = 0, len(photos)
 	for _, r := range entries {

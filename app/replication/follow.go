@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 )
@@ -49,7 +49,7 @@ func (s *Service) moved(ctx context.Context, known *cursor) (grown []oplog.Held,
 }
 
 // onChange is the store's callback. It only signals follow.
-func (s *Service) onChange(c marketplace.Change) {
+func (s *Service) onChange(c core.Change) {
 	s.mu.Lock()
 	s.members = s.members || c.Members()
 	s.mu.Unlock()

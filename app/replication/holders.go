@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -19,8 +19,8 @@ type Holder struct {
 }
 
 // LastShared returns the last local entry that another computer has confirmed. Its Seq is 0 if that cannot be read.
-func LastShared(ctx context.Context, store *sqlite.Store) marketplace.Ref {
-	last := marketplace.Ref{Device: store.Device()}
+func LastShared(ctx context.Context, store *sqlite.Store) core.Ref {
+	last := core.Ref{Device: store.Device()}
 	if status, err := Now(ctx, store); err == nil {
 		last.Seq = status.Shared
 	}

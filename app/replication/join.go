@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/internal/invitefile"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -44,7 +44,7 @@ func ParseInvitation(text string) (Invitation, error) {
 
 func expired(until, now time.Time) error {
 	return wrong(nil, "This invitation expired on %s. The date on this computer is %s. "+
-		"If that date is correct, ask for a new invitation.", marketplace.DateOf(until).Long(), marketplace.DateOf(now).Long())
+		"If that date is correct, ask for a new invitation.", core.DateOf(until).Long(), core.DateOf(now).Long())
 }
 
 // ReadInvitation reads an invitation's file; it fails as ParseInvitation does, or where the file cannot be read.
@@ -61,7 +61,7 @@ func ReadInvitation(path string) (Invitation, error) {
 	i, err := ParseInvitation(string(text))
 	if errors.Is(err, identity.ErrInvitation) {
 		err = wrong(err, "%s Choose the file that your Settle registrar (who manages access) gave you, or ask them to send "+
-			"it again.", marketplace.Sentence(err))
+			"it again.", core.Sentence(err))
 	}
 	if err == nil && hasRecords {
 		i.recordsIn = path
@@ -70,7 +70,7 @@ func ReadInvitation(path string) (Invitation, error) {
 }
 
 func wrong(cause error, sentence string, args ...any) error {
-	e := marketplace.Errorf(marketplace.Invalid, sentence, args...).On("invitation")
+	e := core.Errorf(core.Invalid, sentence, args...).On("invitation")
 	e.Err = cause
 	return e
 }
@@ -137,7 +137,7 @@ func Join(ctx context.Context, dir string, i Invitation, o sqlite.Options) (*sql
 		return nil, expired(i.Until, now)
 	}
 	store, err := sqlite.Join(ctx, dir, i.Invitation, o)
-	if errors.Is(err, marketplace.ErrRefused) {
+	if errors.Is(err, core.ErrRefused) {
 		return joinAgain(ctx, dir, i, o, err)
 	}
 	if err != nil {
@@ -156,7 +156,7 @@ func Join(ctx context.Context, dir string, i Invitation, o sqlite.Options) (*sql
 // is still a member, and advice if the folder holds another system.
 func joinAgain(ctx context.Context, dir string, i Invitation, o sqlite.Options, refused error) (*sqlite.Store, error) {
 	store, err := sqlite.Open(ctx, dir, o)
-	if errors.Is(err, marketplace.ErrLocked) {
+	if errors.Is(err, core.ErrLocked) {
 		return nil, err
 	}
 	if err != nil {
@@ -185,7 +185,7 @@ func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {
 		if i.Name != "" {
 			other += ", " + i.Name
 		}
-		return marketplace.Errorf(marketplace.Refused, "You are already a member of %s. This invitation is for %s. "+
+		return core.Errorf(core.Refused, "You are already a member of %s. This invitation is for %s. "+
 			"To move your rooms, arrivals and offers, first save them using settlectl export. "+
 			"Then join the new system using a different data folder, and import them there.",
 			cmp.Or(me.System, "a system"), other)

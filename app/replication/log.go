@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -74,7 +74,7 @@ func (l log) Part(ctx context.Context, at oplog.Place) ([]byte, bool, error) {
 // StorePart implements replica.Log.
 func (l log) StorePart(ctx context.Context, at oplog.Place, part []byte) error {
 	err := l.store.PutPart(ctx, at, part)
-	if errors.Is(err, marketplace.ErrInvalid) {
+	if errors.Is(err, core.ErrInvalid) {
 		return errors.Join(oplog.ErrPrivate, err)
 	}
 	return err
@@ -92,12 +92,12 @@ func (l log) MissingBlobs(ctx context.Context, limit int) ([]replica.BlobID, err
 
 // Blob implements replica.Log.
 func (l log) Blob(ctx context.Context, id replica.BlobID) ([]byte, bool, error) {
-	return l.store.Blob(ctx, marketplace.BlobID(id))
+	return l.store.Blob(ctx, core.BlobID(id))
 }
 
 // StoreBlob implements replica.Log.
 func (l log) StoreBlob(ctx context.Context, blob []byte) error {
-	if err := l.store.PutBlob(ctx, blob); !errors.Is(err, marketplace.ErrRefused) {
+	if err := l.store.PutBlob(ctx, blob); !errors.Is(err, core.ErrRefused) {
 		return err
 	}
 	return nil // no room shows it: that is no fault of the disk

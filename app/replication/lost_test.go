@@ -10,7 +10,11 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/gossip"
@@ -23,7 +27,7 @@ type lostWorld struct {
 	node, host   *sqlite.Store
 	address      gossip.Address
 	first        replication.Invitation
-	person, room m.ID
+	person, room core.ID
 	dir, file    string
 }
 
@@ -42,14 +46,14 @@ func newLostWorld(t *testing.T) *lostWorld {
 	w.first = invited(t, w.node, host, w.address)
 	w.join(w.first)
 	w.person = sure(w.host.Me(t.Context())).Person
-	home := do(t, w.host, m.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}).Began[0]
+	home := do(t, w.host, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}).Began[0]
 	w.room = do(t, w.host, aRoom(home)).Began[0]
 	once(t, w.host)
 	return w
 }
 
 func (w *lostWorld) invitation() replication.Invitation {
-	return invited(w.t, w.node, m.InvitePerson{Person: w.person}, w.address)
+	return invited(w.t, w.node, members.InvitePerson{Person: w.person}, w.address)
 }
 
 func (w *lostWorld) use(i replication.Invitation) {
@@ -74,7 +78,7 @@ func (w *lostWorld) carriesOn() {
 	w.t.Helper()
 	ctx := w.t.Context()
 	expect.Equal(w.t, sure(w.host.Homes(ctx))[0].Address, "1 Mill Lane")
-	expect.NoError(w.t, w.node.WithView(ctx, func(v m.View) error {
+	expect.NoError(w.t, w.node.WithView(ctx, func(v command.View) error {
 		r := sure(v.Room(w.room))
 		expect.Equal(w.t, r.Keeper, w.host.Device())
 		expect.Equal(w.t, r.Kept.Begun, true)
@@ -112,27 +116,27 @@ func TestJoiningAgainByTransferFile(t *testing.T) {
 
 func TestJoiningAgainSetsNothingAsideWithoutNeed(t *testing.T) {
 	w := newLostWorld(t)
-	refused := func(i replication.Invitation, o sqlite.Options, code m.Code) {
+	refused := func(i replication.Invitation, o sqlite.Options, code core.Code) {
 		t.Helper()
 		_, err := replication.Join(t.Context(), w.dir, i, o)
-		expect.Equal(t, m.CodeOf(err), code, err)
+		expect.Equal(t, core.CodeOf(err), code, err)
 		expect.Len(t, w.aside(), 0)
 	}
 	unlocked := sqlite.Options{Now: now, Passphrase: "four words to remember"}
-	refused(w.invitation(), options, m.Refused) // healthy
+	refused(w.invitation(), options, core.Refused) // healthy
 	expect.NoError(t, w.host.SetPassphrase(t.Context(), unlocked.Passphrase))
 	release, _, err := w.host.Lock("window")
 	expect.NoError(t, err)
 	defer release()
 	expect.NoError(t, w.host.Close())
-	refused(w.invitation(), options, m.Locked)
+	refused(w.invitation(), options, core.Locked)
 	c := sure(db.Connect(w.file, ""))
 	expect.NoError(t, errors.Join(c.Script("INSERT INTO migration VALUES (9999, 'newer')"), c.Close()))
-	refused(w.invitation(), options, m.Unavailable)
+	refused(w.invitation(), options, core.Unavailable)
 	w.lose()
-	refused(w.first, options, m.Invalid)
-	refused(w.invitation(), options, m.Locked)
-	refused(w.invitation(), unlocked, m.Unavailable) // the window is open
+	refused(w.first, options, core.Invalid)
+	refused(w.invitation(), options, core.Locked)
+	refused(w.invitation(), unlocked, core.Unavailable) // the window is open
 }
 
 // Earlier versions did not note which invitation a key had used.
@@ -189,7 +193,7 @@ func TestABackupFoundAfterJoiningAgain(t *testing.T) {
 		backup := w.backUp()
 		w.lose()
 		if rightPerson {
-			do(t, w.node, m.RevokeDevice{Device: w.host.Device(), Reason: m.ReasonReplaced})
+			do(t, w.node, members.RevokeDevice{Device: w.host.Device(), Reason: core.ReasonReplaced})
 			w.join(w.invitation())
 		} else {
 			w.join(invited(t, w.node, host, w.address))
@@ -255,6 +259,6 @@ func TestABackupBringsBackALogThatAnOlderVersionCut(t *testing.T) {
 	once(t, struck)
 	equal(t, struck, w.node)
 	w.carriesOn()
-	_, err = struck.Do(t.Context(), m.WriteAgain{Device: old})
-	expect.Equal(t, m.CodeOf(err), m.NotFound, "the work would be there twice")
+	_, err = struck.Do(t.Context(), amend.WriteAgain{Device: old})
+	expect.Equal(t, core.CodeOf(err), core.NotFound, "the work would be there twice")
 }

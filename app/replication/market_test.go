@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -22,18 +25,18 @@ func market(b testing.TB, host *sqlite.Store, entries int) *sqlite.Store {
 		rooms := list(b, host, 100)
 		for n, l := range leads {
 			hand(b, host, l)
-			var requests []marketplace.RequestBooking
+			var requests []bookings.RequestBooking
 			for k, arrival := range all(b, l, repeat(anArrival(), len(rooms))) {
-				from := marketplace.DateOf(now()) + marketplace.Date(35+40*n)
-				requests = append(requests, marketplace.RequestBooking{
-					Room: rooms[k], Arrivals: []marketplace.ID{arrival}, Dates: marketplace.Range{From: from, To: from + 28},
+				from := core.DateOf(now()) + core.Date(35+40*n)
+				requests = append(requests, bookings.RequestBooking{
+					Room: rooms[k], Arrivals: []core.ID{arrival}, Dates: core.Range{From: from, To: from + 28},
 				})
 			}
-			bookings := all(b, l, requests)
+			theBookings := all(b, l, requests)
 			hand(b, l, host)
-			all(b, host, each(bookings, func(id marketplace.ID) marketplace.AcceptBooking { return marketplace.AcceptBooking{Booking: id} }))
+			all(b, host, each(theBookings, func(id core.ID) bookings.AcceptBooking { return bookings.AcceptBooking{Booking: id} }))
 			hand(b, host, l)
-			all(b, l, each(bookings, func(id marketplace.ID) marketplace.ConfirmBooking { return marketplace.ConfirmBooking{Booking: id} }))
+			all(b, l, each(theBookings, func(id core.ID) bookings.ConfirmBooking { return bookings.ConfirmBooking{Booking: id} }))
 			hand(b, l, host)
 		}
 	}
@@ -41,31 +44,31 @@ func market(b testing.TB, host *sqlite.Store, entries int) *sqlite.Store {
 }
 
 // list lists so many rooms, each with a calendar.
-func list(b testing.TB, s *sqlite.Store, n int) []marketplace.ID {
+func list(b testing.TB, s *sqlite.Store, n int) []core.ID {
 	b.Helper()
-	today := marketplace.DateOf(now())
-	homes := all(b, s, repeat(marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}, n))
-	rooms := all(b, s, each(homes, func(home marketplace.ID) marketplace.ListRoom {
+	today := core.DateOf(now())
+	homes := all(b, s, repeat(rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}, n))
+	theRooms := all(b, s, each(homes, func(home core.ID) rooms.ListRoom {
 		c := aRoom(home)
 		c.Facts.Cell.Lat += int32(home[0] % 30)
-		c.Live, c.Safety = true, marketplace.RoomSafety{
+		c.Live, c.Safety = true, rooms.RoomSafety{
 			VouchedBy: "Ward manager", Gas: today - 60, SmokeAlarm: today - 5, COAlarm: today - 5, Electrical: today - 400,
 		}
 		return c
 	}))
-	all(b, s, each(rooms, func(room marketplace.ID) marketplace.BlockDates {
-		return marketplace.BlockDates{Room: room, Ranges: []marketplace.Range{{From: today + 200, To: today + 214}}}
+	all(b, s, each(theRooms, func(room core.ID) rooms.BlockDates {
+		return rooms.BlockDates{Room: room, Ranges: []core.Range{{From: today + 200, To: today + 214}}}
 	}))
-	all(b, s, each(rooms, func(room marketplace.ID) marketplace.PriceRoom { return marketplace.PriceRoom{Room: room, Week: 10900} }))
-	return rooms
+	all(b, s, each(theRooms, func(room core.ID) rooms.PriceRoom { return rooms.PriceRoom{Room: room, Week: 10900} }))
+	return theRooms
 }
 
 // all does commands in one act, and answers what each began first.
-func all[C marketplace.Command](b testing.TB, s *sqlite.Store, commands []C) []marketplace.ID {
+func all[C command.Command](b testing.TB, s *sqlite.Store, commands []C) []core.ID {
 	b.Helper()
 	drafts := make([]int, len(commands))
 	var refused error
-	batch := marketplace.Batch{Each: func(i int, d []marketplace.Draft, err error) { drafts[i], refused = len(d), cmp.Or(refused, err) }}
+	batch := command.Batch{Each: func(i int, d []core.Draft, err error) { drafts[i], refused = len(d), cmp.Or(refused, err) }}
 	for _, c := range commands {
 		batch.Commands = append(batch.Commands, c)
 	}
@@ -73,7 +76,7 @@ func all[C marketplace.Command](b testing.TB, s *sqlite.Store, commands []C) []m
 	if refused != nil {
 		b.Fatal(refused)
 	}
-	ids := make([]marketplace.ID, len(commands))
+	ids := make([]core.ID, len(commands))
 	for i, n := range drafts {
 		ids[i] = began[0]
 		began = began[n:]
@@ -89,7 +92,7 @@ func repeat[T any](t T, n int) []T {
 	return ts
 }
 
-func each[C marketplace.Command](ids []marketplace.ID, command func(marketplace.ID) C) []C {
+func each[C command.Command](ids []core.ID, command func(core.ID) C) []C {
 	commands := make([]C, len(ids))
 	for i, id := range ids {
 		commands[i] = command(id)

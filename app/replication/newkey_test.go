@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 )
@@ -55,7 +55,7 @@ func TestANewKeyIsLetIn(t *testing.T) {
 			b := start(t, second, at(first, a))
 			defer stop(t, b)
 			equal(t, first, second)
-			if arrivals(t, first) != 1 {
+			if theArrivals(t, first) != 1 {
 				t.Error("what it wrote is not there")
 			}
 		})
@@ -72,7 +72,7 @@ func TestANewKeyIsLetInByBundle(t *testing.T) {
 	do(t, second, anArrival())
 	take(t, first, must(bundle(t, second, replication.Exporting{})))
 	take(t, second, must(bundle(t, first, replication.Exporting{}))) // what that made due there
-	if digest(t, first) != digest(t, second) || arrivals(t, first) != 1 {
+	if digest(t, first) != digest(t, second) || theArrivals(t, first) != 1 {
 		t.Error("they differ")
 	}
 }
@@ -121,7 +121,7 @@ func TestAJoinerKeepsItsKey(t *testing.T) {
 	defer stop(t, a)
 	second := join(t, invited(t, first, lead, at(first, a)))
 	before := second.Device()
-	if _, err := second.Reissue(t.Context()); !errors.Is(err, marketplace.ErrNotAMember) || !strings.Contains(marketplace.Sentence(err), "has not finished joining") {
+	if _, err := second.Reissue(t.Context()); !errors.Is(err, core.ErrNotAMember) || !strings.Contains(core.Sentence(err), "has not finished joining") {
 		t.Fatalf("asked for a new key: %v", err)
 	}
 	if second.Device() != before {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/identity"
@@ -71,7 +71,7 @@ const publishEvery = 10 * time.Minute
 // node.
 func (s *Service) publish(ctx context.Context) {
 	if s.alwaysOn {
-		_, err := s.store.Do(ctx, marketplace.PlaceNode{Addresses: s.node.Reached()})
+		_, err := s.store.Do(ctx, members.PlaceNode{Addresses: s.node.Reached()})
 		if err != nil && ctx.Err() == nil {
 			return // it may not write yet, or the disk is full: the next call tries again
 		}

@@ -6,7 +6,8 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -17,12 +18,12 @@ func TestInvitationsNameEachNodeOnceFirst(t *testing.T) {
 	founder := found(t)
 	var nodes []*sqlite.Store
 	for _, name := range []string{"Tom Price", "Ada Price", "Bea Moss"} { // invited by one name they would be one person
-		n := join(t, invited(t, founder, marketplace.InvitePerson{Name: name, Org: "RA2", Roles: marketplace.RoleLead}))
+		n := join(t, invited(t, founder, members.InvitePerson{Name: name, Org: "RA2", Roles: core.RoleLead}))
 		hand(t, founder, n)
 		nodes = append(nodes, n)
 	}
-	do(t, nodes[0], marketplace.PlaceNode{Addresses: []string{"one.example:7946", "10.0.0.1:7946"}})
-	do(t, nodes[1], marketplace.PlaceNode{Addresses: []string{"two.example:7946"}})
+	do(t, nodes[0], members.PlaceNode{Addresses: []string{"one.example:7946", "10.0.0.1:7946"}})
+	do(t, nodes[1], members.PlaceNode{Addresses: []string{"two.example:7946"}})
 	for _, n := range nodes {
 		hand(t, n, founder)
 	}
@@ -47,7 +48,7 @@ func TestInvitationsNameEachNodeOnceFirst(t *testing.T) {
 	if len(got) != 3 || !slices.Contains(got[:2], "10.0.0.1:7946") || !slices.Contains(got[:2], "two.example:7946") || got[2] != "one.example:7946" {
 		t.Errorf("named are %v", got)
 	}
-	do(t, founder, marketplace.RevokeDevice{Device: nodes[1].Device()})
+	do(t, founder, members.RevokeDevice{Device: nodes[1].Device()})
 	if got := names(met.Add(time.Minute)); slices.Contains(got, "two.example:7946") {
 		t.Errorf("a node that was removed is named: %v", got)
 	}

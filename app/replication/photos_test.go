@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -25,7 +25,7 @@ func TestAPhotoWaitsUntilAnotherComputerHasIt(t *testing.T) {
 	waits("the entries alone are shared", 1)
 	carry(t, owner, first, owner)
 	waits("a bundle shows the photo", 0)
-	do(t, owner, marketplace.RevokeDevice{Device: first.Device()})
+	do(t, owner, members.RevokeDevice{Device: first.Device()})
 	waits("its only holder is removed", 1)
 
 	carry(t, second, owner)
@@ -42,7 +42,7 @@ func TestAPhotoWaitsUntilAnotherComputerHasIt(t *testing.T) {
 func TestAHolderIsReplacedOnceAnotherAnswersInItsPlace(t *testing.T) {
 	owner := found(t)
 	var peers []replication.Peer
-	for i, who := range []marketplace.InvitePerson{lead, host} {
+	for i, who := range []members.InvitePerson{lead, host} {
 		when := now().Add(time.Duration(i) * time.Hour)
 		node, err := replication.Join(t.Context(), t.TempDir(), invited(t, owner, who), sqlite.Options{Now: func() time.Time { return when }})
 		if err != nil {
@@ -50,7 +50,7 @@ func TestAHolderIsReplacedOnceAnotherAnswersInItsPlace(t *testing.T) {
 		}
 		t.Cleanup(closing(t, node))
 		carry(t, node, owner, node)
-		do(t, node, marketplace.PlaceNode{Addresses: []string{"node.example:7946"}})
+		do(t, node, members.PlaceNode{Addresses: []string{"node.example:7946"}})
 		carry(t, node, owner)
 		peers = append(peers, replication.Peer{Device: [32]byte(node.Device()), Address: "node.example:7946", Seen: when})
 	}
@@ -67,7 +67,7 @@ func TestUpToDateMeansThatTheNodeHasEveryPhoto(t *testing.T) {
 		carrier, node := join(t, invited(t, owner, lead)), join(t, invited(t, owner, host))
 		carry(t, carrier, owner)
 		carry(t, node, owner, node)
-		do(t, node, marketplace.PlaceNode{Addresses: []string{"127.0.0.1:1"}})
+		do(t, node, members.PlaceNode{Addresses: []string{"127.0.0.1:1"}})
 		photo := room(t, owner)
 		carry(t, node, owner, carrier, owner) // the owner knows of a copy
 		// Without AlwaysOn it fetches nothing unasked, like a node that is too busy to have begun.

@@ -7,7 +7,8 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -31,10 +32,10 @@ func TestFilesAreReceipts(t *testing.T) {
 
 	carry(t, second, first)
 	take(t, first, old)
-	do(t, first, marketplace.SealLetter{Keys: [][32]byte{{9}}, Fields: map[marketplace.Field]string{marketplace.FieldLetterText: " "}})
+	do(t, first, members.SealLetter{Keys: [][32]byte{{9}}, Fields: map[core.Field]string{core.FieldLetterText: " "}})
 	expect.Equal(t, hasAll(), true) // neither the old file nor the letter counts
 	expect.Equal(t, deliveryOf(t, first).Route, delivery.Hand)
-	expect.Equal(t, deliveryOf(t, first).News, marketplace.InstantOf(now()))
+	expect.Equal(t, deliveryOf(t, first).News, core.InstantOf(now()))
 
 	otherHistory := map[oplog.DeviceID][]oplog.Held{
 		oplog.DeviceID(second.Device()): {{Device: oplog.DeviceID(first.Device()), Seq: deliveryOf(t, first).Latest}},

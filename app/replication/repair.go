@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // repairs is the state of Service.repair. Service.polling guards it.
@@ -61,7 +61,7 @@ func (s *Service) Health(ctx context.Context) error {
 		return err
 	}
 	if why, ok := unhealthy[s.Status().Trouble]; ok {
-		return marketplace.Errorf(marketplace.Unavailable, "%s", why)
+		return core.Errorf(core.Unavailable, "%s", why)
 	}
 	return nil
 }

@@ -5,7 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
 )
@@ -26,13 +27,13 @@ func (s *Service) reserved(id oplog.DeviceID) bool {
 // reserve finds the nodes that always have a place: each organisation's named one, and those that other organisations
 // announced last. If it cannot read them, the last result stays.
 func (s *Service) reserve(ctx context.Context) {
-	_ = s.store.WithView(ctx, func(v marketplace.View) error {
+	_ = s.store.WithView(ctx, func(v command.View) error {
 		sys, nodes := v.System(), map[oplog.DeviceID]bool{}
-		for _, n := range sys.NamedNodes(marketplace.DateOf(v.Now())) {
+		for _, n := range sys.NamedNodes(core.DateOf(v.Now())) {
 			nodes[oplog.DeviceID(n.Device)] = true
 		}
 		announced := sys.Nodes()
-		slices.SortStableFunc(announced, func(a, b marketplace.Node) int { return cmp.Compare(b.At, a.At) })
+		slices.SortStableFunc(announced, func(a, b core.Node) int { return cmp.Compare(b.At, a.At) })
 		each := map[string]int{v.Actor().Org: reservedEach}
 		for _, n := range announced {
 			if owner, _ := sys.ActorOf(n.Device); each[owner.Org] < reservedEach {

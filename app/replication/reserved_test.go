@@ -6,7 +6,8 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 )
@@ -14,16 +15,16 @@ import (
 func TestAFullNodeIsBusyExceptForOtherNodes(t *testing.T) {
 	founder := found(t)
 	computer := func(name, org string) *sqlite.Store {
-		s := join(t, invited(t, founder, marketplace.InvitePerson{Name: name, Org: org, Roles: marketplace.RoleHost}))
+		s := join(t, invited(t, founder, members.InvitePerson{Name: name, Org: org, Roles: core.RoleHost}))
 		hand(t, founder, s)
 		hand(t, s, founder)
 		return s
 	}
 	first, desktop, ours := computer("Ann Lee", "RA2"), computer("Tom Price", "RXX"), computer("Ada Price", "RA2")
 	named, announced := computer("Bea Moss", "RXX"), computer("Cal Moss", "RTP")
-	do(t, founder, marketplace.NameNode{Device: named.Device()})
+	do(t, founder, members.NameNode{Device: named.Device()})
 	for _, s := range []*sqlite.Store{announced, ours} {
-		do(t, s, marketplace.PlaceNode{Addresses: []string{"127.0.0.1:1"}})
+		do(t, s, members.PlaceNode{Addresses: []string{"127.0.0.1:1"}})
 		hand(t, s, founder)
 	}
 	run := func(s *sqlite.Store, o replication.Options) *replication.Service {

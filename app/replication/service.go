@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/identity"
@@ -78,7 +78,7 @@ type Service struct {
 
 	otherNodes atomic.Pointer[map[oplog.DeviceID]bool] // that always have a place
 
-	self      marketplace.DeviceID
+	self      core.DeviceID
 	now       func() time.Time
 	clockSet  atomic.Bool
 	caughtUp  atomic.Bool
@@ -119,13 +119,13 @@ func (s *Service) start(ctx context.Context, o Options) error {
 		return err
 	}
 	if self == nil {
-		return marketplace.Errorf(marketplace.NotAMember, "This computer has read-only access, so it cannot connect to "+
+		return core.Errorf(core.NotAMember, "This computer has read-only access, so it cannot connect to "+
 			"other computers. Ask your Settle registrar (who manages access) to invite you.")
 	}
 	if _, err := s.store.Redate(ctx); err != nil {
 		return err
 	}
-	s.self, s.readings, s.found.callers = marketplace.DeviceID(self.ID()), map[oplog.DeviceID]reading{}, map[oplog.DeviceID]time.Time{}
+	s.self, s.readings, s.found.callers = core.DeviceID(self.ID()), map[oplog.DeviceID]reading{}, map[oplog.DeviceID]time.Time{}
 	s.log, s.repairs.tried = cmp.Or(o.Logger, slog.New(slog.DiscardHandler)), time.Now()
 	// If the clock was set back, details may be owed again, and the node asks for those when it starts.
 	if err := s.store.Ripen(ctx); err != nil {
@@ -167,7 +167,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	if err != nil {
 		return err
 	}
-	config.WatchesNodes = me.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) // they are told if one stops
+	config.WatchesNodes = me.Roles.Has(core.RoleRegistrar | core.RoleCoordinator) // they are told if one stops
 	s.reserve(ctx)
 	config.Reserved = s.reserved
 	if s.status, err = Now(ctx, s.store); err != nil {
@@ -191,7 +191,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 		config.Listen, s.portTaken = "", true
 		s.node, err = gossip.Start(ctx, config)
 	case failed:
-		return marketplace.Errorf(marketplace.Unavailable, "Settle cannot accept connections at %s. "+
+		return core.Errorf(core.Unavailable, "Settle cannot accept connections at %s. "+
 			"Either another program is using that port, or the address does not belong to this computer. "+
 			"Close the other program or use another address.", config.Listen)
 	}
@@ -209,7 +209,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 func (s *Service) Outdated() bool { return s.store.Device() != s.self || s.clockSet.Load() }
 
 // Want asks the others for a photo that is not here.
-func (s *Service) Want(id marketplace.BlobID) { s.node.Want(replica.BlobID(id)) }
+func (s *Service) Want(id core.BlobID) { s.node.Want(replica.BlobID(id)) }
 
 // AddPeers adds addresses to try soon.
 func (s *Service) AddPeers(peers ...gossip.Address) { s.node.AddPeers(peers...) }

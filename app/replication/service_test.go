@@ -7,25 +7,28 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/sync/oplog"
 )
 
-func arrivals(t testing.TB, s *sqlite.Store) int {
+func theArrivals(t testing.TB, s *sqlite.Store) int {
 	t.Helper()
-	n, err := s.CountArrivals(t.Context(), marketplace.ArrivalFilter{})
+	n, err := s.CountArrivals(t.Context(), guests.ArrivalFilter{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return n
 }
 
-func anArrival() marketplace.RecordArrival {
-	return marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(now().AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+func anArrival() arrivals.RecordArrival {
+	return arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(now().AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}
 }
 
@@ -46,9 +49,9 @@ func pair(t *testing.T) (first, second *sqlite.Store, a, b *replication.Service)
 func TestAnActOnOneIsReadableOnTheOther(t *testing.T) {
 	first, second, a, b := pair(t)
 	do(t, first, anArrival())
-	eventually(t, "the other reads it", func() bool { return arrivals(t, second) == 1 })
+	eventually(t, "the other reads it", func() bool { return theArrivals(t, second) == 1 })
 	do(t, second, anArrival())
-	eventually(t, "and the other way", func() bool { return arrivals(t, first) == 2 })
+	eventually(t, "and the other way", func() bool { return theArrivals(t, first) == 2 })
 	equal(t, first, second)
 	eventually(t, "both say that all is shared", func() bool {
 		x, y := a.Status(), b.Status()
@@ -82,7 +85,7 @@ func TestAnInvitationWorksWhileTheRegistrarIsOff(t *testing.T) {
 	me, err := third.Me(t.Context())
 	expect.NoError(t, err)
 	expect.Equal(t, me.Name, "Ann Lee")
-	expect.Equal(t, me.Roles, marketplace.RoleHost)
+	expect.Equal(t, me.Roles, core.RoleHost)
 	again := start(t, registrar, at(second, b))
 	defer stop(t, again)
 	equal(t, registrar, third)
@@ -128,10 +131,10 @@ func TestAJoinerGoesOnAfterARestart(t *testing.T) {
 }
 
 // revoke removes a device.
-type revoke struct{ device marketplace.DeviceID }
+type revoke struct{ device core.DeviceID }
 
-func (c revoke) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	return []marketplace.Draft{{Subject: v.System().ID, Fact: &marketplace.MemberRevoked{Device: c.device, LastGood: v.Head(c.device)}}}, nil
+func (c revoke) Decide(v command.View) ([]core.Draft, error) {
+	return []core.Draft{{Subject: v.System().ID, Fact: &core.MemberRevoked{Device: c.device, LastGood: v.Head(c.device)}}}, nil
 }
 
 func TestARemovedDeviceIsCutOffAndTold(t *testing.T) {
@@ -145,7 +148,7 @@ func TestARemovedDeviceIsCutOffAndTold(t *testing.T) {
 		t.Error("what came later reached the removed device")
 	}
 	b.Look(t.Context())
-	if _, err := second.Arrivals(t.Context(), marketplace.ArrivalFilter{}); !errors.Is(err, visibility.ErrRemoved) {
+	if _, err := second.Arrivals(t.Context(), guests.ArrivalFilter{}); !errors.Is(err, visibility.ErrRemoved) {
 		t.Errorf("the removed device still answers queries: %v", err)
 	}
 }
@@ -189,7 +192,7 @@ func TestATakenPortLeavesDialling(t *testing.T) {
 	second := join(t, invited(t, first, lead, at(first, a)))
 	o := loopback()
 	o.Listen = a.Address()
-	if _, err := replication.Start(t.Context(), second, o); marketplace.CodeOf(err) != marketplace.Unavailable || !strings.Contains(marketplace.Sentence(err), o.Listen) {
+	if _, err := replication.Start(t.Context(), second, o); core.CodeOf(err) != core.Unavailable || !strings.Contains(core.Sentence(err), o.Listen) {
 		t.Errorf("one that is to accept others says %v", err)
 	}
 	o.Outbound = true

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 )
@@ -28,7 +28,7 @@ type Session struct {
 	service *Service // nil while another process is connected, or none can be
 	status  Status
 	peers   []gossip.Address // given while there was no service
-	wanted  []marketplace.BlobID
+	wanted  []core.BlobID
 }
 
 // Connect starts a session and returns at once. heard is called from the session's goroutine with each changed status,
@@ -79,7 +79,7 @@ func (s *Session) AddPeers(peers ...gossip.Address) {
 const maxWanted = 256
 
 // Want asks the others for a photo that is not here.
-func (s *Session) Want(id marketplace.BlobID) {
+func (s *Session) Want(id core.BlobID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
@@ -116,7 +116,7 @@ func (s *Session) begin(ctx context.Context) {
 		return
 	case err != nil:
 		now := load(s.store.Dir())
-		now.Connected, now.Problem = false, marketplace.Sentence(err)
+		now.Connected, now.Problem = false, core.Sentence(err)
 		s.report(now)
 		return
 	}

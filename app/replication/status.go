@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -49,10 +49,10 @@ type Status struct {
 	Ahead     uint64         `json:"ahead,omitzero"`      // length of a longer copy of the local log that a peer has shown
 	Peers     []Peer         `json:"peers"`
 
-	Tip         string               `json:"tip,omitzero"`          // the hash of entry Own
-	Photos      int                  `json:"photos,omitzero"`       // added here, that no other machine is known to hold
-	PhotosAlone int                  `json:"photos_alone,omitzero"` // those of them whose entries are shared
-	Clock       marketplace.ClockOff `json:"clock,omitzero"`
+	Tip         string         `json:"tip,omitzero"`          // the hash of entry Own
+	Photos      int            `json:"photos,omitzero"`       // added here, that no other machine is known to hold
+	PhotosAlone int            `json:"photos_alone,omitzero"` // those of them whose entries are shared
+	Clock       query.ClockOff `json:"clock,omitzero"`
 
 	// PhotosForNode counts the photos here that an always-on computer was offered and has not confirmed.
 	PhotosForNode int `json:"photos_for_node,omitzero"`

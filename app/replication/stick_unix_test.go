@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAStickThatIsPulledOutLeavesNoBundle(t *testing.T) {
@@ -41,8 +41,8 @@ func TestAStickThatIsPulledOutLeavesNoBundle(t *testing.T) {
 			}
 			file := filepath.Join(stick, "here.bundle")
 			_, err := replication.Export(t.Context(), s, file, replication.Exporting{Progress: pull})
-			if marketplace.CodeOf(err) != marketplace.Unavailable || marketplace.Sentence(err) != says {
-				t.Errorf("it says %q (%v)", marketplace.Sentence(err), err)
+			if core.CodeOf(err) != core.Unavailable || core.Sentence(err) != says {
+				t.Errorf("it says %q (%v)", core.Sentence(err), err)
 			}
 			for _, at := range []string{file, filepath.Join(gone, "here.bundle")} {
 				if _, err := os.Stat(at); err == nil {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
@@ -61,7 +61,7 @@ func (s *Service) notice(n gossip.Notice) {
 	case replica.PhotoHeld:
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.held = append(s.held, sqlite.OwnPhoto{ID: marketplace.BlobID(n.Blob), Holder: n.Peer})
+		s.held = append(s.held, sqlite.OwnPhoto{ID: core.BlobID(n.Blob), Holder: n.Peer})
 	case replica.PeerClock:
 		s.mu.Lock()
 		defer s.mu.Unlock()

@@ -13,7 +13,11 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/earlier"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -35,7 +39,7 @@ func callAsEarlier(t *testing.T, from *sqlite.Store, to *replication.Service) {
 	expect.Equal(t, bytes.HasSuffix(sure(io.ReadAll(conn)), []byte{0, 0, 0, 2, 4, 4}), true, "refused for its protocol")
 }
 
-func cutOff(t *testing.T, s *sqlite.Store) (all []marketplace.DeviceID) {
+func cutOff(t *testing.T, s *sqlite.Store) (all []core.DeviceID) {
 	t.Helper()
 	for _, c := range sure(s.Delivery(t.Context())).CutOff() {
 		all = append(all, c.Device)
@@ -43,13 +47,13 @@ func cutOff(t *testing.T, s *sqlite.Store) (all []marketplace.DeviceID) {
 	return all
 }
 
-func upgradeTasks(t *testing.T, s *sqlite.Store) []marketplace.Task {
+func upgradeTasks(t *testing.T, s *sqlite.Store) []command.Task {
 	t.Helper()
 	return sure(s.Agenda(t.Context(), today.Query{Kind: "upgrade_computers", Limit: 10})).Tasks
 }
 
 // admitted returns a new member's store, which holds the same as the registrar's.
-func admitted(t *testing.T, registrar *sqlite.Store, who marketplace.InvitePerson) *sqlite.Store {
+func admitted(t *testing.T, registrar *sqlite.Store, who members.InvitePerson) *sqlite.Store {
 	t.Helper()
 	service := start(t, registrar)
 	defer stop(t, service)
@@ -61,8 +65,8 @@ func admitted(t *testing.T, registrar *sqlite.Store, who marketplace.InvitePerso
 func TestTheRegistrarHearsOfComputersThatAnotherRefused(t *testing.T) {
 	registrar := found(t)
 	tom, ann := admitted(t, registrar, lead), admitted(t, registrar, host)
-	node := admitted(t, registrar, marketplace.InvitePerson{Name: "Nia Webb", Org: "RA2", Roles: marketplace.RoleHost})
-	stranger := join(t, invited(t, registrar, marketplace.InvitePerson{Name: "Sam Reed", Org: "RA2", Roles: marketplace.RoleHost}))
+	node := admitted(t, registrar, members.InvitePerson{Name: "Nia Webb", Org: "RA2", Roles: core.RoleHost})
+	stranger := join(t, invited(t, registrar, members.InvitePerson{Name: "Sam Reed", Org: "RA2", Roles: core.RoleHost}))
 	carry(t, registrar, node)
 	before := sure(node.Length(t.Context()))
 	service := start(t, node)
@@ -84,18 +88,18 @@ func TestTheRegistrarHearsOfComputersThatAnotherRefused(t *testing.T) {
 	once(t, tom, at(node, service))
 	stop(t, service)
 	carry(t, node, registrar)
-	expect.Equal(t, cutOff(t, registrar), []marketplace.DeviceID{ann.Device()}, "once Tom has upgraded")
+	expect.Equal(t, cutOff(t, registrar), []core.DeviceID{ann.Device()}, "once Tom has upgraded")
 
-	do(t, registrar, marketplace.RevokeDevice{Device: ann.Device()})
+	do(t, registrar, members.RevokeDevice{Device: ann.Device()})
 	expect.Len(t, upgradeTasks(t, registrar), 0, "once Ann’s computer has been removed")
 }
 
 func TestATransferFileOfVersion1IsImportedAndNamesItsComputer(t *testing.T) {
 	registrar := found(t)
 	tom := admitted(t, registrar, lead)
-	guest := do(t, tom, marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(now().AddDate(0, 1, 0)), Nights: 28},
-		Personal: marketplace.Personal{Given: "Ada", Family: "Osei"},
+	guest := do(t, tom, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(now().AddDate(0, 1, 0)), Nights: 28},
+		Personal: core.Personal{Given: "Ada", Family: "Osei"},
 	}).Began[0]
 	_, key, err := registrar.Identity(t.Context())
 	expect.NoError(t, err)
@@ -104,8 +108,8 @@ func TestATransferFileOfVersion1IsImportedAndNamesItsComputer(t *testing.T) {
 
 	done := take(t, registrar, file)
 	expect.Equal(t, done.IsOutdated(), true)
-	expect.Equal(t, sure(registrar.Arrivals(t.Context(), marketplace.ArrivalFilter{}))[0].Arrival, guest)
-	expect.Equal(t, cutOff(t, registrar), []marketplace.DeviceID{tom.Device()})
+	expect.Equal(t, sure(registrar.Arrivals(t.Context(), guests.ArrivalFilter{}))[0].Arrival, guest)
+	expect.Equal(t, cutOff(t, registrar), []core.DeviceID{tom.Device()})
 
 	carry(t, tom, registrar)
 	expect.Len(t, cutOff(t, registrar), 0)

@@ -9,8 +9,10 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/identity"
@@ -34,7 +36,7 @@ func found(t testing.TB) *sqlite.Store {
 
 func foundIn(t testing.TB, dir string) *sqlite.Store {
 	t.Helper()
-	f := markettest.Founding(marketplace.DateOf(now()))
+	f := markettest.Founding(core.DateOf(now()))
 	s, err := sqlite.Found(t.Context(), dir, sqlite.Founding{
 		System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap,
 	}, options)
@@ -86,7 +88,7 @@ func at(s *sqlite.Store, r *replication.Service) gossip.Address {
 }
 
 // invited is an invitation as it reads after it was handed over.
-func invited(t testing.TB, s *sqlite.Store, c marketplace.InvitePerson, reach ...gossip.Address) replication.Invitation {
+func invited(t testing.TB, s *sqlite.Store, c members.InvitePerson, reach ...gossip.Address) replication.Invitation {
 	t.Helper()
 	var addresses []identity.Address
 	for _, a := range reach {
@@ -108,8 +110,8 @@ func invited(t testing.TB, s *sqlite.Store, c marketplace.InvitePerson, reach ..
 }
 
 var (
-	lead = marketplace.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: marketplace.RoleLead}
-	host = marketplace.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: marketplace.RoleHost}
+	lead = members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}
+	host = members.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: core.RoleHost}
 )
 
 func join(t testing.TB, i replication.Invitation) *sqlite.Store {
@@ -122,7 +124,7 @@ func join(t testing.TB, i replication.Invitation) *sqlite.Store {
 	return s
 }
 
-func do(t testing.TB, s *sqlite.Store, c marketplace.Command) marketplace.Receipt {
+func do(t testing.TB, s *sqlite.Store, c command.Command) command.Receipt {
 	t.Helper()
 	r, err := s.Do(t.Context(), c)
 	expect.NoError(t, err, c)

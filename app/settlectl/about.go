@@ -3,7 +3,8 @@ package main
 import (
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // aboutCmd shows the rules that Settle applies. It needs no data folder.
@@ -30,13 +31,13 @@ type ruleOut struct {
 
 // Run lists them.
 func (c *aboutRulesCmd) Run(e *env) error {
-	today := marketplace.DateOf(e.time())
-	rules := marketplace.RulesInForce(today)
+	today := core.DateOf(e.time())
+	rules := rooms.RulesInForce(today)
 	out := make([]ruleOut, len(rules))
 	for i, r := range rules {
 		out[i] = ruleOut{
 			Rule: r.Key, About: r.About, Says: r.String(), Number: r.Number, Unit: r.Unit, Source: r.Source, Confidence: r.Confidence,
-			Checked: r.Checked.Format(time.DateOnly), Stale: marketplace.StaleNote(today, r.Key) != "",
+			Checked: r.Checked.Format(time.DateOnly), Stale: rooms.StaleNote(today, r.Key) != "",
 		}
 		if !r.From.IsZero() {
 			out[i].From = r.From.Format(time.DateOnly)
@@ -45,7 +46,7 @@ func (c *aboutRulesCmd) Run(e *env) error {
 	return e.answer(out, func(p *paper) {
 		p.f("Settle follows these rules for England. This is not legal or tax advice.\n")
 		for _, r := range rules {
-			p.f("\n%s\n  %s\n  %s\n", r.About, r, marketplace.RuleSource(today, r.Key))
+			p.f("\n%s\n  %s\n  %s\n", r.About, r, rooms.RuleSource(today, r.Key))
 		}
 	})
 }

@@ -2,7 +2,9 @@ package main
 
 import (
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -15,9 +17,9 @@ func (c *bookAcceptCmd) book(e *env, s *sqlite.Store) error {
 	if err := e.prepareToAnswer(s, id); err != nil {
 		return err
 	}
-	yes := marketplace.BookByPhone{Booking: id}
-	var plan marketplace.PhonePlan
-	err = s.WithView(e.ctx, func(v marketplace.View) (err error) {
+	yes := bookings.BookByPhone{Booking: id}
+	var plan bookings.PhonePlan
+	err = s.WithView(e.ctx, func(v command.View) (err error) {
 		plan, err = yes.Plan(v)
 		return err
 	})
@@ -47,7 +49,7 @@ func (c *bookAcceptCmd) book(e *env, s *sqlite.Store) error {
 }
 
 // tell follows a volunteer's acceptance.
-func (c *pairAcceptCmd) tell(e *env, s *sqlite.Store, pairing marketplace.ID) error {
+func (c *pairAcceptCmd) tell(e *env, s *sqlite.Store, pairing core.ID) error {
 	if !c.Told {
 		return nil
 	}
@@ -70,7 +72,7 @@ func (e *env) endCall(s *sqlite.Store, result phonecall.Result) error {
 		return nil
 	}
 	e.warn(n.ToPassOn())
-	if _, err := e.do(s, n.Told(marketplace.InstantOf(e.time()))); err != nil {
+	if _, err := e.do(s, n.Told(core.InstantOf(e.time()))); err != nil {
 		return phonecall.NotRecorded(err)
 	}
 	return nil

@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -33,23 +35,23 @@ func helpWanted(args []string) []string {
 
 // Run notes what is given, and shows all answers.
 func (c *answersCmd) Run(e *env) error {
-	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *marketplace.Journey) ([]marketplace.Command, error) {
-		record := marketplace.RecordAnswers{Arrival: j.Arrival, Texts: map[marketplace.Field]string{}}
-		for field, text := range map[marketplace.Field]*string{
-			marketplace.FieldContactBy: c.Contact, marketplace.FieldHelp: c.HelpWith, marketplace.FieldMotives: c.Motives,
-			marketplace.FieldWorries: c.Worries, marketplace.FieldCompanions: c.Companions, marketplace.FieldMatchBy: c.MatchBy,
+	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *arrivals.Journey) ([]command.Command, error) {
+		record := arrivals.RecordAnswers{Arrival: j.Arrival, Texts: map[core.Field]string{}}
+		for field, text := range map[core.Field]*string{
+			core.FieldContactBy: c.Contact, core.FieldHelp: c.HelpWith, core.FieldMotives: c.Motives,
+			core.FieldWorries: c.Worries, core.FieldCompanions: c.Companions, core.FieldMatchBy: c.MatchBy,
 		} {
 			if text != nil {
 				record.Texts[field] = *text
 			}
 		}
 		if c.Buddy != nil {
-			record.Buddy = enumByName(*c.Buddy, marketplace.WishNo)
+			record.Buddy = enumByName(*c.Buddy, core.WishNo)
 		} else if len(record.Texts) == 0 {
 			return nil, nil
 		}
-		return []marketplace.Command{record}, nil
-	}, func(j *marketplace.Journey) error {
+		return []command.Command{record}, nil
+	}, func(j *arrivals.Journey) error {
 		if !j.MayTick {
 			e.say("You can only see whether they want a buddy. Only leads at %s and the person giving pastoral support can "+
 				"see the other answers.", j.Org)
@@ -62,9 +64,9 @@ func (c *answersCmd) Run(e *env) error {
 		}
 		a := j.Answers
 		out := map[string]any{"arrival": idText(j.Arrival), "buddy": a.Buddy.String(), "help": list(a.Help())}
-		for name, field := range map[string]marketplace.Field{
-			"contact": marketplace.FieldContactBy, "motives": marketplace.FieldMotives, "worries": marketplace.FieldWorries, "companions": marketplace.FieldCompanions,
-			"match_by": marketplace.FieldMatchBy,
+		for name, field := range map[string]core.Field{
+			"contact": core.FieldContactBy, "motives": core.FieldMotives, "worries": core.FieldWorries, "companions": core.FieldCompanions,
+			"match_by": core.FieldMatchBy,
 		} {
 			out[name] = a.Texts[field]
 		}

@@ -4,7 +4,8 @@ import (
 	"cmp"
 
 	"settle.example/settle/app/internal/appeal"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -21,14 +22,14 @@ func (c *appealCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		a, err := appeal.Read(e.ctx, s, ref, me)
 		if err != nil {
 			return err
 		}
 		a.Area, a.Phone = cmp.Or(c.Area, a.Area), c.Phone
 		if a.Mailbox == "" {
-			return marketplace.Errorf(marketplace.Refused, "The appeal needs a mailbox for offers. Run settlectl words mailbox --set ADDRESS first.")
+			return core.Errorf(core.Refused, "The appeal needs a mailbox for offers. Run settlectl words mailbox --set ADDRESS first.")
 		}
 		write, err := a.Writer(c.Out)
 		if err != nil {

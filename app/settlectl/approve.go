@@ -7,18 +7,19 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // approveCmd records checks of hosts and volunteers.
 type approveCmd struct {
-	People   []string         `arg:"" name:"person" help:"The IDs of the hosts or volunteers. You can enter just the first 6 characters."`
-	Checks   []string         `required:"" placeholder:"CHECK" help:"The checks that were made, separated by commas: ${checks}."`
-	On       marketplace.Date `year:"past" xor:"on" placeholder:"DATE" help:"The date the checks were made. Default: today."`
-	Room     string           `placeholder:"ROOM" help:"A room in the home that was seen. Default: every home that the host has now."`
-	Withdraw bool             `xor:"on" help:"Withdraw these checks, if they were recorded by mistake."`
+	People   []string  `arg:"" name:"person" help:"The IDs of the hosts or volunteers. You can enter just the first 6 characters."`
+	Checks   []string  `required:"" placeholder:"CHECK" help:"The checks that were made, separated by commas: ${checks}."`
+	On       core.Date `year:"past" xor:"on" placeholder:"DATE" help:"The date the checks were made. Default: today."`
+	Room     string    `placeholder:"ROOM" help:"A room in the home that was seen. Default: every home that the host has now."`
+	Withdraw bool      `xor:"on" help:"Withdraw these checks, if they were recorded by mistake."`
 }
 
 // Run records them and prints where each person now stands.
@@ -30,7 +31,7 @@ func (c *approveCmd) Run(e *env) error {
 	if c.Room != "" && (len(c.People) > 1 || checks&safety.CheckHome == 0) {
 		return usageError{errors.New("use --room with one person and the home check")}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) (err error) {
+	return e.with(func(s *sqlite.Store, me command.Me) (err error) {
 		approve := safety.Approve{Checks: checks, On: c.On, Withdraw: c.Withdraw}
 		if approve.People, err = resolveEach(s, c.People, e.person); err != nil {
 			return err
@@ -67,7 +68,7 @@ type approvalsCmd struct {
 
 // Run changes the policy where asked to, and lists the approvals.
 func (c *approvalsCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		if err := c.setPolicy(e, s); err != nil {
 			return err
 		}
@@ -132,9 +133,9 @@ type approvalOut struct {
 }
 
 type checkOut struct {
-	Check   string           `json:"check"`
-	On      marketplace.Date `json:"on"`
-	Outcode string           `json:"outcode,omitempty"`
+	Check   string    `json:"check"`
+	On      core.Date `json:"on"`
+	Outcode string    `json:"outcode,omitempty"`
 }
 
 func approvalsOut(all []safety.Approval, policy safety.Policy) []approvalOut {
@@ -168,7 +169,7 @@ func showPolicy(p *paper, policy safety.Policy) {
 		"Checks for drivers", codes(policy.Driver))
 }
 
-func showApprovals(p *paper, all []safety.Approval, me marketplace.Me) {
+func showApprovals(p *paper, all []safety.Approval, me command.Me) {
 	var rows [][]string
 	for _, a := range all {
 		progress := a.Progress()

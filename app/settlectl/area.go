@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -25,13 +27,13 @@ type areaShowCmd struct {
 
 // Run shows the area.
 func (c *areaShowCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error { return e.answerArea(s, c.Postcode) })
+	return e.with(func(s *sqlite.Store, _ command.Me) error { return e.answerArea(s, c.Postcode) })
 }
 
 func (e *env) answerArea(s *sqlite.Store, postcode string) error {
 	outcode, ok := assets.Outcode(postcode)
 	if !ok {
-		return marketplace.Errorf(marketplace.Invalid, "Enter a full postcode, or just the first part, like LS9.")
+		return core.Errorf(core.Invalid, "Enter a full postcode, or just the first part, like LS9.")
 	}
 	ref, err := s.Reference(e.ctx)
 	if err != nil {
@@ -47,15 +49,15 @@ func (e *env) answerArea(s *sqlite.Store, postcode string) error {
 	}
 	limit, _, ok := policy.Limit(area)
 	if !ok {
-		return marketplace.Errorf(marketplace.Refused,
+		return core.Errorf(core.Refused,
 			"%s is in the %s rental area, which has no rent cap yet. A coordinator can add one with settlectl cap set --all-areas.", outcode, line(area))
 	}
 	e.warn(warning)
 	return e.answer(struct {
-		Outcode string            `json:"outcode"`
-		Area    string            `json:"area"`
-		CapWeek marketplace.Pence `json:"cap_week_pence"`
-		Check   bool              `json:"check"`
+		Outcode string     `json:"outcode"`
+		Area    string     `json:"area"`
+		CapWeek core.Pence `json:"cap_week_pence"`
+		Check   bool       `json:"check"`
 	}{outcode, area, limit, warning != ""}, func(p *paper) {
 		p.f("The rental area for %s is %s. The rent cap is %s, not including bills.\n", outcode, line(area), limit.Week())
 	})
@@ -80,7 +82,7 @@ func (c *areaSetCmd) Run(e *env) error {
 	if c.BuiltIn != (strings.TrimSpace(c.Area) == "") {
 		return usageError{errors.New("enter either a rental area or --built-in")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		if _, err := e.do(s, region.SetArea{Postcode: c.Postcode, Area: c.Area}); err != nil {
 			return err
 		}
@@ -96,18 +98,18 @@ func (c *areaSetCmd) Run(e *env) error {
 type areaCheckCmd struct{}
 
 type mismatchOut struct {
-	Room     marketplace.ID    `json:"room"`
-	Title    string            `json:"title"`
-	Outcode  string            `json:"outcode"`
-	Area     string            `json:"area"`
-	Expected string            `json:"expected_area"`
-	Week     marketplace.Pence `json:"rent_week_pence"`
-	OverCap  bool              `json:"over_expected_cap"`
+	Room     core.ID    `json:"room"`
+	Title    string     `json:"title"`
+	Outcode  string     `json:"outcode"`
+	Area     string     `json:"area"`
+	Expected string     `json:"expected_area"`
+	Week     core.Pence `json:"rent_week_pence"`
+	OverCap  bool       `json:"over_expected_cap"`
 }
 
 // Run lists the rooms.
 func (c *areaCheckCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		all, err := s.AreaMismatches(e.ctx)
 		if err != nil {
 			return err
@@ -136,12 +138,12 @@ type mismatchArg struct {
 
 // with passes the chosen rooms to f.
 func (a mismatchArg) with(e *env, f func(*sqlite.Store, []region.Mismatch) error) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		all, err := s.AreaMismatches(e.ctx)
 		if err != nil {
 			return err
 		}
-		var room marketplace.ID
+		var room core.ID
 		outcode, _ := assets.Outcode(a.Rooms)
 		if !strings.EqualFold(outcode, a.Rooms) {
 			outcode = ""
@@ -156,7 +158,7 @@ func (a mismatchArg) with(e *env, f func(*sqlite.Store, []region.Mismatch) error
 			}
 		}
 		if len(chosen) == 0 {
-			return marketplace.Errorf(marketplace.NotFound, "No rooms need checking for %q. Run settlectl area check to "+
+			return core.Errorf(core.NotFound, "No rooms need checking for %q. Run settlectl area check to "+
 				"see which rooms do.", clip(a.Rooms))
 		}
 		return f(s, chosen)
@@ -189,7 +191,7 @@ func (c *areaMoveCmd) Run(e *env) error {
 		for _, m := range chosen {
 			total += len(m.Rooms)
 			move := m.Move(func(r region.Room, err error) {
-				refusals = append(refusals, short(r.ID)+": "+marketplace.Sentence(err))
+				refusals = append(refusals, short(r.ID)+": "+core.Sentence(err))
 			})
 			if _, err := e.do(s, move); err != nil {
 				return err
@@ -207,13 +209,13 @@ func (c *areaMoveCmd) Run(e *env) error {
 
 type listingAreaCmd struct {
 	roomArg
-	Area string            `help:"The rental area. Default: the area for the postcode."`
-	Rent marketplace.Pence `placeholder:"AMOUNT" help:"A new weekly rent, such as £75, if the current rent is over that area's cap."`
+	Area string     `help:"The rental area. Default: the area for the postcode."`
+	Rent core.Pence `placeholder:"AMOUNT" help:"A new weekly rent, such as £75, if the current rent is over that area's cap."`
 }
 
 // Run changes a room's rental area.
 func (c *listingAreaCmd) Run(e *env) error {
-	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+	return e.withReference(func(s *sqlite.Store, _ command.Me, ref *assets.Reference) error {
 		id, err := e.room(s, c.Room)
 		if err != nil {
 			return err
@@ -226,7 +228,7 @@ func (c *listingAreaCmd) Run(e *env) error {
 		if room.Facts.Area, warning, err = region.AreaFor(ref, room.Facts.Outcode, c.Area); err != nil {
 			return err
 		}
-		if _, err := e.do(s, marketplace.ChangeRoom{Room: id, Facts: room.Facts, Week: c.Rent}); err != nil {
+		if _, err := e.do(s, rooms.ChangeRoom{Room: id, Facts: room.Facts, Week: c.Rent}); err != nil {
 			return err
 		}
 		e.warn(warning)

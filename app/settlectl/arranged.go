@@ -5,62 +5,64 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // arrangedCmd records an arrangement made outside Settle.
 type arrangedCmd struct {
-	Arrival    string           `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
-	What       string           `arg:"" enum:"bed,pickup,dates,buddy,mentor" help:"What has been arranged: bed, pickup, dates, buddy or mentor. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
-	From       marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
-	To         marketplace.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
-	Address    string           `placeholder:"TEXT" help:"For a bed, its address and any phone number. This is encrypted, and is shown in the arrival pack."`
-	Taxi       *string          `placeholder:"TEXT" help:"For a pickup, the name of the taxi firm. This is encrypted, and is shown in the arrival pack."`
-	TaxiPhone  *string          `placeholder:"TEXT" help:"For a pickup, the taxi's phone number."`
-	TaxiFare   *string          `placeholder:"TEXT" help:"For a pickup, who pays for the taxi, such as 'The trust'."`
-	MetBy      string           `placeholder:"NAME" help:"For a pickup, the colleague who will meet them, or 'nobody' if they will make their own way. This is encrypted, and is shown in the arrival pack."`
-	MetByPhone string           `placeholder:"TEXT" help:"With --met-by, the colleague's phone number."`
-	Name       string           `placeholder:"NAME" help:"For a buddy or mentor, their name. This is encrypted, and is not shown in the arrival pack."`
-	Phone      string           `placeholder:"TEXT" help:"With --name, their phone number."`
-	Add        bool             `help:"Add the named buddy or mentor as a volunteer."`
-	Confirm    bool             `help:"Match the named buddy or mentor with this person, once they are added and approved."`
-	Undo       bool             `help:"Remove the record of this arrangement, including who was to meet them."`
-	Only       string           `placeholder:"ID" help:"With --undo, remove only the arrangement whose ID a task gives."`
+	Arrival    string    `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
+	What       string    `arg:"" enum:"bed,pickup,dates,buddy,mentor" help:"What has been arranged: bed, pickup, dates, buddy or mentor. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
+	From       core.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
+	To         core.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
+	Address    string    `placeholder:"TEXT" help:"For a bed, its address and any phone number. This is encrypted, and is shown in the arrival pack."`
+	Taxi       *string   `placeholder:"TEXT" help:"For a pickup, the name of the taxi firm. This is encrypted, and is shown in the arrival pack."`
+	TaxiPhone  *string   `placeholder:"TEXT" help:"For a pickup, the taxi's phone number."`
+	TaxiFare   *string   `placeholder:"TEXT" help:"For a pickup, who pays for the taxi, such as 'The trust'."`
+	MetBy      string    `placeholder:"NAME" help:"For a pickup, the colleague who will meet them, or 'nobody' if they will make their own way. This is encrypted, and is shown in the arrival pack."`
+	MetByPhone string    `placeholder:"TEXT" help:"With --met-by, the colleague's phone number."`
+	Name       string    `placeholder:"NAME" help:"For a buddy or mentor, their name. This is encrypted, and is not shown in the arrival pack."`
+	Phone      string    `placeholder:"TEXT" help:"With --name, their phone number."`
+	Add        bool      `help:"Add the named buddy or mentor as a volunteer."`
+	Confirm    bool      `help:"Match the named buddy or mentor with this person, once they are added and approved."`
+	Undo       bool      `help:"Remove the record of this arrangement, including who was to meet them."`
+	Only       string    `placeholder:"ID" help:"With --undo, remove only the arrangement whose ID a task gives."`
 }
 
-var arrangedWords = map[marketplace.GapKind]string{marketplace.GapBed: "bed", marketplace.GapPickup: "pickup", marketplace.GapAstray: "dates"}
+var arrangedWords = map[core.GapKind]string{core.GapBed: "bed", core.GapPickup: "pickup", core.GapAstray: "dates"}
 
 // chosen returns the arrangement that --only names, or zero for all.
-func (c *arrangedCmd) chosen(e *env, s *sqlite.Store, arrival marketplace.ID) (said marketplace.Ref, err error) {
+func (c *arrangedCmd) chosen(e *env, s *sqlite.Store, arrival core.ID) (said core.Ref, err error) {
 	if c.Only == "" {
 		return said, nil
 	}
-	err = s.WithView(e.ctx, func(v marketplace.View) error {
+	err = s.WithView(e.ctx, func(v command.View) error {
 		a, err := v.Arrival(arrival)
 		if err != nil {
 			return err
 		}
 		for _, x := range a.Arranged {
-			if short(marketplace.SubjectOf(x.Said)) == c.Only {
+			if short(core.SubjectOf(x.Said)) == c.Only {
 				said = x.Said
 				return nil
 			}
 		}
-		return marketplace.Errorf(marketplace.NotFound, "This person has no arrangement with that ID. Check their tasks again.")
+		return core.Errorf(core.NotFound, "This person has no arrangement with that ID. Check their tasks again.")
 	})
 	return said, err
 }
 
 // runForHelper names a buddy or mentor, or takes one of the steps that follow.
-func (c *arrangedCmd) runForHelper(e *env, kind marketplace.OfferKind) error {
+func (c *arrangedCmd) runForHelper(e *env, kind core.OfferKind) error {
 	chosen := slices.DeleteFunc([]bool{c.Name != "", c.Add, c.Confirm, c.Undo}, func(on bool) bool { return !on })
 	others := arrangedCmd{Arrival: c.Arrival, What: c.What, Name: c.Name, Phone: known(c.Name != "", c.Phone), Add: c.Add, Confirm: c.Confirm, Undo: c.Undo}
 	if len(chosen) != 1 || *c != others {
 		return usageError{errors.New("for a buddy or mentor, use only one of --name (with --phone), --add, --confirm and --undo")}
 	}
-	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
-		var command marketplace.Command = namedhelp.Note{Guest: id, Kind: kind, Name: c.Name, Phone: c.Phone}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
+		var command command.Command = namedhelp.Note{Guest: id, Kind: kind, Name: c.Name, Phone: c.Phone}
 		if c.Add {
 			command = namedhelp.Add{Guest: id, Kind: kind}
 		} else if c.Confirm {
@@ -75,7 +77,7 @@ func (c *arrangedCmd) runForHelper(e *env, kind marketplace.OfferKind) error {
 
 // Run records it and shows the arrival.
 func (c *arrangedCmd) Run(e *env) error {
-	if kind, err := marketplace.ParseOfferKind(c.What); err == nil && slices.Contains(marketplace.NamedKinds, kind) {
+	if kind, err := core.ParseOfferKind(c.What); err == nil && slices.Contains(arrivals.NamedKinds, kind) {
 		return c.runForHelper(e, kind)
 	}
 	if c.Name+c.Phone != "" || c.Add || c.Confirm {
@@ -88,52 +90,52 @@ func (c *arrangedCmd) runForGap(e *env) error {
 	if c.Only != "" && !c.Undo {
 		return usageError{errors.New("--only needs --undo")}
 	}
-	var gap marketplace.GapKind
+	var gap core.GapKind
 	for kind, word := range arrangedWords {
 		if word == c.What {
 			gap = kind
 		}
 	}
 	taxi := c.Taxi != nil || c.TaxiPhone != nil || c.TaxiFare != nil
-	if taxi && (gap != marketplace.GapPickup || c.Undo) {
+	if taxi && (gap != core.GapPickup || c.Undo) {
 		return usageError{errors.New("use --taxi, --taxi-phone and --taxi-fare only when you record a pickup")}
 	}
-	if c.MetBy != "" && (gap != marketplace.GapPickup || c.Undo || taxi) {
+	if c.MetBy != "" && (gap != core.GapPickup || c.Undo || taxi) {
 		return usageError{errors.New("use --met-by only when you record a pickup without a taxi")}
 	}
 	if c.MetByPhone != "" && c.MetBy == "" {
 		return usageError{errors.New("--met-by-phone needs --met-by")}
 	}
-	if c.Address != "" && (gap != marketplace.GapBed || c.Undo) {
+	if c.Address != "" && (gap != core.GapBed || c.Undo) {
 		return usageError{errors.New("use --address only when you record a bed")}
 	}
-	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
-		var command marketplace.Command = marketplace.Arrange{Arrival: id, Gap: gap, Nights: marketplace.Range{From: c.From, To: c.To}, Address: c.Address}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
+		var theCommand command.Command = arrivals.Arrange{Arrival: id, Gap: gap, Nights: core.Range{From: c.From, To: c.To}, Address: c.Address}
 		if c.Undo {
 			said, err := c.chosen(e, s, id)
 			if err != nil {
 				return err
 			}
-			command = marketplace.Unarrange{Arrival: id, Gap: gap, Said: said}
+			theCommand = arrivals.Unarrange{Arrival: id, Gap: gap, Said: said}
 		}
 		if taxi || c.MetBy != "" {
-			command = marketplace.Batch{Commands: []marketplace.Command{command, marketplace.EditPersonal{Arrival: id, Edit: c.setPickup}}}
-		} else if c.Undo && gap == marketplace.GapPickup {
-			command = marketplace.Batch{Commands: []marketplace.Command{command, marketplace.RemoveTaxi(id)}}
+			theCommand = command.Batch{Commands: []command.Command{theCommand, arrivals.EditPersonal{Arrival: id, Edit: c.setPickup}}}
+		} else if c.Undo && gap == core.GapPickup {
+			theCommand = command.Batch{Commands: []command.Command{theCommand, arrivals.RemoveTaxi(id)}}
 		}
-		if _, err := e.do(s, command); err != nil {
+		if _, err := e.do(s, theCommand); err != nil {
 			return err
 		}
-		if gap == marketplace.GapBed && !c.Undo && c.Address == "" {
+		if gap == core.GapBed && !c.Undo && c.Address == "" {
 			e.say("To put the address in their pack, run this command again with --address. The address is encrypted.")
 		}
 		return e.showArrival(s, id)
 	})
 }
 
-func (c *arrangedCmd) setPickup(p *marketplace.Personal) {
+func (c *arrangedCmd) setPickup(p *core.Personal) {
 	if c.MetBy != "" {
-		p.SetPickup(marketplace.Personal{MetBy: c.MetBy, MetByPhone: c.MetByPhone})
+		p.SetPickup(core.Personal{MetBy: c.MetBy, MetByPhone: c.MetByPhone})
 		return
 	}
 	p.MetBy, p.MetByPhone = "", ""

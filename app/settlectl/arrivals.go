@@ -9,7 +9,10 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/travel"
 	"settle.example/settle/marketplace/visibility"
@@ -17,43 +20,43 @@ import (
 
 // arrivalsCmd lists arrivals.
 type arrivalsCmd struct {
-	Org        organisation     `placeholder:"TRUST" help:"Only show arrivals at this organisation."`
-	From       marketplace.Date `placeholder:"DATE" help:"Only show people who land on or after this date."`
-	To         marketplace.Date `placeholder:"DATE" help:"Only show people who land before this date."`
-	WithoutBed bool             `help:"Only show people who do not have a bed."`
-	Closed     bool             `help:"Include closed arrivals."`
-	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias (the label shown instead of their name) contains these words, or who have this phone number or email address."`
-	Lead       string           `placeholder:"PERSON" help:"Only show people who have this recruitment lead. Use an ID from settlectl members."`
-	Manager    string           `placeholder:"WORDS" help:"Only show people whose manager's name contains these words."`
+	Org        organisation `placeholder:"TRUST" help:"Only show arrivals at this organisation."`
+	From       core.Date    `placeholder:"DATE" help:"Only show people who land on or after this date."`
+	To         core.Date    `placeholder:"DATE" help:"Only show people who land before this date."`
+	WithoutBed bool         `help:"Only show people who do not have a bed."`
+	Closed     bool         `help:"Include closed arrivals."`
+	Text       string       `placeholder:"WORDS" help:"Only show people whose name or alias (the label shown instead of their name) contains these words, or who have this phone number or email address."`
+	Lead       string       `placeholder:"PERSON" help:"Only show people who have this recruitment lead. Use an ID from settlectl members."`
+	Manager    string       `placeholder:"WORDS" help:"Only show people whose manager's name contains these words."`
 	paging
 	listFlag
 }
 
 // arrivalOut is an arrival in a list.
 type arrivalOut struct {
-	Arrival  string            `json:"arrival"`
-	Name     string            `json:"name"`
-	Alias    string            `json:"alias"`
-	Org      string            `json:"org"`
-	Site     string            `json:"site,omitempty"`
-	Group    string            `json:"staff_group"`
-	Route    string            `json:"route"`
-	At       string            `json:"arrives_at"`
-	NoTime   bool              `json:"time_not_known,omitempty"` // only the date of At counts
-	Airport  string            `json:"airport,omitempty"`
-	Nights   int               `json:"nights_wanted"`
-	Needs    []string          `json:"needs"`
-	People   int               `json:"people"` // who need a bed, with family
-	Budget   marketplace.Pence `json:"budget_week_pence,omitempty"`
-	Closed   bool              `json:"closed"`
-	Booking  string            `json:"booking,omitempty"`
-	Bed      string            `json:"bed_state,omitempty"`
-	Room     string            `json:"room,omitempty"`
-	Title    string            `json:"room_title,omitempty"`
-	Ref      string            `json:"ref,omitempty"`
-	JoinedTo string            `json:"joined_to,omitempty"`
-	Problems []string          `json:"problems,omitempty"` // what the plan lacks
-	Ready    *bool             `json:"ready_to_travel,omitempty"`
+	Arrival  string     `json:"arrival"`
+	Name     string     `json:"name"`
+	Alias    string     `json:"alias"`
+	Org      string     `json:"org"`
+	Site     string     `json:"site,omitempty"`
+	Group    string     `json:"staff_group"`
+	Route    string     `json:"route"`
+	At       string     `json:"arrives_at"`
+	NoTime   bool       `json:"time_not_known,omitempty"` // only the date of At counts
+	Airport  string     `json:"airport,omitempty"`
+	Nights   int        `json:"nights_wanted"`
+	Needs    []string   `json:"needs"`
+	People   int        `json:"people"` // who need a bed, with family
+	Budget   core.Pence `json:"budget_week_pence,omitempty"`
+	Closed   bool       `json:"closed"`
+	Booking  string     `json:"booking,omitempty"`
+	Bed      string     `json:"bed_state,omitempty"`
+	Room     string     `json:"room,omitempty"`
+	Title    string     `json:"room_title,omitempty"`
+	Ref      string     `json:"ref,omitempty"`
+	JoinedTo string     `json:"joined_to,omitempty"`
+	Problems []string   `json:"problems,omitempty"` // what the plan lacks
+	Ready    *bool      `json:"ready_to_travel,omitempty"`
 }
 
 // isReady returns nil if the check does not apply.
@@ -64,17 +67,17 @@ func isReady(c travel.Check) *bool {
 	return new(c.IsReady())
 }
 
-func arrivalRow(r *marketplace.ArrivalRow) arrivalOut {
+func arrivalRow(r *guests.ArrivalRow) arrivalOut {
 	o := arrivalOut{
 		Arrival: r.Arrival.String(), Name: r.Name, Alias: r.Alias, Org: r.Org, Site: r.Site, Group: r.Group, Route: r.Route.String(), At: landing(r.At),
 		Airport: r.Airport, Nights: r.Nights, Needs: list(r.Needs.Names()), Budget: r.Budget, Closed: r.Closed, Booking: idText(r.Booking),
 		Room: idText(r.BedRoom), Title: r.BedTitle, Ref: r.Ref, People: r.Needs.Heads(1), JoinedTo: idText(r.JoinedTo),
 	}
-	o.NoTime = marketplace.MayLackTime(r.At)
+	o.NoTime = core.MayLackTime(r.At)
 	if !r.Booking.IsZero() {
 		o.Bed = r.BedState.String()
 	}
-	for _, g := range []marketplace.Gap{r.BedGap, r.PickupGap} {
+	for _, g := range []command.Gap{r.BedGap, r.PickupGap} {
 		if g.Kind != 0 {
 			o.Problems = append(o.Problems, g.Label())
 		}
@@ -83,17 +86,17 @@ func arrivalRow(r *marketplace.ArrivalRow) arrivalOut {
 }
 
 // landing formats a landing for JSON, without the second that marks a real midday.
-func landing(at marketplace.Instant) string {
-	if marketplace.MayLackTime(at - 1) {
+func landing(at core.Instant) string {
+	if core.MayLackTime(at - 1) {
 		at--
 	}
 	return instant(at)
 }
 
 // bedWords describes the state of an arrival's bed.
-func bedWords(r *marketplace.ArrivalRow) string {
+func bedWords(r *guests.ArrivalRow) string {
 	switch {
-	case r.BedGap.Kind != 0 && r.BedState != marketplace.StateRequested:
+	case r.BedGap.Kind != 0 && r.BedState != core.StateRequested:
 		return r.BedGap.Words()
 	case r.OwnHome:
 		return "Not needed (own home)"
@@ -109,8 +112,8 @@ const arrivalHeadings = "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BE
 
 // Run lists them.
 func (c *arrivalsCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		f := marketplace.ArrivalFilter{Org: string(c.Org), From: c.From, To: c.To, WithoutBed: c.WithoutBed, Closed: c.Closed, Text: c.Text, Manager: c.Manager}
+	return e.with(func(s *sqlite.Store, me command.Me) error {
+		f := guests.ArrivalFilter{Org: string(c.Org), From: c.From, To: c.To, WithoutBed: c.WithoutBed, Closed: c.Closed, Text: c.Text, Manager: c.Manager}
 		if c.Lead != "" {
 			lead, err := e.person(s, c.Lead)
 			if err != nil {
@@ -118,7 +121,7 @@ func (c *arrivalsCmd) Run(e *env) error {
 			}
 			f.Lead = lead
 		}
-		rows, err := pages(c.Limit, c.Offset, func(limit, offset int) ([]marketplace.ArrivalRow, error) {
+		rows, err := pages(c.Limit, c.Offset, func(limit, offset int) ([]guests.ArrivalRow, error) {
 			f.Limit, f.Offset = limit, offset
 			return s.Arrivals(e.ctx, f)
 		})
@@ -144,7 +147,7 @@ func (c *arrivalsCmd) Run(e *env) error {
 		var cells [][]string
 		for i := range rows {
 			r := &rows[i]
-			cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, marketplace.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle, ready[i]})
+			cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, core.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle, ready[i]})
 		}
 		if err := c.saveArrivals(e, rows, cells); err != nil {
 			return err
@@ -161,7 +164,7 @@ type arrivalCmd struct {
 
 	WomensRoom *string `enum:"yes,no,unknown" placeholder:"ANSWER" help:"Record whether they can have a room for women: yes, no or unknown. The answer is encrypted."`
 
-	AlreadyInUK marketplace.Date `name:"already-in-uk" placeholder:"DATE" help:"Record that they are already in the UK, and start work on this date. This removes any flight."`
+	AlreadyInUK core.Date `name:"already-in-uk" placeholder:"DATE" help:"Record that they are already in the UK, and start work on this date. This removes any flight."`
 
 	GivenName  *string `placeholder:"NAME" help:"Correct their given name."`
 	FamilyName *string `placeholder:"NAME" help:"Correct their family name."`
@@ -204,19 +207,19 @@ type arrivalDetailOut struct {
 // Run shows it.
 func (c *arrivalCmd) Run(e *env) error {
 	if c.Email != nil {
-		*c.Email = marketplace.BareEmail(*c.Email)
-		if _, err := marketplace.CheckEmail(*c.Email); err != nil {
+		*c.Email = command.BareEmail(*c.Email)
+		if _, err := command.CheckEmail(*c.Email); err != nil {
 			return err
 		}
 	}
-	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) (err error) {
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id core.ID) (err error) {
 		if c.SameAs != "" {
 			if id, err = e.join(s, id, c.SameAs); err != nil {
 				return err
 			}
 		}
 		if cmp.Or(c.Wish, c.WomensRoom, c.GivenName, c.FamilyName, c.Email, c.Phone) != nil {
-			if _, err = e.do(s, marketplace.EditPersonal{Arrival: id, Edit: c.edit}); err != nil {
+			if _, err = e.do(s, arrivals.EditPersonal{Arrival: id, Edit: c.edit}); err != nil {
 				return err
 			}
 		}
@@ -229,7 +232,7 @@ func (c *arrivalCmd) Run(e *env) error {
 	})
 }
 
-func (c *arrivalCmd) edit(p *marketplace.Personal) {
+func (c *arrivalCmd) edit(p *core.Personal) {
 	p.Given = *cmp.Or(c.GivenName, &p.Given)
 	p.Family = *cmp.Or(c.FamilyName, &p.Family)
 	p.Email = *cmp.Or(c.Email, &p.Email)
@@ -240,7 +243,7 @@ func (c *arrivalCmd) edit(p *marketplace.Personal) {
 	}
 }
 
-func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
+func (e *env) showArrival(s *sqlite.Store, id core.ID) error {
 	d, err := s.ArrivalDetail(e.ctx, id)
 	if err != nil {
 		return err
@@ -257,11 +260,11 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	if err != nil {
 		return err
 	}
-	starters, err := s.Starters(e.ctx, []marketplace.ID{id})
+	starters, err := s.Starters(e.ctx, []core.ID{id})
 	if err != nil {
 		return err
 	}
-	comes, when := "Lands", marketplace.LandingInFull(d.At)
+	comes, when := "Lands", core.LandingInFull(d.At)
 	if starters[id].InUK {
 		comes, when = resident.Label, "Expected on "+d.At.Date().Long()
 	}
@@ -282,7 +285,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	}
 	out.Ready, out.ToTravel = isReady(check), check.Codes()
 	if d.OwnHome && !d.Home.From.IsZero() {
-		d.Arranged = append(d.Arranged, marketplace.Arrangement{Gap: marketplace.GapBed, Days: marketplace.Range{From: d.Home.From}})
+		d.Arranged = append(d.Arranged, core.Arrangement{Gap: core.GapBed, Days: core.Range{From: d.Home.From}})
 	}
 	for _, a := range d.Arranged {
 		out.Arranged = append(out.Arranged, d.ArrangedWords(a))
@@ -330,7 +333,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 }
 
 // sayWhichArrivals explains a short list to someone who does not see every arrival.
-func (e *env) sayWhichArrivals(me marketplace.Me) {
+func (e *env) sayWhichArrivals(me command.Me) {
 	if !e.json && !visibility.Arrivals.OpenTo(me.Roles) {
 		e.say("You can only see the people you give pastoral support to.")
 	}

@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/asplanned"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // plannedFlags choose what happened as planned.
@@ -39,11 +41,11 @@ type plannedOut struct {
 	Recorded bool           `json:"recorded"`
 }
 
-func (c *plannedFlags) run(e *env, kind asplanned.Kind, command string) error {
+func (c *plannedFlags) run(e *env, kind asplanned.Kind, theCommand string) error {
 	if c.All && len(c.IDs) > 0 || c.Undo && len(c.IDs) == 0 {
 		return usageError{errors.New("give IDs with --undo, and none with --all")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		if c.Undo {
 			return c.undo(e, s, kind)
 		}
@@ -55,7 +57,7 @@ func (c *plannedFlags) run(e *env, kind asplanned.Kind, command string) error {
 		if err != nil {
 			return err
 		}
-		due, err := asplanned.Due(e.ctx, s, kind, only, marketplace.InstantOf(e.time()))
+		due, err := asplanned.Due(e.ctx, s, kind, only, core.InstantOf(e.time()))
 		if err != nil {
 			return err
 		}
@@ -72,7 +74,7 @@ func (c *plannedFlags) run(e *env, kind asplanned.Kind, command string) error {
 				return err
 			}
 		}
-		return e.answer(out, func(p *paper) { printPlanned(p, out, asplanned.Count(chosen), command) })
+		return e.answer(out, func(p *paper) { printPlanned(p, out, asplanned.Count(chosen), theCommand) })
 	})
 }
 
@@ -99,13 +101,13 @@ func printPlanned(p *paper, all []plannedOut, count, command string) {
 	}
 }
 
-func (e *env) plannedIDs(s *sqlite.Store, typed []string) (all []marketplace.ID, _ error) {
+func (e *env) plannedIDs(s *sqlite.Store, typed []string) (all []core.ID, _ error) {
 	for _, text := range typed {
 		id, err := e.booking(s, text)
-		if marketplace.CodeOf(err) == marketplace.NotFound {
+		if core.CodeOf(err) == core.NotFound {
 			id, err = e.pairing(s, text)
 		}
-		if marketplace.CodeOf(err) == marketplace.NotFound {
+		if core.CodeOf(err) == core.NotFound {
 			id, err = e.arrival(s, text)
 		}
 		if err != nil {
@@ -123,7 +125,7 @@ func (c *plannedFlags) undo(e *env, s *sqlite.Store, kind asplanned.Kind) error 
 	}
 	var events []asplanned.Event
 	for _, id := range ids {
-		matches, err := s.Pairings(e.ctx, marketplace.PairingFilter{IDPrefix: id.String()})
+		matches, err := s.Pairings(e.ctx, volunteers.PairingFilter{IDPrefix: id.String()})
 		if err != nil {
 			return err
 		}

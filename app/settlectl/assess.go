@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -40,9 +40,9 @@ type assessedItemOut struct {
 }
 
 type ratingOut struct {
-	Answer   *string          `json:"answer"`
-	Evidence string           `json:"evidence,omitempty"`
-	On       marketplace.Date `json:"on,omitzero"`
+	Answer   *string   `json:"answer"`
+	Evidence string    `json:"evidence,omitempty"`
+	On       core.Date `json:"on,omitzero"`
 }
 
 func ratingOutOf(l assess.List, a assess.Answer) ratingOut {

@@ -6,21 +6,23 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // auditCmd shows the access log.
 type auditCmd struct {
-	Kind   accesslog.Kind   `enum:",invitation,computer,role,guardian,approval,erasure,export,move,merge" default:"" placeholder:"TYPE" help:"Only show one type: invitation, computer, role, guardian, approval, erasure, export, move or merge."`
-	Person string           `placeholder:"PERSON" help:"Only show what was done by or to this member. Enter their ID."`
-	Org    organisation     `placeholder:"TRUST" help:"Only show what involves this organisation."`
-	From   marketplace.Date `year:"past" placeholder:"DATE" help:"The first day to show."`
-	To     marketplace.Date `year:"nearest" placeholder:"DATE" help:"The last day to show."`
-	Out    string           `placeholder:"FILE" type:"path" help:"Also save the list to a file. The name must end in .csv or .xlsx."`
+	Kind   accesslog.Kind `enum:",invitation,computer,role,guardian,approval,erasure,export,move,merge" default:"" placeholder:"TYPE" help:"Only show one type: invitation, computer, role, guardian, approval, erasure, export, move or merge."`
+	Person string         `placeholder:"PERSON" help:"Only show what was done by or to this member. Enter their ID."`
+	Org    organisation   `placeholder:"TRUST" help:"Only show what involves this organisation."`
+	From   core.Date      `year:"past" placeholder:"DATE" help:"The first day to show."`
+	To     core.Date      `year:"nearest" placeholder:"DATE" help:"The last day to show."`
+	Out    string         `placeholder:"FILE" type:"path" help:"Also save the list to a file. The name must end in .csv or .xlsx."`
 }
 
 type eventOut struct {
@@ -40,7 +42,7 @@ func (c *auditCmd) Run(e *env) error {
 	if c.From != 0 && c.To != 0 && c.To < c.From {
 		return usageError{errors.New("the date for --to must be the same as or after the date for --from")}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		log, err := accesslog.Read(e.ctx, s)
 		filter := accesslog.Filter{Kind: c.Kind, Org: string(c.Org), From: c.From, To: c.To}
 		if err == nil && c.Person != "" {
@@ -91,8 +93,8 @@ func (e *env) exportFile(x accesslog.Export, path string, write func(io.Writer) 
 // markRead ends the task about a change of access whose id was typed.
 func (e *env) markRead(s *sqlite.Store, typed string) error {
 	var reads []accesslog.MarkRead
-	err := s.WithView(e.ctx, func(v marketplace.View) error {
-		alerts, err := accesslog.Alerts(v, marketplace.AffairsOf(v).Orgs)
+	err := s.WithView(e.ctx, func(v command.View) error {
+		alerts, err := accesslog.Alerts(v, members.AffairsOf(v).Orgs)
 		for _, a := range alerts {
 			reads = append(reads, a.Read)
 		}
@@ -101,14 +103,14 @@ func (e *env) markRead(s *sqlite.Store, typed string) error {
 		}
 		news, err := leaver.NewsFor(v)
 		for _, n := range news {
-			reads = append(reads, accesslog.MarkRead{Changes: []marketplace.Ref{n.Ref}})
+			reads = append(reads, accesslog.MarkRead{Changes: []core.Ref{n.Ref}})
 		}
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	id, err := pick("a task to mark as read", typed, func(offset int) ([]marketplace.ID, error) {
+	id, err := pick("a task to mark as read", typed, func(offset int) ([]core.ID, error) {
 		return ids(reads[min(offset, len(reads)):], nil, accesslog.MarkRead.ID)
 	})
 	if err != nil {
@@ -116,7 +118,7 @@ func (e *env) markRead(s *sqlite.Store, typed string) error {
 	}
 	i := slices.IndexFunc(reads, func(c accesslog.MarkRead) bool { return c.ID() == id })
 	if i < 0 {
-		return marketplace.Errorf(marketplace.NotFound, "You have no task with that ID to mark as read. Run settlectl today to check.")
+		return core.Errorf(core.NotFound, "You have no task with that ID to mark as read. Run settlectl today to check.")
 	}
 	_, err = e.do(s, reads[i])
 	return err

@@ -6,8 +6,9 @@ import (
 	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/synced"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -26,7 +27,7 @@ func backupsOf(p backupplan.Plan) backupsOut {
 	if p.Folder == "" {
 		return backupsOut{}
 	}
-	return backupsOut{Folder: p.Folder, MadeAt: instant(marketplace.InstantOf(p.Made)), Problem: p.Problem}
+	return backupsOut{Folder: p.Folder, MadeAt: instant(core.InstantOf(p.Made)), Problem: p.Problem}
 }
 
 func showBackups(p *paper, plan backupplan.Plan) {
@@ -80,12 +81,12 @@ func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 	return err
 }
 
-func (e *env) recordRecoveryIsSafe(s *sqlite.Store, me marketplace.Me) error {
-	if !me.Roles.Has(marketplace.RoleRegistrar) {
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a Settle registrar (who manages access) can record this.")
+func (e *env) recordRecoveryIsSafe(s *sqlite.Store, me command.Me) error {
+	if !me.Roles.Has(core.RoleRegistrar) {
+		return core.Errorf(core.NotAllowed, "Only a Settle registrar (who manages access) can record this.")
 	}
 	if s.Recovery().Path != "" {
-		return marketplace.Errorf(marketplace.Refused, "The recovery file is still in this data folder. Run %s.", moveRecoveryLine)
+		return core.Errorf(core.Refused, "The recovery file is still in this data folder. Run %s.", moveRecoveryLine)
 	}
 	if err := (accesslog.Export{File: accesslog.RecoveryFile}).Record(e.ctx, s); err != nil {
 		return err
@@ -99,7 +100,7 @@ func (e *env) lockRecovery() {
 		return
 	}
 	if err := e.store.LockRecovery(); err != nil {
-		e.say("Settle could not lock the recovery file in the data folder. %s", marketplace.Sentence(err))
+		e.say("Settle could not lock the recovery file in the data folder. %s", core.Sentence(err))
 		return
 	}
 	e.sayRecoveryIsLocked(e.store.Recovery())

@@ -8,23 +8,25 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // foundCmd founds a system.
 type foundCmd struct {
-	System          string            `required:"" placeholder:"NAME" help:"The name of the system."`
-	Org             string            `required:"" placeholder:"TRUST" help:"The name or ODS code of your trust or integrated care board."`
-	Board           string            `placeholder:"BOARD" help:"The name or ODS code of your integrated care board. Default: the board that covers your trust."`
-	Postcode        string            `help:"Your organisation's postcode. You only need this if your organisation is not listed. You will also need to use --org and --board."`
-	Person          string            `required:"" placeholder:"NAME" help:"The name your colleagues know you by."`
-	Roles           marketplace.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, separated by commas: coordinator, registrar, lead, host, volunteer, guardian."`
-	Rehearsal       bool              `help:"Set up a practice system for training. It is clearly labelled, and you can change its date and time with --now."`
-	Recovery        string            `placeholder:"FILE" type:"path" help:"Where to save the recovery file. Default: it waits in the data folder, and is locked if this computer's key is protected."`
-	PassphraseFile  string            `placeholder:"FILE" type:"path" help:"Protect the recovery file with a passphrase. Enter the name of a file that has the passphrase on its first line."`
-	MailDomains     string            `placeholder:"DOMAINS" help:"Email guests’ names and flights to confirmed hosts and volunteers at these work domains, such as nhs.net. Default: automatic emails do not name guests."`
-	RequireApproval bool              `default:"true" negatable:"" help:"Only place people with hosts and volunteers whose checks have been recorded. Default: approval is required."`
+	System          string     `required:"" placeholder:"NAME" help:"The name of the system."`
+	Org             string     `required:"" placeholder:"TRUST" help:"The name or ODS code of your trust or integrated care board."`
+	Board           string     `placeholder:"BOARD" help:"The name or ODS code of your integrated care board. Default: the board that covers your trust."`
+	Postcode        string     `help:"Your organisation's postcode. You only need this if your organisation is not listed. You will also need to use --org and --board."`
+	Person          string     `required:"" placeholder:"NAME" help:"The name your colleagues know you by."`
+	Roles           core.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, separated by commas: coordinator, registrar, lead, host, volunteer, guardian."`
+	Rehearsal       bool       `help:"Set up a practice system for training. It is clearly labelled, and you can change its date and time with --now."`
+	Recovery        string     `placeholder:"FILE" type:"path" help:"Where to save the recovery file. Default: it waits in the data folder, and is locked if this computer's key is protected."`
+	PassphraseFile  string     `placeholder:"FILE" type:"path" help:"Protect the recovery file with a passphrase. Enter the name of a file that has the passphrase on its first line."`
+	MailDomains     string     `placeholder:"DOMAINS" help:"Email guests’ names and flights to confirmed hosts and volunteers at these work domains, such as nhs.net. Default: automatic emails do not name guests."`
+	RequireApproval bool       `default:"true" negatable:"" help:"Only place people with hosts and volunteers whose checks have been recorded. Default: approval is required."`
 	contactFlags
 }
 
@@ -33,7 +35,7 @@ func (c *foundCmd) Run(e *env) error {
 	if err := c.check(); err != nil {
 		return err
 	}
-	if _, err := marketplace.ParseMailDomains(c.MailDomains); err != nil {
+	if _, err := members.ParseMailDomains(c.MailDomains); err != nil {
 		return err
 	}
 	if !e.now.IsZero() && !c.Rehearsal {
@@ -143,7 +145,7 @@ func (c *demoCmd) Run(e *env) error {
 		return err
 	}
 	e.dir = dir
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		came, err := e.share(s, me, dir)
 		if err != nil {
 			return err

@@ -3,7 +3,10 @@ package main
 import (
 	"errors"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -44,8 +47,8 @@ type bookingArg struct {
 }
 
 // act runs a command on the booking and prints its state.
-func (b *bookingArg) act(e *env, command func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error)) error {
-	return e.withID(e.booking, b.Booking, func(s *sqlite.Store, id marketplace.ID) error {
+func (b *bookingArg) act(e *env, command func(s *sqlite.Store, id core.ID) (command.Command, error)) error {
+	return e.withID(e.booking, b.Booking, func(s *sqlite.Store, id core.ID) error {
 		c, err := command(s, id)
 		if err != nil {
 			return err
@@ -61,12 +64,12 @@ func (b *bookingArg) act(e *env, command func(s *sqlite.Store, id marketplace.ID
 }
 
 // simply is act for a command that needs nothing but the booking.
-func (b *bookingArg) simply(e *env, command func(id marketplace.ID) marketplace.Command) error {
-	return b.act(e, func(_ *sqlite.Store, id marketplace.ID) (marketplace.Command, error) { return command(id), nil })
+func (b *bookingArg) simply(e *env, theCommand func(id core.ID) command.Command) error {
+	return b.act(e, func(_ *sqlite.Store, id core.ID) (command.Command, error) { return theCommand(id), nil })
 }
 
 // printBookingState prints a booking's current state.
-func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto string) error {
+func (e *env) printBookingState(s *sqlite.Store, id core.ID, mailto string) error {
 	d, err := s.BookingDetail(e.ctx, id)
 	if err != nil {
 		return err
@@ -74,9 +77,9 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 	return e.printBooking(&d, mailto)
 }
 
-func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
+func (e *env) printBooking(d *bookings.BookingDetail, mailto string) error {
 	e.warnOnce(d.Cautions...)
-	e.warnOnce(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
+	e.warnOnce(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(core.InstantOf(e.time())))
 	waits := d.Fold.PendingDates().Dates.Nights() > 0
 	if waits {
 		e.sayCover(d.Turn.Cover)
@@ -89,8 +92,8 @@ func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 		clearanceOut
 	}{d.Booking.String(), d.State.String(), mailto, d.Cautions, clearanceOf(d.Clearance)}, func(p *paper) {
 		p.f("%s  %s: %s, from %s\n", short(d.Booking), d.Words(), line(d.RoomTitle), d.WholeStay())
-		if n := len(d.Steps); n > 0 && d.State != marketplace.StateDraft {
-			p.f("%s %s.\n", line(d.Steps[n-1].Who), marketplace.StepWords(d.Steps[n-1].What))
+		if n := len(d.Steps); n > 0 && d.State != core.StateDraft {
+			p.f("%s %s.\n", line(d.Steps[n-1].Who), core.StepWords(d.Steps[n-1].What))
 		}
 		if waits {
 			p.f("These dates are not booked until the computer that manages the calendar has checked them.\n")
@@ -106,7 +109,7 @@ type bookSendCmd struct{ bookingArg }
 
 // Run sends it.
 func (c *bookSendCmd) Run(e *env) error {
-	return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.RequestBooking{Booking: id} })
+	return c.simply(e, func(id core.ID) command.Command { return bookings.RequestBooking{Booking: id} })
 }
 
 // bookAcceptCmd accepts a request.
@@ -120,23 +123,23 @@ type bookAcceptCmd struct {
 // Run accepts it.
 func (c *bookAcceptCmd) Run(e *env) error {
 	if c.Confirm {
-		return e.with(func(s *sqlite.Store, _ marketplace.Me) error { return c.book(e, s) })
+		return e.with(func(s *sqlite.Store, _ command.Me) error { return c.book(e, s) })
 	}
 	if c.Told {
 		return usageError{errors.New("use --told with --confirm")}
 	}
-	return c.answerAsHost(e, func(id marketplace.ID) marketplace.Command {
-		via := marketplace.ViaApp
+	return c.answerAsHost(e, func(id core.ID) command.Command {
+		via := core.ViaApp
 		if c.ByPhone {
-			via = marketplace.ViaPhone
+			via = core.ViaPhone
 		}
-		return marketplace.AcceptBooking{Booking: id, Via: via}
+		return bookings.AcceptBooking{Booking: id, Via: via}
 	})
 }
 
 // reasonFlag is the --reason flag.
 type reasonFlag struct {
-	Reason marketplace.Reason `default:"other" placeholder:"REASON" help:"${reasons}"`
+	Reason core.Reason `default:"other" placeholder:"REASON" help:"${reasons}"`
 }
 
 // bookDeclineCmd declines a request.
@@ -147,8 +150,8 @@ type bookDeclineCmd struct {
 
 // Run declines it.
 func (c *bookDeclineCmd) Run(e *env) error {
-	return c.answerAsHost(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.DeclineBooking{Booking: id, Reason: c.Reason}
+	return c.answerAsHost(e, func(id core.ID) command.Command {
+		return bookings.DeclineBooking{Booking: id, Reason: c.Reason}
 	})
 }
 
@@ -157,12 +160,12 @@ type bookConfirmCmd struct{ bookingArg }
 
 // Run confirms it.
 func (c *bookConfirmCmd) Run(e *env) error {
-	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id core.ID) error {
 		before, err := s.BookingDetail(e.ctx, id)
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, marketplace.ConfirmBooking{Booking: id}); err != nil {
+		if _, err := e.do(s, bookings.ConfirmBooking{Booking: id}); err != nil {
 			return err
 		}
 		after, err := s.BookingDetail(e.ctx, id)
@@ -180,7 +183,7 @@ type bookWithdrawCmd struct{ bookingArg }
 
 // Run withdraws it.
 func (c *bookWithdrawCmd) Run(e *env) error {
-	return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.WithdrawBooking{Booking: id} })
+	return c.simply(e, func(id core.ID) command.Command { return bookings.WithdrawBooking{Booking: id} })
 }
 
 // sideFlag is on whose side one acts.
@@ -188,14 +191,14 @@ type sideFlag struct {
 	Side string `enum:"own,host,guest" default:"own" help:"Who you are acting for: host or guest. Enter own to use your own role in the booking."`
 }
 
-func (f sideFlag) side() marketplace.Side {
+func (f sideFlag) side() core.Side {
 	switch f.Side {
 	case "host":
-		return marketplace.SideHost
+		return core.SideHost
 	case "guest":
-		return marketplace.SideGuest
+		return core.SideGuest
 	}
-	return marketplace.SideNone
+	return core.SideNone
 }
 
 // bookCancelCmd ends a booking before the arrival.
@@ -207,8 +210,8 @@ type bookCancelCmd struct {
 
 // Run cancels it.
 func (c *bookCancelCmd) Run(e *env) error {
-	return c.simply(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.CancelBooking{Booking: id, Side: c.side(), Reason: c.Reason}
+	return c.simply(e, func(id core.ID) command.Command {
+		return bookings.CancelBooking{Booking: id, Side: c.side(), Reason: c.Reason}
 	})
 }
 
@@ -217,17 +220,17 @@ type bookReleaseCmd struct{ bookingArg }
 
 // Run releases them.
 func (c *bookReleaseCmd) Run(e *env) error {
-	return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.ReleaseBooking{Booking: id} })
+	return c.simply(e, func(id core.ID) command.Command { return bookings.ReleaseBooking{Booking: id} })
 }
 
 // nightFlag is the first night of a stay.
 type nightFlag struct {
-	On marketplace.Date `year:"nearest" placeholder:"DATE" help:"The first night the guest stayed. This can be in the past. You need this unless the guest is expected tonight. In the early hours of the morning, that means last night."`
+	On core.Date `year:"nearest" placeholder:"DATE" help:"The first night the guest stayed. This can be in the past. You need this unless the guest is expected tonight. In the early hours of the morning, that means last night."`
 }
 
 // onFlag is the day on which something happened.
 type onFlag struct {
-	On marketplace.Date `year:"nearest" placeholder:"DATE" help:"The date this happened. Default: today."`
+	On core.Date `year:"nearest" placeholder:"DATE" help:"The date this happened. Default: today."`
 }
 
 // bookArrivedCmd records that the guest came.
@@ -243,23 +246,23 @@ func (c *bookArrivedCmd) Run(e *env) error {
 		return usageError{errors.New("--undo cannot be used with --on")}
 	}
 	if c.Undo {
-		return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.UndoArrival{Booking: id} })
+		return c.simply(e, func(id core.ID) command.Command { return bookings.UndoArrival{Booking: id} })
 	}
-	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (_ marketplace.Command, err error) {
+	return c.act(e, func(s *sqlite.Store, id core.ID) (_ command.Command, err error) {
 		if c.On.IsZero() {
 			c.On, err = e.expectedNight(s, id)
 		}
-		return marketplace.MarkArrived{Booking: id, On: c.On}, err
+		return bookings.MarkArrived{Booking: id, On: c.On}, err
 	})
 }
 
 // expectedNight returns the night that rent counts from, if the guest is due tonight or the user agrees to it.
-func (e *env) expectedNight(s *sqlite.Store, id marketplace.ID) (marketplace.Date, error) {
+func (e *env) expectedNight(s *sqlite.Store, id core.ID) (core.Date, error) {
 	b, err := s.BookingDetail(e.ctx, id)
 	if err != nil {
 		return 0, err
 	}
-	days, tonight := b.Fold.Days(), marketplace.NightOf(marketplace.InstantOf(e.time()))
+	days, tonight := bookings.Days(&b.Fold), guests.NightOf(core.InstantOf(e.time()))
 	first := days.Paid.From
 	isDue := tonight == days.MovesIn || tonight == first && tonight+1 == days.MovesIn
 	if isDue && tonight < days.Booked.To {
@@ -270,15 +273,15 @@ func (e *env) expectedNight(s *sqlite.Store, id marketplace.ID) (marketplace.Dat
 	if e.isAttended() && first <= tonight {
 		return first, e.confirm("Should the stay count from "+first.Long()+"?", refusal)
 	}
-	return 0, marketplace.Errorf(marketplace.Refused, "%s", refusal).On("on")
+	return 0, core.Errorf(core.Refused, "%s", refusal).On("on")
 }
 
 // bookLeftCmd records that the guest left.
 type bookLeftCmd struct {
 	bookingArg
 	onFlag
-	Reason *marketplace.Reason `placeholder:"REASON" help:"${reasons} If you correct the date, the earlier reason is kept."`
-	Undo   bool                `help:"Undo a departure or move that was recorded by mistake. The booking continues if its nights are still available."`
+	Reason *core.Reason `placeholder:"REASON" help:"${reasons} If you correct the date, the earlier reason is kept."`
+	Undo   bool         `help:"Undo a departure or move that was recorded by mistake. The booking continues if its nights are still available."`
 }
 
 // Run marks it.
@@ -286,14 +289,14 @@ func (c *bookLeftCmd) Run(e *env) error {
 	if c.Undo && (!c.On.IsZero() || c.Reason != nil) {
 		return usageError{errors.New("--undo cannot be used with --on or --reason")}
 	}
-	return c.simply(e, func(id marketplace.ID) marketplace.Command {
+	return c.simply(e, func(id core.ID) command.Command {
 		switch {
 		case c.Undo:
-			return marketplace.UndoDeparture{Booking: id}
+			return bookings.UndoDeparture{Booking: id}
 		case c.Reason == nil:
-			return marketplace.MarkLeft{Booking: id, On: c.On}
+			return bookings.MarkLeft{Booking: id, On: c.On}
 		}
-		return marketplace.MarkLeft{Booking: id, On: c.On, Reason: *c.Reason, DropReason: *c.Reason == marketplace.ReasonOther}
+		return bookings.MarkLeft{Booking: id, On: c.On, Reason: *c.Reason, DropReason: *c.Reason == core.ReasonOther}
 	})
 }
 
@@ -306,9 +309,9 @@ type bookNoShowCmd struct {
 // Run marks it.
 func (c *bookNoShowCmd) Run(e *env) error {
 	if c.Undo {
-		return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.UndoDeparture{Booking: id} })
+		return c.simply(e, func(id core.ID) command.Command { return bookings.UndoDeparture{Booking: id} })
 	}
-	return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.MarkNoShow{Booking: id} })
+	return c.simply(e, func(id core.ID) command.Command { return bookings.MarkNoShow{Booking: id} })
 }
 
 // bookMoveCmd records that the guest goes on to another booking.
@@ -320,20 +323,20 @@ type bookMoveCmd struct {
 
 // Run marks it.
 func (c *bookMoveCmd) Run(e *env) error {
-	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
+	return c.act(e, func(s *sqlite.Store, id core.ID) (command.Command, error) {
 		to, err := e.booking(s, c.To)
-		return marketplace.MoveBooking{Booking: id, To: to, On: c.On}, err
+		return bookings.MoveBooking{Booking: id, To: to, On: c.On}, err
 	})
 }
 
 // bookChangeCmd proposes or answers a change.
 type bookChangeCmd struct {
 	bookingArg
-	Arrive marketplace.Date  `placeholder:"DATE" help:"Propose a new first night."`
-	Leave  marketplace.Date  `placeholder:"DATE" help:"Propose a new leaving date."`
-	Rent   marketplace.Pence `placeholder:"AMOUNT" help:"Propose a new weekly rent, such as £115. It applies from the day that it is agreed. You can also enter it in pence, such as 11500."`
-	Agree  bool              `help:"Accept the proposed change."`
-	Refuse bool              `help:"Decline the proposed change, or withdraw a change that you proposed."`
+	Arrive core.Date  `placeholder:"DATE" help:"Propose a new first night."`
+	Leave  core.Date  `placeholder:"DATE" help:"Propose a new leaving date."`
+	Rent   core.Pence `placeholder:"AMOUNT" help:"Propose a new weekly rent, such as £115. It applies from the day that it is agreed. You can also enter it in pence, such as 11500."`
+	Agree  bool       `help:"Accept the proposed change."`
+	Refuse bool       `help:"Decline the proposed change, or withdraw a change that you proposed."`
 
 	OwnRoom bool `help:"Accept your change too. The room must belong to the guest’s trust."`
 	sideFlag
@@ -343,10 +346,10 @@ type bookChangeCmd struct {
 func (c *bookChangeCmd) Run(e *env) error {
 	proposes := c.Arrive != 0 || c.Leave != 0 || c.Rent != 0
 	if one := btoi(proposes) + btoi(c.Agree) + btoi(c.Refuse); one != 1 {
-		return marketplace.Errorf(marketplace.Invalid, "Propose a change with --arrive, --leave or --rent, or answer a "+
+		return core.Errorf(core.Invalid, "Propose a change with --arrive, --leave or --rent, or answer a "+
 			"proposed change with --agree or --refuse.")
 	}
-	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
+	return c.act(e, func(s *sqlite.Store, id core.ID) (command.Command, error) {
 		d, err := s.BookingDetail(e.ctx, id)
 		dates, _ := d.Fold.Agreed()
 		if c.Arrive != 0 {
@@ -356,9 +359,9 @@ func (c *bookChangeCmd) Run(e *env) error {
 			dates.To = c.Leave
 		}
 		if !proposes {
-			return marketplace.AnswerChange{Booking: id, Agree: c.Agree, ForHost: c.side() == marketplace.SideHost}, nil
+			return bookings.AnswerChange{Booking: id, Agree: c.Agree, ForHost: c.side() == core.SideHost}, nil
 		}
-		return marketplace.ProposeChange{Booking: id, Side: c.side(), Dates: dates, Week: c.Rent, OwnRoom: c.OwnRoom}, err
+		return bookings.ProposeChange{Booking: id, Side: c.side(), Dates: dates, Week: c.Rent, OwnRoom: c.OwnRoom}, err
 	})
 }
 
@@ -377,11 +380,11 @@ type bookMessageCmd struct {
 
 // Run writes it.
 func (c *bookMessageCmd) Run(e *env) error {
-	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
+	return c.act(e, func(s *sqlite.Store, id core.ID) (command.Command, error) {
 		conversation, err := s.Conversation(e.ctx, id)
 		if conversation.WithoutSettle {
 			e.warn(conversation.Advice())
 		}
-		return marketplace.WriteLetter{About: id, Text: c.Text}, err
+		return bookings.WriteLetter{About: id, Text: c.Text}, err
 	})
 }

@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/correction"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -13,10 +14,10 @@ import (
 // bookCorrectCmd puts a slip right.
 type bookCorrectCmd struct {
 	bookingArg
-	Arrive marketplace.Date   `year:"nearest" placeholder:"DATE" help:"The correct first night."`
-	Leave  marketplace.Date   `year:"nearest" placeholder:"DATE" help:"The correct leaving date."`
-	Rent   *marketplace.Pence `placeholder:"AMOUNT" help:"The correct weekly rent, such as £95 (or 9500 in pence). It also applies to nights that have passed."`
-	From   marketplace.Date   `year:"nearest" placeholder:"DATE" help:"With --rent, the first night at that rent. Default: the whole stay."`
+	Arrive core.Date   `year:"nearest" placeholder:"DATE" help:"The correct first night."`
+	Leave  core.Date   `year:"nearest" placeholder:"DATE" help:"The correct leaving date."`
+	Rent   *core.Pence `placeholder:"AMOUNT" help:"The correct weekly rent, such as £95 (or 9500 in pence). It also applies to nights that have passed."`
+	From   core.Date   `year:"nearest" placeholder:"DATE" help:"With --rent, the first night at that rent. Default: the whole stay."`
 	stayTermsFlags
 	NotArrived bool `help:"Undo an arrival that was recorded by mistake."`
 	Reinstate  bool `help:"Undo a mistaken cancellation, refusal, withdrawal, departure or no-show. The first 3 make a new booking with the same terms, and record any past nights as stayed."`
@@ -27,7 +28,7 @@ type bookCorrectCmd struct {
 
 // Run shows the totals before and after, and saves the correction.
 func (c *bookCorrectCmd) Run(e *env) error {
-	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id core.ID) error {
 		d, err := s.BookingDetail(e.ctx, id)
 		if err != nil {
 			return err
@@ -53,9 +54,9 @@ func (c *bookCorrectCmd) Run(e *env) error {
 	})
 }
 
-func (c *bookCorrectCmd) command(id marketplace.ID, pay payment.Stay) (command marketplace.CorrectBooking, err error) {
-	command = marketplace.CorrectBooking{
-		Booking: id, Dates: marketplace.Range{From: c.Arrive, To: c.Leave}, From: c.From,
+func (c *bookCorrectCmd) command(id core.ID, pay payment.Stay) (command bookings.CorrectBooking, err error) {
+	command = bookings.CorrectBooking{
+		Booking: id, Dates: core.Range{From: c.Arrive, To: c.Leave}, From: c.From,
 		NotArrived: c.NotArrived, Reinstate: c.Reinstate, Mistake: c.Mistake, Agreed: c.Agreed,
 	}
 	if c.Rent != nil {
@@ -66,29 +67,29 @@ func (c *bookCorrectCmd) command(id marketplace.ID, pay payment.Stay) (command m
 	case err != nil:
 	case c.Rent != nil && *c.Rent == 0:
 		err = usageError{errors.New("--rent must be more than 0. If the host has waived the rent, enter £0.01")}
-	case command == marketplace.CorrectBooking{Booking: id, Agreed: c.Agreed}:
+	case command == bookings.CorrectBooking{Booking: id, Agreed: c.Agreed}:
 		err = usageError{errors.New("enter what to correct, such as --rent, --arrive, --leave, --payer, --reinstate or --mistake")}
 	}
 	return command, err
 }
 
 // correct saves a correction, and returns the booking or the one that has taken its place.
-func (e *env) correct(s *sqlite.Store, c marketplace.CorrectBooking) (marketplace.BookingDetail, error) {
+func (e *env) correct(s *sqlite.Store, c bookings.CorrectBooking) (bookings.BookingDetail, error) {
 	if _, err := e.do(s, c); err != nil {
-		return marketplace.BookingDetail{}, err
+		return bookings.BookingDetail{}, err
 	}
 	d, err := s.BookingDetail(e.ctx, c.Booking)
 	if next := d.Fold.Corrected.ReinstatedAs; c.Reinstate && !next.IsZero() {
 		return s.BookingDetail(e.ctx, next)
 	}
-	e.warnOnce(d.Fold.NotReopened(marketplace.InstantOf(e.time())))
+	e.warnOnce(d.Fold.NotReopened(core.InstantOf(e.time())))
 	if d.Fold.AwaitsCalendar() {
 		e.say("The booking will be updated when the computer that manages this room’s calendar connects.")
 	}
 	return d, err
 }
 
-func (c *bookCorrectCmd) print(e *env, d *marketplace.BookingDetail, preview correction.Preview) error {
+func (c *bookCorrectCmd) print(e *env, d *bookings.BookingDetail, preview correction.Preview) error {
 	saved := preview.Changes && !c.DryRun
 	return e.answer(struct {
 		Booking string            `json:"booking"`
@@ -115,7 +116,7 @@ func (c *bookCorrectCmd) print(e *env, d *marketplace.BookingDetail, preview cor
 	})
 }
 
-func correctionLine(c marketplace.CorrectBooking) string {
+func correctionLine(c bookings.CorrectBooking) string {
 	what := "--rent " + c.Week.String()
 	if c.Mistake {
 		what = "--mistake"
@@ -130,9 +131,9 @@ func correctionLine(c marketplace.CorrectBooking) string {
 }
 
 // sayPastRent says which rent a request used for nights that have passed.
-func (e *env) sayPastRent(s *sqlite.Store, request marketplace.RequestBooking) error {
-	rows, err := s.Bookings(e.ctx, marketplace.BookingFilter{Room: request.Room, Arrival: request.Arrivals[0]})
-	i := slices.IndexFunc(rows, func(b marketplace.BookingRow) bool {
+func (e *env) sayPastRent(s *sqlite.Store, request bookings.RequestBooking) error {
+	rows, err := s.Bookings(e.ctx, bookings.BookingFilter{Room: request.Room, Arrival: request.Arrivals[0]})
+	i := slices.IndexFunc(rows, func(b bookings.BookingRow) bool {
 		return b.ArrivedOn == request.Dates.From && b.LeftOn != b.ArrivedOn
 	})
 	if err != nil || i < 0 {

@@ -3,7 +3,9 @@ package main
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -18,11 +20,11 @@ type ownMessageOut struct {
 	letterOut
 }
 
-func messageID(l marketplace.Letter) marketplace.ID { return marketplace.SubjectOf(l.Ref) }
+func messageID(l bookings.Letter) core.ID { return core.SubjectOf(l.Ref) }
 
 // Run erases the message, if one is given, and lists those that are left.
 func (c *bookEraseMessageCmd) Run(e *env) error {
-	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, booking marketplace.ID) error {
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, booking core.ID) error {
 		letters, err := s.Thread(e.ctx, booking)
 		if err == nil && c.Message != "" {
 			letters, err = c.erase(e, s, letters)
@@ -30,7 +32,7 @@ func (c *bookEraseMessageCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		letters = slices.DeleteFunc(letters, func(l marketplace.Letter) bool { return !l.Mine })
+		letters = slices.DeleteFunc(letters, func(l bookings.Letter) bool { return !l.Mine })
 		out := []ownMessageOut{}
 		for _, l := range letters {
 			out = append(out, ownMessageOut{messageID(l).String(), letterOut{instant(l.At), l.From, l.Text}})
@@ -52,17 +54,17 @@ func (c *bookEraseMessageCmd) Run(e *env) error {
 }
 
 // erase returns the letters that are left.
-func (c *bookEraseMessageCmd) erase(e *env, s *sqlite.Store, letters []marketplace.Letter) ([]marketplace.Letter, error) {
-	id, err := pick("a message", c.Message, func(offset int) ([]marketplace.ID, error) {
+func (c *bookEraseMessageCmd) erase(e *env, s *sqlite.Store, letters []bookings.Letter) ([]bookings.Letter, error) {
+	id, err := pick("a message", c.Message, func(offset int) ([]core.ID, error) {
 		return ids(letters[min(offset, len(letters)):], nil, messageID)
 	})
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(letters, func(l marketplace.Letter) bool { return messageID(l) == id })
+	i := slices.IndexFunc(letters, func(l bookings.Letter) bool { return messageID(l) == id })
 	if i < 0 {
-		return nil, marketplace.Errorf(marketplace.NotFound, "This booking has no message with that ID. Leave out the ID to list your messages.")
+		return nil, core.Errorf(core.NotFound, "This booking has no message with that ID. Leave out the ID to list your messages.")
 	}
-	_, err = e.do(s, marketplace.EraseLetter{Letter: letters[i].Ref})
+	_, err = e.do(s, members.EraseLetter{Letter: letters[i].Ref})
 	return slices.Delete(letters, i, i+1), err
 }

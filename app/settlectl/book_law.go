@@ -5,10 +5,13 @@ import (
 	"io"
 
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -16,12 +19,12 @@ import (
 type bookCheckedCmd struct {
 	bookingArg
 	onFlag
-	ByHost    bool             `xor:"by" help:"Record that the host did the check. Without this option, the check is recorded in your name and is only valid if you are the host."`
-	ByAgent   bool             `xor:"by" help:"Record that an agent did the check. They must have agreed this with the host in writing."`
-	Adult     int              `placeholder:"N" help:"Which adult was checked, such as 1 for the first adult on the booking. Default: the next adult who needs a check."`
-	Unlimited bool             `xor:"end" help:"Record that this adult has an unlimited right to rent."`
-	Until     marketplace.Date `xor:"end" placeholder:"DATE" help:"The last day of their permission to stay in the UK. Settle encrypts this date and uses it to work out when the follow-up check is due."`
-	Misfiled  bool             `xor:"by,end" help:"Mark the latest check as a mistake, instead of recording one. If more than one adult has a check, use this with --adult."`
+	ByHost    bool      `xor:"by" help:"Record that the host did the check. Without this option, the check is recorded in your name and is only valid if you are the host."`
+	ByAgent   bool      `xor:"by" help:"Record that an agent did the check. They must have agreed this with the host in writing."`
+	Adult     int       `placeholder:"N" help:"Which adult was checked, such as 1 for the first adult on the booking. Default: the next adult who needs a check."`
+	Unlimited bool      `xor:"end" help:"Record that this adult has an unlimited right to rent."`
+	Until     core.Date `xor:"end" placeholder:"DATE" help:"The last day of their permission to stay in the UK. Settle encrypts this date and uses it to work out when the follow-up check is due."`
+	Misfiled  bool      `xor:"by,end" help:"Mark the latest check as a mistake, instead of recording one. If more than one adult has a check, use this with --adult."`
 }
 
 // Run records it.
@@ -29,11 +32,11 @@ func (c *bookCheckedCmd) Run(e *env) error {
 	if c.Misfiled && !c.On.IsZero() {
 		return usageError{errors.New("--misfiled always takes the latest check, so leave out --on")}
 	}
-	return c.check(e, func(id marketplace.ID) marketplace.Command {
+	return c.check(e, func(id core.ID) command.Command {
 		if c.Misfiled {
-			return marketplace.MisfileRightToRent{Booking: id, Adult: c.Adult}
+			return bookings.MisfileRightToRent{Booking: id, Adult: c.Adult}
 		}
-		return marketplace.RecordRightToRent{Booking: id, On: c.On, ByHost: c.ByHost, ByAgent: c.ByAgent, Adult: c.Adult, Unlimited: c.Unlimited, Until: c.Until}
+		return bookings.RecordRightToRent{Booking: id, On: c.On, ByHost: c.ByHost, ByAgent: c.ByAgent, Adult: c.Adult, Unlimited: c.Unlimited, Until: c.Until}
 	})
 }
 
@@ -45,14 +48,14 @@ type bookAdultsCmd struct {
 
 // Run records it.
 func (c *bookAdultsCmd) Run(e *env) error {
-	return c.check(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.CountAdults{Booking: id, Adults: c.Adults}
+	return c.check(e, func(id core.ID) command.Command {
+		return bookings.CountAdults{Booking: id, Adults: c.Adults}
 	})
 }
 
 // check runs a command and prints the state of the right to rent checks.
-func (b *bookingArg) check(e *env, command func(marketplace.ID) marketplace.Command) error {
-	return e.withID(e.booking, b.Booking, func(s *sqlite.Store, id marketplace.ID) error {
+func (b *bookingArg) check(e *env, command func(core.ID) command.Command) error {
+	return e.withID(e.booking, b.Booking, func(s *sqlite.Store, id core.ID) error {
 		if _, err := e.do(s, command(id)); err != nil {
 			return err
 		}
@@ -70,7 +73,7 @@ func (b *bookingArg) check(e *env, command func(marketplace.ID) marketplace.Comm
 }
 
 // stay reads a booking with its room.
-func (e *env) stay(s *sqlite.Store, id marketplace.ID) (*marketplace.BookingDetail, *marketplace.RoomDetail, error) {
+func (e *env) stay(s *sqlite.Store, id core.ID) (*bookings.BookingDetail, *rooms.RoomDetail, error) {
 	d, err := s.BookingDetail(e.ctx, id)
 	if err != nil {
 		return nil, nil, err
@@ -97,20 +100,20 @@ type adultOut struct {
 	Note     string `json:"note"`
 }
 
-func (e *env) lawOf(d *marketplace.BookingDetail, r *marketplace.RoomDetail) lawOut {
-	now := marketplace.InstantOf(e.time())
+func (e *env) lawOf(d *bookings.BookingDetail, r *rooms.RoomDetail) lawOut {
+	now := core.InstantOf(e.time())
 	today := now.Date()
-	e.warn(marketplace.StaleNote(today))
-	occupier, notice := r.Tenure(today)
-	out := lawOut{occupier.Title + ". " + occupier.Text, notice.Text, r.MoneyNote(d.Week, today).Text, r.RightToRentNote(&d.Fold, now), []adultOut{}}
+	e.warn(rooms.StaleNote(today))
+	occupier, notice := rooms.Tenure(&r.Room, today)
+	out := lawOut{occupier.Title + ". " + occupier.Text, notice.Text, rooms.MoneyNote(&r.Room, d.Week, today).Text, bookings.RightToRentNote(&r.Room, &d.Fold, now), []adultOut{}}
 	if !d.RTRNeeded {
 		return out
 	}
-	if !r.RightToRent(&d.Fold, now).Seen {
-		out.RightToRent += " " + marketplace.RuleText(today, "right_to_rent_who", "right_to_rent_copy")
+	if !bookings.RoomRightToRent(&r.Room, &d.Fold, now).Seen {
+		out.RightToRent += " " + rooms.RuleText(today, "right_to_rent_who", "right_to_rent_copy")
 	}
-	notes := d.Fold.AdultNotes(d.Names, today)
-	for i, c := range d.Fold.AdultChecks(today) {
+	notes := bookings.AdultNotes(&d.Fold, d.Names, today)
+	for i, c := range bookings.AdultChecks(&d.Fold, today) {
 		out.Adults = append(out.Adults, adultOut{c.Adult, c.On.String(), c.Counts, c.FollowUp.String(), notes[i]})
 	}
 	return out
@@ -135,7 +138,7 @@ func (c *bookAgreementCmd) Run(e *env) error {
 	if write == nil {
 		return usageError{errors.New("the file name for --out must end in .pdf or .html")}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		id, err := e.booking(s, c.Booking)
 		if err != nil {
 			return err
@@ -145,8 +148,8 @@ func (c *bookAgreementCmd) Run(e *env) error {
 			return err
 		}
 		if !r.TakesLodgers() {
-			occupier, _ := r.Tenure(marketplace.DateOf(e.time()))
-			return marketplace.Errorf(marketplace.Refused, "A lodger agreement is not suitable for this room. %s", occupier.Text)
+			occupier, _ := rooms.Tenure(&r.Room, core.DateOf(e.time()))
+			return core.Errorf(core.Refused, "A lodger agreement is not suitable for this room. %s", occupier.Text)
 		}
 		pay, err := payment.Read(e.ctx, s, d)
 		if err != nil {

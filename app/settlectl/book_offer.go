@@ -4,8 +4,8 @@ import (
 	"errors"
 	"io"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
@@ -23,7 +23,7 @@ func (c *bookOfferCmd) Run(e *env) error {
 	if report.FormatOf(c.Out) != "html" {
 		return usageError{errors.New("the file name for --out must end in .html")}
 	}
-	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id core.ID) error {
 		phone, err := s.Setting(e.ctx, pack.SettingPhone)
 		if err != nil {
 			return err
@@ -55,7 +55,7 @@ func (c *bookOfferCmd) Run(e *env) error {
 }
 
 // showDescription prints an imported description, for the lead to check.
-func showDescription(e *env, s *sqlite.Store, booking marketplace.ID) error {
+func showDescription(e *env, s *sqlite.Store, booking core.ID) error {
 	b, err := s.BookingDetail(e.ctx, booking)
 	if err != nil {
 		return err
@@ -73,7 +73,7 @@ func showDescription(e *env, s *sqlite.Store, booking marketplace.ID) error {
 	return nil
 }
 
-func (c *bookOfferCmd) reader(e *env, s *sqlite.Store, booking marketplace.ID) (marketplace.ID, error) {
+func (c *bookOfferCmd) reader(e *env, s *sqlite.Store, booking core.ID) (core.ID, error) {
 	d, err := s.BookingDetail(e.ctx, booking)
 	if err == nil && c.Guest != "" {
 		return guestIn(&d, c.Guest)

@@ -9,31 +9,33 @@ import (
 	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // bookRequestCmd asks for a room.
 type bookRequestCmd struct {
-	Room    string           `required:"" placeholder:"ROOM" help:"The ID of the room. You can enter just the first 6 characters."`
-	Arrival []string         `required:"" placeholder:"ARRIVAL" help:"The ID of the arrival. You can enter just the first 6 characters. Repeat this option for each person who will share the room."`
-	Arrive  marketplace.Date `required:"" placeholder:"DATE" help:"The first night of the stay. If it is in the past, Settle records that the guest moved in then."`
-	Leave   marketplace.Date `required:"" placeholder:"DATE" help:"The leaving date."`
-	Note    string           `help:"A note for the host."`
-	Draft   bool             `help:"Save the request as a draft. Send it later with settlectl book send."`
-	Instead string           `placeholder:"BOOKING" help:"The ID of the booking that this request replaces."`
-	OwnRoom bool             `help:"Accept and confirm the booking too. The room must belong to the guest’s trust."`
-	Told    bool             `help:"Record that you have told the host that the last guest left these nights early. Check first that it is safe."`
+	Room    string    `required:"" placeholder:"ROOM" help:"The ID of the room. You can enter just the first 6 characters."`
+	Arrival []string  `required:"" placeholder:"ARRIVAL" help:"The ID of the arrival. You can enter just the first 6 characters. Repeat this option for each person who will share the room."`
+	Arrive  core.Date `required:"" placeholder:"DATE" help:"The first night of the stay. If it is in the past, Settle records that the guest moved in then."`
+	Leave   core.Date `required:"" placeholder:"DATE" help:"The leaving date."`
+	Note    string    `help:"A note for the host."`
+	Draft   bool      `help:"Save the request as a draft. Send it later with settlectl book send."`
+	Instead string    `placeholder:"BOOKING" help:"The ID of the booking that this request replaces."`
+	OwnRoom bool      `help:"Accept and confirm the booking too. The room must belong to the guest’s trust."`
+	Told    bool      `help:"Record that you have told the host that the last guest left these nights early. Check first that it is safe."`
 
 	LivesThere bool `help:"Book a stay that has begun without asking the host, even if the room could not be booked for a new guest."`
 
-	Rent marketplace.Pence `placeholder:"AMOUNT" help:"The weekly rent of nights in the past, such as £95. Default: the rent that was listed on the first night."`
+	Rent core.Pence `placeholder:"AMOUNT" help:"The weekly rent of nights in the past, such as £95. Default: the rent that was listed on the first night."`
 }
 
 // Run asks for it.
 func (c *bookRequestCmd) Run(e *env) error {
-	isPast := !c.Draft && c.Arrive < marketplace.DateOf(e.time())
+	isPast := !c.Draft && c.Arrive < core.DateOf(e.time())
 	if c.Rent != 0 && !isPast {
 		return usageError{errors.New("--rent is only for nights in the past. A request uses the listed rent")}
 	}
@@ -43,12 +45,12 @@ func (c *bookRequestCmd) Run(e *env) error {
 	if c.LivesThere && (!isPast || c.Instead != "") {
 		return usageError{errors.New("--lives-there needs a first night in the past, and cannot be used with --draft or --instead")}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		room, err := e.room(s, c.Room)
 		if err != nil {
 			return err
 		}
-		request := marketplace.RequestBooking{Room: room, Dates: marketplace.Range{From: c.Arrive, To: c.Leave}, Note: c.Note, PastWeek: c.Rent}
+		request := bookings.RequestBooking{Room: room, Dates: core.Range{From: c.Arrive, To: c.Leave}, Note: c.Note, PastWeek: c.Rent}
 		if request.Arrivals, err = resolveEach(s, c.Arrival, e.arrival); err != nil {
 			return err
 		}
@@ -86,21 +88,21 @@ func (c *bookRequestCmd) Run(e *env) error {
 	})
 }
 
-func (c *bookRequestCmd) command(request marketplace.RequestBooking) marketplace.Command {
+func (c *bookRequestCmd) command(request bookings.RequestBooking) command.Command {
 	switch {
 	case c.Draft:
-		return marketplace.DraftBooking{Room: request.Room, Arrivals: request.Arrivals, Dates: request.Dates, Note: c.Note}
+		return bookings.DraftBooking{Room: request.Room, Arrivals: request.Arrivals, Dates: request.Dates, Note: c.Note}
 	case c.LivesThere:
-		return marketplace.BookCurrentStay{Room: request.Room, Arrivals: request.Arrivals, Nights: request.Dates, Week: c.Rent, LivesThere: true}
+		return bookings.BookCurrentStay{Room: request.Room, Arrivals: request.Arrivals, Nights: request.Dates, Week: c.Rent, LivesThere: true}
 	case c.OwnRoom:
-		return marketplace.BookOwnRoom{Room: request.Room, Request: request}
+		return bookings.BookOwnRoom{Room: request.Room, Request: request}
 	}
 	return request
 }
 
 // requestIn returns the booking that a command began. Two prices may come before it, if a lower rent was agreed.
-func requestIn(e *env, s *sqlite.Store, receipt marketplace.Receipt) marketplace.ID {
-	i := slices.IndexFunc(receipt.Began, func(id marketplace.ID) bool {
+func requestIn(e *env, s *sqlite.Store, receipt command.Receipt) core.ID {
+	i := slices.IndexFunc(receipt.Began, func(id core.ID) bool {
 		_, err := s.BookingDetail(e.ctx, id)
 		return err == nil
 	})
@@ -108,7 +110,7 @@ func requestIn(e *env, s *sqlite.Store, receipt marketplace.Receipt) marketplace
 }
 
 // tellHost prints the news that has to come before a request, and returns its record if the user has given it.
-func (c *bookRequestCmd) tellHost(e *env, s *sqlite.Store, request marketplace.RequestBooking) (marketplace.RecordNotices, error) {
+func (c *bookRequestCmd) tellHost(e *env, s *sqlite.Store, request bookings.RequestBooking) (bookings.RecordNotices, error) {
 	first, err := phonecall.DepartureBefore(e.ctx, s, request)
 	if err != nil || first.Told == nil || c.Draft {
 		return nil, err
@@ -121,12 +123,12 @@ func (c *bookRequestCmd) tellHost(e *env, s *sqlite.Store, request marketplace.R
 	return first.Told, nil
 }
 
-func (e *env) printOwnBooking(s *sqlite.Store, id marketplace.ID) error {
+func (e *env) printOwnBooking(s *sqlite.Store, id core.ID) error {
 	d, err := s.BookingDetail(e.ctx, id)
 	if err != nil {
 		return err
 	}
-	if d.State == marketplace.StateRequested {
+	if d.State == core.StateRequested {
 		e.say("This room is not booked yet. %s", ownroom.Waits)
 	}
 	e.warned = append(e.warned, d.Cautions...) // they were said before booking, in other words
@@ -134,33 +136,33 @@ func (e *env) printOwnBooking(s *sqlite.Store, id marketplace.ID) error {
 }
 
 // confirmTraceable asks first, because a request cannot be taken off other computers. A script only gets the warning.
-func (e *env) confirmTraceable(s *sqlite.Store, guests []marketplace.ID) error {
-	traceable := func(id marketplace.ID) bool {
+func (e *env) confirmTraceable(s *sqlite.Store, guests []core.ID) error {
+	traceable := func(id core.ID) bool {
 		d, err := s.ArrivalDetail(e.ctx, id)
 		return err == nil && d.Traceable
 	}
 	if !atTerminal() || !slices.ContainsFunc(guests, traceable) {
 		return nil
 	}
-	e.warnOnce(marketplace.TraceWarning)
+	e.warnOnce(bookings.TraceWarning)
 	return e.confirm("Do you still want to request this room?", "The room has not been requested.")
 }
 
 // mailto returns a ready message that asks the host to answer a request.
-func (e *env) mailto(s *sqlite.Store, me marketplace.Me, booking marketplace.ID) (string, error) {
+func (e *env) mailto(s *sqlite.Store, me command.Me, booking core.ID) (string, error) {
 	d, err := s.BookingDetail(e.ctx, booking)
-	if err != nil || d.State == marketplace.StateCompleted { // noted: there is nothing to ask
+	if err != nil || d.State == core.StateCompleted { // noted: there is nothing to ask
 		return "", err
 	}
 	ref, err := e.reference()
 	if err != nil {
 		return "", err
 	}
-	letter := d.MailToHost(me, ref, marketplace.InstantOf(e.time()))
+	letter := d.MailToHost(me, ref, core.InstantOf(e.time()))
 	pay, err := s.WhoPays(e.ctx, d.Booking)
 	letter.Pays = strings.Join(pay.ForReader(true), " ")
 	notices, noticesErr := s.Notices(e.ctx, booking)
-	link, text := notice.MailToHost(notices, letter, marketplace.InstantOf(e.time()))
+	link, text := notice.MailToHost(notices, letter, core.InstantOf(e.time()))
 	if notice.NeedsPasting(link) {
 		e.say("The email to the host is too long for a link, so paste this text into it:\n\n%s\n", text)
 	}

@@ -4,21 +4,23 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // bookAddCmd fills a free bed.
 type bookAddCmd struct {
 	bookingArg
-	Arrival string           `required:"" placeholder:"ARRIVAL" help:"The ID of the new guest's arrival. You can enter just the first 6 characters."`
-	From    marketplace.Date `placeholder:"DATE" help:"Their first night. Default: the first remaining night of the booking that they need."`
+	Arrival string    `required:"" placeholder:"ARRIVAL" help:"The ID of the new guest's arrival. You can enter just the first 6 characters."`
+	From    core.Date `placeholder:"DATE" help:"Their first night. Default: the first remaining night of the booking that they need."`
 }
 
 // Run sends the request.
 func (c *bookAddCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
-		add := marketplace.AddGuest{From: c.From}
+	return e.with(func(s *sqlite.Store, _ command.Me) (err error) {
+		add := bookings.AddGuest{From: c.From}
 		if add.Booking, err = e.booking(s, c.Booking); err != nil {
 			return err
 		}
@@ -36,26 +38,26 @@ func (c *bookAddCmd) Run(e *env) error {
 // bookRemoveCmd changes who is on a shared booking.
 type bookRemoveCmd struct {
 	bookingArg
-	Guest   string           `required:"" placeholder:"GUEST" help:"The guest's name as the booking shows it, or the ID of their arrival."`
-	Left    marketplace.Date `year:"past" placeholder:"DATE" xor:"left" help:"The date they left. Leave this out if they never stayed."`
-	OwnHome bool             `xor:"home" help:"They have found their own home, so they do not need another bed."`
-	Undo    bool             `xor:"left,home" help:"Put the guest back on the booking."`
+	Guest   string    `required:"" placeholder:"GUEST" help:"The guest's name as the booking shows it, or the ID of their arrival."`
+	Left    core.Date `year:"past" placeholder:"DATE" xor:"left" help:"The date they left. Leave this out if they never stayed."`
+	OwnHome bool      `xor:"home" help:"They have found their own home, so they do not need another bed."`
+	Undo    bool      `xor:"left,home" help:"Put the guest back on the booking."`
 }
 
 // Run takes the guest off or puts them back.
 func (c *bookRemoveCmd) Run(e *env) error {
 	rises := false
-	err := c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
+	err := c.act(e, func(s *sqlite.Store, id core.ID) (command.Command, error) {
 		d, err := s.BookingDetail(e.ctx, id)
 		if err != nil {
 			return nil, err
 		}
 		guest, err := guestIn(&d, c.Guest)
 		if c.Undo {
-			return marketplace.RestoreGuest{Booking: id, Arrival: guest}, err
+			return bookings.RestoreGuest{Booking: id, Arrival: guest}, err
 		}
 		rises = d.Fold.Left(guest) == nil
-		return marketplace.RemoveGuest{Booking: id, Arrival: guest, On: c.Left, OwnHome: c.OwnHome}, err
+		return bookings.RemoveGuest{Booking: id, Arrival: guest, On: c.Left, OwnHome: c.OwnHome}, err
 	})
 	if err == nil && rises {
 		e.warn("The rent for the room stays the same, so each remaining guest’s part goes up. " +
@@ -65,7 +67,7 @@ func (c *bookRemoveCmd) Run(e *env) error {
 }
 
 // guestIn accepts a name too, because a host cannot list arrivals.
-func guestIn(d *marketplace.BookingDetail, typed string) (marketplace.ID, error) {
+func guestIn(d *bookings.BookingDetail, typed string) (core.ID, error) {
 	people := d.Fold.Facts.People
 	named := func(name string) bool { // in full, or by whole words such as a first name
 		return strings.Contains(" "+strings.ToLower(name)+" ", " "+strings.ToLower(strings.TrimSpace(typed))+" ")
@@ -73,7 +75,7 @@ func guestIn(d *marketplace.BookingDetail, typed string) (marketplace.ID, error)
 	if i := slices.IndexFunc(d.Names, named); i >= 0 && len(d.Names) == len(people) && !slices.ContainsFunc(d.Names[i+1:], named) {
 		return people[i], nil
 	}
-	return pick("a guest on this booking", typed, func(int) ([]marketplace.ID, error) { return people, nil })
+	return pick("a guest on this booking", typed, func(int) ([]core.ID, error) { return people, nil })
 }
 
 // bookKeepCmd accepts a room that may no longer suit its guests.
@@ -84,8 +86,8 @@ type bookKeepCmd struct {
 
 // Run records it.
 func (c *bookKeepCmd) Run(e *env) error {
-	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
-		if _, err := e.do(s, marketplace.KeepRoom{Booking: id, Checked: c.Checked}); err != nil {
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id core.ID) error {
+		if _, err := e.do(s, bookings.KeepRoom{Booking: id, Checked: c.Checked}); err != nil {
 			return err
 		}
 		d, err := s.BookingDetail(e.ctx, id)

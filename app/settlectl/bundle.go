@@ -4,7 +4,8 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -19,7 +20,7 @@ type bundleExportCmd struct {
 
 // Run saves it.
 func (c *bundleExportCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		o := replication.Exporting{NoPhotos: !c.Photos, Replace: c.Replace}
 		if c.Since != "" {
 			theirs, err := replication.Inspect(e.ctx, s, c.Since, nil)
@@ -74,7 +75,7 @@ type importedOut struct {
 
 // Run imports it.
 func (c *bundleImportCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		_, waited, err := replication.Waits(e.ctx, s)
 		if err != nil {
 			return err
@@ -91,7 +92,7 @@ func (c *bundleImportCmd) Run(e *env) error {
 			return err
 		}
 		out := importedOut{
-			marketplace.DeviceID(done.From).String(), instant(marketplace.InstantOf(done.Made)), done.Entries, done.Photos,
+			core.DeviceID(done.From).String(), instant(core.InstantOf(done.Made)), done.Entries, done.Photos,
 			done.New, done.NewPhotos, done.NewParts, done.New+done.NewPhotos+done.NewParts+done.Faults+done.Forks+done.Gaps == 0 && !done.GaveWay, done.Faults, done.Forks, !waits,
 		}
 		if err := e.answer(out, func(p *paper) { out.show(p) }); err != nil {

@@ -4,8 +4,10 @@ import (
 	"cmp"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -26,27 +28,27 @@ type capOut struct {
 	Over    int          `json:"listings_over"`
 	Areas   []capAreaOut `json:"areas"`
 
-	Bills     marketplace.Pence `json:"bills_week_pence"`
-	Breakfast marketplace.Pence `json:"breakfast_week_pence"`
-	Meals     marketplace.Pence `json:"meals_week_pence"`
-	HomesOnly bool              `json:"homes_only"`
+	Bills     core.Pence `json:"bills_week_pence"`
+	Breakfast core.Pence `json:"breakfast_week_pence"`
+	Meals     core.Pence `json:"meals_week_pence"`
+	HomesOnly bool       `json:"homes_only"`
 }
 
 type capAreaOut struct {
-	Area       string            `json:"area"`
-	CapWeek    marketplace.Pence `json:"cap_week_pence"`
-	AvgWeek    marketplace.Pence `json:"average_week_pence"`
-	Base       marketplace.Pence `json:"base_week_pence,omitempty"`
-	Percentile int               `json:"percentile,omitempty"`
-	Sample     int               `json:"sample_size,omitempty"`
-	Effective  string            `json:"effective,omitempty"`
-	Origin     string            `json:"origin,omitempty"`
-	WithBills  marketplace.Pence `json:"cap_with_bills_week_pence"`
+	Area       string     `json:"area"`
+	CapWeek    core.Pence `json:"cap_week_pence"`
+	AvgWeek    core.Pence `json:"average_week_pence"`
+	Base       core.Pence `json:"base_week_pence,omitempty"`
+	Percentile int        `json:"percentile,omitempty"`
+	Sample     int        `json:"sample_size,omitempty"`
+	Effective  string     `json:"effective,omitempty"`
+	Origin     string     `json:"origin,omitempty"`
+	WithBills  core.Pence `json:"cap_with_bills_week_pence"`
 }
 
 // Run shows it.
 func (c *capShowCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		policy, err := e.capInForce(s)
 		if err != nil {
 			return err
@@ -56,9 +58,9 @@ func (c *capShowCmd) Run(e *env) error {
 			if ref, p.err = e.reference(); p.err != nil {
 				return
 			}
-			today := marketplace.DateOf(e.time())
+			today := core.DateOf(e.time())
 			p.f("The cap is %d%% of the average rent. It has applied since %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), line(policy.Source),
-				cmp.Or(rents.CautionFor(&policy.Cap), policy.Age(today)), policy.Services.Note(today))
+				cmp.Or(rents.CautionFor(&policy.Cap), rooms.Age(&policy.Cap, today)), rooms.Note(policy.Services, today))
 			if policy.HomesOnly {
 				p.f("%s\n\n", rents.HomesOnlyNote)
 			}
@@ -75,7 +77,7 @@ func (c *capShowCmd) Run(e *env) error {
 	})
 }
 
-func (e *env) capInForce(s *sqlite.Store) (*marketplace.CapPolicy, error) {
+func (e *env) capInForce(s *sqlite.Store) (*rooms.CapPolicy, error) {
 	policies, err := s.CapPolicies(e.ctx)
 	if err != nil {
 		return nil, err
@@ -85,10 +87,10 @@ func (e *env) capInForce(s *sqlite.Store) (*marketplace.CapPolicy, error) {
 			return &policies[i], nil
 		}
 	}
-	return nil, marketplace.Errorf(marketplace.NotFound, "There is no rent cap yet. A coordinator can set one with settlectl cap set.")
+	return nil, core.Errorf(core.NotFound, "There is no rent cap yet. A coordinator can set one with settlectl cap set.")
 }
 
-func capOutOf(c *marketplace.CapPolicy) capOut {
+func capOutOf(c *rooms.CapPolicy) capOut {
 	out := capOut{Percent: c.Percent, From: c.From.String(), Source: c.Source, Over: c.Over, HomesOnly: c.HomesOnly, Areas: []capAreaOut{}}
 	out.Bills, out.Breakfast, out.Meals = c.Services.Bills, c.Services.Breakfast, c.Services.Meals
 	for _, area := range sortedKeys(c.Areas) {
@@ -97,10 +99,10 @@ func capOutOf(c *marketplace.CapPolicy) capOut {
 	return out
 }
 
-func capAreaOf(c *marketplace.CapPolicy, area string) capAreaOut {
+func capAreaOf(c *rooms.CapPolicy, area string) capAreaOut {
 	limit, a, _ := c.Limit(area)
-	withBills, _ := c.LimitWith(area, marketplace.IncludesBills)
-	return capAreaOut{area, limit, a.Average, a.Base, a.Percentile, a.Sample, a.Effective.String(), a.Origin(), withBills}
+	withBills, _ := c.LimitWith(area, core.IncludesBills)
+	return capAreaOut{area, limit, a.Average, a.Base, a.Percentile, a.Sample, a.Effective.String(), rooms.Origin(a), withBills}
 }
 
 func capText(limit string, notCapped bool) string {

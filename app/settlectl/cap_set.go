@@ -7,7 +7,8 @@ import (
 	"reflect"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/sqlite"
@@ -16,7 +17,7 @@ import (
 // capSetCmd sets the cap. Whatever no flag changes stays as it is.
 type capSetCmd struct {
 	Percent        *int              `help:"The cap as a percentage of each area's average rent, from 1 to 100. Default: unchanged."`
-	From           marketplace.Date  `placeholder:"DATE" help:"The date the cap starts. Default: today, or 1 April if you are importing next year's rates."`
+	From           core.Date         `placeholder:"DATE" help:"The date the cap starts. Default: today, or 1 April if you are importing next year's rates."`
 	Average        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Set an area's average weekly rent, not including bills, such as Leeds=£110. Repeat this option for each area."`
 	NewArea        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Add a rental area and its average weekly rent. Repeat this option for each area."`
 	Averages       string            `xor:"file" type:"path" placeholder:"FILE" help:"Import the Valuation Office Agency's Shadow List of Rents, or your own CSV or XLSX file with the columns Area and Average."`
@@ -33,7 +34,7 @@ type capSetCmd struct {
 	DryRun         bool              `help:"Show the old and new caps without saving anything."`
 }
 
-func (c *capSetCmd) change(today marketplace.Date) (change rents.Change, err error) {
+func (c *capSetCmd) change(today core.Date) (change rents.Change, err error) {
 	change = rents.Change{AllAreas: c.AllAreas, BuiltIn: c.BuiltIn, Newer: c.Newer, Raise: c.Raise, HomesOnly: c.HomesOnly}
 	if c.Bills != "" {
 		bills, err := parsePence(c.Bills)
@@ -71,11 +72,11 @@ func (c *capSetCmd) change(today marketplace.Date) (change rents.Change, err err
 
 // Run sets the cap, or shows what would change.
 func (c *capSetCmd) Run(e *env) error {
-	change, err := c.change(marketplace.DateOf(e.time()))
+	change, err := c.change(core.DateOf(e.time()))
 	if err != nil {
 		return err
 	}
-	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+	return e.withReference(func(s *sqlite.Store, _ command.Me, ref *assets.Reference) error {
 		versions, err := s.CapPolicies(e.ctx)
 		if err != nil {
 			return err
@@ -84,14 +85,14 @@ func (c *capSetCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		var command marketplace.Command = proposal
+		var theCommand command.Command = proposal
 		switch {
 		case c.DryRun:
-			command = marketplace.Preview{Commands: []marketplace.Command{proposal.Cap}}
+			theCommand = command.Preview{Commands: []command.Command{proposal.Cap}}
 		case proposal.NeedsSource:
 			return usageError{errors.New("use --source to say where the new figures come from")}
 		}
-		if _, err := e.do(s, command); err != nil {
+		if _, err := e.do(s, theCommand); err != nil {
 			return err
 		}
 		if err := c.answer(e, s, proposal); err != nil || len(proposal.Skipped) == 0 {
@@ -102,9 +103,9 @@ func (c *capSetCmd) Run(e *env) error {
 }
 
 type capChangeOut struct {
-	Area string            `json:"area"`
-	Old  marketplace.Pence `json:"old_cap_week_pence"`
-	New  marketplace.Pence `json:"new_cap_week_pence"`
+	Area string     `json:"area"`
+	Old  core.Pence `json:"old_cap_week_pence"`
+	New  core.Pence `json:"new_cap_week_pence"`
 }
 
 func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rents.Proposal) error {

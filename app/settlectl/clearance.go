@@ -1,6 +1,6 @@
 package main
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/command"
 
 // clearanceOut says in JSON why a lead should not place someone. Both fields are absent if there is no reason.
 type clearanceOut struct {
@@ -8,12 +8,12 @@ type clearanceOut struct {
 	Unapproved string `json:"approval_warning,omitempty"`
 }
 
-func clearanceOf(c marketplace.Clearance) clearanceOut { return clearanceOut{c.Stopped, c.Unapproved} }
+func clearanceOf(c command.Clearance) clearanceOut { return clearanceOut{c.Stopped, c.Unapproved} }
 
 // statusWithStop returns a status for a list, followed by any stop.
-func statusWithStop(status string, c marketplace.Clearance) string {
+func statusWithStop(status string, c command.Clearance) string {
 	if c.Stopped {
-		return status + ". " + marketplace.NotAvailable
+		return status + ". " + command.NotAvailable
 	}
 	return status
 }

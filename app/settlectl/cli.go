@@ -10,7 +10,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"settle.example/settle/app/setup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -181,7 +181,7 @@ const description = "Settle helps you find fairly priced rooms and volunteer sup
 func parser(c *cli, e *env, args []string) (*kong.Kong, error) {
 	options := append([]kong.Option{
 		kong.Name("settlectl"), kong.Description(description),
-		kong.Vars{"version": setup.FullVersion(), "reasons": reasons(), "kinds": kinds(), "helps": strings.Join(marketplace.HelpKinds, ", ")},
+		kong.Vars{"version": setup.FullVersion(), "reasons": reasons(), "kinds": kinds(), "helps": strings.Join(arrivals.HelpKinds, ", ")},
 		kong.Vars{"checks": strings.Join(safety.AllChecks.Codes(), ", ")},
 		kong.Writers(e.out, e.err), kong.Help(printHelp),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, NoExpandSubcommands: true, WrapUpperBound: 100}), kong.ExplicitGroups(groups), kong.Exit(os.Exit),

@@ -6,37 +6,40 @@ import (
 
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // closeCmd closes an arrival who will not come.
 type closeCmd struct {
-	Arrival string             `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
-	Reason  marketplace.Reason `default:"arrival_cancelled" placeholder:"REASON" help:"${reasons} Every reason ends their support, even found_own_home. To record a home and continue their support, use: settlectl journey home ARRIVAL --own"`
-	On      marketplace.Date   `year:"past" placeholder:"DATE" help:"With --reason left, the date they left the trust. This is not encrypted. Default: today."`
-	Why     string             `placeholder:"TEXT" help:"With --reason left, why they left. This is encrypted."`
+	Arrival string      `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
+	Reason  core.Reason `default:"arrival_cancelled" placeholder:"REASON" help:"${reasons} Every reason ends their support, even found_own_home. To record a home and continue their support, use: settlectl journey home ARRIVAL --own"`
+	On      core.Date   `year:"past" placeholder:"DATE" help:"With --reason left, the date they left the trust. This is not encrypted. Default: today."`
+	Why     string      `placeholder:"TEXT" help:"With --reason left, why they left. This is encrypted."`
 }
 
 // Run cancels their bookings and pairings, and prints who needs to know.
 func (c *closeCmd) Run(e *env) error {
-	if c.Reason != marketplace.ReasonLeft && (!c.On.IsZero() || c.Why != "") {
+	if c.Reason != core.ReasonLeft && (!c.On.IsZero() || c.Why != "") {
 		return usageError{errors.New("--on and --why can only be used with --reason left")}
 	}
-	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
 		d, err := s.ArrivalDetail(e.ctx, id)
 		if err != nil {
 			return err
 		}
 		closing, told := d.Closing(c.Reason)
-		var command marketplace.Command = closing
-		if c.Reason == marketplace.ReasonLeft {
-			command = marketplace.RecordLeaving{Arrival: id, On: c.On, Why: c.Why, Open: closing.Open}
+		var command command.Command = closing
+		if c.Reason == core.ReasonLeft {
+			command = arrivals.RecordLeaving{Arrival: id, On: c.On, Why: c.Why, Open: closing.Open}
 		}
 		if _, err := e.doUnasked(s, command); err != nil {
 			return err
 		}
-		if c.Reason == marketplace.ReasonAddedByMistake {
+		if c.Reason == core.ReasonAddedByMistake {
 			for _, stay := range correction.StaysOf(&d) {
 				e.say("Their stay in %s still counts in reports and rent owed. If it never happened, run:\n    %s",
 					line(stay.Words), commandLine(stay.Remove))
@@ -52,14 +55,14 @@ func (c *closeCmd) Run(e *env) error {
 			Told    []string `json:"told"`
 		}{id.String(), true, list(told)}, func(p *paper) {
 			switch c.Reason {
-			case marketplace.ReasonLeft:
+			case core.ReasonLeft:
 				p.f("%s has left the trust. Their record has been closed.\n", line(d.Name))
-			case marketplace.ReasonFoundOwnHome:
+			case core.ReasonFoundOwnHome:
 				p.f("%s has found their own home. Their record has been closed.\n", line(d.Name))
 				p.f("This ends their support, including any buddy. To record their home and continue their support instead, run:\n")
 				p.f("    settlectl reopen %[1]s\n    settlectl journey home %[1]s --own\n", short(id))
 				p.f("You will then need to ask their volunteers again.\n")
-			case marketplace.ReasonAddedByMistake:
+			case core.ReasonAddedByMistake:
 				p.f("%s was added by mistake. Their record has been closed.\n", line(d.Name))
 			default:
 				p.f("%s is not coming. Their record has been closed.\n", line(d.Name))
@@ -83,9 +86,9 @@ func (c *closeCmd) Run(e *env) error {
 }
 
 // sharedRooms says who is now on each booking that the arrival shared before they were closed.
-func (e *env) sharedRooms(s *sqlite.Store, before *marketplace.ArrivalDetail) (all []string, _ error) {
+func (e *env) sharedRooms(s *sqlite.Store, before *arrivals.ArrivalDetail) (all []string, _ error) {
 	for _, b := range before.Bookings {
-		if b.People < 2 || !b.State.Open() || b.State == marketplace.StateDraft {
+		if b.People < 2 || !b.State.Open() || b.State == core.StateDraft {
 			continue
 		}
 		now, err := s.BookingDetail(e.ctx, b.Booking)
@@ -106,8 +109,8 @@ type reopenCmd struct {
 
 // Run opens the arrival and shows it.
 func (c *reopenCmd) Run(e *env) error {
-	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
-		if _, err := e.do(s, marketplace.ReopenArrival{Arrival: id}); err != nil {
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
+		if _, err := e.do(s, guests.ReopenArrival{Arrival: id}); err != nil {
 			return err
 		}
 		return e.showArrival(s, id)

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
@@ -60,19 +62,19 @@ func colleagueRow(c *match.Colleague) colleagueOut {
 
 func (e *env) recordedColleague(s *sqlite.Store, typed string) (*match.Colleague, error) {
 	all, err := match.Read(e.ctx, s, match.Colleagues, "")
-	id, err := pick("a colleague", typed, func(offset int) ([]marketplace.ID, error) {
-		return ids(all[min(offset, len(all)):], err, func(c match.Colleague) marketplace.ID { return c.Colleague })
+	id, err := pick("a colleague", typed, func(offset int) ([]core.ID, error) {
+		return ids(all[min(offset, len(all)):], err, func(c match.Colleague) core.ID { return c.Colleague })
 	})
 	if i := slices.IndexFunc(all, func(c match.Colleague) bool { return c.Colleague == id }); i >= 0 && err == nil {
 		return &all[i], nil
 	}
-	return nil, cmp.Or(err, error(marketplace.Errorf(marketplace.NotFound, "There is no colleague with this ID. "+
+	return nil, cmp.Or(err, error(core.Errorf(core.NotFound, "There is no colleague with this ID. "+
 		"Run settlectl colleague list to check the ID.")))
 }
 
-func (e *env) arrivalOrColleague(s *sqlite.Store, typed string) (marketplace.ID, error) {
+func (e *env) arrivalOrColleague(s *sqlite.Store, typed string) (core.ID, error) {
 	id, err := e.arrival(s, typed)
-	if marketplace.CodeOf(err) == marketplace.NotFound {
+	if core.CodeOf(err) == core.NotFound {
 		if c, missing := e.recordedColleague(s, typed); missing == nil {
 			return c.Colleague, nil
 		}
@@ -82,7 +84,7 @@ func (e *env) arrivalOrColleague(s *sqlite.Store, typed string) (marketplace.ID,
 
 // Run lists them.
 func (*colleagueListCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		all, err := match.Read(e.ctx, s, match.Colleagues, "")
 		if err != nil {
 			return err
@@ -97,12 +99,12 @@ func (*colleagueListCmd) Run(e *env) error {
 
 // Run adds one.
 func (c *colleagueAddCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error { return c.save(e, s, marketplace.RecordColleague{}) })
+	return e.with(func(s *sqlite.Store, _ command.Me) error { return c.save(e, s, arrivals.RecordColleague{}) })
 }
 
 // Run changes what is given.
 func (c *colleagueChangeCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		was, err := e.recordedColleague(s, c.Colleague)
 		if err != nil {
 			return err
@@ -111,7 +113,7 @@ func (c *colleagueChangeCmd) Run(e *env) error {
 	})
 }
 
-func (f *colleagueFlags) save(e *env, s *sqlite.Store, record marketplace.RecordColleague) (err error) {
+func (f *colleagueFlags) save(e *env, s *sqlite.Store, record arrivals.RecordColleague) (err error) {
 	if f.Name != nil {
 		record.Personal.Given, record.Personal.Family = written.Person(*f.Name)
 	}
@@ -121,7 +123,7 @@ func (f *colleagueFlags) save(e *env, s *sqlite.Store, record marketplace.Record
 	setIfGiven(&record.Manager, f.Manager)
 	setIfGiven(&record.MatchBy, f.MatchBy)
 	if f.Email != nil {
-		if record.Personal.Email, err = marketplace.CheckEmail(*f.Email); err != nil {
+		if record.Personal.Email, err = command.CheckEmail(*f.Email); err != nil {
 			return err
 		}
 	}
@@ -144,7 +146,7 @@ func (f *colleagueFlags) save(e *env, s *sqlite.Store, record marketplace.Record
 
 // Run removes one.
 func (c *colleagueRemoveCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		was, err := e.recordedColleague(s, c.Colleague)
 		if err == nil {
 			_, err = e.do(s, match.RemoveColleague{Colleague: was.Colleague})

@@ -5,8 +5,10 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -21,13 +23,13 @@ type comingOut struct {
 func comingsOut(all []today.Coming) []comingOut {
 	out := []comingOut{}
 	for _, c := range all {
-		out = append(out, comingOut{tasksOut([]marketplace.Task{c.Task})[0], c.Close, list(c.Changes)})
+		out = append(out, comingOut{tasksOut([]command.Task{c.Task})[0], c.Close, list(c.Changes)})
 	}
 	return out
 }
 
 // comingBeyond returns the plans that are not among some tasks.
-func comingBeyond(a *today.Agenda, shown []marketplace.Task) (all []today.Coming) {
+func comingBeyond(a *today.Agenda, shown []command.Task) (all []today.Coming) {
 	return slices.DeleteFunc(slices.Clone(a.Coming), func(c today.Coming) bool { return slices.ContainsFunc(shown, c.Is) })
 }
 
@@ -72,7 +74,7 @@ func planOutOf(p *coming.Plan) (out planOut) {
 	for _, g := range p.Guests {
 		guest := planGuestOut{Name: g.Name, Lands: instant(g.Lands), Flight: g.Flight.Text, Phone: g.Phone.Text}
 		if !g.Lands.IsZero() {
-			guest.TimeKnown, guest.Airport = !marketplace.MayLackTime(g.Lands), g.Airport
+			guest.TimeKnown, guest.Airport = !core.MayLackTime(g.Lands), g.Airport
 		}
 		if !g.Pickup.InDoubt {
 			guest.Driver = g.Pickup.Driver
@@ -102,10 +104,10 @@ func showPlan(p *paper, plan *coming.Plan) {
 }
 
 // readMessages records that a booking's messages have been printed. If that fails, they just stay unread.
-func (e *env) readMessages(s *sqlite.Store, booking marketplace.ID) {
+func (e *env) readMessages(s *sqlite.Store, booking core.ID) {
 	if c, err := s.Conversation(e.ctx, booking); err == nil && c.Unread > 0 {
-		if _, err := s.Do(e.ctx, marketplace.ReadMessages{Booking: booking}); err != nil {
-			e.say("The messages could not be marked as read. %s", marketplace.Sentence(err))
+		if _, err := s.Do(e.ctx, bookings.ReadMessages{Booking: booking}); err != nil {
+			e.say("The messages could not be marked as read. %s", core.Sentence(err))
 		}
 	}
 }

@@ -9,7 +9,9 @@ import (
 	"strings"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -32,7 +34,7 @@ type concernWriteCmd struct {
 
 // Run sends the concern and prints its code.
 func (c *concernWriteCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		to, err := c.chooseReaders(e, s)
 		if err != nil {
 			return err
@@ -51,13 +53,13 @@ func (c *concernWriteCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		due := marketplace.GuardianReplyDue(marketplace.DateOf(e.time()))
+		due := members.GuardianReplyDue(core.DateOf(e.time()))
 		left, delivery := e.concernDelivery(s, raised.Entry)
 		return e.answer(struct {
-			Code    string           `json:"code"`
-			Readers []guardianOut    `json:"readers"`
-			Left    bool             `json:"left_computer"`
-			ReplyBy marketplace.Date `json:"reply_by"`
+			Code    string        `json:"code"`
+			Readers []guardianOut `json:"readers"`
+			Left    bool          `json:"left_computer"`
+			ReplyBy core.Date     `json:"reply_by"`
 		}{raised.Code, guardiansOut(to), left, due}, func(p *paper) {
 			p.f("%s\n", raised.Code)
 			e.say("%s\n%s\n%s", speakup.KeepCode, delivery, line(speakup.IfNoReply(due, to)))
@@ -66,7 +68,7 @@ func (c *concernWriteCmd) Run(e *env) error {
 }
 
 // chooseReaders refuses before anything has been typed.
-func (c *concernWriteCmd) chooseReaders(e *env, s *sqlite.Store) (to []marketplace.Guardian, err error) {
+func (c *concernWriteCmd) chooseReaders(e *env, s *sqlite.Store) (to []members.Guardian, err error) {
 	for _, typed := range c.To {
 		g, err := e.guardianNamed(s, typed)
 		if err != nil {
@@ -79,12 +81,12 @@ func (c *concernWriteCmd) chooseReaders(e *env, s *sqlite.Store) (to []marketpla
 		return nil, err
 	}
 	if to == nil {
-		to = slices.DeleteFunc(speakup.Reading(all), func(g marketplace.Guardian) bool {
+		to = slices.DeleteFunc(speakup.Reading(all), func(g members.Guardian) bool {
 			return g.Org != string(c.Org) && (c.Org != "" || !g.Local)
 		})
 	}
 	if len(to) == 0 && len(speakup.Reading(all)) > 0 {
-		return nil, marketplace.Errorf(marketplace.Refused, "Your concern has not been sent, because no guardian at this "+
+		return nil, core.Errorf(core.Refused, "Your concern has not been sent, because no guardian at this "+
 			"organisation can receive concerns in Settle. Run settlectl guardian --all to list the guardians. "+
 			"You can phone one, or use --to to write to a different guardian.")
 	}
@@ -115,24 +117,24 @@ func (c concernChoice) openInbox(e *env, s *sqlite.Store) (*speakup.Inbox, error
 		err = errors.Join(err, f.Close())
 	}
 	if err != nil {
-		return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot read the file that contains your code. "+
+		return nil, core.Errorf(core.NotFound, "Settle cannot read the file that contains your code. "+
 			"Check the file name.")
 	}
 	return speakup.ForCode(s, string(code))
 }
 
 // showAfter opens the concern, applies change if it is not nil, and prints the result.
-func (c concernChoice) showAfter(e *env, change func(*speakup.Inbox, marketplace.ID) error) error {
+func (c concernChoice) showAfter(e *env, change func(*speakup.Inbox, core.ID) error) error {
 	if c == (concernChoice{}) {
 		return usageError{errors.New("enter the ID of the concern, or use --code-file if you raised the concern yourself")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		in, err := c.openInbox(e, s)
-		var id marketplace.ID
+		var id core.ID
 		if err == nil && c.ID != "" {
-			id, err = pick("a concern", c.ID, func(offset int) ([]marketplace.ID, error) {
+			id, err = pick("a concern", c.ID, func(offset int) ([]core.ID, error) {
 				all, err := in.Concerns(e.ctx)
-				return ids(all[min(offset, len(all)):], err, func(c speakup.Concern) marketplace.ID { return c.ID })
+				return ids(all[min(offset, len(all)):], err, func(c speakup.Concern) core.ID { return c.ID })
 			})
 		}
 		if err == nil && change != nil {
@@ -150,11 +152,11 @@ func (c concernChoice) showAfter(e *env, change func(*speakup.Inbox, marketplace
 }
 
 type concernOut struct {
-	Concern   string           `json:"concern"`
-	State     speakup.State    `json:"state"`
-	Written   marketplace.Date `json:"written"`
-	KeptUntil marketplace.Date `json:"kept_until"`
-	ReplyBy   marketplace.Date `json:"reply_by,omitzero"`
+	Concern   string        `json:"concern"`
+	State     speakup.State `json:"state"`
+	Written   core.Date     `json:"written"`
+	KeptUntil core.Date     `json:"kept_until"`
+	ReplyBy   core.Date     `json:"reply_by,omitzero"`
 }
 
 func concernSummary(c speakup.Concern) concernOut {
@@ -163,10 +165,10 @@ func concernSummary(c speakup.Concern) concernOut {
 
 func (e *env) printConcern(s *sqlite.Store, c speakup.Concern, forWriter bool) error {
 	type message struct {
-		At       marketplace.Instant `json:"at"`
-		Guardian string              `json:"guardian,omitempty"`
-		Text     string              `json:"text"`
-		Event    bool                `json:"event,omitzero"`
+		At       core.Instant `json:"at"`
+		Guardian string       `json:"guardian,omitempty"`
+		Text     string       `json:"text"`
+		Event    bool         `json:"event,omitzero"`
 	}
 	left, delivery := e.concernDelivery(s, c.LastFromWriter())
 	out := struct {
@@ -207,7 +209,7 @@ type concernListCmd struct{}
 
 // Run lists the concerns without their text.
 func (concernListCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		in := speakup.ForGuardian(s)
 		all, err := in.Concerns(e.ctx)
 		if err != nil {
@@ -245,7 +247,7 @@ func (c *concernReplyCmd) Run(e *env) error {
 		return usageError{errors.New("you cannot use standard input for both the reply and the code. " +
 			"Save the code in a file and use --code-file FILE")}
 	}
-	return c.showAfter(e, func(in *speakup.Inbox, id marketplace.ID) error {
+	return c.showAfter(e, func(in *speakup.Inbox, id core.ID) error {
 		text, err := e.readTyped("reply")
 		if err != nil {
 			return err
@@ -258,7 +260,7 @@ type concernCloseCmd struct{ concernChoice }
 
 // Run closes the concern.
 func (c *concernCloseCmd) Run(e *env) error {
-	return c.showAfter(e, func(in *speakup.Inbox, id marketplace.ID) error { return in.Close(e.ctx, id) })
+	return c.showAfter(e, func(in *speakup.Inbox, id core.ID) error { return in.Close(e.ctx, id) })
 }
 
 type concernHandOverCmd struct {
@@ -268,7 +270,7 @@ type concernHandOverCmd struct {
 
 // Run asks for the hand-over, or makes it.
 func (c *concernHandOverCmd) Run(e *env) error {
-	return c.showAfter(e, func(in *speakup.Inbox, id marketplace.ID) error {
+	return c.showAfter(e, func(in *speakup.Inbox, id core.ID) error {
 		to, err := e.guardianNamed(e.store, c.To)
 		if err != nil {
 			return err
@@ -277,7 +279,7 @@ func (c *concernHandOverCmd) Run(e *env) error {
 	})
 }
 
-func (e *env) concernDelivery(s *sqlite.Store, letter marketplace.Ref) (left bool, sentence string) {
+func (e *env) concernDelivery(s *sqlite.Store, letter core.Ref) (left bool, sentence string) {
 	left, sentence = speakup.Delivery(letter, replication.LastShared(e.ctx, s))
 	if standing, err := s.Delivery(e.ctx); err == nil && !left {
 		sentence = cmp.Or(standing.Route.UnsentConcern(), sentence)

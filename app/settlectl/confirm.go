@@ -8,7 +8,7 @@ import (
 	"golang.org/x/term"
 
 	"settle.example/settle/app/internal/location"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // confirm asks a question, and refuses unless the answer is yes.
@@ -17,7 +17,7 @@ func (e *env) confirm(question, refusal string) error {
 	if err != nil || answer == "yes" {
 		return err
 	}
-	return marketplace.Errorf(marketplace.Refused, "%s", refusal)
+	return core.Errorf(core.Refused, "%s", refusal)
 }
 
 // readAnswer returns the line that is typed after a question, in lower case.

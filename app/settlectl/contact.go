@@ -4,7 +4,12 @@ import (
 	"cmp"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -17,19 +22,19 @@ type memberContactCmd struct {
 	LeadsAnswer string  `enum:",yes,no" default:"" placeholder:"yes|no" help:"Whether their recruitment leads can answer requests on their behalf. If you choose yes for yourself, your leads can see your address. If you choose no for yourself, only you can answer. Nobody else can change your own choice."`
 }
 
-var switches = map[string]marketplace.Switch{
-	"on": marketplace.SwitchOn, "yes": marketplace.SwitchOn, "off": marketplace.SwitchOff, "no": marketplace.SwitchOff,
+var switches = map[string]core.Switch{
+	"on": core.SwitchOn, "yes": core.SwitchOn, "off": core.SwitchOff, "no": core.SwitchOff,
 }
 
 // Run saves any changes, and prints the details.
 func (c *memberContactCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		id, err := forFlag{c.Person}.person(e, s)
 		if err != nil {
 			return err
 		}
 		id = cmp.Or(id, me.Person)
-		change := marketplace.SetContact{Person: id, Email: c.Email, Phone: c.Phone, Mail: switches[c.Mail], LeadsAnswer: switches[c.LeadsAnswer]}
+		change := amend.SetContact{Person: id, Email: c.Email, Phone: c.Phone, Mail: switches[c.Mail], LeadsAnswer: switches[c.LeadsAnswer]}
 		if _, err := s.Do(e.ctx, change); err != nil { // without a change, it only checks who may look
 			return err
 		}
@@ -65,8 +70,8 @@ type memberRenameCmd struct {
 
 // Run saves the name.
 func (c *memberRenameCmd) Run(e *env) error {
-	return e.withID(e.person, c.Person, func(s *sqlite.Store, id marketplace.ID) error {
-		if _, err := e.do(s, marketplace.RenameMember{Person: id, Name: c.Name}); err != nil {
+	return e.withID(e.person, c.Person, func(s *sqlite.Store, id core.ID) error {
+		if _, err := e.do(s, members.RenameMember{Person: id, Name: c.Name}); err != nil {
 			return err
 		}
 		name := strings.TrimSpace(c.Name)
@@ -83,22 +88,22 @@ type forFlag struct {
 }
 
 // person returns zero for the user.
-func (f forFlag) person(e *env, s *sqlite.Store) (marketplace.ID, error) {
+func (f forFlag) person(e *env, s *sqlite.Store) (core.ID, error) {
 	if f.For == "" {
-		return marketplace.ID{}, nil
+		return core.ID{}, nil
 	}
 	return e.person(s, f.For)
 }
 
 // member returns the row of a person; zero is the user.
-func (e *env) member(s *sqlite.Store, id marketplace.ID) (marketplace.MemberRow, error) {
+func (e *env) member(s *sqlite.Store, id core.ID) (query.MemberRow, error) {
 	rows, err := s.Members(e.ctx)
 	for _, m := range rows {
 		if m.Person.ID == id || id.IsZero() && m.This {
 			return m, nil
 		}
 	}
-	return marketplace.MemberRow{}, cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "This person has not "+
+	return query.MemberRow{}, cmp.Or[error](err, core.Errorf(core.NotFound, "This person has not "+
 		"joined this system. Check the ID with settlectl members."))
 }
 
@@ -110,7 +115,7 @@ type listingOwnerCmd struct {
 
 // Run records it.
 func (c *listingOwnerCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		room, err := e.room(s, c.Room)
 		if err != nil {
 			return err
@@ -119,19 +124,19 @@ func (c *listingOwnerCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, marketplace.NameOwner{Room: room, Person: person}); err != nil {
+		if _, err := e.do(s, rooms.NameOwner{Room: room, Person: person}); err != nil {
 			return err
 		}
 		return e.printListingState(s, room)
 	})
 }
 
-func shownContact(value string, in marketplace.Ref, waiting bool) string {
+func shownContact(value string, in core.Ref, waiting bool) string {
 	if in.IsZero() {
 		return "none"
 	}
 	if waiting {
-		return cmp.Or(value, marketplace.WaitingForContact)
+		return cmp.Or(value, command.WaitingForContact)
 	}
 	return cmp.Or(value, "saved, but cannot be viewed on this computer")
 }

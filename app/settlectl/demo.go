@@ -9,31 +9,36 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // printDemo prints what the demo holds and how to open it.
-func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came shared) error {
-	rooms, err := s.CountRooms(e.ctx, marketplace.RoomFilter{})
+func (e *env) printDemo(s *sqlite.Store, me command.Me, dir string, came shared) error {
+	rooms, err := s.CountRooms(e.ctx, rooms.RoomFilter{})
 	if err != nil {
 		return err
 	}
-	arrivals, err := s.CountArrivals(e.ctx, marketplace.ArrivalFilter{Closed: true})
+	arrivals, err := s.CountArrivals(e.ctx, guests.ArrivalFilter{Closed: true})
 	if err != nil {
 		return err
 	}
-	bookings, err := s.CountBookings(e.ctx, marketplace.BookingFilter{})
+	bookings, err := s.CountBookings(e.ctx, bookings.BookingFilter{})
 	if err != nil {
 		return err
 	}
-	nights, err := s.Nights(e.ctx, marketplace.NightsFilter{})
+	theNights, err := s.Nights(e.ctx, nights.NightsFilter{})
 	if err != nil {
 		return err
 	}
-	var whole marketplace.NightsRow
-	if len(nights) > 0 {
-		whole = nights[0]
+	var whole nights.NightsRow
+	if len(theNights) > 0 {
+		whole = theNights[0]
 	}
 	jobs, err := e.demoJobs(s, came.Booking)
 	if err != nil {
@@ -49,17 +54,17 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 		machines = append(machines, machineOut{m.name, m.org, m.folder})
 	}
 	return e.answer(struct {
-		System   string            `json:"system"`
-		Folder   string            `json:"folder"`
-		Rooms    int               `json:"rooms"`
-		Arrivals int               `json:"arrivals"`
-		Bookings int               `json:"bookings"`
-		Nights   int               `json:"nights"`
-		Planned  int               `json:"planned"`
-		Saving   marketplace.Pence `json:"saving_pence"`
-		Machines []machineOut      `json:"machines"`
-		Booking  string            `json:"booking"`
-		Digest   string            `json:"digest"`
+		System   string       `json:"system"`
+		Folder   string       `json:"folder"`
+		Rooms    int          `json:"rooms"`
+		Arrivals int          `json:"arrivals"`
+		Bookings int          `json:"bookings"`
+		Nights   int          `json:"nights"`
+		Planned  int          `json:"planned"`
+		Saving   core.Pence   `json:"saving_pence"`
+		Machines []machineOut `json:"machines"`
+		Booking  string       `json:"booking"`
+		Digest   string       `json:"digest"`
 	}{me.System, dir, rooms, arrivals, bookings, whole.Nights, whole.Planned, whole.Saving, machines, came.Booking.String(), came.Digest}, func(p *paper) {
 		p.f("%s contains made-up people and a year of activity up to today.\n\n", me.System)
 		p.f("1. Hosts, trusts and a student residence have listed %d rooms. The rent is capped below the local average.\n\n", rooms)
@@ -76,12 +81,12 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 // demoJobs is a sample of each of the three main jobs.
 type demoJobs struct {
 	rooms, months [][]string
-	booking       marketplace.BookingDetail
+	booking       bookings.BookingDetail
 }
 
-func (e *env) demoJobs(s *sqlite.Store, booking marketplace.ID) (jobs demoJobs, _ error) {
+func (e *env) demoJobs(s *sqlite.Store, booking core.ID) (jobs demoJobs, _ error) {
 	const shown = 3
-	rooms, err := s.Rooms(e.ctx, marketplace.RoomFilter{State: new(marketplace.RoomLive), Limit: shown})
+	rooms, err := s.Rooms(e.ctx, rooms.RoomFilter{State: new(core.RoomLive), Limit: shown})
 	if err != nil {
 		return jobs, err
 	}
@@ -89,7 +94,7 @@ func (e *env) demoJobs(s *sqlite.Store, booking marketplace.ID) (jobs demoJobs, 
 	for _, r := range rooms {
 		jobs.rooms = append(jobs.rooms, []string{"", r.Title, r.Outcode, r.Week.String(), r.CapWeek.String()})
 	}
-	months, err := s.Nights(e.ctx, marketplace.NightsFilter{By: marketplace.ByMonth, To: marketplace.DateOf(e.time())})
+	months, err := s.Nights(e.ctx, nights.NightsFilter{By: nights.ByMonth, To: core.DateOf(e.time())})
 	if err != nil {
 		return jobs, err
 	}
@@ -101,7 +106,7 @@ func (e *env) demoJobs(s *sqlite.Store, booking marketplace.ID) (jobs demoJobs, 
 	return jobs, err
 }
 
-func (came shared) print(p *paper, b *marketplace.BookingDetail) {
+func (came shared) print(p *paper, b *bookings.BookingDetail) {
 	offline, host, lead := came.Machines[0].name, came.Machines[1].name, came.Machines[2].name
 	p.f("  %s listed \"%s\" at %s.\n", host, came.Room, b.Week.Week())
 	p.f("  %s requested it for %s: %d nights from %s, costing %s.\n", lead, came.Guest, b.Dates.Nights(),
@@ -112,7 +117,7 @@ func (came shared) print(p *paper, b *marketplace.BookingDetail) {
 
 // printNextSteps only names programs that are here, as they must be typed.
 func printNextSteps(p *paper, dir string) {
-	asLead := "--data " + shellWord(setup.DemoFolder(dir, marketplace.RoleLead))
+	asLead := "--data " + shellWord(setup.DemoFolder(dir, core.RoleLead))
 	p.f("\nTry it as a recruitment lead:\n\n")
 	for _, command := range []string{"today", "bookings", "owed"} {
 		p.f("  %s %s %s\n", shellWord(os.Args[0]), asLead, command)

@@ -7,8 +7,13 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
 )
@@ -24,7 +29,7 @@ type machine struct {
 
 // shared is the result of the demo's sync.
 type shared struct {
-	Booking  marketplace.ID
+	Booking  core.ID
 	Room     string
 	Guest    string
 	Digest   string
@@ -34,7 +39,7 @@ type shared struct {
 
 // share connects the computers of the demo's founder, host and lead. The lead books the host's room while the founder
 // is offline. Then all three converge.
-func (e *env) share(first *sqlite.Store, me marketplace.Me, dir string) (out shared, err error) {
+func (e *env) share(first *sqlite.Store, me command.Me, dir string) (out shared, err error) {
 	a := &machine{name: me.Name, org: me.OrgName, folder: dir, store: first}
 	out.Machines = []*machine{a}
 	defer func() {
@@ -45,7 +50,7 @@ func (e *env) share(first *sqlite.Store, me marketplace.Me, dir string) (out sha
 			}
 		}
 	}()
-	for _, role := range []marketplace.Roles{marketplace.RoleHost, marketplace.RoleLead} {
+	for _, role := range []core.Roles{core.RoleHost, core.RoleLead} {
 		m, err := e.openMachine(setup.DemoFolder(dir, role))
 		if err != nil {
 			return out, err
@@ -63,8 +68,8 @@ func (e *env) share(first *sqlite.Store, me marketplace.Me, dir string) (out sha
 		return out, err
 	}
 	// Meanwhile the offline computer keeps working.
-	if _, err := a.store.Do(e.ctx, marketplace.MakeOffer{Facts: marketplace.OfferFacts{
-		Kind: marketplace.OfferTour, Languages: []string{"en"}, Outcodes: []string{"GU1"}, Capacity: 2,
+	if _, err := a.store.Do(e.ctx, volunteers.MakeOffer{Facts: core.OfferFacts{
+		Kind: core.OfferTour, Languages: []string{"en"}, Outcodes: []string{"GU1"}, Capacity: 2,
 	}}); err != nil {
 		return out, err
 	}
@@ -119,40 +124,40 @@ func (e *env) openMachine(folder string) (*machine, error) {
 
 // book completes a booking of the host's room between the two computers.
 func (e *env) book(host, lead *machine, out *shared) error {
-	rooms, err := host.store.Rooms(e.ctx, marketplace.RoomFilter{Mine: true})
+	rooms, err := host.store.Rooms(e.ctx, rooms.RoomFilter{Mine: true})
 	if err != nil {
 		return err
 	}
-	room, today := rooms[0].Room, marketplace.DateOf(e.time())
-	nights := marketplace.Range{From: today + 77, To: today + 105} // after the request that the host has yet to answer
+	room, today := rooms[0].Room, core.DateOf(e.time())
+	nights := core.Range{From: today + 77, To: today + 105} // after the request that the host has yet to answer
 	out.Room = rooms[0].Title
 	out.Guest = "Adaeze Nwosu"
-	arrival, err := lead.store.Do(e.ctx, marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Group: "nurse", Route: marketplace.RouteInternational, At: marketplace.InstantOf(nights.From.Time()) + 6*3600, Airport: "LHR", Nights: nights.Nights()},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+	arrival, err := lead.store.Do(e.ctx, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Group: "nurse", Route: core.RouteInternational, At: core.InstantOf(nights.From.Time()) + 6*3600, Airport: "LHR", Nights: nights.Nights()},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	})
 	if err != nil {
 		return err
 	}
-	asked, err := lead.store.Do(e.ctx, marketplace.RequestBooking{Room: room, Arrivals: arrival.Began[:1], Dates: nights})
+	asked, err := lead.store.Do(e.ctx, bookings.RequestBooking{Room: room, Arrivals: arrival.Began[:1], Dates: nights})
 	if err != nil {
 		return err
 	}
 	out.Booking = asked.Began[0]
-	if err := e.untilState(host, out.Booking, marketplace.StateRequested); err != nil {
+	if err := e.untilState(host, out.Booking, core.StateRequested); err != nil {
 		return err
 	}
-	if _, err := host.store.Do(e.ctx, marketplace.AcceptBooking{Booking: out.Booking}); err != nil {
+	if _, err := host.store.Do(e.ctx, bookings.AcceptBooking{Booking: out.Booking}); err != nil {
 		return err
 	}
-	if err := e.untilState(lead, out.Booking, marketplace.StateAccepted); err != nil {
+	if err := e.untilState(lead, out.Booking, core.StateAccepted); err != nil {
 		return err
 	}
-	_, err = lead.store.Do(e.ctx, marketplace.ConfirmBooking{Booking: out.Booking})
+	_, err = lead.store.Do(e.ctx, bookings.ConfirmBooking{Booking: out.Booking})
 	return err
 }
 
-func (e *env) untilState(at *machine, booking marketplace.ID, state marketplace.BookingState) error {
+func (e *env) untilState(at *machine, booking core.ID, state core.BookingState) error {
 	return e.until(func() (bool, error) {
 		b, err := at.store.BookingDetail(e.ctx, booking)
 		return err == nil && b.State == state, unlessMissing(err)
@@ -161,7 +166,7 @@ func (e *env) untilState(at *machine, booking marketplace.ID, state marketplace.
 
 // unlessMissing ignores the error for a record that has not been replicated yet.
 func unlessMissing(err error) error {
-	if errors.Is(err, marketplace.ErrNotFound) {
+	if errors.Is(err, core.ErrNotFound) {
 		return nil
 	}
 	return err
@@ -205,7 +210,7 @@ func (e *env) until(holds func() (bool, error)) error {
 		case <-e.ctx.Done():
 			return e.ctx.Err()
 		case <-deadline.C:
-			return marketplace.Errorf(marketplace.Unavailable, "The demo's simulated computers could not connect to each "+
+			return core.Errorf(core.Unavailable, "The demo's simulated computers could not connect to each "+
 				"other. Ask your IT team to check that this computer's loopback interface (localhost) is turned on.")
 		}
 	}

@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -80,7 +81,7 @@ func (e *env) printDirectoryItem(p *paper, it directory.Item) {
 	switch {
 	case it.Removed:
 		it.Name += " (removed)"
-	case it.Past(marketplace.DateOf(e.time())):
+	case it.Past(core.DateOf(e.time())):
 		it.Name += " (past event)"
 	}
 	p.f("%s  %s\n", short(it.ID), line(it.Name))
@@ -108,7 +109,7 @@ func (c *directorySearchCmd) Run(e *env) error {
 		return err
 	}
 	return c.withDirectory(e, func(_ *sqlite.Store, d *directory.Directory) error {
-		found := d.Find(directory.Filter{Words: strings.Join(c.Words, " "), Category: category, From: marketplace.DateOf(e.time()), All: c.All})
+		found := d.Find(directory.Filter{Words: strings.Join(c.Words, " "), Category: category, From: core.DateOf(e.time()), All: c.All})
 		out := []directoryItemOut{}
 		for _, it := range found {
 			out = append(out, directoryItemOf(it))
@@ -133,14 +134,14 @@ func (c *directorySearchCmd) Run(e *env) error {
 type directoryFlags struct {
 	Name *string `placeholder:"TEXT" help:"Name of the service, group or event."`
 	categoryFlag
-	Description *string          `placeholder:"TEXT" help:"A description of what is offered and who it is for."`
-	Phone       *string          `placeholder:"TEXT" help:"Phone number."`
-	Email       *string          `placeholder:"TEXT" help:"Email address."`
-	Website     *string          `placeholder:"TEXT" help:"Website address."`
-	Address     *string          `placeholder:"TEXT" help:"Address or meeting place."`
-	Date        marketplace.Date `placeholder:"DATE" help:"The date of the event, or its first day. The event is hidden when it is over."`
-	LastDay     marketplace.Date `placeholder:"DATE" help:"The last day of an event that lasts several days. To make it a 1-day event again, enter its first day."`
-	Times       *string          `placeholder:"TEXT" help:"Opening hours or meeting times."`
+	Description *string   `placeholder:"TEXT" help:"A description of what is offered and who it is for."`
+	Phone       *string   `placeholder:"TEXT" help:"Phone number."`
+	Email       *string   `placeholder:"TEXT" help:"Email address."`
+	Website     *string   `placeholder:"TEXT" help:"Website address."`
+	Address     *string   `placeholder:"TEXT" help:"Address or meeting place."`
+	Date        core.Date `placeholder:"DATE" help:"The date of the event, or its first day. The event is hidden when it is over."`
+	LastDay     core.Date `placeholder:"DATE" help:"The last day of an event that lasts several days. To make it a 1-day event again, enter its first day."`
+	Times       *string   `placeholder:"TEXT" help:"Opening hours or meeting times."`
 }
 
 func (f *directoryFlags) applyTo(it *directory.Item) error {
@@ -214,12 +215,12 @@ type directoryEntryArg struct {
 func (a directoryEntryArg) change(e *env, edit func(*directory.Item) error) error {
 	return a.saveItem(e, func(d *directory.Directory) (directory.Item, error) {
 		all := d.Find(directory.Filter{All: true})
-		id, err := pick("an entry", a.Entry, func(offset int) ([]marketplace.ID, error) {
-			return ids(all[offset:], nil, func(it directory.Item) marketplace.ID { return it.ID })
+		id, err := pick("an entry", a.Entry, func(offset int) ([]core.ID, error) {
+			return ids(all[offset:], nil, func(it directory.Item) core.ID { return it.ID })
 		})
 		it, ok := d.Item(id)
 		if err != nil || !ok {
-			return it, cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "This entry is not in the directory. "+
+			return it, cmp.Or[error](err, core.Errorf(core.NotFound, "This entry is not in the directory. "+
 				"Check the ID, and the organisation you entered with --org."))
 		}
 		err = edit(&it)
@@ -253,7 +254,7 @@ type directoryEraseCmd struct{}
 
 // Run erases them.
 func (*directoryEraseCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		r, err := e.do(s, directory.EraseHistory{})
 		if err != nil {
 			return err

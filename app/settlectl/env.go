@@ -14,7 +14,8 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -69,20 +70,20 @@ func (e *env) fail(err error) int {
 		e.say("settlectl: %s See %s --help.", problem, fullName(e.command))
 		return exitUsage
 	}
-	if own := (*marketplace.Error)(nil); !errors.As(err, &own) && errors.Is(err, context.Canceled) {
+	if own := (*core.Error)(nil); !errors.As(err, &own) && errors.Is(err, context.Canceled) {
 		e.say("The command was stopped. Anything shown as done has been saved, and nothing has been left half finished.")
 		return exitFailed
 	}
-	e.say("%s", marketplace.Sentence(err))
-	if way := marketplace.WayIn(err); way != nil {
+	e.say("%s", core.Sentence(err))
+	if way := command.WayIn(err); way != nil {
 		if l := commandLine(way.Do); l != "" {
 			e.say("    %s", l)
 		}
 	}
-	switch marketplace.CodeOf(err) {
-	case marketplace.Invalid, marketplace.NotFound:
+	switch core.CodeOf(err) {
+	case core.Invalid, core.NotFound:
 		return exitUsage
-	case marketplace.Refused, marketplace.NotAllowed, marketplace.NotFree, marketplace.OverCap, marketplace.Changed, marketplace.Locked:
+	case core.Refused, core.NotAllowed, core.NotFree, core.OverCap, core.Changed, core.Locked:
 		return exitRefused
 	}
 	return exitFailed
@@ -111,7 +112,7 @@ func (e *env) time() time.Time {
 }
 
 // with opens the system in the data folder for f.
-func (e *env) with(f func(s *sqlite.Store, me marketplace.Me) error) error {
+func (e *env) with(f func(s *sqlite.Store, me command.Me) error) error {
 	if err := e.openStore(); err != nil {
 		return err
 	}
@@ -136,22 +137,22 @@ func (e *env) with(f func(s *sqlite.Store, me marketplace.Me) error) error {
 }
 
 // shareDemo lets the roles of the demo see each other's changes, as they do in the window.
-func (e *env) shareDemo(me marketplace.Me) {
+func (e *env) shareDemo(me command.Me) {
 	isDemo, err := setup.IsDemo(e.ctx, e.store, me)
 	if isDemo {
 		err = setup.ShareDemo(e.ctx, e.store, setup.Options(e.now, ""))
 	}
 	if err != nil {
-		e.say("The demo’s other roles may have different data. %s", marketplace.Sentence(err))
+		e.say("The demo’s other roles may have different data. %s", core.Sentence(err))
 	}
 }
 
-func (e *env) withReference(f func(*sqlite.Store, marketplace.Me, *assets.Reference) error) error {
+func (e *env) withReference(f func(*sqlite.Store, command.Me, *assets.Reference) error) error {
 	ref, err := e.reference()
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error { return f(s, me, ref) })
+	return e.with(func(s *sqlite.Store, me command.Me) error { return f(s, me, ref) })
 }
 
 // openStore opens the store once, so that a command which looks up a name first asks for the passphrase only once.
@@ -178,7 +179,7 @@ func (e *env) closeStore() (err error) {
 }
 
 // mark prints the rehearsal notice.
-func (e *env) mark(me marketplace.Me) {
+func (e *env) mark(me command.Me) {
 	if me.Rehearsal && !e.json {
 		e.say("Practice system: %s", me.System)
 	}

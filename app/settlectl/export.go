@@ -6,7 +6,8 @@ import (
 	"settle.example/settle/app/internal/cell"
 	"settle.example/settle/app/internal/records"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -19,7 +20,7 @@ type exportCmd struct {
 
 // Run writes them.
 func (c *exportCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		ref, err := e.reference()
 		if err != nil {
 			return err
@@ -27,7 +28,7 @@ func (c *exportCmd) Run(e *env) error {
 		if err := e.checkPrivate(c.Folder); err != nil {
 			return err
 		}
-		saved, err := records.Save(e.ctx, s, c.Folder, records.Options{All: c.All, Today: marketplace.DateOf(e.time()), Reference: ref})
+		saved, err := records.Save(e.ctx, s, c.Folder, records.Options{All: c.All, Today: core.DateOf(e.time()), Reference: ref})
 		if err != nil {
 			return err
 		}
@@ -41,7 +42,7 @@ func (c *exportCmd) Run(e *env) error {
 			Closed int            `json:"closed"`
 		}{Folder: c.Folder, Rows: saved.Rows}
 		if c.Close && len(after) > 0 {
-			if _, err := s.Do(e.ctx, marketplace.Batch{Commands: after}); err != nil {
+			if _, err := s.Do(e.ctx, command.Batch{Commands: after}); err != nil {
 				return err
 			}
 			out.Closed = len(after)

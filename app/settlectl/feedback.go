@@ -3,7 +3,8 @@ package main
 import (
 	"errors"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -22,9 +23,9 @@ type feedbackCmd struct {
 }
 
 var (
-	wishNamed = map[string]marketplace.Wish{"yes": marketplace.WishYes, "no": marketplace.WishNo}
-	wishCodes = map[marketplace.Wish]string{marketplace.WishYes: "yes", marketplace.WishNo: "no"}
-	sideCodes = map[marketplace.Side]string{marketplace.SideGuest: "guest", marketplace.SideHost: "host"}
+	wishNamed = map[string]core.Wish{"yes": core.WishYes, "no": core.WishNo}
+	wishCodes = map[core.Wish]string{core.WishYes: "yes", core.WishNo: "no"}
+	sideCodes = map[core.Side]string{core.SideGuest: "guest", core.SideHost: "host"}
 )
 
 // Run records any answers, and shows those that the user may read.
@@ -41,7 +42,7 @@ func (c *feedbackCmd) Run(e *env) error {
 	if !c.FollowedUp && !c.Misfiled && (c.From == "" || c.Safe == "") {
 		return usageError{errors.New("to record answers, enter both --from and --safe")}
 	}
-	return c.showFeedbackAfter(e, func(s *sqlite.Store, id marketplace.ID) (_ marketplace.Command, err error) {
+	return c.showFeedbackAfter(e, func(s *sqlite.Store, id core.ID) (_ command.Command, err error) {
 		answers := safety.Answers{
 			Booking: id, From: sideFlag{c.From}.side(), Safe: wishNamed[c.Safe], Going: c.Going, Again: wishNamed[c.Again],
 		}
@@ -53,7 +54,7 @@ func (c *feedbackCmd) Run(e *env) error {
 			return safety.MisfileAnswers{Booking: id, Guest: answers.Guest}, err
 		case !c.FollowedUp:
 			return answers, err
-		case answers.From == marketplace.SideGuest, c.From == "" && c.Guest != "":
+		case answers.From == core.SideGuest, c.From == "" && c.Guest != "":
 			return safety.FollowUpGuest{Booking: id, Guest: answers.Guest}, err
 		}
 		return safety.FollowUpHost{Booking: id}, err
@@ -69,18 +70,18 @@ type bookChoiceCmd struct {
 
 // Run records it.
 func (c *bookChoiceCmd) Run(e *env) error {
-	return c.showFeedbackAfter(e, func(_ *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
+	return c.showFeedbackAfter(e, func(_ *sqlite.Store, id core.ID) (command.Command, error) {
 		return safety.RecordChoice{Booking: id, Agreed: c.Agreed}, nil
 	})
 }
 
 // showFeedbackAfter runs a command if it is not nil, and prints what has been said about the booking.
-func (b *bookingArg) showFeedbackAfter(e *env, command func(*sqlite.Store, marketplace.ID) (marketplace.Command, error)) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+func (b *bookingArg) showFeedbackAfter(e *env, theCommand func(*sqlite.Store, core.ID) (command.Command, error)) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, err := e.booking(s, b.Booking)
-		if err == nil && command != nil {
-			var c marketplace.Command
-			if c, err = command(s, id); err == nil {
+		if err == nil && theCommand != nil {
+			var c command.Command
+			if c, err = theCommand(s, id); err == nil {
 				_, err = e.do(s, c)
 			}
 		}
@@ -109,9 +110,9 @@ func (b *bookingArg) showFeedbackAfter(e *env, command func(*sqlite.Store, marke
 	})
 }
 
-var guestChoices = map[marketplace.Wish]struct{ code, sentence string }{
-	marketplace.WishYes: {"agreed", "The guest agreed to this room."},
-	marketplace.WishNo:  {"another_room", "The guest would like another room."},
+var guestChoices = map[core.Wish]struct{ code, sentence string }{
+	core.WishYes: {"agreed", "The guest agreed to this room."},
+	core.WishNo:  {"another_room", "The guest would like another room."},
 }
 
 type feedbackOut struct {
@@ -130,7 +131,7 @@ func feedbackRows(given []safety.GivenAnswers) []feedbackOut {
 	out := []feedbackOut{}
 	for _, a := range given {
 		out = append(out, feedbackOut{
-			Booking: a.Booking.String(), From: sideCodes[a.From], Guest: known(a.From == marketplace.SideGuest, idText(a.Guest)),
+			Booking: a.Booking.String(), From: sideCodes[a.From], Guest: known(a.From == core.SideGuest, idText(a.Guest)),
 			Safe: wishCodes[a.Safe], Going: a.Going, Again: wishCodes[a.Again], At: instant(a.At), RecordedBy: a.RecordedBy,
 			Misfiled: a.Misfiled,
 		})
@@ -142,7 +143,7 @@ func showFeedback(p *paper, given []safety.GivenAnswers) {
 	var rows [][]string
 	for _, a := range given {
 		from := "Host"
-		if a.From == marketplace.SideGuest {
+		if a.From == core.SideGuest {
 			from = "Guest " + short(a.Guest)
 		}
 		rows = append(rows, []string{a.At.Date().Short(), from, a.RecordedBy, a.Words()})

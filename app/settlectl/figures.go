@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -164,7 +164,7 @@ type figuresImportCmd struct {
 // Run imports the figures.
 func (c *figuresImportCmd) Run(e *env) error {
 	years, notes, err := intake.ReadFigures(c.File, c.Sheet, int(c.Year))
-	if refusal, ok := errors.AsType[*marketplace.Error](err); ok && refusal.Field == "year" {
+	if refusal, ok := errors.AsType[*core.Error](err); ok && refusal.Field == "year" {
 		refusal.Message += " Use --year."
 	}
 	if err != nil {
@@ -198,7 +198,7 @@ func (c *figuresRemoveCmd) Run(e *env) error {
 	return e.withProgress(c.Org, func(s *sqlite.Store, p *assess.Progress, org string) error {
 		year := int(c.Year)
 		if !slices.ContainsFunc(p.Years(org), func(y assess.Year) bool { return y.Year == year }) {
-			return marketplace.Errorf(marketplace.NotFound, "There are no figures for %d. Run settlectl figures to see "+
+			return core.Errorf(core.NotFound, "There are no figures for %d. Run settlectl figures to see "+
 				"which years have figures.", year)
 		}
 		if _, err := e.do(s, assess.SaveFigures{Org: org, Years: []assess.Year{assess.NewYear(year)}, Replace: true}); err != nil {

@@ -24,7 +24,9 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -38,9 +40,9 @@ func must[T any](v T, err error) T {
 // demoYear is the demo with its nights as recount_test.go counts them.
 type demoYear struct {
 	store  *sqlite.Store
-	today  marketplace.Date
+	today  core.Date
 	nights []night
-	late   marketplace.Date // the one night that was noted afterwards
+	late   core.Date // the one night that was noted afterwards
 }
 
 // TestEveryFigureOfTheDemoAgreesWithARecount adds to the demo a rent that was agreed in mid-stay and a night that was
@@ -53,26 +55,26 @@ func TestEveryFigureOfTheDemoAgreesWithARecount(t *testing.T) {
 	}
 	s := must(sqlite.Open(ctx, dir, sqlite.Options{Now: func() time.Time { return now }}))
 	defer s.Close()
-	staying := must(s.Bookings(ctx, marketplace.BookingFilter{Text: "Ifeoma Okeke"}))[0]
-	must(s.Do(ctx, marketplace.ProposeChange{Booking: staying.Booking, Side: marketplace.SideGuest, Week: 6001}))
-	must(s.Do(ctx, marketplace.AnswerChange{Booking: staying.Booking, Agree: true}))
-	agreed := map[marketplace.ID]rate{staying.Booking: {marketplace.DateOf(now), 6001}}
-	early := must(s.Bookings(ctx, marketplace.BookingFilter{Text: "Marisol Dizon"}))[0]
-	must(s.Do(ctx, marketplace.MarkArrived{Booking: early.Booking, On: early.ArrivedOn - 1}))
+	staying := must(s.Bookings(ctx, bookings.BookingFilter{Text: "Ifeoma Okeke"}))[0]
+	must(s.Do(ctx, bookings.ProposeChange{Booking: staying.Booking, Side: core.SideGuest, Week: 6001}))
+	must(s.Do(ctx, bookings.AnswerChange{Booking: staying.Booking, Agree: true}))
+	agreed := map[core.ID]rate{staying.Booking: {core.DateOf(now), 6001}}
+	early := must(s.Bookings(ctx, bookings.BookingFilter{Text: "Marisol Dizon"}))[0]
+	must(s.Do(ctx, bookings.MarkArrived{Booking: early.Booking, On: early.ArrivedOn - 1}))
 	now = scriptNow()
 
-	y := &demoYear{store: s, today: marketplace.DateOf(now), late: early.ArrivedOn - 1}
-	policies := map[marketplace.Ref]marketplace.Cap{}
+	y := &demoYear{store: s, today: core.DateOf(now), late: early.ArrivedOn - 1}
+	policies := map[core.Ref]core.Cap{}
 	for _, policy := range must(s.CapPolicies(ctx)) {
 		policies[policy.Ref] = policy.Cap
 	}
-	for _, row := range must(s.Bookings(ctx, marketplace.BookingFilter{Limit: 500})) {
+	for _, row := range must(s.Bookings(ctx, bookings.BookingFilter{Limit: 500})) {
 		b := must(s.BookingDetail(ctx, row.Booking))
-		nights := nightsOf(&b, agreed[b.Booking], averageOf(policies[b.Fold.Cap], must(s.RoomDetail(ctx, b.Room)).Facts), y.today)
-		y.nights = append(y.nights, nights...)
-		n, rent := b.Fold.SleptBy(y.today)
-		expect.Equal(t, n, total(nights).Nights, b.Guest)
-		expect.Equal(t, int(rent), total(nights).Rent, b.Guest)
+		theNights := nightsOf(&b, agreed[b.Booking], averageOf(policies[b.Fold.Cap], must(s.RoomDetail(ctx, b.Room)).Facts), y.today)
+		y.nights = append(y.nights, theNights...)
+		n, rent := nights.SleptBy(&b.Fold, y.today)
+		expect.Equal(t, n, total(theNights).Nights, b.Guest)
+		expect.Equal(t, int(rent), total(theNights).Rent, b.Guest)
 	}
 	if len(y.nights) < 1500 {
 		t.Fatalf("only %d nights were counted", len(y.nights))
@@ -86,7 +88,7 @@ func TestEveryFigureOfTheDemoAgreesWithARecount(t *testing.T) {
 
 func total(nights []night) tally { return tallies(nights, func(night) string { return "" })[""] }
 
-func (y *demoYear) within(from, to marketplace.Date) []night {
+func (y *demoYear) within(from, to core.Date) []night {
 	return slices.DeleteFunc(slices.Clone(y.nights), func(n night) bool { return n.on < from || n.on >= to })
 }
 
@@ -108,7 +110,7 @@ func ctl(t *testing.T, s *sqlite.Store, answer any, args ...string) {
 func (y *demoYear) reports(t *testing.T) {
 	for _, by := range []string{"month", "host_org", "guest_org", "area", "staff_group", "month,host_org,guest_org,area,staff_group"} {
 		for _, c := range []struct {
-			from, to marketplace.Date
+			from, to core.Date
 			internal bool
 			later    int
 		}{{y.today - 400, y.today + 400, true, 0}, {y.late, y.late + 100, true, 1}, {y.today - 250, y.today + 9, false, 0}} {
@@ -197,14 +199,14 @@ func (y *demoYear) pages(t *testing.T) {
 	months := tallies(y.nights, func(n night) string { return n.under("month") })
 	for month, want := range months {
 		got := tally{People: want.People}
-		for _, s := range must(y.store.Stays(t.Context(), marketplace.NightsFilter{WithMonth: must(marketplace.ParseDate(month + "-01"))})) {
+		for _, s := range must(y.store.Stays(t.Context(), nights.NightsFilter{WithMonth: must(core.ParseDate(month + "-01"))})) {
 			got.Nights, got.Planned = got.Nights+s.Paid.Nights(), got.Planned+s.Planned.Nights()
 			got.Rent, got.Saving = got.Rent+int(s.Rent()), got.Saving+int(s.Saving())
 		}
 		expect.Equal(t, got, want, month)
 	}
 	staying := 0
-	for _, b := range must(y.store.Bookings(t.Context(), marketplace.BookingFilter{Mine: true, States: []marketplace.BookingState{marketplace.StateArrived}})) {
+	for _, b := range must(y.store.Bookings(t.Context(), bookings.BookingFilter{Mine: true, States: []core.BookingState{core.StateArrived}})) {
 		staying += b.People
 	}
 	if home := must(y.store.Today(t.Context())); home.NightsMonth != months["2026-11"].Nights || home.StayingNow != staying {
@@ -239,7 +241,7 @@ func (y *demoYear) tax(t *testing.T) {
 		Earned   int `json:"earned_pence"`
 		Expected int `json:"expected_pence"`
 	}
-	hosts, rooms := map[string]map[string]year{}, map[string]marketplace.ID{}
+	hosts, rooms := map[string]map[string]year{}, map[string]core.ID{}
 	for _, n := range y.nights {
 		host, first := n.of.HostName, n.on.Time().Year()
 		if host == "" {
@@ -281,14 +283,14 @@ func (y *demoYear) tax(t *testing.T) {
 		if !maps.Equal(got, want) {
 			t.Errorf("the tax page of %s says %v, want %v", host, got, want)
 		}
-		f := marketplace.NightsFilter{By: marketplace.ByMonth}
+		f := nights.NightsFilter{By: nights.ByMonth}
 		if !slices.Equal(must(s.Nights(t.Context(), f)), must(y.store.Nights(t.Context(), f))) {
 			t.Errorf("the computer of %s has another report", host)
 		}
 	}
 }
 
-func (y *demoYear) computerOf(t *testing.T, person marketplace.ID) *sqlite.Store {
+func (y *demoYear) computerOf(t *testing.T, person core.ID) *sqlite.Store {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "invitation")
 	ctl(t, y.store, nil, "invite", "--for", person.String(), "--out", file, "--address", "127.0.0.1:7946")

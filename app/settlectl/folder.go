@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -33,10 +34,10 @@ func folderOutOf(r folder.Report) folderOut {
 
 // Run chooses it and makes a first pass.
 func (c *folderUseCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		report, err := replication.SharedFolder(s, nil).Use(e.ctx, c.Path, c.New)
 		if errors.Is(err, delivery.ErrUnfamiliarFolder) {
-			return marketplace.Errorf(marketplace.Refused, "%s To use it anyway, add --new.", line(marketplace.Sentence(err)))
+			return core.Errorf(core.Refused, "%s To use it anyway, add --new.", line(core.Sentence(err)))
 		}
 		if err != nil {
 			return err
@@ -56,7 +57,7 @@ type folderStopCmd struct{}
 
 // Run stops.
 func (c *folderStopCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		if err := replication.SharedFolder(s, nil).Stop(e.ctx); err != nil {
 			return err
 		}

@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -20,23 +22,23 @@ type gapsCmd struct {
 }
 
 type gapOut struct {
-	Arrival string             `json:"arrival"`
-	Name    string             `json:"name"`
-	Lands   string             `json:"lands"`
-	Missing []marketplace.Want `json:"missing"`
-	Act     string             `json:"act"`
-	Line    string             `json:"line"`
-	Late    []string           `json:"late_steps"`
-	NoTime  bool               `json:"time_not_known,omitempty"`
+	Arrival string          `json:"arrival"`
+	Name    string          `json:"name"`
+	Lands   string          `json:"lands"`
+	Missing []arrivals.Want `json:"missing"`
+	Act     string          `json:"act"`
+	Line    string          `json:"line"`
+	Late    []string        `json:"late_steps"`
+	NoTime  bool            `json:"time_not_known,omitempty"`
 
 	Colleague bool `json:"colleague,omitempty"` // so Lands is when they were added
 }
 
-func (c *gapsCmd) filter(e *env) (f marketplace.GapFilter, err error) {
+func (c *gapsCmd) filter(e *env) (f arrivals.GapFilter, err error) {
 	if c.Within != "" {
 		number, weeks := strings.CutSuffix(strings.TrimSuffix(c.Within, "d"), "w")
 		if f.Within, err = strconv.Atoi(number); err != nil || f.Within < 1 || f.Within > 9999 {
-			return f, marketplace.Errorf(marketplace.Invalid, "Enter a number of days or weeks after --within, such as 21d or 6w.")
+			return f, core.Errorf(core.Invalid, "Enter a number of days or weeks after --within, such as 21d or 6w.")
 		}
 		if weeks {
 			f.Within *= 7
@@ -47,8 +49,8 @@ func (c *gapsCmd) filter(e *env) (f marketplace.GapFilter, err error) {
 	return f, err
 }
 
-func (c *gapsCmd) read(e *env, s *sqlite.Store, me marketplace.Me, f marketplace.GapFilter) (gaps marketplace.GapList, _ error) {
-	coordinates := me.Roles.Has(marketplace.RoleCoordinator)
+func (c *gapsCmd) read(e *env, s *sqlite.Store, me command.Me, f arrivals.GapFilter) (gaps arrivals.GapList, _ error) {
+	coordinates := me.Roles.Has(core.RoleCoordinator)
 	if !c.AllTrusts {
 		if coordinates && f.Org == "" && !e.json {
 			e.say("This list covers the people you support. To see every trust, add --all-trusts.")
@@ -56,7 +58,7 @@ func (c *gapsCmd) read(e *env, s *sqlite.Store, me marketplace.Me, f marketplace
 		return s.Gaps(e.ctx, f)
 	}
 	if !coordinates {
-		return gaps, marketplace.Errorf(marketplace.Invalid, "Only coordinators can use --all-trusts. Leave it out to see the people you support.")
+		return gaps, core.Errorf(core.Invalid, "Only coordinators can use --all-trusts. Leave it out to see the people you support.")
 	}
 	people, err := s.Overview(e.ctx, today.OverviewFilter{GapFilter: f, Lacking: true, EveryOrg: true})
 	for _, p := range people {
@@ -72,7 +74,7 @@ func (c *gapsCmd) Run(e *env) error {
 		return err
 	}
 	collectLessOften()
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		e.sayWhichArrivals(me)
 		gaps, err := c.read(e, s, me, f)
 		if err != nil {
@@ -90,10 +92,10 @@ func (c *gapsCmd) Run(e *env) error {
 		for _, r := range gaps.Rows {
 			act := cmp.Or(commandLine(r.Act.Do), words("journey", short(r.Arrival)))
 			out = append(out, gapOut{
-				idText(r.Arrival), r.Name, landing(r.Lands), list(r.Missing()), r.Act.Label, act, list(r.Late), marketplace.MayLackTime(r.Lands),
+				idText(r.Arrival), r.Name, landing(r.Lands), list(r.Missing()), r.Act.Label, act, list(r.Late), core.MayLackTime(r.Lands),
 				r.Colleague,
 			})
-			rows = append(rows, []string{short(r.Arrival), r.When(marketplace.InstantOf(e.time())), r.Name, r.Summary(), act})
+			rows = append(rows, []string{short(r.Arrival), r.When(core.InstantOf(e.time())), r.Name, r.Summary(), act})
 		}
 		return e.answer(out, func(p *paper) {
 			if p.f("%s.\n", gaps.Headline()); len(rows) > 0 {
@@ -101,7 +103,7 @@ func (c *gapsCmd) Run(e *env) error {
 				return
 			}
 			for _, r := range gaps.Next {
-				p.f("%s arrives on %s.\n", line(r.Name), marketplace.LandingWords(r.Lands, "2 January 2006"))
+				p.f("%s arrives on %s.\n", line(r.Name), core.LandingWords(r.Lands, "2 January 2006"))
 			}
 			if len(gaps.Next) > 0 {
 				p.f("This list does not check packs. To see who is ready to travel, run %s.\n", words("arrivals"))

@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/guarantees"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -16,12 +17,12 @@ type guaranteesCmd struct {
 }
 
 type guaranteeOut struct {
-	Arrival   string           `json:"arrival"`
-	Name      string           `json:"name"`
-	Org       string           `json:"org"`
-	Guarantor string           `json:"guarantor"`
-	From      marketplace.Date `json:"from,omitzero"`
-	Left      marketplace.Date `json:"left_on,omitzero"`
+	Arrival   string    `json:"arrival"`
+	Name      string    `json:"name"`
+	Org       string    `json:"org"`
+	Guarantor string    `json:"guarantor"`
+	From      core.Date `json:"from,omitzero"`
+	Left      core.Date `json:"left_on,omitzero"`
 }
 
 // Run lists the guarantees.
@@ -29,7 +30,7 @@ func (c *guaranteesCmd) Run(e *env) error {
 	if format := report.FormatOf(c.Out); c.Out != "" && format != "csv" && format != "xlsx" {
 		return usageError{errors.New("the file name for --out must end in .csv or .xlsx")}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		ref, err := s.Reference(e.ctx)
 		if err != nil {
 			return err

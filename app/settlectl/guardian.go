@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -22,18 +24,18 @@ type guardianCmd struct {
 }
 
 type guardianOut struct {
-	Person        string           `json:"person"`
-	Name          string           `json:"name"`
-	Org           string           `json:"org"`
-	Phone         string           `json:"phone"`
-	Hours         string           `json:"hours"`
-	Deputy        bool             `json:"deputy"`
-	ReadsConcerns bool             `json:"reads_concerns"`
-	Computers     int              `json:"computers"`
-	Since         marketplace.Date `json:"since,omitzero"` // of the newest computer
+	Person        string    `json:"person"`
+	Name          string    `json:"name"`
+	Org           string    `json:"org"`
+	Phone         string    `json:"phone"`
+	Hours         string    `json:"hours"`
+	Deputy        bool      `json:"deputy"`
+	ReadsConcerns bool      `json:"reads_concerns"`
+	Computers     int       `json:"computers"`
+	Since         core.Date `json:"since,omitzero"` // of the newest computer
 }
 
-func guardiansOut(all []marketplace.Guardian) []guardianOut {
+func guardiansOut(all []members.Guardian) []guardianOut {
 	out := []guardianOut{}
 	for _, g := range all {
 		o := guardianOut{Person: idText(g.Person), Name: g.Name, Org: g.Org, Phone: g.Phone, Hours: g.Hours, Deputy: g.Deputy}
@@ -50,7 +52,7 @@ func (c *guardianCmd) Run(e *env) error {
 	if !c.Set && *c != (guardianCmd{All: c.All}) {
 		return usageError{errors.New("add --set to change a guardian's details")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		if c.Set {
 			if err := c.saveDetails(e, s); err != nil {
 				return err
@@ -60,7 +62,7 @@ func (c *guardianCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		all = slices.DeleteFunc(all, func(g marketplace.Guardian) bool { return !g.Serving || !g.Local && !c.All && c.Person == "" })
+		all = slices.DeleteFunc(all, func(g members.Guardian) bool { return !g.Serving || !g.Local && !c.All && c.Person == "" })
 		return e.answer(guardiansOut(all), func(p *paper) {
 			if len(speakup.Local(all)) == 0 {
 				p.f("%s\n\n", speakup.NoGuardian)
@@ -68,13 +70,13 @@ func (c *guardianCmd) Run(e *env) error {
 			for _, g := range all {
 				p.f("%s, %s\n  %s\n  %s\n\n", line(g.Label()), line(g.OrgName), line(g.Contact()), speakup.ReadsSince(g))
 			}
-			p.f("%s\n%s\n", speakup.Emergency, marketplace.RuleOn("speak_up_advice", marketplace.DateOf(e.time())))
+			p.f("%s\n%s\n", speakup.Emergency, command.RuleOn("speak_up_advice", core.DateOf(e.time())))
 		})
 	})
 }
 
 func (c *guardianCmd) saveDetails(e *env, s *sqlite.Store) (err error) {
-	var of marketplace.Guardian
+	var of members.Guardian
 	if c.Person != "" {
 		if of, err = e.guardianNamed(s, c.Person); err != nil {
 			return err
@@ -99,17 +101,17 @@ func setIfGiven[T any](value, flag *T) {
 }
 
 // guardianNamed finds a serving guardian by full name or ID. It never guesses.
-func (e *env) guardianNamed(s *sqlite.Store, typed string) (marketplace.Guardian, error) {
+func (e *env) guardianNamed(s *sqlite.Store, typed string) (members.Guardian, error) {
 	all, err := s.Guardians(e.ctx)
 	if err != nil {
-		return marketplace.Guardian{}, err
+		return members.Guardian{}, err
 	}
-	all = slices.DeleteFunc(all, func(g marketplace.Guardian) bool {
+	all = slices.DeleteFunc(all, func(g members.Guardian) bool {
 		byID := len(typed) >= minIDDigits && strings.HasPrefix(g.Person.String(), strings.ToLower(typed))
 		return !g.Serving || !byID && !strings.EqualFold(g.Name, strings.TrimSpace(typed))
 	})
 	if len(all) != 1 {
-		return marketplace.Guardian{}, marketplace.Errorf(marketplace.NotFound,
+		return members.Guardian{}, core.Errorf(core.NotFound,
 			"Settle is not sure which guardian you mean by %q. Enter a full name from settlectl guardian --all, or an ID "+
 				"from settlectl members.", line(clip(typed)))
 	}

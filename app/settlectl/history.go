@@ -2,7 +2,7 @@ package main
 
 import (
 	"settle.example/settle/internal/feature/history"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -20,7 +20,7 @@ func historyOf(lines []history.Line) []historyOut {
 	return out
 }
 
-func (e *env) personWithHistory(s *sqlite.Store, typed string) (person marketplace.ID, lines []history.Line, _ error) {
+func (e *env) personWithHistory(s *sqlite.Store, typed string) (person core.ID, lines []history.Line, _ error) {
 	ref, err := e.reference()
 	if err != nil {
 		return person, nil, err

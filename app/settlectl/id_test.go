@@ -4,25 +4,25 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAnIDIsFoundByItsFirstDigits(t *testing.T) {
-	held := []marketplace.ID{{0xab, 0xcd, 0xef, 0x01}, {0xab, 0xcd, 0xef, 0x02}, {0x12, 0x34, 0x56, 0x78}}
-	page := func(offset int) ([]marketplace.ID, error) { return held[min(offset, len(held)):], nil }
+	held := []core.ID{{0xab, 0xcd, 0xef, 0x01}, {0xab, 0xcd, 0xef, 0x02}, {0x12, 0x34, 0x56, 0x78}}
+	page := func(offset int) ([]core.ID, error) { return held[min(offset, len(held)):], nil }
 	for name, c := range map[string]struct {
 		typed string
-		want  marketplace.ID
+		want  core.ID
 		says  string
 	}{
 		"the only one":          {"123456", held[2], ""},
 		"capitals and spaces":   {" ABCDEF01 ", held[0], ""},
 		"the whole id":          {held[1].String(), held[1], ""},
-		"more than one":         {"abcdef", marketplace.ID{}, "More than one ID starts with abcdef"},
-		"none":                  {"ffffff", marketplace.ID{}, "no room with an ID that starts with ffffff"},
-		"too short":             {"abcde", marketplace.ID{}, "at least the first 6 characters"},
-		"no id at all":          {"Sunny room", marketplace.ID{}, "not a valid ID for a room"},
-		"what a terminal obeys": {"\x1b[2J\x1b[2J", marketplace.ID{}, "not a valid ID for a room"},
+		"more than one":         {"abcdef", core.ID{}, "More than one ID starts with abcdef"},
+		"none":                  {"ffffff", core.ID{}, "no room with an ID that starts with ffffff"},
+		"too short":             {"abcde", core.ID{}, "at least the first 6 characters"},
+		"no id at all":          {"Sunny room", core.ID{}, "not a valid ID for a room"},
+		"what a terminal obeys": {"\x1b[2J\x1b[2J", core.ID{}, "not a valid ID for a room"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := pick("a room", c.typed, page)
@@ -46,7 +46,7 @@ func TestWhatIsPrintedStaysOnItsLine(t *testing.T) {
 }
 
 func TestPence(t *testing.T) {
-	for typed, want := range map[string]marketplace.Pence{"11500": 11500, "0": 0, "": -1, "-1": -1, "115.00": -1, "£115": 11500, "99999999999999999999": -1} {
+	for typed, want := range map[string]core.Pence{"11500": 11500, "0": 0, "": -1, "-1": -1, "115.00": -1, "£115": 11500, "99999999999999999999": -1} {
 		got, err := parsePence(typed)
 		if want < 0 && err == nil || want >= 0 && (err != nil || got != want) {
 			t.Errorf("%q is %d, %v", typed, got, err)

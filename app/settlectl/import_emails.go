@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/app/internal/offerphotos"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -62,7 +62,7 @@ func (c *importPeopleCmd) importEmails(e *env, s *sqlite.Store, t *intake.Table,
 		err = all.RoomsProblem
 	}
 	if err == nil && c.Rejects != "" {
-		err = marketplace.Errorf(marketplace.Invalid, "You cannot use --rejects with emails. Correct the email’s text and import it again.")
+		err = core.Errorf(core.Invalid, "You cannot use --rejects with emails. Correct the email’s text and import it again.")
 	}
 	if err != nil {
 		return err

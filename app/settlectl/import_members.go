@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/mailmerge"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/cannotsave"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -33,7 +33,7 @@ func (c *importPeopleCmd) Run(e *env) error {
 			return err
 		}
 		if err := os.MkdirAll(c.Invite, 0o700); err != nil {
-			return marketplace.Errorf(marketplace.Invalid, "%s", line(cannotsave.Folder(c.Invite, err)))
+			return core.Errorf(core.Invalid, "%s", line(cannotsave.Folder(c.Invite, err)))
 		}
 		c.afterwards = func(s *sqlite.Store, p *intake.Plan, a *importAnswer) error { return c.invite(e, s, p, a) }
 	}
@@ -42,7 +42,7 @@ func (c *importPeopleCmd) Run(e *env) error {
 }
 
 func (c *importPeopleCmd) invite(e *env, s *sqlite.Store, p *intake.Plan, a *importAnswer) (err error) {
-	job := mailmerge.Job{Path: filepath.Join(c.Invite, mailmerge.FileName), Until: marketplace.InstantOf(e.time().AddDate(0, 0, mailmerge.Days))}
+	job := mailmerge.Job{Path: filepath.Join(c.Invite, mailmerge.FileName), Until: core.InstantOf(e.time().AddDate(0, 0, mailmerge.Days))}
 	if job.People, err = p.Members(e.ctx, s); err != nil {
 		return err
 	}

@@ -2,19 +2,20 @@ package main
 
 import (
 	"settle.example/settle/internal/differ"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // join merges two arrivals and returns the one that remains.
-func (e *env) join(s *sqlite.Store, id marketplace.ID, other string) (marketplace.ID, error) {
+func (e *env) join(s *sqlite.Store, id core.ID, other string) (core.ID, error) {
 	twin, err := e.arrival(s, other)
 	if err != nil {
 		return id, err
 	}
 	var choices differ.Choices
-	r, err := s.Do(e.ctx, marketplace.SamePerson{Arrival: id, Other: twin, Choices: &choices})
+	r, err := s.Do(e.ctx, amend.SamePerson{Arrival: id, Other: twin, Choices: &choices})
 	if err != nil {
 		return id, err
 	}

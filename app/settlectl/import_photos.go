@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"settle.example/settle/app/internal/offerphotos"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // photoFlags choose among the photos in offer emails.
@@ -32,7 +32,7 @@ func (f photoFlags) choose(e *env, set offerphotos.Set) (out []photoOut, _ error
 	}
 	for _, name := range f.Photos {
 		if !slices.Contains(known, name) {
-			return nil, marketplace.Errorf(marketplace.Invalid, "“%s” is not a photo that Settle can use. Use --dry-run to list them.", line(name))
+			return nil, core.Errorf(core.Invalid, "“%s” is not a photo that Settle can use. Use --dry-run to list them.", line(name))
 		}
 	}
 	if len(out) > 0 && len(f.Photos) == 0 {

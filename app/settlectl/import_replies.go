@@ -10,8 +10,9 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/imports"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/reply"
@@ -78,7 +79,7 @@ func (c *importRepliesCmd) read() (reply.Mail, error) {
 		}
 	}
 	if len(mail.Messages) == 0 {
-		return mail, marketplace.Errorf(marketplace.Invalid, "%s", strings.Join(mail.Problems, "\n"))
+		return mail, core.Errorf(core.Invalid, "%s", strings.Join(mail.Problems, "\n"))
 	}
 	return mail, nil
 }
@@ -95,7 +96,7 @@ func (c *importRepliesCmd) Run(e *env) error {
 	if len(c.Photos)+len(c.All) > 0 {
 		return usageError{errors.New("use --photos and --all with --offers")}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		plan, err := reply.Preview(e.ctx, s, mail)
 		if err != nil {
 			return err
@@ -153,7 +154,7 @@ func (c *importRepliesCmd) tick(plan *reply.Plan) error {
 		matches := func(it reply.Item) bool { return it.Source == source && it.Choice() == "accept" }
 		i := slices.IndexFunc(rows, matches)
 		if i < 0 || slices.ContainsFunc(rows[i+1:], matches) {
-			return marketplace.Errorf(marketplace.Invalid, "“%s” does not name one reply that you can accept. Use --dry-run to check.", line(source))
+			return core.Errorf(core.Invalid, "“%s” does not name one reply that you can accept. Use --dry-run to check.", line(source))
 		}
 		for i, it := range plan.Items {
 			plan.Items[i].Ticked = it.Ticked || matches(it)
@@ -164,7 +165,7 @@ func (c *importRepliesCmd) tick(plan *reply.Plan) error {
 
 func (c *importRepliesCmd) importOffers(e *env, mail reply.Mail) error {
 	var plan *reply.Plan
-	err := e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
+	err := e.with(func(s *sqlite.Store, _ command.Me) (err error) {
 		plan, err = reply.Preview(e.ctx, s, mail)
 		return err
 	})
@@ -173,7 +174,7 @@ func (c *importRepliesCmd) importOffers(e *env, mail reply.Mail) error {
 	}
 	sayUnreadOffers(e, plan)
 	if plan.Offers() == "" {
-		return marketplace.Errorf(marketplace.Invalid, "Settle cannot read an offer in these emails. Leave out --offers to list them.")
+		return core.Errorf(core.Invalid, "Settle cannot read an offer in these emails. Leave out --offers to list them.")
 	}
 	t, err := intake.ReadList("The emails", []byte(plan.Offers()), "", imports.People.Columns)
 	if err != nil {
@@ -193,7 +194,7 @@ func sayUnreadOffers(e *env, plan *reply.Plan) {
 	}
 	for _, it := range plan.Items {
 		if _, err := signup.Read(it.Body); err != nil && signup.IsEmail(it.Body) {
-			e.say("%s has been left out. %s", it.Source, line(marketplace.Sentence(err)))
+			e.say("%s has been left out. %s", it.Source, line(core.Sentence(err)))
 		}
 	}
 }
@@ -216,15 +217,15 @@ func (c *importRepliesCmd) answerFor(plan *reply.Plan) repliesAnswer {
 	return a
 }
 
-func waysToDecide(it *reply.Item) []marketplace.Way {
+func waysToDecide(it *reply.Item) []command.Way {
 	if r := it.Support; r != nil && !r.Person.IsZero() {
 		ask := match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: r.Person, Kind: r.Kind}}}}
-		return []marketplace.Way{{Label: "Find a volunteer", Do: ask}}
+		return []command.Way{{Label: "Find a volunteer", Do: ask}}
 	}
 	if it.Outcome != reply.ToDecide || it.Request == nil {
 		return nil
 	}
-	return []marketplace.Way{{Label: "Accept", Do: it.Request.Answer(true)}, {Label: "Decline", Do: it.Request.Answer(false)}}
+	return []command.Way{{Label: "Accept", Do: it.Request.Answer(true)}, {Label: "Decline", Do: it.Request.Answer(false)}}
 }
 
 func printReplies(p *paper, plan *reply.Plan) {

@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -25,16 +26,16 @@ func (c *importArg) find(e *env, s *sqlite.Store) (*intake.Last, error) {
 		}
 	}
 	if len(all) > 0 {
-		return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find the import %q. Check settlectl import list.", c.Import)
+		return nil, core.Errorf(core.NotFound, "Settle cannot find the import %q. Check settlectl import list.", c.Import)
 	}
-	return nil, marketplace.Errorf(marketplace.Refused, "There is no import to undo on this computer.")
+	return nil, core.Errorf(core.Refused, "There is no import to undo on this computer.")
 }
 
 type importListCmd struct{}
 
 // Run lists the imports, newest first.
 func (c *importListCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		all, err := intake.Imports(e.ctx, s)
 		if err != nil {
 			return err
@@ -54,7 +55,7 @@ type importWithdrawCmd struct{ importArg }
 
 // Run stops the searches of one cohort.
 func (c *importWithdrawCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		l, err := c.find(e, s)
 		if err != nil {
 			return err
@@ -74,7 +75,7 @@ type importUndoCmd struct{ importArg }
 
 // Run takes it back.
 func (c *importUndoCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		last, err := c.find(e, s)
 		if err != nil {
 			return err

@@ -6,8 +6,9 @@ import (
 	"slices"
 
 	"settle.example/settle/app/internal/imports"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -89,13 +90,13 @@ func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) er
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		answers := intake.Answers{Org: me.Org, Today: e.time(), Reference: ref, All: c.All, Columns: c.Column}
 		if t.FromEmail() && c.emails != nil {
 			return c.emails(e, s, t, answers)
 		}
 		p, err := c.plan(e, s, kind, imports.List{Table: t, Answers: answers, Source: c.Source})
-		if marketplace.CodeOf(err) == marketplace.Invalid {
+		if core.CodeOf(err) == core.Invalid {
 			return c.explainRefusal(e, t, kind.Columns, answers, err)
 		}
 		if err != nil {
@@ -166,7 +167,7 @@ func stoppedAfter(rows int, err error) error {
 	if rows == 0 || errors.Is(err, context.Canceled) {
 		return err
 	}
-	e := marketplace.Errorf(marketplace.CodeOf(err), "%s Rows imported so far: %d. Import the same file again to continue.", marketplace.Sentence(err), rows)
+	e := core.Errorf(core.CodeOf(err), "%s Rows imported so far: %d. Import the same file again to continue.", core.Sentence(err), rows)
 	e.Err = err
 	return e
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -54,9 +54,9 @@ func (c *importFlags) answerFor(t *intake.Table, p *intake.Plan, r intake.Result
 
 // explainRefusal prints the columns of a list that cannot be imported, and adds the flags that supply a missing one.
 func (c *importFlags) explainRefusal(e *env, t *intake.Table, columns []intake.Column, a intake.Answers, cause error) error {
-	read, message := intake.Understand(t, columns, a), line(marketplace.Sentence(cause))
+	read, message := intake.Understand(t, columns, a), line(core.Sentence(cause))
 	missing := slices.DeleteFunc(read.Mapping.Missing(columns), func(m intake.Column) bool { return c.All[m.Field] != "" })
-	if refused, ok := errors.AsType[*marketplace.Error](cause); ok && refused.Field == "name" && len(missing) == 0 {
+	if refused, ok := errors.AsType[*core.Error](cause); ok && refused.Field == "name" && len(missing) == 0 {
 		missing = []intake.Column{{Field: "name"}}
 	}
 	hasTotal := slices.ContainsFunc(columns, func(m intake.Column) bool { return m.Field == "rent_total" })
@@ -75,7 +75,7 @@ func (c *importFlags) explainRefusal(e *env, t *intake.Table, columns []intake.C
 			answer.Table.print(out)
 		}
 	})
-	return cmp.Or[error](err, marketplace.Errorf(marketplace.Invalid, "%s", message))
+	return cmp.Or[error](err, core.Errorf(core.Invalid, "%s", message))
 }
 
 // understoodTable describes how a file was interpreted.
@@ -151,5 +151,5 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 }
 
 func noField(field string, fields []string) error {
-	return marketplace.Errorf(marketplace.Invalid, "There is no field called %q. Use one of these: %s.", field, strings.Join(fields, ", "))
+	return core.Errorf(core.Invalid, "There is no field called %q. Use one of these: %s.", field, strings.Join(fields, ", "))
 }

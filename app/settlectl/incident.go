@@ -5,7 +5,8 @@ import (
 	"errors"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -45,7 +46,7 @@ func (c *incidentAddCmd) Run(e *env) error {
 	case c.AtRisk && c.Person == "":
 		return errAtRiskNeedsGuest
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		report, err := c.report(e, s)
 		if err != nil {
 			return err
@@ -63,7 +64,7 @@ func (c *incidentAddCmd) Run(e *env) error {
 		if briefing.AsksAtRisk && !c.AtRisk {
 			e.warn("This report will warn leads before they place the guest. If the guest is the person at risk, use --at-risk.")
 		}
-		receipt, err := e.doTyped(s, "description of what happened", func(text string) marketplace.Command {
+		receipt, err := e.doTyped(s, "description of what happened", func(text string) command.Command {
 			report.Text = text
 			return report
 		})
@@ -145,7 +146,7 @@ type incidentListCmd struct{}
 
 // Run lists the incidents without their text.
 func (incidentListCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		all, err := safety.ReadAll(e.ctx, s, safety.Incidents)
 		if err != nil {
 			return err
@@ -173,15 +174,15 @@ type incidentArg struct {
 }
 
 // showAfter applies change if it is not nil, and prints the incident.
-func (a incidentArg) showAfter(e *env, change func(*sqlite.Store, marketplace.ID) error) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+func (a incidentArg) showAfter(e *env, change func(*sqlite.Store, core.ID) error) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		// Only readable incidents are searched, so a short ID reveals nothing about the others.
-		id, err := pick("an incident", a.Incident, func(offset int) ([]marketplace.ID, error) {
+		id, err := pick("an incident", a.Incident, func(offset int) ([]core.ID, error) {
 			if offset > 0 { // they come all at once
 				return nil, nil
 			}
 			all, err := safety.ReadAll(e.ctx, s, safety.Incidents)
-			return ids(all, err, func(x safety.Incident) marketplace.ID { return x.ID })
+			return ids(all, err, func(x safety.Incident) core.ID { return x.ID })
 		})
 		if err == nil && change != nil {
 			err = change(s, id)
@@ -198,9 +199,9 @@ func (a incidentArg) showAfter(e *env, change func(*sqlite.Store, marketplace.ID
 }
 
 // addText is showAfter for a command that needs text.
-func (a incidentArg) addText(e *env, what string, command func(id marketplace.ID, text string) marketplace.Command) error {
-	return a.showAfter(e, func(s *sqlite.Store, id marketplace.ID) error {
-		_, err := e.doTyped(s, what, func(text string) marketplace.Command { return command(id, text) })
+func (a incidentArg) addText(e *env, what string, theCommand func(id core.ID, text string) command.Command) error {
+	return a.showAfter(e, func(s *sqlite.Store, id core.ID) error {
+		_, err := e.doTyped(s, what, func(text string) command.Command { return theCommand(id, text) })
 		return err
 	})
 }
@@ -293,7 +294,7 @@ func (c *incidentShowCmd) Run(e *env) error { return c.showAfter(e, nil) }
 
 // Run sets the owner.
 func (c *incidentTakeCmd) Run(e *env) error {
-	return c.showAfter(e, func(s *sqlite.Store, id marketplace.ID) (err error) {
+	return c.showAfter(e, func(s *sqlite.Store, id core.ID) (err error) {
 		take := safety.TakeIncident{Incident: id}
 		if c.Owner != "" {
 			if take.Owner, err = e.person(s, c.Owner); err != nil {
@@ -307,7 +308,7 @@ func (c *incidentTakeCmd) Run(e *env) error {
 
 // Run shares the incident.
 func (c *incidentShareCmd) Run(e *env) error {
-	return c.showAfter(e, func(s *sqlite.Store, id marketplace.ID) error {
+	return c.showAfter(e, func(s *sqlite.Store, id core.ID) error {
 		with, err := e.person(s, c.With)
 		if err == nil {
 			_, err = e.do(s, safety.ShareIncident{Incident: id, With: with})
@@ -318,21 +319,21 @@ func (c *incidentShareCmd) Run(e *env) error {
 
 // Run adds the note.
 func (c *incidentNoteCmd) Run(e *env) error {
-	return c.addText(e, "note", func(id marketplace.ID, text string) marketplace.Command {
+	return c.addText(e, "note", func(id core.ID, text string) command.Command {
 		return safety.AddNote{Incident: id, Text: text}
 	})
 }
 
 // Run closes the incident.
 func (c *incidentCloseCmd) Run(e *env) error {
-	return c.addText(e, "description of the outcome", func(id marketplace.ID, text string) marketplace.Command {
+	return c.addText(e, "description of the outcome", func(id core.ID, text string) command.Command {
 		return safety.CloseIncident{Incident: id, Outcome: text}
 	})
 }
 
 // Run reopens the incident.
 func (c *incidentReopenCmd) Run(e *env) error {
-	return c.addText(e, "reason for reopening", func(id marketplace.ID, text string) marketplace.Command {
+	return c.addText(e, "reason for reopening", func(id core.ID, text string) command.Command {
 		return safety.ReopenIncident{Incident: id, Text: text}
 	})
 }

@@ -3,7 +3,8 @@ package main
 import (
 	"errors"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -25,7 +26,7 @@ func (c *incidentCorrectCmd) Run(e *env) error {
 	if c.AtRisk && c.Person == "" {
 		return errAtRiskNeedsGuest
 	}
-	return c.showAfter(e, func(s *sqlite.Store, id marketplace.ID) (err error) {
+	return c.showAfter(e, func(s *sqlite.Store, id core.ID) (err error) {
 		var right safety.Report
 		refiles := c.Booking+c.Pairing+c.Person != ""
 		if refiles {
@@ -34,7 +35,7 @@ func (c *incidentCorrectCmd) Run(e *env) error {
 				return err
 			}
 		}
-		receipt, err := e.doTyped(s, "reason for the correction", func(text string) marketplace.Command {
+		receipt, err := e.doTyped(s, "reason for the correction", func(text string) command.Command {
 			return safety.CorrectIncident{
 				Incident: id, Booking: right.Booking, Pairing: right.Pairing, Person: right.Person, AboutGuest: right.AboutGuest, Text: text,
 				AtRisk: c.AtRisk,

@@ -4,37 +4,41 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // concernIn returns what a command gives a safety concern about, if it gives one.
-func concernIn(c marketplace.Command) (about safety.Report, given bool) {
-	const unsafe = marketplace.ReasonSafety
+func concernIn(c command.Command) (about safety.Report, given bool) {
+	const unsafe = core.ReasonSafety
 	switch c := c.(type) {
-	case marketplace.DeclineBooking:
+	case bookings.DeclineBooking:
 		return safety.Report{Booking: c.Booking}, c.Reason == unsafe
-	case marketplace.CancelBooking:
+	case bookings.CancelBooking:
 		return safety.Report{Booking: c.Booking}, c.Reason == unsafe
-	case marketplace.MarkLeft:
+	case bookings.MarkLeft:
 		return safety.Report{Booking: c.Booking}, c.Reason == unsafe
-	case marketplace.AnswerPairing:
+	case volunteers.AnswerPairing:
 		return safety.Report{Pairing: c.Pairing, AboutGuest: true}, c.Reason == unsafe
-	case marketplace.TakeBackPairing:
+	case volunteers.TakeBackPairing:
 		return safety.Report{Pairing: c.Pairing}, c.Reason == unsafe
-	case marketplace.MoveRoom:
+	case bookings.MoveRoom:
 		return safety.Report{Person: c.Room}, c.Reason == unsafe
-	case marketplace.CloseArrival:
+	case arrivals.CloseArrival:
 		return safety.Report{Person: c.Arrival}, c.Reason == unsafe
 	case safety.Answers:
-		return safety.Report{Booking: c.Booking}, c.Safe == marketplace.WishNo
+		return safety.Report{Booking: c.Booking}, c.Safe == core.WishNo
 	}
 	return about, false
 }
 
 // doExplained runs a command. If it gives a safety concern, it says which incidents and stops came of that.
-func (e *env) doExplained(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
+func (e *env) doExplained(s *sqlite.Store, c command.Command) (command.Receipt, error) {
 	about, given := concernIn(c)
 	if !given {
 		return s.Do(e.ctx, c)
@@ -71,7 +75,7 @@ type safetyRecords struct {
 	stops     []safety.Stop
 }
 
-func safetyRecordsOf(v marketplace.View) (r safetyRecords, err error) {
+func safetyRecordsOf(v command.View) (r safetyRecords, err error) {
 	if r.incidents, err = safety.Incidents(v); err == nil {
 		r.stops, err = safety.Stops(v)
 	}

@@ -1,7 +1,8 @@
 package main
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -25,10 +26,10 @@ type instantOut struct {
 }
 
 // instantOf returns the rules for JSON.
-func instantOf(r *marketplace.RoomRules) instantOut {
+func instantOf(r *core.RoomRules) instantOut {
 	out := instantOut{For: "none", MinNights: r.MinNights, MaxNights: r.MaxNights, NoticeDays: r.NoticeDays, GapDays: r.GapDays}
 	switch {
-	case r.On && r.For == marketplace.InstantAny:
+	case r.On && r.For == core.InstantAny:
 		out.For = "any"
 	case r.On:
 		out.For = "own"
@@ -38,12 +39,12 @@ func instantOf(r *marketplace.RoomRules) instantOut {
 
 // Run sets them.
 func (c *listingInstantCmd) Run(e *env) error {
-	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
-		rules := marketplace.RoomRules{On: c.For != "none", MinNights: c.MinNights, MaxNights: c.MaxNights, NoticeDays: c.Notice, GapDays: c.Gap}
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id core.ID) error {
+		rules := core.RoomRules{On: c.For != "none", MinNights: c.MinNights, MaxNights: c.MaxNights, NoticeDays: c.Notice, GapDays: c.Gap}
 		if c.For == "any" {
-			rules.For = marketplace.InstantAny
+			rules.For = core.InstantAny
 		}
-		if _, err := e.do(s, marketplace.SetInstantRules{Room: id, RoomRules: rules}); err != nil {
+		if _, err := e.do(s, rooms.SetInstantRules{Room: id, RoomRules: rules}); err != nil {
 			return err
 		}
 		d, err := s.RoomDetail(e.ctx, id)
@@ -53,6 +54,6 @@ func (c *listingInstantCmd) Run(e *env) error {
 		return e.answer(struct {
 			Room    string     `json:"room"`
 			Instant instantOut `json:"instant"`
-		}{id.String(), instantOf(&d.Instant.RoomRules)}, func(p *paper) { p.f("%s: %s.\n", line(marketplace.RoomName(d.Title, d.HostName)), d.Instant.Label()) })
+		}{id.String(), instantOf(&d.Instant.RoomRules)}, func(p *paper) { p.f("%s: %s.\n", line(rooms.RoomName(d.Title, d.HostName)), d.Instant.Label()) })
 	})
 }

@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -21,16 +23,16 @@ import (
 
 // inviteCmd invites a person, or another computer of theirs.
 type inviteCmd struct {
-	Org     organisation      `placeholder:"TRUST" help:"The name or ODS code of their organisation."`
-	Person  string            `placeholder:"NAME" help:"The name their colleagues know them by."`
-	Roles   marketplace.Roles `placeholder:"ROLES" help:"Their roles, separated by commas."`
-	For     string            `placeholder:"ID" help:"The ID of an existing member who needs to add another computer. Use this instead of --org, --person and --roles."`
-	Found   bool              `help:"Use this with --for if the member's lost computer has been found and nobody else has had access to it. Settle will then accept any changes that the computer had not shared."`
-	Out     string            `required:"" placeholder:"FILE" help:"The invitation file to create. It must not already exist."`
-	Address []string          `placeholder:"HOST:PORT" sep:"none" help:"The network address they will connect to. Use HOST:PORT for this computer, or DEVICE@HOST:PORT for another. Default: the addresses of your always-on computers."`
-	Days    int               `default:"14" help:"The number of days until the invitation expires. Use 0 for no expiry date."`
-	QR      bool              `name:"qr" help:"Also show the invitation as a QR code."`
-	Records bool              `help:"Put the shared records in the file, so that they can join without a connection. Anyone who has the file can read the records that are not encrypted."`
+	Org     organisation `placeholder:"TRUST" help:"The name or ODS code of their organisation."`
+	Person  string       `placeholder:"NAME" help:"The name their colleagues know them by."`
+	Roles   core.Roles   `placeholder:"ROLES" help:"Their roles, separated by commas."`
+	For     string       `placeholder:"ID" help:"The ID of an existing member who needs to add another computer. Use this instead of --org, --person and --roles."`
+	Found   bool         `help:"Use this with --for if the member's lost computer has been found and nobody else has had access to it. Settle will then accept any changes that the computer had not shared."`
+	Out     string       `required:"" placeholder:"FILE" help:"The invitation file to create. It must not already exist."`
+	Address []string     `placeholder:"HOST:PORT" sep:"none" help:"The network address they will connect to. Use HOST:PORT for this computer, or DEVICE@HOST:PORT for another. Default: the addresses of your always-on computers."`
+	Days    int          `default:"14" help:"The number of days until the invitation expires. Use 0 for no expiry date."`
+	QR      bool         `name:"qr" help:"Also show the invitation as a QR code."`
+	Records bool         `help:"Put the shared records in the file, so that they can join without a connection. Anyone who has the file can read the records that are not encrypted."`
 }
 
 // invitationOut is an invitation.
@@ -49,10 +51,10 @@ func (c *inviteCmd) Run(e *env) error {
 	if err := c.check(); err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		command := marketplace.InvitePerson{Name: c.Person, Org: string(c.Org), Roles: c.Roles, Found: c.Found}
+	return e.with(func(s *sqlite.Store, me command.Me) error {
+		command := members.InvitePerson{Name: c.Person, Org: string(c.Org), Roles: c.Roles, Found: c.Found}
 		if c.Days > 0 {
-			command.Until = marketplace.InstantOf(e.time().AddDate(0, 0, c.Days))
+			command.Until = core.InstantOf(e.time().AddDate(0, 0, c.Days))
 		}
 		err := c.allowForFolder(e, s)
 		if err != nil {
@@ -78,7 +80,7 @@ func (c *inviteCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		person, ref := command.Person, marketplace.Ref{Device: marketplace.DeviceID(i.Inviter), Seq: i.Seq}
+		person, ref := command.Person, core.Ref{Device: core.DeviceID(i.Inviter), Seq: i.Seq}
 		if person.IsZero() {
 			if person, err = e.invited(s, ref); err != nil {
 				return err
@@ -94,7 +96,7 @@ func (c *inviteCmd) Run(e *env) error {
 		if notice.Question != "" {
 			e.say("%s", line(notice.String()))
 		}
-		out := invitationOut{marketplace.SubjectOf(ref).String(), person.String(), i.Person, c.Out, code, instant(command.Until), []string{}}
+		out := invitationOut{core.SubjectOf(ref).String(), person.String(), i.Person, c.Out, code, instant(command.Until), []string{}}
 		for _, a := range i.Addresses {
 			out.Addresses = append(out.Addresses, a.HostPort)
 		}
@@ -132,7 +134,7 @@ func (c *inviteCmd) allowForFolder(e *env, s *sqlite.Store) error {
 }
 
 // warnStillLost warns that a new invitation does not restore trust in a lost computer.
-func (e *env) warnStillLost(s *sqlite.Store, person marketplace.ID) error {
+func (e *env) warnStillLost(s *sqlite.Store, person core.ID) error {
 	all, err := s.Computers(e.ctx)
 	for _, c := range all {
 		if c.Lost && c.Person == person {
@@ -144,8 +146,8 @@ func (e *env) warnStillLost(s *sqlite.Store, person marketplace.ID) error {
 }
 
 // invited finds the invitee, and warns if they were invited before.
-func (e *env) invited(s *sqlite.Store, ref marketplace.Ref) (marketplace.ID, error) {
-	person := marketplace.PersonOf(ref)
+func (e *env) invited(s *sqlite.Store, ref core.Ref) (core.ID, error) {
+	person := core.PersonOf(ref)
 	all, err := s.Invitations(e.ctx)
 	for _, i := range all {
 		if i.Ref != ref {
@@ -171,10 +173,10 @@ func (c *inviteCmd) check() error {
 		return usageError{errors.New("--days must be from 0 to 366")}
 	}
 	if _, err := os.Lstat(c.Out); err == nil {
-		return marketplace.Errorf(marketplace.Refused, "The file %s already exists. Choose another name.", line(c.Out))
+		return core.Errorf(core.Refused, "The file %s already exists. Choose another name.", line(c.Out))
 	}
 	if info, err := os.Stat(filepath.Dir(c.Out)); err != nil || !info.IsDir() {
-		return marketplace.Errorf(marketplace.Invalid, "The folder for %s does not exist. Create the folder first, or "+
+		return core.Errorf(core.Invalid, "The folder for %s does not exist. Create the folder first, or "+
 			"choose another location.", line(c.Out))
 	}
 	return nil
@@ -212,7 +214,7 @@ func (c *inviteCmd) addresses(e *env, s *sqlite.Store) ([]identity.Address, erro
 }
 
 // show tells people what to do with it.
-func (c *inviteCmd) show(p *paper, out *invitationOut, until marketplace.Instant) {
+func (c *inviteCmd) show(p *paper, out *invitationOut, until core.Instant) {
 	once := "The invitation can only be used once."
 	if !until.IsZero() {
 		once = "The invitation can only be used once. It expires on " + until.String() + "."

@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -33,13 +35,13 @@ type arrivalArg struct {
 }
 
 // journeyEdit turns flags into commands.
-type journeyEdit func(*sqlite.Store, *marketplace.Journey) ([]marketplace.Command, error)
+type journeyEdit func(*sqlite.Store, *arrivals.Journey) ([]command.Command, error)
 
 // withJourneys edits the journeys of some arrivals in one act, then shows the first as it stands.
-func (e *env) withJourneys(arrivals []string, edit journeyEdit, show func(*marketplace.Journey) error) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		var batch marketplace.Batch
-		var first marketplace.ID
+func (e *env) withJourneys(arrivals []string, edit journeyEdit, show func(*arrivals.Journey) error) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		var batch command.Batch
+		var first core.ID
 		for _, arrival := range arrivals {
 			id, err := e.arrival(s, arrival)
 			if err != nil {
@@ -74,40 +76,40 @@ func (e *env) withJourneys(arrivals []string, edit journeyEdit, show func(*marke
 type journeyShowCmd struct{ arrivalArg }
 
 type journeyOut struct {
-	Arrival string                      `json:"arrival"`
-	Steps   []journeyStepOut            `json:"steps"`
-	Days    map[string]marketplace.Date `json:"days"`
-	Stopped bool                        `json:"stopped,omitempty"`
+	Arrival string               `json:"arrival"`
+	Steps   []journeyStepOut     `json:"steps"`
+	Days    map[string]core.Date `json:"days"`
+	Stopped bool                 `json:"stopped,omitempty"`
 	triesOut
 
-	Left    marketplace.Date `json:"left_on,omitzero"`
-	LeftWhy string           `json:"left_why,omitempty"`
+	Left    core.Date `json:"left_on,omitzero"`
+	LeftWhy string    `json:"left_why,omitempty"`
 }
 
 type journeyStepOut struct {
-	Step    string                 `json:"step"`
-	Title   string                 `json:"title"`
-	Phase   marketplace.Phase      `json:"phase"`
-	Due     *marketplace.Date      `json:"due"`
-	State   marketplace.StepStatus `json:"state"`
-	Who     string                 `json:"who"`
-	Floor   bool                   `json:"floor"`
-	About   bool                   `json:"about,omitempty"`
-	Private bool                   `json:"private,omitempty"`
-	On      marketplace.Date       `json:"on,omitzero"`
-	By      string                 `json:"by,omitempty"`
-	Changed string                 `json:"changed,omitempty"`
+	Step    string              `json:"step"`
+	Title   string              `json:"title"`
+	Phase   core.Phase          `json:"phase"`
+	Due     *core.Date          `json:"due"`
+	State   arrivals.StepStatus `json:"state"`
+	Who     string              `json:"who"`
+	Floor   bool                `json:"floor"`
+	About   bool                `json:"about,omitempty"`
+	Private bool                `json:"private,omitempty"`
+	On      core.Date           `json:"on,omitzero"`
+	By      string              `json:"by,omitempty"`
+	Changed string              `json:"changed,omitempty"`
 
 	Optional bool `json:"optional,omitempty"`
 }
 
 // Run shows them.
 func (c *journeyShowCmd) Run(e *env) error {
-	return e.withJourneys([]string{c.Arrival}, nil, func(j *marketplace.Journey) error { return e.showJourney(j, "") })
+	return e.withJourneys([]string{c.Arrival}, nil, func(j *arrivals.Journey) error { return e.showJourney(j, "") })
 }
 
 // showJourney prints all steps as JSON. As text it prints only the named one, if any.
-func (e *env) showJourney(j *marketplace.Journey, key string) error {
+func (e *env) showJourney(j *arrivals.Journey, key string) error {
 	out := journeyOut{idText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, triesOf(j.Tries), j.Left, j.LeftWhy}
 	var rows [][]string
 	for _, s := range j.Steps {
@@ -129,9 +131,9 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 		if j.Tries.Count > 0 {
 			p.f("Phone calls: %s\n", j.Tries.Words(j.Today))
 		}
-		for _, day := range marketplace.JourneyDays {
+		for _, day := range arrivals.JourneyDays {
 			if key == day || key == "" && !j.Days[day].IsZero() {
-				p.f("%s: %s\n", marketplace.DayLabel(day), j.Days[day].Long())
+				p.f("%s: %s\n", arrivals.DayLabel(day), j.Days[day].Long())
 			}
 		}
 		if len(rows) > 0 {
@@ -153,51 +155,51 @@ type (
 	untickCmd    struct{ tickArgs }
 )
 
-func (c *doneCmd) Run(e *env) error      { return c.tick(e, marketplace.StepDone) }
-func (c *notNeededCmd) Run(e *env) error { return c.tick(e, marketplace.StepNotNeeded) }
-func (c *planCmd) Run(e *env) error      { return c.tick(e, marketplace.StepPlanned) }
-func (c *untickCmd) Run(e *env) error    { return c.tick(e, marketplace.StepOpen) }
+func (c *doneCmd) Run(e *env) error      { return c.tick(e, core.StepDone) }
+func (c *notNeededCmd) Run(e *env) error { return c.tick(e, core.StepNotNeeded) }
+func (c *planCmd) Run(e *env) error      { return c.tick(e, core.StepPlanned) }
+func (c *untickCmd) Run(e *env) error    { return c.tick(e, core.StepOpen) }
 
 // day reads --on. For what has happened, a day without a year is the last such day.
-func (c *tickArgs) day(e *env, state marketplace.StepState) (marketplace.Date, error) {
+func (c *tickArgs) day(e *env, state core.StepState) (core.Date, error) {
 	if c.On == "" {
 		return 0, nil
 	}
 	day, err := e.date(c.On)
-	if err == nil && state != marketplace.StepPlanned && day > marketplace.DateOf(e.time()) {
+	if err == nil && state != core.StepPlanned && day > core.DateOf(e.time()) {
 		return (&env{now: e.time().AddDate(-1, 0, 0)}).date(c.On)
 	}
 	return day, err
 }
 
-func (c *tickArgs) tick(e *env, state marketplace.StepState) error {
+func (c *tickArgs) tick(e *env, state core.StepState) error {
 	on, err := c.day(e, state)
 	if err != nil {
 		return usageError{err}
 	}
-	return e.withJourneys(strings.Split(c.Arrival, ","), func(store *sqlite.Store, j *marketplace.Journey) ([]marketplace.Command, error) {
+	return e.withJourneys(strings.Split(c.Arrival, ","), func(store *sqlite.Store, j *arrivals.Journey) ([]command.Command, error) {
 		switch s := j.Step(c.Step); {
 		case !j.MayTick: // the command says who may
-		case s == nil && !slices.Contains(marketplace.JourneyDays, c.Step):
-			return nil, marketplace.Errorf(marketplace.Invalid, "This arrival has no step called %q. To see their steps, run: %s", clip(c.Step), words("journey", short(j.Arrival)))
-		case s != nil && s.Known && s.Status == marketplace.StatusDone:
+		case s == nil && !slices.Contains(arrivals.JourneyDays, c.Step):
+			return nil, core.Errorf(core.Invalid, "This arrival has no step called %q. To see their steps, run: %s", clip(c.Step), words("journey", short(j.Arrival)))
+		case s != nil && s.Known && s.Status == arrivals.StatusDone:
 			e.say("You cannot change this step, because Settle marked it as done automatically.")
 			return nil, nil
-		case s != nil && state == marketplace.StepDone && s.Status == marketplace.StatusDone && s.Changed == "" && on > s.On:
+		case s != nil && state == core.StepDone && s.Status == arrivals.StatusDone && s.Changed == "" && on > s.On:
 			e.say("This step was already marked as done on an earlier date, and Settle has kept that date. "+
 				"To change the date, first run: %s", words("journey undo", short(j.Arrival), c.Step))
 		}
-		if c.Step == marketplace.DayStart && (state == marketplace.StepDone || state == marketplace.StepPlanned && !on.IsZero()) {
-			return []marketplace.Command{resident.Start{Arrival: j.Arrival, FirstDay: cmp.Or(on, j.Today)}}, nil
+		if c.Step == core.DayStart && (state == core.StepDone || state == core.StepPlanned && !on.IsZero()) {
+			return []command.Command{resident.Start{Arrival: j.Arrival, FirstDay: cmp.Or(on, j.Today)}}, nil
 		}
 		tick := j.Tick(c.Step, state, on)
-		if c.Step == marketplace.StepPack && state == marketplace.StepDone && j.Leads {
+		if c.Step == core.StepPack && state == core.StepDone && j.Leads {
 			p, err := pack.Read(e.ctx, store, j.Arrival, e.time())
 			if err != nil {
 				return nil, err
 			}
 			tick.Again = p.MarkSent().Again
 		}
-		return []marketplace.Command{tick}, nil
-	}, func(j *marketplace.Journey) error { return e.showJourney(j, c.Step) })
+		return []command.Command{tick}, nil
+	}, func(j *arrivals.Journey) error { return e.showJourney(j, c.Step) })
 }

@@ -3,7 +3,8 @@ package main
 import (
 	"cmp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -14,9 +15,9 @@ type noAnswerCmd struct {
 
 // Run records the call, and says how often they have been tried.
 func (c *noAnswerCmd) Run(e *env) error {
-	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *marketplace.Journey) ([]marketplace.Command, error) {
-		return []marketplace.Command{marketplace.RecordNoAnswer{Arrival: j.Arrival, Remove: c.Undo}}, nil
-	}, func(j *marketplace.Journey) error {
+	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *arrivals.Journey) ([]command.Command, error) {
+		return []command.Command{arrivals.RecordNoAnswer{Arrival: j.Arrival, Remove: c.Undo}}, nil
+	}, func(j *arrivals.Journey) error {
 		return e.answer(struct {
 			Arrival string `json:"arrival"`
 			triesOut

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"io"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
@@ -22,13 +22,13 @@ func (c *agentLetterCmd) Run(e *env) error {
 	if flags.Format != "pdf" && flags.Format != "html" {
 		return usageError{errors.New("the file name for --out must end in .pdf or .html")}
 	}
-	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
 		letter, err := pack.Letter(e.ctx, s, id, e.time())
 		if err != nil {
 			return err
 		}
 		if word := report.Unprintable(letter); word != "" && flags.Format == "pdf" {
-			return marketplace.Errorf(marketplace.Invalid, "A PDF cannot show “%s”. Use a file name that ends in .html.", line(word))
+			return core.Errorf(core.Invalid, "A PDF cannot show “%s”. Use a file name that ends in .html.", line(word))
 		}
 		warning, err := pack.LetterWarning(e.ctx, s, id, e.time())
 		if err != nil {

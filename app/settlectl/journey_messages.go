@@ -1,7 +1,8 @@
 package main
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -13,9 +14,9 @@ type followedUpCmd struct {
 
 // Run ends the task for an arrival's email.
 func (c *followedUpCmd) Run(e *env) error {
-	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *marketplace.Journey) ([]marketplace.Command, error) {
-		return []marketplace.Command{marketplace.FollowUpMessage{Arrival: j.Arrival, Key: c.Message, Reopen: c.Undo}}, nil
-	}, func(j *marketplace.Journey) error {
+	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *arrivals.Journey) ([]command.Command, error) {
+		return []command.Command{arrivals.FollowUpMessage{Arrival: j.Arrival, Key: c.Message, Reopen: c.Undo}}, nil
+	}, func(j *arrivals.Journey) error {
 		return e.answer(struct {
 			Arrival    string `json:"arrival"`
 			FollowedUp bool   `json:"followed_up"`

@@ -4,57 +4,59 @@ import (
 	"cmp"
 	"errors"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 type nextHomeCmd struct {
 	arrivalArg
-	State     *string          `enum:"not_planned,looking,found,not_needed" help:"Their progress in finding a home: ${enum}."`
-	From      marketplace.Date `placeholder:"DATE" help:"The first night in their next home."`
-	Guarantor *string          `enum:"not_asked,asked,agreed,refused,not_needed" help:"The status of their request for a guarantor: ${enum}."`
-	Org       *string          `placeholder:"ODS" help:"The organisation that has been asked to be the guarantor."`
-	Own       bool             `help:"Record that they have their own home, so they need no further bed. Their support continues."`
+	State     *string   `enum:"not_planned,looking,found,not_needed" help:"Their progress in finding a home: ${enum}."`
+	From      core.Date `placeholder:"DATE" help:"The first night in their next home."`
+	Guarantor *string   `enum:"not_asked,asked,agreed,refused,not_needed" help:"The status of their request for a guarantor: ${enum}."`
+	Org       *string   `placeholder:"ODS" help:"The organisation that has been asked to be the guarantor."`
+	Own       bool      `help:"Record that they have their own home, so they need no further bed. Their support continues."`
 }
 
 // Run notes what is given, and shows it.
 func (c *nextHomeCmd) Run(e *env) error {
-	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *marketplace.Journey) ([]marketplace.Command, error) {
+	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *arrivals.Journey) ([]command.Command, error) {
 		h := j.Home
 		if h.From = cmp.Or(c.From, h.From); c.State != nil {
-			h.State = enumByName(*c.State, marketplace.HomeNotNeeded)
+			h.State = enumByName(*c.State, core.HomeNotNeeded)
 		}
 		if c.Guarantor != nil {
-			h.Guarantor = enumByName(*c.Guarantor, marketplace.GuarantorNotNeeded)
+			h.Guarantor = enumByName(*c.Guarantor, core.GuarantorNotNeeded)
 		}
 		if c.Org != nil {
 			org, err := e.organisation(*c.Org)
 			if err != nil {
 				return nil, err
 			}
-			h.Org, h.Guarantor = string(org), cmp.Or(h.Guarantor, marketplace.GuarantorAsked)
+			h.Org, h.Guarantor = string(org), cmp.Or(h.Guarantor, core.GuarantorAsked)
 		}
 		switch {
 		case c.Own && h != j.Home:
 			return nil, usageError{errors.New("--own cannot be used with other options")}
 		case c.Own:
-			return []marketplace.Command{marketplace.RecordOwnHome{Arrival: j.Arrival}}, nil
+			return []command.Command{arrivals.RecordOwnHome{Arrival: j.Arrival}}, nil
 		case h == j.Home && c.State == nil:
 			return nil, nil
 		}
-		return []marketplace.Command{marketplace.PlanNextHome{Arrival: j.Arrival, Home: h}}, nil
-	}, func(j *marketplace.Journey) error {
+		return []command.Command{arrivals.PlanNextHome{Arrival: j.Arrival, Home: h}}, nil
+	}, func(j *arrivals.Journey) error {
 		h := j.Home
 		return e.answer(struct {
-			Arrival   string           `json:"arrival"`
-			StayEnds  marketplace.Date `json:"stay_ends,omitzero"`
-			State     string           `json:"state"`
-			From      marketplace.Date `json:"from,omitzero"`
-			Guarantor string           `json:"guarantor"`
-			Org       string           `json:"org,omitempty"`
+			Arrival   string    `json:"arrival"`
+			StayEnds  core.Date `json:"stay_ends,omitzero"`
+			State     string    `json:"state"`
+			From      core.Date `json:"from,omitzero"`
+			Guarantor string    `json:"guarantor"`
+			Org       string    `json:"org,omitempty"`
 		}{idText(j.Arrival), j.StayEnds, h.State.String(), h.From, h.Guarantor.String(), h.Org}, func(p *paper) {
 			var ends, from string
-			if !j.StayEnds.IsZero() && h.State != marketplace.HomeNotNeeded {
+			if !j.StayEnds.IsZero() && h.State != core.HomeNotNeeded {
 				ends = j.StayEnds.Long()
 			}
 			if !h.From.IsZero() {
@@ -72,15 +74,15 @@ type stageCmd struct {
 
 // Run records the stage if one is given, and shows it.
 func (c *stageCmd) Run(e *env) error {
-	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *marketplace.Journey) ([]marketplace.Command, error) {
+	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *arrivals.Journey) ([]command.Command, error) {
 		switch {
 		case !j.Confidant:
-			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only their trust’s leads and their pastoral contact can see this.")
+			return nil, core.Errorf(core.NotAllowed, "Only their trust’s leads and their pastoral contact can see this.")
 		case c.Set == nil:
 			return nil, nil
 		}
-		return []marketplace.Command{j.SetStage(enumByName(*c.Set, marketplace.StageRegistered))}, nil
-	}, func(j *marketplace.Journey) error {
+		return []command.Command{j.SetStage(enumByName(*c.Set, arrivals.StageRegistered))}, nil
+	}, func(j *arrivals.Journey) error {
 		return e.answer(struct {
 			Stage string `json:"stage"`
 		}{j.Stage.String()}, func(p *paper) { lines(p, "Stage of registration", j.Stage.Label()) })

@@ -1,9 +1,9 @@
 package main
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/arrivals"
 
 // warnNotShared says who cannot see an arrival's earlier confidences, and how a lead can share them.
-func (e *env) warnNotShared(j *marketplace.Journey) error {
+func (e *env) warnNotShared(j *arrivals.Journey) error {
 	if len(j.NotShared) == 0 {
 		return nil
 	}
@@ -12,7 +12,7 @@ func (e *env) warnNotShared(j *marketplace.Journey) error {
 		return err
 	}
 	for _, m := range j.NotShared {
-		if e.warn(marketplace.NotSharedWords(m, me.Person)); j.MayShareWith(m, me.Actor) {
+		if e.warn(arrivals.NotSharedWords(m, me.Person)); j.MayShareWith(m, me.Actor) {
 			e.say("To share them, run: %s", words("team", short(j.Arrival), "--share-with", short(m.Person)))
 		}
 	}

@@ -14,7 +14,9 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -23,7 +25,7 @@ type digestCmd struct{}
 
 // Run prints it.
 func (c *digestCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		digest, err := s.Digest(e.ctx)
 		if err != nil {
 			return err
@@ -45,7 +47,7 @@ func countWaiting(e *env, s *sqlite.Store) (int, error) {
 	rows, err := s.Audit(e.ctx)
 	n := 0
 	for _, r := range rows {
-		if r.Outcome == marketplace.Waiting {
+		if r.Outcome == core.Waiting {
 			n++
 		}
 	}
@@ -59,7 +61,7 @@ type verifyCmd struct {
 
 // Run checks it.
 func (c *verifyCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		r, err := s.Verify(e.ctx, nil)
 		if err != nil {
 			return err
@@ -117,7 +119,7 @@ func (c *backupCmd) Run(e *env) error {
 	if automatic := c.Folder != "" || c.MoveRecovery != "" || c.Stop || c.RecoveryIsSafe; automatic == (c.File != "") {
 		return usageError{errors.New("enter either a file for the backup, --folder FOLDER, --move-recovery FOLDER or --stop")}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		switch {
 		case c.RecoveryIsSafe:
 			return e.recordRecoveryIsSafe(s, me)
@@ -132,7 +134,7 @@ func (c *backupCmd) Run(e *env) error {
 		recorded, err := setup.Backup(e.ctx, s, c.File, nil)
 		damaged := errors.Is(err, sqlite.ErrBackedUpDamage)
 		if damaged {
-			e.say("%s", marketplace.Sentence(err))
+			e.say("%s", core.Sentence(err))
 		} else if err != nil {
 			return err
 		}
@@ -164,7 +166,7 @@ type statusCmd struct{}
 // Run records it.
 func (c *statusCmd) Run(e *env) error {
 	collectLessOften()
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		vector, err := s.Vector(e.ctx)
 		if err != nil {
 			return err
@@ -173,7 +175,7 @@ func (c *statusCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		counts := map[marketplace.Outcome]int{}
+		counts := map[core.Outcome]int{}
 		for _, r := range audit {
 			counts[r.Outcome]++
 		}
@@ -199,7 +201,7 @@ func (c *statusCmd) Run(e *env) error {
 		}
 		sharedAt := ""
 		if !shared.SharedAt.IsZero() {
-			sharedAt = instant(marketplace.InstantOf(shared.SharedAt))
+			sharedAt = instant(core.InstantOf(shared.SharedAt))
 		}
 		backups, err := autobackup.Plan(e.ctx, s)
 		if err != nil {
@@ -245,7 +247,7 @@ func (c *statusCmd) Run(e *env) error {
 			Backups backupsOut `json:"automatic_backups,omitzero"`
 		}{
 			me.System, me.Rehearsal, me.Person.String(), me.Name, me.Org, list(me.Roles.Names()), me.Device.String(), s.Dir(), size, len(vector),
-			vector.Entries(), counts[marketplace.Waiting], counts[marketplace.Unreadable], counts[marketplace.Void], s.Recovery().Path != "",
+			vector.Entries(), counts[core.Waiting], counts[core.Unreadable], counts[core.Void], s.Recovery().Path != "",
 			shared.Connected, shared.Listens, shared.Linked(), shared.InStep, shared.Waits(), sharedAt, string(shared.Trouble), shared.TroubleAt,
 			shared.Proxy, shared.Photos, shared.PhotosForNode, int64(shared.Clock.Ahead.Seconds()), emails,
 			standing.Route, standing.IsStale(standing.Now), standing.IsBehind(), standing.Unreceived, standing.FolderProblem,
@@ -292,11 +294,11 @@ func deliveryWords(s replication.Status, standing delivery.Standing) (said []str
 func sharedWords(s replication.Status) string {
 	switch {
 	case s.Waits() > 0:
-		return marketplace.OnlyHere(int(s.Changes()), s.Photos) + "."
+		return members.OnlyHere(int(s.Changes()), s.Photos) + "."
 	case s.PhotosForNode > 0:
-		return marketplace.PhotosOnTheirWay(s.PhotosForNode) + "."
+		return members.PhotosOnTheirWay(s.PhotosForNode) + "."
 	case s.SharedAt.IsZero():
 		return "All changes have been shared."
 	}
-	return "All changes have been shared (last shared on " + marketplace.InstantOf(s.SharedAt).String() + ")."
+	return "All changes have been shared (last shared on " + core.InstantOf(s.SharedAt).String() + ")."
 }

@@ -3,8 +3,11 @@ package main
 import (
 	"errors"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // keeperCmd shows or changes the keeper of a room or an offer.
@@ -29,14 +32,14 @@ type keeperOut struct {
 
 // keepable is a room or an offer, with the commands that change its keeper.
 type keepable struct {
-	hand func(to marketplace.DeviceID) marketplace.Command
-	take marketplace.Command
-	look func() (what string, out keeperOut, by marketplace.KeeperRow, err error)
+	hand func(to core.DeviceID) command.Command
+	take command.Command
+	look func() (what string, out keeperOut, by command.KeeperRow, err error)
 }
 
 // Run records it.
 func (c *keeperCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		k, err := c.find(e, s)
 		if err != nil {
 			return err
@@ -75,7 +78,7 @@ func (c *keeperCmd) find(e *env, s *sqlite.Store) (keepable, error) {
 		}
 		missing = err
 	}
-	if !errors.Is(missing, marketplace.ErrNotFound) {
+	if !errors.Is(missing, core.ErrNotFound) {
 		return keepable{}, missing
 	}
 	id, err := e.offer(s, c.Room)
@@ -84,29 +87,29 @@ func (c *keeperCmd) find(e *env, s *sqlite.Store) (keepable, error) {
 			return offerKept(e, s, id), nil
 		}
 	}
-	if errors.Is(err, marketplace.ErrNotFound) {
+	if errors.Is(err, core.ErrNotFound) {
 		return keepable{}, missing
 	}
 	return keepable{}, err
 }
 
-func roomKept(e *env, s *sqlite.Store, id marketplace.ID) keepable {
+func roomKept(e *env, s *sqlite.Store, id core.ID) keepable {
 	return keepable{
-		func(to marketplace.DeviceID) marketplace.Command { return marketplace.HandKeeper{Room: id, To: to} },
-		marketplace.TakeKeeper{Room: id},
-		func() (string, keeperOut, marketplace.KeeperRow, error) {
+		func(to core.DeviceID) command.Command { return rooms.HandKeeper{Room: id, To: to} },
+		rooms.TakeKeeper{Room: id},
+		func() (string, keeperOut, command.KeeperRow, error) {
 			d, err := s.RoomDetail(e.ctx, id)
-			what := "The calendar for “" + marketplace.RoomName(d.Title, d.HostName) + "”"
+			what := "The calendar for “" + rooms.RoomName(d.Title, d.HostName) + "”"
 			return what, keeperOut{Room: id.String(), Epoch: d.Epoch}, d.KeptBy, err
 		},
 	}
 }
 
-func offerKept(e *env, s *sqlite.Store, id marketplace.ID) keepable {
+func offerKept(e *env, s *sqlite.Store, id core.ID) keepable {
 	return keepable{
-		func(to marketplace.DeviceID) marketplace.Command { return marketplace.HandOffer{Offer: id, To: to} },
-		marketplace.TakeOffer{Offer: id},
-		func() (string, keeperOut, marketplace.KeeperRow, error) {
+		func(to core.DeviceID) command.Command { return volunteers.HandOffer{Offer: id, To: to} },
+		volunteers.TakeOffer{Offer: id},
+		func() (string, keeperOut, command.KeeperRow, error) {
 			d, err := s.OfferDetail(e.ctx, id)
 			return "The offer “" + d.Title + "”", keeperOut{Offer: id.String(), Epoch: d.Epoch}, d.KeptBy, err
 		},
@@ -131,7 +134,7 @@ func (c *keeperCmd) change(e *env, s *sqlite.Store, k keepable) error {
 }
 
 // sayCover says what a lead can do about a booking or match that is waiting for a colleague's computer.
-func (e *env) sayCover(cover marketplace.Way) {
+func (e *env) sayCover(cover command.Way) {
 	if cover.Say != "" {
 		e.say("%s", line(cover.Say))
 	}

@@ -8,7 +8,10 @@ import (
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/stayed"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -34,7 +37,7 @@ func (f listFlag) saveList(e *env, kind listfile.Kind, headings string, rows [][
 	return e.exportFile(file.Export(), f.Out, write)
 }
 
-func (f listFlag) saveMembers(e *env, members []marketplace.MemberRow) error {
+func (f listFlag) saveMembers(e *env, members []query.MemberRow) error {
 	if f.Out == "" {
 		return nil
 	}
@@ -50,7 +53,7 @@ func (f listFlag) saveMembers(e *env, members []marketplace.MemberRow) error {
 	return f.saveList(e, listfile.People, "NAME|ORGANISATION|EMAIL|PHONE|ROLES", rows)
 }
 
-func (f listFlag) saveBookings(e *env, bookings []marketplace.BookingRow) error {
+func (f listFlag) saveBookings(e *env, bookings []bookings.BookingRow) error {
 	if f.Out == "" {
 		return nil
 	}
@@ -68,11 +71,11 @@ func (f listFlag) saveBookings(e *env, bookings []marketplace.BookingRow) error 
 }
 
 // saveArrivals adds columns that would not fit in a terminal.
-func (f listFlag) saveArrivals(e *env, arrivals []marketplace.ArrivalRow, printed [][]string) error {
+func (f listFlag) saveArrivals(e *env, arrivals []guests.ArrivalRow, printed [][]string) error {
 	if f.Out == "" {
 		return nil
 	}
-	people := make([]marketplace.ID, len(arrivals))
+	people := make([]core.ID, len(arrivals))
 	for i := range arrivals {
 		people[i] = arrivals[i].Arrival
 	}
@@ -89,8 +92,8 @@ func (f listFlag) saveArrivals(e *env, arrivals []marketplace.ArrivalRow, printe
 	for i := range arrivals {
 		a, row := &arrivals[i], listfile.Texts(printed[i]...)
 		row[lands] = listfile.Day(a.At.Date())
-		if !marketplace.MayLackTime(a.At) { // so that a day's landings sort by time
-			row[lands] = report.Date(a.At.Time().In(marketplace.London))
+		if !core.MayLackTime(a.At) { // so that a day's landings sort by time
+			row[lands] = report.Date(a.At.Time().In(core.London))
 		}
 		row[bed] = savedStatus(printed[i][bed])
 		row[nights] = report.Int(int64(a.Nights))
@@ -99,14 +102,14 @@ func (f listFlag) saveArrivals(e *env, arrivals []marketplace.ArrivalRow, printe
 			clock, row[airport] = report.Text(""), report.Text(resident.Label)
 		}
 		row = append(append(row, clock), listfile.StarterCells(starters[a.Arrival])...)
-		rows = append(rows, append(row, report.Text(ref.StaffGroupLabel(marketplace.PlainGroup(a.Group)))))
+		rows = append(rows, append(row, report.Text(ref.StaffGroupLabel(core.PlainGroup(a.Group)))))
 	}
 	return f.saveList(e, listfile.Arrivals, arrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY|JOB", rows)
 }
 
 // savedStatus keeps the released word, which people's spreadsheets filter by.
 func savedStatus(words string) report.Cell {
-	if words == marketplace.StateAccepted.Label() {
+	if words == core.StateAccepted.Label() {
 		words = "Accepted"
 	}
 	return report.Text(words)

@@ -10,13 +10,14 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
 func TestASavedListKeepsTheReleasedStatuses(t *testing.T) {
-	expect.Equal(t, savedStatus(marketplace.BookingRow{State: marketplace.StateAccepted}.Status()), report.Text("Accepted"))
-	expect.Equal(t, savedStatus(marketplace.StateConfirmed.Label()), report.Text("Confirmed"))
+	expect.Equal(t, savedStatus(bookings.BookingRow{State: core.StateAccepted}.Status()), report.Text("Accepted"))
+	expect.Equal(t, savedStatus(core.StateConfirmed.Label()), report.Text("Confirmed"))
 }
 
 // workbookCells prints the values that a workbook's first sheet stores. Text is in quotes, and a date is Excel's number for it.

@@ -5,9 +5,12 @@ import (
 	"math"
 
 	"settle.example/settle/internal/household"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
 )
@@ -48,26 +51,26 @@ type homeAddCmd struct {
 
 // Run adds it.
 func (c *homeAddCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		owner, err := c.person(e, s)
 		if err != nil {
 			return err
 		}
-		add := marketplace.AddHome{LodgerLimit: c.Lodgers, Address: c.Address, For: owner}
+		add := rooms.AddHome{LodgerLimit: c.Lodgers, Address: c.Address, For: owner}
 		if c.Shared {
-			add.Allowance = marketplace.AllowanceShared
+			add.Allowance = core.AllowanceShared
 		}
 		receipt, err := e.do(s, add)
 		if err != nil {
 			return err
 		}
 		e.say("Before you offer a room, check who can see it.\n%s", listingPrivacy)
-		today := marketplace.DateOf(e.time())
-		e.say("%s", marketplace.RuleText(today, "council_tax", "benefits", "capital_gains"))
-		if marketplace.IsHMO(c.Lodgers, today) {
-			e.say("%s", marketplace.RuleText(today, "hmo"))
+		today := core.DateOf(e.time())
+		e.say("%s", rooms.RuleText(today, "council_tax", "benefits", "capital_gains"))
+		if rooms.IsHMO(c.Lodgers, today) {
+			e.say("%s", rooms.RuleText(today, "hmo"))
 		}
-		e.warn(marketplace.StaleNote(today))
+		e.warn(rooms.StaleNote(today))
 		return e.answer(struct {
 			Home string `json:"home"`
 		}{receipt.Began[0].String()}, func(p *paper) { p.f("Added the home: %s\n", receipt.Began[0]) })
@@ -76,26 +79,26 @@ func (c *homeAddCmd) Run(e *env) error {
 
 // listingAddCmd lists a room.
 type listingAddCmd struct {
-	Title       string               `required:"" help:"The title of the listing."`
-	Outcode     string               `required:"" placeholder:"OUTCODE" help:"The first part of the postcode, such as GU2. If you enter a full postcode, only the first part is saved."`
-	Rent        marketplace.Pence    `placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence). Without a rent, the listing is saved as a draft."`
-	Includes    string               `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. The rent cap is higher if bills or meals are included."`
-	Area        string               `help:"The rental area. If it does not match the postcode, a coordinator will check it. Default: the area for the postcode."`
-	Home        string               `placeholder:"HOME" help:"The ID of the home. You can enter just the first 6 characters. Leave this out if there is only one home."`
-	Description string               `help:"A description of the room."`
-	Rules       string               `help:"House rules."`
-	Features    marketplace.Features `placeholder:"FEATURES" help:"Features, such as wifi,desk,lock."`
-	Bed         string               `enum:"unknown,single,double,twin,sofa" default:"unknown" help:"The type of bed: single, double, twin or sofa."`
-	Guests      int                  `placeholder:"N" help:"How many people can share the room. Default: 2 for a double or twin bed, otherwise 1."`
-	Bathroom    string               `enum:"unknown,shared,private" default:"unknown" help:"The type of bathroom: shared or private."`
-	SharedSpace string               `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
-	Furnished   bool                 `help:"Confirm that the room is furnished."`
-	Phone       string               `help:"The host's phone number. It is encrypted, and shared with the same people as the address. Default: the number in their contact details. If they have none, it is also saved there."`
-	Email       string               `placeholder:"ADDRESS" help:"The host's email address. If their contact details have none, it is saved there and used for emails about requests."`
-	DoorNotes   string               `help:"How to get into the home. This is encrypted, and shared with the same people as the address."`
-	MinNights   int                  `help:"The minimum number of nights."`
-	MaxNights   int                  `help:"The maximum number of nights."`
-	Draft       bool                 `help:"Save the listing as a draft."`
+	Title       string        `required:"" help:"The title of the listing."`
+	Outcode     string        `required:"" placeholder:"OUTCODE" help:"The first part of the postcode, such as GU2. If you enter a full postcode, only the first part is saved."`
+	Rent        core.Pence    `placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence). Without a rent, the listing is saved as a draft."`
+	Includes    string        `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. The rent cap is higher if bills or meals are included."`
+	Area        string        `help:"The rental area. If it does not match the postcode, a coordinator will check it. Default: the area for the postcode."`
+	Home        string        `placeholder:"HOME" help:"The ID of the home. You can enter just the first 6 characters. Leave this out if there is only one home."`
+	Description string        `help:"A description of the room."`
+	Rules       string        `help:"House rules."`
+	Features    core.Features `placeholder:"FEATURES" help:"Features, such as wifi,desk,lock."`
+	Bed         string        `enum:"unknown,single,double,twin,sofa" default:"unknown" help:"The type of bed: single, double, twin or sofa."`
+	Guests      int           `placeholder:"N" help:"How many people can share the room. Default: 2 for a double or twin bed, otherwise 1."`
+	Bathroom    string        `enum:"unknown,shared,private" default:"unknown" help:"The type of bathroom: shared or private."`
+	SharedSpace string        `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
+	Furnished   bool          `help:"Confirm that the room is furnished."`
+	Phone       string        `help:"The host's phone number. It is encrypted, and shared with the same people as the address. Default: the number in their contact details. If they have none, it is also saved there."`
+	Email       string        `placeholder:"ADDRESS" help:"The host's email address. If their contact details have none, it is saved there and used for emails about requests."`
+	DoorNotes   string        `help:"How to get into the home. This is encrypted, and shared with the same people as the address."`
+	MinNights   int           `help:"The minimum number of nights."`
+	MaxNights   int           `help:"The maximum number of nights."`
+	Draft       bool          `help:"Save the listing as a draft."`
 	livingFlags
 	privateFlag
 	declareFlags
@@ -104,27 +107,27 @@ type listingAddCmd struct {
 }
 
 // listingPrivacy is in the help of the commands that publish. Adding a home prints it, because that comes first.
-const listingPrivacy = marketplace.ListingShown + "\n\n" + marketplace.ListingStored
+const listingPrivacy = rooms.ListingShown + "\n\n" + rooms.ListingStored
 
 // Help says who can see a listing.
 func (*listingAddCmd) Help() string { return listingPrivacy }
 
 // Run lists it.
 func (c *listingAddCmd) Run(e *env) error {
-	c.Email = marketplace.BareEmail(c.Email)
-	if _, err := marketplace.CheckEmail(c.Email); err != nil {
+	c.Email = command.BareEmail(c.Email)
+	if _, err := command.CheckEmail(c.Email); err != nil {
 		return err
 	}
 	facts, err := c.facts(e)
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		owner, err := c.person(e, s)
 		if err != nil {
 			return err
 		}
-		if facts.Supply == marketplace.SupplyHome || c.Home != "" { // a trust's room is not in the lead's own home
+		if facts.Supply == core.SupplyHome || c.Home != "" { // a trust's room is not in the lead's own home
 			if facts.Home, err = e.home(s, c.Home, owner); err != nil {
 				return err
 			}
@@ -133,12 +136,12 @@ func (c *listingAddCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		receipt, err := e.do(s, marketplace.ListRoom{
-			Facts: facts, Words: c.checked(e, marketplace.RoomWords{
+		receipt, err := e.do(s, rooms.ListRoom{
+			Facts: facts, Words: c.checked(e, rooms.RoomWords{
 				Title: c.Title, Description: c.Description, HouseRules: c.Rules, Notes: c.livingFlags.over(household.Notes{}),
 			}, facts.Supply, known),
-			Contact: marketplace.RoomContact{Phone: c.Phone, Email: c.Email, DoorNotes: c.DoorNotes},
-			Safety:  c.safetyFlags.over(marketplace.RoomSafety{}), Declared: c.declareFlags.over(marketplace.Declaration{}),
+			Contact: rooms.RoomContact{Phone: c.Phone, Email: c.Email, DoorNotes: c.DoorNotes},
+			Safety:  c.safetyFlags.over(rooms.RoomSafety{}), Declared: c.declareFlags.over(core.Declaration{}),
 			Week: c.Rent, Live: c.Rent > 0 && !c.Draft, For: owner,
 		})
 		if err != nil {
@@ -150,61 +153,61 @@ func (c *listingAddCmd) Run(e *env) error {
 }
 
 // providers says who provides the premises that are nobody's home.
-var providers = map[marketplace.Premises]marketplace.Supply{
-	marketplace.LetOnLicence: marketplace.SupplyTrust,
-	marketplace.LetOnTenancy: marketplace.SupplyTrust,
-	marketplace.StudentHall:  marketplace.SupplyUniversity,
+var providers = map[core.Premises]core.Supply{
+	core.LetOnLicence: core.SupplyTrust,
+	core.LetOnTenancy: core.SupplyTrust,
+	core.StudentHall:  core.SupplyUniversity,
 }
 
 // facts builds the room's facts from the flags.
-func (c *listingAddCmd) facts(e *env) (marketplace.RoomFacts, error) {
+func (c *listingAddCmd) facts(e *env) (core.RoomFacts, error) {
 	ref, err := e.reference()
 	if err != nil {
-		return marketplace.RoomFacts{}, err
+		return core.RoomFacts{}, err
 	}
 	outcode, _, _ := written.Postcode(c.Outcode)
 	lat, lon, ok := ref.OutcodePosition(outcode)
 	if !ok {
-		return marketplace.RoomFacts{}, marketplace.Errorf(marketplace.Invalid, "Settle cannot find the postcode %q. "+
+		return core.RoomFacts{}, core.Errorf(core.Invalid, "Settle cannot find the postcode %q. "+
 			"Check the postcode and enter the first part, such as LS9.", line(clip(c.Outcode)))
 	}
 	area, warning, err := region.AreaFor(ref, outcode, c.Area)
 	if err != nil {
-		return marketplace.RoomFacts{}, err
+		return core.RoomFacts{}, err
 	}
 	e.warn(warning)
-	f := marketplace.RoomFacts{
+	f := core.RoomFacts{
 		Outcode: outcode, Area: area, Features: c.Features, MinNights: c.MinNights, MaxNights: c.MaxNights,
-		Cell: marketplace.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))},
+		Cell: core.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))},
 	}
-	f.Bed, f.Bathroom = enumByName(c.Bed, marketplace.BedSofa), enumByName(c.Bathroom, marketplace.BathroomPrivate)
+	f.Bed, f.Bathroom = enumByName(c.Bed, core.BedSofa), enumByName(c.Bathroom, core.BathroomPrivate)
 	if f.Guests = c.Guests; f.Guests == 0 && f.Bed.Sleeps() > 1 {
 		f.Guests = f.Bed.Sleeps()
 	}
-	f.Supply = providers[marketplace.ParsePremises(c.Premises)]
-	if f.Supply != marketplace.SupplyHome && c.For != "" {
-		return f, marketplace.Errorf(marketplace.Invalid, "This type of room belongs to an organisation, so it has no host. Leave out --for.")
+	f.Supply = providers[rooms.ParsePremises(c.Premises)]
+	if f.Supply != core.SupplyHome && c.For != "" {
+		return f, core.Errorf(core.Invalid, "This type of room belongs to an organisation, so it has no host. Leave out --for.")
 	}
-	f.Shared = enumByName(c.SharedSpace, marketplace.SharedNo)
+	f.Shared = enumByName(c.SharedSpace, core.SharedNo)
 	if c.Furnished {
-		f.Guards = marketplace.Furnished
+		f.Guards = core.Furnished
 	}
-	f.Included, err = marketplace.ParseIncluded(c.Includes)
+	f.Included, err = rooms.ParseIncluded(c.Includes)
 	return f, err
 }
 
 // home returns the home that was named, or else the owner's only one, if any. A zero owner is the user.
-func (e *env) home(s *sqlite.Store, typed string, owner marketplace.ID) (marketplace.ID, error) {
+func (e *env) home(s *sqlite.Store, typed string, owner core.ID) (core.ID, error) {
 	rows, err := s.Homes(e.ctx)
 	if err != nil {
-		return marketplace.ID{}, err
+		return core.ID{}, err
 	}
 	if typed != "" {
-		return pick("a home", typed, func(int) ([]marketplace.ID, error) {
-			return ids(rows, nil, func(r marketplace.HomeRow) marketplace.ID { return r.Home })
+		return pick("a home", typed, func(int) ([]core.ID, error) {
+			return ids(rows, nil, func(r rooms.HomeRow) core.ID { return r.Home })
 		})
 	}
-	var mine []marketplace.ID
+	var mine []core.ID
 	for _, r := range rows {
 		if owner.IsZero() && !r.Facts.Host.IsZero() || !owner.IsZero() && cmp.Or(r.Facts.Host, r.Owner) == owner {
 			mine = append(mine, r.Home)
@@ -212,15 +215,15 @@ func (e *env) home(s *sqlite.Store, typed string, owner marketplace.ID) (marketp
 	}
 	switch len(mine) {
 	case 0:
-		return marketplace.ID{}, nil
+		return core.ID{}, nil
 	case 1:
 		return mine[0], nil
 	}
-	return marketplace.ID{}, marketplace.Errorf(marketplace.Invalid, "There is more than one home. Use --home to choose one.")
+	return core.ID{}, core.Errorf(core.Invalid, "There is more than one home. Use --home to choose one.")
 }
 
 // printListingState prints any remarks, then the listing's state.
-func (e *env) printListingState(s *sqlite.Store, id marketplace.ID, remarks ...func(*marketplace.RoomDetail)) error {
+func (e *env) printListingState(s *sqlite.Store, id core.ID, remarks ...func(*rooms.RoomDetail)) error {
 	d, err := s.RoomDetail(e.ctx, id)
 	if err != nil {
 		return err
@@ -229,11 +232,11 @@ func (e *env) printListingState(s *sqlite.Store, id marketplace.ID, remarks ...f
 		remark(&d)
 	}
 	return e.answer(struct {
-		Room  string            `json:"room"`
-		State string            `json:"state"`
-		Week  marketplace.Pence `json:"rent_week_pence"`
+		Room  string     `json:"room"`
+		State string     `json:"state"`
+		Week  core.Pence `json:"rent_week_pence"`
 	}{id.String(), d.StateNow.String(), d.Week}, func(p *paper) {
-		p.f("%s  %s: %s, %s\n", short(id), d.StateNow.Label(), line(marketplace.RoomName(d.Title, d.HostName)), d.Week.Week())
+		p.f("%s  %s: %s, %s\n", short(id), d.StateNow.Label(), line(rooms.RoomName(d.Title, d.HostName)), d.Week.Week())
 	})
 }
 
@@ -242,13 +245,13 @@ type roomArg struct {
 	Room string `arg:"" help:"The ID of the room. You can enter just the first 6 characters."`
 }
 
-func (r *roomArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
-	return r.change(e, func(d *marketplace.RoomDetail) marketplace.Command { return command(d.ID) })
+func (r *roomArg) act(e *env, theCommand func(id core.ID) command.Command) error {
+	return r.change(e, func(d *rooms.RoomDetail) command.Command { return theCommand(d.ID) })
 }
 
 // change is act for a command that needs the room's current details.
-func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketplace.Command, remarks ...func(*marketplace.RoomDetail)) error {
-	return e.withID(e.room, r.Room, func(s *sqlite.Store, id marketplace.ID) error {
+func (r *roomArg) change(e *env, command func(*rooms.RoomDetail) command.Command, remarks ...func(*rooms.RoomDetail)) error {
+	return e.withID(e.room, r.Room, func(s *sqlite.Store, id core.ID) error {
 		if err := e.changeRoom(s, id, command); err != nil {
 			return err
 		}
@@ -256,7 +259,7 @@ func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketpla
 	})
 }
 
-func (e *env) changeRoom(s *sqlite.Store, id marketplace.ID, command func(*marketplace.RoomDetail) marketplace.Command) error {
+func (e *env) changeRoom(s *sqlite.Store, id core.ID, command func(*rooms.RoomDetail) command.Command) error {
 	d, err := s.RoomDetail(e.ctx, id)
 	if err != nil {
 		return err
@@ -271,33 +274,33 @@ func (e *env) changeRoom(s *sqlite.Store, id marketplace.ID, command func(*marke
 // listingPriceCmd sets the rent.
 type listingPriceCmd struct {
 	roomArg
-	Rent     marketplace.Pence `required:"" placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence)."`
-	Includes string            `placeholder:"LIST" help:"What the rent includes, such as bills,meals. If the rent includes no extras, enter “nothing”. Default: no change."`
+	Rent     core.Pence `required:"" placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence)."`
+	Includes string     `placeholder:"LIST" help:"What the rent includes, such as bills,meals. If the rent includes no extras, enter “nothing”. Default: no change."`
 }
 
 // Run sets it.
 func (c *listingPriceCmd) Run(e *env) error {
-	in, err := marketplace.ParseIncluded(c.Includes)
+	in, err := rooms.ParseIncluded(c.Includes)
 	if err != nil {
 		return err
 	}
-	return c.change(e, func(d *marketplace.RoomDetail) marketplace.Command {
+	return c.change(e, func(d *rooms.RoomDetail) command.Command {
 		if c.Includes == "" || c.Rent == 0 {
-			return marketplace.PriceRoom{Room: d.ID, Week: c.Rent, Publish: true}
+			return rooms.PriceRoom{Room: d.ID, Week: c.Rent, Publish: true}
 		}
 		d.Facts.Included = in
-		return marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Week: c.Rent}
+		return rooms.ChangeRoom{Room: d.ID, Facts: d.Facts, Week: c.Rent}
 	})
 }
 
 // datesFlags are nights.
 type datesFlags struct {
-	From marketplace.Date `required:"" placeholder:"DATE" help:"The first night."`
-	To   marketplace.Date `required:"" placeholder:"DATE" help:"The day after the last night."`
+	From core.Date `required:"" placeholder:"DATE" help:"The first night."`
+	To   core.Date `required:"" placeholder:"DATE" help:"The day after the last night."`
 }
 
-func (d datesFlags) ranges() []marketplace.Range {
-	return []marketplace.Range{{From: d.From, To: d.To}}
+func (d datesFlags) ranges() []core.Range {
+	return []core.Range{{From: d.From, To: d.To}}
 }
 
 // listingBlockCmd blocks nights.
@@ -308,8 +311,8 @@ type listingBlockCmd struct {
 
 // Run blocks them.
 func (c *listingBlockCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.BlockDates{Room: id, Ranges: c.ranges()}
+	return c.act(e, func(id core.ID) command.Command {
+		return rooms.BlockDates{Room: id, Ranges: c.ranges()}
 	})
 }
 
@@ -321,8 +324,8 @@ type listingOpenCmd struct {
 
 // Run opens them.
 func (c *listingOpenCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.OpenDates{Room: id, Ranges: c.ranges()}
+	return c.act(e, func(id core.ID) command.Command {
+		return rooms.OpenDates{Room: id, Ranges: c.ranges()}
 	})
 }
 
@@ -331,7 +334,7 @@ type listingReconfirmCmd struct{ roomArg }
 
 // Run records it.
 func (c *listingReconfirmCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command { return marketplace.ReconfirmRoom{Room: id} })
+	return c.act(e, func(id core.ID) command.Command { return rooms.ReconfirmRoom{Room: id} })
 }
 
 // listingClaimCmd makes the user the host.
@@ -343,12 +346,12 @@ type listingClaimCmd struct {
 
 // Run claims it.
 func (c *listingClaimCmd) Run(e *env) error {
-	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
-		home, err := e.home(s, c.Home, marketplace.ID{})
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id core.ID) error {
+		home, err := e.home(s, c.Home, core.ID{})
 		if err != nil {
 			return err
 		}
-		var claim marketplace.Command = marketplace.ClaimRoom{Room: id, Home: home}
+		var claim command.Command = rooms.ClaimRoom{Room: id, Home: home}
 		if home.IsZero() {
 			claim = roomoffer.Claim{Room: id}
 		}
@@ -369,9 +372,9 @@ type (
 	}
 )
 
-func (r *roomArg) move(e *env, to marketplace.RoomState, why marketplace.Reason) error {
-	return r.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.MoveRoom{Room: id, To: to, Reason: why}
+func (r *roomArg) move(e *env, to core.RoomState, why core.Reason) error {
+	return r.act(e, func(id core.ID) command.Command {
+		return bookings.MoveRoom{Room: id, To: to, Reason: why}
 	})
 }
 
@@ -379,13 +382,13 @@ func (r *roomArg) move(e *env, to marketplace.RoomState, why marketplace.Reason)
 func (*listingLiveCmd) Help() string { return listingPrivacy }
 
 // Run publishes it.
-func (c *listingLiveCmd) Run(e *env) error { return c.move(e, marketplace.RoomLive, 0) }
+func (c *listingLiveCmd) Run(e *env) error { return c.move(e, core.RoomLive, 0) }
 
 // Run hides it.
-func (c *listingPauseCmd) Run(e *env) error { return c.move(e, marketplace.RoomPaused, 0) }
+func (c *listingPauseCmd) Run(e *env) error { return c.move(e, core.RoomPaused, 0) }
 
 // Run ends it.
-func (c *listingRetireCmd) Run(e *env) error { return c.move(e, marketplace.RoomRetired, 0) }
+func (c *listingRetireCmd) Run(e *env) error { return c.move(e, core.RoomRetired, 0) }
 
 // Run suspends it.
-func (c *listingSuspendCmd) Run(e *env) error { return c.move(e, marketplace.RoomSuspended, c.Reason) }
+func (c *listingSuspendCmd) Run(e *env) error { return c.move(e, core.RoomSuspended, c.Reason) }

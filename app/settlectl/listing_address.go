@@ -3,7 +3,9 @@ package main
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -25,10 +27,10 @@ type movedFlags struct {
 }
 
 // do runs a command that may change an address. If that needs an answer which the flags lack, it asks anyone who is there.
-func (f movedFlags) do(e *env, s *sqlite.Store, c marketplace.Command) error {
+func (f movedFlags) do(e *env, s *sqlite.Store, c command.Command) error {
 	if !f.Correction && !f.Moved {
 		_, err := e.do(s, c)
-		question := marketplace.AddressQuestionIn(err)
+		question := rooms.AddressQuestionIn(err)
 		if question == nil {
 			return err
 		}
@@ -39,23 +41,23 @@ func (f movedFlags) do(e *env, s *sqlite.Store, c marketplace.Command) error {
 			}
 		}
 		if f.Moved = answer == "moved"; !f.Moved && answer != "correction" {
-			return marketplace.Errorf(marketplace.Refused, "%s Add --correction if it is, or --moved if it is another home.", question).On("address")
+			return core.Errorf(core.Refused, "%s Add --correction if it is, or --moved if it is another home.", question).On("address")
 		}
 	}
-	_, err := e.do(s, marketplace.SayIfMoved{Command: c, Moved: f.Moved})
+	_, err := e.do(s, rooms.SayIfMoved{Command: c, Moved: f.Moved})
 	return err
 }
 
 // Run saves it.
 func (c *listingAddressCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		give := marketplace.GiveAddress{Address: c.Address, Phone: c.Phone, DoorNotes: c.DoorNotes}
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		give := rooms.GiveAddress{Address: c.Address, Phone: c.Phone, DoorNotes: c.DoorNotes}
 		err := c.choose(e, s, &give)
 		if err == nil {
 			err = c.do(e, s, give)
 		}
 		if err == nil && give.Home.IsZero() {
-			var d marketplace.RoomDetail
+			var d rooms.RoomDetail
 			d, err = s.RoomDetail(e.ctx, give.Rooms[0])
 			give.Home = d.Facts.Home
 		}
@@ -76,11 +78,11 @@ type listingMovedCmd struct{ roomArg }
 
 // Run records it.
 func (c *listingMovedCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command { return marketplace.RecordMove{Room: id} })
+	return c.act(e, func(id core.ID) command.Command { return rooms.RecordMove{Room: id} })
 }
 
 // choose fills in the home and rooms that the flags name.
-func (c *listingAddressCmd) choose(e *env, s *sqlite.Store, give *marketplace.GiveAddress) error {
+func (c *listingAddressCmd) choose(e *env, s *sqlite.Store, give *rooms.GiveAddress) error {
 	for _, typed := range c.Room {
 		id, err := e.room(s, typed)
 		if err != nil {
@@ -100,14 +102,14 @@ func (c *listingAddressCmd) choose(e *env, s *sqlite.Store, give *marketplace.Gi
 	if give.Home, err = e.home(s, c.Home, owner); err != nil {
 		return err
 	}
-	rooms, err := s.Rooms(e.ctx, marketplace.RoomFilter{Mine: owner.IsZero()})
+	rooms, err := s.Rooms(e.ctx, rooms.RoomFilter{Mine: owner.IsZero()})
 	for _, r := range rooms {
 		if r.Home == give.Home && (!give.Home.IsZero() || !owner.IsZero() && r.Owner == owner) {
 			give.Rooms = append(give.Rooms, r.Room)
 		}
 	}
 	if err == nil && give.Home.IsZero() && len(give.Rooms) == 0 {
-		return marketplace.Errorf(marketplace.NotFound, "No home has been added yet. Add one with settlectl listing home, "+
+		return core.Errorf(core.NotFound, "No home has been added yet. Add one with settlectl listing home, "+
 			"or use --room to choose the rooms.")
 	}
 	return err

@@ -6,8 +6,10 @@ import (
 
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -18,8 +20,8 @@ type declareFlags struct {
 }
 
 // over applies the flags to the stored declaration.
-func (f declareFlags) over(d marketplace.Declaration) marketplace.Declaration {
-	if p := marketplace.ParsePremises(f.Premises); p != marketplace.PremisesUnknown && p != d.Premises {
+func (f declareFlags) over(d core.Declaration) core.Declaration {
+	if p := rooms.ParsePremises(f.Premises); p != core.PremisesUnknown && p != d.Premises {
 		d.Premises, d.Since = p, 0
 	}
 	if f.Consents != nil {
@@ -30,17 +32,17 @@ func (f declareFlags) over(d marketplace.Declaration) marketplace.Declaration {
 
 // safetyFlags are who vouches, and the safety checks.
 type safetyFlags struct {
-	VouchedBy  string           `placeholder:"NAME" help:"The name of someone at work who can vouch for you."`
-	Gas        marketplace.Date `year:"past" placeholder:"DATE" help:"The date of the last gas safety check. You must give your guest a copy of the record."`
-	NoGas      bool             `help:"Confirm that there is no gas in the home."`
-	Burner     *bool            `negatable:"" help:"Whether any room used as living space has a fuel-burning boiler, stove or fire. Default: yes if the home has gas."`
-	SmokeAlarm marketplace.Date `year:"past" placeholder:"DATE" help:"The date the smoke alarm was tested."`
-	COAlarm    marketplace.Date `year:"past" name:"co-alarm" placeholder:"DATE" help:"The date the carbon monoxide alarm was tested. Required if any room used as living space has a fuel-burning boiler, stove or fire."`
-	Electrical marketplace.Date `year:"past" placeholder:"DATE" help:"The date of the electrician's report. Required if the guest does not share any living space with you."`
+	VouchedBy  string    `placeholder:"NAME" help:"The name of someone at work who can vouch for you."`
+	Gas        core.Date `year:"past" placeholder:"DATE" help:"The date of the last gas safety check. You must give your guest a copy of the record."`
+	NoGas      bool      `help:"Confirm that there is no gas in the home."`
+	Burner     *bool     `negatable:"" help:"Whether any room used as living space has a fuel-burning boiler, stove or fire. Default: yes if the home has gas."`
+	SmokeAlarm core.Date `year:"past" placeholder:"DATE" help:"The date the smoke alarm was tested."`
+	COAlarm    core.Date `year:"past" name:"co-alarm" placeholder:"DATE" help:"The date the carbon monoxide alarm was tested. Required if any room used as living space has a fuel-burning boiler, stove or fire."`
+	Electrical core.Date `year:"past" placeholder:"DATE" help:"The date of the electrician's report. Required if the guest does not share any living space with you."`
 }
 
 // over applies the flags to the stored answers.
-func (f safetyFlags) over(s marketplace.RoomSafety) marketplace.RoomSafety {
+func (f safetyFlags) over(s rooms.RoomSafety) rooms.RoomSafety {
 	s.VouchedBy, s.SmokeAlarm = cmp.Or(f.VouchedBy, s.VouchedBy), cmp.Or(f.SmokeAlarm, s.SmokeAlarm)
 	s.COAlarm, s.Electrical = cmp.Or(f.COAlarm, s.COAlarm), cmp.Or(f.Electrical, s.Electrical)
 	if f.NoGas || !f.Gas.IsZero() {
@@ -62,9 +64,9 @@ type householdFlags struct {
 type listingDeclareCmd struct {
 	roomArg
 	declareFlags
-	Since       marketplace.Date `year:"past" placeholder:"DATE" help:"The date the type of home changed. Leave this out if it has never changed."`
-	SharedSpace string           `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
-	Furnished   bool             `help:"Confirm that the room is furnished."`
+	Since       core.Date `year:"past" placeholder:"DATE" help:"The date the type of home changed. Leave this out if it has never changed."`
+	SharedSpace string    `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
+	Furnished   bool      `help:"Confirm that the room is furnished."`
 	householdFlags
 	livingFlags
 	privateFlag
@@ -73,16 +75,16 @@ type listingDeclareCmd struct {
 
 // Run changes it.
 func (c *listingDeclareCmd) Run(e *env) error {
-	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id core.ID) error {
 		corrections, titles, err := c.correctOtherRooms(e, s, id)
 		if err != nil {
 			return err
 		}
-		err = e.changeRoom(s, id, func(d *marketplace.RoomDetail) marketplace.Command {
+		err = e.changeRoom(s, id, func(d *rooms.RoomDetail) command.Command {
 			if corrections == nil {
 				return c.command(e, d)
 			}
-			return marketplace.Batch{Commands: append(corrections, c.command(e, d))}
+			return command.Batch{Commands: append(corrections, c.command(e, d))}
 		})
 		if err != nil {
 			return err
@@ -90,12 +92,12 @@ func (c *listingDeclareCmd) Run(e *env) error {
 		if titles != nil {
 			e.say("The date has also been corrected for %s, at the same address.", plural.And(titles))
 		}
-		return e.printListingState(s, id, e.caution, func(d *marketplace.RoomDetail) { c.nameOtherRooms(e, s, d) })
+		return e.printListingState(s, id, e.caution, func(d *rooms.RoomDetail) { c.nameOtherRooms(e, s, d) })
 	})
 }
 
 // correctOtherRooms returns the changes to the rooms in the same house that have a date which is being corrected, and their titles.
-func (c *listingDeclareCmd) correctOtherRooms(e *env, s *sqlite.Store, id marketplace.ID) (all []marketplace.Command, titles []string, _ error) {
+func (c *listingDeclareCmd) correctOtherRooms(e *env, s *sqlite.Store, id core.ID) (all []command.Command, titles []string, _ error) {
 	d, err := s.RoomDetail(e.ctx, id)
 	if err != nil {
 		return nil, nil, err
@@ -104,7 +106,7 @@ func (c *listingDeclareCmd) correctOtherRooms(e *env, s *sqlite.Store, id market
 	for _, other := range others {
 		was := other.SafetyAnswers()
 		if is := roomoffer.CorrectChecks(d.SafetyAnswers(), c.safetyFlags.over(d.SafetyAnswers()), was); is != was {
-			all = append(all, marketplace.ChangeRoom{Room: other.ID, Facts: other.Facts, Safety: &is, Was: &other})
+			all = append(all, rooms.ChangeRoom{Room: other.ID, Facts: other.Facts, Safety: &is, Was: &other})
 			titles = append(titles, "“"+line(other.Title)+"”")
 		}
 	}
@@ -112,43 +114,43 @@ func (c *listingDeclareCmd) correctOtherRooms(e *env, s *sqlite.Store, id market
 }
 
 // nameOtherRooms says which rooms in the same house lack the new dates.
-func (c *listingDeclareCmd) nameOtherRooms(e *env, s *sqlite.Store, d *marketplace.RoomDetail) {
-	given := marketplace.RoomSafety{Gas: c.Gas, Electrical: c.Electrical, SmokeAlarm: c.SmokeAlarm, COAlarm: c.COAlarm}
-	if given == (marketplace.RoomSafety{}) {
+func (c *listingDeclareCmd) nameOtherRooms(e *env, s *sqlite.Store, d *rooms.RoomDetail) {
+	given := rooms.RoomSafety{Gas: c.Gas, Electrical: c.Electrical, SmokeAlarm: c.SmokeAlarm, COAlarm: c.COAlarm}
+	if given == (rooms.RoomSafety{}) {
 		return
 	}
 	others, err := roomoffer.SameHouse(e.ctx, s, d)
 	if err != nil { // the change has been saved
-		e.warn("Settle could not check for other rooms at this address. " + marketplace.Sentence(err))
+		e.warn("Settle could not check for other rooms at this address. " + core.Sentence(err))
 	}
 	for i, other := range others {
-		if _, behind := roomoffer.ShareChecks(marketplace.RoomSafety{}, given, &others[i]); behind {
+		if _, behind := roomoffer.ShareChecks(rooms.RoomSafety{}, given, &others[i]); behind {
 			e.say("“%s” is at the same address, and does not have these dates. To add them, use the same options with: settlectl listing declare %s",
 				line(other.Title), short(other.ID))
 		}
 	}
 }
 
-func (c *listingDeclareCmd) command(e *env, d *marketplace.RoomDetail) marketplace.Command {
+func (c *listingDeclareCmd) command(e *env, d *rooms.RoomDetail) command.Command {
 	declared := c.declareFlags.over(d.Declared())
 	declared.Since = cmp.Or(c.Since, declared.Since)
-	change := marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Declared: &declared}
-	change.Facts.Shared = cmp.Or(enumByName(c.SharedSpace, marketplace.SharedNo), d.Facts.Shared)
+	change := rooms.ChangeRoom{Room: d.ID, Facts: d.Facts, Declared: &declared}
+	change.Facts.Shared = cmp.Or(enumByName(c.SharedSpace, core.SharedNo), d.Facts.Shared)
 	if notes := c.livingFlags.over(d.Household); notes != d.Household {
-		notes = c.checked(e, marketplace.RoomWords{Notes: notes}, d.Facts.Supply, giveaway.Known{Address: d.Address, DoorNotes: d.DoorNotes}).Notes
-		change.Words = &marketplace.RoomWords{Title: d.Title, Description: d.Description, HouseRules: d.Rules, Notes: notes}
+		notes = c.checked(e, rooms.RoomWords{Notes: notes}, d.Facts.Supply, giveaway.Known{Address: d.Address, DoorNotes: d.DoorNotes}).Notes
+		change.Words = &rooms.RoomWords{Title: d.Title, Description: d.Description, HouseRules: d.Rules, Notes: notes}
 	}
 	if c.Furnished {
-		change.Facts.Guards |= marketplace.Furnished
+		change.Facts.Guards |= core.Furnished
 	}
 	if h := &change.Facts.Household; c.Adults > 0 {
 		h.Adults, h.Children = int(c.Adults), int(c.Children)
 	}
-	if c.safetyFlags != (safetyFlags{}) || declared.Consents && !d.Owner.IsZero() && d.Facts.Guards&marketplace.Vouched == 0 &&
+	if c.safetyFlags != (safetyFlags{}) || declared.Consents && !d.Owner.IsZero() && d.Facts.Guards&core.Vouched == 0 &&
 		!d.SafetyAnswers().SmokeAlarm.IsZero() {
 		safety := c.safetyFlags.over(d.SafetyAnswers())
 		if !d.Owner.IsZero() {
-			safety.VouchedBy = cmp.Or(safety.VouchedBy, marketplace.VouchedByTrust)
+			safety.VouchedBy = cmp.Or(safety.VouchedBy, rooms.VouchedByTrust)
 		}
 		change.Safety = &safety
 	}
@@ -156,21 +158,21 @@ func (c *listingDeclareCmd) command(e *env, d *marketplace.RoomDetail) marketpla
 }
 
 // caution tells a host what the law says of their room, and what they have yet to declare.
-func (e *env) caution(d *marketplace.RoomDetail) {
-	today := marketplace.DateOf(e.time())
+func (e *env) caution(d *rooms.RoomDetail) {
+	today := core.DateOf(e.time())
 	for _, n := range d.Cautions(today) {
 		e.say("%s", n.Text)
 	}
 	if len(d.Cautions(today)) > 0 {
-		e.warn(marketplace.StaleNote(today))
+		e.warn(rooms.StaleNote(today))
 	}
 	var flags []string
-	if d.Declared().Premises == marketplace.PremisesUnknown {
+	if d.Declared().Premises == core.PremisesUnknown {
 		e.say("Record what type of home the room is in. If it is not the host’s main home, the guest may be a tenant.")
 		flags = append(flags, "--premises "+d.Facts.Supply.Premises()[0].String())
 	}
-	if d.Facts.Supply == marketplace.SupplyHome && !d.Declared().Consents {
-		e.say("%s", marketplace.RuleText(today, "consents"))
+	if d.Facts.Supply == core.SupplyHome && !d.Declared().Consents {
+		e.say("%s", rooms.RuleText(today, "consents"))
 		flags = append(flags, "--consents")
 	}
 	if len(flags) > 0 {

@@ -6,7 +6,8 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/household"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -27,12 +28,12 @@ func (c *listingJourneyCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
-		answer := marketplace.Commute{Site: work.Code, By: commute.WayOf(c.By).Code, Minutes: c.Minutes}
-		if _, err := e.do(s, marketplace.StateCommute{Room: id, Commute: answer}); err != nil {
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id core.ID) error {
+		answer := core.Commute{Site: work.Code, By: commute.WayOf(c.By).Code, Minutes: c.Minutes}
+		if _, err := e.do(s, rooms.StateCommute{Room: id, Commute: answer}); err != nil {
 			return err
 		}
-		return e.printListingState(s, id, func(d *marketplace.RoomDetail) { e.say("%s", d.TripTo(work).Sentence()) })
+		return e.printListingState(s, id, func(d *rooms.RoomDetail) { e.say("%s", rooms.TripTo(&d.Room, work).Sentence()) })
 	})
 }
 
@@ -51,7 +52,7 @@ func commuteOf(a commute.Answer) *commuteOut {
 	return new(commuteOut(a))
 }
 
-func showCommutes(p *paper, ref *assets.Reference, all []marketplace.Commute) {
+func showCommutes(p *paper, ref *assets.Reference, all []core.Commute) {
 	p.f("\nGetting to work for 7am without a car, including on Sundays\n")
 	for _, c := range all {
 		p.f("  %s: %s\n", line(ref.SiteName(c.Site)), commute.Answer(c).Label())

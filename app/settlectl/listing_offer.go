@@ -1,9 +1,12 @@
 package main
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
@@ -11,16 +14,16 @@ import (
 
 // listingOfferCmd sends a short offer of a room to the host's trust.
 type listingOfferCmd struct {
-	Postcode string            `required:"" help:"The postcode of your home. Other members only see the first part."`
-	Rent     marketplace.Pence `required:"" placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence)."`
-	Includes string            `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. The rent cap is higher if bills or meals are included."`
-	Area     string            `help:"The rental area. Default: the area for the postcode."`
-	From     marketplace.Date  `placeholder:"DATE" help:"The first night that the room is available. Default: today."`
-	Until    marketplace.Date  `placeholder:"DATE" help:"The date by which guests must leave. Default: no end date."`
-	Address  string            `xor:"where" help:"Your house number, street and town. Settle encrypts the address."`
-	Home     string            `xor:"where" placeholder:"HOME" help:"The ID of a home that you have already added. Use this instead of --address."`
-	Phone    *string           `help:"Your phone number. Your guest gets it with the address. Default: the one in your contact details."`
-	Email    *string           `help:"Your email address. Default: the one in your contact details."`
+	Postcode string     `required:"" help:"The postcode of your home. Other members only see the first part."`
+	Rent     core.Pence `required:"" placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence)."`
+	Includes string     `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. The rent cap is higher if bills or meals are included."`
+	Area     string     `help:"The rental area. Default: the area for the postcode."`
+	From     core.Date  `placeholder:"DATE" help:"The first night that the room is available. Default: today."`
+	Until    core.Date  `placeholder:"DATE" help:"The date by which guests must leave. Default: no end date."`
+	Address  string     `xor:"where" help:"Your house number, street and town. Settle encrypts the address."`
+	Home     string     `xor:"where" placeholder:"HOME" help:"The ID of a home that you have already added. Use this instead of --address."`
+	Phone    *string    `help:"Your phone number. Your guest gets it with the address. Default: the one in your contact details."`
+	Email    *string    `help:"Your email address. Default: the one in your contact details."`
 	householdFlags
 }
 
@@ -29,7 +32,7 @@ func (*listingOfferCmd) Help() string { return listingPrivacy }
 
 // Run sends it, and shows what is left to do.
 func (c *listingOfferCmd) Run(e *env) error {
-	included, err := marketplace.ParseIncluded(c.Includes)
+	included, err := rooms.ParseIncluded(c.Includes)
 	if err != nil {
 		return err
 	}
@@ -41,9 +44,9 @@ func (c *listingOfferCmd) Run(e *env) error {
 		Street: c.Address, Postcode: c.Postcode, Area: c.Area, Week: c.Rent, Included: included, From: c.From, Until: c.Until,
 		Phone: c.Phone, Email: c.Email, Adults: int(c.Adults), Children: int(c.Children),
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		if c.Home != "" {
-			if offer.Home, err = e.home(s, c.Home, marketplace.ID{}); err != nil {
+			if offer.Home, err = e.home(s, c.Home, core.ID{}); err != nil {
 				return err
 			}
 		}
@@ -54,7 +57,7 @@ func (c *listingOfferCmd) Run(e *env) error {
 		outcode, _, _ := written.Postcode(c.Postcode)
 		_, warning, _ := region.AreaFor(ref, outcode, c.Area) // the offer has passed the same check
 		e.warn(warning)
-		e.say("%s\n\n%s", roomoffer.Earnings(c.Rent, marketplace.DateOf(e.time())), listingPrivacy)
+		e.say("%s\n\n%s", roomoffer.Earnings(c.Rent, core.DateOf(e.time())), listingPrivacy)
 		return e.printChecklist(s, receipt.Began[0])
 	})
 }
@@ -64,7 +67,7 @@ type listingChecklistCmd struct{ roomArg }
 
 // Run shows it.
 func (c *listingChecklistCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		id, err := e.room(s, c.Room)
 		if err != nil {
 			return err
@@ -74,7 +77,7 @@ func (c *listingChecklistCmd) Run(e *env) error {
 			return err
 		}
 		if me.Person.IsZero() || d.HostPerson() != me.Person {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only the host of this room has a checklist. "+
+			return core.Errorf(core.NotAllowed, "Only the host of this room has a checklist. "+
 				"To see its details, run: settlectl room %s", short(id))
 		}
 		return e.printChecklist(s, id)
@@ -88,7 +91,7 @@ type checklistItemOut struct {
 	Command string         `json:"command,omitempty"`
 }
 
-func (e *env) printChecklist(s *sqlite.Store, id marketplace.ID) error {
+func (e *env) printChecklist(s *sqlite.Store, id core.ID) error {
 	d, err := s.RoomDetail(e.ctx, id)
 	if err != nil {
 		return err
@@ -98,7 +101,7 @@ func (e *env) printChecklist(s *sqlite.Store, id marketplace.ID) error {
 		return err
 	}
 	var items []checklistItemOut
-	for _, item := range roomoffer.ChecklistOf(&d.Room, d.Reprice, marketplace.DateOf(e.time())) {
+	for _, item := range roomoffer.ChecklistOf(&d.Room, d.Reprice, core.DateOf(e.time())) {
 		out := checklistItemOut{Step: item.Step, Title: item.Title, Done: item.Done}
 		if !item.Done && !item.Waiting {
 			out.Command = stepLine(item.Step, &d.Room)
@@ -113,7 +116,7 @@ func (e *env) printChecklist(s *sqlite.Store, id marketplace.ID) error {
 		Approved bool               `json:"approved"`
 		Items    []checklistItemOut `json:"items"`
 	}{id.String(), d.StateNow.String(), !d.OfferedAt.IsZero() || !d.Owner.IsZero(), trust.Approved, items}, func(p *paper) {
-		p.f("%s  %s: %s, %s\n\n", short(id), d.StateNow.Label(), line(marketplace.RoomName(d.Title, d.HostName)), d.Week.Week())
+		p.f("%s  %s: %s, %s\n\n", short(id), d.StateNow.Label(), line(rooms.RoomName(d.Title, d.HostName)), d.Week.Week())
 		for _, item := range items {
 			p.f("%-6s %s\n", map[bool]string{true: "Done", false: "To do"}[item.Done], item.Title)
 			if item.Command != "" {
@@ -124,7 +127,7 @@ func (e *env) printChecklist(s *sqlite.Store, id marketplace.ID) error {
 	})
 }
 
-func stepLine(step roomoffer.Step, r *marketplace.Room) string {
+func stepLine(step roomoffer.Step, r *core.Room) string {
 	room := short(r.ID)
 	return map[roomoffer.Step]string{
 		roomoffer.StepAddress:    words("listing address --room", room, "--address ADDRESS"),
@@ -137,7 +140,7 @@ func stepLine(step roomoffer.Step, r *marketplace.Room) string {
 }
 
 // takeOver claims a room that leads listed for the user, who is about to change it or answer for it.
-func (e *env) takeOver(s *sqlite.Store, d *marketplace.RoomDetail) error {
+func (e *env) takeOver(s *sqlite.Store, d *rooms.RoomDetail) error {
 	me, err := s.Me(e.ctx)
 	if err != nil || d.Mine || !roomoffer.ListedFor(&d.Room, me.Actor) {
 		return err
@@ -149,15 +152,15 @@ func (e *env) takeOver(s *sqlite.Store, d *marketplace.RoomDetail) error {
 }
 
 // answerAsHost is simply for accepting or declining a request.
-func (b *bookingArg) answerAsHost(e *env, command func(marketplace.ID) marketplace.Command) error {
-	return b.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
-		return command(id), e.prepareToAnswer(s, id)
+func (b *bookingArg) answerAsHost(e *env, theCommand func(core.ID) command.Command) error {
+	return b.act(e, func(s *sqlite.Store, id core.ID) (command.Command, error) {
+		return theCommand(id), e.prepareToAnswer(s, id)
 	})
 }
 
 // prepareToAnswer leaves it to the answer to say what is wrong with the booking.
-func (e *env) prepareToAnswer(s *sqlite.Store, id marketplace.ID) error {
-	if booking, room, err := e.stay(s, id); err == nil && booking.State == marketplace.StateRequested {
+func (e *env) prepareToAnswer(s *sqlite.Store, id core.ID) error {
+	if booking, room, err := e.stay(s, id); err == nil && booking.State == core.StateRequested {
 		if err := e.takeOver(s, room); err != nil {
 			return err
 		}
@@ -176,8 +179,8 @@ type listingAddHostCmd struct {
 
 // Run adds them.
 func (c *listingAddHostCmd) Run(e *env) error {
-	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
-		if _, err := e.do(s, marketplace.AddAwaitedHost{Room: id}); err != nil {
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id core.ID) error {
+		if _, err := e.do(s, imports.AddAwaitedHost{Room: id}); err != nil {
 			return err
 		}
 		e.say("The room is linked to its host. A lead can record their checks.")
@@ -193,8 +196,8 @@ type memberAddVolunteerCmd struct {
 
 // Run adds them.
 func (c *memberAddVolunteerCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		if _, err := e.do(s, marketplace.AddAwaitedVolunteer(*c)); err != nil {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		if _, err := e.do(s, imports.AddAwaitedVolunteer(*c)); err != nil {
 			return err
 		}
 		said := "The volunteer has been added with their offers. A lead can record their checks."

@@ -2,7 +2,9 @@ package main
 
 import (
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -11,7 +13,7 @@ type privateFlag struct {
 }
 
 // checked names any private details in a listing's words, and returns the words to save.
-func (f privateFlag) checked(e *env, words marketplace.RoomWords, supply marketplace.Supply, known giveaway.Known) marketplace.RoomWords {
+func (f privateFlag) checked(e *env, words rooms.RoomWords, supply core.Supply, known giveaway.Known) rooms.RoomWords {
 	safe, found := giveaway.Check(words, supply, known)
 	if found == "" {
 		return words
@@ -25,7 +27,7 @@ func (f privateFlag) checked(e *env, words marketplace.RoomWords, supply marketp
 }
 
 // known returns the private details of the room that is being added to a home.
-func (c *listingAddCmd) known(e *env, s *sqlite.Store, home marketplace.ID) (giveaway.Known, error) {
+func (c *listingAddCmd) known(e *env, s *sqlite.Store, home core.ID) (giveaway.Known, error) {
 	homes, err := s.Homes(e.ctx)
 	if err != nil {
 		return giveaway.Known{}, err
@@ -43,5 +45,5 @@ type listingRedactCmd struct{ roomArg }
 
 // Run removes private details from a saved listing.
 func (c *listingRedactCmd) Run(e *env) error {
-	return c.change(e, func(d *marketplace.RoomDetail) marketplace.Command { return giveaway.Remove{Room: d.ID} }, e.caution)
+	return c.change(e, func(d *rooms.RoomDetail) command.Command { return giveaway.Remove{Room: d.ID} }, e.caution)
 }

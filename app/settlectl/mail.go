@@ -12,7 +12,9 @@ import (
 	"time"
 
 	"settle.example/settle/app/mail"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -67,7 +69,7 @@ func readFlagFile(flag, path string) ([]byte, error) {
 type overTLS struct{ *sqlite.Store }
 
 // DueEmails implements [mail.Store].
-func (s overTLS) DueEmails(ctx context.Context, began marketplace.Instant) ([]notice.Email, error) {
+func (s overTLS) DueEmails(ctx context.Context, began core.Instant) ([]notice.Email, error) {
 	return s.DueEmailsOverTLS(ctx, began)
 }
 
@@ -84,16 +86,16 @@ type mailDomainsCmd struct {
 
 // Run shows or changes them.
 func (c *mailDomainsCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		org := cmp.Or(string(c.Org), me.Org)
 		if c.Set != "" || c.Off {
-			if _, err := e.do(s, marketplace.SetMailDomains{Org: org, Domains: c.Set}); err != nil {
+			if _, err := e.do(s, members.SetMailDomains{Org: org, Domains: c.Set}); err != nil {
 				return err
 			}
 		}
-		var allowed marketplace.MailDomains
-		if err := s.WithView(e.ctx, func(v marketplace.View) (err error) {
-			allowed, err = marketplace.MailDomainsOf(v, org)
+		var allowed members.MailDomains
+		if err := s.WithView(e.ctx, func(v command.View) (err error) {
+			allowed, err = members.MailDomainsOf(v, org)
 			return err
 		}); err != nil {
 			return err
@@ -103,7 +105,7 @@ func (c *mailDomainsCmd) Run(e *env) error {
 			Domains []string `json:"domains"`
 		}{org, list(allowed.Domains)}, func(p *paper) {
 			p.f("Work email domains: %s\n%s\n", line(cmp.Or(strings.Join(allowed.Domains, ", "), "none, so emails do not name guests")),
-				marketplace.MailDomainsAdvice)
+				members.MailDomainsAdvice)
 		})
 	})
 }
@@ -119,7 +121,7 @@ const testHandshakeWait = 30 * time.Second
 // Run needs no data folder.
 func (c *mailTestCmd) Run(e *env) error {
 	c.MailReplyTo = cmp.Or(c.MailReplyTo, c.MailFrom, c.To)
-	to, err := marketplace.CheckEmail(cmp.Or(strings.TrimSpace(c.To), "?"))
+	to, err := command.CheckEmail(cmp.Or(strings.TrimSpace(c.To), "?"))
 	if err != nil {
 		return err
 	}
@@ -132,7 +134,7 @@ func (c *mailTestCmd) Run(e *env) error {
 	test := notice.Email{To: to, Subject: "Test email from Settle", Body: "This is a test email. Reply to it to check that " +
 		"your recruitment leads receive replies.\n"}
 	if err := relay.Send(e.ctx, test); err != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "The test email was not sent. %s\nDetails: %s",
+		return core.Errorf(core.Unavailable, "The test email was not sent. %s\nDetails: %s",
 			cmp.Or(mail.Advice(err), "Send these details to your mail team."), err.Error())
 	}
 	return e.answer(struct {
@@ -147,10 +149,10 @@ type memberNodeCmd struct {
 
 // Run names the node.
 func (c *memberNodeCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		device, err := e.device(s, c.Device)
 		if err == nil {
-			_, err = e.do(s, marketplace.NameNode{Device: device, Stop: c.Stop})
+			_, err = e.do(s, members.NameNode{Device: device, Stop: c.Stop})
 		}
 		if err != nil {
 			return err

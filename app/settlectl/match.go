@@ -8,22 +8,24 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // helpFlags say which help is needed.
 type helpFlags struct {
-	Kind marketplace.OfferKind `required:"" placeholder:"KIND" help:"The type of help, such as buddy, pickup or mentor."`
-	At   time.Time             `placeholder:"INSTANT" help:"For one-off help, the date and time it is needed. Pickups always use the time the flight lands."`
+	Kind core.OfferKind `required:"" placeholder:"KIND" help:"The type of help, such as buddy, pickup or mentor."`
+	At   time.Time      `placeholder:"INSTANT" help:"For one-off help, the date and time it is needed. Pickups always use the time the flight lands."`
 }
 
-func instantOrZero(t time.Time) marketplace.Instant {
+func instantOrZero(t time.Time) core.Instant {
 	if t.IsZero() {
 		return 0
 	}
-	return marketplace.InstantOf(t)
+	return core.InstantOf(t)
 }
 
 // volunteersCmd ranks the volunteers for one need.
@@ -52,7 +54,7 @@ func candidateRow(c match.Candidate, wish string) candidateOut {
 
 // Run lists them, the best first.
 func (c *volunteersCmd) Run(e *env) error {
-	return e.withID(e.arrivalOrColleague, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.arrivalOrColleague, c.Arrival, func(s *sqlite.Store, id core.ID) error {
 		ranking, err := match.Read(e.ctx, s, match.Rank, match.Need{Arrival: id, Kind: c.Kind, At: instantOrZero(c.At)})
 		if err != nil {
 			return err
@@ -74,12 +76,12 @@ func (c *volunteersCmd) Run(e *env) error {
 // matchCmd finds volunteers for many people and asks them.
 type matchCmd struct {
 	helpFlags
-	Arrivals []string         `placeholder:"all|ID" help:"The people to find volunteers for. Default: everyone who needs this help and does not have an open request."`
-	From     marketplace.Date `placeholder:"DATE" help:"Only include people who land on or after this date."`
-	To       marketplace.Date `placeholder:"DATE" help:"Only include people who land before this date."`
-	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation."`
-	Pin      []string         `placeholder:"ARRIVAL=OFFER" help:"Choose which volunteer to ask first for a particular person. Enter the person's ID and the ID of the volunteer's offer."`
-	DryRun   bool             `help:"Show the suggested matches without sending any requests."`
+	Arrivals []string     `placeholder:"all|ID" help:"The people to find volunteers for. Default: everyone who needs this help and does not have an open request."`
+	From     core.Date    `placeholder:"DATE" help:"Only include people who land on or after this date."`
+	To       core.Date    `placeholder:"DATE" help:"Only include people who land before this date."`
+	Org      organisation `placeholder:"TRUST" help:"Only include people at this organisation."`
+	Pin      []string     `placeholder:"ARRIVAL=OFFER" help:"Choose which volunteer to ask first for a particular person. Enter the person's ID and the ID of the volunteer's offer."`
+	DryRun   bool         `help:"Show the suggested matches without sending any requests."`
 }
 
 type matchOut struct {
@@ -111,7 +113,7 @@ func (c *matchCmd) Run(e *env) error {
 		return usageError{errors.New("--to must be after --from")}
 	}
 	collectLessOften()
-	return unsentIfStopped(e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return unsentIfStopped(e.with(func(s *sqlite.Store, _ command.Me) error {
 		choice, err := c.choice(e, s)
 		if err != nil {
 			return err
@@ -129,7 +131,7 @@ func (c *matchCmd) Run(e *env) error {
 		refusals := map[int]error{}
 		ask, progress := p.Ask(refusals), e.startMeter("Checking requests")
 		note := ask.Each
-		ask.Each = func(i int, id marketplace.ID, err error) {
+		ask.Each = func(i int, id core.ID, err error) {
 			note(i, id, err)
 			progress.checked(i+1, len(ask.Requests))
 		}
@@ -141,7 +143,7 @@ func (c *matchCmd) Run(e *env) error {
 		p.DropRefused(refusals)
 		e.say("%s %s made. To see the volunteers’ replies, run settlectl searches.",
 			p.Summary(), plural.Of(len(ask.Requests)-len(refusals), "request"))
-		e.sayWhoToPhone(s, marketplace.TaskAnswerPairing)
+		e.sayWhoToPhone(s, command.TaskAnswerPairing)
 		if err := e.showMatches(p); err != nil || len(refusals) == 0 {
 			return err
 		}
@@ -156,7 +158,7 @@ func (c *matchCmd) choice(e *env, s *sqlite.Store) (choice match.Choice, err err
 			return choice, err
 		}
 	}
-	choice.Order = map[marketplace.ID][]marketplace.ID{}
+	choice.Order = map[core.ID][]core.ID{}
 	for _, typed := range c.Pin {
 		who, which, _ := strings.Cut(typed, "=")
 		id, err := e.arrivalOrColleague(s, who)
@@ -170,7 +172,7 @@ func (c *matchCmd) choice(e *env, s *sqlite.Store) (choice match.Choice, err err
 	return choice, nil
 }
 
-func resolveEach(s *sqlite.Store, typed []string, resolve resolver) (all []marketplace.ID, _ error) {
+func resolveEach(s *sqlite.Store, typed []string, resolve resolver) (all []core.ID, _ error) {
 	for _, text := range typed {
 		id, err := resolve(s, text)
 		if err != nil {
@@ -209,22 +211,22 @@ func (e *env) showMatches(proposal *match.Proposal) error {
 
 // searchesCmd follows the volunteers who are asked in turn.
 type searchesCmd struct {
-	Stop []string               `placeholder:"all|ARRIVAL" help:"Stop searching for volunteers for these people, and withdraw unanswered requests."`
-	Kind *marketplace.OfferKind `placeholder:"KIND" help:"Only include this type of help."`
+	Stop []string        `placeholder:"all|ARRIVAL" help:"Stop searching for volunteers for these people, and withdraw unanswered requests."`
+	Kind *core.OfferKind `placeholder:"KIND" help:"Only include this type of help."`
 }
 
 type searchForHelpOut struct {
-	Arrival  string                `json:"arrival"`
-	Name     string                `json:"name"`
-	Kind     string                `json:"kind"`
-	State    marketplace.CallState `json:"state"`
-	Pairings []string              `json:"pairings"`
-	Words    string                `json:"words"`
+	Arrival  string             `json:"arrival"`
+	Name     string             `json:"name"`
+	Kind     string             `json:"kind"`
+	State    bookings.CallState `json:"state"`
+	Pairings []string           `json:"pairings"`
+	Words    string             `json:"words"`
 }
 
 // Run stops those that are named, and lists the searches.
 func (c *searchesCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		if err := c.stop(e, s); err != nil {
 			return err
 		}
@@ -244,13 +246,13 @@ func (c *searchesCmd) Run(e *env) error {
 	})
 }
 
-func (c *searchesCmd) read(e *env, s *sqlite.Store, people []marketplace.ID) ([]match.Search, error) {
+func (c *searchesCmd) read(e *env, s *sqlite.Store, people []core.ID) ([]match.Search, error) {
 	all, err := match.Read(e.ctx, s, match.Searches, people)
 	return slices.DeleteFunc(all, func(x match.Search) bool { return c.Kind != nil && x.Kind != *c.Kind }), err
 }
 
 func (c *searchesCmd) stop(e *env, s *sqlite.Store) (err error) {
-	var people []marketplace.ID
+	var people []core.ID
 	if !slices.Contains(c.Stop, "all") {
 		if people, err = resolveEach(s, c.Stop, e.arrivalOrColleague); err != nil || people == nil {
 			return err
@@ -260,7 +262,7 @@ func (c *searchesCmd) stop(e *env, s *sqlite.Store) (err error) {
 	if err != nil {
 		return err
 	}
-	var batch marketplace.Batch
+	var batch command.Batch
 	for _, x := range all {
 		batch.Commands = append(batch.Commands, match.StopSearch{Arrival: x.Arrival, Kind: x.Kind})
 	}

@@ -5,8 +5,11 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -31,7 +34,7 @@ type leftOut struct {
 
 // Run prints the plan, and carries it out.
 func (c *memberLeftCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
+	return e.with(func(s *sqlite.Store, _ command.Me) (err error) {
 		leave := leaver.Leave{Phone: c.Phone}
 		if leave.Person, err = e.person(s, c.Person); err != nil {
 			return err
@@ -76,7 +79,7 @@ func (o *leftOut) show(p *paper) {
 }
 
 // suggestSuccessors adds to a refusal, so it says nothing if a lookup fails.
-func (e *env) suggestSuccessors(s *sqlite.Store, person marketplace.ID) {
+func (e *env) suggestSuccessors(s *sqlite.Store, person core.ID) {
 	const shown = 10
 	choices, _ := safety.Read(e.ctx, s, leaver.ChoicesFor, person)
 	rows, _ := s.Members(e.ctx)
@@ -92,19 +95,19 @@ func (e *env) suggestSuccessors(s *sqlite.Store, person marketplace.ID) {
 }
 
 // adviseOnLeaver points to "member left" once a lead or coordinator has no computer.
-func (e *env) adviseOnLeaver(r *marketplace.MemberRow) {
-	active := slices.ContainsFunc(r.Devices, func(d marketplace.Device) bool { return !d.Revoked })
-	if !active && r.Person.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+func (e *env) adviseOnLeaver(r *query.MemberRow) {
+	active := slices.ContainsFunc(r.Devices, func(d core.Device) bool { return !d.Revoked })
+	if !active && r.Person.Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		e.say("That was %s’s last computer. If they have left, hand over their work by running: "+
 			"settlectl member left %s --successor PERSON", line(r.Name), short(r.Person.ID))
 	}
 }
 
 // warnOfAccess says whose access an invitation gives, or that a new member has the name of an existing one.
-func (e *env) warnOfAccess(s *sqlite.Store, me marketplace.Me, c marketplace.InvitePerson, invited marketplace.ID) error {
+func (e *env) warnOfAccess(s *sqlite.Store, me command.Me, c members.InvitePerson, invited core.ID) error {
 	rows, err := s.Members(e.ctx)
 	for _, r := range rows {
-		if advice := marketplace.AccessAdvice(me.Roles, r.Person.Roles); r.Person.ID == invited && advice != "" {
+		if advice := command.AccessAdvice(me.Roles, r.Person.Roles); r.Person.ID == invited && advice != "" {
 			e.say("%s", advice)
 		}
 		switch {

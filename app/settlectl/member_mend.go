@@ -2,7 +2,9 @@ package main
 
 import (
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
 )
@@ -14,7 +16,7 @@ type memberTakeOverCmd struct {
 
 // Run takes it over.
 func (c *memberTakeOverCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, err := e.device(s, c.Device)
 		if err != nil {
 			return err
@@ -42,12 +44,12 @@ type memberWriteAgainCmd struct {
 
 // Run writes it.
 func (c *memberWriteAgainCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, err := e.device(s, c.Device)
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, marketplace.WriteAgain{Device: id}); err != nil {
+		if _, err := e.do(s, amend.WriteAgain{Device: id}); err != nil {
 			return err
 		}
 		said, err := s.WrittenAgain(e.ctx)
@@ -62,11 +64,11 @@ func (c *memberWriteAgainCmd) Run(e *env) error {
 }
 
 // since reads when a computer was lost. A day without a time counts from its beginning.
-func (e *env) since(typed string) (marketplace.Instant, error) {
-	at, _, err := written.Moment(typed, written.Open, e.time().In(marketplace.London))
-	if err != nil || at.After(e.time()) || !marketplace.InstantOf(at).Valid() {
-		return 0, marketplace.Errorf(marketplace.Invalid, "For --since, enter a past date or time with the year, such as "+
+func (e *env) since(typed string) (core.Instant, error) {
+	at, _, err := written.Moment(typed, written.Open, e.time().In(core.London))
+	if err != nil || at.After(e.time()) || !core.InstantOf(at).Valid() {
+		return 0, core.Errorf(core.Invalid, "For --since, enter a past date or time with the year, such as "+
 			"2026-12-07 or \"7 December 2026, 14:00\".")
 	}
-	return marketplace.InstantOf(at), nil
+	return core.InstantOf(at), nil
 }

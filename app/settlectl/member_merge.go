@@ -2,8 +2,10 @@ package main
 
 import (
 	"settle.example/settle/internal/differ"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -16,7 +18,7 @@ type memberMergeCmd struct {
 
 // Run merges them, and lists the rooms that may be the same.
 func (c *memberMergeCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		keep, err := e.anyRecord(s, c.Keep)
 		if err != nil {
 			return err
@@ -37,8 +39,8 @@ func (c *memberMergeCmd) Run(e *env) error {
 }
 
 // anyRecord is person, but also finds records that have been merged into another.
-func (e *env) anyRecord(s *sqlite.Store, typed string) (marketplace.ID, error) {
-	return pick("a person", typed, func(offset int) (all []marketplace.ID, _ error) {
+func (e *env) anyRecord(s *sqlite.Store, typed string) (core.ID, error) {
+	return pick("a person", typed, func(offset int) (all []core.ID, _ error) {
 		if offset > 0 { // they come all at once
 			return nil, nil
 		}
@@ -61,7 +63,7 @@ type sameBedOut struct {
 	OtherTitle string `json:"other_title"`
 }
 
-func (e *env) showSameBeds(s *sqlite.Store, person marketplace.ID, first func(*paper)) error {
+func (e *env) showSameBeds(s *sqlite.Store, person core.ID, first func(*paper)) error {
 	pairs, err := safety.Read(e.ctx, s, membermerge.SameBeds, person)
 	if err != nil {
 		return err
@@ -89,7 +91,7 @@ type memberSeparateCmd struct {
 
 // Run undoes it.
 func (c *memberSeparateCmd) Run(e *env) error {
-	return e.withID(e.anyRecord, c.Duplicate, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.anyRecord, c.Duplicate, func(s *sqlite.Store, id core.ID) error {
 		if _, err := e.do(s, membermerge.Undo{Duplicate: id}); err != nil {
 			return err
 		}
@@ -110,7 +112,7 @@ type memberSameBedCmd struct {
 
 // Run keeps it.
 func (c *memberSameBedCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		keep, err := e.room(s, c.Keep)
 		if err != nil {
 			return err
@@ -140,14 +142,14 @@ type duplicateOut struct {
 	Name   string `json:"name"`
 }
 
-func duplicatesOut(r *marketplace.MemberRow) (all []duplicateOut) {
+func duplicatesOut(r *query.MemberRow) (all []duplicateOut) {
 	for _, d := range r.Duplicates {
 		all = append(all, duplicateOut{d.Person.String(), d.Name})
 	}
 	return all
 }
 
-func showDuplicates(p *paper, rows []marketplace.MemberRow) {
+func showDuplicates(p *paper, rows []query.MemberRow) {
 	var cells [][]string
 	for _, r := range rows {
 		for _, d := range r.Duplicates {

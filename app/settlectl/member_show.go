@@ -5,7 +5,8 @@ import (
 
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -21,9 +22,9 @@ type memberPageOut struct {
 	Email   string            `json:"email,omitempty"`
 	Stopped bool              `json:"stopped,omitempty"`
 	Records []memberRecordOut `json:"records"`
-	NotSent marketplace.Pence `json:"not_sent_pence"`
-	Sent    marketplace.Pence `json:"sent_pence"`
-	Paid    marketplace.Pence `json:"paid_pence"`
+	NotSent core.Pence        `json:"not_sent_pence"`
+	Sent    core.Pence        `json:"sent_pence"`
+	Paid    core.Pence        `json:"paid_pence"`
 	History []historyOut      `json:"history"`
 	warningsOut
 }
@@ -37,7 +38,7 @@ type memberRecordOut struct {
 
 // Run shows it.
 func (c *memberShowCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, _, err := e.dataSubject(s, c.Person)
 		if err != nil {
 			var notRoom error

@@ -8,7 +8,10 @@ import (
 	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/lookup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
 )
@@ -62,7 +65,7 @@ type triedOut struct {
 // Run lists them.
 func (c *membersCmd) Run(e *env) error {
 	collectLessOften()
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error { return c.print(e, s) })
+	return e.with(func(s *sqlite.Store, _ command.Me) error { return c.print(e, s) })
 }
 
 // members prints all the members.
@@ -81,7 +84,7 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	rows = slices.DeleteFunc(rows, func(r marketplace.MemberRow) bool {
+	rows = slices.DeleteFunc(rows, func(r query.MemberRow) bool {
 		said := []string{r.Name, r.Person.Org, strings.Join(r.Person.Roles.Names(), " ")}
 		for _, o := range orgs {
 			if o.Code == r.Person.Org {
@@ -96,7 +99,7 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	}
 	held := copies.Holders(rows, invitations)
 	if c.Copies {
-		rows = slices.DeleteFunc(rows, func(r marketplace.MemberRow) bool { return held[r.Person.ID] == copies.Held{} })
+		rows = slices.DeleteFunc(rows, func(r query.MemberRow) bool { return held[r.Person.ID] == copies.Held{} })
 	}
 	if err := c.saveMembers(e, rows); err != nil {
 		return err
@@ -105,11 +108,11 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	seen, named := map[marketplace.DeviceID]marketplace.Instant{}, map[marketplace.DeviceID]bool{}
+	seen, named := map[core.DeviceID]core.Instant{}, map[core.DeviceID]bool{}
 	for _, c := range computers {
 		seen[c.Device], named[c.Device] = c.Seen, c.Named
 	}
-	invited := map[marketplace.ID][]invitedOut{}
+	invited := map[core.ID][]invitedOut{}
 	for _, i := range invitations {
 		out := invitedOut{Invitation: i.ID().String(), State: invitationStates[i.State], By: i.ByName, Until: instant(i.Until), Devices: []string{}, Again: []triedOut{}}
 		for _, id := range i.Uses {
@@ -138,7 +141,7 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	return e.answer(out, func(p *paper) { showMembers(p, out, rows, invitations, seen) })
 }
 
-func showCopies(p *paper, members []marketplace.MemberRow, held map[marketplace.ID]copies.Held) {
+func showCopies(p *paper, members []query.MemberRow, held map[core.ID]copies.Held) {
 	var rows [][]string
 	for _, m := range members {
 		h := held[m.Person.ID]
@@ -148,7 +151,7 @@ func showCopies(p *paper, members []marketplace.MemberRow, held map[marketplace.
 }
 
 // showMembers lists people, their computers, unused and twice-used invitations, and attempts to reuse one.
-func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invitations []marketplace.InvitationRow, seen map[marketplace.DeviceID]marketplace.Instant) {
+func showMembers(p *paper, out []memberOut, rows []query.MemberRow, invitations []query.InvitationRow, seen map[core.DeviceID]core.Instant) {
 	var people, devices, invited, tried [][]string
 	for i, m := range out {
 		roles := strings.Join(m.Roles, ", ")
@@ -178,7 +181,7 @@ func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invita
 		for _, t := range i.Again {
 			tried = append(tried, []string{short(i.ID()), i.Name, t.Device.String()[:shortDigits], line(t.From), t.At.String()})
 		}
-		if i.State == marketplace.InvitationUsed || i.State == marketplace.InvitationWithdrawn && len(i.Uses) == 0 {
+		if i.State == core.InvitationUsed || i.State == core.InvitationWithdrawn && len(i.Uses) == 0 {
 			continue
 		}
 		until, uses := "", []string{}
@@ -189,7 +192,7 @@ func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invita
 			uses = append(uses, id.String()[:shortDigits])
 		}
 		status := i.State.String()
-		if i.State == marketplace.InvitationRunOut {
+		if i.State == core.InvitationRunOut {
 			status = "expired" // JSON keeps the released name
 		}
 		invited = append(invited, []string{short(i.ID()), i.Name, i.ByName, status, until, strings.Join(uses, ", ")})
@@ -217,12 +220,12 @@ type memberChooseCmd struct {
 
 // Run chooses.
 func (c *memberChooseCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, err := e.device(s, c.Device)
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, marketplace.ChooseInvitee{Device: id}); err != nil {
+		if _, err := e.do(s, members.ChooseInvitee{Device: id}); err != nil {
 			return err
 		}
 		return e.members(s)
@@ -236,12 +239,12 @@ type memberWithdrawCmd struct {
 
 // Run withdraws it.
 func (c *memberWithdrawCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		ref, err := e.invitation(s, c.Invitation)
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, marketplace.WithdrawInvitation{Invitation: ref}); err != nil {
+		if _, err := e.do(s, members.WithdrawInvitation{Invitation: ref}); err != nil {
 			return err
 		}
 		return e.members(s)
@@ -249,33 +252,33 @@ func (c *memberWithdrawCmd) Run(e *env) error {
 }
 
 // invitation finds an invitation by id or prefix. It returns the zero value for an unknown one.
-func (e *env) invitation(s *sqlite.Store, typed string) (marketplace.Ref, error) {
+func (e *env) invitation(s *sqlite.Store, typed string) (core.Ref, error) {
 	rows, err := s.Invitations(e.ctx)
 	if err != nil {
-		return marketplace.Ref{}, err
+		return core.Ref{}, err
 	}
-	id, err := pick("an invitation", typed, func(offset int) ([]marketplace.ID, error) {
-		return ids(rows[min(offset, len(rows)):], nil, func(r marketplace.InvitationRow) marketplace.ID { return r.ID() })
+	id, err := pick("an invitation", typed, func(offset int) ([]core.ID, error) {
+		return ids(rows[min(offset, len(rows)):], nil, func(r query.InvitationRow) core.ID { return r.ID() })
 	})
 	for _, r := range rows {
 		if r.ID() == id {
 			return r.Ref, err
 		}
 	}
-	return marketplace.Ref{}, err
+	return core.Ref{}, err
 }
 
 // revokeCmd revokes a device.
 type revokeCmd struct {
-	Device   string             `arg:"" help:"The ID of the computer. You can enter just the first 6 characters."`
-	Reason   marketplace.Reason `default:"other" placeholder:"REASON" help:"Why the computer is being removed, such as lost, left or replaced."`
-	LastGood *uint64            `placeholder:"N" help:"The number of the last change to keep from this computer. If someone else has used the computer, enter a number from before they used it. This also removes any key that the computer created after that change. Default: all the changes received so far."`
-	Since    string             `placeholder:"WHEN" help:"When the computer was lost or stolen. Settle only keeps the changes that the computer had shared by then."`
+	Device   string      `arg:"" help:"The ID of the computer. You can enter just the first 6 characters."`
+	Reason   core.Reason `default:"other" placeholder:"REASON" help:"Why the computer is being removed, such as lost, left or replaced."`
+	LastGood *uint64     `placeholder:"N" help:"The number of the last change to keep from this computer. If someone else has used the computer, enter a number from before they used it. This also removes any key that the computer created after that change. Default: all the changes received so far."`
+	Since    string      `placeholder:"WHEN" help:"When the computer was lost or stolen. Settle only keeps the changes that the computer had shared by then."`
 }
 
 // Run ends it.
 func (c *revokeCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, err := e.device(s, c.Device)
 		if err != nil {
 			return err
@@ -324,8 +327,8 @@ func (c *revokeCmd) Run(e *env) error {
 	})
 }
 
-func (c *revokeCmd) command(e *env, s *sqlite.Store, id marketplace.DeviceID) (revoke marketplace.RevokeDevice, err error) {
-	revoke = marketplace.RevokeDevice{Device: id, Reason: c.Reason, LastGood: c.LastGood}
+func (c *revokeCmd) command(e *env, s *sqlite.Store, id core.DeviceID) (revoke members.RevokeDevice, err error) {
+	revoke = members.RevokeDevice{Device: id, Reason: c.Reason, LastGood: c.LastGood}
 	if c.Since == "" {
 		return revoke, nil
 	}
@@ -338,7 +341,7 @@ func (c *revokeCmd) command(e *env, s *sqlite.Store, id marketplace.DeviceID) (r
 }
 
 // invitationStates are the states in JSON, which stay the same if the words for people change.
-var invitationStates = map[marketplace.InvitationState]string{
-	marketplace.InvitationOpen: "open", marketplace.InvitationUsed: "used", marketplace.InvitationUsedTwice: "used_twice",
-	marketplace.InvitationRunOut: "run_out", marketplace.InvitationWithdrawn: "withdrawn",
+var invitationStates = map[core.InvitationState]string{
+	core.InvitationOpen: "open", core.InvitationUsed: "used", core.InvitationUsedTwice: "used_twice",
+	core.InvitationRunOut: "run_out", core.InvitationWithdrawn: "withdrawn",
 }

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/term"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // meter shows the progress of a long job on one line, which it rewrites.
@@ -62,7 +62,7 @@ func (m *meter) erase() {
 // unsentIfStopped explains an interrupt, for a command that saves all its requests in one transaction.
 func unsentIfStopped(err error) error {
 	if errors.Is(err, context.Canceled) {
-		return marketplace.Errorf(marketplace.Unavailable, "The command was stopped. No requests were sent.")
+		return core.Errorf(core.Unavailable, "The command was stopped. No requests were sent.")
 	}
 	return err
 }

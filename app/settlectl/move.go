@@ -1,7 +1,8 @@
 package main
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -14,21 +15,21 @@ type moveCmd struct {
 
 // Run moves them, or asks a coordinator's computer to.
 func (c *moveCmd) Run(e *env) error {
-	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
 		ref, err := e.reference()
 		if err != nil {
 			return err
 		}
 		site, known := ref.Workplace(c.Site)
 		if c.Site != "" && !known {
-			return marketplace.Errorf(marketplace.Invalid, "There is no workplace with the code %q. Find the code with settlectl workplaces.",
+			return core.Errorf(core.Invalid, "There is no workplace with the code %q. Find the code with settlectl workplaces.",
 				line(clip(c.Site))).On("site")
 		}
 		was, err := s.ArrivalDetail(e.ctx, id)
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, marketplace.MoveArrival{Arrival: id, Org: string(c.Org), Site: site.Code}); err != nil {
+		if _, err := e.do(s, arrivals.MoveArrival{Arrival: id, Org: string(c.Org), Site: site.Code}); err != nil {
 			return err
 		}
 		now, err := s.ArrivalDetail(e.ctx, id)

@@ -11,7 +11,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/written"
 )
@@ -25,7 +25,7 @@ func (e *env) placeNamed(typed string) (assets.Place, error) {
 	found, clear := ref.PlaceNamed(typed)
 	switch {
 	case len(found) == 0:
-		return assets.Place{}, marketplace.Errorf(marketplace.NotFound, "Settle cannot find a place called %q. "+
+		return assets.Place{}, core.Errorf(core.NotFound, "Settle cannot find a place called %q. "+
 			"Try a hospital's name or code, a postcode such as GU2, or an airport.", line(clip(typed)))
 	case clear:
 		return found[0], nil
@@ -38,7 +38,7 @@ func (e *env) placeNamed(typed string) (assets.Place, error) {
 			names = append(names, p.Name+" ("+p.Code+")")
 		}
 	}
-	return assets.Place{}, marketplace.Errorf(marketplace.NotFound, "%q matches more than one place. "+
+	return assets.Place{}, core.Errorf(core.NotFound, "%q matches more than one place. "+
 		"Enter the name or code of one of these: %s.", line(clip(typed)), strings.Join(names, "; "))
 }
 
@@ -134,7 +134,7 @@ func (e *env) languages(typed ...string) ([]string, error) {
 			l, ok = ref.LanguageNamed(t)
 		}
 		if !ok {
-			return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find a language called %q. %s", line(clip(t)), suggestLanguages(ref, t))
+			return nil, core.Errorf(core.NotFound, "Settle cannot find a language called %q. %s", line(clip(t)), suggestLanguages(ref, t))
 		}
 		codes = append(codes, l.Code)
 	}
@@ -170,7 +170,7 @@ func (e *env) airports(typed ...string) ([]string, error) {
 		}
 		found := slices.DeleteFunc(ref.FindPlace(t), func(p assets.Place) bool { return p.Kind != assets.PlaceAirport })
 		if len(found) != 1 {
-			return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot identify the airport from %q. "+
+			return nil, core.Errorf(core.NotFound, "Settle cannot identify the airport from %q. "+
 				"Enter the airport's code, such as LHR.", line(clip(t)))
 		}
 		codes = append(codes, found[0].Code)
@@ -187,7 +187,7 @@ func outcodes(typed ...string) ([]string, error) {
 		}
 		outcode, _, ok := written.Postcode(t)
 		if !ok {
-			return nil, marketplace.Errorf(marketplace.Invalid, "%q is not a postcode. Enter a full postcode or its first "+
+			return nil, core.Errorf(core.Invalid, "%q is not a postcode. Enter a full postcode or its first "+
 				"part, such as GU2.", line(clip(t)))
 		}
 		all = append(all, outcode)

@@ -8,7 +8,8 @@ import (
 	"syscall"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 )
@@ -23,7 +24,7 @@ type networkFlags struct {
 }
 
 // options are those of the replication.
-func (f *networkFlags) options(e *env, me marketplace.Me) (replication.Options, error) {
+func (f *networkFlags) options(e *env, me command.Me) (replication.Options, error) {
 	o := replication.Options{Listen: f.Listen, Advertise: f.Advertise, Pool: f.Pool, Discover: f.Discover, Logger: e.logger()}
 	if o.Listen == "none" {
 		o.Listen = ""
@@ -76,7 +77,7 @@ func (e *env) logger() *slog.Logger {
 func (e *env) start(s *sqlite.Store, o replication.Options) (*replication.Service, error) {
 	service, err := replication.Start(e.ctx, s, o)
 	if errors.Is(err, replication.ErrElsewhere) {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "Settle is already running on this computer and sharing "+
+		return nil, core.Errorf(core.Unavailable, "Settle is already running on this computer and sharing "+
 			"changes, in another window or command. You can leave it running, or close it and try again.")
 	}
 	return service, err

@@ -5,7 +5,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/probable"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -31,7 +32,7 @@ func (c *nightsCmd) Run(e *env) error {
 			l.Whole = whole[0]
 		}
 		if c.Format != "csv" && l.MayShowSupply() {
-			if l.Supply, err = s.Nights(e.ctx, marketplace.NightsFilter{From: f.From, To: f.To, By: marketplace.BySupply}); err != nil {
+			if l.Supply, err = s.Nights(e.ctx, nights.NightsFilter{From: f.From, To: f.To, By: nights.BySupply}); err != nil {
 				return err
 			}
 		}
@@ -121,7 +122,7 @@ func writeNights(w io.Writer, l report.Ledger, help report.Help, unrecorded prob
 	if l.Internal || l.Whole.NotedLater == 0 {
 		out.Later = &l.Whole.NotedLater
 	}
-	out.SavingNotes, out.InStaffHomes = list(l.SavingNotes()), number(l.NightsIn(marketplace.SupplyHome.String()))
+	out.SavingNotes, out.InStaffHomes = list(l.SavingNotes()), number(l.NightsIn(core.SupplyHome.String()))
 	if l.Internal {
 		out.Uncapped = &l.Whole.Uncapped
 		out.UnrecordedByMonth, out.UnrecordedByOrg = map[string]int{}, unrecorded.ByTrust
@@ -134,7 +135,7 @@ func writeNights(w io.Writer, l report.Ledger, help report.Help, unrecorded prob
 			HostOrg: r.HostOrg, GuestOrg: r.GuestOrg, Area: r.Area, Group: r.Group, Nights: number(r.Published.Nights), Planned: number(r.Published.Planned),
 			People: number(r.Published.People), Rent: number(r.Published.Rent), Saving: number(r.Published.Saving), Supply: r.Supply,
 		}
-		if l.By&marketplace.ByMonth != 0 {
+		if l.By&nights.ByMonth != 0 {
 			o.Month = r.Month.Time().Format("2006-01")
 		}
 		out.Rows = append(out.Rows, o)

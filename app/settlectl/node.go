@@ -15,7 +15,8 @@ import (
 	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/mail"
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -47,7 +48,7 @@ func (c *nodeCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		o, err := c.options(e, me)
 		if err != nil {
 			return err
@@ -142,7 +143,7 @@ func stay(ctx context.Context, service *replication.Service) (ended bool) {
 func (n *node) serve(address string) (stop func(), err error) {
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "Settle cannot serve metrics at %s. "+
+		return nil, core.Errorf(core.Unavailable, "Settle cannot serve metrics at %s. "+
 			"The address is already in use or does not belong to this computer. Enter a different address with --metrics.", line(address))
 	}
 	mux := http.NewServeMux()
@@ -180,7 +181,7 @@ func (n *node) health(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if err := service.Health(ctx); err != nil {
-		http.Error(w, line(marketplace.Sentence(err)), http.StatusServiceUnavailable)
+		http.Error(w, line(core.Sentence(err)), http.StatusServiceUnavailable)
 		return
 	}
 	said := "ok\n"

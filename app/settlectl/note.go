@@ -6,7 +6,8 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/history"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -50,8 +51,8 @@ func showNote(p *paper, n *diary.Note) {
 }
 
 // notesAbout returns everyone's notes for a zero person.
-func (e *env) notesAbout(s *sqlite.Store, person marketplace.ID) (all []diary.Note, err error) {
-	err = s.WithView(e.ctx, func(v marketplace.View) error {
+func (e *env) notesAbout(s *sqlite.Store, person core.ID) (all []diary.Note, err error) {
+	err = s.WithView(e.ctx, func(v command.View) error {
 		if person.IsZero() {
 			all, err = diary.Search(v, "", 0)
 		} else {
@@ -70,8 +71,8 @@ type notesCmd struct {
 
 // Run lists them, newest first.
 func (c *notesCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
-		var person marketplace.ID
+	return e.with(func(s *sqlite.Store, _ command.Me) (err error) {
+		var person core.ID
 		var changes []history.Line
 		if c.Person != "" {
 			if person, changes, err = e.personWithHistory(s, c.Person); err != nil {
@@ -115,9 +116,9 @@ type noteAddCmd struct {
 func (c *noteAddCmd) Run(e *env) error { return c.add(e, &c.Person) }
 
 type noteRemindCmd struct {
-	Text  string           `arg:"" help:"The note, in quotation marks."`
-	Due   marketplace.Date `placeholder:"DATE" help:"Show the note as a task from this date. Default: today for a general reminder or a colleague, and otherwise never."`
-	Owner string           `placeholder:"MEMBER" help:"The ID or full name of the lead or coordinator to remind. Default: you."`
+	Text  string    `arg:"" help:"The note, in quotation marks."`
+	Due   core.Date `placeholder:"DATE" help:"Show the note as a task from this date. Default: today for a general reminder or a colleague, and otherwise never."`
+	Owner string    `placeholder:"MEMBER" help:"The ID or full name of the lead or coordinator to remind. Default: you."`
 }
 
 // Run adds a general reminder.
@@ -125,7 +126,7 @@ func (c *noteRemindCmd) Run(e *env) error { return c.add(e, nil) }
 
 // add also says who can read the note.
 func (c *noteRemindCmd) add(e *env, person *string) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
+	return e.with(func(s *sqlite.Store, _ command.Me) (err error) {
 		add := diary.Add{About: diary.Nobody, Text: c.Text, Due: c.Due}
 		if person != nil {
 			add.About, _, err = e.dataSubject(s, *person)
@@ -141,7 +142,7 @@ func (c *noteRemindCmd) add(e *env, person *string) error {
 			return err
 		}
 		var added []diary.Note
-		err = s.WithView(e.ctx, func(v marketplace.View) error {
+		err = s.WithView(e.ctx, func(v command.View) error {
 			form, err := diary.FormFor(v, add.About)
 			if err != nil {
 				return err
@@ -158,7 +159,7 @@ func (c *noteRemindCmd) add(e *env, person *string) error {
 }
 
 func (e *env) notesWithID(s *sqlite.Store, prefix string) (all []diary.Note, err error) {
-	err = s.WithView(e.ctx, func(v marketplace.View) error {
+	err = s.WithView(e.ctx, func(v command.View) error {
 		all, err = diary.WithID(v, strings.ToLower(strings.TrimSpace(prefix)))
 		return err
 	})
@@ -166,7 +167,7 @@ func (e *env) notesWithID(s *sqlite.Store, prefix string) (all []diary.Note, err
 }
 
 // answerNote shows a note as a command has left it.
-func (e *env) answerNote(s *sqlite.Store, id marketplace.ID) error {
+func (e *env) answerNote(s *sqlite.Store, id core.ID) error {
 	found, err := e.notesWithID(s, id.String())
 	if err != nil {
 		return err
@@ -174,7 +175,7 @@ func (e *env) answerNote(s *sqlite.Store, id marketplace.ID) error {
 	return e.answerFound(id, found)
 }
 
-func (e *env) answerFound(id marketplace.ID, found []diary.Note) error {
+func (e *env) answerFound(id core.ID, found []diary.Note) error {
 	if len(found) > 0 {
 		return e.answer(noteOutOf(&found[0]), func(p *paper) { showNote(p, &found[0]) })
 	}
@@ -187,10 +188,10 @@ type noteArg struct {
 	Note string `arg:"" help:"The ID of the note, from settlectl notes. You can enter just the first 6 characters."`
 }
 
-func (a noteArg) change(e *env, s *sqlite.Store, command func(note marketplace.ID) marketplace.Command) error {
-	id, err := pick("a note", a.Note, func(int) ([]marketplace.ID, error) {
+func (a noteArg) change(e *env, s *sqlite.Store, command func(note core.ID) command.Command) error {
+	id, err := pick("a note", a.Note, func(int) ([]core.ID, error) {
 		found, err := e.notesWithID(s, a.Note)
-		return ids(found, err, func(n diary.Note) marketplace.ID { return n.ID })
+		return ids(found, err, func(n diary.Note) core.ID { return n.ID })
 	})
 	if err != nil {
 		return err
@@ -208,20 +209,20 @@ type noteDoneCmd struct {
 
 // Run marks it.
 func (c *noteDoneCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		return c.change(e, s, func(id marketplace.ID) marketplace.Command { return diary.MarkDone{Note: id, Reopen: c.Undo} })
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		return c.change(e, s, func(id core.ID) command.Command { return diary.MarkDone{Note: id, Reopen: c.Undo} })
 	})
 }
 
 type notePutOffCmd struct {
 	noteArg
-	Due marketplace.Date `required:"" placeholder:"DATE" help:"The new date."`
+	Due core.Date `required:"" placeholder:"DATE" help:"The new date."`
 }
 
 // Run changes the date.
 func (c *notePutOffCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		return c.change(e, s, func(id marketplace.ID) marketplace.Command { return diary.PutOff{Note: id, Due: c.Due} })
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		return c.change(e, s, func(id core.ID) command.Command { return diary.PutOff{Note: id, Due: c.Due} })
 	})
 }
 
@@ -232,12 +233,12 @@ type noteHandOverCmd struct {
 
 // Run changes the owner.
 func (c *noteHandOverCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		owner, _, err := e.dataSubject(s, c.Owner)
 		if err != nil {
 			return err
 		}
-		return c.change(e, s, func(id marketplace.ID) marketplace.Command { return diary.HandOver{Note: id, Owner: owner} })
+		return c.change(e, s, func(id core.ID) command.Command { return diary.HandOver{Note: id, Owner: owner} })
 	})
 }
 
@@ -252,7 +253,7 @@ func (c *noteEraseCmd) Run(e *env) error {
 		message := bookEraseMessageCmd{bookingArg: bookingArg{Booking: c.Booking}, Message: c.Note}
 		return message.Run(e)
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		return c.change(e, s, func(id marketplace.ID) marketplace.Command { return diary.Erase{Note: id} })
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		return c.change(e, s, func(id core.ID) command.Command { return diary.Erase{Note: id} })
 	})
 }

@@ -9,8 +9,11 @@ import (
 
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -25,14 +28,14 @@ type noticesCmd struct {
 }
 
 type noticeOut struct {
-	Person   string               `json:"person"`
-	About    marketplace.ID       `json:"about"`
-	Kind     marketplace.TaskKind `json:"kind"`
-	Reminder bool                 `json:"reminder"`
-	State    notice.State         `json:"state"`
-	At       string               `json:"at"`
-	Check    string               `json:"check,omitempty"` // of a question's terms
-	Tell     string               `json:"tell,omitempty"`  // what to say on the phone
+	Person   string        `json:"person"`
+	About    core.ID       `json:"about"`
+	Kind     core.TaskKind `json:"kind"`
+	Reminder bool          `json:"reminder"`
+	State    notice.State  `json:"state"`
+	At       string        `json:"at"`
+	Check    string        `json:"check,omitempty"` // of a question's terms
+	Tell     string        `json:"tell,omitempty"`  // what to say on the phone
 	triesOut
 }
 
@@ -50,11 +53,11 @@ func checkOf(n *notice.Notice) string {
 	return n.Check()
 }
 
-func triesOf(t marketplace.Tries) triesOut { return triesOut{t.Count, instant(t.Last)} }
+func triesOf(t arrivals.Tries) triesOut { return triesOut{t.Count, instant(t.Last)} }
 
 // Run lists who has been told.
 func (c *noticesCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		all, err := e.noticesAbout(s, c.About)
 		if err != nil {
 			return err
@@ -81,7 +84,7 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, notices []notice.Notice)
 	if err := e.checkPrivate(c.Drafts); err != nil {
 		return err
 	}
-	all, done := notice.Drafts(notices, marketplace.InstantOf(e.time())), "saved"
+	all, done := notice.Drafts(notices, core.InstantOf(e.time())), "saved"
 	if c.Sent != "" {
 		if c.About == "" { // otherwise the other emails may still be waiting
 			for _, warning := range drafts.Outdated(c.Sent, all) {
@@ -90,7 +93,7 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, notices []notice.Notice)
 		}
 		all, done = drafts.In(c.Sent, all), "marked as sent"
 		if len(all) == 0 {
-			return marketplace.Errorf(marketplace.NotFound, "None of the waiting emails is in %s. Check the folder. "+
+			return core.Errorf(core.NotFound, "None of the waiting emails is in %s. Check the folder. "+
 				"If the plans have changed, save the emails again.", c.Sent)
 		}
 		_, err = e.do(s, drafts.Sent(all))
@@ -128,7 +131,7 @@ func (c *noticesCmd) saveDrafts(e *env, s *sqlite.Store, notices []notice.Notice
 
 func (e *env) noticesAbout(s *sqlite.Store, typed string) ([]notice.Notice, error) {
 	if typed == "" {
-		return s.Notices(e.ctx, marketplace.ID{})
+		return s.Notices(e.ctx, core.ID{})
 	}
 	id, err := e.bookingOrPairing(s, typed)
 	if err != nil {
@@ -137,13 +140,13 @@ func (e *env) noticesAbout(s *sqlite.Store, typed string) ([]notice.Notice, erro
 	return s.Notices(e.ctx, id)
 }
 
-func (e *env) bookingOrPairing(s *sqlite.Store, typed string) (marketplace.ID, error) {
+func (e *env) bookingOrPairing(s *sqlite.Store, typed string) (core.ID, error) {
 	id, err := e.pairing(s, typed)
 	if err != nil {
 		id, err = e.booking(s, typed)
 	}
 	if err == nil {
-		err = s.WithView(e.ctx, func(v marketplace.View) (err error) {
+		err = s.WithView(e.ctx, func(v command.View) (err error) {
 			if _, err = v.OfferOfPairing(id); err != nil {
 				_, err = v.RoomOfBooking(id)
 			}
@@ -154,7 +157,7 @@ func (e *env) bookingOrPairing(s *sqlite.Store, typed string) (marketplace.ID, e
 }
 
 func (e *env) showNotices(all []notice.Notice) error {
-	out, now := make([]noticeOut, len(all)), marketplace.InstantOf(e.time())
+	out, now := make([]noticeOut, len(all)), core.InstantOf(e.time())
 	for i, n := range all {
 		out[i] = noticeOut{"", n.ID, n.Key.Kind, n.Key.Reminder, n.State, instant(n.At), checkOf(&n), n.ToPassOn(), triesOf(n.Tries)}
 		if !n.Key.Person.IsZero() {
@@ -176,14 +179,14 @@ func (e *env) showNotices(all []notice.Notice) error {
 				p.f("    %s\n", line(words))
 			}
 			if still := n.StillGo(); still != nil && n.MayRecordAnswer() {
-				showWays(p, []marketplace.Way{{Label: "Driver can still go", Do: still}})
+				showWays(p, []command.Way{{Label: "Driver can still go", Do: still}})
 			}
 			if n.NeedsAnswer() && n.InPerson {
 				p.f("    They have chosen to answer requests themselves, so ask them to open Settle.\n")
 			} else if n.NeedsAnswer() && n.MayRecordAnswer() {
-				showWays(p, []marketplace.Way{{Label: "Accept", Do: n.Answer(true)}, {Label: "Decline", Do: n.Answer(false)}})
+				showWays(p, []command.Way{{Label: "Accept", Do: n.Answer(true)}, {Label: "Decline", Do: n.Answer(false)}})
 			}
-			showWays(p, []marketplace.Way{{Label: "Mark as contacted", Do: n.Told(now)}, {Label: "No answer", Do: n.NoAnswer()}})
+			showWays(p, []command.Way{{Label: "Mark as contacted", Do: n.Told(now)}, {Label: "No answer", Do: n.NoAnswer()}})
 			if all[0].ID == all[len(all)-1].ID && n.Email != "" && !n.Contact.MailOff { // too long for a list
 				link, text := n.Mailto(now)
 				p.f("    Send an email: %s\n", link)
@@ -216,31 +219,31 @@ func (c *toldCmd) tellGuest(e *env, s *sqlite.Store) error {
 		return err
 	}
 	for _, task := range agenda.Tasks {
-		told, ok := task.Ways()[0].Do.(marketplace.RecordNotices)
+		told, ok := task.Ways()[0].Do.(bookings.RecordNotices)
 		if !ok || told[0].Key.About != id {
 			continue
 		}
 		if _, err := e.do(s, told); err != nil {
 			return err
 		}
-		out := []noticeOut{{About: id, Kind: task.Kind, State: notice.Telephoned, At: instant(marketplace.InstantOf(e.time()))}}
+		out := []noticeOut{{About: id, Kind: task.Kind, State: notice.Telephoned, At: instant(core.InstantOf(e.time()))}}
 		return e.answer(out, func(p *paper) { p.f("You have recorded that the guest has the new number.\n") })
 	}
-	return marketplace.Errorf(marketplace.Refused, "There is no new phone number to give to this guest.")
+	return core.Errorf(core.Refused, "There is no new phone number to give to this guest.")
 }
 
 // command records the call, about the notice that the call sheet shows if there is one.
-func (c *toldCmd) command(all []notice.Notice, now marketplace.Instant) (marketplace.Command, error) {
+func (c *toldCmd) command(all []notice.Notice, now core.Instant) (command.Command, error) {
 	n := append(notice.CallSheet(all), all[len(all)-1])[0]
 	switch {
 	case !c.NoAnswer:
 		return all[0].Told(now), nil
 	case c.Undo && n.Tries.Count == 0:
-		return nil, marketplace.Errorf(marketplace.Invalid, "There is no unanswered call to undo.")
+		return nil, core.Errorf(core.Invalid, "There is no unanswered call to undo.")
 	case c.Undo:
 		return n.UndoNoAnswer(), nil
 	case n.OfTrust:
-		return nil, marketplace.Errorf(marketplace.Refused, "This room is managed by the trust, so there is no host to phone.")
+		return nil, core.Errorf(core.Refused, "This room is managed by the trust, so there is no host to phone.")
 	}
 	return n.NoAnswer(), nil
 }
@@ -250,7 +253,7 @@ func (c *toldCmd) Run(e *env) error {
 	if c.Undo && !c.NoAnswer {
 		return usageError{errors.New("use --undo with --no-answer")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		if len(c.Guests) > 0 {
 			return c.tellOfOuting(e, s)
 		}
@@ -262,10 +265,10 @@ func (c *toldCmd) Run(e *env) error {
 			return err
 		}
 		if len(all) == 0 || !all[len(all)-1].Current {
-			return marketplace.Errorf(marketplace.Refused,
+			return core.Errorf(core.Refused,
 				"This host or volunteer does not need to be contacted. To see who to phone, run settlectl notices --phone.")
 		}
-		command, err := c.command(all, marketplace.InstantOf(e.time()))
+		command, err := c.command(all, core.InstantOf(e.time()))
 		if err != nil {
 			return err
 		}
@@ -275,7 +278,7 @@ func (c *toldCmd) Run(e *env) error {
 				return err
 			}
 			if len(more) > 0 { // --also excludes --no-answer, so this is a call that was answered
-				command = append(command.(marketplace.RecordNotices), more[0].Told(marketplace.InstantOf(e.time()))...)
+				command = append(command.(bookings.RecordNotices), more[0].Told(core.InstantOf(e.time()))...)
 			}
 		}
 		if _, err = e.do(s, command); err == nil {
@@ -289,9 +292,9 @@ func (c *toldCmd) Run(e *env) error {
 }
 
 // sayWhoToPhone follows a round of requests, which are saved whether or not this succeeds.
-func (e *env) sayWhoToPhone(s *sqlite.Store, kind marketplace.TaskKind) {
+func (e *env) sayWhoToPhone(s *sqlite.Store, kind core.TaskKind) {
 	defer e.startMeter("Checking who needs a phone call").erase()
-	all, err := s.Notices(e.ctx, marketplace.ID{})
+	all, err := s.Notices(e.ctx, core.ID{})
 	if tally := notice.TallyOf(all, kind); err == nil && tally.ToPhone > 0 {
 		e.say("%s To see who to phone, run settlectl notices --phone. "+
 			"To email them yourself, run settlectl notices --drafts FOLDER.", tally)

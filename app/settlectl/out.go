@@ -7,7 +7,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // paper writes human-readable output and keeps the first error.
@@ -77,7 +77,7 @@ func line(s string) string {
 }
 
 // short returns the id prefix that lists show.
-func short(id marketplace.ID) string {
+func short(id core.ID) string {
 	if id.IsZero() {
 		return ""
 	}
@@ -88,7 +88,7 @@ func short(id marketplace.ID) string {
 const shortDigits = 10
 
 // idText returns an id in JSON; absent if there is none.
-func idText(id marketplace.ID) string {
+func idText(id core.ID) string {
 	if id.IsZero() {
 		return ""
 	}
@@ -96,7 +96,7 @@ func idText(id marketplace.ID) string {
 }
 
 // instant returns a time in JSON; absent if there is none.
-func instant(i marketplace.Instant) string {
+func instant(i core.Instant) string {
 	b, _ := i.MarshalText() // it never fails
 	return string(b)
 }

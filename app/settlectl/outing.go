@@ -7,10 +7,13 @@ import (
 
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // outingArg is a pairing, or the whole outing that it is part of.
@@ -19,19 +22,19 @@ type outingArg struct {
 	All bool `help:"Do this for everyone on the same outing, such as a tour for 6 people. The result is a list."`
 }
 
-func (p *outingArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
+func (p *outingArg) act(e *env, command func(id core.ID) command.Command) error {
 	if !p.All {
 		return p.pairingArg.act(e, command)
 	}
-	return p.forEach(e, func(s *sqlite.Store, id marketplace.ID) error {
+	return p.forEach(e, func(s *sqlite.Store, id core.ID) error {
 		_, err := e.do(s, command(id))
 		return err
 	})
 }
 
 // forEach saves one pairing at a time, so that each is checked with the places that the others have taken.
-func (p *outingArg) forEach(e *env, save func(*sqlite.Store, marketplace.ID) error) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+func (p *outingArg) forEach(e *env, save func(*sqlite.Store, core.ID) error) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		party, err := e.party(s, p.Pairing)
 		if err != nil {
 			return err
@@ -52,7 +55,7 @@ func (p *outingArg) forEach(e *env, save func(*sqlite.Store, marketplace.ID) err
 	})
 }
 
-func (e *env) party(s *sqlite.Store, typed string) ([]marketplace.PairingRow, error) {
+func (e *env) party(s *sqlite.Store, typed string) ([]volunteers.PairingRow, error) {
 	id, err := e.pairing(s, typed)
 	if err != nil {
 		return nil, err
@@ -62,9 +65,9 @@ func (e *env) party(s *sqlite.Store, typed string) ([]marketplace.PairingRow, er
 		return nil, err
 	}
 	if !outing.Is(first.Kind) {
-		return nil, marketplace.Errorf(marketplace.Invalid, "This help is not an outing, such as a tour. Run the command without --all.")
+		return nil, core.Errorf(core.Invalid, "This help is not an outing, such as a tour. Run the command without --all.")
 	}
-	rows, err := s.Pairings(e.ctx, marketplace.PairingFilter{Offer: first.Offer, Open: true})
+	rows, err := s.Pairings(e.ctx, volunteers.PairingFilter{Offer: first.Offer, Open: true})
 	return outing.Party(first, rows), err
 }
 
@@ -78,18 +81,18 @@ func (c *toldCmd) tellOfOuting(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	var told marketplace.RecordNotices
+	var told bookings.RecordNotices
 	var out []noticeOut
 	for _, task := range agenda.Tasks {
-		record := task.Ways()[0].Do.(marketplace.RecordNotices)[0]
+		record := task.Ways()[0].Do.(bookings.RecordNotices)[0]
 		named := len(c.About) >= 6 && strings.HasPrefix(string(record.Key.Kind), outing.NoticePrefix+c.About[:min(len(c.About), 10)])
 		if named && slices.Contains(guests, task.About) {
 			told = append(told, record)
-			out = append(out, noticeOut{About: task.About, Kind: task.Kind, State: notice.Telephoned, At: instant(marketplace.InstantOf(e.time()))})
+			out = append(out, noticeOut{About: task.About, Kind: task.Kind, State: notice.Telephoned, At: instant(core.InstantOf(e.time()))})
 		}
 	}
 	if told == nil {
-		return marketplace.Errorf(marketplace.Refused, "These guests do not need to be told about this outing. "+
+		return core.Errorf(core.Refused, "These guests do not need to be told about this outing. "+
 			"To see who does, run settlectl today --kind %s.", outing.Task)
 	}
 	if _, err := e.do(s, told); err != nil {

@@ -13,8 +13,9 @@ import (
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
@@ -34,12 +35,12 @@ type owedCmd struct {
 
 	Drafts string `placeholder:"FOLDER" type:"path" help:"With or after --out, save an email to each host in this new folder. It gives their nights and rent, and asks them to tell you if these are wrong."`
 
-	Copy        bool             `help:"With --out, save a copy of the list that was exported. This does not change any list."`
-	Months      bool             `xor:"action" help:"Show whether each month has been sent, changed or paid."`
-	Paid        marketplace.Date `xor:"action" placeholder:"DATE" year:"past" help:"Record when finance paid the month’s exported list. Hosts can see this date."`
-	PaidOutside bool             `xor:"action" help:"Record that the month was paid without a list from Settle."`
-	AndEarlier  bool             `help:"With --paid, also mark all earlier exported months as paid, without a date. With --paid-outside, include all earlier months that have not been exported."`
-	Unpaid      bool             `xor:"action" help:"Undo --paid or --paid-outside for the month."`
+	Copy        bool      `help:"With --out, save a copy of the list that was exported. This does not change any list."`
+	Months      bool      `xor:"action" help:"Show whether each month has been sent, changed or paid."`
+	Paid        core.Date `xor:"action" placeholder:"DATE" year:"past" help:"Record when finance paid the month’s exported list. Hosts can see this date."`
+	PaidOutside bool      `xor:"action" help:"Record that the month was paid without a list from Settle."`
+	AndEarlier  bool      `help:"With --paid, also mark all earlier exported months as paid, without a date. With --paid-outside, include all earlier months that have not been exported."`
+	Unpaid      bool      `xor:"action" help:"Undo --paid or --paid-outside for the month."`
 
 	Except []string `xor:"who" sep:"none" placeholder:"HOST" help:"With --paid, leave this host unpaid. Enter a name, payee reference or ID. You can repeat this flag."`
 	Host   *string  `xor:"who" placeholder:"HOST" help:"With --paid, --paid-outside or --unpaid, only change this host’s payment. For money to recover, --paid records when it was recovered."`
@@ -47,10 +48,10 @@ type owedCmd struct {
 }
 
 type amountsOut struct {
-	Nights    int               `json:"nights"`
-	Owed      marketplace.Pence `json:"owed_pence"`
-	FromGuest marketplace.Pence `json:"from_guest_pence"`
-	Booked    marketplace.Pence `json:"booked_pence"`
+	Nights    int        `json:"nights"`
+	Owed      core.Pence `json:"owed_pence"`
+	FromGuest core.Pence `json:"from_guest_pence"`
+	Booked    core.Pence `json:"booked_pence"`
 }
 
 type owedStayOut struct {
@@ -74,15 +75,15 @@ func (c *owedCmd) Run(e *env) error {
 	if err := c.checkFlags(); err != nil {
 		return usageError{err}
 	}
-	today := marketplace.DateOf(e.time())
-	day := today - marketplace.Date(today.Time().Day())
+	today := core.DateOf(e.time())
+	day := today - core.Date(today.Time().Day())
 	if c.Month != "" {
 		month, err := time.Parse("2006-01", c.Month)
-		if day = marketplace.DateOf(month); err != nil || !day.Valid() {
+		if day = core.DateOf(month); err != nil || !day.Valid() {
 			return usageError{errors.New("--month must be a year and month, such as 2027-01")}
 		}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		m, err := payment.ReadMonth(e.ctx, s, cmp.Or(string(c.Org), me.Org), day, today)
 		if err != nil {
 			return err
@@ -106,7 +107,7 @@ func (c *owedCmd) Run(e *env) error {
 	})
 }
 
-func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) (err error) {
+func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me command.Me, m *payment.Month) (err error) {
 	if c.Drafts != "" { // a refusal after the export would leave the user unsure whether it was recorded
 		if err := cmp.Or(drafts.CheckFolder(c.Drafts), e.checkPrivate(c.Drafts)); err != nil {
 			return err
@@ -168,7 +169,7 @@ func (c *owedCmd) checkFlags() error {
 	return nil
 }
 
-func (c *owedCmd) saveCopy(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) error {
+func (c *owedCmd) saveCopy(e *env, s *sqlite.Store, me command.Me, m *payment.Month) error {
 	recorded, err := m.Copy()
 	if err != nil {
 		return err
@@ -178,7 +179,7 @@ func (c *owedCmd) saveCopy(e *env, s *sqlite.Store, me marketplace.Me, m *paymen
 	}
 	sum := recorded.Balances().Total()
 	return e.answer(struct {
-		ListTotal marketplace.Pence `json:"list_total_pence"`
+		ListTotal core.Pence `json:"list_total_pence"`
 		toPayOut
 	}{sum.Owed, toPayOf(sum)}, func(p *paper) {
 		p.f("Saved a copy of the list for %s. %s\n", m.Name(), sum.Headline())
@@ -186,7 +187,7 @@ func (c *owedCmd) saveCopy(e *env, s *sqlite.Store, me marketplace.Me, m *paymen
 }
 
 // export keeps the file only if both the access log and the list were recorded.
-func (c *owedCmd) export(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month, record marketplace.Command) error {
+func (c *owedCmd) export(e *env, s *sqlite.Store, me command.Me, m *payment.Month, record command.Command) error {
 	write := m.Writer(report.FormatOf(c.Out), c.By == "stay", me.System, e.time())
 	if write == nil {
 		return usageError{errors.New("the file name for --out must end in .xlsx, .csv, .pdf or .html")}
@@ -256,15 +257,15 @@ func printOwed(e *env, m *payment.Month, found exportChecks) error {
 		Unrecorded []owedStayOut `json:"payer_not_recorded"`
 		Unchecked  []owedStayOut `json:"arrival_not_recorded"`
 
-		Adjustments []adjustmentOut   `json:"adjustments"`
-		ListTotal   marketplace.Pence `json:"list_total_pence"`
-		Checks      []string          `json:"check_before_paying,omitempty"`
-		Incomplete  bool              `json:"may_be_incomplete,omitempty"`
+		Adjustments []adjustmentOut `json:"adjustments"`
+		ListTotal   core.Pence      `json:"list_total_pence"`
+		Checks      []string        `json:"check_before_paying,omitempty"`
+		Incomplete  bool            `json:"may_be_incomplete,omitempty"`
 
 		toPayOut
 		Payees []payeeOut `json:"payees"`
 
-		LeftOut marketplace.Pence `json:"not_recorded_pence"`
+		LeftOut core.Pence `json:"not_recorded_pence"`
 		exportChecks
 	}{
 		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),

@@ -4,8 +4,8 @@ import (
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -21,7 +21,7 @@ type rentEmailOut struct {
 
 // saveDrafts reads the month again, because it may just have been exported.
 func (c *owedCmd) saveDrafts(e *env, s *sqlite.Store, shown *payment.Month) ([]rentEmailOut, error) {
-	m, err := payment.ReadMonth(e.ctx, s, shown.Org, shown.Days.From, marketplace.DateOf(e.time()))
+	m, err := payment.ReadMonth(e.ctx, s, shown.Org, shown.Days.From, core.DateOf(e.time()))
 	if err != nil {
 		return nil, err
 	}

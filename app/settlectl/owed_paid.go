@@ -2,7 +2,8 @@ package main
 
 import (
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -16,21 +17,21 @@ func (c *owedCmd) mark(e *env, s *sqlite.Store, m *payment.Month) error {
 	if _, err := e.do(s, command); err != nil {
 		return err
 	}
-	if m, err = payment.ReadMonth(e.ctx, s, m.Org, m.Days.From, marketplace.DateOf(e.time())); err != nil {
+	if m, err = payment.ReadMonth(e.ctx, s, m.Org, m.Days.From, core.DateOf(e.time())); err != nil {
 		return err
 	}
 	return printMonths(e, m)
 }
 
 // payment returns the command that the flags ask for.
-func (c *owedCmd) payment(m *payment.Month) (marketplace.Command, error) {
+func (c *owedCmd) payment(m *payment.Month) (command.Command, error) {
 	var earlier rentpaid.Months
 	switch {
 	case c.PaidOutside && c.Host != nil:
 		host, err := m.FindHost(*c.Host)
 		return m.HostPaidOutside(host.Payee), err
 	case c.PaidOutside && c.AndEarlier:
-		return m.PaidOutside(marketplace.MinDate, m.Days.From), nil
+		return m.PaidOutside(core.MinDate, m.Days.From), nil
 	case c.PaidOutside:
 		return m.PaidOutside(m.Days.From, m.Days.From), nil
 	case c.Net:
@@ -54,9 +55,9 @@ func (c *owedCmd) payment(m *payment.Month) (marketplace.Command, error) {
 }
 
 type toPayOut struct {
-	Paid      marketplace.Pence `json:"paid_pence"`
-	ToPay     marketplace.Pence `json:"to_pay_pence"`
-	ToRecover marketplace.Pence `json:"to_recover_pence"`
+	Paid      core.Pence `json:"paid_pence"`
+	ToPay     core.Pence `json:"to_pay_pence"`
+	ToRecover core.Pence `json:"to_recover_pence"`
 }
 
 func toPayOf(s rentpaid.Sums) toPayOut { return toPayOut{s.Paid, s.ToPay, s.ToRecover} }
@@ -84,11 +85,11 @@ func printToPay(p *paper, balances rentpaid.Balances) {
 }
 
 type owedMonthOut struct {
-	Month   string            `json:"month"`
-	State   rentpaid.State    `json:"state"`
-	On      marketplace.Date  `json:"on,omitzero"`
-	NotSent marketplace.Pence `json:"not_sent_pence"`
-	Sent    marketplace.Pence `json:"sent_pence"`
+	Month   string         `json:"month"`
+	State   rentpaid.State `json:"state"`
+	On      core.Date      `json:"on,omitzero"`
+	NotSent core.Pence     `json:"not_sent_pence"`
+	Sent    core.Pence     `json:"sent_pence"`
 	toPayOut
 	Twice   bool   `json:"exported_twice,omitempty"`
 	NoPayer int    `json:"stays_without_payer,omitempty"`

@@ -3,30 +3,32 @@ package main
 import (
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // plannedRentOut is a stay that --as-planned recorded or left out.
 type plannedRentOut struct {
-	Booking  string            `json:"booking"`
-	Guest    string            `json:"guest"`
-	Host     string            `json:"host"`
-	Owed     marketplace.Pence `json:"owed_pence"`
-	Recorded bool              `json:"recorded"`
-	Doubt    string            `json:"doubt,omitempty"`
-	From     string            `json:"first_night"`
+	Booking  string     `json:"booking"`
+	Guest    string     `json:"guest"`
+	Host     string     `json:"host"`
+	Owed     core.Pence `json:"owed_pence"`
+	Recorded bool       `json:"recorded"`
+	Doubt    string     `json:"doubt,omitempty"`
+	From     string     `json:"first_night"`
 }
 
 // doubtfulRentOut is a stay that the list pays for, although its guest may not have been there.
 type doubtfulRentOut struct {
-	Booking string            `json:"booking"`
-	Guest   string            `json:"guest"`
-	Host    string            `json:"host"`
-	Owed    marketplace.Pence `json:"owed_pence"`
-	Doubt   string            `json:"doubt"`
-	Ways    []wayOut          `json:"ways"`
+	Booking string     `json:"booking"`
+	Guest   string     `json:"guest"`
+	Host    string     `json:"host"`
+	Owed    core.Pence `json:"owed_pence"`
+	Doubt   string     `json:"doubt"`
+	Ways    []wayOut   `json:"ways"`
 
 	AsBooked bool `json:"paid_as_booked,omitempty"`
 }
@@ -39,7 +41,7 @@ type exportChecks struct {
 }
 
 // checkAndExport saves nothing until every empty room has an answer. It returns the month as it then is.
-func (c *owedCmd) checkAndExport(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) (_ *payment.Month, found exportChecks, _ error) {
+func (c *owedCmd) checkAndExport(e *env, s *sqlite.Store, me command.Me, m *payment.Month) (_ *payment.Month, found exportChecks, _ error) {
 	absent, err := asplanned.CheckOngoing(e.ctx, s, m)
 	if err != nil {
 		return nil, found, err
@@ -63,7 +65,7 @@ func (c *owedCmd) checkAndExport(e *env, s *sqlite.Store, me marketplace.Me, m *
 	return m, found, nil
 }
 
-func (c *owedCmd) askAboutEmptyRooms(e *env, absent []asplanned.Absent) (chosen []marketplace.PaidAsBooked, _ error) {
+func (c *owedCmd) askAboutEmptyRooms(e *env, absent []asplanned.Absent) (chosen []core.PaidAsBooked, _ error) {
 	for _, stay := range absent {
 		if !stay.IsEmpty() {
 			continue
@@ -83,14 +85,14 @@ func (c *owedCmd) askAboutEmptyRooms(e *env, absent []asplanned.Absent) (chosen 
 	if e.isAttended() {
 		return chosen, e.confirm("Do you want to pay as booked?", refusal)
 	}
-	return nil, marketplace.Errorf(marketplace.Refused, "%s", refusal)
+	return nil, core.Errorf(core.Refused, "%s", refusal)
 }
 
 // sayWays leaves the user to enter a leaving date, so that no line lowers the rent if it is run as given.
 func sayWays(e *env, stay asplanned.Absent) []wayOut {
 	ways := stay.Ways()
-	if left, ok := ways[0].Do.(marketplace.MarkLeft); ok {
-		ways[0].Do = marketplace.MarkLeft{Booking: left.Booking}
+	if left, ok := ways[0].Do.(bookings.MarkLeft); ok {
+		ways[0].Do = bookings.MarkLeft{Booking: left.Booking}
 	}
 	for _, way := range ways {
 		e.say("    %s: %s", way.Label, wayLine(way))
@@ -123,12 +125,12 @@ func warnOfAbsences(e *env, absent []asplanned.Absent) (out []doubtfulRentOut) {
 }
 
 // exportAsPlanned exports the list with the stays that have probably begun, and returns the month as it then is.
-func (c *owedCmd) exportAsPlanned(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) (*payment.Month, []plannedRentOut, error) {
+func (c *owedCmd) exportAsPlanned(e *env, s *sqlite.Store, me command.Me, m *payment.Month) (*payment.Month, []plannedRentOut, error) {
 	stays, err := asplanned.CheckRent(e.ctx, s, m.Additions)
 	if err != nil {
 		return nil, nil, err
 	}
-	var begun []marketplace.ID
+	var begun []core.ID
 	for _, stay := range stays {
 		if stay.Doubt == "" {
 			begun = append(begun, stay.Booking)

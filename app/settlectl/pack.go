@@ -7,9 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
@@ -36,7 +39,7 @@ func (c *packCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
 		p, err := pack.Read(e.ctx, s, id, e.time())
 		if err != nil {
 			return err
@@ -44,10 +47,10 @@ func (c *packCmd) Run(e *env) error {
 		p.Language, p.Large, p.Noon = only(language), c.Large, c.Noon
 		without := p.WithoutAddress()
 		if len(c.Address) > len(without) {
-			return marketplace.Errorf(marketplace.Invalid, "You have entered too many addresses. "+
+			return core.Errorf(core.Invalid, "You have entered too many addresses. "+
 				"Only use --address for confirmed rooms with a missing address.")
 		}
-		p.Addresses = map[marketplace.ID]string{}
+		p.Addresses = map[core.ID]string{}
 		for i, address := range c.Address {
 			p.Addresses[without[i].Booking] = line(address)
 		}
@@ -56,7 +59,7 @@ func (c *packCmd) Run(e *env) error {
 		}
 		e.warn(pack.PhoneWarning(p.Phone))
 		if what := p.NoPDF(); what != "" && format == "pdf" {
-			return marketplace.Errorf(marketplace.Invalid, "Settle cannot display %s in a PDF. "+
+			return core.Errorf(core.Invalid, "Settle cannot display %s in a PDF. "+
 				"To save the pack as a web page instead, use --out with a file name that ends in .html.", line(what))
 		}
 		if err := e.checkPrivate(c.ICS); err != nil {
@@ -105,7 +108,7 @@ func (c *packCmd) answer(e *env, p *pack.Pack) error {
 			out.f("%s\n", line(lack))
 		}
 		out.f("The pack is not encrypted, so only send it to the person it is for. "+
-			"When you have sent it, run:\n    settlectl journey done %s %s\n", short(id), marketplace.StepPack)
+			"When you have sent it, run:\n    settlectl journey done %s %s\n", short(id), core.StepPack)
 	})
 }
 
@@ -116,7 +119,7 @@ type ownerFlag struct {
 
 // with runs do with the organisation's code, which is "" for the whole system.
 func (f ownerFlag) with(e *env, do func(s *sqlite.Store, org string) error) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		if strings.EqualFold(f.Org, "system") {
 			return do(s, "")
 		}
@@ -128,8 +131,8 @@ func (f ownerFlag) with(e *env, do func(s *sqlite.Store, org string) error) erro
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(rows, func(r marketplace.OrgRow) bool { return r.Code == string(org) }) {
-			return marketplace.Errorf(marketplace.NotFound, "%s is not an organisation in this system. "+
+		if !slices.ContainsFunc(rows, func(r members.OrgRow) bool { return r.Code == string(org) }) {
+			return core.Errorf(core.NotFound, "%s is not an organisation in this system. "+
 				"To see the list, run settlectl organisations.", line(string(org)))
 		}
 		return do(s, string(org))
@@ -158,10 +161,10 @@ func (c *wordsCmd) Run(e *env) error {
 	if t, ok := pack.TopicOf(c.Topic); ok {
 		topics = []pack.Topic{t}
 	} else if c.Topic != "" || c.Set != nil {
-		return marketplace.Errorf(marketplace.Invalid, "Enter a topic, such as welcome or shops. "+
+		return core.Errorf(core.Invalid, "Enter a topic, such as welcome or shops. "+
 			"To see all topics, run settlectl words.")
 	}
-	language, err := e.languages(cmp.Or(c.Language, marketplace.English))
+	language, err := e.languages(cmp.Or(c.Language, command.English))
 	if err != nil {
 		return err
 	}
@@ -171,7 +174,7 @@ func (c *wordsCmd) Run(e *env) error {
 	}
 	return c.with(e, func(s *sqlite.Store, org string) error {
 		if c.Set != nil {
-			if _, err := e.do(s, marketplace.SetWords{Org: org, Topic: c.Topic, Language: only(language), Text: *c.Set}); err != nil {
+			if _, err := e.do(s, command.SetWords{Org: org, Topic: c.Topic, Language: only(language), Text: *c.Set}); err != nil {
 				return err
 			}
 			e.warn(topics[0].Warning(strings.TrimSpace(*c.Set)))
@@ -184,7 +187,7 @@ func (c *wordsCmd) Run(e *env) error {
 		for _, t := range topics {
 			found := words.For(org, t.Key, only(language))
 			if found == nil {
-				all = append(all, paragraphOut{t.Key, t.Heading, marketplace.English, "settle", t.Default(marketplace.DateOf(e.time()))})
+				all = append(all, paragraphOut{t.Key, t.Heading, command.English, "settle", t.Default(core.DateOf(e.time()))})
 			}
 			for _, p := range found {
 				all = append(all, paragraphOut{t.Key, t.Heading, p.Language, cmp.Or(p.Org, "system"), p.Text})
@@ -203,24 +206,24 @@ func (c *wordsCmd) Run(e *env) error {
 // templateCmd shows, exports or replaces an organisation's steps.
 type templateCmd struct {
 	ownerFlag
-	List   string           `placeholder:"short|full" enum:",short,full" default:"" help:"Track the short or the full list of steps, for everyone at every trust. Only a coordinator can choose this."`
-	Export string           `placeholder:"FILE" type:"path" help:"Save the steps as a CSV file, or as a workbook if the name ends in .xlsx."`
-	Import string           `placeholder:"FILE" type:"path" and:"import" help:"Replace the steps with the ones in this spreadsheet. Any step that is not in the spreadsheet is removed."`
-	From   marketplace.Date `placeholder:"DATE" and:"import" help:"Apply the steps to people who land on or after this date. The date must be tomorrow or later."`
+	List   string    `placeholder:"short|full" enum:",short,full" default:"" help:"Track the short or the full list of steps, for everyone at every trust. Only a coordinator can choose this."`
+	Export string    `placeholder:"FILE" type:"path" help:"Save the steps as a CSV file, or as a workbook if the name ends in .xlsx."`
+	Import string    `placeholder:"FILE" type:"path" and:"import" help:"Replace the steps with the ones in this spreadsheet. Any step that is not in the spreadsheet is removed."`
+	From   core.Date `placeholder:"DATE" and:"import" help:"Apply the steps to people who land on or after this date. The date must be tomorrow or later."`
 }
 
 type templateStepOut struct {
-	Step    string            `json:"step"`
-	Title   string            `json:"title"`
-	Phase   marketplace.Phase `json:"phase"`
-	Who     string            `json:"who"`
-	Groups  []string          `json:"staff_groups"`
-	If      string            `json:"applies_if"`
-	From    string            `json:"counted_from"`
-	Days    int               `json:"due_day"`
-	In      string            `json:"in_template"`
-	Floor   bool              `json:"floor"`
-	Private bool              `json:"private"`
+	Step    string     `json:"step"`
+	Title   string     `json:"title"`
+	Phase   core.Phase `json:"phase"`
+	Who     string     `json:"who"`
+	Groups  []string   `json:"staff_groups"`
+	If      string     `json:"applies_if"`
+	From    string     `json:"counted_from"`
+	Days    int        `json:"due_day"`
+	In      string     `json:"in_template"`
+	Floor   bool       `json:"floor"`
+	Private bool       `json:"private"`
 
 	Optional bool `json:"optional,omitempty"`
 }
@@ -229,7 +232,7 @@ type templateStepOut struct {
 func (c *templateCmd) Run(e *env) error {
 	return c.with(e, func(s *sqlite.Store, org string) error {
 		if c.List != "" {
-			if _, err := e.do(s, marketplace.ChooseSteps{Short: c.List == "short"}); err != nil {
+			if _, err := e.do(s, arrivals.ChooseSteps{Short: c.List == "short"}); err != nil {
 				return err
 			}
 		}
@@ -251,7 +254,7 @@ func (c *templateCmd) Run(e *env) error {
 	})
 }
 
-func (c *templateCmd) replace(e *env, s *sqlite.Store, present marketplace.Steps) error {
+func (c *templateCmd) replace(e *env, s *sqlite.Store, present arrivals.Steps) error {
 	ref, err := e.reference()
 	if err != nil {
 		return err
@@ -263,11 +266,11 @@ func (c *templateCmd) replace(e *env, s *sqlite.Store, present marketplace.Steps
 	for _, note := range notes {
 		e.say("%s", line(note))
 	}
-	_, err = e.do(s, marketplace.SetJourney{Org: present.Org, From: c.From, Steps: steps})
+	_, err = e.do(s, arrivals.SetJourney{Org: present.Org, From: c.From, Steps: steps})
 	return err
 }
 
-func (c *templateCmd) answer(e *env, steps marketplace.Steps, changes []string) error {
+func (c *templateCmd) answer(e *env, steps arrivals.Steps, changes []string) error {
 	var all []templateStepOut
 	var rows [][]string
 	for _, s := range steps.Template {

@@ -8,25 +8,27 @@ import (
 
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // packsCmd saves many people's packs in one folder.
 type packsCmd struct {
-	Out      string           `placeholder:"FOLDER" type:"path" help:"The folder to save the packs in. Settle creates the folder if it does not exist."`
-	From     marketplace.Date `placeholder:"DATE" help:"Only include people who arrive on or after this date. Default: today."`
-	To       marketplace.Date `placeholder:"DATE" help:"Only include people who arrive before this date."`
-	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation. Default: everyone you can create a pack for."`
-	Arrivals []string         `placeholder:"ID" help:"Create packs for these people, instead of choosing by date or organisation."`
-	Format   string           `enum:"pdf,html" default:"pdf" help:"Use pdf for a PDF and a phone guide, or html for only the guide. If a pack cannot be created as a PDF, it is saved as a web page."`
-	Language string           `placeholder:"L" help:"The language to use for your trust’s own text in the packs. Enter its name or code. Default: English."`
-	Large    bool             `help:"Use large print (18 point)."`
-	Complete bool             `help:"Only save packs that have no missing details."`
-	Drafts   bool             `help:"Also save a draft email (.eml) to each person, with their pack and calendar file attached."`
-	DryRun   bool             `help:"List the missing details without saving any packs."`
+	Out      string       `placeholder:"FOLDER" type:"path" help:"The folder to save the packs in. Settle creates the folder if it does not exist."`
+	From     core.Date    `placeholder:"DATE" help:"Only include people who arrive on or after this date. Default: today."`
+	To       core.Date    `placeholder:"DATE" help:"Only include people who arrive before this date."`
+	Org      organisation `placeholder:"TRUST" help:"Only include people at this organisation. Default: everyone you can create a pack for."`
+	Arrivals []string     `placeholder:"ID" help:"Create packs for these people, instead of choosing by date or organisation."`
+	Format   string       `enum:"pdf,html" default:"pdf" help:"Use pdf for a PDF and a phone guide, or html for only the guide. If a pack cannot be created as a PDF, it is saved as a web page."`
+	Language string       `placeholder:"L" help:"The language to use for your trust’s own text in the packs. Enter its name or code. Default: English."`
+	Large    bool         `help:"Use large print (18 point)."`
+	Complete bool         `help:"Only save packs that have no missing details."`
+	Drafts   bool         `help:"Also save a draft email (.eml) to each person, with their pack and calendar file attached."`
+	DryRun   bool         `help:"List the missing details without saving any packs."`
 }
 
 type packsOut struct {
@@ -38,15 +40,15 @@ type packsOut struct {
 }
 
 type packOfManyOut struct {
-	Arrival string           `json:"arrival"`
-	Name    string           `json:"name"`
-	Arrives marketplace.Date `json:"arrives"`
-	File    string           `json:"file,omitempty"`
-	Guide   string           `json:"guide,omitempty"`
-	ICS     string           `json:"ics,omitempty"`
-	Draft   string           `json:"draft,omitempty"`
-	Lacks   []string         `json:"lacks"`
-	Missing []string         `json:"missing"`
+	Arrival string    `json:"arrival"`
+	Name    string    `json:"name"`
+	Arrives core.Date `json:"arrives"`
+	File    string    `json:"file,omitempty"`
+	Guide   string    `json:"guide,omitempty"`
+	ICS     string    `json:"ics,omitempty"`
+	Draft   string    `json:"draft,omitempty"`
+	Lacks   []string  `json:"lacks"`
+	Missing []string  `json:"missing"`
 }
 
 type packRefusedOut struct {
@@ -68,9 +70,9 @@ func (c *packsCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can create packs. "+
+	return e.with(func(s *sqlite.Store, me command.Me) error {
+		if !me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
+			return core.Errorf(core.NotAllowed, "Only a recruitment lead or a coordinator can create packs. "+
 				"Ask one of them to do this for you.")
 		}
 		arrivals, err := c.chosen(e, s)
@@ -100,18 +102,18 @@ func (c *packsCmd) Run(e *env) error {
 	})
 }
 
-func (c *packsCmd) chosen(e *env, s *sqlite.Store) (all []marketplace.ID, err error) {
+func (c *packsCmd) chosen(e *env, s *sqlite.Store) (all []core.ID, err error) {
 	if len(c.Arrivals) > 0 {
 		return resolveEach(s, c.Arrivals, e.arrival)
 	}
-	rows, err := s.Arrivals(e.ctx, marketplace.ArrivalFilter{Org: string(c.Org), From: cmp.Or(c.From, marketplace.DateOf(e.time())), To: c.To})
+	rows, err := s.Arrivals(e.ctx, guests.ArrivalFilter{Org: string(c.Org), From: cmp.Or(c.From, core.DateOf(e.time())), To: c.To})
 	for _, row := range rows {
 		all = append(all, row.Arrival)
 	}
 	return all, err
 }
 
-func (c *packsCmd) save(e *env, cohort *pack.Cohort) (map[marketplace.ID]pack.Saved, error) {
+func (c *packsCmd) save(e *env, cohort *pack.Cohort) (map[core.ID]pack.Saved, error) {
 	members := cohort.Members
 	if c.Complete {
 		members = cohort.Complete()
@@ -126,7 +128,7 @@ func (c *packsCmd) save(e *env, cohort *pack.Cohort) (map[marketplace.ID]pack.Sa
 		return nil, err
 	}
 	saved, err := pack.Folder{Path: c.Out, Web: c.Format == "html", Drafts: c.Drafts, Write: wholefile.Write}.Save(e.ctx, members)
-	byArrival := map[marketplace.ID]pack.Saved{}
+	byArrival := map[core.ID]pack.Saved{}
 	for _, s := range saved {
 		byArrival[s.Arrival.Arrival] = s
 		if s.WhyWeb != "" {
@@ -136,7 +138,7 @@ func (c *packsCmd) save(e *env, cohort *pack.Cohort) (map[marketplace.ID]pack.Sa
 	return byArrival, err
 }
 
-func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]pack.Saved) error {
+func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[core.ID]pack.Saved) error {
 	out := packsOut{Packs: []packOfManyOut{}, Refused: []packRefusedOut{}}
 	if len(saved) > 0 {
 		out.Folder, out.Index = c.Out, filepath.Join(c.Out, pack.IndexName)

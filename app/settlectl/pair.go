@@ -6,9 +6,12 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // pairingsCmd lists arrivals with their volunteers.
@@ -50,18 +53,18 @@ type pairingOut struct {
 	clearanceOut
 }
 
-func pairingRow(r *marketplace.PairingRow) pairingOut {
+func pairingRow(r *volunteers.PairingRow) pairingOut {
 	return pairingOut{
 		Pairing: r.Pairing.String(), Offer: r.Offer.String(), Kind: r.Kind.String(), State: r.State.String(), Arrival: idText(r.Arrival), Guest: r.Guest,
 		Volunteer: r.Volunteer, At: landing(r.At), Deadline: landing(r.Deadline), Contacts: len(r.Contacts),
 		Flight: r.Flight, Airport: r.Airport, Terminal: r.Terminal, Phone: r.Phone, Email: r.Email, Note: r.Note,
 		Destination: r.Destination, Party: r.Party, ContactBy: r.ContactBy, VolunteerPhone: r.VolunteerPhone, Begins: r.Begins.String(),
 		Job: r.Job, Lead: r.Lead, NewLanding: landing(r.Lands), clearanceOut: clearanceOf(r.Clearance),
-		NoTime: r.Kind == marketplace.OfferPickup && marketplace.MayLackTime(r.At),
+		NoTime: r.Kind == core.OfferPickup && core.MayLackTime(r.At),
 	}
 }
 
-func showPairings(p *paper, rows []marketplace.PairingRow) {
+func showPairings(p *paper, rows []volunteers.PairingRow) {
 	var cells [][]string
 	for _, r := range rows {
 		at := ""
@@ -79,8 +82,8 @@ func showPairings(p *paper, rows []marketplace.PairingRow) {
 
 // Run lists them.
 func (c *pairingsCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		f := marketplace.PairingFilter{Mine: c.Mine, Open: c.Open}
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		f := volunteers.PairingFilter{Mine: c.Mine, Open: c.Open}
 		if c.Limit > 0 {
 			f.Limit = c.Limit + 1 // to find out whether there are more
 		}
@@ -125,7 +128,7 @@ type pairCmd struct {
 }
 
 // printPairingState prints a pairing's state. warned is set if the user has already been given any warning.
-func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID, warned bool) error {
+func (e *env) printPairingState(s *sqlite.Store, id core.ID, warned bool) error {
 	r, err := e.pairingByID(s, id)
 	if err != nil {
 		return err
@@ -141,18 +144,18 @@ func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID, warned bool)
 	})
 }
 
-func (e *env) sayIfUnconfirmed(r marketplace.PairingRow) {
+func (e *env) sayIfUnconfirmed(r volunteers.PairingRow) {
 	if r.Consented {
 		e.say("This request has been accepted. It will be confirmed automatically when the computer that manages this offer next connects.")
 		e.sayCover(r.Cover)
 	}
 }
 
-func (e *env) pairingByID(s *sqlite.Store, id marketplace.ID) (marketplace.PairingRow, error) {
-	rows, err := s.Pairings(e.ctx, marketplace.PairingFilter{IDPrefix: id.String()})
+func (e *env) pairingByID(s *sqlite.Store, id core.ID) (volunteers.PairingRow, error) {
+	rows, err := s.Pairings(e.ctx, volunteers.PairingFilter{IDPrefix: id.String()})
 	if len(rows) == 0 {
-		return marketplace.PairingRow{}, cmp.Or(err,
-			error(marketplace.Errorf(marketplace.NotFound, "Settle cannot find this match. To list the matches, run settlectl pairings.")))
+		return volunteers.PairingRow{}, cmp.Or(err,
+			error(core.Errorf(core.NotFound, "Settle cannot find this match. To list the matches, run settlectl pairings.")))
 	}
 	return rows[0], err
 }
@@ -162,8 +165,8 @@ type pairingArg struct {
 	Pairing string `arg:"" help:"The ID of the match. You can enter just the first 6 characters."`
 }
 
-func (p *pairingArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
-	return e.withID(e.pairing, p.Pairing, func(s *sqlite.Store, id marketplace.ID) error {
+func (p *pairingArg) act(e *env, command func(id core.ID) command.Command) error {
+	return e.withID(e.pairing, p.Pairing, func(s *sqlite.Store, id core.ID) error {
 		if _, err := e.do(s, command(id)); err != nil {
 			return err
 		}
@@ -182,23 +185,23 @@ type pairAcceptCmd struct {
 // Run accepts it.
 func (c *pairAcceptCmd) Run(e *env) error {
 	if c.All {
-		return c.forEach(e, func(s *sqlite.Store, id marketplace.ID) error {
-			if _, err := e.do(s, marketplace.AcceptPairing{Pairing: id, Phone: c.Phone}); err != nil {
+		return c.forEach(e, func(s *sqlite.Store, id core.ID) error {
+			if _, err := e.do(s, volunteers.AcceptPairing{Pairing: id, Phone: c.Phone}); err != nil {
 				return err
 			}
 			return c.tell(e, s, id)
 		})
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		id, err := e.pairing(s, c.Pairing)
 		if err != nil {
 			return err
 		}
-		accept := marketplace.AcceptPairing{Pairing: id, Phone: c.Phone, NoPhone: c.NoPhone}
-		if err := s.WithView(e.ctx, func(v marketplace.View) error {
+		accept := volunteers.AcceptPairing{Pairing: id, Phone: c.Phone, NoPhone: c.NoPhone}
+		if err := s.WithView(e.ctx, func(v command.View) error {
 			o, err := v.OfferOfPairing(id)
 			if err == nil && o.Facts.Volunteer == me.Person && o.Keeper == v.Actor().Device { // anyone else gets a caution
-				accept.Lands, accept.Airport = marketplace.NewLanding(v, id)
+				accept.Lands, accept.Airport = volunteers.NewLanding(v, id)
 			}
 			return err
 		}); err != nil {
@@ -222,9 +225,9 @@ type pairStillGoCmd struct{ pairingArg }
 
 // Run agrees to the landing that this computer shows.
 func (c *pairStillGoCmd) Run(e *env) error {
-	return e.withID(e.pairing, c.Pairing, func(s *sqlite.Store, id marketplace.ID) error {
-		still := marketplace.StillGo{Pairing: id}
-		if err := s.WithView(e.ctx, func(v marketplace.View) error {
+	return e.withID(e.pairing, c.Pairing, func(s *sqlite.Store, id core.ID) error {
+		still := volunteers.StillGo{Pairing: id}
+		if err := s.WithView(e.ctx, func(v command.View) error {
 			o, err := v.OfferOfPairing(id)
 			if err != nil {
 				return err
@@ -241,7 +244,7 @@ func (c *pairStillGoCmd) Run(e *env) error {
 		if _, err := e.do(s, still); err != nil {
 			return err
 		}
-		e.say("The pickup is confirmed for the landing on %s.", line(strings.TrimSpace(marketplace.LandingInFull(still.Lands)+" "+still.Airport)))
+		e.say("The pickup is confirmed for the landing on %s.", line(strings.TrimSpace(core.LandingInFull(still.Lands)+" "+still.Airport)))
 		return e.printPairingState(s, id, false)
 	})
 }
@@ -254,8 +257,8 @@ type pairDeclineCmd struct {
 
 // Run declines it.
 func (c *pairDeclineCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.AnswerPairing{Pairing: id, Reason: c.Reason}
+	return c.act(e, func(id core.ID) command.Command {
+		return volunteers.AnswerPairing{Pairing: id, Reason: c.Reason}
 	})
 }
 
@@ -267,15 +270,15 @@ type pairTakeBackCmd struct {
 
 // Run takes it back.
 func (c *pairTakeBackCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.TakeBackPairing{Pairing: id, Reason: c.Reason}
+	return c.act(e, func(id core.ID) command.Command {
+		return volunteers.TakeBackPairing{Pairing: id, Reason: c.Reason}
 	})
 }
 
 // finishing returns the command that ends each pairing.
-func finishing(to marketplace.PairingState, on marketplace.Date) func(marketplace.ID) marketplace.Command {
-	return func(id marketplace.ID) marketplace.Command {
-		return marketplace.FinishPairing{Pairing: id, To: to, On: on}
+func finishing(to core.PairingState, on core.Date) func(core.ID) command.Command {
+	return func(id core.ID) command.Command {
+		return volunteers.FinishPairing{Pairing: id, To: to, On: on}
 	}
 }
 
@@ -286,7 +289,7 @@ type pairDoneCmd struct {
 }
 
 // Run marks it.
-func (c *pairDoneCmd) Run(e *env) error { return c.act(e, finishing(marketplace.PairingDone, c.On)) }
+func (c *pairDoneCmd) Run(e *env) error { return c.act(e, finishing(core.PairingDone, c.On)) }
 
 // pairNotDoneCmd records that it did not take place.
 type pairNotDoneCmd struct {
@@ -296,7 +299,7 @@ type pairNotDoneCmd struct {
 
 // Run marks it.
 func (c *pairNotDoneCmd) Run(e *env) error {
-	return c.act(e, finishing(marketplace.PairingNotDone, c.On))
+	return c.act(e, finishing(core.PairingNotDone, c.On))
 }
 
 // pairEndCmd ends an ongoing pairing.
@@ -306,7 +309,7 @@ type pairEndCmd struct {
 }
 
 // Run ends it.
-func (c *pairEndCmd) Run(e *env) error { return c.act(e, finishing(marketplace.PairingEnded, c.On)) }
+func (c *pairEndCmd) Run(e *env) error { return c.act(e, finishing(core.PairingEnded, c.On)) }
 
 // pairContactCmd records a contact.
 type pairContactCmd struct {
@@ -317,9 +320,9 @@ type pairContactCmd struct {
 
 // Run records it.
 func (c *pairContactCmd) Run(e *env) error {
-	how := enumByName(c.How, marketplace.ContactMissed)
-	return c.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.LogContact{Pairing: id, On: c.On, How: how}
+	how := enumByName(c.How, core.ContactMissed)
+	return c.act(e, func(id core.ID) command.Command {
+		return volunteers.LogContact{Pairing: id, On: c.On, How: how}
 	})
 }
 
@@ -331,8 +334,8 @@ type pairKeepCmd struct {
 
 // Run records it.
 func (c *pairKeepCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.KeepVolunteer{Pairing: id, Told: c.Told}
+	return c.act(e, func(id core.ID) command.Command {
+		return bookings.KeepVolunteer{Pairing: id, Told: c.Told}
 	})
 }
 
@@ -341,7 +344,7 @@ type pairStopCmd struct{ outingArg }
 
 // Run stops it.
 func (c *pairStopCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command { return marketplace.StopHelping{Pairing: id} })
+	return c.act(e, func(id core.ID) command.Command { return volunteers.StopHelping{Pairing: id} })
 }
 
 // pairReplaceCmd frees a silent volunteer's place.
@@ -349,7 +352,7 @@ type pairReplaceCmd struct{ pairingArg }
 
 // Run frees it.
 func (c *pairReplaceCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command { return waiting.Replace{Pairing: id} })
+	return c.act(e, func(id core.ID) command.Command { return waiting.Replace{Pairing: id} })
 }
 
 // pairPhoneCmd records the volunteer's number.
@@ -360,8 +363,8 @@ type pairPhoneCmd struct {
 
 // Run records it.
 func (c *pairPhoneCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.GivePhone{Pairing: id, Phone: c.Number}
+	return c.act(e, func(id core.ID) command.Command {
+		return volunteers.GivePhone{Pairing: id, Phone: c.Number}
 	})
 }
 
@@ -373,7 +376,7 @@ type pairWantsToMoveCmd struct {
 
 // Run records it.
 func (c *pairWantsToMoveCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.NoteWishToMove{Pairing: id, Settled: c.FollowedUp}
+	return c.act(e, func(id core.ID) command.Command {
+		return volunteers.NoteWishToMove{Pairing: id, Settled: c.FollowedUp}
 	})
 }

@@ -6,7 +6,8 @@ import (
 	"os"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -24,7 +25,7 @@ type setPassphraseCmd struct {
 
 // Run sets it.
 func (c *setPassphraseCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		file := c.PassphraseFile
 		if way, err := s.Protection(); err != nil {
 			return err
@@ -40,7 +41,7 @@ func (c *setPassphraseCmd) Run(e *env) error {
 			return err
 		}
 		if passphrase == "" {
-			return marketplace.Errorf(marketplace.Invalid, "The passphrase cannot be empty. To remove it, use settlectl "+
+			return core.Errorf(core.Invalid, "The passphrase cannot be empty. To remove it, use settlectl "+
 				"passphrase remove.")
 		}
 		if err := s.SetPassphrase(e.ctx, passphrase); err != nil {
@@ -61,7 +62,7 @@ func (e *env) askTwice() (string, error) {
 	}
 	again, err := e.ask("Confirm new passphrase: ")
 	if err == nil && first != again {
-		err = marketplace.Errorf(marketplace.Invalid, "The passphrases do not match, so nothing was changed. Try again.")
+		err = core.Errorf(core.Invalid, "The passphrases do not match, so nothing was changed. Try again.")
 	}
 	return first, err
 }
@@ -71,7 +72,7 @@ type removePassphraseCmd struct{}
 
 // Run removes it.
 func (c *removePassphraseCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		if err := s.SetPassphrase(e.ctx, ""); err != nil {
 			return err
 		}
@@ -107,7 +108,7 @@ type renewCmd struct{}
 
 // Run renews it.
 func (c *renewCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		done, err := s.Reissue(e.ctx)
 		if err != nil {
 			return err

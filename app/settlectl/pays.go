@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -19,10 +21,10 @@ type termsFlags struct {
 	When   string `enum:",weekly,monthly,month-end,unset" default:"" placeholder:"WHEN" help:"When the guest pays: weekly (in advance), monthly (in advance) or month-end. Use “unset” to clear this setting."`
 }
 
-var payerCodes = []string{marketplace.PayerUnset: "unset", marketplace.PayerGuest: "guest", marketplace.PayerTrust: "trust"}
+var payerCodes = []string{core.PayerUnset: "unset", core.PayerGuest: "guest", core.PayerTrust: "trust"}
 
 // apply returns the changed terms, and whether any flag was given.
-func (f termsFlags) apply(t marketplace.PaymentTerms, payer string, until marketplace.Date) (_ marketplace.PaymentTerms, given bool, err error) {
+func (f termsFlags) apply(t core.PaymentTerms, payer string, until core.Date) (_ core.PaymentTerms, given bool, err error) {
 	limited := f.Nights != nil || !until.IsZero()
 	switch {
 	case f.Nights != nil && (*f.Nights < 1 || !until.IsZero()):
@@ -30,11 +32,11 @@ func (f termsFlags) apply(t marketplace.PaymentTerms, payer string, until market
 	case limited && payer != "" && payer != "trust":
 		return t, false, usageError{errors.New("you can only use --nights and --until when the trust is paying (--payer trust)")}
 	case limited:
-		t.Payer, t.Nights, t.Until = marketplace.PayerTrust, *cmp.Or(f.Nights, new(0)), until
+		t.Payer, t.Nights, t.Until = core.PayerTrust, *cmp.Or(f.Nights, new(0)), until
 	case payer == "guest" || payer == "trust":
-		t.Payer, t.Nights, t.Until = marketplace.Payer(slices.Index(payerCodes, payer)), 0, 0
+		t.Payer, t.Nights, t.Until = core.Payer(slices.Index(payerCodes, payer)), 0, 0
 	case payer != "":
-		t = marketplace.PaymentTerms{}
+		t = core.PaymentTerms{}
 	}
 	if f.To != "" {
 		t.ViaTrust = f.To == "trust"
@@ -53,7 +55,7 @@ type termsOut struct {
 	When   string `json:"when"`
 }
 
-func termsOf(t marketplace.PaymentTerms) termsOut {
+func termsOf(t core.PaymentTerms) termsOut {
 	out := termsOut{payerCodes[t.Payer], t.Nights, t.Until.String(), "host", payment.Frequencies[t.When].Code}
 	if t.ViaTrust {
 		out.To = "trust"
@@ -66,18 +68,18 @@ type paysCmd struct {
 	Org   organisation `placeholder:"TRUST" help:"The trust whose payment settings you want to see or change. Default: your organisation."`
 	Payer string       `enum:",guest,trust,unset" default:"" placeholder:"guest|trust|unset" help:"Who pays the rent. If you choose “trust”, the trust pays for every night unless you use --nights."`
 	termsFlags
-	From marketplace.Date `placeholder:"DATE" help:"Apply these settings to people whose first night is on or after this date. Default: today, or all dates if this is the trust’s first answer."`
+	From core.Date `placeholder:"DATE" help:"Apply these settings to people whose first night is on or after this date. Default: today, or all dates if this is the trust’s first answer."`
 }
 
 // Run sets the default if a flag asks for that, and lists the defaults.
 func (c *paysCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		org := cmp.Or(string(c.Org), me.Org)
 		facts, err := s.PaymentFacts(e.ctx, org)
 		if err != nil {
 			return err
 		}
-		from := cmp.Or(c.From, marketplace.DateOf(e.time()))
+		from := cmp.Or(c.From, core.DateOf(e.time()))
 		unchanged := payment.DefaultOn(facts, from).Terms
 		if all := payment.Defaults(facts); len(all) > 0 && from < all[0].From { // or moving it earlier would remove it
 			unchanged = all[0].Terms
@@ -101,9 +103,9 @@ func (c *paysCmd) Run(e *env) error {
 	})
 }
 
-func printDefaults(e *env, facts marketplace.PaymentFacts) error {
+func printDefaults(e *env, facts bookings.PaymentFacts) error {
 	type defaultOut struct {
-		From marketplace.Date `json:"from"`
+		From core.Date `json:"from"`
 		termsOut
 	}
 	var all []defaultOut
@@ -130,12 +132,12 @@ type bookPaysCmd struct {
 type stayTermsFlags struct {
 	Payer string `enum:",guest,trust,default" default:"" placeholder:"guest|trust|default" help:"Who pays the rent. If you choose “trust”, the trust pays for every night unless you use --nights or --until."`
 	termsFlags
-	Until   marketplace.Date   `placeholder:"DATE" help:"The last night that the trust pays for."`
-	Deposit *marketplace.Pence `placeholder:"AMOUNT" help:"The deposit that the host has asked for, such as £100 (or 10000 in pence). Use 0 to remove it."`
+	Until   core.Date   `placeholder:"DATE" help:"The last night that the trust pays for."`
+	Deposit *core.Pence `placeholder:"AMOUNT" help:"The deposit that the host has asked for, such as £100 (or 10000 in pence). Use 0 to remove it."`
 }
 
 // change returns nil if no flag was given.
-func (f stayTermsFlags) change(stay payment.Stay) (marketplace.Command, error) {
+func (f stayTermsFlags) change(stay payment.Stay) (command.Command, error) {
 	terms, given, err := f.apply(stay.Terms, f.Payer, f.Until)
 	if err != nil || !given && f.Deposit == nil {
 		return nil, err
@@ -145,7 +147,7 @@ func (f stayTermsFlags) change(stay payment.Stay) (marketplace.Command, error) {
 
 // Run changes what the flags say, and shows the result.
 func (c *bookPaysCmd) Run(e *env) error {
-	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id core.ID) error {
 		b, err := s.BookingDetail(e.ctx, id)
 		if err != nil {
 			return err
@@ -179,11 +181,11 @@ func printWhoPays(e *env, stay payment.Stay, rent rentpaid.Amounts) error {
 	return e.answer(struct {
 		Booking string `json:"booking"`
 		termsOut
-		Default  bool              `json:"follows_default"`
-		Trust    marketplace.Pence `json:"trust_pence"`
-		Guest    marketplace.Pence `json:"guest_pence"`
-		Deposit  marketplace.Pence `json:"deposit_pence"`
-		Payments []string          `json:"payments,omitempty"`
+		Default  bool       `json:"follows_default"`
+		Trust    core.Pence `json:"trust_pence"`
+		Guest    core.Pence `json:"guest_pence"`
+		Deposit  core.Pence `json:"deposit_pence"`
+		Payments []string   `json:"payments,omitempty"`
 	}{stay.Booking.String(), termsOf(stay.Terms), !stay.Own, trust.Rent, guest.Rent, stay.Deposit, rent.Lines()}, func(p *paper) {
 		for _, text := range append(stay.Summary(), rent.Lines()...) {
 			p.f("%s\n", line(text))
@@ -192,9 +194,9 @@ func printWhoPays(e *env, stay payment.Stay, rent rentpaid.Amounts) error {
 }
 
 // remindOfDeposit follows a command that has ended a booking.
-func (e *env) remindOfDeposit(s *sqlite.Store, id marketplace.ID, done marketplace.Command) error {
+func (e *env) remindOfDeposit(s *sqlite.Store, id core.ID, done command.Command) error {
 	switch done.(type) {
-	case marketplace.MarkLeft, marketplace.MoveBooking, marketplace.CancelBooking, marketplace.MarkNoShow:
+	case bookings.MarkLeft, bookings.MoveBooking, bookings.CancelBooking, bookings.MarkNoShow:
 	default:
 		return nil
 	}

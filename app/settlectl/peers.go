@@ -8,7 +8,9 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -40,12 +42,12 @@ func takesNothing(idle time.Duration) string {
 
 // Run lists them, as reported by the connected process.
 func (c *peersCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		members, err := s.Members(e.ctx)
 		if err != nil {
 			return err
 		}
-		whose := map[marketplace.DeviceID]marketplace.MemberRow{}
+		whose := map[core.DeviceID]query.MemberRow{}
 		for _, m := range members {
 			for _, d := range m.Devices {
 				whose[d.ID] = m
@@ -55,7 +57,7 @@ func (c *peersCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		hidden := map[marketplace.DeviceID]bool{}
+		hidden := map[core.DeviceID]bool{}
 		for _, computer := range computers {
 			hidden[computer.Device] = computer.SeenHidden
 		}
@@ -68,16 +70,16 @@ func (c *peersCmd) Run(e *env) error {
 		}
 		unlinked := status.Unlinked(standing)
 		for _, p := range status.Peers {
-			if slices.ContainsFunc(unlinked, func(c delivery.Computer) bool { return c.Device == marketplace.DeviceID(p.Device) }) {
+			if slices.ContainsFunc(unlinked, func(c delivery.Computer) bool { return c.Device == core.DeviceID(p.Device) }) {
 				continue
 			}
-			m := whose[marketplace.DeviceID(p.Device)]
+			m := whose[core.DeviceID(p.Device)]
 			o := peerOut{
 				Device: p.Device.String(), Name: m.Name, Org: m.Person.Org, Address: p.Address, AlwaysOn: p.AlwaysOn,
 				Linked: p.Linked, InStep: p.InStep, Lacks: p.Lacks, Owes: p.Owes,
 			}
 			seen := ""
-			if at := marketplace.InstantOf(p.Seen); !p.Seen.IsZero() && !hidden[marketplace.DeviceID(p.Device)] {
+			if at := core.InstantOf(p.Seen); !p.Seen.IsZero() && !hidden[core.DeviceID(p.Device)] {
 				o.Seen, seen = instant(at), at.String()
 			}
 			state := "not connected"
@@ -118,7 +120,7 @@ func (c *peersCmd) Run(e *env) error {
 }
 
 // unlinkedPeer describes a computer that shares through a folder or by hand, or is cut off.
-func unlinkedPeer(c delivery.Computer, owner marketplace.MemberRow) (peerOut, []string) {
+func unlinkedPeer(c delivery.Computer, owner query.MemberRow) (peerOut, []string) {
 	o := peerOut{
 		Device: c.Device.String(), Name: owner.Name, Org: owner.Person.Org, AlwaysOn: c.AlwaysOn,
 		Seen: instant(c.Heard), Route: c.Route, HasAll: &c.HasAll, CutOff: c.IsCutOff(),

@@ -3,7 +3,9 @@ package main
 import (
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -30,19 +32,19 @@ type memberCmd struct {
 
 // memberAddCmd adds a person.
 type memberAddCmd struct {
-	Name  string            `required:"" help:"The name that their colleagues know them by."`
-	Org   organisation      `required:"" placeholder:"TRUST" help:"Their organisation, by name or ODS code."`
-	Roles marketplace.Roles `required:"" placeholder:"ROLES" help:"Their roles, separated by commas."`
+	Name  string       `required:"" help:"The name that their colleagues know them by."`
+	Org   organisation `required:"" placeholder:"TRUST" help:"Their organisation, by name or ODS code."`
+	Roles core.Roles   `required:"" placeholder:"ROLES" help:"Their roles, separated by commas."`
 }
 
 // Run adds them.
 func (c *memberAddCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		receipt, err := e.do(s, marketplace.InvitePerson{Name: c.Name, Org: string(c.Org), Roles: c.Roles})
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		receipt, err := e.do(s, members.InvitePerson{Name: c.Name, Org: string(c.Org), Roles: c.Roles})
 		if err != nil {
 			return err
 		}
-		id := marketplace.PersonOf(receipt.Refs[0])
+		id := core.PersonOf(receipt.Refs[0])
 		return e.answer(struct {
 			Person string `json:"person"`
 		}{id.String()}, func(p *paper) { p.f("Added %s: %s\n", line(c.Name), id) })
@@ -51,15 +53,15 @@ func (c *memberAddCmd) Run(e *env) error {
 
 // memberRolesCmd changes what a person may do.
 type memberRolesCmd struct {
-	Person string            `arg:"" help:"The ID of the person. You can enter just the first 6 characters."`
-	Roles  marketplace.Roles `required:"" placeholder:"ROLES" help:"Their new roles, separated by commas. Include any roles they are keeping."`
-	Org    organisation      `placeholder:"TRUST" help:"Their new organisation. Default: no change."`
-	AtOnce bool              `help:"Remove their old roles immediately, without waiting for their computer to receive the change. Use this if you no longer trust the person."`
+	Person string       `arg:"" help:"The ID of the person. You can enter just the first 6 characters."`
+	Roles  core.Roles   `required:"" placeholder:"ROLES" help:"Their new roles, separated by commas. Include any roles they are keeping."`
+	Org    organisation `placeholder:"TRUST" help:"Their new organisation. Default: no change."`
+	AtOnce bool         `help:"Remove their old roles immediately, without waiting for their computer to receive the change. Use this if you no longer trust the person."`
 }
 
 // Run changes it.
 func (c *memberRolesCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		rows, err := s.Members(e.ctx)
 		if err != nil {
 			return err
@@ -68,8 +70,8 @@ func (c *memberRolesCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		change := marketplace.ChangeRoles{Person: id, Org: string(c.Org), Roles: c.Roles, AtOnce: c.AtOnce}
-		var was marketplace.Person
+		change := members.ChangeRoles{Person: id, Org: string(c.Org), Roles: c.Roles, AtOnce: c.AtOnce}
+		var was core.Person
 		for _, r := range rows {
 			if r.Person.ID == id {
 				was = r.Person
@@ -100,7 +102,7 @@ type organisationOut struct {
 
 // Run lists them.
 func (c *organisationsCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		rows, err := s.Organisations(e.ctx)
 		if err != nil {
 			return err

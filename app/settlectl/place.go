@@ -10,27 +10,30 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/ownroom"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // placeCmd proposes beds for many arrivals and asks their hosts.
 type placeCmd struct {
-	Arrivals  []string          `placeholder:"all|ID" help:"The people to find beds for. Default: everyone who needs a bed and does not have an open request."`
-	From      marketplace.Date  `placeholder:"DATE" help:"Only include people who land on or after this date."`
-	To        marketplace.Date  `placeholder:"DATE" help:"Only include people who land before this date."`
-	Org       organisation      `placeholder:"TRUST" help:"Only include people at this organisation."`
-	Group     string            `help:"Only include people in this staff group, such as nurse."`
-	Within    float64           `default:"25" placeholder:"KM" help:"The maximum distance from work in kilometres. Use 0 for any distance. Default: 25."`
-	MaxRent   marketplace.Pence `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
-	ExtraRent marketplace.Pence `placeholder:"AMOUNT" help:"Allow this much more weekly rent than each person’s budget and --max-rent, such as £10."`
-	Pin       []string          `placeholder:"ARRIVAL=ROOM" help:"Choose a particular room for a person. Settle then finds beds for everyone else. For only some nights, use ARRIVAL=ROOM:ARRIVE:LEAVE."`
-	Together  []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
-	Near      []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"Another place that a person needs to live near, in addition to their workplace. Settle does not save this place."`
-	Options   string            `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
-	OwnRooms  bool              `help:"Book rooms that belong to the guest’s trust straight away, except any that you need to check first."`
-	DryRun    bool              `help:"Show the suggestions without sending any requests."`
+	Arrivals  []string     `placeholder:"all|ID" help:"The people to find beds for. Default: everyone who needs a bed and does not have an open request."`
+	From      core.Date    `placeholder:"DATE" help:"Only include people who land on or after this date."`
+	To        core.Date    `placeholder:"DATE" help:"Only include people who land before this date."`
+	Org       organisation `placeholder:"TRUST" help:"Only include people at this organisation."`
+	Group     string       `help:"Only include people in this staff group, such as nurse."`
+	Within    float64      `default:"25" placeholder:"KM" help:"The maximum distance from work in kilometres. Use 0 for any distance. Default: 25."`
+	MaxRent   core.Pence   `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
+	ExtraRent core.Pence   `placeholder:"AMOUNT" help:"Allow this much more weekly rent than each person’s budget and --max-rent, such as £10."`
+	Pin       []string     `placeholder:"ARRIVAL=ROOM" help:"Choose a particular room for a person. Settle then finds beds for everyone else. For only some nights, use ARRIVAL=ROOM:ARRIVE:LEAVE."`
+	Together  []string     `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
+	Near      []string     `sep:"none" placeholder:"ARRIVAL=PLACE" help:"Another place that a person needs to live near, in addition to their workplace. Settle does not save this place."`
+	Options   string       `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
+	OwnRooms  bool         `help:"Book rooms that belong to the guest’s trust straight away, except any that you need to check first."`
+	DryRun    bool         `help:"Show the suggestions without sending any requests."`
 }
 
 type placeOut struct {
@@ -38,7 +41,7 @@ type placeOut struct {
 	Unplaced  []placedOut `json:"unplaced"`
 	WouldHelp []helpOut   `json:"would_help"`
 
-	Dormant []marketplace.ID `json:"paused_or_lapsed_rooms,omitempty"`
+	Dormant []core.ID `json:"paused_or_lapsed_rooms,omitempty"`
 }
 
 type placedOut struct {
@@ -48,14 +51,14 @@ type placedOut struct {
 }
 
 type proposedOut struct {
-	Room     string            `json:"room"`
-	Arrive   marketplace.Date  `json:"arrive"`
-	Leave    marketplace.Date  `json:"leave"`
-	Week     marketplace.Pence `json:"rent_week_pence"`
-	Distance *float64          `json:"distance_km"`
-	Journey  *commuteOut       `json:"journey,omitempty"`
-	Costs    string            `json:"costs,omitempty"`
-	Check    string            `json:"check,omitempty"`
+	Room     string      `json:"room"`
+	Arrive   core.Date   `json:"arrive"`
+	Leave    core.Date   `json:"leave"`
+	Week     core.Pence  `json:"rent_week_pence"`
+	Distance *float64    `json:"distance_km"`
+	Journey  *commuteOut `json:"journey,omitempty"`
+	Costs    string      `json:"costs,omitempty"`
+	Check    string      `json:"check,omitempty"`
 	clearanceOut
 }
 
@@ -113,9 +116,9 @@ func (c *placeCmd) Run(e *env) error {
 	if !(c.Within >= 0 && c.Within <= 20000) || !c.To.IsZero() && c.To <= c.From {
 		return usageError{errors.New("--within must be from 0 to 20,000 kilometres, and --to must be after --from")}
 	}
-	return unsentIfStopped(e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can find beds for "+
+	return unsentIfStopped(e.with(func(s *sqlite.Store, me command.Me) error {
+		if !me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
+			return core.Errorf(core.NotAllowed, "Only a recruitment lead or a coordinator can find beds for "+
 				"arrivals. Ask one of them to do this for you.")
 		}
 		m, err := s.Market(e.ctx)
@@ -130,7 +133,7 @@ func (c *placeCmd) Run(e *env) error {
 		p := m.Propose(e.ctx, choice, progress.show)
 		progress.erase()
 		if len(p.Unmet) > 0 {
-			return marketplace.Errorf(marketplace.Refused, "%s No requests were sent.", line(strings.Join(p.Unmet, " ")))
+			return core.Errorf(core.Refused, "%s No requests were sent.", line(strings.Join(p.Unmet, " ")))
 		}
 		if c.Options != "" {
 			return c.showOptions(e, s, p)
@@ -140,7 +143,7 @@ func (c *placeCmd) Run(e *env) error {
 			e.say("There is nobody to find a bed for. Everyone already has a bed or an open request. " +
 				"To see the requests, run settlectl calls.")
 		case c.DryRun || p.Stopped || len(calls) == 0:
-			e.warnOnce(caution.Load(e.ctx, s, marketplace.Batch{Commands: calls}).WithNames()...)
+			e.warnOnce(caution.Load(e.ctx, s, command.Batch{Commands: calls}).WithNames()...)
 			e.say("%s No requests were sent.", p.Summary())
 		default:
 			return c.askHosts(e, s, p)
@@ -159,7 +162,7 @@ func (c *placeCmd) askHosts(e *env, s *sqlite.Store, p *cohort.Proposal) (err er
 	}
 	batch, progress := plan.Command(), e.startMeter("Checking requests")
 	count := batch.Each
-	batch.Each = func(i int, drafts []marketplace.Draft, err error) {
+	batch.Each = func(i int, drafts []core.Draft, err error) {
 		count(i, drafts, err)
 		progress.checked(i+1, len(batch.Commands))
 	}
@@ -173,7 +176,7 @@ func (c *placeCmd) askHosts(e *env, s *sqlite.Store, p *cohort.Proposal) (err er
 	}
 	plan.DropRefused(p)
 	e.say("%s %s To see the hosts’ replies, run settlectl calls.", p.Summary(), line(plan.Outcome("request", "made")))
-	e.sayWhoToPhone(s, marketplace.TaskAnswerRequest)
+	e.sayWhoToPhone(s, command.TaskAnswerRequest)
 	if err := e.showProposal(p); err != nil || len(plan.Refused) == 0 {
 		return err
 	}
@@ -181,7 +184,7 @@ func (c *placeCmd) askHosts(e *env, s *sqlite.Store, p *cohort.Proposal) (err er
 }
 
 func (c *placeCmd) choice(e *env, s *sqlite.Store, m *cohort.Market) (choice cohort.Choice, err error) {
-	choice = cohort.Choice{From: c.From, To: c.To, Org: string(c.Org), WithinKM: c.Within, MaxWeek: c.MaxRent, ExtraRent: c.ExtraRent, Near: map[marketplace.ID]assets.Place{}}
+	choice = cohort.Choice{From: c.From, To: c.To, Org: string(c.Org), WithinKM: c.Within, MaxWeek: c.MaxRent, ExtraRent: c.ExtraRent, Near: map[core.ID]assets.Place{}}
 	if choice.Group, err = e.staffGroup(c.Group); err != nil {
 		return choice, err
 	}
@@ -223,9 +226,9 @@ func (e *env) pin(s *sqlite.Store, m *cohort.Market, typed string) (pin cohort.P
 	which, nights, dated := strings.Cut(which, ":")
 	if dated {
 		arrive, leave, _ := strings.Cut(nights, ":")
-		from, fromErr := marketplace.ParseDate(arrive)
-		to, toErr := marketplace.ParseDate(leave)
-		if pin.Nights = (marketplace.Range{From: from, To: to}); fromErr != nil || toErr != nil || !pin.Nights.Valid() {
+		from, fromErr := core.ParseDate(arrive)
+		to, toErr := core.ParseDate(leave)
+		if pin.Nights = (core.Range{From: from, To: to}); fromErr != nil || toErr != nil || !pin.Nights.Valid() {
 			return pin, usageError{errors.New("--pin needs a first night and a later leaving date, such as ARRIVAL=ROOM:2027-03-03:2027-03-31")}
 		}
 	}
@@ -233,18 +236,18 @@ func (e *env) pin(s *sqlite.Store, m *cohort.Market, typed string) (pin cohort.P
 	if err != nil {
 		return pin, err
 	}
-	needed := func(run marketplace.Range) bool { return run.Clip(pin.Nights) == pin.Nights }
+	needed := func(run core.Range) bool { return run.Clip(pin.Nights) == pin.Nights }
 	if pin.Arrival = ids[0]; dated && !slices.ContainsFunc(m.People, func(p cohort.Person) bool {
 		return p.Arrival == pin.Arrival && slices.ContainsFunc(p.Missing, needed)
 	}) {
-		return pin, marketplace.Errorf(marketplace.Invalid, "This person does not need a bed for every night from %s. Check the dates.", pin.Nights)
+		return pin, core.Errorf(core.Invalid, "This person does not need a bed for every night from %s. Check the dates.", pin.Nights)
 	}
 	pin.Room, err = e.room(s, which)
 	return pin, err
 }
 
 // toPlace reads ids of arrivals, and says which of them need no placing.
-func (e *env) toPlace(s *sqlite.Store, m *cohort.Market, typed ...string) (all []marketplace.ID, err error) {
+func (e *env) toPlace(s *sqlite.Store, m *cohort.Market, typed ...string) (all []core.ID, err error) {
 	for _, t := range typed {
 		id, err := e.arrival(s, t)
 		if err != nil {
@@ -259,7 +262,7 @@ func (e *env) toPlace(s *sqlite.Store, m *cohort.Market, typed ...string) (all [
 			return nil, err
 		}
 		if !a.Mine {
-			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator or a recruitment lead at %s can "+
+			return nil, core.Errorf(core.NotAllowed, "Only a coordinator or a recruitment lead at %s can "+
 				"find a bed for %s.", a.Org, line(a.Name))
 		}
 		e.say("%s has not been included. Either they do not need a bed, or they already have an open request.", line(a.Name))
@@ -311,7 +314,7 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 	}
 	for _, r := range p.WorthAsking() {
 		out.Dormant = append(out.Dormant, r.ID)
-		dormant = append(dormant, []string{short(r.ID), r.Title, r.StateAt(marketplace.InstantOf(e.time())).Label()})
+		dormant = append(dormant, []string{short(r.ID), r.Title, rooms.StateAt(r.Room, core.InstantOf(e.time())).Label()})
 	}
 	for _, h := range changes {
 		help, how := helpOf(h)
@@ -341,12 +344,12 @@ func (c *placeCmd) showOptions(e *env, s *sqlite.Store, p *cohort.Proposal) erro
 	}
 	l := p.LineOf(id)
 	if l == nil {
-		return marketplace.Errorf(marketplace.NotFound, "This person is not included in the suggestions. "+
+		return core.Errorf(core.NotFound, "This person is not included in the suggestions. "+
 			"Use --dry-run to see who is included.")
 	}
 	var out []proposedOut
 	var rows [][]string
-	for _, a := range p.Alternatives(l, marketplace.MaxAlternatives) {
+	for _, a := range p.Alternatives(l, bookings.MaxAlternatives) {
 		o := proposed(a.Stay)
 		o.Costs = a.Costs
 		o.Check = known(a.AskFirst != 0, "Ask the host first about: "+strings.ToLower(strings.Join(a.AskFirst.Labels(), ", "))+".")
@@ -360,7 +363,7 @@ func (c *placeCmd) showOptions(e *env, s *sqlite.Store, p *cohort.Proposal) erro
 }
 
 // placeLine returns the line that asks for the first room of a call.
-func placeLine(c marketplace.CallHosts) string {
+func placeLine(c bookings.CallHosts) string {
 	var ids []string
 	for _, id := range c.Arrivals {
 		ids = append(ids, short(id))
@@ -382,20 +385,20 @@ type callsCmd struct {
 }
 
 type callOut struct {
-	Arrival string                `json:"arrival"`
-	Name    string                `json:"name"`
-	Arrive  marketplace.Date      `json:"arrive"`
-	Leave   marketplace.Date      `json:"leave"`
-	State   marketplace.CallState `json:"state"`
-	Booking string                `json:"booking,omitempty"`
-	Room    string                `json:"room,omitempty"`
-	Words   string                `json:"words"`
+	Arrival string             `json:"arrival"`
+	Name    string             `json:"name"`
+	Arrive  core.Date          `json:"arrive"`
+	Leave   core.Date          `json:"leave"`
+	State   bookings.CallState `json:"state"`
+	Booking string             `json:"booking,omitempty"`
+	Room    string             `json:"room,omitempty"`
+	Words   string             `json:"words"`
 	clearanceOut
 }
 
 // Run confirms or stops where asked to, and lists the calls.
 func (c *callsCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		if c.Confirm || len(c.Stop) > 0 {
 			if err := c.act(e, s); err != nil {
 				return err
@@ -430,7 +433,7 @@ func (c *callsCmd) act(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	var batch marketplace.Batch
+	var batch command.Batch
 	var tally cohort.Tally
 	var cautions caution.List
 	switch {
@@ -444,8 +447,8 @@ func (c *callsCmd) act(e *env, s *sqlite.Store) error {
 			if err != nil {
 				return err
 			}
-			theirs := slices.DeleteFunc(slices.Clone(calls), func(r marketplace.CallRow) bool { return !slices.Contains(r.With, id) })
-			batch.Commands = append(append(batch.Commands, marketplace.StopCalls{Arrival: id}), cohort.Stops(theirs)...)
+			theirs := slices.DeleteFunc(slices.Clone(calls), func(r bookings.CallRow) bool { return !slices.Contains(r.With, id) })
+			batch.Commands = append(append(batch.Commands, bookings.StopCalls{Arrival: id}), cohort.Stops(theirs)...)
 		}
 	}
 	if _, err := e.doWith(s, batch, cautions); err != nil || !c.Confirm {
@@ -454,16 +457,16 @@ func (c *callsCmd) act(e *env, s *sqlite.Store) error {
 	e.say("%s", line(tally.Words("booking", "confirmed")))
 	for _, r := range calls {
 		if r.Check != "" {
-			e.say("%s: %s To confirm, run: %s", line(r.Name), r.Check, commandLine(marketplace.ConfirmBooking{Booking: r.Booking}))
+			e.say("%s: %s To confirm, run: %s", line(r.Name), r.Check, commandLine(bookings.ConfirmBooking{Booking: r.Booking}))
 		}
 	}
 	return nil
 }
 
 // cautionsOfConfirming saves checking every booking a second time.
-func cautionsOfConfirming(calls []marketplace.CallRow) (all caution.List) {
+func cautionsOfConfirming(calls []bookings.CallRow) (all caution.List) {
 	for _, call := range calls {
-		if call.State != marketplace.CallAccepted || call.Check != "" {
+		if call.State != bookings.CallAccepted || call.Check != "" {
 			continue
 		}
 		for _, text := range call.Warnings {

@@ -4,7 +4,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -26,14 +27,14 @@ type subjectArg struct {
 	Person string `arg:"" help:"The ID of the host, the volunteer or a room. You can enter just the first 6 characters."`
 }
 
-func (a subjectArg) subject(e *env, s *sqlite.Store) (marketplace.ID, error) {
+func (a subjectArg) subject(e *env, s *sqlite.Store) (core.ID, error) {
 	return pickAny(s, "a person or room", a.Person, e.person, e.room)
 }
 
 // stopOn returns the stop on a person, on a room, or on the room's host. It is zero if the user knows of none.
-func stopOn(v marketplace.View, subject marketplace.ID) (safety.Stop, error) {
+func stopOn(v command.View, subject core.ID) (safety.Stop, error) {
 	all, err := safety.Stops(v)
-	candidates := []marketplace.ID{subject}
+	candidates := []core.ID{subject}
 	if room, err := v.Room(subject); err == nil {
 		candidates = append(candidates, room.HostPerson())
 	}
@@ -64,7 +65,7 @@ type placementsStopCmd struct {
 
 // Run stops them.
 func (c *placementsStopCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, err := c.subject(e, s)
 		if err != nil {
 			return err
@@ -92,14 +93,14 @@ func (c *placementsStopCmd) Run(e *env) error {
 }
 
 // stop returns the incident that --why opens.
-func (c *placementsStopCmd) stop(e *env, s *sqlite.Store, subject marketplace.ID) (incident marketplace.ID, _ error) {
+func (c *placementsStopCmd) stop(e *env, s *sqlite.Store, subject core.ID) (incident core.ID, _ error) {
 	if !c.Why {
 		_, err := e.do(s, safety.StopPlacements{Subject: subject})
 		return incident, err
 	}
 	briefing, unbriefed := safety.Read(e.ctx, s, safety.BriefingFor, safety.Report{Person: subject})
 	e.brief(briefing, true)
-	receipt, err := e.doTyped(s, "reason for stopping placements", func(why string) marketplace.Command {
+	receipt, err := e.doTyped(s, "reason for stopping placements", func(why string) command.Command {
 		return safety.StopPlacements{Subject: subject, Why: why}
 	})
 	if err == nil {
@@ -133,7 +134,7 @@ type placementsResumeCmd struct{ subjectArg }
 
 // Run resumes them.
 func (c *placementsResumeCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, err := c.subject(e, s)
 		if err != nil {
 			return err
@@ -147,7 +148,7 @@ func (c *placementsResumeCmd) Run(e *env) error {
 			return err
 		}
 		e.warn(warning)
-		_, err = e.doTyped(s, "note on why placements can resume", func(note string) marketplace.Command {
+		_, err = e.doTyped(s, "note on why placements can resume", func(note string) command.Command {
 			return safety.ResumePlacements{Subject: id, Note: note}
 		})
 		if err != nil {
@@ -164,7 +165,7 @@ type placementsStoppedCmd struct{}
 
 // Run lists the stops. What it prints never depends on a stop about the user.
 func (placementsStoppedCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		all, err := safety.ReadAll(e.ctx, s, safety.Stops)
 		if err != nil {
 			return err
@@ -181,7 +182,7 @@ func (placementsStoppedCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			switch {
-			case !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator):
+			case !me.Roles.Has(core.RoleLead | core.RoleCoordinator):
 				p.f("Only recruitment leads and coordinators can see this list.\n")
 			case len(rows) == 0:
 				p.f("There are no stopped placements to show.\n")
@@ -196,9 +197,9 @@ type placementsResumedCmd struct{}
 
 // Run lists the resumptions.
 func (placementsResumedCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		if !me.Roles.Has(marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can see why placements were resumed.")
+	return e.with(func(s *sqlite.Store, me command.Me) error {
+		if !me.Roles.Has(core.RoleCoordinator) {
+			return core.Errorf(core.NotAllowed, "Only a coordinator can see why placements were resumed.")
 		}
 		all, err := safety.ReadAll(e.ctx, s, safety.Resumptions)
 		if err != nil {
@@ -232,7 +233,7 @@ type placementsConfirmCmd struct {
 
 // Run confirms their computers.
 func (c *placementsConfirmCmd) Run(e *env) error {
-	return e.withID(e.person, c.Person, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.person, c.Person, func(s *sqlite.Store, id core.ID) error {
 		if _, err := e.do(s, safety.ConfirmComputers{Person: id}); err != nil {
 			return err
 		}
@@ -251,7 +252,7 @@ type placementsRemoveCmd struct {
 
 // Run removes their computers. It asks first at a terminal, and a script only gets the warning.
 func (c *placementsRemoveCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, err := c.subject(e, s)
 		if err != nil {
 			return err
@@ -294,7 +295,7 @@ func (*placementsRemoveCmd) remove(e *env, s *sqlite.Store, c safety.RemoveCompu
 }
 
 // removalWarning returns what to read before a removal, or its refusal.
-func removalWarning(v marketplace.View, c safety.RemoveComputers) (string, error) {
+func removalWarning(v command.View, c safety.RemoveComputers) (string, error) {
 	if _, err := c.Decide(v); err != nil {
 		return "", err
 	}

@@ -6,8 +6,9 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -21,18 +22,18 @@ type pledgeCmd struct {
 }
 
 type pledgeOut struct {
-	Pledge    marketplace.ID          `json:"pledge"`
-	Org       string                  `json:"org"`
-	Text      string                  `json:"text"`
-	Item      string                  `json:"item,omitempty"`
-	Owner     marketplace.ID          `json:"owner"`
-	OwnerName string                  `json:"owner_name"`
-	Due       marketplace.Date        `json:"due"`
-	State     marketplace.PledgeState `json:"state"`
-	Overdue   bool                    `json:"overdue"`
+	Pledge    core.ID          `json:"pledge"`
+	Org       string           `json:"org"`
+	Text      string           `json:"text"`
+	Item      string           `json:"item,omitempty"`
+	Owner     core.ID          `json:"owner"`
+	OwnerName string           `json:"owner_name"`
+	Due       core.Date        `json:"due"`
+	State     core.PledgeState `json:"state"`
+	Overdue   bool             `json:"overdue"`
 }
 
-func pledgesOut(p *assess.Progress, pledges []marketplace.Pledge) ([]pledgeOut, func(*paper)) {
+func pledgesOut(p *assess.Progress, pledges []query.Pledge) ([]pledgeOut, func(*paper)) {
 	out := []pledgeOut{}
 	var rows [][]string
 	for _, x := range pledges {
@@ -68,10 +69,10 @@ func (c *pledgeListCmd) Run(e *env) error {
 }
 
 type pledgeAddCmd struct {
-	Text  string           `arg:"" optional:"" help:"The wording of the pledge, starting with 'I will' or 'We will'. Default: the suggested pledge for the item you choose with --item."`
-	Due   marketplace.Date `required:"" placeholder:"DATE" help:"The date the pledge is due."`
-	Item  string           `help:"The self-assessment item that the pledge relates to, such as “welcome”."`
-	Owner string           `placeholder:"PERSON" help:"The person responsible for the pledge, by name or ID. Default: you."`
+	Text  string    `arg:"" optional:"" help:"The wording of the pledge, starting with 'I will' or 'We will'. Default: the suggested pledge for the item you choose with --item."`
+	Due   core.Date `required:"" placeholder:"DATE" help:"The date the pledge is due."`
+	Item  string    `help:"The self-assessment item that the pledge relates to, such as “welcome”."`
+	Owner string    `placeholder:"PERSON" help:"The person responsible for the pledge, by name or ID. Default: you."`
 	ownOrgFlag
 }
 
@@ -98,10 +99,10 @@ func (c *pledgeAddCmd) Run(e *env) error {
 }
 
 type pledgeChangeCmd struct {
-	Pledge string           `arg:"" help:"The ID of the pledge. You can enter just the first 6 characters."`
-	Text   string           `help:"The new wording."`
-	Due    marketplace.Date `placeholder:"DATE" help:"The new due date."`
-	Owner  string           `placeholder:"PERSON" help:"The new owner, by name or ID."`
+	Pledge string    `arg:"" help:"The ID of the pledge. You can enter just the first 6 characters."`
+	Text   string    `help:"The new wording."`
+	Due    core.Date `placeholder:"DATE" help:"The new due date."`
+	Owner  string    `placeholder:"PERSON" help:"The new owner, by name or ID."`
 }
 
 // Run changes the pledge.
@@ -118,17 +119,17 @@ type pledgeStateCmd struct {
 
 // Run gives the pledge the state that the command names.
 func (c *pledgeStateCmd) Run(e *env, parsed *kong.Context) error {
-	states := map[string]marketplace.PledgeState{
-		"done": marketplace.PledgeDone, "drop": marketplace.PledgeDropped, "reopen": marketplace.PledgeOpen,
+	states := map[string]core.PledgeState{
+		"done": core.PledgeDone, "drop": core.PledgeDropped, "reopen": core.PledgeOpen,
 	}
 	return e.changePledge(c.Pledge, "", assess.ChangePledge{State: states[parsed.Selected().Name]})
 }
 
 func (e *env) changePledge(typed, owner string, change assess.ChangePledge) error {
 	return e.withProgress("", func(s *sqlite.Store, p *assess.Progress, _ string) (err error) {
-		change.Pledge, err = pick("a pledge", typed, func(offset int) ([]marketplace.ID, error) {
+		change.Pledge, err = pick("a pledge", typed, func(offset int) ([]core.ID, error) {
 			page := p.Pledges[offset:min(offset+pageRows, len(p.Pledges))]
-			return ids(page, nil, func(x marketplace.Pledge) marketplace.ID { return x.ID })
+			return ids(page, nil, func(x query.Pledge) core.ID { return x.ID })
 		})
 		if err != nil {
 			return err
@@ -143,14 +144,14 @@ func (e *env) changePledge(typed, owner string, change assess.ChangePledge) erro
 	})
 }
 
-func (e *env) showPledge(s *sqlite.Store, id marketplace.ID) error {
+func (e *env) showPledge(s *sqlite.Store, id core.ID) error {
 	p, err := assess.Read(e.ctx, s, e.time())
 	if err != nil {
 		return err
 	}
-	out, show := pledgesOut(p, slices.DeleteFunc(p.Pledges, func(x marketplace.Pledge) bool { return x.ID != id }))
+	out, show := pledgesOut(p, slices.DeleteFunc(p.Pledges, func(x query.Pledge) bool { return x.ID != id }))
 	if len(out) == 0 {
-		return marketplace.Errorf(marketplace.NotFound, "Settle cannot find this pledge in the action plan. "+
+		return core.Errorf(core.NotFound, "Settle cannot find this pledge in the action plan. "+
 			"Run settlectl status to check for problems on this computer.")
 	}
 	return e.answer(out[0], show)

@@ -6,8 +6,9 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/period"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -18,7 +19,7 @@ type ownOrgFlag struct {
 
 // withProgress reads the progress of all organisations, and the code of the chosen one.
 func (e *env) withProgress(chosen organisation, f func(s *sqlite.Store, p *assess.Progress, org string) error) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		p, err := assess.Read(e.ctx, s, e.time())
 		if err != nil {
 			return err
@@ -60,10 +61,10 @@ type coverCmd struct {
 
 // coverOut is the comparison in JSON. A figure that is not shown is null.
 type coverOut struct {
-	From  marketplace.Date `json:"from"`
-	To    marketplace.Date `json:"to"`
-	Orgs  []orgCoverOut    `json:"organisations"`
-	Loans []assess.Loan    `json:"could_lend"`
+	From  core.Date     `json:"from"`
+	To    core.Date     `json:"to"`
+	Orgs  []orgCoverOut `json:"organisations"`
+	Loans []assess.Loan `json:"could_lend"`
 }
 
 type orgCoverOut struct {
@@ -123,9 +124,9 @@ func orgCoverOf(cover *assess.Cover, org, name string) orgCoverOut {
 }
 
 type boardCmd struct {
-	Year   financialYear    `xor:"months,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year, up to the end of last month."`
-	Months int              `xor:"months" help:"The number of months to cover. Default: the latest whole quarters that have 8 guests between them, with rounded figures. With --to, the shortest period that shows figures."`
-	To     marketplace.Date `year:"nearest" xor:"to" placeholder:"DATE" help:"Include only complete months before this date."`
+	Year   financialYear `xor:"months,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year, up to the end of last month."`
+	Months int           `xor:"months" help:"The number of months to cover. Default: the latest whole quarters that have 8 guests between them, with rounded figures. With --to, the shortest period that shows figures."`
+	To     core.Date     `year:"nearest" xor:"to" placeholder:"DATE" help:"Include only complete months before this date."`
 
 	SinceStart  bool `xor:"months" help:"Cover every complete month since the first stay."`
 	LastQuarter bool `xor:"months,to" help:"Cover the last quarter that has ended, such as July to September."`

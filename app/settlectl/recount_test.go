@@ -7,7 +7,8 @@ import (
 	"math"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // This file counts nights and money one night at a time, from the dates and rents of each booking. It uses nothing of
@@ -15,36 +16,36 @@ import (
 
 // night is one night of one booking.
 type night struct {
-	on           marketplace.Date
-	of           *marketplace.BookingDetail
+	on           core.Date
+	of           *bookings.BookingDetail
 	slept        bool // else planned
 	rent, saving int
 }
 
 // rate is a weekly rent from a night on.
 type rate struct {
-	from marketplace.Date
-	week marketplace.Pence
+	from core.Date
+	week core.Pence
 }
 
 // averageOf is the area's average with what the room's rent includes.
-func averageOf(policy marketplace.Cap, room marketplace.RoomFacts) marketplace.Pence {
+func averageOf(policy core.Cap, room core.RoomFacts) core.Pence {
 	average := policy.Areas[room.Area].Average
-	if room.Included&marketplace.IncludesBills != 0 {
+	if room.Included&core.IncludesBills != 0 {
 		average += policy.Services.Bills
 	}
 	switch {
-	case room.Included&marketplace.IncludesMeals != 0:
+	case room.Included&core.IncludesMeals != 0:
 		average += policy.Services.Meals
-	case room.Included&marketplace.IncludesBreakfast != 0:
+	case room.Included&core.IncludesBreakfast != 0:
 		average += policy.Services.Breakfast
 	}
 	return average
 }
 
-func nightsOf(b *marketplace.BookingDetail, agreed rate, average marketplace.Pence, today marketplace.Date) []night {
-	holds := b.State == marketplace.StateAccepted || b.State == marketplace.StateConfirmed || b.State == marketplace.StateArrived
-	nth := func(week marketplace.Pence, n int) int { // what the n-th night at a rent adds
+func nightsOf(b *bookings.BookingDetail, agreed rate, average core.Pence, today core.Date) []night {
+	holds := b.State == core.StateAccepted || b.State == core.StateConfirmed || b.State == core.StateArrived
+	nth := func(week core.Pence, n int) int { // what the n-th night at a rent adds
 		return int(math.Round(float64(week)*float64(n)/7) - math.Round(float64(week)*float64(n-1)/7))
 	}
 	var nights []night

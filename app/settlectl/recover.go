@@ -1,7 +1,8 @@
 package main
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -19,9 +20,9 @@ func (c *recoverCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		var stolen marketplace.DeviceID
-		var since marketplace.Instant
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		var stolen core.DeviceID
+		var since core.Instant
 		if c.Stolen != "" {
 			if stolen, err = e.device(s, c.Stolen); err != nil {
 				return err

@@ -5,7 +5,8 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -23,7 +24,7 @@ type employerAddCmd struct {
 
 // Run adds the employer.
 func (c *employerAddCmd) Run(e *env) error {
-	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+	return e.withReference(func(s *sqlite.Store, _ command.Me, ref *assets.Reference) error {
 		add, err := region.NewEmployer(ref, region.Employer{Name: c.Name, Code: c.Code, Type: region.TypeNamed(c.Type), Postcode: c.Postcode})
 		if err != nil {
 			return err
@@ -53,7 +54,7 @@ type workplacesCmd struct {
 
 // Run lists workplaces.
 func (c *workplacesCmd) Run(e *env) error {
-	return e.withReference(func(_ *sqlite.Store, me marketplace.Me, ref *assets.Reference) error {
+	return e.withReference(func(_ *sqlite.Store, me command.Me, ref *assets.Reference) error {
 		out := []workplaceOut{}
 		var cells [][]string
 		for _, site := range region.FindWorkplaces(ref, me.Org, strings.Join(c.Words, " ")) {
@@ -77,7 +78,7 @@ type workplaceAddCmd struct {
 
 // Run adds the workplace.
 func (c *workplaceAddCmd) Run(e *env) error {
-	return e.withReference(func(s *sqlite.Store, me marketplace.Me, ref *assets.Reference) error {
+	return e.withReference(func(s *sqlite.Store, me command.Me, ref *assets.Reference) error {
 		return e.saveWorkplace(s, ref, assets.Site{Name: c.Name, Operator: cmp.Or(string(c.Org), me.Org), Postcode: c.Postcode})
 	})
 }
@@ -91,10 +92,10 @@ type workplaceChangeCmd struct {
 
 // Run corrects the workplace.
 func (c *workplaceChangeCmd) Run(e *env) error {
-	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+	return e.withReference(func(s *sqlite.Store, _ command.Me, ref *assets.Reference) error {
 		site, ok := ref.Site(c.Code)
 		if !ok {
-			return marketplace.Errorf(marketplace.NotFound, "There is no workplace with the code %q. Find the code with settlectl workplaces.", clip(c.Code))
+			return core.Errorf(core.NotFound, "There is no workplace with the code %q. Find the code with settlectl workplaces.", clip(c.Code))
 		}
 		site.Name, site.Postcode, site.Operator = cmp.Or(c.Name, site.Name), cmp.Or(c.Postcode, site.Postcode), cmp.Or(string(c.Org), site.Operator)
 		return e.saveWorkplace(s, ref, site)

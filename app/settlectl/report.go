@@ -8,33 +8,36 @@ import (
 	"os"
 
 	"settle.example/settle/internal/filekind"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // reportFlags are the flags that the reports of nights and of help share.
 type reportFlags struct {
-	From     marketplace.Date     `year:"nearest" xor:"from" placeholder:"DATE" help:"The start date for the report."`
-	To       marketplace.Date     `year:"nearest" xor:"to" placeholder:"DATE" help:"The end date for the report. This date is not included."`
-	Year     financialYear        `xor:"from,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year."`
-	By       marketplace.NightsBy `placeholder:"WHAT" help:"How to group the figures: month, host_org, guest_org, area, staff_group or, for nights, supply (the type of room). Use commas to choose more than one."`
-	Follow   bool                 `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
-	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
-	Out      string               `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
-	Internal bool                 `help:"Show the low figures that are normally hidden to protect privacy. The report is for the scheme's managers, and no host should read it. Only coordinators can do this."`
+	From     core.Date       `year:"nearest" xor:"from" placeholder:"DATE" help:"The start date for the report."`
+	To       core.Date       `year:"nearest" xor:"to" placeholder:"DATE" help:"The end date for the report. This date is not included."`
+	Year     financialYear   `xor:"from,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year."`
+	By       nights.NightsBy `placeholder:"WHAT" help:"How to group the figures: month, host_org, guest_org, area, staff_group or, for nights, supply (the type of room). Use commas to choose more than one."`
+	Follow   bool            `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
+	Format   string          `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
+	Out      string          `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
+	Internal bool            `help:"Show the low figures that are normally hidden to protect privacy. The report is for the scheme's managers, and no host should read it. Only coordinators can do this."`
 
 	isCoordinator bool
 }
 
 // financialYear is typed as the year in which it starts.
-type financialYear struct{ days marketplace.Range }
+type financialYear struct{ days core.Range }
 
 // UnmarshalText reads "2026".
 func (y *financialYear) UnmarshalText(text []byte) error {
-	first, err := marketplace.ParseDate(string(text) + "-04-01")
+	first, err := core.ParseDate(string(text) + "-04-01")
 	if err != nil {
 		return errors.New("enter the year in which the financial year starts, like 2026")
 	}
@@ -42,8 +45,8 @@ func (y *financialYear) UnmarshalText(text []byte) error {
 	return nil
 }
 
-func (c *reportFlags) filter() marketplace.NightsFilter {
-	return marketplace.NightsFilter{From: c.From, To: c.To, By: c.By, Follow: c.Follow}
+func (c *reportFlags) filter() nights.NightsFilter {
+	return nights.NightsFilter{From: c.From, To: c.To, By: c.By, Follow: c.Follow}
 }
 
 // withHelp checks the flags and the user's rights, and counts the help, which both reports include.
@@ -53,13 +56,13 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 	}
 	c.From, c.To = cmp.Or(c.From, c.Year.days.From), cmp.Or(c.To, c.Year.days.To)
 	if c.From != 0 && c.To != 0 && c.To <= c.From {
-		return marketplace.Errorf(marketplace.Invalid, "The end date must be after the start date. You entered %s to %s. "+
+		return core.Errorf(core.Invalid, "The end date must be after the start date. You entered %s to %s. "+
 			"Enter a later date for --to.", c.From.Long(), c.To.Long())
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		c.isCoordinator = me.Roles.Has(marketplace.RoleCoordinator)
+	return e.with(func(s *sqlite.Store, me command.Me) error {
+		c.isCoordinator = me.Roles.Has(core.RoleCoordinator)
 		if c.Internal && !c.isCoordinator {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can see the low figures that are "+
+			return core.Errorf(core.NotAllowed, "Only a coordinator can see the low figures that are "+
 				"normally hidden to protect privacy. Run the command again without --internal.")
 		}
 		orgs, err := s.Organisations(e.ctx)
@@ -74,7 +77,7 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 		if err != nil {
 			return err
 		}
-		names := marketplace.OrgNames{Recorded: orgs}
+		names := members.OrgNames{Recorded: orgs}
 		return write(s, report.Help{Counts: counts, Scope: report.Ledger{
 			By: c.By, From: c.From, To: c.To, System: me.System, Made: e.time(), Internal: c.Internal, Rehearsal: me.Rehearsal,
 			Org: names.Name, Group: ref.StaffGroupLabel, SeveralTrusts: !me.OneTrust,

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"io"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -21,7 +21,7 @@ func (*helpReportCmd) Help() string {
 
 // Run reports it.
 func (c *helpReportCmd) Run(e *env) error {
-	if c.By&marketplace.BySupply != 0 {
+	if c.By&nights.BySupply != 0 {
 		return usageError{errors.New("only nights can be grouped by supply. Choose another value for --by")}
 	}
 	return c.withHelp(e, func(_ *sqlite.Store, h report.Help) error {
@@ -76,7 +76,7 @@ func helpGivenOf(h report.Help) helpGivenOut {
 	out := helpGivenOut{[]helpRowOut{}, helpFigures(total), number(h.PublishedWaiting()), suppressed, h.Scope.Internal}
 	for i, r := range h.Rows {
 		o := helpRowOut{"", r.HostOrg, r.GuestOrg, r.Area, r.Group, helpFigures(rows[i])}
-		if h.Scope.By&marketplace.ByMonth != 0 {
+		if h.Scope.By&nights.ByMonth != 0 {
 			o.Month = r.Month.Time().Format("2006-01")
 		}
 		out.Rows = append(out.Rows, o)

@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -16,10 +19,10 @@ type retentionCmd struct {
 
 // Run shows or sets it.
 func (c *retentionCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		org := cmp.Or(string(c.Org), me.Org)
 		if c.Days != nil {
-			if _, err := e.do(s, marketplace.SetRetention{Org: org, Days: *c.Days}); err != nil {
+			if _, err := e.do(s, amend.SetRetention{Org: org, Days: *c.Days}); err != nil {
 				return err
 			}
 		}
@@ -27,9 +30,9 @@ func (c *retentionCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(rows, func(r marketplace.OrgRow) bool { return r.Code == org })
+		i := slices.IndexFunc(rows, func(r members.OrgRow) bool { return r.Code == org })
 		if i < 0 {
-			return marketplace.Errorf(marketplace.NotFound, "%s is not an organisation in this system. "+
+			return core.Errorf(core.NotFound, "%s is not an organisation in this system. "+
 				"To see the list, run settlectl organisations.", line(org))
 		}
 		return e.answer(struct {

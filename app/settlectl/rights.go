@@ -5,8 +5,11 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -28,15 +31,15 @@ type heldOut struct {
 }
 
 type heldIncidentOut struct {
-	Incident marketplace.ID `json:"incident"`
-	Kind     safety.Kind    `json:"kind"`
-	State    string         `json:"state"`
-	Title    string         `json:"title"`
+	Incident core.ID     `json:"incident"`
+	Kind     safety.Kind `json:"kind"`
+	State    string      `json:"state"`
+	Title    string      `json:"title"`
 }
 
 // Run writes the file.
 func (c *heldCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		record, err := c.read(e, s)
 		if err != nil {
 			return err
@@ -93,15 +96,15 @@ type eraseCmd struct {
 }
 
 type erasedOut struct {
-	Arrival marketplace.ID `json:"arrival"`
-	Records []string       `json:"records"` // with the duplicates that were joined
-	Waiting int            `json:"waiting"` // items that other computers have yet to erase
-	Closed  bool           `json:"closed"`
+	Arrival core.ID  `json:"arrival"`
+	Records []string `json:"records"` // with the duplicates that were joined
+	Waiting int      `json:"waiting"` // items that other computers have yet to erase
+	Closed  bool     `json:"closed"`
 }
 
 // Run erases them, and says what is left to do.
 func (c *eraseCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, isMember, err := e.dataSubject(s, c.Person)
 		if err != nil {
 			return err
@@ -109,11 +112,11 @@ func (c *eraseCmd) Run(e *env) error {
 		if isMember {
 			return e.eraseMember(s, id)
 		}
-		if _, err := e.do(s, marketplace.EraseSubject{Subject: id}); err != nil {
+		if _, err := e.do(s, amend.EraseSubject{Subject: id}); err != nil {
 			return err
 		}
 		out, err := e.leftAfterErasing(s, id)
-		if marketplace.CodeOf(err) == marketplace.NotFound { // it was a room, home or offer
+		if core.CodeOf(err) == core.NotFound { // it was a room, home or offer
 			return e.answer(map[string][]string{"records": {id.String()}}, func(p *paper) {
 				p.f("The details in this record that you are allowed to erase have been erased. Its dates and any rents are kept.\n" +
 					"Backups and other saved files still contain the details.\n")
@@ -139,9 +142,9 @@ func (c *eraseCmd) Run(e *env) error {
 	})
 }
 
-func (e *env) leftAfterErasing(s *sqlite.Store, id marketplace.ID) (out erasedOut, err error) {
-	err = s.WithView(e.ctx, func(v marketplace.View) error {
-		records, err := marketplace.RecordsOf(v, id)
+func (e *env) leftAfterErasing(s *sqlite.Store, id core.ID) (out erasedOut, err error) {
+	err = s.WithView(e.ctx, func(v command.View) error {
+		records, err := guests.RecordsOf(v, id)
 		if err != nil {
 			return err
 		}
@@ -152,9 +155,9 @@ func (e *env) leftAfterErasing(s *sqlite.Store, id marketplace.ID) (out erasedOu
 		if out.Waiting, err = diary.AwaitingErasure(v, id); err != nil {
 			return err
 		}
-		left, err := marketplace.EntriesAbout(v, records)
+		left, err := amend.EntriesAbout(v, records)
 		for _, entry := range left {
-			if _, isAnswers := entry.Fact.(*marketplace.LeadsNoted); isAnswers {
+			if _, isAnswers := entry.Fact.(*core.LeadsNoted); isAnswers {
 				if fields, err := v.Opened(entry.Ref); err != nil {
 					return err
 				} else if len(fields) == 0 { // the user may be the host, who must not learn that there are any

@@ -6,14 +6,18 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
 )
 
 // dataSubject finds an arrival, colleague or member by ID, or by a full name that only one of them has.
-func (e *env) dataSubject(s *sqlite.Store, typed string) (id marketplace.ID, isMember bool, _ error) {
+func (e *env) dataSubject(s *sqlite.Store, typed string) (id core.ID, isMember bool, _ error) {
 	members, err := s.Members(e.ctx)
 	if err != nil {
 		return id, false, err
@@ -21,25 +25,25 @@ func (e *env) dataSubject(s *sqlite.Store, typed string) (id marketplace.ID, isM
 	if strings.Trim(strings.ToLower(strings.TrimSpace(typed)), "0123456789abcdef") != "" {
 		id, err = e.onlyPersonCalled(s, members, typed)
 	} else {
-		id, err = pickAny(s, "a person", typed, e.person, func(s *sqlite.Store, typed string) (marketplace.ID, error) {
+		id, err = pickAny(s, "a person", typed, e.person, func(s *sqlite.Store, typed string) (core.ID, error) {
 			id, err := e.arrivalOrColleague(s, typed)
-			if marketplace.CodeOf(err) == marketplace.NotAllowed { // a host or volunteer can still ask for their own data
-				err = marketplace.ErrNotFound
+			if core.CodeOf(err) == core.NotAllowed { // a host or volunteer can still ask for their own data
+				err = core.ErrNotFound
 			}
 			return id, err
 		})
 	}
-	return id, slices.ContainsFunc(members, func(m marketplace.MemberRow) bool { return m.Person.ID == id }), err
+	return id, slices.ContainsFunc(members, func(m query.MemberRow) bool { return m.Person.ID == id }), err
 }
 
-func (e *env) onlyPersonCalled(s *sqlite.Store, members []marketplace.MemberRow, typed string) (marketplace.ID, error) {
-	arrivals, err := s.Arrivals(e.ctx, marketplace.ArrivalFilter{Closed: true, Text: typed})
-	if err != nil && marketplace.CodeOf(err) != marketplace.NotAllowed {
-		return marketplace.ID{}, err
+func (e *env) onlyPersonCalled(s *sqlite.Store, members []query.MemberRow, typed string) (core.ID, error) {
+	arrivals, err := s.Arrivals(e.ctx, guests.ArrivalFilter{Closed: true, Text: typed})
+	if err != nil && core.CodeOf(err) != core.NotAllowed {
+		return core.ID{}, err
 	}
-	var found []marketplace.ID
+	var found []core.ID
 	var choices []string
-	consider := func(id marketplace.ID, name, what string) {
+	consider := func(id core.ID, name, what string) {
 		if name != "" && written.Fold(name) == written.Fold(typed) {
 			found, choices = append(found, id), append(choices, short(id)+" ("+what+")")
 		}
@@ -47,9 +51,9 @@ func (e *env) onlyPersonCalled(s *sqlite.Store, members []marketplace.MemberRow,
 	for i := range members {
 		consider(members[i].Person.ID, members[i].Name, "member at "+members[i].Person.Org)
 	}
-	if err := s.WithView(e.ctx, func(v marketplace.View) error {
+	if err := s.WithView(e.ctx, func(v command.View) error {
 		for i := range arrivals {
-			records, err := marketplace.RecordsOf(v, arrivals[i].Arrival)
+			records, err := guests.RecordsOf(v, arrivals[i].Arrival)
 			if err != nil {
 				return err
 			}
@@ -59,42 +63,42 @@ func (e *env) onlyPersonCalled(s *sqlite.Store, members []marketplace.MemberRow,
 		}
 		return nil
 	}); err != nil {
-		return marketplace.ID{}, err
+		return core.ID{}, err
 	}
 	switch len(found) {
 	case 0:
-		return marketplace.ID{}, marketplace.Errorf(marketplace.Invalid, "Settle cannot find anyone called %q. "+
+		return core.ID{}, core.Errorf(core.Invalid, "Settle cannot find anyone called %q. "+
 			"Enter a full name, or an ID from settlectl members or settlectl arrivals.", line(clip(typed)))
 	case 1:
 		return found[0], nil
 	}
-	return marketplace.ID{}, marketplace.Errorf(marketplace.Invalid, "%d people are called %q. Enter one of these IDs: %s.",
+	return core.ID{}, core.Errorf(core.Invalid, "%d people are called %q. Enter one of these IDs: %s.",
 		len(found), line(clip(typed)), strings.Join(choices, ", "))
 }
 
 type erasedMemberOut struct {
-	Member   marketplace.ID `json:"member"`
-	Waiting  int            `json:"waiting"` // items that are still here
-	Rooms    int            `json:"rooms"`
-	Offers   int            `json:"offers"`
-	NameKept bool           `json:"name_kept"` // they set up the system
-	Stopped  bool           `json:"stopped"`   // as far as the user may know
+	Member   core.ID `json:"member"`
+	Waiting  int     `json:"waiting"` // items that are still here
+	Rooms    int     `json:"rooms"`
+	Offers   int     `json:"offers"`
+	NameKept bool    `json:"name_kept"` // they set up the system
+	Stopped  bool    `json:"stopped"`   // as far as the user may know
 }
 
 // eraseMember erases a member's details, and says what is left.
-func (e *env) eraseMember(s *sqlite.Store, id marketplace.ID) error {
-	if _, err := e.do(s, marketplace.ErasePerson{Person: id}); err != nil {
+func (e *env) eraseMember(s *sqlite.Store, id core.ID) error {
+	if _, err := e.do(s, amend.ErasePerson{Person: id}); err != nil {
 		return err
 	}
 	out, computers := erasedMemberOut{Member: id}, 0
-	err := s.WithView(e.ctx, func(v marketplace.View) error {
-		m, err := marketplace.RecordsOfMember(v, id)
+	err := s.WithView(e.ctx, func(v command.View) error {
+		m, err := amend.RecordsOfMember(v, id)
 		if err != nil {
 			return err
 		}
 		sys := v.System()
 		out.Rooms, out.Offers, out.NameKept = len(m.Rooms), len(m.Offers), m.Person.Name == sys.Founded
-		out.Waiting = len(slices.DeleteFunc(m.Entries, func(x *marketplace.Entry) bool { return x.Ref == sys.Founded }))
+		out.Waiting = len(slices.DeleteFunc(m.Entries, func(x *core.Entry) bool { return x.Ref == sys.Founded }))
 		for _, d := range sys.Devices {
 			if d.Person == id && !d.Revoked {
 				computers++

@@ -12,7 +12,11 @@ import (
 	"settle.example/settle/internal/fit"
 	units "settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/visibility"
@@ -36,31 +40,31 @@ type roomsCmd struct {
 
 // roomOut is a room in a list.
 type roomOut struct {
-	Room     string            `json:"room"`
-	Title    string            `json:"title"`
-	Outcode  string            `json:"outcode"`
-	Area     string            `json:"area"`
-	Week     marketplace.Pence `json:"rent_week_pence"`
-	CapWeek  marketplace.Pence `json:"cap_week_pence"`
-	State    string            `json:"state"`
-	Pending  bool              `json:"pending"`
-	Reprice  bool              `json:"reprice"`
-	Uncapped bool              `json:"not_capped,omitempty"`
-	Supply   string            `json:"supply"`
-	HostOrg  string            `json:"host_org"`
-	Host     string            `json:"host,omitempty"`
-	Open     int               `json:"open_bookings"`
-	NextFrom string            `json:"next_from,omitempty"`
-	Ref      string            `json:"ref,omitempty"`
-	Hidden   bool              `json:"calendar_hidden,omitempty"`
+	Room     string     `json:"room"`
+	Title    string     `json:"title"`
+	Outcode  string     `json:"outcode"`
+	Area     string     `json:"area"`
+	Week     core.Pence `json:"rent_week_pence"`
+	CapWeek  core.Pence `json:"cap_week_pence"`
+	State    string     `json:"state"`
+	Pending  bool       `json:"pending"`
+	Reprice  bool       `json:"reprice"`
+	Uncapped bool       `json:"not_capped,omitempty"`
+	Supply   string     `json:"supply"`
+	HostOrg  string     `json:"host_org"`
+	Host     string     `json:"host,omitempty"`
+	Open     int        `json:"open_bookings"`
+	NextFrom string     `json:"next_from,omitempty"`
+	Ref      string     `json:"ref,omitempty"`
+	Hidden   bool       `json:"calendar_hidden,omitempty"`
 	clearanceOut
 }
 
 // Run lists them.
 func (c *roomsCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		f := marketplace.RoomFilter{Mine: c.Mine, HostOrg: string(c.Org), Pending: c.Pending, Reprice: c.Reprice, Text: c.Text}
-		rows, err := pages(c.Limit, c.Offset, func(limit, offset int) ([]marketplace.RoomRow, error) {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		f := rooms.RoomFilter{Mine: c.Mine, HostOrg: string(c.Org), Pending: c.Pending, Reprice: c.Reprice, Text: c.Text}
+		rows, err := pages(c.Limit, c.Offset, func(limit, offset int) ([]rooms.RoomRow, error) {
 			f.Limit, f.Offset = limit, offset
 			return s.Rooms(e.ctx, f)
 		})
@@ -82,7 +86,7 @@ func (c *roomsCmd) Run(e *env) error {
 				if r.CalendarHidden {
 					next = "Not shown"
 				}
-				name := marketplace.RoomName(r.Title, r.HostName)
+				name := rooms.RoomName(r.Title, r.HostName)
 				rent := r.Week.String() + known(r.NotCapped, " (not capped)")
 				if r.Week == 0 {
 					rent = "Not set"
@@ -102,48 +106,48 @@ type roomCmd struct {
 // roomDetailOut is a room's page.
 type roomDetailOut struct {
 	warningsOut
-	Room        string            `json:"room"`
-	Title       string            `json:"title"`
-	Description string            `json:"description,omitempty"`
-	Rules       string            `json:"house_rules,omitempty"`
-	State       string            `json:"state"`
-	Outcode     string            `json:"outcode"`
-	Area        string            `json:"area"`
-	Week        marketplace.Pence `json:"rent_week_pence"`
-	CapWeek     marketplace.Pence `json:"cap_week_pence"`
-	AvgWeek     marketplace.Pence `json:"average_week_pence"`
-	Includes    []string          `json:"rent_includes"`
-	Premises    string            `json:"premises"`
-	Consents    bool              `json:"consents"`
-	CapSource   string            `json:"cap_source,omitempty"`
-	Reprice     bool              `json:"reprice"`
-	Uncapped    bool              `json:"not_capped,omitempty"`
-	Pending     bool              `json:"pending"`
-	Missing     []string          `json:"to_complete"`
-	Supply      string            `json:"supply"`
-	Bed         string            `json:"bed"`
-	Bathroom    string            `json:"bathroom"`
-	Shared      string            `json:"shared_space"`
-	Features    []string          `json:"features"`
-	Guests      int               `json:"guests"`
-	MinNights   int               `json:"min_nights,omitempty"`
-	MaxNights   int               `json:"max_nights,omitempty"`
-	NoticeDays  int               `json:"notice_days,omitempty"`
-	GapDays     int               `json:"gap_days,omitempty"`
-	HostOrg     string            `json:"host_org"`
-	Host        string            `json:"host,omitempty"`
-	Address     string            `json:"address,omitempty"`
-	Phone       string            `json:"phone,omitempty"`
-	DoorNotes   string            `json:"door_notes,omitempty"`
-	Photos      int               `json:"photos"`
-	Confirmed   string            `json:"confirmed_on,omitempty"`
-	Keeper      string            `json:"keeper"`
-	KeptHere    bool              `json:"kept_here"`
-	Instant     instantOut        `json:"instant"`
-	Busy        []busyOut         `json:"busy"`
-	Hidden      bool              `json:"calendar_hidden,omitempty"`
-	GuestsSaid  []feedbackOut     `json:"guests_said"`
-	Journeys    []commuteOut      `json:"journeys,omitempty"`
+	Room        string        `json:"room"`
+	Title       string        `json:"title"`
+	Description string        `json:"description,omitempty"`
+	Rules       string        `json:"house_rules,omitempty"`
+	State       string        `json:"state"`
+	Outcode     string        `json:"outcode"`
+	Area        string        `json:"area"`
+	Week        core.Pence    `json:"rent_week_pence"`
+	CapWeek     core.Pence    `json:"cap_week_pence"`
+	AvgWeek     core.Pence    `json:"average_week_pence"`
+	Includes    []string      `json:"rent_includes"`
+	Premises    string        `json:"premises"`
+	Consents    bool          `json:"consents"`
+	CapSource   string        `json:"cap_source,omitempty"`
+	Reprice     bool          `json:"reprice"`
+	Uncapped    bool          `json:"not_capped,omitempty"`
+	Pending     bool          `json:"pending"`
+	Missing     []string      `json:"to_complete"`
+	Supply      string        `json:"supply"`
+	Bed         string        `json:"bed"`
+	Bathroom    string        `json:"bathroom"`
+	Shared      string        `json:"shared_space"`
+	Features    []string      `json:"features"`
+	Guests      int           `json:"guests"`
+	MinNights   int           `json:"min_nights,omitempty"`
+	MaxNights   int           `json:"max_nights,omitempty"`
+	NoticeDays  int           `json:"notice_days,omitempty"`
+	GapDays     int           `json:"gap_days,omitempty"`
+	HostOrg     string        `json:"host_org"`
+	Host        string        `json:"host,omitempty"`
+	Address     string        `json:"address,omitempty"`
+	Phone       string        `json:"phone,omitempty"`
+	DoorNotes   string        `json:"door_notes,omitempty"`
+	Photos      int           `json:"photos"`
+	Confirmed   string        `json:"confirmed_on,omitempty"`
+	Keeper      string        `json:"keeper"`
+	KeptHere    bool          `json:"kept_here"`
+	Instant     instantOut    `json:"instant"`
+	Busy        []busyOut     `json:"busy"`
+	Hidden      bool          `json:"calendar_hidden,omitempty"`
+	GuestsSaid  []feedbackOut `json:"guests_said"`
+	Journeys    []commuteOut  `json:"journeys,omitempty"`
 	livingOut
 	clearanceOut
 
@@ -161,7 +165,7 @@ type busyOut struct {
 
 // Run shows it.
 func (c *roomCmd) Run(e *env) error {
-	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id core.ID) error {
 		d, err := s.RoomDetail(e.ctx, id)
 		if err != nil {
 			return err
@@ -207,21 +211,21 @@ func (c *roomCmd) Run(e *env) error {
 				p.f("\nWhat guests have said\n")
 				showFeedback(p, said)
 			}
-			for _, n := range d.LawNotes(marketplace.DateOf(e.time())) {
+			for _, n := range d.LawNotes(core.DateOf(e.time())) {
 				p.f("\n%s\n  %s\n", n.Title, n.Text)
 			}
 		})
 	})
 }
 
-func showRoom(p *paper, d *marketplace.RoomDetail) {
+func showRoom(p *paper, d *rooms.RoomDetail) {
 	f := &d.Facts
 	lines(p,
-		"Room", d.ID.String(), "Title", marketplace.RoomName(d.Title, d.HostName),
+		"Room", d.ID.String(), "Title", rooms.RoomName(d.Title, d.HostName),
 		"Status", d.StateNow.Label(), "Warning", d.Clearance.Warning(),
 		"Location", f.Outcode+", "+f.Area,
 		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average rent %s)", capText(d.CapWeek.Week(), d.NotCapped), d.AvgWeek),
-		"Source of average", d.CapArea.Origin(), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
+		"Source of average", rooms.Origin(d.CapArea), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
 		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of home", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
 		"Household", known(f.Household.Adults > 0, plural.Of(f.Household.Adults, "adult")+" and "+plural.Count(f.Household.Children, "child", "children")),
 		"Who lives there", d.Household.Residents, "Pets", d.Household.Pets, "When it is free", d.Household.Availability,
@@ -229,7 +233,7 @@ func showRoom(p *paper, d *marketplace.RoomDetail) {
 		"Over the cap", yes(d.Reprice), "Requests", d.Instant.Label(), "House rules", d.Rules, "Waiting", d.Waiting, "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Description", d.Description,
 	)
 	if d.CalendarHidden {
-		p.f("\n%s\n", marketplace.Sentence(visibility.Stays.Refusal()))
+		p.f("\n%s\n", core.Sentence(visibility.Stays.Refusal()))
 	}
 	var cells [][]string
 	for _, b := range d.Busy {
@@ -252,42 +256,42 @@ type searchCmd struct {
 
 // searchRoomsCmd finds rooms that are free.
 type searchRoomsCmd struct {
-	Arrive  marketplace.Date     `required:"" placeholder:"DATE" help:"The first night, such as 7 December 2026, 7/12/2026 or 2026-12-07."`
-	Leave   marketplace.Date     `required:"" placeholder:"DATE" help:"The leaving date."`
-	Near    string               `placeholder:"PLACE" help:"Search near a workplace (by name or code), postcode, airport or town."`
-	Within  float64              `placeholder:"KM" help:"The maximum distance in kilometres from the place you enter with --near."`
-	MaxRent marketplace.Pence    `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
-	With    marketplace.Features `placeholder:"FEATURES" help:"Features that the room must have, such as wifi,desk,lock."`
-	Org     organisation         `placeholder:"TRUST" help:"Only show this organisation's rooms."`
-	Guests  int                  `help:"The number of people who will share the room."`
-	For     string               `placeholder:"ARRIVAL" help:"Search on behalf of this person. This hides rooms that are too small for their family, and shows anything you need to check."`
-	Limit   int                  `default:"50" help:"The maximum number of rooms to show, up to 500."`
+	Arrive  core.Date     `required:"" placeholder:"DATE" help:"The first night, such as 7 December 2026, 7/12/2026 or 2026-12-07."`
+	Leave   core.Date     `required:"" placeholder:"DATE" help:"The leaving date."`
+	Near    string        `placeholder:"PLACE" help:"Search near a workplace (by name or code), postcode, airport or town."`
+	Within  float64       `placeholder:"KM" help:"The maximum distance in kilometres from the place you enter with --near."`
+	MaxRent core.Pence    `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
+	With    core.Features `placeholder:"FEATURES" help:"Features that the room must have, such as wifi,desk,lock."`
+	Org     organisation  `placeholder:"TRUST" help:"Only show this organisation's rooms."`
+	Guests  int           `help:"The number of people who will share the room."`
+	For     string        `placeholder:"ARRIVAL" help:"Search on behalf of this person. This hides rooms that are too small for their family, and shows anything you need to check."`
+	Limit   int           `default:"50" help:"The maximum number of rooms to show, up to 500."`
 }
 
 // hitOut is a room that a search found.
 type hitOut struct {
-	Room      string            `json:"room"`
-	Title     string            `json:"title"`
-	Outcode   string            `json:"outcode"`
-	Area      string            `json:"area"`
-	Week      marketplace.Pence `json:"rent_week_pence"`
-	CapWeek   marketplace.Pence `json:"cap_week_pence"`
-	AvgWeek   marketplace.Pence `json:"average_week_pence"`
-	Uncapped  bool              `json:"not_capped,omitempty"`
-	Distance  *float64          `json:"distance_km"`
-	Features  []string          `json:"features"`
-	Bathroom  string            `json:"bathroom"`
-	Bed       string            `json:"bed"`
-	Supply    string            `json:"supply"`
-	HostOrg   string            `json:"host_org"`
-	Host      string            `json:"host,omitempty"`
-	Pending   bool              `json:"pending"`
-	MinNights int               `json:"min_nights,omitempty"`
-	MaxNights int               `json:"max_nights,omitempty"`
-	Asked     int               `json:"asked_by_others"`
-	Sleeps    int               `json:"sleeps"`
-	Cautions  []string          `json:"cautions,omitempty"`
-	Journey   *commuteOut       `json:"journey,omitempty"`
+	Room      string      `json:"room"`
+	Title     string      `json:"title"`
+	Outcode   string      `json:"outcode"`
+	Area      string      `json:"area"`
+	Week      core.Pence  `json:"rent_week_pence"`
+	CapWeek   core.Pence  `json:"cap_week_pence"`
+	AvgWeek   core.Pence  `json:"average_week_pence"`
+	Uncapped  bool        `json:"not_capped,omitempty"`
+	Distance  *float64    `json:"distance_km"`
+	Features  []string    `json:"features"`
+	Bathroom  string      `json:"bathroom"`
+	Bed       string      `json:"bed"`
+	Supply    string      `json:"supply"`
+	HostOrg   string      `json:"host_org"`
+	Host      string      `json:"host,omitempty"`
+	Pending   bool        `json:"pending"`
+	MinNights int         `json:"min_nights,omitempty"`
+	MaxNights int         `json:"max_nights,omitempty"`
+	Asked     int         `json:"asked_by_others"`
+	Sleeps    int         `json:"sleeps"`
+	Cautions  []string    `json:"cautions,omitempty"`
+	Journey   *commuteOut `json:"journey,omitempty"`
 	livingOut
 	Hidden bool `json:"calendar_hidden,omitempty"`
 	clearanceOut
@@ -298,19 +302,19 @@ const usualHits, mostHits = 50, 500
 
 // Run finds them.
 func (c *searchRoomsCmd) Run(e *env) error {
-	search := marketplace.RoomSearch{
-		Dates: marketplace.Range{From: c.Arrive, To: c.Leave}, WithinKM: c.Within, MaxWeek: c.MaxRent, Features: c.With, HostOrg: string(c.Org),
+	search := core.RoomSearch{
+		Dates: core.Range{From: c.Arrive, To: c.Leave}, WithinKM: c.Within, MaxWeek: c.MaxRent, Features: c.With, HostOrg: string(c.Org),
 		Guests: c.Guests, Limit: c.Limit,
 	}
 	if !search.Dates.Valid() {
-		return marketplace.Errorf(marketplace.Invalid, "You cannot search for a stay from %s. "+
+		return core.Errorf(core.Invalid, "You cannot search for a stay from %s. "+
 			"Enter a leaving date that is between 1 and 1,200 days after the arrival date.", search.Dates)
 	}
 	if c.Within < 0 {
-		return marketplace.Errorf(marketplace.Invalid, "The distance for --within must be 0 kilometres or more.")
+		return core.Errorf(core.Invalid, "The distance for --within must be 0 kilometres or more.")
 	}
 	if c.Within > 0 && c.Near == "" {
-		return marketplace.Errorf(marketplace.Invalid, "Use --near to choose the place to measure the distance from.")
+		return core.Errorf(core.Invalid, "Use --near to choose the place to measure the distance from.")
 	}
 	if c.Near != "" {
 		place, err := e.placeNamed(c.Near)
@@ -322,13 +326,13 @@ func (c *searchRoomsCmd) Run(e *env) error {
 			e.say("Searching near %s (%s)", place.Name, place.Code)
 		}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		guest, err := c.guest(e, s)
 		if err != nil {
 			return err
 		}
 		if guest != nil {
-			search.Guests, search.For = cmp.Or(c.Guests, guest.Needs.Heads(1)), []marketplace.ID{guest.Arrival}
+			search.Guests, search.For = cmp.Or(c.Guests, guest.Needs.Heads(1)), []core.ID{guest.Arrival}
 		}
 		hits, err := s.FindRooms(e.ctx, search)
 		if err != nil {
@@ -356,13 +360,13 @@ func (c *searchRoomsCmd) Run(e *env) error {
 				out[i].Distance = &km
 			}
 		}
-		var ways []marketplace.SearchWay
+		var ways []bookings.SearchWay
 		var lapsed string
 		if len(hits) == 0 && !e.json {
-			if ways, err = marketplace.WaysToRooms(e.ctx, search, s.FindRooms); err != nil {
+			if ways, err = bookings.WaysToRooms(e.ctx, search, s.FindRooms); err != nil {
 				return err
 			}
-			if lapsed, err = marketplace.HiddenRooms(e.ctx, s.Rooms); err != nil {
+			if lapsed, err = bookings.HiddenRooms(e.ctx, s.Rooms); err != nil {
 				return err
 			}
 		}
@@ -377,7 +381,7 @@ func (c *searchRoomsCmd) Run(e *env) error {
 }
 
 // guest returns the person that the search is for, or nil.
-func (c *searchRoomsCmd) guest(e *env, s *sqlite.Store) (*marketplace.ArrivalRow, error) {
+func (c *searchRoomsCmd) guest(e *env, s *sqlite.Store) (*guests.ArrivalRow, error) {
 	if c.For == "" {
 		return nil, nil
 	}
@@ -389,10 +393,10 @@ func (c *searchRoomsCmd) guest(e *env, s *sqlite.Store) (*marketplace.ArrivalRow
 	return &d.ArrivalRow, err
 }
 
-func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) []string {
-	p := marketplace.Placement{Room: &marketplace.Room{Facts: *h.Facts()}, Household: h.Household}
+func hitCautions(h *bookings.RoomHit, guest *guests.ArrivalRow) []string {
+	p := bookings.Placement{Room: &core.Room{Facts: *h.Facts()}, Household: h.Household}
 	if guest != nil {
-		p.Party = marketplace.PartyOf(guest)
+		p.Party = bookings.PartyOf(guest)
 	}
 	all := p.Cautions(h.Findings &^ fit.Journey)
 	if h.Warning != "" {
@@ -402,9 +406,9 @@ func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) []string
 		all = append(all, h.Trip.Warning())
 	}
 	if h.Findings.Has(fit.AskOther) {
-		all = append(all, p.Party.Needs.Question(h.Facts()))
+		all = append(all, guests.Question(p.Party.Needs, h.Facts()))
 	}
-	if guest == nil && h.Features.Has(marketplace.WomenOnly) {
+	if guest == nil && h.Features.Has(core.WomenOnly) {
 		all = append(all, "This home is for women only.")
 	} else if guest == nil && h.Features.ExcludesMen() {
 		all = append(all, "This host only takes women.")
@@ -412,7 +416,7 @@ func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) []string
 	return all
 }
 
-func showWaysToRooms(p *paper, ways []marketplace.SearchWay, hidden string) {
+func showWaysToRooms(p *paper, ways []bookings.SearchWay, hidden string) {
 	if len(ways) == 0 {
 		p.f("No rooms are available on these dates, even with fewer filters. %s\n", cmp.Or(hidden, "Try different dates."))
 		return
@@ -423,9 +427,9 @@ func showWaysToRooms(p *paper, ways []marketplace.SearchWay, hidden string) {
 	}
 }
 
-func showHits(p *paper, hits []marketplace.RoomHit, near bool, guest *marketplace.ArrivalRow) {
+func showHits(p *paper, hits []bookings.RoomHit, near bool, guest *guests.ArrivalRow) {
 	const inAnyRoom = fit.Traceable | fit.Reported
-	for _, caution := range new(marketplace.Placement).Cautions(hits[0].Findings & inAnyRoom) {
+	for _, caution := range new(bookings.Placement).Cautions(hits[0].Findings & inAnyRoom) {
 		p.f("%s\n\n", caution)
 	}
 	var cells [][]string

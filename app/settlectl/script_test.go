@@ -15,7 +15,7 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -227,7 +227,7 @@ func ahead(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(err)
 	now := func() time.Time { return time.Now().Add(72 * time.Hour) }
 	s, err := setup.Found(context.Background(), ts.MkAbs(args[0]), ref, setup.Founding{
-		System: "Trial", Person: "Ada Price", Org: "RA2", Roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar | marketplace.RoleHost,
+		System: "Trial", Person: "Ada Price", Org: "RA2", Roles: core.RoleCoordinator | core.RoleRegistrar | core.RoleHost,
 		Recovery: filepath.Join(ts.MkAbs("."), "ahead-recovery.txt"),
 	}, sqlite.Options{Now: now})
 	ts.Check(err)

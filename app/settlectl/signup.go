@@ -8,23 +8,26 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/signup"
 )
 
 // signupCmd is the start page's "Offer a room or help".
 type signupCmd struct {
-	Postcode string                  `help:"Your home postcode, or its first part. On its own, this shows what a room could earn."`
-	Name     string                  `help:"Your full name."`
-	Email    string                  `placeholder:"ADDRESS" help:"Your work email address."`
-	Phone    string                  `placeholder:"TEXT" help:"Your mobile number."`
-	Org      string                  `placeholder:"TRUST" help:"The name or ODS code of your trust."`
-	Kind     []marketplace.OfferKind `placeholder:"KIND" help:"The types of help that you offer, separated by commas: ${kinds}."`
-	Rent     marketplace.Pence       `placeholder:"AMOUNT" help:"Offer a room at this weekly rent, such as £115 (or 11500 in pence)."`
-	Address  string                  `help:"The address of the room."`
-	From     marketplace.Date        `placeholder:"DATE" help:"The first night that the room is available."`
-	Until    marketplace.Date        `placeholder:"DATE" help:"The date by which a guest must leave."`
-	Bills    bool                    `help:"Confirm that the rent includes bills."`
+	Postcode string           `help:"Your home postcode, or its first part. On its own, this shows what a room could earn."`
+	Name     string           `help:"Your full name."`
+	Email    string           `placeholder:"ADDRESS" help:"Your work email address."`
+	Phone    string           `placeholder:"TEXT" help:"Your mobile number."`
+	Org      string           `placeholder:"TRUST" help:"The name or ODS code of your trust."`
+	Kind     []core.OfferKind `placeholder:"KIND" help:"The types of help that you offer, separated by commas: ${kinds}."`
+	Rent     core.Pence       `placeholder:"AMOUNT" help:"Offer a room at this weekly rent, such as £115 (or 11500 in pence)."`
+	Address  string           `help:"The address of the room."`
+	From     core.Date        `placeholder:"DATE" help:"The first night that the room is available."`
+	Until    core.Date        `placeholder:"DATE" help:"The date by which a guest must leave."`
+	Bills    bool             `help:"Confirm that the rent includes bills."`
 	householdFlags
 }
 
@@ -34,7 +37,7 @@ func (c *signupCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	today, scheme := marketplace.DateOf(e.time()), setup.Scheme()
+	today, scheme := core.DateOf(e.time()), setup.Scheme()
 	if scheme.Form != "" {
 		e.say("Your trust has its own sign-up form: %s", line(scheme.Form))
 	}
@@ -58,7 +61,7 @@ func (c *signupCmd) Run(e *env) error {
 		for _, field := range slices.Sorted(maps.Keys(problems)) {
 			said = append(said, "--"+cmp.Or(map[string]string{"trust": "org", "help": "kind"}[field], field)+": "+problems[field])
 		}
-		return marketplace.Errorf(marketplace.Invalid, "%s", strings.Join(said, " "))
+		return core.Errorf(core.Invalid, "%s", strings.Join(said, " "))
 	}
 	if warning := estimate.WarningFor(offer); warning != "" {
 		e.say("%s", warning)
@@ -73,7 +76,7 @@ func (c *signupCmd) Run(e *env) error {
 	}{email.To, email.Subject, email.Body, email.Link().String()}, func(p *paper) { p.f("%s", email.Body) })
 }
 
-func (e *env) printEstimate(estimate signup.Estimate, today marketplace.Date) error {
+func (e *env) printEstimate(estimate signup.Estimate, today core.Date) error {
 	return e.answer(struct {
 		Area  string `json:"area"`
 		Week  int64  `json:"estimated_week_pence"`
@@ -94,15 +97,15 @@ type contactFlags struct {
 
 // check finds a wrong detail before anything is created.
 func (f contactFlags) check() error {
-	if len([]rune(f.Phone)) > marketplace.MaxName {
-		return marketplace.Errorf(marketplace.Invalid, "Enter a phone number, like 07700 900123.")
+	if len([]rune(f.Phone)) > core.MaxName {
+		return core.Errorf(core.Invalid, "Enter a phone number, like 07700 900123.")
 	}
-	_, err := marketplace.CheckEmail(f.Email)
+	_, err := command.CheckEmail(f.Email)
 	return err
 }
 
-func (f contactFlags) save(e *env, s marketplace.Store) (err error) {
-	var change marketplace.SetContact
+func (f contactFlags) save(e *env, s query.Store) (err error) {
+	var change amend.SetContact
 	if f.Email != "" {
 		change.Email = &f.Email
 	}

@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -18,19 +19,19 @@ type supportCmd struct {
 // Run saves it.
 func (c *supportCmd) Run(e *env) error {
 	if !slices.Contains([]string{".html", ".htm"}, strings.ToLower(filepath.Ext(c.Out))) {
-		return marketplace.Errorf(marketplace.Invalid, "The support page is a web page. End the file’s name with .html.")
+		return core.Errorf(core.Invalid, "The support page is a web page. End the file’s name with .html.")
 	}
 	ref, err := e.reference()
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		page, err := pack.ReadSupportPage(e.ctx, s, ref, e.time())
 		if err != nil {
 			return err
 		}
 		if page.Check() != nil {
-			return marketplace.Errorf(marketplace.Refused, "Colleagues need a way to contact your team. "+
+			return core.Errorf(core.Refused, "Colleagues need a way to contact your team. "+
 				"Run settlectl words mailbox --set ADDRESS, or settlectl words phone --set NUMBER.")
 		}
 		if err := e.writeFile(c.Out, page.WriteHTML); err != nil {

@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/internal/filekind"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -42,7 +44,7 @@ func (c *syncCmd) Run(e *env) error {
 	if c.Timeout <= 0 {
 		return usageError{errors.New("--timeout must be a length of time, such as 30s")}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		o, err := c.options(e, me)
 		if err != nil {
 			return err
@@ -118,10 +120,10 @@ func notInStep(s replication.Status) string {
 		s.Trouble == replication.TroubleRevoked, s.Trouble == replication.TroubleUsed: // the refused link may not have closed yet
 		return sentence
 	case onlyPhotos && s.Photos > 0:
-		return marketplace.OnlyHere(0, s.Photos) + ". All other changes have been shared. " +
+		return members.OnlyHere(0, s.Photos) + ". All other changes have been shared. " +
 			"Sharing will continue when you connect again."
 	case onlyPhotos && s.PhotosForNode > 0:
-		return marketplace.PhotosOnTheirWay(s.PhotosForNode) + ". Sharing will continue when you connect again."
+		return members.PhotosOnTheirWay(s.PhotosForNode) + ". Sharing will continue when you connect again."
 	case s.Linked() > 0 && lacks > 0:
 		return fmt.Sprintf("This computer has received %d of %d changes so far. Sharing will continue when you connect again.", s.Entries, s.Entries+lacks)
 	case s.Linked() > 0 && owes > 0:
@@ -158,7 +160,7 @@ func nobodyAnswered(s replication.Status) string {
 		}
 	}
 	if !last.IsZero() {
-		called += ". The last connection to another computer was on " + marketplace.InstantOf(last).String()
+		called += ". The last connection to another computer was on " + core.InstantOf(last).String()
 	}
 	return called + ". Nothing has been lost. Try again when the network is available."
 }
@@ -209,7 +211,7 @@ func invitationOf(text string) (replication.Invitation, error) {
 		return replication.ReadInvitation(text)
 	}
 	if !strings.HasPrefix(strings.ToUpper(strings.TrimSpace(text)), "SETTLE") {
-		return replication.Invitation{}, marketplace.Errorf(marketplace.Invalid, "%s is not an invitation code, and Settle "+
+		return replication.Invitation{}, core.Errorf(core.Invalid, "%s is not an invitation code, and Settle "+
 			"cannot find a file with that name. Check where you saved the invitation file, or enter the code, which starts "+
 			"with SETTLE.", line(text))
 	}
@@ -217,7 +219,7 @@ func invitationOf(text string) (replication.Invitation, error) {
 }
 
 func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
-	o, err := c.options(e, marketplace.Me{})
+	o, err := c.options(e, command.Me{})
 	if err != nil {
 		return err
 	}

@@ -7,44 +7,47 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/statement"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // taxCmd shows a host's own income against the Rent a Room limit.
 type taxCmd struct {
-	SharedSince marketplace.Date `year:"nearest" xor:"share" placeholder:"DATE" help:"The date when you started sharing the rental income from your home with someone else. Your Rent a Room limit is halved from that tax year onwards."`
-	AloneSince  marketplace.Date `year:"nearest" xor:"share" placeholder:"DATE" help:"The date you became the only person getting rental income from your home."`
-	Home        string           `placeholder:"HOME" help:"The ID of the home, for use with --shared-since or --alone-since. You can enter just the first 6 characters. Default: the home used to work out your limit on that date."`
-	Out         string           `placeholder:"FILE" type:"path" help:"Save a statement of your rental income to this file. The file name must end in .pdf or .html."`
+	SharedSince core.Date `year:"nearest" xor:"share" placeholder:"DATE" help:"The date when you started sharing the rental income from your home with someone else. Your Rent a Room limit is halved from that tax year onwards."`
+	AloneSince  core.Date `year:"nearest" xor:"share" placeholder:"DATE" help:"The date you became the only person getting rental income from your home."`
+	Home        string    `placeholder:"HOME" help:"The ID of the home, for use with --shared-since or --alone-since. You can enter just the first 6 characters. Default: the home used to work out your limit on that date."`
+	Out         string    `placeholder:"FILE" type:"path" help:"Save a statement of your rental income to this file. The file name must end in .pdf or .html."`
 	forFlag
 }
 
 // taxOut is a tax year.
 type taxOut struct {
-	Year     string            `json:"tax_year"`
-	From     string            `json:"from"`
-	To       string            `json:"to"`
-	Limit    marketplace.Pence `json:"limit_pence"`
-	Earned   marketplace.Pence `json:"earned_pence"`
-	Expected marketplace.Pence `json:"expected_pence"`
-	Nights   int               `json:"nights"`
-	Later    int               `json:"noted_later,omitempty"`
-	Crosses  string            `json:"crosses_on,omitempty"`
+	Year     string     `json:"tax_year"`
+	From     string     `json:"from"`
+	To       string     `json:"to"`
+	Limit    core.Pence `json:"limit_pence"`
+	Earned   core.Pence `json:"earned_pence"`
+	Expected core.Pence `json:"expected_pence"`
+	Nights   int        `json:"nights"`
+	Later    int        `json:"noted_later,omitempty"`
+	Crosses  string     `json:"crosses_on,omitempty"`
 
-	Shared        bool              `json:"shared"`
-	ChooseBy      string            `json:"choose_by"`
-	OtherEarned   marketplace.Pence `json:"other_earned_pence"`
-	OtherExpected marketplace.Pence `json:"other_expected_pence"`
-	OtherNights   int               `json:"other_nights"`
-	Notes         []string          `json:"notes"`
+	Shared        bool       `json:"shared"`
+	ChooseBy      string     `json:"choose_by"`
+	OtherEarned   core.Pence `json:"other_earned_pence"`
+	OtherExpected core.Pence `json:"other_expected_pence"`
+	OtherNights   int        `json:"other_nights"`
+	Notes         []string   `json:"notes"`
 }
 
 // Run shows it.
 func (c *taxCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me command.Me) error {
 		host, err := c.person(e, s)
 		if err != nil {
 			return err
@@ -52,7 +55,7 @@ func (c *taxCmd) Run(e *env) error {
 		if err := c.share(e, s, host); err != nil {
 			return err
 		}
-		today := marketplace.DateOf(e.time())
+		today := core.DateOf(e.time())
 		years, err := s.HostYears(e.ctx, host)
 		if err == nil && c.Out != "" {
 			err = c.saveStatement(e, s, host, me)
@@ -82,12 +85,12 @@ func (c *taxCmd) Run(e *env) error {
 					p.f("%s: %s\n", y.Year, note)
 				}
 			}
-			p.f("\n%s\n", strings.Join(marketplace.TaxNotes(today), "\n"))
+			p.f("\n%s\n", strings.Join(nights.TaxNotes(today), "\n"))
 		})
 	})
 }
 
-func (c *taxCmd) saveStatement(e *env, s *sqlite.Store, host marketplace.ID, me marketplace.Me) error {
+func (c *taxCmd) saveStatement(e *env, s *sqlite.Store, host core.ID, me command.Me) error {
 	write, ok := map[string]func(io.Writer, report.Report) error{"pdf": report.WritePDF, "html": report.WriteHTML}[report.FormatOf(c.Out)]
 	if !ok {
 		return usageError{errors.New("the file name for --out must end in .pdf or .html")}
@@ -100,8 +103,8 @@ func (c *taxCmd) saveStatement(e *env, s *sqlite.Store, host marketplace.ID, me 
 }
 
 // share records what the flags say of somebody else's income.
-func (c *taxCmd) share(e *env, s *sqlite.Store, host marketplace.ID) error {
-	do := marketplace.ShareHome{Shared: c.SharedSince != 0, Since: max(c.SharedSince, c.AloneSince)}
+func (c *taxCmd) share(e *env, s *sqlite.Store, host core.ID) error {
+	do := rooms.ShareHome{Shared: c.SharedSince != 0, Since: max(c.SharedSince, c.AloneSince)}
 	if do.Since.IsZero() {
 		return nil
 	}
@@ -120,7 +123,7 @@ func (c *taxCmd) share(e *env, s *sqlite.Store, host marketplace.ID) error {
 		}
 	}
 	if do.Home.IsZero() {
-		return marketplace.Errorf(marketplace.NotFound, "You have not added your main home yet. Add it with settlectl listing home.")
+		return core.Errorf(core.NotFound, "You have not added your main home yet. Add it with settlectl listing home.")
 	}
 	_, err = e.do(s, do)
 	return err

@@ -4,7 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -24,11 +27,11 @@ type teamCmd struct {
 
 // Run names who is given, and shows the team.
 func (c *teamCmd) Run(e *env) error {
-	return e.withJourneys([]string{c.Arrival}, func(s *sqlite.Store, j *marketplace.Journey) (all []marketplace.Command, err error) {
+	return e.withJourneys([]string{c.Arrival}, func(s *sqlite.Store, j *arrivals.Journey) (all []command.Command, err error) {
 		for role, given := range []struct{ person, name, contact *string }{
 			{c.Lead, nil, c.LeadContact}, {c.Pastoral, c.PastoralOutside, c.PastoralContact}, {name: c.Manager}, {name: c.Supervisor},
 		} {
-			was, next := j.Team[role], marketplace.NameTeam{Arrival: j.Arrival, Role: marketplace.TeamRole(role)}
+			was, next := j.Team[role], arrivals.NameTeam{Arrival: j.Arrival, Role: core.TeamRole(role)}
 			switch {
 			case given.person != nil:
 				if next.Person, err = e.colleague(s, *given.person); err != nil {
@@ -49,33 +52,33 @@ func (c *teamCmd) Run(e *env) error {
 			all = append(all, next)
 		}
 		if c.PassOn {
-			all = append(all, marketplace.PassOnJourney{Arrival: j.Arrival})
+			all = append(all, arrivals.PassOnJourney{Arrival: j.Arrival})
 		}
 		if c.ShareWith != "" {
 			with, err := e.colleague(s, c.ShareWith)
-			return append(all, marketplace.ShareConfidences{Arrival: j.Arrival, With: with}), err
+			return append(all, arrivals.ShareConfidences{Arrival: j.Arrival, With: with}), err
 		}
 		return all, nil
 	}, e.showTeam)
 }
 
 // colleague finds a member by name or id; nobody for an empty text.
-func (e *env) colleague(s *sqlite.Store, typed string) (id marketplace.ID, err error) {
+func (e *env) colleague(s *sqlite.Store, typed string) (id core.ID, err error) {
 	members, err := s.Members(e.ctx)
-	members = slices.DeleteFunc(members, func(m marketplace.MemberRow) bool { return !strings.EqualFold(m.Name, strings.TrimSpace(typed)) })
+	members = slices.DeleteFunc(members, func(m query.MemberRow) bool { return !strings.EqualFold(m.Name, strings.TrimSpace(typed)) })
 	switch {
 	case err != nil || typed == "":
 		return id, err
 	case len(members) == 1:
 		return members[0].Person.ID, nil
 	case strings.Trim(strings.ToLower(typed), "0123456789abcdef") != "":
-		return id, marketplace.Errorf(marketplace.Invalid, "Settle found %d members called %q. "+
+		return id, core.Errorf(core.Invalid, "Settle found %d members called %q. "+
 			"Enter a full name or an ID from settlectl members.", len(members), clip(typed))
 	}
 	return e.person(s, typed)
 }
 
-func (e *env) showTeam(j *marketplace.Journey) error {
+func (e *env) showTeam(j *arrivals.Journey) error {
 	type member struct {
 		Person  string `json:"person,omitempty"`
 		Name    string `json:"name"`
@@ -85,7 +88,7 @@ func (e *env) showTeam(j *marketplace.Journey) error {
 	out := map[string]any{"arrival": idText(j.Arrival)}
 	var pairs []string
 	for i, m := range j.Team {
-		role := marketplace.TeamRole(i)
+		role := core.TeamRole(i)
 		if out[role.String()] = nil; m.Named {
 			out[role.String()] = member{idText(m.Person), m.Name, m.Contact, m.Gone}
 		}

@@ -2,7 +2,8 @@ package main
 
 import (
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -21,7 +22,7 @@ type thankOut struct {
 
 // Run prints an email of thanks. It sends and saves nothing.
 func (c *thankCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		draft := c.afterHelp
 		if c.For != "" {
 			draft = c.news
@@ -46,7 +47,7 @@ func (c *thankCmd) afterHelp(e *env, s *sqlite.Store) (thanks.Email, error) {
 		return thanks.Email{}, err
 	}
 	email, err := thanks.Volunteer(e.ctx, s, id)
-	if err != nil && marketplace.CodeOf(err) == marketplace.NotFound {
+	if err != nil && core.CodeOf(err) == core.NotFound {
 		return thanks.Host(e.ctx, s, id)
 	}
 	return email, err
@@ -62,5 +63,5 @@ func (c *thankCmd) news(e *env, s *sqlite.Store) (thanks.Email, error) {
 	case c.For == "approval":
 		return thanks.Approved(e.ctx, s, id)
 	}
-	return thanks.Paid(e.ctx, s, id, marketplace.MaxDate)
+	return thanks.Paid(e.ctx, s, id, core.MaxDate)
 }

@@ -9,7 +9,11 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/catchup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -18,14 +22,14 @@ import (
 
 // todayCmd lists the user's tasks.
 type todayCmd struct {
-	All      bool                 `xor:"list" help:"List every task. Default: a summary, or the first 50 tasks with --json."`
-	Urgent   bool                 `xor:"list" help:"List everything that needs doing today. Each person appears once."`
-	Arriving bool                 `xor:"list" help:"List everyone who is arriving today or tonight."`
-	Unheard  bool                 `xor:"list" help:"List the guests whom nobody has heard from, over 2 weeks after they were due."`
-	Kind     marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List all tasks of one type, such as place_arrival."`
-	Org      organisation         `xor:"list" placeholder:"TRUST" help:"For coordinators: list the routine tasks that the summary leaves to this trust's leads."`
-	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the “Get started” steps, such as view_rent_cap, or the newer_rents task. You can also hide review_rents or review_law for this tax year. They are only hidden on this computer."`
-	Read     string               `placeholder:"ID" help:"Mark a task about a change of access or contact details as read. It is only removed on this computer."`
+	All      bool          `xor:"list" help:"List every task. Default: a summary, or the first 50 tasks with --json."`
+	Urgent   bool          `xor:"list" help:"List everything that needs doing today. Each person appears once."`
+	Arriving bool          `xor:"list" help:"List everyone who is arriving today or tonight."`
+	Unheard  bool          `xor:"list" help:"List the guests whom nobody has heard from, over 2 weeks after they were due."`
+	Kind     core.TaskKind `xor:"list" placeholder:"KIND" help:"List all tasks of one type, such as place_arrival."`
+	Org      organisation  `xor:"list" placeholder:"TRUST" help:"For coordinators: list the routine tasks that the summary leaves to this trust's leads."`
+	Skip     core.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the “Get started” steps, such as view_rent_cap, or the newer_rents task. You can also hide review_rents or review_law for this tax year. They are only hidden on this computer."`
+	Read     string        `placeholder:"ID" help:"Mark a task about a change of access or contact details as read. It is only removed on this computer."`
 }
 
 // taskOut is one thing that needs the user.
@@ -40,14 +44,14 @@ type taskOut struct {
 	Ways    []wayOut `json:"ways,omitempty"` // the commands that resolve it
 	Why     string   `json:"why,omitempty"`
 
-	Quiet marketplace.Quiet `json:"quiet,omitempty"` // why it is left out of the summary
+	Quiet command.Quiet `json:"quiet,omitempty"` // why it is left out of the summary
 }
 
 // kindOut is a line of the summary.
 type kindOut struct {
-	Kind  marketplace.TaskKind `json:"kind"`
-	Count int                  `json:"count"`
-	Title string               `json:"title"`
+	Kind  core.TaskKind `json:"kind"`
+	Count int           `json:"count"`
+	Title string        `json:"title"`
 }
 
 type todayOut struct {
@@ -73,10 +77,10 @@ const (
 )
 
 // firstStepLines has the command for each first step.
-var firstStepLines = map[marketplace.TaskKind]string{
+var firstStepLines = map[core.TaskKind]string{
 	today.StepRecovery: moveRecoveryLine,
 	today.StepCap:      words("cap show"),
-	today.StepInvite:   commandLine(marketplace.InvitePerson{}),
+	today.StepInvite:   commandLine(members.InvitePerson{}),
 	today.StepRooms:    words("import rooms FILE"),
 	today.StepBook:     words("place --dry-run"),
 	today.StepArrivals: words("import arrivals FILE"),
@@ -103,12 +107,12 @@ func (c *todayCmd) Run(e *env) error {
 	}
 	q.Brief = c.Org != "" || !q.Every && !e.json
 	q.Current = q.Brief
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		if c.Org != "" && !me.Roles.Has(marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.Invalid, "Only coordinators can use --org. To list your tasks, use --all.")
+	return e.with(func(s *sqlite.Store, me command.Me) error {
+		if c.Org != "" && !me.Roles.Has(core.RoleCoordinator) {
+			return core.Errorf(core.Invalid, "Only coordinators can use --org. To list your tasks, use --all.")
 		}
 		if c.Skip != "" {
-			if err := s.SetSetting(e.ctx, today.DismissSetting(c.Skip, marketplace.DateOf(e.time())), "skipped"); err != nil {
+			if err := s.SetSetting(e.ctx, today.DismissSetting(c.Skip, core.DateOf(e.time())), "skipped"); err != nil {
 				return err
 			}
 		}
@@ -143,7 +147,7 @@ func (c *todayCmd) Run(e *env) error {
 // on a small heap.
 func collectLessOften() { debug.SetGCPercent(800) }
 
-func checkKind(flag string, kind marketplace.TaskKind, known []marketplace.TaskKind) error {
+func checkKind(flag string, kind core.TaskKind, known []core.TaskKind) error {
 	if kind == "" || slices.Contains(known, kind) {
 		return nil
 	}
@@ -151,7 +155,7 @@ func checkKind(flag string, kind marketplace.TaskKind, known []marketplace.TaskK
 	for i, k := range known {
 		names[i] = string(k)
 	}
-	return marketplace.Errorf(marketplace.Invalid, "%s must be one of these: %s.", flag, strings.Join(names, ", "))
+	return core.Errorf(core.Invalid, "%s must be one of these: %s.", flag, strings.Join(names, ", "))
 }
 
 func agendaOut(a *today.Agenda) todayOut {
@@ -195,7 +199,7 @@ func showSummary(p *paper, a *today.Agenda) {
 		if i := slices.IndexFunc(a.Coming, func(c today.Coming) bool { return c.Is(t) }); i >= 0 {
 			showComing(p, a.Coming[i:i+1], 0)
 		} else {
-			showAgendaTasks(p, a.Sites, []marketplace.Task{t})
+			showAgendaTasks(p, a.Sites, []command.Task{t})
 		}
 	}
 	if a.Arriving > a.ArrivingShown {
@@ -216,7 +220,7 @@ func showSummary(p *paper, a *today.Agenda) {
 	}
 	heading("Get started", len(a.FirstSteps))
 	for _, t := range a.FirstSteps {
-		showTasks(p, []marketplace.Task{t})
+		showTasks(p, []command.Task{t})
 		p.f("    %s: %s\n", today.KindOf(t.Kind).Button, line(firstStepLines[t.Kind]))
 		p.f("    Skip: %s\n", words("today --skip", string(t.Kind)))
 	}
@@ -236,19 +240,19 @@ func showSummary(p *paper, a *today.Agenda) {
 
 // showKind prints a line of the summary, or the tasks behind it if there are few.
 func showKind(p *paper, a *today.Agenda, l today.Line) {
-	tasks := slices.DeleteFunc(slices.Clone(a.Tasks), func(t marketplace.Task) bool {
+	tasks := slices.DeleteFunc(slices.Clone(a.Tasks), func(t command.Task) bool {
 		return t.Kind != l.Kind || slices.ContainsFunc(a.Lines, func(other today.Line) bool {
 			return other.Only != nil && other.Kind == t.Kind && other.Only.About == t.About && other.Only.Due == t.Due
 		})
 	})
 	switch {
 	case l.Only != nil:
-		showAgendaTasks(p, a.Sites, []marketplace.Task{*l.Only})
+		showAgendaTasks(p, a.Sites, []command.Task{*l.Only})
 	case l.Unheard:
 		p.f("%s: %s\n", l.Title, words("today --unheard"))
 	case a.TotalTasks <= fewTasks && len(tasks) == l.Count:
-		showAgendaTasks(p, a.Sites, slices.DeleteFunc(tasks, func(t marketplace.Task) bool {
-			return slices.ContainsFunc(a.First, func(shown marketplace.Task) bool {
+		showAgendaTasks(p, a.Sites, slices.DeleteFunc(tasks, func(t command.Task) bool {
+			return slices.ContainsFunc(a.First, func(shown command.Task) bool {
 				return shown.Kind == t.Kind && shown.About == t.About && shown.Due == t.Due && !t.About.IsZero()
 			})
 		}))
@@ -260,27 +264,27 @@ func showKind(p *paper, a *today.Agenda, l today.Line) {
 // sortedKeys returns the keys of a map in order.
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
-func showTasks(p *paper, tasks []marketplace.Task) { showAgendaTasks(p, nil, tasks) }
+func showTasks(p *paper, tasks []command.Task) { showAgendaTasks(p, nil, tasks) }
 
-var quietWords = map[marketplace.Quiet]string{
-	marketplace.QuietCovered: "Another task covers this.",
-	marketplace.QuietNotYet:  "This is coming up. You do not need to do it yet.",
-	marketplace.QuietOld:     "This was not recorded at the time.",
+var quietWords = map[command.Quiet]string{
+	query.QuietCovered: "Another task covers this.",
+	query.QuietNotYet:  "This is coming up. You do not need to do it yet.",
+	query.QuietOld:     "This was not recorded at the time.",
 }
 
 // showAgendaTasks prints tasks with their commands. A search for a room starts from the arrival's site.
-func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketplace.Task) {
+func showAgendaTasks(p *paper, sites map[core.ID]string, tasks []command.Task) {
 	for _, x := range tasks {
 		p.f("%s\n    %s\n", line(x.Title), line(strings.TrimSpace(x.Detail+" "+x.Also)))
 		if x.Quiet != "" {
 			p.f("    %s\n", quietWords[x.Quiet])
 		}
 		for _, w := range x.Ways() {
-			if c, ok := w.Do.(marketplace.RequestBooking); ok && c.Room.IsZero() && c.Booking.IsZero() &&
+			if c, ok := w.Do.(bookings.RequestBooking); ok && c.Room.IsZero() && c.Booking.IsZero() &&
 				c.Instead.IsZero() && sites[x.About] != "" {
 				p.f("    %s: %s --near %s\n", w.Label, commandLine(c), line(sites[x.About]))
 			} else {
-				showWays(p, []marketplace.Way{w})
+				showWays(p, []command.Way{w})
 			}
 		}
 		for _, l := range otherLines(x) {
@@ -293,7 +297,7 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 }
 
 // otherLines returns the commands for a task, apart from its ways.
-func otherLines(x marketplace.Task) []string {
+func otherLines(x command.Task) []string {
 	if _, isCall := catchup.In(&x); isCall {
 		return []string{"When you record the call, leave out or change any command that is not true."}
 	}
@@ -316,7 +320,7 @@ func otherLines(x marketplace.Task) []string {
 	return nil
 }
 
-func tasksOut(tasks []marketplace.Task) []taskOut {
+func tasksOut(tasks []command.Task) []taskOut {
 	out := []taskOut{}
 	for _, x := range tasks {
 		out = append(out, taskOut{
@@ -327,8 +331,8 @@ func tasksOut(tasks []marketplace.Task) []taskOut {
 }
 
 // scriptWays puts a call last. A script may run the first way unread, and a call's commands record more than one thing.
-func scriptWays(x marketplace.Task) []marketplace.Way {
-	var calls, others []marketplace.Way
+func scriptWays(x command.Task) []command.Way {
+	var calls, others []command.Way
 	for _, way := range x.Ways() {
 		if _, isCall := catchup.RecordedBy(way); isCall {
 			calls = append(calls, way)
@@ -344,28 +348,28 @@ func scriptWays(x marketplace.Task) []marketplace.Way {
 
 // namingTheHome follows a call's way for each home. A script that runs the last way unread then fails, instead of ending the
 // call without the guest's answers or saving them against the wrong host.
-func namingTheHome(call marketplace.Way) marketplace.Way {
+func namingTheHome(call command.Way) command.Way {
 	tick, _ := catchup.RecordedBy(call)
-	answers := safety.Answers{From: marketplace.SideGuest, Guest: tick.Arrival}
-	return marketplace.Way{Label: catchup.Label(tick.Step) + " (enter the booking)", Do: marketplace.Batch{Commands: []marketplace.Command{answers, tick}}}
+	answers := safety.Answers{From: core.SideGuest, Guest: tick.Arrival}
+	return command.Way{Label: catchup.Label(tick.Step) + " (enter the booking)", Do: command.Batch{Commands: []command.Command{answers, tick}}}
 }
 
 // answerLines returns the commands for a task that the window deals with on the record's own page.
-func answerLines(x marketplace.Task) []string {
-	kind, id := x.Kind, short(x.About)+known(x.Outing && x.Kind != marketplace.TaskSeePairing, " --all")
+func answerLines(x command.Task) []string {
+	kind, id := x.Kind, short(x.About)+known(x.Outing && x.Kind != command.TaskSeePairing, " --all")
 	switch topic := today.KindOf(kind).Topic; {
-	case kind == marketplace.TaskAnswerRequest:
+	case kind == command.TaskAnswerRequest:
 		return []string{"Accept: " + words("book accept", id), "Decline: " + words("book decline", id, "--reason REASON")}
-	case kind == marketplace.TaskAnswerChange:
+	case kind == command.TaskAnswerChange:
 		return []string{
-			"Accept: " + commandLine(marketplace.AnswerChange{Booking: x.About, Agree: true}),
-			"Decline: " + commandLine(marketplace.AnswerChange{Booking: x.About, ForHost: x.ForHost}),
+			"Accept: " + commandLine(bookings.AnswerChange{Booking: x.About, Agree: true}),
+			"Decline: " + commandLine(bookings.AnswerChange{Booking: x.About, ForHost: x.ForHost}),
 		}
-	case kind == marketplace.TaskAnswerPairing:
+	case kind == command.TaskAnswerPairing:
 		return []string{"Accept: " + words("pair accept", id), "Decline: " + words("pair decline", id)}
-	case kind == marketplace.TaskFinishPairing:
+	case kind == command.TaskFinishPairing:
 		return []string{"It took place: " + words("pair done", id), "It did not take place: " + words("pair not-done", id)}
-	case kind == marketplace.TaskConfirmBooking:
+	case kind == command.TaskConfirmBooking:
 		return []string{"Confirm: " + words("book confirm", id)}
 	case topic == today.TopicBooking:
 		return []string{"View booking: " + words("booking", id)}

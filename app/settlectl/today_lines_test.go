@@ -4,11 +4,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestTasksToAnswerGiveTheirCommand(t *testing.T) {
-	id := marketplace.ID{0x1a, 0x2b}
-	expect.Equal(t, answerLines(marketplace.Task{Kind: marketplace.TaskAnswerRequest, About: id})[0], "Accept: settlectl book accept "+short(id))
-	expect.Equal(t, answerLines(marketplace.Task{Kind: marketplace.TaskConfirmBooking, About: id}), []string{"Confirm: settlectl book confirm " + short(id)})
+	id := core.ID{0x1a, 0x2b}
+	expect.Equal(t, answerLines(command.Task{Kind: command.TaskAnswerRequest, About: id})[0], "Accept: settlectl book accept "+short(id))
+	expect.Equal(t, answerLines(command.Task{Kind: command.TaskConfirmBooking, About: id}), []string{"Confirm: settlectl book confirm " + short(id)})
 }

@@ -6,7 +6,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plaintext"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -20,29 +21,29 @@ func (e *env) readTyped(what string) (string, error) {
 	}
 	text, err := e.readInput(io.LimitReader(os.Stdin, maxTyped))
 	if len(text) == maxTyped {
-		err = marketplace.Errorf(marketplace.Invalid, "Your %s is too long. It must be 4,000 characters or fewer.", what)
+		err = core.Errorf(core.Invalid, "Your %s is too long. It must be 4,000 characters or fewer.", what)
 	}
 	return plaintext.Decode(text), err
 }
 
 // doTyped runs a command that needs text. It refuses before anything is typed if no text would be accepted.
-func (e *env) doTyped(s *sqlite.Store, what string, command func(text string) marketplace.Command) (marketplace.Receipt, error) {
-	err := s.WithView(e.ctx, func(v marketplace.View) error {
-		_, err := command("any text").Decide(v)
+func (e *env) doTyped(s *sqlite.Store, what string, theCommand func(text string) command.Command) (command.Receipt, error) {
+	err := s.WithView(e.ctx, func(v command.View) error {
+		_, err := theCommand("any text").Decide(v)
 		return err
 	})
 	if err != nil {
-		return marketplace.Receipt{}, err
+		return command.Receipt{}, err
 	}
 	text, err := e.readTyped(what)
 	if err != nil {
-		return marketplace.Receipt{}, err
+		return command.Receipt{}, err
 	}
 	if strings.TrimSpace(text) == "" {
-		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Invalid, "Nothing has been saved. "+
+		return command.Receipt{}, core.Errorf(core.Invalid, "Nothing has been saved. "+
 			"Type your %s when asked, or send it to standard input.", what)
 	}
-	receipt, err := e.do(s, command(text))
+	receipt, err := e.do(s, theCommand(text))
 	if err != nil && atTerminal() { // a file would leave private text unencrypted on the disk
 		e.say("\nHere is your %s, so that you can copy it and try again:\n\n%s\n", what, paragraph(text, ""))
 	}

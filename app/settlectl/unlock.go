@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/internal/plaintext"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -30,7 +30,7 @@ func readPassphrase(path string) (savedPassphrase, error) {
 	}
 	file, err := os.ReadFile(path)
 	if err != nil {
-		return savedPassphrase{}, marketplace.Errorf(marketplace.NotFound, "Settle cannot read the passphrase from %s. Check the file name.", path)
+		return savedPassphrase{}, core.Errorf(core.NotFound, "Settle cannot read the passphrase from %s. Check the file name.", path)
 	}
 	// In Windows, "echo words > file" saves a space after the words.
 	return savedPassphrase{words: strings.TrimSpace(firstLine(plaintext.Decode(file))), bytes: firstLine(string(file))}, nil
@@ -58,7 +58,7 @@ func (e *env) unlocking(open func(o sqlite.Options) error) error {
 		return err
 	}
 	err = given.try(func(passphrase string) error { return open(setup.Options(e.now, passphrase)) })
-	if !errors.Is(err, marketplace.ErrLocked) {
+	if !errors.Is(err, core.ErrLocked) {
 		return err
 	}
 	if given.words == "" && atTerminal() {
@@ -68,13 +68,13 @@ func (e *env) unlocking(open func(o sqlite.Options) error) error {
 		}
 		return open(setup.Options(e.now, passphrase))
 	}
-	return marketplace.Errorf(marketplace.Locked, "%s Put the passphrase on the first line of a file that only you can "+
-		"read. Then set %s to the name of that file.", marketplace.Sentence(err), passphraseFile)
+	return core.Errorf(core.Locked, "%s Put the passphrase on the first line of a file that only you can "+
+		"read. Then set %s to the name of that file.", core.Sentence(err), passphraseFile)
 }
 
 // askToUnlock asks for the passphrase that locked wants. A new one is typed twice.
 func (e *env) askToUnlock(locked error) (string, error) {
-	if own, ok := errors.AsType[*marketplace.Error](locked); ok && own.Field == marketplace.FieldNewPassphrase {
+	if own, ok := errors.AsType[*core.Error](locked); ok && own.Field == core.FieldNewPassphrase {
 		e.say("%s", own.Message)
 		return e.askTwice()
 	}
@@ -84,7 +84,7 @@ func (e *env) askToUnlock(locked error) (string, error) {
 // nowAsUsage makes --now on a real system a usage error, the exit code that scripts expect of join and restore.
 func nowAsUsage(o sqlite.Options) sqlite.Options {
 	if o.RefuseReal != nil {
-		o.RefuseReal = marketplace.Errorf(marketplace.Invalid, "%s", marketplace.Sentence(o.RefuseReal))
+		o.RefuseReal = core.Errorf(core.Invalid, "%s", core.Sentence(o.RefuseReal))
 	}
 	return o
 }
@@ -99,7 +99,7 @@ func (e *env) ask(prompt string) (string, error) {
 	b, err := term.ReadPassword(int(os.Stdin.Fd()))
 	e.say("")
 	if err != nil {
-		return "", marketplace.Errorf(marketplace.Invalid, "No passphrase was entered.")
+		return "", core.Errorf(core.Invalid, "No passphrase was entered.")
 	}
 	return string(b), nil
 }

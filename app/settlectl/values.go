@@ -11,19 +11,20 @@ import (
 	"github.com/alecthomas/kong"
 
 	"settle.example/settle/internal/yearless"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/written"
 )
 
 // mappers read the domain's values from the command line, with the domain's own sentences for what is wrong.
 func (e *env) mappers() []kong.Option {
 	return []kong.Option{
-		mappedWithTag(func(s string, tag *kong.Tag) (marketplace.Date, error) { return e.dateIn(s, tag.Get("year")) }),
-		mapped(marketplace.ParseFeatures),
-		mapped(marketplace.ParseRoles),
-		mapped(marketplace.ParseReason),
-		mapped(marketplace.ParseOfferKind),
-		mapped(marketplace.ParseBookingState),
+		mappedWithTag(func(s string, tag *kong.Tag) (core.Date, error) { return e.dateIn(s, tag.Get("year")) }),
+		mapped(core.ParseFeatures),
+		mapped(core.ParseRoles),
+		mapped(core.ParseReason),
+		mapped(core.ParseOfferKind),
+		mapped(core.ParseBookingState),
 		mapped(e.instant),
 		mapped(parsePence),
 		mapped(parseBy),
@@ -51,12 +52,12 @@ func mappedWithTag[T any](parse func(string, *kong.Tag) (T, error)) kong.Option 
 }
 
 // date reads a day as people write it, day first. One without a year is the next such day.
-func (e *env) date(s string) (marketplace.Date, error) { return e.dateIn(s, "") }
+func (e *env) date(s string) (core.Date, error) { return e.dateIn(s, "") }
 
 // dateIn is date for a flag whose year tag may be "past" or "nearest".
-func (e *env) dateIn(s, year string) (_ marketplace.Date, err error) {
+func (e *env) dateIn(s, year string) (_ core.Date, err error) {
 	var at time.Time
-	switch now := e.time().In(marketplace.London); year {
+	switch now := e.time().In(core.London); year {
 	case "past":
 		at, err = yearless.Field{Max: now}.Read(s, written.Open, now)
 	case "nearest":
@@ -67,7 +68,7 @@ func (e *env) dateIn(s, year string) (_ marketplace.Date, err error) {
 	if err != nil {
 		return 0, fmt.Errorf("%q: %w. Enter a date like 7 December 2026, 7/12/2026 or 2026-12-07", line(clip(s)), err)
 	}
-	day := marketplace.NewDate(at.Date())
+	day := core.NewDate(at.Date())
 	if !day.Valid() {
 		return 0, fmt.Errorf("you cannot use %s. Enter a date between the years 2000 and 2199", day.Long())
 	}
@@ -76,7 +77,7 @@ func (e *env) dateIn(s, year string) (_ marketplace.Date, err error) {
 
 // instant parses a date and time, in UK time unless a zone is given.
 func (e *env) instant(s string) (time.Time, error) {
-	at, timed, err := written.Moment(s, written.Open, e.time().In(marketplace.London))
+	at, timed, err := written.Moment(s, written.Open, e.time().In(core.London))
 	if err != nil || !timed {
 		return at, errors.New("enter a date and time, such as 2027-01-05T09:00:00Z or 5 January 2027, 9:00")
 	}
@@ -102,13 +103,13 @@ func (e *env) nowIn(args []string) time.Time {
 
 // parsePence reads an amount: a bare number is in pence, one with a pound sign in pounds, for a week where it does not say
 // otherwise.
-func parsePence(s string) (marketplace.Pence, error) {
+func parsePence(s string) (core.Pence, error) {
 	if strings.Trim(s, "0123456789") == "" {
 		if n, err := strconv.ParseInt(s, 10, 64); err == nil && n <= 1_000_000_000 {
-			return marketplace.Pence(n), nil
+			return core.Pence(n), nil
 		}
 	} else if p, ok := written.Rent(s, written.Week); ok && strings.Contains(written.Fold(s), "gbp") {
-		return marketplace.Pence(p), nil
+		return core.Pence(p), nil
 	}
 	return 0, fmt.Errorf("%q is not a valid amount. Enter an amount like £115, or 11500 in pence", line(clip(s)))
 }
@@ -116,18 +117,18 @@ func parsePence(s string) (marketplace.Pence, error) {
 // groupings are what a report can be grouped by.
 var groupings = []struct {
 	name string
-	by   marketplace.NightsBy
+	by   nights.NightsBy
 }{
-	{"month", marketplace.ByMonth},
-	{"host_org", marketplace.ByHostOrg},
-	{"guest_org", marketplace.ByGuestOrg},
-	{"area", marketplace.ByArea},
-	{"staff_group", marketplace.ByGroup},
-	{"supply", marketplace.BySupply},
+	{"month", nights.ByMonth},
+	{"host_org", nights.ByHostOrg},
+	{"guest_org", nights.ByGuestOrg},
+	{"area", nights.ByArea},
+	{"staff_group", nights.ByGroup},
+	{"supply", nights.BySupply},
 }
 
-func parseBy(s string) (marketplace.NightsBy, error) {
-	var by marketplace.NightsBy
+func parseBy(s string) (nights.NightsBy, error) {
+	var by nights.NightsBy
 next:
 	for name := range strings.SplitSeq(s, ",") {
 		for _, g := range groupings {
@@ -144,7 +145,7 @@ next:
 // reasons returns the help of a reason.
 func reasons() string {
 	var names []string
-	for r := marketplace.ReasonOther; r <= marketplace.ReasonHostUnavailable; r++ {
+	for r := core.ReasonOther; r <= core.ReasonHostUnavailable; r++ {
 		names = append(names, r.String())
 	}
 	return "The reason. Use one of these: " + strings.Join(names, ", ") + "."
@@ -153,7 +154,7 @@ func reasons() string {
 // kinds returns the kinds of offer.
 func kinds() string {
 	var names []string
-	for _, k := range marketplace.OfferKinds() {
+	for _, k := range core.OfferKinds() {
 		names = append(names, k.String())
 	}
 	return strings.Join(names, ", ")

@@ -6,9 +6,11 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // volunteerCmd shows or changes what applies to all of a volunteer's offers.
@@ -35,8 +37,8 @@ type volunteerOut struct {
 }
 
 type awayOut struct {
-	First marketplace.Date `json:"first"`
-	Last  marketplace.Date `json:"last"`
+	First core.Date `json:"first"`
+	Last  core.Date `json:"last"`
 }
 
 // Run saves what is given, and shows the volunteer.
@@ -44,8 +46,8 @@ func (c *volunteerCmd) Run(e *env) error {
 	if c.BlockRooms && c.Away == nil {
 		return usageError{errors.New("use --block-rooms with --away")}
 	}
-	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) (err error) {
-		var person marketplace.ID
+	return e.withReference(func(s *sqlite.Store, _ command.Me, ref *assets.Reference) (err error) {
+		var person core.ID
 		if c.Person != "" {
 			if person, err = e.person(s, c.Person); err != nil {
 				return err
@@ -75,7 +77,7 @@ func (c *volunteerCmd) Run(e *env) error {
 	})
 }
 
-func (c *volunteerCmd) save(e *env, s *sqlite.Store, person marketplace.ID) error {
+func (c *volunteerCmd) save(e *env, s *sqlite.Store, person core.ID) error {
 	w, err := match.Read(e.ctx, s, match.WorkloadOf, person)
 	if err != nil {
 		return err
@@ -87,7 +89,7 @@ func (c *volunteerCmd) save(e *env, s *sqlite.Store, person marketplace.ID) erro
 	if err := e.readJob(&w.Group, &w.Site, c.Group, c.Workplace); err != nil {
 		return err
 	}
-	edit := match.EditProfile{Person: person, Edit: func(p *marketplace.VolunteerProfile) { *p = w.VolunteerProfile }}
+	edit := match.EditProfile{Person: person, Edit: func(p *volunteers.VolunteerProfile) { *p = w.VolunteerProfile }}
 	for _, typed := range c.Away {
 		if typed == "none" {
 			w.Away = nil
@@ -106,7 +108,7 @@ func (c *volunteerCmd) save(e *env, s *sqlite.Store, person marketplace.ID) erro
 	return err
 }
 
-func (e *env) daysAway(typed string) (days marketplace.Range, err error) {
+func (e *env) daysAway(typed string) (days core.Range, err error) {
 	first, last, several := strings.Cut(typed, "..")
 	if !several {
 		last = first
@@ -115,7 +117,7 @@ func (e *env) daysAway(typed string) (days marketplace.Range, err error) {
 		days.To, err = e.date(last)
 	}
 	if err != nil {
-		return days, marketplace.Errorf(marketplace.Invalid, "Check --away: %v.", err)
+		return days, core.Errorf(core.Invalid, "Check --away: %v.", err)
 	}
 	days.To++
 	return days, nil
@@ -133,7 +135,7 @@ func (e *env) readJob(group, site, typedGroup, typedSite *string) (err error) {
 	}
 	place, err := e.placeNamed(*typedSite)
 	if *site = place.Code; err == nil && place.Kind != assets.PlaceSite {
-		return marketplace.Errorf(marketplace.Invalid, "Settle cannot find the workplace %q. "+
+		return core.Errorf(core.Invalid, "Settle cannot find the workplace %q. "+
 			"To find its code, run settlectl workplaces.", line(clip(*typedSite)))
 	}
 	return err

@@ -16,13 +16,22 @@ import (
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // wayOut is a command that resolves a task.
@@ -32,17 +41,17 @@ type wayOut struct {
 }
 
 // do prints a command's cautions, runs it and reports the plans that it broke.
-func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
+func (e *env) do(s *sqlite.Store, c command.Command) (command.Receipt, error) {
 	return e.doWith(s, c, caution.Load(e.ctx, s, c))
 }
 
 // doWith is do for a command whose cautions have just been read.
-func (e *env) doWith(s *sqlite.Store, c marketplace.Command, cautions caution.List) (marketplace.Receipt, error) {
+func (e *env) doWith(s *sqlite.Store, c command.Command, cautions caution.List) (command.Receipt, error) {
 	if delivery.NeedsWarning(c) {
 		standing, _ := s.Delivery(e.ctx) // advice must not get in the way of the command
 		e.warnOnce(standing.Warning())
 	}
-	if _, many := c.(marketplace.Batch); many {
+	if _, many := c.(command.Batch); many {
 		e.warnOnce(cautions.WithNames()...)
 	} else {
 		e.warnOnce(cautions.Sentences(caution.Read)...)
@@ -67,7 +76,7 @@ func (e *env) warnOnce(warnings ...string) {
 	}
 }
 
-func waysOut(ways []marketplace.Way) []wayOut {
+func waysOut(ways []command.Way) []wayOut {
 	var out []wayOut
 	for _, w := range ways {
 		out = append(out, wayOut{w.Label, wayLine(w)})
@@ -76,7 +85,7 @@ func waysOut(ways []marketplace.Way) []wayOut {
 }
 
 // showWays prints the command lines that resolve a task.
-func showWays(p *paper, ways []marketplace.Way) {
+func showWays(p *paper, ways []command.Way) {
 	for _, w := range ways {
 		if l := wayLine(w); l != "" {
 			p.f("    %s: %s\n", w.Label, l)
@@ -85,8 +94,8 @@ func showWays(p *paper, ways []marketplace.Way) {
 }
 
 // wayLine asks for a leaving date that nobody has given, because the command would assume today.
-func wayLine(w marketplace.Way) string {
-	left, isDeparture := w.Do.(marketplace.MarkLeft)
+func wayLine(w command.Way) string {
+	left, isDeparture := w.Do.(bookings.MarkLeft)
 	if undated, _ := (diary.Stay{Booking: left.Booking}).LeftWay(); isDeparture && w == undated {
 		return commandLine(left) + " --on DATE"
 	}
@@ -95,12 +104,12 @@ func wayLine(w marketplace.Way) string {
 
 // commandLine returns the settlectl line for a command, or "" if there is none. Missing arguments are in capitals, as in the
 // help.
-func commandLine(c marketplace.Command) string {
+func commandLine(c command.Command) string {
 	switch c := c.(type) {
-	case marketplace.RequestBooking:
+	case bookings.RequestBooking:
 		return requestLine(c)
-	case marketplace.BookCurrentStay:
-		request := requestLine(marketplace.RequestBooking{Room: c.Room, Arrivals: c.Arrivals, Dates: c.Nights, PastWeek: c.Week})
+	case bookings.BookCurrentStay:
+		request := requestLine(bookings.RequestBooking{Room: c.Room, Arrivals: c.Arrivals, Dates: c.Nights, PastWeek: c.Week})
 		return request + " --lives-there"
 	case rentpaid.CheckAndExport:
 		return words("owed --org", c.Org, "--month", c.Month.Time().Format("2006-01"), "--out FILE --as-planned")
@@ -110,137 +119,137 @@ func commandLine(c marketplace.Command) string {
 		return words("owed --org", c.Org, "--month", c.Held[0].First.Time().Format("2006-01"), "--paid DATE --net --host", c.Reference())
 	case rents.Shortfall:
 		return words("cap set --all-areas", flag("from", c.From))
-	case marketplace.CallHosts:
+	case bookings.CallHosts:
 		return placeLine(c)
-	case marketplace.ProposeChange:
+	case bookings.ProposeChange:
 		return words("book change", short(c.Booking), flag("arrive", c.Dates.From), flag("leave", c.Dates.To), sideWord(c.Side),
 			known(c.OwnRoom, "--own-room"))
-	case marketplace.CorrectBooking:
+	case bookings.CorrectBooking:
 		return correctionLine(c)
-	case marketplace.AnswerChange:
+	case bookings.AnswerChange:
 		if c.Agree {
 			return words("book change", short(c.Booking), "--agree")
 		}
 		return words("book change", short(c.Booking), "--refuse", known(c.ForHost, "--side host"))
-	case marketplace.AcceptBooking:
+	case bookings.AcceptBooking:
 		return words("book accept", short(c.Booking))
-	case marketplace.ConfirmBooking:
+	case bookings.ConfirmBooking:
 		return words("book confirm", short(c.Booking))
-	case marketplace.DeclineBooking:
+	case bookings.DeclineBooking:
 		return words("book decline", short(c.Booking), "--reason "+c.Reason.String())
-	case marketplace.WithdrawBooking:
+	case bookings.WithdrawBooking:
 		return words("book withdraw", short(c.Booking))
-	case marketplace.CancelBooking:
+	case bookings.CancelBooking:
 		return words("book cancel", short(c.Booking), "--reason "+c.Reason.String(), sideWord(c.Side))
-	case marketplace.ReleaseBooking:
+	case bookings.ReleaseBooking:
 		return words("book release", short(c.Booking))
-	case marketplace.MarkArrived:
+	case bookings.MarkArrived:
 		return words("book arrived", short(c.Booking), flag("on", c.On))
-	case marketplace.MarkLeft:
+	case bookings.MarkLeft:
 		return words("book left", short(c.Booking), flag("on", c.On))
 	case movedin.Stayed:
 		return words("book stayed", short(c.Booking), flag("arrive", c.Nights.From), flag("leave", c.Nights.To))
 	case movedin.Never:
 		return words("book stayed", short(c.Booking), "--no", known(c.Cancel, "--cancel"))
-	case marketplace.SamePerson:
+	case amend.SamePerson:
 		return words("arrival", short(c.Arrival), "--same-as", short(c.Other))
-	case marketplace.AddGuest:
+	case bookings.AddGuest:
 		return words("book add", short(c.Booking), "--arrival", short(c.Arrival), flag("from", c.From))
-	case marketplace.RemoveGuest:
+	case bookings.RemoveGuest:
 		return words("book remove", short(c.Booking), "--guest", short(c.Arrival), flag("left", c.On))
-	case marketplace.RestoreGuest:
+	case bookings.RestoreGuest:
 		return words("book remove", short(c.Booking), "--guest", short(c.Arrival), "--undo")
-	case marketplace.UndoDeparture:
+	case bookings.UndoDeparture:
 		return words("book left", short(c.Booking), "--undo")
-	case marketplace.MoveArrival:
+	case arrivals.MoveArrival:
 		return words("move", short(c.Arrival), "--org", c.Org)
-	case marketplace.KeepRoom:
+	case bookings.KeepRoom:
 		return words("book keep", short(c.Booking))
-	case marketplace.KeepVolunteer:
+	case bookings.KeepVolunteer:
 		if c.Told {
 			return words("pair keep", short(c.Pairing), "--told")
 		}
 		return words("pair keep", short(c.Pairing))
 	case waiting.Replace:
 		return words("pair replace", short(c.Pairing))
-	case marketplace.StopHelping:
+	case volunteers.StopHelping:
 		return words("pair stop", short(c.Pairing))
-	case marketplace.Unarrange:
+	case arrivals.Unarrange:
 		if !c.Said.IsZero() {
-			return words("arranged", short(c.Arrival), arrangedWords[c.Gap], "--undo --only", short(marketplace.SubjectOf(c.Said)))
+			return words("arranged", short(c.Arrival), arrangedWords[c.Gap], "--undo --only", short(core.SubjectOf(c.Said)))
 		}
 		return words("arranged", short(c.Arrival), arrangedWords[c.Gap], "--undo")
-	case marketplace.MoveBooking:
+	case bookings.MoveBooking:
 		return words("book move", short(c.Booking), "--to", orWord(c.To, "BOOKING"), flag("on", c.On))
-	case marketplace.AskVolunteer:
+	case volunteers.AskVolunteer:
 		if !c.Instead.IsZero() && !c.At.IsZero() {
 			return words("pair ask --arrival", short(c.Arrival), "--instead "+short(c.Instead), "--at", instant(c.At))
 		}
 		if !c.Instead.IsZero() {
 			return words("pair ask --arrival", short(c.Arrival), "--instead "+short(c.Instead))
 		}
-		needsTime := c.Wanted.OneOff() && c.Wanted != marketplace.OfferPickup
+		needsTime := c.Wanted.OneOff() && c.Wanted != core.OfferPickup
 		return words("pair ask --arrival", short(c.Arrival), "--offer", orWord(c.Offer, "OFFER"), known(needsTime, "--at TIME"))
 	case match.AskInTurn:
 		need := c.Requests[0].Need
-		if need.Kind == marketplace.OfferPickup || need.At.IsZero() {
+		if need.Kind == core.OfferPickup || need.At.IsZero() {
 			return words("pair ask", short(need.Arrival), "--kind", need.Kind.String())
 		}
 		return words("pair ask", short(need.Arrival), "--kind", need.Kind.String(), "--at", instant(need.At))
 	case match.StopSearch:
 		return words("searches --stop", short(c.Arrival), "--kind", c.Kind.String())
-	case marketplace.NoteWishToMove:
+	case volunteers.NoteWishToMove:
 		return words("pair wants-to-move", short(c.Pairing), "--followed-up")
-	case marketplace.MoveOffer:
+	case volunteers.MoveOffer:
 		return words("offering", []string{"open", "pause", "close"}[c.To], short(c.Offer))
-	case marketplace.TakeBackPairing:
+	case volunteers.TakeBackPairing:
 		return words("pair take-back", short(c.Pairing), "--reason "+c.Reason.String())
-	case marketplace.Arrange:
-		if c.Gap != marketplace.GapBed {
+	case arrivals.Arrange:
+		if c.Gap != core.GapBed {
 			return words("arranged", short(c.Arrival), arrangedWords[c.Gap])
 		}
 		return words("arranged", short(c.Arrival), arrangedWords[c.Gap], flag("from", c.Nights.From), flag("to", c.Nights.To))
-	case marketplace.TickStep:
+	case arrivals.TickStep:
 		if c.Step == "" {
 			return words("journey", short(c.Arrival))
 		}
-		if c.Step == marketplace.StepPack {
+		if c.Step == core.StepPack {
 			return words("pack", short(c.Arrival), "--out FILE.pdf")
 		}
 		return words("journey done", short(c.Arrival), c.Step)
-	case marketplace.NameTeam:
+	case arrivals.NameTeam:
 		return words("team", short(c.Arrival), "--"+c.Role.String(), "PERSON")
-	case marketplace.RecordAnswers:
+	case arrivals.RecordAnswers:
 		return words("answers", short(c.Arrival), "--buddy YES_OR_NO --contact HOW")
-	case marketplace.PlanNextHome:
+	case arrivals.PlanNextHome:
 		if !c.Home.From.IsZero() {
 			return words("journey home", short(c.Arrival), "--state STATE --from DATE")
 		}
 		return words("journey home", short(c.Arrival), "--state STATE")
-	case marketplace.LogContact:
+	case volunteers.LogContact:
 		return words("pair contact", short(c.Pairing), "--how", c.How.String())
-	case marketplace.FinishPairing:
-		return words("pair", map[marketplace.PairingState]string{
-			marketplace.PairingDone: "done", marketplace.PairingNotDone: "not-done", marketplace.PairingEnded: "end",
+	case volunteers.FinishPairing:
+		return words("pair", map[core.PairingState]string{
+			core.PairingDone: "done", core.PairingNotDone: "not-done", core.PairingEnded: "end",
 		}[c.To], short(c.Pairing), flag("on", c.On))
-	case marketplace.ReopenArrival:
+	case guests.ReopenArrival:
 		return words("reopen", short(c.Arrival))
-	case marketplace.HandKeeper:
+	case rooms.HandKeeper:
 		return words("keeper", short(c.Room), "--hand-to", c.To.String())
-	case marketplace.HandOffer:
+	case volunteers.HandOffer:
 		return words("keeper", short(c.Offer), "--hand-to", c.To.String())
-	case marketplace.TakeKeeper:
+	case rooms.TakeKeeper:
 		return words("keeper", short(c.Room), "--take-over")
-	case marketplace.TakeOffer:
+	case volunteers.TakeOffer:
 		return words("keeper", short(c.Offer), "--take-over")
-	case marketplace.MoveRoom:
-		if c.To == marketplace.RoomPaused {
+	case bookings.MoveRoom:
+		if c.To == core.RoomPaused {
 			return words("listing pause", short(c.Room))
 		}
-		if c.To == marketplace.RoomSuspended {
+		if c.To == core.RoomSuspended {
 			return words("listing suspend", short(c.Room), "--reason "+c.Reason.String())
 		}
-	case marketplace.RecordMove:
+	case rooms.RecordMove:
 		return words("listing moved", short(c.Room))
 	case safety.Approve:
 		room := known(!c.Room.IsZero(), "--room "+short(c.Room))
@@ -255,7 +264,7 @@ func commandLine(c marketplace.Command) string {
 		return words("placements confirm-computer", short(c.Person))
 	case safety.RemoveComputers:
 		return words("placements remove-computers", short(c.Subject))
-	case marketplace.Batch:
+	case command.Batch:
 		var lines []string
 		for _, each := range c.Commands {
 			lines = append(lines, commandLine(each))
@@ -265,7 +274,7 @@ func commandLine(c marketplace.Command) string {
 		}
 	case safety.Answers:
 		return words("feedback", cmp.Or(known(!c.Booking.IsZero(), short(c.Booking)), "BOOKING"), "--from guest --guest", short(c.Guest), "--safe YES_OR_NO --going GOING --again YES_OR_NO")
-	case marketplace.RecordRightToRent:
+	case bookings.RecordRightToRent:
 		return words("book checked", short(c.Booking), known(c.ByHost, "--by-host"), flag("on", c.On))
 	case safety.FollowUpGuest:
 		return words("feedback", short(c.Booking), "--followed-up --from guest --guest", short(c.Guest))
@@ -273,36 +282,36 @@ func commandLine(c marketplace.Command) string {
 		return words("feedback", short(c.Booking), "--followed-up")
 	case safety.TakeIncident:
 		return words("incident take", short(c.Incident))
-	case marketplace.ChangeRoom:
+	case rooms.ChangeRoom:
 		return words("listing declare", short(c.Room), "--gas DATE")
-	case marketplace.AddAwaitedVolunteer: // an address from an email must not be pasted into a shell
+	case imports.AddAwaitedVolunteer: // an address from an email must not be pasted into a shell
 		if c.Discard {
 			return words("member add-volunteer EMAIL --discard")
 		}
 		return words("member add-volunteer EMAIL")
 	case giveaway.Remove:
 		return words("listing redact", short(c.Room))
-	case marketplace.AddAwaitedHost:
+	case imports.AddAwaitedHost:
 		return words("listing add-host", short(c.Room))
-	case marketplace.NameOwner:
+	case rooms.NameOwner:
 		return words("listing owner", short(c.Room), short(c.Person))
-	case marketplace.GiveAddress:
+	case rooms.GiveAddress:
 		if c.Home.IsZero() {
 			return words("listing address --room", short(c.Rooms[0]), "--address ADDRESS")
 		}
 		return words("listing address --home", short(c.Home), "--address ADDRESS")
-	case marketplace.CloseArrival:
+	case arrivals.CloseArrival:
 		return words("close", short(c.Arrival), "--reason "+c.Reason.String())
-	case marketplace.AnswerPairing:
+	case volunteers.AnswerPairing:
 		if c.Accept {
 			return words("pair accept", short(c.Pairing))
 		}
 		return words("pair decline", short(c.Pairing))
-	case marketplace.StillGo:
+	case volunteers.StillGo:
 		return words("pair still-go", short(c.Pairing))
-	case marketplace.AcceptPairing:
+	case volunteers.AcceptPairing:
 		return words("pair accept", short(c.Pairing))
-	case marketplace.RecordNotices:
+	case bookings.RecordNotices:
 		if len(c) == 0 {
 			return ""
 		}
@@ -318,11 +327,11 @@ func commandLine(c marketplace.Command) string {
 			return words("told", short(c[0].Key.About), "--guest")
 		}
 		return words("told", about[0], known(len(about) > 1, "--also "+strings.Join(about[1:], ",")))
-	case marketplace.RecordUnanswered:
+	case arrivals.RecordUnanswered:
 		return words("told", short(c.Key.About), "--no-answer")
-	case marketplace.RecordNoAnswer:
+	case arrivals.RecordNoAnswer:
 		return words("journey no-answer", short(c.Arrival))
-	case marketplace.FollowUpMessage:
+	case arrivals.FollowUpMessage:
 		return words("journey followed-up", short(c.Arrival), c.Key)
 	case diary.MarkDone:
 		return words("note done", short(c.Note))
@@ -332,24 +341,24 @@ func commandLine(c marketplace.Command) string {
 		return words("note hand-over", short(c.Note), "--owner MEMBER")
 	case accesslog.MarkRead:
 		return words("today --read", short(c.ID()))
-	case marketplace.NameNode:
+	case members.NameNode:
 		return words("member node", c.Device.String()[:shortDigits])
-	case marketplace.TakeKept:
+	case amend.TakeKept:
 		return words("member take-over", c.Device.String()[:shortDigits])
-	case marketplace.WriteAgain:
+	case amend.WriteAgain:
 		return words("member write-again", c.Device.String()[:shortDigits])
-	case marketplace.ChangeRoles:
+	case members.ChangeRoles:
 		return words("member roles", short(c.Person), "--org", c.Org, "--roles", cmp.Or(c.Roles.String(), `""`))
 	case accesslog.Export: // only the task about the recovery file offers one
 		return words("backup --recovery-is-safe")
-	case marketplace.WithdrawInvitation:
-		return words("member withdraw", short(marketplace.SubjectOf(c.Invitation)))
-	case marketplace.RevokeDevice:
-		if c == (marketplace.RevokeDevice{Device: c.Device}) {
+	case members.WithdrawInvitation:
+		return words("member withdraw", short(core.SubjectOf(c.Invitation)))
+	case members.RevokeDevice:
+		if c == (members.RevokeDevice{Device: c.Device}) {
 			return words("revoke", c.Device.String()[:shortDigits])
 		}
 		return words("revoke", c.Device.String()[:shortDigits], "--reason", c.Reason.String(), "--since", cmp.Or(instant(c.Since), "WHEN"))
-	case marketplace.InvitePerson:
+	case members.InvitePerson:
 		if !c.Person.IsZero() {
 			return words("invite --for", short(c.Person), "--out FILE")
 		}
@@ -358,7 +367,7 @@ func commandLine(c marketplace.Command) string {
 	return ""
 }
 
-func requestLine(c marketplace.RequestBooking) string {
+func requestLine(c bookings.RequestBooking) string {
 	if !c.Booking.IsZero() {
 		return words("book send", short(c.Booking))
 	}
@@ -387,21 +396,21 @@ func words(parts ...string) string {
 	return line
 }
 
-func flag(name string, d marketplace.Date) string {
+func flag(name string, d core.Date) string {
 	if d.IsZero() {
 		return ""
 	}
 	return fmt.Sprintf("--%s %s", name, d)
 }
 
-func sideWord(s marketplace.Side) string {
+func sideWord(s core.Side) string {
 	switch s {
-	case marketplace.SideHost:
+	case core.SideHost:
 		return "--side host"
-	case marketplace.SideGuest:
+	case core.SideGuest:
 		return "--side guest"
 	}
 	return ""
 }
 
-func orWord(id marketplace.ID, word string) string { return cmp.Or(short(id), word) }
+func orWord(id core.ID, word string) string { return cmp.Or(short(id), word) }

@@ -6,19 +6,21 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // offersCmd lists what volunteers offer.
 type offersCmd struct {
-	Kind     string           `placeholder:"KIND" help:"Only show one type of help. Choose from: ${kinds}."`
-	Language string           `placeholder:"LANGUAGE" help:"Only show volunteers who speak this language, such as Malayalam or ml."`
-	On       marketplace.Date `placeholder:"DATE" help:"Only show offers that are available on this date."`
-	Near     string           `placeholder:"POSTCODE" help:"Only show offers near this postcode. Enter a full postcode or just the first part."`
-	Airport  string           `placeholder:"AIRPORT" help:"Only show volunteers who cover this airport, such as Heathrow or LHR."`
-	Open     bool             `help:"Only show offers that are currently taking requests."`
-	Mine     bool             `help:"Only show your own offers."`
+	Kind     string    `placeholder:"KIND" help:"Only show one type of help. Choose from: ${kinds}."`
+	Language string    `placeholder:"LANGUAGE" help:"Only show volunteers who speak this language, such as Malayalam or ml."`
+	On       core.Date `placeholder:"DATE" help:"Only show offers that are available on this date."`
+	Near     string    `placeholder:"POSTCODE" help:"Only show offers near this postcode. Enter a full postcode or just the first part."`
+	Airport  string    `placeholder:"AIRPORT" help:"Only show volunteers who cover this airport, such as Heathrow or LHR."`
+	Open     bool      `help:"Only show offers that are currently taking requests."`
+	Mine     bool      `help:"Only show your own offers."`
 	paging
 }
 
@@ -41,7 +43,7 @@ type offerOut struct {
 	clearanceOut
 }
 
-func offerRow(r *marketplace.OfferRow) offerOut {
+func offerRow(r *volunteers.OfferRow) offerOut {
 	f := &r.Facts
 	return offerOut{
 		Offer: r.Offer.String(), Kind: f.Kind.String(), Title: r.Title, Note: r.Note, State: r.State.String(), Volunteer: r.Volunteer, Org: f.Org,
@@ -64,16 +66,16 @@ func (c *offersCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	f := marketplace.OfferFilter{Mine: c.Mine, Language: only(languages), On: c.On, Outcode: only(around), Airport: only(airports), OpenOnly: c.Open}
+	f := volunteers.OfferFilter{Mine: c.Mine, Language: only(languages), On: c.On, Outcode: only(around), Airport: only(airports), OpenOnly: c.Open}
 	if c.Kind != "" {
-		kind, err := marketplace.ParseOfferKind(c.Kind)
+		kind, err := core.ParseOfferKind(c.Kind)
 		if err != nil {
 			return err
 		}
 		f.Kind = &kind
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		rows, err := pages(c.Limit, c.Offset, func(limit, offset int) ([]marketplace.OfferRow, error) {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
+		rows, err := pages(c.Limit, c.Offset, func(limit, offset int) ([]volunteers.OfferRow, error) {
 			f.Limit, f.Offset = limit, offset
 			return s.Offers(e.ctx, f)
 		})
@@ -107,13 +109,13 @@ type offerCmd struct {
 
 // Run shows it.
 func (c *offerCmd) Run(e *env) error {
-	return e.withID(e.offer, c.Offer, func(s *sqlite.Store, id marketplace.ID) error {
+	return e.withID(e.offer, c.Offer, func(s *sqlite.Store, id core.ID) error {
 		return e.showOffer(s, id)
 	})
 }
 
 // showOffer prints an offer with its pairings.
-func (e *env) showOffer(s *sqlite.Store, id marketplace.ID) error {
+func (e *env) showOffer(s *sqlite.Store, id core.ID) error {
 	d, err := s.OfferDetail(e.ctx, id)
 	if err != nil {
 		return err
@@ -157,16 +159,16 @@ type offeringCmd struct {
 
 // offeringAddCmd offers a welcome.
 type offeringAddCmd struct {
-	Kind      marketplace.OfferKind `required:"" placeholder:"KIND" help:"The type of help: ${kinds}."`
-	Title     string                `help:"A title for the offer. Default: the type of help."`
-	Note      string                `help:"Anything people should know about the offer."`
-	Capacity  int                   `default:"1" help:"How many people you can support at one time. For a pickup, enter the number of passenger seats."`
-	Days      []string              `enum:"mon,tue,wed,thu,fri,sat,sun" placeholder:"DAY" help:"Days you are available, such as sat,sun. Default: any day."`
-	Languages []string              `placeholder:"LANGUAGE" help:"Languages you speak, such as Malayalam or ml, separated by commas."`
-	Outcodes  []string              `placeholder:"POSTCODE" help:"The postcodes you cover, separated by commas. Default: anywhere."`
-	Airports  []string              `placeholder:"AIRPORT" help:"Airports you cover, such as Heathrow or LHR, separated by commas."`
-	From      marketplace.Date      `placeholder:"DATE" help:"The first date you are available."`
-	Until     marketplace.Date      `placeholder:"DATE" help:"The last date you are available."`
+	Kind      core.OfferKind `required:"" placeholder:"KIND" help:"The type of help: ${kinds}."`
+	Title     string         `help:"A title for the offer. Default: the type of help."`
+	Note      string         `help:"Anything people should know about the offer."`
+	Capacity  int            `default:"1" help:"How many people you can support at one time. For a pickup, enter the number of passenger seats."`
+	Days      []string       `enum:"mon,tue,wed,thu,fri,sat,sun" placeholder:"DAY" help:"Days you are available, such as sat,sun. Default: any day."`
+	Languages []string       `placeholder:"LANGUAGE" help:"Languages you speak, such as Malayalam or ml, separated by commas."`
+	Outcodes  []string       `placeholder:"POSTCODE" help:"The postcodes you cover, separated by commas. Default: anywhere."`
+	Airports  []string       `placeholder:"AIRPORT" help:"Airports you cover, such as Heathrow or LHR, separated by commas."`
+	From      core.Date      `placeholder:"DATE" help:"The first date you are available."`
+	Until     core.Date      `placeholder:"DATE" help:"The last date you are available."`
 	forFlag
 }
 
@@ -184,11 +186,11 @@ func (c *offeringAddCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	var days marketplace.Weekdays
+	var days core.Weekdays
 	for _, day := range c.Days {
 		days |= 1 << slices.Index([]string{"mon", "tue", "wed", "thu", "fri", "sat", "sun"}, day)
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		id, err := c.person(e, s)
 		if err != nil {
 			return err
@@ -197,8 +199,8 @@ func (c *offeringAddCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		receipt, err := e.do(s, marketplace.MakeOffer{
-			Facts: marketplace.OfferFacts{
+		receipt, err := e.do(s, volunteers.MakeOffer{
+			Facts: core.OfferFacts{
 				Volunteer: id, Org: volunteer.Person.Org,
 				Kind: c.Kind, Capacity: c.Capacity, Languages: languages, Outcodes: around, Airports: airports, From: c.From, Until: c.Until,
 				Days: days,
@@ -217,9 +219,9 @@ type offerArg struct {
 	Offer string `arg:"" help:"The ID of the offer. You can enter just the first 6 characters."`
 }
 
-func (o *offerArg) move(e *env, to marketplace.OfferState) error {
-	return e.withID(e.offer, o.Offer, func(s *sqlite.Store, id marketplace.ID) error {
-		if _, err := e.do(s, marketplace.MoveOffer{Offer: id, To: to}); err != nil {
+func (o *offerArg) move(e *env, to core.OfferState) error {
+	return e.withID(e.offer, o.Offer, func(s *sqlite.Store, id core.ID) error {
+		if _, err := e.do(s, volunteers.MoveOffer{Offer: id, To: to}); err != nil {
 			return err
 		}
 		return e.showOffer(s, id)
@@ -233,10 +235,10 @@ type (
 )
 
 // Run opens it.
-func (c *offeringOpenCmd) Run(e *env) error { return c.move(e, marketplace.OfferOpen) }
+func (c *offeringOpenCmd) Run(e *env) error { return c.move(e, core.OfferOpen) }
 
 // Run pauses it.
-func (c *offeringPauseCmd) Run(e *env) error { return c.move(e, marketplace.OfferPaused) }
+func (c *offeringPauseCmd) Run(e *env) error { return c.move(e, core.OfferPaused) }
 
 // Run closes it.
-func (c *offeringCloseCmd) Run(e *env) error { return c.move(e, marketplace.OfferClosed) }
+func (c *offeringCloseCmd) Run(e *env) error { return c.move(e, core.OfferClosed) }

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 
 	"settle.example/settle/app/internal/location"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -19,7 +19,7 @@ func Backup(ctx context.Context, s *sqlite.Store, file string, progress sqlite.P
 	if _, noFolder := os.Stat(filepath.Dir(file)); noFile != nil && noFolder == nil { // otherwise the backup is refused
 		recorded = accesslog.Export{File: accesslog.Backup}.Record(ctx, s) == nil
 	}
-	last := marketplace.Ref{Device: s.Device()}
+	last := core.Ref{Device: s.Device()}
 	if last.Seq, err = s.Length(ctx); err != nil {
 		return recorded, err
 	}

@@ -6,7 +6,8 @@ import (
 
 	"settle.example/settle/app/setup/internal/demo"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -20,13 +21,13 @@ func Demo(ctx context.Context, dir string, ref *assets.Reference, now time.Time,
 }
 
 // IsDemo reports whether Demo made the system, in this version or an earlier one.
-func IsDemo(ctx context.Context, s *sqlite.Store, me marketplace.Me) (bool, error) {
+func IsDemo(ctx context.Context, s *sqlite.Store, me command.Me) (bool, error) {
 	return demo.Made(ctx, s, me)
 }
 
 // DemoFolder returns the data folder of the host, volunteer, lead, coordinator or guardian of the demo in dir.
 // For any other role it returns dir.
-func DemoFolder(dir string, role marketplace.Roles) string { return demo.Folder(dir, role) }
+func DemoFolder(dir string, role core.Roles) string { return demo.Folder(dir, role) }
 
 // IsDemoRole reports whether dir is a folder that [DemoFolder] gives for one role.
 func IsDemoRole(dir string) bool { return demo.IsRole(dir) }

@@ -9,13 +9,15 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 var (
-	setUpDay   = marketplace.NewDate(2027, time.January, 4)
+	setUpDay   = core.NewDate(2027, time.January, 4)
 	onSetUpDay = sqlite.Options{Now: func() time.Time { return setUpDay.Time().Add(9 * time.Hour) }}
 )
 
@@ -43,7 +45,7 @@ func viewOf(t *testing.T, s *sqlite.Store) *assets.Reference {
 }
 
 // importRooms takes rows of reference, organisation, postcode and weekly rent.
-func importRooms(t *testing.T, s *sqlite.Store, rows ...string) (*intake.Plan, []marketplace.RoomRow) {
+func importRooms(t *testing.T, s *sqlite.Store, rows ...string) (*intake.Plan, []rooms.RoomRow) {
 	t.Helper()
 	table, err := intake.ReadList("rooms.csv", []byte("ref,host_org,outcode,rent_week_gbp\n"+strings.Join(rows, "\n")), "", nil)
 	expect.NoError(t, err)
@@ -53,7 +55,7 @@ func importRooms(t *testing.T, s *sqlite.Store, rows ...string) (*intake.Plan, [
 	expect.NoError(t, err)
 	_, err = plan.Apply(t.Context(), s, nil)
 	expect.NoError(t, err)
-	rooms, err := s.Rooms(t.Context(), marketplace.RoomFilter{})
+	rooms, err := s.Rooms(t.Context(), rooms.RoomFilter{})
 	expect.NoError(t, err)
 	return plan, rooms
 }
@@ -61,7 +63,7 @@ func importRooms(t *testing.T, s *sqlite.Store, rows ...string) (*intake.Plan, [
 func TestATrustOfEveryBoardGetsItsLocalCap(t *testing.T) {
 	cases := []struct {
 		board, trust, outcode, area string
-		limit                       marketplace.Pence
+		limit                       core.Pence
 	}{
 		{"QYG", "RBL", "CH49", "Wirral", 8688},
 		{"QNC", "RJE", "ST4", "Staffordshire North", 8426},
@@ -121,7 +123,7 @@ func TestATrustOfEveryBoardGetsItsLocalCap(t *testing.T) {
 			expect.Len(t, rooms, 1)
 			expect.Equal(t, rooms[0].Area, c.area)
 			expect.Equal(t, rooms[0].CapWeek, c.limit)
-			expect.Equal(t, plan.Rejected[0].Code, marketplace.OverCap)
+			expect.Equal(t, plan.Rejected[0].Code, core.OverCap)
 		})
 	}
 }
@@ -147,7 +149,7 @@ func TestWhichOrganisationsANewSystemRecords(t *testing.T) {
 
 func TestASurreySystemKeepsItsAreasUntilTheCoordinatorActs(t *testing.T) {
 	first := setup.FirstCap(england(t), setUpDay)
-	first.Areas = slices.DeleteFunc(first.Areas, func(a marketplace.CapArea) bool { return a.Area != "Outer South West London" })
+	first.Areas = slices.DeleteFunc(first.Areas, func(a core.CapArea) bool { return a.Area != "Outer South West London" })
 	s, err := sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
 		System: "Surrey", Person: "Ada Price", Org: "RA2", Rehearsal: true, Orgs: setup.Organisations(england(t)), Cap: first,
 	}, onSetUpDay)
@@ -159,7 +161,7 @@ func TestASurreySystemKeepsItsAreasUntilTheCoordinatorActs(t *testing.T) {
 
 	home, err := s.Today(t.Context())
 	expect.NoError(t, err)
-	offer := home.Tasks[slices.IndexFunc(home.Tasks, func(task marketplace.Task) bool { return task.Kind == "add_areas" })]
+	offer := home.Tasks[slices.IndexFunc(home.Tasks, func(task command.Task) bool { return task.Kind == "add_areas" })]
 	_, err = s.Do(t.Context(), offer.Ways()[0].Do)
 	expect.NoError(t, err)
 	plan, _ := importRooms(t, s, "A,RA2,W4,100")

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"runtime"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -41,7 +41,7 @@ func folder(system string, env func(string) string) (string, error) {
 	case system != "windows" && home != "":
 		return filepath.Join(home, ".local", "share", "settle"), nil
 	}
-	return "", marketplace.Errorf(marketplace.Unavailable, "Settle cannot find a folder to store its data on this "+
+	return "", core.Errorf(core.Unavailable, "Settle cannot find a folder to store its data on this "+
 		"computer. Use --data to choose a folder.")
 }
 

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestTheFolderIsTheMachinesOwn(t *testing.T) {
@@ -30,7 +30,7 @@ func TestTheFolderIsTheMachinesOwn(t *testing.T) {
 
 func TestWithoutAHomeItSaysWhatToDo(t *testing.T) {
 	_, err := folder("windows", func(string) string { return "" })
-	if marketplace.CodeOf(err) != marketplace.Unavailable {
+	if core.CodeOf(err) != core.Unavailable {
 		t.Fatalf("got %v", err)
 	}
 }

@@ -8,9 +8,12 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -20,7 +23,7 @@ type Founding struct {
 	System    string
 	Person    string
 	Org       string // ODS code
-	Roles     marketplace.Roles
+	Roles     core.Roles
 	Rehearsal bool
 	// Recovery is where the recovery file is written; beside the data when empty. Passphrase, where set, encrypts it.
 	Recovery, Passphrase string
@@ -30,7 +33,7 @@ type Founding struct {
 	OrgName, Postcode string
 
 	RequireApproval bool   // of hosts and volunteers
-	MailDomains     string // see [marketplace.SetMailDomains]
+	MailDomains     string // see [members.SetMailDomains]
 }
 
 // Found founds a system in dir with the organisations of its board, and a cap for every rental area.
@@ -49,7 +52,7 @@ func Found(ctx context.Context, dir string, ref *assets.Reference, f Founding, o
 	}
 	s, err := sqlite.Found(ctx, dir, sqlite.Founding{
 		System: f.System, Person: f.Person, Org: own.Record.Code, Roles: f.Roles, Rehearsal: f.Rehearsal,
-		Orgs: orgs, Cap: FirstCap(ref, marketplace.DateOf(now())),
+		Orgs: orgs, Cap: FirstCap(ref, core.DateOf(now())),
 		Recovery: f.Recovery, Passphrase: f.Passphrase,
 	}, o)
 	if err != nil {
@@ -64,7 +67,7 @@ func Found(ctx context.Context, dir string, ref *assets.Reference, f Founding, o
 }
 
 // choices returns the commands that follow the founding entries.
-func (f Founding) choices(own region.AddEmployer) (all []marketplace.Command) {
+func (f Founding) choices(own region.AddEmployer) (all []command.Command) {
 	if f.RequireApproval {
 		policy := safety.UsualPolicy()
 		policy.Required = true
@@ -74,7 +77,7 @@ func (f Founding) choices(own region.AddEmployer) (all []marketplace.Command) {
 		all = append(all, own.Workplace)
 	}
 	if f.MailDomains != "" {
-		all = append(all, marketplace.SetMailDomains{Domains: f.MailDomains})
+		all = append(all, members.SetMailDomains{Domains: f.MailDomains})
 	}
 	return all
 }
@@ -86,7 +89,7 @@ func (f Founding) employer(ref *assets.Reference) (region.AddEmployer, error) {
 	}
 	listed, ok := ref.Organisation(f.Org)
 	if !ok {
-		return region.AddEmployer{}, marketplace.Errorf(marketplace.Invalid,
+		return region.AddEmployer{}, core.Errorf(core.Invalid,
 			"Settle cannot find an organisation with the code %.20s. Check the code, or enter your organisation’s name, "+
 				"postcode and integrated care board.", f.Org).On("org")
 	}
@@ -94,10 +97,10 @@ func (f Founding) employer(ref *assets.Reference) (region.AddEmployer, error) {
 }
 
 // organisations returns those of the board, together with the founder's own.
-func (f Founding) organisations(ref *assets.Reference, own marketplace.RecordOrganisation) ([]marketplace.RecordOrganisation, error) {
+func (f Founding) organisations(ref *assets.Reference, own members.RecordOrganisation) ([]members.RecordOrganisation, error) {
 	listed := ref.SystemOf(ref.BoardOf(cmp.Or(f.Board, own.Code)))
 	if len(listed) == 0 {
-		return nil, marketplace.Errorf(marketplace.Invalid, "Select the integrated care board for %s.", own.Name).On("board")
+		return nil, core.Errorf(core.Invalid, "Select the integrated care board for %s.", own.Name).On("board")
 	}
 	isOwn := func(o assets.Organisation) bool { return o.Code == own.Code }
 	// Scripts that name a neighbouring trust and no board have always got Surrey's organisations.
@@ -111,11 +114,11 @@ func (f Founding) organisations(ref *assets.Reference, own marketplace.RecordOrg
 }
 
 // Organisations returns the organisations that a new system in Surrey records, such as the demo.
-func Organisations(ref *assets.Reference) []marketplace.RecordOrganisation {
+func Organisations(ref *assets.Reference) []members.RecordOrganisation {
 	return region.Records(ref.SystemOf(assets.SurreyBoard)...)
 }
 
 // FirstCap returns the cap policy that a system begins with, from the averages in force on a day.
-func FirstCap(ref *assets.Reference, on marketplace.Date) marketplace.SetCap {
+func FirstCap(ref *assets.Reference, on core.Date) rooms.SetCap {
 	return rents.FirstCap(ref, on)
 }

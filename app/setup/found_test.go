@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -19,7 +19,7 @@ func TestAFoundedSystemHasTheReferenceDatasOrganisationsAndCap(t *testing.T) {
 	}
 	now := time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC)
 	s, err := setup.Found(ctx, t.TempDir(), ref, setup.Founding{
-		System: "Surrey rehearsal", Person: "Siân Rees", Org: "RA2", Roles: marketplace.RoleLead, Rehearsal: true,
+		System: "Surrey rehearsal", Person: "Siân Rees", Org: "RA2", Roles: core.RoleLead, Rehearsal: true,
 	}, sqlite.Options{Now: func() time.Time { return now }})
 	if err != nil {
 		t.Fatal(err)
@@ -45,7 +45,7 @@ func TestAnOrganisationThatIsNotInTheListIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = setup.Found(context.Background(), t.TempDir(), ref, setup.Founding{System: "S", Person: "P", Org: "ZZZ"}, sqlite.Options{})
-	if marketplace.CodeOf(err) != marketplace.Invalid {
+	if core.CodeOf(err) != core.Invalid {
 		t.Fatalf("got %v", err)
 	}
 }

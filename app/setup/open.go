@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/keychain"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -35,6 +35,6 @@ func Open(ctx context.Context, dir string, o sqlite.Options) (*sqlite.Store, err
 
 // NotRehearsal says that the time of a real system cannot be set.
 func NotRehearsal() error {
-	return marketplace.Errorf(marketplace.Refused, "You can only set the time in a practice system, and this is a real "+
+	return core.Errorf(core.Refused, "You can only set the time in a practice system, and this is a real "+
 		"system. Remove --now.")
 }

@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -22,7 +22,7 @@ func TestOnlyARehearsalTakesAnotherTime(t *testing.T) {
 	for name, rehearsal := range map[string]bool{"real": false, "rehearsal": true} {
 		t.Run(name, func(t *testing.T) {
 			ctx, dir := context.Background(), t.TempDir()
-			s, err := setup.Found(ctx, dir, ref, setup.Founding{System: "S", Person: "P", Org: "RA2", Roles: marketplace.RoleLead, Rehearsal: rehearsal}, sqlite.Options{})
+			s, err := setup.Found(ctx, dir, ref, setup.Founding{System: "S", Person: "P", Org: "RA2", Roles: core.RoleLead, Rehearsal: rehearsal}, sqlite.Options{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -31,7 +31,7 @@ func TestOnlyARehearsalTakesAnotherTime(t *testing.T) {
 			}
 			s, err = setup.Open(ctx, dir, sqlite.Options{Now: func() time.Time { return later }})
 			if !rehearsal {
-				if marketplace.CodeOf(err) != marketplace.Refused {
+				if core.CodeOf(err) != core.Refused {
 					t.Fatalf("got %v", err)
 				}
 				if s, err = setup.Open(ctx, dir, sqlite.Options{}); err != nil {

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // The values that an IT team can set in HKLM\Software\Policies\Settle.
@@ -53,7 +53,7 @@ func policyFolder(value string, env func(string) string) (string, error) {
 		return filled
 	})
 	if !complete || !filepath.IsAbs(dir) {
-		return "", marketplace.Errorf(marketplace.Unavailable,
+		return "", core.Errorf(core.Unavailable,
 			"Settle cannot use the folder %s. Ask your IT team to correct the “Data” setting in the Windows policy for Settle.", value)
 	}
 	return filepath.Clean(dir), nil

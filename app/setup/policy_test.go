@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -43,7 +43,7 @@ func TestOnlyANewWindowsInstallationDoesNotListen(t *testing.T) {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	for system, want := range map[string]string{"windows": "off", "linux": ""} {
-		s, err := Found(t.Context(), t.TempDir(), ref, Founding{System: "Kent", Person: "Mo Khan", Org: "RA2", Roles: marketplace.RoleLead},
+		s, err := Found(t.Context(), t.TempDir(), ref, Founding{System: "Kent", Person: "Mo Khan", Org: "RA2", Roles: core.RoleLead},
 			sqlite.Options{FirstSettings: firstSettings(system)})
 		expect.NoError(t, err)
 		for _, key := range []string{"share.listen", "share.discover"} {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // broken is how a test breaks the system on purpose, before the storm or after it.
@@ -22,18 +22,18 @@ func TestTheSimulationSees(t *testing.T) {
 			m := w.machines[2]
 			m.node.Restart()
 			disk := m.Disk.Copy()
-			m.write(marketplace.Draft{Fact: &marketplace.LetterWritten{}})
+			m.write(core.Draft{Fact: &core.LetterWritten{}})
 			m.Disk = disk
 			m.reload()
 		}}},
 		{"a rule that gives a keeper taken nights", "two guests", broken{before: func(w *world) {
-			w.memo.watch = func(sys *members, f *folded) {
+			w.memo.watch = func(sys *theMembers, f *folded) {
 				if f.room == nil {
 					return
 				}
 				for _, b := range f.room.Bookings { // accept every request, even overlapping ones
-					if b.State == marketplace.StateRequested || b.State == marketplace.StateDeclined {
-						b.State, b.Held = marketplace.StateAccepted, b.Facts.Dates
+					if b.State == core.StateRequested || b.State == core.StateDeclined {
+						b.State, b.Held = core.StateAccepted, b.Facts.Dates
 					}
 				}
 				w.check(sys, f)
@@ -42,9 +42,9 @@ func TestTheSimulationSees(t *testing.T) {
 		{"a rule that lets a host do what a coordinator may", "without authority", broken{before: func(w *world) {
 			m := w.named(mallory)
 			who := m.view().Actor().Person
-			w.memo.rule = func(sys *members) {
+			w.memo.rule = func(sys *theMembers) {
 				if p := sys.Persons[who]; p != nil {
-					p.Terms[len(p.Terms)-1].Roles |= marketplace.RoleCoordinator | marketplace.RoleRegistrar
+					p.Terms[len(p.Terms)-1].Roles |= core.RoleCoordinator | core.RoleRegistrar
 				}
 			}
 		}}},
@@ -52,7 +52,7 @@ func TestTheSimulationSees(t *testing.T) {
 			m := w.machines[3]
 			local := newMemo(w.memo.base)
 			local.mutate = func(e *entry) {
-				if fact, ok := e.Fact.(*marketplace.ArrivalRecorded); ok {
+				if fact, ok := e.Fact.(*core.ArrivalRecorded); ok {
 					fact.Facts.Nights++
 				}
 			}

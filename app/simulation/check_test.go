@@ -6,20 +6,21 @@ import (
 	"reflect"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/duty"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 )
 
 // check checks each distinct folded state once.
-func (w *world) check(sys *members, f *folded) {
+func (w *world) check(sys *theMembers, f *folded) {
 	if f.room != nil {
 		w.checkRoom(f.room)
 	}
 }
 
 // checkRoom checks the invariants of a room.
-func (w *world) checkRoom(r *marketplace.Room) {
+func (w *world) checkRoom(r *core.Room) {
 	for i, b := range r.Bookings {
 		for _, o := range r.Bookings[:i] {
 			if b.Held.Nights() > 0 && o.Held.Nights() > 0 && b.Held.Overlaps(o.Held) {
@@ -38,8 +39,8 @@ func (w *world) checkRoom(r *marketplace.Room) {
 	}
 }
 
-func accepted(b *marketplace.Booking) bool {
-	return b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
+func accepted(b *core.Booking) bool {
+	return b.State.In(core.StateAccepted, core.StateConfirmed, core.StateArrived)
 }
 
 // converged reports whether all members hold the same and nothing is due.
@@ -87,7 +88,7 @@ func (w *world) checkEnd() {
 		if m.mayWrite() {
 			w.checkHeld(m)
 			for _, r := range m.state.rooms() {
-				if due, err := r.Duties(m.view()); err == nil && len(due) > 0 && m.refused(due) == "" {
+				if due, err := duty.RoomDuties(r, m.view()); err == nil && len(due) > 0 && m.refused(due) == "" {
 					w.fail("%s machine still has to write %s", m.name, due[0].Fact.Kind())
 				}
 			}
@@ -118,7 +119,7 @@ func (w *world) checkAfresh(m *machine) {
 		w.fail("folded afresh the members are others")
 	}
 	for _, h := range m.state.order {
-		if h.kind != marketplace.AggregateSystem && !reflect.DeepEqual(fold(sys, h.kind, h.entries), h.folded) {
+		if h.kind != core.AggregateSystem && !reflect.DeepEqual(fold(sys, h.kind, h.entries), h.folded) {
 			w.fail("folded afresh %s (kind %d) is another", h.subject, h.kind)
 		}
 	}
@@ -135,7 +136,7 @@ func (w *world) checkOlder(m *machine) {
 		}
 	}
 	for _, h := range m.state.order {
-		if h.kind != marketplace.AggregateRoom {
+		if h.kind != core.AggregateRoom {
 			continue
 		}
 		then, now := fold(older, h.kind, h.entries).room, h.folded.room
@@ -159,10 +160,10 @@ func (w *world) checkAuthority(m *machine) {
 		for _, e := range h.entries {
 			why, banned := w.banned[e.hash]
 			outcome, _ := m.state.outcome(e)
-			if banned && outcome == marketplace.Applied {
+			if banned && outcome == core.Applied {
 				w.fail("%s without authority is in effect", why)
 			}
-			if standing, _ := m.state.sys.StandingOf(e.Ref); standing == marketplace.StandingRevoked && outcome == marketplace.Applied && !keepers(e) {
+			if standing, _ := m.state.sys.StandingOf(e.Ref); standing == core.StandingRevoked && outcome == core.Applied && !keepers(e) {
 				w.fail("%s of a revoked device is in effect", e.Kind)
 			}
 		}
@@ -172,9 +173,9 @@ func (w *world) checkAuthority(m *machine) {
 // keepers reports whether an entry is one with which a keeper decides a calendar: a revocation frees no nights.
 func keepers(e *entry) bool {
 	switch e.Fact.(type) {
-	case *marketplace.BookingDeclined, *marketplace.KeeperAccepted, *marketplace.KeeperReleased, *marketplace.KeeperBlocked, *marketplace.KeeperOpened, *marketplace.KeeperChanged,
-		*marketplace.KeeperHanded, *marketplace.KeeperTaken, *marketplace.KeeperCovered,
-		*marketplace.KeeperBegan, *marketplace.KeeperAdopted, *marketplace.BookingConflicted:
+	case *core.BookingDeclined, *core.KeeperAccepted, *core.KeeperReleased, *core.KeeperBlocked, *core.KeeperOpened, *core.KeeperChanged,
+		*core.KeeperHanded, *core.KeeperTaken, *core.KeeperCovered,
+		*core.KeeperBegan, *core.KeeperAdopted, *core.BookingConflicted:
 		return true
 	}
 	return false
@@ -198,11 +199,11 @@ func (w *world) checkWaiting(m *machine) {
 	if err != nil || len(cuts) > 0 {
 		return // subjects born past a cut never arrive
 	}
-	idle := map[marketplace.ID]bool{} // subjects whose birth is not in effect
+	idle := map[core.ID]bool{} // subjects whose birth is not in effect
 	for _, h := range m.state.order {
 		for _, e := range h.entries {
-			if outcome, _ := m.state.outcome(e); outcome != marketplace.Applied {
-				idle[marketplace.SubjectOf(e.Ref)] = true
+			if outcome, _ := m.state.outcome(e); outcome != core.Applied {
+				idle[core.SubjectOf(e.Ref)] = true
 			}
 		}
 	}
@@ -211,7 +212,7 @@ func (w *world) checkWaiting(m *machine) {
 			if _, member := m.state.sys.ActorOf(e.Ref.Device); !member || w.hostile[e.hash] {
 				continue
 			}
-			if outcome, why := m.state.outcome(e); outcome == marketplace.Waiting && !idle[e.Subject] && !mentions(reflect.ValueOf(e.Fact), idle) {
+			if outcome, why := m.state.outcome(e); outcome == core.Waiting && !idle[e.Subject] && !mentions(reflect.ValueOf(e.Fact), idle) {
 				w.fail("%s waits for %s", e.Kind, why)
 			}
 		}
@@ -219,8 +220,8 @@ func (w *world) checkWaiting(m *machine) {
 }
 
 // mentions reports whether a fact names one of the ids.
-func mentions(v reflect.Value, ids map[marketplace.ID]bool) bool {
-	if id, ok := reflect.TypeAssert[marketplace.ID](v); ok {
+func mentions(v reflect.Value, ids map[core.ID]bool) bool {
+	if id, ok := reflect.TypeAssert[core.ID](v); ok {
 		return ids[id]
 	}
 	switch v.Kind() {
@@ -239,13 +240,13 @@ func mentions(v reflect.Value, ids map[marketplace.ID]bool) bool {
 // checkErased looks for private parts that an erasure in effect names, and for
 // parts that nobody erased and that are not here.
 func (w *world) checkErased(m *machine) {
-	named := map[marketplace.Ref]bool{}
+	named := map[core.Ref]bool{}
 	for _, h := range m.state.order {
-		if h.kind != marketplace.AggregateErasure {
+		if h.kind != core.AggregateErasure {
 			continue
 		}
 		for _, e := range h.entries {
-			fact, ok := e.Fact.(*marketplace.PartsErased)
+			fact, ok := e.Fact.(*core.PartsErased)
 			if !ok {
 				continue
 			}

@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 	"settle.example/settle/sync/replica/replicatest"
@@ -37,8 +38,8 @@ func (w *world) wake(m *machine) {
 func (w *world) join() {
 	by := w.machines[w.Rand().IntN(2)]
 	name := fmt.Sprintf("newcomer %d's", len(w.machines))
-	roles := pick(w, []marketplace.Roles{marketplace.RoleLead, marketplace.RoleHost | marketplace.RoleVolunteer, marketplace.RoleLead | marketplace.RoleVolunteer})
-	var first marketplace.Draft
+	roles := pick(w, []core.Roles{core.RoleLead, core.RoleHost | core.RoleVolunteer, core.RoleLead | core.RoleVolunteer})
+	var first core.Draft
 	w.acting(by, func() { first = w.invite(by, name, pick(w, []string{"RA2", "RXX", "RTP"}), roles) })
 	if first.Fact == nil {
 		return // the registrar's machine is down, or may not write
@@ -72,7 +73,7 @@ func (w *world) revoke() {
 	if lost == w.machines[0] || lost == w.machines[1] || lost.copied {
 		return
 	}
-	c := marketplace.RevokeDevice{Device: lost.id(), Reason: marketplace.ReasonNotRecognised}
+	c := members.RevokeDevice{Device: lost.id(), Reason: core.ReasonNotRecognised}
 	if head := by.state.seqs[lost.Config.Self]; head > 3 && w.Rand().IntN(2) == 0 {
 		last := head - w.Rand().Uint64N(3)
 		c.LastGood = &last
@@ -90,7 +91,7 @@ func (w *world) prove() {
 	for _, m := range w.machines {
 		if m.stale == m.Config.Self && !m.Forked() && m.mayWrite() {
 			m.stale = oplog.DeviceID{}
-			w.acting(m, func() { m.write(marketplace.Draft{Fact: &marketplace.LetterWritten{}}) })
+			w.acting(m, func() { m.write(core.Draft{Fact: &core.LetterWritten{}}) })
 		}
 	}
 }
@@ -122,20 +123,20 @@ func (m *machine) takeNewKey() {
 	m.Config.Self = replicatest.IDOf(m.Key)
 	m.write(successor(oldKey, m.Config.Self, m.state.sys.ID))
 	m.proves()
-	openings := map[marketplace.ID]marketplace.Ref{}
+	openings := map[core.ID]core.Ref{}
 	for _, r := range m.state.rooms() {
 		if r.Keeper != old {
 			continue
 		}
-		refs := m.write(marketplace.Draft{Subject: r.ID, Fact: &marketplace.KeeperHanded{
-			To: m.id(), Ends: r.Kept.Opened, Last: marketplace.Ref{Device: old, Seq: last},
+		refs := m.write(core.Draft{Subject: r.ID, Fact: &core.KeeperHanded{
+			To: m.id(), Ends: r.Kept.Opened, Last: core.Ref{Device: old, Seq: last},
 		}})
 		if len(refs) == 1 {
 			openings[r.ID] = refs[0]
 		}
 	}
 	m.runDuties()
-	again := reissue{machine: m, openings: openings, ids: map[marketplace.ID]marketplace.ID{}, refs: map[marketplace.Ref]marketplace.Ref{}}
+	again := reissue{machine: m, openings: openings, ids: map[core.ID]core.ID{}, refs: map[core.Ref]core.Ref{}}
 	for _, t := range m.tail {
 		again.entry(t)
 	}

@@ -8,7 +8,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -17,9 +18,9 @@ import (
 
 // entry is an entry as a fold needs it. All machines of a seed share it.
 type entry struct {
-	*marketplace.Entry
+	*core.Entry
 	hash      oplog.Hash
-	kind      marketplace.AggregateKind
+	kind      core.AggregateKind
 	birth     bool
 	malformed bool
 	private   bool // it has a private part
@@ -36,19 +37,19 @@ func (s *sum) add(h oplog.Hash) {
 
 // folded is the folded state of a subject.
 type folded struct {
-	kind     marketplace.AggregateKind
-	home     *marketplace.Home
-	room     *marketplace.Room
-	arrival  *marketplace.Arrival
-	offer    *marketplace.Offer
-	erasure  *marketplace.Erasure
-	verdicts []marketplace.Verdict
+	kind     core.AggregateKind
+	home     *core.Home
+	room     *core.Room
+	arrival  *core.Arrival
+	offer    *core.Offer
+	erasure  *core.Erasure
+	verdicts []core.Verdict
 }
 
-// members is the folded state of the system.
-type members struct {
-	*marketplace.System
-	verdicts []marketplace.Verdict
+// theMembers is the folded state of the system.
+type theMembers struct {
+	*core.System
+	verdicts []core.Verdict
 }
 
 // memo caches decoded entries and folds for all machines of a seed. They pass through the same states, and a fold
@@ -56,25 +57,25 @@ type members struct {
 type memo struct {
 	base    *memo // of the shared setup; read-only
 	entries map[oplog.Hash]*entry
-	systems map[sum]*members
+	systems map[sum]*theMembers
 	folds   map[foldKey]*folded
 	proofs  map[oplog.Hash]bool
-	watch   func(*members, *folded) // is shown each state once
-	rule    func(*members)          // lets a test corrupt the system's fold
-	mutate  func(*entry)            // lets a test corrupt a newly decoded entry
+	watch   func(*theMembers, *folded) // is shown each state once
+	rule    func(*theMembers)          // lets a test corrupt the system's fold
+	mutate  func(*entry)               // lets a test corrupt a newly decoded entry
 }
 
 type foldKey struct {
-	subject marketplace.ID
+	subject core.ID
 	sum     sum
-	kind    marketplace.AggregateKind
-	sys     *members
+	kind    core.AggregateKind
+	sys     *theMembers
 }
 
 func newMemo(base *memo) *memo {
 	return &memo{
-		base: base, entries: map[oplog.Hash]*entry{}, systems: map[sum]*members{}, folds: map[foldKey]*folded{},
-		proofs: map[oplog.Hash]bool{}, watch: func(*members, *folded) {}, rule: func(*members) {}, mutate: func(*entry) {},
+		base: base, entries: map[oplog.Hash]*entry{}, systems: map[sum]*theMembers{}, folds: map[foldKey]*folded{},
+		proofs: map[oplog.Hash]bool{}, watch: func(*theMembers, *folded) {}, rule: func(*theMembers) {}, mutate: func(*entry) {},
 	}
 }
 
@@ -100,22 +101,22 @@ func (m *memo) decode(at oplog.Place, hash oplog.Hash, body []byte) *entry {
 }
 
 func read(raw oplog.Entry) *entry {
-	e := &entry{private: !raw.PrivateHash.IsZero(), Entry: &marketplace.Entry{
-		Ref: marketplace.Ref{Device: marketplace.DeviceID(raw.Device), Seq: raw.Seq}, Clock: marketplace.Clock(raw.Clock),
-		Subject: marketplace.ID(raw.Subject), Kind: raw.Kind, Version: uint(raw.Version),
+	e := &entry{private: !raw.PrivateHash.IsZero(), Entry: &core.Entry{
+		Ref: core.Ref{Device: core.DeviceID(raw.Device), Seq: raw.Seq}, Clock: core.Clock(raw.Clock),
+		Subject: core.ID(raw.Subject), Kind: raw.Kind, Version: uint(raw.Version),
 	}}
-	fact, kind, begins, ok := marketplace.NewFact(raw.Kind, uint(raw.Version))
+	fact, kind, begins, ok := core.NewFact(raw.Kind, uint(raw.Version))
 	if !ok {
 		return e
 	}
 	e.kind, e.birth = kind, begins && raw.Birth()
 	err := oplog.Unmarshal(raw.Facts, fact)
-	if about, attached := fact.(marketplace.Attached); attached && err == nil {
+	if about, attached := fact.(core.Attached); attached && err == nil {
 		e.Subject = about.Record() // as the store files it
 	}
 	switch {
 	case err == nil:
-		e.Fact, e.Subject = fact, marketplace.RecordOf(e.Subject, fact)
+		e.Fact, e.Subject = fact, core.RecordOf(e.Subject, fact)
 	case !errors.Is(err, oplog.ErrUnknownField):
 		e.malformed = true
 	}
@@ -123,7 +124,7 @@ func read(raw oplog.Entry) *entry {
 }
 
 // system folds the entries of the system.
-func (m *memo) system(of sum, entries []*entry) *members {
+func (m *memo) system(of sum, entries []*entry) *theMembers {
 	if m.base != nil {
 		if s := m.base.systems[of]; s != nil {
 			return s
@@ -138,14 +139,14 @@ func (m *memo) system(of sum, entries []*entry) *members {
 	return s
 }
 
-func foldSystem(entries []*entry, v marketplace.Verifier) *members {
-	s := &members{}
-	s.System, s.verdicts = marketplace.FoldSystem(sorted(entries), v)
+func foldSystem(entries []*entry, v core.Verifier) *theMembers {
+	s := &theMembers{}
+	s.System, s.verdicts = core.FoldSystem(sorted(entries), v)
 	return s
 }
 
 // fold folds the entries of another subject.
-func (m *memo) fold(sys *members, of *history) *folded {
+func (m *memo) fold(sys *theMembers, of *history) *folded {
 	key := foldKey{of.subject, of.sum, of.kind, sys}
 	if m.base != nil {
 		if f := m.base.folds[key]; f != nil {
@@ -161,26 +162,26 @@ func (m *memo) fold(sys *members, of *history) *folded {
 	return f
 }
 
-func fold(sys *members, kind marketplace.AggregateKind, all []*entry) *folded {
+func fold(sys *theMembers, kind core.AggregateKind, all []*entry) *folded {
 	entries := sorted(all)
 	f := &folded{kind: kind}
 	switch kind {
-	case marketplace.AggregateHome:
-		f.home, f.verdicts = marketplace.FoldHome(sys.System, entries)
-	case marketplace.AggregateRoom:
-		f.room, f.verdicts = marketplace.FoldRoom(sys.System, entries)
-	case marketplace.AggregateArrival:
-		f.arrival, f.verdicts = marketplace.FoldArrival(sys.System, entries)
-	case marketplace.AggregateOffer:
-		f.offer, f.verdicts = marketplace.FoldOffer(sys.System, entries)
-	case marketplace.AggregateStatement:
-		_, f.verdicts = marketplace.FoldStatement(sys.System, entries)
-	case marketplace.AggregateErasure:
-		f.erasure, f.verdicts = marketplace.FoldErasure(sys.System, entries)
-	case marketplace.AggregateLetter: // as in the store, only its author decides
+	case core.AggregateHome:
+		f.home, f.verdicts = core.FoldHome(sys.System, entries)
+	case core.AggregateRoom:
+		f.room, f.verdicts = core.FoldRoom(sys.System, entries)
+	case core.AggregateArrival:
+		f.arrival, f.verdicts = core.FoldArrival(sys.System, entries)
+	case core.AggregateOffer:
+		f.offer, f.verdicts = core.FoldOffer(sys.System, entries)
+	case core.AggregateStatement:
+		_, f.verdicts = core.FoldStatement(sys.System, entries)
+	case core.AggregateErasure:
+		f.erasure, f.verdicts = core.FoldErasure(sys.System, entries)
+	case core.AggregateLetter: // as in the store, only its author decides
 		for _, e := range entries {
-			if _, outcome, why := sys.Author(e); outcome != marketplace.Applied {
-				f.verdicts = append(f.verdicts, marketplace.Verdict{Ref: e.Ref, Outcome: outcome, Why: why})
+			if _, outcome, why := sys.Author(e); outcome != core.Applied {
+				f.verdicts = append(f.verdicts, core.Verdict{Ref: e.Ref, Outcome: outcome, Why: why})
 			}
 		}
 	}
@@ -189,14 +190,14 @@ func fold(sys *members, kind marketplace.AggregateKind, all []*entry) *folded {
 
 // sorted is the entries in the order of a fold, without those whose facts are not
 // their kind's.
-func sorted(all []*entry) []*marketplace.Entry {
-	entries := make([]*marketplace.Entry, 0, len(all))
+func sorted(all []*entry) []*core.Entry {
+	entries := make([]*core.Entry, 0, len(all))
 	for _, e := range all {
 		if !e.malformed {
 			entries = append(entries, e.Entry)
 		}
 	}
-	slices.SortFunc(entries, func(a, b *marketplace.Entry) int {
+	slices.SortFunc(entries, func(a, b *core.Entry) int {
 		if a.Before(b) {
 			return -1
 		}
@@ -207,14 +208,14 @@ func sorted(all []*entry) []*marketplace.Entry {
 
 // Founds implements marketposition.Verifier. The system is an invented one: its founding entry is known by its
 // position.
-func (m *memo) Founds(e *marketplace.Entry) bool {
-	return e.Ref == marketplace.Ref{Device: founder, Seq: 1}
+func (m *memo) Founds(e *core.Entry) bool {
+	return e.Ref == core.Ref{Device: founder, Seq: 1}
 }
 
-var founder = marketplace.DeviceID(replicatest.ID("the founder's"))
+var founder = core.DeviceID(replicatest.ID("the founder's"))
 
 // ProofHolds implements marketplace.Verifier.
-func (m *memo) ProofHolds(e *marketplace.Entry, j *marketplace.MemberJoined, key [32]byte) bool {
+func (m *memo) ProofHolds(e *core.Entry, j *core.MemberJoined, key [32]byte) bool {
 	if len(j.Signature) != len(oplog.Signature{}) {
 		return false
 	}
@@ -228,9 +229,9 @@ func (m *memo) ProofHolds(e *marketplace.Entry, j *marketplace.MemberJoined, key
 	device, signature := oplog.DeviceID(e.Ref.Device), oplog.Signature(j.Signature)
 	var err error
 	switch j.Proof {
-	case marketplace.ProofInvitation:
+	case core.ProofInvitation:
 		err = identity.CheckInvitation(identity.PublicKey(key), replicatest.System, device, signature)
-	case marketplace.ProofSuccessor:
+	case core.ProofSuccessor:
 		err = identity.CheckSuccessor(oplog.DeviceID(key), replicatest.System, device, signature)
 	default:
 		err = identity.ErrProof
@@ -241,8 +242,8 @@ func (m *memo) ProofHolds(e *marketplace.Entry, j *marketplace.MemberJoined, key
 
 // history is a subject's entries on one machine.
 type history struct {
-	subject marketplace.ID
-	kind    marketplace.AggregateKind
+	subject core.ID
+	kind    core.AggregateKind
 	born    bool
 	entries []*entry
 	sum     sum
@@ -262,24 +263,24 @@ func (h *history) add(e *entry) {
 	h.folded = nil
 }
 
-func (h *history) writtenBy(devices map[marketplace.DeviceID]bool) bool {
+func (h *history) writtenBy(devices map[core.DeviceID]bool) bool {
 	return slices.ContainsFunc(h.entries, func(e *entry) bool { return devices[e.Ref.Device] })
 }
 
 // state is a machine's folded state.
 type state struct {
 	memo     *memo
-	subjects map[marketplace.ID]*history
+	subjects map[core.ID]*history
 	order    []*history // as they came
 	system   history    // all that belongs to a system
-	sys      *members
+	sys      *theMembers
 	seqs     map[oplog.DeviceID]uint64 // how far each log was read
 	future   []*entry                  // future-dated
 	clock    oplog.Clock
 }
 
 func newState(m *memo) *state {
-	return &state{memo: m, subjects: map[marketplace.ID]*history{}, seqs: map[oplog.DeviceID]uint64{}, sys: m.system(sum{}, nil)}
+	return &state{memo: m, subjects: map[core.ID]*history{}, seqs: map[oplog.DeviceID]uint64{}, sys: m.system(sum{}, nil)}
 }
 
 // take adds an entry that is not future-dated.
@@ -298,7 +299,7 @@ func (b *state) take(e *entry) {
 func (b *state) refold() []*history {
 	sys := history{}
 	for _, h := range b.order {
-		if h.kind == marketplace.AggregateSystem {
+		if h.kind == core.AggregateSystem {
 			sys.entries = append(sys.entries, h.entries...)
 			for i := range sys.sum {
 				sys.sum[i] ^= h.sum[i]
@@ -313,7 +314,7 @@ func (b *state) refold() []*history {
 	}
 	var changed []*history
 	for _, h := range b.order {
-		if h.folded == nil && h.kind != marketplace.AggregateSystem {
+		if h.folded == nil && h.kind != core.AggregateSystem {
 			h.folded = b.memo.fold(b.sys, h)
 			changed = append(changed, h)
 		}
@@ -322,12 +323,12 @@ func (b *state) refold() []*history {
 }
 
 // invalidate marks the subjects that a membership change affects, as the store does.
-func (b *state) invalidate(before *members) {
-	changed := map[marketplace.DeviceID]bool{}
-	for _, d := range marketplace.ChangedDevices(before.System, b.sys.System) {
+func (b *state) invalidate(before *theMembers) {
+	changed := map[core.DeviceID]bool{}
+	for _, d := range members.ChangedDevices(before.System, b.sys.System) {
 		changed[d] = true
 	}
-	caps := slices.ContainsFunc(b.sys.Caps, func(c marketplace.Cap) bool {
+	caps := slices.ContainsFunc(b.sys.Caps, func(c core.Cap) bool {
 		_, ok := before.CapByRef(c.Ref)
 		return !ok
 	})
@@ -336,12 +337,12 @@ func (b *state) invalidate(before *members) {
 			continue
 		}
 		for _, v := range h.folded.verdicts {
-			if caps && v.Outcome == marketplace.Waiting && (v.Why == "cap" || v.Why == "price") {
+			if caps && v.Outcome == core.Waiting && (v.Why == "cap" || v.Why == "price") {
 				h.folded = nil
 				break
 			}
 		}
-		if h.writtenBy(changed) || h.kind == marketplace.AggregateErasure && len(changed) > 0 {
+		if h.writtenBy(changed) || h.kind == core.AggregateErasure && len(changed) > 0 {
 			h.folded = nil
 		}
 	}
@@ -349,23 +350,23 @@ func (b *state) invalidate(before *members) {
 
 // standing is what the members' entries say of a device.
 func (b *state) standing(d oplog.DeviceID) replica.Standing {
-	switch s, _ := b.sys.StandingOf(marketplace.Ref{Device: marketplace.DeviceID(d), Seq: oplog.MaxSeq}); s {
-	case marketplace.StandingMember:
+	switch s, _ := b.sys.StandingOf(core.Ref{Device: core.DeviceID(d), Seq: oplog.MaxSeq}); s {
+	case core.StandingMember:
 		return replica.Member
-	case marketplace.StandingRevoked:
+	case core.StandingRevoked:
 		return replica.Revoked
 	}
 	return replica.Unknown
 }
 
 // outcome is what the folds made of an entry.
-func (b *state) outcome(e *entry) (marketplace.Outcome, string) {
+func (b *state) outcome(e *entry) (core.Outcome, string) {
 	h := b.subjects[e.Subject]
 	if h == nil {
-		return marketplace.Waiting, "ahead"
+		return core.Waiting, "ahead"
 	}
 	verdicts := b.sys.verdicts
-	if h.kind != marketplace.AggregateSystem {
+	if h.kind != core.AggregateSystem {
 		verdicts = h.folded.verdicts
 	}
 	for _, v := range verdicts {
@@ -373,7 +374,7 @@ func (b *state) outcome(e *entry) (marketplace.Outcome, string) {
 			return v.Outcome, v.Why
 		}
 	}
-	return marketplace.Applied, ""
+	return core.Applied, ""
 }
 
 // devices is every device whose log was read, in order.

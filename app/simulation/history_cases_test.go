@@ -9,7 +9,8 @@ import (
 	"testing/synctest"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // rareAccidents are orders of events that once lost work, and that few seeds have.
@@ -18,8 +19,8 @@ var rareAccidents = []accident{
 		h.catchUp()
 		was := h.me(h.node)
 		h.damage(h.node, os.Remove)
-		h.do(h.coordinator, marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonReplaced})
-		h.admit(h.coordinator, h.node, marketplace.InvitePerson{Person: was.Person})
+		h.do(h.coordinator, members.RevokeDevice{Device: was.Device, Reason: core.ReasonReplaced})
+		h.admit(h.coordinator, h.node, members.InvitePerson{Person: was.Person})
 	}},
 	{"a colleague restores a request and messages, one about an erased guest", func(h *story, _ *computer) {
 		lead, first := h.leads[0], h.guests[0]

@@ -9,13 +9,17 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 )
 
-func today() marketplace.Date { return marketplace.DateOf(time.Now()) }
+func today() core.Date { return core.DateOf(time.Now()) }
 
 func (h *story) install(name string) *computer {
 	c := h.newComputer(name)
@@ -28,26 +32,26 @@ func (h *story) setUp() {
 	f, c := markettest.Founding(today()), h.install("Cora")
 	c.open = must(sqlite.Found(h.Context(), c.dir, sqlite.Founding{
 		System: "Surrey", Person: c.name, Org: f.Org, Orgs: f.Orgs, Cap: f.Cap,
-		Roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar,
+		Roles: core.RoleCoordinator | core.RoleRegistrar,
 	}, c.options()))(h)
 	h.coordinator, h.desks, h.recovery = c, []*computer{c}, filepath.Join(h.TempDir(), "safe")
 	h.ok(os.Rename(filepath.Join(c.dir, sqlite.RecoveryName), h.recovery))
 
 	h.node, h.named = h.install("Node"), h.oneIn(2)
 	h.note("the node manages calendars: %t", h.named)
-	h.admit(c, h.node, marketplace.InvitePerson{Name: "Node", Org: f.Org, Roles: marketplace.RoleVolunteer})
-	member := func(name string, role marketplace.Roles) *computer {
+	h.admit(c, h.node, members.InvitePerson{Name: "Node", Org: f.Org, Roles: core.RoleVolunteer})
+	member := func(name string, role core.Roles) *computer {
 		desk := h.install(name)
-		h.admit(c, desk, marketplace.InvitePerson{Name: name, Org: f.Org, Roles: role})
+		h.admit(c, desk, members.InvitePerson{Name: name, Org: f.Org, Roles: role})
 		h.desks = append(h.desks, desk)
 		return desk
 	}
-	h.leads = []*computer{member("Lea", marketplace.RoleLead), member("Leo", marketplace.RoleLead)}
-	h.hosts = []*computer{member("Hana", marketplace.RoleHost), member("Hugo", marketplace.RoleHost)}
+	h.leads = []*computer{member("Lea", core.RoleLead), member("Leo", core.RoleLead)}
+	h.hosts = []*computer{member("Hana", core.RoleHost), member("Hugo", core.RoleHost)}
 }
 
 // admit invites a computer, which joins in its usual folder. The node has nobody to call, so it uses a transfer file.
-func (h *story) admit(registrar, c *computer, who marketplace.InvitePerson) {
+func (h *story) admit(registrar, c *computer, who members.InvitePerson) {
 	made := must(h.store(registrar).Invite(h.Context(), who))(h)
 	i := replication.Invitation{Invitation: made}
 	h.note("%s joins", c.name)
@@ -67,7 +71,7 @@ func (h *story) admit(registrar, c *computer, who marketplace.InvitePerson) {
 	h.start(c)
 	h.connect(registrar)
 	if h.named {
-		h.do(registrar, marketplace.NameNode{Device: c.open.Device()})
+		h.do(registrar, members.NameNode{Device: c.open.Device()})
 	}
 }
 
@@ -168,7 +172,7 @@ func (h *story) missesParts(c *computer) bool {
 	})
 }
 
-func (h *story) tasks(c *computer) []marketplace.Task {
+func (h *story) tasks(c *computer) []command.Task {
 	return must(h.store(c).Today(h.Context()))(h).Tasks
 }
 
@@ -178,10 +182,10 @@ func (h *story) followAdvice() {
 	for _, c := range h.desks {
 		for _, task := range h.tasks(c) {
 			switch task.Kind {
-			case marketplace.TaskKeeperGone, marketplace.TaskWriteAgain, marketplace.TaskTypeAddress:
+			case query.TaskKeeperGone, query.TaskWriteAgain, command.TaskTypeAddress:
 				h.note("%s follows: %s. %s", c.name, task.Title, task.Detail)
 				command := task.Ways()[0].Do
-				if give, ok := command.(marketplace.GiveAddress); ok {
+				if give, ok := command.(rooms.GiveAddress); ok {
 					give.Address = address
 					command = give
 				}
@@ -190,7 +194,7 @@ func (h *story) followAdvice() {
 			case "booking_undone":
 				h.note("%s reads: %s. %s", c.name, task.Title, task.Detail)
 				h.agreeAgain(c, task.About)
-			case marketplace.TaskWrittenAgain:
+			case query.TaskWrittenAgain:
 				h.note("%s reads: %s. %s", c.name, task.Title, task.Detail)
 			}
 		}
@@ -198,7 +202,7 @@ func (h *story) followAdvice() {
 }
 
 // agreeAgain asks the host to accept again, if the task is for the guest's own lead.
-func (h *story) agreeAgain(lead *computer, booking marketplace.ID) {
+func (h *story) agreeAgain(lead *computer, booking core.ID) {
 	g := find(h.guests, func(g *guest) bool { return g.lead == lead && h.bookingOf(lead, g).Booking == booking })
 	if g == nil || g.cancelled {
 		return

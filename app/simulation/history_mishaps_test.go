@@ -10,7 +10,11 @@ import (
 	"time"
 
 	"settle.example/settle/app/setup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
@@ -64,7 +68,7 @@ func (h *story) damage(c *computer, harm func(file string) error) {
 	h.shut(c)
 	h.ok(harm(c.file()))
 	var err error
-	if c.open, err = sqlite.Open(h.Context(), c.dir, c.options()); !errors.Is(err, marketplace.ErrDamaged) {
+	if c.open, err = sqlite.Open(h.Context(), c.dir, c.options()); !errors.Is(err, core.ErrDamaged) {
 		h.Fatalf("opening %s's damaged file gives: %v", c.name, err)
 	}
 	h.note("%s's file is damaged", c.name)
@@ -78,17 +82,17 @@ func (h *story) joinAgain(c *computer, harm func(file string) error) {
 	h.loseUnshared(c, 0)
 	if c == registrar {
 		registrar = h.leads[0]
-		if h.connect(registrar); !h.me(registrar).Roles.Has(marketplace.RoleRegistrar) {
+		if h.connect(registrar); !h.me(registrar).Roles.Has(core.RoleRegistrar) {
 			h.note("%s uses the recovery file", registrar.name)
 			h.ok(h.store(registrar).Recover(h.Context(), h.recovery, ""))
 		}
 	}
 	h.connect(registrar)
 	for _, step := range shuffled(h, []func(){
-		func() { h.admit(registrar, c, marketplace.InvitePerson{Person: was.Person}) },
+		func() { h.admit(registrar, c, members.InvitePerson{Person: was.Person}) },
 		func() {
 			h.note("%s removes %s's old computer", registrar.name, c.name)
-			h.do(registrar, marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonReplaced})
+			h.do(registrar, members.RevokeDevice{Device: was.Device, Reason: core.ReasonReplaced})
 		},
 	}) {
 		step()
@@ -234,7 +238,7 @@ func (h *story) writeTwoHistories(c, colleague *computer, first, second func()) 
 }
 
 func (h *story) isToldOfMissingWork(c *computer) bool {
-	return slices.ContainsFunc(h.tasks(c), func(t marketplace.Task) bool { return t.Kind == "work_missing" })
+	return slices.ContainsFunc(h.tasks(c), func(t command.Task) bool { return t.Kind == "work_missing" })
 }
 
 // enterAgain lets a person repeat the work that is missing, but only if Settle has told them to.
@@ -257,7 +261,7 @@ func (h *story) someYears() time.Duration { return time.Duration(1+h.rand.IntN(1
 
 // nodeAhead passes an incident and other work through a node for which they have long expired.
 func (h *story) nodeAhead(*computer) {
-	h.setClock(h.node, h.someYears()+marketplace.ArrivalKept*day)
+	h.setClock(h.node, h.someYears()+core.ArrivalKept*day)
 	h.reportIncident(h.leads[0], h.guests[0])
 	h.connect(h.leads...)
 	h.work(3, h.desks...)
@@ -267,7 +271,7 @@ func (h *story) nodeAhead(*computer) {
 func (h *story) setClock(c *computer, skew time.Duration) {
 	h.shut(c)
 	c.skew = skew
-	h.note("%s starts with the date %s", c.name, marketplace.DateOf(c.now()))
+	h.note("%s starts with the date %s", c.name, core.DateOf(c.now()))
 	h.start(c)
 }
 
@@ -298,7 +302,7 @@ func (h *story) yearOff(c *computer) {
 		h.erase(lead, g)
 		h.connect(lead)
 	}
-	h.wait((marketplace.BookingKept+1)*day + latestNight)
+	h.wait((command.BookingKept+1)*day + latestNight)
 	h.work(2, h.others(c)...)
 	for range 2 { // Settle waits a week before it trusts such a jump of the date
 		h.catchUp()
@@ -316,9 +320,9 @@ func (h *story) yearOff(c *computer) {
 		}
 	}
 	for _, r := range h.rooms[:len(h.hosts)] {
-		was, checks := h.roomDetail(r), listing(marketplace.ID{}, today()).Safety
-		h.do(r.host, marketplace.ChangeRoom{Room: was.ID, Facts: was.Facts, Safety: &checks})
-		h.do(r.host, marketplace.ReconfirmRoom{Room: was.ID})
+		was, checks := h.roomDetail(r), listing(core.ID{}, today()).Safety
+		h.do(r.host, rooms.ChangeRoom{Room: was.ID, Facts: was.Facts, Safety: &checks})
+		h.do(r.host, rooms.ReconfirmRoom{Room: was.ID})
 	}
 }
 
@@ -333,11 +337,11 @@ func (h *story) upgrade(c *computer) {
 	r, lead := h.newRoom(), oneOf(h, h.leads)
 	keeper, g := h.keeperOf(r), h.book(lead, r, 0)
 	booking := h.bookingOf(lead, g).Booking
-	h.do(lead, marketplace.MarkArrived{Booking: booking, On: g.dates.From})
+	h.do(lead, bookings.MarkArrived{Booking: booking, On: g.dates.From})
 	h.wait(day)
-	h.do(lead, marketplace.MarkLeft{Booking: booking})
+	h.do(lead, bookings.MarkLeft{Booking: booking})
 	h.connect(lead, keeper, lead)
-	h.do(lead, marketplace.UndoDeparture{Booking: booking})
+	h.do(lead, bookings.UndoDeparture{Booking: booking})
 	h.note("%s undoes the departure of %s, and %s has an old version", lead.name, g.name, keeper.name)
 
 	h.shut(keeper)

@@ -8,7 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/sync/oplog"
 )
@@ -17,7 +19,7 @@ import (
 type fact struct {
 	text    string
 	by      *computer
-	command func() marketplace.Command // made from what is on the screen; nil if it follows from another fact
+	command func() command.Command // made from what is on the screen; nil if it follows from another fact
 	at      time.Time
 	readers []*computer
 	about   *guest // whose erasure removes it
@@ -42,7 +44,7 @@ type guest struct {
 	lead      *computer
 	entered   time.Time
 	room      *room
-	dates     marketplace.Range
+	dates     core.Range
 	cancelled bool
 	displaced bool // the bed went to someone else, and the lead was told
 	erased    *fact
@@ -57,13 +59,13 @@ const (
 // latestNight is how long after it was entered a stay may end. Most details are kept for a time from that night.
 const latestNight = 60 * day
 
-func bookingName(title string, dates marketplace.Range) string {
+func bookingName(title string, dates core.Range) string {
 	return fmt.Sprintf("%s (%s)", title, dates)
 }
 
 func (g *guest) booking() string { return bookingName(g.room.title, g.dates) }
 
-func (g *guest) has(b marketplace.BookingRow) bool {
+func (g *guest) has(b bookings.BookingRow) bool {
 	return g.room != nil && b.RoomTitle == g.room.title && b.Dates == g.dates
 }
 
@@ -74,8 +76,8 @@ func (h *story) loseUnshared(c *computer, copied int) {
 	}
 }
 
-func hasBed(b marketplace.BookingRow) bool {
-	return b.State.In(marketplace.StateConfirmed, marketplace.StateArrived)
+func hasBed(b bookings.BookingRow) bool {
+	return b.State.In(core.StateConfirmed, core.StateArrived)
 }
 
 // read counts the lines that a person can read on a computer, decrypted.
@@ -99,9 +101,9 @@ func (h *story) read(c *computer) map[string]int {
 		case held && hasBed(row):
 			lines[name+isConfirmed]++
 			lines[name+isAccepted]++
-		case held && b.State == marketplace.StateAccepted:
+		case held && b.State == core.StateAccepted:
 			lines[name+isAccepted]++
-		case b.Fold.Held.Nights() == 0 && !hasBed(row) && b.State != marketplace.StateRequested:
+		case b.Fold.Held.Nights() == 0 && !hasBed(row) && b.State != core.StateRequested:
 			lines[name+hasEnded]++
 		}
 		for _, letter := range must(s.Thread(h.Context(), row.Booking))(h) {
@@ -183,7 +185,7 @@ func (h *story) checkBeds() {
 
 func (h *story) leadIsTold(g *guest) bool {
 	booking := h.bookingOf(g.lead, g).Booking
-	return !booking.IsZero() && slices.ContainsFunc(h.tasks(g.lead), func(t marketplace.Task) bool { return t.About == booking })
+	return !booking.IsZero() && slices.ContainsFunc(h.tasks(g.lead), func(t command.Task) bool { return t.About == booking })
 }
 
 // checkLeadsKnow checks that guests still have their beds, or that their leads have been told.

@@ -7,7 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -34,7 +39,7 @@ func (h *story) act(c *computer) {
 		return
 	}
 	pass(time.Second)
-	isHost := h.me(c).Roles.Has(marketplace.RoleHost)
+	isHost := h.me(c).Roles.Has(core.RoleHost)
 	var booked []*guest
 	for _, g := range h.guests {
 		b := h.bookingOf(c, g)
@@ -43,9 +48,9 @@ func (h *story) act(c *computer) {
 		}
 		booked = append(booked, g)
 		switch {
-		case b.State == marketplace.StateRequested && isHost:
+		case b.State == core.StateRequested && isHost:
 			h.accept(c, g)
-		case b.State == marketplace.StateAccepted && c.name == g.lead.name:
+		case b.State == core.StateAccepted && c.name == g.lead.name:
 			h.confirm(c, g)
 		}
 	}
@@ -69,17 +74,17 @@ func (h *story) act(c *computer) {
 }
 
 // try runs a command. Settle may refuse it, because the person then knows that nothing was saved.
-func (h *story) try(c *computer, what string, command marketplace.Command) (began marketplace.ID, saved bool) {
+func (h *story) try(c *computer, what string, command command.Command) (began core.ID, saved bool) {
 	h.Helper()
 	r, err := h.store(c).Do(h.Context(), command)
 	if err == nil {
 		h.note("%s saves %s", c.name, what)
-		return append(r.Began, marketplace.ID{})[0], true
+		return append(r.Began, core.ID{})[0], true
 	}
 	h.note("%s cannot save %s: %v", c.name, what, err)
-	switch marketplace.CodeOf(err) {
-	case marketplace.Refused, marketplace.NotFree, marketplace.NotFound, marketplace.Invalid, marketplace.NotAllowed,
-		marketplace.Unavailable, marketplace.Changed:
+	switch core.CodeOf(err) {
+	case core.Refused, core.NotFree, core.NotFound, core.Invalid, core.NotAllowed,
+		core.Unavailable, core.Changed:
 	default:
 		h.Fatal(err)
 	}
@@ -87,7 +92,7 @@ func (h *story) try(c *computer, what string, command marketplace.Command) (bega
 }
 
 // save runs a command and adds its result to the model. It returns nil after a refusal.
-func (h *story) save(c *computer, command func() marketplace.Command, f fact) *fact {
+func (h *story) save(c *computer, command func() command.Command, f fact) *fact {
 	h.Helper()
 	f.command = command
 	if _, saved := h.try(c, f.text, command()); !saved {
@@ -108,8 +113,8 @@ func (h *story) bothSides(g *guest) []*computer { return append(slices.Clone(h.l
 
 func (h *story) listRoom(c *computer) {
 	r := &room{title: fmt.Sprint("Room ", len(h.rooms)), host: c}
-	list := func() marketplace.Command {
-		home, _ := h.try(c, "a home", marketplace.AddHome{LodgerLimit: 2, Address: address})
+	list := func() command.Command {
+		home, _ := h.try(c, "a home", rooms.AddHome{LodgerLimit: 2, Address: address})
 		command := listing(home, today())
 		command.Words.Title = r.title
 		return command
@@ -123,8 +128,8 @@ func (h *story) enterGuest(c *computer) *guest {
 	g, record := &guest{lead: c, entered: time.Now()}, arrival(time.Now(), 10)
 	record.Personal.Family = fmt.Sprint("Guest", len(h.guests))
 	g.name = record.Personal.Given + " " + record.Personal.Family
-	command := func() marketplace.Command { return record }
-	if h.save(c, command, fact{text: g.name, readers: h.staff(), about: g, kept: marketplace.ArrivalKept}) == nil {
+	command := func() command.Command { return record }
+	if h.save(c, command, fact{text: g.name, readers: h.staff(), about: g, kept: core.ArrivalKept}) == nil {
 		return nil
 	}
 	h.guests = append(h.guests, g)
@@ -132,16 +137,16 @@ func (h *story) enterGuest(c *computer) *guest {
 }
 
 func (h *story) requestRoom(c *computer, g *guest, r *room, inDays int) bool {
-	from := today() + marketplace.Date(inDays)
-	if from < marketplace.DateOf(c.now()) {
+	from := today() + core.Date(inDays)
+	if from < core.DateOf(c.now()) {
 		return false // by this computer's date, that would be recording a past stay
 	}
-	dates := marketplace.Range{From: from, To: from + 7}
+	dates := core.Range{From: from, To: from + 7}
 	for slices.ContainsFunc(h.guests, func(other *guest) bool { return other.room == r && other.dates == dates }) {
 		dates.To++
 	}
-	request := func() marketplace.Command {
-		return marketplace.RequestBooking{Room: h.roomID(c, r), Arrivals: []marketplace.ID{h.arrivalID(c, g)}, Dates: dates}
+	request := func() command.Command {
+		return bookings.RequestBooking{Room: h.roomID(c, r), Arrivals: []core.ID{h.arrivalID(c, g)}, Dates: dates}
 	}
 	if h.save(c, request, fact{text: bookingName(r.title, dates), readers: append(slices.Clone(h.leads), r.host)}) == nil {
 		return false
@@ -151,10 +156,10 @@ func (h *story) requestRoom(c *computer, g *guest, r *room, inDays int) bool {
 }
 
 func (h *story) accept(c *computer, g *guest) bool {
-	command := func() marketplace.Command {
-		accept := marketplace.AcceptBooking{Booking: h.bookingOf(c, g).Booking}
+	command := func() command.Command {
+		accept := bookings.AcceptBooking{Booking: h.bookingOf(c, g).Booking}
 		if c.name != g.room.host.name {
-			accept.Via = marketplace.ViaPhone
+			accept.Via = core.ViaPhone
 		}
 		return accept
 	}
@@ -162,26 +167,26 @@ func (h *story) accept(c *computer, g *guest) bool {
 }
 
 func (h *story) confirm(c *computer, g *guest) bool {
-	command := func() marketplace.Command { return marketplace.ConfirmBooking{Booking: h.bookingOf(c, g).Booking} }
-	if h.save(c, command, fact{text: g.booking() + isConfirmed, readers: h.bothSides(g), bedOf: g}) == nil {
+	theCommand := func() command.Command { return bookings.ConfirmBooking{Booking: h.bookingOf(c, g).Booking} }
+	if h.save(c, theCommand, fact{text: g.booking() + isConfirmed, readers: h.bothSides(g), bedOf: g}) == nil {
 		return false
 	}
-	const kept = marketplace.BookingKept
+	const kept = command.BookingKept
 	h.remember(c, fact{text: g.booking() + " is for " + g.name, readers: []*computer{g.room.host}, bedOf: g, about: g, kept: kept})
 	h.remember(c, fact{text: g.booking() + " is at " + address, readers: h.leads, bedOf: g, kept: kept})
 	return true
 }
 
 func (h *story) cancel(c *computer, g *guest) {
-	command := func() marketplace.Command {
+	command := func() command.Command {
 		b := h.bookingOf(c, g)
-		if b.State == marketplace.StateRequested && b.Side != marketplace.SideHost {
-			return marketplace.WithdrawBooking{Booking: b.Booking}
+		if b.State == core.StateRequested && b.Side != core.SideHost {
+			return bookings.WithdrawBooking{Booking: b.Booking}
 		}
-		return marketplace.CancelBooking{Booking: b.Booking}
+		return bookings.CancelBooking{Booking: b.Booking}
 	}
 	ended := fact{text: g.booking() + hasEnded, readers: h.bothSides(g)}
-	if _, withdraws := command().(marketplace.WithdrawBooking); withdraws {
+	if _, withdraws := command().(bookings.WithdrawBooking); withdraws {
 		ended.withdraws = g
 	}
 	if h.save(c, command, ended) != nil {
@@ -191,23 +196,23 @@ func (h *story) cancel(c *computer, g *guest) {
 
 func (h *story) writeMessage(c *computer, g *guest) bool {
 	text := fmt.Sprint("Message ", len(h.facts), " about ", g.name)
-	letter := func() marketplace.Command {
-		return marketplace.WriteLetter{About: h.bookingOf(c, g).Booking, Text: text}
+	letter := func() command.Command {
+		return bookings.WriteLetter{About: h.bookingOf(c, g).Booking, Text: text}
 	}
-	return h.save(c, letter, fact{text: text, readers: h.bothSides(g), about: g, kept: marketplace.BookingKept}) != nil
+	return h.save(c, letter, fact{text: text, readers: h.bothSides(g), about: g, kept: command.BookingKept}) != nil
 }
 
 func (h *story) reportIncident(c *computer, g *guest) {
 	text := fmt.Sprint("Incident ", len(h.facts))
-	report := func() marketplace.Command {
+	report := func() command.Command {
 		return safety.Report{Booking: h.bookingOf(c, g).Booking, Kind: safety.KindHome, Text: text}
 	}
-	h.save(c, report, fact{text: text, readers: h.staff(), kept: marketplace.ArrivalKept})
+	h.save(c, report, fact{text: text, readers: h.staff(), kept: core.ArrivalKept})
 }
 
 func (h *story) erase(c *computer, g *guest) {
 	h.cancel(c, g)
-	command := func() marketplace.Command { return marketplace.EraseSubject{Subject: h.arrivalID(c, g)} }
+	command := func() command.Command { return amend.EraseSubject{Subject: h.arrivalID(c, g)} }
 	g.erased = h.save(c, command, fact{text: "the erasure of " + g.name})
 }
 
@@ -225,7 +230,7 @@ func (h *story) book(lead *computer, r *room, inDays int) *guest {
 	g := h.enterGuest(lead)
 	step(g != nil && h.requestRoom(lead, g, r, inDays), lead, r.host)
 	step(h.accept(r.host, g) && h.writeMessage(r.host, g), r.host, lead)
-	if h.bookingOf(lead, g).State == marketplace.StateRequested { // a third computer may have taken over the calendar
+	if h.bookingOf(lead, g).State == core.StateRequested { // a third computer may have taken over the calendar
 		h.catchUp()
 	}
 	step(h.confirm(lead, g), lead)
@@ -241,30 +246,30 @@ func find[T any](all []T, is func(T) bool) (found T) {
 	return found
 }
 
-func (h *story) roomsOn(c *computer) []marketplace.RoomRow {
-	return must(h.store(c).Rooms(h.Context(), marketplace.RoomFilter{}))(h)
+func (h *story) roomsOn(c *computer) []rooms.RoomRow {
+	return must(h.store(c).Rooms(h.Context(), rooms.RoomFilter{}))(h)
 }
 
-func (h *story) arrivalsOn(c *computer) []marketplace.ArrivalRow {
-	return must(h.store(c).Arrivals(h.Context(), marketplace.ArrivalFilter{Closed: true}))(h)
+func (h *story) arrivalsOn(c *computer) []guests.ArrivalRow {
+	return must(h.store(c).Arrivals(h.Context(), guests.ArrivalFilter{Closed: true}))(h)
 }
 
-func (h *story) bookingsOn(c *computer) []marketplace.BookingRow {
-	return must(h.store(c).Bookings(h.Context(), marketplace.BookingFilter{}))(h)
+func (h *story) bookingsOn(c *computer) []bookings.BookingRow {
+	return must(h.store(c).Bookings(h.Context(), bookings.BookingFilter{}))(h)
 }
 
-func (h *story) roomID(c *computer, r *room) marketplace.ID {
-	return find(h.roomsOn(c), func(row marketplace.RoomRow) bool { return row.Title == r.title }).Room
+func (h *story) roomID(c *computer, r *room) core.ID {
+	return find(h.roomsOn(c), func(row rooms.RoomRow) bool { return row.Title == r.title }).Room
 }
 
-func (h *story) roomDetail(r *room) marketplace.RoomDetail {
+func (h *story) roomDetail(r *room) rooms.RoomDetail {
 	return must(h.store(r.host).RoomDetail(h.Context(), h.roomID(r.host, r)))(h)
 }
 
-func (h *story) arrivalID(c *computer, g *guest) marketplace.ID {
-	return find(h.arrivalsOn(c), func(row marketplace.ArrivalRow) bool { return row.Name == g.name }).Arrival
+func (h *story) arrivalID(c *computer, g *guest) core.ID {
+	return find(h.arrivalsOn(c), func(row guests.ArrivalRow) bool { return row.Name == g.name }).Arrival
 }
 
-func (h *story) bookingOf(c *computer, g *guest) marketplace.BookingRow {
+func (h *story) bookingOf(c *computer, g *guest) bookings.BookingRow {
 	return find(h.bookingsOn(c), g.has)
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // misuse writes entries that no command would produce.
@@ -37,61 +37,61 @@ func (w *world) misuse() {
 }
 
 // unauthorised is what a host without a room has no authority for.
-func (w *world) unauthorised(m *machine) (all []marketplace.Draft) {
+func (w *world) unauthorised(m *machine) (all []core.Draft) {
 	me := m.view().Actor()
-	add := func(subject marketplace.ID, facts ...marketplace.Fact) {
+	add := func(subject core.ID, facts ...core.Fact) {
 		for _, f := range facts {
-			all = append(all, marketplace.Draft{Subject: subject, Fact: f})
+			all = append(all, core.Draft{Subject: subject, Fact: f})
 		}
 	}
 	victim := w.any()
 	add(m.state.sys.ID,
-		&marketplace.MemberRevoked{Device: victim.id(), LastGood: 1},
-		&marketplace.MemberRoles{Person: me.Person, Org: me.Org, Roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar},
-		&marketplace.MemberInvited{Org: "RA2", Roles: marketplace.RoleCoordinator, Key: oneUse("nobody's").PublicKey()},
-		&marketplace.CapSet{Percent: 100, From: marketplace.DateOf(m.now()), Areas: m.firstCap()})
+		&core.MemberRevoked{Device: victim.id(), LastGood: 1},
+		&core.MemberRoles{Person: me.Person, Org: me.Org, Roles: core.RoleCoordinator | core.RoleRegistrar},
+		&core.MemberInvited{Org: "RA2", Roles: core.RoleCoordinator, Key: oneUse("nobody's").PublicKey()},
+		&core.CapSet{Percent: 100, From: core.DateOf(m.now()), Areas: m.firstCap()})
 	if strings.HasSuffix(victim.name, m.name) {
 		all = all[1:] // anybody may revoke their own machine or a copy of it
 	}
-	add(marketplace.ID{}, &marketplace.PartsErased{Refs: []marketplace.Ref{{Device: w.machines[2].id(), Seq: 2}}})
+	add(core.ID{}, &core.PartsErased{Refs: []core.Ref{{Device: w.machines[2].id(), Seq: 2}}})
 	for _, r := range m.state.rooms() {
 		if r.Facts.Host == me.Person {
 			continue
 		}
 		for _, b := range r.Bookings { // also where the calendar was handed to this machine: it lacks the host's consent
-			add(r.ID, &marketplace.KeeperAccepted{
-				Booking: b.ID, By: r.Facts.Host, Via: marketplace.Via(w.Rand().IntN(3)), Dates: b.Facts.Dates, Deadline: marketplace.InstantOf(m.now()) + 86400,
+			add(r.ID, &core.KeeperAccepted{
+				Booking: b.ID, By: r.Facts.Host, Via: core.Via(w.Rand().IntN(3)), Dates: b.Facts.Dates, Deadline: core.InstantOf(m.now()) + 86400,
 			})
 		}
 		if r.Keeper == m.id() {
 			continue
 		}
 		add(r.ID,
-			&marketplace.KeeperTaken{To: m.id(), Ends: r.Kept.Opened, Last: marketplace.Ref{Device: r.Keeper, Seq: 1}},
-			&marketplace.RoomMoved{To: marketplace.RoomRetired},
-			&marketplace.RoomPriced{Week: 1, Cap: r.Cap},
-			&marketplace.RoomRules{On: true, For: marketplace.InstantAny},
-			&marketplace.KeeperBlocked{Ranges: []marketplace.Range{w.dates(m)}})
+			&core.KeeperTaken{To: m.id(), Ends: r.Kept.Opened, Last: core.Ref{Device: r.Keeper, Seq: 1}},
+			&core.RoomMoved{To: core.RoomRetired},
+			&core.RoomPriced{Week: 1, Cap: r.Cap},
+			&core.RoomRules{On: true, For: core.InstantAny},
+			&core.KeeperBlocked{Ranges: []core.Range{w.dates(m)}})
 		if k := m.state.sys.Devices[r.Keeper]; k == nil || k.Person != me.Person { // a calendar on the person's other computer may be handed on
-			add(r.ID, &marketplace.KeeperHanded{To: m.id(), Ends: r.Kept.Opened})
+			add(r.ID, &core.KeeperHanded{To: m.id(), Ends: r.Kept.Opened})
 		}
 		for _, b := range r.Bookings {
 			add(r.ID,
-				&marketplace.KeeperReleased{Booking: b.ID},
-				&marketplace.BookingConsented{Booking: b.ID}, &marketplace.BookingDeclined{Booking: b.ID},
-				&marketplace.BookingConfirmed{Booking: b.ID}, &marketplace.BookingWithdrawn{Booking: b.ID},
-				&marketplace.BookingCancelled{Booking: b.ID, Side: marketplace.Side(w.Rand().IntN(3))},
-				&marketplace.BookingArrivedOn{Booking: b.ID, On: b.Dates.From})
+				&core.KeeperReleased{Booking: b.ID},
+				&core.BookingConsented{Booking: b.ID}, &core.BookingDeclined{Booking: b.ID},
+				&core.BookingConfirmed{Booking: b.ID}, &core.BookingWithdrawn{Booking: b.ID},
+				&core.BookingCancelled{Booking: b.ID, Side: core.Side(w.Rand().IntN(3))},
+				&core.BookingArrivedOn{Booking: b.ID, On: b.Dates.From})
 		}
 	}
 	return all
 }
 
-func (m *machine) firstCap() (areas []marketplace.CapArea) {
+func (m *machine) firstCap() (areas []core.CapArea) {
 	for _, a := range m.state.sys.Caps[0].Areas {
 		areas = append(areas, a)
 	}
-	slices.SortFunc(areas, func(a, b marketplace.CapArea) int {
+	slices.SortFunc(areas, func(a, b core.CapArea) int {
 		if a.Area < b.Area {
 			return -1
 		}
@@ -101,20 +101,20 @@ func (m *machine) firstCap() (areas []marketplace.CapArea) {
 }
 
 // doubled returns double bookings that only a calendar's keeper can write.
-func (w *world) doubled(m *machine) (all []marketplace.Draft) {
+func (w *world) doubled(m *machine) (all []core.Draft) {
 	for _, r := range m.state.rooms() {
 		if r.Keeper != m.id() {
 			continue
 		}
 		for _, b := range r.Bookings {
-			for _, dates := range []marketplace.Range{b.Facts.Dates, w.dates(m)} {
-				all = append(all, marketplace.Draft{Subject: r.ID, Fact: &marketplace.KeeperAccepted{
-					Booking: b.ID, By: r.Facts.Host, Dates: dates, Deadline: marketplace.InstantOf(m.now()) + 86400,
+			for _, dates := range []core.Range{b.Facts.Dates, w.dates(m)} {
+				all = append(all, core.Draft{Subject: r.ID, Fact: &core.KeeperAccepted{
+					Booking: b.ID, By: r.Facts.Host, Dates: dates, Deadline: core.InstantOf(m.now()) + 86400,
 				}})
 			}
-			all = append(all, marketplace.Draft{Subject: r.ID, Fact: &marketplace.KeeperReleased{Booking: b.ID, From: b.Dates.From + 1}})
+			all = append(all, core.Draft{Subject: r.ID, Fact: &core.KeeperReleased{Booking: b.ID, From: b.Dates.From + 1}})
 			for _, c := range b.Changes {
-				all = append(all, marketplace.Draft{Subject: r.ID, Fact: &marketplace.KeeperChanged{Booking: b.ID, Change: c.ID, Dates: w.dates(m)}})
+				all = append(all, core.Draft{Subject: r.ID, Fact: &core.KeeperChanged{Booking: b.ID, Change: c.ID, Dates: w.dates(m)}})
 			}
 		}
 	}

@@ -12,7 +12,9 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/duty"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 	"settle.example/settle/sync/replica/replicatest"
@@ -50,7 +52,7 @@ func newMachine(w *world, name string, disk *replicatest.Log, m *memo) *machine 
 	return c
 }
 
-func (m *machine) id() marketplace.DeviceID { return marketplace.DeviceID(m.Config.Self) }
+func (m *machine) id() core.DeviceID { return core.DeviceID(m.Config.Self) }
 
 // now is what the machine's clock says to a person: days pass between the storms.
 func (m *machine) now() time.Time {
@@ -250,7 +252,7 @@ func (m *machine) foldDue() {
 	before := m.state.sys
 	m.state.refold()
 	for _, h := range m.state.order {
-		if h.kind == marketplace.AggregateErasure && h.folded.erasure != nil {
+		if h.kind == core.AggregateErasure && h.folded.erasure != nil {
 			for _, ref := range h.folded.erasure.Refs {
 				m.Disk.Erase(oplog.Place{Device: oplog.DeviceID(ref.Device), Seq: ref.Seq})
 			}
@@ -276,12 +278,12 @@ func (m *machine) runDuties() {
 	}
 	m.reissueAll()
 	for range 8 {
-		var due []marketplace.Draft
+		var due []core.Draft
 		for _, h := range m.state.order {
 			if h.folded == nil || h.folded.room == nil || !m.concerned(h.folded.room) {
 				continue
 			}
-			drafts, err := h.folded.room.Duties(m.view())
+			drafts, err := duty.RoomDuties(h.folded.room, m.view())
 			if err == nil {
 				due = append(due, drafts...)
 			}
@@ -295,16 +297,16 @@ func (m *machine) runDuties() {
 }
 
 // concerned reports whether the machine may have duties for a room. Checking every room would dominate the run time.
-func (m *machine) concerned(r *marketplace.Room) bool {
+func (m *machine) concerned(r *core.Room) bool {
 	if !m.state.sys.Replacement(r.Facts.Host).IsZero() || m.state.sys.Devices[r.Keeper] != nil && m.state.sys.Devices[r.Keeper].Revoked {
 		return true
 	}
 	a, _ := m.state.sys.ActorOf(m.id())
-	return r.Keeper == m.id() || r.Facts.Host == a.Person || slices.ContainsFunc(r.Bookings, func(b *marketplace.Booking) bool { return b.AcceptedBy == a.Person })
+	return r.Keeper == m.id() || r.Facts.Host == a.Person || slices.ContainsFunc(r.Bookings, func(b *core.Booking) bool { return b.AcceptedBy == a.Person })
 }
 
 // do decides a command and writes its drafts, or returns the refusal.
-func (m *machine) do(c marketplace.Command) ([]marketplace.Ref, error) {
+func (m *machine) do(c command.Command) ([]core.Ref, error) {
 	m.foldDue()
 	if !m.mayWrite() {
 		return nil, errMayNotWrite
@@ -324,19 +326,19 @@ func (m *machine) do(c marketplace.Command) ([]marketplace.Ref, error) {
 var errMayNotWrite = errors.New("this machine may not write now")
 
 // refused folds drafts on trial, and returns why one would not be in effect.
-func (m *machine) refused(drafts []marketplace.Draft) (why string) {
-	trial := map[marketplace.ID]*history{}
+func (m *machine) refused(drafts []core.Draft) (why string) {
+	trial := map[core.ID]*history{}
 	view := m.view()
 	for i, d := range drafts {
-		e := &entry{Entry: &marketplace.Entry{
-			Ref: view.Next(i), Clock: marketplace.Clock(oplog.Next(m.state.clock, m.now())) + marketplace.Clock(i),
-			Subject: marketplace.RecordOf(d.Subject, d.Fact), Kind: d.Fact.Kind(), Version: d.Fact.Version(), Fact: d.Fact,
+		e := &entry{Entry: &core.Entry{
+			Ref: view.Next(i), Clock: core.Clock(oplog.Next(m.state.clock, m.now())) + core.Clock(i),
+			Subject: core.RecordOf(d.Subject, d.Fact), Kind: d.Fact.Kind(), Version: d.Fact.Version(), Fact: d.Fact,
 		}}
 		if e.Subject.IsZero() {
-			e.Subject = marketplace.SubjectOf(e.Ref)
+			e.Subject = core.SubjectOf(e.Ref)
 		}
-		_, kind, begins, _ := marketplace.NewFact(e.Kind, e.Version)
-		e.kind, e.birth = kind, begins && e.Subject == marketplace.SubjectOf(e.Ref)
+		_, kind, begins, _ := core.NewFact(e.Kind, e.Version)
+		e.kind, e.birth = kind, begins && e.Subject == core.SubjectOf(e.Ref)
 		h := trial[e.Subject]
 		if h == nil {
 			h = &history{subject: e.Subject}
@@ -349,8 +351,8 @@ func (m *machine) refused(drafts []marketplace.Draft) (why string) {
 		h.add(e)
 	}
 	for _, h := range trial {
-		var verdicts []marketplace.Verdict
-		if h.kind == marketplace.AggregateSystem {
+		var verdicts []core.Verdict
+		if h.kind == core.AggregateSystem {
 			verdicts = foldSystem(h.entries, m.state.memo).verdicts
 		} else {
 			verdicts = fold(m.state.sys, h.kind, h.entries).verdicts
@@ -365,7 +367,7 @@ func (m *machine) refused(drafts []marketplace.Draft) (why string) {
 }
 
 // write commits drafts, whatever they say, and folds them: acknowledged.
-func (m *machine) write(drafts ...marketplace.Draft) []marketplace.Ref {
+func (m *machine) write(drafts ...core.Draft) []core.Ref {
 	first := m.view().Next(0)
 	var raw []oplog.Draft
 	for i, d := range drafts {
@@ -375,16 +377,16 @@ func (m *machine) write(drafts ...marketplace.Draft) []marketplace.Ref {
 		}
 		raw = append(raw, oplog.Draft{
 			Kind: d.Fact.Kind(), Version: uint32(d.Fact.Version()), Subject: oplog.ID(d.Subject), Facts: facts,
-			Private: part(d.Private, marketplace.Ref{Device: first.Device, Seq: first.Seq + uint64(i)}, m.name),
+			Private: part(d.Private, core.Ref{Device: first.Device, Seq: first.Seq + uint64(i)}, m.name),
 		})
 	}
 	held, err := m.Disk.WriteAfter(m.Key, m.state.clock, m.now(), raw...)
 	if err != nil {
 		return nil
 	}
-	var refs []marketplace.Ref
+	var refs []core.Ref
 	for i := range drafts {
-		ref := marketplace.Ref{Device: first.Device, Seq: first.Seq + uint64(i)}
+		ref := core.Ref{Device: first.Device, Seq: first.Seq + uint64(i)}
 		refs = append(refs, ref)
 		at := oplog.Place{Device: m.Config.Self, Seq: ref.Seq}
 		body, hash, _, ok := m.Disk.Link(at)
@@ -397,7 +399,7 @@ func (m *machine) write(drafts ...marketplace.Draft) []marketplace.Ref {
 }
 
 // part encodes a private part. Fields that the store would seal stay unencrypted, under separate keys.
-func part(p marketplace.Private, at marketplace.Ref, by string) []byte {
+func part(p core.Private, at core.Ref, by string) []byte {
 	if p.Empty() {
 		return nil
 	}

@@ -3,7 +3,8 @@
 package simulation_test
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -55,7 +56,7 @@ func (m *machine) reissueAll() {
 			continue
 		}
 		m.former[i].truncated = false
-		again := reissue{machine: m, ids: map[marketplace.ID]marketplace.ID{}, refs: map[marketplace.Ref]marketplace.Ref{}}
+		again := reissue{machine: m, ids: map[core.ID]core.ID{}, refs: map[core.Ref]core.Ref{}}
 		for _, t := range m.former[i].tail {
 			again.entry(t)
 		}
@@ -65,9 +66,9 @@ func (m *machine) reissueAll() {
 // reissue writes entries again under another key. Their subjects get new ids, which later entries must use.
 type reissue struct {
 	*machine
-	openings map[marketplace.ID]marketplace.Ref
-	ids      map[marketplace.ID]marketplace.ID
-	refs     map[marketplace.Ref]marketplace.Ref
+	openings map[core.ID]core.Ref
+	ids      map[core.ID]core.ID
+	refs     map[core.Ref]core.Ref
 }
 
 func (r *reissue) entry(t torn) {
@@ -78,31 +79,31 @@ func (r *reissue) entry(t torn) {
 		return
 	}
 	r.reissued[t.hash] = true
-	fact, _, _, _ := marketplace.NewFact(t.Kind, t.Version)
+	fact, _, _, _ := core.NewFact(t.Kind, t.Version)
 	switch t.Fact.(type) {
-	case nil, *marketplace.MemberJoined, *marketplace.KeeperBegan, *marketplace.LogHeld:
+	case nil, *core.MemberJoined, *core.KeeperBegan, *core.LogHeld:
 		return
 	}
 	if err := oplog.Unmarshal(t.raw.Facts, fact); err != nil {
 		return
 	}
-	if f, ok := fact.(*marketplace.KeeperHanded); ok {
+	if f, ok := fact.(*core.KeeperHanded); ok {
 		if opened, ok := r.openings[t.Subject]; ok {
-			f.Ends, f.Last = opened, marketplace.Ref{}
+			f.Ends, f.Last = opened, core.Ref{}
 		}
 	}
-	d := marketplace.Draft{Fact: fact, Private: private(t.text)}
-	if _, attached := t.Fact.(marketplace.Attached); !attached && !t.birth && t.Subject != marketplace.SubjectOf(t.Ref) {
+	d := core.Draft{Fact: fact, Private: private(t.text)}
+	if _, attached := t.Fact.(core.Attached); !attached && !t.birth && t.Subject != core.SubjectOf(t.Ref) {
 		d.Subject = t.Subject
 		if other, ok := r.ids[d.Subject]; ok {
 			d.Subject = other
 		}
 	}
-	marketplace.Rewrite(fact, r.ids, r.refs)
+	amend.Rewrite(fact, r.ids, r.refs)
 	if refs := r.write(d); len(refs) == 1 {
 		r.refs[t.Ref] = refs[0]
-		r.ids[marketplace.SubjectOf(t.Ref)] = marketplace.SubjectOf(refs[0])
-		r.ids[marketplace.PersonOf(t.Ref)] = marketplace.PersonOf(refs[0])
+		r.ids[core.SubjectOf(t.Ref)] = core.SubjectOf(refs[0])
+		r.ids[core.PersonOf(t.Ref)] = core.PersonOf(refs[0])
 	}
 	if r.world.hostile[t.hash] {
 		r.condemn(t.hash)
@@ -119,14 +120,14 @@ func (m *machine) condemn(old oplog.Hash) {
 }
 
 // private decodes what part encoded.
-func private(b []byte) marketplace.Private {
+func private(b []byte) core.Private {
 	var p oplog.Private
 	if b == nil || p.UnmarshalBinary(b) != nil {
-		return marketplace.Private{}
+		return core.Private{}
 	}
-	all := marketplace.Private{Text: map[marketplace.Field]string{}}
+	all := core.Private{Text: map[core.Field]string{}}
 	for f, s := range p.Text {
-		all.Text[marketplace.Field(f)] = s
+		all.Text[core.Field(f)] = s
 	}
 	return all
 }

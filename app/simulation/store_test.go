@@ -12,8 +12,14 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -95,7 +101,7 @@ func (s *stored) Admit(proof []*oplog.Run) replica.Standing {
 }
 
 // do lets the person act, and notifies the engine.
-func (s *stored) do(c marketplace.Command) (r marketplace.Receipt, err error) {
+func (s *stored) do(c command.Command) (r command.Receipt, err error) {
 	s.node.Act(func(time.Time) []oplog.Held {
 		if r, err = s.store.Do(context.Background(), c); err != nil {
 			return nil
@@ -144,7 +150,7 @@ func stormOverStores(t *testing.T, seed uint64) {
 		machines = append(machines, s)
 		s.node = w.Add(fmt.Sprint("machine ", len(machines)), s.config.Self, s)
 	}
-	f := markettest.Founding(marketplace.DateOf(w.Now()))
+	f := markettest.Founding(core.DateOf(w.Now()))
 	founder, err := sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
 		System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap,
 	}, options)
@@ -152,11 +158,11 @@ func stormOverStores(t *testing.T, seed uint64) {
 		t.Fatal(err)
 	}
 	add(founder, false)
-	for i, roles := range []marketplace.Roles{
-		marketplace.RoleHost | marketplace.RoleVolunteer, marketplace.RoleHost | marketplace.RoleVolunteer,
-		marketplace.RoleLead, marketplace.RoleLead, marketplace.RoleCoordinator | marketplace.RoleLead,
+	for i, roles := range []core.Roles{
+		core.RoleHost | core.RoleVolunteer, core.RoleHost | core.RoleVolunteer,
+		core.RoleLead, core.RoleLead, core.RoleCoordinator | core.RoleLead,
 	} {
-		invitation, err := founder.Invite(t.Context(), marketplace.InvitePerson{Name: fmt.Sprint("Ann Lee ", i), Org: "RA2", Roles: roles})
+		invitation, err := founder.Invite(t.Context(), members.InvitePerson{Name: fmt.Sprint("Ann Lee ", i), Org: "RA2", Roles: roles})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -203,32 +209,32 @@ func stormOverStores(t *testing.T, seed uint64) {
 // whether they could.
 func (s *stored) anything(w *simnet.World) bool {
 	ctx := s.t.Context()
-	rooms, err := s.store.Rooms(ctx, marketplace.RoomFilter{Limit: 20})
-	guests, err2 := s.store.Arrivals(ctx, marketplace.ArrivalFilter{Limit: 20})
-	bookings, err3 := s.store.Bookings(ctx, marketplace.BookingFilter{Limit: 20})
+	theRooms, err := s.store.Rooms(ctx, rooms.RoomFilter{Limit: 20})
+	guests, err2 := s.store.Arrivals(ctx, guests.ArrivalFilter{Limit: 20})
+	theBookings, err3 := s.store.Bookings(ctx, bookings.BookingFilter{Limit: 20})
 	if err := errors.Join(err, err2, err3); err != nil {
 		s.t.Error(err)
 		return false
 	}
-	can := []marketplace.Command{arrival(w.Now(), 5+w.Rand().IntN(20))}
-	if len(rooms) < 4 {
-		can = append(can, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"})
+	can := []command.Command{arrival(w.Now(), 5+w.Rand().IntN(20))}
+	if len(theRooms) < 4 {
+		can = append(can, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"})
 	}
-	for _, r := range rooms {
-		from := marketplace.DateOf(w.Now()) + marketplace.Date(5+w.Rand().IntN(9))
-		nights := marketplace.Range{From: from, To: from + 5}
-		can = append(can, marketplace.BlockDates{Room: r.Room, Ranges: []marketplace.Range{nights}}, marketplace.TakeKeeper{Room: r.Room})
+	for _, r := range theRooms {
+		from := core.DateOf(w.Now()) + core.Date(5+w.Rand().IntN(9))
+		nights := core.Range{From: from, To: from + 5}
+		can = append(can, rooms.BlockDates{Room: r.Room, Ranges: []core.Range{nights}}, rooms.TakeKeeper{Room: r.Room})
 		for _, g := range guests {
-			can = append(can, marketplace.RequestBooking{Room: r.Room, Arrivals: []marketplace.ID{g.Arrival}, Dates: nights},
-				marketplace.CallHosts{Arrivals: []marketplace.ID{g.Arrival}, Nights: nights, Rooms: []marketplace.ID{r.Room, rooms[0].Room}}, marketplace.EraseSubject{Subject: g.Arrival})
+			can = append(can, bookings.RequestBooking{Room: r.Room, Arrivals: []core.ID{g.Arrival}, Dates: nights},
+				bookings.CallHosts{Arrivals: []core.ID{g.Arrival}, Nights: nights, Rooms: []core.ID{r.Room, theRooms[0].Room}}, amend.EraseSubject{Subject: g.Arrival})
 		}
 	}
-	for _, b := range bookings {
-		can = append(can, marketplace.AcceptBooking{Booking: b.Booking}, marketplace.ConfirmBooking{Booking: b.Booking},
-			marketplace.CancelBooking{Booking: b.Booking, Reason: marketplace.ReasonPlansChanged})
+	for _, b := range theBookings {
+		can = append(can, bookings.AcceptBooking{Booking: b.Booking}, bookings.ConfirmBooking{Booking: b.Booking},
+			bookings.CancelBooking{Booking: b.Booking, Reason: core.ReasonPlansChanged})
 	}
 	if w.Rand().IntN(2) == 0 {
-		expect.NoError(s.t, s.store.WithView(ctx, func(v marketplace.View) error {
+		expect.NoError(s.t, s.store.WithView(ctx, func(v command.View) error {
 			help, err := helpCommands(v, w.Rand())
 			can = append(help, can[0])
 			return err
@@ -236,8 +242,8 @@ func (s *stored) anything(w *simnet.World) bool {
 	}
 	c := can[w.Rand().IntN(len(can))]
 	r, err := s.do(c)
-	if _, home := c.(marketplace.AddHome); home && err == nil && len(r.Began) > 0 {
-		_, err = s.do(listing(r.Began[0], marketplace.DateOf(w.Now())))
+	if _, home := c.(rooms.AddHome); home && err == nil && len(r.Began) > 0 {
+		_, err = s.do(listing(r.Began[0], core.DateOf(w.Now())))
 	}
 	return err == nil && s.node.Up()
 }

@@ -6,50 +6,52 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/sync/oplog"
 )
 
 // view is what a command sees on a machine now.
 type view struct{ *machine }
 
-var _ marketplace.View = view{}
+var _ command.View = view{}
 
 func (m *machine) view() view { return view{m} }
 
-func (v view) Now() time.Time              { return v.now() }
-func (v view) System() *marketplace.System { return v.state.sys.System }
+func (v view) Now() time.Time       { return v.now() }
+func (v view) System() *core.System { return v.state.sys.System }
 
-func (v view) Actor() marketplace.Actor {
+func (v view) Actor() core.Actor {
 	a, _ := v.state.sys.ActorOf(v.id())
 	a.Device = v.id()
 	return a
 }
 
-func (v view) fold(id marketplace.ID) *folded {
+func (v view) fold(id core.ID) *folded {
 	if h := v.state.subjects[id]; h != nil && h.folded != nil {
 		return h.folded
 	}
 	return &folded{}
 }
 
-func (v view) Home(id marketplace.ID) (*marketplace.Home, error) { return found(v.fold(id).home) }
-func (v view) Room(id marketplace.ID) (*marketplace.Room, error) { return found(v.fold(id).room) }
-func (v view) Arrival(id marketplace.ID) (*marketplace.Arrival, error) {
+func (v view) Home(id core.ID) (*core.Home, error) { return found(v.fold(id).home) }
+func (v view) Room(id core.ID) (*core.Room, error) { return found(v.fold(id).room) }
+func (v view) Arrival(id core.ID) (*core.Arrival, error) {
 	return found(v.fold(id).arrival)
 }
 
-func (v view) Offer(id marketplace.ID) (*marketplace.Offer, error) { return found(v.fold(id).offer) }
+func (v view) Offer(id core.ID) (*core.Offer, error) { return found(v.fold(id).offer) }
 
 func found[T any](t *T) (*T, error) {
 	if t == nil {
-		return nil, marketplace.Errorf(marketplace.NotFound, "This is not here (yet).")
+		return nil, core.Errorf(core.NotFound, "This is not here (yet).")
 	}
 	return t, nil
 }
 
 // rooms is every room that the machine shows, as they came.
-func (b *state) rooms() (all []*marketplace.Room) {
+func (b *state) rooms() (all []*core.Room) {
 	for _, h := range b.order {
 		if h.folded != nil && h.folded.room != nil {
 			all = append(all, h.folded.room)
@@ -58,7 +60,7 @@ func (b *state) rooms() (all []*marketplace.Room) {
 	return all
 }
 
-func (b *state) arrivals() (all []*marketplace.Arrival) {
+func (b *state) arrivals() (all []*core.Arrival) {
 	for _, h := range b.order {
 		if h.folded != nil && h.folded.arrival != nil {
 			all = append(all, h.folded.arrival)
@@ -67,7 +69,7 @@ func (b *state) arrivals() (all []*marketplace.Arrival) {
 	return all
 }
 
-func (b *state) offers() (all []*marketplace.Offer) {
+func (b *state) offers() (all []*core.Offer) {
 	for _, h := range b.order {
 		if h.folded != nil && h.folded.offer != nil {
 			all = append(all, h.folded.offer)
@@ -76,25 +78,25 @@ func (b *state) offers() (all []*marketplace.Offer) {
 	return all
 }
 
-func (v view) RoomOfBooking(id marketplace.ID) (*marketplace.Room, error) {
+func (v view) RoomOfBooking(id core.ID) (*core.Room, error) {
 	for _, r := range v.state.rooms() {
 		if _, ok := r.BookingByID(id); ok {
 			return r, nil
 		}
 	}
-	return found[marketplace.Room](nil)
+	return found[core.Room](nil)
 }
 
-func (v view) OfferOfPairing(id marketplace.ID) (*marketplace.Offer, error) {
+func (v view) OfferOfPairing(id core.ID) (*core.Offer, error) {
 	for _, o := range v.state.offers() {
 		if _, ok := o.PairingByID(id); ok {
 			return o, nil
 		}
 	}
-	return found[marketplace.Offer](nil)
+	return found[core.Offer](nil)
 }
 
-func (v view) LodgersIn(home marketplace.ID, dates marketplace.Range, except marketplace.ID) (int, error) {
+func (v view) LodgersIn(home core.ID, dates core.Range, except core.ID) (int, error) {
 	most := 0
 	for night := dates.From; night < dates.To; night++ {
 		n := 0
@@ -110,27 +112,27 @@ func (v view) LodgersIn(home marketplace.ID, dates marketplace.Range, except mar
 	return most, nil
 }
 
-func (v view) BookedElsewhere(arrival marketplace.ID, dates marketplace.Range, except marketplace.ID) (marketplace.ID, error) {
+func (v view) BookedElsewhere(arrival core.ID, dates core.Range, except core.ID) (core.ID, error) {
 	for _, r := range v.state.rooms() {
 		for _, b := range r.Bookings {
 			if b.ID == except || !slices.Contains(b.Facts.People, arrival) || !b.Dates.Overlaps(dates) {
 				continue
 			}
-			if b.StateAt(marketplace.InstantOf(v.now())).In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) {
+			if b.StateAt(core.InstantOf(v.now())).In(core.StateAccepted, core.StateConfirmed, core.StateArrived) {
 				return b.ID, nil
 			}
 		}
 	}
-	return marketplace.ID{}, nil
+	return core.ID{}, nil
 }
 
-func (v view) Imported([16]byte) (marketplace.ID, error) { return marketplace.ID{}, nil }
+func (v view) Imported([16]byte) (core.ID, error) { return core.ID{}, nil }
 
-func (v view) Next(n int) marketplace.Ref {
-	return marketplace.Ref{Device: v.id(), Seq: v.state.seqs[v.Config.Self] + 1 + uint64(n)}
+func (v view) Next(n int) core.Ref {
+	return core.Ref{Device: v.id(), Seq: v.state.seqs[v.Config.Self] + 1 + uint64(n)}
 }
 
-func (v view) Complete(ref marketplace.Ref) bool {
+func (v view) Complete(ref core.Ref) bool {
 	device := oplog.DeviceID(ref.Device)
 	here := v.state.seqs[device]
 	if here >= ref.Seq {
@@ -140,22 +142,22 @@ func (v view) Complete(ref marketplace.Ref) bool {
 	return err == nil && slices.ContainsFunc(cuts, func(c oplog.Cut) bool { return c.Device == device && here >= c.At })
 }
 
-func (v view) Lost(bookings []marketplace.ID) (lost []marketplace.ID) {
+func (v view) Lost(bookings []core.ID) (lost []core.ID) {
 	cuts, err := v.Disk.Cuts(background)
 	if err != nil {
 		return nil
 	}
 	for _, c := range cuts {
-		lost = append(lost, marketplace.BornPast(bookings, marketplace.DeviceID(c.Device), c.At)...)
+		lost = append(lost, rooms.BornPast(bookings, core.DeviceID(c.Device), c.At)...)
 	}
 	return lost
 }
 
-func (v view) Head(id marketplace.DeviceID) uint64 { return v.state.seqs[oplog.DeviceID(id)] }
+func (v view) Head(id core.DeviceID) uint64 { return v.state.seqs[oplog.DeviceID(id)] }
 
 // fields returns a private part's fields with keys in a range: text is below sealed, sealed fields are above.
-func (v view) fields(ref marketplace.Ref, from, to uint) map[marketplace.Field]string {
-	all := map[marketplace.Field]string{}
+func (v view) fields(ref core.Ref, from, to uint) map[core.Field]string {
+	all := map[core.Field]string{}
 	b, here, err := v.Disk.Part(background, oplog.Place{Device: oplog.DeviceID(ref.Device), Seq: ref.Seq})
 	var p oplog.Private
 	if err != nil || !here || p.UnmarshalBinary(b) != nil {
@@ -163,30 +165,30 @@ func (v view) fields(ref marketplace.Ref, from, to uint) map[marketplace.Field]s
 	}
 	for f, s := range p.Text {
 		if f >= from && f < to {
-			all[marketplace.Field(f-from)] = s
+			all[core.Field(f-from)] = s
 		}
 	}
 	return all
 }
 
-func (v view) Opened(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (v view) Opened(ref core.Ref) (map[core.Field]string, error) {
 	return v.fields(ref, sealed, 2*sealed), nil
 }
 
-func (v view) Text(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (v view) Text(ref core.Ref) (map[core.Field]string, error) {
 	return v.fields(ref, 0, sealed), nil
 }
 
 // Parts returns the entries with an unerased private part: the subject's, a host's or volunteer's, and those of an
 // arrival's bookings.
-func (v view) Parts(about marketplace.ID) ([]*marketplace.Entry, error) {
+func (v view) Parts(about core.ID) ([]*core.Entry, error) {
 	p := v.state.sys.Persons[about]
-	var all []*marketplace.Entry
+	var all []*core.Entry
 	for _, h := range v.state.order {
 		mine := h.subject == about
 		if f := h.folded; f != nil {
 			mine = mine || f.home != nil && f.home.Facts.Host == about || f.offer != nil && f.offer.Facts.Volunteer == about ||
-				f.room != nil && (f.room.Facts.Host == about || slices.ContainsFunc(f.room.Bookings, func(b *marketplace.Booking) bool { return slices.Contains(b.Facts.People, about) }))
+				f.room != nil && (f.room.Facts.Host == about || slices.ContainsFunc(f.room.Bookings, func(b *core.Booking) bool { return slices.Contains(b.Facts.People, about) }))
 		}
 		for _, e := range h.entries {
 			_, _, state, ok := v.Disk.Link(oplog.Place{Device: oplog.DeviceID(e.Ref.Device), Seq: e.Ref.Seq})

@@ -5,7 +5,8 @@ package simulation_test
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -24,7 +25,7 @@ func (m *machine) note(id oplog.DeviceID, seq uint64) {
 }
 
 // heldBy is how far a log was held here by the end of the minute of an instant.
-func (m *machine) heldBy(id marketplace.DeviceID, at marketplace.Instant) (most uint64) {
+func (m *machine) heldBy(id core.DeviceID, at core.Instant) (most uint64) {
 	for _, c := range m.came[oplog.DeviceID(id)] {
 		if c.minute <= int64(at)/60 {
 			most = max(most, c.seq)
@@ -34,16 +35,16 @@ func (m *machine) heldBy(id marketplace.DeviceID, at marketplace.Instant) (most 
 }
 
 // answers returns the machine's witness statements on revoked logs.
-func (m *machine) answers() []marketplace.Draft {
+func (m *machine) answers() []core.Draft {
 	if _, ok := m.state.sys.ActorOf(m.id()); !ok {
 		return nil
 	}
-	return m.state.sys.Answers(m.view().Next(0), marketplace.Memory{
+	return amend.Answers(m.state.sys.System, m.view().Next(0), core.Memory{
 		Held: m.heldBy,
-		Wrote: func(id marketplace.DeviceID) (uint64, bool) {
+		Wrote: func(id core.DeviceID) (uint64, bool) {
 			return m.state.seqs[oplog.DeviceID(id)], slices.ContainsFunc(m.former, func(f former) bool { return f.device == oplog.DeviceID(id) })
 		},
-		News: func(marketplace.Ref) bool { return false },
+		News: func(core.Ref) bool { return false },
 	})
 }
 

@@ -11,8 +11,13 @@ import (
 	"sync"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -75,26 +80,26 @@ var before = sync.OnceValue(func() *past {
 // people are the initial members. The founder comes first.
 var people = []struct {
 	name, org string
-	roles     marketplace.Roles
+	roles     core.Roles
 	second    string // the machine whose person also uses this one
 }{
-	{name: "the founder's", org: "RA2", roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar | marketplace.RoleLead | marketplace.RoleHost},
-	{name: "the registrar's", org: "RXX", roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar},
-	{name: "a lead's of RA2", org: "RA2", roles: marketplace.RoleLead},
-	{name: "a lead's of RXX", org: "RXX", roles: marketplace.RoleLead},
-	{name: "a lead's of RTP", org: "RTP", roles: marketplace.RoleLead},
-	{name: "Ann's", org: "RA2", roles: marketplace.RoleHost | marketplace.RoleVolunteer},
-	{name: "Ben's", org: "RA2", roles: marketplace.RoleHost | marketplace.RoleVolunteer},
-	{name: "Cat's", org: "RXX", roles: marketplace.RoleHost | marketplace.RoleVolunteer},
-	{name: "Dai's", org: "RXX", roles: marketplace.RoleHost},
-	{name: "Eli's", org: "RTP", roles: marketplace.RoleHost},
+	{name: "the founder's", org: "RA2", roles: core.RoleCoordinator | core.RoleRegistrar | core.RoleLead | core.RoleHost},
+	{name: "the registrar's", org: "RXX", roles: core.RoleCoordinator | core.RoleRegistrar},
+	{name: "a lead's of RA2", org: "RA2", roles: core.RoleLead},
+	{name: "a lead's of RXX", org: "RXX", roles: core.RoleLead},
+	{name: "a lead's of RTP", org: "RTP", roles: core.RoleLead},
+	{name: "Ann's", org: "RA2", roles: core.RoleHost | core.RoleVolunteer},
+	{name: "Ben's", org: "RA2", roles: core.RoleHost | core.RoleVolunteer},
+	{name: "Cat's", org: "RXX", roles: core.RoleHost | core.RoleVolunteer},
+	{name: "Dai's", org: "RXX", roles: core.RoleHost},
+	{name: "Eli's", org: "RTP", roles: core.RoleHost},
 	{name: "Ann's laptop", second: "Ann's"},
 	{name: "Cat's laptop", second: "Cat's"},
 	{name: "the founder's laptop", second: "the founder's"},
-	{name: "a node of RA2", org: "RA2", roles: marketplace.RoleLead},
-	{name: "a node of RXX", org: "RXX", roles: marketplace.RoleLead},
-	{name: "Flo's", org: "RTP", roles: marketplace.RoleVolunteer},
-	{name: mallory, org: "RA2", roles: marketplace.RoleHost},
+	{name: "a node of RA2", org: "RA2", roles: core.RoleLead},
+	{name: "a node of RXX", org: "RXX", roles: core.RoleLead},
+	{name: "Flo's", org: "RTP", roles: core.RoleVolunteer},
+	{name: mallory, org: "RA2", roles: core.RoleHost},
 }
 
 // mallory is a hostile member.
@@ -102,7 +107,7 @@ const mallory = "Mallory's"
 
 func (w *world) found() {
 	start := markettest.Start.Add(-50 * time.Hour)
-	w.memo.watch = func(*members, *folded) {}
+	w.memo.watch = func(*theMembers, *folded) {}
 	for i, p := range people {
 		disk := replicatest.New(w.verify)
 		disk.Keep()
@@ -113,9 +118,9 @@ func (w *world) found() {
 		}
 		switch {
 		case i == 0:
-			f := markettest.Founding(marketplace.DateOf(start))
+			f := markettest.Founding(core.DateOf(start))
 			f.Device, f.Rehearsal = m.id(), false
-			m.write(marketplace.FoundingDrafts(f)...)
+			m.write(rooms.FoundingDrafts(f)...)
 		case p.second != "":
 			old := w.named(p.second)
 			m.write(old.names(m))
@@ -139,29 +144,29 @@ func oneUse(name string) identity.SigningKey {
 }
 
 // invite lets a registrar invite somebody, and returns what their machine writes first.
-func (w *world) invite(by *machine, name, org string, roles marketplace.Roles) marketplace.Draft {
+func (w *world) invite(by *machine, name, org string, roles core.Roles) core.Draft {
 	once := oneUse(name)
-	refs, err := by.do(marketplace.InvitePerson{Name: name, Org: org, Roles: roles, Key: once.PublicKey()})
+	refs, err := by.do(members.InvitePerson{Name: name, Org: org, Roles: roles, Key: once.PublicKey()})
 	if err != nil {
-		return marketplace.Draft{}
+		return core.Draft{}
 	}
 	signature := identity.UseInvitation(once, replicatest.System, oplog.DeviceID(key(name).Public().(ed25519.PublicKey)))
-	return marketplace.Draft{
+	return core.Draft{
 		Subject: by.state.sys.ID,
-		Fact:    &marketplace.MemberJoined{Proof: marketplace.ProofInvitation, Invitation: refs[0], Signature: signature[:]},
+		Fact:    &core.MemberJoined{Proof: core.ProofInvitation, Invitation: refs[0], Signature: signature[:]},
 	}
 }
 
 // names lets a machine name another of the same person.
-func (m *machine) names(next *machine) marketplace.Draft {
+func (m *machine) names(next *machine) core.Draft {
 	return successor(m.Key, next.Config.Self, m.state.sys.ID)
 }
 
-func successor(old ed25519.PrivateKey, next oplog.DeviceID, system marketplace.ID) marketplace.Draft {
+func successor(old ed25519.PrivateKey, next oplog.DeviceID, system core.ID) core.Draft {
 	of := replicatest.IDOf(old)
 	message := slices.Concat([]byte("settle/successor/1"), replicatest.System[:], of[:], next[:])
-	return marketplace.Draft{Subject: system, Fact: &marketplace.MemberJoined{
-		Proof: marketplace.ProofSuccessor, Of: marketplace.DeviceID(of), Signature: ed25519.Sign(old, message),
+	return core.Draft{Subject: system, Fact: &core.MemberJoined{
+		Proof: core.ProofSuccessor, Of: core.DeviceID(of), Signature: ed25519.Sign(old, message),
 	}}
 }
 
@@ -189,25 +194,25 @@ func (w *world) share() {
 
 // furnish lets people list rooms, record arrivals and ask for a bed.
 func (w *world) furnish() {
-	must := func(m *machine, c marketplace.Command) marketplace.ID {
+	must := func(m *machine, c command.Command) core.ID {
 		refs, err := m.do(c)
 		if err != nil || len(refs) == 0 {
 			panic(fmt.Sprintf("%s: %T: %v", m.name, c, err))
 		}
-		return marketplace.SubjectOf(refs[0])
+		return core.SubjectOf(refs[0])
 	}
 	for i, name := range []string{"Ann's", "Ben's", "Cat's", "Dai's", "Eli's"} {
 		m := w.named(name)
-		home := must(m, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"})
-		room := must(m, listing(home, marketplace.DateOf(m.now())))
+		home := must(m, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"})
+		room := must(m, listing(home, core.DateOf(m.now())))
 		switch i {
 		case 0:
-			must(m, marketplace.HandKeeper{Room: room, To: w.named("a node of RA2").id()})
+			must(m, rooms.HandKeeper{Room: room, To: w.named("a node of RA2").id()})
 		case 2:
-			must(m, marketplace.HandKeeper{Room: room, To: w.named("Cat's laptop").id()})
-			must(m, marketplace.SetInstantRules{Room: room, RoomRules: marketplace.RoomRules{On: true, For: marketplace.InstantAny}})
+			must(m, rooms.HandKeeper{Room: room, To: w.named("Cat's laptop").id()})
+			must(m, rooms.SetInstantRules{Room: room, RoomRules: core.RoomRules{On: true, For: core.InstantAny}})
 		case 3:
-			must(m, marketplace.SetInstantRules{Room: room, RoomRules: marketplace.RoomRules{On: true, For: marketplace.InstantAny, MaxNights: 7}})
+			must(m, rooms.SetInstantRules{Room: room, RoomRules: core.RoomRules{On: true, For: core.InstantAny, MaxNights: 7}})
 		}
 	}
 	for _, name := range []string{"a lead's of RA2", "a lead's of RXX", "a lead's of RTP", "the founder's"} {
@@ -215,28 +220,28 @@ func (w *world) furnish() {
 		must(w.named(name), arrival(w.named(name).now(), 20))
 	}
 	for _, name := range []string{"Ann's", "Flo's"} {
-		must(w.named(name), marketplace.MakeOffer{Facts: marketplace.OfferFacts{Kind: marketplace.OfferPickup, Languages: []string{"en"}, Airports: []string{"LHR"}, Capacity: 1}})
+		must(w.named(name), volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Languages: []string{"en"}, Airports: []string{"LHR"}, Capacity: 1}})
 	}
 }
 
-func listing(home marketplace.ID, today marketplace.Date) marketplace.ListRoom {
-	return marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: marketplace.BedDouble,
-			Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes, Guests: 1, Guards: marketplace.Furnished,
+func listing(home core.ID, today core.Date) rooms.ListRoom {
+	return rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: core.BedDouble,
+			Bathroom: core.BathroomShared, Shared: core.SharedYes, Guests: 1, Guards: core.Furnished,
 		},
-		Words:  marketplace.RoomWords{Title: "Quiet room", Description: "At the back."},
-		Safety: marketplace.RoomSafety{VouchedBy: "Ward manager", Gas: today - 60, SmokeAlarm: today - 5, COAlarm: today - 5, Electrical: today - 400},
+		Words:  rooms.RoomWords{Title: "Quiet room", Description: "At the back."},
+		Safety: rooms.RoomSafety{VouchedBy: "Ward manager", Gas: today - 60, SmokeAlarm: today - 5, COAlarm: today - 5, Electrical: today - 400},
 		Week:   11000, Live: true,
 	}
 }
 
-func arrival(now time.Time, inDays int) marketplace.RecordArrival {
-	return marketplace.RecordArrival{
-		Facts: marketplace.ArrivalFacts{
-			Group: "nurse", Route: marketplace.RouteInternational, At: marketplace.InstantOf(now.AddDate(0, 0, inDays)), Airport: "LHR", Nights: 7,
+func arrival(now time.Time, inDays int) arrivals.RecordArrival {
+	return arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{
+			Group: "nurse", Route: core.RouteInternational, At: core.InstantOf(now.AddDate(0, 0, inDays)), Airport: "LHR", Nights: 7,
 		},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}
 }
 

@@ -13,7 +13,11 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
@@ -137,25 +141,25 @@ func (y *year) refused(c *computer, cause replication.Trouble) replication.Statu
 	return status
 }
 
-func (y *year) do(c *computer, command marketplace.Command) marketplace.ID {
+func (y *year) do(c *computer, command command.Command) core.ID {
 	y.Helper()
 	r, err := y.store(c).Do(y.Context(), command)
 	y.ok(err)
-	return append(r.Began, marketplace.ID{})[0]
+	return append(r.Began, core.ID{})[0]
 }
 
-func (y *year) me(c *computer) marketplace.Me {
+func (y *year) me(c *computer) command.Me {
 	me, err := y.store(c).Me(y.Context())
 	y.ok(err)
 	return me
 }
 
-func (y *year) colleague() marketplace.InvitePerson {
-	return marketplace.InvitePerson{Name: fmt.Sprint("Ann Lee ", len(y.all)), Org: "RA2", Roles: marketplace.RoleLead | marketplace.RoleHost | marketplace.RoleVolunteer}
+func (y *year) colleague() members.InvitePerson {
+	return members.InvitePerson{Name: fmt.Sprint("Ann Lee ", len(y.all)), Org: "RA2", Roles: core.RoleLead | core.RoleHost | core.RoleVolunteer}
 }
 
 // invite makes an invitation that names the nodes, and lets them hear of it.
-func (y *year) invite(who marketplace.InvitePerson) replication.Invitation {
+func (y *year) invite(who members.InvitePerson) replication.Invitation {
 	y.share(y.registrar)
 	nodes, err := replication.Nodes(y.Context(), y.store(y.registrar), time.Now())
 	y.ok(err)
@@ -172,7 +176,7 @@ func (y *year) join(c *computer, i replication.Invitation) {
 	y.ok(err)
 }
 
-func (y *year) newDesk(who marketplace.InvitePerson) {
+func (y *year) newDesk(who members.InvitePerson) {
 	c := y.newComputer("desktop")
 	y.join(c, y.invite(who))
 	y.share(c)
@@ -183,7 +187,7 @@ func (y *year) newDesk(who marketplace.InvitePerson) {
 func (y *year) newNode(host string) {
 	n := y.newComputer("node")
 	n.host = host
-	made, err := y.store(y.registrar).Invite(y.Context(), marketplace.InvitePerson{Name: n.name, Org: "RA2", Roles: marketplace.RoleVolunteer})
+	made, err := y.store(y.registrar).Invite(y.Context(), members.InvitePerson{Name: n.name, Org: "RA2", Roles: core.RoleVolunteer})
 	y.ok(err)
 	i, file := replication.Invitation{Invitation: made}, y.TempDir()+"/first.bundle"
 	_, err = replication.Export(y.Context(), y.store(y.registrar), file, replication.Exporting{For: &i})
@@ -212,11 +216,11 @@ func (y *year) image(c *computer) string {
 }
 
 // record enters a newcomer who has to be there in the end.
-func (y *year) record(c *computer) marketplace.ID { return y.enter(c, 1) }
+func (y *year) record(c *computer) core.ID { return y.enter(c, 1) }
 
 // enter records a newcomer who must exist so many times in the end. A unique landing time identifies each, since ids
 // may change.
-func (y *year) enter(c *computer, times int) marketplace.ID {
+func (y *year) enter(c *computer, times int) core.ID {
 	y.Helper()
 	y.landings++
 	a := arrival(time.Now().Truncate(24*time.Hour).Add(time.Duration(y.landings)*time.Minute), 30)
@@ -226,33 +230,33 @@ func (y *year) enter(c *computer, times int) marketplace.ID {
 }
 
 // list lists a room with a photo.
-func (y *year) list(c *computer) marketplace.ID {
-	home := y.do(c, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"})
-	room := y.do(c, listing(home, marketplace.DateOf(time.Now())))
+func (y *year) list(c *computer) core.ID {
+	home := y.do(c, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"})
+	room := y.do(c, listing(home, core.DateOf(time.Now())))
 	jpeg := slices.Repeat(room[:], 8000)
 	photo, err := y.store(c).PutPhoto(y.Context(), jpeg)
 	y.ok(err)
-	y.do(c, marketplace.AddPhoto{Room: room, Photo: photo, Width: 800, Height: 600, Size: len(jpeg)})
+	y.do(c, rooms.AddPhoto{Room: room, Photo: photo, Width: 800, Height: 600, Size: len(jpeg)})
 	y.photos = append(y.photos, photo)
 	return room
 }
 
 // request lets the registrar, who leads too, ask for a room: always for the same nights of a day.
-func (y *year) request(room marketplace.ID) marketplace.ID {
+func (y *year) request(room core.ID) core.ID {
 	y.share(y.registrar)
-	from := marketplace.DateOf(time.Now()) + 30
-	booking := y.do(y.registrar, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{y.record(y.registrar)}, Dates: marketplace.Range{From: from, To: from + 7}})
+	from := core.DateOf(time.Now()) + 30
+	booking := y.do(y.registrar, bookings.RequestBooking{Room: room, Arrivals: []core.ID{y.record(y.registrar)}, Dates: core.Range{From: from, To: from + 7}})
 	y.share(y.registrar)
 	return booking
 }
 
 // agree has a request accepted and confirmed. The guest must keep that bed.
-func (y *year) agree(host *computer, booking marketplace.ID) {
+func (y *year) agree(host *computer, booking core.ID) {
 	y.share(host)
-	y.do(host, marketplace.AcceptBooking{Booking: booking})
+	y.do(host, bookings.AcceptBooking{Booking: booking})
 	y.share(host)
 	y.share(y.registrar)
-	y.do(y.registrar, marketplace.ConfirmBooking{Booking: booking})
+	y.do(y.registrar, bookings.ConfirmBooking{Booking: booking})
 	y.share(y.registrar)
 	y.stays = append(y.stays, booking)
 }

@@ -7,16 +7,18 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // seekVolunteer starts a search whose entries all name each other, and returns a check that it has survived a mishap.
 func (y *year) seekVolunteer(c *computer) (survived func()) {
 	name := fmt.Sprint("Chipo ", y.landings)
-	offer := y.do(c, marketplace.MakeOffer{Facts: marketplace.OfferFacts{Kind: marketplace.OfferExam, Capacity: 1}})
-	who := y.do(c, marketplace.RecordColleague{Personal: marketplace.Personal{Given: name}})
-	y.do(c, match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: who, Kind: marketplace.OfferExam}, Offers: []marketplace.ID{offer}}}})
+	offer := y.do(c, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferExam, Capacity: 1}})
+	who := y.do(c, arrivals.RecordColleague{Personal: core.Personal{Given: name}})
+	y.do(c, match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: who, Kind: core.OfferExam}, Offers: []core.ID{offer}}}})
 	return func() {
 		searches, err := match.Read(y.Context(), y.store(c), match.Searches, nil)
 		y.ok(err)

@@ -9,7 +9,11 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // mishap is something that happens so many times in a whole year, to a desktop or while it works.
@@ -38,7 +42,7 @@ var mishaps = []mishap{
 }
 
 // remove lets the registrar remove a computer, half of the time without being up to date.
-func (y *year) remove(c marketplace.RevokeDevice) {
+func (y *year) remove(c members.RevokeDevice) {
 	if y.rand.IntN(2) == 0 {
 		y.share(y.registrar)
 	} else {
@@ -54,14 +58,14 @@ func (y *year) remove(c marketplace.RevokeDevice) {
 }
 
 // repair runs the command that a task offers.
-func (y *year) repair(c *computer, kind marketplace.TaskKind) {
+func (y *year) repair(c *computer, kind core.TaskKind) {
 	task := y.mustRead(c, kind)
 	y.do(c, task.Ways()[0].Do)
 	y.share(c)
 }
 
 // goes lets a computer work and share until nothing waits, and takes it away at that moment.
-func (y *year) goes(c *computer) marketplace.Me {
+func (y *year) goes(c *computer) command.Me {
 	y.share(y.registrar)
 	y.record(c)
 	y.list(c)
@@ -72,25 +76,25 @@ func (y *year) goes(c *computer) marketplace.Me {
 
 func (y *year) lost(c *computer) {
 	was := y.goes(c)
-	y.remove(marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonLost})
-	y.repair(y.registrar, marketplace.TaskKeeperGone)
-	y.newDesk(marketplace.InvitePerson{Person: was.Person})
+	y.remove(members.RevokeDevice{Device: was.Device, Reason: core.ReasonLost})
+	y.repair(y.registrar, query.TaskKeeperGone)
+	y.newDesk(members.InvitePerson{Person: was.Person})
 }
 
 func (y *year) stolen(c *computer) {
-	was, since := y.goes(c), marketplace.InstantOf(time.Now())
+	was, since := y.goes(c), core.InstantOf(time.Now())
 	y.later(time.Hour)
 	c.skew = -2 * time.Hour // the thief backdates
 	y.enter(c, 0)
 	y.share(c)
-	y.remove(marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonLost, Since: since})
+	y.remove(members.RevokeDevice{Device: was.Device, Reason: core.ReasonLost, Since: since})
 	y.later(time.Hour)
 	y.enter(c, 0)
 	y.refused(c, replication.TroubleRevoked)
 	pass(time.Second)
-	y.newDesk(marketplace.InvitePerson{Person: was.Person})
-	y.mustRead(y.registrar, marketplace.TaskStillCalls)
-	y.repair(y.registrar, marketplace.TaskKeeperGone)
+	y.newDesk(members.InvitePerson{Person: was.Person})
+	y.mustRead(y.registrar, query.TaskStillCalls)
+	y.repair(y.registrar, query.TaskKeeperGone)
 }
 
 func (y *year) mistaken(c *computer) {
@@ -100,9 +104,9 @@ func (y *year) mistaken(c *computer) {
 	y.record(c)
 	survived := y.seekVolunteer(c)
 	room, was := y.list(c), y.me(c)
-	y.remove(marketplace.RevokeDevice{Device: was.Device})
+	y.remove(members.RevokeDevice{Device: was.Device})
 	y.refused(c, replication.TroubleRevoked)
-	y.join(c, y.invite(marketplace.InvitePerson{Person: was.Person}))
+	y.join(c, y.invite(members.InvitePerson{Person: was.Person}))
 	y.share(c)
 	y.agree(c, y.request(room)) // the calendar came along
 	survived()
@@ -120,11 +124,11 @@ func (y *year) setBack(c *computer) {
 	for range 1 + y.rand.IntN(4) {
 		y.record(c)
 	}
-	y.do(c, marketplace.AcceptBooking{Booking: second})
+	y.do(c, bookings.AcceptBooking{Booking: second})
 	survived := y.seekVolunteer(c)
 	y.share(c)
 	survived()
-	if task := y.mustRead(c, marketplace.TaskWrittenAgain); !strings.Contains(task.Detail, "could not be restored") {
+	if task := y.mustRead(c, query.TaskWrittenAgain); !strings.Contains(task.Detail, "could not be restored") {
 		y.Errorf("nothing is said of the second yes for one bed: %s", task.Detail)
 	}
 }
@@ -155,7 +159,7 @@ func (y *year) forked(c *computer) {
 	expect.NotEqual(y, y.me(c).Device, was)
 	y.share(y.registrar)
 	y.later(25 * time.Hour)
-	y.repair(y.registrar, marketplace.TaskWriteAgain)
+	y.repair(y.registrar, query.TaskWriteAgain)
 }
 
 func (y *year) copied(c *computer) {
@@ -175,8 +179,8 @@ func (y *year) roles(c *computer) {
 	y.share(c)
 	y.share(y.registrar)
 	was := y.me(c)
-	for i, roles := range []marketplace.Roles{marketplace.RoleHost, was.Roles} {
-		y.do(y.registrar, marketplace.ChangeRoles{Person: was.Person, Org: was.Org, Roles: roles})
+	for i, roles := range []core.Roles{core.RoleHost, was.Roles} {
+		y.do(y.registrar, members.ChangeRoles{Person: was.Person, Org: was.Org, Roles: roles})
 		y.share(y.registrar)
 		if i == 0 {
 			y.record(c) // before it hears
@@ -196,8 +200,8 @@ func (y *year) nodeDies(c *computer) {
 	y.record(c)
 	y.share(c)
 	y.share(y.registrar)
-	y.mustRead(y.registrar, marketplace.TaskNodeSilent)
-	y.remove(marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonReplaced})
+	y.mustRead(y.registrar, query.TaskNodeSilent)
+	y.remove(members.RevokeDevice{Device: was.Device, Reason: core.ReasonReplaced})
 	y.newNode(y.newHost())
 }
 
@@ -251,10 +255,10 @@ func (y *year) hoursOff(c *computer) {
 	c.skew = time.Duration(2+y.rand.IntN(19)) * time.Hour * time.Duration(1-2*y.rand.IntN(2))
 	y.record(c)
 	// A sync can finish with one node while it is still calling another's old address.
-	if status := y.share(c); status.Clock != (marketplace.ClockOff{Ahead: c.skew, Sure: status.Linked() > 1}) {
+	if status := y.share(c); status.Clock != (query.ClockOff{Ahead: c.skew, Sure: status.Linked() > 1}) {
 		y.Errorf("%s is %v off and is told %+v", c.name, c.skew, status.Clock)
 	}
-	y.mustRead(c, marketplace.TaskClock)
+	y.mustRead(c, query.TaskClock)
 	y.shut(c)
 	c.skew = 0
 	for _, right := range []*computer{y.registrar, c} {
@@ -291,10 +295,10 @@ func (y *year) usedTwice(*computer) {
 	y.net.Heal()
 	y.later(time.Hour)
 	y.share(y.registrar)
-	y.mustRead(y.registrar, marketplace.TaskChooseInvitee)
-	y.do(y.registrar, marketplace.ChooseInvitee{Device: y.me(first).Device})
-	y.mustRead(y.registrar, marketplace.TaskLeftOut)
-	again := y.invite(marketplace.InvitePerson{Person: y.me(second).Person})
+	y.mustRead(y.registrar, query.TaskChooseInvitee)
+	y.do(y.registrar, members.ChooseInvitee{Device: y.me(first).Device})
+	y.mustRead(y.registrar, query.TaskLeftOut)
+	again := y.invite(members.InvitePerson{Person: y.me(second).Person})
 	y.refused(second, replication.TroubleRevoked)
 	y.join(second, again)
 	y.share(second)
@@ -315,7 +319,7 @@ func (y *year) registrarLost(c *computer) {
 	}
 	y.ok(y.store(c).Recover(y.Context(), y.recovery, ""))
 	y.registrar = c
-	y.mustRead(c, marketplace.TaskRecovered)
-	y.remove(marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonLost})
+	y.mustRead(c, query.TaskRecovered)
+	y.remove(members.RevokeDevice{Device: was.Device, Reason: core.ReasonLost})
 	y.newDesk(y.colleague())
 }

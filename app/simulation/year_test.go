@@ -14,8 +14,12 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip/memnet"
 	"settle.example/settle/sync/oplog"
@@ -43,10 +47,10 @@ type year struct {
 	hosts     int         // addresses given out
 
 	diary    []string
-	arrivals map[marketplace.Instant]int // by landing: how often each must be there in the end
+	arrivals map[core.Instant]int // by landing: how often each must be there in the end
 	landings int
-	stays    []marketplace.ID
-	photos   []marketplace.BlobID
+	stays    []core.ID
+	photos   []core.BlobID
 }
 
 // TestAYearOfSharing plays mishaps in an order that the seed chooses. Nothing that was confirmed may be lost or be
@@ -106,7 +110,7 @@ func startCodec(t *testing.T) {
 }
 
 func newYear(t *testing.T, seed uint64) *year {
-	return &year{T: t, rand: rand.New(rand.NewPCG(seed, 0)), net: memnet.New(), arrivals: map[marketplace.Instant]int{}}
+	return &year{T: t, rand: rand.New(rand.NewPCG(seed, 0)), net: memnet.New(), arrivals: map[core.Instant]int{}}
 }
 
 func (y *year) end() {
@@ -153,7 +157,7 @@ func playYear(t *testing.T, seed uint64, whole bool) {
 func pass(d time.Duration) { <-time.After(d) }
 
 func (y *year) note(format string, args ...any) {
-	y.diary = append(y.diary, marketplace.InstantOf(time.Now()).String()+": "+fmt.Sprintf(format, args...))
+	y.diary = append(y.diary, core.InstantOf(time.Now()).String()+": "+fmt.Sprintf(format, args...))
 }
 
 func (y *year) ok(err error) {
@@ -166,7 +170,7 @@ func (y *year) ok(err error) {
 func (y *year) anyDesk() *computer { return y.desks[y.rand.IntN(len(y.desks))] }
 
 func (y *year) found(desks, nodes int) {
-	f, c := markettest.Founding(marketplace.DateOf(time.Now())), y.newComputer("the founder")
+	f, c := markettest.Founding(core.DateOf(time.Now())), y.newComputer("the founder")
 	var err error
 	c.open, err = sqlite.Found(y.Context(), c.dir, sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Orgs: f.Orgs, Cap: f.Cap}, c.options())
 	y.ok(err)
@@ -174,7 +178,7 @@ func (y *year) found(desks, nodes int) {
 	for range nodes {
 		y.newNode(y.newHost())
 	}
-	y.mustRead(c, marketplace.TaskSecondRegistrar)
+	y.mustRead(c, query.TaskSecondRegistrar)
 	for range desks {
 		y.newDesk(y.colleague())
 	}
@@ -186,7 +190,7 @@ func (y *year) inviteHosts(n int) {
 	y.ok(err)
 	for range n {
 		c := y.newComputer("host")
-		i, err := y.store(y.registrar).Invite(y.Context(), marketplace.InvitePerson{Name: c.name, Org: "RXX", Roles: marketplace.RoleHost}, nodes...)
+		i, err := y.store(y.registrar).Invite(y.Context(), members.InvitePerson{Name: c.name, Org: "RXX", Roles: core.RoleHost}, nodes...)
 		y.ok(err)
 		y.join(c, replication.Invitation{Invitation: i})
 		y.shut(c)
@@ -217,9 +221,9 @@ func (y *year) check() {
 		}
 		y.shut(c)
 	}
-	s, there := y.store(y.registrar), map[marketplace.Instant]int{}
+	s, there := y.store(y.registrar), map[core.Instant]int{}
 	for offset := 0; offset <= 2*y.landings; offset += 100 {
-		rows, err := s.Arrivals(y.Context(), marketplace.ArrivalFilter{Closed: true, Offset: offset, Limit: 100})
+		rows, err := s.Arrivals(y.Context(), guests.ArrivalFilter{Closed: true, Offset: offset, Limit: 100})
 		y.ok(err)
 		for _, r := range rows {
 			there[r.At]++
@@ -231,7 +235,7 @@ func (y *year) check() {
 		}
 	}
 	for _, id := range y.stays {
-		if b, err := s.BookingDetail(y.Context(), id); err != nil || b.State != marketplace.StateConfirmed || b.Fold.Held != b.Dates {
+		if b, err := s.BookingDetail(y.Context(), id); err != nil || b.State != core.StateConfirmed || b.Fold.Held != b.Dates {
 			y.Errorf("the stay %s is %v and holds %v (%v)", id, b.State, b.Fold.Held, err)
 		}
 	}
@@ -252,11 +256,11 @@ func (y *year) digest(c *computer) string {
 }
 
 // mustRead is a task of that kind among today's.
-func (y *year) mustRead(c *computer, kind marketplace.TaskKind) marketplace.Task {
+func (y *year) mustRead(c *computer, kind core.TaskKind) command.Task {
 	y.Helper()
 	today, err := y.store(c).Today(y.Context())
 	y.ok(err)
-	at := slices.IndexFunc(today.Tasks, func(t marketplace.Task) bool { return t.Kind == kind })
+	at := slices.IndexFunc(today.Tasks, func(t command.Task) bool { return t.Kind == kind })
 	if at < 0 {
 		y.Fatalf("%s reads nothing of %s", c.name, kind)
 	}

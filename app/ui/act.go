@@ -10,18 +10,19 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Act runs a command in the background and shows any error.
-func (s *Shell) Act(c marketplace.Command, toast string, done func(marketplace.Receipt)) {
+func (s *Shell) Act(c command.Command, toast string, done func(command.Receipt)) {
 	s.Try(c, toast, done, s.Fail)
 }
 
 // Try runs a command in the background and passes any error to failed. It first asks whether a guest moved in, if
 // that matters, and about any warnings that the page has not shown.
 // The toast offers Undo if the command has an inverse. Undo runs a new command; saving is never delayed.
-func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
+func (s *Shell) Try(c command.Command, toast string, done func(command.Receipt), failed func(error)) {
 	s.withQuestions(c, func(questions []movedin.Question) {
 		if len(questions) > 0 {
 			s.askIfMovedIn(pendingAct{c, toast, done, failed}, questions)
@@ -31,11 +32,11 @@ func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.R
 	})
 }
 
-func (s *Shell) tryWithCautions(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
+func (s *Shell) tryWithCautions(c command.Command, toast string, done func(command.Receipt), failed func(error)) {
 	plain := caution.Plain(c)
 	run := func() { s.try(plain, toast, done, failed) }
 	if withChoices(plain, nil) != nil {
-		merge := func(chosen marketplace.Command) { s.try(chosen, toast, done, failed) }
+		merge := func(chosen command.Command) { s.try(chosen, toast, done, failed) }
 		run = func() { merging{s, s.o.Store, plain, merge, failed}.compare(nil, nil) }
 	}
 	if !caution.Covers(c) {
@@ -49,7 +50,7 @@ func (s *Shell) tryWithCautions(c marketplace.Command, toast string, done func(m
 }
 
 // askFirst puts a command's cautions and the risks of this computer into one question, if there are any.
-func (s *Shell) askFirst(c marketplace.Command, risks []string, run func(), failed func(error)) {
+func (s *Shell) askFirst(c command.Command, risks []string, run func(), failed func(error)) {
 	title, remedy := "Do you want to continue?", ""
 	if delivery.NeedsWarning(c) && s.sharing.Stale != "" {
 		title, remedy = "Continue without your colleagues’ latest changes?", s.sharing.Route.CatchUp()
@@ -66,12 +67,12 @@ func (s *Shell) askFirst(c marketplace.Command, risks []string, run func(), fail
 	s.confirmRisk(title, strings.Join(risks, "\n\n"), remedy, run, failed)
 }
 
-func (s *Shell) try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
+func (s *Shell) try(c command.Command, toast string, done func(command.Receipt), failed func(error)) {
 	s.o.Work.Start(func(ctx context.Context) {
 		receipt, err := s.o.Store.Do(ctx, c)
 		LogFailure(c, err)
 		s.o.Work.Deliver(func() {
-			if q := marketplace.AddressQuestionIn(err); q != nil {
+			if q := rooms.AddressQuestionIn(err); q != nil {
 				s.askIfMoved(pendingAct{c, toast, done, failed}, q)
 				return
 			}
@@ -90,8 +91,8 @@ func (s *Shell) try(c marketplace.Command, toast string, done func(marketplace.R
 	})
 }
 
-func (s *Shell) undo(c marketplace.Command, r marketplace.Receipt) func() {
-	inverse, ok := marketplace.Undo(c, r)
+func (s *Shell) undo(c command.Command, r command.Receipt) func() {
+	inverse, ok := command.Undo(c, r)
 	if !ok {
 		return nil
 	}
@@ -99,7 +100,7 @@ func (s *Shell) undo(c marketplace.Command, r marketplace.Receipt) func() {
 }
 
 // withBroken extends a toast with the plans that the command broke.
-func withBroken(said string, broke []marketplace.BrokenPlan) string {
+func withBroken(said string, broke []command.BrokenPlan) string {
 	if len(broke) == 0 {
 		return said
 	}

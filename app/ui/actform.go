@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // ActForm is a dialog that ends in a command. A refusal is shown at the field whose Key it names, or else at the top.
@@ -27,16 +28,16 @@ type ActForm struct {
 	Box *fyne.Container
 
 	// Command reads the fields. Nothing runs if it sets an error on one, or returns nil.
-	Command func() marketplace.Command
+	Command func() command.Command
 	// Run replaces Command and Toast where they are not enough. It must end in done or failed. After setting an error on
 	// a field, it passes nil to failed.
-	Run func(done func(marketplace.Receipt), failed func(error))
+	Run func(done func(command.Receipt), failed func(error))
 	// Done, if set, is called once the command has succeeded.
-	Done func(marketplace.Receipt)
+	Done func(command.Receipt)
 
 	// Example, if set, is a command like the one that the form will run. If it matters whether a guest moved in, the form
 	// then asks as it opens, instead of when it is submitted.
-	Example marketplace.Command
+	Example command.Command
 }
 
 // Show opens the dialog. It stays open, showing any error, until the command succeeds.
@@ -117,7 +118,7 @@ func (d *actDialog) submit() (closes bool) {
 }
 
 // try is [Desk.Try], but asks in this dialog whether a guest moved in.
-func (d *actDialog) try(c marketplace.Command) {
+func (d *actDialog) try(c command.Command) {
 	if d.movedIn == nil {
 		d.desk.Try(c, d.Toast, d.succeeded, d.failed)
 		return
@@ -148,7 +149,7 @@ func (d *actDialog) ask(questions []movedin.Question) bool {
 	return true
 }
 
-func (d *actDialog) succeeded(r marketplace.Receipt) {
+func (d *actDialog) succeeded(r command.Receipt) {
 	shell, isShell := d.desk.(*Shell)
 	var page Route
 	if isShell {
@@ -169,18 +170,18 @@ func (d *actDialog) failed(err error) {
 	case err == nil:
 		d.summary.Update()
 	case field == nil:
-		d.summary.Update(marketplace.Sentence(err))
+		d.summary.Update(core.Sentence(err))
 	case slices.Contains(fieldsIn(d.Content, false), field):
 		d.summary.Update() // a summary would repeat the only error, and a long form has no room for both
-		field.SetError(marketplace.Sentence(err))
+		field.SetError(core.Sentence(err))
 	default: // the field may be out of sight
-		field.SetError(marketplace.Sentence(err))
+		field.SetError(core.Sentence(err))
 		d.summary.Update()
 	}
 }
 
 func (d *actDialog) fieldNamedBy(err error) *xwidget.Field {
-	refusal, ok := errors.AsType[*marketplace.Error](err)
+	refusal, ok := errors.AsType[*core.Error](err)
 	if !ok || refusal.Field == "" {
 		return nil
 	}

@@ -6,15 +6,16 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
 func TestAHostsBadgeCountsTodayAndRequestsToAnswer(t *testing.T) {
 	s := smallscheme.New(t)
-	host := s.Join("Hana Host", "RA2", marketplace.RoleHost)
+	host := s.Join("Hana Host", "RA2", core.RoleHost)
 	room := s.Room(host.Person)
-	s.Do(host, marketplace.RecordRightToRent{Booking: s.Book(room, s.Guest("Ada", 1), 1)})
+	s.Do(host, bookings.RecordRightToRent{Booking: s.Book(room, s.Guest("Ada", 1), 1)})
 	s.Request(room, s.Guest("Bola", 40), 40)
 	s.Book(s.Room(host.Person), s.Guest("Chi", 10), 10) // whose check can wait
 	all, err := host.Agenda(t.Context(), today.Query{})

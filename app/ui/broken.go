@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const sendTheLog = "If this happens again, select Save the log in Settings and send the file to your IT team."
@@ -14,7 +14,7 @@ const sendTheLog = "If this happens again, select Save the log in Settings and s
 // attempt turns a job's panic into an error, so that the page stops waiting for the job.
 func attempt(job func() error) (err error) {
 	if p := fault.Catch(func() { err = job() }); p != nil {
-		e := marketplace.Errorf(marketplace.Unavailable, "Sorry, there is a problem with Settle. %s", sendTheLog)
+		e := core.Errorf(core.Unavailable, "Sorry, there is a problem with Settle. %s", sendTheLog)
 		e.Err = p
 		return e
 	}

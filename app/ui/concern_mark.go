@@ -3,12 +3,12 @@ package ui
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // markConcerns updates the mark beside Speak up. The tray and the Home page never show it.
 func (s *Shell) markConcerns() {
-	wanted := s.o.ConcernsWaiting != nil && s.o.Me.Roles.Has(marketplace.RoleGuardian) && s.Setting(SettingConcernMark) != ""
+	wanted := s.o.ConcernsWaiting != nil && s.o.Me.Roles.Has(core.RoleGuardian) && s.Setting(SettingConcernMark) != ""
 	// Loading even when it is not wanted discards an earlier count that is still on its way.
 	Load(s.o.Work, &s.markLoad, func(ctx context.Context) (int, error) {
 		if !wanted {

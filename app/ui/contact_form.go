@@ -8,18 +8,21 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // ContactSource reads how to reach a member.
 type ContactSource interface {
-	Contact(ctx context.Context, person marketplace.ID) (marketplace.ContactDetails, error)
+	Contact(ctx context.Context, person core.ID) (members.ContactDetails, error)
 }
 
 // EditContact loads a member's contact details and opens them in a dialog.
-func EditContact(desk Desk, source ContactSource, person marketplace.ID, name string) {
-	Load(desk.Work(), new(Latest), func(ctx context.Context) (marketplace.ContactDetails, error) { return source.Contact(ctx, person) },
-		func(was marketplace.ContactDetails, err error) {
+func EditContact(desk Desk, source ContactSource, person core.ID, name string) {
+	Load(desk.Work(), new(Latest), func(ctx context.Context) (members.ContactDetails, error) { return source.Contact(ctx, person) },
+		func(was members.ContactDetails, err error) {
 			if err != nil {
 				desk.Fail(err)
 				return
@@ -33,10 +36,10 @@ func OwnContactButton(desk Desk, source ContactSource) *xwidget.Button {
 	return xwidget.NewButton(xwidget.Secondary, "Your contact details", func() { EditContact(desk, source, desk.Me().Person, "") })
 }
 
-func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm {
+func contactForm(desk Desk, was members.ContactDetails, name string) ActForm {
 	me := desk.Me()
 	email, phone := xwidget.NewTextField(""), xwidget.NewTextField("")
-	email.MaxLength, phone.MaxLength = marketplace.MaxName, marketplace.MaxName
+	email.MaxLength, phone.MaxLength = core.MaxName, core.MaxName
 	email.SetText(was.Email)
 	phone.SetText(was.Phone)
 	options := []xwidget.Option{{Value: "mail", Label: "Email them about requests and changes"}}
@@ -52,7 +55,7 @@ func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm
 			"details. Any computer that sends your trust’s emails from Settle can read your email address. "+phoneShared(me)
 		options[0].Label = "Email me about requests and changes"
 		name = me.Name
-		f.Done = func(marketplace.Receipt) { // so that the box on the pack's page shows what the pack will say
+		f.Done = func(command.Receipt) { // so that the box on the pack's page shows what the pack will say
 			if was.Phone != "" && desk.Setting(SettingPhone) == was.Phone {
 				desk.SetSetting(SettingPhone, phone.Text())
 			}
@@ -81,12 +84,12 @@ func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm
 			f.Content = append(f.Content, field)
 		}
 	}
-	f.Command = func() marketplace.Command {
-		if _, err := marketplace.CheckEmail(email.Text()); err != nil {
-			emailField.SetError(marketplace.Sentence(err))
+	f.Command = func() command.Command {
+		if _, err := command.CheckEmail(email.Text()); err != nil {
+			emailField.SetError(core.Sentence(err))
 			return nil
 		}
-		c := marketplace.SetContact{Person: was.Person, Mail: marketplace.SwitchTo(slices.Contains(choices.Values(), "mail"))}
+		c := amend.SetContact{Person: was.Person, Mail: members.SwitchTo(slices.Contains(choices.Values(), "mail"))}
 		if email.Text() != was.Email { // a value that this computer cannot read must stay
 			c.Email = new(email.Text())
 		}
@@ -94,12 +97,12 @@ func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm
 			c.Phone = new(phone.Text())
 		}
 		if own && whoAnswers.Value() != "" {
-			c.LeadsAnswer = marketplace.SwitchTo(whoAnswers.Value() == "leads")
+			c.LeadsAnswer = members.SwitchTo(whoAnswers.Value() == "leads")
 		}
 		if newName.Text() == name {
 			return c
 		}
-		return marketplace.Batch{Commands: []marketplace.Command{marketplace.RenameMember{Person: was.Person, Name: newName.Text()}, c}}
+		return command.Batch{Commands: []command.Command{members.RenameMember{Person: was.Person, Name: newName.Text()}, c}}
 	}
 	return f
 }
@@ -107,13 +110,13 @@ func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm
 // NameField edits a member's name.
 func NameField(name string) (*xwidget.TextField, *xwidget.Field) {
 	box := xwidget.NewTextField("")
-	box.MaxLength = marketplace.MaxName
+	box.MaxLength = core.MaxName
 	box.SetText(name)
 	return box, xwidget.NewField("Name (seen by everyone)", "", box)
 }
 
 // whoAnswersChoice starts empty until the member has chosen, so that saving an email address chooses nothing.
-func whoAnswersChoice(was marketplace.ContactDetails) *xwidget.RadioGroup {
+func whoAnswersChoice(was members.ContactDetails) *xwidget.RadioGroup {
 	choice := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: "leads", Label: "Yes, and they can see my address if I am a host"},
 		{Value: "me", Label: "No, I will answer in Settle"},
@@ -127,12 +130,12 @@ func whoAnswersChoice(was marketplace.ContactDetails) *xwidget.RadioGroup {
 }
 
 // unreadableHint explains an empty field whose value is stored, such as one that was entered before its person joined.
-func unreadableHint(value string, in marketplace.Ref, waiting bool) string {
+func unreadableHint(value string, in core.Ref, waiting bool) string {
 	if value != "" || in.IsZero() {
 		return ""
 	}
 	if waiting {
-		return marketplace.WaitingForContact + ". Leave the box empty if you do not want to change it"
+		return command.WaitingForContact + ". Leave the box empty if you do not want to change it"
 	}
 	return "This has already been saved, but cannot be shown on this computer. Leave the box empty if you do not want to change it"
 }

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/fault"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // dropped passes dropped files to the page. The shell handles an invitation itself, because no page of a member uses
@@ -33,7 +33,7 @@ func (s *Shell) forwardFiles(files []fyne.URI) {
 		d.Dropped(files)
 		return
 	}
-	s.Fail(marketplace.Errorf(marketplace.Invalid, "You cannot drag files onto this page. "+
+	s.Fail(core.Errorf(core.Invalid, "You cannot drag files onto this page. "+
 		"Drag a spreadsheet onto the Arrivals page, saved emails onto the Requests page, or a transfer file onto the Sharing page. "+
 		"To add photos, drag them onto the form when you offer a room."))
 }

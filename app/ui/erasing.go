@@ -6,7 +6,8 @@ import (
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Erasing is the confirmation dialog for an erasure, with its command. The lists of erased and kept data are short
@@ -15,12 +16,12 @@ type Erasing struct {
 	Title, Verb string
 	Note        string // what else to know; may be empty
 	Goes, Stays []string
-	Command     marketplace.Command
+	Command     command.Command
 }
 
 // OwnWords returns the note for a user who can erase only what they wrote. It is empty for a coordinator.
-func OwnWords(me marketplace.Me) string {
-	if me.Roles.Has(marketplace.RoleCoordinator) {
+func OwnWords(me command.Me) string {
+	if me.Roles.Has(core.RoleCoordinator) {
 		return ""
 	}
 	return "This only erases the details that you entered. If a colleague entered some of the details, ask a coordinator " +
@@ -37,13 +38,13 @@ func (e Erasing) Ask(desk Desk, done func()) {
 		Content: []fyne.CanvasObject{
 			lines("These details will be erased from each computer, unless it has been removed", e.Goes), lines("These details will be kept", e.Stays),
 		},
-		Command: func() marketplace.Command { return e.Command },
+		Command: func() command.Command { return e.Command },
 	}
 	if e.Note != "" {
 		form.Content = append(form.Content, xwidget.NewText(xwidget.Muted, e.Note))
 	}
 	if done != nil {
-		form.Done = func(marketplace.Receipt) { done() }
+		form.Done = func(command.Receipt) { done() }
 	}
 	form.Show(desk)
 }

@@ -2,11 +2,12 @@ package ui
 
 import (
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
 )
 
 // EraseMember confirms the erasure of a member's personal details. own means that the member is the user.
-func EraseMember(desk Desk, person marketplace.ID, name string, own bool) {
+func EraseMember(desk Desk, person core.ID, name string, own bool) {
 	whose, their := name+"’s", "their"
 	title, verb := "Erase "+name+"’s personal details?", "Erase their details"
 	note := "Their rooms and offers will be withdrawn, and any requests declined. " +
@@ -30,6 +31,6 @@ func EraseMember(desk Desk, person marketplace.ID, name string, own bool) {
 			diary.LeftAfterErasing,
 			their + " computers (remove any that are no longer used)",
 		},
-		Command: marketplace.ErasePerson{Person: person},
+		Command: amend.ErasePerson{Person: person},
 	}.Ask(desk, nil)
 }

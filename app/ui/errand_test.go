@@ -6,15 +6,16 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAFinishedJobReturnsToThePageThatItBeganOn(t *testing.T) {
-	start, record := ui.To(ui.PageBookings), ui.ToID(ui.PageIncident, marketplace.ID{7})
-	form, find := record.Set("do", "note"), ui.To(ui.PageFind).SetID("arrival", marketplace.ID{8})
-	room := ui.ToID(ui.PageRoom, marketplace.ID{9}).SetID("arrival", marketplace.ID{8})
+	start, record := ui.To(ui.PageBookings), ui.ToID(ui.PageIncident, core.ID{7})
+	form, find := record.Set("do", "note"), ui.To(ui.PageFind).SetID("arrival", core.ID{8})
+	room := ui.ToID(ui.PageRoom, core.ID{9}).SetID("arrival", core.ID{8})
 	open := func(b *bench) {
-		ui.ActForm{Title: "A job", Verb: "Save", Command: func() marketplace.Command { return marketplace.Batch{} }}.Show(b.Shell)
+		ui.ActForm{Title: "A job", Verb: "Save", Command: func() command.Command { return command.Batch{} }}.Show(b.Shell)
 	}
 	press := func(b *bench, label string) { uitest.Button(b.w.Canvas().Overlays().Top(), label).OnTapped() }
 	save := func(b *bench) { open(b); press(b, "Save") }

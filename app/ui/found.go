@@ -12,10 +12,15 @@ import (
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/stayed"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -33,12 +38,12 @@ type searchResult struct {
 }
 
 // findAll returns the matching arrivals, members and rooms whose pages the user may open.
-func findAll(ctx context.Context, in Store, text string, roles marketplace.Roles) ([]searchResult, error) {
+func findAll(ctx context.Context, in Store, text string, roles core.Roles) ([]searchResult, error) {
 	if len([]rune(strings.TrimSpace(text))) < minQueryLength {
 		return nil, nil
 	}
 	var all []searchResult
-	arrivals, err := in.Arrivals(ctx, marketplace.ArrivalFilter{Text: text, Closed: true, Limit: maxResults})
+	arrivals, err := in.Arrivals(ctx, guests.ArrivalFilter{Text: text, Closed: true, Limit: maxResults})
 	if err != nil {
 		return nil, err
 	}
@@ -56,11 +61,11 @@ func findAll(ctx context.Context, in Store, text string, roles marketplace.Roles
 		own, err := findOwn(ctx, in, text)
 		return append(all, own...), err
 	}
-	rooms, err := in.Rooms(ctx, marketplace.RoomFilter{Text: text, Limit: maxResults})
+	rooms, err := in.Rooms(ctx, rooms.RoomFilter{Text: text, Limit: maxResults})
 	for _, r := range rooms {
 		title := strings.TrimPrefix(r.Ref+" · "+r.Title, " · ")
 		byHost := written.Holds(written.Fold(r.ListedHost), text) || !lookup.Parse(text).IsZero() || rentpaid.ParseReference(text) != ""
-		if byHost && r.Supply == marketplace.SupplyHome && cmp.Or(r.Host, r.Owner).IsZero() {
+		if byHost && r.Supply == core.SupplyHome && cmp.Or(r.Host, r.Owner).IsZero() {
 			all = append(all, searchResult{cmp.Or(r.ListedHost, "Host") + " · " + title, "Host", look.IconPeople, ToID(PagePeople, r.Room)})
 		}
 		all = append(all, searchResult{title, "Room", look.IconRooms, ToID(PageRoom, r.Room)})
@@ -74,7 +79,7 @@ func findAll(ctx context.Context, in Store, text string, roles marketplace.Roles
 }
 
 // findColleagues searches those who already live here, and so are in no list of arrivals.
-func findColleagues(v marketplace.View, text string) (found []searchResult, err error) {
+func findColleagues(v command.View, text string) (found []searchResult, err error) {
 	colleagues, err := match.Colleagues(v, "")
 	for _, c := range colleagues {
 		if written.Holds(written.Fold(c.Name), text) || lookup.Parse(text).Matches(c.Personal.Phone, c.Personal.Email) {
@@ -85,7 +90,7 @@ func findColleagues(v marketplace.View, text string) (found []searchResult, err 
 	return found[:min(len(found), maxResults)], err
 }
 
-func findMembers(ctx context.Context, in Store, text string, roles marketplace.Roles) (found []searchResult, err error) {
+func findMembers(ctx context.Context, in Store, text string, roles core.Roles) (found []searchResult, err error) {
 	reached, err := lookup.Members(ctx, in, text)
 	if err != nil {
 		return nil, err
@@ -106,21 +111,21 @@ func findMembers(ctx context.Context, in Store, text string, roles marketplace.R
 
 // findOwn returns the matching rooms, bookings and matches of a host or volunteer. The store gives them only their own.
 func findOwn(ctx context.Context, in Store, text string) (all []searchResult, err error) {
-	rooms, err := in.Rooms(ctx, marketplace.RoomFilter{Mine: true, Text: text, Limit: maxResults})
+	rooms, err := in.Rooms(ctx, rooms.RoomFilter{Mine: true, Text: text, Limit: maxResults})
 	for _, r := range rooms {
 		all = append(all, searchResult{r.Title, "Your room", look.IconRooms, ToID(PageMyRooms, r.Room)})
 	}
 	if err != nil {
 		return all, err
 	}
-	bookings, err := in.Bookings(ctx, marketplace.BookingFilter{Text: text, Limit: maxResults})
+	bookings, err := in.Bookings(ctx, bookings.BookingFilter{Text: text, Limit: maxResults})
 	if err != nil {
 		return nil, err
 	}
 	for _, b := range bookings {
 		all = append(all, searchResult{b.Guest, "Booking from " + stayed.Dates(b).From.Long(), look.IconBookings, ToID(PageBooking, b.Booking)})
 	}
-	pairings, err := in.Pairings(ctx, marketplace.PairingFilter{Open: true})
+	pairings, err := in.Pairings(ctx, volunteers.PairingFilter{Open: true})
 	for _, p := range pairings {
 		if written.Holds(written.Fold(p.Guest), text) || lookup.Parse(text).Matches(p.Phone, p.Email) {
 			all = append(all, searchResult{p.Guest, p.Kind.Label(), look.IconWelcome, ToID(PageWelcome, p.Pairing)})

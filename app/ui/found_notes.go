@@ -3,11 +3,11 @@ package ui
 import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 )
 
 // findNotes returns the people whose notes contain the text.
-func findNotes(v marketplace.View, text string) (all []searchResult, err error) {
+func findNotes(v command.View, text string) (all []searchResult, err error) {
 	notes, err := diary.Search(v, text, maxResults)
 	for _, n := range notes {
 		all = append(all, searchResult{n.Title(), n.At.Date().Long(), look.IconEdit, ToNote(&n)})

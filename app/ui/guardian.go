@@ -2,13 +2,13 @@ package ui
 
 import (
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/members"
 )
 
 // reloadGuardians reads the guardians for the help of every page.
 func (s *Shell) reloadGuardians() {
 	// After an error, the help only points to the page.
-	Load(s.o.Work, &s.guardianLoad, s.o.Store.Guardians, func(all []marketplace.Guardian, _ error) { s.guardians = all })
+	Load(s.o.Work, &s.guardianLoad, s.o.Store.Guardians, func(all []members.Guardian, _ error) { s.guardians = all })
 }
 
 func (s *Shell) speakUpHelp() xwidget.HelpSection {

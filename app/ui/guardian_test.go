@@ -7,11 +7,11 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestSpeakUpNeedsNoRoleAndStaysOutOfTheHistory(t *testing.T) {
-	b := newBench(t, marketplace.RoleHost, ui.InlineWork())
+	b := newBench(t, core.RoleHost, ui.InlineWork())
 	b.setRoles("RA2", 0)
 	test.Tap(b.item("Speak up"))
 	expect.Equal(t, b.item("Speak up").Selected, true)
@@ -23,7 +23,7 @@ func TestSpeakUpNeedsNoRoleAndStaysOutOfTheHistory(t *testing.T) {
 }
 
 func TestOnlyAGuardianWhoChoosesItSeesThatAConcernIsWaiting(t *testing.T) {
-	for roles, marked := range map[marketplace.Roles]int{marketplace.RoleGuardian: 2, marketplace.RoleCoordinator: 0} {
+	for roles, marked := range map[core.Roles]int{core.RoleGuardian: 2, core.RoleCoordinator: 0} {
 		b := newBench(t, roles, ui.InlineWork())
 		expect.Equal(t, b.item("Speak up").Count, 0)
 		b.SetSetting(ui.SettingConcernMark, "on")

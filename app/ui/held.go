@@ -7,19 +7,19 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/held"
 )
 
 // SaveHeld saves everything that Settle holds about an arrival or colleague, for a subject access request.
-func SaveHeld(desk Desk, src held.Source, id marketplace.ID) {
+func SaveHeld(desk Desk, src held.Source, id core.ID) {
 	ref := desk.Reference()
 	saveHeld(desk, "Save a copy of their data", func(ctx context.Context) (*held.Record, error) { return held.Read(ctx, src, ref, id) })
 }
 
 // SaveMemberHeld is [SaveHeld] for a member, who may be the user.
-func SaveMemberHeld(desk Desk, src held.MemberSource, title string, person marketplace.ID) {
+func SaveMemberHeld(desk Desk, src held.MemberSource, title string, person core.ID) {
 	ref := desk.Reference()
 	saveHeld(desk, title, func(ctx context.Context) (*held.Record, error) { return held.ReadMember(ctx, src, ref, person) })
 }

@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -20,19 +22,19 @@ func TestSavingACopyListsIncidentsToReview(t *testing.T) {
 	d := uitest.New(t)
 	founding := setup.Founding{
 		System: "Trial", Person: "Ada Price", Org: "RA2", Rehearsal: true,
-		Roles: marketplace.RoleLead | marketplace.RoleCoordinator | marketplace.RoleRegistrar,
+		Roles: core.RoleLead | core.RoleCoordinator | core.RoleRegistrar,
 	}
 	store, err := setup.Found(t.Context(), t.TempDir(), d.Reference(), founding, sqlite.Options{Now: func() time.Time { return d.Time }})
 	expect.NoError(t, err)
 	t.Cleanup(func() { expect.NoError(t, store.Close()) })
-	do := func(c marketplace.Command) marketplace.ID {
+	do := func(c command.Command) core.ID {
 		receipt, err := store.Do(t.Context(), c)
 		expect.NoError(t, err)
 		return receipt.Began[0]
 	}
-	guest := do(marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Group: "nurse", At: marketplace.InstantOf(d.Time)},
-		Personal: marketplace.Personal{Given: "Anju", Family: "Kurian"},
+	guest := do(arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Group: "nurse", At: core.InstantOf(d.Time)},
+		Personal: core.Personal{Given: "Anju", Family: "Kurian"},
 	})
 	incident := do(safety.Report{Person: guest, Kind: safety.KindMoney, Text: "A colleague says that she borrowed money."})
 

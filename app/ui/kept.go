@@ -8,7 +8,7 @@ import (
 
 	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // How many pages are kept out of sight. The oldest list makes way, but a draft never does.
@@ -108,7 +108,7 @@ func (s *Shell) resume(page *keptPage) {
 	if screen, ok := s.screen.(Sharer); ok {
 		screen.Shared(s.sharing)
 	}
-	s.reloadPage(marketplace.Change{})
+	s.reloadPage(core.Change{})
 }
 
 func newest(pages []*keptPage, matches func(*keptPage) bool) *keptPage {
@@ -164,8 +164,8 @@ func (s *Shell) dropKept(because string) {
 }
 
 // followErasures drops kept pages that may show erased details. A note or letter that is erased costs nobody a draft.
-func (s *Shell) followErasures(c marketplace.Change) {
-	if slices.Contains(c.Kinds, marketplace.AggregateErasure) {
+func (s *Shell) followErasures(c core.Change) {
+	if slices.Contains(c.Kinds, core.AggregateErasure) {
 		s.kept.lists = nil
 	}
 	Load(s.o.Work, &s.kept.erasedLoad, s.o.Store.PeopleErased, func(erased int, err error) {

@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // keepable is a page that can be shown again.
@@ -33,7 +35,7 @@ func keepingBench(t *testing.T) *bench {
 	return b
 }
 
-func record(n byte) ui.Route { return ui.ToID(ui.PageRoom, marketplace.ID{n}) }
+func record(n byte) ui.Route { return ui.ToID(ui.PageRoom, core.ID{n}) }
 
 func (b *bench) halfFill(r ui.Route) *page {
 	b.Go(r)
@@ -52,7 +54,7 @@ func TestAKeptListDoesNoWorkUntilTheUserReturns(t *testing.T) {
 		list := b.page
 		b.w.Canvas().Focus(list.search.FocusTarget())
 		b.Go(record(1))
-		b.store.changed(marketplace.Change{})
+		b.store.changed(core.Change{})
 		expect.Equal(t, list.reloaded, 0, name)
 		expect.Equal(t, b.w.Canvas().Focused() == nil, true, "a caret would blink")
 		goBack(b)
@@ -99,10 +101,10 @@ func TestAFormThatCannotBeKeptIsAskedAbout(t *testing.T) {
 	}
 }
 
-func (b *bench) erases(c marketplace.Command) {
+func (b *bench) erases(c command.Command) {
 	b.t.Helper()
 	b.scheme.Do(b.user, c)
-	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateErasure}})
+	b.store.changed(core.Change{Kinds: []core.AggregateKind{core.AggregateErasure}})
 }
 
 func TestKeptPagesGoWithAnErasedPersonOrALostRole(t *testing.T) {
@@ -110,8 +112,8 @@ func TestKeptPagesGoWithAnErasedPersonOrALostRole(t *testing.T) {
 		change    func(*bench)
 		formStays bool
 	}{
-		"person": {change: func(b *bench) { b.erases(marketplace.EraseSubject{Subject: b.scheme.Guest("Ada", 30)}) }},
-		"role":   {change: func(b *bench) { b.setRoles("RA2", everything&^marketplace.RoleRegistrar) }},
+		"person": {change: func(b *bench) { b.erases(amend.EraseSubject{Subject: b.scheme.Guest("Ada", 30)}) }},
+		"role":   {change: func(b *bench) { b.setRoles("RA2", everything&^core.RoleRegistrar) }},
 		"note": {formStays: true, change: func(b *bench) {
 			note := b.scheme.Do(b.user, diary.Add{About: diary.Nobody, Text: "Order SIM cards"}).Began[0]
 			b.erases(diary.Erase{Note: note})
@@ -136,7 +138,7 @@ func TestKeptPagesGoWithAnErasedPersonOrALostRole(t *testing.T) {
 
 func TestAConfidentialDraftIsNotNamed(t *testing.T) {
 	b := keepingBench(t)
-	b.halfFill(ui.ToID(ui.PageIncident, marketplace.ID{1}))
+	b.halfFill(ui.ToID(ui.PageIncident, core.ID{1}))
 	b.Go(ui.To(ui.PageFind))
 	expect.Contains(t, b.all(), "unsaved work on “Confidential page”")
 	b.ctrl(fyne.KeyK)

@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"runtime"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // LogFailure logs a fault of Settle or of the computer, but not a refusal, which its message explains. job is the
@@ -17,8 +17,8 @@ func LogFailure(job any, err error) {
 		return
 	}
 	level := slog.LevelError
-	if e, ok := errors.AsType[*marketplace.Error](err); ok {
-		if e.Code != marketplace.Unavailable && e.Code != marketplace.Damaged {
+	if e, ok := errors.AsType[*core.Error](err); ok {
+		if e.Code != core.Unavailable && e.Code != core.Damaged {
 			return
 		}
 		level = slog.LevelWarn

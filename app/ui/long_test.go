@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestLongTellsHowItEnds(t *testing.T) {
@@ -36,12 +36,12 @@ func TestWhatFailedIsForgottenOnceItIsTriedAgain(t *testing.T) {
 			if sentence == "" {
 				return nil
 			}
-			return marketplace.Errorf(marketplace.Refused, "%s", sentence)
+			return core.Errorf(core.Refused, "%s", sentence)
 		}, b.Fail)
 	}
 	try("Saving the bundle", "The stick is full.")
 	try("Importing", "Row 3 has no date.")
-	b.Fail(marketplace.Errorf(marketplace.Refused, "The room is not free."))
+	b.Fail(core.Errorf(core.Refused, "The room is not free."))
 	for _, said := range []string{"The stick is full.", "Row 3 has no date.", "The room is not free."} {
 		expect.Contains(t, b.all(), said)
 	}

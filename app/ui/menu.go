@@ -4,7 +4,8 @@ import (
 	"slices"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -18,15 +19,15 @@ type menuItem struct {
 	also     []Route    // further pages that belong to it
 	parts    []menuItem // shown under it while one of its pages is open
 
-	roles  marketplace.Roles // any of these sees it; zero means everyone
-	except marketplace.Roles // unless they have one of these
-	foot   bool              // it never scrolls away
+	roles  core.Roles // any of these sees it; zero means everyone
+	except core.Roles // unless they have one of these
+	foot   bool       // it never scrolls away
 
 	onHome     bool // Home has the same content, so only a registrar also has it in the menu
 	afterOffer bool // it is in the menu once the user has offered help
 }
 
-const leads = marketplace.RoleLead | marketplace.RoleCoordinator
+const leads = core.RoleLead | core.RoleCoordinator
 
 func importOf(what string) Route { return To(PageImport).Set("what", what) }
 
@@ -35,14 +36,14 @@ var menu = []menuItem{
 	{label: "Home", keywords: "start today tasks", icon: look.IconHome, route: To(PageHome)},
 	{
 		label: "My rooms", keywords: "host home calendar list income tax requests rent price earnings dates address photos", icon: look.IconRooms, route: To(PageMyRooms),
-		also: []Route{To(PageListRoom), To(PageRoom)}, roles: marketplace.RoleHost, except: leads, onHome: true,
+		also: []Route{To(PageListRoom), To(PageRoom)}, roles: core.RoleHost, except: leads, onHome: true,
 		parts: []menuItem{
 			{label: "Bookings", keywords: "guests requests stays who pays rent payments messages cancel agreement", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},
 		},
 	},
 	{
 		label: "My volunteering", short: "Helping", keywords: "buddy pickup volunteer offer help", icon: look.IconWelcome,
-		route: To(PageWelcome), also: []Route{To(PageOffer)}, roles: marketplace.RoleVolunteer, except: leads, onHome: true, afterOffer: true,
+		route: To(PageWelcome), also: []Route{To(PageOffer)}, roles: core.RoleVolunteer, except: leads, onHome: true, afterOffer: true,
 	},
 	{
 		label: "Arrivals", keywords: "cohort nurses flights people coming gaps", icon: look.IconArrivals, route: To(PageArrivals),
@@ -120,7 +121,7 @@ var menu = []menuItem{
 }
 
 // menuFor returns the items, and their parts, that the user may open.
-func menuFor(me marketplace.Me, items []menuItem) (allowed []menuItem) {
+func menuFor(me command.Me, items []menuItem) (allowed []menuItem) {
 	for _, item := range items {
 		hasRole := (item.roles == 0 || me.Roles.Has(item.roles)) && !me.Roles.Has(item.except)
 		if hasRole && (!me.Removed || item.route.Page == PageHome || opensWhenRemoved(item.route.Page)) {
@@ -132,8 +133,8 @@ func menuFor(me marketplace.Me, items []menuItem) (allowed []menuItem) {
 }
 
 // isListed reports whether the menu shows an item that the user may open.
-func (m *menuItem) isListed(roles marketplace.Roles, offersHelp bool) bool {
-	return (!m.onHome || roles.Has(marketplace.RoleRegistrar)) && (!m.afterOffer || offersHelp)
+func (m *menuItem) isListed(roles core.Roles, offersHelp bool) bool {
+	return (!m.onHome || roles.Has(core.RoleRegistrar)) && (!m.afterOffer || offersHelp)
 }
 
 // fit says how closely a route belongs to the item: 0 for not at all, and more for each parameter that they share.

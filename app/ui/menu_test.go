@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // menu lists the items that are shown, with brackets around the selected one.
@@ -32,15 +32,15 @@ func (b *bench) menu() string {
 func TestEachRoleHasItsOwnMenu(t *testing.T) {
 	const leads = "[Home], Arrivals, Requests, Bookings, Rooms, Volunteers, People, Safety, Directory, Rent owed, Reports"
 	first := colleaguesBench(t)
-	for roles, want := range map[marketplace.Roles]string{
-		marketplace.RoleVolunteer:                        "[Home], Directory",
-		marketplace.RoleHost:                             "[Home], Directory",
-		marketplace.RoleHost | marketplace.RoleVolunteer: "[Home], Directory",
-		marketplace.RoleRegistrar:                        "[Home], People, Directory",
-		marketplace.RoleGuardian:                         "[Home], Directory",
-		marketplace.RoleLead:                             leads,
-		marketplace.RoleCoordinator:                      leads,
-		everything:                                       leads,
+	for roles, want := range map[core.Roles]string{
+		core.RoleVolunteer:                 "[Home], Directory",
+		core.RoleHost:                      "[Home], Directory",
+		core.RoleHost | core.RoleVolunteer: "[Home], Directory",
+		core.RoleRegistrar:                 "[Home], People, Directory",
+		core.RoleGuardian:                  "[Home], Directory",
+		core.RoleLead:                      leads,
+		core.RoleCoordinator:               leads,
+		everything:                         leads,
 	} {
 		expect.Equal(t, first.reopenAs(roles).menu(), want+", Speak up, Settings", roles)
 	}
@@ -49,24 +49,24 @@ func TestEachRoleHasItsOwnMenu(t *testing.T) {
 func TestTheMenuOpensAtThePage(t *testing.T) {
 	first := colleaguesBench(t)
 	for _, c := range []struct {
-		roles       marketplace.Roles
+		roles       core.Roles
 		route, want string
 	}{
-		{marketplace.RoleHost, "my-rooms", "[Home], Directory"},
-		{marketplace.RoleHost, "booking", "[Home], Directory"},
-		{marketplace.RoleHost | marketplace.RoleRegistrar, "booking", "Home, My rooms, [Bookings], People"},
-		{marketplace.RoleHost, "settings", "Settings, [This computer], Sharing"},
-		{marketplace.RoleHost, "nights", "Home, Directory, Speak up, Settings"},
-		{marketplace.RoleLead, "bookings?view=list", "[Bookings], Rooms, Volunteers"},
-		{marketplace.RoleLead, "who-pays", "[Rent owed], Reports, Speak up"},
-		{marketplace.RoleLead, "bookings?view=forecast", "Reports, Nights, Progress, [Beds needed]"},
-		{marketplace.RoleLead, "who-pays?show=default", "Pack text, [Scheme details]"},
-		{marketplace.RoleLead, "people?view=stops", "People, [Safety], Directory"},
-		{marketplace.RoleRegistrar, "people?view=workplaces", "People, [Organisations]"},
-		{marketplace.RoleLead, "cohort", "[Arrivals]"},
-		{marketplace.RoleVolunteer, "welcome?view=asked", "[Home]"},
-		{marketplace.RoleLead, "import?what=arrivals", "[Arrivals]"},
-		{marketplace.RoleLead, "import?what=people", "[People]"},
+		{core.RoleHost, "my-rooms", "[Home], Directory"},
+		{core.RoleHost, "booking", "[Home], Directory"},
+		{core.RoleHost | core.RoleRegistrar, "booking", "Home, My rooms, [Bookings], People"},
+		{core.RoleHost, "settings", "Settings, [This computer], Sharing"},
+		{core.RoleHost, "nights", "Home, Directory, Speak up, Settings"},
+		{core.RoleLead, "bookings?view=list", "[Bookings], Rooms, Volunteers"},
+		{core.RoleLead, "who-pays", "[Rent owed], Reports, Speak up"},
+		{core.RoleLead, "bookings?view=forecast", "Reports, Nights, Progress, [Beds needed]"},
+		{core.RoleLead, "who-pays?show=default", "Pack text, [Scheme details]"},
+		{core.RoleLead, "people?view=stops", "People, [Safety], Directory"},
+		{core.RoleRegistrar, "people?view=workplaces", "People, [Organisations]"},
+		{core.RoleLead, "cohort", "[Arrivals]"},
+		{core.RoleVolunteer, "welcome?view=asked", "[Home]"},
+		{core.RoleLead, "import?what=arrivals", "[Arrivals]"},
+		{core.RoleLead, "import?what=people", "[People]"},
 	} {
 		b := first.reopenAs(c.roles)
 		route, err := ui.ParseRoute(c.route)
@@ -77,12 +77,12 @@ func TestTheMenuOpensAtThePage(t *testing.T) {
 }
 
 func TestMyVolunteeringIsListedOnlyAfterAnOffer(t *testing.T) {
-	b := newBench(t, marketplace.RoleVolunteer|marketplace.RoleRegistrar, ui.InlineWork())
+	b := newBench(t, core.RoleVolunteer|core.RoleRegistrar, ui.InlineWork())
 	expect.Lacks(t, b.menu(), "My volunteering")
 	b.ctrl(fyne.KeyK)
 	expect.Contains(t, b.titles(), "My volunteering")
-	b.scheme.Offer(b.user.Person, marketplace.OfferBuddy)
-	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateOffer}})
+	b.scheme.Offer(b.user.Person, core.OfferBuddy)
+	b.store.changed(core.Change{Kinds: []core.AggregateKind{core.AggregateOffer}})
 	expect.Contains(t, b.menu(), "My volunteering")
 }
 

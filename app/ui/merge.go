@@ -8,14 +8,16 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/differ"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/membermerge"
 )
 
 // withChoices returns nil for a command that does not merge records.
-func withChoices(c marketplace.Command, choices *differ.Choices) marketplace.Command {
+func withChoices(c command.Command, choices *differ.Choices) command.Command {
 	switch c := c.(type) {
-	case marketplace.SamePerson:
+	case amend.SamePerson:
 		c.Choices = choices
 		return c
 	case membermerge.Merge:
@@ -32,8 +34,8 @@ func withChoices(c marketplace.Command, choices *differ.Choices) marketplace.Com
 type merging struct {
 	shell   *Shell
 	source  caution.Source
-	command marketplace.Command
-	run     func(marketplace.Command)
+	command command.Command
+	run     func(command.Command)
 	failed  func(error)
 }
 
@@ -42,7 +44,7 @@ func (m merging) compare(shown []differ.Difference, keep map[string]string) {
 	work := m.shell.o.Work
 	work.Start(func(ctx context.Context) {
 		var trial differ.Choices
-		err := m.source.WithView(ctx, func(v marketplace.View) error {
+		err := m.source.WithView(ctx, func(v command.View) error {
 			_, err := withChoices(m.command, &trial).Decide(v)
 			return err
 		})
@@ -87,7 +89,7 @@ func (m merging) ask(all []differ.Difference) {
 		}})
 	dialog.OnClosed = func() {
 		if !agreed {
-			m.failed(marketplace.Errorf(marketplace.Unavailable, "Nothing has been changed."))
+			m.failed(core.Errorf(core.Unavailable, "Nothing has been changed."))
 		}
 	}
 	dialog.ShowIn(m.shell.over.canvas())

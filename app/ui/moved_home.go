@@ -2,16 +2,17 @@ package ui
 
 import (
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // askIfMoved asks about an address that may be a correction or a move, and then saves it.
-func (s *Shell) askIfMoved(a pendingAct, q *marketplace.AddressQuestion) {
+func (s *Shell) askIfMoved(a pendingAct, q *rooms.AddressQuestion) {
 	answered := false
 	answer := func(moved bool) func() bool {
 		return func() bool {
 			answered = true
-			s.try(marketplace.SayIfMoved{Command: a.command, Moved: moved}, a.toast, a.done, a.failed)
+			s.try(rooms.SayIfMoved{Command: a.command, Moved: moved}, a.toast, a.done, a.failed)
 			return true
 		}
 	}
@@ -22,7 +23,7 @@ func (s *Shell) askIfMoved(a pendingAct, q *marketplace.AddressQuestion) {
 		xwidget.Verb{Text: "Record a move", Kind: xwidget.Primary, Do: answer(true)})
 	d.OnClosed = func() {
 		if !answered {
-			a.failed(marketplace.Errorf(marketplace.Unavailable, "The address has not been changed."))
+			a.failed(core.Errorf(core.Unavailable, "The address has not been changed."))
 		}
 	}
 	d.ShowIn(s.over.canvas())

@@ -11,19 +11,21 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // pendingAct is a command on its way through [Shell.Try].
 type pendingAct struct {
-	command marketplace.Command
+	command command.Command
 	toast   string
-	done    func(marketplace.Receipt)
+	done    func(command.Receipt)
 	failed  func(error)
 }
 
 // withQuestions reads which stays a command would change although nobody has recorded whether they began.
-func (s *Shell) withQuestions(c marketplace.Command, next func([]movedin.Question)) {
+func (s *Shell) withQuestions(c command.Command, next func([]movedin.Question)) {
 	plain := caution.Plain(c)
 	if !movedin.Covers(plain) {
 		next(nil)
@@ -52,7 +54,7 @@ func (s *Shell) askIfMovedIn(a pendingAct, questions []movedin.Question) {
 		xwidget.Verb{Text: "Not now", Kind: xwidget.Secondary}, xwidget.Verb{Text: "Continue", Kind: xwidget.Primary, Do: proceed})
 	d.OnClosed = func() {
 		if !answered {
-			a.failed(marketplace.Errorf(marketplace.Unavailable, "Nothing has been changed."))
+			a.failed(core.Errorf(core.Unavailable, "Nothing has been changed."))
 		}
 	}
 	d.ShowIn(s.over.canvas())
@@ -64,23 +66,23 @@ func (s *Shell) carryOut(a pendingAct, plan movedin.Plan) {
 	if plan.Instead != nil {
 		a.command = caution.Instead(a.command, plan.Instead)
 	}
-	finish := func(r marketplace.Receipt) {
+	finish := func(r command.Receipt) {
 		if len(plan.Last) > 0 {
-			s.try(marketplace.Batch{Commands: plan.Last}, "", nil, s.Fail)
+			s.try(command.Batch{Commands: plan.Last}, "", nil, s.Fail)
 		}
 		if a.done != nil {
 			a.done(r)
 		}
 	}
-	run := func(marketplace.Receipt) { s.tryWithCautions(a.command, a.toast, finish, a.failed) }
-	first := marketplace.Batch{Commands: plan.First}
+	run := func(command.Receipt) { s.tryWithCautions(a.command, a.toast, finish, a.failed) }
+	first := command.Batch{Commands: plan.First}
 	switch {
 	case plan.Dropped:
 		s.tryWithCautions(first, recorded+" The booking continues until you record the departure.", a.done, a.failed)
 	case len(plan.First) > 0:
 		s.tryWithCautions(first, recorded, run, a.failed)
 	default:
-		run(marketplace.Receipt{})
+		run(command.Receipt{})
 	}
 }
 
@@ -123,7 +125,7 @@ func (p *movedInPart) show(questions []movedin.Question) (added *movedInRow) {
 }
 
 // plan returns false after it has set an error on a field.
-func (p *movedInPart) plan(c marketplace.Command) (movedin.Plan, bool) {
+func (p *movedInPart) plan(c command.Command) (movedin.Plan, bool) {
 	var answers []movedin.Answer
 	for _, row := range p.rows {
 		if p.optional && !row.isYes() {
@@ -137,7 +139,7 @@ func (p *movedInPart) plan(c marketplace.Command) (movedin.Plan, bool) {
 	}
 	plan, err := movedin.PlanFor(caution.Plain(c), answers)
 	if err != nil {
-		showError(p.rows[0].field, marketplace.Sentence(err))
+		showError(p.rows[0].field, core.Sentence(err))
 	}
 	return plan, err == nil
 }
@@ -235,14 +237,14 @@ type pastDay struct {
 	field *xwidget.Field
 }
 
-func newPastDay(desk Desk, label, hint string, suggested marketplace.Date) pastDay {
+func newPastDay(desk Desk, label, hint string, suggested core.Date) pastDay {
 	input := xwidget.NewDateField(nil)
-	input.Now, input.Max = desk.Now, marketplace.DateOf(desk.Now()).Time()
+	input.Now, input.Max = desk.Now, core.DateOf(desk.Now()).Time()
 	input.SetValue(suggested.Time())
 	return pastDay{input, xwidget.NewField(label, hint, input)}
 }
 
-func (d pastDay) read() (marketplace.Date, bool) {
+func (d pastDay) read() (core.Date, bool) {
 	day, err := d.input.Value()
 	if err == nil && day.IsZero() {
 		err = xwidget.ErrNoDay
@@ -258,7 +260,7 @@ func stayedForm(desk Desk, c movedin.Stayed) ActForm {
 		Body: "These nights will count in reports and rent owed, and the host will see them. " +
 			"If the guest is still there, open the booking and only record the arrival.",
 		Fields: []*xwidget.Field{came.field, left.field},
-		Command: func() marketplace.Command { // a field with an error stops the form
+		Command: func() command.Command { // a field with an error stops the form
 			c.Nights.From, _ = came.read()
 			c.Nights.To, _ = left.read()
 			return c
@@ -266,12 +268,12 @@ func stayedForm(desk Desk, c movedin.Stayed) ActForm {
 	}
 }
 
-func arrivalForm(desk Desk, c marketplace.MarkArrived) ActForm {
-	c.On = cmp.Or(c.On, marketplace.DateOf(desk.Now()))
+func arrivalForm(desk Desk, c bookings.MarkArrived) ActForm {
+	c.On = cmp.Or(c.On, core.DateOf(desk.Now()))
 	return ActForm{
 		Title: "Record that the guest moved in", Verb: "Record arrival", Toast: "The arrival has been recorded.",
 		Body: "Their nights and rent will count from this date. This does not end the booking.",
-	}.withDay(desk, "First night", "", c.On, func(on marketplace.Date) marketplace.Command {
+	}.withDay(desk, "First night", "", c.On, func(on core.Date) command.Command {
 		c.On = on
 		return c
 	})

@@ -9,7 +9,8 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // nav is the sidebar: the name, the search box, the menu for the user's roles, and the sync status.
@@ -88,9 +89,9 @@ func (n *nav) widget(item *menuItem, part bool) *xwidget.NavItem {
 }
 
 // allow shows the user's items. Offering help needs no role.
-func (n *nav) allow(me marketplace.Me, offersHelp bool) {
+func (n *nav) allow(me command.Me, offersHelp bool) {
 	if offersHelp {
-		me.Roles |= marketplace.RoleVolunteer
+		me.Roles |= core.RoleVolunteer
 	}
 	n.menu = menuFor(me, menu)
 	n.listed = slices.DeleteFunc(slices.Clone(n.menu), func(item menuItem) bool { return !item.isListed(me.Roles, offersHelp) })

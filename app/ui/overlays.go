@@ -10,7 +10,8 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // overlays manages toasts, progress panels, dialogs, sheets and pop-up lists.
@@ -76,17 +77,17 @@ func (s *Shell) Fail(err error) {
 	if err == nil || errors.Is(err, context.Canceled) {
 		return
 	}
-	if _, ok := errors.AsType[*marketplace.Error](err); !ok {
+	if _, ok := errors.AsType[*core.Error](err); !ok {
 		slog.Error("the desktop could not do something", slog.Any("error", err))
 	}
-	sentence := marketplace.Sentence(err)
+	sentence := core.Sentence(err)
 	if s.over.open() {
 		xwidget.NewDialog("There is a problem", xwidget.NewText(xwidget.Body, sentence),
 			xwidget.Verb{Text: "Close", Kind: xwidget.Secondary}).ShowIn(s.over.canvas())
 		return
 	}
 	toast := xwidget.Toast{Kind: xwidget.BannerError, Message: sentence, Stays: true}
-	if way := marketplace.WayIn(err); way != nil && way.Do != nil {
+	if way := command.WayIn(err); way != nil && way.Do != nil {
 		toast.Action, toast.OnAction = way.Label, func() { follow(s, *way) }
 	}
 	forget := s.over.toasts.Add(toast)

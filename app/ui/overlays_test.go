@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestToastOffersUndo(t *testing.T) {
@@ -45,7 +46,7 @@ func TestToastWithoutAnInverseOffersNoUndo(t *testing.T) {
 }
 
 func TestFailShowsASentence(t *testing.T) {
-	refused := marketplace.Errorf(marketplace.NotFree, "The room is taken from 7 December 2026. Choose other nights.")
+	refused := core.Errorf(core.NotFree, "The room is taken from 7 December 2026. Choose other nights.")
 	tests := []struct {
 		name string
 		err  error
@@ -82,7 +83,7 @@ func TestFailShowsASentence(t *testing.T) {
 func TestFailStandsOverAnOpenDialog(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.Dialog("Decline", xwidget.NewText(xwidget.Body, "Why?"), ui.Verb{Text: "Decline", Kind: xwidget.Primary, Do: func() bool {
-		b.Fail(marketplace.Errorf(marketplace.Refused, "It was withdrawn meanwhile."))
+		b.Fail(core.Errorf(core.Refused, "It was withdrawn meanwhile."))
 		return true
 	}})
 	b.click("Decline")
@@ -173,8 +174,8 @@ func (b *bench) typeIn(s string) {
 }
 
 func TestARefusedActIsReportedOnce(t *testing.T) {
-	b := newBench(t, marketplace.RoleVolunteer, ui.InlineWork())
-	b.Act(marketplace.MoveRoom{Room: b.scheme.Room(b.scheme.Member("Hana Host")), To: marketplace.RoomPaused}, "Room paused.", nil)
+	b := newBench(t, core.RoleVolunteer, ui.InlineWork())
+	b.Act(bookings.MoveRoom{Room: b.scheme.Room(b.scheme.Member("Hana Host")), To: core.RoomPaused}, "Room paused.", nil)
 	expect.Lacks(t, b.all(), "Room paused.")
 	expect.Equal(t, strings.Count(b.all(), "The host has not claimed this room yet"), 1, b.all())
 }

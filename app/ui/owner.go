@@ -4,13 +4,15 @@ import (
 	"cmp"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 const wholeSystem = "system"
 
 // Owner returns the organisation whose paragraphs or steps a route shows, or "" for the whole system.
-func (r Route) Owner(me marketplace.Me) string {
+func (r Route) Owner(me command.Me) string {
 	if org := cmp.Or(r.Get("org"), me.Org); org != wholeSystem {
 		return org
 	}
@@ -18,12 +20,12 @@ func (r Route) Owner(me marketplace.Me) string {
 }
 
 // OwnerField chooses the route's owner among those for which the person speaks.
-func OwnerField(desk Desk, r Route, orgs []marketplace.OrgRow) *xwidget.Field {
+func OwnerField(desk Desk, r Route, orgs []members.OrgRow) *xwidget.Field {
 	me := desk.Me()
 	shown := cmp.Or(r.Owner(me), wholeSystem)
 	var options []xwidget.Option
-	for _, o := range append([]marketplace.OrgRow{{Org: marketplace.Org{Code: wholeSystem}, NameText: "All organisations"}}, orgs...) {
-		if o.Code == shown || me.Speaks(o.Code) && o.ValidOn(marketplace.DateOf(desk.Now())) {
+	for _, o := range append([]members.OrgRow{{Org: core.Org{Code: wholeSystem}, NameText: "All organisations"}}, orgs...) {
+		if o.Code == shown || me.Speaks(o.Code) && o.ValidOn(core.DateOf(desk.Now())) {
 			options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText})
 		}
 	}

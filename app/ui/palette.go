@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Titler is a Screen about one thing that has a name, such as a room. The name may be "" until it is loaded.
@@ -104,7 +104,7 @@ type act struct {
 	title, words string
 	icon         look.Icon
 	route        Route
-	roles        marketplace.Roles
+	roles        core.Roles
 }
 
 // acts returns those that the user may open.
@@ -130,7 +130,7 @@ var acts = []act{
 	{"Import directory entries", "spreadsheet csv excel upload services events", look.IconUpload, To(PageImport).Set("what", "directory"), leads},
 	{"View help given by volunteers", "report figures pickups buddies mentoring", look.IconReports, To(PageNights).Set("show", "help"), leads},
 	{"Approvals", "checks hosts volunteers dbs approve safeguarding", look.IconCheck, To(PagePeople).Set("view", "approvals"), leads},
-	{"Income and tax", "rent a room limit", look.IconPound, To(PageMyRooms).Set("view", "tax"), marketplace.RoleHost},
+	{"Income and tax", "rent a room limit", look.IconPound, To(PageMyRooms).Set("view", "tax"), core.RoleHost},
 	{"Stopped placements", "stop resume safety safeguarding", look.IconLock, To(PagePeople).Set("view", "stops"), leads},
 	{"Create arrival packs", "make cohort pdf folder missing", look.IconDownload, To(PagePacks), leads},
 	{"Action plan", "pledge progress", look.IconReports, To(PageProgress).Set("view", "plan"), leads},

@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/app/internal/jobs"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // How much each kind of suggestion counts.
@@ -90,7 +90,7 @@ func (s *Shell) addHelp(g *suggestions, pages []menuItem) {
 	for _, start := range pages {
 		sections := s.helpAt(start.route)
 		for _, page := range recordPages[start.route] {
-			sections = append(sections, s.helpAt(ToID(page, marketplace.ID{1}))...)
+			sections = append(sections, s.helpAt(ToID(page, core.ID{1}))...)
 		}
 		for _, section := range sections {
 			if added[section] {

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func (b *bench) searchFor(text string) {
@@ -21,8 +21,8 @@ func (b *bench) searchFor(text string) {
 }
 
 func TestEveryJobStartsOnAPageThatItsRoleCanOpen(t *testing.T) {
-	all := []marketplace.Roles{everything, marketplace.RoleHost | marketplace.RoleLead}
-	for role := marketplace.RoleHost; role <= marketplace.RoleGuardian; role <<= 1 {
+	all := []core.Roles{everything, core.RoleHost | core.RoleLead}
+	for role := core.RoleHost; role <= core.RoleGuardian; role <<= 1 {
 		all = append(all, role)
 	}
 	first := colleaguesBench(t)
@@ -39,7 +39,7 @@ func TestEveryJobStartsOnAPageThatItsRoleCanOpen(t *testing.T) {
 }
 
 func TestAJobSaysWhereToStartAndGoesThere(t *testing.T) {
-	b := newBench(t, marketplace.RoleLead, ui.InlineWork())
+	b := newBench(t, core.RoleLead, ui.InlineWork())
 	b.searchFor("extend")
 	b.at(ui.To(ui.PageHome))
 	uitest.Wants(t, b.top(), "“Change”", "Go to Bookings")
@@ -52,7 +52,7 @@ func TestAJobSaysWhereToStartAndGoesThere(t *testing.T) {
 }
 
 func TestSearchFindsTheHelpOfAnotherPage(t *testing.T) {
-	b := newBench(t, marketplace.RoleLead, ui.InlineWork())
+	b := newBench(t, core.RoleLead, ui.InlineWork())
 	b.ctrl(fyne.KeyK)
 	found := b.top().(*xwidget.CommandPalette).Suggest("all about sharing")
 	i := slices.IndexFunc(found, func(c xwidget.Command) bool { return c.Hint == "Help: Sharing" })
@@ -64,7 +64,7 @@ func TestSearchFindsTheHelpOfAnotherPage(t *testing.T) {
 }
 
 func TestSearchOffersHelpIfNothingMatches(t *testing.T) {
-	b := newBench(t, marketplace.RoleHost, ui.InlineWork())
+	b := newBench(t, core.RoleHost, ui.InlineWork())
 	b.searchFor("board paper")
 	uitest.Wants(t, b.top(), "Keyboard shortcuts")
 }

@@ -8,7 +8,7 @@ import (
 
 	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // ReadPage lists the page's text, without the menu.
@@ -54,6 +54,6 @@ func (r Route) copyable() xwidget.Copyable {
 
 func (s *Shell) writeEmail(address string) {
 	if launch.Link("mailto:"+url.PathEscape(address)) != nil {
-		s.Fail(marketplace.Errorf(marketplace.Unavailable, "Your email program could not be opened. Copy the address instead."))
+		s.Fail(core.Errorf(core.Unavailable, "Your email program could not be opened. Copy the address instead."))
 	}
 }

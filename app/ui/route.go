@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
@@ -51,7 +51,7 @@ const (
 // Route identifies a page, its subject and its parameters. Equal routes show the same thing.
 type Route struct {
 	Page Page
-	ID   marketplace.ID
+	ID   core.ID
 	With string // parameters as a URL query, such as "arrive=2026-12-07&near=RA201"
 }
 
@@ -59,7 +59,7 @@ type Route struct {
 func To(p Page) Route { return Route{Page: p} }
 
 // ToID returns the route of a page about one thing.
-func ToID(p Page, id marketplace.ID) Route { return Route{Page: p, ID: id} }
+func ToID(p Page, id core.ID) Route { return Route{Page: p, ID: id} }
 
 // Set returns the route with a parameter set. An empty value removes it.
 func (r Route) Set(key, value string) Route {
@@ -85,10 +85,10 @@ func (r Route) SetFlag(key string, on bool) Route {
 func (r Route) Get(key string) string { return r.values().Get(key) }
 
 // GetID returns a parameter as an id, or zero.
-func (r Route) GetID(key string) marketplace.ID {
-	id, err := marketplace.ParseID(r.Get(key))
+func (r Route) GetID(key string) core.ID {
+	id, err := core.ParseID(r.Get(key))
 	if err != nil {
-		return marketplace.ID{}
+		return core.ID{}
 	}
 	return id
 }
@@ -119,20 +119,20 @@ func ParseRoute(s string) (Route, error) {
 	page, id, found := strings.Cut(path, "/")
 	r := Route{Page: Page(page), With: with}
 	if found {
-		parsed, err := marketplace.ParseID(id)
+		parsed, err := core.ParseID(id)
 		if err != nil {
 			return Route{}, err
 		}
 		r.ID = parsed
 	}
 	if _, err := url.ParseQuery(with); err != nil {
-		return Route{}, marketplace.Errorf(marketplace.Invalid, "The page address %q is not valid.", s)
+		return Route{}, core.Errorf(core.Invalid, "The page address %q is not valid.", s)
 	}
 	return r, nil
 }
 
 // PacksFor returns the route that checks some people's packs and saves them in one folder.
-func PacksFor(arrivals []marketplace.ID) Route {
+func PacksFor(arrivals []core.ID) Route {
 	ids := make([]string, len(arrivals))
 	for i, id := range arrivals {
 		ids[i] = id.String()
@@ -152,7 +152,7 @@ func peopleView(view string) Route { return To(PagePeople).Set("view", view) }
 func HostsAnswers() Route { return To(PageCallSheet).Set("who", "hosts") }
 
 // CallAbout returns the route of Requests with one booking's host, or one pairing's volunteer, selected.
-func CallAbout(id marketplace.ID) Route {
+func CallAbout(id core.ID) Route {
 	return To(PageCallSheet).SetID("call", id).Set("then", "back")
 }
 

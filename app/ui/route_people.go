@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // WithPeople returns the route limited to some arrivals. None removes the limit.
-func (r Route) WithPeople(arrivals []marketplace.ID) Route {
+func (r Route) WithPeople(arrivals []core.ID) Route {
 	ids := make([]string, len(arrivals))
 	for i, id := range arrivals {
 		ids[i] = id.String()
@@ -17,9 +17,9 @@ func (r Route) WithPeople(arrivals []marketplace.ID) Route {
 }
 
 // People returns what WithPeople set. It ignores malformed values.
-func (r Route) People() (arrivals []marketplace.ID) {
+func (r Route) People() (arrivals []core.ID) {
 	for text := range strings.FieldsSeq(r.Get("people")) {
-		if id, err := marketplace.ParseID(text); err == nil {
+		if id, err := core.ParseID(text); err == nil {
 			arrivals = append(arrivals, id)
 		}
 	}
@@ -27,7 +27,7 @@ func (r Route) People() (arrivals []marketplace.ID) {
 }
 
 // SetID sets a parameter to an ID. Zero removes it.
-func (r Route) SetID(key string, id marketplace.ID) Route {
+func (r Route) SetID(key string, id core.ID) Route {
 	if id.IsZero() {
 		return r.Set(key, "")
 	}
@@ -38,12 +38,12 @@ func (r Route) SetID(key string, id marketplace.ID) Route {
 const mostSelected = 500
 
 // GapsOf returns the route of the grid of needs with some arrivals selected. landings are the days on which they land.
-func GapsOf(arrivals []marketplace.ID, landings []marketplace.Date) Route {
+func GapsOf(arrivals []core.ID, landings []core.Date) Route {
 	r := To(PageArrivals).Set("show", "gaps")
 	if len(arrivals) <= mostSelected {
 		r = r.WithPeople(arrivals)
 	}
-	monthOf := func(day marketplace.Date) marketplace.Date { return day + 1 - marketplace.Date(day.Time().Day()) }
+	monthOf := func(day core.Date) core.Date { return day + 1 - core.Date(day.Time().Day()) }
 	if len(landings) > 0 && monthOf(slices.Min(landings)) == monthOf(slices.Max(landings)) {
 		return r.Set("month", monthOf(landings[0]).String())
 	}

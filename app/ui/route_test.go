@@ -6,7 +6,7 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestARouteReadsBackAsItWasWritten(t *testing.T) {
@@ -29,7 +29,7 @@ func TestARouteReadsBackAsItWasWritten(t *testing.T) {
 func TestARouteThatIsNotWellFormedIsRefused(t *testing.T) {
 	for name, s := range map[string]string{"an id of letters": "room/zzz", "an id too short": "room/0011", "a broken choice": "find?near=%zz"} {
 		t.Run(name, func(t *testing.T) {
-			if _, err := ui.ParseRoute(s); marketplace.CodeOf(err) != marketplace.Invalid {
+			if _, err := ui.ParseRoute(s); core.CodeOf(err) != core.Invalid {
 				t.Fatalf("%q: got %v", s, err)
 			}
 		})

@@ -3,7 +3,7 @@ package ui
 import (
 	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Saved says that a file or folder has been saved, with a button that opens it.
@@ -19,7 +19,7 @@ func Saved(desk Desk, message, path string) {
 // OpenSaved opens a file or folder in its usual program.
 func OpenSaved(desk Desk, path string) {
 	if launch.File(path) != nil {
-		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "This computer does not have a program that can open the "+
+		desk.Fail(core.Errorf(core.Unavailable, "This computer does not have a program that can open the "+
 			"file. You can find it at %s.", path))
 	}
 }

@@ -9,8 +9,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Screen is one page for one route. The shell makes it when the person goes there and drops it when they leave,
@@ -22,7 +23,7 @@ type Screen interface {
 
 // Reloader is a Screen that shows stored data. Reload is called on the UI goroutine after a change. It must keep the
 // scroll position, the selection and typed text.
-type Reloader interface{ Reload(marketplace.Change) }
+type Reloader interface{ Reload(core.Change) }
 
 // Leaver is a Screen that may hold unsaved work. Leave returns the warning to give before that is lost, or "".
 type Leaver interface{ Leave() string }
@@ -58,7 +59,7 @@ type Desk interface {
 
 	// Me is the person at this device; Now the time, which a rehearsal may have set; Reference the places, rents and
 	// organisations that come with Settle.
-	Me() marketplace.Me
+	Me() command.Me
 	Now() time.Time
 	Reference() *assets.Reference
 	Window() fyne.Window
@@ -70,9 +71,9 @@ type Desk interface {
 
 	// Act runs a command in the background. On success it calls done on the UI goroutine and shows the toast, with Undo
 	// if the command has an inverse. On failure it shows the error. done may be nil; toast may be "".
-	Act(c marketplace.Command, toast string, done func(marketplace.Receipt))
+	Act(c command.Command, toast string, done func(command.Receipt))
 	// Try is Act for forms: the refusal goes to failed and is not shown by the shell.
-	Try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error))
+	Try(c command.Command, toast string, done func(command.Receipt), failed func(error))
 	// Toast shows a transient message. undo may be nil.
 	Toast(message string, undo func())
 	// Fail shows an error's sentence.
@@ -115,8 +116,8 @@ type Verb struct {
 
 // Failure returns the banner that a screen shows when loading fails.
 func Failure(err error, retry func()) fyne.CanvasObject {
-	if marketplace.CodeOf(err) == marketplace.NotAllowed { // nothing has gone wrong, and trying again would not help
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconLock, "You do not have access to this", marketplace.Sentence(err), nil))
+	if core.CodeOf(err) == core.NotAllowed { // nothing has gone wrong, and trying again would not help
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconLock, "You do not have access to this", core.Sentence(err), nil))
 	}
-	return xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err), xwidget.NewButton(xwidget.Secondary, "Try again", retry))
+	return xwidget.NewBanner(xwidget.BannerError, "", core.Sentence(err), xwidget.NewButton(xwidget.Secondary, "Try again", retry))
 }

@@ -7,7 +7,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // Sharing is the sync status that the status line shows.
@@ -23,7 +25,7 @@ type Sharing struct {
 	Coming  int  // remote changes not yet received
 	With    int  // computers that were up to date at the last full sync
 	At      time.Time
-	Clock   marketplace.ClockOff
+	Clock   query.ClockOff
 
 	Route         delivery.Route
 	Reached       string // the status, if this computer shares by folder or by hand
@@ -55,9 +57,9 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 	case s.Busy:
 		return look.IconRefresh, "Your work is saved. The other computer is busy, so Settle is waiting to share.", false
 	case s.Linked == 0 && s.Waits+s.Photos > 0:
-		return look.IconOffline, "Working offline. " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
+		return look.IconOffline, "Working offline. " + members.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.Linked == 0 && s.ForNode > 0:
-		return look.IconOffline, "Working offline. " + marketplace.PhotosOnTheirWay(s.ForNode) + ".", false
+		return look.IconOffline, "Working offline. " + members.PhotosOnTheirWay(s.ForNode) + ".", false
 	case s.Linked == 0 && s.At.IsZero():
 		return look.IconOffline, "Working offline. Saved on this computer.", false
 	case s.Linked == 0:
@@ -65,9 +67,9 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 	case s.Coming > 0:
 		return look.IconRefresh, "Your work is saved. Receiving " + xwidget.CountOf(s.Coming, "change", "changes") + ".", false
 	case s.Waits+s.Photos > 0:
-		return look.IconRefresh, "Sharing now. " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
+		return look.IconRefresh, "Sharing now. " + members.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.ForNode > 0:
-		return look.IconRefresh, "Sharing now. " + marketplace.PhotosOnTheirWay(s.ForNode) + ".", false
+		return look.IconRefresh, "Sharing now. " + members.PhotosOnTheirWay(s.ForNode) + ".", false
 	case s.With == 0:
 		return look.IconRefresh, "Your work is saved. Checking " + xwidget.CountOf(s.Linked, "computer", "computers") + " for changes.", false
 	}
@@ -99,7 +101,7 @@ func Ago(now, at time.Time) string {
 	case ago < 14*24*time.Hour:
 		return fmt.Sprint(xwidget.CountOf(int(ago/(24*time.Hour)), "day", "days"), " ago")
 	}
-	return "on " + marketplace.DateOf(at).Long()
+	return "on " + core.DateOf(at).Long()
 }
 
 // Sharer is a Screen that shows the sync status. Shared is called on the UI goroutine when it may have changed.
@@ -127,7 +129,7 @@ func (s *Shell) confirmRisk(title, risk, remedy string, yes func(), no func(erro
 		})
 	q.OnClosed = func() {
 		if !agreed {
-			no(marketplace.Errorf(marketplace.Unavailable, "Nothing has been changed. %s", remedy))
+			no(core.Errorf(core.Unavailable, "Nothing has been changed. %s", remedy))
 		}
 	}
 	q.ShowIn(s.over.canvas())

@@ -8,7 +8,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 )
 
 func TestTheLineAtTheFoot(t *testing.T) {
@@ -30,7 +33,7 @@ func TestTheLineAtTheFoot(t *testing.T) {
 		"sending":            {ui.Sharing{Linked: 1, Waits: 2, With: 2, At: at(time.Hour)}, "Sharing now. 2 changes are only on this computer.", look.IconRefresh},
 		"photos":             {ui.Sharing{Waits: 3, Photos: 2}, "Working offline. 3 changes and 2 photos are only on this computer.", look.IconOffline},
 		"a photo alone":      {ui.Sharing{Linked: 1, With: 1, Photos: 1}, "Sharing now. 1 photo is only on this computer.", look.IconRefresh},
-		"a fast clock":       {ui.Sharing{Linked: 2, Clock: marketplace.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast. Set it to the correct time.", look.IconWarning},
+		"a fast clock":       {ui.Sharing{Linked: 2, Clock: query.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast. Set it to the correct time.", look.IconWarning},
 		"comparing":          {ui.Sharing{Linked: 2}, "Your work is saved. Checking 2 computers for changes.", look.IconRefresh},
 		"busy":               {ui.Sharing{Busy: true, Waits: 2}, "Your work is saved. The other computer is busy, so Settle is waiting to share.", look.IconRefresh},
 		"trouble":            {ui.Sharing{Trouble: true, Linked: 2}, "Saved on this computer, but not shared. Find out why.", look.IconWarning},
@@ -64,21 +67,21 @@ func TestTheLineIsAlwaysThereAndOpensItsPage(t *testing.T) {
 }
 
 // confirmation is for a request that its host has accepted.
-func (b *bench) confirmation() marketplace.Command {
+func (b *bench) confirmation() command.Command {
 	b.t.Helper()
 	s := b.scheme
 	booking := s.Request(s.Room(s.Member("Hana Host")), s.Guest("Ada", 30), 30)
-	s.Do(s.Founder, marketplace.AcceptBooking{Booking: booking, Via: marketplace.ViaPhone})
-	return marketplace.ConfirmBooking{Booking: booking}
+	s.Do(s.Founder, bookings.AcceptBooking{Booking: booking, Via: core.ViaPhone})
+	return bookings.ConfirmBooking{Booking: booking}
 }
 
 func TestAnActWithADeadlineAsksFirstWhereTheClockIsFarOff(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
-	b.Share(ui.Sharing{Clock: marketplace.ClockOff{Ahead: 2 * time.Hour, Sure: true}}, time.Now())
+	b.Share(ui.Sharing{Clock: query.ClockOff{Ahead: 2 * time.Hour, Sure: true}}, time.Now())
 	confirm := b.confirmation()
 	for _, answer := range []string{"Not now", "Continue anyway"} {
 		var done, failed bool
-		b.Try(confirm, "", func(marketplace.Receipt) { done = true }, func(error) { failed = true })
+		b.Try(confirm, "", func(command.Receipt) { done = true }, func(error) { failed = true })
 		if done || failed {
 			t.Fatal("it does not ask")
 		}
@@ -93,7 +96,7 @@ func TestConfirmingAsksFirstWithoutRecentNews(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.Share(ui.Sharing{Stale: "There is no news."}, time.Now())
 	done := false
-	b.Act(marketplace.Batch{Commands: []marketplace.Command{b.confirmation()}}, "", func(marketplace.Receipt) { done = true })
+	b.Act(command.Batch{Commands: []command.Command{b.confirmation()}}, "", func(command.Receipt) { done = true })
 	if done {
 		t.Fatal("it does not ask")
 	}

@@ -15,29 +15,36 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Store is what the shell itself needs of the marketplace and of this machine's preferences.
 type Store interface {
 	caution.Source
-	marketplace.ReferenceSource
-	Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error)
-	Subscribe(f func(marketplace.Change)) (cancel func())
-	Me(ctx context.Context) (marketplace.Me, error)
+	query.ReferenceSource
+	Do(ctx context.Context, c command.Command) (command.Receipt, error)
+	Subscribe(f func(core.Change)) (cancel func())
+	Me(ctx context.Context) (command.Me, error)
 	Setting(ctx context.Context, key string) (string, error)
 	SetSetting(ctx context.Context, key, value string) error
 	Dir() string
 	Agenda(ctx context.Context, q today.Query) (today.Agenda, error)
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
-	Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error)
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-	Guardians(ctx context.Context) ([]marketplace.Guardian, error)
+	Arrivals(ctx context.Context, f guests.ArrivalFilter) ([]guests.ArrivalRow, error)
+	Bookings(ctx context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error)
+	Members(ctx context.Context) ([]query.MemberRow, error)
+	Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunteers.OfferRow, error)
+	Pairings(ctx context.Context, f volunteers.PairingFilter) ([]volunteers.PairingRow, error)
+	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)
+	Guardians(ctx context.Context) ([]members.Guardian, error)
 	PeopleErased(ctx context.Context) (int, error)
 }
 
@@ -46,7 +53,7 @@ type Options struct {
 	Window    fyne.Window
 	Store     Store
 	Work      *Work
-	Me        marketplace.Me
+	Me        command.Me
 	Reference *assets.Reference
 	Now       func() time.Time
 	Makers    map[Page]Maker
@@ -55,7 +62,7 @@ type Options struct {
 	// Invitation runs in the background. It returns advice as an error if a file is an invitation, else nil.
 	Invitation func(path string) error
 	// CallAboutDates shows the dialog for the function of that name. It may be nil.
-	CallAboutDates func(desk Desk, booking marketplace.ID, otherwise func())
+	CallAboutDates func(desk Desk, booking core.ID, otherwise func())
 	// LeaveDemo replaces the shell with the start page. It is nil except in the demo.
 	LeaveDemo func()
 	// Counted is told the number of tasks each time they are counted. It may be nil.
@@ -88,7 +95,7 @@ type Shell struct {
 
 	ownersKeys func(*fyne.KeyEvent) // the window's handler before the shell's
 
-	guardians    []marketplace.Guardian
+	guardians    []members.Guardian
 	guardianLoad Latest
 	markLoad     Latest
 
@@ -107,14 +114,14 @@ func New(o Options, first Route) *Shell {
 	s.o.Window.SetContent(container.NewStack(newFrame(s.nav, s.holder), s.over.layer()))
 	s.shortcuts()
 	s.o.Window.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { s.dropped(files) })
-	s.unsub = s.o.Store.Subscribe(func(c marketplace.Change) {
+	s.unsub = s.o.Store.Subscribe(func(c core.Change) {
 		s.o.Work.Deliver(func() { s.changed(c) })
 	})
 	if _, ok := s.o.Makers[first.Page]; !ok {
 		first = To(PageHome)
 	}
 	s.open(first)
-	s.followErasures(marketplace.Change{})
+	s.followErasures(core.Change{})
 	s.reloadGuardians()
 	s.markConcerns()
 	s.reloadOffers()
@@ -178,27 +185,27 @@ func (s *Shell) present(content fyne.CanvasObject) {
 }
 
 // changed reloads the screen and recounts the tasks after the store changed.
-func (s *Shell) changed(c marketplace.Change) {
+func (s *Shell) changed(c core.Change) {
 	s.reloadPage(c)
 	s.followErasures(c)
 	s.count()
 	if c.Members() {
 		s.reloadUser()
 	}
-	if c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) {
+	if c.Members() || slices.Contains(c.Kinds, core.AggregateStatement) {
 		s.reloadReference()
 		s.reloadGuardians()
 	}
-	if c.Members() || slices.Contains(c.Kinds, marketplace.AggregateLetter) {
+	if c.Members() || slices.Contains(c.Kinds, core.AggregateLetter) {
 		s.markConcerns()
 	}
-	if slices.Contains(c.Kinds, marketplace.AggregateOffer) {
+	if slices.Contains(c.Kinds, core.AggregateOffer) {
 		s.reloadOffers()
 	}
 }
 
 // reloadPage recovers, so that a page's panic cannot keep the shell from noticing a lost role.
-func (s *Shell) reloadPage(c marketplace.Change) {
+func (s *Shell) reloadPage(c core.Change) {
 	defer fault.Recover()
 	if r, ok := s.screen.(Reloader); ok {
 		r.Reload(c)
@@ -207,12 +214,12 @@ func (s *Shell) reloadPage(c marketplace.Change) {
 
 // reloadOffers shows My volunteering once the user has offered help.
 func (s *Shell) reloadOffers() {
-	own := marketplace.OfferFilter{Volunteer: s.o.Me.Person, Limit: 1}
+	own := volunteers.OfferFilter{Volunteer: s.o.Me.Person, Limit: 1}
 	if s.offersHelp || own.Volunteer.IsZero() {
 		return
 	}
-	Load(s.o.Work, &s.offersLoad, func(ctx context.Context) ([]marketplace.OfferRow, error) { return s.o.Store.Offers(ctx, own) },
-		func(offers []marketplace.OfferRow, _ error) { // the page reports a store that cannot be read
+	Load(s.o.Work, &s.offersLoad, func(ctx context.Context) ([]volunteers.OfferRow, error) { return s.o.Store.Offers(ctx, own) },
+		func(offers []volunteers.OfferRow, _ error) { // the page reports a store that cannot be read
 			s.offersHelp = len(offers) > 0
 			s.nav.allow(s.o.Me, s.offersHelp)
 		})
@@ -231,13 +238,13 @@ func (s *Shell) reloadReference() {
 		s.o.Reference = ref
 		s.changing.Unlock()
 		s.kept.lists = nil // their filters list the old places
-		s.reloadPage(marketplace.Change{})
+		s.reloadPage(core.Change{})
 	})
 }
 
 // reloadUser reloads the user, because a registrar may have changed their roles or removed this computer.
 func (s *Shell) reloadUser() {
-	Load(s.o.Work, &s.userLoad, s.o.Store.Me, func(me marketplace.Me, err error) {
+	Load(s.o.Work, &s.userLoad, s.o.Store.Me, func(me command.Me, err error) {
 		was := s.o.Me
 		if err != nil || me == was {
 			return // the page reports a store that cannot be read
@@ -258,7 +265,7 @@ func (s *Shell) reloadUser() {
 		case me.Org != was.Org:
 			s.Toast("Your organisation has been changed to "+me.OrgName+".", nil)
 		}
-		s.reloadPage(marketplace.Change{})
+		s.reloadPage(core.Change{})
 		s.count()
 	})
 }
@@ -296,7 +303,7 @@ func (s *Shell) countTasks(ctx context.Context) (pressing, all int, _ error) {
 }
 
 // Me returns the person at this device.
-func (s *Shell) Me() marketplace.Me {
+func (s *Shell) Me() command.Me {
 	s.changing.RLock()
 	defer s.changing.RUnlock()
 	return s.o.Me

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // item is the entry of the navigation with a label.
@@ -36,7 +36,7 @@ func TestNavigationGoesToItsPlaces(t *testing.T) {
 	if !b.item("Find a room").Selected || b.item("Home").Selected || b.item("Bookings").Selected {
 		t.Error("the navigation marks another place")
 	}
-	b.Go(ui.ToID(ui.PageRoom, marketplace.ID{1}))
+	b.Go(ui.ToID(ui.PageRoom, core.ID{1}))
 	if !b.item("Find a room").Selected {
 		t.Error("a room does not belong to Find a room")
 	}
@@ -61,7 +61,7 @@ func TestBackGoesBackThroughWhatWasNoted(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.Go(ui.To(ui.PageFind))
 	b.Replace(ui.To(ui.PageFind).Set("near", "RH1"))
-	b.Go(ui.ToID(ui.PageRoom, marketplace.ID{1}))
+	b.Go(ui.ToID(ui.PageRoom, core.ID{1}))
 	b.Back()
 	b.at(ui.To(ui.PageFind).Set("near", "RH1"))
 	b.Back()
@@ -85,7 +85,7 @@ func TestStoredChangesReachThePage(t *testing.T) {
 	expect.Equal(t, b.item("Home").Count, 1)
 	reloads := b.page.reloaded
 	guest := s.Guest("Bola", 1)
-	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateArrival}, Subjects: []marketplace.ID{guest}})
+	b.store.changed(core.Change{Kinds: []core.AggregateKind{core.AggregateArrival}, Subjects: []core.ID{guest}})
 	expect.Equal(t, b.page.reloaded, reloads+1)
 	expect.Equal(t, b.item("Home").Count, 2)
 
@@ -97,25 +97,25 @@ func TestStoredChangesReachThePage(t *testing.T) {
 
 // TestOtherRolesReachTheWindow lets a registrar change what the person may do while the window is open.
 func TestOtherRolesReachTheWindow(t *testing.T) {
-	b := newBench(t, marketplace.RoleHost, ui.InlineWork())
+	b := newBench(t, core.RoleHost, ui.InlineWork())
 	home := b.item("Home")
 	expect.Lacks(t, b.all(), "Arrivals")
 	var reading sync.WaitGroup
 	defer reading.Wait()
-	reading.Go(func() { expect.Equal(t, b.Me().Roles.Has(marketplace.RoleHost), true) }) // for the race detector
+	reading.Go(func() { expect.Equal(t, b.Me().Roles.Has(core.RoleHost), true) }) // for the race detector
 	b.scheme.Guest("Ada", 1)
-	b.setRoles("RA2", marketplace.RoleHost|marketplace.RoleLead)
+	b.setRoles("RA2", core.RoleHost|core.RoleLead)
 	b.at(ui.To(ui.PageHome))
 	if b.item("Home") != home || !home.Selected || home.Count != 1 {
 		t.Error("the place where the person is is another one")
 	}
-	if !b.Me().Roles.Has(marketplace.RoleLead) {
+	if !b.Me().Roles.Has(core.RoleLead) {
 		t.Error("the pages are not told")
 	}
 	expect.Contains(t, b.all(), "Your roles have changed")
 	test.Tap(b.item("Rooms"))
 	b.at(ui.To(ui.PageFind))
-	b.setRoles("RTP", marketplace.RoleHost|marketplace.RoleLead)
+	b.setRoles("RTP", core.RoleHost|core.RoleLead)
 	expect.Contains(t, b.all(), "Your organisation has been changed to Surrey and Sussex")
 }
 
@@ -143,7 +143,7 @@ func TestPicturesOfTheShell(t *testing.T) {
 		"open":    func(b *bench) { b.Open("Choose the arrivals", nil, nil) },
 		"toasts": func(b *bench) {
 			b.Toast("Booking cancelled. Amara Obi is told.", func() {})
-			b.Fail(marketplace.Errorf(marketplace.NotFree, "The room is taken from 7 December 2026. Choose other nights."))
+			b.Fail(core.Errorf(core.NotFree, "The room is taken from 7 December 2026. Choose other nights."))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

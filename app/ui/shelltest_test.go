@@ -18,17 +18,18 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // store leaves it to the test to announce changes, because the store itself does so later and on another goroutine.
 type store struct {
 	*sqlite.Store
-	changed func(marketplace.Change)
+	changed func(core.Change)
 }
 
-func (s *store) Subscribe(f func(marketplace.Change)) func() {
+func (s *store) Subscribe(f func(core.Change)) func() {
 	s.changed = f
 	return func() { s.changed = nil }
 }
@@ -52,10 +53,10 @@ func (p *page) Content() fyne.CanvasObject {
 	return xwidget.VBox(8, xwidget.NewText(xwidget.Title, "Page "+string(p.route.Page)), p.search)
 }
 
-func (p *page) Title() string             { return p.title }
-func (p *page) Leave() string             { return p.unsaved }
-func (p *page) Closed()                   { p.closed++ }
-func (p *page) Reload(marketplace.Change) { p.reloaded++ }
+func (p *page) Title() string      { return p.title }
+func (p *page) Leave() string      { return p.unsaved }
+func (p *page) Closed()            { p.closed++ }
+func (p *page) Reload(core.Change) { p.reloaded++ }
 func (p *page) FocusSearch() {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(p.search); c != nil {
 		c.Focus(p.search.FocusTarget())
@@ -91,14 +92,14 @@ type taker struct {
 
 func (p *taker) Dropped(files []fyne.URI) { *p.taken = append(*p.taken, files...) }
 
-const everything = marketplace.RoleHost | marketplace.RoleVolunteer | marketplace.RoleLead | marketplace.RoleCoordinator | marketplace.RoleRegistrar
+const everything = core.RoleHost | core.RoleVolunteer | core.RoleLead | core.RoleCoordinator | core.RoleRegistrar
 
 // newBench opens the window of a member of a new scheme.
-func newBench(t *testing.T, roles marketplace.Roles, work *ui.Work) *bench {
+func newBench(t *testing.T, roles core.Roles, work *ui.Work) *bench {
 	t.Helper()
 	s := smallscheme.New(t)
 	if roles == everything {
-		s.Do(s.Founder, marketplace.ChangeRoles{Person: s.Founder.Person, Org: "RA2", Roles: roles})
+		s.Do(s.Founder, members.ChangeRoles{Person: s.Founder.Person, Org: "RA2", Roles: roles})
 		return openBench(t, s, s.Founder, work)
 	}
 	return openBench(t, s, s.Join("Siân Rees", "RA2", roles), work)
@@ -118,17 +119,17 @@ func (b *bench) reopen(t *testing.T) *bench {
 }
 
 // reopenAs is reopen for a user who now has other roles.
-func (b *bench) reopenAs(roles marketplace.Roles) *bench {
+func (b *bench) reopenAs(roles core.Roles) *bench {
 	b.t.Helper()
-	b.scheme.Do(b.scheme.Founder, marketplace.ChangeRoles{Person: b.user.Person, Org: "RA2", Roles: roles})
+	b.scheme.Do(b.scheme.Founder, members.ChangeRoles{Person: b.user.Person, Org: "RA2", Roles: roles})
 	return b.reopen(b.t)
 }
 
 // setRoles is the founder changing the user's organisation or roles.
-func (b *bench) setRoles(org string, roles marketplace.Roles) {
+func (b *bench) setRoles(org string, roles core.Roles) {
 	b.t.Helper()
-	b.scheme.Do(b.scheme.Founder, marketplace.ChangeRoles{Person: b.user.Person, Org: org, Roles: roles})
-	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}, Subjects: []marketplace.ID{b.user.Person}})
+	b.scheme.Do(b.scheme.Founder, members.ChangeRoles{Person: b.user.Person, Org: org, Roles: roles})
+	b.store.changed(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}, Subjects: []core.ID{b.user.Person}})
 }
 
 func openBench(t *testing.T, s *smallscheme.Scheme, user *storetest.Computer, work *ui.Work) *bench {
@@ -167,7 +168,7 @@ func openBench(t *testing.T, s *smallscheme.Scheme, user *storetest.Computer, wo
 		ConcernsWaiting: func(context.Context) (int, error) { return 2, nil },
 		Invitation: func(path string) error {
 			if strings.HasSuffix(path, ".inv") {
-				return marketplace.Errorf(marketplace.Refused, "This is an invitation to Kent.")
+				return core.Errorf(core.Refused, "This is an invitation to Kent.")
 			}
 			return nil
 		},

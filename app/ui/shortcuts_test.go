@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // titles is what the open palette offers, as a screen reader hears it while the user goes down the list.
@@ -46,12 +48,12 @@ func (b *bench) finds(text string) string {
 func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
 	tests := []struct {
 		name  string
-		roles marketplace.Roles
+		roles core.Roles
 		want  string
 	}{
-		{"a host", marketplace.RoleHost, "Wave a flag, Home, My rooms, Bookings, Directory, Speak up, Settings, This computer, Sharing, " +
+		{"a host", core.RoleHost, "Wave a flag, Home, My rooms, Bookings, Directory, Speak up, Settings, This computer, Sharing, " +
 			"Offer help, Offer a room, Income and tax, Search on this page, Read this page, Help with this page"},
-		{"a lead", marketplace.RoleLead, "Wave a flag, Home, Arrivals, Requests, Bookings, Rooms, " +
+		{"a lead", core.RoleLead, "Wave a flag, Home, Arrivals, Requests, Bookings, Rooms, " +
 			"Find a room, Our rooms, Add a room, Volunteers, People, Organisations, Safety, Directory, Rent owed, Reports, Nights, Progress, Beds needed, Speak up, " +
 			"Settings, This computer, Sharing, Rent cap, Arrival steps, Pack text, Scheme details, Offer help, Offer a room, Offer a room for a host or trust, Add an arrival, Reminders, Import arrivals, " +
 			"Find beds, Match a cohort, My volunteering, Volunteers to recruit, Mentoring for colleagues, Import rooms, Import stays, Import offers, " +
@@ -75,7 +77,7 @@ func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
 
 func TestPaletteGoesPlaces(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
-	room := ui.ToID(ui.PageRoom, marketplace.ID{7}).Set("town", "Redhill")
+	room := ui.ToID(ui.PageRoom, core.ID{7}).Set("town", "Redhill")
 	b.Go(room)
 	b.Go(ui.To(ui.PageBookings))
 	b.ctrl(fyne.KeyK)
@@ -103,7 +105,7 @@ func TestPaletteGoesPlaces(t *testing.T) {
 func TestPaletteRemembersEachPageOnce(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	for i := range 10 {
-		b.Go(ui.ToID(ui.PageRoom, marketplace.ID{byte(i%8 + 1)}).Set("town", string(rune('A'+i%8))))
+		b.Go(ui.ToID(ui.PageRoom, core.ID{byte(i%8 + 1)}).Set("town", string(rune('A'+i%8))))
 	}
 	b.Go(ui.To(ui.PageHome))
 	b.ctrl(fyne.KeyK)
@@ -160,14 +162,14 @@ func TestEscapeClosesADialogInWhichNothingHasTheKeyboard(t *testing.T) {
 }
 
 func TestPaletteFindsPeople(t *testing.T) {
-	b := newBench(t, marketplace.RoleLead, ui.InlineWork())
+	b := newBench(t, core.RoleLead, ui.InlineWork())
 	s := b.scheme
 	s.Guest("José Núñez", 30)
 	s.Member("Siobhán O’Brien")
 	s.Member("Ada Price")
-	key := marketplace.ImportKey(marketplace.AggregateRoom, "RA2", "R0001")
-	facts := marketplace.RoomFacts{HostOrg: "RA2", Outcode: "GU5", Area: "Guildford", Guests: 1, Import: key}
-	s.Do(s.Founder, marketplace.ImportRoom{Facts: facts, Week: 90_00, Reference: "R0001", Words: marketplace.RoomWords{Title: "Attic"}})
+	key := core.ImportKey(core.AggregateRoom, "RA2", "R0001")
+	facts := core.RoomFacts{HostOrg: "RA2", Outcode: "GU5", Area: "Guildford", Guests: 1, Import: key}
+	s.Do(s.Founder, imports.ImportRoom{Facts: facts, Week: 90_00, Reference: "R0001", Words: rooms.RoomWords{Title: "Attic"}})
 	for typed, want := range map[string]string{
 		"nunez jose": "José Núñez Example", "Obrien": "Siobhán O’Brien", "price": "Ada Price", "R0001": "R0001 · Attic",
 	} {
@@ -186,7 +188,7 @@ func TestPaletteFindsPeople(t *testing.T) {
 
 func TestPaletteKnowsEverydayWords(t *testing.T) {
 	first := colleaguesBench(t)
-	for _, role := range []marketplace.Roles{marketplace.RoleHost, marketplace.RoleVolunteer, marketplace.RoleLead} {
+	for _, role := range []core.Roles{core.RoleHost, core.RoleVolunteer, core.RoleLead} {
 		b := first.reopenAs(role)
 		for _, typed := range []string{"USB", "transfer file", "record an incident", "report a problem", "password", "high contrast"} {
 			expect.NotEqual(t, b.finds(typed), "", typed)

@@ -8,7 +8,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
 )
 
 func TestAnotherPageDoesNotDiscardADialogsText(t *testing.T) {
@@ -25,7 +26,7 @@ func TestASavedFormLeadsToAnotherPageWithoutAQuestion(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.Dialog("Approve", xwidget.NewField("Evidence", "", xwidget.NewTextField("")),
 		ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool {
-			b.Act(marketplace.SetContact{Phone: new("07700 900123")}, "", func(marketplace.Receipt) { b.Go(ui.To(ui.PageFind)) })
+			b.Act(amend.SetContact{Phone: new("07700 900123")}, "", func(command.Receipt) { b.Go(ui.To(ui.PageFind)) })
 			return false
 		}})
 	b.typeIn("Seen in person")

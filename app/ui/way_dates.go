@@ -1,6 +1,6 @@
 package ui
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // The button that opens [CallAboutDates] from the news of a landing, and the toast for keeping the dates.
 const (
@@ -9,7 +9,7 @@ const (
 )
 
 // CallAboutDates opens the call to a booking's host if the guest's landing no longer fits it. If not, it runs otherwise.
-func CallAboutDates(desk Desk, booking marketplace.ID, otherwise func()) {
+func CallAboutDates(desk Desk, booking core.ID, otherwise func()) {
 	if s, ok := desk.(*Shell); ok && s.o.CallAboutDates != nil && !booking.IsZero() {
 		s.o.CallAboutDates(desk, booking, otherwise)
 		return
@@ -18,12 +18,12 @@ func CallAboutDates(desk Desk, booking marketplace.ID, otherwise func()) {
 }
 
 // OpenCall opens the call about a booking or pairing.
-func OpenCall(desk Desk, about marketplace.ID) {
+func OpenCall(desk Desk, about core.ID) {
 	CallAboutDates(desk, about, func() { desk.Go(CallAbout(about)) })
 }
 
 // ChangeDates opens a booking's "Change", with any dates that are not zero.
-func ChangeDates(booking marketplace.ID, dates marketplace.Range) Route {
+func ChangeDates(booking core.ID, dates core.Range) Route {
 	to := ToID(PageBooking, booking).Set("do", "change")
 	if !dates.Valid() {
 		return to

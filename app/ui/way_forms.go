@@ -8,31 +8,36 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // NightsField asks for nights. read returns false after it has set an error on the field.
-func NightsField(desk Desk, proposed marketplace.Range) (field *xwidget.Field, read func() (marketplace.Range, bool)) {
+func NightsField(desk Desk, proposed core.Range) (field *xwidget.Field, read func() (core.Range, bool)) {
 	dates := xwidget.NewDateRangeField(nil)
 	dates.SetNow(desk.Now)
 	dates.SetValue(proposed.From.Time(), proposed.To.Time())
 	field = xwidget.NewField("Nights", "", dates)
-	return field, func() (marketplace.Range, bool) {
+	return field, func() (core.Range, bool) {
 		from, to, err := dates.Value()
 		if err == nil && from.IsZero() {
-			err = marketplace.Errorf(marketplace.Invalid, "Enter the dates.")
+			err = core.Errorf(core.Invalid, "Enter the dates.")
 		}
-		return marketplace.Range{From: marketplace.NewDate(from.Date()), To: marketplace.NewDate(to.Date())}, field.Check(err)
+		return core.Range{From: core.NewDate(from.Date()), To: core.NewDate(to.Date())}, field.Check(err)
 	}
 }
 
 // formFor returns the dialog in which a person fills in what a command lacks.
-func formFor(desk Desk, w marketplace.Way) (ActForm, bool) {
+func formFor(desk Desk, w command.Way) (ActForm, bool) {
 	switch c := w.Do.(type) {
-	case marketplace.MarkArrived:
+	case bookings.MarkArrived:
 		return arrivalForm(desk, c), w.Open
-	case marketplace.Arrange:
-		if c.Gap == marketplace.GapBed {
+	case arrivals.Arrange:
+		if c.Gap == core.GapBed {
 			return arrangeForm(desk, c), true
 		}
 	case movedin.Stayed:
@@ -43,20 +48,20 @@ func formFor(desk Desk, w marketplace.Way) (ActForm, bool) {
 		return putOffForm(desk, c), true
 	case diary.HandOver:
 		return handOverForm(c), true
-	case marketplace.GiveAddress:
+	case rooms.GiveAddress:
 		return AddressForm(c), true
 	}
 	return ActForm{}, false
 }
 
 // RecordHotel opens the form for a bed outside Settle. saved may be nil.
-func RecordHotel(desk Desk, guest marketplace.ID, nights marketplace.Range, saved func(marketplace.Receipt)) {
-	form := arrangeForm(desk, marketplace.Arrange{Arrival: guest, Gap: marketplace.GapBed, Nights: nights})
+func RecordHotel(desk Desk, guest core.ID, nights core.Range, saved func(command.Receipt)) {
+	form := arrangeForm(desk, arrivals.Arrange{Arrival: guest, Gap: core.GapBed, Nights: nights})
 	form.Done = saved
 	form.Show(desk)
 }
 
-func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
+func arrangeForm(desk Desk, c arrivals.Arrange) ActForm {
 	field, read := NightsField(desk, c.Nights)
 	address := xwidget.NewTextField("")
 	where := xwidget.NewField("Address and phone number (optional)", "Hosts and volunteers cannot read this. It goes in the arrival pack.", address)
@@ -67,9 +72,9 @@ func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 		Body: "Use this form for a hotel, a stay with family or a room that must be kept private. " +
 			"Settle will not count these nights unless you book them later. " +
 			"You will still be reminded about any other nights without a bed.",
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			if ownHome.Checked {
-				return marketplace.RecordOwnHome{Arrival: c.Arrival}
+				return arrivals.RecordOwnHome{Arrival: c.Arrival}
 			}
 			var ok bool
 			if c.Nights, ok = read(); !ok {
@@ -83,7 +88,7 @@ func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 
 // openRequest lets a lead check a request before it is sent. Guests who share get a form of their own, because a room's
 // page only offers to add people who have no bed.
-func openRequest(desk Desk, title string, c marketplace.RequestBooking) {
+func openRequest(desk Desk, title string, c bookings.RequestBooking) {
 	if len(c.Arrivals) == 1 {
 		to := ToID(PageRoom, c.Room).Set("do", "request").Set("arrival", c.Arrivals[0].String()).SetID("instead", c.Instead)
 		desk.Go(to.Set("arrive", c.Dates.From.String()).Set("leave", c.Dates.To.String()))
@@ -95,7 +100,7 @@ func openRequest(desk Desk, title string, c marketplace.RequestBooking) {
 		Body: "This request is for the " + xwidget.CountOf(len(c.Arrivals), "guest", "guests") + " who are currently " +
 			"sharing a room.",
 		Fields: []*xwidget.Field{field},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			var ok bool
 			if c.Dates, ok = read(); !ok {
 				return nil
@@ -106,7 +111,7 @@ func openRequest(desk Desk, title string, c marketplace.RequestBooking) {
 }
 
 // withDay makes a form ask for one date.
-func (f ActForm) withDay(desk Desk, label, hint string, proposed marketplace.Date, command func(marketplace.Date) marketplace.Command) ActForm {
+func (f ActForm) withDay(desk Desk, label, hint string, proposed core.Date, theCommand func(core.Date) command.Command) ActForm {
 	day := xwidget.NewDateField(nil)
 	day.Now = desk.Now
 	if !proposed.IsZero() {
@@ -114,7 +119,7 @@ func (f ActForm) withDay(desk Desk, label, hint string, proposed marketplace.Dat
 	}
 	field := xwidget.NewField(label, hint, day)
 	f.Fields = []*xwidget.Field{field}
-	f.Command = func() marketplace.Command {
+	f.Command = func() command.Command {
 		on, err := day.Value()
 		if err == nil && on.IsZero() {
 			err = xwidget.ErrNoDay
@@ -122,18 +127,18 @@ func (f ActForm) withDay(desk Desk, label, hint string, proposed marketplace.Dat
 		if !field.Check(err) {
 			return nil
 		}
-		return command(DateOf(on))
+		return theCommand(DateOf(on))
 	}
 	return f
 }
 
 // departureForm asks only for the date. It gives no reason, because the host would see it.
-func departureForm(desk Desk, c marketplace.MarkLeft) ActForm {
+func departureForm(desk Desk, c bookings.MarkLeft) ActForm {
 	return ActForm{
 		Title: "Record that the guest has left", Verb: "Record departure", Toast: "The departure has been recorded.",
 		Body: "Only do this once the guest has moved out. The host will see that the booking has ended, but they will not " +
 			"see why.",
-	}.withDay(desk, "When did they leave?", "The night before this date counts as their last night.", c.On, func(on marketplace.Date) marketplace.Command {
+	}.withDay(desk, "When did they leave?", "The night before this date counts as their last night.", c.On, func(on core.Date) command.Command {
 		c.On = on
 		return c
 	})
@@ -143,27 +148,27 @@ func netForm(desk Desk, c rentpaid.MarkNet) ActForm {
 	return ActForm{
 		Title: "Mark " + c.Name + "’s rent as settled", Verb: "Mark as settled", Toast: "The rent has been marked as settled.",
 		Body: "Together, the lists for " + c.Months().Names() + " leave " + c.Net() + ". Only continue once your finance team has dealt with this.",
-	}.withDay(desk, "When was it settled?", "Hosts who use Settle will see this date.", c.On, func(on marketplace.Date) marketplace.Command {
+	}.withDay(desk, "When was it settled?", "Hosts who use Settle will see this date.", c.On, func(on core.Date) command.Command {
 		c.On = on
 		return c
 	})
 }
 
-func meetingForm(desk Desk, c marketplace.LogContact) ActForm {
-	c.On = cmp.Or(c.On, marketplace.DateOf(desk.Now()))
+func meetingForm(desk Desk, c volunteers.LogContact) ActForm {
+	c.On = cmp.Or(c.On, core.DateOf(desk.Now()))
 	return ActForm{
 		Title: "Record that they have met", Verb: "Record contact", Toast: "The contact has been recorded.",
 		Body: "Settle does not record what they talked about.",
-	}.withDay(desk, "When did they meet?", "", c.On, func(on marketplace.Date) marketplace.Command {
+	}.withDay(desk, "When did they meet?", "", c.On, func(on core.Date) command.Command {
 		c.On = on
 		return c
 	})
 }
 
 // AddressForm asks for the address and access details that a command lacks.
-func AddressForm(c marketplace.GiveAddress) ActForm {
+func AddressForm(c rooms.GiveAddress) ActForm {
 	address, phone, door := xwidget.NewTextField(""), xwidget.NewTextField(""), xwidget.NewTextField("")
-	address.MaxLength, phone.MaxLength, door.MaxLength = marketplace.MaxLine, marketplace.MaxName, marketplace.MaxProse
+	address.MaxLength, phone.MaxLength, door.MaxLength = core.MaxLine, core.MaxName, core.MaxProse
 	address.SetText(c.Address)
 	needed := xwidget.NewField("Address", "Include the postcode", address)
 	return ActForm{
@@ -172,7 +177,7 @@ func AddressForm(c marketplace.GiveAddress) ActForm {
 		Fields: []*xwidget.Field{
 			needed, xwidget.NewField("Phone (optional)", "", phone), xwidget.NewField("How to get into the property (optional)", "", door),
 		},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			if c.Address, c.Phone, c.DoorNotes = strings.TrimSpace(address.Text()), phone.Text(), door.Text(); c.Address == "" {
 				needed.SetError("Enter the address")
 				return nil

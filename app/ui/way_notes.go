@@ -3,11 +3,12 @@ package ui
 import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func putOffForm(desk Desk, c diary.PutOff) ActForm {
-	today := marketplace.DateOf(desk.Now())
+	today := core.DateOf(desk.Now())
 	day := xwidget.NewDateField(nil)
 	day.Now, day.Min = desk.Now, DayOf(today)
 	day.SetValue(DayOf(today + 1))
@@ -16,7 +17,7 @@ func putOffForm(desk Desk, c diary.PutOff) ActForm {
 		Title: "Change the date of this reminder", Verb: "Save date", Toast: "The reminder has a new date.",
 		Body:   "The reminder will appear on Home from this date.",
 		Fields: []*xwidget.Field{field},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			due, err := day.Value()
 			if err == nil && due.IsZero() {
 				err = xwidget.ErrNoDay
@@ -41,7 +42,7 @@ func handOverForm(c diary.HandOver) ActForm {
 		Title: "Hand over this reminder", Verb: "Hand over reminder", Toast: "The reminder has been handed over.",
 		Body:   "Your colleague will get the reminder once their computer receives this change. If it is urgent, phone them too.",
 		Fields: []*xwidget.Field{field},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			if owner.Value() == "" {
 				field.SetError("Select a colleague")
 				return nil

@@ -9,82 +9,84 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
-func pressWay(t *testing.T, w marketplace.Way) *uitest.Desk {
+func pressWay(t *testing.T, w command.Way) *uitest.Desk {
 	t.Helper()
 	d := uitest.New(t)
-	ui.WayButtons(d, []marketplace.Way{w})[0].(*xwidget.Button).Tapped(nil)
+	ui.WayButtons(d, []command.Way{w})[0].(*xwidget.Button).Tapped(nil)
 	return d
 }
 
 func TestTakingAnIncidentOpensIt(t *testing.T) {
-	take := safety.TakeIncident{Incident: marketplace.ID{7}}
-	d := pressWay(t, marketplace.Way{Label: "Take incident", Do: take})
-	expect.Equal(t, d.Done, []marketplace.Command{take})
+	take := safety.TakeIncident{Incident: core.ID{7}}
+	d := pressWay(t, command.Way{Label: "Take incident", Do: take})
+	expect.Equal(t, d.Done, []command.Command{take})
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageIncident, take.Incident)})
 }
 
 func TestAnOpenRequestIsNotSentAtOnce(t *testing.T) {
-	from := marketplace.NewDate(2026, 11, 21)
-	c := marketplace.RequestBooking{Room: marketplace.ID{7}, Arrivals: []marketplace.ID{{8}}, Dates: marketplace.Range{From: from, To: from + 9}}
-	d := pressWay(t, marketplace.Way{Label: "Request", Do: c, Open: true})
+	from := core.NewDate(2026, 11, 21)
+	c := bookings.RequestBooking{Room: core.ID{7}, Arrivals: []core.ID{{8}}, Dates: core.Range{From: from, To: from + 9}}
+	d := pressWay(t, command.Way{Label: "Request", Do: c, Open: true})
 	expect.Len(t, d.Done, 0)
 	to := d.Routes[0]
 	expect.Equal(t, ui.ToID(to.Page, to.ID), ui.ToID(ui.PageRoom, c.Room))
 	expect.Equal(t, to.GetID("arrival"), c.Arrivals[0])
 	expect.Equal(t, to.Get("arrive")+" "+to.Get("leave"), "2026-11-21 2026-11-30")
 
-	c.Arrivals = append(c.Arrivals, marketplace.ID{9})
-	d = pressWay(t, marketplace.Way{Label: "Request", Do: c, Open: true})
+	c.Arrivals = append(c.Arrivals, core.ID{9})
+	d = pressWay(t, command.Way{Label: "Request", Do: c, Open: true})
 	expect.Len(t, d.Done, 0)
 	d.Dialogs[0].Verbs[1].Do()
-	expect.Equal(t, d.Done, []marketplace.Command{c})
+	expect.Equal(t, d.Done, []command.Command{c})
 }
 
 func TestAMoveIsRecordedOnItsBooking(t *testing.T) {
-	move := marketplace.MoveBooking{Booking: marketplace.ID{7}, To: marketplace.ID{8}}
-	d := pressWay(t, marketplace.Way{Label: "Record move", Do: move, Open: true})
+	move := bookings.MoveBooking{Booking: core.ID{7}, To: core.ID{8}}
+	d := pressWay(t, command.Way{Label: "Record move", Do: move, Open: true})
 	expect.Len(t, d.Done, 0)
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, move.Booking).Set("do", "rehouse")})
 }
 
 func TestAnOpenDepartureAsksForTheDateAndGivesNoReason(t *testing.T) {
-	d := pressWay(t, marketplace.Way{Label: "Record departure", Do: marketplace.MarkLeft{Booking: marketplace.ID{7}}, Open: true})
+	d := pressWay(t, command.Way{Label: "Record departure", Do: bookings.MarkLeft{Booking: core.ID{7}}, Open: true})
 	expect.Len(t, d.Done, 0)
 	uitest.All[*xwidget.DateField](d.Dialogs[0].Content)[0].SetText("20/11/2026")
 	d.Dialogs[0].Verbs[1].Do()
-	expect.Equal(t, d.Done, []marketplace.Command{marketplace.MarkLeft{Booking: marketplace.ID{7}, On: marketplace.NewDate(2026, 11, 20)}})
+	expect.Equal(t, d.Done, []command.Command{bookings.MarkLeft{Booking: core.ID{7}, On: core.NewDate(2026, 11, 20)}})
 }
 
 func TestWaysThatTheHostWillNoticeAskFirst(t *testing.T) {
-	for _, c := range []marketplace.Command{
-		marketplace.WithdrawBooking{Booking: marketplace.ID{7}},
-		marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomSuspended, Reason: marketplace.ReasonOther},
+	for _, c := range []command.Command{
+		bookings.WithdrawBooking{Booking: core.ID{7}},
+		bookings.MoveRoom{Room: core.ID{7}, To: core.RoomSuspended, Reason: core.ReasonOther},
 	} {
-		d := pressWay(t, marketplace.Way{Label: "Do it", Do: c})
+		d := pressWay(t, command.Way{Label: "Do it", Do: c})
 		if len(d.Done) > 0 || len(d.Asked) != 1 || !strings.Contains(d.Asked[0].Body, "The host will see") {
 			t.Errorf("%T: did %v, and asked %v", c, d.Done, d.Asked)
 		}
 	}
-	paused := pressWay(t, marketplace.Way{Label: "Pause listing", Do: marketplace.MoveRoom{To: marketplace.RoomPaused}})
+	paused := pressWay(t, command.Way{Label: "Pause listing", Do: bookings.MoveRoom{To: core.RoomPaused}})
 	expect.Len(t, paused.Done, 1)
 }
 
 func TestRemovingComputersWarnsFirstAndMentionsASharedFolder(t *testing.T) {
 	d := uitest.New(t)
 	d.Status.Route = delivery.Folder
-	way := marketplace.Way{Label: "Remove their computers", Say: "Hana will notice.", Do: safety.RemoveComputers{}}
-	ui.WayButtons(d, []marketplace.Way{way})[0].(*xwidget.Button).Tapped(nil)
+	way := command.Way{Label: "Remove their computers", Say: "Hana will notice.", Do: safety.RemoveComputers{}}
+	ui.WayButtons(d, []command.Way{way})[0].(*xwidget.Button).Tapped(nil)
 	expect.Equal(t, d.Asked[0].Body, way.Say+" "+delivery.RemoveFolderAccessNow)
 }
 
 func TestAnExplanationIsAClickAway(t *testing.T) {
 	uitest.New(t)
-	expect.Equal(t, ui.TaskWhy(marketplace.Task{}).Visible(), false)
-	why := ui.TaskWhy(marketplace.Task{Why: "It could be traced."})
+	expect.Equal(t, ui.TaskWhy(command.Task{}).Visible(), false)
+	why := ui.TaskWhy(command.Task{Why: "It could be traced."})
 	uitest.Lacks(t, why, "traced")
 	why.(*xwidget.Details).SetOpen(true)
 	uitest.Wants(t, why, "traced")

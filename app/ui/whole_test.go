@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestWhatWasThereStaysUnlessTheNewFileIsWhole(t *testing.T) {
@@ -33,7 +33,7 @@ func TestWhatWasThereStaysUnlessTheNewFileIsWhole(t *testing.T) {
 				_, werr := io.WriteString(w, "new")
 				return errors.Join(werr, c.fail)
 			})
-			if c.fail != nil && marketplace.CodeOf(err) != marketplace.Unavailable {
+			if c.fail != nil && core.CodeOf(err) != core.Unavailable {
 				t.Errorf("failed with %v", err)
 			}
 			got, err := os.ReadFile(path)

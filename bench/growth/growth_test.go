@@ -11,7 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -42,10 +44,10 @@ func measureLetters(b *testing.B, program string) {
 	empty.run("guardian", "--set", "--phone=01632 960555", "--reads-concerns")
 	full := empty.copyFor(program)
 	full.withStore(func(s *sqlite.Store) {
-		text := map[marketplace.Field]string{marketplace.FieldLetterText: strings.Repeat(" ", 1500)}
-		letters := slices.Repeat([]marketplace.Command{marketplace.SealLetter{Keys: [][32]byte{{9}}, Fields: text}}, 1000)
+		text := map[core.Field]string{core.FieldLetterText: strings.Repeat(" ", 1500)}
+		letters := slices.Repeat([]command.Command{members.SealLetter{Keys: [][32]byte{{9}}, Fields: text}}, 1000)
 		for range 10 {
-			must(s.Do(b.Context(), marketplace.Batch{Commands: letters}))
+			must(s.Do(b.Context(), command.Batch{Commands: letters}))
 		}
 	})
 	full.run("concern", "list")

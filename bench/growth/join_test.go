@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // measureJoin lets a new lead join from an invitation that holds the records.
@@ -32,7 +32,7 @@ func pastStays(b *testing.B, stays int) string {
 	}
 	list := []byte("Guest,Host,Postcode,Moved in,Moved out,Weekly rent\n")
 	for i := range stays {
-		from := marketplace.DateOf(now) - marketplace.Date(30+i%3*365)
+		from := core.DateOf(now) - core.Date(30+i%3*365)
 		list = fmt.Appendf(list, "A%[1]s G%[1]s,K%[2]s H%[2]s,GU2,%s,%s,70\n", name(i), name(i/3), from, from+28)
 	}
 	path := filepath.Join(b.TempDir(), "stays.csv")

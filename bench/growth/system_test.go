@@ -12,9 +12,13 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/earlier"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // now is just before the first landing in the lists.
@@ -125,18 +129,18 @@ func (c computer) importLists(copies int) {
 func (c computer) addVolunteers(n int) {
 	trusts, airports := []string{"RA2", "RTK", "RTP", "RVR"}, [][]string{{"LHR"}, {"LGW"}, nil, nil, nil}
 	c.withStore(func(s *sqlite.Store) {
-		var people, offers marketplace.Batch
+		var people, offers command.Batch
 		for i := range n {
 			people.Commands = append(people.Commands,
-				marketplace.InvitePerson{Name: fmt.Sprint("Volunteer ", i), Org: trusts[i%4], Roles: marketplace.RoleVolunteer})
+				members.InvitePerson{Name: fmt.Sprint("Volunteer ", i), Org: trusts[i%4], Roles: core.RoleVolunteer})
 		}
 		for i, ref := range must(s.Do(c.b.Context(), people)).Refs {
-			for _, facts := range []marketplace.OfferFacts{
-				{Kind: marketplace.OfferBuddy, Capacity: 3},
-				{Kind: marketplace.OfferPickup, Capacity: 2 + i%4, Airports: airports[i%5]},
+			for _, facts := range []core.OfferFacts{
+				{Kind: core.OfferBuddy, Capacity: 3},
+				{Kind: core.OfferPickup, Capacity: 2 + i%4, Airports: airports[i%5]},
 			} {
-				facts.Volunteer, facts.Org = marketplace.PersonOf(ref), trusts[i%4]
-				offers.Commands = append(offers.Commands, marketplace.MakeOffer{Facts: facts})
+				facts.Volunteer, facts.Org = core.PersonOf(ref), trusts[i%4]
+				offers.Commands = append(offers.Commands, volunteers.MakeOffer{Facts: facts})
 			}
 		}
 		must(s.Do(c.b.Context(), offers))
@@ -149,11 +153,11 @@ func (c computer) bookEveryone() {
 	c.withStore(func(s *sqlite.Store) {
 		ctx := c.b.Context()
 		proposal := must(s.Market(ctx)).Propose(ctx, cohort.Choice{WithinKM: cohort.UsualKM}, nil)
-		must(s.Do(ctx, marketplace.Batch{Commands: proposal.Calls()}))
-		var accept, confirm marketplace.Batch
+		must(s.Do(ctx, command.Batch{Commands: proposal.Calls()}))
+		var accept, confirm command.Batch
 		for _, call := range must(s.Calls(ctx)) {
-			accept.Commands = append(accept.Commands, marketplace.AcceptBooking{Booking: call.Booking})
-			confirm.Commands = append(confirm.Commands, marketplace.ConfirmBooking{Booking: call.Booking})
+			accept.Commands = append(accept.Commands, bookings.AcceptBooking{Booking: call.Booking})
+			confirm.Commands = append(confirm.Commands, bookings.ConfirmBooking{Booking: call.Booking})
 		}
 		must(s.Do(ctx, accept))
 		must(s.Do(ctx, confirm))

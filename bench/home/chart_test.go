@@ -8,10 +8,12 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/bookings"
+	uibookings "settle.example/settle/app/ui/bookings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 const chartRooms, chartStays, chartPeople = 5000, 1000, 240
@@ -20,14 +22,14 @@ const chartRooms, chartStays, chartPeople = 5000, 1000, 240
 func newChartSystem(b *testing.B, dir string) *system {
 	s := &system{b: b, program: buildProgram(b), dir: dir, now: now}
 	s.found()
-	s.rooms = s.doAll(chartRooms, func(i int) marketplace.Command {
-		return listRoom(i, marketplace.Cell{Lat: 5100 + int32(i%50), Lon: -95 + int32(i%71)})
+	s.rooms = s.doAll(chartRooms, func(i int) command.Command {
+		return listRoom(i, core.Cell{Lat: 5100 + int32(i%50), Lon: -95 + int32(i%71)})
 	})
 	lands := func(i int) time.Time { return now.AddDate(0, 0, 3+i%30) }
-	s.people = s.doAll(chartStays+chartPeople, func(i int) marketplace.Command { return recordArrival(i, lands(i)) })
-	s.doAll(chartStays, func(i int) marketplace.Command {
-		from := marketplace.DateOf(lands(i))
-		return marketplace.RequestBooking{Room: s.rooms[i], Arrivals: s.people[i : i+1], Dates: marketplace.Range{From: from, To: from + nights}}
+	s.people = s.doAll(chartStays+chartPeople, func(i int) command.Command { return recordArrival(i, lands(i)) })
+	s.doAll(chartStays, func(i int) command.Command {
+		from := core.DateOf(lands(i))
+		return bookings.RequestBooking{Room: s.rooms[i], Arrivals: s.people[i : i+1], Dates: core.Range{From: from, To: from + nights}}
 	})
 	s.confirmAll()
 	return s
@@ -39,7 +41,7 @@ func BenchmarkChart(b *testing.B) {
 	s := newChartSystem(b, cmp.Or(os.Getenv("SETTLE_BENCH_CHART"), b.TempDir()))
 	desk := uitest.NewFor(b)
 	desk.Person, desk.Time = must(s.Me(b.Context())), now
-	screen := bookings.New(desk, s.Store, ui.To(ui.PageBookings))
+	screen := uibookings.New(desk, s.Store, ui.To(ui.PageBookings))
 	desk.Put(screen)
 	uitest.Wants(b, desk.Page(), "240 people need a bed", "5,000 rooms")
 	chart := uitest.All[*xwidget.Timeline](desk.Page())[0]
@@ -55,6 +57,6 @@ func BenchmarkChart(b *testing.B) {
 	b.ReportMetric(times[len(times)/2].Seconds()*1000, "select-ms")
 
 	start := time.Now()
-	screen.(ui.Reloader).Reload(marketplace.Change{})
+	screen.(ui.Reloader).Reload(core.Change{})
 	b.ReportMetric(time.Since(start).Seconds()*1000, "reload-ms")
 }

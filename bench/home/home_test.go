@@ -10,17 +10,22 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrivals"
+	uiarrivals "settle.example/settle/app/ui/arrivals"
 	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 const (
 	arrivalsAYear = 2400
 	season        = 240 // days over which they land
-	rooms         = 400
+	theRooms      = 400
 	nights        = 28
 )
 
@@ -43,7 +48,7 @@ type system struct {
 	b             *testing.B
 	program, dir  string
 	now           time.Time
-	rooms, people []marketplace.ID
+	rooms, people []core.ID
 }
 
 // run returns the processor time of one settlectl command.
@@ -56,10 +61,10 @@ func (s *system) run(args ...string) time.Duration {
 }
 
 // doAll runs n commands in one transaction and returns the records that they began.
-func (s *system) doAll(n int, command func(i int) marketplace.Command) []marketplace.ID {
-	var batch marketplace.Batch
+func (s *system) doAll(n int, theCommand func(i int) command.Command) []core.ID {
+	var batch command.Batch
 	for i := range n {
-		batch.Commands = append(batch.Commands, command(i))
+		batch.Commands = append(batch.Commands, theCommand(i))
 	}
 	return slices.Compact(must(s.Do(s.b.Context(), batch)).Subjects)
 }
@@ -70,26 +75,26 @@ func (s *system) found() {
 	s.b.Cleanup(func() { must(0, s.Close()) })
 }
 
-func listRoom(i int, cell marketplace.Cell) marketplace.Command {
-	words := marketplace.RoomWords{Title: fmt.Sprint("Room ", i), Description: fmt.Sprintf(description, 1900+i%120, 5+i%20, 1+i%37)}
-	return marketplace.ListRoom{Words: words, Week: 9000, Live: true, Facts: marketplace.RoomFacts{
+func listRoom(i int, cell core.Cell) command.Command {
+	words := rooms.RoomWords{Title: fmt.Sprint("Room ", i), Description: fmt.Sprintf(description, 1900+i%120, 5+i%20, 1+i%37)}
+	return rooms.ListRoom{Words: words, Week: 9000, Live: true, Facts: core.RoomFacts{
 		HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: cell, Guests: 1,
 		Pending: true, Import: [16]byte{1, byte(i), byte(i >> 8)},
 	}}
 }
 
-func recordArrival(i int, lands time.Time) marketplace.Command {
-	return marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(lands), Airport: "LHR", Nights: nights},
-		Personal: marketplace.Personal{Given: "Nurse", Family: fmt.Sprint("Number", i)},
+func recordArrival(i int, lands time.Time) command.Command {
+	return arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(lands), Airport: "LHR", Nights: nights},
+		Personal: core.Personal{Given: "Nurse", Family: fmt.Sprint("Number", i)},
 	}
 }
 
 func newSystem(b *testing.B, program string, finishedYears int) *system {
 	s := &system{b: b, program: program, dir: b.TempDir(), now: now.AddDate(-finishedYears, -2, 0)}
 	s.found()
-	s.rooms = s.doAll(rooms, func(i int) marketplace.Command {
-		return listRoom(i, marketplace.Cell{Lat: 5124, Lon: -60})
+	s.rooms = s.doAll(theRooms, func(i int) command.Command {
+		return listRoom(i, core.Cell{Lat: 5124, Lon: -60})
 	})
 	for year := -finishedYears; year <= 0; year++ {
 		s.addSeason(now.AddDate(year, 0, -30), year < 0)
@@ -102,14 +107,14 @@ func newSystem(b *testing.B, program string, finishedYears int) *system {
 func (s *system) addSeason(start time.Time, finished bool) {
 	lands := func(i int) time.Time { return start.AddDate(0, 0, i*season/arrivalsAYear) }
 	s.now = start.AddDate(0, 0, 16)
-	s.people = s.doAll(arrivalsAYear, func(i int) marketplace.Command {
+	s.people = s.doAll(arrivalsAYear, func(i int) command.Command {
 		return recordArrival(i, lands(i))
 	})
-	for first := arrivalsAYear * 2 / 3; finished && first < arrivalsAYear; first += rooms {
-		s.now = lands(first+rooms).AddDate(0, 0, nights)
-		s.doAll(rooms, func(i int) marketplace.Command {
-			from := marketplace.DateOf(lands(first + i))
-			return marketplace.NoteStay{Room: s.rooms[i], Arrivals: []marketplace.ID{s.people[first+i]}, Nights: marketplace.Range{From: from, To: from + nights}}
+	for first := arrivalsAYear * 2 / 3; finished && first < arrivalsAYear; first += theRooms {
+		s.now = lands(first+theRooms).AddDate(0, 0, nights)
+		s.doAll(theRooms, func(i int) command.Command {
+			from := core.DateOf(lands(first + i))
+			return bookings.NoteStay{Room: s.rooms[i], Arrivals: []core.ID{s.people[first+i]}, Nights: core.Range{From: from, To: from + nights}}
 		})
 	}
 }
@@ -117,18 +122,18 @@ func (s *system) addSeason(start time.Time, finished bool) {
 // fillRooms confirms a booking in every room, for the people who land next.
 func (s *system) fillRooms() {
 	ctx := s.b.Context()
-	next := must(s.Arrivals(ctx, marketplace.ArrivalFilter{From: marketplace.DateOf(now) + 1, Limit: rooms}))
-	s.doAll(rooms, func(i int) marketplace.Command {
+	next := must(s.Arrivals(ctx, guests.ArrivalFilter{From: core.DateOf(now) + 1, Limit: theRooms}))
+	s.doAll(theRooms, func(i int) command.Command {
 		from := next[i].At.Date()
-		return marketplace.RequestBooking{Room: s.rooms[i], Arrivals: []marketplace.ID{next[i].Arrival}, Dates: marketplace.Range{From: from, To: from + nights}}
+		return bookings.RequestBooking{Room: s.rooms[i], Arrivals: []core.ID{next[i].Arrival}, Dates: core.Range{From: from, To: from + nights}}
 	})
 	s.confirmAll()
 }
 
 func (s *system) confirmAll() {
-	asked := must(s.Bookings(s.b.Context(), marketplace.BookingFilter{}))
-	s.doAll(len(asked), func(i int) marketplace.Command { return marketplace.AcceptBooking{Booking: asked[i].Booking} })
-	s.doAll(len(asked), func(i int) marketplace.Command { return marketplace.ConfirmBooking{Booking: asked[i].Booking} })
+	asked := must(s.Bookings(s.b.Context(), bookings.BookingFilter{}))
+	s.doAll(len(asked), func(i int) command.Command { return bookings.AcceptBooking{Booking: asked[i].Booking} })
+	s.doAll(len(asked), func(i int) command.Command { return bookings.ConfirmBooking{Booking: asked[i].Booking} })
 }
 
 func buildProgram(b *testing.B) string {
@@ -143,8 +148,8 @@ func BenchmarkHome(b *testing.B) {
 	systems := map[string]*system{"new": newSystem(b, program, 0), "begun": newSystem(b, program, 0), "old": newSystem(b, program, 10)}
 	begun := systems["begun"]
 	me := must(begun.Me(b.Context()))
-	begun.doAll(arrivalsAYear, func(i int) marketplace.Command {
-		return marketplace.NameTeam{Arrival: begun.people[i], Role: marketplace.TeamPastoral, Person: me.Person}
+	begun.doAll(arrivalsAYear, func(i int) command.Command {
+		return arrivals.NameTeam{Arrival: begun.people[i], Role: core.TeamPastoral, Person: me.Person}
 	})
 	begun.fillRooms()
 	b.Run("commands", func(b *testing.B) { measureCommands(b, systems) })
@@ -176,16 +181,16 @@ func measureCommands(b *testing.B, systems map[string]*system) {
 func measureReload(b *testing.B, s *system, route ui.Route) {
 	desk := uitest.NewFor(b)
 	desk.Person, desk.Time = must(s.Me(b.Context())), now
-	screen := arrivals.Open(desk, s.Store, route)
+	screen := uiarrivals.Open(desk, s.Store, route)
 	if route.Page == ui.PageHome {
 		screen = home.New(desk, homeData{Store: s.Store}, route)
 	}
 	desk.Put(screen)
 	var times []time.Duration
 	for b.Loop() {
-		must(s.Do(b.Context(), marketplace.NameTeam{Arrival: s.people[len(times)%rooms], Role: marketplace.TeamManager, Name: "Sam Example"}))
+		must(s.Do(b.Context(), arrivals.NameTeam{Arrival: s.people[len(times)%theRooms], Role: core.TeamManager, Name: "Sam Example"}))
 		start := time.Now()
-		screen.(ui.Reloader).Reload(marketplace.Change{})
+		screen.(ui.Reloader).Reload(core.Change{})
 		times = append(times, time.Since(start))
 	}
 	slices.Sort(times)

@@ -20,7 +20,9 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/storetest/largesystem"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -114,8 +116,8 @@ func BenchmarkMembers(b *testing.B) {
 			must(largesystem.Build(b.Context(), dir, size, time.Now()))
 		}
 	}
-	b.Run("join", func(b *testing.B) { s.measureJoins(b, marketplace.RoleHost) })
-	b.Run("lead", func(b *testing.B) { s.measureJoins(b, marketplace.RoleLead) })
+	b.Run("join", func(b *testing.B) { s.measureJoins(b, core.RoleHost) })
+	b.Run("lead", func(b *testing.B) { s.measureJoins(b, core.RoleLead) })
 	b.Run("commands", s.measureCommands)
 	b.Run("import", s.measureImport)
 }
@@ -168,7 +170,7 @@ func (s systems) measureImport(b *testing.B) {
 
 // measureJoins adds up what each computer spends on a new member, in a running process. One size is open at a time,
 // because the size of the heap affects the cost of collecting garbage.
-func (s systems) measureJoins(b *testing.B, as marketplace.Roles) {
+func (s systems) measureJoins(b *testing.B, as core.Roles) {
 	f := figures{}
 	for _, size := range sizes {
 		stores := map[string]*sqlite.Store{}
@@ -189,7 +191,7 @@ func (s systems) measureJoins(b *testing.B, as marketplace.Roles) {
 
 // takeIn invites someone, who joins and gives an email address, which makes their ring. Each step reaches the other
 // computers separately, and so does whatever they write in reply.
-func takeIn(b *testing.B, stores map[string]*sqlite.Store, name string, as marketplace.Roles) map[string]time.Duration {
+func takeIn(b *testing.B, stores map[string]*sqlite.Store, name string, as core.Roles) map[string]time.Duration {
 	ctx, registrar := b.Context(), stores[largesystem.Registrar]
 	spent := map[string]time.Duration{}
 	var share func(from *sqlite.Store, after uint64)
@@ -208,7 +210,7 @@ func takeIn(b *testing.B, stores map[string]*sqlite.Store, name string, as marke
 	var joiner *sqlite.Store
 	var join func()
 	spent[largesystem.Registrar] += processorTime(func() {
-		invitation := must(registrar.Invite(ctx, marketplace.InvitePerson{Name: name, Org: largesystem.Org, Roles: as}))
+		invitation := must(registrar.Invite(ctx, members.InvitePerson{Name: name, Org: largesystem.Org, Roles: as}))
 		join = func() { joiner = must(sqlite.Join(ctx, b.TempDir(), invitation, sqlite.Options{})) }
 	})
 	share(registrar, length)
@@ -216,7 +218,7 @@ func takeIn(b *testing.B, stores map[string]*sqlite.Store, name string, as marke
 	share(joiner, 0)
 	appendTo(b, joiner, logOf(b, registrar, 0))
 	email := "new@example.org"
-	must(joiner.Do(ctx, marketplace.SetContact{Email: &email}))
+	must(joiner.Do(ctx, amend.SetContact{Email: &email}))
 	share(joiner, 1)
 	must(0, joiner.Close())
 	return spent

@@ -17,7 +17,7 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/storetest/largesystem"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/identity"
@@ -154,7 +154,7 @@ func (t *trust) startDesktops(n int) {
 func (t *trust) change() oplog.Held {
 	t.changes++
 	phone := fmt.Sprintf("01632 960%03d", t.changes)
-	must(t.lead.Do(t.b.Context(), marketplace.SetContact{Phone: &phone}))
+	must(t.lead.Do(t.b.Context(), amend.SetContact{Phone: &phone}))
 	return oplog.Held{Device: oplog.DeviceID(t.lead.Device()), Seq: must(t.lead.Length(t.b.Context()))}
 }
 

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -54,8 +54,8 @@ func measureCommands(b *testing.B, program, without, with string) {
 }
 
 func measureQueries(b *testing.B, without, with *sqlite.Store) {
-	from := marketplace.DateOf(now) + 30
-	search := marketplace.RoomSearch{Dates: marketplace.Range{From: from, To: from + nights}, Near: true, Lat: 51.24, Lon: -0.6}
+	from := core.DateOf(now) + 30
+	search := core.RoomSearch{Dates: core.Range{From: from, To: from + nights}, Near: true, Lat: 51.24, Lon: -0.6}
 	compare(b, "search", without, with, func(s *sqlite.Store) time.Duration {
 		start := processorTime()
 		for range 20 {
@@ -64,7 +64,7 @@ func measureQueries(b *testing.B, without, with *sqlite.Store) {
 		return (processorTime() - start) / 20
 	})
 	// With all who are waiting, the solver's time would hide the cost of reading.
-	firstCohort := cohort.Choice{To: marketplace.NewDate(2027, time.January, 22)}
+	firstCohort := cohort.Choice{To: core.NewDate(2027, time.January, 22)}
 	compare(b, "propose", without, with, func(s *sqlite.Store) time.Duration {
 		start := processorTime()
 		expect.Len(b, must(s.Market(b.Context())).Propose(b.Context(), firstCohort, nil).Lines, 24)

@@ -10,8 +10,13 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
@@ -40,7 +45,7 @@ type system struct {
 	b            *testing.B
 	now          time.Time
 	leadDir      string
-	hosts, stays []marketplace.ID
+	hosts, stays []core.ID
 }
 
 func (s *system) options() sqlite.Options {
@@ -57,10 +62,10 @@ func (s *system) open(dir string) *sqlite.Store {
 }
 
 // doAll runs n commands in one transaction.
-func (s *system) doAll(n int, command func(i int) marketplace.Command) marketplace.Receipt {
-	var batch marketplace.Batch
+func (s *system) doAll(n int, theCommand func(i int) command.Command) command.Receipt {
+	var batch command.Batch
 	for i := range n {
-		batch.Commands = append(batch.Commands, command(i))
+		batch.Commands = append(batch.Commands, theCommand(i))
 	}
 	return must(s.Do(s.b.Context(), batch))
 }
@@ -91,11 +96,11 @@ func (s *system) leadsFolder() string {
 
 func newSystem(b *testing.B, leads int) *system {
 	s := &system{b: b, now: now.AddDate(0, -3, 0)}
-	f := markettest.Founding(marketplace.DateOf(s.now))
+	f := markettest.Founding(core.DateOf(s.now))
 	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
 	s.Store = s.keep(must(sqlite.Found(b.Context(), b.TempDir(), founding, s.options())))
 	for i := leads - 1; i > 0; i-- { // 3 are at the guests' trust
-		who := marketplace.InvitePerson{Name: fmt.Sprint("Lead ", i), Org: "RA2", Roles: marketplace.RoleLead}
+		who := members.InvitePerson{Name: fmt.Sprint("Lead ", i), Org: "RA2", Roles: core.RoleLead}
 		if i > 2 {
 			who.Org = []string{"RXX", "RTP"}[i%2]
 		}
@@ -108,11 +113,11 @@ func newSystem(b *testing.B, leads int) *system {
 	start := s.now
 	guests := s.addArrivals(stayCount, func(i int) time.Time { return start.AddDate(0, 0, 1+i/hostCount*nights) })
 	s.now = now
-	s.doAll(stayCount, func(i int) marketplace.Command {
-		from := marketplace.DateOf(start) + marketplace.Date(1+i/hostCount*nights)
-		return marketplace.NoteStay{Room: rooms[i%hostCount], Arrivals: guests[i : i+1], Nights: marketplace.Range{From: from, To: from + nights}}
+	s.doAll(stayCount, func(i int) command.Command {
+		from := core.DateOf(start) + core.Date(1+i/hostCount*nights)
+		return bookings.NoteStay{Room: rooms[i%hostCount], Arrivals: guests[i : i+1], Nights: core.Range{From: from, To: from + nights}}
 	})
-	must(0, s.WithView(b.Context(), func(v marketplace.View) error {
+	must(0, s.WithView(b.Context(), func(v command.View) error {
 		for _, id := range rooms {
 			for _, stay := range must(v.Room(id)).Bookings {
 				s.stays = append(s.stays, stay.ID)
@@ -124,50 +129,50 @@ func newSystem(b *testing.B, leads int) *system {
 	return s
 }
 
-func (s *system) addRooms() []marketplace.ID {
-	invited := s.doAll(hostCount, func(i int) marketplace.Command {
-		return marketplace.InvitePerson{Name: fmt.Sprint("Host ", i), Org: "RA2", Roles: marketplace.RoleHost}
+func (s *system) addRooms() []core.ID {
+	invited := s.doAll(hostCount, func(i int) command.Command {
+		return members.InvitePerson{Name: fmt.Sprint("Host ", i), Org: "RA2", Roles: core.RoleHost}
 	})
 	for _, ref := range invited.Refs[:hostCount] {
-		s.hosts = append(s.hosts, marketplace.PersonOf(ref))
+		s.hosts = append(s.hosts, core.PersonOf(ref))
 	}
-	homes := slices.Compact(s.doAll(hostCount, func(i int) marketplace.Command {
-		return marketplace.AddHome{For: s.hosts[i], LodgerLimit: 2, Address: fmt.Sprint(1+i, " Mill Lane, Guildford")}
+	homes := slices.Compact(s.doAll(hostCount, func(i int) command.Command {
+		return rooms.AddHome{For: s.hosts[i], LodgerLimit: 2, Address: fmt.Sprint(1+i, " Mill Lane, Guildford")}
 	}).Subjects)
-	today, towns := marketplace.DateOf(s.now), []string{"GU", "KT", "RH", "TW", "RG", "TN", "BN", "PO"}
-	return slices.Compact(s.doAll(hostCount, func(i int) marketplace.Command {
-		return marketplace.ListRoom{
-			Facts: marketplace.RoomFacts{
+	today, towns := core.DateOf(s.now), []string{"GU", "KT", "RH", "TW", "RG", "TN", "BN", "PO"}
+	return slices.Compact(s.doAll(hostCount, func(i int) command.Command {
+		return rooms.ListRoom{
+			Facts: core.RoomFacts{
 				Home: homes[i], Outcode: fmt.Sprint(towns[i%8], 1+i/8%25), Area: "Guildford", Guests: 1,
-				Cell: marketplace.Cell{Lat: 5115 + int32(i%20), Lon: -80 + int32(i/20)}, Bed: marketplace.BedDouble,
-				Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes, Guards: marketplace.Furnished,
+				Cell: core.Cell{Lat: 5115 + int32(i%20), Lon: -80 + int32(i/20)}, Bed: core.BedDouble,
+				Bathroom: core.BathroomShared, Shared: core.SharedYes, Guards: core.Furnished,
 			},
-			Safety: marketplace.RoomSafety{VouchedBy: "Ward manager", Gas: today, SmokeAlarm: today, COAlarm: today, Electrical: today},
-			Words:  marketplace.RoomWords{Title: fmt.Sprint("Room ", i)}, Week: marketplace.Pence(8000 + i*37%3000), Live: true, For: s.hosts[i],
+			Safety: rooms.RoomSafety{VouchedBy: "Ward manager", Gas: today, SmokeAlarm: today, COAlarm: today, Electrical: today},
+			Words:  rooms.RoomWords{Title: fmt.Sprint("Room ", i)}, Week: core.Pence(8000 + i*37%3000), Live: true, For: s.hosts[i],
 		}
 	}).Subjects)
 }
 
-func (s *system) addArrivals(n int, lands func(i int) time.Time) []marketplace.ID {
-	return slices.Compact(s.doAll(n, func(i int) marketplace.Command {
-		return marketplace.RecordArrival{
-			Facts:    marketplace.ArrivalFacts{Group: "nurse", Site: "RA201", At: marketplace.InstantOf(lands(i)), Airport: "LHR", Nights: nights},
-			Personal: marketplace.Personal{Given: "Nurse", Family: fmt.Sprint("Number", n+i)},
+func (s *system) addArrivals(n int, lands func(i int) time.Time) []core.ID {
+	return slices.Compact(s.doAll(n, func(i int) command.Command {
+		return arrivals.RecordArrival{
+			Facts:    core.ArrivalFacts{Group: "nurse", Site: "RA201", At: core.InstantOf(lands(i)), Airport: "LHR", Nights: nights},
+			Personal: core.Personal{Given: "Nurse", Family: fmt.Sprint("Number", n+i)},
 		}
 	}).Subjects)
 }
 
 func (s *system) addAnswers() {
-	for _, from := range []marketplace.Side{marketplace.SideGuest, marketplace.SideHost, marketplace.SideGuest, marketplace.SideHost} {
-		s.doAll(stayCount, func(i int) marketplace.Command {
-			return safety.Answers{Booking: s.stays[i], From: from, Safe: marketplace.WishYes, Going: safety.GoingWell, Again: marketplace.WishYes}
+	for _, from := range []core.Side{core.SideGuest, core.SideHost, core.SideGuest, core.SideHost} {
+		s.doAll(stayCount, func(i int) command.Command {
+			return safety.Answers{Booking: s.stays[i], From: from, Safe: core.WishYes, Going: safety.GoingWell, Again: core.WishYes}
 		})
 	}
 }
 
 // addStops reports safety incidents, each of which stops another host.
 func (s *system) addStops() {
-	s.doAll(stopCount, func(i int) marketplace.Command {
+	s.doAll(stopCount, func(i int) command.Command {
 		return safety.Report{Booking: s.stays[i*stayCount/stopCount], Kind: safety.KindSafety, Text: "The host went into her room."}
 	})
 	expect.Len(s.b, must(safety.ReadAll(s.b.Context(), s, safety.Stops)), stopCount)

@@ -11,12 +11,13 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Source is the store.
 type Source interface {
-	WithView(ctx context.Context, read func(marketplace.View) error) error
+	WithView(ctx context.Context, read func(command.View) error) error
 }
 
 // Kind is a type of event, by which the log can be filtered.
@@ -45,26 +46,26 @@ func (k Kind) Label() string { return plural.Capital(string(k)) }
 
 // Event is one line of the log.
 type Event struct {
-	At   marketplace.Instant
+	At   core.Instant
 	Kind Kind
 	What string // a sentence without its subject or full stop: "Removed computer 3f2a9c01 (lost)"
 
-	By, About     string         // names, or a description such as "The recovery file"; About may be empty
-	ByID, AboutID marketplace.ID // members; zero for anything else
-	Org, OrgName  string         // of whoever it is about, or else of whoever did it
-	Computer      marketplace.DeviceID
+	By, About     string  // names, or a description such as "The recovery file"; About may be empty
+	ByID, AboutID core.ID // members; zero for anything else
+	Org, OrgName  string  // of whoever it is about, or else of whoever did it
+	Computer      core.DeviceID
 
 	alsoKind Kind     // that a filter finds it under
 	orgs     []string // every organisation that it involves
-	clock    marketplace.Clock
+	clock    core.Clock
 }
 
 // Filter selects events. A zero field selects all.
 type Filter struct {
 	Kind     Kind
-	Person   marketplace.ID // who did it, or whom it is about
+	Person   core.ID // who did it, or whom it is about
 	Org      string
-	From, To marketplace.Date // both included
+	From, To core.Date // both included
 }
 
 // Log is a list of events, newest first.
@@ -87,13 +88,13 @@ func (l Log) Where(f Filter) (selected Log) {
 }
 
 // managers may change who has access, and may read the log.
-const managers = marketplace.RoleRegistrar | marketplace.RoleCoordinator
+const managers = core.RoleRegistrar | core.RoleCoordinator
 
 // Read returns the whole log. It fails with NotAllowed for anyone but a coordinator or registrar.
 func Read(ctx context.Context, src Source) (log Log, err error) {
-	err = src.WithView(ctx, func(v marketplace.View) error {
+	err = src.WithView(ctx, func(v command.View) error {
 		if !v.Actor().Roles.Has(managers) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator or a Settle registrar (who manages access) "+
+			return core.Errorf(core.NotAllowed, "Only a coordinator or a Settle registrar (who manages access) "+
 				"can view the access log. Ask one of them.")
 		}
 		w := &logWriter{history: newHistory(v)}

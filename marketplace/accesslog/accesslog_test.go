@@ -7,18 +7,22 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var everything = accesslog.Filter{}
 
 func TestOnlyCoordinatorsAndRegistrarsRead(t *testing.T) {
 	w := newWorld(t)
-	for _, c := range []*computer{w.bob, w.join("Gia Bell", "RTP", m.RoleGuardian|m.RoleHost|m.RoleVolunteer)} {
+	for _, c := range []*computer{w.bob, w.join("Gia Bell", "RTP", core.RoleGuardian|core.RoleHost|core.RoleVolunteer)} {
 		log, err := accesslog.Read(t.Context(), c)
-		expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+		expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 		expect.Len(t, log, 0)
 	}
 	expect.Equal(t, w.log(w.reg, everything), w.log(w.ann, everything))
@@ -26,19 +30,19 @@ func TestOnlyCoordinatorsAndRegistrarsRead(t *testing.T) {
 
 func TestEventsAndFilters(t *testing.T) {
 	w := newWorld(t)
-	gia, hana := w.join("Gia Bell", "RTP", m.RoleGuardian), w.join("Hana Holt", "RTP", m.RoleHost)
-	w.Do(w.reg, m.WithdrawInvitation{Invitation: w.Do(w.reg, m.InvitePerson{Person: gia.Person, Key: [32]byte{7}}).Refs[0]})
+	gia, hana := w.join("Gia Bell", "RTP", core.RoleGuardian), w.join("Hana Holt", "RTP", core.RoleHost)
+	w.Do(w.reg, members.WithdrawInvitation{Invitation: w.Do(w.reg, members.InvitePerson{Person: gia.Person, Key: [32]byte{7}}).Refs[0]})
 	w.Do(gia, guardianDetails(gia, "01632 960140", 1))
 	off := guardianDetails(gia, "01632 960141", 1)
 	off.Reads = false
 	w.Do(gia, off)
-	w.Do(w.bob, m.EraseSubject{Subject: w.arrival("Anju")})
+	w.Do(w.bob, amend.EraseSubject{Subject: w.arrival("Anju")})
 	w.wait(2)
-	w.Do(w.reg, m.ChangeRoles{Person: w.reg.Person, Org: "RA2", Roles: m.RoleRegistrar | m.RoleLead})
+	w.Do(w.reg, members.ChangeRoles{Person: w.reg.Person, Org: "RA2", Roles: core.RoleRegistrar | core.RoleLead})
 	w.wait(2)
 	w.Do(w.bob, accesslog.Export{File: accesslog.Packs, People: 12})
-	w.Do(w.reg, m.RevokeDevice{Device: gia.Actor.Device, Reason: m.ReasonLost})
-	w.Do(w.ann, m.ErasePerson{Person: hana.Person})
+	w.Do(w.reg, members.RevokeDevice{Device: gia.Actor.Device, Reason: core.ReasonLost})
+	w.Do(w.ann, amend.ErasePerson{Person: hana.Person})
 
 	all := w.log(w.ann, everything)
 	t.Log(all)
@@ -51,7 +55,7 @@ func TestEventsAndFilters(t *testing.T) {
 	expect.Equal(t, w.log(w.ann, accesslog.Filter{Kind: "export"}), "Bob Okafor|12 people|Saved arrival packs\n")
 	expect.Equal(t, w.log(w.ann, accesslog.Filter{Kind: "erasure"}), "Ann Price|Unnamed member "+hana.Person.String()[:6]+
 		"|Erased a member’s personal details\nBob Okafor|An arrival|Erased an arrival’s personal details\n")
-	day := m.DateOf(w.Now) - 2
+	day := core.DateOf(w.Now) - 2
 	moved := w.log(w.ann, accesslog.Filter{From: day, To: day})
 	contains(t, moved, "Reg Shaw|Reg Shaw|Changed their own roles from registrar at")
 	expect.Equal(t, strings.Count(moved, "\n"), 1)
@@ -62,9 +66,9 @@ func TestEventsAndFilters(t *testing.T) {
 
 func TestLettersAndIncidentsLeaveNoTrace(t *testing.T) {
 	w := newWorld(t)
-	hana := w.join("Hana Holt", "RTP", m.RoleHost)
+	hana := w.join("Hana Holt", "RTP", core.RoleHost)
 	before := w.log(w.ann, everything)
-	letter := w.Do(hana, m.SealLetter{Keys: [][32]byte{{9}}, Fields: map[m.Field]string{m.FieldLetterText: "A worry."}})
+	letter := w.Do(hana, members.SealLetter{Keys: [][32]byte{{9}}, Fields: map[core.Field]string{core.FieldLetterText: "A worry."}})
 	w.Do(hana, erasure(letter.Refs))
 	w.Do(w.bob, safety.Report{Person: hana.Person, Kind: safety.KindSafety, Text: "She locked the guest out."})
 	w.Do(w.ann, safety.ResumePlacements{Subject: hana.Person, Note: "It was a mistake."})
@@ -72,15 +76,15 @@ func TestLettersAndIncidentsLeaveNoTrace(t *testing.T) {
 	expect.Equal(t, w.log(w.reg, everything), before)
 }
 
-type erasure []m.Ref
+type erasure []core.Ref
 
-func (refs erasure) Decide(m.View) ([]m.Draft, error) {
-	return []m.Draft{{Fact: &m.PartsErased{Refs: refs}}}, nil
+func (refs erasure) Decide(command.View) ([]core.Draft, error) {
+	return []core.Draft{{Fact: &core.PartsErased{Refs: refs}}}, nil
 }
 
 func TestARegistrarCannotInferAWithdrawal(t *testing.T) {
 	w := newWorld(t)
-	approve := safety.Approve{People: []m.ID{w.join("Val Osei", "RTP", m.RoleVolunteer).Person}, Checks: safety.AllChecks}
+	approve := safety.Approve{People: []core.ID{w.join("Val Osei", "RTP", core.RoleVolunteer).Person}, Checks: safety.AllChecks}
 	w.Do(w.bob, approve)
 	before := w.log(w.reg, everything)
 	contains(t, before, "Bob Okafor|Val Osei|Approved as")
@@ -94,10 +98,10 @@ func TestARegistrarCannotInferAWithdrawal(t *testing.T) {
 
 func TestAnApprovalNamesOnlySomeonesOwnRoles(t *testing.T) {
 	w := newWorld(t)
-	hana := w.join("Hana Host", "RTP", m.RoleHost)
-	w.Do(w.bob, safety.Approve{People: []m.ID{hana.Person}, Checks: safety.AllChecks &^ safety.CheckHome})
+	hana := w.join("Hana Host", "RTP", core.RoleHost)
+	w.Do(w.bob, safety.Approve{People: []core.ID{hana.Person}, Checks: safety.AllChecks &^ safety.CheckHome})
 	expect.Equal(t, w.log(w.ann, accesslog.Filter{Kind: "approval"}), "Bob Okafor|Hana Host|Updated the record of checks\n")
-	w.Do(hana, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
+	w.Do(hana, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}})
 	contains(t, w.log(w.ann, everything), "Hana Host|Approved as a volunteer")
 }
 
@@ -116,7 +120,7 @@ func TestRecording(t *testing.T) {
 
 func TestATypedNameStaysText(t *testing.T) {
 	w := newWorld(t)
-	w.Do(w.ann, m.InvitePerson{Name: "=1+1", Org: "RTP", Roles: m.RoleHost})
+	w.Do(w.ann, members.InvitePerson{Name: "=1+1", Org: "RTP", Roles: core.RoleHost})
 	log, err := accesslog.Read(t.Context(), w.ann)
 	expect.NoError(t, err)
 	var file strings.Builder

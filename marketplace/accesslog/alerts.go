@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Cause says why somebody gets an alert.
@@ -31,24 +32,24 @@ type Alert struct {
 
 // MarkRead is the command that ends an alert on this computer.
 type MarkRead struct {
-	Changes []marketplace.Ref
+	Changes []core.Ref
 }
 
 // ID identifies the alert. It changes when the alert gains a change, so that nobody dismisses what they have not seen.
-func (c MarkRead) ID() marketplace.ID { return marketplace.SubjectOf(c.Changes[len(c.Changes)-1]) }
+func (c MarkRead) ID() core.ID { return core.SubjectOf(c.Changes[len(c.Changes)-1]) }
 
-// Decide implements [marketplace.Command].
-func (c MarkRead) Decide(marketplace.View) (drafts []marketplace.Draft, _ error) {
+// Decide implements [command.Command].
+func (c MarkRead) Decide(command.View) (drafts []core.Draft, _ error) {
 	const refsPerEntry = 500
 	for some := range slices.Chunk(c.Changes, refsPerEntry) {
-		drafts = append(drafts, marketplace.Draft{Fact: &marketplace.AccessRead{Changes: slices.Clone(some)}})
+		drafts = append(drafts, core.Draft{Fact: &core.AccessRead{Changes: slices.Clone(some)}})
 	}
 	return drafts, nil
 }
 
-// Lengths of time, on a [marketplace.Clock].
+// Lengths of time, on a [core.Clock].
 const (
-	day marketplace.Clock = 24 * 3600 * 1000 << 16
+	day core.Clock = 24 * 3600 * 1000 << 16
 
 	settingUp     = 14 * day // for this long, the founder's invitations are expected
 	beforeUpgrade = 14 * day // of the history that an upgraded computer already had, this much is news
@@ -57,30 +58,30 @@ const (
 // finder collects the alerts of this computer's user.
 type finder struct {
 	*history
-	me    marketplace.Actor
-	orgs  []string               // whose arrivals the user is responsible for
-	keys  []marketplace.DeviceID // of this computer, newest first
-	began marketplace.AccessRow  // this computer's first entry
-	since marketplace.Clock
-	read  map[marketplace.Ref]bool
+	me    core.Actor
+	orgs  []string          // whose arrivals the user is responsible for
+	keys  []core.DeviceID   // of this computer, newest first
+	began command.AccessRow // this computer's first entry
+	since core.Clock
+	read  map[core.Ref]bool
 	found []Alert
 
-	firstArrival *marketplace.Clock
+	firstArrival *core.Clock
 }
 
 // Alerts returns what the user has not yet read on this computer. orgs are the organisations whose arrivals they are
 // responsible for.
-func Alerts(v marketplace.View, orgs []string) ([]Alert, error) {
-	f := &finder{history: newHistory(v), me: v.Actor(), orgs: orgs, read: map[marketplace.Ref]bool{}}
+func Alerts(v command.View, orgs []string) ([]Alert, error) {
+	f := &finder{history: newHistory(v), me: v.Actor(), orgs: orgs, read: map[core.Ref]bool{}}
 	f.keys = f.lineage(f.me.Device)
 	if f.began = f.joins[f.keys[len(f.keys)-1]]; f.began.Entry == nil {
 		return nil, f.err
 	}
 	upgraded, err := f.index.Upgraded()
 	f.since = max(f.began.Clock, max(upgraded, beforeUpgrade)-beforeUpgrade)
-	for _, r := range f.keep(f.index.Stated(marketplace.AccessRead{}.Kind(), marketplace.ID{})) {
+	for _, r := range f.keep(f.index.Stated(core.AccessRead{}.Kind(), core.ID{})) {
 		if f.isHere(r.Ref.Device) {
-			for _, ref := range r.Fact.(*marketplace.AccessRead).Changes {
+			for _, ref := range r.Fact.(*core.AccessRead).Changes {
 				f.read[ref] = true
 			}
 		}
@@ -95,16 +96,16 @@ func Alerts(v marketplace.View, orgs []string) ([]Alert, error) {
 	return f.found, cmp.Or(err, f.err)
 }
 
-func (f *finder) isHere(device marketplace.DeviceID) bool { return slices.Contains(f.keys, device) }
+func (f *finder) isHere(device core.DeviceID) bool { return slices.Contains(f.keys, device) }
 
 // isNews reports whether an entry is from another computer, is later than this one's start, and has not been read.
-func (f *finder) isNews(r marketplace.AccessRow) bool {
+func (f *finder) isNews(r command.AccessRow) bool {
 	return r.Clock > f.since && !f.read[r.Ref] && !f.isHere(r.Ref.Device)
 }
 
 // isMine reports whether the user clearly wrote an entry: on a computer that is older than this one, or that this one
 // invited. Anybody could be at another computer in their name.
-func (f *finder) isMine(r marketplace.AccessRow) bool {
+func (f *finder) isMine(r command.AccessRow) bool {
 	if f.owner(r.Ref.Device) != f.me.Person || f.sys.IsRecovery(r.Ref.Device) {
 		return false
 	}
@@ -115,7 +116,7 @@ func (f *finder) isMine(r marketplace.AccessRow) bool {
 }
 
 // author names who wrote an entry, at the start of a sentence.
-func (f *finder) author(device marketplace.DeviceID) string {
+func (f *finder) author(device core.DeviceID) string {
 	if owner := f.owner(device); owner != f.me.Person {
 		return f.name(owner)
 	}
@@ -127,19 +128,19 @@ func (f *finder) advice(ifWrong string) string {
 	return "If " + ifWrong + ", tell a coordinator or Settle registrar (who manages access) who was not involved."
 }
 
-func (f *finder) add(cause Cause, changes []marketplace.Ref, title, detail string) {
+func (f *finder) add(cause Cause, changes []core.Ref, title, detail string) {
 	f.found = append(f.found, Alert{cause, MarkRead{changes}, title, detail})
 }
 
 // addGrouped adds one alert for each author's changes, so that work in bulk is a single task.
-func addGrouped[T any](f *finder, cause Cause, changes []T, row func(T) marketplace.AccessRow, words func([]T) (title, detail string)) {
-	var authors []marketplace.DeviceID
-	groups := map[marketplace.DeviceID][]T{}
-	refs := map[marketplace.DeviceID][]marketplace.Ref{}
+func addGrouped[T any](f *finder, cause Cause, changes []T, row func(T) command.AccessRow, words func([]T) (title, detail string)) {
+	var authors []core.DeviceID
+	groups := map[core.DeviceID][]T{}
+	refs := map[core.DeviceID][]core.Ref{}
 	for _, c := range changes {
 		ref := row(c).Ref
 		by := ref.Device
-		if j := f.joined(by); ref.Seq == 1 && j != nil && j.Proof == marketplace.ProofInvitation {
+		if j := f.joined(by); ref.Seq == 1 && j != nil && j.Proof == core.ProofInvitation {
 			by = j.Invitation.Device
 		}
 		if groups[by] == nil {
@@ -153,9 +154,9 @@ func addGrouped[T any](f *finder, cause Cause, changes []T, row func(T) marketpl
 	}
 }
 
-func itself(r marketplace.AccessRow) marketplace.AccessRow { return r }
+func itself(r command.AccessRow) command.AccessRow { return r }
 
-func happened(r marketplace.AccessRow) string {
+func happened(r command.AccessRow) string {
 	return "This happened on " + r.Clock.Instant().String() + "."
 }
 

@@ -5,25 +5,26 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // The alerts about other people who have gained access.
 
 // trusted are the roles that open other people's details.
-const trusted = managers | marketplace.RoleLead | marketplace.RoleGuardian
+const trusted = managers | core.RoleLead | core.RoleGuardian
 
 // grant is a change of roles, or a computer that joined for somebody who has no other on which to hear of it.
 type grant struct {
-	marketplace.AccessRow
-	person   marketplace.ID
-	by       marketplace.DeviceID
+	command.AccessRow
+	person   core.ID
+	by       core.DeviceID
 	was, to  post
 	computer bool
 }
 
 // gained returns the roles that are new, at least at this organisation.
-func (f *finder) gained(g grant) marketplace.Roles {
+func (f *finder) gained(g grant) core.Roles {
 	if f.sameOrg(g.was.org, g.to.org) {
 		return g.to.roles &^ g.was.roles
 	}
@@ -35,10 +36,10 @@ func (f *finder) findAppointments() {
 		return
 	}
 	var own, given []grant
-	earlier := map[marketplace.ID][]marketplace.DeviceID{}
+	earlier := map[core.ID][]core.DeviceID{}
 	for _, r := range f.rows {
 		switch fact := r.Fact.(type) {
-		case *marketplace.MemberRoles:
+		case *core.MemberRoles:
 			// Another task reports the use of the recovery file.
 			if fact.Person == f.me.Person || !f.isNews(r) || f.isMine(r) || f.sys.IsRecovery(r.Ref.Device) || !f.counts(r, managers) {
 				continue
@@ -49,7 +50,7 @@ func (f *finder) findAppointments() {
 			} else if f.gained(g) != 0 || !f.sameOrg(g.was.org, g.to.org) {
 				own = append(own, g)
 			}
-		case *marketplace.SystemFounded, *marketplace.MemberJoined:
+		case *core.SystemFounded, *core.MemberJoined:
 			person := f.owner(r.Ref.Device)
 			if to := f.postBefore(person, r.Clock); to.roles.Has(trusted) {
 				if g, ok := f.unheardComputer(r, person, to, earlier[person]); ok {
@@ -59,7 +60,7 @@ func (f *finder) findAppointments() {
 			earlier[person] = append(earlier[person], r.Ref.Device)
 		}
 	}
-	row := func(g grant) marketplace.AccessRow { return g.AccessRow }
+	row := func(g grant) command.AccessRow { return g.AccessRow }
 	own = slices.DeleteFunc(own, func(g grant) bool { return !f.isAffected(g, true) })
 	given = slices.DeleteFunc(given, func(g grant) bool { return !f.isAffected(g, false) })
 	addGrouped(f, SelfAppointed, own, row, f.selfAppointedWords)
@@ -68,17 +69,17 @@ func (f *finder) findAppointments() {
 
 // unheardComputer returns the grant for a computer that somebody else invited, unless its owner is warned of it on an
 // earlier one.
-func (f *finder) unheardComputer(r marketplace.AccessRow, person marketplace.ID, to post, earlier []marketplace.DeviceID) (grant, bool) {
+func (f *finder) unheardComputer(r command.AccessRow, person core.ID, to post, earlier []core.DeviceID) (grant, bool) {
 	j := f.joined(r.Ref.Device)
-	if j == nil || j.Proof != marketplace.ProofInvitation || person == f.me.Person || !f.isNews(r) {
+	if j == nil || j.Proof != core.ProofInvitation || person == f.me.Person || !f.isNews(r) {
 		return grant{}, false
 	}
 	invitation := f.invitations[j.Invitation]
 	if f.isHere(j.Invitation.Device) || f.isMine(invitation) || f.owner(j.Invitation.Device) == person {
 		return grant{}, false
 	}
-	warned := slices.ContainsFunc(earlier, func(device marketplace.DeviceID) bool {
-		return f.isActive(device) || slices.ContainsFunc(f.sys.Removals(), func(x marketplace.Removal) bool {
+	warned := slices.ContainsFunc(earlier, func(device core.DeviceID) bool {
+		return f.isActive(device) || slices.ContainsFunc(f.sys.Removals(), func(x core.Removal) bool {
 			return x.Device == device && x.At > (r.Clock+timeToHear).Instant()
 		})
 	})
@@ -90,13 +91,13 @@ func (f *finder) unheardComputer(r marketplace.AccessRow, person marketplace.ID,
 const timeToHear = 30 * day
 
 // isSetUp reports whether an invitation is one of the founder's first, and opens none of the user's records.
-func (f *finder) isSetUp(invitation marketplace.AccessRow, to post) bool {
+func (f *finder) isSetUp(invitation command.AccessRow, to post) bool {
 	founding := f.joins[f.sys.Founded.Device]
 	if f.owner(invitation.Ref.Device) != f.owner(f.sys.Founded.Device) || invitation.Clock > founding.Clock+settingUp {
 		return false
 	}
-	opens := to.roles.Has(marketplace.RoleCoordinator) || to.roles.Has(marketplace.RoleLead) && f.sameOrg(to.org, f.me.Org)
-	if !opens || !f.me.Roles.Has(marketplace.RoleLead) {
+	opens := to.roles.Has(core.RoleCoordinator) || to.roles.Has(core.RoleLead) && f.sameOrg(to.org, f.me.Org)
+	if !opens || !f.me.Roles.Has(core.RoleLead) {
 		return true
 	}
 	if f.firstArrival == nil {
@@ -115,7 +116,7 @@ func (f *finder) isAffected(g grant, self bool) bool {
 		switch {
 		case p.roles.Has(managers) && (self || gained.Has(trusted)):
 			return true
-		case p.roles.Has(marketplace.RoleLead) && gained.Has(marketplace.RoleCoordinator):
+		case p.roles.Has(core.RoleLead) && gained.Has(core.RoleCoordinator):
 			return true
 		case self:
 			return local && p.roles.Has(trusted) && (gained.Has(trusted) || !f.sameOrg(g.was.org, g.to.org))
@@ -168,25 +169,25 @@ func (f *finder) findTeams() {
 	if len(f.orgs) == 0 {
 		return
 	}
-	changes := slices.DeleteFunc(f.keep(f.index.AboutArrivals(f.orgs)), func(r marketplace.AccessRow) bool {
-		named, ok := r.Fact.(*marketplace.TeamNamed)
-		if !ok || !f.isNews(r) || f.isMine(r) || !f.counts(r, marketplace.RoleLead|marketplace.RoleCoordinator) {
+	changes := slices.DeleteFunc(f.keep(f.index.AboutArrivals(f.orgs)), func(r command.AccessRow) bool {
+		named, ok := r.Fact.(*core.TeamNamed)
+		if !ok || !f.isNews(r) || f.isMine(r) || !f.counts(r, core.RoleLead|core.RoleCoordinator) {
 			return true
 		}
 		by := f.owner(r.Ref.Device)
 		was, theirs := f.postBefore(by, r.Clock), f.postBefore(named.Person, r.Clock)
-		isLead := func(p post) bool { return p.roles.Has(marketplace.RoleLead) && f.sameOrg(p.org, r.Org) }
-		return isLead(was) || isLead(theirs) || named.Person != by && named.Role != marketplace.TeamPastoral
+		isLead := func(p post) bool { return p.roles.Has(core.RoleLead) && f.sameOrg(p.org, r.Org) }
+		return isLead(was) || isLead(theirs) || named.Person != by && named.Role != core.TeamPastoral
 	})
 	addGrouped(f, TeamChosen, changes, itself, f.teamWords)
 }
 
-func (f *finder) teamWords(all []marketplace.AccessRow) (title, detail string) {
+func (f *finder) teamWords(all []command.AccessRow) (title, detail string) {
 	var whom, roles []string
-	var arrivals []marketplace.ID
+	var arrivals []core.ID
 	by, stands := all[0].Ref.Device, 0
 	for _, r := range all {
-		named := r.Fact.(*marketplace.TeamNamed)
+		named := r.Fact.(*core.TeamNamed)
 		whom = with(whom, cmp.Or(when(named.Person == f.owner(by), "themselves"), f.name(named.Person)))
 		roles, arrivals = with(roles, teamWords(named.Role)), with(arrivals, named.Arrival)
 		if f.stillNamed(r, named) {
@@ -201,18 +202,18 @@ func (f *finder) teamWords(all []marketplace.AccessRow) (title, detail string) {
 		when(stands > 0, "You can choose someone else on the arrival’s page."), f.advice("this was not agreed"))
 }
 
-func (f *finder) stillNamed(r marketplace.AccessRow, named *marketplace.TeamNamed) bool {
+func (f *finder) stillNamed(r command.AccessRow, named *core.TeamNamed) bool {
 	a, err := f.view.Arrival(named.Arrival)
 	if err != nil || r.Void {
 		return false
 	}
-	if named.Role == marketplace.TeamLead {
+	if named.Role == core.TeamLead {
 		return a.Lead() == named.Person
 	}
 	return a.Pastoral() == named.Person
 }
 
-func (f *finder) arrivalName(id marketplace.ID) string {
+func (f *finder) arrivalName(id core.ID) string {
 	name, err := f.index.ArrivalName(id)
 	f.err = cmp.Or(f.err, err)
 	return name

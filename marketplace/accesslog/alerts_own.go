@@ -4,35 +4,37 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // The alerts about what was done in the user's name, or to their own roles and details.
 
-func (f *finder) findComputers(upgraded marketplace.Clock) {
-	used := map[marketplace.Ref]bool{}
+func (f *finder) findComputers(upgraded core.Clock) {
+	used := map[core.Ref]bool{}
 	for _, r := range slices.Backward(f.rows) {
 		switch fact := r.Fact.(type) {
-		case *marketplace.MemberJoined:
+		case *core.MemberJoined:
 			if f.owner(r.Ref.Device) != f.me.Person {
 				continue
 			}
 			used[fact.Invitation] = true
 			if f.isUnexpected(r, fact, upgraded) {
 				title, detail := f.computerWords(r, fact)
-				f.add(ComputerAdded, []marketplace.Ref{r.Ref}, title, detail)
+				f.add(ComputerAdded, []core.Ref{r.Ref}, title, detail)
 			}
-		case *marketplace.MemberInvited:
+		case *core.MemberInvited:
 			if fact.Person == f.me.Person && !used[r.Ref] && f.isNews(r) && !f.isMine(r) && f.counts(r, managers) {
 				title, detail := f.invitationWords(r)
-				f.add(ComputerAdded, []marketplace.Ref{r.Ref}, title, detail)
+				f.add(ComputerAdded, []core.Ref{r.Ref}, title, detail)
 			}
 		}
 	}
 }
 
 // isUnexpected reports whether the user must hear of a computer in their name.
-func (f *finder) isUnexpected(r marketplace.AccessRow, j *marketplace.MemberJoined, upgraded marketplace.Clock) bool {
+func (f *finder) isUnexpected(r command.AccessRow, j *core.MemberJoined, upgraded core.Clock) bool {
 	if f.sys.IsRecovery(r.Ref.Device) || f.isHere(j.Invitation.Device) {
 		return false
 	}
@@ -40,23 +42,23 @@ func (f *finder) isUnexpected(r marketplace.AccessRow, j *marketplace.MemberJoin
 		return f.isNews(r)
 	}
 	// An earlier computer is nearly always their own. It is only worth a check if their role opens other people's details.
-	if f.me.Roles&^(marketplace.RoleHost|marketplace.RoleVolunteer) == 0 {
+	if f.me.Roles&^(core.RoleHost|core.RoleVolunteer) == 0 {
 		return false
 	}
 	// Somebody may have joined in their name before they did. If they invited this computer themselves, they know.
 	mine := f.joined(f.began.Ref.Device)
 	return f.began.Clock > upgraded && f.isActive(r.Ref.Device) && !f.read[r.Ref] && !f.isHere(r.Ref.Device) &&
-		mine != nil && mine.Proof == marketplace.ProofInvitation && f.owner(mine.Invitation.Device) != f.me.Person
+		mine != nil && mine.Proof == core.ProofInvitation && f.owner(mine.Invitation.Device) != f.me.Person
 }
 
-func (f *finder) computerWords(r marketplace.AccessRow, j *marketplace.MemberJoined) (title, detail string) {
+func (f *finder) computerWords(r command.AccessRow, j *core.MemberJoined) (title, detail string) {
 	how := "It joined using the recovery file."
 	switch j.Proof {
-	case marketplace.ProofInvitation:
+	case core.ProofInvitation:
 		how = f.author(j.Invitation.Device) + " created the invitation."
-	case marketplace.ProofSuccessor:
+	case core.ProofSuccessor:
 		how = "It is a restored copy or new key of your computer " + computerID(j.Of) + "."
-	case marketplace.ProofRoot:
+	case core.ProofRoot:
 	}
 	state, todo := "Anyone who uses it can see what you can see.", "If it is not yours, ask a registrar who was not involved to remove it."
 	title = "Another computer was added in your name"
@@ -71,11 +73,11 @@ func (f *finder) computerWords(r marketplace.AccessRow, j *marketplace.MemberJoi
 		"Computer "+computerID(r.Ref.Device)+" was added on "+r.Clock.Instant().String()+".", how, state, todo)
 }
 
-func (f *finder) invitationWords(r marketplace.AccessRow) (title, detail string) {
+func (f *finder) invitationWords(r command.AccessRow) (title, detail string) {
 	state := "Anyone who has the invitation can join as you."
 	if i, ok := f.sys.InvitationByRef(r.Ref); !ok || i.Withdrawn {
 		state = "The invitation has since been withdrawn."
-	} else if i.StateAt(marketplace.InstantOf(f.view.Now())) == marketplace.InvitationRunOut {
+	} else if i.StateAt(core.InstantOf(f.view.Now())) == core.InvitationRunOut {
 		state = "The invitation has since expired."
 	}
 	return f.author(r.Ref.Device) + " invited another computer in your name",
@@ -83,17 +85,17 @@ func (f *finder) invitationWords(r marketplace.AccessRow) (title, detail string)
 }
 
 func (f *finder) findOwnRoles() {
-	var changes []marketplace.AccessRow
+	var changes []command.AccessRow
 	for _, r := range f.rows {
-		m, ok := r.Fact.(*marketplace.MemberRoles)
+		m, ok := r.Fact.(*core.MemberRoles)
 		// The recovery file only changes the roles of the person who uses it.
 		if ok && m.Person == f.me.Person && f.isNews(r) && !f.isMine(r) && !f.sys.IsRecovery(r.Ref.Device) && f.counts(r, managers) {
 			changes = append(changes, r)
 		}
 	}
-	addGrouped(f, RolesChanged, changes, itself, func(all []marketplace.AccessRow) (string, string) {
+	addGrouped(f, RolesChanged, changes, itself, func(all []command.AccessRow) (string, string) {
 		first := all[0]
-		m, was := first.Fact.(*marketplace.MemberRoles), f.postBefore(f.me.Person, first.Clock)
+		m, was := first.Fact.(*core.MemberRoles), f.postBefore(f.me.Person, first.Clock)
 		to := post{org: m.Org, roles: m.Roles}
 		return f.author(first.Ref.Device) + " changed your roles", sentences(happened(first),
 			"They changed from "+f.postWords(was)+" to "+f.postWords(to)+".", f.postSince(f.me.Person, was, to), f.advice("this is wrong"))
@@ -101,7 +103,7 @@ func (f *finder) findOwnRoles() {
 }
 
 // postSince says what has become of a change of somebody's post, if anything.
-func (f *finder) postSince(person marketplace.ID, was, to post) string {
+func (f *finder) postSince(person core.ID, was, to post) string {
 	switch now := f.postNow(person); {
 	case now.is(to):
 		return ""
@@ -113,14 +115,14 @@ func (f *finder) postSince(person marketplace.ID, was, to post) string {
 }
 
 func (f *finder) findGuardianChanges() {
-	if !slices.ContainsFunc(f.posts[f.me.Person], func(p post) bool { return p.roles.Has(marketplace.RoleGuardian) }) {
+	if !slices.ContainsFunc(f.posts[f.me.Person], func(p post) bool { return p.roles.Has(core.RoleGuardian) }) {
 		return
 	}
 	every := f.guardianChanges(f.me.Person)
 	changes := slices.DeleteFunc(slices.Clone(every), func(c guardianChange) bool {
 		return !f.isNews(c.AccessRow) || c.before == c.after && !c.readsOn && !c.readsOff
 	})
-	addGrouped(f, GuardianChanged, changes, func(c guardianChange) marketplace.AccessRow { return c.AccessRow }, func(all []guardianChange) (string, string) {
+	addGrouped(f, GuardianChanged, changes, func(c guardianChange) command.AccessRow { return c.AccessRow }, func(all []guardianChange) (string, string) {
 		first, last := all[0], all[len(all)-1]
 		var now guardianDetails
 		for _, c := range every {
@@ -142,28 +144,28 @@ func (f *finder) findGuardianChanges() {
 }
 
 func (f *finder) findContactChanges() {
-	every := f.keep(f.index.Stated(marketplace.MemberContact{}.Kind(), f.me.Person))
-	changes := slices.DeleteFunc(slices.Clone(every), func(r marketplace.AccessRow) bool {
-		return !f.isNews(r) || f.isMine(r) || f.owner(r.Ref.Device) != f.me.Person && !f.counts(r, marketplace.RoleLead|marketplace.RoleCoordinator)
+	every := f.keep(f.index.Stated(core.MemberContact{}.Kind(), f.me.Person))
+	changes := slices.DeleteFunc(slices.Clone(every), func(r command.AccessRow) bool {
+		return !f.isNews(r) || f.isMine(r) || f.owner(r.Ref.Device) != f.me.Person && !f.counts(r, core.RoleLead|core.RoleCoordinator)
 	})
-	addGrouped(f, ContactChanged, changes, itself, func(all []marketplace.AccessRow) (string, string) {
-		now, err := marketplace.ContactOf(f.view, f.me.Person)
+	addGrouped(f, ContactChanged, changes, itself, func(all []command.AccessRow) (string, string) {
+		now, err := members.ContactOf(f.view, f.me.Person)
 		f.err = cmp.Or(f.err, err)
 		was := f.contactBefore(every, all[0].Clock)
 		var what []string
 		undone := true
-		note := func(words string, same bool, part func(*marketplace.MemberContact) marketplace.Switch) {
-			if slices.ContainsFunc(all, func(r marketplace.AccessRow) bool {
-				return part(r.Fact.(*marketplace.MemberContact)) != marketplace.SwitchKept
+		note := func(words string, same bool, part func(*core.MemberContact) core.Switch) {
+			if slices.ContainsFunc(all, func(r command.AccessRow) bool {
+				return part(r.Fact.(*core.MemberContact)) != core.SwitchKept
 			}) {
 				what, undone = append(what, words), undone && same
 			}
 		}
-		note("your email address", now.Email == was.Email, func(c *marketplace.MemberContact) marketplace.Switch { return c.Email })
-		note("your phone number", now.Phone == was.Phone, func(c *marketplace.MemberContact) marketplace.Switch { return c.Phone })
-		note("whether you get emails", now.MailOff == was.MailOff, func(c *marketplace.MemberContact) marketplace.Switch { return c.Mail })
+		note("your email address", now.Email == was.Email, func(c *core.MemberContact) core.Switch { return c.Email })
+		note("your phone number", now.Phone == was.Phone, func(c *core.MemberContact) core.Switch { return c.Phone })
+		note("whether you get emails", now.MailOff == was.MailOff, func(c *core.MemberContact) core.Switch { return c.Mail })
 		note("whether leads can answer for you", now.LeadsAnswer == was.LeadsAnswer,
-			func(c *marketplace.MemberContact) marketplace.Switch { return c.LeadsAnswer })
+			func(c *core.MemberContact) core.Switch { return c.LeadsAnswer })
 		return f.author(all[0].Ref.Device) + " changed your contact details", sentences(happened(all[0]),
 			"They changed "+listOf(what)+".", when(undone, "Your details are now the same as before."),
 			"Check your contact details, and correct them if they are wrong.", f.advice("you did not ask for this"))
@@ -171,34 +173,34 @@ func (f *finder) findContactChanges() {
 }
 
 // contactBefore replays the user's contact details up to a time.
-func (f *finder) contactBefore(rows []marketplace.AccessRow, at marketplace.Clock) (d marketplace.ContactDetails) {
+func (f *finder) contactBefore(rows []command.AccessRow, at core.Clock) (d members.ContactDetails) {
 	for _, r := range rows {
 		if r.Void || r.Clock >= at {
 			continue
 		}
-		c := r.Fact.(*marketplace.MemberContact)
+		c := r.Fact.(*core.MemberContact)
 		fields, err := f.view.Opened(r.Ref)
 		f.err = cmp.Or(f.err, err)
-		if c.Email != marketplace.SwitchKept {
-			d.Email = fields[marketplace.FieldEmail]
+		if c.Email != core.SwitchKept {
+			d.Email = fields[core.FieldEmail]
 		}
-		if c.Phone != marketplace.SwitchKept {
-			d.Phone = fields[marketplace.FieldPhone]
+		if c.Phone != core.SwitchKept {
+			d.Phone = fields[core.FieldPhone]
 		}
-		if c.Mail != marketplace.SwitchKept {
-			d.MailOff = c.Mail == marketplace.SwitchOff
+		if c.Mail != core.SwitchKept {
+			d.MailOff = c.Mail == core.SwitchOff
 		}
-		if c.LeadsAnswer != marketplace.SwitchKept {
-			d.LeadsAnswer = c.LeadsAnswer == marketplace.SwitchOn
+		if c.LeadsAnswer != core.SwitchKept {
+			d.LeadsAnswer = c.LeadsAnswer == core.SwitchOn
 		}
 	}
 	return d
 }
 
 func (f *finder) findErasure() {
-	for _, r := range f.keep(f.index.Stated(marketplace.MemberErased{}.Kind(), marketplace.ID{})) {
-		if r.Fact.(*marketplace.MemberErased).Person == f.me.Person && !r.Void && f.isNews(r) && !f.isMine(r) {
-			f.add(ContactChanged, []marketplace.Ref{r.Ref}, f.author(r.Ref.Device)+" erased your personal details", sentences(happened(r),
+	for _, r := range f.keep(f.index.Stated(core.MemberErased{}.Kind(), core.ID{})) {
+		if r.Fact.(*core.MemberErased).Person == f.me.Person && !r.Void && f.isNews(r) && !f.isMine(r) {
+			f.add(ContactChanged, []core.Ref{r.Ref}, f.author(r.Ref.Device)+" erased your personal details", sentences(happened(r),
 				"Your name, contact details and listings have been erased from every computer.", f.advice("you did not ask for this")))
 		}
 	}

@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
@@ -16,9 +17,9 @@ const (
 var approvedAs = [...]string{asHost: "a host", asVolunteer: "a volunteer", asDriver: "a driver"}
 
 // approval is until when somebody is approved as each of approvedAs.
-type approval [len(approvedAs)]marketplace.Date
+type approval [len(approvedAs)]core.Date
 
-func approvalIn(f *marketplace.MemberChecked) approval {
+func approvalIn(f *core.MemberChecked) approval {
 	a := approval{f.AnyHome, f.Volunteer, f.Driver}
 	for _, home := range f.Homes {
 		a[asHost] = max(a[asHost], home.Until)
@@ -28,37 +29,37 @@ func approvalIn(f *marketplace.MemberChecked) approval {
 
 // actsAs reports whether one of approvedAs applies to someone, because some of a host's checks are enough for a
 // volunteer. Former roles count, so that the log does not change when they leave.
-func (w *logWriter) actsAs(person marketplace.ID, as int) bool {
-	role := marketplace.RoleVolunteer
+func (w *logWriter) actsAs(person core.ID, as int) bool {
+	role := core.RoleVolunteer
 	if as == asHost {
-		role = marketplace.RoleHost
+		role = core.RoleHost
 	}
 	if slices.ContainsFunc(w.posts[person], func(p post) bool { return p.roles.Has(role) }) {
 		return true
 	}
 	index := w.view.Index() // offering something needs no role
 	if as == asHost {
-		rooms, err := index.Rooms(marketplace.RoomSet{Hosts: []marketplace.ID{person}})
+		rooms, err := index.Rooms(command.RoomSet{Hosts: []core.ID{person}})
 		w.err = cmp.Or(w.err, err)
 		return len(rooms) > 0
 	}
-	offers, err := index.Offers([]marketplace.ID{person})
+	offers, err := index.Offers([]core.ID{person})
 	w.err = cmp.Or(w.err, err)
-	return slices.ContainsFunc(offers, func(o marketplace.OfferedHelp) bool { return as == asVolunteer || o.Kind == marketplace.OfferPickup })
+	return slices.ContainsFunc(offers, func(o command.OfferedHelp) bool { return as == asVolunteer || o.Kind == core.OfferPickup })
 }
 
 // addApprovals lists approvals. A withdrawal suggests that something is wrong, so it is only for leads and coordinators, who
 // can see approvals anyway. Other registrars see only an approval that goes beyond all earlier ones. A repeated one would
 // show that there had been a withdrawal.
 func (w *logWriter) addApprovals() {
-	const deciders = marketplace.RoleLead | marketplace.RoleCoordinator
+	const deciders = core.RoleLead | core.RoleCoordinator
 	seesAll := w.view.Actor().Roles.Has(deciders)
-	latest := map[marketplace.ID]approval{}
-	for _, r := range w.keep(w.index.Stated(marketplace.MemberChecked{}.Kind(), marketplace.ID{})) {
+	latest := map[core.ID]approval{}
+	for _, r := range w.keep(w.index.Stated(core.MemberChecked{}.Kind(), core.ID{})) {
 		if !w.counts(r, deciders) {
 			continue
 		}
-		f := r.Fact.(*marketplace.MemberChecked)
+		f := r.Fact.(*core.MemberChecked)
 		was, now := latest[f.Person], approvalIn(f)
 		var given, ended []string
 		for i, as := range approvedAs {
@@ -85,10 +86,10 @@ func (w *logWriter) addApprovals() {
 			latest[f.Person] = now
 		}
 	}
-	for _, r := range w.keep(w.index.Stated(marketplace.ChecksSet{}.Kind(), marketplace.ID{})) {
-		if w.counts(r, marketplace.RoleCoordinator) {
-			optional := when(!r.Fact.(*marketplace.ChecksSet).Required, "not ")
-			w.add(r, kindApproval, marketplace.ID{}, "Changed the approval rules. Approval is "+optional+"required")
+	for _, r := range w.keep(w.index.Stated(core.ChecksSet{}.Kind(), core.ID{})) {
+		if w.counts(r, core.RoleCoordinator) {
+			optional := when(!r.Fact.(*core.ChecksSet).Required, "not ")
+			w.add(r, kindApproval, core.ID{}, "Changed the approval rules. Approval is "+optional+"required")
 		}
 	}
 }

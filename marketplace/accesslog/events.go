@@ -6,7 +6,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // logWriter turns entries into events.
@@ -16,7 +17,7 @@ type logWriter struct {
 }
 
 // add appends an event about a member, or about nobody. The result is valid until the next call.
-func (w *logWriter) add(r marketplace.AccessRow, kind Kind, about marketplace.ID, what string) *Event {
+func (w *logWriter) add(r command.AccessRow, kind Kind, about core.ID, what string) *Event {
 	e := Event{At: r.Clock.Instant(), Kind: kind, What: what, Computer: r.Ref.Device, By: "The recovery file", clock: r.Clock}
 	if r.Void {
 		e.What += ". This no longer has any effect"
@@ -42,42 +43,42 @@ func (w *logWriter) involve(e *Event, org string) {
 }
 
 func (w *logWriter) addMembership() {
-	removed := map[marketplace.Ref]marketplace.DeviceID{} // by removals that have a date and are not trusted
-	removals := map[marketplace.Ref]marketplace.DeviceID{}
+	removed := map[core.Ref]core.DeviceID{} // by removals that have a date and are not trusted
+	removals := map[core.Ref]core.DeviceID{}
 	for _, r := range w.rows {
-		if j, joins := r.Fact.(*marketplace.MemberJoined); joins {
+		if j, joins := r.Fact.(*core.MemberJoined); joins {
 			w.addJoin(r, j)
 		}
 		if !w.counts(r, managers) {
 			continue
 		}
 		switch f := r.Fact.(type) {
-		case *marketplace.SystemFounded:
+		case *core.SystemFounded:
 			w.add(r, kindRole, w.owner(r.Ref.Device), "Set up the system as "+w.postWords(post{org: f.Org, roles: f.Roles})).alsoKind = kindComputer
-		case *marketplace.MemberInvited:
+		case *core.MemberInvited:
 			w.addInvitation(r, f)
-		case *marketplace.MemberUninvited:
+		case *core.MemberUninvited:
 			w.add(r, kindInvitation, w.invitee(f.Invitation), "Withdrew an invitation")
-		case *marketplace.MemberUpheld:
+		case *core.MemberUpheld:
 			w.add(r, kindComputer, w.owner(f.Device), "Allowed computer "+computerID(f.Device)+" to join")
-		case *marketplace.MemberRevoked:
+		case *core.MemberRevoked:
 			removals[r.Ref] = f.Device
 			w.addRemoval(r, f.Device, f.Reason)
-		case *marketplace.MemberRevokedV2:
+		case *core.MemberRevokedV2:
 			removals[r.Ref] = f.Device
 			w.addRemoval(r, f.Device, f.Reason)
-		case *marketplace.MemberDated:
+		case *core.MemberDated:
 			if device := removed[f.Of]; f.Trusted && !device.IsZero() {
 				w.add(r, kindComputer, w.owner(device), "Allowed removed computer "+computerID(device)+" to come back with its changes")
 			}
 			if delete(removed, f.Of); !f.Trusted {
 				removed[f.Of] = removals[f.Of]
 			}
-		case *marketplace.MemberRoles:
+		case *core.MemberRoles:
 			w.addRoles(r, f)
-		case *marketplace.MemberRenamed:
+		case *core.MemberRenamed:
 			w.addRename(r, f.Person)
-		case *marketplace.NodeNamed:
+		case *core.NodeNamed:
 			what := "Chose computer " + computerID(f.Device) + " as the always-on computer"
 			if f.Device.IsZero() {
 				what = "Stopped using an always-on computer"
@@ -87,27 +88,27 @@ func (w *logWriter) addMembership() {
 	}
 }
 
-func (w *logWriter) addInvitation(r marketplace.AccessRow, f *marketplace.MemberInvited) {
+func (w *logWriter) addInvitation(r command.AccessRow, f *core.MemberInvited) {
 	what := "Created an invitation for an existing member"
 	if as := w.postWords(post{org: f.Org, roles: f.Roles}); f.Key == [32]byte{} {
 		what = "Added a member without a computer, as " + as
 	} else if f.Person.IsZero() {
 		what = "Invited a new member as " + as
 	}
-	if e := w.add(r, kindInvitation, w.invitee(r.Ref), what); f.Person.IsZero() && f.Roles.Has(marketplace.RoleGuardian) {
+	if e := w.add(r, kindInvitation, w.invitee(r.Ref), what); f.Person.IsZero() && f.Roles.Has(core.RoleGuardian) {
 		e.alsoKind = kindGuardian
 	}
 }
 
-func (w *logWriter) addJoin(r marketplace.AccessRow, j *marketplace.MemberJoined) {
+func (w *logWriter) addJoin(r command.AccessRow, j *core.MemberJoined) {
 	owner, computer := w.owner(r.Ref.Device), "computer "+computerID(r.Ref.Device)
 	switch {
 	case owner.IsZero():
 	case w.sys.IsRecovery(r.Ref.Device):
-		w.add(r, kindComputer, marketplace.ID{}, "Was used to change access")
-	case j.Proof == marketplace.ProofRoot:
+		w.add(r, kindComputer, core.ID{}, "Was used to change access")
+	case j.Proof == core.ProofRoot:
 		w.add(r, kindComputer, owner, "Added "+computer+" using the recovery file")
-	case j.Proof == marketplace.ProofSuccessor:
+	case j.Proof == core.ProofSuccessor:
 		w.add(r, kindComputer, owner, "Added "+computer+" as a restored copy or new key of computer "+computerID(j.Of))
 	default:
 		inviter := w.name(w.owner(j.Invitation.Device))
@@ -115,28 +116,28 @@ func (w *logWriter) addJoin(r marketplace.AccessRow, j *marketplace.MemberJoined
 	}
 }
 
-func (w *logWriter) addRemoval(r marketplace.AccessRow, device marketplace.DeviceID, reason marketplace.Reason) {
+func (w *logWriter) addRemoval(r command.AccessRow, device core.DeviceID, reason core.Reason) {
 	if !w.sys.IsRecovery(device) {
 		why := when(reason != 0, " ("+strings.ToLower(reason.Label())+")")
 		w.add(r, kindComputer, w.owner(device), "Removed computer "+computerID(device)+why)
 	}
 }
 
-func (w *logWriter) addRoles(r marketplace.AccessRow, f *marketplace.MemberRoles) {
+func (w *logWriter) addRoles(r command.AccessRow, f *core.MemberRoles) {
 	was, now := w.postBefore(f.Person, r.Clock), post{org: f.Org, roles: f.Roles}
 	own := when(w.owner(r.Ref.Device) == f.Person && !w.sys.IsRecovery(r.Ref.Device), "their own ")
 	e := w.add(r, kindRole, f.Person, "Changed "+own+"roles from "+w.postWords(was)+" to "+w.postWords(now))
 	w.involve(e, f.Org)
-	if (was.roles ^ now.roles).Has(marketplace.RoleGuardian) || now.roles.Has(marketplace.RoleGuardian) && was.org != now.org {
+	if (was.roles ^ now.roles).Has(core.RoleGuardian) || now.roles.Has(core.RoleGuardian) && was.org != now.org {
 		e.alsoKind = kindGuardian
 	}
 }
 
-func (w *logWriter) addRename(r marketplace.AccessRow, person marketplace.ID) {
+func (w *logWriter) addRename(r command.AccessRow, person core.ID) {
 	what := "Changed a member’s name"
 	if p := w.sys.Persons[person]; p != nil {
 		if i := slices.Index(p.Names(), r.Ref); i > 0 {
-			was, is := w.text(p.Names()[i-1], marketplace.FieldName), w.text(r.Ref, marketplace.FieldName)
+			was, is := w.text(p.Names()[i-1], core.FieldName), w.text(r.Ref, core.FieldName)
 			what += when(was != "" && is != "", " from "+was+" to "+is)
 		}
 	}
@@ -144,8 +145,8 @@ func (w *logWriter) addRename(r marketplace.AccessRow, person marketplace.ID) {
 }
 
 func (w *logWriter) addLeavers() {
-	for _, r := range w.keep(w.index.Stated(marketplace.MemberLeft{}.Kind(), marketplace.ID{})) {
-		f, what := r.Fact.(*marketplace.MemberLeft), "Recorded that they have left"
+	for _, r := range w.keep(w.index.Stated(core.MemberLeft{}.Kind(), core.ID{})) {
+		f, what := r.Fact.(*core.MemberLeft), "Recorded that they have left"
 		if !f.Successor.IsZero() {
 			what += ", and handed their work to " + w.name(f.Successor)
 		}
@@ -156,7 +157,7 @@ func (w *logWriter) addLeavers() {
 }
 
 func (w *logWriter) addGuardians() {
-	for _, c := range w.guardianChanges(marketplace.ID{}) {
+	for _, c := range w.guardianChanges(core.ID{}) {
 		add := func(applies bool, what string) {
 			if applies {
 				w.involve(w.add(c.AccessRow, kindGuardian, c.fact.Person, what), c.fact.Org)
@@ -170,23 +171,23 @@ func (w *logWriter) addGuardians() {
 }
 
 // addArrivals adds what was done about arrivals, who are never named. It returns those who were erased.
-func (w *logWriter) addArrivals() map[marketplace.ID]bool {
-	erased := map[marketplace.ID]bool{}
+func (w *logWriter) addArrivals() map[core.ID]bool {
+	erased := map[core.ID]bool{}
 	for _, r := range w.keep(w.index.AboutArrivals(nil)) {
-		if !w.counts(r, marketplace.RoleLead|marketplace.RoleCoordinator) {
+		if !w.counts(r, core.RoleLead|core.RoleCoordinator) {
 			continue
 		}
 		switch f := r.Fact.(type) {
-		case *marketplace.ArrivalErased:
+		case *core.ArrivalErased:
 			w.addArrival(r, kindErasure, "Erased an arrival’s personal details")
 			erased[f.Arrival] = true
-		case *marketplace.ArrivalJoined:
+		case *core.ArrivalJoined:
 			w.addArrival(r, kindMerge, "Merged 2 records of an arrival")
-		case *marketplace.ArrivalMoveAsked:
+		case *core.ArrivalMoveAsked:
 			w.involve(w.addArrival(r, kindMove, "Asked to move an arrival to "+w.orgName(f.Org)), f.Org)
-		case *marketplace.ArrivalChanged:
+		case *core.ArrivalChanged:
 			w.involve(w.addArrival(r, kindMove, "Moved an arrival from "+w.orgName(r.Org)+" to "+w.orgName(f.Facts.Org)), f.Facts.Org)
-		case *marketplace.TeamNamed:
+		case *core.TeamNamed:
 			whom := cmp.Or(when(f.Person == w.owner(r.Ref.Device), "themselves"), "a member")
 			w.involve(w.add(r, kindRole, f.Person, "Named "+whom+" as "+teamWords(f.Role)+" for another trust’s arrival"), r.Org)
 		}
@@ -195,17 +196,17 @@ func (w *logWriter) addArrivals() map[marketplace.ID]bool {
 }
 
 // addArrival names nobody, because a registrar can read the log.
-func (w *logWriter) addArrival(r marketplace.AccessRow, kind Kind, what string) *Event {
-	e := w.add(r, kind, marketplace.ID{}, what)
+func (w *logWriter) addArrival(r command.AccessRow, kind Kind, what string) *Event {
+	e := w.add(r, kind, core.ID{}, what)
 	e.About = "An arrival"
 	w.involve(e, r.Org)
 	return e
 }
 
 func (w *logWriter) addMerges() {
-	for _, r := range w.keep(w.index.Stated(marketplace.MemberMerged{}.Kind(), marketplace.ID{})) {
-		switch f := r.Fact.(*marketplace.MemberMerged); {
-		case !w.counts(r, marketplace.RoleLead|marketplace.RoleCoordinator):
+	for _, r := range w.keep(w.index.Stated(core.MemberMerged{}.Kind(), core.ID{})) {
+		switch f := r.Fact.(*core.MemberMerged); {
+		case !w.counts(r, core.RoleLead|core.RoleCoordinator):
 		case f.Into.IsZero():
 			w.add(r, kindMerge, f.Person, "Separated a member’s merged records")
 		default:
@@ -216,10 +217,10 @@ func (w *logWriter) addMerges() {
 
 // addErasures lists the members and records that were erased. It passes over every other target, and counts none, because
 // letters and stops are erased too. listed has the arrivals that are in the log already.
-func (w *logWriter) addErasures(listed map[marketplace.ID]bool) {
+func (w *logWriter) addErasures(listed map[core.ID]bool) {
 	const erasedMember = "Erased a member’s personal details"
-	for _, r := range w.keep(w.index.Stated(marketplace.MemberErased{}.Kind(), marketplace.ID{})) {
-		if person := r.Fact.(*marketplace.MemberErased).Person; w.counts(r, marketplace.RoleCoordinator) {
+	for _, r := range w.keep(w.index.Stated(core.MemberErased{}.Kind(), core.ID{})) {
+		if person := r.Fact.(*core.MemberErased).Person; w.counts(r, core.RoleCoordinator) {
 			w.add(r, kindErasure, person, erasedMember)
 			listed[person] = true
 		}
@@ -230,7 +231,7 @@ func (w *logWriter) addErasures(listed map[marketplace.ID]bool) {
 			noun, member := w.erasedBy(target)
 			id := cmp.Or(member, target.Subject)
 			switch {
-			case noun == "" || listed[id] || r.Void && !w.counts(r, marketplace.RoleCoordinator):
+			case noun == "" || listed[id] || r.Void && !w.counts(r, core.RoleCoordinator):
 				continue
 			case member.IsZero():
 				records[noun]++
@@ -241,43 +242,43 @@ func (w *logWriter) addErasures(listed map[marketplace.ID]bool) {
 		}
 		for _, noun := range []string{"arrival", "home", "room", "offer"} {
 			if n := records[noun]; n > 0 {
-				w.add(r, kindErasure, marketplace.ID{}, "Erased the details of "+plural.Of(n, noun))
+				w.add(r, kindErasure, core.ID{}, "Erased the details of "+plural.Of(n, noun))
 			}
 		}
 	}
 }
 
 // erasedBy says what has gone once an entry's private part is erased. The noun is empty if that is not for the log.
-func (w *logWriter) erasedBy(target *marketplace.Entry) (noun string, member marketplace.ID) {
+func (w *logWriter) erasedBy(target *core.Entry) (noun string, member core.ID) {
 	switch f := target.Fact.(type) {
-	case *marketplace.MemberInvited:
+	case *core.MemberInvited:
 		return "member", w.invitee(target.Ref)
-	case *marketplace.MemberContact:
+	case *core.MemberContact:
 		return "member", f.Person
-	case *marketplace.ArrivalRecorded, *marketplace.ColleagueRecorded:
+	case *core.ArrivalRecorded, *core.ColleagueRecorded:
 		noun = "arrival"
-	case *marketplace.HomeAdded:
+	case *core.HomeAdded:
 		noun = "home"
-	case *marketplace.RoomListed:
+	case *core.RoomListed:
 		noun = "room"
-	case *marketplace.OfferMade, *marketplace.OfferMadeV2:
+	case *core.OfferMade, *core.OfferMadeV2:
 		noun = "offer"
 	}
 	return noun, member
 }
 
 func (w *logWriter) addExports() {
-	for _, r := range w.keep(w.index.Stated(marketplace.DetailsSaved{}.Kind(), marketplace.ID{})) {
+	for _, r := range w.keep(w.index.Stated(core.DetailsSaved{}.Kind(), core.ID{})) {
 		if w.owner(r.Ref.Device).IsZero() {
 			continue
 		}
-		f := r.Fact.(*marketplace.DetailsSaved)
+		f := r.Fact.(*core.DetailsSaved)
 		r.Void = false // the file exists whatever has happened to the computer
 		what := "Saved " + cmp.Or(fileWords[File(f.File)], "personal details to a file")
 		if File(f.File) == RecoveryFile {
 			what = "Recorded that the recovery file is kept outside Settle"
 		}
-		e := w.add(r, kindExport, marketplace.ID{}, what)
+		e := w.add(r, kindExport, core.ID{}, what)
 		e.About = when(f.People > 0, plural.Count(f.People, "person", "people"))
 	}
 }

@@ -5,7 +5,8 @@ import (
 	"io"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -77,28 +78,28 @@ func OfReport(internal bool) Export {
 }
 
 // OfAgreement returns the export of a booking's lodger agreement, which names the host and the guests.
-func OfAgreement(b *marketplace.BookingFacts) Export { return Export{agreement, 1 + len(b.People)} }
+func OfAgreement(b *core.BookingFacts) Export { return Export{agreement, 1 + len(b.People)} }
 
 // About returns the export of one person's details. Saving your own is not recorded. It discloses nothing, and the entry
 // would show every computer who had asked for their data.
-func About(file File, person, user marketplace.ID) Export {
+func About(file File, person, user core.ID) Export {
 	if person.IsZero() || person == user {
 		return Export{}
 	}
 	return Export{file, 1}
 }
 
-// Decide implements [marketplace.Command].
-func (x Export) Decide(marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (x Export) Decide(command.View) ([]core.Draft, error) {
 	if x.File == 0 {
 		return nil, nil
 	}
-	return []marketplace.Draft{{Fact: &marketplace.DetailsSaved{File: uint8(x.File), People: max(x.People, 0)}}}, nil
+	return []core.Draft{{Fact: &core.DetailsSaved{File: uint8(x.File), People: max(x.People, 0)}}}, nil
 }
 
 // Recorder is the store.
 type Recorder interface {
-	Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error)
+	Do(ctx context.Context, c command.Command) (command.Receipt, error)
 }
 
 // Record adds the export to the log. If that fails, the file must not be saved.
@@ -122,11 +123,11 @@ func (x Export) Recording(ctx context.Context, to Recorder, write func(io.Writer
 
 // Export returns what to record when the log itself is saved.
 func (l Log) Export() Export {
-	people := map[marketplace.ID]bool{}
+	people := map[core.ID]bool{}
 	for i := range l {
 		people[l[i].ByID], people[l[i].AboutID] = true, true
 	}
-	delete(people, marketplace.ID{})
+	delete(people, core.ID{})
 	return Export{accessLog, len(people)}
 }
 
@@ -149,7 +150,7 @@ func (l Log) report(system string, made time.Time) report.Report {
 	for i := range l {
 		e := &l[i]
 		table.Rows = append(table.Rows, []report.Cell{
-			report.Date(e.At.Date().Time()), report.Text(e.At.Time().In(marketplace.London).Format(time.TimeOnly)), report.Text(e.Kind.Label()),
+			report.Date(e.At.Date().Time()), report.Text(e.At.Time().In(core.London).Format(time.TimeOnly)), report.Text(e.Kind.Label()),
 			report.Text(e.By), report.Text(e.What), report.Text(e.About), report.Text(e.OrgName), report.Text(computerID(e.Computer)),
 		})
 	}

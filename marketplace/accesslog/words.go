@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // listOf joins words as "a, b and c".
@@ -30,7 +30,7 @@ func someOf(n int, word func(i int) string) string {
 	return listOf(words)
 }
 
-func computerID(id marketplace.DeviceID) string { return id.String()[:8] }
+func computerID(id core.DeviceID) string { return id.String()[:8] }
 
 // postWords returns "lead and registrar at Northfield Trust".
 func (h *history) postWords(p post) string {
@@ -40,8 +40,8 @@ func (h *history) postWords(p post) string {
 	return listOf(p.roles.Names()) + " at " + h.orgName(p.org)
 }
 
-func teamWords(role marketplace.TeamRole) string {
-	if role == marketplace.TeamLead {
+func teamWords(role core.TeamRole) string {
+	if role == core.TeamLead {
 		return "recruitment lead"
 	}
 	return "pastoral contact"

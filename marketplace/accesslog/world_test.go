@@ -9,8 +9,11 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -26,29 +29,29 @@ func newWorld(t *testing.T) *world {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	w := &world{World: storetest.World{T: t, Now: time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC), Tick: time.Minute}}
-	founding := setup.Founding{System: "Trial", Person: "Ann Price", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
+	founding := setup.Founding{System: "Trial", Person: "Ann Price", Org: "RA2", Roles: core.RoleCoordinator | core.RoleRegistrar, Rehearsal: true}
 	w.ann = w.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, w.Options()))
-	w.bob, w.reg = w.join("Bob Okafor", "RTP", m.RoleLead), w.join("Reg Shaw", "RXX", m.RoleRegistrar)
+	w.bob, w.reg = w.join("Bob Okafor", "RTP", core.RoleLead), w.join("Reg Shaw", "RXX", core.RoleRegistrar)
 	return w
 }
 
 func (w *world) wait(days int) { w.Now = w.Now.AddDate(0, 0, days) }
 
-func (w *world) join(name, org string, roles m.Roles) *computer {
+func (w *world) join(name, org string, roles core.Roles) *computer {
 	w.T.Helper()
-	return w.Invite(w.ann, m.InvitePerson{Name: name, Org: org, Roles: roles})
+	return w.Invite(w.ann, members.InvitePerson{Name: name, Org: org, Roles: roles})
 }
 
-func (w *world) arrival(given string) m.ID {
+func (w *world) arrival(given string) core.ID {
 	w.T.Helper()
-	return w.Do(w.bob, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RTP", Group: "nurse", At: m.InstantOf(w.Now.AddDate(0, 2, 0)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: given, Family: "Kurian"},
+	return w.Do(w.bob, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RTP", Group: "nurse", At: core.InstantOf(w.Now.AddDate(0, 2, 0)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: given, Family: "Kurian"},
 	}).Began[0]
 }
 
 // alerts returns the tasks about access on a computer's Home page.
-func (w *world) alerts(on *computer) (tasks []m.Task) {
+func (w *world) alerts(on *computer) (tasks []command.Task) {
 	w.T.Helper()
 	agenda, err := on.Agenda(w.T.Context(), today.Query{Limit: 100})
 	expect.NoError(w.T, err)
@@ -61,7 +64,7 @@ func (w *world) alerts(on *computer) (tasks []m.Task) {
 }
 
 // isTold checks that a computer has one task of a kind, and that it contains some words.
-func (w *world) isTold(on *computer, kind m.TaskKind, words ...string) (found m.Task) {
+func (w *world) isTold(on *computer, kind core.TaskKind, words ...string) (found command.Task) {
 	w.T.Helper()
 	all, n := w.alerts(on), 0
 	for _, t := range all {

@@ -17,11 +17,17 @@ import (
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Source is what the package reads. The store is one.
@@ -33,23 +39,23 @@ type Source interface {
 	delivery.SilenceSource
 	report.CaveatSource
 	payment.BooksSource
-	Me(context.Context) (marketplace.Me, error)
-	Organisations(context.Context) ([]marketplace.OrgRow, error)
-	ProgressFacts(context.Context) (marketplace.ProgressFacts, error)
-	Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error)
-	Nights(context.Context, marketplace.NightsFilter) ([]marketplace.NightsRow, error)
-	Stays(context.Context, marketplace.NightsFilter) ([]marketplace.Stay, error)
-	FixBlocks(ctx context.Context, enough int) ([]marketplace.Date, error)
+	Me(context.Context) (command.Me, error)
+	Organisations(context.Context) ([]members.OrgRow, error)
+	ProgressFacts(context.Context) (query.ProgressFacts, error)
+	Offers(context.Context, volunteers.OfferFilter) ([]volunteers.OfferRow, error)
+	Nights(context.Context, nights.NightsFilter) ([]nights.NightsRow, error)
+	Stays(context.Context, nights.NightsFilter) ([]bookings.Stay, error)
+	FixBlocks(ctx context.Context, enough int) ([]core.Date, error)
 }
 
 // Progress is what all organisations have recorded, as one person sees it on one day.
 type Progress struct {
-	marketplace.ProgressFacts
-	Today marketplace.Date
-	Orgs  []marketplace.OrgRow
+	query.ProgressFacts
+	Today core.Date
+	Orgs  []members.OrgRow
 
 	src Source
-	me  marketplace.Me
+	me  command.Me
 	now time.Time
 
 	exact  bool // while it reads for an internal paper
@@ -58,7 +64,7 @@ type Progress struct {
 
 // Read reads the progress of all organisations.
 func Read(ctx context.Context, src Source, now time.Time) (p *Progress, err error) {
-	p = &Progress{Today: marketplace.DateOf(now), src: src, now: now}
+	p = &Progress{Today: core.DateOf(now), src: src, now: now}
 	if p.me, err = src.Me(ctx); err != nil {
 		return nil, err
 	}
@@ -80,7 +86,7 @@ func (p *Progress) Leads(org string) bool { return leads(p.System, p.me.Actor, o
 
 // Name returns an organisation's name, short enough to head a column.
 func (p *Progress) Name(org string) string {
-	names := marketplace.OrgNames{Recorded: p.Orgs}
+	names := members.OrgNames{Recorded: p.Orgs}
 	return orgname.Short(names.Name(org))
 }
 
@@ -91,7 +97,7 @@ func orgsByName[V any](p *Progress, orgs map[string]V) []string {
 }
 
 func (p *Progress) titled(title, subtitle string) report.Report {
-	return report.Report{Title: title, Subtitle: subtitle, System: report.SystemOf(p.me), Made: p.now.In(marketplace.London), Practice: p.me.Rehearsal}
+	return report.Report{Title: title, Subtitle: subtitle, System: report.SystemOf(p.me), Made: p.now.In(core.London), Practice: p.me.Rehearsal}
 }
 
 // Choice is one of a fixed list. Its key is stored, so it never changes its meaning.
@@ -106,26 +112,26 @@ func labelOf(choices []Choice, key string) string {
 	return ""
 }
 
-func leads(sys *marketplace.System, a marketplace.Actor, org string, on marketplace.Date) bool {
-	return a.Speaks(org) || a.Roles.Has(marketplace.RoleLead) && sys.OrgOn(org, on) == sys.OrgOn(a.Org, on)
+func leads(sys *core.System, a core.Actor, org string, on core.Date) bool {
+	return a.Speaks(org) || a.Roles.Has(core.RoleLead) && sys.OrgOn(org, on) == sys.OrgOn(a.Org, on)
 }
 
-func requireOrg(sys *marketplace.System, org string) error {
+func requireOrg(sys *core.System, org string) error {
 	if sys.Orgs[org] == nil {
 		return invalid("org", "Choose an organisation that is a member of this system.")
 	}
 	return nil
 }
 
-func requireLead(v marketplace.View, org, action string) error {
-	if err := requireOrg(v.System(), org); err != nil || leads(v.System(), v.Actor(), org, marketplace.DateOf(v.Now())) {
+func requireLead(v command.View, org, action string) error {
+	if err := requireOrg(v.System(), org); err != nil || leads(v.System(), v.Actor(), org, core.DateOf(v.Now())) {
 		return err
 	}
-	return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at this organisation or a coordinator can %s.", action)
+	return core.Errorf(core.NotAllowed, "Only a lead at this organisation or a coordinator can %s.", action)
 }
 
 func invalid(field, format string, args ...any) error {
-	return marketplace.Errorf(marketplace.Invalid, format, args...).On(field)
+	return core.Errorf(core.Invalid, format, args...).On(field)
 }
 
 // oneLine checks typed text and joins its lines.
@@ -134,16 +140,16 @@ func oneLine(field, what, text string) (string, error) {
 	switch {
 	case !utf8.ValidString(text), strings.ContainsFunc(text, unicode.IsControl):
 		return "", invalid(field, "The %s contains characters that Settle cannot use. Enter it again.", what)
-	case utf8.RuneCountInString(text) > marketplace.MaxLine:
-		return "", invalid(field, "The %s must be %d characters or fewer.", what, marketplace.MaxLine)
+	case utf8.RuneCountInString(text) > core.MaxLine:
+		return "", invalid(field, "The %s must be %d characters or fewer.", what, core.MaxLine)
 	}
 	return text, nil
 }
 
-func draftOf(fact marketplace.Fact, text string) marketplace.Draft {
-	d := marketplace.Draft{Fact: fact}
+func draftOf(fact core.Fact, text string) core.Draft {
+	d := core.Draft{Fact: fact}
 	if text != "" {
-		d.Private.Text = map[marketplace.Field]string{marketplace.FieldDescription: text}
+		d.Private.Text = map[core.Field]string{core.FieldDescription: text}
 	}
 	return d
 }

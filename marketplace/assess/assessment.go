@@ -5,23 +5,25 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
 )
 
 // Answer is how an organisation rated itself on one item.
 type Answer struct {
 	Item     string
-	Rating   marketplace.Rating
+	Rating   core.Rating
 	Evidence string
-	On       marketplace.Date // ignored when saving
+	On       core.Date // ignored when saving
 }
 
 // answersTo returns the last answer of each day, oldest first. Earlier ones of the same day were corrected.
-func answersTo(all []marketplace.Statement, org, item string) (answers []Answer) {
+func answersTo(all []command.Statement, org, item string) (answers []Answer) {
 	for _, s := range all {
-		if f, ok := s.Fact.(*marketplace.AssessmentGiven); ok && f.Org == org && f.Item == item {
-			a := Answer{item, f.Rating, s.Text, marketplace.DateOf(s.Clock.Time())}
+		if f, ok := s.Fact.(*core.AssessmentGiven); ok && f.Org == org && f.Item == item {
+			a := Answer{item, f.Rating, s.Text, core.DateOf(s.Clock.Time())}
 			answers = append(slices.DeleteFunc(answers, func(b Answer) bool { return b.On == a.On }), a)
 		}
 	}
@@ -57,10 +59,10 @@ func (p *Progress) StandingOn(org string, list List, it Item) Standing {
 	} else if first := s.History[0]; first.On < s.Now.On && first.Rating != 0 {
 		s.Change = "No change since " + first.On.Long()
 	}
-	pledged := slices.ContainsFunc(p.Pledges, func(x marketplace.Pledge) bool {
-		return x.Org == org && x.Item == it.Key && x.State == marketplace.PledgeOpen
+	pledged := slices.ContainsFunc(p.Pledges, func(x query.Pledge) bool {
+		return x.Org == org && x.Item == it.Key && x.State == core.PledgeOpen
 	})
-	if s.Now.Rating < marketplace.RatingGreen && !pledged {
+	if s.Now.Rating < core.RatingGreen && !pledged {
 		s.Suggestion = it.Pledge
 	}
 	return s
@@ -79,7 +81,7 @@ func (s Standing) lastDifferent() Answer {
 func (p *Progress) HistoryTable(org string, list List) *report.Table {
 	const shown = 5
 	standings := p.Assessment(org, list)
-	var days []marketplace.Date
+	var days []core.Date
 	for _, s := range standings {
 		for _, a := range s.History {
 			days = append(days, a.On)
@@ -97,7 +99,7 @@ func (p *Progress) HistoryTable(org string, list List) *report.Table {
 	for _, s := range standings {
 		row := textCells(s.Label)
 		for _, day := range days {
-			var rating marketplace.Rating
+			var rating core.Rating
 			for _, a := range s.History {
 				if a.On <= day {
 					rating = a.Rating
@@ -143,12 +145,12 @@ type SaveAnswers struct {
 	Answers []Answer
 }
 
-// Decide implements [marketplace.Command]. The field of a refusal is the key of its item.
-func (c SaveAnswers) Decide(v marketplace.View) (drafts []marketplace.Draft, err error) {
+// Decide implements [command.Command]. The field of a refusal is the key of its item.
+func (c SaveAnswers) Decide(v command.View) (drafts []core.Draft, err error) {
 	if err := requireLead(v, c.Org, "change the self-assessment"); err != nil {
 		return nil, err
 	}
-	earlier, err := v.Statements(marketplace.AssessmentGiven{}.Kind())
+	earlier, err := v.Statements(core.AssessmentGiven{}.Kind())
 	if err != nil {
 		return nil, err
 	}
@@ -157,11 +159,11 @@ func (c SaveAnswers) Decide(v marketplace.View) (drafts []marketplace.Draft, err
 		if err != nil {
 			return nil, err
 		}
-		a.Item, a.On = it.Key, marketplace.DateOf(v.Now())
+		a.Item, a.On = it.Key, core.DateOf(v.Now())
 		if a.Evidence, err = oneLine(it.Key, "evidence", a.Evidence); err != nil {
 			return nil, err
 		}
-		if a.Rating > marketplace.RatingGreen || a.Rating == 0 && a.Evidence != "" {
+		if a.Rating > core.RatingGreen || a.Rating == 0 && a.Evidence != "" {
 			return nil, invalid(it.Key, "Select an answer for “%s”, or remove the evidence.", it.Label)
 		}
 		var last Answer
@@ -169,7 +171,7 @@ func (c SaveAnswers) Decide(v marketplace.View) (drafts []marketplace.Draft, err
 			last = history[len(history)-1]
 		}
 		if a != last && (a.Rating != 0 || last.Rating != 0) {
-			drafts = append(drafts, draftOf(&marketplace.AssessmentGiven{Org: c.Org, Item: it.Key, Rating: a.Rating}, a.Evidence))
+			drafts = append(drafts, draftOf(&core.AssessmentGiven{Org: c.Org, Item: it.Key, Rating: a.Rating}, a.Evidence))
 		}
 	}
 	return drafts, nil

@@ -6,11 +6,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
-func answer(item string, rating marketplace.Rating, evidence string) assess.SaveAnswers {
+func answer(item string, rating core.Rating, evidence string) assess.SaveAnswers {
 	return assess.SaveAnswers{Org: org, Answers: []assess.Answer{{Item: item, Rating: rating, Evidence: evidence}}}
 }
 
@@ -18,48 +19,48 @@ func (w *trusts) standing() assess.Standing { return w.progress().Assessment(org
 
 func TestOnlyATrustsLeadsAndCoordinatorsRecordItsProgress(t *testing.T) {
 	w := newTrusts(t)
-	for _, c := range []marketplace.Command{answer("data", marketplace.RatingRed, ""), figures(t, 2025, "all.headcount=100")} {
-		w.refuses(w.host, c, marketplace.NotAllowed, "Only a lead at this organisation")
-		w.refuses(w.remote, c, marketplace.NotAllowed, "Only a lead at this organisation")
+	for _, c := range []command.Command{answer("data", core.RatingRed, ""), figures(t, 2025, "all.headcount=100")} {
+		w.refuses(w.host, c, core.NotAllowed, "Only a lead at this organisation")
+		w.refuses(w.remote, c, core.NotAllowed, "Only a lead at this organisation")
 		expect.Len(t, w.lead.Do(c).Refs, 1)
 	}
-	other := answer("data", marketplace.RatingRed, "")
+	other := answer("data", core.RatingRed, "")
 	other.Org = "RTP"
 	expect.Len(t, w.Founder.Do(other).Refs, 1)
 	other.Org = "ZZZ"
-	w.refuses(w.Founder, other, marketplace.Invalid, "member of this system")
+	w.refuses(w.Founder, other, core.Invalid, "member of this system")
 	expect.Equal(t, []bool{w.progress().Leads(org), w.progress().Leads("RXX"), w.progressOf(w.host).Leads(org)}, []bool{true, false, false})
 }
 
 func TestAnswersThatAreRefused(t *testing.T) {
 	w := newTrusts(t)
 	for words, c := range map[string]assess.SaveAnswers{
-		"is not in the self-assessment":     answer("parking", marketplace.RatingRed, ""),
+		"is not in the self-assessment":     answer("parking", core.RatingRed, ""),
 		"Select an answer for “Data”":       answer("data", 0, "We ask everyone."),
-		"Select an answer for “Growth”":     answer("growth", marketplace.RatingGreen+1, ""),
-		"400 characters or fewer":           answer("data", marketplace.RatingRed, strings.Repeat("é", 401)),
-		"characters that Settle cannot use": answer("data", marketplace.RatingRed, "Red\x1b[31m"),
+		"Select an answer for “Growth”":     answer("growth", core.RatingGreen+1, ""),
+		"400 characters or fewer":           answer("data", core.RatingRed, strings.Repeat("é", 401)),
+		"characters that Settle cannot use": answer("data", core.RatingRed, "Red\x1b[31m"),
 	} {
-		w.refuses(w.lead, c, marketplace.Invalid, words)
+		w.refuses(w.lead, c, core.Invalid, words)
 	}
 	_, err := assess.Lists[0].ParseRating("yes")
-	expect.Contains(t, marketplace.Sentence(err), "red, amber, green or none")
+	expect.Contains(t, core.Sentence(err), "red, amber, green or none")
 }
 
 func TestAnswersKeepOneRatingForEachDay(t *testing.T) {
 	w := newTrusts(t)
 	first := w.Today()
-	w.lead.Do(answer("data", marketplace.RatingGreen, ""))
-	w.lead.Do(answer(" Data ", marketplace.RatingRed, "No exit\ninterviews."))
-	expect.Equal(t, w.standing().History, []assess.Answer{{Item: "data", Rating: marketplace.RatingRed, Evidence: "No exit interviews.", On: first}})
-	expect.Len(t, w.lead.Do(answer("data", marketplace.RatingRed, "No exit interviews.")).Refs, 0, "nothing has changed")
+	w.lead.Do(answer("data", core.RatingGreen, ""))
+	w.lead.Do(answer(" Data ", core.RatingRed, "No exit\ninterviews."))
+	expect.Equal(t, w.standing().History, []assess.Answer{{Item: "data", Rating: core.RatingRed, Evidence: "No exit interviews.", On: first}})
+	expect.Len(t, w.lead.Do(answer("data", core.RatingRed, "No exit interviews.")).Refs, 0, "nothing has changed")
 	expect.Equal(t, w.progress().HistoryTable(org, assess.Lists[0]) == nil, true)
 
 	w.AdvanceTo(first + 1)
-	w.lead.Do(answer("data", marketplace.RatingRed, "No exit interviews."))
+	w.lead.Do(answer("data", core.RatingRed, "No exit interviews."))
 	expect.Equal(t, w.standing().Change, "No change since "+first.Long())
 	w.AdvanceTo(first + 2)
-	w.lead.Do(answer("data", marketplace.RatingAmber, ""))
+	w.lead.Do(answer("data", core.RatingAmber, ""))
 	expect.Equal(t, w.standing().Change, "Was red on "+(first+1).Long())
 	expect.Equal(t, fmt.Sprint(w.progress().HistoryTable(org, assess.Lists[0]).Rows[0]), "[Data Red Red Amber]")
 
@@ -76,13 +77,13 @@ func TestAWeakAnswerSuggestsAPledgeUntilOneIsOpen(t *testing.T) {
 		}
 		return keys
 	}
-	w.lead.Do(answer("data", marketplace.RatingAmber, ""))
-	w.lead.Do(answer("contact", marketplace.RatingGreen, ""))
-	w.lead.Do(answer("managers", marketplace.RatingRed, ""))
+	w.lead.Do(answer("data", core.RatingAmber, ""))
+	w.lead.Do(answer("contact", core.RatingGreen, ""))
+	w.lead.Do(answer("managers", core.RatingRed, ""))
 	w.remote.Do(assess.MakePledge{Org: "RXX", Item: "data", Text: "We will ask.", Due: w.Today()})
 	expect.Equal(t, suggested(), []string{"managers", "data"})
 	pledge := w.lead.Do(assess.MakePledge{Org: org, Item: "data", Text: "We will ask.", Due: w.Today()}).Subjects[0]
 	expect.Equal(t, suggested(), []string{"managers"})
-	w.lead.Do(assess.ChangePledge{Pledge: pledge, State: marketplace.PledgeDropped})
+	w.lead.Do(assess.ChangePledge{Pledge: pledge, State: core.PledgeDropped})
 	expect.Equal(t, suggested(), []string{"managers", "data"})
 }

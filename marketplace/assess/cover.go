@@ -9,9 +9,10 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // CoverMonths is the usual period of a [Cover].
@@ -54,9 +55,9 @@ var (
 
 // Cover compares the organisations that have arrivals or volunteers.
 type Cover struct {
-	Landed marketplace.Range
-	Orgs   []string                // by name
-	Kinds  []marketplace.OfferKind // that anyone offers
+	Landed core.Range
+	Orgs   []string         // by name
+	Kinds  []core.OfferKind // that anyone offers
 
 	Warning string // if some organisations have stopped sharing their records
 
@@ -76,7 +77,7 @@ type orgStep struct{ org, step string }
 
 type orgKind struct {
 	org  string
-	kind marketplace.OfferKind
+	kind core.OfferKind
 }
 
 // Cover compares support for the people who landed in some months up to today.
@@ -88,8 +89,8 @@ func (p *Progress) Cover(ctx context.Context, months int) (*Cover, error) {
 }
 
 // CoverOf compares support for the people who have landed in a period. Either end of it can be left open.
-func (p *Progress) CoverOf(ctx context.Context, landed marketplace.Range) (*Cover, error) {
-	landed.To = min(cmp.Or(landed.To, marketplace.MaxDate), p.Today+1)
+func (p *Progress) CoverOf(ctx context.Context, landed core.Range) (*Cover, error) {
+	landed.To = min(cmp.Or(landed.To, core.MaxDate), p.Today+1)
 	c := &Cover{Landed: landed, p: p, internal: p.exact, arrivals: map[string]int{}, shares: map[orgStep]Share{}, places: map[orgKind]int{}}
 	people, err := p.src.Arrived(ctx, support.Filter{Landed: landed, Detail: support.Steps})
 	if err != nil {
@@ -101,7 +102,7 @@ func (p *Progress) CoverOf(ctx context.Context, landed marketplace.Range) (*Cove
 	if err := c.readSilence(ctx); err != nil {
 		return nil, err
 	}
-	offers, err := p.src.Offers(ctx, marketplace.OfferFilter{})
+	offers, err := p.src.Offers(ctx, volunteers.OfferFilter{})
 	for i := range offers {
 		c.countOffer(&offers[i])
 	}
@@ -112,7 +113,7 @@ func (p *Progress) CoverOf(ctx context.Context, landed marketplace.Range) (*Cove
 
 func (c *Cover) readSilence(ctx context.Context) error {
 	silent, err := c.p.src.SilentTrusts(ctx)
-	byName := map[string]marketplace.Date{}
+	byName := map[string]core.Date{}
 	for org, since := range silent {
 		if since < c.Landed.To {
 			byName[c.p.Name(org)] = since
@@ -170,10 +171,10 @@ func (c *Cover) OnScreen() *Cover {
 	return &shown
 }
 
-func (c *Cover) countOffer(o *marketplace.OfferRow) {
+func (c *Cover) countOffer(o *volunteers.OfferRow) {
 	kind, org := o.Facts.Kind, c.p.System.OrgOn(o.Facts.Org, c.p.Today)
 	current := o.State.IsOffered() && o.Facts.From <= c.p.Today
-	if !current || kind == marketplace.OfferWorship || kind == marketplace.OfferOther {
+	if !current || kind == core.OfferWorship || kind == core.OfferOther {
 		return
 	}
 	places := o.Facts.Capacity
@@ -196,17 +197,17 @@ func (c *Cover) Share(org, step string) Share {
 }
 
 // Places returns how many more people an organisation's volunteers could help, and whether any offers that help.
-func (c *Cover) Places(org string, kind marketplace.OfferKind) (available int, offered bool) {
+func (c *Cover) Places(org string, kind core.OfferKind) (available int, offered bool) {
 	available, offered = c.places[orgKind{org, kind}]
 	return available, offered
 }
 
 // Loan is help that one organisation could share with others that have arrivals but no places.
 type Loan struct {
-	Kind   marketplace.OfferKind `json:"kind"`
-	From   string                `json:"from"`
-	To     []string              `json:"to"`
-	Places int                   `json:"places"`
+	Kind   core.OfferKind `json:"kind"`
+	From   string         `json:"from"`
+	To     []string       `json:"to"`
+	Places int            `json:"places"`
 }
 
 // Loans names the organisation with the most to spare for each kind of help. One that has arrivals keeps half its places.
@@ -293,7 +294,7 @@ func (c *Cover) HelpSections() []report.Section {
 
 const offersHeading = "Help available from volunteers"
 
-func (c *Cover) offerSections(orgs []string, kinds []marketplace.OfferKind) []report.Section {
+func (c *Cover) offerSections(orgs []string, kinds []core.OfferKind) []report.Section {
 	if len(kinds) == 0 {
 		return proseSection(offersHeading, "No volunteers are offering help at the moment.")
 	}
@@ -309,7 +310,7 @@ func (c *Cover) offerSections(orgs []string, kinds []marketplace.OfferKind) []re
 		"support, as of "+c.p.Today.Long()+"."+key)[0], "Help", orgs, rows)
 }
 
-func (c *Cover) placesCell(org string, kind marketplace.OfferKind) report.Cell {
+func (c *Cover) placesCell(org string, kind core.OfferKind) report.Cell {
 	switch places, offered := c.Places(org, kind); {
 	case !offered:
 		return notOffered
@@ -320,7 +321,7 @@ func (c *Cover) placesCell(org string, kind marketplace.OfferKind) report.Cell {
 	}
 }
 
-func (c *Cover) loanSections(kinds []marketplace.OfferKind) []report.Section {
+func (c *Cover) loanSections(kinds []core.OfferKind) []report.Section {
 	t := tableOf(report.AlignLeft, "Help", "Organisation with spare places", "Places", "Organisations that need places")
 	t.Shares = []float64{4, 6, 2, 9}
 	for _, loan := range c.Loans() {

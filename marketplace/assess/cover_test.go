@@ -5,15 +5,17 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestShareCountsOnlyPeopleWhoWereDue(t *testing.T) {
 	var s source
 	s.add(8, "A", 1, 1, met)
-	s.add(4, "A", 1, 1, marketplace.PlannedStep{Due: today - 1})
-	s.add(5, "A", 0, 1, marketplace.PlannedStep{Due: today})
-	s.add(5, "A", 1, 1, marketplace.PlannedStep{Due: today - 1, Status: marketplace.StatusNotNeeded})
+	s.add(4, "A", 1, 1, arrivals.PlannedStep{Due: today - 1})
+	s.add(5, "A", 0, 1, arrivals.PlannedStep{Due: today})
+	s.add(5, "A", 1, 1, arrivals.PlannedStep{Due: today - 1, Status: arrivals.StatusNotNeeded})
 	s.add(9, "A", 13, 1, met)
 	c, err := s.read(t).Cover(t.Context(), 12)
 	expect.NoError(t, err)
@@ -48,18 +50,18 @@ func TestLendersKeepPlacesForTheirOwnArrivals(t *testing.T) {
 	var s source
 	s.add(1, "A", 1, 1, met)
 	s.add(1, "B", 1, 1, met)
-	offer := func(org string, kind marketplace.OfferKind, state marketplace.OfferState, capacity, taken int) {
-		facts := marketplace.OfferFacts{Org: org, Kind: kind, Capacity: capacity}
-		s.offers = append(s.offers, marketplace.OfferRow{Facts: facts, State: state, Taken: taken})
+	offer := func(org string, kind core.OfferKind, state core.OfferState, capacity, taken int) {
+		facts := core.OfferFacts{Org: org, Kind: kind, Capacity: capacity}
+		s.offers = append(s.offers, volunteers.OfferRow{Facts: facts, State: state, Taken: taken})
 	}
-	offer("A", marketplace.OfferBuddy, marketplace.OfferOpen, 9, 2)
-	offer("B", marketplace.OfferBuddy, marketplace.OfferFull, 2, 2)
-	offer("B", marketplace.OfferBuddy, marketplace.OfferPaused, 5, 0)
-	offer("C", marketplace.OfferMentor, marketplace.OfferOpen, 2, 0)
-	offer("A", marketplace.OfferWorship, marketplace.OfferOpen, 9, 0)
+	offer("A", core.OfferBuddy, core.OfferOpen, 9, 2)
+	offer("B", core.OfferBuddy, core.OfferFull, 2, 2)
+	offer("B", core.OfferBuddy, core.OfferPaused, 5, 0)
+	offer("C", core.OfferMentor, core.OfferOpen, 2, 0)
+	offer("A", core.OfferWorship, core.OfferOpen, 9, 0)
 	c, err := s.read(t).Cover(t.Context(), 12)
 	expect.NoError(t, err)
-	expect.Equal(t, c.Loans(), []Loan{{marketplace.OfferBuddy, "A", []string{"B"}, 3}, {marketplace.OfferMentor, "C", []string{"A", "B"}, 2}})
+	expect.Equal(t, c.Loans(), []Loan{{core.OfferBuddy, "A", []string{"B"}, 3}, {core.OfferMentor, "C", []string{"A", "B"}, 2}})
 }
 
 func TestManyOrganisationsContinueInFurtherTables(t *testing.T) {

@@ -5,7 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -59,23 +60,23 @@ const FiguresNote = "Workforce counts are rounded to the nearest 5. A star (*) r
 
 // Year is an organisation's workforce figures for 12 months.
 type Year struct {
-	marketplace.FiguresGiven
+	core.FiguresGiven
 	Source string // of the survey
 }
 
 // NewYear returns a year without figures.
 func NewYear(year int) Year {
-	groups, survey := map[string]marketplace.GroupFigures{}, map[string]int{}
-	return Year{FiguresGiven: marketplace.FiguresGiven{Year: year, Groups: groups, Survey: survey}}
+	groups, survey := map[string]core.GroupFigures{}, map[string]int{}
+	return Year{FiguresGiven: core.FiguresGiven{Year: year, Groups: groups, Survey: survey}}
 }
 
 // Empty reports whether the year has no figures.
 func (y Year) Empty() bool { return len(y.Groups) == 0 && len(y.Survey) == 0 }
 
-func yearsOf(all []marketplace.Statement, org string) map[int]Year {
+func yearsOf(all []command.Statement, org string) map[int]Year {
 	years := map[int]Year{}
 	for _, s := range all {
-		if f, ok := s.Fact.(*marketplace.FiguresGiven); ok && f.Org == org {
+		if f, ok := s.Fact.(*core.FiguresGiven); ok && f.Org == org {
 			years[f.Year] = Year{*f, s.Text}
 		}
 	}
@@ -110,7 +111,7 @@ func (y Year) Count(group, measure string) report.Cell {
 	switch n, given := y.Groups[group].Counts[measure]; {
 	case !given:
 		return report.Cell{}
-	case n == marketplace.FigureWithheld:
+	case n == core.FigureWithheld:
 		return report.Suppressed()
 	default:
 		return report.Int(int64(n))

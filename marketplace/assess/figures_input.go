@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/written"
 )
@@ -75,8 +75,8 @@ func (y Year) SetCount(group, measure, text string) error {
 	case text == "":
 		return nil
 	case text == report.Star, smallPattern.MatchString(text):
-		n = marketplace.FigureWithheld
-	case !countPattern.MatchString(text), n > marketplace.MaxFigure:
+		n = core.FigureWithheld
+	case !countPattern.MatchString(text), n > core.MaxFigure:
 		return invalid(group+"."+measure, "The “%s” figure for “%s” must be a whole number or a star (*).", labelOf(Measures, measure), labelOf(Groups, group))
 	}
 	y.putCount(group, measure, n)

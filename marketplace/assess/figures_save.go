@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"reflect"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // SaveFigures stores workforce figures. It takes exact counts, and writes only rounded ones and stars.
@@ -14,17 +15,17 @@ type SaveFigures struct {
 	Replace bool // remove the figures of these years that are not given again
 }
 
-// Decide implements [marketplace.Command]. The field of a refusal about a count is "group.measure".
-func (c SaveFigures) Decide(v marketplace.View) (drafts []marketplace.Draft, err error) {
+// Decide implements [command.Command]. The field of a refusal about a count is "group.measure".
+func (c SaveFigures) Decide(v command.View) (drafts []core.Draft, err error) {
 	if err := requireLead(v, c.Org, "change the workforce figures"); err != nil {
 		return nil, err
 	}
-	all, err := v.Statements(marketplace.FiguresGiven{}.Kind())
+	all, err := v.Statements(core.FiguresGiven{}.Kind())
 	if err != nil {
 		return nil, err
 	}
 	stored := yearsOf(all, c.Org)
-	years, err := c.appliedTo(stored, marketplace.DateOf(v.Now()))
+	years, err := c.appliedTo(stored, core.DateOf(v.Now()))
 	for _, y := range years {
 		if !reflect.DeepEqual(y, c.merged(y.Year, stored[y.Year])) {
 			drafts = append(drafts, draftOf(&y.FiguresGiven, y.Source))
@@ -38,7 +39,7 @@ func (p *Progress) Preview(c SaveFigures) ([]Year, error) {
 	return c.appliedTo(yearsOf(p.Figures, c.Org), p.Today)
 }
 
-func (c SaveFigures) appliedTo(stored map[int]Year, today marketplace.Date) (years []Year, err error) {
+func (c SaveFigures) appliedTo(stored map[int]Year, today core.Date) (years []Year, err error) {
 	if c.Replace {
 		stored = nil
 	}
@@ -77,8 +78,8 @@ func (c SaveFigures) merged(year int, layers ...Year) Year {
 	return y
 }
 
-func (y Year) checkPlausible(today marketplace.Date) error {
-	if first, last := marketplace.MinDate.Time().Year(), today.Time().Year(); y.Year < first || y.Year > last {
+func (y Year) checkPlausible(today core.Date) error {
+	if first, last := core.MinDate.Time().Year(), today.Time().Year(); y.Year < first || y.Year > last {
 		return invalid("year", "Enter figures for a 12-month period that has ended. The year must be from %d to %d.", first, last)
 	}
 	if len(y.Survey) > 0 && y.Source == "" {

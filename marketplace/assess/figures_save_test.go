@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 )
 
 // figures makes a command from counts such as "all.headcount=100".
@@ -33,7 +33,7 @@ func TestFiguresThatAreRefused(t *testing.T) {
 		"is too low":                  figures(t, 2025, "all.headcount=20", "all.promoted=30"),
 		"add up to more":              figures(t, 2025, "all.headcount=100", "uk.headcount=60", "overseas.headcount=60"),
 	} {
-		w.refuses(w.lead, c, marketplace.Invalid, words)
+		w.refuses(w.lead, c, core.Invalid, words)
 	}
 	expect.Len(t, w.progress().Years(org), 0)
 }
@@ -41,13 +41,13 @@ func TestFiguresThatAreRefused(t *testing.T) {
 func TestTypedFiguresThatAreRefused(t *testing.T) {
 	y := assess.NewYear(2025)
 	for _, text := range []string{"many", "-3", "1.5", "12,34", "<9"} {
-		expect.Equal(t, marketplace.CodeOf(y.SetCount("all", assess.Leavers, text)), marketplace.Invalid, text)
+		expect.Equal(t, core.CodeOf(y.SetCount("all", assess.Leavers, text)), core.Invalid, text)
 	}
 	for text, want := range map[string]string{"0.25": "could mean 0.25% or 25%", "101": "from 0 to 100", "most": "from 0 to 100"} {
-		expect.Contains(t, marketplace.Sentence(y.SetSurvey("all", "harassment", text)), want)
+		expect.Contains(t, core.Sentence(y.SetSurvey("all", "harassment", text)), want)
 	}
 	expect.Equal(t, y.Empty(), true)
-	expect.Contains(t, marketplace.Sentence(y.SetReason("all", "parking")), "does not recognise the reason")
+	expect.Contains(t, core.Sentence(y.SetReason("all", "parking")), "does not recognise the reason")
 }
 
 func TestOnlyRoundedFiguresAreSavedAndLaterOnesAddToTheYear(t *testing.T) {

@@ -3,7 +3,7 @@ package assess
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -11,10 +11,10 @@ func publishCount(n int) int {
 	if rounded, shown := report.PublishPeople(n).Number(); shown {
 		return int(rounded)
 	}
-	return marketplace.FigureWithheld
+	return core.FigureWithheld
 }
 
-func isSmall(n int) bool { return publishCount(n) == marketplace.FigureWithheld }
+func isSmall(n int) bool { return publishCount(n) == core.FigureWithheld }
 
 // span is the exact counts that a published count, or a sum of them, could represent.
 type span struct{ low, high int }
@@ -23,7 +23,7 @@ func spanOf(published int) span {
 	switch published {
 	case 0:
 		return span{}
-	case marketplace.FigureWithheld:
+	case core.FigureWithheld:
 		return span{1, 7}
 	}
 	return span{published - 2, published + 2}
@@ -61,7 +61,7 @@ func (y Year) suppress() {
 
 // narrowsStar reports whether two breakdowns of the same people rule out any of 1 to 7 for a star.
 func (y Year) narrowsStar(measure string, breakdowns ...[]Choice) bool {
-	star := spanOf(marketplace.FigureWithheld)
+	star := spanOf(core.FigureWithheld)
 	for _, groups := range breakdowns {
 		if !slices.ContainsFunc(groups, func(g Choice) bool { return y.Count(g.Key, measure) == report.Suppressed() }) {
 			continue
@@ -81,7 +81,7 @@ func (y Year) narrowsStar(measure string, breakdowns ...[]Choice) bool {
 func (y Year) withhold(measure string, groups []Choice) {
 	for _, g := range groups {
 		if y.Groups[g.Key].Counts[measure] > 0 {
-			y.putCount(g.Key, measure, marketplace.FigureWithheld)
+			y.putCount(g.Key, measure, core.FigureWithheld)
 		}
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 )
 
 func survey(t *testing.T, group, speakUp, source string) assess.SaveFigures {
@@ -41,5 +41,5 @@ func TestMoreSurveyResultsThanCanBeStoredAreRefused(t *testing.T) {
 			expect.NoError(t, save.Years[0].SetSurvey(g.Key, q.Key, "20"))
 		}
 	}
-	w.refuses(w.lead, save, marketplace.Invalid, "Leave out the results for one group")
+	w.refuses(w.lead, save, core.Invalid, "Leave out the results for one group")
 }

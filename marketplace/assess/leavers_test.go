@@ -6,11 +6,11 @@ import (
 
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestLeaversAreCountedWithSmallNumbersHidden(t *testing.T) {
-	after := func(days marketplace.Date, people int) support.People {
+	after := func(days core.Date, people int) support.People {
 		return slices.Repeat(support.People{{Org: "A", Landed: today - days, Left: today}}, people)
 	}
 	c := Cover{people: slices.Concat(after(180, 7), after(190, 4), after(370, 20))}
@@ -38,7 +38,7 @@ func TestTheBoardHearsOfLeavers(t *testing.T) {
 }
 
 func TestASmallPilotsLeaverChangesNothingThatIsShared(t *testing.T) {
-	for _, left := range []marketplace.Date{0, today} {
+	for _, left := range []core.Date{0, today} {
 		c := Cover{people: support.People{{Org: "A"}, {Org: "A", Landed: today - 9, Left: left}}, arrivals: map[string]int{"A": 2}}
 		expect.Equal(t, c.LeftWithin("A", 6).String(), "*")
 		expect.Contains(t, c.leaverSections()[0].Paragraphs[0], "Too few")

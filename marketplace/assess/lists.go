@@ -3,7 +3,7 @@ package assess
 import (
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/written"
 )
@@ -100,25 +100,25 @@ var ratingWords = map[string]string{
 }
 
 // Code returns the list's code for a rating, as used in commands and JSON.
-func (l List) Code(r marketplace.Rating) string {
-	if r == 0 || r > marketplace.RatingGreen {
+func (l List) Code(r core.Rating) string {
+	if r == 0 || r > core.RatingGreen {
 		return noRating
 	}
 	return l.codes[r-1]
 }
 
 // Word returns a rating as people read it.
-func (l List) Word(r marketplace.Rating) string { return ratingWords[l.Code(r)] }
+func (l List) Word(r core.Rating) string { return ratingWords[l.Code(r)] }
 
-var ratingTones = map[marketplace.Rating]report.Tone{
-	marketplace.RatingRed: report.Red, marketplace.RatingAmber: report.Amber, marketplace.RatingGreen: report.Green,
+var ratingTones = map[core.Rating]report.Tone{
+	core.RatingRed: report.Red, core.RatingAmber: report.Amber, core.RatingGreen: report.Green,
 }
 
-func (l List) cell(r marketplace.Rating) report.Cell { return report.Rated(l.Word(r), ratingTones[r]) }
+func (l List) cell(r core.Rating) report.Cell { return report.Rated(l.Word(r), ratingTones[r]) }
 
 // ParseRating reads one of the list's codes. "none" withdraws an answer.
-func (l List) ParseRating(text string) (marketplace.Rating, error) {
-	for r := range marketplace.RatingGreen + 1 {
+func (l List) ParseRating(text string) (core.Rating, error) {
+	for r := range core.RatingGreen + 1 {
 		if written.Fold(l.Code(r)) == written.Fold(text) {
 			return r, nil
 		}

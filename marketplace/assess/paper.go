@@ -10,17 +10,17 @@ import (
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
 // PaperPeriod is the whole months that a board paper covers. If no dates are chosen, see [Progress.usualPeriods].
 type PaperPeriod struct {
-	Months int              // zero, with Before, chooses the shortest period that shows figures
-	Before marketplace.Date // a day in the first month that is left out; zero is today
+	Months int       // zero, with Before, chooses the shortest period that shows figures
+	Before core.Date // a day in the first month that is left out; zero is today
 
 	// Year is a day in an NHS financial year. If set, the paper covers the months of that year that have ended.
-	Year marketplace.Date
+	Year core.Date
 
 	SinceStart bool // from the month of the first landing or night, instead of Months
 
@@ -170,7 +170,7 @@ func (p *Progress) hasAnswered(org string, list List) bool {
 
 func (p *Progress) assessmentSummary() string {
 	orgs := p.currentOrgs(func(org string) bool { return p.hasAnswered(org, Lists[0]) })
-	count := map[marketplace.Rating]int{}
+	count := map[core.Rating]int{}
 	for _, org := range orgs {
 		for _, s := range p.Assessment(org, Lists[0]) {
 			count[s.Now.Rating]++
@@ -178,13 +178,13 @@ func (p *Progress) assessmentSummary() string {
 	}
 	return fmt.Sprintf("%s answered the 5 self-assessment questions. There are %d green, %d amber and %d red ratings.",
 		plural.Count(len(orgs), "organisation has", "organisations have"),
-		count[marketplace.RatingGreen], count[marketplace.RatingAmber], count[marketplace.RatingRed])
+		count[core.RatingGreen], count[core.RatingAmber], count[core.RatingRed])
 }
 
 func (p *Progress) planSummary() string {
 	open, overdue := 0, 0
 	for _, x := range p.Pledges {
-		if x.State == marketplace.PledgeOpen {
+		if x.State == core.PledgeOpen {
 			open++
 		}
 		if x.Overdue(p.Today) {
@@ -240,7 +240,7 @@ func (b *paper) assessmentTopic() topic {
 				return list.cell(s.Now.Rating)
 			}})
 		}
-		reviewed := map[string]marketplace.Date{}
+		reviewed := map[string]core.Date{}
 		for _, org := range orgs {
 			for _, s := range b.Assessment(org, list) {
 				if reviewed[org] = max(reviewed[org], s.Now.On); s.Now.Evidence != "" {
@@ -270,7 +270,7 @@ func (b *paper) planTopic() topic {
 	t := tableOf(report.AlignLeft, "Pledge", "Organisation", "Owner", "Due", "Status")
 	t.Shares = []float64{9, 4, 3, 4.4, 2.2}
 	for _, x := range b.Pledges {
-		if x.State == marketplace.PledgeOpen || x.ClosedOn >= b.periods.now.From {
+		if x.State == core.PledgeOpen || x.ClosedOn >= b.periods.now.From {
 			if b.printed {
 				x.Text = shortened(x.Text)
 			}

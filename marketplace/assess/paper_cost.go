@@ -5,7 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -50,11 +52,11 @@ func (c cost) aNight() report.Cell {
 
 // readCost returns what trusts spent. A lead can only include their own trust, and other members none.
 func (b *paper) readCost(ctx context.Context) (c *costs, err error) {
-	if !b.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if !b.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil, nil
 	}
 	c = &costs{}
-	if !b.me.Roles.Has(marketplace.RoleCoordinator) {
+	if !b.me.Roles.Has(core.RoleCoordinator) {
 		c.org = b.System.OrgOn(b.me.Org, b.Today)
 	}
 	if c.now, err = costIn(ctx, b.src, b.periods.now, c.org); err != nil {
@@ -73,11 +75,11 @@ func costIn(ctx context.Context, src Source, in period, only string) (cost, erro
 	if rent, _ := whole.Rent.Number(); rent == 0 { // the cost is hidden or zero if the rent is
 		return cost{amount: whole.Rent, nights: whole.Nights}, nil
 	}
-	stays, err := src.Stays(ctx, marketplace.NightsFilter{From: in.From, To: in.To, GuestOrg: only, Follow: true, Unnamed: true})
+	stays, err := src.Stays(ctx, nights.NightsFilter{From: in.From, To: in.To, GuestOrg: only, Follow: true, Unnamed: true})
 	if err != nil {
 		return cost{}, err
 	}
-	spent, lacksPayer := map[marketplace.ID]marketplace.Pence{}, false
+	spent, lacksPayer := map[core.ID]core.Pence{}, false
 	for org := range in.byOrg {
 		if only != "" && org != only {
 			continue
@@ -95,9 +97,9 @@ func costIn(ctx context.Context, src Source, in period, only string) (cost, erro
 }
 
 // publishCost also protects the remaining rent, which a reader can work out from the total.
-func publishCost(stays []marketplace.Stay, spent map[marketplace.ID]marketplace.Pence, lacksPayer, exact bool) cost {
-	var paid, remaining []marketplace.Stay
-	var sum marketplace.Pence
+func publishCost(stays []bookings.Stay, spent map[core.ID]core.Pence, lacksPayer, exact bool) cost {
+	var paid, remaining []bookings.Stay
+	var sum core.Pence
 	for _, s := range stays {
 		share := min(spent[s.Booking], s.Rent())
 		spent[s.Booking] -= share
@@ -109,7 +111,7 @@ func publishCost(stays []marketplace.Stay, spent map[marketplace.ID]marketplace.
 			remaining = append(remaining, s)
 		}
 	}
-	imported := slices.ContainsFunc(remaining, func(s marketplace.Stay) bool { return s.Imported != nil })
+	imported := slices.ContainsFunc(remaining, func(s bookings.Stay) bool { return s.Imported != nil })
 	switch {
 	case sum == 0:
 		return cost{amount: report.Text("None recorded")}
@@ -122,10 +124,10 @@ func publishCost(stays []marketplace.Stay, spent map[marketplace.ID]marketplace.
 }
 
 // couldIdentify counts one guest for each stay, because those who share a room may have different payers.
-func couldIdentify(stays []marketplace.Stay) bool {
-	guests, rooms := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+func couldIdentify(stays []bookings.Stay) bool {
+	guests, rooms := map[core.ID]bool{}, map[core.ID]bool{}
 	for _, s := range stays {
-		var first marketplace.ID
+		var first core.ID
 		if len(s.Persons) > 0 {
 			first = s.Persons[0]
 		}

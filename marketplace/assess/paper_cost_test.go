@@ -5,7 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -13,7 +14,7 @@ func TestCostFollowsTheRulesForSmallNumbers(t *testing.T) {
 	const firstImported = 16
 	for name, c := range map[string]struct {
 		guests, paidFor, rooms byte
-		each                   marketplace.Pence
+		each                   core.Pence
 		want                   string
 	}{
 		"all of the rent":         {8, 8, 2, 100_00, "£800"},
@@ -25,16 +26,16 @@ func TestCostFollowsTheRulesForSmallNumbers(t *testing.T) {
 		"one host's income":       {8, 8, 1, 100_00, "*"},
 		"no payer":                {8, 0, 2, 0, "None recorded"},
 	} {
-		var stays []marketplace.Stay
-		cost := map[marketplace.ID]marketplace.Pence{}
+		var stays []bookings.Stay
+		cost := map[core.ID]core.Pence{}
 		for i := range c.guests {
-			id := marketplace.ID{1, i}
-			stays = append(stays, marketplace.Stay{
-				Booking: id, Room: marketplace.ID{2, i % c.rooms}, Persons: []marketplace.ID{id},
-				Week: 100_00, Paid: marketplace.Range{From: today - 7, To: today},
+			id := core.ID{1, i}
+			stays = append(stays, bookings.Stay{
+				Booking: id, Room: core.ID{2, i % c.rooms}, Persons: []core.ID{id},
+				Week: 100_00, Paid: core.Range{From: today - 7, To: today},
 			})
 			if i >= firstImported {
-				stays[i].Imported = &marketplace.StayImported{}
+				stays[i].Imported = &core.StayImported{}
 			}
 			if i < c.paidFor {
 				cost[id] = c.each

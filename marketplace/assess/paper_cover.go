@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -37,7 +37,7 @@ func (b *paper) offersTopic() topic {
 	if len(c.Kinds) == 0 {
 		return offers
 	}
-	var common []marketplace.OfferKind
+	var common []core.OfferKind
 	onlyAt := map[string][]string{}
 	for _, kind := range c.Kinds {
 		if orgs := c.offering(kind); len(orgs) > 1 {
@@ -63,8 +63,8 @@ func (b *paper) offersTopic() topic {
 }
 
 // offering returns the organisations whose volunteers offer any of some kinds of help.
-func (c *Cover) offering(kinds ...marketplace.OfferKind) []string {
+func (c *Cover) offering(kinds ...core.OfferKind) []string {
 	return slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool {
-		return !slices.ContainsFunc(kinds, func(kind marketplace.OfferKind) bool { return c.placesCell(org, kind) != notOffered })
+		return !slices.ContainsFunc(kinds, func(kind core.OfferKind) bool { return c.placesCell(org, kind) != notOffered })
 	})
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -88,7 +88,7 @@ func requests(risks []risk) (asks []string) {
 // step is a pledge, or something that Settle suggests and nobody has agreed to do yet.
 type step struct {
 	action, owner string
-	due           marketplace.Date
+	due           core.Date
 	overdue       bool
 }
 
@@ -98,7 +98,7 @@ func (s step) suggested() bool { return s.due.IsZero() }
 func (b *paper) nextSteps() []step {
 	var pledged, suggested []step
 	for _, x := range b.Pledges { // open ones are in order of date
-		if x.State == marketplace.PledgeOpen {
+		if x.State == core.PledgeOpen {
 			pledged = append(pledged, step{shortened(x.Text), OwnerOf(x) + ", " + b.Name(x.Org), x.Due, x.Overdue(b.Today)})
 		}
 	}
@@ -116,7 +116,7 @@ func (b *paper) nextSteps() []step {
 		for _, it := range list.Items {
 			orgs := b.currentOrgs(func(org string) bool {
 				s := b.StandingOn(org, list, it)
-				return s.Now.Rating == marketplace.RatingRed && s.Suggestion != ""
+				return s.Now.Rating == core.RatingRed && s.Suggestion != ""
 			})
 			if len(orgs) > 0 {
 				suggest(it.Pledge, orgs...)
@@ -144,7 +144,7 @@ func (b *paper) stepSections(asks []string, steps []step) []report.Section {
 	t.Shares = []float64{11, 6.4, 4.8}
 	unlisted := 0
 	for _, x := range b.Pledges {
-		if x.State == marketplace.PledgeOpen {
+		if x.State == core.PledgeOpen {
 			unlisted++
 		}
 	}

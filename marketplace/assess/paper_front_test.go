@@ -10,9 +10,11 @@ import (
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/pdftest"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func headingsOf(sections []report.Section) (all []string) {
@@ -29,7 +31,7 @@ func rowsOf(r report.Report, heading string) (all []string) {
 	return all
 }
 
-var missed = marketplace.PlannedStep{Due: today - 1}
+var missed = arrivals.PlannedStep{Due: today - 1}
 
 func TestANewSystemsPaperIsOnlyAFrontPage(t *testing.T) {
 	r := (&source{}).paper(t, 0)
@@ -62,12 +64,12 @@ func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
 	s.leavers("A", 2026, 30, 30)
 	s.leavers("B", 2025, 15, 10)
 	s.leavers("B", 2026, 20, 10)
-	s.answer("A", "data", marketplace.RatingRed)
-	s.answer("B", "welcome", marketplace.RatingRed)
-	s.answer("B", "growth", marketplace.RatingAmber)
+	s.answer("A", "data", core.RatingRed)
+	s.answer("B", "welcome", core.RatingRed)
+	s.answer("B", "growth", core.RatingAmber)
 	s.pledge("A", "data", "We will ask leavers why.", today-1)
 	s.pledge("B", "", "We will meet every flight.", today).OwnerLeft = true
-	s.pledge("B", "", "We will write a guide.", today).State = marketplace.PledgeDone
+	s.pledge("B", "", "We will write a guide.", today).State = core.PledgeDone
 	r := s.paper(t, 3)
 	expect.Equal(t, rowsOf(r, "Key figures"), []string{
 		"[Guests who stayed (to the nearest 5) 40 0 Up 40]", "[Nights that guests stayed 400 0 Up 400]", "[Total rent, whoever pays it £4,000 £0 Up £4,000]",
@@ -104,7 +106,7 @@ func TestGoodFiguresAskForNoDecision(t *testing.T) {
 	var s source
 	s.add(20, "A", 1, 10, met)
 	s.leavers("A", 2026, 10, 10)
-	s.answer("A", "data", marketplace.RatingGreen)
+	s.answer("A", "data", core.RatingGreen)
 	r := s.paper(t, 3)
 	expect.Len(t, sectionOf(r, "Next steps").Paragraphs, 0)
 	expect.Contains(t, opening(r), "found no risks")
@@ -151,18 +153,18 @@ func TestGapsAreNamedOnceInsteadOfFillingTables(t *testing.T) {
 	for _, org := range []string{"A", "B", "C"} {
 		s.add(10, org, 1, 10, met)
 	}
-	for kind, orgs := range map[marketplace.OfferKind]string{marketplace.OfferBuddy: "AB", marketplace.OfferMentor: "B"} {
+	for kind, orgs := range map[core.OfferKind]string{core.OfferBuddy: "AB", core.OfferMentor: "B"} {
 		for _, org := range orgs {
-			facts := marketplace.OfferFacts{Org: string(org), Kind: kind, Capacity: 2}
-			s.offers = append(s.offers, marketplace.OfferRow{Facts: facts, State: marketplace.OfferOpen})
+			facts := core.OfferFacts{Org: string(org), Kind: kind, Capacity: 2}
+			s.offers = append(s.offers, volunteers.OfferRow{Facts: facts, State: core.OfferOpen})
 		}
 	}
-	s.answer("A", "data", marketplace.RatingGreen)
+	s.answer("A", "data", core.RatingGreen)
 	s.leavers("A", 2026, 10, 10)
 	r := s.paper(t, 3)
 	expect.Equal(t, rowsOf(r, offersHeading), []string{"[Buddy 2 places 2 places]"})
 	expect.Equal(t, sectionOf(r, offersHeading).Paragraphs[1:], []string{
-		"Only B offers this help: " + marketplace.OfferMentor.Label() + " (2 places).", "No offers at the moment from: C.",
+		"Only B offers this help: " + core.OfferMentor.Label() + " (2 places).", "No offers at the moment from: C.",
 	})
 	expect.Contains(t, fmt.Sprint(sectionOf(r, "Five questions").Paragraphs), "No answers yet from: B, C.")
 	var text strings.Builder
@@ -184,7 +186,7 @@ func TestTheBusiestFrontPageIsStillOnePage(t *testing.T) {
 		s.add(10, org, 1, 10, missed)
 		s.leavers(org, 2026, 20, 10)
 		for _, it := range Lists[0].Items {
-			s.answer(org, it.Key, marketplace.RatingRed)
+			s.answer(org, it.Key, core.RatingRed)
 		}
 		s.pledge(org, "", "We will"+strings.Repeat(" welcome many more", 21), today-1).OwnerLeft = true
 	}
@@ -210,8 +212,8 @@ func TestAPaperCoversOnlyMonthsThatHaveEnded(t *testing.T) {
 		{Months: 37}: "1 to 36 months", {Months: -1}: "1 to 36 months", {Before: today + 17}: "months that have ended",
 	} {
 		_, err := p.BoardPaper(t.Context(), wanted)
-		expect.Equal(t, marketplace.CodeOf(err), marketplace.Invalid, wanted)
-		expect.Contains(t, marketplace.Sentence(err), want)
+		expect.Equal(t, core.CodeOf(err), core.Invalid, wanted)
+		expect.Contains(t, core.Sentence(err), want)
 	}
 	r, err := p.BoardPaper(t.Context(), PaperPeriod{Months: 1, Before: today + 16})
 	expect.NoError(t, err)
@@ -226,8 +228,8 @@ func TestMissingChecksAndHomesAreRisksUnlessFewPeopleArrived(t *testing.T) {
 		b := paper{cover: &Cover{p: (&source{}).read(t), Orgs: []string{"A"}, arrivals: map[string]int{}, shares: map[orgStep]Share{}}}
 		check, home := missed, missed
 		check.Key, home.Key = "right_to_rent", "next_home"
-		for days := range marketplace.Date(people) {
-			person := support.Of(&marketplace.Journey{StayEnds: today + days, Steps: []marketplace.PlannedStep{check, home}}, today)
+		for days := range core.Date(people) {
+			person := support.Of(&arrivals.Journey{StayEnds: today + days, Steps: []arrivals.PlannedStep{check, home}}, today)
 			person.Org = "A"
 			b.cover.count(&person)
 		}
@@ -257,7 +259,7 @@ func TestASmallSchemeIsToldThatRisksMayBeHidden(t *testing.T) {
 	for people, told := range map[int]bool{7: true, 8: false} {
 		var s source
 		s.add(people, "A", 1, 10, met)
-		s.answer("A", "data", marketplace.RatingRed)
+		s.answer("A", "data", core.RatingRed)
 		expect.Equal(t, strings.Contains(opening(s.paper(t, 3)), "So few people arrived"), told, people)
 	}
 }
@@ -303,8 +305,8 @@ func TestAPaperThatMentionsAnIncidentIsForAPrivateMeeting(t *testing.T) {
 
 func TestThePaperNamesShortHospitalsWithoutCounts(t *testing.T) {
 	short := []shortage.Group{{Hospitals: []string{"Crawley", "Redhill"}, Short: 3}}
-	month := func(days marketplace.Date, groups []shortage.Group) shortage.Month {
-		return shortage.Month{Nights: marketplace.Range{From: today + days}, Groups: groups}
+	month := func(days core.Date, groups []shortage.Group) shortage.Month {
+		return shortage.Month{Nights: core.Range{From: today + days}, Groups: groups}
 	}
 	b := &paper{cover: &Cover{}, outlook: shortage.Outlook{Months: []shortage.Month{month(0, nil), month(30, short), month(60, short)}}}
 	expect.Equal(t, fmt.Sprint(b.shortHospitals()), "[[Crawley and Redhill Feb and Mar]]")

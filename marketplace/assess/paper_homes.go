@@ -6,7 +6,9 @@ import (
 
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/support"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 )
@@ -23,7 +25,7 @@ const phonedLabel = "Guests phoned after arriving"
 func (b *paper) readHomes(ctx context.Context) (err error) {
 	now, previous := &b.periods.now, &b.periods.previous
 	for _, p := range []*period{now, previous} {
-		if p.ledger.Supply, err = b.src.Nights(ctx, marketplace.NightsFilter{From: p.From, To: p.To, By: marketplace.BySupply}); err != nil {
+		if p.ledger.Supply, err = b.src.Nights(ctx, nights.NightsFilter{From: p.From, To: p.To, By: nights.BySupply}); err != nil {
 			return err
 		}
 		p.ledger.Whole.Nights = b.roundNights(p.ledger.Whole.Nights)
@@ -54,8 +56,8 @@ func (b *paper) phoned(in period) report.Cell {
 
 // hosts returns how many staff had a guest in their home.
 func (b *paper) hosts(in period) report.Cell {
-	i := slices.IndexFunc(in.ledger.Supply, func(r marketplace.NightsRow) bool {
-		return r.Supply == marketplace.SupplyHome.String() && r.Nights > 0
+	i := slices.IndexFunc(in.ledger.Supply, func(r nights.NightsRow) bool {
+		return r.Supply == core.SupplyHome.String() && r.Nights > 0
 	})
 	if nights := in.ledger.InStaffHomes(); i < 0 || nights == report.Suppressed() { // hosts are hidden, unknown or zero if their nights are
 		return nights
@@ -66,7 +68,7 @@ func (b *paper) hosts(in period) report.Cell {
 // nightsIn gives a minimum for staff homes instead of a star, if there is one.
 func (p period) nightsIn(supply string) report.Cell {
 	nights := p.ledger.NightsIn(supply)
-	if nights == report.Suppressed() && supply == marketplace.SupplyHome.String() {
+	if nights == report.Suppressed() && supply == core.SupplyHome.String() {
 		return p.ledger.InStaffHomes()
 	}
 	return nights
@@ -86,10 +88,10 @@ func (b *paper) homesSection() report.Section {
 	row := func(label string, cells ...report.Cell) { t.Rows = append(t.Rows, append(textCells(label), cells...)) }
 	now, previous := b.periods.now, b.periods.previous
 	for i, kind := range []Choice{
-		{marketplace.SupplyHome.String(), "Nights in staff homes"},
-		{marketplace.SupplyTrust.String(), "Nights in trust rooms"},
-		{marketplace.SupplyUniversity.String(), "Nights in university rooms"},
-		{marketplace.SupplyNotRecorded, "Nights with no recorded type of room"},
+		{core.SupplyHome.String(), "Nights in staff homes"},
+		{core.SupplyTrust.String(), "Nights in trust rooms"},
+		{core.SupplyUniversity.String(), "Nights in university rooms"},
+		{bookings.SupplyNotRecorded, "Nights with no recorded type of room"},
 	} {
 		nights, before := now.nightsIn(kind.Key), previous.nightsIn(kind.Key)
 		if i == 0 || nights != report.Int(0) || before != report.Int(0) {

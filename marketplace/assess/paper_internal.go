@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 )
@@ -23,8 +23,8 @@ const approvedLabel = "Hosts approved for the whole stay"
 
 // readExactly keeps the months that the ordinary paper chose. Other months would say more about answers and incidents.
 func (b *paper) readExactly(ctx context.Context) (err error) {
-	if !b.me.Roles.Has(marketplace.RoleCoordinator) {
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can create an internal board paper. "+
+	if !b.me.Roles.Has(core.RoleCoordinator) {
+		return core.Errorf(core.NotAllowed, "Only a coordinator can create an internal board paper. "+
 			"Ask a coordinator, or create the ordinary paper.")
 	}
 	exact := *b.Progress

@@ -8,11 +8,14 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var anInternalYear = assess.PaperPeriod{Months: 12, Internal: true}
@@ -24,7 +27,7 @@ func TestAnInternalPaperTellsACarelessSchemeFromACarefulOne(t *testing.T) {
 		s.Do(s.lead, safety.Approve{People: s.hosts[:cared], Checks: safety.UsualPolicy().Host})
 		s.moveIn(s.bookings)
 		for _, guest := range s.guests[:cared] {
-			s.Do(s.lead, m.TickStep{Arrival: guest, Step: "checkin_1", State: m.StepDone})
+			s.Do(s.lead, arrivals.TickStep{Arrival: guest, Step: "checkin_1", State: core.StepDone})
 		}
 		s.wait(70)
 		s.Do(s.coordinator, safety.StopPlacements{Subject: s.hosts[0]})
@@ -57,9 +60,9 @@ func TestChecksAndCallsThatCameLateDoNotReadAsCareful(t *testing.T) {
 	s.wait(1)
 	approve(1)
 	s.wait(7)
-	s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: m.StepDone})
+	s.Do(s.lead, arrivals.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: core.StepDone})
 	s.wait(1)
-	s.Do(s.lead, m.TickStep{Arrival: s.guests[1], Step: "checkin_1", State: m.StepDone})
+	s.Do(s.lead, arrivals.TickStep{Arrival: s.guests[1], Step: "checkin_1", State: core.StepDone})
 	s.wait(18)
 	approve(2)
 	s.wait(45)
@@ -76,7 +79,7 @@ func TestAHostWhoseApprovalLapsedForSomeNightsIsARisk(t *testing.T) {
 	s := newScheme(t, 1)
 	approve := safety.Approve{People: s.hosts, Checks: safety.UsualPolicy().Host}
 	expiring := approve
-	expiring.On = m.DateOf(s.Now.AddDate(-2, 0, 10))
+	expiring.On = core.DateOf(s.Now.AddDate(-2, 0, 10))
 	s.Do(s.lead, expiring)
 	s.moveIn(s.bookings)
 	s.wait(15)
@@ -90,7 +93,7 @@ func TestOnlyACoordinatorCreatesAnInternalPaper(t *testing.T) {
 	p, err := assess.Read(t.Context(), s.lead, s.Now)
 	expect.NoError(t, err)
 	_, err = p.BoardPaper(t.Context(), anInternalYear)
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }
 
 func TestAnInternalPaperLeavesTheNextOneOrdinary(t *testing.T) {
@@ -126,20 +129,20 @@ func papers(t *testing.T, p *assess.Progress, period assess.PaperPeriod) string 
 }
 
 // randomScheme is the same for the same seed. It also returns the people who could be stopped.
-func randomScheme(t *testing.T, seed uint64) (s *scheme, stoppable []m.ID) {
+func randomScheme(t *testing.T, seed uint64) (s *scheme, stoppable []core.ID) {
 	random := rand.New(rand.NewPCG(seed, 0))
 	s = newScheme(t, 2+random.IntN(9))
 	stoppable = append(stoppable, s.hosts...)
 	often := func() bool { return random.IntN(4) > 0 }
-	var arrived []m.ID
+	var arrived []core.ID
 	for i, guest := range s.guests {
 		if often() {
 			s.Do(s.lead, safety.Approve{People: s.hosts[i : i+1], Checks: safety.UsualPolicy().Host})
 		}
 		if often() {
-			buddy := m.PersonOf(s.Do(s.coordinator, m.InvitePerson{Name: fmt.Sprintf("%cvy Kind", 'A'+i), Org: org, Roles: m.RoleVolunteer}).Refs[0])
-			offer := s.Do(s.lead, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: buddy, Capacity: 1}}).Began[0]
-			s.Do(s.lead, m.AnswerPairing{Pairing: s.Do(s.lead, m.AskVolunteer{Offer: offer, Arrival: guest}).Began[0], Accept: true})
+			buddy := core.PersonOf(s.Do(s.coordinator, members.InvitePerson{Name: fmt.Sprintf("%cvy Kind", 'A'+i), Org: org, Roles: core.RoleVolunteer}).Refs[0])
+			offer := s.Do(s.lead, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Volunteer: buddy, Capacity: 1}}).Began[0]
+			s.Do(s.lead, volunteers.AnswerPairing{Pairing: s.Do(s.lead, volunteers.AskVolunteer{Offer: offer, Arrival: guest}).Began[0], Accept: true})
 			stoppable = append(stoppable, buddy)
 		}
 		if often() {
@@ -148,9 +151,9 @@ func randomScheme(t *testing.T, seed uint64) (s *scheme, stoppable []m.ID) {
 	}
 	s.moveIn(arrived)
 	for _, guest := range s.guests {
-		for _, step := range []string{"checkin_1", "welcome_call", m.StepPack, "induction"} {
+		for _, step := range []string{"checkin_1", "welcome_call", core.StepPack, "induction"} {
 			if often() {
-				s.Do(s.lead, m.TickStep{Arrival: guest, Step: step, State: m.StepDone})
+				s.Do(s.lead, arrivals.TickStep{Arrival: guest, Step: step, State: core.StepDone})
 			}
 		}
 	}
@@ -165,10 +168,10 @@ func TestAnInternalPaperSaysNoMoreAboutAnswersIncidentsOrStops(t *testing.T) {
 			for variant := range uint64(3) {
 				s, stoppable := randomScheme(t, seed)
 				random := rand.New(rand.NewPCG(seed, 1+variant))
-				booking := func() m.ID { return s.bookings[random.IntN(len(s.bookings))] }
+				booking := func() core.ID { return s.bookings[random.IntN(len(s.bookings))] }
 				for range 1 + random.IntN(len(s.bookings)) {
-					safe := []m.Wish{m.WishYes, m.WishYes, m.WishNo}[random.IntN(3)]
-					s.Do(s.lead, safety.Answers{Booking: booking(), From: m.SideGuest, Safe: safe, Going: safety.GoingOK, Again: safe})
+					safe := []core.Wish{core.WishYes, core.WishYes, core.WishNo}[random.IntN(3)]
+					s.Do(s.lead, safety.Answers{Booking: booking(), From: core.SideGuest, Safe: safe, Going: safety.GoingOK, Again: safe})
 				}
 				for range 1 + random.IntN(3) {
 					s.Do(s.lead, safety.Report{Booking: booking(), Kind: safety.KindHome, Text: "No lock."})

@@ -10,14 +10,15 @@ import (
 
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
 // period is the nights and help of some months, as they may be published.
 type period struct {
-	marketplace.Range
+	core.Range
 	byOrg   map[string]report.Published // of the guest
 	none    report.Published            // of an organisation without guests
 	total   report.Published
@@ -40,8 +41,8 @@ type periods struct {
 	sinceStart    bool
 	now, previous period
 
-	blockEnds    []marketplace.Date // if the periods are blocks
-	hidesAnswers bool               // because next month's paper could differ by one guest's
+	blockEnds    []core.Date // if the periods are blocks
+	hidesAnswers bool        // because next month's paper could differ by one guest's
 }
 
 // choosePeriods returns the shortest periods without stars or, failing that, those that show the most figures. If
@@ -62,7 +63,7 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 		return best, err
 	}
 	year, month, _ := cmp.Or(wanted.Before, p.Today).Time().Date()
-	end, mostShown := marketplace.NewDate(year, month, 1), -1
+	end, mostShown := core.NewDate(year, month, 1), -1
 	if end > p.Today {
 		return best, invalid("to", "A board paper can only cover months that have ended. Choose an earlier date.")
 	}
@@ -112,14 +113,14 @@ func (p period) months() int { return monthsBetween(p.From, p.To) }
 // areEquallyLong reports whether a change between the periods means anything.
 func (c periods) areEquallyLong() bool { return c.now.months() == c.previous.months() }
 
-func monthsBetween(first, last marketplace.Date) int {
+func monthsBetween(first, last core.Date) int {
 	from, to := first.Time(), last.Time()
 	return 12*(to.Year()-from.Year()) + int(to.Month()-from.Month())
 }
 
 // monthsSinceStart returns how many months before end it takes to cover every night, and at least 1.
-func (p *Progress) monthsSinceStart(ctx context.Context, end marketplace.Date) (int, error) {
-	rows, err := p.src.Nights(ctx, marketplace.NightsFilter{To: end, By: marketplace.ByMonth})
+func (p *Progress) monthsSinceStart(ctx context.Context, end core.Date) (int, error) {
+	rows, err := p.src.Nights(ctx, nights.NightsFilter{To: end, By: nights.ByMonth})
 	months := 1
 	for _, row := range rows {
 		months = max(months, monthsBetween(row.Month, end))
@@ -128,32 +129,32 @@ func (p *Progress) monthsSinceStart(ctx context.Context, end marketplace.Date) (
 }
 
 // monthsSinceFirstLanding returns how many months before end it takes to cover everyone who came.
-func (p *Progress) monthsSinceFirstLanding(ctx context.Context, end marketplace.Date) (months int, _ error) {
-	people, err := p.src.Arrived(ctx, support.Filter{Landed: marketplace.Range{From: marketplace.MinDate, To: end}})
+func (p *Progress) monthsSinceFirstLanding(ctx context.Context, end core.Date) (months int, _ error) {
+	people, err := p.src.Arrived(ctx, support.Filter{Landed: core.Range{From: core.MinDate, To: end}})
 	if err != nil {
 		return 0, err
 	}
 	for _, person := range people {
-		if person.Landed > marketplace.MinDate { // otherwise it is not known
+		if person.Landed > core.MinDate { // otherwise it is not known
 			months = max(months, monthsBetween(person.Landed, end))
 		}
 	}
 	return months, nil
 }
 
-func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, sinceStart bool) (period, error) {
+func (p *Progress) readPeriod(ctx context.Context, days core.Range, sinceStart bool) (period, error) {
 	out, err := p.readNights(ctx, days, sinceStart)
 	if err != nil {
 		return out, err
 	}
-	help, err := helpcount.Read(ctx, p.src, marketplace.NightsFilter{From: days.From, To: days.To, Follow: true})
+	help, err := helpcount.Read(ctx, p.src, nights.NightsFilter{From: days.From, To: days.To, Follow: true})
 	_, out.help, _ = report.Help{Scope: out.ledger, Counts: help}.Published()
 	return out, err
 }
 
-func (p *Progress) readNights(ctx context.Context, days marketplace.Range, sinceStart bool) (out period, err error) {
-	filter := marketplace.NightsFilter{From: days.From, To: days.To, Follow: true}
-	ledger := report.Ledger{By: marketplace.ByGuestOrg, From: days.From, To: days.To, Made: p.Today.Time(), Internal: p.exact}
+func (p *Progress) readNights(ctx context.Context, days core.Range, sinceStart bool) (out period, err error) {
+	filter := nights.NightsFilter{From: days.From, To: days.To, Follow: true}
+	ledger := report.Ledger{By: nights.ByGuestOrg, From: days.From, To: days.To, Made: p.Today.Time(), Internal: p.exact}
 	if sinceStart {
 		ledger.From = 0
 	}
@@ -164,7 +165,7 @@ func (p *Progress) readNights(ctx context.Context, days marketplace.Range, since
 	if len(whole) > 0 {
 		ledger.Whole = whole[0]
 	}
-	filter.By = marketplace.ByGuestOrg
+	filter.By = nights.ByGuestOrg
 	if ledger.Rows, err = p.src.Nights(ctx, filter); err != nil {
 		return out, err
 	}

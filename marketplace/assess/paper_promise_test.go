@@ -11,10 +11,15 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/pdftest"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -23,33 +28,33 @@ import (
 type scheme struct {
 	*storetest.World
 	coordinator, lead       *storetest.Computer
-	hosts, guests, bookings []m.ID
+	hosts, guests, bookings []core.ID
 }
 
 // newScheme confirms 4 weeks from tomorrow for some guests, each with a different host.
 func newScheme(t *testing.T, guests int) *scheme {
 	s := &scheme{World: &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}}
-	today := m.DateOf(s.Now)
+	today := core.DateOf(s.Now)
 	founding := markettest.Founding(today)
 	s.coordinator = s.Add(sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
-		System: "Trial", Person: "Ada Price", Org: "RXX", Orgs: founding.Orgs, Cap: founding.Cap, Roles: m.RoleCoordinator | m.RoleRegistrar,
+		System: "Trial", Person: "Ada Price", Org: "RXX", Orgs: founding.Orgs, Cap: founding.Cap, Roles: core.RoleCoordinator | core.RoleRegistrar,
 	}, s.Options()))
-	s.lead = s.Invite(s.coordinator, m.InvitePerson{Name: "Lena Ward", Org: org, Roles: m.RoleLead})
+	s.lead = s.Invite(s.coordinator, members.InvitePerson{Name: "Lena Ward", Org: org, Roles: core.RoleLead})
 	for i := range guests {
 		name := fmt.Sprintf("%cna", 'A'+i)
-		host := m.PersonOf(s.Do(s.coordinator, m.InvitePerson{Name: name + " Holt", Org: org, Roles: m.RoleHost}).Refs[0])
-		home := s.Do(s.lead, m.AddHome{For: host, LodgerLimit: 1, Address: fmt.Sprint(i+1, " Elm Road")}).Began[0]
-		room := s.Do(s.lead, m.ListRoom{
-			For: host, Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Declared: m.Declaration{Premises: m.MainHome, Consents: true},
-			Facts:  m.RoomFacts{Home: home, HostOrg: org, Outcode: "GU1", Area: "Guildford", Guests: 1, Shared: m.SharedYes, Guards: m.Furnished},
-			Safety: m.RoomSafety{VouchedBy: "HR", Gas: today, SmokeAlarm: today, COAlarm: today},
+		host := core.PersonOf(s.Do(s.coordinator, members.InvitePerson{Name: name + " Holt", Org: org, Roles: core.RoleHost}).Refs[0])
+		home := s.Do(s.lead, rooms.AddHome{For: host, LodgerLimit: 1, Address: fmt.Sprint(i+1, " Elm Road")}).Began[0]
+		room := s.Do(s.lead, rooms.ListRoom{
+			For: host, Words: rooms.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Declared: core.Declaration{Premises: core.MainHome, Consents: true},
+			Facts:  core.RoomFacts{Home: home, HostOrg: org, Outcode: "GU1", Area: "Guildford", Guests: 1, Shared: core.SharedYes, Guards: core.Furnished},
+			Safety: rooms.RoomSafety{VouchedBy: "HR", Gas: today, SmokeAlarm: today, COAlarm: today},
 		}).Began[0]
-		guest := s.Do(s.lead, m.RecordArrival{
-			Facts:    m.ArrivalFacts{Org: org, Group: "nurse", At: m.InstantOf(s.Now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
-			Personal: m.Personal{Given: name, Family: "Kurian"},
+		guest := s.Do(s.lead, arrivals.RecordArrival{
+			Facts:    core.ArrivalFacts{Org: org, Group: "nurse", At: core.InstantOf(s.Now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
+			Personal: core.Personal{Given: name, Family: "Kurian"},
 		}).Began[0]
-		request := m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: today + 1, To: today + 29}}
-		s.bookings = append(s.bookings, s.Do(s.lead, m.BookByPhone{Request: &request, Answer: m.PhoneBook}).Began[0])
+		request := bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: core.Range{From: today + 1, To: today + 29}}
+		s.bookings = append(s.bookings, s.Do(s.lead, bookings.BookByPhone{Request: &request, Answer: bookings.PhoneBook}).Began[0])
 		s.hosts, s.guests = append(s.hosts, host), append(s.guests, guest)
 	}
 	return s
@@ -57,10 +62,10 @@ func newScheme(t *testing.T, guests int) *scheme {
 
 func (s *scheme) wait(days int) { s.Now = s.Now.AddDate(0, 0, days) }
 
-func (s *scheme) moveIn(bookings []m.ID) {
+func (s *scheme) moveIn(theBookings []core.ID) {
 	s.wait(1)
-	for _, b := range bookings {
-		s.Do(s.lead, m.MarkArrived{Booking: b})
+	for _, b := range theBookings {
+		s.Do(s.lead, bookings.MarkArrived{Booking: b})
 	}
 }
 
@@ -90,8 +95,8 @@ func TestAnOpenIncidentOnHomeIsOnThePapersFirstPage(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			s := newScheme(t, 1+random.IntN(10))
 			s.moveIn(s.bookings)
-			var incidents []m.ID
-			open := map[m.ID]bool{}
+			var incidents []core.ID
+			open := map[core.ID]bool{}
 			for range 10 {
 				by := []*storetest.Computer{s.lead, s.coordinator}[random.IntN(2)]
 				switch i := random.IntN(len(incidents) + 1); {
@@ -107,11 +112,11 @@ func TestAnOpenIncidentOnHomeIsOnThePapersFirstPage(t *testing.T) {
 					open[incidents[i]] = true
 				}
 				s.wait(random.IntN(30))
-				page := s.firstPage(assess.PaperPeriod{Months: random.IntN(7), Before: m.DateOf(s.Now) - m.Date(random.IntN(90))})
+				page := s.firstPage(assess.PaperPeriod{Months: random.IntN(7), Before: core.DateOf(s.Now) - core.Date(random.IntN(90))})
 				says := strings.Contains(page, "incident is still open")
 				home, err := s.coordinator.Today(t.Context())
 				expect.NoError(t, err)
-				if slices.ContainsFunc(home.Tasks, func(task m.Task) bool { return task.Kind == "see_incident" }) {
+				if slices.ContainsFunc(home.Tasks, func(task command.Task) bool { return task.Kind == "see_incident" }) {
 					onHome++
 					expect.Equal(t, says, true, page)
 				}
@@ -124,36 +129,36 @@ func TestAnOpenIncidentOnHomeIsOnThePapersFirstPage(t *testing.T) {
 
 func TestWhichHostsAreARisk(t *testing.T) {
 	checks := safety.UsualPolicy().Host
-	lastNight := m.DateOf(markettest.Start) + 28
+	lastNight := core.DateOf(markettest.Start) + 28
 	for name, c := range map[string]struct {
-		until m.Date // the first host's approval
-		later func(host m.ID) m.Command
+		until core.Date // the first host's approval
+		later func(host core.ID) command.Command
 		risk  bool
 	}{
 		"never approved":          {risk: true},
 		"expired during the stay": {until: lastNight - 1, risk: true},
 		"approved until the end":  {until: lastNight},
-		"stopped later":           {until: lastNight, later: func(host m.ID) m.Command { return safety.StopPlacements{Subject: host} }},
-		"left later":              {until: lastNight, later: func(host m.ID) m.Command { return m.ChangeRoles{Person: host, Org: org} }},
-		"approved too late":       {risk: true, later: func(host m.ID) m.Command { return safety.Approve{People: []m.ID{host}, Checks: checks} }},
-		"recorded late": {later: func(host m.ID) m.Command {
-			return safety.Approve{People: []m.ID{host}, Checks: checks, On: lastNight - 40}
+		"stopped later":           {until: lastNight, later: func(host core.ID) command.Command { return safety.StopPlacements{Subject: host} }},
+		"left later":              {until: lastNight, later: func(host core.ID) command.Command { return members.ChangeRoles{Person: host, Org: org} }},
+		"approved too late":       {risk: true, later: func(host core.ID) command.Command { return safety.Approve{People: []core.ID{host}, Checks: checks} }},
+		"recorded late": {later: func(host core.ID) command.Command {
+			return safety.Approve{People: []core.ID{host}, Checks: checks, On: lastNight - 40}
 		}},
-		"renewed later": {until: lastNight, later: func(host m.ID) m.Command { return safety.Approve{People: []m.ID{host}, Checks: checks} }},
-		"a stricter policy later": {until: lastNight, later: func(m.ID) m.Command {
+		"renewed later": {until: lastNight, later: func(host core.ID) command.Command { return safety.Approve{People: []core.ID{host}, Checks: checks} }},
+		"a stricter policy later": {until: lastNight, later: func(core.ID) command.Command {
 			policy := safety.UsualPolicy()
 			policy.Host |= policy.Driver
 			return policy
 		}},
-		"approved by mistake": {until: lastNight, risk: true, later: func(host m.ID) m.Command {
-			return safety.Approve{People: []m.ID{host}, Checks: checks, Withdraw: true}
+		"approved by mistake": {until: lastNight, risk: true, later: func(host core.ID) command.Command {
+			return safety.Approve{People: []core.ID{host}, Checks: checks, Withdraw: true}
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScheme(t, 8)
 			s.Do(s.lead, safety.Approve{People: s.hosts[1:], Checks: checks})
 			if !c.until.IsZero() {
-				s.Do(s.lead, safety.Approve{People: s.hosts[:1], Checks: checks, On: m.DateOf(c.until.Time().AddDate(-2, 0, 0))})
+				s.Do(s.lead, safety.Approve{People: s.hosts[:1], Checks: checks, On: core.DateOf(c.until.Time().AddDate(-2, 0, 0))})
 			}
 			s.moveIn(s.bookings)
 			s.wait(70)
@@ -172,22 +177,22 @@ func TestAFewGuestsApprovalsAndCallsDoNotChangeTheFirstPage(t *testing.T) {
 	s.moveIn(s.bookings)
 	s.Do(s.lead, safety.Approve{People: s.hosts[:1], Checks: safety.UsualPolicy().Host})
 	s.wait(70)
-	s.Do(s.lead, m.TickStep{Arrival: s.guests[1], Step: "checkin_1", State: m.StepDone})
+	s.Do(s.lead, arrivals.TickStep{Arrival: s.guests[1], Step: "checkin_1", State: core.StepDone})
 	s.Tick = 0
 	before := s.firstPage(aYear)
 	expect.Contains(t, before, "too few guests to say whether every host was approved")
 	s.Do(s.lead, safety.Approve{People: s.hosts, Checks: safety.UsualPolicy().Host})
-	s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: m.StepDone})
+	s.Do(s.lead, arrivals.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: core.StepDone})
 	expect.Equal(t, s.firstPage(aYear), before)
 }
 
 func TestEverySmallNumberOfCallsGivesTheSameShare(t *testing.T) {
 	s := newScheme(t, 10)
 	s.moveIn(s.bookings)
-	calledOn := m.DateOf(s.Now) + 1
+	calledOn := core.DateOf(s.Now) + 1
 	s.wait(70)
 	for i, want := range append(slices.Repeat([]string{"Fewer than 8 of about 10"}, 7), "80%", "85% or more", "85% or more") {
-		s.Do(s.lead, m.TickStep{Arrival: s.guests[i], Step: "checkin_1", State: m.StepDone, On: calledOn})
+		s.Do(s.lead, arrivals.TickStep{Arrival: s.guests[i], Step: "checkin_1", State: core.StepDone, On: calledOn})
 		expect.Contains(t, s.firstPage(aYear), "phoned after arriving "+want)
 	}
 }
@@ -196,36 +201,36 @@ func TestANoShowOnlyCountsOnceSheIsKnownToBeHere(t *testing.T) {
 	s := newScheme(t, 8)
 	s.moveIn(s.bookings[1:])
 	s.wait(1)
-	s.Do(s.lead, m.MarkNoShow{Booking: s.bookings[0]})
+	s.Do(s.lead, bookings.MarkNoShow{Booking: s.bookings[0]})
 	s.wait(70)
 	expect.Lacks(t, s.firstPage(aYear), "arrived with no bed")
 	expect.Contains(t, s.firstPage(aYear), "Too few people arrived in the last 24 months")
-	s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "induction", State: m.StepDone})
+	s.Do(s.lead, arrivals.TickStep{Arrival: s.guests[0], Step: "induction", State: core.StepDone})
 	expect.Contains(t, s.firstPage(aYear), "arrived with no bed")
 }
 
 func TestAllPhonedMeansEveryGuest(t *testing.T) {
 	s := newScheme(t, 20)
 	s.moveIn(s.bookings)
-	calledOn := m.DateOf(s.Now) + 1
+	calledOn := core.DateOf(s.Now) + 1
 	s.wait(70)
 	for _, guest := range s.guests[1:] {
-		s.Do(s.lead, m.TickStep{Arrival: guest, Step: "checkin_1", State: m.StepDone, On: calledOn})
+		s.Do(s.lead, arrivals.TickStep{Arrival: guest, Step: "checkin_1", State: core.StepDone, On: calledOn})
 	}
 	for _, c := range []struct {
-		state m.StepState
+		state core.StepState
 		want  string
-	}{{m.StepNotNeeded, "95% or more"}, {m.StepOpen, "95% or more"}, {m.StepDone, "100%"}} {
-		s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: c.state, On: calledOn})
+	}{{core.StepNotNeeded, "95% or more"}, {core.StepOpen, "95% or more"}, {core.StepDone, "100%"}} {
+		s.Do(s.lead, arrivals.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: c.state, On: calledOn})
 		expect.Contains(t, s.firstPage(aYear), "phoned after arriving "+c.want)
 	}
 }
 
 func TestAPaperNeverSaysThatThereAreEnoughBeds(t *testing.T) {
 	s := newScheme(t, 2)
-	s.Do(s.lead, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: org, Group: "nurse", At: m.InstantOf(s.Now.AddDate(0, 0, 40)), Airport: "LHR", Nights: 28, Budget: 50_00},
-		Personal: m.Personal{Given: "Ada", Family: "Obi"},
+	s.Do(s.lead, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: org, Group: "nurse", At: core.InstantOf(s.Now.AddDate(0, 0, 40)), Airport: "LHR", Nights: 28, Budget: 50_00},
+		Personal: core.Personal{Given: "Ada", Family: "Obi"},
 	})
 	expect.Lacks(t, strings.Join(s.pages(aYear), " "), "No shortage")
 }

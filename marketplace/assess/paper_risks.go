@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 )
@@ -81,7 +81,7 @@ func (b *paper) safetyRisk() risk {
 const hostsChecked = "hosts are checked before guests stay"
 
 func hidesUnsafe(f safety.Figures) bool {
-	return feltSafe(f) == report.Suppressed() && f.Guests-f.FeltSafe <= spanOf(marketplace.FigureWithheld).high
+	return feltSafe(f) == report.Suppressed() && f.Guests-f.FeltSafe <= spanOf(core.FigureWithheld).high
 }
 
 // answersRisk stops silence being read as everyone feeling safe.
@@ -172,7 +172,7 @@ func (b *paper) assessmentRisk() risk {
 	for _, org := range b.currentOrgs(func(string) bool { return true }) {
 		var red []string
 		for _, s := range b.Assessment(org, Lists[0]) {
-			if s.Now.Rating == marketplace.RatingRed {
+			if s.Now.Rating == core.RatingRed {
 				red = append(red, questionTopics[s.Key])
 			}
 		}
@@ -192,7 +192,7 @@ func (b *paper) planRisk() risk {
 		if x.Overdue(b.Today) {
 			overdue++
 		}
-		if x.State == marketplace.PledgeOpen && x.OwnerLeft {
+		if x.State == core.PledgeOpen && x.OwnerLeft {
 			ownerless++
 		}
 	}

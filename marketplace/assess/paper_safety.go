@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 )
@@ -28,8 +28,8 @@ type guestSafety struct {
 func (p *Progress) readSafety(ctx context.Context, c periods) (s guestSafety, err error) {
 	s = guestSafety{allowed: true}
 	switch {
-	case p.me.Roles.Has(marketplace.RoleCoordinator):
-	case p.me.Roles.Has(marketplace.RoleLead):
+	case p.me.Roles.Has(core.RoleCoordinator):
+	case p.me.Roles.Has(core.RoleLead):
 		s.org = p.System.OrgOn(p.me.Org, p.Today)
 	default:
 		return guestSafety{}, nil
@@ -136,7 +136,7 @@ func feltSafe(f safety.Figures) report.Cell {
 		return Share{due: f.Guests, received: f.FeltSafe}.strictCell()
 	}
 	fewest := spanOf(publishCount(f.Guests)).low
-	safe := fewest - spanOf(marketplace.FigureWithheld).high
+	safe := fewest - spanOf(core.FigureWithheld).high
 	if isSmall(safe) {
 		return report.Suppressed()
 	}

@@ -8,7 +8,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -145,7 +146,7 @@ func TestTotalsOfPeopleAreOnlyHiddenIfTheyWouldRevealAStar(t *testing.T) {
 func TestANewerSurveyDoesNotHideTurnover(t *testing.T) {
 	var s source
 	s.leavers("A", 2026, 30, 10)
-	survey := marketplace.FiguresGiven{Org: "A", Year: 2027, Survey: map[string]int{"speak_up": 615}}
+	survey := core.FiguresGiven{Org: "A", Year: 2027, Survey: map[string]int{"speak_up": 615}}
 	s.facts.Figures = append(s.facts.Figures, statementOf(&survey))
 	r := s.paper(t, 3)
 	expect.Contains(t, opening(r), "at A was 30% in the year ending in 2026")
@@ -168,7 +169,7 @@ func TestTheUsualPaperComparesTheLatestBlockWithTheOneBefore(t *testing.T) {
 
 func TestTheAverageRentIsExplainedOnce(t *testing.T) {
 	basedOn := func(source string) period {
-		whole := marketplace.NightsRow{Nights: 7, Average: 10000, AveragesFrom: source}
+		whole := nights.NightsRow{Nights: 7, Average: 10000, AveragesFrom: source}
 		return period{ledger: report.Ledger{Whole: whole}, savingNotes: report.SavingNotes(whole, false)}
 	}
 	expect.Len(t, periods{now: basedOn("2026"), previous: basedOn("2026")}.earlierSavingNotes(), 0)

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -16,7 +16,7 @@ type partlyRecorded struct {
 	others source
 }
 
-func (s *partlyRecorded) Caveats(ctx context.Context, f marketplace.NightsFilter) (report.Caveats, error) {
+func (s *partlyRecorded) Caveats(ctx context.Context, f nights.NightsFilter) (report.Caveats, error) {
 	f.By = 0
 	rows, err := s.others.Nights(ctx, f)
 	if len(rows) == 0 {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"math"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -57,9 +57,9 @@ func (p *Progress) usualPeriods(ctx context.Context) (c periods, err error) {
 }
 
 // readBlock starts the first block with the quarter of the first landing or night.
-func (p *Progress) readBlock(ctx context.Context, ends []marketplace.Date, i int) (period, error) {
+func (p *Progress) readBlock(ctx context.Context, ends []core.Date, i int) (period, error) {
 	if i > 0 {
-		return p.readPeriod(ctx, marketplace.Range{From: ends[i-1], To: ends[i]}, false)
+		return p.readPeriod(ctx, core.Range{From: ends[i-1], To: ends[i]}, false)
 	}
 	stayed, err := p.monthsSinceStart(ctx, ends[0])
 	if err != nil {

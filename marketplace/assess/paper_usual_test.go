@@ -11,15 +11,19 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
 // usualPaper is what a reader can take from a paper whose period nobody chose.
 type usualPaper struct {
-	period m.Range
+	period core.Range
 	safe   string // the share who felt safe; empty if the paper gives none
 	words  string
 }
@@ -31,7 +35,7 @@ func (s *scheme) usualPaper() (p usualPaper) {
 	from, _ := time.Parse("2 January 2006", first)
 	to, err := time.Parse("2 January 2006", last)
 	expect.NoError(s.T, err)
-	p.period = m.Range{From: m.DateOf(from), To: m.DateOf(to) + 1}
+	p.period = core.Range{From: core.DateOf(from), To: core.DateOf(to) + 1}
 	for _, section := range r.Sections {
 		p.words += strings.Join(section.Paragraphs, "\n") + "\n"
 		if section.Table == nil {
@@ -61,18 +65,18 @@ func (p usualPaper) figures(given *regexp.Regexp) (all []int) {
 }
 
 // stay books the guest's own room from today, and returns the commands that record the stay.
-func (s *scheme) stay(guest, nights int, safe m.Wish) (arrive, leave, answer m.Command) {
-	today := m.DateOf(s.Now)
+func (s *scheme) stay(guest, nights int, safe core.Wish) (arrive, leave, answer command.Command) {
+	today := core.DateOf(s.Now)
 	first, err := s.lead.BookingDetail(s.T.Context(), s.bookings[guest])
 	expect.NoError(s.T, err)
 	room, err := s.lead.RoomDetail(s.T.Context(), first.Room)
 	expect.NoError(s.T, err)
-	checks := m.RoomSafety{VouchedBy: "HR", Gas: today, SmokeAlarm: today, COAlarm: today}
-	s.Do(s.lead, m.ChangeRoom{Room: first.Room, Facts: room.Facts, Safety: &checks})
-	s.Do(s.lead, m.ReconfirmRoom{Room: first.Room})
-	request := m.RequestBooking{Room: first.Room, Arrivals: s.guests[guest : guest+1], Dates: m.Range{From: today, To: today + 28}}
-	id := s.Do(s.lead, m.BookByPhone{Request: &request, Answer: m.PhoneBook}).Began[0]
-	return m.MarkArrived{Booking: id, On: today}, m.MarkLeft{Booking: id, On: today + m.Date(nights)}, safety.Answers{Booking: id, From: m.SideGuest, Safe: safe}
+	checks := rooms.RoomSafety{VouchedBy: "HR", Gas: today, SmokeAlarm: today, COAlarm: today}
+	s.Do(s.lead, rooms.ChangeRoom{Room: first.Room, Facts: room.Facts, Safety: &checks})
+	s.Do(s.lead, rooms.ReconfirmRoom{Room: first.Room})
+	request := bookings.RequestBooking{Room: first.Room, Arrivals: s.guests[guest : guest+1], Dates: core.Range{From: today, To: today + 28}}
+	id := s.Do(s.lead, bookings.BookByPhone{Request: &request, Answer: bookings.PhoneBook}).Began[0]
+	return bookings.MarkArrived{Booking: id, On: today}, bookings.MarkLeft{Booking: id, On: today + core.Date(nights)}, safety.Answers{Booking: id, From: core.SideGuest, Safe: safe}
 }
 
 func TestNo2UsualPapersSingleOutAGuest(t *testing.T) {
@@ -82,24 +86,24 @@ func TestNo2UsualPapersSingleOutAGuest(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			s, random := newScheme(t, guests), rand.New(rand.NewPCG(seed, 0))
 			for _, id := range s.bookings {
-				s.Do(s.lead, m.CancelBooking{Booking: id, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+				s.Do(s.lead, bookings.CancelBooking{Booking: id, Side: core.SideGuest, Reason: core.ReasonPlansChanged})
 			}
 			var papers []usualPaper
-			var unrecorded [][]m.Command
+			var unrecorded [][]command.Command
 			for next := 0; next < guests || len(unrecorded) > 0; {
 				for range min(guests-next, []int{0, 1, 1, 3, 7}[random.IntN(5)]) {
-					arrive, leave, answer := s.stay(next, 3+random.IntN(17), []m.Wish{m.WishYes, m.WishNo}[random.IntN(12)/11])
+					arrive, leave, answer := s.stay(next, 3+random.IntN(17), []core.Wish{core.WishYes, core.WishNo}[random.IntN(12)/11])
 					if next++; random.IntN(4) == 0 {
-						unrecorded = append(unrecorded, []m.Command{arrive, answer, leave})
+						unrecorded = append(unrecorded, []command.Command{arrive, answer, leave})
 						continue
 					}
 					s.Do(s.lead, arrive)
 					s.Do(s.lead, answer)
-					unrecorded = append(unrecorded, []m.Command{leave})
+					unrecorded = append(unrecorded, []command.Command{leave})
 				}
 				s.wait(20 + random.IntN(40))
 				papers = append(papers, s.usualPaper())
-				unrecorded = slices.DeleteFunc(unrecorded, func(late []m.Command) bool {
+				unrecorded = slices.DeleteFunc(unrecorded, func(late []command.Command) bool {
 					if random.IntN(3) == 0 {
 						return false
 					}
@@ -134,27 +138,27 @@ func TestNo2UsualPapersSingleOutAGuest(t *testing.T) {
 
 func TestABlockThatWasReportedNeverMoves(t *testing.T) {
 	// Each records the eighth arrival of a quarter, and returns what later changes how many the quarter seems to have had.
-	mishaps := map[string]func(s *scheme, eighth m.ID) (later func()){
-		"undone": func(s *scheme, eighth m.ID) func() {
-			s.Do(s.lead, m.MarkArrived{Booking: eighth})
-			return func() { s.Do(s.lead, m.CorrectBooking{Booking: eighth, NotArrived: true}) }
+	mishaps := map[string]func(s *scheme, eighth core.ID) (later func()){
+		"undone": func(s *scheme, eighth core.ID) func() {
+			s.Do(s.lead, bookings.MarkArrived{Booking: eighth})
+			return func() { s.Do(s.lead, bookings.CorrectBooking{Booking: eighth, NotArrived: true}) }
 		},
-		"shared late": func(s *scheme, eighth m.ID) func() {
-			laptop := s.Invite(s.coordinator, m.InvitePerson{Name: "Omar Lane", Org: org, Roles: m.RoleLead})
+		"shared late": func(s *scheme, eighth core.ID) func() {
+			laptop := s.Invite(s.coordinator, members.InvitePerson{Name: "Omar Lane", Org: org, Roles: core.RoleLead})
 			s.Online = s.Online[:len(s.Online)-1]
-			s.Do(laptop, m.MarkArrived{Booking: eighth})
+			s.Do(laptop, bookings.MarkArrived{Booking: eighth})
 			return func() { s.Send(laptop, s.coordinator) }
 		},
 	}
 	for name, mishap := range mishaps {
 		t.Run(name, func(t *testing.T) {
 			s := newScheme(t, 9)
-			s.Do(s.lead, m.CancelBooking{Booking: s.bookings[8], Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+			s.Do(s.lead, bookings.CancelBooking{Booking: s.bookings[8], Side: core.SideGuest, Reason: core.ReasonPlansChanged})
 			s.moveIn(s.bookings[:7])
 			later := mishap(s, s.bookings[7])
 			s.wait(92)
 			s.usualPaper()
-			arrive, _, answer := s.stay(8, 19, m.WishNo) // the only guest of the next quarter
+			arrive, _, answer := s.stay(8, 19, core.WishNo) // the only guest of the next quarter
 			s.Do(s.lead, arrive)
 			s.Do(s.lead, answer)
 			s.wait(92)
@@ -173,9 +177,9 @@ func TestUntilThereIsABlockNoAnswerChangesTheUsualPaper(t *testing.T) {
 		s := newScheme(t, 9)
 		s.wait(70) // so the stays are recorded after their quarter
 		for i, id := range s.bookings {
-			s.Do(s.lead, m.MarkArrived{Booking: id, On: m.DateOf(s.Now) - 69})
+			s.Do(s.lead, bookings.MarkArrived{Booking: id, On: core.DateOf(s.Now) - 69})
 			if i < answers {
-				s.Do(s.lead, safety.Answers{Booking: id, From: m.SideGuest, Safe: m.WishYes})
+				s.Do(s.lead, safety.Answers{Booking: id, From: core.SideGuest, Safe: core.WishYes})
 			}
 		}
 		s.wait(31)

@@ -6,12 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 )
 
 // Plan returns an organisation's pledges, the most pressing first.
-func (p *Progress) Plan(org string) []marketplace.Pledge {
-	return slices.DeleteFunc(slices.Clone(p.Pledges), func(x marketplace.Pledge) bool { return x.Org != org })
+func (p *Progress) Plan(org string) []query.Pledge {
+	return slices.DeleteFunc(slices.Clone(p.Pledges), func(x query.Pledge) bool { return x.Org != org })
 }
 
 // Suggestions returns the red and amber answers that have no open pledge, red first.
@@ -24,20 +26,20 @@ func (p *Progress) Suggestions(org string) (all []Standing) {
 }
 
 // Status returns a pledge's state as people read it.
-func (p *Progress) Status(x marketplace.Pledge) string {
+func (p *Progress) Status(x query.Pledge) string {
 	switch {
 	case x.Overdue(p.Today):
 		return "Overdue"
-	case x.State == marketplace.PledgeDone:
+	case x.State == core.PledgeDone:
 		return "Done"
-	case x.State == marketplace.PledgeDropped:
+	case x.State == core.PledgeDropped:
 		return "Dropped"
 	}
 	return "Open"
 }
 
 // OwnerOf names a pledge's owner.
-func OwnerOf(x marketplace.Pledge) string {
+func OwnerOf(x query.Pledge) string {
 	if x.OwnerLeft {
 		return cmp.Or(x.OwnerName, "A colleague") + " (has left)"
 	}
@@ -48,14 +50,14 @@ func OwnerOf(x marketplace.Pledge) string {
 type MakePledge struct {
 	Org   string
 	Text  string
-	Item  string         // of the self-assessment; may be empty
-	Owner marketplace.ID // zero is the person who makes it
-	Due   marketplace.Date
+	Item  string  // of the self-assessment; may be empty
+	Owner core.ID // zero is the person who makes it
+	Due   core.Date
 }
 
-// Decide implements [marketplace.Command].
-func (c MakePledge) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	fact := &marketplace.PledgeMade{Org: c.Org, Owner: cmp.Or(c.Owner, v.Actor().Person), Due: c.Due}
+// Decide implements [command.Command].
+func (c MakePledge) Decide(v command.View) ([]core.Draft, error) {
+	fact := &core.PledgeMade{Org: c.Org, Owner: cmp.Or(c.Owner, v.Actor().Person), Due: c.Due}
 	text, err := pledgeText(c.Text)
 	if err := cmp.Or(requireOrg(v.System(), c.Org), err, checkOwner(v, c.Org, fact.Owner), checkDue(v, c.Due)); err != nil {
 		return nil, err
@@ -72,25 +74,25 @@ func (c MakePledge) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 		fact.Item = it.Key
 	}
-	return []marketplace.Draft{draftOf(fact, text)}, nil
+	return []core.Draft{draftOf(fact, text)}, nil
 }
 
 // ChangePledge changes a pledge. Whatever is zero stays as it is.
 type ChangePledge struct {
-	Pledge marketplace.ID
-	State  marketplace.PledgeState
+	Pledge core.ID
+	State  core.PledgeState
 	Text   string
-	Owner  marketplace.ID
-	Due    marketplace.Date
+	Owner  core.ID
+	Due    core.Date
 }
 
-// Decide implements [marketplace.Command].
-func (c ChangePledge) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c ChangePledge) Decide(v command.View) ([]core.Draft, error) {
 	was, err := changeablePledge(v, c.Pledge)
 	if err != nil {
 		return nil, err
 	}
-	fact := &marketplace.PledgeMoved{
+	fact := &core.PledgeMoved{
 		Org: was.Org, Pledge: was.ID, State: ifChanged(c.State, was.State), Owner: ifChanged(c.Owner, was.Owner), Due: ifChanged(c.Due, was.Due),
 	}
 	text := ifChanged(c.Text, was.Text)
@@ -103,30 +105,30 @@ func (c ChangePledge) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if !fact.Due.IsZero() {
 		err = cmp.Or(err, checkDue(v, fact.Due))
 	}
-	if err != nil || text == "" && *fact == (marketplace.PledgeMoved{Org: was.Org, Pledge: was.ID}) {
+	if err != nil || text == "" && *fact == (core.PledgeMoved{Org: was.Org, Pledge: was.ID}) {
 		return nil, err
 	}
-	return []marketplace.Draft{draftOf(fact, text)}, nil
+	return []core.Draft{draftOf(fact, text)}, nil
 }
 
-// Undo implements [marketplace.Undoable]: a closed pledge can be reopened.
-func (c ChangePledge) Undo(marketplace.Receipt) (marketplace.Command, bool) {
-	closed := c.State == marketplace.PledgeDone || c.State == marketplace.PledgeDropped
-	return ChangePledge{Pledge: c.Pledge, State: marketplace.PledgeOpen}, closed
+// Undo implements [command.Undoable]: a closed pledge can be reopened.
+func (c ChangePledge) Undo(command.Receipt) (command.Command, bool) {
+	closed := c.State == core.PledgeDone || c.State == core.PledgeDropped
+	return ChangePledge{Pledge: c.Pledge, State: core.PledgeOpen}, closed
 }
 
-func changeablePledge(v marketplace.View, id marketplace.ID) (*marketplace.Pledge, error) {
-	today := marketplace.DateOf(v.Now())
-	all, err := marketplace.PledgesOf(v.System(), v.Statements, today)
-	i := slices.IndexFunc(all, func(p marketplace.Pledge) bool { return p.ID == id })
+func changeablePledge(v command.View, id core.ID) (*query.Pledge, error) {
+	today := core.DateOf(v.Now())
+	all, err := query.PledgesOf(v.System(), v.Statements, today)
+	i := slices.IndexFunc(all, func(p query.Pledge) bool { return p.ID == id })
 	switch {
 	case err != nil:
 		return nil, err
 	case i < 0:
-		return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this pledge on this computer. "+
+		return nil, core.Errorf(core.NotFound, "Settle cannot find this pledge on this computer. "+
 			"Check that it is listed in the action plan.")
 	case !all[i].MayChange(v.System(), v.Actor(), today):
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the pledge’s owner, a lead at the organisation or a "+
+		return nil, core.Errorf(core.NotAllowed, "Only the pledge’s owner, a lead at the organisation or a "+
 			"coordinator can change this pledge.")
 	}
 	return &all[i], nil
@@ -152,15 +154,15 @@ func pledgeText(text string) (string, error) {
 	return strings.ToUpper(text[:1]) + text[1:], nil
 }
 
-func checkOwner(v marketplace.View, org string, owner marketplace.ID) error {
-	if !v.System().MayOwnPledge(owner, org, marketplace.DateOf(v.Now())) {
+func checkOwner(v command.View, org string, owner core.ID) error {
+	if !v.System().MayOwnPledge(owner, org, core.DateOf(v.Now())) {
 		return invalid("owner", "The owner must work for this organisation or be a coordinator.")
 	}
 	return nil
 }
 
-func checkDue(v marketplace.View, due marketplace.Date) error {
-	if !due.Valid() || due < marketplace.DateOf(v.Now()) {
+func checkDue(v command.View, due core.Date) error {
+	if !due.Valid() || due < core.DateOf(v.Now()) {
 		return invalid("due", "Enter a due date that is today or later.")
 	}
 	return nil

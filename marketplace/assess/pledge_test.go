@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestPledgesThatAreRefused(t *testing.T) {
@@ -21,10 +21,10 @@ func TestPledgesThatAreRefused(t *testing.T) {
 	} {
 		c := assess.MakePledge{Org: org, Text: "We will ask.", Due: w.Today()}
 		spoil(&c)
-		w.refuses(w.lead, c, marketplace.Invalid, words)
+		w.refuses(w.lead, c, core.Invalid, words)
 	}
 	forColleague := assess.MakePledge{Org: org, Text: "We will ask.", Owner: w.colleague.Person, Due: w.Today()}
-	w.refuses(w.host, forColleague, marketplace.NotAllowed, "make a pledge for someone else")
+	w.refuses(w.host, forColleague, core.NotAllowed, "make a pledge for someone else")
 	expect.Len(t, w.progress().Pledges, 0)
 	w.lead.Do(forColleague)
 	expect.Equal(t, w.progress().Plan(org)[0].Owner, w.colleague.Person)
@@ -35,18 +35,18 @@ func TestWhoCanChangeAPledge(t *testing.T) {
 	w := newTrusts(t)
 	id := w.host.Do(assess.MakePledge{Org: org, Text: "i’ll  meet\nevery flight.", Due: w.Today()}).Subjects[0]
 	expect.Equal(t, w.progress().Plan(org)[0].Text, "I’ll meet every flight.")
-	drop := assess.ChangePledge{Pledge: id, State: marketplace.PledgeDropped}
-	w.refuses(w.colleague, drop, marketplace.NotAllowed, "Only the pledge’s owner")
-	w.refuses(w.remote, drop, marketplace.NotAllowed, "Only the pledge’s owner")
+	drop := assess.ChangePledge{Pledge: id, State: core.PledgeDropped}
+	w.refuses(w.colleague, drop, core.NotAllowed, "Only the pledge’s owner")
+	w.refuses(w.remote, drop, core.NotAllowed, "Only the pledge’s owner")
 	handOver := assess.ChangePledge{Pledge: id, Owner: w.colleague.Person}
-	w.refuses(w.host, handOver, marketplace.NotAllowed, "change the owner")
-	w.refuses(w.lead, assess.ChangePledge{Pledge: id, Owner: w.remote.Person}, marketplace.Invalid, "must work for")
-	w.refuses(w.lead, assess.ChangePledge{Pledge: id, Due: w.Today() - 1}, marketplace.Invalid, "today or later")
-	w.refuses(w.lead, assess.ChangePledge{Pledge: id, Text: "Meet flights."}, marketplace.Invalid, "Start the pledge")
-	w.refuses(w.lead, assess.ChangePledge{Pledge: marketplace.ID{1}}, marketplace.NotFound, "cannot find this pledge")
+	w.refuses(w.host, handOver, core.NotAllowed, "change the owner")
+	w.refuses(w.lead, assess.ChangePledge{Pledge: id, Owner: w.remote.Person}, core.Invalid, "must work for")
+	w.refuses(w.lead, assess.ChangePledge{Pledge: id, Due: w.Today() - 1}, core.Invalid, "today or later")
+	w.refuses(w.lead, assess.ChangePledge{Pledge: id, Text: "Meet flights."}, core.Invalid, "Start the pledge")
+	w.refuses(w.lead, assess.ChangePledge{Pledge: core.ID{1}}, core.NotFound, "cannot find this pledge")
 	w.lead.Do(handOver)
 	w.colleague.Do(drop)
-	expect.Equal(t, w.progress().Plan(org)[0].State, marketplace.PledgeDropped)
+	expect.Equal(t, w.progress().Plan(org)[0].State, core.PledgeDropped)
 }
 
 func TestAPledgeIsOverdueFromTheDayAfterItIsDue(t *testing.T) {
@@ -60,7 +60,7 @@ func TestAPledgeIsOverdueFromTheDayAfterItIsDue(t *testing.T) {
 	expect.Equal(t, status(), "Overdue")
 	expect.Len(t, w.host.Do(assess.ChangePledge{Pledge: id, Text: "I will ask.", Due: due}).Refs, 0, "an unchanged date may be in the past")
 
-	done := assess.ChangePledge{Pledge: id, State: marketplace.PledgeDone}
+	done := assess.ChangePledge{Pledge: id, State: core.PledgeDone}
 	undo, ok := done.Undo(w.host.Do(done))
 	expect.Equal(t, status(), "Done")
 	expect.Equal(t, ok, true)

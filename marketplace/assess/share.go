@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -81,7 +81,7 @@ func (s Share) bounds() (least, most float64) {
 		least = 100 * float64(s.received) / float64(s.due)
 		return least, least
 	case s.FewOf() > 0:
-		return 0, 100 * float64(spanOf(marketplace.FigureWithheld).high) / float64(spanOf(s.FewOf()).low)
+		return 0, 100 * float64(spanOf(core.FigureWithheld).high) / float64(spanOf(s.FewOf()).low)
 	case !shown:
 		return 0, 100
 	case orMore:

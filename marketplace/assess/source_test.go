@@ -11,62 +11,69 @@ import (
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var (
 	testNow = time.Date(2027, time.January, 15, 9, 0, 0, 0, time.UTC)
-	today   = marketplace.DateOf(testNow)
+	today   = core.DateOf(testNow)
 )
 
 // guest stays in a room of their own, within the month in which they land.
 type guest struct {
 	org    string
-	lands  marketplace.Date
+	lands  core.Date
 	nights int
-	pickup marketplace.PlannedStep
+	pickup arrivals.PlannedStep
 }
 
 // source is read by a member with no role, so nothing asks it for costs or safety records.
 type source struct {
 	Source
 	guests []guest
-	offers []marketplace.OfferRow
-	facts  marketplace.ProgressFacts
+	offers []volunteers.OfferRow
+	facts  query.ProgressFacts
 
-	firstCap marketplace.Date // earlier nights have no average
+	firstCap core.Date // earlier nights have no average
 }
 
-var met = marketplace.PlannedStep{Status: marketplace.StatusDone}
+var met = arrivals.PlannedStep{Status: arrivals.StatusDone}
 
-func (s *source) add(people int, org string, monthsAgo, nights int, pickup marketplace.PlannedStep) {
+func (s *source) add(people int, org string, monthsAgo, nights int, pickup arrivals.PlannedStep) {
 	pickup.Key = cmp.Or(pickup.Key, "pickup_arranged")
 	s.guests = append(s.guests, slices.Repeat([]guest{{org, monthsBefore(today, monthsAgo).From, nights, pickup}}, people)...)
 }
 
-func (*source) Me(context.Context) (marketplace.Me, error) { return marketplace.Me{}, nil }
+func (*source) Me(context.Context) (command.Me, error) { return command.Me{}, nil }
 
-func (*source) Organisations(context.Context) (all []marketplace.OrgRow, _ error) {
+func (*source) Organisations(context.Context) (all []members.OrgRow, _ error) {
 	for _, code := range "ABCDEFG" {
-		all = append(all, marketplace.OrgRow{Org: marketplace.Org{Code: string(code)}})
+		all = append(all, members.OrgRow{Org: core.Org{Code: string(code)}})
 	}
 	return all, nil
 }
 
-func (s *source) ProgressFacts(context.Context) (marketplace.ProgressFacts, error) {
+func (s *source) ProgressFacts(context.Context) (query.ProgressFacts, error) {
 	facts := s.facts
-	facts.System = &marketplace.System{}
+	facts.System = &core.System{}
 	return facts, nil
 }
 
-func statementOf(f marketplace.Fact) marketplace.Statement {
-	return marketplace.Statement{Entry: &marketplace.Entry{Fact: f, Clock: marketplace.Clock(testNow.UnixMilli()) << 16}}
+func statementOf(f core.Fact) command.Statement {
+	return command.Statement{Entry: &core.Entry{Fact: f, Clock: core.Clock(testNow.UnixMilli()) << 16}}
 }
 
-func (s *source) answer(org, item string, rating marketplace.Rating) {
-	s.facts.Assessments = append(s.facts.Assessments, statementOf(&marketplace.AssessmentGiven{Org: org, Item: item, Rating: rating}))
+func (s *source) answer(org, item string, rating core.Rating) {
+	s.facts.Assessments = append(s.facts.Assessments, statementOf(&core.AssessmentGiven{Org: org, Item: item, Rating: rating}))
 }
 
 // leavers records how many of 100 staff in each group left.
@@ -81,9 +88,9 @@ func (s *source) leavers(org string, year, overseas, uk int) {
 }
 
 // pledge adds an open pledge. Like the store, tests list them in order of date.
-func (s *source) pledge(org, item, text string, due marketplace.Date) *marketplace.Pledge {
-	made := marketplace.PledgeMade{Org: org, Item: item, Due: due}
-	s.facts.Pledges = append(s.facts.Pledges, marketplace.Pledge{PledgeMade: made, Text: text, State: marketplace.PledgeOpen, OwnerName: "Ada Price"})
+func (s *source) pledge(org, item, text string, due core.Date) *query.Pledge {
+	made := core.PledgeMade{Org: org, Item: item, Due: due}
+	s.facts.Pledges = append(s.facts.Pledges, query.Pledge{PledgeMade: made, Text: text, State: core.PledgeOpen, OwnerName: "Ada Price"})
 	return &s.facts.Pledges[len(s.facts.Pledges)-1]
 }
 
@@ -97,73 +104,73 @@ func sectionOf(r report.Report, heading string) report.Section {
 	return report.Section{Table: &report.Table{}}
 }
 
-func (s *source) Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error) {
+func (s *source) Offers(context.Context, volunteers.OfferFilter) ([]volunteers.OfferRow, error) {
 	return s.offers, nil
 }
 
-func (s *source) landed(from, to marketplace.Date) []guest {
+func (s *source) landed(from, to core.Date) []guest {
 	return slices.DeleteFunc(slices.Clone(s.guests), func(g guest) bool { return g.lands < from || g.lands >= to })
 }
 
 func (s *source) Arrived(_ context.Context, f support.Filter) (all support.People, _ error) {
 	for _, g := range s.landed(f.Landed.From, f.Landed.To) {
-		person := support.Of(&marketplace.Journey{StayEnds: g.lands, Steps: []marketplace.PlannedStep{g.pickup}}, today)
+		person := support.Of(&arrivals.Journey{StayEnds: g.lands, Steps: []arrivals.PlannedStep{g.pickup}}, today)
 		person.Org, person.Landed = g.org, g.lands
 		all = append(all, &person)
 	}
 	return all, nil
 }
 
-func (*source) SilentTrusts(context.Context) (map[string]marketplace.Date, error) { return nil, nil }
+func (*source) SilentTrusts(context.Context) (map[string]core.Date, error) { return nil, nil }
 func (*source) BedShortages(context.Context) (shortage.Outlook, error) {
 	return shortage.Outlook{}, nil
 }
-func (*source) BookedUnchecked(context.Context, marketplace.Range) (bool, error) { return false, nil }
+func (*source) BookedUnchecked(context.Context, core.Range) (bool, error) { return false, nil }
 
-func (*source) Caveats(context.Context, marketplace.NightsFilter) (report.Caveats, error) {
+func (*source) Caveats(context.Context, nights.NightsFilter) (report.Caveats, error) {
 	return report.Caveats{}, nil
 }
 
 func (s *source) HelpPairings(context.Context, bool) (all []helpcount.Pairing, _ error) {
 	for i, g := range s.guests {
-		if id := (marketplace.ID{byte(i), byte(i >> 8)}); g.pickup.Status == marketplace.StatusDone {
-			all = append(all, helpcount.Pairing{Kind: marketplace.OfferPickup, Guest: id, Volunteer: id, State: marketplace.PairingDone, FinishedOn: g.lands})
+		if id := (core.ID{byte(i), byte(i >> 8)}); g.pickup.Status == arrivals.StatusDone {
+			all = append(all, helpcount.Pairing{Kind: core.OfferPickup, Guest: id, Volunteer: id, State: core.PairingDone, FinishedOn: g.lands})
 		}
 	}
 	return all, nil
 }
 
-func (s *source) Nights(_ context.Context, f marketplace.NightsFilter) (rows []marketplace.NightsRow, _ error) {
+func (s *source) Nights(_ context.Context, f nights.NightsFilter) (rows []nights.NightsRow, _ error) {
 	for _, g := range s.landed(f.From, f.To) {
-		if f.By == 0 || f.By == marketplace.BySupply {
+		if f.By == 0 || f.By == nights.BySupply {
 			g.org = ""
 		}
-		if f.By == marketplace.ByMonth {
-			rows = append(rows, marketplace.NightsRow{Month: g.lands, Nights: g.nights})
+		if f.By == nights.ByMonth {
+			rows = append(rows, nights.NightsRow{Month: g.lands, Nights: g.nights})
 			continue
 		}
-		i := slices.IndexFunc(rows, func(r marketplace.NightsRow) bool { return r.GuestOrg == g.org })
+		i := slices.IndexFunc(rows, func(r nights.NightsRow) bool { return r.GuestOrg == g.org })
 		if i < 0 {
-			i, rows = len(rows), append(rows, marketplace.NightsRow{GuestOrg: g.org, Supply: "home"})
+			i, rows = len(rows), append(rows, nights.NightsRow{GuestOrg: g.org, Supply: "home"})
 		}
 		r := &rows[i]
 		r.Hosts++
-		r.Rent += marketplace.Pence(1000 * g.nights)
+		r.Rent += core.Pence(1000 * g.nights)
 		if g.lands < s.firstCap {
 			r.NoAverage += g.nights
 		}
-		r.People, r.Rooms, r.Nights, r.Saving = r.People+1, r.Rooms+1, r.Nights+g.nights, r.Saving+marketplace.Pence(500*g.nights)
+		r.People, r.Rooms, r.Nights, r.Saving = r.People+1, r.Rooms+1, r.Nights+g.nights, r.Saving+core.Pence(500*g.nights)
 	}
 	return rows, nil
 }
 
-func (s *source) FixBlocks(_ context.Context, enough int) ([]marketplace.Date, error) {
-	var stays []marketplace.Stay
+func (s *source) FixBlocks(_ context.Context, enough int) ([]core.Date, error) {
+	var stays []bookings.Stay
 	for i, g := range s.guests {
-		nights := marketplace.Range{From: g.lands, To: g.lands + marketplace.Date(g.nights)}
-		stays = append(stays, marketplace.Stay{Paid: nights, Persons: []marketplace.ID{{byte(i), byte(i >> 8)}}})
+		nights := core.Range{From: g.lands, To: g.lands + core.Date(g.nights)}
+		stays = append(stays, bookings.Stay{Paid: nights, Persons: []core.ID{{byte(i), byte(i >> 8)}}})
 	}
-	return marketplace.BlockEnds(nil, stays, enough, today), nil
+	return nights.BlockEnds(nil, stays, enough, today), nil
 }
 
 func (s *source) read(t *testing.T) *Progress {

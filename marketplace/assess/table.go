@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	named "settle.example/settle/internal/feature/period"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -88,11 +88,11 @@ func proseSection(heading string, paragraphs ...string) []report.Section {
 }
 
 // monthsBefore returns the period of some months that ends just before a day.
-func monthsBefore(end marketplace.Date, months int) marketplace.Range {
-	return marketplace.Range{From: marketplace.NewDate(end.Time().AddDate(0, -months, 0).Date()), To: end}
+func monthsBefore(end core.Date, months int) core.Range {
+	return core.Range{From: core.NewDate(end.Time().AddDate(0, -months, 0).Date()), To: end}
 }
 
-func periodWords(r marketplace.Range) string { return named.Words(r) }
+func periodWords(r core.Range) string { return named.Words(r) }
 
 const maxMonths = 36
 

@@ -5,9 +5,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // trusts is a system with a lead and two hosts at one trust, and a lead at another.
@@ -22,32 +25,32 @@ const org = "RA2"
 func newTrusts(t *testing.T) *trusts {
 	w := markettest.NewWorld(t)
 	return &trusts{
-		w, t, w.Join("Lena Ward", org, marketplace.RoleLead), w.Join("Hal Moss", org, marketplace.RoleHost),
-		w.Join("Ida Penn", org, marketplace.RoleHost), w.Join("Rob Vale", "RXX", marketplace.RoleLead),
+		w, t, w.Join("Lena Ward", org, core.RoleLead), w.Join("Hal Moss", org, core.RoleHost),
+		w.Join("Ida Penn", org, core.RoleHost), w.Join("Rob Vale", "RXX", core.RoleLead),
 	}
 }
 
-// viewSource supplies what [assess.Read] needs from a computer's view.
+// viewSource supplies what [Read] needs from a computer's view.
 type viewSource struct {
 	assess.Source
-	v marketplace.View
+	v command.View
 }
 
-func (s viewSource) Me(context.Context) (marketplace.Me, error) {
-	return marketplace.Me{Actor: s.v.Actor()}, nil
+func (s viewSource) Me(context.Context) (command.Me, error) {
+	return command.Me{Actor: s.v.Actor()}, nil
 }
 
-func (viewSource) Organisations(context.Context) ([]marketplace.OrgRow, error) { return nil, nil }
+func (viewSource) Organisations(context.Context) ([]members.OrgRow, error) { return nil, nil }
 
-func (s viewSource) ProgressFacts(context.Context) (f marketplace.ProgressFacts, err error) {
+func (s viewSource) ProgressFacts(context.Context) (f query.ProgressFacts, err error) {
 	f.System = s.v.System()
-	if f.Assessments, err = s.v.Statements(marketplace.AssessmentGiven{}.Kind()); err != nil {
+	if f.Assessments, err = s.v.Statements(core.AssessmentGiven{}.Kind()); err != nil {
 		return f, err
 	}
-	if f.Figures, err = s.v.Statements(marketplace.FiguresGiven{}.Kind()); err != nil {
+	if f.Figures, err = s.v.Statements(core.FiguresGiven{}.Kind()); err != nil {
 		return f, err
 	}
-	f.Pledges, err = marketplace.PledgesOf(f.System, s.v.Statements, marketplace.DateOf(s.v.Now()))
+	f.Pledges, err = query.PledgesOf(f.System, s.v.Statements, core.DateOf(s.v.Now()))
 	return f, err
 }
 
@@ -60,12 +63,12 @@ func (w *trusts) progressOf(d *markettest.Device) *assess.Progress {
 
 func (w *trusts) progress() *assess.Progress { return w.progressOf(w.lead) }
 
-func (w *trusts) refuses(d *markettest.Device, c marketplace.Command, code marketplace.Code, words string) {
+func (w *trusts) refuses(d *markettest.Device, c command.Command, code core.Code, words string) {
 	w.t.Helper()
 	_, err := d.Try(c)
 	if err == nil {
 		w.t.Fatalf("%+v was not refused, want %q", c, words)
 	}
-	expect.Equal(w.t, marketplace.CodeOf(err), code, err)
-	expect.Contains(w.t, marketplace.Sentence(err), words)
+	expect.Equal(w.t, core.CodeOf(err), code, err)
+	expect.Contains(w.t, core.Sentence(err), words)
 }

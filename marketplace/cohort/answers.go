@@ -5,25 +5,27 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Confirmations confirms every yes that needs no second look.
-func Confirmations(calls []marketplace.CallRow) (all []marketplace.Command) {
+func Confirmations(calls []bookings.CallRow) (all []command.Command) {
 	for _, c := range calls {
-		if c.State == marketplace.CallAccepted && c.Check == "" {
-			all = append(all, marketplace.ConfirmBooking{Booking: c.Booking})
+		if c.State == bookings.CallAccepted && c.Check == "" {
+			all = append(all, bookings.ConfirmBooking{Booking: c.Booking})
 		}
 	}
 	return all
 }
 
 // Stops ends every call that has no yes.
-func Stops(calls []marketplace.CallRow) (all []marketplace.Command) {
-	var last marketplace.ID
+func Stops(calls []bookings.CallRow) (all []command.Command) {
+	var last core.ID
 	for _, c := range calls {
-		if c.Arrival != last && (c.State == marketplace.CallAsking || c.State == marketplace.CallRanOut) {
-			all, last = append(all, marketplace.StopCalls{Arrival: c.Arrival}), c.Arrival
+		if c.Arrival != last && (c.State == bookings.CallAsking || c.State == bookings.CallRanOut) {
+			all, last = append(all, bookings.StopCalls{Arrival: c.Arrival}), c.Arrival
 		}
 	}
 	return all
@@ -38,8 +40,8 @@ type Tally struct {
 }
 
 // Batch returns the commands as one act in which a refusal leaves out only that command.
-func (t *Tally) Batch(commands []marketplace.Command) marketplace.Batch {
-	return marketplace.Batch{Commands: commands, Each: func(i int, drafts []marketplace.Draft, err error) {
+func (t *Tally) Batch(commands []command.Command) command.Batch {
+	return command.Batch{Commands: commands, Each: func(i int, drafts []core.Draft, err error) {
 		if i == 0 { // a transaction may be tried again
 			*t = Tally{}
 		}
@@ -59,7 +61,7 @@ func (t *Tally) DropRefused(p *Proposal) {
 		var asked []Stay
 		for _, s := range line.Stays {
 			if n := slices.Index(t.positions, position); n >= 0 {
-				line.Without, line.Why = append(line.Without, s.Nights), marketplace.Sentence(t.Refused[n])
+				line.Without, line.Why = append(line.Without, s.Nights), core.Sentence(t.Refused[n])
 			} else {
 				asked = append(asked, s)
 			}

@@ -8,29 +8,31 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
-var march = m.NewDate(2027, 3, 1)
+var march = core.NewDate(2027, 3, 1)
 
-func id(name string) (id m.ID) {
+func id(name string) (id core.ID) {
 	copy(id[:], name)
 	return id
 }
 
-func person(name string, day, nights int, needs m.Needs) cohort.Person {
-	stay := m.Range{From: march + m.Date(day), To: march + m.Date(day+nights)}
+func person(name string, day, nights int, needs core.Needs) cohort.Person {
+	stay := core.Range{From: march + core.Date(day), To: march + core.Date(day+nights)}
 	return cohort.Person{
-		ArrivalRow: m.ArrivalRow{Arrival: id(name), Name: name, Site: "H", At: m.InstantOf(stay.From.Time()), Nights: nights, Needs: needs},
-		Stay:       stay, Missing: []m.Range{stay}, Work: assets.Place{Code: "H", Lat: 51}, Mine: true,
+		ArrivalRow: guests.ArrivalRow{Arrival: id(name), Name: name, Site: "H", At: core.InstantOf(stay.From.Time()), Nights: nights, Needs: needs},
+		Stay:       stay, Missing: []core.Range{stay}, Work: assets.Place{Code: "H", Lat: 51}, Mine: true,
 	}
 }
 
 // room costs £100 and lies some cells, of 1.1 km, north of the hospital.
-func room(title string, north int32, f m.RoomFacts) cohort.Room {
+func room(title string, north int32, f core.RoomFacts) cohort.Room {
 	f.Cell.Lat = 5100 + north
-	return cohort.Room{Room: &m.Room{ID: id(title), Facts: f, Week: 10000}, Title: title, Free: []m.Range{{From: march, To: march + 365}}}
+	return cohort.Room{Room: &core.Room{ID: id(title), Facts: f, Week: 10000}, Title: title, Free: []core.Range{{From: march, To: march + 365}}}
 }
 
 func lines(p *cohort.Proposal) (all []string) {
@@ -48,8 +50,8 @@ func lines(p *cohort.Proposal) (all []string) {
 }
 
 func TestNoPartOfAStayIsInABedThatMayBeTaken(t *testing.T) {
-	twin := room("Twin", 1, m.RoomFacts{})
-	twin.MaybeTaken = []m.Range{{From: march, To: march + 20}}
+	twin := room("Twin", 1, core.RoomFacts{})
+	twin.MaybeTaken = []core.Range{{From: march, To: march + 20}}
 	market := cohort.Market{People: []cohort.Person{person("Anu", 0, 28, 0)}, Rooms: []cohort.Room{twin}}
 	expect.Len(t, market.Propose(t.Context(), cohort.Choice{}, nil).Lines[0].Stays, 0)
 }
@@ -57,15 +59,15 @@ func TestNoPartOfAStayIsInABedThatMayBeTaken(t *testing.T) {
 func TestPropose(t *testing.T) {
 	type people = []cohort.Person
 	type rooms = []cohort.Room
-	const family = m.NeedCouple | m.NeedChildren
+	const family = core.NeedCouple | core.NeedChildren
 	anu, ben := person("Anu", 0, 56, 0), person("Ben", 40, 28, 0)
-	large, far := room("Large", 1, m.RoomFacts{Guests: 3}), room("Far", 8, m.RoomFacts{})
-	short := rooms{room("A", 1, m.RoomFacts{MaxNights: 30}), room("B", 2, m.RoomFacts{MaxNights: 30})}
-	unwell, late, early := room("Unwell", 1, m.RoomFacts{}), room("Late", 1, m.RoomFacts{}), room("Early", 1, m.RoomFacts{})
+	large, far := room("Large", 1, core.RoomFacts{Guests: 3}), room("Far", 8, core.RoomFacts{})
+	short := rooms{room("A", 1, core.RoomFacts{MaxNights: 30}), room("B", 2, core.RoomFacts{MaxNights: 30})}
+	unwell, late, early := room("Unwell", 1, core.RoomFacts{}), room("Late", 1, core.RoomFacts{}), room("Early", 1, core.RoomFacts{})
 	unwell.AwayUntil, late.Free[0].From, early.Free[0].To = march+1, march+3, march+3
-	addressed, unapproved := room("Addressed", 15, m.RoomFacts{Home: id("home")}), room("Unapproved", 1, m.RoomFacts{Home: id("other")})
+	addressed, unapproved := room("Addressed", 15, core.RoomFacts{Home: id("home")}), room("Unapproved", 1, core.RoomFacts{Home: id("other")})
 	unapproved.Unapproved = "This host has not been approved yet."
-	noted := person("Ada", 0, 28, m.NeedNoSmoking)
+	noted := person("Ada", 0, 28, core.NeedNoSmoking)
 	noted.Personal.Note = "Likes tea\nNeeds: near a mosque"
 	for name, c := range map[string]struct {
 		people people
@@ -87,25 +89,25 @@ func TestPropose(t *testing.T) {
 		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms."}},
 		"a women's home only for who asked": {
 			people{anu},
-			rooms{room("W", 1, m.RoomFacts{Features: m.WomenOnly})},
+			rooms{room("W", 1, core.RoomFacts{Features: core.WomenOnly})},
 			cohort.Choice{},
 			[]string{"Anu: No room has the type of bathroom or household they need. For a woman, you can also choose from 1 women-only room."},
 		},
 		"a kitchen is preferred, but no answer is not a no": {
-			people{person("Eve", 0, 28, m.NeedHalalKitchen)},
-			rooms{large, room("Kitchen", 1, m.RoomFacts{Features: m.Kitchen})},
+			people{person("Eve", 0, 28, core.NeedHalalKitchen)},
+			rooms{large, room("Kitchen", 1, core.RoomFacts{Features: core.Kitchen})},
 			cohort.Choice{},
 			[]string{"Eve in Kitchen/Large: Ask the host first about: halal kitchen. Nearest area and lowest rent of 2 available rooms."},
 		},
 		"step-free where a listing says so": {
-			people{person("Eve", 0, 28, m.NeedStepFree)},
-			rooms{large, room("Level", 20, m.RoomFacts{Features: m.StepFree})},
+			people{person("Eve", 0, 28, core.NeedStepFree)},
+			rooms{large, room("Level", 20, core.RoomFacts{Features: core.StepFree})},
 			cohort.Choice{},
 			[]string{"Eve in Level/Large: Best match for their needs out of 2 available rooms."},
 		},
 		"an allergy outweighs the distance": {
-			people{person("Ada", 0, 28, m.NeedNoPets)},
-			rooms{large, room("Clean", 20, m.RoomFacts{Features: m.NoPets})},
+			people{person("Ada", 0, 28, core.NeedNoPets)},
+			rooms{large, room("Clean", 20, core.RoomFacts{Features: core.NoPets})},
 			cohort.Choice{},
 			[]string{"Ada in Clean/Large: Best match for their needs out of 2 available rooms."},
 		},
@@ -116,8 +118,8 @@ func TestPropose(t *testing.T) {
 			[]string{"Anu in Addressed/Large/Unapproved: Nearer or cheaper rooms have no address or no approved host."},
 		},
 		"but not a need of health": {
-			people{person("Eve", 0, 28, m.NeedStepFree)},
-			rooms{addressed, room("Level", 15, m.RoomFacts{Features: m.StepFree})},
+			people{person("Eve", 0, 28, core.NeedStepFree)},
+			rooms{addressed, room("Level", 15, core.RoomFacts{Features: core.StepFree})},
 			cohort.Choice{},
 			[]string{"Eve in Level/Addressed: Nearest area and lowest rent of 2 available rooms."},
 		},
@@ -147,12 +149,12 @@ func TestPropose(t *testing.T) {
 			},
 		},
 		"two who share": {
-			people{anu, ben}, rooms{large, far}, cohort.Choice{Together: [][]m.ID{{id("Anu"), id("Ben")}}}, []string{"Anu and Ben in Large: The only room that Settle can suggest."},
+			people{anu, ben}, rooms{large, far}, cohort.Choice{Together: [][]core.ID{{id("Anu"), id("Ben")}}}, []string{"Anu and Ben in Large: The only room that Settle can suggest."},
 		},
 		"a second place": {
 			people{anu},
-			rooms{room("South", -7, m.RoomFacts{}), far},
-			cohort.Choice{Near: map[m.ID]assets.Place{id("Anu"): {Code: "S", Lat: 51.1}}},
+			rooms{room("South", -7, core.RoomFacts{}), far},
+			cohort.Choice{Near: map[core.ID]assets.Place{id("Anu"): {Code: "S", Lat: 51.1}}},
 			[]string{"Anu in Far/South: Best balance of rent and distance out of 2 available rooms."},
 		},
 	} {
@@ -165,17 +167,17 @@ func TestPropose(t *testing.T) {
 func county(people, rooms int) *cohort.Market {
 	r, market := rand.New(rand.NewPCG(3, 4)), &cohort.Market{}
 	for i := range people {
-		needs := []m.Needs{m.NeedCouple | m.NeedChildren, m.NeedCouple, m.NeedHalalKitchen, m.NeedVegetarianKitchen, 0}[min(4, r.IntN(12))]
+		needs := []core.Needs{core.NeedCouple | core.NeedChildren, core.NeedCouple, core.NeedHalalKitchen, core.NeedVegetarianKitchen, 0}[min(4, r.IntN(12))]
 		p := person(fmt.Sprint("P", i), 60*i/people, []int{14, 28, 28, 30, 42, 56, 84}[r.IntN(7)], needs)
 		p.Work.Lon = 0.15 * float64(r.IntN(5))
 		market.People = append(market.People, p)
 	}
 	for i := range rooms {
-		x := room(fmt.Sprint("R", i), r.Int32N(30)-15, m.RoomFacts{
-			Cell: m.Cell{Lon: r.Int32N(60)}, Guests: 1 + r.IntN(21)/10, MaxNights: 30 * r.IntN(4), Features: m.Kitchen * m.Features(r.IntN(2)),
+		x := room(fmt.Sprint("R", i), r.Int32N(30)-15, core.RoomFacts{
+			Cell: core.Cell{Lon: r.Int32N(60)}, Guests: 1 + r.IntN(21)/10, MaxNights: 30 * r.IntN(4), Features: core.Kitchen * core.Features(r.IntN(2)),
 		})
-		away := march + m.Date(r.IntN(200))
-		x.Week, x.Free = m.Pence(6000+500*r.IntN(13)), x.Free[0].Without(m.Range{From: away, To: away + 30})
+		away := march + core.Date(r.IntN(200))
+		x.Week, x.Free = core.Pence(6000+500*r.IntN(13)), x.Free[0].Without(core.Range{From: away, To: away + 30})
 		market.Rooms = append(market.Rooms, x)
 	}
 	return market
@@ -197,7 +199,7 @@ func TestWhatWouldHelpDoes(t *testing.T) {
 }
 
 func TestGoingOverABudgetCanBeApplied(t *testing.T) {
-	market := cohort.Market{People: []cohort.Person{person("Anu", 0, 28, 0)}, Rooms: []cohort.Room{room("Attic", 1, m.RoomFacts{})}}
+	market := cohort.Market{People: []cohort.Person{person("Anu", 0, 28, 0)}, Rooms: []cohort.Room{room("Attic", 1, core.RoomFacts{})}}
 	market.People[0].Budget = 9500
 	help := market.Propose(t.Context(), cohort.Choice{}, nil).WouldHelp(t.Context())
 	expect.Equal(t, lines(market.Propose(t.Context(), *help[0].Choice, nil)),
@@ -217,7 +219,7 @@ func TestMonthByMonthIsNearlyAsGood(t *testing.T) {
 		byMonth += whole
 		for _, l := range p.Lines {
 			for _, s := range l.Stays {
-				var free []m.Range
+				var free []core.Range
 				for _, r := range s.Room.Free {
 					free = append(free, r.Without(s.Nights)...)
 				}
@@ -241,8 +243,8 @@ func BenchmarkPropose(b *testing.B) {
 func TestReadyRoomsAreSharedAsReservesBeforeOthersAreUsed(t *testing.T) {
 	var market cohort.Market
 	for i := range 6 {
-		market.Rooms = append(market.Rooms, room(fmt.Sprint("Ready", i), int32(5+i), m.RoomFacts{Home: id(fmt.Sprint(i))}),
-			room(fmt.Sprint("No address", i), 1, m.RoomFacts{}))
+		market.Rooms = append(market.Rooms, room(fmt.Sprint("Ready", i), int32(5+i), core.RoomFacts{Home: id(fmt.Sprint(i))}),
+			room(fmt.Sprint("No address", i), 1, core.RoomFacts{}))
 	}
 	for i := range 4 {
 		market.People = append(market.People, person(fmt.Sprint("Guest", i), 0, 28, 0))
@@ -257,52 +259,52 @@ func TestReadyRoomsAreSharedAsReservesBeforeOthersAreUsed(t *testing.T) {
 }
 
 func TestEverySuggestionCanBeFollowed(t *testing.T) {
-	late := room("Late", 1, m.RoomFacts{})
+	late := room("Late", 1, core.RoomFacts{})
 	late.Free[0].From = march + 2
 	market := cohort.Market{
-		People: []cohort.Person{person("Anu", 0, 7, 0)}, Rooms: []cohort.Room{late, room("Long", 1, m.RoomFacts{MinNights: 28})},
+		People: []cohort.Person{person("Anu", 0, 7, 0)}, Rooms: []cohort.Room{late, room("Long", 1, core.RoomFacts{MinNights: 28})},
 	}
 	help := market.Propose(t.Context(), cohort.Choice{}, nil).WouldHelp(t.Context())
 	expect.Len(t, help, 2)
 	expect.Equal(t, help[0].Rooms(), []*cohort.Room{&market.Rooms[1]})
 	applied := market.Propose(t.Context(), *help[1].Choice, nil).Lines[0]
-	expect.Equal(t, applied.Stays[0].Nights, m.Range{From: march + 2, To: march + 7})
-	expect.Equal(t, applied.Without, []m.Range{{From: march, To: march + 2}})
+	expect.Equal(t, applied.Stays[0].Nights, core.Range{From: march + 2, To: march + 7})
+	expect.Equal(t, applied.Without, []core.Range{{From: march, To: march + 2}})
 }
 
 func TestAGuestWhoCouldBeTracedIsOnlyPlacedAlone(t *testing.T) {
 	ada := person("Ada", 0, 28, 0)
 	ada.Traceable = true
-	market := cohort.Market{People: []cohort.Person{ada}, Rooms: []cohort.Room{room("Attic", 1, m.RoomFacts{})}}
+	market := cohort.Market{People: []cohort.Person{ada}, Rooms: []cohort.Room{room("Attic", 1, core.RoomFacts{})}}
 	expect.Contains(t, lines(market.Propose(t.Context(), cohort.Choice{}, nil))[0], "Ada: A booking could be traced")
-	alone := cohort.Choice{Arrivals: []m.ID{ada.Arrival}}
-	expect.Contains(t, lines(market.Propose(t.Context(), alone, nil))[0], "Ada in Attic: "+m.TraceWarning)
+	alone := cohort.Choice{Arrivals: []core.ID{ada.Arrival}}
+	expect.Contains(t, lines(market.Propose(t.Context(), alone, nil))[0], "Ada in Attic: "+bookings.TraceWarning)
 }
 
 func TestAProposalMentionsRoomsThatAwaitApproval(t *testing.T) {
 	market := cohort.Market{
 		People:     []cohort.Person{person("Ada", 0, 28, 0)},
-		Unapproved: []cohort.Room{room("Attic", 1, m.RoomFacts{}), room("Brief", 1, m.RoomFacts{MaxNights: 7})},
+		Unapproved: []cohort.Room{room("Attic", 1, core.RoomFacts{}), room("Brief", 1, core.RoomFacts{MaxNights: 7})},
 	}
 	expect.Contains(t, lines(market.Propose(t.Context(), cohort.Choice{}, nil))[0], "would add 1 suitable room")
 }
 
 func TestOnlyALeadChoosesARoomForWomen(t *testing.T) {
-	t.Run("a household of women", func(t *testing.T) { onlyALeadChooses(t, m.WomenOnly) })
-	t.Run("a host's wish", func(t *testing.T) { onlyALeadChooses(t, m.WomenGuests) })
+	t.Run("a household of women", func(t *testing.T) { onlyALeadChooses(t, core.WomenOnly) })
+	t.Run("a host's wish", func(t *testing.T) { onlyALeadChooses(t, core.WomenGuests) })
 }
 
-func onlyALeadChooses(t *testing.T, feature m.Features) {
-	anu, women := person("Anu", 0, 28, 0), m.RoomFacts{Features: feature}
-	far, away, avoided := room("Far", 8, m.RoomFacts{}), room("Away", 1, women), room("Avoided", 1, women)
-	far.Bookings = []*m.Booking{{State: m.StateDeclined, Dates: anu.Stay}}
-	away.AwayUntil, avoided.Avoided = march+9, []m.ID{anu.Arrival}
+func onlyALeadChooses(t *testing.T, feature core.Features) {
+	anu, women := person("Anu", 0, 28, 0), core.RoomFacts{Features: feature}
+	far, away, avoided := room("Far", 8, core.RoomFacts{}), room("Away", 1, women), room("Avoided", 1, women)
+	far.Bookings = []*core.Booking{{State: core.StateDeclined, Dates: anu.Stay}}
+	away.AwayUntil, avoided.Avoided = march+9, []core.ID{anu.Arrival}
 	market := cohort.Market{People: []cohort.Person{anu}, Rooms: []cohort.Room{far, away, avoided, room("A", 1, women), room("B", 2, women)}}
-	market.Now = m.InstantOf(march.Time()) // long after the refusal
+	market.Now = core.InstantOf(march.Time()) // long after the refusal
 	p := market.Propose(t.Context(), cohort.Choice{}, nil)
 	expect.Equal(t, lines(p), []string{"Anu in Far: The host declined another request for some of these nights. " +
 		"The only room that Settle can suggest. For a woman, you can also choose from 2 women-only rooms."})
-	expect.Equal(t, p.Calls()[0].(m.CallHosts).AllWomen, false)
+	expect.Equal(t, p.Calls()[0].(bookings.CallHosts).AllWomen, false)
 
 	others := p.Alternatives(&p.Lines[0], 3)
 	expect.Len(t, others, 2)
@@ -311,6 +313,6 @@ func onlyALeadChooses(t *testing.T, feature m.Features) {
 	chosen := p.With(others[0])
 	for _, p := range []*cohort.Proposal{chosen, market.Propose(t.Context(), cohort.Choice{Pins: chosen.Pins()}, nil)} {
 		expect.Equal(t, lines(p), []string{"Anu in A/Far: " + check + " Pinned by you."})
-		expect.Equal(t, p.Calls()[0].(m.CallHosts).AllWomen, true)
+		expect.Equal(t, p.Calls()[0].(bookings.CallHosts).AllWomen, true)
 	}
 }

@@ -11,50 +11,53 @@ import (
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/household"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Market is who needs a bed and what is free, at one moment.
 type Market struct {
-	Now        marketplace.Instant
+	Now        core.Instant
 	People     []Person // in the order of their landings
 	Rooms      []Room
-	Unapproved []Room                         // left out of Rooms, because approval is required
-	Dormant    []Room                         // left out of Rooms, because they are paused or have lapsed
-	Homes      map[marketplace.ID]assign.Home // without their Rooms
+	Unapproved []Room                  // left out of Rooms, because approval is required
+	Dormant    []Room                  // left out of Rooms, because they are paused or have lapsed
+	Homes      map[core.ID]assign.Home // without their Rooms
 }
 
 // Person is an arrival who lacks a bed.
 type Person struct {
-	marketplace.ArrivalRow
-	Stay    marketplace.Range
-	Missing []marketplace.Range // nights to come for which no host is being asked
-	Work    assets.Place        // zero where it is not known
-	Mine    bool                // this person may ask for them
-	Sealed  bool                // their needs cannot be read here
-	Moved   bool                // they have a bed for the dates of an earlier flight
+	guests.ArrivalRow
+	Stay    core.Range
+	Missing []core.Range // nights to come for which no host is being asked
+	Work    assets.Place // zero where it is not known
+	Mine    bool         // this person may ask for them
+	Sealed  bool         // their needs cannot be read here
+	Moved   bool         // they have a bed for the dates of an earlier flight
 }
 
 // Room is a room that can be requested.
 type Room struct {
-	*marketplace.Room
+	*core.Room
 	Title     string
-	Free      []marketplace.Range
-	Empty     []marketplace.Range // what Free would be without a notice period, if the host has one
+	Free      []core.Range
+	Empty     []core.Range // what Free would be without a notice period, if the host has one
 	Household household.Notes
 	// OverLocalCap is set if only an unconfirmed rental area, which does not fit the postcode, allows the rent.
 	OverLocalCap bool
-	AwayUntil    marketplace.Date    // see [marketplace.Room.HostAwayUntil]
-	DaysAway     []marketplace.Range // see [marketplace.DaysAwayOf]
-	Unapproved   string              // see [marketplace.Clearance]
-	Warning      string              // see [marketplace.RoomHit]
-	Avoided      []marketplace.ID    // see [marketplace.Placement]
-	MaybeTaken   []marketplace.Range // see [marketplace.Room.MayShareBedWith]
+	AwayUntil    core.Date    // see [core.Room.HostAwayUntil]
+	DaysAway     []core.Range // see [volunteers.DaysAwayOf]
+	Unapproved   string       // see [command.Clearance]
+	Warning      string       // see [bookings.RoomHit]
+	Avoided      []core.ID    // see [bookings.Placement]
+	MaybeTaken   []core.Range // see [core.Room.MayShareBedWith]
 }
 
 // certainlyFree leaves out the nights that another listing of the same bed may have.
-func (r *Room) certainlyFree() (nights []marketplace.Range) {
+func (r *Room) certainlyFree() (nights []core.Range) {
 	for _, free := range r.Free {
 		nights = append(nights, free.Without(r.MaybeTaken...)...)
 	}
@@ -66,23 +69,23 @@ const UsualKM = 25
 
 // Choice is whom to place, and how. Zero fields do not restrict.
 type Choice struct {
-	Arrivals   []marketplace.ID
-	Counted    bool             // a task counted the Arrivals, so the lead has not chosen each one
-	From, To   marketplace.Date // of the landing, To exclusive
+	Arrivals   []core.ID
+	Counted    bool      // a task counted the Arrivals, so the lead has not chosen each one
+	From, To   core.Date // of the landing, To exclusive
 	Org, Group string
 	WithinKM   float64
-	MaxWeek    marketplace.Pence
-	ExtraRent  marketplace.Pence // allowed on top of MaxWeek and of each budget
+	MaxWeek    core.Pence
+	ExtraRent  core.Pence // allowed on top of MaxWeek and of each budget
 
 	Pins     []Pin
-	Together [][]marketplace.ID              // who share a room
-	Near     map[marketplace.ID]assets.Place // a second place to be near
+	Together [][]core.ID              // who share a room
+	Near     map[core.ID]assets.Place // a second place to be near
 }
 
 // Pin is a room that the lead has chosen for somebody. Limits of distance and rent do not apply to it.
 type Pin struct {
-	Arrival, Room marketplace.ID
-	Nights        marketplace.Range // zero for the first run of nights that they lack
+	Arrival, Room core.ID
+	Nights        core.Range // zero for the first run of nights that they lack
 }
 
 func (c *Choice) takes(p *Person) bool {
@@ -103,16 +106,16 @@ const (
 // party is people who need one room for a run of nights.
 type party struct {
 	people []*Person
-	nights marketplace.Range
-	guests marketplace.Party
-	most   marketplace.Pence // rent; zero for any
+	nights core.Range
+	guests bookings.Party
+	most   core.Pence // rent; zero for any
 	within float64
 	near   assets.Place
 	chosen bool
 	wary   bool // a note about them mentions animals
-	pin    marketplace.ID
-	held   string         // why they are left out
-	beside marketplace.ID // the room that they have for the rest of their stay, if these are the few nights that it lacks
+	pin    core.ID
+	held   string  // why they are left out
+	beside core.ID // the room that they have for the rest of their stay, if these are the few nights that it lacks
 }
 
 func (p *party) heads() int { return p.guests.Needs.Heads(len(p.people)) }
@@ -139,10 +142,10 @@ const (
 // leeway relaxes rules, to find out what would help.
 type leeway struct {
 	km          float64
-	rent        marketplace.Pence
+	rent        core.Pence
 	heads       int
 	anyLength   bool
-	late, early marketplace.Date // nights spent elsewhere
+	late, early core.Date // nights spent elsewhere
 }
 
 // checked leaves out what chose the market's rooms and their vacancies, and the other lodgers, whom the plan counts.
@@ -163,12 +166,12 @@ func (m *Market) obstacle(p *party, r *Room, km float64) obstacle {
 
 func (p *party) isTooFar(km float64, l *leeway) bool { return p.within > 0 && km > p.within+l.km }
 
-func (m *Market) placementOf(p *party) *marketplace.Placement {
-	return &marketplace.Placement{Party: p.guests, Nights: p.nights, Now: m.Now}
+func (m *Market) placementOf(p *party) *bookings.Placement {
+	return &bookings.Placement{Party: p.guests, Nights: p.nights, Now: m.Now}
 }
 
 // obstacleIn is for a room that is near enough. It reuses the party's placement, because this is the innermost loop.
-func (m *Market) obstacleIn(placement *marketplace.Placement, p *party, r *Room, l *leeway) obstacle {
+func (m *Market) obstacleIn(placement *bookings.Placement, p *party, r *Room, l *leeway) obstacle {
 	placement.Room, placement.Avoided, placement.AwayUntil, placement.MaybeTaken = r.Room, r.Avoided, r.AwayUntil, r.MaybeTaken
 	placement.Household.Pets = r.Household.Pets
 	if len(p.people) > 1 { // every home takes one lodger
@@ -193,7 +196,7 @@ func (m *Market) obstacleIn(placement *marketplace.Placement, p *party, r *Room,
 	case found != 0:
 		return wrongLength
 	case p.beside == r.ID && !l.anyLength, // a second booking would get round its longest stay
-		!slices.ContainsFunc(r.Free, func(free marketplace.Range) bool { return free.From <= p.nights.From && p.nights.To <= free.To }):
+		!slices.ContainsFunc(r.Free, func(free core.Range) bool { return free.From <= p.nights.From && p.nights.To <= free.To }):
 		return notFree
 	}
 	return noObstacle
@@ -201,13 +204,13 @@ func (m *Market) obstacleIn(placement *marketplace.Placement, p *party, r *Room,
 
 // cost returns what counts against a room. A need of health weighs as much as four others, and more than being unready.
 func (t *taste) cost(r *Room, km float64) (cost, unsaid int64) {
-	effort := r.CommuteTo(t.work.Code).Effort(km)
+	effort := rooms.CommuteTo(r.Room, t.work.Code).Effort(km)
 	cost = max(0, int64(r.Week)+int64(math.Round(penceAKM*effort+penceASecondKM*max(distance(t.near, r), 0))))
 	needs := 0
 	if t.needs != 0 {
 		open := t.needs.Unsaid(&r.Facts)
-		needs = bits.OnesCount16(uint16(open)) + 3*bits.OnesCount16(uint16(open&marketplace.NeedsOfHealth))
-		placement := marketplace.Placement{Room: r.Room, Party: marketplace.Party{Needs: t.needs}}
+		needs = bits.OnesCount16(uint16(open)) + 3*bits.OnesCount16(uint16(open&guests.NeedsOfHealth))
+		placement := bookings.Placement{Room: r.Room, Party: bookings.Party{Needs: t.needs}}
 		if placement.Check(fit.AskKitchen) != 0 {
 			needs++
 		}
@@ -227,7 +230,7 @@ func (r *Room) doubts(wary bool) (needs int) {
 	if wary && r.Household.Pets != "" {
 		needs += serious
 	}
-	if wary && !r.Facts.Features.Has(marketplace.NoPets) {
+	if wary && !r.Facts.Features.Has(core.NoPets) {
 		needs++
 	}
 	return needs
@@ -249,12 +252,12 @@ func distance(from assets.Place, r *Room) float64 {
 	if from.Code == "" {
 		return -1
 	}
-	return r.Facts.Cell.DistanceKM(from.Lat, from.Lon)
+	return rooms.DistanceKM(r.Facts.Cell, from.Lat, from.Lon)
 }
 
 // parties is everybody's missing nights, chosen or not. Who share a room are one party for the nights that either lacks.
 func (m *Market) parties(c *Choice) (all []party, unmet []string) {
-	byID, grouped := map[marketplace.ID]*Person{}, map[*Person][]*Person{}
+	byID, grouped := map[core.ID]*Person{}, map[*Person][]*Person{}
 	for i := range m.People {
 		byID[m.People[i].Arrival] = &m.People[i]
 	}
@@ -269,7 +272,7 @@ func (m *Market) parties(c *Choice) (all []party, unmet []string) {
 			continue
 		}
 		if len(group) < len(ids) || slices.ContainsFunc(group, func(p *Person) bool {
-			return p.Org != group[0].Org || !p.Stay.Overlaps(group[0].Stay) || p.Missing[0] != marketplace.Range{From: max(p.Stay.From, m.Now.Date()), To: p.Stay.To}
+			return p.Org != group[0].Org || !p.Stay.Overlaps(group[0].Stay) || p.Missing[0] != core.Range{From: max(p.Stay.From, m.Now.Date()), To: p.Stay.To}
 		}) {
 			unmet = append(unmet, names(group)+" cannot share a room. People can only share if they work at the same trust "+
 				"and their stays overlap. They must not already have a bed.")
@@ -299,10 +302,10 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	first := people[0]
 	p := party{people: people, within: c.WithinKM, near: c.Near[first.Arrival], chosen: slices.ContainsFunc(people, c.takes)}
 	missing := slices.Clone(first.Missing)
-	var rows []*marketplace.ArrivalRow
+	var rows []*guests.ArrivalRow
 	for _, x := range people {
 		rows, p.most = append(rows, &x.ArrivalRow), p.most+x.Budget
-		missing[0] = marketplace.Range{From: min(missing[0].From, x.Missing[0].From), To: max(missing[0].To, x.Missing[0].To)}
+		missing[0] = core.Range{From: min(missing[0].From, x.Missing[0].From), To: max(missing[0].To, x.Missing[0].To)}
 	}
 	if slices.ContainsFunc(people, func(x *Person) bool { return x.Budget == 0 }) || c.MaxWeek > 0 && c.MaxWeek < p.most {
 		p.most = c.MaxWeek
@@ -310,7 +313,7 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	if p.most > 0 {
 		p.most += c.ExtraRent
 	}
-	p.guests = marketplace.PartyOf(rows...)
+	p.guests = bookings.PartyOf(rows...)
 	for _, x := range people {
 		p.guests.Workplaces = append(p.guests.Workplaces, x.Work)
 		p.wary = p.wary || household.MentionsAnimals(x.Personal.Note)
@@ -324,10 +327,10 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 		p.held = "Their workplace is not recorded. Add it, or remove the distance limit"
 	}
 	for n, run := range missing {
-		var pinned []marketplace.Range
-		var room marketplace.ID
+		var pinned []core.Range
+		var room core.ID
 		for _, pin := range c.Pins {
-			if pin.Nights == (marketplace.Range{}) && n == 0 {
+			if pin.Nights == (core.Range{}) && n == 0 {
 				pin.Nights = run
 			}
 			theirs := slices.ContainsFunc(people, func(x *Person) bool { return x.Arrival == pin.Arrival })

@@ -8,22 +8,24 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // survey is what many parties have in common about the rooms, worked out once. It does not change afterwards.
 type survey struct {
-	km        map[assets.Place][]float64              // by room
-	freeUntil map[marketplace.Date][]marketplace.Date // by first night and room
-	ranked    map[taste][]rankedRoom                  // the best first
-	unranked  []rankedRoom                            // for those who are not chosen, for whom any room will do
+	km        map[assets.Place][]float64 // by room
+	freeUntil map[core.Date][]core.Date  // by first night and room
+	ranked    map[taste][]rankedRoom     // the best first
+	unranked  []rankedRoom               // for those who are not chosen, for whom any room will do
 }
 
 // taste is all that a room's cost to a party depends on.
 type taste struct {
 	work, near assets.Place
-	needs      marketplace.Needs
+	needs      core.Needs
 	wary       bool
 }
 
@@ -36,7 +38,7 @@ type rankedRoom struct {
 
 func (m *Market) newLayout(parties []party) *layout {
 	s := &survey{
-		km: map[assets.Place][]float64{}, freeUntil: map[marketplace.Date][]marketplace.Date{},
+		km: map[assets.Place][]float64{}, freeUntil: map[core.Date][]core.Date{},
 		ranked: map[taste][]rankedRoom{}, unranked: make([]rankedRoom, len(m.Rooms)),
 	}
 	for n := range s.unranked {
@@ -61,8 +63,8 @@ func (m *Market) newLayout(parties []party) *layout {
 }
 
 // freeFrom returns, by room, when the last vacancy that has begun by a night ends.
-func (m *Market) freeFrom(night marketplace.Date) []marketplace.Date {
-	until := make([]marketplace.Date, len(m.Rooms))
+func (m *Market) freeFrom(night core.Date) []core.Date {
+	until := make([]core.Date, len(m.Rooms))
 	for n := range m.Rooms {
 		for _, free := range m.Rooms[n].Free {
 			if free.From <= night {
@@ -126,7 +128,7 @@ func (l *layout) ifChosen(p party, despite fit.Findings) (all []assign.Option) {
 	if p.held != "" {
 		return nil
 	}
-	if slices.ContainsFunc(p.people, func(x *Person) bool { return x.Personal.WomensRoom == marketplace.WomensRoomNo }) {
+	if slices.ContainsFunc(p.people, func(x *Person) bool { return x.Personal.WomensRoom == rooms.WomensRoomNo }) {
 		despite &^= fit.WomenOnly
 	}
 	for _, o := range l.ranked[p.taste()] {
@@ -144,7 +146,7 @@ func (l *layout) ifChosen(p party, despite fit.Findings) (all []assign.Option) {
 	return all
 }
 
-func (m *Market) placementIn(p *party, r *Room) *marketplace.Placement {
+func (m *Market) placementIn(p *party, r *Room) *bookings.Placement {
 	placement := m.placementOf(p)
 	placement.Room, placement.AwayUntil, placement.Household = r.Room, r.AwayUntil, r.Household
 	placement.DaysAway = r.DaysAway
@@ -159,7 +161,7 @@ func (m *Market) cautionIn(p *party, r *Room) string {
 	if found.Has(fit.UncheckedJourney) { // in short, because the distance is beside it
 		says = append(says, "Check the travel time to work for 7am on a Sunday.")
 	}
-	if p.wary && r.Household.Pets == "" && !r.Facts.Features.Has(marketplace.NoPets) {
+	if p.wary && r.Household.Pets == "" && !r.Facts.Features.Has(core.NoPets) {
 		says = append(says, "The listing does not say whether there are pets.")
 	}
 	return strings.TrimSpace(r.Household.Company() + " " + strings.Join(says, " "))
@@ -175,7 +177,7 @@ func (l *layout) optionsOf(i int) []assign.Option {
 
 // contenders drops those who are not chosen and find a room whatever the others get.
 func (l *layout) contenders(all []party) (kept []party) {
-	starts, ends := make([]marketplace.Date, len(all)), make([]marketplace.Date, len(all))
+	starts, ends := make([]core.Date, len(all)), make([]core.Date, len(all))
 	for i := range all {
 		starts[i], ends[i] = all[i].nights.From, all[i].nights.To
 	}

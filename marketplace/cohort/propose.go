@@ -7,8 +7,11 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // reserves is how many rooms stand behind the one that is asked first.
@@ -28,7 +31,7 @@ type Proposal struct {
 type Line struct {
 	People  []*Person
 	Stays   []Stay
-	Without []marketplace.Range // nights for which no room was found
+	Without []core.Range // nights for which no room was found
 	Why     string
 
 	parties []int
@@ -37,9 +40,9 @@ type Line struct {
 // Stay is nights in one room.
 type Stay struct {
 	Room       *Room
-	Nights     marketplace.Range
-	DistanceKM float64           // -1 where the place of work is not known
-	AskFirst   marketplace.Needs // that the listing does not promise to meet
+	Nights     core.Range
+	DistanceKM float64    // -1 where the place of work is not known
+	AskFirst   core.Needs // that the listing does not promise to meet
 	Reserves   []*Room
 	Pinned     bool
 	Commute    commute.Answer // to the same place as DistanceKM
@@ -72,7 +75,7 @@ func (m *Market) Propose(ctx context.Context, c Choice, progress func(done float
 }
 
 // LineOf returns the line that an arrival is in, or nil.
-func (p *Proposal) LineOf(arrival marketplace.ID) *Line {
+func (p *Proposal) LineOf(arrival core.ID) *Line {
 	for i, l := range p.Lines {
 		if slices.ContainsFunc(l.People, func(x *Person) bool { return x.Arrival == arrival }) {
 			return &p.Lines[i]
@@ -86,7 +89,7 @@ const listedAnyway = 300
 
 // fill makes a plan in which only the pinned have a room, and returns the pins that do not hold.
 func (l *layout) fill(ctx context.Context, parties []party) (unmet []string) {
-	rooms, homes := make([]assign.Room, len(l.Rooms)), map[marketplace.ID]*assign.Home{}
+	rooms, homes := make([]assign.Room, len(l.Rooms)), map[core.ID]*assign.Home{}
 	for n, r := range l.Rooms {
 		rooms[n].Gap = r.Facts.GapDays
 		if home, ok := l.Homes[r.Facts.Home]; ok {
@@ -115,7 +118,7 @@ func (l *layout) fill(ctx context.Context, parties []party) (unmet []string) {
 	for i := range parties {
 		if p := &parties[i]; !p.pin.IsZero() && !l.pin(i) {
 			unmet = append(unmet, fmt.Sprintf("The room you pinned for %s is no longer suitable, or is not available from %s.", names(p.people), p.nights))
-			p.pin = marketplace.ID{}
+			p.pin = core.ID{}
 		}
 	}
 	return unmet
@@ -161,11 +164,11 @@ func (l *layout) splitRest(ctx context.Context) {
 }
 
 // addLegs follows the plan in replacing a party by its legs, and returns their nights.
-func (l *layout) addLegs(i int, legs []int) (nights []marketplace.Range) {
+func (l *layout) addLegs(i int, legs []int) (nights []core.Range) {
 	p := l.parties[i]
 	for _, n := range legs {
 		leg := l.plan.Party(n)
-		p.nights = marketplace.Range{From: marketplace.Date(leg.From), To: marketplace.Date(leg.To)}
+		p.nights = core.Range{From: core.Date(leg.From), To: core.Date(leg.To)}
 		l.parties, l.split[i], nights = append(l.parties, p), true, append(nights, p.nights)
 	}
 	return nights
@@ -191,7 +194,7 @@ func (l *layout) stay(i, room int) Stay {
 	p, r := &l.parties[i], &l.Rooms[room]
 	work := p.people[0].Work
 	return Stay{
-		Room: r, Nights: p.nights, DistanceKM: l.km[work][room], Commute: r.CommuteTo(work.Code),
+		Room: r, Nights: p.nights, DistanceKM: l.km[work][room], Commute: rooms.CommuteTo(r.Room, work.Code),
 		AskFirst: p.guests.Needs.Unsaid(&r.Facts), Pinned: p.pin == r.ID,
 	}
 }
@@ -229,7 +232,7 @@ func (l *layout) lines() (all []Line) {
 // reserves finds each party rooms that nobody was given. Two parties share a reserve only where no other is as ready for a guest.
 func (l *layout) reserves() map[int][]*Room {
 	var order []int
-	free, found, promised := map[int][]assign.Option{}, map[int][]*Room{}, make([][]marketplace.Range, len(l.Rooms))
+	free, found, promised := map[int][]assign.Option{}, map[int][]*Room{}, make([][]core.Range, len(l.Rooms))
 	movable := make([]bool, len(l.parties))
 	own := map[*Person][]int{} // a second leg in the same room would get round its longest stay
 	for i, p := range l.parties {
@@ -261,7 +264,7 @@ func (l *layout) reserves() map[int][]*Room {
 }
 
 // leastPromised returns the first option that the fewest others have in reserve, among those as ready as the best.
-func (l *layout) leastPromised(options []assign.Option, promised [][]marketplace.Range, nights marketplace.Range) (at int) {
+func (l *layout) leastPromised(options []assign.Option, promised [][]core.Range, nights core.Range) (at int) {
 	fewest, unready := math.MaxInt, l.Rooms[options[0].Room].unready()
 	for i, o := range options {
 		others := 0
@@ -290,11 +293,11 @@ func (l *layout) spare(i, room int, movable []bool) bool {
 }
 
 // Calls returns the commands that ask the hosts, one for each stay in the order of the lines.
-func (p *Proposal) Calls() (all []marketplace.Command) {
+func (p *Proposal) Calls() (all []command.Command) {
 	for _, line := range p.Lines {
 		for _, s := range line.Stays {
-			c := marketplace.CallHosts{
-				Nights: s.Nights, Stay: line.People[0].Stay, Rooms: []marketplace.ID{s.Room.ID}, WithinKM: int(math.Ceil(p.choice.WithinKM)),
+			c := bookings.CallHosts{
+				Nights: s.Nights, Stay: line.People[0].Stay, Rooms: []core.ID{s.Room.ID}, WithinKM: int(math.Ceil(p.choice.WithinKM)),
 			}
 			if most := p.layout.parties[line.parties[0]].most; most > 0 {
 				c.MaxWeek = max(most, s.Room.Week)

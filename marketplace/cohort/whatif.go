@@ -8,8 +8,10 @@ import (
 
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Help is a single change with which more people have a bed. One with no Choice and no Rooms needs new rooms.
@@ -63,7 +65,7 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 		}
 	}
 	budgets := slices.ContainsFunc(p.Lines, func(l Line) bool { return l.People[0].Budget > 0 })
-	for _, rent := range []marketplace.Pence{1000, 2500, 5000, 10000} {
+	for _, rent := range []core.Pence{1000, 2500, 5000, 10000} {
 		c, extra := now, now
 		c.MaxWeek += rent
 		extra.ExtraRent += rent
@@ -147,7 +149,7 @@ func (l *layout) relaxed(ctx context.Context, by leeway) *layout {
 func (l *layout) familyRooms() Help {
 	var families []party
 	for i, p := range l.parties {
-		if l.lacks(i) && p.held == "" && p.guests.Needs&marketplace.NeedChildren != 0 {
+		if l.lacks(i) && p.held == "" && p.guests.Needs&core.NeedChildren != 0 {
 			families = append(families, p)
 		}
 	}
@@ -288,10 +290,10 @@ func difference(was, is Stay) string {
 
 // NextBest returns the best room that is left for a call that has run out, and the command that asks for it; or why
 // there is none. Nobody else moves.
-func (m *Market) NextBest(s *marketplace.CallStatus) (best Stay, call marketplace.Command, why string) {
+func (m *Market) NextBest(s *bookings.CallStatus) (best Stay, call command.Command, why string) {
 	c := Choice{Arrivals: s.People(), WithinKM: float64(s.Facts.WithinKM), MaxWeek: s.Facts.MaxWeek}
 	if len(c.Arrivals) > 1 {
-		c.Together = [][]marketplace.ID{c.Arrivals}
+		c.Together = [][]core.ID{c.Arrivals}
 	}
 	parties, _ := m.parties(&c)
 	i := slices.IndexFunc(parties, func(p party) bool { return p.chosen && p.nights.Overlaps(s.Nights) })

@@ -9,8 +9,9 @@ import (
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // Name returns who the line is about.
@@ -68,7 +69,7 @@ func (p *Proposal) Summary() string {
 	}
 	s += ", " + plural.Number(without-some) + " without a bed."
 	var stays, unchecked int
-	var rent marketplace.Pence
+	var rent core.Pence
 	for _, l := range p.Lines {
 		for _, x := range l.Stays {
 			stays, rent = stays+1, rent+x.Room.Week
@@ -139,7 +140,7 @@ func (l *layout) why(line *Line) string {
 			says = append(says, strings.TrimSuffix(caution, "."))
 		}
 	}
-	var ask marketplace.Needs
+	var ask core.Needs
 	for _, s := range line.Stays {
 		ask |= s.AskFirst
 		if s.Room.Warning != "" {
@@ -160,7 +161,7 @@ func (l *layout) why(line *Line) string {
 		says = append(says, l.whyThis(line.parties[0]))
 	}
 	if first.Nights == 0 {
-		says = append(says, fmt.Sprintf("No length of stay is recorded, so Settle has assumed %d nights", marketplace.UsualNights))
+		says = append(says, fmt.Sprintf("No length of stay is recorded, so Settle has assumed %d nights", core.UsualNights))
 	}
 	if first.Work.Code != "" && first.Work.Code != first.Site {
 		says = append(says, "No workplace is recorded, so distances are measured from "+first.Work.Name)
@@ -173,7 +174,7 @@ func (l *layout) why(line *Line) string {
 
 // cautions returns the warnings that apply to the guests in any room.
 func (p *party) cautions() (says []string) {
-	anywhere := marketplace.Placement{Room: &marketplace.Room{}, Party: p.guests}
+	anywhere := bookings.Placement{Room: &core.Room{}, Party: p.guests}
 	for _, caution := range anywhere.Cautions(anywhere.Check(fit.Traceable | fit.Reported)) {
 		says = append(says, strings.TrimSuffix(caution, "."))
 	}
@@ -181,7 +182,7 @@ func (p *party) cautions() (says []string) {
 }
 
 func (l *Line) isOverBudget() bool {
-	var budget marketplace.Pence
+	var budget core.Pence
 	for _, x := range l.People {
 		if x.Budget == 0 {
 			return false

@@ -6,28 +6,28 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/core"
 )
 
-func march(day, hour int) m.Instant {
-	return m.LandingAt(time.Date(2037, 3, day, hour, 0, 0, 0, m.London))
+func march(day, hour int) core.Instant {
+	return core.LandingAt(time.Date(2037, 3, day, hour, 0, 0, 0, core.London))
 }
 
 func stay(guests ...coming.Guest) coming.Plan {
-	dates := m.Range{From: m.NewDate(2037, 3, 10), To: m.NewDate(2037, 3, 20)}
-	return coming.Plan{Room: m.ID{1}, State: coming.Confirmed, Dates: dates, AgreedDates: dates, Guests: guests}
+	dates := core.Range{From: core.NewDate(2037, 3, 10), To: core.NewDate(2037, 3, 20)}
+	return coming.Plan{Room: core.ID{1}, State: coming.Confirmed, Dates: dates, AgreedDates: dates, Guests: guests}
 }
 
 func pickup(g coming.Guest) coming.Plan {
-	return coming.Plan{State: coming.Confirmed, Help: m.OfferPickup, Meeting: march(10, 7), Guests: []coming.Guest{g}}
+	return coming.Plan{State: coming.Confirmed, Help: core.OfferPickup, Meeting: march(10, 7), Guests: []coming.Guest{g}}
 }
 
 func TestWhenSomeoneIsNeeded(t *testing.T) {
-	moved := func(lands m.Instant) coming.Guest { return coming.Guest{Name: "Ada", Lands: lands, Moved: 1} }
+	moved := func(lands core.Instant) coming.Guest { return coming.Guest{Name: "Ada", Lands: lands, Moved: 1} }
 	for name, c := range map[string]struct {
 		plan  coming.Plan
-		now   m.Instant
+		now   core.Instant
 		when  string
 		close bool
 	}{
@@ -39,7 +39,7 @@ func TestWhenSomeoneIsNeeded(t *testing.T) {
 		"the first of a couple":           {stay(moved(march(13, 9)), moved(march(11, 9))), march(10, 9), "tomorrow", true},
 		"before a pickup":                 {pickup(coming.Guest{Lands: march(10, 7)}), march(10, 5), "today at 07:00", true},
 		"a pickup that was moved forward": {pickup(moved(march(8, 12))), march(7, 9), "tomorrow at 12:00", true},
-		"a pickup without a time":         {pickup(moved(m.LandingOn(m.NewDate(2037, 3, 11)))), march(11, 22), "today (time not known yet)", true},
+		"a pickup without a time":         {pickup(moved(core.LandingOn(core.NewDate(2037, 3, 11)))), march(11, 22), "today (time not known yet)", true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			expect.Equal(t, c.plan.When(c.now.Date()), c.when)
@@ -68,7 +68,7 @@ func TestAGuestWhoLandsAfterTheStayIsNotExpected(t *testing.T) {
 func TestOnlyAHostHasAGuest(t *testing.T) {
 	drive := pickup(coming.Guest{Email: "ada@example.org"})
 	stay := drive
-	stay.Room, stay.Help = m.ID{1}, 0
+	stay.Room, stay.Help = core.ID{1}, 0
 	expect.Equal(t, drive.Contacts()[0].Label, "Colleague’s phone")
 	expect.Equal(t, stay.Contacts()[0].Label, "Guest’s phone")
 }

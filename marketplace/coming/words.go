@@ -8,7 +8,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/reach"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -35,7 +36,7 @@ func (d Detail) words() string {
 // FirstToCome leaves out sharers who land after [Plan.Day].
 func (p Plan) FirstToCome() *Plan {
 	day := p.Day()
-	isLater := func(g Guest) bool { return p.IsStay() && !g.Lands.IsZero() && marketplace.NightOf(g.Lands) > day }
+	isLater := func(g Guest) bool { return p.IsStay() && !g.Lands.IsZero() && guests.NightOf(g.Lands) > day }
 	if first := slices.DeleteFunc(slices.Clone(p.Guests), isLater); len(first) > 0 {
 		p.Guests = first
 	}
@@ -56,9 +57,9 @@ func (p *Plan) Names() string {
 
 // When returns "tomorrow at 07:15" or "on Tuesday 10 March 2037". A stay has no time, because the guest still has to
 // travel from the airport.
-func (p *Plan) When(today marketplace.Date) string {
+func (p *Plan) When(today core.Date) string {
 	on := p.Day()
-	when := cmp.Or(map[marketplace.Date]string{today: "today", today + 1: "tomorrow"}[on], on.Time().Format("on Monday 2 January 2006"))
+	when := cmp.Or(map[core.Date]string{today: "today", today + 1: "tomorrow"}[on], on.Time().Format("on Monday 2 January 2006"))
 	switch at := p.Time(); {
 	case p.IsStay():
 		switch {
@@ -68,12 +69,12 @@ func (p *Plan) When(today marketplace.Date) string {
 			return "tonight"
 		}
 		return when + ", after midnight"
-	case p.Help == marketplace.OfferBuddy:
+	case p.Help == core.OfferBuddy:
 		return when
-	case p.Help == marketplace.OfferPickup && marketplace.MayLackTime(at):
+	case p.Help == core.OfferPickup && core.MayLackTime(at):
 		return when + " (time not known yet)"
 	default:
-		return when + at.Time().In(marketplace.London).Format(" at 15:04")
+		return when + at.Time().In(core.London).Format(" at 15:04")
 	}
 }
 
@@ -82,7 +83,7 @@ func (p *Plan) Lines() []Line {
 	all := p.Travel()
 	if p.IsStay() {
 		all = append(all, Line{"Room", p.RoomTitle + ", " + p.Dates.String()}, Line{"Who pays", strings.Join(p.Pays, " ")})
-	} else if p.Help == marketplace.OfferPickup {
+	} else if p.Help == core.OfferPickup {
 		going := notKnown
 		if p.Going != "" {
 			going = p.Going + ". The full address is in your colleague’s arrival pack."
@@ -122,13 +123,13 @@ func (p *Plan) Travel() []Line {
 			return nil
 		}
 		if g.Airport == "" && g.Flight.Text == "" && g.Pickup.Driver == "" && p.IsStay() { // they may live in the UK already
-			return []Line{{"Arrives", marketplace.LandingInFull(g.Lands)}}
+			return []Line{{"Arrives", core.LandingInFull(g.Lands)}}
 		}
 		place := cmp.Or(g.Airport, "airport "+notKnown)
 		if g.Terminal != "" {
 			place += ", terminal " + g.Terminal
 		}
-		all = []Line{{"Lands", marketplace.LandingInFull(g.Lands) + ", " + place}}
+		all = []Line{{"Lands", core.LandingInFull(g.Lands) + ", " + place}}
 		if p.State == Confirmed {
 			all = append(all, Line{"Flight", g.Flight.words()})
 		}
@@ -242,7 +243,7 @@ func (p *Plan) changesOf(g Guest) (all []string) {
 	case g.Moved.IsZero():
 	case !p.IsStay():
 		all = append(all, AdviceForDriver(p.Meeting))
-	case marketplace.NightOf(g.Lands) != p.Dates.From:
+	case guests.NightOf(g.Lands) != p.Dates.From:
 		all = append(all, fmt.Sprintf("%s The room is still booked from %s.", g.newLanding(), p.Dates.From.Long()))
 	default:
 		all = append(all, g.newLanding())
@@ -260,13 +261,13 @@ func (p *Plan) changesOf(g Guest) (all []string) {
 }
 
 // FlightChanged is for someone about to answer a request for a pickup.
-func FlightChanged(lands marketplace.Instant, airport string) string {
+func FlightChanged(lands core.Instant, airport string) string {
 	return "The flight has changed since this request was sent. " + Guest{Name: "It", Lands: lands, Airport: airport}.newLanding()
 }
 
 // AdviceForDriver tells a driver what to do when the landing is no longer the one that they agreed to.
-func AdviceForDriver(agreed marketplace.Instant) string {
-	return "The landing has changed. You agreed to " + marketplace.LandingInFull(agreed) + ". If you can still go, select " +
+func AdviceForDriver(agreed core.Instant) string {
+	return "The landing has changed. You agreed to " + core.LandingInFull(agreed) + ". If you can still go, select " +
 		"“I can still go”. If you cannot go, select “Stop helping”."
 }
 
@@ -276,7 +277,7 @@ func (g Guest) newLanding() string {
 		verb = "lands at " + g.Airport
 	}
 	if !g.Earlier.IsZero() {
-		instead = ", instead of " + marketplace.LandingInFull(g.Earlier)
+		instead = ", instead of " + core.LandingInFull(g.Earlier)
 	}
-	return fmt.Sprintf("%s now %s on %s%s.", g.Name, verb, marketplace.LandingInFull(g.Lands), instead)
+	return fmt.Sprintf("%s now %s on %s%s.", g.Name, verb, core.LandingInFull(g.Lands), instead)
 }

@@ -4,7 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -41,7 +42,7 @@ func (d Details) identity() string {
 
 // newID depends on the details, so that two leads who add the same item while offline get one item. It avoids the ID of
 // an item that has since been renamed.
-func (d *Directory) newID(details Details) marketplace.ID {
+func (d *Directory) newID(details Details) core.ID {
 	for key := details.identity(); ; key += "|" {
 		if other, taken := d.Item(idFor(d.org, key)); !taken || other.identity() == details.identity() {
 			return idFor(d.org, key)
@@ -51,15 +52,15 @@ func (d *Directory) newID(details Details) marketplace.ID {
 
 func (it Item) sameAs(o Item) bool { return it.Details == o.Details && it.Removed == o.Removed }
 
-// Decide implements [marketplace.Command].
-func (c Save) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Save) Decide(v command.View) ([]core.Draft, error) {
 	if err := requireEditor(v, c.org); err != nil {
 		return nil, err
 	}
 	if err := c.Item.validate(); err != nil && (!c.Item.Removed || c.Was.ID.IsZero() || c.Item.Details != c.Was.Details) {
 		return nil, err // removal is always possible, even of what a newer version wrote
 	}
-	if err := marketplace.CheckNumbers("phone", c.Item.Phone, c.Was.Phone); err != nil {
+	if err := command.CheckNumbers("phone", c.Item.Phone, c.Was.Phone); err != nil {
 		return nil, err
 	}
 	switch {
@@ -68,30 +69,30 @@ func (c Save) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	case c.Item.sameAs(c.Was):
 		return nil, nil
 	case c.Item.sameAs(c.inherited): // later corrections to the earlier layer apply again
-		return []marketplace.Draft{withdrawal(c.org, c.Item.ID)}, nil
+		return []core.Draft{withdrawal(c.org, c.Item.ID)}, nil
 	}
-	return []marketplace.Draft{c.Item.draft(c.org)}, nil
+	return []core.Draft{c.Item.draft(c.org)}, nil
 }
 
-// Undo implements [marketplace.Undoable].
-func (c Save) Undo(r marketplace.Receipt) (marketplace.Command, bool) {
+// Undo implements [command.Undoable].
+func (c Save) Undo(r command.Receipt) (command.Command, bool) {
 	return TakeBack{Device: r.Refs[0].Device, From: r.Refs[0].Seq, To: r.Refs[0].Seq}, true
 }
 
-func withdrawal(org string, id marketplace.ID) marketplace.Draft {
-	return marketplace.Draft{Fact: &marketplace.DirectorySet{Org: org, Item: id}}
+func withdrawal(org string, id core.ID) core.Draft {
+	return core.Draft{Fact: &core.DirectorySet{Org: org, Item: id}}
 }
 
-func requireEditor(v marketplace.View, org string) error {
-	sys, me, today := v.System(), v.Actor(), marketplace.DateOf(v.Now())
+func requireEditor(v command.View, org string) error {
+	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
 	switch {
 	case org != "" && sys.Orgs[org] == nil:
 		return invalid("org", "%s is not an organisation in this system. Ask your coordinator to add it.", org)
-	case me.Speaks(org), me.Roles.Has(marketplace.RoleLead) && sys.OrgOn(org, today) == sys.OrgOn(me.Org, today):
+	case me.Speaks(org), me.Roles.Has(core.RoleLead) && sys.OrgOn(org, today) == sys.OrgOn(me.Org, today):
 		return nil
 	case org == "":
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can change the directory for the whole system.")
+		return core.Errorf(core.NotAllowed, "Only a coordinator can change the directory for the whole system.")
 	}
-	return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can change that organisation’s "+
-		"directory entries.", marketplace.OrgLabel(org))
+	return core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can change that organisation’s "+
+		"directory entries.", command.OrgLabel(org))
 }

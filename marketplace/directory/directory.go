@@ -13,7 +13,8 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -26,7 +27,7 @@ type Source interface {
 // Directory is one organisation's directory at one moment.
 type Directory struct {
 	org            string
-	own, inherited map[marketplace.ID]Item
+	own, inherited map[core.ID]Item
 	items          []Item   // in order
 	searchable     []string // the folded text of each
 	revision       int
@@ -34,7 +35,7 @@ type Directory struct {
 
 // Of works out the directory of org from all statements of kind directory.set, oldest first. Organisations that have
 // merged share their items.
-func Of(sys *marketplace.System, all []marketplace.Statement, org string, on marketplace.Date) *Directory {
+func Of(sys *core.System, all []command.Statement, org string, on core.Date) *Directory {
 	d := &Directory{org: org, inherited: nationalItems(), revision: len(all)}
 	if org != "" {
 		maps.Copy(d.inherited, d.nextLayer(all, func(owner string) bool { return owner == "" }))
@@ -42,7 +43,7 @@ func Of(sys *marketplace.System, all []marketplace.Statement, org string, on mar
 	d.own = d.nextLayer(all, func(owner string) bool { return sys.OrgOn(owner, on) == sys.OrgOn(org, on) })
 	shown := maps.Clone(d.inherited)
 	maps.Copy(shown, d.own)
-	maps.DeleteFunc(shown, func(_ marketplace.ID, it Item) bool { return it.Name == "" }) // erased, or not here yet
+	maps.DeleteFunc(shown, func(_ core.ID, it Item) bool { return it.Name == "" }) // erased, or not here yet
 	order := Categories()
 	d.items = slices.SortedFunc(maps.Values(shown), func(a, b Item) int {
 		return cmp.Or(slices.Index(order, a.Category)-slices.Index(order, b.Category), cmp.Compare(a.Date, b.Date),
@@ -58,10 +59,10 @@ func Of(sys *marketplace.System, all []marketplace.Statement, org string, on mar
 }
 
 // nextLayer returns the newest version of each item that the owners have stated.
-func (d *Directory) nextLayer(all []marketplace.Statement, owned func(org string) bool) map[marketplace.ID]Item {
-	items := map[marketplace.ID]Item{}
+func (d *Directory) nextLayer(all []command.Statement, owned func(org string) bool) map[core.ID]Item {
+	items := map[core.ID]Item{}
 	for _, s := range all {
-		switch f, ok := s.Fact.(*marketplace.DirectorySet); {
+		switch f, ok := s.Fact.(*core.DirectorySet); {
 		case !ok || !owned(f.Org):
 		case f.Category == "":
 			delete(items, f.Item)
@@ -74,8 +75,8 @@ func (d *Directory) nextLayer(all []marketplace.Statement, owned func(org string
 	return items
 }
 
-func nationalItems() map[marketplace.ID]Item {
-	items := map[marketplace.ID]Item{}
+func nationalItems() map[core.ID]Item {
+	items := map[core.ID]Item{}
 	for _, s := range assets.NationalServices() {
 		id := NationalID(s.Key)
 		items[id] = Item{ID: id, Source: s.Source, Details: Details{
@@ -86,21 +87,21 @@ func nationalItems() map[marketplace.ID]Item {
 }
 
 // NationalID returns the ID of the item that has this key in the list of national services.
-func NationalID(key string) marketplace.ID { return idFor("national", key) }
+func NationalID(key string) core.ID { return idFor("national", key) }
 
-func idFor(owner, key string) marketplace.ID {
-	return marketplace.ImportKey(marketplace.AggregateStatement, owner, key)
+func idFor(owner, key string) core.ID {
+	return core.ImportKey(core.AggregateStatement, owner, key)
 }
 
 // professions gives the staff groups that a national item is for, if it is not for everyone.
-var professions = map[marketplace.ID][]string{
+var professions = map[core.ID][]string{
 	idFor("national", "bma"):  {"doctor", "msw"},
 	idFor("national", "rcn"):  {"nurse", "midwife", "associate", "support"},
 	idFor("national", "bina"): {"nurse", "midwife", "associate", "support"},
 }
 
 // serves is true for every item if the staff group does not name a profession.
-func serves(item marketplace.ID, group string) bool {
+func serves(item core.ID, group string) bool {
 	only := professions[item]
 	return only == nil || group == "" || group == "other" || group == "refugee" || slices.Contains(only, group)
 }
@@ -109,9 +110,9 @@ func serves(item marketplace.ID, group string) bool {
 type Filter struct {
 	Words    string
 	Category Category
-	From     marketplace.Date // leaves out earlier events
-	Group    string           // a staff group; leaves out the national bodies of other professions
-	All      bool             // includes earlier events and removed items
+	From     core.Date // leaves out earlier events
+	Group    string    // a staff group; leaves out the national bodies of other professions
+	All      bool      // includes earlier events and removed items
 }
 
 // Find returns the matching items by category, with the next events first.
@@ -128,7 +129,7 @@ func (d *Directory) Find(f Filter) (found []Item) {
 }
 
 // Item returns the item with an ID, even if it is past or removed.
-func (d *Directory) Item(id marketplace.ID) (Item, bool) {
+func (d *Directory) Item(id core.ID) (Item, bool) {
 	it, own := d.own[id]
 	if !own {
 		it = d.inherited[id]
@@ -145,7 +146,7 @@ func (d *Directory) Own() []Item {
 }
 
 // Inherits reports whether an item comes from an earlier layer, so that a change here will not reach other directories.
-func (d *Directory) Inherits(id marketplace.ID) bool {
+func (d *Directory) Inherits(id core.ID) bool {
 	_, own := d.own[id]
 	_, inherited := d.inherited[id]
 	return inherited && !own

@@ -5,7 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/markettest"
 )
@@ -13,17 +14,17 @@ import (
 // shelf keeps the statements that commands write.
 type shelf struct {
 	*markettest.World
-	all []m.Statement
+	all []command.Statement
 }
 
 func (s *shelf) of(org string) *directory.Directory {
 	return directory.Of(s.System(), s.all, org, s.Today())
 }
 
-func (s *shelf) do(by *markettest.Device, c m.Command) error {
+func (s *shelf) do(by *markettest.Device, c command.Command) error {
 	drafts, err := c.Decide(by.View())
 	for _, d := range drafts {
-		s.all = append(s.all, m.Statement{Entry: &m.Entry{Fact: d.Fact}, Text: d.Private.Text[m.FieldDescription]})
+		s.all = append(s.all, command.Statement{Entry: &core.Entry{Fact: d.Fact}, Text: d.Private.Text[core.FieldDescription]})
 	}
 	return err
 }
@@ -34,9 +35,9 @@ func network(name string) directory.Item {
 
 func TestWhoMayEdit(t *testing.T) {
 	s := &shelf{World: markettest.NewWorld(t)}
-	lead, host := s.Join("Tom Price", "RXX", m.RoleLead), s.Join("Siân Rees", "RXX", m.RoleHost)
+	lead, host := s.Join("Tom Price", "RXX", core.RoleLead), s.Join("Siân Rees", "RXX", core.RoleHost)
 	for org, by := range map[string]*markettest.Device{"": lead, "RA2": lead, "RXX": host} {
-		expect.Equal(t, m.CodeOf(s.do(by, s.of(org).Save(network("Choir")))), m.NotAllowed, org)
+		expect.Equal(t, core.CodeOf(s.do(by, s.of(org).Save(network("Choir")))), core.NotAllowed, org)
 	}
 	expect.NoError(t, s.do(lead, s.of("RXX").Save(network("Choir"))))
 	expect.Len(t, s.of("RXX").Own(), 1)
@@ -49,7 +50,7 @@ func TestAddingTwiceOfflineGivesOneItemAndARenamedItemIsKept(t *testing.T) {
 	expect.NoError(t, s.do(s.Founder, before.Save(network("Choir"))))
 	expect.NoError(t, s.do(s.Founder, before.Save(network(" choir"))))
 	expect.Len(t, s.of("RA2").Own(), 1)
-	expect.Equal(t, m.CodeOf(s.do(s.Founder, s.of("RA2").Save(network("CHOIR")))), m.Invalid)
+	expect.Equal(t, core.CodeOf(s.do(s.Founder, s.of("RA2").Save(network("CHOIR")))), core.Invalid)
 
 	renamed := s.of("RA2").Own()[0]
 	renamed.Name = "Singers"
@@ -108,7 +109,7 @@ func FuzzSavedTextIsReadBackInItsOwnField(f *testing.F) {
 		it.Description = description
 		save := s.of("").Save(it)
 		if err := s.do(s.Founder, save); err != nil {
-			expect.Equal(t, m.CodeOf(err), m.Invalid)
+			expect.Equal(t, core.CodeOf(err), core.Invalid)
 			return
 		}
 		expect.Equal(t, s.of("").Own(), []directory.Item{save.Item})

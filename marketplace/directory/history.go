@@ -3,27 +3,29 @@ package directory
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 )
 
 // version is one statement about an item.
 type version struct {
 	Item
-	ref marketplace.Ref
+	ref core.Ref
 }
 
 func (v version) withdrawn() bool { return v.Category == "" }
 
 // histories returns the versions of each organisation's items, oldest first.
-func histories(v marketplace.View) (all [][]version, _ error) {
-	statements, err := v.Statements(marketplace.DirectorySet{}.Kind())
-	index := map[marketplace.DirectorySet]int{}
+func histories(v command.View) (all [][]version, _ error) {
+	statements, err := v.Statements(core.DirectorySet{}.Kind())
+	index := map[core.DirectorySet]int{}
 	for _, s := range statements {
-		f, ok := s.Fact.(*marketplace.DirectorySet)
+		f, ok := s.Fact.(*core.DirectorySet)
 		if !ok {
 			continue
 		}
-		key := marketplace.DirectorySet{Org: v.System().OrgOn(f.Org, marketplace.DateOf(v.Now())), Item: f.Item}
+		key := core.DirectorySet{Org: v.System().OrgOn(f.Org, core.DateOf(v.Now())), Item: f.Item}
 		if _, seen := index[key]; !seen {
 			index[key], all = len(all), append(all, nil)
 		}
@@ -34,10 +36,10 @@ func histories(v marketplace.View) (all [][]version, _ error) {
 
 // TakeBack undoes what one transaction wrote, except for items that have changed since. Without Each, such an item
 // refuses the whole command.
-type TakeBack marketplace.TakeBack
+type TakeBack imports.TakeBack
 
-// Decide implements [marketplace.Command].
-func (c TakeBack) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+// Decide implements [command.Command].
+func (c TakeBack) Decide(v command.View) (drafts []core.Draft, _ error) {
 	all, err := histories(v)
 	for _, versions := range all {
 		i := slices.IndexFunc(versions, func(x version) bool {
@@ -51,12 +53,12 @@ func (c TakeBack) Decide(v marketplace.View) (drafts []marketplace.Draft, _ erro
 		switch {
 		case refusal != nil:
 		case !versions[len(versions)-1].sameAs(undone.Item):
-			refusal = marketplace.Errorf(marketplace.Changed, "You cannot undo this change, because the entry has been "+
+			refusal = core.Errorf(core.Changed, "You cannot undo this change, because the entry has been "+
 				"changed again. Edit or remove the entry instead.")
 		case i == 0 || versions[i-1].withdrawn():
 			drafts = append(drafts, withdrawal(undone.Org, undone.ID))
 		case versions[i-1].Name == "" && !versions[i-1].Removed:
-			refusal = marketplace.Errorf(marketplace.Changed, "You cannot undo this, because the earlier details are not "+
+			refusal = core.Errorf(core.Changed, "You cannot undo this, because the earlier details are not "+
 				"on this computer. Edit the entry instead.")
 		default:
 			drafts = append(drafts, versions[i-1].draft(undone.Org))
@@ -74,16 +76,16 @@ func (c TakeBack) Decide(v marketplace.View) (drafts []marketplace.Draft, _ erro
 // name a person, such as a landlord.
 type EraseHistory struct{}
 
-// refsPerErasure is within the limit of [marketplace.FoldErasure].
+// refsPerErasure is within the limit of [core.FoldErasure].
 const refsPerErasure = 250
 
-// Decide implements [marketplace.Command].
-func (EraseHistory) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
-	if !v.Actor().Roles.Has(marketplace.RoleCoordinator) {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can erase removed entries.")
+// Decide implements [command.Command].
+func (EraseHistory) Decide(v command.View) (drafts []core.Draft, _ error) {
+	if !v.Actor().Roles.Has(core.RoleCoordinator) {
+		return nil, core.Errorf(core.NotAllowed, "Only a coordinator can erase removed entries.")
 	}
 	all, err := histories(v)
-	var refs []marketplace.Ref
+	var refs []core.Ref
 	for _, versions := range all {
 		for i, x := range versions {
 			if x.Name != "" && (x.Removed || i < len(versions)-1) {
@@ -92,7 +94,7 @@ func (EraseHistory) Decide(v marketplace.View) (drafts []marketplace.Draft, _ er
 		}
 	}
 	for some := range slices.Chunk(refs, refsPerErasure) {
-		drafts = append(drafts, marketplace.Draft{Fact: &marketplace.PartsErased{Refs: some}})
+		drafts = append(drafts, core.Draft{Fact: &core.PartsErased{Refs: some}})
 	}
 	return drafts, err
 }

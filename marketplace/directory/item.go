@@ -7,7 +7,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -20,16 +21,16 @@ const maxEventDays = 366
 // Details is the part of an item that people edit. Every member can read it.
 type Details struct {
 	Category Category
-	Date     marketplace.Date // of an event
+	Date     core.Date // of an event
 
 	Name, Phone, Email, Website, Address, Times, Description string
 
-	LastDay marketplace.Date // of an event that lasts several days
+	LastDay core.Date // of an event that lasts several days
 }
 
 // Item is what screens call an entry of the directory.
 type Item struct {
-	ID marketplace.ID
+	ID core.ID
 	Details
 	Removed bool
 	Org     string // who listed or last changed it; empty for the whole system and for national items
@@ -37,7 +38,7 @@ type Item struct {
 }
 
 // Past reports whether it is an event that is over.
-func (d Details) Past(today marketplace.Date) bool {
+func (d Details) Past(today core.Date) bool {
 	return !d.Date.IsZero() && max(d.Date, d.LastDay) < today
 }
 
@@ -76,9 +77,9 @@ type textField struct {
 	limit int
 }
 
-// texts lists the texts in the order of [marketplace.DirectorySet].
+// texts lists the texts in the order of [core.DirectorySet].
 func (d *Details) texts() []textField {
-	const short, long = marketplace.MaxName, marketplace.MaxLine
+	const short, long = core.MaxName, core.MaxLine
 	return []textField{
 		{"name", &d.Name, short},
 		{"phone", &d.Phone, short},
@@ -115,7 +116,7 @@ func (d Details) tidied() Details {
 }
 
 func invalid(field, format string, args ...any) error {
-	return marketplace.Errorf(marketplace.Invalid, format, args...).On(field)
+	return core.Errorf(core.Invalid, format, args...).On(field)
 }
 
 func (d Details) validate() error {
@@ -145,27 +146,27 @@ func (d Details) validate() error {
 
 func (d Details) endsInTime() bool { return d.LastDay > d.Date && d.LastDay <= d.Date+maxEventDays }
 
-func (it Item) draft(org string) marketplace.Draft {
-	it.Email = marketplace.BareEmail(it.Email)
+func (it Item) draft(org string) core.Draft {
+	it.Email = command.BareEmail(it.Email)
 	var lines []string
 	for _, f := range it.texts() {
 		lines = append(lines, *f.value)
 	}
-	text := map[marketplace.Field]string{marketplace.FieldDescription: strings.Join(lines, "\n")}
+	text := map[core.Field]string{core.FieldDescription: strings.Join(lines, "\n")}
 	if !it.LastDay.IsZero() {
-		text[marketplace.FieldLastDay] = it.LastDay.String()
+		text[core.FieldLastDay] = it.LastDay.String()
 	}
-	return marketplace.Draft{
-		Fact:    &marketplace.DirectorySet{Org: org, Item: it.ID, Category: string(it.Category), Date: it.Date, Removed: it.Removed},
-		Private: marketplace.Private{Text: text},
+	return core.Draft{
+		Fact:    &core.DirectorySet{Org: org, Item: it.ID, Category: string(it.Category), Date: it.Date, Removed: it.Removed},
+		Private: core.Private{Text: text},
 	}
 }
 
 // itemOf bounds and tidies the text again, because another computer wrote it.
-func itemOf(f *marketplace.DirectorySet, s marketplace.Statement) Item {
+func itemOf(f *core.DirectorySet, s command.Statement) Item {
 	d := Details{Category: Category(f.Category), Date: f.Date}
 	if last, err := time.Parse(time.DateOnly, s.LastDay); err == nil {
-		if d.LastDay = marketplace.NewDate(last.Date()); !d.endsInTime() {
+		if d.LastDay = core.NewDate(last.Date()); !d.endsInTime() {
 			d.LastDay = 0
 		}
 	}

@@ -16,30 +16,36 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Source is what the record is read from.
 type Source interface {
 	payment.Source
-	WithView(ctx context.Context, read func(marketplace.View) error) error
-	Me(ctx context.Context) (marketplace.Me, error)
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-	Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error)
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-	Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error)
+	WithView(ctx context.Context, read func(command.View) error) error
+	Me(ctx context.Context) (command.Me, error)
+	Members(ctx context.Context) ([]query.MemberRow, error)
+	Journey(ctx context.Context, id core.ID) (arrivals.Journey, error)
+	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
+	Pairings(ctx context.Context, f volunteers.PairingFilter) ([]volunteers.PairingRow, error)
 }
 
 // Record is what Settle holds about a person, as far as this computer can read it.
 type Record struct {
-	Arrival  marketplace.ID `json:"arrival,omitzero"`
-	Member   marketplace.ID `json:"member,omitzero"` // instead of Arrival
-	Name     string         `json:"name"`
-	Made     time.Time      `json:"made"`
-	Sections []Section      `json:"sections"`
+	Arrival  core.ID   `json:"arrival,omitzero"`
+	Member   core.ID   `json:"member,omitzero"` // instead of Arrival
+	Name     string    `json:"name"`
+	Made     time.Time `json:"made"`
+	Sections []Section `json:"sections"`
 	// Unreadable counts the encrypted items about the person that do not open here.
 	Unreadable int `json:"unreadable"`
 	// NotOpened names those items, for a member.
@@ -81,7 +87,7 @@ func (r *Record) add(heading string, pairs ...string) {
 }
 
 // Read gathers a person's records, including duplicates that were joined. It is for their leads and for coordinators.
-func Read(ctx context.Context, src Source, ref *assets.Reference, id marketplace.ID) (*Record, error) {
+func Read(ctx context.Context, src Source, ref *assets.Reference, id core.ID) (*Record, error) {
 	me, err := src.Me(ctx)
 	if err != nil {
 		return nil, err
@@ -91,7 +97,7 @@ func Read(ctx context.Context, src Source, ref *assets.Reference, id marketplace
 		return nil, err
 	}
 	g := gatherer{Record: &Record{system: report.SystemOf(me), practice: me.Rehearsal}, ref: ref, members: members, device: me.Device, listed: map[Item]bool{}}
-	if err := src.WithView(ctx, func(v marketplace.View) error { return g.readRecords(v, id) }); err != nil {
+	if err := src.WithView(ctx, func(v command.View) error { return g.readRecords(v, id) }); err != nil {
 		return nil, err
 	}
 	for _, a := range g.records {
@@ -111,21 +117,21 @@ func Read(ctx context.Context, src Source, ref *assets.Reference, id marketplace
 type gatherer struct {
 	*Record
 	ref     *assets.Reference
-	members []marketplace.MemberRow
-	device  marketplace.DeviceID
-	records []*marketplace.Arrival
+	members []query.MemberRow
+	device  core.DeviceID
+	records []*core.Arrival
 	listed  map[Item]bool // in the history
 }
 
-func (g *gatherer) readRecords(v marketplace.View, id marketplace.ID) (err error) {
-	if g.records, err = marketplace.RecordsOf(v, id); err != nil {
+func (g *gatherer) readRecords(v command.View, id core.ID) (err error) {
+	if g.records, err = guests.RecordsOf(v, id); err != nil {
 		return err
 	}
 	kept, sys, me := g.records[0], v.System(), v.Actor()
-	if !me.Speaks(kept.Facts.Org) && !sys.IsLeadAt(me, kept.Facts.Org, marketplace.DateOf(v.Now())) {
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can do this. Ask one of them.", marketplace.OrgLabel(kept.Facts.Org))
+	if !me.Speaks(kept.Facts.Org) && !sys.IsLeadAt(me, kept.Facts.Org, core.DateOf(v.Now())) {
+		return core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can do this. Ask one of them.", command.OrgLabel(kept.Facts.Org))
 	}
-	g.Arrival, g.Made = kept.ID, v.Now().In(marketplace.London).Truncate(time.Second)
+	g.Arrival, g.Made = kept.ID, v.Now().In(core.London).Truncate(time.Second)
 	for i, a := range g.records {
 		opened, err := a.Opened(v.Opened)
 		if err != nil {
@@ -133,7 +139,7 @@ func (g *gatherer) readRecords(v marketplace.View, id marketplace.ID) (err error
 		}
 		heading := "A duplicate record that was merged with your main record"
 		if i == 0 {
-			p := marketplace.PersonalOf(opened)
+			p := guests.PersonalOf(opened)
 			heading, g.Name = "Your details", strings.TrimSpace(p.Given+" "+p.Family)
 		}
 		g.add(heading, slices.Concat(g.describe(opened), g.describeFacts(a.Facts, a.Resident), describeStatus(sys, a))...)
@@ -144,20 +150,20 @@ func (g *gatherer) readRecords(v marketplace.View, id marketplace.ID) (err error
 	return g.readIncidents(v)
 }
 
-func (g *gatherer) describeFacts(f marketplace.ArrivalFacts, resident bool) []string {
+func (g *gatherer) describeFacts(f core.ArrivalFacts, resident bool) []string {
 	site, _ := g.ref.Workplace(f.Site)
 	pairs := []string{
 		"Employer", g.ref.OrganisationName(f.Org), "Workplace", site.Name, "Staff group", g.ref.StaffGroupLabel(f.Group),
 		"Needs", strings.Join(f.Needs.Labels(), ", "), "Languages", g.ref.LanguageNames(f.Languages...),
 	}
-	if f.Route != marketplace.RouteUnknown {
+	if f.Route != core.RouteUnknown {
 		pairs = append(pairs, "Route", f.Route.Label())
 	}
 	if !resident && f.Airport == "" {
-		pairs = append(pairs, "Expected on", marketplace.LandingInFull(f.At))
+		pairs = append(pairs, "Expected on", core.LandingInFull(f.At))
 	} else if !resident {
 		airport, _ := g.ref.Airport(f.Airport)
-		pairs = append(pairs, "Landing", marketplace.LandingInFull(f.At), "Airport", cmp.Or(airport.Name, f.Airport))
+		pairs = append(pairs, "Landing", core.LandingInFull(f.At), "Airport", cmp.Or(airport.Name, f.Airport))
 	}
 	if f.Nights > 0 {
 		pairs = append(pairs, "Nights needed", strconv.Itoa(f.Nights))
@@ -168,12 +174,12 @@ func (g *gatherer) describeFacts(f marketplace.ArrivalFacts, resident bool) []st
 	return pairs
 }
 
-func describeStatus(sys *marketplace.System, a *marketplace.Arrival) (pairs []string) {
+func describeStatus(sys *core.System, a *core.Arrival) (pairs []string) {
 	for _, x := range a.Arranged {
 		pairs = append(pairs, "Arranged outside Settle", x.Label())
 	}
-	if a.Closed && a.Reason == marketplace.ReasonSafety { // from an older version; the user may be the host
-		pairs = append(pairs, "Record closed", marketplace.ReasonOther.Label())
+	if a.Closed && a.Reason == core.ReasonSafety { // from an older version; the user may be the host
+		pairs = append(pairs, "Record closed", core.ReasonOther.Label())
 	} else if a.Closed {
 		pairs = append(pairs, "Record closed", a.Reason.Label())
 	}
@@ -188,7 +194,7 @@ func describeStatus(sys *marketplace.System, a *marketplace.Arrival) (pairs []st
 		"Messages and the names on bookings are kept for a year.")
 }
 
-func (g *gatherer) readPlan(ctx context.Context, src Source, a *marketplace.Arrival) error {
+func (g *gatherer) readPlan(ctx context.Context, src Source, a *core.Arrival) error {
 	j, err := src.Journey(ctx, a.ID)
 	if err != nil {
 		return err
@@ -196,7 +202,7 @@ func (g *gatherer) readPlan(ctx context.Context, src Source, a *marketplace.Arri
 	if a.JoinedTo.IsZero() { // the journey of a duplicate was copied to the record that stays
 		g.addJourney(&j)
 	}
-	bookings, err := src.Bookings(ctx, marketplace.BookingFilter{Arrival: a.ID, Sort: "dates"})
+	bookings, err := src.Bookings(ctx, bookings.BookingFilter{Arrival: a.ID, Sort: "dates"})
 	if err != nil {
 		return err
 	}
@@ -205,26 +211,26 @@ func (g *gatherer) readPlan(ctx context.Context, src Source, a *marketplace.Arri
 			return err
 		}
 	}
-	pairings, err := src.Pairings(ctx, marketplace.PairingFilter{Arrival: a.ID})
+	pairings, err := src.Pairings(ctx, volunteers.PairingFilter{Arrival: a.ID})
 	for i := range pairings {
 		g.addPairing(&pairings[i])
 	}
 	return err
 }
 
-func (g *gatherer) addJourney(j *marketplace.Journey) {
+func (g *gatherer) addJourney(j *arrivals.Journey) {
 	if j.Answers.Given {
 		g.add("Your answers", j.Answers.Pairs()...)
 	}
 	var team, steps []string
 	for role, m := range j.Team {
 		if m.Named {
-			team = append(team, marketplace.TeamRole(role).Label(), m.Label())
+			team = append(team, core.TeamRole(role).Label(), m.Label())
 		}
 	}
 	g.add("The people who support you", team...)
-	for _, key := range marketplace.JourneyDays {
-		steps = append(steps, marketplace.DayLabel(key), day(j.Days[key]))
+	for _, key := range arrivals.JourneyDays {
+		steps = append(steps, arrivals.DayLabel(key), day(j.Days[key]))
 	}
 	for i := range j.Steps {
 		if s := &j.Steps[i]; s.Answered() || s.Planned {
@@ -232,13 +238,13 @@ func (g *gatherer) addJourney(j *marketplace.Journey) {
 		}
 	}
 	g.add("Your steps", append(steps, "Left the trust", day(j.Left))...)
-	if h := j.Home; h != (marketplace.NextHome{}) {
+	if h := j.Home; h != (core.NextHome{}) {
 		g.add("Your next home", "Search", h.State.Label(), "From", day(h.From),
 			"Guarantor", strings.TrimSpace(h.Guarantor.Label()+" "+g.ref.OrganisationName(h.Org)))
 	}
 }
 
-func (g *gatherer) addBooking(ctx context.Context, src Source, id, guest marketplace.ID) error {
+func (g *gatherer) addBooking(ctx context.Context, src Source, id, guest core.ID) error {
 	b, err := src.BookingDetail(ctx, id)
 	if err != nil {
 		return err
@@ -249,11 +255,11 @@ func (g *gatherer) addBooking(ctx context.Context, src Source, id, guest marketp
 	}
 	for _, left := range b.Fold.GuestsLeft {
 		if left.Arrival == guest { // the booking continued for those who shared it
-			own := marketplace.PlannedBed{ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}.For(&left)
+			own := command.PlannedBed{ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}.For(&left)
 			b.State, b.ArrivedOn, b.LeftOn = own.State, own.ArrivedOn, own.LeftOn
 		}
 	}
-	movedIn, on := b.Fold.DaysFor(guest).Arrival("Moved in")
+	movedIn, on := bookings.DaysFor(&b.Fold, guest).Arrival("Moved in")
 	if b.ArrivedOn.IsZero() { // she was taken off it before she came
 		on = 0
 	}
@@ -266,18 +272,18 @@ func (g *gatherer) addBooking(ctx context.Context, src Source, id, guest marketp
 	}
 	// The host's health is their own business, and a safety concern may be the host's, so it is reviewed with its incident.
 	why := b.Fold.Reason
-	toReview := why == marketplace.ReasonSafety && slices.ContainsFunc(g.Incidents, func(x safety.Incident) bool { return x.Booking == id })
-	if why != marketplace.ReasonOther && why != marketplace.ReasonHostUnwell && !toReview {
+	toReview := why == core.ReasonSafety && slices.ContainsFunc(g.Incidents, func(x safety.Incident) bool { return x.Booking == id })
+	if why != core.ReasonOther && why != core.ReasonHostUnwell && !toReview {
 		pairs = append(pairs, "Why it ended", why.Label())
 	}
 	for _, check := range b.Fold.Checks {
 		pairs = append(pairs, "Right to rent checked", day(check.On))
 	}
 	g.add("Booking: "+b.RoomTitle, pairs...)
-	return src.WithView(ctx, func(v marketplace.View) error { return g.readAnswers(v, &b) })
+	return src.WithView(ctx, func(v command.View) error { return g.readAnswers(v, &b) })
 }
 
-func (g *gatherer) addPairing(p *marketplace.PairingRow) {
+func (g *gatherer) addPairing(p *volunteers.PairingRow) {
 	pairs := []string{"Volunteer", p.Volunteer, "Status", p.State.Label()}
 	if !p.At.IsZero() {
 		pairs = append(pairs, "When", p.Kind.When(p.At))
@@ -288,7 +294,7 @@ func (g *gatherer) addPairing(p *marketplace.PairingRow) {
 	g.add("Help from a volunteer: "+p.Kind.Label(), pairs...)
 }
 
-func day(d marketplace.Date) string {
+func day(d core.Date) string {
 	if d.IsZero() {
 		return ""
 	}
@@ -336,7 +342,7 @@ func (r *Record) Writer(path string) func(io.Writer) error {
 			prose := r.report()
 			r.asParagraphs(&prose) // Unprintable does not read tables
 			if word := report.Unprintable(prose); word != "" {
-				return marketplace.Errorf(marketplace.Invalid, "Settle cannot show “%s” in a PDF. "+
+				return core.Errorf(core.Invalid, "Settle cannot show “%s” in a PDF. "+
 					"Save the file as a web page instead, using a name that ends in .html.", word)
 			}
 			return report.WritePDF(w, doc)
@@ -368,7 +374,7 @@ func (r *Record) report() report.Report {
 	if !r.Member.IsZero() {
 		doc.Notes = r.memberNotes()
 	}
-	doc.Notes = append(doc.Notes, marketplace.RuleOn("data_complaint", marketplace.DateOf(r.Made)).String())
+	doc.Notes = append(doc.Notes, command.RuleOn("data_complaint", core.DateOf(r.Made)).String())
 	for _, s := range r.Sections {
 		table := &report.Table{Columns: []report.Column{{Title: "Item"}, {Title: "Details"}}}
 		for _, item := range s.Items {

@@ -6,68 +6,71 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // readHistory lists every entry about the person with what it added, so that earlier values and messages are included.
-func (g *gatherer) readHistory(v marketplace.View) error {
-	entries, err := marketplace.EntriesAbout(v, g.records)
+func (g *gatherer) readHistory(v command.View) error {
+	entries, err := amend.EntriesAbout(v, g.records)
 	if err != nil {
 		return err
 	}
-	unreadable := map[marketplace.Ref]bool{}
+	unreadable := map[core.Ref]bool{}
 	for _, e := range entries {
 		fields, err := v.Opened(e.Ref)
 		if err != nil {
 			return err
 		}
-		if copied, ok := e.Fact.(*marketplace.JourneyCopied); !ok {
+		if copied, ok := e.Fact.(*core.JourneyCopied); !ok {
 			unreadable[e.Ref] = len(fields) == 0 && g.mayCount(e)
 		} else if len(fields) > 0 {
 			unreadable[copied.Of] = false
 		}
-		if _, ok := e.Fact.(*marketplace.LeadsNoted); ok { // either side's answers; see readAnswers
+		if _, ok := e.Fact.(*core.LeadsNoted); ok { // either side's answers; see readAnswers
 			continue
 		}
-		if g.byHost && marketplace.IsAnswerAboutRoom(fields) {
+		if g.byHost && arrivals.IsAnswerAboutRoom(fields) {
 			continue
 		}
 		what, pairs := g.describeEntry(e, fields)
 		_, author := v.System().StandingOf(e.Ref)
 		g.add(what+", "+e.Clock.Instant().String()+", by "+g.nameOf(author.Person), pairs...)
 	}
-	maps.DeleteFunc(unreadable, func(_ marketplace.Ref, closed bool) bool { return !closed })
+	maps.DeleteFunc(unreadable, func(_ core.Ref, closed bool) bool { return !closed })
 	g.Unreadable = len(unreadable)
 	return nil
 }
 
-func (g *gatherer) describeEntry(e *marketplace.Entry, fields map[marketplace.Field]string) (what string, pairs []string) {
+func (g *gatherer) describeEntry(e *core.Entry, fields map[core.Field]string) (what string, pairs []string) {
 	pairs = g.describe(fields)
 	switch fact := e.Fact.(type) {
-	case *marketplace.ArrivalRecorded:
+	case *core.ArrivalRecorded:
 		return "Recorded", g.firstMentions(append(pairs, g.describeFacts(fact.Facts, false)...))
-	case *marketplace.ArrivalChanged:
+	case *core.ArrivalChanged:
 		return "Changed", g.firstMentions(append(pairs, g.describeFacts(fact.Facts, g.records[0].Resident)...))
-	case *marketplace.TeamNamed:
+	case *core.TeamNamed:
 		return fact.Role.Label() + " assigned", g.firstMentions(pairs)
-	case *marketplace.LetterWritten:
+	case *core.LetterWritten:
 		return "Message", pairs
-	case *marketplace.BookingRequested, *marketplace.BookingDrafted, *marketplace.StayNoted:
+	case *core.BookingRequested, *core.BookingDrafted, *core.StayNoted:
 		return "Details recorded for a host to see", g.describe(withoutOtherGuests(fields))
-	case *marketplace.ContactShared:
+	case *core.ContactShared:
 		return "Details shared with a host or volunteer", pairs
-	case *marketplace.PairingAskedFor:
+	case *core.PairingAskedFor:
 		return "Details recorded for a volunteer to see", pairs
-	case *marketplace.PartyBriefed:
+	case *core.PartyBriefed:
 		return "Updated details for a host or volunteer to see", g.describe(withoutOtherGuests(fields))
 	}
 	return "Details added", g.firstMentions(pairs)
 }
 
 // withoutOtherGuests leaves out the names and needs in a shared booking.
-func withoutOtherGuests(fields map[marketplace.Field]string) map[marketplace.Field]string {
-	if strings.Contains(fields[marketplace.FieldName], "\n") {
-		return map[marketplace.Field]string{marketplace.FieldNote: fields[marketplace.FieldNote]}
+func withoutOtherGuests(fields map[core.Field]string) map[core.Field]string {
+	if strings.Contains(fields[core.FieldName], "\n") {
+		return map[core.Field]string{core.FieldNote: fields[core.FieldNote]}
 	}
 	return fields
 }
@@ -82,10 +85,10 @@ func (g *gatherer) firstMentions(pairs []string) (news []string) {
 	return news
 }
 
-func (g *gatherer) describe(fields map[marketplace.Field]string) (pairs []string) {
+func (g *gatherer) describe(fields map[core.Field]string) (pairs []string) {
 	for _, field := range slices.SortedFunc(maps.Keys(fields), namesFirst) {
-		label, text := field.Describe(fields[field])
-		if field == marketplace.FieldLanguages {
+		label, text := arrivals.Describe(field, fields[field])
+		if field == core.FieldLanguages {
 			text = g.ref.LanguageNames(strings.FieldsFunc(text, func(r rune) bool { return r == ',' })...)
 		}
 		pairs = append(pairs, label, text)
@@ -93,9 +96,9 @@ func (g *gatherer) describe(fields map[marketplace.Field]string) (pairs []string
 	return pairs
 }
 
-func namesFirst(a, b marketplace.Field) int {
-	rank := func(f marketplace.Field) int {
-		if f == marketplace.FieldGivenName || f == marketplace.FieldFamilyName {
+func namesFirst(a, b core.Field) int {
+	rank := func(f core.Field) int {
+		if f == core.FieldGivenName || f == core.FieldFamilyName {
 			return 0
 		}
 		return 1
@@ -103,7 +106,7 @@ func namesFirst(a, b marketplace.Field) int {
 	return cmp.Or(rank(a)-rank(b), cmp.Compare(a, b))
 }
 
-func (g *gatherer) nameOf(person marketplace.ID) string {
+func (g *gatherer) nameOf(person core.ID) string {
 	for i := range g.members {
 		if m := &g.members[i]; m.Person.ID == person && m.Name != "" {
 			return m.Name

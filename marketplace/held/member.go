@@ -9,19 +9,26 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/series"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // MemberSource is what a member's record is read from.
 type MemberSource interface {
 	Source
-	Computers(ctx context.Context) ([]marketplace.ComputerRow, error)
-	HostYears(ctx context.Context, person marketplace.ID) ([]marketplace.HostYear, error)
-	Thread(ctx context.Context, about marketplace.ID) ([]marketplace.Letter, error)
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+	Computers(ctx context.Context) ([]query.ComputerRow, error)
+	HostYears(ctx context.Context, person core.ID) ([]nights.HostYear, error)
+	Thread(ctx context.Context, about core.ID) ([]bookings.Letter, error)
+	Photo(ctx context.Context, id core.BlobID) ([]byte, error)
 }
 
 // What a member's record may lack, as it is listed to the reader.
@@ -36,17 +43,17 @@ const (
 
 type memberGatherer struct {
 	gatherer
-	*marketplace.MemberRecords
+	*amend.MemberRecords
 	ctx context.Context // of ReadMember
 	src MemberSource
-	me  marketplace.Actor
-	now marketplace.Instant
+	me  core.Actor
+	now core.Instant
 
 	homeHidden bool // they use Settle and have not shared their address with the reader
 }
 
 // ReadMember gathers what is held about a member. It is for the member, their leads and the coordinators.
-func ReadMember(ctx context.Context, src MemberSource, ref *assets.Reference, person marketplace.ID) (*Record, error) {
+func ReadMember(ctx context.Context, src MemberSource, ref *assets.Reference, person core.ID) (*Record, error) {
 	me, err := src.Me(ctx)
 	if err != nil {
 		return nil, err
@@ -57,7 +64,7 @@ func ReadMember(ctx context.Context, src MemberSource, ref *assets.Reference, pe
 	}
 	g := &memberGatherer{ctx: series.Begin(ctx), src: src} // each stay needs its room
 	g.gatherer = gatherer{Record: &Record{system: report.SystemOf(me), practice: me.Rehearsal, Member: person}, ref: ref, members: members, listed: map[Item]bool{}}
-	inView := func(read func(marketplace.View) error) func() error {
+	inView := func(read func(command.View) error) func() error {
 		return func() error { return src.WithView(ctx, read) }
 	}
 	for _, read := range []func() error{
@@ -78,23 +85,23 @@ func (g *memberGatherer) lacks(what string) {
 	}
 }
 
-func (g *memberGatherer) readPerson(v marketplace.View) (err error) {
+func (g *memberGatherer) readPerson(v command.View) (err error) {
 	sys := v.System()
-	g.me, g.now, g.Made = v.Actor(), marketplace.InstantOf(v.Now()), v.Now().In(marketplace.London).Truncate(time.Second)
+	g.me, g.now, g.Made = v.Actor(), core.InstantOf(v.Now()), v.Now().In(core.London).Truncate(time.Second)
 	merges, err := v.Index().Merges()
 	if err != nil {
 		return err
 	}
 	g.Member = merges.Kept(g.Member)
-	if g.MemberRecords, err = marketplace.RecordsOfMember(v, g.Member); err != nil {
+	if g.MemberRecords, err = amend.RecordsOfMember(v, g.Member); err != nil {
 		return err
 	}
 	p := g.Person
 	if g.own = p.ID == g.me.Person; !g.own && !g.me.Speaks(p.Org) && !sys.IsLeadAt(g.me, p.Org, g.now.Date()) {
-		return marketplace.Errorf(marketplace.NotAllowed, "Only this person, a lead at %s or a coordinator can do this. "+
-			"Ask one of them.", marketplace.OrgLabel(p.Org))
+		return core.Errorf(core.NotAllowed, "Only this person, a lead at %s or a coordinator can do this. "+
+			"Ask one of them.", command.OrgLabel(p.Org))
 	}
-	contact, err := marketplace.ContactOf(v, p.ID)
+	contact, err := members.ContactOf(v, p.ID)
 	if err != nil {
 		return err
 	}
@@ -102,7 +109,7 @@ func (g *memberGatherer) readPerson(v marketplace.View) (err error) {
 	if err != nil {
 		return err
 	}
-	g.Name, g.usesSettle = text[marketplace.FieldName], sys.Reachable(p.ID)
+	g.Name, g.usesSettle = text[core.FieldName], sys.Reachable(p.ID)
 	g.homeHidden = !g.own && g.usesSettle && !contact.SharesAddress
 	pairs := []string{
 		"Name", g.Name, "Organisation", g.ref.OrganisationName(p.Org), "Roles", rolesWords(p.Roles),
@@ -124,7 +131,7 @@ func (g *memberGatherer) readPerson(v marketplace.View) (err error) {
 		if err != nil {
 			return err
 		}
-		pairs = append(pairs, "Name on a merged record", text[marketplace.FieldName])
+		pairs = append(pairs, "Name on a merged record", text[core.FieldName])
 	}
 	if g.Erased != 0 {
 		pairs = append(pairs, "Erased", "Your personal details were erased on "+g.Erased.Instant().Date().Long()+". "+
@@ -141,9 +148,9 @@ func (g *memberGatherer) readPerson(v marketplace.View) (err error) {
 }
 
 func (g *memberGatherer) isInvolvedIn(x *safety.Incident) bool {
-	return x.Person == g.Member || slices.ContainsFunc(g.Rooms, func(r *marketplace.Room) bool { return r.ID == x.Room }) ||
-		slices.ContainsFunc(g.Offers, func(o *marketplace.Offer) bool {
-			return slices.ContainsFunc(o.Pairings, func(p *marketplace.Pairing) bool { return p.ID == x.Pairing })
+	return x.Person == g.Member || slices.ContainsFunc(g.Rooms, func(r *core.Room) bool { return r.ID == x.Room }) ||
+		slices.ContainsFunc(g.Offers, func(o *core.Offer) bool {
+			return slices.ContainsFunc(o.Pairings, func(p *core.Pairing) bool { return p.ID == x.Pairing })
 		})
 }
 
@@ -167,7 +174,7 @@ func (g *memberGatherer) readComputers() error {
 	return err
 }
 
-func (g *memberGatherer) readApproval(v marketplace.View) error {
+func (g *memberGatherer) readApproval(v command.View) error {
 	a, err := safety.ApprovalOf(v, g.Member)
 	if err != nil || a.Person.IsZero() {
 		return err
@@ -180,8 +187,8 @@ func (g *memberGatherer) readApproval(v marketplace.View) error {
 	return nil
 }
 
-func (g *memberGatherer) readVolunteer(v marketplace.View) error {
-	w, err := marketplace.VolunteerOf(v, g.Member)
+func (g *memberGatherer) readVolunteer(v command.View) error {
+	w, err := volunteers.VolunteerOf(v, g.Member)
 	if err != nil {
 		return err
 	}
@@ -191,7 +198,7 @@ func (g *memberGatherer) readVolunteer(v marketplace.View) error {
 	return nil
 }
 
-func (g *memberGatherer) describeProfile(p *marketplace.VolunteerProfile) []string {
+func (g *memberGatherer) describeProfile(p *volunteers.VolunteerProfile) []string {
 	site, _ := g.ref.Workplace(p.Site)
 	pairs := []string{"Most people you will help at a time", number(p.Limit), "Workplace", site.Name}
 	if p.Group != "" {
@@ -208,7 +215,7 @@ func (g *memberGatherer) describeProfile(p *marketplace.VolunteerProfile) []stri
 
 func (g *memberGatherer) readOffers() error {
 	for _, o := range g.Offers {
-		if err := g.src.WithView(g.ctx, func(v marketplace.View) error { return g.addOffer(v, o) }); err != nil {
+		if err := g.src.WithView(g.ctx, func(v command.View) error { return g.addOffer(v, o) }); err != nil {
 			return err
 		}
 		for _, p := range o.Pairings {
@@ -235,8 +242,8 @@ func (g *memberGatherer) readOffers() error {
 	return nil
 }
 
-func (g *memberGatherer) addOffer(v marketplace.View, o *marketplace.Offer) error {
-	words, err := o.Words(v.Text)
+func (g *memberGatherer) addOffer(v command.View, o *core.Offer) error {
+	words, err := volunteers.Words(o, v.Text)
 	f := &o.Facts
 	var days []string
 	for i := range 7 {
@@ -244,7 +251,7 @@ func (g *memberGatherer) addOffer(v marketplace.View, o *marketplace.Offer) erro
 			days = append(days, time.Weekday((i+1)%7).String())
 		}
 	}
-	g.add("Offer of help: "+cmp.Or(words[marketplace.FieldTitle], f.Kind.Label()), append(g.current(words),
+	g.add("Offer of help: "+cmp.Or(words[core.FieldTitle], f.Kind.Label()), append(g.current(words),
 		"Type of help", f.Kind.Label(), "Status", o.State.Label(), "People at a time", number(o.Means),
 		"Languages", g.ref.LanguageNames(f.Languages...), "Areas", strings.Join(f.Outcodes, ", "), "Airports", strings.Join(f.Airports, ", "),
 		"Days", strings.Join(days, ", "), "First day", day(f.From), "Last day", day(f.Until))...)
@@ -252,9 +259,9 @@ func (g *memberGatherer) addOffer(v marketplace.View, o *marketplace.Offer) erro
 }
 
 // messages returns the messages about a booking or pairing.
-func (g *memberGatherer) messages(about marketplace.ID, guestOrg string) (pairs []string, _ error) {
+func (g *memberGatherer) messages(about core.ID, guestOrg string) (pairs []string, _ error) {
 	letters, err := g.src.Thread(g.ctx, about)
-	if marketplace.CodeOf(err) == marketplace.NotAllowed {
+	if core.CodeOf(err) == core.NotAllowed {
 		err = nil
 	}
 	if !g.own && g.usesSettle && !g.me.Speaks(guestOrg) { // nobody can tell whether an unreadable letter is about it
@@ -266,21 +273,21 @@ func (g *memberGatherer) messages(about marketplace.ID, guestOrg string) (pairs 
 	return pairs, err
 }
 
-func (g *memberGatherer) readNotices(v marketplace.View) error {
+func (g *memberGatherer) readNotices(v command.View) error {
 	all, err := v.Index().NoticesTo(g.Member)
-	how := map[marketplace.NoticeOutcome]string{
-		marketplace.NoticeMailed: "Email sent", marketplace.NoticeRefused: "Email not delivered", marketplace.NoticePhoned: "Phone call",
+	how := map[core.NoticeOutcome]string{
+		core.NoticeMailed: "Email sent", core.NoticeRefused: "Email not delivered", core.NoticePhoned: "Phone call",
 	}
 	var pairs []string
 	for _, e := range all {
-		if f, ok := e.Fact.(*marketplace.NoticeGiven); ok {
+		if f, ok := e.Fact.(*core.NoticeGiven); ok {
 			outcome := f.Outcome
-			if outcome == marketplace.NoticePhoned && !f.Address.IsZero() { // a lead's own email
-				outcome = marketplace.NoticeMailed
+			if outcome == core.NoticePhoned && !f.Address.IsZero() { // a lead's own email
+				outcome = core.NoticeMailed
 			}
 			pairs = append(pairs, how[outcome]+", "+e.Clock.Instant().String(), cmp.Or(noticeTopics[f.Key.Kind], "About hosting or volunteering"))
 		}
-		if f, ok := e.Fact.(*marketplace.NoticeUnanswered); ok {
+		if f, ok := e.Fact.(*core.NoticeUnanswered); ok {
 			what := "Phone call with no answer, "
 			if !f.Undoes.IsZero() {
 				what = "Record of an unanswered call undone, "
@@ -292,17 +299,17 @@ func (g *memberGatherer) readNotices(v marketplace.View) error {
 	return err
 }
 
-var noticeTopics = map[marketplace.TaskKind]string{
-	marketplace.TaskAnswerRequest: "A request for your room", marketplace.TaskAnswerChange: "A change to a booking",
-	marketplace.TaskAnswerPairing: "A request for your help", marketplace.TaskReconfirm: "Whether your room is still available",
-	marketplace.TaskRenewCheck: "A safety check", marketplace.TaskRightToRent: "A right to rent check",
+var noticeTopics = map[core.TaskKind]string{
+	command.TaskAnswerRequest: "A request for your room", command.TaskAnswerChange: "A change to a booking",
+	command.TaskAnswerPairing: "A request for your help", command.TaskReconfirm: "Whether your room is still available",
+	command.TaskRenewCheck: "A safety check", command.TaskRightToRent: "A right to rent check",
 	"confirmed": "A booking or match was confirmed", "cancelled": "A booking or match was cancelled",
 	"withdrawn": "A request was withdrawn", "landing_moved": "A landing time changed",
 	"stay_corrected": "A stay was corrected",
 	"day_before":     "A reminder of a guest or pickup", "message": "A new message about a booking",
 }
 
-func rolesWords(r marketplace.Roles) string { return cmp.Or(strings.Join(r.Names(), ", "), "No role") }
+func rolesWords(r core.Roles) string { return cmp.Or(strings.Join(r.Names(), ", "), "No role") }
 
 func yesNo(yes bool) string {
 	if yes {

@@ -11,13 +11,19 @@ import (
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/household"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
-func (g *memberGatherer) readHomes(v marketplace.View) error {
-	for _, p := range append([]*marketplace.Person{g.Person}, g.Duplicates...) {
+func (g *memberGatherer) readHomes(v command.View) error {
+	for _, p := range append([]*core.Person{g.Person}, g.Duplicates...) {
 		if err := g.addImportedStays(v, p.ID); err != nil {
 			return err
 		}
@@ -40,12 +46,12 @@ func (g *memberGatherer) readHomes(v marketplace.View) error {
 }
 
 // opened returns the sealed fields of a home, room or booking. A copy gives no lead an address that its host keeps back.
-func (g *memberGatherer) opened(v marketplace.View, ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (g *memberGatherer) opened(v command.View, ref core.Ref) (map[core.Field]string, error) {
 	fields, err := v.Opened(ref)
 	if g.homeHidden {
 		fields = maps.Clone(fields)
-		maps.DeleteFunc(fields, func(f marketplace.Field, _ string) bool {
-			return f == marketplace.FieldAddress || f == marketplace.FieldDoorNotes || f == marketplace.FieldPhone
+		maps.DeleteFunc(fields, func(f core.Field, _ string) bool {
+			return f == core.FieldAddress || f == core.FieldDoorNotes || f == core.FieldPhone
 		})
 	}
 	return fields, err
@@ -55,13 +61,13 @@ func (g *memberGatherer) readRooms() error {
 	for _, r := range g.Rooms {
 		var title string
 		var captions []string
-		err := g.src.WithView(g.ctx, func(v marketplace.View) (err error) {
+		err := g.src.WithView(g.ctx, func(v command.View) (err error) {
 			for _, p := range r.Photos {
 				text, err := v.Text(p.Text)
 				if err != nil {
 					return err
 				}
-				captions = append(captions, text[marketplace.FieldTitle])
+				captions = append(captions, text[core.FieldTitle])
 			}
 			title, err = g.addRoom(v, r)
 			return err
@@ -79,15 +85,15 @@ func (g *memberGatherer) readRooms() error {
 	return nil
 }
 
-func (g *memberGatherer) addRoom(v marketplace.View, r *marketplace.Room) (title string, _ error) {
+func (g *memberGatherer) addRoom(v command.View, r *core.Room) (title string, _ error) {
 	words, err := r.Words(v.Text)
 	if err != nil {
 		return "", err
 	}
-	sealed, err := r.Opened(func(ref marketplace.Ref) (map[marketplace.Field]string, error) { return g.opened(v, ref) })
+	sealed, err := r.Opened(func(ref core.Ref) (map[core.Field]string, error) { return g.opened(v, ref) })
 	pairs := slices.Concat(g.current(words), g.current(sealed), g.describeRoom(&r.Facts))
 	g.firstMentions(pairs)
-	pairs = append(pairs, "Status", r.StateAt(g.now).Label(), "Listed", r.ListedAt.Date().Long(), "Accepting requests", r.Instant.Label())
+	pairs = append(pairs, "Status", rooms.StateAt(r, g.now).Label(), "Listed", r.ListedAt.Date().Long(), "Accepting requests", r.Instant.Label())
 	for i, week := range slices.Backward(r.Prices) {
 		if label := "Earlier rent"; week > 0 {
 			if i == len(r.Prices)-1 {
@@ -105,15 +111,15 @@ func (g *memberGatherer) addRoom(v marketplace.View, r *marketplace.Room) (title
 	for _, b := range r.Blocks {
 		pairs = append(pairs, "Blocked nights", b.String())
 	}
-	title = cmp.Or(words[marketplace.FieldTitle], "Room in "+r.Facts.Outcode)
+	title = cmp.Or(words[core.FieldTitle], "Room in "+r.Facts.Outcode)
 	g.add("Room: "+title, pairs...)
 	return title, err
 }
 
-func (g *memberGatherer) describeRoom(f *marketplace.RoomFacts) []string {
+func (g *memberGatherer) describeRoom(f *core.RoomFacts) []string {
 	return []string{
 		"First part of the postcode", f.Outcode, "Rental area", f.Area, "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
-		"Furnished", yesNo(f.Guards&marketplace.Furnished != 0), "Shared space", f.Shared.Label(),
+		"Furnished", yesNo(f.Guards&core.Furnished != 0), "Shared space", f.Shared.Label(),
 		"Features", strings.Join(f.Features.Labels(), ", "),
 		"The rent includes", strings.ReplaceAll(strings.Join(f.Included.Names(), ", "), "_", " "), "Most guests", number(f.Guests),
 		"Adults in your household", number(f.Household.Adults), "Children in your household", number(f.Household.Children),
@@ -123,9 +129,9 @@ func (g *memberGatherer) describeRoom(f *marketplace.RoomFacts) []string {
 	}
 }
 
-func (g *memberGatherer) addPhoto(heading, caption string, id marketplace.BlobID) error {
+func (g *memberGatherer) addPhoto(heading, caption string, id core.BlobID) error {
 	jpeg, err := g.src.Photo(g.ctx, id)
-	if code := marketplace.CodeOf(err); code == marketplace.NotFound || code == marketplace.NotAllowed {
+	if code := core.CodeOf(err); code == core.NotFound || code == core.NotAllowed {
 		g.lacks(lacksPhotos)
 		jpeg, err = nil, nil
 	}
@@ -134,21 +140,21 @@ func (g *memberGatherer) addPhoto(heading, caption string, id marketplace.BlobID
 }
 
 // addStay lists a booking without its guests.
-func (g *memberGatherer) addStay(title string, b *marketplace.Booking) error {
+func (g *memberGatherer) addStay(title string, b *core.Booking) error {
 	if b.RequestedAt.IsZero() && b.AcceptedAt.IsZero() && b.ArrivedOn.IsZero() { // a lead's draft, which was never sent
 		return nil
 	}
 	if b.Facts.People[0].IsZero() { // the user is kept from its guest
 		return nil
 	}
-	nights := stayed.Dates(marketplace.BookingRow{Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn})
+	theNights := stayed.Dates(bookings.BookingRow{Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn})
 	pairs := []string{
-		"Nights", nights.String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
+		"Nights", theNights.String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
 		"Status", b.StateAt(g.now).ForHost(b.Dates, b.LeftOn).Label(),
 		"Requested by", g.nameOf(b.Facts.Lead) + ", " + g.ref.OrganisationName(b.Facts.GuestOrg),
 		"Rent counted from", day(b.ArrivedOn), "Moved out", day(b.LeftOn),
 	}
-	if nights, rent := b.SleptBy(g.now.Date()); nights > 0 {
+	if nights, rent := nights.SleptBy(b, g.now.Date()); nights > 0 {
 		pairs = append(pairs, "Rent so far", rent.String()+" for "+plural.Of(nights, "night"))
 	}
 	if !b.AcceptedAt.IsZero() {
@@ -157,9 +163,9 @@ func (g *memberGatherer) addStay(title string, b *marketplace.Booking) error {
 	for _, check := range b.Checks {
 		pairs = append(pairs, "Right to rent checked", day(check.On))
 	}
-	for _, read := range []func(*marketplace.Booking) ([]string, error){g.stayDetails, g.hostSaid} {
+	for _, read := range []func(*core.Booking) ([]string, error){g.stayDetails, g.hostSaid} {
 		more, err := read(b)
-		if err != nil && marketplace.CodeOf(err) != marketplace.NotAllowed {
+		if err != nil && core.CodeOf(err) != core.NotAllowed {
 			return err
 		}
 		pairs = append(pairs, more...)
@@ -170,12 +176,12 @@ func (g *memberGatherer) addStay(title string, b *marketplace.Booking) error {
 }
 
 // stayDetails says why a booking ended only if the host's side ended it. Any other reason can be about the guest.
-func (g *memberGatherer) stayDetails(b *marketplace.Booking) (pairs []string, _ error) {
+func (g *memberGatherer) stayDetails(b *core.Booking) (pairs []string, _ error) {
 	detail, err := g.src.BookingDetail(g.ctx, b.ID)
 	if err != nil {
 		return nil, err
 	}
-	if why := detail.Fold.Reason; b.By == marketplace.SideHost && why != marketplace.ReasonOther && why != marketplace.ReasonSafety {
+	if why := detail.Fold.Reason; b.By == core.SideHost && why != core.ReasonOther && why != core.ReasonSafety {
 		pairs = append(pairs, "Why it ended", why.Label())
 	}
 	pay, err := payment.Read(g.ctx, g.src, &detail)
@@ -186,10 +192,10 @@ func (g *memberGatherer) stayDetails(b *marketplace.Booking) (pairs []string, _ 
 }
 
 // hostSaid returns the host's own answers about a stay, and never the guest's.
-func (g *memberGatherer) hostSaid(b *marketplace.Booking) (pairs []string, _ error) {
+func (g *memberGatherer) hostSaid(b *core.Booking) (pairs []string, _ error) {
 	f, err := safety.Read(g.ctx, g.src, safety.FeedbackOn, b.ID)
 	for _, a := range f.Given {
-		if a.From == marketplace.SideHost {
+		if a.From == core.SideHost {
 			pairs = append(pairs, "Your answers on "+a.At.Date().Long()+", recorded by "+a.RecordedBy, a.Words())
 		}
 	}
@@ -201,7 +207,7 @@ func (g *memberGatherer) readIncome() error {
 		return nil
 	}
 	years, err := g.src.HostYears(g.ctx, g.Member)
-	if marketplace.CodeOf(err) == marketplace.NotAllowed {
+	if core.CodeOf(err) == core.NotAllowed {
 		g.lacks(lacksIncome)
 		return nil
 	}
@@ -215,24 +221,24 @@ func (g *memberGatherer) readIncome() error {
 	return err
 }
 
-var memberFieldLabels = map[marketplace.Field]string{
-	marketplace.FieldTitle: "Title", marketplace.FieldDescription: "Description", marketplace.FieldHouseRules: "House rules",
-	marketplace.FieldOffers: "Your note", marketplace.FieldNote: "Note", marketplace.FieldReference: "Reference",
-	marketplace.FieldAddress: "Address", marketplace.FieldPhone: "Phone", marketplace.FieldEmail: "Email",
-	marketplace.FieldDoorNotes: "How to get in", marketplace.FieldVouchedBy: "Who vouched for you",
-	marketplace.FieldGasSafety: "Gas safety check", marketplace.FieldSmokeAlarm: "Smoke alarm tested",
-	marketplace.FieldCOAlarm: "Carbon monoxide alarm tested", marketplace.FieldElectrical: "Electrical check",
-	marketplace.FieldHousehold: "About your home", marketplace.FieldPrivateTitle: "Title in the imported list",
+var memberFieldLabels = map[core.Field]string{
+	core.FieldTitle: "Title", core.FieldDescription: "Description", core.FieldHouseRules: "House rules",
+	core.FieldOffers: "Your note", core.FieldNote: "Note", core.FieldReference: "Reference",
+	core.FieldAddress: "Address", core.FieldPhone: "Phone", core.FieldEmail: "Email",
+	core.FieldDoorNotes: "How to get in", core.FieldVouchedBy: "Who vouched for you",
+	core.FieldGasSafety: "Gas safety check", core.FieldSmokeAlarm: "Smoke alarm tested",
+	core.FieldCOAlarm: "Carbon monoxide alarm tested", core.FieldElectrical: "Electrical check",
+	core.FieldHousehold: "About your home", rooms.FieldPrivateTitle: "Title in the imported list",
 }
 
-func describeMemberFields(fields map[marketplace.Field]string) (pairs []string) {
+func describeMemberFields(fields map[core.Field]string) (pairs []string) {
 	for _, f := range slices.Sorted(maps.Keys(fields)) {
 		value := strings.TrimSpace(fields[f])
-		if f == marketplace.FieldHousehold {
+		if f == core.FieldHousehold {
 			notes := household.FromStored(fields[f])
 			value = strings.TrimSpace(notes.Company() + " " + notes.When())
 		}
-		if on, err := marketplace.ParseDate(value); err == nil && f >= marketplace.FieldGasSafety && f <= marketplace.FieldElectrical {
+		if on, err := core.ParseDate(value); err == nil && f >= core.FieldGasSafety && f <= core.FieldElectrical {
 			value = on.Long()
 		}
 		pairs = append(pairs, cmp.Or(memberFieldLabels[f], "Other detail"), value)
@@ -241,15 +247,15 @@ func describeMemberFields(fields map[marketplace.Field]string) (pairs []string) 
 }
 
 // current describes the values in force, so that the earlier versions do not repeat them.
-func (g *memberGatherer) current(fields map[marketplace.Field]string) []string {
+func (g *memberGatherer) current(fields map[core.Field]string) []string {
 	pairs := describeMemberFields(fields)
 	g.firstMentions(pairs)
 	return pairs
 }
 
 // readVersions lists the values that were replaced, and notes the entries that do not open.
-func (g *memberGatherer) readVersions(v marketplace.View) error {
-	contact, err := marketplace.ContactOf(v, g.Member)
+func (g *memberGatherer) readVersions(v command.View) error {
+	contact, err := members.ContactOf(v, g.Member)
 	if err != nil {
 		return err
 	}
@@ -269,7 +275,7 @@ func (g *memberGatherer) readVersions(v marketplace.View) error {
 	return g.readEarlierProfiles(v)
 }
 
-func (g *memberGatherer) describeVersion(v marketplace.View, e *marketplace.Entry, text map[marketplace.Field]string) (what string, pairs []string, _ error) {
+func (g *memberGatherer) describeVersion(v command.View, e *core.Entry, text map[core.Field]string) (what string, pairs []string, _ error) {
 	sealed, err := v.Opened(e.Ref)
 	if err != nil {
 		return "", nil, err
@@ -281,35 +287,35 @@ func (g *memberGatherer) describeVersion(v marketplace.View, e *marketplace.Entr
 		}
 	}
 	switch f := e.Fact.(type) {
-	case *marketplace.MemberContact:
+	case *core.MemberContact:
 		needs(len(sealed) > 0, lacksContact)
 		return "Earlier contact details", describeMemberFields(sealed), err
-	case *marketplace.MemberChecked:
+	case *core.MemberChecked:
 		needs(len(sealed) > 0, lacksChecks)
-	case *marketplace.HomeAdded, *marketplace.HomeChanged:
+	case *core.HomeAdded, *core.HomeChanged:
 		needs(len(shown) > 0, lacksHome)
 		return "Earlier address", describeMemberFields(shown), err
-	case *marketplace.RoomListed:
+	case *core.RoomListed:
 		return "Earlier listing", slices.Concat(describeMemberFields(text), describeMemberFields(shown), g.describeRoom(&f.Facts)), err
-	case *marketplace.RoomChanged:
+	case *core.RoomChanged:
 		return "Earlier listing", slices.Concat(describeMemberFields(text), describeMemberFields(shown), g.describeRoom(&f.Facts)), err
-	case *marketplace.OfferMade, *marketplace.OfferMadeV2, *marketplace.OfferChanged:
+	case *core.OfferMade, *core.OfferMadeV2, *core.OfferChanged:
 		return "Earlier offer of help", describeMemberFields(text), err
-	case *marketplace.BookingConsented, *marketplace.KeeperAccepted, *marketplace.BookingWayIn:
+	case *core.BookingConsented, *core.KeeperAccepted, *core.BookingWayIn:
 		return "Details given to a guest’s leads", describeMemberFields(shown), err
-	case *marketplace.PairingNoted:
-		d, err := marketplace.ReadPairingDetails(v.Opened, []marketplace.Ref{e.Ref})
+	case *core.PairingNoted:
+		d, err := volunteers.ReadPairingDetails(v.Opened, []core.Ref{e.Ref})
 		return "Details given for an arrival pack", []string{"Phone number for the pack", d.VolunteerPhone}, err
-	case *marketplace.MemberLeft:
-		return "Given when you took over from a colleague", []string{"Work phone number", text[marketplace.FieldDescription]}, err
-	case *marketplace.GuardianNamed:
-		return "Your details as a guardian", []string{"Phone number and hours", text[marketplace.FieldDescription]}, err
+	case *core.MemberLeft:
+		return "Given when you took over from a colleague", []string{"Work phone number", text[core.FieldDescription]}, err
+	case *core.GuardianNamed:
+		return "Your details as a guardian", []string{"Phone number and hours", text[core.FieldDescription]}, err
 	}
 	return "", nil, err
 }
 
 // readEarlierProfiles includes days away that have passed, which a new profile drops.
-func (g *memberGatherer) readEarlierProfiles(v marketplace.View) error {
+func (g *memberGatherer) readEarlierProfiles(v command.View) error {
 	index := v.Index()
 	all, err := index.Descriptions(g.Member)
 	for _, other := range g.Duplicates {
@@ -317,8 +323,8 @@ func (g *memberGatherer) readEarlierProfiles(v marketplace.View) error {
 		all, err = append(all, more...), cmp.Or(err, failed)
 	}
 	for _, e := range all {
-		if f, ok := e.Fact.(*marketplace.VolunteerDescribed); ok {
-			profile := marketplace.VolunteerProfile{Limit: f.Limit, Away: f.Away, Group: f.Group, Site: f.Site}
+		if f, ok := e.Fact.(*core.VolunteerDescribed); ok {
+			profile := volunteers.VolunteerProfile{Limit: f.Limit, Away: f.Away, Group: f.Group, Site: f.Site}
 			g.add("Earlier details as a volunteer, recorded "+e.Clock.Instant().String(), g.firstMentions(g.describeProfile(&profile))...)
 		}
 	}

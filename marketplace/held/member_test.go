@@ -8,16 +8,21 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/internal/series"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // hostWithHistory gives the host something of every kind, and returns her ID.
-func (w *world) hostWithHistory() m.ID {
-	ctx, today := w.T.Context(), m.DateOf(now)
+func (w *world) hostWithHistory() core.ID {
+	ctx, today := w.T.Context(), core.DateOf(now)
 	me, err := w.host.Me(ctx)
 	expect.NoError(w.T, err)
 	b, err := w.host.BookingDetail(ctx, w.booking)
@@ -26,24 +31,24 @@ func (w *world) hostWithHistory() m.ID {
 	expect.NoError(w.T, jpeg.Encode(&picture, image.NewGray(image.Rect(0, 0, 8, 8)), nil))
 	photo, err := w.host.PutPhoto(ctx, picture.Bytes())
 	expect.NoError(w.T, err)
-	for _, c := range []m.Command{
-		m.SetContact{Phone: new("07700 900111")},
-		m.SetContact{Phone: new("07700 900222")},
-		m.AddPhoto{Room: b.Room, Photo: photo, Width: 8, Height: 8, Size: picture.Len(), Caption: "The skylight"},
-		m.BlockDates{Room: b.Room, Ranges: []m.Range{{From: today + 60, To: today + 62}}},
-		m.WriteLetter{About: w.booking, Text: "The key is with my neighbour"},
-		m.DescribeVolunteer{Profile: m.VolunteerProfile{Away: []m.Range{{From: today + 9, To: today + 11}}}},
-		safety.Answers{Booking: w.booking, From: m.SideHost, Safe: m.WishYes, Going: safety.GoingWell},
+	for _, c := range []command.Command{
+		amend.SetContact{Phone: new("07700 900111")},
+		amend.SetContact{Phone: new("07700 900222")},
+		rooms.AddPhoto{Room: b.Room, Photo: photo, Width: 8, Height: 8, Size: picture.Len(), Caption: "The skylight"},
+		rooms.BlockDates{Room: b.Room, Ranges: []core.Range{{From: today + 60, To: today + 62}}},
+		bookings.WriteLetter{About: w.booking, Text: "The key is with my neighbour"},
+		volunteers.DescribeVolunteer{Profile: volunteers.VolunteerProfile{Away: []core.Range{{From: today + 9, To: today + 11}}}},
+		safety.Answers{Booking: w.booking, From: core.SideHost, Safe: core.WishYes, Going: safety.GoingWell},
 	} {
 		w.do(w.host, c)
 	}
-	w.do(w.lead, safety.Approve{People: []m.ID{me.Person}, Checks: safety.CheckIdentity})
-	w.do(w.lead, safety.Answers{Booking: w.booking, From: m.SideGuest, Safe: m.WishYes, Going: safety.GoingBadly})
+	w.do(w.lead, safety.Approve{People: []core.ID{me.Person}, Checks: safety.CheckIdentity})
+	w.do(w.lead, safety.Answers{Booking: w.booking, From: core.SideGuest, Safe: core.WishYes, Going: safety.GoingBadly})
 	w.do(w.lead, safety.Report{Booking: w.booking, Kind: safety.KindMoney, Text: "She asked for cash."})
 	return me.Person
 }
 
-func (w *world) readMember(s *sqlite.Store, person m.ID, name string) (*held.Record, string) {
+func (w *world) readMember(s *sqlite.Store, person core.ID, name string) (*held.Record, string) {
 	w.T.Helper()
 	record, err := held.ReadMember(w.T.Context(), s, w.ref, person)
 	expect.NoError(w.T, err)
@@ -88,17 +93,17 @@ func TestALeadsCopyOfAMember(t *testing.T) {
 	_, incidents := record.ToReview()
 	expect.Equal(t, incidents, []string{"Money incident about Hana Holt, reported on 1 March 2027 (open)"})
 
-	_, err := held.ReadMember(t.Context(), w.join("Vic Stone", m.RoleVolunteer), w.ref, record.Member)
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	_, err := held.ReadMember(t.Context(), w.join("Vic Stone", core.RoleVolunteer), w.ref, record.Member)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }
 
 func TestAHostsCopyHasAStayThatWasRecordedAfterwards(t *testing.T) {
 	w := newWorld(t)
-	host, today := w.hostWithHistory(), m.DateOf(w.Now)
+	host, today := w.hostWithHistory(), core.DateOf(w.Now)
 	b, err := w.lead.BookingDetail(t.Context(), w.booking)
 	expect.NoError(t, err)
-	nights := m.Range{From: today - 9, To: today - 2}
-	w.do(w.lead, m.NoteStay{Room: b.Room, Arrivals: []m.ID{b.Arrival}, Nights: nights})
+	nights := core.Range{From: today - 9, To: today - 2}
+	w.do(w.lead, bookings.NoteStay{Room: b.Room, Arrivals: []core.ID{b.Arrival}, Nights: nights})
 	_, file := w.readMember(w.host, host, "copy.txt")
 	expect.Contains(t, file, nights.String())
 }
@@ -107,8 +112,8 @@ func TestASeriesOfQueriesSeesALaterChange(t *testing.T) {
 	w, ctx := newWorld(t), series.Begin(t.Context())
 	b, err := w.host.BookingDetail(ctx, w.booking)
 	expect.NoError(t, err)
-	blocked := m.Range{From: b.Dates.To + 10, To: b.Dates.To + 12}
-	w.do(w.host, m.BlockDates{Room: b.Room, Ranges: []m.Range{blocked}})
+	blocked := core.Range{From: b.Dates.To + 10, To: b.Dates.To + 12}
+	w.do(w.host, rooms.BlockDates{Room: b.Room, Ranges: []core.Range{blocked}})
 	room, err := w.host.RoomDetail(ctx, b.Room)
 	expect.NoError(t, err)
 	expect.Len(t, room.Blocks, 1)

@@ -4,23 +4,25 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
-func (g *gatherer) isTheirs(guest marketplace.ID) bool {
-	return slices.ContainsFunc(g.records, func(a *marketplace.Arrival) bool { return a.ID == guest })
+func (g *gatherer) isTheirs(guest core.ID) bool {
+	return slices.ContainsFunc(g.records, func(a *core.Arrival) bool { return a.ID == guest })
 }
 
 // readIncidents finds the incidents that involve the person.
-func (g *gatherer) readIncidents(v marketplace.View) error {
+func (g *gatherer) readIncidents(v command.View) error {
 	all, err := safety.Incidents(v)
 	g.Incidents = slices.DeleteFunc(all, func(x safety.Incident) bool { return !slices.ContainsFunc(x.Guests, g.isTheirs) })
 	return err
 }
 
 // readAnswers adds what the person said about a booking, but not what their host or another guest said.
-func (g *gatherer) readAnswers(v marketplace.View, b *marketplace.BookingDetail) error {
+func (g *gatherer) readAnswers(v command.View, b *bookings.BookingDetail) error {
 	room, err := v.Room(b.Room)
 	if err != nil {
 		return err
@@ -33,13 +35,13 @@ func (g *gatherer) readAnswers(v marketplace.View, b *marketplace.BookingDetail)
 	var pairs []string
 	if !f.Chosen.IsZero() {
 		choice := "You asked for another room."
-		if f.Choice == marketplace.WishYes {
+		if f.Choice == core.WishYes {
 			choice = "You agreed to the room."
 		}
 		pairs = append(pairs, "Your choice, recorded on "+f.Chosen.Date().Long(), choice)
 	}
 	for _, a := range f.Given {
-		if a.From == marketplace.SideGuest && g.isTheirs(a.Guest) {
+		if a.From == core.SideGuest && g.isTheirs(a.Guest) {
 			pairs = append(pairs, "Your answers on "+a.At.Date().Long()+", recorded by "+a.RecordedBy, a.Words())
 		}
 	}
@@ -49,11 +51,11 @@ func (g *gatherer) readAnswers(v marketplace.View, b *marketplace.BookingDetail)
 
 // mayCount reports whether the user may be told that an entry exists although they cannot open it. Someone who was left
 // out on purpose may not, and nor may the person's host.
-func (g *gatherer) mayCount(e *marketplace.Entry) bool {
+func (g *gatherer) mayCount(e *core.Entry) bool {
 	switch fact := e.Fact.(type) {
-	case *marketplace.LeadsNoted:
-		return !g.byHost && !slices.Contains(fact.Readers, marketplace.NoteReader(g.device[:]))
-	case *marketplace.PairingNoted:
+	case *core.LeadsNoted:
+		return !g.byHost && !slices.Contains(fact.Readers, core.NoteReader(g.device[:]))
+	case *core.PairingNoted:
 		return !g.byHost
 	}
 	return true

@@ -5,18 +5,24 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 )
 
 func (w *world) guestFeelsUnsafe() {
 	w.do(w.lead, safety.RecordChoice{Booking: w.booking, Agreed: true})
-	w.do(w.lead, safety.Answers{Booking: w.booking, From: m.SideGuest, Safe: m.WishNo, Going: safety.GoingBadly})
+	w.do(w.lead, safety.Answers{Booking: w.booking, From: core.SideGuest, Safe: core.WishNo, Going: safety.GoingBadly})
 }
 
 func (w *world) hostAnswers() {
-	w.do(w.host, safety.Answers{Booking: w.booking, From: m.SideHost, Safe: m.WishYes, Going: safety.GoingOK, Again: m.WishNo})
+	w.do(w.host, safety.Answers{Booking: w.booking, From: core.SideHost, Safe: core.WishYes, Going: safety.GoingOK, Again: core.WishNo})
 }
 
 func TestTheFileHasTheGuestsAnswersAndNothingElseThatWasSaid(t *testing.T) {
@@ -29,7 +35,7 @@ func TestTheFileHasTheGuestsAnswersAndNothingElseThatWasSaid(t *testing.T) {
 
 	w.hostAnswers()
 	w.do(w.host, safety.Report{Booking: w.booking, Kind: safety.KindBehaviour, Text: "She plays music at night."})
-	other := w.do(w.lead, m.RecordArrival{Facts: m.ArrivalFacts{Group: "nurse", At: m.InstantOf(now)}, Personal: m.Personal{Given: "Bea"}})
+	other := w.do(w.lead, arrivals.RecordArrival{Facts: core.ArrivalFacts{Group: "nurse", At: core.InstantOf(now)}, Personal: core.Personal{Given: "Bea"}})
 	w.do(w.lead, safety.Report{Person: other, Kind: safety.KindOther, Text: "About someone else."})
 	record, after := w.read(w.lead)
 	expect.Equal(t, after, file)
@@ -43,10 +49,10 @@ func TestTheFileHasTheGuestsAnswersAndNothingElseThatWasSaid(t *testing.T) {
 
 func TestASafetyReasonIsReviewedWithItsIncident(t *testing.T) {
 	w := newWorld(t)
-	w.do(w.host, m.MarkLeft{Booking: w.booking, Reason: m.ReasonSafety})
+	w.do(w.host, bookings.MarkLeft{Booking: w.booking, Reason: core.ReasonSafety})
 	record, file := w.read(w.lead)
 	expect.Len(t, record.Incidents, 1)
-	expect.Lacks(t, file, m.ReasonSafety.Label())
+	expect.Lacks(t, file, core.ReasonSafety.Label())
 }
 
 func TestALeadWhoIsTheHostLearnsNothing(t *testing.T) {
@@ -63,11 +69,11 @@ func TestALeadWhoIsTheHostLearnsNothing(t *testing.T) {
 
 func TestALaterLeadIsToldThatTheFileIsIncomplete(t *testing.T) {
 	w := newWorld(t)
-	later := w.join("Nia Marsh", m.RoleHost)
+	later := w.join("Nia Marsh", core.RoleHost)
 	w.guestFeelsUnsafe()
 	me, err := later.Me(t.Context())
 	expect.NoError(t, err)
-	w.do(w.coordinator, m.ChangeRoles{Person: me.Person, Org: "RA2", Roles: m.RoleLead})
+	w.do(w.coordinator, members.ChangeRoles{Person: me.Person, Org: "RA2", Roles: core.RoleLead})
 	record, file := w.read(later)
 	expect.Lacks(t, file, "Did not feel safe")
 	expect.Equal(t, record.Unreadable, 2)
@@ -80,16 +86,16 @@ func TestErasingAGuestErasesTheAnswersEverywhereAndKeepsTheIncident(t *testing.T
 	before, err := held.Read(t.Context(), w.coordinator, w.ref, w.guest)
 	expect.NoError(t, err)
 	w.do(w.lead, safety.CloseIncident{Incident: before.Incidents[0].ID, Outcome: "She has moved."})
-	w.do(w.lead, m.EraseSubject{Subject: w.guest})
+	w.do(w.lead, amend.EraseSubject{Subject: w.guest})
 	for i, s := range w.Online {
 		f, err := safety.Read(t.Context(), s, safety.FeedbackOn, w.booking)
 		expect.NoError(t, err)
 		expect.Len(t, f.Given, 0)
 		expect.Equal(t, f.Chosen.IsZero(), true, i)
-		left, err := safety.ReadAll(t.Context(), s, func(v m.View) ([]*m.Entry, error) {
-			records, err := m.RecordsOf(v, w.guest)
+		left, err := safety.ReadAll(t.Context(), s, func(v command.View) ([]*core.Entry, error) {
+			records, err := guests.RecordsOf(v, w.guest)
 			expect.NoError(t, err)
-			return m.EntriesAbout(v, records)
+			return amend.EntriesAbout(v, records)
 		})
 		expect.NoError(t, err)
 		expect.Len(t, left, 0)

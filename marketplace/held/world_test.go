@@ -9,8 +9,13 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -24,45 +29,45 @@ type world struct {
 	storetest.World
 	ref                     *assets.Reference
 	coordinator, lead, host *sqlite.Store
-	guest, booking          m.ID
+	guest, booking          core.ID
 }
 
 func newWorld(t *testing.T) *world {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	w := &world{World: storetest.World{T: t, Now: now}, ref: ref}
-	founding := setup.Founding{System: "Trial", Person: "Cora Price", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
+	founding := setup.Founding{System: "Trial", Person: "Cora Price", Org: "RA2", Roles: core.RoleCoordinator | core.RoleRegistrar, Rehearsal: true}
 	w.coordinator = w.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, options)).Store
-	w.lead, w.host = w.join("Lee Okafor", m.RoleLead), w.join("Hana Holt", m.RoleLead|m.RoleHost)
-	today := m.DateOf(now)
-	w.guest = w.do(w.lead, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(now), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: "Anju", Family: "Kurian"},
+	w.lead, w.host = w.join("Lee Okafor", core.RoleLead), w.join("Hana Holt", core.RoleLead|core.RoleHost)
+	today := core.DateOf(now)
+	w.guest = w.do(w.lead, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(now), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Anju", Family: "Kurian"},
 	})
 	area, _ := ref.AreaOf("GU1")
-	home := w.do(w.host, m.AddHome{LodgerLimit: 1, Address: "14 Elm Road, Guildford"})
-	room := w.do(w.host, m.ListRoom{
-		Facts: m.RoomFacts{
-			Home: home, HostOrg: "RA2", Supply: m.SupplyHome, Outcode: "GU1", Area: area.Area, Guests: 1, Shared: m.SharedYes, Guards: m.Furnished,
+	home := w.do(w.host, rooms.AddHome{LodgerLimit: 1, Address: "14 Elm Road, Guildford"})
+	room := w.do(w.host, rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, HostOrg: "RA2", Supply: core.SupplyHome, Outcode: "GU1", Area: area.Area, Guests: 1, Shared: core.SharedYes, Guards: core.Furnished,
 		},
-		Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Declared: m.Declaration{Premises: m.MainHome, Consents: true},
-		Safety: m.RoomSafety{VouchedBy: "HR", Gas: today, SmokeAlarm: today, COAlarm: today},
+		Words: rooms.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Declared: core.Declaration{Premises: core.MainHome, Consents: true},
+		Safety: rooms.RoomSafety{VouchedBy: "HR", Gas: today, SmokeAlarm: today, COAlarm: today},
 	})
-	w.booking = w.do(w.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{w.guest}, Dates: m.Range{From: today, To: today + 28}})
-	w.do(w.host, m.AcceptBooking{Booking: w.booking})
-	w.do(w.lead, m.ConfirmBooking{Booking: w.booking})
-	w.do(w.lead, m.MarkArrived{Booking: w.booking})
+	w.booking = w.do(w.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{w.guest}, Dates: core.Range{From: today, To: today + 28}})
+	w.do(w.host, bookings.AcceptBooking{Booking: w.booking})
+	w.do(w.lead, bookings.ConfirmBooking{Booking: w.booking})
+	w.do(w.lead, bookings.MarkArrived{Booking: w.booking})
 	return w
 }
 
-func (w *world) join(name string, roles m.Roles) *sqlite.Store {
-	invitation, err := w.coordinator.Invite(w.T.Context(), m.InvitePerson{Name: name, Org: "RA2", Roles: roles})
+func (w *world) join(name string, roles core.Roles) *sqlite.Store {
+	invitation, err := w.coordinator.Invite(w.T.Context(), members.InvitePerson{Name: name, Org: "RA2", Roles: roles})
 	expect.NoError(w.T, err)
 	return w.Add(sqlite.Join(w.T.Context(), w.T.TempDir(), invitation, options)).Store
 }
 
 // do runs a command, shares it, and returns the id that it created.
-func (w *world) do(s *sqlite.Store, c m.Command) m.ID {
+func (w *world) do(s *sqlite.Store, c command.Command) core.ID {
 	w.T.Helper()
 	receipt, err := s.Do(w.T.Context(), c)
 	expect.NoError(w.T, err)

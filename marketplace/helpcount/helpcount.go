@@ -7,7 +7,8 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 // Kind is a kind of help as it is reported.
@@ -29,17 +30,17 @@ func (k Kind) Label() string {
 	return [Kinds]string{"Airport pickups", "Buddies", "Mentoring", "Career coaching", "Practical help"}[k]
 }
 
-func kindOf(offer marketplace.OfferKind) (kind Kind, counted bool) {
+func kindOf(offer core.OfferKind) (kind Kind, counted bool) {
 	switch offer {
-	case marketplace.OfferWorship, marketplace.OfferOther: // help of no stated kind could be counselling
+	case core.OfferWorship, core.OfferOther: // help of no stated kind could be counselling
 		return 0, false
-	case marketplace.OfferPickup:
+	case core.OfferPickup:
 		return Pickups, true
-	case marketplace.OfferBuddy:
+	case core.OfferBuddy:
 		return Buddies, true
-	case marketplace.OfferMentor:
+	case core.OfferMentor:
 		return Mentoring, true
-	case marketplace.OfferCoach:
+	case core.OfferCoach:
 		return Coaching, true
 	default:
 		return Practical, true
@@ -48,8 +49,8 @@ func kindOf(offer marketplace.OfferKind) (kind Kind, counted bool) {
 
 // Key names a group. Whatever a report is not grouped by is zero.
 type Key struct {
-	Month    marketplace.Date // the first of the month
-	HostOrg  string           // the volunteer's
+	Month    core.Date // the first of the month
+	HostOrg  string    // the volunteer's
 	GuestOrg string
 	Area     string // of the guest's workplace; empty if unknown
 	Group    string // empty if unknown
@@ -58,19 +59,19 @@ type Key struct {
 // Pairing is a pairing as the store supplies it.
 type Pairing struct {
 	Key                      // without the month
-	Kind                     marketplace.OfferKind
-	Guest, Volunteer         marketplace.ID
-	State                    marketplace.PairingState
-	At, AnsweredAt           marketplace.Instant
-	FinishedOn, FirstContact marketplace.Date // a missed contact is not a first contact
+	Kind                     core.OfferKind
+	Guest, Volunteer         core.ID
+	State                    core.PairingState
+	At, AnsweredAt           core.Instant
+	FinishedOn, FirstContact core.Date // a missed contact is not a first contact
 }
 
 // givenOn returns the day on which the help counts, or zero if nothing shows that it was given.
-func (p *Pairing) givenOn() marketplace.Date {
+func (p *Pairing) givenOn() core.Date {
 	switch {
 	case !p.Kind.OneOff():
 		return p.FirstContact
-	case p.State != marketplace.PairingDone:
+	case p.State != core.PairingDone:
 		return 0
 	case p.At.IsZero():
 		return p.FinishedOn
@@ -80,12 +81,12 @@ func (p *Pairing) givenOn() marketplace.Date {
 
 // occasion is equal for pairings that record the same help, as when two leads arranged it while offline.
 type occasion struct {
-	kind             marketplace.OfferKind
-	guest, volunteer marketplace.ID
-	day              marketplace.Date
+	kind             core.OfferKind
+	guest, volunteer core.ID
+	day              core.Date
 }
 
-func (p *Pairing) occasionOn(day marketplace.Date) occasion {
+func (p *Pairing) occasionOn(day core.Date) occasion {
 	if p.Kind.OneOff() {
 		return occasion{kind: p.Kind, guest: p.Guest, day: day}
 	}
@@ -115,7 +116,7 @@ type Counts struct {
 }
 
 // Read counts the help that matches the dates, organisations, area and staff group of f, grouped by f.By.
-func Read(ctx context.Context, src Source, f marketplace.NightsFilter) (Counts, error) {
+func Read(ctx context.Context, src Source, f nights.NightsFilter) (Counts, error) {
 	all, err := src.HelpPairings(ctx, f.Follow)
 	if err != nil {
 		return Counts{}, err
@@ -136,14 +137,14 @@ func Read(ctx context.Context, src Source, f marketplace.NightsFilter) (Counts, 
 			given, groups[key] = append(given, p), append(groups[key], p)
 		}
 	}
-	waiting := map[marketplace.ID]bool{}
+	waiting := map[core.ID]bool{}
 	for _, p := range all {
 		day := cmp.Or(p.At, p.AnsweredAt).Date()
 		awaited := day
 		if !p.Kind.OneOff() || p.At.IsZero() { // otherwise those who have waited longest would drop out
 			awaited = max(day, f.From)
 		}
-		if p.State == marketplace.PairingAccepted && earliest[p.occasionOn(day)] == nil && p.matches(f, awaited) {
+		if p.State == core.PairingAccepted && earliest[p.occasionOn(day)] == nil && p.matches(f, awaited) {
 			waiting[p.Guest] = true
 		}
 	}
@@ -158,28 +159,28 @@ func Read(ctx context.Context, src Source, f marketplace.NightsFilter) (Counts, 
 	return counts, nil
 }
 
-func (p *Pairing) matches(f marketplace.NightsFilter, day marketplace.Date) bool {
+func (p *Pairing) matches(f nights.NightsFilter, day core.Date) bool {
 	allows := func(wanted, value string) bool { return wanted == "" || wanted == value }
 	_, counted := kindOf(p.Kind)
 	return counted && day >= f.From && (f.To.IsZero() || day < f.To) &&
 		allows(f.HostOrg, p.HostOrg) && allows(f.GuestOrg, p.GuestOrg) && allows(f.Area, p.Area) && allows(f.Group, p.Group)
 }
 
-func (p *Pairing) groupKey(by marketplace.NightsBy) (k Key) {
-	if by&marketplace.ByMonth != 0 {
+func (p *Pairing) groupKey(by nights.NightsBy) (k Key) {
+	if by&nights.ByMonth != 0 {
 		year, month, _ := p.givenOn().Time().Date()
-		k.Month = marketplace.NewDate(year, month, 1)
+		k.Month = core.NewDate(year, month, 1)
 	}
-	if by&marketplace.ByHostOrg != 0 {
+	if by&nights.ByHostOrg != 0 {
 		k.HostOrg = p.HostOrg
 	}
-	if by&marketplace.ByGuestOrg != 0 {
+	if by&nights.ByGuestOrg != 0 {
 		k.GuestOrg = p.GuestOrg
 	}
-	if by&marketplace.ByArea != 0 {
+	if by&nights.ByArea != 0 {
 		k.Area = p.Area
 	}
-	if by&marketplace.ByGroup != 0 {
+	if by&nights.ByGroup != 0 {
 		k.Group = p.Group
 	}
 	return k
@@ -187,7 +188,7 @@ func (p *Pairing) groupKey(by marketplace.NightsBy) (k Key) {
 
 func figuresOf(given []*Pairing) (figures [Kinds]Figure) {
 	for kind := range Kinds {
-		n, people, volunteers := 0, map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+		n, people, volunteers := 0, map[core.ID]bool{}, map[core.ID]bool{}
 		for _, p := range given {
 			if k, _ := kindOf(p.Kind); k == kind {
 				n++

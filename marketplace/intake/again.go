@@ -9,12 +9,15 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/reimport"
 )
 
 // inspect reads the store, and writes nothing.
-func inspect(ctx context.Context, store Store, read func(marketplace.View) error) error {
+func inspect(ctx context.Context, store Store, read func(command.View) error) error {
 	_, err := store.Do(ctx, inspection(read))
 	if ctx.Err() != nil {
 		return stopped(ctx.Err())
@@ -37,7 +40,7 @@ func (p *Plan) recall(ctx context.Context, store Store) error {
 		headings = append(headings, name)
 	}
 	p.list = reimport.ListOf(p.one, name, headings)
-	return inspect(ctx, store, func(v marketplace.View) (err error) {
+	return inspect(ctx, store, func(v command.View) (err error) {
 		p.memory, err = reimport.Read(v, p.list)
 		return err
 	})
@@ -49,7 +52,7 @@ const answeredSince = "has been replaced by a later answer that is already in Se
 func (p *Plan) dropOldValues(ctx context.Context, store Store, rows []row) (kept []row, _ error) {
 	var outdated []*Row
 	for batch := range slices.Chunk(rows, batchRows) {
-		err := inspect(ctx, store, func(v marketplace.View) error {
+		err := inspect(ctx, store, func(v command.View) error {
 			for i := range batch {
 				r := &batch[i]
 				id, err := r.findRecord(v)
@@ -80,16 +83,16 @@ func (p *Plan) dropOldValues(ctx context.Context, store Store, rows []row) (kept
 }
 
 // findRecord returns the stored record that a row updates, or zero, and sets r.about.
-func (r *row) findRecord(v marketplace.View) (id marketplace.ID, err error) {
+func (r *row) findRecord(v command.View) (id core.ID, err error) {
 	var key [16]byte
 	switch c := r.command.(type) {
-	case marketplace.ImportPerson:
+	case imports.ImportPerson:
 		id = c.Person
-	case marketplace.ImportArrival:
+	case imports.ImportArrival:
 		id, key = c.Arrival, c.Facts.Import
-	case marketplace.ImportOffer:
+	case imports.ImportOffer:
 		id, key = c.Offer, c.Facts.Import
-	case marketplace.ImportRoom:
+	case imports.ImportRoom:
 		if id = c.Room; !c.New {
 			key = c.Facts.Import
 		}
@@ -104,12 +107,12 @@ func (r *row) findRecord(v marketplace.View) (id marketplace.ID, err error) {
 }
 
 // dropGuesses replaces what was assumed about a row with what its record already has. Defaults are for new records.
-func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
+func (p *Plan) dropGuesses(v command.View, r *row) error {
 	said := func(field string) string { return cmp.Or(p.Reading.all[field], p.mapping.cell(r.source, field)) }
 	switch c := r.command.(type) {
-	case marketplace.ImportArrival:
-		records, err := marketplace.RecordsOf(v, r.record)
-		if err != nil || records[0].Closed && records[0].Reason == marketplace.ReasonAddedByMistake {
+	case imports.ImportArrival:
+		records, err := guests.RecordsOf(v, r.record)
+		if err != nil || records[0].Closed && records[0].Reason == core.ReasonAddedByMistake {
 			return err
 		}
 		opened, err := records[0].Opened(v.Opened)
@@ -117,13 +120,13 @@ func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
 		unread := f.Group == assets.OtherStaff && !strings.HasPrefix(strings.ToLower(said("profession")), assets.OtherStaff)
 		if (said("profession") == "" || unread) && known.Group != assets.OtherStaff {
 			f.Group = known.Group
-			c.Alias = alias(ref.StaffGroupLabel(marketplace.PlainGroup(f.Group)), f)
+			c.Alias = alias(ref.StaffGroupLabel(core.PlainGroup(f.Group)), f)
 		}
-		if keepResidence(&c, records[0], said, marketplace.DateOf(v.Now())) {
+		if keepResidence(&c, records[0], said, core.DateOf(v.Now())) {
 			c.Alias = ""
 			p.remark(r.source, "Settle has kept the arrival date that is already recorded. If it is wrong, change it on the person’s page.")
 		}
-		nowHere := livesHere(said("arrival_airport")) && !records[0].InUK() && known.Route <= marketplace.RouteInternational
+		nowHere := livesHere(said("arrival_airport")) && !records[0].InUK() && known.Route <= core.RouteInternational
 		if said("route") == "" && f.Group == known.Group && !nowHere {
 			f.Route = known.Route
 		}
@@ -132,37 +135,37 @@ func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
 		}
 		r.command = c
 		return cmp.Or(err, p.keepWorries(v, r.source, records[0], c.Journey))
-	case marketplace.ImportRoom:
+	case imports.ImportRoom:
 		room, err := v.Room(r.record)
 		if err != nil {
 			return err
 		}
-		if room.State != marketplace.RoomRetired || room.Reason != marketplace.ReasonAddedByMistake {
+		if room.State != core.RoomRetired || room.Reason != core.ReasonAddedByMistake {
 			delete(p.untyped, r.source.Line)
 		}
 		if said("lat") == "" && c.Facts.Outcode == room.Facts.Outcode {
 			c.Facts.Cell = room.Facts.Cell
 		}
 		r.command = c
-		p.warnOfBookedNights(r, room, marketplace.DateOf(v.Now()))
+		p.warnOfBookedNights(r, room, core.DateOf(v.Now()))
 	}
 	return nil
 }
 
 // dropOld leaves the row without a command if it must change nothing.
-func (p *Plan) dropOld(v marketplace.View, past *reimport.Row, id marketplace.ID, r *row) (err error) {
+func (p *Plan) dropOld(v command.View, past *reimport.Row, id core.ID, r *row) (err error) {
 	name := r.name
 	switch c := r.command.(type) {
-	case marketplace.ImportPerson:
+	case imports.ImportPerson:
 		err = past.Person(&c)
 		r.command, name = c, c.Name
-	case marketplace.ImportArrival:
+	case imports.ImportArrival:
 		if name, err = past.Arrival(id, &c); len(past.Kept) > 0 {
-			c.Alias = alias(p.Reading.reference.StaffGroupLabel(marketplace.PlainGroup(c.Facts.Group)), &c.Facts)
+			c.Alias = alias(p.Reading.reference.StaffGroupLabel(core.PlainGroup(c.Facts.Group)), &c.Facts)
 		}
 		p.remarkPooled(r.source, name, past)
 		r.command = c
-	case marketplace.ImportRoom:
+	case imports.ImportRoom:
 		var stored reimport.StoredRoom
 		past.CorrectsImports = r.titled != nil && r.titled.wasSwapped
 		stored, err = past.Room(id, &c, p.Reading.all["max_nights"]+p.mapping.cell(r.source, "max_nights") != "")
@@ -172,7 +175,7 @@ func (p *Plan) dropOld(v marketplace.View, past *reimport.Row, id marketplace.ID
 		}
 		p.buildings.compare(r, stored)
 		p.cautionPublished(r.source, stored.Title, c.Words.Description)
-	case marketplace.ImportOffer:
+	case imports.ImportOffer:
 		var closed bool
 		closed, err = past.Offer(id, &c)
 		if r.command = c; closed {
@@ -235,16 +238,16 @@ func (p *Plan) addLeftOut(lines []LeftOut) {
 
 // noted is a batch of an import, followed by the statement that says so.
 type noted struct {
-	batch   marketplace.Batch
+	batch   command.Batch
 	list    reimport.List
-	answers []marketplace.FormAnswer // one for each command. About is zero for a new record
+	answers []core.FormAnswer // one for each command. About is zero for a new record
 }
 
 // Decide implements marketplace.Command.
-func (c noted) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	var answers []marketplace.FormAnswer
+func (c noted) Decide(v command.View) ([]core.Draft, error) {
+	var answers []core.FormAnswer
 	each, written := c.batch.Each, 0
-	c.batch.Each = func(i int, drafts []marketplace.Draft, err error) {
+	c.batch.Each = func(i int, drafts []core.Draft, err error) {
 		each(i, drafts, err)
 		if i < len(c.answers) && c.answers[i].At != 0 && len(drafts) > 0 {
 			a := c.answers[i]
@@ -262,21 +265,21 @@ func (c noted) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	return append(drafts, c.list.Statement(v, len(drafts), slices.Compact(answers))...), nil
 }
 
-func bornOf(birth marketplace.Ref, first marketplace.Fact) marketplace.ID {
-	if _, person := first.(*marketplace.MemberInvited); person {
-		return marketplace.PersonOf(birth)
+func bornOf(birth core.Ref, first core.Fact) core.ID {
+	if _, person := first.(*core.MemberInvited); person {
+		return core.PersonOf(birth)
 	}
-	return marketplace.SubjectOf(birth)
+	return core.SubjectOf(birth)
 }
 
 // laterAnswers records the times of new answers that changed nothing, so that an earlier answer cannot replace them.
 type laterAnswers struct {
 	list    reimport.List
-	answers []marketplace.FormAnswer
+	answers []core.FormAnswer
 }
 
 // Decide implements marketplace.Command.
-func (c laterAnswers) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+func (c laterAnswers) Decide(v command.View) (drafts []core.Draft, _ error) {
 	for some := range slices.Chunk(c.answers, batchRows) {
 		drafts = append(drafts, c.list.Statement(v, 0, some)...)
 	}
@@ -285,11 +288,11 @@ func (c laterAnswers) Decide(v marketplace.View) (drafts []marketplace.Draft, _ 
 
 // noteAnswers follows the plan's commands. It leaves out the answers that those recorded, which an undo must forget.
 func (p *Plan) noteAnswers(ctx context.Context, store Store) error {
-	recorded := map[marketplace.FormAnswer]bool{}
+	recorded := map[core.FormAnswer]bool{}
 	for _, a := range p.answers {
 		recorded[a] = true
 	}
-	answers := slices.DeleteFunc(slices.Compact(p.sameAnswers), func(a marketplace.FormAnswer) bool { return recorded[a] })
+	answers := slices.DeleteFunc(slices.Compact(p.sameAnswers), func(a core.FormAnswer) bool { return recorded[a] })
 	if p.sameAnswers = nil; len(answers) == 0 {
 		return nil
 	}

@@ -11,11 +11,17 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -41,10 +47,10 @@ func newTrust(t *testing.T) *trust {
 	expect.NoError(t, err)
 	w := &trust{t: t, ref: ref, now: time.Date(2027, time.March, 20, 9, 0, 0, 0, time.UTC)}
 	options := sqlite.Options{Now: func() time.Time { return w.now }}
-	founding := setup.Founding{System: "Trial", Person: "Cora Price", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar | m.RoleLead, Rehearsal: true}
+	founding := setup.Founding{System: "Trial", Person: "Cora Price", Org: "RA2", Roles: core.RoleCoordinator | core.RoleRegistrar | core.RoleLead, Rehearsal: true}
 	w.here, err = setup.Found(t.Context(), t.TempDir(), ref, founding, options)
 	expect.NoError(t, err)
-	invitation, err := w.here.Invite(t.Context(), m.InvitePerson{Name: "Lee Okafor", Org: "RA2", Roles: m.RoleLead | m.RoleRegistrar})
+	invitation, err := w.here.Invite(t.Context(), members.InvitePerson{Name: "Lee Okafor", Org: "RA2", Roles: core.RoleLead | core.RoleRegistrar})
 	expect.NoError(t, err)
 	w.other, err = sqlite.Join(t.Context(), t.TempDir(), invitation, options)
 	expect.NoError(t, err)
@@ -83,7 +89,7 @@ func must[T any](value T, err error) func(*trust) T {
 	}
 }
 
-func (w *trust) do(c m.Command) m.Receipt {
+func (w *trust) do(c command.Command) command.Receipt {
 	w.t.Helper()
 	return must(w.here.Do(w.t.Context(), c))(w)
 }
@@ -128,7 +134,7 @@ func (w *trust) bring(what, file, text string) (said string) {
 	w.t.Helper()
 	plans, apply, err := w.plan(what, file, text)
 	if err != nil {
-		return m.Sentence(err)
+		return core.Sentence(err)
 	}
 	for _, p := range plans {
 		if p != nil {
@@ -145,7 +151,7 @@ func (w *trust) bringAsBefore(what, text string) {
 		plans, _, err := w.plan(what, "old.csv", text)
 		expect.NoError(w.t, err)
 		if part < len(plans) && plans[part] != nil {
-			w.do(m.Batch{Commands: plans[part].Commands})
+			w.do(command.Batch{Commands: plans[part].Commands})
 		}
 	}
 }
@@ -156,7 +162,7 @@ func (w *trust) undo() {
 	expect.Len(w.t, must(last.Undo(w.t.Context(), w.here, nil))(w).Stays, 0)
 }
 
-func (w *trust) member(name string) (id m.ID) {
+func (w *trust) member(name string) (id core.ID) {
 	for _, row := range must(w.here.Members(w.t.Context()))(w) {
 		if row.Name == name {
 			id = row.Person.ID
@@ -169,17 +175,19 @@ func (w *trust) phone(name string) string {
 	return must(w.here.Contact(w.t.Context(), w.member(name)))(w).Phone
 }
 
-func (w *trust) rooms() []m.RoomRow { return must(w.here.Rooms(w.t.Context(), m.RoomFilter{}))(w) }
+func (w *trust) rooms() []rooms.RoomRow {
+	return must(w.here.Rooms(w.t.Context(), rooms.RoomFilter{}))(w)
+}
 
-func (w *trust) offer(name string, kind m.OfferKind) m.OfferRow {
-	all := must(w.here.Offers(w.t.Context(), m.OfferFilter{Volunteer: w.member(name), Kind: &kind}))(w)
+func (w *trust) offer(name string, kind core.OfferKind) volunteers.OfferRow {
+	all := must(w.here.Offers(w.t.Context(), volunteers.OfferFilter{Volunteer: w.member(name), Kind: &kind}))(w)
 	expect.Len(w.t, all, 1)
 	return all[0]
 }
 
 func (w *trust) openOffers() string {
 	var all []string
-	for _, o := range must(w.here.Offers(w.t.Context(), m.OfferFilter{OpenOnly: true}))(w) {
+	for _, o := range must(w.here.Offers(w.t.Context(), volunteers.OfferFilter{OpenOnly: true}))(w) {
 		all = append(all, o.Volunteer+" "+o.Facts.Kind.String())
 	}
 	slices.Sort(all)
@@ -234,29 +242,29 @@ func TestALaterAnswerReplacesAnEarlierOne(t *testing.T) {
 func TestUntickedHelpKeepsItsMatches(t *testing.T) {
 	w := newTrust(t)
 	w.bring("form", "a", form+omar+",Buddy;Mentor")
-	w.do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferTour, Volunteer: w.member("Omar Reed"), Capacity: 1}})
-	guest := w.do(m.RecordArrival{Facts: m.ArrivalFacts{Group: "nurse", At: m.InstantOf(w.now.AddDate(0, 0, 9))}}).Began[0]
-	offer := w.offer("Omar Reed", m.OfferBuddy).Offer
-	w.do(m.AnswerPairing{Pairing: w.do(m.AskVolunteer{Offer: offer, Arrival: guest}).Began[0], Accept: true})
+	w.do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferTour, Volunteer: w.member("Omar Reed"), Capacity: 1}})
+	guest := w.do(arrivals.RecordArrival{Facts: core.ArrivalFacts{Group: "nurse", At: core.InstantOf(w.now.AddDate(0, 0, 9))}}).Began[0]
+	offer := w.offer("Omar Reed", core.OfferBuddy).Offer
+	w.do(volunteers.AnswerPairing{Pairing: w.do(volunteers.AskVolunteer{Offer: offer, Arrival: guest}).Began[0], Accept: true})
 
 	expect.Contains(t, w.bring("form", "a", form+omar+",Mentor"), "Omar Reed no longer offers “Buddy”, but still has 1 match")
 	expect.Equal(t, w.openOffers(), "Omar Reed mentor, Omar Reed tour")
-	expect.Equal(t, must(w.here.OfferDetail(t.Context(), offer))(w).Pairings[0].State, m.PairingAccepted)
+	expect.Equal(t, must(w.here.OfferDetail(t.Context(), offer))(w).Pairings[0].State, core.PairingAccepted)
 	w.undo()
-	expect.Equal(t, w.offer("Omar Reed", m.OfferBuddy).State, m.OfferFull)
+	expect.Equal(t, w.offer("Omar Reed", core.OfferBuddy).State, core.OfferFull)
 }
 
 func TestAnOfferThatWasClosedOrReopenedInSettleStaysSo(t *testing.T) {
 	w, list := newTrust(t), stamped+"02/03/2027 10:00,"+omar+",Buddy;Mentor"
 	w.bring("form", "a", list)
-	w.do(m.MoveOffer{Offer: w.offer("Omar Reed", m.OfferBuddy).Offer, To: m.OfferClosed})
+	w.do(volunteers.MoveOffer{Offer: w.offer("Omar Reed", core.OfferBuddy).Offer, To: core.OfferClosed})
 	expect.Contains(t, w.bring("form", "a", list), "so it stays closed")
 	expect.Equal(t, w.openOffers(), "Omar Reed mentor")
 
 	w.now, list = w.now.AddDate(0, 0, 7), list+"\n25/03/2027 10:00,"+omar+",Buddy"
 	w.bring("form", "a", list)
 	expect.Equal(t, w.openOffers(), "Omar Reed buddy")
-	w.do(m.MoveOffer{Offer: w.offer("Omar Reed", m.OfferMentor).Offer, To: m.OfferOpen})
+	w.do(volunteers.MoveOffer{Offer: w.offer("Omar Reed", core.OfferMentor).Offer, To: core.OfferOpen})
 	w.bring("form", "a", list)
 	expect.Equal(t, w.openOffers(), "Omar Reed buddy, Omar Reed mentor")
 }
@@ -264,7 +272,7 @@ func TestAnOfferThatWasClosedOrReopenedInSettleStaysSo(t *testing.T) {
 func TestImportsByEarlierVersionsAreNotUndone(t *testing.T) {
 	w := newTrust(t)
 	w.bringAsBefore("form", form+omar+"07700 900001,Buddy;Mentor")
-	w.do(m.SetContact{Person: w.member("Omar Reed"), Phone: new("07700 900999")})
+	w.do(amend.SetContact{Person: w.member("Omar Reed"), Phone: new("07700 900999")})
 	said := w.bring("form", "old.csv", form+omar+"07700 900001,Buddy")
 	expect.Contains(t, said, "Settle has kept the current phone number for “Omar Reed”")
 	expect.Contains(t, said, "Settle cannot tell what this list said before")
@@ -371,7 +379,7 @@ func TestARoomThatWasChangedInSettleIsStillRecognised(t *testing.T) {
 	was := must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)
 	facts := was.Facts
 	facts.Features, facts.Guests, facts.MaxNights = 0, 2, 60
-	w.do(m.ChangeRoom{Room: was.ID, Facts: facts, Words: &m.RoomWords{Title: "Attic", Description: "Sunny"}})
+	w.do(rooms.ChangeRoom{Room: was.ID, Facts: facts, Words: &rooms.RoomWords{Title: "Attic", Description: "Sunny"}})
 	expect.Contains(t, w.bring("form", "a", strings.Replace(list, ",90,", ",95,", 1)), "kept the current features and title for “Attic”")
 	expect.Len(t, w.rooms(), 1)
 	is := must(w.here.RoomDetail(t.Context(), was.ID))(w)
@@ -381,14 +389,14 @@ func TestARoomThatWasChangedInSettleIsStillRecognised(t *testing.T) {
 
 func TestAListOnlyReplacesItsOwnHouseRules(t *testing.T) {
 	w := newTrust(t)
-	bring := func(rules string) m.RoomDetail {
+	bring := func(rules string) rooms.RoomDetail {
 		w.bring("rooms", "a", "Ref,Title,Postcode,Weekly rent,House rules\nR1,Loft,GU2,90,"+rules)
 		return must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)
 	}
 	bring("No parties")
 	room := bring("No smoking")
 	expect.Equal(t, room.Rules, "No smoking")
-	typed := m.ChangeRoom{Room: room.ID, Facts: room.Facts, Words: &m.RoomWords{Title: "Loft", HouseRules: "No nuts"}}
+	typed := rooms.ChangeRoom{Room: room.ID, Facts: room.Facts, Words: &rooms.RoomWords{Title: "Loft", HouseRules: "No nuts"}}
 	w.do(typed)
 	expect.Equal(t, bring("Shoes off").Rules, "No nuts\nShoes off")
 	w.do(typed)
@@ -399,8 +407,8 @@ func TestAJourneyThatWasChangedInSettleIsKept(t *testing.T) {
 	w, list := newTrust(t), "Name,Arrival date,First working day,Line manager\nMina Rao,14/05/2027,20/05/2027,Sam Hill"
 	w.bring("arrivals", "a", list)
 	id := must(w.here.KnownArrivals(t.Context()))(w)[0].Arrival
-	w.do(m.TickStep{Arrival: id, Step: m.DayStart, State: m.StepPlanned, On: m.NewDate(2027, time.May, 27)})
-	w.do(m.NameTeam{Arrival: id, Role: m.TeamManager, Name: "Jo Dale"})
+	w.do(arrivals.TickStep{Arrival: id, Step: core.DayStart, State: core.StepPlanned, On: core.NewDate(2027, time.May, 27)})
+	w.do(arrivals.NameTeam{Arrival: id, Role: core.TeamManager, Name: "Jo Dale"})
 	plans, _, err := w.plan("arrivals", "a", list)
 	expect.NoError(t, err)
 	expect.Equal(t, plans[0].Result(), intake.Result{Unchanged: 1})
@@ -427,8 +435,8 @@ func TestSeatsAreForPickupsAndMaximumPeopleForOtherHelp(t *testing.T) {
 		w := newTrust(t)
 		w.bring("form", "a", "Your full name,Work email,How can you help?,Airports,"+headings+
 			"\nNora Field,nora@example.org,Airport pickup;Buddy,Heathrow,"+cells)
-		expect.Equal(t, w.offer("Nora Field", m.OfferPickup).Facts.Capacity, 4, headings)
-		expect.Equal(t, w.offer("Nora Field", m.OfferBuddy).Facts.Capacity, 2, headings)
+		expect.Equal(t, w.offer("Nora Field", core.OfferPickup).Facts.Capacity, 4, headings)
+		expect.Equal(t, w.offer("Nora Field", core.OfferBuddy).Facts.Capacity, 2, headings)
 	}
 }
 

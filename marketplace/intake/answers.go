@@ -10,8 +10,11 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/reimport"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -35,8 +38,8 @@ func (t *Table) stampColumn(ofArrivals bool) int {
 var clockSeconds = regexp.MustCompile(`\d:\d\d:([0-5]\d)`)
 
 // stamps reads a column of timestamps, by line. ahead counts those that are in the future.
-func (t *Table) stamps(column int, order written.DayOrder, today time.Time) (all map[int]marketplace.Instant, ahead int) {
-	all = map[int]marketplace.Instant{}
+func (t *Table) stamps(column int, order written.DayOrder, today time.Time) (all map[int]core.Instant, ahead int) {
+	all = map[int]core.Instant{}
 	for i := range t.Rows {
 		cell := splitTime(t.Rows[i].Cells[column])
 		at, _, err := written.Moment(cell.text, order, today.AddDate(-1, 0, 1))
@@ -47,11 +50,11 @@ func (t *Table) stamps(column int, order written.DayOrder, today time.Time) (all
 		if m := clockSeconds.FindStringSubmatch(cell.text); m != nil { // which a landing does not need, so Moment drops them
 			second = int(m[1][0]-'0')*10 + int(m[1][1]-'0')
 		}
-		at = time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), second, 0, cmp.Or(cell.zone, marketplace.London))
-		if err != nil || !marketplace.InstantOf(at).Valid() {
+		at = time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), second, 0, cmp.Or(cell.zone, core.London))
+		if err != nil || !core.InstantOf(at).Valid() {
 			continue
 		}
-		if all[t.Rows[i].Line] = marketplace.InstantOf(at); at.After(today.AddDate(0, 0, 1)) {
+		if all[t.Rows[i].Line] = core.InstantOf(at); at.After(today.AddDate(0, 0, 1)) {
 			ahead++
 		}
 	}
@@ -60,7 +63,7 @@ func (t *Table) stamps(column int, order written.DayOrder, today time.Time) (all
 
 // inOrderOfAnswers sorts the rows of a form by their timestamps, and returns those by line. A row without one stays
 // after the row above it.
-func (p *Plan) inOrderOfAnswers(rows []*Row) map[int]marketplace.Instant {
+func (p *Plan) inOrderOfAnswers(rows []*Row) map[int]core.Instant {
 	t, today := p.table, p.Reading.today
 	column := t.stampColumn(p.one == "arrival")
 	if column < 0 {
@@ -76,7 +79,7 @@ func (p *Plan) inOrderOfAnswers(rows []*Row) map[int]marketplace.Instant {
 			stamps = american
 		}
 	}
-	place, above := map[int]marketplace.Instant{}, marketplace.Instant(0)
+	place, above := map[int]core.Instant{}, core.Instant(0)
 	for _, r := range rows {
 		if cell := r.Cells[column]; stamps[r.Line] == 0 && cell != "" && len(stamps) > 0 {
 			p.remark(r, fmt.Sprintf("Settle cannot read the time “%s” in %s. It has assumed that this answer came after the one above it.",
@@ -104,14 +107,14 @@ func asksForAllHelp(t *Table, column int) bool {
 type ticks struct {
 	source    *Row
 	name      string
-	volunteer marketplace.ID
-	kinds     []marketplace.OfferKind
+	volunteer core.ID
+	kinds     []core.OfferKind
 	titles    []string // one for each of kinds
 	rejected  bool     // so the help that they meant is not known
 }
 
 // includes tells offers of "Something else" apart by their titles, unless the answer has those very words.
-func (t *ticks) includes(kind marketplace.OfferKind, title string) bool {
+func (t *ticks) includes(kind core.OfferKind, title string) bool {
 	for i := range t.kinds {
 		if t.kinds[i] == kind && (t.titles[i] == "" && !isWelcomeEvent(title) || strings.EqualFold(t.titles[i], title)) {
 			return true
@@ -121,10 +124,10 @@ func (t *ticks) includes(kind marketplace.OfferKind, title string) bool {
 }
 
 // latestTicks holds the answers by volunteer.
-type latestTicks map[marketplace.ID]*ticks
+type latestTicks map[core.ID]*ticks
 
 // add notes one part of an answer. The answers come in order.
-func (all latestTicks) add(r *offerReader, f *marketplace.OfferFacts) {
+func (all latestTicks) add(r *offerReader, f *core.OfferFacts) {
 	if !r.wholeAnswer || f.Volunteer.IsZero() {
 		return
 	}
@@ -150,7 +153,7 @@ func (p *Plan) closeUnticked(ctx context.Context, store Store, latest latestTick
 	slices.SortFunc(answers, func(a, b *ticks) int { return a.source.Line - b.source.Line })
 	var rows []row
 	for batch := range slices.Chunk(answers, batchRows) {
-		err := inspect(ctx, store, func(v marketplace.View) error {
+		err := inspect(ctx, store, func(v command.View) error {
 			for _, t := range batch {
 				more, err := p.untick(v, t)
 				if rows = append(rows, more...); err != nil {
@@ -166,7 +169,7 @@ func (p *Plan) closeUnticked(ctx context.Context, store Store, latest latestTick
 	return p.try(ctx, store, rows)
 }
 
-func (p *Plan) untick(v marketplace.View, t *ticks) (rows []row, _ error) {
+func (p *Plan) untick(v command.View, t *ticks) (rows []row, _ error) {
 	at := p.stamps[t.source.Line]
 	merges, err := v.Index().Merges()
 	if err != nil {
@@ -179,11 +182,11 @@ func (p *Plan) untick(v marketplace.View, t *ticks) (rows []row, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		words, err := o.Words(v.Text)
+		words, err := volunteers.Words(o, v.Text)
 		if err != nil {
 			return nil, err
 		}
-		if o.StateAt(marketplace.InstantOf(v.Now())) == marketplace.OfferClosed || t.includes(o.Facts.Kind, words[marketplace.FieldTitle]) {
+		if o.StateAt(core.InstantOf(v.Now())) == core.OfferClosed || t.includes(o.Facts.Kind, words[core.FieldTitle]) {
 			continue
 		}
 		switch what, err := p.memory.Row(v, t.volunteer, at).Unticked(o); {
@@ -193,21 +196,21 @@ func (p *Plan) untick(v marketplace.View, t *ticks) (rows []row, _ error) {
 			p.remark(t.source, fmt.Sprintf("%s has not selected “%s” in this answer. Settle has left that offer open, because it "+
 				"cannot tell whether this answer is newer. Ask them, and close the offer if they have stopped.", t.name, o.Facts.Kind.Label()))
 		case what == reimport.Close:
-			command := marketplace.ImportOffer{Offer: id, Facts: o.Facts, Close: true}
-			if o.Facts.Kind == marketplace.OfferOther || isWelcomeEvent(words[marketplace.FieldTitle]) {
-				command.Title = words[marketplace.FieldTitle]
+			command := imports.ImportOffer{Offer: id, Facts: o.Facts, Close: true}
+			if o.Facts.Kind == core.OfferOther || isWelcomeEvent(words[core.FieldTitle]) {
+				command.Title = words[core.FieldTitle]
 			}
 			rows = append(rows, row{source: t.source, command: command, name: t.name, about: t.volunteer, answered: at})
-			p.remarkMatches(t, o, marketplace.InstantOf(v.Now()))
+			p.remarkMatches(t, o, core.InstantOf(v.Now()))
 		}
 	}
 	return rows, err
 }
 
-func (p *Plan) remarkMatches(t *ticks, o *marketplace.Offer, now marketplace.Instant) {
+func (p *Plan) remarkMatches(t *ticks, o *core.Offer, now core.Instant) {
 	open := 0
 	for _, pairing := range o.Pairings {
-		if state := pairing.StateAt(now); state == marketplace.PairingAccepted || state == marketplace.PairingAsked {
+		if state := pairing.StateAt(now); state == core.PairingAccepted || state == core.PairingAsked {
 			open++
 		}
 	}
@@ -230,7 +233,7 @@ type listedArrival struct {
 	person
 }
 
-func (s arrivalsTwice) add(r *reader, c *marketplace.ImportArrival) {
+func (s arrivalsTwice) add(r *reader, c *imports.ImportArrival) {
 	name := wordsOf(nameOf(&c.Personal))
 	if name == "" || r.reason != "" {
 		return

@@ -7,7 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Result counts an import's rows by outcome.
@@ -37,7 +38,7 @@ func (p *Plan) Apply(ctx context.Context, store Store, progress func(done, all i
 			return p.result(), p.stoppedAfter(p.done, err)
 		}
 		n := nextBatch(p.Commands[p.done:])
-		outcomes, receipt, err := run(ctx, store, p.Commands[p.done:p.done+n], func(b marketplace.Batch) marketplace.Command {
+		outcomes, receipt, err := run(ctx, store, p.Commands[p.done:p.done+n], func(b command.Batch) command.Command {
 			return noted{b, p.list, p.answers[min(p.done, len(p.answers)):]}
 		})
 		if errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
@@ -80,7 +81,7 @@ func (p *Plan) take(i int, o outcome) {
 	switch {
 	case o.err != nil:
 		delete(p.following, i)
-		p.reject(p.rows[i], p.fieldOf(o.err), marketplace.CodeOf(o.err), marketplace.Sentence(o.err))
+		p.reject(p.rows[i], p.fieldOf(o.err), core.CodeOf(o.err), core.Sentence(o.err))
 	case o.drafts == 0 && following == nil && !p.Hosts.changesLine(p.rows[i].Line):
 		p.applied.Unchanged++
 	default:
@@ -98,13 +99,13 @@ func (p *Plan) stoppedAfter(done int, cause error) error {
 	if done == 0 {
 		return stopped(cause)
 	}
-	e := marketplace.Errorf(marketplace.Unavailable, "The import was stopped after %d of %d rows. Import the same file again to continue.", done, len(p.Commands))
+	e := core.Errorf(core.Unavailable, "The import was stopped after %d of %d rows. Import the same file again to continue.", done, len(p.Commands))
 	e.Err = cause
 	return e
 }
 
 func stopped(cause error) error {
-	e := marketplace.Errorf(marketplace.Unavailable, "The import was stopped. Nothing was changed.")
+	e := core.Errorf(core.Unavailable, "The import was stopped. Nothing was changed.")
 	e.Err = cause
 	return e
 }

@@ -4,7 +4,8 @@ import (
 	"fmt"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -27,7 +28,7 @@ func isApproval(c Column) bool { return c.Field == "approved" || checkOfField[c.
 
 // hostChecks returns the follow-ups that record a row's checks. "Date approved" stands for those of needed that have
 // no column of their own.
-func (r *reader) hostChecks(host marketplace.ID, needed safety.Checks) (all []followUp) {
+func (r *reader) hostChecks(host core.ID, needed safety.Checks) (all []followUp) {
 	var headings []string
 	for _, c := range approvalColumns {
 		i, read := r.column(c.Field)
@@ -53,8 +54,8 @@ func (r *reader) hostChecks(host marketplace.ID, needed safety.Checks) (all []fo
 			offer:   found + "Settle only records them if you confirm that your trust made them.",
 			caution: found + "They count towards approval, even if you undo the import.",
 			change:  fmt.Sprintf("Checked on %s: %s.", on.Long(), checks.Words()),
-			command: func(room marketplace.ID) marketplace.Command {
-				return safety.Approve{People: []marketplace.ID{host}, Checks: checks, On: on, Room: room, OnlyNewer: true}
+			command: func(room core.ID) command.Command {
+				return safety.Approve{People: []core.ID{host}, Checks: checks, On: on, Room: room, OnlyNewer: true}
 			},
 		})
 	}

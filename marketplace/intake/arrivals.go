@@ -11,7 +11,11 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	helpers "settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/written"
 )
@@ -60,7 +64,7 @@ func Arrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) (*Pl
 		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find people’s names in this list. " +
 			"If the list has names, select the column that contains them."})
 	}
-	recorded := &recordedLandings{load: func() ([]marketplace.KnownArrival, error) { return store.KnownArrivals(ctx) }}
+	recorded := &recordedLandings{load: func() ([]amend.KnownArrival, error) { return store.KnownArrivals(ctx) }}
 	takeOff := slices.IndexFunc(t.Header, takeOffHeading.MatchString)
 	var people staff
 	if slices.ContainsFunc(journeyColumns, func(c Column) bool { return read.says(c.Field) }) {
@@ -71,9 +75,9 @@ func Arrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) (*Pl
 		people = members.staff()
 	}
 	colleagues := map[string]bool{} // by organisation and name
-	err = inspect(ctx, store, func(v marketplace.View) error {
-		sys, today := v.System(), marketplace.DateOf(v.Now())
-		p.hasExpired = func(f *marketplace.ArrivalFacts) bool { return f.ExpiredBy(sys, today) }
+	err = inspect(ctx, store, func(v command.View) error {
+		sys, today := v.System(), core.DateOf(v.Now())
+		p.hasExpired = func(f *core.ArrivalFacts) bool { return f.ExpiredBy(sys, today) }
 		all, err := helpers.Colleagues(v, "")
 		for i := range all {
 			colleagues[identity(all[i].Name, all[i].Org, "")] = true
@@ -83,7 +87,7 @@ func Arrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) (*Pl
 	if err != nil {
 		return nil, err
 	}
-	own, err := ownRecords(ctx, store, t, read, marketplace.View.Arrival)
+	own, err := ownRecords(ctx, store, t, read, command.View.Arrival)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +96,7 @@ func Arrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) (*Pl
 	readerOf := func(source *Row) *arrivalReader {
 		return &arrivalReader{reader: newReader(t, read, ArrivalColumns, source), o: o, staff: people, recorded: recorded, takeOff: takeOff}
 	}
-	err = p.gather(ctx, store, "arrival", func(source *Row) (*reader, marketplace.Command, [16]byte) {
+	err = p.gather(ctx, store, "arrival", func(source *Row) (*reader, command.Command, [16]byte) {
 		r := readerOf(source)
 		c := r.arrival()
 		if name := nameOf(&c.Personal); colleagues[identity(name, c.Facts.Org, "")] {
@@ -121,7 +125,7 @@ type arrivalReader struct {
 	noBed    bool // the length of stay is 0
 }
 
-func (r *arrivalReader) arrival() marketplace.ImportArrival {
+func (r *arrivalReader) arrival() imports.ImportArrival {
 	ref, org := r.text("ref"), r.org("trust_ods", r.o.Org, r.o.Trust)
 	group, label := r.group()
 	who, key := r.personal(ref), r.key(org, ref)
@@ -130,18 +134,18 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 	if !inUK {
 		at, timed = r.landing(&who, org, key)
 	}
-	f := marketplace.ArrivalFacts{
+	f := core.ArrivalFacts{
 		Org: org, Site: r.site(org), Group: group, Route: r.route(group), At: at, Airport: r.airport(),
 		Nights: r.stay(at), Languages: r.languages(), Import: key,
 	}
-	if f.Route <= marketplace.RouteInternational && livesHere(r.text("arrival_airport")) {
-		f.Route = marketplace.RouteDomestic
+	if f.Route <= core.RouteInternational && livesHere(r.text("arrival_airport")) {
+		f.Route = core.RouteDomestic
 	}
 	f.Budget = r.budget()
 	var unknown []string
 	f.Needs, unknown = needs(r.wanted())
 	for _, n := range unknown {
-		if marketplace.IsVolunteerWish(n) {
+		if core.IsVolunteerWish(n) {
 			r.kept = append(r.kept, storedLabel(r.columns, "need")+": "+n) // see Personal.VolunteerWish
 		} else {
 			r.keep("need", n)
@@ -149,17 +153,17 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 	}
 	journey := r.journey(org, at.Date()) // it may add to the note
 	if r.noBed {
-		journey = cmp.Or(journey, &marketplace.ImportedJourney{})
+		journey = cmp.Or(journey, &arrivals.ImportedJourney{})
 		journey.OwnHome = true
 	}
-	if inUK || saysInUK(r.text) && f.Route != marketplace.RouteDomestic {
-		journey = cmp.Or(journey, &marketplace.ImportedJourney{})
+	if inUK || saysInUK(r.text) && f.Route != core.RouteDomestic {
+		journey = cmp.Or(journey, &arrivals.ImportedJourney{})
 		journey.InUK = true
 		resident.DropFlight(&f, &who)
 	}
 	who.Note = r.note(who.Given)
 	r.readPayer()
-	return marketplace.ImportArrival{Facts: f, Alias: alias(label, &f), Personal: who, DayOnly: !timed, Journey: journey}
+	return imports.ImportArrival{Facts: f, Alias: alias(label, &f), Personal: who, DayOnly: !timed, Journey: journey}
 }
 
 // key returns the import key of a row's reference. It is zero without a reference, or if the references only number the
@@ -168,7 +172,7 @@ func (r *arrivalReader) key(org, ref string) [16]byte {
 	if r.read.rows && r.named() {
 		return [16]byte{}
 	}
-	return r.referenceKey(marketplace.AggregateArrival, r.o.Source, org, ref)
+	return r.referenceKey(core.AggregateArrival, r.o.Source, org, ref)
 }
 
 // wanted returns the row's text about needs. A yes or a number means the need in the heading: "Children?".
@@ -227,7 +231,7 @@ func (r *arrivalReader) group() (code, label string) {
 		r.warn("The list gives the profession as “%s”. Settle has used “%s”. "+
 			"Anyone who already has a profession in Settle keeps it.", short(said), label)
 	}
-	if plain := marketplace.PlainGroup(code); plain != code {
+	if plain := core.PlainGroup(code); plain != code {
 		_, label = r.o.StaffGroup(plain) // the label goes into the alias, which everybody reads
 	}
 	return code, label
@@ -245,8 +249,8 @@ func (r *arrivalReader) terminal() string {
 	return said
 }
 
-func (r *arrivalReader) personal(ref string) marketplace.Personal {
-	p := marketplace.Personal{
+func (r *arrivalReader) personal(ref string) core.Personal {
+	p := core.Personal{
 		Email: r.usableEmail(r.email()),
 		Phone: r.guestPhone(), Flight: r.flight(), Terminal: r.terminal(), Reference: ref,
 	}
@@ -324,7 +328,7 @@ func (r *reader) name(field string) string {
 }
 
 // budget returns the person's weekly budget. An unreadable one does not reject the row.
-func (r *arrivalReader) budget() marketplace.Pence {
+func (r *arrivalReader) budget() core.Pence {
 	if r.answer("budget_week") == "" {
 		return 0
 	}
@@ -339,7 +343,7 @@ func (r *arrivalReader) budget() marketplace.Pence {
 }
 
 // stay returns the nights that are wanted, as a length or up to the last day. A day before the landing is that of the flight.
-func (r *arrivalReader) stay(at marketplace.Instant) int {
+func (r *arrivalReader) stay(at core.Instant) int {
 	from := at.Date()
 	if s := r.answer("nights_wanted"); s != "" {
 		unit, known := r.unit("nights_wanted")
@@ -422,17 +426,17 @@ func (r *arrivalReader) languages() []string {
 // routeWords maps keywords to routes. Some staff groups imply a route too.
 var routeWords = []struct {
 	word  string
-	route marketplace.Route
+	route core.Route
 }{
-	{"refugee", marketplace.RouteRefugee},
-	{"medical support worker", marketplace.RouteMSW},
-	{"msw", marketplace.RouteMSW},
-	{"return", marketplace.RouteReturning},
-	{"student", marketplace.RouteStudent},
-	{"domestic", marketplace.RouteDomestic},
-	{"within the uk", marketplace.RouteDomestic},
-	{"international", marketplace.RouteInternational},
-	{"overseas", marketplace.RouteInternational},
+	{"refugee", core.RouteRefugee},
+	{"medical support worker", core.RouteMSW},
+	{"msw", core.RouteMSW},
+	{"return", core.RouteReturning},
+	{"student", core.RouteStudent},
+	{"domestic", core.RouteDomestic},
+	{"within the uk", core.RouteDomestic},
+	{"international", core.RouteInternational},
+	{"overseas", core.RouteInternational},
 }
 
 var (
@@ -440,13 +444,13 @@ var (
 	routeNames   = regexp.MustCompile(`\b(refugee|medical support worker|msw|return|student|domestic|within the uk|international|overseas)\w*`)
 )
 
-func (r *arrivalReader) route(group string) marketplace.Route {
+func (r *arrivalReader) route(group string) core.Route {
 	if affirms(cmp.Or(r.text("profession"), r.read.Title), refugeeWords) {
-		return marketplace.RouteRefugee
+		return core.RouteRefugee
 	}
 	text := r.text("route")
 	if livesHere(text) {
-		return marketplace.RouteDomestic
+		return core.RouteDomestic
 	}
 	said, denied := withoutDenied(text, routeNames)
 	if said == "" && !denied {
@@ -460,11 +464,11 @@ func (r *arrivalReader) route(group string) marketplace.Route {
 	if text != "" {
 		r.keep("route", text)
 	}
-	return marketplace.RouteUnknown
+	return core.RouteUnknown
 }
 
 // alias returns what everyone sees instead of a name: "Nurse, 7 December, LHR".
-func alias(label string, f *marketplace.ArrivalFacts) string {
+func alias(label string, f *core.ArrivalFacts) string {
 	if label == "" || !f.At.Valid() {
 		return ""
 	}

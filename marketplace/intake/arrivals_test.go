@@ -8,7 +8,8 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/markettest"
 )
@@ -65,20 +66,20 @@ func TestImportArrivals(t *testing.T) {
 	expect.Equal(t, f.Airport, "LHR")
 	expect.Equal(t, f.At.String(), "22 March 2027, 17:55")
 	expect.Equal(t, f.Nights, 30)
-	expect.Equal(t, f.Needs, marketplace.NeedHalalKitchen|marketplace.NeedCouple|marketplace.NeedChildren)
+	expect.Equal(t, f.Needs, core.NeedHalalKitchen|core.NeedCouple|core.NeedChildren)
 	expect.Equal(t, f.Languages, []string{"yo"})
-	if text, _ := w.Founder.View().Text(first.Last); text[marketplace.FieldAlias] != "Nurse, 22 March, LHR" {
+	if text, _ := w.Founder.View().Text(first.Last); text[core.FieldAlias] != "Nurse, 22 March, LHR" {
 		t.Errorf("the alias is %v", text)
 	}
 	second := w.Arrival(ids[1])
 	opened, _ := w.Founder.View().Opened(second.Last)
-	got := marketplace.PersonalOf(opened)
+	got := guests.PersonalOf(opened)
 	expect.Equal(t, got.Given, "Jesús")
 	expect.Equal(t, got.Reference, "P2")
 	expect.Equal(t, got.Note, "Postcode of the place of work: KT1 1AA\nLanguages: Klingon\nNeeds: a cot")
 	f = second.Facts.Unsealed(opened)
-	expect.Equal(t, f.Route, marketplace.RouteMSW)
-	expect.Equal(t, f.Needs, marketplace.NeedStepFree)
+	expect.Equal(t, f.Route, core.RouteMSW)
+	expect.Equal(t, f.Needs, core.NeedStepFree)
 	expect.Equal(t, f.Site, "")
 	f = w.Arrival(ids[2]).Facts
 	expect.Equal(t, f.At.String(), "7 December 2026, 12:00")
@@ -127,7 +128,7 @@ func TestImportArrivalsFromAWorkbook(t *testing.T) {
 		}
 	}
 	opened, _ := w.Founder.View().Opened(w.Arrival(w.ArrivalIDs()[0]).Last)
-	got := marketplace.PersonalOf(opened)
+	got := guests.PersonalOf(opened)
 	expect.Equal(t, got.Given, "Adaeze Grace")
 	expect.Equal(t, got.Family, "Nwosu")
 	expect.Equal(t, got.Reference, "17")

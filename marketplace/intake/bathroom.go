@@ -3,7 +3,7 @@ package intake
 import (
 	"regexp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -25,27 +25,27 @@ var hardlyPrivate = regexp.MustCompile(`(?i)\?$|\b(maybe|possibly|tbc|unsure|not
 
 // bathroom reads what people write: "1 private bath", "Shared half-bath", "ensuite", "1 bath"; and a yes or no beneath a
 // heading that says one of these. doubts means that the row may have been taken for private, but does not say so.
-func (r *reader) bathroom() (kind marketplace.Bathroom, doubts bool) {
+func (r *reader) bathroom() (kind core.Bathroom, doubts bool) {
 	said, bed := r.text("bathroom"), r.text("beds")
 	if yes, ok := written.YesNo(said); ok && r.m.has("bathroom") {
 		heading := written.Fold(r.t.Header[r.m["bathroom"]])
 		kind = bathroomIn(heading, privateBathroom)
 		switch {
 		case yes:
-			return kind, kind == marketplace.BathroomUnknown && takenForPrivate.MatchString(heading)
-		case kind == marketplace.BathroomPrivate:
-			return marketplace.BathroomShared, false
+			return kind, kind == core.BathroomUnknown && takenForPrivate.MatchString(heading)
+		case kind == core.BathroomPrivate:
+			return core.BathroomShared, false
 		}
-		return marketplace.BathroomUnknown, false
+		return core.BathroomUnknown, false
 	}
 	kind = bathroomIn(said, privateBathroom)
-	if kind == marketplace.BathroomPrivate && hardlyPrivate.MatchString(said) {
-		kind = marketplace.BathroomUnknown
+	if kind == core.BathroomPrivate && hardlyPrivate.MatchString(said) {
+		kind = core.BathroomUnknown
 	}
-	if kind == marketplace.BathroomUnknown && !privateBathroom.MatchString(written.Fold(said)) {
+	if kind == core.BathroomUnknown && !privateBathroom.MatchString(written.Fold(said)) {
 		kind = bathroomIn(bed, bedWithBathroom) // "Single en-suite"
 	}
-	if kind != marketplace.BathroomUnknown {
+	if kind != core.BathroomUnknown {
 		return kind, false
 	}
 	if !countsBathrooms.MatchString(written.Fold(said)) {
@@ -54,13 +54,13 @@ func (r *reader) bathroom() (kind marketplace.Bathroom, doubts bool) {
 	return kind, takenForPrivate.MatchString(written.Fold(said + " " + bed))
 }
 
-func bathroomIn(cell string, private *regexp.Regexp) marketplace.Bathroom {
+func bathroomIn(cell string, private *regexp.Regexp) core.Bathroom {
 	cell = otherSharedRoom.ReplaceAllString(cell, "$3")
 	switch {
 	case affirms(cell, sharedBathroom):
-		return marketplace.BathroomShared
+		return core.BathroomShared
 	case affirms(cell, private):
-		return marketplace.BathroomPrivate
+		return core.BathroomPrivate
 	}
-	return marketplace.BathroomUnknown
+	return core.BathroomUnknown
 }

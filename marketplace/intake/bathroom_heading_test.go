@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAYesClearsABathroomOnlyUnderAMisleadingHeading(t *testing.T) {
-	for heading, want := range map[string]m.Bathroom{"Bathroom": m.BathroomPrivate, "Downstairs bathroom": m.BathroomUnknown} {
+	for heading, want := range map[string]core.Bathroom{"Bathroom": core.BathroomPrivate, "Downstairs bathroom": core.BathroomUnknown} {
 		w, columns := newTrust(t), "Ref,Postcode,Weekly rent,"+heading+"\nA,GU2,90,"
 		w.bring("rooms", "a.csv", columns+"En suite")
 		w.bring("rooms", "a.csv", columns+"Yes")

@@ -7,16 +7,16 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Cause is one reason for rejecting rows, or one remark, with all the lines that it applies to.
 type Cause struct {
 	Lines []int // in the file; none for what is about the file as a whole
 	Field string
-	Code  marketplace.Code // of a refusal; empty for a remark
-	Text  string           // the text for the first line
-	Same  bool             // all lines have the same text
+	Code  core.Code // of a refusal; empty for a remark
+	Text  string    // the text for the first line
+	Same  bool      // all lines have the same text
 }
 
 // Refusals returns why rows are refused, each cause once, the most common first.
@@ -65,7 +65,7 @@ type causes struct {
 // variablePart matches the parts of a message that vary by row: quoted cells and numbers.
 var variablePart = regexp.MustCompile(`“[^”]*”|"(\\.|[^"\\])*"|£?[0-9][0-9.,:]*`)
 
-func (c *causes) add(line int, field string, code marketplace.Code, text string) {
+func (c *causes) add(line int, field string, code core.Code, text string) {
 	key := field + "\x00" + string(code) + "\x00" + variablePart.ReplaceAllString(text, "…")
 	if line == 0 {
 		key = "\x00" + text

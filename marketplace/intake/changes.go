@@ -9,15 +9,19 @@ import (
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Change describes how a row would change an existing record.
 type Change struct {
 	Line    int
-	Subject marketplace.ID // the arrival, room or offer
-	Name    string         // of the person, the room or the offer
-	What    []string       // whole sentences, such as "The flight changes from BA 12 to BA 11."
+	Subject core.ID  // the arrival, room or offer
+	Name    string   // of the person, the room or the offer
+	What    []string // whole sentences, such as "The flight changes from BA 12 to BA 11."
 }
 
 // String returns the change in words: "Anju Kurian – The flight changes from BA 12 to BA 11."
@@ -25,19 +29,19 @@ func (c Change) String() string { return c.Name + " – " + strings.Join(c.What,
 
 // watched wraps a command and records its changes during the dry run.
 type watched struct {
-	marketplace.Command
+	command.Command
 	row *row
 	ref *assets.Reference // names employers and workplaces
 }
 
 // Decide implements marketplace.Command.
-func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	if c, room := w.Command.(marketplace.ImportRoom); room && c.RentToAgree {
+func (w watched) Decide(v command.View) ([]core.Draft, error) {
+	if c, room := w.Command.(imports.ImportRoom); room && c.RentToAgree {
 		w.Command = w.row.withUsableRent(v, c)
 		w.row.command = w.Command
 	}
 	drafts, err := w.Command.Decide(v)
-	if c, stay := w.Command.(marketplace.ImportStay); stay { // its change is already known
+	if c, stay := w.Command.(imports.ImportStay); stay { // its change is already known
 		if err == nil {
 			w.row.remark, err = bookingRemark(v, c, drafts)
 		}
@@ -47,24 +51,24 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 		return drafts, err
 	}
-	if c, room := w.Command.(marketplace.ImportRoom); room && err != nil {
-		policy, inForce := v.System().CapOn(marketplace.DateOf(v.Now()))
+	if c, room := w.Command.(imports.ImportRoom); room && err != nil {
+		policy, inForce := v.System().CapOn(core.DateOf(v.Now()))
 		w.row.noCap = !inForce
-		if inForce && marketplace.CodeOf(err) == marketplace.OverCap {
+		if inForce && core.CodeOf(err) == core.OverCap {
 			w.row.dear = !policy.HomesOnly && c.Facts.OfOrganisation() && !c.InHome
-			if limit, _ := policy.LimitWith(c.Facts.Area, c.Facts.Included|marketplace.IncludesBills); c.Week <= limit {
+			if limit, _ := policy.LimitWith(c.Facts.Area, c.Facts.Included|core.IncludesBills); c.Week <= limit {
 				w.row.advice = " If the rent includes bills, add a column called “Rent includes” to your list and enter “bills”."
 			}
 		}
 	}
-	if c, room := w.Command.(marketplace.ImportRoom); room && err == nil {
+	if c, room := w.Command.(imports.ImportRoom); room && err == nil {
 		facts := factsAfter(v, w.row.record, drafts)
 		w.row.lacks = append(w.row.lacks, packLacks(facts, &c)...)
 		w.row.unanswered = unanswered(facts, &c)
 		w.row.hidden = staysHidden(v, w.row.record, len(drafts) > 0)
 		if r, err := v.Room(w.row.record); err == nil && changesHouse(v, r, &c) {
 			w.row.lacks = append(w.row.lacks, movedHouse)
-		} else if err == nil && cmp.Or(c.Checks, c.Corrected) != (marketplace.RoomSafety{}) {
+		} else if err == nil && cmp.Or(c.Checks, c.Corrected) != (rooms.RoomSafety{}) {
 			w.row.compareChecks(v, r, &c)
 		}
 	}
@@ -75,16 +79,16 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		return drafts, err
 	}
 	record := recordOf(drafts)
-	if _, corrected := drafts[0].Fact.(*marketplace.HomeChanged); corrected { // the room itself may not change
+	if _, corrected := drafts[0].Fact.(*core.HomeChanged); corrected { // the room itself may not change
 		record = w.row.record
 	}
-	if c, ok := w.Command.(marketplace.ImportRoom); ok {
+	if c, ok := w.Command.(imports.ImportRoom); ok {
 		if r, err := v.Room(record); err == nil && r.Facts.Outcode != c.Facts.Outcode {
 			w.row.moved = fmt.Sprintf("Room %s is already in Settle with the postcode %s, but this list shows %s.", short(c.Reference), r.Facts.Outcode, c.Facts.Outcode)
 		}
 	}
 	w.row.change = Change{Line: w.row.source.Line, Subject: record}
-	if c, ok := w.Command.(marketplace.ImportPerson); ok {
+	if c, ok := w.Command.(imports.ImportPerson); ok {
 		w.row.change.Name = c.Name
 	}
 	for _, d := range afterHome(drafts) {
@@ -92,49 +96,49 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			return nil, err
 		}
 	}
-	if _, ok := w.Command.(marketplace.ImportRoom); ok && w.row.name != "" {
+	if _, ok := w.Command.(imports.ImportRoom); ok && w.row.name != "" {
 		w.row.change.Name = strings.TrimSuffix(w.row.name+", "+w.row.change.Name, ", ")
 	}
-	if c, ok := w.Command.(marketplace.ImportOffer); ok {
+	if c, ok := w.Command.(imports.ImportOffer); ok {
 		w.row.change.Name = strings.TrimPrefix(w.row.name+", "+cmp.Or(w.row.change.Name, c.Title, c.Facts.Kind.Label()), ", ")
 	}
 	return drafts, nil
 }
 
 // recordOf returns the record that a row's drafts change, or zero if they create it.
-func recordOf(drafts []marketplace.Draft) marketplace.ID {
+func recordOf(drafts []core.Draft) core.ID {
 	drafts = afterHome(drafts)
 	switch fact := drafts[0].Fact.(type) {
-	case *marketplace.MemberInvited:
-		return marketplace.ID{}
-	case *marketplace.MemberRoles:
+	case *core.MemberInvited:
+		return core.ID{}
+	case *core.MemberRoles:
 		return fact.Person
-	case *marketplace.MemberContact:
+	case *core.MemberContact:
 		return fact.Person
 	}
-	return marketplace.RecordOf(drafts[0].Subject, drafts[0].Fact)
+	return core.RecordOf(drafts[0].Subject, drafts[0].Fact)
 }
 
 // afterHome skips the drafts that add a room's home, name its owner and say that it is another house.
-func afterHome(drafts []marketplace.Draft) []marketplace.Draft {
-	if _, home := drafts[0].Fact.(*marketplace.HomeAdded); !home {
+func afterHome(drafts []core.Draft) []core.Draft {
+	if _, home := drafts[0].Fact.(*core.HomeAdded); !home {
 		return drafts
 	}
 	drafts = drafts[1:]
-	if _, owned := drafts[0].Fact.(*marketplace.RoomOwner); owned {
+	if _, owned := drafts[0].Fact.(*core.RoomOwner); owned {
 		drafts = drafts[1:]
 	}
-	if _, moved := drafts[0].Fact.(*marketplace.HomeMoved); moved {
+	if _, moved := drafts[0].Fact.(*core.HomeMoved); moved {
 		drafts = drafts[1:]
 	}
 	return drafts
 }
 
-func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.Draft) error {
+func (c *Change) note(v command.View, ref *assets.Reference, d *core.Draft) error {
 	switch fact := d.Fact.(type) {
-	case *marketplace.ArrivalReopened:
+	case *core.ArrivalReopened:
 		c.add("This person’s record was closed, but they are now expected to arrive.")
-	case *marketplace.ArrivalChanged:
+	case *core.ArrivalChanged:
 		a, err := v.Arrival(d.Subject)
 		if err != nil {
 			return err
@@ -143,16 +147,16 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		if err != nil {
 			return err
 		}
-		was, is := marketplace.PersonalOf(opened), marketplace.PersonalOf(d.Private.Seal[0].Fields)
+		was, is := guests.PersonalOf(opened), guests.PersonalOf(d.Private.Seal[0].Fields)
 		if c.Name = nameOf(&was); c.Name == "" {
 			c.Name = fact.Facts.Alias()
 		}
 		c.arrival(ref, new(a.Facts.Unsealed(opened)), new(fact.Facts.Unsealed(d.Private.Seal[0].Fields)))
 		c.person(&was, &is)
-		if warning := a.PackWarning(was.Email, is.Email, marketplace.DateOf(v.Now())); warning != "" {
+		if warning := a.PackWarning(was.Email, is.Email, core.DateOf(v.Now())); warning != "" {
 			c.add("%s", warning)
 		}
-	case *marketplace.RoomPriced:
+	case *core.RoomPriced:
 		r, err := v.Room(d.Subject)
 		if err != nil {
 			return err
@@ -163,74 +167,74 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 			c.add("The rent has changed from %s to %s a week.", r.Week, fact.Week)
 		}
 		return c.room(v, r)
-	case *marketplace.RoomPhotoAdded:
+	case *core.RoomPhotoAdded:
 		r, err := v.Room(d.Subject)
 		if err != nil {
 			return err
 		}
 		c.What = appendOnce(c.What, "The photos that you chose have been added.")
 		return c.room(v, r)
-	case *marketplace.HomeChanged:
+	case *core.HomeChanged:
 		r, err := v.Room(c.Subject)
 		if err != nil {
 			return err
 		}
 		c.add("The address has been corrected. It is the same house, so its checks still count.")
 		return c.room(v, r)
-	case *marketplace.RoomChanged:
+	case *core.RoomChanged:
 		r, err := v.Room(d.Subject)
 		if err != nil || r.ID != c.Subject { // a corrected postcode also reaches the home's other rooms
 			return err
 		}
-		c.Name = d.Private.Text[marketplace.FieldTitle]
+		c.Name = d.Private.Text[core.FieldTitle]
 		c.add("Some details have changed.")
 		if r.Facts.Home != fact.Facts.Home {
 			c.add("There is a new address.")
-			if clearance, err := r.Clearance(v); err == nil && clearance.Unapproved == "" && !r.HostPerson().IsZero() {
+			if clearance, err := command.RoomClearance(r, v); err == nil && clearance.Unapproved == "" && !r.HostPerson().IsZero() {
 				c.add("The host was approved for the old address, so record their home visit again.")
 			}
 		}
 		c.text("postcode", r.Facts.Outcode, fact.Facts.Outcode)
 		c.text("rental area", r.Facts.Area, fact.Facts.Area)
-	case *marketplace.CommuteStated:
+	case *core.CommuteStated:
 		r, err := v.Room(fact.Room)
 		if err != nil {
 			return err
 		}
 		c.add("Travel to %s is now “%s”.", ref.SiteName(fact.Commute.Site), commute.Answer(fact.Commute).Label())
 		return c.room(v, r)
-	case *marketplace.RoomDeclared:
+	case *core.RoomDeclared:
 		if r, err := v.Room(c.Subject); err == nil && r.Declared().Consents && !fact.Declaration.Consents { // after a move
 			c.add("The permission to let was for the old address, so it has been removed.")
 		} else {
 			c.add("The type of home or permission to let is now recorded.")
 		}
-	case *marketplace.RoomOwner:
+	case *core.RoomOwner:
 		if r, err := v.Room(fact.Of); err == nil { // or else it is about the room's home
 			c.add("The room is now linked to a host.")
 			return c.room(v, r)
 		}
-	case *marketplace.MemberRoles:
+	case *core.MemberRoles:
 		c.add("This person has a new role.")
-	case *marketplace.MemberContact:
-		if fact.Email != marketplace.SwitchKept {
+	case *core.MemberContact:
+		if fact.Email != core.SwitchKept {
 			c.add("There is a new email address.")
 		}
-		if fact.Phone != marketplace.SwitchKept {
+		if fact.Phone != core.SwitchKept {
 			c.add("There is a new phone number.")
 		}
-	case *marketplace.KeeperBlocked:
+	case *core.KeeperBlocked:
 		r, err := v.Room(d.Subject)
 		if err != nil {
 			return err
 		}
 		c.add("The room is now marked as unavailable for %s.", plural.Of(len(fact.Ranges), "more period"))
 		return c.room(v, r)
-	case *marketplace.OfferChanged:
-		c.Name = d.Private.Text[marketplace.FieldTitle]
+	case *core.OfferChanged:
+		c.Name = d.Private.Text[core.FieldTitle]
 		c.add("Some details have changed.")
-	case *marketplace.OfferMoved:
-		if fact.To == marketplace.OfferClosed {
+	case *core.OfferMoved:
+		if fact.To == core.OfferClosed {
 			c.add("The offer is now closed, because their latest answer does not include it.")
 		} else {
 			c.add("The offer is open again.")
@@ -239,9 +243,9 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 	return c.journey(v, d)
 }
 
-func (c *Change) room(v marketplace.View, r *marketplace.Room) error {
+func (c *Change) room(v command.View, r *core.Room) error {
 	text, err := v.Text(r.Text)
-	c.Name = cmp.Or(c.Name, text[marketplace.FieldTitle])
+	c.Name = cmp.Or(c.Name, text[core.FieldTitle])
 	return err
 }
 
@@ -250,7 +254,7 @@ func (c *Change) add(format string, args ...any) {
 }
 
 // arrival notes what changes of the facts, the landing first.
-func (c *Change) arrival(ref *assets.Reference, was, is *marketplace.ArrivalFacts) {
+func (c *Change) arrival(ref *assets.Reference, was, is *core.ArrivalFacts) {
 	if was.At != is.At {
 		c.add("The %s %s.", resident.Noun(is.Airport), landing(was.At, is.At))
 	}
@@ -269,7 +273,7 @@ func (c *Change) arrival(ref *assets.Reference, was, is *marketplace.ArrivalFact
 	}
 }
 
-func (c *Change) person(was, is *marketplace.Personal) {
+func (c *Change) person(was, is *core.Personal) {
 	if name := nameOf(is); name != nameOf(was) {
 		c.add("The name has changed to %s.", name)
 	}
@@ -309,10 +313,10 @@ func (c *Change) text(what, was, is string) {
 }
 
 // landing describes the difference of two times briefly: "time changes from 20:05 to 20:35".
-func landing(was, is marketplace.Instant) string {
-	old, next := was.Time().In(marketplace.London), is.Time().In(marketplace.London)
+func landing(was, is core.Instant) string {
+	old, next := was.Time().In(core.London), is.Time().In(core.London)
 	switch {
-	case was.Date() == is.Date() && marketplace.MayLackTime(was):
+	case was.Date() == is.Date() && core.MayLackTime(was):
 		return "time is now " + next.Format("15:04")
 	case was.Date() == is.Date():
 		return fmt.Sprintf("time has changed from %s to %s", old.Format("15:04"), next.Format("15:04"))
@@ -323,7 +327,7 @@ func landing(was, is marketplace.Instant) string {
 }
 
 // staysHidden says why an import leaves a listed room out of searches, and how to bring it back.
-func staysHidden(v marketplace.View, room marketplace.ID, changed bool) string {
+func staysHidden(v command.View, room core.ID, changed bool) string {
 	if room.IsZero() {
 		return ""
 	}
@@ -332,12 +336,12 @@ func staysHidden(v marketplace.View, room marketplace.ID, changed bool) string {
 		return ""
 	}
 	const advice = ", so it is still hidden from searches. If it is available, open it in Our rooms and select "
-	switch state := r.StateAt(marketplace.InstantOf(v.Now())); {
-	case state == marketplace.RoomPaused:
+	switch state := rooms.StateAt(r, core.InstantOf(v.Now())); {
+	case state == core.RoomPaused:
 		return "This host’s room has been paused" + advice + "“Publish listing”."
-	case state == marketplace.RoomRetired && r.Reason != marketplace.ReasonAddedByMistake:
+	case state == core.RoomRetired && r.Reason != core.ReasonAddedByMistake:
 		return "This host’s room has been retired" + advice + "“Offer room again”."
-	case state == marketplace.RoomLapsed && !changed: // an edit reconfirms it
+	case state == core.RoomLapsed && !changed: // an edit reconfirms it
 		return "This host’s room needs reconfirming" + advice + "“Confirm it is available”."
 	}
 	return ""

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // journeyColumn says how long it takes to get to work. A list can have one for each hospital.
@@ -51,7 +51,7 @@ func (m Mapping) addJourneys(t *Table, points []float64) {
 }
 
 // commutes reads the row's journeys. A cell can hold several, as an export writes them: "RA201: 25 minutes by bus; …".
-func (r *reader) commutes(employer string) (all []marketplace.Commute) {
+func (r *reader) commutes(employer string) (all []core.Commute) {
 	key := journeyColumn.Field
 	for n := 2; r.m.has(key) || r.read.says(key); n++ {
 		cell := r.text(key)
@@ -61,7 +61,7 @@ func (r *reader) commutes(employer string) (all []marketplace.Commute) {
 		}
 		for _, one := range said {
 			c, ok := r.commute(key, strings.TrimSpace(one), employer)
-			if ok && !slices.ContainsFunc(all, func(other marketplace.Commute) bool { return other.Site == c.Site }) {
+			if ok && !slices.ContainsFunc(all, func(other core.Commute) bool { return other.Site == c.Site }) {
 				all = append(all, c)
 			}
 		}
@@ -70,7 +70,7 @@ func (r *reader) commutes(employer string) (all []marketplace.Commute) {
 	return all
 }
 
-func (r *reader) commute(key, said, employer string) (marketplace.Commute, bool) {
+func (r *reader) commute(key, said, employer string) (core.Commute, bool) {
 	if saysNothing(said) || isPlaceholder(said) {
 		said = ""
 	}
@@ -85,16 +85,16 @@ func (r *reader) commute(key, said, employer string) (marketplace.Commute, bool)
 			r.warn("Settle has left out the travel time “%s”. Enter the time without a car, like “25 minutes by bus”, "+
 				"or enter “Car or taxi only”.", short(said))
 		}
-		return marketplace.Commute{}, false
+		return core.Commute{}, false
 	}
 	if answer.Site = r.workplaceCalled(destination, employer); answer.Site == "" {
 		r.cautions = appendOnce(r.cautions, "Settle has left out some travel times, because it cannot tell which hospital they are for (%s). "+
 			"Put the hospital’s name in the heading after “Minutes to”, or in a column called “Journey to”.")
-		return marketplace.Commute{}, false
+		return core.Commute{}, false
 	}
 	r.cautions = appendOnce(r.cautions, "Settle will show the travel times as possible without a car for 7am, including on Sundays (%s). "+
 		"Leave out any that are not.")
-	return marketplace.Commute(answer.Rounded()), true
+	return core.Commute(answer.Rounded()), true
 }
 
 // destination returns the workplace that the heading or the row names, if any.

@@ -5,7 +5,8 @@ import (
 	"strings"
 	"unicode"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -17,7 +18,7 @@ func (r *reader) email() string {
 	if said == "anonymous" { // which Microsoft Forms writes if nobody is signed in
 		return ""
 	}
-	email := strings.TrimPrefix(marketplace.BareEmail(r.orLinkedEmail(said)), "mailto:")
+	email := strings.TrimPrefix(command.BareEmail(r.orLinkedEmail(said)), "mailto:")
 	if !strings.ContainsAny(email, " :;,(") && !strings.HasSuffix(email, ".") { // which spares most rows the pattern
 		return email
 	}
@@ -27,7 +28,7 @@ func (r *reader) email() string {
 // usableEmail leaves out what Settle could not write to. It does not choose between 2 addresses, because one may be an
 // agency's, and a pack gives a host's address.
 func (r *reader) usableEmail(email string) string {
-	if _, err := marketplace.CheckEmail(email); err == nil {
+	if _, err := command.CheckEmail(email); err == nil {
 		return email
 	}
 	if !saysNothing(email) && !isPlaceholder(email) {
@@ -86,7 +87,7 @@ func (r *reader) guestPhone() string {
 }
 
 // memberPhone keeps the saved spelling of a number that has lost its first 0. known may be nil.
-func (r *reader) memberPhone(known *marketplace.KnownMember) string {
+func (r *reader) memberPhone(known *members.KnownMember) string {
 	phone := r.phone()
 	hasLostZero := phone != "" && phone != r.phoneCell()
 	if hasLostZero && known != nil && lastDigits(known.Contact.Phone) == lastDigits(phone) && !lostZero.MatchString(known.Contact.Phone) {

@@ -5,7 +5,10 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -14,7 +17,7 @@ func nurseWith(name, heading, cell string) string {
 		"\nIR-702," + name + ",Nurse,2027-04-20T10:00,LHR,nurse@example.org," + cell
 }
 
-func (w *trust) onlyNurse() m.KnownArrival {
+func (w *trust) onlyNurse() amend.KnownArrival {
 	w.t.Helper()
 	all := must(w.here.KnownArrivals(w.t.Context()))(w)
 	expect.Len(w.t, all, 1)
@@ -29,8 +32,8 @@ func TestAListOnlyAddsToANote(t *testing.T) {
 	expect.Equal(t, w.onlyNurse().Personal.Note, "Severe peanut allergy\nVisa granted")
 	expect.Equal(t, w.preview("arrivals", agency).Unchanged, 1)
 
-	full := strings.Repeat("a", m.MaxProse)
-	w.do(m.EditPersonal{Arrival: w.onlyNurse().Arrival, Edit: func(p *m.Personal) { p.Note = full }})
+	full := strings.Repeat("a", core.MaxProse)
+	w.do(arrivals.EditPersonal{Arrival: w.onlyNurse().Arrival, Edit: func(p *core.Personal) { p.Note = full }})
 	expect.Contains(t, w.bring("arrivals", "agency.csv", agency), "kept the current note")
 	expect.Contains(t, w.bring("arrivals", "agency.csv", nurseWith("Bea,Cruz", "Flight,Notes", "BA74,Tall")), "would be too long")
 	expect.Equal(t, w.onlyNurse().Personal.Note, full)
@@ -65,7 +68,7 @@ func TestAnotherNameWithTheSameReferenceIsAQuestion(t *testing.T) {
 func TestAnOldListKeepsACorrectedName(t *testing.T) {
 	w, list := newTrust(t), nurseWith("Bea,Curz", "Flight", "BA74")
 	w.bring("arrivals", "a.csv", list)
-	w.do(m.EditPersonal{Arrival: w.onlyNurse().Arrival, Edit: func(p *m.Personal) { p.Given, p.Family = "Beatriz", "Cruz" }})
+	w.do(arrivals.EditPersonal{Arrival: w.onlyNurse().Arrival, Edit: func(p *core.Personal) { p.Given, p.Family = "Beatriz", "Cruz" }})
 	expect.Contains(t, w.bring("arrivals", "a.csv", list), "kept the current name")
 	expect.Equal(t, w.onlyNurse().Personal.Family, "Cruz")
 }
@@ -91,6 +94,6 @@ func TestStaffNumbersAreNotFlights(t *testing.T) {
 		{"Start date", "E03972", ""}, {"Start date", "AB1234", ""}, {"Landing date", "E03972", ""}, {"Landing date", "BA118", "BA118"},
 	} {
 		p := w.preview("arrivals", "EEID,Full name,"+c.date+"\n"+c.code+",Ada Guest,16/04/2027")
-		expect.Equal(t, p.Commands[0].(m.ImportArrival).Personal.Flight, c.flight)
+		expect.Equal(t, p.Commands[0].(imports.ImportArrival).Personal.Flight, c.flight)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
@@ -42,7 +42,7 @@ type moment struct {
 	timed, yearless bool
 }
 
-func (m moment) date() marketplace.Date { return marketplace.NewDate(m.at.Date()) }
+func (m moment) date() core.Date { return core.NewDate(m.at.Date()) }
 
 // recently is where the search for the year of a date starts. Lists keep people for a while after they have landed.
 func (r *reader) recently() time.Time { return r.read.today.AddDate(0, -2, 0) }
@@ -119,9 +119,9 @@ func (r *reader) warnOfYear(m moment) {
 }
 
 // dates reads the ends of a range; an empty cell gives 0. A missing year is the one that makes the range shortest.
-func (r *reader) dates(toKey string) (from, to marketplace.Date) {
+func (r *reader) dates(toKey string) (from, to core.Date) {
 	const fromKey = "from"
-	read := func(key string, since time.Time) (moment, marketplace.Date) {
+	read := func(key string, since time.Time) (moment, core.Date) {
 		if r.text(key) != "" {
 			if m, ok := r.moment(key, since); ok {
 				return m, m.date()

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -56,7 +58,7 @@ func (v *vocabulary) learnDetails() {
 }
 
 // details reads detailColumns. A yes or no names no firm and no wish.
-func (r *arrivalReader) details(p *marketplace.Personal) {
+func (r *arrivalReader) details(p *core.Personal) {
 	stated := func(field string) string {
 		said := r.answer(field)
 		if _, flag := written.YesNo(said); flag || slices.Contains([]string{"no preference", "any", "either"}, written.Fold(said)) {
@@ -67,7 +69,7 @@ func (r *arrivalReader) details(p *marketplace.Personal) {
 	p.Taxi, p.TaxiPhone, p.Wish = stated("taxi"), numberToRing(stated("taxi_phone")), cmp.Or(stated("volunteer_wish"), r.wishInPreference())
 	p.TaxiFare = stated("taxi_fare")
 	p.MetBy, p.MetByPhone = stated("meeter"), numberToRing(stated("meeter_phone"))
-	for _, kind := range marketplace.NamedKinds {
+	for _, kind := range arrivals.NamedKinds {
 		field := "named_" + kind.String()
 		p.SetHelper(kind, stated(field), r.localNumber(numberToRing(stated(field+"_phone"))))
 	}
@@ -86,9 +88,9 @@ func (r *arrivalReader) details(p *marketplace.Personal) {
 func womensRoomIn(cell string) string {
 	switch written.Fold(cell) {
 	case "f", "female", "woman", "y", "yes", "true":
-		return marketplace.WomensRoomYes
+		return rooms.WomensRoomYes
 	case "m", "male", "man", "n", "no", "false":
-		return marketplace.WomensRoomNo
+		return rooms.WomensRoomNo
 	}
 	return ""
 }
@@ -97,7 +99,7 @@ func womensRoomIn(cell string) string {
 func (r *arrivalReader) wishInPreference() string {
 	said := r.answer("match_by")
 	if slices.ContainsFunc(listed(strings.ReplaceAll(said, " and ", ",")), func(item string) bool {
-		return !isMatchPhrase(written.Fold(item)) && marketplace.IsVolunteerWish("buddy "+item)
+		return !isMatchPhrase(written.Fold(item)) && core.IsVolunteerWish("buddy "+item)
 	}) {
 		return said
 	}

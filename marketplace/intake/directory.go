@@ -8,7 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/written"
 )
@@ -29,7 +30,7 @@ func Directory(ctx context.Context, store Store, t *Table, m Mapping, a Answers)
 	}
 	for _, heading := range t.Header {
 		if aboutRecruits.MatchString(written.Fold(heading)) {
-			return nil, marketplace.Errorf(marketplace.Refused, "%s looks like a list of people. "+
+			return nil, core.Errorf(core.Refused, "%s looks like a list of people. "+
 				"Everyone in your system can see the directory, so check that this is the right file. "+
 				"If it is, remove the column “%s” and try again.", t.Name, short(heading))
 		}
@@ -45,7 +46,7 @@ func Directory(ctx context.Context, store Store, t *Table, m Mapping, a Answers)
 		r := &directoryReader{reader: newReader(t, read, DirectoryColumns, line)}
 		org := r.owner(a.Org, trust)
 		if r.readDetails(); r.reason != "" {
-			p.reject(line, r.field, marketplace.Invalid, r.reason)
+			p.reject(line, r.field, core.Invalid, r.reason)
 			continue
 		}
 		if byOrg[org] == nil {
@@ -60,7 +61,7 @@ func Directory(ctx context.Context, store Store, t *Table, m Mapping, a Answers)
 		var rows []row
 		d, err := store.Directory(ctx, org)
 		if err == nil {
-			err = inspect(ctx, store, func(v marketplace.View) error {
+			err = inspect(ctx, store, func(v command.View) error {
 				versions, err := directory.Versions(v, org)
 				rows = p.directoryRows(v, d, versions, byOrg[org])
 				return err
@@ -77,12 +78,12 @@ func Directory(ctx context.Context, store Store, t *Table, m Mapping, a Answers)
 }
 
 // itemVersions holds the history of each item of a directory.
-type itemVersions = map[marketplace.ID][]directory.Version
+type itemVersions = map[core.ID][]directory.Version
 
-func (p *Plan) directoryRows(v marketplace.View, d *directory.Directory, versions itemVersions, readers []*directoryReader) (rows []row) {
+func (p *Plan) directoryRows(v command.View, d *directory.Directory, versions itemVersions, readers []*directoryReader) (rows []row) {
 	recogniseItems(d, versions, readers)
-	readers = p.askIfSameEvents(d, readers, marketplace.DateOf(v.Now()))
-	lineOf := map[marketplace.ID]int{}
+	readers = p.askIfSameEvents(d, readers, core.DateOf(v.Now()))
+	lineOf := map[core.ID]int{}
 	var removed []*Row
 	for _, r := range readers {
 		next := row{source: r.row}
@@ -98,7 +99,7 @@ func (p *Plan) directoryRows(v marketplace.View, d *directory.Directory, version
 			p.remarkKept(r.row, r.stored.Name, past)
 		}
 		if line := lineOf[save.Item.ID]; line != 0 {
-			p.reject(r.row, "title", marketplace.Invalid, fmt.Sprintf("This entry is already on line %d. "+
+			p.reject(r.row, "title", core.Invalid, fmt.Sprintf("This entry is already on line %d. "+
 				"Remove or rename one of the 2 entries.", line))
 			continue
 		}
@@ -119,7 +120,7 @@ func (p *Plan) directoryRows(v marketplace.View, d *directory.Directory, version
 // recogniseItems finds each row's stored item, surest matches first. Two churches may share a name, so a different
 // address means a different item unless a contact detail is the same.
 func recogniseItems(d *directory.Directory, versions itemVersions, readers []*directoryReader) {
-	named, taken := map[string][]directory.Item{}, map[marketplace.ID]bool{}
+	named, taken := map[string][]directory.Item{}, map[core.ID]bool{}
 	for _, it := range d.Find(directory.Filter{All: true}) {
 		named[written.Fold(it.Name)] = append(named[written.Fold(it.Name)], it)
 	}
@@ -129,7 +130,7 @@ func recogniseItems(d *directory.Directory, versions itemVersions, readers []*di
 		}
 	}
 	for _, r := range readers {
-		if id, err := marketplace.ParseID(strings.ToLower(r.text("ref"))); err == nil && !taken[id] {
+		if id, err := core.ParseID(strings.ToLower(r.text("ref"))); err == nil && !taken[id] {
 			if it, ok := d.Item(id); ok {
 				r.stored, taken[id] = it, true
 			}

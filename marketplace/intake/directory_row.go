@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/written"
 )
@@ -158,7 +158,7 @@ func (r *directoryReader) readDate() {
 			r.warn("Settle has ignored the time zone. Check that %s is the correct time in the UK.", clock)
 		}
 	}
-	if r.readLastDay(); d.Past(marketplace.DateOf(r.read.today)) {
+	if r.readLastDay(); d.Past(core.DateOf(r.read.today)) {
 		r.warn("This event is in the past, so it will not be shown.")
 	}
 }

@@ -68,7 +68,7 @@
 // Members are known by their email address ([People]). A room or offer without a reference is known by its member.
 // [SignUps] reads one list as all three. [ReadList] also reads offer emails, as the rows of such a list.
 //
-// [marketplace.SamePerson] makes two arrivals one: those of [Plan.Alike], whose Arrival is known once the plan is applied.
+// [amend.SamePerson] makes two arrivals one: those of [Plan.Alike], whose Arrival is known once the plan is applied.
 // A row that matches the closed record then updates the one that stays. A row that matches nobody but an erased person
 // is left out.
 //

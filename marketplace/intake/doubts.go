@@ -5,9 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/internal/reimport"
+	"settle.example/settle/marketplace/members"
 )
 
 // mayBeOnePerson allows for a middle name, a short form or a new surname. A couple share only their surname.
@@ -25,7 +27,7 @@ func mayBeOnePerson(a, b string) bool {
 }
 
 // everyName returns a member's name, then their former names and those of their merged records.
-func everyName(m *marketplace.KnownMember) []string {
+func everyName(m *members.KnownMember) []string {
 	names := append([]string{m.Name}, m.FormerNames...)
 	for i := range m.Duplicates {
 		names = append(names, everyName(&m.Duplicates[i])...)
@@ -34,7 +36,7 @@ func everyName(m *marketplace.KnownMember) []string {
 }
 
 // nameLike returns a member's name, or another name of theirs if a row has that one.
-func nameLike(m *marketplace.KnownMember, name string) string {
+func nameLike(m *members.KnownMember, name string) string {
 	for _, other := range everyName(m) {
 		if wordsOf(other) == wordsOf(name) {
 			return other
@@ -70,7 +72,7 @@ func (all namesakes) add(org string, n namesake) {
 }
 
 // warn points out a new person who may be one of the others under another email address.
-func (all namesakes) warn(r *reader, c *marketplace.ImportPerson) {
+func (all namesakes) warn(r *reader, c *imports.ImportPerson) {
 	phone := lastDigits(c.Phone)
 	for _, other := range slices.Concat(all[phone], all[c.Org+" "+wordsOf(c.Name)]) {
 		if other.line != 0 && strings.EqualFold(other.email, c.Email) || !mayBeOnePerson(other.name, c.Name) {
@@ -105,11 +107,11 @@ type movedRoom struct {
 }
 
 func (b *buildings) compare(r *row, stored reimport.StoredRoom) {
-	c := r.command.(marketplace.ImportRoom)
+	c := r.command.(imports.ImportRoom)
 	was, is := foldedWords(stored.Address), foldedWords(c.Address)
 	switch {
 	case len(was) == 0 || len(is) == 0:
-	case house.IsSame(stored.Address, c.Address), c.Moved != marketplace.SwitchKept,
+	case house.IsSame(stored.Address, c.Address), c.Moved != core.SwitchKept,
 		shared(was, is) == len(was) || shared(is, was) == len(is): // perhaps with a hall's block or street added
 		b.confirmed++
 	default:
@@ -127,7 +129,7 @@ func (p *Plan) checkAddresses(known bool) error {
 	assumed := slices.DeleteFunc(slices.Clone(moved), func(m movedRoom) bool { return m.asked })
 	matched := p.Updated + p.Unchanged + len(moved) - len(assumed) // with the rows that wait for an answer
 	if !known && 2*len(moved) > matched && (len(p.table.Rows) > 1 || moved[0].numbered) {
-		return marketplace.Errorf(marketplace.Refused, "Line %d: %s %s If the old address was wrong, change it on the Our rooms page first.",
+		return core.Errorf(core.Refused, "Line %d: %s %s If the old address was wrong, change it on the Our rooms page first.",
 			moved[0].source.Line, say(moved[0]), howToNameList)
 	}
 	for _, m := range assumed {

@@ -6,7 +6,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // AskSender is the field of Answers.All that says whether an emailed offer without an email address takes its sender's.
@@ -61,7 +62,7 @@ func (s *SignUps) keepWords(ctx context.Context, store Store) error {
 		}
 		for _, note := range diary.Quote(about, r.fullName(), words) {
 			if _, err := store.Do(ctx, note); err != nil {
-				p.remark(r.row, "The note about "+r.fullName()+" has not been saved. "+marketplace.Sentence(err))
+				p.remark(r.row, "The note about "+r.fullName()+" has not been saved. "+core.Sentence(err))
 			}
 		}
 	}
@@ -69,7 +70,7 @@ func (s *SignUps) keepWords(ctx context.Context, store Store) error {
 }
 
 // recordOf returns the member whom a saved row is about, or else their room, or zero.
-func (s *SignUps) recordOf(ctx context.Context, store Store, members *memberIndex, r *reader) (none marketplace.ID, _ error) {
+func (s *SignUps) recordOf(ctx context.Context, store Store, members *memberIndex, r *reader) (none core.ID, _ error) {
 	name, email := r.fullName(), r.memberEmail()
 	org := members.orgOf(r, name, r.org("trust_ods", s.answers.Org, namesIn(r.read.reference).trust))
 	if host, _ := (&hostList{members: members}).hostOf(name, org, email, r.text("phone")); host != nil {
@@ -78,9 +79,9 @@ func (s *SignUps) recordOf(ctx context.Context, store Store, members *memberInde
 	if email == "" {
 		return none, nil
 	}
-	rooms, err := store.Rooms(ctx, marketplace.RoomFilter{})
+	rooms, err := store.Rooms(ctx, rooms.RoomFilter{})
 	for _, room := range rooms {
-		if strings.EqualFold(room.Email, email) && room.State != marketplace.RoomRetired {
+		if strings.EqualFold(room.Email, email) && room.State != core.RoomRetired {
 			return room.Room, nil
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/written"
 )
@@ -92,10 +92,10 @@ var rentTables = []struct {
 	text  string
 	rates bool
 	unit  written.Unit
-	april marketplace.Date
+	april core.Date
 }{
-	{"BRMA,Monthly UC LHA rates 2027 to 2028 - SAR,1 Bed 2027 to 2028\nLeeds,£400.50,\"£1,097.80\"\nYork,£410,£700\n", true, written.Month, marketplace.NewDate(2027, 4, 1)},
-	{",Monthly UC LHA rates 27/28,,\r\nBRMA,SAR,1 Bed,2 bed\r\nLeeds,\xa3400.50,\xa3700,\xa3800\r\nYork,\xa3410,\xa3700,\xa3800\r\n", true, written.Month, marketplace.NewDate(2027, 4, 1)},
+	{"BRMA,Monthly UC LHA rates 2027 to 2028 - SAR,1 Bed 2027 to 2028\nLeeds,£400.50,\"£1,097.80\"\nYork,£410,£700\n", true, written.Month, core.NewDate(2027, 4, 1)},
+	{",Monthly UC LHA rates 27/28,,\r\nBRMA,SAR,1 Bed,2 bed\r\nLeeds,\xa3400.50,\xa3700,\xa3800\r\nYork,\xa3410,\xa3700,\xa3800\r\n", true, written.Month, core.NewDate(2027, 4, 1)},
 	{"BRMA;CAT A;CAT B\nLeeds;400,50;700\nYork;410;700\n", true, written.Week, 0},
 	{"Weekly rates\n\nBRMA;CAT A;CAT B\nLeeds;400,50;700\nYork;410;700\n", true, written.Week, 0},
 	{"Area,Number of rents,Median rent (pcm)\nLeeds,12,400.5\nYork,14,410\n", false, written.Month, 0},
@@ -112,7 +112,7 @@ func TestRentsAreReadAsTheyArePublished(t *testing.T) {
 		expect.Equal(t, f.April, c.april, c.text)
 	}
 	_, err := rentsIn(t, "Area,Mean,Median\nLeeds,100,95\n", false)
-	expect.Contains(t, marketplace.Sentence(err), "Both “Mean” and “Median”")
+	expect.Contains(t, core.Sentence(err), "Both “Mean” and “Median”")
 }
 
 func FuzzRents(f *testing.F) {
@@ -121,7 +121,7 @@ func FuzzRents(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string, rates bool) {
 		if _, err := rentsIn(t, text, rates); err != nil {
-			expect.Equal(t, marketplace.CodeOf(err), marketplace.Invalid)
+			expect.Equal(t, core.CodeOf(err), core.Invalid)
 		}
 	})
 }

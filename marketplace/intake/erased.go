@@ -3,7 +3,10 @@ package intake
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // Why a row about an erased member is left out.
@@ -18,24 +21,24 @@ const (
 
 // erasedMembers recognises the people whom an old list must not bring back.
 type erasedMembers struct {
-	all     []marketplace.ErasedMember
-	stopped map[marketplace.ID]bool
-	rooms   map[[16]byte]bool                    // by import key
-	added   map[marketplace.ID]marketplace.Clock // when each member without an email address was added
+	all     []amend.ErasedMember
+	stopped map[core.ID]bool
+	rooms   map[[16]byte]bool      // by import key
+	added   map[core.ID]core.Clock // when each member without an email address was added
 }
 
-func (x *erasedMembers) read(v marketplace.View) (err error) {
-	if x.all, err = marketplace.ErasedMembers(v); err != nil {
+func (x *erasedMembers) read(v command.View) (err error) {
+	if x.all, err = amend.ErasedMembers(v); err != nil {
 		return err
 	}
 	slices.Reverse(x.all)
-	x.stopped, x.rooms = map[marketplace.ID]bool{}, map[[16]byte]bool{}
+	x.stopped, x.rooms = map[core.ID]bool{}, map[[16]byte]bool{}
 	for _, m := range x.all {
 		for _, key := range m.Imports {
 			x.rooms[key] = true
 		}
-		offer := marketplace.Offer{Facts: marketplace.OfferFacts{Volunteer: m.Person, Org: m.Org}}
-		clearance, err := offer.Clearance(v)
+		offer := core.Offer{Facts: core.OfferFacts{Volunteer: m.Person, Org: m.Org}}
+		clearance, err := command.OfferClearance(&offer, v)
 		if err != nil {
 			return err
 		}
@@ -45,12 +48,12 @@ func (x *erasedMembers) read(v marketplace.View) (err error) {
 }
 
 // readAdded tells someone who has come back from a namesake who was there all along.
-func (x *erasedMembers) readAdded(v marketplace.View, members []marketplace.KnownMember) error {
-	past, ok := marketplace.ViewAs[marketplace.PastView](v)
+func (x *erasedMembers) readAdded(v command.View, members []members.KnownMember) error {
+	past, ok := command.ViewAs[command.PastView](v)
 	if !ok || len(x.all) == 0 {
 		return nil
 	}
-	x.added = map[marketplace.ID]marketplace.Clock{}
+	x.added = map[core.ID]core.Clock{}
 	for i := range members {
 		if m := &members[i]; m.Contact.EmailIn.IsZero() {
 			first := m.Added()
@@ -66,7 +69,7 @@ func (x *erasedMembers) readAdded(v marketplace.View, members []marketplace.Know
 	return nil
 }
 
-func (x *erasedMembers) has(person marketplace.ID) bool {
+func (x *erasedMembers) has(person core.ID) bool {
 	_, erased := x.stopped[person]
 	return erased
 }
@@ -78,9 +81,9 @@ func (x *memberIndex) whyErased(name, org, email string) string {
 		return ""
 	}
 	all := x.erased.all // the latest first
-	i := slices.IndexFunc(all, func(m marketplace.ErasedMember) bool { return m.HadEmail(email) })
+	i := slices.IndexFunc(all, func(m amend.ErasedMember) bool { return m.HadEmail(email) })
 	if i < 0 && len(x.byName[org+" "+wordsOf(name)]) == 0 {
-		i = slices.IndexFunc(all, func(m marketplace.ErasedMember) bool {
+		i = slices.IndexFunc(all, func(m amend.ErasedMember) bool {
 			return m.Org == org && (email == "" || !m.HadAnyEmail()) && m.HadName(name)
 		})
 	}

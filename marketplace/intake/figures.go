@@ -12,8 +12,8 @@ import (
 	"sync"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
@@ -108,7 +108,7 @@ func ReadFigures(path, sheet string, year int) (years []assess.Year, notes []str
 	}
 	for i := range t.Rows {
 		if err := r.readRow(&t.Rows[i]); err != nil {
-			return nil, nil, invalid("%s, line %d: %s", t.Name, t.Rows[i].Line, marketplace.Sentence(err))
+			return nil, nil, invalid("%s, line %d: %s", t.Name, t.Rows[i].Line, core.Sentence(err))
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(r.years)) {
@@ -247,7 +247,7 @@ func (r *figureReader) addGroup(key figureRowKey, read assess.Year, line int) er
 		maps.Copy(groups, read.Groups)
 		return nil
 	}
-	exact := func(a, b int) bool { return min(a, b) >= 0 && a+b <= marketplace.MaxFigure }
+	exact := func(a, b int) bool { return min(a, b) >= 0 && a+b <= core.MaxFigure }
 	if !maps.EqualFunc(sum.Counts, part.Counts, exact) {
 		return invalid("This row and an earlier row both count towards the group “%s”. "+
 			"Fill in the same columns in both rows so that Settle can add them up.", key.group)

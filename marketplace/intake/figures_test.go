@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -79,7 +79,7 @@ func FuzzReadFigures(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		if years, _, err := figuresIn(t, text); len(years) == 0 {
-			expect.Equal(t, marketplace.CodeOf(err), marketplace.Invalid)
+			expect.Equal(t, core.CodeOf(err), core.Invalid)
 		}
 	})
 }

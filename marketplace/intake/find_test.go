@@ -12,7 +12,8 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/markettest"
 )
@@ -234,8 +235,8 @@ func TestDatesNotFreeBeneathANote(t *testing.T) {
 				t.Fatal(err)
 			}
 			p := planRooms(t, storeOf(w), "ref,host_org,outcode,lat,lon,rental_area,rent_week\nQ1,RA2,GU2,51,-1,Guildford,100\n", intake.RoomOptions{Unavailable: dates})
-			want := []marketplace.Range{{From: marketplace.NewDate(2026, time.December, 4), To: marketplace.NewDate(2026, time.December, 9)}}
-			if got := p.Commands[0].(marketplace.ImportRoom).Unavailable; !slices.Equal(got, want) {
+			want := []core.Range{{From: core.NewDate(2026, time.December, 4), To: core.NewDate(2026, time.December, 9)}}
+			if got := p.Commands[0].(imports.ImportRoom).Unavailable; !slices.Equal(got, want) {
 				t.Errorf("the room is not free on %v", got)
 			}
 		})
@@ -250,7 +251,7 @@ func TestNumbersInEveryForm(t *testing.T) {
 		p := planArrivals(t, storeOf(w), read(t, "ref;profession;trust_ods;arrival_local;nights_wanted\nP1;nurse;RA2;2027-01-14;"+written+"\n"))
 		if len(p.Commands) != 1 {
 			t.Errorf("%q: %+v", written, p.Rejected)
-		} else if got := fmt.Sprint(p.Commands[0].(marketplace.ImportArrival).Facts.Nights); got != want {
+		} else if got := fmt.Sprint(p.Commands[0].(imports.ImportArrival).Facts.Nights); got != want {
 			t.Errorf("%q is read as %s nights, want %s", written, got, want)
 		}
 	}

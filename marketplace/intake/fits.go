@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -194,7 +194,7 @@ func (s *sample) fits(k kind, cell string) bool {
 		return true
 	case isBed:
 		_, err := strconv.ParseFloat(cell, 64)
-		return err == nil || bedIn(cell) != marketplace.BedUnknown
+		return err == nil || bedIn(cell) != core.BedUnknown
 	case isBathroom:
 		_, ok := written.YesNo(cell)
 		said := written.Fold(cell) // "No en suite" is about a bathroom too

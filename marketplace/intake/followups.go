@@ -5,7 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // A followUp is a command that needs a row's saved record. An undo does not reverse it, so the preview must say so.
@@ -14,13 +15,13 @@ type followUp struct {
 	offer   string // for the top of the preview until then, with a place for the lines
 	caution string // replaces the offer
 	change  string // what it does to an existing record
-	command func(record marketplace.ID) marketplace.Command
+	command func(record core.ID) command.Command
 }
 
 // dropDoneFollowUps keeps those that would change the row's record. drafts are the row's own.
-func (r *row) dropDoneFollowUps(v marketplace.View, drafts []marketplace.Draft) {
-	newOwner := slices.ContainsFunc(drafts, func(d marketplace.Draft) bool {
-		_, ok := d.Fact.(*marketplace.RoomOwner)
+func (r *row) dropDoneFollowUps(v command.View, drafts []core.Draft) {
+	newOwner := slices.ContainsFunc(drafts, func(d core.Draft) bool {
+		_, ok := d.Fact.(*core.RoomOwner)
 		return ok
 	})
 	if r.record.IsZero() || r.gainsHost || newOwner { // a dry run cannot try them yet
@@ -29,7 +30,7 @@ func (r *row) dropDoneFollowUps(v marketplace.View, drafts []marketplace.Draft) 
 	r.followUps = slices.DeleteFunc(r.followUps, func(f followUp) bool {
 		drafts, err := f.command(r.record).Decide(v)
 		if err != nil {
-			r.remark = marketplace.Sentence(err)
+			r.remark = core.Sentence(err)
 		}
 		return len(drafts) == 0
 	})
@@ -64,7 +65,7 @@ func (p *Plan) askAboutFollowUps(r *row) {
 // followUp does the follow-ups of the saved rows. Each row's come in separate transactions, to build on each other.
 func (p *Plan) followUp(ctx context.Context, store Store) error {
 	for {
-		var round []marketplace.Command
+		var round []command.Command
 		var rows []*row
 		for _, i := range slices.Sorted(maps.Keys(p.following)) {
 			if r := p.following[i]; len(r.followUps) > 0 && !r.record.IsZero() && len(round) < batchRows {
@@ -74,13 +75,13 @@ func (p *Plan) followUp(ctx context.Context, store Store) error {
 		if len(round) == 0 {
 			return nil
 		}
-		outcomes, _, err := run(ctx, store, round, func(b marketplace.Batch) marketplace.Command { return b })
+		outcomes, _, err := run(ctx, store, round, func(b command.Batch) command.Command { return b })
 		if err != nil {
 			return err
 		}
 		for i, r := range rows {
 			if r.followUps = r.followUps[1:]; outcomes[i].err != nil {
-				p.remark(r.source, marketplace.Sentence(outcomes[i].err))
+				p.remark(r.source, core.Sentence(outcomes[i].err))
 			}
 		}
 	}

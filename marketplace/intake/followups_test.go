@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
@@ -50,7 +52,7 @@ func TestAnOldListCannotRestoreACheckOrPassAVisitOn(t *testing.T) {
 	w.all = map[string]string{intake.AskChecked: "yes"}
 	list := noraWith("ID seen,Home visit", "1 March 2027,3 March 2027")
 	w.bring("hosts", "a.csv", list)
-	w.do(safety.Approve{People: []m.ID{w.member("Nora Field")}, Checks: safety.CheckIdentity, Withdraw: true})
+	w.do(safety.Approve{People: []core.ID{w.member("Nora Field")}, Checks: safety.CheckIdentity, Withdraw: true})
 	moved := strings.Replace(list, "4 Invented Road", "9 Other Street", 1)
 	w.bring("hosts", "a.csv", moved)
 	expect.Contains(t, w.checks("Nora Field"), "missing [identity home household reference]")
@@ -80,37 +82,37 @@ func TestAListCorrectsAHostsNameOnRequest(t *testing.T) {
 }
 
 func TestAListOfArrivalsSaysWhoPays(t *testing.T) {
-	for said, want := range map[string]m.PaymentTerms{
-		"Self":      {Payer: m.PayerGuest},
-		"The trust": {Payer: m.PayerTrust, Nights: 14},
-		"Ward 4":    {Payer: m.PayerTrust, Nights: 14},
+	for said, want := range map[string]core.PaymentTerms{
+		"Self":      {Payer: core.PayerGuest},
+		"The trust": {Payer: core.PayerTrust, Nights: 14},
+		"Ward 4":    {Payer: core.PayerTrust, Nights: 14},
 	} {
 		w, ctx := newTrust(t), t.Context()
 		w.bring("hosts", "hosts.csv", noraWith("Pets", "No"))
 		w.bring("arrivals", "a.csv", adaWith("Rent paid by", said))
-		w.do(payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 14}})
+		w.do(payment.SetDefault{Org: "RA2", Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 14}})
 		expect.Equal(t, w.preview("arrivals", adaWith("Rent paid by", said)).Unchanged, 1)
 		w.bring("stays", "s.csv", stayHeadings+"Ada Guest,Nora Field,2027-04-20,2027-05-18,70,Confirmed")
-		booking := must(w.here.Bookings(ctx, m.BookingFilter{}))(w)[0].Booking
-		terms := func() []m.PaymentTerms { // as the lead and the host are told
+		booking := must(w.here.Bookings(ctx, bookings.BookingFilter{}))(w)[0].Booking
+		terms := func() []core.PaymentTerms { // as the lead and the host are told
 			detail := must(w.here.BookingDetail(ctx, booking))(w)
-			return []m.PaymentTerms{must(payment.Read(ctx, w.here, &detail))(w).Terms, must(w.here.WhoPays(ctx, booking))(w).Terms}
+			return []core.PaymentTerms{must(payment.Read(ctx, w.here, &detail))(w).Terms, must(w.here.WhoPays(ctx, booking))(w).Terms}
 		}
-		expect.Equal(t, terms(), []m.PaymentTerms{want, want}, said)
+		expect.Equal(t, terms(), []core.PaymentTerms{want, want}, said)
 
-		other := map[m.Payer]string{m.PayerGuest: "Trust", m.PayerTrust: "Guest"}[want.Payer]
+		other := map[core.Payer]string{core.PayerGuest: "Trust", core.PayerTrust: "Guest"}[want.Payer]
 		expect.Contains(t, w.bring("arrivals", "a.csv", adaWith("Rent paid by", other)), "a room has already been requested")
-		expect.Equal(t, terms(), []m.PaymentTerms{want, want}, said)
+		expect.Equal(t, terms(), []core.PaymentTerms{want, want}, said)
 	}
 }
 
 func TestAHouseholdCanBeInOneCell(t *testing.T) {
 	w := newTrust(t)
-	for cell, want := range map[string]m.Household{
+	for cell, want := range map[string]core.Household{
 		"1 adult": {Adults: 1}, "2 adults, 1 child": {Adults: 2, Children: 1}, "2 adults + 2 kids": {Adults: 2, Children: 2},
 		"2 adults and a baby": {}, "3": {},
 	} {
-		room := w.preview("rooms", noraWith("Household", fmt.Sprintf("%q", cell))).Commands[0].(m.ImportRoom)
+		room := w.preview("rooms", noraWith("Household", fmt.Sprintf("%q", cell))).Commands[0].(imports.ImportRoom)
 		expect.Equal(t, room.Facts.Household, want, cell)
 	}
 }

@@ -4,7 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 )
 
@@ -31,7 +33,7 @@ func (r *reader) keyFrom(field, text string, key func(text string) [16]byte) [16
 }
 
 // referenceKey returns the import key of the row's reference.
-func (r *reader) referenceKey(of marketplace.AggregateKind, source, org, ref string) [16]byte {
+func (r *reader) referenceKey(of core.AggregateKind, source, org, ref string) [16]byte {
 	key := r.keyFrom("ref", ref, func(ref string) [16]byte { return importKey(of, source, org, ref) })
 	r.addOldTrustKey(of, source, ref)
 	return key
@@ -43,7 +45,7 @@ func useFormerKeys(ctx context.Context, store Store, rows []row, taken map[[16]b
 		if !slices.ContainsFunc(batch, func(r row) bool { return len(r.formerKeys) > 0 }) {
 			continue
 		}
-		_, err := store.Do(ctx, inspection(func(v marketplace.View) error {
+		_, err := store.Do(ctx, inspection(func(v command.View) error {
 			for i := range batch {
 				if err := batch[i].useFormerKey(v, taken); err != nil {
 					return err
@@ -61,7 +63,7 @@ func useFormerKeys(ctx context.Context, store Store, rows []row, taken map[[16]b
 	return nil
 }
 
-func (r *row) useFormerKey(v marketplace.View, taken map[[16]byte]int) error {
+func (r *row) useFormerKey(v command.View, taken map[[16]byte]int) error {
 	for _, former := range r.formerKeys {
 		id, err := v.Imported(former)
 		if err != nil {
@@ -79,15 +81,15 @@ func (r *row) useFormerKey(v marketplace.View, taken map[[16]byte]int) error {
 	return nil
 }
 
-func withImportKey(command marketplace.Command, key [16]byte) marketplace.Command {
+func withImportKey(command command.Command, key [16]byte) command.Command {
 	switch c := command.(type) {
-	case marketplace.ImportRoom:
+	case imports.ImportRoom:
 		c.Facts.Import = key
 		return c
-	case marketplace.ImportArrival:
+	case imports.ImportArrival:
 		c.Facts.Import = key
 		return c
-	case marketplace.ImportOffer:
+	case imports.ImportOffer:
 		c.Facts.Import = key
 		return c
 	}

@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/reimport"
+	"settle.example/settle/marketplace/members"
 )
 
 // AskGoBack is the field of Answers.All that says whether a row may bring back values that another copy of its list
@@ -27,10 +29,10 @@ type OlderValues struct {
 func (o OlderValues) Field() string { return AskGoBack + ":" + strconv.Itoa(o.Line) }
 
 // pastOf starts the comparison of a row with its record's history.
-func (p *Plan) pastOf(v marketplace.View, r *row) *reimport.Row {
+func (p *Plan) pastOf(v command.View, r *row) *reimport.Row {
 	past := p.memory.Row(v, r.about, r.answered)
 	if answer := cmp.Or(p.Reading.all[OlderValues{Line: r.source.Line}.Field()], p.Reading.all[AskGoBack]); answer != "" {
-		past.GoBack = marketplace.SwitchTo(answer == "yes")
+		past.GoBack = members.SwitchTo(answer == "yes")
 	}
 	return past
 }
@@ -43,7 +45,7 @@ func (p *Plan) askIfGoesBack(r *row, name string, past *reimport.Row) {
 	name = cmp.Or(name, newScreener(p.table, p.Reading).name(r.source))
 	details := plural.And(slices.Sorted(slices.Values(past.InDoubt)))
 	p.OlderValues = append(p.OlderValues, OlderValues{Line: r.source.Line, Name: name, Details: details, Waits: past.NeedsAnswer})
-	if r.goesBack = past.NeedsAnswer; past.GoBack == marketplace.SwitchKept {
+	if r.goesBack = past.NeedsAnswer; past.GoBack == core.SwitchKept {
 		p.ask(AskGoBack)
 	}
 }
@@ -58,7 +60,7 @@ func (p *Plan) rejectGoingBack(r *row) {
 		asked := slices.IndexFunc(p.OlderValues, func(o OlderValues) bool { return o.Line == r.source.Line })
 		p.OlderValues[asked].Change = "According to the list: " + strings.Join(r.change.What, " ")
 	}
-	p.reject(r.source, "", marketplace.Refused, reason)
+	p.reject(r.source, "", core.Refused, reason)
 }
 
 // heldBack returns why a line waits for [AskGoBack], if it does. p may be nil.

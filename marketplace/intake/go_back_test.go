@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 )
 
-func (w *trust) guest(given string) (guest m.KnownArrival) {
+func (w *trust) guest(given string) (guest amend.KnownArrival) {
 	for _, known := range must(w.here.KnownArrivals(w.t.Context()))(w) {
 		if known.Personal.Given == given {
 			guest = known
@@ -43,7 +45,7 @@ func TestAFlightOnlyGoesBackWhenSomeoneSaysSo(t *testing.T) {
 func TestGoingBackNeverUndoesATypedCorrection(t *testing.T) {
 	w, list := newTrust(t), "Name,Arrival date,Flight\nAda Obi,10/05/2027 10:00,BA 74"
 	w.bring("arrivals", "a", list)
-	w.do(m.EditPersonal{Arrival: w.guest("Ada").Arrival, Edit: func(p *m.Personal) { p.Flight = "BA 75" }})
+	w.do(arrivals.EditPersonal{Arrival: w.guest("Ada").Arrival, Edit: func(p *core.Personal) { p.Flight = "BA 75" }})
 	w.all = map[string]string{intake.AskGoBack: "yes"}
 	expect.Len(t, w.preview("arrivals", list).OlderValues, 0)
 	w.bring("arrivals", "a", list)

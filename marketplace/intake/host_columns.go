@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -82,7 +82,7 @@ func (m Mapping) addBedsUnderRoom(t *Table, samples []*sample, points []float64)
 		return
 	}
 	cells := slices.Sorted(slices.Values(samples[i].cells))
-	if slices.ContainsFunc(cells, func(cell string) bool { return bedIn(cell) == marketplace.BedUnknown }) {
+	if slices.ContainsFunc(cells, func(cell string) bool { return bedIn(cell) == core.BedUnknown }) {
 		return
 	}
 	if ref, ok := m["ref"]; ok && ref == i && len(slices.Compact(cells)) < len(samples[i].cells) {

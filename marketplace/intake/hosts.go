@@ -8,33 +8,37 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/reimport"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
 // hostList links the rows of a list of rooms to their hosts, and to the rooms that those already have.
 type hostList struct {
 	members  *memberIndex
-	expected map[string]marketplace.ImportPerson // people whom the same pass will add first
-	rooms    []marketplace.RoomRow               // the stored ones that no row has matched
-	signUps  bool                                // the list also has volunteers
-	onePass  bool                                // the same pass imports the list's people
-	stamped  bool                                // each row is an answer to a form
-	help     int                                 // the column in which a form's answers say all that they offer, or -1
-	offered  func(*Row) marketplace.Roles
+	expected map[string]imports.ImportPerson // people whom the same pass will add first
+	rooms    []rooms.RoomRow                 // the stored ones that no row has matched
+	signUps  bool                            // the list also has volunteers
+	onePass  bool                            // the same pass imports the list's people
+	stamped  bool                            // each row is an answer to a form
+	help     int                             // the column in which a form's answers say all that they offer, or -1
+	offered  func(*Row) core.Roles
 
-	wasListedAs func(room marketplace.ID, outcode, title string) bool
-	hasBlocks   func(room marketplace.ID, nights marketplace.Range) bool
+	wasListedAs func(room core.ID, outcode, title string) bool
+	hasBlocks   func(room core.ID, nights core.Range) bool
 	err         error // of those two
 
-	addresses map[marketplace.ID]string         // by home
-	hosted    map[string][]*hostedRoom          // by outcode
-	byLine    map[int]*marketplace.KnownMember  // the hosts whose contact details the list may change
-	corrected map[*marketplace.KnownMember]bool // those for whom it has others
+	addresses map[core.ID]string            // by home
+	hosted    map[string][]*hostedRoom      // by outcode
+	byLine    map[int]*members.KnownMember  // the hosts whose contact details the list may change
+	corrected map[*members.KnownMember]bool // those for whom it has others
 
-	listed  map[string]listedRoom     // the list's rooms, by host and by address
-	noRoom  map[marketplace.ID]Remark // hosts whose latest answer has no room
+	listed  map[string]listedRoom // the list's rooms, by host and by address
+	noRoom  map[core.ID]Remark    // hosts whose latest answer has no room
 	remarks []Remark
 }
 
@@ -52,26 +56,26 @@ func newHostList(ctx context.Context, store Store, t *Table, read *Reading, o *R
 	offers := Understand(t, OfferColumns, Answers{Today: o.Today, Reference: o.Reference})
 	l = &hostList{
 		expected: o.expected, onePass: o.onePass, signUps: listsOffers(offers), stamped: t.stampColumn(false) >= 0, help: -1,
-		byLine: map[int]*marketplace.KnownMember{}, corrected: map[*marketplace.KnownMember]bool{},
-		listed: map[string]listedRoom{}, noRoom: map[marketplace.ID]Remark{}, offered: offeredRoles(t, Answers{Today: o.Today, Reference: o.Reference}),
+		byLine: map[int]*members.KnownMember{}, corrected: map[*members.KnownMember]bool{},
+		listed: map[string]listedRoom{}, noRoom: map[core.ID]Remark{}, offered: offeredRoles(t, Answers{Today: o.Today, Reference: o.Reference}),
 	}
 	if l.signUps && asksForAllHelp(t, offers.Mapping["kind"]) {
 		l.help = offers.Mapping["kind"]
 	}
-	l.wasListedAs = func(room marketplace.ID, outcode, title string) (was bool) {
-		l.err = cmp.Or(l.err, inspect(ctx, store, func(v marketplace.View) (err error) {
+	l.wasListedAs = func(room core.ID, outcode, title string) (was bool) {
+		l.err = cmp.Or(l.err, inspect(ctx, store, func(v command.View) (err error) {
 			was, err = reimport.WasListedAs(v, room, outcode, title)
 			return err
 		}))
 		return was
 	}
-	l.hasBlocks = func(room marketplace.ID, nights marketplace.Range) (has bool) {
+	l.hasBlocks = func(room core.ID, nights core.Range) (has bool) {
 		if !t.emailed && !read.says("from") && !read.says("until") {
 			return false
 		}
-		l.err = cmp.Or(l.err, inspect(ctx, store, func(v marketplace.View) error {
+		l.err = cmp.Or(l.err, inspect(ctx, store, func(v command.View) error {
 			r, err := v.Room(room)
-			has = err == nil && slices.ContainsFunc(r.Blocks, func(b marketplace.Block) bool { return b.From < nights.To && nights.From < b.To })
+			has = err == nil && slices.ContainsFunc(r.Blocks, func(b core.Block) bool { return b.From < nights.To && nights.From < b.To })
 			return err
 		}))
 		return has
@@ -79,13 +83,13 @@ func newHostList(ctx context.Context, store Store, t *Table, read *Reading, o *R
 	if l.members, err = indexMembers(ctx, store); err != nil {
 		return nil, err
 	}
-	if l.rooms, err = store.Rooms(ctx, marketplace.RoomFilter{}); err != nil {
+	if l.rooms, err = store.Rooms(ctx, rooms.RoomFilter{}); err != nil {
 		return nil, err
 	}
 	// Of two listings for one room, a row is about the one that is still in use.
-	retired := func(r marketplace.RoomRow) bool { return r.State == marketplace.RoomRetired }
+	retired := func(r rooms.RoomRow) bool { return r.State == core.RoomRetired }
 	inUse := slices.DeleteFunc(slices.Clone(l.rooms), retired)
-	l.rooms = append(inUse, slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return !retired(r) })...)
+	l.rooms = append(inUse, slices.DeleteFunc(l.rooms, func(r rooms.RoomRow) bool { return !retired(r) })...)
 	return l, l.indexRooms(ctx, store)
 }
 
@@ -96,11 +100,11 @@ func listsOffers(offers *Reading) bool {
 }
 
 // link adds the host to a row's room. It reports whether the room is known by its host, rather than by a reference.
-func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, offered marketplace.Range) (byHost bool) {
+func (l *hostList) link(r *reader, c *imports.ImportRoom, source string, offered core.Range) (byHost bool) {
 	name, email := r.hostName(), r.memberEmail()
 	c.Facts.HostOrg = l.members.orgOf(r, name, c.Facts.HostOrg)
 	host, who := l.hostOf(name, c.Facts.HostOrg, email, r.text("phone"))
-	awaitsRent := c.RentToAgree && l.offered(r.row).Has(marketplace.RoleHost)
+	awaitsRent := c.RentToAgree && l.offered(r.row).Has(core.RoleHost)
 	if !awaitsRent && r.filledIn("rent_week") == "" && c.Address == "" && (l.signUps || r.filledIn("outcode") == "") {
 		r.leftOut = "does not describe a room"
 		l.noteNoRoom(r, host, who, name)
@@ -112,9 +116,9 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	}
 	_, expected := l.expected[identity(name, c.Facts.HostOrg, email)]
 	erased := l.members.whyErased(name, c.Facts.HostOrg, email)
-	_, badEmail := marketplace.CheckEmail(email)
+	_, badEmail := command.CheckEmail(email)
 	switch {
-	case c.Facts.Supply != marketplace.SupplyHome:
+	case c.Facts.Supply != core.SupplyHome:
 		c.Email, c.Phone = r.usableEmail(email), r.phone()
 		return false
 	case erased != "":
@@ -123,7 +127,7 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	case r.refuseOthersEmail(name, email, l.members, l.expected):
 	case host == nil && l.onePass && !l.members.mayAdd && email != "" && badEmail == nil:
 		c.Email, c.Phone, c.HostName = email, r.phone(), name
-		c.HostVolunteers = l.offered(r.row).Has(marketplace.RoleVolunteer)
+		c.HostVolunteers = l.offered(r.row).Has(core.RoleVolunteer)
 		r.warn("Saving this room gives your coordinator a task to add %s as its host. You do not need to forward the email.", short(name))
 		if c.HostVolunteers {
 			r.warn("After %s has been added, paste the email again to save their other help.", short(name))
@@ -131,12 +135,12 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	case host == nil && !expected && (l.onePass || l.signUps && badEmail != nil): // the corrected row would add a second room
 		r.fail("email", "Settle could not add the host, so it cannot add their room. "+
 			"Correct the host’s details, then import the list again.")
-	case host != nil && (!expected || host.Roles.Has(marketplace.RoleHost)):
+	case host != nil && (!expected || host.Roles.Has(core.RoleHost)):
 		c.Owner, c.Facts.HostOrg = host.ID, host.Org
 		l.compareDetails(r, c, host)
 	case !expected:
 		c.Email, c.Phone = r.usableEmail(email), r.phone()
-		if len(name) <= marketplace.MaxName && !saysNothing(name) {
+		if len(name) <= core.MaxName && !saysNothing(name) {
 			c.HostName, c.OnlyKeepName = name, true
 		}
 		r.newHost = l.members.mayAdd && name != "" && c.Email+c.Phone != ""
@@ -177,13 +181,13 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	if c.Words.Title == "" {
 		r.same += "\x00" + c.Number // rooms 1 and 2 are not two answers about one room
 	}
-	c.Facts.Import = importKey(marketplace.AggregateRoom, source, c.Facts.HostOrg, hostedRef(c.Owner, c.Facts.Outcode, c.Words.Title))
+	c.Facts.Import = importKey(core.AggregateRoom, source, c.Facts.HostOrg, hostedRef(c.Owner, c.Facts.Outcode, c.Words.Title))
 	formerRefs, formerTitles := r.formerTexts("ref", c.Reference), r.formerTexts("title", c.Words.Title)
 	if c.Reference != "" && l.isAnswerID(r, c) { // earlier versions stored it as the room's reference
 		formerRefs = append(formerRefs, c.Reference)
 	}
-	r.recognise = func(c marketplace.Command) marketplace.Command {
-		room := l.recognise(c.(marketplace.ImportRoom), row, email, formerRefs, formerTitles)
+	r.recognise = func(c command.Command) command.Command {
+		room := l.recognise(c.(imports.ImportRoom), row, email, formerRefs, formerTitles)
 		l.warnOfMove(&room, row)
 		l.warnOfBlockedNights(room.Room, offered, row)
 		return room
@@ -192,8 +196,8 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 }
 
 // linkExported is link for a row of this system's own export. The room keeps its host and reference. l may be nil.
-func (l *hostList) linkExported(r *reader, c *marketplace.ImportRoom, room *marketplace.Room) {
-	if c.Room, c.Reference = room.ID, ""; room.State == marketplace.RoomRetired {
+func (l *hostList) linkExported(r *reader, c *imports.ImportRoom, room *core.Room) {
+	if c.Room, c.Reference = room.ID, ""; room.State == core.RoomRetired {
 		r.leftOut = noLongerOffered
 	}
 	if room.Facts.Guests == 0 && c.Facts.Guests == 1 { // an export writes that default
@@ -214,13 +218,13 @@ func (l *hostList) linkExported(r *reader, c *marketplace.ImportRoom, room *mark
 func (l *hostList) isForm() bool { return l.help >= 0 || l.stamped }
 
 // hostedRef stands for the reference in the import key of a room that is known by its host.
-func hostedRef(owner marketplace.ID, outcode, title string) string {
+func hostedRef(owner core.ID, outcode, title string) string {
 	return "\x00" + owner.String() + outcode + written.Fold(title)
 }
 
 // setTitleAside takes a host's name or bare address out of the title before it goes into an import key, which is not encrypted.
-func (r *reader) setTitleAside(c *marketplace.ImportRoom, host string) {
-	title, isHome := c.Words.Title, c.Facts.Supply == marketplace.SupplyHome
+func (r *reader) setTitleAside(c *imports.ImportRoom, host string) {
+	title, isHome := c.Words.Title, c.Facts.Supply == core.SupplyHome
 	namesHost := strings.Contains(host, " ") && (strings.Contains(written.Fold(title), written.Fold(host)) || wordsOf(title) == wordsOf(host))
 	switch {
 	case isHome && (isStreetAddress(title) || namesHost && giveaway.AddressIn(title) != ""):
@@ -233,15 +237,15 @@ func (r *reader) setTitleAside(c *marketplace.ImportRoom, host string) {
 }
 
 // ownedBy returns a test for the rooms of a row's host.
-func ownedBy(c marketplace.ImportRoom, name, email string) func(marketplace.RoomRow) bool {
-	return func(r marketplace.RoomRow) bool {
+func ownedBy(c imports.ImportRoom, name, email string) func(rooms.RoomRow) bool {
+	return func(r rooms.RoomRow) bool {
 		named := name != "" && r.ListedHost == name && r.Email == "" && r.Outcode == c.Facts.Outcode && r.HostOrg == c.Facts.HostOrg
 		return named || !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) || email != "" && strings.EqualFold(r.Email, email)
 	}
 }
 
 // hostOf returns the member with a row's details, if there is one, and what tells the row's host from the list's others.
-func (l *hostList) hostOf(name, org, email, phone string) (host *marketplace.KnownMember, who string) {
+func (l *hostList) hostOf(name, org, email, phone string) (host *members.KnownMember, who string) {
 	if host = l.members.withEmail(email); host == nil {
 		host = l.members.withName(name, org, email)
 	}
@@ -252,7 +256,7 @@ func (l *hostList) hostOf(name, org, email, phone string) (host *marketplace.Kno
 }
 
 // noteNoRoom lets an answer that does not offer a room replace the same person's earlier ones.
-func (l *hostList) noteNoRoom(r *reader, host *marketplace.KnownMember, who, name string) {
+func (l *hostList) noteNoRoom(r *reader, host *members.KnownMember, who, name string) {
 	owner := l.listed["host "+who].name
 	if host != nil {
 		owner = nameLike(host, name)
@@ -279,13 +283,13 @@ func (l *hostList) warnOfSameAddress(r *reader, row listedRoom, address string) 
 }
 
 // warnOfMove points out a new room whose host has one in another district, because they may have moved house.
-func (l *hostList) warnOfMove(c *marketplace.ImportRoom, row listedRoom) {
+func (l *hostList) warnOfMove(c *imports.ImportRoom, row listedRoom) {
 	if !c.New || c.Words.Title != "" {
 		return
 	}
 	other := l.listed["host "+row.who].outcode
-	if i := slices.IndexFunc(l.rooms, func(r marketplace.RoomRow) bool {
-		return !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) && r.State != marketplace.RoomRetired && r.Outcode != row.outcode
+	if i := slices.IndexFunc(l.rooms, func(r rooms.RoomRow) bool {
+		return !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) && r.State != core.RoomRetired && r.Outcode != row.outcode
 	}); i >= 0 {
 		other = l.rooms[i].Outcode
 	}
@@ -298,7 +302,7 @@ func (l *hostList) warnOfMove(c *marketplace.ImportRoom, row listedRoom) {
 // doubts returns the remarks that depend on the whole list.
 func (l *hostList) doubts() []Remark {
 	for _, room := range l.rooms {
-		if remark, ok := l.noRoom[room.Owner]; ok && room.State == marketplace.RoomLive && room.Host.IsZero() {
+		if remark, ok := l.noRoom[room.Owner]; ok && room.State == core.RoomLive && room.Host.IsZero() {
 			l.remarks = append(l.remarks, remark)
 		}
 	}
@@ -314,7 +318,7 @@ func (r *reader) filledIn(field string) string {
 }
 
 // refuseOthersEmail refuses a row that gives another person's email address, so that its room or offer does not become theirs.
-func (r *reader) refuseOthersEmail(name, email string, members *memberIndex, expected map[string]marketplace.ImportPerson) bool {
+func (r *reader) refuseOthersEmail(name, email string, members *memberIndex, expected map[string]imports.ImportPerson) bool {
 	owner := expected[strings.ToLower(email)].Name
 	if m := members.withEmail(email); m != nil {
 		owner = nameLike(m, name)
@@ -338,36 +342,36 @@ func (r *reader) hostName() string {
 }
 
 // recognise finds the host's stored room: by title, then by postcode, then as it was imported before hosts were read.
-func (l *hostList) recognise(c marketplace.ImportRoom, row listedRoom, email string, formerRefs, formerTitles []string) marketplace.ImportRoom {
+func (l *hostList) recognise(c imports.ImportRoom, row listedRoom, email string, formerRefs, formerTitles []string) imports.ImportRoom {
 	if !c.Room.IsZero() { // by its private title
 		return c
 	}
 	name := row.name
 	owned := ownedBy(c, name, email)
-	theirs := func(r marketplace.RoomRow) bool {
+	theirs := func(r rooms.RoomRow) bool {
 		return owned(r) && (l.isForm() || !namesAnotherHouse(r.PrivateTitle, c.PrivateTitle))
 	}
-	titled := func(r marketplace.RoomRow, title string) bool { return written.Fold(r.Title) == written.Fold(title) }
-	otherNumber := func(r marketplace.RoomRow) bool {
+	titled := func(r rooms.RoomRow, title string) bool { return written.Fold(r.Title) == written.Fold(title) }
+	otherNumber := func(r rooms.RoomRow) bool {
 		return c.Words.Title == "" && c.Number != "" && r.Ref != "" && r.Ref != c.Reference
 	}
-	for _, is := range []func(marketplace.RoomRow) bool{
-		func(r marketplace.RoomRow) bool { return theirs(r) && titled(r, c.Title()) },
-		func(r marketplace.RoomRow) bool {
+	for _, is := range []func(rooms.RoomRow) bool{
+		func(r rooms.RoomRow) bool { return theirs(r) && titled(r, c.Title()) },
+		func(r rooms.RoomRow) bool {
 			return theirs(r) && r.Outcode == c.Facts.Outcode &&
 				(c.Words.Title == "" && slices.Contains(formerRefs, r.Ref) || slices.Contains(formerTitles, r.Title))
 		},
-		func(r marketplace.RoomRow) bool { // it has been given a title, perhaps to tell it from a second room
+		func(r rooms.RoomRow) bool { // it has been given a title, perhaps to tell it from a second room
 			return theirs(r) && r.Outcode == c.Facts.Outcode && c.Words.Title == "" && !otherNumber(r) && l.wasListedAs(r.Room, r.Outcode, c.Title())
 		},
-		func(r marketplace.RoomRow) bool {
+		func(r rooms.RoomRow) bool {
 			return theirs(r) && r.Outcode == c.Facts.Outcode && (c.Words.Title == "" || !r.Host.IsZero()) && !otherNumber(r)
 		},
-		func(r marketplace.RoomRow) bool { // its title or postcode has been changed in Settle
+		func(r rooms.RoomRow) bool { // its title or postcode has been changed in Settle
 			return theirs(r) && !otherNumber(r) && l.wasListedAs(r.Room, c.Facts.Outcode, c.Words.Title)
 		},
-		func(r marketplace.RoomRow) bool {
-			return r.Pending && r.Host.IsZero() && r.Owner.IsZero() && r.Email == "" && r.Lacks.Address && r.Supply == marketplace.SupplyHome &&
+		func(r rooms.RoomRow) bool {
+			return r.Pending && r.Host.IsZero() && r.Owner.IsZero() && r.Email == "" && r.Lacks.Address && r.Supply == core.SupplyHome &&
 				r.HostOrg == c.Facts.HostOrg && r.Outcode == c.Facts.Outcode && r.Week == c.Week &&
 				(r.Ref == c.Reference || slices.Contains(formerRefs, r.Ref)) && (titled(r, c.Title()) || titled(r, name))
 		},

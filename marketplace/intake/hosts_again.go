@@ -7,7 +7,11 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -17,20 +21,20 @@ const howToRename = "To correct the name, open their record on the People page a
 
 // hostedRoom is a member's room that is in use.
 type hostedRoom struct {
-	marketplace.RoomRow
-	host    *marketplace.KnownMember
+	rooms.RoomRow
+	host    *members.KnownMember
 	address string // folded; empty if it is not known
 }
 
 func (l *hostList) indexRooms(ctx context.Context, store Store) error {
 	homes, err := store.Homes(ctx)
-	l.addresses = map[marketplace.ID]string{}
+	l.addresses = map[core.ID]string{}
 	for _, h := range homes {
 		l.addresses[h.Home] = h.Address
 	}
 	l.hosted = map[string][]*hostedRoom{}
 	for _, r := range l.rooms {
-		if host := l.members.byID[cmp.Or(r.Host, r.Owner)]; host != nil && r.State != marketplace.RoomRetired {
+		if host := l.members.byID[cmp.Or(r.Host, r.Owner)]; host != nil && r.State != core.RoomRetired {
 			l.hosted[r.Outcode] = append(l.hosted[r.Outcode], &hostedRoom{r, host, written.Fold(l.addresses[r.Home])})
 		}
 	}
@@ -38,7 +42,7 @@ func (l *hostList) indexRooms(ctx context.Context, store Store) error {
 }
 
 // hasRoom reports whether a member already has a room where a row's room is.
-func (l *hostList) hasRoom(host *marketplace.KnownMember, c *marketplace.ImportRoom) bool {
+func (l *hostList) hasRoom(host *members.KnownMember, c *imports.ImportRoom) bool {
 	return slices.ContainsFunc(l.hosted[c.Facts.Outcode], func(h *hostedRoom) bool {
 		return h.host == host && (c.Address == "" || h.address == "" || h.address == written.Fold(c.Address))
 	})
@@ -46,8 +50,8 @@ func (l *hostList) hasRoom(host *marketplace.KnownMember, c *marketplace.ImportR
 
 // correctedHost returns the member whose address and phone number a row repeats, with a corrected name or email address.
 // It rejects a row that only probably repeats someone's room. known is the member with the row's own details, if any.
-func (l *hostList) correctedHost(r *reader, c *marketplace.ImportRoom, known *marketplace.KnownMember) *marketplace.KnownMember {
-	if c.Facts.Supply != marketplace.SupplyHome || l.hasRoom(known, c) {
+func (l *hostList) correctedHost(r *reader, c *imports.ImportRoom, known *members.KnownMember) *members.KnownMember {
+	if c.Facts.Supply != core.SupplyHome || l.hasRoom(known, c) {
 		return nil
 	}
 	name, address, phone := r.hostName(), written.Fold(c.Address), lastDigits(r.text("phone"))
@@ -77,20 +81,20 @@ func (l *hostList) correctedHost(r *reader, c *marketplace.ImportRoom, known *ma
 }
 
 // isCalled reports whether a list may mean a room by a title.
-func isCalled(r *marketplace.RoomRow, title string) bool {
+func isCalled(r *rooms.RoomRow, title string) bool {
 	folded := written.Fold(title)
 	return folded == written.Fold(r.Title) || folded == written.Fold(r.PrivateTitle) || giveaway.IsLeftOf(r.Title, title)
 }
 
 // compareDetails notes a row's new contact details for its host, and says what an import cannot change.
-func (l *hostList) compareDetails(r *reader, c *marketplace.ImportRoom, host *marketplace.KnownMember) {
+func (l *hostList) compareDetails(r *reader, c *imports.ImportRoom, host *members.KnownMember) {
 	if l.onePass {
 		return
 	}
 	name, email, phone := r.hostName(), r.memberEmail(), r.memberPhone(host)
 	byEmail := l.members.withEmail(email) != nil
 	differs := email != "" && !byEmail || phone != "" && phone != host.Contact.Phone
-	onlyHosts := host.Roles&^marketplace.RoleVolunteer == marketplace.RoleHost
+	onlyHosts := host.Roles&^core.RoleVolunteer == core.RoleHost
 	mayCorrect := l.members.mayAdd && onlyHosts && name != "" && (byEmail || l.hasRoom(host, c))
 	switch {
 	case name == "" || wordsOf(name) == wordsOf(nameLike(host, name)):
@@ -111,12 +115,12 @@ func (l *hostList) compareDetails(r *reader, c *marketplace.ImportRoom, host *ma
 }
 
 // renaming gives a host the name that a list has for them.
-func renaming(host *marketplace.KnownMember, name string) followUp {
+func renaming(host *members.KnownMember, name string) followUp {
 	return followUp{
 		ask: AskRename, change: "The host’s name has changed from " + host.Name + " to " + name + ".",
 		offer:   name + " is in Settle as “" + host.Name + "” (%s). Settle only changes the name if you choose to.",
 		caution: "The name " + name + " replaces “" + host.Name + "” (%s), even if you undo the import.",
-		command: func(marketplace.ID) marketplace.Command { return marketplace.RenameMember{Person: host.ID, Name: name} },
+		command: func(core.ID) command.Command { return members.RenameMember{Person: host.ID, Name: name} },
 	}
 }
 

@@ -6,7 +6,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const (
@@ -49,7 +53,7 @@ func TestAMistypedMobileNumberIsPointedOut(t *testing.T) {
 
 func TestAListOfRoomsKeepsABetterPhoneNumber(t *testing.T) {
 	w := withMisspeltHosts(t)
-	w.do(m.SetContact{Person: w.member("Fay Green"), Phone: new("07700 900777")})
+	w.do(amend.SetContact{Person: w.member("Fay Green"), Phone: new("07700 900777")})
 	said := w.bring("hosts", "hosts.csv", strings.Replace(misspelt, "07700 900109", "7700900109", 1))
 	expect.Contains(t, said, "“7700900109” had lost its first 0")
 	expect.Equal(t, w.phone("Fay Green"), "07700 900777")
@@ -93,29 +97,29 @@ func TestAStayWithAnUnknownHostNamesTheLikelyOne(t *testing.T) {
 
 func TestBillsIncludedIsAYesOrNo(t *testing.T) {
 	w := newTrust(t)
-	for column, want := range map[[2]string]m.Included{
-		{"Bills included?", "Yes"}:    m.IncludesBills,
-		{"Bills inc?", "Y"}:           m.IncludesBills,
+	for column, want := range map[[2]string]core.Included{
+		{"Bills included?", "Yes"}:    core.IncludesBills,
+		{"Bills inc?", "Y"}:           core.IncludesBills,
 		{"Bills included?", "No"}:     0,
 		{"Bills not included", "Yes"}: 0,
 		{"Bills", "Yes"}:              0,
 	} {
 		p := w.preview("rooms", noraWith(column[0], column[1]))
-		expect.Equal(t, p.Commands[0].(m.ImportRoom).Facts.Included, want, column)
+		expect.Equal(t, p.Commands[0].(imports.ImportRoom).Facts.Included, want, column)
 	}
 }
 
 func TestARoomColumnCanHoldTheBed(t *testing.T) {
 	list := noraWith("Room", "Double\nIan Jons,ian@example.org,9 May Road,GU2 7XX,80,Double")
 	p := newTrust(t).preview("rooms", list)
-	expect.Equal(t, p.Commands[1].(m.ImportRoom).Facts.Bed, m.BedDouble)
+	expect.Equal(t, p.Commands[1].(imports.ImportRoom).Facts.Bed, core.BedDouble)
 }
 
 func TestLapsedRoomsAreSaidToBeHidden(t *testing.T) {
 	w := withHosts(t, false)
-	expect.Equal(t, must(m.HiddenRooms(t.Context(), w.here.Rooms))(w), "")
+	expect.Equal(t, must(bookings.HiddenRooms(t.Context(), w.here.Rooms))(w), "")
 	w.now = w.now.AddDate(0, 7, 0)
-	expect.Contains(t, must(m.HiddenRooms(t.Context(), w.here.Rooms))(w), "rooms are hidden")
+	expect.Contains(t, must(bookings.HiddenRooms(t.Context(), w.here.Rooms))(w), "rooms are hidden")
 }
 
 func TestAnUntitledRowFindsTheRoomThatItAdded(t *testing.T) {
@@ -126,7 +130,7 @@ func TestAnUntitledRowFindsTheRoomThatItAdded(t *testing.T) {
 		w := newTrust(t)
 		w.bring("hosts", "hosts.csv", hostHeadings+row(80, ""))
 		first := must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)
-		w.do(m.ChangeRoom{Room: first.ID, Facts: first.Facts, Words: &m.RoomWords{Title: "Front room"}})
+		w.do(rooms.ChangeRoom{Room: first.ID, Facts: first.Facts, Words: &rooms.RoomWords{Title: "Front room"}})
 		w.bring("hosts", "new.csv", hostHeadings+row(80, "Front room")+row(70, second))
 		rents := w.rentsByRoom()
 		expect.Len(t, w.rooms(), 2)

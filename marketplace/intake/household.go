@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/internal/household"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -26,15 +26,15 @@ var (
 )
 
 // household reads whether a home has pets or smokers, and whether only women live there.
-func (r *reader) household() (has, known marketplace.Features) {
+func (r *reader) household() (has, known core.Features) {
 	for _, c := range []struct {
-		feature marketplace.Features
+		feature core.Features
 		read    func() (yes, said bool)
 	}{
-		{marketplace.NoPets, func() (bool, bool) { return r.isFreeOf("pets_in_home") }},
-		{marketplace.NoSmoking, func() (bool, bool) { return r.isFreeOf("smoking_in_home") }},
-		{marketplace.WomenOnly, func() (bool, bool) { return r.isForWomen("women_only") }},
-		{marketplace.WomenGuests, r.takesOnlyWomen},
+		{core.NoPets, func() (bool, bool) { return r.isFreeOf("pets_in_home") }},
+		{core.NoSmoking, func() (bool, bool) { return r.isFreeOf("smoking_in_home") }},
+		{core.WomenOnly, func() (bool, bool) { return r.isForWomen("women_only") }},
+		{core.WomenGuests, r.takesOnlyWomen},
 	} {
 		yes, said := c.read()
 		if said {
@@ -44,8 +44,8 @@ func (r *reader) household() (has, known marketplace.Features) {
 			has |= c.feature
 		}
 	}
-	if has.Has(marketplace.WomenOnly) { // which says more
-		has &^= marketplace.WomenGuests
+	if has.Has(core.WomenOnly) { // which says more
+		has &^= core.WomenGuests
 	}
 	return has, known
 }
@@ -144,7 +144,7 @@ func (m Mapping) addHousehold(list string, t *Table, points []float64) {
 const mostResidents = 20
 
 // residents needs both numbers, or a pack could say that only adults live in a home with children.
-func (r *reader) residents() (h marketplace.Household) {
+func (r *reader) residents() (h core.Household) {
 	adults, children := r.text("adults"), r.text("children")
 	if adults == "" && children == "" {
 		found := residentsCell.FindStringSubmatch(written.Fold(r.answer("residents")))
@@ -162,7 +162,7 @@ func (r *reader) residents() (h marketplace.Household) {
 		r.warn("Settle has not recorded who lives in this home. Enter a number of adults and a number of children, such as 2 and 0.")
 		return h
 	}
-	return marketplace.Household{Adults: a, Children: c}
+	return core.Household{Adults: a, Children: c}
 }
 
 // availabilityColumn is kept as words. Only roomDateColumns block nights.
@@ -206,7 +206,7 @@ func (r *reader) pets() string {
 		return "Yes"
 	}
 	pets := household.PetsIn(said)
-	if pets == "" || utf8.RuneCountInString(pets) > marketplace.MaxName {
+	if pets == "" || utf8.RuneCountInString(pets) > core.MaxName {
 		r.warn("Settle cannot tell which pets “%s” means. Add them to the listing after the import.", short(said))
 		return ""
 	}
@@ -222,8 +222,8 @@ func (r *reader) publicWords(field string) string {
 	if _, plain := written.YesNo(said); plain {
 		return ""
 	}
-	if utf8.RuneCountInString(said) > marketplace.MaxName || contactDetail.MatchString(said) {
-		r.warn("Settle has left out the words under “%s”. Use up to %d characters, with no contact details.", r.heading(field), marketplace.MaxName)
+	if utf8.RuneCountInString(said) > core.MaxName || contactDetail.MatchString(said) {
+		r.warn("Settle has left out the words under “%s”. Use up to %d characters, with no contact details.", r.heading(field), core.MaxName)
 		return ""
 	}
 	return said

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestAFormSaysWhoLivesInTheHome(t *testing.T) {
@@ -14,7 +14,7 @@ func TestAFormSaysWhoLivesInTheHome(t *testing.T) {
 		return w.bring("form", "a", "Host,Email,Address,Postcode,Weekly rent,"+headings+
 			"\nNora Field,nora@example.org,4 Invented Road,GU2 7XX,90,"+cells)
 	}
-	room := func() m.RoomDetail { return must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w) }
+	room := func() rooms.RoomDetail { return must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w) }
 	residents := func() string { h := room().Facts.Household; return fmt.Sprint(h.Adults, "+", h.Children) }
 	const usual = "Adults in the home,Children in the home"
 
@@ -32,7 +32,7 @@ func TestAFormSaysWhoLivesInTheHome(t *testing.T) {
 
 	facts := room().Facts
 	facts.Household.Children = 1
-	w.do(m.ChangeRoom{Room: room().ID, Facts: facts})
+	w.do(rooms.ChangeRoom{Room: room().ID, Facts: facts})
 	expect.Contains(t, bring(usual, "3,None"), "kept the current household")
 	expect.Equal(t, residents(), "3+1")
 }

@@ -9,9 +9,10 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func read(t testing.TB, text string) *intake.Table {
@@ -23,7 +24,7 @@ func read(t testing.TB, text string) *intake.Table {
 	return table
 }
 
-// planInHomes is [intake.Rooms] for a user who answers that rooms without a host or type are in homes.
+// planInHomes is [Rooms] for a user who answers that rooms without a host or type are in homes.
 func planInHomes(ctx context.Context, s intake.Store, table *intake.Table, o intake.RoomOptions) (*intake.Plan, error) {
 	p, err := intake.Rooms(ctx, s, table, o)
 	if err != nil || !slices.Contains(p.Asks, intake.AskSupply) {
@@ -51,7 +52,7 @@ func apply(t testing.TB, s store, p *intake.Plan) intake.Result {
 	return r
 }
 
-const rooms = `# invented rooms
+const theRooms = `# invented rooms
 ref,host_org,outcode,lat,lon,rental_area,rent_week_gbp,bathroom,beds,max_guests,min_nights,max_nights,lock,wifi,kitchen,desk,washer,parking,linen,pets_in_home,smoke_alarm,co_alarm
 Q1,RA2,GU2,51.2345,-0.6021,Guildford,£110.50,1 private bath,1,2,7,90,1,1,1,0,0,yes,no,0,1,0
 Q2,RA2,GU1,51.24,-0.57,Guildford,117.72,1 shared bath,1,1,1,30,0,1,1,1,0,0,0,1,1,1
@@ -64,7 +65,7 @@ func TestImportRooms(t *testing.T) {
 	w := markettest.NewWorld(t)
 	s := storeOf(w)
 	dates := read(t, "ref,from,to\nQ1,2026-12-01,2026-12-10\nQ1,2026-12-10,2026-12-12\nQ1,2027-01-05,2027-01-09\nQ2,2026-12-01,2026-12-02\nQ9,2026-12-01,2026-12-02\nQ4,2027-12-02,2026-12-01\n")
-	p := planRooms(t, s, rooms, intake.RoomOptions{Unavailable: dates})
+	p := planRooms(t, s, theRooms, intake.RoomOptions{Unavailable: dates})
 	if r := p.Result(); r != (intake.Result{Accepted: 2, Rejected: 3}) || p.New != 2 || p.Rows() != 5 {
 		t.Fatalf("the plan comes to %v", r)
 	}
@@ -98,7 +99,7 @@ func TestImportRooms(t *testing.T) {
 		t.Errorf("it came to %v", r)
 	}
 	checkFirstRoom(t, w)
-	again := planRooms(t, s, rooms, intake.RoomOptions{Unavailable: dates})
+	again := planRooms(t, s, theRooms, intake.RoomOptions{Unavailable: dates})
 	if r := again.Result(); r != (intake.Result{Unchanged: 2, Rejected: 3}) {
 		t.Errorf("a second time it comes to %v", r)
 	}
@@ -113,16 +114,16 @@ func checkFirstRoom(t *testing.T, w *markettest.World) {
 	expect.Equal(t, f.Host.IsZero(), true)
 	expect.Equal(t, f.Pending, true)
 	expect.Equal(t, f.Outcode, "GU2")
-	expect.Equal(t, f.Cell, marketplace.Cell{Lat: 5123, Lon: -60})
-	expect.Equal(t, f.Bathroom, marketplace.BathroomPrivate)
+	expect.Equal(t, f.Cell, core.Cell{Lat: 5123, Lon: -60})
+	expect.Equal(t, f.Bathroom, core.BathroomPrivate)
 	expect.Equal(t, f.Guests, 2)
 	expect.Equal(t, f.MinNights, 7)
 	expect.Equal(t, f.MaxNights, 90)
-	expect.Equal(t, f.Bed, marketplace.BedUnknown)
-	if want := marketplace.Lock | marketplace.Wifi | marketplace.Kitchen | marketplace.Parking | marketplace.NoPets; f.Features != want {
+	expect.Equal(t, f.Bed, core.BedUnknown)
+	if want := core.Lock | core.Wifi | core.Kitchen | core.Parking | core.NoPets; f.Features != want {
 		t.Errorf("it has %v", f.Features.Names())
 	}
-	if room.State != marketplace.RoomLive || room.Week != 11050 {
+	if room.State != core.RoomLive || room.Week != 11050 {
 		t.Errorf("it stands at %v for %v", room.State, room.Week)
 	}
 	if len(room.Blocks) != 2 || room.Blocks[0].String() != "1 December 2026 to 12 December 2026" {
@@ -130,8 +131,8 @@ func checkFirstRoom(t *testing.T, w *markettest.World) {
 	}
 	text, _ := w.Founder.View().Text(room.Text)
 	opened, _ := room.Opened(w.Founder.View().Opened)
-	if text[marketplace.FieldTitle] != "Room with its own bathroom, GU2" || opened[marketplace.FieldReference] != "Q1" ||
-		opened[marketplace.FieldNote] != "Smoke alarm: yes. Carbon monoxide alarm: no. From the imported list; to be dated by the host." {
+	if text[core.FieldTitle] != "Room with its own bathroom, GU2" || opened[core.FieldReference] != "Q1" ||
+		opened[core.FieldNote] != "Smoke alarm: yes. Carbon monoxide alarm: no. From the imported list; to be dated by the host." {
 		t.Errorf("it says %v and seals %v", text, opened)
 	}
 }
@@ -139,7 +140,7 @@ func checkFirstRoom(t *testing.T, w *markettest.World) {
 func TestRejectsCanBeCorrected(t *testing.T) {
 	w := markettest.NewWorld(t)
 	s := storeOf(w)
-	p := planRooms(t, s, strings.ReplaceAll(rooms, ",", ";"), intake.RoomOptions{})
+	p := planRooms(t, s, strings.ReplaceAll(theRooms, ",", ";"), intake.RoomOptions{})
 	apply(t, s, p)
 	var b strings.Builder
 	if err := p.WriteRejects(&b); err != nil {
@@ -172,25 +173,25 @@ func TestImportRoomsAgain(t *testing.T) {
 	apply(t, s, planRooms(t, s, header+"Q1,RA2,GU2,51.23,-0.60,Guildford,110,1\n", intake.RoomOptions{}))
 	id := w.RoomIDs()[0]
 	facts := w.Room(id).Facts
-	facts.Features |= marketplace.Garden
+	facts.Features |= core.Garden
 	facts.Household.Languages = []string{"cy"}
-	w.Founder.Do(marketplace.ChangeRoom{Room: id, Facts: facts})
+	w.Founder.Do(rooms.ChangeRoom{Room: id, Facts: facts})
 	cases := []struct {
 		name, row string
 		o         intake.RoomOptions
 		want      intake.Result
-		check     func(*marketplace.Room) bool
+		check     func(*core.Room) bool
 	}{
-		{"the same", "Q1,RA2,GU2,51.23,-0.60,Guildford,110,1", intake.RoomOptions{}, intake.Result{Unchanged: 1}, func(r *marketplace.Room) bool { return true }},
-		{"another rent", "Q1,RA2,GU2,51.23,-0.60,Guildford,100,1", intake.RoomOptions{}, intake.Result{Accepted: 1}, func(r *marketplace.Room) bool { return r.Week == 10000 }},
+		{"the same", "Q1,RA2,GU2,51.23,-0.60,Guildford,110,1", intake.RoomOptions{}, intake.Result{Unchanged: 1}, func(r *core.Room) bool { return true }},
+		{"another rent", "Q1,RA2,GU2,51.23,-0.60,Guildford,100,1", intake.RoomOptions{}, intake.Result{Accepted: 1}, func(r *core.Room) bool { return r.Week == 10000 }},
 		{
 			"no desk any more", "Q1,RA2,GU2,51.23,-0.60,Guildford,100,0",
 			intake.RoomOptions{},
 			intake.Result{Accepted: 1},
-			func(r *marketplace.Room) bool { return r.Facts.Features == marketplace.Garden },
+			func(r *core.Room) bool { return r.Facts.Features == core.Garden },
 		},
-		{"over the cap", "Q1,RA2,GU2,51.23,-0.60,Guildford,200,0", intake.RoomOptions{}, intake.Result{Rejected: 1}, func(r *marketplace.Room) bool { return r.Week == 10000 }},
-		{"of another list", "Q1,RA2,GU2,51.23,-0.60,Guildford,100,0", intake.RoomOptions{Source: "halls"}, intake.Result{Accepted: 1}, func(r *marketplace.Room) bool { return len(w.RoomIDs()) == 2 }},
+		{"over the cap", "Q1,RA2,GU2,51.23,-0.60,Guildford,200,0", intake.RoomOptions{}, intake.Result{Rejected: 1}, func(r *core.Room) bool { return r.Week == 10000 }},
+		{"of another list", "Q1,RA2,GU2,51.23,-0.60,Guildford,100,0", intake.RoomOptions{Source: "halls"}, intake.Result{Accepted: 1}, func(r *core.Room) bool { return len(w.RoomIDs()) == 2 }},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -253,16 +254,16 @@ func TestWhatIsNotNeededRefusesNobody(t *testing.T) {
 	apply(t, storeOf(w), p)
 	id := w.RoomIDs()[0]
 	text, err := w.Founder.View().Text(w.Room(id).Text)
-	if err != nil || text[marketplace.FieldDescription] != "" || w.Room(id).Facts.Features.Has(marketplace.Parking) {
+	if err != nil || text[core.FieldDescription] != "" || w.Room(id).Facts.Features.Has(core.Parking) {
 		t.Errorf("the room says %v (%v)", text, err)
 	}
 }
 
 func TestBathrooms(t *testing.T) {
-	cases := map[string]marketplace.Bathroom{
-		"1 private bath": marketplace.BathroomPrivate, "Private half-bath": marketplace.BathroomPrivate, "En-suite": marketplace.BathroomPrivate,
-		"1.5 shared baths": marketplace.BathroomShared, "Shared half-bath": marketplace.BathroomShared, "0 shared baths": marketplace.BathroomShared,
-		"1 bath": marketplace.BathroomUnknown, "Half-bath": marketplace.BathroomUnknown, "": marketplace.BathroomUnknown,
+	cases := map[string]core.Bathroom{
+		"1 private bath": core.BathroomPrivate, "Private half-bath": core.BathroomPrivate, "En-suite": core.BathroomPrivate,
+		"1.5 shared baths": core.BathroomShared, "Shared half-bath": core.BathroomShared, "0 shared baths": core.BathroomShared,
+		"1 bath": core.BathroomUnknown, "Half-bath": core.BathroomUnknown, "": core.BathroomUnknown,
 	}
 	for text, want := range cases {
 		t.Run(text, func(t *testing.T) {
@@ -311,12 +312,12 @@ func TestMeanwhile(t *testing.T) {
 	w := markettest.NewWorld(t)
 	s := storeOf(w)
 	p := planRooms(t, s, "ref,host_org,outcode,lat,lon,rental_area,rent_week\nQ1,RA2,GU2,51,-1,Guildford,110\nQ2,RA2,GU2,51,-1,Guildford,50\n", intake.RoomOptions{})
-	w.Founder.Do(marketplace.SetCap{Percent: 50, From: w.Today(), Areas: markettest.Areas(), Source: "Test"})
+	w.Founder.Do(rooms.SetCap{Percent: 50, From: w.Today(), Areas: markettest.Areas(), Source: "Test"})
 	if r := apply(t, s, p); r != (intake.Result{Accepted: 1, Rejected: 1}) {
 		t.Errorf("it came to %v", r)
 	}
 	expect.Len(t, p.Rejected, 1)
 	expect.Equal(t, p.Rejected[0].Line, 2)
-	expect.Equal(t, p.Rejected[0].Code, marketplace.OverCap)
+	expect.Equal(t, p.Rejected[0].Code, core.OverCap)
 	expect.Equal(t, p.Rejected[0].Field, "rent_week")
 }

@@ -6,7 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -42,7 +47,7 @@ func (v *vocabulary) learnJourney() {
 		for _, name := range append([]string{written.Fold(c.Field), written.Fold(c.Label)}, c.Aliases...) {
 			v.senses[name] = []sense{{key: c.Field}}
 			for word, part := range contactParts {
-				if marketplace.TeamRole(i) <= marketplace.TeamSupervisor {
+				if core.TeamRole(i) <= core.TeamSupervisor {
 					v.senses[name+" "+word] = []sense{{key: keyOf(c.Field, part)}}
 					v.senses[name+"s "+word] = v.senses[name+" "+word] // "Manager's email"
 				}
@@ -52,17 +57,17 @@ func (v *vocabulary) learnJourney() {
 }
 
 // memberLists is a command that writes nothing and lists who can be named for a team, and who has left.
-type memberLists struct{ active, left []marketplace.MemberRow }
+type memberLists struct{ active, left []query.MemberRow }
 
-// Decide implements [marketplace.Command].
-func (m *memberLists) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (m *memberLists) Decide(v command.View) ([]core.Draft, error) {
 	*m = memberLists{}
 	for id, p := range v.System().Persons {
 		text, err := v.Text(p.Name)
 		if err != nil {
 			return nil, err
 		}
-		row := marketplace.MemberRow{Person: *p, Name: text[marketplace.FieldName]}
+		row := query.MemberRow{Person: *p, Name: text[core.FieldName]}
 		if row.FormerNames, err = p.FormerNames(v.Text); err != nil {
 			return nil, err
 		}
@@ -77,17 +82,17 @@ func (m *memberLists) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 
 // staff finds members of an organisation by name. See [Volunteers].
 type staff struct {
-	lead, anybody, left func(name, org string) (marketplace.ID, error)
+	lead, anybody, left func(name, org string) (core.ID, error)
 }
 
 // staff counts a coordinator as a lead of every organisation.
 func (m *memberLists) staff() staff {
-	leads := map[string]func(name, org string) (marketplace.ID, error){}
-	return staff{anybody: Volunteers(m.active), left: Volunteers(m.left), lead: func(name, org string) (marketplace.ID, error) {
+	leads := map[string]func(name, org string) (core.ID, error){}
+	return staff{anybody: Volunteers(m.active), left: Volunteers(m.left), lead: func(name, org string) (core.ID, error) {
 		if leads[org] == nil {
-			var rows []marketplace.MemberRow
+			var rows []query.MemberRow
 			for _, row := range m.active {
-				if (marketplace.Actor{Org: row.Person.Org, Roles: row.Person.Roles}).Speaks(org) {
+				if (core.Actor{Org: row.Person.Org, Roles: row.Person.Roles}).Speaks(org) {
 					row.Person.Org = org
 					rows = append(rows, row)
 				}
@@ -99,27 +104,27 @@ func (m *memberLists) staff() staff {
 }
 
 // journey reads the journey's columns. A value that is not understood is remarked on and keeps nobody out.
-func (r *arrivalReader) journey(org string, lands marketplace.Date) *marketplace.ImportedJourney {
+func (r *arrivalReader) journey(org string, lands core.Date) *arrivals.ImportedJourney {
 	if r.staff.lead == nil {
 		return nil
 	}
-	j := &marketplace.ImportedJourney{Start: r.firstDay(lands)}
+	j := &arrivals.ImportedJourney{Start: r.firstDay(lands)}
 	for role := range j.Team {
-		j.Team[role] = r.member(marketplace.TeamRole(role), org)
+		j.Team[role] = r.member(core.TeamRole(role), org)
 	}
 	switch yes, ok := written.YesNo(r.answer("buddy")); {
 	case r.answer("buddy") == "":
 	case !ok:
 		r.leaveOut("buddy", "is not a yes or no answer")
 	case yes:
-		j.Answers.Buddy = marketplace.WishYes
+		j.Answers.Buddy = core.WishYes
 	default:
-		j.Answers.Buddy = marketplace.WishNo
+		j.Answers.Buddy = core.WishNo
 	}
-	j.Answers.Texts = map[marketplace.Field]string{
-		marketplace.FieldContactBy: r.answer("contact_by"), marketplace.FieldHelp: r.help(), marketplace.FieldMotives: r.answer("motives"),
-		marketplace.FieldWorries: r.worries(), marketplace.FieldCompanions: r.answer("companions"),
-		marketplace.FieldMatchBy: r.matchWishes(),
+	j.Answers.Texts = map[core.Field]string{
+		core.FieldContactBy: r.answer("contact_by"), core.FieldHelp: r.help(), core.FieldMotives: r.answer("motives"),
+		core.FieldWorries: r.worries(), core.FieldCompanions: r.answer("companions"),
+		core.FieldMatchBy: r.matchWishes(),
 	}
 	return j
 }
@@ -136,28 +141,28 @@ func (r *arrivalReader) leaveOut(field, why string) {
 	r.warn("In the “%s” column, “%s” %s, so Settle has left this detail out.", labelOf(r.columns, field), short(r.text(field)), why)
 }
 
-func (r *arrivalReader) member(role marketplace.TeamRole, org string) marketplace.TeamMember {
+func (r *arrivalReader) member(role core.TeamRole, org string) core.TeamMember {
 	field := role.String()
-	m := marketplace.TeamMember{Named: true, Name: r.name(field)}
+	m := core.TeamMember{Named: true, Name: r.name(field)}
 	if _, flag := written.YesNo(m.Name); m.Name == "" || flag {
-		return marketplace.TeamMember{}
+		return core.TeamMember{}
 	}
 	contacts := []string{r.localNumber(r.answer(field + ":contact")), r.localNumber(written.Telephone(r.answer(field + ":phone"))), r.answer(field + ":email")}
 	m.Contact = strings.Join(slices.DeleteFunc(contacts, func(s string) bool { return s == "" || written.SpoiltNumber(s) }), ", ")
-	if role > marketplace.TeamPastoral {
+	if role > core.TeamPastoral {
 		return m
 	}
 	lead, _ := r.staff.lead(m.Name, org) // zero where nobody, or more than one, has the name
 	left, _ := r.staff.left(m.Name, org)
 	switch member, _ := r.staff.anybody(m.Name, org); {
-	case !lead.IsZero() || role == marketplace.TeamPastoral && !member.IsZero():
+	case !lead.IsZero() || role == core.TeamPastoral && !member.IsZero():
 		m.Person, m.Name = cmp.Or(lead, member), ""
 	case !left.IsZero():
 		r.leaveOut(field, "is no longer a member")
-		return marketplace.TeamMember{}
-	case role == marketplace.TeamLead:
+		return core.TeamMember{}
+	case role == core.TeamLead:
 		r.leaveOut(field, "does not match a lead at "+org+" (or matches more than one)")
-		return marketplace.TeamMember{}
+		return core.TeamMember{}
 	default:
 		r.warn("“%s” is listed for pastoral support. Settle found no member at %s with this name, or found more than one. "+
 			"Settle will record the name and send the pastoral support reminders to the lead.", short(m.Name), org)
@@ -165,7 +170,7 @@ func (r *arrivalReader) member(role marketplace.TeamRole, org string) marketplac
 	return m
 }
 
-func (r *arrivalReader) firstDay(lands marketplace.Date) marketplace.Date {
+func (r *arrivalReader) firstDay(lands core.Date) core.Date {
 	if r.answer("first_day") == "" {
 		return 0
 	}
@@ -181,7 +186,7 @@ func (r *arrivalReader) firstDay(lands marketplace.Date) marketplace.Date {
 	return 0
 }
 
-// helpWords is other words for [marketplace.HelpKinds].
+// helpWords is other words for [arrivals.HelpKinds].
 var helpWords = map[string]string{
 	"airport": "pickup", "pick": "pickup", "phone": "sim", "banking": "bank", "insurance": "ni", "nino": "ni", "doctor": "gp", "bus": "transport",
 	"town": "tour", "schools": "school", "church": "worship", "mosque": "worship", "temple": "worship", "mentoring": "mentor", "coaching": "coach",
@@ -200,12 +205,12 @@ func (r *arrivalReader) help() string {
 			continue
 		}
 		before := len(kinds)
-		for _, kind := range marketplace.HelpKinds {
-			if strings.EqualFold(item, marketplace.HelpLabel(kind)) || slices.ContainsFunc(words, func(w string) bool { return w == kind || helpWords[w] == kind }) {
+		for _, kind := range arrivals.HelpKinds {
+			if strings.EqualFold(item, guests.HelpLabel(kind)) || slices.ContainsFunc(words, func(w string) bool { return w == kind || helpWords[w] == kind }) {
 				kinds = append(kinds, kind)
 			}
 		}
-		if len(kinds) == before && !marketplace.IsConfidentialHelp(item) {
+		if len(kinds) == before && !volunteers.IsConfidentialHelp(item) {
 			r.keep("help", item)
 		}
 	}
@@ -216,7 +221,7 @@ func (r *arrivalReader) help() string {
 func (r *arrivalReader) worries() string {
 	all := r.answer("worries")
 	for _, item := range listed(r.answer("help")) {
-		if marketplace.IsConfidentialHelp(item) {
+		if volunteers.IsConfidentialHelp(item) {
 			all += "\nHelp wanted: " + item
 			r.warn("“%s” is confidential, so it goes under “Worries”. Only the trust’s leads and the pastoral contact can read it.", short(item))
 		}
@@ -225,14 +230,14 @@ func (r *arrivalReader) worries() string {
 }
 
 // keepWorries stops confidential wishes from replacing recorded worries, which the importer may be unable to read.
-func (p *Plan) keepWorries(v marketplace.View, source *Row, a *marketplace.Arrival, j *marketplace.ImportedJourney) error {
-	if j == nil || !strings.HasPrefix(j.Answers.Texts[marketplace.FieldWorries], "Help wanted: ") {
+func (p *Plan) keepWorries(v command.View, source *Row, a *core.Arrival, j *arrivals.ImportedJourney) error {
+	if j == nil || !strings.HasPrefix(j.Answers.Texts[core.FieldWorries], "Help wanted: ") {
 		return nil
 	}
-	known, err := a.MatchFacts(v.Opened)
-	stored, wishes := known.Answers.Texts[marketplace.FieldWorries], j.Answers.Texts[marketplace.FieldWorries]
-	if !strings.Contains(wishes, stored) || !v.System().IsLeadAt(v.Actor(), a.Facts.Org, marketplace.DateOf(v.Now())) {
-		delete(j.Answers.Texts, marketplace.FieldWorries)
+	known, err := volunteers.ArrivalMatchFacts(a, v.Opened)
+	stored, wishes := known.Answers.Texts[core.FieldWorries], j.Answers.Texts[core.FieldWorries]
+	if !strings.Contains(wishes, stored) || !v.System().IsLeadAt(v.Actor(), a.Facts.Org, core.DateOf(v.Now())) {
+		delete(j.Answers.Texts, core.FieldWorries)
 		if !strings.Contains(stored, wishes) {
 			p.remark(source, "Settle has not added the confidential wish this time, because it could replace earlier worries. Their lead can add it.")
 		}
@@ -242,8 +247,8 @@ func (p *Plan) keepWorries(v marketplace.View, source *Row, a *marketplace.Arriv
 
 // matchPhrases is matched whole, because "a different language" must not be read as a wish for the same one.
 var matchPhrases = map[string][]string{
-	marketplace.MatchByLanguage: {"language", "same language", "speaks my language", "speaks their language"},
-	marketplace.MatchByOrigin:   {"abroad", "from abroad", "came from abroad", "also came from abroad", "from overseas"},
+	guests.MatchByLanguage: {"language", "same language", "speaks my language", "speaks their language"},
+	guests.MatchByOrigin:   {"abroad", "from abroad", "came from abroad", "also came from abroad", "from overseas"},
 }
 
 func (r *arrivalReader) matchWishes() string {
@@ -265,29 +270,29 @@ func (r *arrivalReader) matchWishes() string {
 }
 
 // journey notes what a draft changes of a journey.
-func (c *Change) journey(v marketplace.View, d *marketplace.Draft) error {
+func (c *Change) journey(v command.View, d *core.Draft) error {
 	switch f := d.Fact.(type) {
-	case *marketplace.TeamNamed:
+	case *core.TeamNamed:
 		var name string
 		if p := v.System().Persons[f.Person]; p != nil {
 			text, err := v.Text(p.Name)
 			if err != nil {
 				return err
 			}
-			name = text[marketplace.FieldName]
+			name = text[core.FieldName]
 		}
-		m := marketplace.TeamMember{Named: true, Name: name}
+		m := core.TeamMember{Named: true, Name: name}
 		for _, seal := range d.Private.Seal {
-			m.Name, m.Contact = cmp.Or(name, seal.Fields[marketplace.FieldName]), seal.Fields[marketplace.FieldPhone]
+			m.Name, m.Contact = cmp.Or(name, seal.Fields[core.FieldName]), seal.Fields[core.FieldPhone]
 		}
 		c.add("Their %s is now %s.", strings.ToLower(f.Role.Label()), m.Label())
-	case *marketplace.AnswersGiven:
+	case *core.AnswersGiven:
 		c.add("This person has new questionnaire answers.")
-	case *marketplace.StepTicked:
+	case *core.StepTicked:
 		switch {
-		case f.Step != marketplace.StepInUK:
+		case f.Step != core.StepInUK:
 			c.add("Their first working day is now %s.", f.On.Long())
-		case f.State == marketplace.StepDone:
+		case f.State == core.StepDone:
 			c.add("They are already in the UK, so they need no flight.")
 		default:
 			c.add("They are now coming from abroad.")
@@ -300,6 +305,6 @@ func (c *Change) journey(v marketplace.View, d *marketplace.Draft) error {
 		return err
 	}
 	opened, err := a.Opened(v.Opened)
-	c.Name = cmp.Or(nameOf(new(marketplace.PersonalOf(opened))), a.Facts.Alias())
+	c.Name = cmp.Or(nameOf(new(guests.PersonalOf(opened))), a.Facts.Alias())
 	return err
 }

@@ -8,14 +8,16 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/written"
 )
 
 const landingDate, landingTime = "arrival_local", "arrival_local:time"
 
 // landing returns when somebody lands, and whether the time of day is known.
-func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]byte) (marketplace.Instant, bool) {
+func (r *arrivalReader) landing(who *core.Personal, org string, key [16]byte) (core.Instant, bool) {
 	if livesHere(r.text(landingDate)) || r.text(landingDate) == "" && saysInUK(r.text) {
 		r.fail(landingDate, "This person is already in the UK. Enter a date in a column with the heading “First working day”.")
 		return 0, false
@@ -38,18 +40,18 @@ func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]b
 		if !saysInUK(r.text) {
 			r.warn("There is no landing time. Add the time when you have the flight details.")
 		}
-		return marketplace.LandingOn(marketplace.NewDate(year, month, day)), false
+		return core.LandingOn(core.NewDate(year, month, day)), false
 	}
 	at := time.Date(year, month, day, m.at.Hour(), m.at.Minute(), 0, 0, r.zone(m))
-	if uk := at.In(marketplace.London); uk.Hour() != at.Hour() || uk.Minute() != at.Minute() {
+	if uk := at.In(core.London); uk.Hour() != at.Hour() || uk.Minute() != at.Minute() {
 		r.warn("Settle has converted %s %s to %s UK time. Check this against the ticket.", at.Format("15:04"), at.Location(), uk.Format("15:04"))
 	}
-	return marketplace.LandingAt(at), true
+	return core.LandingAt(at), true
 }
 
 // checkLandingYear points out a new arrival whose landing is so far from today that the year may be mistyped.
 func (p *Plan) checkLandingYear(r *row) {
-	c, ok := r.command.(marketplace.ImportArrival)
+	c, ok := r.command.(imports.ImportArrival)
 	if !ok {
 		return
 	}
@@ -58,16 +60,16 @@ func (p *Plan) checkLandingYear(r *row) {
 		what = "The date"
 	}
 	switch day, today := c.Facts.At.Date(), p.Reading.today; {
-	case day < marketplace.DateOf(today.AddDate(0, -2, 0)):
+	case day < core.DateOf(today.AddDate(0, -2, 0)):
 		p.remark(r.source, what+" “"+day.Long()+"” is more than 2 months ago. Check the date and its year.")
-	case day > marketplace.DateOf(today.AddDate(1, 0, 0)):
+	case day > core.DateOf(today.AddDate(1, 0, 0)):
 		p.remark(r.source, what+" “"+day.Long()+"” is more than a year away. Check the date and its year.")
 	}
 }
 
 // checkExpired says when a row is saved without its personal details. Lists of past years are still wanted for reports.
 func (p *Plan) checkExpired(r *row) {
-	if c, ok := r.command.(marketplace.ImportArrival); ok && p.hasExpired(&c.Facts) {
+	if c, ok := r.command.(imports.ImportArrival); ok && p.hasExpired(&c.Facts) {
 		p.remark(r.source, "The date is so long ago that this person’s name and contact details are not kept. "+
 			"If they are a new starter who is already in the UK, enter their “First working day”.")
 	}
@@ -77,13 +79,13 @@ func (p *Plan) checkExpired(r *row) {
 func (r *arrivalReader) zone(m moment) *time.Location {
 	said := r.answer(landingDate + ":zone")
 	if m.zone != nil || said == "" {
-		return cmp.Or(m.zone, r.format(landingTime).zone, r.format(landingDate).zone, marketplace.London)
+		return cmp.Or(m.zone, r.format(landingTime).zone, r.format(landingDate).zone, core.London)
 	}
 	zone := zoneNamed(said)
 	if zone == nil {
 		r.fail(landingDate, "Settle does not recognise the time zone “%s”. Enter “UK” or a time zone like UTC+5:30.", short(said))
 	}
-	return cmp.Or(zone, marketplace.London)
+	return cmp.Or(zone, core.London)
 }
 
 // landsAt finds the landing time after a flight number: "AI 161, arr. 06:35".
@@ -178,7 +180,7 @@ func clockIn(cell string) (m moment, ok bool) {
 
 // recordedLandings finds the year of a date among the stored arrivals, so that an old list never moves a landing.
 type recordedLandings struct {
-	load func() ([]marketplace.KnownArrival, error)
+	load func() ([]amend.KnownArrival, error)
 	*arrivalIndex
 	err error
 }
@@ -186,12 +188,12 @@ type recordedLandings struct {
 // inYearOf returns the date in an earlier or later year if this person's landing is recorded within days of that.
 func (l *recordedLandings) inYearOf(at time.Time, p person) time.Time {
 	if l.arrivalIndex == nil {
-		var known []marketplace.KnownArrival
+		var known []amend.KnownArrival
 		known, l.err = l.load()
 		l.arrivalIndex = indexArrivals(known)
 	}
 	for _, years := range []int{0, -1, 1, -2} {
-		p.at = marketplace.DateOf(at.AddDate(years, 0, 0))
+		p.at = core.DateOf(at.AddDate(years, 0, 0))
 		for _, rule := range rules {
 			if i, ok := rule(l.arrivalIndex, &p); ok && p.within(&l.who[i], 2) { // a zone or an overnight flight shifts the day
 				return at.AddDate(years, 0, 0)

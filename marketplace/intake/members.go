@@ -8,7 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -30,7 +33,7 @@ func People(ctx context.Context, store Store, t *Table, m Mapping, a Answers) (*
 }
 
 // planPeople is [People] for a list in which the members on some lines are already known.
-func planPeople(ctx context.Context, store Store, t *Table, m Mapping, a Answers, known map[int]*marketplace.KnownMember) (*Plan, error) {
+func planPeople(ctx context.Context, store Store, t *Table, m Mapping, a Answers, known map[int]*members.KnownMember) (*Plan, error) {
 	read, err := readingFor(t, PeopleColumns, m, a)
 	if err != nil {
 		return nil, err
@@ -40,14 +43,14 @@ func planPeople(ctx context.Context, store Store, t *Table, m Mapping, a Answers
 		return nil, err
 	}
 	if !members.mayAdd && !(t.emailed && members.isLead) {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator, or a lead who is also a Settle registrar, can import people. Ask one of them.")
+		return nil, core.Errorf(core.NotAllowed, "Only a coordinator, or a lead who is also a Settle registrar, can import people. Ask one of them.")
 	}
 	p := newPlan(t, read, PeopleColumns)
-	list := peopleList{members: members, trust: namesIn(read.reference).trust, org: a.Org, earlier: map[string]marketplace.ImportPerson{}}
-	list.offered, list.awaited = offeredRoles(t, a), map[string]marketplace.ImportPerson{}
+	list := peopleList{members: members, trust: namesIn(read.reference).trust, org: a.Org, earlier: map[string]imports.ImportPerson{}}
+	list.offered, list.awaited = offeredRoles(t, a), map[string]imports.ImportPerson{}
 	list.known = known
 	list.findNamesakes(t, read)
-	err = p.gather(ctx, store, "person", func(source *Row) (*reader, marketplace.Command, [16]byte) {
+	err = p.gather(ctx, store, "person", func(source *Row) (*reader, command.Command, [16]byte) {
 		r := newReader(t, read, PeopleColumns, source)
 		return &r, list.person(&r), [16]byte{}
 	})
@@ -59,33 +62,33 @@ func planPeople(ctx context.Context, store Store, t *Table, m Mapping, a Answers
 }
 
 // Members returns the members whom a plan of people has matched or added. Call it after Apply.
-func (p *Plan) Members(ctx context.Context, store Store) ([]marketplace.KnownMember, error) {
-	members, err := indexMembers(ctx, store)
-	var all []marketplace.KnownMember
+func (p *Plan) Members(ctx context.Context, store Store) ([]members.KnownMember, error) {
+	theMembers, err := indexMembers(ctx, store)
+	var all []members.KnownMember
 	for _, c := range p.people {
-		if m := members.withEmail(c.Email); m != nil {
+		if m := theMembers.withEmail(c.Email); m != nil {
 			all = append(all, *m)
-		} else if m := members.withName(c.Name, c.Org, c.Email); m != nil {
+		} else if m := theMembers.withName(c.Name, c.Org, c.Email); m != nil {
 			all = append(all, *m)
 		}
 	}
-	slices.SortFunc(all, func(a, b marketplace.KnownMember) int {
+	slices.SortFunc(all, func(a, b members.KnownMember) int {
 		return strings.Compare(a.Name+a.ID.String(), b.Name+b.ID.String())
 	})
-	return slices.CompactFunc(all, func(a, b marketplace.KnownMember) bool { return a.ID == b.ID }), err
+	return slices.CompactFunc(all, func(a, b members.KnownMember) bool { return a.ID == b.ID }), err
 }
 
 type peopleList struct {
 	members *memberIndex
 	trust   func(string) (string, bool)
 	org     string
-	earlier map[string]marketplace.ImportPerson // by identity
-	awaited map[string]marketplace.ImportPerson // see Plan.awaited
-	emails  map[string][]string                 // the list's addresses for each name
-	lines   map[string]int                      // of each identity's last row
-	known   map[int]*marketplace.KnownMember    // by line
+	earlier map[string]imports.ImportPerson // by identity
+	awaited map[string]imports.ImportPerson // see Plan.awaited
+	emails  map[string][]string             // the list's addresses for each name
+	lines   map[string]int                  // of each identity's last row
+	known   map[int]*members.KnownMember    // by line
 	others  namesakes
-	offered func(*Row) marketplace.Roles
+	offered func(*Row) core.Roles
 }
 
 func (l *peopleList) findNamesakes(t *Table, read *Reading) {
@@ -111,8 +114,8 @@ func identity(name, org, email string) string {
 	return org + " " + wordsOf(name)
 }
 
-func (l *peopleList) person(r *reader) marketplace.ImportPerson {
-	c := marketplace.ImportPerson{
+func (l *peopleList) person(r *reader) imports.ImportPerson {
+	c := imports.ImportPerson{
 		Name: r.fullName(), Org: r.org("trust_ods", l.org, l.trust), Email: r.memberEmail(), Roles: r.roles(l.offered(r.row)),
 	}
 	c.Org = l.members.orgOf(r, c.Name, c.Org)
@@ -120,7 +123,7 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	if c.Name == "" {
 		r.fail("name", "The name is missing. Enter the person’s name.")
 	}
-	if _, err := marketplace.CheckEmail(c.Email); err != nil {
+	if _, err := command.CheckEmail(c.Email); err != nil {
 		r.fail("email", "“%s” is not an email address. Enter one address, like name@example.org.", short(c.Email))
 	}
 	if r.leftOut = l.members.whyErased(c.Name, c.Org, c.Email); r.leftOut != "" {
@@ -147,9 +150,9 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	}
 	if c.Person.IsZero() && !l.members.mayAdd {
 		switch offered := l.offered(r.row); {
-		case c.Email != "" && offered.Has(marketplace.RoleHost): // their room keeps their details
+		case c.Email != "" && offered.Has(core.RoleHost): // their room keeps their details
 			r.leftOut = whyNewHost
-		case c.Email != "" && offered.Has(marketplace.RoleVolunteer):
+		case c.Email != "" && offered.Has(core.RoleVolunteer):
 			r.leftOut, l.awaited[who] = whyNewVolunteer, c
 		default:
 			r.fail("name", "%s is not a member yet, and you cannot add people. Forward their email to a coordinator.", short(c.Name))
@@ -170,7 +173,7 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 }
 
 // match finds the member that a row is about, if there is one.
-func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
+func (l *peopleList) match(r *reader, c *imports.ImportPerson) {
 	m := l.members.withEmail(c.Email)
 	switch sameName := l.members.byName[c.Org+" "+wordsOf(c.Name)]; {
 	case m == nil && l.known[r.row.Line] != nil:
@@ -183,7 +186,7 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 		if !r.namesRoles() {
 			c.Roles = l.offered(r.row) // the default must not restore a role that was removed
 		}
-	case slices.ContainsFunc(sameName, func(m *marketplace.KnownMember) bool { return !m.Contact.EmailIn.IsZero() && len(m.Emails) == 0 }):
+	case slices.ContainsFunc(sameName, func(m *members.KnownMember) bool { return !m.Contact.EmailIn.IsZero() && len(m.Emails) == 0 }):
 		r.fail("email", "This computer cannot check the email address for %s yet. "+
 			"Share changes with a recruitment lead’s computer, then try again.", short(c.Name))
 	case c.Email == "" && len(sameName) > 1:
@@ -193,7 +196,7 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 		if m = l.members.withName(c.Name, c.Org, c.Email); m != nil && c.Email != "" {
 			r.warn("Someone called %s is already in Settle, without an email address. "+
 				"Settle has assumed they are the same person. Check that this is right.", m.Name)
-		} else if m != nil && !r.namesRoles() && m.Roles&marketplace.ImportedRoles != 0 {
+		} else if m != nil && !r.namesRoles() && m.Roles&members.ImportedRoles != 0 {
 			c.Roles = l.offered(r.row)
 		}
 	}
@@ -209,7 +212,7 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 }
 
 // onlyNamesake reports whether a row would give a member an email address although their phone numbers differ.
-func onlyNamesake(m *marketplace.KnownMember, email, phone string) bool {
+func onlyNamesake(m *members.KnownMember, email, phone string) bool {
 	theirs, ours := lastDigits(m.Contact.Phone), lastDigits(phone)
 	return email != "" && len(m.Emails) == 0 && theirs != "" && ours != "" && theirs != ours
 }
@@ -217,8 +220,8 @@ func onlyNamesake(m *marketplace.KnownMember, email, phone string) bool {
 const othersEmail = "This email address belongs to %s. Enter a different email address for %s."
 
 // dropRemovedRoles stops a list from giving back a role that a member no longer has.
-func (r *reader) dropRemovedRoles(c *marketplace.ImportPerson, m *marketplace.KnownMember) {
-	var removed marketplace.Roles
+func (r *reader) dropRemovedRoles(c *imports.ImportPerson, m *members.KnownMember) {
+	var removed core.Roles
 	for _, term := range m.Terms {
 		removed |= term.Roles & c.Roles &^ m.Roles
 	}
@@ -245,7 +248,7 @@ func (r *reader) memberEmail() string {
 }
 
 // roles returns the roles that a row names, or else those for what it offers, or else both.
-func (r *reader) roles(offered marketplace.Roles) marketplace.Roles {
+func (r *reader) roles(offered core.Roles) core.Roles {
 	roles, other := rolesIn(r.text("roles"))
 	switch {
 	case other == "":
@@ -257,7 +260,7 @@ func (r *reader) roles(offered marketplace.Roles) marketplace.Roles {
 	default:
 		roles |= offered
 	}
-	return cmp.Or(roles, offered, marketplace.ImportedRoles)
+	return cmp.Or(roles, offered, members.ImportedRoles)
 }
 
 func (r *reader) namesRoles() bool {
@@ -268,15 +271,15 @@ func (r *reader) namesRoles() bool {
 func mayHoldJobTitles(heading string) bool { return slices.Contains(foldedWords(heading), "role") }
 
 // rolesIn returns the roles in a cell that a list may give, and the first of any other parts.
-func rolesIn(cell string) (roles marketplace.Roles, other string) {
+func rolesIn(cell string) (roles core.Roles, other string) {
 	for _, part := range listed(cell) {
 		switch strings.TrimSuffix(written.Fold(part), "s") {
 		case "host":
-			roles |= marketplace.RoleHost
+			roles |= core.RoleHost
 		case "volunteer":
-			roles |= marketplace.RoleVolunteer
+			roles |= core.RoleVolunteer
 		case "both":
-			roles |= marketplace.ImportedRoles
+			roles |= members.ImportedRoles
 		default:
 			other = cmp.Or(other, part)
 		}
@@ -286,33 +289,33 @@ func rolesIn(cell string) (roles marketplace.Roles, other string) {
 
 // memberIndex finds members by the details that this computer can read.
 type memberIndex struct {
-	byEmail map[string]*marketplace.KnownMember
-	byName  map[string][]*marketplace.KnownMember       // by organisation and wordsOf
-	byID    map[marketplace.ID]*marketplace.KnownMember // also by those of merged records
-	invited map[marketplace.ID]bool                     // to use Settle, or already using it
+	byEmail map[string]*members.KnownMember
+	byName  map[string][]*members.KnownMember // by organisation and wordsOf
+	byID    map[core.ID]*members.KnownMember  // also by those of merged records
+	invited map[core.ID]bool                  // to use Settle, or already using it
 	erased  erasedMembers
 	mayAdd  bool
 	isLead  bool
 }
 
 // inspection is a command that reads the view. It writes nothing.
-type inspection func(marketplace.View) error
+type inspection func(command.View) error
 
 // Decide implements marketplace.Command.
-func (read inspection) Decide(v marketplace.View) ([]marketplace.Draft, error) { return nil, read(v) }
+func (read inspection) Decide(v command.View) ([]core.Draft, error) { return nil, read(v) }
 
 func indexMembers(ctx context.Context, store Store) (*memberIndex, error) {
-	x := &memberIndex{byEmail: map[string]*marketplace.KnownMember{}, byName: map[string][]*marketplace.KnownMember{}}
-	var all []marketplace.KnownMember
-	_, err := store.Do(ctx, inspection(func(v marketplace.View) (err error) {
+	x := &memberIndex{byEmail: map[string]*members.KnownMember{}, byName: map[string][]*members.KnownMember{}}
+	var all []members.KnownMember
+	_, err := store.Do(ctx, inspection(func(v command.View) (err error) {
 		roles := v.Actor().Roles
-		x.isLead = roles.Has(marketplace.RoleLead)
-		x.mayAdd = roles.Has(marketplace.RoleCoordinator) || roles.Has(marketplace.RoleRegistrar) && roles.Has(marketplace.RoleLead)
-		x.invited = map[marketplace.ID]bool{}
+		x.isLead = roles.Has(core.RoleLead)
+		x.mayAdd = roles.Has(core.RoleCoordinator) || roles.Has(core.RoleRegistrar) && roles.Has(core.RoleLead)
+		x.invited = map[core.ID]bool{}
 		for _, i := range v.System().Invitations {
 			x.invited[i.Person] = true
 		}
-		if all, err = marketplace.KnownMembers(v); err != nil {
+		if all, err = imports.KnownMembers(v); err != nil {
 			return err
 		}
 		if err := x.erased.read(v); err != nil {
@@ -323,13 +326,13 @@ func indexMembers(ctx context.Context, store Store) (*memberIndex, error) {
 	if ctx.Err() != nil {
 		return nil, stopped(ctx.Err())
 	}
-	x.byID = map[marketplace.ID]*marketplace.KnownMember{}
+	x.byID = map[core.ID]*members.KnownMember{}
 	for i := range all {
 		m := &all[i]
 		if m.Name == "" || x.erased.has(m.ID) { // the founder's name cannot be erased
 			continue
 		}
-		for _, record := range append([]marketplace.KnownMember{*m}, m.Duplicates...) {
+		for _, record := range append([]members.KnownMember{*m}, m.Duplicates...) {
 			x.byID[record.ID] = m
 		}
 		for _, name := range everyName(m) {
@@ -346,12 +349,12 @@ func indexMembers(ctx context.Context, store Store) (*memberIndex, error) {
 	return x, err
 }
 
-func (x *memberIndex) withEmail(email string) *marketplace.KnownMember {
+func (x *memberIndex) withEmail(email string) *members.KnownMember {
 	return x.byEmail[strings.ToLower(email)]
 }
 
 // withName returns the only member with a name, unless the row and the member have different email addresses.
-func (x *memberIndex) withName(name, org, email string) *marketplace.KnownMember {
+func (x *memberIndex) withName(name, org, email string) *members.KnownMember {
 	if all := x.byName[org+" "+wordsOf(name)]; len(all) == 1 && (email == "" || all[0].Contact.EmailIn.IsZero()) {
 		return all[0]
 	}

@@ -7,7 +7,8 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/markettest"
 )
@@ -31,7 +32,7 @@ func TestWhoIsWhoInAListOfPeople(t *testing.T) {
 			expect.NoError(t, err)
 			var people []string
 			for _, c := range p.Commands {
-				c := c.(marketplace.ImportPerson)
+				c := c.(imports.ImportPerson)
 				people = append(people, strings.Join(strings.Fields(c.Name+" "+c.Email+" "+c.Phone), " "))
 			}
 			expect.Equal(t, strings.Join(people, "; "), tc.people)
@@ -46,8 +47,8 @@ func TestWhoIsWhoInAListOfPeople(t *testing.T) {
 }
 
 func TestARoleColumnOnlyMakesHostsAndVolunteers(t *testing.T) {
-	const host, volunteer = marketplace.RoleHost, marketplace.RoleVolunteer
-	for cells, want := range map[[2]string][2]marketplace.Roles{
+	const host, volunteer = core.RoleHost, core.RoleVolunteer
+	for cells, want := range map[[2]string][2]core.Roles{
 		{"Host", "Volunteer"}:               {host, volunteer},
 		{"Registrar", "Coordinator"}:        {host | volunteer, host | volunteer},
 		{"Lead and volunteer", "Registrar"}: {volunteer, host | volunteer},
@@ -57,16 +58,16 @@ func TestARoleColumnOnlyMakesHostsAndVolunteers(t *testing.T) {
 		expect.NoError(t, err)
 		expect.Len(t, p.Commands, 2, cells)
 		for i, c := range p.Commands {
-			expect.Equal(t, c.(marketplace.ImportPerson).Roles, want[i], cells)
+			expect.Equal(t, c.(imports.ImportPerson).Roles, want[i], cells)
 		}
 	}
 }
 
 func TestALeadAloneCannotImportPeople(t *testing.T) {
 	lead := storeOf(markettest.NewWorld(t))
-	lead.d = lead.w.Join("Tom Price", "RA2", marketplace.RoleLead)
+	lead.d = lead.w.Join("Tom Price", "RA2", core.RoleLead)
 	_, err := intake.People(t.Context(), lead, read(t, "Name,Email\nAnn Lee,a@example.org\n"), nil, intake.Answers{Org: "RA2"})
-	expect.Equal(t, marketplace.CodeOf(err), marketplace.NotAllowed)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }
 
 func TestARoomsTitleAndAddress(t *testing.T) {
@@ -94,7 +95,7 @@ func TestARoomsTitleAndAddress(t *testing.T) {
 			p, err := planInHomes(t.Context(), storeOf(markettest.NewWorld(t)), read(t, tc.list+"\n"), o)
 			expect.NoError(t, err)
 			expect.Len(t, p.Commands, 1, p.Rejected)
-			room := p.Commands[0].(marketplace.ImportRoom)
+			room := p.Commands[0].(imports.ImportRoom)
 			expect.Equal(t, room.Title(), tc.title)
 			expect.Equal(t, room.Address, tc.address)
 		})

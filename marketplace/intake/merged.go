@@ -5,18 +5,22 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/written"
 )
 
 // followMergedHosts gives a row the room that was listed under its own email address. A merged host may have two rooms
 // with one title and postcode, and the row must not change the other.
 func (p *Plan) followMergedHosts(ctx context.Context, store Store, rows []row) error {
-	_, err := store.Do(ctx, inspection(func(v marketplace.View) error {
+	_, err := store.Do(ctx, inspection(func(v command.View) error {
 		merges, err := v.Index().Merges()
-		used := map[marketplace.ID]bool{}
+		used := map[core.ID]bool{}
 		for i := range rows {
-			c := rows[i].command.(marketplace.ImportRoom)
+			c := rows[i].command.(imports.ImportRoom)
 			if len(merges.Duplicates(c.Owner)) == 0 || c.Room.IsZero() && !c.New { // or its reference decides
 				continue
 			}
@@ -29,7 +33,7 @@ func (p *Plan) followMergedHosts(ctx context.Context, store Store, rows []row) e
 			if err != nil {
 				return err
 			}
-			rooms = slices.DeleteFunc(rooms, func(id marketplace.ID) bool { return used[id] })
+			rooms = slices.DeleteFunc(rooms, func(id core.ID) bool { return used[id] })
 			if len(rooms) > 0 && !slices.Contains(rooms, c.Room) {
 				c.Room, c.New = rooms[0], false
 				rows[i].command = c
@@ -45,10 +49,10 @@ func (p *Plan) followMergedHosts(ctx context.Context, store Store, rows []row) e
 }
 
 // roomsListedUnder returns the rooms with a row's title and postcode that were listed for the record with an email address.
-func roomsListedUnder(v marketplace.View, merges marketplace.Merges, c *marketplace.ImportRoom, email string) (all []marketplace.ID, _ error) {
+func roomsListedUnder(v command.View, merges command.Merges, c *imports.ImportRoom, email string) (all []core.ID, _ error) {
 	record := c.Owner
 	for _, id := range merges.Duplicates(c.Owner) {
-		contact, err := marketplace.ContactOf(v, id)
+		contact, err := members.ContactOf(v, id)
 		if err != nil {
 			return nil, err
 		}
@@ -56,7 +60,7 @@ func roomsListedUnder(v marketplace.View, merges marketplace.Merges, c *marketpl
 			record = id
 		}
 	}
-	records, err := marketplace.RecordsOfMember(v, c.Owner)
+	records, err := amend.RecordsOfMember(v, c.Owner)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +70,7 @@ func roomsListedUnder(v marketplace.View, merges marketplace.Merges, c *marketpl
 		if err != nil {
 			return nil, err
 		}
-		sameTitle := c.Words.Title == "" || written.Fold(words[marketplace.FieldTitle]) == written.Fold(c.Words.Title)
+		sameTitle := c.Words.Title == "" || written.Fold(words[core.FieldTitle]) == written.Fold(c.Words.Title)
 		if r.FirstOwner == record && r.Facts.Outcode == c.Facts.Outcode && sameTitle && !anotherNumber {
 			all = append(all, r.ID)
 		}

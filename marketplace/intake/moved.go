@@ -7,7 +7,11 @@ import (
 	"strconv"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports"
 )
 
 // A person can change trust. A list that gives their reference under another trust moves them. Any other sign of it
@@ -15,9 +19,9 @@ import (
 
 // otherTrusts is what an import may know of arrivals who are not at a row's organisation.
 type otherTrusts struct {
-	moved    map[marketplace.ID]*marketplace.Arrival
-	gone     []departure                // for a lead, who can no longer read their records
-	landings []marketplace.OtherLanding // likewise
+	moved    map[core.ID]*core.Arrival
+	gone     []departure            // for a lead, who can no longer read their records
+	landings []command.OtherLanding // likewise
 }
 
 // departure is someone who moved away, as their former leads knew them.
@@ -27,13 +31,13 @@ type departure struct {
 }
 
 func readOtherTrusts(ctx context.Context, store Store, rows []row) (*otherTrusts, error) {
-	x := &otherTrusts{moved: map[marketplace.ID]*marketplace.Arrival{}}
-	var instants []marketplace.Instant
+	x := &otherTrusts{moved: map[core.ID]*core.Arrival{}}
+	var instants []core.Instant
 	for i := range rows {
-		instants = append(instants, rows[i].command.(marketplace.ImportArrival).Facts.At)
+		instants = append(instants, rows[i].command.(imports.ImportArrival).Facts.At)
 	}
-	_, err := store.Do(ctx, inspection(func(v marketplace.View) error {
-		if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	_, err := store.Do(ctx, inspection(func(v command.View) error {
+		if !v.Actor().Roles.Has(core.RoleLead | core.RoleCoordinator) {
 			return nil
 		}
 		ids, err := v.Index().Moved()
@@ -42,7 +46,7 @@ func readOtherTrusts(ctx context.Context, store Store, rows []row) (*otherTrusts
 				return err
 			}
 		}
-		if err == nil && !v.Actor().Roles.Has(marketplace.RoleCoordinator) {
+		if err == nil && !v.Actor().Roles.Has(core.RoleCoordinator) {
 			x.landings, err = v.Index().LandingElsewhere(instants)
 		}
 		return err
@@ -53,7 +57,7 @@ func readOtherTrusts(ctx context.Context, store Store, rows []row) (*otherTrusts
 	return x, err
 }
 
-func (x *otherTrusts) readMoved(v marketplace.View, id marketplace.ID) error {
+func (x *otherTrusts) readMoved(v command.View, id core.ID) error {
 	a, err := v.Arrival(id)
 	if err != nil {
 		return err
@@ -67,7 +71,7 @@ func (x *otherTrusts) readMoved(v marketplace.View, id marketplace.ID) error {
 		if err != nil {
 			return err
 		}
-		was := marketplace.PersonalOf(opened)
+		was := guests.PersonalOf(opened)
 		x.gone = append(x.gone, departure{personOf(&was, former.Org, a.Facts.At, a.Facts.Import), a.Facts.Org})
 	}
 	return nil
@@ -104,7 +108,7 @@ func (d *arrivalIndex) probablyElsewhere(p *person) (int, bool) {
 }
 
 // whyNotMatched refuses a matched row that would undo a move. A list does not say how old it is.
-func (x *otherTrusts) whyNotMatched(c *marketplace.ImportArrival, known *marketplace.KnownArrival) string {
+func (x *otherTrusts) whyNotMatched(c *imports.ImportArrival, known *amend.KnownArrival) string {
 	if a := x.moved[known.Arrival]; a != nil && a.WasAt(c.Facts.Org) {
 		return hasMovedTo(nameOf(&known.Personal), c.Facts.Org, a.Facts.Org)
 	}
@@ -112,7 +116,7 @@ func (x *otherTrusts) whyNotMatched(c *marketplace.ImportArrival, known *marketp
 }
 
 // whyNotNew refuses an unmatched row about someone who is at another organisation.
-func (x *otherTrusts) whyNotNew(d *arrivalIndex, p *person, c *marketplace.ImportArrival) string {
+func (x *otherTrusts) whyNotNew(d *arrivalIndex, p *person, c *imports.ImportArrival) string {
 	name := nameOf(&c.Personal)
 	for i := range x.gone {
 		o := &x.gone[i]
@@ -133,23 +137,23 @@ func (x *otherTrusts) whyNotNew(d *arrivalIndex, p *person, c *marketplace.Impor
 	}
 	return fmt.Sprintf("%s may already be in Settle at %s, landing on %s. If they have changed trust, move that record, then import "+
 		"this list again. If this is someone else, add them on the Arrivals page.",
-		short(name), marketplace.OrgLabel(d.known[i].Org), d.known[i].At.Date().Long())
+		short(name), command.OrgLabel(d.known[i].Org), d.known[i].At.Date().Long())
 }
 
 func hasMovedTo(name, from, to string) string {
 	return fmt.Sprintf("%s has moved from %s to %s, so Settle has not used this row. Correct or delete the row. "+
 		"If they are coming back, ask their new lead or a coordinator to move their record.",
-		short(name), marketplace.OrgLabel(from), marketplace.OrgLabel(to))
+		short(name), command.OrgLabel(from), command.OrgLabel(to))
 }
 
 // mayBeElsewhere returns the organisation of an arrival whom this computer cannot read, and who has the landing of a new
 // row. Each arrival is used once. A list without times needs the same reference too.
-func (x *otherTrusts) mayBeElsewhere(c *marketplace.ImportArrival) (org string) {
-	i := slices.IndexFunc(x.landings, func(l marketplace.OtherLanding) bool {
-		if l.At != c.Facts.At || l.Group != marketplace.PlainGroup(c.Facts.Group) {
+func (x *otherTrusts) mayBeElsewhere(c *imports.ImportArrival) (org string) {
+	i := slices.IndexFunc(x.landings, func(l command.OtherLanding) bool {
+		if l.At != c.Facts.At || l.Group != core.PlainGroup(c.Facts.Group) {
 			return false
 		}
-		sameReference := l.Import != [16]byte{} && l.Import == importKey(marketplace.AggregateArrival, "", l.Org, c.Personal.Reference)
+		sameReference := l.Import != [16]byte{} && l.Import == importKey(core.AggregateArrival, "", l.Org, c.Personal.Reference)
 		return sameReference || !c.DayOnly && (l.Airport == c.Facts.Airport || l.Airport == "" || c.Facts.Airport == "")
 	})
 	if i >= 0 {
@@ -175,7 +179,7 @@ func (p *Plan) remarkOnSharedLandings(all []sharedLanding) {
 	for _, x := range all {
 		if lines = append(lines, strconv.Itoa(x.source.Line)); len(all) <= few {
 			p.remark(x.source, fmt.Sprintf("%s lands at the same time as someone in the same staff group at %s. %s",
-				short(x.name), marketplace.OrgLabel(x.org), advice))
+				short(x.name), command.OrgLabel(x.org), advice))
 		}
 	}
 	if len(all) > few {

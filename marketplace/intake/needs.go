@@ -7,45 +7,45 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
 // needWords maps phrases to needs. The whole phrase must occur in the text.
 var needWords = []struct {
 	words string
-	need  marketplace.Needs
+	need  core.Needs
 }{
-	{"step free", marketplace.NeedStepFree},
-	{"wheelchair", marketplace.NeedStepFree},
-	{"ground floor", marketplace.NeedStepFree},
-	{"no stairs", marketplace.NeedStepFree},
-	{"no steps", marketplace.NeedStepFree},
-	{"vegetarian", marketplace.NeedVegetarianKitchen},
-	{"vegan", marketplace.NeedVegetarianKitchen},
-	{"halal", marketplace.NeedHalalKitchen},
-	{"women only", marketplace.NeedWomenOnly},
-	{"female only", marketplace.NeedWomenOnly},
-	{"all female", marketplace.NeedWomenOnly},
-	{"females only", marketplace.NeedWomenOnly},
-	{"ladies only", marketplace.NeedWomenOnly},
-	{"all women", marketplace.NeedWomenOnly},
-	{"female household", marketplace.NeedWomenOnly},
-	{"partner", marketplace.NeedCouple},
-	{"spouse", marketplace.NeedCouple},
-	{"husband", marketplace.NeedCouple},
-	{"wife", marketplace.NeedCouple},
-	{"couple", marketplace.NeedCouple},
-	{"child", marketplace.NeedChildren},
-	{"children", marketplace.NeedChildren},
-	{"kids", marketplace.NeedChildren},
-	{"baby", marketplace.NeedChildren},
-	{"parking", marketplace.NeedParking},
-	{"own bathroom", marketplace.NeedOwnBathroom},
-	{"private bathroom", marketplace.NeedOwnBathroom},
-	{"ensuite", marketplace.NeedOwnBathroom},
-	{"en suite", marketplace.NeedOwnBathroom},
-	{"quiet", marketplace.NeedQuiet},
+	{"step free", core.NeedStepFree},
+	{"wheelchair", core.NeedStepFree},
+	{"ground floor", core.NeedStepFree},
+	{"no stairs", core.NeedStepFree},
+	{"no steps", core.NeedStepFree},
+	{"vegetarian", core.NeedVegetarianKitchen},
+	{"vegan", core.NeedVegetarianKitchen},
+	{"halal", core.NeedHalalKitchen},
+	{"women only", core.NeedWomenOnly},
+	{"female only", core.NeedWomenOnly},
+	{"all female", core.NeedWomenOnly},
+	{"females only", core.NeedWomenOnly},
+	{"ladies only", core.NeedWomenOnly},
+	{"all women", core.NeedWomenOnly},
+	{"female household", core.NeedWomenOnly},
+	{"partner", core.NeedCouple},
+	{"spouse", core.NeedCouple},
+	{"husband", core.NeedCouple},
+	{"wife", core.NeedCouple},
+	{"couple", core.NeedCouple},
+	{"child", core.NeedChildren},
+	{"children", core.NeedChildren},
+	{"kids", core.NeedChildren},
+	{"baby", core.NeedChildren},
+	{"parking", core.NeedParking},
+	{"own bathroom", core.NeedOwnBathroom},
+	{"private bathroom", core.NeedOwnBathroom},
+	{"ensuite", core.NeedOwnBathroom},
+	{"en suite", core.NeedOwnBathroom},
+	{"quiet", core.NeedQuiet},
 }
 
 var (
@@ -68,14 +68,14 @@ const (
 // avoidances find what a home must not have. They are read first, because their "no" does not negate the need.
 var avoidances = []struct {
 	words *regexp.Regexp
-	need  marketplace.Needs
+	need  core.Needs
 }{
 	{
 		regexp.MustCompile(`\bno (?:` + animals + ` (?:or|and) ` + smoke + `|` + smoke + ` (?:or|and) ` + animals + `)\b`),
-		marketplace.NeedNoPets | marketplace.NeedNoSmoking,
+		core.NeedNoPets | core.NeedNoSmoking,
 	},
-	{avoiding(animals), marketplace.NeedNoPets},
-	{avoiding(smoke), marketplace.NeedNoSmoking},
+	{avoiding(animals), core.NeedNoPets},
+	{avoiding(smoke), core.NeedNoSmoking},
 }
 
 func avoiding(what string) *regexp.Regexp {
@@ -122,9 +122,9 @@ func (f *family) read(said string) string {
 }
 
 // size returns how many people need a bed, including the recruit.
-func (f *family) size(needs marketplace.Needs) int {
-	adults := (needs & marketplace.NeedCouple).Heads(max(f.adults, 1))
-	if needs&marketplace.NeedChildren != 0 {
+func (f *family) size(needs core.Needs) int {
+	adults := (needs & core.NeedCouple).Heads(max(f.adults, 1))
+	if needs&core.NeedChildren != 0 {
 		adults += max(f.children, 1)
 	}
 	return max(adults, 1+f.dependants, f.everyone)
@@ -132,7 +132,7 @@ func (f *family) size(needs marketplace.Needs) int {
 
 // needs parses an arrival's needs. It returns unknown or uncertain parts unchanged, so that nothing is lost. "No
 // partner" gives no need.
-func needs(text string) (all marketplace.Needs, unknown []string) {
+func needs(text string) (all core.Needs, unknown []string) {
 	var people family
 	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(",;\n/|", r) }) {
 		part = strings.TrimSpace(part)
@@ -142,22 +142,22 @@ func needs(text string) (all marketplace.Needs, unknown []string) {
 		}
 	}
 	if people.children > 0 {
-		all |= marketplace.NeedChildren
+		all |= core.NeedChildren
 	}
 	size := people.size(all)
-	if size > marketplace.MaxFamily {
+	if size > core.MaxFamily {
 		unknown = append(unknown, "room for "+strconv.Itoa(size)+" people")
 	}
 	return all.WithFamily(size), unknown
 }
 
 // readNeed reads one item of a list of needs. It can find a need and still not understand all of the item.
-func readNeed(part string, people *family) (all marketplace.Needs, understood bool) {
+func readNeed(part string, people *family) (all core.Needs, understood bool) {
 	said := written.Fold(part)
 	switch {
 	case said == "", written.NoName(part), said == "none required", said == "none known", noAllergy.MatchString(said):
 		return 0, true
-	case marketplace.IsVolunteerWish(part) && needsIn(said) == marketplace.NeedWomenOnly && !strings.Contains(said, " and "):
+	case core.IsVolunteerWish(part) && needsIn(said) == core.NeedWomenOnly && !strings.Contains(said, " and "):
 		return 0, false // "female only buddy" says nothing about a home
 	case hasWord(strings.Fields(said), doubts) && !certainWithHome.MatchString(said):
 		return 0, false
@@ -173,7 +173,7 @@ func readNeed(part string, people *family) (all marketplace.Needs, understood bo
 	switch {
 	case found == 0:
 		return all, turned && len(words) == 1 || rest != said && onlyNeeds(words)
-	case !turned || found == marketplace.NeedStepFree && strings.HasPrefix(said, "no st"):
+	case !turned || found == core.NeedStepFree && strings.HasPrefix(said, "no st"):
 		return all | found, onlyNeeds(words)
 	case negatesOther(words):
 		return all | found, false
@@ -194,7 +194,7 @@ func onlyNeeds(words []string) bool {
 }
 
 // needsIn returns the needs whose phrases occur in a folded text.
-func needsIn(said string) (found marketplace.Needs) {
+func needsIn(said string) (found core.Needs) {
 	for _, w := range needWords {
 		if strings.Contains(" "+said+" ", " "+w.words+" ") {
 			found |= w.need

@@ -9,7 +9,10 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // A setback is a row's news that a guest is not coming as planned.
@@ -47,7 +50,7 @@ func (p *Plan) setbacks(read func(*Row) *arrivalReader) (all []setback) {
 		c := read(source).arrival()
 		who := personOf(&c.Personal, c.Facts.Org, c.Facts.At, c.Facts.Import)
 		if isUndated = isUndated || c.Facts.At.IsZero(); isUndated {
-			who.at, who.anyDay = marketplace.DateOf(p.Reading.today), true
+			who.at, who.anyDay = core.DateOf(p.Reading.today), true
 		}
 		all = append(all, setback{source.Line, who, kind, said, isUndated})
 	}
@@ -83,7 +86,7 @@ func (p *Plan) planReminders(ctx context.Context, store Store, all []setback) er
 		}
 		plans, err := standingPlans(ctx, store, guest.Arrival, s.isUndated && s.kind == postponed)
 		if err == nil && len(plans) > 0 {
-			err = inspect(ctx, store, func(v marketplace.View) error { return p.planReminder(v, guest, &s, plans) })
+			err = inspect(ctx, store, func(v command.View) error { return p.planReminder(v, guest, &s, plans) })
 		}
 		if err != nil {
 			return err
@@ -93,7 +96,7 @@ func (p *Plan) planReminders(ctx context.Context, store Store, all []setback) er
 }
 
 // recordOf returns nil if another row is about the same guest, because a list may cross out her old row and add a new one.
-func (d *arrivalIndex) recordOf(s *setback) *marketplace.KnownArrival {
+func (d *arrivalIndex) recordOf(s *setback) *amend.KnownArrival {
 	if k, ok := d.byLine[s.line]; ok {
 		return &d.known[d.keptOf(k)]
 	}
@@ -107,26 +110,26 @@ func (d *arrivalIndex) recordOf(s *setback) *marketplace.KnownArrival {
 }
 
 // standingPlans names the beds and volunteers of a guest who is not known to have arrived.
-func standingPlans(ctx context.Context, store Store, guest marketplace.ID, needsFlight bool) (plans []string, _ error) {
+func standingPlans(ctx context.Context, store Store, guest core.ID, needsFlight bool) (plans []string, _ error) {
 	j, err := store.Journey(ctx, guest)
-	movedIn := slices.ContainsFunc(j.Beds(), func(b marketplace.JourneyBed) bool { return !b.ArrivedOn.IsZero() })
-	wasMet := slices.ContainsFunc(j.Pairings(), func(h marketplace.JourneyPairing) bool {
-		return h.Kind == marketplace.OfferPickup && h.State == marketplace.PairingDone
+	movedIn := slices.ContainsFunc(j.Beds(), func(b arrivals.JourneyBed) bool { return !b.ArrivedOn.IsZero() })
+	wasMet := slices.ContainsFunc(j.Pairings(), func(h arrivals.JourneyPairing) bool {
+		return h.Kind == core.OfferPickup && h.State == core.PairingDone
 	})
 	if err != nil || j.Stopped || movedIn || wasMet || j.Called >= j.Lands.Date() || needsFlight && j.InUK {
 		return nil, err
 	}
 	d, err := store.ArrivalDetail(ctx, guest)
 	for _, b := range d.Bookings {
-		if b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed) {
-			plans = append(plans, "a bed with "+cmp.Or(b.HostName, marketplace.OrgLabel(b.HostOrg))+" from "+b.Dates.From.Long())
+		if b.State.In(core.StateAccepted, core.StateConfirmed) {
+			plans = append(plans, "a bed with "+cmp.Or(b.HostName, command.OrgLabel(b.HostOrg))+" from "+b.Dates.From.Long())
 		}
 	}
 	if j.HasBedOutside() {
 		plans = append(plans, "a bed outside Settle")
 	}
 	for _, h := range d.Pairings {
-		if h.State == marketplace.PairingAccepted {
+		if h.State == core.PairingAccepted {
 			plans = append(plans, "help from "+cmp.Or(h.Volunteer, "a volunteer")+" ("+strings.ToLower(h.Kind.Label())+")")
 		}
 	}
@@ -137,20 +140,20 @@ func standingPlans(ctx context.Context, store Store, guest marketplace.ID, needs
 }
 
 // planReminder ties the news to the landing in the list. So it is only news again after the list has given another date.
-func (p *Plan) planReminder(v marketplace.View, guest *marketplace.KnownArrival, s *setback, plans []string) (err error) {
+func (p *Plan) planReminder(v command.View, guest *amend.KnownArrival, s *setback, plans []string) (err error) {
 	day := s.who.at
 	if s.isUndated {
 		day, err = p.memory.Row(v, guest.Arrival, 0).ListedLanding(guest.Arrival)
 	}
 	news := "The row for " + nameOf(&guest.Personal) + " in the list " + s.said + ". They still have " + plural.And(plans) + "."
-	why, advice := marketplace.ReasonArrivalCancelled, " If they are not coming, close their record, which cancels these."
+	why, advice := core.ReasonArrivalCancelled, " If they are not coming, close their record, which cancels these."
 	if s.kind == postponed {
-		why, advice = marketplace.ReasonArrivalDelayed, " If you know their new landing, enter it. Otherwise close their record until you do."
+		why, advice = core.ReasonArrivalDelayed, " If you know their new landing, enter it. Otherwise close their record until you do."
 	}
-	reminder := diary.FromList(guest.Arrival, why, day, news+advice, marketplace.DateOf(v.Now()))
+	reminder := diary.FromList(guest.Arrival, why, day, news+advice, core.DateOf(v.Now()))
 	switch drafts, refusal := reminder.Decide(v); {
 	case refusal != nil:
-		p.caution("%s %s", news, marketplace.Sentence(refusal))
+		p.caution("%s %s", news, core.Sentence(refusal))
 	case len(drafts) > 0:
 		p.caution("%s This import saves a reminder, due today.", news)
 		p.Reminders = append(p.Reminders, reminder)

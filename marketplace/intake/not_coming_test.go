@@ -5,8 +5,12 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const cohortList, ada = "Ref,Name,Arrival date,Status,Notes\nA2,Bea Second,15/05/2027 10:00,,\n", "A1,Ada Obi,"
@@ -16,18 +20,18 @@ func withBuddy(t *testing.T) *trust {
 	w := newTrust(t)
 	w.bring("arrivals", "a", cohortList+ada+"10/05/2027 10:00,,")
 	w.bring("form", "form", form+omar+",Buddy")
-	asked := w.do(m.AskVolunteer{Offer: w.offer("Omar Reed", m.OfferBuddy).Offer, Arrival: w.guest("Ada").Arrival})
-	w.do(m.AnswerPairing{Pairing: asked.Began[0], Accept: true})
+	asked := w.do(volunteers.AskVolunteer{Offer: w.offer("Omar Reed", core.OfferBuddy).Offer, Arrival: w.guest("Ada").Arrival})
+	w.do(volunteers.AnswerPairing{Pairing: asked.Began[0], Accept: true})
 	w.swap()
 	return w
 }
 
 type notesQuery struct {
-	about m.ID
+	about core.ID
 	found []diary.Note
 }
 
-func (q *notesQuery) Decide(v m.View) (_ []m.Draft, err error) {
+func (q *notesQuery) Decide(v command.View) (_ []core.Draft, err error) {
 	q.found, err = diary.About(v, q.about)
 	return nil, err
 }
@@ -72,13 +76,13 @@ func TestTheSameNewsMakesOneReminder(t *testing.T) {
 	w.bring("arrivals", "b", list)
 	w.swap()
 	reminder := only(w, w.notesAbout("Ada"))
-	expect.Equal(t, reminder.Due, m.DateOf(w.now))
+	expect.Equal(t, reminder.Due, core.DateOf(w.now))
 	expect.Contains(t, reminder.Text, "Omar Reed (buddy)")
 
 	w.do(diary.MarkDone{Note: reminder.ID})
 	seen := new(must(w.here.ArrivalDetail(t.Context(), reminder.About))(w)).Seen()
-	seen.Facts.At = m.LandingOn(seen.Facts.At.Date() + 7)
-	w.do(m.ChangeArrival{Arrival: reminder.About, Facts: seen.Facts})
+	seen.Facts.At = core.LandingOn(seen.Facts.At.Date() + 7)
+	w.do(arrivals.ChangeArrival{Arrival: reminder.About, Facts: seen.Facts})
 	w.swap()
 	w.bring("arrivals", "c", list)
 	expect.Equal(t, only(w, w.notesAbout("Ada")).Done, true)
@@ -89,15 +93,15 @@ func TestTheSameNewsMakesOneReminder(t *testing.T) {
 }
 
 func TestClosingTheRecordEndsItsReminder(t *testing.T) {
-	for row, why := range map[string]m.Reason{"TBC,,": m.ReasonArrivalDelayed, "10/05/2027 10:00,Withdrawn,": m.ReasonArrivalCancelled} {
+	for row, why := range map[string]core.Reason{"TBC,,": core.ReasonArrivalDelayed, "10/05/2027 10:00,Withdrawn,": core.ReasonArrivalCancelled} {
 		w := withBuddy(t)
 		w.bring("arrivals", "a", cohortList+ada+row)
 		reminder := only(w, w.notesAbout("Ada"))
 		first := reminder.Ways()[0].Do
-		expect.Equal(t, first, m.Command(m.CloseArrival{Arrival: reminder.About, Reason: why}))
+		expect.Equal(t, first, command.Command(arrivals.CloseArrival{Arrival: reminder.About, Reason: why}))
 		w.do(first)
 		expect.Len(t, must(safety.ReadAll(t.Context(), w.here, diary.Due))(w), 0)
-		w.do(m.ReopenArrival{Arrival: reminder.About})
+		w.do(guests.ReopenArrival{Arrival: reminder.About})
 		expect.Len(t, must(safety.ReadAll(t.Context(), w.here, diary.Due))(w), 0)
 	}
 }

@@ -8,7 +8,11 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/reach"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -19,7 +23,7 @@ type OfferOptions struct {
 	// Source distinguishes this list's references from those of other lists. The default is each row's organisation.
 	Source string
 	// Volunteer finds a member by name and organisation. Its error is shown to the user. See Volunteers.
-	Volunteer func(name, org string) (marketplace.ID, error)
+	Volunteer func(name, org string) (core.ID, error)
 	// Airport reports whether a three-letter code exists. If it is nil, any code is accepted.
 	Airport func(code string) bool
 	// AirportNamed returns the code of an airport by its code or what people call it.
@@ -33,9 +37,9 @@ type OfferOptions struct {
 
 	// These are set for the export of a sign-up form.
 	fromForm bool
-	expected map[string]marketplace.ImportPerson
-	awaited  map[string]marketplace.ImportPerson
-	primary  map[int]marketplace.OfferKind
+	expected map[string]imports.ImportPerson
+	awaited  map[string]imports.ImportPerson
+	primary  map[int]core.OfferKind
 	allHelp  bool // each row has all the help that its volunteer offers
 }
 
@@ -47,9 +51,9 @@ func wordsOf(name string) string {
 }
 
 // Volunteers finds members by name, or else by a former name, ignoring case, accents and word order.
-func Volunteers(members []marketplace.MemberRow) func(name, org string) (marketplace.ID, error) {
+func Volunteers(members []query.MemberRow) func(name, org string) (core.ID, error) {
 	type who struct{ name, org string }
-	known, former := map[who][]marketplace.ID{}, map[who][]marketplace.ID{}
+	known, former := map[who][]core.ID{}, map[who][]core.ID{}
 	for i := range members {
 		m := &members[i]
 		w := who{wordsOf(m.Name), m.Person.Org}
@@ -59,16 +63,16 @@ func Volunteers(members []marketplace.MemberRow) func(name, org string) (marketp
 			former[w] = slices.Compact(append(former[w], m.Person.ID))
 		}
 	}
-	return func(name, org string) (marketplace.ID, error) {
+	return func(name, org string) (core.ID, error) {
 		w := who{wordsOf(name), org}
 		switch ids := firstFound(known[w], former[w]); len(ids) {
 		case 0:
-			return marketplace.ID{}, invalid("There is no member called %q at %s. Import this list as “hosts and "+
+			return core.ID{}, invalid("There is no member called %q at %s. Import this list as “hosts and "+
 				"volunteers” first, then import it again to add the offers.", short(name), short(org))
 		case 1:
 			return ids[0], nil
 		default:
-			return marketplace.ID{}, invalid("%d people at %s are called %q. Add a column of email addresses to show which "+
+			return core.ID{}, invalid("%d people at %s are called %q. Add a column of email addresses to show which "+
 				"person you mean.", len(ids), short(org), short(name))
 		}
 	}
@@ -88,17 +92,17 @@ func Offers(ctx context.Context, store Store, t *Table, o OfferOptions) (*Plan, 
 			o.allHelp, o.primary, t = asksForAllHelp(t, column), primaryKinds(t, column), oneOfferARow(t, column)
 		}
 	}
-	own, err := ownRecords(ctx, store, t, read, marketplace.View.Offer)
+	own, err := ownRecords(ctx, store, t, read, command.View.Offer)
 	if err != nil {
 		return nil, err
 	}
 	p, latest := newPlan(t, read, OfferColumns), latestTicks{}
 	p.AnswerIDs, p.isOwnExport = o.fromForm && read.numbersRows(t), len(own) > 0
-	err = p.gather(ctx, store, "offer", func(source *Row) (*reader, marketplace.Command, [16]byte) {
+	err = p.gather(ctx, store, "offer", func(source *Row) (*reader, command.Command, [16]byte) {
 		r := &offerReader{newReader(t, read, OfferColumns, source), o}
 		c := r.offer()
 		if offer := own[source.Line]; offer != nil {
-			if c.Offer = offer.ID; offer.State == marketplace.OfferClosed {
+			if c.Offer = offer.ID; offer.State == core.OfferClosed {
 				r.leftOut = noLongerOffered
 			}
 		}
@@ -119,17 +123,17 @@ type offerReader struct {
 	o OfferOptions
 }
 
-func (r *offerReader) offer() marketplace.ImportOffer {
+func (r *offerReader) offer() imports.ImportOffer {
 	org := r.org("trust_ods", r.o.Org, r.o.Trust)
 	volunteer, theirOrg := r.volunteer(r.o.members.orgOf(&r.reader, r.volunteerName(), org))
 	if r.person = r.volunteerName(); r.o.fromForm && r.reason == "" && r.leftOut == "" {
 		r.noteAnswerer(volunteer, theirOrg)
 	}
 	kind := r.kind()
-	f := marketplace.OfferFacts{
+	f := core.OfferFacts{
 		Kind: kind, Org: theirOrg, Volunteer: volunteer, Days: r.days(), Capacity: r.capacity(kind),
 		Languages: r.languages(), Outcodes: r.outcodes(), Airports: r.airports(),
-		Import: r.referenceKey(marketplace.AggregateOffer, r.o.Source, org, r.text("ref")),
+		Import: r.referenceKey(core.AggregateOffer, r.o.Source, org, r.text("ref")),
 	}
 	f.From, f.Until = r.dates("until")
 	if r.o.fromForm {
@@ -137,12 +141,12 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 	}
 	note := strings.TrimSpace(r.texts("note"))
 	title := r.title()
-	if kind := r.text("kind"); marketplace.IsConfidentialHelp(kind) || marketplace.IsConfidentialHelp(title) {
+	if kind := r.text("kind"); volunteers.IsConfidentialHelp(kind) || volunteers.IsConfidentialHelp(title) {
 		r.warn(useDirectory, short(cmp.Or(title, kind)))
 		if mayBePersonal(kind) {
 			kind = "Confidential help"
 		}
-		if !marketplace.IsConfidentialHelp(title) {
+		if !volunteers.IsConfidentialHelp(title) {
 			title = strings.TrimSuffix(kind+": "+title, ": ")
 		}
 	}
@@ -154,7 +158,7 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 	if waits {
 		r.warn("Saving this offer gives your coordinator a task to add %s. You do not need to forward the email.", short(awaited.Name))
 	}
-	return marketplace.ImportOffer{Facts: f, Title: title, Note: note, Awaited: awaited}
+	return imports.ImportOffer{Facts: f, Title: title, Note: note, Awaited: awaited}
 }
 
 const useDirectory = "“%s” is confidential help, but every member can see a match. " +
@@ -163,49 +167,49 @@ const useDirectory = "“%s” is confidential help, but every member can see a 
 // kindWords maps keywords to kinds of offer, in addition to the kinds' names and labels.
 var kindWords = []struct {
 	word string
-	kind marketplace.OfferKind
+	kind core.OfferKind
 }{
-	{"pickup", marketplace.OfferPickup},
-	{"pick up", marketplace.OfferPickup},
-	{"airport", marketplace.OfferPickup},
-	{"lift", marketplace.OfferPickup},
-	{"buddy", marketplace.OfferBuddy},
-	{"mentor", marketplace.OfferMentor},
-	{"coach", marketplace.OfferCoach},
-	{"tour", marketplace.OfferTour},
-	{"bank", marketplace.OfferBank},
-	{"gp", marketplace.OfferGP},
-	{"doctor", marketplace.OfferGP},
-	{"sim", marketplace.OfferSIM},
-	{"school", marketplace.OfferSchool},
-	{"worship", marketplace.OfferWorship},
-	{"church", marketplace.OfferWorship},
-	{"mosque", marketplace.OfferWorship},
-	{"transport", marketplace.OfferTransport},
-	{"bus", marketplace.OfferTransport},
-	{"dialect", marketplace.OfferDialect},
-	{"other", marketplace.OfferOther},
-	{"something else", marketplace.OfferOther},
-	{"ni", marketplace.OfferNI},
-	{"nino", marketplace.OfferNI},
-	{"national insurance", marketplace.OfferNI},
-	{"shop", marketplace.OfferShopping},
-	{"shopping", marketplace.OfferShopping},
-	{"family", marketplace.OfferFamily},
-	{"families", marketplace.OfferFamily},
-	{"key", marketplace.OfferKeys},
-	{"first evening", marketplace.OfferKeys},
-	{"kit", marketplace.OfferKit},
-	{"starter pack", marketplace.OfferKit},
-	{"exam", marketplace.OfferExam},
-	{"osce", marketplace.OfferExam},
-	{"plab", marketplace.OfferExam},
-	{"housing", marketplace.OfferHousing},
-	{"finding a home", marketplace.OfferHousing},
-	{"finding a flat", marketplace.OfferHousing},
-	{"finding a house", marketplace.OfferHousing},
-	{"flat hunt", marketplace.OfferHousing},
-	{"house hunt", marketplace.OfferHousing},
+	{"pickup", core.OfferPickup},
+	{"pick up", core.OfferPickup},
+	{"airport", core.OfferPickup},
+	{"lift", core.OfferPickup},
+	{"buddy", core.OfferBuddy},
+	{"mentor", core.OfferMentor},
+	{"coach", core.OfferCoach},
+	{"tour", core.OfferTour},
+	{"bank", core.OfferBank},
+	{"gp", core.OfferGP},
+	{"doctor", core.OfferGP},
+	{"sim", core.OfferSIM},
+	{"school", core.OfferSchool},
+	{"worship", core.OfferWorship},
+	{"church", core.OfferWorship},
+	{"mosque", core.OfferWorship},
+	{"transport", core.OfferTransport},
+	{"bus", core.OfferTransport},
+	{"dialect", core.OfferDialect},
+	{"other", core.OfferOther},
+	{"something else", core.OfferOther},
+	{"ni", core.OfferNI},
+	{"nino", core.OfferNI},
+	{"national insurance", core.OfferNI},
+	{"shop", core.OfferShopping},
+	{"shopping", core.OfferShopping},
+	{"family", core.OfferFamily},
+	{"families", core.OfferFamily},
+	{"key", core.OfferKeys},
+	{"first evening", core.OfferKeys},
+	{"kit", core.OfferKit},
+	{"starter pack", core.OfferKit},
+	{"exam", core.OfferExam},
+	{"osce", core.OfferExam},
+	{"plab", core.OfferExam},
+	{"housing", core.OfferHousing},
+	{"finding a home", core.OfferHousing},
+	{"finding a flat", core.OfferHousing},
+	{"finding a house", core.OfferHousing},
+	{"flat hunt", core.OfferHousing},
+	{"house hunt", core.OfferHousing},
 }
 
 // helpNames finds kindWords, with "airport pickups" as one name.
@@ -218,7 +222,7 @@ var helpNames = func() *regexp.Regexp {
 }()
 
 // offerKind returns the kind of help that a text offers.
-func offerKind(s string) (marketplace.OfferKind, bool) {
+func offerKind(s string) (core.OfferKind, bool) {
 	if kind, ok := kindNamed(s); !ok {
 		return kind, false
 	}
@@ -227,7 +231,7 @@ func offerKind(s string) (marketplace.OfferKind, bool) {
 }
 
 // kindNamed returns the first kind of help that a text names, even to refuse it.
-func kindNamed(s string) (marketplace.OfferKind, bool) {
+func kindNamed(s string) (core.OfferKind, bool) {
 	said := " " + written.Fold(s) + " "
 	for _, w := range kindWords {
 		if strings.Contains(said, " "+w.word+" ") || strings.Contains(said, " "+w.word+"s ") || strings.Contains(said, " "+w.word+"ing ") {
@@ -235,12 +239,12 @@ func kindNamed(s string) (marketplace.OfferKind, bool) {
 		}
 	}
 	if showsAround.MatchString(said) {
-		return marketplace.OfferTour, true
+		return core.OfferTour, true
 	}
-	return marketplace.OfferOther, false
+	return core.OfferOther, false
 }
 
-func (r *offerReader) kind() marketplace.OfferKind {
+func (r *offerReader) kind() core.OfferKind {
 	s := r.needed("kind")
 	if kind, ok := offerKind(s); ok {
 		for _, part := range listed(s) {
@@ -253,22 +257,22 @@ func (r *offerReader) kind() marketplace.OfferKind {
 		return kind
 	}
 	if isWelcomeEvent(s) {
-		return marketplace.OfferTour
+		return core.OfferTour
 	}
 	if namesOtherHelp(s) {
-		r.warn("Settle has recorded “%s” as “%s”. Every member can read the title of an offer.", s, marketplace.OfferOther.Label())
-		return marketplace.OfferOther
+		r.warn("Settle has recorded “%s” as “%s”. Every member can read the title of an offer.", s, core.OfferOther.Label())
+		return core.OfferOther
 	}
 	var names []string
-	for _, k := range marketplace.OfferKinds() {
+	for _, k := range core.OfferKinds() {
 		names = append(names, k.String())
 	}
-	if marketplace.IsConfidentialHelp(s) {
+	if volunteers.IsConfidentialHelp(s) {
 		r.fail("kind", useDirectory, short(s))
 	} else if s != "" {
 		r.fail("kind", "%q is not a type of help that Settle recognises. Use one of these: %s.", short(s), strings.Join(names, ", "))
 	}
-	return marketplace.OfferOther
+	return core.OfferOther
 }
 
 func (r *offerReader) volunteerName() string {
@@ -276,11 +280,11 @@ func (r *offerReader) volunteerName() string {
 }
 
 // volunteer returns the row's member and their organisation.
-func (r *offerReader) volunteer(org string) (marketplace.ID, string) {
+func (r *offerReader) volunteer(org string) (core.ID, string) {
 	name := r.volunteerName()
 	given, family := written.Person(name)
 	if r.leftOut = r.o.members.whyErased(given+" "+family, org, r.memberEmail()); r.leftOut != "" {
-		return marketplace.ID{}, org
+		return core.ID{}, org
 	}
 	if r.o.fromForm {
 		if id, theirs, ok := r.byEmail(given+" "+family, org); ok {
@@ -291,7 +295,7 @@ func (r *offerReader) volunteer(org string) (marketplace.ID, string) {
 		r.needed("volunteer")
 	}
 	if name == "" || org == "" {
-		return marketplace.ID{}, org
+		return core.ID{}, org
 	}
 	id, err := r.o.Volunteer(name, org)
 	if err != nil { // without a title such as Dr
@@ -300,7 +304,7 @@ func (r *offerReader) volunteer(org string) (marketplace.ID, string) {
 		}
 	}
 	if err != nil {
-		r.fail("volunteer", "%s", marketplace.Sentence(err))
+		r.fail("volunteer", "%s", core.Sentence(err))
 	}
 	return id, org
 }
@@ -355,8 +359,8 @@ func (r *offerReader) airports() []string {
 var weekdays = []string{"mon", "tue", "wed", "thu", "fri", "sat", "sun"}
 
 // days reads "Mon, Wed", "Monday to Friday", "weekends" or "any day"; none is any.
-func (r *offerReader) days() marketplace.Weekdays {
-	var all marketplace.Weekdays
+func (r *offerReader) days() core.Weekdays {
+	var all core.Weekdays
 	for _, part := range strings.FieldsFunc(r.text("days"), func(c rune) bool { return strings.ContainsRune(",;/|&\n", c) }) {
 		days, ok := daysIn(written.Fold(through.Replace(part)))
 		if !ok {
@@ -373,7 +377,7 @@ func (r *offerReader) days() marketplace.Weekdays {
 
 var through = strings.NewReplacer("-", " to ", "–", " to ")
 
-func daysIn(said string) (all marketplace.Weekdays, ok bool) {
+func daysIn(said string) (all core.Weekdays, ok bool) {
 	switch strings.TrimSuffix(said, "s") {
 	case "any", "any day", "any time", "anytime", "every day", "all", "all day", "always", "daily", "flexible", "whenever":
 		return 0x7f, true

@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestHelpFindingAHomeIsNotTheOfferOfARoom(t *testing.T) {
@@ -13,7 +14,7 @@ func TestHelpFindingAHomeIsNotTheOfferOfARoom(t *testing.T) {
 		"A room in my home": false, "A spare flat": false,
 	} {
 		kind, _ := offerKind(said)
-		expect.Equal(t, kind == marketplace.OfferHousing, want, said)
+		expect.Equal(t, kind == core.OfferHousing, want, said)
 	}
 }
 
@@ -45,6 +46,6 @@ func TestSensitiveHelpIsConfidentialButASpecialtyIsNot(t *testing.T) {
 		"Mentor for mental health nurses": false, "Mentor for bereavement midwives": false, "Coaching with Faith": false,
 		"Mentor for health support workers": false, "Mentor in public health": false, "Transport advice": false,
 	} {
-		expect.Equal(t, marketplace.IsConfidentialHelp(title), want, title)
+		expect.Equal(t, volunteers.IsConfidentialHelp(title), want, title)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -32,7 +32,7 @@ func mayBePersonal(answer string) bool {
 
 // isWelcomeEvent finds help that is kept as a tour with its own title, so that a group can go together.
 func isWelcomeEvent(name string) bool {
-	return strings.Contains(written.Fold(name), "welcome event") && namesOtherHelp(name) && !marketplace.IsConfidentialHelp(name)
+	return strings.Contains(written.Fold(name), "welcome event") && namesOtherHelp(name) && !volunteers.IsConfidentialHelp(name)
 }
 
 func (r *offerReader) title() string {

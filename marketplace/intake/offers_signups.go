@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -30,7 +30,7 @@ func oneOfferARow(t *Table, column int) *Table {
 
 // ticked returns one answer for each kind of help in a cell, and any answer that names neither help nor a room.
 func ticked(cell string) (answers []string) {
-	seen := map[marketplace.OfferKind]bool{}
+	seen := map[core.OfferKind]bool{}
 	cell = noRoomBut.ReplaceAllString(cell, "")
 	for answer := range strings.FieldsFuncSeq(cell, func(c rune) bool { return strings.ContainsRune(";,\n", c) }) {
 		if _, ok := offerKind(answer); !ok && !offersNoHelp(answer) {
@@ -42,7 +42,7 @@ func ticked(cell string) (answers []string) {
 			}
 		}
 	}
-	return answers[:min(len(answers), len(marketplace.OfferKinds()))]
+	return answers[:min(len(answers), len(core.OfferKinds()))]
 }
 
 // offersNoHelp reports whether an answer is empty, a no, or the offer of a room.
@@ -67,7 +67,7 @@ func namesRoom(answer string) bool {
 }
 
 // who tells volunteers apart, including those who are not members yet.
-func (r *offerReader) who(volunteer marketplace.ID, org string) string {
+func (r *offerReader) who(volunteer core.ID, org string) string {
 	if volunteer.IsZero() {
 		return identity(r.volunteerName(), org, r.memberEmail())
 	}
@@ -75,19 +75,19 @@ func (r *offerReader) who(volunteer marketplace.ID, org string) string {
 }
 
 // noteAnswerer makes the row replace the volunteer's earlier answers, unless a reference or title makes it a separate offer.
-func (r *offerReader) noteAnswerer(volunteer marketplace.ID, org string) {
+func (r *offerReader) noteAnswerer(volunteer core.ID, org string) {
 	if r.o.allHelp && r.text("title") == "" && (r.text("ref") == "" || r.read.numbersRows(r.t)) {
 		r.answerer, r.wholeAnswer, r.about = r.who(volunteer, org), true, volunteer
 	}
 }
 
 // signUp adjusts an offer from a form, whose other answers are for all the help that one person ticked.
-func (r *offerReader) signUp(f *marketplace.OfferFacts) {
+func (r *offerReader) signUp(f *core.OfferFacts) {
 	if offersNoHelp(r.text("kind")) {
 		r.leftOut = "has no offer of help"
 		return
 	}
-	if f.Kind != marketplace.OfferPickup {
+	if f.Kind != core.OfferPickup {
 		f.Airports = nil
 		if isAboutSeats(r.heading("capacity")) {
 			f.Capacity = 0
@@ -98,10 +98,10 @@ func (r *offerReader) signUp(f *marketplace.OfferFacts) {
 		f.Import = [16]byte{}
 		r.same = r.who(f.Volunteer, f.Org) + "\x00" + f.Kind.String() + "\x00" + written.Fold(r.title())
 	case namesOtherHelp(r.text("kind")):
-		f.Import = importKey(marketplace.AggregateOffer, r.o.Source, f.Org, ref+"\x00"+written.Fold(r.text("kind")))
+		f.Import = importKey(core.AggregateOffer, r.o.Source, f.Org, ref+"\x00"+written.Fold(r.text("kind")))
 	case r.o.primary != nil && r.o.primary[r.row.Line] != f.Kind:
 		f.Import = r.keyFrom("ref", ref, func(ref string) [16]byte {
-			return importKey(marketplace.AggregateOffer, r.o.Source, f.Org, ref+"\x00"+f.Kind.String())
+			return importKey(core.AggregateOffer, r.o.Source, f.Org, ref+"\x00"+f.Kind.String())
 		})
 	}
 }
@@ -135,17 +135,17 @@ func (m Mapping) addSeats(t *Table, all []match, taken map[int]bool, points []fl
 	}
 }
 
-func (r *offerReader) capacity(kind marketplace.OfferKind) int {
+func (r *offerReader) capacity(kind core.OfferKind) int {
 	key := "capacity"
-	if kind == marketplace.OfferPickup && r.m.has(seatsKey) && r.read.all[key] == "" {
+	if kind == core.OfferPickup && r.m.has(seatsKey) && r.read.all[key] == "" {
 		key = seatsKey
 	}
 	return r.whole(key, 1, 100)
 }
 
 // primaryKinds returns, by line, the kind of offer that a row's reference belongs to.
-func primaryKinds(t *Table, column int) map[int]marketplace.OfferKind {
-	all := map[int]marketplace.OfferKind{}
+func primaryKinds(t *Table, column int) map[int]core.OfferKind {
+	all := map[int]core.OfferKind{}
 	for _, row := range t.Rows {
 		all[row.Line], _ = kindNamed(row.Cells[column]) // as earlier versions chose it, so that keys do not move
 	}
@@ -153,7 +153,7 @@ func primaryKinds(t *Table, column int) map[int]marketplace.OfferKind {
 }
 
 // byEmail finds the row's volunteer by their email address. ok is false if their name must decide.
-func (r *offerReader) byEmail(name, org string) (id marketplace.ID, theirOrg string, ok bool) {
+func (r *offerReader) byEmail(name, org string) (id core.ID, theirOrg string, ok bool) {
 	email := r.memberEmail()
 	if r.refuseOthersEmail(name, email, r.o.members, r.o.expected) {
 		return id, org, true

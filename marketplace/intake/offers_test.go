@@ -8,24 +8,27 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
-// volunteers is a world with people of RA2 who may be named in a file, two of them alike.
-func volunteers(t testing.TB) (*markettest.World, store, []marketplace.MemberRow) {
+// theVolunteers is a world with people of RA2 who may be named in a file, two of them alike.
+func theVolunteers(t testing.TB) (*markettest.World, store, []query.MemberRow) {
 	t.Helper()
 	w := markettest.NewWorld(t)
-	var members []marketplace.MemberRow
+	var theMembers []query.MemberRow
 	for _, name := range []string{"Zoë Müller", "Ben Cole", "Ann Lee", "Ann Lee"} {
-		r := w.Founder.Do(marketplace.InvitePerson{Name: name, Org: "RA2", Roles: marketplace.RoleVolunteer})
-		members = append(members, marketplace.MemberRow{Name: name, Person: marketplace.Person{ID: marketplace.PersonOf(r.Refs[0]), Org: "RA2"}})
+		r := w.Founder.Do(members.InvitePerson{Name: name, Org: "RA2", Roles: core.RoleVolunteer})
+		theMembers = append(theMembers, query.MemberRow{Name: name, Person: core.Person{ID: core.PersonOf(r.Refs[0]), Org: "RA2"}})
 	}
-	return w, storeOf(w), members
+	return w, storeOf(w), theMembers
 }
 
-func planOffers(t testing.TB, s store, members []marketplace.MemberRow, text string) *intake.Plan {
+func planOffers(t testing.TB, s store, members []query.MemberRow, text string) *intake.Plan {
 	t.Helper()
 	ref, err := assets.Builtin()
 	if err != nil {
@@ -55,7 +58,7 @@ V2,tour,Ben Cole,RA2,,,,,,,,
 `
 
 func TestImportOffers(t *testing.T) {
-	w, s, members := volunteers(t)
+	w, s, members := theVolunteers(t)
 	p := planOffers(t, s, members, offers)
 	expect.Equal(t, p.Result(), intake.Result{Accepted: 2, Rejected: 10})
 	expect.Len(t, w.OfferIDs(), 0)
@@ -74,14 +77,14 @@ func TestImportOffers(t *testing.T) {
 	apply(t, s, p)
 	ids := w.OfferIDs()
 	f := w.Offer(ids[0]).Facts
-	expect.Equal(t, f.Kind, marketplace.OfferPickup)
+	expect.Equal(t, f.Kind, core.OfferPickup)
 	expect.Equal(t, f.Volunteer, members[0].Person.ID)
 	expect.Equal(t, f.Capacity, 2)
 	expect.Equal(t, f.Days, 0x60)
 	expect.Equal(t, f.Languages, []string{"ml", "de"})
 	expect.Equal(t, f.Airports, []string{"LHR", "LGW"})
 	f = w.Offer(ids[1]).Facts
-	expect.Equal(t, f.Kind, marketplace.OfferBuddy)
+	expect.Equal(t, f.Kind, core.OfferBuddy)
 	expect.Equal(t, f.Capacity, 1)
 	expect.Equal(t, f.Days, 0x07)
 	expect.Equal(t, f.Until.String(), "2027-06-30")
@@ -90,7 +93,7 @@ func TestImportOffers(t *testing.T) {
 }
 
 func TestASecondImportOfOffersChangesWhatChanged(t *testing.T) {
-	w, s, members := volunteers(t)
+	w, s, members := theVolunteers(t)
 	apply(t, s, planOffers(t, s, members, offers))
 	if r := planOffers(t, s, members, offers).Result(); r.Unchanged != 2 || r.Accepted != 0 {
 		t.Fatalf("the same again comes to %v", r)
@@ -107,12 +110,12 @@ func TestASecondImportOfOffersChangesWhatChanged(t *testing.T) {
 	expect.NoError(t, err) // empty cells keep their values
 	expect.Equal(t, first.Facts.Capacity, 3)
 	expect.Equal(t, first.Facts.Days, 0x60)
-	expect.Equal(t, text[marketplace.FieldOffers], "Two suitcases")
+	expect.Equal(t, text[core.FieldOffers], "Two suitcases")
 	w.CheckRefold(1, 5)
 }
 
 func TestRefusedOffersComeBackOnceCorrected(t *testing.T) {
-	_, s, members := volunteers(t)
+	_, s, members := theVolunteers(t)
 	p := planOffers(t, s, members, offers)
 	apply(t, s, p)
 	var out bytes.Buffer
@@ -126,14 +129,14 @@ func TestRefusedOffersComeBackOnceCorrected(t *testing.T) {
 }
 
 func TestDaysOfTheWeek(t *testing.T) {
-	_, s, members := volunteers(t)
-	for said, want := range map[string]marketplace.Weekdays{
+	_, s, members := theVolunteers(t)
+	for said, want := range map[string]core.Weekdays{
 		"": 0, "any day": 0, "weekdays": 0x1f, "Weekend": 0x60, "Mon-Fri": 0x1f, "Tuesday": 0x02, "Thurs; Sat": 0x28, "Fri to Mon": 0x71, "every day": 0,
 	} {
 		p := planOffers(t, s, members, "ref,kind,volunteer,trust_ods,days\nV1,gp,Ben Cole,RA2,"+said+"\n")
 		if len(p.Commands) != 1 {
 			t.Errorf("%q: %+v", said, p.Rejected)
-		} else if got := p.Commands[0].(marketplace.ImportOffer).Facts.Days; got != want {
+		} else if got := p.Commands[0].(imports.ImportOffer).Facts.Days; got != want {
 			t.Errorf("%q is %07b, want %07b", said, got, want)
 		}
 	}

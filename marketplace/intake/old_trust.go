@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Lists keep a merged trust's name for years. Under that name, a new record goes to the trust that replaced it, and a
@@ -32,7 +32,7 @@ func (p *Plan) oldTrustOf(r *row, field, org string) string {
 }
 
 // addOldTrustKey notes the import key that a reference had before the merger.
-func (r *reader) addOldTrustKey(of marketplace.AggregateKind, source, ref string) {
+func (r *reader) addOldTrustKey(of core.AggregateKind, source, ref string) {
 	if r.oldOrg != "" {
 		r.formerKeys = append(r.formerKeys, importKey(of, source, r.oldOrg, ref))
 	}
@@ -61,10 +61,10 @@ func (l *stayList) useOldTrust(r *stayRow) {
 	if r.oldOrg == "" || len(r.Guests) == 0 {
 		return
 	}
-	guest := marketplace.Personal{Given: r.Guests[0].Given, Family: r.Guests[0].Family}
+	guest := core.Personal{Given: r.Guests[0].Given, Family: r.Guests[0].Family}
 	nameAt := func(org string, i int) string { return org + strings.TrimPrefix(r.names[i], r.Stay.Org) }
 	isAt := func(org string) bool {
-		who := personOf(&guest, org, marketplace.LandingOn(r.Stay.Nights.From), [16]byte{})
+		who := personOf(&guest, org, core.LandingOn(r.Stay.Nights.From), [16]byte{})
 		_, expected := l.arrivals.nearest(&who)
 		return expected || slices.ContainsFunc(l.stays[l.trace(nameAt(org, 0))], func(k *knownStay) bool { return k.Org == org })
 	}

@@ -5,13 +5,15 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
 )
 
 func TestAMergedTrustsNameFindsItsRecords(t *testing.T) {
 	w := newTrust(t)
-	w.do(m.RecordOrganisation{Code: "RA7", Name: "Bristol NHS Foundation Trust"})
-	old := m.RecordOrganisation{Code: "RVJ", Name: "North Bristol NHS Trust"}
+	w.do(members.RecordOrganisation{Code: "RA7", Name: "Bristol NHS Foundation Trust"})
+	old := members.RecordOrganisation{Code: "RVJ", Name: "North Bristol NHS Trust"}
 	w.do(old)
 	w.ref = must(w.here.Reference(t.Context()))(w)
 	lists := [][2]string{
@@ -25,7 +27,7 @@ func TestAMergedTrustsNameFindsItsRecords(t *testing.T) {
 	for _, list := range lists {
 		w.bring(list[0], "before.csv", list[1])
 	}
-	old.ValidTo, old.Successors = m.DateOf(w.now)-1, []string{"RA7"}
+	old.ValidTo, old.Successors = core.DateOf(w.now)-1, []string{"RA7"}
 	w.do(old)
 	w.ref = must(w.here.Reference(t.Context()))(w)
 	for _, list := range lists {
@@ -37,5 +39,5 @@ func TestAMergedTrustsNameFindsItsRecords(t *testing.T) {
 	}
 	plans, _, err := w.plan("arrivals", "new.csv", "Name,Arrival date,Trust\nJoy Sample,18/05/2027,North Bristol")
 	expect.NoError(t, err)
-	expect.Equal(t, plans[0].Commands[0].(m.ImportArrival).Facts.Org, "RA7")
+	expect.Equal(t, plans[0].Commands[0].(imports.ImportArrival).Facts.Org, "RA7")
 }

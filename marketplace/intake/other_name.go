@@ -7,7 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // OtherName is a row that has an arrival's reference and contact details, but not their name.
@@ -58,8 +60,8 @@ func (d *arrivalIndex) byOtherName(p *person) (int, bool) {
 }
 
 // hadName reports whether an arrival had a row's name before it was corrected.
-func hadName(v marketplace.View, arrival marketplace.ID, p *person) (bool, error) {
-	past, ok := marketplace.ViewAs[marketplace.PastView](v)
+func hadName(v command.View, arrival core.ID, p *person) (bool, error) {
+	past, ok := command.ViewAs[command.PastView](v)
 	if !ok {
 		return false, nil
 	}
@@ -69,7 +71,7 @@ func hadName(v marketplace.View, arrival marketplace.ID, p *person) (bool, error
 		if err != nil {
 			return false, err
 		}
-		was := personOf(new(marketplace.PersonalOf(fields)), p.org, 0, p.key)
+		was := personOf(new(guests.PersonalOf(fields)), p.org, 0, p.key)
 		if p.sameName(&was) {
 			return true, nil
 		}
@@ -96,6 +98,6 @@ func (p *Plan) askIfSame(d *arrivalIndex, source *Row, who *person) (heldBack bo
 		return false
 	}
 	p.caution("%s", question)
-	p.reject(source, "name", marketplace.Refused, "This may be "+known+". Choose whether to correct the name or add a new person.")
+	p.reject(source, "name", core.Refused, "This may be "+known+". Choose whether to correct the name or add a new person.")
 	return true
 }

@@ -7,7 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // The headings of files that earlier releases exported, and whose cells mean something else in other lists.
@@ -30,24 +31,24 @@ func (t *Table) hasLayout(headings []string) bool {
 
 // ownRecords returns, by line, the records whose IDs are a list's references. Only an export from this system has those.
 func ownRecords[T any](
-	ctx context.Context, store Store, t *Table, read *Reading, get func(marketplace.View, marketplace.ID) (*T, error),
+	ctx context.Context, store Store, t *Table, read *Reading, get func(command.View, core.ID) (*T, error),
 ) (map[int]*T, error) {
 	column, hasReferences := read.Mapping["ref"]
 	if !hasReferences {
 		return nil, nil
 	}
 	found := map[int]*T{}
-	return found, inspect(ctx, store, func(v marketplace.View) error {
+	return found, inspect(ctx, store, func(v command.View) error {
 		for _, r := range t.Rows {
 			cell := strings.TrimSpace(r.Cells[column])
-			if len(cell) != 2*len(marketplace.ID{}) {
+			if len(cell) != 2*len(core.ID{}) {
 				continue
 			}
-			id, _ := marketplace.ParseID(cell) // no record has the zero ID
+			id, _ := core.ParseID(cell) // no record has the zero ID
 			record, err := get(v, id)
 			if err == nil {
 				found[r.Line] = record
-			} else if marketplace.CodeOf(err) != marketplace.NotFound {
+			} else if core.CodeOf(err) != core.NotFound {
 				return err
 			}
 		}

@@ -7,7 +7,9 @@ import (
 	"unicode"
 
 	"settle.example/settle/internal/differ"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -24,7 +26,7 @@ type person struct {
 	words     []string // of the whole name, in order of the alphabet
 	email     string   // empty if several people share it, such as an agency's
 	phone     string   // its last 9 digits, likewise
-	at        marketplace.Date
+	at        core.Date
 	key       [16]byte
 	org       string
 	reference string // as the list gave it
@@ -36,7 +38,7 @@ type person struct {
 	oldOrg string // see reader
 }
 
-func personOf(p *marketplace.Personal, org string, at marketplace.Instant, key [16]byte) person {
+func personOf(p *core.Personal, org string, at core.Instant, key [16]byte) person {
 	who := person{
 		org: org, reference: p.Reference,
 		given: strings.Fields(written.Fold(p.Given)), words: strings.Fields(written.Fold(p.Given + " " + p.Family)),
@@ -126,7 +128,7 @@ func (p *person) sameContact(o *person) bool {
 }
 
 func (p *person) within(o *person, days int) bool {
-	return p.anyDay || p.at-o.at <= marketplace.Date(days) && o.at-p.at <= marketplace.Date(days)
+	return p.anyDay || p.at-o.at <= core.Date(days) && o.at-p.at <= core.Date(days)
 }
 
 // names returns a name's lookup keys: each pair of its words, so that a middle name may be missing, or its only word.
@@ -148,7 +150,7 @@ func (p *person) names() []string {
 // arrivalIndex indexes the stored arrivals by reference, contact and name. Each matches at most once, so two rows of a
 // list are never one person.
 type arrivalIndex struct {
-	known  []marketplace.KnownArrival
+	known  []amend.KnownArrival
 	who    []person
 	taken  []bool
 	ids    map[string]int
@@ -161,18 +163,18 @@ type arrivalIndex struct {
 	erased []int
 	byLine map[int]int // the record that each row has matched
 
-	fromStays func(arrival marketplace.ID) bool // see onlyFromStays
-	isSame    func(known int, p *person) bool   // see byOtherName
+	fromStays func(arrival core.ID) bool      // see onlyFromStays
+	isSame    func(known int, p *person) bool // see byOtherName
 }
 
 // joined reports whether an older version merged a record into another, without saying which.
-func joined(k *marketplace.KnownArrival) bool {
-	return k.Closed && k.Reason == marketplace.ReasonReplaced && k.JoinedTo.IsZero()
+func joined(k *amend.KnownArrival) bool {
+	return k.Closed && k.Reason == core.ReasonReplaced && k.JoinedTo.IsZero()
 }
 
 // followJoins returns, for each record that was joined, the position of the one that stays.
-func followJoins(known []marketplace.KnownArrival) map[int]int {
-	at, keptAs := make(map[marketplace.ID]int, len(known)), map[int]int{}
+func followJoins(known []amend.KnownArrival) map[int]int {
+	at, keptAs := make(map[core.ID]int, len(known)), map[int]int{}
 	for i := range known {
 		at[known[i].Arrival] = i
 	}
@@ -189,7 +191,7 @@ func followJoins(known []marketplace.KnownArrival) map[int]int {
 }
 
 // indexArrivals indexes the arrivals, which must be sorted by landing.
-func indexArrivals(known []marketplace.KnownArrival) *arrivalIndex {
+func indexArrivals(known []amend.KnownArrival) *arrivalIndex {
 	d := &arrivalIndex{
 		known: known, who: make([]person, len(known)), taken: make([]bool, len(known)),
 		keys: map[[16]byte]int{}, emails: map[string]int{}, phones: map[string]int{}, names: map[string][]int{}, former: map[string][]int{},
@@ -258,7 +260,7 @@ func (d *arrivalIndex) byReference(p *person) (int, bool) {
 	}
 	o, k := &d.who[i], &d.known[i]
 	if o.nobody {
-		undone := k.Closed && k.Reason == marketplace.ReasonAddedByMistake
+		undone := k.Closed && k.Reason == core.ReasonAddedByMistake
 		return i, undone || k.Sealed || p.within(o, sameJourney)
 	}
 	return i, p.nobody || p.sameName(o) || p.sameContact(o) && p.similarName(o)
@@ -317,7 +319,7 @@ func (d *arrivalIndex) byFormer(p *person) (int, bool) {
 
 // wasErased reports whether a row that matched nobody is about a person who was erased. If their name left no trace, the
 // reference decides, or else the same landing time for one row.
-func (d *arrivalIndex) wasErased(p *person, c *marketplace.ImportArrival) bool {
+func (d *arrivalIndex) wasErased(p *person, c *imports.ImportArrival) bool {
 	for n, i := range d.erased {
 		k, o := &d.known[i], &d.who[i]
 		sameKey := p.key == o.key && p.key != [16]byte{}
@@ -354,7 +356,7 @@ func (d *arrivalIndex) nearestWhere(p *person, fits func(i int) bool) (best int,
 	const most = 64 // candidates on each side, to bound the time for a list of equal names
 	for _, name := range p.names() {
 		all := d.names[name]
-		at, _ := slices.BinarySearchFunc(all, p.at, func(i int, at marketplace.Date) int { return cmp.Compare(d.who[i].at, at) })
+		at, _ := slices.BinarySearchFunc(all, p.at, func(i int, at core.Date) int { return cmp.Compare(d.who[i].at, at) })
 		for _, i := range all[max(0, at-most):min(len(all), at+most)] {
 			if !d.taken[i] && fits(i) && p.sameName(&d.who[i]) && (!ok || distance(p, &d.who[i]) < distance(p, &d.who[best])) {
 				best, ok = i, true
@@ -364,4 +366,4 @@ func (d *arrivalIndex) nearestWhere(p *person, fits func(i int) bool) (best int,
 	return best, ok
 }
 
-func distance(a, b *person) marketplace.Date { return max(a.at-b.at, b.at-a.at) }
+func distance(a, b *person) core.Date { return max(a.at-b.at, b.at-a.at) }

@@ -7,7 +7,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/markettest"
 )
@@ -106,7 +107,7 @@ func who(l store) []string {
 	for _, id := range l.w.ArrivalIDs() {
 		a := l.w.Arrival(id)
 		opened, _ := l.d.View().Opened(a.Last)
-		p := marketplace.PersonalOf(opened)
+		p := guests.PersonalOf(opened)
 		name := strings.TrimSpace(p.Given + " " + p.Family)
 		if name == "" {
 			name = "(no name)"
@@ -127,7 +128,7 @@ func TestJoinedStayJoined(t *testing.T) {
 		p := bring(t, l, second)
 		expect.Len(t, p.Alike, 1)
 		w.Later()
-		w.Founder.Do(marketplace.SamePerson{Arrival: p.Alike[0].Arrival, Other: p.Alike[0].Known.Arrival})
+		w.Founder.Do(amend.SamePerson{Arrival: p.Alike[0].Arrival, Other: p.Alike[0].Known.Arrival})
 		for _, list := range []string{first, second, first} {
 			w.Later()
 			if p := bring(t, l, list); p.New != 0 || len(w.ArrivalIDs()) != 2 {
@@ -153,7 +154,7 @@ func TestThePlanNamesWhatChanges(t *testing.T) {
 		t.Errorf("it says %q", said)
 	}
 	opened, _ := w.Founder.View().Opened(w.Arrival(w.ArrivalIDs()[0]).Last)
-	kept := marketplace.PersonalOf(opened) // missing columns keep their values
+	kept := guests.PersonalOf(opened) // missing columns keep their values
 	expect.Equal(t, kept.Email, "anju@example.org")
 	expect.Equal(t, kept.Phone, "+91 98000 00001")
 }

@@ -6,8 +6,10 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func noraWith(headings, cells string) string {
@@ -21,11 +23,11 @@ func TestOnlyPlainColumnsArePublished(t *testing.T) {
 		"Notes": false, "Comments": false, "Details": false, "Anything else?": false, "Description of concerns": false,
 		"Property notes": false, "House keys": false, "Pets": false, "Parking": false, "Beds": false, "Rent includes": false,
 	} {
-		room := w.preview("rooms", noraWith(heading, "key safe 4471")).Commands[0].(m.ImportRoom)
-		expect.Equal(t, room.Words != m.RoomWords{}, published, heading)
+		room := w.preview("rooms", noraWith(heading, "key safe 4471")).Commands[0].(imports.ImportRoom)
+		expect.Equal(t, room.Words != rooms.RoomWords{}, published, heading)
 	}
 	expect.Contains(t, w.preview("rooms", noraWith("Notes", "divorcing")).Cautions[0], "left out “Notes”")
-	expect.Equal(t, w.preview("rooms", noraWith("Property", "4 Invented Road")).Commands[0].(m.ImportRoom).Title(), "Room, GU2")
+	expect.Equal(t, w.preview("rooms", noraWith("Property", "4 Invented Road")).Commands[0].(imports.ImportRoom).Title(), "Room, GU2")
 
 	w.bring("hosts", "a.csv", noraWith("Description", "divorcing"))
 	expect.Contains(t, w.bring("hosts", "a.csv", noraWith("Notes", "divorcing")), "Everyone can already read")
@@ -33,23 +35,23 @@ func TestOnlyPlainColumnsArePublished(t *testing.T) {
 
 func TestOnlyPlainAnswersMakeClaimsAboutAHome(t *testing.T) {
 	w := newTrust(t)
-	for column, want := range map[[2]string]m.Features{
-		{"Only women live there", "Yes"}:                               m.WomenOnly,
-		{"Women only", "Yes"}:                                          m.WomenGuests,
+	for column, want := range map[[2]string]core.Features{
+		{"Only women live there", "Yes"}:                               core.WomenOnly,
+		{"Women only", "Yes"}:                                          core.WomenGuests,
 		{"Women only", "No"}:                                           0,
-		{"Women guests only", "No men please"}:                         m.WomenGuests,
-		{"Women guests only", "Yes please as I live with my daughter"}: m.WomenGuests,
+		{"Women guests only", "No men please"}:                         core.WomenGuests,
+		{"Women guests only", "Yes please as I live with my daughter"}: core.WomenGuests,
 		{"Women guests only", "No - men are fine"}:                     0,
 		{"Women guests only", "No men are fine"}:                       0,
 		{"Gender", "Female"}:                                           0,
-		{"Notes", "will only take a woman"}:                            m.WomenGuests,
+		{"Notes", "will only take a woman"}:                            core.WomenGuests,
 		{"Notes", "no longer women only"}:                              0,
 		{"Notes,Women guests only", "women only,No"}:                   0,
-		{"Gender preference", "Female"}:                                m.WomenGuests,
-		{"Description", "women only"}:                                  m.WomenGuests,
-		{"Pets", "None"}:                                               m.NoPets,
-		{"Do you have pets?", "No"}:                                    m.NoPets,
-		{"Pets", "No pets"}:                                            m.NoPets,
+		{"Gender preference", "Female"}:                                core.WomenGuests,
+		{"Description", "women only"}:                                  core.WomenGuests,
+		{"Pets", "None"}:                                               core.NoPets,
+		{"Do you have pets?", "No"}:                                    core.NoPets,
+		{"Pets", "No pets"}:                                            core.NoPets,
 		{"Pets", "Cat"}:                                                0,
 		{"Pets", "No dogs"}:                                            0,
 		{"Pets", "-"}:                                                  0,
@@ -60,13 +62,13 @@ func TestOnlyPlainAnswersMakeClaimsAboutAHome(t *testing.T) {
 		{"Step-free", "Yes but 2 steps"}:                               0,
 	} {
 		p := w.preview("rooms", noraWith(column[0], column[1]))
-		expect.Equal(t, p.Commands[0].(m.ImportRoom).Facts.Features, want, column)
+		expect.Equal(t, p.Commands[0].(imports.ImportRoom).Facts.Features, want, column)
 	}
-	flat := w.preview("rooms", "host_org,Postcode,Rent pw,Women only\nRA2,GU2,90,Yes").Commands[0].(m.ImportRoom)
-	expect.Equal(t, flat.Facts.Features, m.WomenOnly, "a list without hosts")
+	flat := w.preview("rooms", "host_org,Postcode,Rent pw,Women only\nRA2,GU2,90,Yes").Commands[0].(imports.ImportRoom)
+	expect.Equal(t, flat.Facts.Features, core.WomenOnly, "a list without hosts")
 	expect.Lacks(t, fmt.Sprint(w.preview("rooms", noraWith("Pets", "Cat")).Notes()), "Cat")
 	for heading, read := range map[string]bool{"Gas safety check date": true, "Gas check due": false, "Gas check (expiry)": false} {
-		room := w.preview("rooms", noraWith(heading, "1 March 2027")).Commands[0].(m.ImportRoom)
+		room := w.preview("rooms", noraWith(heading, "1 March 2027")).Commands[0].(imports.ImportRoom)
 		expect.Equal(t, !room.Checks.Gas.IsZero(), read, heading)
 	}
 }
@@ -91,7 +93,7 @@ func TestChecksAreReadUnderAGroupHeading(t *testing.T) {
 	w := newTrust(t)
 	for group, read := range map[string]bool{"Checks": true, "Next due": false} {
 		list := "Details,,,,," + group + ",\n" + noraWith("Smoke alarm tested,Gas check", "1 March 2027,2 March 2027")
-		expect.Equal(t, !w.preview("rooms", list).Commands[0].(m.ImportRoom).Checks.Gas.IsZero(), read, group)
+		expect.Equal(t, !w.preview("rooms", list).Commands[0].(imports.ImportRoom).Checks.Gas.IsZero(), read, group)
 	}
 }
 
@@ -113,7 +115,7 @@ func TestAnEarlierVersionsGuessIsNotRemembered(t *testing.T) {
 
 func TestACorrectedSheetCompletesItsRooms(t *testing.T) {
 	w := newTrust(t)
-	room := func() *m.RoomDetail { return new(must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)) }
+	room := func() *rooms.RoomDetail { return new(must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)) }
 	said := w.bring("hosts", "a.csv", noraWith("Smoke alarm tested", "1 March 2027"))
 	expect.Contains(t, said, "without safety check dates (line 2)")
 	expect.Contains(t, said, "who lives in the home (line 2)")
@@ -129,7 +131,7 @@ func TestACorrectedSheetCompletesItsRooms(t *testing.T) {
 	expect.Len(t, cautions, 1)
 	expect.Contains(t, cautions[0], "has newer safety check dates")
 	w.bring("hosts", "a.csv", whole)
-	expect.Equal(t, room().Facts.Guards, m.AllGuards)
+	expect.Equal(t, room().Facts.Guards, core.AllGuards)
 	expect.Equal(t, room().SafetyAnswers().SmokeAlarm.Long(), "1 March 2027")
 	expect.Equal(t, w.preview("hosts", whole).Unchanged, 1)
 }
@@ -140,7 +142,7 @@ func TestOneUndoRemovesRoomsAndTheirHosts(t *testing.T) {
 	w.bring("hosts", "a.csv", twoHosts)
 	w.undo()
 	for _, member := range must(w.here.Members(t.Context()))(w) {
-		expect.Equal(t, member.Person.Roles.Has(m.RoleHost), false, member.Name)
+		expect.Equal(t, member.Person.Roles.Has(core.RoleHost), false, member.Name)
 	}
 }
 
@@ -153,31 +155,31 @@ func TestANamesakeWithAnotherPhoneIsAnotherHost(t *testing.T) {
 
 func TestAListDoesNotRestoreAWishThatWasRemoved(t *testing.T) {
 	w, list := newTrust(t), noraWith("Notes", "women only please")
-	room := func() m.RoomDetail { return must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w) }
+	room := func() rooms.RoomDetail { return must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w) }
 	expect.Contains(t, w.bring("hosts", "a.csv", list), "for women (line 2)")
 	facts := room().Facts
-	expect.Equal(t, facts.Features, m.WomenGuests)
+	expect.Equal(t, facts.Features, core.WomenGuests)
 	facts.Features = 0
-	w.do(m.ChangeRoom{Room: room().ID, Facts: facts})
+	w.do(rooms.ChangeRoom{Room: room().ID, Facts: facts})
 	w.bring("hosts", "a.csv", list)
 	expect.Equal(t, room().Facts.Features, 0)
 }
 
 func TestAHostsOwnWordsAreNotLost(t *testing.T) {
 	w := newTrust(t)
-	summer := w.preview("rooms", noraWith("Availability", "From 1 June 2047 to 31 August 2047")).Commands[0].(m.ImportRoom)
-	expect.Equal(t, summer.Unavailable[0].To, m.NewDate(2047, 6, 1))
-	expect.Equal(t, summer.Unavailable[1].From, m.NewDate(2047, 8, 31))
+	summer := w.preview("rooms", noraWith("Availability", "From 1 June 2047 to 31 August 2047")).Commands[0].(imports.ImportRoom)
+	expect.Equal(t, summer.Unavailable[0].To, core.NewDate(2047, 6, 1))
+	expect.Equal(t, summer.Unavailable[1].From, core.NewDate(2047, 8, 31))
 	expect.Contains(t, strings.Join(w.preview("rooms", noraWith("Notes", "Would prefer a female")).Cautions, " "), "prefer a woman")
 }
 
 func TestAnOrganisationsHomeIsAResidence(t *testing.T) {
 	w := newTrust(t)
-	for said, want := range map[string]m.Supply{
-		"Student homes": m.SupplyUniversity, "Trust-owned home": m.SupplyTrust, "Hosted by the trust": m.SupplyTrust,
-		"Trust staff home": m.SupplyHome, "Hosted by trust staff": m.SupplyHome,
+	for said, want := range map[string]core.Supply{
+		"Student homes": core.SupplyUniversity, "Trust-owned home": core.SupplyTrust, "Hosted by the trust": core.SupplyTrust,
+		"Trust staff home": core.SupplyHome, "Hosted by trust staff": core.SupplyHome,
 	} {
-		room := w.preview("rooms", "Ref,Title,Postcode,Rent pw,Supply\nR1,Attic,GU2 7XX,90,"+said).Commands[0].(m.ImportRoom)
+		room := w.preview("rooms", "Ref,Title,Postcode,Rent pw,Supply\nR1,Attic,GU2 7XX,90,"+said).Commands[0].(imports.ImportRoom)
 		expect.Equal(t, room.Facts.Supply, want, said)
 	}
 }

@@ -10,13 +10,17 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/reimport"
+	"settle.example/settle/marketplace/members"
 )
 
 // Plan is the result of an import's dry run. Accepted is New plus Updated.
 type Plan struct {
-	Commands  []marketplace.Command // one for each row that is accepted
+	Commands  []command.Command // one for each row that is accepted
 	New       int
 	Updated   int
 	Unchanged int // rows that equal the stored record
@@ -49,17 +53,17 @@ type Plan struct {
 
 	Reminders []diary.Add // about guests who may no longer come as planned; Apply saves them
 
-	unpublished []int                            // the columns of notes that are not read
-	newHosts    map[int]bool                     // the lines whose host can be added or corrected
-	knownHosts  map[int]*marketplace.KnownMember // by line
-	lacking     map[string][]int                 // the lines for each caution that names them
-	following   map[int]*row                     // the rows that have follow-ups, by their command
-	requests    int                              // in the dry run; see leavesRequest
-	hostList    *hostList                        // nil unless a list of rooms names hosts
-	withheld    map[int]string                   // the private details in each line
-	untyped     map[int]bool                     // the lines that would add a room without a host or type
-	hasTypes    bool                             // some other line has one of those
-	arrivals    *arrivalIndex                    // nil until a row has been looked up
+	unpublished []int                        // the columns of notes that are not read
+	newHosts    map[int]bool                 // the lines whose host can be added or corrected
+	knownHosts  map[int]*members.KnownMember // by line
+	lacking     map[string][]int             // the lines for each caution that names them
+	following   map[int]*row                 // the rows that have follow-ups, by their command
+	requests    int                          // in the dry run; see leavesRequest
+	hostList    *hostList                    // nil unless a list of rooms names hosts
+	withheld    map[int]string               // the private details in each line
+	untyped     map[int]bool                 // the lines that would add a room without a host or type
+	hasTypes    bool                         // some other line has one of those
+	arrivals    *arrivalIndex                // nil until a row has been looked up
 	replan      func(context.Context) (*Plan, error)
 
 	table   *Table
@@ -70,22 +74,22 @@ type Plan struct {
 	done    int      // commands that were done
 	applied Result   // their result
 
-	people     map[string]marketplace.ImportPerson // of a list of people, by identity
-	awaited    map[string]marketplace.ImportPerson // its volunteers whom a coordinator must add
-	partOf     string                              // what the whole import is of, if this plan is one part
-	rowsBefore int                                 // that its earlier parts stored
+	people     map[string]imports.ImportPerson // of a list of people, by identity
+	awaited    map[string]imports.ImportPerson // its volunteers whom a coordinator must add
+	partOf     string                          // what the whole import is of, if this plan is one part
+	rowsBefore int                             // that its earlier parts stored
 
 	list        reimport.List
 	isOwnExport bool // its references are this system's IDs
 	memory      *reimport.Memory
-	stamps      map[int]marketplace.Instant // of a form, by line
-	answers     []marketplace.FormAnswer    // of each command; At is zero without a timestamp
-	sameAnswers []marketplace.FormAnswer    // that are new, but change nothing
+	stamps      map[int]core.Instant // of a form, by line
+	answers     []core.FormAnswer    // of each command; At is zero without a timestamp
+	sameAnswers []core.FormAnswer    // that are new, but change nothing
 	buildings   buildings
 	unchanged   shortIDs // see reliesOn
 	remembered  bool     // for an undo
 
-	hasExpired func(*marketplace.ArrivalFacts) bool // set for arrivals
+	hasExpired func(*core.ArrivalFacts) bool // set for arrivals
 }
 
 // newPlan returns the plan of a table before its rows are read.
@@ -121,10 +125,10 @@ func (p *Plan) Rows() int { return p.Accepted() + p.Unchanged + len(p.Rejected) 
 // Reject is a row that an import does not take.
 type Reject struct {
 	Line   int
-	Field  string           // the column it is about, if it is about one
-	Code   marketplace.Code // over_cap, invalid …
-	Reason string           // a sentence or two: what is wrong and what to do
-	Cells  []string         // as in the file
+	Field  string    // the column it is about, if it is about one
+	Code   core.Code // over_cap, invalid …
+	Reason string    // a sentence or two: what is wrong and what to do
+	Cells  []string  // as in the file
 }
 
 // Remark is a warning about a row. It rejects nothing.
@@ -140,28 +144,28 @@ const batchRows = 500
 type row struct {
 	moved   string // says so if the row gives an existing room another postcode
 	source  *Row
-	command marketplace.Command
-	alike   *marketplace.KnownArrival
+	command command.Command
+	alike   *amend.KnownArrival
 	change  Change
 	noCap   bool
-	dear    bool           // see Plan.NeedsHomesOnly
-	lacks   []string       // see packLacks
-	advice  string         // added to the reason if the row is refused
-	remark  string         // from the dry run
-	hidden  string         // see staysHidden
-	record  marketplace.ID // that the row updates
+	dear    bool     // see Plan.NeedsHomesOnly
+	lacks   []string // see packLacks
+	advice  string   // added to the reason if the row is refused
+	remark  string   // from the dry run
+	hidden  string   // see staysHidden
+	record  core.ID  // that the row updates
 
 	same      string // see reader
 	gainsHost bool   // see reader
-	recognise func(marketplace.Command) marketplace.Command
-	titled    *titledRow        // see reader
-	offered   marketplace.Range // see reader
-	home      giveaway.Known    // of the stored room
+	recognise func(command.Command) command.Command
+	titled    *titledRow     // see reader
+	offered   core.Range     // see reader
+	home      giveaway.Known // of the stored room
 
-	name     string              // of the volunteer
-	answerer string              // see reader
-	answered marketplace.Instant // the form's timestamp
-	about    marketplace.ID      // the record or volunteer whose earlier answer the row replaces
+	name     string       // of the volunteer
+	answerer string       // see reader
+	answered core.Instant // the form's timestamp
+	about    core.ID      // the record or volunteer whose earlier answer the row replaces
 
 	key        [16]byte
 	formerKeys [][16]byte // see reader
@@ -173,7 +177,7 @@ type row struct {
 	followUps    []followUp
 }
 
-func (p *Plan) reject(r *Row, field string, code marketplace.Code, reason string) {
+func (p *Plan) reject(r *Row, field string, code core.Code, reason string) {
 	p.Rejected = append(p.Rejected, Reject{r.Line, field, code, reason, r.Cells})
 }
 
@@ -182,7 +186,7 @@ func (p *Plan) remark(r *Row, text string) { p.Remarks = append(p.Remarks, Remar
 // gather parses the rows and makes a dry run of each. read returns a row's reader, with any error, its command, and its
 // import key, which must be unique. one names the kind of record. The key is zero, in the command too, if the row has
 // no stable reference; a row number is not one.
-func (p *Plan) gather(ctx context.Context, store Store, one string, read func(*Row) (*reader, marketplace.Command, [16]byte)) error {
+func (p *Plan) gather(ctx context.Context, store Store, one string, read func(*Row) (*reader, command.Command, [16]byte)) error {
 	p.one = one
 	rows, seen := p.parse(read)
 	err := useFormerKeys(ctx, store, rows, seen)
@@ -226,7 +230,7 @@ func (p *Plan) gather(ctx context.Context, store Store, one string, read func(*R
 }
 
 // parse returns the rows that can be read, oldest answer first, and the line that uses each key.
-func (p *Plan) parse(read func(*Row) (*reader, marketplace.Command, [16]byte)) (rows []row, seen map[[16]byte]int) {
+func (p *Plan) parse(read func(*Row) (*reader, command.Command, [16]byte)) (rows []row, seen map[[16]byte]int) {
 	seen = map[[16]byte]int{}
 	var leftOut []LeftOut
 	namer, sources := newScreener(p.table, p.Reading), p.screen()
@@ -248,7 +252,7 @@ func (p *Plan) parse(read func(*Row) (*reader, marketplace.Command, [16]byte)) (
 			r.fail("ref", "The reference %s is already used on line %d. Enter a different reference for each %s.", short(r.text("ref")), line, p.one)
 		}
 		if r.reason != "" {
-			p.reject(source, r.field, marketplace.Invalid, r.reason)
+			p.reject(source, r.field, core.Invalid, r.reason)
 			continue
 		}
 		for _, text := range r.remarks {
@@ -357,11 +361,11 @@ func (p *Plan) try(ctx context.Context, store Store, rows []row) error {
 			return stopped(err)
 		}
 		n := min(len(rows), batchRows)
-		batch := make([]marketplace.Command, n)
+		batch := make([]command.Command, n)
 		for i := range batch {
 			batch[i] = watched{rows[i].command, &rows[i], p.Reading.reference}
 		}
-		results, _, err := run(ctx, store, batch, func(b marketplace.Batch) marketplace.Command { return marketplace.Preview(b) })
+		results, _, err := run(ctx, store, batch, func(b command.Batch) command.Command { return command.Preview(b) })
 		if err != nil {
 			return err
 		}
@@ -388,7 +392,7 @@ func (p *Plan) sort(r *row, result outcome) {
 	for _, what := range r.lacks {
 		p.lacking[what] = append(p.lacking[what], r.source.Line)
 	}
-	_, stay := r.command.(marketplace.ImportStay)
+	_, stay := r.command.(imports.ImportStay)
 	if r.hidden != "" && p.table.emailed { // unlike a row in a list, an email is a new offer
 		p.remark(r.source, r.hidden)
 	}
@@ -405,7 +409,7 @@ func (p *Plan) sort(r *row, result outcome) {
 	case result.err != nil:
 		p.NoCap = p.NoCap || r.noCap
 		p.NeedsHomesOnly = p.NeedsHomesOnly || r.dear
-		p.reject(r.source, p.fieldOf(result.err), marketplace.CodeOf(result.err), marketplace.Sentence(result.err)+r.advice)
+		p.reject(r.source, p.fieldOf(result.err), core.CodeOf(result.err), core.Sentence(result.err)+r.advice)
 		return
 	case result.drafts == 0 && len(r.followUps) > 0:
 		p.Updated++
@@ -415,14 +419,14 @@ func (p *Plan) sort(r *row, result outcome) {
 	case result.drafts == 0:
 		p.reliesOn(cmp.Or(r.record, r.about))
 		if p.Unchanged++; !r.about.IsZero() && r.answered > p.memory.Answered(r.about) {
-			p.sameAnswers = append(p.sameAnswers, marketplace.FormAnswer{About: r.about, At: r.answered})
+			p.sameAnswers = append(p.sameAnswers, core.FormAnswer{About: r.about, At: r.answered})
 		}
 		return
 	case (result.birth || stay) && r.change.Subject.IsZero(): // a statement is a birth even if it replaces another
 		p.New++
 		p.checkLandingYear(r)
 		if r.alike != nil {
-			c := r.command.(marketplace.ImportArrival)
+			c := r.command.(imports.ImportArrival)
 			p.Alike = append(p.Alike, Alike{Line: r.source.Line, Name: nameOf(&c.Personal), Known: *r.alike, command: len(p.Commands)})
 		}
 	default:
@@ -438,7 +442,7 @@ func (p *Plan) sort(r *row, result outcome) {
 	if result.request {
 		p.requests++
 	}
-	p.answers = append(p.answers, marketplace.FormAnswer{About: r.about, At: r.answered})
+	p.answers = append(p.answers, core.FormAnswer{About: r.about, At: r.answered})
 }
 
 // inFile maps the field names in the marketplace's errors to those of a file.
@@ -446,7 +450,7 @@ var inFile = map[string][]string{"rent": {"rent_week"}, "area": {"rental_area"},
 
 // fieldOf returns the column that an error is about, if it is about one.
 func (p *Plan) fieldOf(err error) string {
-	var e *marketplace.Error
+	var e *core.Error
 	if !errors.As(err, &e) {
 		return ""
 	}
@@ -464,15 +468,15 @@ type outcome struct {
 	birth  bool // the first draft creates a record
 	ofHome int  // the drafts that come before a room's own
 	err    error
-	id     marketplace.ID // of what it is about, once it is done
+	id     core.ID // of what it is about, once it is done
 
 	request bool // see leavesRequest
 }
 
 // run does commands in one transaction, as the command that as makes of their batch.
-func run(ctx context.Context, store Store, all []marketplace.Command, as func(marketplace.Batch) marketplace.Command) ([]outcome, marketplace.Receipt, error) {
+func run(ctx context.Context, store Store, all []command.Command, as func(command.Batch) command.Command) ([]outcome, command.Receipt, error) {
 	outcomes := make([]outcome, len(all))
-	batch := marketplace.Batch{Commands: all, Each: func(i int, drafts []marketplace.Draft, err error) {
+	batch := command.Batch{Commands: all, Each: func(i int, drafts []core.Draft, err error) {
 		outcomes[i] = outcome{drafts: len(drafts), birth: len(drafts) > 0 && recordOf(drafts).IsZero(), err: err}
 		outcomes[i].request = leavesRequest(drafts)
 		if outcomes[i].birth {

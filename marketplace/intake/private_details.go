@@ -8,7 +8,10 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // AskPrivate is the field of Answers.All that says whether to "remove" or "keep" an address, contact details or a door
@@ -18,13 +21,13 @@ const AskPrivate = "private"
 // withholder takes whatever gives away a home out of a list of rooms.
 type withholder struct {
 	plan   *Plan
-	stored map[marketplace.ID]marketplace.RoomRow
+	stored map[core.ID]rooms.RoomRow
 	taken  map[hostsTitle]bool
 }
 
 // hostsTitle only has to differ within one host, because pages add the host's name to a general title.
 type hostsTitle struct {
-	host  marketplace.ID
+	host  core.ID
 	title string
 }
 
@@ -33,10 +36,10 @@ func (p *Plan) withholdDetails(ctx context.Context, store Store, rows []row) err
 	if p.one != "room" {
 		return nil
 	}
-	w := withholder{p, map[marketplace.ID]marketplace.RoomRow{}, map[hostsTitle]bool{}}
+	w := withholder{p, map[core.ID]rooms.RoomRow{}, map[hostsTitle]bool{}}
 	var retitled []*row
 	for batch := range slices.Chunk(rows, batchRows) {
-		err := inspect(ctx, store, func(v marketplace.View) error {
+		err := inspect(ctx, store, func(v command.View) error {
 			for i := range batch {
 				r := &batch[i]
 				if err := r.readHome(v); err != nil {
@@ -65,7 +68,7 @@ func (p *Plan) withholdDetails(ctx context.Context, store Store, rows []row) err
 }
 
 // readHome notes what is already known of the home of a row's room.
-func (r *row) readHome(v marketplace.View) (err error) {
+func (r *row) readHome(v command.View) (err error) {
 	r.record, err = r.findRecord(v)
 	if err != nil || r.record.IsZero() {
 		return err
@@ -79,7 +82,7 @@ func (r *row) readHome(v marketplace.View) (err error) {
 }
 
 func (w *withholder) readRooms(ctx context.Context, store Store) error {
-	rooms, err := store.Rooms(ctx, marketplace.RoomFilter{})
+	rooms, err := store.Rooms(ctx, rooms.RoomFilter{})
 	if err != nil {
 		return err
 	}
@@ -92,7 +95,7 @@ func (w *withholder) readRooms(ctx context.Context, store Store) error {
 
 // withholdWords cleans a row's words, and reports whether its title gives away the home.
 func (w *withholder) withholdWords(r *row) bool {
-	p, c := w.plan, r.command.(marketplace.ImportRoom)
+	p, c := w.plan, r.command.(imports.ImportRoom)
 	safe, found := giveaway.Check(c.Words, c.Facts.Supply, r.home, giveaway.Known{Address: c.Address})
 	if found != "" {
 		p.ask(AskPrivate)
@@ -118,11 +121,11 @@ func (w *withholder) withholdWords(r *row) bool {
 
 // replaceTitle gives a room a general title unless it already has a safe one, and the title's address unless it has a better one.
 func (w *withholder) replaceTitle(r *row) {
-	p, c, stored := w.plan, r.command.(marketplace.ImportRoom), w.stored[r.record]
+	p, c, stored := w.plan, r.command.(imports.ImportRoom), w.stored[r.record]
 	if !stored.Host.IsZero() { // the command leaves a claimed room alone
 		return
 	}
-	isHome := c.Facts.Supply == marketplace.SupplyHome
+	isHome := c.Facts.Supply == core.SupplyHome
 	shown, _ := giveaway.Hide(stored.Title, isHome, r.home, giveaway.Known{Address: c.Address})
 	if shown == "" || strings.Contains(shown, giveaway.Removed) {
 		c.Words.Title = w.generalTitle(c)
@@ -138,7 +141,7 @@ func (w *withholder) replaceTitle(r *row) {
 }
 
 // generalTitle tells rooms apart by letters, because a guest could take a number for that of a flat or house.
-func (w *withholder) generalTitle(c marketplace.ImportRoom) string {
+func (w *withholder) generalTitle(c imports.ImportRoom) string {
 	for n := 1; w.taken[hostsTitle{c.Owner, c.Title()}]; n++ {
 		c.Number = ""
 		for rest := n; rest >= 0; rest = rest/26 - 1 {

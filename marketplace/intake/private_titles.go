@@ -8,8 +8,11 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/reimport"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -22,29 +25,29 @@ const cannotTellApart = "Settle cannot tell which of this host’s rooms “%s�
 // titledRow is a row that names its room by a title, within its host.
 type titledRow struct {
 	title  string
-	theirs func(marketplace.RoomRow) bool
+	theirs func(rooms.RoomRow) bool
 	keys   [][16]byte // that an import made of this title
 
 	*row
-	asked   marketplace.ImportRoom
-	rooms   []*marketplace.RoomRow // that it may mean
-	created []marketplace.ID       // under its keys
-	found   marketplace.ID
+	asked   imports.ImportRoom
+	rooms   []*rooms.RoomRow // that it may mean
+	created []core.ID        // under its keys
+	found   core.ID
 
 	unclear    bool // a person must decide
 	wasSwapped bool // an earlier import gave its room another row's details
 }
 
 // newTitledRow returns nil for a row without a title.
-func newTitledRow(c *marketplace.ImportRoom, source, name, email string) *titledRow {
+func newTitledRow(c *imports.ImportRoom, source, name, email string) *titledRow {
 	t := &titledRow{title: cmp.Or(c.PrivateTitle, c.Words.Title), theirs: ownedBy(*c, name, email)}
 	if t.title == "" {
 		return nil
 	}
 	for _, ref := range []string{
-		hostedRef(c.Owner, c.Facts.Outcode, t.title), hostedRef(marketplace.ID{}, c.Facts.Outcode, t.title), unhostedRef(c.Facts.Outcode, t.title, 1),
+		hostedRef(c.Owner, c.Facts.Outcode, t.title), hostedRef(core.ID{}, c.Facts.Outcode, t.title), unhostedRef(c.Facts.Outcode, t.title, 1),
 	} {
-		t.keys = append(t.keys, importKey(marketplace.AggregateRoom, source, c.Facts.HostOrg, ref))
+		t.keys = append(t.keys, importKey(core.AggregateRoom, source, c.Facts.HostOrg, ref))
 	}
 	return t
 }
@@ -52,38 +55,38 @@ func newTitledRow(c *marketplace.ImportRoom, source, name, email string) *titled
 // titleMatch pairs a list's titled rows with stored rooms.
 type titleMatch struct {
 	*hostList
-	view  marketplace.View
+	view  command.View
 	rows  []*titledRow
-	taken map[marketplace.ID]bool
+	taken map[core.ID]bool
 }
 
 // evidence says whether a row means a room.
-type evidence func(*titledRow, *marketplace.RoomRow) bool
+type evidence func(*titledRow, *rooms.RoomRow) bool
 
 // findByTitles returns the rows whose rooms are not in doubt, and rejects the others.
 func (p *Plan) findByTitles(ctx context.Context, store Store, rows []row) ([]row, error) {
 	if p.hostList == nil {
 		return rows, nil
 	}
-	err := inspect(ctx, store, func(v marketplace.View) error { return p.hostList.matchTitles(v, rows) })
+	err := inspect(ctx, store, func(v command.View) error { return p.hostList.matchTitles(v, rows) })
 	if err != nil {
 		return nil, err
 	}
 	return slices.DeleteFunc(rows, func(r row) bool {
 		unclear := r.titled != nil && r.titled.unclear
 		if unclear {
-			p.reject(r.source, "title", marketplace.Invalid, fmt.Sprintf(cannotTellApart, short(r.titled.title)))
+			p.reject(r.source, "title", core.Invalid, fmt.Sprintf(cannotTellApart, short(r.titled.title)))
 		}
 		return unclear
 	}), nil
 }
 
 // matchTitles sets the room of each row that it recognises, and marks those that need a person to decide.
-func (l *hostList) matchTitles(v marketplace.View, rows []row) error {
-	m := titleMatch{hostList: l, view: v, taken: map[marketplace.ID]bool{}}
+func (l *hostList) matchTitles(v command.View, rows []row) error {
+	m := titleMatch{hostList: l, view: v, taken: map[core.ID]bool{}}
 	for i := range rows {
 		if t := rows[i].titled; t != nil {
-			t.row, t.asked = &rows[i], rows[i].command.(marketplace.ImportRoom)
+			t.row, t.asked = &rows[i], rows[i].command.(imports.ImportRoom)
 			m.rows = append(m.rows, t)
 		}
 	}
@@ -94,7 +97,7 @@ func (l *hostList) matchTitles(v marketplace.View, rows []row) error {
 	if err := m.freeKeys(); err != nil {
 		return err
 	}
-	l.rooms = slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return m.taken[r.Room] })
+	l.rooms = slices.DeleteFunc(l.rooms, func(r rooms.RoomRow) bool { return m.taken[r.Room] })
 	return nil
 }
 
@@ -109,7 +112,7 @@ func (m *titleMatch) freeKeys() error {
 		if err != nil {
 			return err
 		}
-		c.New = m.taken[id] || slices.ContainsFunc(m.rooms, func(room marketplace.RoomRow) bool {
+		c.New = m.taken[id] || slices.ContainsFunc(m.rooms, func(room rooms.RoomRow) bool {
 			return room.Room == id && namesAnotherHouse(room.PrivateTitle, c.PrivateTitle)
 		})
 		t.command = c
@@ -117,23 +120,23 @@ func (m *titleMatch) freeKeys() error {
 	return nil
 }
 
-func (m *titleMatch) take(t *titledRow, room marketplace.ID) {
+func (m *titleMatch) take(t *titledRow, room core.ID) {
 	t.found, t.asked.Room, m.taken[room] = room, room, true
 	t.command = t.asked
 }
 
 func (m *titleMatch) findByPrivateTitle() {
-	byTitle := map[string][]*marketplace.RoomRow{}
+	byTitle := map[string][]*rooms.RoomRow{}
 	for i, r := range m.rooms {
 		if title := written.Fold(r.PrivateTitle); title != "" {
 			byTitle[title] = append(byTitle[title], &m.rooms[i])
 		}
 	}
 	for _, is := range []evidence{
-		func(t *titledRow, r *marketplace.RoomRow) bool {
+		func(t *titledRow, r *rooms.RoomRow) bool {
 			return t.theirs(*r) && r.Outcode == t.asked.Facts.Outcode
 		},
-		func(t *titledRow, r *marketplace.RoomRow) bool { return t.theirs(*r) },
+		func(t *titledRow, r *rooms.RoomRow) bool { return t.theirs(*r) },
 		(*titledRow).mayAdopt,
 	} {
 		for _, t := range m.rows {
@@ -147,9 +150,9 @@ func (m *titleMatch) findByPrivateTitle() {
 }
 
 // mayAdopt reports whether a room may have been imported before the list named its host.
-func (t *titledRow) mayAdopt(r *marketplace.RoomRow) bool {
+func (t *titledRow) mayAdopt(r *rooms.RoomRow) bool {
 	hasHost := !r.Host.IsZero() || !r.Owner.IsZero() || r.Email != "" || r.ListedHost != ""
-	return !hasHost && r.Supply == marketplace.SupplyHome && r.HostOrg == t.asked.Facts.HostOrg && r.Outcode == t.asked.Facts.Outcode
+	return !hasHost && r.Supply == core.SupplyHome && r.HostOrg == t.asked.Facts.HostOrg && r.Outcode == t.asked.Facts.Outcode
 }
 
 // findLostTitles finds the rooms whose titles an earlier version cut or dropped, without keeping the original.
@@ -159,13 +162,13 @@ func (m *titleMatch) findLostTitles() error {
 	}
 	m.doubtSwaps()
 	for _, is := range []evidence{
-		func(t *titledRow, r *marketplace.RoomRow) bool { return t.made(r) && m.isAt(t, r) },
+		func(t *titledRow, r *rooms.RoomRow) bool { return t.made(r) && m.isAt(t, r) },
 		m.isAt,
 		(*titledRow).made,
-		func(t *titledRow, r *marketplace.RoomRow) bool {
+		func(t *titledRow, r *rooms.RoomRow) bool {
 			return t.wasDropped() && !m.isElsewhere(t, r) && r.Week == t.asked.Week
 		},
-		func(t *titledRow, r *marketplace.RoomRow) bool { return t.wasDropped() && !m.isElsewhere(t, r) },
+		func(t *titledRow, r *rooms.RoomRow) bool { return t.wasDropped() && !m.isElsewhere(t, r) },
 	} {
 		m.pairBy(is)
 	}
@@ -181,23 +184,23 @@ func (m *titleMatch) leavesRoomOver(t *titledRow) bool {
 	if !t.found.IsZero() || t.hasKey() {
 		return false
 	}
-	return slices.ContainsFunc(t.rooms, func(r *marketplace.RoomRow) bool {
+	return slices.ContainsFunc(t.rooms, func(r *rooms.RoomRow) bool {
 		isUnnamed := t.wasDropped() || strings.Contains(r.Title, giveaway.Removed)
-		isFree := !m.taken[r.Room] && r.State != marketplace.RoomRetired
+		isFree := !m.taken[r.Room] && r.State != core.RoomRetired
 		return isUnnamed && isFree && !m.isElsewhere(t, r)
 	})
 }
 
 // hasOthersRent reports whether a row's room has the rent of another row that could be taken for it.
 func (m *titleMatch) hasOthersRent(t *titledRow) bool {
-	i := slices.IndexFunc(t.rooms, func(r *marketplace.RoomRow) bool { return r.Room == t.found && r.Week != t.asked.Week })
+	i := slices.IndexFunc(t.rooms, func(r *rooms.RoomRow) bool { return r.Room == t.found && r.Week != t.asked.Week })
 	return i >= 0 && slices.ContainsFunc(m.rows, func(other *titledRow) bool {
 		return other.asked.Week == t.rooms[i].Week && slices.Contains(other.rooms, t.rooms[i])
 	})
 }
 
 func (m *titleMatch) readCandidates() error {
-	titles := map[marketplace.ID][]string{}
+	titles := map[core.ID][]string{}
 	for _, t := range m.rows {
 		if !t.found.IsZero() || t.hasKey() && !t.wasDropped() { // a key that is made of the title is enough
 			continue
@@ -244,15 +247,15 @@ func (t *titledRow) mayHaveBecome(stored string) bool {
 	return giveaway.IsLeftOf(stored, t.title) || t.wasDropped() && stored == t.asked.Title()
 }
 
-func (t *titledRow) made(r *marketplace.RoomRow) bool { return slices.Contains(t.created, r.Room) }
+func (t *titledRow) made(r *rooms.RoomRow) bool { return slices.Contains(t.created, r.Room) }
 
 func (t *titledRow) address() string { return cmp.Or(t.asked.Address, giveaway.AddressIn(t.title)) }
 
-func (m *titleMatch) isAt(t *titledRow, r *marketplace.RoomRow) bool {
+func (m *titleMatch) isAt(t *titledRow, r *rooms.RoomRow) bool {
 	return r.Outcode == t.asked.Facts.Outcode && isOneAddress(m.addresses[r.Home], t.address())
 }
 
-func (m *titleMatch) isElsewhere(t *titledRow, r *marketplace.RoomRow) bool {
+func (m *titleMatch) isElsewhere(t *titledRow, r *rooms.RoomRow) bool {
 	return r.Outcode != t.asked.Facts.Outcode || m.addresses[r.Home] != "" && t.address() != "" && !m.isAt(t, r)
 }
 
@@ -274,10 +277,10 @@ func (m *titleMatch) doubtSwaps() {
 
 // pairBy gives a row a room if the evidence fits no other row or room.
 func (m *titleMatch) pairBy(is evidence) {
-	fitting, rivals := map[*titledRow][]marketplace.ID{}, map[marketplace.ID]int{}
+	fitting, rivals := map[*titledRow][]core.ID{}, map[core.ID]int{}
 	for _, t := range m.rows {
 		for _, r := range t.rooms { // those in use come first
-			isReplaced := r.State == marketplace.RoomRetired && len(fitting[t]) > 0
+			isReplaced := r.State == core.RoomRetired && len(fitting[t]) > 0
 			if t.found.IsZero() && !m.taken[r.Room] && !isReplaced && is(t, r) {
 				fitting[t] = append(fitting[t], r.Room)
 				rivals[r.Room]++

@@ -7,8 +7,10 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const (
@@ -23,7 +25,7 @@ const (
 func withCutTitles(t *testing.T, rows, title string) *trust {
 	w := newTrust(t)
 	for _, command := range w.preview("rooms", lettings+rows).Commands {
-		c := command.(m.ImportRoom)
+		c := command.(imports.ImportRoom)
 		c.Words.Title, c.PrivateTitle = title, ""
 		if strings.HasSuffix(rows, ",\n") {
 			c.Address = ""
@@ -33,8 +35,8 @@ func withCutTitles(t *testing.T, rows, title string) *trust {
 	return w
 }
 
-func (w *trust) rentsByRoom() map[m.ID]m.Pence {
-	rents := map[m.ID]m.Pence{}
+func (w *trust) rentsByRoom() map[core.ID]core.Pence {
+	rents := map[core.ID]core.Pence{}
 	for _, r := range w.rooms() {
 		rents[r.Room] = r.Week
 	}
@@ -73,12 +75,12 @@ func TestTheOriginalListMendsCutTitles(t *testing.T) {
 
 func TestABookedRoomThatWasSwappedIsLeftToALead(t *testing.T) {
 	w := withCutTitles(t, atAcacia+atMill, "Room at [removed]")
-	rooms := w.rooms()
-	w.bring("stays", "stays.csv", strings.Replace(adasStay, "Room", "Room reference", 1)+rooms[0].Room.String())
-	for i, r := range rooms {
+	theRooms := w.rooms()
+	w.bring("stays", "stays.csv", strings.Replace(adasStay, "Room", "Room reference", 1)+theRooms[0].Room.String())
+	for i, r := range theRooms {
 		facts := must(w.here.RoomDetail(t.Context(), r.Room))(w).Facts
-		facts.Home = rooms[1-i].Home
-		w.do(m.ChangeRoom{Room: r.Room, Facts: facts})
+		facts.Home = theRooms[1-i].Home
+		w.do(rooms.ChangeRoom{Room: r.Room, Facts: facts})
 	}
 	p := w.preview("rooms", lettings+atAcacia+atMill)
 	expect.Len(t, p.Rejected, 2)
@@ -112,7 +114,7 @@ func TestTheOriginalListRestoresSwappedRents(t *testing.T) {
 	before, rooms := w.rentsByRoom(), w.rooms()
 	p := w.preview("rooms", lettings+rows)
 	for i, command := range p.Commands {
-		c := command.(m.ImportRoom)
+		c := command.(imports.ImportRoom)
 		c.Room, c.Words.Title, c.PrivateTitle, c.Address = rooms[1-i].Room, "", "", ""
 		p.Commands[i] = c
 	}

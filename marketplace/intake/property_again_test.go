@@ -9,9 +9,14 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // editableCell is a cell of a list whose value can also be read and changed in Settle.
@@ -100,22 +105,24 @@ func numbered(format string) func(int) string {
 }
 
 func editableForm() editableList {
-	offer := func(w *trust) m.OfferRow { return w.offer("Omar Reed", m.OfferBuddy) }
+	offer := func(w *trust) volunteers.OfferRow { return w.offer("Omar Reed", core.OfferBuddy) }
 	return editableList{"form", "Your full name,Work email,How can you help?", omar + "Buddy", []editableCell{
 		{"Mobile", numbered("07700 9000%02d"), func(w *trust) string { return w.phone("Omar Reed") }, func(w *trust, v string) {
-			w.do(m.SetContact{Person: w.member("Omar Reed"), Phone: &v})
+			w.do(amend.SetContact{Person: w.member("Omar Reed"), Phone: &v})
 		}},
 		{"Description", numbered("Ward %d"), func(w *trust) string { return offer(w).Note }, func(w *trust, v string) {
-			w.do(m.ChangeOffer{Offer: offer(w).Offer, Facts: offer(w).Facts, Note: &v})
+			w.do(volunteers.ChangeOffer{Offer: offer(w).Offer, Facts: offer(w).Facts, Note: &v})
 		}},
 	}}
 }
 
 func editableRooms() editableList {
-	room := func(w *trust) m.RoomDetail { return must(w.here.RoomDetail(w.t.Context(), only(w, w.rooms()).Room))(w) }
-	address := func(w *trust) (opened map[m.Field]string) {
+	room := func(w *trust) rooms.RoomDetail {
+		return must(w.here.RoomDetail(w.t.Context(), only(w, w.rooms()).Room))(w)
+	}
+	address := func(w *trust) (opened map[core.Field]string) {
 		home := room(w).Facts.Home
-		expect.NoError(w.t, w.here.WithView(w.t.Context(), func(v m.View) (err error) {
+		expect.NoError(w.t, w.here.WithView(w.t.Context(), func(v command.View) (err error) {
 			opened, err = v.Opened(must(v.Home(home))(w).Last)
 			return err
 		}))
@@ -123,39 +130,39 @@ func editableRooms() editableList {
 	}
 	return editableList{"rooms", "Reference,Postcode", "H1,GU2", []editableCell{
 		{"Weekly rent", numbered("£90.%02d"), func(w *trust) string { return room(w).Week.String() }, func(w *trust, v string) {
-			w.do(m.PriceRoom{Room: room(w).ID, Week: 9000 + m.Pence(must(strconv.Atoi(strings.TrimPrefix(v, "£90.")))(w))})
+			w.do(rooms.PriceRoom{Room: room(w).ID, Week: 9000 + core.Pence(must(strconv.Atoi(strings.TrimPrefix(v, "£90.")))(w))})
 		}},
-		{"Address", inOwnStreet, func(w *trust) string { return address(w)[m.FieldAddress] }, func(w *trust, v string) {
-			w.do(m.GiveAddress{Home: room(w).Facts.Home, Address: v})
+		{"Address", inOwnStreet, func(w *trust) string { return address(w)[core.FieldAddress] }, func(w *trust, v string) {
+			w.do(rooms.GiveAddress{Home: room(w).Facts.Home, Address: v})
 		}},
 		{"Description", numbered("Sunny for %d days"), func(w *trust) string { return room(w).Description }, func(w *trust, v string) {
-			w.do(m.ChangeRoom{Room: room(w).ID, Facts: room(w).Facts, Words: &m.RoomWords{Title: room(w).Title, Description: v}})
+			w.do(rooms.ChangeRoom{Room: room(w).ID, Facts: room(w).Facts, Words: &rooms.RoomWords{Title: room(w).Title, Description: v}})
 		}},
 	}}
 }
 
 func editableArrivals() editableList {
-	seen := func(w *trust) (m.ID, *m.ArrivalSeen) {
+	seen := func(w *trust) (core.ID, *arrivals.ArrivalSeen) {
 		id := only(w, must(w.here.KnownArrivals(w.t.Context()))(w)).Arrival
 		detail := must(w.here.ArrivalDetail(w.t.Context(), id))(w)
 		return id, detail.Seen()
 	}
-	cell := func(heading string, value func(int) string, get func(*m.ArrivalSeen) string, set func(*trust, *m.ArrivalSeen, string)) editableCell {
+	cell := func(heading string, value func(int) string, get func(*arrivals.ArrivalSeen) string, set func(*trust, *arrivals.ArrivalSeen, string)) editableCell {
 		return editableCell{heading, value, func(w *trust) string { _, a := seen(w); return get(a) }, func(w *trust, v string) {
 			id, a := seen(w)
 			set(w, a, v)
-			w.do(m.ChangeArrival{Arrival: id, Facts: a.Facts, Personal: &a.Personal})
+			w.do(arrivals.ChangeArrival{Arrival: id, Facts: a.Facts, Personal: &a.Personal})
 		}}
 	}
-	day := func(n int) string { return (m.NewDate(2027, 5, 1) + m.Date(n)).String() }
+	day := func(n int) string { return (core.NewDate(2027, 5, 1) + core.Date(n)).String() }
 	return editableList{"arrivals", "Candidate ID,Name", "C7,Mina Rao", []editableCell{
-		cell("Mobile", numbered("07700 9000%02d"), func(a *m.ArrivalSeen) string { return a.Personal.Phone },
-			func(_ *trust, a *m.ArrivalSeen, v string) { a.Personal.Phone = v }),
-		cell("Nights", numbered("%d"), func(a *m.ArrivalSeen) string { return strconv.Itoa(a.Facts.Nights) },
-			func(w *trust, a *m.ArrivalSeen, v string) { a.Facts.Nights = must(strconv.Atoi(v))(w) }),
-		cell("Arrival date", day, func(a *m.ArrivalSeen) string { return a.Facts.At.Date().String() },
-			func(w *trust, a *m.ArrivalSeen, v string) {
-				a.Facts.At = m.InstantOf(must(m.ParseDate(v))(w).Time()) + 6*60*60
+		cell("Mobile", numbered("07700 9000%02d"), func(a *arrivals.ArrivalSeen) string { return a.Personal.Phone },
+			func(_ *trust, a *arrivals.ArrivalSeen, v string) { a.Personal.Phone = v }),
+		cell("Nights", numbered("%d"), func(a *arrivals.ArrivalSeen) string { return strconv.Itoa(a.Facts.Nights) },
+			func(w *trust, a *arrivals.ArrivalSeen, v string) { a.Facts.Nights = must(strconv.Atoi(v))(w) }),
+		cell("Arrival date", day, func(a *arrivals.ArrivalSeen) string { return a.Facts.At.Date().String() },
+			func(w *trust, a *arrivals.ArrivalSeen, v string) {
+				a.Facts.At = core.InstantOf(must(core.ParseDate(v))(w).Time()) + 6*60*60
 			}),
 	}}
 }

@@ -7,7 +7,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/nights"
 )
 
 // A list of stays that comes before its hosts is imported again, as its preview advises.
@@ -22,7 +24,7 @@ func TestTheOrderOfListsAndAnAlwaysOnComputerMakeNoDifference(t *testing.T) {
 	} {
 		t.Run(fmt.Sprint(order), func(t *testing.T) {
 			usual, other := newTrust(t), newTrust(t)
-			lists := randomScheme(rand.New(rand.NewPCG(uint64(seed), 0)), m.DateOf(usual.now))
+			lists := randomScheme(rand.New(rand.NewPCG(uint64(seed), 0)), core.DateOf(usual.now))
 			for _, what := range []string{"hosts", "arrivals", "stays"} {
 				usual.bring(what, what+".csv", lists[what])
 			}
@@ -42,21 +44,21 @@ func TestTheOrderOfListsAndAnAlwaysOnComputerMakeNoDifference(t *testing.T) {
 	}
 }
 
-func randomScheme(r *rand.Rand, today m.Date) map[string]string {
+func randomScheme(r *rand.Rand, today core.Date) map[string]string {
 	lists := map[string]string{
 		"hosts":    "Name,Email,Address,Postcode,Weekly rent\n",
 		"arrivals": "Name,Arrival date,Nights\n",
 		"stays":    stayHeadings,
 	}
 	for i, name := range []string{"Ana", "Bea", "Cyd", "Dev", "Efua"} {
-		lands := today + m.Date(r.IntN(70)-55)
+		lands := today + core.Date(r.IntN(70)-55)
 		lists["hosts"] += fmt.Sprintf("%[1]s Field,%[1]s@example.org,%d Invented Road,GU2 7XX,70\n", name, i+1)
 		lists["arrivals"] += fmt.Sprintf("%s Lopez,%sT06:30,84\n", name, lands)
-		from := lands + oneOf[m.Date](r, 0, 0, 20)
+		from := lands + oneOf[core.Date](r, 0, 0, 20)
 		for range 1 + r.IntN(2) {
-			to, status := from+m.Date(5+r.IntN(30)), oneOf(r, "", "Confirmed", "Confirmed", "Cancelled")
+			to, status := from+core.Date(5+r.IntN(30)), oneOf(r, "", "Confirmed", "Confirmed", "Cancelled")
 			lists["stays"] += fmt.Sprintf("%[1]s Lopez,%[1]s Field,%s,%s,%d,%s\n", name, from, to, oneOf(r, 70, 63), status)
-			from = to + oneOf[m.Date](r, 0, 3)
+			from = to + oneOf[core.Date](r, 0, 3)
 		}
 	}
 	return lists
@@ -65,10 +67,10 @@ func randomScheme(r *rand.Rand, today m.Date) map[string]string {
 // scheme describes the bookings, who still needs a bed, and the nights and rent of each host.
 func (w *trust) scheme() []string {
 	all := []string{w.booked()}
-	for _, a := range must(w.here.Arrivals(w.t.Context(), m.ArrivalFilter{Closed: true}))(w) {
+	for _, a := range must(w.here.Arrivals(w.t.Context(), guests.ArrivalFilter{Closed: true}))(w) {
 		all = append(all, fmt.Sprintln(a.Name, a.At, a.Closed, a.BedGap.Nights))
 	}
-	for _, s := range must(w.here.Stays(w.t.Context(), m.NightsFilter{}))(w) {
+	for _, s := range must(w.here.Stays(w.t.Context(), nights.NightsFilter{}))(w) {
 		all = append(all, fmt.Sprintln(s.Guest, s.Paid, s.Rent(), s.Area, s.HostID.IsZero()))
 	}
 	slices.Sort(all)

@@ -16,7 +16,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 type recruit struct {
@@ -83,7 +83,7 @@ func randomRecruits(r *rand.Rand) (people []recruit) {
 		}
 		people = append(people, recruit{
 			given: given[n], family: oneOf(r, "Rao", "Ibáñez", "O’Neill", "Oni-Cole", "Null", "Day", "García"), org: oneOf(r, "RA2", "RXX"),
-			lands: time.Date(2027, time.Month(1+r.IntN(12)), day, 3+r.IntN(21), 1+5*i, 0, 0, marketplace.London),
+			lands: time.Date(2027, time.Month(1+r.IntN(12)), day, 3+r.IntN(21), 1+5*i, 0, 0, core.London),
 			weeks: 1 + r.IntN(12), withdrawn: i > 0 && r.IntN(8) == 0, undated: i > 0 && r.IntN(8) == 0,
 		})
 	}
@@ -113,7 +113,7 @@ func landingColumns(r *rand.Rand, inWorkbook bool) []listColumn {
 	heading := oneOf(r, "Arrival date", "Landing", "Date of arrival in UK", "When do you land?")
 	date := oneOf(r, "02/01/2006", "1/2/06", "2006-01-02", "2.1.2006", "Mon 2 Jan 2006", "January 2, 2006", "02-Jan-06")
 	clock := oneOf(r, "15:04", "3:04 PM", "1504hrs", "15:04:05")
-	zone, named := marketplace.London, ""
+	zone, named := core.London, ""
 	if r.IntN(3) == 0 {
 		zone, named = time.FixedZone("", 330*60), oneOf(r, " (IST)", " (UTC+5:30)")
 	}

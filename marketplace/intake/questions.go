@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -89,7 +89,7 @@ func (p *Plan) mayHold(column int, field string) bool {
 	case field == "premises":
 		return values.share(isAnswer) > 0
 	case field == "rent_payer":
-		return slices.ContainsFunc(values.cells, func(cell string) bool { return payerIn(cell) != marketplace.PayerUnset })
+		return slices.ContainsFunc(values.cells, func(cell string) bool { return payerIn(cell) != core.PayerUnset })
 	case field == "taxi":
 		return slices.ContainsFunc(values.cells, firmAndPhone.MatchString)
 	}

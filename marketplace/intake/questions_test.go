@@ -5,7 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -46,24 +47,24 @@ func TestAPreviewSaysWhereToRecordWhatItLeavesOut(t *testing.T) {
 
 func TestOnlyAYesUnderMainHomeIsAMainHome(t *testing.T) {
 	w := newTrust(t)
-	for column, want := range map[[2]string]m.Premises{
-		{"Main home?", "Y"}:                      m.MainHome,
-		{"Main home", "No"}:                      m.SecondHome,
-		{"Main home?", "No - annexe"}:            m.Annexe,
-		{"Main home?", "No - main home"}:         m.PremisesUnknown,
-		{"Main home?", "Not sure"}:               m.PremisesUnknown,
-		{"Type of home", "Yes"}:                  m.PremisesUnknown,
-		{"Main home,Type of home", "Yes,Annexe"}: m.Annexe,
+	for column, want := range map[[2]string]core.Premises{
+		{"Main home?", "Y"}:                      core.MainHome,
+		{"Main home", "No"}:                      core.SecondHome,
+		{"Main home?", "No - annexe"}:            core.Annexe,
+		{"Main home?", "No - main home"}:         core.PremisesUnknown,
+		{"Main home?", "Not sure"}:               core.PremisesUnknown,
+		{"Type of home", "Yes"}:                  core.PremisesUnknown,
+		{"Main home,Type of home", "Yes,Annexe"}: core.Annexe,
 	} {
-		room := w.preview("rooms", noraWith(column[0], column[1])).Commands[0].(m.ImportRoom)
+		room := w.preview("rooms", noraWith(column[0], column[1])).Commands[0].(imports.ImportRoom)
 		expect.Equal(t, room.Declared.Premises, want, column)
 	}
 }
 
 func TestATaxiAndItsNumberCanShareACell(t *testing.T) {
 	w := newTrust(t)
-	person := func(heading, cell string) m.Personal {
-		return w.preview("arrivals", adaWith(heading, cell)).Commands[0].(m.ImportArrival).Personal
+	person := func(heading, cell string) core.Personal {
+		return w.preview("arrivals", adaWith(heading, cell)).Commands[0].(imports.ImportArrival).Personal
 	}
 	for cell, want := range map[string]string{
 		"Wey Cars 01632 960123":            "Wey Cars|01632 960123",

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -108,7 +108,7 @@ func TestReadRefuses(t *testing.T) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := intake.ReadList("/home/someone/people.csv", c.data, "", nil)
-			if err == nil || err.Error() != c.want || marketplace.CodeOf(err) != marketplace.Invalid {
+			if err == nil || err.Error() != c.want || core.CodeOf(err) != core.Invalid {
 				t.Errorf("it says %v", err)
 			}
 		})
@@ -239,7 +239,7 @@ func FuzzReadWorkbook(f *testing.F) {
 func fuzzRead(t *testing.T, data []byte) {
 	table, err := intake.ReadList("x", data, "", nil)
 	if err != nil {
-		if marketplace.CodeOf(err) != marketplace.Invalid {
+		if core.CodeOf(err) != core.Invalid {
 			t.Fatalf("it fails with %v", err)
 		}
 		return

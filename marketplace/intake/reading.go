@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
@@ -179,7 +179,7 @@ func dayOf(at time.Time) time.Time {
 	if at.IsZero() {
 		at = time.Now()
 	}
-	return at.In(marketplace.London)
+	return at.In(core.London)
 }
 
 func samplesOf(t *Table, today time.Time, ref *assets.Reference) []*sample {

@@ -7,7 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -17,7 +22,7 @@ func (p *Plan) recognise(ctx context.Context, store Store, rows []row) ([]row, e
 		return rows, nil
 	}
 	switch rows[0].command.(type) {
-	case marketplace.ImportArrival:
+	case imports.ImportArrival:
 		known, err := store.KnownArrivals(ctx)
 		if err != nil {
 			return nil, err
@@ -28,15 +33,15 @@ func (p *Plan) recognise(ctx context.Context, store Store, rows []row) ([]row, e
 		}
 		d := indexArrivals(known)
 		p.arrivals = d
-		d.fromStays = func(arrival marketplace.ID) (only bool) {
-			err = cmp.Or(err, inspect(ctx, store, func(v marketplace.View) error {
+		d.fromStays = func(arrival core.ID) (only bool) {
+			err = cmp.Or(err, inspect(ctx, store, func(v command.View) error {
 				only = onlyFromStays(v, p.memory, arrival)
 				return nil
 			}))
 			return only
 		}
 		d.isSame = func(i int, who *person) (same bool) {
-			err = cmp.Or(err, inspect(ctx, store, func(v marketplace.View) (err error) {
+			err = cmp.Or(err, inspect(ctx, store, func(v command.View) (err error) {
 				same, err = hadName(v, known[i].Arrival, who)
 				return err
 			}))
@@ -48,12 +53,12 @@ func (p *Plan) recognise(ctx context.Context, store Store, rows []row) ([]row, e
 		}
 		rows = p.recogniseArrivals(d, others, rows)
 		return rows, err
-	case marketplace.ImportRoom:
+	case imports.ImportRoom:
 		if err := p.followMergedHosts(ctx, store, rows); err != nil {
 			return nil, err
 		}
 		return rows, p.recogniseRooms(ctx, store, rows)
-	case marketplace.ImportOffer:
+	case imports.ImportOffer:
 		return rows, recogniseOffers(ctx, store, rows)
 	}
 	return rows, nil
@@ -63,7 +68,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 	known := d.known
 	people := make([]person, len(rows))
 	for i := range rows {
-		c := rows[i].command.(marketplace.ImportArrival)
+		c := rows[i].command.(imports.ImportArrival)
 		people[i] = personOf(&c.Personal, c.Facts.Org, c.Facts.At, c.Facts.Import)
 		people[i].line, people[i].name = rows[i].source.Line, nameOf(&c.Personal)
 		people[i].oldOrg = p.oldTrustOf(&rows[i], "trust_ods", c.Facts.Org)
@@ -82,7 +87,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 			if ok && !d.taken[k] {
 				d.taken[k], found[i], record[i] = true, true, k
 				d.byLine[people[i].line] = k
-				c := rows[i].command.(marketplace.ImportArrival)
+				c := rows[i].command.(imports.ImportArrival)
 				c.Arrival = known[k].Arrival
 				if known[d.keptOf(k)].Org == people[i].oldOrg {
 					c.Facts.Org = people[i].oldOrg
@@ -99,7 +104,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 	tried := rows[:0]
 	var shared []sharedLanding
 	for i, r := range rows {
-		c := r.command.(marketplace.ImportArrival)
+		c := r.command.(imports.ImportArrival)
 		var elsewhere string
 		if found[i] {
 			elsewhere = others.whyNotMatched(&c, &known[d.keptOf(record[i])])
@@ -108,7 +113,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 		}
 		switch {
 		case elsewhere != "":
-			p.reject(r.source, "trust_ods", marketplace.Refused, elsewhere)
+			p.reject(r.source, "trust_ods", core.Refused, elsewhere)
 			continue
 		case found[i] && !d.claimKept(record[i]):
 			p.Unchanged++
@@ -122,7 +127,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 		case p.askIfSame(d, r.source, &people[i]):
 			continue
 		case sealed[c.Facts.Org] && c.Facts.Import == [16]byte{}:
-			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Settle cannot check for duplicates, because "+
+			p.reject(r.source, "ref", core.NotAllowed, fmt.Sprintf("Settle cannot check for duplicates, because "+
 				"only leads at %s can see the names of their arrivals. If you have just joined them, share changes with a coordinator "+
 				"first. Otherwise ask one of those leads to import this list, or add a “Candidate ID” column.", c.Facts.Org))
 			continue
@@ -173,7 +178,7 @@ func (p *Plan) leaveOutErased(r *Row) {
 
 // keepBetter clears a row's values if the stored ones are better: the reference from another list, a middle name, the
 // order of names, mixed case or accents.
-func keepBetter(c *marketplace.ImportArrival, known *marketplace.KnownArrival, row, here *person) {
+func keepBetter(c *imports.ImportArrival, known *amend.KnownArrival, row, here *person) {
 	is, was := &c.Personal, &known.Personal
 	if was.Reference != "" && c.Facts.Import != known.Import || is.Reference == known.Arrival.String() {
 		is.Reference = ""
@@ -192,9 +197,9 @@ func keepBetter(c *marketplace.ImportArrival, known *marketplace.KnownArrival, r
 // merges the two after the import.
 type Alike struct {
 	Line    int
-	Name    string                   // of the row
-	Known   marketplace.KnownArrival // the stored arrival
-	Arrival marketplace.ID           // the new arrival, once the plan is applied
+	Name    string             // of the row
+	Known   amend.KnownArrival // the stored arrival
+	Arrival core.ID            // the new arrival, once the plan is applied
 	command int
 }
 
@@ -205,7 +210,7 @@ func (a Alike) String() string {
 
 // alike returns a possible duplicate of an unmatched person: one with the same name, or else with the same reference
 // and part of the name, or else a namesake at another organisation.
-func (d *arrivalIndex) alike(p *person) *marketplace.KnownArrival {
+func (d *arrivalIndex) alike(p *person) *amend.KnownArrival {
 	if i, ok := d.nearest(p); ok {
 		return &d.known[i]
 	}
@@ -222,18 +227,18 @@ func (d *arrivalIndex) alike(p *person) *marketplace.KnownArrival {
 // called the same it is the one with the same rent, else the next.
 func (p *Plan) recogniseRooms(ctx context.Context, store Store, rows []row) error {
 	type place struct{ org, outcode, title string }
-	var known map[place][]marketplace.RoomRow
+	var known map[place][]rooms.RoomRow
 	for i := range rows {
-		c := rows[i].command.(marketplace.ImportRoom)
+		c := rows[i].command.(imports.ImportRoom)
 		if c.Facts.Import != [16]byte{} {
 			continue
 		}
 		if known == nil {
-			all, err := store.Rooms(ctx, marketplace.RoomFilter{})
+			all, err := store.Rooms(ctx, rooms.RoomFilter{})
 			if err != nil {
 				return err
 			}
-			known = map[place][]marketplace.RoomRow{}
+			known = map[place][]rooms.RoomRow{}
 			for _, r := range all {
 				at := place{r.HostOrg, r.Outcode, written.Fold(r.Title)}
 				known[at] = append(known[at], r)
@@ -244,7 +249,7 @@ func (p *Plan) recogniseRooms(ctx context.Context, store Store, rows []row) erro
 			at.org = p.oldTrustOf(&rows[i], "host_org", at.org)
 		}
 		if all := known[at]; len(all) > 0 {
-			n := max(0, slices.IndexFunc(all, func(r marketplace.RoomRow) bool { return r.Week == c.Week }))
+			n := max(0, slices.IndexFunc(all, func(r rooms.RoomRow) bool { return r.Week == c.Week }))
 			c.Room, known[at] = all[n].Room, slices.Delete(all, n, n+1)
 			rows[i].command = c
 		}
@@ -255,22 +260,22 @@ func (p *Plan) recogniseRooms(ctx context.Context, store Store, rows []row) erro
 // recogniseOffers finds offers by volunteer and kind where their rows have no reference.
 func recogniseOffers(ctx context.Context, store Store, rows []row) error {
 	type help struct {
-		volunteer marketplace.ID
-		kind      marketplace.OfferKind
+		volunteer core.ID
+		kind      core.OfferKind
 		event     bool
 	}
-	var known map[help][]*marketplace.OfferRow
+	var known map[help][]*volunteers.OfferRow
 	for i := range rows {
-		c := rows[i].command.(marketplace.ImportOffer)
+		c := rows[i].command.(imports.ImportOffer)
 		if c.Facts.Import != [16]byte{} {
 			continue
 		}
 		if known == nil {
-			all, err := store.Offers(ctx, marketplace.OfferFilter{})
+			all, err := store.Offers(ctx, volunteers.OfferFilter{})
 			if err != nil {
 				return err
 			}
-			known = map[help][]*marketplace.OfferRow{}
+			known = map[help][]*volunteers.OfferRow{}
 			for i := range all {
 				f := &all[i].Facts
 				what := help{f.Volunteer, f.Kind, isWelcomeEvent(all[i].Title)}
@@ -278,8 +283,8 @@ func recogniseOffers(ctx context.Context, store Store, rows []row) error {
 			}
 		}
 		what := help{c.Facts.Volunteer, c.Facts.Kind, isWelcomeEvent(c.Title)}
-		byTitle := what.kind == marketplace.OfferOther && namesOtherHelp(c.Title)
-		at := slices.IndexFunc(known[what], func(o *marketplace.OfferRow) bool { return !byTitle || strings.EqualFold(o.Title, c.Title) })
+		byTitle := what.kind == core.OfferOther && namesOtherHelp(c.Title)
+		at := slices.IndexFunc(known[what], func(o *volunteers.OfferRow) bool { return !byTitle || strings.EqualFold(o.Title, c.Title) })
 		if at >= 0 {
 			c.Offer = known[what][at].Offer
 			known[what] = slices.Delete(known[what], at, at+1)
@@ -290,6 +295,6 @@ func recogniseOffers(ctx context.Context, store Store, rows []row) error {
 }
 
 // nameOf returns what people call somebody in a sentence.
-func nameOf(p *marketplace.Personal) string {
+func nameOf(p *core.Personal) string {
 	return strings.TrimSpace(p.Given + " " + p.Family)
 }

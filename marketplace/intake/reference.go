@@ -6,7 +6,8 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/written"
 )
@@ -51,7 +52,7 @@ func ArrivalsBy(ref *assets.Reference) ArrivalOptions {
 
 // OffersBy returns options that look up organisations, airports and languages in the reference data, and volunteers
 // among the members.
-func OffersBy(ref *assets.Reference, members []marketplace.MemberRow) OfferOptions {
+func OffersBy(ref *assets.Reference, members []query.MemberRow) OfferOptions {
 	n := namesIn(ref)
 	return OfferOptions{Volunteer: Volunteers(members), Trust: n.trust, Airport: airportBy(ref), AirportNamed: n.airport, Language: n.language}
 }
@@ -81,7 +82,7 @@ func (r *reader) area(outcode string, o *RoomOptions) string {
 	if o.checkArea != nil && outcode != "" {
 		var err error
 		if area, warning, err = o.checkArea(outcode, area); err != nil {
-			r.fail("outcode", "%s", marketplace.Sentence(err))
+			r.fail("outcode", "%s", core.Sentence(err))
 		}
 	}
 	if warning != "" {

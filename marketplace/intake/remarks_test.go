@@ -5,7 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -36,19 +37,19 @@ func TestWordsAddedToAnOfferOfARoomAreQuoted(t *testing.T) {
 
 func TestAnEmailedOfferSaysWhoCanStayAndNotWhoLivesThere(t *testing.T) {
 	w := newTrust(t)
-	for said, want := range map[[2]string]m.Features{
-		{"", "Yes"}:           m.WomenGuests,
-		{"", "Ladies only"}:   m.WomenGuests,
-		{"", "No men please"}: m.WomenGuests,
-		{"", "Yes please, I live with my daughter"}: m.WomenGuests,
-		{"I can only take women.", ""}:              m.WomenGuests,
+	for said, want := range map[[2]string]core.Features{
+		{"", "Yes"}:           core.WomenGuests,
+		{"", "Ladies only"}:   core.WomenGuests,
+		{"", "No men please"}: core.WomenGuests,
+		{"", "Yes please, I live with my daughter"}: core.WomenGuests,
+		{"I can only take women.", ""}:              core.WomenGuests,
 		{"", "No"}:                                  0,
 		{"", "I do not mind"}:                       0,
 		{"", ""}:                                    0,
 	} {
 		p := w.preview("rooms", said[0]+"\n\nStart of offer for Settle\nTrust: RA2\nYour full name: Nora Field\nWork email: nora@example.org\n"+
 			"Postcode: GU2 7XX\nWeekly rent: £90\nWomen guests only: "+said[1]+"\nHow can you help? A spare room\nEnd of offer for Settle\n")
-		expect.Equal(t, p.Commands[0].(m.ImportRoom).Facts.Features, want, said)
+		expect.Equal(t, p.Commands[0].(imports.ImportRoom).Facts.Features, want, said)
 		expect.Lacks(t, fmt.Sprint(p.Cautions), "left out")
 		expect.Lacks(t, fmt.Sprint(p.Cautions), "£90")
 	}

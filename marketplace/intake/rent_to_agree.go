@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 )
 
 // AskDraft is the field of Answers.All that says whether a host's room is saved as a draft if its rent is missing,
@@ -19,7 +21,7 @@ func (r *reader) mayBeDraft() bool {
 }
 
 // weeklyRent returns zero for a rent that has still to be agreed.
-func (r *reader) weeklyRent() marketplace.Pence {
+func (r *reader) weeklyRent() core.Pence {
 	field, reason := r.field, r.reason
 	week, _ := r.money("rent_week")
 	if i, mapped := r.column("rent_week"); mapped && r.row.Cells[i] != "" {
@@ -35,7 +37,7 @@ func (r *reader) weeklyRent() marketplace.Pence {
 }
 
 // withUsableRent drops a rent that is over the cap, if the room may be a draft. A room that has a rent never loses it.
-func (r *row) withUsableRent(v marketplace.View, c marketplace.ImportRoom) marketplace.ImportRoom {
+func (r *row) withUsableRent(v command.View, c imports.ImportRoom) imports.ImportRoom {
 	listed, err := v.Room(cmp.Or(c.Room, r.record))
 	if err == nil && listed.Week > 0 {
 		if c.Week == 0 {
@@ -44,8 +46,8 @@ func (r *row) withUsableRent(v marketplace.View, c marketplace.ImportRoom) marke
 		}
 		return c
 	}
-	if _, err := c.Decide(v); err != nil && marketplace.CodeOf(err) == marketplace.OverCap {
-		c.Week, r.remark = 0, marketplace.Sentence(err)
+	if _, err := c.Decide(v); err != nil && core.CodeOf(err) == core.OverCap {
+		c.Week, r.remark = 0, core.Sentence(err)
 	}
 	return c
 }
@@ -54,7 +56,7 @@ func (r *row) withUsableRent(v marketplace.View, c marketplace.ImportRoom) marke
 // name on each line.
 func (p *Plan) noteDrafts(hosts map[int]string) {
 	for i, c := range p.Commands {
-		room, ok := c.(marketplace.ImportRoom)
+		room, ok := c.(imports.ImportRoom)
 		if !ok || room.Week > 0 {
 			continue
 		}

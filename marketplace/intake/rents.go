@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/written"
@@ -105,7 +105,7 @@ func readRentTable(path string, data []byte, sheet string, rates bool) (*rents.F
 			unit = cmp.Or(unit, rentPeriod(row.Cells[i]))
 		}
 		name := strings.TrimSuffix(row.Cells[area], " BRMA")
-		f.Rows = append(f.Rows, rents.Row{Line: row.Line, Area: name, Amount: marketplace.Pence(pence), Unit: cmp.Or(unit, tableUnit)})
+		f.Rows = append(f.Rows, rents.Row{Line: row.Line, Area: name, Amount: core.Pence(pence), Unit: cmp.Or(unit, tableUnit)})
 	}
 	return f, nil
 }
@@ -148,11 +148,11 @@ func headingsLike(t *Table, pattern *regexp.Regexp) (columns []int) {
 }
 
 // aprilIn returns the start of the latest year written like "2027 to 2028" or "27/28", or zero.
-func aprilIn(text string) (april marketplace.Date) {
+func aprilIn(text string) (april core.Date) {
 	for _, years := range rateYears.FindAllStringSubmatch(written.Fold(text), -1) {
 		first, _ := strconv.Atoi(years[1]) // two digits
 		if years[2] == strconv.Itoa(first+1) && first >= 20 {
-			april = max(april, marketplace.NewDate(2000+first, time.April, 1))
+			april = max(april, core.NewDate(2000+first, time.April, 1))
 		}
 	}
 	return april

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake/internal/shadowlist"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/rents"
@@ -46,8 +46,8 @@ func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
 		return nil, cannotOpen(path, err)
 	}
 	f, err := readRentTable(path, data, sheet, rates)
-	if marketplace.CodeOf(err) == marketplace.Invalid {
-		return nil, invalid("%s %s", marketplace.Sentence(err), rents.FilesThatWork)
+	if core.CodeOf(err) == core.Invalid {
+		return nil, invalid("%s %s", core.Sentence(err), rents.FilesThatWork)
 	}
 	return f, err
 }
@@ -55,7 +55,7 @@ func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
 // percentiles is where a workbook has its 30th percentiles, and what its notes say of their period.
 type percentiles struct {
 	sheet   string
-	rentsTo marketplace.Date
+	rentsTo core.Date
 }
 
 // findPercentiles finds nothing in any other file. Reading the table then reports what is wrong with it.
@@ -82,17 +82,17 @@ func findPercentiles(path string, data []byte) (found percentiles) {
 	return found
 }
 
-func septemberIn(folded string) marketplace.Date {
+func septemberIn(folded string) core.Date {
 	m := collectedTo.FindStringSubmatch(folded)
 	if m == nil {
 		return 0
 	}
 	year, _ := strconv.Atoi(m[1]) // four digits
-	return marketplace.NewDate(year, time.September, 30)
+	return core.NewDate(year, time.September, 30)
 }
 
 // rentsToIn reads the period from a title. Each April's edition has the rents of the year to the September before.
-func rentsToIn(title string) marketplace.Date {
+func rentsToIn(title string) core.Date {
 	var edition int
 	if m := aprilEdition.FindStringSubmatch(written.Fold(title)); m != nil {
 		edition, _ = strconv.Atoi(m[1]) // four digits
@@ -101,5 +101,5 @@ func rentsToIn(title string) marketplace.Date {
 	} else {
 		return septemberIn(written.Fold(title))
 	}
-	return marketplace.NewDate(edition-1, time.September, 30)
+	return core.NewDate(edition-1, time.September, 30)
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rents"
 )
 
@@ -33,7 +33,7 @@ func TestRentsComeFromTheSheetOfPercentiles(t *testing.T) {
 		expect.NoError(t, err)
 		expect.Equal(t, f.Sheet, "Table 2")
 		expect.Equal(t, f.Rates && f.Percentiles, true)
-		expect.Equal(t, f.RentsTo, marketplace.NewDate(2026, 9, 30))
+		expect.Equal(t, f.RentsTo, core.NewDate(2026, 9, 30))
 		expect.Equal(t, f.Rows[0].Amount, 101_50)
 	}
 	f, err := ReadRents(path, "Table 1", true)
@@ -42,9 +42,9 @@ func TestRentsComeFromTheSheetOfPercentiles(t *testing.T) {
 }
 
 func TestRentsAreDatedByThePublishedName(t *testing.T) {
-	for name, want := range map[string]marketplace.Date{
-		"Shadow_List_of_Rents_April_2026 (1).csv": marketplace.NewDate(2025, 9, 30),
-		"2025-26_LHA_TABLES.xlsx":                 marketplace.NewDate(2024, 9, 30),
+	for name, want := range map[string]core.Date{
+		"Shadow_List_of_Rents_April_2026 (1).csv": core.NewDate(2025, 9, 30),
+		"2025-26_LHA_TABLES.xlsx":                 core.NewDate(2024, 9, 30),
 		"rents 2024-25.csv":                       0,
 	} {
 		expect.Equal(t, rentsToIn(name), want, name)
@@ -58,6 +58,6 @@ func TestOtherFilesOfRentsAreToldWhichWork(t *testing.T) {
 		"%PDF-1.7",
 	} {
 		_, err := rentsIn(t, text, false)
-		expect.Contains(t, marketplace.Sentence(err), rents.FilesThatWork)
+		expect.Contains(t, core.Sentence(err), rents.FilesThatWork)
 	}
 }

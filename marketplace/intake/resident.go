@@ -4,11 +4,13 @@ import (
 	"cmp"
 
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 )
 
 // cameLongBefore reports whether a landing is too early to be the journey to a job that starts on a day.
-func cameLongBefore(landing, start marketplace.Date) bool { return landing+366 < start }
+func cameLongBefore(landing, start core.Date) bool { return landing+366 < start }
 
 // saysInUK reports whether a row says in words that the person lives here.
 func saysInUK(cell func(field string) string) bool {
@@ -16,7 +18,7 @@ func saysInUK(cell func(field string) string) bool {
 }
 
 // startInUK returns the landing to store for someone whose row shows that they are already in the UK, or else zero.
-func (r *arrivalReader) startInUK() marketplace.Instant {
+func (r *arrivalReader) startInUK() core.Instant {
 	if r.answer("first_day") == "" {
 		return 0
 	}
@@ -42,7 +44,7 @@ func (r *arrivalReader) startInUK() marketplace.Instant {
 	default:
 		return 0
 	}
-	return marketplace.LandingOn(day)
+	return core.LandingOn(day)
 }
 
 var travelFields = []string{landingDate, landingTime, "arrival_airport", "flight"}
@@ -55,12 +57,12 @@ func (r *arrivalReader) hasNoTravel() bool {
 		}
 	}
 	trial := *r
-	return trial.route("") != marketplace.RouteInternational
+	return trial.route("") != core.RouteInternational
 }
 
 // keepResidence stops a row from replacing a recorded landing with a guess, or a first working day with an old landing.
 // It reports whether it changed the row.
-func keepResidence(c *marketplace.ImportArrival, a *marketplace.Arrival, said func(field string) string, today marketplace.Date) bool {
+func keepResidence(c *imports.ImportArrival, a *core.Arrival, said func(field string) string, today core.Date) bool {
 	listed, stored := c.Facts.At.Date(), a.Facts.At.Date()
 	inUK := c.Journey != nil && c.Journey.InUK
 	isFirstDay := c.Journey != nil && c.Journey.Start == listed
@@ -70,7 +72,7 @@ func keepResidence(c *marketplace.ImportArrival, a *marketplace.Arrival, said fu
 	case !inUK && a.InUK() && listed < min(stored, today):
 		resident.DropFlight(&c.Facts, &c.Personal)
 	case !inUK && a.InUK() && listed != stored && !isFirstDay && !saysInUK(said): // their flight has been booked at last
-		c.Journey = cmp.Or(c.Journey, &marketplace.ImportedJourney{})
+		c.Journey = cmp.Or(c.Journey, &arrivals.ImportedJourney{})
 		c.Journey.Abroad = true
 		return false
 	default:

@@ -4,8 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/house"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/written"
 )
@@ -23,26 +26,26 @@ var roomCheckColumns = []Column{
 	{Field: "wiring_checked", Label: "Last electrical check"},
 }
 
-var premisesAnswers = map[string]marketplace.Premises{
-	"main home": marketplace.MainHome, "separate flat": marketplace.ConvertedFlat,
-	"annexe": marketplace.Annexe, "second home": marketplace.SecondHome,
+var premisesAnswers = map[string]core.Premises{
+	"main home": core.MainHome, "separate flat": core.ConvertedFlat,
+	"annexe": core.Annexe, "second home": core.SecondHome,
 }
 
 // roomChecks reads those columns. An answer that cannot be used leaves the room incomplete, but does not reject it.
-func (r *reader) roomChecks(c *marketplace.ImportRoom) {
-	if answer := r.text("premises"); answer != "" && c.Facts.Supply == marketplace.SupplyHome {
-		if c.Declared.Premises = r.premises(answer); c.Declared.Premises == marketplace.PremisesUnknown {
+func (r *reader) roomChecks(c *imports.ImportRoom) {
+	if answer := r.text("premises"); answer != "" && c.Facts.Supply == core.SupplyHome {
+		if c.Declared.Premises = r.premises(answer); c.Declared.Premises == core.PremisesUnknown {
 			r.warn("Settle has not recorded the type of home (“%s”). Use Main home, Separate flat, Annexe or Second home.",
 				short(answer))
 		}
 	}
 	if yes, said := r.plainAnswer("shared_space"); yes {
-		c.Facts.Shared = marketplace.SharedYes
+		c.Facts.Shared = core.SharedYes
 	} else if said {
-		c.Facts.Shared = marketplace.SharedNo
+		c.Facts.Shared = core.SharedNo
 	}
 	if yes, _ := r.plainAnswer("furnished"); yes {
-		c.Facts.Guards |= marketplace.Furnished
+		c.Facts.Guards |= core.Furnished
 	}
 	var asked bool
 	if c.Declared.Consents, asked = r.plainAnswer("consents"); asked && !c.Declared.Consents {
@@ -55,15 +58,15 @@ func (r *reader) roomChecks(c *marketplace.ImportRoom) {
 	s.Gas, s.NoGas = r.checkDate("gas_checked", "no gas")
 	s.COAlarm, s.NoBurner = r.checkDate("co_tested", "not needed")
 	s.Electrical, _ = r.checkDate("wiring_checked", "not needed")
-	s.Burner = !s.NoBurner && *s != (marketplace.RoomSafety{})                 // a home without gas may have a stove
-	c.Corrected = marketplace.RoomSafety{Gas: s.Gas, Electrical: s.Electrical} // until the row is compared with its room
-	today := marketplace.DateOf(r.read.today)
+	s.Burner = !s.NoBurner && *s != (rooms.RoomSafety{})                 // a home without gas may have a stove
+	c.Corrected = rooms.RoomSafety{Gas: s.Gas, Electrical: s.Electrical} // until the row is compared with its room
+	today := core.DateOf(r.read.today)
 	for _, check := range []struct {
-		date   *marketplace.Date
+		date   *core.Date
 		report bool
 	}{{&s.Gas, false}, {&s.Electrical, c.Facts.NeedsElectricalReport(c.Declared.Premises)}} {
 		if err := s.CheckAge(check.report, today); err != nil {
-			r.warn("%s", marketplace.Sentence(err))
+			r.warn("%s", core.Sentence(err))
 			*check.date = 0
 		}
 	}
@@ -71,43 +74,43 @@ func (r *reader) roomChecks(c *marketplace.ImportRoom) {
 
 // premises also reads a yes, a no or "No, annexe" under "Main home". A bare no must not be left unknown, because an
 // unknown home counts as the main one for tax.
-func (r *reader) premises(answer string) marketplace.Premises {
+func (r *reader) premises(answer string) core.Premises {
 	heading, said := r.heading("premises"), written.Fold(answer)
 	if !aboutMainHome.MatchString(written.Fold(heading)) || isNegative(heading) {
 		return premisesAnswers[said]
 	}
 	switch yes, plain := written.YesNo(plainNumber(answer)); {
 	case yes:
-		return marketplace.MainHome
+		return core.MainHome
 	case plain:
 		r.cautions = append(r.cautions, "Settle reads a No under “"+heading+"” as a second home (%s). "+
 			"If it is an annexe or a separate flat, edit the listing.")
-		return marketplace.SecondHome
+		return core.SecondHome
 	}
-	if p := premisesAnswers[strings.TrimPrefix(said, "no ")]; p != marketplace.MainHome || said == "main home" {
+	if p := premisesAnswers[strings.TrimPrefix(said, "no ")]; p != core.MainHome || said == "main home" {
 		return p
 	}
-	return marketplace.PremisesUnknown
+	return core.PremisesUnknown
 }
 
 const movedHouse = "A room is moving to another house (%s). Its old safety check dates, permission to let and way in will be removed, " +
 	"and a complete listing will be paused. Edit the listing to enter the new ones."
 
 // changesHouse reports whether a row's address moves a room that the list can change.
-func changesHouse(v marketplace.View, r *marketplace.Room, c *marketplace.ImportRoom) bool {
+func changesHouse(v command.View, r *core.Room, c *imports.ImportRoom) bool {
 	h, err := v.Home(r.Facts.Home)
 	if err != nil || !r.Facts.Host.IsZero() || r.Facts.OfOrganisation() {
 		return false
 	}
 	opened, _ := v.Opened(h.Last) // the command has read it already
-	return c.Moved == marketplace.SwitchOn || house.Compare(opened[marketplace.FieldAddress], c.Address) == house.Another
+	return c.Moved == core.SwitchOn || house.Compare(opened[core.FieldAddress], c.Address) == house.Another
 }
 
 // compareChecks says what becomes of the safety check dates that differ from the room's.
-func (r *row) compareChecks(v marketplace.View, room *marketplace.Room, c *marketplace.ImportRoom) {
+func (r *row) compareChecks(v command.View, room *core.Room, c *imports.ImportRoom) {
 	newer, kept := c.CompareChecks(v, room)
 	r.newerChecks = newer
-	if c.Corrected != (marketplace.RoomSafety{}) {
+	if c.Corrected != (rooms.RoomSafety{}) {
 		r.lacks = append(r.lacks, "Your list corrects a safety check to an earlier date (%s). If the check has expired, ask for a new one.")
 	}
 	if newer && c.Renew {
@@ -134,14 +137,14 @@ func (r *reader) plainAnswer(field string) (yes, said bool) {
 }
 
 // checkDate reads when a check was made. Only the words in exemption excuse it, because "No" may mean "never checked".
-func (r *reader) checkDate(field, exemption string) (on marketplace.Date, exempt bool) {
+func (r *reader) checkDate(field, exemption string) (on core.Date, exempt bool) {
 	answer := r.text(field)
 	if answer == "" || exemption != "" && written.Fold(answer) == exemption {
 		return 0, answer != ""
 	}
 	trial := *r // so that a bad date does not reject the row
 	m, ok := trial.moment(field, r.read.today)
-	if !ok || m.yearless || m.date() > marketplace.DateOf(r.read.today) {
+	if !ok || m.yearless || m.date() > core.DateOf(r.read.today) {
 		advice := "Enter the date on which the check was made, with its year."
 		if exemption != "" {
 			advice += " If it does not apply, enter “" + strings.ToUpper(exemption[:1]) + exemption[1:] + "”."
@@ -172,16 +175,16 @@ func plainCheck(heading string) string {
 }
 
 // factsAfter returns a room's facts after a row's drafts.
-func factsAfter(v marketplace.View, room marketplace.ID, drafts []marketplace.Draft) *marketplace.RoomFacts {
-	var f marketplace.RoomFacts
+func factsAfter(v command.View, room core.ID, drafts []core.Draft) *core.RoomFacts {
+	var f core.RoomFacts
 	if r, err := v.Room(room); err == nil {
 		f = r.Facts
 	}
 	for _, d := range drafts {
 		switch fact := d.Fact.(type) {
-		case *marketplace.RoomListed:
+		case *core.RoomListed:
 			f = fact.Facts
-		case *marketplace.RoomChanged:
+		case *core.RoomChanged:
 			f = fact.Facts
 		}
 	}
@@ -189,28 +192,28 @@ func factsAfter(v marketplace.View, room marketplace.ID, drafts []marketplace.Dr
 }
 
 // unanswered returns the yes or no questions that a room in a home still needs.
-func unanswered(f *marketplace.RoomFacts, c *marketplace.ImportRoom) (fields []string) {
-	if f.Supply != marketplace.SupplyHome {
+func unanswered(f *core.RoomFacts, c *imports.ImportRoom) (fields []string) {
+	if f.Supply != core.SupplyHome {
 		return nil
 	}
-	if f.Shared == marketplace.SharedUnknown {
+	if f.Shared == core.SharedUnknown {
 		fields = append(fields, AskSharedSpace)
 	}
-	if f.Guards&marketplace.Furnished == 0 {
+	if f.Guards&core.Furnished == 0 {
 		fields = append(fields, AskFurnished)
 	}
-	if !c.Declared.Consents && f.Guards&marketplace.Vouched == 0 {
+	if !c.Declared.Consents && f.Guards&core.Vouched == 0 {
 		fields = append(fields, AskPermission)
 	}
 	return fields
 }
 
 // packLacks says all that a room still needs, so that a list is only corrected once. Each sentence has a place for the lines.
-func packLacks(f *marketplace.RoomFacts, c *marketplace.ImportRoom) (lacks []string) {
+func packLacks(f *core.RoomFacts, c *imports.ImportRoom) (lacks []string) {
 	if f.Lacks().Address {
 		lacks = append(lacks, "Arrival packs will have no address (%s). Fill in an “Address” column and import the list again.")
 	}
-	if f.Supply == marketplace.SupplyHome && f.Household.Adults == 0 && c.Words.Residents == "" {
+	if f.Supply == core.SupplyHome && f.Household.Adults == 0 && c.Words.Residents == "" {
 		lacks = append(lacks, "Arrival packs will not say who lives in the home (%s). "+
 			"Fill in “Adults in the home” and “Children in the home”, and import the list again.")
 	}
@@ -218,7 +221,7 @@ func packLacks(f *marketplace.RoomFacts, c *marketplace.ImportRoom) (lacks []str
 	gasAndAlarms := (s.NoGas || s.Gas.Valid()) && s.SmokeAlarm.Valid() && (!s.NeedsCOAlarm() || s.COAlarm.Valid())
 	switch {
 	case !f.Lacks().SafetyDates:
-	case gasAndAlarms && f.Supply == marketplace.SupplyHome && f.Shared == marketplace.SharedUnknown:
+	case gasAndAlarms && f.Supply == core.SupplyHome && f.Shared == core.SharedUnknown:
 		lacks = append(lacks, "Guests will not be ready to travel until you say whether they share a kitchen, bathroom or "+
 			"living room (%s). Answer “Shared space” with Yes or No. If it is No, also fill in “Last electrical check”.")
 	case gasAndAlarms && !s.Electrical.Valid():

@@ -5,8 +5,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestAFormCanCompleteARoom(t *testing.T) {
@@ -67,25 +68,25 @@ func TestPermissionToLetCountsOnceTheHostIsLinked(t *testing.T) {
 	w.bring("hosts", "a.csv", hostHeadings+row)
 	room := must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)
 	expect.Equal(t, room.Owner, w.member("Fay Green"))
-	expect.Equal(t, room.Facts.Guards&m.Vouched, m.Vouched)
+	expect.Equal(t, room.Facts.Guards&core.Vouched, core.Vouched)
 }
 
 func TestAListNeverGivesANewHouseTheOldOnesChecks(t *testing.T) {
 	const row = "Host,Email,Postcode,Weekly rent,Shared space,Room is furnished,Permission to let,Last gas check," +
 		"Address,Last smoke alarm test,Last carbon monoxide alarm test\nNora Field,nora@example.org,GU2 7XX,90,Yes,Yes,Yes,No gas,"
-	typed := func(w *trust, room m.ID) {
-		must(w.here.Do(t.Context(), m.GiveAddress{Rooms: []m.ID{room}, Address: "9 Beech Close, GU2 7XX"}))(w)
+	typed := func(w *trust, room core.ID) {
+		must(w.here.Do(t.Context(), rooms.GiveAddress{Rooms: []core.ID{room}, Address: "9 Beech Close, GU2 7XX"}))(w)
 	}
 	for name, c := range map[string]struct {
-		before    func(*trust, m.ID)
+		before    func(*trust, core.ID)
 		list      string
-		smoke, co m.Date
+		smoke, co core.Date
 	}{
 		"the same dates":               {nil, "9 Beech Close,2020-03-01,2020-03-02", 0, 0},
 		"the old house's last but one": {nil, "9 Beech Close,2020-01-01,2020-01-02", 0, 0},
-		"one earlier date":             {nil, "9 Beech Close,2020-02-01,2020-03-02", m.NewDate(2020, 2, 1), 0},
-		"after a typed move":           {typed, "9 Beech Close,2020-03-01,2020-04-02", 0, m.NewDate(2020, 4, 2)},
-		"only a correction":            {nil, "4 Invented Rd Guildford,2020-03-01,2020-03-02", m.NewDate(2020, 3, 1), m.NewDate(2020, 3, 2)},
+		"one earlier date":             {nil, "9 Beech Close,2020-02-01,2020-03-02", core.NewDate(2020, 2, 1), 0},
+		"after a typed move":           {typed, "9 Beech Close,2020-03-01,2020-04-02", 0, core.NewDate(2020, 4, 2)},
+		"only a correction":            {nil, "4 Invented Rd Guildford,2020-03-01,2020-03-02", core.NewDate(2020, 3, 1), core.NewDate(2020, 3, 2)},
 	} {
 		w := newTrust(t)
 		w.all = map[string]string{intake.AskRenew: "yes"}
@@ -98,7 +99,7 @@ func TestAListNeverGivesANewHouseTheOldOnesChecks(t *testing.T) {
 		for range 2 {
 			w.bring("form", "a", row+c.list)
 			d := must(w.here.RoomDetail(t.Context(), room))(w)
-			expect.Equal(t, [2]m.Date{d.SafetyAnswers().SmokeAlarm, d.SafetyAnswers().COAlarm}, [2]m.Date{c.smoke, c.co}, name)
+			expect.Equal(t, [2]core.Date{d.SafetyAnswers().SmokeAlarm, d.SafetyAnswers().COAlarm}, [2]core.Date{c.smoke, c.co}, name)
 		}
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -56,15 +56,15 @@ func (t *Table) plainColumn(c Column) int {
 }
 
 // offeredNights returns the nights from today for which a row offers its room, and those around them that are blocked.
-func (r *reader) offeredNights() (offered marketplace.Range, blocked []marketplace.Range) {
-	today := marketplace.DateOf(r.read.today)
+func (r *reader) offeredNights() (offered core.Range, blocked []core.Range) {
+	today := core.DateOf(r.read.today)
 	from, until := r.dates("until")
 	if from.IsZero() && until.IsZero() {
 		from, until = r.datesInWords()
 	}
-	offered = marketplace.Range{From: max(from, today), To: marketplace.MaxDate}
+	offered = core.Range{From: max(from, today), To: core.MaxDate}
 	if from > today {
-		blocked = append(blocked, marketplace.Range{From: today, To: from})
+		blocked = append(blocked, core.Range{From: today, To: from})
 	}
 	if until.IsZero() {
 		return offered, blocked
@@ -74,14 +74,14 @@ func (r *reader) offeredNights() (offered marketplace.Range, blocked []marketpla
 	} else if until <= today {
 		r.warn("This room was only offered until %s. Ask the host whether it is still available.", until.Long())
 	}
-	return offered, append(blocked, marketplace.Range{From: until, To: min(until+unlimitedNights, marketplace.MaxDate)})
+	return offered, append(blocked, core.Range{From: until, To: min(until+unlimitedNights, core.MaxDate)})
 }
 
 // plainDates needs the months in words and the years, so that it can only be read in one way.
 var plainDates = regexp.MustCompile(`(?i)^(?:available |free )?from (\d\w* [a-z]+ \d{4})(?: (?:to|until) (\d\w* [a-z]+ \d{4}))?\.?$`)
 
 // datesInWords reads an availability such as "From 1 June 2027 to 31 August 2027". Any other gives zeros.
-func (r *reader) datesInWords() (from, until marketplace.Date) {
+func (r *reader) datesInWords() (from, until core.Date) {
 	found := plainDates.FindStringSubmatch(r.text(availabilityColumn.Field))
 	if found == nil {
 		return 0, 0
@@ -90,15 +90,15 @@ func (r *reader) datesInWords() (from, until marketplace.Date) {
 	last, _, errLast := written.Moment(found[2], written.DayFirst, r.read.today)
 	switch {
 	case errFirst == nil && found[2] == "":
-		return marketplace.NewDate(first.Date()), 0
+		return core.NewDate(first.Date()), 0
 	case errFirst == nil && errLast == nil && last.After(first):
-		return marketplace.NewDate(first.Date()), marketplace.NewDate(last.Date())
+		return core.NewDate(first.Date()), core.NewDate(last.Date())
 	}
 	return 0, 0
 }
 
 // warnOfBlockedNights points out dates that have become wider, because an import never reopens nights.
-func (l *hostList) warnOfBlockedNights(room marketplace.ID, offered marketplace.Range, row listedRoom) {
+func (l *hostList) warnOfBlockedNights(room core.ID, offered core.Range, row listedRoom) {
 	if !room.IsZero() && l.hasBlocks(room, offered) {
 		l.remarks = append(l.remarks, Remark{row.line, fmt.Sprintf("Some of the nights that %s has offered are still blocked in the "+
 			"room’s calendar. Ask them, and make those nights available if the room is free.", row.name)})
@@ -106,7 +106,7 @@ func (l *hostList) warnOfBlockedNights(room marketplace.ID, offered marketplace.
 }
 
 // warnOfBookedNights points out dates that have become narrower than a booking, because an import never ends one.
-func (p *Plan) warnOfBookedNights(r *row, room *marketplace.Room, today marketplace.Date) {
+func (p *Plan) warnOfBookedNights(r *row, room *core.Room, today core.Date) {
 	for _, b := range room.Bookings {
 		// A room that is free from the day that its guest leaves, or later, is no clash.
 		startsLater := r.offered.From > max(b.Held.From, today) && r.offered.From < b.Held.To

@@ -5,8 +5,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const bareRoom = "Room,Postcode,Weekly rent\nAttic,GU2 7XX,90"
@@ -40,7 +41,7 @@ func TestAListedRoomIsNotAskedForItsTypeAgain(t *testing.T) {
 	w.bring("rooms", "a", bareRoom)
 	w.all = nil
 	expect.Equal(t, w.preview("rooms", bareRoom).Result(), intake.Result{Unchanged: 1})
-	expect.Equal(t, only(w, w.rooms()).Supply, m.SupplyTrust)
+	expect.Equal(t, only(w, w.rooms()).Supply, core.SupplyTrust)
 }
 
 func TestUndoingAnImportLetsItsRoomsHaveAnotherType(t *testing.T) {
@@ -50,6 +51,6 @@ func TestUndoingAnImportLetsItsRoomsHaveAnotherType(t *testing.T) {
 	w.all = map[string]string{intake.AskSupply: "trust"}
 	w.bring("rooms", "a", bareRoom)
 	w.bring("rooms", "a", bareRoom)
-	live := slices.DeleteFunc(w.rooms(), func(r m.RoomRow) bool { return r.State != m.RoomLive })
-	expect.Equal(t, only(w, live).Supply, m.SupplyTrust)
+	live := slices.DeleteFunc(w.rooms(), func(r rooms.RoomRow) bool { return r.State != core.RoomLive })
+	expect.Equal(t, only(w, live).Supply, core.SupplyTrust)
 }

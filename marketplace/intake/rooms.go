@@ -11,7 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
 )
@@ -36,10 +39,10 @@ type RoomOptions struct {
 	Trust func(text string) (code string, ok bool)
 
 	checkArea func(outcode, named string) (area, warning string, err error) // set by RoomsBy
-	expected  map[string]marketplace.ImportPerson                           // set by SignUps
+	expected  map[string]imports.ImportPerson                               // set by SignUps
 	hosts     *Plan                                                         // set by RoomsAndHosts
 	onePass   bool                                                          // the same pass imports the people
-	photos    map[int][]marketplace.RoomPhotoAdded                          // set by SignUps
+	photos    map[int][]core.RoomPhotoAdded                                 // set by SignUps
 }
 
 // unlimitedNights is the maximum stay from which a listing counts as having no maximum.
@@ -75,14 +78,14 @@ func Rooms(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, er
 	}
 	var policy safety.Policy
 	if read.says("approved") {
-		if err := inspect(ctx, store, func(v marketplace.View) (err error) {
+		if err := inspect(ctx, store, func(v command.View) (err error) {
 			policy, err = safety.PolicyOf(v)
 			return err
 		}); err != nil {
 			return nil, err
 		}
 	}
-	own, err := ownRecords(ctx, store, t, read, marketplace.View.Room)
+	own, err := ownRecords(ctx, store, t, read, command.View.Room)
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +94,7 @@ func Rooms(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, er
 	hostNames := map[int]string{}
 	p.untyped = map[int]bool{}
 	alike, postcodes, byHost, keptReference := map[string]int{}, map[string]bool{}, false, false
-	err = p.gather(ctx, store, "room", func(source *Row) (*reader, marketplace.Command, [16]byte) {
+	err = p.gather(ctx, store, "room", func(source *Row) (*reader, command.Command, [16]byte) {
 		r := newReader(t, read, RoomColumns, source)
 		c := r.room(o)
 		if c.InHome {
@@ -120,7 +123,7 @@ func Rooms(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, er
 		if r.newHost && r.reason == "" {
 			p.newHosts[source.Line] = true
 		}
-		if c.Facts.Features.Has(marketplace.WomenGuests) {
+		if c.Facts.Features.Has(core.WomenGuests) {
 			takeWomen = append(takeWomen, source.Line)
 		}
 		if why := o.hosts.heldBack(source.Line); why != "" {
@@ -141,9 +144,9 @@ func Rooms(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, er
 			alike[first]++
 			refOf := func(title string) string { return unhostedRef(c.Facts.Outcode, title, alike[first]) }
 			c.Facts.Import = r.keyFrom("title", c.Words.Title, func(title string) [16]byte {
-				return importKey(marketplace.AggregateRoom, o.Source, c.Facts.HostOrg, refOf(title))
+				return importKey(core.AggregateRoom, o.Source, c.Facts.HostOrg, refOf(title))
 			})
-			r.addOldTrustKey(marketplace.AggregateRoom, o.Source, refOf(c.Words.Title))
+			r.addOldTrustKey(core.AggregateRoom, o.Source, refOf(c.Words.Title))
 		}
 		if r.leftOut == "" && slices.ContainsFunc(append(r.formerKeys, c.Facts.Import), func(key [16]byte) bool { return erased.rooms[key] }) {
 			r.leftOut = aboutErasedRoom
@@ -165,7 +168,7 @@ func Rooms(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, er
 	}
 	// One new postcode is a correction. If most rooms would move, this is another building with the same room numbers.
 	if n := len(p.moved); o.Source == "" && !byHost && 2*n > p.Updated+p.Unchanged && (n > 1 || o.All["outcode"] != "") {
-		return nil, marketplace.Errorf(marketplace.Refused, "%s %s If the old postcode was wrong, change it on the My "+
+		return nil, core.Errorf(core.Refused, "%s %s If the old postcode was wrong, change it on the My "+
 			"rooms page first.",
 			p.moved[0], howToNameList)
 	}
@@ -199,15 +202,15 @@ func unhostedRef(outcode, title string, nth int) string {
 	return fmt.Sprint("\x00", outcode, "\x00", written.Fold(title), "\x00", nth)
 }
 
-func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
+func (r *reader) room(o RoomOptions) imports.ImportRoom {
 	ref, org, outcode := r.text("ref"), r.org("host_org", o.Org, o.Trust), r.outcode()
 	week := r.weeklyRent()
-	c := marketplace.ImportRoom{
-		Facts: marketplace.RoomFacts{
+	c := imports.ImportRoom{
+		Facts: core.RoomFacts{
 			HostOrg: org, Supply: r.supply(), Outcode: outcode, Area: r.area(outcode, &o), Bed: r.bed(),
 			Guests:    r.whole("max_guests", 1, 20),
 			MinNights: r.nights("min_nights", time.Time{}, unlimitedNights), MaxNights: r.maxNights(),
-			Import: r.referenceKey(marketplace.AggregateRoom, o.Source, org, ref),
+			Import: r.referenceKey(core.AggregateRoom, o.Source, org, ref),
 		},
 		Reference: ref, Number: r.roomNumber(ref), Week: week, AreaSuggested: r.text("rental_area") == "",
 		RentToAgree: r.mayBeDraft(), Photos: o.photos[r.row.Line],
@@ -215,7 +218,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	if f := &c.Facts; f.MaxNights > 0 && f.MinNights > f.MaxNights {
 		r.fail("min_nights", "The minimum stay (%d nights) is longer than the maximum stay (%d). Correct one of them.", f.MinNights, f.MaxNights)
 	}
-	c.InHome = r.hostName() != "" || c.Facts.Supply == marketplace.SupplyHome && r.text("supply") != ""
+	c.InHome = r.hostName() != "" || c.Facts.Supply == core.SupplyHome && r.text("supply") != ""
 	c.Facts.Cell = r.cell(c.Facts.Outcode, o.Position)
 	c.Facts.Bathroom, c.DoubtsBathroom = r.bathroom()
 	c.Facts.Features, c.Known = r.features()
@@ -223,7 +226,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	c.Facts.Included, c.Includes = r.included()
 	c.Safety, c.Address = r.alarms(), r.address()
 	r.roomChecks(&c)
-	c.Words = marketplace.RoomWords{
+	c.Words = rooms.RoomWords{
 		Title: r.text("title"), HouseRules: r.text("house_rules"),
 		Description: strings.TrimSpace(r.texts("description")), Notes: r.householdNotes(),
 	}
@@ -248,7 +251,7 @@ func (r *reader) roomNumber(ref string) string {
 func (p *Plan) askMonthly() {
 	over := 0
 	for _, r := range p.Rejected {
-		if r.Code == marketplace.OverCap {
+		if r.Code == core.OverCap {
 			over++
 		}
 	}
@@ -279,7 +282,7 @@ func (r *reader) outcode() string {
 }
 
 // cell returns the position, kept to a hundredth of a degree.
-func (r *reader) cell(outcode string, position func(string) (lat, lon float64, ok bool)) marketplace.Cell {
+func (r *reader) cell(outcode string, position func(string) (lat, lon float64, ok bool)) core.Cell {
 	lat, okLat := r.degrees("lat", 90)
 	lon, okLon := r.degrees("lon", 180)
 	if okLat != okLon {
@@ -292,14 +295,14 @@ func (r *reader) cell(outcode string, position func(string) (lat, lon float64, o
 		r.fail("outcode", "Settle cannot find the location of %s. Check the first part of the postcode, or enter the "+
 			"latitude and longitude.", short(outcode))
 	}
-	return marketplace.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))}
+	return core.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))}
 }
 
 // bed reads a kind of bed. A bare number of beds does not say which kind.
-func (r *reader) bed() marketplace.Bed {
+func (r *reader) bed() core.Bed {
 	s := r.text("beds")
 	bed := bedIn(s)
-	if _, err := strconv.ParseFloat(withoutWords(s, countWords), 64); s != "" && err != nil && bed == marketplace.BedUnknown {
+	if _, err := strconv.ParseFloat(withoutWords(s, countWords), 64); s != "" && err != nil && bed == core.BedUnknown {
 		r.keep("beds", s)
 	}
 	return bed
@@ -310,19 +313,19 @@ var (
 	bedNames = regexp.MustCompile(`sofa|twin|(two |2 )?single|double|king|queen`)
 )
 
-func bedIn(s string) marketplace.Bed {
+func bedIn(s string) core.Bed {
 	s, _ = withoutDenied(s, bedNames)
 	switch {
 	case strings.Contains(s, "sofa"):
-		return marketplace.BedSofa
+		return core.BedSofa
 	case strings.Contains(s, "twin"), strings.Contains(s, "two single"), strings.Contains(s, "2 single"):
-		return marketplace.BedTwin
+		return core.BedTwin
 	case strings.Contains(s, "single"):
-		return marketplace.BedSingle
+		return core.BedSingle
 	case strings.Contains(s, "double"), largeBed.MatchString(s):
-		return marketplace.BedDouble
+		return core.BedDouble
 	}
-	return marketplace.BedUnknown
+	return core.BedUnknown
 }
 
 // homes are words for a home, as lists of rooms have them in a column of types.
@@ -338,23 +341,23 @@ var (
 	supplyNames  = regexp.MustCompile(`\b(home|host|university|student|hall|(nhs )?trust|hospital|staff)\w*`)
 )
 
-func supplyIn(cell string) (marketplace.Supply, bool) {
+func supplyIn(cell string) (core.Supply, bool) {
 	s, denied := withoutDenied(cell, supplyNames)
 	switch {
 	case someonesHome.MatchString(s) && !nobodysHome.MatchString(s):
-		return marketplace.SupplyHome, true
+		return core.SupplyHome, true
 	case ofUniversity.MatchString(s):
-		return marketplace.SupplyUniversity, true
+		return core.SupplyUniversity, true
 	case ofTrust.MatchString(s):
-		return marketplace.SupplyTrust, true
+		return core.SupplyTrust, true
 	}
-	return marketplace.SupplyHome, s == "" && !denied || homes.MatchString(s)
+	return core.SupplyHome, s == "" && !denied || homes.MatchString(s)
 }
 
 // residence finds an organisation's building under "Type of home".
 var residence = regexp.MustCompile(`^(university|trust)$|^halls?\b|\b(student|university|staff|trust|hospital) (halls?|accommodation|residences?)\b`)
 
-func (r *reader) supply() marketplace.Supply {
+func (r *reader) supply() core.Supply {
 	if r.text("supply") == "" && r.hostName() == "" && residence.MatchString(written.Fold(r.text("premises"))) {
 		supply, _ := supplyIn(r.text("premises"))
 		return supply
@@ -367,8 +370,8 @@ func (r *reader) supply() marketplace.Supply {
 }
 
 // saysType reports whether a row says whose room it is. "Studio" or "Private room" could be in a residence.
-func (r *reader) saysType(supply marketplace.Supply) bool {
-	return supply != marketplace.SupplyHome || r.read.all[AskSupply] != "" ||
+func (r *reader) saysType(supply core.Supply) bool {
+	return supply != core.SupplyHome || r.read.all[AskSupply] != "" ||
 		someonesHome.MatchString(written.Fold(r.text("supply")+" "+r.text("premises")))
 }
 
@@ -380,10 +383,10 @@ func (p *Plan) withTypes(rows []row) []row {
 		case !p.untyped[r.source.Line]:
 			return false
 		case p.hasTypes: // one answer for all rows would replace what the others say
-			p.reject(r.source, AskSupply, marketplace.Invalid, reason+"Enter its host, or put “home”, “trust” or “university” in a “Supply” column.")
+			p.reject(r.source, AskSupply, core.Invalid, reason+"Enter its host, or put “home”, “trust” or “university” in a “Supply” column.")
 		default:
 			p.ask(AskSupply)
-			p.reject(r.source, AskSupply, marketplace.Invalid, reason+"Choose the type of these rooms.")
+			p.reject(r.source, AskSupply, core.Invalid, reason+"Choose the type of these rooms.")
 		}
 		return true
 	})
@@ -391,20 +394,20 @@ func (p *Plan) withTypes(rows []row) []row {
 
 var featureColumns = []struct {
 	field   string
-	feature marketplace.Features
+	feature core.Features
 }{
-	{"lock", marketplace.Lock},
-	{"wifi", marketplace.Wifi},
-	{"kitchen", marketplace.Kitchen},
-	{"desk", marketplace.Desk},
-	{"washer", marketplace.Washer},
-	{"parking", marketplace.Parking},
-	{"linen", marketplace.Linen},
-	{"step_free", marketplace.StepFree},
+	{"lock", core.Lock},
+	{"wifi", core.Wifi},
+	{"kitchen", core.Kitchen},
+	{"desk", core.Desk},
+	{"washer", core.Washer},
+	{"parking", core.Parking},
+	{"linen", core.Linen},
+	{"step_free", core.StepFree},
 }
 
 // FeatureColumns yields the heading of each yes or no column in a list of rooms, with its feature.
-func FeatureColumns(yield func(string, marketplace.Features) bool) {
+func FeatureColumns(yield func(string, core.Features) bool) {
 	for _, c := range featureColumns {
 		if !yield(c.field, c.feature) {
 			return
@@ -413,7 +416,7 @@ func FeatureColumns(yield func(string, marketplace.Features) bool) {
 }
 
 // features returns the features that the row has, and those for which it has any value.
-func (r *reader) features() (has, known marketplace.Features) {
+func (r *reader) features() (has, known core.Features) {
 	has, known = r.household()
 	for _, c := range featureColumns {
 		yes, said := r.flag(c.field)
@@ -436,17 +439,17 @@ var (
 )
 
 // included returns what the rent includes, and the services for which the row has any value. A yes or no means bills.
-func (r *reader) included() (in, known marketplace.Included) {
+func (r *reader) included() (in, known core.Included) {
 	said := r.text("rent_includes")
 	if yes, ok := written.YesNo(said); ok && said != "" || strings.EqualFold(said, "no bills") {
 		if yes {
-			in = marketplace.IncludesBills
+			in = core.IncludesBills
 		}
-		return in, marketplace.IncludesBills
+		return in, core.IncludesBills
 	}
 	if said != "" {
-		if in, err := marketplace.ParseIncluded(said); err == nil {
-			return in, ^marketplace.Included(0)
+		if in, err := rooms.ParseIncluded(said); err == nil {
+			return in, ^core.Included(0)
 		}
 		r.keep("rent_includes", said)
 	}
@@ -455,7 +458,7 @@ func (r *reader) included() (in, known marketplace.Included) {
 			continue
 		}
 		if _, denied := withoutDenied(text, billNames); !denied {
-			return marketplace.IncludesBills, marketplace.IncludesBills
+			return core.IncludesBills, core.IncludesBills
 		}
 	}
 	return 0, 0

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/imports"
 )
 
 // RoomsAndHosts is [Rooms], but it also adds new hosts and corrects contact details, if the user may. One undo reverts both.
@@ -17,7 +17,7 @@ func RoomsAndHosts(ctx context.Context, store Store, t *Table, o RoomOptions) (*
 	if err != nil {
 		return nil, err
 	}
-	plan := func(ctx context.Context, expected map[string]marketplace.ImportPerson) (*Plan, error) {
+	plan := func(ctx context.Context, expected map[string]imports.ImportPerson) (*Plan, error) {
 		o.expected, o.hosts = expected, hosts
 		p, err := Rooms(ctx, store, t, o)
 		if err == nil {

@@ -10,9 +10,13 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // An office imports lists on 20 December 2026.
@@ -28,7 +32,7 @@ type office struct {
 func newOffice(t testing.TB) *office {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
-	w, _, members := volunteers(t)
+	w, _, members := theVolunteers(t)
 	today := time.Date(2026, time.December, 20, 9, 0, 0, 0, time.UTC)
 	return &office{
 		ref,
@@ -77,20 +81,20 @@ func (o *office) outcome(t *testing.T, kind string, data []byte) (records []stri
 	return records, fmt.Sprint(p.Refusals(), p.Notes())
 }
 
-func inShort(c marketplace.Command) (s string) {
+func inShort(c command.Command) (s string) {
 	unless := func(usual string, value any) {
 		if text := fmt.Sprint(value); text != usual {
 			s += " " + text
 		}
 	}
 	switch c := c.(type) {
-	case marketplace.ImportArrival:
+	case imports.ImportArrival:
 		p, f := c.Personal, c.Facts
-		s = fmt.Sprintln(p.Given+"+"+p.Family, f.At.Time().In(marketplace.London).Format("2006-01-02 15:04"), f.Airport, p.Terminal, p.Email)
+		s = fmt.Sprintln(p.Given+"+"+p.Family, f.At.Time().In(core.London).Format("2006-01-02 15:04"), f.Airport, p.Terminal, p.Email)
 		unless("RA2", f.Org)
 		unless("0", f.Nights)
-		unless(marketplace.Pence(0).String(), f.Budget)
-	case marketplace.ImportRoom:
+		unless(core.Pence(0).String(), f.Budget)
+	case imports.ImportRoom:
 		for _, r := range c.Unavailable {
 			s += fmt.Sprintln(r.From, r.To)
 		}
@@ -99,16 +103,16 @@ func inShort(c marketplace.Command) (s string) {
 		}
 		unless("RA2", c.Facts.HostOrg)
 		unless("0", c.Facts.MinNights)
-	case marketplace.ImportOffer:
+	case imports.ImportOffer:
 		s = fmt.Sprintln(c.Facts.Kind, c.Facts.From, c.Facts.Until)
 	}
 	return s
 }
 
 func (o *office) steps(t *testing.T, data []byte) (records []string, said string) {
-	path, builtin := filepath.Join(t.TempDir(), "steps"), marketplace.BuiltinTemplate()
+	path, builtin := filepath.Join(t.TempDir(), "steps"), arrivals.BuiltinTemplate()
 	expect.NoError(t, os.WriteFile(path, data, 0o600))
-	steps, notes, err := intake.ReadSteps(path, marketplace.Steps{Org: "RA2", Template: builtin, Base: builtin}, o.ref)
+	steps, notes, err := intake.ReadSteps(path, arrivals.Steps{Org: "RA2", Template: builtin, Base: builtin}, o.ref)
 	for _, s := range steps {
 		if builtin.Step(s.Key).Key == "" {
 			records = append(records, fmt.Sprint(s.Days, " ", s.From))
@@ -183,8 +187,8 @@ func TestAListWithoutYearsNeverMovesALanding(t *testing.T) {
 
 func TestThePlanKnowsThatNoCapIsInForce(t *testing.T) {
 	const list = "ref,host_org,outcode,lat,lon,rental_area,rent_week\nQ1,RA2,GU2,51,-1,Guildford,900\n"
-	for days, want := range map[marketplace.Date]bool{0: false, 30: true} {
-		w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *marketplace.Founding) { f.Cap.From += days }})
+	for days, want := range map[core.Date]bool{0: false, 30: true} {
+		w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.Founding) { f.Cap.From += days }})
 		p := planRooms(t, storeOf(w), list, intake.RoomOptions{})
 		expect.Len(t, p.Rejected, 1)
 		expect.Equal(t, p.NoCap, want)
@@ -204,7 +208,7 @@ func TestOnlyARoomNumberGoesIntoATitle(t *testing.T) {
 	} {
 		p, err := o.plan(t, "rooms", []byte(c.heading+",Postcode,Rent pw\n"+c.ref+",GU2,90\n"))
 		expect.NoError(t, err)
-		expect.Equal(t, p.Commands[0].(marketplace.ImportRoom).Title(), c.title, c)
+		expect.Equal(t, p.Commands[0].(imports.ImportRoom).Title(), c.title, c)
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/written"
 )
@@ -17,7 +17,7 @@ const AskSameEvent = "same_event"
 type OtherEvent struct {
 	Line        int
 	Name        string
-	Date, Known marketplace.Date // in the list, and in Settle
+	Date, Known core.Date // in the list, and in Settle
 }
 
 // Field returns the field of [Answers.All] that answers [AskSameEvent] for this row only.
@@ -25,8 +25,8 @@ func (o OtherEvent) Field() string { return AskSameEvent + ":" + strconv.Itoa(o.
 
 // askIfSameEvents follows all matching, and returns the rows that are not held back. It guesses nothing, because a
 // monthly lunch has the same name each time.
-func (p *Plan) askIfSameEvents(d *directory.Directory, readers []*directoryReader, today marketplace.Date) (kept []*directoryReader) {
-	matched := map[marketplace.ID]bool{}
+func (p *Plan) askIfSameEvents(d *directory.Directory, readers []*directoryReader, today core.Date) (kept []*directoryReader) {
+	matched := map[core.ID]bool{}
 	for _, r := range readers {
 		matched[r.stored.ID] = true
 	}
@@ -47,7 +47,7 @@ func (p *Plan) askIfSameEvents(d *directory.Directory, readers []*directoryReade
 			missing = slices.Delete(missing, i, i+1)
 		default:
 			p.ask(AskSameEvent)
-			p.reject(r.row, "title", marketplace.Refused, "This may be the same event as the one on "+other.Known.Long()+". "+
+			p.reject(r.row, "title", core.Refused, "This may be the same event as the one on "+other.Known.Long()+". "+
 				"Choose whether to move it or add a new event.")
 			continue
 		}

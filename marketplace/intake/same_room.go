@@ -6,7 +6,10 @@ import (
 	"slices"
 	"strconv"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // AskSameRoom is the field of Answers.All that says whether a row corrects one of its host's rooms that is not in the
@@ -30,16 +33,16 @@ func (p *Plan) askIfSameRooms(ctx context.Context, store Store, rows []row) ([]r
 	l := cmp.Or(p.hostList, &hostList{})
 	adding, matched, err := addingRooms(ctx, store, rows)
 	if err == nil && p.hostList == nil && slices.ContainsFunc(adding, func(r *row) bool { return r.isOnlyTitled() }) {
-		l.rooms, err = store.Rooms(ctx, marketplace.RoomFilter{})
+		l.rooms, err = store.Rooms(ctx, rooms.RoomFilter{})
 	}
-	l.rooms = slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return matched[r.Room] })
+	l.rooms = slices.DeleteFunc(l.rooms, func(r rooms.RoomRow) bool { return matched[r.Room] })
 	continuesList := p.memory.Seen() || len(adding) < len(rows)
 	heldBack := map[*Row]bool{}
 	for _, r := range adding {
-		c := r.command.(marketplace.ImportRoom)
+		c := r.command.(imports.ImportRoom)
 		theirs := ownedBy(c, c.HostName, c.Email)
 		if r.isOnlyTitled() && continuesList {
-			theirs = func(room marketplace.RoomRow) bool {
+			theirs = func(room rooms.RoomRow) bool {
 				return room.HostOrg == c.Facts.HostOrg && room.Ref == "" && cmp.Or(room.Host, room.Owner).IsZero() && room.ListedHost+room.Email == ""
 			}
 		}
@@ -58,7 +61,7 @@ func (p *Plan) askIfSameRooms(ctx context.Context, store Store, rows []row) ([]r
 			r.command, l.rooms = c, slices.Delete(l.rooms, i, i+1)
 		default:
 			heldBack[r.source] = true
-			p.reject(r.source, "title", marketplace.Refused, "This may be the same room as “"+other.Known+"”. Choose whether to correct it or add a new room.")
+			p.reject(r.source, "title", core.Refused, "This may be the same room as “"+other.Known+"”. Choose whether to correct it or add a new room.")
 			p.ask(AskSameRoom)
 		}
 	}
@@ -67,16 +70,16 @@ func (p *Plan) askIfSameRooms(ctx context.Context, store Store, rows []row) ([]r
 
 // isOnlyTitled reports whether a row's room has neither a host nor a reference to be known by.
 func (r *row) isOnlyTitled() bool {
-	c := r.command.(marketplace.ImportRoom)
+	c := r.command.(imports.ImportRoom)
 	return c.Owner.IsZero() && !r.gainsHost && c.Reference+c.HostName+c.Email == ""
 }
 
 // addingRooms returns the rows that would add a room, and the stored rooms that the others are about.
-func addingRooms(ctx context.Context, store Store, rows []row) (adding []*row, matched map[marketplace.ID]bool, _ error) {
-	matched = map[marketplace.ID]bool{}
-	err := inspect(ctx, store, func(v marketplace.View) (err error) {
+func addingRooms(ctx context.Context, store Store, rows []row) (adding []*row, matched map[core.ID]bool, _ error) {
+	matched = map[core.ID]bool{}
+	err := inspect(ctx, store, func(v command.View) (err error) {
 		for i := 0; i < len(rows) && err == nil; i++ {
-			c := rows[i].command.(marketplace.ImportRoom)
+			c := rows[i].command.(imports.ImportRoom)
 			if c.Room.IsZero() && !c.New && c.Facts.Import != [16]byte{} {
 				c.Room, err = v.Imported(c.Facts.Import)
 			}
@@ -90,10 +93,10 @@ func addingRooms(ctx context.Context, store Store, rows []row) (adding []*row, m
 }
 
 // likeliestRoom returns the place of their room in that district that shares most words with a row, or -1.
-func (l *hostList) likeliestRoom(c *marketplace.ImportRoom, theirs func(marketplace.RoomRow) bool) (best int) {
+func (l *hostList) likeliestRoom(c *imports.ImportRoom, theirs func(rooms.RoomRow) bool) (best int) {
 	best, most := -1, -1
 	for i, r := range l.rooms {
-		if r.Outcode != c.Facts.Outcode || r.State == marketplace.RoomRetired || !theirs(r) {
+		if r.Outcode != c.Facts.Outcode || r.State == core.RoomRetired || !theirs(r) {
 			continue
 		}
 		listed := foldedWords(c.PrivateTitle + " " + c.Words.Title + " " + c.Address)

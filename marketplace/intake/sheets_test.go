@@ -11,9 +11,13 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // TestSheets reads lists as agencies, trusts, hosts and universities make them. Each has a golden file with a line for
@@ -48,10 +52,10 @@ func understood(t *testing.T, name string, data []byte) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *marketplace.Founding) {
+	w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.Founding) {
 		for _, o := range ref.Organisations() {
-			if o.Until.IsZero() && !slices.ContainsFunc(f.Orgs, func(r marketplace.RecordOrganisation) bool { return r.Code == o.Code }) {
-				f.Orgs = append(f.Orgs, marketplace.RecordOrganisation{Code: o.Code, Name: o.Name, Type: marketplace.OrgTrust})
+			if o.Until.IsZero() && !slices.ContainsFunc(f.Orgs, func(r members.RecordOrganisation) bool { return r.Code == o.Code }) {
+				f.Orgs = append(f.Orgs, members.RecordOrganisation{Code: o.Code, Name: o.Name, Type: core.OrgTrust})
 			}
 		}
 	}})
@@ -73,7 +77,7 @@ func understood(t *testing.T, name string, data []byte) string {
 		o.Answers = answers
 		p, err = planInHomes(context.Background(), storeOf(w), table, o)
 	case "offers":
-		_, s, members := volunteers(t)
+		_, s, members := theVolunteers(t)
 		o := intake.OffersBy(ref, members)
 		o.Answers = answers
 		p, err = intake.Offers(context.Background(), s, table, o)
@@ -107,20 +111,20 @@ func told(table *intake.Table, p *intake.Plan) string {
 	return b.String()
 }
 
-func wordsOf(c marketplace.Command) (words []string) {
+func wordsOf(c command.Command) (words []string) {
 	say := func(label, value string) {
 		if value != "" && value != "0" && value != "[]" {
 			words = append(words, strings.TrimSpace(label+" "+strings.ReplaceAll(value, "\n", " / ")))
 		}
 	}
 	switch c := c.(type) {
-	case marketplace.ImportArrival:
+	case imports.ImportArrival:
 		f, who := c.Facts, c.Personal
 		say("", who.Given+" + "+who.Family)
 		say("", f.Org)
 		say("at", f.Site)
 		say("", f.Group)
-		say("", f.At.Time().In(marketplace.London).Format("2006-01-02 15:04"))
+		say("", f.At.Time().In(core.London).Format("2006-01-02 15:04"))
 		say("", f.Airport)
 		say("", who.Flight)
 		say("nights", fmt.Sprint(f.Nights))
@@ -130,7 +134,7 @@ func wordsOf(c marketplace.Command) (words []string) {
 		say("", who.Phone)
 		say("ref", who.Reference)
 		say("note", who.Note)
-	case marketplace.ImportRoom:
+	case imports.ImportRoom:
 		f := c.Facts
 		say("ref", c.Reference)
 		say("", c.Words.Title)
@@ -144,7 +148,7 @@ func wordsOf(c marketplace.Command) (words []string) {
 		say("to", fmt.Sprint(f.MaxNights))
 		say("with", strings.Join(f.Features.Names(), ","))
 		say("", c.Words.Description)
-	case marketplace.ImportOffer:
+	case imports.ImportOffer:
 		f := c.Facts
 		say("", f.Kind.String())
 		say("", f.Org)

@@ -5,7 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 )
 
 // SignUps imports the export of a sign-up form in one pass: its people, then their rooms and offers. One undo reverts
@@ -18,7 +19,7 @@ type SignUps struct {
 	// RoomsProblem says why a list that seems to describe rooms cannot be read as rooms.
 	RoomsProblem error
 	// Photos are added to the room on each line. Set them before Apply, once the store has their bytes.
-	Photos map[int][]marketplace.RoomPhotoAdded
+	Photos map[int][]core.RoomPhotoAdded
 
 	table   *Table
 	answers Answers
@@ -35,7 +36,7 @@ func PlanSignUps(ctx context.Context, store Store, t *Table, m Mapping, a Answer
 	if rooms := Understand(t, RoomColumns, s.answersFor("host_org", "host")); rooms.says("rent_week") || rooms.says("address") ||
 		slices.ContainsFunc(t.Rows, t.OffersRoom) {
 		s.Rooms, err = s.planRooms(ctx, store, s.People.people)
-		if code := marketplace.CodeOf(err); err != nil && code != marketplace.Invalid && code != marketplace.Refused {
+		if code := core.CodeOf(err); err != nil && code != core.Invalid && code != core.Refused {
 			return nil, err
 		}
 		s.RoomsProblem = err
@@ -95,14 +96,14 @@ func (s *SignUps) answersFor(org, name string) Answers {
 	return a
 }
 
-func (s *SignUps) planRooms(ctx context.Context, store Store, expected map[string]marketplace.ImportPerson) (*Plan, error) {
+func (s *SignUps) planRooms(ctx context.Context, store Store, expected map[string]imports.ImportPerson) (*Plan, error) {
 	o := RoomsBy(s.answers.Reference)
 	o.Answers, o.expected, o.onePass = s.answersFor("host_org", "host"), expected, true
 	o.photos = s.Photos
 	return Rooms(ctx, store, s.table, o)
 }
 
-func (s *SignUps) planOffers(ctx context.Context, store Store, expected map[string]marketplace.ImportPerson) (*Plan, error) {
+func (s *SignUps) planOffers(ctx context.Context, store Store, expected map[string]imports.ImportPerson) (*Plan, error) {
 	o := OffersBy(s.answers.Reference, nil)
 	o.Answers, o.expected, o.fromForm = s.answersFor("trust_ods", "volunteer"), expected, true
 	o.awaited = s.People.awaited

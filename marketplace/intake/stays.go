@@ -8,7 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
@@ -64,7 +66,7 @@ func PlanStays(ctx context.Context, store Store, t *Table, m Mapping, a Answers,
 		next := row{source: r.row, command: r.ImportStay, change: r.change}
 		switch {
 		case r.reason != "":
-			p.reject(r.row, fieldOf(r.field), marketplace.Invalid, r.reason)
+			p.reject(r.row, fieldOf(r.field), core.Invalid, r.reason)
 			continue
 		case r.was != nil && r.change.What == nil:
 			p.Unchanged++
@@ -96,14 +98,14 @@ func PlanStays(ctx context.Context, store Store, t *Table, m Mapping, a Answers,
 }
 
 // addsPastNights reports whether a command books a stay that has begun.
-func (l *stayList) addsPastNights(command marketplace.Command) bool {
-	c := command.(marketplace.ImportStay)
+func (l *stayList) addsPastNights(command command.Command) bool {
+	c := command.(imports.ImportStay)
 	return c.Booking.IsZero() && c.Stay.Nights.From < l.today && l.today < c.Stay.Nights.To
 }
 
 // isHistory reports whether a command records a finished stay that has no booking.
-func isHistory(command marketplace.Command) bool {
-	c := command.(marketplace.ImportStay)
+func isHistory(command command.Command) bool {
+	c := command.(imports.ImportStay)
 	return c.Booking.IsZero() && !c.Stay.Stay.IsZero() && c.Stay.Nights.Nights() > 0
 }
 
@@ -176,16 +178,16 @@ func (l *stayList) checkAgreed(r *stayRow) {
 // stayRow is one row of a list of stays.
 type stayRow struct {
 	reader
-	marketplace.ImportStay
+	imports.ImportStay
 	names   []string // tell its guests from other people
 	where   string   // tells its room or host from others; empty if the row has neither
 	ofRoom  bool     // where is one room, and not a host who may have several
 	was     *knownStay
 	change  Change
-	booking marketplace.ID // that it may already have
+	booking core.ID // that it may already have
 
-	bookings   []*marketplace.Booking // of its room
-	listedRent marketplace.Pence
+	bookings   []*core.Booking // of its room
+	listedRent core.Pence
 	noPeriod   bool // the list does not say what the rent covers
 	cancelled  bool
 	renamed    bool // it corrects the guest of an earlier stay
@@ -216,7 +218,7 @@ func (r *stayRow) parse(org string, o *RoomOptions) {
 		f.Area = r.area(f.Outcode, o)
 	}
 	host, room, ref := cmp.Or(r.answer("host_name"), r.answer("host_email")), r.answer("room"), r.answer("room_ref")
-	_, notAnID := marketplace.ParseID(ref) // an export also gives an ID to a host whose rooms are not known
+	_, notAnID := core.ParseID(ref) // an export also gives an ID to a host whose rooms are not known
 	r.Place, r.ofRoom = strings.Trim(host+", "+cmp.Or(room, ref), ", "), room != "" || ref != "" && notAnID != nil
 	if r.Place != "" {
 		r.where = wordsOf(host) + "/" + written.Fold(cmp.Or(ref, room)) + "/" + f.Outcode
@@ -226,7 +228,7 @@ func (r *stayRow) parse(org string, o *RoomOptions) {
 func (r *stayRow) parseGuests() {
 	all := betweenGuests.Split(r.text("name"), MaxColumns)
 	for _, name := range all {
-		var g marketplace.StayGuest
+		var g imports.StayGuest
 		switch {
 		case unnamedGuest.MatchString(name):
 		case len(all) == 1:
@@ -282,7 +284,7 @@ func (r *stayRow) parseRent() {
 		if format.foreign || format.pence || r.text(field+":currency") != "" && !strings.Contains(said, "£") {
 			r.fail(field, "“%s” may not be in pounds. Enter the amount in pounds in a “Total rent” column.", short(said))
 		}
-		r.Stay.Total = marketplace.Pence(pence)
+		r.Stay.Total = core.Pence(pence)
 		r.warn("Settle has read “%s” as the rent for the whole stay.", short(said))
 	case field == "rent_week":
 		r.Stay.Week, _ = r.money(field)
@@ -290,21 +292,21 @@ func (r *stayRow) parseRent() {
 	case !ok || unit != written.Unsaid || format.foreign || format.pence || periodIn(r.heading(field)).unit != written.Unsaid:
 		r.fail(field, "In the “Total rent” column, “%s” is not an amount in pounds for the whole stay. Enter an amount like £420.", short(said))
 	default:
-		r.Stay.Total = marketplace.Pence(pence)
+		r.Stay.Total = core.Pence(pence)
 	}
 }
 
 // bookingRemark says what the drafts of a current or future stay do. It is empty for any other drafts.
-func bookingRemark(v marketplace.View, c marketplace.ImportStay, drafts []marketplace.Draft) (text string, _ error) {
+func bookingRemark(v command.View, c imports.ImportStay, drafts []core.Draft) (text string, _ error) {
 	const confirmed = "This stay has not finished, so it becomes a confirmed booking%s. The usual emails, tasks and rent owed apply."
 	for _, d := range drafts {
 		switch d.Fact.(type) {
-		case *marketplace.BookingRequested:
+		case *core.BookingRequested:
 			text = "This stay has not finished, and Settle cannot confirm it for you. It becomes a request for the room. " +
 				"Check and confirm it on the Bookings page."
-		case *marketplace.BookingConfirmed:
+		case *core.BookingConfirmed:
 			text = fmt.Sprintf(confirmed, "")
-		case *marketplace.StayAgreed:
+		case *core.StayAgreed:
 			text = fmt.Sprintf(confirmed, " when the computer that manages its calendar has answered")
 		}
 	}
@@ -315,9 +317,9 @@ func bookingRemark(v marketplace.View, c marketplace.ImportStay, drafts []market
 	if err != nil {
 		return "", err
 	}
-	clearance, err := room.Clearance(v)
+	clearance, err := command.RoomClearance(room, v)
 	switch {
-	case clearance.Stopped, room.State == marketplace.RoomSuspended:
+	case clearance.Stopped, room.State == core.RoomSuspended:
 		text = "This guest is living in a room that is no longer available, and needs to move. Check Home after the import."
 	case clearance.Barred():
 		text += " " + clearance.Unapproved
@@ -326,12 +328,12 @@ func bookingRemark(v marketplace.View, c marketplace.ImportStay, drafts []market
 }
 
 // leavesRequest reports whether the drafts of a stay make a request that someone must still answer or confirm.
-func leavesRequest(drafts []marketplace.Draft) (requested bool) {
+func leavesRequest(drafts []core.Draft) (requested bool) {
 	for _, d := range drafts {
 		switch d.Fact.(type) {
-		case *marketplace.BookingRequested:
+		case *core.BookingRequested:
 			requested = true
-		case *marketplace.BookingConfirmed, *marketplace.StayAgreed:
+		case *core.BookingConfirmed, *core.StayAgreed:
 			requested = false
 		}
 	}
@@ -339,18 +341,18 @@ func leavesRequest(drafts []marketplace.Draft) (requested bool) {
 }
 
 // nextBatch returns how many commands can share a transaction. A booking must see earlier ones for the same home or guest.
-func nextBatch(commands []marketplace.Command) int {
-	booked := map[marketplace.ID]bool{}
+func nextBatch(commands []command.Command) int {
+	booked := map[core.ID]bool{}
 	for i, command := range commands[:min(len(commands), batchRows)] {
-		c, ok := command.(marketplace.ImportStay)
+		c, ok := command.(imports.ImportStay)
 		if !ok || !c.Stay.Stay.IsZero() {
 			continue
 		}
-		ids := []marketplace.ID{cmp.Or(c.Stay.Host, c.Stay.Room)}
+		ids := []core.ID{cmp.Or(c.Stay.Host, c.Stay.Room)}
 		for _, g := range c.Guests {
 			ids = append(ids, cmp.Or(g.Arrival, g.Key))
 		}
-		if slices.ContainsFunc(ids, func(id marketplace.ID) bool { return booked[id] }) {
+		if slices.ContainsFunc(ids, func(id core.ID) bool { return booked[id] }) {
 			return i
 		}
 		for _, id := range ids {

@@ -5,18 +5,19 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 )
 
 // A list only replaces its own stays, when a row corrects or cancels one and the user agrees. A missing row removes nothing.
 
 // wrote reports whether this list, or an earlier copy of it, wrote an entry.
-func (l *stayList) wrote(entry marketplace.Ref) bool {
-	return l.plan.memory.Row(l.view, marketplace.ID{}, 0).Wrote(entry)
+func (l *stayList) wrote(entry core.Ref) bool {
+	return l.plan.memory.Row(l.view, core.ID{}, 0).Wrote(entry)
 }
 
 // offer asks whether a row replaces an earlier stay, and returns the answer. was describes that stay.
-func (l *stayList) offer(r *stayRow, was string, id marketplace.ID) bool {
+func (l *stayList) offer(r *stayRow, was string, id core.ID) bool {
 	verb := "replaces"
 	if r.cancelled {
 		verb = "cancels"
@@ -62,7 +63,7 @@ func (l *stayList) correctStay(r *stayRow) {
 			r.awaitAnswer()
 		case r.cancelled || f.Nights.To > l.today:
 			k.replaced = true
-			l.remove(r, marketplace.ImportStay{Stay: marketplace.StayImported{Stay: k.Stay}})
+			l.remove(r, imports.ImportStay{Stay: core.StayImported{Stay: k.Stay}})
 		default:
 			r.was, k.replaced, r.renamed = k, true, !theirs
 		}
@@ -70,7 +71,7 @@ func (l *stayList) correctStay(r *stayRow) {
 	}
 }
 
-func (l *stayList) remove(r *stayRow, c marketplace.ImportStay) {
+func (l *stayList) remove(r *stayRow, c imports.ImportStay) {
 	c.Stay.Org, c.Stay.Room, c.Stay.Host = r.Stay.Org, r.Stay.Room, r.Stay.Host
 	c.Guests, c.Place = r.Guests, r.Place
 	l.removals = append(l.removals, row{source: r.row, command: c, change: r.change})
@@ -89,15 +90,15 @@ func (l *stayList) correctBooking(r *stayRow) {
 	f, nights := &r.Stay, b.WholeStay()
 	newRent := f.Week != 0 && f.Week != b.Week && f.Nights.To > l.today
 	same := f.Nights == nights
-	if max(f.Nights.From, nights.From) <= l.today && b.State != marketplace.StateConfirmed { // its first night cannot change
+	if max(f.Nights.From, nights.From) <= l.today && b.State != core.StateConfirmed { // its first night cannot change
 		same = f.Nights.To == nights.To
 	}
-	if newRent && b.State == marketplace.StateArrived {
+	if newRent && b.State == core.StateArrived {
 		r.warn("A new rent only applies from today. Earlier nights stay at %s, so agree any difference with the host.", b.Week.Week())
 	}
 	switch {
 	case same && !newRent && !r.cancelled:
-		if b.State == marketplace.StateRequested && f.Nights == nights && !r.Unconfirmed {
+		if b.State == core.StateRequested && f.Nights == nights && !r.Unconfirmed {
 			r.Booking = b.ID
 			r.change = Change{Line: r.row.Line, Subject: b.ID, Name: r.fullName(), What: []string{"The host has now agreed."}}
 		}
@@ -114,12 +115,12 @@ func (l *stayList) correctBooking(r *stayRow) {
 		r.change.add("Nobody has recorded whether they moved in, so their nights and rent so far will not count. Check your tasks on Home.")
 	}
 	if r.cancelled {
-		l.remove(r, marketplace.ImportStay{Booking: b.ID})
+		l.remove(r, imports.ImportStay{Booking: b.ID})
 	}
 }
 
 // bookingOf returns the open booking that the list made for a row's room and guests, unless it was changed in Settle.
-func (l *stayList) bookingOf(r *stayRow) *marketplace.Booking {
+func (l *stayList) bookingOf(r *stayRow) *core.Booking {
 	for _, b := range r.bookings {
 		if !l.mayCorrect(r, b) {
 			continue
@@ -134,27 +135,27 @@ func (l *stayList) bookingOf(r *stayRow) *marketplace.Booking {
 	return nil
 }
 
-func (l *stayList) changedByHand(b *marketplace.Booking) bool {
-	return slices.ContainsFunc(b.Changes, func(c marketplace.BookingChange) bool {
-		return slices.ContainsFunc(b.Trail, func(s marketplace.Step) bool {
-			return marketplace.SubjectOf(s.Ref) == c.ID && !l.wrote(s.Ref)
+func (l *stayList) changedByHand(b *core.Booking) bool {
+	return slices.ContainsFunc(b.Changes, func(c core.BookingChange) bool {
+		return slices.ContainsFunc(b.Trail, func(s core.Step) bool {
+			return core.SubjectOf(s.Ref) == c.ID && !l.wrote(s.Ref)
 		})
 	})
 }
 
-func (l *stayList) mayCorrect(r *stayRow, b *marketplace.Booking) bool {
-	state := b.StateAt(marketplace.InstantOf(l.view.Now()))
-	open := state.In(marketplace.StateConfirmed, marketplace.StateArrived) ||
-		state == marketplace.StateRequested && b.Consent.IsZero()
+func (l *stayList) mayCorrect(r *stayRow, b *core.Booking) bool {
+	state := b.StateAt(core.InstantOf(l.view.Now()))
+	open := state.In(core.StateConfirmed, core.StateArrived) ||
+		state == core.StateRequested && b.Consent.IsZero()
 	return open && r.sameGuests(b) && l.wrote(b.Began) && !l.changedByHand(b)
 }
 
-func (r *stayRow) sameGuests(b *marketplace.Booking) bool {
-	return slices.EqualFunc(b.Guests(), r.Guests, func(id marketplace.ID, g marketplace.StayGuest) bool { return id == g.Arrival })
+func (r *stayRow) sameGuests(b *core.Booking) bool {
+	return slices.EqualFunc(b.Guests(), r.Guests, func(id core.ID, g imports.StayGuest) bool { return id == g.Arrival })
 }
 
 // ownBooking returns the open booking that a row repeats or corrects in its own room, whoever made it.
-func (r *stayRow) ownBooking() *marketplace.Booking {
+func (r *stayRow) ownBooking() *core.Booking {
 	for _, b := range r.bookings {
 		if b.ID == cmp.Or(r.Booking, r.booking) && r.sameGuests(b) {
 			return b
@@ -176,14 +177,14 @@ func (l *stayList) correctRoom(r *stayRow) error {
 	}
 	parts, err := l.view.Parts(guest)
 	for _, e := range parts {
-		if _, request := e.Fact.(*marketplace.BookingRequested); !request || e.Subject == f.Room || !l.wrote(e.Ref) {
+		if _, request := e.Fact.(*core.BookingRequested); !request || e.Subject == f.Room || !l.wrote(e.Ref) {
 			continue
 		}
 		room, err := l.view.Room(e.Subject)
 		if err != nil {
 			return err
 		}
-		b, found := room.BookingByID(marketplace.SubjectOf(e.Ref))
+		b, found := room.BookingByID(core.SubjectOf(e.Ref))
 		if !found || !l.mayCorrect(r, b) || b.WholeStay().From != f.Nights.From {
 			continue
 		}

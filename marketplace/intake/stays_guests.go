@@ -4,7 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/reimport"
 )
 
@@ -15,7 +16,7 @@ func (p *person) identifies(o *person) (same, known bool) {
 }
 
 // onlyFromStays reports whether a record is as a list of stays made it, so that its landing is only a first night.
-func onlyFromStays(v marketplace.View, memory *reimport.Memory, arrival marketplace.ID) bool {
+func onlyFromStays(v command.View, memory *reimport.Memory, arrival core.ID) bool {
 	a, err := v.Arrival(arrival)
 	return err == nil && memory.KindOf(a.Last) == oneStay
 }
@@ -26,7 +27,7 @@ func (d *arrivalIndex) byStay(p *person) (int, bool) {
 		o := &d.who[i]
 		same, known := p.identifies(o)
 		fits := p.org == o.org && (same || !known && p.at <= o.at) && p.within(o, sameJourney)
-		return fits && marketplace.MayLackTime(d.known[i].At) && d.fromStays(d.known[i].Arrival)
+		return fits && core.MayLackTime(d.known[i].At) && d.fromStays(d.known[i].Arrival)
 	})
 }
 
@@ -37,8 +38,8 @@ func (l *stayList) findGuests(r *stayRow) {
 	}
 	for i := range r.Guests {
 		g := &r.Guests[i]
-		personal := marketplace.Personal{Given: g.Given, Family: g.Family, Email: g.Email, Reference: g.Reference}
-		who, name := personOf(&personal, f.Org, marketplace.InstantOf(f.Nights.From.Time()), [16]byte{}), short(nameOf(&personal))
+		personal := core.Personal{Given: g.Given, Family: g.Family, Email: g.Email, Reference: g.Reference}
+		who, name := personOf(&personal, f.Org, core.InstantOf(f.Nights.From.Time()), [16]byte{}), short(nameOf(&personal))
 		g.Key = l.idFor(l.tellApart(r.names[i], who), f)
 		_, found := d.nearest(&who)
 		switch {
@@ -49,7 +50,7 @@ func (l *stayList) findGuests(r *stayRow) {
 			doubt("This guest’s details have been erased, so Settle cannot keep their name. Remove the name from your list.")
 		case l.sealed[f.Org]:
 			doubt("Only leads at %s can check whether this guest is already in Settle. Ask one of them to import the list.",
-				marketplace.OrgLabel(f.Org))
+				command.OrgLabel(f.Org))
 		}
 	}
 }
@@ -67,7 +68,7 @@ func (l *stayList) tellApart(name string, who person) string {
 }
 
 // chooseArrival returns which of the arrivals with a guest's name they are. It returns zero for none, or if in doubt.
-func (l *stayList) chooseArrival(r *stayRow, who *person, name string, doubt func(string, ...any)) marketplace.ID {
+func (l *stayList) chooseArrival(r *stayRow, who *person, name string, doubt func(string, ...any)) core.ID {
 	const howToTell = " Add a “Guest email” column, or record this stay on the Bookings page."
 	d := l.arrivals
 	nearest := func(identified bool, except int) (int, bool) {
@@ -82,17 +83,17 @@ func (l *stayList) chooseArrival(r *stayRow, who *person, name string, doubt fun
 	at, found := nearest(false, -1)
 	if !found {
 		r.warn("The arrival called “%s” has a different email address or reference, so Settle has treated them as 2 people.", name)
-		return marketplace.ID{}
+		return core.ID{}
 	}
 	known := &d.known[d.keptOf(at)]
 	switch other, twice := nearest(false, d.keptOf(at)); {
 	case twice && distance(who, &d.who[other]) <= distance(who, &d.who[at])+sameFlight:
 		doubt("Settle has more than one arrival called “%s”, and cannot tell who this guest is."+howToTell, name)
-		return marketplace.ID{}
+		return core.ID{}
 	case who.at+sameFlight < d.who[at].at && !onlyFromStays(l.view, l.plan.memory, known.Arrival):
 		doubt("The arrival called “%s” lands on %s, long after this stay starts, so may be someone else."+howToTell,
 			name, known.At.Date().Long())
-		return marketplace.ID{}
+		return core.ID{}
 	case !who.within(&d.who[at], sameJourney) || !slices.Equal(who.words, d.who[at].words):
 		r.warn("Settle has assumed that “%s” is the arrival “%s, %s”. Check that this is right.",
 			name, nameOf(&known.Personal), known.At.Date().Long())

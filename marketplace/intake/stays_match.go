@@ -11,7 +11,12 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -19,36 +24,36 @@ import (
 type stayList struct {
 	rows    []*stayRow
 	source  string
-	today   marketplace.Date
+	today   core.Date
 	options RoomOptions
 
 	weekly rentRange // see weeklyAmounts
 
 	plan      *Plan
-	own       map[marketplace.ID]bool // the finished stays that came from this list
+	own       map[core.ID]bool // the finished stays that came from this list
 	cancelled []*stayRow
 	removals  []row
 	continued bool              // the file is a newer copy of an earlier list, and not just the next month's
 	named     map[string]person // the first guest with each name
 
-	byPrivateTitle map[string][]marketplace.ID // the rooms for which that is also the reference
+	byPrivateTitle map[string][]core.ID // the rooms for which that is also the reference
 
-	view     marketplace.View // while matching
-	payments []*marketplace.Entry
+	view     command.View // while matching
+	payments []*core.Entry
 	members  *memberIndex
-	hosts    map[string][]*marketplace.KnownMember // by wordsOf
+	hosts    map[string][]*members.KnownMember // by wordsOf
 	arrivals *arrivalIndex
-	sealed   map[string]bool             // the organisations with arrivals whose names cannot be read here
-	rooms    map[string][]marketplace.ID // by host's name, by title, and by both
-	stays    map[string][]*knownStay     // by the trace of each guest and place; by organisation if that is unreadable
-	ids      map[string]marketplace.ID   // of guests and places without a record, by trace or by name
-	used     map[marketplace.ID]bool
+	sealed   map[string]bool         // the organisations with arrivals whose names cannot be read here
+	rooms    map[string][]core.ID    // by host's name, by title, and by both
+	stays    map[string][]*knownStay // by the trace of each guest and place; by organisation if that is unreadable
+	ids      map[string]core.ID      // of guests and places without a record, by trace or by name
+	used     map[core.ID]bool
 	numbered map[string]int
 }
 
 // knownStay is a stay that was imported earlier, or is on an earlier line.
 type knownStay struct {
-	*marketplace.StayImported
+	*core.StayImported
 	place    string   // its trace
 	row      *stayRow // nil for an earlier import
 	replaced bool     // by a row
@@ -61,18 +66,18 @@ func (l *stayList) trace(text string) string {
 }
 
 // newID depends only on what everyone may know of a stay, so two computers that import one list count it once.
-func (l *stayList) newID(of string, f *marketplace.StayImported) marketplace.ID {
+func (l *stayList) newID(of string, f *core.StayImported) core.ID {
 	facts := fmt.Sprintf("%s %s %s %d %d %d %d", of, f.Org, f.Outcode, f.Nights.From, f.Nights.To, f.Week, f.Total)
 	for {
 		l.numbered[facts]++
-		if id := marketplace.ImportKey(marketplace.AggregateStatement, facts, fmt.Sprint(l.numbered[facts])); !l.used[id] {
+		if id := core.ImportKey(core.AggregateStatement, facts, fmt.Sprint(l.numbered[facts])); !l.used[id] {
 			return id
 		}
 	}
 }
 
 // idFor returns the ID that tells a guest or place from the others in reports.
-func (l *stayList) idFor(name string, f *marketplace.StayImported) marketplace.ID {
+func (l *stayList) idFor(name string, f *core.StayImported) core.ID {
 	if l.ids[name] = cmp.Or(l.ids[name], l.ids[l.trace(name)]); l.ids[name].IsZero() {
 		l.ids[name] = l.newID("party", f)
 	}
@@ -83,8 +88,8 @@ func (l *stayList) match(ctx context.Context, store Store) error {
 	if err := l.readRecords(ctx, store); err != nil {
 		return err
 	}
-	return inspect(ctx, store, func(v marketplace.View) error {
-		l.view, l.today = v, marketplace.DateOf(v.Now())
+	return inspect(ctx, store, func(v command.View) error {
+		l.view, l.today = v, core.DateOf(v.Now())
 		if err := cmp.Or(l.readStays(), l.readPayments()); err != nil {
 			return err
 		}
@@ -134,9 +139,9 @@ func (l *stayList) matchRow(r *stayRow) error {
 }
 
 func (l *stayList) readRecords(ctx context.Context, store Store) (err error) {
-	l.hosts, l.rooms = map[string][]*marketplace.KnownMember{}, map[string][]marketplace.ID{}
-	l.byPrivateTitle = map[string][]marketplace.ID{}
-	l.sealed, l.used = map[string]bool{}, map[marketplace.ID]bool{}
+	l.hosts, l.rooms = map[string][]*members.KnownMember{}, map[string][]core.ID{}
+	l.byPrivateTitle = map[string][]core.ID{}
+	l.sealed, l.used = map[string]bool{}, map[core.ID]bool{}
 	if l.members, err = indexMembers(ctx, store); err != nil {
 		return err
 	}
@@ -150,22 +155,22 @@ func (l *stayList) readRecords(ctx context.Context, store Store) (err error) {
 		l.used[k.Import], l.sealed[k.Org] = true, l.sealed[k.Org] || k.Sealed && !k.Closed
 	}
 	for offset := 0; err == nil; offset += batchRows {
-		var rooms []marketplace.RoomRow
-		rooms, err = store.Rooms(ctx, marketplace.RoomFilter{Offset: offset, Limit: batchRows})
-		for _, r := range rooms {
+		var theRooms []rooms.RoomRow
+		theRooms, err = store.Rooms(ctx, rooms.RoomFilter{Offset: offset, Limit: batchRows})
+		for _, r := range theRooms {
 			host, title, private := wordsOf(r.HostName), written.Fold(r.Title), written.Fold(r.PrivateTitle)
-			if r.Ref == r.PrivateTitle && private != "" && r.State != marketplace.RoomRetired {
+			if r.Ref == r.PrivateTitle && private != "" && r.State != core.RoomRetired {
 				l.byPrivateTitle[private] = append(l.byPrivateTitle[private], r.Room)
 			}
 			keys := []string{host + "/", host + "/" + title, "/" + title, host + "/" + private, "/" + private}
 			slices.Sort(keys)
 			for _, key := range slices.Compact(keys) {
-				if key != "/" && r.State != marketplace.RoomRetired {
+				if key != "/" && r.State != core.RoomRetired {
 					l.rooms[key] = append(l.rooms[key], r.Room)
 				}
 			}
 		}
-		if len(rooms) < batchRows {
+		if len(theRooms) < batchRows {
 			break
 		}
 	}
@@ -173,21 +178,21 @@ func (l *stayList) readRecords(ctx context.Context, store Store) (err error) {
 }
 
 func (l *stayList) readStays() error {
-	l.stays, l.ids, l.numbered = map[string][]*knownStay{}, map[string]marketplace.ID{}, map[string]int{}
-	all, err := l.view.Statements(marketplace.StayImported{}.Kind())
-	l.own = map[marketplace.ID]bool{}
+	l.stays, l.ids, l.numbered = map[string][]*knownStay{}, map[string]core.ID{}, map[string]int{}
+	all, err := l.view.Statements(core.StayImported{}.Kind())
+	l.own = map[core.ID]bool{}
 	for _, s := range all {
-		if f, ok := s.Fact.(*marketplace.StayImported); ok && l.wrote(s.Ref) {
+		if f, ok := s.Fact.(*core.StayImported); ok && l.wrote(s.Ref) {
 			l.own[f.Stay] = true
 		}
 	}
-	for _, s := range marketplace.ImportedStays(all) {
+	for _, s := range bookings.ImportedStays(all) {
 		opened, err := l.view.Opened(s.Ref)
 		if err != nil {
 			return err
 		}
-		k := &knownStay{StayImported: s.Fact.(*marketplace.StayImported)}
-		traces, ids := strings.Fields(opened[marketplace.FieldReference]), append([]marketplace.ID{k.Room}, k.People...)
+		k := &knownStay{StayImported: s.Fact.(*core.StayImported)}
+		traces, ids := strings.Fields(opened[core.FieldReference]), append([]core.ID{k.Room}, k.People...)
 		if l.used[k.Stay] = true; len(traces) != len(ids) {
 			traces = slices.Repeat([]string{k.Org}, len(ids))
 		}
@@ -227,11 +232,11 @@ func (l *stayList) findRoom(r *stayRow) error {
 	ref := cmp.Or(r.answer("room_ref"), r.answer("room"))
 	candidates := l.rooms[host+"/"+written.Fold(r.answer("room"))]
 	if r.answer("room_ref") != "" {
-		id, _ := marketplace.ParseID(ref) // any other reference finds no room
-		candidates = append([]marketplace.ID{id}, l.byPrivateTitle[written.Fold(ref)]...)
+		id, _ := core.ParseID(ref) // any other reference finds no room
+		candidates = append([]core.ID{id}, l.byPrivateTitle[written.Fold(ref)]...)
 	}
 	if ref != "" {
-		id, err := l.view.Imported(importKey(marketplace.AggregateRoom, l.source, cmp.Or(f.HostOrg, f.Org), ref))
+		id, err := l.view.Imported(importKey(core.AggregateRoom, l.source, cmp.Or(f.HostOrg, f.Org), ref))
 		if err != nil {
 			return err
 		}
@@ -239,10 +244,10 @@ func (l *stayList) findRoom(r *stayRow) error {
 			candidates = append(slices.Clip(candidates), id)
 		}
 	}
-	var found []*marketplace.Room
+	var found []*core.Room
 	for _, id := range candidates {
 		switch room, err := l.view.Room(id); {
-		case marketplace.CodeOf(err) == marketplace.NotFound:
+		case core.CodeOf(err) == core.NotFound:
 		case err != nil:
 			return err
 		case f.Outcode != "" && f.Outcode != room.Facts.Outcode:
@@ -268,7 +273,7 @@ func (l *stayList) findRoom(r *stayRow) error {
 	return nil
 }
 
-func (r *stayRow) useRoom(room *marketplace.Room) {
+func (r *stayRow) useRoom(room *core.Room) {
 	f := &r.Stay
 	f.Room, f.Host, f.HostOrg = room.ID, cmp.Or(room.HostPerson(), f.Host), cmp.Or(f.HostOrg, room.Facts.HostOrg)
 	if f.Outcode = room.Facts.Outcode; r.text("rental_area") == "" || f.Area == "" {
@@ -284,7 +289,7 @@ func (r *stayRow) useRoom(room *marketplace.Room) {
 
 // complete fills what the row does not say from the earlier import, and only then with defaults.
 func (l *stayList) complete(r *stayRow) {
-	f, was, sys := &r.Stay, &marketplace.StayImported{}, l.view.System()
+	f, was, sys := &r.Stay, &core.StayImported{}, l.view.System()
 	if r.Traces = l.trace(r.where); r.was != nil {
 		if was = r.was.StayImported; r.where == "" || r.Traces == r.was.place || r.answer("room_ref") == was.Room.String() {
 			f.Room, f.Host, r.Traces = cmp.Or(f.Room, was.Room), cmp.Or(f.Host, was.Host), r.was.place
@@ -304,13 +309,13 @@ func (l *stayList) complete(r *stayRow) {
 	if f.Nights.To > l.today {
 		return
 	}
-	f.Group, f.Room = marketplace.PlainGroup(f.Group), cmp.Or(f.Room, l.idFor(r.where, f))
+	f.Group, f.Room = core.PlainGroup(f.Group), cmp.Or(f.Room, l.idFor(r.where, f))
 	if f.Stay = was.Stay; r.was == nil {
 		f.Stay = l.newID("stay", f)
 	}
-	counted := f.Counted(sys, l.today)
+	counted := imports.Counted(f, sys, l.today)
 	if r.was != nil && !reflect.DeepEqual(f, was) {
-		old, what := was.Counted(sys, l.today), "The details of the guests, host or room change."
+		old, what := imports.Counted(was, sys, l.today), "The details of the guests, host or room change."
 		if old.Paid != counted.Paid || old.Rent() != counted.Rent() {
 			what = fmt.Sprintf("The stay was %s, for %s. It is now %s, for %s.", old.Paid, old.Rent(), counted.Paid, counted.Rent())
 		}
@@ -319,7 +324,7 @@ func (l *stayList) complete(r *stayRow) {
 	if counted.AvgWeek == 0 {
 		r.warn("Settle has no average rent for this place and time, so reports will not show a saving for this stay.")
 	}
-	if r.Guests[0].Arrival.IsZero() && f.Nights.To+marketplace.Date(sys.Retention(f.Org)) < l.today {
+	if r.Guests[0].Arrival.IsZero() && f.Nights.To+core.Date(sys.Retention(f.Org)) < l.today {
 		r.warn("This stay ended more than %d days ago, so Settle counts it without keeping the guest’s name.", sys.Retention(f.Org))
 	}
 }
@@ -329,7 +334,7 @@ func (l *stayList) checkOverlaps(r *stayRow) {
 	f, traces := &r.Stay, strings.Fields(r.Traces)
 	if slices.ContainsFunc(l.stays[f.Org], func(k *knownStay) bool { return k.Nights.From == f.Nights.From && !k.replaced }) {
 		r.fail("name", "A stay with this first night has already been imported, and this computer cannot check whose it is. "+
-			"Ask the person who imported it, or a lead at %s, to import this list.", marketplace.OrgLabel(f.Org))
+			"Ask the person who imported it, or a lead at %s, to import this list.", command.OrgLabel(f.Org))
 	}
 	for i, trace := range slices.Backward(traces) { // the guests, then the place
 		if i == 0 && r.where == "" {
@@ -366,18 +371,18 @@ func (l *stayList) checkOverlaps(r *stayRow) {
 	}
 }
 
-func (r *stayRow) hasGuest(key marketplace.ID) bool {
-	return slices.ContainsFunc(r.Guests, func(g marketplace.StayGuest) bool { return g.Key == key })
+func (r *stayRow) hasGuest(key core.ID) bool {
+	return slices.ContainsFunc(r.Guests, func(g imports.StayGuest) bool { return g.Key == key })
 }
 
 // dateGuests sets the dates for new records: all of a guest's bookings, or else their latest finished stay.
 func (l *stayList) dateGuests(rows []*stayRow) {
-	booked, latest := map[marketplace.ID]marketplace.Range{}, map[marketplace.ID]marketplace.Range{}
+	booked, latest := map[core.ID]core.Range{}, map[core.ID]core.Range{}
 	for _, r := range rows {
 		for _, g := range r.Guests {
 			if nights := r.Stay.Nights; nights.To > l.today {
 				all := cmp.Or(booked[g.Key], nights)
-				booked[g.Key] = marketplace.Range{From: min(all.From, nights.From), To: max(all.To, nights.To)}
+				booked[g.Key] = core.Range{From: min(all.From, nights.From), To: max(all.To, nights.To)}
 			} else if nights.To > latest[g.Key].To {
 				latest[g.Key] = nights
 			}

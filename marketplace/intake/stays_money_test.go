@@ -5,17 +5,18 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 )
 
 func (w *trust) owed() *payment.Month {
-	return must(payment.ReadMonth(w.t.Context(), w.here, "RA2", m.DateOf(w.now), m.DateOf(w.now)))(w)
+	return must(payment.ReadMonth(w.t.Context(), w.here, "RA2", core.DateOf(w.now), core.DateOf(w.now)))(w)
 }
 
 func (w *trust) paysFor(nights int) {
-	w.do(payment.SetDefault{Org: "RA2", From: m.NewDate(2027, 1, 1), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: nights}})
+	w.do(payment.SetDefault{Org: "RA2", From: core.NewDate(2027, 1, 1), Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: nights}})
 }
 
 func TestAListCorrectsACurrentRentFromToday(t *testing.T) {
@@ -64,7 +65,7 @@ func TestAListSaysWhoPays(t *testing.T) {
 	expect.Equal(t, w.nights(), 0)
 	for _, step := range []struct {
 		payer, says string
-		owed        m.Pence
+		owed        core.Pence
 	}{
 		{"Trust", "", 70_00}, // the default's limit applies
 		{"Guest?", "has not recorded who pays", 70_00},
@@ -75,7 +76,7 @@ func TestAListSaysWhoPays(t *testing.T) {
 		expect.Equal(t, w.owed().Owed, step.owed, step)
 		expect.Equal(t, w.preview("stays", ana+step.payer).Unchanged, 1, step)
 	}
-	w.do(payment.Set{Booking: w.owed().Hosts[0].Lines[0].Booking, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	w.do(payment.Set{Booking: w.owed().Hosts[0].Lines[0].Booking, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	expect.Contains(t, w.bring("stays", "stays.csv", ana+"Trust"), "kept a different record of who pays")
 	expect.Equal(t, w.owed().Owed, 0)
 }
@@ -92,9 +93,9 @@ func TestRentOwedSaysThatItLeavesOutFinishedStays(t *testing.T) {
 func TestIncomeSaysThatItLeavesOutAnUnrecordedArrival(t *testing.T) {
 	w := withHosts(t, false)
 	w.bring("stays", "stays.csv", stayHeadings+"Ana Lopez,Nora Field,2027-04-01,2027-04-15,70,Confirmed")
-	years := func() []m.HostYear { return must(w.here.HostYears(t.Context(), w.member("Nora Field")))(w) }
+	years := func() []nights.HostYear { return must(w.here.HostYears(t.Context(), w.member("Nora Field")))(w) }
 	expect.Equal(t, years()[0].Unrecorded, 0)
 	w.now = w.now.AddDate(0, 2, 0)
-	expect.Contains(t, years()[0].Notes(m.DateOf(w.now))[0], "leave out 5 booked nights")
+	expect.Contains(t, years()[0].Notes(core.DateOf(w.now))[0], "leave out 5 booked nights")
 	expect.Equal(t, years()[1].Unrecorded, 9)
 }

@@ -5,15 +5,17 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
-var payers = map[string]marketplace.Payer{
-	"guest": marketplace.PayerGuest, "self": marketplace.PayerGuest, "trust": marketplace.PayerTrust,
+var payers = map[string]core.Payer{
+	"guest": core.PayerGuest, "self": core.PayerGuest, "trust": core.PayerTrust,
 }
 
-func payerIn(cell string) marketplace.Payer {
+func payerIn(cell string) core.Payer {
 	return payers[strings.TrimPrefix(strings.ToLower(cell), "the ")]
 }
 
@@ -22,21 +24,21 @@ const unknownPayer = "Settle has not recorded who pays (“%s”). Enter Guest o
 // readPayer records who will pay an arrival's rent.
 func (r *arrivalReader) readPayer() {
 	said := r.answer("rent_payer")
-	terms := marketplace.PaymentTerms{Payer: payerIn(said)}
-	if terms.Payer == marketplace.PayerUnset {
+	terms := core.PaymentTerms{Payer: payerIn(said)}
+	if terms.Payer == core.PayerUnset {
 		if said != "" {
 			r.warn(unknownPayer, short(said))
 		}
 		return
 	}
 	caution := "Your list says that the guest pays the rent (%s)."
-	if terms.Payer == marketplace.PayerTrust {
+	if terms.Payer == core.PayerTrust {
 		caution = "Your list says that the trust pays the rent (%s). " +
 			"It pays for every night, unless you set a limit in Settings, under “Scheme details”."
 	}
 	r.followUps = []followUp{{
 		caution: caution, change: "Who pays is now “" + said + "”, even if you undo the import.",
-		command: func(arrival marketplace.ID) marketplace.Command { return payment.Set{Arrival: arrival, Terms: terms} },
+		command: func(arrival core.ID) command.Command { return payment.Set{Arrival: arrival, Terms: terms} },
 	}}
 }
 
@@ -45,8 +47,8 @@ func (l *stayList) readPayments() error {
 	if !l.plan.Reading.says("payer") {
 		return nil
 	}
-	defaults, errDefaults := l.view.Statements(marketplace.PaymentDefaultSet{}.Kind())
-	own, err := l.view.Statements(marketplace.PaymentSet{}.Kind())
+	defaults, errDefaults := l.view.Statements(core.PaymentDefaultSet{}.Kind())
+	own, err := l.view.Statements(core.PaymentSet{}.Kind())
 	for _, s := range slices.Concat(defaults, own) {
 		l.payments = append(l.payments, s.Entry)
 	}
@@ -60,19 +62,19 @@ func (l *stayList) choosePayer(r *stayRow) {
 		return
 	}
 	payer := payerIn(said)
-	if payer == marketplace.PayerUnset {
+	if payer == core.PayerUnset {
 		r.warn(unknownPayer, short(said))
 		return
 	}
 	r.Payer = payer
-	booking := marketplace.BookingRow{GuestOrg: f.Org, Dates: f.Nights}
+	booking := bookings.BookingRow{GuestOrg: f.Org, Dates: f.Nights}
 	if b := r.ownBooking(); b != nil {
 		booking.Booking = b.ID
 	}
-	facts := marketplace.PaymentFactsOf(l.view.System(), l.view.Actor(), l.payments, f.Org, l.today)
-	was := payment.Of(facts, &marketplace.BookingDetail{BookingRow: booking}, nil)
-	byHand := slices.ContainsFunc(facts.Entries, func(e *marketplace.Entry) bool {
-		set, ok := e.Fact.(*marketplace.PaymentSet)
+	facts := bookings.PaymentFactsOf(l.view.System(), l.view.Actor(), l.payments, f.Org, l.today)
+	was := payment.Of(facts, &bookings.BookingDetail{BookingRow: booking}, nil)
+	byHand := slices.ContainsFunc(facts.Entries, func(e *core.Entry) bool {
+		set, ok := e.Fact.(*core.PaymentSet)
 		return ok && set.Booking == booking.Booking && !l.wrote(e.Ref)
 	})
 	switch {
@@ -80,10 +82,10 @@ func (l *stayList) choosePayer(r *stayRow) {
 	case byHand:
 		r.warn("Settle has kept a different record of who pays for this stay. Check it on the Bookings page.")
 	default:
-		r.Pays = &marketplace.PaymentSet{Org: f.Org, Booking: booking.Booking, Terms: marketplace.PaymentTerms{Payer: payer}}
-		usual := payment.Of(facts, &marketplace.BookingDetail{BookingRow: marketplace.BookingRow{GuestOrg: f.Org, Dates: f.Nights}}, nil)
+		r.Pays = &core.PaymentSet{Org: f.Org, Booking: booking.Booking, Terms: core.PaymentTerms{Payer: payer}}
+		usual := payment.Of(facts, &bookings.BookingDetail{BookingRow: bookings.BookingRow{GuestOrg: f.Org, Dates: f.Nights}}, nil)
 		if usual.Terms.Payer == payer {
-			r.Pays.Terms = marketplace.PaymentTerms{}
+			r.Pays.Terms = core.PaymentTerms{}
 		}
 		if !booking.Booking.IsZero() {
 			r.change = Change{Line: r.row.Line, Subject: booking.Booking, Name: r.fullName(), What: r.change.What}

@@ -3,30 +3,30 @@ package intake
 import (
 	"cmp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
 // rentRange holds weekly rents, with both its ends.
-type rentRange struct{ least, most marketplace.Pence }
+type rentRange struct{ least, most core.Pence }
 
-func (r rentRange) has(week marketplace.Pence) bool { return r.least <= week && week <= r.most }
+func (r rentRange) has(week core.Pence) bool { return r.least <= week && week <= r.most }
 
 // plausibleRents is wide, because a period is only ruled out if it gives a rent outside it.
 var plausibleRents = rentRange{40_00, 350_00}
 
 // isOnlyWeekly reports whether an amount is plausible for a week, but not for a night, a month or the whole stay.
-func isOnlyWeekly(amount marketplace.Pence, nights int) bool {
-	ifMonthly := marketplace.Pence(written.PerWeek(int64(amount), written.Month))
-	couldBeTotal := amount >= marketplace.Rent(plausibleRents.least, nights)
+func isOnlyWeekly(amount core.Pence, nights int) bool {
+	ifMonthly := core.Pence(written.PerWeek(int64(amount), written.Month))
+	couldBeTotal := amount >= core.Rent(plausibleRents.least, nights)
 	return plausibleRents.has(amount) && !plausibleRents.has(7*amount) && !plausibleRents.has(ifMonthly) && !couldBeTotal
 }
 
 // weeklyAmounts returns which of a list's amounts without a period are weekly. They are those that can be nothing else,
 // and any within a quarter of them. They must be most of the column, so that one part payment among totals proves nothing.
 func weeklyAmounts(rows []*stayRow) rentRange {
-	var amounts []marketplace.Pence
-	var least, most marketplace.Pence
+	var amounts []core.Pence
+	var least, most core.Pence
 	for _, r := range rows {
 		if !r.noPeriod {
 			continue

@@ -7,8 +7,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -27,7 +31,7 @@ func (w *trust) share() {
 // useAlwaysOn makes the other computer manage the calendars.
 func (w *trust) useAlwaysOn() {
 	w.share()
-	w.do(m.NameNode{Device: w.other.Device()})
+	w.do(members.NameNode{Device: w.other.Device()})
 	w.share()
 }
 
@@ -43,7 +47,7 @@ func withHosts(t *testing.T, alwaysOn bool) *trust {
 // booked describes every booking, with its nights and rent.
 func (w *trust) booked() string {
 	var all []string
-	for _, row := range must(w.here.Bookings(w.t.Context(), m.BookingFilter{}))(w) {
+	for _, row := range must(w.here.Bookings(w.t.Context(), bookings.BookingFilter{}))(w) {
 		b := must(w.here.BookingDetail(w.t.Context(), row.Booking))(w)
 		all = append(all, fmt.Sprintf("%s %s %d %s", b.Guest, b.State, b.WholeStay().Nights(), b.Week))
 	}
@@ -52,7 +56,7 @@ func (w *trust) booked() string {
 }
 
 func (w *trust) nights() int {
-	return append(must(w.here.Nights(w.t.Context(), m.NightsFilter{}))(w), m.NightsRow{})[0].Nights
+	return append(must(w.here.Nights(w.t.Context(), nights.NightsFilter{}))(w), nights.NightsRow{})[0].Nights
 }
 
 func TestAStayIsConfirmedHoweverLateTheCalendarAnswers(t *testing.T) {
@@ -82,7 +86,7 @@ func TestAGuestWhoLivesInAStoppedHomeIsHelpedToMove(t *testing.T) {
 		w.share()
 		expect.Equal(t, w.booked(), "Ana Lopez arrived 31 £70.00")
 		expect.Contains(t, fmt.Sprint(must(w.here.Today(t.Context()))(w).Tasks), "Ana Lopez needs to move")
-		expect.Len(t, must(w.here.Notices(t.Context(), m.ID{}))(w), 0)
+		expect.Len(t, must(w.here.Notices(t.Context(), core.ID{}))(w), 0)
 	}
 }
 
@@ -133,8 +137,8 @@ func TestThePeriodOfARentMustBeClear(t *testing.T) {
 		got := "rejected"
 		list := "Guest,Host,From,To," + c.heading + "\nAna Lopez,Nora Field,2027-01-13,2027-02-10," + c.amount
 		for _, command := range w.preview("stays", list).Commands {
-			stay := command.(m.ImportStay).Stay
-			got = new(stay.Counted(&m.System{}, 0)).Rent().String()
+			stay := command.(imports.ImportStay).Stay
+			got = new(imports.Counted(&stay, &core.System{}, 0)).Rent().String()
 		}
 		expect.Equal(t, got, c.want, c)
 	}
@@ -200,7 +204,7 @@ func TestAGuestIsNotTakenForANamesake(t *testing.T) {
 		got := "rejected"
 		const list = "name,guest_name,Host,To,Weekly rent,From,Guest email,Guest ref\nNora Field,Anju Thomas,Nora Field,2027-05-20,70,"
 		for _, c := range w.preview("stays", list+row).Commands {
-			got = map[bool]string{true: "other", false: "same"}[c.(m.ImportStay).Guests[0].Arrival.IsZero()]
+			got = map[bool]string{true: "other", false: "same"}[c.(imports.ImportStay).Guests[0].Arrival.IsZero()]
 		}
 		expect.Equal(t, got, want, row)
 	}

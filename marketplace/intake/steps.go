@@ -9,7 +9,8 @@ import (
 	"sync"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -28,7 +29,7 @@ var stepColumns = []Column{
 }
 
 // StepsAs returns what writes steps to a file of this name: a workbook for .xlsx, else CSV. [ReadSteps] reads both.
-func StepsAs(name string, steps marketplace.Template) func(io.Writer) error {
+func StepsAs(name string, steps arrivals.Template) func(io.Writer) error {
 	return func(w io.Writer) error {
 		text := written.AsText
 		if isWorkbook(name) {
@@ -59,7 +60,7 @@ func StepsAs(name string, steps marketplace.Template) func(io.Writer) error {
 
 // ReadSteps reads a whole template, to replace the present one. A column that the file lacks changes nothing. One wrong row
 // refuses the file, since a missing row takes its step out. The notes say what was not taken as written.
-func ReadSteps(path string, present marketplace.Steps, ref *assets.Reference) (steps marketplace.Template, notes []string, err error) {
+func ReadSteps(path string, present arrivals.Steps, ref *assets.Reference) (steps arrivals.Template, notes []string, err error) {
 	t, err := ReadListFile(path, "", stepColumns)
 	if err != nil {
 		return nil, nil, err
@@ -69,12 +70,12 @@ func ReadSteps(path string, present marketplace.Steps, ref *assets.Reference) (s
 		return nil, nil, invalid("%s needs the columns “step” and “due_day”, and one row for each step. Its columns are: %s. Export the steps and edit that file.", t.Name, found(t.Header))
 	}
 	p := newPlan(t, Describe(t, m, Answers{}), stepColumns)
-	var edited marketplace.Template
+	var edited arrivals.Template
 	for _, row := range p.screen() {
 		r := stepReader{newReader(t, p.Reading, stepColumns, row), present.Template, ref}
 		step, err := r.step()
 		if err != nil {
-			return nil, nil, invalid("There is a problem on line %d of %s. %s Nothing was changed.", row.Line, t.Name, marketplace.Sentence(err))
+			return nil, nil, invalid("There is a problem on line %d of %s. %s Nothing was changed.", row.Line, t.Name, core.Sentence(err))
 		}
 		for _, text := range r.remarks {
 			p.remark(row, text)
@@ -97,7 +98,7 @@ func ReadSteps(path string, present marketplace.Steps, ref *assets.Reference) (s
 
 type stepReader struct {
 	reader
-	present marketplace.Template
+	present arrivals.Template
 	ref     *assets.Reference
 }
 
@@ -140,7 +141,7 @@ var rewordedSteps = sync.OnceValue(func() map[string]assets.JourneyStep {
 	return steps
 })
 
-func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
+func (r *stepReader) step() (s arrivals.JourneyStep, err error) {
 	if r.reason != "" {
 		return s, invalid("%s", r.reason)
 	}
@@ -161,18 +162,18 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 		title = builtin.Title
 	}
 	s.Key, s.Title = key, cmp.Or(title, s.Title)
-	s.Who = cmp.Or(allowedWord(cell("who"), marketplace.StepOwners), s.Who, "lead")
+	s.Who = cmp.Or(allowedWord(cell("who"), arrivals.StepOwners), s.Who, "lead")
 	var from string
 	if s.Days, from, err = r.due(r.markup("due_day").AsCount(cell("due_day")), cell("counted_from")); err != nil {
 		return s, err
 	}
-	s.From = cmp.Or(allowedWord(from, marketplace.StepAnchors), s.From, marketplace.StepAnchors[0])
-	if !slices.Contains(marketplace.StepAnchors, s.From) {
+	s.From = cmp.Or(allowedWord(from, arrivals.StepAnchors), s.From, arrivals.StepAnchors[0])
+	if !slices.Contains(arrivals.StepAnchors, s.From) {
 		s.From = cmp.Or(r.keyOf(s.From), code(strings.ToLower(s.From)))
 	}
-	s.Phase = cmp.Or(allowedWord(cell("phase"), marketplace.Phases), s.Phase, s.LikelyPhase())
+	s.Phase = cmp.Or(allowedWord(cell("phase"), arrivals.Phases), s.Phase, s.LikelyPhase())
 	if r.m.has("applies_if") {
-		s.If = allowedWord(cell("applies_if"), marketplace.StepConditions)
+		s.If = allowedWord(cell("applies_if"), arrivals.StepConditions)
 	}
 	if r.m.has("staff_groups") {
 		if s.Groups, err = r.groups(cell("staff_groups")); err != nil {

@@ -4,9 +4,17 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // store is a computer of a world in memory, for tests of how rows are read and matched. It has no homes, details or
@@ -19,9 +27,9 @@ type store struct {
 
 func storeOf(w *markettest.World) store { return store{w, w.Founder, map[string]string{}} }
 
-func (s store) Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error) {
+func (s store) Do(ctx context.Context, c command.Command) (command.Receipt, error) {
 	if err := ctx.Err(); err != nil {
-		return marketplace.Receipt{}, err
+		return command.Receipt{}, err
 	}
 	return s.d.Try(c)
 }
@@ -33,8 +41,8 @@ func (s store) SetSetting(_ context.Context, key, value string) error {
 	return nil
 }
 
-func (s store) KnownArrivals(context.Context) ([]marketplace.KnownArrival, error) {
-	var all []marketplace.KnownArrival
+func (s store) KnownArrivals(context.Context) ([]amend.KnownArrival, error) {
+	var all []amend.KnownArrival
 	v := s.d.View()
 	for _, id := range s.w.ArrivalIDs() {
 		a := s.w.Arrival(id)
@@ -42,24 +50,24 @@ func (s store) KnownArrivals(context.Context) ([]marketplace.KnownArrival, error
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, marketplace.KnownArrival{
-			Arrival: id, Org: a.Facts.Org, At: a.Facts.At, Import: a.Facts.Import, Closed: a.Closed, Reason: a.Reason, Personal: marketplace.PersonalOf(opened),
+		all = append(all, amend.KnownArrival{
+			Arrival: id, Org: a.Facts.Org, At: a.Facts.At, Import: a.Facts.Import, Closed: a.Closed, Reason: a.Reason, Personal: guests.PersonalOf(opened),
 		})
 	}
-	slices.SortFunc(all, func(a, b marketplace.KnownArrival) int { return int(a.At - b.At) })
+	slices.SortFunc(all, func(a, b amend.KnownArrival) int { return int(a.At - b.At) })
 	return all, nil
 }
 
-func (store) ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error) {
-	return marketplace.ArrivalDetail{}, nil
+func (store) ArrivalDetail(context.Context, core.ID) (arrivals.ArrivalDetail, error) {
+	return arrivals.ArrivalDetail{}, nil
 }
 
-func (store) Journey(context.Context, marketplace.ID) (marketplace.Journey, error) {
-	return marketplace.Journey{}, nil
+func (store) Journey(context.Context, core.ID) (arrivals.Journey, error) {
+	return arrivals.Journey{}, nil
 }
 
-func (s store) Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error) {
-	var all []marketplace.RoomRow
+func (s store) Rooms(context.Context, rooms.RoomFilter) ([]rooms.RoomRow, error) {
+	var all []rooms.RoomRow
 	for _, id := range s.w.RoomIDs() {
 		r := s.w.Room(id)
 		text, err := s.d.View().Text(r.Text)
@@ -70,19 +78,19 @@ func (s store) Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.Roo
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, marketplace.RoomRow{
-			Room: id, HostOrg: r.Facts.HostOrg, Outcode: r.Facts.Outcode, Title: text[marketplace.FieldTitle], Week: r.Week, State: r.State,
-			Owner: r.Owner, Email: opened[marketplace.FieldEmail], Ref: opened[marketplace.FieldReference],
+		all = append(all, rooms.RoomRow{
+			Room: id, HostOrg: r.Facts.HostOrg, Outcode: r.Facts.Outcode, Title: text[core.FieldTitle], Week: r.Week, State: r.State,
+			Owner: r.Owner, Email: opened[core.FieldEmail], Ref: opened[core.FieldReference],
 		})
 	}
 	return all, nil
 }
 
-func (s store) Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error) {
-	var all []marketplace.OfferRow
+func (s store) Offers(context.Context, volunteers.OfferFilter) ([]volunteers.OfferRow, error) {
+	var all []volunteers.OfferRow
 	for _, id := range s.w.OfferIDs() {
 		o := s.w.Offer(id)
-		all = append(all, marketplace.OfferRow{Offer: id, Facts: o.Facts, State: o.State})
+		all = append(all, volunteers.OfferRow{Offer: id, Facts: o.Facts, State: o.State})
 	}
 	return all, nil
 }
@@ -91,14 +99,14 @@ func (s store) Directory(_ context.Context, org string) (*directory.Directory, e
 	return directory.Of(s.d.View().System(), nil, org, 0), nil
 }
 
-func (store) Members(context.Context) ([]marketplace.MemberRow, error) { return nil, nil }
+func (store) Members(context.Context) ([]query.MemberRow, error) { return nil, nil }
 
-func (store) Homes(context.Context) ([]marketplace.HomeRow, error) { return nil, nil }
+func (store) Homes(context.Context) ([]rooms.HomeRow, error) { return nil, nil }
 
-func (store) RoomDetail(context.Context, marketplace.ID) (marketplace.RoomDetail, error) {
-	return marketplace.RoomDetail{}, nil
+func (store) RoomDetail(context.Context, core.ID) (rooms.RoomDetail, error) {
+	return rooms.RoomDetail{}, nil
 }
 
-func (store) BookingDetail(context.Context, marketplace.ID) (marketplace.BookingDetail, error) {
-	return marketplace.BookingDetail{}, nil
+func (store) BookingDetail(context.Context, core.ID) (bookings.BookingDetail, error) {
+	return bookings.BookingDetail{}, nil
 }

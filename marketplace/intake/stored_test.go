@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -84,7 +84,7 @@ func TestARejectedRowKeepsItsNumbers(t *testing.T) {
 	p, err = o.plan(t, "rooms", bytes.Replace(file.Bytes(), []byte("nowhere"), []byte("GU2"), 1))
 	expect.NoError(t, err)
 	expect.Len(t, p.Commands, 1)
-	room := p.Commands[0].(marketplace.ImportRoom)
+	room := p.Commands[0].(imports.ImportRoom)
 	expect.Equal(t, fmt.Sprint(room.Reference, " ", room.Week, " ", room.Facts.Guests), "1.101 £95.13 2")
 }
 

@@ -11,7 +11,7 @@ import (
 
 	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/signup"
@@ -153,7 +153,7 @@ func ReadListFile(path, sheet string, columns []Column) (*Table, error) {
 }
 
 func cannotOpen(path string, err error) error {
-	e := marketplace.Errorf(marketplace.NotFound, "%s cannot be opened. Check that the file exists and is not open in "+
+	e := core.Errorf(core.NotFound, "%s cannot be opened. Check that the file exists and is not open in "+
 		"another program.", filepath.Base(path))
 	e.Err = err
 	return e
@@ -165,8 +165,8 @@ func tooLarge(name string) error {
 
 func invalid(format string, args ...any) error { return invalidError(format, args...) }
 
-func invalidError(format string, args ...any) *marketplace.Error {
-	return marketplace.Errorf(marketplace.Invalid, format, args...)
+func invalidError(format string, args ...any) *core.Error {
+	return core.Errorf(core.Invalid, format, args...)
 }
 
 func thousands(n int) string { return plural.Number(n) }

@@ -6,12 +6,12 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // unavailable is the dates on which rooms are not free, by their references.
 type unavailable struct {
-	ranges  map[string][]marketplace.Range
+	ranges  map[string][]core.Range
 	notRead []Remark
 	marked  int
 }
@@ -23,7 +23,7 @@ func readUnavailable(t *Table, a Answers) (*unavailable, error) {
 		return nil, err
 	}
 	p := newPlan(t, read, UnavailableColumns)
-	u := &unavailable{ranges: map[string][]marketplace.Range{}}
+	u := &unavailable{ranges: map[string][]core.Range{}}
 	for _, source := range p.screen() {
 		r := newReader(t, read, UnavailableColumns, source)
 		ref, dates := r.needed("ref"), r.nightsTaken()
@@ -44,7 +44,7 @@ func readUnavailable(t *Table, a Answers) (*unavailable, error) {
 }
 
 // nightsTaken reads a range by its first night and its end, its last night or its length.
-func (r *reader) nightsTaken() (dates marketplace.Range) {
+func (r *reader) nightsTaken() (dates core.Range) {
 	end := "to"
 	for _, key := range []string{"to:nights", "to:last", "to"} {
 		if r.text(key) != "" {
@@ -55,7 +55,7 @@ func (r *reader) nightsTaken() (dates marketplace.Range) {
 	r.needed(end)
 	if end == "to:nights" {
 		dates.From, _ = r.dates("to")
-		dates.To = dates.From + marketplace.Date(r.nights(end, dates.From.Time(), unlimitedNights))
+		dates.To = dates.From + core.Date(r.nights(end, dates.From.Time(), unlimitedNights))
 	} else if dates.From, dates.To = r.dates(end); end == "to:last" || includesLastNight(r.heading(end)) {
 		dates.To++
 	}

@@ -8,8 +8,10 @@ import (
 	"path/filepath"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/reimport"
 )
 
@@ -30,7 +32,7 @@ type Last struct {
 	Kept      shortIDs    `json:"kept,omitempty"`      // those records
 }
 
-func (l *Last) device() (id marketplace.DeviceID) {
+func (l *Last) device() (id core.DeviceID) {
 	copy(id[:], l.Device)
 	return id
 }
@@ -69,7 +71,7 @@ func (l *Last) save(ctx context.Context, store Settings) error {
 }
 
 // remember records a transaction's range of entries. The first starts a new import.
-func (p *Plan) remember(ctx context.Context, store Store, r marketplace.Receipt) error {
+func (p *Plan) remember(ctx context.Context, store Store, r command.Receipt) error {
 	if len(r.Refs) == 0 {
 		return nil
 	}
@@ -103,7 +105,7 @@ type Undone struct {
 
 // Stays is a record that an undo leaves alone.
 type Stays struct {
-	Subject marketplace.ID
+	Subject core.ID
 	Why     string
 	Name    string // of the person or room, if the user can see it
 }
@@ -152,16 +154,16 @@ func (l *Last) Undo(ctx context.Context, store Store, progress func(done, all in
 	return u, nil
 }
 
-func (l *Last) undoRun(ctx context.Context, store Store, run [2]uint64, others []Last) (taken []marketplace.ID, kept []Stays, _ error) {
-	back := marketplace.TakeBack{Device: l.device(), From: run[0], To: run[1]}
-	back.Each = func(id marketplace.ID, err error) {
+func (l *Last) undoRun(ctx context.Context, store Store, run [2]uint64, others []Last) (taken []core.ID, kept []Stays, _ error) {
+	back := imports.TakeBack{Device: l.device(), From: run[0], To: run[1]}
+	back.Each = func(id core.ID, err error) {
 		if err == nil {
 			taken = append(taken, id)
 		} else {
-			kept = append(kept, Stays{Subject: id, Why: marketplace.Sentence(err)})
+			kept = append(kept, Stays{Subject: id, Why: core.Sentence(err)})
 		}
 	}
-	back.Skip = func(id marketplace.ID) bool {
+	back.Skip = func(id core.ID) bool {
 		if len(l.Runs) == 0 && !l.Kept.mayHave(id) { // it has already been undone
 			return true
 		}
@@ -171,11 +173,11 @@ func (l *Last) undoRun(ctx context.Context, store Store, run [2]uint64, others [
 		}
 		return file != ""
 	}
-	var undo marketplace.Command = back
+	var undo command.Command = back
 	if l.What == directoryEntry {
 		undo = directory.TakeBack(back)
 	}
-	_, err := store.Do(ctx, reimport.Undo{Command: undo, Last: marketplace.Ref{Device: back.Device, Seq: back.To}})
+	_, err := store.Do(ctx, reimport.Undo{Command: undo, Last: core.Ref{Device: back.Device, Seq: back.To}})
 	if len(kept) > 0 {
 		nameKept(ctx, store, kept)
 	}
@@ -185,7 +187,7 @@ func (l *Last) undoRun(ctx context.Context, store Store, run [2]uint64, others [
 // nameKept names the first records, which are those that are shown. One that cannot be read stays without a name.
 func nameKept(ctx context.Context, store Store, kept []Stays) {
 	const shown = 50
-	names := map[marketplace.ID]string{}
+	names := map[core.ID]string{}
 	members, _ := store.Members(ctx)
 	for i := range members {
 		names[members[i].Person.ID] = members[i].Name

@@ -6,7 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	helpers "settle.example/settle/marketplace/match"
 )
 
@@ -41,7 +44,7 @@ const shortID, maxShortIDs = 5, 4000
 
 func (s shortIDs) full() bool { return len(s) >= shortID*maxShortIDs }
 
-func (s shortIDs) with(id marketplace.ID) shortIDs {
+func (s shortIDs) with(id core.ID) shortIDs {
 	if s.full() || id.IsZero() {
 		return s
 	}
@@ -49,13 +52,13 @@ func (s shortIDs) with(id marketplace.ID) shortIDs {
 }
 
 // mayHave is true of every ID once the set is full.
-func (s shortIDs) mayHave(id marketplace.ID) bool { return s.full() || bytes.Contains(s, id[:shortID]) }
+func (s shortIDs) mayHave(id core.ID) bool { return s.full() || bytes.Contains(s, id[:shortID]) }
 
 // reliesOn notes a record that the list has too, so that undoing an earlier import keeps it.
-func (p *Plan) reliesOn(id marketplace.ID) { p.unchanged = p.unchanged.with(id) }
+func (p *Plan) reliesOn(id core.ID) { p.unchanged = p.unchanged.with(id) }
 
 // laterListWith returns the name of a later import that lists a record without having changed it, or "".
-func (l *Last) laterListWith(all []Last, id marketplace.ID) string {
+func (l *Last) laterListWith(all []Last, id core.ID) string {
 	for i := range all {
 		if later := &all[i]; later.Number > l.Number && len(later.Runs) > 0 && later.Unchanged.mayHave(id) &&
 			(later.What == l.What || !later.Unchanged.full()) {
@@ -68,23 +71,23 @@ func (l *Last) laterListWith(all []Last, id marketplace.ID) string {
 // StopSearches ends the searches for beds and volunteers for the people whom the import added. It withdraws their
 // unanswered requests, unless one is shared with someone else. It returns the number of searches and separate requests.
 func (l *Last) StopSearches(ctx context.Context, store Store) (int, error) {
-	var stops []marketplace.Command
-	var people []marketplace.ID
-	err := inspect(ctx, store, func(v marketplace.View) error {
+	var stops []command.Command
+	var people []core.ID
+	err := inspect(ctx, store, func(v command.View) error {
 		for _, run := range slices.Concat(l.Runs, l.Retry) {
 			for seq := run[0]; seq <= run[1]; seq++ {
-				a, err := v.Arrival(marketplace.SubjectOf(marketplace.Ref{Device: l.device(), Seq: seq}))
-				if marketplace.CodeOf(err) == marketplace.NotFound {
+				a, err := v.Arrival(core.SubjectOf(core.Ref{Device: l.device(), Seq: seq}))
+				if core.CodeOf(err) == core.NotFound {
 					continue
 				} else if err != nil {
 					return err
 				}
 				people = append(people, a.ID)
-				if slices.ContainsFunc(a.Calls, func(c marketplace.Call) bool { return !c.Ended }) {
-					stops = append(stops, marketplace.StopCalls{Arrival: a.ID})
+				if slices.ContainsFunc(a.Calls, func(c core.Call) bool { return !c.Ended }) {
+					stops = append(stops, bookings.StopCalls{Arrival: a.ID})
 				}
 				for _, call := range a.HelpCalls {
-					if kind, err := marketplace.ParseOfferKind(call.Facts.Help); err == nil && !call.Ended {
+					if kind, err := core.ParseOfferKind(call.Facts.Help); err == nil && !call.Ended {
 						stops = append(stops, helpers.StopSearch{Arrival: a.ID, Kind: kind})
 					}
 				}
@@ -99,8 +102,8 @@ func (l *Last) StopSearches(ctx context.Context, store Store) (int, error) {
 	if err != nil {
 		return searches, err
 	}
-	if err := inspect(ctx, store, func(v marketplace.View) (err error) {
-		stops, err = marketplace.Withdrawals(v, people)
+	if err := inspect(ctx, store, func(v command.View) (err error) {
+		stops, err = imports.Withdrawals(v, people)
 		return err
 	}); err != nil {
 		return searches, err
@@ -110,7 +113,7 @@ func (l *Last) StopSearches(ctx context.Context, store Store) (int, error) {
 }
 
 // countDone runs commands and returns how many changed something.
-func countDone(ctx context.Context, store Store, commands []marketplace.Command) (int, error) {
-	outcomes, _, err := run(ctx, store, commands, func(b marketplace.Batch) marketplace.Command { return b })
+func countDone(ctx context.Context, store Store, commands []command.Command) (int, error) {
+	outcomes, _, err := run(ctx, store, commands, func(b command.Batch) command.Command { return b })
 	return len(slices.DeleteFunc(outcomes, func(o outcome) bool { return o.drafts == 0 })), err
 }

@@ -6,7 +6,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/markettest"
 )
@@ -58,7 +59,7 @@ func TestUndoArrivals(t *testing.T) {
 	}
 	ids := w.ArrivalIDs()
 	w.Later()
-	w.Founder.Do(marketplace.ChangeArrival{Arrival: ids[2], Facts: w.Arrival(ids[2]).Facts})
+	w.Founder.Do(arrivals.ChangeArrival{Arrival: ids[2], Facts: w.Arrival(ids[2]).Facts})
 	w.Later()
 	u := undo(t, m)
 	if u.Taken != 2 || len(u.Stays) != 1 || u.Stays[0].Subject != ids[2] || u.Stays[0].Why != "Someone has changed this record since the import." {
@@ -69,7 +70,7 @@ func TestUndoArrivals(t *testing.T) {
 	expect.Equal(t, a.Closed, false)
 	a = w.Arrival(ids[1])
 	expect.Equal(t, a.Closed, true)
-	expect.Equal(t, a.Reason, marketplace.ReasonAddedByMistake)
+	expect.Equal(t, a.Reason, core.ReasonAddedByMistake)
 	expect.Equal(t, w.Arrival(ids[2]).Closed, false)
 	w.Later()
 	p, err = intake.Arrivals(context.Background(), m, read(t, second), arrivalOptions())
@@ -100,11 +101,11 @@ func TestUndoRooms(t *testing.T) {
 	}
 	rooms("Q1,RA2,GU2,51,-1,Guildford,100,Blue room\n")
 	id := w.RoomIDs()[0]
-	if u := undo(t, m); u.Taken != 1 || w.Room(id).State != marketplace.RoomRetired {
+	if u := undo(t, m); u.Taken != 1 || w.Room(id).State != core.RoomRetired {
 		t.Errorf("after the undo %+v it is %v", u, w.Room(id).State)
 	}
 	rooms("Q1,RA2,GU2,51,-1,Guildford,100,Blue room\n")
-	if r := w.Room(id); r.State != marketplace.RoomLive {
+	if r := w.Room(id); r.State != core.RoomLive {
 		t.Errorf("the same list leaves it %v", r.State)
 	}
 	rooms("Q1,RA2,GU2,51,-1,Guildford,90,Green room\n")
@@ -112,8 +113,8 @@ func TestUndoRooms(t *testing.T) {
 	r := w.Room(id)
 	text, _ := w.Founder.View().Text(r.Text)
 	expect.Equal(t, r.Week, 10000)
-	expect.Equal(t, text[marketplace.FieldTitle], "Blue room")
-	expect.Equal(t, r.State, marketplace.RoomLive)
+	expect.Equal(t, text[core.FieldTitle], "Blue room")
+	expect.Equal(t, r.State, core.RoomLive)
 	expect.Len(t, r.Blocks, 1)
 	w.CheckRefold(1, 3)
 }

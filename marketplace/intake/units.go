@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -173,7 +173,7 @@ const maxRent = 10_000_00
 
 // money returns an amount a week. Its period is that of the cell, or else of the unit column, the heading, the user's
 // answer or a title, in that order. ok is false if the cell is empty or the row is refused.
-func (r *reader) money(field string) (week marketplace.Pence, ok bool) {
+func (r *reader) money(field string) (week core.Pence, ok bool) {
 	s, label, format := r.text(field), labelOf(r.columns, field), r.format(field)
 	if s == "" {
 		return 0, false
@@ -207,7 +207,7 @@ func (r *reader) money(field string) (week marketplace.Pence, ok bool) {
 		r.fail(field, "In the “%s” column, it is not clear what period “%s” covers. "+
 			"Enter an amount like £110 a week or £475 a month.", label, short(s))
 	default:
-		return marketplace.Pence(pence), true
+		return core.Pence(pence), true
 	}
 	return 0, false
 }

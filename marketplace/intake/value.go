@@ -9,7 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
@@ -26,16 +27,16 @@ type reader struct {
 	remarks []string
 	kept    []string // what is not understood, for the note
 
-	leftOut   string                                        // why the row is not for this kind of list, if it is not
-	same      string                                        // of the rows with the same value here, only the last counts
-	recognise func(marketplace.Command) marketplace.Command // finds the stored record, if the row counts
-	titled    *titledRow                                    // nil unless a title names the room within its host
-	offered   marketplace.Range                             // see offeredNights
+	leftOut   string                                // why the row is not for this kind of list, if it is not
+	same      string                                // of the rows with the same value here, only the last counts
+	recognise func(command.Command) command.Command // finds the stored record, if the row counts
+	titled    *titledRow                            // nil unless a title names the room within its host
+	offered   core.Range                            // see offeredNights
 
-	person      string         // the name of the row's volunteer
-	answerer    string         // who filled in the form, if a later answer can replace this row
-	wholeAnswer bool           // the row replaces all their earlier ones, even if it is rejected
-	about       marketplace.ID // the member who gave that answer
+	person      string  // the name of the row's volunteer
+	answerer    string  // who filled in the form, if a later answer can replace this row
+	wholeAnswer bool    // the row replaces all their earlier ones, even if it is rejected
+	about       core.ID // the member who gave that answer
 
 	formerKeys [][16]byte // under which earlier versions may have imported the row
 	oldOrg     string     // the merged trust whose name the row uses
@@ -172,14 +173,14 @@ func (r *reader) org(field, fallback string, trust func(string) (string, bool)) 
 }
 
 // importKey returns a row's import key, or zero without a reference. An empty source defaults to the organisation.
-func importKey(of marketplace.AggregateKind, source, org, ref string) [16]byte {
+func importKey(of core.AggregateKind, source, org, ref string) [16]byte {
 	if ref == "" {
 		return [16]byte{}
 	}
 	if source == "" {
 		source = org
 	}
-	return marketplace.ImportKey(of, source, ref)
+	return core.ImportKey(of, source, ref)
 }
 
 // countWords may accompany a number of people or things.

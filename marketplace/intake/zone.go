@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // zoneOffsets are the time zones that recruitment agencies write, in minutes east of UTC. IST is India's.
@@ -62,7 +62,7 @@ func cutZone(text string) (rest string, zone *time.Location) {
 	case fixed && !strings.EqualFold(found[0][0], "bst"): // "BST/GMT" is UK time
 		zone = time.FixedZone(m[0], 60*minutes)
 	default:
-		zone = marketplace.London
+		zone = core.London
 	}
 	return strings.Trim(strings.ReplaceAll(zoneName.ReplaceAllString(text, ""), "()", ""), " /"), zone
 }
@@ -70,7 +70,7 @@ func cutZone(text string) (rest string, zone *time.Location) {
 // zoneNamed reads a cell that is only a time zone, or returns nil.
 func zoneNamed(cell string) *time.Location {
 	if said := strings.ToLower(cell); said == "local" || said == "local time" {
-		return marketplace.London
+		return core.London
 	}
 	for _, text := range []string{cell, cell + " time", "UTC" + strings.TrimPrefix(cell, "Z")} {
 		if rest, zone := cutZone(text); rest == "" {

@@ -4,16 +4,20 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
 // Duties returns the entries by which this computer hands over whatever still names some people who have left. That
 // includes work which reaches it later, from a computer that was off.
-func Duties(v marketplace.View, people []marketplace.ID) ([]marketplace.Draft, error) {
+func Duties(v command.View, people []core.ID) ([]core.Draft, error) {
 	d := newDesk(v)
 	people = slices.Clone(people)
-	all := marketplace.Batch{Each: func(int, []marketplace.Draft, error) {}} // a refusal leaves that record to a person
+	all := command.Batch{Each: func(int, []core.Draft, error) {}} // a refusal leaves that record to a person
 	for i := 0; i < len(people); i++ {
 		person := people[i]
 		if _, recorded := d.departureOf(person); !recorded {
@@ -25,7 +29,7 @@ func Duties(v marketplace.View, people []marketplace.ID) ([]marketplace.Draft, e
 			}
 		}
 		x, handed := d.lastHandover(person)
-		var successor marketplace.ID
+		var successor core.ID
 		if handed {
 			successor = x.Successor
 			all.Commands = slices.Concat(all.Commands, d.arrivalsDue(person, x), d.pledgesDue(person, x))
@@ -36,7 +40,7 @@ func Duties(v marketplace.View, people []marketplace.ID) ([]marketplace.Draft, e
 	return drafts, cmp.Or(err, d.err)
 }
 
-func (d *desk) chooser(x departure) marketplace.ID {
+func (d *desk) chooser(x departure) core.ID {
 	_, by := d.sys.StandingOf(x.Ref)
 	return by.Person
 }
@@ -47,46 +51,46 @@ func (d *desk) handsOverFor(org string, x departure) bool {
 	return d.sys.IsLeadAt(d.me, org, d.today) || involved && d.canLead(d.me.Person, org)
 }
 
-func (d *desk) arrivalsDue(person marketplace.ID, x departure) (due []marketplace.Command) {
-	for _, a := range keep[[]marketplace.OpenArrival](d)(d.index.ArrivalsOf(person)) {
+func (d *desk) arrivalsDue(person core.ID, x departure) (due []command.Command) {
+	for _, a := range keep[[]command.OpenArrival](d)(d.index.ArrivalsOf(person)) {
 		if !d.handsOverFor(a.Org, x) {
 			continue
 		}
 		if a.Lead == person && d.canLead(x.Successor, a.Org) {
-			due = append(due, nameSuccessor{Arrival: a.ID, Role: marketplace.TeamLead, Person: x.Successor, Contact: written.WithoutMistyped(d.phoneForPacks(x))})
+			due = append(due, nameSuccessor{Arrival: a.ID, Role: core.TeamLead, Person: x.Successor, Contact: written.WithoutMistyped(d.phoneForPacks(x))})
 		}
 		// A lead's computer must not make a coordinator's choice of themselves look like the lead's own.
 		disguised := x.Successor == d.chooser(x) && d.me.Person != x.Successor && !d.sys.IsLeadAt(d.actor(x.Successor), a.Org, d.today)
 		if a.Pastoral == person && d.canSupport(x.Successor, d.chooser(x), a.Org) && !disguised {
-			due = append(due, nameSuccessor{Arrival: a.ID, Role: marketplace.TeamPastoral, Person: x.Successor, Contact: written.WithoutMistyped(d.phoneForPacks(x))})
+			due = append(due, nameSuccessor{Arrival: a.ID, Role: core.TeamPastoral, Person: x.Successor, Contact: written.WithoutMistyped(d.phoneForPacks(x))})
 		}
 	}
 	return due
 }
 
 // nameSuccessor leaves out the phone number where an arrival's private details can no longer be added to.
-type nameSuccessor marketplace.NameTeam
+type nameSuccessor arrivals.NameTeam
 
-// Decide implements [marketplace.Command].
-func (c nameSuccessor) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	drafts, err := marketplace.NameTeam(c).Decide(v)
-	if marketplace.CodeOf(err) != marketplace.Invalid {
+// Decide implements [command.Command].
+func (c nameSuccessor) Decide(v command.View) ([]core.Draft, error) {
+	drafts, err := arrivals.NameTeam(c).Decide(v)
+	if core.CodeOf(err) != core.Invalid {
 		return drafts, err
 	}
 	c.Contact = ""
-	return marketplace.NameTeam(c).Decide(v)
+	return arrivals.NameTeam(c).Decide(v)
 }
 
 // passPledge gives a pledge a new owner.
-type passPledge marketplace.PledgeMoved
+type passPledge core.PledgeMoved
 
-// Decide implements [marketplace.Command].
-func (c passPledge) Decide(marketplace.View) ([]marketplace.Draft, error) {
-	return []marketplace.Draft{{Fact: new(marketplace.PledgeMoved(c))}}, nil
+// Decide implements [command.Command].
+func (c passPledge) Decide(command.View) ([]core.Draft, error) {
+	return []core.Draft{{Fact: new(core.PledgeMoved(c))}}, nil
 }
 
-func (d *desk) pledgesDue(person marketplace.ID, x departure) (due []marketplace.Command) {
-	if !d.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+func (d *desk) pledgesDue(person core.ID, x departure) (due []command.Command) {
+	if !d.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil
 	}
 	for _, p := range d.openPledgesOf(person) {
@@ -98,20 +102,20 @@ func (d *desk) pledgesDue(person marketplace.ID, x departure) (due []marketplace
 }
 
 // calendarsDue gives what the person's computers kept to the successor's computer, or else to this one.
-func (d *desk) calendarsDue(person, successor marketplace.ID) (due []marketplace.Command) {
-	if !d.me.Roles.Has(marketplace.RoleRegistrar) {
+func (d *desk) calendarsDue(person, successor core.ID) (due []command.Command) {
+	if !d.me.Roles.Has(core.RoleRegistrar) {
 		return nil
 	}
 	to := d.me.Device
 	if theirs := d.activeComputersOf(successor); len(theirs) > 0 {
 		to = theirs[0]
 	}
-	for _, kept := range keep[[]marketplace.KeptRecords](d)(d.index.KeptOn(d.computersOf(person))) {
+	for _, kept := range keep[[]command.KeptRecords](d)(d.index.KeptOn(d.computersOf(person))) {
 		for _, id := range kept.Rooms {
-			due = append(due, marketplace.TakeKeeper{Room: id, To: to})
+			due = append(due, rooms.TakeKeeper{Room: id, To: to})
 		}
 		for _, id := range kept.Offers {
-			due = append(due, marketplace.TakeOffer{Offer: id, To: to})
+			due = append(due, volunteers.TakeOffer{Offer: id, To: to})
 		}
 	}
 	return due

@@ -9,25 +9,27 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // desk is a view with its index. A failed lookup gives an empty value and sets err.
 type desk struct {
-	marketplace.View
-	index marketplace.Index
-	sys   *marketplace.System
-	me    marketplace.Actor
-	today marketplace.Date
+	command.View
+	index command.Index
+	sys   *core.System
+	me    core.Actor
+	today core.Date
 	err   error
 }
 
-// Unwrap is for [marketplace.ViewAs].
-func (d *desk) Unwrap() marketplace.View { return d.View }
+// Unwrap is for [command.ViewAs].
+func (d *desk) Unwrap() command.View { return d.View }
 
-func newDesk(v marketplace.View) *desk {
+func newDesk(v command.View) *desk {
 	return &desk{
-		View: v, index: v.Index(), sys: v.System(), me: v.Actor(), today: marketplace.DateOf(v.Now()),
+		View: v, index: v.Index(), sys: v.System(), me: v.Actor(), today: core.DateOf(v.Now()),
 	}
 }
 
@@ -39,35 +41,35 @@ func keep[T any](d *desk) func(T, error) T {
 	}
 }
 
-func (d *desk) text(ref marketplace.Ref, field marketplace.Field) string {
-	return keep[map[marketplace.Field]string](d)(d.Text(ref))[field]
+func (d *desk) text(ref core.Ref, field core.Field) string {
+	return keep[map[core.Field]string](d)(d.Text(ref))[field]
 }
 
-func (d *desk) name(person marketplace.ID) string {
+func (d *desk) name(person core.ID) string {
 	var name string
 	if p := d.sys.Persons[person]; p != nil {
-		name = d.text(p.Name, marketplace.FieldName)
+		name = d.text(p.Name, core.FieldName)
 	}
 	return cmp.Or(name, "A colleague")
 }
 
 func (d *desk) orgName(code string) string {
 	if o := d.sys.Orgs[code]; o != nil {
-		return cmp.Or(d.text(o.Name, marketplace.FieldName), code)
+		return cmp.Or(d.text(o.Name, core.FieldName), code)
 	}
 	return code
 }
 
 // departure is a statement that someone has left.
 type departure struct {
-	*marketplace.Entry
-	*marketplace.MemberLeft
+	*core.Entry
+	*core.MemberLeft
 }
 
-func (d *desk) departures(naming marketplace.ID, since marketplace.Instant) (all []departure) {
-	for _, e := range keep[[]*marketplace.Entry](d)(d.index.Left(naming, since)) {
+func (d *desk) departures(naming core.ID, since core.Instant) (all []departure) {
+	for _, e := range keep[[]*core.Entry](d)(d.index.Left(naming, since)) {
 		// One that names someone who has since come back no longer applies.
-		if f, ok := e.Fact.(*marketplace.MemberLeft); ok && d.sys.HasLeft(f.Person, 0) {
+		if f, ok := e.Fact.(*core.MemberLeft); ok && d.sys.HasLeft(f.Person, 0) {
 			all = append(all, departure{e, f})
 		}
 	}
@@ -75,7 +77,7 @@ func (d *desk) departures(naming marketplace.ID, since marketplace.Instant) (all
 }
 
 // departureOf returns the newest statement about a person who has left.
-func (d *desk) departureOf(person marketplace.ID) (departure, bool) {
+func (d *desk) departureOf(person core.ID) (departure, bool) {
 	if d.sys.HasLeft(person, 0) {
 		for _, x := range slices.Backward(d.departures(person, 0)) {
 			if x.Person == person {
@@ -87,8 +89,8 @@ func (d *desk) departureOf(person marketplace.ID) (departure, bool) {
 }
 
 // lastHandover follows successors who have left in their turn. ok is false if nobody has the work now.
-func (d *desk) lastHandover(person marketplace.ID) (x departure, ok bool) {
-	for seen := map[marketplace.ID]bool{}; !seen[person]; person = x.Successor {
+func (d *desk) lastHandover(person core.ID) (x departure, ok bool) {
+	for seen := map[core.ID]bool{}; !seen[person]; person = x.Successor {
 		seen[person] = true
 		if x, ok = d.departureOf(person); !ok || d.sys.Persons[x.Successor] == nil {
 			break
@@ -101,64 +103,64 @@ func (d *desk) lastHandover(person marketplace.ID) (x departure, ok bool) {
 }
 
 func (d *desk) phoneIn(x departure) string {
-	history := keep[marketplace.ContactHistory](d)(marketplace.ContactHistoryOf(d.View, x.Successor))
-	return history.AsLead().Current(d.text(x.Ref, marketplace.FieldDescription))
+	history := keep[members.ContactHistory](d)(members.ContactHistoryOf(d.View, x.Successor))
+	return history.AsLead().Current(d.text(x.Ref, core.FieldDescription))
 }
 
 // phoneForPacks falls back on the successor's contact details, if they are a lead whose number hosts get too.
 func (d *desk) phoneForPacks(x departure) string {
-	if phone := d.phoneIn(x); phone != "" || !d.actor(x.Successor).Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if phone := d.phoneIn(x); phone != "" || !d.actor(x.Successor).Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		return phone
 	}
-	return keep[marketplace.ContactDetails](d)(marketplace.ContactOf(d.View, x.Successor)).AsLead().Phone
+	return keep[members.ContactDetails](d)(members.ContactOf(d.View, x.Successor)).AsLead().Phone
 }
 
-func (d *desk) actor(person marketplace.ID) marketplace.Actor {
+func (d *desk) actor(person core.ID) core.Actor {
 	if p := d.sys.Persons[person]; p != nil && !d.sys.HasLeft(person, 0) {
-		return marketplace.Actor{Person: person, Org: p.Org, Roles: p.Roles}
+		return core.Actor{Person: person, Org: p.Org, Roles: p.Roles}
 	}
-	return marketplace.Actor{}
+	return core.Actor{}
 }
 
 // canLead reports whether a person may be responsible for an organisation's arrivals.
-func (d *desk) canLead(person marketplace.ID, org string) bool {
+func (d *desk) canLead(person core.ID, org string) bool {
 	a := d.actor(person)
 	return a.Speaks(org) || d.sys.IsLeadAt(a, org, d.today)
 }
 
 // canSupport reports whether a successor may become a pastoral contact. That opens an arrival's private answers, so
 // someone who is not a lead must work for the same trust, and must not have chosen themselves.
-func (d *desk) canSupport(person, chosenBy marketplace.ID, org string) bool {
+func (d *desk) canSupport(person, chosenBy core.ID, org string) bool {
 	a := d.actor(person)
 	sameTrust := a.Roles != 0 && d.sys.OrgOn(a.Org, d.today) == d.sys.OrgOn(org, d.today)
 	return d.canLead(person, org) || sameTrust && person != chosenBy
 }
 
 // computersOf returns a person's computers, including removed ones, in the order of their ids.
-func (d *desk) computersOf(person marketplace.ID) (all []marketplace.DeviceID) {
+func (d *desk) computersOf(person core.ID) (all []core.DeviceID) {
 	for id, device := range d.sys.Devices {
 		if device.Person == person {
 			all = append(all, id)
 		}
 	}
-	slices.SortFunc(all, func(x, y marketplace.DeviceID) int { return slices.Compare(x[:], y[:]) })
+	slices.SortFunc(all, func(x, y core.DeviceID) int { return slices.Compare(x[:], y[:]) })
 	return all
 }
 
-func (d *desk) activeComputersOf(person marketplace.ID) []marketplace.DeviceID {
-	return slices.DeleteFunc(d.computersOf(person), func(id marketplace.DeviceID) bool { return d.sys.Devices[id].Revoked })
+func (d *desk) activeComputersOf(person core.ID) []core.DeviceID {
+	return slices.DeleteFunc(d.computersOf(person), func(id core.DeviceID) bool { return d.sys.Devices[id].Revoked })
 }
 
 // Contact is the lead who has taken over a booking or pairing.
 type Contact struct {
-	Person marketplace.ID
+	Person core.ID
 	Phone  string // may be empty
-	Since  marketplace.Instant
+	Since  core.Instant
 }
 
 // ContactFor returns who has taken over from the lead who made a request for an arrival of org, if that lead has left.
 // Person is zero otherwise.
-func ContactFor(v marketplace.View, lead marketplace.ID, org string) (Contact, error) {
+func ContactFor(v command.View, lead core.ID, org string) (Contact, error) {
 	if !v.System().HasLeft(lead, 0) {
 		return Contact{}, nil
 	}
@@ -167,7 +169,7 @@ func ContactFor(v marketplace.View, lead marketplace.ID, org string) (Contact, e
 	return c, d.err
 }
 
-func (d *desk) contactFor(lead marketplace.ID, org string) Contact {
+func (d *desk) contactFor(lead core.ID, org string) Contact {
 	x, ok := d.lastHandover(lead)
 	if !ok || !d.canLead(x.Successor, org) {
 		return Contact{}

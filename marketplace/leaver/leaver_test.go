@@ -8,19 +8,26 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // scheme adds Sue, a second lead at Bob's trust, and Hana, who hosts and meets Bob's arrival in 2 months.
 type scheme struct {
 	*world
 	sue, hana                          *computer
-	guest, booking, pickup, trustsRoom m.ID
+	guest, booking, pickup, trustsRoom core.ID
 }
 
 func sure[T any](value T, err error) T {
@@ -32,30 +39,30 @@ func sure[T any](value T, err error) T {
 
 func newScheme(t *testing.T) *scheme {
 	w := &scheme{world: newWorld(t)}
-	w.sue, w.hana = w.join("Sue Marsh", "RTP", m.RoleLead), w.join("Hana Holt", "RTP", m.RoleHost|m.RoleVolunteer)
+	w.sue, w.hana = w.join("Sue Marsh", "RTP", core.RoleLead), w.join("Hana Holt", "RTP", core.RoleHost|core.RoleVolunteer)
 	w.guest, w.trustsRoom = w.arrival("Anju"), w.room(w.bob, true)
-	from := m.DateOf(w.Now.AddDate(0, 2, 0))
-	w.booking = w.Do(w.bob, m.RequestBooking{Room: w.room(w.hana, false), Arrivals: []m.ID{w.guest}, Dates: m.Range{From: from, To: from + 28}}).Began[0]
-	offer := w.Do(w.hana, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1, Airports: []string{"LHR"}}}).Began[0]
-	w.pickup = w.Do(w.bob, m.AskVolunteer{Offer: offer, Arrival: w.guest}).Began[0]
-	w.Do(w.hana, m.Batch{Commands: []m.Command{m.AcceptBooking{Booking: w.booking}, m.AcceptPairing{Pairing: w.pickup}}})
-	w.Do(w.bob, m.ConfirmBooking{Booking: w.booking})
-	w.Do(w.bob, m.NameTeam{Arrival: w.guest, Role: m.TeamPastoral, Person: w.bob.Person})
+	from := core.DateOf(w.Now.AddDate(0, 2, 0))
+	w.booking = w.Do(w.bob, bookings.RequestBooking{Room: w.room(w.hana, false), Arrivals: []core.ID{w.guest}, Dates: core.Range{From: from, To: from + 28}}).Began[0]
+	offer := w.Do(w.hana, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 1, Airports: []string{"LHR"}}}).Began[0]
+	w.pickup = w.Do(w.bob, volunteers.AskVolunteer{Offer: offer, Arrival: w.guest}).Began[0]
+	w.Do(w.hana, command.Batch{Commands: []command.Command{bookings.AcceptBooking{Booking: w.booking}, volunteers.AcceptPairing{Pairing: w.pickup}}})
+	w.Do(w.bob, bookings.ConfirmBooking{Booking: w.booking})
+	w.Do(w.bob, arrivals.NameTeam{Arrival: w.guest, Role: core.TeamPastoral, Person: w.bob.Person})
 	return w
 }
 
-func (w *world) room(on *computer, ofTrust bool) m.ID {
-	today := m.DateOf(w.Now)
-	facts := m.RoomFacts{
-		Home: w.Do(on, m.AddHome{OfOrganisation: ofTrust, LodgerLimit: 2, Address: "1 Mill Lane"}).Began[0], Outcode: "GU2", Area: "Guildford",
-		Cell: m.Cell{Lat: 5124, Lon: -60}, Bed: m.BedDouble, Bathroom: m.BathroomShared, Shared: m.SharedYes, Guests: 1, Guards: m.Furnished,
+func (w *world) room(on *computer, ofTrust bool) core.ID {
+	today := core.DateOf(w.Now)
+	facts := core.RoomFacts{
+		Home: w.Do(on, rooms.AddHome{OfOrganisation: ofTrust, LodgerLimit: 2, Address: "1 Mill Lane"}).Began[0], Outcode: "GU2", Area: "Guildford",
+		Cell: core.Cell{Lat: 5124, Lon: -60}, Bed: core.BedDouble, Bathroom: core.BathroomShared, Shared: core.SharedYes, Guests: 1, Guards: core.Furnished,
 	}
 	if ofTrust {
-		facts.Supply = m.SupplyTrust
+		facts.Supply = core.SupplyTrust
 	}
-	return w.Do(on, m.ListRoom{
-		Facts: facts, Words: m.RoomWords{Title: "Quiet room"}, Week: 10000, Live: true,
-		Safety: m.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
+	return w.Do(on, rooms.ListRoom{
+		Facts: facts, Words: rooms.RoomWords{Title: "Quiet room"}, Week: 10000, Live: true,
+		Safety: rooms.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
 	}).Began[0]
 }
 
@@ -85,12 +92,12 @@ func (w *world) news(on *computer) (said string) {
 func (w *world) refuses(on *computer, c leaver.Leave, words string) {
 	w.T.Helper()
 	_, err := on.Do(w.T.Context(), c)
-	contains(w.T, m.Sentence(err), words)
+	contains(w.T, core.Sentence(err), words)
 }
 
 func (w *scheme) team() string {
 	team := sure(w.ann.Journey(w.T.Context(), w.guest)).Team
-	return fmt.Sprint(team[m.TeamLead].Name, "|", team[m.TeamLead].Contact, "|", team[m.TeamPastoral].Name)
+	return fmt.Sprint(team[core.TeamLead].Name, "|", team[core.TeamLead].Contact, "|", team[core.TeamPastoral].Name)
 }
 
 func TestALeadLeaves(t *testing.T) {
@@ -100,9 +107,9 @@ func TestALeadLeaves(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, ctx := newScheme(t), t.Context()
-			w.Do(w.bob, new(sure(w.bob.Journey(ctx, w.guest))).Tick(m.StepPack, m.StepDone, 0))
-			w.Do(w.bob, assess.MakePledge{Org: "RTP", Text: "We will meet everyone", Due: m.DateOf(w.Now) + 30})
-			sure(w.ann.Invite(ctx, m.InvitePerson{Person: w.bob.Person}))
+			w.Do(w.bob, new(sure(w.bob.Journey(ctx, w.guest))).Tick(core.StepPack, core.StepDone, 0))
+			w.Do(w.bob, assess.MakePledge{Org: "RTP", Text: "We will meet everyone", Due: core.DateOf(w.Now) + 30})
+			sure(w.ann.Invite(ctx, members.InvitePerson{Person: w.bob.Person}))
 			w.Share()
 			by, leave := remover(w), leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"}
 			plan := w.plan(by, leave)
@@ -112,9 +119,9 @@ func TestALeadLeaves(t *testing.T) {
 			w.Do(by, leave)
 
 			expect.Equal(t, w.team(), "Sue Marsh|01632 960001|Sue Marsh")
-			contains(t, new(sure(w.sue.Journey(ctx, w.guest))).Step(m.StepPack).Changed, "the people supporting them have changed")
+			contains(t, new(sure(w.sue.Journey(ctx, w.guest))).Step(core.StepPack).Changed, "the people supporting them have changed")
 			expect.Equal(t, sure(w.hana.BookingDetail(ctx, w.booking)).LeadName, "Sue Marsh")
-			expect.Equal(t, sure(w.hana.Pairings(ctx, m.PairingFilter{}))[0].Lead, "Sue Marsh")
+			expect.Equal(t, sure(w.hana.Pairings(ctx, volunteers.PairingFilter{}))[0].Lead, "Sue Marsh")
 			expect.Equal(t, sure(w.sue.RoomDetail(ctx, w.trustsRoom)).KeptHere, true)
 			expect.Equal(t, sure(w.sue.ProgressFacts(ctx)).Pledges[0].Owner, w.sue.Person)
 			contains(t, w.news(w.hana), "Bob Okafor has left", "contact Sue Marsh on 01632 960001")
@@ -122,7 +129,7 @@ func TestALeadLeaves(t *testing.T) {
 			expect.Equal(t, w.news(w.ann)+w.news(w.reg), "")
 			contains(t, fmt.Sprint(sure(accesslog.Read(ctx, w.ann))), "Recorded that they have left, and handed their work to Sue Marsh")
 
-			w.Do(w.hana, accesslog.MarkRead{Changes: []m.Ref{sure(safety.ReadAll(ctx, w.hana, leaver.NewsFor))[0].Ref}})
+			w.Do(w.hana, accesslog.MarkRead{Changes: []core.Ref{sure(safety.ReadAll(ctx, w.hana, leaver.NewsFor))[0].Ref}})
 			expect.Equal(t, w.news(w.hana), "")
 			expect.Equal(t, w.plan(by, leave), "")
 			expect.Len(t, w.Do(by, leave).Refs, 0)
@@ -133,15 +140,15 @@ func TestALeadLeaves(t *testing.T) {
 
 func TestWorkMovesWhenAComputerThatMayMoveItConnects(t *testing.T) {
 	w := newScheme(t)
-	w.Do(w.sue, m.SetContact{Phone: new("01632 960002")})
-	w.Do(w.reg, m.RevokeDevice{Device: w.bob.Actor.Device}) // the old way
+	w.Do(w.sue, amend.SetContact{Phone: new("01632 960002")})
+	w.Do(w.reg, members.RevokeDevice{Device: w.bob.Actor.Device}) // the old way
 	sueConnects := w.off(w.sue)
 	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person})
 	contains(t, w.team(), "Bob Okafor")
 	sueConnects()
 	expect.Equal(t, w.team(), "Sue Marsh|01632 960002|Sue Marsh")
 
-	tom := w.join("Tom Reid", "RTP", m.RoleLead)
+	tom := w.join("Tom Reid", "RTP", core.RoleLead)
 	w.Do(w.reg, leaver.Leave{Person: w.sue.Person, Successor: tom.Person})
 	expect.Equal(t, sure(w.hana.BookingDetail(t.Context(), w.booking)).LeadName, "Tom Reid")
 	expect.Equal(t, w.team(), "Tom Reid||Tom Reid")
@@ -152,18 +159,18 @@ func TestAHostLeavesWithAGuestToCome(t *testing.T) {
 	leave := leaver.Leave{Person: w.hana.Person}
 	contains(t, w.plan(w.ann, leave), "host or volunteer for 2 requests or bookings", "will not cancel")
 	w.Do(w.reg, leave)
-	expect.Equal(t, sure(w.bob.BookingDetail(t.Context(), w.booking)).State, m.StateConfirmed)
+	expect.Equal(t, sure(w.bob.BookingDetail(t.Context(), w.booking)).State, core.StateConfirmed)
 	contains(t, w.news(w.bob), "Hana Holt has left", "2 of your requests and bookings", "Nothing has been cancelled")
 	expect.Equal(t, w.news(w.reg), "")
-	w.Do(w.bob, m.CancelBooking{Booking: w.booking})
+	w.Do(w.bob, bookings.CancelBooking{Booking: w.booking})
 	contains(t, w.news(w.bob), "1 of your requests")
 }
 
 func TestRefusals(t *testing.T) {
 	w := newScheme(t)
-	bob, other := w.bob.Person, w.join("Oli Shah", "RXX", m.RoleLead).Person
+	bob, other := w.bob.Person, w.join("Oli Shah", "RXX", core.RoleLead).Person
 	w.refuses(w.sue, leaver.Leave{Person: bob, Successor: w.sue.Person}, "Only a Settle registrar")
-	w.refuses(w.reg, leaver.Leave{Person: m.ID{1}}, "cannot find")
+	w.refuses(w.reg, leaver.Leave{Person: core.ID{1}}, "cannot find")
 	w.refuses(w.reg, leaver.Leave{Person: bob}, "Choose who will take over")
 	w.refuses(w.reg, leaver.Leave{Person: bob, Successor: bob}, "still a member")
 	w.refuses(w.reg, leaver.Leave{Person: bob, Successor: other}, "Oli Shah cannot take over")
@@ -173,7 +180,7 @@ func TestRefusals(t *testing.T) {
 	w.refuses(w.reg, leaver.Leave{Person: w.ann.Person}, "only coordinator")
 	expect.Len(t, sure(safety.Read(t.Context(), w.reg, leaver.ChoicesFor, bob)).Successors, 2) // Sue and Ann
 
-	w.Do(w.ann, m.ChangeRoles{Person: w.ann.Person, Org: "RA2", Roles: m.RoleCoordinator})
+	w.Do(w.ann, members.ChangeRoles{Person: w.ann.Person, Org: "RA2", Roles: core.RoleCoordinator})
 	contains(t, sure(safety.Read(t.Context(), w.ann, leaver.ChoicesFor, w.reg.Person)).Obstacle, "only Settle registrar")
 	w.Do(w.ann, leaver.Leave{Person: bob, Successor: w.ann.Person}) // a coordinator from another trust; Reg moves the calendar
 	expect.Equal(t, w.team(), "Ann Price||Ann Price")
@@ -182,7 +189,7 @@ func TestRefusals(t *testing.T) {
 
 func TestARegistrarLeavesAfterTheirComputerWasRemoved(t *testing.T) {
 	w := newWorld(t)
-	w.Do(w.ann, m.RevokeDevice{Device: w.reg.Actor.Device})
+	w.Do(w.ann, members.RevokeDevice{Device: w.reg.Actor.Device})
 	leave := leaver.Leave{Person: w.reg.Person}
 	contains(t, w.plan(w.ann, leave), "remove all their roles")
 	w.Do(w.ann, leave)
@@ -191,7 +198,7 @@ func TestARegistrarLeavesAfterTheirComputerWasRemoved(t *testing.T) {
 
 func TestAGuardianLeaves(t *testing.T) {
 	w := newWorld(t)
-	leave := leaver.Leave{Person: w.join("Gia Bell", "RTP", m.RoleGuardian).Person}
+	leave := leaver.Leave{Person: w.join("Gia Bell", "RTP", core.RoleGuardian).Person}
 	contains(t, w.plan(w.reg, leave), "cannot pass on any concerns", "will have no guardian")
 	w.Do(w.reg, leave)
 	expect.Equal(t, w.plan(w.reg, leave), "")
@@ -199,15 +206,15 @@ func TestAGuardianLeaves(t *testing.T) {
 
 func TestAVolunteerWithoutSettleIsOnTheCallSheet(t *testing.T) {
 	w := newScheme(t)
-	vic := m.PersonOf(w.Do(w.ann, m.InvitePerson{Name: "Vic Osei", Org: "RTP", Roles: m.RoleVolunteer}).Refs[0])
-	offer := w.Do(w.bob, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1, Volunteer: vic}}).Began[0]
-	w.Do(w.bob, m.AcceptPairing{Pairing: w.Do(w.bob, m.AskVolunteer{Offer: offer, Arrival: w.guest}).Began[0]})
+	vic := core.PersonOf(w.Do(w.ann, members.InvitePerson{Name: "Vic Osei", Org: "RTP", Roles: core.RoleVolunteer}).Refs[0])
+	offer := w.Do(w.bob, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1, Volunteer: vic}}).Began[0]
+	w.Do(w.bob, volunteers.AcceptPairing{Pairing: w.Do(w.bob, volunteers.AskVolunteer{Offer: offer, Arrival: w.guest}).Began[0]})
 	w.Now = w.Now.AddDate(0, 0, 30) // so that the confirmations are no longer news
 	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"})
-	all := sure(w.sue.Notices(t.Context(), m.ID{}))
+	all := sure(w.sue.Notices(t.Context(), core.ID{}))
 	expect.Len(t, all, 4) // Vic has not been told who the guest is either
 	for _, n := range all {
-		_, email := n.Mailto(m.InstantOf(w.Now))
+		_, email := n.Mailto(core.InstantOf(w.Now))
 		if contains(t, email, "Recruitment lead: Sue Marsh"); n.Key.Kind == "lead_changed" {
 			contains(t, email, "please contact Sue Marsh on 01632 960001")
 		}
@@ -215,39 +222,39 @@ func TestAVolunteerWithoutSettleIsOnTheCallSheet(t *testing.T) {
 	sheet := notice.CallSheet(all)
 	expect.Len(t, sheet, 1)
 	contains(t, sheet[0].Who()+" "+sheet[0].Summary(), "Vic Osei", "Their contact is now Sue Marsh on 01632 960001")
-	w.Do(w.sue, sheet[0].Told(m.InstantOf(w.Now)))
-	expect.Len(t, notice.CallSheet(sure(w.sue.Notices(t.Context(), m.ID{}))), 0)
+	w.Do(w.sue, sheet[0].Told(core.InstantOf(w.Now)))
+	expect.Len(t, notice.CallSheet(sure(w.sue.Notices(t.Context(), core.ID{}))), 0)
 }
 
 func TestTheHostOfAStayUnderWayHearsOfTheNewLead(t *testing.T) {
 	w := newScheme(t)
 	w.Now = w.Now.AddDate(0, 2, 0)
-	w.Do(w.bob, m.MarkArrived{Booking: w.booking, On: m.DateOf(w.Now)})
+	w.Do(w.bob, bookings.MarkArrived{Booking: w.booking, On: core.DateOf(w.Now)})
 	w.Now = w.Now.AddDate(0, 0, 5)
 	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person})
-	all := sure(w.sue.Notices(t.Context(), m.ID{}))
+	all := sure(w.sue.Notices(t.Context(), core.ID{}))
 	expect.Len(t, all, 1)
 	contains(t, all[0].Who()+" "+all[0].Summary(), "Hana Holt", "Their contact is now Sue Marsh")
 	w.Now = w.Now.AddDate(0, 0, notice.NewsDays+1)
-	expect.Len(t, sure(w.sue.Notices(t.Context(), m.ID{})), 0)
+	expect.Len(t, sure(w.sue.Notices(t.Context(), core.ID{})), 0)
 }
 
 func TestASuccessorsNumberIsErasedWithThem(t *testing.T) {
 	w := newScheme(t)
 	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"})
-	w.Do(w.ann, m.ErasePerson{Person: w.sue.Person})
+	w.Do(w.ann, amend.ErasePerson{Person: w.sue.Person})
 	expect.Equal(t, strings.Contains(w.news(w.hana), "960001"), false)
 }
 
 func TestThePlanSaysToMoveAMergedTrustsArrivals(t *testing.T) {
 	w := foundWorld(t, "RA7", time.Date(2026, time.June, 30, 9, 0, 0, 0, time.UTC)) // RVJ joins RA7 the next day
-	leaving, successor := w.join("Ned North", "RVJ", m.RoleLead), w.join("Lea Lead", "RA7", m.RoleLead)
-	w.Do(leaving, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RVJ", Group: "nurse", At: m.InstantOf(w.Now.AddDate(0, 1, 0)), Nights: 28},
-		Personal: m.Personal{Given: "Anju"},
+	leaving, successor := w.join("Ned North", "RVJ", core.RoleLead), w.join("Lea Lead", "RA7", core.RoleLead)
+	w.Do(leaving, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RVJ", Group: "nurse", At: core.InstantOf(w.Now.AddDate(0, 1, 0)), Nights: 28},
+		Personal: core.Personal{Given: "Anju"},
 	})
 	w.Now = w.Now.AddDate(0, 0, 2)
-	for next, warns := range map[m.ID]bool{successor.Person: true, w.ann.Person: false} {
+	for next, warns := range map[core.ID]bool{successor.Person: true, w.ann.Person: false} {
 		plan := w.plan(w.ann, leaver.Leave{Person: leaving.Person, Successor: next})
 		expect.Equal(t, strings.Contains(plan, "Move to another trust"), warns, plan)
 	}

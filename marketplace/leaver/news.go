@@ -5,14 +5,16 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // News tells the user of a departure that affects them. It stays until they mark it as read.
 type News struct {
-	Ref           marketplace.Ref // of the statement
+	Ref           core.Ref // of the statement
 	Title, Detail string
-	Contact       marketplace.ID // the new contact, if Detail does not have their number
+	Contact       core.ID // the new contact, if Detail does not have their number
 }
 
 // newsDays is long, because many hosts rarely open Settle.
@@ -25,17 +27,17 @@ type Recent struct {
 }
 
 // RecentOf reads them.
-func RecentOf(v marketplace.View) (Recent, error) {
+func RecentOf(v command.View) (Recent, error) {
 	d := newDesk(v)
-	all := d.departures(marketplace.ID{}, marketplace.InstantOf(v.Now().AddDate(0, 0, -newsDays)))
+	all := d.departures(core.ID{}, core.InstantOf(v.Now().AddDate(0, 0, -newsDays)))
 	return Recent{d, all}, d.err
 }
 
 // ContactFor returns the new contact for a request that was made before its lead, or its arrival's, left. Person is
 // zero if there is none.
-func (r Recent) ContactFor(lead, arrival marketplace.ID, org string, asked marketplace.Instant) (Contact, error) {
+func (r Recent) ContactFor(lead, arrival core.ID, org string, asked core.Instant) (Contact, error) {
 	for _, x := range slices.Backward(r.all) {
-		if x.affects(marketplace.OpenAgreement{Lead: lead, Arrival: arrival, Asked: asked}) {
+		if x.affects(command.OpenAgreement{Lead: lead, Arrival: arrival, Asked: asked}) {
 			c := r.d.contactFor(x.Person, org)
 			return c, r.d.err
 		}
@@ -43,19 +45,19 @@ func (r Recent) ContactFor(lead, arrival marketplace.ID, org string, asked marke
 	return Contact{}, nil
 }
 
-func (x departure) affects(g marketplace.OpenAgreement) bool {
+func (x departure) affects(g command.OpenAgreement) bool {
 	return g.Lead == x.Person || g.Asked <= x.Clock.Instant() && slices.Contains(x.Arrivals, g.Arrival)
 }
 
 // NewsFor returns what the user has not read yet.
-func NewsFor(v marketplace.View) (all []News, _ error) {
+func NewsFor(v command.View) (all []News, _ error) {
 	r, err := RecentOf(v)
 	if err != nil || len(r.all) == 0 {
 		return nil, err
 	}
 	d := r.d
-	read, mine := d.read(), keep[[]marketplace.OpenAgreement](d)(d.index.AgreementsOf(d.me.Person))
-	orgs := marketplace.AffairsOf(v).Orgs
+	read, mine := d.read(), keep[[]command.OpenAgreement](d)(d.index.AgreementsOf(d.me.Person))
+	orgs := members.AffairsOf(v).Orgs
 	for i, x := range r.all {
 		replaced := slices.ContainsFunc(r.all[i+1:], func(later departure) bool { return later.Person == x.Person })
 		if read[x.Ref] || replaced {
@@ -73,11 +75,11 @@ func NewsFor(v marketplace.View) (all []News, _ error) {
 }
 
 // read returns the changes that the user has marked as read, on any of their computers.
-func (d *desk) read() map[marketplace.Ref]bool {
-	read := map[marketplace.Ref]bool{}
-	for _, r := range keep[[]marketplace.AccessRow](d)(d.index.Stated(marketplace.AccessRead{}.Kind(), marketplace.ID{})) {
+func (d *desk) read() map[core.Ref]bool {
+	read := map[core.Ref]bool{}
+	for _, r := range keep[[]command.AccessRow](d)(d.index.Stated(core.AccessRead{}.Kind(), core.ID{})) {
 		if by := d.sys.Devices[r.Ref.Device]; by != nil && by.Person == d.me.Person {
-			for _, ref := range r.Fact.(*marketplace.AccessRead).Changes {
+			for _, ref := range r.Fact.(*core.AccessRead).Changes {
 				read[ref] = true
 			}
 		}
@@ -86,7 +88,7 @@ func (d *desk) read() map[marketplace.Ref]bool {
 }
 
 // newsOfWork is for the successor, and for hosts and volunteers who have a new contact.
-func (d *desk) newsOfWork(x departure, mine []marketplace.OpenAgreement) (title, detail string, withoutPhone marketplace.ID) {
+func (d *desk) newsOfWork(x departure, mine []command.OpenAgreement) (title, detail string, withoutPhone core.ID) {
 	name := d.name(x.Person)
 	if x.Successor == d.me.Person {
 		return "You have taken over from " + name + ", who has left", d.inherited(x), withoutPhone
@@ -108,16 +110,16 @@ func (d *desk) newsOfWork(x departure, mine []marketplace.OpenAgreement) (title,
 
 // inherited describes a successor's work as it is now.
 func (d *desk) inherited(x departure) string {
-	arrivals := keep[[]marketplace.OpenArrival](d)(d.index.ArrivalsOf(d.me.Person))
-	led := countIf(arrivals, func(a marketplace.OpenArrival) bool {
+	arrivals := keep[[]command.OpenArrival](d)(d.index.ArrivalsOf(d.me.Person))
+	led := countIf(arrivals, func(a command.OpenArrival) bool {
 		return a.Lead == d.me.Person && slices.Contains(x.Arrivals, a.ID)
 	})
-	supported := countIf(arrivals, func(a marketplace.OpenArrival) bool { return a.Pastoral == d.me.Person })
-	requested := countIf(keep[[]marketplace.OpenAgreement](d)(d.index.AgreementsOf(x.Person)), func(g marketplace.OpenAgreement) bool {
+	supported := countIf(arrivals, func(a command.OpenArrival) bool { return a.Pastoral == d.me.Person })
+	requested := countIf(keep[[]command.OpenAgreement](d)(d.index.AgreementsOf(x.Person)), func(g command.OpenAgreement) bool {
 		return g.Lead == x.Person && d.canLead(d.me.Person, g.GuestOrg)
 	})
 	var kept int
-	for _, k := range keep[[]marketplace.KeptRecords](d)(d.index.KeptOn(d.activeComputersOf(d.me.Person))) {
+	for _, k := range keep[[]command.KeptRecords](d)(d.index.KeptOn(d.activeComputersOf(d.me.Person))) {
 		kept += len(k.Rooms) + len(k.Offers)
 	}
 	var said []string
@@ -148,7 +150,7 @@ func (d *desk) newsOfGuests(x departure, orgs []string) string {
 	if len(orgs) == 0 {
 		return ""
 	}
-	n := countIf(keep[[]marketplace.OpenAgreement](d)(d.index.AgreementsOf(x.Person)), func(g marketplace.OpenAgreement) bool {
+	n := countIf(keep[[]command.OpenAgreement](d)(d.index.AgreementsOf(x.Person)), func(g command.OpenAgreement) bool {
 		return g.Person == x.Person && slices.Contains(orgs, g.GuestOrg)
 	})
 	if n == 0 {

@@ -5,7 +5,10 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -13,26 +16,26 @@ import (
 type Choices struct {
 	Obstacle       string // why it cannot be done yet; usually empty
 	NeedsSuccessor bool
-	Successors     []marketplace.ID // who could take over, in no order; empty if there is nothing to take over
+	Successors     []core.ID // who could take over, in no order; empty if there is nothing to take over
 }
 
 // ChoicesFor returns who could take over from a person.
-func ChoicesFor(v marketplace.View, person marketplace.ID) (Choices, error) {
+func ChoicesFor(v command.View, person core.ID) (Choices, error) {
 	d := newDesk(v)
 	w, err := d.workOf(person)
 	if err != nil {
 		return Choices{}, err
 	}
 	if err := d.refuseRemoval(w); err != nil {
-		return Choices{Obstacle: marketplace.Sentence(err)}, nil
+		return Choices{Obstacle: core.Sentence(err)}, nil
 	}
 	c := Choices{NeedsSuccessor: w.needsSuccessor() && w.handedTo.IsZero()}
-	leads := w.person.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	leads := w.person.Roles.Has(core.RoleLead | core.RoleCoordinator)
 	if !w.handedTo.IsZero() || !w.needsSuccessor() && !leads && len(w.pledges) == 0 {
 		return c, nil
 	}
 	for id := range d.sys.Persons {
-		if id != person && d.canTakeOver(w, id) && marketplace.RefuseStopped(v, id, "successor") == nil {
+		if id != person && d.canTakeOver(w, id) && command.RefuseStopped(v, id, "successor") == nil {
 			c.Successors = append(c.Successors, id)
 		}
 	}
@@ -50,7 +53,7 @@ type Plan struct {
 }
 
 // PlanOf describes a command, or returns its refusal.
-func PlanOf(v marketplace.View, c Leave) (Plan, error) {
+func PlanOf(v command.View, c Leave) (Plan, error) {
 	if _, err := c.Decide(v); err != nil {
 		return Plan{}, err
 	}
@@ -119,10 +122,10 @@ func (p *planner) addHandover() {
 		return
 	}
 	to := p.desk.name(p.Successor)
-	led := countIf(p.led, func(a marketplace.OpenArrival) bool { return p.canLead(p.Successor, a.Org) })
-	supported := countIf(p.supported, func(a marketplace.OpenArrival) bool { return p.canSupport(p.Successor, p.me.Person, a.Org) })
-	requested := countIf(p.requested, func(g marketplace.OpenAgreement) bool { return p.canLead(p.Successor, g.GuestOrg) })
-	pledges := countIf(p.pledges, func(x marketplace.Pledge) bool { return p.sys.MayOwnPledge(p.Successor, x.Org, p.today) })
+	led := countIf(p.led, func(a command.OpenArrival) bool { return p.canLead(p.Successor, a.Org) })
+	supported := countIf(p.supported, func(a command.OpenArrival) bool { return p.canSupport(p.Successor, p.me.Person, a.Org) })
+	requested := countIf(p.requested, func(g command.OpenAgreement) bool { return p.canLead(p.Successor, g.GuestOrg) })
+	pledges := countIf(p.pledges, func(x query.Pledge) bool { return p.sys.MayOwnPledge(p.Successor, x.Org, p.today) })
 	p.step(led > 0, "%s will be responsible for %s.", to, p.some(led, "arrival", "arrivals"))
 	p.step(supported > 0, "%s will give pastoral support to %s.", to, p.some(supported, "arrival", "arrivals"))
 	p.step(requested > 0, "%s will be the contact for %s.", to, p.some(requested, "request or booking", "requests and bookings"))
@@ -130,9 +133,9 @@ func (p *planner) addHandover() {
 	p.step(led+requested > 0, "Hosts and volunteers who are expecting a guest will be told to contact %s.", withPhone(to, p.Phone))
 	p.step(led+supported > 0, "New packs will name %s. Packs that have already been sent will be marked as out of date.", to)
 	p.step(true, "%s will be told on their Home page.", to)
-	p.warn(led+supported+pledges > 0 && !p.me.Roles.Has(marketplace.RoleCoordinator) && !p.canLead(p.me.Person, p.person.Org),
+	p.warn(led+supported+pledges > 0 && !p.me.Roles.Has(core.RoleCoordinator) && !p.canLead(p.me.Person, p.person.Org),
 		"Arrivals and pledges will move after a lead at their trust, or %s, has opened Settle.", to)
-	recorded := keep[marketplace.ContactDetails](p.desk)(marketplace.ContactChoicesOf(p.View, p.Successor)).AsLead().PhoneIn
+	recorded := keep[members.ContactDetails](p.desk)(members.ContactChoicesOf(p.View, p.Successor)).AsLead().PhoneIn
 	p.warn(led+requested > 0 && p.Phone == "" && recorded.IsZero(), "Settle has no phone number for %s, so hosts and new packs "+
 		"will only get a name.", to)
 	p.warn(led < len(p.led) || supported < len(p.supported), "%s cannot take over the arrivals at other trusts. "+
@@ -142,9 +145,9 @@ func (p *planner) addHandover() {
 }
 
 // isFromMergedTrust reports whether the successor takes over an arrival whose details are sealed for another trust.
-func (p *planner) isFromMergedTrust(a marketplace.OpenArrival) bool {
+func (p *planner) isFromMergedTrust(a command.OpenArrival) bool {
 	successor := p.actor(p.Successor)
-	return successor.Org != a.Org && !successor.Roles.Has(marketplace.RoleCoordinator) && p.canLead(p.Successor, a.Org)
+	return successor.Org != a.Org && !successor.Roles.Has(core.RoleCoordinator) && p.canLead(p.Successor, a.Org)
 }
 
 func withPhone(name, phone string) string {
@@ -164,7 +167,7 @@ func (p *planner) addCalendars() {
 	case p.offers > 0:
 		what += " and " + plural.Count(p.offers, "offer of help", "offers of help")
 	}
-	registrar, to := p.me.Roles.Has(marketplace.RoleRegistrar), "A registrar’s computer"
+	registrar, to := p.me.Roles.Has(core.RoleRegistrar), "A registrar’s computer"
 	if len(p.activeComputersOf(p.Successor)) > 0 {
 		to = p.desk.name(p.Successor) + "’s computer"
 	} else if registrar {
@@ -175,7 +178,7 @@ func (p *planner) addCalendars() {
 }
 
 func (p *planner) addOwnOffers() {
-	offers := p.person.Roles.Has(marketplace.RoleHost | marketplace.RoleVolunteer)
+	offers := p.person.Roles.Has(core.RoleHost | core.RoleVolunteer)
 	p.step(offers, "Any rooms or help that they offered will be hidden from searches.")
 	if visibility.Stays.OpenTo(p.me.Roles) {
 		p.warn(len(p.agreed) > 0, "They are the host or volunteer for %s. Settle will not cancel anything. "+
@@ -188,16 +191,16 @@ func (p *planner) addOwnOffers() {
 
 func (p *planner) addOtherRoles() {
 	roles := p.person.Roles
-	p.warn(roles.Has(marketplace.RoleGuardian), "Settle cannot pass on any concerns that they hold as a guardian. "+
+	p.warn(roles.Has(core.RoleGuardian), "Settle cannot pass on any concerns that they hold as a guardian. "+
 		"If you can, ask them to hand these over first. Otherwise each writer will be asked to choose another guardian.")
-	p.warn(p.isLast(p.person, marketplace.RoleGuardian), "%s will have no guardian in Settle until you add one.", p.orgName(p.person.Org))
-	p.warn(roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator), "Any open incident that they own will go back to the "+
+	p.warn(p.isLast(p.person, core.RoleGuardian), "%s will have no guardian in Settle until you add one.", p.orgName(p.person.Org))
+	p.warn(roles.Has(core.RoleLead|core.RoleCoordinator), "Any open incident that they own will go back to the "+
 		"leads and coordinators who can read it.")
 	p.warn(slices.Contains(p.computers, p.sys.NodeOf(p.person.Org, p.today).Device), "One of their computers is the trust’s "+
 		"always-on computer. Emails will stop until a registrar chooses another.")
-	now := marketplace.InstantOf(p.Now())
-	made := countIf(p.sys.Invitations, func(i marketplace.Invitation) bool {
-		return i.By == p.Person && i.Person != p.Person && i.StateAt(now) == marketplace.InvitationOpen
+	now := core.InstantOf(p.Now())
+	made := countIf(p.sys.Invitations, func(i core.Invitation) bool {
+		return i.By == p.Person && i.Person != p.Person && i.StateAt(now) == core.InvitationOpen
 	})
 	p.warn(made > 0, "They created %s for other people. Check the list of invitations, and withdraw any that you did not expect.",
 		plural.Of(made, "unused invitation"))

@@ -4,28 +4,31 @@ import (
 	"context"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // Computer is a real store.
 type Computer interface {
-	marketplace.Store
-	Device() marketplace.DeviceID
+	query.Store
+	Device() core.DeviceID
 }
 
 // Cluster makes and connects real stores, on which a [Year] can be played. The world's replicas then only mirror their logs.
 type Cluster interface {
 	Found(now func() time.Time) Computer
-	Join(inviter Computer, who marketplace.InvitePerson) Computer
+	Join(inviter Computer, who members.InvitePerson) Computer
 	// Exchange synchronises two stores in both directions.
 	Exchange(a, b Computer)
 }
 
 // newClusterWorld founds a world of real stores. Those that are online exchange through one that is always on.
 func newClusterWorld(tb TB, now time.Time, c Cluster) *World {
-	w := &World{tb: tb, now: now, shared: newReplica(), byID: map[marketplace.DeviceID]*Device{}, cluster: c}
+	w := &World{tb: tb, now: now, shared: newReplica(), byID: map[core.DeviceID]*Device{}, cluster: c}
 	w.Founder = w.adopt(c.Found(w.Now))
-	w.node = w.adopt(c.Join(w.Founder.store, marketplace.InvitePerson{Name: "The node", Org: "RA2", Roles: marketplace.RoleVolunteer}))
+	w.node = w.adopt(c.Join(w.Founder.store, members.InvitePerson{Name: "The node", Org: "RA2", Roles: core.RoleVolunteer}))
 	w.Founder.exchange()
 	return w
 }
@@ -37,11 +40,11 @@ func (w *World) adopt(store Computer) *Device {
 }
 
 // admit lets the founder invite somebody, or another computer of theirs, and lets it join.
-func (w *World) admit(who marketplace.InvitePerson) *Device {
+func (w *World) admit(who members.InvitePerson) *Device {
 	if w.cluster == nil {
 		who.Key = w.options.Key(w.invited, true)
 		w.invited++
-		return w.Stranger(&marketplace.MemberJoined{Proof: marketplace.ProofInvitation, Invitation: w.Founder.Do(who).Refs[0]})
+		return w.Stranger(&core.MemberJoined{Proof: core.ProofInvitation, Invitation: w.Founder.Do(who).Refs[0]})
 	}
 	d := w.adopt(w.cluster.Join(w.Founder.store, who))
 	w.Founder.synced = -1
@@ -68,10 +71,10 @@ func (d *Device) exchange() {
 }
 
 // mirror adds to a replica what the store has beyond it.
-func (d *Device) mirror(r *replica) (added []*marketplace.Entry) {
-	d.look(func(v marketplace.View) {
+func (d *Device) mirror(r *replica) (added []*core.Entry) {
+	d.look(func(v command.View) {
 		for _, of := range d.world.Devices {
-			entries, err := v.(marketplace.PastView).Written(of.ID, r.heads[of.ID]+1, v.Head(of.ID))
+			entries, err := v.(command.PastView).Written(of.ID, r.heads[of.ID]+1, v.Head(of.ID))
 			if err != nil {
 				d.world.tb.Fatalf("reading a log: %v", err)
 			}
@@ -83,7 +86,7 @@ func (d *Device) mirror(r *replica) (added []*marketplace.Entry) {
 }
 
 // tryOnStore is Try for a real store.
-func (d *Device) tryOnStore(c marketplace.Command) (marketplace.Receipt, error) {
+func (d *Device) tryOnStore(c command.Command) (command.Receipt, error) {
 	d.exchange()
 	r, err := d.store.Do(context.Background(), c)
 	if err != nil {
@@ -97,10 +100,10 @@ func (d *Device) tryOnStore(c marketplace.Command) (marketplace.Receipt, error) 
 }
 
 // looking is a command that only reads.
-type looking func(marketplace.View)
+type looking func(command.View)
 
-// Decide implements [marketplace.Command].
-func (f looking) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (f looking) Decide(v command.View) ([]core.Draft, error) {
 	f(v)
 	return nil, nil
 }
@@ -112,7 +115,7 @@ func (d *Device) look(f looking) {
 		return
 	}
 	var broken any // a panic inside a command would leave the store locked, and the test hanging
-	_, err := d.store.Do(context.Background(), looking(func(v marketplace.View) {
+	_, err := d.store.Do(context.Background(), looking(func(v command.View) {
 		defer func() { broken = recover() }()
 		f(v)
 	}))

@@ -3,17 +3,18 @@ package markettest
 import (
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Device is one log with the person at it. While it is offline it neither sees what others write nor is seen.
 type Device struct {
-	ID     marketplace.DeviceID
-	Person marketplace.ID
+	ID     core.DeviceID
+	Person core.ID
 
 	world *World
-	alone *replica             // its own view while offline
-	kept  []*marketplace.Entry // what it wrote while offline
+	alone *replica      // its own view while offline
+	kept  []*core.Entry // what it wrote while offline
 
 	store  Computer // nil in memory
 	synced int      // how many entries the node had at the last exchange; −1 while this has news
@@ -27,32 +28,32 @@ func (w *World) newDevice() *Device {
 }
 
 // Join invites a person and lets them join with a device of their own.
-func (w *World) Join(name, org string, roles marketplace.Roles) *Device {
+func (w *World) Join(name, org string, roles core.Roles) *Device {
 	w.tb.Helper()
 	key := w.options.Key(w.invited, true)
 	w.invited++
-	invitation := w.Founder.Write(marketplace.Draft{
+	invitation := w.Founder.Write(core.Draft{
 		Subject: w.System().ID,
-		Fact:    &marketplace.MemberInvited{Org: org, Roles: roles, Key: key},
-		Private: marketplace.Private{Text: map[marketplace.Field]string{marketplace.FieldName: name}},
+		Fact:    &core.MemberInvited{Org: org, Roles: roles, Key: key},
+		Private: core.Private{Text: map[core.Field]string{core.FieldName: name}},
 	})[0]
-	return w.join(marketplace.PersonOf(invitation), &marketplace.MemberJoined{Proof: marketplace.ProofInvitation, Invitation: invitation})
+	return w.join(core.PersonOf(invitation), &core.MemberJoined{Proof: core.ProofInvitation, Invitation: invitation})
 }
 
 // Second lets the device's person join with another device.
 func (d *Device) Second() *Device {
 	d.world.tb.Helper()
-	return d.world.join(d.Person, &marketplace.MemberJoined{Proof: marketplace.ProofSuccessor, Of: d.ID})
+	return d.world.join(d.Person, &core.MemberJoined{Proof: core.ProofSuccessor, Of: d.ID})
 }
 
-func (w *World) join(person marketplace.ID, j *marketplace.MemberJoined) *Device {
+func (w *World) join(person core.ID, j *core.MemberJoined) *Device {
 	w.tb.Helper()
 	d := w.newDevice()
 	d.Person = person
 	if w.options.Prove != nil {
 		w.options.Prove(d.ID, j)
 	}
-	d.Write(marketplace.Draft{Subject: w.System().ID, Fact: j})
+	d.Write(core.Draft{Subject: w.System().ID, Fact: j})
 	if _, ok := w.System().ActorOf(d.ID); !ok {
 		w.tb.Fatalf("the device did not become a member: %+v", w.Verdicts(w.System().ID))
 	}
@@ -61,18 +62,18 @@ func (w *World) join(person marketplace.ID, j *marketplace.MemberJoined) *Device
 
 // Stranger lets a device that nobody knows write, as its first entry, that it joins. Whether it becomes a member is for
 // the test to see.
-func (w *World) Stranger(j *marketplace.MemberJoined) *Device {
+func (w *World) Stranger(j *core.MemberJoined) *Device {
 	w.tb.Helper()
 	return w.StrangerAt(w.now, j)
 }
 
 // StrangerAt is Stranger for a device whose clock shows another time.
-func (w *World) StrangerAt(clock time.Time, j *marketplace.MemberJoined) *Device {
+func (w *World) StrangerAt(clock time.Time, j *core.MemberJoined) *Device {
 	w.tb.Helper()
 	d := w.newDevice()
 	now := w.now
 	d.alone, w.now = newReplica(), clock
-	d.Write(marketplace.Draft{Subject: w.System().ID, Fact: j})
+	d.Write(core.Draft{Subject: w.System().ID, Fact: j})
 	w.now = now
 	d.Online()
 	if a, ok := w.System().ActorOf(d.ID); ok {
@@ -82,7 +83,7 @@ func (w *World) StrangerAt(clock time.Time, j *marketplace.MemberJoined) *Device
 }
 
 // Do decides a command at this device and writes its entries. A refusal fails the test.
-func (d *Device) Do(c marketplace.Command) marketplace.Receipt {
+func (d *Device) Do(c command.Command) command.Receipt {
 	d.world.tb.Helper()
 	r, err := d.Try(c)
 	if err != nil {
@@ -92,41 +93,41 @@ func (d *Device) Do(c marketplace.Command) marketplace.Receipt {
 }
 
 // Try is Do for a command that may be refused.
-func (d *Device) Try(c marketplace.Command) (marketplace.Receipt, error) {
+func (d *Device) Try(c command.Command) (command.Receipt, error) {
 	if d.store != nil {
 		return d.tryOnStore(c)
 	}
 	drafts, err := c.Decide(d.View())
 	if err != nil {
-		return marketplace.Receipt{}, err
+		return command.Receipt{}, err
 	}
 	refs := d.Write(drafts...)
-	var r marketplace.Receipt
+	var r command.Receipt
 	for i, ref := range refs {
-		subject := marketplace.RecordOf(drafts[i].Subject, drafts[i].Fact)
+		subject := core.RecordOf(drafts[i].Subject, drafts[i].Fact)
 		if subject.IsZero() {
-			subject = marketplace.SubjectOf(ref)
+			subject = core.SubjectOf(ref)
 		}
-		r.Refs, r.Subjects, r.Began = append(r.Refs, ref), append(r.Subjects, subject), append(r.Began, marketplace.SubjectOf(ref))
+		r.Refs, r.Subjects, r.Began = append(r.Refs, ref), append(r.Subjects, subject), append(r.Began, core.SubjectOf(ref))
 	}
 	return r, nil
 }
 
 // Write writes drafts that no command decided on: what a hostile or a newer device may send. A draft without a subject
 // is a birth.
-func (d *Device) Write(drafts ...marketplace.Draft) []marketplace.Ref {
+func (d *Device) Write(drafts ...core.Draft) []core.Ref {
 	view := d.replica()
-	var refs []marketplace.Ref
-	var entries []*marketplace.Entry
+	var refs []core.Ref
+	var entries []*core.Entry
 	for i, draft := range drafts {
-		e := &marketplace.Entry{
-			Ref:     marketplace.Ref{Device: d.ID, Seq: view.heads[d.ID] + uint64(i) + 1},
+		e := &core.Entry{
+			Ref:     core.Ref{Device: d.ID, Seq: view.heads[d.ID] + uint64(i) + 1},
 			Clock:   d.world.tick(view, i),
-			Subject: marketplace.RecordOf(draft.Subject, draft.Fact),
+			Subject: core.RecordOf(draft.Subject, draft.Fact),
 			Kind:    draft.Fact.Kind(), Version: draft.Fact.Version(), Fact: draft.Fact,
 		}
 		if e.Subject.IsZero() {
-			e.Subject = marketplace.SubjectOf(e.Ref)
+			e.Subject = core.SubjectOf(e.Ref)
 		}
 		d.world.private[e.Ref] = draft.Private
 		d.world.written = append(d.world.written, Written{e, draft.Private, draft.DeleteAfter})
@@ -145,14 +146,14 @@ func (d *Device) Write(drafts ...marketplace.Draft) []marketplace.Ref {
 }
 
 // tick returns a hybrid logical clock: the wall time, or the smallest step past what the replica has seen.
-func (w *World) tick(view *replica, n int) marketplace.Clock {
-	wall := marketplace.Clock(w.now.UnixMilli()) << 16
-	return max(wall, view.clock+1) + marketplace.Clock(n)
+func (w *World) tick(view *replica, n int) core.Clock {
+	wall := core.Clock(w.now.UnixMilli()) << 16
+	return max(wall, view.clock+1) + core.Clock(n)
 }
 
 // runDuties runs the duties of the keepers of these rooms and offers: only d's if it is offline, otherwise those of the
 // online devices.
-func (w *World) runDuties(d *Device, kept []marketplace.ID) {
+func (w *World) runDuties(d *Device, kept []core.ID) {
 	view := d.replica()
 	for _, id := range kept {
 		w.runVolunteerDuties(d, view.offers[id])
@@ -188,7 +189,7 @@ func (d *Device) Offline() {
 	}
 	d.exchange()
 	d.alone = newReplica()
-	var all []*marketplace.Entry
+	var all []*core.Entry
 	all = append(all, d.world.shared.system...)
 	for _, entries := range d.world.shared.entries {
 		all = append(all, entries...)

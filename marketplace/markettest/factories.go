@@ -3,13 +3,16 @@ package markettest
 import (
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Home adds a home of the device's person, for two lodgers.
-func (d *Device) Home(edit ...func(*marketplace.AddHome)) marketplace.ID {
+func (d *Device) Home(edit ...func(*rooms.AddHome)) core.ID {
 	d.world.tb.Helper()
-	c := marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"}
+	c := rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"}
 	for _, f := range edit {
 		f(&c)
 	}
@@ -18,15 +21,15 @@ func (d *Device) Home(edit ...func(*marketplace.AddHome)) marketplace.ID {
 
 // Arrival records an arrival of the device's organisation: a nurse who lands at Heathrow five weeks from now in the
 // morning and wants a room for 28 nights.
-func (d *Device) Arrival(edit ...func(*marketplace.RecordArrival)) marketplace.ID {
+func (d *Device) Arrival(edit ...func(*arrivals.RecordArrival)) core.ID {
 	d.world.tb.Helper()
 	y, m, day := d.world.Today().Time().AddDate(0, 0, 35).Date()
-	landing := time.Date(y, m, day, 6, 5, 0, 0, marketplace.London)
-	c := marketplace.RecordArrival{
-		Facts: marketplace.ArrivalFacts{
-			Group: "nurse", Route: marketplace.RouteInternational, At: marketplace.InstantOf(landing), Airport: "LHR", Nights: 28,
+	landing := time.Date(y, m, day, 6, 5, 0, 0, core.London)
+	c := arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{
+			Group: "nurse", Route: core.RouteInternational, At: core.InstantOf(landing), Airport: "LHR", Nights: 28,
 		},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu", Flight: "BA 076", Email: "adaeze@example.org"},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu", Flight: "BA 076", Email: "adaeze@example.org"},
 	}
 	for _, f := range edit {
 		f(&c)
@@ -35,10 +38,10 @@ func (d *Device) Arrival(edit ...func(*marketplace.RecordArrival)) marketplace.I
 }
 
 // Offer makes an offer of the device's person: a pickup at Heathrow, one at a time.
-func (d *Device) Offer(edit ...func(*marketplace.MakeOffer)) marketplace.ID {
+func (d *Device) Offer(edit ...func(*volunteers.MakeOffer)) core.ID {
 	d.world.tb.Helper()
-	c := marketplace.MakeOffer{Facts: marketplace.OfferFacts{
-		Kind: marketplace.OfferPickup, Languages: []string{"en"}, Airports: []string{"LHR"}, Capacity: 1,
+	c := volunteers.MakeOffer{Facts: core.OfferFacts{
+		Kind: core.OfferPickup, Languages: []string{"en"}, Airports: []string{"LHR"}, Capacity: 1,
 	}}
 	for _, f := range edit {
 		f(&c)
@@ -47,7 +50,7 @@ func (d *Device) Offer(edit ...func(*marketplace.MakeOffer)) marketplace.ID {
 }
 
 // Ask asks for an arrival of the device's organisation and returns the pairing.
-func (d *Device) Ask(offer, arrival marketplace.ID) marketplace.ID {
+func (d *Device) Ask(offer, arrival core.ID) core.ID {
 	d.world.tb.Helper()
-	return d.Do(marketplace.AskVolunteer{Offer: offer, Arrival: arrival}).Began[0]
+	return d.Do(volunteers.AskVolunteer{Offer: offer, Arrival: arrival}).Began[0]
 }

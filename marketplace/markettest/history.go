@@ -4,7 +4,11 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // HistoryOptions say how large a history is. The zero HistoryOptions make a small one: 8 rooms, half a year.
@@ -29,9 +33,9 @@ func History(tb TB, o HistoryOptions) *World {
 	}
 	o.Options.Now = Start.AddDate(0, 0, -o.Days)
 	w := NewWorldWith(tb, o.Options)
-	h := &history{World: w, random: rand.New(rand.NewPCG(o.Seed, 7)), due: map[marketplace.Date][]func(){}}
+	h := &history{World: w, random: rand.New(rand.NewPCG(o.Seed, 7)), due: map[core.Date][]func(){}}
 	h.people(o.Rooms)
-	last := marketplace.DateOf(Start)
+	last := core.DateOf(Start)
 	for day := w.Today(); day <= last; day++ {
 		w.AdvanceTo(day)
 		for i := 0; i < len(h.due[day]); i++ { // what is due may bring more for the same day
@@ -46,17 +50,17 @@ func History(tb TB, o HistoryOptions) *World {
 type history struct {
 	*World
 	random     *rand.Rand
-	due        map[marketplace.Date][]func()
+	due        map[core.Date][]func()
 	leads      []*Device
-	hosts      map[marketplace.ID]*Device // by room
-	rooms      []marketplace.ID
-	offers     []marketplace.ID
-	volunteers map[marketplace.ID]*Device // by offer
+	hosts      map[core.ID]*Device // by room
+	rooms      []core.ID
+	offers     []core.ID
+	volunteers map[core.ID]*Device // by offer
 }
 
 // in schedules f some days from now.
 func (h *history) in(days int, f func()) {
-	on := h.Today() + marketplace.Date(days)
+	on := h.Today() + core.Date(days)
 	h.due[on] = append(h.due[on], f)
 }
 
@@ -66,7 +70,7 @@ func (h *history) chance(percent int) bool { return h.random.IntN(100) < percent
 func pick[T any](h *history, from []T) T { return from[h.random.IntN(len(from))] }
 
 // try runs a command a few minutes after the last. A refusal does not fail the test.
-func (h *history) try(d *Device, c marketplace.Command) (marketplace.Receipt, bool) {
+func (h *history) try(d *Device, c command.Command) (command.Receipt, bool) {
 	h.Advance(time.Duration(1+h.random.IntN(5)) * time.Minute)
 	r, err := d.Try(c)
 	return r, err == nil
@@ -74,13 +78,13 @@ func (h *history) try(d *Device, c marketplace.Command) (marketplace.Receipt, bo
 
 // people brings in leads, hosts with their rooms, and volunteers.
 func (h *history) people(rooms int) {
-	h.hosts, h.volunteers = map[marketplace.ID]*Device{}, map[marketplace.ID]*Device{}
+	h.hosts, h.volunteers = map[core.ID]*Device{}, map[core.ID]*Device{}
 	orgs := []string{"RA2", "RXX", "RTP"}
 	for _, org := range orgs {
-		h.leads = append(h.leads, h.Join("A lead of "+org, org, marketplace.RoleLead))
+		h.leads = append(h.leads, h.Join("A lead of "+org, org, core.RoleLead))
 	}
 	for len(h.rooms) < rooms {
-		host := h.Join("A host", pick(h, orgs), marketplace.RoleHost|marketplace.RoleVolunteer)
+		host := h.Join("A host", pick(h, orgs), core.RoleHost|core.RoleVolunteer)
 		home := host.Home()
 		for range min(1+h.random.IntN(2), rooms-len(h.rooms)) {
 			h.list(host, home)
@@ -91,14 +95,14 @@ func (h *history) people(rooms int) {
 	}
 }
 
-func (h *history) list(host *Device, home marketplace.ID) {
+func (h *history) list(host *Device, home core.ID) {
 	area := pick(h, Areas())
-	id := host.Room(func(c *marketplace.ListRoom) {
+	id := host.Room(func(c *rooms.ListRoom) {
 		c.Facts.Home, c.Facts.Area = home, area.Area
-		c.Facts.Cell = marketplace.Cell{Lat: 5115 + int32(h.random.IntN(30)), Lon: -80 + int32(h.random.IntN(80))}
-		c.Facts.Features = marketplace.Features(h.random.Uint32N(1 << 22))
-		c.Facts.Bathroom = marketplace.Bathroom(1 + h.random.IntN(2))
-		c.Week = area.Average * marketplace.Pence(60+h.random.IntN(30)) / 100
+		c.Facts.Cell = core.Cell{Lat: 5115 + int32(h.random.IntN(30)), Lon: -80 + int32(h.random.IntN(80))}
+		c.Facts.Features = core.Features(h.random.Uint32N(1 << 22))
+		c.Facts.Bathroom = core.Bathroom(1 + h.random.IntN(2))
+		c.Week = area.Average * core.Pence(60+h.random.IntN(30)) / 100
 	})
 	h.rooms = append(h.rooms, id)
 	h.hosts[id] = host
@@ -107,33 +111,33 @@ func (h *history) list(host *Device, home marketplace.ID) {
 	if h.chance(50) {
 		from := h.random.IntN(120)
 		h.in(h.random.IntN(60), func() {
-			h.try(host, marketplace.BlockDates{Room: id, Ranges: []marketplace.Range{h.Stay(from, 3+h.random.IntN(12))}})
+			h.try(host, rooms.BlockDates{Room: id, Ranges: []core.Range{h.Stay(from, 3+h.random.IntN(12))}})
 		})
 	}
 }
 
 // keepUp has the host say every few months that the listing is still true, sometimes with another rent or a pause.
-func (h *history) keepUp(id marketplace.ID) {
+func (h *history) keepUp(id core.ID) {
 	h.in(100+h.random.IntN(60), func() {
 		host := h.hosts[id]
 		switch {
 		case h.chance(10):
-			h.try(host, marketplace.MoveRoom{Room: id, To: marketplace.RoomPaused})
-			h.in(14, func() { h.try(host, marketplace.MoveRoom{Room: id, To: marketplace.RoomLive}) })
+			h.try(host, bookings.MoveRoom{Room: id, To: core.RoomPaused})
+			h.in(14, func() { h.try(host, bookings.MoveRoom{Room: id, To: core.RoomLive}) })
 		case h.chance(30):
-			h.try(host, marketplace.PriceRoom{Room: id, Week: h.Room(id).Week * 98 / 100})
+			h.try(host, rooms.PriceRoom{Room: id, Week: h.Room(id).Week * 98 / 100})
 		default:
-			h.try(host, marketplace.ReconfirmRoom{Room: id})
+			h.try(host, rooms.ReconfirmRoom{Room: id})
 		}
 		h.keepUp(id)
 	})
 }
 
 // checkGas has the host enter each year's gas check before the last one runs out.
-func (h *history) checkGas(id marketplace.ID) {
+func (h *history) checkGas(id core.ID) {
 	h.in(int(h.Room(id).CheckedUntil-h.Today())-5, func() {
 		today := h.Today()
-		h.hosts[id].Do(marketplace.ChangeRoom{Room: id, Facts: h.Room(id).Facts, Safety: &marketplace.RoomSafety{
+		h.hosts[id].Do(rooms.ChangeRoom{Room: id, Facts: h.Room(id).Facts, Safety: &rooms.RoomSafety{
 			VouchedBy: "Ward manager", Gas: today, SmokeAlarm: today, COAlarm: today, Electrical: today - 400,
 		}})
 		h.checkGas(id)
@@ -148,9 +152,9 @@ func (h *history) recruit(rooms int) {
 		}
 		lead := pick(h, h.leads)
 		landing := time.Duration(20+h.random.IntN(40))*24*time.Hour + time.Duration(h.random.IntN(14*60))*time.Minute
-		arrival := lead.Arrival(func(c *marketplace.RecordArrival) {
+		arrival := lead.Arrival(func(c *arrivals.RecordArrival) {
 			c.Facts.Group = pick(h, []string{"nurse", "nurse", "midwife", "doctor", "ahp", "msw"})
-			c.Facts.At = h.Instant() + marketplace.Instant(landing/time.Second)
+			c.Facts.At = h.Instant() + core.Instant(landing/time.Second)
 			c.Facts.Airport = pick(h, []string{"LHR", "LGW"})
 			c.Facts.Nights = pick(h, []int{14, 28, 28, 56, 84})
 		})

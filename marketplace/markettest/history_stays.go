@@ -1,21 +1,25 @@
 package markettest
 
-import "settle.example/settle/marketplace"
+import (
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
+)
 
 // findBed requests a room for an arrival, and another if that fails.
-func (h *history) findBed(lead *Device, arrival marketplace.ID, tries int) {
+func (h *history) findBed(lead *Device, arrival core.ID, tries int) {
 	a := h.Arrival(arrival)
 	if tries == 0 || a.Closed || a.Facts.At < h.Instant() {
 		return
 	}
 	from := a.Facts.At.Date()
-	dates := marketplace.Range{From: from, To: from + marketplace.Date(a.Facts.Nights)}
+	dates := core.Range{From: from, To: from + core.Date(a.Facts.Nights)}
 	for range 12 {
 		room := pick(h, h.rooms)
-		if h.Room(room).StateAt(h.Instant()) != marketplace.RoomLive || !h.Room(room).Free(dates) {
+		if rooms.StateAt(h.Room(room), h.Instant()) != core.RoomLive || !h.Room(room).Free(dates) {
 			continue
 		}
-		r, ok := h.try(lead, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival}, Dates: dates, Note: "Arrives in the morning."})
+		r, ok := h.try(lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival}, Dates: dates, Note: "Arrives in the morning."})
 		if !ok {
 			continue
 		}
@@ -26,12 +30,12 @@ func (h *history) findBed(lead *Device, arrival marketplace.ID, tries int) {
 }
 
 // answer has the host say yes, no or nothing.
-func (h *history) answer(lead, host *Device, arrival, booking marketplace.ID, tries int) {
+func (h *history) answer(lead, host *Device, arrival, booking core.ID, tries int) {
 	again := func() { h.findBed(lead, arrival, tries-1) }
 	switch n := h.random.IntN(100); {
 	case n < 75:
 		h.in(h.random.IntN(3), func() {
-			if _, ok := h.try(host, marketplace.AcceptBooking{Booking: booking}); ok {
+			if _, ok := h.try(host, bookings.AcceptBooking{Booking: booking}); ok {
 				h.confirm(lead, host, booking, again)
 			} else {
 				again()
@@ -39,12 +43,12 @@ func (h *history) answer(lead, host *Device, arrival, booking marketplace.ID, tr
 		})
 	case n < 85:
 		h.in(1, func() {
-			h.try(host, marketplace.DeclineBooking{Booking: booking, Reason: marketplace.ReasonNotSuitable})
+			h.try(host, bookings.DeclineBooking{Booking: booking, Reason: core.ReasonNotSuitable})
 			again()
 		})
 	case n < 90:
 		h.in(1, func() {
-			h.try(lead, marketplace.WithdrawBooking{Booking: booking})
+			h.try(lead, bookings.WithdrawBooking{Booking: booking})
 			again()
 		})
 	default:
@@ -53,30 +57,30 @@ func (h *history) answer(lead, host *Device, arrival, booking marketplace.ID, tr
 }
 
 // confirm has the lead confirm, or forget to, so that the host releases the nights.
-func (h *history) confirm(lead, host *Device, booking marketplace.ID, again func()) {
+func (h *history) confirm(lead, host *Device, booking core.ID, again func()) {
 	if h.chance(8) {
 		h.in(8, func() { // three working days can take a week
-			h.try(host, marketplace.ReleaseBooking{Booking: booking})
+			h.try(host, bookings.ReleaseBooking{Booking: booking})
 			again()
 		})
 		return
 	}
-	if _, ok := h.try(lead, marketplace.ConfirmBooking{Booking: booking}); !ok {
+	if _, ok := h.try(lead, bookings.ConfirmBooking{Booking: booking}); !ok {
 		return
 	}
 	b := h.Booking(booking)
-	days := func(d marketplace.Date) int { return max(0, int(d-h.Today())) }
+	days := func(d core.Date) int { return max(0, int(d-h.Today())) }
 	switch n := h.random.IntN(100); {
 	case n < 6:
 		h.in(days(b.Dates.From)/2, func() {
-			h.try(pick(h, []*Device{lead, host}), marketplace.CancelBooking{Booking: booking, Reason: marketplace.ReasonPlansChanged})
+			h.try(pick(h, []*Device{lead, host}), bookings.CancelBooking{Booking: booking, Reason: core.ReasonPlansChanged})
 		})
 		return
 	case n < 16:
 		h.in(days(b.Dates.From)/2, func() {
-			later := marketplace.Range{From: b.Dates.From, To: b.Dates.To + 7}
-			if _, ok := h.try(lead, marketplace.ProposeChange{Booking: booking, Dates: later}); ok {
-				h.try(host, marketplace.AnswerChange{Booking: booking, Agree: h.chance(70)})
+			later := core.Range{From: b.Dates.From, To: b.Dates.To + 7}
+			if _, ok := h.try(lead, bookings.ProposeChange{Booking: booking, Dates: later}); ok {
+				h.try(host, bookings.AnswerChange{Booking: booking, Agree: h.chance(70)})
 			}
 		})
 	}
@@ -84,27 +88,27 @@ func (h *history) confirm(lead, host *Device, booking marketplace.ID, again func
 }
 
 // stay plays a stay: a no-show, an early departure or a normal one.
-func (h *history) stay(lead, host *Device, booking marketplace.ID) {
+func (h *history) stay(lead, host *Device, booking core.ID) {
 	if h.chance(4) {
-		h.in(2, func() { h.try(host, marketplace.MarkNoShow{Booking: booking}) })
+		h.in(2, func() { h.try(host, bookings.MarkNoShow{Booking: booking}) })
 		return
 	}
-	if _, ok := h.try(host, marketplace.MarkArrived{Booking: booking}); !ok {
+	if _, ok := h.try(host, bookings.MarkArrived{Booking: booking}); !ok {
 		return
 	}
-	h.try(host, marketplace.RecordRightToRent{Booking: booking})
+	h.try(host, bookings.RecordRightToRent{Booking: booking})
 	nights := h.Booking(booking).Dates.Nights()
 	if h.chance(10) {
 		h.in(1+nights/2, func() {
-			h.try(lead, marketplace.MarkLeft{Booking: booking, Reason: marketplace.ReasonFoundOwnHome})
+			h.try(lead, bookings.MarkLeft{Booking: booking, Reason: core.ReasonFoundOwnHome})
 		})
 		return
 	}
 	h.in(nights, func() {
 		if left := h.Booking(booking).Dates.To; left > h.Today() { // the stay was made longer
-			h.in(int(left-h.Today()), func() { h.try(host, marketplace.MarkLeft{Booking: booking}) })
+			h.in(int(left-h.Today()), func() { h.try(host, bookings.MarkLeft{Booking: booking}) })
 			return
 		}
-		h.try(host, marketplace.MarkLeft{Booking: booking})
+		h.try(host, bookings.MarkLeft{Booking: booking})
 	})
 }

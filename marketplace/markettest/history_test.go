@@ -5,13 +5,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 )
 
 func TestHistory(t *testing.T) {
 	w := markettest.History(t, markettest.HistoryOptions{Seed: 1, Rooms: 12, Days: 365})
-	bookings, pairings := map[marketplace.BookingState]int{}, map[marketplace.PairingState]int{}
+	bookings, pairings := map[core.BookingState]int{}, map[core.PairingState]int{}
 	nights := 0
 	for _, id := range w.RoomIDs() {
 		expect.Len(t, w.Verdicts(id), 0)
@@ -28,15 +28,15 @@ func TestHistory(t *testing.T) {
 			pairings[p.StateAt(w.Instant())]++
 		}
 	}
-	for _, s := range []marketplace.BookingState{
-		marketplace.StateConfirmed, marketplace.StateArrived, marketplace.StateCompleted, marketplace.StateDeclined, marketplace.StateExpired,
-		marketplace.StateCancelled, marketplace.StateNoShow, marketplace.StateEndedEarly, marketplace.StateWithdrawn,
+	for _, s := range []core.BookingState{
+		core.StateConfirmed, core.StateArrived, core.StateCompleted, core.StateDeclined, core.StateExpired,
+		core.StateCancelled, core.StateNoShow, core.StateEndedEarly, core.StateWithdrawn,
 	} {
 		if bookings[s] == 0 {
 			t.Errorf("no booking is %v: %v", s, bookings)
 		}
 	}
-	for _, s := range []marketplace.PairingState{marketplace.PairingAccepted, marketplace.PairingDone, marketplace.PairingEnded, marketplace.PairingDeclined} {
+	for _, s := range []core.PairingState{core.PairingAccepted, core.PairingDone, core.PairingEnded, core.PairingDeclined} {
 		if pairings[s] == 0 {
 			t.Errorf("no pairing is %v: %v", s, pairings)
 		}

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"reflect"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // CheckRefold feeds all entries to new replicas in random orders and batches. It fails the test if a replica's state
@@ -12,7 +12,7 @@ import (
 func (w *World) CheckRefold(seed uint64, orders int) {
 	w.tb.Helper()
 	random := rand.New(rand.NewPCG(seed, 1))
-	var all []*marketplace.Entry
+	var all []*core.Entry
 	all = append(all, w.shared.system...)
 	for _, entries := range w.shared.entries {
 		all = append(all, entries...)

@@ -5,7 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/accessrows"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/safety"
@@ -32,7 +33,7 @@ func (d *Device) DoSafetyDuties() {
 			d.world.tb.Fatalf("the safety duties: %v", err)
 		}
 		// Nothing is ever erased in a world.
-		if due = slices.DeleteFunc(due, func(x marketplace.Draft) bool { return x.Fact.Kind() == marketplace.PartsErased{}.Kind() }); len(due) == 0 {
+		if due = slices.DeleteFunc(due, func(x core.Draft) bool { return x.Fact.Kind() == core.PartsErased{}.Kind() }); len(due) == 0 {
 			return
 		}
 		d.Write(due...)
@@ -41,23 +42,23 @@ func (d *Device) DoSafetyDuties() {
 }
 
 // indexSafety lists a statement of package safety while it is in effect.
-func (r *replica) indexSafety(e *marketplace.Entry, inEffect bool) {
+func (r *replica) indexSafety(e *core.Entry, inEffect bool) {
 	key, ok := safetyrows.KeyOf(e)
 	if !ok {
 		return
 	}
-	r.safety[key.List] = slices.DeleteFunc(r.safety[key.List], func(other *marketplace.Entry) bool { return other == e })
+	r.safety[key.List] = slices.DeleteFunc(r.safety[key.List], func(other *core.Entry) bool { return other == e })
 	if inEffect {
 		r.safety[key.List] = insert(r.safety[key.List], e)
 	}
 	clear(r.safetyCaches)
 }
 
-func (helpIndex) Safeguards() marketplace.Safeguards { return safety.Guards{} }
+func (helpIndex) Safeguards() command.Safeguards { return safety.Guards{} }
 
 type safetyCacheKey struct {
-	device marketplace.DeviceID
-	today  marketplace.Date
+	device core.DeviceID
+	today  core.Date
 }
 
 func (x helpIndex) Cache() (*sync.Map, error) {
@@ -68,40 +69,40 @@ func (x helpIndex) Cache() (*sync.Map, error) {
 	return x.r.safetyCaches[key], nil
 }
 
-func (x helpIndex) ListedSince(list marketplace.SafetyList, since marketplace.Instant) ([]*marketplace.Entry, error) {
-	return slices.DeleteFunc(slices.Clone(x.r.safety[list]), func(e *marketplace.Entry) bool { return e.Clock.Instant() < since }), nil
+func (x helpIndex) ListedSince(list command.SafetyList, since core.Instant) ([]*core.Entry, error) {
+	return slices.DeleteFunc(slices.Clone(x.r.safety[list]), func(e *core.Entry) bool { return e.Clock.Instant() < since }), nil
 }
 
-func (x helpIndex) Listed(wanted marketplace.SafetyKey) ([]*marketplace.Entry, error) {
-	return slices.DeleteFunc(slices.Clone(x.r.safety[wanted.List]), func(e *marketplace.Entry) bool {
+func (x helpIndex) Listed(wanted command.SafetyKey) ([]*core.Entry, error) {
+	return slices.DeleteFunc(slices.Clone(x.r.safety[wanted.List]), func(e *core.Entry) bool {
 		key, _ := safetyrows.KeyOf(e)
 		return !wanted.About.IsZero() && key != wanted
 	}), nil
 }
 
-func (x helpIndex) Rooms(f marketplace.RoomSet) (all []marketplace.RoomPlace, _ error) {
-	ids := idsWhere(x.r.rooms, func(r *marketplace.Room) bool {
+func (x helpIndex) Rooms(f command.RoomSet) (all []command.RoomPlace, _ error) {
+	ids := idsWhere(x.r.rooms, func(r *core.Room) bool {
 		return (!f.Booked || len(r.Bookings) > 0) && (slices.Contains(f.Hosts, r.HostPerson()) ||
 			slices.Contains(f.Homes, r.Facts.Home) || slices.Contains(f.IDs, r.ID) || slices.Contains(f.Outcodes, r.Facts.Outcode))
 	})
-	slices.SortStableFunc(ids, func(a, b marketplace.ID) int { return cmp.Compare(x.r.entries[a][0].Clock, x.r.entries[b][0].Clock) })
+	slices.SortStableFunc(ids, func(a, b core.ID) int { return cmp.Compare(x.r.entries[a][0].Clock, x.r.entries[b][0].Clock) })
 	for _, id := range ids {
 		all = append(all, safetyrows.RoomOf(x.r.rooms[id]))
 	}
 	return all, nil
 }
 
-func (x helpIndex) House(home marketplace.ID) (house marketplace.ID, _ error) {
+func (x helpIndex) House(home core.ID) (house core.ID, _ error) {
 	if h := x.r.homes[home]; h != nil {
 		house = h.House
 	}
 	return house, nil
 }
 
-func (x helpIndex) HomeChanges() (all []*marketplace.Entry, _ error) {
+func (x helpIndex) HomeChanges() (all []*core.Entry, _ error) {
 	for id := range x.r.homes {
 		for _, e := range x.r.entries[id] {
-			if !slices.ContainsFunc(x.r.verdicts[id], func(v marketplace.Verdict) bool { return v.Ref == e.Ref }) {
+			if !slices.ContainsFunc(x.r.verdicts[id], func(v core.Verdict) bool { return v.Ref == e.Ref }) {
 				all = append(all, e)
 			}
 		}
@@ -109,21 +110,21 @@ func (x helpIndex) HomeChanges() (all []*marketplace.Entry, _ error) {
 	return all, nil
 }
 
-func (x helpIndex) Offers(volunteers []marketplace.ID) (all []marketplace.OfferedHelp, _ error) {
+func (x helpIndex) Offers(volunteers []core.ID) (all []command.OfferedHelp, _ error) {
 	for _, person := range volunteers {
 		for _, id := range x.r.offersBy[person] {
-			if o := x.r.offers[id]; o != nil && o.State != marketplace.OfferClosed {
-				all = append(all, marketplace.OfferedHelp{Volunteer: person, Kind: o.Facts.Kind})
+			if o := x.r.offers[id]; o != nil && o.State != core.OfferClosed {
+				all = append(all, command.OfferedHelp{Volunteer: person, Kind: o.Facts.Kind})
 			}
 		}
 	}
 	return all, nil
 }
 
-func (x helpIndex) EndedForSafety() (all []marketplace.ID, _ error) {
-	for _, id := range idsWhere(x.r.rooms, func(r *marketplace.Room) bool { return len(r.Bookings) > 0 }) {
+func (x helpIndex) EndedForSafety() (all []core.ID, _ error) {
+	for _, id := range idsWhere(x.r.rooms, func(r *core.Room) bool { return len(r.Bookings) > 0 }) {
 		for _, b := range x.r.rooms[id].Bookings {
-			if b.Reason == marketplace.ReasonSafety {
+			if b.Reason == core.ReasonSafety {
 				all = append(all, b.ID)
 			}
 		}
@@ -131,10 +132,10 @@ func (x helpIndex) EndedForSafety() (all []marketplace.ID, _ error) {
 	return all, nil
 }
 
-func (x helpIndex) Membership() (all []marketplace.AccessRow, _ error) {
+func (x helpIndex) Membership() (all []command.AccessRow, _ error) {
 	for _, e := range x.r.system {
 		if accessrows.IsMembership(e) {
-			all = append(all, marketplace.AccessRow{Entry: e})
+			all = append(all, command.AccessRow{Entry: e})
 		}
 	}
 	return all, nil

@@ -5,56 +5,57 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // View returns what a command sees at this device now.
-func (d *Device) View() marketplace.View { return view{d, d.replica()} }
+func (d *Device) View() command.View { return view{d, d.replica()} }
 
 type view struct {
 	d *Device
 	r *replica
 }
 
-var _ marketplace.PastView = view{}
+var _ command.PastView = view{}
 
-func (v view) Now() time.Time              { return v.d.world.now }
-func (v view) System() *marketplace.System { return v.r.sys }
+func (v view) Now() time.Time       { return v.d.world.now }
+func (v view) System() *core.System { return v.r.sys }
 
-func (v view) Actor() marketplace.Actor {
+func (v view) Actor() core.Actor {
 	a, _ := v.r.sys.ActorOf(v.d.ID)
 	return a
 }
 
-func (v view) Home(id marketplace.ID) (*marketplace.Home, error) { return found(v.r.homes, id, "home") }
+func (v view) Home(id core.ID) (*core.Home, error) { return found(v.r.homes, id, "home") }
 
-func (v view) Room(id marketplace.ID) (*marketplace.Room, error) { return found(v.r.rooms, id, "room") }
+func (v view) Room(id core.ID) (*core.Room, error) { return found(v.r.rooms, id, "room") }
 
-func (v view) Arrival(id marketplace.ID) (*marketplace.Arrival, error) {
+func (v view) Arrival(id core.ID) (*core.Arrival, error) {
 	return found(v.r.arrivals, id, "arrival")
 }
 
-func (v view) Offer(id marketplace.ID) (*marketplace.Offer, error) {
+func (v view) Offer(id core.ID) (*core.Offer, error) {
 	return found(v.r.offers, id, "offer")
 }
 
-func (v view) RoomOfBooking(id marketplace.ID) (*marketplace.Room, error) {
+func (v view) RoomOfBooking(id core.ID) (*core.Room, error) {
 	return found(v.r.rooms, v.r.bookings[id], "booking")
 }
 
-func (v view) OfferOfPairing(id marketplace.ID) (*marketplace.Offer, error) {
+func (v view) OfferOfPairing(id core.ID) (*core.Offer, error) {
 	return found(v.r.offers, v.r.pairings[id], "pairing")
 }
 
-func found[T any](all map[marketplace.ID]*T, id marketplace.ID, what string) (*T, error) {
+func found[T any](all map[core.ID]*T, id core.ID, what string) (*T, error) {
 	if t := all[id]; t != nil {
 		return t, nil
 	}
-	return nil, marketplace.Errorf(marketplace.NotFound, "This %s is not here (yet). Look at the list again.", what)
+	return nil, core.Errorf(core.NotFound, "This %s is not here (yet). Look at the list again.", what)
 }
 
-func (v view) LodgersIn(home marketplace.ID, dates marketplace.Range, except marketplace.ID) (int, error) {
-	var held []*marketplace.Booking
+func (v view) LodgersIn(home core.ID, dates core.Range, except core.ID) (int, error) {
+	var held []*core.Booking
 	for id := range v.r.inHome[home] {
 		room := v.r.rooms[id]
 		if room == nil || room.Facts.Home != home {
@@ -79,42 +80,42 @@ func (v view) LodgersIn(home marketplace.ID, dates marketplace.Range, except mar
 	return most, nil
 }
 
-func (v view) BookedElsewhere(arrival marketplace.ID, dates marketplace.Range, except marketplace.ID) (marketplace.ID, error) {
-	var ids []marketplace.ID
+func (v view) BookedElsewhere(arrival core.ID, dates core.Range, except core.ID) (core.ID, error) {
+	var ids []core.ID
 	for id, b := range v.r.stays[arrival] {
-		if b.StateAt(v.d.world.Instant()).In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) {
+		if b.StateAt(v.d.world.Instant()).In(core.StateAccepted, core.StateConfirmed, core.StateArrived) {
 			if id != except && b.Dates.Overlaps(dates) && b.Left(arrival) == nil {
 				ids = append(ids, id)
 			}
 		}
 	}
 	if len(ids) == 0 {
-		return marketplace.ID{}, nil
+		return core.ID{}, nil
 	}
 	return slices.MinFunc(ids, compareIDs), nil
 }
 
-func (v view) Imported(key [16]byte) (marketplace.ID, error) { return v.r.imports[key], nil }
+func (v view) Imported(key [16]byte) (core.ID, error) { return v.r.imports[key], nil }
 
-func (v view) Statements(kind string) (all []marketplace.Statement, _ error) {
-	for _, id := range v.r.births(marketplace.AggregateStatement) {
+func (v view) Statements(kind string) (all []command.Statement, _ error) {
+	for _, id := range v.r.births(core.AggregateStatement) {
 		if e := v.r.entries[id][0]; e.Kind == kind && len(v.r.verdicts[id]) == 0 {
 			text := v.d.world.private[e.Ref].Text
-			all = append(all, marketplace.Statement{Entry: e, Text: text[marketplace.FieldDescription], LastDay: text[marketplace.FieldLastDay]})
+			all = append(all, command.Statement{Entry: e, Text: text[core.FieldDescription], LastDay: text[core.FieldLastDay]})
 		}
 	}
 	return all, nil
 }
 
 // Messages returns nil, because a world does not index letters.
-func (view) Messages(marketplace.ID) ([]*marketplace.Entry, error) { return nil, nil }
+func (view) Messages(core.ID) ([]*core.Entry, error) { return nil, nil }
 
-func (v view) History(subject marketplace.ID) ([]*marketplace.Entry, error) {
+func (v view) History(subject core.ID) ([]*core.Entry, error) {
 	return slices.Clone(v.r.entries[subject]), nil
 }
 
-func (v view) Written(device marketplace.DeviceID, from, to uint64) ([]*marketplace.Entry, error) {
-	var all []*marketplace.Entry
+func (v view) Written(device core.DeviceID, from, to uint64) ([]*core.Entry, error) {
+	var all []*core.Entry
 	for _, w := range v.d.world.written {
 		if ref := w.Entry.Ref; ref.Device == device && ref.Seq >= from && ref.Seq <= min(to, v.r.heads[device]) {
 			all = append(all, w.Entry)
@@ -123,19 +124,19 @@ func (v view) Written(device marketplace.DeviceID, from, to uint64) ([]*marketpl
 	return all, nil
 }
 
-func (v view) AskedFor(arrival marketplace.ID) (last marketplace.Clock, err error) {
+func (v view) AskedFor(arrival core.ID) (last core.Clock, err error) {
 	for _, entries := range v.r.entries {
 		for _, e := range entries {
 			switch fact := e.Fact.(type) {
-			case *marketplace.BookingDrafted:
+			case *core.BookingDrafted:
 				if slices.Contains(fact.Facts.People, arrival) {
 					last = max(last, e.Clock)
 				}
-			case *marketplace.BookingRequested:
+			case *core.BookingRequested:
 				if slices.Contains(fact.Facts.People, arrival) {
 					last = max(last, e.Clock)
 				}
-			case *marketplace.PairingAskedFor:
+			case *core.PairingAskedFor:
 				if fact.Arrival == arrival {
 					last = max(last, e.Clock)
 				}
@@ -145,24 +146,24 @@ func (v view) AskedFor(arrival marketplace.ID) (last marketplace.Clock, err erro
 	return last, nil
 }
 
-func (v view) Next(n int) marketplace.Ref {
-	return marketplace.Ref{Device: v.d.ID, Seq: v.r.heads[v.d.ID] + 1 + uint64(n)}
+func (v view) Next(n int) core.Ref {
+	return core.Ref{Device: v.d.ID, Seq: v.r.heads[v.d.ID] + 1 + uint64(n)}
 }
 
-func (v view) Complete(ref marketplace.Ref) bool { return v.r.heads[ref.Device] >= ref.Seq }
+func (v view) Complete(ref core.Ref) bool { return v.r.heads[ref.Device] >= ref.Seq }
 
 // Lost returns nil, because a world has no forks.
-func (v view) Lost([]marketplace.ID) []marketplace.ID { return nil }
+func (v view) Lost([]core.ID) []core.ID { return nil }
 
-func (v view) Head(id marketplace.DeviceID) uint64 { return v.r.heads[id] }
+func (v view) Head(id core.DeviceID) uint64 { return v.r.heads[id] }
 
-func (v view) Text(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (v view) Text(ref core.Ref) (map[core.Field]string, error) {
 	return maps.Clone(v.d.world.private[ref].Text), nil
 }
 
 // Opened returns the fields whose audience this person belongs to, or that this device sealed itself.
-func (v view) Opened(ref marketplace.Ref) (map[marketplace.Field]string, error) {
-	all := map[marketplace.Field]string{}
+func (v view) Opened(ref core.Ref) (map[core.Field]string, error) {
+	all := map[core.Field]string{}
 	for _, s := range v.d.world.private[ref].Seal {
 		if ref.Device == v.d.ID || v.isSealedFor(v.Actor(), s) {
 			maps.Copy(all, s.Fields)
@@ -171,29 +172,29 @@ func (v view) Opened(ref marketplace.Ref) (map[marketplace.Field]string, error) 
 	return all, nil
 }
 
-func (v view) isSealedFor(a marketplace.Actor, s marketplace.Seal) bool {
-	return slices.ContainsFunc(s.To, func(to marketplace.Audience) bool { return v.inAudience(a, to) })
+func (v view) isSealedFor(a core.Actor, s core.Seal) bool {
+	return slices.ContainsFunc(s.To, func(to core.Audience) bool { return v.inAudience(a, to) })
 }
 
-func (v view) inAudience(a marketplace.Actor, to marketplace.Audience) bool {
+func (v view) inAudience(a core.Actor, to core.Audience) bool {
 	switch to.Ring {
-	case marketplace.RingPerson:
+	case core.RingPerson:
 		return to.Person == a.Person
-	case marketplace.RingLeads:
-		return to.Org == a.Org && a.Roles.Has(marketplace.RoleLead) || v.d.world.keysGranted && a.Speaks(to.Org)
-	case marketplace.RingCoordinator:
-		return a.Roles.Has(marketplace.RoleCoordinator)
-	case marketplace.RingGuardian:
-		return to.Org == a.Org && a.Roles.Has(marketplace.RoleGuardian)
+	case core.RingLeads:
+		return to.Org == a.Org && a.Roles.Has(core.RoleLead) || v.d.world.keysGranted && a.Speaks(to.Org)
+	case core.RingCoordinator:
+		return a.Roles.Has(core.RoleCoordinator)
+	case core.RingGuardian:
+		return to.Org == a.Org && a.Roles.Has(core.RoleGuardian)
 	}
 	return false
 }
 
 // Parts returns every private part that was drafted about the subject: nothing is ever erased in a world.
-func (v view) Parts(about marketplace.ID) ([]*marketplace.Entry, error) {
-	subjects := map[marketplace.ID]bool{about: true}
+func (v view) Parts(about core.ID) ([]*core.Entry, error) {
+	subjects := map[core.ID]bool{about: true}
 	for id, room := range v.r.rooms {
-		subjects[id] = subjects[id] || room != nil && (room.Facts.Host == about || slices.ContainsFunc(room.Bookings, func(b *marketplace.Booking) bool {
+		subjects[id] = subjects[id] || room != nil && (room.Facts.Host == about || slices.ContainsFunc(room.Bookings, func(b *core.Booking) bool {
 			return slices.Contains(b.Facts.People, about)
 		}))
 	}
@@ -201,14 +202,14 @@ func (v view) Parts(about marketplace.ID) ([]*marketplace.Entry, error) {
 		subjects[id] = subjects[id] || home != nil && home.Facts.Host == about
 	}
 	for id, offer := range v.r.offers {
-		subjects[id] = subjects[id] || offer != nil && (offer.Facts.Volunteer == about || slices.ContainsFunc(offer.Pairings, func(p *marketplace.Pairing) bool {
+		subjects[id] = subjects[id] || offer != nil && (offer.Facts.Volunteer == about || slices.ContainsFunc(offer.Pairings, func(p *core.Pairing) bool {
 			return p.Facts.Arrival == about
 		}))
 	}
 	p := v.r.sys.Persons[about]
-	var all []*marketplace.Entry
+	var all []*core.Entry
 	for _, w := range v.d.world.written {
-		_, letter := w.Entry.Fact.(*marketplace.LetterWritten)
+		_, letter := w.Entry.Fact.(*core.LetterWritten)
 		d := v.r.sys.Devices[w.Entry.Ref.Device]
 		mine := subjects[w.Entry.Subject] || p != nil && slices.Contains(p.Names(), w.Entry.Ref) || letter && d != nil && d.Person == about
 		if mine && !w.Private.Empty() && w.Entry.Ref.Seq <= v.r.heads[w.Entry.Ref.Device] {

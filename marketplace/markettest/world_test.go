@@ -4,8 +4,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 )
 
 func TestWorldIsFounded(t *testing.T) {
@@ -17,27 +18,27 @@ func TestWorldIsFounded(t *testing.T) {
 	a, ok := sys.ActorOf(w.Founder.ID)
 	expect.Equal(t, ok, true)
 	expect.Equal(t, a.Org, "RA2")
-	expect.Equal(t, a.Roles.Has(marketplace.RoleCoordinator), true)
+	expect.Equal(t, a.Roles.Has(core.RoleCoordinator), true)
 	expect.Equal(t, a.Person, w.Founder.Person)
 }
 
 func TestJoin(t *testing.T) {
 	w := markettest.NewWorld(t)
-	host := w.Join("Siân Rees", "RXX", marketplace.RoleHost)
+	host := w.Join("Siân Rees", "RXX", core.RoleHost)
 	second := host.Second()
 	a, ok := w.System().ActorOf(second.ID)
 	expect.Equal(t, ok, true)
 	expect.Equal(t, a.Person, host.Person)
 	expect.Equal(t, a.Org, "RXX")
-	expect.Equal(t, a.Roles, marketplace.RoleHost)
+	expect.Equal(t, a.Roles, core.RoleHost)
 	w.CheckRefold(1, 5)
 }
 
 func TestOffline(t *testing.T) {
 	w := markettest.NewWorld(t)
-	lead := w.Join("Tom Price", "RXX", marketplace.RoleLead)
+	lead := w.Join("Tom Price", "RXX", core.RoleLead)
 	lead.Offline()
-	w.Founder.Do(marketplace.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: marketplace.RoleHost})
+	w.Founder.Do(members.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: core.RoleHost})
 	if n := len(lead.View().System().Persons); n != 2 {
 		t.Fatalf("offline, the lead sees %d persons", n)
 	}

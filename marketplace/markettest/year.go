@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // YearOptions say which year is played. The same options play the same year.
@@ -113,16 +113,16 @@ type year struct {
 
 	staff     []*colleague
 	newcomers []*newcomer
-	hosts     map[marketplace.ID]*colleague // by room
-	drivers   map[marketplace.ID]*colleague // by offer
-	slept     map[night]marketplace.ID      // the diary: the room of each night slept
+	hosts     map[core.ID]*colleague // by room
+	drivers   map[core.ID]*colleague // by offer
+	slept     map[night]core.ID      // the diary: the room of each night slept
 	noted     []note
 
 	matching bool
-	offers   map[marketplace.ID]*colleague // the volunteer of every offer
-	needs    map[need]marketplace.ID       // the request or stop that began each
-	doubts   map[string]string             // what seemed wrong at the last check, with its promise
-	scanned  int                           // how many entries noteRequests has seen
+	offers   map[core.ID]*colleague // the volunteer of every offer
+	needs    map[need]core.ID       // the request or stop that began each
+	doubts   map[string]string      // what seemed wrong at the last check, with its promise
+	scanned  int                    // how many entries noteRequests has seen
 
 	sharing, corrections bool
 
@@ -133,7 +133,7 @@ type year struct {
 // event is something that happens to people. Each has its own random numbers, so that leaving one out changes no other.
 type event struct {
 	n      int
-	on     marketplace.Date
+	on     core.Date
 	text   string
 	happen func(*year, *rand.Rand)
 }
@@ -144,7 +144,7 @@ const (
 )
 
 func play(o YearOptions) (broken *brokenPromise) {
-	y := &year{seed: o.Seed, days: max(50, cmp.Or(o.Days, yearDays)), hosts: map[marketplace.ID]*colleague{}, drivers: map[marketplace.ID]*colleague{}, slept: map[night]marketplace.ID{}}
+	y := &year{seed: o.Seed, days: max(50, cmp.Or(o.Days, yearDays)), hosts: map[core.ID]*colleague{}, drivers: map[core.ID]*colleague{}, slept: map[night]core.ID{}}
 	defer func() {
 		switch r := recover().(type) {
 		case nil:
@@ -165,15 +165,15 @@ func play(o YearOptions) (broken *brokenPromise) {
 	y.sharing, y.corrections, y.keysGranted = o.Sharing, o.Corrections, true
 	y.begin()
 	y.safety = o.Safety
-	y.safetyRecord = safetyRecord{hidden: map[marketplace.ID]*colleague{}, holdings: map[marketplace.DeviceID][]holding{}, seen: o.Seen}
-	if y.matching, y.offers, y.needs = o.Matching || o.Safety, maps.Clone(y.drivers), map[need]marketplace.ID{}; y.matching {
+	y.safetyRecord = safetyRecord{hidden: map[core.ID]*colleague{}, holdings: map[core.DeviceID][]holding{}, seen: o.Seen}
+	if y.matching, y.offers, y.needs = o.Matching || o.Safety, maps.Clone(y.drivers), map[need]core.ID{}; y.matching {
 		y.beginHelp()
 	}
 	if y.safety {
 		y.beginSafety()
 	}
 	y.draw()
-	end := y.Today() + marketplace.Date(y.days)
+	end := y.Today() + core.Date(y.days)
 	for day := y.Today(); day < end; day++ {
 		y.AdvanceTo(day)
 		for i := range y.events {
@@ -220,9 +220,9 @@ func (y *year) scaled(usual, short int) int {
 }
 
 // anyDay draws a day after those in which people join.
-func (y *year) anyDay(r *rand.Rand) marketplace.Date {
+func (y *year) anyDay(r *rand.Rand) core.Date {
 	start := y.scaled(yearStart, 5)
-	return y.Today() + marketplace.Date(start+r.IntN(y.days-start))
+	return y.Today() + core.Date(start+r.IntN(y.days-start))
 }
 
 // narrate adds a dated sentence to the story.
@@ -281,8 +281,8 @@ func (y *year) converge() {
 }
 
 // sorted returns the keys of a set of ids in a fixed order.
-func sorted[T any](all map[marketplace.ID]T) []marketplace.ID {
-	var ids []marketplace.ID
+func sorted[T any](all map[core.ID]T) []core.ID {
+	var ids []core.ID
 	for id := range all {
 		ids = append(ids, id)
 	}

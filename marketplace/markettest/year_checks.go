@@ -4,7 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // writeNotes has hosts and leads record the arrivals and departures that are due.
@@ -18,7 +22,7 @@ func (y *year) writeNotes() {
 		}
 	}
 	var later []note
-	waits := map[marketplace.ID]bool{}
+	waits := map[core.ID]bool{}
 	for _, n := range y.noted {
 		if n.on > y.Today() || waits[n.booking] || !y.write(n) {
 			waits[n.booking] = true
@@ -49,18 +53,18 @@ func (y *year) write(n note) bool {
 		return false
 	}
 	y.Later()
-	var cmd marketplace.Command = marketplace.MarkArrived{Booking: n.booking, On: n.day}
+	var cmd command.Command = bookings.MarkArrived{Booking: n.booking, On: n.day}
 	if n.left {
-		cmd = marketplace.MarkLeft{Booking: n.booking, On: n.day, Reason: n.reason}
+		cmd = bookings.MarkLeft{Booking: n.booking, On: n.day, Reason: n.reason}
 	}
 	switch {
 	case !n.room.IsZero():
-		cmd = marketplace.NoteStay{Room: n.room, Arrivals: []marketplace.ID{n.who.id}, Nights: marketplace.Range{From: n.day, To: n.day + 1}}
+		cmd = bookings.NoteStay{Room: n.room, Arrivals: []core.ID{n.who.id}, Nights: core.Range{From: n.day, To: n.day + 1}}
 	case !chance(y.random(n.who.n+40, 3), 5):
 	case n.left: // record a wrong day first
-		y.try(c, marketplace.MarkLeft{Booking: n.booking, On: n.day - 1, Reason: n.reason})
+		y.try(c, bookings.MarkLeft{Booking: n.booking, On: n.day - 1, Reason: n.reason})
 	default:
-		y.try(c, marketplace.MarkArrived{Booking: n.booking, On: n.day + 1})
+		y.try(c, bookings.MarkArrived{Booking: n.booking, On: n.day + 1})
 	}
 	if y.try(c, cmd) {
 		return true
@@ -69,10 +73,10 @@ func (y *year) write(n note) bool {
 		return false
 	}
 	if n.left { // an arrival marked on another device may have become void
-		y.try(c, marketplace.MarkArrived{Booking: n.booking, On: n.came})
+		y.try(c, bookings.MarkArrived{Booking: n.booking, On: n.came})
 	}
 	if _, err := y.do(c, cmd); err != nil {
-		y.breaks("noted", "%s cannot write down that %s %s on %s: %s", c.name, n.who.name, map[bool]string{false: "came", true: "left"}[n.left], n.day.Long(), marketplace.Sentence(err))
+		y.breaks("noted", "%s cannot write down that %s %s on %s: %s", c.name, n.who.name, map[bool]string{false: "came", true: "left"}[n.left], n.day.Long(), core.Sentence(err))
 	}
 	return true
 }
@@ -100,7 +104,7 @@ func (y *year) checkPlans() {
 			}
 			if !slices.ContainsFunc(y.staff, func(c *colleague) bool {
 				actor, ok := sys.ActorOf(c.d.ID)
-				return ok && !c.gone && y.shownTo(c, actor, a, g) && len(g.Ways(view{c.d, y.shared}, id)) > 0
+				return ok && !c.gone && y.shownTo(c, actor, a, g) && len(arrivals.Ways(&g, view{c.d, y.shared}, id)) > 0
 			}) {
 				y.breaks("forgotten", "%s’s newcomer who lands on %s lacks something, and nobody who is there may mend it: %+v", a.Facts.Org, a.Facts.At, g)
 			}
@@ -114,17 +118,17 @@ func (y *year) checkPlans() {
 
 // shownTo reports whether a gap is among a colleague's tasks. It asks an online store. Otherwise it checks whether they
 // are responsible for the newcomer's trust, or may have to stand in for its lead.
-func (y *year) shownTo(c *colleague, actor marketplace.Actor, a *marketplace.Arrival, g marketplace.Gap) bool {
+func (y *year) shownTo(c *colleague, actor core.Actor, a *core.Arrival, g command.Gap) bool {
 	orgs := y.System().StandsFor(actor, y.Today()).Orgs
-	covers := actor.Roles.Has(marketplace.RoleCoordinator) && y.hasStoppedLead(a.Facts.Org)
+	covers := actor.Roles.Has(core.RoleCoordinator) && y.hasStoppedLead(a.Facts.Org)
 	if !covers && !slices.Contains(orgs, a.Facts.Org) && !slices.Contains(orgs, y.newcomerOf(a.ID).firstOrg) {
 		return false
 	}
 	if c.d.store == nil || c.d.alone != nil {
 		return true
 	}
-	return slices.ContainsFunc(y.tasksOf(c), func(t marketplace.Task) bool {
-		moving := g.Kind == marketplace.GapDouble && t.Kind == "move_guest" && y.shared.stays[a.ID][t.About] != nil
+	return slices.ContainsFunc(y.tasksOf(c), func(t command.Task) bool {
+		moving := g.Kind == core.GapDouble && t.Kind == "move_guest" && y.shared.stays[a.ID][t.About] != nil
 		return moving || t.About == a.ID || !g.About.IsZero() && t.About == g.About
 	})
 }
@@ -132,21 +136,21 @@ func (y *year) shownTo(c *colleague, actor marketplace.Actor, a *marketplace.Arr
 // checkPickup checks that a gap exists for a newcomer who lands within two weeks without a pickup.
 func (y *year) checkPickup(n *newcomer) {
 	a, now := y.shared.arrivals[n.id], y.Instant()
-	if a == nil || a.Closed || a.Facts.At <= now || a.Facts.At.Date() > y.Today()+marketplace.PickupAhead || a.ArrangedFor(marketplace.GapPickup) {
+	if a == nil || a.Closed || a.Facts.At <= now || a.Facts.At.Date() > y.Today()+guests.PickupAhead || a.ArrangedFor(core.GapPickup) {
 		return
 	}
 	for id, driver := range y.offers {
-		if y.Offer(id).Facts.Kind != marketplace.OfferPickup {
+		if y.Offer(id).Facts.Kind != core.OfferPickup {
 			continue
 		}
 		for _, p := range y.Offer(id).Pairings {
 			state := p.StateAt(now)
-			if p.Facts.Arrival == n.id && p.Facts.At == a.Facts.At && !driver.gone && (state == marketplace.PairingAsked || state == marketplace.PairingAccepted) {
+			if p.Facts.Arrival == n.id && p.Facts.At == a.Facts.At && !driver.gone && (state == core.PairingAsked || state == core.PairingAccepted) {
 				return
 			}
 		}
 	}
-	if !slices.ContainsFunc(y.Gaps(n.id), func(g marketplace.Gap) bool { return g.Kind == marketplace.GapPickup && g.Shows.Has(now) }) {
+	if !slices.ContainsFunc(y.Gaps(n.id), func(g command.Gap) bool { return g.Kind == core.GapPickup && g.Shows.Has(now) }) {
 		y.breaks("missed", "%s lands on %s, nobody meets them then, and nobody is told", n.name, a.Facts.At)
 	}
 }
@@ -167,30 +171,30 @@ func (y *year) checkBed(n *newcomer) {
 		return
 	}
 	night := max(a.Facts.Wanted().From, y.Today())
-	if a.Closed || night > y.Today()+marketplace.BedAhead-1 || night >= a.Facts.Wanted().To {
+	if a.Closed || night > y.Today()+guests.BedAhead-1 || night >= a.Facts.Wanted().To {
 		return
 	}
-	if slices.ContainsFunc(a.Arranged, func(x marketplace.Arrangement) bool {
-		return x.Gap == marketplace.GapBed && x.Days.From <= night && night < x.Days.To
+	if slices.ContainsFunc(a.Arranged, func(x core.Arrangement) bool {
+		return x.Gap == core.GapBed && x.Days.From <= night && night < x.Days.To
 	}) {
 		return
 	}
 	for id, b := range y.shared.stays[n.id] {
 		room := y.Room(y.shared.bookings[id])
 		switch b.StateAt(y.Instant()) {
-		case marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived:
-			if min(b.Dates.From, cmp.Or(b.ArrivedOn, b.Dates.From)) <= night && night < b.Dates.To && room.State != marketplace.RoomSuspended && !y.hosts[room.ID].gone {
+		case core.StateAccepted, core.StateConfirmed, core.StateArrived:
+			if min(b.Dates.From, cmp.Or(b.ArrivedOn, b.Dates.From)) <= night && night < b.Dates.To && room.State != core.RoomSuspended && !y.hosts[room.ID].gone {
 				return
 			}
-		case marketplace.StateEndedEarly, marketplace.StateCompleted:
+		case core.StateEndedEarly, core.StateCompleted:
 			if night < b.Dates.To {
 				return // it says why under gaps, by the reason that was given
 			}
 		default:
 		}
 	}
-	if !slices.ContainsFunc(y.Gaps(n.id), func(g marketplace.Gap) bool {
-		return g.Kind == marketplace.GapBed && g.Shows.Has(y.Instant()) && g.Holds.Has(y.Instant())
+	if !slices.ContainsFunc(y.Gaps(n.id), func(g command.Gap) bool {
+		return g.Kind == core.GapBed && g.Shows.Has(y.Instant()) && g.Holds.Has(y.Instant())
 	}) {
 		y.breaks("missed", "%s lands on %s, has no bed for the night of %s, and nobody is told: %+v", n.name, a.Facts.At, night.Long(), y.Gaps(n.id))
 	}
@@ -198,8 +202,8 @@ func (y *year) checkBed(n *newcomer) {
 
 // checkNights compares the report with the diary, night by night.
 func (y *year) checkNights() {
-	counted := map[night]marketplace.ID{}
-	byID := map[marketplace.ID]*newcomer{}
+	counted := map[night]core.ID{}
+	byID := map[core.ID]*newcomer{}
 	for _, n := range y.newcomers {
 		byID[n.id] = n
 	}

@@ -6,12 +6,14 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 )
 
 // drawCorrections adds mistakes that are put right, at once or weeks later, and each trust's monthly export.
-func (y *year) drawCorrections(r *rand.Rand, add func(marketplace.Date, string, func(*year, *rand.Rand))) {
+func (y *year) drawCorrections(r *rand.Rand, add func(core.Date, string, func(*year, *rand.Rand))) {
 	add(y.Today(), "The trusts pay their hosts", (*year).agreeToPay)
 	for _, n := range y.newcomers {
 		if n.nights == 0 {
@@ -19,20 +21,20 @@ func (y *year) drawCorrections(r *rand.Rand, add func(marketplace.Date, string, 
 		}
 		lands := n.lands.Date()
 		for range 2 {
-			add(lands+2+marketplace.Date(r.IntN(n.nights-2)), n.name+"’s departure is recorded by mistake", func(y *year, _ *rand.Rand) { y.undoDeparture(n) })
+			add(lands+2+core.Date(r.IntN(n.nights-2)), n.name+"’s departure is recorded by mistake", func(y *year, _ *rand.Rand) { y.undoDeparture(n) })
 		}
-		add(lands+marketplace.Date(n.nights+3+r.IntN(20)), n.name+"’s leaving date is mistyped", func(y *year, r *rand.Rand) { y.mistypeDeparture(n, r) })
+		add(lands+core.Date(n.nights+3+r.IntN(20)), n.name+"’s leaving date is mistyped", func(y *year, r *rand.Rand) { y.mistypeDeparture(n, r) })
 		if chance(r, 30) {
-			add(lands+marketplace.Date(20+r.IntN(30)), n.name+" was to pay the host after all", func(y *year, _ *rand.Rand) { y.chargeGuest(n) })
+			add(lands+core.Date(20+r.IntN(30)), n.name+" was to pay the host after all", func(y *year, _ *rand.Rand) { y.chargeGuest(n) })
 		}
 	}
-	for day := y.Today() + 1; day < y.Today()+marketplace.Date(y.days); day++ {
+	for day := y.Today() + 1; day < y.Today()+core.Date(y.days); day++ {
 		if day.Time().Day() != 1 {
 			continue
 		}
 		for _, org := range trusts {
 			for range 1 + r.IntN(2) {
-				add(day+marketplace.Date(r.IntN(6)), org+" exports last month’s rent", func(y *year, r *rand.Rand) { y.export(y.anyLeadOf(org, r), org, day-1) })
+				add(day+core.Date(r.IntN(6)), org+" exports last month’s rent", func(y *year, r *rand.Rand) { y.export(y.anyLeadOf(org, r), org, day-1) })
 			}
 		}
 	}
@@ -41,7 +43,7 @@ func (y *year) drawCorrections(r *rand.Rand, add func(marketplace.Date, string, 
 // agreeToPay has every night go through the trust, so that it owes the whole rent of each stay.
 func (y *year) agreeToPay(*rand.Rand) {
 	for i, org := range trusts {
-		terms := marketplace.PaymentTerms{Payer: marketplace.PayerTrust, Nights: 10 * i, ViaTrust: true}
+		terms := core.PaymentTerms{Payer: core.PayerTrust, Nights: 10 * i, ViaTrust: true}
 		if !y.try(y.staff[0], payment.SetDefault{Org: org, Terms: terms}) {
 			y.breaks("money", "nobody can say who pays at %s", org)
 		}
@@ -51,7 +53,7 @@ func (y *year) agreeToPay(*rand.Rand) {
 func (y *year) chargeGuest(n *newcomer) {
 	lead := y.leadOf(n.org)
 	for _, id := range sorted(lead.d.replica().stays[n.id]) {
-		y.try(lead, payment.Set{Booking: id, Terms: marketplace.PaymentTerms{Payer: marketplace.PayerGuest}})
+		y.try(lead, payment.Set{Booking: id, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	}
 }
 
@@ -59,18 +61,18 @@ func (y *year) chargeGuest(n *newcomer) {
 func (y *year) undoDeparture(n *newcomer) {
 	lead, id := y.leadOf(n.org), n.booking
 	b := lead.d.replica().stays[n.id][id]
-	if b == nil || b.State != marketplace.StateArrived || b.Dates.To <= y.Today() || lead.d.alone != nil || y.unwritten(n) {
+	if b == nil || b.State != core.StateArrived || b.Dates.To <= y.Today() || lead.d.alone != nil || y.unwritten(n) {
 		return
 	}
-	if !y.try(lead, marketplace.MarkLeft{Booking: id}) {
+	if !y.try(lead, bookings.MarkLeft{Booking: id}) {
 		return
 	}
 	y.converge()
-	if !y.try(lead, marketplace.UndoDeparture{Booking: id}) {
+	if !y.try(lead, bookings.UndoDeparture{Booking: id}) {
 		return // the guest does leave
 	}
 	y.converge()
-	if b = y.Booking(id); b.State == marketplace.StateArrived {
+	if b = y.Booking(id); b.State == core.StateArrived {
 		y.count("undone departures")
 	} else if b.NotReopened(y.Instant()) == "" {
 		y.breaks("undo", "%s’s booking is %s after the departure was undone, and nobody is told", n.name, b.State)
@@ -82,11 +84,11 @@ func (y *year) mistypeDeparture(n *newcomer, r *rand.Rand) {
 	lead := y.leadOf(n.org)
 	for _, id := range sorted(lead.d.replica().stays[n.id]) {
 		b := lead.d.replica().stays[n.id][id]
-		if b.LeftOn < b.ArrivedOn+2 || b.State == marketplace.StateMoved || lead.d.alone != nil || y.unwritten(n) {
+		if b.LeftOn < b.ArrivedOn+2 || b.State == core.StateMoved || lead.d.alone != nil || y.unwritten(n) {
 			continue
 		}
-		right, why := note{on: y.Today() + marketplace.Date(5+r.IntN(30)), who: n, booking: id, left: true, came: b.ArrivedOn, day: b.LeftOn}, b.Reason
-		if !y.try(lead, marketplace.MarkLeft{Booking: id, On: b.LeftOn - 1}) {
+		right, why := note{on: y.Today() + core.Date(5+r.IntN(30)), who: n, booking: id, left: true, came: b.ArrivedOn, day: b.LeftOn}, b.Reason
+		if !y.try(lead, bookings.MarkLeft{Booking: id, On: b.LeftOn - 1}) {
 			continue
 		}
 		y.noted = append(y.noted, right)
@@ -108,7 +110,7 @@ func (y *year) anyLeadOf(org string, r *rand.Rand) *colleague {
 }
 
 // export saves a month's list. If the computer is up to date, all lists together must then equal what is owed.
-func (y *year) export(c *colleague, org string, day marketplace.Date) {
+func (y *year) export(c *colleague, org string, day core.Date) {
 	if c == nil {
 		return
 	}
@@ -131,7 +133,7 @@ func (y *year) export(c *colleague, org string, day marketplace.Date) {
 	y.count("exports")
 	y.markPaid(c, org, day)
 	for _, row := range list.Rows[len(list.Rows)-list.New:] {
-		if off := 7*row.Owed - row.Week*marketplace.Pence(row.Nights); max(off, -off) > 7*3 {
+		if off := 7*row.Owed - row.Week*core.Pence(row.Nights); max(off, -off) > 7*3 {
 			y.breaks("money", "%d nights at %s are exported as %s", row.Nights, row.Week.Week(), row.Owed)
 		}
 		if row.Adjusts {
@@ -145,7 +147,7 @@ func (y *year) export(c *colleague, org string, day marketplace.Date) {
 }
 
 // rentMonth returns nil for a computer that has no store.
-func (y *year) rentMonth(c *colleague, org string, day marketplace.Date) *payment.Month {
+func (y *year) rentMonth(c *colleague, org string, day core.Date) *payment.Month {
 	store, ok := c.d.store.(payment.MonthSource)
 	if !ok {
 		return nil
@@ -158,7 +160,7 @@ func (y *year) rentMonth(c *colleague, org string, day marketplace.Date) *paymen
 }
 
 // markPaid must leave nothing waiting for finance, and change no list.
-func (y *year) markPaid(c *colleague, org string, day marketplace.Date) {
+func (y *year) markPaid(c *colleague, org string, day core.Date) {
 	before := y.rentMonth(c, org, day)
 	if before == nil || !y.try(c, before.MarkPaidExcept(y.Today(), before.EarlierUnpaid())) {
 		return
@@ -195,19 +197,19 @@ func (y *year) exportAtLast() {
 
 // misstated returns an exported month, up to that of a day, whose rows in the latest lists differ from the rent of its
 // nights. Unless unfinished is set, it skips months that were exported before they ended.
-func (y *year) misstated(org string, day marketplace.Date, unfinished bool) marketplace.Date {
-	latest := map[marketplace.Date]*marketplace.RentExported{}
-	for _, e := range y.shared.statementsOf(org, marketplace.RentExported{}.Kind()) {
-		list := e.Fact.(*marketplace.RentExported)
+func (y *year) misstated(org string, day core.Date, unfinished bool) core.Date {
+	latest := map[core.Date]*core.RentExported{}
+	for _, e := range y.shared.statementsOf(org, core.RentExported{}.Kind()) {
+		list := e.Fact.(*core.RentExported)
 		latest[list.Month] = list
 	}
-	guestPays, told := map[marketplace.ID]bool{}, map[marketplace.Date]marketplace.Pence{}
-	for _, e := range y.shared.statementsOf(org, marketplace.PaymentSet{}.Kind()) {
-		guestPays[e.Fact.(*marketplace.PaymentSet).Booking] = true
+	guestPays, told := map[core.ID]bool{}, map[core.Date]core.Pence{}
+	for _, e := range y.shared.statementsOf(org, core.PaymentSet{}.Kind()) {
+		guestPays[e.Fact.(*core.PaymentSet).Booking] = true
 	}
 	for _, list := range latest {
 		for _, row := range list.Rows {
-			told[row.From+1-marketplace.Date(row.From.Time().Day())] += row.Owed
+			told[row.From+1-core.Date(row.From.Time().Day())] += row.Owed
 		}
 	}
 	stays := y.shared.ledger(y.Today())
@@ -216,7 +218,7 @@ func (y *year) misstated(org string, day marketplace.Date, unfinished bool) mark
 		if list == nil || !unfinished && list.Through.Time().Month() == month.Time().Month() {
 			continue
 		}
-		for _, s := range marketplace.SelectStays(stays, marketplace.NightsFilter{GuestOrg: org, WithMonth: month}, y.System()) {
+		for _, s := range nights.SelectStays(stays, nights.NightsFilter{GuestOrg: org, WithMonth: month}, y.System()) {
 			if !guestPays[s.Booking] {
 				told[month] -= s.Rent()
 			}
@@ -238,16 +240,16 @@ func (y *year) booksOf(c *colleague, org string) *payment.Books {
 	}
 	r := c.d.replica()
 	books := &payment.Books{
-		Orgs: []string{org}, Today: y.Today(), Stays: r.ledger(y.Today()), Exports: r.statementsOf(org, marketplace.RentExported{}.Kind()),
-		Facts: marketplace.PaymentFacts{Org: org, Entries: r.statementsOf(org, marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind())},
+		Orgs: []string{org}, Today: y.Today(), Stays: r.ledger(y.Today()), Exports: r.statementsOf(org, core.RentExported{}.Kind()),
+		Facts: bookings.PaymentFacts{Org: org, Entries: r.statementsOf(org, core.PaymentDefaultSet{}.Kind(), core.PaymentSet{}.Kind())},
 	}
-	for _, id := range r.births(marketplace.AggregateRoom) {
+	for _, id := range r.births(core.AggregateRoom) {
 		if r.rooms[id] == nil {
 			continue
 		}
 		for _, b := range r.rooms[id].Bookings {
 			if b.Facts.GuestOrg == org {
-				books.Bookings = append(books.Bookings, payment.Booking{Everyone: b.Facts.People, Left: b.GuestsLeft, BookingRow: marketplace.BookingRow{
+				books.Bookings = append(books.Bookings, payment.Booking{Everyone: b.Facts.People, Left: b.GuestsLeft, BookingRow: bookings.BookingRow{
 					Booking: b.ID, GuestOrg: org, Arrival: b.Guests()[0], State: b.StateAt(y.Instant()), Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn,
 				}})
 			}
@@ -257,23 +259,23 @@ func (y *year) booksOf(c *colleague, org string) *payment.Books {
 }
 
 // statementsOf returns a trust's statements about payments that are in effect, oldest first.
-func (r *replica) statementsOf(org string, kinds ...string) (all []*marketplace.Entry) {
-	for _, id := range r.births(marketplace.AggregateStatement) {
+func (r *replica) statementsOf(org string, kinds ...string) (all []*core.Entry) {
+	for _, id := range r.births(core.AggregateStatement) {
 		if e := r.entries[id][0]; slices.Contains(kinds, e.Kind) && len(r.verdicts[id]) == 0 {
 			all = append(all, e)
 		}
 	}
-	slices.SortFunc(all, func(a, b *marketplace.Entry) int {
+	slices.SortFunc(all, func(a, b *core.Entry) int {
 		if a.Before(b) {
 			return -1
 		}
 		return 1
 	})
-	return marketplace.PaymentFactsOf(r.sys, marketplace.Actor{}, all, org, marketplace.MaxDate).Entries
+	return bookings.PaymentFactsOf(r.sys, core.Actor{}, all, org, core.MaxDate).Entries
 }
 
-func (r *replica) ledger(today marketplace.Date) (all []marketplace.Stay) {
-	for _, id := range r.births(marketplace.AggregateRoom) {
+func (r *replica) ledger(today core.Date) (all []bookings.Stay) {
+	for _, id := range r.births(core.AggregateRoom) {
 		if room := r.rooms[id]; room != nil {
 			all = append(all, StaysOf(r.sys, room, today)...)
 		}
@@ -286,10 +288,10 @@ func (y *year) checkCalendars() {
 	for _, id := range y.RoomIDs() {
 		bookings := y.Room(id).Bookings
 		for i, b := range bookings {
-			if b.State == marketplace.StateArrived && b.Dates.Clip(b.Held) != b.Dates {
+			if b.State == core.StateArrived && b.Dates.Clip(b.Held) != b.Dates {
 				y.breaks("double", "a guest is staying from %s, but only %s is held", b.Dates, b.Held)
 			}
-			if slices.ContainsFunc(bookings[:i], func(other *marketplace.Booking) bool { return other.Held.Overlaps(b.Held) }) {
+			if slices.ContainsFunc(bookings[:i], func(other *core.Booking) bool { return other.Held.Overlaps(b.Held) }) {
 				y.breaks("double", "some of the nights from %s are held for 2 bookings", b.Held)
 			}
 		}

@@ -6,27 +6,32 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // newcomer is somebody who comes from overseas, as they really are.
 type newcomer struct {
 	n       int
 	name    string
-	id      marketplace.ID // once recorded
+	id      core.ID // once recorded
 	org     string
-	lands   marketplace.Instant
+	lands   core.Instant
 	airport string
 	nights  int // that they want
 	comes   bool
 	habit   habit
-	until   marketplace.Date // an end that was not planned
-	booking marketplace.ID   // under which they sleep
-	came    marketplace.Date
-	barred  marketplace.ID   // the room that they had to leave
-	fled    []marketplace.ID // the bookings that they gave up because of a stop or a concern
+	until   core.Date // an end that was not planned
+	booking core.ID   // under which they sleep
+	came    core.Date
+	barred  core.ID   // the room that they had to leave
+	fled    []core.ID // the bookings that they gave up because of a stop or a concern
 
-	recorded   marketplace.Date
+	recorded   core.Date
 	sharesWith *newcomer // see drawSharing
 
 	firstOrg       string
@@ -52,15 +57,15 @@ const (
 func (y *year) draw() {
 	r := rand.New(rand.NewPCG(y.seed, 1))
 	first := y.Today()
-	add := func(on marketplace.Date, text string, happen func(*year, *rand.Rand)) {
+	add := func(on core.Date, text string, happen func(*year, *rand.Rand)) {
 		y.events = append(y.events, event{n: len(y.events), on: on, text: text, happen: happen})
 	}
 	for i := range y.scaled(max(10, 26*y.days/yearDays), 5) {
 		n := y.newcomer(r, i, first)
-		recorded := n.lands.Date() - marketplace.Date(14+r.IntN(36))
+		recorded := n.lands.Date() - core.Date(14+r.IntN(36))
 		n.recorded = max(recorded, first+2)
 		add(n.recorded, fmt.Sprintf("%s of %s is to land on %s and wants %d nights", n.name, n.org, n.lands, n.nights), func(y *year, _ *rand.Rand) { y.record(n) })
-		before := func() marketplace.Date { return max(n.lands.Date()-marketplace.Date(1+r.IntN(12)), recorded+1) }
+		before := func() core.Date { return max(n.lands.Date()-core.Date(1+r.IntN(12)), recorded+1) }
 		switch p := r.IntN(100); {
 		case p < 20:
 			hours := 1 + r.IntN(20)
@@ -78,9 +83,9 @@ func (y *year) draw() {
 	}
 	for i := range len(y.hosts) {
 		on := y.anyDay(r)
-		add(on, "A host goes on holiday", func(y *year, r *rand.Rand) { y.leaveFor(y.someone(r, marketplace.RoleHost), 7+r.IntN(14)) })
+		add(on, "A host goes on holiday", func(y *year, r *rand.Rand) { y.leaveFor(y.someone(r, core.RoleHost), 7+r.IntN(14)) })
 		if i%3 == 0 {
-			add(on+20, "A host falls ill and takes nobody for two weeks", func(y *year, r *rand.Rand) { y.fallIll(y.someone(r, marketplace.RoleHost)) })
+			add(on+20, "A host falls ill and takes nobody for two weeks", func(y *year, r *rand.Rand) { y.fallIll(y.someone(r, core.RoleHost)) })
 		}
 	}
 	for range y.scaled(2, 1) {
@@ -89,13 +94,13 @@ func (y *year) draw() {
 		add(on+9, "A colleague leaves", func(y *year, r *rand.Rand) { y.quit(r) })
 		add(on+17, "A room is suspended", func(y *year, r *rand.Rand) { y.suspend(r) })
 		add(on+25, "A lead goes to another trust", func(y *year, r *rand.Rand) { y.moveLead(r) })
-		add(on+31, "A lead goes on holiday", func(y *year, r *rand.Rand) { y.leaveFor(y.someone(r, marketplace.RoleLead), 14) })
+		add(on+31, "A lead goes on holiday", func(y *year, r *rand.Rand) { y.leaveFor(y.someone(r, core.RoleLead), 14) })
 	}
 	for range 40 * y.days / yearDays {
 		on, days := y.anyDay(r), 1+r.IntN(10)
 		add(on, fmt.Sprintf("A computer is cut off for %d days", days), func(y *year, r *rand.Rand) {
 			if c := oneOf(r, y.staff); !c.gone {
-				c.offlineUntil = y.Today() + marketplace.Date(days)
+				c.offlineUntil = y.Today() + core.Date(days)
 			}
 		})
 	}
@@ -114,9 +119,9 @@ func (y *year) draw() {
 	slices.SortStableFunc(y.events, func(a, b event) int { return int(a.on - b.on) })
 }
 
-func (y *year) newcomer(r *rand.Rand, i int, first marketplace.Date) *newcomer {
+func (y *year) newcomer(r *rand.Rand, i int, first core.Date) *newcomer {
 	names := []string{"Adaeze", "Anju", "Jomar", "Thiri", "Ewa", "Kwame", "Li", "Maria", "Noor", "Omar", "Pilar", "Ravi", "Sana"}
-	day := first + marketplace.Date(y.scaled(yearStart+20, 17)+r.IntN(y.days-y.scaled(yearStart+60, 35)))
+	day := first + core.Date(y.scaled(yearStart+20, 17)+r.IntN(y.days-y.scaled(yearStart+60, 35)))
 	n := &newcomer{n: i, name: fmt.Sprintf("%s %c.", names[i%len(names)], 'A'+rune(i)), org: oneOf(r, trusts), nights: oneOf(r, []int{7, 14, 28, 28, 56}), comes: true}
 	hour := 6 + r.IntN(16)
 	switch p := r.IntN(100); {
@@ -135,7 +140,7 @@ func (y *year) newcomer(r *rand.Rand, i int, first marketplace.Date) *newcomer {
 	}
 	n.firstOrg, n.airport = n.org, "LHR"
 	y1, m, d := day.Time().Date()
-	n.lands = marketplace.InstantOf(time.Date(y1, m, d, hour, 10*r.IntN(6), 0, 0, marketplace.London))
+	n.lands = core.InstantOf(time.Date(y1, m, d, hour, 10*r.IntN(6), 0, 0, core.London))
 	if y.matching && i > 0 && chance(r, 60) { // a cohort lands together
 		n.lands, n.airport = y.newcomers[i-1].lands, oneOf(r, []string{"LHR", "LHR", "LGW"})
 	}
@@ -144,10 +149,10 @@ func (y *year) newcomer(r *rand.Rand, i int, first marketplace.Date) *newcomer {
 }
 
 // someone returns a colleague with a role who still works there; nil where there is none.
-func (y *year) someone(r *rand.Rand, role marketplace.Roles) *colleague {
+func (y *year) someone(r *rand.Rand, role core.Roles) *colleague {
 	var all []*colleague
 	for _, c := range y.staff {
-		if a, ok := y.System().ActorOf(c.d.ID); ok && !c.gone && a.Roles.Has(role) && !a.Roles.Has(marketplace.RoleRegistrar) {
+		if a, ok := y.System().ActorOf(c.d.ID); ok && !c.gone && a.Roles.Has(role) && !a.Roles.Has(core.RoleRegistrar) {
 			all = append(all, c)
 		}
 	}
@@ -171,12 +176,12 @@ func (y *year) leadOf(org string) *colleague {
 func (y *year) record(n *newcomer) {
 	lead := y.leadOf(n.org)
 	y.Later()
-	r, err := lead.d.Try(marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: n.org, Group: "nurse", Route: marketplace.RouteInternational, At: n.lands, Airport: n.airport, Nights: n.nights},
-		Personal: marketplace.Personal{Given: n.name, Phone: n.phone()},
+	r, err := lead.d.Try(arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: n.org, Group: "nurse", Route: core.RouteInternational, At: n.lands, Airport: n.airport, Nights: n.nights},
+		Personal: core.Personal{Given: n.name, Phone: n.phone()},
 	})
 	if err != nil {
-		y.breaks("record", "%s cannot record %s: %s", lead.name, n.name, marketplace.Sentence(err))
+		y.breaks("record", "%s cannot record %s: %s", lead.name, n.name, core.Sentence(err))
 	}
 	n.id = r.Began[0]
 }
@@ -193,11 +198,11 @@ func (y *year) moveFlight(n *newcomer, by time.Duration) {
 	if y.isHere(n) {
 		return
 	}
-	n.lands += marketplace.Instant(by / time.Second)
+	n.lands += core.Instant(by / time.Second)
 	if lead := y.leadOf(n.org); lead.knows(n) {
 		f := lead.d.replica().arrivals[n.id].Facts
 		f.At = n.lands
-		y.try(lead, marketplace.ChangeArrival{Arrival: n.id, Facts: f})
+		y.try(lead, arrivals.ChangeArrival{Arrival: n.id, Facts: f})
 	}
 }
 
@@ -207,13 +212,13 @@ func (y *year) stayAway(n *newcomer) {
 	}
 	n.comes = false
 	if lead := y.leadOf(n.org); lead.knows(n) {
-		y.try(lead, marketplace.CloseArrival{Arrival: n.id, Reason: marketplace.ReasonArrivalCancelled})
+		y.try(lead, arrivals.CloseArrival{Arrival: n.id, Reason: core.ReasonArrivalCancelled})
 	}
 }
 
 func (y *year) leaveFor(c *colleague, days int) {
 	if c != nil {
-		c.away = y.Today() + marketplace.Date(days)
+		c.away = y.Today() + core.Date(days)
 		y.narrate("%s is away for %d days", c.name, days)
 	}
 }
@@ -230,53 +235,53 @@ func (y *year) fallIll(c *colleague) {
 			continue
 		}
 		for _, b := range slices.Clone(room.Bookings) {
-			if b.State == marketplace.StateConfirmed && b.Dates.From < y.Today()+14 {
-				y.try(c, marketplace.CancelBooking{Booking: b.ID, Side: marketplace.SideHost, Reason: marketplace.ReasonHostUnwell})
+			if b.State == core.StateConfirmed && b.Dates.From < y.Today()+14 {
+				y.try(c, bookings.CancelBooking{Booking: b.ID, Side: core.SideHost, Reason: core.ReasonHostUnwell})
 			}
 		}
-		y.try(c, marketplace.BlockDates{Room: id, Ranges: []marketplace.Range{{From: y.Today(), To: y.Today() + 14}}})
+		y.try(c, rooms.BlockDates{Room: id, Ranges: []core.Range{{From: y.Today(), To: y.Today() + 14}}})
 	}
 	c.away = y.Today() + 14
 }
 
 // manage runs a command as the registrar, after bringing their computer online. An offline removal would need LogHeld
 // statements, which an in-memory world does not write.
-func (y *year) manage(c marketplace.Command) {
+func (y *year) manage(c command.Command) {
 	y.staff[0].d.Online()
 	y.try(y.staff[0], c)
 }
 
 // loseLaptop takes somebody's computer away; a registrar removes it, and they get another one a week later.
 func (y *year) loseLaptop(r *rand.Rand) {
-	c := y.someone(r, marketplace.RoleHost|marketplace.RoleLead)
+	c := y.someone(r, core.RoleHost|core.RoleLead)
 	if c == nil {
 		return
 	}
 	y.narrate("It is %s’s", c.name)
-	y.revoke(c, marketplace.ReasonLost)
-	c.away = y.Today() + marketplace.Date(7)
+	y.revoke(c, core.ReasonLost)
+	c.away = y.Today() + core.Date(7)
 }
 
-func (y *year) revoke(c *colleague, why marketplace.Reason) {
+func (y *year) revoke(c *colleague, why core.Reason) {
 	c.d.Online()
 	c.d.Offline()
 	c.revoked, c.lost = true, true
-	y.manage(marketplace.RevokeDevice{Device: c.d.ID, Reason: why})
+	y.manage(members.RevokeDevice{Device: c.d.ID, Reason: why})
 }
 
 // newLaptop invites somebody again. Their calendars have to follow without anybody's help.
 func (y *year) newLaptop(c *colleague) {
 	y.staff[0].d.Online()
 	var refusal error
-	y.staff[0].d.look(func(v marketplace.View) {
-		_, refusal = marketplace.InvitePerson{Person: c.d.Person, Key: madeUpKey(-c.n, true)}.Decide(v)
+	y.staff[0].d.look(func(v command.View) {
+		_, refusal = members.InvitePerson{Person: c.d.Person, Key: madeUpKey(-c.n, true)}.Decide(v)
 	})
 	if refusal != nil && y.isStopped(c) { // they wait until placements are resumed
 		return
 	}
 	y.narrate("%s has a new laptop", c.name)
 	y.Later()
-	c.d, c.revoked = y.admit(marketplace.InvitePerson{Person: c.d.Person}), false
+	c.d, c.revoked = y.admit(members.InvitePerson{Person: c.d.Person}), false
 	for _, id := range append(sorted(y.hosts), sorted(y.offers)...) {
 		if y.hosts[id] != c && (y.offers[id] != c || y.Offer(id).Keeper == y.staff[1].d.ID) {
 			continue
@@ -291,7 +296,7 @@ func (y *year) newLaptop(c *colleague) {
 	}
 	if !c.home.IsZero() {
 		y.Later()
-		c.d.Do(marketplace.GiveAddress{Home: c.home, Address: c.address()})
+		c.d.Do(rooms.GiveAddress{Home: c.home, Address: c.address()})
 	}
 }
 
@@ -300,7 +305,7 @@ func (y *year) transfer(n *newcomer, org string) {
 	if a := y.shared.arrivals[n.id]; a != nil {
 		facts := a.Facts
 		facts.Org, n.org = org, org
-		y.manage(marketplace.ChangeArrival{Arrival: n.id, Facts: facts, Personal: &marketplace.Personal{Given: n.name, Phone: n.phone()}})
+		y.manage(arrivals.ChangeArrival{Arrival: n.id, Facts: facts, Personal: &core.Personal{Given: n.name, Phone: n.phone()}})
 	}
 }
 
@@ -316,33 +321,33 @@ func (y *year) editConcurrently(n *newcomer) {
 	two.d.Offline()
 	a, b := one.d.replica().arrivals[n.id].Facts, two.d.replica().arrivals[n.id].Facts
 	a.Budget, b.Site = 12000, "RA201"
-	who := &marketplace.Personal{Given: n.name, Phone: n.phone()}
-	n.edited = y.try(one, marketplace.ChangeArrival{Arrival: n.id, Facts: a, Personal: who}) && y.try(two, marketplace.ChangeArrival{Arrival: n.id, Facts: b, Personal: who})
+	who := &core.Personal{Given: n.name, Phone: n.phone()}
+	n.edited = y.try(one, arrivals.ChangeArrival{Arrival: n.id, Facts: a, Personal: who}) && y.try(two, arrivals.ChangeArrival{Arrival: n.id, Facts: b, Personal: who})
 }
 
 // quit has a colleague leave the trust.
 func (y *year) quit(r *rand.Rand) {
-	c := y.someone(r, marketplace.RoleHost|marketplace.RoleLead|marketplace.RoleVolunteer)
+	c := y.someone(r, core.RoleHost|core.RoleLead|core.RoleVolunteer)
 	if c == nil {
 		return
 	}
 	y.narrate("It is %s", c.name)
 	c.gone = true
-	y.revoke(c, marketplace.ReasonLeft)
+	y.revoke(c, core.ReasonLeft)
 }
 
 func (y *year) suspend(r *rand.Rand) {
 	id := oneOf(r, sorted(y.hosts))
 	y.narrate("It is %s’s", y.hosts[id].name)
-	y.manage(marketplace.MoveRoom{Room: id, To: marketplace.RoomSuspended, Reason: marketplace.ReasonSafety})
+	y.manage(bookings.MoveRoom{Room: id, To: core.RoomSuspended, Reason: core.ReasonSafety})
 }
 
 func (y *year) moveLead(r *rand.Rand) {
-	c := y.someone(r, marketplace.RoleLead)
+	c := y.someone(r, core.RoleLead)
 	if c == nil || !c.home.IsZero() {
 		return
 	}
 	c.org = oneOf(r, trusts)
 	y.narrate("%s is at %s now", c.name, c.org)
-	y.manage(marketplace.ChangeRoles{Person: c.d.Person, Org: c.org, Roles: marketplace.RoleLead})
+	y.manage(members.ChangeRoles{Person: c.d.Person, Org: c.org, Roles: core.RoleLead})
 }

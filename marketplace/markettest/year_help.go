@@ -6,23 +6,30 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/duty"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/volunteers"
 )
 
-const oneDay marketplace.Instant = 24 * 60 * 60
+const oneDay core.Instant = 24 * 60 * 60
 
 // helpKinds is the help that leads look for: one-off and ongoing, of both versions of an offer.
-var helpKinds = []marketplace.OfferKind{
-	marketplace.OfferPickup, marketplace.OfferBuddy, marketplace.OfferKeys, marketplace.OfferExam,
-	marketplace.OfferNI, marketplace.OfferShopping, marketplace.OfferFamily, marketplace.OfferKit,
+var helpKinds = []core.OfferKind{
+	core.OfferPickup, core.OfferBuddy, core.OfferKeys, core.OfferExam,
+	core.OfferNI, core.OfferShopping, core.OfferFamily, core.OfferKit,
 }
 
 // need is the diary's record that Settle has taken on finding a volunteer.
 type need struct {
-	who  marketplace.ID
-	kind marketplace.OfferKind
+	who  core.ID
+	kind core.OfferKind
 }
 
 // beginHelp has the hosts volunteer. A coordinator's computer keeps some offers, so no one computer decides for a person.
@@ -35,30 +42,30 @@ func (y *year) beginHelp() {
 		for _, kind := range helpKinds {
 			if chance(r, 60) {
 				keeper := oneOf(r, []*colleague{c, y.staff[1]})
-				facts := marketplace.OfferFacts{Kind: kind, Volunteer: c.d.Person, Org: c.org, Capacity: 1 + r.IntN(3)}
-				y.offers[keeper.d.Do(marketplace.MakeOffer{Facts: facts}).Began[0]] = c
+				facts := core.OfferFacts{Kind: kind, Volunteer: c.d.Person, Org: c.org, Capacity: 1 + r.IntN(3)}
+				y.offers[keeper.d.Do(volunteers.MakeOffer{Facts: facts}).Began[0]] = c
 			}
 		}
 		y.describe(c, r)
 	}
 	both := y.staff[len(y.staff)-1] // a host who can read what is sealed for leads
-	y.manage(marketplace.ChangeRoles{Person: both.d.Person, Org: both.org, Roles: marketplace.RoleLead | marketplace.RoleHost | marketplace.RoleVolunteer})
+	y.manage(members.ChangeRoles{Person: both.d.Person, Org: both.org, Roles: core.RoleLead | core.RoleHost | core.RoleVolunteer})
 }
 
 // drawHelp adds the events that concern volunteers.
-func (y *year) drawHelp(r *rand.Rand, add func(marketplace.Date, string, func(*year, *rand.Rand))) {
+func (y *year) drawHelp(r *rand.Rand, add func(core.Date, string, func(*year, *rand.Rand))) {
 	for _, n := range y.newcomers {
-		before := func(days int) marketplace.Date { return n.lands.Date() - marketplace.Date(1+r.IntN(days)) }
+		before := func(days int) core.Date { return n.lands.Date() - core.Date(1+r.IntN(days)) }
 		add(before(14), n.name+" has a welcome call", func(y *year, r *rand.Rand) { y.welcomeCall(n, r) })
-		add(n.lands.Date()+marketplace.Date(r.IntN(n.nights)), n.name+" wants to move", func(y *year, _ *rand.Rand) { y.wishToMove(n) })
+		add(n.lands.Date()+core.Date(r.IntN(n.nights)), n.name+" wants to move", func(y *year, _ *rand.Rand) { y.wishToMove(n) })
 		switch p := r.IntN(100); {
 		case p < 10:
 			add(before(10), n.name+" will land at Stansted", func(y *year, _ *rand.Rand) {
-				y.correct(n, func(f *marketplace.ArrivalFacts) { f.Airport = "STN" })
+				y.correct(n, func(f *core.ArrivalFacts) { f.Airport = "STN" })
 			})
 		case p < 20:
 			add(before(10), n.name+" will bring a partner", func(y *year, _ *rand.Rand) {
-				y.correct(n, func(f *marketplace.ArrivalFacts) { f.Needs |= marketplace.NeedCouple })
+				y.correct(n, func(f *core.ArrivalFacts) { f.Needs |= core.NeedCouple })
 			})
 		}
 	}
@@ -80,37 +87,37 @@ func (y *year) drawHelp(r *rand.Rand, add func(marketplace.Date, string, func(*y
 }
 
 func (y *year) describe(c *colleague, r *rand.Rand) {
-	away := y.Today() + marketplace.Date(r.IntN(40))
-	profile := marketplace.VolunteerProfile{Limit: 1 + r.IntN(4), Away: []marketplace.Range{{From: away, To: away + 5}}, FromAbroad: chance(r, 50)}
-	if y.here(c) && y.try(c, marketplace.DescribeVolunteer{Profile: profile}) {
+	away := y.Today() + core.Date(r.IntN(40))
+	profile := volunteers.VolunteerProfile{Limit: 1 + r.IntN(4), Away: []core.Range{{From: away, To: away + 5}}, FromAbroad: chance(r, 50)}
+	if y.here(c) && y.try(c, volunteers.DescribeVolunteer{Profile: profile}) {
 		c.limit = profile.Limit
 	}
 }
 
-func (y *year) correct(n *newcomer, change func(*marketplace.ArrivalFacts)) {
+func (y *year) correct(n *newcomer, change func(*core.ArrivalFacts)) {
 	if lead := y.leadOf(n.org); lead.knows(n) {
 		facts := lead.d.replica().arrivals[n.id].Facts
 		change(&facts)
-		y.try(lead, marketplace.ChangeArrival{Arrival: n.id, Facts: facts})
+		y.try(lead, arrivals.ChangeArrival{Arrival: n.id, Facts: facts})
 	}
 }
 
 // welcomeCall starts a newcomer's journey, and asks for the help that they want.
 func (y *year) welcomeCall(n *newcomer, r *rand.Rand) {
 	lead := y.leadOf(n.org)
-	y.try(lead, marketplace.Batch{Commands: []marketplace.Command{
-		marketplace.RecordAnswers{Arrival: n.id, Buddy: marketplace.WishYes, Texts: map[marketplace.Field]string{
-			marketplace.FieldContactBy: "Message " + n.phone(), marketplace.FieldWorries: n.worry(), marketplace.FieldMatchBy: marketplace.MatchByOrigin,
+	y.try(lead, command.Batch{Commands: []command.Command{
+		arrivals.RecordAnswers{Arrival: n.id, Buddy: core.WishYes, Texts: map[core.Field]string{
+			core.FieldContactBy: "Message " + n.phone(), core.FieldWorries: n.worry(), core.FieldMatchBy: guests.MatchByOrigin,
 		}},
-		marketplace.NameTeam{Arrival: n.id, Role: marketplace.TeamManager, Name: oneOf(r, y.staff).name},
-		marketplace.TickStep{Arrival: n.id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: n.lands.Date() + 7},
-		marketplace.PlanNextHome{Arrival: n.id, Home: marketplace.NextHome{State: marketplace.HomeLooking}},
+		arrivals.NameTeam{Arrival: n.id, Role: core.TeamManager, Name: oneOf(r, y.staff).name},
+		arrivals.TickStep{Arrival: n.id, Step: core.DayStart, State: core.StepPlanned, On: n.lands.Date() + 7},
+		arrivals.PlanNextHome{Arrival: n.id, Home: core.NextHome{State: core.HomeLooking}},
 	}})
 	y.askInTurn(lead, match.Request{Need: match.Need{Arrival: n.id, Kind: oneOf(r, helpKinds[1:]), At: n.lands + oneDay/8}})
 }
 
 func (y *year) askInTurn(c *colleague, requests ...match.Request) (asked bool) {
-	y.try(c, match.AskInTurn{Requests: requests, Each: func(i int, pairing marketplace.ID, err error) {
+	y.try(c, match.AskInTurn{Requests: requests, Each: func(i int, pairing core.ID, err error) {
 		if err == nil {
 			y.needs[need{requests[i].Arrival, requests[i].Kind}], asked = pairing, true
 		}
@@ -123,7 +130,7 @@ func (y *year) matchCohorts(r *rand.Rand) {
 	kind := oneOf(r, helpKinds[:2])
 	var leads []*colleague
 	for range 3 {
-		if c := y.someone(r, marketplace.RoleLead); c != nil && y.here(c) {
+		if c := y.someone(r, core.RoleLead); c != nil && y.here(c) {
 			if leads = append(leads, c); chance(r, 40) {
 				c.d.Offline()
 			}
@@ -135,7 +142,7 @@ func (y *year) matchCohorts(r *rand.Rand) {
 }
 
 // readAt runs a query on a colleague's computer.
-func readAt[Q, A any](y *year, c *colleague, query func(marketplace.View, Q) (A, error), q Q) A {
+func readAt[Q, A any](y *year, c *colleague, query func(command.View, Q) (A, error), q Q) A {
 	answer, err := match.Read(context.Background(), sourceOf(c.d), query, q)
 	if err != nil {
 		y.breaks("world", "%s cannot look up volunteers: %v", c.name, err)
@@ -152,8 +159,8 @@ func sourceOf(d *Device) match.Source {
 
 // help is a pairing with its offer and volunteer.
 type help struct {
-	*marketplace.Pairing
-	offer *marketplace.Offer
+	*core.Pairing
+	offer *core.Offer
 	by    *colleague
 }
 
@@ -171,11 +178,11 @@ func (y *year) helpWhere(wanted func(help) bool) (all []help) {
 	return all
 }
 
-func (y *year) isHelping(h help) bool { return h.State == marketplace.PairingAccepted && y.here(h.by) }
+func (y *year) isHelping(h help) bool { return h.State == core.PairingAccepted && y.here(h.by) }
 
 func (y *year) stopHelping(r *rand.Rand) {
 	if all := y.helpWhere(y.isHelping); len(all) > 0 {
-		if h := oneOf(r, all); y.try(h.by, marketplace.StopHelping{Pairing: h.ID}) {
+		if h := oneOf(r, all); y.try(h.by, volunteers.StopHelping{Pairing: h.ID}) {
 			y.narrate("It is %s, for %s", h.by.name, y.inWords(h.need()))
 			y.needs[h.need()] = h.ID
 		}
@@ -186,46 +193,46 @@ func (y *year) recordColleague(r *rand.Rand) {
 	org := oneOf(r, trusts)
 	lead := y.leadOf(org)
 	y.Later()
-	id := lead.d.Do(marketplace.RecordColleague{Org: org, Personal: marketplace.Personal{Given: "Chipo", Family: fmt.Sprint(r.Uint32())}}).Began[0]
-	y.askInTurn(lead, match.Request{Need: match.Need{Arrival: id, Kind: marketplace.OfferExam}})
+	id := lead.d.Do(arrivals.RecordColleague{Org: org, Personal: core.Personal{Given: "Chipo", Family: fmt.Sprint(r.Uint32())}}).Began[0]
+	y.askInTurn(lead, match.Request{Need: match.Need{Arrival: id, Kind: core.OfferExam}})
 }
 
 func (y *year) listEvent(r *rand.Rand) {
 	org := oneOf(r, trusts)
 	tea := directory.Details{Category: directory.Event, Name: "Welcome tea", Date: y.Today() + 14, Address: "Education centre"}
 	y.leadOf(org).d.Do(directory.Of(y.System(), nil, org, y.Today()).Save(directory.Item{Details: tea}))
-	y.try(y.leadOf(org), marketplace.SetMailDomains{Domains: "example.org"})
+	y.try(y.leadOf(org), members.SetMailDomains{Domains: "example.org"})
 }
 
 // answerInOwnTime is a volunteer who may take days to answer, on whichever computer they have.
-func (y *year) answerInOwnTime(c *colleague, o *marketplace.Offer, p *marketplace.Pairing, r *rand.Rand) {
+func (y *year) answerInOwnTime(c *colleague, o *core.Offer, p *core.Pairing, r *rand.Rand) {
 	switch state := p.StateAt(y.Instant()); {
-	case state == marketplace.PairingAsked && p.ConsentAt.IsZero() && chance(r, 35):
-		if !chance(r, 75) || !y.try(c, marketplace.AcceptPairing{Pairing: p.ID, Phone: "01632 960 001"}) {
-			y.try(c, marketplace.AnswerPairing{Pairing: p.ID})
+	case state == core.PairingAsked && p.ConsentAt.IsZero() && chance(r, 35):
+		if !chance(r, 75) || !y.try(c, volunteers.AcceptPairing{Pairing: p.ID, Phone: "01632 960 001"}) {
+			y.try(c, volunteers.AnswerPairing{Pairing: p.ID})
 		}
-	case state != marketplace.PairingAccepted:
+	case state != core.PairingAccepted:
 	case o.Facts.Kind.OneOff():
 		if p.Facts.At < y.Instant() {
-			y.try(c, marketplace.FinishPairing{Pairing: p.ID, To: marketplace.PairingDone})
-		} else if a := c.d.replica().arrivals[p.Facts.Arrival]; a != nil && o.Facts.Kind == marketplace.OfferPickup && a.Outdates(p) {
-			y.try(c, marketplace.StillGo{Pairing: p.ID, Lands: a.Facts.At, Airport: a.Facts.Airport})
+			y.try(c, volunteers.FinishPairing{Pairing: p.ID, To: core.PairingDone})
+		} else if a := c.d.replica().arrivals[p.Facts.Arrival]; a != nil && o.Facts.Kind == core.OfferPickup && volunteers.Outdates(a, p) {
+			y.try(c, volunteers.StillGo{Pairing: p.ID, Lands: a.Facts.At, Airport: a.Facts.Airport})
 		}
-	case max(p.AnsweredAt, c.d.replica().arrivals[p.Facts.Arrival].Facts.At) < y.Instant()-(marketplace.BuddyDays-3)*oneDay:
-		y.try(c, marketplace.FinishPairing{Pairing: p.ID, To: marketplace.PairingEnded})
+	case max(p.AnsweredAt, c.d.replica().arrivals[p.Facts.Arrival].Facts.At) < y.Instant()-(volunteers.BuddyDays-3)*oneDay:
+		y.try(c, volunteers.FinishPairing{Pairing: p.ID, To: core.PairingEnded})
 		delete(y.needs, need{p.Facts.Arrival, o.Facts.Kind})
 	case chance(r, 3):
-		y.try(c, marketplace.LogContact{Pairing: p.ID})
+		y.try(c, volunteers.LogContact{Pairing: p.ID})
 	}
 }
 
 // followSearches has a lead, now and then, restart or stop the searches that have run out.
-func (y *year) followSearches(c *colleague, affairs marketplace.Affairs) {
+func (y *year) followSearches(c *colleague, affairs core.Affairs) {
 	if len(affairs.Orgs) == 0 || (int(y.Today())+c.n)%14 != 0 {
 		return
 	}
 	for _, s := range readAt(y, c, match.Searches, nil) {
-		if s.State == marketplace.CallRanOut && slices.Contains(affairs.Orgs, s.Org) && !y.askInTurn(c, match.Request{Need: s.Need}) {
+		if s.State == bookings.CallRanOut && slices.Contains(affairs.Orgs, s.Org) && !y.askInTurn(c, match.Request{Need: s.Need}) {
 			y.try(c, match.StopSearch{Arrival: s.Arrival, Kind: s.Kind})
 			delete(y.needs, need{s.Arrival, s.Kind})
 		}
@@ -236,33 +243,33 @@ func (y *year) followSearches(c *colleague, affairs marketplace.Affairs) {
 func (y *year) performDuties(c *colleague) {
 	r := c.d.replica()
 	actor, ok := r.sys.ActorOf(c.d.ID)
-	if !ok || c.revoked || !actor.Roles.Has(marketplace.RoleLead) {
+	if !ok || c.revoked || !actor.Roles.Has(core.RoleLead) {
 		return
 	}
 	if c.d.store != nil {
-		c.d.Do(looking(func(marketplace.View) {}))
+		c.d.Do(looking(func(command.View) {}))
 		return
 	}
 	if y.noteHolding(c.d); y.safety {
 		y.doSafetyDuties(c)
 	}
-	ours := func(p *marketplace.Pairing) bool { return y.isOpen(p) && actor.Speaks(p.Facts.GuestOrg) }
-	for _, id := range idsWhere(r.offers, func(o *marketplace.Offer) bool { return slices.ContainsFunc(o.Pairings, ours) }) {
-		c.d.Do(deciding(r.offers[id].Duties))
+	ours := func(p *core.Pairing) bool { return y.isOpen(p) && actor.Speaks(p.Facts.GuestOrg) }
+	for _, id := range idsWhere(r.offers, func(o *core.Offer) bool { return slices.ContainsFunc(o.Pairings, ours) }) {
+		c.d.Do(deciding(func(arg0 command.View) ([]core.Draft, error) { return duty.Duties(r.offers[id], arg0) }))
 	}
-	recent := func(call marketplace.Call) bool { return !call.Ended || call.At > y.Instant()-3*oneDay }
-	for _, id := range idsWhere(r.arrivals, func(a *marketplace.Arrival) bool { return slices.ContainsFunc(a.Calls, recent) }) {
-		c.d.Do(marketplace.AdvanceCalls{Arrival: id, Again: new(marketplace.Instant)})
+	recent := func(call core.Call) bool { return !call.Ended || call.At > y.Instant()-3*oneDay }
+	for _, id := range idsWhere(r.arrivals, func(a *core.Arrival) bool { return slices.ContainsFunc(a.Calls, recent) }) {
+		c.d.Do(bookings.AdvanceCalls{Arrival: id, Again: new(core.Instant)})
 	}
 	c.d.TakeTurns()
 }
 
-func (y *year) isOpen(p *marketplace.Pairing) bool {
-	return p.State == marketplace.PairingAccepted || p.StateAt(y.Instant()) == marketplace.PairingAsked
+func (y *year) isOpen(p *core.Pairing) bool {
+	return p.State == core.PairingAccepted || p.StateAt(y.Instant()) == core.PairingAsked
 }
 
 // deciding is a function as a command.
-type deciding func(marketplace.View) ([]marketplace.Draft, error)
+type deciding func(command.View) ([]core.Draft, error)
 
-// Decide implements [marketplace.Command].
-func (f deciding) Decide(v marketplace.View) ([]marketplace.Draft, error) { return f(v) }
+// Decide implements [command.Command].
+func (f deciding) Decide(v command.View) ([]core.Draft, error) { return f(v) }

@@ -7,8 +7,12 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // checkHelp checks the promises that apply once all computers are up to date. Computers wait 12 hours for each other, so
@@ -23,7 +27,7 @@ func (y *year) checkHelp() {
 	for _, c := range y.staff {
 		own := slices.DeleteFunc(slices.Clone(open), func(h help) bool { return h.by != c })
 		y.checkRequests(c, own)
-		y.checkLoad(c, slices.DeleteFunc(own, func(h help) bool { return h.State != marketplace.PairingAccepted }))
+		y.checkLoad(c, slices.DeleteFunc(own, func(h help) bool { return h.State != core.PairingAccepted }))
 	}
 	for n := range y.needs {
 		y.checkNeed(n)
@@ -52,7 +56,7 @@ func (y *year) checkRequests(c *colleague, open []help) {
 	requests := map[[2]any]bool{}
 	for _, h := range open {
 		switch {
-		case !y.wasAskedInTurn(h) || h.State != marketplace.PairingAsked || !h.ConsentAt.IsZero():
+		case !y.wasAskedInTurn(h) || h.State != core.PairingAsked || !h.ConsentAt.IsZero():
 		case y.Arrival(h.Facts.Arrival).Closed:
 			y.doubt("spare", "%s is still being asked for %s, who will not come", c.name, y.inWords(h.need()))
 		case h.AskedAt <= y.Instant()-14*oneDay:
@@ -68,23 +72,23 @@ func (y *year) checkRequests(c *colleague, open []help) {
 }
 
 func (y *year) wasAskedInTurn(h help) bool {
-	return slices.ContainsFunc(y.Arrival(h.Facts.Arrival).HelpCalls, func(call marketplace.Call) bool {
-		return slices.ContainsFunc(call.Asks, func(x marketplace.CallAsk) bool { return x.Request == h.ID })
+	return slices.ContainsFunc(y.Arrival(h.Facts.Arrival).HelpCalls, func(call core.Call) bool {
+		return slices.ContainsFunc(call.Asks, func(x core.CallAsk) bool { return x.Request == h.ID })
 	})
 }
 
 // checkLoad checks that a volunteer can do all that they have accepted, or that they or their lead have been told.
 func (y *year) checkLoad(c *colleague, accepted []help) {
 	for _, h := range accepted {
-		moment, pickup := max(y.spanOf(h).From, y.Instant()), h.offer.Facts.Kind == marketplace.OfferPickup
-		people, airports, parties, seats := map[marketplace.ID]bool{}, map[string]bool{}, 0, 0
+		moment, pickup := max(y.spanOf(h).From, y.Instant()), h.offer.Facts.Kind == core.OfferPickup
+		people, airports, parties, seats := map[core.ID]bool{}, map[string]bool{}, 0, 0
 		for _, other := range accepted {
 			if !y.spanOf(other).Has(moment) {
 				continue
 			}
 			a := y.Arrival(other.Facts.Arrival)
 			people[a.ID] = true
-			if pickup && other.offer.Facts.Kind == marketplace.OfferPickup && other.Facts.At > y.Instant() {
+			if pickup && other.offer.Facts.Kind == core.OfferPickup && other.Facts.At > y.Instant() {
 				airports[a.Facts.Airport] = true
 				if other.offer == h.offer {
 					parties, seats = parties+1, seats+y.headsOf(a)
@@ -95,27 +99,27 @@ func (y *year) checkLoad(c *colleague, accepted []help) {
 			y.doubt("limit", "%s supports %d people with a limit of %d, and nobody is told", c.name, len(people), c.limit)
 		}
 		impossible := len(airports) > 1 || parties > 1 && seats > h.offer.Means
-		if impossible && moment < y.Instant()+marketplace.PickupAhead*oneDay &&
+		if impossible && moment < y.Instant()+guests.PickupAhead*oneDay &&
 			!y.isWarned(c, "help_clashes", func(w *match.Workload) bool { return len(w.Clashes) > 0 }) {
 			y.doubt("clash", "%s is to meet %d people at %d airports with %d seats on %s, and nobody is told", c.name, seats, len(airports), h.offer.Means, moment)
 		}
 	}
 }
 
-func (y *year) spanOf(h help) marketplace.Span {
-	return y.Arrival(h.Facts.Arrival).CommitmentFor(h.offer.Facts.Kind, h.Facts.At, h.AskedAt).Span
+func (y *year) spanOf(h help) core.Span {
+	return volunteers.CommitmentFor(y.Arrival(h.Facts.Arrival), h.offer.Facts.Kind, h.Facts.At, h.AskedAt).Span
 }
 
 // headsOf returns how many travel, as their lead sees it.
-func (y *year) headsOf(a *marketplace.Arrival) int {
-	return readAt(y, y.leadOf(a.Facts.Org), func(v marketplace.View, a *marketplace.Arrival) (int, error) {
+func (y *year) headsOf(a *core.Arrival) int {
+	return readAt(y, y.leadOf(a.Facts.Org), func(v command.View, a *core.Arrival) (int, error) {
 		opened, err := a.Opened(v.Opened)
 		return a.Facts.Unsealed(opened).Needs.Heads(1), err
 	}, a)
 }
 
 // isWarned looks for a task about a volunteer's load. In memory there are no tasks, so it reads what they are made from.
-func (y *year) isWarned(c *colleague, kind marketplace.TaskKind, shows func(*match.Workload) bool) bool {
+func (y *year) isWarned(c *colleague, kind core.TaskKind, shows func(*match.Workload) bool) bool {
 	reader := c
 	if c.revoked {
 		reader = y.leadOf(c.org)
@@ -124,11 +128,11 @@ func (y *year) isWarned(c *colleague, kind marketplace.TaskKind, shows func(*mat
 		load := readAt(y, reader, match.WorkloadOf, c.d.Person)
 		return shows(&load)
 	}
-	return slices.ContainsFunc(y.tasksOf(reader), func(t marketplace.Task) bool { return t.Kind == kind })
+	return slices.ContainsFunc(y.tasksOf(reader), func(t command.Task) bool { return t.Kind == kind })
 }
 
 // tasksOf reads a store's tasks, once for as long as nothing changes.
-func (y *year) tasksOf(c *colleague) []marketplace.Task {
+func (y *year) tasksOf(c *colleague) []command.Task {
 	if moment := [2]int{int(y.Instant()), len(y.written)}; moment != c.tasksAt {
 		today, err := c.d.store.Today(context.Background())
 		if err != nil {
@@ -148,19 +152,19 @@ func (y *year) checkNeed(n need) {
 	}
 	a, now := y.Arrival(n.who), y.Instant()
 	last := slices.MaxFunc(all, func(x, y help) int { return cmp.Compare(x.AskedAt, y.AskedAt) })
-	moved := slices.ContainsFunc(all, func(h help) bool { return h.ID == y.needs[n] && a.Outdates(h.Pairing) })
+	moved := slices.ContainsFunc(all, func(h help) bool { return h.ID == y.needs[n] && volunteers.Outdates(a, h.Pairing) })
 	switch {
 	case a.Closed, n.kind.OneOff() && (last.Facts.At <= now || last.Facts.At < a.Facts.At),
-		n.kind == marketplace.OfferPickup && (a.Facts.At <= now || a.ArrangedFor(marketplace.GapPickup) || moved), // see checkPickup
-		last.StoppedAt.IsZero() && !y.wasAskedInTurn(last),                                                        // a lead has taken over
-		n.kind == marketplace.OfferBuddy && now > a.Facts.At+(marketplace.BuddyDays-7)*oneDay:
+		n.kind == core.OfferPickup && (a.Facts.At <= now || a.ArrangedFor(core.GapPickup) || moved), // see checkPickup
+		last.StoppedAt.IsZero() && !y.wasAskedInTurn(last),                                          // a lead has taken over
+		n.kind == core.OfferBuddy && now > a.Facts.At+(volunteers.BuddyDays-7)*oneDay:
 		delete(y.needs, n)
 		return
 	}
 	history := ""
 	for _, h := range all {
 		const longestTurn = 7 * oneDay // 72 working hours over Easter
-		if y.isOpen(h.Pairing) && !h.by.gone && (h.State == marketplace.PairingAccepted || max(h.AskedAt, h.ConsentAt) > now-longestTurn) {
+		if y.isOpen(h.Pairing) && !h.by.gone && (h.State == core.PairingAccepted || max(h.AskedAt, h.ConsentAt) > now-longestTurn) {
 			return
 		}
 		history += fmt.Sprintf(" %s was asked on %s: %s.", h.by.name, h.AskedAt, h.StateAt(now))
@@ -174,12 +178,12 @@ func (y *year) checkNeed(n need) {
 // entries are those of a lead who stops a search, so there is no task. The person must be in the next proposal.
 func (y *year) isProposedAgain(n need, all []help) bool {
 	a := y.Arrival(n.who)
-	crossed := slices.ContainsFunc(a.HelpCalls, func(c marketplace.Call) bool {
+	crossed := slices.ContainsFunc(a.HelpCalls, func(c core.Call) bool {
 		return c.Facts.Help == n.kind.String() && c.Ended && slices.ContainsFunc(all, func(h help) bool {
 			return !h.CalledOff.IsZero() && h.CalledOff < c.Began
 		})
 	})
-	if !crossed || n.kind != marketplace.OfferBuddy {
+	if !crossed || n.kind != core.OfferBuddy {
 		return false
 	}
 	p := readAt(y, y.leadOf(a.Facts.Org), match.Propose, match.Choice{Kind: n.kind})
@@ -187,16 +191,16 @@ func (y *year) isProposedAgain(n need, all []help) bool {
 }
 
 func (y *year) isLeadTold(n need) bool {
-	lead, pickup := y.leadOf(y.Arrival(n.who).Facts.Org), n.kind == marketplace.OfferPickup
-	if pickup && slices.ContainsFunc(y.Gaps(n.who), func(g marketplace.Gap) bool { return g.Kind == marketplace.GapPickup && g.Shows.Has(y.Instant()) }) {
+	lead, pickup := y.leadOf(y.Arrival(n.who).Facts.Org), n.kind == core.OfferPickup
+	if pickup && slices.ContainsFunc(y.Gaps(n.who), func(g command.Gap) bool { return g.Kind == core.GapPickup && g.Shows.Has(y.Instant()) }) {
 		return true // checkPlans finds its task
 	}
 	if lead.d.store != nil {
-		return slices.ContainsFunc(y.tasksOf(lead), func(t marketplace.Task) bool { return t.About == n.who && t.Kind == "find_volunteer" })
+		return slices.ContainsFunc(y.tasksOf(lead), func(t command.Task) bool { return t.About == n.who && t.Kind == "find_volunteer" })
 	}
-	return slices.ContainsFunc(readAt(y, lead, match.Searches, []marketplace.ID{n.who}), func(s match.Search) bool {
+	return slices.ContainsFunc(readAt(y, lead, match.Searches, []core.ID{n.who}), func(s match.Search) bool {
 		// With every computer on, a search may stall only if the lead cannot read who it is for.
-		return s.Kind == n.kind && (s.State == marketplace.CallRanOut || s.Stalled && readAt(y, lead, match.Rank, s.Need).Name == y.Arrival(n.who).Facts.Alias())
+		return s.Kind == n.kind && (s.State == bookings.CallRanOut || s.Stalled && readAt(y, lead, match.Rank, s.Need).Name == y.Arrival(n.who).Facts.Alias())
 	})
 }
 
@@ -206,14 +210,14 @@ func (y *year) wishToMove(n *newcomer) {
 	told := y.helpWhere(func(h help) bool {
 		return h.Facts.Arrival == n.id && y.isHelping(h) && !h.offer.Facts.Kind.OneOff() && h.by != host && h.by.d.alone == nil
 	})
-	if host == nil || n.booking.IsZero() || len(told) == 0 || !y.try(told[0].by, marketplace.NoteWishToMove{Pairing: told[0].ID}) {
+	if host == nil || n.booking.IsZero() || len(told) == 0 || !y.try(told[0].by, volunteers.NoteWishToMove{Pairing: told[0].ID}) {
 		return
 	}
 	y.converge()
 	p, _ := y.Offer(told[0].offer.ID).PairingByID(told[0].ID)
 	reads := func(c *colleague) bool {
-		return !c.revoked && readAt(y, c, func(v marketplace.View, refs []marketplace.Ref) (bool, error) {
-			details, err := marketplace.ReadPairingDetails(v.Opened, refs)
+		return !c.revoked && readAt(y, c, func(v command.View, refs []core.Ref) (bool, error) {
+			details, err := volunteers.ReadPairingDetails(v.Opened, refs)
 			return !details.WantsToMove.IsZero(), err
 		}, p.DetailsIn())
 	}
@@ -223,7 +227,7 @@ func (y *year) wishToMove(n *newcomer) {
 	if !slices.ContainsFunc(y.staff, func(c *colleague) bool {
 		actor, ok := y.System().ActorOf(c.d.ID)
 		return ok && actor.Speaks(y.Arrival(n.id).Facts.Org) && (c.d.alone != nil || reads(c) && (c.d.store == nil ||
-			slices.ContainsFunc(y.tasksOf(c), func(t marketplace.Task) bool { return t.Kind == "wants_to_move" && t.About == n.id })))
+			slices.ContainsFunc(y.tasksOf(c), func(t command.Task) bool { return t.Kind == "wants_to_move" && t.About == n.id })))
 	}) {
 		y.breaks("missed", "no lead is told that %s wants to move", n.name)
 	}

@@ -5,7 +5,8 @@ import (
 	"regexp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -19,28 +20,28 @@ func (y *year) checkSafety() {
 	for _, w := range fresh {
 		e := w.Entry
 		switch e.Fact.(type) {
-		case *marketplace.BookingRequested:
+		case *core.BookingRequested:
 			y.checkNotStopped(e, y.hosts[e.Subject])
-		case *marketplace.BookingConfirmed:
+		case *core.BookingConfirmed:
 			y.checkNotStopped(e, y.hosts[e.Subject])
 			y.checkApproved(e, y.hosts[e.Subject])
-		case *marketplace.PairingAskedFor:
+		case *core.PairingAskedFor:
 			y.checkNotStopped(e, y.offers[e.Subject])
 			y.checkApproved(e, y.offers[e.Subject])
 		}
 		for _, field := range reflect.Indirect(reflect.ValueOf(e.Fact)).Fields() {
-			if field.Equal(reflect.ValueOf(marketplace.ReasonSafety)) {
+			if field.Equal(reflect.ValueOf(core.ReasonSafety)) {
 				y.breaks("reason", "%s writes %s with a safety concern as its plain reason", y.authorOf(e).name, e.Kind)
 			}
 		}
 	}
 }
 
-func (y *year) authorOf(e *marketplace.Entry) *colleague {
+func (y *year) authorOf(e *core.Entry) *colleague {
 	return y.colleagueOf(y.byID[e.Ref.Device].Person)
 }
 
-func (y *year) checkNotStopped(e *marketplace.Entry, with *colleague) {
+func (y *year) checkNotStopped(e *core.Entry, with *colleague) {
 	for _, s := range y.stops {
 		if s.about == with && y.knew(e.Ref, s) {
 			y.breaks("stopped", "%s’s computer knows that placements with %s are stopped, and writes %s", y.authorOf(e).name, with.name, e.Kind)
@@ -48,7 +49,7 @@ func (y *year) checkNotStopped(e *marketplace.Entry, with *colleague) {
 	}
 }
 
-func (y *year) checkApproved(e *marketplace.Entry, with *colleague) {
+func (y *year) checkApproved(e *core.Entry, with *colleague) {
 	valid := func(a approval) bool { return a.until >= e.Clock.Instant().Date() && y.heldAny(e.Ref, a.in) }
 	if !y.required.IsZero() && y.heldAny(e.Ref, y.required) && !slices.ContainsFunc(with.approvals, valid) {
 		y.breaks("approved", "%s’s computer holds no valid approval of %s, and writes %s", y.authorOf(e).name, with.name, e.Kind)
@@ -58,7 +59,7 @@ func (y *year) checkApproved(e *marketplace.Entry, with *colleague) {
 // checkStopsKnown doubts a stop that some lead's computer has not been told of, although all are up to date.
 func (y *year) checkStopsKnown() {
 	for _, c := range y.staff {
-		if actor, _ := y.System().ActorOf(c.d.ID); c.revoked || !actor.Roles.Has(marketplace.RoleLead) {
+		if actor, _ := y.System().ActorOf(c.d.ID); c.revoked || !actor.Roles.Has(core.RoleLead) {
 			continue
 		}
 		for _, s := range y.stops {
@@ -71,19 +72,19 @@ func (y *year) checkStopsKnown() {
 
 // isKeptFrom reports whether a lead leaves a guest to the others, because of a stop as her host, volunteer or lead,
 // or as that of someone who shares her room.
-func (y *year) isKeptFrom(c *colleague, guest marketplace.ID) bool {
+func (y *year) isKeptFrom(c *colleague, guest core.ID) bool {
 	if !y.isStopped(c) {
 		return false
 	}
-	party := []marketplace.ID{guest}
+	party := []core.ID{guest}
 	for _, b := range y.shared.stays[guest] {
 		party = append(party, b.Facts.People...)
 	}
-	return slices.ContainsFunc(party, func(person marketplace.ID) bool { return y.isTiedTo(c, person) })
+	return slices.ContainsFunc(party, func(person core.ID) bool { return y.isTiedTo(c, person) })
 }
 
 // isTiedTo counts requests that have ended too, because a stop never drops a guest whom it has listed.
-func (y *year) isTiedTo(c *colleague, guest marketplace.ID) bool {
+func (y *year) isTiedTo(c *colleague, guest core.ID) bool {
 	actor, _ := c.d.replica().sys.ActorOf(c.d.ID)
 	if a := y.shared.arrivals[guest]; a != nil && a.Lead() == actor.Person {
 		return true
@@ -110,7 +111,7 @@ func (y *year) hasStoppedLead(org string) bool {
 }
 
 // checkDisplaced checks that a lead is shown each of their guests who has a bed with someone who is stopped.
-func (y *year) checkDisplaced(c *colleague, affairs marketplace.Affairs, stopped []*colleague, shown []safety.Displaced) {
+func (y *year) checkDisplaced(c *colleague, affairs core.Affairs, stopped []*colleague, shown []safety.Displaced) {
 	r := c.d.replica()
 	for _, n := range y.newcomers {
 		for _, id := range sorted(r.stays[n.id]) {
@@ -118,13 +119,13 @@ func (y *year) checkDisplaced(c *colleague, affairs marketplace.Affairs, stopped
 			if b.Left(n.id) != nil {
 				continue
 			}
-			if !b.StateAt(y.Instant()).In(marketplace.StateConfirmed, marketplace.StateArrived) || b.Dates.To <= y.Today() ||
+			if !b.StateAt(y.Instant()).In(core.StateConfirmed, core.StateArrived) || b.Dates.To <= y.Today() ||
 				!slices.Contains(stopped, host) || !slices.Contains(affairs.Orgs, r.arrivals[n.id].Facts.Org) || y.isKeptFrom(c, n.id) {
 				continue
 			}
 			told := slices.ContainsFunc(shown, func(x safety.Displaced) bool { return x.Booking != nil && x.Booking.ID == id })
 			if told && c.d.store != nil {
-				told = slices.ContainsFunc(y.tasksOf(c), func(t marketplace.Task) bool { return t.Kind == "move_guest" && t.About == id })
+				told = slices.ContainsFunc(y.tasksOf(c), func(t command.Task) bool { return t.Kind == "move_guest" && t.About == id })
 			}
 			if !told {
 				y.breaks("missed", "%s has a bed with %s, who is stopped, and %s is not told", n.name, host.name, c.name)
@@ -137,18 +138,18 @@ var onlyIDs = regexp.MustCompile(`^(order|([0-9a-f]{16,}(:\d+)?\s?)*)$`)
 
 // checkHidden checks that a colleague can read no words of a stop, an incident or a guest's answers about themselves.
 func (y *year) checkHidden(c *colleague, w Written, opened []string) {
-	note, ok := w.Entry.Fact.(*marketplace.LeadsNoted)
+	note, ok := w.Entry.Fact.(*core.LeadsNoted)
 	if !ok || y.hidden[w.Entry.Subject] != c && y.hidden[note.Thread] != c {
 		return
 	}
 	if len(note.Readers) == 0 { // it tells their computer what not to show
 		opened = slices.DeleteFunc(opened, onlyIDs.MatchString)
 	}
-	forDevice := slices.ContainsFunc(w.Private.Seal, func(s marketplace.Seal) bool { return slices.Contains(s.Devices, c.d.ID) })
+	forDevice := slices.ContainsFunc(w.Private.Seal, func(s core.Seal) bool { return slices.Contains(s.Devices, c.d.ID) })
 	if len(opened) > 0 || forDevice || w.Entry.Ref.Device == c.d.ID {
 		y.breaks("secret", "%s can open a note that %s wrote about them", c.name, y.authorOf(w.Entry).name)
 	}
-	if actor, _ := y.System().ActorOf(c.d.ID); actor.Roles.Has(marketplace.RoleLead) {
+	if actor, _ := y.System().ActorOf(c.d.ID); actor.Roles.Has(core.RoleLead) {
 		y.count("notes hidden from a lead")
 	}
 }

@@ -8,7 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -16,30 +18,30 @@ import (
 // from what package safety says.
 type safetyRecord struct {
 	stops    []*stop
-	hidden   map[marketplace.ID]*colleague // whom a stop, an incident or one set of answers is about
-	holdings map[marketplace.DeviceID][]holding
-	required marketplace.Ref // the entry that requires approval, if any
-	judged   int             // how many entries checkSafety has seen
+	hidden   map[core.ID]*colleague // whom a stop, an incident or one set of answers is about
+	holdings map[core.DeviceID][]holding
+	required core.Ref // the entry that requires approval, if any
+	judged   int      // how many entries checkSafety has seen
 	seen     func(string)
 }
 
 // stop is one that a lead made.
 type stop struct {
 	about   *colleague
-	id      marketplace.ID
-	told    map[marketplace.DeviceID][]marketplace.Ref // the entries that tell each computer
-	resumed []marketplace.Ref
+	id      core.ID
+	told    map[core.DeviceID][]core.Ref // the entries that tell each computer
+	resumed []core.Ref
 }
 
 type approval struct {
-	in    marketplace.Ref
-	until marketplace.Date
+	in    core.Ref
+	until core.Date
 }
 
 // holding says how much of each log a computer held when it wrote its entries after some point.
 type holding struct {
 	after uint64
-	heads map[marketplace.DeviceID]uint64
+	heads map[core.DeviceID]uint64
 }
 
 func (y *year) count(what string) {
@@ -55,7 +57,7 @@ func (y *year) noteHolding(d *Device) {
 	}
 }
 
-func (y *year) holds(d marketplace.DeviceID, after uint64, heads map[marketplace.DeviceID]uint64) {
+func (y *year) holds(d core.DeviceID, after uint64, heads map[core.DeviceID]uint64) {
 	all := y.holdings[d]
 	if len(all) > 0 && all[len(all)-1].after == after {
 		all = all[:len(all)-1]
@@ -84,10 +86,10 @@ func (w watched) Exchange(store, node Computer) {
 }
 
 // heldAny reports whether the computer that wrote an entry held any of some others at the time.
-func (y *year) heldAny(wrote marketplace.Ref, others ...marketplace.Ref) bool {
+func (y *year) heldAny(wrote core.Ref, others ...core.Ref) bool {
 	all := y.holdings[wrote.Device]
 	i, _ := slices.BinarySearchFunc(all, wrote.Seq, func(h holding, seq uint64) int { return cmp.Compare(h.after, seq) })
-	return slices.ContainsFunc(others, func(ref marketplace.Ref) bool {
+	return slices.ContainsFunc(others, func(ref core.Ref) bool {
 		if ref.Device == wrote.Device {
 			return ref.Seq < wrote.Seq
 		}
@@ -96,14 +98,14 @@ func (y *year) heldAny(wrote marketplace.Ref, others ...marketplace.Ref) bool {
 }
 
 // knew reports whether the computer that wrote an entry had been told of a stop, and not of its end.
-func (y *year) knew(wrote marketplace.Ref, s *stop) bool {
+func (y *year) knew(wrote core.Ref, s *stop) bool {
 	return y.heldAny(wrote, s.told[wrote.Device]...) && !y.heldAny(wrote, s.resumed...)
 }
 
 // nextOf stands for an entry that a colleague would write now.
-func (y *year) nextOf(c *colleague) marketplace.Ref {
+func (y *year) nextOf(c *colleague) core.Ref {
 	y.noteHolding(c.d)
-	return marketplace.Ref{Device: c.d.ID, Seq: math.MaxUint64}
+	return core.Ref{Device: c.d.ID, Seq: math.MaxUint64}
 }
 
 // stoppedNow returns the people whom a colleague's computer knows to be stopped.
@@ -118,7 +120,7 @@ func (y *year) stoppedNow(c *colleague) (people []*colleague) {
 }
 
 // do runs a command as a store would, and records what it means for safety.
-func (y *year) do(c *colleague, cmd marketplace.Command) (marketplace.Receipt, error) {
+func (y *year) do(c *colleague, cmd command.Command) (command.Receipt, error) {
 	if !y.safety {
 		return c.d.Try(cmd)
 	}
@@ -129,7 +131,7 @@ func (y *year) do(c *colleague, cmd marketplace.Command) (marketplace.Receipt, e
 	}
 	done, err := c.d.Try(guarded)
 	if err != nil {
-		if strings.Contains(marketplace.Sentence(err), marketplace.NotAvailable) {
+		if strings.Contains(core.Sentence(err), command.NotAvailable) {
 			y.count("refusals")
 		}
 		return done, err
@@ -147,7 +149,7 @@ func (y *year) do(c *colleague, cmd marketplace.Command) (marketplace.Receipt, e
 }
 
 // subjectOf returns the colleague from whom a command's notes must be hidden, and whether it must stop placements.
-func (y *year) subjectOf(cmd marketplace.Command) (about *colleague, stops bool) {
+func (y *year) subjectOf(cmd command.Command) (about *colleague, stops bool) {
 	switch cmd := cmd.(type) {
 	case safety.StopPlacements:
 		if host := y.hosts[cmd.Subject]; host != nil {
@@ -160,38 +162,38 @@ func (y *year) subjectOf(cmd marketplace.Command) (about *colleague, stops bool)
 		}
 		return cmp.Or(y.hostOf(cmd.Booking), y.offers[y.shared.pairings[cmd.Pairing]]), cmd.Kind == safety.KindSafety
 	case safety.Answers:
-		return y.hostOf(cmd.Booking), cmd.Safe == marketplace.WishNo
-	case marketplace.CancelBooking:
-		return y.hostOf(cmd.Booking), cmd.Reason == marketplace.ReasonSafety
-	case marketplace.MarkLeft: // the reason counts only if they leave early
+		return y.hostOf(cmd.Booking), cmd.Safe == core.WishNo
+	case bookings.CancelBooking:
+		return y.hostOf(cmd.Booking), cmd.Reason == core.ReasonSafety
+	case bookings.MarkLeft: // the reason counts only if they leave early
 		return y.hostOf(cmd.Booking), false
-	case marketplace.MoveRoom:
+	case bookings.MoveRoom:
 		return y.hosts[cmd.Room], false
 	}
 	return nil, false
 }
 
 // noteConcern records the stops, incidents and answers that a command began.
-func (y *year) noteConcern(c, about *colleague, refs []marketplace.Ref) {
+func (y *year) noteConcern(c, about *colleague, refs []core.Ref) {
 	r := c.d.replica()
 	for _, ref := range refs {
-		id := marketplace.SubjectOf(ref)
+		id := core.SubjectOf(ref)
 		if len(r.entries[id]) == 0 {
 			continue
 		}
-		note, ok := r.entries[id][0].Fact.(*marketplace.LeadsNoted)
+		note, ok := r.entries[id][0].Fact.(*core.LeadsNoted)
 		if !ok {
 			continue
 		}
 		y.hidden[id] = about
 		switch note.Topic {
-		case marketplace.NoteIncident:
+		case core.NoteIncident:
 			y.count("incidents")
-		case marketplace.NoteStop:
-			s := &stop{about: about, id: id, told: map[marketplace.DeviceID][]marketplace.Ref{}}
+		case core.NoteStop:
+			s := &stop{about: about, id: id, told: map[core.DeviceID][]core.Ref{}}
 			for _, other := range y.staff {
-				if actor, _ := r.sys.ActorOf(other.d.ID); other != about && actor.Roles.Has(marketplace.RoleLead) {
-					s.told[other.d.ID] = []marketplace.Ref{ref}
+				if actor, _ := r.sys.ActorOf(other.d.ID); other != about && actor.Roles.Has(core.RoleLead) {
+					s.told[other.d.ID] = []core.Ref{ref}
 				}
 			}
 			y.stops = append(y.stops, s)
@@ -202,7 +204,7 @@ func (y *year) noteConcern(c, about *colleague, refs []marketplace.Ref) {
 	}
 }
 
-func (y *year) noteResumed(c, about *colleague, ref marketplace.Ref) {
+func (y *year) noteResumed(c, about *colleague, ref core.Ref) {
 	for _, s := range y.stops {
 		if s.about == about && y.knew(ref, s) {
 			s.resumed = append(s.resumed, ref)
@@ -213,14 +215,14 @@ func (y *year) noteResumed(c, about *colleague, ref marketplace.Ref) {
 }
 
 // noteCopy records that an entry passes a stop on to computers that joined after it.
-func (y *year) noteCopy(e *marketplace.Entry) {
-	note, ok := e.Fact.(*marketplace.LeadsNoted)
+func (y *year) noteCopy(e *core.Entry) {
+	note, ok := e.Fact.(*core.LeadsNoted)
 	for _, s := range y.stops {
 		if !ok || note.Thread != s.id || note.Of.IsZero() {
 			continue
 		}
 		for _, c := range y.staff {
-			if c != s.about && slices.Contains(note.Readers, marketplace.NoteReader(c.d.ID[:])) {
+			if c != s.about && slices.Contains(note.Readers, core.NoteReader(c.d.ID[:])) {
 				s.told[c.d.ID] = append(s.told[c.d.ID], e.Ref)
 			}
 		}

@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -33,7 +35,7 @@ func (y *year) checkSecrets() {
 			continue
 		}
 		var texts []string
-		c.d.look(func(v marketplace.View) {
+		c.d.look(func(v command.View) {
 			for _, w := range y.written[c.read:] {
 				opened := y.readable(v, w)
 				y.checkHidden(c, w, opened)
@@ -49,13 +51,13 @@ func (y *year) checkSecrets() {
 
 // isNoteOfFormerTrust reports whether a safety note is for the leads of a trust that the reader has left. Notes are sealed to
 // people, so the reader keeps the key, and what must hold is that they are no longer shown the incident.
-func (y *year) isNoteOfFormerTrust(v marketplace.View, w Written) bool {
-	note, ok := w.Entry.Fact.(*marketplace.LeadsNoted)
+func (y *year) isNoteOfFormerTrust(v command.View, w Written) bool {
+	note, ok := w.Entry.Fact.(*core.LeadsNoted)
 	me := v.Actor()
 	if !ok || note.Org == "" || me.Speaks(note.Org) {
 		return false
 	}
-	led := func(t marketplace.Term) bool { return marketplace.Actor{Org: t.Org, Roles: t.Roles}.Speaks(note.Org) }
+	led := func(t core.Term) bool { return core.Actor{Org: t.Org, Roles: t.Roles}.Speaks(note.Org) }
 	if p := v.System().Persons[me.Person]; p == nil || !slices.ContainsFunc(p.Terms, led) {
 		return false
 	}
@@ -66,12 +68,12 @@ func (y *year) isNoteOfFormerTrust(v marketplace.View, w Written) bool {
 }
 
 // readable returns all texts of an entry that can be read at a view: with real keys, or in memory by whom the seals are for.
-func (y *year) readable(v marketplace.View, w Written) []string {
+func (y *year) readable(v command.View, w Written) []string {
 	plain, err := v.Text(w.Entry.Ref)
-	sealed := map[marketplace.Field]string{}
+	sealed := map[core.Field]string{}
 	if memory, ok := v.(view); ok {
 		// As the store does, a person's key opens a confidence only while they act for its trust.
-		org, _, _ := strings.Cut(w.Private.Text[marketplace.FieldConfidants], " ")
+		org, _, _ := strings.Cut(w.Private.Text[core.FieldConfidants], " ")
 		for _, s := range w.Private.Seal {
 			if memory.isSealedFor(v.Actor(), s) && (org == "" || v.Actor().Speaks(org)) {
 				maps.Copy(sealed, s.Fields)
@@ -86,7 +88,7 @@ func (y *year) readable(v marketplace.View, w Written) []string {
 	return slices.AppendSeq(slices.Collect(maps.Values(plain)), maps.Values(sealed))
 }
 
-func (y *year) judgeReader(c *colleague, actor marketplace.Actor, text string) {
+func (y *year) judgeReader(c *colleague, actor core.Actor, text string) {
 	for _, n := range y.newcomers {
 		if actor.Speaks(n.org) || actor.Speaks(n.firstOrg) {
 			continue
@@ -120,15 +122,15 @@ func (y *year) judgeReader(c *colleague, actor marketplace.Actor, text string) {
 
 // mayPhone reports whether c gets the number of h as one of their leads, as a lead of their passenger, or because h is
 // a lead and c has been asked about one of their trust's arrivals.
-func (y *year) mayPhone(c *colleague, actor marketplace.Actor, h *colleague) bool {
+func (y *year) mayPhone(c *colleague, actor core.Actor, h *colleague) bool {
 	terms := y.System().Persons[h.d.Person].Terms
 	related := func(n *newcomer) bool {
-		speaksFor := func(a marketplace.Actor) bool { return a.Speaks(n.org) || a.Speaks(n.firstOrg) }
-		led := func(t marketplace.Term) bool { return speaksFor(marketplace.Actor{Org: t.Org, Roles: t.Roles}) }
+		speaksFor := func(a core.Actor) bool { return a.Speaks(n.org) || a.Speaks(n.firstOrg) }
+		led := func(t core.Term) bool { return speaksFor(core.Actor{Org: t.Org, Roles: t.Roles}) }
 		asked := slices.Contains(n.hosts, c) || slices.Contains(n.drivers, c)
 		return speaksFor(actor) && slices.Contains(n.drivers, h) || (asked || speaksFor(actor)) && slices.ContainsFunc(terms, led)
 	}
-	ownLead := slices.ContainsFunc(terms, func(t marketplace.Term) bool { return actor.Speaks(t.Org) })
+	ownLead := slices.ContainsFunc(terms, func(t core.Term) bool { return actor.Speaks(t.Org) })
 	return ownLead || slices.ContainsFunc(y.newcomers, related)
 }
 
@@ -137,15 +139,15 @@ func (y *year) noteRequests() {
 	for _, w := range y.written[y.scanned:] {
 		for _, n := range y.newcomers {
 			switch f := w.Entry.Fact.(type) {
-			case *marketplace.BookingRequested:
+			case *core.BookingRequested:
 				if slices.Contains(f.Facts.People, n.id) {
 					n.hosts = append(n.hosts, y.hosts[w.Entry.Subject])
 				}
-			case *marketplace.BookingConfirmed:
+			case *core.BookingConfirmed:
 				if host := y.hosts[w.Entry.Subject]; slices.Contains(n.hosts, host) {
 					n.confirmed = append(n.confirmed, host)
 				}
-			case *marketplace.PairingAskedFor:
+			case *core.PairingAskedFor:
 				if f.Arrival == n.id {
 					n.drivers = append(n.drivers, y.offers[w.Entry.Subject])
 				}
@@ -156,19 +158,19 @@ func (y *year) noteRequests() {
 }
 
 // noteParties records in the diary who becomes a party through a command.
-func (y *year) noteParties(c *colleague, cmd marketplace.Command) {
+func (y *year) noteParties(c *colleague, cmd command.Command) {
 	r := c.d.replica()
 	switch cmd := cmd.(type) {
-	case marketplace.NoteStay:
+	case bookings.NoteStay:
 		n := y.newcomerOf(cmd.Arrivals[0])
 		n.hosts, n.confirmed = append(n.hosts, y.hosts[cmd.Room]), append(n.confirmed, y.hosts[cmd.Room])
-	case marketplace.AcceptBooking:
+	case bookings.AcceptBooking:
 		room := r.rooms[r.bookings[cmd.Booking]]
 		b, _ := room.BookingByID(cmd.Booking)
 		y.hosts[room.ID].guests = append(y.hosts[room.ID].guests, y.newcomerOf(b.Facts.People[0]))
 	}
 }
 
-func (y *year) newcomerOf(id marketplace.ID) *newcomer {
+func (y *year) newcomerOf(id core.ID) *newcomer {
 	return y.newcomers[slices.IndexFunc(y.newcomers, func(n *newcomer) bool { return n.id == id })]
 }

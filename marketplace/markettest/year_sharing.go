@@ -4,12 +4,16 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // drawSharing adds 2 people who each share a room and a car with a newcomer. One will not come, and the other moves out.
 // The diary follows only the newcomers, whose beds and nights must be as if they had never shared.
-func (y *year) drawSharing(r *rand.Rand, add func(marketplace.Date, string, func(*year, *rand.Rand))) {
+func (y *year) drawSharing(r *rand.Rand, add func(core.Date, string, func(*year, *rand.Rand))) {
 	for i, name := range []string{"Yusuf Y.", "Xenia X."} {
 		n := y.newcomers[i]
 		mate := &newcomer{n: len(y.newcomers), name: name, sharesWith: n}
@@ -17,9 +21,9 @@ func (y *year) drawSharing(r *rand.Rand, add func(marketplace.Date, string, func
 		// The newcomer is recorded earlier on the same day, so no lead has booked for them yet.
 		add(n.recorded, name+" is to share a room and a car with "+n.name, func(y *year, r *rand.Rand) { y.share(mate, r) })
 		if i == 0 {
-			add(n.lands.Date()-marketplace.Date(1+r.IntN(10)), name+" will not come", func(y *year, _ *rand.Rand) { y.stayAway(mate) })
+			add(n.lands.Date()-core.Date(1+r.IntN(10)), name+" will not come", func(y *year, _ *rand.Rand) { y.stayAway(mate) })
 		} else {
-			add(n.lands.Date()+marketplace.Date(3+r.IntN(3)), name+" finds a home", func(y *year, _ *rand.Rand) { y.moveOut(mate) })
+			add(n.lands.Date()+core.Date(3+r.IntN(3)), name+" finds a home", func(y *year, _ *rand.Rand) { y.moveOut(mate) })
 		}
 	}
 }
@@ -32,16 +36,16 @@ func (y *year) share(mate *newcomer, r *rand.Rand) {
 		return
 	}
 	y.record(mate)
-	party, nights := []marketplace.ID{n.id, mate.id}, lead.d.replica().arrivals[n.id].Facts.Wanted()
+	party, nights := []core.ID{n.id, mate.id}, lead.d.replica().arrivals[n.id].Facts.Wanted()
 	for _, room := range shuffled(r, sorted(y.hosts)) {
-		if y.try(lead, marketplace.RequestBooking{Room: room, Arrivals: party, Dates: nights}) {
+		if y.try(lead, bookings.RequestBooking{Room: room, Arrivals: party, Dates: nights}) {
 			y.count("shared rooms")
 			break
 		}
 	}
 	for _, car := range shuffled(r, sorted(y.drivers)) {
-		if y.try(lead, marketplace.AskVolunteer{Offer: car, Arrival: n.id}) {
-			if y.try(lead, marketplace.AskVolunteer{Offer: car, Arrival: mate.id}) {
+		if y.try(lead, volunteers.AskVolunteer{Offer: car, Arrival: n.id}) {
+			if y.try(lead, volunteers.AskVolunteer{Offer: car, Arrival: mate.id}) {
 				y.count("shared cars")
 			}
 			break
@@ -55,9 +59,9 @@ func (y *year) moveOut(mate *newcomer) {
 	if !lead.knows(mate) {
 		return
 	}
-	open := marketplace.Agreed{Bookings: sorted(lead.d.replica().stays[mate.id])}
+	open := arrivals.Agreed{Bookings: sorted(lead.d.replica().stays[mate.id])}
 	y.sparingOthers(lead, mate, func() {
-		y.try(lead, marketplace.CloseArrival{Arrival: mate.id, Reason: marketplace.ReasonFoundOwnHome, Open: &open})
+		y.try(lead, arrivals.CloseArrival{Arrival: mate.id, Reason: core.ReasonFoundOwnHome, Open: &open})
 	})
 }
 
@@ -71,8 +75,8 @@ func (y *year) sparingOthers(lead *colleague, mate *newcomer, act func()) {
 	before := lead.d.Gaps(n.id)
 	act()
 	for _, g := range lead.d.Gaps(n.id) {
-		missing := g.Kind == marketplace.GapBed || g.Kind == marketplace.GapPickup
-		known := slices.ContainsFunc(before, func(was marketplace.Gap) bool { return was.Kind == g.Kind && was.Nights == g.Nights })
+		missing := g.Kind == core.GapBed || g.Kind == core.GapPickup
+		known := slices.ContainsFunc(before, func(was command.Gap) bool { return was.Kind == g.Kind && was.Nights == g.Nights })
 		if missing && !known && lead.d.replica().arrivals[mate.id].Closed {
 			y.breaks("shared", "%s acts for %s, and now %s lacks something: %+v", lead.name, mate.name, n.name, g)
 		}

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // recheck is how often an open search looks again, since reserves come free and roles change.
@@ -12,9 +14,9 @@ const recheck = 12 * hour
 
 // Due is a person whose searches may have something to do.
 type Due struct {
-	Arrival marketplace.ID
-	Acted   bool                // the user's own action made it due
-	Again   marketplace.Instant // set by [Advance]: when time alone may make something due; zero for never
+	Arrival core.ID
+	Acted   bool         // the user's own action made it due
+	Again   core.Instant // set by [Advance]: when time alone may make something due; zero for never
 }
 
 // Advance is the duty to ask the next volunteer, to withdraw requests that are no longer needed, and to replace a
@@ -22,9 +24,9 @@ type Due struct {
 // if it has not after 12 hours. Repeat it until it writes nothing.
 type Advance []Due
 
-// Decide implements [marketplace.Command].
-func (c Advance) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	return withRoster(v, func(r *roster) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Advance) Decide(v command.View) ([]core.Draft, error) {
+	return withRoster(v, func(r *roster) ([]core.Draft, error) {
 		w := &writer{roster: r}
 		for i := range c {
 			a, err := r.Arrival(c[i].Arrival)
@@ -48,32 +50,32 @@ func (c Advance) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 type duty struct {
 	*writer
 	due    *Due
-	person *marketplace.Arrival
+	person *core.Arrival
 }
 
-func (d duty) wakeAt(at marketplace.Instant) {
+func (d duty) wakeAt(at core.Instant) {
 	if at > d.now {
 		d.due.Again = min(cmp.Or(d.due.Again, at), at)
 	}
 }
 
 // isMyTurn reports whether this computer acts now on something that another may have begun.
-func (d duty) isMyTurn(began marketplace.DeviceID, since, at marketplace.Instant) bool {
+func (d duty) isMyTurn(began core.DeviceID, since, at core.Instant) bool {
 	if began == d.Actor().Device || d.due.Acted {
 		return true
 	}
-	from := marketplace.EndOfStandby(d.View, began, d.person.Facts.Org, since, neededBy(at))
+	from := volunteers.EndOfStandby(d.View, began, d.person.Facts.Org, since, neededBy(at))
 	d.wakeAt(from)
 	return d.now >= from && slices.Contains(d.leads, d.person.Facts.Org)
 }
 
-func (d duty) advanceCall(call *marketplace.Call) {
+func (d duty) advanceCall(call *core.Call) {
 	if !call.Ended {
 		d.wakeAt(d.now + recheck)
 	}
 	speaks := d.mayActFor(d.person.Facts.Org)
 	concerned := call.Ref.Device == d.Actor().Device || speaks && d.due.Acted || slices.Contains(d.leads, d.person.Facts.Org)
-	unanswered := func(p pairing) bool { return p.StateAt(d.now) == marketplace.PairingAsked }
+	unanswered := func(p pairing) bool { return p.StateAt(d.now) == core.PairingAsked }
 	if !concerned || call.Ended && !slices.ContainsFunc(d.pairingsOf(d.person.ID), unanswered) {
 		return
 	}
@@ -88,7 +90,7 @@ func (d duty) advanceCall(call *marketplace.Call) {
 	switch withdrew := d.withdraw(s, speaks); {
 	case !speaks || call.Ended:
 	case s.over:
-		d.noteTurn(call, marketplace.TurnEnded, marketplace.ID{})
+		d.noteTurn(call, core.TurnEnded, core.ID{})
 	case !withdrew && s.next != nil && d.now >= s.turnEnds && d.whyNotAskable(s.seeker) == "": // withdrawals are folded first
 		note := ""
 		if n := len(s.requests); n > 0 {
@@ -106,7 +108,7 @@ func (d duty) withdraw(s *search, speaks bool) (withdrew bool) {
 		if x.drop == 0 {
 			continue
 		}
-		drafts, err := marketplace.TakeBackPairing{Pairing: x.ID, Reason: marketplace.ReasonPlansChanged}.Decide(d.roster)
+		drafts, err := volunteers.TakeBackPairing{Pairing: x.ID, Reason: core.ReasonPlansChanged}.Decide(d.roster)
 		if !d.succeeded(err) {
 			continue
 		}
@@ -134,5 +136,5 @@ func (d duty) replace(gone vacancy) {
 func (r *roster) noteIn(p pairing) string {
 	fields, err := r.Opened(p.NamesIn())
 	r.succeeded(err)
-	return fields[marketplace.FieldNote]
+	return fields[core.FieldNote]
 }

@@ -7,8 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/helpfit"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // reachKM is how far from the postcodes they named a volunteer is asked to go.
@@ -17,8 +18,8 @@ const reachKM = 25
 // cancelledBefore leaves out the reason, which is private.
 const cancelledBefore = "had an earlier match with this person that was cancelled"
 
-func (s *seeker) helping(o *offer, held []marketplace.Commitment) *marketplace.Helping {
-	var h marketplace.Helping // filled in place, because this is the innermost loop
+func (s *seeker) helping(o *offer, held []volunteers.Commitment) *volunteers.Helping {
+	var h volunteers.Helping // filled in place, because this is the innermost loop
 	h.Offer, h.State, h.Volunteer, h.Clearance = o.Offer, o.state, o.by.Volunteer, o.clearance
 	h.Wanted, h.Day, h.Held = &s.wanted, s.begins, held
 	return &h
@@ -65,7 +66,7 @@ func (s *seeker) obstacleInLoad(o *offer) helpfit.Findings {
 	return helpfit.None
 }
 
-func (s *seeker) fitsBeside(o *offer, held []marketplace.Commitment) bool {
+func (s *seeker) fitsBeside(o *offer, held []volunteers.Commitment) bool {
 	for i := range held {
 		c := &held[i]
 		if s.kind.OneOff() && c.Kind.OneOff() && c.Arrival != s.ID && c.Span.Overlaps(s.wanted.Span) && (c.Offer != o.ID || !s.travelsWith(c)) {
@@ -76,7 +77,7 @@ func (s *seeker) fitsBeside(o *offer, held []marketplace.Commitment) bool {
 }
 
 // travelsWith reports whether a commitment is for the same flight, or for the same outing.
-func (s *seeker) travelsWith(c *marketplace.Commitment) bool {
+func (s *seeker) travelsWith(c *volunteers.Commitment) bool {
 	switch {
 	case !s.kind.OneOff() || c.Kind != s.kind || c.Span != s.wanted.Span || c.Airport != s.wanted.Airport:
 		return false
@@ -95,19 +96,19 @@ func flightCode(typed string) string {
 
 // isCareerHelp reports whether help works at a distance, and better from outside one's own workplace.
 func (s *seeker) isCareerHelp() bool {
-	return s.kind == marketplace.OfferMentor || s.kind == marketplace.OfferCoach
+	return s.kind == core.OfferMentor || s.kind == core.OfferCoach
 }
 
 func (s *seeker) isTooFar(o *offer) bool {
 	km := min(s.work.nearestKM(o.places), s.room.nearestKM(o.places))
-	return s.kind != marketplace.OfferPickup && !s.isCareerHelp() && km > reachKM && !math.IsInf(km, 1)
+	return s.kind != core.OfferPickup && !s.isCareerHelp() && km > reachKM && !math.IsInf(km, 1)
 }
 
 // answersTo reports whether a volunteer is the seeker's manager, supervisor or lead. Most managers are typed in, as in
 // "Dr J Mensah, ward 7", so a likely name is enough: leaving out a namesake does less harm than asking a manager.
 func (s *seeker) answersTo(w *volunteer) bool {
 	for role := range s.known.Team {
-		if s.known.Team[role].Person == w.Person && marketplace.TeamRole(role) != marketplace.TeamPastoral {
+		if s.known.Team[role].Person == w.Person && core.TeamRole(role) != core.TeamPastoral {
 			return true
 		}
 	}
@@ -129,15 +130,15 @@ var titles = []string{"dr", "mr", "mrs", "ms", "miss", "prof", "professor", "sis
 // time only, but to everyone at that time.
 func (s *seeker) hasTried(o *offer) bool {
 	for _, p := range s.pairings {
-		open := p.StateAt(s.now) == marketplace.PairingAsked || p.State == marketplace.PairingAccepted
-		unanswered := p.State == marketplace.PairingWithdrawn && p.AnsweredAt.IsZero() && p.TakenBackBy == marketplace.SideGuest
-		sameNeed := !s.isOutdated(p) && (open || s.kind == marketplace.OfferPickup || p.Facts.At == s.at)
+		open := p.StateAt(s.now) == core.PairingAsked || p.State == core.PairingAccepted
+		unanswered := p.State == core.PairingWithdrawn && p.AnsweredAt.IsZero() && p.TakenBackBy == core.SideGuest
+		sameNeed := !s.isOutdated(p) && (open || s.kind == core.OfferPickup || p.Facts.At == s.at)
 		if p.offer.Facts.Volunteer == o.by.Person && sameNeed && !unanswered {
 			return true
 		}
 	}
-	return !s.at.IsZero() && slices.ContainsFunc(o.Pairings, func(p *marketplace.Pairing) bool {
-		return p.Facts.At == s.at && (p.State == marketplace.PairingDeclined || !p.StoppedAt.IsZero())
+	return !s.at.IsZero() && slices.ContainsFunc(o.Pairings, func(p *core.Pairing) bool {
+		return p.Facts.At == s.at && (p.State == core.PairingDeclined || !p.StoppedAt.IsZero())
 	})
 }
 
@@ -159,13 +160,13 @@ func (r *roster) airportName(s *seeker) string {
 }
 
 // volunteersFor names the volunteers who give a type of help.
-func volunteersFor(kind marketplace.OfferKind) string {
+func volunteersFor(kind core.OfferKind) string {
 	switch kind {
-	case marketplace.OfferBuddy:
+	case core.OfferBuddy:
 		return "Buddies"
-	case marketplace.OfferMentor:
+	case core.OfferMentor:
 		return "Mentors"
-	case marketplace.OfferCoach:
+	case core.OfferCoach:
 		return "Career coaches"
 	}
 	return "Volunteers for “" + kind.Label() + "”"
@@ -175,7 +176,7 @@ func volunteersFor(kind marketplace.OfferKind) string {
 func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 	place := cmp.Or(r.ref.SiteName(s.site), r.ref.OrganisationName(s.Facts.Org))
 	nobody, recruit := "Nobody is offering this type of help", volunteersFor(s.kind)+" near "+place
-	if s.kind == marketplace.OfferPickup {
+	if s.kind == core.OfferPickup {
 		nobody, recruit = "Nobody is offering pickups from "+r.airportName(s), "Drivers for "+r.airportName(s)
 	}
 	switch r.nearestMiss(s) {

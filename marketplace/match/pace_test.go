@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
@@ -17,7 +17,7 @@ func crowd(t *testing.T, arrivals int) *world {
 	w := newWorld(t)
 	for i := range arrivals {
 		if w.landing(i, "LHR", 0); i%2 == 0 {
-			w.offers(m.OfferBuddy, 3, fmt.Sprint("Buddy ", i))
+			w.offers(core.OfferBuddy, 3, fmt.Sprint("Buddy ", i))
 		}
 	}
 	return w
@@ -25,11 +25,11 @@ func crowd(t *testing.T, arrivals int) *world {
 
 func TestMoreVolunteersDoNotMeanMoreChecksForEachPerson(t *testing.T) {
 	const people = 120
-	expect.AtMost(t, read(crowd(t, people), match.CountChecks, match.Choice{Kind: m.OfferBuddy})/people, 20)
+	expect.AtMost(t, read(crowd(t, people), match.CountChecks, match.Choice{Kind: core.OfferBuddy})/people, 20)
 }
 
 func TestMatchingShowsProgressAndStopsAtEveryStage(t *testing.T) {
-	w, choice := crowd(t, 6), match.Choice{Kind: m.OfferBuddy}
+	w, choice := crowd(t, 6), match.Choice{Kind: core.OfferBuddy}
 	var all []float64
 	read(w, match.ProposeUntil(t.Context(), func(done float64) { all = append(all, done) }), choice)
 	expect.Equal(t, slices.IsSorted(all), true)

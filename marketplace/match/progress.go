@@ -6,15 +6,17 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Search is how far the search for one volunteer has got.
 type Search struct {
 	Need
 	Name, Org string
-	Lands     marketplace.Instant // zero for a colleague who already lives here
-	State     marketplace.CallState
+	Lands     core.Instant // zero for a colleague who already lives here
+	State     bookings.CallState
 	Words     string   // what has happened, and what happens next
 	Open      []Answer // the volunteers who have accepted or, while none has, those who still can
 	Replacing bool     // a volunteer has stopped
@@ -23,18 +25,18 @@ type Search struct {
 
 // Answer is a volunteer's part in a search.
 type Answer struct {
-	Pairing   marketplace.ID
+	Pairing   core.ID
 	Name      string
 	MayAnswer bool // the user can record their answer
 	Consented bool // they have accepted on a computer that does not keep their offer
 }
 
 // AcceptedTwice reports whether the lead has to thank a volunteer who is not needed.
-func (s *Search) AcceptedTwice() bool { return s.State == marketplace.CallAccepted && len(s.Open) > 1 }
+func (s *Search) AcceptedTwice() bool { return s.State == bookings.CallAccepted && len(s.Open) > 1 }
 
 // Searches describes the latest search for each need of some people or, if nil, of everyone with a recent one. It leaves
 // out people whom the user does not look after.
-func Searches(v marketplace.View, people []marketplace.ID) ([]Search, error) {
+func Searches(v command.View, people []core.ID) ([]Search, error) {
 	return withRoster(v, func(r *roster) (all []Search, _ error) {
 		if people == nil {
 			people = r.listed(r.index.Searching())
@@ -49,9 +51,9 @@ func Searches(v marketplace.View, people []marketplace.ID) ([]Search, error) {
 	})
 }
 
-func (r *roster) searchesOf(a *marketplace.Arrival) (all []Search) {
+func (r *roster) searchesOf(a *core.Arrival) (all []Search) {
 	vacancies := r.vacanciesOf(a)
-	for _, kind := range marketplace.OfferKinds() {
+	for _, kind := range core.OfferKinds() {
 		if i := slices.IndexFunc(vacancies, func(v vacancy) bool { return v.kind == kind }); i >= 0 {
 			all = append(all, r.describeVacancy(vacancies[i]))
 		} else if call := lastCall(a, kind); call != nil {
@@ -61,7 +63,7 @@ func (r *roster) searchesOf(a *marketplace.Arrival) (all []Search) {
 	return all
 }
 
-func (s *seeker) asSearch(state marketplace.CallState) Search {
+func (s *seeker) asSearch(state bookings.CallState) Search {
 	out := Search{Need: Need{s.ID, s.kind, s.at}, Name: s.name, Org: s.Facts.Org, State: state}
 	if !s.Resident {
 		out.Lands = s.Facts.At
@@ -74,7 +76,7 @@ func (r *roster) hasStopped(p pairing) string {
 }
 
 func (r *roster) describeVacancy(gone vacancy) Search {
-	out := gone.asSearch(marketplace.CallRanOut)
+	out := gone.asSearch(bookings.CallRanOut)
 	why, _ := r.explainShortage(gone.seeker)
 	out.Replacing, out.Words = true, r.hasStopped(gone.left)+" "+cmp.Or(why, gone.whyLeadChooses(), "Another volunteer is available but has not been asked yet")+"."
 	return out
@@ -88,15 +90,15 @@ func (r *roster) describeSearch(s *search) Search {
 			out.Replacing, words = true, append(words, r.hasStopped(p))
 		}
 	}
-	open := r.inState(s.seeker, marketplace.PairingAccepted)
-	if s.state != marketplace.CallAccepted {
-		open = r.inState(s.seeker, marketplace.PairingAsked)
+	open := r.inState(s.seeker, core.PairingAccepted)
+	if s.state != bookings.CallAccepted {
+		open = r.inState(s.seeker, core.PairingAsked)
 		for _, x := range s.requests {
 			words = append(words, r.describeRequest(s, x))
 		}
 	}
 	for _, p := range open {
-		may, err := p.offer.MayAnswer(r.View)
+		may, err := bookings.MayAnswer(p.offer, r.View)
 		out.Open = append(out.Open, Answer{p.ID, r.personName(p.offer.Facts.Volunteer), r.succeeded(err) && may, !p.ConsentAt.IsZero()})
 	}
 	out.Stalled = s.isStalled()
@@ -110,21 +112,21 @@ func (s *search) isStalled() bool { return s.next != nil && s.now > max(s.since,
 func (r *roster) describeRequest(s *search, x request) string {
 	name := r.personName(x.offer.Facts.Volunteer)
 	switch state, event := x.StateAt(r.now), cmp.Or(x.drop, x.event); {
-	case s.isOutdated(x.pairing) && state == marketplace.PairingAccepted:
+	case s.isOutdated(x.pairing) && state == core.PairingAccepted:
 		return name + " accepted, but the flight has changed since then."
-	case event == marketplace.TurnTaken:
+	case event == core.TurnTaken:
 		return name + " is no longer available."
-	case event != marketplace.TurnAsked || s.isOutdated(x.pairing):
+	case event != core.TurnAsked || s.isOutdated(x.pairing):
 		return ""
-	case state == marketplace.PairingDeclined:
+	case state == core.PairingDeclined:
 		return name + " declined."
-	case state == marketplace.PairingExpired:
+	case state == core.PairingExpired:
 		return name + " did not answer."
-	case state == marketplace.PairingNotDone:
+	case state == core.PairingNotDone:
 		return name + " accepted, but the arrangement did not go ahead."
-	case x.TakenBackBy == marketplace.SideGuest:
+	case x.TakenBackBy == core.SideGuest:
 		return "The request to " + name + " was withdrawn."
-	case state != marketplace.PairingAsked:
+	case state != core.PairingAsked:
 		return r.hasStopped(x.pairing)
 	case !x.ConsentAt.IsZero():
 		return name + " has accepted. If they still have space, this will be confirmed when the computer that manages their " +
@@ -136,14 +138,14 @@ func (r *roster) describeRequest(s *search, x request) string {
 }
 
 func (r *roster) describeNextStep(s *search, open []Answer) string {
-	switch accepted := s.state == marketplace.CallAccepted; {
+	switch accepted := s.state == bookings.CallAccepted; {
 	case accepted && len(open) == 0:
 		return "The volunteer has finished helping."
 	case accepted && len(open) == 1:
 		return open[0].Name + " has accepted."
 	case accepted:
 		return fmt.Sprintf("%s and %s have both accepted. Tell one of them that their help is not needed.", open[0].Name, open[1].Name)
-	case s.state == marketplace.CallStopped:
+	case s.state == bookings.CallStopped:
 		return cmp.Or(s.whyNotNeeded(), "Nobody else will be asked") + "."
 	case s.needsNewTime():
 		return s.whyNotNeeded() + ". Choose a new time."
@@ -153,7 +155,7 @@ func (r *roster) describeNextStep(s *search, open []Answer) string {
 		return s.whyLeadChooses() + "."
 	case s.next != nil:
 		return s.next.by.name + " will be asked next."
-	case s.state == marketplace.CallAsking:
+	case s.state == bookings.CallAsking:
 		return "Nobody else on the list is available."
 	}
 	why, _ := r.explainShortage(s.seeker)

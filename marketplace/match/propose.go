@@ -8,8 +8,10 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/helpfit"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // maxCohort is the most people in one proposal.
@@ -17,20 +19,20 @@ const maxCohort = 3000
 
 // Choice is who to find volunteers for. Zero fields do not restrict.
 type Choice struct {
-	Kind     marketplace.OfferKind
-	At       marketplace.Instant // see [Need]
-	Arrivals []marketplace.ID    // if empty, everyone who needs this help and for whom nobody is being asked
-	From, To marketplace.Date    // of the landing, To exclusive
+	Kind     core.OfferKind
+	At       core.Instant // see [Need]
+	Arrivals []core.ID    // if empty, everyone who needs this help and for whom nobody is being asked
+	From, To core.Date    // of the landing, To exclusive
 	Org      string
 
-	Order map[marketplace.ID][]marketplace.ID // the lead's own list of offers for a person; the rest fit around its first
+	Order map[core.ID][]core.ID // the lead's own list of offers for a person; the rest fit around its first
 }
 
 // Line is one person in a proposal.
 type Line struct {
 	Need
 	Name    string
-	Lands   marketplace.Instant
+	Lands   core.Instant
 	Airport string
 	Wish    string // see [Ranking]
 
@@ -78,7 +80,7 @@ func (p *Proposal) Ask(refusals map[int]error) AskInTurn {
 			all[i].Offers = append(all[i].Offers, c.Offer)
 		}
 	}
-	return AskInTurn{Requests: all, Each: func(i int, _ marketplace.ID, err error) {
+	return AskInTurn{Requests: all, Each: func(i int, _ core.ID, err error) {
 		if delete(refusals, i); err != nil {
 			refusals[i] = err
 		}
@@ -93,28 +95,28 @@ func (p *Proposal) DropRefused(refusals map[int]error) {
 			asked = append(asked, line)
 			continue
 		}
-		line.Volunteers, line.Why = nil, marketplace.Sentence(refusals[i])
+		line.Volunteers, line.Why = nil, core.Sentence(refusals[i])
 		p.Unmatched = append(p.Unmatched, line)
 	}
 	p.Matched = asked
 }
 
 // Propose shares a cohort among the volunteers.
-func Propose(v marketplace.View, c Choice) (*Proposal, error) {
+func Propose(v command.View, c Choice) (*Proposal, error) {
 	return propose(v, c, &pace{ctx: context.Background()})
 }
 
 // ProposeUntil returns a [Propose] that fails with ctx's error as soon as that ends. It gives progress, if not nil, the
 // share of the work that is done.
-func ProposeUntil(ctx context.Context, progress func(done float64)) func(marketplace.View, Choice) (*Proposal, error) {
-	return func(v marketplace.View, c Choice) (*Proposal, error) {
+func ProposeUntil(ctx context.Context, progress func(done float64)) func(command.View, Choice) (*Proposal, error) {
+	return func(v command.View, c Choice) (*Proposal, error) {
 		return propose(v, c, &pace{ctx: ctx, progress: progress})
 	}
 }
 
-func propose(v marketplace.View, c Choice, pace *pace) (*Proposal, error) {
-	if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can match volunteers.")
+func propose(v command.View, c Choice, pace *pace) (*Proposal, error) {
+	if !v.Actor().Roles.Has(core.RoleLead | core.RoleCoordinator) {
+		return nil, core.Errorf(core.NotAllowed, "Only a recruitment lead or a coordinator can match volunteers.")
 	}
 	if err := cmp.Or(checkKind(c.Kind), checkTime(c.Kind, c.At)); err != nil {
 		return nil, err
@@ -131,7 +133,7 @@ func propose(v marketplace.View, c Choice, pace *pace) (*Proposal, error) {
 }
 
 func (r *roster) cohortFor(c *Choice, pace *pace) (people []*applicant, _ error) {
-	ids, seen := c.Arrivals, map[marketplace.ID]bool{}
+	ids, seen := c.Arrivals, map[core.ID]bool{}
 	if len(ids) == 0 {
 		ids = r.mayBeWaiting(c)
 	}
@@ -158,7 +160,7 @@ func (r *roster) cohortFor(c *Choice, pace *pace) (people []*applicant, _ error)
 			people = append(people, &applicant{seeker: s, pace: pace})
 		}
 		if len(people) > maxCohort {
-			return nil, marketplace.Errorf(marketplace.Invalid, "Settle can match up to %s people at a time. "+
+			return nil, core.Errorf(core.Invalid, "Settle can match up to %s people at a time. "+
 				"Select a shorter date range.", plural.Number(maxCohort))
 		}
 	}
@@ -169,7 +171,7 @@ func (r *roster) cohortFor(c *Choice, pace *pace) (people []*applicant, _ error)
 type proposer struct {
 	*roster
 	plan
-	order map[marketplace.ID][]marketplace.ID
+	order map[core.ID][]core.ID
 	held  map[*applicant]string // why they are left out, other than a shortage
 }
 
@@ -226,7 +228,7 @@ func (p *proposer) pin(a *applicant) {
 // listFor returns a person's volunteer and reserves. People in one car get the same reserves, so that they stay together.
 func (p *proposer) listFor(a *applicant) []option {
 	if len(p.order[a.ID]) > 1 || a.wish != "" {
-		return onePerVolunteer(a.options, marketplace.MaxCallList)
+		return onePerVolunteer(a.options, volunteers.MaxCallList)
 	}
 	leader, seats := a, a.wanted.Seats
 	for _, other := range p.companions(a, a.has) {
@@ -234,7 +236,7 @@ func (p *proposer) listFor(a *applicant) []option {
 			leader = other
 		}
 	}
-	const most = marketplace.MaxCallList
+	const most = volunteers.MaxCallList
 	byWorth := func(x, y option) int { return y.pointsAfter(len(y.by.load)) - x.pointsAfter(len(x.by.load)) }
 	var idle, free, taken []option
 	for _, o := range leader.options {
@@ -304,7 +306,7 @@ func (p *proposer) withSharing(a *applicant, reasons []string) []string {
 	for _, other := range a.has.by.load {
 		switch {
 		case other == a || p.held[other] != "":
-		case a.kind == marketplace.OfferPickup && a.travelsWith(&other.wanted):
+		case a.kind == core.OfferPickup && a.travelsWith(&other.wanted):
 			names = append(names, other.name)
 		default:
 			others++

@@ -9,9 +9,11 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/helpfit"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // What counts for and against a volunteer.
@@ -37,11 +39,11 @@ const unapprovedHandicap = 600
 
 // Candidate is a volunteer who could be asked.
 type Candidate struct {
-	Offer, Person marketplace.ID
+	Offer, Person core.ID
 	Name          string
 	Points        int
 	Reasons       []string
-	Unapproved    string // see [marketplace.Clearance]
+	Unapproved    string // see [command.Clearance]
 	Warned        bool   // the first Reasons are open incidents or unhappy answers
 	Title, Note   string // of the offer, if the volunteer wrote any
 }
@@ -56,7 +58,7 @@ type Ranking struct {
 }
 
 // Rank lists the volunteers who could be asked now.
-func Rank(v marketplace.View, n Need) (Ranking, error) {
+func Rank(v command.View, n Need) (Ranking, error) {
 	return withRoster(v, func(r *roster) (ranking Ranking, _ error) {
 		s, err := r.seekerFor(n)
 		if err != nil {
@@ -132,21 +134,21 @@ func (s *seeker) meritsOf(o *offer) merits {
 	}
 	m.sameOrg = local && !m.sameSite && o.Facts.Org == s.Facts.Org
 	for _, code := range s.known.Facts.Languages {
-		speaks := func(x *marketplace.Offer) bool { return slices.Contains(x.Facts.Languages, code) }
-		if code != marketplace.English && s.answers().byLanguage && slices.ContainsFunc(w.Offers, speaks) {
+		speaks := func(x *core.Offer) bool { return slices.Contains(x.Facts.Languages, code) }
+		if code != command.English && s.answers().byLanguage && slices.ContainsFunc(w.Offers, speaks) {
 			m.language = cmp.Or(m.language, code)
 		}
 	}
-	var counted []marketplace.Commitment
+	var counted []volunteers.Commitment
 	for _, c := range w.Commitments {
 		m.sameTrip = m.sameTrip || c.Offer == o.ID && s.travelsWith(&c)
 		if c.Accepted && (w.Limit > 0 || c.Offer == o.ID) {
 			counted = append(counted, c)
 		}
 	}
-	m.unconfirmed = s.today > o.HeardOn()+marketplace.OfferLasts // its state may be full, from matches that are over
+	m.unconfirmed = s.today > o.HeardOn()+core.OfferLasts // its state may be full, from matches that are over
 	m.approvedTrip = m.sameTrip && o.isApproved()
-	m.supporting = marketplace.MostPeople(counted, s.wanted.Span)
+	m.supporting = volunteers.MostPeople(counted, s.wanted.Span)
 	return m
 }
 
@@ -165,10 +167,10 @@ func (m merits) points() int {
 }
 
 func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
-	m, pickup := s.meritsOf(o), s.kind == marketplace.OfferPickup
+	m, pickup := s.meritsOf(o), s.kind == core.OfferPickup
 	c := Candidate{Offer: o.ID, Person: o.by.Person, Name: o.by.name, Points: m.points(), Unapproved: o.clearance.Unapproved}
 	c.Title, c.Note = r.ownWords(o)
-	warnings, err := safety.WarningsAbout(r.View, marketplace.ID{}, o.by.Person)
+	warnings, err := safety.WarningsAbout(r.View, core.ID{}, o.by.Person)
 	c.Warned = r.succeeded(err) && len(warnings) > 0
 	for _, w := range warnings {
 		c.Reasons = append(c.Reasons, w.Title)
@@ -203,11 +205,11 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 func (r *roster) ownWords(o *offer) (title, note string) {
 	if o.words == nil {
 		var err error
-		o.words, err = o.Words(r.Text)
+		o.words, err = volunteers.Words(o.Offer, r.Text)
 		r.succeeded(err)
 	}
-	if o.words[marketplace.FieldTitle] != o.Facts.Kind.Label() {
-		title = o.words[marketplace.FieldTitle]
+	if o.words[core.FieldTitle] != o.Facts.Kind.Label() {
+		title = o.words[core.FieldTitle]
 	}
-	return title, o.words[marketplace.FieldOffers]
+	return title, o.words[core.FieldOffers]
 }

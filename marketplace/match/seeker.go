@@ -7,17 +7,20 @@ import (
 	"strings"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/volunteers"
 )
 
-const never marketplace.Instant = math.MaxInt64
+const never core.Instant = math.MaxInt64
 
 // Need is one kind of help for one person.
 type Need struct {
-	Arrival marketplace.ID // or a colleague
-	Kind    marketplace.OfferKind
-	At      marketplace.Instant // of one-off help; a pickup is always at the landing
+	Arrival core.ID // or a colleague
+	Kind    core.OfferKind
+	At      core.Instant // of one-off help; a pickup is always at the landing
 }
 
 const pairingsAreVisible = "Everyone who uses Settle can see who is matched with a volunteer. " +
@@ -26,17 +29,17 @@ const pairingsAreVisible = "Everyone who uses Settle can see who is matched with
 
 // Kinds returns the kinds of help that Settle suggests volunteers for. "Something else" is left out because it may be
 // confidential, such as counselling.
-func Kinds() []marketplace.OfferKind {
-	return slices.DeleteFunc(marketplace.OfferKinds(), func(k marketplace.OfferKind) bool { return checkKind(k) != nil })
+func Kinds() []core.OfferKind {
+	return slices.DeleteFunc(core.OfferKinds(), func(k core.OfferKind) bool { return checkKind(k) != nil })
 }
 
-func checkKind(kind marketplace.OfferKind) error {
+func checkKind(kind core.OfferKind) error {
 	switch kind {
-	case marketplace.OfferWorship:
-		return marketplace.Errorf(marketplace.Refused, "Settle does not match people with volunteers for help with places "+
+	case core.OfferWorship:
+		return core.Errorf(core.Refused, "Settle does not match people with volunteers for help with places "+
 			"of worship. %s", pairingsAreVisible)
-	case marketplace.OfferOther:
-		return marketplace.Errorf(marketplace.Refused, "Settle cannot suggest volunteers for “Something else”. "+
+	case core.OfferOther:
+		return core.Errorf(core.Refused, "Settle cannot suggest volunteers for “Something else”. "+
 			"Choose a volunteer from the list of offers instead.")
 	}
 	return nil
@@ -44,18 +47,18 @@ func checkKind(kind marketplace.OfferKind) error {
 
 // seeker is a person with one need.
 type seeker struct {
-	*marketplace.Arrival
-	known    marketplace.MatchFacts
+	*core.Arrival
+	known    volunteers.MatchFacts
 	name     string
 	wish     string // about a volunteer
-	kind     marketplace.OfferKind
-	at, now  marketplace.Instant
-	pairings []pairing        // of this kind
-	avoided  []marketplace.ID // see [roster.avoidedBy]
-	unsuited []marketplace.ID // volunteers whose match was cancelled as unsuitable
-	wanted   marketplace.Commitment
-	begins   marketplace.Date // zero for one-off help without a time
-	today    marketplace.Date
+	kind     core.OfferKind
+	at, now  core.Instant
+	pairings []pairing // of this kind
+	avoided  []core.ID // see [roster.avoidedBy]
+	unsuited []core.ID // volunteers whose match was cancelled as unsuitable
+	wanted   volunteers.Commitment
+	begins   core.Date // zero for one-off help without a time
+	today    core.Date
 
 	team        [][]string     // the words of their own name, and of those responsible for them
 	answers     func() answers // decrypted when they first matter
@@ -67,12 +70,12 @@ type seeker struct {
 // answers is what matching uses of someone's questionnaire.
 type answers struct{ byLanguage, byOrigin, wantsPickup bool }
 
-func (r *roster) answersOf(a *marketplace.Arrival) answers {
-	given, err := a.Answers(r.Opened)
+func (r *roster) answersOf(a *core.Arrival) answers {
+	given, err := volunteers.Answers(a, r.Opened)
 	r.succeeded(err)
 	return answers{
-		byLanguage: given.MatchesBy(marketplace.MatchByLanguage), byOrigin: given.MatchesBy(marketplace.MatchByOrigin),
-		wantsPickup: slices.Contains(given.Help(), marketplace.OfferPickup.String()),
+		byLanguage: given.MatchesBy(guests.MatchByLanguage), byOrigin: given.MatchesBy(guests.MatchByOrigin),
+		wantsPickup: slices.Contains(given.Help(), core.OfferPickup.String()),
 	}
 }
 
@@ -82,22 +85,22 @@ func (r *roster) seekerFor(n Need) (*seeker, error) {
 	case err != nil:
 		return nil, err
 	case !r.mayActFor(a.Facts.Org):
-		return nil, marketplace.Errorf(marketplace.NotAllowed,
+		return nil, core.Errorf(core.NotAllowed,
 			"Only a recruitment lead at %s or a coordinator can find volunteers for this person.", r.ref.OrganisationName(a.Facts.Org))
 	}
 	return r.newSeeker(a, n.Kind, n.At), checkKind(n.Kind)
 }
 
-func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, at marketplace.Instant) *seeker {
-	known, err := a.BriefMatchFacts(r.Opened)
+func (r *roster) newSeeker(a *core.Arrival, kind core.OfferKind, at core.Instant) *seeker {
+	known, err := volunteers.BriefMatchFacts(a, r.Opened)
 	r.succeeded(err)
-	if kind == marketplace.OfferPickup {
+	if kind == core.OfferPickup {
 		at = a.Facts.At
 	} else if !kind.OneOff() {
 		at = 0
 	}
 	s := &seeker{
-		Arrival: a, known: known, kind: kind, at: at, now: r.now, today: r.today, wanted: a.CommitmentFor(kind, at, r.now),
+		Arrival: a, known: known, kind: kind, at: at, now: r.now, today: r.today, wanted: volunteers.CommitmentFor(a, kind, at, r.now),
 		name: cmp.Or(fullName(known.Personal), a.Facts.Alias()), wish: known.Personal.VolunteerWish(),
 		answers: sync.OnceValue(func() answers { return r.answersOf(a) }), avoided: r.avoidedBy(a.ID),
 	}
@@ -105,22 +108,22 @@ func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, a
 		if p.offer.Facts.Kind == kind {
 			s.pairings = append(s.pairings, p)
 		}
-		if p.State == marketplace.PairingWithdrawn && p.Reason == marketplace.ReasonNotSuitable {
+		if p.State == core.PairingWithdrawn && p.Reason == core.ReasonNotSuitable {
 			s.unsuited = append(s.unsuited, r.volunteer(p.offer.Facts.Volunteer).Person)
 		}
 	}
 	if !s.wanted.Span.From.IsZero() {
 		s.begins = s.wanted.Span.From.Date()
 	}
-	if kind == marketplace.OfferPickup {
+	if kind == core.OfferPickup {
 		s.wanted.Seats, s.wanted.Flight = known.Facts.Needs.Heads(1), known.Personal.Flight
-		s.timeAssumed = marketplace.MayLackTime(at)
+		s.timeAssumed = core.MayLackTime(at)
 	}
 	if a.Resident || a.Facts.At < s.now { // they may be a volunteer themselves
 		s.team = append(s.team, nameWords(s.name))
 	}
 	for role, member := range known.Team {
-		if member.Name != "" && marketplace.TeamRole(role) != marketplace.TeamPastoral {
+		if member.Name != "" && core.TeamRole(role) != core.TeamPastoral {
 			s.team = append(s.team, nameWords(member.Name))
 		}
 	}
@@ -128,7 +131,7 @@ func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, a
 	return s
 }
 
-func fullName(p marketplace.Personal) string { return strings.TrimSpace(p.Given + " " + p.Family) }
+func fullName(p core.Personal) string { return strings.TrimSpace(p.Given + " " + p.Family) }
 
 func (r *roster) locate(s *seeker) {
 	place := [2]string{s.Facts.Site, s.Facts.Org}
@@ -137,7 +140,7 @@ func (r *roster) locate(s *seeker) {
 		r.workplaces[place] = point{work.Lat, work.Lon}
 	}
 	s.site, s.work = s.Facts.Site, r.workplaces[place]
-	if room, err := marketplace.RoomOf(r, s.ID, max(s.Facts.Wanted().From, r.today)); r.succeeded(err) && room != nil {
+	if room, err := volunteers.RoomOf(r, s.ID, max(s.Facts.Wanted().From, r.today)); r.succeeded(err) && room != nil {
 		s.room.lat, s.room.lon, _ = r.ref.OutcodePosition(room.Facts.Outcode)
 	}
 }
@@ -145,24 +148,24 @@ func (r *roster) locate(s *seeker) {
 func (s *seeker) askOf(o *offer) ask { return ask{offer: o.ID, arrival: s.ID, at: s.at, sent: s.now} }
 
 // latest is the last moment at which one-off help can begin.
-func (s *seeker) latest() marketplace.Instant { return s.kind.Latest(s.at) }
+func (s *seeker) latest() core.Instant { return s.kind.Latest(s.at) }
 
 // mayBeInTheAir reports whether one-off help is on the day of a landing whose time is not known.
 func (s *seeker) mayBeInTheAir() bool {
-	return !s.at.IsZero() && !s.Resident && !s.InUK() && marketplace.MayLackTime(s.Facts.At) && s.at.Date() == s.Facts.At.Date()
+	return !s.at.IsZero() && !s.Resident && !s.InUK() && core.MayLackTime(s.Facts.At) && s.at.Date() == s.Facts.At.Date()
 }
 
 // neededBy is the day near which turns get shorter. Ongoing help can start late, so it has none.
-func neededBy(at marketplace.Instant) marketplace.Date {
+func neededBy(at core.Instant) core.Date {
 	if at.IsZero() {
-		return marketplace.MaxDate
+		return core.MaxDate
 	}
 	return at.Date()
 }
 
 // whyNotNeeded is empty while the person could use this help.
 func (s *seeker) whyNotNeeded() string {
-	pickup, buddy := s.kind == marketplace.OfferPickup, s.kind == marketplace.OfferBuddy
+	pickup, buddy := s.kind == core.OfferPickup, s.kind == core.OfferBuddy
 	switch {
 	case s.Closed:
 		return "Their record is closed"
@@ -170,15 +173,15 @@ func (s *seeker) whyNotNeeded() string {
 		return "They are already in the UK"
 	case pickup && (s.Resident || s.latest() <= s.now):
 		return "They have already arrived"
-	case pickup && s.ArrangedFor(marketplace.GapPickup):
+	case pickup && s.ArrangedFor(core.GapPickup):
 		return "Their pickup has been arranged outside Settle"
 	case !s.at.IsZero() && s.latest() <= s.now:
 		return "The time for this help has passed"
 	case s.needsNewTime() && s.InUK():
 		return "They are not expected until " + s.Facts.At.Date().Long()
 	case s.needsNewTime():
-		return "They do not land until " + marketplace.LandingInFull(s.Facts.At)
-	case buddy && s.known.Answers.Buddy == marketplace.WishNo:
+		return "They do not land until " + core.LandingInFull(s.Facts.At)
+	case buddy && s.known.Answers.Buddy == core.WishNo:
 		return "They said they do not want a buddy"
 	}
 	return ""
@@ -186,13 +189,13 @@ func (s *seeker) whyNotNeeded() string {
 
 // needsNewTime reports whether one-off help would come before the landing.
 func (s *seeker) needsNewTime() bool {
-	return !s.Closed && s.now < s.at && s.at < marketplace.LandsFrom(s.Facts.At) && s.kind != marketplace.OfferKit
+	return !s.Closed && s.now < s.at && s.at < core.LandsFrom(s.Facts.At) && s.kind != core.OfferKit
 }
 
 // whyNotAskable is empty if this computer can send a useful request.
 func (r *roster) whyNotAskable(s *seeker) string {
 	switch {
-	case s.kind == marketplace.OfferPickup && s.Facts.Airport == "":
+	case s.kind == core.OfferPickup && s.Facts.Airport == "":
 		return "Their airport has not been recorded"
 	case !s.known.Readable:
 		return "Only recruitment leads at " + r.ref.OrganisationName(s.Facts.Org) + " can see this person’s details and ask a " +
@@ -203,20 +206,20 @@ func (r *roster) whyNotAskable(s *seeker) string {
 
 // isOutdated reports whether a request was for an earlier flight.
 func (s *seeker) isOutdated(p pairing) bool {
-	return s.kind == marketplace.OfferPickup && s.Outdates(p.Pairing)
+	return s.kind == core.OfferPickup && volunteers.Outdates(s.Arrival, p.Pairing)
 }
 
 // inState returns the seeker's pairings in a state, leaving out earlier flights and volunteers who cannot be counted on.
-func (r *roster) inState(s *seeker, state marketplace.PairingState) []pairing {
+func (r *roster) inState(s *seeker, state core.PairingState) []pairing {
 	return slices.DeleteFunc(slices.Clone(s.pairings), func(p pairing) bool {
-		missed := state == marketplace.PairingAccepted && !p.Facts.At.IsZero() && s.kind.Latest(p.Facts.At) < r.now && s.latest() > r.now
+		missed := state == core.PairingAccepted && !p.Facts.At.IsZero() && s.kind.Latest(p.Facts.At) < r.now && s.latest() > r.now
 		return p.StateAt(r.now) != state || missed || s.isOutdated(p) || r.System().HasLeft(p.offer.Facts.Volunteer, 0) ||
 			!r.canCountOn(p)
 	})
 }
 
 func (r *roster) canCountOn(p pairing) bool {
-	can, err := p.offer.CanBeCountedOn(r, p.Pairing)
+	can, err := bookings.CanBeCountedOn(p.offer, r, p.Pairing)
 	return !r.succeeded(err) || can
 }
 

@@ -4,8 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // A volunteer is asked at most maxAsks times in askWindow.
@@ -16,19 +20,19 @@ const (
 
 // volunteer includes what the current proposal or command would add to their commitments and asks.
 type volunteer struct {
-	*marketplace.Volunteer
+	*volunteers.Volunteer
 	name         string
 	words        []string // of the name
 	asks         []ask    // within askWindow
-	excess       []marketplace.ID
+	excess       []core.ID
 	acceptedLast bool
 	load         []*applicant // whom the current proposal gives them
 }
 
 // ask is one request.
 type ask struct {
-	pairing, offer, arrival marketplace.ID
-	at, sent                marketplace.Instant
+	pairing, offer, arrival core.ID
+	at, sent                core.Instant
 }
 
 // repeats reports whether two requests count as one: the same person again, or a car full asked for together.
@@ -54,26 +58,26 @@ func allowsAnother(asks []ask, next ask) bool {
 	return len(asks) < maxAsks || repeatsAny(asks, &next) || countAsks(asks) < maxAsks
 }
 
-func sentAfter(asks []ask, at marketplace.Instant) []ask {
+func sentAfter(asks []ask, at core.Instant) []ask {
 	return slices.DeleteFunc(asks, func(a ask) bool { return a.sent <= at })
 }
 
-func (r *roster) volunteer(person marketplace.ID) *volunteer {
+func (r *roster) volunteer(person core.ID) *volunteer {
 	if w := r.volunteers[person]; w != nil {
 		return w
 	}
-	read, err := marketplace.VolunteerOf(r, person)
+	read, err := volunteers.VolunteerOf(r, person)
 	if !r.succeeded(err) {
-		read = &marketplace.Volunteer{Person: person}
+		read = &volunteers.Volunteer{Person: person}
 	}
 	w := &volunteer{Volunteer: read, name: r.personName(person)}
 	w.words, r.volunteers[person] = nameWords(w.name), w
-	var answered marketplace.Instant
+	var answered core.Instant
 	for _, o := range w.Offers {
 		for _, p := range o.Pairings {
 			w.asks = append(w.asks, ask{p.ID, o.ID, p.Facts.Arrival, p.Facts.At, p.AskedAt})
 			if p.AnsweredAt > answered {
-				answered, w.acceptedLast = p.AnsweredAt, p.State != marketplace.PairingDeclined
+				answered, w.acceptedLast = p.AnsweredAt, p.State != core.PairingDeclined
 			}
 		}
 	}
@@ -107,14 +111,14 @@ func (o *offer) reserve(s *seeker) {
 // release undoes reserve.
 func (o *offer) release(s *seeker) {
 	w := o.by
-	w.Commitments = slices.DeleteFunc(w.Commitments, func(c marketplace.Commitment) bool { return c.Pairing.IsZero() && c.Arrival == s.ID })
+	w.Commitments = slices.DeleteFunc(w.Commitments, func(c volunteers.Commitment) bool { return c.Pairing.IsZero() && c.Arrival == s.ID })
 	w.asks = slices.DeleteFunc(w.asks, func(a ask) bool { return a.pairing.IsZero() && a.arrival == s.ID })
 }
 
 // Workload is how much a volunteer has taken on.
 type Workload struct {
-	marketplace.VolunteerProfile
-	Person      marketplace.ID
+	volunteers.VolunteerProfile
+	Person      core.ID
 	Name        string
 	Supporting  int    // the most people at one time, from now on
 	Asked       int    // requests in the last 14 days
@@ -127,29 +131,29 @@ type Workload struct {
 // Clash is accepted one-off help that does not fit with the rest. Two computers may each have accepted something, or a
 // guest's plans may have changed since.
 type Clash struct {
-	marketplace.Commitment
-	Why marketplace.Clash   // ClashElsewhere or ClashFull
-	At  marketplace.Instant // of the help
+	volunteers.Commitment
+	Why volunteers.Clash // ClashElsewhere or ClashFull
+	At  core.Instant     // of the help
 }
 
 // clashesAfter blames whichever was accepted later.
-func (w *volunteer) clashesAfter(now marketplace.Instant) (all []Clash) {
-	pairings := map[marketplace.ID]pairing{}
+func (w *volunteer) clashesAfter(now core.Instant) (all []Clash) {
+	pairings := map[core.ID]pairing{}
 	for _, o := range w.Offers {
 		for _, p := range o.Pairings {
 			pairings[p.ID] = pairing{p, o}
 		}
 	}
-	coming := slices.DeleteFunc(w.Accepted(marketplace.ID{}), func(c marketplace.Commitment) bool {
+	coming := slices.DeleteFunc(w.Accepted(core.ID{}), func(c volunteers.Commitment) bool {
 		return !c.Kind.OneOff() || c.Kind.Latest(pairings[c.Pairing].Facts.At) <= now
 	})
-	slices.SortStableFunc(coming, func(a, b marketplace.Commitment) int {
+	slices.SortStableFunc(coming, func(a, b volunteers.Commitment) int {
 		return cmp.Compare(pairings[a.Pairing].AnsweredAt, pairings[b.Pairing].AnsweredAt)
 	})
-	var unlimited marketplace.Volunteer // the limit has its own warning
-	var held []marketplace.Commitment
+	var unlimited volunteers.Volunteer // the limit has its own warning
+	var held []volunteers.Commitment
 	for _, c := range coming {
-		if why := unlimited.ClashWith(pairings[c.Pairing].offer, &c, held); why != marketplace.NoClash {
+		if why := unlimited.ClashWith(pairings[c.Pairing].offer, &c, held); why != volunteers.NoClash {
 			all = append(all, Clash{c, why, pairings[c.Pairing].Facts.At})
 		} else {
 			held = append(held, c)
@@ -162,7 +166,7 @@ func (w *volunteer) clashesAfter(now marketplace.Instant) (all []Clash) {
 func (w *Workload) OverLimit() bool { return w.Limit > 0 && w.Supporting > w.Limit }
 
 // WorkloadOf describes a volunteer. Zero is the user.
-func WorkloadOf(v marketplace.View, person marketplace.ID) (Workload, error) {
+func WorkloadOf(v command.View, person core.ID) (Workload, error) {
 	if me := v.Actor(); !person.IsZero() && person != me.Person && !visibility.Matches.OpenTo(me.Roles) {
 		return Workload{}, visibility.Matches.Refusal()
 	}
@@ -170,20 +174,20 @@ func WorkloadOf(v marketplace.View, person marketplace.ID) (Workload, error) {
 		w := r.volunteer(cmp.Or(person, r.Actor().Person))
 		load := Workload{VolunteerProfile: w.VolunteerProfile, Person: w.Person, Name: w.name, Asked: countAsks(w.asks)}
 		load.AskedEnough, load.Clashes = load.Asked >= maxAsks, w.clashesAfter(r.now)
-		load.Away = slices.DeleteFunc(load.Away, func(away marketplace.Range) bool { return away.To <= r.today })
-		load.Supporting = marketplace.MostPeople(w.Accepted(marketplace.ID{}), marketplace.Span{From: r.now, Until: never})
-		var latest marketplace.Instant
+		load.Away = slices.DeleteFunc(load.Away, func(away core.Range) bool { return away.To <= r.today })
+		load.Supporting = volunteers.MostPeople(w.Accepted(core.ID{}), core.Span{From: r.now, Until: never})
+		var latest core.Instant
 		for _, o := range w.Offers {
 			for _, p := range o.Pairings {
 				if p.NotedAt <= latest {
 					continue
 				}
-				if d, err := marketplace.ReadPairingDetails(r.Opened, p.DetailsIn()); r.succeeded(err) && d.VolunteerPhone != "" {
+				if d, err := volunteers.ReadPairingDetails(r.Opened, p.DetailsIn()); r.succeeded(err) && d.VolunteerPhone != "" {
 					latest, load.Phone = p.NotedAt, d.VolunteerPhone
 				}
 			}
 		}
-		contact, err := marketplace.ContactOf(v, w.Person)
+		contact, err := members.ContactOf(v, w.Person)
 		load.Phone = cmp.Or(contact.Phone, load.Phone)
 		return load, err
 	})
@@ -191,45 +195,45 @@ func WorkloadOf(v marketplace.View, person marketplace.ID) (Workload, error) {
 
 // EditProfile changes part of a volunteer's stored profile, and so keeps what has changed elsewhere since it was read.
 type EditProfile struct {
-	Person marketplace.ID
-	Edit   func(*marketplace.VolunteerProfile)
-	Block  []marketplace.Range // nights to block in all their rooms, apart from those that are booked
+	Person core.ID
+	Edit   func(*volunteers.VolunteerProfile)
+	Block  []core.Range // nights to block in all their rooms, apart from those that are booked
 }
 
-// Decide implements [marketplace.Command].
-func (c EditProfile) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	w, err := marketplace.VolunteerOf(v, c.Person)
+// Decide implements [command.Command].
+func (c EditProfile) Decide(v command.View) ([]core.Draft, error) {
+	w, err := volunteers.VolunteerOf(v, c.Person)
 	if err != nil {
 		return nil, err
 	}
 	c.Edit(&w.VolunteerProfile)
-	commands := []marketplace.Command{marketplace.DescribeVolunteer{Person: c.Person, Profile: w.VolunteerProfile}}
-	rooms, err := RoomsOf(v, c.Person)
+	commands := []command.Command{volunteers.DescribeVolunteer{Person: c.Person, Profile: w.VolunteerProfile}}
+	theRooms, err := RoomsOf(v, c.Person)
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range rooms {
-		var free []marketplace.Range
+	for _, r := range theRooms {
+		var free []core.Range
 		for _, nights := range c.Block {
-			nights.From = max(nights.From, marketplace.DateOf(v.Now()))
+			nights.From = max(nights.From, core.DateOf(v.Now()))
 			free = append(free, r.FreeRanges(nights)...)
 		}
 		if len(free) > 0 {
-			commands = append(commands, marketplace.BlockDates{Room: r.ID, Ranges: free})
+			commands = append(commands, rooms.BlockDates{Room: r.ID, Ranges: free})
 		}
 	}
-	return marketplace.Batch{Commands: commands}.Decide(v)
+	return command.Batch{Commands: commands}.Decide(v)
 }
 
 // RoomsOf returns the rooms that a volunteer still offers as a host. Zero is the user.
-func RoomsOf(v marketplace.View, person marketplace.ID) (rooms []*marketplace.Room, _ error) {
+func RoomsOf(v command.View, person core.ID) (rooms []*core.Room, _ error) {
 	ids, err := v.Index().RoomsOf(cmp.Or(person, v.Actor().Person))
 	for _, id := range ids {
 		r, err := v.Room(id)
 		if err != nil {
 			return nil, err
 		}
-		if r.State != marketplace.RoomRetired {
+		if r.State != core.RoomRetired {
 			rooms = append(rooms, r)
 		}
 	}

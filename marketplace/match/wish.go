@@ -3,7 +3,8 @@ package match
 import (
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // Settle cannot tell which volunteers meet a wish such as "a woman, please". So for someone with a wish it asks only
@@ -26,16 +27,16 @@ func (s *seeker) whyLeadChooses() string {
 }
 
 // wishCameAfter reports whether a call's list was drawn up before the person's present wish was recorded.
-func (r *roster) wishCameAfter(s *seeker, call *marketplace.Call) bool {
+func (r *roster) wishCameAfter(s *seeker, call *core.Call) bool {
 	if s.wish == "" {
 		return false
 	}
 	parts, err := r.Parts(s.ID)
 	r.succeeded(err)
-	var then *marketplace.Entry // the record as it was
+	var then *core.Entry // the record as it was
 	for _, e := range parts {
 		switch e.Fact.(type) {
-		case *marketplace.ArrivalRecorded, *marketplace.ArrivalChanged, *marketplace.ColleagueRecorded:
+		case *core.ArrivalRecorded, *core.ArrivalChanged, *core.ColleagueRecorded:
 			before := e.Clock.Instant() <= call.Began
 			if e.Ref.Device == call.Ref.Device {
 				before = e.Ref.Seq < call.Ref.Seq
@@ -49,6 +50,6 @@ func (r *roster) wishCameAfter(s *seeker, call *marketplace.Call) bool {
 		return true
 	}
 	fields, err := r.Opened(then.Ref)
-	was := marketplace.PersonalOf(fields)
+	was := guests.PersonalOf(fields)
 	return !r.succeeded(err) || was.VolunteerWish() != s.wish
 }

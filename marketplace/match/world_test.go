@@ -7,9 +7,12 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // world starts on a Monday morning. Its arrivals land at Heathrow five weeks later.
@@ -22,7 +25,7 @@ type world struct {
 
 func newWorld(t testing.TB) *world {
 	w := &world{World: markettest.NewWorld(t), t: t, helpers: map[string]*markettest.Device{}}
-	w.lead = w.Join("Tom Price", "RA2", m.RoleLead)
+	w.lead = w.Join("Tom Price", "RA2", core.RoleLead)
 	return w
 }
 
@@ -32,33 +35,33 @@ func play(t *testing.T, cases map[string]func(*world)) {
 	}
 }
 
-func (w *world) offer(name string, facts m.OfferFacts) m.ID {
+func (w *world) offer(name string, facts core.OfferFacts) core.ID {
 	if w.helpers[name] == nil {
-		w.helpers[name] = w.Join(name, "RXX", m.RoleVolunteer)
+		w.helpers[name] = w.Join(name, "RXX", core.RoleVolunteer)
 	}
-	return w.helpers[name].Do(m.MakeOffer{Facts: facts}).Began[0]
+	return w.helpers[name].Do(volunteers.MakeOffer{Facts: facts}).Began[0]
 }
 
-func (w *world) offers(kind m.OfferKind, capacity int, names ...string) (all []m.ID) {
+func (w *world) offers(kind core.OfferKind, capacity int, names ...string) (all []core.ID) {
 	for _, name := range names {
-		all = append(all, w.offer(name, m.OfferFacts{Kind: kind, Capacity: capacity}))
+		all = append(all, w.offer(name, core.OfferFacts{Kind: kind, Capacity: capacity}))
 	}
 	return all
 }
 
-func (w *world) describe(name string, p m.VolunteerProfile) {
-	w.helpers[name].Do(m.DescribeVolunteer{Profile: p})
+func (w *world) describe(name string, p volunteers.VolunteerProfile) {
+	w.helpers[name].Do(volunteers.DescribeVolunteer{Profile: p})
 	w.Later()
 }
 
 // landing records someone who lands some hours after the usual time.
-func (w *world) landing(hours int, airport string, needs m.Needs) m.ID {
-	return w.lead.Arrival(func(c *m.RecordArrival) {
-		c.Facts.At, c.Facts.Airport, c.Facts.Needs = c.Facts.At+m.Instant(hours*3600), airport, needs
+func (w *world) landing(hours int, airport string, needs core.Needs) core.ID {
+	return w.lead.Arrival(func(c *arrivals.RecordArrival) {
+		c.Facts.At, c.Facts.Airport, c.Facts.Needs = c.Facts.At+core.Instant(hours*3600), airport, needs
 	})
 }
 
-func read[Q, A any](w *world, query func(m.View, Q) (A, error), q Q) A {
+func read[Q, A any](w *world, query func(command.View, Q) (A, error), q Q) A {
 	w.t.Helper()
 	answer, err := match.Read(w.t.Context(), w.lead, query, q)
 	if err != nil {
@@ -67,11 +70,11 @@ func read[Q, A any](w *world, query func(m.View, Q) (A, error), q Q) A {
 	return answer
 }
 
-func inTurn(arrival m.ID, kind m.OfferKind, offers ...m.ID) match.AskInTurn {
+func inTurn(arrival core.ID, kind core.OfferKind, offers ...core.ID) match.AskInTurn {
 	return match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: arrival, Kind: kind}, Offers: offers}}}
 }
 
-func (w *world) pairings(name string, arrival m.ID) (all []*m.Pairing) {
+func (w *world) pairings(name string, arrival core.ID) (all []*core.Pairing) {
 	for _, id := range w.OfferIDs() {
 		for _, p := range w.Offer(id).Pairings {
 			if w.Offer(id).Facts.Volunteer == w.helpers[name].Person && p.Facts.Arrival == arrival {
@@ -82,22 +85,22 @@ func (w *world) pairings(name string, arrival m.ID) (all []*m.Pairing) {
 	return all
 }
 
-func (w *world) latest(name string, arrival m.ID) m.ID {
+func (w *world) latest(name string, arrival core.ID) core.ID {
 	all := w.pairings(name, arrival)
 	return all[len(all)-1].ID
 }
 
 // does lets a volunteer act, and the lead's computer follow it up.
-func (w *world) does(name string, c m.Command) {
+func (w *world) does(name string, c command.Command) {
 	w.t.Helper()
 	w.Later()
 	w.helpers[name].Do(c)
 	w.lead.TakeTurns()
 }
 
-func (w *world) answers(name string, arrival m.ID, accept bool) {
+func (w *world) answers(name string, arrival core.ID, accept bool) {
 	w.t.Helper()
-	w.does(name, m.AnswerPairing{Pairing: w.latest(name, arrival), Accept: accept})
+	w.does(name, volunteers.AnswerPairing{Pairing: w.latest(name, arrival), Accept: accept})
 }
 
 func (w *world) wait(hours time.Duration, on *markettest.Device) {
@@ -105,7 +108,7 @@ func (w *world) wait(hours time.Duration, on *markettest.Device) {
 	on.TakeTurns()
 }
 
-func (w *world) expectPairings(arrival m.ID, want string) {
+func (w *world) expectPairings(arrival core.ID, want string) {
 	w.t.Helper()
 	var got []string
 	for name := range w.helpers {
@@ -117,6 +120,6 @@ func (w *world) expectPairings(arrival m.ID, want string) {
 	expect.Equal(w.t, strings.Join(got, ", "), want)
 }
 
-func (w *world) search(arrival m.ID) *match.Search {
-	return &read(w, match.Searches, []m.ID{arrival})[0]
+func (w *world) search(arrival core.ID) *match.Search {
+	return &read(w, match.Searches, []core.ID{arrival})[0]
 }

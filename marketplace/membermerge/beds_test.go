@@ -4,63 +4,65 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestListingsThatMayBeOneBed(t *testing.T) {
 	w := newWorld(t)
 	own := w.room(w.keep)
-	similar, same := w.room(w.duplicate, func(c *m.ListRoom) { c.Words.Title = "Attic" }), w.room(w.duplicate)
-	w.room(w.duplicate, func(c *m.ListRoom) { c.Facts.Outcode = "GU1" })
-	w.do(m.MoveRoom{Room: w.room(w.duplicate), To: m.RoomPaused})
+	similar, same := w.room(w.duplicate, func(c *rooms.ListRoom) { c.Words.Title = "Attic" }), w.room(w.duplicate)
+	w.room(w.duplicate, func(c *rooms.ListRoom) { c.Facts.Outcode = "GU1" })
+	w.do(bookings.MoveRoom{Room: w.room(w.duplicate), To: core.RoomPaused})
 	w.do(w.merge())
-	pairs := func() (all [][2]m.ID) {
+	pairs := func() (all [][2]core.ID) {
 		found, err := membermerge.SameBeds(w.view(), w.keep)
 		expect.NoError(t, err)
 		for _, p := range found {
-			all = append(all, [2]m.ID{p.Own.Room, p.Other.Room})
+			all = append(all, [2]core.ID{p.Own.Room, p.Other.Room})
 		}
 		return all
 	}
-	expect.Equal(t, pairs(), [][2]m.ID{{own, same}, {own, similar}})
-	w.lead = w.Join("Ruth Vale", "RXX", m.RoleLead)
+	expect.Equal(t, pairs(), [][2]core.ID{{own, same}, {own, similar}})
+	w.lead = w.Join("Ruth Vale", "RXX", core.RoleLead)
 	expect.Len(t, pairs(), 0, "for another trust's lead")
 }
 
 func TestKeepingOneListingNeverLetsItsBedBeBookedTwice(t *testing.T) {
 	week := newWorld(t).Stay(35, 7)
-	next := m.Range{From: week.To, To: week.To + 7}
+	next := core.Range{From: week.To, To: week.To + 7}
 	for name, c := range map[string]struct {
-		keepBooked, otherBooked, otherBlocked m.Range
-		other                                 m.RoomState
-		blocked                               []m.Range
+		keepBooked, otherBooked, otherBlocked core.Range
+		other                                 core.RoomState
+		blocked                               []core.Range
 	}{
-		"no bookings":              {other: m.RoomRetired},
-		"the other is blocked":     {otherBlocked: week, other: m.RoomRetired, blocked: []m.Range{week}},
-		"booked in other weeks":    {keepBooked: next, otherBooked: week, other: m.RoomPaused, blocked: []m.Range{week}},
-		"booked in the same week":  {keepBooked: week, otherBooked: week, other: m.RoomPaused},
-		"blocked in a booked week": {keepBooked: week, otherBlocked: week, other: m.RoomLive},
+		"no bookings":              {other: core.RoomRetired},
+		"the other is blocked":     {otherBlocked: week, other: core.RoomRetired, blocked: []core.Range{week}},
+		"booked in other weeks":    {keepBooked: next, otherBooked: week, other: core.RoomPaused, blocked: []core.Range{week}},
+		"booked in the same week":  {keepBooked: week, otherBooked: week, other: core.RoomPaused},
+		"blocked in a booked week": {keepBooked: week, otherBlocked: week, other: core.RoomLive},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			keep, other := w.room(w.keep), w.room(w.duplicate)
-			for room, dates := range map[m.ID]m.Range{keep: c.keepBooked, other: c.otherBooked} {
+			for room, dates := range map[core.ID]core.Range{keep: c.keepBooked, other: c.otherBooked} {
 				if dates.Nights() > 0 {
 					w.lead.Booked(w.lead, room, w.lead.Arrival(), dates)
 				}
 			}
 			if c.otherBlocked.Nights() > 0 {
-				w.do(m.BlockDates{Room: other, Ranges: []m.Range{c.otherBlocked}})
+				w.do(rooms.BlockDates{Room: other, Ranges: []core.Range{c.otherBlocked}})
 			}
 			choice := membermerge.KeepListing{Keep: keep, Other: other}
-			expect.Equal(t, m.CodeOf(w.try(choice)), m.Invalid, "while they have different hosts")
+			expect.Equal(t, core.CodeOf(w.try(choice)), core.Invalid, "while they have different hosts")
 			w.do(w.merge())
-			if err := w.try(choice); c.other == m.RoomLive {
-				expect.Equal(t, m.CodeOf(err), m.Refused)
+			if err := w.try(choice); c.other == core.RoomLive {
+				expect.Equal(t, core.CodeOf(err), core.Refused)
 			}
 			expect.Equal(t, w.Room(other).State, c.other)
-			var blocked []m.Range
+			var blocked []core.Range
 			for _, b := range w.Room(keep).Blocks {
 				blocked = append(blocked, b.Range)
 			}

@@ -5,21 +5,24 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/differ"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
 // intoHome puts a room into a home, so that one address, lodger limit and home visit cover it. It does nothing if the
 // user may not, as when only one of the two has been claimed by its host.
-func intoHome(room, home marketplace.ID) marketplace.Command {
-	change := marketplace.ChangeRoom{Room: room, Facts: marketplace.RoomFacts{Home: home}, Was: &marketplace.RoomDetail{}}
-	sameHome := marketplace.SayIfMoved{Command: change, Moved: false, IfUnsure: true} // a merge or its undoing moves no bed
-	return marketplace.Batch{Commands: []marketplace.Command{sameHome}, Each: func(int, []marketplace.Draft, error) {}}
+func intoHome(room, home core.ID) command.Command {
+	change := rooms.ChangeRoom{Room: room, Facts: core.RoomFacts{Home: home}, Was: &rooms.RoomDetail{}}
+	sameHome := rooms.SayIfMoved{Command: change, Moved: false, IfUnsure: true} // a merge or its undoing moves no bed
+	return command.Batch{Commands: []command.Command{sameHome}, Each: func(int, []core.Draft, error) {}}
 }
 
 // oneHome moves a duplicate's rooms into the kept record's home at the same address.
-func oneHome(v marketplace.View, keep, duplicate *marketplace.MemberRecords) (commands []marketplace.Command, _ error) {
-	homes := map[string]marketplace.ID{}
+func oneHome(v command.View, keep, duplicate *amend.MemberRecords) (commands []command.Command, _ error) {
+	homes := map[string]core.ID{}
 	for _, r := range keep.Rooms {
 		address, err := addressOf(v, r)
 		if err != nil {
@@ -40,7 +43,7 @@ func oneHome(v marketplace.View, keep, duplicate *marketplace.MemberRecords) (co
 }
 
 // compareAddresses records that joining two listings drops an address.
-func compareAddresses(v marketplace.View, keep, other *marketplace.Room, choices *differ.Choices) error {
+func compareAddresses(v command.View, keep, other *core.Room, choices *differ.Choices) error {
 	own, ownErr := writtenAddress(v, keep)
 	theirs, err := writtenAddress(v, other)
 	if own != "" && written.Fold(own) != written.Fold(theirs) {
@@ -50,19 +53,19 @@ func compareAddresses(v marketplace.View, keep, other *marketplace.Room, choices
 }
 
 // writtenAddress is empty if the room has no address that this computer can read.
-func writtenAddress(v marketplace.View, r *marketplace.Room) (string, error) {
+func writtenAddress(v command.View, r *core.Room) (string, error) {
 	h, err := v.Home(r.Facts.Home)
-	if marketplace.CodeOf(err) == marketplace.NotFound {
+	if core.CodeOf(err) == core.NotFound {
 		return "", nil
 	} else if err != nil {
 		return "", err
 	}
 	fields, err := v.Opened(h.Last)
-	return fields[marketplace.FieldAddress], err
+	return fields[core.FieldAddress], err
 }
 
 // addressOf is writtenAddress in a form that can be compared.
-func addressOf(v marketplace.View, r *marketplace.Room) (string, error) {
+func addressOf(v command.View, r *core.Room) (string, error) {
 	address, err := writtenAddress(v, r)
 	words := strings.Fields(strings.ReplaceAll(written.Fold(address), ",", " "))
 	if len(words) == 0 {
@@ -72,18 +75,18 @@ func addressOf(v marketplace.View, r *marketplace.Room) (string, error) {
 }
 
 // homesBack returns rooms to the homes that they were in before a merge.
-func homesBack(past marketplace.PastView, rooms []marketplace.ID, merged marketplace.Clock) (commands []marketplace.Command, _ error) {
+func homesBack(past command.PastView, rooms []core.ID, merged core.Clock) (commands []command.Command, _ error) {
 	for _, id := range rooms {
 		history, err := past.History(id)
 		if err != nil {
 			return nil, err
 		}
-		var was, is marketplace.ID
+		var was, is core.ID
 		for _, e := range history {
 			switch f := e.Fact.(type) {
-			case *marketplace.RoomListed:
+			case *core.RoomListed:
 				was, is = f.Facts.Home, f.Facts.Home
-			case *marketplace.RoomChanged:
+			case *core.RoomChanged:
 				is = f.Facts.Home
 			}
 			if e.Clock < merged {

@@ -3,7 +3,7 @@
 // The duplicate has never had a computer, so leads already manage all that it holds. A merge is one statement, followed
 // by ordinary changes that a lead could make by hand and that older versions read: the rooms get a new owner, and missing
 // contact details and checks are copied. Offers, stops and incidents cannot change their person, so their readers
-// follow [marketplace.Merges].
+// follow [command.Merges].
 package membermerge
 
 import (
@@ -13,25 +13,28 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/differ"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
 )
 
 // Merge makes Duplicate part of Keep. A lead at their organisation or a coordinator may do it.
 type Merge struct {
-	Keep, Duplicate marketplace.ID
+	Keep, Duplicate core.ID
 	Choices         *differ.Choices // optional
 }
 
-// Decide implements [marketplace.Command].
-func (c Merge) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Merge) Decide(v command.View) ([]core.Draft, error) {
 	keep, duplicate, err := c.check(v)
 	if err != nil {
 		return nil, err
 	}
 	// The statement goes first: undoing it looks for what was written afterwards.
-	drafts := []marketplace.Draft{{Fact: &marketplace.MemberMerged{Person: c.Duplicate, Into: c.Keep, Org: keep.Person.Org}}}
+	drafts := []core.Draft{{Fact: &core.MemberMerged{Person: c.Duplicate, Into: c.Keep, Org: keep.Person.Org}}}
 	drafts = append(drafts, handOver(v, duplicate, c.Keep)...)
 	for _, r := range keep.Rooms {
 		if r.Owner == c.Duplicate { // they claimed a room that was listed for their other record
@@ -50,26 +53,26 @@ func (c Merge) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, err
 	}
 	checks := safety.CarryChecks{From: c.Duplicate, To: c.Keep}
-	return marketplace.Batch{Commands: slices.Concat([]marketplace.Command{decided(drafts), checks}, contact, homes)}.Decide(v)
+	return command.Batch{Commands: slices.Concat([]command.Command{decided(drafts), checks}, contact, homes)}.Decide(v)
 }
 
 // decided puts ready drafts into a batch, so that the commands after them know where their own entries will be.
-type decided []marketplace.Draft
+type decided []core.Draft
 
-func (d decided) Decide(marketplace.View) ([]marketplace.Draft, error) { return d, nil }
+func (d decided) Decide(command.View) ([]core.Draft, error) { return d, nil }
 
-func (c Merge) check(v marketplace.View) (keep, duplicate *marketplace.MemberRecords, err error) {
+func (c Merge) check(v command.View) (keep, duplicate *amend.MemberRecords, err error) {
 	if c.Keep == c.Duplicate {
-		return nil, nil, marketplace.Errorf(marketplace.Invalid, "You have chosen the same record twice. Choose 2 different records to merge.")
+		return nil, nil, core.Errorf(core.Invalid, "You have chosen the same record twice. Choose 2 different records to merge.")
 	}
 	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, nil, err
 	}
-	if keep, err = marketplace.RecordsOfMember(v, c.Keep); err != nil {
+	if keep, err = amend.RecordsOfMember(v, c.Keep); err != nil {
 		return nil, nil, err
 	}
-	if duplicate, err = marketplace.RecordsOfMember(v, c.Duplicate); err != nil {
+	if duplicate, err = amend.RecordsOfMember(v, c.Duplicate); err != nil {
 		return nil, nil, err
 	}
 	if err := cmp.Or(requireManager(v, keep.Person), requireManager(v, duplicate.Person)); err != nil {
@@ -86,11 +89,11 @@ func (c Merge) check(v marketplace.View) (keep, duplicate *marketplace.MemberRec
 
 // Possible returns the merges with a member that the user may make, by the other record. Each keeps the member's own
 // record, unless only the other one can be kept.
-func Possible(v marketplace.View, person marketplace.ID) (map[marketplace.ID]Merge, error) {
-	sys, today := v.System(), marketplace.DateOf(v.Now())
-	all, own := map[marketplace.ID]Merge{}, sys.Persons[person]
+func Possible(v command.View, person core.ID) (map[core.ID]Merge, error) {
+	sys, today := v.System(), core.DateOf(v.Now())
+	all, own := map[core.ID]Merge{}, sys.Persons[person]
 	for id, other := range sys.Persons {
-		if own == nil || !other.Roles.Has(marketplace.ImportedRoles) || sys.OrgOn(own.Org, today) != sys.OrgOn(other.Org, today) {
+		if own == nil || !other.Roles.Has(members.ImportedRoles) || sys.OrgOn(own.Org, today) != sys.OrgOn(other.Org, today) {
 			continue
 		}
 		for _, c := range []Merge{{Keep: person, Duplicate: id}, {Keep: id, Duplicate: person}} {
@@ -99,7 +102,7 @@ func Possible(v marketplace.View, person marketplace.ID) (map[marketplace.ID]Mer
 			}
 			if _, _, err := c.check(v); err == nil {
 				all[id] = c
-			} else if _, refused := errors.AsType[*marketplace.Error](err); !refused {
+			} else if _, refused := errors.AsType[*core.Error](err); !refused {
 				return nil, err
 			}
 			break
@@ -109,26 +112,26 @@ func Possible(v marketplace.View, person marketplace.ID) (map[marketplace.ID]Mer
 }
 
 // requireManager leaves members with wider roles to a coordinator, because a merge can hide a stop or incident from them.
-func requireManager(v marketplace.View, p *marketplace.Person) error {
+func requireManager(v command.View, p *core.Person) error {
 	me := v.Actor()
 	switch {
 	case !actsFor(v, p.Org):
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can merge or separate this "+
-			"person’s records. Ask one of them.", marketplace.OrgLabel(p.Org))
+		return core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can merge or separate this "+
+			"person’s records. Ask one of them.", command.OrgLabel(p.Org))
 	case p.ID == me.Person:
-		return marketplace.Errorf(marketplace.NotAllowed, "You cannot merge or separate your own records. Ask a coordinator.")
-	case p.Roles&^marketplace.ImportedRoles != 0 && !me.Roles.Has(marketplace.RoleCoordinator):
-		return marketplace.Errorf(marketplace.NotAllowed, "This person has a role other than host or volunteer, so only a "+
+		return core.Errorf(core.NotAllowed, "You cannot merge or separate your own records. Ask a coordinator.")
+	case p.Roles&^members.ImportedRoles != 0 && !me.Roles.Has(core.RoleCoordinator):
+		return core.Errorf(core.NotAllowed, "This person has a role other than host or volunteer, so only a "+
 			"coordinator can merge or separate their records. Ask your coordinator.")
 	}
 	return nil
 }
 
 // refuseAccess refuses a merge that would take anything from a member with a computer, or need a change of roles.
-func refuseAccess(v marketplace.View, keep, duplicate *marketplace.Person) error {
-	sys, today := v.System(), marketplace.DateOf(v.Now())
-	isOpen := func(i marketplace.Invitation) bool {
-		return i.Person == duplicate.ID && i.StateAt(marketplace.InstantOf(v.Now())) == marketplace.InvitationOpen
+func refuseAccess(v command.View, keep, duplicate *core.Person) error {
+	sys, today := v.System(), core.DateOf(v.Now())
+	isOpen := func(i core.Invitation) bool {
+		return i.Person == duplicate.ID && i.StateAt(core.InstantOf(v.Now())) == core.InvitationOpen
 	}
 	switch missing := duplicate.Roles &^ keep.Roles; {
 	case hasJoined(sys, duplicate.ID) && hasJoined(sys, keep.ID):
@@ -139,7 +142,7 @@ func refuseAccess(v marketplace.View, keep, duplicate *marketplace.Person) error
 	case slices.ContainsFunc(sys.Invitations, isOpen):
 		return refuse("The duplicate record has an unused invitation. Keep that record instead, or ask your Settle registrar " +
 			"(who manages access) to withdraw the invitation.")
-	case duplicate.Roles&^marketplace.ImportedRoles != 0:
+	case duplicate.Roles&^members.ImportedRoles != 0:
 		return refuse("The duplicate record has a role other than host or volunteer. Keep that record instead, or ask your " +
 			"Settle registrar (who manages access) to remove the role.")
 	case sys.OrgOn(keep.Org, today) != sys.OrgOn(duplicate.Org, today):
@@ -151,19 +154,19 @@ func refuseAccess(v marketplace.View, keep, duplicate *marketplace.Person) error
 		return refuse("The duplicate record is for someone who has left. If they are back, ask your Settle registrar (who manages " +
 			"access) to give that record a role. Then merge the records.")
 	case missing != 0:
-		return marketplace.Errorf(marketplace.Refused, "Merging does not give anyone a role. Ask your Settle registrar (who manages "+
+		return core.Errorf(core.Refused, "Merging does not give anyone a role. Ask your Settle registrar (who manages "+
 			"access) to make the record that you keep a %s. Then merge the records.", strings.Join(missing.Names(), " and "))
 	}
 	return nil
 }
 
-func refuse(sentence string) error { return marketplace.Errorf(marketplace.Refused, "%s", sentence) }
+func refuse(sentence string) error { return core.Errorf(core.Refused, "%s", sentence) }
 
-func actsFor(v marketplace.View, org string) bool {
-	return v.Actor().Speaks(org) || v.System().IsLeadAt(v.Actor(), org, marketplace.DateOf(v.Now()))
+func actsFor(v command.View, org string) bool {
+	return v.Actor().Speaks(org) || v.System().IsLeadAt(v.Actor(), org, core.DateOf(v.Now()))
 }
 
-func hasJoined(sys *marketplace.System, person marketplace.ID) bool {
+func hasJoined(sys *core.System, person core.ID) bool {
 	for _, d := range sys.Devices {
 		if d.Person == person {
 			return true
@@ -173,22 +176,22 @@ func hasJoined(sys *marketplace.System, person marketplace.ID) bool {
 }
 
 // compareNames offers no choice, because the user has already chosen the record to keep by its name.
-func (c Merge) compareNames(v marketplace.View, keep, duplicate *marketplace.Person) error {
+func (c Merge) compareNames(v command.View, keep, duplicate *core.Person) error {
 	own, ownErr := v.Text(keep.Name)
 	other, err := v.Text(duplicate.Name)
-	c.Choices.Drop("Name", own[marketplace.FieldName], other[marketplace.FieldName])
+	c.Choices.Drop("Name", own[core.FieldName], other[core.FieldName])
 	return cmp.Or(ownErr, err)
 }
 
 // mergedContact copies the details that the kept record lacks or the user chose, and a wish for no emails. A member
 // with a computer looks after their own.
-func (c Merge) mergedContact(v marketplace.View) ([]marketplace.Command, error) {
-	own, err := marketplace.ContactOf(v, c.Keep)
+func (c Merge) mergedContact(v command.View) ([]command.Command, error) {
+	own, err := members.ContactOf(v, c.Keep)
 	if err != nil {
 		return nil, err
 	}
-	other, err := marketplace.ContactOf(v, c.Duplicate)
-	pick := func(label, ours, theirs string, in marketplace.Ref, fixed bool) *string {
+	other, err := members.ContactOf(v, c.Duplicate)
+	pick := func(label, ours, theirs string, in core.Ref, fixed bool) *string {
 		switch {
 		case ours == "" && !in.IsZero():
 			c.Choices.Drop(label, "Not available on this computer", theirs)
@@ -201,8 +204,8 @@ func (c Merge) mergedContact(v marketplace.View) ([]marketplace.Command, error) 
 	}
 	joined := hasJoined(v.System(), c.Keep)
 	// A duplicate is only ever a host or volunteer, and a lead's number goes to more people than theirs.
-	isLead := v.System().Persons[c.Keep].Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	set := marketplace.SetContact{
+	isLead := v.System().Persons[c.Keep].Roles.Has(core.RoleLead | core.RoleCoordinator)
+	set := amend.SetContact{
 		Person: c.Keep,
 		Email:  pick("Email", own.Email, other.Email, own.EmailIn, joined),
 		Phone:  pick("Phone", own.Phone, written.WithoutMistyped(other.Phone), own.PhoneIn, joined || isLead),
@@ -211,17 +214,17 @@ func (c Merge) mergedContact(v marketplace.View) ([]marketplace.Command, error) 
 		return nil, err
 	}
 	if other.MailOff {
-		set.Mail = marketplace.SwitchOff
+		set.Mail = core.SwitchOff
 	}
-	return []marketplace.Command{set}, err
+	return []command.Command{set}, err
 }
 
-func nameOwner(of, person marketplace.ID) marketplace.Draft {
-	return marketplace.Draft{Fact: &marketplace.RoomOwner{Of: of, Person: person}}
+func nameOwner(of, person core.ID) core.Draft {
+	return core.Draft{Fact: &core.RoomOwner{Of: of, Person: person}}
 }
 
 // handOver gives a duplicate's rooms and homes to the record that stays, as far as the actor manages them.
-func handOver(v marketplace.View, duplicate *marketplace.MemberRecords, to marketplace.ID) (drafts []marketplace.Draft) {
+func handOver(v command.View, duplicate *amend.MemberRecords, to core.ID) (drafts []core.Draft) {
 	for _, r := range duplicate.Rooms {
 		if actsFor(v, r.Facts.HostOrg) {
 			drafts = append(drafts, nameOwner(r.ID, to))
@@ -237,14 +240,14 @@ func handOver(v marketplace.View, duplicate *marketplace.MemberRecords, to marke
 
 // RoomsDue is the duty to hand over the rooms that were listed for a duplicate on a computer that had not heard of the
 // merge. people are the members whose records have changed.
-func RoomsDue(v marketplace.View, people []marketplace.ID) (due []marketplace.Draft, _ error) {
-	if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+func RoomsDue(v command.View, people []core.ID) (due []core.Draft, _ error) {
+	if !v.Actor().Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil, nil
 	}
 	merges, err := v.Index().Merges()
 	for _, id := range people {
 		if kept := merges.Kept(id); kept != id {
-			records, err := marketplace.RecordsOfMember(v, id)
+			records, err := amend.RecordsOfMember(v, id)
 			if err != nil {
 				return nil, err
 			}

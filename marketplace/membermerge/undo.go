@@ -4,17 +4,20 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
 )
 
 // Undo makes a merged record a member of its own again, with the rooms, contact details and checks that it had. What was
 // added since stays with the other record. So does a wish for no emails, and a stop holds for both.
-type Undo struct{ Duplicate marketplace.ID }
+type Undo struct{ Duplicate core.ID }
 
-// Decide implements [marketplace.Command].
-func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Undo) Decide(v command.View) ([]core.Draft, error) {
 	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
@@ -23,7 +26,7 @@ func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if since == 0 {
 		return nil, refuse("This record has not been merged into another record. Check the list of members.")
 	}
-	kept, err := marketplace.RecordsOfMember(v, merges.Kept(c.Duplicate))
+	kept, err := amend.RecordsOfMember(v, merges.Kept(c.Duplicate))
 	if err != nil {
 		return nil, err
 	}
@@ -33,7 +36,7 @@ func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if kept.Erased != 0 {
 		return nil, refuse("You cannot separate these records, because their personal details have been erased.")
 	}
-	past, ok := marketplace.ViewAs[marketplace.PastView](v)
+	past, ok := command.ViewAs[command.PastView](v)
 	if !ok {
 		return nil, errors.New("this view cannot read earlier changes: run the command outside a batch")
 	}
@@ -41,7 +44,7 @@ func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	drafts := []marketplace.Draft{{Fact: &marketplace.MemberMerged{Person: c.Duplicate, Org: kept.Person.Org}}}
+	drafts := []core.Draft{{Fact: &core.MemberMerged{Person: c.Duplicate, Org: kept.Person.Org}}}
 	for _, id := range returned {
 		drafts = append(drafts, nameOwner(id, c.Duplicate))
 	}
@@ -60,12 +63,12 @@ func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return marketplace.Batch{Commands: append([]marketplace.Command{decided(drafts), contact, checks}, homes...)}.Decide(v)
+	return command.Batch{Commands: append([]command.Command{decided(drafts), contact, checks}, homes...)}.Decide(v)
 }
 
 // handedOver returns the kept record's rooms and homes that were the duplicate's until the merge or later.
-func (c Undo) handedOver(past marketplace.PastView, kept *marketplace.MemberRecords, since marketplace.Clock) (all []marketplace.ID, _ error) {
-	var places []marketplace.ID
+func (c Undo) handedOver(past command.PastView, kept *amend.MemberRecords, since core.Clock) (all []core.ID, _ error) {
+	var places []core.ID
 	for _, r := range kept.Rooms {
 		places = append(places, r.ID)
 	}
@@ -77,9 +80,9 @@ func (c Undo) handedOver(past marketplace.PastView, kept *marketplace.MemberReco
 		if err != nil {
 			return nil, err
 		}
-		var owner marketplace.ID
+		var owner core.ID
 		for _, e := range history {
-			f, ok := e.Fact.(*marketplace.RoomOwner)
+			f, ok := e.Fact.(*core.RoomOwner)
 			if !ok {
 				continue
 			}
@@ -93,13 +96,13 @@ func (c Undo) handedOver(past marketplace.PastView, kept *marketplace.MemberReco
 }
 
 // copiedContact undoes the details that the kept record has had from the duplicate since the merge.
-func (c Undo) copiedContact(v marketplace.View, kept marketplace.ID, since marketplace.Clock) (marketplace.SetContact, error) {
-	set := marketplace.SetContact{Person: kept}
-	own, ownErr := marketplace.ContactOf(v, kept)
-	other, otherErr := marketplace.ContactOf(v, c.Duplicate)
+func (c Undo) copiedContact(v command.View, kept core.ID, since core.Clock) (amend.SetContact, error) {
+	set := amend.SetContact{Person: kept}
+	own, ownErr := members.ContactOf(v, kept)
+	other, otherErr := members.ContactOf(v, c.Duplicate)
 	statements, err := v.Index().Contacts(kept)
-	isNew := func(in marketplace.Ref) bool {
-		return slices.ContainsFunc(statements, func(e *marketplace.Entry) bool { return e.Ref == in && e.Clock > since })
+	isNew := func(in core.Ref) bool {
+		return slices.ContainsFunc(statements, func(e *core.Entry) bool { return e.Ref == in && e.Clock > since })
 	}
 	email, phone, earlierErr := contactBefore(v, statements, since)
 	if own.Email != "" && own.Email == other.Email && isNew(own.EmailIn) {
@@ -111,9 +114,9 @@ func (c Undo) copiedContact(v marketplace.View, kept marketplace.ID, since marke
 	return set, errors.Join(err, ownErr, otherErr, earlierErr)
 }
 
-func contactBefore(v marketplace.View, statements []*marketplace.Entry, merged marketplace.Clock) (email, phone string, _ error) {
+func contactBefore(v command.View, statements []*core.Entry, merged core.Clock) (email, phone string, _ error) {
 	for _, e := range statements {
-		f, ok := e.Fact.(*marketplace.MemberContact)
+		f, ok := e.Fact.(*core.MemberContact)
 		if !ok || e.Clock > merged {
 			continue
 		}
@@ -121,11 +124,11 @@ func contactBefore(v marketplace.View, statements []*marketplace.Entry, merged m
 		if err != nil {
 			return "", "", err
 		}
-		if f.Email != marketplace.SwitchKept {
-			email = fields[marketplace.FieldEmail]
+		if f.Email != core.SwitchKept {
+			email = fields[core.FieldEmail]
 		}
-		if f.Phone != marketplace.SwitchKept {
-			phone = fields[marketplace.FieldPhone]
+		if f.Phone != core.SwitchKept {
+			phone = fields[core.FieldPhone]
 		}
 	}
 	return email, phone, nil

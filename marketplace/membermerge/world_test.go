@@ -4,10 +4,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // world has a lead, and 2 records of a host who has no computer.
@@ -15,23 +18,23 @@ type world struct {
 	*markettest.World
 	t               *testing.T
 	lead            *markettest.Device
-	keep, duplicate m.ID
+	keep, duplicate core.ID
 }
 
 func newWorld(t *testing.T) *world {
 	w := &world{World: markettest.NewWorld(t), t: t}
-	w.lead = w.Join("Tom Price", "RA2", m.RoleLead)
-	w.keep, w.duplicate = w.member("RA2", m.RoleHost), w.member("RA2", m.RoleHost)
+	w.lead = w.Join("Tom Price", "RA2", core.RoleLead)
+	w.keep, w.duplicate = w.member("RA2", core.RoleHost), w.member("RA2", core.RoleHost)
 	return w
 }
 
-func (w *world) member(org string, roles m.Roles) m.ID {
-	return m.PersonOf(w.Founder.Do(m.InvitePerson{Name: "Sam Reed", Org: org, Roles: roles}).Refs[0])
+func (w *world) member(org string, roles core.Roles) core.ID {
+	return core.PersonOf(w.Founder.Do(members.InvitePerson{Name: "Sam Reed", Org: org, Roles: roles}).Refs[0])
 }
 
-func (w *world) room(host m.ID, edits ...func(*m.ListRoom)) m.ID {
-	home := w.lead.Home(func(c *m.AddHome) { c.For = host })
-	return w.lead.Room(append(edits, func(c *m.ListRoom) { c.For, c.Facts.Home = host, home })...)
+func (w *world) room(host core.ID, edits ...func(*rooms.ListRoom)) core.ID {
+	home := w.lead.Home(func(c *rooms.AddHome) { c.For = host })
+	return w.lead.Room(append(edits, func(c *rooms.ListRoom) { c.For, c.Facts.Home = host, home })...)
 }
 
 func (w *world) merge() membermerge.Merge {
@@ -39,7 +42,7 @@ func (w *world) merge() membermerge.Merge {
 }
 
 // try decides a command as the lead, with the indexes that a store has.
-func (w *world) try(c m.Command) error {
+func (w *world) try(c command.Command) error {
 	w.Later()
 	drafts, err := c.Decide(w.view())
 	if err == nil {
@@ -48,42 +51,42 @@ func (w *world) try(c m.Command) error {
 	return err
 }
 
-func (w *world) do(c m.Command) {
+func (w *world) do(c command.Command) {
 	w.t.Helper()
 	expect.NoError(w.t, w.try(c))
 }
 
-func (w *world) contact(person m.ID) m.ContactDetails {
-	contact, err := m.ContactOf(w.view(), person)
+func (w *world) contact(person core.ID) members.ContactDetails {
+	contact, err := members.ContactOf(w.view(), person)
 	expect.NoError(w.t, err)
 	return contact
 }
 
-func (w *world) view() m.View { return view{w.lead.View().(m.PastView), w} }
+func (w *world) view() command.View { return view{w.lead.View().(command.PastView), w} }
 
 type view struct {
-	m.PastView
+	command.PastView
 	w *world
 }
 
-func (v view) Index() m.Index {
+func (v view) Index() command.Index {
 	return index{v.PastView.Index(), v.w}
 }
 
 // index adds the merges and erasures, which a world does not index.
 type index struct {
-	m.Index
+	command.Index
 	w *world
 }
 
-func (x index) Merges() (m.Merges, error) {
-	all, err := x.Listed(m.SafetyKey{List: safetyrows.Merges})
-	return m.MergesIn(x.w.System(), all), err
+func (x index) Merges() (command.Merges, error) {
+	all, err := x.Listed(command.SafetyKey{List: safetyrows.Merges})
+	return members.MergesIn(x.w.System(), all), err
 }
 
-func (x index) Erasures(person m.ID) (all []*m.Entry, _ error) {
+func (x index) Erasures(person core.ID) (all []*core.Entry, _ error) {
 	for _, written := range x.w.Written() {
-		if f, ok := written.Entry.Fact.(*m.MemberErased); ok && f.Person == person {
+		if f, ok := written.Entry.Fact.(*core.MemberErased); ok && f.Person == person {
 			all = append(all, written.Entry)
 		}
 	}

@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -18,7 +20,7 @@ const (
 
 // advice is what a host or volunteer has to hear beside the terms, in the same words by phone and by email.
 func (n *Notice) advice() (all []string) {
-	asks := n.Key.Kind == marketplace.TaskAnswerRequest
+	asks := n.Key.Kind == command.TaskAnswerRequest
 	expects := n.isConfirmed() && !n.NeedsAnswer()
 	all = append(n.beforeAnswering(), n.paidAlready()...)
 	if n.hasPayerNews() && n.knowsItIsConfirmed() && n.isPaidByFinance() {
@@ -53,7 +55,7 @@ func (n *Notice) beforeAnswering() (all []string) {
 	if note := n.note(); note != "" {
 		all = append(all, "Note from the recruitment lead: "+note)
 	}
-	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Tenancy != "" {
+	if n.Key.Kind == command.TaskAnswerRequest && n.Tenancy != "" {
 		all = append(all, n.Tenancy)
 	}
 	return all
@@ -63,7 +65,7 @@ func (n *Notice) beforeAnswering() (all []string) {
 func (n *Notice) amendAgreement() []string {
 	switch {
 	case !n.takesLodgers && n.Tenancy == "" || n.Stage != Confirmed && !n.Staying:
-	case n.Key.Kind == marketplace.TaskAnswerChange:
+	case n.Key.Kind == command.TaskAnswerChange:
 		return []string{"If you accept, please amend your agreement with your guest."}
 	case n.Key.Kind == kindChangeMade, n.Key.Kind == kindPayer, n.Key.Kind == kindTerms && n.Heard.OnlyNights:
 		return []string{payment.AmendAgreement}
@@ -87,16 +89,16 @@ func (a *Agreement) whenToAsk() string {
 
 // note returns what the lead typed with a request. The opening already has the words that Settle adds.
 func (n *Notice) note() string {
-	if n.Key.Kind != marketplace.TaskAnswerRequest && !n.AgreedWithoutLead() {
+	if n.Key.Kind != command.TaskAnswerRequest && !n.AgreedWithoutLead() {
 		return ""
 	}
-	return typed(strings.TrimPrefix(strings.TrimPrefix(n.Note, marketplace.JoinWords), marketplace.TakeOverWords))
+	return typed(strings.TrimPrefix(strings.TrimPrefix(n.Note, bookings.JoinWords), bookings.TakeOverWords))
 }
 
 // AgreedWithoutLead reports whether a confirmed host has only heard from the node, without the lead's note.
 func (a *Agreement) AgreedWithoutLead() bool {
-	asked := func(g Given) bool { return g.Key.Kind == marketplace.TaskAnswerRequest }
-	fromLead := func(g Given) bool { return g.ByLead || g.Outcome == marketplace.NoticePhoned }
+	asked := func(g Given) bool { return g.Key.Kind == command.TaskAnswerRequest }
+	fromLead := func(g Given) bool { return g.ByLead || g.Outcome == core.NoticePhoned }
 	onlyNode := slices.ContainsFunc(a.Given, asked) && !slices.ContainsFunc(a.Given, fromLead)
 	return a.Stage == Confirmed && !a.UsesSettle && onlyNode && !a.wasEmailedNote()
 }
@@ -107,8 +109,8 @@ func (n *Notice) missesNote() bool {
 }
 
 // noteKey records that the node's email had the note. To earlier versions it is the request again.
-func (a *Agreement) noteKey() marketplace.NoticeKey {
-	return marketplace.NoticeKey{Person: a.Person, Kind: marketplace.TaskAnswerRequest, About: a.ID, Cause: 1}
+func (a *Agreement) noteKey() core.NoticeKey {
+	return core.NoticeKey{Person: a.Person, Kind: command.TaskAnswerRequest, About: a.ID, Cause: 1}
 }
 
 func (a *Agreement) wasEmailedNote() (emailed bool) {
@@ -116,7 +118,7 @@ func (a *Agreement) wasEmailedNote() (emailed bool) {
 		if g.IsBounce() {
 			emailed = false
 		} else if g.Key == a.noteKey() {
-			emailed = g.Outcome == marketplace.NoticeMailed
+			emailed = g.Outcome == core.NoticeMailed
 		}
 	}
 	return emailed
@@ -124,7 +126,7 @@ func (a *Agreement) wasEmailedNote() (emailed bool) {
 
 // repricedQuestion goes with news of the rent, because an earlier question about a change gave other figures.
 func (n *Notice) repricedQuestion() []string {
-	isAboutRent := slices.Contains([]marketplace.TaskKind{kindPayer, kindCorrected, kindTerms}, n.Key.Kind)
+	isAboutRent := slices.Contains([]core.TaskKind{kindPayer, kindCorrected, kindTerms}, n.Key.Kind)
 	if !isAboutRent || len(n.Changes) == 0 || n.Stay == nil {
 		return nil
 	}

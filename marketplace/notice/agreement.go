@@ -12,9 +12,14 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/unreadable"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -22,7 +27,7 @@ import (
 type Source interface {
 	// Notices returns the notices of one booking or pairing. For a zero id it returns the current ones that concern
 	// the user.
-	Notices(ctx context.Context, about marketplace.ID) ([]Notice, error)
+	Notices(ctx context.Context, about core.ID) ([]Notice, error)
 }
 
 // Stage is how far a booking or pairing has got.
@@ -40,87 +45,87 @@ const (
 
 // Agreement is a booking or pairing, with how to reach its host or volunteer.
 type Agreement struct {
-	ID, Arrival, Lead marketplace.ID
-	Person            marketplace.ID // zero if the room's host is not a member
+	ID, Arrival, Lead core.ID
+	Person            core.ID // zero if the room's host is not a member
 	Org, GuestOrg     string
 	Stage             Stage
-	Since             marketplace.Instant // when it reached that stage
-	ByThem            bool                // the host or volunteer brought that about
-	AnswerBy          marketplace.Instant // the end of their turn, if that is before the deadline
-	Deadline          marketplace.Instant
+	Since             core.Instant // when it reached that stage
+	ByThem            bool         // the host or volunteer brought that about
+	AnswerBy          core.Instant // the end of their turn, if that is before the deadline
+	Deadline          core.Instant
 	Stopped           bool // placements with them are, so no lead should chase them
 	Own               bool // the user is the host or volunteer
 	ForCoordinator    bool // it has ended and they are stopped, so the user must leave any call to a coordinator
 
-	Room    marketplace.ID // zero for a pairing
-	OfTrust bool           // the room has no host to tell
-	Dates   marketplace.Range
-	Week    marketplace.Pence
+	Room    core.ID // zero for a pairing
+	OfTrust bool    // the room has no host to tell
+	Dates   core.Range
+	Week    core.Pence
 	People  int
 	Changes []Change
 	Closed  []news.Change // oldest first
 
-	Cause     news.Cause          // of an ending that nobody chose
-	GuestCame bool                // an arrival is recorded, whatever the stage
-	LeftEarly bool                // a guest has gone, perhaps for their safety, and no lead has told the host
-	Departure news.Departure      // zero unless it is news to the host
-	Upgraded  marketplace.Instant // when this computer stopped using a version that gave less news
+	Cause     news.Cause     // of an ending that nobody chose
+	GuestCame bool           // an arrival is recorded, whatever the stage
+	LeftEarly bool           // a guest has gone, perhaps for their safety, and no lead has told the host
+	Departure news.Departure // zero unless it is news to the host
+	Upgraded  core.Instant   // when this computer stopped using a version that gave less news
 
-	HeardCancelled marketplace.Instant // when they were told of a cancellation that had already been undone
-	CorrectedAt    marketplace.Instant // when a lead corrected the nights slept, if that was recently
+	HeardCancelled core.Instant // when they were told of a cancellation that had already been undone
+	CorrectedAt    core.Instant // when a lead corrected the nights slept, if that was recently
 
 	HasAnother   bool // it is off, but the same guest has another booking with this host
 	ImportUndone bool // that is why it was cancelled, which says nothing about the real stay
-	Clashed      bool // it counts as cancelled, because the host had agreed; see [marketplace.Booking.Clashed]
+	Clashed      bool // it counts as cancelled, because the host had agreed; see [core.Booking.Clashed]
 
-	LeadChanged marketplace.Instant // when Lead took over from someone who left
-	LeadPhone   string              // that was given then, for every member to read
+	LeadChanged core.Instant // when Lead took over from someone who left
+	LeadPhone   string       // that was given then, for every member to read
 
-	Staying  bool                // the guest has moved in
-	NumberAt marketplace.Instant // when the guest's phone number changed, for someone without Settle
-	NameAt   marketplace.Instant // the same for their name
+	Staying  bool         // the guest has moved in
+	NumberAt core.Instant // when the guest's phone number changed, for someone without Settle
+	NameAt   core.Instant // the same for their name
 
 	Unconfirmed bool // the stay has begun, and the host has not heard that it is confirmed
 
-	LeadNumberAt marketplace.Instant // and for the lead's number
+	LeadNumberAt core.Instant // and for the lead's number
 
-	GuestsAt marketplace.Instant // when someone left or rejoined a shared booking
-	PayerAt  marketplace.Instant // when it changed who pays, if that was recently and after they agreed
+	GuestsAt core.Instant // when someone left or rejoined a shared booking
+	PayerAt  core.Instant // when it changed who pays, if that was recently and after they agreed
 
-	Offer   marketplace.ID
+	Offer   core.ID
 	joined  []Notice // see [byOuting]
-	Help    marketplace.OfferKind
-	Meeting marketplace.Instant // of one-off help
-	Arrives marketplace.Date    // the day of the landing, for ongoing help
-	Ended   bool                // ongoing help stopped because the guest left, so it is not called cancelled
+	Help    core.OfferKind
+	Meeting core.Instant // of one-off help
+	Arrives core.Date    // the day of the landing, for ongoing help
+	Ended   bool         // ongoing help stopped because the guest left, so it is not called cancelled
 
-	Others   int                 // who still share the trip, where this person's part in it has changed
-	OthersAt marketplace.Instant // when the last of them is to be met
-	Replaced bool                // it was cancelled, and they have been asked again about the same person
+	Others   int          // who still share the trip, where this person's part in it has changed
+	OthersAt core.Instant // when the last of them is to be met
+	Replaced bool         // it was cancelled, and they have been asked again about the same person
 
-	Lands   marketplace.Instant // zero if the landing does not affect them
+	Lands   core.Instant // zero if the landing does not affect them
 	Airport string
-	Moved   marketplace.Instant // when the landing last changed, if that was after Since or Crossed is set
-	Crossed bool                // the lead who confirmed the room or asked the driver had not heard of that change
+	Moved   core.Instant // when the landing last changed, if that was after Since or Crossed is set
+	Crossed bool         // the lead who confirmed the room or asked the driver had not heard of that change
 
-	FirstNight marketplace.FirstNight // may be zero, unless the guests land late
+	FirstNight bookings.FirstNight // may be zero, unless the guests land late
 
 	Sharers []Landing // every guest of a shared booking
 
-	Heard        Heard               // zero unless something may have changed the terms
-	TermsAt      marketplace.Instant // when that last happened
-	ComparedFrom marketplace.Instant // when this computer stopped using a version that compared no terms
-	PromisedFrom marketplace.Instant // the same for one that did not say when rent starts, or confirm changes
-	ExpectedFrom marketplace.Instant // and for one that had no [Terms.Expected]
+	Heard        Heard        // zero unless something may have changed the terms
+	TermsAt      core.Instant // when that last happened
+	ComparedFrom core.Instant // when this computer stopped using a version that compared no terms
+	PromisedFrom core.Instant // the same for one that did not say when rent starts, or confirm changes
+	ExpectedFrom core.Instant // and for one that had no [Terms.Expected]
 
 	Introduction Introduction
 
-	WasLanding marketplace.Instant // when the driver was asked; zero if not known, or if no edit to the flight can affect them
+	WasLanding core.Instant // when the driver was asked; zero if not known, or if no edit to the flight can affect them
 	WasAirport string
 
-	AskedAt, AcceptedAt marketplace.Instant
+	AskedAt, AcceptedAt core.Instant
 	// Delivery is how far the change at each of these times has got. It is nil if they cannot read about it in Settle.
-	Delivery map[marketplace.Instant]delivery.Progress
+	Delivery map[core.Instant]delivery.Progress
 
 	Reach
 	BeforeNode bool // it reached its stage before the trust named a node
@@ -132,37 +137,37 @@ type Agreement struct {
 
 // Reach is what every computer knows about reaching a person.
 type Reach struct {
-	Contact    marketplace.ContactDetails
+	Contact    members.ContactDetails
 	Refused    bool // the relay does not know the address
 	UsesSettle bool
 	HasLeft    bool // they may have died, so only a lead can decide to write
-	Node       marketplace.NamedNode
+	Node       core.NamedNode
 }
 
 // Change is a lead's proposal that is waiting for the host.
 type Change struct {
-	ID              marketplace.ID
-	Dates           marketplace.Range
-	Week            marketplace.Pence
-	RentFrom        marketplace.Date // of a corrected rent
-	Asked, Deadline marketplace.Instant
+	ID              core.ID
+	Dates           core.Range
+	Week            core.Pence
+	RentFrom        core.Date // of a corrected rent
+	Asked, Deadline core.Instant
 }
 
 // Given is a notice in the log.
 type Given struct {
-	Key     marketplace.NoticeKey
-	Outcome marketplace.NoticeOutcome
-	At      marketplace.Instant
-	Address marketplace.ID // of the entry that held the email address
-	ByLead  bool           // it was emailed from a lead's own mailbox
-	Clock   marketplace.Clock
+	Key     core.NoticeKey
+	Outcome core.NoticeOutcome
+	At      core.Instant
+	Address core.ID // of the entry that held the email address
+	ByLead  bool    // it was emailed from a lead's own mailbox
+	Clock   core.Clock
 	Terms   string // see [Given.Recorded]
 }
 
 // Details are the texts of an agreement. They take time to read, so [Agreement.Describe] adds them when needed.
 type Details struct {
 	Name, RoomTitle, LeadName, LeadOrgName, OrgName string
-	Tenancy                                         string // [marketplace.Room.TenancyWarning]
+	Tenancy                                         string // [rooms.TenancyWarning]
 	Pays                                            string // who pays the rent; the store adds it
 	Going                                           string // the town and first part of the postcode that a driver goes to; the store adds it
 
@@ -174,28 +179,28 @@ type Details struct {
 
 	// These are sealed. An email only has those in an [Introduction].
 	Phone, Email, Reference, Guest string
-	Needs                          marketplace.Needs
+	Needs                          core.Needs
 	Note                           string // from the lead to the host; the node only has it if it was released
 
-	leadsToAsk       string           // if the user cannot record the answer
-	roomDetailsIn    marketplace.Ref  // stands for Email, if only the room has one
-	howToReach       string           // the lead, once it is confirmed
-	checkFrom        marketplace.Date // when the host can check the right to rent; zero if there is no need
-	checkIsOpen      bool             // that day has come
-	needsCheck       bool             // even if one is recorded
+	leadsToAsk       string    // if the user cannot record the answer
+	roomDetailsIn    core.Ref  // stands for Email, if only the room has one
+	howToReach       string    // the lead, once it is confirmed
+	checkFrom        core.Date // when the host can check the right to rent; zero if there is no need
+	checkIsOpen      bool      // that day has come
+	needsCheck       bool      // even if one is recorded
 	lacksSafetyDates bool
 	needsElectrical  bool
 	takesLodgers     bool
 	hasAgreement     bool // see [Notice.WithAgreement]
 
-	domains *marketplace.MailDomains // that the guest's trust has listed; nil if there are none
+	domains *members.MailDomains // that the guest's trust has listed; nil if there are none
 
-	booking    *marketplace.Booking
+	booking    *core.Booking
 	jobs, aJob string // see [jobsOf]
-	arrived    marketplace.Date
-	counted    marketplace.Range
-	total      marketplace.Pence // of those nights
-	continues  bool              // see [marketplace.Room.Continues]
+	arrived    core.Date
+	counted    core.Range
+	total      core.Pence // of those nights
+	continues  bool       // see [core.Room.Continues]
 	addsGuest  bool
 	reinstates bool
 	practice   bool
@@ -210,17 +215,17 @@ type Details struct {
 func (d Details) MayRecordAnswer() bool { return d.MayAnswer && !d.InPerson }
 
 // Describe fills in the details that this computer can read, except those of the guest.
-func (a *Agreement) Describe(v marketplace.View) (err error) {
-	sys, me, today := v.System(), v.Actor(), marketplace.DateOf(v.Now())
+func (a *Agreement) Describe(v command.View) (err error) {
+	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
 	names := nameReader{View: v}
 	a.practice = sys.Rehearsal
 	a.Name, a.LeadName = names.ofPerson(a.Person), names.ofPerson(a.Lead)
 	a.OrgName, a.LeadOrgName = names.ofOrg(a.Org), names.ofOrg(a.GuestOrg)
-	a.MayAnswer = me.Speaks(a.Org) || me.Roles.Has(marketplace.RoleLead) && sys.OrgOn(me.Org, today) == sys.OrgOn(a.Org, today)
-	if !a.MayAnswer && me.Roles.Has(marketplace.RoleLead) {
-		a.leadsToAsk = marketplace.LeadsToAsk(v, a.Org)
+	a.MayAnswer = me.Speaks(a.Org) || me.Roles.Has(core.RoleLead) && sys.OrgOn(me.Org, today) == sys.OrgOn(a.Org, today)
+	if !a.MayAnswer && me.Roles.Has(core.RoleLead) {
+		a.leadsToAsk = rooms.LeadsToAsk(v, a.Org)
 	}
-	if a.InPerson, err = marketplace.AnswersInPerson(v, a.Person); err != nil {
+	if a.InPerson, err = volunteers.AnswersInPerson(v, a.Person); err != nil {
 		return err
 	}
 	if (a.isConfirmed() || a.Stage == Cancelled) && a.GuestOrg != "" {
@@ -228,14 +233,14 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 			return err
 		}
 	}
-	domains, err := marketplace.MailDomainsOf(v, a.GuestOrg)
+	domains, err := members.MailDomainsOf(v, a.GuestOrg)
 	if err != nil {
 		return err
 	}
 	if len(domains.Domains) > 0 {
 		a.domains = &domains
 	}
-	contact, err := marketplace.ContactOf(v, a.Person)
+	contact, err := members.ContactOf(v, a.Person)
 	if err == nil && a.MayAnswer && contact.Phone == "" {
 		a.PhoneUnreadable, err = unreadable.Any(v, contact.PhoneIn)
 	}
@@ -246,16 +251,16 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if err != nil {
 		return err
 	}
-	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
+	a.Tenancy, a.continues = rooms.TenancyWarning(room, today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
 		if b = b.AsAgreed(); !a.FirstNight.On.IsZero() {
-			b = b.Landed(v)
+			b = bookings.Landed(b, v)
 		}
 		a.booking, a.arrived = b, b.ArrivedOn
 		a.jobs, a.aJob = jobsOf(b)
 		a.needsCheck = room.NeedsRightToRent(b)
-		a.counted, a.total = b.Counted(marketplace.InstantOf(v.Now()))
-		if check := room.RightToRent(b, marketplace.InstantOf(v.Now())); check.Needed && !check.Seen {
+		a.counted, a.total = bookings.Counted(b, core.InstantOf(v.Now()))
+		if check := bookings.RoomRightToRent(room, b, core.InstantOf(v.Now())); check.Needed && !check.Seen {
 			a.checkFrom = check.From
 			a.checkIsOpen = a.checkFrom <= today
 		}
@@ -267,20 +272,20 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		a.roomDetailsIn = room.Sealed[0]
 	}
 	a.addsGuest = room.AddsGuest(a.ID)
-	a.reinstates = slices.ContainsFunc(room.Bookings, func(b *marketplace.Booking) bool { return b.Corrected.ReinstatedAs == a.ID })
+	a.reinstates = slices.ContainsFunc(room.Bookings, func(b *core.Booking) bool { return b.Corrected.ReinstatedAs == a.ID })
 	words, err := room.Words(v.Text)
 	if err != nil {
 		return err
 	}
 	sealed, err := room.Opened(v.Opened)
-	a.RoomTitle, a.Reference = cmp.Or(words[marketplace.FieldTitle], "Room in "+room.Facts.Outcode), sealed[marketplace.FieldReference]
+	a.RoomTitle, a.Reference = cmp.Or(words[core.FieldTitle], "Room in "+room.Facts.Outcode), sealed[core.FieldReference]
 	// An ID from an export is no help to a reader, and a private title would put the address on a call sheet.
-	if _, err := marketplace.ParseID(a.Reference); err == nil || giveaway.InReference(sealed) {
+	if _, err := core.ParseID(a.Reference); err == nil || giveaway.InReference(sealed) {
 		a.Reference = ""
 	}
-	if err == nil && (a.Phone == "" && sealed[marketplace.FieldPhone] != "" || a.Email == "" && sealed[marketplace.FieldEmail] != "") {
-		var listed marketplace.RoomContact
-		listed, err = room.HostContact(v, sealed)
+	if err == nil && (a.Phone == "" && sealed[core.FieldPhone] != "" || a.Email == "" && sealed[core.FieldEmail] != "") {
+		var listed rooms.RoomContact
+		listed, err = rooms.HostContact(room, v, sealed)
 		a.Phone, a.Email = cmp.Or(a.Phone, written.WithoutMistyped(listed.Phone)), cmp.Or(a.Email, listed.Email)
 	}
 	if err == nil && a.MayAnswer && !a.PhoneUnreadable && len(sealed) == 0 && room.Facts.Host.IsZero() {
@@ -334,17 +339,17 @@ func (a *Agreement) ContactedLabel() string {
 
 // nameReader keeps its first error.
 type nameReader struct {
-	View marketplace.View
+	View command.View
 	err  error
 }
 
-func (r *nameReader) nameIn(ref marketplace.Ref) string {
+func (r *nameReader) nameIn(ref core.Ref) string {
 	text, err := r.View.Text(ref)
 	r.err = cmp.Or(r.err, err)
-	return text[marketplace.FieldName]
+	return text[core.FieldName]
 }
 
-func (r *nameReader) ofPerson(id marketplace.ID) string {
+func (r *nameReader) ofPerson(id core.ID) string {
 	if p := r.View.System().Persons[id]; p != nil {
 		return r.nameIn(p.Name)
 	}

@@ -5,7 +5,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
@@ -14,15 +16,15 @@ func TestOnlyAConfirmationSaysHowToReachTheLead(t *testing.T) {
 	n := newNode(t)
 	_, a := n.host("Sam")
 	first := edited(a, stage(notice.Confirmed))
-	second := edited(first, func(a *notice.Agreement) { a.ID = m.ID{8} })
+	second := edited(first, func(a *notice.Agreement) { a.ID = core.ID{8} })
 	body := func(all ...notice.Agreement) string { return n.emails(asked, all)[0].Body }
 	expect.Contains(t, body(first), "Recruitment lead: Maya Okafor")
 	expect.Lacks(t, body(first), "Urgent")
 
-	n.w.Founder.Do(m.SetContact{Email: new("maya@example.org"), Phone: new("07700 900900")})
-	n.w.Founder.Do(m.SetWords{Org: a.GuestOrg, Topic: "out_of_hours", Text: "Bleep 4411"})
+	n.w.Founder.Do(amend.SetContact{Email: new("maya@example.org"), Phone: new("07700 900900")})
+	n.w.Founder.Do(command.SetWords{Org: a.GuestOrg, Topic: "out_of_hours", Text: "Bleep 4411"})
 	expect.Lacks(t, body(first), "4411")
-	n.w.Founder.Do(m.SetWords{Topic: "out_of_hours", Text: "The site manager,\n01632 960150"})
+	n.w.Founder.Do(command.SetWords{Topic: "out_of_hours", Text: "The site manager,\n01632 960150"})
 	expect.Equal(t, strings.Count(body(first, second), "out of hours: The site manager, 01632 960150"), 1)
 	expect.Lacks(t, body(first), "maya@")
 	expect.Lacks(t, body(first), "900900")
@@ -32,8 +34,8 @@ func TestOnlyAConfirmationSaysHowToReachTheLead(t *testing.T) {
 func TestABuddyIsToldWhenButOnlyTheLeadReadsWho(t *testing.T) {
 	n := newNode(t)
 	_, a := n.host("Bo")
-	a = edited(a, help(m.OfferBuddy), stage(notice.Confirmed))
-	a.Guest, a.Arrives = "Adaeze Nwosu", m.NewDate(2027, 7, 9)
+	a = edited(a, help(core.OfferBuddy), stage(notice.Confirmed))
+	a.Guest, a.Arrives = "Adaeze Nwosu", core.NewDate(2027, 7, 9)
 	body := n.emails(asked, []notice.Agreement{a})[0].Body
 	expect.Contains(t, body, "Starts: 9 July 2027")
 	expect.Lacks(t, body, "Adaeze")
@@ -52,7 +54,7 @@ func TestARequestGivesOneWayToAnswer(t *testing.T) {
 }
 
 func TestAMentorIsNotToldAboutAGuest(t *testing.T) {
-	a := edited(request(), help(m.OfferMentor), stage(notice.Confirmed))
+	a := edited(request(), help(core.OfferMentor), stage(notice.Confirmed))
 	a.Introduction = notice.Introduction{Version: "help", Guests: []notice.Guest{{Name: "Anju Kurian", Phone: "07700 900321"}}}
 	a.Node.Active = false
 	words := newest(a).ToPassOn()
@@ -61,7 +63,7 @@ func TestAMentorIsNotToldAboutAGuest(t *testing.T) {
 }
 
 func TestAnEmailSaysWhatIsExpectedAndHowToGetTheName(t *testing.T) {
-	confirmed, pickup, buddy := stage(notice.Confirmed), help(m.OfferPickup), help(m.OfferBuddy)
+	confirmed, pickup, buddy := stage(notice.Confirmed), help(core.OfferPickup), help(core.OfferBuddy)
 	for name, c := range map[string]struct {
 		edits []edit
 		want  string
@@ -70,9 +72,9 @@ func TestAnEmailSaysWhatIsExpectedAndHowToGetTheName(t *testing.T) {
 		"a host with Settle":    {[]edit{confirmed, usesSettle}, "Open Settle to see who your guest is"},
 		"asking a buddy":        {[]edit{buddy}, "once a week for 12 weeks"},
 		"a buddy":               {[]edit{buddy, confirmed}, "once a week for 12 weeks"},
-		"asking a mentor":       {[]edit{help(m.OfferMentor)}, "every few weeks, to share their experience of the NHS. You agree together how long"},
-		"a mentor with Settle":  {[]edit{help(m.OfferMentor), confirmed, usesSettle}, "Open Settle to see who you will be helping"},
-		"who rings a colleague": {[]edit{help(m.OfferMentor), confirmed}, "will expect you to get in touch"},
+		"asking a mentor":       {[]edit{help(core.OfferMentor)}, "every few weeks, to share their experience of the NHS. You agree together how long"},
+		"a mentor with Settle":  {[]edit{help(core.OfferMentor), confirmed, usesSettle}, "Open Settle to see who you will be helping"},
+		"who rings a colleague": {[]edit{help(core.OfferMentor), confirmed}, "will expect you to get in touch"},
 		"no room yet":           {[]edit{landsIn(200), pickup}, "Going to: Ask the recruitment lead"},
 		"a room":                {[]edit{landsIn(200), pickup, func(a *notice.Agreement) { a.Going = "Guildford GU2" }}, "Going to: Guildford GU2"},
 		"a driver":              {[]edit{landsIn(200), pickup, confirmed}, "agree the meeting point"},
@@ -85,7 +87,7 @@ func TestAnEmailSaysWhatIsExpectedAndHowToGetTheName(t *testing.T) {
 func TestTheSubjectOfSeveralNoticesSaysWhatToDo(t *testing.T) {
 	n := newNode(t)
 	_, a := n.host("Sam")
-	b, confirmed := edited(a, func(a *notice.Agreement) { a.ID = m.ID{8} }), stage(notice.Confirmed)
+	b, confirmed := edited(a, func(a *notice.Agreement) { a.ID = core.ID{8} }), stage(notice.Confirmed)
 	for want, all := range map[string][]notice.Agreement{
 		"Can you help? Please answer 2 requests":    {a, b},
 		"Please answer 1 request and read 1 update": {a, edited(b, confirmed)},

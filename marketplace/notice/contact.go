@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
+	"settle.example/settle/marketplace/members"
 )
 
 const kindContact = "contact_changed"
@@ -16,8 +18,8 @@ const kindContact = "contact_changed"
 // ContactEmails returns the emails that tell a member that somebody else has changed their contact details. They go to
 // the address from before the change, because the new one may not be theirs. sent reports whether a notice is in the
 // log. began is as in [Emails].
-func ContactEmails(v marketplace.View, person marketplace.ID, began marketplace.Instant, sent func(marketplace.NoticeKey) bool) (all []Email, _ error) {
-	sys, now := v.System(), marketplace.InstantOf(v.Now())
+func ContactEmails(v command.View, person core.ID, began core.Instant, sent func(core.NoticeKey) bool) (all []Email, _ error) {
+	sys, now := v.System(), core.InstantOf(v.Now())
 	if sys.HasLeft(person, 0) {
 		return nil, nil
 	}
@@ -25,20 +27,20 @@ func ContactEmails(v marketplace.View, person marketplace.ID, began marketplace.
 	if err != nil {
 		return nil, err
 	}
-	was := marketplace.ContactDetails{Person: person}
+	was := members.ContactDetails{Person: person}
 	for _, e := range entries {
-		f, ok := e.Fact.(*marketplace.MemberContact)
+		f, ok := e.Fact.(*core.MemberContact)
 		if !ok {
 			continue
 		}
 		before := was
 		changed := applyContact(&was, e.Ref, f)
 		_, author := sys.StandingOf(e.Ref)
-		key, at := marketplace.NoticeKey{Person: person, Kind: kindContact, About: marketplace.SubjectOf(e.Ref)}, e.Clock.Instant()
+		key, at := core.NoticeKey{Person: person, Kind: kindContact, About: core.SubjectOf(e.Ref)}, e.Clock.Instant()
 		if author.Person == person || len(changed) == 0 || at < max(now-NewsDays*day, began-patience) || sent(key) {
 			continue
 		}
-		email := Email{Person: person, Subject: "Your contact details have been changed", keys: []marketplace.NoticeKey{key}, address: before.EmailIn}
+		email := Email{Person: person, Subject: "Your contact details have been changed", keys: []core.NoticeKey{key}, address: before.EmailIn}
 		if email.To, err = before.EmailOnNode(v); err != nil {
 			return nil, err
 		}
@@ -61,28 +63,28 @@ func ContactEmails(v marketplace.View, person marketplace.ID, began marketplace.
 }
 
 // applyContact applies a statement, and names what it replaced. Adding a detail that was missing replaces nothing.
-func applyContact(d *marketplace.ContactDetails, in marketplace.Ref, f *marketplace.MemberContact) (changed []string) {
-	holder := map[marketplace.Switch]marketplace.Ref{marketplace.SwitchOn: in}
+func applyContact(d *members.ContactDetails, in core.Ref, f *core.MemberContact) (changed []string) {
+	holder := map[core.Switch]core.Ref{core.SwitchOn: in}
 	note := func(replaced bool, what string) {
 		if replaced {
 			changed = append(changed, what)
 		}
 	}
-	if f.Email != marketplace.SwitchKept {
+	if f.Email != core.SwitchKept {
 		note(!d.EmailIn.IsZero(), "your email address")
 		d.EmailIn = holder[f.Email]
 	}
-	if f.Phone != marketplace.SwitchKept {
+	if f.Phone != core.SwitchKept {
 		note(!d.PhoneIn.IsZero(), "your phone number")
 		d.PhoneIn = holder[f.Phone]
 	}
-	if f.LeadsAnswer != marketplace.SwitchKept {
-		answers := f.LeadsAnswer == marketplace.SwitchOn
+	if f.LeadsAnswer != core.SwitchKept {
+		answers := f.LeadsAnswer == core.SwitchOn
 		note(d.Asked && d.LeadsAnswer != answers, "whether recruitment leads can answer for you")
 		d.Asked, d.LeadsAnswer = true, answers
 	}
-	if f.Mail != marketplace.SwitchKept {
-		if d.MailOff = f.Mail == marketplace.SwitchOff; d.MailOff && len(changed) > 0 {
+	if f.Mail != core.SwitchKept {
+		if d.MailOff = f.Mail == core.SwitchOff; d.MailOff && len(changed) > 0 {
 			changed = append(changed, "whether you get emails")
 		}
 	}

@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // ConversationSource is the store.
 type ConversationSource interface {
-	Conversation(ctx context.Context, booking marketplace.ID) (Conversation, error)
+	Conversation(ctx context.Context, booking core.ID) (Conversation, error)
 }
 
 // Conversation is how the user's messages about a booking reach the other side.

@@ -2,7 +2,7 @@ package notice
 
 import (
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const notReceived = "Their computer has not confirmed that it has received this."
@@ -20,7 +20,7 @@ func (n *Notice) delivery() delivery.Progress {
 func (n *Notice) isReceived() bool { return !n.isTold() && n.Delivery[n.arose] == delivery.Held }
 
 // isOverdue reports whether neither their computer nor an email can be relied on any longer.
-func (n *Notice) isOverdue(now marketplace.Instant) bool {
+func (n *Notice) isOverdue(now core.Instant) bool {
 	emailComing := n.State == Waiting && now < n.arose+patience
 	return !emailComing && n.delivery().IsOverdue(n.arose, n.Due, now)
 }
@@ -36,18 +36,18 @@ func (n *Notice) reasonNotReceived() string {
 }
 
 // holdsUpTravel reports whether someone who uses Settle may not know that the guest is coming, or when.
-func (n *Notice) holdsUpTravel(now marketplace.Instant) bool {
+func (n *Notice) holdsUpTravel(now core.Instant) bool {
 	needed := n.Key.Kind == kindConfirmed || n.Key.Kind == kindMoved || n.Key.Kind == kindGuests
 	return needed && n.delivery().IsMissing(n.arose, n.Due, now)
 }
 
 // IsAwaited reports whether the notice is a question whose answer is not late yet.
-func (n *Notice) IsAwaited(now marketplace.Instant) bool {
+func (n *Notice) IsAwaited(now core.Instant) bool {
 	return n.NeedsAnswer() && now < n.chaseFrom()
 }
 
 // chaseFrom returns when an unanswered question needs a call, however it was asked.
-func (n *Notice) chaseFrom() marketplace.Instant {
+func (n *Notice) chaseFrom() core.Instant {
 	wait := (n.Due - n.arose) * 2 / 3
 	if starts := n.starts(); !starts.IsZero() && starts < n.arose+soon { // days off make the deadline later, but not the landing
 		wait = min(wait, 2*day)
@@ -56,7 +56,7 @@ func (n *Notice) chaseFrom() marketplace.Instant {
 }
 
 // leftUntil returns until when someone can answer on their own computer without being phoned. It may be zero.
-func (n *Notice) leftUntil() marketplace.Instant {
+func (n *Notice) leftUntil() core.Instant {
 	progress := n.Delivery[n.arose]
 	if !n.NeedsAnswer() || !n.UsesSettle || n.Contact.LeadsAnswer || progress != delivery.Held && progress != delivery.InFolder {
 		return 0
@@ -66,7 +66,7 @@ func (n *Notice) leftUntil() marketplace.Instant {
 		until = min(until, starts-soon)
 	}
 	if first := n.change.Dates.From; !first.IsZero() {
-		until = min(until, marketplace.InstantOf(first.Time())-soon)
+		until = min(until, core.InstantOf(first.Time())-soon)
 	}
 	return until
 }

@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -18,14 +18,14 @@ func TestHavingAComputerIsNotBeingTold(t *testing.T) {
 	for name, c := range map[string]struct {
 		progress     delivery.Progress
 		edit         func(*notice.Agreement)
-		hours        m.Instant
+		hours        core.Instant
 		call, untold bool
 	}{
 		"connected":                {delivery.Assumed, nil, 100, false, false},
 		"by hand":                  {delivery.NeedsFile, nil, 0, true, true},
 		"by hand, weeks later":     {delivery.NeedsFile, nil, 500, true, true},
-		"emailed":                  {delivery.NeedsFile, given(m.NoticeMailed, 0), 5, false, false},
-		"phoned":                   {delivery.NeedsFile, given(m.NoticePhoned, 0), 5, false, false},
+		"emailed":                  {delivery.NeedsFile, given(core.NoticeMailed, 0), 5, false, false},
+		"phoned":                   {delivery.NeedsFile, given(core.NoticePhoned, 0), 5, false, false},
 		"in the folder":            {delivery.InFolder, nil, 23, false, true},
 		"in the folder for a day":  {delivery.InFolder, nil, 24, true, true},
 		"in the folder, and close": {delivery.InFolder, landsSoon, 1, true, true},
@@ -36,7 +36,7 @@ func TestHavingAComputerIsNotBeingTold(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			a, now := request(), asked+c.hours*hour
 			a.Stage, a.UsesSettle, a.Node.Active = notice.Confirmed, true, false
-			a.Delivery = map[m.Instant]delivery.Progress{asked: c.progress}
+			a.Delivery = map[core.Instant]delivery.Progress{asked: c.progress}
 			if c.edit != nil {
 				c.edit(&a)
 			}
@@ -49,7 +49,7 @@ func TestHavingAComputerIsNotBeingTold(t *testing.T) {
 func TestAHostHasAWorkingDayToAnswerInSettle(t *testing.T) {
 	for name, c := range map[string]struct {
 		progress     delivery.Progress
-		hours, lands m.Instant
+		hours, lands core.Instant
 		call         bool
 	}{
 		"her computer has it":  {delivery.Held, 23, 700, false},
@@ -62,7 +62,7 @@ func TestAHostHasAWorkingDayToAnswerInSettle(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			a := request()
 			a.UsesSettle, a.Node.Active, a.AnswerBy, a.Lands = true, false, asked+72*hour, asked+c.lands*hour
-			a.Delivery = map[m.Instant]delivery.Progress{asked: c.progress}
+			a.Delivery = map[core.Instant]delivery.Progress{asked: c.progress}
 			expect.Equal(t, notice.Of([]notice.Agreement{a}, asked+c.hours*hour)[0].Call != "", c.call)
 		})
 	}

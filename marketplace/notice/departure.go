@@ -2,7 +2,7 @@ package notice
 
 import (
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // kindLeft is the news of a [news.Departure]. Until a lead records giving it, no news of its booking reaches the host
@@ -22,7 +22,7 @@ func (n *Notice) RefundAdvice() string {
 // departure returns the notice of an early departure, with the state that the log gives it.
 func (a *Agreement) departure() Notice {
 	cause := fingerprint(int64(a.Departure.At), int64(a.Departure.On))
-	key := marketplace.NoticeKey{Person: a.Person, Kind: kindLeft, About: a.ID, Cause: cause}
+	key := core.NoticeKey{Person: a.Person, Kind: kindLeft, About: a.ID, Cause: cause}
 	n := Notice{Agreement: a, Key: key, arose: a.Departure.At}
 	n.applyGiven()
 	return n
@@ -41,7 +41,7 @@ func (a *Agreement) HasUntoldDeparture() bool {
 func (g Given) NeedsAnotherLead() bool { return g.Key.Kind == kindLeft }
 
 // reasonAfterDeparture is reasonToCall while the host's Home and emails give no news. Upgrading adds no calls.
-func (n *Notice) reasonAfterDeparture(now marketplace.Instant) string {
+func (n *Notice) reasonAfterDeparture(now core.Instant) string {
 	needed := !n.isTold() && !n.NeedsAnswer() && n.arose >= n.Departure.Upgraded
 	if n.Key.Kind == kindLeft {
 		needed = needed && now.Date() < max(n.arose.Date(), n.Dates.To)+news.DepartureDays

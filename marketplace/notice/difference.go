@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -15,18 +15,18 @@ import (
 const kindTerms = "terms_changed"
 
 // announcesTerms is the kinds whose events change the terms.
-var announcesTerms = []marketplace.TaskKind{kindMoved, kindGuests, kindPayer, kindCorrected, kindChangeMade, kindLeft}
+var announcesTerms = []core.TaskKind{kindMoved, kindGuests, kindPayer, kindCorrected, kindChangeMade, kindLeft}
 
 // isFromComparison relies on every other cause being positive.
-func isFromComparison(k marketplace.NoticeKey) bool { return k.Cause < 0 }
+func isFromComparison(k core.NoticeKey) bool { return k.Cause < 0 }
 
 // movedLanding returns a landing that is not as they heard, and that either one puts in the future. It is zero if there is none.
 // Only a driver needs to hear of an airport that was blank.
-func (a *Agreement) movedLanding(after marketplace.Instant) Landing {
+func (a *Agreement) movedLanding(after core.Instant) Landing {
 	for _, is := range a.Terms().Guests {
 		for _, was := range a.Heard.Guests {
 			isNoLoss := was.At.IsZero() && !a.comesStraight(is)
-			if was.Guest != is.Guest || isNoLoss || is.At.IsZero() || marketplace.LandedBy(max(was.At, is.At)) <= after {
+			if was.Guest != is.Guest || isNoLoss || is.At.IsZero() || core.LandedBy(max(was.At, is.At)) <= after {
 				continue
 			}
 			if was.At != is.At || was.Airport != is.Airport && (was.Airport != "" || a.Room.IsZero()) {
@@ -67,13 +67,13 @@ func (a *Agreement) guestsDiffer() bool {
 	return a.Heard.Exact && !slices.EqualFunc(a.Heard.Guests, a.Terms().Guests, func(x, y Landing) bool { return x.Guest == y.Guest })
 }
 
-func (a *Agreement) startDiffers(today marketplace.Date) bool {
+func (a *Agreement) startDiffers(today core.Date) bool {
 	was := a.Heard.Starts
 	return !was.IsZero() && !a.Arrives.IsZero() && was != a.Arrives && max(was, a.Arrives) >= today
 }
 
 // changesNothing reports whether an event has left a host's terms as they last heard them.
-func (a *Agreement) changesNothing(kind marketplace.TaskKind, cause int64) bool {
+func (a *Agreement) changesNothing(kind core.TaskKind, cause int64) bool {
 	isGiven := slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key.Kind == kind && g.Key.Cause == cause })
 	if a.Room.IsZero() || a.Heard.At.IsZero() || isGiven {
 		return false
@@ -90,12 +90,12 @@ func (a *Agreement) changesNothing(kind marketplace.TaskKind, cause int64) bool 
 }
 
 // difference returns the notice of terms that they have not heard, unless one of the others is about to give them.
-func (a *Agreement) difference(others []Notice, now marketplace.Instant) (n Notice, needed bool) {
+func (a *Agreement) difference(others []Notice, now core.Instant) (n Notice, needed bool) {
 	isPending := func(n Notice) bool { return slices.Contains(announcesTerms, n.Key.Kind) && !n.isTold() }
 	if a.Heard.At.IsZero() || a.LeftEarly || slices.ContainsFunc(others, isPending) {
 		return n, false
 	}
-	n = Notice{arose: a.TermsAt, Key: marketplace.NoticeKey{Kind: kindTerms, Cause: -1 - fingerprint(a.termsText(), uint64(a.LastTold().Clock))}}
+	n = Notice{arose: a.TermsAt, Key: core.NoticeKey{Kind: kindTerms, Cause: -1 - fingerprint(a.termsText(), uint64(a.LastTold().Clock))}}
 	n.beforeUpgrade = a.TermsAt < a.ComparedFrom || a.TermsAt < a.ExpectedFrom && a.Terms().Expected != Shares{}
 	showsDeparture := a.Stay != nil && a.Stay.HasLeft() && a.Stay.Nights().To < a.Heard.Nights.To // only a lead may give that news
 	switch moved := a.movedLanding(now); {
@@ -118,7 +118,7 @@ func (a *Agreement) difference(others []Notice, now marketplace.Instant) (n Noti
 }
 
 // lastDifference keeps the notice that they were last given, so that a lead can see it and a bounce can undo it.
-func (a *Agreement) lastDifference(now marketplace.Instant) (n Notice, found bool) {
+func (a *Agreement) lastDifference(now core.Instant) (n Notice, found bool) {
 	told := a.LastTold().At
 	for _, g := range a.Given {
 		if isFromComparison(g.Key) && g.At == told && told > now-NewsDays*day && !g.IsBounce() && !a.hasBounced(g) {

@@ -5,8 +5,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -19,24 +20,24 @@ func (n node) emailTo(r notice.Recipient) notice.Email {
 }
 
 func TestTheDigestSaysWhatToDoAndByWhen(t *testing.T) {
-	for kind, c := range map[m.TaskKind]struct {
+	for kind, c := range map[core.TaskKind]struct {
 		count, recorded int // a lead's count is repeated daily, so only the digest is recorded
 		want            string
 	}{
-		m.TaskReconfirm:         {0, 2, `"Loft" still available? Please confirm before 7 June`},
-		m.TaskRenewCheck:        {0, 2, "expires on 7 June"},
-		m.TaskRightToRent:       {0, 2, "Do not email any documents"},
-		notice.TaskConfirmOffer: {0, 2, "still available to help"},
-		notice.TaskTelephone:    {3, 1, "3 phone calls"},
-		m.TaskConfirmBooking:    {3, 1, "3 bookings to confirm"},
+		command.TaskReconfirm:      {0, 2, `"Loft" still available? Please confirm before 7 June`},
+		command.TaskRenewCheck:     {0, 2, "expires on 7 June"},
+		command.TaskRightToRent:    {0, 2, "Do not email any documents"},
+		notice.TaskConfirmOffer:    {0, 2, "still available to help"},
+		notice.TaskTelephone:       {3, 1, "3 phone calls"},
+		command.TaskConfirmBooking: {3, 1, "3 bookings to confirm"},
 	} {
 		t.Run(string(kind), func(t *testing.T) {
 			n := newNode(t)
 			_, a := n.host("Sam")
-			chore := notice.Chore{Key: m.NoticeKey{Kind: kind}, Title: "Loft", By: asked.Date(), Count: c.count}
+			chore := notice.Chore{Key: core.NoticeKey{Kind: kind}, Title: "Loft", By: asked.Date(), Count: c.count}
 			e := n.emailTo(notice.Recipient{Reach: a.Reach, Chores: []notice.Chore{chore}})
 			expect.Contains(t, e.Body, c.want)
-			expect.Len(t, e.Record(m.NoticeMailed), c.recorded)
+			expect.Len(t, e.Record(core.NoticeMailed), c.recorded)
 		})
 	}
 }
@@ -53,7 +54,7 @@ func TestTheReminderFitsThePlan(t *testing.T) {
 	expect.Contains(t, e.Subject, "your guests are coming tomorrow")
 	expect.Equal(t, strings.Count(e.Body, "Flight lands"), 1)
 
-	drive := &coming.Plan{Help: m.OfferPickup, Guests: []coming.Guest{{Lands: asked + 24*hour, Moved: asked}}}
+	drive := &coming.Plan{Help: core.OfferPickup, Guests: []coming.Guest{{Lands: asked + 24*hour, Moved: asked}}}
 	introduced(&a)
 	a.Going = "Guildford"
 	e = send(notice.Reminder(drive, asked).Introducing(&a))

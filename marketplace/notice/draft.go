@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/internal/mailto"
 )
@@ -13,10 +15,10 @@ import (
 // Draft is an email for a lead to send from their own mailbox.
 type Draft struct {
 	Who, To, Subject, Body string
-	HTML                   string                    // the same words as Body; it may be empty
-	Private                bool                      // it names a guest, or has the lead's note
-	Sent                   marketplace.RecordNotices // records that it has been sent
-	Outside                bool                      // it is private, and its address is not at a listed work domain
+	HTML                   string                 // the same words as Body; it may be empty
+	Private                bool                   // it names a guest, or has the lead's note
+	Sent                   bookings.RecordNotices // records that it has been sent
+	Outside                bool                   // it is private, and its address is not at a listed work domain
 
 	leftEarly bool
 }
@@ -28,7 +30,7 @@ const mustRegister = "Anyone outside NHSmail has to register with its encryption
 
 // Drafts returns an email for each call that one can replace. Nobody is chased by email, or written to after a bounce.
 // News that shows an early departure is left out, because a lead must weigh each one.
-func Drafts(all []Notice, now marketplace.Instant) (drafts []Draft) {
+func Drafts(all []Notice, now core.Instant) (drafts []Draft) {
 	waiting := slices.DeleteFunc(CallSheet(all), func(n Notice) bool {
 		reachable := !n.Contact.MailOff && !n.HasLeft && !n.Reach.Refused && !n.ForCoordinator && !n.Introduction.Unreadable
 		return n.Call == "" || n.LeftEarly || !reachable || !slices.ContainsFunc(n.currentNotices(now), Notice.awaitsEmail)
@@ -46,12 +48,12 @@ func (n Notice) awaitsEmail() bool {
 }
 
 // Draft words the notice, with any other news of its agreement that the person has not had.
-func (n *Notice) Draft(now marketplace.Instant) Draft {
+func (n *Notice) Draft(now core.Instant) Draft {
 	d := Draft{Who: n.Who(), Private: len(n.Introduction.Guests) > 0 || n.note() != "", leftEarly: n.LeftEarly}
 	for _, part := range n.parts() {
 		d.Sent = append(d.Sent, part.Told(now)...)
 	}
-	d.To, _ = marketplace.CheckEmail(n.Email) // empty if it is not one address
+	d.To, _ = command.CheckEmail(n.Email) // empty if it is not one address
 	for i := range d.Sent {
 		d.Sent[i].Address = cmp.Or(n.Contact.EmailIn, n.roomDetailsIn)
 	}
@@ -104,7 +106,7 @@ func (d Draft) Caution() string {
 
 // Mailto returns a link that opens the draft in the lead's own email program, and the same text for copying. If the
 // text does not fit, the link has none of it, and asks for it to be pasted.
-func (n *Notice) Mailto(now marketplace.Instant) (link, text string) {
+func (n *Notice) Mailto(now core.Instant) (link, text string) {
 	d := n.Draft(now)
 	return d.Link(), d.Body
 }
@@ -118,7 +120,7 @@ func (d Draft) Link() string {
 // It has no reference, so that a reply is never read as an answer.
 func (a *Agreement) Letter(subject, text string) Draft {
 	d := Draft{Who: a.Who()}
-	d.To, _ = marketplace.CheckEmail(a.Email) // empty if it is not one address
+	d.To, _ = command.CheckEmail(a.Email) // empty if it is not one address
 	body := layout.Paragraphs(greeting(a.Name), text, typed(a.LeadName)+"\n"+typed(a.LeadOrgName))
 	d.Subject, body = practice(a.practice, subject, body)
 	d.Body = body.Text()

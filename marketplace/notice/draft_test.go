@@ -5,12 +5,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
 func noRelay(a *notice.Agreement)  { a.Node.Active, a.Email = false, "nora@example.org" }
-func withNote(a *notice.Agreement) { a.Note = m.JoinWords + " Her toddler\njoins her" }
+func withNote(a *notice.Agreement) { a.Note = bookings.JoinWords + " Her toddler\njoins her" }
 
 func expectsAda(a *notice.Agreement) {
 	a.Stage, a.Lands, a.Airport = notice.Confirmed, asked+720*hour, "LHR"
@@ -23,7 +24,7 @@ func draftsOf(a notice.Agreement) []notice.Draft {
 
 func sentByLead(a *notice.Agreement) {
 	for _, g := range draftsOf(*a)[0].Sent {
-		a.Given = append(a.Given, notice.Given{Key: g.Key, Outcome: m.NoticeMailed, At: asked, Address: m.SubjectOf(g.Address), ByLead: true})
+		a.Given = append(a.Given, notice.Given{Key: g.Key, Outcome: core.NoticeMailed, At: asked, Address: core.SubjectOf(g.Address), ByLead: true})
 	}
 }
 
@@ -43,7 +44,7 @@ func TestWhoGetsADraft(t *testing.T) {
 		"stopped":             {func(a *notice.Agreement) { a.Stopped = true }, 0},
 		"for a coordinator":   {func(a *notice.Agreement) { a.Stage, a.ForCoordinator = notice.Cancelled, true }, 0},
 		"unreadable":          {func(a *notice.Agreement) { a.Introduction.Unreadable = true }, 0},
-		"phoned":              {given(m.NoticePhoned, 0), 0},
+		"phoned":              {given(core.NoticePhoned, 0), 0},
 		"sent":                {sentByLead, 0},
 	} {
 		t.Run(name, func(t *testing.T) { expect.Len(t, draftsOf(edited(request(), noRelay, c.edit)), c.want) })
@@ -87,7 +88,7 @@ func TestAnEmailDoesNotReplaceAnUrgentCall(t *testing.T) {
 }
 
 func TestALeadPassesOnTheNoteThatTheNodeCannot(t *testing.T) {
-	a := edited(request(), withNote, given(m.NoticeMailed, 0))
+	a := edited(request(), withNote, given(core.NoticeMailed, 0))
 	a.Email = "nora@example.org"
 	expect.Contains(t, newest(a).Call, "has not been emailed")
 	sentByLead(&a)
@@ -106,7 +107,7 @@ func TestALinkHasAllOfItsTextOrSaysSo(t *testing.T) {
 }
 
 func TestADraftSaysOnceWhatAVolunteerDoes(t *testing.T) {
-	a := edited(request(), help(m.OfferPickup), noRelay, expectsAda)
+	a := edited(request(), help(core.OfferPickup), noRelay, expectsAda)
 	a.ByThem = true
 	body := draftsOf(a)[0].Body
 	for _, words := range []string{"now confirmed", "Greet the guest"} {

@@ -7,7 +7,9 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
 )
 
@@ -15,20 +17,20 @@ import (
 type Email struct {
 	To, Subject, Body string
 	ID                string // the same whenever the same notices are sent again
-	Person            marketplace.ID
+	Person            core.ID
 	NamesGuest        bool // so it must only be sent over TLS
 
-	keys    []marketplace.NoticeKey
-	terms   map[marketplace.ID]string // by booking or match
-	address marketplace.Ref
+	keys    []core.NoticeKey
+	terms   map[core.ID]string // by booking or match
+	address core.Ref
 	content content
 }
 
 // Record returns the command that notes what became of the email.
-func (e *Email) Record(outcome marketplace.NoticeOutcome) (c marketplace.RecordNotices) {
+func (e *Email) Record(outcome core.NoticeOutcome) (c bookings.RecordNotices) {
 	for _, key := range e.keys {
-		given := marketplace.NoticeGiven{Key: key, Outcome: outcome, Address: e.address}
-		if outcome == marketplace.NoticeMailed {
+		given := core.NoticeGiven{Key: key, Outcome: outcome, Address: e.address}
+		if outcome == core.NoticeMailed {
 			given.Terms = e.terms[key.About]
 		}
 		c = append(c, given)
@@ -38,9 +40,9 @@ func (e *Email) Record(outcome marketplace.NoticeOutcome) (c marketplace.RecordN
 
 // Chore is something that can wait for the daily digest.
 type Chore struct {
-	Key   marketplace.NoticeKey
+	Key   core.NoticeKey
 	Title string // of the room or offer
-	By    marketplace.Date
+	By    core.Date
 	Count int // for a lead
 }
 
@@ -66,15 +68,15 @@ const keepPrivate = "Keep these details private. Delete them when no longer need
 const digestHour = 8
 
 // DigestKey returns the key of a person's digest for today, and whether it is late enough to send it.
-func DigestKey(person marketplace.ID, now marketplace.Instant) (marketplace.NoticeKey, bool) {
-	key := marketplace.NoticeKey{Person: person, Kind: kindDigest, About: person, Cause: int64(now.Date())}
-	return key, now.Time().In(marketplace.London).Hour() >= digestHour
+func DigestKey(person core.ID, now core.Instant) (core.NoticeKey, bool) {
+	key := core.NoticeKey{Person: person, Kind: kindDigest, About: person, Cause: int64(now.Date())}
+	return key, now.Time().In(core.London).Hour() >= digestHour
 }
 
 // Emails returns what the node must send now, the most pressing first. began is when it first had a relay: earlier
 // news is left to the call sheet.
-func Emails(v marketplace.View, people []Recipient, began marketplace.Instant) (all []Email, err error) {
-	due := map[marketplace.ID]marketplace.Instant{}
+func Emails(v command.View, people []Recipient, began core.Instant) (all []Email, err error) {
+	due := map[core.ID]core.Instant{}
 	for _, r := range people {
 		r.Notices = slices.DeleteFunc(slices.Clone(r.Notices), func(n Notice) bool {
 			if n.Key.Kind == kindIntroduction {
@@ -106,12 +108,12 @@ func Emails(v marketplace.View, people []Recipient, began marketplace.Instant) (
 	return all, nil
 }
 
-func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
-	e = Email{Person: r.Contact.Person, address: r.Contact.EmailIn, terms: map[marketplace.ID]string{}}
+func (r *Recipient) compose(v command.View) (e Email, err error) {
+	e = Email{Person: r.Contact.Person, address: r.Contact.EmailIn, terms: map[core.ID]string{}}
 	if e.To, err = r.Contact.EmailOnNode(v); err != nil || e.To == "" {
 		return e, err
 	}
-	now, names := marketplace.InstantOf(v.Now()), nameReader{View: v}
+	now, names := core.InstantOf(v.Now()), nameReader{View: v}
 	repeats := r.mergeIntroductions(&e)
 	r.Notices = byOuting(r.Notices)
 	for _, n := range r.Notices {
@@ -168,7 +170,7 @@ func (r *Recipient) addChores(e *Email, sections []section, prompts []Prompt) (p
 		}
 		i := slices.IndexFunc(sections, func(s section) bool { return s.main.ID == c.Key.About })
 		j := slices.IndexFunc(prompts, func(p Prompt) bool { return p.about == c.Key.About })
-		switch isCheck := c.Key.Kind == marketplace.TaskRightToRent; {
+		switch isCheck := c.Key.Kind == command.TaskRightToRent; {
 		case isCheck && i >= 0:
 			sections[i].advice = sections[i].main.rightToRent()
 		case isCheck && j >= 0:

@@ -5,38 +5,43 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // node is the view of the founder's computer, which sends the trust's emails.
 type node struct {
-	m.View
+	command.View
 	t *testing.T
 	w *markettest.World
 }
 
 func newNode(t *testing.T) node {
 	w := markettest.NewWorldWith(t, markettest.Options{Now: asked.Time()})
-	w.Founder.Do(m.NameNode{Device: w.Founder.ID})
+	w.Founder.Do(members.NameNode{Device: w.Founder.ID})
 	return node{w.Founder.View(), t, w}
 }
 
 // contacts adds the node's copies of addresses, which a world does not index.
 type contacts struct {
-	m.Index
+	command.Index
 	w *markettest.World
 }
 
-func (n node) Index() m.Index {
+func (n node) Index() command.Index {
 	return contacts{n.View.Index(), n.w}
 }
 
-func (c contacts) Contacts(person m.ID) ([]*m.Entry, error) {
+func (c contacts) Contacts(person core.ID) ([]*core.Entry, error) {
 	all, err := c.Index.Contacts(person)
 	for _, written := range c.w.Written() {
-		if f, ok := written.Entry.Fact.(*m.AddressCopied); ok && f.Person == person {
+		if f, ok := written.Entry.Fact.(*core.AddressCopied); ok && f.Person == person {
 			all = append(all, written.Entry)
 		}
 	}
@@ -44,8 +49,8 @@ func (c contacts) Contacts(person m.ID) ([]*m.Entry, error) {
 }
 
 // reach gives the node its copy of a member's address.
-func (n node) reach(person m.ID) notice.Reach {
-	contact, err := m.ContactOf(n, person)
+func (n node) reach(person core.ID) notice.Reach {
+	contact, err := members.ContactOf(n, person)
 	expect.NoError(n.t, err)
 	copies, err := contact.Duties(n)
 	expect.NoError(n.t, err)
@@ -55,14 +60,14 @@ func (n node) reach(person m.ID) notice.Reach {
 
 // host returns a new host, and a request for their room.
 func (n node) host(name string) (*markettest.Device, notice.Agreement) {
-	host, a := n.w.Join(name, "RA2", m.RoleHost), request()
-	host.Do(m.SetContact{Email: new(strings.ToLower(name) + "@example.org")})
-	a.Room = host.Room(func(c *m.ListRoom) { c.Words.Title = "Loft <b>" })
+	host, a := n.w.Join(name, "RA2", core.RoleHost), request()
+	host.Do(amend.SetContact{Email: new(strings.ToLower(name) + "@example.org")})
+	a.Room = host.Room(func(c *rooms.ListRoom) { c.Words.Title = "Loft <b>" })
 	a.ID, a.Person, a.Lead, a.Org, a.GuestOrg, a.Reach = a.Room, host.Person, n.Actor().Person, "RA2", "RA2", n.reach(host.Person)
 	return host, a
 }
 
-func (n node) emails(began m.Instant, byPerson ...[]notice.Agreement) []notice.Email {
+func (n node) emails(began core.Instant, byPerson ...[]notice.Agreement) []notice.Email {
 	var people []notice.Recipient
 	for _, all := range byPerson {
 		people = append(people, notice.Recipient{Reach: all[0].Reach, Notices: notice.Of(all, asked)})
@@ -77,18 +82,18 @@ func TestWhoIsEmailed(t *testing.T) {
 	_, a := n.host("Sam")
 	for name, c := range map[string]struct {
 		edit  edit
-		began m.Instant
+		began core.Instant
 		want  int
 	}{
 		"a confirmation":             {stage(notice.Confirmed), asked, 1},
 		"news from before the relay": {stage(notice.Confirmed), asked + 2*hour, 0},
 		"a request from before it":   {stage(notice.Asked), asked + 2*hour, 1},
-		"emailed already":            {given(m.NoticeMailed, 0), asked, 0},
-		"phoned already":             {given(m.NoticePhoned, 0), asked, 0},
+		"emailed already":            {given(core.NoticeMailed, 0), asked, 0},
+		"phoned already":             {given(core.NoticePhoned, 0), asked, 0},
 		"they have left":             {func(a *notice.Agreement) { a.HasLeft = true }, asked, 0},
 		"they want no emails":        {func(a *notice.Agreement) { a.Contact.MailOff = true }, asked, 0},
 		"the address was refused":    {func(a *notice.Agreement) { a.Refused = true }, asked, 0},
-		"another computer sends":     {func(a *notice.Agreement) { a.Node.Device = m.DeviceID{9} }, asked, 0},
+		"another computer sends":     {func(a *notice.Agreement) { a.Node.Device = core.DeviceID{9} }, asked, 0},
 	} {
 		expect.Len(t, n.emails(c.began, []notice.Agreement{edited(a, c.edit)}), c.want, name)
 	}
@@ -99,48 +104,48 @@ func TestEachPersonGetsOneEmailAndTheMostUrgentGoesFirst(t *testing.T) {
 	_, sam := n.host("Sam")
 	_, uma := n.host("Uma")
 	_, bo := n.host("Bo")
-	urgent := edited(uma, func(a *notice.Agreement) { a.ID, a.AnswerBy = m.ID{8}, asked+hour })
-	buddy := edited(bo, help(m.OfferBuddy), stage(notice.Confirmed)) // which has no deadline
+	urgent := edited(uma, func(a *notice.Agreement) { a.ID, a.AnswerBy = core.ID{8}, asked+hour })
+	buddy := edited(bo, help(core.OfferBuddy), stage(notice.Confirmed)) // which has no deadline
 	emails := n.emails(asked, []notice.Agreement{buddy}, []notice.Agreement{sam}, []notice.Agreement{uma, urgent})
 	expect.Len(t, emails, 3)
 	expect.Equal(t, []string{emails[0].To, emails[1].To, emails[2].To}, []string{"uma@example.org", "sam@example.org", "bo@example.org"})
-	expect.Len(t, emails[0].Record(m.NoticeMailed), 2, "so that neither request is sent again")
+	expect.Len(t, emails[0].Record(core.NoticeMailed), 2, "so that neither request is sent again")
 }
 
 func TestAnEmailHasTheTermsAndNothingThatIsEncrypted(t *testing.T) {
 	n := newNode(t)
 	host, a := n.host("Sam")
-	host.Do(m.SetContact{Phone: new("07700 900321")})
-	a.Guest, a.Needs, a.Pays = "Adaeze Nwosu", m.NeedStepFree, "The trust pays."
+	host.Do(amend.SetContact{Phone: new("07700 900321")})
+	a.Guest, a.Needs, a.Pays = "Adaeze Nwosu", core.NeedStepFree, "The trust pays."
 	email := n.emails(asked, []notice.Agreement{a})[0]
 	text, page := email.Parts("team@example.org")
 	for _, want := range []string{"Sam", "Loft", "7 July 2027", "4 August 2027", "£95 a week", "The trust pays.", "Maya Okafor", "mailto:team@example.org"} {
 		expect.Contains(t, text, want)
 		expect.Contains(t, page, want)
 	}
-	for _, secret := range []string{"Adaeze", m.NeedStepFree.Labels()[0], "Mill Lane", "900321", "555 0100", "blue door", "http"} {
+	for _, secret := range []string{"Adaeze", core.NeedStepFree.Labels()[0], "Mill Lane", "900321", "555 0100", "blue door", "http"} {
 		expect.Lacks(t, email.Subject+text+page, secret)
 	}
 	expect.Contains(t, page, "Loft &lt;b&gt;")
 	expect.Lacks(t, email.Subject, "Loft")
 
-	host.Do(m.SetContact{LeadsAnswer: m.SwitchOff})
+	host.Do(amend.SetContact{LeadsAnswer: core.SwitchOff})
 	text, _ = n.emails(asked, []notice.Agreement{a})[0].Parts("team@example.org")
 	expect.Lacks(t, text, "mailto:", "no lead may record this host's answer")
 }
 
 func TestAChangeOfContactDetailsIsEmailedToTheOldAddress(t *testing.T) {
 	for name, c := range map[string]struct {
-		change    m.SetContact
+		change    amend.SetContact
 		own, sent bool
 		want      int
 	}{
-		"by a lead":            {m.SetContact{Email: new("other@example.org")}, false, false, 1},
-		"removed by a lead":    {m.SetContact{Email: new("")}, false, false, 1},
-		"with emails off":      {m.SetContact{Email: new("other@example.org"), Mail: m.SwitchOff}, false, false, 1},
-		"by the member":        {m.SetContact{Email: new("other@example.org")}, true, false, 0},
-		"emailed already":      {m.SetContact{Email: new("other@example.org")}, false, true, 0},
-		"a first phone number": {m.SetContact{Phone: new("07700 900321")}, false, false, 0},
+		"by a lead":            {amend.SetContact{Email: new("other@example.org")}, false, false, 1},
+		"removed by a lead":    {amend.SetContact{Email: new("")}, false, false, 1},
+		"with emails off":      {amend.SetContact{Email: new("other@example.org"), Mail: core.SwitchOff}, false, false, 1},
+		"by the member":        {amend.SetContact{Email: new("other@example.org")}, true, false, 0},
+		"emailed already":      {amend.SetContact{Email: new("other@example.org")}, false, true, 0},
+		"a first phone number": {amend.SetContact{Phone: new("07700 900321")}, false, false, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := newNode(t)
@@ -150,7 +155,7 @@ func TestAChangeOfContactDetailsIsEmailedToTheOldAddress(t *testing.T) {
 			}
 			by.Do(c.change)
 			n.reach(a.Person)
-			emails, err := notice.ContactEmails(n, a.Person, asked, func(m.NoticeKey) bool { return c.sent })
+			emails, err := notice.ContactEmails(n, a.Person, asked, func(core.NoticeKey) bool { return c.sent })
 			expect.NoError(t, err)
 			expect.Len(t, emails, c.want)
 			for _, e := range emails {
@@ -165,19 +170,19 @@ func TestAChangeOfContactDetailsIsEmailedToTheOldAddress(t *testing.T) {
 func TestAnOutingIsOneQuestionWithEveryKey(t *testing.T) {
 	n := newNode(t)
 	_, a := n.host("Nora")
-	a.Room, a.People, a.Lands, a.Help, a.Offer, a.Meeting = m.ID{}, 0, 0, m.OfferTour, m.ID{9}, asked+10*86400
+	a.Room, a.People, a.Lands, a.Help, a.Offer, a.Meeting = core.ID{}, 0, 0, core.OfferTour, core.ID{9}, asked+10*86400
 	var tour []notice.Agreement
-	var keys m.RecordNotices
+	var keys bookings.RecordNotices
 	for i := range byte(6) {
-		a.ID = m.ID{1, i}
+		a.ID = core.ID{1, i}
 		tour = append(tour, a)
-		keys = append(keys, n.emails(asked, []notice.Agreement{a})[0].Record(m.NoticeMailed)...)
+		keys = append(keys, n.emails(asked, []notice.Agreement{a})[0].Record(core.NoticeMailed)...)
 	}
 	email := n.emails(asked, tour)[0]
 	text, _ := email.Parts("leads@example.org")
 	expect.Contains(t, text, "Guests: 6")
 	expect.Equal(t, strings.Count(text, "Accept: <"), 1)
-	expect.Equal(t, email.Record(m.NoticeMailed), keys)
+	expect.Equal(t, email.Record(core.NoticeMailed), keys)
 
 	tour[5].Meeting += 86400
 	expect.Contains(t, n.emails(asked, tour)[0].Subject, "2 requests")

@@ -6,7 +6,9 @@ import (
 
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -17,8 +19,8 @@ const (
 )
 
 // ending returns the notice that a plan or request is off, if they need one.
-func (a *Agreement) ending(now marketplace.Instant) (n Notice, needed bool) {
-	n = Notice{arose: a.Since, Key: marketplace.NoticeKey{Kind: kindWithdrawn}}
+func (a *Agreement) ending(now core.Instant) (n Notice, needed bool) {
+	n = Notice{arose: a.Since, Key: core.NoticeKey{Kind: kindWithdrawn}}
 	awaited := a.Delivery[a.Since].IsAwaited()
 	missedOnHome := a.Own && a.Cause == news.Expired && !a.Room.IsZero() // they may still want to host
 	knew := a.wasTold() || missedOnHome || a.Delivery[a.AskedAt] == delivery.Held && awaited
@@ -44,17 +46,17 @@ func (a *Agreement) stillExpects(cause int64) bool {
 	knows := false
 	for _, g := range a.Given {
 		if g.Key.Kind == kindCancelled && g.Key.Cause == cause {
-			knows = g.Outcome != marketplace.NoticeRefused
+			knows = g.Outcome != core.NoticeRefused
 		}
 	}
 	return a.Stage == Cancelled && !a.UsesSettle && !a.ByThem && !a.starts().IsZero() && !knows
 }
 
 // heardCancelled returns when they were last told that a plan was off, if it is now on.
-func (a *Agreement) heardCancelled() marketplace.Instant {
+func (a *Agreement) heardCancelled() core.Instant {
 	last := a.HeardCancelled
 	for _, g := range a.Given {
-		if g.Key.Kind == kindCancelled && g.Outcome != marketplace.NoticeRefused && g.At >= a.Upgraded {
+		if g.Key.Kind == kindCancelled && g.Outcome != core.NoticeRefused && g.At >= a.Upgraded {
 			last = max(last, g.At)
 		}
 	}
@@ -80,16 +82,16 @@ func (a *Agreement) lastRestored() (cause int64) {
 }
 
 // closedChange returns the notice of the last change that the host knew of, unless she closed it or has a newer question.
-func (a *Agreement) closedChange(now marketplace.Instant) (n Notice, needed bool) {
+func (a *Agreement) closedChange(now core.Instant) (n Notice, needed bool) {
 	refused := false // that ends earlier questions too, but does not tell her that an earlier change was made
 	for _, c := range slices.Backward(a.Closed) {
-		refusal := marketplace.HostRefusalKey(a.ID, c.ID)
+		refusal := bookings.HostRefusalKey(a.ID, c.ID)
 		refused = refused || c.ByThem || a.wasGiven(refusal.Kind, refusal.Cause)
-		knew := c.Agreed || c.Cause == news.NightsTaken || a.wasGiven(marketplace.TaskAnswerChange, fingerprint(c.ID))
+		knew := c.Agreed || c.Cause == news.NightsTaken || a.wasGiven(command.TaskAnswerChange, fingerprint(c.ID))
 		if c.ByThem || c.Kind == news.ChangeOff && (refused || !knew) {
 			continue
 		}
-		n = Notice{arose: c.At, closed: c, Key: marketplace.NoticeKey{Kind: kindChangeOff, Cause: fingerprint(c.ID)}}
+		n = Notice{arose: c.At, closed: c, Key: core.NoticeKey{Kind: kindChangeOff, Cause: fingerprint(c.ID)}}
 		if c.Kind == news.ChangeMade {
 			n.Key.Kind = kindChangeMade
 		}
@@ -100,21 +102,21 @@ func (a *Agreement) closedChange(now marketplace.Instant) (n Notice, needed bool
 }
 
 // receipt confirms a change that the host has accepted. It is only ever emailed by the relay.
-func (a *Agreement) receipt(now marketplace.Instant) (n Notice, needed bool) {
+func (a *Agreement) receipt(now core.Instant) (n Notice, needed bool) {
 	isLive := a.Stage == Confirmed || a.Staying
 	if len(a.Closed) == 0 || len(a.Changes) > 0 || !isLive || a.LeftEarly || a.state() != Waiting {
 		return n, false
 	}
 	c := a.Closed[len(a.Closed)-1]
-	n = Notice{arose: c.At, closed: c, Key: marketplace.NoticeKey{Kind: kindChangeMade, Cause: fingerprint(c.ID)}}
+	n = Notice{arose: c.At, closed: c, Key: core.NoticeKey{Kind: kindChangeMade, Cause: fingerprint(c.ID)}}
 	return n, n.isReceipt() && c.At >= max(now-NewsDays*day, a.PromisedFrom, a.Node.Since.Instant())
 }
 
 func (n *Notice) isReceipt() bool { return n.closed.Silence == news.TheirOwn && !n.closed.ByThem }
 
-func (a *Agreement) wasGiven(kind marketplace.TaskKind, cause int64) bool {
+func (a *Agreement) wasGiven(kind core.TaskKind, cause int64) bool {
 	return slices.ContainsFunc(a.Given, func(g Given) bool {
-		return g.Key.Kind == kind && g.Key.Cause == cause && g.Outcome != marketplace.NoticeRefused
+		return g.Key.Kind == kind && g.Key.Cause == cause && g.Outcome != core.NoticeRefused
 	})
 }
 

@@ -6,18 +6,20 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 // Terms are what a host or volunteer relies on. Each record of telling them keeps a copy, so the keys never change.
 // They hold only what every member's computer has already. A part that was not known is zero.
 type Terms struct {
-	Nights marketplace.Range `cbor:"1,keyasint,omitzero"`
-	Total  marketplace.Pence `cbor:"2,keyasint,omitzero"`
-	Shares Shares            `cbor:"3,keyasint,omitzero"`
-	Guests []Landing         `cbor:"4,keyasint,omitempty"`
-	Starts marketplace.Date  `cbor:"5,keyasint,omitzero"` // of ongoing help
+	Nights core.Range `cbor:"1,keyasint,omitzero"`
+	Total  core.Pence `cbor:"2,keyasint,omitzero"`
+	Shares Shares     `cbor:"3,keyasint,omitzero"`
+	Guests []Landing  `cbor:"4,keyasint,omitempty"`
+	Starts core.Date  `cbor:"5,keyasint,omitzero"` // of ongoing help
 
 	// Expected is the shares that they were given, if a guest who is late for an earlier room makes those differ. Versions
 	// before 0.12.0 pass over it.
@@ -26,26 +28,26 @@ type Terms struct {
 
 // Shares is who pays the total.
 type Shares struct {
-	Trust    marketplace.Pence `cbor:"1,keyasint,omitzero"`
-	Guest    marketplace.Pence `cbor:"2,keyasint,omitzero"`
-	ViaTrust bool              `cbor:"3,keyasint,omitzero"` // the guest's share reaches the host from finance
+	Trust    core.Pence `cbor:"1,keyasint,omitzero"`
+	Guest    core.Pence `cbor:"2,keyasint,omitzero"`
+	ViaTrust bool       `cbor:"3,keyasint,omitzero"` // the guest's share reaches the host from finance
 }
 
 // Landing is one guest. At is zero if their landing does not affect the host or volunteer.
 type Landing struct {
-	Guest   marketplace.ID      `cbor:"1,keyasint"`
-	At      marketplace.Instant `cbor:"2,keyasint,omitzero"`
-	Airport string              `cbor:"3,keyasint,omitempty"`
+	Guest   core.ID      `cbor:"1,keyasint"`
+	At      core.Instant `cbor:"2,keyasint,omitzero"`
+	Airport string       `cbor:"3,keyasint,omitempty"`
 }
 
 // Heard is the terms that someone was last given, or agreed to.
 type Heard struct {
 	Terms
-	At    marketplace.Instant
+	At    core.Instant
 	Exact bool // it was recorded. Otherwise it is worked out from the times of entries, which the teller may not have had
 
-	FirstNight marketplace.FirstNight // zero if it is not known
-	OnlyNights bool                   // they have since agreed to these nights, without hearing new shares
+	FirstNight bookings.FirstNight // zero if it is not known
+	OnlyNights bool                // they have since agreed to these nights, without hearing new shares
 }
 
 // Priced returns the terms with a stay's nights and money, as they are recorded.
@@ -78,7 +80,7 @@ func (a *Agreement) Terms() Terms {
 	return t
 }
 
-// termsText returns the terms for [marketplace.NoticeGiven]. A plan that is off has none.
+// termsText returns the terms for [core.NoticeGiven]. A plan that is off has none.
 func (a *Agreement) termsText() string {
 	if a.Stage == Cancelled || a.Stage == Withdrawn {
 		return ""
@@ -102,8 +104,8 @@ func (g Given) Recorded() (t Terms, found bool) {
 // LastTold returns the latest call or email that gave the terms and did not bounce. It is zero if there is none.
 func (a *Agreement) LastTold() (last Given) {
 	for _, g := range a.Given {
-		hasTerms := g.Key.Kind != marketplace.TaskRightToRent && g.Key.Kind != marketplace.HostRefusalKey(a.ID, a.ID).Kind
-		if hasTerms && g.Outcome != marketplace.NoticeRefused && g.Clock > last.Clock && !a.hasBounced(g) {
+		hasTerms := g.Key.Kind != command.TaskRightToRent && g.Key.Kind != bookings.HostRefusalKey(a.ID, a.ID).Kind
+		if hasTerms && g.Outcome != core.NoticeRefused && g.Clock > last.Clock && !a.hasBounced(g) {
 			last = g
 		}
 	}
@@ -112,9 +114,9 @@ func (a *Agreement) LastTold() (last Given) {
 
 // hasBounced also counts the other notices in the same email.
 func (a *Agreement) hasBounced(sent Given) bool {
-	isInIt := func(key marketplace.NoticeKey) bool {
+	isInIt := func(key core.NoticeKey) bool {
 		return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key == key && g.At == sent.At && g.Outcome == sent.Outcome })
 	}
-	return sent.Outcome == marketplace.NoticeMailed &&
+	return sent.Outcome == core.NoticeMailed &&
 		slices.ContainsFunc(a.Given, func(g Given) bool { return g.IsBounce() && g.Clock > sent.Clock && isInIt(g.Key) })
 }

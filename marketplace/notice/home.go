@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // OnHome reports whether the notice is news on the user's own Home. A question has its own task there, and a plan that is
 // going ahead has its own card, with the latest landing and contacts.
-func (n *Notice) OnHome(now marketplace.Instant) bool {
+func (n *Notice) OnHome(now core.Instant) bool {
 	if !n.Own || !n.Current || n.LeftEarly || n.Stopped || n.NeedsAnswer() || n.isReceipt() {
 		return false
 	}

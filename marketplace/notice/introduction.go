@@ -7,7 +7,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/reach"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // kindIntroduction tells a confirmed host or volunteer who their guest is. Unlike news, it stays due until it is given.
@@ -15,10 +16,10 @@ const kindIntroduction = "guest_details"
 
 // Introduction is what a confirmed host or volunteer has to know about their guests.
 type Introduction struct {
-	Version  string              // changes when they must be told again; empty if they can look in Settle, or know already
-	Since    marketplace.Instant // when Version or Released last changed
-	Allowed  bool                // the trusts let such details be emailed
-	Released bool                // a lead's computer has passed the present details to the node
+	Version  string       // changes when they must be told again; empty if they can look in Settle, or know already
+	Since    core.Instant // when Version or Released last changed
+	Allowed  bool         // the trusts let such details be emailed
+	Released bool         // a lead's computer has passed the present details to the node
 
 	// The store adds these for a lead who has to pass them on, and for a node that may email them to this person.
 	Guests []Guest
@@ -29,7 +30,7 @@ type Introduction struct {
 
 // Guest is one person in an introduction.
 type Guest struct {
-	ID                     marketplace.ID
+	ID                     core.ID
 	Name, Flight, Terminal string
 	Phone                  string // never emailed
 	Email, ContactBy       string // only for a volunteer, and never emailed
@@ -37,7 +38,7 @@ type Guest struct {
 	People int // with their family
 }
 
-func (a *Agreement) needsIntroduction(now marketplace.Instant) bool {
+func (a *Agreement) needsIntroduction(now core.Instant) bool {
 	underWay := a.Room.IsZero() && a.Meeting.IsZero() && max(a.Arrives, a.Since.Date()) < now.Date()-NewsDays
 	return a.Introduction.Version != "" && a.Stage == Confirmed && !a.OfTrust && !a.Stopped && !a.isPast(now) && !underWay
 }
@@ -51,13 +52,13 @@ func (n *Notice) applyIntroductions() {
 		case g.Key.Kind != kindIntroduction:
 		case g.Key != n.Key:
 			n.State, n.At = untold, n.arose
-		case g.Outcome == marketplace.NoticePhoned:
+		case g.Outcome == core.NoticePhoned:
 			n.State, n.At = Telephoned, g.At
 		case n.State == Telephoned:
 		case g.ByLead && n.Contact.EmailIn.IsZero(): // the address is their room's
 			n.State, n.At = Mailed, g.At
-		case g.Address != marketplace.SubjectOf(n.Contact.EmailIn):
-		case g.Outcome == marketplace.NoticeMailed:
+		case g.Address != core.SubjectOf(n.Contact.EmailIn):
+		case g.Outcome == core.NoticeMailed:
 			n.State, n.At = Mailed, g.At
 		default:
 			n.State, n.At = Refused, g.At
@@ -79,7 +80,7 @@ func (n *Notice) detailsChanged() bool {
 	return slices.ContainsFunc(n.Given, func(g Given) bool { return g.Key.Kind == kindIntroduction && g.Key != n.Key })
 }
 
-func (n *Notice) reasonToIntroduce(now marketplace.Instant) string {
+func (n *Notice) reasonToIntroduce(now core.Instant) string {
 	why := "They have not been given the guest’s details. "
 	changed := n.detailsChanged()
 	if changed {
@@ -107,22 +108,22 @@ func (n *Notice) reasonToIntroduce(now marketplace.Instant) string {
 // OnlyLacksNumber reports whether a driver has been emailed everything but the guest's phone number, in good time.
 func (n *Notice) OnlyLacksNumber() bool {
 	isLateChange := n.detailsChanged() && n.At >= n.Due-nearLanding
-	return n.Key.Kind == kindIntroduction && n.State == Mailed && n.Help == marketplace.OfferPickup && !isLateChange
+	return n.Key.Kind == kindIntroduction && n.State == Mailed && n.Help == core.OfferPickup && !isLateChange
 }
 
 // wasPhonedDetails lets a second call wait until the last week, so that it covers every change since.
 func (a *Agreement) wasPhonedDetails() bool {
-	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key.Kind == kindIntroduction && g.Outcome == marketplace.NoticePhoned })
+	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key.Kind == kindIntroduction && g.Outcome == core.NoticePhoned })
 }
 
 func (n *Notice) isTold() bool { return n.State == Mailed || n.State == Telephoned }
 
-func isNeededToTravel(k marketplace.NoticeKey) bool {
+func isNeededToTravel(k core.NoticeKey) bool {
 	return k.Kind == kindIntroduction || k.Kind == kindMoved
 }
 
 // mustArrive leaves out questions, which are chased until they are answered, and a first confirmation.
-func mustArrive(k marketplace.NoticeKey) bool {
+func mustArrive(k core.NoticeKey) bool {
 	switch k.Kind {
 	case kindCancelled, kindWithdrawn, kindPayer, kindCorrected, kindGuests, kindChangeMade, kindChangeOff, kindLead, kindLeft, kindTerms:
 		return true
@@ -134,7 +135,7 @@ func mustArrive(k marketplace.NoticeKey) bool {
 func (n *Notice) IsChange() bool { return mustArrive(n.Key) && n.Key.Kind != kindIntroduction }
 
 // IsUntold reports whether the host or volunteer has yet to hear who is coming, or that the landing has changed.
-func (a *Agreement) IsUntold(now marketplace.Instant) bool {
+func (a *Agreement) IsUntold(now core.Instant) bool {
 	return slices.ContainsFunc(a.currentNotices(now), func(n Notice) bool {
 		return a.needsIntroduction(now) && isNeededToTravel(n.Key) && !n.isTold() || n.holdsUpTravel(now)
 	})
@@ -142,12 +143,12 @@ func (a *Agreement) IsUntold(now marketplace.Instant) bool {
 
 // Bounced returns the command that records that an email to a person came back at a time. Guests' details and changes of
 // plan that were emailed in the days before then count as not given. It is empty if there are none.
-func Bounced(all []Notice, person marketplace.ID, at marketplace.Instant) (c marketplace.RecordNotices) {
+func Bounced(all []Notice, person core.ID, at core.Instant) (c bookings.RecordNotices) {
 	const retriesFor, clockSlack = 7 * day, 10 * 60
 	for _, n := range all {
 		inTime := at.IsZero() || n.At <= at+clockSlack && n.At > at-retriesFor
 		if n.Current && mustArrive(n.Key) && n.Person == person && n.State == Mailed && inTime {
-			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticeRefused, Address: n.Contact.EmailIn})
+			c = append(c, core.NoticeGiven{Key: n.Key, Outcome: core.NoticeRefused, Address: n.Contact.EmailIn})
 		}
 	}
 	return c
@@ -155,7 +156,7 @@ func Bounced(all []Notice, person marketplace.ID, at marketplace.Instant) (c mar
 
 // IsBounce reports whether this could be a record from [Bounced]. It counts from any computer, as it only causes a call.
 func (g Given) IsBounce() bool {
-	return mustArrive(g.Key) && g.Outcome == marketplace.NoticeRefused
+	return mustArrive(g.Key) && g.Outcome == core.NoticeRefused
 }
 
 func (a *Agreement) who() reach.Who { return reach.For(!a.Room.IsZero()) }

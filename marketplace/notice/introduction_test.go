@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -16,16 +16,16 @@ func introduced(a *notice.Agreement) {
 }
 
 // then records what became of the newest notice.
-func then(outcome m.NoticeOutcome) edit {
+func then(outcome core.NoticeOutcome) edit {
 	return func(a *notice.Agreement) {
-		a.Given = append(a.Given, notice.Given{Key: newest(*a).Key, Outcome: outcome, At: asked, Address: m.SubjectOf(a.Contact.EmailIn)})
+		a.Given = append(a.Given, notice.Given{Key: newest(*a).Key, Outcome: outcome, At: asked, Address: core.SubjectOf(a.Contact.EmailIn)})
 	}
 }
 
 func TestWhetherAHostKnowsWhoIsComing(t *testing.T) {
 	version := func(v string) edit { return func(a *notice.Agreement) { a.Introduction.Version = v } }
-	emailed, phoned, bounced := then(m.NoticeMailed), then(m.NoticePhoned), then(m.NoticeRefused)
-	otherNews := func(a *notice.Agreement) { a.Given = append(a.Given, notice.Given{Outcome: m.NoticeMailed}) }
+	emailed, phoned, bounced := then(core.NoticeMailed), then(core.NoticePhoned), then(core.NoticeRefused)
+	otherNews := func(a *notice.Agreement) { a.Given = append(a.Given, notice.Given{Outcome: core.NoticeMailed}) }
 	for name, c := range map[string]struct {
 		edits []edit
 		state notice.State
@@ -57,7 +57,7 @@ func TestAnIntroductionSaysHowToMeet(t *testing.T) {
 	phrases{
 		"a driver":  {[]edit{pickup, introduced}, "Greet the guest by name"},
 		"no flight": {[]edit{pickup, introduced}, "Flight number: not known yet"},
-		"a buddy":   {[]edit{help(m.OfferBuddy), introduced}, "put you in touch"},
+		"a buddy":   {[]edit{help(core.OfferBuddy), introduced}, "put you in touch"},
 	}.check(t, emailText)
 	expect.Contains(t, newest(edited(request(), pickup, introduced, noAddress)).ToPassOn(),
 		"07700 900123. Going to: not booked in Settle. Check the address with the recruitment lead")
@@ -73,30 +73,30 @@ func TestAConfirmationAndAnIntroductionAreOneEmail(t *testing.T) {
 	expect.Contains(t, e.Body, "Keep these details private")
 	expect.Lacks(t, e.Body, "900123")
 	expect.Lacks(t, e.Body, "separately")
-	expect.Len(t, e.Record(m.NoticeMailed), 2)
+	expect.Len(t, e.Record(core.NoticeMailed), 2)
 	a.Introduction.Guests = nil
-	expect.Len(t, n.emails(asked, []notice.Agreement{a})[0].Record(m.NoticeMailed), 1, "the node cannot read the name yet")
+	expect.Len(t, n.emails(asked, []notice.Agreement{a})[0].Record(core.NoticeMailed), 1, "the node cannot read the name yet")
 }
 
 func TestABounceUndoesARecentEmailOfANewFlight(t *testing.T) {
-	a := edited(request(), confirmed, landsIn(240), moved, then(m.NoticeMailed))
+	a := edited(request(), confirmed, landsIn(240), moved, then(core.NoticeMailed))
 	all := notice.Of([]notice.Agreement{a}, asked)
 	expect.Len(t, notice.Bounced(all, a.Person, asked+hour), 1)
 	expect.Len(t, notice.Bounced(all, a.Person, asked-hour), 0, "before it was sent")
 	expect.Len(t, notice.Bounced(all, a.Person, asked+7*24*hour), 0, "a week later")
-	expect.Len(t, notice.Bounced(all, m.ID{9}, asked), 0, "from someone else")
-	expect.Equal(t, newest(edited(a, then(m.NoticeRefused))).State, notice.Refused)
+	expect.Len(t, notice.Bounced(all, core.ID{9}, asked), 0, "from someone else")
+	expect.Equal(t, newest(edited(a, then(core.NoticeRefused))).State, notice.Refused)
 }
 
 func TestALeadPhonesAnEmailedBuddyWithTheContactDetails(t *testing.T) {
-	a := edited(request(), help(m.OfferBuddy), introduced)
+	a := edited(request(), help(core.OfferBuddy), introduced)
 	_, text := newest(a).Mailto(asked)
 	expect.Contains(t, text, "will phone")
 	expect.Lacks(t, text, "sk the recruitment lead")
 	expect.Lacks(t, text, "900123")
-	a = edited(a, then(m.NoticeMailed))
+	a = edited(a, then(core.NoticeMailed))
 	expect.Contains(t, newest(a).ToPassOn(), "07700 900123")
-	expect.Equal(t, newest(edited(a, then(m.NoticePhoned))).Call, "")
+	expect.Equal(t, newest(edited(a, then(core.NoticePhoned))).Call, "")
 }
 
 func TestAHostHearsOfNoFlightForSomeoneWhoLivesHere(t *testing.T) {
@@ -113,10 +113,10 @@ func TestAHostHearsOfNoFlightForSomeoneWhoLivesHere(t *testing.T) {
 }
 
 func TestAnEarlierCallIsNotDescribedWithLaterPlans(t *testing.T) {
-	stay := edited(request(), then(m.NoticePhoned), confirmed, landsIn(240), moved)
+	stay := edited(request(), then(core.NoticePhoned), confirmed, landsIn(240), moved)
 	stay.RoomTitle = "Loft"
 	expect.Equal(t, notice.Of([]notice.Agreement{stay}, asked)[0].Summary(), "Request: “Loft”.")
-	lift := edited(request(), pickup, then(m.NoticePhoned))
+	lift := edited(request(), pickup, then(core.NoticePhoned))
 	lift.Stage, lift.Replaced = notice.Cancelled, true
 	expect.Equal(t, notice.Of([]notice.Agreement{lift}, asked)[0].Summary(), "Request: Airport pickup.")
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // flies is false for a host's guest with no airport, who may live in the UK already.
@@ -21,16 +21,16 @@ func (a *Agreement) landingLabel() string {
 }
 
 // besideArrival is the note for a row that already says "Arrives" and a day.
-func (a *Agreement) besideArrival(day marketplace.Date) string {
+func (a *Agreement) besideArrival(day core.Date) string {
 	switch {
 	case a.flies() || a.Lands.IsZero():
 		return a.Landing()
 	case a.Lands.Date() != day || len(a.landings()) > 1:
 		return "Expected " + a.landing()
-	case marketplace.MayLackTime(a.Lands):
+	case core.MayLackTime(a.Lands):
 		return "Time not known"
 	}
-	return "At " + a.Lands.Time().In(marketplace.London).Format("15:04")
+	return "At " + a.Lands.Time().In(core.London).Format("15:04")
 }
 
 // landings returns one for each guest who is coming straight to the room, or only one if they all travel together.
@@ -42,12 +42,12 @@ func (a *Agreement) landings() []Landing {
 	return all
 }
 
-func (a *Agreement) isToLand(now marketplace.Instant) bool {
-	return slices.ContainsFunc(a.landings(), func(l Landing) bool { return marketplace.LandedBy(l.At) > now })
+func (a *Agreement) isToLand(now core.Instant) bool {
+	return slices.ContainsFunc(a.landings(), func(l Landing) bool { return core.LandedBy(l.At) > now })
 }
 
 // eachLanding says whose landing is whose, if there are several. It only has the names in an [Introduction].
-func (a *Agreement) eachLanding(word func(at marketplace.Instant, airport string) string) string {
+func (a *Agreement) eachLanding(word func(at core.Instant, airport string) string) string {
 	all := a.landings()
 	if len(all) == 1 {
 		return word(all[0].At, all[0].Airport)
@@ -67,12 +67,12 @@ func (a *Agreement) eachLanding(word func(at marketplace.Instant, airport string
 }
 
 func (a *Agreement) landing() string {
-	return a.eachLanding(func(at marketplace.Instant, airport string) string {
-		when := marketplace.LandingWords(at, "2 January 2006")
+	return a.eachLanding(func(at core.Instant, airport string) string {
+		when := core.LandingWords(at, "2 January 2006")
 		if airport != "" {
 			when += " (" + typed(airport) + ")"
 		}
-		if marketplace.MayLackTime(at) {
+		if core.MayLackTime(at) {
 			when += ", time not known"
 		}
 		return when

@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -41,9 +43,9 @@ func (n *Notice) NeedsNewDates() bool {
 }
 
 // DatesScript asks a host for dates that have not been saved, or to keep the present ones.
-func (a Agreement) DatesScript(dates marketplace.Range, now marketplace.Instant) Script {
+func (a Agreement) DatesScript(dates core.Range, now core.Instant) Script {
 	a.Stay = new(a.stay().AsRecorded()) // the answer decides the first night
-	n := Notice{Agreement: &a, Key: marketplace.NoticeKey{Kind: marketplace.TaskAnswerChange}, change: Change{Dates: dates, Asked: now}}
+	n := Notice{Agreement: &a, Key: core.NoticeKey{Kind: command.TaskAnswerChange}, change: Change{Dates: dates, Asked: now}}
 	question, rows := n.changeQuestion(GivenName(a.Guest)), n.rows()
 	also := n.amendAgreement()
 	if dates.From != a.Dates.From && dates.To == a.Dates.To { // or 2 choices would have the same question
@@ -51,7 +53,7 @@ func (a Agreement) DatesScript(dates marketplace.Range, now marketplace.Instant)
 	}
 	if dates == a.Dates {
 		question = "Can you keep the room for " + GivenName(a.Guest) + "?"
-		also = []string{marketplace.FirstNight{On: dates.From, Kept: true}.ForHost()}
+		also = []string{bookings.FirstNight{On: dates.From, Kept: true}.ForHost()}
 	}
 	s := Script{Opening: "Ask: “" + question + "”"}
 	s.add("Arrives", weekday(a.Lands.Date()), a.besideArrival(a.Lands.Date()))
@@ -96,7 +98,7 @@ func (n *Notice) laterCheck() []string {
 	if !n.needsCheck || n.Stage != Confirmed || movesIn <= cmp.Or(n.Heard.Nights.From, n.Dates.From) {
 		return nil
 	}
-	from := movesIn - marketplace.RightToRentWindow(movesIn)
+	from := movesIn - bookings.RightToRentWindow(movesIn)
 	if cmp.Or(b.OldestCheck(), b.ConfirmedAt.Date()) >= from {
 		return nil
 	}
@@ -104,8 +106,8 @@ func (n *Notice) laterCheck() []string {
 }
 
 // ToldTerms is [Agreement.Told] for a call that gave only the dates and money, and perhaps the landing.
-func (a *Agreement) ToldTerms(now marketplace.Instant, withLanding bool) marketplace.RecordNotices {
-	return slices.DeleteFunc(a.Told(now), func(g marketplace.NoticeGiven) bool {
+func (a *Agreement) ToldTerms(now core.Instant, withLanding bool) bookings.RecordNotices {
+	return slices.DeleteFunc(a.Told(now), func(g core.NoticeGiven) bool {
 		return g.Key.Kind != kindTerms && (g.Key.Kind != kindMoved || !withLanding)
 	})
 }

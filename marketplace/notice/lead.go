@@ -1,6 +1,6 @@
 package notice
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // kindLead is the news that the lead has left, and who has taken over.
 const kindLead = "lead_changed"
@@ -29,7 +29,7 @@ var newLeadNumber = wording{"Your contact's phone number has changed", "Please d
 
 // hasOldLeadNumber reports whether they were last given the lead's number before it changed.
 func (a *Agreement) hasOldLeadNumber() bool {
-	var last marketplace.Instant
+	var last core.Instant
 	for _, g := range a.Given {
 		if g.Key.Kind == kindIntroduction {
 			last = max(last, g.At)

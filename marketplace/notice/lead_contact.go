@@ -5,22 +5,23 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/outofhours"
 	"settle.example/settle/marketplace/written"
 )
 
 // leadAt is a lead, and the trust of the guest who they are responsible for.
 type leadAt struct {
-	person marketplace.ID
+	person core.ID
 	org    string
 }
 
 // leadContacts says who to contact about the confirmed or cancelled arrangements in an email, without repeating itself. A lead's
 // own number is encrypted, so only an [Introduction] gives it.
-func (r *Recipient) leadContacts(v marketplace.View) (all []string, _ error) {
+func (r *Recipient) leadContacts(v command.View) (all []string, _ error) {
 	var leads []leadAt
-	workPhones := map[marketplace.ID]string{}
+	workPhones := map[core.ID]string{}
 	for _, n := range r.Notices {
 		if (n.Stage == Confirmed || n.Stage == Cancelled) && n.Key.Kind != kindLead { // that notice names the contact itself
 			leads, workPhones[n.Lead] = append(leads, leadAt{n.Lead, n.GuestOrg}), cmp.Or(workPhones[n.Lead], n.LeadPhone)
@@ -45,7 +46,7 @@ func (r *Recipient) leadContacts(v marketplace.View) (all []string, _ error) {
 }
 
 // howToReach is empty if there is no number to give.
-func (l leadAt) howToReach(v marketplace.View, workPhone string) (string, error) {
+func (l leadAt) howToReach(v command.View, workPhone string) (string, error) {
 	names := nameReader{View: v}
 	name := typed(cmp.Or(names.ofPerson(l.person), "the recruitment lead"))
 	text := ""

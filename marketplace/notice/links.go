@@ -4,7 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/internal/replylink"
@@ -19,15 +20,15 @@ func (n *Notice) tag() replylink.Tag {
 		return replylink.TagOf(n.ID, replylink.StillGo, int64(n.Lands), n.Airport)
 	}
 	switch n.Key.Kind {
-	case marketplace.TaskAnswerChange:
+	case command.TaskAnswerChange:
 		return replylink.OfChange(n.ID, n.change.ID)
-	case marketplace.TaskAnswerRequest:
+	case command.TaskAnswerRequest:
 		return replylink.TagOf(n.ID, int64(n.Dates.From), int64(n.Dates.To), int64(n.Week), n.People)
-	case marketplace.TaskAnswerPairing:
+	case command.TaskAnswerPairing:
 		if n.joined != nil {
 			return replylink.OfOuting(n.ID, n.joined[len(n.joined)-1].ID, n.Meeting)
 		}
-		if n.Help == marketplace.OfferPickup {
+		if n.Help == core.OfferPickup {
 			return replylink.TagOf(n.ID, int64(n.Meeting), int64(n.Lands), n.Airport)
 		}
 		return replylink.TagOf(n.ID, int64(n.Meeting))
@@ -37,7 +38,7 @@ func (n *Notice) tag() replylink.Tag {
 
 // AsksDriver reports whether accepting the request puts the volunteer's phone number in an arrival pack.
 func (n *Notice) AsksDriver() bool {
-	return n.Key.Kind == marketplace.TaskAnswerPairing && n.Help == marketplace.OfferPickup
+	return n.Key.Kind == command.TaskAnswerPairing && n.Help == core.OfferPickup
 }
 
 const (
@@ -50,7 +51,7 @@ const (
 func (s section) hasButtons() bool { return s.asks() && !s.main.InPerson }
 
 // answer gives one way to answer the section's question, if it has one.
-func (s *section) answer(replyTo string, now marketplace.Instant) layout.Email {
+func (s *section) answer(replyTo string, now core.Instant) layout.Email {
 	n := &s.main
 	button := func(action string) layout.Button {
 		return layout.Button{Label: action, Link: mailto.Link(replyTo, n.tag().Subject(action), "")}
@@ -72,7 +73,7 @@ func (s *section) answer(replyTo string, now marketplace.Instant) layout.Email {
 type content struct {
 	above, below layout.Email
 	sections     []section
-	now          marketplace.Instant
+	now          core.Instant
 }
 
 func (c content) compose(replyTo string) layout.Email {

@@ -8,7 +8,11 @@ import (
 
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // The kinds of news. A notice that asks for something has the kind of its task.
@@ -25,7 +29,7 @@ const (
 )
 
 // TaskGiveNumber is the kind of a lead's task to give a guest a new phone number, and of the record that they have.
-const TaskGiveNumber marketplace.TaskKind = "give_number"
+const TaskGiveNumber core.TaskKind = "give_number"
 
 // State is whether somebody has been told.
 type State string
@@ -55,20 +59,20 @@ const (
 // Notice is one thing to tell a host or volunteer.
 type Notice struct {
 	*Agreement
-	Key     marketplace.NoticeKey
+	Key     core.NoticeKey
 	State   State
-	At      marketplace.Instant // when it was given; until then, when it became due
-	Current bool                // it is still true and still useful
-	Call    string              // why a lead must phone, in a sentence; empty if there is no need
-	Due     marketplace.Instant // for the answer, or for the call
-	Tries   marketplace.Tries
+	At      core.Instant // when it was given; until then, when it became due
+	Current bool         // it is still true and still useful
+	Call    string       // why a lead must phone, in a sentence; empty if there is no need
+	Due     core.Instant // for the answer, or for the call
+	Tries   arrivals.Tries
 
 	LeftToOthers bool // the user cannot record the answer, and it is not late. The person's own trust has the call
 
 	lastTry Try
 	history bool // the log records that it was given, but not the terms at the time
 	byLead  bool // see [Given]
-	arose   marketplace.Instant
+	arose   core.Instant
 	change  Change
 	closed  news.Change
 	earlier *Notice // other news that the same call has to give. It cannot be worded until it has its details
@@ -79,16 +83,16 @@ type Notice struct {
 }
 
 // Of returns the notices of the agreements. Each one's history comes before its current notices.
-func Of(agreements []Agreement, now marketplace.Instant) (all []Notice) {
+func Of(agreements []Agreement, now core.Instant) (all []Notice) {
 	for i := range agreements {
 		a := &agreements[i]
 		current := a.currentNotices(now)
-		listed := map[marketplace.NoticeKey]bool{}
+		listed := map[core.NoticeKey]bool{}
 		for _, n := range current {
 			listed[n.Key] = true
 		}
 		for _, g := range a.Given {
-			if !listed[g.Key] && g.Key != a.noteKey() && g.Key.Kind != marketplace.HostRefusalKey(a.ID, a.ID).Kind {
+			if !listed[g.Key] && g.Key != a.noteKey() && g.Key.Kind != bookings.HostRefusalKey(a.ID, a.ID).Kind {
 				past := Notice{Agreement: a, Key: g.Key, State: Refused, At: g.At, history: true}
 				past.applyGiven()
 				all, listed[g.Key] = append(all, past), true
@@ -99,13 +103,13 @@ func Of(agreements []Agreement, now marketplace.Instant) (all []Notice) {
 	return all
 }
 
-func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
-	add := func(kind marketplace.TaskKind, cause int64, n Notice) {
+func (a *Agreement) currentNotices(now core.Instant) (all []Notice) {
+	add := func(kind core.TaskKind, cause int64, n Notice) {
 		if cause >= 0 && a.changesNothing(kind, cause) {
 			return
 		}
 		n.Agreement, n.Current, n.At = a, true, n.arose
-		n.Key = marketplace.NoticeKey{Person: a.Person, Kind: kind, About: a.ID, Cause: cause}
+		n.Key = core.NoticeKey{Person: a.Person, Kind: kind, About: a.ID, Cause: cause}
 		n.State = n.stateUntold()
 		n.applyGiven()
 		if n.LeftEarly {
@@ -115,7 +119,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		}
 		all = append(append(all, n), n.reminder(now)...)
 	}
-	tell := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
+	tell := func(kind core.TaskKind, cause int64, at core.Instant) {
 		lasts := kind == kindMoved && (a.Crossed || a.needsIntroduction(now)) || a.Delivery[at].IsAwaited() // they have no other way to find out
 		restores := kind == kindConfirmed && a.thinksCancelled() && a.Dates.To > now.Date()
 		mayBeStaying := a.Stage == Confirmed && a.isPast(now) && a.Dates.To > now.Date() // nobody has recorded the arrival
@@ -141,9 +145,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	}
 	switch request := (Notice{arose: a.Since, Due: a.AnswerBy}); {
 	case a.Stage == Asked && a.Room.IsZero():
-		add(marketplace.TaskAnswerPairing, 0, request)
+		add(command.TaskAnswerPairing, 0, request)
 	case a.Stage == Asked:
-		add(marketplace.TaskAnswerRequest, 0, request)
+		add(command.TaskAnswerRequest, 0, request)
 	case a.thinksCancelled():
 		tell(kindConfirmed, int64(a.heardCancelled()), a.heardCancelled())
 	case a.isConfirmed():
@@ -190,7 +194,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		add(n.Key.Kind, n.Key.Cause, n)
 	}
 	for _, c := range a.Changes {
-		add(marketplace.TaskAnswerChange, fingerprint(c.ID), Notice{arose: c.Asked, Due: c.Deadline, change: c})
+		add(command.TaskAnswerChange, fingerprint(c.ID), Notice{arose: c.Asked, Due: c.Deadline, change: c})
 	}
 	a.countTries(all)
 	return all
@@ -198,10 +202,10 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 
 // isNewDetail leaves out someone who gets a new number or name when they are first told who is coming. That call records the
 // one that it gave, so a call from a computer that had an older one leaves this notice open.
-func (a *Agreement) isNewDetail(changed marketplace.Instant) bool {
+func (a *Agreement) isNewDetail(changed core.Instant) bool {
 	introduced := func(g Given) bool {
 		restored := g.Key.Kind == kindConfirmed && g.Key.Cause != 0 && g.At <= changed // that call gives the details too
-		return restored || g.Key.Kind == kindIntroduction && (g.At <= changed || g.Outcome == marketplace.NoticePhoned)
+		return restored || g.Key.Kind == kindIntroduction && (g.At <= changed || g.Outcome == core.NoticePhoned)
 	}
 	noIntroduction := a.Introduction.Version == "" || a.isPast(changed) // none follows once the stay should have begun
 	sinceAgreed := changed > a.Since && (a.Room.IsZero() || noIntroduction)
@@ -210,7 +214,7 @@ func (a *Agreement) isNewDetail(changed marketplace.Instant) bool {
 
 // wasTold leaves out corrections, because one of them may itself say that the stay is off.
 func (a *Agreement) wasTold() bool {
-	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Outcome != marketplace.NoticeRefused && g.Key.Kind != kindCorrected })
+	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Outcome != core.NoticeRefused && g.Key.Kind != kindCorrected })
 }
 
 func fingerprint(of ...any) int64 {
@@ -220,30 +224,30 @@ func fingerprint(of ...any) int64 {
 }
 
 // starts returns when they expect the guest, or the landing if that is sooner. It is zero for ongoing help.
-func (a *Agreement) starts() marketplace.Instant {
+func (a *Agreement) starts() core.Instant {
 	expected := a.Help.Latest(a.Meeting)
 	if !a.Room.IsZero() {
-		expected = marketplace.InstantOf(a.Dates.From.Time()) + day - 1
+		expected = core.InstantOf(a.Dates.From.Time()) + day - 1
 	}
-	return min(expected, cmp.Or(marketplace.LandedBy(a.Lands), expected))
+	return min(expected, cmp.Or(core.LandedBy(a.Lands), expected))
 }
 
-func (a *Agreement) isPast(now marketplace.Instant) bool {
+func (a *Agreement) isPast(now core.Instant) bool {
 	if a.Room.IsZero() {
-		return !a.Meeting.IsZero() && max(a.Help.Latest(a.Meeting), marketplace.LandedBy(a.Lands)) < now
+		return !a.Meeting.IsZero() && max(a.Help.Latest(a.Meeting), core.LandedBy(a.Lands)) < now
 	}
-	return a.Dates.From < marketplace.NightOf(now) && marketplace.LandedBy(a.Lands) < now
+	return a.Dates.From < guests.NightOf(now) && core.LandedBy(a.Lands) < now
 }
 
 // noDeadline is later than any deadline.
-var noDeadline = marketplace.InstantOf(marketplace.MaxDate.Time())
+var noDeadline = core.InstantOf(core.MaxDate.Time())
 
 // urgency orders notices by deadline. News without one, such as that a buddy is confirmed, goes last.
-func (n *Notice) urgency() marketplace.Instant { return cmp.Or(n.Due, noDeadline) }
+func (n *Notice) urgency() core.Instant { return cmp.Or(n.Due, noDeadline) }
 
 // OwedFrom returns when a host should have heard of a change or cancellation, while some booked nights are still to come. It
 // is zero for an early departure, which waits until it is safe, and for a change of money alone.
-func (n *Notice) OwedFrom(today marketplace.Date) marketplace.Instant {
+func (n *Notice) OwedFrom(today core.Date) core.Instant {
 	switch kind := n.Key.Kind; {
 	case n.Room.IsZero() || n.LeftEarly || n.Dates.To <= today:
 	case kind == kindCancelled && n.Cause != news.NoShow && !n.GuestCame:
@@ -257,7 +261,7 @@ func (n *Notice) OwedFrom(today marketplace.Date) marketplace.Instant {
 // NeedsAnswer reports whether the notice is a question.
 func (n *Notice) NeedsAnswer() bool {
 	k := n.Key.Kind
-	return k == marketplace.TaskAnswerRequest || k == marketplace.TaskAnswerPairing || k == marketplace.TaskAnswerChange
+	return k == command.TaskAnswerRequest || k == command.TaskAnswerPairing || k == command.TaskAnswerChange
 }
 
 func (r *Reach) state() State {
@@ -273,7 +277,7 @@ func (r *Reach) state() State {
 }
 
 // newDetails has the reason to phone about each detail that no automatic email gives.
-var newDetails = map[marketplace.TaskKind]string{
+var newDetails = map[core.TaskKind]string{
 	kindNumber:     "The guest has a new phone number.",
 	kindName:       "The guest’s name has been corrected.",
 	kindLeadNumber: "The phone number that they have for the lead is out of date.",
@@ -311,9 +315,9 @@ func (n *Notice) applyGiven() {
 	for _, g := range n.Given {
 		switch {
 		case g.Key != n.Key:
-		case g.Outcome == marketplace.NoticePhoned:
+		case g.Outcome == core.NoticePhoned:
 			n.State, n.At = Telephoned, g.At
-		case g.Outcome == marketplace.NoticeMailed && n.State != Telephoned:
+		case g.Outcome == core.NoticeMailed && n.State != Telephoned:
 			n.State, n.At, n.byLead = Mailed, g.At, n.byLead || g.ByLead
 		case g.IsBounce() && n.State == Mailed:
 			n.State, n.At = Refused, g.At
@@ -322,7 +326,7 @@ func (n *Notice) applyGiven() {
 }
 
 // reminder is due halfway to the deadline, unless the first email itself went after that.
-func (n Notice) reminder(now marketplace.Instant) []Notice {
+func (n Notice) reminder(now core.Instant) []Notice {
 	halfway := n.arose + (n.Due-n.arose)/2
 	leftToLead := n.LeftEarly || n.byLead && n.state() != Waiting
 	if !n.NeedsAnswer() || n.State != Mailed || leftToLead || n.At >= halfway || now < halfway || now > n.Due {
@@ -335,7 +339,7 @@ func (n Notice) reminder(now marketplace.Instant) []Notice {
 
 const shortNotice = "The plans changed at short notice."
 
-func (n *Notice) reasonToCall(now marketplace.Instant) string {
+func (n *Notice) reasonToCall(now core.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
 		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.closed.Agreed || n.closed.Cause == news.NightsTaken
 	late := n.chaseFrom()
@@ -355,7 +359,7 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return "They were told that this booking was cancelled, but it is going ahead."
 	case n.missesNote():
 		return "The note to the host has not been emailed."
-	case upsets && n.Cause != news.NoShow && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:
+	case upsets && n.Cause != news.NoShow && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(core.LandsFrom(n.Lands), n.Due))-nearLanding:
 		return shortNotice
 	case n.isOverdue(now):
 		return n.reasonNotReceived()

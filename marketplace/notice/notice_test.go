@@ -8,24 +8,24 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
 const hour = 3600
 
-var asked = m.InstantOf(time.Date(2027, time.June, 7, 10, 2, 0, 0, m.London))
+var asked = core.InstantOf(time.Date(2027, time.June, 7, 10, 2, 0, 0, core.London))
 
 func request() notice.Agreement {
 	a := notice.Agreement{
-		ID: m.ID{1}, Room: m.ID{2}, Person: m.ID{3}, Stage: notice.Asked, Since: asked, AnswerBy: asked + 24*hour,
-		Deadline: asked + 500*hour, Dates: m.Range{From: asked.Date() + 30, To: asked.Date() + 58}, Week: 9500,
+		ID: core.ID{1}, Room: core.ID{2}, Person: core.ID{3}, Stage: notice.Asked, Since: asked, AnswerBy: asked + 24*hour,
+		Deadline: asked + 500*hour, Dates: core.Range{From: asked.Date() + 30, To: asked.Date() + 58}, Week: 9500,
 	}
 	a.Node.Active, a.Contact.EmailIn.Seq = true, 1
 	return a
 }
 
-func given(outcome m.NoticeOutcome, after m.Instant) func(*notice.Agreement) {
+func given(outcome core.NoticeOutcome, after core.Instant) func(*notice.Agreement) {
 	return func(a *notice.Agreement) {
 		a.Given = []notice.Given{{Key: a.Told(asked)[0].Key, Outcome: outcome, At: asked + after*hour}}
 	}
@@ -34,23 +34,23 @@ func given(outcome m.NoticeOutcome, after m.Instant) func(*notice.Agreement) {
 func TestWhatTheLeadReads(t *testing.T) {
 	for name, c := range map[string]struct {
 		edit  func(*notice.Agreement)
-		hours m.Instant
+		hours core.Instant
 		want  string
 	}{
-		"emailed, in summer time":   {given(m.NoticeMailed, 0), 11, "Emailed at 10:02"},
-		"halfway through the turn":  {given(m.NoticeMailed, 0), 12, "Emailed at 10:02, Email waiting to be sent"},
-		"a late email is enough":    {given(m.NoticeMailed, 13), 15, "Emailed on 7 June at 23:02"},
-		"after the turn":            {given(m.NoticeMailed, 0), 25, "Please phone"},
-		"phoned":                    {given(m.NoticePhoned, 0), 12, "Phoned at 10:02"},
-		"phoned, and still silent":  {given(m.NoticePhoned, 0), 16, "Please phone"},
+		"emailed, in summer time":   {given(core.NoticeMailed, 0), 11, "Emailed at 10:02"},
+		"halfway through the turn":  {given(core.NoticeMailed, 0), 12, "Emailed at 10:02, Email waiting to be sent"},
+		"a late email is enough":    {given(core.NoticeMailed, 13), 15, "Emailed on 7 June at 23:02"},
+		"after the turn":            {given(core.NoticeMailed, 0), 25, "Please phone"},
+		"phoned":                    {given(core.NoticePhoned, 0), 12, "Phoned at 10:02"},
+		"phoned, and still silent":  {given(core.NoticePhoned, 0), 16, "Please phone"},
 		"no node":                   {func(a *notice.Agreement) { a.Node.Active = false }, 0, "Please phone"},
 		"a trust's own room":        {func(a *notice.Agreement) { a.OfTrust = true }, 20, "A lead needs to answer"},
 		"confirmed before the node": {func(a *notice.Agreement) { a.Stage, a.BeforeNode, a.UsesSettle = notice.Confirmed, true, true }, 0, "Not emailed"},
 		"cancelled, and now past": {func(a *notice.Agreement) {
-			a.Stage, a.Dates = notice.Cancelled, m.Range{From: asked.Date(), To: asked.Date() + 1}
+			a.Stage, a.Dates = notice.Cancelled, core.Range{From: asked.Date(), To: asked.Date() + 1}
 		}, 24, ""},
 		"cancelled, and still untold after 20 days": {func(a *notice.Agreement) {
-			given(m.NoticePhoned, 0)(a)
+			given(core.NoticePhoned, 0)(a)
 			a.Stage = notice.Cancelled
 		}, 20 * 24, "Phoned on 7 June at 10:02, Please phone"},
 	} {
@@ -67,8 +67,8 @@ func TestWhatTheLeadReads(t *testing.T) {
 }
 
 func TestWhatACallHasAlreadyCovered(t *testing.T) {
-	callsAfter := func(a notice.Agreement, kind m.TaskKind) (calls []m.TaskKind) {
-		a.Given = []notice.Given{{Key: m.NoticeKey{Person: a.Person, Kind: kind, About: a.ID, Cause: 1}, Outcome: m.NoticePhoned, At: asked}}
+	callsAfter := func(a notice.Agreement, kind core.TaskKind) (calls []core.TaskKind) {
+		a.Given = []notice.Given{{Key: core.NoticeKey{Person: a.Person, Kind: kind, About: a.ID, Cause: 1}, Outcome: core.NoticePhoned, At: asked}}
 		for _, n := range notice.Of([]notice.Agreement{a}, asked+hour) {
 			if n.Current {
 				calls = append(calls, n.Key.Kind)
@@ -85,7 +85,7 @@ func TestWhatACallHasAlreadyCovered(t *testing.T) {
 
 func TestAHostHearsANewNumberWhenNobodyHasRecordedTheArrival(t *testing.T) {
 	for name, c := range map[string]struct {
-		changed m.Instant
+		changed core.Instant
 		want    bool
 	}{"after the first night": {asked + 48*hour, true}, "before it, when the introduction had it": {asked + hour, false}} {
 		a := request()
@@ -118,7 +118,7 @@ func TestHelpWithoutADateIsSummarisedInASentence(t *testing.T) {
 		notice.Asked: "They have been asked to be a buddy.", notice.Confirmed: "They have agreed to be a buddy.",
 		notice.Cancelled: "They are no longer expected to be a buddy.", notice.Withdrawn: "The request to be a buddy has been withdrawn.",
 	} {
-		n := notice.Notice{Agreement: &notice.Agreement{Help: m.OfferBuddy, Stage: stage}}
+		n := notice.Notice{Agreement: &notice.Agreement{Help: core.OfferBuddy, Stage: stage}}
 		expect.Equal(t, n.Summary(), want)
 	}
 }

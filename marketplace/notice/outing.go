@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 )
 
 // byOuting joins the notices that say the same thing about one outing, so that its volunteer reads and answers it once.
@@ -73,5 +73,5 @@ func (n *Notice) parts() []Notice {
 }
 
 func (n *Notice) asksForGroup() bool {
-	return n.Key.Kind == marketplace.TaskAnswerPairing && n.People > 1
+	return n.Key.Kind == command.TaskAnswerPairing && n.People > 1
 }

@@ -3,13 +3,13 @@ package notice
 import (
 	"cmp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // CountPeople counts the hosts and volunteers who have a notice that passes a test. A trust's own rooms count as one host.
 func CountPeople(sheet []Notice, passes func(*Notice) bool) int {
 	type contact struct {
-		id  marketplace.ID
+		id  core.ID
 		org string
 	}
 	people := map[contact]bool{}

@@ -4,7 +4,10 @@ import (
 	"slices"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // flightChanged reports whether an open pickup was requested for another landing than the current one.
@@ -15,7 +18,7 @@ func (a *Agreement) flightChanged() bool {
 	case a.WasLanding.IsZero():
 		return !a.Moved.IsZero() && a.Meeting != a.Lands
 	}
-	return a.knowsOldFlight() || marketplace.MissesLanding(a.Meeting, a.Lands) // the lead may not have known of the change
+	return a.knowsOldFlight() || guests.MissesLanding(a.Meeting, a.Lands) // the lead may not have known of the change
 }
 
 // knowsOldFlight reports whether the log shows another landing at the time of the request.
@@ -24,17 +27,17 @@ func (a *Agreement) knowsOldFlight() bool {
 }
 
 func (a *Agreement) isOpenPickup() bool {
-	return a.Help == marketplace.OfferPickup && (a.Stage == Asked || a.Stage == Confirmed) && !a.Lands.IsZero()
+	return a.Help == core.OfferPickup && (a.Stage == Asked || a.Stage == Confirmed) && !a.Lands.IsZero()
 }
 
 // endsMovedPickup reports whether a driver who is stood down may have another day in their diary than the one requested.
 func (n *Notice) endsMovedPickup() bool {
-	return n.Help == marketplace.OfferPickup && (n.Key.Kind == kindCancelled || n.Key.Kind == kindWithdrawn) && !n.Replaced &&
+	return n.Help == core.OfferPickup && (n.Key.Kind == kindCancelled || n.Key.Kind == kindWithdrawn) && !n.Replaced &&
 		slices.ContainsFunc(n.Given, func(g Given) bool { return g.Key.Kind == kindMoved })
 }
 
 // pickupDay follows the flight, if that has changed.
-func (a *Agreement) pickupDay() marketplace.Date {
+func (a *Agreement) pickupDay() core.Date {
 	if a.flightChanged() || a.Meeting.IsZero() {
 		return a.Lands.Date()
 	}
@@ -42,11 +45,11 @@ func (a *Agreement) pickupDay() marketplace.Date {
 }
 
 // StillGo returns the command that records that a driver can meet a changed landing. It is nil for other notices.
-func (n *Notice) StillGo() marketplace.Command {
+func (n *Notice) StillGo() command.Command {
 	if !n.Current || n.Key.Kind != kindMoved || !n.isOpenPickup() {
 		return nil
 	}
-	return marketplace.StillGo{Pairing: n.ID, Lands: n.Lands, Airport: n.Airport}
+	return volunteers.StillGo{Pairing: n.ID, Lands: n.Lands, Airport: n.Airport}
 }
 
 const checkFlightNumber = " Check the flight number with the recruitment lead, because it may be different too."
@@ -60,7 +63,7 @@ func (a *Agreement) flightWording() wording {
 		when = "on an earlier day"
 	case a.WasLanding.Date() != a.Lands.Date():
 		when = "on a later day"
-	case marketplace.MayLackTime(a.WasLanding) || marketplace.MayLackTime(a.Lands):
+	case core.MayLackTime(a.WasLanding) || core.MayLackTime(a.Lands):
 		when = "at the time shown below"
 	case a.Lands < a.WasLanding:
 		when = "earlier"
@@ -94,8 +97,8 @@ func (a *Agreement) oldPickup() string {
 	return atAirport(a.Meeting, a.WasAirport)
 }
 
-func atAirport(at marketplace.Instant, code string) string {
-	when := marketplace.LandingInFull(at)
+func atAirport(at core.Instant, code string) string {
+	when := core.LandingInFull(at)
 	if code == "" {
 		return when
 	}

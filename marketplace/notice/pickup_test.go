@@ -5,13 +5,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
 // movedPickup was agreed for 17 June 2027, 10:02 at Heathrow.
-func movedPickup(hours m.Instant, airport string) notice.Agreement {
-	a := edited(request(), help(m.OfferPickup), stage(notice.Confirmed), moved)
+func movedPickup(hours core.Instant, airport string) notice.Agreement {
+	a := edited(request(), help(core.OfferPickup), stage(notice.Confirmed), moved)
 	a.Meeting, a.WasLanding, a.WasAirport = asked+240*hour, asked+240*hour, "LHR"
 	a.Lands, a.Airport = a.Meeting+hours*hour, airport
 	return a
@@ -19,7 +19,7 @@ func movedPickup(hours m.Instant, airport string) notice.Agreement {
 
 func TestADriverIsToldWhatIsNewAndWhatWasAgreed(t *testing.T) {
 	for _, c := range []struct {
-		hours                     m.Instant
+		hours                     core.Instant
 		airport, subject, opening string
 	}{
 		{-48, "LGW", "The time and airport", "landing on an earlier day, and at a different airport."},
@@ -94,5 +94,5 @@ func TestAConfirmationAndAFlightChangeShareTheirDetails(t *testing.T) {
 	expect.Contains(t, email.Body, "Hello Sam,\n\nThe person you are picking up is now landing later.")
 	expect.Contains(t, email.Body, "flight number separately.\n\nFlight now lands")
 	expect.Equal(t, strings.Count(email.Body, "Flight now lands"), 1)
-	expect.Len(t, email.Record(m.NoticeMailed), 2)
+	expect.Len(t, email.Record(core.NoticeMailed), 2)
 }

@@ -7,8 +7,9 @@ import (
 
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
 )
 
@@ -19,21 +20,21 @@ const (
 
 // Prompt is a reminder or an announcement that is only emailed. Nobody is asked to phone instead.
 type Prompt struct {
-	Key marketplace.NoticeKey
+	Key core.NoticeKey
 
 	subject, opening, advice string
 	who, contact             string  // a line for each fact
 	stay                     *Notice // that has a reminder's terms
-	due                      marketplace.Instant
-	about                    marketplace.ID // the plan that it is a reminder of
+	due                      core.Instant
+	about                    core.ID // the plan that it is a reminder of
 	namesGuest               bool
 	lead                     leadAt // who to contact about it, if anyone
 }
 
 // ReminderKey returns the key of a plan's reminder, and whether it is time to send it: from 08:00 on the day before,
 // and never at night. The key changes when a landing moves to another day.
-func ReminderKey(p *coming.Plan, now marketplace.Instant) (marketplace.NoticeKey, bool) {
-	days := []marketplace.Date{p.Day()}
+func ReminderKey(p *coming.Plan, now core.Instant) (core.NoticeKey, bool) {
+	days := []core.Date{p.Day()}
 	for _, g := range p.Guests {
 		if !g.Lands.IsZero() {
 			days = append(days, g.Lands.Date())
@@ -41,12 +42,12 @@ func ReminderKey(p *coming.Plan, now marketplace.Instant) (marketplace.NoticeKey
 	}
 	slices.Sort(days)
 	// About is the person, so that the reminder is not listed among the booking's notices.
-	key := marketplace.NoticeKey{Person: p.Person, Kind: kindDayBefore, About: p.Person, Cause: fingerprint(p.ID, fmt.Sprint(slices.Compact(days)))}
-	return key, p.IsClose(now) && !p.InDoubt() && now <= p.Starts() && marketplace.IsCivilHour(now)
+	key := core.NoticeKey{Person: p.Person, Kind: kindDayBefore, About: p.Person, Cause: fingerprint(p.ID, fmt.Sprint(slices.Compact(days)))}
+	return key, p.IsClose(now) && !p.InDoubt() && now <= p.Starts() && command.IsCivilHour(now)
 }
 
 // Reminder words the reminder of a plan. It names no guest or flight: see [Prompt.Introducing].
-func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
+func Reminder(p *coming.Plan, now core.Instant) Prompt {
 	key, _ := ReminderKey(p, now)
 	when := p.When(now.Date())
 	subject, opening := "Reminder: your airport pickup is "+when, "You are meeting a colleague at the airport "+when+"."
@@ -78,7 +79,7 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 func termsOf(p *coming.Plan) *Notice {
 	details := Details{RoomTitle: p.RoomTitle, OnlyRoom: p.RoomTitle == "", Stay: p.Stay, Pays: strings.Join(p.Pays, " ")}
 	a := &Agreement{Room: p.Room, Dates: p.Dates, Week: p.Week, FirstNight: p.FirstNight, Details: details}
-	return &Notice{Agreement: a, Key: marketplace.NoticeKey{Kind: kindDayBefore}}
+	return &Notice{Agreement: a, Key: core.NoticeKey{Kind: kindDayBefore}}
 }
 
 func (p Prompt) compose(usesSettle bool) layout.Email {
@@ -113,9 +114,9 @@ func (p Prompt) Introducing(a *Agreement) Prompt {
 
 // MessagePrompts tells a person of their unread messages, which are oldest first. A booking causes one email a day,
 // and another only once its messages have been read. began is as in [Emails].
-func MessagePrompts(person marketplace.ID, unread []marketplace.UnreadMessage, began, now marketplace.Instant) (all []Prompt) {
-	var order []marketplace.ID
-	first := map[marketplace.ID]marketplace.UnreadMessage{} // of the latest day
+func MessagePrompts(person core.ID, unread []command.UnreadMessage, began, now core.Instant) (all []Prompt) {
+	var order []core.ID
+	first := map[core.ID]command.UnreadMessage{} // of the latest day
 	for _, m := range unread {
 		was, seen := first[m.Booking]
 		if m.At < max(now-NewsDays*day, began-patience) || seen && was.At.Date() == m.At.Date() {
@@ -127,7 +128,7 @@ func MessagePrompts(person marketplace.ID, unread []marketplace.UnreadMessage, b
 	}
 	for _, booking := range order {
 		all = append(all, Prompt{
-			Key: marketplace.NoticeKey{Person: person, Kind: kindMessage, About: first[booking].ID}, due: now + day,
+			Key: core.NoticeKey{Person: person, Kind: kindMessage, About: first[booking].ID}, due: now + day,
 			subject: "You have a new message in Settle: " + first[booking].At.Date().DayAndMonth() + " (" + reference(booking) + ")",
 			opening: "You have a new message about a booking. Open Settle to read it and reply. We do not put the text of messages in emails.",
 			contact: "Reference: " + reference(booking),

@@ -4,24 +4,25 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
 // inJune returns a time in the month of these tests.
-func inJune(day, hours m.Instant) m.Instant { return asked - 2*60 + ((day-7)*24+hours-10)*hour }
+func inJune(day, hours core.Instant) core.Instant { return asked - 2*60 + ((day-7)*24+hours-10)*hour }
 
-func stayFrom(lands m.Instant) *coming.Plan {
+func stayFrom(lands core.Instant) *coming.Plan {
 	return &coming.Plan{
-		ID: m.ID{1}, Room: m.ID{2}, State: coming.Confirmed, Dates: m.Range{From: inJune(8, 10).Date(), To: inJune(30, 10).Date()},
+		ID: core.ID{1}, Room: core.ID{2}, State: coming.Confirmed, Dates: core.Range{From: inJune(8, 10).Date(), To: inJune(30, 10).Date()},
 		RoomTitle: "Loft", Guests: []coming.Guest{{Name: "Adaeze Nwosu", Lands: lands, Airport: "LHR"}},
 	}
 }
 
 func TestTheReminderIsSentFromTheDayBeforeAndNeverAtNight(t *testing.T) {
 	plan := stayFrom(inJune(8, 15))
-	for now, want := range map[m.Instant]bool{
+	for now, want := range map[core.Instant]bool{
 		inJune(6, 19): false, inJune(7, 7): false, inJune(7, 8): true, inJune(7, 19): true, inJune(7, 21): false,
 		inJune(8, 9): true, inJune(8, 16): false,
 	} {
@@ -34,7 +35,7 @@ func TestTheReminderIsSentFromTheDayBeforeAndNeverAtNight(t *testing.T) {
 }
 
 func TestTheReminderIsRepeatedOnlyForAnotherDay(t *testing.T) {
-	key := func(lands m.Instant) m.NoticeKey { return notice.Reminder(stayFrom(lands), asked).Key }
+	key := func(lands core.Instant) core.NoticeKey { return notice.Reminder(stayFrom(lands), asked).Key }
 	expect.Equal(t, key(inJune(8, 18)), key(inJune(8, 15)))
 	expect.NotEqual(t, key(inJune(9, 15)), key(inJune(8, 15)))
 }
@@ -46,24 +47,24 @@ func TestTheReminderNamesNoGuest(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Contains(t, emails[0].Body, "8 June 2027\nFlight lands: 15:00 at London Heathrow (LHR)")
 	expect.Lacks(t, emails[0].Subject+emails[0].Body, "Adaeze")
-	expect.Len(t, emails[0].Record(m.NoticeMailed), 1)
+	expect.Len(t, emails[0].Record(core.NoticeMailed), 1)
 }
 
 func TestABookingsMessagesCauseOneEmailADay(t *testing.T) {
-	message := func(id, booking byte, at m.Instant) m.UnreadMessage {
-		return m.UnreadMessage{ID: m.ID{id}, Booking: m.ID{booking}, At: at}
+	message := func(id, booking byte, at core.Instant) command.UnreadMessage {
+		return command.UnreadMessage{ID: core.ID{id}, Booking: core.ID{booking}, At: at}
 	}
 	for name, c := range map[string]struct {
-		unread []m.UnreadMessage
-		want   []m.ID
+		unread []command.UnreadMessage
+		want   []core.ID
 	}{
-		"two on one day":    {[]m.UnreadMessage{message(1, 9, inJune(7, 8)), message(2, 9, inJune(7, 9))}, []m.ID{{1}}},
-		"another next day":  {[]m.UnreadMessage{message(1, 9, inJune(6, 8)), message(2, 9, inJune(7, 9))}, []m.ID{{2}}},
-		"two bookings":      {[]m.UnreadMessage{message(1, 8, inJune(7, 8)), message(2, 9, inJune(7, 9))}, []m.ID{{1}, {2}}},
-		"more than 14 days": {[]m.UnreadMessage{message(1, 9, asked-15*24*hour)}, nil},
+		"two on one day":    {[]command.UnreadMessage{message(1, 9, inJune(7, 8)), message(2, 9, inJune(7, 9))}, []core.ID{{1}}},
+		"another next day":  {[]command.UnreadMessage{message(1, 9, inJune(6, 8)), message(2, 9, inJune(7, 9))}, []core.ID{{2}}},
+		"two bookings":      {[]command.UnreadMessage{message(1, 8, inJune(7, 8)), message(2, 9, inJune(7, 9))}, []core.ID{{1}, {2}}},
+		"more than 14 days": {[]command.UnreadMessage{message(1, 9, asked-15*24*hour)}, nil},
 	} {
-		var about []m.ID
-		for _, p := range notice.MessagePrompts(m.ID{3}, c.unread, 0, asked) {
+		var about []core.ID
+		for _, p := range notice.MessagePrompts(core.ID{3}, c.unread, 0, asked) {
 			about = append(about, p.Key.About)
 		}
 		expect.Equal(t, about, c.want, name)

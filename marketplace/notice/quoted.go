@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
@@ -22,7 +22,7 @@ func (n Notice) Wordings() string {
 		practiceLine, greeting(n.Name), alone.compose("", n.Since).Text(), n.howToAnswer("", n.Due+1), n.howToAnswer(linksAdvice, n.Due+1),
 		"Accept Decline", askForSafetyDates, askForElectrical, sayIfAbsent, keepPrivate, n.howToReach, stillGoAdvice, "I can still go", closing,
 		checkFlightNumber, askForContact, askForNumber, numberForDriver, latestDetails, agreementIsAttached, thanksForAgreeing,
-		marketplace.FirstNight{Undecided: true}.ForHost(), aboutTheDates, payment.NightsStayed, payment.AmendAgreement, "Ask " + howToCheck,
+		bookings.FirstNight{Undecided: true}.ForHost(), aboutTheDates, payment.NightsStayed, payment.AmendAgreement, "Ask " + howToCheck,
 	}, signOff(n.ID, n.LeadName, orgname.Short(n.LeadOrgName)), n.whoAndWhen(n.Since), n.guestLines(false), n.whoToCall(),
 		n.optionalLines())
 	if !n.Room.IsZero() { // it may have been sent before the guest arrived or left, or the check could be made

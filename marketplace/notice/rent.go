@@ -6,7 +6,8 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
@@ -42,7 +43,7 @@ func (a *Agreement) RentLetter(s rentpaid.Statement) Draft {
 		body = slices.Insert(body, len(body)-1, layout.Part{Text: next})
 	}
 	d := Draft{Who: a.Who(), Private: true}
-	d.To, _ = marketplace.CheckEmail(a.Email) // empty if it is not one address
+	d.To, _ = command.CheckEmail(a.Email) // empty if it is not one address
 	d.Subject, body = practice(a.practice, "Your rent for "+s.Month.Time().Format("January 2006"), body)
 	d.Body, d.HTML = body.Text(), body.HTML()
 	return a.secured(d)
@@ -61,7 +62,7 @@ func rentHeading(s rentpaid.Statement) (heading, next string) {
 	return "There is nothing to pay for " + monthName(s.Month) + ".", ""
 }
 
-func monthName(day marketplace.Date) string { return day.Time().Format("January") }
+func monthName(day core.Date) string { return day.Time().Format("January") }
 
 // settledRows explains a heading that is not the sum of the stays.
 func settledRows(s rentpaid.Sums) []layout.Row {
@@ -107,7 +108,7 @@ func statedRows(stay rentpaid.StatedStay, isOneOfSeveral bool) []layout.Row {
 }
 
 // firstToLast is for nights in one month.
-func firstToLast(nights marketplace.Range) string {
+func firstToLast(nights core.Range) string {
 	if nights.Nights() == 1 {
 		return nights.From.DayAndMonth()
 	}

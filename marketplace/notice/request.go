@@ -1,22 +1,26 @@
 package notice
 
-import "settle.example/settle/marketplace"
+import (
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+)
 
 // Request returns the question that began the agreement, whatever has become of it. It is never current.
 func (a Agreement) Request() Notice {
 	a.Stage, a.Introduction, a.Replaced = Asked, Introduction{}, false
-	key := marketplace.NoticeKey{Person: a.Person, Kind: marketplace.TaskAnswerRequest, About: a.ID}
+	key := core.NoticeKey{Person: a.Person, Kind: command.TaskAnswerRequest, About: a.ID}
 	if a.Room.IsZero() {
-		key.Kind = marketplace.TaskAnswerPairing
+		key.Kind = command.TaskAnswerPairing
 	}
 	return Notice{Agreement: &a, Key: key, Due: a.Deadline}
 }
 
 // MailToHost returns the request among a booking's notices, for the lead's own email program. If the user cannot see
 // that notice, it returns the letter, which has no reference.
-func MailToHost(all []Notice, letter marketplace.MailRequest, now marketplace.Instant) (link, text string) {
+func MailToHost(all []Notice, letter members.MailRequest, now core.Instant) (link, text string) {
 	for _, n := range all {
-		if n.Current && n.Key.Kind == marketplace.TaskAnswerRequest {
+		if n.Current && n.Key.Kind == command.TaskAnswerRequest {
 			addressed := *n.Agreement
 			if n.Agreement = &addressed; n.Email == "" {
 				n.Email = letter.To
@@ -24,5 +28,5 @@ func MailToHost(all []Notice, letter marketplace.MailRequest, now marketplace.In
 			return n.Mailto(now)
 		}
 	}
-	return marketplace.MailtoRequest(letter), letter.Text()
+	return members.MailtoRequest(letter), letter.Text()
 }

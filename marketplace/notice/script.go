@@ -6,9 +6,10 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/helpwords"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Script is a phone call as a lead reads it out: the point, and then a row for each fact.
@@ -19,14 +20,14 @@ type Script struct {
 }
 
 // Script returns what to say. It names a guest only if the store has added an [Introduction].
-func (n *Notice) Script(now marketplace.Instant) Script { return n.script(now, n.addStay) }
+func (n *Notice) Script(now core.Instant) Script { return n.script(now, n.addStay) }
 
 // ScriptAfterYes leaves out the terms of a stay, for a host who has agreed to them in the same call.
-func (n *Notice) ScriptAfterYes(now marketplace.Instant) Script {
+func (n *Notice) ScriptAfterYes(now core.Instant) Script {
 	return n.script(now, func(s *Script) { s.add(n.rows().Arrives.Label, weekday(n.Dates.From), n.besideArrival(n.Dates.From)) })
 }
 
-func (n *Notice) script(now marketplace.Instant, addStay func(*Script)) Script {
+func (n *Notice) script(now core.Instant, addStay func(*Script)) Script {
 	if n.hasNothingToTell() {
 		return Script{Opening: cannotReadGuest}
 	}
@@ -128,7 +129,7 @@ func (n *Notice) addGuests(s *Script) {
 
 func (n *Notice) addStay(s *Script) {
 	if !n.OnlyRoom {
-		s.add("Room", joinKnown(" ", n.Reference, marketplace.RoomName(n.RoomTitle, n.Name)), "")
+		s.add("Room", joinKnown(" ", n.Reference, rooms.RoomName(n.RoomTitle, n.Name)), "")
 	}
 	rows := n.rows()
 	comesFromLanding := n.Lands.Date() >= n.Dates.From-1 // an earlier one would read as a second arrival date
@@ -153,7 +154,7 @@ func (n *Notice) addStay(s *Script) {
 	}
 }
 
-func (n *Notice) addHelp(s *Script, now marketplace.Instant) {
+func (n *Notice) addHelp(s *Script, now core.Instant) {
 	if !n.Meeting.IsZero() && n.Meeting != n.Lands && !n.flightChanged() {
 		s.add("When", n.Help.When(n.Meeting), "")
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
 )
 
@@ -48,7 +48,7 @@ func (s *section) notices() []Notice { return append([]Notice{s.main}, s.others.
 func (s *section) asks() bool { return s.main.NeedsAnswer() || s.main.StillGo() != nil }
 
 // compose puts what a reader needs first at the top, for a phone's screen. It only has buttons if replyTo is set.
-func (s *section) compose(replyTo string, now marketplace.Instant) layout.Email {
+func (s *section) compose(replyTo string, now core.Instant) layout.Email {
 	n := &s.main
 	var who, first, advice block
 	var steps layout.Part

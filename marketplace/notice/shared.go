@@ -4,14 +4,14 @@ import (
 	"fmt"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // kindGuests is the news that someone has left or rejoined a shared booking.
 const kindGuests = "guests_changed"
 
 // hasGuestNews leaves out a change that the confirmation already covers.
-func (a *Agreement) hasGuestNews(now marketplace.Instant) bool {
+func (a *Agreement) hasGuestNews(now core.Instant) bool {
 	return !a.OfTrust && a.GuestsAt >= a.Since && a.GuestsAt > now-NewsDays*day && a.Dates.To > now.Date()
 }
 
@@ -29,10 +29,10 @@ func (n *Notice) stillOn() string {
 		return "The booking still goes ahead for all the guests."
 	case n.Others > 0 && (n.Key.Kind == kindCancelled || n.Key.Kind == kindWithdrawn || n.Key.Kind == kindMoved):
 		what := "The arrangement"
-		if n.Help == marketplace.OfferPickup {
+		if n.Help == core.OfferPickup {
 			what = "The pickup"
 		}
-		return fmt.Sprintf("%s on %s still goes ahead for %s.", what, marketplace.LandingWords(n.OthersAt, "2 January 2006"),
+		return fmt.Sprintf("%s on %s still goes ahead for %s.", what, core.LandingWords(n.OthersAt, "2 January 2006"),
 			plural.Count(n.Others, "other person", "other people"))
 	}
 	return ""

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -46,7 +46,7 @@ func TestAHostIsEmailedHowManyGuestsAreStillComing(t *testing.T) {
 
 func TestADriverWhoStillHasPassengersIsNotEmailedACancellation(t *testing.T) {
 	a := request()
-	a.Room, a.Dates, a.Help, a.Stage, a.Meeting = m.ID{}, m.Range{}, m.OfferPickup, notice.Cancelled, asked+240*hour
+	a.Room, a.Dates, a.Help, a.Stage, a.Meeting = core.ID{}, core.Range{}, core.OfferPickup, notice.Cancelled, asked+240*hour
 	subject, text := lastEmail(t, a)
 	expect.Contains(t, subject, "These arrangements have been cancelled")
 	expect.Lacks(t, text, "still goes ahead")

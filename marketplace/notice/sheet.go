@@ -7,8 +7,12 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/helpwords"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // CallSheet returns one notice for each agreement that needs a call or an answer: calls first, starting with
@@ -25,7 +29,7 @@ func CallSheet(all []Notice) (sheet []Notice) {
 		}
 		return 1
 	}
-	rows := map[marketplace.ID]int{}
+	rows := map[core.ID]int{}
 	for _, n := range all {
 		if !n.Current || n.Stopped || n.Key.Reminder || n.Call == "" && !n.NeedsAnswer() {
 			continue
@@ -70,7 +74,7 @@ func CountCalls(sheet []Notice) (n int) {
 type Tally struct{ ToPhone, Emailed, Phoned, Waiting, InSettle int }
 
 // TallyOf counts the requests of one kind.
-func TallyOf(all []Notice, kind marketplace.TaskKind) (t Tally) {
+func TallyOf(all []Notice, kind core.TaskKind) (t Tally) {
 	for _, n := range CallSheet(all) {
 		switch {
 		case n.Key.Kind != kind:
@@ -107,9 +111,9 @@ func (t Tally) String() string {
 
 // Told returns the command that records a call about an agreement. It is empty if there is nothing to tell.
 // Someone who cannot read the guests' details has not given them, so that call stays open.
-func (a *Agreement) Told(now marketplace.Instant) (c marketplace.RecordNotices) {
-	record := func(key marketplace.NoticeKey) {
-		c = append(c, marketplace.NoticeGiven{Key: key, Outcome: marketplace.NoticePhoned, Terms: a.termsText()})
+func (a *Agreement) Told(now core.Instant) (c bookings.RecordNotices) {
+	record := func(key core.NoticeKey) {
+		c = append(c, core.NoticeGiven{Key: key, Outcome: core.NoticePhoned, Terms: a.termsText()})
 	}
 	for _, n := range a.currentNotices(now) {
 		if a.Introduction.Unreadable && (n.Key.Kind == kindIntroduction || n.Call == "") {
@@ -132,30 +136,30 @@ func (a *Agreement) Told(now marketplace.Instant) (c marketplace.RecordNotices) 
 }
 
 // Answer returns the command that records the answer to a question.
-func (n *Notice) Answer(accept bool) marketplace.Command {
+func (n *Notice) Answer(accept bool) command.Command {
 	switch {
 	case n.joined != nil:
-		var all marketplace.Batch
+		var all command.Batch
 		for _, part := range n.joined {
 			all.Commands = append(all.Commands, part.Answer(accept))
 		}
 		return all
-	case n.Key.Kind == marketplace.TaskAnswerChange:
-		return marketplace.AnswerChange{Booking: n.ID, Change: n.change.ID, Agree: accept, ForHost: !accept}
+	case n.Key.Kind == command.TaskAnswerChange:
+		return bookings.AnswerChange{Booking: n.ID, Change: n.change.ID, Agree: accept, ForHost: !accept}
 	case n.Room.IsZero() && accept:
-		return marketplace.AcceptPairing{Pairing: n.ID}
+		return volunteers.AcceptPairing{Pairing: n.ID}
 	case n.Room.IsZero():
-		return marketplace.AnswerPairing{Pairing: n.ID}
+		return volunteers.AnswerPairing{Pairing: n.ID}
 	case !accept:
-		return marketplace.DeclineBooking{Booking: n.ID}
+		return bookings.DeclineBooking{Booking: n.ID}
 	case n.OfTrust:
-		return marketplace.AcceptBooking{Booking: n.ID}
+		return bookings.AcceptBooking{Booking: n.ID}
 	}
-	return marketplace.AcceptBooking{Booking: n.ID, Via: marketplace.ViaPhone}
+	return bookings.AcceptBooking{Booking: n.ID, Via: core.ViaPhone}
 }
 
 // Status is what a lead reads: "Emailed at 10:02" or "Please phone". It never says that an email was read.
-func (n *Notice) Status(now marketplace.Instant) string {
+func (n *Notice) Status(now core.Instant) string {
 	switch {
 	case n.Call != "" && n.ForCoordinator:
 		return "Ask a coordinator"
@@ -174,9 +178,9 @@ func (n *Notice) Status(now marketplace.Instant) string {
 }
 
 // Explanation goes with Status. It may be empty.
-func (n *Notice) Explanation(now marketplace.Instant) string {
+func (n *Notice) Explanation(now core.Instant) string {
 	if n.Call != "" && n.ForCoordinator {
-		return "They need to know that this has ended. " + marketplace.AskBeforeContact
+		return "They need to know that this has ended. " + command.AskBeforeContact
 	}
 	progress := strings.TrimSpace(n.progress(now) + " " + n.Tries.Words(now.Date()))
 	if advice := n.RefundAdvice(); advice != "" {
@@ -185,13 +189,13 @@ func (n *Notice) Explanation(now marketplace.Instant) string {
 	if n.Call != "" && n.HasLeft {
 		return "They have left the scheme, so check why before you contact them. " + progress
 	}
-	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Stage == Asked && n.Tenancy != "" && !n.OfTrust {
+	if n.Key.Kind == command.TaskAnswerRequest && n.Stage == Asked && n.Tenancy != "" && !n.OfTrust {
 		return strings.TrimSpace(progress + " The guest will probably be a tenant, so ask the host to get advice first.")
 	}
 	return progress
 }
 
-func (n *Notice) progress(now marketplace.Instant) string {
+func (n *Notice) progress(now core.Instant) string {
 	if told := n.whenTold(now); told != "" && n.Call != "" {
 		return told + ". " + n.Call
 	}
@@ -210,21 +214,21 @@ func (n *Notice) progress(now marketplace.Instant) string {
 	return cmp.Or(n.Call, n.obstacle())
 }
 
-func (n *Notice) whenTold(now marketplace.Instant) string {
+func (n *Notice) whenTold(now core.Instant) string {
 	layout := " at 15:04"
 	if n.At.Date() != now.Date() {
 		layout = " on 2 January at 15:04"
 	}
 	if how := map[State]string{Mailed: "Emailed", Telephoned: "Phoned"}[n.State]; how != "" {
-		return how + n.At.Time().In(marketplace.London).Format(layout)
+		return how + n.At.Time().In(core.London).Format(layout)
 	}
 	return ""
 }
 
-var labels = map[marketplace.TaskKind]string{
-	marketplace.TaskAnswerRequest: "Request", marketplace.TaskAnswerPairing: "Request", marketplace.TaskAnswerChange: "Proposed change",
+var labels = map[core.TaskKind]string{
+	command.TaskAnswerRequest: "Request", command.TaskAnswerPairing: "Request", command.TaskAnswerChange: "Proposed change",
 	kindConfirmed: "Confirmation", kindCancelled: "Cancellation", kindWithdrawn: "Withdrawn request", kindMoved: "Flight change",
-	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
+	command.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
 	kindCorrected: "Corrected stay", kindChangeMade: "Change agreed", kindChangeOff: "Change not going ahead",
 	kindPayer: "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
 	kindName: "Guest’s corrected name", kindLeadNumber: "Lead’s new phone number", kindLeft: "Early departure",
@@ -271,7 +275,7 @@ func (n *Notice) ownLabel() string {
 func (n *Notice) Summary() string {
 	what := n.Label() + ": " + n.Help.Label()
 	if !n.Room.IsZero() {
-		what = n.Label() + ": " + strings.TrimSpace(n.Reference+" “"+marketplace.RoomName(n.RoomTitle, n.Name)) + "”"
+		what = n.Label() + ": " + strings.TrimSpace(n.Reference+" “"+rooms.RoomName(n.RoomTitle, n.Name)) + "”"
 	}
 	switch {
 	case n.history:
@@ -280,11 +284,11 @@ func (n *Notice) Summary() string {
 		return what + ". " + n.corrected()
 	case n.withholdsTerms():
 	case !n.Room.IsZero():
-		stay := marketplace.BookingRow{Dates: cmp.Or(n.change.Dates, n.Dates), ArrivedOn: n.arrived}
+		stay := bookings.BookingRow{Dates: cmp.Or(n.change.Dates, n.Dates), ArrivedOn: n.arrived}
 		if n.isAboutRentDue() {
 			stay.Dates = n.counted
 		}
-		what += ", " + stay.WholeStay().String() + ", " + marketplace.RentFromNight(cmp.Or(n.change.Week, n.Week), n.change.RentFrom)
+		what += ", " + stay.WholeStay().String() + ", " + core.RentFromNight(cmp.Or(n.change.Week, n.Week), n.change.RentFrom)
 	case n.Meeting.IsZero():
 		what = n.undatedHelp()
 	case n.flightChanged():

@@ -5,8 +5,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 type edit = func(*notice.Agreement)
@@ -20,18 +23,18 @@ func edited(a notice.Agreement, edits ...edit) notice.Agreement {
 
 func stage(s notice.Stage) edit { return func(a *notice.Agreement) { a.Stage = s } }
 
-func landsIn(hours m.Instant) edit {
+func landsIn(hours core.Instant) edit {
 	return func(a *notice.Agreement) {
 		a.Lands, a.Airport = asked+hours*hour, "LHR"
-		a.Dates = m.Range{From: a.Lands.Date(), To: a.Lands.Date() + 28}
+		a.Dates = core.Range{From: a.Lands.Date(), To: a.Lands.Date() + 28}
 	}
 }
 
-func help(kind m.OfferKind) edit {
-	return func(a *notice.Agreement) { a.Room, a.Dates, a.Help = m.ID{}, m.Range{}, kind }
+func help(kind core.OfferKind) edit {
+	return func(a *notice.Agreement) { a.Room, a.Dates, a.Help = core.ID{}, core.Range{}, kind }
 }
 
-func noAddress(a *notice.Agreement)  { a.Contact.EmailIn = m.Ref{} }
+func noAddress(a *notice.Agreement)  { a.Contact.EmailIn = core.Ref{} }
 func usesSettle(a *notice.Agreement) { a.UsesSettle = true }
 func moved(a *notice.Agreement)      { a.Moved = asked }
 
@@ -41,10 +44,10 @@ func newest(a notice.Agreement) *notice.Notice {
 }
 
 func TestWhenALeadMustPhone(t *testing.T) {
-	emailed, cancelled := given(m.NoticeMailed, 0), stage(notice.Cancelled)
+	emailed, cancelled := given(core.NoticeMailed, 0), stage(notice.Cancelled)
 	for name, c := range map[string]struct {
 		edits []edit
-		after m.Instant // seconds
+		after core.Instant // seconds
 		phone bool
 	}{
 		"no email address":              {[]edit{noAddress}, 0, true},
@@ -54,7 +57,7 @@ func TestWhenALeadMustPhone(t *testing.T) {
 		"unsent for an hour":            {nil, hour, true},
 		"before two thirds of the time": {[]edit{emailed}, 16*hour - 1, false},
 		"after two thirds of the time":  {[]edit{emailed}, 16 * hour, true},
-		"phoned after two thirds":       {[]edit{given(m.NoticePhoned, 17)}, 18 * hour, false},
+		"phoned after two thirds":       {[]edit{given(core.NoticePhoned, 17)}, 18 * hour, false},
 		"cancelled 48 hours before":     {[]edit{cancelled, landsIn(48), emailed}, 0, true},
 		"cancelled 49 hours before":     {[]edit{cancelled, landsIn(49), emailed}, 0, false},
 		"cancelled by the host":         {[]edit{cancelled, landsIn(5), func(a *notice.Agreement) { a.ByThem = true }}, 0, false},
@@ -73,22 +76,22 @@ func TestWhenALeadMustPhone(t *testing.T) {
 
 func TestWhatThereIsToTell(t *testing.T) {
 	proposed := func(a *notice.Agreement) {
-		a.Changes = []notice.Change{{ID: m.ID{7}, Asked: asked, Deadline: asked + 72*hour}}
+		a.Changes = []notice.Change{{ID: core.ID{7}, Asked: asked, Deadline: asked + 72*hour}}
 	}
 	for name, c := range map[string]struct {
 		edits []edit
-		days  m.Instant
+		days  core.Instant
 		want  string
 	}{
 		"accepted":                        {[]edit{stage(notice.Accepted)}, 0, ""},
-		"withdrawn after they heard":      {[]edit{given(m.NoticeMailed, 0), stage(notice.Withdrawn)}, 0, "withdrawn"},
+		"withdrawn after they heard":      {[]edit{given(core.NoticeMailed, 0), stage(notice.Withdrawn)}, 0, "withdrawn"},
 		"withdrawn before they heard":     {[]edit{stage(notice.Withdrawn)}, 0, ""},
-		"withdrawn after a refused email": {[]edit{given(m.NoticeRefused, 0), stage(notice.Withdrawn)}, 0, ""},
+		"withdrawn after a refused email": {[]edit{given(core.NoticeRefused, 0), stage(notice.Withdrawn)}, 0, ""},
 		"confirmed 13 days ago":           {[]edit{stage(notice.Confirmed)}, 13, "confirmed"},
 		"confirmed 14 days ago":           {[]edit{stage(notice.Confirmed)}, 14, ""},
 		"the landing moved":               {[]edit{stage(notice.Confirmed), landsIn(200), moved}, 0, "confirmed landing_moved"},
 		"moved, but cancelled":            {[]edit{stage(notice.Cancelled), landsIn(200), moved}, 0, "cancelled"},
-		"a change during the stay":        {[]edit{stage(notice.Over), proposed}, 0, string(m.TaskAnswerChange)},
+		"a change during the stay":        {[]edit{stage(notice.Over), proposed}, 0, string(command.TaskAnswerChange)},
 		"the lead has left":               {[]edit{stage(notice.Accepted), func(a *notice.Agreement) { a.LeadChanged = asked }}, 0, "lead_changed"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -103,15 +106,15 @@ func TestWhatThereIsToTell(t *testing.T) {
 }
 
 func TestALandingThatMovesAgainIsToldAgain(t *testing.T) {
-	a := edited(request(), stage(notice.Accepted), landsIn(200), moved, given(m.NoticeMailed, 0))
+	a := edited(request(), stage(notice.Accepted), landsIn(200), moved, given(core.NoticeMailed, 0))
 	expect.Equal(t, newest(a).State, notice.Mailed)
 	expect.Equal(t, newest(edited(a, landsIn(203))).State, notice.Waiting)
 }
 
 func TestCallsComeFirstByDeadline(t *testing.T) {
-	row := func(name string, hours m.Instant, edits ...edit) notice.Agreement {
+	row := func(name string, hours core.Instant, edits ...edit) notice.Agreement {
 		a := request()
-		a.ID, a.Name, a.AnswerBy, a.MayAnswer = m.ID{byte(hours)}, name, asked+hours*hour, true
+		a.ID, a.Name, a.AnswerBy, a.MayAnswer = core.ID{byte(hours)}, name, asked+hours*hour, true
 		return edited(a, edits...)
 	}
 	var names []string
@@ -119,7 +122,7 @@ func TestCallsComeFirstByDeadline(t *testing.T) {
 		row("no host", 1, func(a *notice.Agreement) { a.OfTrust = true }),
 		row("emailed", 2),
 		row("another trust's call", 3, noAddress, func(a *notice.Agreement) { a.MayAnswer = false }),
-		row("no deadline", 4, noAddress, help(m.OfferBuddy), stage(notice.Confirmed)),
+		row("no deadline", 4, noAddress, help(core.OfferBuddy), stage(notice.Confirmed)),
 		row("later", 6, noAddress),
 		row("sooner", 5, noAddress),
 	}, asked)) {
@@ -131,34 +134,34 @@ func TestCallsComeFirstByDeadline(t *testing.T) {
 func TestAnUnansweredCallTellsNobody(t *testing.T) {
 	a := edited(request(), noAddress)
 	key := newest(a).NoAnswer().Key
-	a.Unanswered = []notice.Try{{ID: m.ID{4}, Key: key, At: asked}, {ID: m.ID{5}, Key: key, At: asked + 1}, {ID: m.ID{6}}}
+	a.Unanswered = []notice.Try{{ID: core.ID{4}, Key: key, At: asked}, {ID: core.ID{5}, Key: key, At: asked + 1}, {ID: core.ID{6}}}
 	n := newest(a)
 	expect.NotEqual(t, n.Call, "")
 	expect.Equal(t, n.Tries.Count, 2)
-	expect.Equal(t, n.UndoNoAnswer().Undoes, m.ID{5})
+	expect.Equal(t, n.UndoNoAnswer().Undoes, core.ID{5})
 }
 
 func TestAnAnswerIsRecordedForTheQuestionThatWasAsked(t *testing.T) {
-	id, change := request().ID, m.ID{7}
+	id, change := request().ID, core.ID{7}
 	for name, c := range map[string]struct {
 		edit            edit
-		accept, decline m.Command
+		accept, decline command.Command
 	}{
-		"a room": {func(*notice.Agreement) {}, m.AcceptBooking{Booking: id, Via: m.ViaPhone}, m.DeclineBooking{Booking: id}},
-		"help":   {help(m.OfferBuddy), m.AcceptPairing{Pairing: id}, m.AnswerPairing{Pairing: id}},
+		"a room": {func(*notice.Agreement) {}, bookings.AcceptBooking{Booking: id, Via: core.ViaPhone}, bookings.DeclineBooking{Booking: id}},
+		"help":   {help(core.OfferBuddy), volunteers.AcceptPairing{Pairing: id}, volunteers.AnswerPairing{Pairing: id}},
 		"a change": {
 			func(a *notice.Agreement) { a.Stage, a.Changes = notice.Confirmed, []notice.Change{{ID: change}} },
-			m.AnswerChange{Booking: id, Change: change, Agree: true},
-			m.AnswerChange{Booking: id, Change: change, ForHost: true},
+			bookings.AnswerChange{Booking: id, Change: change, Agree: true},
+			bookings.AnswerChange{Booking: id, Change: change, ForHost: true},
 		},
 	} {
 		n := newest(edited(request(), c.edit))
-		expect.Equal(t, []m.Command{n.Answer(true), n.Answer(false)}, []m.Command{c.accept, c.decline}, name)
+		expect.Equal(t, []command.Command{n.Answer(true), n.Answer(false)}, []command.Command{c.accept, c.decline}, name)
 	}
 }
 
 func TestAReplyDoesNotAcceptOtherTerms(t *testing.T) {
-	room, pickup := request(), edited(request(), help(m.OfferPickup))
+	room, pickup := request(), edited(request(), help(core.OfferPickup))
 	for name, c := range map[string]struct {
 		was    notice.Agreement
 		change edit
@@ -174,7 +177,7 @@ func TestAReplyDoesNotAcceptOtherTerms(t *testing.T) {
 }
 
 func TestAnEmailThatCrossesWithACallDoesNotAskForAnother(t *testing.T) {
-	a := edited(request(), stage(notice.Cancelled), landsIn(24), given(m.NoticePhoned, 0))
-	a.Given = append(a.Given, notice.Given{Key: a.Given[0].Key, Outcome: m.NoticeMailed, At: asked})
+	a := edited(request(), stage(notice.Cancelled), landsIn(24), given(core.NoticePhoned, 0))
+	a.Given = append(a.Given, notice.Given{Key: a.Given[0].Key, Outcome: core.NoticeMailed, At: asked})
 	expect.Equal(t, newest(a).Call, "")
 }

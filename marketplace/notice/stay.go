@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
@@ -16,15 +17,15 @@ func (a *Agreement) stay() payment.Stay {
 		return *a.Stay
 	}
 	b := a.folded()
-	row := marketplace.BookingRow{State: b.State, Dates: a.Dates, Week: a.Week, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}
-	return payment.Of(marketplace.PaymentFacts{}, &marketplace.BookingDetail{BookingRow: row, Fold: *b}, nil)
+	row := bookings.BookingRow{State: b.State, Dates: a.Dates, Week: a.Week, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}
+	return payment.Of(bookings.PaymentFacts{}, &bookings.BookingDetail{BookingRow: row, Fold: *b}, nil)
 }
 
-func (a *Agreement) folded() *marketplace.Booking {
+func (a *Agreement) folded() *core.Booking {
 	if a.booking != nil {
 		return a.booking
 	}
-	return &marketplace.Booking{State: marketplace.StateConfirmed, Dates: a.Dates, Week: a.Week}
+	return &core.Booking{State: core.StateConfirmed, Dates: a.Dates, Week: a.Week}
 }
 
 // termRows puts the lines about who is coming among a host's dates and money.
@@ -114,7 +115,7 @@ func (n *Notice) rows() payment.Proposal {
 	if n.change == (Change{}) {
 		return payment.Proposal{Rows: stay.Rows(payment.ToHost)}
 	}
-	c := marketplace.BookingChange{RentFrom: n.change.RentFrom}
+	c := core.BookingChange{RentFrom: n.change.RentFrom}
 	c.Facts.Dates, c.Facts.Week, c.Facts.Deadline = cmp.Or(n.change.Dates, n.Dates), cmp.Or(n.change.Week, n.Week), n.change.Deadline
 	// It is priced from when it was asked, so that a reminder and a quotation have the same figures.
 	return stay.After(n.folded(), &c, n.change.Asked.Date(), payment.ToHost)

@@ -5,23 +5,24 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
 
-func paidBy(payer m.Payer, nights int) edit {
+func paidBy(payer core.Payer, nights int) edit {
 	return func(a *notice.Agreement) {
-		terms := &m.Entry{Fact: &m.PaymentSet{Terms: m.PaymentTerms{Payer: payer, Nights: nights, When: m.WeeklyInAdvance}}}
-		booking := &m.BookingDetail{BookingRow: m.BookingRow{State: m.StateConfirmed, Dates: a.Dates, Week: a.Week}}
-		booking.Fold.Dues = []m.Due{{At: a.Lands, Kept: a.FirstNight.Kept}}
-		a.Stay = new(payment.Of(m.PaymentFacts{Entries: []*m.Entry{terms}}, booking, nil))
+		terms := &core.Entry{Fact: &core.PaymentSet{Terms: core.PaymentTerms{Payer: payer, Nights: nights, When: core.WeeklyInAdvance}}}
+		booking := &bookings.BookingDetail{BookingRow: bookings.BookingRow{State: core.StateConfirmed, Dates: a.Dates, Week: a.Week}}
+		booking.Fold.Dues = []core.Due{{At: a.Lands, Kept: a.FirstNight.Kept}}
+		a.Stay = new(payment.Of(bookings.PaymentFacts{Entries: []*core.Entry{terms}}, booking, nil))
 		a.OnlyRoom = true
 	}
 }
 
 func TestARequestOpensWithTheQuestionAndTheFigures(t *testing.T) {
-	expect.Contains(t, emailText(newest(edited(request(), paidBy(m.PayerTrust, 14)))), `for 28 nights?
+	expect.Contains(t, emailText(newest(edited(request(), paidBy(core.PayerTrust, 14)))), `for 28 nights?
 
 Arrives: Wednesday 7 July 2027
 Leaves: Wednesday 4 August 2027
@@ -39,7 +40,7 @@ Please reply “yes” or “no” by Tuesday 8 June, 10:02.
 func TestAChangeGivesTheNewTotalAndWhoPaysIt(t *testing.T) {
 	longer := request().Dates
 	longer.To += 7
-	n := newest(edited(request(), noRelay, paidBy(m.PayerTrust, 28), proposal(notice.Change{Dates: longer, Week: 9500, Asked: asked})))
+	n := newest(edited(request(), noRelay, paidBy(core.PayerTrust, 28), proposal(notice.Change{Dates: longer, Week: 9500, Asked: asked})))
 	for _, text := range []string{emailText(n), n.ToPassOn()} {
 		expect.Contains(t, text, "New total: £475 for 35 nights (was £380)")
 		expect.Contains(t, text, "Guest pays: £95 for 7 nights from 4 August")
@@ -52,12 +53,12 @@ func TestAConfirmationSaysWhoIsComingAndWhatToDo(t *testing.T) {
 	phrases{
 		"a host":         {[]edit{expectsAda}, "Ada Guest is coming on Wednesday 7 July."},
 		"a later flight": {[]edit{expectsAda, func(a *notice.Agreement) { a.Lands += 48 * hour }}, "Guest’s name: Ada Guest"},
-		"the trust pays": {[]edit{expectsAda, paidBy(m.PayerTrust, 0)}, "1. Ask us for your guest’s number and arrival time. Also ask how to give finance"},
+		"the trust pays": {[]edit{expectsAda, paidBy(core.PayerTrust, 0)}, "1. Ask us for your guest’s number and arrival time. Also ask how to give finance"},
 		"a tenant":       {[]edit{expectsAda, tenant}, "Take no rent until you have both signed"},
 		"a driver":       {[]edit{expectsAda, pickup}, "You are meeting Ada Guest on Thursday 17 June."},
 	}.check(t, emailText)
-	expect.Lacks(t, emailText(newest(edited(request(), expectsAda, paidBy(m.PayerGuest, 0)))), "finance")
-	expect.Lacks(t, emailText(newest(edited(request(), stage(notice.Cancelled), paidBy(m.PayerTrust, 0)))), "£")
+	expect.Lacks(t, emailText(newest(edited(request(), expectsAda, paidBy(core.PayerGuest, 0)))), "finance")
+	expect.Lacks(t, emailText(newest(edited(request(), stage(notice.Cancelled), paidBy(core.PayerTrust, 0)))), "£")
 }
 
 func TestAGreetingOnlyShortensAPlainName(t *testing.T) {
@@ -70,8 +71,8 @@ func TestAGreetingOnlyShortensAPlainName(t *testing.T) {
 
 func TestAGuestWhoseDatesAreKeptDoesNotArriveBeforeSheLands(t *testing.T) {
 	text := emailText(newest(edited(request(), expectsAda, func(a *notice.Agreement) {
-		a.Lands, a.Moved, a.FirstNight = a.Lands+72*hour, asked, m.FirstNight{On: a.Dates.From, Kept: true}
-	}, paidBy(m.PayerTrust, 0))))
+		a.Lands, a.Moved, a.FirstNight = a.Lands+72*hour, asked, bookings.FirstNight{On: a.Dates.From, Kept: true}
+	}, paidBy(core.PayerTrust, 0))))
 	expect.Contains(t, text, "Booked from: Wednesday 7 July")
 	expect.Contains(t, text, "If your guest comes, rent still counts from 7 July.")
 	expect.Equal(t, strings.Count(text, "£380"), 1)

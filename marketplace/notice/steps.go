@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
@@ -75,7 +75,7 @@ func (n *Notice) welcomesHost() bool {
 func (a *Agreement) isConfirmed() bool { return a.Stage == Confirmed || a.Unconfirmed }
 
 func (a *Agreement) knowsItIsConfirmed() bool {
-	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key.Kind == kindConfirmed && g.Outcome != marketplace.NoticeRefused })
+	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key.Kind == kindConfirmed && g.Outcome != core.NoticeRefused })
 }
 
 func (a *Agreement) isPaidByFinance() bool { return a.Stay != nil && a.Stay.IsPaidByFinance() }

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // A subject gives the event and its date, so that no 2 about a stay are alike. It has no name or typed text, and never
@@ -24,13 +26,13 @@ func (n *Notice) Event() string {
 
 func (n *Notice) withDate(event string) string {
 	switch n.Key.Kind {
-	case marketplace.TaskAnswerChange:
+	case command.TaskAnswerChange:
 		return event + n.changeInSubject()
 	case kindChangeMade:
 		return event + ": " + n.Dates.From.DayAndMonth() + " to " + n.Dates.To.DayAndMonth() + n.ifRepeated()
 	case kindMoved:
-		return event + ": " + marketplace.LandingWords(n.Lands, "2 January") + n.ifRepeated()
-	case marketplace.TaskAnswerRequest, marketplace.TaskAnswerPairing:
+		return event + ": " + core.LandingWords(n.Lands, "2 January") + n.ifRepeated()
+	case command.TaskAnswerRequest, command.TaskAnswerPairing:
 		if !n.Meeting.IsZero() {
 			return event + " on " + n.firstDay().DayAndMonth()
 		}
@@ -62,13 +64,13 @@ func (n *Notice) ifRepeated() string {
 	if !slices.ContainsFunc(n.Given, func(g Given) bool { return g.Key.Kind == n.Key.Kind && g.Key != n.Key }) {
 		return ""
 	}
-	return ", updated " + n.arose.Time().In(marketplace.London).Format("2 January at 15:04")
+	return ", updated " + n.arose.Time().In(core.London).Format("2 January at 15:04")
 }
 
-func (n *Notice) firstDay() marketplace.Date {
+func (n *Notice) firstDay() core.Date {
 	switch {
 	case !n.Room.IsZero():
-		return marketplace.BookingRow{Dates: n.Dates, ArrivedOn: n.arrived}.WholeStay().From
+		return bookings.BookingRow{Dates: n.Dates, ArrivedOn: n.arrived}.WholeStay().From
 	case !n.Meeting.IsZero():
 		return n.pickupDay()
 	}

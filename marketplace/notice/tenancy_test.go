@@ -4,13 +4,14 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestAHostIsWarnedOfAProbableTenancy(t *testing.T) {
-	a, annexe := request(), m.Room{Declarations: []m.Declaration{{Premises: m.Annexe}}}
-	a.Tenancy = annexe.TenancyWarning(asked.Date())
+	a, annexe := request(), core.Room{Declarations: []core.Declaration{{Premises: core.Annexe}}}
+	a.Tenancy = rooms.TenancyWarning(&annexe, asked.Date())
 	n := notice.Of([]notice.Agreement{a}, asked)[0]
 	expect.Contains(t, n.Explanation(asked), "ask the host to get advice", "on the call sheet")
 	link, text := n.Mailto(asked)

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
@@ -45,23 +46,23 @@ func (b block) rows() (all []layout.Row) {
 }
 
 // signOff takes the lead's name, trust and phone number, any of which may be empty.
-func signOff(about marketplace.ID, lead ...string) (b block) {
+func signOff(about core.ID, lead ...string) (b block) {
 	lead = slices.DeleteFunc(lead, func(part string) bool { return part == "" })
 	b.add("Recruitment lead", typed(strings.Join(lead, ", ")))
 	b.add("Reference", reference(about))
 	return b
 }
 
-func weekday(d marketplace.Date) string { return d.Time().Format("Monday 2 January") }
+func weekday(d core.Date) string { return d.Time().Format("Monday 2 January") }
 
-func (n *Notice) whoAndWhen(now marketplace.Instant) (b block) {
+func (n *Notice) whoAndWhen(now core.Instant) (b block) {
 	if n.Room.IsZero() && !n.isOpenPickup() {
 		b.add("Type of help", n.Help.Label())
 	}
 	if n.People > 1 || n.Key.Kind == kindGuests {
 		b.add("Guests", fmt.Sprint(n.People))
 	}
-	if n.Key.Kind == marketplace.TaskAnswerRequest && n.aJob == "" && n.jobs != "" {
+	if n.Key.Kind == command.TaskAnswerRequest && n.aJob == "" && n.jobs != "" {
 		b.add("Guest’s job", n.jobs)
 	}
 	n.addTimes(&b, now)
@@ -113,7 +114,7 @@ func (n *Notice) headline() string {
 }
 
 // addTimes never gives a time that a flight change has replaced without saying so.
-func (n *Notice) addTimes(b *block, now marketplace.Instant) {
+func (n *Notice) addTimes(b *block, now core.Instant) {
 	isOff := n.Stage == Cancelled || n.Stage == Withdrawn
 	lands := n.isToLand(now) && !isOff || n.Key.Kind == kindMoved
 	switch {
@@ -144,7 +145,7 @@ func (a *Agreement) landingLine() string {
 // whatAcceptingShares says who will get their address or phone number.
 func (n *Notice) whatAcceptingShares() []string {
 	switch {
-	case n.Key.Kind == marketplace.TaskAnswerRequest && n.arrived.IsZero() && !n.reinstates: // else the guest may have the address
+	case n.Key.Kind == command.TaskAnswerRequest && n.arrived.IsZero() && !n.reinstates: // else the guest may have the address
 		return []string{"Your guest only gets your address once we confirm."}
 	case n.AsksDriver() && !n.InPerson:
 		return []string{"If you accept by email, we will give the person you are meeting the phone number that we have for you. " +

@@ -3,14 +3,15 @@ package notice
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // Try is a phone call that nobody answered. It tells nobody anything, so it changes no notice's state.
 type Try struct {
-	ID  marketplace.ID
-	Key marketplace.NoticeKey
-	At  marketplace.Instant
+	ID  core.ID
+	Key core.NoticeKey
+	At  core.Instant
 }
 
 // countTries gives each current notice the calls about any of them, because one call covers them all.
@@ -27,11 +28,11 @@ func (a *Agreement) countTries(current []Notice) {
 }
 
 // NoAnswer returns the command that records an unanswered call.
-func (n *Notice) NoAnswer() marketplace.RecordUnanswered {
-	return marketplace.RecordUnanswered{Key: n.Key}
+func (n *Notice) NoAnswer() arrivals.RecordUnanswered {
+	return arrivals.RecordUnanswered{Key: n.Key}
 }
 
 // UndoNoAnswer returns the command that undoes the latest unanswered call. Use it only if Tries counts one.
-func (n *Notice) UndoNoAnswer() marketplace.RecordUnanswered {
-	return marketplace.RecordUnanswered{Key: n.lastTry.Key, Undoes: n.lastTry.ID}
+func (n *Notice) UndoNoAnswer() arrivals.RecordUnanswered {
+	return arrivals.RecordUnanswered{Key: n.lastTry.Key, Undoes: n.lastTry.ID}
 }

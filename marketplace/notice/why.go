@@ -1,8 +1,6 @@
 package notice
 
-import (
-	"settle.example/settle/marketplace"
-)
+import "settle.example/settle/marketplace/command"
 
 // Why says in a few words why a lead has to contact the person, for a list. News is named by its [Notice.Label].
 func (n *Notice) Why() string {
@@ -23,7 +21,7 @@ func (n *Notice) Why() string {
 		return "Needs the lead’s note"
 	case n.isTold() || n.isReceived():
 		return "Has not answered"
-	case n.Key.Kind == marketplace.TaskAnswerChange:
+	case n.Key.Kind == command.TaskAnswerChange:
 		return n.Label()
 	}
 	return "Has not been emailed"

@@ -9,8 +9,11 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -35,7 +38,7 @@ func GivenName(name string) string {
 	return name
 }
 
-func reference(id marketplace.ID) string { return id.String()[:10] }
+func reference(id core.ID) string { return id.String()[:10] }
 
 // wording is a subject without its date, and an opening whose first sentence is the email's heading.
 type wording struct{ subject, opening string }
@@ -56,7 +59,7 @@ func practice(isPractice bool, subject string, body layout.Email) (labelledSubje
 	return "[Practice] " + subject, append(layout.Email{{Small: practiceLine}}, body...)
 }
 
-var forHosts = map[marketplace.TaskKind]wording{
+var forHosts = map[core.TaskKind]wording{
 	kindLeadNumber:   newLeadNumber,
 	kindIntroduction: {"Who is coming to stay", latestDetails},
 	kindNumber:       {"Your guest has a new phone number", "Your guest has a new phone number. " + numberFollows},
@@ -71,8 +74,8 @@ var forHosts = map[marketplace.TaskKind]wording{
 	kindMoved:     {"Your guest's flight has changed", "Your guest's flight has changed."},
 }
 
-var forVolunteers = map[marketplace.TaskKind]wording{
-	marketplace.TaskAnswerPairing: {"Can you help a colleague?", "Can you help a colleague?"},
+var forVolunteers = map[core.TaskKind]wording{
+	command.TaskAnswerPairing: {"Can you help a colleague?", "Can you help a colleague?"},
 
 	kindConfirmed: {"Your volunteering is confirmed", "The arrangements are now confirmed. Thank you for volunteering."},
 	kindCancelled: {"These arrangements have been cancelled", "These arrangements have been cancelled. " +
@@ -89,10 +92,10 @@ func (n *Notice) wording() wording {
 	if n.Room.IsZero() {
 		w = forVolunteers[n.Key.Kind]
 	}
-	if n.Key.Kind == marketplace.TaskAnswerRequest {
+	if n.Key.Kind == command.TaskAnswerRequest {
 		w = wording{"Can you host a guest?", n.couldTheyStay()}
 	}
-	if n.Key.Kind == marketplace.TaskAnswerChange {
+	if n.Key.Kind == command.TaskAnswerChange {
 		w = wording{"Can we change your booking?", n.changeQuestion(n.yourGuests())}
 	}
 	if n.asksForGroup() {
@@ -107,15 +110,15 @@ func (n *Notice) wording() wording {
 	if n.Key.Kind == kindMoved && n.Moved.IsZero() && n.LacksLanding() {
 		w = wording{"Your guest is coming straight to you", "Your guest is now coming straight to you."}
 	}
-	if n.continues && n.Key.Kind == marketplace.TaskAnswerRequest {
-		w = wording{"Can your guest's booking continue?", marketplace.TakeOverWords + " Do you agree?"}
+	if n.continues && n.Key.Kind == command.TaskAnswerRequest {
+		w = wording{"Can your guest's booking continue?", bookings.TakeOverWords + " Do you agree?"}
 	}
-	if n.reinstates && n.Key.Kind == marketplace.TaskAnswerRequest {
+	if n.reinstates && n.Key.Kind == command.TaskAnswerRequest {
 		w = wording{"Can we restore a booking?", "We recorded by mistake that this booking was not going ahead. " +
 			"We would like to restore it for the same guest. Do you agree?"}
 	}
-	if n.addsGuest && n.Key.Kind == marketplace.TaskAnswerRequest {
-		w = wording{"Can another guest share the room?", marketplace.JoinWords + " Do you agree?"}
+	if n.addsGuest && n.Key.Kind == command.TaskAnswerRequest {
+		w = wording{"Can another guest share the room?", bookings.JoinWords + " Do you agree?"}
 	}
 	if n.Key.Kind == kindIntroduction && n.detailsChanged() {
 		w.subject = "Some details have changed"
@@ -162,21 +165,21 @@ func (a *Agreement) couldTheyStay() string {
 }
 
 // jobsOf lists the guests' jobs, where an email may give them. It also words one of them for a sentence: "a nurse".
-func jobsOf(b *marketplace.Booking) (all, one string) {
+func jobsOf(b *core.Booking) (all, one string) {
 	ref, err := assets.Builtin()
 	if err != nil {
 		return "", ""
 	}
 	var labels []string
-	var guest marketplace.BookingDetail
+	var guest bookings.BookingDetail
 	for _, group := range ref.StaffGroups() {
-		if slices.Contains(b.Facts.Groups, group.Code) && marketplace.GroupInMail(group.Code) {
+		if slices.Contains(b.Facts.Groups, group.Code) && members.GroupInMail(group.Code) {
 			labels, guest.Group = append(labels, group.Label), group.Code
 		}
 	}
 	isDepartment := guest.Group == "admin" || guest.Group == "estates"
 	if len(b.Facts.People) == 1 && !isDepartment {
-		one = guest.MailToHost(marketplace.Me{}, ref, 0).Group
+		one = guest.MailToHost(command.Me{}, ref, 0).Group
 	}
 	return strings.Join(labels, ", "), one
 }
@@ -194,7 +197,7 @@ func (n *Notice) corrected() string {
 }
 
 // start says when ongoing help begins. It is empty for other help, and for help that is not going ahead.
-func (a *Agreement) start(now marketplace.Instant) string {
+func (a *Agreement) start(now core.Instant) string {
 	switch {
 	case a.Arrives.IsZero() || a.Stage != Asked && a.Stage != Confirmed:
 		return ""
@@ -204,13 +207,13 @@ func (a *Agreement) start(now marketplace.Instant) string {
 	return a.Arrives.Long() + ", when your colleague arrives"
 }
 
-func withNights(r marketplace.Range) string {
+func withNights(r core.Range) string {
 	return fmt.Sprintf("%s (%s)", r, plural.Of(r.Nights(), "night"))
 }
 
 // howToAnswer has a deadline that cannot be worked out later, so package reply recognises it by its pattern.
-func (n *Notice) howToAnswer(how string, now marketplace.Instant) string {
-	when := "by " + n.Due.Time().In(marketplace.London).Format("Monday 2 January, 15:04.")
+func (n *Notice) howToAnswer(how string, now core.Instant) string {
+	when := "by " + n.Due.Time().In(core.London).Format("Monday 2 January, 15:04.")
 	if n.Due < now {
 		when = "as soon as you can. We may also have asked someone else."
 	}
@@ -227,11 +230,11 @@ func (c *Chore) rightToRent() string {
 func (c *Chore) paragraph() string {
 	title, by := `"`+typed(c.Title)+`"`, c.By.Long()
 	switch c.Key.Kind {
-	case marketplace.TaskReconfirm:
+	case command.TaskReconfirm:
 		return fmt.Sprintf("Is your room %s still available? Please confirm before %s, or it will be hidden from searches.", title, by)
-	case marketplace.TaskRenewCheck:
+	case command.TaskRenewCheck:
 		return fmt.Sprintf("A safety check for your room %s expires on %s. Please tell us the date of the new check.", title, by)
-	case marketplace.TaskRightToRent:
+	case command.TaskRightToRent:
 		return c.rightToRent() + " Reference: " + reference(c.Key.About)
 	case TaskConfirmOffer:
 		return fmt.Sprintf("Are you still available to help with %s? Please confirm before %s.", title, by)
@@ -241,6 +244,6 @@ func (c *Chore) paragraph() string {
 	return fmt.Sprintf("You have %s to confirm in Settle.", plural.Of(c.Count, "booking"))
 }
 
-func (n *Notice) wholeStay(booked marketplace.Range) string {
-	return withNights(marketplace.BookingRow{Dates: booked, ArrivedOn: n.arrived}.WholeStay())
+func (n *Notice) wholeStay(booked core.Range) string {
+	return withNights(bookings.BookingRow{Dates: booked, ArrivedOn: n.arrived}.WholeStay())
 }

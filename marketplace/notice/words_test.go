@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -16,7 +16,7 @@ func replaced(a *notice.Agreement) { a.Stage, a.Replaced = notice.Cancelled, tru
 
 // pickup is at 10:02 on 17 June.
 func pickup(a *notice.Agreement) {
-	help(m.OfferPickup)(a)
+	help(core.OfferPickup)(a)
 	a.Lands, a.Meeting, a.Airport = asked+240*hour, asked+240*hour, "LHR"
 }
 
@@ -51,9 +51,9 @@ func emailText(n *notice.Notice) string {
 func TestAnEmailSaysWhatHasChanged(t *testing.T) {
 	payer := func(a *notice.Agreement) { a.PayerAt, a.Pays = asked, "The trust." }
 	oneFewer := func(a *notice.Agreement) { a.Stage, a.Others = notice.Withdrawn, 1 }
-	noTime := func(a *notice.Agreement) { a.Lands = m.LandingOn(a.Dates.From) }
+	noTime := func(a *notice.Agreement) { a.Lands = core.LandingOn(a.Dates.From) }
 	landed := func(a *notice.Agreement) { a.Arrives = asked.Date() - 1 }
-	week := m.Range{From: asked.Date() + 1, To: asked.Date() + 8}
+	week := core.Range{From: asked.Date() + 1, To: asked.Date() + 8}
 	phrases{
 		"the lead":            {[]edit{newLead("")}, "please contact Nia."},
 		"the lead's number":   {[]edit{newLead("01632 960150")}, "Nia on 01632 960150"},
@@ -63,9 +63,9 @@ func TestAnEmailSaysWhatHasChanged(t *testing.T) {
 		"the dates":           {[]edit{proposal(notice.Change{Dates: week})}, "New arrival date: Tuesday 8 June"},
 		"sharers":             {[]edit{sharers}, "Guests: 2"},
 		"a sharer's flight":   {[]edit{confirmed, sharers, landsIn(240), moved}, "for one of your guests"},
-		"a passenger fewer":   {[]edit{pickup, given(m.NoticeMailed, 0), oneFewer}, "our request for one more person"},
+		"a passenger fewer":   {[]edit{pickup, given(core.NoticeMailed, 0), oneFewer}, "our request for one more person"},
 		"no landing time":     {[]edit{noTime}, "Expected: 7 July 2027, time not known"},
-		"already here":        {[]edit{help(m.OfferBuddy), landed}, "Starts: Straight away"},
+		"already here":        {[]edit{help(core.OfferBuddy), landed}, "Starts: Straight away"},
 		"the turn has ended":  {[]edit{func(a *notice.Agreement) { a.AnswerBy = asked - 1 }}, "as soon as you can"},
 		"where to drive":      {[]edit{pickup}, "Going to: Ask the recruitment lead"},
 		"the driver's number": {[]edit{pickup}, "the phone number that we have for you"},
@@ -88,7 +88,7 @@ func TestALeadReadsWhatACallIsAbout(t *testing.T) {
 		"a new lead":        {[]edit{newLead("")}, "Their contact is now Nia"},
 		"a passenger fewer": {[]edit{pickup, passengers}, "One person fewer"},
 		"a replaced pickup": {[]edit{pickup, replaced}, "Replaced by a new request"},
-		"a replaced buddy":  {[]edit{help(m.OfferBuddy), replaced}, "has been replaced by a new one"},
+		"a replaced buddy":  {[]edit{help(core.OfferBuddy), replaced}, "has been replaced by a new one"},
 	}.check(t, (*notice.Notice).Summary)
 	phrases{
 		"a host hears the flight": {[]edit{landsIn(240)}, "The flight lands on 17 June"},
@@ -115,12 +115,12 @@ func TestALeadReadsWhoToPhoneAndWhy(t *testing.T) {
 		"older news":     {[]edit{confirmed, func(a *notice.Agreement) { a.BeforeNode = true }}, "before emails were set up"},
 		"has left":       {[]edit{func(a *notice.Agreement) { a.HasLeft = true }}, "left the scheme, so check"},
 		"no emails":      {[]edit{func(a *notice.Agreement) { a.Contact.MailOff = true }}, "asked not to receive"},
-		"short notice":   {[]edit{stage(notice.Cancelled), landsIn(5), given(m.NoticeMailed, 0)}, "Emailed at 10:02. The plans changed"},
+		"short notice":   {[]edit{stage(notice.Cancelled), landsIn(5), given(core.NoticeMailed, 0)}, "Emailed at 10:02. The plans changed"},
 	}.check(t, func(n *notice.Notice) string { return n.Status(asked) + ": " + n.Explanation(asked) })
 }
 
 func TestAReminderSaysThatItIsOne(t *testing.T) {
-	reminder := notice.Of([]notice.Agreement{edited(request(), given(m.NoticeMailed, 0))}, asked+12*hour)[1]
+	reminder := notice.Of([]notice.Agreement{edited(request(), given(core.NoticeMailed, 0))}, asked+12*hour)[1]
 	expect.Equal(t, reminder.Label(), "Reminder")
 	expect.Contains(t, emailText(&reminder), "We have not recorded your answer yet")
 }

@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
 // bed is somewhere that the guest sleeps.
 type bed struct {
-	nights  marketplace.Range
+	nights  core.Range
 	address string
 	stay    *stay // nil outside Settle
 }
@@ -39,14 +39,14 @@ func (p *Pack) beds() (all []bed, current int) {
 		current = slices.IndexFunc(all, func(b bed) bool { return b.nights.To == p.Journey.Today })
 	}
 	for i := current + 1; i < len(all); i++ { // she may have moved early, or stayed late
-		if s := all[i].stay; s != nil && s.State == marketplace.StateArrived && all[i].nights.From <= p.Journey.Today {
+		if s := all[i].stay; s != nil && s.State == core.StateArrived && all[i].nights.From <= p.Journey.Today {
 			current = i
 		}
 	}
 	return all, current
 }
 
-func (d *document) noBed(nights marketplace.Range) {
+func (d *document) noBed(nights core.Range) {
 	dates := d.shortDates(nights)
 	if d.Arrival.Nights == 0 { // nobody has said for how long
 		dates = d.shortDay(nights.From)
@@ -113,7 +113,7 @@ func (s *stay) sharing() string {
 	return ""
 }
 
-func (s *stay) inHome() bool { return s.room.Facts.Supply == marketplace.SupplyHome }
+func (s *stay) inHome() bool { return s.room.Facts.Supply == core.SupplyHome }
 
 // host gives the host's first name, or the organisation that offers the room.
 func (s *stay) host() string {
@@ -148,10 +148,10 @@ func (d *document) household(s *stay) string {
 }
 
 var homeFeatures = []struct {
-	feature  marketplace.Features
+	feature  core.Features
 	sentence string
 }{
-	{marketplace.WomenOnly, "The home is for women only."},
-	{marketplace.NoSmoking, "Nobody smokes in the home."},
-	{marketplace.NoPets, "There are no pets."},
+	{core.WomenOnly, "The home is for women only."},
+	{core.NoSmoking, "Nobody smokes in the home."},
+	{core.NoPets, "There are no pets."},
 }

@@ -8,7 +8,8 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -47,11 +48,11 @@ func TestALaterCalendarUpdatesTheSameEvents(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 6))
 	before := eventsOf(t, w.pack())
 	for _, change := range []func(){
-		func() { w.plan("induction", m.NewDate(2027, 1, 25)) },
-		func() { w.plan(m.DayStart, m.NewDate(2027, 1, 25)) },
+		func() { w.plan("induction", core.NewDate(2027, 1, 25)) },
+		func() { w.plan(core.DayStart, core.NewDate(2027, 1, 25)) },
 		func() { w.land(landing(2, 2, 19)) },
-		func() { w.do(m.TickStep{Arrival: w.arrival, Step: "induction"}) },
-		func() { w.do(m.CloseArrival{Arrival: w.arrival}) },
+		func() { w.do(arrivals.TickStep{Arrival: w.arrival, Step: "induction"}) },
+		func() { w.do(arrivals.CloseArrival{Arrival: w.arrival}) },
 	} {
 		change()
 		after := eventsOf(t, w.pack())
@@ -68,7 +69,7 @@ func TestOnlyArrangedAppointmentsAreShown(t *testing.T) {
 	for _, title := range []string{"Induction", "guardian", "first night", "first week", "town", "working day"} {
 		expect.Equal(t, w.event(title).title, "")
 	}
-	w.plan("induction", m.NewDate(2027, 1, 25))
+	w.plan("induction", core.NewDate(2027, 1, 25))
 	expect.Equal(t, w.event("Induction").start+" "+w.event("Induction").status, "20270125 CONFIRMED")
 	w.land(landing(2, 2, 19))
 	expect.Equal(t, w.event("Induction").status, "CANCELLED", "the flight has moved past it")
@@ -76,19 +77,19 @@ func TestOnlyArrangedAppointmentsAreShown(t *testing.T) {
 
 func TestErrandsAvoidHolidays(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 6))
-	for _, first := range []m.Date{m.NewDate(2027, 3, 18), m.NewDate(2027, 12, 17)} {
+	for _, first := range []core.Date{core.NewDate(2027, 3, 18), core.NewDate(2027, 12, 17)} {
 		for lands := first; lands < first+16; lands++ {
-			w.land(m.InstantOf(lands.Time().Add(9 * time.Hour)))
+			w.land(core.InstantOf(lands.Time().Add(9 * time.Hour)))
 			for _, title := range []string{"bank account", "GP"} {
 				day, err := time.Parse("20060102", w.event(title).start)
 				expect.NoError(t, err)
-				expect.Equal(t, m.DateOf(day).IsWorkingDay() && m.DateOf(day) > lands, true, title+" after "+lands.String())
+				expect.Equal(t, core.DateOf(day).IsWorkingDay() && core.DateOf(day) > lands, true, title+" after "+lands.String())
 			}
 			start := w.event("SIM").start
 			expect.Equal(t, start == "20271225" || start == "20270328", false, "shops are closed")
 		}
 	}
-	w.plan("bank", m.NewDate(2028, 1, 3))
+	w.plan("bank", core.NewDate(2028, 1, 3))
 	expect.Equal(t, w.event("bank account").start, "20280104")
 	expect.Contains(t, missing(w.pack()), "planned for 3 January 2028, which is a bank holiday")
 }

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Choices apply to every pack of a cohort. See the fields of [Pack].
@@ -31,21 +31,21 @@ type Member struct {
 
 // Refusal says why a pack cannot be made here.
 type Refusal struct {
-	Arrival marketplace.ID
+	Arrival core.ID
 	Why     string
 }
 
 // ReadCohort reads each person's pack once. One that is refused does not stop the others.
-func ReadCohort(ctx context.Context, from Source, arrivals []marketplace.ID, choices Choices, now time.Time) (*Cohort, error) {
-	c, seen := &Cohort{}, map[marketplace.ID]bool{}
+func ReadCohort(ctx context.Context, from Source, arrivals []core.ID, choices Choices, now time.Time) (*Cohort, error) {
+	c, seen := &Cohort{}, map[core.ID]bool{}
 	for _, id := range arrivals {
 		if seen[id] {
 			continue
 		}
 		seen[id] = true
 		p, err := readWithoutPhotos(ctx, from, id, now)
-		if code := marketplace.CodeOf(err); err != nil && (code == marketplace.NotAllowed || code == marketplace.NotFound) {
-			c.Refused = append(c.Refused, Refusal{id, marketplace.Sentence(err)})
+		if code := core.CodeOf(err); err != nil && (code == core.NotAllowed || code == core.NotFound) {
+			c.Refused = append(c.Refused, Refusal{id, core.Sentence(err)})
 			continue
 		}
 		if err != nil {
@@ -62,7 +62,7 @@ func ReadCohort(ctx context.Context, from Source, arrivals []marketplace.ID, cho
 
 // ReadGaps reads only enough of a pack to tell whether it is complete and up to date, so the result is not for saving.
 // phone is [Pack.Phone].
-func ReadGaps(ctx context.Context, from Source, arrival marketplace.ID, phone string, now time.Time) (Member, error) {
+func ReadGaps(ctx context.Context, from Source, arrival core.ID, phone string, now time.Time) (Member, error) {
 	p, err := readPlans(ctx, from, arrival, now)
 	if err != nil {
 		return Member{}, err

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/written"
@@ -29,7 +29,7 @@ func (p *Pack) readContacts(ctx context.Context, from directory.Source) error {
 // directoryEvents returns the directory's events in the first weeks, for the calendar. Once a pack has been sent, one
 // that was removed is cancelled.
 func (p *Pack) directoryEvents() (all []event) {
-	lands, sent := p.Arrival.At.Date(), p.firstTick(marketplace.StepPack) >= 0
+	lands, sent := p.Arrival.At.Date(), p.firstTick(core.StepPack) >= 0
 	for _, it := range p.directory.Find(directory.Filter{Category: directory.Event, All: true}) {
 		if it.Past(max(p.Journey.Today, lands)) || it.Date > lands+agendaDays || it.Removed && !sent {
 			continue

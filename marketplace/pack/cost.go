@@ -5,9 +5,11 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // yourCost says what the guest pays for all of the pack's rooms, beside the previous answer.
@@ -29,9 +31,9 @@ func (d *document) yourCost() {
 
 // cost returns the guest's own rent, followed by what it covers and anything that adds to it.
 func (p *Pack) cost(isTotal bool) []string {
-	var rent, deposit marketplace.Pence
+	var rent, deposit core.Pence
 	var paid, all int // nights
-	var from marketplace.Date
+	var from core.Date
 	for _, s := range slices.Concat(p.earlier, p.stays) {
 		if !s.pay.Recorded() {
 			return []string{"Not confirmed yet", "Ask us before you pay anything."}
@@ -95,24 +97,24 @@ func (d *document) payers(rows payment.Rows) (notes []string) {
 }
 
 // tenantMayOweMore qualifies the dates and the total, which do not bind an assured tenancy.
-func (s *stay) tenantMayOweMore(today marketplace.Date) string {
+func (s *stay) tenantMayOweMore(today core.Date) string {
 	if !s.room.ProbablyTenancy() {
 		return ""
 	}
 	return "You will probably be a tenant, so your stay will not end automatically. You may have to give " +
-		marketplace.RuleOn("tenant_gives_notice", today).String() + " of notice and pay more than this total. " +
+		command.RuleOn("tenant_gives_notice", today).String() + " of notice and pay more than this total. " +
 		"Ask for your leaving date to be agreed in writing."
 }
 
-func (s *stay) includesBills() bool { return s.Fold.Included&marketplace.IncludesBills != 0 }
+func (s *stay) includesBills() bool { return s.Fold.Included&core.IncludesBills != 0 }
 
 // included adds to the services that the rent's row names.
 func (s *stay) included() string {
 	label := "It includes "
-	if s.Fold.Included&marketplace.PricedServices != 0 {
+	if s.Fold.Included&rooms.PricedServices != 0 {
 		label = "It also includes "
 	}
-	text := labelled(label, plural.And((s.Fold.Included &^ marketplace.PricedServices).Names()))
+	text := labelled(label, plural.And((s.Fold.Included &^ rooms.PricedServices).Names()))
 	if text != "" {
 		text += "."
 	}

@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -178,9 +180,9 @@ func (d *document) topicText(key string) {
 	}
 }
 
-func (d *document) paragraph(p marketplace.Paragraph, strong bool) {
+func (d *document) paragraph(p command.Paragraph, strong bool) {
 	s := report.Section{Strong: strong}
-	if p.Language != marketplace.English {
+	if p.Language != command.English {
 		s.Language = p.Language
 	}
 	d.add(s, p.Text)
@@ -224,7 +226,7 @@ func (d *document) firstWeek() {
 	}
 }
 
-// askAbout says what to ask each member of the team, by [marketplace.TeamRole].
+// askAbout says what to ask each member of the team, by [core.TeamRole].
 var askAbout = [...]string{
 	"Ask them about your journey, your room and your documents.", "Talk to them if you are worried or lonely, or do not know who to ask.",
 	"Ask them about shifts, uniform, leave and your team.", "Ask them about your training and your career.",
@@ -234,22 +236,22 @@ func (d *document) people() {
 	d.fold(pagePeople, "Who to ask about what")
 	d.topic("phone", d.numbers()...)
 	for i, m := range d.Journey.Team {
-		role := marketplace.TeamRole(i)
+		role := core.TeamRole(i)
 		d.heading = role.Label()
 		about := askAbout[role]
-		if role == marketplace.TeamLead {
+		if role == core.TeamLead {
 			m, about = d.lead(), d.ifHosted(about, "Ask them about starting work and your documents.")
 		}
 		switch {
 		case m.Name != "" && d.canContact(m):
 			d.stress(m.Label())
 			d.say(about)
-		case role != marketplace.TeamSupervisor:
+		case role != core.TeamSupervisor:
 			d.say("We will tell you who this will be. " + about)
 		}
 	}
 	for _, h := range d.helpers() {
-		if h.Kind == marketplace.OfferPickup && d.isToFly() {
+		if h.Kind == core.OfferPickup && d.isToFly() {
 			continue // on the first page
 		}
 		if d.Journey.IsHost(h.VolunteerID) {
@@ -257,10 +259,10 @@ func (d *document) people() {
 		}
 		d.heading = h.Kind.Label()
 		d.stress(join(", ", firstName(h.Volunteer, "A colleague"), h.VolunteerPhone))
-		if h.Kind == marketplace.OfferBuddy {
+		if h.Kind == core.OfferBuddy {
 			d.say("Your buddy is a colleague who will keep in touch during your first weeks. Ask them anything about everyday life.")
 		}
-		if outing.Is(h.Kind) && h.State == marketplace.PairingAccepted {
+		if outing.Is(h.Kind) && h.State == core.PairingAccepted {
 			d.say("When: "+outing.Plan{At: h.At}.When(), labelled("Their note: ", h.OfferNote))
 		}
 		if h.VolunteerPhone == "" && d.canContact(d.lead()) {
@@ -272,7 +274,7 @@ func (d *document) people() {
 
 func (d *document) wrong() {
 	d.fold(pageWrong, d.ifHosted("Your room, work, bullying, speaking up", "Work, bullying, speaking up"))
-	d.stress(marketplace.RuleOn("urgent_help", d.Journey.Today).String())
+	d.stress(command.RuleOn("urgent_help", d.Journey.Today).String())
 	if !d.hasNoHost() {
 		d.topic("wrong_room")
 	}
@@ -316,7 +318,7 @@ func (d *document) rights() {
 			d.say("Your rights and notice period are the same as for the previous room.")
 		}
 		if s.pay.Deposit > 0 {
-			d.say(s.room.MoneyNote(s.Week, today).Text)
+			d.say(rooms.MoneyNote(&s.room.Room, s.Week, today).Text)
 		}
 	}
 	d.nextHome()
@@ -327,13 +329,13 @@ func (d *document) rights() {
 		if len(d.stays) == 0 || slices.ContainsFunc(d.stays, mayPayRent) {
 			rules = append(rules, "rent_book")
 		}
-		d.say(marketplace.RuleText(today, rules...))
+		d.say(rooms.RuleText(today, rules...))
 	}
 	if d.needsRentCheck() {
-		d.say("Your host must check your right to rent. " + marketplace.RuleText(today, "right_to_rent_how"))
+		d.say("Your host must check your right to rent. " + rooms.RuleText(today, "right_to_rent_how"))
 	}
-	forGuests := join("\n", gasRules(d.stays, today), marketplace.RuleText(today, "television"))
-	d.say(d.ifHosted(forGuests, ""), marketplace.StaleNote(today))
+	forGuests := join("\n", gasRules(d.stays, today), rooms.RuleText(today, "television"))
+	d.say(d.ifHosted(forGuests, ""), rooms.StaleNote(today))
 	d.heading = "The information we keep about you"
 	d.say(fmt.Sprintf("%s keeps your name, contact details, "+d.ifFlying("flight details, ")+"needs, answers to our questions and private "+
 		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+
@@ -345,7 +347,7 @@ func (d *document) rights() {
 			"These details are not encrypted, and are on the computers of all staff who use Settle with us.",
 		"Ask your recruitment lead if you want to see, correct or erase your information. "+
 			"If anyone reports a problem with your stay, we keep that report separately until its own deletion date.",
-		marketplace.RuleText(today, "data_complaint"))
+		rooms.RuleText(today, "data_complaint"))
 }
 
 // whoSeesDetails still describes hosts to someone who has had a booking, because its details are kept.
@@ -363,27 +365,27 @@ func (p *Pack) whoSeesDetails() string {
 }
 
 // gasRules is empty if every home is known to have no gas.
-func gasRules(stays []stay, today marketplace.Date) string {
+func gasRules(stays []stay, today core.Date) string {
 	if len(stays) > 0 && !slices.ContainsFunc(stays, func(s stay) bool { return !s.room.SafetyAnswers().NoGas }) {
 		return ""
 	}
-	return "If the home has gas, these gas safety rules apply. " + marketplace.RuleText(today, "gas_record")
+	return "If the home has gas, these gas safety rules apply. " + rooms.RuleText(today, "gas_record")
 }
 
 func (s *stay) rightsUnknown() bool {
 	p := s.room.Declared().Premises
-	return s.inHome() && (p == marketplace.PremisesUnknown || p == marketplace.MainHome && s.room.Facts.Shared == marketplace.SharedUnknown)
+	return s.inHome() && (p == core.PremisesUnknown || p == core.MainHome && s.room.Facts.Shared == core.SharedUnknown)
 }
 
 // housingRights gives the one kind of tenure that applies, or says who to ask if the listing does not settle it.
-func (s *stay) housingRights(today marketplace.Date) string {
+func (s *stay) housingRights(today core.Date) string {
 	const label = "Your housing rights: "
 	if s.rightsUnknown() {
 		return label + "these depend on whether this is your host’s main home, and which rooms you share. " +
 			"Ask your recruitment lead to confirm your rights and notice period before you move in.\n" +
 			"If anyone asks you to leave early, speak to your recruitment lead first."
 	}
-	occupier, notice := s.room.Tenure(today)
+	occupier, notice := rooms.Tenure(&s.room.Room, today)
 	return label + occupier.Title + ". " + occupier.Text + "\n" + notice.Text
 }
 
@@ -406,5 +408,5 @@ func join(sep string, parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), sep)
 }
 
-func fullDay(d marketplace.Date) string   { return d.Time().Format("Monday 2 January 2006") }
-func clock(at marketplace.Instant) string { return at.Time().In(marketplace.London).Format("15:04") }
+func fullDay(d core.Date) string   { return d.Time().Format("Monday 2 January 2006") }
+func clock(at core.Instant) string { return at.Time().In(core.London).Format("15:04") }

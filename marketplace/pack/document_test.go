@@ -4,12 +4,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestWhatIsNotArrangedIsListedAndNeverGuessed(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 6))
-	w.plan(m.DayStart, m.NewDate(2027, 1, 25))
+	w.plan(core.DayStart, core.NewDate(2027, 1, 25))
 	expect.Contains(t, text(w.pack()), "Your first working day is Monday 25 January 2027.")
 
 	w.land(landing(2, 2, 12))

@@ -8,7 +8,7 @@ import (
 
 	"settle.example/settle/internal/eml"
 	"settle.example/settle/internal/webmail"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 )
 
 // DraftAdvice says how to send the draft emails in a folder.
@@ -25,7 +25,7 @@ func writeEmails(w io.Writer, saved []Saved) error {
 	var all []webmail.Email
 	for _, s := range saved {
 		e := webmail.Email{Who: s.Arrival.Name, Caution: SecureAdvice}
-		e.To, _ = marketplace.CheckEmail(s.Arrival.Email) // empty unless it is one address
+		e.To, _ = command.CheckEmail(s.Arrival.Email) // empty unless it is one address
 		subject, body := s.coveringNote()
 		e.Subject, e.Body = subject, body.Text()
 		e.Files = s.attached()
@@ -60,7 +60,7 @@ var mediaTypes = map[string]string{
 // writeDraft writes an unsent email.
 func (p *Pack) writeDraft(w io.Writer, files ...*attachment) error {
 	var draft eml.Draft
-	draft.To, _ = marketplace.CheckEmail(p.Arrival.Email) // empty unless it is one address
+	draft.To, _ = command.CheckEmail(p.Arrival.Email) // empty unless it is one address
 	subject, body := p.coveringNote()
 	draft.Subject, draft.Body, draft.HTML = subject, body.Text()+"\n", body.HTML()
 	for _, f := range files {

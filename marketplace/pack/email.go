@@ -6,7 +6,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
@@ -58,14 +59,14 @@ func (p *Pack) news() (subject string, body layout.Email) {
 }
 
 // expectedOn never takes a first working day for the day of moving in.
-func (p *Pack) expectedOn() marketplace.Date {
-	if len(p.stays) > 0 && marketplace.FirstNightFor(p.stays[0].Dates, &p.Journey).BeforeWork {
+func (p *Pack) expectedOn() core.Date {
+	if len(p.stays) > 0 && arrivals.FirstNightFor(p.stays[0].Dates, &p.Journey).BeforeWork {
 		return min(p.Arrival.At.Date(), p.stays[0].Dates.From)
 	}
 	return p.Arrival.At.Date()
 }
 
-func (p *Pack) paysFrom() (first marketplace.Date) {
+func (p *Pack) paysFrom() (first core.Date) {
 	for _, s := range p.stays {
 		_, share := s.pay.Parts()
 		first = cmp.Or(first, share.Nights.From)
@@ -95,7 +96,7 @@ func (p *Pack) travelRows() []layout.Row {
 	if meets.Detail != "" {
 		meets.Detail = "(" + fromAbroad(meets.Detail) + ")"
 	}
-	lands := layout.Row{Label: "You land", Value: marketplace.LandingWords(p.Arrival.At, "2 January"), Detail: labelled("at ", p.airportName())}
+	lands := layout.Row{Label: "You land", Value: core.LandingWords(p.Arrival.At, "2 January"), Detail: labelled("at ", p.airportName())}
 	return []layout.Row{lands, meets}
 }
 

@@ -6,21 +6,24 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // event is something in the newcomer's first weeks.
 type event struct {
 	key, title string
-	day        marketplace.Date
-	at         marketplace.Instant // zero is all day
-	with       string              // a volunteer's first name
+	day        core.Date
+	at         core.Instant // zero is all day
+	with       string       // a volunteer's first name
 	kind       eventKind
 	suggested  bool // the day is advice, not an appointment
 	cancelled  bool
-	listed     bool             // in the directory, for anyone who wants to come
-	lastDay    marketplace.Date // if it lasts several days
-	clashes    marketplace.Date // the bank holiday for which somebody planned it
+	listed     bool      // in the directory, for anyone who wants to come
+	lastDay    core.Date // if it lasts several days
+	clashes    core.Date // the bank holiday for which somebody planned it
 }
 
 // eventKind says what an event depends on.
@@ -73,8 +76,8 @@ func (p *Pack) events() []event {
 	if !p.Journey.InUK || !p.Journey.OwnHome {
 		all = append(all, landing)
 	}
-	if start := p.firstWorkingDay(); p.firstTick(marketplace.DayStart) >= 0 {
-		all = append(all, event{key: marketplace.DayStart, title: "Your first working day", day: cmp.Or(start, lands), cancelled: start.IsZero()})
+	if start := p.firstWorkingDay(); p.firstTick(core.DayStart) >= 0 {
+		all = append(all, event{key: core.DayStart, title: "Your first working day", day: cmp.Or(start, lands), cancelled: start.IsZero()})
 	}
 	for _, e := range calendarSteps {
 		s := p.Journey.Step(e.key)
@@ -93,10 +96,10 @@ func (p *Pack) events() []event {
 
 // scheduled gives an event the time agreed with a volunteer, the day that somebody chose, or a suggested day for an
 // errand. Otherwise the day stays zero.
-func (p *Pack) scheduled(e event, s *marketplace.PlannedStep) event {
-	e.cancelled = s.Status == marketplace.StatusNotNeeded
+func (p *Pack) scheduled(e event, s *arrivals.PlannedStep) event {
+	e.cancelled = s.Status == arrivals.StatusNotNeeded
 	switch {
-	case s.Status == marketplace.StatusDone && !s.On.IsZero():
+	case s.Status == arrivals.StatusDone && !s.On.IsZero():
 		e.day = s.On
 	case s.Planned && s.Due >= p.Arrival.At.Date(): // an earlier day was for a flight that has moved
 		e.day = s.Due
@@ -104,7 +107,7 @@ func (p *Pack) scheduled(e event, s *marketplace.PlannedStep) event {
 	for _, h := range p.helpers() {
 		if h.Kind.OneOff() && h.Kind.String() == s.Helper {
 			e.day, e.at, e.with = h.At.Date(), h.At, firstName(h.Volunteer, "")
-			if h.Kind == marketplace.OfferPickup && marketplace.MayLackTime(h.At) {
+			if h.Kind == core.OfferPickup && core.MayLackTime(h.At) {
 				e.at = 0
 			}
 		}
@@ -119,9 +122,9 @@ func (p *Pack) scheduled(e event, s *marketplace.PlannedStep) event {
 }
 
 // openDay returns the last day for an errand up to its due day. If that is not after the landing, it looks ahead instead.
-func (p *Pack) openDay(kind eventKind, due marketplace.Date) marketplace.Date {
+func (p *Pack) openDay(kind eventKind, due core.Date) core.Date {
 	lands := p.Arrival.At.Date()
-	open := func(d marketplace.Date) bool { return d.IsWorkingDay() || kind == shopErrand && !isHoliday(d) }
+	open := func(d core.Date) bool { return d.IsWorkingDay() || kind == shopErrand && !isHoliday(d) }
 	for day := due; day > lands; day-- {
 		if open(day) {
 			return day
@@ -134,41 +137,41 @@ func (p *Pack) openDay(kind eventKind, due marketplace.Date) marketplace.Date {
 	return day
 }
 
-func isWeekend(d marketplace.Date) bool {
+func isWeekend(d core.Date) bool {
 	return d.Time().Weekday() == time.Saturday || d.Time().Weekday() == time.Sunday
 }
 
-func isBankHoliday(d marketplace.Date) bool { return !isWeekend(d) && !d.IsWorkingDay() }
+func isBankHoliday(d core.Date) bool { return !isWeekend(d) && !d.IsWorkingDay() }
 
 // isHoliday adds Easter Sunday, and Christmas Day, Boxing Day and New Year's Day at a weekend.
-func isHoliday(d marketplace.Date) bool {
+func isHoliday(d core.Date) bool {
 	date := d.Time().Format("01-02")
 	easter := d.Time().Weekday() == time.Sunday && isBankHoliday(d-2) && isBankHoliday(d+1)
 	return isBankHoliday(d) || easter || date == "12-25" || date == "12-26" || date == "01-01"
 }
 
 // mayHaveShown reports whether an earlier calendar file may have had an event that this one lacks. s may be nil.
-func (p *Pack) mayHaveShown(e event, s *marketplace.PlannedStep) bool {
-	wasAgreed := func(h marketplace.PairingRow) bool {
-		return s != nil && h.Kind.String() == s.Helper && h.State != marketplace.PairingAsked && h.State != marketplace.PairingExpired
+func (p *Pack) mayHaveShown(e event, s *arrivals.PlannedStep) bool {
+	wasAgreed := func(h volunteers.PairingRow) bool {
+		return s != nil && h.Kind.String() == s.Helper && h.State != core.PairingAsked && h.State != core.PairingExpired
 	}
 	return p.firstTick(e.key) >= 0 || slices.ContainsFunc(p.Arrival.Pairings, wasAgreed) || e.kind != appointment && p.replanned()
 }
 
 // firstTick returns the position in the history of a step's first tick, or -1.
 func (p *Pack) firstTick(step string) int {
-	return slices.IndexFunc(p.Facts.History, func(e *marketplace.Entry) bool {
-		tick, ok := e.Fact.(*marketplace.StepTicked)
+	return slices.IndexFunc(p.Facts.History, func(e *core.Entry) bool {
+		tick, ok := e.Fact.(*core.StepTicked)
 		return ok && tick.Step == step
 	})
 }
 
 // replanned reports whether steps may have left the plan since a pack was first sent.
 func (p *Pack) replanned() bool {
-	sent := p.firstTick(marketplace.StepPack)
-	return sent >= 0 && slices.ContainsFunc(p.Facts.History[sent:], func(e *marketplace.Entry) bool {
-		set, isSet := e.Fact.(*marketplace.JourneySet)
-		_, changed := e.Fact.(*marketplace.ArrivalChanged)
+	sent := p.firstTick(core.StepPack)
+	return sent >= 0 && slices.ContainsFunc(p.Facts.History[sent:], func(e *core.Entry) bool {
+		set, isSet := e.Fact.(*core.JourneySet)
+		_, changed := e.Fact.(*core.ArrivalChanged)
 		return changed || isSet && (set.Org == "" || set.Org == p.Arrival.Org)
 	})
 }
@@ -185,14 +188,14 @@ func (p *Pack) agenda() (all []event) {
 		}
 	}
 	all = append(all, p.events()...)
-	local := p.Arrival.At.Time().In(marketplace.London)
+	local := p.Arrival.At.Time().In(core.London)
 	if _, change := local.ZoneBounds(); !change.IsZero() && change.IsDST() != local.IsDST() {
 		way := map[bool]string{true: "forward", false: "back"}[change.IsDST()]
-		all = append(all, event{title: "UK clocks go " + way + " by 1 hour today, in the early morning", day: marketplace.DateOf(change)})
+		all = append(all, event{title: "UK clocks go " + way + " by 1 hour today, in the early morning", day: core.DateOf(change)})
 	}
 	for _, s := range p.stays {
-		alreadyThere := slices.ContainsFunc(p.Arrival.Bookings, func(b marketplace.BookingRow) bool {
-			return b.Room == s.Room && b.Agreed() && b.State != marketplace.StateNoShow &&
+		alreadyThere := slices.ContainsFunc(p.Arrival.Bookings, func(b bookings.BookingRow) bool {
+			return b.Room == s.Room && b.Agreed() && b.State != core.StateNoShow &&
 				b.Dates.From < s.Dates.From && cmp.Or(b.LeftOn, b.Dates.To) == s.Dates.From
 		})
 		if s.Dates.From > lands && !alreadyThere {

@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/cannotsave"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -46,7 +46,7 @@ type Saved struct {
 // out-of-date one cannot be sent by mistake.
 func (f Folder) Save(ctx context.Context, members []Member) ([]Saved, error) {
 	if err := os.MkdirAll(f.Path, 0o700); err != nil {
-		e := marketplace.Errorf(marketplace.Unavailable, "%s", cannotsave.Folder(f.Path, err))
+		e := core.Errorf(core.Unavailable, "%s", cannotsave.Folder(f.Path, err))
 		e.Err = err
 		return nil, e
 	}
@@ -62,7 +62,7 @@ func (f Folder) Save(ctx context.Context, members []Member) ([]Saved, error) {
 		all = append(all, s)
 	}
 	if err := f.removeEarlier(all); err != nil {
-		return all, marketplace.Errorf(marketplace.Unavailable, "An earlier pack in %s could not be removed. "+
+		return all, core.Errorf(core.Unavailable, "An earlier pack in %s could not be removed. "+
 			"If the file is open, close it and try again.", f.Path)
 	}
 	if err := f.writeIndex(ctx, all); err != nil || !f.Drafts {
@@ -111,8 +111,8 @@ func (f Folder) saveOne(ctx context.Context, m Member, before []Saved) (Saved, e
 
 // withoutCause keeps a file's name out of the log, because it has a person's name in it.
 func withoutCause(err error) error {
-	if e, ok := errors.AsType[*marketplace.Error](err); ok {
-		return marketplace.Errorf(e.Code, "%s", e.Message)
+	if e, ok := errors.AsType[*core.Error](err); ok {
+		return core.Errorf(e.Code, "%s", e.Message)
 	}
 	return err
 }

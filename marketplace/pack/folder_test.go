@@ -13,7 +13,8 @@ import (
 	"github.com/emersion/go-message/mail"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -26,7 +27,7 @@ func writeFile(_ context.Context, path, _ string, write func(io.Writer) error) e
 }
 
 // save saves some people's packs, and returns the rows of the folder's index.
-func (w *world) save(folder pack.Folder, arrivals ...m.ID) [][]string {
+func (w *world) save(folder pack.Folder, arrivals ...core.ID) [][]string {
 	cohort, err := pack.ReadCohort(w.t.Context(), w.store, arrivals, pack.Choices{}, now)
 	expect.NoError(w.t, err)
 	_, err = folder.Save(w.t.Context(), cohort.Members)
@@ -40,7 +41,7 @@ func (w *world) save(folder pack.Folder, arrivals ...m.ID) [][]string {
 
 func TestAFolderHasOneCurrentPackForEachPerson(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 9))
-	other := w.do(m.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: m.Personal{Given: "=Bea", Family: "../Second", Email: "bea@example.org"}}).Began[0]
+	other := w.do(arrivals.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: core.Personal{Given: "=Bea", Family: "../Second", Email: "bea@example.org"}}).Began[0]
 	folder := pack.Folder{Path: t.TempDir(), Web: true, Write: writeFile}
 	first := w.save(folder, other, w.arrival, other)
 	expect.Len(t, first, 2)
@@ -63,14 +64,14 @@ func TestAFolderHasOneCurrentPackForEachPerson(t *testing.T) {
 
 func TestANameThatAPDFCannotShowGetsAWebPage(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 9))
-	other := w.do(m.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: m.Personal{Given: "അഞ്ജലി"}}).Began[0]
+	other := w.do(arrivals.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: core.Personal{Given: "അഞ്ജലി"}}).Began[0]
 	rows := w.save(pack.Folder{Path: t.TempDir(), Write: writeFile}, w.arrival, other)
 	expect.Equal(t, []bool{strings.HasSuffix(rows[0][0], ".pdf"), strings.HasSuffix(rows[1][0], ".html")}, []bool{true, true}, rows)
 }
 
 func TestADraftHasItsPersonsFilesAndNeverOutlivesThem(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 9))
-	bea := w.do(m.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: m.Personal{Given: "Béa", Email: "bea@example.org"}}).Began[0]
+	bea := w.do(arrivals.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: core.Personal{Given: "Béa", Email: "bea@example.org"}}).Began[0]
 	folder := pack.Folder{Path: t.TempDir(), Web: true, Drafts: true, Write: writeFile}
 	row := w.save(folder, w.arrival, bea)[1]
 	read := func(name string) string {

@@ -3,7 +3,7 @@ package pack
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -15,8 +15,8 @@ func (d *document) glance(beds []bed, current int) {
 	}
 	d.part(report.Section{Heading: title, Layout: report.Glance})
 	bedless := d.bedless()
-	var later []marketplace.Range // gaps that follow the address
-	if i := slices.IndexFunc(bedless, func(r marketplace.Range) bool { return current >= 0 && r.From > beds[current].nights.From }); i >= 0 {
+	var later []core.Range // gaps that follow the address
+	if i := slices.IndexFunc(bedless, func(r core.Range) bool { return current >= 0 && r.From > beds[current].nights.From }); i >= 0 {
 		bedless, later = bedless[:i], bedless[i:]
 	}
 	unmet := travelling && d.flies() && d.acceptedPickup() == nil && !d.Arrival.PickupArranged
@@ -60,7 +60,7 @@ func (d *document) answer(s report.Section, heading string, texts ...string) {
 // hasArrived allows a day for a late flight, unless someone has recorded that the guest moved in.
 func (p *Pack) hasArrived() bool {
 	days := p.Journey.Today - p.Arrival.At.Date()
-	movedIn := slices.ContainsFunc(p.stays, func(s stay) bool { return s.State == marketplace.StateArrived })
+	movedIn := slices.ContainsFunc(p.stays, func(s stay) bool { return s.State == core.StateArrived })
 	return days > 1 || days >= 0 && movedIn
 }
 
@@ -94,7 +94,7 @@ func (d *document) whenYouStart() {
 }
 
 // shortDay leaves out the year of a date that is too near to be mistaken.
-func (p *Pack) shortDay(day marketplace.Date) string {
+func (p *Pack) shortDay(day core.Date) string {
 	const near = 180
 	if days := day - p.Journey.Today; days > near || days < -near {
 		return day.Long()
@@ -102,11 +102,11 @@ func (p *Pack) shortDay(day marketplace.Date) string {
 	return day.DayAndMonth()
 }
 
-func (p *Pack) weekday(day marketplace.Date) string {
+func (p *Pack) weekday(day core.Date) string {
 	return day.Time().Format("Monday ") + p.shortDay(day)
 }
 
-func (p *Pack) shortDates(r marketplace.Range) string {
+func (p *Pack) shortDates(r core.Range) string {
 	return p.shortDay(r.From) + " to " + p.shortDay(r.To)
 }
 

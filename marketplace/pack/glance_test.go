@@ -5,7 +5,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -26,20 +28,20 @@ func (w *world) firstCard(wanted ...string) string {
 func TestTheFirstCardFollowsThePlans(t *testing.T) {
 	lands := landing(1, 14, 9)
 	w := newWorld(t, lands)
-	w.included = m.IncludesBills
+	w.included = core.IncludesBills
 	w.firstCard("No room is confirmed", "No driver", "900100", "Date not confirmed", "You pay\nNot confirmed")
 
 	_, booking := w.confirmedBed(lands.Date())
 	w.firstCard("No driver", "900100", "14 Elm Road", "You pay\nNot confirmed")
 
-	w.helper("Dario Vale", m.OfferPickup)
-	w.plan(m.DayStart, lands.Date()+4)
-	w.do(payment.SetDefault{Org: "RA2", From: m.DateOf(now), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 7}})
+	w.helper("Dario Vale", core.OfferPickup)
+	w.plan(core.DayStart, lands.Date()+4)
+	w.do(payment.SetDefault{Org: "RA2", From: core.DateOf(now), Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 7}})
 	w.firstCard("Dario will meet you", "14 Elm Road", "900100", "Monday 18 January", "£270 in total\nfor 21 nights from 21 January")
 
 	w.now = landing(1, 14, 15).Time()
 	w.firstCard("Dario will meet you")
-	w.do(m.MarkArrived{Booking: booking, On: lands.Date()})
+	w.do(bookings.MarkArrived{Booking: booking, On: lands.Date()})
 	expect.Lacks(t, w.firstCard("14 Elm Road", "900100"), "You land")
 	expect.Contains(t, text(w.pack()), "Dario, 07700 900123")
 }
@@ -47,9 +49,9 @@ func TestTheFirstCardFollowsThePlans(t *testing.T) {
 func TestAHotelLeadsUntilTheMoveAndItsCostIsNotGuessed(t *testing.T) {
 	lands := landing(1, 14, 9)
 	w := newWorld(t, lands)
-	w.included = m.IncludesBills
-	w.do(payment.SetDefault{Org: "RA2", From: m.DateOf(now), Terms: m.PaymentTerms{Payer: m.PayerGuest}})
-	w.do(m.Arrange{Arrival: w.arrival, Gap: m.GapBed, Nights: m.Range{From: lands.Date(), To: lands.Date() + 3}, Address: "Invented Hotel"})
+	w.included = core.IncludesBills
+	w.do(payment.SetDefault{Org: "RA2", From: core.DateOf(now), Terms: core.PaymentTerms{Payer: core.PayerGuest}})
+	w.do(arrivals.Arrange{Arrival: w.arrival, Gap: core.GapBed, Nights: core.Range{From: lands.Date(), To: lands.Date() + 3}, Address: "Invented Hotel"})
 	w.confirmedBed(lands.Date() + 3)
 	card := w.firstCard("Invented Hotel", "Your next address", "£360", "your other nights")
 	expect.Lacks(t, card, "Elm Road")
@@ -66,6 +68,6 @@ func TestNoPickupIsMissedOnceTheGuestHasMovedIn(t *testing.T) {
 	_, booking := w.confirmedBed(lands.Date())
 	w.now = landing(1, 14, 15).Time()
 	expect.Contains(t, missing(w.pack()), "Nobody has agreed to meet them")
-	w.do(m.MarkArrived{Booking: booking, On: lands.Date()})
+	w.do(bookings.MarkArrived{Booking: booking, On: lands.Date()})
 	expect.Lacks(t, missing(w.pack()), "Nobody has agreed to meet them")
 }

@@ -3,7 +3,9 @@ package pack
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/report"
@@ -16,17 +18,17 @@ const (
 
 // addressIn returns nothing for an invalid address, because part of it could be somebody else's.
 func addressIn(text string) string {
-	address, _ := marketplace.CheckEmail(mailto.Address(text))
+	address, _ := command.CheckEmail(mailto.Address(text))
 	return address
 }
 
 // mailbox returns the address that links write to: the trust's, else the recruitment lead's. It may be empty. The
 // system's text is not used, because one trust's arrivals must not write to another's leads.
 func (p *Pack) mailbox() string {
-	if address := addressIn(p.Facts.Words.Current(p.Arrival.Org, topicMailbox, marketplace.English).Text); address != "" {
+	if address := addressIn(p.Facts.Words.Current(p.Arrival.Org, topicMailbox, command.English).Text); address != "" {
 		return address
 	}
-	if lead := p.Journey.Team[marketplace.TeamLead]; p.canContact(lead) { // a host must not be sent "I would like another room"
+	if lead := p.Journey.Team[core.TeamLead]; p.canContact(lead) { // a host must not be sent "I would like another room"
 		return addressIn(lead.Contact)
 	}
 	return ""
@@ -69,29 +71,29 @@ func (d *document) askUs() {
 	if d.flies() && d.Arrival.At.Date() >= d.Journey.Today {
 		d.heading = "Your flight"
 		d.say("If you are due to fly in the next 2 days, call us as well.")
-		d.links(tag, marketplace.MessageFlight)
+		d.links(tag, arrivals.MessageFlight)
 	}
 	d.heading = "Someone to support you"
 	d.say("A buddy helps with everyday life. A mentor helps with your career. A coach helps you work towards a goal.")
-	d.links(tag, marketplace.MessageBuddy, marketplace.MessageMentor, marketplace.MessageCoach)
+	d.links(tag, arrivals.MessageBuddy, arrivals.MessageMentor, arrivals.MessageCoach)
 	if d.needsNextHome() {
 		d.heading = "Finding your next home"
 		d.say(d.lastDay(), "There is advice under “"+d.rightsPage()+"”.")
-		d.links(tag, marketplace.MessageHome)
+		d.links(tag, arrivals.MessageHome)
 	}
 	d.heading = "How are you settling in?"
 	d.say("You can tell us at any time.")
-	d.links(tag, marketplace.MessageWell, marketplace.MessageTalk, marketplace.MessageCall)
+	d.links(tag, arrivals.MessageWell, arrivals.MessageTalk, arrivals.MessageCall)
 }
 
 // isToCome reports whether the guest can still agree to a room, or ask for another.
 func (d *document) isToCome(s stay) bool { return s.Dates.From >= d.Journey.Today }
 
 func (d *document) roomLinks(s *stay) {
-	d.links(replylink.OfRoom(s.Booking, s.booked, s.Week), marketplace.MessageAgreed, marketplace.MessageMove)
+	d.links(replylink.OfRoom(s.Booking, s.booked, s.Week), arrivals.MessageAgreed, arrivals.MessageMove)
 }
 
-func (d *document) links(tag replylink.Tag, topics ...marketplace.MessageTopic) {
+func (d *document) links(tag replylink.Tag, topics ...arrivals.MessageTopic) {
 	s := report.Section{}
 	for _, link := range replylink.GuestLinks {
 		if slices.Contains(topics, link.Topic) {

@@ -8,7 +8,10 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/reply"
@@ -21,8 +24,8 @@ const anju = "Anju Kurian <anju@example.org>"
 
 func newGuide(t *testing.T) *world {
 	w := newWorld(t, landing(1, 11, 9))
-	w.arrival = w.do(m.RecordArrival{Facts: nurse(landing(1, 12, 9)), Personal: m.Personal{Given: "Anju", Family: "Kurian", Email: "anju@example.org"}}).Began[0]
-	w.do(m.SetWords{Org: "RA2", Topic: "mailbox", Text: "leads@example.org"})
+	w.arrival = w.do(arrivals.RecordArrival{Facts: nurse(landing(1, 12, 9)), Personal: core.Personal{Given: "Anju", Family: "Kurian", Email: "anju@example.org"}}).Began[0]
+	w.do(command.SetWords{Org: "RA2", Topic: "mailbox", Text: "leads@example.org"})
 	return w
 }
 
@@ -55,7 +58,7 @@ func (w *world) imports(emails ...string) *reply.Plan {
 	return plan
 }
 
-func (w *world) tasks(kind m.TaskKind) []m.Task {
+func (w *world) tasks(kind core.TaskKind) []command.Task {
 	agenda, err := w.store.Agenda(w.t.Context(), today.Query{Kind: kind, Limit: 20})
 	expect.NoError(w.t, err)
 	return agenda.Tasks
@@ -89,7 +92,7 @@ func TestAMessageIsFollowedUpAndCanBeSentAgain(t *testing.T) {
 	w.imports(dated)
 	task := w.tasks("arrival_asks")[0]
 	expect.Contains(t, task.Detail, "They wrote: “After 6pm”")
-	done := task.Ways()[1].Do.(m.FollowUpMessage)
+	done := task.Ways()[1].Do.(arrivals.FollowUpMessage)
 	undo, _ := done.Undo(w.do(done))
 	expect.Len(t, w.tasks("arrival_asks"), 0)
 	w.do(undo)
@@ -99,7 +102,7 @@ func TestAMessageIsFollowedUpAndCanBeSentAgain(t *testing.T) {
 	expect.Equal(t, w.imports(dated).String(), "1 reply already recorded.")
 	expect.Contains(t, w.imports(call).Items[0].Reason, "Only save it if it is new")
 	expect.Equal(t, w.imports(strings.Replace(dated, "09:00", "18:00", 1)).String(), "1 reply saved.")
-	w.do(m.EraseSubject{Subject: w.arrival})
+	w.do(amend.EraseSubject{Subject: w.arrival})
 	expect.Len(t, w.tasks("arrival_asks"), 0)
 }
 
@@ -116,13 +119,13 @@ func TestAMessageFromAnotherAddressIsForTheLeadToDecide(t *testing.T) {
 func TestTheGuestAnswersAboutARoom(t *testing.T) {
 	w := newGuide(t)
 	_, booking := w.confirmedBed(landing(1, 12, 9).Date())
-	doc, err := pack.RoomPageFor(t.Context(), w.store, booking, m.ID{}, "", now)
+	doc, err := pack.RoomPageFor(t.Context(), w.store, booking, core.ID{}, "", now)
 	expect.NoError(t, err)
 	var page strings.Builder
 	expect.NoError(t, report.WriteHTML(&page, doc))
 	agree, move := w.selects(page.String(), "I agree to this room", anju, ""), w.selects(page.String(), "I would like another room", anju, "")
 	choice := func() (said safety.Feedback) {
-		expect.NoError(t, w.store.WithView(t.Context(), func(v m.View) (err error) {
+		expect.NoError(t, w.store.WithView(t.Context(), func(v command.View) (err error) {
 			said, err = safety.FeedbackOn(v, booking)
 			return err
 		}))
@@ -131,9 +134,9 @@ func TestTheGuestAnswersAboutARoom(t *testing.T) {
 	expect.Contains(t, w.imports(agree + "if it has a desk").Items[0].Reason, "added some words")
 	expect.Contains(t, w.imports(regexp.MustCompile(`\[\w+\]`).ReplaceAllString(agree, "[0000]")).Items[0].Reason, "dates or rent have changed")
 	expect.Equal(t, w.imports(agree).String(), "1 reply saved.")
-	expect.Equal(t, choice().Choice, m.WishYes)
+	expect.Equal(t, choice().Choice, core.WishYes)
 	expect.Equal(t, w.imports(move, agree).String(), "1 reply saved, 1 already recorded.")
-	expect.Equal(t, choice().Choice, m.WishNo)
+	expect.Equal(t, choice().Choice, core.WishNo)
 }
 
 func TestTheGuideOnlyPromisesWhatItHas(t *testing.T) {
@@ -141,7 +144,7 @@ func TestTheGuideOnlyPromisesWhatItHas(t *testing.T) {
 	expect.Lacks(t, w.webPage(), "a mentor, another room")
 	expect.Contains(t, w.selects(w.webPage(), "I would like a buddy", anju, ""), "\nAnju Kurian")
 	_, booking := w.confirmedBed(landing(1, 12, 9).Date())
-	w.do(payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	w.do(payment.Set{Booking: booking, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	page := w.webPage()
 	for _, want := range []string{"a mentor, another room", "Bills are not included.", "how to pay", "about any rent for the rest of your stay"} {
 		expect.Contains(t, page, want)
@@ -152,7 +155,7 @@ func TestTheGuideOnlyPromisesWhatItHas(t *testing.T) {
 
 func TestSafetyAdviceIsNeverFoldedAndGivesPhoneNumbers(t *testing.T) {
 	w := newGuide(t)
-	w.do(m.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
+	w.do(command.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
 	open, folded, _ := strings.Cut(w.webPage(), "<details>")
 	for _, want := range []string{"tel:999", "441632960150", "tel:116123", "tel:08000121700", "tel:08082000247", "Do not go with a driver"} {
 		expect.Contains(t, open, want)

@@ -3,7 +3,7 @@ package pack
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -11,7 +11,7 @@ import (
 // host may see it.
 
 // isHost covers past and future hosts. It also goes by name and number, because a contact can be typed in.
-func (p *Pack) isHost(m marketplace.TeamMember) bool {
+func (p *Pack) isHost(m core.TeamMember) bool {
 	return p.Journey.IsHost(m.Person) || p.hasHostsNumber(m.Contact) || p.anyHome(func(s stay) bool {
 		if m.Person.IsZero() {
 			return m.Name != "" && written.Fold(m.Name) == written.Fold(s.HostName)
@@ -35,7 +35,7 @@ func (p *Pack) anyHome(is func(stay) bool) bool {
 // hostsInTeam tells the lead who has been left out, which would otherwise look as if nobody had been named.
 func (p *Pack) hostsInTeam() (all missingList) {
 	for role, m := range p.Journey.Team {
-		label := marketplace.TeamRole(role).Label()
+		label := core.TeamRole(role).Label()
 		all.add(m.Named && !m.Gone && !p.isUnsafe(m) && p.isHost(m), "host_as_contact", label,
 			"The contact for “"+label+"” is one of their hosts, so the pack leaves them out. Choose someone else.")
 	}
@@ -45,10 +45,10 @@ func (p *Pack) hostsInTeam() (all missingList) {
 // rolesToAsk names those who a guest can turn to, starting with the lead. It is never empty.
 func (p *Pack) rolesToAsk() (roles []string) {
 	if p.canContact(p.lead()) {
-		roles = append(roles, "your "+teamRoles[marketplace.TeamLead])
+		roles = append(roles, "your "+teamRoles[core.TeamLead])
 	}
-	if pastoral := p.Journey.Team[marketplace.TeamPastoral]; pastoral.Named && p.canContact(pastoral) {
-		roles = append(roles, "your "+teamRoles[marketplace.TeamPastoral])
+	if pastoral := p.Journey.Team[core.TeamPastoral]; pastoral.Named && p.canContact(pastoral) {
+		roles = append(roles, "your "+teamRoles[core.TeamPastoral])
 	}
 	if roles == nil {
 		return []string{anyManager}

@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 )
@@ -20,15 +21,15 @@ const (
 
 // Letter returns a letter to a letting agent or a bank, for the user to sign. It gives only the latest stay, so that a
 // host who writes the reference never learns another address.
-func Letter(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (report.Report, error) {
+func Letter(ctx context.Context, from Source, arrival core.ID, now time.Time) (report.Report, error) {
 	p, err := readPlans(ctx, from, arrival, now)
 	switch {
 	case err != nil:
 		return report.Report{}, err
 	case p.Arrival.Closed:
-		return report.Report{}, marketplace.Errorf(marketplace.Refused, "This arrival is closed. Reopen it to create a letter.")
+		return report.Report{}, core.Errorf(core.Refused, "This arrival is closed. Reopen it to create a letter.")
 	case p.greetedAs() == "":
-		return report.Report{}, marketplace.Errorf(marketplace.Refused, "A letter needs the person’s name. Add it to their record first.")
+		return report.Report{}, core.Errorf(core.Refused, "A letter needs the person’s name. Add it to their record first.")
 	}
 	s, err := p.stayForLetter(ctx, from)
 	if err != nil {
@@ -47,9 +48,9 @@ func Letter(ctx context.Context, from Source, arrival marketplace.ID, now time.T
 }
 
 // LetterWarning tells the signer if [Letter] leaves out where the guest has stayed. It does not say which reason applies.
-func LetterWarning(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (string, error) {
+func LetterWarning(ctx context.Context, from Source, arrival core.ID, now time.Time) (string, error) {
 	p, err := readPlans(ctx, from, arrival, now)
-	if err != nil || !slices.ContainsFunc(p.Arrival.Bookings, func(b marketplace.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
+	if err != nil || !slices.ContainsFunc(p.Arrival.Bookings, func(b bookings.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
 		return "", err
 	}
 	if s, err := p.stayForLetter(ctx, from); err != nil || s != nil {
@@ -60,9 +61,9 @@ func LetterWarning(ctx context.Context, from Source, arrival marketplace.ID, now
 
 // stayForLetter returns nil if the guest has not moved in anywhere, or if nobody should be sent to their last host.
 func (p *Pack) stayForLetter(ctx context.Context, from Source) (*stay, error) {
-	var last marketplace.BookingRow
+	var last bookings.BookingRow
 	for _, b := range p.Arrival.Bookings {
-		if b.ArrivedOn > last.ArrivedOn || b.ArrivedOn == last.ArrivedOn && b.State == marketplace.StateArrived {
+		if b.ArrivedOn > last.ArrivedOn || b.ArrivedOn == last.ArrivedOn && b.State == core.StateArrived {
 			last = b
 		}
 	}
@@ -76,11 +77,11 @@ func (p *Pack) stayForLetter(ctx context.Context, from Source) (*stay, error) {
 	avoided, err := safety.ReadAll(ctx, from, safety.AvoidedForSafety)
 	host := s.room.HostPerson()
 	reported := slices.Contains(slices.Concat(avoided[host], avoided[s.Room]), p.Arrival.Arrival)
-	stopped := slices.Contains(p.stopped, host) || s.room.State == marketplace.RoomSuspended ||
+	stopped := slices.Contains(p.stopped, host) || s.room.State == core.RoomSuspended ||
 		slices.ContainsFunc(p.stoppedStays, func(x stay) bool { return x.Booking == s.Booking })
 	// A safety reason is hidden from some readers, so only a known good reason will do.
-	cutShort := !s.State.In(marketplace.StateArrived, marketplace.StateCompleted) && s.Fold.Reason != marketplace.ReasonFoundOwnHome
-	if err != nil || reported || stopped || cutShort || s.Fold.Reason == marketplace.ReasonSafety {
+	cutShort := !s.State.In(core.StateArrived, core.StateCompleted) && s.Fold.Reason != core.ReasonFoundOwnHome
+	if err != nil || reported || stopped || cutShort || s.Fold.Reason == core.ReasonSafety {
 		return nil, err
 	}
 	return &s, nil
@@ -88,7 +89,7 @@ func (p *Pack) stayForLetter(ctx context.Context, from Source) (*stay, error) {
 
 // movedIn gives her own day, which can be after the night from which the room's rent counts.
 func (d *document) movedIn(s *stay) string {
-	label, day := s.Fold.DaysFor(d.Arrival.Arrival).Arrival("Moved in")
+	label, day := bookings.DaysFor(&s.Fold, d.Arrival.Arrival).Arrival("Moved in")
 	if day > d.Journey.Today {
 		label = "Due to move in"
 	}
@@ -99,7 +100,7 @@ func (d *document) letter(s *stay) {
 	d.say("I confirm that our records show these details for " + d.greetedAs() + ".")
 	d.heading = "Job"
 	d.say("Recruited by: " + d.Facts.OrgName)
-	if group := marketplace.PlainGroup(d.Arrival.Group); group != assets.OtherStaff { // which never reveals a refugee
+	if group := core.PlainGroup(d.Arrival.Group); group != assets.OtherStaff { // which never reveals a refugee
 		d.say("Staff group: " + d.ref.StaffGroupLabel(group))
 	}
 	d.say(labelled("Workplace: ", d.workplace()), dated("First working day: ", d.firstWorkingDay()))
@@ -109,7 +110,7 @@ func (d *document) letter(s *stay) {
 			cmp.Or(dated("Moved out: ", s.LeftOn), dated("Booked until: ", s.Dates.To)),
 			"Agreed rent for the room: "+s.Fold.Rents(), "This letter is not a record of payments.")
 	}
-	if home := d.Journey.Home; home.Guarantor == marketplace.GuarantorAgreed && home.Org != "" {
+	if home := d.Journey.Home; home.Guarantor == core.GuarantorAgreed && home.Org != "" {
 		d.heading = "Guarantor"
 		d.say(d.guarantor() + " has agreed to act as guarantor. This letter is not the guarantee itself.")
 	}
@@ -121,7 +122,7 @@ func (d *document) letter(s *stay) {
 	}
 }
 
-func dated(label string, day marketplace.Date) string {
+func dated(label string, day core.Date) string {
 	if day.IsZero() {
 		return ""
 	}

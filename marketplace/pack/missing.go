@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -61,7 +63,7 @@ func (p *Pack) missingTravel() (all missingList) {
 		all.add(driver == nil && !p.Arrival.PickupArranged, "pickup", "Pickup", p.whyNoPickup())
 		all.add(driver == nil && p.Arrival.Personal.Taxi != "" && p.Arrival.Personal.TaxiPhone == "",
 			"taxi_phone", "Taxi’s phone number", "The taxi firm has no phone number. Add the number to this person’s details.")
-		all.add(driver != nil && driver.State == marketplace.PairingAccepted && driver.VolunteerPhone == "",
+		all.add(driver != nil && driver.State == core.PairingAccepted && driver.VolunteerPhone == "",
 			"driver_phone", "Driver’s phone number", "The driver has not given a phone number yet.")
 		meeter, phone := p.meeter()
 		all.add(meeter != "" && phone == "", "driver_phone", "Driver’s phone number", "There is no phone number for "+meeter+", who will meet them.")
@@ -89,8 +91,8 @@ func (p *Pack) missingBeds() (all missingList) {
 
 // plansInDoubt warns that the pack names a room or driver that the lead has been asked to check.
 func (p *Pack) plansInDoubt() (all missingList) {
-	for _, g := range []marketplace.Gap{p.Arrival.BedGap, p.Arrival.PickupGap} {
-		all.add(g.Kind == marketplace.GapMisfit || g.Cause == marketplace.CauseArranged, "plans", g.Words(),
+	for _, g := range []command.Gap{p.Arrival.BedGap, p.Arrival.PickupGap} {
+		all.add(g.Kind == core.GapMisfit || g.Cause == command.CauseArranged, "plans", g.Words(),
 			"Their plans need checking ("+strings.ToLower(g.Words())+"). Deal with the task on their page before you send the pack.")
 	}
 	for i := 1; i < len(p.stays); i++ {
@@ -128,7 +130,7 @@ func (p *Pack) missingRights() (all missingList) {
 }
 
 func (p *Pack) missingText() (all missingList) {
-	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g marketplace.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s phone number",
+	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g members.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s phone number",
 		"There is no phone number for your Freedom to Speak Up guardian. "+p.whoAddsGuardian())
 	all.addShared(!slices.Equal(p.contacts, p.forPDF().contacts), "directory_text", "Directory text",
 		"Some text from the directory cannot be shown in a PDF. To include it, save the pack as a web page.")
@@ -139,13 +141,13 @@ func (p *Pack) missingText() (all missingList) {
 		all.addShared(true, "symbols", "Symbols", warning)
 	}
 	translated := slices.ContainsFunc(doc.Sections, func(s report.Section) bool { return s.Language != "" })
-	all.addShared(!translated && p.language() != marketplace.English, "language", "Translation",
+	all.addShared(!translated && p.language() != command.English, "language", "Translation",
 		"There is no pack text in "+p.ref.LanguageNames(p.Language)+" yet, so the whole pack is in English.")
 	return all
 }
 
 func (p *Pack) whoAddsGuardian() string {
-	if p.me.Roles.Has(marketplace.RoleRegistrar) {
+	if p.me.Roles.Has(core.RoleRegistrar) {
 		return "Add the guardian on the Scheme details page, or their number on the Speak up page."
 	}
 	return "The guardian or your Settle registrar (who manages access) can add it on the Speak up page."

@@ -4,12 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 const topicNextHome = "next_home"
 
-func (p *Pack) needsNextHome() bool { return p.Journey.Home.State != marketplace.HomeNotNeeded }
+func (p *Pack) needsNextHome() bool { return p.Journey.Home.State != core.HomeNotNeeded }
 
 func (d *document) nextHome() {
 	if !d.needsNextHome() {
@@ -17,9 +18,9 @@ func (d *document) nextHome() {
 	}
 	d.topic(topicNextHome, d.lastDay())
 	switch home := d.Journey.Home; {
-	case home.Org != "" && home.Guarantor == marketplace.GuarantorAgreed:
+	case home.Org != "" && home.Guarantor == core.GuarantorAgreed:
 		d.say(d.guarantor() + " has agreed to be your guarantor.")
-	case home.Org != "" && home.Guarantor == marketplace.GuarantorRefused:
+	case home.Org != "" && home.Guarantor == core.GuarantorRefused:
 		d.say(d.guarantor() + " cannot be your guarantor.")
 	case home.Org != "":
 		d.say(d.guarantor() + " has been asked to be your guarantor, and has not decided yet.")
@@ -46,7 +47,7 @@ func (p *Pack) lastDay() string {
 }
 
 // isElsewhere reports whether a run is in a bed outside Settle that the pack has to describe.
-func (p *Pack) isElsewhere(run marketplace.Run) bool {
+func (p *Pack) isElsewhere(run arrivals.Run) bool {
 	atHome := run.OwnHome || !p.flies() && !p.needsNextHome()
 	return run.Outside != nil && (!atHome || p.Arrival.Addresses[run.Outside.Said] != "")
 }
@@ -54,11 +55,11 @@ func (p *Pack) isElsewhere(run marketplace.Run) bool {
 // hasNoHost reports whether the person lives in their own home, and has no other bed to come.
 func (p *Pack) hasNoHost() bool {
 	today := p.Journey.Today
-	movedIn := p.Journey.Plan().Destination(max(p.Arrival.At, marketplace.LandingOn(today))).OwnHome
+	movedIn := p.Journey.Plan().Destination(max(p.Arrival.At, core.LandingOn(today))).OwnHome
 	if p.needsNextHome() && !movedIn || len(p.stays) > 0 || len(p.bedless()) > 0 {
 		return false
 	}
-	return !slices.ContainsFunc(p.elsewhere(), func(a marketplace.Arrangement) bool { return a.Days.To > today })
+	return !slices.ContainsFunc(p.elsewhere(), func(a core.Arrangement) bool { return a.Days.To > today })
 }
 
 // ifHosted chooses the words for someone who has a host or may get one, or else those for someone in their own home.

@@ -7,15 +7,16 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestSomeoneWithTheirOwnHomeHasNoHost(t *testing.T) {
 	w := newWorld(t, landing(time.January, 12, 9))
-	w.do(m.RecordOwnHome{Arrival: w.arrival})
+	w.do(arrivals.RecordOwnHome{Arrival: w.arrival})
 	p := w.pack()
-	bed := p.Journey.Readiness(nil, m.InstantOf(now))[m.WantBed]
-	expect.Equal(t, bed, m.Provided{State: m.ProvisionNotNeeded, Label: "Not needed", Note: "Own home"})
+	bed := p.Journey.Readiness(nil, core.InstantOf(now))[arrivals.WantBed]
+	expect.Equal(t, bed, arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "Not needed", Note: "Own home"})
 	var guide strings.Builder
 	expect.NoError(t, p.WriteHTML(&guide))
 	hosted := regexp.MustCompile(`(?i).{0,40}(\bhosts?\b|your room|where you stay|no room)`)
@@ -25,9 +26,9 @@ func TestSomeoneWithTheirOwnHomeHasNoHost(t *testing.T) {
 
 func TestAnArrangedBedIsNotAnOwnHome(t *testing.T) {
 	w := newWorld(t, landing(time.January, 12, 9))
-	w.do(m.Arrange{Arrival: w.arrival, Gap: m.GapBed, Address: "2 Invented Road"})
-	w.do(m.PlanNextHome{Arrival: w.arrival, Home: m.NextHome{State: m.HomeNotNeeded}})
+	w.do(arrivals.Arrange{Arrival: w.arrival, Gap: core.GapBed, Address: "2 Invented Road"})
+	w.do(arrivals.PlanNextHome{Arrival: w.arrival, Home: core.NextHome{State: core.HomeNotNeeded}})
 	p := w.pack()
-	expect.Equal(t, p.Journey.Readiness(nil, m.InstantOf(now))[m.WantBed].Label, "Arranged")
+	expect.Equal(t, p.Journey.Readiness(nil, core.InstantOf(now))[arrivals.WantBed].Label, "Arranged")
 	expect.Contains(t, text(p), "without telling your host")
 }

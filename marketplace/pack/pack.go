@@ -11,32 +11,40 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
 // SettingPhone is the key under which a computer keeps [Pack.Phone].
-const SettingPhone = marketplace.SettingLeadPhone
+const SettingPhone = command.SettingLeadPhone
 
 // Source is the queries that a pack is read from.
 type Source interface {
 	directory.Source
 	payment.Source
 	safety.Source
-	marketplace.ReferenceSource
-	Me(ctx context.Context) (marketplace.Me, error)
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
-	Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error)
-	PackFacts(ctx context.Context, arrival marketplace.ID, org string) (marketplace.PackFacts, error)
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
-	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
-	Contact(ctx context.Context, person marketplace.ID) (marketplace.ContactDetails, error)
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+	query.ReferenceSource
+	Me(ctx context.Context) (command.Me, error)
+	ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error)
+	Journey(ctx context.Context, id core.ID) (arrivals.Journey, error)
+	PackFacts(ctx context.Context, arrival core.ID, org string) (members.PackFacts, error)
+	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
+	RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error)
+	Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunteers.OfferRow, error)
+	Contact(ctx context.Context, person core.ID) (members.ContactDetails, error)
+	Photo(ctx context.Context, id core.BlobID) ([]byte, error)
 }
 
 // Pack is one newcomer's pack at one moment.
@@ -47,27 +55,27 @@ type Pack struct {
 	// Noon says that a landing without a time is at 12:00. Older versions stored both in the same way.
 	Noon bool
 	// Addresses holds what the lead typed for [Pack.WithoutAddress], by booking.
-	Addresses map[marketplace.ID]string
+	Addresses map[core.ID]string
 
-	Arrival marketplace.ArrivalDetail
-	Journey marketplace.Journey
-	Facts   marketplace.PackFacts
+	Arrival arrivals.ArrivalDetail
+	Journey arrivals.Journey
+	Facts   members.PackFacts
 
 	stays     []stay // confirmed, in the order of their nights
-	worship   []marketplace.OfferRow
-	me        marketplace.Me
+	worship   []volunteers.OfferRow
+	me        command.Me
 	ref       *assets.Reference
 	directory *directory.Directory // nil until the contacts have been read
 	made      time.Time
 
-	stopped      []marketplace.ID // people
-	avoided      []marketplace.ID // see [safety.AvoidedMembers]
-	stoppedStays []stay           // left out of stays
-	ended        []payment.Rows   // of stays that she left early
-	earlier      []stay           // bookings that have ended, but that one of the stays continues
+	stopped      []core.ID      // people
+	avoided      []core.ID      // see [safety.AvoidedMembers]
+	stoppedStays []stay         // left out of stays
+	ended        []payment.Rows // of stays that she left early
+	earlier      []stay         // bookings that have ended, but that one of the stays continues
 
 	leadPhone      string // from the contact details of the responsible lead
-	leadPhoneSince marketplace.Clock
+	leadPhoneSince core.Clock
 
 	contacts []directory.Item
 	source   Source // for photos, which are only read when they are shown
@@ -76,21 +84,21 @@ type Pack struct {
 }
 
 type stay struct {
-	marketplace.BookingDetail
-	booked  marketplace.Range // what a reply is checked against; Dates is the whole stay
-	room    marketplace.RoomDetail
+	bookings.BookingDetail
+	booked  core.Range // what a reply is checked against; Dates is the whole stay
+	room    rooms.RoomDetail
 	pay     payment.Stay
 	picture *report.Picture
 }
 
-func (s *stay) provides(run marketplace.Run) bool {
+func (s *stay) provides(run arrivals.Run) bool {
 	return run.Bed != nil && run.Bed.Booking == s.Booking
 }
 
 const maxWorship = 20
 
 // Read gathers a pack for one of the arrival's leads or a coordinator.
-func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (*Pack, error) {
+func Read(ctx context.Context, from Source, arrival core.ID, now time.Time) (*Pack, error) {
 	p, err := readWithoutPhotos(ctx, from, arrival, now)
 	if err != nil {
 		return nil, err
@@ -98,7 +106,7 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 	return p.withPhotos(ctx)
 }
 
-func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (*Pack, error) {
+func readWithoutPhotos(ctx context.Context, from Source, arrival core.ID, now time.Time) (*Pack, error) {
 	p, err := readPlans(ctx, from, arrival, now)
 	if err != nil {
 		return nil, err
@@ -106,18 +114,18 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID,
 	if err = cmp.Or(p.readContacts(ctx, from), p.readEnded(ctx, from)); err != nil {
 		return nil, err
 	}
-	near := marketplace.OfferFilter{Kind: new(marketplace.OfferWorship), OpenOnly: true, Limit: maxWorship}
+	near := volunteers.OfferFilter{Kind: new(core.OfferWorship), OpenOnly: true, Limit: maxWorship}
 	if len(p.stays) > 0 {
 		near.Outcode = p.stays[0].Outcode
 	}
 	p.worship, err = from.Offers(ctx, near)
-	p.worship = slices.DeleteFunc(p.worship, func(o marketplace.OfferRow) bool { return o.Clearance.Stopped })
+	p.worship = slices.DeleteFunc(p.worship, func(o volunteers.OfferRow) bool { return o.Clearance.Stopped })
 	return p, err
 }
 
 // readPlans reads the part of a pack that is about its person.
-func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (_ *Pack, err error) {
-	p := &Pack{made: now.In(marketplace.London), source: from}
+func readPlans(ctx context.Context, from Source, arrival core.ID, now time.Time) (_ *Pack, err error) {
+	p := &Pack{made: now.In(core.London), source: from}
 	if p.ref, err = from.Reference(ctx); err != nil {
 		return nil, err
 	}
@@ -129,8 +137,8 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 		return nil, err
 	}
 	if !p.Journey.Leads {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can create this pack. "+
-			"Ask one of them.", marketplace.OrgLabel(p.Journey.Org))
+		return nil, core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can create this pack. "+
+			"Ask one of them.", command.OrgLabel(p.Journey.Org))
 	}
 	if p.Arrival, err = from.ArrivalDetail(ctx, arrival); err != nil {
 		return nil, err
@@ -139,7 +147,7 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 		return nil, err
 	}
 	for _, b := range p.Arrival.Bookings {
-		if !p.Journey.CountsOn(b.Booking) || b.State != marketplace.StateConfirmed && b.State != marketplace.StateArrived {
+		if !p.Journey.CountsOn(b.Booking) || b.State != core.StateConfirmed && b.State != core.StateArrived {
 			continue
 		}
 		s, err := readStay(ctx, from, b, arrival, p.movesOn(b))
@@ -147,7 +155,7 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 			return nil, err
 		}
 		switch plan := p.Journey.Plan(); {
-		case !slices.ContainsFunc(plan.OpenBeds(), func(x marketplace.JourneyBed) bool { return x.Booking == b.Booking }):
+		case !slices.ContainsFunc(plan.OpenBeds(), func(x arrivals.JourneyBed) bool { return x.Booking == b.Booking }):
 			p.stoppedStays = append(p.stoppedStays, s)
 		case slices.ContainsFunc(plan.Runs(), s.provides):
 			p.stays = append(p.stays, s)
@@ -160,10 +168,10 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 }
 
 // movesOn returns the day of a confirmed move that replaces the rest of a booking, or zero.
-func (p *Pack) movesOn(b marketplace.BookingRow) marketplace.Date {
+func (p *Pack) movesOn(b bookings.BookingRow) core.Date {
 	g := p.Arrival.BedGap
-	confirmed := slices.ContainsFunc(p.Arrival.Bookings, func(next marketplace.BookingRow) bool {
-		return next.State == marketplace.StateConfirmed && next.Dates.From == g.Nights.From
+	confirmed := slices.ContainsFunc(p.Arrival.Bookings, func(next bookings.BookingRow) bool {
+		return next.State == core.StateConfirmed && next.Dates.From == g.Nights.From
 	})
 	if !g.Moving || !confirmed || b.Dates.From >= g.Nights.From || b.Dates.To != g.Nights.To {
 		return 0
@@ -172,21 +180,21 @@ func (p *Pack) movesOn(b marketplace.BookingRow) marketplace.Date {
 }
 
 // readStay ends the stay on the day of a move, if there is one, because no rent is owed after that.
-func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest marketplace.ID, move marketplace.Date) (s stay, err error) {
+func readStay(ctx context.Context, from Source, b bookings.BookingRow, guest core.ID, move core.Date) (s stay, err error) {
 	if s.BookingDetail, err = from.BookingDetail(ctx, b.Booking); err != nil {
 		return s, err
 	}
 	if s.room, err = from.RoomDetail(ctx, b.Room); err != nil {
 		return s, err
 	}
-	s.RoomTitle = marketplace.RoomName(s.room.Title, firstName(s.HostName, "")) // a guest is not given the surname
-	if s.State == marketplace.StateDraft {                                      // it will be requested on the listing's present terms
+	s.RoomTitle = rooms.RoomName(s.room.Title, firstName(s.HostName, "")) // a guest is not given the surname
+	if s.State == core.StateDraft {                                       // it will be requested on the listing's present terms
 		s.Week, s.Fold.Week, s.Fold.Included = s.room.Week, s.room.Week, s.room.Facts.Included
-		s.Total = s.Fold.Total()
+		s.Total = bookings.Total(&s.Fold)
 	}
 	if s.booked = s.Dates; !move.IsZero() {
 		s.Dates.To, s.Fold.Dates.To = move, move
-		s.Total = s.Fold.Total()
+		s.Total = bookings.Total(&s.Fold)
 	}
 	s.pay, err = payment.Read(ctx, from, &s.BookingDetail)
 	s.pay = s.pay.For(guest)
@@ -202,7 +210,7 @@ func (p *Pack) FileName() string {
 const fileIDLength = 6
 
 // WithoutAddress returns the confirmed stays whose address Settle lacks, as it does for imported rooms.
-func (p *Pack) WithoutAddress() (all []marketplace.BookingRow) {
+func (p *Pack) WithoutAddress() (all []bookings.BookingRow) {
 	for _, s := range p.stays {
 		if s.Address == "" {
 			all = append(all, s.BookingRow)
@@ -253,12 +261,12 @@ func (p *Pack) unprintableName() string {
 // WriteHTML writes the document as a guide for a phone. It needs no network, and has buttons that email the team.
 func (p *Pack) WriteHTML(w io.Writer) error { return report.WriteHTML(w, p.compose(true)) }
 
-func (p *Pack) language() string { return cmp.Or(p.Language, marketplace.English) }
+func (p *Pack) language() string { return cmp.Or(p.Language, command.English) }
 
 // written returns the trust's text on a topic, unless it gives a host's number.
-func (p *Pack) written(topic string) []marketplace.Paragraph {
+func (p *Pack) written(topic string) []command.Paragraph {
 	all := p.Facts.Words.For(p.Arrival.Org, topic, p.language())
-	if slices.ContainsFunc(all, func(w marketplace.Paragraph) bool { return p.hasHostsNumber(w.Text) }) {
+	if slices.ContainsFunc(all, func(w command.Paragraph) bool { return p.hasHostsNumber(w.Text) }) {
 		return nil
 	}
 	for i, w := range all {
@@ -281,7 +289,7 @@ func (p *Pack) ifFlying(words string) string {
 }
 
 // MayLackTime reports whether the landing time may be one that an import assumed. See [Pack.Noon].
-func (p *Pack) MayLackTime() bool { return p.flies() && marketplace.MayLackTime(p.Arrival.At) }
+func (p *Pack) MayLackTime() bool { return p.flies() && core.MayLackTime(p.Arrival.At) }
 
 func (p *Pack) timed() bool { return p.Noon || !p.MayLackTime() }
 
@@ -292,8 +300,8 @@ func (p *Pack) workplace() string {
 }
 
 // firstWorkingDay returns zero if none is recorded, or the flight has moved past it.
-func (p *Pack) firstWorkingDay() marketplace.Date {
-	start := p.Journey.Days[marketplace.DayStart]
+func (p *Pack) firstWorkingDay() core.Date {
+	start := p.Journey.Days[core.DayStart]
 	if start < p.Arrival.At.Date() && p.flies() {
 		return 0
 	}
@@ -301,33 +309,33 @@ func (p *Pack) firstWorkingDay() marketplace.Date {
 }
 
 // helpers returns the volunteers whom the pack names.
-func (p *Pack) helpers() []marketplace.PairingRow {
-	return slices.DeleteFunc(p.agreedHelpers(), func(h marketplace.PairingRow) bool {
+func (p *Pack) helpers() []volunteers.PairingRow {
+	return slices.DeleteFunc(p.agreedHelpers(), func(h volunteers.PairingRow) bool {
 		return p.isStopped(h) || p.isAvoided(h) || !p.Journey.Plan().Helps(h.Pairing)
 	})
 }
 
 // isAway reports whether a driver has said that they are away on the day of the pickup.
-func (p *Pack) isAway(h marketplace.PairingRow) bool {
-	return p.Arrival.PickupGap.Cause == marketplace.CauseAway && p.Arrival.PickupGap.About == h.Pairing
+func (p *Pack) isAway(h volunteers.PairingRow) bool {
+	return p.Arrival.PickupGap.Cause == command.CauseAway && p.Arrival.PickupGap.About == h.Pairing
 }
 
 // agreedHelpers returns the volunteers who said yes and can be counted on. Worship is never personal in a pack.
-func (p *Pack) agreedHelpers() []marketplace.PairingRow {
-	return slices.DeleteFunc(slices.Clone(p.Arrival.Pairings), func(h marketplace.PairingRow) bool {
-		agreed := h.State == marketplace.PairingAccepted || h.State == marketplace.PairingDone
-		missed := h.Kind.OneOff() && h.Kind != marketplace.OfferPickup && h.At < marketplace.LandsFrom(p.Arrival.At) // the flight moved past it
-		return !agreed || missed || h.Kind == marketplace.OfferWorship || !p.Journey.CountsOn(h.Pairing)
+func (p *Pack) agreedHelpers() []volunteers.PairingRow {
+	return slices.DeleteFunc(slices.Clone(p.Arrival.Pairings), func(h volunteers.PairingRow) bool {
+		agreed := h.State == core.PairingAccepted || h.State == core.PairingDone
+		missed := h.Kind.OneOff() && h.Kind != core.OfferPickup && h.At < core.LandsFrom(p.Arrival.At) // the flight moved past it
+		return !agreed || missed || h.Kind == core.OfferWorship || !p.Journey.CountsOn(h.Pairing)
 	})
 }
 
 // acceptedPickup chooses between 2 drivers as the journey does, so that cancelling the one in the pack puts it out of date.
-func (p *Pack) acceptedPickup() (driver *marketplace.PairingRow) {
+func (p *Pack) acceptedPickup() (driver *volunteers.PairingRow) {
 	for _, h := range p.helpers() {
-		if h.Kind != marketplace.OfferPickup {
+		if h.Kind != core.OfferPickup {
 			continue
 		}
-		if driver == nil || h.Pairing == p.Journey.Tick(marketplace.StepPack, marketplace.StepDone, 0).Told.Pickup {
+		if driver == nil || h.Pairing == p.Journey.Tick(core.StepPack, core.StepDone, 0).Told.Pickup {
 			driver = &h
 		}
 	}
@@ -335,10 +343,10 @@ func (p *Pack) acceptedPickup() (driver *marketplace.PairingRow) {
 }
 
 // bedless returns the nights to come that have neither a confirmed bed nor another arrangement.
-func (p *Pack) bedless() (all []marketplace.Range) {
+func (p *Pack) bedless() (all []core.Range) {
 	for _, run := range p.Journey.Plan().Runs() {
-		nights := marketplace.Range{From: max(run.Nights.From, p.Journey.Today), To: run.Nights.To}
-		unconfirmed := run.Bed != nil && run.Bed.State == marketplace.StateAccepted
+		nights := core.Range{From: max(run.Nights.From, p.Journey.Today), To: run.Nights.To}
+		unconfirmed := run.Bed != nil && run.Bed.State == core.StateAccepted
 		switch last := len(all) - 1; {
 		case nights.Nights() <= 0, run.HasBed() && !unconfirmed:
 		case last >= 0 && all[last].To == nights.From:
@@ -351,10 +359,10 @@ func (p *Pack) bedless() (all []marketplace.Range) {
 }
 
 // elsewhere returns the beds that are arranged outside Settle.
-func (p *Pack) elsewhere() (all []marketplace.Arrangement) {
+func (p *Pack) elsewhere() (all []core.Arrangement) {
 	for _, run := range p.Journey.Plan().Runs() {
-		if p.isElsewhere(run) && run.Nights.To > marketplace.NightOf(p.Arrival.At) {
-			all = append(all, marketplace.Arrangement{Gap: marketplace.GapBed, Days: run.Nights, Said: run.Outside.Said})
+		if p.isElsewhere(run) && run.Nights.To > guests.NightOf(p.Arrival.At) {
+			all = append(all, core.Arrangement{Gap: core.GapBed, Days: run.Nights, Said: run.Outside.Said})
 		}
 	}
 	return all
@@ -362,12 +370,12 @@ func (p *Pack) elsewhere() (all []marketplace.Arrangement) {
 
 // readLeadPhone reads the lead's own number, for an arrival who has not been given another.
 func (p *Pack) readLeadPhone(ctx context.Context, from Source) error {
-	lead := p.Journey.Team[marketplace.TeamLead]
+	lead := p.Journey.Team[core.TeamLead]
 	if lead.Person.IsZero() || lead.Contact != "" || lead.Gone {
 		return nil
 	}
 	contact, err := from.Contact(ctx, lead.Person)
-	if code := marketplace.CodeOf(err); code == marketplace.NotAllowed || code == marketplace.NotFound {
+	if code := core.CodeOf(err); code == core.NotAllowed || code == core.NotFound {
 		return nil
 	}
 	contact = contact.AsLead()
@@ -385,7 +393,7 @@ func (p *Pack) SavedPhone() string {
 
 func (p *Pack) hasNumber() bool { return p.numbers() != nil || p.written("phone") != nil }
 
-var teamRoles = [...]string{marketplace.TeamLead: "recruitment lead", marketplace.TeamPastoral: "pastoral support contact"}
+var teamRoles = [...]string{core.TeamLead: "recruitment lead", core.TeamPastoral: "pastoral support contact"}
 
 // contact is someone to call for help. The person who made the pack may have no role.
 type contact struct {
@@ -409,8 +417,8 @@ func (p *Pack) numbers() (all []string) {
 
 // team returns who to call, with the recruitment lead first.
 func (p *Pack) team() (all []contact) {
-	for role, m := range p.Journey.Team[:marketplace.TeamManager] {
-		if marketplace.TeamRole(role) == marketplace.TeamLead {
+	for role, m := range p.Journey.Team[:core.TeamManager] {
+		if core.TeamRole(role) == core.TeamLead {
 			m = p.lead()
 		}
 		if m.Contact != "" && p.canContact(m) {
@@ -419,7 +427,7 @@ func (p *Pack) team() (all []contact) {
 	}
 	phone := p.typedPhone()
 	isListed := slices.ContainsFunc(all, func(c contact) bool { return strings.Contains(c.Contact, phone) })
-	if phone != "" && !isListed && p.canContact(marketplace.TeamMember{Person: p.me.Person, Contact: phone}) {
+	if phone != "" && !isListed && p.canContact(core.TeamMember{Person: p.me.Person, Contact: phone}) {
 		all = append(all, contact{Call: report.Call{Who: p.me.Name, Contact: phone}})
 	}
 	return all

@@ -4,16 +4,18 @@ import (
 	"cmp"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/written"
 )
 
 // CheckPhone refuses a [Pack.Phone] that an arrival could not dial. An empty one is allowed.
 func CheckPhone(text string) error {
 	if strings.TrimSpace(text) == "" || phoneNumber.MatchString(text) {
-		return marketplace.CheckNumbers("phone", text, "")
+		return command.CheckNumbers("phone", text, "")
 	}
-	return marketplace.Errorf(marketplace.Invalid, "Enter a full phone number, like +44 7700 900123, or leave the box empty.")
+	return core.Errorf(core.Invalid, "Enter a full phone number, like +44 7700 900123, or leave the box empty.")
 }
 
 // PhoneWarning says that the text kept under [SettingPhone] is not used. It is empty if [CheckPhone] allows the text.
@@ -35,7 +37,7 @@ func (p *Pack) typedPhone() string {
 
 // dropMistypedNumbers makes them count as missing, so that the lead is asked for them and the guest never rings one.
 func (p *Pack) dropMistypedNumbers() {
-	p.Arrival.Personal, p.leadPhone = p.Arrival.Personal.WithoutMistyped(), written.WithoutMistyped(p.leadPhone)
+	p.Arrival.Personal, p.leadPhone = guests.WithoutMistyped(p.Arrival.Personal), written.WithoutMistyped(p.leadPhone)
 	for i, m := range p.Journey.Team {
 		p.Journey.Team[i].Contact = written.WithoutMistyped(m.Contact)
 	}
@@ -44,11 +46,11 @@ func (p *Pack) dropMistypedNumbers() {
 	}
 }
 
-func (p *Pack) userIsLead() bool { return p.Journey.Team[marketplace.TeamLead].Person == p.me.Person }
+func (p *Pack) userIsLead() bool { return p.Journey.Team[core.TeamLead].Person == p.me.Person }
 
 // leadContact returns the contact entered for this arrival, else the number that the lead typed, else their saved one.
 func (p *Pack) leadContact() string {
-	entered := p.Journey.Team[marketplace.TeamLead].Contact
+	entered := p.Journey.Team[core.TeamLead].Contact
 	if p.userIsLead() {
 		return cmp.Or(entered, p.typedPhone(), p.leadPhone)
 	}
@@ -56,8 +58,8 @@ func (p *Pack) leadContact() string {
 }
 
 // lead returns the recruitment lead, with [Pack.leadContact].
-func (p *Pack) lead() marketplace.TeamMember {
-	lead := p.Journey.Team[marketplace.TeamLead]
+func (p *Pack) lead() core.TeamMember {
+	lead := p.Journey.Team[core.TeamLead]
 	lead.Contact = p.leadContact()
 	return lead
 }
@@ -65,7 +67,7 @@ func (p *Pack) lead() marketplace.TeamMember {
 // LacksLeadPhone reports whether the pack names a recruitment lead without a number to call them on. This alone does not
 // make it incomplete. own is true if the user can add the number by saving their contact details.
 func (p *Pack) LacksLeadPhone() (lacks, own bool) {
-	lead := p.Journey.Team[marketplace.TeamLead]
+	lead := p.Journey.Team[core.TeamLead]
 	if p.Arrival.Closed || lead.Name == "" || !p.canContact(lead) || phoneNumber.MatchString(p.leadContact()) ||
 		p.userIsLead() && p.typedPhone() != "" {
 		return false, false

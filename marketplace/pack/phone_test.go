@@ -4,7 +4,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -22,7 +24,7 @@ func TestTheOrderOfALeadsNumbers(t *testing.T) {
 	w := newWorld(t, landing(1, 11, 9))
 	me, err := w.store.Me(t.Context())
 	expect.NoError(t, err)
-	w.do(m.NameTeam{Arrival: w.arrival, Role: m.TeamLead, Person: me.Person})
+	w.do(arrivals.NameTeam{Arrival: w.arrival, Role: core.TeamLead, Person: me.Person})
 	lacks, own := w.pack().LacksLeadPhone()
 	expect.Equal(t, lacks && own, true)
 	typing := func(phone string) string {
@@ -31,14 +33,14 @@ func TestTheOrderOfALeadsNumbers(t *testing.T) {
 		return text(p)
 	}
 
-	w.do(m.SetContact{Phone: new("07700 900111")})
+	w.do(amend.SetContact{Phone: new("07700 900111")})
 	expect.Contains(t, typing("abcabc"), "Ada Price: 07700 900111")
 	expect.Contains(t, typing("abcabc"), "Ada Price, 07700 900111")
 	expect.Lacks(t, typing("abcabc"), "abcabc")
 	expect.Contains(t, typing("07700 900222"), "Ada Price, 07700 900222")
 	expect.Lacks(t, typing("07700 900222"), "900111")
 
-	w.do(m.NameTeam{Arrival: w.arrival, Role: m.TeamLead, Person: me.Person, Contact: "07700 900800"})
+	w.do(arrivals.NameTeam{Arrival: w.arrival, Role: core.TeamLead, Person: me.Person, Contact: "07700 900800"})
 	expect.Lacks(t, typing(""), "900111")
 	expect.Contains(t, typing("07700 900222"), "Ada Price, 07700 900800")
 	expect.Contains(t, typing("07700 900222"), "Ada Price: 07700 900222")

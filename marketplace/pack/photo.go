@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/image/draw"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -37,7 +37,7 @@ func (p *Pack) photo(ctx context.Context, s *stay, number int) (*report.Picture,
 	switch {
 	case err == nil:
 		return &report.Picture{JPEG: data, Description: "A photo from the listing for “" + s.RoomTitle + "”"}, nil
-	case marketplace.CodeOf(err) == marketplace.NotFound:
+	case core.CodeOf(err) == core.NotFound:
 		return nil, nil
 	}
 	return nil, err
@@ -70,7 +70,7 @@ func (p *Pack) everyPhoto(ctx context.Context, s *stay) (all []*report.Picture, 
 // shrink scales a JPEG down until it has at most limit bytes. It returns nil for a damaged one.
 func shrink(data []byte, limit int) []byte {
 	config, err := jpeg.DecodeConfig(bytes.NewReader(data))
-	if err != nil || max(config.Width, config.Height) > marketplace.MaxPhotoSide {
+	if err != nil || max(config.Width, config.Height) > core.MaxPhotoSide {
 		return nil
 	}
 	if len(data) <= limit {

@@ -8,14 +8,20 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
-func (w *world) roomPage(booking m.ID) (string, error) {
-	page, err := pack.RoomPageFor(w.t.Context(), w.store, booking, m.ID{}, "", now)
+func (w *world) roomPage(booking core.ID) (string, error) {
+	page, err := pack.RoomPageFor(w.t.Context(), w.store, booking, core.ID{}, "", now)
 	return fmt.Sprint(page.Sections), err
 }
 
@@ -25,12 +31,12 @@ func TestTheAddressIsOnlyInThePackOfAConfirmedBooking(t *testing.T) {
 	room := w.room(1)
 	listing, err := w.store.RoomDetail(t.Context(), room)
 	expect.NoError(t, err)
-	w.do(m.ChangeRoom{Room: room, Facts: listing.Facts, Words: &m.RoomWords{Title: "Attic at 14 Elm Road", HouseRules: "Text 07700 900321"}})
-	booking := w.do(m.RequestBooking{Room: room, Arrivals: []m.ID{w.arrival}, Dates: m.Range{From: lands.Date(), To: lands.Date() + 28}}).Began[0]
+	w.do(rooms.ChangeRoom{Room: room, Facts: listing.Facts, Words: &rooms.RoomWords{Title: "Attic at 14 Elm Road", HouseRules: "Text 07700 900321"}})
+	booking := w.do(bookings.RequestBooking{Room: room, Arrivals: []core.ID{w.arrival}, Dates: core.Range{From: lands.Date(), To: lands.Date() + 28}}).Began[0]
 	for _, step := range []struct {
-		command   m.Command
+		command   command.Command
 		confirmed bool
-	}{{m.AcceptBooking{Booking: booking}, false}, {m.ConfirmBooking{Booking: booking}, true}} {
+	}{{bookings.AcceptBooking{Booking: booking}, false}, {bookings.ConfirmBooking{Booking: booking}, true}} {
 		w.do(step.command)
 		expect.Equal(t, strings.Contains(text(w.pack()), "14 Elm Road, Guildford"), step.confirmed)
 		expect.Equal(t, slices.Contains(w.gaps(), "bed"), !step.confirmed)
@@ -40,30 +46,30 @@ func TestTheAddressIsOnlyInThePackOfAConfirmedBooking(t *testing.T) {
 		expect.Lacks(t, page, "Elm Road")
 		expect.Lacks(t, page, "900321")
 	}
-	w.do(m.CancelBooking{Booking: booking, Side: m.SideGuest})
+	w.do(bookings.CancelBooking{Booking: booking, Side: core.SideGuest})
 	expect.Lacks(t, text(w.pack()), "Elm Road")
 	_, err = w.roomPage(booking)
-	expect.Equal(t, m.CodeOf(err), m.Refused)
+	expect.Equal(t, core.CodeOf(err), core.Refused)
 }
 
 func TestWhatThePackAndItsCalendarLeaveOut(t *testing.T) {
 	lands := landing(1, 14, 9)
 	w := newWorld(t, lands)
 	w.confirmedBed(lands.Date())
-	w.helper("Dario Vale", m.OfferPickup)
-	ask := func(name string, kind m.OfferKind) m.ID {
-		person := m.PersonOf(w.do(m.InvitePerson{Name: name, Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
-		offer := w.do(m.MakeOffer{Facts: m.OfferFacts{Kind: kind, Volunteer: person, Capacity: 1}}).Began[0]
-		request := m.AskVolunteer{Offer: offer, Arrival: w.arrival}
+	w.helper("Dario Vale", core.OfferPickup)
+	ask := func(name string, kind core.OfferKind) core.ID {
+		person := core.PersonOf(w.do(members.InvitePerson{Name: name, Org: "RA2", Roles: core.RoleVolunteer}).Refs[0])
+		offer := w.do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: kind, Volunteer: person, Capacity: 1}}).Began[0]
+		request := volunteers.AskVolunteer{Offer: offer, Arrival: w.arrival}
 		if kind.OneOff() {
 			request.At = landing(1, 15, 13)
 		}
 		return w.do(request).Began[0]
 	}
-	w.do(m.AcceptPairing{Pairing: ask("Imran Shah", m.OfferWorship)})
-	ask("Bindu Mathai", m.OfferBuddy) // who has not accepted
-	w.do(m.RecordAnswers{Arrival: w.arrival, Texts: map[m.Field]string{m.FieldWorries: "My debts"}})
-	w.do(m.EditPersonal{Arrival: w.arrival, Edit: func(p *m.Personal) { p.Note = "Has asthma" }})
+	w.do(volunteers.AcceptPairing{Pairing: ask("Imran Shah", core.OfferWorship)})
+	ask("Bindu Mathai", core.OfferBuddy) // who has not accepted
+	w.do(arrivals.RecordAnswers{Arrival: w.arrival, Texts: map[core.Field]string{core.FieldWorries: "My debts"}})
+	w.do(arrivals.EditPersonal{Arrival: w.arrival, Edit: func(p *core.Personal) { p.Note = "Has asthma" }})
 
 	page := w.webPage()
 	for _, private := range []string{"Vale", "Imran", "Bindu", "My debts", "asthma"} {
@@ -76,7 +82,7 @@ func TestWhatThePackAndItsCalendarLeaveOut(t *testing.T) {
 		expect.Lacks(t, strings.ReplaceAll(calendar.String(), "\r\n ", "")+w.pack().FileName(), detail)
 	}
 
-	w.do(m.CloseArrival{Arrival: w.arrival})
+	w.do(arrivals.CloseArrival{Arrival: w.arrival})
 	expect.Lacks(t, text(w.pack()), "Elm Road")
 	expect.Equal(t, w.gaps(), []string{"closed"})
 }
@@ -84,7 +90,7 @@ func TestWhatThePackAndItsCalendarLeaveOut(t *testing.T) {
 // pastoral is the store of someone who may read a journey, but is not one of its leads.
 type pastoral struct{ *sqlite.Store }
 
-func (p pastoral) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
+func (p pastoral) Journey(ctx context.Context, id core.ID) (arrivals.Journey, error) {
 	j, err := p.Store.Journey(ctx, id)
 	j.Leads = false
 	return j, err
@@ -94,23 +100,23 @@ func TestOnlyLeadsCreatePacksAndRoomPages(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 9))
 	_, booking := w.confirmedBed(landing(1, 14, 9).Date())
 	_, err := pack.Read(t.Context(), pastoral{w.store}, w.arrival, now)
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
-	_, err = pack.RoomPageFor(t.Context(), pastoral{w.store}, booking, m.ID{}, "", now)
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
-	cohort, err := pack.ReadCohort(t.Context(), pastoral{w.store}, []m.ID{w.arrival}, pack.Choices{}, now)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
+	_, err = pack.RoomPageFor(t.Context(), pastoral{w.store}, booking, core.ID{}, "", now)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
+	cohort, err := pack.ReadCohort(t.Context(), pastoral{w.store}, []core.ID{w.arrival}, pack.Choices{}, now)
 	expect.NoError(t, err)
 	expect.Equal(t, []int{len(cohort.Members), len(cohort.Refused)}, []int{0, 1})
 }
 
 func TestAChangeToWhoPaysOutdatesAPackThatWasSent(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 9))
-	w.included = m.IncludesBills
+	w.included = core.IncludesBills
 	_, booking := w.confirmedBed(landing(1, 14, 9).Date())
 	w.do(w.pack().MarkSent())
 	outdated := func() bool { _, changed := w.pack().Sent(); return changed != "" }
 	expect.Equal(t, []bool{outdated(), slices.Contains(w.gaps(), "payer")}, []bool{false, true})
 
-	w.do(payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 7}, Deposit: 4500})
+	w.do(payment.Set{Booking: booking, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 7}, Deposit: 4500})
 	expect.Equal(t, []bool{outdated(), slices.Contains(w.gaps(), "payer"), slices.Contains(w.gaps(), "payment_time")}, []bool{true, false, true})
 	for _, amount := range []string{"is £360.", "£270 in total", "£45 deposit"} { // the total, the guest's part and the deposit
 		expect.Contains(t, text(w.pack()), amount)
@@ -123,6 +129,6 @@ func TestAGuestWhoPaysNothingIsNotToldOfARentBook(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 9))
 	_, booking := w.confirmedBed(landing(1, 14, 9).Date())
 	expect.Contains(t, text(w.pack()), "rent book")
-	w.do(payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	w.do(payment.Set{Booking: booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 	expect.Lacks(t, text(w.pack()), "rent book")
 }

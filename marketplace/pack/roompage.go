@@ -9,16 +9,18 @@ import (
 
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // RoomPageFor returns the page that shows a guest a booking's room, for [report.WriteHTML]. A zero guest means the first.
 // It does not say where the home is or how to reach the host. Only the guest's leads and coordinators may ask. phone is as
 // in [Pack], and may be empty.
 func RoomPageFor(
-	ctx context.Context, from Source, booking, guest marketplace.ID, phone string, now time.Time,
+	ctx context.Context, from Source, booking, guest core.ID, phone string, now time.Time,
 ) (report.Report, error) {
 	p, err := readForRoomPage(ctx, from, booking, guest, now)
 	if err != nil {
@@ -50,7 +52,7 @@ func RoomPageFor(
 
 // DescriptionWarning asks a lead to read a room's description before [RoomPageFor] is sent. Early versions imported private
 // notes as descriptions. It is empty unless the room was imported and has one.
-func DescriptionWarning(room *marketplace.RoomDetail) string {
+func DescriptionWarning(room *rooms.RoomDetail) string {
 	if room.Facts.Import == [16]byte{} || room.Description == "" {
 		return ""
 	}
@@ -82,26 +84,26 @@ func (d *document) roomAtAGlance(s *stay) {
 }
 
 // readForRoomPage returns the guest's pack with this booking as its only stay.
-func readForRoomPage(ctx context.Context, from Source, booking, guest marketplace.ID, now time.Time) (*Pack, error) {
+func readForRoomPage(ctx context.Context, from Source, booking, guest core.ID, now time.Time) (*Pack, error) {
 	b, err := from.BookingDetail(ctx, booking)
 	if err != nil {
 		return nil, err
 	}
 	if guest = cmp.Or(guest, b.Arrival); guest != b.Arrival && !slices.Contains(b.Fold.Guests(), guest) {
-		return nil, marketplace.Errorf(marketplace.Invalid, "This person is not on the booking. Choose one of its guests.")
+		return nil, core.Errorf(core.Invalid, "This person is not on the booking. Choose one of its guests.")
 	}
 	p, err := readWithoutPhotos(ctx, from, guest, now)
 	switch {
-	case err != nil && marketplace.CodeOf(err) == marketplace.NotAllowed:
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at the guest’s trust or a coordinator can "+
+	case err != nil && core.CodeOf(err) == core.NotAllowed:
+		return nil, core.Errorf(core.NotAllowed, "Only a lead at the guest’s trust or a coordinator can "+
 			"create this page. Ask one of them.")
 	case err != nil:
 		return nil, err
-	case !b.State.Open() || b.State == marketplace.StateConflict:
-		return nil, marketplace.Errorf(marketplace.Refused, "You cannot show this room to the guest, because the booking "+
+	case !b.State.Open() || b.State == core.StateConflict:
+		return nil, core.Errorf(core.Refused, "You cannot show this room to the guest, because the booking "+
 			"has ended or is not going ahead. Request a room for them first.")
 	case b.Clearance.Stopped:
-		return nil, marketplace.Errorf(marketplace.Refused, "%s", marketplace.NotAvailable)
+		return nil, core.Errorf(core.Refused, "%s", command.NotAvailable)
 	}
 	s, err := readStay(ctx, from, b.BookingRow, guest, 0)
 	if err != nil {
@@ -117,11 +119,11 @@ func readForRoomPage(ctx context.Context, from Source, booking, guest marketplac
 
 func (s *stay) certainty() string {
 	switch s.State {
-	case marketplace.StateDraft:
+	case core.StateDraft:
 		return "We have not requested this room yet, so it may not be available."
-	case marketplace.StateRequested:
+	case core.StateRequested:
 		return "We have requested this room and are waiting for an answer."
-	case marketplace.StateAccepted:
+	case core.StateAccepted:
 		return "This room is being held for you for a short time. We have not confirmed it yet."
 	default:
 		return "This room is booked for you."
@@ -137,7 +139,7 @@ func (d *document) whereItIs(s *stay) {
 }
 
 func (p *Pack) gettingToWork(s *stay) string {
-	trip := s.room.TripTo(commute.Workplace(p.ref, p.Arrival.Site, p.Arrival.Org))
+	trip := rooms.TripTo(&s.room.Room, commute.Workplace(p.ref, p.Arrival.Site, p.Arrival.Org))
 	switch {
 	case p.Arrival.Site == "" && trip.To != "":
 		return trip.Sentence() + " Ask your recruitment lead whether you will work there."
@@ -153,10 +155,10 @@ func (d *document) aboutTheHome(s *stay) {
 	d.stress(s.certainty())
 	d.say(s.room.Description)
 	var features []string
-	if facts.Bed != marketplace.BedUnknown {
+	if facts.Bed != core.BedUnknown {
 		features = append(features, facts.Bed.Label())
 	}
-	if facts.Bathroom != marketplace.BathroomUnknown {
+	if facts.Bathroom != core.BathroomUnknown {
 		features = append(features, facts.Bathroom.Label())
 	}
 	d.heading = "Room features"

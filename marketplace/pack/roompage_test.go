@@ -9,13 +9,14 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // addNoisyPhoto adds a photo that compresses badly, and returns its size.
-func (w *world) addNoisyPhoto(room m.ID, seed byte, caption string) int {
+func (w *world) addNoisyPhoto(room core.ID, seed byte, caption string) int {
 	const width, height = 800, 600
 	noise := image.NewGray(image.Rect(0, 0, width, height))
 	_, err := rand.NewChaCha8([32]byte{seed}).Read(noise.Pix)
@@ -24,7 +25,7 @@ func (w *world) addNoisyPhoto(room m.ID, seed byte, caption string) int {
 	expect.NoError(w.t, jpeg.Encode(&file, noise, nil))
 	blob, err := w.store.PutPhoto(w.t.Context(), file.Bytes())
 	expect.NoError(w.t, err)
-	w.do(m.AddPhoto{Room: room, Photo: blob, Width: width, Height: height, Size: file.Len(), Caption: caption})
+	w.do(rooms.AddPhoto{Room: room, Photo: blob, Width: width, Height: height, Size: file.Len(), Caption: caption})
 	return file.Len()
 }
 
@@ -35,18 +36,18 @@ func TestTheRoomPageHasTheDescriptionAndEveryPhotoAndCanBeEmailed(t *testing.T) 
 	room, booking := w.confirmedBed(lands.Date())
 	listing, err := w.store.RoomDetail(t.Context(), room)
 	expect.NoError(t, err)
-	w.do(m.ChangeRoom{Room: room, Facts: listing.Facts, Words: &m.RoomWords{Title: "Attic", Description: "Two <big> dogs. Ring 07700 900321."}})
+	w.do(rooms.ChangeRoom{Room: room, Facts: listing.Facts, Words: &rooms.RoomWords{Title: "Attic", Description: "Two <big> dogs. Ring 07700 900321."}})
 	stored := 0
-	for seed := range byte(m.MaxPhotos) {
+	for seed := range byte(core.MaxPhotos) {
 		stored += w.addNoisyPhoto(room, seed, `"Outside" 14 Elm Road`)
 	}
 	expect.AtLeast(t, stored, limit)
 
-	doc, err := pack.RoomPageFor(t.Context(), w.store, booking, m.ID{}, "", now)
+	doc, err := pack.RoomPageFor(t.Context(), w.store, booking, core.ID{}, "", now)
 	expect.NoError(t, err)
 	var page strings.Builder
 	expect.NoError(t, report.WriteHTML(&page, doc))
 	expect.Equal(t, page.Len() < limit, true, page.Len())
-	expect.Equal(t, strings.Count(page.String(), `alt="&#34;Outside&#34; [removed]"`), m.MaxPhotos)
+	expect.Equal(t, strings.Count(page.String(), `alt="&#34;Outside&#34; [removed]"`), core.MaxPhotos)
 	expect.Contains(t, page.String(), "Two &lt;big&gt; dogs. Ring [removed].")
 }

@@ -4,13 +4,15 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Sent returns the day on which a pack was last sent, or zero, and what has changed since.
-func (p *Pack) Sent() (on marketplace.Date, changed string) {
-	s := p.Journey.Step(marketplace.StepPack)
-	if s == nil || s.Status == marketplace.StatusNotNeeded {
+func (p *Pack) Sent() (on core.Date, changed string) {
+	s := p.Journey.Step(core.StepPack)
+	if s == nil || s.Status == arrivals.StatusNotNeeded {
 		return 0, ""
 	}
 	if s.On.IsZero() {
@@ -21,7 +23,7 @@ func (p *Pack) Sent() (on marketplace.Date, changed string) {
 
 // otherChanges says what has changed since the pack was last marked as sent, of the things that a journey does not read.
 func (p *Pack) otherChanges() string {
-	step, sent := p.Journey.Step(marketplace.StepPack), p.lastTick()
+	step, sent := p.Journey.Step(core.StepPack), p.lastTick()
 	if step == nil || sent == 0 {
 		return ""
 	}
@@ -34,14 +36,14 @@ func (p *Pack) otherChanges() string {
 	add(slices.ContainsFunc(p.stays, func(s stay) bool { return s.pay.ChangedSince(sent) }), "who pays has changed")
 	add(slices.ContainsFunc(p.stays, func(s stay) bool { return s.Fold.GuestsChanged.At > sent.Instant() }),
 		"who shares the room and its rent has changed")
-	add(step.Changed == "" && slices.ContainsFunc(p.Facts.History, func(e *marketplace.Entry) bool {
+	add(step.Changed == "" && slices.ContainsFunc(p.Facts.History, func(e *core.Entry) bool {
 		return e.Clock > sent && p.Arrival.Addresses[e.Ref] != ""
 	}), "the address has changed")
 	if p.Journey.Today <= p.Arrival.At.Date() {
 		then := p.asOf(sent)
 		add(slices.ContainsFunc(p.stays, func(s stay) bool { return p.householdChanged(&s, sent) }), "who lives in the home has changed")
 		add(then.writtenNumbers(topicOutOfHours) != p.writtenNumbers(topicOutOfHours), "the out-of-hours number has changed")
-		corrected := slices.ContainsFunc(p.Journey.Team[:], func(m marketplace.TeamMember) bool { return m.Corrected > sent })
+		corrected := slices.ContainsFunc(p.Journey.Team[:], func(m core.TeamMember) bool { return m.Corrected > sent })
 		add(corrected || p.leadPhoneSince > sent || step.By == p.me.Person && p.ownPhoneChanged(sent.Instant()) ||
 			then.writtenNumbers("phone") != p.writtenNumbers("phone"), "the number to call for help has changed")
 		add(step.Changed == "" && p.driverNotedSince(sent), "the driver’s phone number has changed")
@@ -50,17 +52,17 @@ func (p *Pack) otherChanges() string {
 }
 
 // lastTick returns the clock of the last entry about sending the pack, or zero. It passes over an update that bounced.
-func (p *Pack) lastTick() marketplace.Clock {
+func (p *Pack) lastTick() core.Clock {
 	bounced := false
 	for _, e := range slices.Backward(p.Facts.History) {
-		tick, ok := e.Fact.(*marketplace.StepTicked)
+		tick, ok := e.Fact.(*core.StepTicked)
 		switch {
 		case !ok:
-		case tick.Step == marketplace.StepPackBounced:
+		case tick.Step == arrivals.StepPackBounced:
 			bounced = true
-		case tick.Step == marketplace.StepPack && bounced:
+		case tick.Step == core.StepPack && bounced:
 			bounced = false
-		case tick.Step == marketplace.StepPack:
+		case tick.Step == core.StepPack:
 			return e.Clock
 		}
 	}
@@ -68,16 +70,16 @@ func (p *Pack) lastTick() marketplace.Clock {
 }
 
 // asOf returns the pack with the trust's text as it was then.
-func (p *Pack) asOf(then marketplace.Clock) *Pack {
+func (p *Pack) asOf(then core.Clock) *Pack {
 	was := *p
-	was.Facts.Words = slices.DeleteFunc(slices.Clone(p.Facts.Words), func(w marketplace.Paragraph) bool { return w.Clock > then })
+	was.Facts.Words = slices.DeleteFunc(slices.Clone(p.Facts.Words), func(w command.Paragraph) bool { return w.Clock > then })
 	return &was
 }
 
 // writtenNumbers returns the phone numbers in a topic's English text, so that rewording the text is not a change.
 func (p *Pack) writtenNumbers(topic string) string {
 	for _, owner := range []string{p.Arrival.Org, ""} {
-		if all := phoneNumber.FindAllString(p.Facts.Words.Current(owner, topic, marketplace.English).Text, -1); all != nil {
+		if all := phoneNumber.FindAllString(p.Facts.Words.Current(owner, topic, command.English).Text, -1); all != nil {
 			return join(", ", all...)
 		}
 	}
@@ -85,23 +87,23 @@ func (p *Pack) writtenNumbers(topic string) string {
 }
 
 // ownPhoneChanged reports whether the number that the user gives to guests has changed, or is new and the only one.
-func (p *Pack) ownPhoneChanged(since marketplace.Instant) bool {
+func (p *Pack) ownPhoneChanged(since core.Instant) bool {
 	without := *p
 	without.Phone = ""
 	return p.Facts.PhoneReplaced > since || p.Facts.PhoneAdded > since && !without.hasNumber()
 }
 
 // driverNotedSince finds a number that was given in the same second as the tick. A journey only compares seconds.
-func (p *Pack) driverNotedSince(sent marketplace.Clock) bool {
+func (p *Pack) driverNotedSince(sent core.Clock) bool {
 	driver := p.acceptedPickup()
-	return driver != nil && slices.ContainsFunc(p.Facts.History, func(e *marketplace.Entry) bool {
-		note, ok := e.Fact.(*marketplace.PairingNoted)
+	return driver != nil && slices.ContainsFunc(p.Facts.History, func(e *core.Entry) bool {
+		note, ok := e.Fact.(*core.PairingNoted)
 		return ok && note.Pairing == driver.Pairing && note.IsDetails() && e.Clock > sent
 	})
 }
 
 // householdChanged reports whether a different number of adults or children lived in a host's home then.
-func (p *Pack) householdChanged(s *stay, then marketplace.Clock) bool {
+func (p *Pack) householdChanged(s *stay, then core.Clock) bool {
 	is := s.room.Facts.Household
 	was := is
 	for _, e := range p.Facts.Listings {
@@ -109,9 +111,9 @@ func (p *Pack) householdChanged(s *stay, then marketplace.Clock) bool {
 			continue
 		}
 		switch f := e.Fact.(type) {
-		case *marketplace.RoomListed:
+		case *core.RoomListed:
 			was = f.Facts.Household
-		case *marketplace.RoomChanged:
+		case *core.RoomChanged:
 			was = f.Facts.Household
 		}
 	}
@@ -119,8 +121,8 @@ func (p *Pack) householdChanged(s *stay, then marketplace.Clock) bool {
 }
 
 // MarkSent returns the command that records that the pack was sent as it is now.
-func (p *Pack) MarkSent() marketplace.TickStep {
-	tick := p.Journey.Tick(marketplace.StepPack, marketplace.StepDone, 0)
+func (p *Pack) MarkSent() arrivals.TickStep {
+	tick := p.Journey.Tick(core.StepPack, core.StepDone, 0)
 	tick.Again = tick.Again || p.otherChanges() != ""
 	return tick
 }
@@ -139,7 +141,7 @@ func (p *Pack) SamePlans(other *Pack) bool {
 func (p *Pack) details() [11]string {
 	team := &p.Journey.Team
 	return [...]string{
-		p.driverNumber(), p.taxi(), p.Arrival.Flight, p.Arrival.Terminal, p.Arrival.Site, p.leadPhone, team[marketplace.TeamLead].Contact,
-		team[marketplace.TeamPastoral].Contact, p.writtenNumbers(topicOutOfHours), p.writtenNumbers("phone"), p.Arrival.Personal.MeeterWords(),
+		p.driverNumber(), p.taxi(), p.Arrival.Flight, p.Arrival.Terminal, p.Arrival.Site, p.leadPhone, team[core.TeamLead].Contact,
+		team[core.TeamPastoral].Contact, p.writtenNumbers(topicOutOfHours), p.writtenNumbers("phone"), p.Arrival.Personal.MeeterWords(),
 	}
 }

@@ -3,14 +3,16 @@ package pack
 import (
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // speakUp says who the guardians are and how to reach them without Settle.
 func (d *document) speakUp() {
 	facts := []string{"You can talk to the Freedom to Speak Up guardian in confidence about anything that worries you at work."}
 	for _, g := range d.Facts.SpeakUp {
-		if !d.isHost(marketplace.TeamMember{Person: g.Person, Contact: g.Phone}) {
+		if !d.isHost(core.TeamMember{Person: g.Person, Contact: g.Phone}) {
 			facts = append(facts, "Your guardian: "+g.Label()+". "+g.Contact()+".")
 		}
 	}
@@ -19,6 +21,6 @@ func (d *document) speakUp() {
 	}
 	d.topic("guardian", facts...)
 	today := d.Journey.Today
-	d.say(marketplace.RuleOn("speak_up_rights", today).String() + " " + marketplace.RuleOn("speak_up_advice", today).String())
-	d.topic(marketplace.TopicVisa)
+	d.say(command.RuleOn("speak_up_rights", today).String() + " " + command.RuleOn("speak_up_advice", today).String())
+	d.topic(arrivals.TopicVisa)
 }

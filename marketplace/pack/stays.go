@@ -3,11 +3,11 @@ package pack
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // WithCautions returns the confirmed bookings that have something for a lead to check.
-func (p *Pack) WithCautions() (all []marketplace.ID) {
+func (p *Pack) WithCautions() (all []core.ID) {
 	for i := range p.stays {
 		if len(p.stays[i].Cautions) > 0 {
 			all = append(all, p.stays[i].Booking)
@@ -27,7 +27,7 @@ func (s *stay) lacksHousehold() bool {
 
 // StayLacking returns the first booking that the code of something missing is about, or zero. It also returns the room,
 // if the user can edit its listing.
-func (p *Pack) StayLacking(code string) (booking, ownRoom marketplace.ID) {
+func (p *Pack) StayLacking(code string) (booking, ownRoom core.ID) {
 	for _, s := range p.stays {
 		lacks := map[string]bool{
 			"address": p.address(&s) == "", "household": s.lacksHousehold(), "housing_rights": s.rightsUnknown(),

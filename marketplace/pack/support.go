@@ -7,20 +7,23 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/internal/replylink"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/signup"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // SupportSource is the queries that a support page is read from.
 type SupportSource interface {
 	directory.Source
-	Me(ctx context.Context) (marketplace.Me, error)
-	Words(ctx context.Context, org string) (marketplace.Words, error)
-	Guardians(ctx context.Context) ([]marketplace.Guardian, error)
-	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
+	Me(ctx context.Context) (command.Me, error)
+	Words(ctx context.Context, org string) (command.Words, error)
+	Guardians(ctx context.Context) ([]members.Guardian, error)
+	Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunteers.OfferRow, error)
 }
 
 // SupportPage is the guide without a guest, for any international colleague at the user's trust.
@@ -38,12 +41,12 @@ func ReadSupportPage(ctx context.Context, from SupportSource, ref *assets.Refere
 	if err != nil {
 		return nil, err
 	}
-	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can save the support page. Ask one of them.")
+	if !me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
+		return nil, core.Errorf(core.NotAllowed, "Only a lead or a coordinator can save the support page. Ask one of them.")
 	}
-	s := &SupportPage{Trust: ref.OrganisationName(me.Org), guide: Pack{me: me, made: now.In(marketplace.London), forEveryone: true}}
+	s := &SupportPage{Trust: ref.OrganisationName(me.Org), guide: Pack{me: me, made: now.In(core.London), forEveryone: true}}
 	p := &s.guide
-	p.Arrival.Org, p.Facts.OrgName, p.Journey.Today = me.Org, s.Trust, marketplace.DateOf(now)
+	p.Arrival.Org, p.Facts.OrgName, p.Journey.Today = me.Org, s.Trust, core.DateOf(now)
 	if p.Facts.Words, err = from.Words(ctx, me.Org); err != nil {
 		return nil, err
 	}
@@ -52,7 +55,7 @@ func ReadSupportPage(ctx context.Context, from SupportSource, ref *assets.Refere
 	if err != nil {
 		return nil, err
 	}
-	p.Facts.SpeakUp = slices.DeleteFunc(guardians, func(g marketplace.Guardian) bool { return !g.Serving || !g.Local })
+	p.Facts.SpeakUp = slices.DeleteFunc(guardians, func(g members.Guardian) bool { return !g.Serving || !g.Local })
 	if err := p.readContacts(ctx, from); err != nil {
 		return nil, err
 	}
@@ -61,12 +64,12 @@ func ReadSupportPage(ctx context.Context, from SupportSource, ref *assets.Refere
 
 // readOffered counts a volunteer who has no free place today, because the page is used for months.
 func (s *SupportPage) readOffered(ctx context.Context, from SupportSource) error {
-	isCurrent := func(o marketplace.OfferRow) bool {
-		return o.State.IsOffered() && o.Facts.From <= s.guide.Journey.Today && !o.Clearance.Barred() && !marketplace.IsConfidentialHelp(o.Title)
+	isCurrent := func(o volunteers.OfferRow) bool {
+		return o.State.IsOffered() && o.Facts.From <= s.guide.Journey.Today && !o.Clearance.Barred() && !volunteers.IsConfidentialHelp(o.Title)
 	}
 	for _, link := range replylink.SupportLinks {
 		kind, _ := link.Topic.Help()
-		offers, err := from.Offers(ctx, marketplace.OfferFilter{Kind: &kind})
+		offers, err := from.Offers(ctx, volunteers.OfferFilter{Kind: &kind})
 		if err != nil {
 			return err
 		}
@@ -79,11 +82,11 @@ func (s *SupportPage) readOffered(ctx context.Context, from SupportSource) error
 
 // Check refuses a page that gives no way to reach the team.
 func (s *SupportPage) Check() error {
-	hasPhone := slices.ContainsFunc(s.guide.written("phone"), func(p marketplace.Paragraph) bool { return phoneNumber.MatchString(p.Text) })
+	hasPhone := slices.ContainsFunc(s.guide.written("phone"), func(p command.Paragraph) bool { return phoneNumber.MatchString(p.Text) })
 	if s.Mailbox != "" || hasPhone {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.Refused, "Colleagues need a way to contact your team. "+
+	return core.Errorf(core.Refused, "Colleagues need a way to contact your team. "+
 		"Enter your team’s mailbox, or add a phone number to “Who to call” in the pack text.").On(topicMailbox)
 }
 

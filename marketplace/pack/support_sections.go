@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/report"
@@ -110,8 +110,8 @@ func (d *supportDocument) offerHelp() {
 	to, trust := d.page.Mailbox, d.page.Trust
 	d.contactTeam(
 		report.Button{Text: "Offer a room", Mailto: signup.BlankRoom(to, trust).Link().String()},
-		report.Button{Text: "Offer to be a mentor", Mailto: signup.BlankHelp(to, trust, marketplace.OfferMentor).Link().String()},
-		report.Button{Text: "Offer to be a buddy", Mailto: signup.BlankHelp(to, trust, marketplace.OfferBuddy).Link().String()})
+		report.Button{Text: "Offer to be a mentor", Mailto: signup.BlankHelp(to, trust, core.OfferMentor).Link().String()},
+		report.Button{Text: "Offer to be a buddy", Mailto: signup.BlankHelp(to, trust, core.OfferBuddy).Link().String()})
 	if to != "" {
 		d.heading = "Who can see your offer"
 		d.say(signup.Privacy)

@@ -11,22 +11,26 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // withOffers is a store whose volunteers are given.
 type withOffers struct {
 	*sqlite.Store
-	offers []m.OfferRow
+	offers []volunteers.OfferRow
 }
 
-func (s withOffers) Offers(_ context.Context, f m.OfferFilter) (all []m.OfferRow, _ error) {
+func (s withOffers) Offers(_ context.Context, f volunteers.OfferFilter) (all []volunteers.OfferRow, _ error) {
 	for _, o := range s.offers {
 		if o.Facts.Kind == *f.Kind {
 			all = append(all, o)
@@ -35,17 +39,17 @@ func (s withOffers) Offers(_ context.Context, f m.OfferFilter) (all []m.OfferRow
 	return all, nil
 }
 
-func offerOf(kind m.OfferKind) m.OfferRow {
-	return m.OfferRow{Facts: m.OfferFacts{Kind: kind}, State: m.OfferOpen, Title: "Joan’s help", Volunteer: "Joan Mensah"}
+func offerOf(kind core.OfferKind) volunteers.OfferRow {
+	return volunteers.OfferRow{Facts: core.OfferFacts{Kind: kind}, State: core.OfferOpen, Title: "Joan’s help", Volunteer: "Joan Mensah"}
 }
 
 func newTrust(t *testing.T) *world {
 	w := newWorld(t, landing(1, 25, 9))
-	w.do(m.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
+	w.do(command.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
 	return w
 }
 
-func (w *world) supportPage(offers ...m.OfferRow) (string, error) {
+func (w *world) supportPage(offers ...volunteers.OfferRow) (string, error) {
 	w.t.Helper()
 	ref, err := assets.Builtin()
 	expect.NoError(w.t, err)
@@ -56,7 +60,7 @@ func (w *world) supportPage(offers ...m.OfferRow) (string, error) {
 	return out.String(), err
 }
 
-func (w *world) supportHTML(offers ...m.OfferRow) string {
+func (w *world) supportHTML(offers ...volunteers.OfferRow) string {
 	w.t.Helper()
 	page, err := w.supportPage(offers...)
 	expect.NoError(w.t, err)
@@ -86,20 +90,20 @@ func (w *world) importReply(email string) *reply.Plan {
 func TestTheSupportPageOnlyOffersHelpThatSomeoneGives(t *testing.T) {
 	w := newTrust(t)
 	for name, c := range map[string]struct {
-		change func(*m.OfferRow)
+		change func(*volunteers.OfferRow)
 		shown  bool
 	}{
-		"open":         {func(*m.OfferRow) {}, true},
-		"full":         {func(o *m.OfferRow) { o.State = m.OfferFull }, true},
-		"paused":       {func(o *m.OfferRow) { o.State = m.OfferPaused }, false},
-		"closed":       {func(o *m.OfferRow) { o.State = m.OfferClosed }, false},
-		"not begun":    {func(o *m.OfferRow) { o.Facts.From = m.DateOf(now) + 1 }, false},
-		"stopped":      {func(o *m.OfferRow) { o.Clearance.Stopped = true }, false},
-		"confidential": {func(o *m.OfferRow) { o.Title = "Counselling" }, false},
+		"open":         {func(*volunteers.OfferRow) {}, true},
+		"full":         {func(o *volunteers.OfferRow) { o.State = core.OfferFull }, true},
+		"paused":       {func(o *volunteers.OfferRow) { o.State = core.OfferPaused }, false},
+		"closed":       {func(o *volunteers.OfferRow) { o.State = core.OfferClosed }, false},
+		"not begun":    {func(o *volunteers.OfferRow) { o.Facts.From = core.DateOf(now) + 1 }, false},
+		"stopped":      {func(o *volunteers.OfferRow) { o.Clearance.Stopped = true }, false},
+		"confidential": {func(o *volunteers.OfferRow) { o.Title = "Counselling" }, false},
 	} {
-		coach := offerOf(m.OfferCoach)
+		coach := offerOf(core.OfferCoach)
 		c.change(&coach)
-		page := w.supportHTML(offerOf(m.OfferMentor), coach)
+		page := w.supportHTML(offerOf(core.OfferMentor), coach)
 		expect.Contains(t, page, "Ask for a mentor")
 		expect.Lacks(t, page, "Ask for a buddy")
 		if strings.Contains(page, "Ask for a career coach") != c.shown {
@@ -109,7 +113,7 @@ func TestTheSupportPageOnlyOffersHelpThatSomeoneGives(t *testing.T) {
 }
 
 func TestTheSupportPageIsAboutNobody(t *testing.T) {
-	page := newTrust(t).supportHTML(offerOf(m.OfferMentor))
+	page := newTrust(t).supportHTML(offerOf(core.OfferMentor))
 	for _, text := range []string{"Joan", "Anju", "Ada Price", "this pack", "your stay", "to travel", "<script"} {
 		expect.Lacks(t, page, text)
 	}
@@ -123,13 +127,13 @@ func TestTheSupportPageGivesEachServicesOwnDetails(t *testing.T) {
 	for _, c := range directory.Categories() {
 		details := directory.Details{Category: c, Name: "Our <" + string(c) + ">", Phone: "01632 960222", Email: string(c) + "@example.org"}
 		if c == directory.Event {
-			details.Date = m.DateOf(now) + 7
+			details.Date = core.DateOf(now) + 7
 		}
 		listed, err := w.store.Directory(t.Context(), "RA2")
 		expect.NoError(t, err)
 		w.do(listed.Save(directory.Item{Details: details}))
 	}
-	w.do(m.SetWords{Org: "RA2", Topic: "harassment", Text: "Tell the <b>dignity</b> team."})
+	w.do(command.SetWords{Org: "RA2", Topic: "harassment", Text: "Tell the <b>dignity</b> team."})
 	page := w.supportHTML()
 	for _, c := range directory.Categories() {
 		expect.Contains(t, page, "Our &lt;"+string(c)+"&gt;")
@@ -151,19 +155,19 @@ func TestTheSupportPageSaysHowToAskAboutARoom(t *testing.T) {
 
 func TestWithoutAMailboxTheSupportPageGivesAPhoneNumber(t *testing.T) {
 	w := newWorld(t, landing(1, 25, 9))
-	w.do(m.SetWords{Topic: "mailbox", Text: "another.trust@example.org"})
-	w.do(m.SetWords{Org: "RA2", Topic: "phone", Text: "Ask the switchboard"})
-	_, err := w.supportPage(offerOf(m.OfferMentor))
-	expect.Equal(t, m.CodeOf(err), m.Refused)
-	w.do(m.SetWords{Org: "RA2", Topic: "phone", Text: "Our office, 01632 960100"})
-	page := w.supportHTML(offerOf(m.OfferMentor))
+	w.do(command.SetWords{Topic: "mailbox", Text: "another.trust@example.org"})
+	w.do(command.SetWords{Org: "RA2", Topic: "phone", Text: "Ask the switchboard"})
+	_, err := w.supportPage(offerOf(core.OfferMentor))
+	expect.Equal(t, core.CodeOf(err), core.Refused)
+	w.do(command.SetWords{Org: "RA2", Topic: "phone", Text: "Our office, 01632 960100"})
+	page := w.supportHTML(offerOf(core.OfferMentor))
 	expect.Contains(t, page, "01632 960100</a>")
 	expect.Contains(t, page, "Call the team to ask about a room.")
 	expect.Lacks(t, page, "mailto:")
 }
 
 func TestEachButtonLeadsToAColleagueWhoWaitsForThatHelp(t *testing.T) {
-	for _, kind := range []m.OfferKind{m.OfferMentor, m.OfferCoach, m.OfferBuddy} {
+	for _, kind := range []core.OfferKind{core.OfferMentor, core.OfferCoach, core.OfferBuddy} {
 		w := newTrust(t)
 		email := emailFrom(t, w.supportHTML(offerOf(kind)), "Ask for a "+strings.ToLower(kind.Label()), "rc <remi@example.org>")
 		email = strings.NewReplacer("name: ", "name: Remi Cole", "number: ", "number: 07700 900321").Replace(email)
@@ -175,18 +179,18 @@ func TestEachButtonLeadsToAColleagueWhoWaitsForThatHelp(t *testing.T) {
 		colleagues, err := match.Read(t.Context(), w.store, match.Colleagues, "")
 		expect.NoError(t, err)
 		expect.Len(t, colleagues, 1)
-		expect.Equal(t, colleagues[0].Personal, m.Personal{Given: "Remi", Family: "Cole", Email: "remi@example.org", Phone: "07700 900321"})
+		expect.Equal(t, colleagues[0].Personal, core.Personal{Given: "Remi", Family: "Cole", Email: "remi@example.org", Phone: "07700 900321"})
 		proposal, err := match.Read(t.Context(), w.store, match.Rank, match.Need{Arrival: id, Kind: kind})
 		expect.NoError(t, err)
 		expect.Equal(t, proposal.Caution, "")
 		expect.Equal(t, w.awaited(id), []string{kind.Label()})
-		arrivals, err := w.store.CountArrivals(t.Context(), m.ArrivalFilter{Closed: true})
+		arrivals, err := w.store.CountArrivals(t.Context(), guests.ArrivalFilter{Closed: true})
 		expect.NoError(t, err)
 		expect.Equal(t, arrivals, 1)
 	}
 }
 
-func (w *world) awaited(person m.ID) (labels []string) {
+func (w *world) awaited(person core.ID) (labels []string) {
 	list, err := w.store.WaitingForHelp(w.t.Context(), waiting.Filter{})
 	expect.NoError(w.t, err)
 	for _, p := range list.People {
@@ -201,30 +205,30 @@ func (w *world) awaited(person m.ID) (labels []string) {
 
 func TestAnArrivalWhoUsesTheSupportPageIsNotAddedAgain(t *testing.T) {
 	w := newTrust(t)
-	email := emailFrom(t, w.supportHTML(offerOf(m.OfferMentor)), "Ask for a mentor", "Anju Kurian <anju@example.org>")
+	email := emailFrom(t, w.supportHTML(offerOf(core.OfferMentor)), "Ask for a mentor", "Anju Kurian <anju@example.org>")
 	it := w.importReply(email).Items[0]
-	expect.Equal(t, it.Support.Person, m.ID{}) // her name is not enough
+	expect.Equal(t, it.Support.Person, core.ID{}) // her name is not enough
 	expect.Contains(t, it.Reason, "already has a record")
 
-	w.do(m.EditPersonal{Arrival: w.arrival, Edit: func(p *m.Personal) { p.Email = "anju@example.org" }})
+	w.do(arrivals.EditPersonal{Arrival: w.arrival, Edit: func(p *core.Personal) { p.Email = "anju@example.org" }})
 	it = w.importReply(email).Items[0]
 	expect.Equal(t, it.Status()+": "+it.Summary, "New task: Anju Kurian has asked for a mentor.")
 
-	w.do(m.CloseArrival{Arrival: w.arrival})
-	expect.Equal(t, w.importReply(email).Items[0].Support.Person, m.ID{})
+	w.do(arrivals.CloseArrival{Arrival: w.arrival})
+	expect.Equal(t, w.importReply(email).Items[0].Support.Person, core.ID{})
 }
 
 func TestSomeoneWhoArrivedOverAYearAgoKeepsTheirRecord(t *testing.T) {
 	w := newTrust(t)
-	w.do(m.ChangeArrival{
-		Arrival: w.arrival, Facts: m.ArrivalFacts{Org: "RA2", Group: "nurse", At: landing(1, 25, 9), Airport: "LHR", Nights: 365},
-		Personal: &m.Personal{Given: "Anju", Family: "Kurian", Email: "anju@example.org"},
+	w.do(arrivals.ChangeArrival{
+		Arrival: w.arrival, Facts: core.ArrivalFacts{Org: "RA2", Group: "nurse", At: landing(1, 25, 9), Airport: "LHR", Nights: 365},
+		Personal: &core.Personal{Given: "Anju", Family: "Kurian", Email: "anju@example.org"},
 	})
-	w.now = landing(1, 25, 9).Time().AddDate(0, 0, int(m.JourneyLasts)+1)
-	it := w.importReply(emailFrom(t, w.supportHTML(offerOf(m.OfferMentor)), "Ask for a mentor", "anju@example.org")).Items[0]
+	w.now = landing(1, 25, 9).Time().AddDate(0, 0, int(guests.JourneyLasts)+1)
+	it := w.importReply(emailFrom(t, w.supportHTML(offerOf(core.OfferMentor)), "Ask for a mentor", "anju@example.org")).Items[0]
 	expect.Equal(t, it.Support.Person, w.arrival)
 	w.do(*it.Support)
-	ranking, err := match.Read(t.Context(), w.store, match.Rank, match.Need{Arrival: w.arrival, Kind: m.OfferMentor})
+	ranking, err := match.Read(t.Context(), w.store, match.Rank, match.Need{Arrival: w.arrival, Kind: core.OfferMentor})
 	expect.NoError(t, err)
 	expect.Equal(t, ranking.Caution, "")
 }

@@ -3,7 +3,9 @@ package pack
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // The pages of a pack.
@@ -167,7 +169,7 @@ var Topics = []Topic{
 
 	{Key: "safeguarding", Page: pageNone, Heading: "Safeguarding contact", Hint: "Say in English how to contact your " +
 		"safeguarding team. Staff see this when they report an incident. It does not appear in packs."},
-	{Key: marketplace.TopicWhenPaid, Page: pageNone, Heading: "When hosts are paid", Hint: "Write one sentence in English, such as " +
+	{Key: command.TopicWhenPaid, Page: pageNone, Heading: "When hosts are paid", Hint: "Write one sentence in English, such as " +
 		"“We pay each month’s rent on the 26th of the next month.” Hosts see it beside the rent, without any links."},
 }
 
@@ -180,11 +182,11 @@ func TopicOf(key string) (Topic, bool) {
 }
 
 // Default returns what the pack says while nobody has written the paragraph. It may be empty.
-func (t Topic) Default(today marketplace.Date) string { return join(" ", t.advice(today), t.caution) }
+func (t Topic) Default(today core.Date) string { return join(" ", t.advice(today), t.caution) }
 
-func (t Topic) advice(today marketplace.Date) string {
+func (t Topic) advice(today core.Date) string {
 	if t.rule != "" {
-		return join(" ", marketplace.RuleText(today, t.rule), t.text)
+		return join(" ", rooms.RuleText(today, t.rule), t.text)
 	}
 	return t.text
 }

@@ -4,8 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const askForNumber = "We do not have their phone number yet. Ask your recruitment lead for it before you fly."
@@ -32,7 +33,7 @@ func (d *document) whoMeetsYou() {
 		}
 	case driver != nil:
 		meets := firstName(driver.Volunteer, "A colleague") + " will meet you"
-		if !marketplace.MayLackTime(driver.At) && (driver.At > a.At+1 || !d.timed()) {
+		if !core.MayLackTime(driver.At) && (driver.At > a.At+1 || !d.timed()) {
 			meets += " at " + clock(driver.At)
 		}
 		panel.Calls = callTo(firstName(driver.Volunteer, "your driver"), driver.VolunteerPhone)
@@ -164,12 +165,12 @@ func (d *document) travel() {
 		} else {
 			d.heading = "Check your eVisa before you fly"
 		}
-		d.say(marketplace.RuleText(d.Journey.Today, "evisa"))
+		d.say(rooms.RuleText(d.Journey.Today, "evisa"))
 	}
 	if d.needsRentCheck() {
 		d.heading = "Get your right to rent share code"
 		d.say("Before you move in, your host must check that each adult has the right to rent a home in England. "+
-			"Give your host your right to rent share code and your date of birth.", marketplace.RuleText(d.Journey.Today, "right_to_rent_code"))
+			"Give your host your right to rent share code and your date of birth.", rooms.RuleText(d.Journey.Today, "right_to_rent_code"))
 	}
 	if d.isToFly() {
 		d.topic("packing")

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/internal/outofhours"
 	"settle.example/settle/marketplace/report"
@@ -27,9 +27,9 @@ func (t Topic) Warning(text string) string {
 
 // outOfHours returns the trust's text, else the system's, if it has a phone number that is not a host's. Otherwise its text
 // is empty. A translation that is older than the English is passed over, because the number may have changed.
-func (p *Pack) outOfHours() marketplace.Paragraph {
+func (p *Pack) outOfHours() command.Paragraph {
 	for _, owner := range []string{p.Arrival.Org, ""} {
-		english := p.Facts.Words.Current(owner, topicOutOfHours, marketplace.English)
+		english := p.Facts.Words.Current(owner, topicOutOfHours, command.English)
 		translated := p.Facts.Words.Current(owner, topicOutOfHours, p.language())
 		english.Text, translated.Text = written.WithoutMistyped(english.Text), written.WithoutMistyped(translated.Text)
 		switch {
@@ -40,7 +40,7 @@ func (p *Pack) outOfHours() marketplace.Paragraph {
 			return english
 		}
 	}
-	return marketplace.Paragraph{}
+	return command.Paragraph{}
 }
 
 // ifUnsafe says what to do. A trust supplies only the number, so its own text cannot replace the advice.

@@ -4,16 +4,17 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // whatChanged opens the email that goes with a newer pack. It also reports whether their own share has changed.
 func (p *Pack) whatChanged() (words string, paysAnew bool) {
-	var was marketplace.Told
+	var was core.Told
 	sent, is := p.lastTick(), p.MarkSent().Told
 	for _, e := range p.Facts.History {
-		if tick, ok := e.Fact.(*marketplace.StepTicked); ok && e.Clock == sent {
+		if tick, ok := e.Fact.(*core.StepTicked); ok && e.Clock == sent {
 			was = tick.Told
 		}
 	}
@@ -47,7 +48,7 @@ func (p *Pack) whatChanged() (words string, paysAnew bool) {
 }
 
 // replacedPlans keeps a guest who has yet to travel from going to the old address, or waiting for the old driver.
-func (p *Pack) replacedPlans(was, is marketplace.Told) (text string) {
+func (p *Pack) replacedPlans(was, is core.Told) (text string) {
 	if p.hasArrived() {
 		return ""
 	}
@@ -62,7 +63,7 @@ func (p *Pack) replacedPlans(was, is marketplace.Told) (text string) {
 
 // Mailto returns the email that goes with the pack, as a link and as text. A link cannot attach the files.
 func (p *Pack) Mailto() (link, text string) {
-	to, _ := marketplace.CheckEmail(p.Arrival.Email) // empty unless it is one address
+	to, _ := command.CheckEmail(p.Arrival.Email) // empty unless it is one address
 	subject, body := p.coveringNote()
 	return mailto.Link(to, mailto.Plain(subject), mailto.Plain(body.Text())), body.Text()
 }

@@ -8,7 +8,9 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -17,46 +19,48 @@ import (
 type world struct {
 	t       *testing.T
 	store   *sqlite.Store
-	arrival m.ID
+	arrival core.ID
 	now     time.Time
 
-	included m.Included // in the rent of new rooms
+	included core.Included // in the rent of new rooms
 }
 
 var now = time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
 
-func newWorld(t *testing.T, lands m.Instant) *world {
+func newWorld(t *testing.T, lands core.Instant) *world {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
-	founding := setup.Founding{System: "Trial", Person: "Ada Price", Org: "RA2", Roles: m.RoleLead | m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
+	founding := setup.Founding{System: "Trial", Person: "Ada Price", Org: "RA2", Roles: core.RoleLead | core.RoleCoordinator | core.RoleRegistrar, Rehearsal: true}
 	w := &world{t: t, now: now}
 	store, err := setup.Found(t.Context(), t.TempDir(), ref, founding, sqlite.Options{Now: func() time.Time { return w.now }})
 	expect.NoError(t, err)
 	t.Cleanup(func() { expect.NoError(t, store.Close()) })
 	w.store = store
-	w.arrival = w.do(m.RecordArrival{Facts: nurse(lands), Personal: m.Personal{Given: "Anju", Family: "Kurian", Flight: "AI 161"}}).Began[0]
+	w.arrival = w.do(arrivals.RecordArrival{Facts: nurse(lands), Personal: core.Personal{Given: "Anju", Family: "Kurian", Flight: "AI 161"}}).Began[0]
 	return w
 }
 
-func nurse(lands m.Instant) m.ArrivalFacts {
-	return m.ArrivalFacts{Org: "RA2", Group: "nurse", At: lands, Airport: "LHR", Nights: 28}
+func nurse(lands core.Instant) core.ArrivalFacts {
+	return core.ArrivalFacts{Org: "RA2", Group: "nurse", At: lands, Airport: "LHR", Nights: 28}
 }
 
-func landing(month time.Month, day, hour int) m.Instant {
-	return m.InstantOf(time.Date(2027, month, day, hour, 0, 0, 0, m.London))
+func landing(month time.Month, day, hour int) core.Instant {
+	return core.InstantOf(time.Date(2027, month, day, hour, 0, 0, 0, core.London))
 }
 
-func (w *world) do(c m.Command) m.Receipt {
+func (w *world) do(c command.Command) command.Receipt {
 	w.t.Helper()
 	receipt, err := w.store.Do(w.t.Context(), c)
 	expect.NoError(w.t, err)
 	return receipt
 }
 
-func (w *world) land(at m.Instant) { w.do(m.ChangeArrival{Arrival: w.arrival, Facts: nurse(at)}) }
+func (w *world) land(at core.Instant) {
+	w.do(arrivals.ChangeArrival{Arrival: w.arrival, Facts: nurse(at)})
+}
 
-func (w *world) plan(step string, on m.Date) {
-	w.do(m.TickStep{Arrival: w.arrival, Step: step, State: m.StepPlanned, On: on})
+func (w *world) plan(step string, on core.Date) {
+	w.do(arrivals.TickStep{Arrival: w.arrival, Step: step, State: core.StepPlanned, On: on})
 }
 
 func (w *world) pack() *pack.Pack {

@@ -4,15 +4,15 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // advanceNote compares the rent of a guest who left early with what had fallen due. It is empty if they are the same.
 // Settle does not know what a guest has paid, or what notice they agreed, so it promises no refund. It points to the
 // lead, because the guest may have left for their safety.
 func (s Stay) advanceNote(stayed Part) string {
-	when, booked := s.Terms.When, marketplace.Range{From: stayed.Nights.From, To: s.bookedTo}
-	inAdvance := when == marketplace.WeeklyInAdvance || when == marketplace.MonthlyInAdvance
+	when, booked := s.Terms.When, core.Range{From: stayed.Nights.From, To: s.bookedTo}
+	inAdvance := when == core.WeeklyInAdvance || when == core.MonthlyInAdvance
 	hasLeft := s.left || s.ownNights() != s.nights
 	if !hasLeft || !inAdvance || stayed.Nights.To >= booked.To {
 		return ""
@@ -20,7 +20,7 @@ func (s Stay) advanceNote(stayed Part) string {
 	s.nights.To = min(nextPayment(when, stayed.Nights), booked.To)
 	s.guests = slices.Clone(s.guests)
 	if i := slices.IndexFunc(s.guests, func(g sharer) bool { return g.id == s.only }); i >= 0 {
-		s.guests[i].leaves = marketplace.MaxDate // she paid as if she would stay
+		s.guests[i].leaves = core.MaxDate // she paid as if she would stay
 	}
 	due := s.part(viaTrust | byGuest).Rent
 	if due <= stayed.Rent {
@@ -28,7 +28,7 @@ func (s Stay) advanceNote(stayed Part) string {
 	}
 	amount := Pounds(due)
 	daysDiffer := slices.ContainsFunc(s.guests, func(g sharer) bool { return g.terms != s.Terms })
-	if daysDiffer || when == marketplace.MonthlyInAdvance && !isOnePayment(when, booked) { // the day of the month is not recorded
+	if daysDiffer || when == core.MonthlyInAdvance && !isOnePayment(when, booked) { // the day of the month is not recorded
 		amount = "About " + amount
 	}
 	return fmt.Sprintf("%s was due in advance, which is %s more. If it was paid, the recruitment lead can help with the difference.",
@@ -36,7 +36,7 @@ func (s Stay) advanceNote(stayed Part) string {
 }
 
 // MayRefund reports whether a guest who left on a day had been due to pay for later nights in advance.
-func (s Stay) MayRefund(leftOn marketplace.Date) bool {
+func (s Stay) MayRefund(leftOn core.Date) bool {
 	return slices.ContainsFunc(s.guests, func(g sharer) bool {
 		own := s.For(g.id)
 		_, stayed := own.Parts()
@@ -45,13 +45,13 @@ func (s Stay) MayRefund(leftOn marketplace.Date) bool {
 }
 
 // nextPayment returns the first day after some nights on which rent in advance falls due.
-func nextPayment(when marketplace.Frequency, nights marketplace.Range) marketplace.Date {
+func nextPayment(when core.Frequency, nights core.Range) core.Date {
 	day := nights.From
 	for months := 1; day < nights.To; months++ {
-		if when == marketplace.WeeklyInAdvance {
+		if when == core.WeeklyInAdvance {
 			day += 7
 		} else {
-			day = marketplace.DateOf(nights.From.Time().AddDate(0, months, 0))
+			day = core.DateOf(nights.From.Time().AddDate(0, months, 0))
 		}
 	}
 	return day

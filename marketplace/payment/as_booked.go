@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // A lead can choose to pay for a room that was empty. The list records which nights, so that nobody is asked twice.
 
 // PayingAsBooked returns the month with those choices, which its List will record.
-func (m *Month) PayingAsBooked(chosen []marketplace.PaidAsBooked) *Month {
+func (m *Month) PayingAsBooked(chosen []core.PaidAsBooked) *Month {
 	if len(chosen) == 0 {
 		return m
 	}
@@ -21,8 +21,8 @@ func (m *Month) PayingAsBooked(chosen []marketplace.PaidAsBooked) *Month {
 }
 
 // nightsAsBooked returns the choices of all the lists, by booking.
-func (b *Books) nightsAsBooked(lists []*exported) map[marketplace.ID][]marketplace.Range {
-	all, nights := slices.Clone(b.asBooked), map[marketplace.ID][]marketplace.Range{}
+func (b *Books) nightsAsBooked(lists []*exported) map[core.ID][]core.Range {
+	all, nights := slices.Clone(b.asBooked), map[core.ID][]core.Range{}
 	for _, list := range lists {
 		all = append(all, list.AsBooked...)
 	}
@@ -33,8 +33,8 @@ func (b *Books) nightsAsBooked(lists []*exported) map[marketplace.ID][]marketpla
 }
 
 // toDecide is [rentpaid.Ongoing.ToDecide] for one booking's rows. A room is not empty before a sharer's recorded departure.
-func (m *Month) toDecide(b *marketplace.Booking, rows []sentRow) (all []marketplace.Range) {
-	var unpaid []marketplace.RentRow
+func (m *Month) toDecide(b *core.Booking, rows []sentRow) (all []core.Range) {
+	var unpaid []core.RentRow
 	for _, r := range rows {
 		if r.paid == nil {
 			unpaid = append(unpaid, r.RentRow)
@@ -42,20 +42,20 @@ func (m *Month) toDecide(b *marketplace.Booking, rows []sentRow) (all []marketpl
 	}
 	decided := slices.Clone(m.List.asBooked[b.ID])
 	for _, sharer := range b.GuestsLeft {
-		decided = append(decided, marketplace.Range{From: marketplace.MinDate, To: sharer.On})
+		decided = append(decided, core.Range{From: core.MinDate, To: sharer.On})
 	}
 	for _, night := range paidNights(unpaid) {
-		all = append(all, marketplace.Range{From: night, To: night + 1}.Without(decided...)...)
+		all = append(all, core.Range{From: night, To: night + 1}.Without(decided...)...)
 	}
 	return all
 }
 
 // paidNights returns the nights that some rows pay for, and do not take back, in order.
-func paidNights(rows []marketplace.RentRow) (nights []marketplace.Date) {
-	times := map[marketplace.Date]int{}
+func paidNights(rows []core.RentRow) (nights []core.Date) {
+	times := map[core.Date]int{}
 	for _, r := range rows {
 		for i := range max(r.Nights, -r.Nights) {
-			times[r.From+marketplace.Date(i)] += cmp.Compare(r.Nights, 0)
+			times[r.From+core.Date(i)] += cmp.Compare(r.Nights, 0)
 		}
 	}
 	for night, count := range times {
@@ -71,7 +71,7 @@ func paidNights(rows []marketplace.RentRow) (nights []marketplace.Date) {
 func (m *Month) asBookedNotes(rows []tableRow) (all []string) {
 	reader := m.audit.merges.Kept(m.audit.preparer.key.ID)
 	for _, r := range rows {
-		nights := marketplace.Range{From: r.From, To: r.From + marketplace.Date(r.Nights)}
+		nights := core.Range{From: r.From, To: r.From + core.Date(r.Nights)}
 		isChosen := r.Nights > 0 && !r.booked && slices.ContainsFunc(m.List.asBooked[r.Booking], nights.Overlaps)
 		isOwn := !reader.IsZero() && r.host.key.ID == reader
 		if isChosen && !isOwn {

@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // balance returns what each payee of one month's list is owed, has been paid and is still to be paid. It also gives each
@@ -104,7 +105,7 @@ func (m *Month) Balances() rentpaid.Balances {
 
 // Stays divides [Month.Balances] by stay. A correction joins the rent that it corrects, if the list has both.
 func (m *Month) Stays() (all []rentpaid.Stay) {
-	places, owed := map[rentpaid.Stay]int{}, map[rentpaid.Stay][]marketplace.RentRow{}
+	places, owed := map[rentpaid.Stay]int{}, map[rentpaid.Stay][]core.RentRow{}
 	for _, r := range m.tableRows() {
 		key := rentpaid.Stay{Payee: r.host.key, Booking: r.Booking, Month: monthOf(r.From).From}
 		if _, known := places[key]; !known {
@@ -117,7 +118,7 @@ func (m *Month) Stays() (all []rentpaid.Stay) {
 			s.Add(r.sums)
 			owed[key] = append(owed[key], r.RentRow)
 			s.Nights = roomNights(owed[key])
-			s.Calculation = marketplace.Calculation(s.Calculation, r.Nights, r.Week, r.Owed)
+			s.Calculation = bookings.Calculation(s.Calculation, r.Nights, r.Week, r.Owed)
 		}
 	}
 	return all

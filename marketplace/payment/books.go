@@ -7,7 +7,9 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // BooksSource knows what has been exported. The store is one.
@@ -17,8 +19,8 @@ type BooksSource interface {
 
 // View is a query's view, which can also work out rent.
 type View interface {
-	marketplace.View
-	HostRent(host marketplace.ID) (rentpaid.Amounts, error)
+	command.View
+	HostRent(host core.ID) (rentpaid.Amounts, error)
 	PaymentBooks(org string) (*Books, error)
 }
 
@@ -27,49 +29,49 @@ type View interface {
 // Only the latest list of each month counts. Their rows together are what finance has been told. Whatever differs from
 // the stays goes into the next list, so the lists add up to what is owed, whoever changed or exported what.
 type Books struct {
-	Facts    marketplace.PaymentFacts
+	Facts    bookings.PaymentFacts
 	Orgs     []string // the organisation and its predecessors
-	Today    marketplace.Date
-	Exports  []*marketplace.Entry // its statements of kind payment.exported, oldest first
-	Paid     []*marketplace.Entry // and of kind payment.paid
-	Payees   []*marketplace.Entry // and of kind payment.payee
+	Today    core.Date
+	Exports  []*core.Entry // its statements of kind payment.exported, oldest first
+	Paid     []*core.Entry // and of kind payment.paid
+	Payees   []*core.Entry // and of kind payment.payee
 	Bookings []Booking
-	Stays    []marketplace.Stay // whole, as the ledger has them
+	Stays    []bookings.Stay // whole, as the ledger has them
 
 	// Rooms says, by booking, who is paid. Only each room's ID, home, supply, organisation and hosts are needed.
-	Rooms  map[marketplace.ID]*marketplace.Room
-	Merges marketplace.Merges
+	Rooms  map[core.ID]*core.Room
+	Merges command.Merges
 
 	// Hidden holds the bookings that the reader may not see as they are now, with the first night slept, if there is one.
 	// They are left out of Stays, and are never adjusted.
-	Hidden map[marketplace.ID]marketplace.Date
+	Hidden map[core.ID]core.Date
 
 	// Landings has the earliest landing of each booking whose arrival is overdue, if it may be after the first night.
-	Landings map[marketplace.ID]marketplace.Instant
+	Landings map[core.ID]core.Instant
 
 	overdue  []overdue
-	asBooked []marketplace.PaidAsBooked // that no list has recorded yet
+	asBooked []core.PaidAsBooked // that no list has recorded yet
 }
 
 // Booking is a booking's row, of which only the IDs, GuestOrg, State and dates are needed.
 type Booking struct {
-	marketplace.BookingRow
-	Everyone []marketplace.ID // whom it was requested for
-	Left     []marketplace.GuestLeft
-	Lands    marketplace.Date // the day of its first guest's flight, while no arrival is recorded; else zero
+	bookings.BookingRow
+	Everyone []core.ID // whom it was requested for
+	Left     []core.GuestLeft
+	Lands    core.Date // the day of its first guest's flight, while no arrival is recorded; else zero
 
-	Dues []marketplace.Due // never in [Books], which count only what is recorded
+	Dues []core.Due // never in [Books], which count only what is recorded
 }
 
 // bookingIndex finds the bookings of some books.
 type bookingIndex struct {
-	byID    map[marketplace.ID]*Booking
-	byGuest map[marketplace.ID][]*Booking
+	byID    map[core.ID]*Booking
+	byGuest map[core.ID][]*Booking
 }
 
 func (b *Books) index() bookingIndex {
 	n := len(b.Bookings)
-	index := bookingIndex{make(map[marketplace.ID]*Booking, n), make(map[marketplace.ID][]*Booking, n)}
+	index := bookingIndex{make(map[core.ID]*Booking, n), make(map[core.ID][]*Booking, n)}
 	for i := range b.Bookings {
 		row := &b.Bookings[i]
 		index.byID[row.Booking] = row
@@ -80,22 +82,22 @@ func (b *Books) index() bookingIndex {
 	return index
 }
 
-func (x bookingIndex) bookingsOf(guest marketplace.ID) []*Booking { return x.byGuest[guest] }
+func (x bookingIndex) bookingsOf(guest core.ID) []*Booking { return x.byGuest[guest] }
 
-func (x bookingIndex) orgOf(booking marketplace.ID) string {
+func (x bookingIndex) orgOf(booking core.ID) string {
 	if row := x.byID[booking]; row != nil {
 		return row.GuestOrg
 	}
 	return ""
 }
 
-func (b *Books) hides(booking marketplace.ID) bool {
+func (b *Books) hides(booking core.ID) bool {
 	_, hidden := b.Hidden[booking]
 	return hidden
 }
 
 // hidesNightsBefore reports whether a hidden booking has a night slept before a day.
-func (b *Books) hidesNightsBefore(day marketplace.Date) bool {
+func (b *Books) hidesNightsBefore(day core.Date) bool {
 	for _, first := range b.Hidden {
 		if !first.IsZero() && first < day {
 			return true
@@ -106,35 +108,35 @@ func (b *Books) hidesNightsBefore(day marketplace.Date) bool {
 
 // exported is a whole list.
 type exported struct {
-	marketplace.RentExported
-	ref    marketplace.Ref // of its first part
-	on     marketplace.Date
+	core.RentExported
+	ref    core.Ref // of its first part
+	on     core.Date
 	parts  int  // that have arrived
 	counts bool // it is the latest of its month
 
 	books    *Books
-	clock    marketplace.Clock
+	clock    core.Clock
 	number   int         // its place in versions
 	versions []*exported // all the lists of its month, including itself, oldest first
 
-	paid, outside bool // see [marketplace.RentPaid]
-	paidOn        marketplace.Date
+	paid, outside bool // see [core.RentPaid]
+	paidOn        core.Date
 	marked        rentpaid.Step
-	markers       []marketplace.DeviceID // every computer that has marked it, because their clocks may disagree
+	markers       []core.DeviceID // every computer that has marked it, because their clocks may disagree
 	exceptions    []exception
-	joined        []marketplace.Ref // see joinPartial
+	joined        []core.Ref // see joinPartial
 }
 
 // unreplaced returns the lists that no later one has replaced knowingly, oldest first.
 func (b *Books) unreplaced() (all []*exported) {
-	begun := map[marketplace.Ref]*exported{}
-	byMonth := map[marketplace.Date][]*exported{}
+	begun := map[core.Ref]*exported{}
+	byMonth := map[core.Date][]*exported{}
 	for _, e := range b.Exports {
-		f, ok := e.Fact.(*marketplace.RentExported)
+		f, ok := e.Fact.(*core.RentExported)
 		if !ok {
 			continue
 		}
-		first := marketplace.Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - uint64(f.Part)}
+		first := core.Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - uint64(f.Part)}
 		list := begun[first]
 		if list == nil {
 			list = &exported{RentExported: *f, ref: first, on: e.Clock.Instant().Date(), clock: e.Clock, books: b}
@@ -157,12 +159,12 @@ func (b *Books) unreplaced() (all []*exported) {
 		list.versions = byMonth[list.Month]
 	}
 	for _, e := range b.Paid {
-		if f, ok := e.Fact.(*marketplace.RentPaid); ok && begun[f.List] != nil {
+		if f, ok := e.Fact.(*core.RentPaid); ok && begun[f.List] != nil {
 			begun[f.List].mark(f, rentpaid.Step{Ref: e.Ref, Clock: e.Clock})
 		}
 	}
 	for order, e := range b.Payees {
-		if f, ok := e.Fact.(*marketplace.PayeePaid); ok && begun[f.List] != nil {
+		if f, ok := e.Fact.(*core.PayeePaid); ok && begun[f.List] != nil {
 			list := begun[f.List]
 			list.exceptions = append(list.exceptions, exception{f, list, order, rentpaid.Step{Ref: e.Ref, Clock: e.Clock}})
 		}
@@ -172,27 +174,27 @@ func (b *Books) unreplaced() (all []*exported) {
 
 // account is what one booking owes for one month, from the trust's money or the guest's.
 type account struct {
-	month     marketplace.Date
-	booking   marketplace.ID
+	month     core.Date
+	booking   core.ID
 	fromGuest bool
 }
 
-func accountOf(r marketplace.RentRow) account {
+func accountOf(r core.RentRow) account {
 	return account{monthOf(r.From).From, r.Booking, r.FromGuest}
 }
 
 // trustMonth is a month of the bookings made by one organisation.
 type trustMonth struct {
-	month marketplace.Date
+	month core.Date
 	org   string
 }
 
-const everyMonth marketplace.Date = -1
+const everyMonth core.Date = -1
 
 // unexported returns the rows that would make the lists agree with the stays. It looks at the months that have been
 // exported and at the one that is being exported, which may be everyMonth. noPayer is as in [Books.owed].
-func (b *Books) unexported(lists []*exported, exporting marketplace.Date, index bookingIndex) (rows []marketplace.RentRow, noPayer map[account]bool) {
-	through, told := map[trustMonth]marketplace.Date{}, map[account][]marketplace.RentRow{}
+func (b *Books) unexported(lists []*exported, exporting core.Date, index bookingIndex) (rows []core.RentRow, noPayer map[account]bool) {
+	through, told := map[trustMonth]core.Date{}, map[account][]core.RentRow{}
 	for _, list := range lists {
 		waitsForOwnList := list.isPartial() && exporting != everyMonth && exporting != list.Month
 		if !list.counts || waitsForOwnList {
@@ -224,15 +226,15 @@ func (b *Books) unexported(lists []*exported, exporting marketplace.Date, index 
 	if exporting == everyMonth { // these are only added up
 		return rows, noPayer
 	}
-	slices.SortStableFunc(rows, func(x, y marketplace.RentRow) int {
+	slices.SortStableFunc(rows, func(x, y core.RentRow) int {
 		return cmp.Or(cmp.Compare(x.From, y.From), slices.Compare(x.Booking[:], y.Booking[:]), cmp.Compare(x.Owed, y.Owed))
 	})
 	return rows, noPayer
 }
 
 // owed returns the rows of the wanted months, as the stays are now, and the accounts that have rent but no payer.
-func (b *Books) owed(index bookingIndex, wanted func(trustMonth) bool) (all map[account][]marketplace.RentRow, noPayer map[account]bool) {
-	all, noPayer = map[account][]marketplace.RentRow{}, map[account]bool{}
+func (b *Books) owed(index bookingIndex, wanted func(trustMonth) bool) (all map[account][]core.RentRow, noPayer map[account]bool) {
+	all, noPayer = map[account][]core.RentRow{}, map[account]bool{}
 	for _, s := range b.Stays {
 		row := index.byID[s.Booking]
 		if row == nil || isOnlyHeld(&row.BookingRow) || s.Paid.Nights() <= 0 {
@@ -257,13 +259,13 @@ func (b *Books) owed(index bookingIndex, wanted func(trustMonth) bool) (all map[
 
 // difference returns the rows that turn told into owed. Nights before through are adjustments. Nights that only moved
 // within the month change no money, and need no row.
-func (a account) difference(told, owed []marketplace.RentRow, through marketplace.Date) (rows []marketplace.RentRow) {
+func (a account) difference(told, owed []core.RentRow, through core.Date) (rows []core.RentRow) {
 	rest := total(owed).Owed - total(told).Owed
 	if rest == 0 && total(owed).Nights == total(told).Nights {
 		return nil
 	}
-	missing := map[marketplace.Pence]*[31]int{} // by rent and day of the month
-	count := func(all []marketplace.RentRow, times int) {
+	missing := map[core.Pence]*[31]int{} // by rent and day of the month
+	count := func(all []core.RentRow, times int) {
 		for _, r := range all {
 			if missing[r.Week] == nil {
 				missing[r.Week] = &[31]int{}
@@ -279,10 +281,10 @@ func (a account) difference(told, owed []marketplace.RentRow, through marketplac
 		days := missing[week]
 		for first := range days {
 			for days[first] != 0 {
-				r := marketplace.RentRow{Booking: a.booking, From: a.month + marketplace.Date(first), Week: week, FromGuest: a.fromGuest}
+				r := core.RentRow{Booking: a.booking, From: a.month + core.Date(first), Week: week, FromGuest: a.fromGuest}
 				r.Adjusts = r.From < through
 				sign := cmp.Compare(days[first], 0)
-				for d := first; d < len(days) && days[d]*sign > 0 && (a.month+marketplace.Date(d) < through) == r.Adjusts; d++ {
+				for d := first; d < len(days) && days[d]*sign > 0 && (a.month+core.Date(d) < through) == r.Adjusts; d++ {
 					days[d], r.Nights = days[d]-sign, r.Nights+sign
 				}
 				r.Owed = multiplied(r)
@@ -291,21 +293,21 @@ func (a account) difference(told, owed []marketplace.RentRow, through marketplac
 		}
 	}
 	if rows == nil {
-		rows = append(rows, marketplace.RentRow{Booking: a.booking, From: a.month, FromGuest: a.fromGuest, Adjusts: true})
+		rows = append(rows, core.RentRow{Booking: a.booking, From: a.month, FromGuest: a.fromGuest, Adjusts: true})
 	}
 	rows[len(rows)-1].Owed += rest // a stay's rent is rounded once
 	return rows
 }
 
 // multiplied returns a row's nights times its weekly rent, divided by 7 and rounded to the nearest penny.
-func multiplied(r marketplace.RentRow) marketplace.Pence {
+func multiplied(r core.RentRow) core.Pence {
 	if r.Nights < 0 {
-		return -marketplace.Rent(r.Week, -r.Nights)
+		return -core.Rent(r.Week, -r.Nights)
 	}
-	return marketplace.Rent(r.Week, r.Nights)
+	return core.Rent(r.Week, r.Nights)
 }
 
-func total(rows []marketplace.RentRow) (sum Amounts) {
+func total(rows []core.RentRow) (sum Amounts) {
 	for _, r := range rows {
 		sum.Nights, sum.Owed = sum.Nights+r.Nights, sum.Owed+r.Owed
 		if r.FromGuest {
@@ -316,16 +318,16 @@ func total(rows []marketplace.RentRow) (sum Amounts) {
 }
 
 // roomNights counts a shared night once, although it has a row for each payer.
-func roomNights(rows []marketplace.RentRow) int {
+func roomNights(rows []core.RentRow) int {
 	type night struct {
-		booking   marketplace.ID
-		date      marketplace.Date
+		booking   core.ID
+		date      core.Date
 		fromGuest bool
 	}
 	times := map[night]int{}
 	for _, r := range rows {
 		for i := range max(r.Nights, -r.Nights) {
-			times[night{r.Booking, r.From + marketplace.Date(i), r.FromGuest}] += cmp.Compare(r.Nights, 0)
+			times[night{r.Booking, r.From + core.Date(i), r.FromGuest}] += cmp.Compare(r.Nights, 0)
 		}
 	}
 	sum := 0
@@ -337,10 +339,10 @@ func roomNights(rows []marketplace.RentRow) int {
 	return sum
 }
 
-func monthOf(day marketplace.Date) marketplace.Range {
+func monthOf(day core.Date) core.Range {
 	year, month, _ := day.Time().Date()
-	first := marketplace.NewDate(year, month, 1)
-	return marketplace.Range{From: first, To: marketplace.DateOf(first.Time().AddDate(0, 1, 0))}
+	first := core.NewDate(year, month, 1)
+	return core.Range{From: first, To: core.DateOf(first.Time().AddDate(0, 1, 0))}
 }
 
-func monthName(day marketplace.Date) string { return day.Time().Format("January 2006") }
+func monthName(day core.Date) string { return day.Time().Format("January 2006") }

@@ -5,31 +5,33 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // audit is what finance needs to check a list.
 type audit struct {
 	preparer, exporter Host // the reader, and whoever saved the recorded list; only their names and keys are set
 	practice           bool
-	merges             marketplace.Merges
-	formerHosts        map[marketplace.ID][]Host // by booking: those for whom some of its rent was exported
-	selfArranged       map[marketplace.ID]bool   // by booking
-	elsewhere          map[marketplace.ID][]marketplace.Range
-	paidOnOtherList    map[marketplace.ID]marketplace.Pence
+	merges             command.Merges
+	formerHosts        map[core.ID][]Host // by booking: those for whom some of its rent was exported
+	selfArranged       map[core.ID]bool   // by booking
+	elsewhere          map[core.ID][]core.Range
+	paidOnOtherList    map[core.ID]core.Pence
 	paidOutside        []*exported
 	recorded           rentpaid.Balances // of the list that finance has
 	otherMonths        map[rentpaid.Payee]rentpaid.Account
 }
 
-func (m *Month) readAudit(v marketplace.View) (err error) {
+func (m *Month) readAudit(v command.View) (err error) {
 	a, sys := &m.audit, v.System()
 	a.practice = sys.Rehearsal
-	a.formerHosts, a.selfArranged = map[marketplace.ID][]Host{}, map[marketplace.ID]bool{}
+	a.formerHosts, a.selfArranged = map[core.ID][]Host{}, map[core.ID]bool{}
 	if a.merges, err = v.Index().Merges(); err != nil {
 		return err
 	}
-	a.paidOnOtherList = map[marketplace.ID]marketplace.Pence{}
+	a.paidOnOtherList = map[core.ID]core.Pence{}
 	for _, r := range m.List.rivals {
 		a.paidOnOtherList[r.Booking] += r.Owed
 	}
@@ -53,29 +55,29 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 	return nil
 }
 
-func authorOf(sys *marketplace.System, ref marketplace.Ref) marketplace.ID {
+func authorOf(sys *core.System, ref core.Ref) core.ID {
 	if d := sys.Devices[ref.Device]; d != nil {
 		return d.Person
 	}
-	return marketplace.ID{}
+	return core.ID{}
 }
 
-func member(v marketplace.View, id marketplace.ID) Host {
-	var text map[marketplace.Field]string
+func member(v command.View, id core.ID) Host {
+	var text map[core.Field]string
 	if p := v.System().Persons[id]; p != nil {
 		text, _ = v.Text(p.Name) // the reference still identifies them
 	}
-	return Host{Name: cmp.Or(text[marketplace.FieldName], "Member "+rentpaid.Reference(id)), key: rentpaid.Payee{ID: id}}
+	return Host{Name: cmp.Or(text[core.FieldName], "Member "+rentpaid.Reference(id)), key: rentpaid.Payee{ID: id}}
 }
 
 // arrangedBy reports whether someone requested or confirmed a booking, or set who pays for it.
-func arrangedBy(sys *marketplace.System, person marketplace.ID, b *marketplace.Booking, terms []*marketplace.Entry) bool {
-	confirmed := func(s marketplace.Step) bool { return s.By == person && s.What == "confirmed" }
-	setPayer := func(e *marketplace.Entry) bool {
+func arrangedBy(sys *core.System, person core.ID, b *core.Booking, terms []*core.Entry) bool {
+	confirmed := func(s core.Step) bool { return s.By == person && s.What == "confirmed" }
+	setPayer := func(e *core.Entry) bool {
 		switch f := e.Fact.(type) {
-		case *marketplace.PaymentSet:
+		case *core.PaymentSet:
 			return f.Booking == b.ID && authorOf(sys, e.Ref) == person
-		case *marketplace.GuestPayerSet:
+		case *core.GuestPayerSet:
 			return slices.Contains(b.Facts.People, f.Arrival) && authorOf(sys, e.Ref) == person
 		}
 		return false
@@ -85,20 +87,20 @@ func arrangedBy(sys *marketplace.System, person marketplace.ID, b *marketplace.B
 
 // nightsInTwoStays returns, by booking, the nights that one of its guests is also recorded as spending in another.
 // It leaves out those that a lead has chosen to pay as booked, because finance is never told why.
-func (b *Books) nightsInTwoStays(asBooked map[marketplace.ID][]marketplace.Range) map[marketplace.ID][]marketplace.Range {
+func (b *Books) nightsInTwoStays(asBooked map[core.ID][]core.Range) map[core.ID][]core.Range {
 	type visit struct {
-		booking marketplace.ID
-		nights  marketplace.Range
+		booking core.ID
+		nights  core.Range
 	}
-	slept, twice := map[marketplace.ID][]marketplace.Range{}, map[marketplace.ID][]marketplace.Range{}
+	slept, twice := map[core.ID][]core.Range{}, map[core.ID][]core.Range{}
 	for i := range b.Stays {
 		slept[b.Stays[i].Booking] = append(slept[b.Stays[i].Booking], b.Stays[i].Paid)
 	}
-	visits := map[marketplace.ID][]visit{}
+	visits := map[core.ID][]visit{}
 	for _, row := range b.Bookings {
 		for _, guest := range row.Everyone {
 			for _, nights := range slept[row.Booking] {
-				visits[guest] = append(visits[guest], visit{row.Booking, marketplace.OwnNights(nights, guest, row.Left)})
+				visits[guest] = append(visits[guest], visit{row.Booking, bookings.OwnNights(nights, guest, row.Left)})
 			}
 		}
 	}
@@ -159,8 +161,8 @@ func (m *Month) enteredLate(r sentRow) bool {
 }
 
 // missedPaymentOutside reports whether a row's month was paid outside Settle while its stay was not on the list.
-func (m *Month) missedPaymentOutside(r marketplace.RentRow) bool {
-	sameStay := func(listed marketplace.RentRow) bool { return listed.Booking == r.Booking }
+func (m *Month) missedPaymentOutside(r core.RentRow) bool {
+	sameStay := func(listed core.RentRow) bool { return listed.Booking == r.Booking }
 	return r.Nights > 0 && slices.ContainsFunc(m.audit.paidOutside, func(list *exported) bool {
 		return list.Month == monthOf(r.From).From && !list.isPartial() && !slices.ContainsFunc(list.Rows, sameStay)
 	})
@@ -185,7 +187,7 @@ func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 		add("Paid on another list", m.payee(r).Name+" was paid "+paid.String()+" for "+booking+" on another list for this month. "+
 			"Do not pay from this copy. Ask the recruitment lead to export the month again.")
 	}
-	nights := marketplace.Range{From: r.From, To: r.From + marketplace.Date(r.Nights)}
+	nights := core.Range{From: r.From, To: r.From + core.Date(r.Nights)}
 	if r.Nights > 0 && slices.ContainsFunc(m.audit.elsewhere[r.Booking], nights.Overlaps) {
 		add("Same nights in 2 stays", host.Name+"’s guest ("+booking+") is recorded in 2 stays for the same nights. "+
 			"The guest’s lead needs to check the dates.")

@@ -5,7 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/payment"
 )
@@ -13,39 +14,39 @@ import (
 func TestOnlyATrustsOwnLeadsSetItsDefault(t *testing.T) {
 	w := markettest.NewWorld(t)
 	set := payment.SetDefault{Org: "RA2", Terms: trustPays(28)}
-	for _, other := range []*markettest.Device{w.Join("Ruth Vale", "RXX", m.RoleLead), w.Join("Sam Reed", "RA2", m.RoleHost)} {
+	for _, other := range []*markettest.Device{w.Join("Ruth Vale", "RXX", core.RoleLead), w.Join("Sam Reed", "RA2", core.RoleHost)} {
 		_, err := other.Try(set)
-		expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+		expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 	}
-	expect.Len(t, w.Join("Tom Price", "RA2", m.RoleLead).Do(set).Refs, 1)
+	expect.Len(t, w.Join("Tom Price", "RA2", core.RoleLead).Do(set).Refs, 1)
 }
 
 func TestChangingWhoPays(t *testing.T) {
 	w := markettest.NewWorld(t)
-	host, lead := w.Join("Sam Reed", "RA2", m.RoleHost), w.Join("Ruth Vale", "RXX", m.RoleLead)
-	hostsLead, dates := w.Join("Tom Price", "RA2", m.RoleLead), w.Stay(35, 28)
+	host, lead := w.Join("Sam Reed", "RA2", core.RoleHost), w.Join("Ruth Vale", "RXX", core.RoleLead)
+	hostsLead, dates := w.Join("Tom Price", "RA2", core.RoleLead), w.Stay(35, 28)
 	id := lead.Booked(host, host.Room(), lead.Arrival(), dates) // at £110 a week
-	until := func(last m.Date) m.PaymentTerms { return m.PaymentTerms{Payer: m.PayerTrust, Until: last} }
+	until := func(last core.Date) core.PaymentTerms { return core.PaymentTerms{Payer: core.PayerTrust, Until: last} }
 	for name, c := range map[string]struct {
 		by      *markettest.Device
-		command m.Command
-		code    m.Code
+		command command.Command
+		code    core.Code
 		field   string
 	}{
-		"by the host":            {host, payment.Set{Booking: id, Terms: trustPays(0)}, m.NotAllowed, ""},
-		"by the host's own lead": {hostsLead, payment.Set{Booking: id, Terms: trustPays(0)}, m.NotAllowed, ""},
-		"a deposit over 5 weeks": {lead, payment.Set{Booking: id, Deposit: 55001}, m.Invalid, "deposit"},
-		"a negative deposit":     {lead, payment.Set{Booking: id, Deposit: -1}, m.Invalid, "deposit"},
-		"until before the stay":  {lead, payment.Set{Booking: id, Terms: until(dates.From - 1)}, m.Invalid, "until"},
-		"too many nights":        {lead, payment.Set{Booking: id, Terms: trustPays(732)}, m.Invalid, "nights"},
-		"nights without a payer": {lead, payment.Set{Booking: id, Terms: m.PaymentTerms{Nights: 7}}, m.Invalid, "payer"},
-		"nights for a guest":     {lead, payment.Set{Booking: id, Terms: m.PaymentTerms{Payer: m.PayerGuest, Nights: 7}}, m.Invalid, "payer"},
-		"a default with an end":  {lead, payment.SetDefault{Org: "RXX", Terms: until(dates.To)}, m.Invalid, "until"},
-		"an unknown trust":       {w.Founder, payment.SetDefault{Org: "ZZZ", Terms: trustPays(0)}, m.NotFound, "org"},
+		"by the host":            {host, payment.Set{Booking: id, Terms: trustPays(0)}, core.NotAllowed, ""},
+		"by the host's own lead": {hostsLead, payment.Set{Booking: id, Terms: trustPays(0)}, core.NotAllowed, ""},
+		"a deposit over 5 weeks": {lead, payment.Set{Booking: id, Deposit: 55001}, core.Invalid, "deposit"},
+		"a negative deposit":     {lead, payment.Set{Booking: id, Deposit: -1}, core.Invalid, "deposit"},
+		"until before the stay":  {lead, payment.Set{Booking: id, Terms: until(dates.From - 1)}, core.Invalid, "until"},
+		"too many nights":        {lead, payment.Set{Booking: id, Terms: trustPays(732)}, core.Invalid, "nights"},
+		"nights without a payer": {lead, payment.Set{Booking: id, Terms: core.PaymentTerms{Nights: 7}}, core.Invalid, "payer"},
+		"nights for a guest":     {lead, payment.Set{Booking: id, Terms: core.PaymentTerms{Payer: core.PayerGuest, Nights: 7}}, core.Invalid, "payer"},
+		"a default with an end":  {lead, payment.SetDefault{Org: "RXX", Terms: until(dates.To)}, core.Invalid, "until"},
+		"an unknown trust":       {w.Founder, payment.SetDefault{Org: "ZZZ", Terms: trustPays(0)}, core.NotFound, "org"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := c.by.Try(c.command)
-			refusal, ok := errors.AsType[*m.Error](err)
+			refusal, ok := errors.AsType[*core.Error](err)
 			expect.Equal(t, ok, true, err)
 			expect.Equal(t, refusal.Code, c.code)
 			expect.Equal(t, refusal.Field, c.field)
@@ -58,10 +59,10 @@ func TestChangingWhoPays(t *testing.T) {
 
 func TestAListIsRefusedIfAnotherWasJustExported(t *testing.T) {
 	w, o := markettest.NewWorld(t), newOffice(t, trustPays(0))
-	o.stay(0, nights(january, 7), 7000)
-	_, err := w.Join("Ruth Vale", "RXX", m.RoleLead).Try(o.List(january))
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	o.stay(0, theNights(january, 7), 7000)
+	_, err := w.Join("Ruth Vale", "RXX", core.RoleLead).Try(o.List(january))
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 	w.Founder.Do(o.List(january))
 	_, err = w.Founder.Try(o.List(february))
-	expect.Equal(t, m.CodeOf(err), m.Changed)
+	expect.Equal(t, core.CodeOf(err), core.Changed)
 }

@@ -3,19 +3,20 @@ package payment
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // Corrected returns the stay as it would be with a booking's rents, other nights and any terms among some drafts.
-func (s Stay) Corrected(b *marketplace.Booking, nights marketplace.Range, drafts []marketplace.Draft) Stay {
-	if s.days = b.WithDues(s.dues).Days(); s.days.Paid.From != nights.From {
+func (s Stay) Corrected(b *core.Booking, nights core.Range, drafts []core.Draft) Stay {
+	if s.days = bookings.Days(b.WithDues(s.dues)); s.days.Paid.From != nights.From {
 		s.days.Paid, s.days.MovesIn, s.days.Undecided = nights, nights.From, false
 	}
-	s.nights, s.priced = nights, marketplace.Stay{Week: b.Week, Earlier: b.Earlier, Began: nights.From}
+	s.nights, s.priced = nights, bookings.Stay{Week: b.Week, Earlier: b.Earlier, Began: nights.From}
 	for _, d := range drafts {
 		switch d.Fact.(type) {
-		case *marketplace.PaymentSet, *marketplace.TermsCarried:
-			s.facts.Entries = append(slices.Clip(s.facts.Entries), &marketplace.Entry{Fact: d.Fact})
+		case *core.PaymentSet, *core.TermsCarried:
+			s.facts.Entries = append(slices.Clip(s.facts.Entries), &core.Entry{Fact: d.Fact})
 		}
 	}
 	s.resolve()
@@ -23,8 +24,8 @@ func (s Stay) Corrected(b *marketplace.Booking, nights marketplace.Range, drafts
 }
 
 // Of returns the stay with the nights and rents of another reading of its booking.
-func (s Stay) Of(b *marketplace.Booking) Stay {
-	return s.Corrected(b, b.WithDues(s.dues).Days().Paid, nil)
+func (s Stay) Of(b *core.Booking) Stay {
+	return s.Corrected(b, bookings.Days(b.WithDues(s.dues)).Paid, nil)
 }
 
 // AsRecorded returns the stay as if no landing were late. Lists of rent and recorded terms use it, so that every version has
@@ -42,7 +43,7 @@ func (s Stay) AsRecorded() Stay {
 		elsewhere := slices.Clone(s.guests[i].elsewhere)
 		for j := range elsewhere {
 			other := &elsewhere[j]
-			other.nights.From, other.empty = other.nights.From-marketplace.Date(other.empty), 0
+			other.nights.From, other.empty = other.nights.From-core.Date(other.empty), 0
 		}
 		s.guests[i].elsewhere = elsewhere
 	}

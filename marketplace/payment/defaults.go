@@ -4,15 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // defaultFor returns the default for an organisation's guest with a first night, or zero. After a merger the facts hold
 // several trusts' defaults, and the closest trust's applies.
-func defaultFor(facts marketplace.PaymentFacts, org string, night marketplace.Date) (found marketplace.PaymentDefaultSet) {
+func defaultFor(facts bookings.PaymentFacts, org string, night core.Date) (found core.PaymentDefaultSet) {
 	best := unrelated
 	for _, e := range slices.Backward(facts.Entries) {
-		f, ok := e.Fact.(*marketplace.PaymentDefaultSet)
+		f, ok := e.Fact.(*core.PaymentDefaultSet)
 		if !ok || f.From > night {
 			continue
 		}
@@ -33,8 +34,8 @@ const (
 	employer          // the guest's on the night
 )
 
-func kinshipOf(facts marketplace.PaymentFacts, e *marketplace.Entry, org string, night marketplace.Date) kinship {
-	author := e.Fact.(*marketplace.PaymentDefaultSet).Org
+func kinshipOf(facts bookings.PaymentFacts, e *core.Entry, org string, night core.Date) kinship {
+	author := e.Fact.(*core.PaymentDefaultSet).Org
 	trust := facts.OrgOn(cmp.Or(org, facts.Org), night)
 	if author == trust || author == "" || trust == "" { // empty facts name no trust
 		return employer
@@ -54,18 +55,18 @@ func kinshipOf(facts marketplace.PaymentFacts, e *marketplace.Entry, org string,
 
 // Defaults returns the defaults that still apply to somebody, in the order of their dates. A newer one replaces all that
 // start on or after its date. A predecessor's are only listed while the organisation has none of its own.
-func Defaults(facts marketplace.PaymentFacts) []marketplace.PaymentDefaultSet {
-	var own, inherited []marketplace.PaymentDefaultSet
+func Defaults(facts bookings.PaymentFacts) []core.PaymentDefaultSet {
+	var own, inherited []core.PaymentDefaultSet
 	for _, e := range facts.Entries {
-		f, ok := e.Fact.(*marketplace.PaymentDefaultSet)
+		f, ok := e.Fact.(*core.PaymentDefaultSet)
 		if !ok {
 			continue
 		}
-		isReplaced := func(old marketplace.PaymentDefaultSet) bool { return old.From >= f.From }
+		isReplaced := func(old core.PaymentDefaultSet) bool { return old.From >= f.From }
 		switch {
-		case kinshipOf(facts, e, facts.Org, marketplace.MinDate) == employer:
+		case kinshipOf(facts, e, facts.Org, core.MinDate) == employer:
 			own = append(slices.DeleteFunc(own, isReplaced), *f)
-		case f.Org != facts.OrgOn(facts.Org, marketplace.MaxDate):
+		case f.Org != facts.OrgOn(facts.Org, core.MaxDate):
 			inherited = append(slices.DeleteFunc(inherited, isReplaced), *f)
 		}
 	}
@@ -77,15 +78,15 @@ func Defaults(facts marketplace.PaymentFacts) []marketplace.PaymentDefaultSet {
 
 // UsualStart returns when a new default starts, unless it is given a date. A trust's first answer covers all dates, because
 // it may already have guests. Later ones start today.
-func UsualStart(facts marketplace.PaymentFacts, today marketplace.Date) marketplace.Date {
+func UsualStart(facts bookings.PaymentFacts, today core.Date) core.Date {
 	if len(Defaults(facts)) == 0 {
-		return marketplace.MinDate
+		return core.MinDate
 	}
 	return today
 }
 
 // Replaced returns the start dates of the later defaults that a new one from this date would replace.
-func Replaced(facts marketplace.PaymentFacts, from marketplace.Date) (dates []marketplace.Date) {
+func Replaced(facts bookings.PaymentFacts, from core.Date) (dates []core.Date) {
 	for _, d := range Defaults(facts) {
 		if d.From > from {
 			dates = append(dates, d.From)
@@ -95,15 +96,15 @@ func Replaced(facts marketplace.PaymentFacts, from marketplace.Date) (dates []ma
 }
 
 // DefaultOn returns the default for somebody whose first night is this one, or zero.
-func DefaultOn(facts marketplace.PaymentFacts, night marketplace.Date) marketplace.PaymentDefaultSet {
+func DefaultOn(facts bookings.PaymentFacts, night core.Date) core.PaymentDefaultSet {
 	return defaultFor(facts, facts.Org, night)
 }
 
 // LatestDefault returns the default that was set last, or zero.
-func LatestDefault(facts marketplace.PaymentFacts) marketplace.PaymentDefaultSet {
+func LatestDefault(facts bookings.PaymentFacts) core.PaymentDefaultSet {
 	all := Defaults(facts)
 	if len(all) == 0 {
-		return marketplace.PaymentDefaultSet{}
+		return core.PaymentDefaultSet{}
 	}
 	return all[len(all)-1]
 }

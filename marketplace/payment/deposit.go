@@ -1,13 +1,16 @@
 package payment
 
-import "settle.example/settle/marketplace"
+import (
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+)
 
 // DepositOnEnding is [Stay.DepositBack] for whoever ends a booking. It is empty if the guest stays on under another.
-func (s Stay) DepositOnEnding(b *marketplace.BookingDetail) string {
+func (s Stay) DepositOnEnding(b *bookings.BookingDetail) string {
 	switch {
 	case b.StaysOn:
 		return ""
-	case b.Side == marketplace.SideHost:
+	case b.Side == core.SideHost:
 		return s.DepositBack(ToHost)
 	}
 	return s.DepositBack(ToStaff)

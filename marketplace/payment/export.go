@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -51,7 +53,7 @@ func (m *Month) replacementNote() string {
 		"If the earlier list has been paid, do not pay this one. Ask the recruitment lead to record the payment and send a new copy."
 }
 
-func recoveryNote(host string, debt marketplace.Pence) string {
+func recoveryNote(host string, debt core.Pence) string {
 	return "Recover " + debt.String() + " from " + host + ", unless you already have. Then tell the recruitment lead."
 }
 
@@ -87,9 +89,9 @@ func (m *Month) Warnings() (all []string) {
 // Adjustment is a row of the list that corrects or completes an earlier list.
 type Adjustment struct {
 	Amounts
-	Booking           marketplace.ID
+	Booking           core.ID
 	Host, Guest, Room string
-	Month             marketplace.Date
+	Month             core.Date
 	Calculation       string
 }
 
@@ -99,7 +101,7 @@ func (m *Month) Adjustments() (all []Adjustment) {
 		if r.Adjusts {
 			all = append(all, Adjustment{
 				r.amounts(), r.Booking, r.host.Name, r.guest, r.room, monthOf(r.From).From,
-				marketplace.Calculation("", r.Nights, r.Week, r.Owed),
+				bookings.Calculation("", r.Nights, r.Week, r.Owed),
 			})
 		}
 	}
@@ -120,7 +122,7 @@ func (m *Month) ListNotes() (all []string) {
 	} else if note := m.replacementNote(); note != "" {
 		all = append(all, note)
 	}
-	own := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r marketplace.RentRow) bool { return r.From < m.Days.From })
+	own := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r core.RentRow) bool { return r.From < m.Days.From })
 	if later := m.Owed - total(own).Owed - m.List.leftOut; later != 0 && !m.List.Before.IsZero() {
 		note := "The exported list comes to " + m.List.Total().String() + ", but the nights in " + m.Name() + " now cost " + m.Owed.String() +
 			". A later month’s list has already adjusted " + m.Name() + " by " + later.String() + ", so that change is not exported again."
@@ -176,7 +178,7 @@ func (m *Month) writer(
 	if name := m.preparedBy().Name; name != "" {
 		r.Subtitle += ". Prepared by " + name
 	}
-	r = r.MadeBy(marketplace.Me{System: system, Rehearsal: m.audit.practice})
+	r = r.MadeBy(command.Me{System: system, Rehearsal: m.audit.practice})
 	if m.isCopy {
 		r.Title += " (copy)"
 	}

@@ -6,13 +6,15 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestBookedNightsAreExportedApartFromWhatIsOwed(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(m.StateArrived, nights(today-4, 7))
+	l.book(core.StateArrived, theNights(today-4, 7))
 	month := readMonth(t, l, february)
 	for column, want := range map[string][]string{
 		"Type": {"Rent", "Booked"}, "Owed": {"40.00", "0.00"}, "Booked": {"0.00", "30.00"}, "Booked nights": {"0", "3"},
@@ -27,29 +29,29 @@ func TestBookedNightsAreExportedApartFromWhatIsOwed(t *testing.T) {
 
 func TestALongerStayIsOnlyPaidForOnce(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, nights(january, 7), 7000)
+	o.stay(0, theNights(january, 7), 7000)
 	o.export(january)
-	o.stay(0, nights(january, 9), 7000)
+	o.stay(0, theNights(january, 9), 7000)
 	expect.Contains(t, changes(&o.Books)[0].Detail, "owes £20.00 more")
 	month := payment.Month{List: o.List(january)}
 	expect.Contains(t, month.ListNotes()[0], "This list replaces the one from 10 April 2027")
 	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 9000, ToPay: 9000})
 
-	o.Paid = []*m.Entry{{Fact: &m.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
+	o.Paid = []*core.Entry{{Fact: &core.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
 	month.List = o.List(january)
 	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 9000, Paid: 7000, ToPay: 2000})
-	o.stay(0, nights(january, 5), 7000)
+	o.stay(0, theNights(january, 5), 7000)
 	month.List = o.List(january)
 	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 5000, Paid: 7000, ToRecover: 2000})
 }
 
 func TestAMonthWithoutEveryPayerIsNeverPaid(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, nights(january, 7), 7000)
-	o.stay(1, nights(january-101, 105), 7000) // it began before the trust's default
+	o.stay(0, theNights(january, 7), 7000)
+	o.stay(1, theNights(january-101, 105), 7000) // it began before the trust's default
 	o.export(january)
-	o.Paid = []*m.Entry{{Fact: &m.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
-	o.Payees = []*m.Entry{{Fact: &m.PayeePaid{List: o.Exports[0].Ref, Rows: []uint{1}}}} // there is no such row
+	o.Paid = []*core.Entry{{Fact: &core.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
+	o.Payees = []*core.Entry{{Fact: &core.PayeePaid{List: o.Exports[0].Ref, Rows: []uint{1}}}} // there is no such row
 	months, _ := o.Review()
 	expect.Len(t, months, 5)
 	expect.Equal(t, months[4].Status(), "1 stay with no payer")
@@ -58,9 +60,9 @@ func TestAMonthWithoutEveryPayerIsNeverPaid(t *testing.T) {
 
 func TestAFinancialYearEndsWithMarch(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, nights(march-1, 35), 7000)
+	o.stay(0, theNights(march-1, 35), 7000)
 	o.export(march)
-	o.Paid = []*m.Entry{{Fact: &m.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
+	o.Paid = []*core.Entry{{Fact: &core.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
 	months, _ := o.Review()
 	expect.Equal(t, months.YearTotals(), []string{
 		"Financial year 2027/28 (April to March): £30.00 of rent, £0.00 paid.",
@@ -70,13 +72,13 @@ func TestAFinancialYearEndsWithMarch(t *testing.T) {
 
 func TestNothingIsOwedWithoutAConfirmedBooking(t *testing.T) {
 	for name, change := range map[string]func(*office){
-		"only accepted":         func(o *office) { o.Bookings[0].State = m.StateAccepted },
+		"only accepted":         func(o *office) { o.Bookings[0].State = core.StateAccepted },
 		"not on this computer":  func(o *office) { o.Bookings = nil },
 		"a month still to come": func(o *office) { o.Today = january - 1 },
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := newOffice(t, trustPays(0))
-			o.stay(0, nights(january, 7), 7000)
+			o.stay(0, theNights(january, 7), 7000)
 			change(o)
 			expect.Len(t, o.List(january).Rows, 0)
 		})
@@ -86,20 +88,20 @@ func TestNothingIsOwedWithoutAConfirmedBooking(t *testing.T) {
 // hall is a ledger whose rooms belong to a trust, and are each shared by 2 guests.
 type hall struct{ *ledger }
 
-func (hall) RoomDetail(_ context.Context, id m.ID) (m.RoomDetail, error) {
-	return m.RoomDetail{Room: m.Room{ID: id, Facts: m.RoomFacts{Supply: m.SupplyTrust}}, HostOrgName: "Royal Surrey"}, nil
+func (hall) RoomDetail(_ context.Context, id core.ID) (rooms.RoomDetail, error) {
+	return rooms.RoomDetail{Room: core.Room{ID: id, Facts: core.RoomFacts{Supply: core.SupplyTrust}}, HostOrgName: "Royal Surrey"}, nil
 }
 
-func (h hall) BookingDetail(ctx context.Context, id m.ID) (m.BookingDetail, error) {
+func (h hall) BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error) {
 	b, err := h.ledger.BookingDetail(ctx, id)
-	b.Names, b.Fold.Facts.People = []string{"Ada", "Bea"}, []m.ID{id, {9}}
+	b.Names, b.Fold.Facts.People = []string{"Ada", "Bea"}, []core.ID{id, {9}}
 	return b, err
 }
 
 func TestATrustIsPaidOnceForAllItsRooms(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(m.StateCompleted, nights(february, 7))
-	l.book(m.StateCompleted, nights(february, 7))
+	l.book(core.StateCompleted, theNights(february, 7))
+	l.book(core.StateCompleted, theNights(february, 7))
 	hosts := readMonth(t, hall{l}, february).Hosts
 	expect.Len(t, hosts, 1)
 	expect.Equal(t, hosts[0].Name, "Royal Surrey")
@@ -110,27 +112,27 @@ func TestATrustIsPaidOnceForAllItsRooms(t *testing.T) {
 
 func TestAnEarlierStartCanAdjustAMonthByAPenny(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, nights(february, 1), 10000)
+	o.stay(0, theNights(february, 1), 10000)
 	expect.Equal(t, o.export(february).Total(), 1429)
-	o.stay(0, nights(february-1, 2), 10000) // 2 nights cost £28.57, of which January's is £14.29
+	o.stay(0, theNights(february-1, 2), 10000) // 2 nights cost £28.57, of which January's is £14.29
 	expect.Equal(t, o.export(march).Total(), -1)
 }
 
 // parting is a hall from which Ada leaves early.
 type parting struct {
 	hall
-	on m.Date
+	on core.Date
 }
 
-func (p parting) BookingDetail(ctx context.Context, id m.ID) (m.BookingDetail, error) {
+func (p parting) BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error) {
 	b, err := p.hall.BookingDetail(ctx, id)
-	b.Fold.GuestsLeft = []m.GuestLeft{{Arrival: id, On: p.on}}
+	b.Fold.GuestsLeft = []core.GuestLeft{{Arrival: id, On: p.on}}
 	return b, err
 }
 
 func TestFinanceGetsEachSharersPart(t *testing.T) {
 	for name, c := range map[string]struct {
-		leaves       m.Date
+		leaves       core.Date
 		guests, want string
 	}{
 		"both stay":           {march, "Ada and Bea", "100.00 | Ada £50.00; Bea £50.00"},
@@ -138,8 +140,8 @@ func TestFinanceGetsEachSharersPart(t *testing.T) {
 		"one left last month": {february - 2, "Bea", "100.00 | Bea £100.00"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := &ledger{terms: m.PaymentTerms{Payer: m.PayerGuest, ViaTrust: true}}
-			l.book(m.StateCompleted, nights(february-7, 17))
+			l := &ledger{terms: core.PaymentTerms{Payer: core.PayerGuest, ViaTrust: true}}
+			l.book(core.StateCompleted, theNights(february-7, 17))
 			month := readMonth(t, parting{hall{l}, c.leaves}, february)
 			got := exportedCells(t, month, true, "Guest", "To collect from guests", "Each sharer’s part")
 			expect.Equal(t, got, []string{c.guests + " | " + c.want})
@@ -150,12 +152,12 @@ func TestFinanceGetsEachSharersPart(t *testing.T) {
 
 func TestARowThatIsOutOfDateIsNotDividedByGuesswork(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(m.StateCompleted, nights(february, 7))
+	l.book(core.StateCompleted, theNights(february, 7))
 	month := readMonth(t, hall{l}, february)
-	month.List.Rows = []m.RentRow{
-		{Booking: m.ID{1}, From: february, Nights: 7, Week: 8000, Owed: 8000},
-		{Booking: m.ID{1}, From: february, Nights: -7, Week: 8000, Owed: -8000, Adjusts: true},
-		{Booking: m.ID{1}, From: february, Nights: 7, Week: 7000, Owed: 7001, Adjusts: true},
+	month.List.Rows = []core.RentRow{
+		{Booking: core.ID{1}, From: february, Nights: 7, Week: 8000, Owed: 8000},
+		{Booking: core.ID{1}, From: february, Nights: -7, Week: 8000, Owed: -8000, Adjusts: true},
+		{Booking: core.ID{1}, From: february, Nights: 7, Week: 7000, Owed: 7001, Adjusts: true},
 	}
 	const unknown = "Changed after an export. Ask the recruitment lead."
 	expect.Equal(t, exportedCells(t, month, true, "Each sharer’s part"), []string{unknown, unknown, "Ada £35.01; Bea £35.00"})
@@ -163,11 +165,11 @@ func TestARowThatIsOutOfDateIsNotDividedByGuesswork(t *testing.T) {
 
 func TestASharedNightCountsOnceForItsHost(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(m.StateCompleted, nights(february, 7))
+	l.book(core.StateCompleted, theNights(february, 7))
 	month := readMonth(t, hall{l}, february)
-	month.List.Rows = []m.RentRow{
-		{Booking: m.ID{1}, From: february, Nights: 5, Week: 3500, Owed: 2500},
-		{Booking: m.ID{1}, From: february, Nights: 7, Week: 3500, Owed: 3500, FromGuest: true},
+	month.List.Rows = []core.RentRow{
+		{Booking: core.ID{1}, From: february, Nights: 5, Week: 3500, Owed: 2500},
+		{Booking: core.ID{1}, From: february, Nights: 7, Week: 3500, Owed: 3500, FromGuest: true},
 	}
 	expect.Equal(t, exportedCells(t, month, false, "Nights", "Owed"), []string{"7 | 60.00"})
 	expect.Equal(t, month.Stays()[0].Nights, 7)

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Rent is held if its payment was returned or left out. If it then goes down, the reduction belongs on the same list.
@@ -12,26 +12,26 @@ import (
 
 // stayMonth joins a booking's 2 accounts for a month, because a change of payer only moves rent between them.
 type stayMonth struct {
-	month   marketplace.Date
-	booking marketplace.ID
+	month   core.Date
+	booking core.ID
 }
 
-func stayMonthOf(r marketplace.RentRow) stayMonth { return stayMonth{monthOf(r.From).From, r.Booking} }
+func stayMonthOf(r core.RentRow) stayMonth { return stayMonth{monthOf(r.From).From, r.Booking} }
 
 // lowering is a reduction of held rent that no list has yet.
 type lowering struct {
-	list     marketplace.Date // the month that holds the rent
+	list     core.Date // the month that holds the rent
 	payee    rentpaid.Payee
-	held, by marketplace.Pence
+	held, by core.Pence
 }
 
 // lowerings gives each to one list. If several hold the rent, that is the one with most to pay.
-func (b *Books) lowerings(lists []*exported, unexported []marketplace.RentRow) map[stayMonth]lowering {
-	change, all := map[stayMonth]marketplace.Pence{}, map[stayMonth]lowering{}
+func (b *Books) lowerings(lists []*exported, unexported []core.RentRow) map[stayMonth]lowering {
+	change, all := map[stayMonth]core.Pence{}, map[stayMonth]lowering{}
 	for _, r := range unexported {
 		change[stayMonthOf(r)] += r.Owed
 	}
-	isLowered := func(r marketplace.RentRow) bool { return r.Owed > 0 && change[stayMonthOf(r)] < 0 }
+	isLowered := func(r core.RentRow) bool { return r.Owed > 0 && change[stayMonthOf(r)] < 0 }
 	for _, list := range lists {
 		if !list.counts || !slices.ContainsFunc(list.Rows, isLowered) {
 			continue
@@ -50,13 +50,13 @@ func (b *Books) lowerings(lists []*exported, unexported []marketplace.RentRow) m
 }
 
 // payeeOf returns who a new row would be for.
-func (b *Books) payeeOf(booking marketplace.ID) rentpaid.Payee {
+func (b *Books) payeeOf(booking core.ID) rentpaid.Payee {
 	return sentRow{}.payeeIn(b.Rooms[booking], b.Merges)
 }
 
 // leftForHeldLists returns the reductions of other lists' held rent that this list could not deduct.
-func (b *Books) leftForHeldLists(l List, month marketplace.Date, lists []*exported, fresh []marketplace.RentRow) map[stayMonth]bool {
-	open, left := map[rentpaid.Payee]marketplace.Pence{}, map[stayMonth]bool{}
+func (b *Books) leftForHeldLists(l List, month core.Date, lists []*exported, fresh []core.RentRow) map[stayMonth]bool {
+	open, left := map[rentpaid.Payee]core.Pence{}, map[stayMonth]bool{}
 	for _, r := range l.history() {
 		if r.paid == nil {
 			open[r.payeeIn(b.Rooms[r.Booking], b.Merges)] += r.Owed
@@ -92,8 +92,8 @@ func addOpenRows(balances rentpaid.Balances, lists []*exported) {
 		rows := list.history()
 		for i, b := range balances {
 			isOpen := func(r sentRow) bool { return b.Unsettled() && r.payee == b.Payee && r.paid == nil }
-			for _, draft := range aboutRows(marketplace.PayeePaid{List: list.ref}, rows, isOpen) {
-				balances[i].Open = append(balances[i].Open, *draft.Fact.(*marketplace.PayeePaid))
+			for _, draft := range aboutRows(core.PayeePaid{List: list.ref}, rows, isOpen) {
+				balances[i].Open = append(balances[i].Open, *draft.Fact.(*core.PayeePaid))
 			}
 		}
 	}

@@ -5,12 +5,13 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // sentRow is a row with all that has happened to it.
 type sentRow struct {
-	marketplace.RentRow
+	core.RentRow
 	payee   rentpaid.Payee
 	sums    rentpaid.Sums     // see [balance]
 	balance *rentpaid.Balance // its payee's, which is set with sums
@@ -23,7 +24,7 @@ type sentRow struct {
 
 // exception is a statement about one payee's rows.
 type exception struct {
-	*marketplace.PayeePaid
+	*core.PayeePaid
 	list  *exported
 	order int
 	step  rentpaid.Step
@@ -31,8 +32,8 @@ type exception struct {
 
 // settlement is money that passed between the trust and one payee. All the rows that it covers share it.
 type settlement struct {
-	pence marketplace.Pence // negative if it was recovered
-	on    marketplace.Date
+	pence core.Pence // negative if it was recovered
+	on    core.Date
 	step  rentpaid.Step
 }
 
@@ -80,7 +81,7 @@ func (l *exported) history() []sentRow {
 
 // claim finds each of the list's rows among some others, or nil, and records that those were sent.
 func (l *exported) claim(rows []sentRow) []*sentRow {
-	unmatched := make(map[marketplace.RentRow][]*sentRow, len(rows))
+	unmatched := make(map[core.RentRow][]*sentRow, len(rows))
 	for i := range rows {
 		r := rows[i].RentRow
 		r.Exported = 0 // 2 computers may export the same row on different days
@@ -134,11 +135,11 @@ func (l *exported) pay(rows []*sentRow) {
 }
 
 // payeeIn returns who receives the row's rent. It is zero until the room reaches this computer.
-func (r sentRow) payeeIn(room *marketplace.Room, merges marketplace.Merges) rentpaid.Payee {
+func (r sentRow) payeeIn(room *core.Room, merges command.Merges) rentpaid.Payee {
 	switch {
 	case room == nil:
 		return rentpaid.Payee{}
-	case room.Facts.Supply != marketplace.SupplyHome:
+	case room.Facts.Supply != core.SupplyHome:
 		return rentpaid.Payee{Org: room.Facts.HostOrg}
 	}
 	return rentpaid.Payee{ID: cmp.Or(r.formerHost(room, merges), merges.Kept(room.HostPerson()), room.Facts.Home, room.ID)}

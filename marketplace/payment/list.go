@@ -7,36 +7,37 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // List is the rows of a month's export. It keeps the rows of the month's earlier list, which it replaces, and adds
 // what no list has had yet. As a command it records that it was saved. Reading it records nothing.
 type List struct {
-	Rows   []marketplace.RentRow
-	New    int              // how many of the last rows no list has had
-	Before marketplace.Date // when the month was last exported; zero if never
+	Rows   []core.RentRow
+	New    int       // how many of the last rows no list has had
+	Before core.Date // when the month was last exported; zero if never
 
-	record marketplace.RentExported // zero if saving the list changes nothing
-	known  int                      // how many statements it was worked out from
-	sent   []*exported              // the recorded lists that finance has had, and that still count
-	twice  []*exported              // those of them that have twins, and the twins
-	rivals []sentRow                // see addRivals
+	record core.RentExported // zero if saving the list changes nothing
+	known  int               // how many statements it was worked out from
+	sent   []*exported       // the recorded lists that finance has had, and that still count
+	twice  []*exported       // those of them that have twins, and the twins
+	rivals []sentRow         // see addRivals
 
-	asBooked map[marketplace.ID][]marketplace.Range // see [Books.nightsAsBooked]
+	asBooked map[core.ID][]core.Range // see [Books.nightsAsBooked]
 
-	leftOut    marketplace.Pence // changes to its own month that wait for another list
-	incomplete bool              // it may lack the rows of a hidden booking
+	leftOut    core.Pence // changes to its own month that wait for another list
+	incomplete bool       // it may lack the rows of a hidden booking
 }
 
 // List returns the list for the month of a day. It adjusts that month and earlier ones. A future month's is empty.
-func (b *Books) List(day marketplace.Date) List {
+func (b *Books) List(day core.Date) List {
 	month, lists := monthOf(day), b.unreplaced()
 	if month.From > b.Today {
 		return List{}
 	}
 	l := List{known: len(b.Exports), asBooked: b.nightsAsBooked(lists)}
-	record := marketplace.RentExported{Org: b.Facts.Org, Month: month.From, Through: min(b.Today, month.To), Covers: b.Orgs}
+	record := core.RentExported{Org: b.Facts.Org, Month: month.From, Through: min(b.Today, month.To), Covers: b.Orgs}
 	same := false
 	for _, old := range lists {
 		if old.Month != month.From {
@@ -55,13 +56,13 @@ func (b *Books) List(day marketplace.Date) List {
 		}
 	}
 	l.incomplete = b.hidesNightsBefore(month.To)
-	l.Rows = slices.DeleteFunc(l.Rows, func(r marketplace.RentRow) bool {
+	l.Rows = slices.DeleteFunc(l.Rows, func(r core.RentRow) bool {
 		l.incomplete = l.incomplete || b.hides(r.Booking)
 		return b.hides(r.Booking)
 	})
 	l.addRivals(b)
 	unexported, _ := b.unexported(lists, month.From, b.index())
-	unexported = slices.DeleteFunc(unexported, func(r marketplace.RentRow) bool { return r.From >= month.To })
+	unexported = slices.DeleteFunc(unexported, func(r core.RentRow) bool { return r.From >= month.To })
 	left := b.leftForHeldLists(l, month.From, lists, unexported)
 	for _, r := range unexported {
 		if !left[stayMonthOf(r)] {
@@ -115,11 +116,11 @@ func (l List) Refusal() error {
 	if !l.incomplete {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.Changed, "%s", incompleteList)
+	return core.Errorf(core.Changed, "%s", incompleteList)
 }
 
 // Total adds up the rows, including adjustments and any that are paid. [Month.Balances] says what is left to pay.
-func (l List) Total() marketplace.Pence { return total(l.Rows).Owed }
+func (l List) Total() core.Pence { return total(l.Rows).Owed }
 
 // history returns the rows, each with any list that has already had it.
 func (l List) history() []sentRow {
@@ -133,8 +134,8 @@ func (l List) history() []sentRow {
 	return rows
 }
 
-// Decide implements [marketplace.Command]. If it fails, the file must not be kept.
-func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+// Decide implements [command.Command]. If it fails, the file must not be kept.
+func (l List) Decide(v command.View) (drafts []core.Draft, _ error) {
 	if err := l.Refusal(); err != nil || l.record.Org == "" {
 		return nil, err
 	}
@@ -143,24 +144,24 @@ func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
 		return nil, err
 	}
 	if len(facts.Entries) != l.known {
-		return nil, marketplace.Errorf(marketplace.Changed, "Someone has just exported another list of rent owed. "+
+		return nil, core.Errorf(core.Changed, "Someone has just exported another list of rent owed. "+
 			"Export this month again, so that nothing is paid twice.")
 	}
-	parts := max(1, (len(l.Rows)+marketplace.MaxRentRows-1)/marketplace.MaxRentRows)
+	parts := max(1, (len(l.Rows)+core.MaxRentRows-1)/core.MaxRentRows)
 	for i := range parts {
-		part, rest := l.record, l.Rows[i*marketplace.MaxRentRows:]
-		part.Part, part.Parts, part.Rows = i, parts, rest[:min(len(rest), marketplace.MaxRentRows)]
+		part, rest := l.record, l.Rows[i*core.MaxRentRows:]
+		part.Part, part.Parts, part.Rows = i, parts, rest[:min(len(rest), core.MaxRentRows)]
 		if i > 0 {
 			part.AsBooked = nil
 		}
-		drafts = append(drafts, marketplace.Draft{Fact: &part})
+		drafts = append(drafts, core.Draft{Fact: &part})
 	}
 	return append(drafts, l.askAgain(v.Next(0))...), nil
 }
 
 // askAgain records that the new list's To pay includes missed payments. An older version's list would not include them.
-func (l List) askAgain(ref marketplace.Ref) []marketplace.Draft {
-	again := marketplace.PayeePaid{Org: l.record.Org, List: ref, Again: true}
+func (l List) askAgain(ref core.Ref) []core.Draft {
+	again := core.PayeePaid{Org: l.record.Org, List: ref, Again: true}
 	return aboutRows(again, l.history(), sentRow.newlyMissed)
 }
 
@@ -174,11 +175,11 @@ func (l List) hasNewlyMissed() bool {
 
 // Change is something that a trust's leads must know about a month that has been exported.
 type Change struct {
-	Month         marketplace.Date
+	Month         core.Date
 	Title, Detail string
 }
 
-func changesIn(lists []*exported, unexported []marketplace.RentRow) (all []Change) {
+func changesIn(lists []*exported, unexported []core.RentRow) (all []Change) {
 	for _, lost := range lists {
 		i := slices.IndexFunc(lists, func(l *exported) bool { return l.counts && l.Month == lost.Month && l.Org == lost.Org })
 		if i < 0 || total(lost.Rows).Owed == total(lists[i].Rows).Owed {
@@ -190,10 +191,10 @@ func changesIn(lists []*exported, unexported []marketplace.RentRow) (all []Chang
 				"finance team to check it against what they have paid.", total(lists[i].Rows).Owed, total(lost.Rows).Owed),
 		})
 	}
-	rows := slices.DeleteFunc(slices.Clone(unexported), func(r marketplace.RentRow) bool { return !r.Adjusts })
-	slices.SortFunc(rows, func(x, y marketplace.RentRow) int { return cmp.Compare(x.From, y.From) })
+	rows := slices.DeleteFunc(slices.Clone(unexported), func(r core.RentRow) bool { return !r.Adjusts })
+	slices.SortFunc(rows, func(x, y core.RentRow) int { return cmp.Compare(x.From, y.From) })
 	for len(rows) > 0 {
-		month, stays, n := monthOf(rows[0].From), map[marketplace.ID]bool{}, 0
+		month, stays, n := monthOf(rows[0].From), map[core.ID]bool{}, 0
 		for ; n < len(rows) && rows[n].From < month.To; n++ {
 			stays[rows[n].Booking] = true
 		}

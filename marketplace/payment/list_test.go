@@ -6,80 +6,84 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/payment"
 )
 
-var january, february, march = m.NewDate(2027, 1, 1), m.NewDate(2027, 2, 1), m.NewDate(2027, 3, 1)
+var january, february, march = core.NewDate(2027, 1, 1), core.NewDate(2027, 2, 1), core.NewDate(2027, 3, 1)
 
 // office is a trust's books, and the latest file of each month that its finance team has.
 type office struct {
 	payment.Books
-	view  m.View
-	files map[m.Date]payment.List
+	view  command.View
+	files map[core.Date]payment.List
 }
 
-func newOffice(t *testing.T, terms m.PaymentTerms) *office {
-	o := &office{view: markettest.NewWorld(t).Founder.View(), files: map[m.Date]payment.List{}}
+func newOffice(t *testing.T, terms core.PaymentTerms) *office {
+	o := &office{view: markettest.NewWorld(t).Founder.View(), files: map[core.Date]payment.List{}}
 	o.Orgs, o.Today, o.Facts.Org = []string{"RA2"}, march+40, "RA2"
-	o.Facts.Entries = []*m.Entry{{Fact: &m.PaymentDefaultSet{From: january - 100, Terms: terms}}}
+	o.Facts.Entries = []*core.Entry{{Fact: &core.PaymentDefaultSet{From: january - 100, Terms: terms}}}
 	return o
 }
 
 // stay adds or replaces the nth stay.
-func (o *office) stay(n int, nights m.Range, week m.Pence, earlier ...m.EarlierRent) {
+func (o *office) stay(n int, nights core.Range, week core.Pence, earlier ...core.EarlierRent) {
 	if n == len(o.Stays) {
-		o.Stays, o.Bookings = append(o.Stays, m.Stay{}), append(o.Bookings, payment.Booking{})
+		o.Stays, o.Bookings = append(o.Stays, bookings.Stay{}), append(o.Bookings, payment.Booking{})
 	}
-	id := m.ID{1, byte(n), byte(n >> 8)}
-	o.Stays[n] = m.Stay{Booking: id, Paid: nights, Week: week, Earlier: earlier}
-	o.Bookings[n].BookingRow = m.BookingRow{Booking: id, GuestOrg: "RA2", State: m.StateCompleted, Dates: nights}
+	id := core.ID{1, byte(n), byte(n >> 8)}
+	o.Stays[n] = bookings.Stay{Booking: id, Paid: nights, Week: week, Earlier: earlier}
+	o.Bookings[n].BookingRow = bookings.BookingRow{Booking: id, GuestOrg: "RA2", State: core.StateCompleted, Dates: nights}
 }
 
 // knowing is the view of a computer that has some exports.
 type knowing struct {
-	m.View
-	exports []*m.Entry
+	command.View
+	exports []*core.Entry
 }
 
-func (v knowing) Statements(string) (all []m.Statement, _ error) {
+func (v knowing) Statements(string) (all []command.Statement, _ error) {
 	for _, e := range v.exports {
-		all = append(all, m.Statement{Entry: e})
+		all = append(all, command.Statement{Entry: e})
 	}
 	return all, nil
 }
 
 // save records a list on a computer that knows some of the exports.
-func (o *office) save(list payment.List, month m.Date, known []*m.Entry) payment.List {
+func (o *office) save(list payment.List, month core.Date, known []*core.Entry) payment.List {
 	drafts, err := list.Decide(knowing{o.view, known})
 	if err != nil {
 		panic(err)
 	}
 	for _, d := range drafts {
-		clock := m.Clock(o.Today.Time().UnixMilli()) << 16
-		o.Exports = append(o.Exports, &m.Entry{Ref: m.Ref{Seq: uint64(len(o.Exports) + 1)}, Clock: clock, Fact: d.Fact})
+		clock := core.Clock(o.Today.Time().UnixMilli()) << 16
+		o.Exports = append(o.Exports, &core.Entry{Ref: core.Ref{Seq: uint64(len(o.Exports) + 1)}, Clock: clock, Fact: d.Fact})
 	}
 	o.files[month] = list
 	return list
 }
 
-func (o *office) export(month m.Date) payment.List { return o.save(o.List(month), month, o.Exports) }
+func (o *office) export(month core.Date) payment.List { return o.save(o.List(month), month, o.Exports) }
 
-func nights(from m.Date, n int) m.Range { return m.Range{From: from, To: from + m.Date(n)} }
+func theNights(from core.Date, n int) core.Range {
+	return core.Range{From: from, To: from + core.Date(n)}
+}
 
 func TestAChangeIsAdjustedOnce(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, nights(january+4, 14), 7700)
+	o.stay(0, theNights(january+4, 14), 7700)
 	expect.Equal(t, o.export(january).Total(), 15400)
 	o.export(january)
 	expect.Len(t, o.Exports, 1, "a copy records nothing")
 	expect.Len(t, changes(&o.Books), 0)
 
-	o.stay(0, nights(january+4, 9), 7700)
+	o.stay(0, theNights(january+4, 9), 7700)
 	o.List(february)
 	expect.Contains(t, changes(&o.Books)[0].Detail, "£55.00 less", "looking changes nothing")
-	want := []m.RentRow{{Booking: o.Stays[0].Booking, From: january + 13, Nights: -5, Week: 7700, Owed: -5500, Adjusts: true, Exported: o.Today}}
+	want := []core.RentRow{{Booking: o.Stays[0].Booking, From: january + 13, Nights: -5, Week: 7700, Owed: -5500, Adjusts: true, Exported: o.Today}}
 	expect.Equal(t, o.export(february).Rows, want)
 	expect.Len(t, changes(&o.Books), 0)
 	expect.Equal(t, o.export(february).Rows, want)
@@ -90,20 +94,20 @@ func TestAChangeIsAdjustedOnce(t *testing.T) {
 func TestOnlyExportedNightsCanChange(t *testing.T) {
 	o := newOffice(t, trustPays(0))
 	o.Today = february + 9
-	o.stay(0, nights(january+20, 20), 7000)
+	o.stay(0, theNights(january+20, 20), 7000)
 	expect.Equal(t, o.export(february).Total(), 9000, "January was never exported")
 	o.export(march)
 	expect.Len(t, o.Exports, 1, "a future month records nothing")
 
 	o.Today = march + 1
-	o.stay(0, nights(january+19, 31), 7000)
+	o.stay(0, theNights(january+19, 31), 7000)
 	expect.Len(t, changes(&o.Books), 0)
 	expect.Equal(t, []bool{o.List(february).Rows[1].Adjusts, o.List(march).Rows[0].Adjusts}, []bool{false, true})
 }
 
 func TestTwoComputersExportOneMonth(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, nights(january, 14), 7700)
+	o.stay(0, theNights(january, 14), 7700)
 	first := o.List(january)
 	o.save(first, january, nil)
 	o.save(first, january, nil)
@@ -111,7 +115,7 @@ func TestTwoComputersExportOneMonth(t *testing.T) {
 	expect.Len(t, o.List(february).Rows, 0)
 
 	o.Exports = nil
-	o.stay(0, nights(january, 9), 7700)
+	o.stay(0, theNights(january, 9), 7700)
 	second := o.List(january)
 	o.save(first, january, nil)
 	o.save(second, january, nil)
@@ -122,8 +126,8 @@ func TestTwoComputersExportOneMonth(t *testing.T) {
 
 func TestALongListCountsOnlyWhenWhole(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	for n := range m.MaxRentRows + 1 {
-		o.stay(n, nights(january, 7), 7000)
+	for n := range core.MaxRentRows + 1 {
+		o.stay(n, theNights(january, 7), 7000)
 	}
 	o.export(january)
 	expect.Len(t, o.Exports, 2)
@@ -134,39 +138,39 @@ func TestALongListCountsOnlyWhenWhole(t *testing.T) {
 
 func TestAMergedTrustAdjustsOnlyWhatWasExported(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, nights(january, 7), 7000)
+	o.stay(0, theNights(january, 7), 7000)
 	o.export(january)
-	o.stay(1, nights(january, 7), 7000)
+	o.stay(1, theNights(january, 7), 7000)
 	o.Orgs, o.Bookings[1].GuestOrg = []string{"RA2", "RXX"}, "RXX"
 	expect.Len(t, o.List(february).Rows, 0)
 }
 
 func TestAllListsAddUpToWhatIsOwed(t *testing.T) {
-	o := newOffice(t, m.PaymentTerms{Payer: m.PayerTrust, Nights: 11, ViaTrust: true})
+	o := newOffice(t, core.PaymentTerms{Payer: core.PayerTrust, Nights: 11, ViaTrust: true})
 	rapid.Check(t, func(r *rapid.T) {
-		o.Stays, o.Bookings, o.Exports, o.files = nil, nil, nil, map[m.Date]payment.List{}
+		o.Stays, o.Bookings, o.Exports, o.files = nil, nil, nil, map[core.Date]payment.List{}
 		number := func(most int) int { return rapid.IntRange(0, most).Draw(r, "number") }
 		for range 1 + number(12) {
-			rent := m.EarlierRent{Until: january + m.Date(number(90)), Week: 9999}
-			o.stay(number(len(o.Stays)), nights(january+m.Date(number(40)), number(45)), m.Pence(8500+number(2)), rent)
-			month := []m.Date{january, february, march}[number(2)]
+			rent := core.EarlierRent{Until: january + core.Date(number(90)), Week: 9999}
+			o.stay(number(len(o.Stays)), theNights(january+core.Date(number(40)), number(45)), core.Pence(8500+number(2)), rent)
+			month := []core.Date{january, february, march}[number(2)]
 			unaware, known := o.List(month), o.Exports
 			if number(1) == 0 {
-				o.export([]m.Date{january, february, march}[number(2)])
+				o.export([]core.Date{january, february, march}[number(2)])
 			}
 			o.save(unaware, month, known)
 		}
-		for _, month := range []m.Date{january, february} {
+		for _, month := range []core.Date{january, february} {
 			if _, done := o.files[month]; !done {
 				o.export(month)
 			}
 		}
 		o.export(march)
-		var balance m.Pence
+		var balance core.Pence
 		for _, list := range o.files {
 			balance += list.Total()
 			for _, row := range list.Rows {
-				off := 7*row.Owed - row.Week*m.Pence(row.Nights)
+				off := 7*row.Owed - row.Week*core.Pence(row.Nights)
 				expect.AtMost(r, max(off, -off), 7*4, row)
 			}
 		}

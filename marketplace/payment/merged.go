@@ -3,27 +3,28 @@ package payment
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // A guest's paid nights are counted over all their merged records. That takes back nothing that has been exported.
 
 // NightsUsed returns the nights of a booking that count towards those that the trust pays for a guest. They may be empty.
-func (b *Booking) NightsUsed(guest marketplace.ID) marketplace.Range {
+func (b *Booking) NightsUsed(guest core.ID) core.Range {
 	if !b.usesNights() {
-		return marketplace.Range{}
+		return core.Range{}
 	}
-	return marketplace.OwnNights(nightsOf(&b.BookingRow), guest, b.Left)
+	return bookings.OwnNights(nightsOf(&b.BookingRow), guest, b.Left)
 }
 
-func (g *sharer) isIn(merge *marketplace.ArrivalJoined) bool {
+func (g *sharer) isIn(merge *core.ArrivalJoined) bool {
 	return g.id == merge.Arrival || g.id == merge.Other
 }
 
 // countOtherRecords needs every sharer's terms to have been found.
 func (s *Stay) countOtherRecords(g *sharer) {
-	isMerge := func(e *marketplace.Entry) bool {
-		merge, ok := e.Fact.(*marketplace.ArrivalJoined)
+	isMerge := func(e *core.Entry) bool {
+		merge, ok := e.Fact.(*core.ArrivalJoined)
 		return ok && g.isIn(merge)
 	}
 	merged := s.facts.MergedNights[g.id]
@@ -46,8 +47,8 @@ func (s *Stay) countOtherRecords(g *sharer) {
 
 // wasExportedFor reports whether a list has had a guest's part of a night. Rows name no guests, so in a shared room it
 // looks for more than the other sharers' parts, allowing for a change of rent.
-func (s *Stay) wasExportedFor(g *sharer, night marketplace.Date) bool {
-	var present, othersPaidFor marketplace.Pence
+func (s *Stay) wasExportedFor(g *sharer, night core.Date) bool {
+	var present, othersPaidFor core.Pence
 	for i := range s.guests {
 		if other := &s.guests[i]; other.leaves > night {
 			present++
@@ -56,8 +57,8 @@ func (s *Stay) wasExportedFor(g *sharer, night marketplace.Date) bool {
 			}
 		}
 	}
-	return slices.ContainsFunc(s.facts.Exported, func(r marketplace.RentRow) bool {
-		hasNight := r.Booking == s.Booking && r.From <= night && night < r.From+marketplace.Date(r.Nights)
+	return slices.ContainsFunc(s.facts.Exported, func(r core.RentRow) bool {
+		hasNight := r.Booking == s.Booking && r.From <= night && night < r.From+core.Date(r.Nights)
 		return hasNight && (othersPaidFor == 0 || r.Week*present > s.priced.Week*othersPaidFor+s.priced.Week/2)
 	})
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Review returns every month that has rent, and the [Books.Changes]. A reader with hidden nights gets neither.
@@ -17,13 +17,13 @@ func (b *Books) Review() (rentpaid.Months, []Change) {
 
 // ReviewWithEstimate also allows for the stays whose arrival is overdue.
 func (b *Books) ReviewWithEstimate() (rentpaid.Months, []Change, rentpaid.Estimate) {
-	if b.hidesNightsBefore(marketplace.MaxDate) {
+	if b.hidesNightsBefore(core.MaxDate) {
 		return nil, nil, rentpaid.Estimate{}
 	}
 	lists, index := b.unreplaced(), b.index()
 	unexported, noPayer := b.unexported(lists, everyMonth, index)
 	lowered := b.lowerings(lists, unexported)
-	hasOwnTask := func(r marketplace.RentRow) bool { return lowered[stayMonthOf(r)].by > 0 }
+	hasOwnTask := func(r core.RentRow) bool { return lowered[stayMonthOf(r)].by > 0 }
 	changes := changesIn(lists, slices.DeleteFunc(slices.Clone(unexported), hasOwnTask))
 	months := b.monthsOf(lists, unexported, noPayer)
 	for i, m := range months {
@@ -35,9 +35,9 @@ func (b *Books) ReviewWithEstimate() (rentpaid.Months, []Change, rentpaid.Estima
 	return months, changes, b.estimate(lists, months.Due(), unexported, index)
 }
 
-func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow, noPayer map[account]bool) (all rentpaid.Months) {
-	months, sent := map[marketplace.Date]*rentpaid.Month{}, map[marketplace.Date][]*exported{}
-	monthFor := func(day marketplace.Date) *rentpaid.Month {
+func (b *Books) monthsOf(lists []*exported, unexported []core.RentRow, noPayer map[account]bool) (all rentpaid.Months) {
+	months, sent := map[core.Date]*rentpaid.Month{}, map[core.Date][]*exported{}
+	monthFor := func(day core.Date) *rentpaid.Month {
 		days := monthOf(day)
 		if months[days.From] == nil {
 			months[days.From] = &rentpaid.Month{First: days.From, State: rentpaid.Paid, Ended: days.To <= b.Today}
@@ -97,7 +97,7 @@ func setProgress(m *rentpaid.Month, rows []sentRow) {
 	m.Balances = balance(rows)
 	sum := m.Balances.Total()
 	m.Sent, m.Paid = sum.Owed-sum.Paid, sum.Paid
-	var sentOn, lastPaid, listPaid marketplace.Date
+	var sentOn, lastPaid, listPaid core.Date
 	for _, r := range rows {
 		if r.paid != nil {
 			m.On, lastPaid = r.paid.on, max(lastPaid, r.paid.on)
@@ -139,9 +139,9 @@ func (m *Month) OtherMonths() string {
 
 // UncheckedMonths names the past months that may look settled only because an arrival was never recorded. It may be empty.
 func (m *Month) UncheckedMonths() string {
-	firsts := map[marketplace.Date]bool{}
+	firsts := map[core.Date]bool{}
 	for _, b := range m.books.Bookings {
-		if b.State != marketplace.StateConfirmed || m.books.hides(b.Booking) {
+		if b.State != core.StateConfirmed || m.books.hides(b.Booking) {
 			continue
 		}
 		for month := monthOf(b.Dates.From); month.From < b.Dates.To && month.To <= m.books.Today; month = monthOf(month.To) {

@@ -6,25 +6,30 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // MonthSource is the queries that a month's amounts are read from.
 type MonthSource interface {
 	Source
 	BooksSource
-	WithView(ctx context.Context, read func(marketplace.View) error) error
-	Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error)
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+	WithView(ctx context.Context, read func(command.View) error) error
+	Stays(ctx context.Context, f nights.NightsFilter) ([]bookings.Stay, error)
+	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
+	RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error)
 }
 
 // Amounts is what a trust pays for some nights.
 type Amounts struct {
-	Nights    int               // slept, and paid by or through the trust
-	Owed      marketplace.Pence // for these nights
-	FromGuest marketplace.Pence // the part of Owed that the guest pays to the trust
-	Booked    marketplace.Pence // not in Owed: nights that are still to come, or whose arrival is not recorded
+	Nights    int        // slept, and paid by or through the trust
+	Owed      core.Pence // for these nights
+	FromGuest core.Pence // the part of Owed that the guest pays to the trust
+	Booked    core.Pence // not in Owed: nights that are still to come, or whose arrival is not recorded
 }
 
 func (a *Amounts) add(b Amounts) {
@@ -34,12 +39,12 @@ func (a *Amounts) add(b Amounts) {
 // Line is one stay in a month.
 type Line struct {
 	Amounts
-	Booking          marketplace.ID
+	Booking          core.ID
 	Guest, Room      string
-	Week             marketplace.Pence
-	First, Last      marketplace.Date // of the nights in Owed
-	ArrivalUnchecked bool             // the guest was due, and nobody has recorded that they came
-	Disputed         bool             // see [marketplace.Booking.Dispute]
+	Week             core.Pence
+	First, Last      core.Date // of the nights in Owed
+	ArrivalUnchecked bool      // the guest was due, and nobody has recorded that they came
+	Disputed         bool      // see [bookings.BookingDispute]
 }
 
 // Host is the person or organisation that is paid, with their stays.
@@ -55,7 +60,7 @@ type Host struct {
 type Month struct {
 	Amounts
 	Org, Trust string
-	Days       marketplace.Range
+	Days       core.Range
 	Hosts      []Host
 	Unrecorded []Line          // stays for which nobody has said who pays
 	List       List            // what an export holds, which includes adjustments for earlier months
@@ -70,16 +75,16 @@ type Month struct {
 	isCopy    bool
 	imported  int  // finished stays from a list, which are never owed
 	residence bool // see mayNotBeLandlord
-	booked    []marketplace.RentRow
-	names     map[marketplace.ID]names // by booking
+	booked    []core.RentRow
+	names     map[core.ID]names // by booking
 }
 
 // monthStay is what a month's line is made from.
 type monthStay struct {
 	terms   Stay
-	booking *marketplace.BookingDetail
-	room    *marketplace.RoomDetail
-	slept   []marketplace.Stay
+	booking *bookings.BookingDetail
+	room    *rooms.RoomDetail
+	slept   []bookings.Stay
 }
 
 // names says whose a booking is.
@@ -87,13 +92,13 @@ type names struct {
 	host        Host // without amounts or lines
 	guest, room string
 	sharers     sharers
-	booking     *marketplace.Booking // this and listing are nil until the booking reaches this computer
-	listing     *marketplace.Room
+	booking     *core.Booking // this and listing are nil until the booking reaches this computer
+	listing     *core.Room
 	switched    switchedNights
 }
 
 // enteredOn returns the first night that Settle knew of the stay, even if it has been reinstated since. It may be zero.
-func (n names) enteredOn() marketplace.Date {
+func (n names) enteredOn() core.Date {
 	first := n.booking
 	if first == nil || len(first.Trail) == 0 {
 		return 0
@@ -103,10 +108,10 @@ func (n names) enteredOn() marketplace.Date {
 			first = b
 		}
 	}
-	return marketplace.NightOf(first.Trail[0].At)
+	return guests.NightOf(first.Trail[0].At)
 }
 
-func namesOf(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
+func namesOf(stay Stay, b *bookings.BookingDetail, room *rooms.RoomDetail) names {
 	name := cmp.Or(room.Title, b.RoomTitle)
 	if !room.RefIsTitle {
 		name = roomName(name, room.Reference)
@@ -117,16 +122,16 @@ func namesOf(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDeta
 }
 
 // ReadMonth works out what an organisation owes for the month of a day. Only its leads and coordinators may ask.
-func ReadMonth(ctx context.Context, from MonthSource, org string, day, today marketplace.Date) (*Month, error) {
+func ReadMonth(ctx context.Context, from MonthSource, org string, day, today core.Date) (*Month, error) {
 	facts, err := from.PaymentFacts(ctx, org)
 	if err != nil {
 		return nil, err
 	}
 	if !facts.MayChange {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
-			"trust owes. Ask one of them.", marketplace.OrgLabel(org))
+		return nil, core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
+			"trust owes. Ask one of them.", command.OrgLabel(org))
 	}
-	m := &Month{Org: facts.Org, Trust: facts.OrgName, Days: monthOf(day), names: map[marketplace.ID]names{}}
+	m := &Month{Org: facts.Org, Trust: facts.OrgName, Days: monthOf(day), names: map[core.ID]names{}}
 	books, err := from.PaymentBooks(ctx, m.Org)
 	if err != nil {
 		return nil, err
@@ -135,7 +140,7 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 	if err != nil {
 		return nil, err
 	}
-	rooms := map[marketplace.ID]marketplace.RoomDetail{}
+	rooms := map[core.ID]rooms.RoomDetail{}
 	stays := make([]monthStay, 0, len(bookings))
 	for _, id := range bookings {
 		b, err := from.BookingDetail(ctx, id)
@@ -159,7 +164,7 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 	return m, m.readList(ctx, from, books)
 }
 
-func (m *Month) addAll(stays []monthStay, today marketplace.Date) {
+func (m *Month) addAll(stays []monthStay, today core.Date) {
 	m.stays = stays
 	for _, s := range stays {
 		m.add(s.terms, s.booking, s.room, s.slept, today)
@@ -188,13 +193,13 @@ func (m *Month) compareWith(books *Books) {
 }
 
 // readNames adds the names for rows that adjust other months.
-func (m *Month) readNames(ctx context.Context, from MonthSource, rows []marketplace.RentRow) error {
+func (m *Month) readNames(ctx context.Context, from MonthSource, rows []core.RentRow) error {
 	for _, r := range rows {
 		if _, known := m.names[r.Booking]; known {
 			continue
 		}
 		b, err := from.BookingDetail(ctx, r.Booking)
-		if marketplace.CodeOf(err) == marketplace.NotFound {
+		if core.CodeOf(err) == core.NotFound {
 			m.names[r.Booking] = names{host: Host{Name: "Booking not on this computer yet"}}
 			continue
 		} else if err != nil {
@@ -216,28 +221,28 @@ func (m *Month) readNames(ctx context.Context, from MonthSource, rows []marketpl
 // readBookings returns the organisation's bookings with nights in the month, and the nights slept in each.
 func (m *Month) readBookings(
 	ctx context.Context, from MonthSource, books *Books,
-) (all []marketplace.ID, slept map[marketplace.ID][]marketplace.Stay, _ error) {
+) (all []core.ID, slept map[core.ID][]bookings.Stay, _ error) {
 	only := "" // a trust with no predecessor need not decrypt the names of other trusts' guests
 	if len(books.Orgs) == 1 {
 		only = m.Org
 	}
-	stays, err := from.Stays(ctx, marketplace.NightsFilter{WithMonth: m.Days.From, GuestOrg: only})
+	stays, err := from.Stays(ctx, nights.NightsFilter{WithMonth: m.Days.From, GuestOrg: only})
 	if err != nil {
 		return nil, nil, err
 	}
 	// The ledger leaves out past nights whose arrival nobody recorded.
-	unchecked, err := from.Bookings(ctx, marketplace.BookingFilter{
-		From: m.Days.From, To: m.Days.To, GuestOrg: only, States: []marketplace.BookingState{marketplace.StateConfirmed},
+	unchecked, err := from.Bookings(ctx, bookings.BookingFilter{
+		From: m.Days.From, To: m.Days.To, GuestOrg: only, States: []core.BookingState{core.StateConfirmed},
 	})
 	if err != nil {
 		return nil, nil, err
 	}
 	for _, b := range unchecked {
 		if books.Hidden[b.Booking].IsZero() { // otherwise its arrival has been recorded since
-			stays = append(stays, marketplace.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg})
+			stays = append(stays, bookings.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg})
 		}
 	}
-	slept, successors := map[marketplace.ID][]marketplace.Stay{}, map[string]string{}
+	slept, successors := map[core.ID][]bookings.Stay{}, map[string]string{}
 	for _, s := range stays {
 		if successors[s.GuestOrg] == "" {
 			facts, err := from.PaymentFacts(ctx, s.GuestOrg)
@@ -263,7 +268,7 @@ func (m *Month) readBookings(
 	return all, slept, nil
 }
 
-func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDetail, slept []marketplace.Stay, today marketplace.Date) {
+func (m *Month) add(stay Stay, b *bookings.BookingDetail, room *rooms.RoomDetail, slept []bookings.Stay, today core.Date) {
 	if isOnlyHeld(&b.BookingRow) {
 		return
 	}
@@ -279,15 +284,15 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 	for _, s := range slept {
 		rows := stay.AsRecorded().rows(s, s.Paid)
 		for _, r := range rows {
-			line.First, line.Last = cmp.Or(line.First, r.From), r.From+marketplace.Date(r.Nights)-1
+			line.First, line.Last = cmp.Or(line.First, r.From), r.From+core.Date(r.Nights)-1
 		}
 		sum := total(rows)
 		sum.Nights = roomNights(rows)
 		line.add(sum)
 	}
-	if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
-		booked := marketplace.Range{From: max(b.Dates.From, stay.nights.From), To: b.Dates.To}
-		if b.State == marketplace.StateArrived {
+	if b.State.In(core.StateConfirmed, core.StateArrived) {
+		booked := core.Range{From: max(b.Dates.From, stay.nights.From), To: b.Dates.To}
+		if b.State == core.StateArrived {
 			booked.From = max(booked.From, today)
 		}
 		for _, r := range stay.rows(stay.priced, booked.Clip(m.Days)) {
@@ -296,7 +301,7 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 			m.booked = append(m.booked, r)
 		}
 	}
-	line.Disputed = b.Fold.Dispute() != nil
+	line.Disputed = bookings.BookingDispute(&b.Fold) != nil
 	if line.Amounts != (Amounts{}) {
 		m.addLine(who.host, line)
 		m.residence = m.residence || m.mayNotBeLandlord(&room.Room)
@@ -304,11 +309,11 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 }
 
 // rows returns those of some nights for which the host gets the money from the trust, by payer and by rent.
-func (s Stay) rows(priced marketplace.Stay, nights marketplace.Range) (all []marketplace.RentRow) {
+func (s Stay) rows(priced bookings.Stay, nights core.Range) (all []core.RentRow) {
 	priced.Began = cmp.Or(priced.Began, nights.From)
 	for _, by := range [...]route{byTrust, viaTrust} {
 		for _, at := range s.paid(by, priced, nights) {
-			all = append(all, marketplace.RentRow{
+			all = append(all, core.RentRow{
 				Booking: s.Booking, From: at.Nights.From, Nights: at.Nights.Nights(), Week: at.Week, Owed: at.Rent, FromGuest: by == viaTrust,
 			})
 		}
@@ -327,14 +332,14 @@ func (m *Month) addLine(host Host, line Line) {
 }
 
 // mayNotBeLandlord reports whether the payee is in doubt, because a residence is paid to the organisation that listed it.
-func (m *Month) mayNotBeLandlord(room *marketplace.Room) bool {
-	ownRoom := room.Facts.Supply == marketplace.SupplyTrust && room.Facts.HostOrg == m.Org
-	return ownRoom || room.Facts.Supply == marketplace.SupplyUniversity
+func (m *Month) mayNotBeLandlord(room *core.Room) bool {
+	ownRoom := room.Facts.Supply == core.SupplyTrust && room.Facts.HostOrg == m.Org
+	return ownRoom || room.Facts.Supply == core.SupplyUniversity
 }
 
-func hostOf(room *marketplace.RoomDetail, name string) Host {
-	key := sentRow{}.payeeIn(&room.Room, marketplace.Merges{})
-	if room.Facts.Supply != marketplace.SupplyHome {
+func hostOf(room *rooms.RoomDetail, name string) Host {
+	key := sentRow{}.payeeIn(&room.Room, command.Merges{})
+	if room.Facts.Supply != core.SupplyHome {
 		return Host{Name: room.HostOrgName, Org: room.HostOrgName, key: key}
 	}
 	return Host{Name: cmp.Or(room.HostName, "Host of "+name), Org: room.HostOrgName, key: key}

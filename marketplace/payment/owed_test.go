@@ -9,9 +9,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // today is the day on which these tests look at a month.
@@ -19,57 +23,57 @@ var today = february + 14
 
 // ledger is a store whose bookings each have their own room, guest and host.
 type ledger struct {
-	terms    m.PaymentTerms
-	bookings []m.BookingRow
+	terms    core.PaymentTerms
+	bookings []bookings.BookingRow
 	outsider bool
 }
 
-func (l *ledger) book(state m.BookingState, dates m.Range) *m.BookingRow {
-	id := m.ID{byte(len(l.bookings) + 1)}
-	l.bookings = append(l.bookings, m.BookingRow{
+func (l *ledger) book(state core.BookingState, dates core.Range) *bookings.BookingRow {
+	id := core.ID{byte(len(l.bookings) + 1)}
+	l.bookings = append(l.bookings, bookings.BookingRow{
 		Booking: id, Room: id, Arrival: id, GuestOrg: "RA2", State: state, Dates: dates, Week: 7000, Guest: "Bea Lodger", RoomTitle: "Attic",
 	})
 	return &l.bookings[len(l.bookings)-1]
 }
 
-func (l *ledger) PaymentFacts(_ context.Context, org string) (m.PaymentFacts, error) {
-	usual := &m.Entry{Fact: &m.PaymentDefaultSet{From: january - 100, Terms: l.terms}}
-	return m.PaymentFacts{Org: org, MayChange: !l.outsider, Entries: []*m.Entry{usual}}, nil
+func (l *ledger) PaymentFacts(_ context.Context, org string) (bookings.PaymentFacts, error) {
+	usual := &core.Entry{Fact: &core.PaymentDefaultSet{From: january - 100, Terms: l.terms}}
+	return bookings.PaymentFacts{Org: org, MayChange: !l.outsider, Entries: []*core.Entry{usual}}, nil
 }
 
-func (l *ledger) Bookings(_ context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
-	return slices.DeleteFunc(slices.Clone(l.bookings), func(b m.BookingRow) bool {
+func (l *ledger) Bookings(_ context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error) {
+	return slices.DeleteFunc(slices.Clone(l.bookings), func(b bookings.BookingRow) bool {
 		return b.Arrival != f.Arrival && !b.State.In(f.States...)
 	}), nil
 }
 
-func (l *ledger) Stays(_ context.Context, f m.NightsFilter) (all []m.Stay, _ error) {
-	past := m.Range{From: f.WithMonth, To: min(today, m.DateOf(f.WithMonth.Time().AddDate(0, 1, 0)))}
+func (l *ledger) Stays(_ context.Context, f nights.NightsFilter) (all []bookings.Stay, _ error) {
+	past := core.Range{From: f.WithMonth, To: min(today, core.DateOf(f.WithMonth.Time().AddDate(0, 1, 0)))}
 	for _, b := range l.bookings {
-		s := m.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg, Week: b.Week, Began: b.Dates.From}
-		if b.State.In(m.StateArrived, m.StateCompleted) {
+		s := bookings.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg, Week: b.Week, Began: b.Dates.From}
+		if b.State.In(core.StateArrived, core.StateCompleted) {
 			s.Paid = b.Dates.Clip(past)
 		}
-		if b.State != m.StateConfirmed {
+		if b.State != core.StateConfirmed {
 			all = append(all, s)
 		}
 	}
 	return all, nil
 }
 
-func (l *ledger) BookingDetail(_ context.Context, id m.ID) (m.BookingDetail, error) {
-	return m.BookingDetail{BookingRow: l.bookings[id[0]-1]}, nil
+func (l *ledger) BookingDetail(_ context.Context, id core.ID) (bookings.BookingDetail, error) {
+	return bookings.BookingDetail{BookingRow: l.bookings[id[0]-1]}, nil
 }
 
-func (l *ledger) RoomDetail(_ context.Context, id m.ID) (m.RoomDetail, error) {
-	return m.RoomDetail{Room: m.Room{ID: id, Facts: m.RoomFacts{Supply: m.SupplyHome, Host: id}}, HostName: "Sam Reed"}, nil
+func (l *ledger) RoomDetail(_ context.Context, id core.ID) (rooms.RoomDetail, error) {
+	return rooms.RoomDetail{Room: core.Room{ID: id, Facts: core.RoomFacts{Supply: core.SupplyHome, Host: id}}, HostName: "Sam Reed"}, nil
 }
 
 // monthRows is a [ledger], or one whose rooms or guests differ.
 type monthRows interface {
 	rows
-	Stays(context.Context, m.NightsFilter) ([]m.Stay, error)
-	RoomDetail(context.Context, m.ID) (m.RoomDetail, error)
+	Stays(context.Context, nights.NightsFilter) ([]bookings.Stay, error)
+	RoomDetail(context.Context, core.ID) (rooms.RoomDetail, error)
 }
 
 // withBooks adds the books and the view that a month is also read from.
@@ -77,39 +81,41 @@ type withBooks struct {
 	monthRows
 	stubs
 	books *payment.Books
-	view  m.View
+	view  command.View
 }
 
 func (s withBooks) PaymentBooks(context.Context, string) (*payment.Books, error) { return s.books, nil }
-func (s withBooks) WithView(_ context.Context, read func(m.View) error) error    { return read(s.view) }
+func (s withBooks) WithView(_ context.Context, read func(command.View) error) error {
+	return read(s.view)
+}
 
 // booksOf returns the books of a ledger from which nothing has been exported.
 func booksOf(t *testing.T, from monthRows) *payment.Books {
 	t.Helper()
 	facts, factsErr := from.PaymentFacts(t.Context(), "RA2")
-	all, err := from.Bookings(t.Context(), m.BookingFilter{States: []m.BookingState{m.StateConfirmed, m.StateArrived, m.StateCompleted}})
+	all, err := from.Bookings(t.Context(), bookings.BookingFilter{States: []core.BookingState{core.StateConfirmed, core.StateArrived, core.StateCompleted}})
 	expect.NoError(t, errors.Join(factsErr, err))
-	books := &payment.Books{Facts: facts, Orgs: []string{"RA2"}, Today: today, Rooms: map[m.ID]*m.Room{}}
-	for _, row := range slices.DeleteFunc(all, func(b m.BookingRow) bool { return b.GuestOrg != "RA2" }) {
+	books := &payment.Books{Facts: facts, Orgs: []string{"RA2"}, Today: today, Rooms: map[core.ID]*core.Room{}}
+	for _, row := range slices.DeleteFunc(all, func(b bookings.BookingRow) bool { return b.GuestOrg != "RA2" }) {
 		b, bookingErr := from.BookingDetail(t.Context(), row.Booking)
 		room, err := from.RoomDetail(t.Context(), row.Room)
 		expect.NoError(t, errors.Join(bookingErr, err))
 		books.Bookings = append(books.Bookings, payment.Booking{BookingRow: row, Everyone: b.Fold.Facts.People, Left: b.Fold.GuestsLeft})
 		books.Rooms[row.Booking] = &room.Room
-		if row.State != m.StateConfirmed {
-			slept := m.Range{From: row.Dates.From, To: min(row.Dates.To, today)}
-			books.Stays = append(books.Stays, m.Stay{Booking: row.Booking, Week: row.Week, Paid: slept})
+		if row.State != core.StateConfirmed {
+			slept := core.Range{From: row.Dates.From, To: min(row.Dates.To, today)}
+			books.Stays = append(books.Stays, bookings.Stay{Booking: row.Booking, Week: row.Week, Paid: slept})
 		}
 	}
 	return books
 }
 
-func readMonth(t *testing.T, from monthRows, day m.Date) *payment.Month {
+func readMonth(t *testing.T, from monthRows, day core.Date) *payment.Month {
 	t.Helper()
 	return readMonthIn(t, booksOf(t, from), from, day)
 }
 
-func readMonthIn(t *testing.T, books *payment.Books, from monthRows, day m.Date) *payment.Month {
+func readMonthIn(t *testing.T, books *payment.Books, from monthRows, day core.Date) *payment.Month {
 	t.Helper()
 	source := withBooks{from, stubs{from}, books, markettest.NewWorld(t).Founder.View()}
 	month, err := payment.ReadMonth(t.Context(), source, "RA2", day, today)
@@ -138,26 +144,26 @@ func exportedCells(t *testing.T, month *payment.Month, byStay bool, columns ...s
 
 func TestWhatATrustOwesForFebruary(t *testing.T) {
 	type amounts = payment.Amounts
-	over, begun := nights(february-7, 14), nights(february+9, 28) // at £10 a night
+	over, begun := theNights(february-7, 14), theNights(february+9, 28) // at £10 a night
 	for name, c := range map[string]struct {
-		terms                 m.PaymentTerms
-		state                 m.BookingState
-		dates                 m.Range
+		terms                 core.PaymentTerms
+		state                 core.BookingState
+		dates                 core.Range
 		want                  amounts
 		unchecked, unrecorded int
 	}{
-		"only the month's nights":    {trustPays(0), m.StateCompleted, over, amounts{Nights: 7, Owed: 7000}, 0, 0},
-		"paid nights began earlier":  {trustPays(10), m.StateCompleted, over, amounts{Nights: 3, Owed: 3000}, 0, 0},
-		"the guest pays the host":    {m.PaymentTerms{Payer: m.PayerGuest}, m.StateCompleted, over, amounts{}, 0, 0},
-		"a guest who is still there": {trustPays(0), m.StateArrived, begun, amounts{Nights: 5, Owed: 5000, Booked: 14000}, 0, 0},
-		"an arrival nobody recorded": {trustPays(0), m.StateConfirmed, begun, amounts{Booked: 19000}, 1, 0},
-		"a guest who is due later":   {trustPays(0), m.StateConfirmed, nights(today+5, 28), amounts{Booked: 9000}, 0, 0},
-		"accepted but not confirmed": {m.PaymentTerms{}, m.StateAccepted, begun, amounts{}, 0, 0},
-		"cancelled":                  {trustPays(0), m.StateCancelled, begun, amounts{}, 0, 0},
-		"nobody has said who pays":   {m.PaymentTerms{}, m.StateCompleted, over, amounts{}, 0, 1},
+		"only the month's nights":    {trustPays(0), core.StateCompleted, over, amounts{Nights: 7, Owed: 7000}, 0, 0},
+		"paid nights began earlier":  {trustPays(10), core.StateCompleted, over, amounts{Nights: 3, Owed: 3000}, 0, 0},
+		"the guest pays the host":    {core.PaymentTerms{Payer: core.PayerGuest}, core.StateCompleted, over, amounts{}, 0, 0},
+		"a guest who is still there": {trustPays(0), core.StateArrived, begun, amounts{Nights: 5, Owed: 5000, Booked: 14000}, 0, 0},
+		"an arrival nobody recorded": {trustPays(0), core.StateConfirmed, begun, amounts{Booked: 19000}, 1, 0},
+		"a guest who is due later":   {trustPays(0), core.StateConfirmed, theNights(today+5, 28), amounts{Booked: 9000}, 0, 0},
+		"accepted but not confirmed": {core.PaymentTerms{}, core.StateAccepted, begun, amounts{}, 0, 0},
+		"cancelled":                  {trustPays(0), core.StateCancelled, begun, amounts{}, 0, 0},
+		"nobody has said who pays":   {core.PaymentTerms{}, core.StateCompleted, over, amounts{}, 0, 1},
 		"the guest then pays the trust": {
-			m.PaymentTerms{Payer: m.PayerTrust, Nights: 10, ViaTrust: true},
-			m.StateCompleted, over,
+			core.PaymentTerms{Payer: core.PayerTrust, Nights: 10, ViaTrust: true},
+			core.StateCompleted, over,
 			amounts{Nights: 7, Owed: 7000, FromGuest: 4000},
 			0, 0,
 		},
@@ -165,7 +171,7 @@ func TestWhatATrustOwesForFebruary(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			l := &ledger{terms: c.terms}
 			l.book(c.state, c.dates)
-			l.book(m.StateCompleted, over).GuestOrg = "RXX"
+			l.book(core.StateCompleted, over).GuestOrg = "RXX"
 			month := readMonth(t, l, today)
 			expect.Equal(t, month.Amounts, c.want)
 			expect.Equal(t, month.List.Total(), c.want.Owed, "the exported list")
@@ -178,13 +184,13 @@ func TestWhatATrustOwesForFebruary(t *testing.T) {
 
 func TestOnlyThoseWhoSetTheTermsSeeWhatIsOwed(t *testing.T) {
 	_, err := payment.ReadMonth(t.Context(), withBooks{monthRows: &ledger{outsider: true}}, "RA2", today, today)
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }
 
 func TestHostsWithTheSameNameArePaidSeparately(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(m.StateCompleted, nights(february, 7))
-	l.book(m.StateCompleted, nights(february, 3))
+	l.book(core.StateCompleted, theNights(february, 7))
+	l.book(core.StateCompleted, theNights(february, 3))
 	month := readMonth(t, l, today)
 	expect.Len(t, month.Hosts, 2)
 	expect.Equal(t, exportedCells(t, month, false, "Host", "Owed"), []string{"Sam Reed | 70.00", "Sam Reed | 30.00"})
@@ -192,7 +198,7 @@ func TestHostsWithTheSameNameArePaidSeparately(t *testing.T) {
 
 func TestAStaysRentIsRoundedOnceAcrossMonths(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(m.StateCompleted, nights(february-1, 2)).Week = 10000 // £14.29 a night, but £28.57 for 2
+	l.book(core.StateCompleted, theNights(february-1, 2)).Week = 10000 // £14.29 a night, but £28.57 for 2
 	columns := []string{"Nights", "Weekly rent", "Rounding", "Owed"}
 	expect.Equal(t, exportedCells(t, readMonth(t, l, january), true, columns...), []string{"1 | 100.00 | 0.00 | 14.29"})
 	expect.Equal(t, exportedCells(t, readMonth(t, l, february), true, columns...), []string{"1 | 100.00 | -0.01 | 14.28"})
@@ -200,17 +206,17 @@ func TestAStaysRentIsRoundedOnceAcrossMonths(t *testing.T) {
 
 func TestTypedNamesAreNotFormulasInTheExport(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	b := l.book(m.StateCompleted, nights(february, 7))
+	b := l.book(core.StateCompleted, theNights(february, 7))
 	b.Guest, b.RoomTitle = "=1+1", "@SUM(A1)"
 	expect.Equal(t, exportedCells(t, readMonth(t, l, today), true, "Guest", "Room"), []string{"'=1+1 | '@SUM(A1)"})
 }
 
 func TestAShortenedStayIsAnAdjustmentInTheNextExport(t *testing.T) {
 	l, o := &ledger{terms: trustPays(0)}, newOffice(t, trustPays(0))
-	o.stay(0, nights(january+4, 14), 7700)
+	o.stay(0, theNights(january+4, 14), 7700)
 	o.export(january)
-	o.stay(0, nights(january+4, 9), 7700)
-	l.book(m.StateCompleted, nights(january+4, 9)).Week = 7700
+	o.stay(0, theNights(january+4, 9), 7700)
+	l.book(core.StateCompleted, theNights(january+4, 9)).Week = 7700
 
 	month := readMonthIn(t, &o.Books, l, february)
 	expect.Equal(t, month.Owed, 0)
@@ -220,7 +226,7 @@ func TestAShortenedStayIsAnAdjustmentInTheNextExport(t *testing.T) {
 
 	o.export(february)
 	again := readMonthIn(t, &o.Books, l, january)
-	expect.Equal(t, []m.Pence{again.List.Total(), again.Owed}, []m.Pence{15400, 9900}, "the list keeps its total")
+	expect.Equal(t, []core.Pence{again.List.Total(), again.Owed}, []core.Pence{15400, 9900}, "the list keeps its total")
 	for _, amount := range []string{"£154.00", "£99.00"} {
 		expect.Contains(t, strings.Join(again.ListNotes(), " "), amount)
 	}

@@ -5,20 +5,21 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // markPaid names the lists that its user saw, so that a colleague's later export is not marked by accident.
 type markPaid struct {
 	month   *Month
-	on      marketplace.Date // zero undoes
+	on      core.Date // zero undoes
 	earlier rentpaid.Months
 	except  []rentpaid.Payee
 }
 
 // MarkPaid returns the command that records when finance paid the month's list, or corrects that date. A zero date undoes
 // the month's latest payment.
-func (m *Month) MarkPaid(on marketplace.Date) marketplace.Command { return markPaid{month: m, on: on} }
+func (m *Month) MarkPaid(on core.Date) command.Command { return markPaid{month: m, on: on} }
 
 // EarlierUnpaid returns the earlier months that were sent, and are not marked as paid.
 func (m *Month) EarlierUnpaid() rentpaid.Months {
@@ -26,12 +27,12 @@ func (m *Month) EarlierUnpaid() rentpaid.Months {
 }
 
 // MarkPaidExcept marks the month and any earlier ones, and records that some payees were not paid.
-func (m *Month) MarkPaidExcept(on marketplace.Date, earlier rentpaid.Months, except ...rentpaid.Payee) marketplace.Command {
+func (m *Month) MarkPaidExcept(on core.Date, earlier rentpaid.Months, except ...rentpaid.Payee) command.Command {
 	return markPaid{m, on, earlier, except}
 }
 
-// Decide implements [marketplace.Command].
-func (c markPaid) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+// Decide implements [command.Command].
+func (c markPaid) Decide(v command.View) (drafts []core.Draft, _ error) {
 	m := c.month
 	if err := m.refuseMarking(v); err != nil {
 		return nil, err
@@ -39,25 +40,25 @@ func (c markPaid) Decide(v marketplace.View) (drafts []marketplace.Draft, _ erro
 	lists, corrects := c.lists()
 	switch {
 	case c.on.IsZero() && len(lists) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "%s is not marked as paid. Check the month.", m.Name())
+		return nil, core.Errorf(core.Refused, "%s is not marked as paid. Check the month.", m.Name())
 	case len(lists) == 0 && len(m.Progress().Balances) > 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "Each host’s payment for %s has been recorded separately. "+
+		return nil, core.Errorf(core.Refused, "Each host’s payment for %s has been recorded separately. "+
 			"Choose the host whose payment you want to change.", m.Name())
 	case len(lists) == 0:
 		return nil, m.notExported()
 	case corrects && c.on != lists[0].paidOn && c.mayMeanOneHost():
-		return nil, marketplace.Errorf(marketplace.Refused, "This would change the date for the hosts who have already been paid. "+
+		return nil, core.Errorf(core.Refused, "This would change the date for the hosts who have already been paid. "+
 			"To record a late payment, choose that host. To correct the date, leave out the hosts who have not been paid.")
 	}
 	if err := m.refuseDate(v, c.on); err != nil {
 		return nil, err
 	}
 	for _, list := range lists {
-		drafts = append(drafts, c.mark(list, marketplace.RentPaid{On: c.on})...)
+		drafts = append(drafts, c.mark(list, core.RentPaid{On: c.on})...)
 	}
 	for _, month := range c.earlier {
 		for _, list := range m.books.List(month.First).unpaid(c.on) {
-			drafts = append(drafts, c.mark(list, marketplace.RentPaid{Undated: true})...)
+			drafts = append(drafts, c.mark(list, core.RentPaid{Undated: true})...)
 		}
 	}
 	return drafts, nil
@@ -67,7 +68,7 @@ func (c markPaid) Decide(v marketplace.View) (drafts []marketplace.Draft, _ erro
 func (c markPaid) lists() (_ []*exported, corrects bool) {
 	l := c.month.List
 	if c.on.IsZero() {
-		return l.lastPaid(marketplace.MaxDate), false
+		return l.lastPaid(core.MaxDate), false
 	}
 	if unpaid := l.unpaid(c.on); len(unpaid) > 0 {
 		return unpaid, false
@@ -80,7 +81,7 @@ func (c markPaid) mayMeanOneHost() bool {
 }
 
 // mark leaves alone what an excepted payee had received before this list.
-func (c markPaid) mark(list *exported, paid marketplace.RentPaid) []marketplace.Draft {
+func (c markPaid) mark(list *exported, paid core.RentPaid) []core.Draft {
 	paid.Org, paid.List = c.month.Org, list.ref
 	rows, except := list.history(), slices.Clip(c.except)
 	for _, b := range balance(rows) {
@@ -88,11 +89,11 @@ func (c markPaid) mark(list *exported, paid marketplace.RentPaid) []marketplace.
 			except = append(except, b.Payee)
 		}
 	}
-	missed := aboutRows(marketplace.PayeePaid{Org: paid.Org, List: list.ref}, rows, func(r sentRow) bool {
+	missed := aboutRows(core.PayeePaid{Org: paid.Org, List: list.ref}, rows, func(r sentRow) bool {
 		covered := r.paid == nil || r.paid.step == list.marked || r.awaits(list)
 		return slices.Contains(except, r.payee) && r.follows(list) && covered
 	})
-	return append(missed, marketplace.Draft{Fact: &paid}) // in this order, no computer shows them as paid meanwhile
+	return append(missed, core.Draft{Fact: &paid}) // in this order, no computer shows them as paid meanwhile
 }
 
 // Surprises implements [rentpaid.Marking].
@@ -125,25 +126,25 @@ func (c markPaid) Surprises() (all []string) {
 	return all
 }
 
-func (m *Month) refuseMarking(v marketplace.View) error {
-	_, err := factsToChange(v, m.Org, marketplace.RentPaid{}.Kind())
+func (m *Month) refuseMarking(v command.View) error {
+	_, err := factsToChange(v, m.Org, core.RentPaid{}.Kind())
 	return cmp.Or(err, m.List.Refusal())
 }
 
-func (m *Month) refuseDate(v marketplace.View, on marketplace.Date) error {
-	if !on.IsZero() && (on < m.Days.From || on > marketplace.DateOf(v.Now())) {
-		return marketplace.Errorf(marketplace.Invalid, "Enter a date between %s and today.", m.Days.From.Long()).On("paid")
+func (m *Month) refuseDate(v command.View, on core.Date) error {
+	if !on.IsZero() && (on < m.Days.From || on > core.DateOf(v.Now())) {
+		return core.Errorf(core.Invalid, "Enter a date between %s and today.", m.Days.From.Long()).On("paid")
 	}
 	return nil
 }
 
 func (m *Month) notExported() error {
-	return marketplace.Errorf(marketplace.Refused, "No rent has been exported for %s. "+
+	return core.Errorf(core.Refused, "No rent has been exported for %s. "+
 		"Export the month first, or record that it was paid outside Settle.", m.Name())
 }
 
 // sentBy returns the version of a list that finance had on a day, or the first if they had none.
-func (l *exported) sentBy(day marketplace.Date) *exported {
+func (l *exported) sentBy(day core.Date) *exported {
 	found := l
 	for _, version := range slices.Backward(l.versions[:l.number]) {
 		isEarlier := version.Org == found.Org || slices.Contains(found.Replaces, version.ref)
@@ -155,7 +156,7 @@ func (l *exported) sentBy(day marketplace.Date) *exported {
 }
 
 // unpaid returns the lists that had a row to pay on a day, or have a twin. There can be several after trusts have merged.
-func (l List) unpaid(day marketplace.Date) (lists []*exported) {
+func (l List) unpaid(day core.Date) (lists []*exported) {
 	for _, latest := range l.sent {
 		list := latest.sentBy(day)
 		if slices.ContainsFunc(list.history(), func(r sentRow) bool { return r.awaits(list) }) {
@@ -166,7 +167,7 @@ func (l List) unpaid(day marketplace.Date) (lists []*exported) {
 }
 
 // lastPaid returns the last lists to be paid, of those sent by a day. Colleagues may each have marked their own.
-func (l List) lastPaid(day marketplace.Date) (lists []*exported) {
+func (l List) lastPaid(day core.Date) (lists []*exported) {
 	if len(l.sent) == 0 {
 		return nil
 	}
@@ -196,7 +197,7 @@ func (m *Month) Copy() (*Month, error) {
 		return nil, err
 	}
 	if len(m.List.sent) == 0 {
-		return nil, marketplace.Errorf(marketplace.Refused, "%s has not been exported, so there is no list to copy. Export it first.", m.Name())
+		return nil, core.Errorf(core.Refused, "%s has not been exported, so there is no list to copy. Export it first.", m.Name())
 	}
 	recorded := List{Rows: m.List.Rows[:len(m.List.Rows)-m.List.New], Before: m.List.Before, sent: m.List.sent, asBooked: m.List.asBooked}
 	return &Month{Org: m.Org, Trust: m.Trust, Days: m.Days, List: recorded, names: m.names, audit: m.audit, isCopy: true}, nil

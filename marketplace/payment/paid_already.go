@@ -7,28 +7,28 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Settle records no guest's payments. So if a night changes payer after it was slept, it can only say who may have paid.
 
 // switchedNight is one guest's part of such a night.
 type switchedNight struct {
-	guest    marketplace.ID
-	date     marketplace.Date
+	guest    core.ID
+	date     core.Date
 	was, now route
-	rent     marketplace.Pence
+	rent     core.Pence
 }
 
 type switchedNights []switchedNight
 
 // switchedTo returns the nights before a day that are paid differently in another reading of the stay. Naming the first
 // payer is not a change.
-func (s Stay) switchedTo(next Stay, day marketplace.Date) (all switchedNights) {
+func (s Stay) switchedTo(next Stay, day core.Date) (all switchedNights) {
 	both := s.nights.Clip(next.nights)
 	for i, g := range s.guests {
 		after := &next.guests[i]
-		if g.terms.Payer == marketplace.PayerUnset || after.terms.Payer == marketplace.PayerUnset {
+		if g.terms.Payer == core.PayerUnset || after.terms.Payer == core.PayerUnset {
 			continue
 		}
 		s.only, next.only = g.id, g.id
@@ -37,7 +37,7 @@ func (s Stay) switchedTo(next Stay, day marketplace.Date) (all switchedNights) {
 			if was == now {
 				continue
 			}
-			for _, part := range s.paid(was, s.priced, marketplace.Range{From: date, To: date + 1}) {
+			for _, part := range s.paid(was, s.priced, core.Range{From: date, To: date + 1}) {
 				all = append(all, switchedNight{g.id, date, was, now, part.Rent})
 			}
 		}
@@ -72,8 +72,8 @@ func (all switchedNights) where(wanted func(switchedNight) bool) switchedNights 
 
 // amount returns words such as "£140.00 for 14 nights from 26 January 2027".
 func (all switchedNights) amount() string {
-	var rent marketplace.Pence
-	var dates []marketplace.Date
+	var rent core.Pence
+	var dates []core.Date
 	for _, n := range all {
 		rent += n.rent
 		dates = appendNew(dates, n.date)
@@ -107,7 +107,7 @@ const (
 )
 
 // PaidAlready warns a lead if the stay as [Stay.Corrected] gives past nights another payer. Otherwise it is empty.
-func (s Stay) PaidAlready(corrected Stay, today marketplace.Date) string {
+func (s Stay) PaidAlready(corrected Stay, today core.Date) string {
 	if len(s.guests) != len(corrected.guests) {
 		return ""
 	}
@@ -117,26 +117,26 @@ func (s Stay) PaidAlready(corrected Stay, today marketplace.Date) string {
 
 // Overpayment is how much too much has been paid for a whole room.
 type Overpayment struct {
-	ByFinance marketplace.Pence // in the amounts that it was sent
-	ByGuests  marketplace.Pence // if they have paid for the nights so far
-	FromHost  marketplace.Pence // the part of ByGuests that went straight to the host
+	ByFinance core.Pence // in the amounts that it was sent
+	ByGuests  core.Pence // if they have paid for the nights so far
+	FromHost  core.Pence // the part of ByGuests that went straight to the host
 }
 
 // Overpaid returns what has been overpaid before a day, if the stay is corrected.
-func (s Stay) Overpaid(corrected Stay, rent rentpaid.Amounts, today marketplace.Date) Overpayment {
-	var sent marketplace.Range
-	var byFinance marketplace.Pence
+func (s Stay) Overpaid(corrected Stay, rent rentpaid.Amounts, today core.Date) Overpayment {
+	var sent core.Range
+	var byFinance core.Pence
 	for _, a := range rent {
 		if a.State == rentpaid.NotSent {
 			continue
 		}
 		byFinance += a.Pence
 		if a.Nights.Nights() > 0 {
-			sent = marketplace.Range{From: min(cmp.Or(sent.From, a.Nights.From), a.Nights.From), To: max(sent.To, a.Nights.To)}
+			sent = core.Range{From: min(cmp.Or(sent.From, a.Nights.From), a.Nights.From), To: max(sent.To, a.Nights.To)}
 		}
 	}
-	past := marketplace.Range{From: marketplace.MinDate, To: today}
-	fall := func(routes route) marketplace.Pence {
+	past := core.Range{From: core.MinDate, To: today}
+	fall := func(routes route) core.Pence {
 		return max(s.during(routes, past)-corrected.during(routes, past), 0)
 	}
 	return Overpayment{
@@ -144,7 +144,7 @@ func (s Stay) Overpaid(corrected Stay, rent rentpaid.Amounts, today marketplace.
 	}
 }
 
-func (s Stay) during(routes route, nights marketplace.Range) (sum marketplace.Pence) {
+func (s Stay) during(routes route, nights core.Range) (sum core.Pence) {
 	for _, at := range s.paid(routes, s.priced, s.nights.Clip(nights)) {
 		sum += at.Rent
 	}
@@ -160,11 +160,11 @@ func (all switchedNights) advice() string {
 }
 
 // PaidAlready is [Stay.PaidAlready] for all the stays that a new statement about who pays would change.
-func (b *Books) PaidAlready(statement *marketplace.Entry) string {
+func (b *Books) PaidAlready(statement *core.Entry) string {
 	index, facts := b.index(), b.Facts
 	facts.Entries = append(slices.Clip(facts.Entries), statement)
 	var changed []switchedNights
-	for _, slept := range b.assuming(func(marketplace.ID) bool { return true }).Stays {
+	for _, slept := range b.assuming(func(core.ID) bool { return true }).Stays {
 		row := index.byID[slept.Booking]
 		if row == nil {
 			continue
@@ -181,7 +181,7 @@ func (b *Books) PaidAlready(statement *marketplace.Entry) string {
 			"The guests or the trust may already have paid for those nights, so check whether any refunds are needed. " + checkAdvance
 	}
 	nights := slices.Concat(changed...)
-	if _, isDefault := statement.Fact.(*marketplace.PaymentDefaultSet); isDefault { // that has its own date
+	if _, isDefault := statement.Fact.(*core.PaymentDefaultSet); isDefault { // that has its own date
 		return nights.warning("the host", arrangeRefund)
 	}
 	return nights.warning("the host", nights.advice())

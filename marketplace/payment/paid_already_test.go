@@ -5,21 +5,22 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 // The rent falls from £10 to £8 a night, after 20 nights of 28.
 func TestWhatALowerRentLeavesOverpaid(t *testing.T) {
-	direct, viaTrust := m.PaymentTerms{Payer: m.PayerGuest}, m.PaymentTerms{Payer: m.PayerGuest, ViaTrust: true}
-	sent := func(pence m.Pence) rentpaid.Amounts {
+	direct, viaTrust := core.PaymentTerms{Payer: core.PayerGuest}, core.PaymentTerms{Payer: core.PayerGuest, ViaTrust: true}
+	sent := func(pence core.Pence) rentpaid.Amounts {
 		return rentpaid.Amounts{
-			{Nights: nights(first, 18), Pence: pence, State: rentpaid.Sent},
-			{Nights: nights(first+18, 2), Pence: 20_00, State: rentpaid.NotSent},
+			{Nights: theNights(first, 18), Pence: pence, State: rentpaid.Sent},
+			{Nights: theNights(first+18, 2), Pence: 20_00, State: rentpaid.NotSent},
 		}
 	}
 	for name, c := range map[string]struct {
-		terms  m.PaymentTerms
+		terms  core.PaymentTerms
 		shared bool // with a guest who has used all the nights that the trust pays for
 		rent   rentpaid.Amounts
 		want   payment.Overpayment
@@ -33,13 +34,13 @@ func TestWhatALowerRentLeavesOverpaid(t *testing.T) {
 		"2 sharers pay":         {direct, true, nil, payment.Overpayment{ByGuests: 40_00, FromHost: 40_00}},
 		"only 1 sharer is paid": {trustPays(28), true, sent(90_00), payment.Overpayment{ByFinance: 18_00, ByGuests: 20_00, FromHost: 20_00}},
 	} {
-		stayAt := func(week m.Pence) payment.Stay {
-			b := &m.BookingDetail{BookingRow: booking(1, m.StateArrived, first, 28)}
+		stayAt := func(week core.Pence) payment.Stay {
+			b := &bookings.BookingDetail{BookingRow: booking(1, core.StateArrived, first, 28)}
 			b.Week, b.ArrivedOn = week, first
-			facts := statements(t, &m.PaymentDefaultSet{From: first - 90, Terms: c.terms})
+			facts := statements(t, &core.PaymentDefaultSet{From: first - 90, Terms: c.terms})
 			if c.shared {
-				b.Fold.Facts.People = []m.ID{b.Arrival, {8}}
-				facts.ImportedNights = map[m.ID][]m.Range{{8}: {nights(first-30, 30)}}
+				b.Fold.Facts.People = []core.ID{b.Arrival, {8}}
+				facts.ImportedNights = map[core.ID][]core.Range{{8}: {theNights(first-30, 30)}}
 			}
 			return payment.Of(facts, b, nil)
 		}

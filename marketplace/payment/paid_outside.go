@@ -4,26 +4,27 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 type paidOutside struct {
 	books  *Books
 	months rentpaid.Months
-	only   []marketplace.ID // bookings; nil for all
+	only   []core.ID // bookings; nil for all
 }
 
 // PaidOutside returns the command that records the months from first to last as paid, without a file. It only covers
 // months that have ended and were never sent.
-func (m *Month) PaidOutside(first, last marketplace.Date) marketplace.Command {
+func (m *Month) PaidOutside(first, last core.Date) command.Command {
 	return paidOutside{books: m.books, months: m.Months.NeverSent().Where(func(each rentpaid.Month) bool {
 		return each.First >= first && each.First <= last
 	})}
 }
 
 // HostPaidOutside records that one host has been paid for the month. The others stay on its list.
-func (m *Month) HostPaidOutside(host rentpaid.Payee) marketplace.Command {
-	c := paidOutside{books: m.books, months: rentpaid.Months{m.Progress()}.Where(rentpaid.Month.NewToFinance), only: []marketplace.ID{}}
+func (m *Month) HostPaidOutside(host rentpaid.Payee) command.Command {
+	c := paidOutside{books: m.books, months: rentpaid.Months{m.Progress()}.Where(rentpaid.Month.NewToFinance), only: []core.ID{}}
 	for _, stay := range m.Stays() {
 		if stay.Payee == host {
 			c.only = append(c.only, stay.Booking)
@@ -32,14 +33,14 @@ func (m *Month) HostPaidOutside(host rentpaid.Payee) marketplace.Command {
 	return c
 }
 
-// Decide implements [marketplace.Command].
-func (c paidOutside) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+// Decide implements [command.Command].
+func (c paidOutside) Decide(v command.View) (drafts []core.Draft, _ error) {
 	if len(c.months) == 0 {
 		advice := ""
 		if len(c.books.overdue) > 0 {
 			advice = " No rent is owed for guests who are not recorded as arriving. Record those arrivals first."
 		}
-		return nil, marketplace.Errorf(marketplace.Refused, "Choose a month that has ended, has rent owed and has not been exported. "+
+		return nil, core.Errorf(core.Refused, "Choose a month that has ended, has rent owed and has not been exported. "+
 			"If it has been exported, mark it as paid instead.%s", advice)
 	}
 	for _, month := range c.months {
@@ -48,8 +49,8 @@ func (c paidOutside) Decide(v marketplace.View) (drafts []marketplace.Draft, _ e
 		if err != nil {
 			return nil, err
 		}
-		paid := &marketplace.RentPaid{Org: list.record.Org, List: v.Next(len(drafts)), Outside: true}
-		drafts = append(append(drafts, parts...), marketplace.Draft{Fact: paid})
+		paid := &core.RentPaid{Org: list.record.Org, List: v.Next(len(drafts)), Outside: true}
+		drafts = append(append(drafts, parts...), core.Draft{Fact: paid})
 	}
 	return drafts, nil
 }
@@ -81,7 +82,7 @@ func joinPartial(lists []*exported) []*exported {
 		listed := lists[i].Rows
 		lists[i].joined = append(lists[i].joined, rival.ref)
 		for _, r := range rival.Rows {
-			if !slices.ContainsFunc(listed, func(own marketplace.RentRow) bool { return own.Booking == r.Booking }) {
+			if !slices.ContainsFunc(listed, func(own core.RentRow) bool { return own.Booking == r.Booking }) {
 				lists[i].Rows = append(slices.Clip(lists[i].Rows), r)
 			}
 		}
@@ -90,7 +91,7 @@ func joinPartial(lists []*exported) []*exported {
 }
 
 // list returns the rows of a month that have been paid.
-func (c paidOutside) list(month marketplace.Date) List {
+func (c paidOutside) list(month core.Date) List {
 	list := c.books.List(month)
 	rows := list.history()
 	list.Rows = nil

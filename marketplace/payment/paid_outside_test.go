@@ -5,7 +5,8 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestOnlyTheHostWhoWasPaidOutsideIsLeftOut(t *testing.T) {
@@ -19,12 +20,12 @@ func TestOnlyTheHostWhoWasPaidOutsideIsLeftOut(t *testing.T) {
 }
 
 func TestAStayThatWasEnteredLateMayAlreadyBePaid(t *testing.T) {
-	for name, dates := range map[string]m.Range{"ended": nights(january+4, 10), "current": nights(january+4, 40)} {
+	for name, dates := range map[string]core.Range{"ended": theNights(january+4, 10), "current": theNights(january+4, 40)} {
 		t.Run(name, func(t *testing.T) {
 			x := newTrust(t)
 			x.AdvanceTo(february + 2)
-			x.hosts["Sam"] = x.Join("Sam", "RA2", m.RoleHost)
-			x.lead.Do(m.BookCurrentStay{Room: x.hosts["Sam"].Room(), Arrivals: []m.ID{x.lead.Arrival()}, Nights: dates})
+			x.hosts["Sam"] = x.Join("Sam", "RA2", core.RoleHost)
+			x.lead.Do(bookings.BookCurrentStay{Room: x.hosts["Sam"].Room(), Arrivals: []core.ID{x.lead.Arrival()}, Nights: dates})
 			expect.Equal(t, labels(x.month(january)), []string{"May already be paid"})
 			expect.Equal(t, x.month(january).MayBePaidOutside(), true)
 			x.after(paySamOutside)
@@ -36,8 +37,8 @@ func TestAStayThatWasEnteredLateMayAlreadyBePaid(t *testing.T) {
 
 func TestAStayThatIsEnteredAfterItsMonthWasPaidOutsideCanBeMarkedToo(t *testing.T) {
 	x := newTrust(t).owingForJanuary().after(payOutside)
-	x.hosts["Vic"] = x.Join("Vic", "RA2", m.RoleHost)
-	x.lead.Do(m.BookCurrentStay{Room: x.hosts["Vic"].Room(), Arrivals: []m.ID{x.lead.Arrival()}, Nights: nights(january+4, 10)})
+	x.hosts["Vic"] = x.Join("Vic", "RA2", core.RoleHost)
+	x.lead.Do(bookings.BookCurrentStay{Room: x.hosts["Vic"].Room(), Arrivals: []core.ID{x.lead.Arrival()}, Nights: theNights(january+4, 10)})
 	expect.Equal(t, x.month(january).MayBePaidOutside(), true)
 	x.lead.Do(x.month(january).HostPaidOutside(x.payee("Vic")))
 	expect.Equal(t, x.month(january).Progress().State, rentpaid.Paid)

@@ -5,7 +5,9 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -35,13 +37,13 @@ func payAllButSam(x *trust) {
 }
 func settleSam(x *trust)  { x.lead.Do(x.markSam(x.Today())) }
 func undoSam(x *trust)    { x.lead.Do(x.markSam(0)) }
-func samLoses30(x *trust) { x.lead.Do(m.MarkLeft{Booking: x.sam, On: january + 11}) }
+func samLoses30(x *trust) { x.lead.Do(bookings.MarkLeft{Booking: x.sam, On: january + 11}) }
 
-func payOn(day m.Date) step { return func(x *trust) { x.lead.Do(x.month(january).MarkPaid(day)) } }
+func payOn(day core.Date) step { return func(x *trust) { x.lead.Do(x.month(january).MarkPaid(day)) } }
 
-func settleSamOn(day m.Date) step { return func(x *trust) { x.lead.Do(x.markSam(day)) } }
+func settleSamOn(day core.Date) step { return func(x *trust) { x.lead.Do(x.markSam(day)) } }
 
-func (x *trust) markSam(on m.Date) m.Command {
+func (x *trust) markSam(on core.Date) command.Command {
 	month := x.month(january)
 	sam, err := month.FindPayee("sam")
 	expect.NoError(x.t, err)
@@ -51,7 +53,7 @@ func (x *trust) markSam(on m.Date) m.Command {
 // onTwoComputers lets a colleague take some steps without hearing of the lead's, which come later.
 func onTwoComputers(colleague, own steps) step {
 	return func(x *trust) {
-		lead, other := x.lead, x.Join("Tom Price", "RA2", m.RoleLead)
+		lead, other := x.lead, x.Join("Tom Price", "RA2", core.RoleLead)
 		other.Offline()
 		x.lead = other
 		x.after(colleague...).lead = lead
@@ -61,13 +63,13 @@ func onTwoComputers(colleague, own steps) step {
 }
 
 func TestWhatIsLeftToPayAHost(t *testing.T) {
-	type pounds struct{ paid, toPay, missed, toRecover m.Pence }
+	type pounds struct{ paid, toPay, missed, toRecover core.Pence }
 	const sent, paid, changed = rentpaid.Sent, rentpaid.Paid, rentpaid.Changed
 	for name, c := range map[string]struct {
 		steps steps
 		state rentpaid.State
-		sam   pounds  // on January's next list
-		uma   m.Pence // to pay, in pounds
+		sam   pounds     // on January's next list
+		uma   core.Pence // to pay, in pounds
 	}{
 		"not sent":                       {nil, rentpaid.NotSent, pounds{toPay: 100}, 200},
 		"sent":                           {steps{export}, sent, pounds{toPay: 100}, 200},
@@ -112,8 +114,8 @@ func TestWhatIsLeftToPayAHost(t *testing.T) {
 			x := newTrust(t).owingForJanuary().after(c.steps...)
 			month := x.month(january)
 			sam := month.Balances().Of(x.payee("Sam"))
-			expect.Equal(t, []m.Pence{sam.Paid, sam.ToPay, sam.Missed, sam.ToRecover},
-				[]m.Pence{100 * c.sam.paid, 100 * c.sam.toPay, 100 * c.sam.missed, 100 * c.sam.toRecover})
+			expect.Equal(t, []core.Pence{sam.Paid, sam.ToPay, sam.Missed, sam.ToRecover},
+				[]core.Pence{100 * c.sam.paid, 100 * c.sam.toPay, 100 * c.sam.missed, 100 * c.sam.toRecover})
 			expect.Equal(t, month.Balances().Of(x.payee("Uma")).ToPay, 100*c.uma)
 			expect.Equal(t, month.Progress().State, c.state)
 		})
@@ -148,7 +150,7 @@ func TestWhatALeadAndAHostAreToldOfAMonth(t *testing.T) {
 			x := newTrust(t).owingForJanuary().after(c.steps...)
 			expect.Equal(t, x.month(january).Progress().Status(), c.status)
 			books := x.books()
-			lines := books.HostRent(x.hosts["Sam"].Person, []*m.Room{books.Rooms[x.sam], books.Rooms[x.uma]}, m.Merges{}).Lines()
+			lines := books.HostRent(x.hosts["Sam"].Person, []*core.Room{books.Rooms[x.sam], books.Rooms[x.uma]}, command.Merges{}).Lines()
 			expect.Len(t, lines, len(c.sam))
 			for i, want := range c.sam {
 				expect.Equal(t, lines[i], "January 2027: "+want+".")
@@ -178,12 +180,12 @@ func TestTheSameListFromTwoComputers(t *testing.T) {
 }
 
 func TestPaymentsThatCannotBeRecorded(t *testing.T) {
-	on := func(day m.Date) func(*trust) m.Command {
-		return func(x *trust) m.Command { return x.month(january).MarkPaid(day) }
+	on := func(day core.Date) func(*trust) command.Command {
+		return func(x *trust) command.Command { return x.month(january).MarkPaid(day) }
 	}
 	for name, c := range map[string]struct {
 		steps   steps
-		command func(*trust) m.Command
+		command func(*trust) command.Command
 		want    string
 	}{
 		"never exported":               {nil, on(february), "No rent has been exported"},
@@ -191,10 +193,10 @@ func TestPaymentsThatCannotBeRecorded(t *testing.T) {
 		"tomorrow":                     {steps{export}, on(february + 4), "Enter a date between"},
 		"before the month":             {steps{export}, on(january - 1), "Enter a date between"},
 		"a late host's date":           {steps{export, payAllButSam}, on(february + 3), "choose that host"},
-		"a host who is not paid":       {steps{export}, func(x *trust) m.Command { return x.markSam(0) }, "Sam is not marked as paid"},
-		"repaid on the day of payment": {steps{export, pay, samLoses30, export}, func(x *trust) m.Command { return x.markSam(february + 4) }, "sent to finance after"},
-		"outside, once exported":       {steps{export}, func(x *trust) m.Command { return x.month(january).PaidOutside(january, march) }, "Choose a month"},
-		"outside, other months":        {nil, func(x *trust) m.Command { return x.month(january).PaidOutside(february, march) }, "Choose a month"},
+		"a host who is not paid":       {steps{export}, func(x *trust) command.Command { return x.markSam(0) }, "Sam is not marked as paid"},
+		"repaid on the day of payment": {steps{export, pay, samLoses30, export}, func(x *trust) command.Command { return x.markSam(february + 4) }, "sent to finance after"},
+		"outside, once exported":       {steps{export}, func(x *trust) command.Command { return x.month(january).PaidOutside(january, march) }, "Choose a month"},
+		"outside, other months":        {nil, func(x *trust) command.Command { return x.month(january).PaidOutside(february, march) }, "Choose a month"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			x := newTrust(t).owingForJanuary().after(c.steps...)
@@ -207,19 +209,19 @@ func TestPaymentsThatCannotBeRecorded(t *testing.T) {
 
 func TestHeldRentAndADebtOnAnotherListAreSettledTogether(t *testing.T) {
 	x := newTrust(t)
-	second := x.book("Sam", nights(february, 2), february)
-	x.owingForJanuary().lead.Do(m.MarkArrived{Booking: second, On: february})
+	second := x.book("Sam", theNights(february, 2), february)
+	x.owingForJanuary().lead.Do(bookings.MarkArrived{Booking: second, On: february})
 	x.AdvanceTo(march)
 	x.after(export, pay, exportFebruary, func(x *trust) {
 		x.lead.Do(x.month(february).MarkPaidExcept(x.Today(), nil, x.payee("Sam")))
 	}, samLoses30, export)
 	account := x.month(january).Months.Accounts()[x.payee("Sam")]
-	expect.Equal(t, []m.Pence{account.ToPay, account.ToRecover}, []m.Pence{2000, 3000})
+	expect.Equal(t, []core.Pence{account.ToPay, account.ToRecover}, []core.Pence{2000, 3000})
 	expect.Equal(t, labels(x.month(january)), []string{"Still owed rent"})
 
 	x.lead.Do(rentpaid.MarkNet{Account: account, Org: "RA2", On: x.Today()})
 	months := x.month(january).Months
-	expect.Equal(t, []m.Pence{months[0].Paid, months[1].Paid, months.Unpaid()}, []m.Pence{27000, 2000, 0})
+	expect.Equal(t, []core.Pence{months[0].Paid, months[1].Paid, months.Unpaid()}, []core.Pence{27000, 2000, 0})
 }
 
 func labels(month *payment.Month) (all []string) {
@@ -230,7 +232,7 @@ func labels(month *payment.Month) (all []string) {
 }
 
 func TestFinanceIsWarnedBeforePayingTwice(t *testing.T) {
-	payer := func(terms m.PaymentTerms) step {
+	payer := func(terms core.PaymentTerms) step {
 		return func(x *trust) { x.lead.Do(payment.Set{Booking: x.sam, Terms: terms}) }
 	}
 	for name, c := range map[string]struct {
@@ -241,7 +243,7 @@ func TestFinanceIsWarnedBeforePayingTwice(t *testing.T) {
 		"a paid month":             {steps{export, pay}, nil},
 		"a missed payment":         {steps{export, payAllButSam}, []string{"Not paid"}},
 		"held rent has gone down":  {steps{export, payAllButSam, samLoses30}, []string{"Rent has gone down"}},
-		"the guest used to pay it": {steps{payer(m.PaymentTerms{Payer: m.PayerGuest}), payer(trustPays(0))}, []string{"Guest may have paid"}},
+		"the guest used to pay it": {steps{payer(core.PaymentTerms{Payer: core.PayerGuest}), payer(trustPays(0))}, []string{"Guest may have paid"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			expect.Equal(t, labels(newTrust(t).owingForJanuary().after(c.steps...).month(january)), c.want)
@@ -251,9 +253,9 @@ func TestFinanceIsWarnedBeforePayingTwice(t *testing.T) {
 
 func TestAListIsNotExportedWithoutAHiddenStaysNights(t *testing.T) {
 	x := newTrust(t).owingForJanuary()
-	for firstNight, isRefused := range map[m.Date]bool{0: false, february - 1: true, february: false} {
+	for firstNight, isRefused := range map[core.Date]bool{0: false, february - 1: true, february: false} {
 		books := x.books()
-		books.Hidden = map[m.ID]m.Date{{7}: firstNight}
+		books.Hidden = map[core.ID]core.Date{{7}: firstNight}
 		expect.Equal(t, books.List(january).Refusal() != nil, isRefused, firstNight)
 	}
 }
@@ -261,26 +263,26 @@ func TestAListIsNotExportedWithoutAHiddenStaysNights(t *testing.T) {
 func TestAHiddenStayIsNeitherShownNorAdjusted(t *testing.T) {
 	x := newTrust(t).owingForJanuary().after(export)
 	books := x.books()
-	books.Hidden = map[m.ID]m.Date{x.sam: 0}
+	books.Hidden = map[core.ID]core.Date{x.sam: 0}
 	books.Stays = books.Stays[1:]
-	expect.Equal(t, m.CodeOf(books.List(january).Refusal()), m.Changed)
+	expect.Equal(t, core.CodeOf(books.List(january).Refusal()), core.Changed)
 	expect.Len(t, books.List(february).Rows, 0)
-	expect.Len(t, books.HostRent(x.hosts["Sam"].Person, []*m.Room{books.Rooms[x.sam]}, m.Merges{}), 0)
+	expect.Len(t, books.HostRent(x.hosts["Sam"].Person, []*core.Room{books.Rooms[x.sam]}, command.Merges{}), 0)
 }
 
 func TestAListDeductsHeldRentOnlyIfItHasEnoughToPay(t *testing.T) {
-	for slept, want := range map[int]m.Pence{2: 2000, 3: 0, 4: 1000} {
+	for slept, want := range map[int]core.Pence{2: 2000, 3: 0, 4: 1000} {
 		x := newTrust(t)
-		second := x.book("Sam", nights(february, slept), february)
-		x.owingForJanuary().after(export, payAllButSam, samLoses30).lead.Do(m.MarkArrived{Booking: second, On: february})
+		second := x.book("Sam", theNights(february, slept), february)
+		x.owingForJanuary().after(export, payAllButSam, samLoses30).lead.Do(bookings.MarkArrived{Booking: second, On: february})
 		expect.Equal(t, x.month(february).List.Total(), want, slept)
 	}
 }
 
 func TestAMonthIsDueFromTheDayAfterItEnds(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, nights(january, 7), 7000)
-	for day, due := range map[m.Date]int{february - 1: 0, february: 1} {
+	o.stay(0, theNights(january, 7), 7000)
+	for day, due := range map[core.Date]int{february - 1: 0, february: 1} {
 		o.Today = day
 		months, _ := o.Review()
 		expect.Len(t, months.Due(), due, day)
@@ -290,14 +292,14 @@ func TestAMonthIsDueFromTheDayAfterItEnds(t *testing.T) {
 func TestAListNeverAdjustsALaterMonth(t *testing.T) {
 	o := newOffice(t, trustPays(0))
 	o.export(february)
-	o.stay(0, nights(february-3, 7), 7000)
+	o.stay(0, theNights(february-3, 7), 7000)
 	expect.Equal(t, o.List(january).Total(), 3000)
 }
 
 func TestALeadIsWarnedOfWhatMarkingLeavesOut(t *testing.T) {
 	for name, c := range map[string]struct {
 		steps steps
-		on    m.Date
+		on    core.Date
 		want  string
 	}{
 		"an ordinary payment": {steps{export}, february + 3, ""},
@@ -315,7 +317,7 @@ func TestALeadIsWarnedOfWhatMarkingLeavesOut(t *testing.T) {
 }
 
 func TestALeadIsWarnedBeforeSettlingOneHost(t *testing.T) {
-	umaLoses := func(x *trust) { x.lead.Do(m.MarkLeft{Booking: x.uma, On: january + 11}) }
+	umaLoses := func(x *trust) { x.lead.Do(bookings.MarkLeft{Booking: x.uma, On: january + 11}) }
 	for name, c := range map[string]struct {
 		steps steps
 		want  string

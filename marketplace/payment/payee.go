@@ -6,24 +6,25 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // markPayee records or undoes one payee's payment.
 type markPayee struct {
 	month  *Month
 	payee  rentpaid.Balance
-	on     marketplace.Date // zero undoes
-	latest rentpaid.Step    // the payment to undo, or whose date to correct
+	on     core.Date     // zero undoes
+	latest rentpaid.Step // the payment to undo, or whose date to correct
 
 	repaidEarly bool // before any list asked for the money
 }
 
 // MarkPayee returns the command that records when one payee of the exported list was paid, or repaid the trust. If they are
 // settled, it corrects the date of the last of their Payments. A zero date undoes that payment.
-func (m *Month) MarkPayee(payee rentpaid.Balance, on marketplace.Date) marketplace.Command {
+func (m *Month) MarkPayee(payee rentpaid.Balance, on core.Date) command.Command {
 	c := markPayee{month: m, payee: payee, on: on}
-	var lastPaid marketplace.Date
+	var lastPaid core.Date
 	if n := len(payee.Payments); n > 0 {
 		c.latest, lastPaid = payee.Payments[n-1].Marked, payee.Payments[n-1].On
 	}
@@ -34,8 +35,8 @@ func (m *Month) MarkPayee(payee rentpaid.Balance, on marketplace.Date) marketpla
 	return c
 }
 
-// Decide implements [marketplace.Command].
-func (c markPayee) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+// Decide implements [command.Command].
+func (c markPayee) Decide(v command.View) (drafts []core.Draft, _ error) {
 	m := c.month
 	on := c.on
 	if c.repaidEarly { // perhaps in an earlier month, which the list corrects
@@ -45,16 +46,16 @@ func (c markPayee) Decide(v marketplace.View) (drafts []marketplace.Draft, _ err
 		return nil, err
 	}
 	for _, list := range m.List.sent {
-		fact := marketplace.PayeePaid{Org: m.Org, List: list.ref, On: c.on}
+		fact := core.PayeePaid{Org: m.Org, List: list.ref, On: c.on}
 		drafts = append(drafts, aboutRows(fact, list.history(), func(r sentRow) bool { return c.covers(list, r) })...)
 	}
 	switch {
 	case len(drafts) > 0:
 		return drafts, nil
 	case c.on.IsZero():
-		return nil, marketplace.Errorf(marketplace.Refused, "%s is not marked as paid for %s. Check the month.", c.payee.Name, m.Name())
+		return nil, core.Errorf(core.Refused, "%s is not marked as paid for %s. Check the month.", c.payee.Name, m.Name())
 	}
-	return nil, marketplace.Errorf(marketplace.Invalid, "The amount for %s was sent to finance after %s. Check the date.",
+	return nil, core.Errorf(core.Invalid, "The amount for %s was sent to finance after %s. Check the date.",
 		c.payee.Name, c.on.Long()).On("paid")
 }
 
@@ -73,8 +74,8 @@ func (c markPayee) covers(list *exported, r sentRow) bool {
 }
 
 // aboutRows returns a statement like the given one for each payee among the wanted rows of a list.
-func aboutRows(like marketplace.PayeePaid, rows []sentRow, wanted func(sentRow) bool) (drafts []marketplace.Draft) {
-	facts := map[rentpaid.Payee]*marketplace.PayeePaid{}
+func aboutRows(like core.PayeePaid, rows []sentRow, wanted func(sentRow) bool) (drafts []core.Draft) {
+	facts := map[rentpaid.Payee]*core.PayeePaid{}
 	for i, r := range rows {
 		if !wanted(r) {
 			continue
@@ -83,7 +84,7 @@ func aboutRows(like marketplace.PayeePaid, rows []sentRow, wanted func(sentRow) 
 			fact := like
 			fact.Host = r.payee.ID
 			facts[r.payee] = &fact
-			drafts = append(drafts, marketplace.Draft{Fact: &fact})
+			drafts = append(drafts, core.Draft{Fact: &fact})
 		}
 		facts[r.payee].Rows = append(facts[r.payee].Rows, uint(i))
 	}
@@ -104,7 +105,7 @@ func (m *Month) FindHost(typed string) (none rentpaid.Balance, _ error) {
 	const fewestDigits = 6
 	typed = strings.TrimSpace(typed)
 	digits := strings.TrimPrefix(strings.ToLower(typed), "h-")
-	isTyped := func(id marketplace.ID) bool {
+	isTyped := func(id core.ID) bool {
 		return len(digits) >= fewestDigits && strings.HasPrefix(id.String(), digits)
 	}
 	found := m.Balances().Where(func(b rentpaid.Balance) bool {
@@ -113,10 +114,10 @@ func (m *Month) FindHost(typed string) (none rentpaid.Balance, _ error) {
 	})
 	switch len(found) {
 	case 0:
-		return none, marketplace.Errorf(marketplace.NotFound, "The list for %s has no host called %q. "+
+		return none, core.Errorf(core.NotFound, "The list for %s has no host called %q. "+
 			"Check the month, and enter the host’s full name or payee reference.", m.Name(), typed)
 	case 1:
 		return found[0], nil
 	}
-	return none, marketplace.Errorf(marketplace.Invalid, "More than one host matches %q. Enter the payee reference instead.", typed)
+	return none, core.Errorf(core.Invalid, "More than one host matches %q. Enter the payee reference instead.", typed)
 }

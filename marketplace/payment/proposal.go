@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Proposal is a stay as a change would leave it. Emails, calls and the window all show these rows.
@@ -23,7 +23,7 @@ func (p Proposal) InBrief() []Row {
 }
 
 // After describes a change to the stay's booking, as if it were agreed on a day.
-func (s Stay) After(b *marketplace.Booking, c *marketplace.BookingChange, on marketplace.Date, to Reader) Proposal {
+func (s Stay) After(b *core.Booking, c *core.BookingChange, on core.Date, to Reader) Proposal {
 	if b = b.AsAgreed(); c.Facts.Dates.From != b.Dates.From { // the answer decides the first night
 		s.dues = nil
 	}
@@ -50,7 +50,7 @@ func (s Stay) After(b *marketplace.Booking, c *marketplace.BookingChange, on mar
 	return p
 }
 
-func newRentStarts(by marketplace.Date, to Reader) string {
+func newRentStarts(by core.Date, to Reader) string {
 	when := "it is agreed"
 	if to == ToHost {
 		when = "your answer is recorded"

@@ -4,19 +4,20 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 func TestAnExtensionSaysWhoWouldPayForIt(t *testing.T) {
-	stay := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 28)}
-	stay.Fold = m.Booking{Dates: stay.Dates, Week: stay.Week}
-	change := &m.BookingChange{Facts: m.ChangeProposed{Dates: m.Range{From: first, To: first + 38}, Week: stay.Week}}
-	for want, terms := range map[string]m.PaymentTerms{
+	stay := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}
+	stay.Fold = core.Booking{Dates: stay.Dates, Week: stay.Week}
+	change := &core.BookingChange{Facts: core.ChangeProposed{Dates: core.Range{From: first, To: first + 38}, Week: stay.Week}}
+	for want, terms := range map[string]core.PaymentTerms{
 		"":                                      {},
 		"from the trust":                        trustPays(0),
 		"from the guest, who pays you directly": trustPays(28),
-		"from the guest, through the trust":     {Payer: m.PayerGuest, ViaTrust: true},
+		"from the guest, through the trust":     {Payer: core.PayerGuest, ViaTrust: true},
 		"(£20 from the trust and £80 from the guest, who pays you directly)": trustPays(30),
 	} {
 		proposal := stayOnTerms(stay, terms).After(&stay.Fold, change, first, payment.ToHost)
@@ -29,11 +30,11 @@ func TestAnExtensionSaysWhoWouldPayForIt(t *testing.T) {
 }
 
 func TestAChangeStartsFromOneThatWaitsForTheCalendar(t *testing.T) {
-	stay := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 28)}
-	until := func(nights m.Date) m.ChangeProposed {
-		return m.ChangeProposed{Dates: m.Range{From: first, To: first + nights}, Week: stay.Week}
+	stay := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}
+	until := func(nights core.Date) core.ChangeProposed {
+		return core.ChangeProposed{Dates: core.Range{From: first, To: first + nights}, Week: stay.Week}
 	}
-	stay.Fold = m.Booking{Dates: stay.Dates, Week: stay.Week, Changes: []m.BookingChange{{State: m.ChangeAgreed, Facts: until(35)}}}
-	proposal := stayOnTerms(stay, trustPays(0)).After(&stay.Fold, &m.BookingChange{Facts: until(42)}, first, payment.ToHost)
+	stay.Fold = core.Booking{Dates: stay.Dates, Week: stay.Week, Changes: []core.BookingChange{{State: core.ChangeAgreed, Facts: until(35)}}}
+	proposal := stayOnTerms(stay, trustPays(0)).After(&stay.Fold, &core.BookingChange{Facts: until(42)}, first, payment.ToHost)
 	expect.Equal(t, proposal.Total.String(), "New total: £420 for 42 nights (was £350)")
 }

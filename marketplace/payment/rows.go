@@ -6,7 +6,9 @@ import (
 
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Reader is who some [Rows] are addressed to.
@@ -32,8 +34,8 @@ func (r Row) String() string { return strings.TrimSpace(r.Label + ": " + r.Value
 
 // Rows are a stay's dates, rent and payers, as emails, guides and screens show them. A row that does not apply is zero.
 type Rows struct {
-	Nights                         marketplace.Range
-	Days                           marketplace.StayDays
+	Nights                         core.Range
+	Days                           bookings.StayDays
 	Arrives, Leaves, Rent, Total   Row
 	Trust, Guest, NoPayer, Deposit Row
 
@@ -60,7 +62,7 @@ func thatApply(rows ...Row) []Row {
 }
 
 // Pounds writes an amount as rows do: "£480" or "£139.50".
-func Pounds(p marketplace.Pence) string { return strings.TrimSuffix(p.String(), ".00") }
+func Pounds(p core.Pence) string { return strings.TrimSuffix(p.String(), ".00") }
 
 // Rows describes the nights as they happened, or else as they are expected.
 func (s Stay) Rows(to Reader) Rows {
@@ -93,7 +95,7 @@ func (s Stay) Rows(to Reader) Rows {
 	return r
 }
 
-func inFull(d marketplace.Date) string { return d.Time().Format("Monday 2 January 2006") }
+func inFull(d core.Date) string { return d.Time().Format("Monday 2 January 2006") }
 
 // arrivalRow leaves a late guest's day to the line about her flight, because that may change again.
 func (s Stay) arrivalRow() Row {
@@ -110,7 +112,7 @@ func (s Stay) arrivalRow() Row {
 }
 
 // ownNights ends early for a guest who leaves a shared room.
-func (s Stay) ownNights() marketplace.Range {
+func (s Stay) ownNights() core.Range {
 	nights := s.nights
 	for _, g := range s.guests {
 		if g.id == s.only {
@@ -120,15 +122,15 @@ func (s Stay) ownNights() marketplace.Range {
 	return nights
 }
 
-func weekly(p marketplace.Pence) string { return Pounds(p) + " a week" }
+func weekly(p core.Pence) string { return Pounds(p) + " a week" }
 
-func (s Stay) rentRow(nights marketplace.Range) Row {
+func (s Stay) rentRow(nights core.Range) Row {
 	row := Row{Label: "Rent", Value: weekly(s.priced.Week)}
 	var details []string
 	if s.Shared() {
 		details = append(details, "for the whole room")
 	}
-	if included := s.included & marketplace.PricedServices; included != 0 {
+	if included := s.included & rooms.PricedServices; included != 0 {
 		details = append(details, "including "+plural.And(included.Names()))
 	}
 	for i, at := range s.priced.ByRent(nights) {
@@ -142,7 +144,7 @@ func (s Stay) rentRow(nights marketplace.Range) Row {
 	return row
 }
 
-func (s Stay) totalRow(nights marketplace.Range, to Reader) Row {
+func (s Stay) totalRow(nights core.Range, to Reader) Row {
 	row := Row{Label: "Total", Value: Pounds(s.Rent()), Detail: "for " + plural.Of(nights.Nights(), "night")}
 	if s.Shared() {
 		row.Note = dividedEqually
@@ -158,7 +160,7 @@ func (p Part) row(label string) Row {
 }
 
 // fromWhom follows an amount, and says who pays it.
-func (s Stay) fromWhom(trust, guest marketplace.Pence, to Reader) string {
+func (s Stay) fromWhom(trust, guest core.Pence, to Reader) string {
 	fromGuest := "from the guest"
 	if s.Terms.ViaTrust {
 		fromGuest += ", through the trust"
@@ -211,17 +213,17 @@ func (s Stay) guestRow(p Part, to Reader) Row {
 }
 
 // instalments follows a total, so it never lets that read as the amount of each payment.
-func (s Stay) instalments(nights marketplace.Range) string {
+func (s Stay) instalments(nights core.Range) string {
 	when := s.Terms.When
 	switch once := isOnePayment(when, nights); {
-	case when == marketplace.FrequencyUnset:
+	case when == core.FrequencyUnset:
 		return "on dates to be agreed"
-	case once && when == marketplace.MonthlyInArrears:
+	case once && when == core.MonthlyInArrears:
 		return "in one payment at the end of the month"
 	case once:
 		return "in one payment in advance"
 	}
-	if rents := s.paid(viaTrust|byGuest, s.priced, nights); when == marketplace.WeeklyInAdvance && len(rents) == 1 {
+	if rents := s.paid(viaTrust|byGuest, s.priced, nights); when == core.WeeklyInAdvance && len(rents) == 1 {
 		return "at " + weekly(rents[0].Week) + " in advance"
 	}
 	return "split into payments " + Frequencies[when].Words

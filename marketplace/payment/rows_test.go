@@ -5,36 +5,37 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
-func stayOnTerms(b *m.BookingDetail, terms m.PaymentTerms) payment.Stay {
-	set := &m.Entry{Fact: &m.PaymentSet{Booking: b.Booking, Terms: terms}}
-	return payment.Of(m.PaymentFacts{Entries: []*m.Entry{set}}, b, nil)
+func stayOnTerms(b *bookings.BookingDetail, terms core.PaymentTerms) payment.Stay {
+	set := &core.Entry{Fact: &core.PaymentSet{Booking: b.Booking, Terms: terms}}
+	return payment.Of(bookings.PaymentFacts{Entries: []*core.Entry{set}}, b, nil)
 }
 
 func TestRowsSayWhoPaysAndWhen(t *testing.T) {
 	const whole, finance = "£420 for 42 nights from 14 January", "|We send this to finance after each month ends."
-	viaTrust := m.PaymentTerms{Payer: m.PayerGuest, When: m.WeeklyInAdvance, ViaTrust: true}
+	viaTrust := core.PaymentTerms{Payer: core.PayerGuest, When: core.WeeklyInAdvance, ViaTrust: true}
 	for _, c := range []struct {
-		terms m.PaymentTerms
+		terms core.PaymentTerms
 		to    payment.Reader
 		want  string
 	}{
-		{m.PaymentTerms{}, payment.ToHost, "Who pays: Not recorded yet|"},
+		{core.PaymentTerms{}, payment.ToHost, "Who pays: Not recorded yet|"},
 		{trustPays(0), payment.ToGuest, "Your trust pays: " + whole + "|"},
-		{m.PaymentTerms{Payer: m.PayerGuest}, payment.ToStaff, "Guest pays: " + whole + ", on dates to be agreed|"},
+		{core.PaymentTerms{Payer: core.PayerGuest}, payment.ToStaff, "Guest pays: " + whole + ", on dates to be agreed|"},
 		{viaTrust, payment.ToHost, "Guest pays through the trust: " + whole + finance},
 		{viaTrust, payment.ToGuest, "You pay your trust: " + whole + ", at £70 a week in advance|The trust then pays your host."},
 		{
-			m.PaymentTerms{Payer: m.PayerTrust, Nights: 28, When: m.MonthlyInAdvance},
+			core.PaymentTerms{Payer: core.PayerTrust, Nights: 28, When: core.MonthlyInAdvance},
 			payment.ToHost,
 			"Trust pays: £280 for 28 nights from 14 January" + finance + "|Guest pays: £140 for 14 nights from 11 February, in one payment in advance|",
 		},
 	} {
 		var got []string
-		for _, row := range stayOnTerms(&m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 42)}, c.terms).Rows(c.to).Payers() {
+		for _, row := range stayOnTerms(&bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 42)}, c.terms).Rows(c.to).Payers() {
 			got = append(got, row.String(), row.Note)
 		}
 		expect.Equal(t, strings.Join(got, "|"), c.want)
@@ -52,9 +53,9 @@ func TestAGuestInAnOrganisationsRoomIsToldWhoToPay(t *testing.T) {
 		{"the university", false, "You pay the university", "The guest pays the university £"},
 		{"the university", true, "You pay Royal Surrey", "The trust then pays the university."},
 	} {
-		b := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 42), Provider: c.provider}
-		set := &m.Entry{Fact: &m.PaymentSet{Booking: b.Booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28, ViaTrust: c.via}}}
-		stay := payment.Of(m.PaymentFacts{OrgName: "Royal Surrey", Entries: []*m.Entry{set}}, b, nil)
+		b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 42), Provider: c.provider}
+		set := &core.Entry{Fact: &core.PaymentSet{Booking: b.Booking, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 28, ViaTrust: c.via}}}
+		stay := payment.Of(bookings.PaymentFacts{OrgName: "Royal Surrey", Entries: []*core.Entry{set}}, b, nil)
 		row, agreement := stay.Rows(payment.ToGuest).Guest, strings.Join(stay.ForAgreement().Sentences, " ")
 		expect.Equal(t, row.Label, c.label)
 		expect.Equal(t, row.Note, "Ask your recruitment lead how to pay.")
@@ -64,48 +65,48 @@ func TestAGuestInAnOrganisationsRoomIsToldWhoToPay(t *testing.T) {
 }
 
 func TestAPostponedStayHasTheDefaultOfItsNewFirstNight(t *testing.T) {
-	b := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 28), Fold: m.Booking{Week: 7000}}
-	facts := m.PaymentFacts{Entries: []*m.Entry{
-		{Fact: &m.PaymentDefaultSet{From: first, Terms: trustPays(28)}},
-		{Fact: &m.PaymentDefaultSet{From: first + 7, Terms: trustPays(7)}},
+	b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28), Fold: core.Booking{Week: 7000}}
+	facts := bookings.PaymentFacts{Entries: []*core.Entry{
+		{Fact: &core.PaymentDefaultSet{From: first, Terms: trustPays(28)}},
+		{Fact: &core.PaymentDefaultSet{From: first + 7, Terms: trustPays(7)}},
 	}}
-	later := payment.Of(facts, b, nil).Corrected(&b.Fold, m.Range{From: first + 7, To: first + 35}, nil)
+	later := payment.Of(facts, b, nil).Corrected(&b.Fold, core.Range{From: first + 7, To: first + 35}, nil)
 	expect.Equal(t, later.Rows(payment.ToHost).Trust.Value, "£70")
 }
 
 func TestRowsFollowALateArrivalANewRentAndASharerWhoLeaves(t *testing.T) {
-	b := &m.BookingDetail{BookingRow: booking(1, m.StateArrived, first-1, 29)}
-	b.ArrivedOn, b.Fold.Included = first, m.IncludesBills
-	b.Fold.Earlier = []m.EarlierRent{{Until: first + 7, Week: 6350}}
-	terms := m.PaymentTerms{Payer: m.PayerGuest, When: m.WeeklyInAdvance}
+	b := &bookings.BookingDetail{BookingRow: booking(1, core.StateArrived, first-1, 29)}
+	b.ArrivedOn, b.Fold.Included = first, core.IncludesBills
+	b.Fold.Earlier = []core.EarlierRent{{Until: first + 7, Week: 6350}}
+	terms := core.PaymentTerms{Payer: core.PayerGuest, When: core.WeeklyInAdvance}
 	rows := stayOnTerms(b, terms).Rows(payment.ToStaff)
 	expect.Equal(t, rows.Arrives.String(), "Arrived: Thursday 14 January 2027")
 	expect.Equal(t, rows.Rent.String(), "Rent: £63.50 a week including bills, then £70 a week from 21 January")
 	expect.Equal(t, rows.Total.String(), "Total: £273.50 for 28 nights")
 	expect.Contains(t, rows.Guest.Detail, "split into payments every week")
 
-	b.Fold.Facts.People, b.Fold.GuestsLeft = []m.ID{{9}, {8}}, []m.GuestLeft{{Arrival: m.ID{8}, On: first + 7}}
-	rows = stayOnTerms(b, terms).For(m.ID{8}).Rows(payment.ToGuest)
+	b.Fold.Facts.People, b.Fold.GuestsLeft = []core.ID{{9}, {8}}, []core.GuestLeft{{Arrival: core.ID{8}, On: first + 7}}
+	rows = stayOnTerms(b, terms).For(core.ID{8}).Rows(payment.ToGuest)
 	expect.Equal(t, rows.Leaves.String(), "Leaves: Thursday 21 January 2027")
 	expect.Equal(t, rows.Total.String(), "Your part: £31.75 for 7 nights")
 }
 
 func TestLeavingEarlyNamesWhatWasDueInAdvance(t *testing.T) {
 	for _, c := range []struct {
-		when           m.Frequency
-		booked, stayed m.Date
+		when           core.Frequency
+		booked, stayed core.Date
 		want           string
 	}{
-		{m.WeeklyInAdvance, 42, 4, "£70 was due in advance, which is £30 more"},
-		{m.WeeklyInAdvance, 10, 8, "£100 was due in advance, which is £20 more"},
-		{m.MonthlyInAdvance, 42, 4, "About £310 was due in advance, which is £270 more"},
-		{m.WeeklyInAdvance, 42, 14, ""},
-		{m.WeeklyInAdvance, 10, 10, ""},
-		{m.MonthlyInArrears, 42, 4, ""},
+		{core.WeeklyInAdvance, 42, 4, "£70 was due in advance, which is £30 more"},
+		{core.WeeklyInAdvance, 10, 8, "£100 was due in advance, which is £20 more"},
+		{core.MonthlyInAdvance, 42, 4, "About £310 was due in advance, which is £270 more"},
+		{core.WeeklyInAdvance, 42, 14, ""},
+		{core.WeeklyInAdvance, 10, 10, ""},
+		{core.MonthlyInArrears, 42, 4, ""},
 	} {
-		b := &m.BookingDetail{BookingRow: booking(1, m.StateEndedEarly, first, 1)}
+		b := &bookings.BookingDetail{BookingRow: booking(1, core.StateEndedEarly, first, 1)}
 		b.Dates.To, b.ArrivedOn, b.LeftOn = first+c.booked, first, first+c.stayed
-		stay := stayOnTerms(b, m.PaymentTerms{Payer: m.PayerGuest, When: c.when})
+		stay := stayOnTerms(b, core.PaymentTerms{Payer: core.PayerGuest, When: c.when})
 		row := stay.Rows(payment.ToHost).Guest
 		expect.Contains(t, stay.Summary()[0], c.want)
 		due, _, _ := strings.Cut(row.Note, ".")

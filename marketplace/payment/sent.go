@@ -4,11 +4,12 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // mark applies a statement that a list was paid, or undoes one.
-func (l *exported) mark(f *marketplace.RentPaid, step rentpaid.Step) {
+func (l *exported) mark(f *core.RentPaid, step rentpaid.Step) {
 	l.outside = l.outside || f.Outside
 	l.paid = f.Outside || f.Undated || !f.On.IsZero()
 	l.paidOn, l.marked = f.On, step
@@ -29,7 +30,7 @@ func (l *exported) twins(unreplaced []*exported) (all []*exported) {
 		if other.counts || other.Month != l.Month || other.Org != l.Org || other.withdrawn() || other.outside && l.outside {
 			continue
 		}
-		markedOther := func(d marketplace.DeviceID) bool { return slices.Contains(other.markers, d) }
+		markedOther := func(d core.DeviceID) bool { return slices.Contains(other.markers, d) }
 		seen := l.paid && slices.ContainsFunc(l.markers, markedOther)
 		if owed := total(l.Rows).Owed; !seen && owed != 0 && owed == total(other.Rows).Owed {
 			all = append(all, other)
@@ -50,7 +51,7 @@ func sentRows(lists []*exported) (rows []sentRow) {
 
 func (r sentRow) amount() rentpaid.Amount {
 	a := rentpaid.Amount{Booking: r.Booking, Month: monthOf(r.From).From, Pence: r.Owed, State: rentpaid.NotSent}
-	a.Nights = marketplace.Range{From: r.From, To: r.From + marketplace.Date(max(r.Nights, -r.Nights))}
+	a.Nights = core.Range{From: r.From, To: r.From + core.Date(max(r.Nights, -r.Nights))}
 	if r.sent != nil && !r.sent.outside {
 		a.Exported = rentpaid.Step{Ref: r.sent.ref, Clock: r.sent.clock}
 	}
@@ -67,21 +68,21 @@ func (r sentRow) amount() rentpaid.Amount {
 }
 
 // formerHost returns who the row was exported for, if the room now has another host.
-func (r sentRow) formerHost(room *marketplace.Room, merges marketplace.Merges) marketplace.ID {
+func (r sentRow) formerHost(room *core.Room, merges command.Merges) core.ID {
 	if r.sent == nil {
-		return marketplace.ID{}
+		return core.ID{}
 	}
 	then := merges.Kept(room.HostAt(r.sent.clock))
 	if then == merges.Kept(room.HostPerson()) {
-		return marketplace.ID{}
+		return core.ID{}
 	}
 	return then
 }
 
 // HostRent returns a host's rent in some rooms. Exported rent stays with whoever was the host then. A room's ID stands for
 // its present host.
-func (b *Books) HostRent(host marketplace.ID, rooms []*marketplace.Room, merges marketplace.Merges) (all rentpaid.Amounts) {
-	roomOf := map[marketplace.ID]*marketplace.Room{}
+func (b *Books) HostRent(host core.ID, rooms []*core.Room, merges command.Merges) (all rentpaid.Amounts) {
+	roomOf := map[core.ID]*core.Room{}
 	for _, room := range rooms {
 		for _, booking := range room.Bookings {
 			roomOf[booking.ID] = room

@@ -3,7 +3,8 @@ package payment
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // Each night's rent is divided equally among the guests who have the room that night. Each guest's own terms then say
@@ -11,9 +12,9 @@ import (
 
 // sharer is one guest of a stay.
 type sharer struct {
-	id     marketplace.ID
-	leaves marketplace.Date // MaxDate if they stay to the end
-	terms  marketplace.PaymentTerms
+	id     core.ID
+	leaves core.Date // MaxDate if they stay to the end
+	terms  core.PaymentTerms
 
 	exception bool // a list of arrivals gave them another payer than the default's
 	carried   bool // their terms were agreed for another booking
@@ -25,26 +26,26 @@ type sharer struct {
 
 // otherStay is a guest's nights on another booking with the same trust. An imported stay has no booking.
 type otherStay struct {
-	booking marketplace.ID
+	booking core.ID
 	org     string
-	nights  marketplace.Range
+	nights  core.Range
 	empty   int // booked nights before those, which a late landing will leave out once the arrival is recorded
 }
 
-var allNights = marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}
+var allNights = core.Range{From: core.MinDate, To: core.MaxDate}
 
 // seat adds the booking's guests. bookingsOf returns at least the bookings that a person is on.
-func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking) {
+func (s *Stay) seat(b *Booking, bookingsOf func(core.ID) []*Booking) {
 	for _, id := range b.people() {
-		g := sharer{id: id, leaves: marketplace.OwnNights(allNights, id, b.Left).To}
+		g := sharer{id: id, leaves: bookings.OwnNights(allNights, id, b.Left).To}
 		for _, other := range bookingsOf(id) {
 			if other.Booking == b.Booking || !other.usesNights() || !slices.Contains(other.people(), id) || other.isMissedFor(s.nights) {
 				continue
 			}
 			if s.facts.OrgOn(other.GuestOrg, s.nights.From) == s.facts.OrgOn(s.org, s.nights.From) {
-				paid := marketplace.DaysOf(&other.BookingRow, other.Dues).Paid
+				paid := bookings.DaysOf(&other.BookingRow, other.Dues).Paid
 				empty := int(paid.From - nightsOf(&other.BookingRow).From)
-				g.elsewhere = append(g.elsewhere, otherStay{other.Booking, other.GuestOrg, marketplace.OwnNights(paid, id, other.Left), empty})
+				g.elsewhere = append(g.elsewhere, otherStay{other.Booking, other.GuestOrg, bookings.OwnNights(paid, id, other.Left), empty})
 			}
 		}
 		for _, nights := range s.facts.ImportedNights[id] {
@@ -56,42 +57,42 @@ func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking) {
 	}
 }
 
-func (b *Booking) people() []marketplace.ID {
+func (b *Booking) people() []core.ID {
 	if len(b.Everyone) == 0 {
-		return []marketplace.ID{b.Arrival}
+		return []core.ID{b.Arrival}
 	}
 	return b.Everyone
 }
 
 // usesNights is false for a booking that its guest was moved from before they came.
 func (b *Booking) usesNights() bool {
-	return !b.ArrivedOn.IsZero() || goesAhead(b.State) && b.State != marketplace.StateMoved
+	return !b.ArrivedOn.IsZero() || goesAhead(b.State) && b.State != core.StateMoved
 }
 
 // isMissedFor reports whether a late flight will take the guest straight to another room, which has some of these nights.
-func (b *Booking) isMissedFor(nights marketplace.Range) bool {
+func (b *Booking) isMissedFor(nights core.Range) bool {
 	return b.Lands >= nights.From && b.Dates.Overlaps(nights) && len(b.people()) == 1
 }
 
 // findTerms gives a guest the terms that were agreed for them, or else the usual ones.
 func (s *Stay) findTerms(g *sharer) {
 	agreed := s.facts.Agreed(s.Booking, g.id)
-	g.carried = agreed.First != s.Booking && agreed.Terms.Payer != marketplace.PayerUnset
+	g.carried = agreed.First != s.Booking && agreed.Terms.Payer != core.PayerUnset
 	switch {
 	case g.carried:
-		var used []marketplace.Range
+		var used []core.Range
 		for _, other := range g.elsewhere {
 			if s.facts.Agreed(other.booking, g.id).First == agreed.First {
 				used = append(used, other.nights)
 			}
 		}
 		g.terms = agreed.Terms.After(used, s.nights.From)
-	case agreed.Terms.Payer != marketplace.PayerUnset:
+	case agreed.Terms.Payer != core.PayerUnset:
 		g.terms = agreed.Terms
 	default:
 		g.terms, g.exception = s.usualTerms(g)
 	}
-	g.isUsual = agreed.Terms.Payer == marketplace.PayerUnset
+	g.isUsual = agreed.Terms.Payer == core.PayerUnset
 }
 
 func (s Stay) isCarried() bool {
@@ -99,9 +100,9 @@ func (s Stay) isCarried() bool {
 }
 
 // usualTerms returns the trust's default, less the nights that the guest has already had, unless they have another payer.
-func (s *Stay) usualTerms(g *sharer) (_ marketplace.PaymentTerms, isException bool) {
+func (s *Stay) usualTerms(g *sharer) (_ core.PaymentTerms, isException bool) {
 	first, t := s.nights.From, defaultFor(s.facts, s.org, s.nights.From).Terms
-	var used []marketplace.Range
+	var used []core.Range
 	for _, other := range g.elsewhere {
 		used = append(used, other.nights)
 		if other.nights.Nights() <= 0 || other.nights.From >= first {
@@ -109,30 +110,30 @@ func (s *Stay) usualTerms(g *sharer) (_ marketplace.PaymentTerms, isException bo
 		}
 		// A list can go back to before the trust's first default, which must not leave the guest without a payer.
 		then := defaultFor(s.facts, other.org, other.nights.From).Terms
-		if !other.booking.IsZero() || then.Payer != marketplace.PayerUnset {
+		if !other.booking.IsZero() || then.Payer != core.PayerUnset {
 			first, t = other.nights.From, then
 		}
 	}
-	if own := ownPayer(s.facts.Entries, g.id); own != marketplace.PayerUnset && own != t.Payer {
-		return marketplace.PaymentTerms{Payer: own, When: t.When, ViaTrust: t.ViaTrust && own == marketplace.PayerGuest}, true
+	if own := ownPayer(s.facts.Entries, g.id); own != core.PayerUnset && own != t.Payer {
+		return core.PaymentTerms{Payer: own, When: t.When, ViaTrust: t.ViaTrust && own == core.PayerGuest}, true
 	}
 	return t.After(used, s.nights.From), false
 }
 
-func (g *sharer) paysFrom(firstNight marketplace.Date) marketplace.Date {
+func (g *sharer) paysFrom(firstNight core.Date) core.Date {
 	switch t := g.terms; {
-	case t.Payer != marketplace.PayerTrust:
-		return marketplace.MinDate
+	case t.Payer != core.PayerTrust:
+		return core.MinDate
 	case t.Nights > 0:
-		return firstNight + marketplace.Date(t.Nights)
+		return firstNight + core.Date(t.Nights)
 	case !t.Until.IsZero():
 		return t.Until + 1
 	}
-	return marketplace.MaxDate
+	return core.MaxDate
 }
 
 // For returns the stay as it is for one guest, with only their nights, rent and terms.
-func (s Stay) For(guest marketplace.ID) Stay {
+func (s Stay) For(guest core.ID) Stay {
 	if s.Shared() {
 		s.only = guest
 		s.resolve()
@@ -144,16 +145,16 @@ func (s Stay) For(guest marketplace.ID) Stay {
 func (s Stay) Shared() bool { return len(s.guests) > 1 }
 
 // Rent returns the rent of the stay, whoever pays it.
-func (s Stay) Rent() marketplace.Pence { return s.part(byTrust | viaTrust | byGuest).Rent }
+func (s Stay) Rent() core.Pence { return s.part(byTrust | viaTrust | byGuest).Rent }
 
 // Direct returns the rent for some slept nights that does not come through the trust: what guests pay to the host, and
 // what nobody is recorded as paying.
-func (s Stay) Direct(slept marketplace.Stay, nights marketplace.Range) (fromGuests, noPayer marketplace.Pence) {
+func (s Stay) Direct(slept bookings.Stay, nights core.Range) (fromGuests, noPayer core.Pence) {
 	slept.Began = slept.Paid.From
 	for _, g := range s.guests {
 		s.only = g.id
 		for _, at := range s.paid(byGuest, slept, nights) {
-			if g.terms.Payer == marketplace.PayerUnset {
+			if g.terms.Payer == core.PayerUnset {
 				noPayer += at.Rent
 			} else {
 				fromGuests += at.Rent
@@ -172,7 +173,7 @@ const (
 	byGuest
 )
 
-func (s Stay) routeOn(night marketplace.Date, g *sharer) route {
+func (s Stay) routeOn(night core.Date, g *sharer) route {
 	switch {
 	case !s.only.IsZero() && s.only != g.id:
 		return 0
@@ -196,15 +197,15 @@ func (s Stay) part(routes route) (p Part) {
 
 // paid returns what is paid by some routes for some nights, divided where the weekly amount changes. It shares out
 // running totals, so that guests, payers and months add up to the penny.
-func (s Stay) paid(routes route, priced marketplace.Stay, nights marketplace.Range) (all []marketplace.AtRent) {
-	rentBefore := func(night marketplace.Date) marketplace.Pence {
-		priced.Paid = marketplace.Range{From: priced.Began, To: night}
+func (s Stay) paid(routes route, priced bookings.Stay, nights core.Range) (all []bookings.AtRent) {
+	rentBefore := func(night core.Date) core.Pence {
+		priced.Paid = core.Range{From: priced.Began, To: night}
 		return priced.Rent()
 	}
 	for _, at := range priced.ByRent(nights) {
 		for rest := at.Nights; rest.Nights() > 0; {
 			run, present := s.unchanged(rest)
-			next, place := marketplace.AtRent{Nights: run}, present
+			next, place := bookings.AtRent{Nights: run}, present
 			for i := range s.guests {
 				g := &s.guests[i]
 				if g.leaves <= run.From {
@@ -227,7 +228,7 @@ func (s Stay) paid(routes route, priced marketplace.Stay, nights marketplace.Ran
 }
 
 // unchanged returns the first of the nights on which nobody leaves or starts to pay, and how many guests have them.
-func (s Stay) unchanged(nights marketplace.Range) (_ marketplace.Range, present marketplace.Pence) {
+func (s Stay) unchanged(nights core.Range) (_ core.Range, present core.Pence) {
 	for i := range s.guests {
 		g := &s.guests[i]
 		if g.leaves <= nights.From {

@@ -5,7 +5,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // sharers names the guests of a stay that was booked for several. It is zero for any other stay.
@@ -14,7 +15,7 @@ type sharers struct {
 	names []string // in the order of stay.guests
 }
 
-func sharersOf(stay Stay, b *marketplace.BookingDetail) sharers {
+func sharersOf(stay Stay, b *bookings.BookingDetail) sharers {
 	people, all := b.Fold.Facts.People, sharers{stay: stay}
 	for _, g := range stay.guests {
 		i := slices.Index(people, g.id)
@@ -27,7 +28,7 @@ func sharersOf(stay Stay, b *marketplace.BookingDetail) sharers {
 }
 
 // during names those who had not left before some nights.
-func (s sharers) during(nights marketplace.Range) string {
+func (s sharers) during(nights core.Range) string {
 	var present []string
 	for i, g := range s.stay.guests {
 		if g.leaves > nights.From {
@@ -39,19 +40,19 @@ func (s sharers) during(nights marketplace.Range) string {
 
 // divide says whose rent a row is, and how much is each one's. Lists do not record that, so it is unknown for a row
 // that the stay no longer agrees with.
-func (s sharers) divide(r marketplace.RentRow) (guests, parts string) {
+func (s sharers) divide(r core.RentRow) (guests, parts string) {
 	if !s.stay.Shared() {
 		return "", ""
 	}
-	by, nights := byTrust, marketplace.Range{From: r.From, To: r.From + marketplace.Date(max(r.Nights, 0))}
+	by, nights := byTrust, core.Range{From: r.From, To: r.From + core.Date(max(r.Nights, 0))}
 	if r.FromGuest {
 		by = viaTrust
 	}
 	var names, words []string
-	var amounts []marketplace.Pence
+	var amounts []core.Pence
 	rest := r.Owed
 	for i, g := range s.stay.guests {
-		var amount marketplace.Pence
+		var amount core.Pence
 		for _, at := range s.stay.For(g.id).paid(by, s.stay.priced, nights) {
 			amount += at.Rent
 		}

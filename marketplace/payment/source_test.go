@@ -6,7 +6,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -15,15 +16,15 @@ type stubs struct{ rows }
 
 // rows is the queries that a test's source answers itself.
 type rows interface {
-	PaymentFacts(ctx context.Context, org string) (m.PaymentFacts, error)
-	Bookings(context.Context, m.BookingFilter) ([]m.BookingRow, error)
-	BookingDetail(context.Context, m.ID) (m.BookingDetail, error)
+	PaymentFacts(ctx context.Context, org string) (bookings.PaymentFacts, error)
+	Bookings(context.Context, bookings.BookingFilter) ([]bookings.BookingRow, error)
+	BookingDetail(context.Context, core.ID) (bookings.BookingDetail, error)
 }
 
-func (s stubs) WhoPays(ctx context.Context, booking m.ID) (payment.Stay, error) {
+func (s stubs) WhoPays(ctx context.Context, booking core.ID) (payment.Stay, error) {
 	b, bookingErr := s.BookingDetail(ctx, booking)
 	facts, factsErr := s.PaymentFacts(ctx, b.GuestOrg)
-	others, err := s.Bookings(ctx, m.BookingFilter{Arrival: b.Arrival})
+	others, err := s.Bookings(ctx, bookings.BookingFilter{Arrival: b.Arrival})
 	return payment.Of(facts, &b, others), errors.Join(bookingErr, factsErr, err)
 }
 
@@ -33,19 +34,19 @@ type answering struct {
 	known payment.Stay
 }
 
-func (a answering) WhoPays(context.Context, m.ID) (payment.Stay, error) { return a.known, nil }
+func (a answering) WhoPays(context.Context, core.ID) (payment.Stay, error) { return a.known, nil }
 
 func TestTheStoreCountsNightsThatTheReaderCannotList(t *testing.T) {
-	usual := &m.PaymentDefaultSet{From: first - 30, Terms: trustPays(28)}
-	for name, change := range map[string]func(*m.BookingDetail){
-		"for a host":  func(b *m.BookingDetail) { b.Side = m.SideHost },
-		"for sharers": func(b *m.BookingDetail) { b.Fold.Facts.People = []m.ID{{9}, {8}} },
+	usual := &core.PaymentDefaultSet{From: first - 30, Terms: trustPays(28)}
+	for name, change := range map[string]func(*bookings.BookingDetail){
+		"for a host":  func(b *bookings.BookingDetail) { b.Side = core.SideHost },
+		"for sharers": func(b *bookings.BookingDetail) { b.Fold.Facts.People = []core.ID{{9}, {8}} },
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 28)}
+			b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}
 			change(b)
-			known := payment.Of(statements(t, usual), b, []m.BookingRow{booking(2, m.StateCompleted, first-10, 10)})
-			stay, err := payment.Read(t.Context(), answering{source{facts: []m.Fact{usual}}, known}, b)
+			known := payment.Of(statements(t, usual), b, []bookings.BookingRow{booking(2, core.StateCompleted, first-10, 10)})
+			stay, err := payment.Read(t.Context(), answering{source{facts: []core.Fact{usual}}, known}, b)
 			expect.NoError(t, err)
 			expect.Equal(t, stay.Terms.Nights, 18)
 		})

@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Listed returns what this list pays for a booking. Its nights are those of the trust's other lists, if this one pays for
 // none. It has no names.
-func (m *Month) Listed(booking marketplace.ID) (stay rentpaid.Ongoing, isListed bool) {
-	isOther := func(r marketplace.RentRow) bool { return r.Booking != booking }
+func (m *Month) Listed(booking core.ID) (stay rentpaid.Ongoing, isListed bool) {
+	isOther := func(r core.RentRow) bool { return r.Booking != booking }
 	rows := slices.DeleteFunc(slices.Clone(m.List.Rows), isOther)
 	if spanOf(rows).Nights() <= 0 {
 		for _, list := range m.books.unreplaced() {
@@ -29,9 +29,9 @@ func (m *Month) Listed(booking marketplace.ID) (stay rentpaid.Ongoing, isListed 
 }
 
 // spanOf returns the first and last of the nights that some rows pay for, and do not take back.
-func spanOf(rows []marketplace.RentRow) (span marketplace.Range) {
+func spanOf(rows []core.RentRow) (span core.Range) {
 	if nights := paidNights(rows); len(nights) > 0 {
-		span = marketplace.Range{From: nights[0], To: nights[len(nights)-1] + 1}
+		span = core.Range{From: nights[0], To: nights[len(nights)-1] + 1}
 	}
 	return span
 }
@@ -42,7 +42,7 @@ func (m *Month) Statements() (all []rentpaid.Statement, _ error) {
 		return nil, err
 	}
 	if !slices.ContainsFunc(m.List.sent, func(list *exported) bool { return !list.outside }) {
-		return nil, marketplace.Errorf(marketplace.Refused, "%s has not been exported, so there are no rent emails. Export it first.", m.Name())
+		return nil, core.Errorf(core.Refused, "%s has not been exported, so there are no rent emails. Export it first.", m.Name())
 	}
 	recorded, err := m.Copy()
 	if err != nil {
@@ -72,12 +72,12 @@ func (m *Month) Statements() (all []rentpaid.Statement, _ error) {
 	return all, nil
 }
 
-func (m *Month) hostNow(booking marketplace.ID) Host {
-	return m.payee(sentRow{RentRow: marketplace.RentRow{Booking: booking}})
+func (m *Month) hostNow(booking core.ID) Host {
+	return m.payee(sentRow{RentRow: core.RentRow{Booking: booking}})
 }
 
 // hostsLeftOut returns those who have a stay that some recorded rows lack.
-func (m *Month) hostsLeftOut(recorded []marketplace.RentRow) map[rentpaid.Payee]bool {
+func (m *Month) hostsLeftOut(recorded []core.RentRow) map[rentpaid.Payee]bool {
 	hosts := map[rentpaid.Payee]bool{}
 	for _, a := range m.Additions {
 		hosts[m.hostNow(a.Booking).key] = true
@@ -86,7 +86,7 @@ func (m *Month) hostsLeftOut(recorded []marketplace.RentRow) map[rentpaid.Payee]
 		hosts[m.hostNow(line.Booking).key] = true
 	}
 	for _, r := range m.List.Rows[len(recorded):] {
-		if r.Nights > 0 && !slices.ContainsFunc(recorded, func(sent marketplace.RentRow) bool { return sent.Booking == r.Booking }) {
+		if r.Nights > 0 && !slices.ContainsFunc(recorded, func(sent core.RentRow) bool { return sent.Booking == r.Booking }) {
 			hosts[m.hostNow(r.Booking).key] = true
 		}
 	}
@@ -95,9 +95,9 @@ func (m *Month) hostsLeftOut(recorded []marketplace.RentRow) map[rentpaid.Payee]
 
 // statedStays joins one host's rows by booking, and then by month.
 func (m *Month) statedStays(rows []tableRow) (all []rentpaid.StatedStay) {
-	var bookings []marketplace.ID
-	var months []marketplace.Date
-	byMonth := map[stayMonth][]marketplace.RentRow{}
+	var bookings []core.ID
+	var months []core.Date
+	byMonth := map[stayMonth][]core.RentRow{}
 	for _, r := range rows {
 		key := stayMonthOf(r.RentRow)
 		bookings, months = appendNew(bookings, r.Booking), appendNew(months, key.month)

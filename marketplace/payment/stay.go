@@ -6,49 +6,50 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // Source is the queries that a stay's terms are read from.
 type Source interface {
 	HostSource
-	PaymentFacts(ctx context.Context, org string) (marketplace.PaymentFacts, error)
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+	PaymentFacts(ctx context.Context, org string) (bookings.PaymentFacts, error)
+	Bookings(ctx context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error)
 }
 
 // Stay says who pays for one booking. Its nights and sums follow a late landing, as the exports will. The zero Stay has nothing recorded.
 type Stay struct {
-	Booking   marketplace.ID
-	Trust     string                   // the name of the guest's organisation
-	Terms     marketplace.PaymentTerms // Nights counts from the first night of this stay
-	Own       bool                     // the terms were set for this stay, instead of the trust's default
-	Deposit   marketplace.Pence
+	Booking   core.ID
+	Trust     string            // the name of the guest's organisation
+	Terms     core.PaymentTerms // Nights counts from the first night of this stay
+	Own       bool              // the terms were set for this stay, instead of the trust's default
+	Deposit   core.Pence
 	MayChange bool
 
-	days   marketplace.StayDays
-	dues   []marketplace.Due
-	nights marketplace.Range
-	priced marketplace.Stay
-	facts  marketplace.PaymentFacts
+	days   bookings.StayDays
+	dues   []core.Due
+	nights core.Range
+	priced bookings.Stay
+	facts  bookings.PaymentFacts
 	org    string // the guests', as it was when they booked
 	guests []sharer
-	only   marketplace.ID // see [Stay.For]
+	only   core.ID // see [Stay.For]
 
-	provider  string // see [marketplace.BookingDetail]
-	included  marketplace.Included
+	provider  string // see [bookings.BookingDetail]
+	included  core.Included
 	left      bool
-	bookedTo  marketplace.Date
-	enteredOn marketplace.Date
+	bookedTo  core.Date
+	enteredOn core.Date
 }
 
 // HostSource can answer for a host, who cannot list their guest's bookings in other rooms.
 type HostSource interface {
-	WhoPays(ctx context.Context, booking marketplace.ID) (Stay, error)
+	WhoPays(ctx context.Context, booking core.ID) (Stay, error)
 }
 
 // Read returns who pays for a booking.
-func Read(ctx context.Context, from Source, b *marketplace.BookingDetail) (Stay, error) {
-	if b.Side == marketplace.SideHost {
+func Read(ctx context.Context, from Source, b *bookings.BookingDetail) (Stay, error) {
+	if b.Side == core.SideHost {
 		return from.WhoPays(ctx, b.Booking)
 	}
 	facts, err := from.PaymentFacts(ctx, b.GuestOrg)
@@ -58,11 +59,11 @@ func Read(ctx context.Context, from Source, b *marketplace.BookingDetail) (Stay,
 	return readWith(ctx, from, facts, b)
 }
 
-func readWith(ctx context.Context, from Source, facts marketplace.PaymentFacts, b *marketplace.BookingDetail) (Stay, error) {
+func readWith(ctx context.Context, from Source, facts bookings.PaymentFacts, b *bookings.BookingDetail) (Stay, error) {
 	if b.Arrival.IsZero() || len(facts.Entries) == 0 {
 		return Of(facts, b, nil), nil
 	}
-	others, err := from.Bookings(ctx, marketplace.BookingFilter{Arrival: b.Arrival, GuestOrg: b.GuestOrg})
+	others, err := from.Bookings(ctx, bookings.BookingFilter{Arrival: b.Arrival, GuestOrg: b.GuestOrg})
 	if err != nil {
 		return Stay{}, err
 	}
@@ -80,22 +81,22 @@ func readWith(ctx context.Context, from Source, facts marketplace.PaymentFacts, 
 }
 
 // Of returns who pays for a booking, given all the bookings of its first guest.
-func Of(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, others []marketplace.BookingRow) Stay {
+func Of(facts bookings.PaymentFacts, b *bookings.BookingDetail, others []bookings.BookingRow) Stay {
 	all := make([]Booking, len(others))
 	for i := range others {
-		all[i] = Booking{BookingRow: others[i], Everyone: []marketplace.ID{b.Arrival}}
+		all[i] = Booking{BookingRow: others[i], Everyone: []core.ID{b.Arrival}}
 	}
 	return OfGuests(facts, b, all)
 }
 
 // OfGuests returns who pays for a booking, given the bookings of all its guests.
-func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, others []Booking) Stay {
+func OfGuests(facts bookings.PaymentFacts, b *bookings.BookingDetail, others []Booking) Stay {
 	all := make([]*Booking, len(others))
 	for i := range others {
 		all[i] = &others[i]
 	}
 	own := &Booking{BookingRow: b.BookingRow, Everyone: b.Fold.Facts.People, Left: b.Fold.GuestsLeft, Dues: b.Fold.Dues}
-	s := newStay(facts, own, func(marketplace.ID) []*Booking { return all })
+	s := newStay(facts, own, func(core.ID) []*Booking { return all })
 	s.priced.Earlier = b.Fold.Earlier
 	s.included, s.bookedTo = b.Fold.Included, b.Dates.To
 	s.provider = b.Provider
@@ -105,40 +106,40 @@ func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, othe
 }
 
 // WhoPays returns the terms of a booking, given the bookings of each guest. It prices every night at the latest rent.
-func (b *Booking) WhoPays(facts marketplace.PaymentFacts, byGuest map[marketplace.ID][]*Booking) Stay {
-	return newStay(facts, b, func(guest marketplace.ID) []*Booking { return byGuest[guest] })
+func (b *Booking) WhoPays(facts bookings.PaymentFacts, byGuest map[core.ID][]*Booking) Stay {
+	return newStay(facts, b, func(guest core.ID) []*Booking { return byGuest[guest] })
 }
 
-func newStay(facts marketplace.PaymentFacts, b *Booking, bookingsOf func(marketplace.ID) []*Booking) Stay {
+func newStay(facts bookings.PaymentFacts, b *Booking, bookingsOf func(core.ID) []*Booking) Stay {
 	s := Stay{
 		Booking: b.Booking, Trust: facts.OrgName, MayChange: facts.MayChange,
-		facts: facts, org: b.GuestOrg, days: marketplace.DaysOf(&b.BookingRow, b.Dues), dues: b.Dues,
+		facts: facts, org: b.GuestOrg, days: bookings.DaysOf(&b.BookingRow, b.Dues), dues: b.Dues,
 	}
-	s.nights, s.priced = s.days.Paid, marketplace.Stay{Week: b.Week, Began: s.days.Paid.From}
+	s.nights, s.priced = s.days.Paid, bookings.Stay{Week: b.Week, Began: s.days.Paid.From}
 	s.seat(b, bookingsOf)
 	s.resolve()
 	return s
 }
 
 // nightsOf returns the nights as they happened, or else as they are booked.
-func nightsOf(b *marketplace.BookingRow) marketplace.Range {
-	return marketplace.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
+func nightsOf(b *bookings.BookingRow) core.Range {
+	return core.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
 }
 
 // isOnlyHeld reports whether a booking has no rent until it is confirmed. One that was entered late has its past nights.
-func isOnlyHeld(b *marketplace.BookingRow) bool {
-	return b.State == marketplace.StateAccepted && b.WholeStay() == b.Dates
+func isOnlyHeld(b *bookings.BookingRow) bool {
+	return b.State == core.StateAccepted && b.WholeStay() == b.Dates
 }
 
-func goesAhead(state marketplace.BookingState) bool {
-	return state.In(marketplace.StateConfirmed, marketplace.StateArrived, marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateMoved)
+func goesAhead(state core.BookingState) bool {
+	return state.In(core.StateConfirmed, core.StateArrived, core.StateCompleted, core.StateEndedEarly, core.StateMoved)
 }
 
 func (s *Stay) resolve() {
 	own := s.facts.SetFor(s.Booking)
-	s.Terms, s.Deposit, s.Own = own.Terms, own.Deposit, own.Terms.Payer != marketplace.PayerUnset
+	s.Terms, s.Deposit, s.Own = own.Terms, own.Deposit, own.Terms.Payer != core.PayerUnset
 	if len(s.guests) > 0 {
-		s.Terms = marketplace.PaymentTerms{}
+		s.Terms = core.PaymentTerms{}
 	}
 	s.guests = slices.Clone(s.guests) // copies of a Stay share them
 	for i := range s.guests {
@@ -154,10 +155,10 @@ func (s *Stay) resolve() {
 }
 
 // PayerChanged returns when it last changed who pays the host, or zero. Naming the first payer is not a change.
-func (s Stay) PayerChanged() marketplace.Instant {
+func (s Stay) PayerChanged() core.Instant {
 	same := func(was, now sharer) bool {
 		was.terms.When = now.terms.When
-		return was.terms == now.terms || was.terms.Payer == marketplace.PayerUnset
+		return was.terms == now.terms || was.terms.Payer == core.PayerUnset
 	}
 	if e := s.lastChange(func(was, now Stay) bool { return slices.EqualFunc(was.guests, now.guests, same) }); e != nil {
 		return e.Clock.Instant()
@@ -166,9 +167,9 @@ func (s Stay) PayerChanged() marketplace.Instant {
 }
 
 // LastChange returns the entry that last changed the terms or the deposit, or nil.
-func (s Stay) LastChange() *marketplace.Entry { return s.lastChange(Stay.Same) }
+func (s Stay) LastChange() *core.Entry { return s.lastChange(Stay.Same) }
 
-func (s Stay) lastChange(same func(was, now Stay) bool) *marketplace.Entry {
+func (s Stay) lastChange(same func(was, now Stay) bool) *core.Entry {
 	for i, e := range slices.Backward(s.facts.Entries) {
 		if !s.mayChangeWith(e.Fact) {
 			continue
@@ -184,52 +185,52 @@ func (s Stay) lastChange(same func(was, now Stay) bool) *marketplace.Entry {
 }
 
 // mayChangeWith leaves out carried terms, because they only keep what a guest already had.
-func (s Stay) mayChangeWith(fact marketplace.Fact) bool {
+func (s Stay) mayChangeWith(fact core.Fact) bool {
 	switch f := fact.(type) {
-	case *marketplace.PaymentDefaultSet:
+	case *core.PaymentDefaultSet:
 		return true
-	case *marketplace.PaymentSet:
+	case *core.PaymentSet:
 		return f.Booking == s.Booking
-	case *marketplace.GuestPayerSet:
+	case *core.GuestPayerSet:
 		return slices.ContainsFunc(s.guests, func(g sharer) bool { return g.id == f.Arrival })
-	case *marketplace.ArrivalJoined:
+	case *core.ArrivalJoined:
 		return slices.ContainsFunc(s.guests, func(g sharer) bool { return g.isIn(f) })
 	}
 	return false
 }
 
-func ownPayer(entries []*marketplace.Entry, guest marketplace.ID) marketplace.Payer {
+func ownPayer(entries []*core.Entry, guest core.ID) core.Payer {
 	for _, e := range slices.Backward(entries) {
-		if f, ok := e.Fact.(*marketplace.GuestPayerSet); ok && f.Arrival == guest {
+		if f, ok := e.Fact.(*core.GuestPayerSet); ok && f.Arrival == guest {
 			return f.Payer
 		}
 	}
-	return marketplace.PayerUnset
+	return core.PayerUnset
 }
 
 // Recorded reports whether anybody has said who pays.
-func (s Stay) Recorded() bool { return s.Terms.Payer != marketplace.PayerUnset }
+func (s Stay) Recorded() bool { return s.Terms.Payer != core.PayerUnset }
 
 // lacksPayer is also true if only some of the sharers have a payer.
 func (s Stay) lacksPayer() bool {
-	return !s.Recorded() || slices.ContainsFunc(s.guests, func(g sharer) bool { return g.terms.Payer == marketplace.PayerUnset })
+	return !s.Recorded() || slices.ContainsFunc(s.guests, func(g sharer) bool { return g.terms.Payer == core.PayerUnset })
 }
 
 // ChangedSince reports whether the terms or the deposit were different at an earlier time.
-func (s Stay) ChangedSince(then marketplace.Clock) bool { return !s.Same(s.AsOf(then)) }
+func (s Stay) ChangedSince(then core.Clock) bool { return !s.Same(s.AsOf(then)) }
 
 // AsOf returns the stay with the terms and deposit of an earlier time.
-func (s Stay) AsOf(then marketplace.Clock) Stay {
-	s.facts.Entries = slices.DeleteFunc(slices.Clone(s.facts.Entries), func(e *marketplace.Entry) bool { return e.Clock > then })
+func (s Stay) AsOf(then core.Clock) Stay {
+	s.facts.Entries = slices.DeleteFunc(slices.Clone(s.facts.Entries), func(e *core.Entry) bool { return e.Clock > then })
 	s.resolve()
 	return s
 }
 
 // Nights returns them as they happened, or else as they are expected.
-func (s Stay) Nights() marketplace.Range { return s.nights }
+func (s Stay) Nights() core.Range { return s.nights }
 
 // Days returns the stay's 3 first days.
-func (s Stay) Days() marketplace.StayDays { return s.days }
+func (s Stay) Days() bookings.StayDays { return s.days }
 
 // HasLeft reports whether a departure is recorded.
 func (s Stay) HasLeft() bool { return s.left }
@@ -239,8 +240,8 @@ func (s Stay) Same(other Stay) bool { return s.Terms == other.Terms && s.Deposit
 
 // Part is some nights and their rent.
 type Part struct {
-	Nights marketplace.Range
-	Rent   marketplace.Pence
+	Nights core.Range
+	Rent   core.Pence
 }
 
 // Parts divides the stay between the trust and the guest. They add up to its rent exactly. Both are empty if nothing
@@ -255,5 +256,5 @@ func (s Stay) Parts() (trust, guest Part) {
 // WhenIsOpen reports whether the guest has rent to pay, and nobody has said when.
 func (s Stay) WhenIsOpen() bool {
 	_, guest := s.Parts()
-	return guest != Part{} && s.Terms.When == marketplace.FrequencyUnset
+	return guest != Part{} && s.Terms.When == core.FrequencyUnset
 }

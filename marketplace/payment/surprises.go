@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Surprises implements [rentpaid.Marking].
@@ -106,6 +106,6 @@ func (m *Month) mergedSince(list *exported, covered func(sentRow) bool) (all []s
 	return all
 }
 
-func notCovered(paid marketplace.Date, list *exported) string {
+func notCovered(paid core.Date, list *exported) string {
 	return "A payment on " + paid.Long() + " does not cover the changes that were exported on " + list.on.Long() + "."
 }

@@ -6,7 +6,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -30,7 +31,7 @@ func (r tableRow) amounts() Amounts {
 	if r.booked {
 		return Amounts{Booked: r.Owed}
 	}
-	return total([]marketplace.RentRow{r.RentRow})
+	return total([]core.RentRow{r.RentRow})
 }
 
 func (r tableRow) label() string {
@@ -52,7 +53,7 @@ func (m *Month) tableRows() (rows []tableRow) {
 	for _, r := range m.booked {
 		rows = append(rows, m.tableRow(sentRow{RentRow: r}, true))
 	}
-	adjusted := func(r tableRow) marketplace.Date {
+	adjusted := func(r tableRow) core.Date {
 		if r.Adjusts {
 			return monthOf(r.From).From
 		}
@@ -74,14 +75,14 @@ func (m *Month) hostTable() *report.Table {
 	for rows := m.tableRows(); len(rows) > 0; {
 		first := rows[0]
 		var joined []tableRow
-		var slept []marketplace.RentRow
+		var slept []core.RentRow
 		host, owed, booked := first.host, "", ""
 		for ; len(rows) > 0 && rows[0].host.key == host.key; rows = rows[1:] {
 			r := rows[0]
 			if r.booked {
-				booked = marketplace.Calculation(booked, r.Nights, r.Week, r.Owed)
+				booked = bookings.Calculation(booked, r.Nights, r.Week, r.Owed)
 			} else if r.label() == first.label() && r.Exported == first.Exported {
-				owed = marketplace.Calculation(owed, r.Nights, r.Week, r.Owed)
+				owed = bookings.Calculation(owed, r.Nights, r.Week, r.Owed)
 				slept = append(slept, r.RentRow)
 			} else {
 				break
@@ -109,12 +110,12 @@ func (m *Month) stayTable() *report.Table {
 	addColumns(t, "Each sharer’s part")
 	notes := m.addFinanceColumns(t)
 	for _, r := range m.tableRows() {
-		var first, last marketplace.Date
+		var first, last core.Date
 		booked := 0
 		if r.booked {
 			booked = r.Nights
 		} else if r.Nights != 0 {
-			first, last = r.From, r.From+marketplace.Date(max(r.Nights, -r.Nights))-1
+			first, last = r.From, r.From+core.Date(max(r.Nights, -r.Nights))-1
 		}
 		cells := r.amounts().cells(report.Text(r.host.Name), report.Text(r.room), report.Text(r.guest), report.Text(r.Booking.String()[:10]),
 			dateCell(first), dateCell(last), report.Pence(int64(r.Week)))
@@ -136,7 +137,7 @@ func pounds(title string) report.Column {
 	return report.Column{Title: title, Align: report.AlignRight, Unit: "£"}
 }
 
-func penceCells(amounts ...marketplace.Pence) (cells []report.Cell) {
+func penceCells(amounts ...core.Pence) (cells []report.Cell) {
 	for _, amount := range amounts {
 		cells = append(cells, report.Pence(int64(amount)))
 	}
@@ -222,7 +223,7 @@ func (m *Month) rowChecks(rows []tableRow) string {
 		for _, c := range m.checksOf(r.sentRow) {
 			checks = appendNew(checks, c.Text)
 		}
-		if r.booking.Dispute() != nil {
+		if bookings.BookingDispute(r.booking) != nil {
 			checks = appendNew(checks, disputeWarning(r.host))
 		}
 		if m.mayNotBeLandlord(r.listing) {
@@ -276,7 +277,7 @@ func (a Amounts) cells(first ...report.Cell) []report.Cell {
 	return append(first, report.Int(int64(a.Nights)), report.Pence(int64(a.Owed)), report.Pence(int64(a.FromGuest)), report.Pence(int64(a.Booked)))
 }
 
-func dateCell(day marketplace.Date) report.Cell {
+func dateCell(day core.Date) report.Cell {
 	if day.IsZero() {
 		return report.Cell{}
 	}

@@ -4,23 +4,23 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestOnlyAStayOfSeveralPeriodsIsSplit(t *testing.T) {
-	from := m.NewDate(2027, 1, 20)
+	from := core.NewDate(2027, 1, 20)
 	for _, c := range []struct {
-		when   m.Frequency
-		nights m.Date
+		when   core.Frequency
+		nights core.Date
 		want   string
 	}{
-		{m.WeeklyInAdvance, 7, "one payment"},
-		{m.WeeklyInAdvance, 8, "split"},
-		{m.MonthlyInAdvance, 28, "one payment"},
-		{m.MonthlyInAdvance, 40, "split"},
-		{m.MonthlyInArrears, 12, "one payment"},
-		{m.MonthlyInArrears, 13, "split"},
+		{core.WeeklyInAdvance, 7, "one payment"},
+		{core.WeeklyInAdvance, 8, "split"},
+		{core.MonthlyInAdvance, 28, "one payment"},
+		{core.MonthlyInAdvance, 40, "split"},
+		{core.MonthlyInArrears, 12, "one payment"},
+		{core.MonthlyInArrears, 13, "split"},
 	} {
-		expect.Contains(t, timing(c.when, m.Range{From: from, To: from + c.nights}), c.want)
+		expect.Contains(t, timing(c.when, core.Range{From: from, To: from + c.nights}), c.want)
 	}
 }

@@ -8,40 +8,42 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // A stay whose arrival is overdue owes nothing yet. This file works out what it would owe.
 
 // AddOverdue adds a booking, if its arrival is overdue. It keeps neither argument.
-func (b *Books) AddOverdue(room *marketplace.Room, booking *marketplace.Booking) {
+func (b *Books) AddOverdue(room *core.Room, booking *core.Booking) {
 	if !booking.ArrivalOverdue(b.Today) || !slices.Contains(b.Orgs, booking.Facts.GuestOrg) {
 		return
 	}
 	nights := booking.Dates.Clip(booking.Held)
-	if first := marketplace.ProbableFirstNight(booking.Dates, b.Landings[booking.ID]); first <= b.Today {
+	if first := bookings.ProbableFirstNight(booking.Dates, b.Landings[booking.ID]); first <= b.Today {
 		nights.From = max(nights.From, first)
 	}
 	nights.To = min(nights.To, b.Today)
 	b.overdue = append(b.overdue, overdue{booking.ID, sentRow{}.payeeIn(room, b.Merges), nights, booking.Week, booking.Earlier})
 }
 
-// overdue is much smaller than a [marketplace.Stay], because Home may read thousands.
+// overdue is much smaller than a [bookings.Stay], because Home may read thousands.
 type overdue struct {
-	booking marketplace.ID
+	booking core.ID
 	payee   rentpaid.Payee
-	nights  marketplace.Range // that would count if the guest arrived on the probable first night
-	week    marketplace.Pence
-	earlier []marketplace.EarlierRent
+	nights  core.Range // that would count if the guest arrived on the probable first night
+	week    core.Pence
+	earlier []core.EarlierRent
 }
 
-func (o overdue) stay() marketplace.Stay {
-	return marketplace.Stay{Booking: o.booking, Paid: o.nights, Began: o.nights.From, Week: o.week, Earlier: o.earlier}
+func (o overdue) stay() bookings.Stay {
+	return bookings.Stay{Booking: o.booking, Paid: o.nights, Began: o.nights.From, Week: o.week, Earlier: o.earlier}
 }
 
 // estimate adds the overdue stays to the months that are due. unexported is the rows behind those months.
-func (b *Books) estimate(lists []*exported, due rentpaid.Months, unexported []marketplace.RentRow, index bookingIndex) (e rentpaid.Estimate) {
-	notSent, hosts := map[marketplace.Date]marketplace.Pence{}, map[rentpaid.Payee]bool{}
+func (b *Books) estimate(lists []*exported, due rentpaid.Months, unexported []core.RentRow, index bookingIndex) (e rentpaid.Estimate) {
+	notSent, hosts := map[core.Date]core.Pence{}, map[rentpaid.Payee]bool{}
 	thisMonth := monthOf(b.Today).From
 	for _, o := range b.overdue {
 		row := index.byID[o.booking]
@@ -76,24 +78,24 @@ func (b *Books) estimate(lists []*exported, due rentpaid.Months, unexported []ma
 }
 
 // addUnpaidHosts adds those who have recorded nights in past months that were never exported.
-func (b *Books) addUnpaidHosts(hosts map[rentpaid.Payee]bool, unexported []marketplace.RentRow) {
-	unpaid, thisMonth := map[marketplace.ID]bool{}, monthOf(b.Today).From
+func (b *Books) addUnpaidHosts(hosts map[rentpaid.Payee]bool, unexported []core.RentRow) {
+	unpaid, thisMonth := map[core.ID]bool{}, monthOf(b.Today).From
 	for _, r := range unexported {
 		if r.From < thisMonth && !r.Adjusts {
 			unpaid[r.Booking] = true
 		}
 	}
-	var room marketplace.Room
+	var room core.Room
 	for i := range b.Stays {
 		if s := &b.Stays[i]; unpaid[s.Booking] {
-			room.ID, room.Facts = s.Room, marketplace.RoomFacts{Host: s.HostID, HostOrg: s.HostOrg, Home: s.Home, Supply: s.Supply}
+			room.ID, room.Facts = s.Room, core.RoomFacts{Host: s.HostID, HostOrg: s.HostOrg, Home: s.Home, Supply: s.Supply}
 			hosts[sentRow{}.payeeIn(&room, b.Merges)] = true
 		}
 	}
 }
 
 // nextToExport returns the first month without a list, or else the last. Its list will adjust the months before it.
-func nextToExport(months rentpaid.Months, lists []*exported) marketplace.Date {
+func nextToExport(months rentpaid.Months, lists []*exported) core.Date {
 	for _, m := range months {
 		if !slices.ContainsFunc(lists, func(l *exported) bool { return l.Month == m.First && !l.withdrawn() }) {
 			return m.First
@@ -103,7 +105,7 @@ func nextToExport(months rentpaid.Months, lists []*exported) marketplace.Date {
 }
 
 // assuming returns the books as they would be if the guests of some overdue bookings had arrived as booked.
-func (b *Books) assuming(arrived func(booking marketplace.ID) bool) *Books {
+func (b *Books) assuming(arrived func(booking core.ID) bool) *Books {
 	then := *b
 	then.Stays, then.overdue = slices.Clip(b.Stays), nil
 	for _, o := range b.overdue {
@@ -118,7 +120,7 @@ func (b *Books) assuming(arrived func(booking marketplace.ID) bool) *Books {
 
 // AsIfAllArrived returns the books as they would be if every overdue guest had arrived as booked.
 func (b *Books) AsIfAllArrived() *Books {
-	return b.assuming(func(marketplace.ID) bool { return true })
+	return b.assuming(func(core.ID) bool { return true })
 }
 
 // readAdditions finds what each overdue stay would add to the list, including adjustments to earlier months.
@@ -126,8 +128,8 @@ func (m *Month) readAdditions(ctx context.Context, from MonthSource) error {
 	if len(m.books.overdue) == 0 || m.List.incomplete {
 		return nil
 	}
-	owed, earlier := map[marketplace.ID]marketplace.Pence{}, map[marketplace.ID]marketplace.Pence{}
-	count := func(rows []marketplace.RentRow, sign marketplace.Pence) {
+	owed, earlier := map[core.ID]core.Pence{}, map[core.ID]core.Pence{}
+	count := func(rows []core.RentRow, sign core.Pence) {
 		for _, r := range rows {
 			owed[r.Booking] += sign * r.Owed
 			if r.From < m.Days.From {
@@ -161,8 +163,8 @@ func (n names) lodging() rentpaid.Lodging {
 
 // Ongoing returns the stays that the list pays for, by guest.
 func (m *Month) Ongoing() (all []rentpaid.Ongoing) {
-	rowsOf, toPay := map[marketplace.ID][]sentRow{}, map[marketplace.ID]marketplace.Pence{}
-	var bookings []marketplace.ID
+	rowsOf, toPay := map[core.ID][]sentRow{}, map[core.ID]core.Pence{}
+	var bookings []core.ID
 	rows, _ := m.balanced()
 	for _, r := range rows {
 		if rowsOf[r.Booking] == nil {
@@ -183,7 +185,7 @@ func (m *Month) Ongoing() (all []rentpaid.Ongoing) {
 		for _, r := range rowsOf[id] {
 			if r.Nights > 0 {
 				stay.Nights.From = min(cmp.Or(stay.Nights.From, r.From), r.From)
-				stay.Nights.To = max(stay.Nights.To, r.From+marketplace.Date(r.Nights))
+				stay.Nights.To = max(stay.Nights.To, r.From+core.Date(r.Nights))
 			}
 		}
 		if stay.Nights.Nights() > 0 {
@@ -196,29 +198,29 @@ func (m *Month) Ongoing() (all []rentpaid.Ongoing) {
 
 // AsPlanned returns the month as it will be once the guests of some of its Additions are recorded as arriving as booked.
 // Once its file is written, do record instead of its List. That saves the arrivals and the list together, or neither.
-func (m *Month) AsPlanned(bookings []marketplace.ID) (then *Month, record marketplace.Command) {
-	var batch marketplace.Batch
+func (m *Month) AsPlanned(theBookings []core.ID) (then *Month, record command.Command) {
+	var batch command.Batch
 	var rest []rentpaid.Addition
-	arrived := map[marketplace.ID]bool{}
+	arrived := map[core.ID]bool{}
 	for _, a := range m.Additions {
-		if !slices.Contains(bookings, a.Booking) {
+		if !slices.Contains(theBookings, a.Booking) {
 			rest = append(rest, a)
 			continue
 		}
 		arrived[a.Booking] = true
-		batch.Commands = append(batch.Commands, marketplace.MarkArrived{Booking: a.Booking, On: a.FirstNight, AsPlanned: true})
+		batch.Commands = append(batch.Commands, bookings.MarkArrived{Booking: a.Booking, On: a.FirstNight, AsPlanned: true})
 	}
 	if len(arrived) == 0 {
 		return m, m.List
 	}
 	then = &Month{Org: m.Org, Trust: m.Trust, Days: m.Days, Additions: rest, audit: m.audit, imported: m.imported, names: maps.Clone(m.names)}
 	then.addAll(m.staysAssuming(arrived), m.books.Today)
-	then.compareWith(m.books.assuming(func(id marketplace.ID) bool { return arrived[id] }))
+	then.compareWith(m.books.assuming(func(id core.ID) bool { return arrived[id] }))
 	batch.Commands = append(batch.Commands, then.List)
 	return then, batch
 }
 
-func (m *Month) staysAssuming(arrived map[marketplace.ID]bool) []monthStay {
+func (m *Month) staysAssuming(arrived map[core.ID]bool) []monthStay {
 	stays := slices.Clone(m.stays)
 	for i, s := range stays {
 		if !arrived[s.booking.Booking] {
@@ -226,8 +228,8 @@ func (m *Month) staysAssuming(arrived map[marketplace.ID]bool) []monthStay {
 		}
 		n := slices.IndexFunc(m.books.overdue, func(o overdue) bool { return o.booking == s.booking.Booking })
 		booking, slept := *s.booking, m.books.overdue[n].stay()
-		booking.State, slept.Paid = marketplace.StateArrived, slept.Paid.Clip(m.Days)
-		stays[i].booking, stays[i].slept = &booking, []marketplace.Stay{slept}
+		booking.State, slept.Paid = core.StateArrived, slept.Paid.Clip(m.Days)
+		stays[i].booking, stays[i].slept = &booking, []bookings.Stay{slept}
 	}
 	return stays
 }

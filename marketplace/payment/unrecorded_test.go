@@ -6,21 +6,22 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // withLateGuest adds Vic's guest, who is booked from 20 January and lands on the 25th. Nobody records the arrival.
-func withLateGuest(t *testing.T) (*trust, m.ID) {
+func withLateGuest(t *testing.T) (*trust, core.ID) {
 	x := newTrust(t)
-	id := x.book("Vic", nights(january+19, 28), january+24)
+	id := x.book("Vic", theNights(january+19, 28), january+24)
 	return x.owingForJanuary(), id
 }
 
 func TestAnOverdueStayWouldOweFromItsLandingUntilToday(t *testing.T) {
 	for name, c := range map[string]struct {
 		steps         steps
-		month         m.Date
-		owed, earlier m.Pence
+		month         core.Date
+		owed, earlier core.Pence
 	}{
 		"January":                  {nil, january, 7000, 0},
 		"2 nights of February":     {nil, february, 2000, 0},
@@ -30,7 +31,7 @@ func TestAnOverdueStayWouldOweFromItsLandingUntilToday(t *testing.T) {
 			x, id := withLateGuest(t)
 			expect.Equal(t, x.after(c.steps...).month(c.month).Additions, []rentpaid.Addition{{
 				Lodging: rentpaid.Lodging{Booking: id, Guest: "Bea Lodger", Host: "Vic"},
-				Dates:   nights(january+19, 28), FirstNight: january + 24, Owed: c.owed, Earlier: c.earlier,
+				Dates:   theNights(january+19, 28), FirstNight: january + 24, Owed: c.owed, Earlier: c.earlier,
 			}})
 		})
 	}
@@ -53,7 +54,7 @@ func TestExportingAsPlannedRecordsTheArrivalWithTheList(t *testing.T) {
 	unchanged, _ := x.month(january).AsPlanned(nil)
 	expect.Equal(t, unchanged.Owed, 30000)
 
-	then, record := x.month(january).AsPlanned([]m.ID{id})
+	then, record := x.month(january).AsPlanned([]core.ID{id})
 	expect.Equal(t, then.Amounts.Nights, 37)
 	expect.Equal(t, then.Owed, 37000)
 	x.lead.Do(record)
@@ -61,13 +62,13 @@ func TestExportingAsPlannedRecordsTheArrivalWithTheList(t *testing.T) {
 	expect.Equal(t, x.month(january).Progress().Sent, 37000)
 	ongoing := slices.DeleteFunc(x.month(january).Ongoing(), func(s rentpaid.Ongoing) bool { return s.HasLeft })
 	expect.Len(t, ongoing, 1)
-	expect.Equal(t, ongoing[0].Nights, nights(january+24, 7))
+	expect.Equal(t, ongoing[0].Nights, theNights(january+24, 7))
 	expect.Equal(t, ongoing[0].Owed, 7000)
 }
 
 func TestAStayRecordedAfterItsMonthWasPaidOutsideMayBePaid(t *testing.T) {
 	x, id := withLateGuest(t)
-	x.after(payOutside).lead.Do(m.MarkArrived{Booking: id, On: january + 24})
+	x.after(payOutside).lead.Do(bookings.MarkArrived{Booking: id, On: january + 24})
 	month := x.month(january)
 	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 37000, Paid: 30000, ToPay: 7000})
 	expect.Equal(t, labels(month), []string{"May already be paid"})

@@ -6,25 +6,26 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
-// Frequencies has the code and the words for each [marketplace.Frequency].
+// Frequencies has the code and the words for each [core.Frequency].
 var Frequencies = [...]struct{ Code, Label, Words string }{
-	marketplace.FrequencyUnset:   {"unset", "Not agreed yet", ""},
-	marketplace.WeeklyInAdvance:  {"weekly", "Weekly, in advance", "every week, in advance"},
-	marketplace.MonthlyInAdvance: {"monthly", "Monthly, in advance", "every month, in advance"},
-	marketplace.MonthlyInArrears: {"month-end", "At the end of each month", "at the end of each month"},
+	core.FrequencyUnset:   {"unset", "Not agreed yet", ""},
+	core.WeeklyInAdvance:  {"weekly", "Weekly, in advance", "every week, in advance"},
+	core.MonthlyInAdvance: {"monthly", "Monthly, in advance", "every month, in advance"},
+	core.MonthlyInArrears: {"month-end", "At the end of each month", "at the end of each month"},
 }
 
 // FrequencyOf returns the frequency with a code, or else the unset one.
-func FrequencyOf(code string) marketplace.Frequency {
-	for f := marketplace.WeeklyInAdvance; f <= marketplace.MonthlyInArrears; f++ {
+func FrequencyOf(code string) core.Frequency {
+	for f := core.WeeklyInAdvance; f <= core.MonthlyInArrears; f++ {
 		if Frequencies[f].Code == code {
 			return f
 		}
 	}
-	return marketplace.FrequencyUnset
+	return core.FrequencyUnset
 }
 
 // Sentences and [Rows] both say these.
@@ -60,7 +61,7 @@ var (
 )
 
 // WhenPaid tells a host when a trust's rent reaches them.
-func WhenPaid(f marketplace.PaymentFacts) string { return cmp.Or(f.WhenPaid, afterEachMonth) }
+func WhenPaid(f bookings.PaymentFacts) string { return cmp.Or(f.WhenPaid, afterEachMonth) }
 
 // whenSent follows rent that reaches the host from the trust.
 func (s Stay) whenSent(v voice) string {
@@ -164,30 +165,30 @@ func (s Stay) payee(host string) string {
 }
 
 // isOnePayment reports whether the nights are within one period, so that there is nothing to split.
-func isOnePayment(when marketplace.Frequency, nights marketplace.Range) bool {
+func isOnePayment(when core.Frequency, nights core.Range) bool {
 	const week, shortestMonth = 7, 28
-	if when == marketplace.WeeklyInAdvance {
+	if when == core.WeeklyInAdvance {
 		return nights.Nights() <= week
 	}
 	sameMonth := nights.From.Time().Format("2006-01") == (nights.To - 1).Time().Format("2006-01")
-	return sameMonth || when == marketplace.MonthlyInAdvance && nights.Nights() <= shortestMonth
+	return sameMonth || when == core.MonthlyInAdvance && nights.Nights() <= shortestMonth
 }
 
 // timing says when the rent for some nights is paid.
-func timing(when marketplace.Frequency, nights marketplace.Range) string {
+func timing(when core.Frequency, nights core.Range) string {
 	switch {
-	case when == marketplace.FrequencyUnset:
+	case when == core.FrequencyUnset:
 		return ""
 	case !isOnePayment(when, nights):
 		return " This total is split into payments made " + Frequencies[when].Words + "."
-	case when == marketplace.MonthlyInArrears:
+	case when == core.MonthlyInArrears:
 		return " This is one payment, made at the end of the month."
 	}
 	return " This is one payment, made in advance."
 }
 
 // describe names the first and last night, since "until" leaves a reader unsure about the last.
-func describe(nights marketplace.Range) string {
+func describe(nights core.Range) string {
 	if nights.Nights() == 1 {
 		return "the night of " + nights.From.Long()
 	}
@@ -195,7 +196,7 @@ func describe(nights marketplace.Range) string {
 }
 
 // DescribeDefault puts a trust's default into words.
-func DescribeDefault(d marketplace.PaymentDefaultSet) string {
+func DescribeDefault(d core.PaymentDefaultSet) string {
 	t := d.Terms
 	guest := "guest pays the host"
 	if t.ViaTrust {
@@ -206,14 +207,14 @@ func DescribeDefault(d marketplace.PaymentDefaultSet) string {
 	}
 	terms := "The " + guest + "."
 	switch {
-	case t.Payer == marketplace.PayerUnset:
+	case t.Payer == core.PayerUnset:
 		terms = "No default has been set for who pays the rent."
-	case t.Payer == marketplace.PayerTrust && t.Nights == 0:
+	case t.Payer == core.PayerTrust && t.Nights == 0:
 		terms = "The trust pays for the whole stay."
-	case t.Payer == marketplace.PayerTrust:
+	case t.Payer == core.PayerTrust:
 		terms = "The trust pays for each person’s first " + plural.Of(t.Nights, "night") + ". After that, the " + guest + "."
 	}
-	if d.From == marketplace.MinDate {
+	if d.From == core.MinDate {
 		return terms
 	}
 	return terms + " This applies to people whose first night is on or after " + d.From.Long() + "."

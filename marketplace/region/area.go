@@ -7,7 +7,8 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -23,7 +24,7 @@ func AreaFor(ref *assets.Reference, outcode, named string) (area, warning string
 	}
 	switch {
 	case !known && ref.OutsideEngland(outcode):
-		return "", "", marketplace.Errorf(marketplace.Refused, "%s is outside England, so Settle has no rent cap for it. "+
+		return "", "", core.Errorf(core.Refused, "%s is outside England, so Settle has no rent cap for it. "+
 			"Check the postcode, or ask your coordinator to add a rental area for this postcode.", outcode).On("outcode")
 	case area == "":
 		return "", "", invalid("area", "Settle cannot find the rental area for %s. Check the postcode, or choose the rental area.", outcode)
@@ -77,8 +78,8 @@ type SetArea struct {
 	Area     string // empty goes back to the built-in area
 }
 
-// Decide implements [marketplace.Command].
-func (c SetArea) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c SetArea) Decide(v command.View) ([]core.Draft, error) {
 	if err := requireCoordinator(v, "change the rental area of a postcode"); err != nil {
 		return nil, err
 	}
@@ -87,12 +88,12 @@ func (c SetArea) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, invalid("outcode", "Enter the first part of a postcode, like LS9.")
 	}
 	var areas []string
-	if policy, ok := v.System().CapOn(marketplace.DateOf(v.Now())); ok {
+	if policy, ok := v.System().CapOn(core.DateOf(v.Now())); ok {
 		areas = slices.Sorted(maps.Keys(policy.Areas))
 	}
 	area, ok := AreaNamed(areas, c.Area)
 	if !ok && area != "" {
 		return nil, UnknownArea(areas, area)
 	}
-	return []marketplace.Draft{{Fact: &marketplace.OutcodeSet{Outcode: outcode, Area: area}}}, nil
+	return []core.Draft{{Fact: &core.OutcodeSet{Outcode: outcode, Area: area}}}, nil
 }

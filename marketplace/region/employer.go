@@ -6,60 +6,62 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/written"
 )
 
 // EmployerType is a type of organisation with its name in commands and on screens.
 type EmployerType struct {
-	Type        marketplace.OrgType
+	Type        core.OrgType
 	Name, Label string
 }
 
 // EmployerTypes returns every type of organisation.
 func EmployerTypes() []EmployerType {
 	return []EmployerType{
-		{marketplace.OrgPractice, "gp-practice", "GP practice"},
-		{marketplace.OrgCareHome, "care-home", "Care home"},
-		{marketplace.OrgHospice, "hospice", "Hospice"},
-		{marketplace.OrgUniversity, "university", "University"},
-		{marketplace.OrgTrust, "trust", "NHS trust"},
-		{marketplace.OrgCommunity, "community", "Community provider"},
-		{marketplace.OrgICB, "icb", "Integrated care board"},
-		{marketplace.OrgSubICB, "sub-icb", "Part of an integrated care board"},
-		{marketplace.OrgOther, "other", "Other"},
+		{core.OrgPractice, "gp-practice", "GP practice"},
+		{core.OrgCareHome, "care-home", "Care home"},
+		{core.OrgHospice, "hospice", "Hospice"},
+		{core.OrgUniversity, "university", "University"},
+		{core.OrgTrust, "trust", "NHS trust"},
+		{core.OrgCommunity, "community", "Community provider"},
+		{core.OrgICB, "icb", "Integrated care board"},
+		{core.OrgSubICB, "sub-icb", "Part of an integrated care board"},
+		{core.OrgOther, "other", "Other"},
 	}
 }
 
 // TypeNamed returns the type with a name from [EmployerTypes], or else OrgOther.
-func TypeNamed(name string) marketplace.OrgType {
+func TypeNamed(name string) core.OrgType {
 	for _, t := range EmployerTypes() {
 		if t.Name == name {
 			return t.Type
 		}
 	}
-	return marketplace.OrgOther
+	return core.OrgOther
 }
 
 // listedTypes maps the types in the reference data. All others are trusts.
-var listedTypes = map[string]marketplace.OrgType{
-	"ICB": marketplace.OrgICB, "SICBL": marketplace.OrgSubICB, "University": marketplace.OrgUniversity,
-	"Community": marketplace.OrgCommunity, "Community provider": marketplace.OrgCommunity,
+var listedTypes = map[string]core.OrgType{
+	"ICB": core.OrgICB, "SICBL": core.OrgSubICB, "University": core.OrgUniversity,
+	"Community": core.OrgCommunity, "Community provider": core.OrgCommunity,
 }
 
 // Records returns the commands that record listed organisations, each once. A successor inherits rights, so only
 // successors in the list are named.
-func Records(listed ...assets.Organisation) []marketplace.RecordOrganisation {
+func Records(listed ...assets.Organisation) []members.RecordOrganisation {
 	indexOf := func(code string) int {
 		return slices.IndexFunc(listed, func(o assets.Organisation) bool { return o.Code == code })
 	}
-	records := []marketplace.RecordOrganisation{}
+	records := []members.RecordOrganisation{}
 	for i, o := range listed {
 		if indexOf(o.Code) < i {
 			continue
 		}
-		record := marketplace.RecordOrganisation{
-			Code: o.Code, Name: o.Name, Type: cmp.Or(listedTypes[o.Type], marketplace.OrgTrust),
+		record := members.RecordOrganisation{
+			Code: o.Code, Name: o.Name, Type: cmp.Or(listedTypes[o.Type], core.OrgTrust),
 			ValidFrom: dateOf(o.From), ValidTo: dateOf(o.Until),
 		}
 		for _, s := range o.Successors {
@@ -76,13 +78,13 @@ func Records(listed ...assets.Organisation) []marketplace.RecordOrganisation {
 type Employer struct {
 	Name     string // a listed organisation's full name, usual short name or code adds that organisation
 	Code     string // its ODS code; empty makes one
-	Type     marketplace.OrgType
+	Type     core.OrgType
 	Postcode string // of its main workplace; may be empty
 }
 
 // AddEmployer adds an organisation to the system, with its first workplace. [NewEmployer] makes it.
 type AddEmployer struct {
-	Record    marketplace.RecordOrganisation
+	Record    members.RecordOrganisation
 	Workplace *SaveWorkplace // nil without a postcode
 }
 
@@ -92,7 +94,7 @@ func NewEmployer(ref *assets.Reference, e Employer) (add AddEmployer, err error)
 	if err := checkName(e.Name); err != nil {
 		return add, err
 	}
-	add.Record = marketplace.RecordOrganisation{Code: cmp.Or(e.Code, codeFor(initialsOf(e.Name), e.Name)), Name: e.Name, Type: e.Type}
+	add.Record = members.RecordOrganisation{Code: cmp.Or(e.Code, codeFor(initialsOf(e.Name), e.Name)), Name: e.Name, Type: e.Type}
 	if listed, ok := listedAs(ref, e.Name); ok && (e.Code == "" || e.Code == listed.Code) {
 		add.Record = Records(listed)[0]
 	} else if other, taken := ref.Organisation(add.Record.Code); taken {
@@ -129,13 +131,13 @@ func initialsOf(name string) string {
 	return cmp.Or(string(initials), "X")
 }
 
-// Decide implements [marketplace.Command].
-func (c AddEmployer) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c AddEmployer) Decide(v command.View) ([]core.Draft, error) {
 	if err := requireCoordinator(v, "add an employer"); err != nil {
 		return nil, err
 	}
 	if v.System().Orgs[c.Record.Code] != nil {
-		return nil, marketplace.Errorf(marketplace.Refused,
+		return nil, core.Errorf(core.Refused,
 			"%s is already in this system. If this is a different employer, add its town to the name.", c.Record.Name).On("name")
 	}
 	drafts, err := c.Record.Decide(v)

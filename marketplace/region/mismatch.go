@@ -6,18 +6,20 @@ import (
 	"slices"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Room is a listed room, as far as its rental area matters.
 type Room struct {
-	ID, Host      marketplace.ID
+	ID, Host      core.ID
 	Title         string
 	Outcode, Area string
-	Week          marketplace.Pence
-	Included      marketplace.Included
+	Week          core.Pence
+	Included      core.Included
 	OverCap       bool // of the area that its outcode suggests; set by [Mismatches]
-	Supply        marketplace.Supply
+	Supply        core.Supply
 }
 
 // Mismatch is the rooms of one outcode that are listed in the same unexpected rental area.
@@ -35,10 +37,10 @@ func Fits(ref *assets.Reference, outcode, area string) bool {
 }
 
 // Mismatches groups the rooms whose area does not fit and has not been confirmed. Those that avoid the cap come first.
-func Mismatches(ref *assets.Reference, policy *marketplace.Cap, rooms []Room, confirmations []marketplace.Statement) []Mismatch {
-	confirmed := map[marketplace.AreaConfirmed]bool{}
+func Mismatches(ref *assets.Reference, policy *core.Cap, rooms []Room, confirmations []command.Statement) []Mismatch {
+	confirmed := map[core.AreaConfirmed]bool{}
 	for _, s := range confirmations {
-		if fact, ok := s.Fact.(*marketplace.AreaConfirmed); ok {
+		if fact, ok := s.Fact.(*core.AreaConfirmed); ok {
 			confirmed[*fact] = true
 		}
 	}
@@ -53,7 +55,7 @@ func Mismatches(ref *assets.Reference, policy *marketplace.Cap, rooms []Room, co
 			expected, _ := ref.MappedArea(room.Outcode)
 			i, all = len(all), append(all, Mismatch{Outcode: room.Outcode, Area: room.Area, Expected: expected})
 		}
-		moved := marketplace.RoomFacts{Area: all[i].Expected.Area, Included: room.Included, Supply: room.Supply, Host: room.Host}
+		moved := core.RoomFacts{Area: all[i].Expected.Area, Included: room.Included, Supply: room.Supply, Host: room.Host}
 		if policy.Forbids(room.Week, &moved) {
 			room.OverCap = true
 			all[i].OverCap++
@@ -82,28 +84,28 @@ func (m Mismatch) Reason() string {
 	return rooms + fmt.Sprintf(" listed in the %s rental area, but %s is in the %s rental area.", m.Area, m.Outcode, m.Expected.Area)
 }
 
-func (r Room) confirmation() *marketplace.AreaConfirmed {
-	return &marketplace.AreaConfirmed{Room: r.ID, Outcode: r.Outcode, Area: r.Area}
+func (r Room) confirmation() *core.AreaConfirmed {
+	return &core.AreaConfirmed{Room: r.ID, Outcode: r.Outcode, Area: r.Area}
 }
 
 // ConfirmAreas accepts the rental areas of rooms as the coordinator saw them.
 type ConfirmAreas struct{ Rooms []Room }
 
-// Decide implements [marketplace.Command].
-func (c ConfirmAreas) Decide(v marketplace.View) (drafts []marketplace.Draft, err error) {
+// Decide implements [command.Command].
+func (c ConfirmAreas) Decide(v command.View) (drafts []core.Draft, err error) {
 	if err := requireCoordinator(v, "confirm the rental area of a room"); err != nil {
 		return nil, err
 	}
 	for _, room := range c.Rooms {
-		drafts = append(drafts, marketplace.Draft{Fact: room.confirmation()})
+		drafts = append(drafts, core.Draft{Fact: room.confirmation()})
 	}
 	return drafts, nil
 }
 
 // Move returns the command that puts the rooms in their expected area. It skips a room that only its host may change, or
 // whose rent is over the cap there, and passes the reason to refused.
-func (m Mismatch) Move(refused func(Room, error)) marketplace.Command {
-	batch := marketplace.Batch{Each: func(i int, _ []marketplace.Draft, err error) {
+func (m Mismatch) Move(refused func(Room, error)) command.Command {
+	batch := command.Batch{Each: func(i int, _ []core.Draft, err error) {
 		if err != nil {
 			refused(m.Rooms[i], err)
 		}
@@ -115,16 +117,16 @@ func (m Mismatch) Move(refused func(Room, error)) marketplace.Command {
 }
 
 type moveToArea struct {
-	room marketplace.ID
+	room core.ID
 	area string
 }
 
-func (c moveToArea) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+func (c moveToArea) Decide(v command.View) ([]core.Draft, error) {
 	room, err := v.Room(c.room)
 	if err != nil {
 		return nil, err
 	}
-	change := marketplace.ChangeRoom{Room: c.room, Facts: room.Facts}
+	change := rooms.ChangeRoom{Room: c.room, Facts: room.Facts}
 	change.Facts.Area = c.area
 	return change.Decide(v)
 }

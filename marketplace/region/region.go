@@ -13,12 +13,14 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/written"
 )
 
 // LocalOf gathers what a system has recorded. The statements are oldest first, and policy is nil without a cap.
-func LocalOf(orgs []marketplace.OrgRow, statements []marketplace.Statement, policy *marketplace.Cap) assets.Local {
+func LocalOf(orgs []members.OrgRow, statements []command.Statement, policy *core.Cap) assets.Local {
 	local := assets.Local{Outcodes: map[string]string{}}
 	for _, o := range orgs {
 		local.Organisations = append(local.Organisations,
@@ -26,9 +28,9 @@ func LocalOf(orgs []marketplace.OrgRow, statements []marketplace.Statement, poli
 	}
 	for _, s := range statements {
 		switch fact := s.Fact.(type) {
-		case *marketplace.SiteRecorded:
+		case *core.SiteRecorded:
 			local.Sites = append(local.Sites, assets.Site{Code: fact.Code, Name: s.Text, Operator: fact.Employer, Postcode: fact.Postcode})
-		case *marketplace.OutcodeSet:
+		case *core.OutcodeSet:
 			local.Outcodes[fact.Outcode] = fact.Area
 		}
 	}
@@ -38,38 +40,38 @@ func LocalOf(orgs []marketplace.OrgRow, statements []marketplace.Statement, poli
 	return local
 }
 
-func dayOf(d marketplace.Date) time.Time {
+func dayOf(d core.Date) time.Time {
 	if d.IsZero() {
 		return time.Time{}
 	}
 	return d.Time()
 }
 
-// dateOf leaves out a day that an entry cannot hold: many trusts are older than [marketplace.MinDate].
-func dateOf(day time.Time) marketplace.Date {
-	if day.Before(marketplace.MinDate.Time()) {
+// dateOf leaves out a day that an entry cannot hold: many trusts are older than [core.MinDate].
+func dateOf(day time.Time) core.Date {
+	if day.Before(core.MinDate.Time()) {
 		return 0
 	}
-	return marketplace.NewDate(day.Date())
+	return core.NewDate(day.Date())
 }
 
-func requireCoordinator(v marketplace.View, action string) error {
-	if v.Actor().Roles.Has(marketplace.RoleCoordinator) {
+func requireCoordinator(v command.View, action string) error {
+	if v.Actor().Roles.Has(core.RoleCoordinator) {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can %s. Ask your coordinator to do it.", action)
+	return core.Errorf(core.NotAllowed, "Only a coordinator can %s. Ask your coordinator to do it.", action)
 }
 
 func invalid(field, format string, args ...any) error {
-	return marketplace.Errorf(marketplace.Invalid, format, args...).On(field)
+	return core.Errorf(core.Invalid, format, args...).On(field)
 }
 
 func checkName(name string) error {
 	switch {
 	case written.Fold(name) == "":
 		return invalid("name", "Enter a name.")
-	case !utf8.ValidString(name), strings.ContainsFunc(name, unicode.IsControl), utf8.RuneCountInString(name) > marketplace.MaxName:
-		return invalid("name", "The name must be on one line and have %d characters or fewer.", marketplace.MaxName)
+	case !utf8.ValidString(name), strings.ContainsFunc(name, unicode.IsControl), utf8.RuneCountInString(name) > core.MaxName:
+		return invalid("name", "The name must be on one line and have %d characters or fewer.", core.MaxName)
 	}
 	return nil
 }

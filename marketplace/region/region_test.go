@@ -5,7 +5,8 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 )
 
@@ -33,7 +34,7 @@ func TestAreaFor(t *testing.T) {
 	} {
 		area, says, err := region.AreaFor(ref, c.outcode, c.named)
 		if err != nil {
-			says = marketplace.Sentence(err)
+			says = core.Sentence(err)
 		}
 		expect.Equal(t, area, c.area, c.outcode)
 		expect.Equal(t, says == "", c.says == "", says)
@@ -52,7 +53,7 @@ func TestTwoCoordinatorsGiveAnEmployerTheSameCode(t *testing.T) {
 	expect.NotEqual(t, code("St Oda’s Hospice"), code("St Olga’s Hospice"))
 	expect.Equal(t, code("Harrogate and District NHS Foundation Trust"), "RCD")
 	_, err := region.NewEmployer(ref, region.Employer{Name: "Oak Surgery", Code: "rr8"})
-	expect.Contains(t, marketplace.Sentence(err), "belongs to Leeds Teaching Hospitals")
+	expect.Contains(t, core.Sentence(err), "belongs to Leeds Teaching Hospitals")
 }
 
 func TestANewWorkplaceDoesNotReplaceARenamedOne(t *testing.T) {
@@ -78,9 +79,9 @@ func TestLocalPlacesComeFirst(t *testing.T) {
 
 func TestAConfirmationEndsWhenTheAreaChanges(t *testing.T) {
 	ref := westYorkshire(t)
-	policy := &marketplace.Cap{Percent: 90, Areas: map[string]marketplace.CapArea{"Leeds": {Average: 8511}}}
-	room := region.Room{ID: marketplace.ID{1}, Outcode: "LS6", Area: "York", Week: 8000}
-	confirmed := []marketplace.Statement{{Entry: &marketplace.Entry{Fact: &marketplace.AreaConfirmed{Room: room.ID, Outcode: "LS6", Area: "York"}}}}
+	policy := &core.Cap{Percent: 90, Areas: map[string]core.CapArea{"Leeds": {Average: 8511}}}
+	room := region.Room{ID: core.ID{1}, Outcode: "LS6", Area: "York", Week: 8000}
+	confirmed := []command.Statement{{Entry: &core.Entry{Fact: &core.AreaConfirmed{Room: room.ID, Outcode: "LS6", Area: "York"}}}}
 	expect.Len(t, region.Mismatches(ref, policy, []region.Room{room}, confirmed), 0)
 	room.Area = "Central London"
 	expect.Equal(t, region.Mismatches(ref, policy, []region.Room{room}, confirmed)[0].OverCap, 1)

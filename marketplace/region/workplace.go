@@ -5,7 +5,8 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -51,21 +52,21 @@ func unusedSiteCode(ref *assets.Reference, site assets.Site) string {
 	}
 }
 
-// Decide implements [marketplace.Command].
-func (c SaveWorkplace) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c SaveWorkplace) Decide(v command.View) ([]core.Draft, error) {
 	if err := requireCoordinator(v, "add or change a workplace"); err != nil {
 		return nil, err
 	}
 	if v.System().Orgs[c.Site.Operator] == nil {
 		return nil, invalid("org", "Choose an employer in this system. If the employer is missing, add it first.")
 	}
-	return []marketplace.Draft{c.draft()}, nil
+	return []core.Draft{c.draft()}, nil
 }
 
-func (c SaveWorkplace) draft() marketplace.Draft {
-	return marketplace.Draft{
-		Fact:    &marketplace.SiteRecorded{Code: c.Site.Code, Employer: c.Site.Operator, Postcode: c.Site.Postcode},
-		Private: marketplace.Private{Text: map[marketplace.Field]string{marketplace.FieldDescription: c.Site.Name}},
+func (c SaveWorkplace) draft() core.Draft {
+	return core.Draft{
+		Fact:    &core.SiteRecorded{Code: c.Site.Code, Employer: c.Site.Operator, Postcode: c.Site.Postcode},
+		Private: core.Private{Text: map[core.Field]string{core.FieldDescription: c.Site.Name}},
 	}
 }
 

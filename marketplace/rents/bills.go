@@ -3,14 +3,15 @@ package rents
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Amounts outside this range are typing mistakes, such as pounds given as pence.
-const leastBills, mostBills = marketplace.Pence(1_00), marketplace.Pence(100_00)
+const leastBills, mostBills = core.Pence(1_00), core.Pence(100_00)
 
 // setServices decides the sums that are added to the cap for bills and meals.
-func (p *Proposal) setServices(c Change, base *marketplace.Cap) error {
+func (p *Proposal) setServices(c Change, base *core.Cap) error {
 	next := &p.Cap.Services
 	*next = servicesAfter(c, base, *next)
 	if c.Bills != nil {
@@ -27,15 +28,15 @@ func (p *Proposal) setServices(c Change, base *marketplace.Cap) error {
 
 // servicesAfter keeps the sums of the version before. The sum for bills has to suit the averages, so it only changes when
 // the frozen estimates are replaced. usual is for a cap that has no sums yet.
-func servicesAfter(c Change, base *marketplace.Cap, usual marketplace.Services) marketplace.Services {
-	frozenBills := marketplace.PublishedServices(frozenDay).Bills
-	wasFrozen, hadSums := CautionFor(base) != "", base.Services != (marketplace.Services{})
+func servicesAfter(c Change, base *core.Cap, usual core.Services) core.Services {
+	frozenBills := rooms.PublishedServices(frozenDay).Bills
+	wasFrozen, hadSums := CautionFor(base) != "", base.Services != (core.Services{})
 	replacesFrozen := wasFrozen && (c.BuiltIn || c.Newer)
 	choseOwnBills := hadSums && base.Services.Bills != frozenBills
 	onlyAddsAreas := c.AllAreas && c.Percent == 0 && c.Bills == nil && len(base.Areas) > 0
 	switch {
 	case replacesFrozen && !choseOwnBills:
-		return marketplace.PublishedServices(c.From)
+		return rooms.PublishedServices(c.From)
 	case hadSums, onlyAddsAreas:
 		return base.Services
 	case wasFrozen:
@@ -44,15 +45,15 @@ func servicesAfter(c Change, base *marketplace.Cap, usual marketplace.Services) 
 	return usual
 }
 
-func (p *Proposal) describeBills(base *marketplace.Cap) {
+func (p *Proposal) describeBills(base *core.Cap) {
 	next := p.Policy()
 	p.note("The amount added for bills will change from %s to %s.", base.Services.Bills, next.Services.Bills.Week())
-	if base.Services == (marketplace.Services{}) {
+	if base.Services == (core.Services{}) {
 		p.note("Savings may also rise for earlier stays whose rent included bills or meals.")
 	}
 	lower := slices.DeleteFunc(p.areaNames(), func(name string) bool {
-		old, _ := base.LimitWith(name, marketplace.IncludesBills)
-		limit, _ := next.LimitWith(name, marketplace.IncludesBills)
+		old, _ := base.LimitWith(name, core.IncludesBills)
+		limit, _ := next.LimitWith(name, core.IncludesBills)
 		return limit >= old
 	})
 	p.noteAreas("For rents that include bills, the cap will be lower in %s.", lower)

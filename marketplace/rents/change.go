@@ -11,14 +11,16 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
 // Change is what a coordinator wants to change about the cap. The fields apply in this order.
 type Change struct {
-	From    marketplace.Date
+	From    core.Date
 	Percent int // zero keeps it
 
 	AllAreas bool  // add or restore the areas that the cap lacks
@@ -30,8 +32,8 @@ type Change struct {
 	Raise          float64 // every average, in per cent
 	Averages       []Average
 
-	Bills     *marketplace.Pence // added to the average for a rent with bills; nil keeps it
-	HomesOnly *bool              // nil keeps it
+	Bills     *core.Pence // added to the average for a rent with bills; nil keeps it
+	HomesOnly *bool       // nil keeps it
 
 	Source string // of the new figures; needed unless they are from an official file
 }
@@ -39,19 +41,19 @@ type Change struct {
 // Average is a weekly rent without bills, entered by a coordinator.
 type Average struct {
 	Area string
-	Week marketplace.Pence
+	Week core.Pence
 	New  bool // add the area if the cap lacks it; otherwise an unknown name is a typing mistake
 }
 
 // Difference is an area whose weekly cap would change. Old is zero for a new area.
 type Difference struct {
 	Area     string
-	Old, New marketplace.Pence
+	Old, New core.Pence
 }
 
 // Proposal is a new version of the cap, and how it differs from the version that it follows.
 type Proposal struct {
-	Cap         marketplace.SetCap
+	Cap         rooms.SetCap
 	Differences []Difference // local areas first
 	Skipped     []string     // why rows of the file were not used
 	Notes       []string
@@ -59,7 +61,7 @@ type Proposal struct {
 	NeedsSource bool   // it cannot be saved until [Change.Source] is given
 
 	ref   *assets.Reference
-	areas map[string]marketplace.CapArea
+	areas map[string]core.CapArea
 }
 
 // CheckSource refuses new figures that have no source.
@@ -70,19 +72,19 @@ func (p *Proposal) CheckSource() error {
 	return nil
 }
 
-// Decide implements [marketplace.Command].
-func (p *Proposal) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (p *Proposal) Decide(v command.View) ([]core.Draft, error) {
 	if err := p.CheckSource(); err != nil {
 		return nil, err
 	}
 	return p.Cap.Decide(v)
 }
 
-// Propose works out a change. The versions are in the order of [marketplace.Queries.CapPolicies], latest first.
-func Propose(ref *assets.Reference, versions []marketplace.CapPolicy, c Change) (*Proposal, error) {
-	p := &Proposal{Cap: FirstCap(ref, c.From), ref: ref, areas: map[string]marketplace.CapArea{}}
-	var base marketplace.CapPolicy
-	if later := slices.IndexFunc(versions, func(v marketplace.CapPolicy) bool { return v.From <= c.From }); later >= 0 {
+// Propose works out a change. The versions are in the order of [query.Queries.CapPolicies], latest first.
+func Propose(ref *assets.Reference, versions []rooms.CapPolicy, c Change) (*Proposal, error) {
+	p := &Proposal{Cap: FirstCap(ref, c.From), ref: ref, areas: map[string]core.CapArea{}}
+	var base rooms.CapPolicy
+	if later := slices.IndexFunc(versions, func(v rooms.CapPolicy) bool { return v.From <= c.From }); later >= 0 {
 		if later > 0 {
 			p.note("Another rent cap is due to start on %s. It will not include this change. "+
 				"To include it, make the same change again with that start date.",
@@ -113,9 +115,9 @@ func Propose(ref *assets.Reference, versions []marketplace.CapPolicy, c Change) 
 }
 
 // Policy returns the new version as it would be shown.
-func (p *Proposal) Policy() marketplace.CapPolicy {
-	next := marketplace.Cap{Percent: p.Cap.Percent, From: p.Cap.From, Areas: p.areas, Services: p.Cap.Services, HomesOnly: p.Cap.HomesOnly}
-	return marketplace.CapPolicy{Cap: next, Source: p.Cap.Source}
+func (p *Proposal) Policy() rooms.CapPolicy {
+	next := core.Cap{Percent: p.Cap.Percent, From: p.Cap.From, Areas: p.areas, Services: p.Cap.Services, HomesOnly: p.Cap.HomesOnly}
+	return rooms.CapPolicy{Cap: next, Source: p.Cap.Source}
 }
 
 func (p *Proposal) areaNames() []string { return slices.Sorted(maps.Keys(p.areas)) }
@@ -125,7 +127,7 @@ func (p *Proposal) note(format string, args ...any) {
 }
 
 // restoreAreas undoes the work of an older program, which keeps 20 areas and resets their averages.
-func (p *Proposal) restoreAreas(base *marketplace.Cap, earlier []marketplace.CapPolicy) {
+func (p *Proposal) restoreAreas(base *core.Cap, earlier []rooms.CapPolicy) {
 	first := true
 	for _, version := range earlier {
 		if !hasLostAreas(base, &version.Cap) {
@@ -133,7 +135,7 @@ func (p *Proposal) restoreAreas(base *marketplace.Cap, earlier []marketplace.Cap
 		}
 		for name, area := range version.Areas {
 			now, ok := p.areas[name]
-			wasReset := first && now.Frozen() && (!area.Frozen() || area.Effective > now.Effective)
+			wasReset := first && rooms.Frozen(now) && (!rooms.Frozen(area) || area.Effective > now.Effective)
 			if !ok || wasReset {
 				p.areas[name] = area
 			}
@@ -179,13 +181,13 @@ func (p *Proposal) raiseAll(c Change) error {
 	}
 	for name, area := range p.areas {
 		raised := math.Round(float64(area.Average) * (100 + c.Raise) / 100)
-		p.areas[name] = marketplace.CapArea{Area: name, Average: marketplace.Pence(raised)}
+		p.areas[name] = core.CapArea{Area: name, Average: core.Pence(raised)}
 	}
 	return p.credit(fmt.Sprintf("All averages raised by %g%%", c.Raise), c.Source)
 }
 
 // Weekly rents outside this range are typing mistakes, such as pounds given as pence.
-const leastAverage, mostAverage = marketplace.Pence(20_00), marketplace.Pence(1000_00)
+const leastAverage, mostAverage = core.Pence(20_00), core.Pence(1000_00)
 
 func (p *Proposal) enterAverages(c Change) error {
 	if len(c.Averages) == 0 {
@@ -203,7 +205,7 @@ func (p *Proposal) enterAverages(c Change) error {
 		case average.Week < leastAverage || average.Week > mostAverage:
 			return invalid("average", "The average rent for %.80s must be between %s and %s a week. You entered %s.", name, leastAverage, mostAverage, average.Week)
 		}
-		p.areas[name], entered, known = marketplace.CapArea{Area: name, Average: average.Week}, append(entered, name), append(known, name)
+		p.areas[name], entered, known = core.CapArea{Area: name, Average: average.Week}, append(entered, name), append(known, name)
 	}
 	return p.credit("Local averages for "+someOf(entered), c.Source)
 }
@@ -211,8 +213,8 @@ func (p *Proposal) enterAverages(c Change) error {
 // credit adds the source of new figures. Earlier sources stay, because other areas still rest on them.
 func (p *Proposal) credit(figures, source string) error {
 	source = strings.Join(strings.Fields(source), " ")
-	if utf8.RuneCountInString(source) > marketplace.MaxLine {
-		return invalid("source", "The source must be %d characters or fewer.", marketplace.MaxLine)
+	if utf8.RuneCountInString(source) > core.MaxLine {
+		return invalid("source", "The source must be %d characters or fewer.", core.MaxLine)
 	}
 	p.NeedsSource = p.NeedsSource || source == ""
 	p.addSources(fmt.Sprintf("%s from %s: %s.", figures, p.Cap.From.Long(), strings.TrimSuffix(source, ".")))
@@ -223,7 +225,7 @@ func (p *Proposal) credit(figures, source string) error {
 func (p *Proposal) addSources(added ...string) {
 	lines := slices.DeleteFunc(strings.Split(p.Cap.Source, "\n"), func(line string) bool { return slices.Contains(added, line) })
 	lines = append(lines, added...)
-	for utf8.RuneCountInString(strings.Join(lines, "\n")) > marketplace.MaxProse {
+	for utf8.RuneCountInString(strings.Join(lines, "\n")) > core.MaxProse {
 		lines = lines[1:]
 	}
 	p.Cap.Source = strings.Join(lines, "\n")
@@ -239,5 +241,5 @@ func someOf(areas []string) string {
 }
 
 func invalid(field, format string, args ...any) error {
-	return marketplace.Errorf(marketplace.Invalid, format, args...).On(field)
+	return core.Errorf(core.Invalid, format, args...).On(field)
 }

@@ -6,24 +6,25 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
 // File is a table of rents by area. Package intake reads it.
 type File struct {
 	Name    string
-	Rates   bool             // Local Housing Allowance for shared accommodation; otherwise local averages
-	Heading string           // of the column that was read
-	April   marketplace.Date // the start of the year that the file names; zero if it names none
+	Rates   bool      // Local Housing Allowance for shared accommodation; otherwise local averages
+	Heading string    // of the column that was read
+	April   core.Date // the start of the year that the file names; zero if it names none
 	Rows    []Row
 	Skipped []string // why other rows could not be read
 
 	Sheet       string
-	Percentiles bool             // the Rates are 30th percentiles, which are never frozen
-	Measured    bool             // the averages are medians of the Shadow List of Rents
-	RentsTo     marketplace.Date // for those two, the end of their year of rents; zero if it is not known
+	Percentiles bool      // the Rates are 30th percentiles, which are never frozen
+	Measured    bool      // the averages are medians of the Shadow List of Rents
+	RentsTo     core.Date // for those two, the end of their year of rents; zero if it is not known
 }
 
 // FilesThatWork is the advice for any other file.
@@ -38,16 +39,16 @@ const leastSample = 30
 type Row struct {
 	Line   int
 	Area   string
-	Amount marketplace.Pence
+	Amount core.Pence
 	Unit   written.Unit // Unsaid is a month for rates, as DWP publishes them, and a week for averages
 	Sample int          // the rents behind a measured average
 }
 
-func (f *File) weekly(row Row) marketplace.Pence {
+func (f *File) weekly(row Row) core.Pence {
 	if f.Rates && cmp.Or(row.Unit, written.Month) == written.Month {
 		return (2*row.Amount*12*7 + 365) / (2 * 365) // DWP's own conversion, to the nearest penny
 	}
-	return marketplace.Pence(written.PerWeek(int64(row.Amount), cmp.Or(row.Unit, written.Week)))
+	return core.Pence(written.PerWeek(int64(row.Amount), cmp.Or(row.Unit, written.Week)))
 }
 
 // applyFile changes the areas that the file names. All others keep their averages.
@@ -63,11 +64,11 @@ func (p *Proposal) applyFile(c Change) error {
 	known := append(p.areaNames(), p.ref.Areas()...)
 	seen := map[string]Row{}
 	var used, kept, few, frozen, older []string
-	var inUse marketplace.Date
+	var inUse core.Date
 	for _, row := range f.Rows {
 		name, ok := region.AreaNamed(known, row.Area)
 		if !ok {
-			p.Skipped = append(p.Skipped, fmt.Sprintf("Line %d: %s", row.Line, marketplace.Sentence(region.UnknownArea(p.areaNames(), name))))
+			p.Skipped = append(p.Skipped, fmt.Sprintf("Line %d: %s", row.Line, core.Sentence(region.UnknownArea(p.areaNames(), name))))
 			continue
 		}
 		if first, twice := seen[name]; twice {
@@ -90,7 +91,7 @@ func (p *Proposal) applyFile(c Change) error {
 			p.areas[name], frozen = next, append(frozen, name)
 		default:
 			if isOlder(next, now) {
-				older, inUse = append(older, name), max(inUse, now.RentsTo())
+				older, inUse = append(older, name), max(inUse, rooms.RentsTo(now))
 			}
 			p.areas[name], used = next, append(used, name)
 		}
@@ -126,7 +127,7 @@ func (p *Proposal) applyFile(c Change) error {
 }
 
 // areaFrom returns an area with a row's rent, or why the rent cannot be right.
-func (p *Proposal) areaFrom(f *File, name string, row Row) (next marketplace.CapArea, problem string) {
+func (p *Proposal) areaFrom(f *File, name string, row Row) (next core.CapArea, problem string) {
 	week, now := f.weekly(row), p.areas[name]
 	builtin, _ := builtinArea(p.ref, name, p.Cap.From)
 	allowance, _ := builtinArea(p.ref, name, frozenDay)
@@ -135,9 +136,9 @@ func (p *Proposal) areaFrom(f *File, name string, row Row) (next marketplace.Cap
 	}
 	switch frozen := !f.Percentiles && (week == now.Base || week == allowance.Base); {
 	case f.Measured:
-		next = marketplace.CapArea{Area: name, Average: week, Percentile: 50, Sample: row.Sample, Effective: f.RentsTo}
+		next = core.CapArea{Area: name, Average: week, Percentile: 50, Sample: row.Sample, Effective: f.RentsTo}
 	case !f.Rates:
-		next = marketplace.CapArea{Area: name, Average: week}
+		next = core.CapArea{Area: name, Average: week}
 	case frozen && !isEntered(now): // it says nothing new, so the average keeps its true age
 		next = now
 	case frozen:
@@ -149,7 +150,7 @@ func (p *Proposal) areaFrom(f *File, name string, row Row) (next marketplace.Cap
 			next.Effective = f.RentsTo
 		}
 		next.Percentile, next.Factor = cmp.Or(next.Percentile, 30), cmp.Or(next.Factor, factorScale)
-		next.Average = (week*marketplace.Pence(next.Factor) + factorScale/2) / factorScale
+		next.Average = (week*core.Pence(next.Factor) + factorScale/2) / factorScale
 	}
 	// Mistaking a week for a month is wrong by a factor of more than 4.
 	usual := cmp.Or(builtin.Average, now.Average)

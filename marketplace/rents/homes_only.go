@@ -5,7 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // HomesOnlyNote says what it means to cap only homes.
@@ -16,10 +18,10 @@ const HomesOnlyNote = "University and trust rooms can be listed at any rent, and
 // It changes nothing else.
 type CapHomesOnly struct{}
 
-// Decide implements [marketplace.Command].
-func (CapHomesOnly) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	var batch marketplace.Batch
-	for _, day := range startsFrom(v.System().Caps, marketplace.DateOf(v.Now())) {
+// Decide implements [command.Command].
+func (CapHomesOnly) Decide(v command.View) ([]core.Draft, error) {
+	var batch command.Batch
+	for _, day := range startsFrom(v.System().Caps, core.DateOf(v.Now())) {
 		policy, ok := v.System().CapOn(day)
 		if !ok || policy.HomesOnly {
 			continue
@@ -28,15 +30,15 @@ func (CapHomesOnly) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		if err != nil {
 			return nil, err
 		}
-		batch.Commands = append(batch.Commands, marketplace.SetCap{
-			Percent: policy.Percent, From: day, Areas: sortedAreas(policy.Areas), Source: text[marketplace.FieldSource],
+		batch.Commands = append(batch.Commands, rooms.SetCap{
+			Percent: policy.Percent, From: day, Areas: sortedAreas(policy.Areas), Source: text[core.FieldSource],
 			Services: policy.Services, HomesOnly: true,
 		})
 	}
 	return batch.Decide(v)
 }
 
-func (p *Proposal) setScope(c Change, base *marketplace.Cap) {
+func (p *Proposal) setScope(c Change, base *core.Cap) {
 	p.Cap.HomesOnly = *cmp.Or(c.HomesOnly, &base.HomesOnly)
 	switch {
 	case p.Cap.HomesOnly && !base.HomesOnly:
@@ -47,6 +49,6 @@ func (p *Proposal) setScope(c Change, base *marketplace.Cap) {
 	}
 }
 
-func sortedAreas(areas map[string]marketplace.CapArea) []marketplace.CapArea {
-	return slices.SortedFunc(maps.Values(areas), func(a, b marketplace.CapArea) int { return cmp.Compare(a.Area, b.Area) })
+func sortedAreas(areas map[string]core.CapArea) []core.CapArea {
+	return slices.SortedFunc(maps.Values(areas), func(a, b core.CapArea) int { return cmp.Compare(a.Area, b.Area) })
 }

@@ -5,21 +5,22 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
 func (h *history) newer() rents.Newer {
-	return rents.NewerThan(h.ref, []marketplace.Cap{h.versions[0].Cap}, today)
+	return rents.NewerThan(h.ref, []core.Cap{h.versions[0].Cap}, today)
 }
 
 func TestNoBuiltInCapFalls(t *testing.T) {
 	was, is := frozenHistory(t).versions[0], newHistory(t).versions[0]
-	expect.Equal(t, [2]marketplace.Pence{was.Services.Bills, is.Services.Bills}, [2]marketplace.Pence{25_20, 17_00})
+	expect.Equal(t, [2]core.Pence{was.Services.Bills, is.Services.Bills}, [2]core.Pence{25_20, 17_00})
 	expect.Equal(t, len(was.Areas), 152)
 	for area := range was.Areas {
-		for in := range marketplace.PricedServices + 1 {
+		for in := range rooms.PricedServices + 1 {
 			old, _ := was.LimitWith(area, in)
 			if limit, _ := is.LimitWith(area, in); limit < old {
 				t.Errorf("the cap for %s with %v falls from %s to %s", area, in.Names(), old, limit)
@@ -46,7 +47,7 @@ func TestOnlyACoordinatorsChoiceBringsNewerAverages(t *testing.T) {
 
 func TestACoordinatorsAmountForBillsIsKept(t *testing.T) {
 	h := frozenHistory(t)
-	for _, c := range []rents.Change{{Bills: new(marketplace.Pence(20_00))}, {Percent: 80}, {Newer: true}} {
+	for _, c := range []rents.Change{{Bills: new(core.Pence(20_00))}, {Percent: 80}, {Newer: true}} {
 		expect.Equal(t, h.save(c).Cap.Services.Bills, 20_00)
 	}
 }
@@ -55,11 +56,11 @@ func TestAnOfficialFileKeepsItsTrueAge(t *testing.T) {
 	h := newHistory(t)
 	load := func(f rents.File, year int) (older, basis string) {
 		f.Rows = []rents.Row{{Area: "Guildford", Amount: 140_00, Unit: written.Week, Sample: 30}}
-		f.Name, f.RentsTo = "official", marketplace.NewDate(year, 9, 30)
+		f.Name, f.RentsTo = "official", core.NewDate(year, 9, 30)
 		p := h.save(rents.Change{File: &f})
 		expect.NoError(t, p.CheckSource())
 		h.save(rents.Change{Percent: 90})
-		return p.Older, h.versions[0].Basis("Guildford", 0)
+		return p.Older, rooms.Basis(&h.versions[0].Cap, "Guildford", 0)
 	}
 	older, basis := load(rents.File{Rates: true, Percentiles: true}, 2024)
 	expect.Contains(t, older, "for Guildford. Those are for the year to September 2025")

@@ -9,13 +9,14 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 )
 
 var (
-	today = marketplace.NewDate(2027, 1, 4)
-	april = marketplace.NewDate(2027, 4, 1)
+	today = core.NewDate(2027, 1, 4)
+	april = core.NewDate(2027, 4, 1)
 	leeds = []rents.Average{{Area: "leeds", Week: 11000}}
 )
 
@@ -23,7 +24,7 @@ var (
 type history struct {
 	t        *testing.T
 	ref      *assets.Reference
-	versions []marketplace.CapPolicy
+	versions []rooms.CapPolicy
 }
 
 func newHistory(t *testing.T) *history {
@@ -37,7 +38,7 @@ func newHistory(t *testing.T) *history {
 // frozenHistory has the cap that version 0.5.0 began with.
 func frozenHistory(t *testing.T) *history {
 	h := newHistory(t)
-	p, err := rents.Propose(h.ref, nil, rents.Change{From: marketplace.NewDate(2025, 4, 1)})
+	p, err := rents.Propose(h.ref, nil, rents.Change{From: core.NewDate(2025, 4, 1)})
 	expect.NoError(t, err)
 	h.versions[0] = p.Policy()
 	return h
@@ -52,10 +53,10 @@ func (h *history) save(c rents.Change) *rents.Proposal {
 	return p
 }
 
-func (h *history) average(area string) marketplace.Pence { return h.versions[0].Areas[area].Average }
+func (h *history) average(area string) core.Pence { return h.versions[0].Areas[area].Average }
 
 func (h *history) shortfall() rents.Shortfall {
-	var caps []marketplace.Cap
+	var caps []core.Cap
 	for _, v := range slices.Backward(h.versions) {
 		caps = append(caps, v.Cap)
 	}
@@ -110,7 +111,7 @@ func TestACapCutByAnOlderProgramIsRestored(t *testing.T) {
 	h := newHistory(t)
 	cut := frozenHistory(t).versions[0]
 	cut.Percent, cut.From, cut.Areas = 85, april, maps.Clone(cut.Areas)
-	maps.DeleteFunc(cut.Areas, func(name string, _ marketplace.CapArea) bool { return name != "Guildford" })
+	maps.DeleteFunc(cut.Areas, func(name string, _ core.CapArea) bool { return name != "Guildford" })
 	h.save(rents.Change{Source: "Survey", Averages: []rents.Average{{Area: "Guildford", Week: 15000}, {Area: "Flintshire", Week: 9000, New: true}}})
 	whole := h.versions[0]
 	expect.Equal(t, h.shortfall(), rents.Shortfall{})
@@ -129,7 +130,7 @@ func TestMistakesAreNamed(t *testing.T) {
 		"Did you mean Leeds":       {Averages: []rents.Average{{Area: "Leedss", Week: 11000}}},
 		"You entered £1.10":        {Averages: []rents.Average{{Area: "Leeds", Week: 110}}},
 		"on one line":              {Averages: []rents.Average{{Area: "a\nb", Week: 11000, New: true}}},
-		"You entered £0.17":        {Bills: new(marketplace.Pence(17))},
+		"You entered £0.17":        {Bills: new(core.Pence(17))},
 		"has not ended":            {File: &rents.File{Measured: true, RentsTo: april}},
 		"more than 0%":             {Raise: math.NaN()},
 		"characters or fewer":      {Raise: 1, Source: strings.Repeat("x", 401)},
@@ -138,6 +139,6 @@ func TestMistakesAreNamed(t *testing.T) {
 	} {
 		c.From = today
 		_, err := rents.Propose(h.ref, h.versions, c)
-		expect.Contains(t, marketplace.Sentence(err), want)
+		expect.Contains(t, core.Sentence(err), want)
 	}
 }

@@ -5,26 +5,28 @@ import (
 	"slices"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Shortfall describes a version of the cap that lacks some rental areas. As a command, it adds them.
 type Shortfall struct {
-	From marketplace.Date // the day from which to add them; zero if nothing is missing
-	Lost bool             // an earlier version had some of them
+	From core.Date // the day from which to add them; zero if nothing is missing
+	Lost bool      // an earlier version had some of them
 }
 
 // ShortfallOf checks today's cap, then those to come. Versions that start on the same day must be oldest first.
-func ShortfallOf(ref *assets.Reference, versions []marketplace.Cap, today marketplace.Date) Shortfall {
+func ShortfallOf(ref *assets.Reference, versions []core.Cap, today core.Date) Shortfall {
 	for _, day := range startsFrom(versions, today) {
-		current, ok := (&marketplace.System{Caps: versions}).CapOn(day)
+		current, ok := (&core.System{Caps: versions}).CapOn(day)
 		if !ok {
 			continue
 		}
-		lost := slices.ContainsFunc(versions, func(earlier marketplace.Cap) bool {
+		lost := slices.ContainsFunc(versions, func(earlier core.Cap) bool {
 			return earlier.CeilingOf.IsZero() && earlier.From <= day && hasLostAreas(current, &earlier)
 		})
-		lacks := func(area marketplace.CapArea) bool { return current.Areas[area.Area].Average == 0 }
+		lacks := func(area core.CapArea) bool { return current.Areas[area.Area].Average == 0 }
 		if lost || slices.ContainsFunc(FirstCap(ref, day).Areas, lacks) {
 			return Shortfall{From: day, Lost: lost}
 		}
@@ -33,8 +35,8 @@ func ShortfallOf(ref *assets.Reference, versions []marketplace.Cap, today market
 }
 
 // startsFrom returns today, and the later days on which a version starts.
-func startsFrom(versions []marketplace.Cap, today marketplace.Date) []marketplace.Date {
-	days := []marketplace.Date{today}
+func startsFrom(versions []core.Cap, today core.Date) []core.Date {
+	days := []core.Date{today}
 	for _, v := range versions {
 		days = append(days, max(today, v.From))
 	}
@@ -42,7 +44,7 @@ func startsFrom(versions []marketplace.Cap, today marketplace.Date) []marketplac
 	return slices.Compact(days)
 }
 
-func hasLostAreas(current, earlier *marketplace.Cap) bool {
+func hasLostAreas(current, earlier *core.Cap) bool {
 	for name := range earlier.Areas {
 		if _, ok := current.Areas[name]; !ok {
 			return true
@@ -64,24 +66,24 @@ func (s Shortfall) Words() (title, detail, action string) {
 		"Add the other areas"
 }
 
-// Decide implements [marketplace.Command].
-func (s Shortfall) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (s Shortfall) Decide(v command.View) ([]core.Draft, error) {
 	ref, err := assets.Builtin()
 	if err != nil {
 		return nil, err
 	}
-	var versions []marketplace.CapPolicy
+	var versions []rooms.CapPolicy
 	for _, version := range slices.Backward(v.System().Caps) {
 		text, err := v.Text(version.Ref)
 		if err != nil {
 			return nil, err
 		}
 		if version.CeilingOf.IsZero() {
-			versions = append(versions, marketplace.CapPolicy{Cap: version, Source: text[marketplace.FieldSource]})
+			versions = append(versions, rooms.CapPolicy{Cap: version, Source: text[core.FieldSource]})
 		}
 	}
-	slices.SortStableFunc(versions, func(a, b marketplace.CapPolicy) int { return cmp.Compare(b.From, a.From) })
-	proposal, err := Propose(ref, versions, Change{From: max(s.From, marketplace.DateOf(v.Now())), AllAreas: true})
+	slices.SortStableFunc(versions, func(a, b rooms.CapPolicy) int { return cmp.Compare(b.From, a.From) })
+	proposal, err := Propose(ref, versions, Change{From: max(s.From, core.DateOf(v.Now())), AllAreas: true})
 	if err != nil {
 		return nil, err
 	}

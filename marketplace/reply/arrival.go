@@ -5,7 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
@@ -24,20 +27,20 @@ func (s subject) guestLink() (replylink.GuestLink, bool) {
 }
 
 // saveMessage saves an arrival's message and, if it is about a room, her choice.
-type saveMessage marketplace.RecordMessage
+type saveMessage arrivals.RecordMessage
 
-// Decide implements [marketplace.Command].
-func (c saveMessage) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	batch := marketplace.Batch{Commands: []marketplace.Command{marketplace.RecordMessage(c)}}
+// Decide implements [command.Command].
+func (c saveMessage) Decide(v command.View) ([]core.Draft, error) {
+	batch := command.Batch{Commands: []command.Command{arrivals.RecordMessage(c)}}
 	if !c.Booking.IsZero() {
-		batch.Commands = append(batch.Commands, safety.RecordChoice{Booking: c.Booking, Agreed: c.Topic == marketplace.MessageAgreed})
+		batch.Commands = append(batch.Commands, safety.RecordChoice{Booking: c.Booking, Agreed: c.Topic == arrivals.MessageAgreed})
 	}
 	return batch.Decide(v)
 }
 
 // guest is an arrival who may have sent an email.
 type guest struct {
-	id          marketplace.ID
+	id          core.ID
 	name, email string
 }
 
@@ -47,8 +50,8 @@ type guestEmail struct {
 	subject subject
 	link    replylink.GuestLink
 	guest   guest
-	booking *marketplace.Booking // if it is about a room
-	week    marketplace.Pence
+	booking *core.Booking // if it is about a room
+	week    core.Pence
 }
 
 func (p *planner) fromArrival(m Message, s subject, link replylink.GuestLink) (Item, error) {
@@ -59,9 +62,9 @@ func (p *planner) fromArrival(m Message, s subject, link replylink.GuestLink) (I
 	return p.aboutGuest(m, s, link, ids[0])
 }
 
-func (p *planner) aboutGuest(m Message, s subject, link replylink.GuestLink, id marketplace.ID) (Item, error) {
+func (p *planner) aboutGuest(m Message, s subject, link replylink.GuestLink, id core.ID) (Item, error) {
 	g := guestEmail{Item: newItem(m, ToDecide, ""), subject: s, link: link}
-	err := p.store.WithView(p.ctx, func(v marketplace.View) error {
+	err := p.store.WithView(p.ctx, func(v command.View) error {
 		if err := g.find(v, id); err != nil {
 			return err
 		}
@@ -74,23 +77,23 @@ func (p *planner) aboutGuest(m Message, s subject, link replylink.GuestLink, id 
 }
 
 // find reads the booking or arrival. Of the guests in a shared room it chooses the sender.
-func (g *guestEmail) find(v marketplace.View, id marketplace.ID) error {
-	guests := []marketplace.ID{id}
-	if g.link.Topic == marketplace.MessageAgreed || g.link.Topic == marketplace.MessageMove {
+func (g *guestEmail) find(v command.View, id core.ID) error {
+	theGuests := []core.ID{id}
+	if g.link.Topic == arrivals.MessageAgreed || g.link.Topic == arrivals.MessageMove {
 		room, err := v.RoomOfBooking(id)
 		if err != nil {
 			return err
 		}
 		b, ok := room.BookingByID(id)
 		if !ok {
-			return marketplace.Errorf(marketplace.NotFound, "%s", unknownReference)
+			return core.Errorf(core.NotFound, "%s", unknownReference)
 		}
-		if g.booking, g.week, guests = b, b.Week, b.Guests(); b.State == marketplace.StateDraft {
+		if g.booking, g.week, theGuests = b, b.Week, b.Guests(); b.State == core.StateDraft {
 			g.week = room.Week // it will be requested on the listing's present terms
 		}
 	}
-	for i, id := range guests {
-		records, err := marketplace.RecordsOf(v, id)
+	for i, id := range theGuests {
+		records, err := guests.RecordsOf(v, id)
 		if err != nil {
 			return err
 		}
@@ -98,7 +101,7 @@ func (g *guestEmail) find(v marketplace.View, id marketplace.ID) error {
 		if err != nil {
 			return err
 		}
-		personal := marketplace.PersonalOf(fields)
+		personal := guests.PersonalOf(fields)
 		who := guest{records[0].ID, strings.TrimSpace(personal.Given + " " + personal.Family), personal.Email}
 		if i == 0 || g.isFrom(who.name, who.email) {
 			g.guest = who
@@ -121,13 +124,13 @@ func (g *guestEmail) ownWords() string {
 	return oneLine(strings.Join(lines, " / "), maxWords)
 }
 
-func (g *guestEmail) decide(v marketplace.View) error {
-	message := marketplace.RecordMessage{Arrival: g.guest.id, Topic: g.link.Topic, Words: g.ownWords()}
+func (g *guestEmail) decide(v command.View) error {
+	message := arrivals.RecordMessage{Arrival: g.guest.id, Topic: g.link.Topic, Words: g.ownWords()}
 	if g.booking != nil {
 		message.Booking = g.booking.ID
 	}
 	if !g.sent.IsZero() {
-		message.Sent = marketplace.InstantOf(g.sent)
+		message.Sent = core.InstantOf(g.sent)
 	}
 	g.Summary = cmp.Or(g.guest.name, "An arrival") + " has " + g.link.Topic.Label() + "."
 	earlier, err := message.Earlier(v)
@@ -136,7 +139,7 @@ func (g *guestEmail) decide(v marketplace.View) error {
 	}
 	g.About, g.IsArrival, g.message = g.guest.id, true, message
 	repeat := len(earlier) > 0 && (!message.Sent.IsZero() || isGoodNews(message) ||
-		slices.ContainsFunc(earlier, func(m marketplace.ArrivalMessage) bool { return !m.FollowedUp }))
+		slices.ContainsFunc(earlier, func(m arrivals.ArrivalMessage) bool { return !m.FollowedUp }))
 	if repeat {
 		g.Outcome, g.Reason = Unchanged, "This message has already been saved."
 		return nil
@@ -151,12 +154,12 @@ func (g *guestEmail) decide(v marketplace.View) error {
 	return err
 }
 
-func isGoodNews(m marketplace.RecordMessage) bool {
-	return m.Topic == marketplace.MessageAgreed || m.Topic == marketplace.MessageWell
+func isGoodNews(m arrivals.RecordMessage) bool {
+	return m.Topic == arrivals.MessageAgreed || m.Topic == arrivals.MessageWell
 }
 
 // doubt says why the message cannot be saved without the lead. It is empty if it can.
-func (g *guestEmail) doubt(v marketplace.View, followedUp bool) (string, error) {
+func (g *guestEmail) doubt(v command.View, followedUp bool) (string, error) {
 	who := cmp.Or(g.guest.name, "this arrival")
 	switch {
 	case g.attached, g.link.Subject != "" && (!g.subject.is(g.link.Subject) || g.subject.edited):
@@ -169,11 +172,11 @@ func (g *guestEmail) doubt(v marketplace.View, followedUp bool) (string, error) 
 		return "Settle could not read all of this email, or it has an attachment. Open it in your mailbox.", nil
 	case followedUp:
 		return "A message like this has already been followed up, and this one has no date. Only save it if it is new.", nil
-	case g.link.Topic != marketplace.MessageAgreed:
+	case g.link.Topic != arrivals.MessageAgreed:
 		return "", nil
 	}
 	said, err := safety.FeedbackOn(v, g.booking.ID)
-	switch state := g.booking.StateAt(marketplace.InstantOf(v.Now())); {
+	switch state := g.booking.StateAt(core.InstantOf(v.Now())); {
 	case !state.Open():
 		g.command = nil
 		return "This booking has ended or is not going ahead. Check that they know.", err
@@ -181,7 +184,7 @@ func (g *guestEmail) doubt(v marketplace.View, followedUp bool) (string, error) 
 		return "The dates or rent have changed since they were shown the room. Check that they still agree.", err
 	case g.message.Words != "":
 		return "They have added some words. Read them to check that they agree.", err
-	case said.Choice == marketplace.WishNo:
+	case said.Choice == core.WishNo:
 		return "They asked for another room before. Check which answer is their latest.", err
 	}
 	return "", err
@@ -189,9 +192,9 @@ func (g *guestEmail) doubt(v marketplace.View, followedUp bool) (string, error) 
 
 // reconcileMessages counts a repeated message only once, and holds back an agreement that the guest has contradicted.
 func reconcileMessages(items []Item) {
-	seen, wantsMove := map[marketplace.RecordMessage]bool{}, map[marketplace.ID]bool{}
+	seen, wantsMove := map[arrivals.RecordMessage]bool{}, map[core.ID]bool{}
 	for i := range items {
-		if m := items[i].message; m.Topic == marketplace.MessageMove {
+		if m := items[i].message; m.Topic == arrivals.MessageMove {
 			wantsMove[m.Booking] = true
 		}
 	}
@@ -200,7 +203,7 @@ func reconcileMessages(items []Item) {
 		case it.Outcome != Ready || !it.IsArrival || it.bounced:
 		case seen[it.message]:
 			it.Outcome, it.Reason = Unchanged, "This repeats another message."
-		case it.message.Topic == marketplace.MessageAgreed && wantsMove[it.message.Booking]:
+		case it.message.Topic == arrivals.MessageAgreed && wantsMove[it.message.Booking]:
 			it.Outcome, it.Reason = ToDecide, "They have also asked for another room. Check which answer is their latest."
 		default:
 			seen[it.message] = true
@@ -209,7 +212,7 @@ func reconcileMessages(items []Item) {
 }
 
 // SaveAnyway returns the command that saves an arrival's doubtful message, or nil if there is none.
-func (it *Item) SaveAnyway() marketplace.Command {
+func (it *Item) SaveAnyway() command.Command {
 	if it.Outcome != ToDecide || !it.IsArrival {
 		return nil
 	}

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // bounces lists a delivery report for each known person who it names, unless it is already listed under a request.
@@ -51,11 +53,11 @@ func (p *planner) bounces(m Message, items []Item) ([]Item, error) {
 
 // bouncedPacks lists the report for each guest at an address whose pack should no longer count as sent.
 func (p *planner) bouncedPacks(m Message, who sender) (items []Item, _ error) {
-	var at marketplace.Instant
+	var at core.Instant
 	if !m.sent.IsZero() {
-		at = marketplace.InstantOf(m.sent)
+		at = core.InstantOf(m.sent)
 	}
-	err := p.store.WithView(p.ctx, func(v marketplace.View) error {
+	err := p.store.WithView(p.ctx, func(v command.View) error {
 		for _, guest := range p.open {
 			if !slices.Contains(who.arrivals, guest.id) {
 				continue
@@ -64,7 +66,7 @@ func (p *planner) bouncedPacks(m Message, who sender) (items []Item, _ error) {
 			if err != nil {
 				return err
 			}
-			command, err := a.PackBounce(v, at)
+			command, err := arrivals.PackBounce(a, v, at)
 			if err != nil {
 				return err
 			}

@@ -6,7 +6,8 @@ import (
 	"strings"
 	"unicode"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -31,7 +32,7 @@ var (
 
 // topics are the words that start Settle's own names for what a home has and what a guest needs.
 var topics = func() (all []string) {
-	for _, label := range slices.Concat((^marketplace.Features(0)).Labels(), (^marketplace.Needs(0)).Labels()) {
+	for _, label := range slices.Concat((^core.Features(0)).Labels(), (^core.Needs(0)).Labels()) {
 		if word, _, _ := strings.Cut(written.Fold(label), " "); len(word) > 3 {
 			all = append(all, word)
 		}
@@ -56,7 +57,7 @@ func (n note) qualifies(answer meaning, writer string) bool {
 	case n.atWork && workPattern.MatchString(n.text) && !particular.MatchString(text):
 		return isPointed(text)
 	case particular.MatchString(text), weekday.MatchString(text), hasAny(text, topics),
-		len(marketplace.Personal{Note: text}.OtherNeeds()) > 0,
+		len(guests.OtherNeeds(core.Personal{Note: text})) > 0,
 		strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.So, r) }):
 		return true
 	case n.atWork && len(strings.Fields(text)) >= noticeWords && !aboutMe.MatchString(n.text):

@@ -5,9 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // isFrom compares addresses. Only a row without one is compared by name.
@@ -126,13 +129,13 @@ const mayMeanNever = "They seem to decline the later dates, which may mean that 
 	"Phone them before you record an answer, because the first booking would still apply."
 
 // answer returns the command for an open question, and anything that the lead should know about it.
-func (q *question) answer(accept bool) (command marketplace.Command, note string) {
+func (q *question) answer(accept bool) (command command.Command, note string) {
 	n := q.open
 	switch command = n.Answer(accept); {
 	case q.newTime:
 		return n.StillGo(), ""
 	case q.expired:
-		return marketplace.AcceptExpired{Request: n.ID}, "The request has expired, so this answer is saved on a new copy of it."
+		return bookings.AcceptExpired{Request: n.ID}, "The request has expired, so this answer is saved on a new copy of it."
 	case !accept || !n.AsksDriver():
 		return command, ""
 	case n.Phone == "" && n.PhoneUnreadable:
@@ -140,7 +143,7 @@ func (q *question) answer(accept bool) (command marketplace.Command, note string
 	case n.Phone == "":
 		return command, "No phone number is recorded for this driver, so the arrival pack will not have one."
 	}
-	return marketplace.AcceptPairing{Pairing: n.ID, Phone: n.Phone}, "The arrival pack will include their phone number, " + n.Phone + "."
+	return volunteers.AcceptPairing{Pairing: n.ID, Phone: n.Phone}, "The arrival pack will include their phone number, " + n.Phone + "."
 }
 
 func decideClosed(it *Item, s subject, q *question, r reading) (Outcome, string) {
@@ -168,7 +171,7 @@ func decideClosed(it *Item, s subject, q *question, r reading) (Outcome, string)
 }
 
 // doubt says why an answer to an open question cannot be saved without the lead. It is empty if it can.
-func doubt(it *Item, s subject, n *notice.Notice, now marketplace.Instant) string {
+func doubt(it *Item, s subject, n *notice.Notice, now core.Instant) string {
 	who := n.Who()
 	switch {
 	case it.bounced:
@@ -203,7 +206,7 @@ func doubt(it *Item, s subject, n *notice.Notice, now marketplace.Instant) strin
 		return "Settle could not find a yes or no. Read the email before you record an answer."
 	case it.question.expired && !it.IsBooking && it.says == saysYes:
 		return "Check whether another volunteer has been asked since."
-	case !it.question.newTime && now > n.Due && (it.sent.IsZero() || marketplace.InstantOf(it.sent) > n.Due):
+	case !it.question.newTime && now > n.Due && (it.sent.IsZero() || core.InstantOf(it.sent) > n.Due):
 		return "An answer was needed by " + n.Due.String() + ". Check whether someone else has been asked."
 	}
 	return ""

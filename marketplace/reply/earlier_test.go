@@ -5,7 +5,8 @@ import (
 	"testing"
 	"time"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
@@ -32,12 +33,12 @@ only give the guest your address once you have accepted and we have confirmed th
 func TestAYesMayQuoteTheRequestButTheLeadReadsOneInUnknownWords(t *testing.T) {
 	o := newOffice(t)
 	a := o.asked[0]
-	a.Dates, a.Week = m.Range{From: m.NewDate(2037, 1, 25), To: m.NewDate(2037, 3, 22)}, 12000
-	a.Lands, a.Airport = m.InstantOf(time.Date(2037, 1, 25, 7, 30, 0, 0, time.UTC)), "LHR"
+	a.Dates, a.Week = core.Range{From: core.NewDate(2037, 1, 25), To: core.NewDate(2037, 3, 22)}, 12000
+	a.Lands, a.Airport = core.InstantOf(time.Date(2037, 1, 25, 7, 30, 0, 0, time.UTC)), "LHR"
 	a.RoomTitle, a.OnlyRoom, a.LeadName, a.LeadOrgName = "Room, GU2", true, "Bea Moss", "Royal Surrey"
-	terms := &m.Entry{Fact: &m.PaymentSet{Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28, When: m.MonthlyInAdvance}}}
-	booking := &m.BookingDetail{BookingRow: m.BookingRow{Dates: a.Dates, Week: a.Week}}
-	a.Stay = new(payment.Of(m.PaymentFacts{OrgName: "Royal Surrey", Entries: []*m.Entry{terms}}, booking, nil))
+	terms := &core.Entry{Fact: &core.PaymentSet{Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 28, When: core.MonthlyInAdvance}}}
+	booking := &bookings.BookingDetail{BookingRow: bookings.BookingRow{Dates: a.Dates, Week: a.Week}}
+	a.Stay = new(payment.Of(bookings.PaymentFacts{OrgName: "Royal Surrey", Entries: []*core.Entry{terms}}, booking, nil))
 	a.Pays = strings.Join(a.Stay.ForReader(true), " ")
 	present := notice.Of([]notice.Agreement{*a}, a.Since)[0].Draft(a.Since).Body
 	a.AnswerBy += 7200 // their turn has been extended since

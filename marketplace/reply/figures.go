@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -109,7 +109,7 @@ func (p *planner) rentEmail(q *question, month time.Time) (string, error) {
 	}
 	key := rentMonth{q.guestOrg, month}
 	if _, isRead := p.rent[key]; !isRead {
-		list, err := payment.ReadMonth(p.ctx, p.store, q.guestOrg, marketplace.DateOf(month), p.now.Date())
+		list, err := payment.ReadMonth(p.ctx, p.store, q.guestOrg, core.DateOf(month), p.now.Date())
 		if p.rent[key] = nil; err == nil {
 			p.rent[key], err = thanks.Rent(p.ctx, p.store, list)
 		}
@@ -128,11 +128,11 @@ func (p *planner) rentEmail(q *question, month time.Time) (string, error) {
 }
 
 // paymentEmail returns the news of a host's latest payment, if that is what they are answering.
-func (p *planner) paymentEmail(s subject, host marketplace.ID) (string, error) {
+func (p *planner) paymentEmail(s subject, host core.ID) (string, error) {
 	if !strings.Contains(s.words, "your rent has been paid") {
 		return "", nil
 	}
-	email, err := thanks.Paid(p.ctx, p.store, host, marketplace.MaxDate)
+	email, err := thanks.Paid(p.ctx, p.store, host, core.MaxDate)
 	if isRuleRefusal(err) {
 		return "", nil
 	}

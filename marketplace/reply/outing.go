@@ -5,7 +5,8 @@ import (
 
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
 )
@@ -14,7 +15,7 @@ import (
 func (p *planner) readOutings(messages []Message) error {
 	p.outings = map[replylink.Tag][]string{}
 	var references []string
-	err := p.store.WithView(p.ctx, func(v marketplace.View) error {
+	err := p.store.WithView(p.ctx, func(v command.View) error {
 		for _, m := range messages {
 			tag := readSubject(m.Subject).tag
 			asked := p.known[tag.Reference]
@@ -37,7 +38,7 @@ func (p *planner) readOutings(messages []Message) error {
 }
 
 // covered returns the references of the requests that a tag stands for, or nil if it is not an outing's.
-func covered(requests []*marketplace.Pairing, tag replylink.Tag) (references []string) {
+func covered(requests []*core.Pairing, tag replylink.Tag) (references []string) {
 	for i, last := range requests {
 		references = append(references, replylink.TagOf(last.ID).Reference)
 		if i > 0 && tag == replylink.OfOuting(requests[0].ID, last.ID, last.Facts.At) {

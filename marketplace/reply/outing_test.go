@@ -6,22 +6,24 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestAReplyAboutAnOutingCoversThoseWhoWereInTheEmail(t *testing.T) {
 	for _, people := range []int{1, 2, 6} { // earlier versions ask about one person at a time
 		o := newOffice(t)
 		o.asked = nil
-		tour, at := o.host.Do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferTour, Capacity: 8}}).Began[0], o.world.Instant()+60*86400
+		tour, at := o.host.Do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferTour, Capacity: 8}}).Began[0], o.world.Instant()+60*86400
 		for range 7 {
 			o.world.Advance(time.Second)
-			id := o.lead.Do(m.AskVolunteer{Offer: tour, Arrival: o.lead.Arrival(), At: at}).Began[0]
-			o.add(notice.Agreement{ID: id, Help: m.OfferTour, Offer: tour, Meeting: at, AskedAt: o.world.Instant()})
+			id := o.lead.Do(volunteers.AskVolunteer{Offer: tour, Arrival: o.lead.Arrival(), At: at}).Began[0]
+			o.add(notice.Agreement{ID: id, Help: core.OfferTour, Offer: tour, Meeting: at, AskedAt: o.world.Instant()})
 		}
-		all, _ := o.Notices(t.Context(), m.ID{})
+		all, _ := o.Notices(t.Context(), core.ID{})
 		drafts := notice.Drafts(all[:people], o.world.Instant())
 		expect.Len(t, drafts, 1)
 		expect.Len(t, drafts[0].Sent, people)
@@ -30,7 +32,7 @@ func TestAReplyAboutAnOutingCoversThoseWhoWereInTheEmail(t *testing.T) {
 		doubtful := o.save(o.email("Re: "+drafts[0].Subject, "Yes, but only if it is dry")).Rows().Items
 		expect.Len(t, doubtful, 1)
 		if people > 1 {
-			expect.Len(t, doubtful[0].Request.Answer(true).(m.Batch).Commands, people)
+			expect.Len(t, doubtful[0].Request.Answer(true).(command.Batch).Commands, people)
 		}
 		plan := o.save(answer)
 		expect.Equal(t, plan.Rows().String(), "1 reply saved.")

@@ -10,7 +10,9 @@ import (
 
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/signup"
@@ -35,7 +37,7 @@ type Item struct {
 	Outcome Outcome
 	Reason  string // for the outcome; of a reply that can be saved, anything else that the lead should know
 
-	About     marketplace.ID // zero if it is not known
+	About     core.ID // zero if it is not known
 	IsBooking bool
 	IsArrival bool // the email is from or to an arrival, and About is the arrival
 	Summary   string
@@ -43,14 +45,14 @@ type Item struct {
 	Ticked    bool           // set it to have [Plan.Save] save the [Item.Choice] too
 	Decided   bool           // set it if the lead has dealt with the email, so that saving adds no task
 
-	First marketplace.ID // of an outing: the request whose row also stands for this one. See [Plan.Rows]
+	First core.ID // of an outing: the request whose row also stands for this one. See [Plan.Rows]
 
 	Support *SupportRequest // set if it came from the support page, and the lead has to find a volunteer
 
 	question *question
 	task     task
-	command  marketplace.Command
-	message  marketplace.RecordMessage
+	command  command.Command
+	message  arrivals.RecordMessage
 	says     meaning
 	theirs   bool // it is from the person who was asked
 
@@ -159,7 +161,7 @@ type Plan struct {
 type planner struct {
 	ctx     context.Context
 	store   Store
-	now     marketplace.Instant
+	now     core.Instant
 	known   map[string][]*question     // by reference
 	outings map[replylink.Tag][]string // the references that an outing's tag covers
 	senders map[string]sender          // by address and by name; nil until they are needed
@@ -175,11 +177,11 @@ type planner struct {
 // Preview decides each email, and saves nothing.
 func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
 	p := planner{ctx: ctx, store: store, known: map[string][]*question{}, rent: map[rentMonth][]thanks.RentEmail{}}
-	err := store.WithView(ctx, func(v marketplace.View) error {
-		if roles := v.Actor().Roles; !roles.Has(marketplace.RoleLead) && !roles.Has(marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a lead or coordinator can import replies. Ask one of them.")
+	err := store.WithView(ctx, func(v command.View) error {
+		if roles := v.Actor().Roles; !roles.Has(core.RoleLead) && !roles.Has(core.RoleCoordinator) {
+			return core.Errorf(core.NotAllowed, "Only a lead or coordinator can import replies. Ask one of them.")
 		}
-		p.now = marketplace.InstantOf(v.Now())
+		p.now = core.InstantOf(v.Now())
 		return nil
 	})
 	if err != nil {
@@ -251,7 +253,7 @@ func (p *planner) itemsOf(m Message, references []string) (items []Item, err err
 // decideEach lists an email under each record that it refers to. They share one task.
 func (p *planner) decideEach(m Message, s subject, references []string) (items []Item, _ error) {
 	var asked []*question
-	var bookings []marketplace.ID
+	var bookings []core.ID
 	var sent strings.Builder
 	for _, reference := range references {
 		if all := p.known[reference]; len(all) > 0 {
@@ -294,7 +296,7 @@ func (p *planner) referencesOf(m *Message) (all []string, _ error) {
 }
 
 // tryCommands finds the answers that Settle would refuse, so that the preview does not promise them.
-func (p *Plan) tryCommands(v marketplace.View) error {
+func (p *Plan) tryCommands(v command.View) error {
 	for i := range p.Items {
 		if it := &p.Items[i]; it.Outcome == Ready || it.Choice() != "" {
 			if _, err := it.command.Decide(v); err != nil && !it.refusedBy(err) {
@@ -309,10 +311,10 @@ func (p *Plan) tryCommands(v marketplace.View) error {
 }
 
 func isRuleRefusal(err error) bool {
-	return slices.Contains([]marketplace.Code{
-		marketplace.Invalid, marketplace.NotFound, marketplace.Refused, marketplace.NotAllowed, marketplace.NotFree,
-		marketplace.OverCap, marketplace.Changed,
-	}, marketplace.CodeOf(err))
+	return slices.Contains([]core.Code{
+		core.Invalid, core.NotFound, core.Refused, core.NotAllowed, core.NotFree,
+		core.OverCap, core.Changed,
+	}, core.CodeOf(err))
 }
 
 // refusedBy leaves the reply to the lead if a rule refused it. It returns false for any other error.
@@ -320,8 +322,8 @@ func (it *Item) refusedBy(err error) bool {
 	if !isRuleRefusal(err) {
 		return false
 	}
-	it.Outcome, it.Reason = ToDecide, marketplace.Sentence(err)
-	if marketplace.CodeOf(err) == marketplace.Invalid && it.Request != nil && it.Request.AsksDriver() {
+	it.Outcome, it.Reason = ToDecide, core.Sentence(err)
+	if core.CodeOf(err) == core.Invalid && it.Request != nil && it.Request.AsksDriver() {
 		it.command = nil
 		it.Reason = "The phone number recorded for this driver is not valid. Record their answer with the right number."
 	} else {
@@ -391,7 +393,7 @@ func (p *Plan) SaveAnyway(ctx context.Context, store Store, source string) error
 		found = found || it.Source == source && it.IsArrival
 	}
 	if !found {
-		return marketplace.Errorf(marketplace.Invalid, "There is no message from an arrival in “%s”. Use the name that the import shows.", source)
+		return core.Errorf(core.Invalid, "There is no message from an arrival in “%s”. Use the name that the import shows.", source)
 	}
 	return nil
 }

@@ -8,11 +8,14 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/helpwords"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Store is what importing reads and writes.
@@ -20,21 +23,21 @@ type Store interface {
 	payment.MonthSource
 	thanks.RentSource
 	// Referenced returns the records whose IDs start with a reference.
-	Referenced(ctx context.Context, reference string) ([]marketplace.ID, error)
-	Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-	Do(context.Context, marketplace.Command) (marketplace.Receipt, error)
+	Referenced(ctx context.Context, reference string) ([]core.ID, error)
+	Arrivals(context.Context, guests.ArrivalFilter) ([]guests.ArrivalRow, error)
+	Rooms(context.Context, rooms.RoomFilter) ([]rooms.RoomRow, error)
+	Do(context.Context, command.Command) (command.Receipt, error)
 }
 
 // question is a request or proposed change, as it is now.
 type question struct {
-	about      marketplace.ID
-	change     marketplace.ID // zero for the request itself
+	about      core.ID
+	change     core.ID // zero for the request itself
 	booking    bool
 	summary    string
-	person     marketplace.ID // who was asked
+	person     core.ID // who was asked
 	name       string
-	record     marketplace.ID // where notes go: the person, or the room of a host who is not a member
+	record     core.ID // where notes go: the person, or the room of a host who is not a member
 	guestOrg   string
 	open       *notice.Notice    // nil unless it is waiting for an answer from someone whom the user deals with
 	request    *notice.Agreement // even if it is closed
@@ -57,7 +60,7 @@ const (
 
 // readQuestions finds the questions of all the references.
 func (p *planner) readQuestions(references []string) error {
-	var ids []marketplace.ID
+	var ids []core.ID
 	for _, reference := range slices.Compact(slices.Sorted(slices.Values(references))) {
 		if found, err := p.store.Referenced(p.ctx, reference); err != nil {
 			return err
@@ -66,7 +69,7 @@ func (p *planner) readQuestions(references []string) error {
 		}
 	}
 	notices, err := p.store.Requests(p.ctx, ids)
-	return cmp.Or(err, p.store.WithView(p.ctx, func(v marketplace.View) (err error) {
+	return cmp.Or(err, p.store.WithView(p.ctx, func(v command.View) (err error) {
 		for i := 0; i < len(ids) && err == nil; i++ {
 			p.known[replylink.TagOf(ids[i]).Reference], err = questions(v, ids[i], notices[ids[i]])
 		}
@@ -75,17 +78,17 @@ func (p *planner) readQuestions(references []string) error {
 }
 
 // questions returns a request, then any changes that its host or driver was asked about.
-func questions(v marketplace.View, id marketplace.ID, notices []notice.Notice) ([]*question, error) {
+func questions(v command.View, id core.ID, notices []notice.Notice) ([]*question, error) {
 	all, err := questionsIn(v, id)
 	if len(all) == 0 {
 		return nil, err
 	}
-	var text map[marketplace.Field]string
+	var text map[core.Field]string
 	if person := v.System().Persons[all[0].person]; person != nil {
 		text, err = v.Text(person.Name)
 	}
 	for _, q := range all {
-		q.name, q.record, q.guestOrg = text[marketplace.FieldName], cmp.Or(all[0].person, all[0].record), all[0].guestOrg
+		q.name, q.record, q.guestOrg = text[core.FieldName], cmp.Or(all[0].person, all[0].record), all[0].guestOrg
 		q.notices = notices
 		for i := range notices {
 			n := &notices[i]
@@ -129,7 +132,7 @@ func (q *question) isOutdated(s subject) bool {
 }
 
 func (q *question) isAskedBy(n *notice.Notice) bool {
-	if n.Key.Kind == marketplace.TaskAnswerChange {
+	if n.Key.Kind == command.TaskAnswerChange {
 		return q.isChange(n.Check())
 	}
 	return q.change.IsZero()
@@ -154,8 +157,8 @@ func choose(all []*question, s subject) *question {
 	return all[0]
 }
 
-func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
-	now := marketplace.InstantOf(v.Now())
+func questionsIn(v command.View, id core.ID) ([]*question, error) {
+	now := core.InstantOf(v.Now())
 	if offer, err := v.OfferOfPairing(id); err == nil {
 		if pairing, ok := offer.PairingByID(id); ok {
 			q := ofPairing(offer, pairing, now)
@@ -166,14 +169,14 @@ func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
 				}
 			}
 			moved := &question{about: id, person: q.person, summary: q.summary, newTime: true, closed: closedMoved}
-			if pairing.Retimed != nil && pairing.StateAt(now) == marketplace.PairingAccepted {
+			if pairing.Retimed != nil && pairing.StateAt(now) == core.PairingAccepted {
 				moved.recorded = saysYes
 			}
 			return []*question{q, moved}, nil
 		}
 	}
 	room, err := v.RoomOfBooking(id)
-	if errors.Is(err, marketplace.ErrNotFound) { // it is an arrival
+	if errors.Is(err, core.ErrNotFound) { // it is an arrival
 		return nil, nil
 	} else if err != nil {
 		return nil, err
@@ -191,7 +194,7 @@ func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
 		}
 	}
 	for i := range b.Changes {
-		if b.Changes[i].Facts.Side == marketplace.SideGuest {
+		if b.Changes[i].Facts.Side == core.SideGuest {
 			q := ofChange(b.ID, &b.Changes[i], now)
 			q.isLater = b.ArrivedOn.IsZero() && b.Changes[i].Facts.Dates.From > b.Dates.From
 			all = append(all, q)
@@ -203,32 +206,32 @@ func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
 // repeatedBy gives an expired request the answer of the one that replaced it.
 func (q *question) repeatedBy(later *question) { q.expired, q.recorded = false, later.recorded }
 
-func ofBooking(b *marketplace.Booking, now marketplace.Instant) *question {
+func ofBooking(b *core.Booking, now core.Instant) *question {
 	q := &question{about: b.ID, booking: true, summary: "Request: a room, " + b.Dates.String() + ".", closed: closedWithdrawn}
 	switch state := b.StateAt(now); {
-	case state == marketplace.StateDeclined && !b.Clashed():
+	case state == core.StateDeclined && !b.Clashed():
 		q.recorded = saysNo
 	case !b.AcceptedAt.IsZero() || !b.Consent.IsZero():
 		q.recorded = saysYes
-	case state == marketplace.StateExpired:
+	case state == core.StateExpired:
 		q.closed, q.expired = closedExpired, true
-	case state == marketplace.StateRequested:
+	case state == core.StateRequested:
 		q.closed = closedElsewhere
 	}
 	return q
 }
 
-func ofChange(booking marketplace.ID, c *marketplace.BookingChange, now marketplace.Instant) *question {
+func ofChange(booking core.ID, c *core.BookingChange, now core.Instant) *question {
 	q := &question{about: booking, change: c.ID, booking: true, summary: "Proposed change: " + c.Facts.Dates.String() + "."}
 	if !c.RentFrom.IsZero() {
-		q.summary = "Proposed rent: " + marketplace.RentFromNight(c.Facts.Week, c.RentFrom) + "."
+		q.summary = "Proposed rent: " + core.RentFromNight(c.Facts.Week, c.RentFrom) + "."
 	}
 	switch c.StateAt(now) {
-	case marketplace.ChangeOpen:
+	case core.ChangeOpen:
 		q.closed = "You cannot record an answer to this change. View the booking to find out why."
-	case marketplace.ChangeLapsed:
+	case core.ChangeLapsed:
 		q.closed = closedExpired
-	case marketplace.ChangeRefused:
+	case core.ChangeRefused:
 		q.recorded = saysNo
 	default:
 		q.recorded = saysYes
@@ -236,16 +239,16 @@ func ofChange(booking marketplace.ID, c *marketplace.BookingChange, now marketpl
 	return q
 }
 
-func ofPairing(o *marketplace.Offer, p *marketplace.Pairing, now marketplace.Instant) *question {
+func ofPairing(o *core.Offer, p *core.Pairing, now core.Instant) *question {
 	q := &question{about: p.ID, person: o.Facts.Volunteer, summary: "They were asked to " + helpwords.Task(o.Facts.Kind) + ".", closed: closedWithdrawn}
 	switch state := p.StateAt(now); {
-	case state == marketplace.PairingDeclined:
+	case state == core.PairingDeclined:
 		q.recorded = saysNo
-	case state == marketplace.PairingExpired:
+	case state == core.PairingExpired:
 		q.closed, q.expired = closedExpired, true
-	case state == marketplace.PairingAsked && p.ConsentAt.IsZero() && p.Claim.IsZero():
+	case state == core.PairingAsked && p.ConsentAt.IsZero() && p.Claim.IsZero():
 		q.closed = closedElsewhere
-	case state != marketplace.PairingWithdrawn || !p.CalledOff.IsZero():
+	case state != core.PairingWithdrawn || !p.CalledOff.IsZero():
 		q.recorded = saysYes
 	}
 	return q

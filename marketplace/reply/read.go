@@ -18,7 +18,7 @@ import (
 
 	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/signup"
 )
@@ -109,7 +109,7 @@ func (m *Mail) Add(name string, r io.Reader) {
 	found, problems, err := m.parse(name, data)
 	switch {
 	case err != nil:
-		m.refuse(name, marketplace.Sentence(err))
+		m.refuse(name, core.Sentence(err))
 	case len(m.Messages)+len(found) > maxMessages:
 		m.refuse(name, "was not read, because you can only import "+plural.Number(maxMessages)+" emails at a time. Import fewer emails.")
 	default:
@@ -122,7 +122,7 @@ func (m *Mail) refuse(name, why string) {
 }
 
 // refusal is the rest of a sentence that starts with a file's name.
-func refusal(why string) error { return marketplace.Errorf(marketplace.Invalid, "%s", why) }
+func refusal(why string) error { return core.Errorf(core.Invalid, "%s", why) }
 
 // mboxStart comes before each email in a mailbox. Some programs also save a single email with it.
 const mboxStart = `From \S+ +(Mon|Tue|Wed|Thu|Fri|Sat|Sun) `
@@ -216,7 +216,7 @@ func readPasted(name, text string) (found []Message) {
 			m.Source = fmt.Sprintf("%s, email %d", name, i+1)
 		}
 		m.Name, m.Address = mailfile.SplitSender(text[at[2]:at[3]])
-		m.sent, _ = time.ParseInLocation("2 January 2006 15:04", strings.TrimSpace(text[at[4]:at[5]]), marketplace.London)
+		m.sent, _ = time.ParseInLocation("2 January 2006 15:04", strings.TrimSpace(text[at[4]:at[5]]), core.London)
 		m.Body, m.partial = m.Body[:min(len(m.Body), mailfile.MaxText)], len(m.Body) > mailfile.MaxText
 		found = append(found, m)
 	}

@@ -6,9 +6,10 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const (
@@ -163,7 +164,7 @@ func TestTheCallSheetsRulesApply(t *testing.T) {
 	o := newOffice(t)
 	o.lead = o.host
 	_, err := reply.Preview(t.Context(), o, reply.Mail{})
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }
 
 func TestTermsThatChangeAfterThePreviewAreNotAccepted(t *testing.T) {
@@ -177,7 +178,7 @@ func TestTermsThatChangeAfterThePreviewAreNotAccepted(t *testing.T) {
 
 func TestADriversNumberGoesInThePack(t *testing.T) {
 	o := newOffice(t)
-	pickup := o.add(notice.Agreement{ID: o.lead.Ask(o.host.Offer(), o.lead.Arrival()), Help: m.OfferPickup, Lands: 1, Airport: "LHR"})
+	pickup := o.add(notice.Agreement{ID: o.lead.Ask(o.host.Offer(), o.lead.Arrival()), Help: core.OfferPickup, Lands: 1, Airport: "LHR"})
 	before := o.email("Accept TAG", "")
 	pickup.Airport = "LGW"
 	starts(t, o.preview(before), "For you to decide. The details have changed")
@@ -187,7 +188,7 @@ func TestADriversNumberGoesInThePack(t *testing.T) {
 	expect.Equal(t, statuses(o.save(before)), "Accepted. The arrival pack will include their phone number, 07700 900123.")
 	offer, err := o.lead.View().OfferOfPairing(pickup.ID)
 	expect.NoError(t, err)
-	details, err := m.ReadPairingDetails(o.lead.View().Opened, offer.Pairings[0].DetailsIn())
+	details, err := volunteers.ReadPairingDetails(o.lead.View().Opened, offer.Pairings[0].DetailsIn())
 	expect.NoError(t, err)
 	expect.Equal(t, details.VolunteerPhone, "07700 900123")
 	expect.Equal(t, o.save(before).String(), "1 reply already recorded.")

@@ -6,21 +6,26 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/internal/replylink"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/signup"
 )
 
 // sender is someone whose address or name the user can read.
 type sender struct {
 	name     string
-	person   marketplace.ID
-	arrivals []marketplace.ID // all that have this address or name
-	helps    bool             // as a host or volunteer
-	notices  []notice.Notice  // the current ones
-	isFormer bool             // those went to an address that has since been corrected
+	person   core.ID
+	arrivals []core.ID       // all that have this address or name
+	helps    bool            // as a host or volunteer
+	notices  []notice.Notice // the current ones
+	isFormer bool            // those went to an address that has since been corrected
 }
 
 // with adds someone who has the same address or name.
@@ -44,14 +49,14 @@ func (p *planner) readSenders() error {
 			}
 		}
 	}
-	notices, err := p.store.Notices(p.ctx, marketplace.ID{})
+	notices, err := p.store.Notices(p.ctx, core.ID{})
 	p.notices = notices
 	for i, n := range notices {
 		add(n.Email, sender{name: n.Name, person: n.Person, notices: notices[i : i+1]})
 	}
-	arrivals, arrivalsErr := p.store.Arrivals(p.ctx, marketplace.ArrivalFilter{Closed: true})
+	arrivals, arrivalsErr := p.store.Arrivals(p.ctx, guests.ArrivalFilter{Closed: true})
 	for _, a := range arrivals {
-		who := sender{name: a.Name, arrivals: []marketplace.ID{a.Arrival}}
+		who := sender{name: a.Name, arrivals: []core.ID{a.Arrival}}
 		if !a.JoinedTo.IsZero() {
 			who.arrivals = nil
 		} else if !a.Closed {
@@ -59,21 +64,21 @@ func (p *planner) readSenders() error {
 		}
 		add(a.Personal.Email, who)
 	}
-	rooms, roomsErr := p.store.Rooms(p.ctx, marketplace.RoomFilter{})
+	rooms, roomsErr := p.store.Rooms(p.ctx, rooms.RoomFilter{})
 	for _, r := range rooms {
 		add(r.Email, sender{})
 	}
-	return cmp.Or(err, arrivalsErr, roomsErr, p.store.WithView(p.ctx, func(v marketplace.View) error {
+	return cmp.Or(err, arrivalsErr, roomsErr, p.store.WithView(p.ctx, func(v command.View) error {
 		for id, person := range v.System().Persons {
 			text, textErr := v.Text(person.Name)
-			contact, err := marketplace.ContactOf(v, id)
+			contact, err := members.ContactOf(v, id)
 			if err := cmp.Or(textErr, err); err != nil {
 				return err
 			}
 			if id == v.Actor().Person {
-				p.user = text[marketplace.FieldName]
+				p.user = text[core.FieldName]
 			}
-			add(contact.Email, sender{name: text[marketplace.FieldName], person: id, helps: person.Roles.Has(marketplace.RoleHost | marketplace.RoleVolunteer)})
+			add(contact.Email, sender{name: text[core.FieldName], person: id, helps: person.Roles.Has(core.RoleHost | core.RoleVolunteer)})
 		}
 		return nil
 	}))
@@ -107,14 +112,14 @@ func (p *planner) mentioned(text string) (all []sender) {
 }
 
 // guestAmong returns the only record, or the only open one of someone who has come back. Otherwise it is zero.
-func (p *planner) guestAmong(arrivals []marketplace.ID) marketplace.ID {
+func (p *planner) guestAmong(arrivals []core.ID) core.ID {
 	if len(arrivals) > 1 {
-		arrivals = slices.DeleteFunc(slices.Clone(arrivals), func(id marketplace.ID) bool {
+		arrivals = slices.DeleteFunc(slices.Clone(arrivals), func(id core.ID) bool {
 			return !slices.ContainsFunc(p.open, func(r openRecord) bool { return r.id == id })
 		})
 	}
 	if len(arrivals) != 1 {
-		return marketplace.ID{}
+		return core.ID{}
 	}
 	return arrivals[0]
 }
@@ -126,7 +131,7 @@ func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error)
 	switch guest := p.guestAmong(who.arrivals); {
 	case err != nil:
 	case !guest.IsZero():
-		return p.aboutGuest(m, s, replylink.GuestLink{Topic: marketplace.MessageOther}, guest)
+		return p.aboutGuest(m, s, replylink.GuestLink{Topic: arrivals.MessageOther}, guest)
 	case hasReference:
 		it.Reason = unknownReference
 	case known:
@@ -197,7 +202,7 @@ func (p *planner) automatic(m Message, s subject) (Item, error) {
 
 // ignoreAnsweredAbsences spares the lead a call to someone who is away, but has answered all the same.
 func ignoreAnsweredAbsences(items []Item) {
-	answered := map[marketplace.ID]bool{}
+	answered := map[core.ID]bool{}
 	for i := range items {
 		if items[i].theirs {
 			answered[items[i].About] = true
@@ -212,7 +217,7 @@ func ignoreAnsweredAbsences(items []Item) {
 
 // nameAgreements adds the sender's confirmed bookings and pairings, and reports whether there are any.
 func (it *Item) nameAgreements(who sender) bool {
-	seen := map[marketplace.ID]bool{}
+	seen := map[core.ID]bool{}
 	for _, n := range who.notices {
 		if n.Stage == notice.Confirmed && n.Current && !seen[n.ID] {
 			seen[n.ID], it.Summary = true, strings.TrimSpace(it.Summary+" "+n.Summary())
@@ -226,11 +231,11 @@ func (it *Item) nameAgreements(who sender) bool {
 func (p *planner) untell(it *Item, who sender) bool {
 	sent := p.now
 	if !it.sent.IsZero() {
-		sent = marketplace.InstantOf(it.sent)
+		sent = core.InstantOf(it.sent)
 	}
 	untold := notice.Bounced(who.notices, who.person, sent)
 	for i := 0; i < len(untold) && who.isFormer; i++ {
-		untold[i].Address = marketplace.Ref{} // their present address has not failed
+		untold[i].Address = core.Ref{} // their present address has not failed
 	}
 	if len(untold) > 0 {
 		it.Outcome, it.command = Ready, untold
@@ -249,7 +254,7 @@ func offer(m Message) Item {
 	it := newItem(m, ToDecide, "This is an offer of a room or help. Check it before you add it.")
 	_, err := signup.Read(m.Body)
 	if it.isOffer = err == nil; err != nil {
-		it.Reason = marketplace.Sentence(err)
+		it.Reason = core.Sentence(err)
 	}
 	return it
 }

@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/written"
@@ -16,23 +18,23 @@ import (
 // SupportRequest is an email from the support page. Anyone can send one, so it is never saved with the replies. As a
 // command it records the wish, and first adds the colleague if they have no record.
 type SupportRequest struct {
-	Kind    marketplace.OfferKind
-	Person  marketplace.ID              // the sender's open record, if they have one
-	Details marketplace.RecordColleague // as far as the email gives them
+	Kind    core.OfferKind
+	Person  core.ID                  // the sender's open record, if they have one
+	Details arrivals.RecordColleague // as far as the email gives them
 }
 
-// Decide implements [marketplace.Command].
-func (c SupportRequest) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c SupportRequest) Decide(v command.View) ([]core.Draft, error) {
 	if !c.Person.IsZero() {
 		return waiting.Want{Arrival: c.Person, Kind: c.Kind}.Decide(v)
 	}
-	wish := waiting.Want{Arrival: marketplace.SubjectOf(v.Next(0)), Kind: c.Kind}
-	return marketplace.Batch{Commands: []marketplace.Command{c.Details, wish}}.Decide(v)
+	wish := waiting.Want{Arrival: core.SubjectOf(v.Next(0)), Kind: c.Kind}
+	return command.Batch{Commands: []command.Command{c.Details, wish}}.Decide(v)
 }
 
 // openRecord is an arrival or colleague who can be given a volunteer.
 type openRecord struct {
-	id          marketplace.ID
+	id          core.ID
 	name, email string
 	isArrival   bool
 }
@@ -52,7 +54,7 @@ func (p *planner) fromSupportPage(m Message, s subject, link replylink.GuestLink
 	}
 	it := newItem(m, ToDecide, "")
 	kind, _ := link.Topic.Help()
-	name := cmp.Or(it.answerTo(replylink.AskName), oneLine(organisation.ReplaceAllString(m.Name, ""), marketplace.MaxName))
+	name := cmp.Or(it.answerTo(replylink.AskName), oneLine(organisation.ReplaceAllString(m.Name, ""), core.MaxName))
 	if err := p.readOpenRecords(); err != nil {
 		return it, err
 	}
@@ -67,7 +69,7 @@ func (p *planner) fromSupportPage(m Message, s subject, link replylink.GuestLink
 	who := &it.Support.Details.Personal
 	who.Given, who.Family = written.Person(name)
 	who.Phone = it.answerTo(replylink.AskPhone)
-	who.Email, _ = marketplace.CheckEmail(m.Address) // a copied row may have none
+	who.Email, _ = command.CheckEmail(m.Address) // a copied row may have none
 	it.Summary = cmp.Or(known.name, strings.TrimSpace(who.Given+" "+who.Family), "Someone") + " has " + link.Topic.Label() + "."
 	it.lines = strings.Join(slices.DeleteFunc(strings.Split(it.lines, "\n"), link.IsPrompt), "\n")
 	if !isKnown {
@@ -100,7 +102,7 @@ func (p *planner) aboutSupportRequest(m Message, s subject) (Item, error) {
 func (it *Item) answerTo(prompt string) string {
 	for line := range strings.Lines(replylink.OneQuestionALine(it.lines)) {
 		if answer, found := strings.CutPrefix(line, prompt); found {
-			return oneLine(answer, marketplace.MaxName)
+			return oneLine(answer, core.MaxName)
 		}
 	}
 	return ""
@@ -147,7 +149,7 @@ func (p *planner) beforeAdding(name string) string {
 func (p *Plan) AddColleague(ctx context.Context, store Store, source string) error {
 	i := slices.IndexFunc(p.Items, func(it Item) bool { return it.Source == source && it.Support != nil })
 	if i < 0 {
-		return marketplace.Errorf(marketplace.Invalid, "There is no request from a colleague to add in “%s”. Use the name that the import shows.", source)
+		return core.Errorf(core.Invalid, "There is no request from a colleague to add in “%s”. Use the name that the import shows.", source)
 	}
 	it := &p.Items[i]
 	receipt, err := store.Do(ctx, *it.Support)

@@ -6,9 +6,11 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const wantsMentor = "I would like a mentor (support page)"
@@ -17,8 +19,8 @@ func supportEmail(from, subject, body string) string {
 	return "From: " + from + "\r\nSubject: " + subject + "\r\n\r\n" + body
 }
 
-func (o *office) addColleague(given, email string) m.ID {
-	return o.lead.Do(m.RecordColleague{Personal: m.Personal{Given: given, Family: "Cole", Email: email}}).Subjects[0]
+func (o *office) addColleague(given, email string) core.ID {
+	return o.lead.Do(arrivals.RecordColleague{Personal: core.Personal{Given: given, Family: "Cole", Email: email}}).Subjects[0]
 }
 
 func (o *office) colleagues() []match.Colleague {
@@ -47,8 +49,8 @@ func TestASupportRequestOnlyUsesAnOpenRecordWithItsAddress(t *testing.T) {
 	remi, noAddress := o.addColleague("Remi", "remi@example.org"), o.addColleague("Ife", "")
 	o.addColleague("Ayo", "home@example.org")
 	bola := o.addColleague("Bola", "home@example.org")
-	o.lead.Do(m.CloseArrival{Arrival: o.addColleague("Dayo", "dayo@example.org")})
-	for from, want := range map[string]m.ID{
+	o.lead.Do(arrivals.CloseArrival{Arrival: o.addColleague("Dayo", "dayo@example.org")})
+	for from, want := range map[string]core.ID{
 		"R <REMI@example.org>":          remi,
 		"Remi Cole <other@example.org>": {},
 		"Dayo Cole <dayo@example.org>":  {},
@@ -66,8 +68,8 @@ func TestASupportRequestOnlyUsesAnOpenRecordWithItsAddress(t *testing.T) {
 func TestASupportRequestIsDealtWithOnceAVolunteerIsAsked(t *testing.T) {
 	o := newOffice(t)
 	email, remi := supportEmail("remi@example.org", wantsMentor, ""), o.addColleague("Remi", "remi@example.org")
-	o.host.Do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferMentor, Capacity: 1}})
-	o.lead.Do(match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: remi, Kind: m.OfferMentor}}}})
+	o.host.Do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferMentor, Capacity: 1}})
+	o.lead.Do(match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: remi, Kind: core.OfferMentor}}}})
 	expect.Equal(t, statuses(o.preview(email)), "Already recorded. A volunteer has already been asked.")
 	expect.Equal(t, o.preview(strings.Replace(email, "mentor", "coach", 1)).Items[0].Support.Person, remi)
 }
@@ -103,7 +105,7 @@ func FuzzSupportRequest(f *testing.F) {
 		expect.NoError(t, err)
 		who := plan.Items[0].Support.Details.Personal
 		for _, text := range []string{who.Given, who.Family, who.Phone} {
-			if strings.ContainsAny(text, "\n\x00\u202e") || utf8.RuneCountInString(text) > m.MaxName {
+			if strings.ContainsAny(text, "\n\x00\u202e") || utf8.RuneCountInString(text) > core.MaxName {
 				t.Errorf("%q is not a short line", text)
 			}
 		}

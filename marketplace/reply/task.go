@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // taskDays is the age from which an email makes no task, so that importing a whole mailbox does not fill Home.
@@ -20,10 +22,10 @@ const onHome = "This email is a task on Home until someone marks it as done."
 
 // task keeps an undecided email in front of the leads, as a reminder on its sender's record.
 type task struct {
-	sender      marketplace.ID    // zero if the email needs no task
-	bookings    *[]marketplace.ID // all that the email refers to. A slice would stop programs from comparing an [Item]
+	sender      core.ID    // zero if the email needs no task
+	bookings    *[]core.ID // all that the email refers to. A slice would stop programs from comparing an [Item]
 	advice      string
-	add, finish marketplace.Command
+	add, finish command.Command
 	status      string
 }
 
@@ -46,7 +48,7 @@ func (it *Item) TaskStatus() string {
 	return it.task.status
 }
 
-func (it *Item) planTask(v marketplace.View) error {
+func (it *Item) planTask(v command.View) error {
 	isOld := !it.sent.IsZero() && it.sent.AddDate(0, 0, taskDays).Before(v.Now())
 	if it.task.sender.IsZero() || it.Outcome != ToDecide || it.bounced || it.SignatureOnly() || isOld {
 		return nil
@@ -77,11 +79,11 @@ func (it *Item) isKeptIn(n *diary.Note, email diary.Email) bool {
 	if n.Email.Digest == email.Digest || n.Email.Undated == email.Digest {
 		return true
 	}
-	return n.Email.Digest == email.Undated && marketplace.InstantOf(it.sent) <= n.At
+	return n.Email.Digest == email.Undated && core.InstantOf(it.sent) <= n.At
 }
 
 // reminder only quotes the host or volunteer, because they can ask for a copy and someone else may be complaining about them.
-func (it *Item) reminder(v marketplace.View, email diary.Email) (_ diary.Add, err error) {
+func (it *Item) reminder(v command.View, email diary.Email) (_ diary.Add, err error) {
 	q := cmp.Or(it.question, &question{})
 	if q.booking {
 		email.Booking = q.about
@@ -91,9 +93,9 @@ func (it *Item) reminder(v marketplace.View, email diary.Email) (_ diary.Add, er
 	if all := it.task.bookings; all != nil && (len(*all) > 1 || !q.booking) {
 		email.Bookings = *all
 	}
-	var contact marketplace.ContactDetails
+	var contact members.ContactDetails
 	if v.System().Persons[it.task.sender] != nil {
-		contact, err = marketplace.ContactOf(v, it.task.sender)
+		contact, err = members.ContactOf(v, it.task.sender)
 	}
 	text := "Settle has not kept the text of this email, so read it in the mailbox."
 	theirs := (it.theirs || it.isFrom(q.name, contact.Email)) && !it.attached && !readSubject(it.Subject).forwarded
@@ -103,10 +105,10 @@ func (it *Item) reminder(v marketplace.View, email diary.Email) (_ diary.Add, er
 		text += " The subject was “" + it.Subject + "”."
 	}
 	if !it.sent.IsZero() {
-		text += " It was sent on " + marketplace.InstantOf(it.sent).String() + "."
+		text += " It was sent on " + core.InstantOf(it.sent).String() + "."
 	}
 	text = strings.TrimSpace(text + " " + it.task.advice)
-	return email.Reminder(it.task.sender, cmp.Or(q.name, "a host"), q.guestOrg, text, marketplace.DateOf(v.Now())), err
+	return email.Reminder(it.task.sender, cmp.Or(q.name, "a host"), q.guestOrg, text, core.DateOf(v.Now())), err
 }
 
 // saveTask adds the task, or finishes it now that the answer has been saved.

@@ -8,10 +8,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // office is a lead's store, with one request to the host Nora Field.
@@ -21,20 +24,20 @@ type office struct {
 	t          testing.TB
 	world      *markettest.World
 	lead, host *markettest.Device
-	room       m.ID
+	room       core.ID
 	asked      []*notice.Agreement
 }
 
 func newOffice(t testing.TB) *office {
 	o := &office{t: t, world: markettest.NewWorld(t)}
-	o.lead, o.host = o.world.Join("Bea Moss", "RA2", m.RoleLead), o.world.Join("Nora Field", "RA2", m.RoleHost|m.RoleVolunteer)
+	o.lead, o.host = o.world.Join("Bea Moss", "RA2", core.RoleLead), o.world.Join("Nora Field", "RA2", core.RoleHost|core.RoleVolunteer)
 	o.room = o.host.Room()
 	o.request(30)
 	return o
 }
 
 func (o *office) add(a notice.Agreement) *notice.Agreement {
-	a.Stage, a.Since = notice.Asked, m.InstantOf(o.lead.View().Now())
+	a.Stage, a.Since = notice.Asked, core.InstantOf(o.lead.View().Now())
 	a.AnswerBy = a.Since + 3600
 	a.Details = notice.Details{Name: "Nora Field", Email: "nora@example.org", Phone: "07700 900123", MayAnswer: true}
 	o.asked = append(o.asked, &a)
@@ -46,17 +49,17 @@ func (o *office) request(inDays int) *notice.Agreement {
 	return o.add(notice.Agreement{ID: o.lead.Request(o.room, o.lead.Arrival(), dates), Room: o.room, Dates: dates, People: 1})
 }
 
-func (o *office) Notices(_ context.Context, about m.ID) (all []notice.Notice, _ error) {
+func (o *office) Notices(_ context.Context, about core.ID) (all []notice.Notice, _ error) {
 	for _, a := range o.asked {
 		if about.IsZero() || a.ID == about {
-			all = append(all, notice.Of([]notice.Agreement{*a}, m.InstantOf(o.lead.View().Now()))...)
+			all = append(all, notice.Of([]notice.Agreement{*a}, core.InstantOf(o.lead.View().Now()))...)
 		}
 	}
 	return all, nil
 }
 
-func (o *office) Requests(ctx context.Context, ids []m.ID) (_ map[m.ID][]notice.Notice, err error) {
-	all := map[m.ID][]notice.Notice{}
+func (o *office) Requests(ctx context.Context, ids []core.ID) (_ map[core.ID][]notice.Notice, err error) {
+	all := map[core.ID][]notice.Notice{}
 	for _, id := range ids {
 		if all[id], err = o.Notices(ctx, id); err != nil {
 			return nil, err
@@ -65,21 +68,25 @@ func (o *office) Requests(ctx context.Context, ids []m.ID) (_ map[m.ID][]notice.
 	return all, nil
 }
 
-func (*office) Arrivals(context.Context, m.ArrivalFilter) ([]m.ArrivalRow, error) { return nil, nil }
-func (*office) Rooms(context.Context, m.RoomFilter) ([]m.RoomRow, error)          { return nil, nil }
+func (*office) Arrivals(context.Context, guests.ArrivalFilter) ([]guests.ArrivalRow, error) {
+	return nil, nil
+}
+func (*office) Rooms(context.Context, rooms.RoomFilter) ([]rooms.RoomRow, error) { return nil, nil }
 
-func (o *office) Referenced(_ context.Context, reference string) ([]m.ID, error) {
+func (o *office) Referenced(_ context.Context, reference string) ([]core.ID, error) {
 	if i := slices.IndexFunc(o.asked, func(a *notice.Agreement) bool { return strings.HasPrefix(a.ID.String(), reference) }); i >= 0 {
-		return []m.ID{o.asked[i].ID}, nil
+		return []core.ID{o.asked[i].ID}, nil
 	}
 	return nil, nil
 }
 
-func (o *office) WithView(ctx context.Context, read func(m.View) error) error {
+func (o *office) WithView(ctx context.Context, read func(command.View) error) error {
 	return o.lead.WithView(ctx, read)
 }
 
-func (o *office) Do(_ context.Context, c m.Command) (m.Receipt, error) { return o.lead.Try(c) }
+func (o *office) Do(_ context.Context, c command.Command) (command.Receipt, error) {
+	return o.lead.Try(c)
+}
 
 // fill replaces TAG and REF with those of the latest request.
 func (o *office) fill(text string) string {

@@ -6,14 +6,16 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Payment is what is recorded about paying for a stay.
 type Payment struct {
 	Sentences []string // who pays what, and to whom; empty if that is not recorded
 	AskWhen   bool     // the guest pays, but Sentences do not say how often
-	Deposit   marketplace.Pence
+	Deposit   core.Pence
 }
 
 const (
@@ -23,9 +25,9 @@ const (
 )
 
 // AgreementWith returns a short lodger's agreement for host and guest to sign. What Settle does not know is a line to fill in.
-func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay Payment, system string, made time.Time) Report {
-	today := marketplace.DateOf(made)
-	occupier, notice := r.Tenure(today)
+func AgreementWith(b *bookings.BookingDetail, r *rooms.RoomDetail, pay Payment, system string, made time.Time) Report {
+	today := core.DateOf(made)
+	occupier, notice := rooms.Tenure(&r.Room, today)
 	signatures := []string{"Host: " + longBlank + "  Date: " + shortBlank}
 	for i := range b.Fold.Adults() {
 		if b.Fold.HasAdult(i + 1) {
@@ -37,9 +39,9 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 		deposit = "The deposit is " + pay.Deposit.String() + "."
 	}
 	var ifTenant []string
-	if r.ProbablyTenancy() || r.Declared().Premises == marketplace.PremisesUnknown {
+	if r.ProbablyTenancy() || r.Declared().Premises == core.PremisesUnknown {
 		ifTenant = []string{"Do not use this agreement if the guest will be an assured tenant, because that tenancy cannot " +
-			"have a fixed end date. " + marketplace.RuleText(today, "tenancy_statement")}
+			"have a fixed end date. " + rooms.RuleText(today, "tenancy_statement")}
 	}
 	section := func(heading string, paragraphs ...string) Section {
 		return Section{Heading: heading, Paragraphs: paragraphs, Minor: true}
@@ -49,7 +51,7 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 		Notes: []string{
 			"The host and the guest should each keep a signed copy. " +
 				"This agreement is a basic template for a room in the host’s only or main home. It is not legal advice.",
-			marketplace.StaleNote(today),
+			rooms.StaleNote(today),
 		},
 		Sections: []Section{
 			section("The stay", append(ifTenant,
@@ -58,7 +60,7 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 				datesClause(b))...),
 			section("Rent", rentClauses(b, pay)...),
 			section("Deposit", deposit+" The host will pay it back when the stay ends, minus any unpaid rent and the cost of any damage.",
-				r.MoneyNote(b.Week, today).Text),
+				rooms.MoneyNote(&r.Room, b.Week, today).Text),
 			section("Ending the stay", "The host or the guest can end the stay early by giving "+shortBlank+
 				" days’ notice in writing. (Cross this out if you do not want to allow this.)", notice.Text, occupier.Text),
 			section("House rules", cmp.Or(r.Rules, "No house rules have been agreed.")),
@@ -67,8 +69,8 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 	}
 }
 
-func datesClause(b *marketplace.BookingDetail) string {
-	paid := b.Fold.Days().Paid
+func datesClause(b *bookings.BookingDetail) string {
+	paid := bookings.Days(&b.Fold).Paid
 	if !b.Fold.LeftOn.IsZero() {
 		return fmt.Sprintf("The stay started on %s and ended on %s.", paid.From.Long(), paid.To.Long())
 	}
@@ -76,8 +78,8 @@ func datesClause(b *marketplace.BookingDetail) string {
 		paid.From.Long(), paid.To.Long())
 }
 
-func rentClauses(b *marketplace.BookingDetail, pay Payment) []string {
-	_, total := b.Fold.Expected()
+func rentClauses(b *bookings.BookingDetail, pay Payment) []string {
+	_, total := bookings.Expected(&b.Fold)
 	all := []string{fmt.Sprintf("The rent is %s. The total for the stay is %s. The rent includes %s.",
 		b.Fold.Rents(), total, cmp.Or(strings.Join(b.Fold.Included.Names(), ", "), longBlank))}
 	if all = append(all, pay.Sentences...); len(pay.Sentences) == 0 {

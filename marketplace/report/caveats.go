@@ -4,21 +4,22 @@ import (
 	"context"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 // Caveats is what the nights of a period do not show.
 type Caveats struct {
-	Unrecorded marketplace.NightsRow // past nights of confirmed bookings whose arrival nobody has recorded
-	Unfinished int                   // stays that are counted until their booked end, which has passed with no departure recorded
+	Unrecorded nights.NightsRow // past nights of confirmed bookings whose arrival nobody has recorded
+	Unfinished int              // stays that are counted until their booked end, which has passed with no departure recorded
 }
 
 // CaveatSource knows the caveats of some nights. The store is one.
 type CaveatSource interface {
-	Caveats(ctx context.Context, f marketplace.NightsFilter) (Caveats, error)
+	Caveats(ctx context.Context, f nights.NightsFilter) (Caveats, error)
 	// BookedUnchecked reports whether a room that was booked for any of the nights, at any trust, has no safety check dates.
 	// It reads every room.
-	BookedUnchecked(ctx context.Context, nights marketplace.Range) (bool, error)
+	BookedUnchecked(ctx context.Context, nights core.Range) (bool, error)
 }
 
 // UnrecordedNights is a star if the nights could identify someone, unless the figure may be exact.

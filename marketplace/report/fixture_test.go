@@ -8,9 +8,9 @@ import (
 
 func day(y int, m time.Month, d int) time.Time { return time.Date(y, m, d, 0, 0, 0, 0, time.UTC) }
 
-// nights is a report with one of everything: prose, a table of every kind of
+// theNights is a report with one of everything: prose, a table of every kind of
 // cell, a total, a chart, stars, notes.
-func nights() report.Report {
+func theNights() report.Report {
 	right := func(title, unit string) report.Column {
 		return report.Column{Title: title, Unit: unit, Align: report.AlignRight}
 	}
@@ -67,7 +67,7 @@ func nights() report.Report {
 
 // long is a report whose table needs several pages and several lines a row.
 func long() report.Report {
-	r := nights()
+	r := theNights()
 	r.Internal = true
 	t := r.Sections[0].Table
 	t.Columns = append([]report.Column{{Title: "Organisation"}, {Title: "Rental area"}}, t.Columns...)

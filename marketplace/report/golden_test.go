@@ -23,9 +23,9 @@ var text = map[string]func(io.Writer, report.Report) error{
 }
 
 func TestGolden(t *testing.T) {
-	internal := nights()
+	internal := theNights()
 	internal.Internal = true
-	for name, r := range map[string]report.Report{"nights": nights(), "internal": internal} {
+	for name, r := range map[string]report.Report{"nights": theNights(), "internal": internal} {
 		for ext, write := range text {
 			file := name + "." + ext
 			t.Run(file, func(t *testing.T) {

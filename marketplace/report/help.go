@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/nights"
 )
 
 // HelpCounted explains the figures of help.
@@ -113,7 +113,7 @@ func (h Help) FileName() string { return h.Scope.fileName("help", "volunteers") 
 func (h Help) Table() *Table {
 	const unknown = "Not recorded"
 	l := h.Scope
-	l.By &^= marketplace.BySupply // help has no room
+	l.By &^= nights.BySupply // help has no room
 	l.Group = func(code string) string {
 		if code == "" {
 			return unknown
@@ -131,7 +131,7 @@ func (h Help) Table() *Table {
 		return t
 	}
 	for i, r := range h.Rows {
-		key := marketplace.NightsRow{
+		key := nights.NightsRow{
 			Month: r.Month, HostOrg: r.HostOrg, GuestOrg: r.GuestOrg, Area: cmp.Or(r.Area, unknown), Group: r.Group,
 		}
 		t.Rows = append(t.Rows, append(l.keys(key), rows[i][:]...))

@@ -8,16 +8,18 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 // Ledger is what a report of nights provided is made of: the rows of the ledger as grouped, and the one row for all of
 // them, with its own number of different people.
 type Ledger struct {
-	Rows     []marketplace.NightsRow
-	Whole    marketplace.NightsRow
-	By       marketplace.NightsBy
-	From, To marketplace.Date // half-open; zero is open
+	Rows     []nights.NightsRow
+	Whole    nights.NightsRow
+	By       nights.NightsBy
+	From, To core.Date // half-open; zero is open
 	System   string
 	Made     time.Time
 	Internal bool
@@ -27,15 +29,15 @@ type Ledger struct {
 	HostOrg, GuestOrg string // the organisations that it is restricted to, by code
 	Rehearsal         bool
 	Caveats           Caveats
-	UnrecordedByMonth map[marketplace.Date]int // only an internal report shows these
+	UnrecordedByMonth map[core.Date]int // only an internal report shows these
 
-	SeveralTrusts bool                    // so the report says that it covers them all
-	Supply        []marketplace.NightsRow // the same nights, grouped only by supply
+	SeveralTrusts bool               // so the report says that it covers them all
+	Supply        []nights.NightsRow // the same nights, grouped only by supply
 }
 
 // NightsRow is a row of the ledger as it may leave the machine.
 type NightsRow struct {
-	marketplace.NightsRow
+	nights.NightsRow
 	Published Published
 }
 
@@ -57,7 +59,7 @@ func (l Ledger) Published() (rows []NightsRow, total Published, suppressed int) 
 	}
 	if total.Nights == Suppressed() && l.showsTotalAlone() {
 		total.Nights = Int(int64(l.Whole.Nights))
-		if only, ok := onlyKind(l.Rows); ok && l.By == marketplace.BySupply {
+		if only, ok := onlyKind(l.Rows); ok && l.By == nights.BySupply {
 			row := total
 			row.Planned = Suppressed()
 			return []NightsRow{{only, row}}, total, suppressed
@@ -78,14 +80,14 @@ func (l Ledger) Published() (rows []NightsRow, total Published, suppressed int) 
 // cover the whole scheme, since the start or for 12 months that have all begun.
 func (l Ledger) showsTotalAlone() bool {
 	const fewestGuests = 3
-	year, month, _ := l.Made.In(marketplace.London).Date()
-	end := min(cmp.Or(l.To, marketplace.MaxDate), marketplace.NewDate(year, month+1, 1))
-	long := l.From.IsZero() || marketplace.DateOf(l.From.Time().AddDate(1, 0, 0)) <= end
+	year, month, _ := l.Made.In(core.London).Date()
+	end := min(cmp.Or(l.To, core.MaxDate), core.NewDate(year, month+1, 1))
+	long := l.From.IsZero() || core.DateOf(l.From.Time().AddDate(1, 0, 0)) <= end
 	return long && l.HostOrg == "" && l.GuestOrg == "" && l.Whole.People >= fewestGuests
 }
 
 // countOf converts a row to a Count. Successive guests of one room count as different people.
-func countOf(r marketplace.NightsRow) Count {
+func countOf(r nights.NightsRow) Count {
 	return Count{
 		People: r.People, Nights: r.Nights, SavingPence: int64(r.Saving), RentPence: int64(r.Rent), PlannedPeople: r.PlannedPeople, Planned: r.Planned,
 		savingUnknown: r.SavingUnknown(),
@@ -94,7 +96,7 @@ func countOf(r marketplace.NightsRow) Count {
 
 // traceable is countOf for publication. Nights in a single room identify its host, so they count as one person's,
 // however many guests there were.
-func traceable(r marketplace.NightsRow) Count {
+func traceable(r nights.NightsRow) Count {
 	c := countOf(r)
 	if r.Rooms < 2 {
 		c.People = min(c.People, 1)
@@ -142,7 +144,7 @@ func (l Ledger) Late() string {
 	if n > 0 && !l.Internal {
 		n = -1
 	}
-	return marketplace.NotedLaterWords(n, l.To)
+	return nights.NotedLaterWords(n, l.To)
 }
 
 // FileName returns the report's file name, with its period and without an extension.
@@ -160,7 +162,7 @@ func (l Ledger) fileName(name, providers string) string {
 	}
 	last := l.To - 1
 	if l.To.IsZero() {
-		last = marketplace.NewDate(l.Made.In(marketplace.London).Date())
+		last = core.NewDate(l.Made.In(core.London).Date())
 	}
 	if l.From.IsZero() {
 		return name + "-up-to-" + last.String()
@@ -208,7 +210,7 @@ func Nights(l Ledger) Report {
 	} else { // people are rounded also where nothing is withheld
 		r.Notes = append(r.Notes, SuppressionNote, totalNote, InternalHasAll+" "+AskForInternal, CompareNote)
 	}
-	if l.By == marketplace.ByMonth {
+	if l.By == nights.ByMonth {
 		r.Sections[0].Chart = l.monthChart(rows)
 	}
 	return r
@@ -225,7 +227,7 @@ func (l Ledger) headline() string {
 
 // ChartMonths returns the first day of every month that a chart shows, given those that have nights. It covers the
 // period, or up to now if that has no end, but has under a year of empty months at either side.
-func (l Ledger) ChartMonths(withNights iter.Seq[marketplace.Date]) (months []marketplace.Date) {
+func (l Ledger) ChartMonths(withNights iter.Seq[core.Date]) (months []core.Date) {
 	known := slices.Sorted(withNights)
 	if len(known) == 0 {
 		return nil
@@ -233,7 +235,7 @@ func (l Ledger) ChartMonths(withNights iter.Seq[marketplace.Date]) (months []mar
 	const mostEmpty = 11
 	first, last := known[0], known[len(known)-1]
 	start := cmp.Or(l.From, first)
-	end := max(last+1, cmp.Or(l.To, marketplace.NewDate(l.Made.In(marketplace.London).Date())+1))
+	end := max(last+1, cmp.Or(l.To, core.NewDate(l.Made.In(core.London).Date())+1))
 	for month := addMonths(first, -mostEmpty); month < end && month <= addMonths(last, mostEmpty); month = addMonths(month, 1) {
 		if addMonths(month, 1) > start {
 			months = append(months, month)
@@ -242,14 +244,14 @@ func (l Ledger) ChartMonths(withNights iter.Seq[marketplace.Date]) (months []mar
 	return months
 }
 
-func addMonths(first marketplace.Date, months int) marketplace.Date {
-	return marketplace.DateOf(first.Time().AddDate(0, months, 0))
+func addMonths(first core.Date, months int) core.Date {
+	return core.DateOf(first.Time().AddDate(0, months, 0))
 }
 
 // monthChart is nil if it would only have stars and zeros. A hidden month keeps its star. An empty one
 // reveals nothing new, because the table has no row for it.
 func (l Ledger) monthChart(rows []NightsRow) *Chart {
-	bars := map[marketplace.Date]Bar{}
+	bars := map[core.Date]Bar{}
 	if l.Internal {
 		for month, nights := range l.UnrecordedByMonth {
 			bars[month] = Bar{Value: Int(0), Unrecorded: nights}
@@ -275,8 +277,8 @@ func (l Ledger) monthChart(rows []NightsRow) *Chart {
 
 // titled returns an empty report that says whose figures these are.
 func (l Ledger) titled(title, subtitle string) Report {
-	system := SystemOf(marketplace.Me{System: l.System, Rehearsal: l.Rehearsal})
-	return Report{Title: title, Subtitle: subtitle, System: system, Made: l.Made.In(marketplace.London), Internal: l.Internal, Practice: l.Rehearsal}
+	system := SystemOf(command.Me{System: l.System, Rehearsal: l.Rehearsal})
+	return Report{Title: title, Subtitle: subtitle, System: system, Made: l.Made.In(core.London), Internal: l.Internal, Practice: l.Rehearsal}
 }
 
 func figures(p Published) []Cell { return []Cell{p.Nights, p.Planned, p.People, p.Rent, p.Saving} }
@@ -284,15 +286,15 @@ func figures(p Published) []Cell { return []Cell{p.Nights, p.Planned, p.People, 
 func (l Ledger) columns(hosts string) []Column {
 	out := []Column{}
 	for _, c := range []struct {
-		by    marketplace.NightsBy
+		by    nights.NightsBy
 		title string
 	}{
-		{marketplace.ByMonth, "Month"},
-		{marketplace.ByHostOrg, hosts},
-		{marketplace.ByGuestOrg, "Guest organisation"},
-		{marketplace.ByArea, "Rental area"},
-		{marketplace.ByGroup, "Staff group"},
-		{marketplace.BySupply, "Type of room"},
+		{nights.ByMonth, "Month"},
+		{nights.ByHostOrg, hosts},
+		{nights.ByGuestOrg, "Guest organisation"},
+		{nights.ByArea, "Rental area"},
+		{nights.ByGroup, "Staff group"},
+		{nights.BySupply, "Type of room"},
 	} {
 		if l.By&c.by != 0 {
 			out = append(out, Column{Title: c.title})
@@ -301,24 +303,24 @@ func (l Ledger) columns(hosts string) []Column {
 	return out
 }
 
-func (l Ledger) keys(r marketplace.NightsRow) []Cell {
+func (l Ledger) keys(r nights.NightsRow) []Cell {
 	out := []Cell{}
-	if l.By&marketplace.ByMonth != 0 {
+	if l.By&nights.ByMonth != 0 {
 		out = append(out, Text(r.Month.Time().Format("January 2006")))
 	}
-	if l.By&marketplace.ByHostOrg != 0 {
+	if l.By&nights.ByHostOrg != 0 {
 		out = append(out, Text(l.Org(r.HostOrg)))
 	}
-	if l.By&marketplace.ByGuestOrg != 0 {
+	if l.By&nights.ByGuestOrg != 0 {
 		out = append(out, Text(l.Org(r.GuestOrg)))
 	}
-	if l.By&marketplace.ByArea != 0 {
+	if l.By&nights.ByArea != 0 {
 		out = append(out, Text(r.Area))
 	}
-	if l.By&marketplace.ByGroup != 0 {
+	if l.By&nights.ByGroup != 0 {
 		out = append(out, Text(l.Group(r.Group)))
 	}
-	if l.By&marketplace.BySupply != 0 {
+	if l.By&nights.BySupply != 0 {
 		out = append(out, Text(SupplyLabel(r.Supply)))
 	}
 	return out

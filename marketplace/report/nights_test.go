@@ -6,23 +6,24 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
 func ledger(internal bool) report.Ledger {
-	month := func(m time.Month, nights, people int) marketplace.NightsRow {
-		return marketplace.NightsRow{
-			Month: marketplace.NewDate(2026, m, 1), Nights: nights, People: people, Rooms: people, Stays: people, Rent: marketplace.Pence(nights) * 1500,
-			Average: marketplace.Pence(nights) * 1868, Saving: marketplace.Pence(nights) * 368, Planned: 10, PlannedPeople: 9,
+	month := func(m time.Month, theNights, people int) nights.NightsRow {
+		return nights.NightsRow{
+			Month: core.NewDate(2026, m, 1), Nights: theNights, People: people, Rooms: people, Stays: people, Rent: core.Pence(theNights) * 1500,
+			Average: core.Pence(theNights) * 1868, Saving: core.Pence(theNights) * 368, Planned: 10, PlannedPeople: 9,
 		}
 	}
 	return report.Ledger{
-		Rows: []marketplace.NightsRow{month(time.September, 120, 12), month(time.October, 31, 3), month(time.November, 140, 11)},
-		Whole: marketplace.NightsRow{
+		Rows: []nights.NightsRow{month(time.September, 120, 12), month(time.October, 31, 3), month(time.November, 140, 11)},
+		Whole: nights.NightsRow{
 			Nights: 291, People: 21, Rooms: 14, Stays: 26, Rent: 291 * 1500, Average: 291 * 1868, Saving: 291 * 368, Planned: 30, PlannedPeople: 20,
 		},
-		By: marketplace.ByMonth, From: marketplace.NewDate(2026, time.September, 1), To: marketplace.NewDate(2026, time.December, 1),
+		By: nights.ByMonth, From: core.NewDate(2026, time.September, 1), To: core.NewDate(2026, time.December, 1),
 		System: "Surrey rehearsal", Made: time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC), Internal: internal,
 		Org: func(code string) string { return code }, Group: func(code string) string { return code },
 	}
@@ -87,7 +88,7 @@ func TestNightsInOneRoomPointToItsHostAndAreWithheld(t *testing.T) {
 
 func TestAnInternalReportCountsPeopleAsPeople(t *testing.T) {
 	l := ledger(true)
-	l.Rows = []marketplace.NightsRow{{Month: marketplace.NewDate(2026, 3, 1), Nights: 15, People: 3, Rooms: 1, Stays: 3}}
+	l.Rows = []nights.NightsRow{{Month: core.NewDate(2026, 3, 1), Nights: 15, People: 3, Rooms: 1, Stays: 3}}
 	l.Whole = l.Rows[0]
 	rows, total, _ := l.Published()
 	if got := rows[0].Published.People.String() + " " + total.People.String(); got != "3 3" {
@@ -117,7 +118,7 @@ func TestAFileIsCalledAfterItsPeriod(t *testing.T) {
 }
 
 func TestASmallSchemeCanShareItsTotalOfNights(t *testing.T) {
-	yearAgo := marketplace.NewDate(2025, time.November, 1)
+	yearAgo := core.NewDate(2025, time.November, 1)
 	for name, c := range map[string]struct {
 		change func(*report.Ledger)
 		want   string
@@ -134,9 +135,9 @@ func TestASmallSchemeCanShareItsTotalOfNights(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			l := ledger(false)
 			l.From, l.To = 0, 0
-			l.Whole = marketplace.NightsRow{Nights: 112, People: 3, Rooms: 2, Rent: 176000, Saving: 900}
+			l.Whole = nights.NightsRow{Nights: 112, People: 3, Rooms: 2, Rent: 176000, Saving: 900}
 			c.change(&l)
-			l.Rows = []marketplace.NightsRow{l.Whole}
+			l.Rows = []nights.NightsRow{l.Whole}
 			rows, total, _ := l.Published()
 			expect.Equal(t, total.Nights.String(), c.want)
 			expect.Equal(t, total.People.String()+total.Rent.String()+total.Saving.String(), "***")
@@ -161,16 +162,16 @@ func TestStaysThatCrossMonthsDoNotHideTheTotalOfPeople(t *testing.T) {
 
 func TestAChartShowsEmptyMonthsAndKeepsHiddenOnesAsStars(t *testing.T) {
 	l := ledger(false)
-	l.Rows[2].Month = marketplace.NewDate(2026, time.December, 1)
+	l.Rows[2].Month = core.NewDate(2026, time.December, 1)
 	l.Rows[2].Nights, l.Whole.Nights = 240, 391
-	l.From, l.To = marketplace.NewDate(2026, time.August, 15), marketplace.NewDate(2027, time.February, 1)
+	l.From, l.To = core.NewDate(2026, time.August, 15), core.NewDate(2027, time.February, 1)
 	var bars []string
 	for _, bar := range report.Nights(l).Sections[0].Chart.Bars {
 		bars = append(bars, bar.Label+" "+bar.Value.String())
 	}
 	expect.Equal(t, bars, []string{"Aug 2026 0", "Sep 2026 *", "Oct 2026 *", "Nov 2026 0", "Dec 2026 240", "Jan 2027 0"})
 
-	l.From, l.To = marketplace.NewDate(2000, time.January, 1), marketplace.NewDate(2090, time.January, 1)
+	l.From, l.To = core.NewDate(2000, time.January, 1), core.NewDate(2090, time.January, 1)
 	expect.Len(t, report.Nights(l).Sections[0].Chart.Bars, 11+4+11)
 }
 

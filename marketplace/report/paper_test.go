@@ -85,7 +85,7 @@ func TestPDFPages(t *testing.T) {
 }
 
 func TestPDFOfAPublishedReportIsUprightAndUnmarked(t *testing.T) {
-	pdf, drawn := pages(t, nights())
+	pdf, drawn := pages(t, theNights())
 	if len(drawn) != 1 {
 		t.Fatalf("%d pages are drawn, want 1", len(drawn))
 	}
@@ -159,7 +159,7 @@ func workbook(t *testing.T, r report.Report) *excelize.File {
 }
 
 func TestXLSXHoldsRealFigures(t *testing.T) {
-	f := workbook(t, nights())
+	f := workbook(t, theNights())
 	if got := strings.Join(f.GetSheetList(), "|"); got != "By month|Chart|About" {
 		t.Errorf("sheets %s", got)
 	}
@@ -199,7 +199,7 @@ func TestXLSXHoldsRealFigures(t *testing.T) {
 }
 
 func TestXLSXMarksEverySheetOfAnInternalReport(t *testing.T) {
-	r := nights()
+	r := theNights()
 	r.Internal = true
 	f := workbook(t, r)
 	for _, sheet := range f.GetSheetList() {
@@ -235,7 +235,7 @@ func TestXLSXHoldsNoFormula(t *testing.T) {
 }
 
 func TestXLSXNamesItsSheetsApart(t *testing.T) {
-	table := nights().Sections[0].Table
+	table := theNights().Sections[0].Table
 	r := report.Report{Title: "Figures & more"}
 	for _, heading := range []string{"", "By [month]: a/b?", "by  month   a b", strings.Repeat("long ", 20), strings.Repeat("long ", 20), "History", "Sheet1", "'", "About"} {
 		r.Sections = append(r.Sections, report.Section{Heading: heading, Table: table})

@@ -1,6 +1,6 @@
 package report
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/command"
 
 // PracticeMark is on every page of a practice system's PDFs and web pages, which can name real trusts.
 const PracticeMark = "Practice only. Everything here is made up."
@@ -8,7 +8,7 @@ const PracticeMark = "Practice only. Everything here is made up."
 const privateMark = "For a private meeting"
 
 // SystemOf returns the system's name for [Report.System]. It says if the system is for practice.
-func SystemOf(me marketplace.Me) string {
+func SystemOf(me command.Me) string {
 	if me.Rehearsal {
 		return me.System + " (practice system)"
 	}
@@ -16,7 +16,7 @@ func SystemOf(me marketplace.Me) string {
 }
 
 // MadeBy names the user's system. A practice document also says so in its title, so that nobody signs it or acts on it.
-func (r Report) MadeBy(me marketplace.Me) Report {
+func (r Report) MadeBy(me command.Me) Report {
 	r.System, r.Practice = SystemOf(me), me.Rehearsal
 	if me.Rehearsal {
 		r.Title = "[Practice] " + r.Title

@@ -4,12 +4,12 @@ import (
 	"fmt"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/nights"
 )
 
 // SavingNotes says which average a total saving used, how old that is, and which stays were not capped. Unless it is
 // exact, it gives no figure that could be one guest's.
-func SavingNotes(whole marketplace.NightsRow, exact bool) (notes []string) {
+func SavingNotes(whole nights.NightsRow, exact bool) (notes []string) {
 	if whole.AveragesFrom != "" {
 		average := "local average rents"
 		if nights := whole.Nights - whole.Uncapped; whole.NoAverage == 0 && (exact || whole.Uncapped == 0) {

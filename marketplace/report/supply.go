@@ -3,25 +3,27 @@ package report
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
-// SupplyLabel names a [marketplace.Stay.SupplyCode].
+// SupplyLabel names a [bookings.Stay.SupplyCode].
 func SupplyLabel(code string) string {
 	switch code {
-	case marketplace.SupplyHome.String():
+	case core.SupplyHome.String():
 		return "Staff homes"
-	case marketplace.SupplyTrust.String():
+	case core.SupplyTrust.String():
 		return "Trust rooms"
-	case marketplace.SupplyUniversity.String():
+	case core.SupplyUniversity.String():
 		return "University rooms"
 	}
 	return "Not recorded"
 }
 
 // onlyKind returns the row that has every night slept, if one does.
-func onlyKind(rows []marketplace.NightsRow) (only marketplace.NightsRow, ok bool) {
-	slept := slices.DeleteFunc(slices.Clone(rows), func(r marketplace.NightsRow) bool { return r.Nights == 0 })
+func onlyKind(rows []nights.NightsRow) (only nights.NightsRow, ok bool) {
+	slept := slices.DeleteFunc(slices.Clone(rows), func(r nights.NightsRow) bool { return r.Nights == 0 })
 	if len(slept) != 1 {
 		return only, false
 	}
@@ -32,7 +34,7 @@ func onlyKind(rows []marketplace.NightsRow) (only marketplace.NightsRow, ok bool
 // to that total, so they are protected together.
 func (l Ledger) NightsIn(supply string) Cell {
 	_, total, _ := l.Published()
-	l.Rows, l.By = l.Supply, marketplace.BySupply
+	l.Rows, l.By = l.Supply, nights.BySupply
 	rows, sum, _ := l.Published()
 	if total.Nights == Suppressed() || sum.Nights == Suppressed() || len(rows) == 0 && l.Whole.Nights > 0 {
 		return Suppressed()
@@ -45,11 +47,11 @@ func (l Ledger) NightsIn(supply string) Cell {
 
 // InStaffHomes is [Ledger.NightsIn] for a figure that is read alone. Stays with no recorded room may also have been in staff homes.
 func (l Ledger) InStaffHomes() Cell {
-	nights := l.NightsIn(marketplace.SupplyHome.String())
+	nights := l.NightsIn(core.SupplyHome.String())
 	switch {
 	case nights == Suppressed():
 		return l.fewestInStaffHomes()
-	case l.NightsIn(marketplace.SupplyNotRecorded) == Int(0):
+	case l.NightsIn(bookings.SupplyNotRecorded) == Int(0):
 		return nights
 	case nights == Int(0):
 		return Text(NotKnown)
@@ -61,10 +63,10 @@ func (l Ledger) InStaffHomes() Cell {
 // well below what a reader can work out from the total, so that the remainder could be a whole month's stay.
 func (l Ledger) fewestInStaffHomes() Cell {
 	const step, margin = 100, 30
-	var home marketplace.NightsRow
+	var home nights.NightsRow
 	hidden := 0
 	for _, row := range l.Supply {
-		if row.Supply == marketplace.SupplyHome.String() {
+		if row.Supply == core.SupplyHome.String() {
 			home = row
 		}
 		if l.NightsIn(row.Supply) == Suppressed() {
@@ -82,7 +84,7 @@ func (l Ledger) fewestInStaffHomes() Cell {
 // MayShowSupply reports whether the nights in staff homes can be given beside the rows. Beside a university's row, for
 // example, they could reveal a hidden one.
 func (l Ledger) MayShowSupply() bool {
-	return l.Internal || l.By == 0 || l.By == marketplace.ByMonth || l.By == marketplace.BySupply
+	return l.Internal || l.By == 0 || l.By == nights.ByMonth || l.By == nights.BySupply
 }
 
 func (l Ledger) staffHomesSentence() string {

@@ -6,22 +6,23 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
-var supplies = [4]string{"home", "trust", "university", marketplace.SupplyNotRecorded}
+var supplies = [4]string{"home", "trust", "university", bookings.SupplyNotRecorded}
 
 // bySupply has some guests in each of supplies, for 10 nights each.
 func bySupply(guests [4]int) (l report.Ledger) {
 	all := 0
 	for i, n := range guests {
 		if all += n; n > 0 {
-			l.Supply = append(l.Supply, marketplace.NightsRow{Supply: supplies[i], People: n, Rooms: n, Nights: 10 * n})
+			l.Supply = append(l.Supply, nights.NightsRow{Supply: supplies[i], People: n, Rooms: n, Nights: 10 * n})
 		}
 	}
-	l.Whole = marketplace.NightsRow{People: all, Rooms: all, Nights: 10 * all}
-	l.Rows = []marketplace.NightsRow{l.Whole}
+	l.Whole = nights.NightsRow{People: all, Rooms: all, Nights: 10 * all}
+	l.Rows = []nights.NightsRow{l.Whole}
 	return l
 }
 
@@ -60,7 +61,7 @@ func TestStaffHomesAreNotGivenBesideOrganisations(t *testing.T) {
 	l := bySupply([4]int{20, 0, 8})
 	l.Org = func(code string) string { return code }
 	expect.Contains(t, fmt.Sprint(report.Nights(l).Sections), "staff homes: 200.")
-	l.By = marketplace.ByHostOrg
+	l.By = nights.ByHostOrg
 	expect.Lacks(t, fmt.Sprint(report.Nights(l).Sections), "staff homes")
 }
 

@@ -7,21 +7,24 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // TaxSource is what a statement of income reads.
 type TaxSource interface {
-	HostYears(ctx context.Context, person marketplace.ID) ([]marketplace.HostYear, error)
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-	Homes(ctx context.Context) ([]marketplace.HomeRow, error)
+	HostYears(ctx context.Context, person core.ID) ([]nights.HostYear, error)
+	Members(ctx context.Context) ([]query.MemberRow, error)
+	Homes(ctx context.Context) ([]rooms.HomeRow, error)
 }
 
 // payerFunc says who pays for a booking's nights in a tax year, or nothing if that is not recorded.
-type payerFunc = func(marketplace.HostIncome) (string, error)
+type payerFunc = func(nights.HostIncome) (string, error)
 
 // TaxStatement returns a host's income in each tax year, for them to keep. A zero host is the user. It names no guest.
-func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, made time.Time, payerOf payerFunc) (Report, error) {
+func TaxStatement(ctx context.Context, source TaxSource, host core.ID, made time.Time, payerOf payerFunc) (Report, error) {
 	years, err := source.HostYears(ctx, host)
 	if err != nil {
 		return Report{}, err
@@ -46,10 +49,10 @@ func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, ma
 			who.Paragraphs = append(who.Paragraphs, h.Address)
 		}
 	}
-	today := marketplace.DateOf(made)
+	today := core.DateOf(made)
 	r := Report{
-		Title: "Income statement", Subtitle: name, Made: made.In(marketplace.London),
-		Sections: []Section{who}, Notes: marketplace.TaxNotes(today),
+		Title: "Income statement", Subtitle: name, Made: made.In(core.London),
+		Sections: []Section{who}, Notes: nights.TaxNotes(today),
 	}
 	for _, y := range years {
 		s := Section{Heading: fmt.Sprintf("Tax year %s (%s to %s)", y.Year, y.From.Long(), (y.To - 1).Long())}
@@ -64,7 +67,7 @@ func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, ma
 	return r, nil
 }
 
-func incomeSentence(y marketplace.HostYear, today marketplace.Date) string {
+func incomeSentence(y nights.HostYear, today core.Date) string {
 	if y.To <= today {
 		return fmt.Sprintf("You earned %s. Your Rent a Room limit was %s.", y.Earned, y.Limit)
 	}
@@ -72,7 +75,7 @@ func incomeSentence(y marketplace.HostYear, today marketplace.Date) string {
 		"Your Rent a Room limit is %s.", y.Earned, y.Expected, y.Limit)
 }
 
-func incomeTable(bookings []marketplace.HostIncome, payerOf payerFunc) (t *Table, err error) {
+func incomeTable(bookings []nights.HostIncome, payerOf payerFunc) (t *Table, err error) {
 	t = &Table{Caption: "Income by booking", Shares: []float64{34, 14, 19, 19, 24, 30, 40}, Columns: []Column{
 		{Title: "Room"},
 		{Title: "Nights", Align: AlignRight},
@@ -82,7 +85,7 @@ func incomeTable(bookings []marketplace.HostIncome, payerOf payerFunc) (t *Table
 		{Title: "First and last night"},
 		{Title: "Who pays"},
 	}}
-	byDate := func(a, b marketplace.HostIncome) int { return cmp.Compare(a.Dates.From, b.Dates.From) }
+	byDate := func(a, b nights.HostIncome) int { return cmp.Compare(a.Dates.From, b.Dates.From) }
 	for _, b := range slices.SortedStableFunc(slices.Values(bookings), byDate) {
 		if b.Other {
 			b.Title += " (not covered by Rent a Room)"

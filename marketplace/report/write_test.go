@@ -60,11 +60,11 @@ func TestCells(t *testing.T) {
 }
 
 func TestReportsThatCannotBeWritten(t *testing.T) {
-	crooked := nights()
+	crooked := theNights()
 	crooked.Sections[0].Table.Rows[1] = crooked.Sections[0].Table.Rows[1][:3]
-	crookedTotal := nights()
+	crookedTotal := theNights()
 	crookedTotal.Sections[0].Table.Total = []report.Cell{report.Text("Total")}
-	noColumns := nights()
+	noColumns := theNights()
 	noColumns.Sections[0].Table.Columns = nil
 	for _, c := range []struct {
 		name string
@@ -105,7 +105,7 @@ func (d *fullDisk) Write(p []byte) (int, error) {
 func TestAFullDiskIsReported(t *testing.T) {
 	for format, write := range formats {
 		for _, left := range []int{0, 10, 200} {
-			if err := write(&fullDisk{left}, nights()); !errors.Is(err, errFull) {
+			if err := write(&fullDisk{left}, theNights()); !errors.Is(err, errFull) {
 				t.Errorf("%s with %d bytes left: got %v, want %v", format, left, err, errFull)
 			}
 		}
@@ -113,7 +113,7 @@ func TestAFullDiskIsReported(t *testing.T) {
 }
 
 func TestWritersLeaveTheReportAlone(t *testing.T) {
-	r := nights()
+	r := theNights()
 	r.Title = "Nights\x00 provided 😀"
 	r.Sections[0].Table.Rows[0][0] = report.Text("August\n2026 😀")
 	for format, write := range formats {
@@ -171,7 +171,7 @@ func TestCSVKeepsNegativeFiguresAsFigures(t *testing.T) {
 }
 
 func TestCSVOfSeveralTablesHasRecordsOfOneLength(t *testing.T) {
-	r := nights()
+	r := theNights()
 	r.Sections = append(r.Sections, report.Section{Heading: "=More", Table: &report.Table{
 		Columns: []report.Column{{Title: "Area"}}, Rows: [][]report.Cell{{report.Text("Walton")}},
 	}})
@@ -195,7 +195,7 @@ func TestCSVOfSeveralTablesHasRecordsOfOneLength(t *testing.T) {
 }
 
 func TestCSVOfAChartAlone(t *testing.T) {
-	r := nights()
+	r := theNights()
 	r.Sections = r.Sections[1:]
 	var b bytes.Buffer
 	if err := report.WriteCSV(&b, r, report.CSV{}); err != nil {
@@ -242,7 +242,7 @@ func TestTextAlignsWideLetters(t *testing.T) {
 
 func TestHTMLEscapesWhatItIsGiven(t *testing.T) {
 	attack := `</title><script>alert(1)</script>"' onload=x`
-	r := nights()
+	r := theNights()
 	r.Title, r.System, r.Subtitle, r.Notes = attack, attack, attack, []string{attack}
 	r.Sections[0].Heading, r.Sections[0].Table.Caption = attack, attack
 	r.Sections[0].Table.Rows[0][0] = report.Text(attack)
@@ -270,7 +270,7 @@ func FuzzWriters(f *testing.F) {
 	f.Add(strings.Repeat("w", 9000), strings.Repeat("a b ", 3000), int64(1<<62))
 	f.Add("'History", "[]:*?/\\", int64(0))
 	f.Fuzz(func(t *testing.T, title, words string, n int64) {
-		r := nights()
+		r := theNights()
 		r.Title, r.Sections[0].Heading, r.Sections[1].Heading = title, title, title
 		r.Sections[0].Paragraphs = []string{words}
 		r.Sections[0].Table.Rows = append(r.Sections[0].Table.Rows, []report.Cell{

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Step names an item of the checklist, in routes and JSON.
@@ -33,19 +33,19 @@ type Item struct {
 type Checklist []Item
 
 // Applies reports whether a room has a checklist for a person: it is theirs, and a draft or still to be completed.
-func Applies(r *marketplace.Room, person marketplace.ID) bool {
-	if person.IsZero() || r.HostPerson() != person || r.Facts.Supply != marketplace.SupplyHome {
+func Applies(r *core.Room, person core.ID) bool {
+	if person.IsZero() || r.HostPerson() != person || r.Facts.Supply != core.SupplyHome {
 		return false
 	}
-	return r.State == marketplace.RoomDraft || r.State == marketplace.RoomLive && (r.Facts.Pending || r.Facts.Host.IsZero())
+	return r.State == core.RoomDraft || r.State == core.RoomLive && (r.Facts.Pending || r.Facts.Host.IsZero())
 }
 
 // ChecklistOf works out a room's checklist. It decrypts nothing, so it is the same on each of the host's computers.
 // The address and rent are listed only while they are needed.
-func ChecklistOf(r *marketplace.Room, overCap bool, today marketplace.Date) Checklist {
-	has := func(g marketplace.Guards) bool { return r.Facts.Guards&g == g }
+func ChecklistOf(r *core.Room, overCap bool, today core.Date) Checklist {
+	has := func(g core.Guards) bool { return r.Facts.Guards&g == g }
 	declared, unclaimed := r.Declared(), r.Facts.Host.IsZero()
-	described := has(marketplace.Furnished|marketplace.SharedAnswered) && declared.Premises != marketplace.PremisesUnknown
+	described := has(core.Furnished|core.SharedAnswered) && declared.Premises != core.PremisesUnknown
 	var list Checklist
 	add := func(listed bool, item Item) {
 		if listed {
@@ -62,17 +62,17 @@ func ChecklistOf(r *marketplace.Room, overCap bool, today marketplace.Date) Chec
 	})
 	add(true, Item{ // the answers about the home decide whether an electrician's report is needed
 		Step: StepSafety, Title: "Enter your safety check dates", Waiting: !described,
-		Done: has(marketplace.SafetyDated) && !r.ChecksOver(today), Detail: safetyDetail(r, described, today),
+		Done: has(core.SafetyDated) && !r.ChecksOver(today), Detail: safetyDetail(r, described, today),
 	})
 	permission := "Confirm you can let the room"
 	if NeedsColleague(r) {
 		permission = "Name a colleague and confirm you can let the room"
 	}
 	add(true, Item{
-		Step: StepPermission, Title: permission, Done: has(marketplace.Vouched) && declared.Consents,
+		Step: StepPermission, Title: permission, Done: has(core.Vouched) && declared.Consents,
 		Detail: "You may need permission from your lender or landlord.",
 	})
-	if r.State == marketplace.RoomLive && (unclaimed || r.Facts.Pending) { // nothing is left to publish
+	if r.State == core.RoomLive && (unclaimed || r.Facts.Pending) { // nothing is left to publish
 		return slices.Insert(list, 0, Item{
 			Step: StepPublish, Title: "Your trust has added your room", Done: true,
 			Detail: "Recruitment leads can already find and request it. Finish the other steps before your first guest arrives.",
@@ -84,16 +84,16 @@ func ChecklistOf(r *marketplace.Room, overCap bool, today marketplace.Date) Chec
 
 // NeedsColleague reports whether the host must still name someone who can confirm their identity. They need not if
 // their trust listed the room, or had to approve them when they offered it.
-func NeedsColleague(r *marketplace.Room) bool {
-	return r.Facts.Guards&marketplace.Vouched == 0 && r.Owner.IsZero()
+func NeedsColleague(r *core.Room) bool {
+	return r.Facts.Guards&core.Vouched == 0 && r.Owner.IsZero()
 }
 
 // ListedFor reports whether leads still manage a room for the actor, who takes it over with their first change or answer.
-func ListedFor(r *marketplace.Room, a marketplace.Actor) bool {
-	return r.Facts.Host.IsZero() && !r.Owner.IsZero() && r.Owner == a.Person && a.Roles.Has(marketplace.RoleHost)
+func ListedFor(r *core.Room, a core.Actor) bool {
+	return r.Facts.Host.IsZero() && !r.Owner.IsZero() && r.Owner == a.Person && a.Roles.Has(core.RoleHost)
 }
 
-func safetyDetail(r *marketplace.Room, described bool, today marketplace.Date) string {
+func safetyDetail(r *core.Room, described bool, today core.Date) string {
 	if r.ChecksOver(today) {
 		return "A check expired on " + r.CheckedUntil.Long() + ". Enter the date of the new one."
 	}
@@ -104,9 +104,9 @@ func safetyDetail(r *marketplace.Room, described bool, today marketplace.Date) s
 	return "The dates of " + plural.And(checks) + "."
 }
 
-func publishItem(r *marketplace.Room, waiting bool) Item {
+func publishItem(r *core.Room, waiting bool) Item {
 	item := Item{Step: StepPublish, Title: "Publish your listing", Waiting: waiting, Detail: "Recruitment leads can then find and request your room."}
-	if item.Done = r.State == marketplace.RoomLive; item.Done {
+	if item.Done = r.State == core.RoomLive; item.Done {
 		item.Detail = "Recruitment leads can already find your room."
 	}
 	return item
@@ -131,16 +131,16 @@ func (c Checklist) Reminder() string {
 }
 
 // Missing says what keeps a listing incomplete. It is empty if nothing does.
-func Missing(r *marketplace.Room) string {
+func Missing(r *core.Room) string {
 	guards, declared := r.Facts.Guards, r.Declared()
 	if !NeedsColleague(r) { // the trust vouches once it has the type of home and the permission
-		guards |= marketplace.Vouched
+		guards |= core.Vouched
 	}
 	parts := guards.Missing()
-	if declared.Premises == marketplace.PremisesUnknown {
+	if declared.Premises == core.PremisesUnknown {
 		parts = append(parts, "Type of home")
 	}
-	if r.Facts.Supply == marketplace.SupplyHome && !declared.Consents {
+	if r.Facts.Supply == core.SupplyHome && !declared.Consents {
 		parts = append(parts, "Permission to let")
 	}
 	if len(parts) == 0 {

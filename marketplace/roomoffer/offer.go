@@ -10,8 +10,12 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
 )
@@ -22,33 +26,33 @@ const furthestNights = 1200
 // Offer saves a room in the user's own home as a draft, and sends it to their trust. The room is the first subject
 // that it begins.
 type Offer struct {
-	Home     marketplace.ID // one that they have already; zero uses Street
-	Street   string         // the address without its postcode
-	Postcode string         // the first part is enough with a Home
-	Area     string         // empty is that of the postcode
+	Home     core.ID // one that they have already; zero uses Street
+	Street   string  // the address without its postcode
+	Postcode string  // the first part is enough with a Home
+	Area     string  // empty is that of the postcode
 
-	Week     marketplace.Pence
-	Included marketplace.Included
+	Week     core.Pence
+	Included core.Included
 
 	Adults, Children int // who live in the home
 
-	From  marketplace.Date // the first night; zero is today
-	Until marketplace.Date // the day by which guests must leave; zero if there is none
+	From  core.Date // the first night; zero is today
+	Until core.Date // the day by which guests must leave; zero if there is none
 
 	Phone, Email *string // of the member; nil keeps the saved one
 }
 
-// Decide implements [marketplace.Command].
-func (o Offer) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (o Offer) Decide(v command.View) ([]core.Draft, error) {
 	ref, err := v.Index().Reference()
 	if err != nil {
 		return nil, err
 	}
-	saved, err := marketplace.ContactChoicesOf(v, v.Actor().Person)
+	saved, err := members.ContactChoicesOf(v, v.Actor().Person)
 	if err != nil {
 		return nil, err
 	}
-	today := marketplace.DateOf(v.Now())
+	today := core.DateOf(v.Now())
 	if problems := o.Problems(ref, saved, today); len(problems) > 0 {
 		return nil, problems[0]
 	}
@@ -59,29 +63,29 @@ func (o Offer) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if policy, err := safety.PolicyOf(v); err != nil {
 		return nil, err
 	} else if policy.Required {
-		listing.Safety.VouchedBy = marketplace.VouchedByTrust
+		listing.Safety.VouchedBy = rooms.VouchedByTrust
 	}
-	if o.Phone != nil && v.Actor().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if o.Phone != nil && v.Actor().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		listing.Contact.Phone, o.Phone = *o.Phone, nil // a lead's own number goes to more people than a host's
 	}
-	room := marketplace.SubjectOf(v.Next(0))
-	all := []marketplace.Command{listing, Send{Room: room}}
+	room := core.SubjectOf(v.Next(0))
+	all := []command.Command{listing, Send{Room: room}}
 	if o.Home.IsZero() {
-		all = append(all, marketplace.GiveAddress{Rooms: []marketplace.ID{room}, Address: o.Address()})
+		all = append(all, rooms.GiveAddress{Rooms: []core.ID{room}, Address: o.Address()})
 	}
 	if blocked := o.Blocked(today); len(blocked) > 0 {
-		all = append(all, marketplace.BlockDates{Room: room, Ranges: blocked})
+		all = append(all, rooms.BlockDates{Room: room, Ranges: blocked})
 	}
-	return marketplace.Batch{Commands: append(all, marketplace.SetContact{Phone: o.Phone, Email: o.Email})}.Decide(v)
+	return command.Batch{Commands: append(all, amend.SetContact{Phone: o.Phone, Email: o.Email})}.Decide(v)
 }
 
 // Problems returns every answer that is missing or wrong, so that a form can show them together. Sending the offer also
 // checks the rent cap.
-func (o Offer) Problems(ref *assets.Reference, saved marketplace.ContactDetails, today marketplace.Date) []*marketplace.Error {
-	var all []*marketplace.Error
+func (o Offer) Problems(ref *assets.Reference, saved members.ContactDetails, today core.Date) []*core.Error {
+	var all []*core.Error
 	add := func(wrong bool, field, sentence string) {
 		if wrong {
-			all = append(all, marketplace.Errorf(marketplace.Invalid, "%s", sentence).On(field))
+			all = append(all, core.Errorf(core.Invalid, "%s", sentence).On(field))
 		}
 	}
 	outcode, inward, _ := written.Postcode(o.Postcode)
@@ -97,24 +101,24 @@ func (o Offer) Problems(ref *assets.Reference, saved marketplace.ContactDetails,
 	return all
 }
 
-func given(typed *string, saved marketplace.Ref) bool {
+func given(typed *string, saved core.Ref) bool {
 	if typed == nil {
 		return !saved.IsZero()
 	}
 	return strings.TrimSpace(*typed) != ""
 }
 
-func (o Offer) listing(ref *assets.Reference) (marketplace.ListRoom, error) {
+func (o Offer) listing(ref *assets.Reference) (rooms.ListRoom, error) {
 	outcode, _, _ := written.Postcode(o.Postcode)
 	area, _, err := region.AreaFor(ref, outcode, o.Area)
 	lat, lon, _ := ref.OutcodePosition(outcode)
-	return marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Supply: marketplace.SupplyHome, Home: o.Home, Outcode: outcode, Area: area, Included: o.Included,
-			Household: marketplace.Household{Adults: o.Adults, Children: o.Children},
-			Cell:      marketplace.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))},
+	return rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Supply: core.SupplyHome, Home: o.Home, Outcode: outcode, Area: area, Included: o.Included,
+			Household: core.Household{Adults: o.Adults, Children: o.Children},
+			Cell:      core.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))},
 		},
-		Words: marketplace.RoomWords{Title: o.Title(ref)}, Week: o.Week,
+		Words: rooms.RoomWords{Title: o.Title(ref)}, Week: o.Week,
 	}, err
 }
 
@@ -136,63 +140,63 @@ func (o Offer) Address() string {
 }
 
 // Blocked returns the nights before and after those that are offered.
-func (o Offer) Blocked(today marketplace.Date) (all []marketplace.Range) {
+func (o Offer) Blocked(today core.Date) (all []core.Range) {
 	if o.From > today {
-		all = append(all, marketplace.Range{From: today, To: o.From})
+		all = append(all, core.Range{From: today, To: o.From})
 	}
 	if !o.Until.IsZero() {
-		all = append(all, marketplace.Range{From: o.Until, To: min(o.Until+furthestNights, marketplace.MaxDate)})
+		all = append(all, core.Range{From: o.Until, To: min(o.Until+furthestNights, core.MaxDate)})
 	}
 	return all
 }
 
 // Send shows the user's own room to their trust. It does nothing for a room that has been sent, or is someone else's.
 type Send struct {
-	Room marketplace.ID
+	Room core.ID
 }
 
-// Decide implements [marketplace.Command].
-func (c Send) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Send) Decide(v command.View) ([]core.Draft, error) {
 	r, err := v.Room(c.Room)
 	if err != nil || !r.OfferedAt.IsZero() || r.Facts.Host != v.Actor().Person {
 		return nil, err
 	}
-	return []marketplace.Draft{{Fact: &marketplace.RoomOffered{Room: r.ID}}}, nil
+	return []core.Draft{{Fact: &core.RoomOffered{Room: r.ID}}}, nil
 }
 
 // Claim makes the user the host of a room. One that was listed for them keeps its address, and brings their other rooms
 // at that address with it, because leads can no longer read the address afterwards.
 type Claim struct {
-	Room marketplace.ID
+	Room core.ID
 }
 
-// Decide implements [marketplace.Command].
-func (c Claim) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Claim) Decide(v command.View) ([]core.Draft, error) {
 	r, err := v.Room(c.Room)
 	if err != nil {
 		return nil, err
 	}
 	me := v.Actor().Person
 	home, err := v.Home(r.Facts.Home)
-	if err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
+	if err != nil && core.CodeOf(err) != core.NotFound {
 		return nil, err
 	}
 	if err != nil || r.Owner != me || home.Owner != me {
-		return marketplace.ClaimRoom{Room: c.Room}.Decide(v)
+		return rooms.ClaimRoom{Room: c.Room}.Decide(v)
 	}
-	rooms, err := v.Index().Rooms(marketplace.RoomSet{Hosts: []marketplace.ID{me}})
+	theRooms, err := v.Index().Rooms(command.RoomSet{Hosts: []core.ID{me}})
 	if err != nil {
 		return nil, err
 	}
-	all := []marketplace.Command{marketplace.ClaimRoom{Room: r.ID, Home: home.ID}}
-	for _, row := range slices.DeleteFunc(rooms, func(x marketplace.RoomPlace) bool { return x.Home != home.ID || x.ID == r.ID }) {
+	all := []command.Command{rooms.ClaimRoom{Room: r.ID, Home: home.ID}}
+	for _, row := range slices.DeleteFunc(theRooms, func(x command.RoomPlace) bool { return x.Home != home.ID || x.ID == r.ID }) {
 		other, err := v.Room(row.ID)
 		if err != nil {
 			return nil, err
 		}
-		if other.Facts.Host.IsZero() && other.State != marketplace.RoomRetired {
-			all = append(all, marketplace.ClaimRoom{Room: row.ID, Home: home.ID})
+		if other.Facts.Host.IsZero() && other.State != core.RoomRetired {
+			all = append(all, rooms.ClaimRoom{Room: row.ID, Home: home.ID})
 		}
 	}
-	return marketplace.Batch{Commands: all}.Decide(v)
+	return command.Batch{Commands: all}.Decide(v)
 }

@@ -5,9 +5,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/duty"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func offer() roomoffer.Offer {
@@ -16,13 +19,13 @@ func offer() roomoffer.Offer {
 
 func TestAnOfferIsASentDraftWithItsDates(t *testing.T) {
 	w := markettest.NewWorld(t)
-	host, today := w.Join("Siân Rees", "RA2", m.RoleHost), m.DateOf(w.Now())
+	host, today := w.Join("Siân Rees", "RA2", core.RoleHost), core.DateOf(w.Now())
 	o := offer()
 	o.From, o.Until = today+10, today+100
 	r := w.Room(host.Do(o).Began[0])
-	expect.Equal(t, r.State, m.RoomDraft)
+	expect.Equal(t, r.State, core.RoomDraft)
 	expect.Equal(t, r.OfferedAt.Date(), today)
-	expect.Equal(t, r.FreeRanges(m.Range{From: today, To: today + 730}), []m.Range{{From: o.From, To: o.Until}})
+	expect.Equal(t, r.FreeRanges(core.Range{From: today, To: today + 730}), []core.Range{{From: o.From, To: o.Until}})
 	expect.Equal(t, roomoffer.ChecklistOf(r, false, today).Reminder(), "Next, tell us about your home. You have 4 steps left.")
 	expect.Equal(t, roomoffer.ChecklistOf(r, true, today).Left()[0].Step, roomoffer.StepRent)
 
@@ -33,7 +36,7 @@ func TestAnOfferIsASentDraftWithItsDates(t *testing.T) {
 
 func TestAWrongOfferNamesItsField(t *testing.T) {
 	w := markettest.NewWorld(t)
-	host, today := w.Join("Siân Rees", "RA2", m.RoleHost), m.DateOf(w.Now())
+	host, today := w.Join("Siân Rees", "RA2", core.RoleHost), core.DateOf(w.Now())
 	for field, spoil := range map[string]func(*roomoffer.Offer){
 		"outcode": func(o *roomoffer.Offer) { o.Postcode = "GU2" },
 		"address": func(o *roomoffer.Offer) { o.Street = " " },
@@ -45,43 +48,43 @@ func TestAWrongOfferNamesItsField(t *testing.T) {
 		o := offer()
 		spoil(&o)
 		_, err := host.Try(o)
-		refusal, ok := errors.AsType[*m.Error](err)
+		refusal, ok := errors.AsType[*core.Error](err)
 		expect.Equal(t, ok && refusal.Field == field, true, field, err)
 	}
 }
 
 func TestOnlyItsHostSendsARoomToTheTrust(t *testing.T) {
 	w := markettest.NewWorld(t)
-	host, lead := w.Join("Siân Rees", "RA2", m.RoleHost), w.Join("Tom Price", "RA2", m.RoleLead)
-	room := host.Room(func(c *m.ListRoom) { c.Live = false })
-	lead.Write(m.Draft{Fact: &m.RoomOffered{Room: room}})
+	host, lead := w.Join("Siân Rees", "RA2", core.RoleHost), w.Join("Tom Price", "RA2", core.RoleLead)
+	room := host.Room(func(c *rooms.ListRoom) { c.Live = false })
+	lead.Write(core.Draft{Fact: &core.RoomOffered{Room: room}})
 	expect.Equal(t, w.Room(room).OfferedAt.IsZero(), true)
 	host.Do(roomoffer.Send{Room: room})
 	expect.Equal(t, w.Room(room).OfferedAt.IsZero(), false)
 }
 
 func TestTheChecklistAllowsPublishingOnlyWhenTheGuardsDo(t *testing.T) {
-	for guards := range m.AllGuards + 1 {
-		r := &m.Room{
-			Week: 100_00, Facts: m.RoomFacts{Host: m.ID{1}, Home: m.ID{2}, Guards: guards, Household: m.Household{Adults: 1}},
-			Declarations: []m.Declaration{{Premises: m.MainHome, Consents: true}},
+	for guards := range core.AllGuards + 1 {
+		r := &core.Room{
+			Week: 100_00, Facts: core.RoomFacts{Host: core.ID{1}, Home: core.ID{2}, Guards: guards, Household: core.Household{Adults: 1}},
+			Declarations: []core.Declaration{{Premises: core.MainHome, Consents: true}},
 		}
-		left := roomoffer.ChecklistOf(r, false, m.NewDate(2026, 11, 24)).Left()
+		left := roomoffer.ChecklistOf(r, false, core.NewDate(2026, 11, 24)).Left()
 		expect.Equal(t, left[0].Waiting, false)
-		expect.Equal(t, left[0].Step == roomoffer.StepPublish, guards == m.AllGuards)
-		expect.Equal(t, left[len(left)-1].Waiting, guards != m.AllGuards)
+		expect.Equal(t, left[0].Step == roomoffer.StepPublish, guards == core.AllGuards)
+		expect.Equal(t, left[len(left)-1].Waiting, guards != core.AllGuards)
 	}
 }
 
 func TestALeadsNumberStaysInTheirListing(t *testing.T) {
 	w := markettest.NewWorld(t)
-	for roles, want := range map[m.Roles]string{m.RoleHost: "07700 900101", m.RoleHost | m.RoleLead: ""} {
+	for roles, want := range map[core.Roles]string{core.RoleHost: "07700 900101", core.RoleHost | core.RoleLead: ""} {
 		host := w.Join("Siân Rees", "RA2", roles)
 		room := w.Room(host.Do(offer()).Began[0])
-		adopted, err := m.ContactDuties(host.View(), host.Person, []m.ID{room.ID})
+		adopted, err := duty.ContactDuties(host.View(), host.Person, []core.ID{room.ID})
 		expect.NoError(t, err)
 		expect.Len(t, adopted, 0)
-		saved, err := m.ContactOf(host.View(), host.Person)
+		saved, err := members.ContactOf(host.View(), host.Person)
 		expect.NoError(t, err)
 		expect.Equal(t, saved.Phone, want)
 	}

@@ -6,7 +6,10 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -32,40 +35,40 @@ func NeededInAnyScheme() []string {
 const exampleWeeks = 12
 
 // CapWords says the most that a room can cost. It is empty for an area without a cap.
-func CapWords(policy *marketplace.Cap, area string, in marketplace.Included) string {
+func CapWords(policy *core.Cap, area string, in core.Included) string {
 	limit, _ := policy.LimitWith(area, in)
 	if limit <= 0 {
 		return ""
 	}
 	words := "In the " + area + " area you can charge up to " + limit.Week()
-	if withBills, _ := policy.LimitWith(area, in|marketplace.IncludesBills); withBills > limit {
+	if withBills, _ := policy.LimitWith(area, in|core.IncludesBills); withBills > limit {
 		words += ", or " + withBills.String() + " if the rent includes bills"
 	}
 	return words + "."
 }
 
 // Earnings estimates what a weekly rent comes to. It rounds down to £10.
-func Earnings(week marketplace.Pence, today marketplace.Date) string {
-	pounds := func(nights int) string { return wholePounds(marketplace.Rent(week, nights) / 10_00 * 10_00) }
+func Earnings(week core.Pence, today core.Date) string {
+	pounds := func(nights int) string { return wholePounds(core.Rent(week, nights) / 10_00 * 10_00) }
 	return fmt.Sprintf("At %s you could earn about %s from a %d-week stay, or %s if the room is let all year. "+
 		"This is an estimate, and bookings are not guaranteed. Up to %s a year is usually tax-free if this is your main home.",
-		week.Week(), pounds(7*exampleWeeks), exampleWeeks, pounds(365), wholePounds(marketplace.RentARoomLimit(false, today)))
+		week.Week(), pounds(7*exampleWeeks), exampleWeeks, pounds(365), wholePounds(nights.RentARoomLimit(false, today)))
 }
 
-func wholePounds(p marketplace.Pence) string { return "£" + plural.Number(int(p/100)) }
+func wholePounds(p core.Pence) string { return "£" + plural.Number(int(p/100)) }
 
 // longestBreak tells a holiday from the end of an offer, because both are stored as blocked nights.
 const longestBreak = 365
 
 // Availability says in a sentence when a room is free.
-func Availability(r *marketplace.Room, today marketplace.Date) string {
+func Availability(r *core.Room, today core.Date) string {
 	end := today + furthestNights
-	free := r.FreeRanges(marketplace.Range{From: today, To: end})
+	free := r.FreeRanges(core.Range{From: today, To: end})
 	if len(free) == 0 {
 		return "The room has no available nights."
 	}
 	words := "The room is available now"
-	if r.State == marketplace.RoomDraft {
+	if r.State == core.RoomDraft {
 		words = "The room will be available once it is published"
 	}
 	if free[0].From > today {
@@ -79,7 +82,7 @@ func Availability(r *marketplace.Room, today marketplace.Date) string {
 		words += ", until " + until.Long()
 	}
 	if periods > 1 {
-		words += ", apart from " + marketplace.Range{From: free[0].To, To: free[1].From}.String()
+		words += ", apart from " + core.Range{From: free[0].To, To: free[1].From}.String()
 	}
 	if periods > 2 {
 		words += " and some later dates"
@@ -101,8 +104,8 @@ type Approval struct {
 }
 
 // OwnApproval returns the user's approval. A stop never changes it.
-func OwnApproval(v marketplace.View) (Approval, error) {
-	own, err := safety.ApprovalOf(v, marketplace.ID{})
+func OwnApproval(v command.View) (Approval, error) {
+	own, err := safety.ApprovalOf(v, core.ID{})
 	if err != nil {
 		return Approval{}, err
 	}
@@ -111,21 +114,21 @@ func OwnApproval(v marketplace.View) (Approval, error) {
 }
 
 // ProgressOf words the trust's part for the host.
-func ProgressOf(d *marketplace.RoomDetail, own Approval) Progress {
+func ProgressOf(d *rooms.RoomDetail, own Approval) Progress {
 	p := Progress{Approved: own.State == safety.Approved, Next: "Your trust has approved you as a host."}
 	switch {
 	case !d.OfferedAt.IsZero():
 		p.Sent = "You offered this room to " + cmp.Or(d.HostOrgName, "your trust") + " on " + d.OfferedAt.Date().Long() + "."
 	case !d.Owner.IsZero():
 		p.Sent = "Your trust has your offer."
-	case d.State == marketplace.RoomDraft:
+	case d.State == core.RoomDraft:
 		p.Sent = "Your trust cannot see this draft yet. It will be sent to them when you publish it."
 	}
 	if p.Approved {
 		return p
 	}
 	p.Next = "A recruitment lead will contact you to arrange your " + cmp.Or(own.Missing.Words(), "checks") + "."
-	if d.State == marketplace.RoomDraft {
+	if d.State == core.RoomDraft {
 		p.Next += " You can publish your listing while you wait."
 	}
 	if own.Required {

@@ -7,7 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -17,20 +18,20 @@ const (
 	renewalDays   = 60
 )
 
-func expiryOf(checked marketplace.Date) marketplace.Date {
-	return marketplace.DateOf(checked.Time().AddDate(approvalYears, 0, 0))
+func expiryOf(checked core.Date) core.Date {
+	return core.DateOf(checked.Time().AddDate(approvalYears, 0, 0))
 }
 
-// place is where a home check was made. See [marketplace.CheckedHome].
+// place is where a home check was made. See [core.CheckedHome].
 type place struct {
-	id      marketplace.ID
+	id      core.ID
 	outcode string
 }
 
-func placeOf(r marketplace.RoomPlace) place { return place{cmp.Or(r.Home, r.ID), r.Outcode} }
+func placeOf(r command.RoomPlace) place { return place{cmp.Or(r.Home, r.ID), r.Outcode} }
 
 // houseOf is placeOf, unless the room's host has moved house. Earlier versions only know placeOf.
-func (d *desk) houseOf(r marketplace.RoomPlace) place {
+func (d *desk) houseOf(r command.RoomPlace) place {
 	house, err := d.index.House(r.Home)
 	d.found(err)
 	return place{cmp.Or(house, r.Home, r.ID), r.Outcode}
@@ -40,8 +41,8 @@ func (d *desk) houseOf(r marketplace.RoomPlace) place {
 type madeCheck struct {
 	check Checks
 	place
-	on      marketplace.Date // zero if it was withdrawn
-	version uint64           // rises with each correction, so that computers agree on the latest
+	on      core.Date // zero if it was withdrawn
+	version uint64    // rises with each correction, so that computers agree on the latest
 }
 
 // checkList is a person's checks. Each entry repeats the whole list, so that lists can be merged in any order.
@@ -62,7 +63,7 @@ func (l checkList) merged(c madeCheck) checkList {
 	return l
 }
 
-func (l checkList) set(check Checks, at place, on marketplace.Date) checkList {
+func (l checkList) set(check Checks, at place, on core.Date) checkList {
 	var was madeCheck
 	if i := l.index(check, at); i >= 0 {
 		was = l[i]
@@ -91,7 +92,7 @@ func (l checkList) read(lines []string) checkList {
 			continue
 		}
 		var err error
-		if c.id, err = marketplace.ParseID(id); err == nil && c.check.Label() != "" && (c.on.IsZero() || c.on.Valid()) {
+		if c.id, err = core.ParseID(id); err == nil && c.check.Label() != "" && (c.on.IsZero() || c.on.Valid()) {
 			l = l.merged(c)
 		}
 	}
@@ -99,8 +100,8 @@ func (l checkList) read(lines []string) checkList {
 }
 
 // until returns when the oldest of some checks expires, or zero if one is missing. at is for a home check.
-func (l checkList) until(needed Checks, at place) marketplace.Date {
-	oldest := marketplace.MaxDate
+func (l checkList) until(needed Checks, at place) core.Date {
+	oldest := core.MaxDate
 	for _, check := range needed.Each() {
 		i := l.index(check, place{})
 		if check == CheckHome {
@@ -118,8 +119,8 @@ func (l checkList) until(needed Checks, at place) marketplace.Date {
 }
 
 // result returns what other trusts may know of a person's checks.
-func (l checkList) result(p *marketplace.Person, policy datedPolicy) *marketplace.MemberChecked {
-	f := &marketplace.MemberChecked{
+func (l checkList) result(p *core.Person, policy datedPolicy) *core.MemberChecked {
+	f := &core.MemberChecked{
 		Person: p.ID, Org: p.Org, Policy: policy.clock,
 		Volunteer: l.until(policy.Volunteer, place{}), Driver: l.until(policy.Driver, place{}),
 	}
@@ -129,10 +130,10 @@ func (l checkList) result(p *marketplace.Person, policy datedPolicy) *marketplac
 	}
 	for _, c := range l {
 		if until := l.until(policy.Host, c.place); c.check == CheckHome && !until.IsZero() {
-			f.Homes = append(f.Homes, marketplace.CheckedHome{Place: c.id, Outcode: c.outcode, Until: until})
+			f.Homes = append(f.Homes, core.CheckedHome{Place: c.id, Outcode: c.outcode, Until: until})
 		}
 	}
-	slices.SortFunc(f.Homes, func(a, b marketplace.CheckedHome) int {
+	slices.SortFunc(f.Homes, func(a, b core.CheckedHome) int {
 		return cmp.Or(compareIDs(a.Place, b.Place), cmp.Compare(a.Outcode, b.Outcode))
 	})
 	return f
@@ -140,16 +141,16 @@ func (l checkList) result(p *marketplace.Person, policy datedPolicy) *marketplac
 
 // readAllApprovals saves a query for each person, and reports whether there are any.
 func (d *desk) readAllApprovals() bool {
-	d.checked = map[marketplace.ID][]*marketplace.Entry{}
-	for _, e := range d.listed(safetyrows.Approvals, marketplace.ID{}) {
-		person := e.Fact.(*marketplace.MemberChecked).Person
+	d.checked = map[core.ID][]*core.Entry{}
+	for _, e := range d.listed(safetyrows.Approvals, core.ID{}) {
+		person := e.Fact.(*core.MemberChecked).Person
 		d.checked[person] = append(d.checked[person], e)
 	}
 	return len(d.checked) > 0
 }
 
 // approvalEntries returns what a person's present trust has recorded, oldest first.
-func (d *desk) approvalEntries(person marketplace.ID) []*marketplace.Entry {
+func (d *desk) approvalEntries(person core.ID) []*core.Entry {
 	p := d.sys.Persons[person]
 	if p == nil {
 		return nil
@@ -158,23 +159,23 @@ func (d *desk) approvalEntries(person marketplace.ID) []*marketplace.Entry {
 	if d.checked == nil {
 		entries = d.listed(safetyrows.Approvals, person)
 	}
-	return slices.DeleteFunc(entries, func(e *marketplace.Entry) bool {
-		return d.sys.OrgOn(e.Fact.(*marketplace.MemberChecked).Org, d.today) != d.sys.OrgOn(p.Org, d.today)
+	return slices.DeleteFunc(entries, func(e *core.Entry) bool {
+		return d.sys.OrgOn(e.Fact.(*core.MemberChecked).Org, d.today) != d.sys.OrgOn(p.Org, d.today)
 	})
 }
 
 // approved returns a person's latest approval. It is never nil.
-func (d *desk) approved(person marketplace.ID) *marketplace.MemberChecked {
-	return cached(d, person, func() *marketplace.MemberChecked {
+func (d *desk) approved(person core.ID) *core.MemberChecked {
+	return cached(d, person, func() *core.MemberChecked {
 		if all := d.approvalEntries(person); len(all) > 0 {
-			return all[len(all)-1].Fact.(*marketplace.MemberChecked)
+			return all[len(all)-1].Fact.(*core.MemberChecked)
 		}
-		return &marketplace.MemberChecked{}
+		return &core.MemberChecked{}
 	})
 }
 
 // checksOf returns a person's checks. complete is false if this computer cannot read the latest list.
-func (d *desk) checksOf(person marketplace.ID) (list checkList, complete bool) {
+func (d *desk) checksOf(person core.ID) (list checkList, complete bool) {
 	complete = true
 	for _, e := range d.approvalEntries(person) {
 		lines := d.open(e.Ref).lines(fieldChecks)
@@ -183,18 +184,18 @@ func (d *desk) checksOf(person marketplace.ID) (list checkList, complete bool) {
 	return list, complete
 }
 
-func (d *desk) writeChecks(p *marketplace.Person, list checkList) {
-	to := []marketplace.Audience{{Ring: marketplace.RingLeads, Org: p.Org}, {Ring: marketplace.RingPerson, Person: p.ID}}
-	seal := marketplace.Seal{Class: marketplace.ClassB, To: to, Fields: fields{fieldChecks: list.String()}}
-	d.drafts = append(d.drafts, marketplace.Draft{
-		Fact: list.result(p, d.policy()), Private: marketplace.Private{Seal: []marketplace.Seal{seal}},
-		DeleteAfter: min(expiryOf(d.keptUntil(p.Org)), marketplace.MaxDate),
+func (d *desk) writeChecks(p *core.Person, list checkList) {
+	to := []core.Audience{{Ring: core.RingLeads, Org: p.Org}, {Ring: core.RingPerson, Person: p.ID}}
+	seal := core.Seal{Class: core.ClassB, To: to, Fields: fields{fieldChecks: list.String()}}
+	d.drafts = append(d.drafts, core.Draft{
+		Fact: list.result(p, d.policy()), Private: core.Private{Seal: []core.Seal{seal}},
+		DeleteAfter: min(expiryOf(d.keptUntil(p.Org)), core.MaxDate),
 	})
 }
 
 // restate is the duty to bring an approval into line with its checks: after the policy has changed, or after two leads
 // recorded checks while offline.
-func (d *desk) restate(person marketplace.ID) {
+func (d *desk) restate(person core.ID) {
 	p, was, policy := d.sys.Persons[person], d.approved(person), d.policy()
 	if was.Person.IsZero() || person == d.me.Person || !d.actsFor(d.me, p.Org) || was.Policy > policy.clock {
 		return
@@ -211,27 +212,27 @@ func (d *desk) restate(person marketplace.ID) {
 
 // Approve records checks of some people. Each is approved once all the checks that they need are there.
 type Approve struct {
-	People   []marketplace.ID
+	People   []core.ID
 	Checks   Checks
-	On       marketplace.Date // zero is today
-	Room     marketplace.ID   // in the home that was seen; zero is every home that they have now
-	Withdraw bool             // the checks were recorded by mistake
+	On       core.Date // zero is today
+	Room     core.ID   // in the home that was seen; zero is every home that they have now
+	Withdraw bool      // the checks were recorded by mistake
 	// OnlyNewer skips a check that was withdrawn, or made on or after On. So an old list cannot bring a check back, or
 	// pass a visit on to another home.
 	OnlyNewer bool
 }
 
-// Decide implements [marketplace.Command].
-func (c Approve) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Approve) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		c.On = cmp.Or(c.On, d.today)
 		switch {
 		case len(c.People) == 0:
-			return marketplace.Errorf(marketplace.Invalid, "Select at least 1 person.").On("people")
+			return core.Errorf(core.Invalid, "Select at least 1 person.").On("people")
 		case c.Checks == 0 || c.Checks&^AllChecks != 0:
-			return marketplace.Errorf(marketplace.Invalid, "Select at least 1 check.").On("checks")
+			return core.Errorf(core.Invalid, "Select at least 1 check.").On("checks")
 		case !c.On.Valid() || c.On > d.today:
-			return marketplace.Errorf(marketplace.Invalid, "Enter the date the checks were made. "+
+			return core.Errorf(core.Invalid, "Enter the date the checks were made. "+
 				"It must be today or in the past.").On("on")
 		}
 		for _, id := range with(nil, c.People...) {
@@ -243,25 +244,25 @@ func (c Approve) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	})
 }
 
-func (c Approve) record(d *desk, person marketplace.ID) error {
+func (c Approve) record(d *desk, person core.ID) error {
 	p := d.sys.Persons[person]
 	switch {
 	case p == nil:
 		return notHere("person")
 	case person == d.me.Person:
-		return marketplace.Errorf(marketplace.NotAllowed, "You cannot record your own checks. Ask another lead or a coordinator.")
+		return core.Errorf(core.NotAllowed, "You cannot record your own checks. Ask another lead or a coordinator.")
 	case !d.actsFor(d.me, p.Org):
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can record checks for %s.",
-			marketplace.OrgLabel(p.Org), d.personName(person))
+		return core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can record checks for %s.",
+			command.OrgLabel(p.Org), d.personName(person))
 	}
 	if c.OnlyNewer { // the approval would end the warning before anyone had read it
 		if alike := d.memberLookalikes(person); len(alike) > 0 {
-			return marketplace.Errorf(marketplace.Refused, "%s If they are different people, record the checks under People, then Approvals.", alike[0])
+			return core.Errorf(core.Refused, "%s If they are different people, record the checks under People, then Approvals.", alike[0])
 		}
 	}
 	list, complete := d.checksOf(person)
 	if c.OnlyNewer && !complete {
-		return marketplace.Errorf(marketplace.Unavailable, "This computer cannot read the checks for %s yet. "+
+		return core.Errorf(core.Unavailable, "This computer cannot read the checks for %s yet. "+
 			"Share changes with a coordinator’s computer, then try again.", d.personName(person))
 	}
 	for _, made := range list {
@@ -277,7 +278,7 @@ func (c Approve) record(d *desk, person marketplace.ID) error {
 	if c.Withdraw {
 		c.On = 0
 	}
-	if len(c.People) > 1 && !p.Roles.Has(marketplace.RoleHost) && len(d.roomsOf(person)) == 0 {
+	if len(c.People) > 1 && !p.Roles.Has(core.RoleHost) && len(d.roomsOf(person)) == 0 {
 		c.Checks &^= CheckHome | CheckHousehold // or a volunteer's first room would count as visited
 	}
 	for _, check := range c.Checks.Each() {
@@ -299,17 +300,17 @@ func (c Approve) record(d *desk, person marketplace.ID) error {
 }
 
 // answersChange reports whether a visit is being recorded for a host who has a [ChangedHome].
-func (c Approve) answersChange(d *desk, host *marketplace.Person) bool {
-	return !c.Room.IsZero() && len(d.changedHomes(func(p *marketplace.Person) bool { return p == host })) > 0
+func (c Approve) answersChange(d *desk, host *core.Person) bool {
+	return !c.Room.IsZero() && len(d.changedHomes(func(p *core.Person) bool { return p == host })) > 0
 }
 
 // homes returns the places that a home check applies to.
-func (c Approve) homes(d *desk, person marketplace.ID, list checkList) (places []place, _ error) {
+func (c Approve) homes(d *desk, person core.ID, list checkList) (places []place, _ error) {
 	rooms := privateRooms(d.roomsOf(person))
 	if !c.Room.IsZero() {
-		rooms = slices.DeleteFunc(rooms, func(r marketplace.RoomPlace) bool { return r.ID != c.Room })
+		rooms = slices.DeleteFunc(rooms, func(r command.RoomPlace) bool { return r.ID != c.Room })
 		if len(rooms) == 0 {
-			return nil, marketplace.Errorf(marketplace.Invalid, "Select one of %s’s own rooms.", d.personName(person)).On("room")
+			return nil, core.Errorf(core.Invalid, "Select one of %s’s own rooms.", d.personName(person)).On("room")
 		}
 	}
 	for _, r := range rooms {
@@ -328,20 +329,20 @@ func (c Approve) homes(d *desk, person marketplace.ID, list checkList) (places [
 }
 
 // privateRooms returns the rooms that need their host to be approved.
-func privateRooms(rooms []marketplace.RoomPlace) []marketplace.RoomPlace {
-	return slices.DeleteFunc(slices.Clone(rooms), func(r marketplace.RoomPlace) bool {
-		return r.Supply != marketplace.SupplyHome || r.State == marketplace.RoomRetired
+func privateRooms(rooms []command.RoomPlace) []command.RoomPlace {
+	return slices.DeleteFunc(slices.Clone(rooms), func(r command.RoomPlace) bool {
+		return r.Supply != core.SupplyHome || r.State == core.RoomRetired
 	})
 }
 
 // isAt reports whether a room is in a place that was visited. A home whose postcode has changed is a new one.
-func (d *desk) isAt(r marketplace.RoomPlace, visited place) bool {
+func (d *desk) isAt(r command.RoomPlace, visited place) bool {
 	if house := d.houseOf(r); house != placeOf(r) {
 		return visited == house
 	}
 	if visited.id.IsZero() {
 		rooms := d.roomsOf(r.Host)
-		first := slices.IndexFunc(rooms, func(x marketplace.RoomPlace) bool { return x.Supply == marketplace.SupplyHome })
+		first := slices.IndexFunc(rooms, func(x command.RoomPlace) bool { return x.Supply == core.SupplyHome })
 		return first >= 0 && placeOf(rooms[first]) == placeOf(r)
 	}
 	return visited.outcode == r.Outcode && (visited.id == r.Home || visited.id == r.ID)

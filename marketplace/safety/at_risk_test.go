@@ -4,16 +4,17 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // warnsOfPlacing reports whether Ada's lead reads anything before placing a guest.
-func (s *scheme) warnsOfPlacing(guest marketplace.ID) bool {
+func (s *scheme) warnsOfPlacing(guest core.ID) bool {
 	s.t.Helper()
 	reported, err := safety.Guards{}.Reported(s.lea.View(), guest)
 	expect.NoError(s.t, err)
-	warnings, err := safety.WarningsAbout(s.lea.View(), marketplace.ID{}, guest)
+	warnings, err := safety.WarningsAbout(s.lea.View(), core.ID{}, guest)
 	expect.NoError(s.t, err)
 	return reported || len(warnings) > 0
 }
@@ -38,7 +39,7 @@ func TestALaterConcernDoesNotTakeTheMark(t *testing.T) {
 	s := newScheme(t)
 	bea := s.lea.Arrival()
 	s.do(s.lea, safety.Report{Person: bea, Kind: safety.KindSafety, Text: "A man keeps knocking.", AtRisk: true})
-	s.do(s.lea, marketplace.CloseArrival{Arrival: bea, Reason: marketplace.ReasonSafety})
+	s.do(s.lea, arrivals.CloseArrival{Arrival: bea, Reason: core.ReasonSafety})
 	expect.Len(t, all(s, s.lea, safety.Incidents), 2)
 	expect.Equal(t, s.warnsOfPlacing(bea), true)
 }
@@ -48,7 +49,7 @@ func TestOnlyAGuestsOwnRecordTakesTheMark(t *testing.T) {
 	for _, c := range []safety.Report{{Person: s.hana.Person}, {Person: s.room}, {Booking: s.booking}, {Booking: s.booking, AboutGuest: true}} {
 		expect.Equal(t, read(s, s.lea, safety.BriefingFor, c).AsksAtRisk, false)
 		c.Kind, c.Text, c.AtRisk = safety.KindSafety, "Threats.", true
-		s.refused(s.lea, c, marketplace.Invalid)
+		s.refused(s.lea, c, core.Invalid)
 	}
 }
 

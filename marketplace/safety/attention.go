@@ -3,22 +3,25 @@ package safety
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Displaced is a guest who is staying with someone who is stopped, or is booked or matched with them.
 type Displaced struct {
-	Subject marketplace.ID // of the stop
-	Org     string         // of the guest
-	Guests  []marketplace.ID
+	Subject core.ID // of the stop
+	Org     string  // of the guest
+	Guests  []core.ID
 
-	Room    *marketplace.Room
-	Booking *marketplace.Booking
-	Nights  marketplace.Range // that need another bed
+	Room    *core.Room
+	Booking *core.Booking
+	Nights  core.Range // that need another bed
 
-	Offer   *marketplace.Offer
-	Pairing *marketplace.Pairing
+	Offer   *core.Offer
+	Pairing *core.Pairing
 
 	// CameEarly is set if a guest who has landed does not feel safe there, although the booking has not begun.
 	CameEarly bool
@@ -31,7 +34,7 @@ type Displaced struct {
 }
 
 // DisplacedGuests returns the placements that the stops affect, for all trusts.
-func DisplacedGuests(v marketplace.View) ([]Displaced, error) {
+func DisplacedGuests(v command.View) ([]Displaced, error) {
 	return withDesk(v, func(d *desk) ([]Displaced, error) { return d.displaced(), nil })
 }
 
@@ -55,17 +58,17 @@ func (d *desk) displaced() (all []Displaced) {
 }
 
 // stillNeeds returns the nights for which a booking's guests would need another bed.
-func (d *desk) stillNeeds(b *marketplace.Booking) (nights marketplace.Range, ok bool) {
+func (d *desk) stillNeeds(b *core.Booking) (nights core.Range, ok bool) {
 	state, tonight := b.StateAt(d.now), max(b.Dates.From, d.today)
 	staying := !b.ArrivedOn.IsZero() && b.LeftOn.IsZero()
-	planned := state.In(marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed) && b.Dates.To > d.today
+	planned := state.In(core.StateRequested, core.StateAccepted, core.StateConfirmed) && b.Dates.To > d.today
 	if staying { // until someone records that they have left
 		tonight = d.today
 	}
-	return marketplace.Range{From: tonight, To: max(b.Dates.To, tonight+1)}, staying || planned && b.LeftOn.IsZero()
+	return core.Range{From: tonight, To: max(b.Dates.To, tonight+1)}, staying || planned && b.LeftOn.IsZero()
 }
 
-func (d *desk) displacedFrom(s *stop, room marketplace.ID) (all []Displaced) {
+func (d *desk) displacedFrom(s *stop, room core.ID) (all []Displaced) {
 	r, err := d.Room(room)
 	if !d.found(err) {
 		return nil
@@ -81,12 +84,12 @@ func (d *desk) displacedFrom(s *stop, room marketplace.ID) (all []Displaced) {
 	return all
 }
 
-func (d *desk) cameEarly(r *marketplace.Room, b *marketplace.Booking) bool {
-	if b.State != marketplace.StateConfirmed || b.Dates.From <= d.today || b.FirstLanding(d.View) > d.now {
+func (d *desk) cameEarly(r *core.Room, b *core.Booking) bool {
+	if b.State != core.StateConfirmed || b.Dates.From <= d.today || bookings.FirstLanding(b, d.View) > d.now {
 		return false
 	}
 	return slices.ContainsFunc(d.feedback(r, b).Given, func(a GivenAnswers) bool {
-		return a.From == marketplace.SideGuest && a.Safe == marketplace.WishNo && !a.Misfiled
+		return a.From == core.SideGuest && a.Safe == core.WishNo && !a.Misfiled
 	})
 }
 
@@ -103,7 +106,7 @@ func (d *desk) displacedBy(s *stop) (all []Displaced) {
 				continue
 			}
 			over := o.Facts.Kind.OneOff() && p.Facts.At.Date() < d.today
-			if state := p.StateAt(d.now); !over && (state == marketplace.PairingAsked || state == marketplace.PairingAccepted) {
+			if state := p.StateAt(d.now); !over && (state == core.PairingAsked || state == core.PairingAccepted) {
 				x := Displaced{Subject: s.person, Guests: ids(p.Facts.Arrival), Offer: o, Pairing: p}
 				all = append(all, d.withLeads(x, s, p.Facts.GuestOrg, p.Asked))
 			}
@@ -112,9 +115,9 @@ func (d *desk) displacedBy(s *stop) (all []Displaced) {
 	return all
 }
 
-func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketplace.Ref) Displaced {
+func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request core.Ref) Displaced {
 	x.Org = agreedBy
-	var ours []marketplace.ID // sharers may now be at different trusts, and each finds a bed for its own
+	var ours []core.ID // sharers may now be at different trusts, and each finds a bed for its own
 	for i, guest := range x.Guests {
 		switch a, err := d.Arrival(guest); {
 		case !d.found(err):
@@ -147,11 +150,11 @@ type Attention struct {
 	Stops     []Stop // for a coordinator to review
 	Awaited   bool   // see [StopsAwaited]
 
-	Vacancies   []marketplace.NameTeam // roles for guests that a stopped person still holds
-	Avoided     []marketplace.NameTeam // other roles, held by one of the guest's [AvoidedMembers]
-	Unconfirmed []marketplace.ID       // see [ConfirmComputers]
+	Vacancies   []arrivals.NameTeam // roles for guests that a stopped person still holds
+	Avoided     []arrivals.NameTeam // other roles, held by one of the guest's [AvoidedMembers]
+	Unconfirmed []core.ID           // see [ConfirmComputers]
 	Invited     []Invited
-	Unheard     map[marketplace.ID]string // by guest; as [Displaced.Warning]
+	Unheard     map[core.ID]string // by guest; as [Displaced.Warning]
 	Privacy     safetyrows.Privacy
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently
@@ -169,20 +172,20 @@ type Attention struct {
 // IncidentDue is an open incident that needs the actor.
 type IncidentDue struct {
 	Incident
-	First   bool                // it goes before every other task
-	Quiet   marketplace.Instant // the time of its last note, if that is over 7 days ago
-	Passed  bool                // someone has passed it to the actor, and there has been no note since
-	Deleted bool                // it will soon be deleted
+	First   bool         // it goes before every other task
+	Quiet   core.Instant // the time of its last note, if that is over 7 days ago
+	Passed  bool         // someone has passed it to the actor, and there has been no note since
+	Deleted bool         // it will soon be deleted
 }
 
 const (
-	day       marketplace.Instant = 24 * 60 * 60
-	quietDays                     = 7
-	newsDays                      = 14
+	day       core.Instant = 24 * 60 * 60
+	quietDays              = 7
+	newsDays               = 14
 )
 
 // AttentionOf returns what needs the actor. orgs are the trusts that they are responsible for.
-func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
+func AttentionOf(v command.View, orgs []string) (Attention, error) {
 	return withDesk(v, func(d *desk) (a Attention, _ error) {
 		a.Corrected = d.correctedReports()
 		if !isStaff(d.me) {
@@ -200,7 +203,7 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 		}
 		a.Vacancies, a.Unheard = d.vacancies(orgs), d.unheard(orgs)
 		a.Avoided = d.avoidedContacts(orgs, a.Vacancies)
-		a.Privacy = d.privacy(func(guest *marketplace.Arrival) bool {
+		a.Privacy = d.privacy(func(guest *core.Arrival) bool {
 			return d.isCoordinator() || slices.Contains(orgs, guest.Facts.Org)
 		})
 		a.Renewals, a.Unchecked, a.ChangedHomes = d.approvalsDue(orgs)
@@ -237,7 +240,7 @@ func (d *desk) incidentsDue(orgs []string) (all []IncidentDue) {
 
 // stopsToReview returns the stops that began, or whose incident closed, recently, unless an incident about them is open.
 func (d *desk) stopsToReview() (all []Stop) {
-	var listed []marketplace.ID
+	var listed []core.ID
 	for _, s := range slices.Backward(d.stops().all) {
 		if slices.Contains(listed, s.subject()) {
 			continue
@@ -257,14 +260,14 @@ func (d *desk) ownStops() (all []safetyrows.OwnStop) {
 			continue
 		}
 		own := safetyrows.OwnStop{Subject: s.subject(), Name: d.describeStop(s).Name, Since: s.since, HiddenFrom: s.hidden}
-		own.Entries = []marketplace.Ref{s.read[0].entries[0].Ref}
+		own.Entries = []core.Ref{s.read[0].entries[0].Ref}
 		all = append(all, own)
 	}
 	return all
 }
 
 func (d *desk) needsReview(s *stop) bool {
-	var latest marketplace.Instant
+	var latest core.Instant
 	if s.by != d.me.Person || s.namesake {
 		latest = s.since
 	}
@@ -286,7 +289,7 @@ func (d *desk) approvalsDue(orgs []string) (renewals []Approval, unchecked int, 
 	if !required && !anyApproved {
 		return nil, 0, nil
 	}
-	mine := func(p *marketplace.Person) bool {
+	mine := func(p *core.Person) bool {
 		return p.ID != d.me.Person && slices.Contains(orgs, p.Org) && !d.stops().people[p.ID]
 	}
 	for _, a := range d.approvals(mine) {

@@ -5,7 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"
 )
@@ -21,12 +22,12 @@ func TestALeadIsWarnedWhileAnIncidentAboutAGuestIsOpen(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScheme(t)
-			nora := s.Join("Nora Next", "RA2", m.RoleHost|m.RoleLead)
+			nora := s.Join("Nora Next", "RA2", core.RoleHost|core.RoleLead)
 			room := nora.Room()
 			incident := s.do(s.lea, safety.Report{Booking: s.booking, AboutGuest: c.aboutGuest, Kind: c.kind, Text: "Threats."})
-			next := s.do(s.lea, m.RequestBooking{Room: room, Arrivals: []m.ID{s.ada}, Dates: s.Stay(28, 28)})
+			next := s.do(s.lea, bookings.RequestBooking{Room: room, Arrivals: []core.ID{s.ada}, Dates: s.Stay(28, 28)})
 			warned := func(d *markettest.Device) bool {
-				cautions, err := s.Room(room).Cautions(d.View(), s.Booking(next))
+				cautions, err := bookings.Cautions(s.Room(room), d.View(), s.Booking(next))
 				expect.NoError(t, err)
 				return strings.Contains(strings.Join(cautions, " "), "Speak to a coordinator about placing")
 			}

@@ -5,34 +5,35 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/house"
 )
 
 // ChangedHome has kept its visit although its address changed, because an earlier version took that for a correction.
-// [marketplace.RecordMove] says that it was a move, and recording the visit again says that it was not.
+// [rooms.RecordMove] says that it was a move, and recording the visit again says that it was not.
 type ChangedHome struct {
-	Host, Room marketplace.ID
+	Host, Room core.ID
 	Name       string
 	Was, Is    string // empty if only the host can read the change
-	Visited    marketplace.Date
+	Visited    core.Date
 }
 
-func (d *desk) changedHomes(wanted func(*marketplace.Person) bool) (all []ChangedHome) {
+func (d *desk) changedHomes(wanted func(*core.Person) bool) (all []ChangedHome) {
 	entries, err := d.index.HomeChanges()
 	d.found(err)
-	versions, edits := map[marketplace.ID][]*marketplace.Entry{}, map[marketplace.Ref]*marketplace.RecordEdited{}
+	versions, edits := map[core.ID][]*core.Entry{}, map[core.Ref]*core.RecordEdited{}
 	for _, e := range entries {
 		switch f := e.Fact.(type) {
-		case *marketplace.HomeAdded, *marketplace.HomeChanged:
+		case *core.HomeAdded, *core.HomeChanged:
 			versions[e.Subject] = append(versions[e.Subject], e)
-		case *marketplace.RecordEdited:
-			edits[marketplace.Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - 1}] = f
+		case *core.RecordEdited:
+			edits[core.Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - 1}] = f
 		}
 	}
-	keepsAddress := func(e *marketplace.Entry) bool { return edits[e.Ref] != nil && len(edits[e.Ref].Fields) == 0 }
-	guessed := func(e *marketplace.Entry) bool { return edits[e.Ref] == nil || !edits[e.Ref].Asked }
-	for _, r := range privateRooms(d.rooms(marketplace.RoomSet{Homes: slices.Collect(maps.Keys(versions))})) {
+	keepsAddress := func(e *core.Entry) bool { return edits[e.Ref] != nil && len(edits[e.Ref].Fields) == 0 }
+	guessed := func(e *core.Entry) bool { return edits[e.Ref] == nil || !edits[e.Ref].Asked }
+	for _, r := range privateRooms(d.rooms(command.RoomSet{Homes: slices.Collect(maps.Keys(versions))})) {
 		p, addresses := d.sys.Persons[r.Host], slices.DeleteFunc(versions[r.Home], keepsAddress)
 		delete(versions, r.Home) // one question for all its rooms
 		if p == nil || !wanted(p) || d.sys.HasLeft(p.ID, 0) || len(addresses) < 2 || !slices.ContainsFunc(addresses[1:], guessed) {
@@ -46,11 +47,11 @@ func (d *desk) changedHomes(wanted func(*marketplace.Person) bool) (all []Change
 }
 
 // compareWithVisit follows the address that was visited through any corrections that someone has answered for.
-func (d *desk) compareWithVisit(r marketplace.RoomPlace, addresses []*marketplace.Entry, guessed func(*marketplace.Entry) bool) (ChangedHome, bool) {
+func (d *desk) compareWithVisit(r command.RoomPlace, addresses []*core.Entry, guessed func(*core.Entry) bool) (ChangedHome, bool) {
 	visit, home := d.lastVisit(r), ChangedHome{Host: r.Host, Room: r.ID, Name: d.personName(r.Host)}
 	hidden := false
 	for i, e := range addresses {
-		address := d.open(e.Ref)[marketplace.FieldAddress]
+		address := d.open(e.Ref)[core.FieldAddress]
 		unchecked := i > 0 && guessed(e) && !visit.covers(e)
 		hidden = hidden || unchecked && address == "" && d.authorOf(e).Person == r.Host
 		if home.Was == "" || visit.covers(e) || !unchecked && house.IsSame(home.Was, home.Is) {
@@ -66,16 +67,16 @@ func (d *desk) compareWithVisit(r marketplace.RoomPlace, addresses []*marketplac
 
 // visit is the latest word on a home's check.
 type visit struct {
-	on       marketplace.Date // zero if there is none
-	recorded marketplace.Clock
+	on       core.Date // zero if there is none
+	recorded core.Clock
 	repeated bool // with the same date, to say that it is still the same home
 }
 
-func (v visit) covers(change *marketplace.Entry) bool {
+func (v visit) covers(change *core.Entry) bool {
 	return change.Clock < v.recorded && (v.repeated || change.Clock.Instant().Date() <= v.on)
 }
 
-func (d *desk) lastVisit(r marketplace.RoomPlace) (last visit) {
+func (d *desk) lastVisit(r command.RoomPlace) (last visit) {
 	var list checkList
 	for _, e := range d.approvalEntries(r.Host) {
 		before, was := slices.Clone(list), last

@@ -4,7 +4,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -74,7 +75,7 @@ func ParseChecks(codes ...string) (all Checks, _ error) {
 			}
 		}
 		if found == 0 {
-			return 0, marketplace.Errorf(marketplace.Invalid, "There is no check called “%s”. The checks are %s.",
+			return 0, core.Errorf(core.Invalid, "There is no check called “%s”. The checks are %s.",
 				code, plural.And(AllChecks.Codes())).On("checks")
 		}
 		all |= found
@@ -98,41 +99,41 @@ func UsualPolicy() Policy {
 }
 
 // PolicyOf returns the policy in force.
-func PolicyOf(v marketplace.View) (Policy, error) {
+func PolicyOf(v command.View) (Policy, error) {
 	return withDesk(v, func(d *desk) (Policy, error) { return d.policy().Policy, nil })
 }
 
 type datedPolicy struct {
 	Policy
-	clock marketplace.Clock
+	clock core.Clock
 }
 
 func (d *desk) policy() datedPolicy {
 	return cached(d, safetyrows.Policies, func() datedPolicy {
-		all := d.listed(safetyrows.Policies, marketplace.ID{})
+		all := d.listed(safetyrows.Policies, core.ID{})
 		if len(all) == 0 {
 			return datedPolicy{Policy: UsualPolicy()}
 		}
 		e := all[len(all)-1]
-		f := e.Fact.(*marketplace.ChecksSet)
+		f := e.Fact.(*core.ChecksSet)
 		return datedPolicy{Policy{f.Required, Checks(f.Host), Checks(f.Volunteer), Checks(f.Driver)}, e.Clock}
 	})
 }
 
-// Decide implements [marketplace.Command]. People's approvals then follow as a duty.
-func (p Policy) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command]. People's approvals then follow as a duty.
+func (p Policy) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		switch {
 		case !d.isCoordinator():
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can change the rules for approval. "+
+			return core.Errorf(core.NotAllowed, "Only a coordinator can change the rules for approval. "+
 				"Ask your coordinator.")
 		case p.Host == 0 || p.Volunteer == 0 || p.Driver == 0 || (p.Host|p.Volunteer|p.Driver)&^AllChecks != 0:
-			return marketplace.Errorf(marketplace.Invalid, "Select at least 1 check each for hosts, volunteers and drivers.").On("checks")
+			return core.Errorf(core.Invalid, "Select at least 1 check each for hosts, volunteers and drivers.").On("checks")
 		case (p.Volunteer|p.Driver)&(CheckHome|CheckHousehold) != 0:
-			return marketplace.Errorf(marketplace.Invalid, "The home and household checks are only for hosts. "+
+			return core.Errorf(core.Invalid, "The home and household checks are only for hosts. "+
 				"Remove them from the checks for volunteers and drivers.").On("checks")
 		case p != d.policy().Policy:
-			d.drafts = []marketplace.Draft{{Fact: &marketplace.ChecksSet{
+			d.drafts = []core.Draft{{Fact: &core.ChecksSet{
 				Required: p.Required, Host: uint16(p.Host), Volunteer: uint16(p.Volunteer), Driver: uint16(p.Driver),
 			}}}
 		}

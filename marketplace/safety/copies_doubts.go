@@ -4,7 +4,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -12,11 +13,11 @@ import (
 const doubtDays = 30
 
 // replaces reports whether a guest moved into a room, since stopped, during the nights of an arrangement.
-func replaces(b *marketplace.Booking, bed marketplace.Arrangement, stopped marketplace.Instant) bool {
+func replaces(b *core.Booking, bed core.Arrangement, stopped core.Instant) bool {
 	return bed.LeftFor(b.ArrivedOn, stopped.Date()) && b.LeftOn != b.ArrivedOn
 }
 
-func (d *desk) isReplaced(bed marketplace.Arrangement, stays []stay) bool {
+func (d *desk) isReplaced(bed core.Arrangement, stays []stay) bool {
 	return slices.ContainsFunc(d.stops().all, func(s *stop) bool {
 		return slices.ContainsFunc(stays, func(b stay) bool { return s.covers(b.room) && replaces(b.Booking, bed, s.since) })
 	})
@@ -24,7 +25,7 @@ func (d *desk) isReplaced(bed marketplace.Arrangement, stays []stay) bool {
 
 // doubts finds what a lead must check because Settle does not know whose an arranged bed is, or because a stopped host can
 // still record dates.
-func (d *desk) doubts(a *marketplace.Arrival, stops []*stop, stays []stay) (all []safetyrows.Doubt) {
+func (d *desk) doubts(a *core.Arrival, stops []*stop, stays []stay) (all []safetyrows.Doubt) {
 	add := func(x safetyrows.Doubt) {
 		x.Guest, x.Org = a.ID, a.Facts.Org
 		all = append(all, x)
@@ -37,7 +38,7 @@ func (d *desk) doubts(a *marketplace.Arrival, stops []*stop, stays []stay) (all 
 		}
 	}
 	for _, bed := range a.Arranged {
-		if bed.Gap != marketplace.GapBed || bed.Days.To <= d.today || a.Closed {
+		if bed.Gap != core.GapBed || bed.Days.To <= d.today || a.Closed {
 			continue
 		}
 		if d.isReplaced(bed, stays) || untilNextBed(a, bed, stays) != bed.Days && d.isRecorded(stays, bed.Days.From) {
@@ -54,7 +55,7 @@ func (d *desk) doubts(a *marketplace.Arrival, stops []*stop, stays []stay) (all 
 }
 
 // lengthenedByHost reports whether a stopped host had the last word on a stay, and ends it after a lead last dealt with it.
-func (d *desk) lengthenedByHost(s *stop, b *marketplace.Booking) bool {
+func (d *desk) lengthenedByHost(s *stop, b *core.Booking) bool {
 	byHost := false
 	for _, step := range slices.Backward(b.Trail) {
 		if !slices.Contains(s.hidden, step.By) {
@@ -67,17 +68,17 @@ func (d *desk) lengthenedByHost(s *stop, b *marketplace.Booking) bool {
 
 // UnbookedWarning returns a query that says that a trust's rent for some nights leaves out beds that a stop kept from being
 // booked. Its answer may be empty, and must stay out of files for finance.
-func UnbookedWarning(org string, nights marketplace.Range) func(marketplace.View) (string, error) {
-	return func(v marketplace.View) (string, error) { return unbookedWarning(v, org, nights) }
+func UnbookedWarning(org string, nights core.Range) func(command.View) (string, error) {
+	return func(v command.View) (string, error) { return unbookedWarning(v, org, nights) }
 }
 
-func unbookedWarning(v marketplace.View, org string, nights marketplace.Range) (string, error) {
+func unbookedWarning(v command.View, org string, nights core.Range) (string, error) {
 	return withDesk(v, func(d *desk) (string, error) {
-		var beds []marketplace.Ref
+		var beds []core.Ref
 		for _, s := range d.stops().all {
 			for _, a := range d.currentGuests(s, []string{org}) {
 				for _, x := range a.Arranged {
-					due := x.Gap == marketplace.GapBed && x.Days.To > s.since.Date() && x.Days.Overlaps(nights)
+					due := x.Gap == core.GapBed && x.Days.To > s.since.Date() && x.Days.Overlaps(nights)
 					if due && a.Facts.Org == org && !d.isRecorded(d.staysOf(ids(a.ID))[a.ID], x.Days.From) {
 						beds = with(beds, x.Said)
 					}
@@ -93,15 +94,15 @@ func unbookedWarning(v marketplace.View, org string, nights marketplace.Range) (
 }
 
 // ResumeWarning says what guests lose when placements with a person or room resume. It may be empty.
-func ResumeWarning(v marketplace.View, subject marketplace.ID) (string, error) {
+func ResumeWarning(v command.View, subject core.ID) (string, error) {
 	return withDesk(v, func(d *desk) (string, error) {
-		var guests []marketplace.ID
+		var guests []core.ID
 		unbooked := ""
 		for _, s := range d.stops().about(subject) {
 			for _, a := range d.currentGuests(s, nil) {
 				guests = with(guests, a.ID)
-				if slices.ContainsFunc(a.Arranged, func(x marketplace.Arrangement) bool {
-					return x.Gap == marketplace.GapBed && x.Days.To > s.since.Date()
+				if slices.ContainsFunc(a.Arranged, func(x core.Arrangement) bool {
+					return x.Gap == core.GapBed && x.Days.To > s.since.Date()
 				}) {
 					unbooked = " A bed is still only marked as arranged. If it is a room in Settle, its host is not paid until it is booked."
 				}

@@ -5,7 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -13,12 +14,12 @@ import (
 const exposedDays = 7
 
 // Privacy returns what the copies of stopped people mean for one guest, if the actor acts for her.
-func (Guards) Privacy(v marketplace.View, guest marketplace.ID) (safetyrows.Privacy, error) {
+func (Guards) Privacy(v command.View, guest core.ID) (safetyrows.Privacy, error) {
 	return withDesk(v, func(d *desk) (p safetyrows.Privacy, _ error) {
 		if !slices.ContainsFunc(d.stops().all, func(s *stop) bool { return s.guests[guest] != nil }) {
 			return p, nil
 		}
-		return d.privacy(func(a *marketplace.Arrival) bool {
+		return d.privacy(func(a *core.Arrival) bool {
 			return cmp.Or(a.JoinedTo, a.ID) == guest && d.actsFor(d.me, a.Facts.Org)
 		}), nil
 	})
@@ -26,7 +27,7 @@ func (Guards) Privacy(v marketplace.View, guest marketplace.ID) (safetyrows.Priv
 
 // BooksLate reports whether some nights are those of a bed that could not be booked in time because of a stop. Its host
 // has agreed already, so their notice period and shortest stay do not apply.
-func (g Guards) BooksLate(v marketplace.View, guests []marketplace.ID, nights marketplace.Range) (bool, error) {
+func (g Guards) BooksLate(v command.View, guests []core.ID, nights core.Range) (bool, error) {
 	for _, guest := range guests {
 		p, err := g.Privacy(v, guest)
 		if err != nil || slices.ContainsFunc(p.Unbooked(), nights.Overlaps) {
@@ -38,13 +39,13 @@ func (g Guards) BooksLate(v marketplace.View, guests []marketplace.ID, nights ma
 
 // stay is a booking with its room.
 type stay struct {
-	*marketplace.Booking
-	room marketplace.RoomPlace
+	*core.Booking
+	room command.RoomPlace
 	open bool
 }
 
-func (d *desk) privacy(wanted func(*marketplace.Arrival) bool) (p safetyrows.Privacy) {
-	stops := map[marketplace.ID][]*stop{}
+func (d *desk) privacy(wanted func(*core.Arrival) bool) (p safetyrows.Privacy) {
+	stops := map[core.ID][]*stop{}
 	for _, s := range d.stops().all {
 		if c := d.copiesOf(s); c.stillReceive() || len(c.ended) > 0 {
 			for guest := range s.guests {
@@ -52,7 +53,7 @@ func (d *desk) privacy(wanted func(*marketplace.Arrival) bool) (p safetyrows.Pri
 			}
 		}
 	}
-	arrivals := map[marketplace.ID]*marketplace.Arrival{}
+	arrivals := map[core.ID]*core.Arrival{}
 	for guest := range stops {
 		if a, err := d.Arrival(guest); d.found(err) && wanted(a) {
 			arrivals[guest] = a
@@ -77,8 +78,8 @@ func (d *desk) privacy(wanted func(*marketplace.Arrival) bool) (p safetyrows.Pri
 }
 
 // staysOf returns some guests' bookings, by guest.
-func (d *desk) staysOf(guests []marketplace.ID) map[marketplace.ID][]stay {
-	all, rooms := map[marketplace.ID][]stay{}, map[marketplace.ID]*marketplace.Room{}
+func (d *desk) staysOf(guests []core.ID) map[core.ID][]stay {
+	all, rooms := map[core.ID][]stay{}, map[core.ID]*core.Room{}
 	for _, t := range d.ties(guests) {
 		if t.Room.ID.IsZero() {
 			continue
@@ -102,7 +103,7 @@ func (d *desk) staysOf(guests []marketplace.ID) map[marketplace.ID][]stay {
 	return all
 }
 
-func (d *desk) ties(guests []marketplace.ID) []marketplace.Tie {
+func (d *desk) ties(guests []core.ID) []command.Tie {
 	ties, err := d.index.Ties(guests)
 	d.found(err)
 	return ties
@@ -112,7 +113,7 @@ func (d *desk) exposure(stops []*stop, stays []stay) (x safetyrows.Exposed) {
 	for _, s := range stops {
 		c := d.copiesOf(s)
 		for _, b := range stays {
-			var holders []marketplace.ID
+			var holders []core.ID
 			for _, other := range stays { // even a withdrawn request points to its home
 				if other.room.ID == b.room.ID || other.room.Home == b.room.Home && !b.room.Home.IsZero() {
 					holders = with(holders, c.holders(d.sys, other.Booking)...)
@@ -131,7 +132,7 @@ func (d *desk) exposure(stops []*stop, stays []stay) (x safetyrows.Exposed) {
 }
 
 // nameIn names someone whom a stop covers, even if they have been erased.
-func (d *desk) nameIn(s *stop, person marketplace.ID) string {
+func (d *desk) nameIn(s *stop, person core.ID) string {
 	switch {
 	case person == s.person:
 		return d.keptName(person, s.name)
@@ -142,7 +143,7 @@ func (d *desk) nameIn(s *stop, person marketplace.ID) string {
 }
 
 // unsafeToBook returns when a guest's leads were advised not to book. until is zero unless that ended recently.
-func (d *desk) unsafeToBook(guest marketplace.ID, stops []*stop) (since, until marketplace.Instant) {
+func (d *desk) unsafeToBook(guest core.ID, stops []*stop) (since, until core.Instant) {
 	since = stops[0].since
 	for _, s := range stops {
 		since, until = min(since, s.since), max(until, d.copiesOf(s).endedAt())
@@ -154,9 +155,9 @@ func (d *desk) unsafeToBook(guest marketplace.ID, stops []*stop) (since, until m
 }
 
 // bedsToBook returns the beds that were only marked as arranged because of a stop, until a booking has replaced them.
-func (d *desk) bedsToBook(a *marketplace.Arrival, stays []stay, since, safeAt marketplace.Instant) (all []safetyrows.LateBed) {
+func (d *desk) bedsToBook(a *core.Arrival, stays []stay, since, safeAt core.Instant) (all []safetyrows.LateBed) {
 	for _, x := range a.Arranged {
-		if x.Gap != marketplace.GapBed || x.Days.To <= since.Date() || d.isReplaced(x, stays) {
+		if x.Gap != core.GapBed || x.Days.To <= since.Date() || d.isReplaced(x, stays) {
 			continue
 		}
 		x.Days = untilNextBed(a, x, stays)
@@ -166,7 +167,7 @@ func (d *desk) bedsToBook(a *marketplace.Arrival, stays []stay, since, safeAt ma
 			case !b.Dates.Overlaps(x.Days) || d.stops().covers(b.room):
 			case b.open && (bed.Booking == nil || b.State > bed.Booking.State):
 				bed.Booking = b.Booking
-			case b.RequestedAt >= safeAt && b.State.In(marketplace.StateDeclined, marketplace.StateCancelled):
+			case b.RequestedAt >= safeAt && b.State.In(core.StateDeclined, core.StateCancelled):
 				bed.Refused = true
 			}
 		}
@@ -180,10 +181,10 @@ func (d *desk) bedsToBook(a *marketplace.Arrival, stays []stay, since, safeAt ma
 }
 
 // untilNextBed ends an arranged bed when the guest moves to another for the rest of its nights.
-func untilNextBed(a *marketplace.Arrival, bed marketplace.Arrangement, stays []stay) marketplace.Range {
+func untilNextBed(a *core.Arrival, bed core.Arrangement, stays []stay) core.Range {
 	nights := bed.Days
 	for _, next := range a.Arranged {
-		if next.Gap == marketplace.GapBed && next.Days.From > bed.Days.From && next.Days.To >= bed.Days.To {
+		if next.Gap == core.GapBed && next.Days.From > bed.Days.From && next.Days.To >= bed.Days.To {
 			nights.To = min(nights.To, next.Days.From)
 		}
 	}
@@ -196,7 +197,7 @@ func untilNextBed(a *marketplace.Arrival, bed marketplace.Arrangement, stays []s
 }
 
 // isRecorded reports whether a guest's night counts towards a stay in a room that is not stopped.
-func (d *desk) isRecorded(stays []stay, night marketplace.Date) bool {
+func (d *desk) isRecorded(stays []stay, night core.Date) bool {
 	return slices.ContainsFunc(stays, func(b stay) bool {
 		return !d.stops().covers(b.room) && !b.ArrivedOn.IsZero() && b.ArrivedOn <= night && night < cmp.Or(b.LeftOn, b.Dates.To)
 	})

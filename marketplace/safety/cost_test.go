@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"
@@ -12,21 +13,21 @@ import (
 
 // countingView counts the entries that are decrypted.
 type countingView struct {
-	marketplace.View
+	command.View
 	opened int
 }
 
-func (v *countingView) Opened(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (v *countingView) Opened(ref core.Ref) (map[core.Field]string, error) {
 	v.opened++
 	return v.View.Opened(ref)
 }
 
 func TestAnApprovalIsDecryptedOnArrivalOnlyToMergeIt(t *testing.T) {
 	w := markettest.NewWorld(t)
-	lead, host := w.Join("Lea Lead", "RA2", marketplace.RoleLead), w.Join("Hana Host", "RA2", marketplace.RoleHost)
-	changes := &safetyrows.Changes{Lists: []marketplace.SafetyKey{{List: safetyrows.Approvals, About: host.Person}}}
+	lead, host := w.Join("Lea Lead", "RA2", core.RoleLead), w.Join("Hana Host", "RA2", core.RoleHost)
+	changes := &safetyrows.Changes{Lists: []command.SafetyKey{{List: safetyrows.Approvals, About: host.Person}}}
 	for i, check := range []safety.Checks{safety.CheckIdentity, safety.CheckReference} {
-		w.Founder.Do(safety.Approve{People: []marketplace.ID{host.Person}, Checks: check})
+		w.Founder.Do(safety.Approve{People: []core.ID{host.Person}, Checks: check})
 		v := &countingView{View: lead.View()}
 		_, err := safety.Guards{}.Duties(v, changes)
 		expect.NoError(t, err)

@@ -4,14 +4,17 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestAnIncidentIsHiddenFromALeadWhoTurnsOutToLiveThere(t *testing.T) {
 	s := newScheme(t)
-	partner := s.Join("Pat Partner", "RA2", m.RoleHost|m.RoleLead)
+	partner := s.Join("Pat Partner", "RA2", core.RoleHost|core.RoleLead)
 	s.report(safety.KindSafety)
 	expect.Len(t, all(s, partner, safety.Incidents), 1)
 	s.lea.Booked(partner, partner.Room(), s.lea.Arrival(), s.Stay(40, 14))
@@ -21,8 +24,8 @@ func TestAnIncidentIsHiddenFromALeadWhoTurnsOutToLiveThere(t *testing.T) {
 
 func TestAStopInAHallNamesTheRoom(t *testing.T) {
 	s := newScheme(t)
-	hall := s.lea.Home(func(c *m.AddHome) { c.OfOrganisation, c.Org = true, "RA2" })
-	room := s.lea.Room(inHome(hall), func(c *m.ListRoom) { c.Facts.Supply, c.Facts.HostOrg = m.SupplyTrust, "RA2" })
+	hall := s.lea.Home(func(c *rooms.AddHome) { c.OfOrganisation, c.Org = true, "RA2" })
+	room := s.lea.Room(inHome(hall), func(c *rooms.ListRoom) { c.Facts.Supply, c.Facts.HostOrg = core.SupplyTrust, "RA2" })
 	expect.Contains(t, read(s, s.lea, safety.BriefingFor, safety.Report{Person: room}).Stops, "placements in “Quiet double room")
 	s.do(s.lea, safety.StopPlacements{Subject: room})
 	expect.Equal(t, all(s, s.otto, safety.Stops)[0].Room, room)
@@ -32,7 +35,7 @@ func TestAStopReachesMoreLeadsThanOneSealHolds(t *testing.T) {
 	s := newScheme(t)
 	var leads []*markettest.Device
 	for range 120 {
-		leads = append(leads, s.Join("Another Lead", "RXX", m.RoleLead))
+		leads = append(leads, s.Join("Another Lead", "RXX", core.RoleLead))
 	}
 	before := len(s.Written())
 	s.do(s.lea, safety.StopPlacements{Subject: s.hana.Person})
@@ -54,9 +57,9 @@ func TestAStopFollowsAGuestWhoseRecordIsMerged(t *testing.T) {
 
 func TestASharerWhoFeelsUnsafeIsNamed(t *testing.T) {
 	s := newScheme(t)
-	bea := s.lea.Arrival(func(c *m.RecordArrival) { c.Personal = m.Personal{Given: "Bea", Family: "Lodger"} })
-	room := s.hana.Room(func(c *m.ListRoom) { c.Facts.Guests = 2 })
-	booking := s.do(s.lea, m.RequestBooking{Room: room, Arrivals: []m.ID{s.lea.Arrival(), bea}, Dates: s.Stay(35, 14)})
-	s.do(s.lea, safety.Answers{Booking: booking, From: m.SideGuest, Guest: bea, Safe: m.WishNo})
+	bea := s.lea.Arrival(func(c *arrivals.RecordArrival) { c.Personal = core.Personal{Given: "Bea", Family: "Lodger"} })
+	room := s.hana.Room(func(c *rooms.ListRoom) { c.Facts.Guests = 2 })
+	booking := s.do(s.lea, bookings.RequestBooking{Room: room, Arrivals: []core.ID{s.lea.Arrival(), bea}, Dates: s.Stay(35, 14)})
+	s.do(s.lea, safety.Answers{Booking: booking, From: core.SideGuest, Guest: bea, Safe: core.WishNo})
 	expect.Contains(t, all(s, s.lea, safety.Incidents)[0].Text, "Bea Lodger said")
 }

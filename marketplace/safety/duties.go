@@ -3,18 +3,19 @@ package safety
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Duties returns what a lead's or coordinator's computer writes by itself after some changes.
-func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketplace.Draft, error) {
+func (Guards) Duties(v command.View, changes *safetyrows.Changes) ([]core.Draft, error) {
 	if !isStaff(v.Actor()) {
 		return nil, nil
 	}
 	return decide(v, func(d *desk) error {
 		d.announce(changes)
-		changed := map[marketplace.SafetyList][]marketplace.ID{}
+		changed := map[command.SafetyList][]core.ID{}
 		for _, key := range changes.Lists {
 			changed[key.List] = append(changed[key.List], key.About)
 		}
@@ -43,11 +44,11 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 	})
 }
 
-func (d *desk) keepApprovals(changed map[marketplace.SafetyList][]marketplace.ID) {
+func (d *desk) keepApprovals(changed map[command.SafetyList][]core.ID) {
 	people := changed[safetyrows.Approvals]
 	if len(changed[safetyrows.Policies]) > 0 {
-		for _, e := range d.listed(safetyrows.Approvals, marketplace.ID{}) {
-			people = append(people, e.Fact.(*marketplace.MemberChecked).Person)
+		for _, e := range d.listed(safetyrows.Approvals, core.ID{}) {
+			people = append(people, e.Fact.(*core.MemberChecked).Person)
 		}
 	}
 	slices.SortFunc(people, compareIDs)
@@ -57,7 +58,7 @@ func (d *desk) keepApprovals(changed map[marketplace.SafetyList][]marketplace.ID
 }
 
 // keepStops passes the stops on to new leads, widens them to other homes at the same address, and erases ended ones.
-func (d *desk) keepStops(changes *safetyrows.Changes, changed []marketplace.ID) {
+func (d *desk) keepStops(changes *safetyrows.Changes, changed []core.ID) {
 	if !changes.Members && len(changed)+len(changes.Rooms)+len(changes.Homes) == 0 {
 		return
 	}
@@ -67,7 +68,7 @@ func (d *desk) keepStops(changes *safetyrows.Changes, changed []marketplace.ID) 
 	if len(d.stops().all) == 0 {
 		return
 	}
-	rooms := d.rooms(marketplace.RoomSet{IDs: changes.Rooms, Homes: changes.Homes})
+	rooms := d.rooms(command.RoomSet{IDs: changes.Rooms, Homes: changes.Homes})
 	for _, s := range d.stops().all {
 		wider, isNew := s.cover, slices.Contains(changed, s.id)
 		for _, r := range rooms {
@@ -98,8 +99,8 @@ func (d *desk) hideIncidents(c *cover) {
 }
 
 // eachUnsharedIncident visits the incidents that some reader lacks.
-func (d *desk) eachUnsharedIncident(visit func(t *thread, read []*event, hidden []marketplace.ID)) {
-	for _, t := range d.threads(marketplace.NoteIncident, marketplace.ID{}) {
+func (d *desk) eachUnsharedIncident(visit func(t *thread, read []*event, hidden []core.ID)) {
+	for _, t := range d.threads(core.NoteIncident, core.ID{}) {
 		if !d.actsFor(d.me, t.org) || !d.anyLacking(t) {
 			continue
 		}

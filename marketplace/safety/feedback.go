@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Going is how a stay is going. Empty means that it was not asked.
@@ -26,16 +27,16 @@ func (g Going) Label() string {
 // Answers are the three questions that guests and hosts are asked. As a command, it records them. "I do not feel safe"
 // opens a safety incident.
 type Answers struct {
-	Booking marketplace.ID
-	From    marketplace.Side
-	Guest   marketplace.ID // of a shared room; zero is the first
-	Safe    marketplace.Wish
+	Booking core.ID
+	From    core.Side
+	Guest   core.ID // of a shared room; zero is the first
+	Safe    core.Wish
 	Going   Going
-	Again   marketplace.Wish
+	Again   core.Wish
 }
 
-// Decide implements [marketplace.Command].
-func (c Answers) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Answers) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		r, b, err := d.booking(c.Booking)
 		if err != nil {
@@ -45,21 +46,21 @@ func (c Answers) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		if err := cmp.Or(c.check(b), d.mayAnswer(r, b, c.From)); err != nil {
 			return err
 		}
-		if b.ConfirmedAt.IsZero() && b.ArrivedOn.IsZero() && c.Safe != marketplace.WishNo {
-			return marketplace.Errorf(marketplace.Refused, "These questions are about a stay, and this booking has not been "+
+		if b.ConfirmedAt.IsZero() && b.ArrivedOn.IsZero() && c.Safe != core.WishNo {
+			return core.Errorf(core.Refused, "These questions are about a stay, and this booking has not been "+
 				"confirmed. Ask them after the guest has moved in.")
 		}
 		m := d.matterOfBooking(r, b, otherSide(c.From))
 		if len(d.readersFor(m.org, m.hidden)) == 0 {
-			return marketplace.Errorf(marketplace.Refused, "These answers have not been saved. %s", d.nobodyCanRead(&m))
+			return core.Errorf(core.Refused, "These answers have not been saved. %s", d.nobodyCanRead(&m))
 		}
 		d.addAnswers(&m, fields{
 			fieldAct: actAnswers, fieldFrom: digits(c.From), fieldGuests: idLines(c.Guest),
 			fieldSafe: digits(c.Safe), fieldGoing: string(c.Going), fieldAgain: digits(c.Again),
 		})
 		switch {
-		case c.Safe != marketplace.WishNo:
-		case c.From == marketplace.SideHost:
+		case c.Safe != core.WishNo:
+		case c.From == core.SideHost:
 			d.raise(m, "", "The host said that they do not feel safe.")
 		case len(b.Facts.People) > 1:
 			d.raise(m, "", d.guestNames(ids(c.Guest))+" said that they do not feel safe there.")
@@ -70,69 +71,69 @@ func (c Answers) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	})
 }
 
-func (c Answers) check(b *marketplace.Booking) error {
+func (c Answers) check(b *core.Booking) error {
 	invalid := func(field, sentence string) error {
-		return marketplace.Errorf(marketplace.Invalid, "%s", sentence).On(field)
+		return core.Errorf(core.Invalid, "%s", sentence).On(field)
 	}
 	switch {
-	case c.From != marketplace.SideHost && c.From != marketplace.SideGuest:
+	case c.From != core.SideHost && c.From != core.SideGuest:
 		return invalid("from", "Select whether the answers are from the guest or the host.")
 	case !slices.Contains(b.Facts.People, c.Guest):
 		return invalid("guest", "Select a guest who is in this booking.")
-	case c.Safe != marketplace.WishYes && c.Safe != marketplace.WishNo:
+	case c.Safe != core.WishYes && c.Safe != core.WishNo:
 		return invalid("safe", "Select “Yes” or “No” for the question about feeling safe.")
 	case c.Going != "" && c.Going.Label() == "":
 		return invalid("going", "Select whether the stay is going well, OK or badly.")
-	case c.Again > marketplace.WishNo:
+	case c.Again > core.WishNo:
 		return invalid("again", "Select “Yes” or “No” for the question about doing it again.")
 	}
 	return nil
 }
 
 // mayAnswer checks that the actor may record what one side says.
-func (d *desk) mayAnswer(r *marketplace.Room, b *marketplace.Booking, from marketplace.Side) error {
+func (d *desk) mayAnswer(r *core.Room, b *core.Booking, from core.Side) error {
 	isHost, org := r.HostPerson() == d.me.Person, d.guestOrg(b.Facts.GuestOrg, b.Facts.People[0])
 	switch {
-	case from == marketplace.SideHost && (isHost || d.actsFor(d.me, r.Facts.HostOrg)):
+	case from == core.SideHost && (isHost || d.actsFor(d.me, r.Facts.HostOrg)):
 	case isHost:
-		return marketplace.Errorf(marketplace.NotAllowed, "You cannot record what your own guest says. "+
+		return core.Errorf(core.NotAllowed, "You cannot record what your own guest says. "+
 			"Ask another lead or a coordinator to speak to them.")
 	case !d.actsFor(d.me, org) && d.supports(b.Facts.People...):
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can record these answers. "+
+		return core.Errorf(core.NotAllowed, "Only a lead or a coordinator can record these answers. "+
 			"If you are worried about this stay, report a problem instead (in settlectl, use incident add).")
 	case !d.actsFor(d.me, org):
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can record this.", marketplace.OrgLabel(org))
+		return core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can record this.", command.OrgLabel(org))
 	}
 	return nil
 }
 
 func (d *desk) addAnswers(m *matter, content fields) {
 	content[fieldHidden] = idLines(m.hidden...)
-	d.add(&thread{id: m.booking, topic: marketplace.NoteAnswers, org: m.org}, d.keptUntil(m.org), m.hidden, content)
+	d.add(&thread{id: m.booking, topic: core.NoteAnswers, org: m.org}, d.keptUntil(m.org), m.hidden, content)
 }
 
 // RecordChoice records what a guest said after seeing a room. The host never sees it.
 type RecordChoice struct {
-	Booking marketplace.ID
+	Booking core.ID
 	Agreed  bool // otherwise they would like another room
 }
 
-// Decide implements [marketplace.Command].
-func (c RecordChoice) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c RecordChoice) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		r, b, err := d.booking(c.Booking)
 		if err != nil {
 			return err
 		}
-		if err := d.mayAnswer(r, b, marketplace.SideGuest); err != nil {
+		if err := d.mayAnswer(r, b, core.SideGuest); err != nil {
 			return err
 		}
-		choice := marketplace.WishNo
+		choice := core.WishNo
 		if c.Agreed {
-			choice = marketplace.WishYes
+			choice = core.WishYes
 		}
-		if m := d.matterOfBooking(r, b, marketplace.SideHost); choice != d.feedback(r, b).Choice {
-			d.addAnswers(&m, fields{fieldAct: actChoice, fieldFrom: digits(marketplace.SideGuest), fieldAgain: digits(choice)})
+		if m := d.matterOfBooking(r, b, core.SideHost); choice != d.feedback(r, b).Choice {
+			d.addAnswers(&m, fields{fieldAct: actChoice, fieldFrom: digits(core.SideGuest), fieldAgain: digits(choice)})
 		}
 		return nil
 	})
@@ -141,7 +142,7 @@ func (c RecordChoice) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 // GivenAnswers is one set of answers.
 type GivenAnswers struct {
 	Answers
-	At         marketplace.Instant
+	At         core.Instant
 	RecordedBy string
 	Misfiled   bool // they, or the incident that they opened, were filed by mistake, so they do not count
 }
@@ -157,9 +158,9 @@ func (a GivenAnswers) Words() string {
 // Words gives the answers in short sentences.
 func (c Answers) Words() string {
 	return strings.Join(with(nil,
-		map[marketplace.Wish]string{marketplace.WishYes: "Felt safe.", marketplace.WishNo: "Did not feel safe."}[c.Safe],
+		map[core.Wish]string{core.WishYes: "Felt safe.", core.WishNo: "Did not feel safe."}[c.Safe],
 		map[Going]string{GoingWell: "Going well.", GoingOK: "Going OK.", GoingBadly: "Going badly."}[c.Going],
-		map[marketplace.Wish]string{marketplace.WishYes: "Would do it again.", marketplace.WishNo: "Would not do it again."}[c.Again],
+		map[core.Wish]string{core.WishYes: "Would do it again.", core.WishNo: "Would not do it again."}[c.Again],
 	), " ")
 }
 
@@ -167,40 +168,40 @@ func (c Answers) Words() string {
 type Feedback struct {
 	Given []GivenAnswers // oldest first
 
-	Choice marketplace.Wish // after seeing the room: yes is agreed, and no is that they would like another
-	Chosen marketplace.Instant
+	Choice core.Wish // after seeing the room: yes is agreed, and no is that they would like another
+	Chosen core.Instant
 
 	ForGuest, ForHost bool // whose answers the actor may record
 
-	complaints map[marketplace.ID]marketplace.ID // by speaker, the event of their last unhappy answers
-	followedUp []marketplace.ID
+	complaints map[core.ID]core.ID // by speaker, the event of their last unhappy answers
+	followedUp []core.ID
 	sources    []answersSource // of each of Given
 }
 
 // FeedbackOn returns what has been said about a booking.
-func FeedbackOn(v marketplace.View, booking marketplace.ID) (Feedback, error) {
+func FeedbackOn(v command.View, booking core.ID) (Feedback, error) {
 	return withDesk(v, func(d *desk) (Feedback, error) {
 		r, b, err := d.booking(booking)
 		if err != nil {
 			return Feedback{}, err
 		}
 		f := d.feedback(r, b)
-		f.ForGuest, f.ForHost = d.mayAnswer(r, b, marketplace.SideGuest) == nil, d.mayAnswer(r, b, marketplace.SideHost) == nil
+		f.ForGuest, f.ForHost = d.mayAnswer(r, b, core.SideGuest) == nil, d.mayAnswer(r, b, core.SideHost) == nil
 		return f, nil
 	})
 }
 
 // LastAnswered returns when each guest of some bookings last answered the 3 questions, as far as the actor may read.
-func LastAnswered(v marketplace.View, bookings []marketplace.ID) (map[marketplace.ID]marketplace.Instant, error) {
-	return withDesk(v, func(d *desk) (map[marketplace.ID]marketplace.Instant, error) {
-		last := map[marketplace.ID]marketplace.Instant{}
+func LastAnswered(v command.View, bookings []core.ID) (map[core.ID]core.Instant, error) {
+	return withDesk(v, func(d *desk) (map[core.ID]core.Instant, error) {
+		last := map[core.ID]core.Instant{}
 		for _, booking := range bookings {
 			r, b, err := d.booking(booking)
 			if !d.found(err) {
 				continue
 			}
 			for _, a := range d.feedback(r, b).Given {
-				if a.From == marketplace.SideGuest && !a.Misfiled {
+				if a.From == core.SideGuest && !a.Misfiled {
 					last[a.Guest] = max(last[a.Guest], a.At)
 				}
 			}
@@ -210,35 +211,35 @@ func LastAnswered(v marketplace.View, bookings []marketplace.ID) (map[marketplac
 }
 
 // GuestsSaid returns what earlier guests said about a room, the latest first.
-func GuestsSaid(v marketplace.View, room marketplace.ID) ([]GivenAnswers, error) {
+func GuestsSaid(v command.View, room core.ID) ([]GivenAnswers, error) {
 	return withDesk(v, func(d *desk) (all []GivenAnswers, _ error) {
 		r, err := d.Room(room)
 		if err != nil {
 			return nil, err
 		}
 		for _, b := range r.Bookings {
-			all = append(all, slices.DeleteFunc(d.feedback(r, b).Given, func(a GivenAnswers) bool { return a.From != marketplace.SideGuest || a.Misfiled })...)
+			all = append(all, slices.DeleteFunc(d.feedback(r, b).Given, func(a GivenAnswers) bool { return a.From != core.SideGuest || a.Misfiled })...)
 		}
 		slices.SortStableFunc(all, func(a, b GivenAnswers) int { return cmp.Compare(b.At, a.At) })
 		return all, nil
 	})
 }
 
-func (d *desk) feedback(r *marketplace.Room, b *marketplace.Booking) (f Feedback) {
-	f.complaints = map[marketplace.ID]marketplace.ID{}
-	for _, t := range d.threads(marketplace.NoteAnswers, b.ID) {
+func (d *desk) feedback(r *core.Room, b *core.Booking) (f Feedback) {
+	f.complaints = map[core.ID]core.ID{}
+	for _, t := range d.threads(core.NoteAnswers, b.ID) {
 		for _, e := range d.opened(t) {
-			from := marketplace.Side(e.number(fieldFrom))
+			from := core.Side(e.number(fieldFrom))
 			author := d.authorOf(e.entries[0])
 			isHost := author.Person == r.HostPerson()
-			genuine := from == marketplace.SideHost && (isHost || isStaff(author)) || !isHost && d.actsFor(author, t.org)
-			own := from == marketplace.SideHost && e.by == d.me.Person
+			genuine := from == core.SideHost && (isHost || isStaff(author)) || !isHost && d.actsFor(author, t.org)
+			own := from == core.SideHost && e.by == d.me.Person
 			if !genuine || !own && (r.HostPerson() == d.me.Person || !d.readsAnswers(t, e)) {
 				continue
 			}
 			switch e.fields[fieldAct] {
 			case actChoice:
-				f.Choice, f.Chosen = marketplace.Wish(e.number(fieldAgain)), e.clock.Instant()
+				f.Choice, f.Chosen = core.Wish(e.number(fieldAgain)), e.clock.Instant()
 			case actFollowUp:
 				f.followedUp = append(f.followedUp, e.fields.id(fieldText))
 			case actAnswers:
@@ -258,9 +259,9 @@ func (d *desk) readsAnswers(t *thread, e *event) bool {
 	return d.actsFor(d.me, t.org) && !slices.Contains(e.ids(fieldHidden), d.me.Person)
 }
 
-func answersIn(booking marketplace.ID, e *event) Answers {
+func answersIn(booking core.ID, e *event) Answers {
 	return Answers{
-		Booking: booking, From: marketplace.Side(e.number(fieldFrom)), Guest: e.fields.id(fieldGuests),
-		Safe: marketplace.Wish(e.number(fieldSafe)), Going: Going(e.fields[fieldGoing]), Again: marketplace.Wish(e.number(fieldAgain)),
+		Booking: booking, From: core.Side(e.number(fieldFrom)), Guest: e.fields.id(fieldGuests),
+		Safe: core.Wish(e.number(fieldSafe)), Going: Going(e.fields[fieldGoing]), Again: core.Wish(e.number(fieldAgain)),
 	}
 }

@@ -5,56 +5,56 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // fields is a sealed part. A value that does not parse reads as zero.
-type fields map[marketplace.Field]string
+type fields map[core.Field]string
 
 // The sealed fields. Numbers are never reused.
 const (
-	fieldAct  marketplace.Field = 140
-	fieldBy   marketplace.Field = 141 // of a copy: the author of the original
-	fieldAt   marketplace.Field = 142 // of a copy: the clock of the original
-	fieldText marketplace.Field = 143
+	fieldAct  core.Field = 140
+	fieldBy   core.Field = 141 // of a copy: the author of the original
+	fieldAt   core.Field = 142 // of a copy: the clock of the original
+	fieldText core.Field = 143
 
-	fieldPerson    marketplace.Field = 144 // the member whom it is about
-	fieldHidden    marketplace.Field = 145 // the members who must not read it
-	fieldRooms     marketplace.Field = 146
-	fieldHomes     marketplace.Field = 147
-	fieldAddresses marketplace.Field = 148 // a line each
-	fieldOutcodes  marketplace.Field = 149 // a line each
+	fieldPerson    core.Field = 144 // the member whom it is about
+	fieldHidden    core.Field = 145 // the members who must not read it
+	fieldRooms     core.Field = 146
+	fieldHomes     core.Field = 147
+	fieldAddresses core.Field = 148 // a line each
+	fieldOutcodes  core.Field = 149 // a line each
 
-	fieldKind     marketplace.Field = 150
-	fieldBooking  marketplace.Field = 151
-	fieldPairing  marketplace.Field = 152
-	fieldGuests   marketplace.Field = 153
-	fieldOrigin   marketplace.Field = 154
-	fieldOwner    marketplace.Field = 155
-	fieldAbout    marketplace.Field = 156 // the side whom it is about
-	fieldParty    marketplace.Field = 157 // the host or volunteer of the booking or pairing
-	fieldReporter marketplace.Field = 158 // if that is not the author
+	fieldKind     core.Field = 150
+	fieldBooking  core.Field = 151
+	fieldPairing  core.Field = 152
+	fieldGuests   core.Field = 153
+	fieldOrigin   core.Field = 154
+	fieldOwner    core.Field = 155
+	fieldAbout    core.Field = 156 // the side whom it is about
+	fieldParty    core.Field = 157 // the host or volunteer of the booking or pairing
+	fieldReporter core.Field = 158 // if that is not the author
 
-	fieldHeard marketplace.Field = 159 // the removals and withdrawals that the writer's computer holds
+	fieldHeard core.Field = 159 // the removals and withdrawals that the writer's computer holds
 
-	fieldFrom  marketplace.Field = 160
-	fieldSafe  marketplace.Field = 161
-	fieldGoing marketplace.Field = 162
-	fieldAgain marketplace.Field = 163
+	fieldFrom  core.Field = 160
+	fieldSafe  core.Field = 161
+	fieldGoing core.Field = 162
+	fieldAgain core.Field = 163
 
-	fieldAtRisk marketplace.Field = 164 // 1 if the guest is the person at risk
+	fieldAtRisk core.Field = 164 // 1 if the guest is the person at risk
 
-	fieldCorrection marketplace.Field = 165 // of a withdrawal: the ID of the correction that it follows
+	fieldCorrection core.Field = 165 // of a withdrawal: the ID of the correction that it follows
 
-	fieldChecks marketplace.Field = 170 // a line each
+	fieldChecks core.Field = 170 // a line each
 
-	fieldReason marketplace.Field = 175 // a private reason, beside its plain code in the same entry
+	fieldReason core.Field = 175 // a private reason, beside its plain code in the same entry
 
-	fieldSeen      marketplace.Field = 176 // see keptaway.Seen
-	fieldSent      marketplace.Field = 177 // a receipt for each order
-	fieldComputers marketplace.Field = 178 // a line each
+	fieldSeen      core.Field = 176 // see keptaway.Seen
+	fieldSent      core.Field = 177 // a receipt for each order
+	fieldComputers core.Field = 178 // a line each
 
-	fieldWithdrawn marketplace.Field = 238 // the ID of a warning
+	fieldWithdrawn core.Field = 238 // the ID of a warning
 )
 
 // The values of fieldAct.
@@ -80,34 +80,34 @@ const (
 	actMisfile  = "misfile"   // of a guest's answers
 )
 
-func (f fields) lines(field marketplace.Field) []string {
+func (f fields) lines(field core.Field) []string {
 	return with(nil, strings.Split(f[field], "\n")...)
 }
 
-func (f fields) id(field marketplace.Field) marketplace.ID {
-	id, _ := marketplace.ParseID(f[field]) // zero if it is not one
+func (f fields) id(field core.Field) core.ID {
+	id, _ := core.ParseID(f[field]) // zero if it is not one
 	return id
 }
 
-func (f fields) ids(field marketplace.Field) (all []marketplace.ID) {
+func (f fields) ids(field core.Field) (all []core.ID) {
 	for _, line := range f.lines(field) {
-		if id, err := marketplace.ParseID(line); err == nil {
+		if id, err := core.ParseID(line); err == nil {
 			all = with(all, id)
 		}
 	}
 	return all
 }
 
-func (f fields) devices(field marketplace.Field) (all []marketplace.DeviceID) {
+func (f fields) devices(field core.Field) (all []core.DeviceID) {
 	for _, line := range f.lines(field) {
-		if key, err := hex.DecodeString(line); err == nil && len(key) == len(marketplace.DeviceID{}) {
-			all = append(all, marketplace.DeviceID(key))
+		if key, err := hex.DecodeString(line); err == nil && len(key) == len(core.DeviceID{}) {
+			all = append(all, core.DeviceID(key))
 		}
 	}
 	return all
 }
 
-func deviceLines(all []marketplace.DeviceID) string {
+func deviceLines(all []core.DeviceID) string {
 	var lines []string
 	for _, id := range all {
 		lines = append(lines, hex.EncodeToString(id[:]))
@@ -115,7 +115,7 @@ func deviceLines(all []marketplace.DeviceID) string {
 	return strings.Join(lines, "\n")
 }
 
-func (f fields) number(field marketplace.Field) uint64 {
+func (f fields) number(field core.Field) uint64 {
 	n, err := strconv.ParseUint(f[field], 10, 64)
 	if err != nil {
 		return 0
@@ -123,7 +123,7 @@ func (f fields) number(field marketplace.Field) uint64 {
 	return n
 }
 
-func idLines(all ...marketplace.ID) string {
+func idLines(all ...core.ID) string {
 	var lines []string
 	for _, id := range ids(all...) {
 		lines = append(lines, id.String())

@@ -4,13 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Period selects the records for [FiguresOf].
 type Period struct {
 	Org  string // empty is the whole system
-	Days marketplace.Range
+	Days core.Range
 }
 
 // Figures are exact counts of what the actor can read. Hide small numbers before they leave the computer.
@@ -30,12 +31,12 @@ type Figures struct {
 }
 
 // FiguresOf counts approvals, incidents and guests' answers. Only a coordinator or a lead of the trust may ask.
-func FiguresOf(v marketplace.View, p Period) (Figures, error) {
+func FiguresOf(v command.View, p Period) (Figures, error) {
 	return withDesk(v, func(d *desk) (Figures, error) {
 		if !d.isCoordinator() && (p.Org == "" || !d.actsFor(d.me, p.Org)) {
-			return Figures{}, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator, or a lead at the trust, can see these figures.")
+			return Figures{}, core.Errorf(core.NotAllowed, "Only a coordinator, or a lead at the trust, can see these figures.")
 		}
-		c := counter{desk: d, period: p, unsafe: map[marketplace.ID]bool{}}
+		c := counter{desk: d, period: p, unsafe: map[core.ID]bool{}}
 		c.readAllApprovals()
 		c.countHosts()
 		c.countIncidents()
@@ -50,14 +51,14 @@ type counter struct {
 	*desk
 	period  Period
 	figures Figures
-	unsafe  map[marketplace.ID]bool // has every guest who answered
+	unsafe  map[core.ID]bool // has every guest who answered
 }
 
 func (c *counter) coversOrg(org string) bool {
 	return c.period.Org == "" || c.sys.OrgOn(org, c.today) == c.sys.OrgOn(c.period.Org, c.today)
 }
 
-func (c *counter) coversTime(at marketplace.Instant) bool {
+func (c *counter) coversTime(at core.Instant) bool {
 	return c.period.Days.From <= at.Date() && at.Date() < c.period.Days.To
 }
 
@@ -74,7 +75,7 @@ func (c *counter) isUnread(e *event) bool {
 }
 
 func (c *counter) countHosts() {
-	for _, a := range c.approvals(func(person *marketplace.Person) bool { return c.coversOrg(person.Org) }) {
+	for _, a := range c.approvals(func(person *core.Person) bool { return c.coversOrg(person.Org) }) {
 		addIf(&c.figures.Hosts, a.Host)
 		addIf(&c.figures.ApprovedHosts, a.Host && a.State == Approved && !c.stops().people[a.Person])
 	}
@@ -89,7 +90,7 @@ func (c *counter) countIncidents() {
 		addIf(&c.figures.Closed, x.closed != nil && c.coversTime(x.closed.clock.Instant()))
 		addIf(&c.figures.StillOpen, x.closed == nil)
 	}
-	for _, t := range c.threads(marketplace.NoteIncident, marketplace.ID{}) {
+	for _, t := range c.threads(core.NoteIncident, core.ID{}) {
 		report := t.events[0]
 		matters := c.coversTime(report.entries[0].Clock.Instant()) || !c.ended(t, nil)
 		addIf(&c.figures.UnreadIncidents, c.coversOrg(t.org) && matters && c.isUnread(report))
@@ -97,7 +98,7 @@ func (c *counter) countIncidents() {
 }
 
 func (c *counter) countAnswers() {
-	for _, t := range c.threads(marketplace.NoteAnswers, marketplace.ID{}) {
+	for _, t := range c.threads(core.NoteAnswers, core.ID{}) {
 		for _, e := range t.events {
 			if !c.coversOrg(t.org) || !c.coversTime(e.entries[0].Clock.Instant()) {
 				continue
@@ -107,8 +108,8 @@ func (c *counter) countAnswers() {
 				continue
 			}
 			a := answersIn(t.id, e)
-			if e.fields[fieldAct] == actAnswers && a.From == marketplace.SideGuest && isStaff(c.authorOf(e.entries[0])) && !c.isMarkedMisfiled(t, e) {
-				c.unsafe[a.Guest] = c.unsafe[a.Guest] || a.Safe == marketplace.WishNo
+			if e.fields[fieldAct] == actAnswers && a.From == core.SideGuest && isStaff(c.authorOf(e.entries[0])) && !c.isMarkedMisfiled(t, e) {
+				c.unsafe[a.Guest] = c.unsafe[a.Guest] || a.Safe == core.WishNo
 			}
 		}
 	}
@@ -120,11 +121,11 @@ func (c *counter) countAnswers() {
 
 // countStays adds the guests and hosts about whom nothing has been recorded.
 func (c *counter) countStays() {
-	lodgings, err := c.index.Lodgings(marketplace.Range{From: c.period.Days.From, To: min(c.period.Days.To, c.today)})
+	lodgings, err := c.index.Lodgings(core.Range{From: c.period.Days.From, To: min(c.period.Days.To, c.today)})
 	c.found(err)
-	unanswered, homes := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
-	withUnapproved := map[marketplace.ID]bool{}  // has every guest
-	unapprovedHosts := map[marketplace.ID]bool{} // has every host
+	unanswered, homes := map[core.ID]bool{}, map[core.ID]bool{}
+	withUnapproved := map[core.ID]bool{}  // has every guest
+	unapprovedHosts := map[core.ID]bool{} // has every host
 	for _, l := range lodgings {
 		if c.coversOrg(l.GuestOrg) {
 			unapproved := l.InHome && !c.wasApprovedThroughout(l.Host, l.Nights.From, min(l.Nights.To, c.today)-1)
@@ -154,24 +155,24 @@ func (c *counter) countStays() {
 }
 
 // wasApprovedThroughout looks at the first and last nights, and at each night between them on which a gap could begin.
-func (c *counter) wasApprovedThroughout(host marketplace.ID, first, last marketplace.Date) bool {
-	nights := []marketplace.Date{first, last}
+func (c *counter) wasApprovedThroughout(host core.ID, first, last core.Date) bool {
+	nights := []core.Date{first, last}
 	for _, e := range c.checked[c.merges().Kept(host)] {
-		nights = append(nights, e.Clock.Instant().Date(), lastHostingDay(e.Fact.(*marketplace.MemberChecked))+1)
+		nights = append(nights, e.Clock.Instant().Date(), lastHostingDay(e.Fact.(*core.MemberChecked))+1)
 	}
-	return !slices.ContainsFunc(nights, func(night marketplace.Date) bool {
+	return !slices.ContainsFunc(nights, func(night core.Date) bool {
 		return first <= night && night <= last && !c.wasApproved(host, night)
 	})
 }
 
 // wasApproved reports whether a host's approval covered a night. Withdrawing a check undoes that, but a stop does
 // not. Nor does renewing it, moving house, changing trust or a new policy after that night.
-func (c *counter) wasApproved(host marketplace.ID, night marketplace.Date) bool {
-	var next *marketplace.MemberChecked
-	var replacedOn marketplace.Date
+func (c *counter) wasApproved(host core.ID, night core.Date) bool {
+	var next *core.MemberChecked
+	var replacedOn core.Date
 	applies := true
 	for _, e := range slices.Backward(c.checked[c.merges().Kept(host)]) {
-		f := e.Fact.(*marketplace.MemberChecked)
+		f := e.Fact.(*core.MemberChecked)
 		until := lastHostingDay(f)
 		if next != nil {
 			renewed := applies && lastHostingDay(next) >= until

@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -37,34 +38,34 @@ const originReason = "reason"
 type incident struct {
 	*thread
 	matter
-	read         []*event         // the report first
-	records      []marketplace.ID // see guestRecords
+	read         []*event  // the report first
+	records      []core.ID // see guestRecords
 	kind         Kind
-	owner        marketplace.ID
+	owner        core.ID
 	closed       *event // nil while it is open
 	ended        bool
 	mistake      string // see mistakeIn
 	reporterOnly bool   // the actor sees their own report and whether it is closed, and nothing more
 }
 
-func (x *incident) reporter() marketplace.ID {
+func (x *incident) reporter() core.ID {
 	return cmp.Or(x.read[0].fields.id(fieldReporter), x.read[0].by)
 }
 
-func (x *incident) opened() marketplace.Instant { return x.read[0].clock.Instant() }
+func (x *incident) opened() core.Instant { return x.read[0].clock.Instant() }
 
-func (x *incident) lastEvent() marketplace.Instant { return x.read[len(x.read)-1].clock.Instant() }
+func (x *incident) lastEvent() core.Instant { return x.read[len(x.read)-1].clock.Instant() }
 
 // keptUntil returns the day on which the first of its events is deleted.
-func (x *incident) keptUntil() marketplace.Date {
+func (x *incident) keptUntil() core.Date {
 	return slices.MinFunc(x.read, func(a, b *event) int { return cmp.Compare(a.until, b.until) }).until
 }
 
 // incidents returns those that the actor may read, oldest first.
 func (d *desk) incidents() []*incident {
-	type key struct{ day marketplace.Date } // events expire
+	type key struct{ day core.Date } // events expire
 	return cached(d, key{d.today}, func() (all []*incident) {
-		for _, t := range d.threads(marketplace.NoteIncident, marketplace.ID{}) {
+		for _, t := range d.threads(core.NoteIncident, core.ID{}) {
 			if x := d.readIncident(t); x != nil {
 				all = append(all, x)
 			}
@@ -113,7 +114,7 @@ func (x *incident) apply(e *event) {
 	x.read = append(x.read, e)
 }
 
-func (d *desk) incident(id marketplace.ID) (*incident, error) {
+func (d *desk) incident(id core.ID) (*incident, error) {
 	i := slices.IndexFunc(d.incidents(), func(x *incident) bool { return x.id == id })
 	if i < 0 { // the same answer for an incident that is hidden from the actor
 		return nil, notHere("incident")
@@ -121,66 +122,66 @@ func (d *desk) incident(id marketplace.ID) (*incident, error) {
 	return d.incidents()[i], nil
 }
 
-func (d *desk) canOwn(x *incident, person marketplace.ID) bool {
+func (d *desk) canOwn(x *incident, person core.ID) bool {
 	return slices.ContainsFunc(d.ableReadersOf(x), func(r reader) bool { return r.Person == person })
 }
 
 // ownerOf returns zero if nobody has taken an incident, or if its owner can no longer read it.
-func (d *desk) ownerOf(x *incident) marketplace.ID {
+func (d *desk) ownerOf(x *incident) core.ID {
 	if d.canOwn(x, x.owner) {
 		return x.owner
 	}
-	return marketplace.ID{}
+	return core.ID{}
 }
 
 // Incident is a problem that someone has reported.
 type Incident struct {
-	ID    marketplace.ID
+	ID    core.ID
 	Kind  Kind
 	Open  bool
 	Title string // "Safety incident about Hana Host"
 
-	Person                 marketplace.ID // the member whom it is about, if any
-	Room, Booking, Pairing marketplace.ID
-	Guests                 []marketplace.ID
+	Person                 core.ID // the member whom it is about, if any
+	Room, Booking, Pairing core.ID
+	Guests                 []core.ID
 	About                  string // the name of the person or room
 	Involves               string // the other side and the room, if any
 	AtRisk                 bool   // see [Report]
 
 	Text       string
 	ReportedBy string
-	Reported   marketplace.Instant
-	KeptUntil  marketplace.Date
+	Reported   core.Instant
+	KeptUntil  core.Date
 	Correction string // for the reporter, after a [CorrectIncident]
 
 	// ReporterOnly is set for someone who reported it and may not read the rest. The fields below are then empty.
 	ReporterOnly bool
-	Owner        marketplace.ID
+	Owner        core.ID
 	OwnerName    string
 	History      []IncidentStep
 	Outcome      string
 	Misfiled     bool // see [CorrectIncident]
-	Closed       marketplace.Instant
-	Stopped      marketplace.ID // the person or room whom it is about, while placements with them are stopped
+	Closed       core.Instant
+	Stopped      core.ID // the person or room whom it is about, while placements with them are stopped
 	Readers      []Reader
 	NotShared    []Reader // they appointed themselves after it was reported: see [ShareIncident]
 }
 
 // IncidentStep is something that happened after the report.
 type IncidentStep struct {
-	At         marketplace.Instant
+	At         core.Instant
 	By         string
 	What, Text string // "added a note", and the note
 }
 
 // Reader is someone who can read an incident, and so can own it.
 type Reader struct {
-	Person marketplace.ID
+	Person core.ID
 	Name   string
 }
 
 // Incidents returns those that the actor may read: the open ones first, and then the latest first.
-func Incidents(v marketplace.View) ([]Incident, error) {
+func Incidents(v command.View) ([]Incident, error) {
 	return withDesk(v, func(d *desk) ([]Incident, error) {
 		var open, closed []Incident
 		for _, x := range slices.Backward(d.incidents()) {
@@ -195,7 +196,7 @@ func Incidents(v marketplace.View) ([]Incident, error) {
 }
 
 // OpenIncidentsOf returns the open incidents that involve a guest, and that the actor deals with.
-func OpenIncidentsOf(v marketplace.View, guest marketplace.ID) ([]Incident, error) {
+func OpenIncidentsOf(v command.View, guest core.ID) ([]Incident, error) {
 	return withDesk(v, func(d *desk) (all []Incident, _ error) {
 		for _, x := range d.incidents() {
 			if !x.ended && !x.reporterOnly && slices.Contains(x.records, guest) {
@@ -207,7 +208,7 @@ func OpenIncidentsOf(v marketplace.View, guest marketplace.ID) ([]Incident, erro
 }
 
 // IncidentByID fails with NotFound for an incident that the actor may not read.
-func IncidentByID(v marketplace.View, id marketplace.ID) (Incident, error) {
+func IncidentByID(v command.View, id core.ID) (Incident, error) {
 	return withDesk(v, func(d *desk) (Incident, error) {
 		x, err := d.incident(id)
 		if err != nil {
@@ -240,7 +241,7 @@ func (d *desk) describeIncident(x *incident) Incident {
 	if x.closed != nil {
 		described.Outcome, described.Closed = x.closed.fields[fieldText], x.closed.clock.Instant()
 	}
-	if x.about == marketplace.SideHost && len(d.stops().about(x.place())) > 0 {
+	if x.about == core.SideHost && len(d.stops().about(x.place())) > 0 {
 		described.Stopped = x.place()
 	}
 	for _, e := range x.read[1:] {
@@ -263,7 +264,7 @@ func (x *incident) title(name string) string {
 	kind := map[Kind]string{
 		KindSafety: "Safety incident", KindBehaviour: "Behaviour incident", KindHome: "Housing incident", KindMoney: "Money incident",
 	}[x.kind]
-	if kind = cmp.Or(kind, "Incident"); x.about == marketplace.SideGuest {
+	if kind = cmp.Or(kind, "Incident"); x.about == core.SideGuest {
 		return kind + " involving " + name
 	}
 	return kind + " about " + name
@@ -279,7 +280,7 @@ func (d *desk) describeAct(e *event) string {
 }
 
 // EndedForSafety reports whether the actor can read that a booking was ended because of a safety concern.
-func (Guards) EndedForSafety(v marketplace.View, booking marketplace.ID) (bool, error) {
+func (Guards) EndedForSafety(v command.View, booking core.ID) (bool, error) {
 	return withDesk(v, func(d *desk) (bool, error) {
 		return slices.ContainsFunc(d.incidents(), func(x *incident) bool {
 			return x.booking == booking && !x.reporterOnly && x.mistake == "" &&
@@ -289,4 +290,4 @@ func (Guards) EndedForSafety(v marketplace.View, booking marketplace.ID) (bool, 
 }
 
 // hasThread reports whether an incident exists, whether or not the actor can read it.
-func (d *desk) hasThread(id marketplace.ID) bool { return len(d.listed(safetyrows.Incidents, id)) > 0 }
+func (d *desk) hasThread(id core.ID) bool { return len(d.listed(safetyrows.Incidents, id)) > 0 }

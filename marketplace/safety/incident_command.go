@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // deletionWarningDays is how long before an open incident is deleted its readers are warned.
@@ -16,10 +17,10 @@ func (d *desk) nearsDeletion(x *incident) bool {
 }
 
 // change returns an incident that the actor may add to.
-func (d *desk) change(id marketplace.ID) (*incident, error) {
+func (d *desk) change(id core.ID) (*incident, error) {
 	x, err := d.incident(id)
 	if err == nil && x.reporterOnly {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the people dealing with this report can change it. "+
+		return nil, core.Errorf(core.NotAllowed, "Only the people dealing with this report can change it. "+
 			"To tell them more, report the problem again.")
 	}
 	return x, err
@@ -42,12 +43,12 @@ func (d *desk) addEvent(x *incident, content fields) {
 // AddNote adds a note to an incident. Its author takes an incident that has no owner, except that a lead's note leaves
 // a safety incident on the coordinators' Home page.
 type AddNote struct {
-	Incident marketplace.ID
+	Incident core.ID
 	Text     string
 }
 
-// Decide implements [marketplace.Command].
-func (c AddNote) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c AddNote) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		x, err := d.change(c.Incident)
 		if err != nil {
@@ -72,12 +73,12 @@ func (d *desk) hasCoordinator(x *incident) bool {
 
 // TakeIncident makes someone the owner of an open incident.
 type TakeIncident struct {
-	Incident marketplace.ID
-	Owner    marketplace.ID // zero is oneself
+	Incident core.ID
+	Owner    core.ID // zero is oneself
 }
 
-// Decide implements [marketplace.Command].
-func (c TakeIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c TakeIncident) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		x, err := d.change(c.Incident)
 		owner := cmp.Or(c.Owner, d.me.Person)
@@ -87,7 +88,7 @@ func (c TakeIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		case x.ended:
 			return errClosed
 		case !d.canOwn(x, owner):
-			return marketplace.Errorf(marketplace.Refused, "This person cannot read the incident. "+
+			return core.Errorf(core.Refused, "This person cannot read the incident. "+
 				"Choose a coordinator or a lead who can.").On("owner")
 		case owner != x.owner:
 			d.addEvent(x, fields{fieldAct: actTake, fieldOwner: idLines(owner)})
@@ -96,16 +97,16 @@ func (c TakeIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	})
 }
 
-var errClosed = marketplace.Errorf(marketplace.Refused, "This incident has already been closed. Reopen it if there is more to do.")
+var errClosed = core.Errorf(core.Refused, "This incident has already been closed. Reopen it if there is more to do.")
 
 // CloseIncident records an incident's outcome. It does not resume placements.
 type CloseIncident struct {
-	Incident marketplace.ID
+	Incident core.ID
 	Outcome  string
 }
 
-// Decide implements [marketplace.Command].
-func (c CloseIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c CloseIncident) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		x, err := d.change(c.Incident)
 		if err != nil {
@@ -124,19 +125,19 @@ func (c CloseIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 
 // ReopenIncident opens a closed incident again, and makes the actor its owner.
 type ReopenIncident struct {
-	Incident marketplace.ID
+	Incident core.ID
 	Text     string // why
 }
 
-// Decide implements [marketplace.Command].
-func (c ReopenIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c ReopenIncident) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		x, err := d.change(c.Incident)
 		if err != nil {
 			return err
 		}
 		if !x.ended {
-			return marketplace.Errorf(marketplace.Refused, "This incident is still open. Add a note instead.")
+			return core.Errorf(core.Refused, "This incident is still open. Add a note instead.")
 		}
 		text, err := checkText("reason for reopening", c.Text)
 		if err == nil {

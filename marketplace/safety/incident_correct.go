@@ -3,7 +3,8 @@ package safety
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // The origins of an event that closes an incident as a mistake. Older versions see an ordinary outcome.
@@ -18,15 +19,15 @@ const (
 // If the right booking, match or person is given, the report is recorded again as a new incident, because that has
 // other readers. As in [Report], it may stop placements.
 type CorrectIncident struct {
-	Incident                 marketplace.ID
-	Booking, Pairing, Person marketplace.ID // at most one
+	Incident                 core.ID
+	Booking, Pairing, Person core.ID // at most one
 	AboutGuest               bool
 	Text                     string // why
 	AtRisk                   bool   // as in [Report]; the first report's mark was about someone else
 }
 
-// Decide implements [marketplace.Command].
-func (c CorrectIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c CorrectIncident) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		x, err := d.change(c.Incident)
 		switch {
@@ -35,7 +36,7 @@ func (c CorrectIncident) Decide(v marketplace.View) ([]marketplace.Draft, error)
 		case !d.isCoordinator():
 			return errMayNotCorrect
 		case x.mistake != "":
-			return marketplace.Errorf(marketplace.Refused, "This incident has already been corrected. If that was wrong, reopen it first.")
+			return core.Errorf(core.Refused, "This incident has already been corrected. If that was wrong, reopen it first.")
 		}
 		why, err := checkText("reason for the correction", c.Text)
 		if err != nil {
@@ -56,7 +57,7 @@ func (c CorrectIncident) Decide(v marketplace.View) ([]marketplace.Draft, error)
 			closing[fieldOrigin], closing[fieldHidden] = originRefiled, idLines(right.hidden...)
 			wrong.hidden = with(x.hidden, right.hidden...)
 			wrong.guests = with(x.guests, right.guests...) // the reason may say where they are
-			accused = right.about == marketplace.SideHost && slices.Contains(right.hidden, x.reporter())
+			accused = right.about == core.SideHost && slices.Contains(right.hidden, x.reporter())
 		}
 		d.addEvent(&wrong, closing)
 		if !accused { // nobody is told of a report about their own household
@@ -66,7 +67,7 @@ func (c CorrectIncident) Decide(v marketplace.View) ([]marketplace.Draft, error)
 	})
 }
 
-var errMayNotCorrect = marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator who is not involved can correct an incident. "+
+var errMayNotCorrect = core.Errorf(core.NotAllowed, "Only a coordinator who is not involved can correct an incident. "+
 	"Ask one of them.")
 
 func (c CorrectIncident) matter(d *desk, x *incident) (matter, error) {
@@ -81,7 +82,7 @@ func (c CorrectIncident) matter(d *desk, x *incident) (matter, error) {
 	case slices.Contains(m.hidden, d.me.Person):
 		return m, errMayNotCorrect
 	case sameAgreement && m.about == x.about && m.place() == x.place() && slices.Equal(m.guests, x.guests):
-		return m, marketplace.Errorf(marketplace.Invalid, "The incident is already about them. Choose another person or booking.")
+		return m, core.Errorf(core.Invalid, "The incident is already about them. Choose another person or booking.")
 	}
 	return m, nil
 }
@@ -90,12 +91,12 @@ func (d *desk) refile(x *incident, m matter) {
 	content := m.content(x.kind, x.read[0].fields[fieldText]+"\n\nThis was first reported on "+x.opened().Date().Long()+
 		", and filed on the wrong person or booking. Any earlier notes are on that incident.")
 	content[fieldReporter] = idLines(x.reporter())
-	d.openIncident(marketplace.ID{}, m, content)
+	d.openIncident(core.ID{}, m, content)
 }
 
 // tellReporter drafts the only note that a host or volunteer can read about their report. It names nobody and gives no reason.
 func (d *desk) tellReporter(x *incident, origin string) {
-	reporter := reader{Actor: marketplace.Actor{Person: x.reporter()}}
+	reporter := reader{Actor: core.Actor{Person: x.reporter()}}
 	for id, device := range d.sys.Devices {
 		if device.Person == reporter.Person && !device.Revoked {
 			reporter.devices = append(reporter.devices, id)
@@ -103,8 +104,8 @@ func (d *desk) tellReporter(x *incident, origin string) {
 	}
 	reporter.computers = len(reporter.devices)
 	others := slices.DeleteFunc(d.readersOf(x.thread), func(r reader) bool { return r.Person == reporter.Person })
-	hidden := slices.DeleteFunc(slices.Clone(x.hidden), func(id marketplace.ID) bool { return id == reporter.Person })
-	fact := marketplace.LeadsNoted{Topic: x.topic, Org: x.thread.org, Thread: x.id, Until: max(x.keptUntil(), d.keptUntil(x.thread.org))}
+	hidden := slices.DeleteFunc(slices.Clone(x.hidden), func(id core.ID) bool { return id == reporter.Person })
+	fact := core.LeadsNoted{Topic: x.topic, Org: x.thread.org, Thread: x.id, Until: max(x.keptUntil(), d.keptUntil(x.thread.org))}
 	d.write(fact, append([]reader{reporter}, others...), hidden, fields{fieldAct: actTell, fieldOrigin: origin})
 }
 
@@ -112,7 +113,7 @@ func (d *desk) tellReporter(x *incident, origin string) {
 func (d *desk) toldOfCorrection(x *incident) *event {
 	for _, e := range slices.Backward(x.events) {
 		switch {
-		case x.reporter() != d.me.Person, factOf(e.entries[0]).Open == marketplace.SwitchOn:
+		case x.reporter() != d.me.Person, factOf(e.entries[0]).Open == core.SwitchOn:
 			return nil
 		case e.fields[fieldAct] == actTell && e.by != d.me.Person:
 			return e
@@ -144,7 +145,7 @@ func (d *desk) correctedReports() (all []Incident) {
 
 // mistakeIn returns the origin of a coordinator's correction that has not been undone by reopening the incident.
 func (d *desk) mistakeIn(events []*event) (origin string) {
-	coordinated := func(t marketplace.Term) bool { return t.Roles.Has(marketplace.RoleCoordinator) }
+	coordinated := func(t core.Term) bool { return t.Roles.Has(core.RoleCoordinator) }
 	for _, e := range events {
 		by := d.sys.Persons[e.by]
 		switch {
@@ -157,7 +158,7 @@ func (d *desk) mistakeIn(events []*event) (origin string) {
 	return origin
 }
 
-func (x *incident) latestCorrection() (id marketplace.ID) {
+func (x *incident) latestCorrection() (id core.ID) {
 	for _, e := range x.read {
 		if e.isCorrection() {
 			id = e.id
@@ -177,7 +178,7 @@ func (d *desk) isMisfiled(said Answers, answered *event) bool {
 		together := e.by == answered.by && answered.clock <= e.clock && e.clock.Instant() <= answered.clock.Instant()+1
 		return together && (e.fields[fieldAct] == actReport || e.fields[fieldAct] == actNote)
 	}
-	return said.Safe == marketplace.WishNo && slices.ContainsFunc(d.incidents(), func(x *incident) bool {
+	return said.Safe == core.WishNo && slices.ContainsFunc(d.incidents(), func(x *incident) bool {
 		return x.mistake != "" && x.booking == said.Booking && x.about == otherSide(said.From) && slices.ContainsFunc(x.read, raised)
 	})
 }

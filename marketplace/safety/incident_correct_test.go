@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -13,10 +14,10 @@ func TestACorrectedIncidentKeepsItsReportAndItsStop(t *testing.T) {
 	id := s.report(safety.KindSafety)
 	before := read(s, s.lea, safety.IncidentByID, id)
 	correct := safety.CorrectIncident{Incident: id, Text: "It was another house."}
-	s.refused(s.lea, correct, m.NotAllowed)
-	s.refused(s.cora, safety.CorrectIncident{Incident: id, Booking: s.booking, Text: "The same."}, m.Invalid)
+	s.refused(s.lea, correct, core.NotAllowed)
+	s.refused(s.cora, safety.CorrectIncident{Incident: id, Booking: s.booking, Text: "The same."}, core.Invalid)
 	s.do(s.cora, correct)
-	s.refused(s.cora, correct, m.Refused)
+	s.refused(s.cora, correct, core.Refused)
 
 	after := read(s, s.lea, safety.IncidentByID, id)
 	expect.Equal(t, []any{after.Misfiled, after.Open, after.Text}, []any{true, false, before.Text})
@@ -24,16 +25,16 @@ func TestACorrectedIncidentKeepsItsReportAndItsStop(t *testing.T) {
 	expect.Len(t, all(s, s.lea, safety.Guards{}.Avoided)[s.hana.Person], 0)
 
 	s.do(s.lea, safety.ReopenIncident{Incident: id, Text: "It was this house after all."})
-	expect.Equal(t, all(s, s.lea, safety.Guards{}.Avoided)[s.hana.Person], []m.ID{s.ada})
+	expect.Equal(t, all(s, s.lea, safety.Guards{}.Avoided)[s.hana.Person], []core.ID{s.ada})
 }
 
 func TestAReportFiledOnTheGuestMovesToHerHost(t *testing.T) {
-	s := newScheme(t, m.RoleCoordinator)
+	s := newScheme(t, core.RoleCoordinator)
 	id := s.do(s.lea, safety.Report{Person: s.ada, Kind: safety.KindSafety, Text: "Her host shouts at her."})
 	correct := safety.CorrectIncident{Incident: id, Person: s.hana.Person, Text: "It is about the host."}
-	s.refused(s.hana, correct, m.NotFound)
+	s.refused(s.hana, correct, core.NotFound)
 	refiled := read(s, s.lea, safety.IncidentByID, s.do(s.cora, correct))
-	expect.Equal(t, []any{refiled.Stopped, refiled.ReportedBy, refiled.Guests}, []any{s.hana.Person, "Lea Lead", []m.ID{s.ada}})
+	expect.Equal(t, []any{refiled.Stopped, refiled.ReportedBy, refiled.Guests}, []any{s.hana.Person, "Lea Lead", []core.ID{s.ada}})
 	expect.Contains(t, refiled.Text, "Her host shouts at her.")
 	expect.Equal(t, read(s, s.lea, safety.Guards{}.Reported, s.ada), false)
 	expect.Len(t, all(s, s.hana, safety.Incidents), 0)
@@ -41,7 +42,7 @@ func TestAReportFiledOnTheGuestMovesToHerHost(t *testing.T) {
 
 func TestAReporterIsToldOfACorrectionUnlessItIsAboutThem(t *testing.T) {
 	s := newScheme(t)
-	told := func(v m.View) ([]safety.Incident, error) {
+	told := func(v command.View) ([]safety.Incident, error) {
 		attention, err := safety.AttentionOf(v, nil)
 		return attention.Corrected, err
 	}

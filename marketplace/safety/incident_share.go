@@ -3,19 +3,20 @@ package safety
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // withholds reports whether a reader appointed themselves after a thread began, and nobody has shared it with
 // them. Stops are never withheld: a lead who could not see one might place a guest with that person.
 func (d *desk) withholds(t *thread, r reader) bool {
-	if t.topic == marketplace.NoteStop || len(t.events) == 0 ||
-		!d.sys.AppointedThemselves(r.Person, func(a marketplace.Actor) bool { return d.actsFor(a, t.org) }) {
+	if t.topic == core.NoteStop || len(t.events) == 0 ||
+		!d.sys.AppointedThemselves(r.Person, func(a core.Actor) bool { return d.actsFor(a, t.org) }) {
 		return false
 	}
 	for id, device := range d.sys.Devices { // a computer that they have lost counts too
-		listed := func(e *marketplace.Entry) bool {
-			return slices.Contains(factOf(e).Readers, marketplace.NoteReader(id[:]))
+		listed := func(e *core.Entry) bool {
+			return slices.Contains(factOf(e).Readers, core.NoteReader(id[:]))
 		}
 		if device.Person == r.Person && slices.ContainsFunc(t.events[0].entries, listed) {
 			return false
@@ -42,10 +43,10 @@ func (d *desk) notSharedWith(x *incident) []reader {
 }
 
 // ShareIncident lets a lead or coordinator who appointed themselves read an earlier incident.
-type ShareIncident struct{ Incident, With marketplace.ID }
+type ShareIncident struct{ Incident, With core.ID }
 
-// Decide implements [marketplace.Command].
-func (c ShareIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c ShareIncident) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		x, err := d.change(c.Incident)
 		if err != nil {
@@ -53,7 +54,7 @@ func (c ShareIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 		to := slices.DeleteFunc(d.notSharedWith(x), func(r reader) bool { return r.Person != c.With })
 		if len(to) == 0 {
-			return marketplace.Errorf(marketplace.Refused, "You cannot share this incident with this person. "+
+			return core.Errorf(core.Refused, "You cannot share this incident with this person. "+
 				"They can either read it already, or are not allowed to read it.").On("with")
 		}
 		for _, e := range x.read {

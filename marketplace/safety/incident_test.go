@@ -5,14 +5,18 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestOnlyTheGuestsLeadsAndCoordinatorsReadAnIncident(t *testing.T) {
-	for name, roles := range map[string]marketplace.Roles{
-		"a host": 0, "a host who is a lead": marketplace.RoleLead, "a host who is a coordinator": marketplace.RoleCoordinator,
+	for name, roles := range map[string]core.Roles{
+		"a host": 0, "a host who is a lead": core.RoleLead, "a host who is a coordinator": core.RoleCoordinator,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScheme(t, roles)
@@ -27,7 +31,7 @@ func TestOnlyTheGuestsLeadsAndCoordinatorsReadAnIncident(t *testing.T) {
 			}
 			for _, d := range []*markettest.Device{s.hana, s.vic, s.otto} {
 				expect.Len(t, all(s, d, safety.Incidents), 0)
-				s.refused(d, safety.CloseIncident{Incident: id, Outcome: "Nothing happened."}, marketplace.NotFound)
+				s.refused(d, safety.CloseIncident{Incident: id, Outcome: "Nothing happened."}, core.NotFound)
 			}
 			expect.Equal(t, s.decryptsNotes(s.hana), false)
 			expect.Equal(t, s.decryptsNotes(s.vic), false)
@@ -39,8 +43,8 @@ func TestOnlyTheGuestsLeadsAndCoordinatorsReadAnIncident(t *testing.T) {
 func TestAHostWhoBecomesALeadStillCannotReadIt(t *testing.T) {
 	s := newScheme(t)
 	s.report(safety.KindSafety)
-	s.do(s.cora, marketplace.ChangeRoles{Person: s.hana.Person, Org: "RA2", Roles: marketplace.RoleHost | marketplace.RoleLead})
-	newLead := s.Join("New Lead", "RA2", marketplace.RoleLead)
+	s.do(s.cora, members.ChangeRoles{Person: s.hana.Person, Org: "RA2", Roles: core.RoleHost | core.RoleLead})
+	newLead := s.Join("New Lead", "RA2", core.RoleLead)
 	s.duties()
 	expect.Equal(t, s.decryptsNotes(s.hana), false)
 	expect.Equal(t, s.attention(s.hana).Awaited, false)
@@ -50,21 +54,21 @@ func TestAHostWhoBecomesALeadStillCannotReadIt(t *testing.T) {
 }
 
 func TestThePersonItIsAboutCannotChangeIt(t *testing.T) {
-	s := newScheme(t, marketplace.RoleCoordinator)
+	s := newScheme(t, core.RoleCoordinator)
 	id := s.report(safety.KindSafety)
-	everyone := []marketplace.Audience{{Ring: marketplace.RingLeads, Org: "RA2"}, {Ring: marketplace.RingCoordinator}}
+	everyone := []core.Audience{{Ring: core.RingLeads, Org: "RA2"}, {Ring: core.RingCoordinator}}
 	for _, w := range s.Written() {
-		f, ok := w.Entry.Fact.(*marketplace.LeadsNoted)
+		f, ok := w.Entry.Fact.(*core.LeadsNoted)
 		if !ok {
 			continue
 		}
-		for _, forged := range []map[marketplace.Field]string{
+		for _, forged := range []map[core.Field]string{
 			{140: "close", 141: s.cora.Person.String()}, {140: "cover", 145: s.lea.Person.String()},
 		} {
-			for _, open := range []marketplace.Switch{marketplace.SwitchKept, marketplace.SwitchOff} {
-				s.hana.Write(marketplace.Draft{
-					Fact:    &marketplace.LeadsNoted{Topic: f.Topic, Org: f.Org, Thread: w.Entry.Subject, Of: marketplace.ID{byte(open), 9}, Open: open},
-					Private: marketplace.Private{Seal: []marketplace.Seal{{To: everyone, Fields: forged}}},
+			for _, open := range []core.Switch{core.SwitchKept, core.SwitchOff} {
+				s.hana.Write(core.Draft{
+					Fact:    &core.LeadsNoted{Topic: f.Topic, Org: f.Org, Thread: w.Entry.Subject, Of: core.ID{byte(open), 9}, Open: open},
+					Private: core.Private{Seal: []core.Seal{{To: everyone, Fields: forged}}},
 				})
 			}
 		}
@@ -81,7 +85,7 @@ func TestSomeoneOwnsASafetyIncidentUntilItIsClosed(t *testing.T) {
 	s.do(s.lea, safety.AddNote{Incident: id, Text: "She is at a friend's."})
 	expect.Equal(t, isFirst(), true, "a lead's note does not take it from the coordinators")
 
-	s.refused(s.cora, safety.TakeIncident{Incident: id, Owner: s.hana.Person}, marketplace.Refused)
+	s.refused(s.cora, safety.TakeIncident{Incident: id, Owner: s.hana.Person}, core.Refused)
 	s.do(s.cora, safety.TakeIncident{Incident: id})
 	s.AdvanceTo(s.Today() + 6)
 	expect.Len(t, s.attention(s.cora).Incidents, 0)
@@ -91,13 +95,13 @@ func TestSomeoneOwnsASafetyIncidentUntilItIsClosed(t *testing.T) {
 	s.do(s.cora, safety.TakeIncident{Incident: id, Owner: s.lea.Person})
 	expect.Len(t, s.attention(s.cora).Incidents, 0)
 	expect.Equal(t, s.attention(s.lea).Incidents[0].Passed, true)
-	s.do(s.cora, marketplace.ChangeRoles{Person: s.lea.Person, Org: "RA2", Roles: marketplace.RoleVolunteer})
+	s.do(s.cora, members.ChangeRoles{Person: s.lea.Person, Org: "RA2", Roles: core.RoleVolunteer})
 	expect.Equal(t, isFirst(), true, "its owner can no longer read it")
 	expect.Len(t, all(s, s.lea, safety.Incidents), 0)
 
-	s.refused(s.cora, safety.CloseIncident{Incident: id}, marketplace.Invalid)
+	s.refused(s.cora, safety.CloseIncident{Incident: id}, core.Invalid)
 	s.do(s.cora, safety.CloseIncident{Incident: id, Outcome: "Referred to safeguarding."})
-	s.refused(s.cora, safety.CloseIncident{Incident: id, Outcome: "Again."}, marketplace.Refused)
+	s.refused(s.cora, safety.CloseIncident{Incident: id, Outcome: "Again."}, core.Refused)
 	x := read(s, s.cora, safety.IncidentByID, id)
 	expect.Equal(t, []any{x.Open, x.Outcome, x.Stopped}, []any{false, "Referred to safeguarding.", s.hana.Person})
 	expect.Len(t, x.History, 4)
@@ -109,7 +113,7 @@ func TestSomeoneOwnsASafetyIncidentUntilItIsClosed(t *testing.T) {
 }
 
 func TestAHostSeesHerOwnReportAndNoMore(t *testing.T) {
-	s := newScheme(t, marketplace.RoleLead)
+	s := newScheme(t, core.RoleLead)
 	id := s.do(s.hana, safety.Report{Booking: s.booking, Kind: safety.KindSafety, Text: "Her friend threatened me."})
 	expect.Len(t, all(s, s.lea, safety.Stops), 0, "her own report does not stop her")
 	expect.Equal(t, read(s, s.cora, safety.IncidentByID, id).Involves, "Host: Hana Host. Room: “Quiet double room near the hospital”.")
@@ -117,38 +121,38 @@ func TestAHostSeesHerOwnReportAndNoMore(t *testing.T) {
 	x := read(s, s.hana, safety.IncidentByID, id)
 	expect.Equal(t, []any{x.ReporterOnly, x.Open, x.Outcome, x.About}, []any{true, false, "", "Adaeze Nwosu"})
 	expect.Equal(t, s.decryptsNotes(s.hana), false)
-	s.refused(s.hana, safety.AddNote{Incident: id, Text: "More."}, marketplace.NotAllowed)
+	s.refused(s.hana, safety.AddNote{Incident: id, Text: "More."}, core.NotAllowed)
 }
 
 func TestAVolunteersReportIsHiddenFromTheGuestsHost(t *testing.T) {
-	s := newScheme(t, marketplace.RoleLead)
+	s := newScheme(t, core.RoleLead)
 	pairing := s.lea.Ask(s.offer, s.ada)
-	s.refused(s.vic, safety.Report{Booking: s.booking, Kind: safety.KindOther, Text: "Not mine."}, marketplace.NotAllowed)
+	s.refused(s.vic, safety.Report{Booking: s.booking, Kind: safety.KindOther, Text: "Not mine."}, core.NotAllowed)
 	s.do(s.vic, safety.Report{Pairing: pairing, Kind: safety.KindSafety, Text: "She is afraid of her host."})
 	expect.Len(t, all(s, s.lea, safety.Incidents), 1)
 	expect.Equal(t, s.decryptsNotes(s.hana), false)
 }
 
 func TestAReportThatCannotBeSavedSaysWhy(t *testing.T) {
-	s := newScheme(t, marketplace.RoleCoordinator)
+	s := newScheme(t, core.RoleCoordinator)
 	report := safety.Report{Booking: s.booking, Kind: safety.KindHome, Text: strings.Repeat("é", safety.MaxText+1)}
-	expect.Contains(t, s.refused(s.lea, report, marketplace.Invalid), "4,000 characters or fewer, and you entered 4,001")
+	expect.Contains(t, s.refused(s.lea, report, core.Invalid), "4,000 characters or fewer, and you entered 4,001")
 	report.Text = "The boiler is broken.\x00"
-	s.refused(s.lea, report, marketplace.Invalid)
+	s.refused(s.lea, report, core.Invalid)
 
 	report.Text = "The boiler is broken."
-	s.Join("Gita Guardian", "RA2", marketplace.RoleGuardian)
-	s.do(s.cora, marketplace.ChangeRoles{Person: s.cora.Person, Org: "RTP", Roles: marketplace.RoleRegistrar})
+	s.Join("Gita Guardian", "RA2", core.RoleGuardian)
+	s.do(s.cora, members.ChangeRoles{Person: s.cora.Person, Org: "RTP", Roles: core.RoleRegistrar})
 	briefing := read(s, s.lea, safety.BriefingFor, report)
 	expect.Contains(t, briefing.Emergency, "call 999")
 	expect.Contains(t, briefing.Warning, "No coordinator can read this report. Speak to your Freedom to Speak Up guardian, Gita Guardian")
-	s.do(s.cora, marketplace.ChangeRoles{Person: s.lea.Person, Org: "RA2", Roles: marketplace.RoleVolunteer})
-	expect.Contains(t, s.refused(s.hana, report, marketplace.Refused), "Gita Guardian")
+	s.do(s.cora, members.ChangeRoles{Person: s.lea.Person, Org: "RA2", Roles: core.RoleVolunteer})
+	expect.Contains(t, s.refused(s.hana, report, core.Refused), "Gita Guardian")
 }
 
 func TestAnOpenIncidentIsNotDeletedWithoutAWarning(t *testing.T) {
 	s := newScheme(t)
-	s.do(s.lea, marketplace.SetRetention{Org: "RA2", Days: 100})
+	s.do(s.lea, amend.SetRetention{Org: "RA2", Days: 100})
 	id := s.report(safety.KindMoney)
 	s.do(s.lea, safety.TakeIncident{Incident: id})
 	kept := read(s, s.lea, safety.IncidentByID, id).KeptUntil
@@ -167,32 +171,32 @@ func TestAnOpenIncidentIsNotDeletedWithoutAWarning(t *testing.T) {
 }
 
 func TestASafetyReasonIsNeverPlain(t *testing.T) {
-	const why = marketplace.ReasonSafety
-	later := func(s *scheme) marketplace.ID { return s.lea.Booked(s.hana, s.room, s.lea.Arrival(), s.Stay(40, 14)) }
+	const why = core.ReasonSafety
+	later := func(s *scheme) core.ID { return s.lea.Booked(s.hana, s.room, s.lea.Arrival(), s.Stay(40, 14)) }
 	for name, c := range map[string]struct {
 		act     func(*scheme)
 		about   string
 		stopped bool
 	}{
-		"she leaves": {func(s *scheme) { s.do(s.lea, marketplace.MarkLeft{Booking: s.booking, Reason: why}) }, "about Hana Host", true},
+		"she leaves": {func(s *scheme) { s.do(s.lea, bookings.MarkLeft{Booking: s.booking, Reason: why}) }, "about Hana Host", true},
 		"she says why after her host recorded it": {func(s *scheme) {
-			s.do(s.hana, marketplace.MarkLeft{Booking: s.booking})
-			s.do(s.lea, marketplace.MarkLeft{Booking: s.booking, Reason: why})
+			s.do(s.hana, bookings.MarkLeft{Booking: s.booking})
+			s.do(s.lea, bookings.MarkLeft{Booking: s.booking, Reason: why})
 		}, "about Hana Host", true},
 		"she felt unsafe and then leaves": {func(s *scheme) {
-			s.do(s.lea, safety.Answers{Booking: s.booking, From: marketplace.SideGuest, Safe: marketplace.WishNo})
-			s.do(s.lea, marketplace.MarkLeft{Booking: s.booking, Reason: why})
+			s.do(s.lea, safety.Answers{Booking: s.booking, From: core.SideGuest, Safe: core.WishNo})
+			s.do(s.lea, bookings.MarkLeft{Booking: s.booking, Reason: why})
 		}, "about Hana Host", true},
-		"a lead cancels":   {func(s *scheme) { s.do(s.lea, marketplace.CancelBooking{Booking: later(s), Reason: why}) }, "about Hana Host", true},
-		"the host cancels": {func(s *scheme) { s.do(s.hana, marketplace.CancelBooking{Booking: later(s), Reason: why}) }, "involving Adaeze Nwosu", false},
+		"a lead cancels":   {func(s *scheme) { s.do(s.lea, bookings.CancelBooking{Booking: later(s), Reason: why}) }, "about Hana Host", true},
+		"the host cancels": {func(s *scheme) { s.do(s.hana, bookings.CancelBooking{Booking: later(s), Reason: why}) }, "involving Adaeze Nwosu", false},
 		"the host declines": {func(s *scheme) {
-			s.do(s.hana, marketplace.DeclineBooking{Booking: s.lea.Request(s.room, s.lea.Arrival(), s.Stay(40, 14)), Reason: why})
+			s.do(s.hana, bookings.DeclineBooking{Booking: s.lea.Request(s.room, s.lea.Arrival(), s.Stay(40, 14)), Reason: why})
 		}, "involving Adaeze Nwosu", false},
 		"a lead ends a match": {func(s *scheme) {
-			s.do(s.lea, marketplace.TakeBackPairing{Pairing: s.lea.Ask(s.offer, s.ada), Reason: why})
+			s.do(s.lea, volunteers.TakeBackPairing{Pairing: s.lea.Ask(s.offer, s.ada), Reason: why})
 		}, "about Vic Volunteer", true},
 		"a room is suspended": {func(s *scheme) {
-			s.do(s.cora, marketplace.MoveRoom{Room: s.room, To: marketplace.RoomSuspended, Reason: why})
+			s.do(s.cora, bookings.MoveRoom{Room: s.room, To: core.RoomSuspended, Reason: why})
 		}, "about Hana Host", false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -216,7 +220,7 @@ func TestASafetyReasonIsNeverPlain(t *testing.T) {
 
 func TestAnOlderVersionsReasonOpensOneIncident(t *testing.T) {
 	s := newScheme(t)
-	s.lea.Do(marketplace.MarkLeft{Booking: s.booking, Reason: marketplace.ReasonSafety}) // without the guard
+	s.lea.Do(bookings.MarkLeft{Booking: s.booking, Reason: core.ReasonSafety}) // without the guard
 	s.cora.Offline()
 	s.duties()
 	s.cora.Online()

@@ -9,7 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -21,7 +24,7 @@ import (
 const guestsInANote = 100
 
 // KeptAway returns who must be kept from which guests, as far as this computer knows.
-func (Guards) KeptAway(v marketplace.View) (*keptaway.Rule, error) {
+func (Guards) KeptAway(v command.View) (*keptaway.Rule, error) {
 	return withDesk(v, func(d *desk) (*keptaway.Rule, error) {
 		type key struct{}
 		return cached(d, key{}, func() *keptaway.Rule {
@@ -37,22 +40,22 @@ func (Guards) KeptAway(v marketplace.View) (*keptaway.Rule, error) {
 }
 
 // OrdersReceived is the part of KeptAway that can apply to the actor. It is quicker, because it opens no stops.
-func (Guards) OrdersReceived(v marketplace.View) (*keptaway.Rule, error) {
+func (Guards) OrdersReceived(v command.View) (*keptaway.Rule, error) {
 	return withDesk(v, func(d *desk) (*keptaway.Rule, error) {
 		type key struct{}
 		return cached(d, key{}, d.ordersReceived), nil
 	})
 }
 
-func (d *desk) orderOf(s *stop, guest marketplace.ID) keptaway.Order {
+func (d *desk) orderOf(s *stop, guest core.ID) keptaway.Order {
 	return keptaway.Order{Stop: s.id, People: s.hidden, Computers: d.addedBy(s.hidden), Seen: s.guests[guest], Since: s.since}
 }
 
 func (d *desk) ordersReceived() *keptaway.Rule {
-	rule := &keptaway.Rule{Orders: map[marketplace.ID][]keptaway.Order{}, Ended: map[marketplace.ID]bool{}}
-	for _, t := range d.threads(marketplace.NoteStop, marketplace.ID{}) {
+	rule := &keptaway.Rule{Orders: map[core.ID][]keptaway.Order{}, Ended: map[core.ID]bool{}}
+	for _, t := range d.threads(core.NoteStop, core.ID{}) {
 		rule.Ended[t.id] = d.ended(t, nil)
-		latest := map[marketplace.ID]keptaway.Order{}
+		latest := map[core.ID]keptaway.Order{}
 		for _, x := range t.events {
 			if len(factOf(x.entries[0]).Readers) == 0 && d.openEvent(x) && x.fields[fieldAct] == actOrder {
 				latest[x.fields.id(fieldGuests)] = keptaway.Order{
@@ -72,7 +75,7 @@ func (d *desk) ordersReceived() *keptaway.Rule {
 }
 
 // KnownRoomWarning is empty unless a booking was requested by someone who is kept from its guest.
-func KnownRoomWarning(v marketplace.View, booking marketplace.ID) (string, error) {
+func KnownRoomWarning(v command.View, booking core.ID) (string, error) {
 	return withDesk(v, func(d *desk) (string, error) {
 		r, err := d.RoomOfBooking(booking)
 		if !d.found(err) {
@@ -83,9 +86,9 @@ func KnownRoomWarning(v marketplace.View, booking marketplace.ID) (string, error
 	})
 }
 
-func (d *desk) knownRoomWarning(r *marketplace.Room, b *marketplace.Booking) string {
+func (d *desk) knownRoomWarning(r *core.Room, b *core.Booking) string {
 	for _, s := range d.stops().all {
-		protects := slices.ContainsFunc(b.Guests(), func(guest marketplace.ID) bool { return s.guests[guest] != nil })
+		protects := slices.ContainsFunc(b.Guests(), func(guest core.ID) bool { return s.guests[guest] != nil })
 		if protects && slices.Contains(s.hidden, b.Facts.Lead) && !slices.Contains(s.hidden, r.HostPerson()) {
 			return d.personName(b.Facts.Lead) + " must be kept away from this guest, but requested the room and so knows about it. " +
 				"If the guest must not be traced, choose another room."
@@ -96,8 +99,8 @@ func (d *desk) knownRoomWarning(r *marketplace.Room, b *marketplace.Booking) str
 
 // KeptFromGuests returns the people whom a stop keeps from any guest. It is empty if the stops cannot be read, which
 // [AttentionOf] reports.
-func (Guards) KeptFromGuests(v marketplace.View) []marketplace.ID {
-	people, _ := withDesk(v, func(d *desk) (all []marketplace.ID, _ error) {
+func (Guards) KeptFromGuests(v command.View) []core.ID {
+	people, _ := withDesk(v, func(d *desk) (all []core.ID, _ error) {
 		for _, s := range d.stops().all {
 			if len(s.guests) > 0 {
 				all = append(all, s.hidden...)
@@ -109,14 +112,14 @@ func (Guards) KeptFromGuests(v marketplace.View) []marketplace.ID {
 }
 
 // currentGuests returns a stop's guests at some trusts whose journeys have not ended. A coordinator gets all.
-func (d *desk) currentGuests(s *stop, orgs []string) []*marketplace.Arrival {
+func (d *desk) currentGuests(s *stop, orgs []string) []*core.Arrival {
 	return d.currentAmong(maps.Keys(s.guests), orgs)
 }
 
-func (d *desk) currentAmong(guests iter.Seq[marketplace.ID], orgs []string) (all []*marketplace.Arrival) {
-	for _, guest := range slices.SortedFunc(guests, compareIDs) {
+func (d *desk) currentAmong(theGuests iter.Seq[core.ID], orgs []string) (all []*core.Arrival) {
+	for _, guest := range slices.SortedFunc(theGuests, compareIDs) {
 		a, err := d.Arrival(guest)
-		if d.found(err) && !a.Closed && d.today <= a.Facts.At.Date()+marketplace.JourneyLasts &&
+		if d.found(err) && !a.Closed && d.today <= a.Facts.At.Date()+guests.JourneyLasts &&
 			(d.isCoordinator() || slices.Contains(orgs, a.Facts.Org)) {
 			all = append(all, a)
 		}
@@ -125,7 +128,7 @@ func (d *desk) currentAmong(guests iter.Seq[marketplace.ID], orgs []string) (all
 }
 
 // vacancies returns the guests whose lead or pastoral contact is kept from them.
-func (d *desk) vacancies(orgs []string) (all []marketplace.NameTeam) {
+func (d *desk) vacancies(orgs []string) (all []arrivals.NameTeam) {
 	for _, s := range d.stops().all {
 		for _, a := range d.currentGuests(s, orgs) {
 			all = with(all, rolesHeld(a, s.hidden)...)
@@ -135,10 +138,10 @@ func (d *desk) vacancies(orgs []string) (all []marketplace.NameTeam) {
 }
 
 // rolesHeld returns which of a guest's lead and pastoral contact are among some people.
-func rolesHeld(a *marketplace.Arrival, people []marketplace.ID) (all []marketplace.NameTeam) {
-	for role, holder := range [...]marketplace.ID{marketplace.TeamLead: a.Lead(), marketplace.TeamPastoral: a.Pastoral()} {
+func rolesHeld(a *core.Arrival, people []core.ID) (all []arrivals.NameTeam) {
+	for role, holder := range [...]core.ID{core.TeamLead: a.Lead(), core.TeamPastoral: a.Pastoral()} {
 		if slices.Contains(people, holder) {
-			all = append(all, marketplace.NameTeam{Arrival: a.ID, Role: marketplace.TeamRole(role)})
+			all = append(all, arrivals.NameTeam{Arrival: a.ID, Role: core.TeamRole(role)})
 		}
 	}
 	return all
@@ -153,7 +156,7 @@ func (s *stop) readGuests(f fields) {
 	}
 	for word := range strings.FieldsSeq(f[fieldSent]) { // an order is lost if its computer's log is rewritten
 		receipt, entry, _ := strings.Cut(word, "@")
-		if id, err := marketplace.ParseID(entry); err == nil && slices.ContainsFunc(s.events, func(x *event) bool { return x.id == id }) {
+		if id, err := core.ParseID(entry); err == nil && slices.ContainsFunc(s.events, func(x *event) bool { return x.id == id }) {
 			s.sent = append(s.sent, receipt)
 		}
 	}
@@ -161,16 +164,16 @@ func (s *stop) readGuests(f fields) {
 
 // KeptAwayDuties lists each stop's guests and sends its orders. changed holds the guests whose plans have changed.
 func (Guards) KeptAwayDuties(
-	v marketplace.View, index marketplace.TieIndex, changes *safetyrows.Changes, changed map[marketplace.ID]bool,
-) ([]marketplace.Draft, error) {
-	everyone := changes.Members || slices.ContainsFunc(changes.Lists, func(k marketplace.SafetyKey) bool {
+	v command.View, index command.TieIndex, changes *safetyrows.Changes, changed map[core.ID]bool,
+) ([]core.Draft, error) {
+	everyone := changes.Members || slices.ContainsFunc(changes.Lists, func(k command.SafetyKey) bool {
 		return k.List == safetyrows.Stops || k.List == safetyrows.Merges || k.List == safetyrows.Incidents
 	})
 	if !isStaff(v.Actor()) || !everyone && len(changed) == 0 {
 		return nil, nil
 	}
 	return decide(v, func(d *desk) (err error) {
-		wanted := func(guest marketplace.ID) bool { return everyone || changed[guest] }
+		wanted := func(guest core.ID) bool { return everyone || changed[guest] }
 		d.warnNewTrusts(wanted)
 		if len(d.stops().all) == 0 {
 			return nil
@@ -193,12 +196,12 @@ func (Guards) KeptAwayDuties(
 }
 
 // followJoins protects all the records of a guest whose records have been merged, since each keeps its own bookings.
-func (d *desk) followJoins(s *stop, wanted func(guest marketplace.ID) bool) {
+func (d *desk) followJoins(s *stop, wanted func(guest core.ID) bool) {
 	for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
 		if !wanted(guest) {
 			continue
 		}
-		records, err := marketplace.RecordsOf(d, guest)
+		records, err := guests.RecordsOf(d, guest)
 		if !d.found(err) {
 			continue
 		}
@@ -214,8 +217,8 @@ func (d *desk) followJoins(s *stop, wanted func(guest marketplace.ID) bool) {
 	}
 }
 
-func (d *desk) listGuests(index marketplace.TieIndex, s *stop, ties []marketplace.Tie) {
-	var guests []marketplace.ID
+func (d *desk) listGuests(index command.TieIndex, s *stop, ties []command.Tie) {
+	var guests []core.ID
 	for _, t := range ties {
 		if t.Room.Host = t.Person; s.covers(t.Room) && s.guests[t.Guest] == nil {
 			guests = with(guests, t.Guest)
@@ -239,13 +242,13 @@ func (d *desk) listGuests(index marketplace.TieIndex, s *stop, ties []marketplac
 
 // unlistedSharers returns who shares a protected guest's booking. Their plans would show where she is, and hiding only
 // the booking would make them seem to have no bed.
-func (d *desk) unlistedSharers(s *stop, booking marketplace.ID) []marketplace.ID {
+func (d *desk) unlistedSharers(s *stop, booking core.ID) []core.ID {
 	r, err := d.RoomOfBooking(booking)
 	if !d.found(err) {
 		return nil
 	}
 	b, _ := r.BookingByID(booking)
-	return slices.DeleteFunc(slices.Clone(b.Guests()), func(id marketplace.ID) bool { return id.IsZero() || s.guests[id] != nil })
+	return slices.DeleteFunc(slices.Clone(b.Guests()), func(id core.ID) bool { return id.IsZero() || s.guests[id] != nil })
 }
 
 // addToStop repeats the cover, so that the previous version passes the event on to new leads too.
@@ -256,7 +259,7 @@ func (d *desk) addToStop(s *stop, content fields) {
 	d.add(s.thread, 0, s.hidden, content)
 }
 
-func (d *desk) sendOrders(index marketplace.TieIndex, s *stop, wanted func(guest marketplace.ID) bool) {
+func (d *desk) sendOrders(index command.TieIndex, s *stop, wanted func(guest core.ID) bool) {
 	var sent []string
 	for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
 		if wanted(guest) && len(sent) < guestsInANote { // the rest go in the next round
@@ -269,7 +272,7 @@ func (d *desk) sendOrders(index marketplace.TieIndex, s *stop, wanted func(guest
 }
 
 // sendOrder drafts an order for the computers that lack it, and returns a receipt for each.
-func (d *desk) sendOrder(index marketplace.TieIndex, s *stop, guest marketplace.ID) (receipts []string) {
+func (d *desk) sendOrder(index command.TieIndex, s *stop, guest core.ID) (receipts []string) {
 	ties, err := index.Ties(ids(guest))
 	d.found(err)
 	if a, err := d.Arrival(guest); d.found(err) && max(a.LandsSince, a.AirportSince) >= s.since {
@@ -282,12 +285,12 @@ func (d *desk) sendOrder(index marketplace.TieIndex, s *stop, guest marketplace.
 		fieldAct: actOrder, fieldGuests: idLines(guest), fieldHidden: idLines(slices.SortedFunc(slices.Values(o.People), compareIDs)...),
 		fieldComputers: deviceLines(o.Computers), fieldSeen: o.Seen.String(),
 	}
-	receipt := func(device marketplace.DeviceID) string {
+	receipt := func(device core.DeviceID) string {
 		sum := sha256.Sum256(fmt.Append(device[:], guest, content[fieldHidden], content[fieldComputers]))
 		return hex.EncodeToString(sum[:8])
 	}
-	lacking := func(changed bool) []marketplace.DeviceID {
-		return slices.DeleteFunc(o.NeededBy(d.sys, d.today, ties, changed), func(id marketplace.DeviceID) bool {
+	lacking := func(changed bool) []core.DeviceID {
+		return slices.DeleteFunc(o.NeededBy(d.sys, d.today, ties, changed), func(id core.DeviceID) bool {
 			return slices.Contains(s.sent, receipt(id))
 		})
 	}
@@ -298,13 +301,13 @@ func (d *desk) sendOrder(index marketplace.TieIndex, s *stop, guest marketplace.
 	d.found(err)
 	changed := slices.ContainsFunc(changes, o.IsNew) // even a change of theirs, so that they can make no more
 	for devices := range slices.Chunk(lacking(changed), keysInASeal) {
-		seal := marketplace.Seal{Class: marketplace.ClassC, Fields: content}
-		entry := "@" + marketplace.SubjectOf(d.Next(len(d.drafts))).String()
+		seal := core.Seal{Class: core.ClassC, Fields: content}
+		entry := "@" + core.SubjectOf(d.Next(len(d.drafts))).String()
 		for _, id := range devices {
 			seal.Keys, receipts = append(seal.Keys, d.sys.Devices[id].Recipient), append(receipts, receipt(id)+entry)
 		}
-		d.drafts = append(d.drafts, marketplace.Draft{
-			Fact: &marketplace.LeadsNoted{Topic: marketplace.NoteStop, Thread: s.id}, Private: marketplace.Private{Seal: []marketplace.Seal{seal}},
+		d.drafts = append(d.drafts, core.Draft{
+			Fact: &core.LeadsNoted{Topic: core.NoteStop, Thread: s.id}, Private: core.Private{Seal: []core.Seal{seal}},
 		})
 	}
 	return receipts

@@ -5,7 +5,10 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/markettest"
@@ -14,32 +17,32 @@ import (
 
 // ties is the store's index of who hosts or helps each guest.
 type ties struct {
-	m.TieIndex
-	all []m.Tie
+	command.TieIndex
+	all []command.Tie
 }
 
-func (x ties) Ties(guests []m.ID) ([]m.Tie, error) {
-	return slices.DeleteFunc(slices.Clone(x.all), func(t m.Tie) bool { return !slices.Contains(guests, t.Guest) }), nil
+func (x ties) Ties(guests []core.ID) ([]command.Tie, error) {
+	return slices.DeleteFunc(slices.Clone(x.all), func(t command.Tie) bool { return !slices.Contains(guests, t.Guest) }), nil
 }
 
-func (x ties) TiedGuests(m.RoomSet) (guests []m.ID, _ error) {
+func (x ties) TiedGuests(command.RoomSet) (guests []core.ID, _ error) {
 	for _, t := range x.all {
 		guests = append(guests, t.Guest)
 	}
 	return guests, nil
 }
 
-func (ties) Changes(m.ID) ([]m.GuestChange, error) { return nil, nil }
+func (ties) Changes(core.ID) ([]command.GuestChange, error) { return nil, nil }
 
 // keyHolder also opens what is sealed to its computer's bare key, which a world does not.
 type keyHolder struct {
-	m.View
+	command.View
 	s *scheme
 }
 
-func (v keyHolder) Unwrap() m.View { return v.View }
+func (v keyHolder) Unwrap() command.View { return v.View }
 
-func (v keyHolder) Opened(ref m.Ref) (map[m.Field]string, error) {
+func (v keyHolder) Opened(ref core.Ref) (map[core.Field]string, error) {
 	for _, w := range v.s.Written() {
 		for _, seal := range w.Private.Seal {
 			if w.Entry.Ref == ref && slices.Contains(seal.Keys, v.System().Devices[v.Actor().Device].Recipient) {
@@ -51,12 +54,12 @@ func (v keyHolder) Opened(ref m.Ref) (map[m.Field]string, error) {
 }
 
 // keepAway does a computer's duties towards Ada, who is Hana's guest, until none are left.
-func (s *scheme) keepAway(d *markettest.Device, others ...m.Tie) {
+func (s *scheme) keepAway(d *markettest.Device, others ...command.Tie) {
 	s.t.Helper()
 	for id, device := range s.System().Devices {
 		copy(device.Recipient[:], id[:])
 	}
-	index := ties{all: []m.Tie{{Guest: s.ada, Person: s.hana.Person, Open: true, Hosted: true, MayGrow: true}}}
+	index := ties{all: []command.Tie{{Guest: s.ada, Person: s.hana.Person, Open: true, Hosted: true, MayGrow: true}}}
 	index.all = append(index.all, others...)
 	for range 5 {
 		drafts, err := safety.Guards{}.KeptAwayDuties(d.View(), index, &safetyrows.Changes{Members: true}, nil)
@@ -80,7 +83,7 @@ func TestAStoppedHostIsKeptFromTheirGuestUntilPlacementsResume(t *testing.T) {
 	s.keepAway(s.lea)
 	for _, d := range []*markettest.Device{s.lea, s.otto, s.hana} {
 		expect.Len(t, orders(d), 1)
-		expect.Equal(t, orders(d)[0].People, []m.ID{s.hana.Person})
+		expect.Equal(t, orders(d)[0].People, []core.ID{s.hana.Person})
 	}
 	expect.Len(t, orders(s.vic), 0)
 	expect.Equal(t, read(s, s.lea, safety.Guards{}.Traceable, s.ada), true)
@@ -91,14 +94,14 @@ func TestAStoppedHostIsKeptFromTheirGuestUntilPlacementsResume(t *testing.T) {
 }
 
 func TestAStoppedHostCannotLengthenTheStay(t *testing.T) {
-	for name, prepare := range map[string]func(*scheme) m.Command{
-		"by undoing her departure": func(s *scheme) m.Command {
-			s.do(s.hana, m.MarkLeft{Booking: s.booking})
-			return m.UndoDeparture{Booking: s.booking}
+	for name, prepare := range map[string]func(*scheme) command.Command{
+		"by undoing her departure": func(s *scheme) command.Command {
+			s.do(s.hana, bookings.MarkLeft{Booking: s.booking})
+			return bookings.UndoDeparture{Booking: s.booking}
 		},
-		"by agreeing to an earlier proposal": func(s *scheme) m.Command {
-			s.do(s.lea, m.ProposeChange{Booking: s.booking, Dates: s.Stay(-1, 35)})
-			return m.AnswerChange{Booking: s.booking, Change: s.Booking(s.booking).Changes[0].ID, Agree: true}
+		"by agreeing to an earlier proposal": func(s *scheme) command.Command {
+			s.do(s.lea, bookings.ProposeChange{Booking: s.booking, Dates: s.Stay(-1, 35)})
+			return bookings.AnswerChange{Booking: s.booking, Change: s.Booking(s.booking).Changes[0].ID, Agree: true}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -107,7 +110,7 @@ func TestAStoppedHostCannotLengthenTheStay(t *testing.T) {
 			s.report(safety.KindSafety)
 			s.keepAway(s.lea)
 			_, err := safety.Guards{}.Guard(lengthen).Decide(keyHolder{s.hana.View(), s})
-			expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+			expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 			expect.Contains(t, err.Error(), "The guest’s lead needs to make this change")
 		})
 	}
@@ -115,10 +118,10 @@ func TestAStoppedHostCannotLengthenTheStay(t *testing.T) {
 
 func TestAStoppedPastoralContactMustBeReplaced(t *testing.T) {
 	s := newScheme(t)
-	s.do(s.lea, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Person: s.hana.Person})
+	s.do(s.lea, arrivals.NameTeam{Arrival: s.ada, Role: core.TeamPastoral, Person: s.hana.Person})
 	s.report(safety.KindSafety)
 	s.keepAway(s.lea)
-	expect.Equal(t, s.attention(s.lea).Vacancies, []m.NameTeam{{Arrival: s.ada, Role: m.TeamPastoral}})
+	expect.Equal(t, s.attention(s.lea).Vacancies, []arrivals.NameTeam{{Arrival: s.ada, Role: core.TeamPastoral}})
 	expect.Len(t, s.attention(s.otto).Vacancies, 0)
 }
 
@@ -126,11 +129,11 @@ func TestAGuestsNewTrustLearnsOnlyWhoToAvoid(t *testing.T) {
 	for _, kind := range safety.Kinds() {
 		t.Run(string(kind), func(t *testing.T) {
 			s := newScheme(t)
-			avoiding := func(d *markettest.Device) []m.ID { return all(s, d, safety.Guards{}.Avoided)[s.hana.Person] }
+			avoiding := func(d *markettest.Device) []core.ID { return all(s, d, safety.Guards{}.Avoided)[s.hana.Person] }
 			s.report(kind)
 			expect.Len(t, avoiding(s.lea), 1)
 			expect.Len(t, avoiding(s.otto), 0)
-			s.do(s.leadingCoordinator(), m.MoveArrival{Arrival: s.ada, Org: "RXX"})
+			s.do(s.leadingCoordinator(), arrivals.MoveArrival{Arrival: s.ada, Org: "RXX"})
 			s.keepAway(s.lea)
 			s.keepAway(s.cora)
 			expect.Len(t, avoiding(s.otto), 1)

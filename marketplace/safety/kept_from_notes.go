@@ -5,18 +5,19 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // KeptFromNotes returns who must not read the notes on the records of one guest or member. A note about a member or
 // nobody can mention any guest, so it is kept from everyone who is kept from one.
-func (g Guards) KeptFromNotes(v marketplace.View, index marketplace.TieIndex, records []marketplace.ID) (marketplace.Exclusion, error) {
+func (g Guards) KeptFromNotes(v command.View, index command.TieIndex, records []core.ID) (command.Exclusion, error) {
 	rule, err := g.KeptAway(v)
 	if err != nil {
-		return marketplace.Exclusion{}, err
+		return command.Exclusion{}, err
 	}
-	return withDesk(v, func(d *desk) (marketplace.Exclusion, error) {
-		x := marketplace.Exclusion{Computers: slices.Collect(maps.Keys(d.unconfirmed())), Ended: rule.Ended}
+	return withDesk(v, func(d *desk) (command.Exclusion, error) {
+		x := command.Exclusion{Computers: slices.Collect(maps.Keys(d.unconfirmed())), Ended: rule.Ended}
 		guests := records
 		isMember := d.sys.Persons[records[0]] != nil
 		if isMember || records[0] == diary.Nobody {

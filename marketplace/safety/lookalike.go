@@ -5,7 +5,12 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -18,7 +23,7 @@ type Lookalikes struct {
 }
 
 // CheckLookalikes compares some people, and the hosts of some rooms, with the stops that the actor may know of.
-func CheckLookalikes(v marketplace.View, people, rooms []marketplace.ID) (Lookalikes, error) {
+func CheckLookalikes(v command.View, people, rooms []core.ID) (Lookalikes, error) {
 	if !isStaff(v.Actor()) {
 		return Lookalikes{}, nil
 	}
@@ -29,8 +34,8 @@ func CheckLookalikes(v marketplace.View, people, rooms []marketplace.ID) (Lookal
 		if len(rooms) == 0 {
 			return found, nil
 		}
-		for _, row := range d.rooms(marketplace.RoomSet{IDs: rooms}) {
-			if row.Supply != marketplace.SupplyHome || d.stops().covers(row) {
+		for _, row := range d.rooms(command.RoomSet{IDs: rooms}) {
+			if row.Supply != core.SupplyHome || d.stops().covers(row) {
 				continue
 			}
 			if !row.Host.IsZero() {
@@ -51,35 +56,35 @@ func CheckLookalikes(v marketplace.View, people, rooms []marketplace.ID) (Lookal
 
 // memberLookalikes applies until a member is approved, which shows that someone has checked who they are. Colleagues can
 // share a ward's phone, so this stops nobody. For a shared name, see stopNamesakes.
-func (d *desk) memberLookalikes(person marketplace.ID) []string {
+func (d *desk) memberLookalikes(person core.ID) []string {
 	if len(d.stops().all) == 0 || d.sys.Persons[person] == nil || person == d.me.Person || d.stops().people[person] {
 		return nil
 	}
 	if d.isApproved(person) {
 		return nil
 	}
-	contact, err := marketplace.ContactOf(d.View, person)
+	contact, err := members.ContactOf(d.View, person)
 	d.found(err)
-	return d.lookalikes(d.personName(person), marketplace.RoomContact{Email: contact.Email, Phone: contact.Phone})
+	return d.lookalikes(d.personName(person), rooms.RoomContact{Email: contact.Email, Phone: contact.Phone})
 }
 
-func (d *desk) isApproved(person marketplace.ID) bool {
+func (d *desk) isApproved(person core.ID) bool {
 	ends := d.approvalEnds(d.merges().Kept(person))
 	return max(ends.host, ends.volunteer, ends.driver) > d.now
 }
 
-// Resembles implements [marketplace.Safeguards]. It is empty for a lead or an approved member, whose identity is known.
-func (Guards) Resembles(v marketplace.View, name, phone string) ([]string, error) {
+// Resembles implements [command.Safeguards]. It is empty for a lead or an approved member, whose identity is known.
+func (Guards) Resembles(v command.View, name, phone string) ([]string, error) {
 	return withDesk(v, func(d *desk) ([]string, error) {
 		if !isStaff(d.me) {
 			return nil, nil
 		}
-		alike := d.lookalikes(name, marketplace.RoomContact{HostName: name, Phone: phone})
+		alike := d.lookalikes(name, rooms.RoomContact{HostName: name, Phone: phone})
 		if len(alike) == 0 {
 			return nil, nil
 		}
-		member, err := marketplace.MemberKnownAs(v, name, phone)
-		if p := d.sys.Persons[member]; p != nil && !d.stops().people[member] && (d.isApproved(member) || isStaff(marketplace.Actor{Roles: p.Roles})) {
+		member, err := arrivals.MemberKnownAs(v, name, phone)
+		if p := d.sys.Persons[member]; p != nil && !d.stops().people[member] && (d.isApproved(member) || isStaff(core.Actor{Roles: p.Roles})) {
 			return nil, err
 		}
 		return alike, err
@@ -87,7 +92,7 @@ func (Guards) Resembles(v marketplace.View, name, phone string) ([]string, error
 }
 
 // lookalikes returns a sentence for each stop whose subject shares any of someone's details.
-func (d *desk) lookalikes(who string, details marketplace.RoomContact) (all []string) {
+func (d *desk) lookalikes(who string, details rooms.RoomContact) (all []string) {
 	advice := "Speak to a coordinator first."
 	if d.isCoordinator() {
 		advice = "If this is the same person, stop these placements too."
@@ -101,36 +106,36 @@ func (d *desk) lookalikes(who string, details marketplace.RoomContact) (all []st
 	return all
 }
 
-func (d *desk) awaitedHost(room marketplace.ID) (host marketplace.RoomContact) {
+func (d *desk) awaitedHost(room core.ID) (host rooms.RoomContact) {
 	r, err := d.Room(room)
 	if d.found(err) {
-		host, err = r.AwaitedHost(d.View)
+		host, err = imports.AwaitedHost(r, d.View)
 		d.found(err)
 	}
 	return host
 }
 
-func (d *desk) isAwaited(room marketplace.ID) bool {
-	all, err := d.Statements(marketplace.HostAwaited{}.Kind())
-	return d.found(err) && slices.ContainsFunc(all, func(e marketplace.Statement) bool {
-		awaited, ok := e.Fact.(*marketplace.HostAwaited)
+func (d *desk) isAwaited(room core.ID) bool {
+	all, err := d.Statements(core.HostAwaited{}.Kind())
+	return d.found(err) && slices.ContainsFunc(all, func(e command.Statement) bool {
+		awaited, ok := e.Fact.(*core.HostAwaited)
 		return ok && awaited.Room == room
 	})
 }
 
 // sharedDetails names what a host has in common with whoever a stop is about.
-func (d *desk) sharedDetails(host marketplace.RoomContact, s *stop) (same []string) {
+func (d *desk) sharedDetails(host rooms.RoomContact, s *stop) (same []string) {
 	known := d.detailsOf(s)
 	for _, detail := range []struct {
 		label string
-		of    func(marketplace.RoomContact) string
+		of    func(rooms.RoomContact) string
 	}{
-		{"name", func(c marketplace.RoomContact) string { return firstAndLast(c.HostName) }},
-		{"email address", func(c marketplace.RoomContact) string { return strings.ToLower(c.Email) }},
-		{"phone number", func(c marketplace.RoomContact) string { return written.SameTelephone(c.Phone) }},
+		{"name", func(c rooms.RoomContact) string { return firstAndLast(c.HostName) }},
+		{"email address", func(c rooms.RoomContact) string { return strings.ToLower(c.Email) }},
+		{"phone number", func(c rooms.RoomContact) string { return written.SameTelephone(c.Phone) }},
 	} {
 		own := detail.of(host)
-		if own != "" && slices.ContainsFunc(known, func(c marketplace.RoomContact) bool { return detail.of(c) == own }) {
+		if own != "" && slices.ContainsFunc(known, func(c rooms.RoomContact) bool { return detail.of(c) == own }) {
 			same = append(same, detail.label)
 		}
 	}
@@ -138,18 +143,18 @@ func (d *desk) sharedDetails(host marketplace.RoomContact, s *stop) (same []stri
 }
 
 // detailsOf returns every name, email and phone that this computer knows for whoever a stop is about.
-func (d *desk) detailsOf(s *stop) []marketplace.RoomContact {
+func (d *desk) detailsOf(s *stop) []rooms.RoomContact {
 	if d.sys.Persons[s.person] == nil { // a room that was stopped before its host was added
-		return []marketplace.RoomContact{d.awaitedHost(s.subject())}
+		return []rooms.RoomContact{d.awaitedHost(s.subject())}
 	}
-	all := []marketplace.RoomContact{{HostName: s.name}}
+	all := []rooms.RoomContact{{HostName: s.name}}
 	for _, person := range with(s.duplicates, s.person) {
 		for _, name := range d.namesOf(person) {
-			all = append(all, marketplace.RoomContact{HostName: name})
+			all = append(all, rooms.RoomContact{HostName: name})
 		}
-		contact, err := marketplace.ContactOf(d.View, person)
+		contact, err := members.ContactOf(d.View, person)
 		d.found(err)
-		all = append(all, marketplace.RoomContact{Email: contact.Email, Phone: contact.Phone})
+		all = append(all, rooms.RoomContact{Email: contact.Email, Phone: contact.Phone})
 	}
 	return all
 }

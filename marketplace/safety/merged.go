@@ -4,14 +4,15 @@ import (
 	"crypto/sha256"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/house"
 )
 
 // What stops, incidents and approvals make of two records of one member. Stops and incidents keep the record that they
 // were written about and follow the merge when they are read, so that undoing it puts them back.
 
-func (d *desk) merges() marketplace.Merges {
+func (d *desk) merges() command.Merges {
 	if d.merged == nil {
 		merges, err := d.View.Index().Merges()
 		d.found(err)
@@ -21,7 +22,7 @@ func (d *desk) merges() marketplace.Merges {
 }
 
 // allRecords adds the other records of some members.
-func (d *desk) allRecords(people []marketplace.ID) []marketplace.ID {
+func (d *desk) allRecords(people []core.ID) []core.ID {
 	for _, id := range people {
 		people = with(people, d.merges().Records(id)...)
 	}
@@ -37,14 +38,14 @@ func (d *desk) followMerges(c *cover) {
 // stopOtherRecords gives each record of a stopped person its own stop. Older versions need that, and it means that only
 // a coordinator can lift the stop: undoing the merge does not.
 func (d *desk) stopOtherRecords() {
-	done := map[marketplace.ID]bool{}
+	done := map[core.ID]bool{}
 	for _, s := range d.stops().all {
 		done[s.recorded] = true
 	}
 	for _, s := range d.stops().all {
 		for _, person := range with(s.duplicates, s.person) {
 			sum := sha256.Sum256(slices.Concat([]byte("settle/stop/merged"), s.id[:], person[:]))
-			if id := marketplace.ID(sum[:16]); !done[person] && len(d.threads(marketplace.NoteStop, id)) == 0 {
+			if id := core.ID(sum[:16]); !done[person] && len(d.threads(core.NoteStop, id)) == 0 {
 				done[person] = true
 				d.stop(id, cover{person: person, hidden: s.hidden})
 			}
@@ -54,12 +55,12 @@ func (d *desk) stopOtherRecords() {
 
 // CarryChecks records a duplicate's checks for the record that stays, as part of a merge. A home visit counts only for
 // the home that was seen. It never replaces a later or a withdrawn check, or copies checks that the person recorded.
-type CarryChecks struct{ From, To marketplace.ID }
+type CarryChecks struct{ From, To core.ID }
 
-// Decide implements [marketplace.Command].
-func (c CarryChecks) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c CarryChecks) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
-		theirOwn := func(e *marketplace.Entry) bool { return d.authorOf(e).Person == c.To }
+		theirOwn := func(e *core.Entry) bool { return d.authorOf(e).Person == c.To }
 		list, complete := d.checksOf(c.To)
 		if !complete || !d.mayRecordFor(c.From) || !d.mayRecordFor(c.To) || slices.ContainsFunc(d.approvalEntries(c.From), theirOwn) {
 			return nil
@@ -92,7 +93,7 @@ func (c CarryChecks) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 }
 
 // homesAt returns the homes of one record that have the address of another record's home.
-func (d *desk) homesAt(home place, of, other marketplace.ID) (same []place) {
+func (d *desk) homesAt(home place, of, other core.ID) (same []place) {
 	for _, seen := range d.roomsOf(of) {
 		for _, r := range d.roomsOf(other) {
 			if d.houseOf(seen) == home && matches(d.addressOf(seen), d.addressOf(r), house.IsSame) {
@@ -104,12 +105,12 @@ func (d *desk) homesAt(home place, of, other marketplace.ID) (same []place) {
 }
 
 // CarryVisit makes the home visit to one listing count for another listing of the same bed.
-type CarryVisit struct{ From, To marketplace.ID }
+type CarryVisit struct{ From, To core.ID }
 
-// Decide implements [marketplace.Command].
-func (c CarryVisit) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c CarryVisit) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
-		from, to := d.rooms(marketplace.RoomSet{IDs: ids(c.From)}), d.rooms(marketplace.RoomSet{IDs: ids(c.To)})
+		from, to := d.rooms(command.RoomSet{IDs: ids(c.From)}), d.rooms(command.RoomSet{IDs: ids(c.To)})
 		if len(from) == 0 || len(to) == 0 || from[0].Host != to[0].Host || from[0].Outcode != to[0].Outcode || !d.mayRecordFor(to[0].Host) {
 			return nil
 		}
@@ -127,22 +128,22 @@ func (c CarryVisit) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	})
 }
 
-func (l checkList) carried(check Checks, at place, on marketplace.Date) checkList {
+func (l checkList) carried(check Checks, at place, on core.Date) checkList {
 	if i := l.index(check, at); i >= 0 && (l[i].on.IsZero() || l[i].on > on) {
 		return l
 	}
 	return l.set(check, at, on)
 }
 
-func (d *desk) mayRecordFor(person marketplace.ID) bool {
+func (d *desk) mayRecordFor(person core.ID) bool {
 	p := d.sys.Persons[person]
 	return p != nil && person != d.me.Person && d.actsFor(d.me, p.Org)
 }
 
 // firstHome returns the home that a visit without a place applies to.
-func (d *desk) firstHome(host marketplace.ID, except ...marketplace.ID) (place, bool) {
+func (d *desk) firstHome(host core.ID, except ...core.ID) (place, bool) {
 	for _, r := range d.roomsOf(host) {
-		if r.Supply == marketplace.SupplyHome && !slices.Contains(except, r.ID) {
+		if r.Supply == core.SupplyHome && !slices.Contains(except, r.ID) {
 			return placeOf(r), true
 		}
 	}
@@ -151,13 +152,13 @@ func (d *desk) firstHome(host marketplace.ID, except ...marketplace.ID) (place, 
 
 // ReturnChecks undoes [CarryChecks]. Checks with other dates that were recorded since the merge stay.
 type ReturnChecks struct {
-	From, To marketplace.ID // as they were carried
-	Merged   marketplace.Clock
-	Rooms    []marketplace.ID // that go back to From
+	From, To core.ID // as they were carried
+	Merged   core.Clock
+	Rooms    []core.ID // that go back to From
 }
 
-// Decide implements [marketplace.Command].
-func (c ReturnChecks) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c ReturnChecks) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		if !d.mayRecordFor(c.To) {
 			return nil
@@ -180,7 +181,7 @@ func (c ReturnChecks) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			if i < 0 && made.check == CheckHome && hasHome && made.place == ownHome {
 				i = earlier.index(CheckHome, place{})
 			}
-			var was marketplace.Date
+			var was core.Date
 			if i >= 0 {
 				was = earlier[i].on
 			}

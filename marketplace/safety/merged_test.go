@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -22,7 +23,7 @@ func TestWhichChecksFollowAMergeAndAreReturnedAfterwards(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScheme(t)
-			duplicate := s.Join("H Host", "RA2", m.RoleHost)
+			duplicate := s.Join("H Host", "RA2", core.RoleHost)
 			if c.checkedFirst {
 				s.do(s.lea, checks(hostChecks, duplicate))
 			}
@@ -60,11 +61,11 @@ func TestAMergeIsNoWayRoundTheChecks(t *testing.T) {
 		"checks that she recorded herself": func(s *scheme) { s.do(s.hana, checks(safety.CheckIdentity, s.vic)) },
 		"a check that was withdrawn": func(s *scheme) {
 			s.do(s.lea, checks(safety.CheckIdentity, s.vic, s.hana))
-			s.do(s.lea, safety.Approve{People: []m.ID{s.hana.Person}, Checks: safety.CheckIdentity, Withdraw: true})
+			s.do(s.lea, safety.Approve{People: []core.ID{s.hana.Person}, Checks: safety.CheckIdentity, Withdraw: true})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScheme(t, m.RoleLead)
+			s := newScheme(t, core.RoleLead)
 			prepare(s)
 			s.do(s.lea, safety.CarryChecks{From: s.vic.Person, To: s.hana.Person})
 			expect.Len(t, s.approval(s.hana).Made, 0)
@@ -76,7 +77,7 @@ func TestAVisitFollowsABedOnlyWithinItsPostcode(t *testing.T) {
 	for outcode, approved := range map[string]bool{"GU2": true, "GU1": false} {
 		s := newScheme(t)
 		s.do(s.lea, checks(hostChecks, s.hana))
-		again := s.hana.Room(func(c *m.ListRoom) { c.Facts.Outcode = outcode })
+		again := s.hana.Room(func(c *rooms.ListRoom) { c.Facts.Outcode = outcode })
 		s.do(s.lea, safety.CarryVisit{From: s.room, To: again})
 		expect.Equal(t, s.clearance(s.lea, again).Unapproved == "", approved, outcode)
 	}

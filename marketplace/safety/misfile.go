@@ -4,35 +4,36 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // MisfileAnswers marks a guest's answers as recorded by mistake, so that they stop counting. It never closes an incident
 // or lifts a stop.
 type MisfileAnswers struct {
-	Booking marketplace.ID
-	Guest   marketplace.ID      // of a shared room; zero is the first
-	At      marketplace.Instant // when they were recorded; zero is the latest that still count
+	Booking core.ID
+	Guest   core.ID      // of a shared room; zero is the first
+	At      core.Instant // when they were recorded; zero is the latest that still count
 }
 
 // answersSource is the event that holds some answers, and the trust whose thread it is in.
 type answersSource struct {
-	event marketplace.ID
+	event core.ID
 	org   string
 }
 
-// Decide implements [marketplace.Command].
-func (c MisfileAnswers) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c MisfileAnswers) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		r, b, err := d.booking(c.Booking)
 		if err != nil {
 			return err
 		}
-		if d.mayAnswer(r, b, marketplace.SideGuest) != nil {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at the guest’s trust or a coordinator can correct "+
+		if d.mayAnswer(r, b, core.SideGuest) != nil {
+			return core.Errorf(core.NotAllowed, "Only a lead at the guest’s trust or a coordinator can correct "+
 				"a guest’s answers, and they must not be the host.")
 		}
-		f, m := d.feedback(r, b), d.matterOfBooking(r, b, marketplace.SideHost)
+		f, m := d.feedback(r, b), d.matterOfBooking(r, b, core.SideHost)
 		for i, a := range slices.Backward(f.Given) {
 			if a.speaker() == cmp.Or(c.Guest, b.Guests()[0]) && !a.Misfiled && a.At == cmp.Or(c.At, a.At) {
 				m.org = f.sources[i].org // the guest may have changed trust since
@@ -40,7 +41,7 @@ func (c MisfileAnswers) Decide(v marketplace.View) ([]marketplace.Draft, error) 
 				return nil
 			}
 		}
-		return marketplace.Errorf(marketplace.Refused, "This guest has no answers to mark as a mistake. Check that you have the right booking.")
+		return core.Errorf(core.Refused, "This guest has no answers to mark as a mistake. Check that you have the right booking.")
 	})
 }
 

@@ -5,20 +5,24 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestAnotherHouseNeedsItsOwnVisit(t *testing.T) {
-	ways := map[string]func(r *m.Room, address string) m.Command{
-		"the home": func(r *m.Room, address string) m.Command {
-			return m.ChangeHome{Home: r.Facts.Home, LodgerLimit: 2, Address: address}
+	ways := map[string]func(r *core.Room, address string) command.Command{
+		"the home": func(r *core.Room, address string) command.Command {
+			return rooms.ChangeHome{Home: r.Facts.Home, LodgerLimit: 2, Address: address}
 		},
-		"with a number": func(r *m.Room, address string) m.Command {
-			return m.GiveAddress{Home: r.Facts.Home, Rooms: []m.ID{r.ID}, Address: address, Phone: "01632 960123"}
+		"with a number": func(r *core.Room, address string) command.Command {
+			return rooms.GiveAddress{Home: r.Facts.Home, Rooms: []core.ID{r.ID}, Address: address, Phone: "01632 960123"}
 		},
-		"the room": func(r *m.Room, address string) m.Command {
-			return m.GiveAddress{Rooms: []m.ID{r.ID}, Address: address}
+		"the room": func(r *core.Room, address string) command.Command {
+			return rooms.GiveAddress{Rooms: []core.ID{r.ID}, Address: address}
 		},
 	}
 	for _, c := range []struct {
@@ -33,13 +37,13 @@ func TestAnotherHouseNeedsItsOwnVisit(t *testing.T) {
 			for _, beforeListing := range []bool{false, true} {
 				t.Run(fmt.Sprint(c.address, name, beforeListing), func(t *testing.T) {
 					s := newScheme(t)
-					nora := s.Join("Nora Next", "RA2", m.RoleHost)
-					approve := safety.Approve{People: []m.ID{nora.Person}, Checks: safety.AllChecks}
+					nora := s.Join("Nora Next", "RA2", core.RoleHost)
+					approve := safety.Approve{People: []core.ID{nora.Person}, Checks: safety.AllChecks}
 					if beforeListing {
 						s.do(s.lea, approve)
 					}
-					home := s.do(nora, m.AddHome{LodgerLimit: 2, Address: "14 Mil Lane"})
-					room := nora.Room(func(c *m.ListRoom) { c.Facts.Home = home })
+					home := s.do(nora, rooms.AddHome{LodgerLimit: 2, Address: "14 Mil Lane"})
+					room := nora.Room(func(c *rooms.ListRoom) { c.Facts.Home = home })
 					if !beforeListing {
 						s.do(s.lea, approve)
 					}
@@ -61,14 +65,16 @@ func TestAnotherHouseNeedsItsOwnVisit(t *testing.T) {
 
 func TestALeadIsAskedAboutEachMove(t *testing.T) {
 	s := newScheme(t)
-	s.do(s.lea, safety.Approve{People: []m.ID{s.hana.Person}, Checks: safety.AllChecks})
-	objections := func(v m.View) ([]m.Objection, error) { return s.Room(s.room).Objections(v, s.Booking(s.booking)) }
+	s.do(s.lea, safety.Approve{People: []core.ID{s.hana.Person}, Checks: safety.AllChecks})
+	objections := func(v command.View) ([]command.Objection, error) {
+		return bookings.Objections(s.Room(s.room), v, s.Booking(s.booking))
+	}
 	by := s.lea // who cannot read the old address
 	for _, address := range []string{"9 Oak Road", "5 Third Avenue"} {
 		expect.Len(t, all(s, s.lea, objections), 0)
-		s.do(by, m.GiveAddress{Home: s.Room(s.room).Facts.Home, Address: address})
+		s.do(by, rooms.GiveAddress{Home: s.Room(s.room).Facts.Home, Address: address})
 		expect.Len(t, all(s, s.lea, objections), 1)
-		s.do(s.lea, m.KeepRoom{Booking: s.booking})
+		s.do(s.lea, bookings.KeepRoom{Booking: s.booking})
 		by = s.hana
 	}
 }
@@ -77,7 +83,7 @@ func TestABedWithoutDatesStartsTonightAfterAStop(t *testing.T) {
 	s := newScheme(t)
 	s.AdvanceTo(s.Today() + 20)
 	s.report(safety.KindSafety)
-	s.do(s.lea, m.Arrange{Arrival: s.ada, Gap: m.GapBed})
+	s.do(s.lea, arrivals.Arrange{Arrival: s.ada, Gap: core.GapBed})
 	a, err := s.lea.View().Arrival(s.ada)
 	expect.NoError(t, err)
 	expect.Equal(t, a.Arranged[0].Days.From, s.Today())

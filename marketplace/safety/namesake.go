@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -30,7 +32,7 @@ func (d *desk) stopNamesakes() {
 	}
 	for _, person := range slices.SortedFunc(maps.Keys(d.sys.Persons), compareIDs) {
 		p := d.sys.Persons[person]
-		if !p.Roles.Has(marketplace.ImportedRoles) || person == d.me.Person || d.stops().people[person] {
+		if !p.Roles.Has(members.ImportedRoles) || person == d.me.Person || d.stops().people[person] {
 			continue
 		}
 		var s *stop
@@ -41,31 +43,31 @@ func (d *desk) stopNamesakes() {
 			continue
 		}
 		sum := sha256.Sum256(slices.Concat([]byte("settle/stop/namesake"), s.id[:], person[:]))
-		if id := marketplace.ID(sum[:16]); len(d.threads(marketplace.NoteStop, id)) == 0 {
+		if id := core.ID(sum[:16]); len(d.threads(core.NoteStop, id)) == 0 {
 			target := d.coverOfPerson(person)
 			target.hidden = with(target.hidden, s.hidden...) // it would give the first stop away
 			content := d.keepName(target.fields(), person)
 			content[fieldOrigin] = originNamesake
-			d.add(&thread{id: id, topic: marketplace.NoteStop}, 0, target.hidden, content)
+			d.add(&thread{id: id, topic: core.NoteStop}, 0, target.hidden, content)
 		}
 	}
 }
 
 // namesOf includes former names, so that changing a name does not get round a stop.
-func (d *desk) namesOf(person marketplace.ID) (names []string) {
+func (d *desk) namesOf(person core.ID) (names []string) {
 	for _, ref := range d.sys.Persons[person].Names() {
-		names = append(names, d.text(ref, marketplace.FieldName))
+		names = append(names, d.text(ref, core.FieldName))
 	}
 	return names
 }
 
-func (d *desk) addedSince(p *marketplace.Person, s *stop) bool {
-	past, ok := marketplace.ViewAs[marketplace.PastView](d.View)
+func (d *desk) addedSince(p *core.Person, s *stop) bool {
+	past, ok := command.ViewAs[command.PastView](d.View)
 	if !ok {
 		return true
 	}
 	since := s.since
-	if d.text(d.sys.Persons[s.person].Name, marketplace.FieldName) == "" {
+	if d.text(d.sys.Persons[s.person].Name, core.FieldName) == "" {
 		since -= day // nothing else would show an erased person's second record, so allow for a slow clock
 	}
 	first := p.Added()

@@ -5,20 +5,20 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // oversight says who a lead can turn to when "ask a coordinator" could send them to someone whom a stop covers.
 func (d *desk) oversight() (o safetyrows.Oversight) {
-	var covered []marketplace.ID
+	var covered []core.ID
 	for _, s := range d.stops().all {
 		covered = with(covered, s.hidden...)
 	}
 	if len(covered) == 0 || d.isCoordinator() {
 		return o
 	}
-	free, involved := d.holders(marketplace.RoleCoordinator, covered)
+	free, involved := d.holders(core.RoleCoordinator, covered)
 	if len(free) > 0 {
 		if involved {
 			o.Ask = strings.Join(free, " or ")
@@ -40,11 +40,11 @@ func (d *desk) askCoordinator() string {
 	return cmp.Or(o.Appoint, "Ask "+cmp.Or(o.Ask, "your coordinator")+".")
 }
 
-func (d *desk) howToAppoint(covered []marketplace.ID) string {
-	if d.me.Roles.Has(marketplace.RoleRegistrar) {
+func (d *desk) howToAppoint(covered []core.ID) string {
+	if d.me.Roles.Has(core.RoleRegistrar) {
 		return "make a colleague a coordinator on the People page."
 	}
-	if registrars, _ := d.holders(marketplace.RoleRegistrar, covered); len(registrars) > 0 {
+	if registrars, _ := d.holders(core.RoleRegistrar, covered); len(registrars) > 0 {
 		return "ask " + strings.Join(registrars, " or ") + " to appoint another coordinator. Do not say why."
 	}
 	return "ask IT to run “settlectl recover” on your computer with the system’s recovery file. " +
@@ -52,7 +52,7 @@ func (d *desk) howToAppoint(covered []marketplace.ID) string {
 }
 
 // holders names the members who have a role and a computer. involved reports whether any were left out as covered.
-func (d *desk) holders(role marketplace.Roles, covered []marketplace.ID) (free []string, involved bool) {
+func (d *desk) holders(role core.Roles, covered []core.ID) (free []string, involved bool) {
 	for id, device := range d.sys.Devices {
 		switch a, member := d.sys.ActorOf(id); {
 		case !member || device.Revoked || !a.Roles.Has(role):

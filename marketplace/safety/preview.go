@@ -3,17 +3,18 @@ package safety
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Home is a private home that needs its own visit.
 type Home struct {
-	Room           marketplace.ID // its first room, which [Approve] takes
-	Title, Outcode string         // of that room
+	Room           core.ID // its first room, which [Approve] takes
+	Title, Outcode string  // of that room
 }
 
 // HomesOf returns a host's homes. It is empty unless the actor may record their checks.
-func HomesOf(v marketplace.View, person marketplace.ID) ([]Home, error) {
+func HomesOf(v command.View, person core.ID) ([]Home, error) {
 	return withDesk(v, func(d *desk) (homes []Home, _ error) {
 		if p := d.sys.Persons[person]; p == nil || !d.actsFor(d.me, p.Org) {
 			return nil, nil
@@ -30,9 +31,9 @@ func HomesOf(v marketplace.View, person marketplace.ID) ([]Home, error) {
 
 // UnapprovedUnder counts the hosts and volunteers who would not be approved under a policy. It is zero for anyone but a
 // coordinator.
-func UnapprovedUnder(v marketplace.View, p Policy) (int, error) {
+func UnapprovedUnder(v command.View, p Policy) (int, error) {
 	return withDesk(v, func(d *desk) (n int, _ error) {
-		for _, a := range d.approvals(func(*marketplace.Person) bool { return d.isCoordinator() }) {
+		for _, a := range d.approvals(func(*core.Person) bool { return d.isCoordinator() }) {
 			approved := a.State == Approved
 			if needed := p.neededBy(&a); needed != a.Needed {
 				a.Needed, a.State = needed, Waiting

@@ -4,8 +4,10 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -33,9 +35,9 @@ func TestOpenIncidentsAreListedFirst(t *testing.T) {
 
 func TestALeadWhoAppointedThemselvesOnlyReadsWhatIsShared(t *testing.T) {
 	s := newScheme(t)
-	reg := s.Join("Reg Istrar", "RA2", m.RoleRegistrar)
+	reg := s.Join("Reg Istrar", "RA2", core.RoleRegistrar)
 	id := s.report(safety.KindSafety)
-	s.do(reg, m.ChangeRoles{Person: reg.Person, Org: "RA2", Roles: m.RoleRegistrar | m.RoleLead})
+	s.do(reg, members.ChangeRoles{Person: reg.Person, Org: "RA2", Roles: core.RoleRegistrar | core.RoleLead})
 	s.duties()
 	expect.Len(t, all(s, reg, safety.Incidents), 0)
 	expect.Len(t, all(s, reg, safety.Stops), 1, "or they might place someone there")
@@ -49,12 +51,12 @@ func TestAComputerAddedBySomeoneReportedWaitsToBeConfirmed(t *testing.T) {
 	s := newScheme(t)
 	s.do(s.lea, safety.StopPlacements{Subject: s.cora.Person, Why: "A guest complained."})
 	s.Later()
-	added := s.Join("New Lead", "RA2", m.RoleLead) // Cora invites everyone
+	added := s.Join("New Lead", "RA2", core.RoleLead) // Cora invites everyone
 	successor := added.Second()
 	s.duties()
 	expect.Equal(t, s.decryptsNotes(added), false)
 	expect.Equal(t, all(s, s.lea, safety.Guards{}.UnconfirmedComputers),
-		map[m.DeviceID]m.ID{added.ID: s.cora.Person, successor.ID: s.cora.Person})
+		map[core.DeviceID]core.ID{added.ID: s.cora.Person, successor.ID: s.cora.Person})
 	s.do(s.lea, safety.ConfirmComputers{Person: added.Person})
 	expect.Len(t, all(s, added, safety.Incidents), 1)
 	expect.Len(t, s.attention(s.lea).Unconfirmed, 0)
@@ -62,16 +64,16 @@ func TestAComputerAddedBySomeoneReportedWaitsToBeConfirmed(t *testing.T) {
 
 func TestOnlyLeadsSeeClearances(t *testing.T) {
 	s := newScheme(t)
-	expect.Equal(t, s.clearance(s.vic, s.room), m.Clearance{})
-	expect.Equal(t, read(s, s.hana, safety.Guards{}.OfferClearance, s.Offer(s.offer)), m.Clearance{})
-	expect.Contains(t, read(s, s.lea, safety.Guards{}.RowClearance, m.RoomPlace{Supply: m.SupplyHome}).Unapproved, "Nobody is named")
-	expect.Equal(t, read(s, s.lea, safety.Guards{}.RowClearance, m.RoomPlace{Supply: m.SupplyTrust}).Unapproved, "")
+	expect.Equal(t, s.clearance(s.vic, s.room), command.Clearance{})
+	expect.Equal(t, read(s, s.hana, safety.Guards{}.OfferClearance, s.Offer(s.offer)), command.Clearance{})
+	expect.Contains(t, read(s, s.lea, safety.Guards{}.RowClearance, command.RoomPlace{Supply: core.SupplyHome}).Unapproved, "Nobody is named")
+	expect.Equal(t, read(s, s.lea, safety.Guards{}.RowClearance, command.RoomPlace{Supply: core.SupplyTrust}).Unapproved, "")
 }
 
 func TestALeadWhoLacksTheStopsIsWarnedBeforeConfirming(t *testing.T) {
 	s := newScheme(t)
 	s.report(safety.KindSafety)
-	cautions, err := safety.Guards{}.ConfirmCautions(s.Join("New Lead", "RA2", m.RoleLead).View(), s.Room(s.room), &m.Booking{})
+	cautions, err := safety.Guards{}.ConfirmCautions(s.Join("New Lead", "RA2", core.RoleLead).View(), s.Room(s.room), &core.Booking{})
 	expect.NoError(t, err)
 	expect.Equal(t, cautions, []string{safety.StopsAwaited})
 }
@@ -85,7 +87,7 @@ func TestTwoStopsOnOnePersonAreListedOnce(t *testing.T) {
 	s.report(safety.KindMoney)
 	expect.Len(t, all(s, s.cora, safety.Stops), 1)
 	expect.Len(t, s.attention(s.cora).Stops, 1)
-	expect.Equal(t, all(s, s.cora, safety.Guards{}.StoppedRooms).Hosts, []m.ID{s.hana.Person})
+	expect.Equal(t, all(s, s.cora, safety.Guards{}.StoppedRooms).Hosts, []core.ID{s.hana.Person})
 	s.report(safety.KindSafety)
 	expect.Len(t, s.attention(s.cora).Stops, 0, "the open incident is the task")
 }
@@ -94,10 +96,10 @@ func TestSomeoneWhoSignsUpWithAStoppedNameIsStopped(t *testing.T) {
 	for name, stopped := range map[string]bool{"Hana Host": true, "HOST, Dr Hana": true, "Hana May Host": true, "Hana Holt": false} {
 		t.Run(name, func(t *testing.T) {
 			s := newScheme(t)
-			earlier := s.Join(name, "RXX", m.RoleHost)
+			earlier := s.Join(name, "RXX", core.RoleHost)
 			s.report(safety.KindSafety)
 			s.Later()
-			later, lead := s.Join(name, "RXX", m.RoleHost), s.Join(name, "RXX", m.RoleLead)
+			later, lead := s.Join(name, "RXX", core.RoleHost), s.Join(name, "RXX", core.RoleLead)
 			s.duties()
 			isStopped := func(d *markettest.Device) bool { return read(s, s.lea, safety.Guards{}.IsStopped, d.Person) }
 			expect.Equal(t, []bool{isStopped(earlier), isStopped(later), isStopped(lead)}, []bool{false, stopped, false})

@@ -4,29 +4,31 @@ import (
 	"crypto/sha256"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Guard returns a command that never writes "a safety concern" as a plain reason, which every member could read for
 // ever. It writes a neutral reason, and opens an incident with the real one. It seals any other private reason.
 // A store guards every command.
-func (Guards) Guard(c marketplace.Command) marketplace.Command { return guarded{c} }
+func (Guards) Guard(c command.Command) command.Command { return guarded{c} }
 
-type guarded struct{ marketplace.Command }
+type guarded struct{ command.Command }
 
-func (c guarded) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+func (c guarded) Decide(v command.View) ([]core.Draft, error) {
 	drafts, err := c.Command.Decide(v)
 	if err == nil {
 		err = refuseUnsafe(v, drafts)
 	}
-	left, _ := c.Command.(marketplace.MarkLeft)
-	if correction, ok := c.Command.(marketplace.CorrectBooking); ok {
+	left, _ := c.Command.(bookings.MarkLeft)
+	if correction, ok := c.Command.(bookings.CorrectBooking); ok {
 		left = correction.Departure()
 	}
-	if err == nil && left.Reason == marketplace.ReasonOther && !left.DropReason && !left.Booking.IsZero() {
+	if err == nil && left.Reason == core.ReasonOther && !left.DropReason && !left.Booking.IsZero() {
 		err = keepPrivateReason(v, left.Booking, drafts)
 	}
-	given, leftUnsafe := slices.ContainsFunc(drafts, givesSafety), left.Reason == marketplace.ReasonSafety
+	given, leftUnsafe := slices.ContainsFunc(drafts, givesSafety), left.Reason == core.ReasonSafety
 	if err != nil || !leftUnsafe && !slices.ContainsFunc(drafts, needsHiding) {
 		return drafts, err
 	}
@@ -36,13 +38,13 @@ func (c guarded) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			d.sealReason(&d.drafts[i])
 		}
 		if !given && leftUnsafe { // the departure was recorded before the guest said why
-			return d.raiseForBooking(left.Booking, marketplace.SideHost, leftText)
+			return d.raiseForBooking(left.Booking, core.SideHost, leftText)
 		}
 		for _, draft := range drafts {
 			if !givesSafety(draft) {
 				continue
 			}
-			*reasonIn(draft.Fact) = marketplace.ReasonOther
+			*reasonIn(draft.Fact) = core.ReasonOther
 			if err := d.raiseFor(draft); err != nil {
 				return err
 			}
@@ -51,30 +53,30 @@ func (c guarded) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	})
 }
 
-func givesSafety(d marketplace.Draft) bool {
+func givesSafety(d core.Draft) bool {
 	reason := reasonIn(d.Fact)
-	return reason != nil && *reason == marketplace.ReasonSafety
+	return reason != nil && *reason == core.ReasonSafety
 }
 
-func reasonIn(fact marketplace.Fact) *marketplace.Reason {
+func reasonIn(fact core.Fact) *core.Reason {
 	switch f := fact.(type) {
-	case *marketplace.BookingDeclined:
+	case *core.BookingDeclined:
 		return &f.Reason
-	case *marketplace.BookingCancelled:
+	case *core.BookingCancelled:
 		return &f.Reason
-	case *marketplace.BookingLeftOn:
+	case *core.BookingLeftOn:
 		return &f.Reason
-	case *marketplace.KeeperReleased:
+	case *core.KeeperReleased:
 		return &f.Reason
-	case *marketplace.PairingAnswered:
+	case *core.PairingAnswered:
 		return &f.Reason
-	case *marketplace.PairingTakenBack:
+	case *core.PairingTakenBack:
 		return &f.Reason
-	case *marketplace.RoomMoved:
+	case *core.RoomMoved:
 		return &f.Reason
-	case *marketplace.ArrivalClosed:
+	case *core.ArrivalClosed:
 		return &f.Reason
-	case *marketplace.MemberRevokedV2:
+	case *core.MemberRevokedV2:
 		return &f.Reason
 	}
 	return nil
@@ -87,30 +89,30 @@ const (
 )
 
 // raiseFor opens the incident for a draft. It is about the other side from the one that gives the reason.
-func (d *desk) raiseFor(draft marketplace.Draft) error {
+func (d *desk) raiseFor(draft core.Draft) error {
 	switch f := draft.Fact.(type) {
-	case *marketplace.BookingDeclined:
-		return d.raiseForBooking(f.Booking, marketplace.SideGuest, declinedText)
-	case *marketplace.BookingCancelled:
+	case *core.BookingDeclined:
+		return d.raiseForBooking(f.Booking, core.SideGuest, declinedText)
+	case *core.BookingCancelled:
 		return d.raiseForBooking(f.Booking, otherSide(f.Side), cancelledText)
-	case *marketplace.BookingLeftOn:
-		return d.raiseForBooking(f.Booking, marketplace.SideHost, leftText)
-	case *marketplace.PairingAnswered:
-		return d.raiseForPairing(f.Pairing, marketplace.SideGuest, declinedText)
-	case *marketplace.PairingTakenBack:
-		if _, p, err := d.pairing(f.Pairing); err != nil || p.State == marketplace.PairingWithdrawn {
+	case *core.BookingLeftOn:
+		return d.raiseForBooking(f.Booking, core.SideHost, leftText)
+	case *core.PairingAnswered:
+		return d.raiseForPairing(f.Pairing, core.SideGuest, declinedText)
+	case *core.PairingTakenBack:
+		if _, p, err := d.pairing(f.Pairing); err != nil || p.State == core.PairingWithdrawn {
 			return err // a keeper repeats an earlier entry
 		}
-		return d.raiseForPairing(f.Pairing, marketplace.SideHost, "The match was ended because of a safety concern.")
-	case *marketplace.RoomMoved: // the suspension already keeps guests out, and lifting it must undo everything
+		return d.raiseForPairing(f.Pairing, core.SideHost, "The match was ended because of a safety concern.")
+	case *core.RoomMoved: // the suspension already keeps guests out, and lifting it must undo everything
 		r, err := d.Room(draft.Subject)
 		if err != nil {
 			return err
 		}
-		m := matter{cover: d.coverOfRoom(r), org: r.Facts.HostOrg, about: marketplace.SideHost, room: r.ID}
+		m := matter{cover: d.coverOfRoom(r), org: r.Facts.HostOrg, about: core.SideHost, room: r.ID}
 		content := m.content(KindSafety, "The room was suspended because of a safety concern.")
-		d.add(&thread{topic: marketplace.NoteIncident, org: m.org}, d.keptUntil(m.org), m.hidden, content)
-	case *marketplace.ArrivalClosed:
+		d.add(&thread{topic: core.NoteIncident, org: m.org}, d.keptUntil(m.org), m.hidden, content)
+	case *core.ArrivalClosed:
 		a, err := d.Arrival(draft.Subject)
 		if err != nil {
 			return err
@@ -120,14 +122,14 @@ func (d *desk) raiseFor(draft marketplace.Draft) error {
 	return nil
 }
 
-func otherSide(s marketplace.Side) marketplace.Side {
-	if s == marketplace.SideHost {
-		return marketplace.SideGuest
+func otherSide(s core.Side) core.Side {
+	if s == core.SideHost {
+		return core.SideGuest
 	}
-	return marketplace.SideHost
+	return core.SideHost
 }
 
-func (d *desk) raiseForBooking(id marketplace.ID, about marketplace.Side, text string) error {
+func (d *desk) raiseForBooking(id core.ID, about core.Side, text string) error {
 	r, b, err := d.booking(id)
 	if err == nil {
 		d.raise(d.matterOfBooking(r, b, about), originReason, text)
@@ -135,7 +137,7 @@ func (d *desk) raiseForBooking(id marketplace.ID, about marketplace.Side, text s
 	return err
 }
 
-func (d *desk) raiseForPairing(id marketplace.ID, about marketplace.Side, text string) error {
+func (d *desk) raiseForPairing(id core.ID, about core.Side, text string) error {
 	o, p, err := d.pairing(id)
 	if err == nil {
 		d.raise(d.matterOfPairing(o, p, about), originReason, text)
@@ -153,7 +155,7 @@ func (d *desk) raiseOlderConcerns() {
 	d.found(err)
 	for _, booking := range bookings {
 		sum := sha256.Sum256(append([]byte("settle/incident/1"), booking[:]...))
-		id := marketplace.ID(sum[:])
+		id := core.ID(sum[:])
 		if d.hasThread(id) {
 			continue
 		}
@@ -164,10 +166,10 @@ func (d *desk) raiseOlderConcerns() {
 		about, text := otherSide(b.By), cancelledText
 		step, _ := b.SafetyStep()
 		switch {
-		case b.State == marketplace.StateDeclined:
-			about, text = marketplace.SideGuest, declinedText
+		case b.State == core.StateDeclined:
+			about, text = core.SideGuest, declinedText
 		case !b.LeftOn.IsZero() && step.By == r.HostPerson():
-			about, text = marketplace.SideGuest, leftText
+			about, text = core.SideGuest, leftText
 		case !b.LeftOn.IsZero():
 			text = leftText
 		}

@@ -3,24 +3,25 @@ package safety
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
 )
 
 // refuseUnsafe holds the refusals that a dry run must not see, because a missing button would give away a stop or an incident.
-func refuseUnsafe(v marketplace.View, drafts []marketplace.Draft) error {
+func refuseUnsafe(v command.View, drafts []core.Draft) error {
 	for _, draft := range drafts {
 		var check func(*desk) error
 		switch f := draft.Fact.(type) {
-		case *marketplace.ArrivalErased:
+		case *core.ArrivalErased:
 			check = func(d *desk) error { return d.refuseErasure(f) }
-		case *marketplace.StayUndone:
+		case *core.StayUndone:
 			check = func(d *desk) error {
-				return d.refuseMoreNights(f.Room, func(b *marketplace.Booking) bool { return b.ID == f.Booking && !b.State.Open() })
+				return d.refuseMoreNights(f.Room, func(b *core.Booking) bool { return b.ID == f.Booking && !b.State.Open() })
 			}
-		case *marketplace.ChangeAnswered:
+		case *core.ChangeAnswered:
 			check = func(d *desk) error {
-				return d.refuseMoreNights(draft.Subject, func(b *marketplace.Booking) bool {
+				return d.refuseMoreNights(draft.Subject, func(b *core.Booking) bool {
 					change, open := b.OpenChange(d.now)
 					return open && change.ID == f.Change && f.Agree && len(change.Facts.Dates.Without(b.Dates)) > 0
 				})
@@ -35,19 +36,19 @@ func refuseUnsafe(v marketplace.View, drafts []marketplace.Draft) error {
 	return nil
 }
 
-func (d *desk) refuseErasure(f *marketplace.ArrivalErased) error {
+func (d *desk) refuseErasure(f *core.ArrivalErased) error {
 	atRisk := slices.ContainsFunc(d.incidents(), func(x *incident) bool {
 		return x.kind == KindSafety && !x.ended && !x.reporterOnly && slices.Contains(x.records, f.Arrival)
 	})
 	if !atRisk || len(f.Lifts) > 0 {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.Refused, "You cannot erase these details yet, because an open safety incident involves "+
+	return core.Errorf(core.Refused, "You cannot erase these details yet, because an open safety incident involves "+
 		"this person and someone may need to reach them. Close the incident first.")
 }
 
 // refuseMoreNights stops a host who is kept from a guest from lengthening her stay.
-func (d *desk) refuseMoreNights(room marketplace.ID, lengthens func(*marketplace.Booking) bool) error {
+func (d *desk) refuseMoreNights(room core.ID, lengthens func(*core.Booking) bool) error {
 	r, err := d.Room(room)
 	if err != nil {
 		return err
@@ -56,7 +57,7 @@ func (d *desk) refuseMoreNights(room marketplace.ID, lengthens func(*marketplace
 	for _, b := range r.Bookings {
 		for _, guest := range b.Guests() {
 			if lengthens(b) && slices.ContainsFunc(orders[guest], func(o keptaway.Order) bool { return o.Keeps(d.me) }) {
-				return marketplace.Errorf(marketplace.NotAllowed, "The guest’s lead needs to make this change. "+
+				return core.Errorf(core.NotAllowed, "The guest’s lead needs to make this change. "+
 					"Send them a message from the booking.")
 			}
 		}

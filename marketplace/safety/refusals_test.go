@@ -5,7 +5,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"
 )
@@ -14,22 +16,22 @@ func TestARefusalSaysWhatIsWrong(t *testing.T) {
 	s := newScheme(t)
 	open, closed := s.report(safety.KindMoney), s.report(safety.KindHome)
 	s.do(s.lea, safety.CloseIncident{Incident: closed, Outcome: "Repaired."})
-	s.do(s.lea, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Person: s.vic.Person})
-	request, unknown := s.lea.Request(s.room, s.lea.Arrival(), s.Stay(40, 14)), m.ID{9}
+	s.do(s.lea, arrivals.NameTeam{Arrival: s.ada, Role: core.TeamPastoral, Person: s.vic.Person})
+	request, unknown := s.lea.Request(s.room, s.lea.Arrival(), s.Stay(40, 14)), core.ID{9}
 	answers := func(edit func(*safety.Answers)) safety.Answers {
-		a := s.answers(m.SideGuest, m.WishYes)
+		a := s.answers(core.SideGuest, core.WishYes)
 		edit(&a)
 		return a
 	}
-	hana := []m.ID{s.hana.Person}
+	hana := []core.ID{s.hana.Person}
 	for name, c := range map[string]struct {
 		by      *markettest.Device
-		command m.Command
+		command command.Command
 		says    string
 	}{
 		"checks for nobody":   {s.lea, checks(hostChecks), "at least 1 person"},
 		"no checks":           {s.lea, checks(0, s.hana), "at least 1 check"},
-		"an unknown person":   {s.lea, safety.Approve{People: []m.ID{unknown}, Checks: hostChecks}, "cannot find this person"},
+		"an unknown person":   {s.lea, safety.Approve{People: []core.ID{unknown}, Checks: hostChecks}, "cannot find this person"},
 		"someone else's room": {s.lea, safety.Approve{People: hana, Checks: hostChecks, Room: unknown}, "own rooms"},
 		"an empty policy":     {s.cora, safety.Policy{}, "at least 1 check each"},
 		"visits for drivers":  {s.cora, safety.Policy{Host: hostChecks, Volunteer: hostChecks, Driver: hostChecks}, "only for hosts"},
@@ -38,7 +40,7 @@ func TestARefusalSaysWhatIsWrong(t *testing.T) {
 		"an unknown rating":   {s.lea, answers(func(a *safety.Answers) { a.Going = "grand" }), "well, OK or badly"},
 		"neither yes nor no":  {s.lea, answers(func(a *safety.Answers) { a.Again = 9 }), "doing it again"},
 		"before the stay":     {s.lea, answers(func(a *safety.Answers) { a.Booking = request }), "has not been confirmed"},
-		"a pastoral contact":  {s.vic, s.answers(m.SideGuest, m.WishYes), "report a problem instead"},
+		"a pastoral contact":  {s.vic, s.answers(core.SideGuest, core.WishYes), "report a problem instead"},
 		"a report on nothing": {s.lea, safety.Report{}, "Choose the one"},
 		"a report of no type": {s.lea, safety.Report{Booking: s.booking, Text: "Damp."}, "type of problem"},
 		"reporting oneself":   {s.lea, safety.Report{Person: s.lea.Person}, "about yourself"},
@@ -58,15 +60,15 @@ func TestARefusalSaysWhatIsWrong(t *testing.T) {
 }
 
 // drafted is a command that has already decided, so that only the guard is tested.
-type drafted m.Draft
+type drafted core.Draft
 
-func (d drafted) Decide(m.View) ([]m.Draft, error) { return []m.Draft{m.Draft(d)}, nil }
+func (d drafted) Decide(command.View) ([]core.Draft, error) { return []core.Draft{core.Draft(d)}, nil }
 
 func TestAGuestAtRiskIsNotErased(t *testing.T) {
 	s := newScheme(t)
-	erase := drafted{Fact: &m.ArrivalErased{Arrival: s.ada}}
+	erase := drafted{Fact: &core.ArrivalErased{Arrival: s.ada}}
 	id := s.report(safety.KindSafety)
-	expect.Contains(t, s.refused(s.lea, erase, m.Refused), "Close the incident first")
+	expect.Contains(t, s.refused(s.lea, erase, core.Refused), "Close the incident first")
 	s.do(s.lea, safety.CloseIncident{Incident: id, Outcome: "She has moved."})
 	expect.Len(t, all(s, s.lea, safety.Guards{}.Guard(erase).Decide), 1)
 }

@@ -7,28 +7,32 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // matter is what an incident is about.
 type matter struct {
 	cover                  // of the host or volunteer, if it is about them. Its hidden always applies
 	org                    string
-	about                  marketplace.Side
-	party                  marketplace.ID // the host or volunteer of the booking or pairing
-	room, booking, pairing marketplace.ID
-	guests                 []marketplace.ID
+	about                  core.Side
+	party                  core.ID // the host or volunteer of the booking or pairing
+	room, booking, pairing core.ID
+	guests                 []core.ID
 	atRisk                 bool // see [Report]
 }
 
 // isOnGuestsRecord reports whether it names a guest, and no booking or match.
 func (m *matter) isOnGuestsRecord() bool {
-	return m.about == marketplace.SideGuest && m.booking.IsZero() && m.pairing.IsZero()
+	return m.about == core.SideGuest && m.booking.IsZero() && m.pairing.IsZero()
 }
 
 // place returns the host or volunteer who is involved or, failing that, the room.
-func (m *matter) place() marketplace.ID {
-	if m.about == marketplace.SideHost {
+func (m *matter) place() core.ID {
+	if m.about == core.SideHost {
 		return cmp.Or(m.person, m.room)
 	}
 	return cmp.Or(m.party, m.room)
@@ -51,18 +55,18 @@ func (m *matter) content(kind Kind, text string) fields {
 
 func matterIn(org string, f fields) matter {
 	return matter{
-		cover: cover{person: f.id(fieldPerson), name: f[marketplace.FieldName], hidden: with(f.ids(fieldHidden), f.id(fieldPerson))},
-		org:   org, about: marketplace.Side(f.number(fieldAbout)), party: f.id(fieldParty),
+		cover: cover{person: f.id(fieldPerson), name: f[core.FieldName], hidden: with(f.ids(fieldHidden), f.id(fieldPerson))},
+		org:   org, about: core.Side(f.number(fieldAbout)), party: f.id(fieldParty),
 		room: f.id(fieldRooms), booking: f.id(fieldBooking), pairing: f.id(fieldPairing), guests: f.ids(fieldGuests),
 		atRisk: f.number(fieldAtRisk) == 1,
 	}
 }
 
 // guestRecords adds the records that guests have been merged with, because each of those keeps its own bookings.
-func (d *desk) guestRecords(guests []marketplace.ID) []marketplace.ID {
-	all := slices.Clone(guests)
-	for _, guest := range guests {
-		if records, err := marketplace.RecordsOf(d, guest); d.found(err) {
+func (d *desk) guestRecords(theGuests []core.ID) []core.ID {
+	all := slices.Clone(theGuests)
+	for _, guest := range theGuests {
+		if records, err := guests.RecordsOf(d, guest); d.found(err) {
 			for _, a := range records {
 				all = with(all, a.ID)
 			}
@@ -72,7 +76,7 @@ func (d *desk) guestRecords(guests []marketplace.ID) []marketplace.ID {
 }
 
 // guestOrg follows a guest who has moved to another trust, if the actor is one of its leads.
-func (d *desk) guestOrg(agreedBy string, guest marketplace.ID) string {
+func (d *desk) guestOrg(agreedBy string, guest core.ID) string {
 	if a, err := d.Arrival(guest); d.found(err) && !d.sys.IsLeadAt(d.me, agreedBy, d.today) {
 		return a.Facts.Org
 	}
@@ -80,36 +84,36 @@ func (d *desk) guestOrg(agreedBy string, guest marketplace.ID) string {
 }
 
 // matterOfBooking hides it from the host's household even if it is about the guest, because notes give both sides.
-func (d *desk) matterOfBooking(r *marketplace.Room, b *marketplace.Booking, about marketplace.Side) matter {
+func (d *desk) matterOfBooking(r *core.Room, b *core.Booking, about core.Side) matter {
 	m := matter{
 		cover: d.coverOfRoom(r), org: d.guestOrg(b.Facts.GuestOrg, b.Facts.People[0]), about: about,
 		party: r.HostPerson(), room: r.ID, booking: b.ID, guests: b.Facts.People,
 	}
-	if m.party == d.me.Person || about == marketplace.SideGuest {
-		m.about, m.cover = marketplace.SideGuest, cover{hidden: m.hidden}
+	if m.party == d.me.Person || about == core.SideGuest {
+		m.about, m.cover = core.SideGuest, cover{hidden: m.hidden}
 	}
 	return m
 }
 
 // matterOfPairing also hides what a volunteer reports from the guest's hosts, because it may be about them.
-func (d *desk) matterOfPairing(o *marketplace.Offer, p *marketplace.Pairing, about marketplace.Side) matter {
+func (d *desk) matterOfPairing(o *core.Offer, p *core.Pairing, about core.Side) matter {
 	m := matter{
 		cover: d.coverOfPerson(o.Facts.Volunteer), org: d.guestOrg(p.Facts.GuestOrg, p.Facts.Arrival), about: about,
 		party: o.Facts.Volunteer, pairing: p.ID, guests: ids(p.Facts.Arrival),
 	}
-	if m.party == d.me.Person || about == marketplace.SideGuest {
-		m.about, m.cover = marketplace.SideGuest, cover{hidden: with(m.hidden, d.around(p.Facts.Arrival)...)}
+	if m.party == d.me.Person || about == core.SideGuest {
+		m.about, m.cover = core.SideGuest, cover{hidden: with(m.hidden, d.around(p.Facts.Arrival)...)}
 	}
 	return m
 }
 
-func (d *desk) matterOfGuest(a *marketplace.Arrival) matter {
-	return matter{cover: cover{hidden: d.around(a.ID)}, org: a.Facts.Org, about: marketplace.SideGuest, guests: ids(a.ID)}
+func (d *desk) matterOfGuest(a *core.Arrival) matter {
+	return matter{cover: cover{hidden: d.around(a.ID)}, org: a.Facts.Org, about: core.SideGuest, guests: ids(a.ID)}
 }
 
 // around returns everyone whom a report from a guest's side may be about: her hosts and volunteers, past and present.
-func (d *desk) around(guest marketplace.ID) []marketplace.ID {
-	people, err := marketplace.HostsOf(d.View, guest)
+func (d *desk) around(guest core.ID) []core.ID {
+	people, err := volunteers.HostsOf(d.View, guest)
 	if d.found(err) {
 		for _, t := range d.ties(ids(guest)) {
 			if helped := !t.Agreement.IsZero() && t.Room.ID.IsZero(); (t.Hosted || helped) && t.Person != d.me.Person {
@@ -120,12 +124,12 @@ func (d *desk) around(guest marketplace.ID) []marketplace.ID {
 	return with(nil, ids(people...)...)
 }
 
-func (d *desk) pairing(id marketplace.ID) (*marketplace.Offer, *marketplace.Pairing, error) {
+func (d *desk) pairing(id core.ID) (*core.Offer, *core.Pairing, error) {
 	o, err := d.OfferOfPairing(id)
 	if err != nil {
 		return nil, nil, err
 	}
-	i := slices.IndexFunc(o.Pairings, func(p *marketplace.Pairing) bool { return p.ID == id })
+	i := slices.IndexFunc(o.Pairings, func(p *core.Pairing) bool { return p.ID == id })
 	if i < 0 {
 		return nil, nil, notHere("match")
 	}
@@ -133,7 +137,7 @@ func (d *desk) pairing(id marketplace.ID) (*marketplace.Offer, *marketplace.Pair
 }
 
 func (d *desk) whoItIsAbout(m *matter) string {
-	if m.about == marketplace.SideGuest {
+	if m.about == core.SideGuest {
 		return cmp.Or(d.namesSentFor(m), "a guest")
 	}
 	return d.keptName(m.place(), m.name)
@@ -143,7 +147,7 @@ func (d *desk) whoItIsAbout(m *matter) string {
 func (d *desk) describeMatter(m *matter) (about, involves string) {
 	var others []string
 	switch {
-	case m.about != marketplace.SideGuest:
+	case m.about != core.SideGuest:
 		if guests := d.namesSentFor(m); guests != "" {
 			others = append(others, "Guest: "+guests+".")
 		}
@@ -152,7 +156,7 @@ func (d *desk) describeMatter(m *matter) (about, involves string) {
 	case !m.party.IsZero():
 		others = append(others, "Volunteer: "+d.keptName(m.party, m.name)+".")
 	}
-	if !m.room.IsZero() && (m.room != m.place() || m.about == marketplace.SideGuest) {
+	if !m.room.IsZero() && (m.room != m.place() || m.about == core.SideGuest) {
 		others = append(others, "Room: "+d.roomTitle(m.room)+".")
 	}
 	return d.whoItIsAbout(m), strings.Join(others, " ")
@@ -170,15 +174,15 @@ func (d *desk) namesSentFor(m *matter) string {
 			sent = d.open(p.NamesIn())
 		}
 	}
-	name := strings.TrimSpace(sent[marketplace.FieldGivenName] + " " + sent[marketplace.FieldFamilyName])
+	name := strings.TrimSpace(sent[core.FieldGivenName] + " " + sent[core.FieldFamilyName])
 	return cmp.Or(plural.And(names), name, d.guestNames(m.guests))
 }
 
 // Report records an incident. Its id is the first in the receipt's Began. A safety incident about a host or volunteer
 // also stops placements with them.
 type Report struct {
-	Booking, Pairing marketplace.ID
-	Person           marketplace.ID // instead of those: a member, an arrival or a room
+	Booking, Pairing core.ID
+	Person           core.ID // instead of those: a member, an arrival or a room
 	// AboutGuest is for a lead who records what a host or volunteer told them. Their own reports always are.
 	AboutGuest bool
 	Kind       Kind
@@ -187,15 +191,15 @@ type Report struct {
 	AtRisk bool
 }
 
-// Decide implements [marketplace.Command].
-func (c Report) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Report) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		m, err := c.matter(d)
 		if err != nil {
 			return err
 		}
 		if !slices.Contains(Kinds(), c.Kind) {
-			return marketplace.Errorf(marketplace.Invalid, "Select the type of problem.").On("kind")
+			return core.Errorf(core.Invalid, "Select the type of problem.").On("kind")
 		}
 		return d.report(m, c.Kind, c.Text)
 	})
@@ -207,7 +211,7 @@ func (c Report) matter(d *desk) (matter, error) {
 		return m, err
 	}
 	if c.AtRisk && !m.isOnGuestsRecord() {
-		return m, marketplace.Errorf(marketplace.Invalid, "Only a guest can be marked as the person at risk. "+
+		return m, core.Errorf(core.Invalid, "Only a guest can be marked as the person at risk. "+
 			"Choose the guest’s own record. If they are afraid of a host or volunteer, report that person instead.")
 	}
 	m.atRisk = c.AtRisk
@@ -215,19 +219,19 @@ func (c Report) matter(d *desk) (matter, error) {
 }
 
 func (c Report) subject(d *desk) (matter, error) {
-	about := marketplace.SideHost
+	about := core.SideHost
 	if c.AboutGuest {
-		about = marketplace.SideGuest
+		about = core.SideGuest
 	}
 	switch {
 	case len(ids(c.Booking, c.Pairing, c.Person)) != 1:
-		return matter{}, marketplace.Errorf(marketplace.Invalid, "Choose the one booking, match or person that the problem is about.")
+		return matter{}, core.Errorf(core.Invalid, "Choose the one booking, match or person that the problem is about.")
 	case !c.Booking.IsZero():
 		r, b, err := d.booking(c.Booking)
 		if err != nil {
 			return matter{}, err
 		}
-		if r.HostPerson() == d.me.Person && b.State != marketplace.StateDraft || isStaff(d.me) || d.supports(b.Facts.People...) {
+		if r.HostPerson() == d.me.Person && b.State != core.StateDraft || isStaff(d.me) || d.supports(b.Facts.People...) {
 			return d.matterOfBooking(r, b, about), nil
 		}
 	case !c.Pairing.IsZero():
@@ -241,27 +245,27 @@ func (c Report) subject(d *desk) (matter, error) {
 	case isStaff(d.me), d.supports(c.Person):
 		return d.matterOfPerson(c.Person)
 	}
-	return matter{}, marketplace.Errorf(marketplace.NotAllowed, "You can only report a problem with your own booking or match, "+
+	return matter{}, core.Errorf(core.NotAllowed, "You can only report a problem with your own booking or match, "+
 		"or about someone you give pastoral support to. For anything else, speak to a recruitment lead or a coordinator.")
 }
 
 // supports reports whether the actor is the pastoral contact of one of some guests.
-func (d *desk) supports(guests ...marketplace.ID) bool {
-	return d.me.Roles != 0 && slices.ContainsFunc(guests, func(id marketplace.ID) bool {
+func (d *desk) supports(guests ...core.ID) bool {
+	return d.me.Roles != 0 && slices.ContainsFunc(guests, func(id core.ID) bool {
 		a, err := d.Arrival(id)
 		return d.found(err) && a.Pastoral() == d.me.Person
 	})
 }
 
-func (d *desk) matterOfPerson(id marketplace.ID) (matter, error) {
+func (d *desk) matterOfPerson(id core.ID) (matter, error) {
 	if a, err := d.Arrival(id); d.found(err) {
 		return d.matterOfGuest(a), nil
 	}
 	target, err := d.coverFor(id)
 	if err == nil && target.person == d.me.Person {
-		err = marketplace.Errorf(marketplace.Refused, "You cannot record an incident about yourself. Ask another lead or a coordinator.")
+		err = core.Errorf(core.Refused, "You cannot record an incident about yourself. Ask another lead or a coordinator.")
 	}
-	return matter{cover: target, org: d.me.Org, about: marketplace.SideHost}, err
+	return matter{cover: target, org: d.me.Org, about: core.SideHost}, err
 }
 
 // report drafts an incident that someone has typed.
@@ -271,21 +275,21 @@ func (d *desk) report(m matter, kind Kind, typed string) error {
 		return err
 	}
 	if len(d.readersFor(m.org, m.hidden)) == 0 {
-		return marketplace.Errorf(marketplace.Refused, "This has not been saved. %s", d.nobodyCanRead(&m)).On("text")
+		return core.Errorf(core.Refused, "This has not been saved. %s", d.nobodyCanRead(&m)).On("text")
 	}
-	d.openIncident(marketplace.ID{}, m, m.content(kind, text))
+	d.openIncident(core.ID{}, m, m.content(kind, text))
 	return nil
 }
 
 // openIncident drafts a report, and the stop that it causes. id is zero unless several computers may draft the same one.
-func (d *desk) openIncident(id marketplace.ID, m matter, content fields) {
-	d.add(&thread{id: id, topic: marketplace.NoteIncident, org: m.org}, d.keptUntil(m.org), m.hidden, d.keepName(content, m.place()))
+func (d *desk) openIncident(id core.ID, m matter, content fields) {
+	d.add(&thread{id: id, topic: core.NoteIncident, org: m.org}, d.keptUntil(m.org), m.hidden, d.keepName(content, m.place()))
 	if Kind(content[fieldKind]) == KindSafety && d.mayStop(&m) {
 		d.stop(id, m.cover)
 	}
 }
 
-func (d *desk) mayStop(m *matter) bool { return m.about == marketplace.SideHost && isStaff(d.me) }
+func (d *desk) mayStop(m *matter) bool { return m.about == core.SideHost && isStaff(d.me) }
 
 // raise opens a safety incident on someone's behalf, or adds to the one that is open about the same stay or match.
 func (d *desk) raise(m matter, origin, text string) {
@@ -296,12 +300,12 @@ func (d *desk) raise(m matter, origin, text string) {
 	if i < 0 {
 		content := m.content(KindSafety, text)
 		content[fieldOrigin] = origin
-		d.openIncident(marketplace.ID{}, m, content)
+		d.openIncident(core.ID{}, m, content)
 		return
 	}
 	d.addEvent(d.incidents()[i], fields{fieldAct: actNote, fieldText: text, fieldOrigin: origin})
 	if d.mayStop(&m) && len(d.stops().about(m.subject())) == 0 {
-		d.stop(marketplace.ID{}, m.cover)
+		d.stop(core.ID{}, m.cover)
 	}
 }
 
@@ -313,12 +317,12 @@ type Briefing struct {
 	Warning   string // if no coordinator, or nobody at all, can read it
 	Stops     string // what a safety incident does, if it would stop placements
 
-	AsksAtRisk bool           // it is on a guest's own record, so it can have [Report.AtRisk]
-	Guest      marketplace.ID // if it involves only one
+	AsksAtRisk bool    // it is on a guest's own record, so it can have [Report.AtRisk]
+	Guest      core.ID // if it involves only one
 }
 
 // BriefingFor describes a report before its type and text are known.
-func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
+func BriefingFor(v command.View, c Report) (Briefing, error) {
 	return withDesk(v, func(d *desk) (Briefing, error) {
 		m, err := c.matter(d)
 		if err != nil {
@@ -340,9 +344,9 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 			fallthrough
 		default:
 			b.Readers = fmt.Sprintf("Only %s at %s can read this report. "+
-				"It is hidden from the host or volunteer involved, even if they are a lead.", readers, marketplace.OrgLabel(m.org))
+				"It is hidden from the host or volunteer involved, even if they are a lead.", readers, command.OrgLabel(m.org))
 			if m.party == d.me.Person {
-				b.Readers = fmt.Sprintf("Only %s at %s can read this report.", readers, marketplace.OrgLabel(m.org))
+				b.Readers = fmt.Sprintf("Only %s at %s can read this report.", readers, command.OrgLabel(m.org))
 				if !m.pairing.IsZero() {
 					b.Readers += " It is hidden from your colleague’s host."
 				}
@@ -363,9 +367,9 @@ const topicSafeguarding = "safeguarding"
 
 // safeguardingContact is empty if the trust has not named one.
 func (d *desk) safeguardingContact(org string) (contact string) {
-	all, err := d.Statements(marketplace.WordsSet{}.Kind())
+	all, err := d.Statements(core.WordsSet{}.Kind())
 	d.found(err)
-	for _, p := range marketplace.WordsOf(d.sys, all, org, d.today).For(org, topicSafeguarding, marketplace.English) {
+	for _, p := range command.WordsOf(d.sys, all, org, d.today).For(org, topicSafeguarding, command.English) {
 		contact = "Safeguarding contact: " + strings.TrimRight(p.Text, ". \n") + "."
 	}
 	return contact
@@ -383,10 +387,10 @@ func (d *desk) nobodyCanRead(m *matter) string {
 }
 
 func (d *desk) guardianAdvice(m *matter) string {
-	statements, err := d.Statements(marketplace.GuardianNamed{}.Kind())
+	statements, err := d.Statements(core.GuardianNamed{}.Kind())
 	d.found(err)
 	var guardians []string
-	for _, g := range marketplace.GuardiansOf(d.sys, statements, d.today) {
+	for _, g := range members.GuardiansOf(d.sys, statements, d.today) {
 		local := g.Org == d.sys.OrgOn(m.org, d.today) || g.Org == d.sys.OrgOn(d.me.Org, d.today)
 		if name := d.personName(g.Person); g.Serving && local && !slices.Contains(m.hidden, g.Person) {
 			guardians = append(guardians, strings.TrimSuffix(name+" ("+g.Phone+")", " ()"))

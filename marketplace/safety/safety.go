@@ -1,7 +1,7 @@
 // Package safety keeps guests safe. Leads approve hosts and volunteers, record incidents, stop placements with a
 // person, and ask guests and hosts how a stay is going. DESIGN.md gives the reasons.
 //
-// Every function reads one [marketplace.View], and returns only what its actor may know.
+// Every function reads one [command.View], and returns only what its actor may know.
 package safety
 
 import (
@@ -13,22 +13,23 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Source gives a snapshot to read. The store is one.
 type Source interface {
-	WithView(ctx context.Context, read func(marketplace.View) error) error
+	WithView(ctx context.Context, read func(command.View) error) error
 }
 
 // Read runs one of this package's queries on a snapshot: Read(ctx, store, IncidentByID, id).
-func Read[Q, A any](ctx context.Context, src Source, query func(marketplace.View, Q) (A, error), q Q) (A, error) {
-	return ReadAll(ctx, src, func(v marketplace.View) (A, error) { return query(v, q) })
+func Read[Q, A any](ctx context.Context, src Source, query func(command.View, Q) (A, error), q Q) (A, error) {
+	return ReadAll(ctx, src, func(v command.View) (A, error) { return query(v, q) })
 }
 
 // ReadAll is [Read] for a query without an argument: ReadAll(ctx, store, Incidents).
-func ReadAll[A any](ctx context.Context, src Source, query func(marketplace.View) (A, error)) (answer A, err error) {
-	err = src.WithView(ctx, func(v marketplace.View) error {
+func ReadAll[A any](ctx context.Context, src Source, query func(command.View) (A, error)) (answer A, err error) {
+	err = src.WithView(ctx, func(v command.View) error {
 		answer, err = query(v)
 		return err
 	})
@@ -37,28 +38,28 @@ func ReadAll[A any](ctx context.Context, src Source, query func(marketplace.View
 
 // desk is a view with its index. A failed lookup gives an empty value and sets err.
 type desk struct {
-	marketplace.View
-	index marketplace.Index
-	sys   *marketplace.System
-	me    marketplace.Actor
-	now   marketplace.Instant
-	today marketplace.Date
+	command.View
+	index command.Index
+	sys   *core.System
+	me    core.Actor
+	now   core.Instant
+	today core.Date
 	err   error
 
-	drafts    []marketplace.Draft
-	staff     []reader                                // see leadsAndCoordinators
-	merged    *marketplace.Merges                     // see merges
-	addresses map[marketplace.ID]string               // see addressOf
-	checked   map[marketplace.ID][]*marketplace.Entry // see readAllApprovals
+	drafts    []core.Draft
+	staff     []reader                  // see leadsAndCoordinators
+	merged    *command.Merges           // see merges
+	addresses map[core.ID]string        // see addressOf
+	checked   map[core.ID][]*core.Entry // see readAllApprovals
 
-	confirming marketplace.ID // see ConfirmComputers
+	confirming core.ID // see ConfirmComputers
 }
 
-// Unwrap is for [marketplace.ViewAs].
-func (d *desk) Unwrap() marketplace.View { return d.View }
+// Unwrap is for [command.ViewAs].
+func (d *desk) Unwrap() command.View { return d.View }
 
-func withDesk[T any](v marketplace.View, f func(*desk) (T, error)) (none T, _ error) {
-	now := marketplace.InstantOf(v.Now())
+func withDesk[T any](v command.View, f func(*desk) (T, error)) (none T, _ error) {
+	now := core.InstantOf(v.Now())
 	d := &desk{View: v, index: v.Index(), sys: v.System(), me: v.Actor(), now: now, today: now.Date()}
 	answer, err := f(d)
 	if err = cmp.Or(d.err, err); err != nil {
@@ -68,8 +69,8 @@ func withDesk[T any](v marketplace.View, f func(*desk) (T, error)) (none T, _ er
 }
 
 // decide returns the drafts that f adds to the desk.
-func decide(v marketplace.View, f func(*desk) error) ([]marketplace.Draft, error) {
-	return withDesk(v, func(d *desk) ([]marketplace.Draft, error) {
+func decide(v command.View, f func(*desk) error) ([]core.Draft, error) {
+	return withDesk(v, func(d *desk) ([]core.Draft, error) {
 		err := f(d)
 		return d.drafts, err
 	})
@@ -77,7 +78,7 @@ func decide(v marketplace.View, f func(*desk) error) ([]marketplace.Draft, error
 
 // found keeps a failure of the computer for later. A record that has not arrived is not one.
 func (d *desk) found(err error) bool {
-	if err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
+	if err != nil && core.CodeOf(err) != core.NotFound {
 		d.err = cmp.Or(d.err, err)
 	}
 	return err == nil
@@ -99,54 +100,54 @@ func cached[T any](d *desk, key any, build func() T) T {
 	return value
 }
 
-func (d *desk) listed(list marketplace.SafetyList, about marketplace.ID) []*marketplace.Entry {
-	entries, err := d.index.Listed(marketplace.SafetyKey{List: list, About: about})
+func (d *desk) listed(list command.SafetyList, about core.ID) []*core.Entry {
+	entries, err := d.index.Listed(command.SafetyKey{List: list, About: about})
 	d.found(err)
 	return entries
 }
 
-func (d *desk) rooms(filter marketplace.RoomSet) []marketplace.RoomPlace {
+func (d *desk) rooms(filter command.RoomSet) []command.RoomPlace {
 	rooms, err := d.index.Rooms(filter)
 	d.found(err)
 	return rooms
 }
 
-func (d *desk) roomsOf(host marketplace.ID) []marketplace.RoomPlace {
-	return d.rooms(marketplace.RoomSet{Hosts: ids(host)})
+func (d *desk) roomsOf(host core.ID) []command.RoomPlace {
+	return d.rooms(command.RoomSet{Hosts: ids(host)})
 }
 
-func (d *desk) open(ref marketplace.Ref) fields {
+func (d *desk) open(ref core.Ref) fields {
 	opened, err := d.Opened(ref)
 	d.found(err)
 	return opened
 }
 
-func (d *desk) text(ref marketplace.Ref, field marketplace.Field) string {
+func (d *desk) text(ref core.Ref, field core.Field) string {
 	text, err := d.Text(ref)
 	d.found(err)
 	return text[field]
 }
 
-func (d *desk) personName(id marketplace.ID) string {
+func (d *desk) personName(id core.ID) string {
 	if p := d.sys.Persons[id]; p != nil {
-		return cmp.Or(d.text(p.Name, marketplace.FieldName), "Someone")
+		return cmp.Or(d.text(p.Name, core.FieldName), "Someone")
 	}
 	return "Someone"
 }
 
 // roomTitle returns a room's title in quotation marks.
-func (d *desk) roomTitle(id marketplace.ID) string {
+func (d *desk) roomTitle(id core.ID) string {
 	r, err := d.Room(id)
 	if !d.found(err) {
 		return "a room"
 	}
 	words, err := r.Words(d.Text)
 	d.found(err)
-	return "“" + cmp.Or(words[marketplace.FieldTitle], "Room in "+r.Facts.Outcode) + "”"
+	return "“" + cmp.Or(words[core.FieldTitle], "Room in "+r.Facts.Outcode) + "”"
 }
 
 // guestNames returns the names of arrivals, or their aliases if the names cannot be read.
-func (d *desk) guestNames(guests []marketplace.ID) string {
+func (d *desk) guestNames(guests []core.ID) string {
 	var names []string
 	for _, id := range guests {
 		a, err := d.Arrival(id)
@@ -155,13 +156,13 @@ func (d *desk) guestNames(guests []marketplace.ID) string {
 		}
 		opened, err := a.OpenedBy(d.me, d.Opened)
 		d.found(err)
-		name := strings.TrimSpace(opened[marketplace.FieldGivenName] + " " + opened[marketplace.FieldFamilyName])
-		names = append(names, cmp.Or(name, d.text(a.AliasIn(), marketplace.FieldAlias), "A guest"))
+		name := strings.TrimSpace(opened[core.FieldGivenName] + " " + opened[core.FieldFamilyName])
+		names = append(names, cmp.Or(name, d.text(a.AliasIn(), core.FieldAlias), "A guest"))
 	}
 	return plural.And(names)
 }
 
-func (d *desk) booking(id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
+func (d *desk) booking(id core.ID) (*core.Room, *core.Booking, error) {
 	r, err := d.RoomOfBooking(id)
 	if err != nil {
 		return nil, nil, err
@@ -174,29 +175,29 @@ func (d *desk) booking(id marketplace.ID) (*marketplace.Room, *marketplace.Booki
 }
 
 func notHere(what string) error {
-	return marketplace.Errorf(marketplace.NotFound, "Settle cannot find this %s. This computer may not be up to date. "+
+	return core.Errorf(core.NotFound, "Settle cannot find this %s. This computer may not be up to date. "+
 		"Check the list again.", what)
 }
 
-func isStaff(a marketplace.Actor) bool {
-	return a.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+func isStaff(a core.Actor) bool {
+	return a.Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
-func (d *desk) isCoordinator() bool { return d.me.Roles.Has(marketplace.RoleCoordinator) }
+func (d *desk) isCoordinator() bool { return d.me.Roles.Has(core.RoleCoordinator) }
 
 // actsFor reports whether someone is a coordinator or a lead at org. Every lead acts for "".
-func (d *desk) actsFor(a marketplace.Actor, org string) bool {
-	return a.Roles.Has(marketplace.RoleCoordinator) || org == "" && isStaff(a) || d.sys.IsLeadAt(a, org, d.today)
+func (d *desk) actsFor(a core.Actor, org string) bool {
+	return a.Roles.Has(core.RoleCoordinator) || org == "" && isStaff(a) || d.sys.IsLeadAt(a, org, d.today)
 }
 
 // MaxText is the most characters in a report, a note or an outcome.
-const MaxText = marketplace.MaxProse
+const MaxText = core.MaxProse
 
 // checkText tidies what someone typed. The refusal is about the field "text".
 func checkText(what, text string) (string, error) {
 	text = strings.TrimSpace(strings.ReplaceAll(text, "\r\n", "\n"))
 	invalid := func(format string, args ...any) (string, error) {
-		return "", marketplace.Errorf(marketplace.Invalid, format, args...).On("text")
+		return "", core.Errorf(core.Invalid, format, args...).On("text")
 	}
 	hidden := func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' }
 	switch length := utf8.RuneCountInString(text); {
@@ -212,7 +213,7 @@ func checkText(what, text string) (string, error) {
 }
 
 // ids returns the ids that are not zero.
-func ids(all ...marketplace.ID) []marketplace.ID { return with(nil, all...) }
+func ids(all ...core.ID) []core.ID { return with(nil, all...) }
 
 // with adds values to a set, leaving out zero. It never changes the slice that it is given.
 func with[T comparable](set []T, more ...T) []T {
@@ -225,4 +226,4 @@ func with[T comparable](set []T, more ...T) []T {
 	return set
 }
 
-func compareIDs(a, b marketplace.ID) int { return slices.Compare(a[:], b[:]) }
+func compareIDs(a, b core.ID) int { return slices.Compare(a[:], b[:]) }

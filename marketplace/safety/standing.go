@@ -5,7 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Standing says whether someone is approved.
@@ -23,7 +24,7 @@ func (s Standing) Label() string {
 	return map[Standing]string{Waiting: "Waiting", Approved: "Approved", Expired: "Expired"}[s]
 }
 
-func (d *desk) standing(until marketplace.Date) Standing {
+func (d *desk) standing(until core.Date) Standing {
 	switch {
 	case until.IsZero():
 		return Waiting
@@ -34,7 +35,7 @@ func (d *desk) standing(until marketplace.Date) Standing {
 }
 
 // hostUntil returns the last day on which a room's host is approved for it, or zero.
-func (d *desk) hostUntil(r marketplace.RoomPlace) marketplace.Date {
+func (d *desk) hostUntil(r command.RoomPlace) core.Date {
 	f := d.approved(r.Host)
 	until := f.AnyHome
 	for _, h := range f.Homes {
@@ -46,7 +47,7 @@ func (d *desk) hostUntil(r marketplace.RoomPlace) marketplace.Date {
 }
 
 // lastHostingDay is like hostUntil, for any of a host's homes.
-func lastHostingDay(f *marketplace.MemberChecked) marketplace.Date {
+func lastHostingDay(f *core.MemberChecked) core.Date {
 	until := f.AnyHome
 	for _, h := range f.Homes {
 		until = max(until, h.Until)
@@ -54,17 +55,17 @@ func lastHostingDay(f *marketplace.MemberChecked) marketplace.Date {
 	return until
 }
 
-func (d *desk) volunteerUntil(o marketplace.OfferedHelp) marketplace.Date {
+func (d *desk) volunteerUntil(o command.OfferedHelp) core.Date {
 	approved := d.approved(d.merges().Kept(o.Volunteer))
-	if o.Kind == marketplace.OfferPickup {
+	if o.Kind == core.OfferPickup {
 		return approved.Driver
 	}
 	return approved.Volunteer
 }
 
-func (d *desk) hostWarning(r marketplace.RoomPlace) string {
+func (d *desk) hostWarning(r command.RoomPlace) string {
 	switch {
-	case r.Supply != marketplace.SupplyHome:
+	case r.Supply != core.SupplyHome:
 		return ""
 	case r.Host.IsZero():
 		return "Nobody is named as this room’s host, so the host has not been approved."
@@ -76,14 +77,14 @@ func (d *desk) hostWarning(r marketplace.RoomPlace) string {
 	return d.warning("host", until)
 }
 
-func (d *desk) volunteerWarning(o marketplace.OfferedHelp) string {
-	if o.Kind == marketplace.OfferPickup {
+func (d *desk) volunteerWarning(o command.OfferedHelp) string {
+	if o.Kind == core.OfferPickup {
 		return d.warning("driver", d.volunteerUntil(o))
 	}
 	return d.warning("volunteer", d.volunteerUntil(o))
 }
 
-func (d *desk) warning(role string, until marketplace.Date) string {
+func (d *desk) warning(role string, until core.Date) string {
 	switch d.standing(until) {
 	case Waiting:
 		return "This " + role + " has not been approved yet."
@@ -95,11 +96,11 @@ func (d *desk) warning(role string, until marketplace.Date) string {
 
 // Approval is where a host or volunteer stands.
 type Approval struct {
-	Person                  marketplace.ID
+	Person                  core.ID
 	Name, Org               string
 	Host, Volunteer, Driver bool // what they need approval as
 	State                   Standing
-	Until                   marketplace.Date // the earliest of their approvals; zero while they are waiting
+	Until                   core.Date // the earliest of their approvals; zero while they are waiting
 	Needed                  Checks
 	MayRecord               bool // the actor may record their checks
 
@@ -111,7 +112,7 @@ type Approval struct {
 // MadeCheck is one check with its date.
 type MadeCheck struct {
 	Check   Checks
-	On      marketplace.Date
+	On      core.Date
 	Outcode string // of the home that was seen, if it had been listed
 }
 
@@ -134,9 +135,9 @@ func (a Approval) progress(whose string) string {
 }
 
 // Approvals returns the hosts and volunteers by name. Anyone but a lead or coordinator gets only themselves.
-func Approvals(v marketplace.View) ([]Approval, error) {
+func Approvals(v command.View) ([]Approval, error) {
 	return withDesk(v, func(d *desk) ([]Approval, error) {
-		all := d.approvals(func(p *marketplace.Person) bool { return isStaff(d.me) || p.ID == d.me.Person })
+		all := d.approvals(func(p *core.Person) bool { return isStaff(d.me) || p.ID == d.me.Person })
 		for i := range all {
 			d.describeApproval(&all[i])
 		}
@@ -147,10 +148,10 @@ func Approvals(v marketplace.View) ([]Approval, error) {
 
 // ApprovalOf returns where one member stands, or the actor for a zero id. Its Person is zero if they need no approval,
 // or if the actor may not know.
-func ApprovalOf(v marketplace.View, person marketplace.ID) (Approval, error) {
+func ApprovalOf(v command.View, person core.ID) (Approval, error) {
 	return withDesk(v, func(d *desk) (a Approval, _ error) {
 		person = d.merges().Kept(cmp.Or(person, d.me.Person))
-		for _, a = range d.approvals(func(p *marketplace.Person) bool { return p.ID == person && (isStaff(d.me) || person == d.me.Person) }) {
+		for _, a = range d.approvals(func(p *core.Person) bool { return p.ID == person && (isStaff(d.me) || person == d.me.Person) }) {
 			d.describeApproval(&a)
 		}
 		return a, nil
@@ -158,14 +159,14 @@ func ApprovalOf(v marketplace.View, person marketplace.ID) (Approval, error) {
 }
 
 // OwnHelpApproval returns where the actor stands as a volunteer or driver, whatever rooms they also offer.
-func OwnHelpApproval(v marketplace.View) (Approval, error) {
-	asHelper := func(d *desk, p *marketplace.Person, _ []marketplace.RoomPlace, offers []marketplace.OfferedHelp) Approval {
+func OwnHelpApproval(v command.View) (Approval, error) {
+	asHelper := func(d *desk, p *core.Person, _ []command.RoomPlace, offers []command.OfferedHelp) Approval {
 		helper := *p
-		helper.Roles &^= marketplace.RoleHost
+		helper.Roles &^= core.RoleHost
 		return d.approval(&helper, nil, offers)
 	}
 	return withDesk(v, func(d *desk) (a Approval, _ error) {
-		for _, a = range d.approvalsBy(asHelper, func(p *marketplace.Person) bool { return p.ID == d.me.Person }) {
+		for _, a = range d.approvalsBy(asHelper, func(p *core.Person) bool { return p.ID == d.me.Person }) {
 			d.describeApproval(&a)
 		}
 		return a, nil
@@ -173,15 +174,15 @@ func OwnHelpApproval(v marketplace.View) (Approval, error) {
 }
 
 // approvals returns the plain standing of the members who need approval, in the order of their ids.
-func (d *desk) approvals(wanted func(*marketplace.Person) bool) []Approval {
+func (d *desk) approvals(wanted func(*core.Person) bool) []Approval {
 	return d.approvalsBy((*desk).approval, wanted)
 }
 
 // judge works out where someone stands from what they offer.
-type judge func(*desk, *marketplace.Person, []marketplace.RoomPlace, []marketplace.OfferedHelp) Approval
+type judge func(*desk, *core.Person, []command.RoomPlace, []command.OfferedHelp) Approval
 
-func (d *desk) approvalsBy(approval judge, wanted func(*marketplace.Person) bool) (all []Approval) {
-	var people, duplicates []marketplace.ID
+func (d *desk) approvalsBy(approval judge, wanted func(*core.Person) bool) (all []Approval) {
+	var people, duplicates []core.ID
 	merges := d.merges()
 	for id, p := range d.sys.Persons {
 		if wanted(p) && !d.sys.HasLeft(id, 0) && merges.Kept(id) == id {
@@ -191,8 +192,8 @@ func (d *desk) approvalsBy(approval judge, wanted func(*marketplace.Person) bool
 	if len(people) == 0 {
 		return nil
 	}
-	rooms, offers := map[marketplace.ID][]marketplace.RoomPlace{}, map[marketplace.ID][]marketplace.OfferedHelp{}
-	for _, r := range d.rooms(marketplace.RoomSet{Hosts: people}) {
+	rooms, offers := map[core.ID][]command.RoomPlace{}, map[core.ID][]command.OfferedHelp{}
+	for _, r := range d.rooms(command.RoomSet{Hosts: people}) {
 		rooms[r.Host] = append(rooms[r.Host], r)
 	}
 	offered, err := d.index.Offers(append(duplicates, people...))
@@ -211,24 +212,24 @@ func (d *desk) approvalsBy(approval judge, wanted func(*marketplace.Person) bool
 }
 
 // approval judges someone by what they offer or, until they offer anything, by their roles.
-func (d *desk) approval(p *marketplace.Person, rooms []marketplace.RoomPlace, offers []marketplace.OfferedHelp) Approval {
-	a, policy := Approval{Person: p.ID, Org: p.Org, Until: marketplace.MaxDate}, d.policy()
-	needs := func(as *bool, checks Checks, until marketplace.Date) {
+func (d *desk) approval(p *core.Person, rooms []command.RoomPlace, offers []command.OfferedHelp) Approval {
+	a, policy := Approval{Person: p.ID, Org: p.Org, Until: core.MaxDate}, d.policy()
+	needs := func(as *bool, checks Checks, until core.Date) {
 		*as, a.Needed, a.Until = true, a.Needed|checks, min(a.Until, until)
 	}
 	isNew := len(rooms)+len(offers) == 0
-	isComputer := isNew && p.Roles == marketplace.RoleVolunteer && d.sys.IsAlwaysOn(p.ID, d.personName(p.ID))
-	if isNew && p.Roles.Has(marketplace.RoleVolunteer) && !isComputer {
-		offers = []marketplace.OfferedHelp{{Volunteer: p.ID}}
+	isComputer := isNew && p.Roles == core.RoleVolunteer && d.sys.IsAlwaysOn(p.ID, d.personName(p.ID))
+	if isNew && p.Roles.Has(core.RoleVolunteer) && !isComputer {
+		offers = []command.OfferedHelp{{Volunteer: p.ID}}
 	}
-	if isNew && p.Roles.Has(marketplace.RoleHost) {
+	if isNew && p.Roles.Has(core.RoleHost) {
 		needs(&a.Host, policy.Host, lastHostingDay(d.approved(p.ID)))
 	}
 	for _, r := range privateRooms(rooms) {
 		needs(&a.Host, policy.Host, d.hostUntil(r))
 	}
 	for _, o := range offers {
-		if o.Kind == marketplace.OfferPickup {
+		if o.Kind == core.OfferPickup {
 			needs(&a.Driver, policy.Driver, d.volunteerUntil(o))
 		} else {
 			needs(&a.Volunteer, policy.Volunteer, d.volunteerUntil(o))

@@ -4,12 +4,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestOnlyAHostsOwnLeadsSeeTheirChecksAndHomes(t *testing.T) {
-	s := newScheme(t, m.RoleLead)
+	s := newScheme(t, core.RoleLead)
 	s.hana.Room(inHome(s.Room(s.room).Facts.Home))
 	expect.Len(t, read(s, s.lea, safety.HomesOf, s.hana.Person), 1)
 	expect.Len(t, read(s, s.otto, safety.HomesOf, s.hana.Person), 0)
@@ -20,7 +20,7 @@ func TestAnApprovalLastsTwoYears(t *testing.T) {
 	s := newScheme(t)
 	s.do(s.lea, checks(hostChecks, s.hana))
 	expect.Len(t, s.lea.Do(checks(hostChecks, s.hana)).Refs, 0, "the same checks again")
-	last := m.DateOf(s.Now().AddDate(2, 0, 0))
+	last := core.DateOf(s.Now().AddDate(2, 0, 0))
 	s.AdvanceTo(last)
 	expect.Equal(t, s.approval(s.hana).Progress(), "Approved until "+last.Long())
 	s.AdvanceTo(last + 1)
@@ -30,7 +30,7 @@ func TestAnApprovalLastsTwoYears(t *testing.T) {
 
 func TestACoordinatorSeesWhoANewPolicyWouldLeaveUnapproved(t *testing.T) {
 	s := newScheme(t)
-	s.do(s.lea, checks(hostChecks|safety.CheckDriving, s.hana, s.vic, s.Join("Bo Buddy", "RA2", m.RoleVolunteer)))
+	s.do(s.lea, checks(hostChecks|safety.CheckDriving, s.hana, s.vic, s.Join("Bo Buddy", "RA2", core.RoleVolunteer)))
 	coordinator := s.leadingCoordinator()
 	const made, missing = safety.CheckIdentity, safety.CheckDBS
 	for policy, want := range map[safety.Policy]int{
@@ -47,8 +47,8 @@ func TestACoordinatorSeesWhoANewPolicyWouldLeaveUnapproved(t *testing.T) {
 
 func TestAVisitBeforeListingCanBeWithdrawnAfterwards(t *testing.T) {
 	s := newScheme(t)
-	host := s.Join("New Host", "RA2", m.RoleHost)
+	host := s.Join("New Host", "RA2", core.RoleHost)
 	s.do(s.lea, checks(hostChecks, host))
-	s.do(s.lea, safety.Approve{People: []m.ID{host.Person}, Checks: safety.CheckHome, Room: host.Room(), Withdraw: true})
+	s.do(s.lea, safety.Approve{People: []core.ID{host.Person}, Checks: safety.CheckHome, Room: host.Room(), Withdraw: true})
 	expect.Equal(t, s.approval(host).Progress(), "Waiting for home visit")
 }

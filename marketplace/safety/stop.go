@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -13,18 +14,18 @@ import (
 type stop struct {
 	*thread
 	cover
-	recorded marketplace.ID // the person as it was written, before any merge
+	recorded core.ID // the person as it was written, before any merge
 	read     []*event
-	by       marketplace.ID
-	since    marketplace.Instant
+	by       core.ID
+	since    core.Instant
 	namesake bool // see stopNamesakes
 
-	guests map[marketplace.ID]keptaway.Seen // whom it protects
-	sent   []string                         // see sendOrder
+	guests map[core.ID]keptaway.Seen // whom it protects
+	sent   []string                  // see sendOrder
 }
 
 // subject returns the person whom a stop is about or, for a room without a private host, the room.
-func (c *cover) subject() marketplace.ID {
+func (c *cover) subject() core.ID {
 	if c.person.IsZero() && len(c.rooms) > 0 {
 		return c.rooms[0]
 	}
@@ -34,17 +35,17 @@ func (c *cover) subject() marketplace.ID {
 // stopList is the stops in force that the actor may know of.
 type stopList struct {
 	all                   []*stop
-	people, homes, rooms  map[marketplace.ID]bool
-	filter                marketplace.RoomSet // the same, for the index
-	awaited               bool                // some have not been encrypted for this computer yet
-	resumedButStillStored []*thread           // see eraseResumed
+	people, homes, rooms  map[core.ID]bool
+	filter                command.RoomSet // the same, for the index
+	awaited               bool            // some have not been encrypted for this computer yet
+	resumedButStillStored []*thread       // see eraseResumed
 }
 
-func (l *stopList) covers(r marketplace.RoomPlace) bool {
+func (l *stopList) covers(r command.RoomPlace) bool {
 	return l.people[r.Host] || l.homes[r.Home] || l.rooms[r.ID]
 }
 
-func (l *stopList) about(subject marketplace.ID) []*stop {
+func (l *stopList) about(subject core.ID) []*stop {
 	return slices.DeleteFunc(slices.Clone(l.all), func(s *stop) bool { return s.subject() != subject && !slices.Contains(s.duplicates, subject) })
 }
 
@@ -53,8 +54,8 @@ func (d *desk) stops() *stopList {
 		return &stopList{}
 	}
 	return cached(d, safetyrows.Stops, func() *stopList {
-		l := &stopList{people: map[marketplace.ID]bool{}, homes: map[marketplace.ID]bool{}, rooms: map[marketplace.ID]bool{}}
-		for _, t := range d.threads(marketplace.NoteStop, marketplace.ID{}) {
+		l := &stopList{people: map[core.ID]bool{}, homes: map[core.ID]bool{}, rooms: map[core.ID]bool{}}
+		for _, t := range d.threads(core.NoteStop, core.ID{}) {
 			switch s := d.readStop(t); {
 			case slices.Contains(s.hidden, d.me.Person):
 			case d.ended(t, s.hidden):
@@ -87,9 +88,9 @@ func (l *stopList) add(s *stop) {
 }
 
 func (d *desk) readStop(t *thread) *stop {
-	s := &stop{thread: t, guests: map[marketplace.ID]keptaway.Seen{}}
+	s := &stop{thread: t, guests: map[core.ID]keptaway.Seen{}}
 	for _, x := range t.events {
-		if factOf(x.entries[0]).Open != marketplace.SwitchKept || !d.openEvent(x) || x.fields[fieldAct] != actCover {
+		if factOf(x.entries[0]).Open != core.SwitchKept || !d.openEvent(x) || x.fields[fieldAct] != actCover {
 			continue
 		}
 		if slices.Contains(s.hidden, x.writer) { // the person it is about could otherwise hide it from everyone
@@ -110,20 +111,20 @@ func (d *desk) readStop(t *thread) *stop {
 
 // Stop says that nobody may be placed with a person, or in a room that has no private host.
 type Stop struct {
-	Person, Room marketplace.ID // one of them
+	Person, Room core.ID // one of them
 	Name         string
-	Since        marketplace.Instant
+	Since        core.Instant
 	ByName       string
 	MayResume    bool
 	Namesake     bool // Settle stopped them, because they signed up with the name of someone who is stopped
 }
 
 // Subject returns the person or the room.
-func (s Stop) Subject() marketplace.ID { return cmp.Or(s.Person, s.Room) }
+func (s Stop) Subject() core.ID { return cmp.Or(s.Person, s.Room) }
 
 // Stops returns the stops in force, oldest first. It is empty for anyone but a lead or coordinator, and never includes
 // one that affects the actor.
-func Stops(v marketplace.View) ([]Stop, error) {
+func Stops(v command.View) ([]Stop, error) {
 	return withDesk(v, func(d *desk) (all []Stop, _ error) {
 		for _, s := range d.stops().all {
 			if !slices.ContainsFunc(all, func(other Stop) bool { return other.Subject() == s.subject() }) {
@@ -148,7 +149,7 @@ func (d *desk) describeStop(s *stop) Stop {
 	return described
 }
 
-func (d *desk) subjectName(id marketplace.ID) string {
+func (d *desk) subjectName(id core.ID) string {
 	if d.sys.Persons[id] != nil {
 		return d.personName(id)
 	}
@@ -156,32 +157,32 @@ func (d *desk) subjectName(id marketplace.ID) string {
 }
 
 // keepName adds a member's name to a stop or report, so that erasing the member does not make it useless.
-func (d *desk) keepName(content fields, subject marketplace.ID) fields {
+func (d *desk) keepName(content fields, subject core.ID) fields {
 	if p := d.sys.Persons[subject]; p != nil {
-		content[marketplace.FieldName] = d.text(p.Name, marketplace.FieldName)
+		content[core.FieldName] = d.text(p.Name, core.FieldName)
 	}
 	return content
 }
 
 // keptName is subjectName, with the name from keepName for a member who has been erased.
-func (d *desk) keptName(subject marketplace.ID, kept string) string {
+func (d *desk) keptName(subject core.ID, kept string) string {
 	if p := d.sys.Persons[subject]; p != nil && kept != "" {
-		return cmp.Or(d.text(p.Name, marketplace.FieldName), kept)
+		return cmp.Or(d.text(p.Name, core.FieldName), kept)
 	}
 	return d.subjectName(subject)
 }
 
 // StopPlacements stops all of a person's rooms and offers. Any lead or coordinator may do it. It cancels nothing.
 type StopPlacements struct {
-	Subject marketplace.ID // a member, or a room: its private host if it has one
-	Why     string         // optional; it opens a safety incident
+	Subject core.ID // a member, or a room: its private host if it has one
+	Why     string  // optional; it opens a safety incident
 }
 
-// Decide implements [marketplace.Command].
-func (c StopPlacements) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c StopPlacements) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		if !isStaff(d.me) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can stop placements. "+
+			return core.Errorf(core.NotAllowed, "Only a lead or a coordinator can stop placements. "+
 				"If you are worried about someone, report a problem instead.")
 		}
 		target, err := d.coverFor(c.Subject)
@@ -189,30 +190,30 @@ func (c StopPlacements) Decide(v marketplace.View) ([]marketplace.Draft, error) 
 		case err != nil:
 			return err
 		case slices.Contains(target.hidden, d.me.Person):
-			return marketplace.Errorf(marketplace.Refused, "You cannot stop placements with yourself or your own household. "+
+			return core.Errorf(core.Refused, "You cannot stop placements with yourself or your own household. "+
 				"Pause the listings and offers instead, or ask another lead.")
 		case c.Why != "":
-			return d.report(matter{cover: target, org: d.me.Org, about: marketplace.SideHost}, KindSafety, c.Why)
+			return d.report(matter{cover: target, org: d.me.Org, about: core.SideHost}, KindSafety, c.Why)
 		case len(d.stops().about(target.subject())) == 0:
-			d.stop(marketplace.ID{}, target)
+			d.stop(core.ID{}, target)
 		}
 		return nil
 	})
 }
 
 // stop drafts a stop. id is zero unless several computers may draft the same one.
-func (d *desk) stop(id marketplace.ID, target cover) {
-	d.add(&thread{id: id, topic: marketplace.NoteStop}, 0, target.hidden, d.keepName(target.fields(), target.person))
+func (d *desk) stop(id core.ID, target cover) {
+	d.add(&thread{id: id, topic: core.NoteStop}, 0, target.hidden, d.keepName(target.fields(), target.person))
 }
 
 // ResumePlacements ends the stops on a person or room that this computer knows of. Only a coordinator may do it.
 type ResumePlacements struct {
-	Subject marketplace.ID
+	Subject core.ID
 	Note    string // only coordinators can read it
 }
 
-// Decide implements [marketplace.Command].
-func (c ResumePlacements) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c ResumePlacements) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
 		stops := d.stops().about(c.Subject)
 		subject := c.Subject
@@ -222,9 +223,9 @@ func (c ResumePlacements) Decide(v marketplace.View) ([]marketplace.Draft, error
 		}
 		switch {
 		case !d.isCoordinator():
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can resume placements. %s", d.askCoordinator())
+			return core.Errorf(core.NotAllowed, "Only a coordinator can resume placements. %s", d.askCoordinator())
 		case d.merges().Kept(subject) == d.me.Person: // whether or not they are stopped
-			return marketplace.Errorf(marketplace.NotAllowed, "You cannot resume placements with yourself. "+
+			return core.Errorf(core.NotAllowed, "You cannot resume placements with yourself. "+
 				"Only another coordinator can do this.")
 		case len(stops) == 0:
 			return notStopped()
@@ -235,8 +236,8 @@ func (c ResumePlacements) Decide(v marketplace.View) ([]marketplace.Draft, error
 		}
 		coordinators := slices.DeleteFunc(d.readersFor("", nil), func(r reader) bool { return !isCoordinator(r) })
 		for _, s := range stops {
-			fact := marketplace.LeadsNoted{
-				Topic: marketplace.NoteStop, Thread: s.id, Open: marketplace.SwitchOff, Until: d.keptUntil(d.me.Org),
+			fact := core.LeadsNoted{
+				Topic: core.NoteStop, Thread: s.id, Open: core.SwitchOff, Until: d.keptUntil(d.me.Org),
 			}
 			d.write(fact, coordinators, s.hidden, fields{fieldAct: actResume, fieldPerson: idLines(s.subject()), fieldText: note})
 		}
@@ -245,25 +246,25 @@ func (c ResumePlacements) Decide(v marketplace.View) ([]marketplace.Draft, error
 }
 
 func notStopped() error {
-	return marketplace.Errorf(marketplace.Refused, "Placements with this person or room have not been stopped. "+
+	return core.Errorf(core.Refused, "Placements with this person or room have not been stopped. "+
 		"Check the list of stopped placements.")
 }
 
 // Resumption is a coordinator's decision to end a stop.
 type Resumption struct {
-	Subject            marketplace.ID
+	Subject            core.ID
 	Name, ByName, Note string
-	At                 marketplace.Instant
+	At                 core.Instant
 }
 
 // Resumptions returns the ended stops that a coordinator can read, the latest first. It is empty for anyone else.
-func Resumptions(v marketplace.View) ([]Resumption, error) {
+func Resumptions(v command.View) ([]Resumption, error) {
 	return withDesk(v, func(d *desk) (all []Resumption, _ error) {
 		if !d.isCoordinator() {
 			return nil, nil
 		}
-		for _, e := range slices.Backward(d.listed(safetyrows.Stops, marketplace.ID{})) {
-			if factOf(e).Open != marketplace.SwitchOff {
+		for _, e := range slices.Backward(d.listed(safetyrows.Stops, core.ID{})) {
+			if factOf(e).Open != core.SwitchOff {
 				continue
 			}
 			f := d.open(e.Ref)
@@ -280,22 +281,22 @@ func Resumptions(v marketplace.View) ([]Resumption, error) {
 // eraseResumed erases the stops that have ended. A stop has no deletion date, because it must not lapse unnoticed.
 func (d *desk) eraseResumed() {
 	for _, t := range d.stops().resumedButStillStored {
-		var refs []marketplace.Ref
+		var refs []core.Ref
 		for _, x := range t.events {
 			for _, e := range x.entries {
-				if factOf(e).Open == marketplace.SwitchKept {
+				if factOf(e).Open == core.SwitchKept {
 					refs = append(refs, e.Ref)
 				}
 			}
 		}
 		for some := range slices.Chunk(refs, erasedAtOnce) {
-			d.drafts = append(d.drafts, marketplace.Draft{Fact: &marketplace.PartsErased{Refs: some}})
+			d.drafts = append(d.drafts, core.Draft{Fact: &core.PartsErased{Refs: some}})
 		}
 	}
 }
 
 const erasedAtOnce = 500
 
-func (d *desk) keptUntil(org string) marketplace.Date {
-	return min(d.today+marketplace.Date(d.sys.Retention(org)), marketplace.MaxDate)
+func (d *desk) keptUntil(org string) core.Date {
+	return min(d.today+core.Date(d.sys.Retention(org)), core.MaxDate)
 }

@@ -4,38 +4,42 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestAStopAppliesToEveryTrustAndToLaterRooms(t *testing.T) {
-	s := newScheme(t, marketplace.RoleVolunteer)
+	s := newScheme(t, core.RoleVolunteer)
 	guest := s.otto.Arrival()
 	accepted := s.otto.Request(s.room, guest, s.Stay(40, 14))
-	s.do(s.hana, marketplace.AcceptBooking{Booking: accepted})
-	s.refused(s.vic, safety.StopPlacements{Subject: s.hana.Person}, marketplace.NotAllowed)
+	s.do(s.hana, bookings.AcceptBooking{Booking: accepted})
+	s.refused(s.vic, safety.StopPlacements{Subject: s.hana.Person}, core.NotAllowed)
 	s.do(s.lea, safety.StopPlacements{Subject: s.hana.Person})
 
 	laterRoom, laterOffer := s.hana.Room(), s.hana.Offer()
-	for _, c := range []marketplace.Command{
-		marketplace.ConfirmBooking{Booking: accepted},
-		marketplace.RequestBooking{Room: laterRoom, Arrivals: []marketplace.ID{guest}, Dates: s.Stay(60, 7)},
-		marketplace.AskVolunteer{Offer: laterOffer, Arrival: guest},
+	for _, c := range []command.Command{
+		bookings.ConfirmBooking{Booking: accepted},
+		bookings.RequestBooking{Room: laterRoom, Arrivals: []core.ID{guest}, Dates: s.Stay(60, 7)},
+		volunteers.AskVolunteer{Offer: laterOffer, Arrival: guest},
 	} {
-		expect.Equal(t, s.refused(s.otto, c, marketplace.Refused), marketplace.NotAvailable)
+		expect.Equal(t, s.refused(s.otto, c, core.Refused), command.NotAvailable)
 	}
 	stay := s.Booking(s.booking).Dates
-	s.refused(s.lea, marketplace.ProposeChange{Booking: s.booking, Dates: marketplace.Range{From: stay.From, To: stay.To + 1}}, marketplace.Refused)
-	s.do(s.lea, marketplace.ProposeChange{Booking: s.booking, Dates: marketplace.Range{From: stay.From, To: stay.To - 1}})
-	expect.Equal(t, s.Booking(accepted).State, marketplace.StateAccepted, "nothing is cancelled")
+	s.refused(s.lea, bookings.ProposeChange{Booking: s.booking, Dates: core.Range{From: stay.From, To: stay.To + 1}}, core.Refused)
+	s.do(s.lea, bookings.ProposeChange{Booking: s.booking, Dates: core.Range{From: stay.From, To: stay.To - 1}})
+	expect.Equal(t, s.Booking(accepted).State, core.StateAccepted, "nothing is cancelled")
 	expect.Len(t, all(s, s.hana, safety.Stops), 0)
 }
 
 func TestALeadWhoJoinsLaterIsWarnedUntilTheStopReachesThem(t *testing.T) {
 	s := newScheme(t)
 	s.do(s.lea, safety.StopPlacements{Subject: s.room})
-	newLead := s.Join("New Lead", "S9B9J", marketplace.RoleLead)
+	newLead := s.Join("New Lead", "S9B9J", core.RoleLead)
 	expect.Equal(t, s.attention(newLead).Awaited, true)
 	s.otto.DoSafetyDuties()
 	expect.Equal(t, s.attention(newLead).Awaited, false)
@@ -44,15 +48,15 @@ func TestALeadWhoJoinsLaterIsWarnedUntilTheStopReachesThem(t *testing.T) {
 }
 
 func TestOnlyAnotherCoordinatorResumesPlacements(t *testing.T) {
-	s := newScheme(t, marketplace.RoleCoordinator)
+	s := newScheme(t, core.RoleCoordinator)
 	s.report(safety.KindSafety)
 	s.do(s.otto, safety.Report{Person: s.hana.Person, Kind: safety.KindSafety, Text: "A second report."})
 	resume := safety.ResumePlacements{Subject: s.hana.Person, Note: "Investigated."}
-	s.refused(s.lea, resume, marketplace.NotAllowed)
-	whileStopped := s.refused(s.hana, resume, marketplace.NotAllowed)
-	s.refused(s.cora, safety.ResumePlacements{Subject: s.hana.Person}, marketplace.Invalid)
+	s.refused(s.lea, resume, core.NotAllowed)
+	whileStopped := s.refused(s.hana, resume, core.NotAllowed)
+	s.refused(s.cora, safety.ResumePlacements{Subject: s.hana.Person}, core.Invalid)
 	s.do(s.cora, resume)
-	expect.Equal(t, s.refused(s.hana, resume, marketplace.NotAllowed), whileStopped, "the refusal gives nothing away")
+	expect.Equal(t, s.refused(s.hana, resume, core.NotAllowed), whileStopped, "the refusal gives nothing away")
 	expect.Len(t, all(s, s.otto, safety.Stops), 0)
 	expect.Equal(t, all(s, s.cora, safety.Resumptions)[0].Note, "Investigated.")
 	expect.Len(t, all(s, s.lea, safety.Resumptions), 0)
@@ -71,38 +75,38 @@ func TestAStopThatTheCoordinatorHadNotSeenOutlastsResuming(t *testing.T) {
 
 func TestGuestsWhoAreThereOrBookedNeedAnotherRoom(t *testing.T) {
 	s := newScheme(t)
-	other := s.Join("Olive Host", "RA2", marketplace.RoleHost)
+	other := s.Join("Olive Host", "RA2", core.RoleHost)
 	otherRoom := other.Room(inHome(other.Home(at("9 Other Street"))))
 	guest := s.otto.Arrival()
 	later := s.otto.Request(s.room, guest, s.Stay(40, 14))
-	s.do(s.hana, marketplace.AcceptBooking{Booking: later})
+	s.do(s.hana, bookings.AcceptBooking{Booking: later})
 	s.otto.Offline()
 	s.report(safety.KindSafety)
-	s.do(s.otto, marketplace.ConfirmBooking{Booking: later})
+	s.do(s.otto, bookings.ConfirmBooking{Booking: later})
 	s.otto.Online()
 	expect.Equal(t, s.attention(s.otto).Displaced[0].Booking.ID, later, "confirmed while offline")
 	staying := s.attention(s.lea).Displaced
 	expect.Len(t, staying, 1)
-	expect.Equal(t, staying[0].Nights, marketplace.Range{From: s.Today(), To: s.Booking(s.booking).Dates.To})
+	expect.Equal(t, staying[0].Nights, core.Range{From: s.Today(), To: s.Booking(s.booking).Dates.To})
 	expect.Len(t, s.attention(s.cora).Displaced, 0)
 
 	moved := s.lea.Booked(other, otherRoom, s.ada, staying[0].Nights)
-	expect.Equal(t, s.Booking(s.booking).State, marketplace.StateArrived, "the host hears nothing until she has gone")
-	s.do(s.lea, marketplace.MoveBooking{Booking: s.booking, To: moved})
+	expect.Equal(t, s.Booking(s.booking).State, core.StateArrived, "the host hears nothing until she has gone")
+	s.do(s.lea, bookings.MoveBooking{Booking: s.booking, To: moved})
 	expect.Len(t, s.attention(s.lea).Displaced, 0)
 }
 
 func TestAStopCoversOtherHostsAtTheAddress(t *testing.T) {
 	s := newScheme(t)
-	partner, neighbour := s.Join("Pat Partner", "RXX", marketplace.RoleHost|marketplace.RoleLead), s.Join("Nell Next-Door", "RXX", marketplace.RoleHost)
+	partner, neighbour := s.Join("Pat Partner", "RXX", core.RoleHost|core.RoleLead), s.Join("Nell Next-Door", "RXX", core.RoleHost)
 	same, next := partner.Room(inHome(partner.Home(at("1 mill ln")))), neighbour.Room(inHome(neighbour.Home(at("11 Mill Lane, Guildford"))))
 	// Only Otto's computer learns these addresses, from the hosts' acceptances.
 	request := s.otto.Request(same, s.otto.Arrival(), s.Stay(40, 14))
-	s.do(partner, marketplace.AcceptBooking{Booking: request})
+	s.do(partner, bookings.AcceptBooking{Booking: request})
 	s.otto.Booked(neighbour, next, s.otto.Arrival(), s.Stay(40, 14))
 	s.report(safety.KindSafety)
 	s.otto.DoSafetyDuties()
-	s.refused(s.otto, marketplace.ConfirmBooking{Booking: request}, marketplace.Refused)
+	s.refused(s.otto, bookings.ConfirmBooking{Booking: request}, core.Refused)
 	expect.Equal(t, s.clearance(s.lea, same).Stopped, true)
 	expect.Equal(t, s.clearance(s.lea, next).Stopped, false)
 	partner.DoSafetyDuties() // as a store does when the stop arrives
@@ -111,9 +115,9 @@ func TestAStopCoversOtherHostsAtTheAddress(t *testing.T) {
 
 func TestAnIncidentInAHallStopsOneRoom(t *testing.T) {
 	s := newScheme(t)
-	hall := s.lea.Home(func(c *marketplace.AddHome) { c.OfOrganisation, c.Org = true, "RA2" })
-	inHall := func(c *marketplace.ListRoom) {
-		c.Facts.Home, c.Facts.Supply, c.Facts.HostOrg = hall, marketplace.SupplyTrust, "RA2"
+	hall := s.lea.Home(func(c *rooms.AddHome) { c.OfOrganisation, c.Org = true, "RA2" })
+	inHall := func(c *rooms.ListRoom) {
+		c.Facts.Home, c.Facts.Supply, c.Facts.HostOrg = hall, core.SupplyTrust, "RA2"
 	}
 	room, nextDoor := s.lea.Room(inHall), s.lea.Room(inHall)
 	booking := s.lea.Booked(s.lea, room, s.lea.Arrival(), s.Stay(5, 14))
@@ -125,32 +129,32 @@ func TestAnIncidentInAHallStopsOneRoom(t *testing.T) {
 
 func TestASearchPassesOverAStoppedHostWithoutTellingThem(t *testing.T) {
 	s := newScheme(t)
-	other := s.Join("Olive Host", "RA2", marketplace.RoleHost)
+	other := s.Join("Olive Host", "RA2", core.RoleHost)
 	reserve := other.Room(inHome(other.Home(at("9 Other Street"))))
 	guest := s.otto.Arrival()
-	rooms := []marketplace.ID{s.room, s.hana.Room(), reserve}
-	s.do(s.otto, marketplace.CallHosts{Arrivals: []marketplace.ID{guest}, Rooms: rooms, Nights: s.Arrival(guest).Facts.Stay()})
+	rooms := []core.ID{s.room, s.hana.Room(), reserve}
+	s.do(s.otto, bookings.CallHosts{Arrivals: []core.ID{guest}, Rooms: rooms, Nights: s.Arrival(guest).Facts.Stay()})
 	s.report(safety.KindSafety)
-	s.do(s.otto, marketplace.AdvanceCalls{Arrival: guest, Again: new(marketplace.Instant)})
+	s.do(s.otto, bookings.AdvanceCalls{Arrival: guest, Again: new(core.Instant)})
 	expect.Len(t, s.Room(rooms[1]).Bookings, 0)
 	expect.Len(t, s.Room(reserve).Bookings, 1)
-	expect.Equal(t, s.Room(s.room).Bookings[1].State, marketplace.StateRequested)
+	expect.Equal(t, s.Room(s.room).Bookings[1].State, core.StateRequested)
 }
 
 func TestAStoppedVolunteerIsNotSuggested(t *testing.T) {
 	s := newScheme(t)
 	pairing := s.lea.Ask(s.offer, s.ada)
-	need := match.Need{Arrival: s.otto.Arrival(), Kind: marketplace.OfferPickup}
+	need := match.Need{Arrival: s.otto.Arrival(), Kind: core.OfferPickup}
 	expect.Equal(t, read(s, s.otto, match.Rank, need).Candidates[0].Unapproved, "This driver has not been approved yet.")
 	s.do(s.cora, safety.StopPlacements{Subject: s.vic.Person})
 	expect.Len(t, read(s, s.otto, match.Rank, need).Candidates, 0)
-	s.refused(s.lea, marketplace.AcceptPairing{Pairing: pairing}, marketplace.Refused)
-	s.do(s.vic, marketplace.AcceptPairing{Pairing: pairing})
+	s.refused(s.lea, volunteers.AcceptPairing{Pairing: pairing}, core.Refused)
+	s.do(s.vic, volunteers.AcceptPairing{Pairing: pairing})
 	expect.Equal(t, s.attention(s.lea).Displaced[0].Pairing.ID, pairing)
 }
 
 func TestAStoppedLeadsOwnEntryCannotHideTheStop(t *testing.T) {
-	s := newScheme(t, marketplace.RoleLead)
+	s := newScheme(t, core.RoleLead)
 	stop := s.do(s.lea, safety.StopPlacements{Subject: s.room})
 	s.Later()
 	s.hana.Write(all(s, s.hana, safety.Hiding(stop, s.lea.Person))...)
@@ -167,10 +171,10 @@ func TestALeadIsNeverSentToAStoppedCoordinator(t *testing.T) {
 
 	s.do(s.lea, safety.StopPlacements{Subject: s.cora.Person})
 	expect.Contains(t, s.attention(s.lea).Oversight.Advice, "do not discuss this with them. Speak to")
-	expect.Contains(t, s.refused(s.lea, safety.RemoveComputers{Subject: s.cora.Person}, marketplace.NotAllowed), "recovery file")
+	expect.Contains(t, s.refused(s.lea, safety.RemoveComputers{Subject: s.cora.Person}, core.NotAllowed), "recovery file")
 	expect.Equal(t, s.attention(s.cora).Oversight.Ask, "", "she learns nothing")
 
-	s.Join("Reg Istrar", "RA2", marketplace.RoleRegistrar)
+	s.Join("Reg Istrar", "RA2", core.RoleRegistrar)
 	expect.Contains(t, s.attention(s.lea).Oversight.Appoint, "ask Reg Istrar to appoint")
 
 	s.leadingCoordinator()

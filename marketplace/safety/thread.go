@@ -5,40 +5,41 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // thread is the notes of one stop, one incident or one booking's answers.
 type thread struct {
-	id     marketplace.ID
-	topic  marketplace.NoteTopic
+	id     core.ID
+	topic  core.NoteTopic
 	org    string
 	events []*event // oldest first
 }
 
 // event is one thing that happened, with the entries that hold it: the original and its copies.
 type event struct {
-	id      marketplace.ID
-	entries []*marketplace.Entry
-	until   marketplace.Date // the latest of its entries'
+	id      core.ID
+	entries []*core.Entry
+	until   core.Date // the latest of its entries'
 
 	// The rest is set once it has been opened.
 	fields
-	by     marketplace.ID
-	writer marketplace.ID // of the entry that was opened, which may be a copy
-	clock  marketplace.Clock
+	by     core.ID
+	writer core.ID // of the entry that was opened, which may be a copy
+	clock  core.Clock
 }
 
-func factOf(e *marketplace.Entry) *marketplace.LeadsNoted { return e.Fact.(*marketplace.LeadsNoted) }
+func factOf(e *core.Entry) *core.LeadsNoted { return e.Fact.(*core.LeadsNoted) }
 
 // threads returns a topic's threads without opening them, oldest first. A zero id returns all.
-func (d *desk) threads(topic marketplace.NoteTopic, id marketplace.ID) (all []*thread) {
+func (d *desk) threads(topic core.NoteTopic, id core.ID) (all []*thread) {
 	type key struct {
-		id  marketplace.ID
+		id  core.ID
 		org string // the fold lets the leads of this trust write, so another trust's notes are another thread
 	}
 	threads := map[key]*thread{}
-	for _, e := range d.listed(marketplace.SafetyList(topic), id) {
+	for _, e := range d.listed(command.SafetyList(topic), id) {
 		f := factOf(e)
 		k := key{cmp.Or(f.Thread, e.Subject), f.Org}
 		if threads[k] == nil {
@@ -51,7 +52,7 @@ func (d *desk) threads(topic marketplace.NoteTopic, id marketplace.ID) (all []*t
 }
 
 // add keeps the thread's first event first, and an original before its copies, whatever the clocks say.
-func (t *thread) add(e *marketplace.Entry) {
+func (t *thread) add(e *core.Entry) {
 	id := cmp.Or(factOf(e).Of, e.Subject)
 	i := slices.IndexFunc(t.events, func(x *event) bool { return x.id == id })
 	if i < 0 {
@@ -85,39 +86,39 @@ func (d *desk) openEvent(x *event) bool {
 		x.fields = d.open(e.Ref)
 		x.writer = d.authorOf(e).Person
 		if x.by, x.clock = x.writer, e.Clock; e.Subject != x.id {
-			x.by, x.clock = x.fields.id(fieldBy), marketplace.Clock(x.number(fieldAt))
+			x.by, x.clock = x.fields.id(fieldBy), core.Clock(x.number(fieldAt))
 		}
 	}
 	return len(x.fields) > 0
 }
 
-func (d *desk) authorOf(e *marketplace.Entry) marketplace.Actor {
+func (d *desk) authorOf(e *core.Entry) core.Actor {
 	_, author := d.sys.StandingOf(e.Ref)
 	return author
 }
 
 // ended reports whether the last entry that says so, by someone who may, ends the thread.
-func (d *desk) ended(t *thread, hidden []marketplace.ID) (ended bool) {
+func (d *desk) ended(t *thread, hidden []core.ID) (ended bool) {
 	for _, x := range t.events {
 		e := x.entries[0]
-		if open := factOf(e).Open; open != marketplace.SwitchKept && !slices.Contains(hidden, d.authorOf(e).Person) {
-			ended = open == marketplace.SwitchOff
+		if open := factOf(e).Open; open != core.SwitchKept && !slices.Contains(hidden, d.authorOf(e).Person) {
+			ended = open == core.SwitchOff
 		}
 	}
 	return ended
 }
 
 // lists reports whether a device has been given the event, or has been left out on purpose.
-func (x *event) lists(device marketplace.DeviceID) bool {
-	return slices.ContainsFunc(x.entries, func(e *marketplace.Entry) bool {
-		return factOf(e).Until == x.until && slices.Contains(factOf(e).Readers, marketplace.NoteReader(device[:]))
+func (x *event) lists(device core.DeviceID) bool {
+	return slices.ContainsFunc(x.entries, func(e *core.Entry) bool {
+		return factOf(e).Until == x.until && slices.Contains(factOf(e).Readers, core.NoteReader(device[:]))
 	})
 }
 
 // reader is a lead or coordinator with their computers.
 type reader struct {
-	marketplace.Actor
-	devices   []marketplace.DeviceID
+	core.Actor
+	devices   []core.DeviceID
 	computers int // all that they have; devices may be only some
 }
 
@@ -126,7 +127,7 @@ func (d *desk) leadsAndCoordinators() []reader {
 	if d.staff != nil {
 		return d.staff
 	}
-	devices := map[marketplace.ID][]marketplace.DeviceID{}
+	devices := map[core.ID][]core.DeviceID{}
 	for id, device := range d.sys.Devices {
 		if actor, member := d.sys.ActorOf(id); member && !device.Revoked && isStaff(actor) {
 			devices[actor.Person] = append(devices[actor.Person], id)
@@ -134,20 +135,20 @@ func (d *desk) leadsAndCoordinators() []reader {
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(devices), compareIDs) {
 		p := d.sys.Persons[id]
-		slices.SortFunc(devices[id], func(a, b marketplace.DeviceID) int { return slices.Compare(a[:], b[:]) })
-		d.staff = append(d.staff, reader{marketplace.Actor{Person: id, Org: p.Org, Roles: p.Roles}, devices[id], len(devices[id])})
+		slices.SortFunc(devices[id], func(a, b core.DeviceID) int { return slices.Compare(a[:], b[:]) })
+		d.staff = append(d.staff, reader{core.Actor{Person: id, Org: p.Org, Roles: p.Roles}, devices[id], len(devices[id])})
 	}
 	return d.staff
 }
 
 // readersFor returns the coordinators and the leads of a trust, or all leads for "", without some people.
-func (d *desk) readersFor(org string, except []marketplace.ID) []reader {
+func (d *desk) readersFor(org string, except []core.ID) []reader {
 	return slices.DeleteFunc(slices.Clone(d.leadsAndCoordinators()), func(r reader) bool {
 		return !d.actsFor(r.Actor, org) || slices.Contains(except, r.Person)
 	})
 }
 
-func isCoordinator(r reader) bool { return r.Roles.Has(marketplace.RoleCoordinator) }
+func isCoordinator(r reader) bool { return r.Roles.Has(core.RoleCoordinator) }
 
 // Limits that keep a note within what the store accepts.
 const (
@@ -159,14 +160,14 @@ const (
 
 // write drafts a note for some readers. It lists the hidden ones too, and seals it for the rest.
 // Readers who do not fit get a copy from the next round of duties.
-func (d *desk) write(fact marketplace.LeadsNoted, readers []reader, hidden []marketplace.ID, content fields) {
+func (d *desk) write(fact core.LeadsNoted, readers []reader, hidden []core.ID, content fields) {
 	content = maps.Clone(content)
-	maps.DeleteFunc(content, func(_ marketplace.Field, value string) bool { return value == "" })
+	maps.DeleteFunc(content, func(_ core.Field, value string) bool { return value == "" })
 	sealSize := bytesASeal
 	for _, value := range content {
 		sealSize += len(value)
 	}
-	var seals []marketplace.Seal
+	var seals []core.Seal
 	size := 0
 	for _, r := range d.withoutAddedBy(hidden, readers) {
 		for devices := range slices.Chunk(r.devices, keysInASeal/2) {
@@ -179,10 +180,10 @@ func (d *desk) write(fact marketplace.LeadsNoted, readers []reader, hidden []mar
 				break
 			}
 			if full {
-				seals = append(seals, marketplace.Seal{Class: marketplace.ClassC, Fields: content})
+				seals = append(seals, core.Seal{Class: core.ClassC, Fields: content})
 			}
 			for _, device := range devices {
-				fact.Readers = append(fact.Readers, marketplace.NoteReader(device[:]))
+				fact.Readers = append(fact.Readers, core.NoteReader(device[:]))
 			}
 			if !slices.Contains(hidden, r.Person) {
 				r.addTo(&seals[len(seals)-1], devices)
@@ -190,39 +191,39 @@ func (d *desk) write(fact marketplace.LeadsNoted, readers []reader, hidden []mar
 		}
 	}
 	if len(seals) == 0 { // the author alone
-		seals = []marketplace.Seal{{Class: marketplace.ClassC, Fields: content}}
+		seals = []core.Seal{{Class: core.ClassC, Fields: content}}
 	}
-	d.drafts = append(d.drafts, marketplace.Draft{Fact: &fact, Private: marketplace.Private{Seal: seals}, DeleteAfter: fact.Until})
+	d.drafts = append(d.drafts, core.Draft{Fact: &fact, Private: core.Private{Seal: seals}, DeleteAfter: fact.Until})
 }
 
-func keysIn(s marketplace.Seal) int { return len(s.Devices) + 2*len(s.To) }
+func keysIn(s core.Seal) int { return len(s.Devices) + 2*len(s.To) }
 
 // addTo seals to each computer, because a second one may not have its owner's key yet, and to that key, which a
 // restored computer inherits.
-func (r reader) addTo(seal *marketplace.Seal, devices []marketplace.DeviceID) {
+func (r reader) addTo(seal *core.Seal, devices []core.DeviceID) {
 	seal.Devices = append(seal.Devices, devices...)
 	if len(devices) == r.computers { // without a ring, the store would add all their computers
-		seal.To = append(seal.To, marketplace.Audience{Ring: marketplace.RingPerson, Person: r.Person})
+		seal.To = append(seal.To, core.Audience{Ring: core.RingPerson, Person: r.Person})
 	}
 }
 
 // add drafts an event for all who may read the thread.
-func (d *desk) add(t *thread, until marketplace.Date, hidden []marketplace.ID, content fields) {
-	fact := marketplace.LeadsNoted{Topic: t.topic, Org: t.org, Thread: t.id, Until: until}
+func (d *desk) add(t *thread, until core.Date, hidden []core.ID, content fields) {
+	fact := core.LeadsNoted{Topic: t.topic, Org: t.org, Thread: t.id, Until: until}
 	switch content[fieldAct] {
 	case actClose:
-		fact.Open = marketplace.SwitchOff
+		fact.Open = core.SwitchOff
 	case actReopen:
-		fact.Open = marketplace.SwitchOn
+		fact.Open = core.SwitchOn
 	}
 	d.write(fact, d.readersOf(t), hidden, content)
 }
 
 // copyEvent drafts an opened event again, for other readers or until a later day.
-func (d *desk) copyEvent(t *thread, x *event, until marketplace.Date, readers []reader, hidden []marketplace.ID) {
+func (d *desk) copyEvent(t *thread, x *event, until core.Date, readers []reader, hidden []core.ID) {
 	content := maps.Clone(x.fields)
 	content[fieldBy], content[fieldAt] = idLines(x.by), digits(x.clock)
-	d.write(marketplace.LeadsNoted{Topic: t.topic, Org: t.org, Thread: t.id, Of: x.id, Until: until}, readers, hidden, content)
+	d.write(core.LeadsNoted{Topic: t.topic, Org: t.org, Thread: t.id, Of: x.id, Until: until}, readers, hidden, content)
 }
 
 // lacking returns the readers' computers that an event does not list. It decrypts nothing.
@@ -243,7 +244,7 @@ func (d *desk) anyLacking(t *thread) bool {
 }
 
 // copyForNewReaders drafts the events for the computers that have joined since they were written.
-func (d *desk) copyForNewReaders(t *thread, events []*event, hidden []marketplace.ID) {
+func (d *desk) copyForNewReaders(t *thread, events []*event, hidden []core.ID) {
 	for _, x := range events {
 		if readers := d.withoutAddedBy(hidden, d.lacking(t, x)); len(readers) > 0 {
 			d.copyEvent(t, x, x.until, readers, hidden)

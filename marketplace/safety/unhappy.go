@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -16,17 +17,17 @@ const unhappyDays = 60
 func (f Feedback) HostsLatest() GivenAnswers { return f.latest(theHost) }
 
 // theHost is the speaker of a host's answers.
-var theHost marketplace.ID
+var theHost core.ID
 
 // speaker tells apart the people who answer about one booking.
-func (c Answers) speaker() marketplace.ID {
-	if c.From == marketplace.SideHost {
+func (c Answers) speaker() core.ID {
+	if c.From == core.SideHost {
 		return theHost
 	}
 	return c.Guest
 }
 
-func (f Feedback) latest(speaker marketplace.ID) (latest GivenAnswers) {
+func (f Feedback) latest(speaker core.ID) (latest GivenAnswers) {
 	for _, a := range f.Given {
 		if a.speaker() == speaker && !a.Misfiled {
 			a.Going, a.Again = cmp.Or(a.Going, latest.Going), cmp.Or(a.Again, latest.Again)
@@ -38,29 +39,29 @@ func (f Feedback) latest(speaker marketplace.ID) (latest GivenAnswers) {
 
 // needFollowingUp leaves out someone who does not feel safe, because that has opened an incident.
 func (c Answers) needFollowingUp() bool {
-	return c.Safe != marketplace.WishNo && (c.Going == GoingBadly || c.Again == marketplace.WishNo)
+	return c.Safe != core.WishNo && (c.Going == GoingBadly || c.Again == core.WishNo)
 }
 
 // Complaint says what is unhappy about the answers, and when they were given.
 func (a GivenAnswers) Complaint() string {
 	who, verb := "guest", "stay"
-	if a.From == marketplace.SideHost {
+	if a.From == core.SideHost {
 		who, verb = "host", "host"
 	}
 	var said []string
 	if a.Going == GoingBadly {
 		said = append(said, "that the stay was going badly")
 	}
-	if a.Again == marketplace.WishNo {
+	if a.Again == core.WishNo {
 		said = append(said, "that they would not "+verb+" again")
 	}
 	return "On " + a.At.Date().Long() + ", the " + who + " said " + plural.And(said) + "."
 }
 
 // openComplaint returns the event of someone's last unhappy answers, unless they were replaced or followed up.
-func (f Feedback) openComplaint(speaker marketplace.ID) marketplace.ID {
+func (f Feedback) openComplaint(speaker core.ID) core.ID {
 	if !f.latest(speaker).needFollowingUp() || slices.Contains(f.followedUp, f.complaints[speaker]) {
-		return marketplace.ID{}
+		return core.ID{}
 	}
 	return f.complaints[speaker]
 }
@@ -68,24 +69,24 @@ func (f Feedback) openComplaint(speaker marketplace.ID) marketplace.ID {
 // FollowUpHost records that a lead has spoken to a host who said that a stay is going badly, or that they would not
 // host again. The host never sees it.
 type FollowUpHost struct {
-	Booking marketplace.ID
+	Booking core.ID
 }
 
-// Decide implements [marketplace.Command].
-func (c FollowUpHost) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	return decide(v, func(d *desk) error { return d.followUp(Answers{Booking: c.Booking, From: marketplace.SideHost}) })
+// Decide implements [command.Command].
+func (c FollowUpHost) Decide(v command.View) ([]core.Draft, error) {
+	return decide(v, func(d *desk) error { return d.followUp(Answers{Booking: c.Booking, From: core.SideHost}) })
 }
 
 // FollowUpGuest is [FollowUpHost] for a guest's answers.
 type FollowUpGuest struct {
-	Booking marketplace.ID
-	Guest   marketplace.ID // of a shared room; zero is the first
+	Booking core.ID
+	Guest   core.ID // of a shared room; zero is the first
 }
 
-// Decide implements [marketplace.Command].
-func (c FollowUpGuest) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c FollowUpGuest) Decide(v command.View) ([]core.Draft, error) {
 	return decide(v, func(d *desk) error {
-		return d.followUp(Answers{Booking: c.Booking, From: marketplace.SideGuest, Guest: c.Guest})
+		return d.followUp(Answers{Booking: c.Booking, From: core.SideGuest, Guest: c.Guest})
 	})
 }
 
@@ -94,19 +95,19 @@ func (d *desk) followUp(whose Answers) error {
 	if err != nil {
 		return err
 	}
-	if d.mayAnswer(r, b, marketplace.SideGuest) != nil {
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at the guest’s trust or a coordinator can follow this up, "+
+	if d.mayAnswer(r, b, core.SideGuest) != nil {
+		return core.Errorf(core.NotAllowed, "Only a lead at the guest’s trust or a coordinator can follow this up, "+
 			"and they must not be the host.")
 	}
 	who := "host"
-	if whose.From == marketplace.SideGuest {
+	if whose.From == core.SideGuest {
 		who, whose.Guest = "guest", cmp.Or(whose.Guest, b.Guests()[0])
 	}
 	complaint := d.feedback(r, b).openComplaint(whose.speaker())
 	if complaint.IsZero() {
-		return marketplace.Errorf(marketplace.Refused, "This %s has no answers that need following up.", who)
+		return core.Errorf(core.Refused, "This %s has no answers that need following up.", who)
 	}
-	m := d.matterOfBooking(r, b, marketplace.SideHost)
+	m := d.matterOfBooking(r, b, core.SideHost)
 	// It names the answers, so that it does not cover later ones that this computer has not received.
 	d.addAnswers(&m, fields{fieldAct: actFollowUp, fieldText: idLines(complaint)})
 	return nil
@@ -115,7 +116,7 @@ func (d *desk) followUp(whose Answers) error {
 // complaint is unhappy answers that nobody has followed up.
 type complaint struct {
 	GivenAnswers
-	room, host marketplace.ID
+	room, host core.ID
 	org        string // whose leads follow it up
 }
 
@@ -137,14 +138,14 @@ func (d *desk) complaints() (all []complaint) {
 }
 
 // isRecent takes the time of the answers themselves, because a recent entry may be a copy.
-func (d *desk) isRecent(answered marketplace.Instant) bool { return answered >= d.now-unhappyDays*day }
+func (d *desk) isRecent(answered core.Instant) bool { return answered >= d.now-unhappyDays*day }
 
 // unhappy returns the answers that the leads of some trusts have to follow up.
 func (d *desk) unhappy(orgs []string) (hosts, guests []GivenAnswers) {
 	for _, c := range d.complaints() {
 		switch {
 		case !slices.Contains(orgs, c.org):
-		case c.From == marketplace.SideHost:
+		case c.From == core.SideHost:
 			hosts = append(hosts, c.GivenAnswers)
 		default:
 			guests = append(guests, c.GivenAnswers)
@@ -155,11 +156,11 @@ func (d *desk) unhappy(orgs []string) (hosts, guests []GivenAnswers) {
 
 // passOnComplaints copies a booking's answers for new leads, if any recent ones are unhappy. The others go too, because
 // they may replace those or follow them up.
-func (d *desk) passOnComplaints(booking marketplace.ID) {
+func (d *desk) passOnComplaints(booking core.ID) {
 	isComplaint := func(e *event) bool {
 		return e.fields[fieldAct] == actAnswers && answersIn(booking, e).needFollowingUp() && d.isRecent(e.clock.Instant())
 	}
-	for _, t := range d.threads(marketplace.NoteAnswers, booking) {
+	for _, t := range d.threads(core.NoteAnswers, booking) {
 		if !d.actsFor(d.me, t.org) || !d.anyLacking(t) {
 			continue
 		}
@@ -180,10 +181,10 @@ func (d *desk) passOnComplaints(booking marketplace.ID) {
 }
 
 // contented is the cache's key for an entry that has been read, and needs no following up.
-type contented marketplace.Ref
+type contented core.Ref
 
 // complainedOf narrows the recent answers to a few bookings, without folding any room.
-func (d *desk) complainedOf() (bookings []marketplace.ID) {
+func (d *desk) complainedOf() (bookings []core.ID) {
 	entries, err := d.index.ListedSince(safetyrows.Answers, d.now-unhappyDays*day)
 	if !d.found(err) || len(entries) == 0 {
 		return nil

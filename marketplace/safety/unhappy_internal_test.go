@@ -4,16 +4,16 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAnUnhappyGuestIsNotHiddenByTheirRoommate(t *testing.T) {
 	given := []GivenAnswers{
-		{Answers: Answers{From: m.SideGuest, Guest: m.ID{1}, Again: m.WishNo}},
-		{Answers: Answers{From: m.SideGuest, Guest: m.ID{2}, Again: m.WishYes}},
-		{Answers: Answers{From: m.SideHost, Guest: m.ID{1}, Again: m.WishYes}},
-		{Answers: Answers{From: m.SideGuest, Guest: m.ID{1}, Again: m.WishYes}},
+		{Answers: Answers{From: core.SideGuest, Guest: core.ID{1}, Again: core.WishNo}},
+		{Answers: Answers{From: core.SideGuest, Guest: core.ID{2}, Again: core.WishYes}},
+		{Answers: Answers{From: core.SideHost, Guest: core.ID{1}, Again: core.WishYes}},
+		{Answers: Answers{From: core.SideGuest, Guest: core.ID{1}, Again: core.WishYes}},
 	}
-	expect.Equal(t, Feedback{Given: given[:3]}.latest(m.ID{1}).needFollowingUp(), true)
-	expect.Equal(t, Feedback{Given: given}.latest(m.ID{1}).needFollowingUp(), false)
+	expect.Equal(t, Feedback{Given: given[:3]}.latest(core.ID{1}).needFollowingUp(), true)
+	expect.Equal(t, Feedback{Given: given}.latest(core.ID{1}).needFollowingUp(), false)
 }

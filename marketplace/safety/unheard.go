@@ -5,14 +5,16 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/members"
 )
 
 // UnheardWarnings names the leads whose computers may not keep the stopped people from their guests.
-func UnheardWarnings(v marketplace.View) ([]string, error) {
+func UnheardWarnings(v command.View) ([]string, error) {
 	return withDesk(v, func(d *desk) ([]string, error) {
-		all := slices.Collect(maps.Values(d.unheard(marketplace.AffairsOf(v).Orgs)))
+		all := slices.Collect(maps.Values(d.unheard(members.AffairsOf(v).Orgs)))
 		for _, x := range d.displaced() {
 			if x.Warning != "" {
 				all = append(all, x.Warning)
@@ -24,8 +26,8 @@ func UnheardWarnings(v marketplace.View) ([]string, error) {
 }
 
 // unheard returns the warning for each guest who has one, among the stopped people's guests at some trusts.
-func (d *desk) unheard(orgs []string) map[marketplace.ID]string {
-	all := map[marketplace.ID]string{}
+func (d *desk) unheard(orgs []string) map[core.ID]string {
+	all := map[core.ID]string{}
 	for _, s := range d.stops().all {
 		byOrg := map[string]string{}
 		for _, a := range d.currentGuests(s, orgs) {
@@ -41,11 +43,11 @@ func (d *desk) unheard(orgs []string) map[marketplace.ID]string {
 }
 
 // unheardWarning names the leads whose computers may still send a trust's guests' details to some people. It may be empty.
-func (d *desk) unheardWarning(org string, people []marketplace.ID) string {
+func (d *desk) unheardWarning(org string, people []core.ID) string {
 	if !slices.ContainsFunc(people, d.sys.Reachable) {
 		return ""
 	}
-	isSilent := func(id marketplace.DeviceID) bool { return id != d.me.Device && !d.hasAnnounced(id) }
+	isSilent := func(id core.DeviceID) bool { return id != d.me.Device && !d.hasAnnounced(id) }
 	var names []string
 	for _, r := range d.readersFor(org, people) {
 		if slices.ContainsFunc(r.devices, isSilent) {
@@ -61,10 +63,10 @@ func (d *desk) unheardWarning(org string, people []marketplace.ID) string {
 }
 
 // hasAnnounced reports whether a computer has been heard from as a lead's or coordinator's, under any of its keys.
-func (d *desk) hasAnnounced(device marketplace.DeviceID) bool {
+func (d *desk) hasAnnounced(device core.DeviceID) bool {
 	return cached(d, device, func() bool {
-		return slices.ContainsFunc(append(d.sys.EarlierKeys(device), device), func(key marketplace.DeviceID) bool {
-			return len(d.listed(safetyrows.Updates, marketplace.ID(key[:]))) > 0
+		return slices.ContainsFunc(append(d.sys.EarlierKeys(device), device), func(key core.DeviceID) bool {
+			return len(d.listed(safetyrows.Updates, core.ID(key[:]))) > 0
 		})
 	})
 }
@@ -76,7 +78,7 @@ func (d *desk) announce(changes *safetyrows.Changes) {
 		return
 	}
 	mayBeStop := changes.Members || len(changes.Lists) > 0
-	if changes.Acted || changes.NewRoles || mayBeStop && len(d.listed(safetyrows.Stops, marketplace.ID{})) > 0 {
-		d.drafts = append(d.drafts, marketplace.Draft{Fact: &marketplace.DeviceUpdated{}})
+	if changes.Acted || changes.NewRoles || mayBeStop && len(d.listed(safetyrows.Stops, core.ID{})) > 0 {
+		d.drafts = append(d.drafts, core.Draft{Fact: &core.DeviceUpdated{}})
 	}
 }

@@ -5,19 +5,21 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 )
 
 // locked is a computer that lacks its keys or, with an error, cannot read its disk.
 type locked struct {
-	m.View
+	command.View
 	err error
 }
 
-func (v locked) Unwrap() m.View                           { return v.View }
-func (v locked) Opened(m.Ref) (map[m.Field]string, error) { return nil, v.err }
+func (v locked) Unwrap() command.View                           { return v.View }
+func (v locked) Opened(core.Ref) (map[core.Field]string, error) { return nil, v.err }
 
 func TestChecksThatCannotBeReadAreNotCalledMissing(t *testing.T) {
 	s := newScheme(t)
@@ -45,15 +47,15 @@ func TestSomeoneIsWarnedIfNobodyCouldReadTheirReport(t *testing.T) {
 		return b.Warning
 	}
 	expect.Contains(t, warning(), "Nobody in Settle could read")
-	_, err := only.Try(safety.Answers{Booking: booking, From: m.SideHost, Safe: m.WishNo})
-	expect.Equal(t, m.CodeOf(err), m.Refused)
-	w.Join("New Lead", "RA2", m.RoleLead)
+	_, err := only.Try(safety.Answers{Booking: booking, From: core.SideHost, Safe: core.WishNo})
+	expect.Equal(t, core.CodeOf(err), core.Refused)
+	w.Join("New Lead", "RA2", core.RoleLead)
 	expect.Contains(t, warning(), "No coordinator can read")
 }
 
 func TestALeadIsWarnedOfAComputerThatWouldPassOnNewDetails(t *testing.T) {
 	s := newScheme(t)
-	s.Join("Quiet Lead", "RA2", m.RoleLead)
+	s.Join("Quiet Lead", "RA2", core.RoleLead)
 	s.report(safety.KindSafety)
 	warning := s.attention(s.lea).Displaced[0].Warning
 	expect.Contains(t, warning, "cannot confirm that the stop has reached Quiet Lead.")
@@ -61,8 +63,8 @@ func TestALeadIsWarnedOfAComputerThatWouldPassOnNewDetails(t *testing.T) {
 
 func TestAFormerLeadNoLongerReadsWhatTheyRecorded(t *testing.T) {
 	s := newScheme(t)
-	s.do(s.lea, s.answers(m.SideGuest, m.WishNo))
-	s.do(s.cora, m.ChangeRoles{Person: s.lea.Person, Org: "RA2", Roles: m.RoleHost})
+	s.do(s.lea, s.answers(core.SideGuest, core.WishNo))
+	s.do(s.cora, members.ChangeRoles{Person: s.lea.Person, Org: "RA2", Roles: core.RoleHost})
 	expect.Len(t, read(s, s.lea, safety.FeedbackOn, s.booking).Given, 0)
 	expect.Len(t, all(s, s.lea, safety.Incidents), 0)
 	expect.Len(t, all(s, s.lea, safety.Stops), 0)

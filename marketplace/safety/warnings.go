@@ -4,13 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Warning is an open incident, or unhappy answers that nobody has followed up.
 type Warning struct {
 	Title, Detail string
-	Incident      marketplace.ID
+	Incident      core.ID
 	Answers       Answers // if there is no incident
 }
 
@@ -18,13 +19,13 @@ type Warning struct {
 // guests and rooms), or involve the record (a booking, guest or member), which may be zero.
 //
 // The difference is for fairness: a host's report about one guest is on his record, but is no warning for the next guest.
-func WarningsAbout(v marketplace.View, record marketplace.ID, subjects ...marketplace.ID) ([]Warning, error) {
+func WarningsAbout(v command.View, record core.ID, subjects ...core.ID) ([]Warning, error) {
 	if !isStaff(v.Actor()) {
 		return nil, nil
 	}
 	return withDesk(v, func(d *desk) (all []Warning, _ error) {
 		for _, w := range d.openWarnings() {
-			isAbout := func(id marketplace.ID) bool { return slices.Contains(w.about, id) }
+			isAbout := func(id core.ID) bool { return slices.Contains(w.about, id) }
 			if !slices.Contains(w.involves, record) && !slices.ContainsFunc(subjects, isAbout) {
 				continue
 			}
@@ -40,13 +41,13 @@ func WarningsAbout(v marketplace.View, record marketplace.ID, subjects ...market
 // openWarning is only worded when it is first wanted, because names have to be decrypted.
 type openWarning struct {
 	Warning
-	about, involves []marketplace.ID
+	about, involves []core.ID
 	describe        func(*desk) Warning
 }
 
 // openWarnings reads them once for each snapshot, because a proposal asks about thousands of rooms.
 func (d *desk) openWarnings() []*openWarning {
-	type key struct{ reader marketplace.Actor }
+	type key struct{ reader core.Actor }
 	all, known := d.index.Memo()[key{d.me}].([]*openWarning)
 	if !known {
 		all = d.readWarnings()
@@ -63,7 +64,7 @@ func (d *desk) readWarnings() (all []*openWarning) {
 			continue
 		}
 		w := &openWarning{involves: with(d.allRecords(ids(x.party)), with(x.records, x.booking)...), describe: x.warning}
-		if x.about == marketplace.SideHost {
+		if x.about == core.SideHost {
 			w.about = with(x.duplicates, x.person, x.room)
 		} else if x.kind != KindSafety && !x.atRisk { // see [Guards.Reported]
 			w.about = x.records
@@ -79,14 +80,14 @@ func (d *desk) readWarnings() (all []*openWarning) {
 
 // coverRooms makes a warning about a host apply to each of their rooms.
 func (d *desk) coverRooms(all []*openWarning) {
-	var hosts []marketplace.ID
+	var hosts []core.ID
 	for _, w := range all {
 		hosts = with(hosts, w.about...)
 	}
 	if len(hosts) == 0 {
 		return
 	}
-	for _, r := range d.rooms(marketplace.RoomSet{Hosts: hosts}) {
+	for _, r := range d.rooms(command.RoomSet{Hosts: hosts}) {
 		for _, w := range all {
 			if slices.Contains(w.about, r.Host) {
 				w.about = with(w.about, r.ID)
@@ -112,7 +113,7 @@ func (c complaint) warning(d *desk) Warning {
 	if c.host.IsZero() {
 		host, where = "The host of "+name, "in "+name
 	}
-	if c.From == marketplace.SideGuest {
+	if c.From == core.SideGuest {
 		title := cmp.Or(d.guestNames(ids(c.Guest)), "A guest") + " is unhappy about staying " + where
 		return Warning{Answers: c.Answers, Title: title, Detail: c.Complaint() + " Do not tell the host."}
 	}

@@ -4,8 +4,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -15,30 +18,30 @@ type scheme struct {
 	t                         *testing.T
 	cora, lea, otto           *markettest.Device // a coordinator, Ada's lead, and a lead at another trust
 	hana, vic                 *markettest.Device // a host and a volunteer
-	room, ada, booking, offer marketplace.ID
+	room, ada, booking, offer core.ID
 }
 
-func newScheme(t *testing.T, hostRoles ...marketplace.Roles) *scheme {
+func newScheme(t *testing.T, hostRoles ...core.Roles) *scheme {
 	t.Helper()
-	s := &scheme{t: t, World: markettest.NewWorldWith(t, markettest.Options{Founding: func(f *marketplace.Founding) {
-		f.Person, f.Org, f.Roles = "Cora Coordinator", "RTP", marketplace.RoleCoordinator|marketplace.RoleRegistrar
+	s := &scheme{t: t, World: markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.Founding) {
+		f.Person, f.Org, f.Roles = "Cora Coordinator", "RTP", core.RoleCoordinator|core.RoleRegistrar
 	}})}
-	roles := marketplace.RoleHost
+	roles := core.RoleHost
 	for _, more := range hostRoles {
 		roles |= more
 	}
-	s.cora, s.lea, s.otto = s.Founder, s.Join("Lea Lead", "RA2", marketplace.RoleLead), s.Join("Otto Other", "RXX", marketplace.RoleLead)
-	s.hana, s.vic = s.Join("Hana Host", "RA2", roles), s.Join("Vic Volunteer", "RA2", marketplace.RoleVolunteer)
+	s.cora, s.lea, s.otto = s.Founder, s.Join("Lea Lead", "RA2", core.RoleLead), s.Join("Otto Other", "RXX", core.RoleLead)
+	s.hana, s.vic = s.Join("Hana Host", "RA2", roles), s.Join("Vic Volunteer", "RA2", core.RoleVolunteer)
 	s.room, s.offer, s.ada = s.hana.Room(), s.vic.Offer(), s.lea.Arrival()
 	s.booking = s.lea.Booked(s.hana, s.room, s.ada, s.Stay(1, 28))
 	s.AdvanceTo(s.Today() + 2)
-	s.do(s.lea, marketplace.MarkArrived{Booking: s.booking})
+	s.do(s.lea, bookings.MarkArrived{Booking: s.booking})
 	s.duties()
 	return s
 }
 
 // do runs a command as a store would, and returns the id of its first entry.
-func (s *scheme) do(d *markettest.Device, c marketplace.Command) (id marketplace.ID) {
+func (s *scheme) do(d *markettest.Device, c command.Command) (id core.ID) {
 	s.t.Helper()
 	s.Later()
 	if r := d.Do(safety.Guards{}.Guard(c)); len(r.Began) > 0 {
@@ -50,7 +53,7 @@ func (s *scheme) do(d *markettest.Device, c marketplace.Command) (id marketplace
 
 // leadingCoordinator adds a coordinator who can read RA2's records. A world only gives that key to the trust's leads.
 func (s *scheme) leadingCoordinator() *markettest.Device {
-	return s.Join("Cal Coordinator", "RA2", marketplace.RoleCoordinator|marketplace.RoleLead)
+	return s.Join("Cal Coordinator", "RA2", core.RoleCoordinator|core.RoleLead)
 }
 
 func (s *scheme) duties() {
@@ -60,34 +63,34 @@ func (s *scheme) duties() {
 }
 
 // refused returns the sentence of a refusal.
-func (s *scheme) refused(d *markettest.Device, c marketplace.Command, code marketplace.Code) string {
+func (s *scheme) refused(d *markettest.Device, c command.Command, code core.Code) string {
 	s.t.Helper()
 	_, err := d.Try(safety.Guards{}.Guard(c))
-	if err == nil || marketplace.CodeOf(err) != code {
-		s.t.Fatalf("%T: got %v (%s), want a refusal with %s", c, err, marketplace.CodeOf(err), code)
+	if err == nil || core.CodeOf(err) != code {
+		s.t.Fatalf("%T: got %v (%s), want a refusal with %s", c, err, core.CodeOf(err), code)
 	}
 	return err.Error()
 }
 
-func all[A any](s *scheme, d *markettest.Device, query func(marketplace.View) (A, error)) A {
+func all[A any](s *scheme, d *markettest.Device, query func(command.View) (A, error)) A {
 	s.t.Helper()
 	answer, err := safety.ReadAll(s.t.Context(), d, query)
 	expect.NoError(s.t, err)
 	return answer
 }
 
-func read[Q, A any](s *scheme, d *markettest.Device, query func(marketplace.View, Q) (A, error), q Q) A {
+func read[Q, A any](s *scheme, d *markettest.Device, query func(command.View, Q) (A, error), q Q) A {
 	s.t.Helper()
 	answer, err := safety.Read(s.t.Context(), d, query, q)
 	expect.NoError(s.t, err)
 	return answer
 }
 
-func (s *scheme) clearance(d *markettest.Device, room marketplace.ID) marketplace.Clearance {
+func (s *scheme) clearance(d *markettest.Device, room core.ID) command.Clearance {
 	s.t.Helper()
 	r, err := d.View().Room(room)
 	expect.NoError(s.t, err)
-	c, err := r.Clearance(d.View())
+	c, err := command.RoomClearance(r, d.View())
 	expect.NoError(s.t, err)
 	return c
 }
@@ -98,7 +101,7 @@ func (s *scheme) attention(d *markettest.Device) safety.Attention {
 	return read(s, d, safety.AttentionOf, v.System().StandsFor(v.Actor(), s.Today()).Orgs)
 }
 
-func (s *scheme) report(kind safety.Kind) marketplace.ID {
+func (s *scheme) report(kind safety.Kind) core.ID {
 	s.t.Helper()
 	return s.do(s.lea, safety.Report{Booking: s.booking, Kind: kind, Text: "He came into her room at night."})
 }
@@ -106,7 +109,7 @@ func (s *scheme) report(kind safety.Kind) marketplace.ID {
 // decryptsNotes reports whether a computer's keys open any stop, incident or answer that someone else wrote.
 func (s *scheme) decryptsNotes(d *markettest.Device) bool {
 	for _, w := range s.Written() {
-		if _, ok := w.Entry.Fact.(*marketplace.LeadsNoted); ok && w.Entry.Ref.Device != d.ID {
+		if _, ok := w.Entry.Fact.(*core.LeadsNoted); ok && w.Entry.Ref.Device != d.ID {
 			if opened, _ := d.View().Opened(w.Entry.Ref); len(opened) > 0 {
 				return true
 			}
@@ -115,10 +118,10 @@ func (s *scheme) decryptsNotes(d *markettest.Device) bool {
 	return false
 }
 
-func inHome(home marketplace.ID) func(*marketplace.ListRoom) {
-	return func(c *marketplace.ListRoom) { c.Facts.Home = home }
+func inHome(home core.ID) func(*rooms.ListRoom) {
+	return func(c *rooms.ListRoom) { c.Facts.Home = home }
 }
 
-func at(address string) func(*marketplace.AddHome) {
-	return func(c *marketplace.AddHome) { c.Address = address }
+func at(address string) func(*rooms.AddHome) {
+	return func(c *rooms.AddHome) { c.Address = address }
 }

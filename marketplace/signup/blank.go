@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/mailto"
 )
 
@@ -24,7 +25,7 @@ func BlankRoom(to, trust string) Email {
 }
 
 // BlankHelp returns an offer of help for someone to fill in.
-func BlankHelp(to, trust string, kind marketplace.OfferKind) Email {
+func BlankHelp(to, trust string, kind core.OfferKind) Email {
 	return Email{To: to, Subject: "Offer of help", Body: blankForm(aboutPerson, trust, askHelp+" "+kind.Label())}
 }
 
@@ -64,7 +65,7 @@ func (r *Row) combine(other Row) bool {
 }
 
 // Mailbox returns the address that a trust has entered for offers, or nothing.
-func Mailbox(words marketplace.Words, org string) string {
-	address, _ := marketplace.CheckEmail(mailto.Address(words.Current(org, "mailbox", marketplace.English).Text))
+func Mailbox(words command.Words, org string) string {
+	address, _ := command.CheckEmail(mailto.Address(words.Current(org, "mailbox", command.English).Text))
 	return address
 }

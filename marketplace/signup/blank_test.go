@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -28,5 +28,5 @@ func TestShortOffersAreOnlyCombinedIfTheyAgree(t *testing.T) {
 	expect.Len(t, a.Rows, 1)
 	expect.Contains(t, strings.Join(a.Rows[0].Cells, " "), "120")
 	_, err = signup.Read(filledIn("110", "") + filledIn("120", ""))
-	expect.Contains(t, marketplace.Sentence(err), "different answers")
+	expect.Contains(t, core.Sentence(err), "different answers")
 }

@@ -5,10 +5,12 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -17,37 +19,37 @@ const enterPostcode = "Enter a postcode, like GU2 7XX, or its first part."
 // Estimate is the most that a room could earn under the rent cap that a new system starts with.
 type Estimate struct {
 	Area      string
-	Week      marketplace.Pence // without bills or meals
-	WithBills marketplace.Pence
+	Week      core.Pence // without bills or meals
+	WithBills core.Pence
 	Doubt     string // about the area, or empty
 
 	basis string
-	on    marketplace.Date
+	on    core.Date
 }
 
 // EstimateFor estimates for a postcode or its first part. It never guesses for one that it does not know.
-func EstimateFor(ref *assets.Reference, postcode string, today marketplace.Date) (Estimate, error) {
+func EstimateFor(ref *assets.Reference, postcode string, today core.Date) (Estimate, error) {
 	outcode, _, ok := written.Postcode(postcode)
 	if !ok {
-		return Estimate{}, marketplace.Errorf(marketplace.Invalid, enterPostcode)
+		return Estimate{}, core.Errorf(core.Invalid, enterPostcode)
 	}
 	if ref.OutsideEngland(outcode) {
-		return Estimate{}, marketplace.Errorf(marketplace.Invalid, "%s is outside England. Settle only has rents and rules for "+
+		return Estimate{}, core.Errorf(core.Invalid, "%s is outside England. Settle only has rents and rules for "+
 			"homes in England. Ask your trust whether you can host. You can still offer other help.", outcode)
 	}
 	area, doubt, err := region.AreaFor(ref, outcode, "")
 	first := rents.FirstCap(ref, today)
-	policy := marketplace.Cap{Percent: first.Percent, From: first.From, Services: first.Services, Areas: map[string]marketplace.CapArea{}}
+	policy := core.Cap{Percent: first.Percent, From: first.From, Services: first.Services, Areas: map[string]core.CapArea{}}
 	for _, a := range first.Areas {
 		policy.Areas[a.Area] = a
 	}
 	week, _, ok := policy.Limit(area)
 	if err != nil || !ok {
-		return Estimate{}, marketplace.Errorf(marketplace.Invalid, "Settle has no rents for %s, so it cannot give you an estimate. "+
+		return Estimate{}, core.Errorf(core.Invalid, "Settle has no rents for %s, so it cannot give you an estimate. "+
 			"Check the postcode. If it is correct, ask your trust whether you can host.", outcode)
 	}
-	withBills, _ := policy.LimitWith(area, marketplace.IncludesBills)
-	return Estimate{Area: area, Week: week, WithBills: withBills, Doubt: doubt, basis: policy.Basis(area, 0), on: today}, nil
+	withBills, _ := policy.LimitWith(area, core.IncludesBills)
+	return Estimate{Area: area, Week: week, WithBills: withBills, Doubt: doubt, basis: rooms.Basis(&policy, area, 0), on: today}, nil
 }
 
 // Headline gives the figure.
@@ -57,7 +59,7 @@ func (e Estimate) Headline() string { return "You could earn up to " + e.Week.We
 func (e Estimate) Meaning() string {
 	return fmt.Sprintf("That is about £%s if the room is let all year. For a furnished room in your main home, the first %s a year is "+
 		"tax-free. This is halved if someone else also gets rent from your home.",
-		plural.Number(int(marketplace.Rent(e.Week, 365)/10_00*10)), marketplace.RentARoomLimit(false, e.on))
+		plural.Number(int(core.Rent(e.Week, 365)/10_00*10)), nights.RentARoomLimit(false, e.on))
 }
 
 // Caution says that the figure is an estimate.
@@ -71,7 +73,7 @@ func (e Estimate) Caution() string {
 func (e Estimate) Basis() string { return "The estimate is " + e.basis + "." }
 
 // Warning is empty unless a rent is above the estimate. Only the trust knows its cap, so the offer can still be sent.
-func (e Estimate) Warning(week marketplace.Pence) string {
+func (e Estimate) Warning(week core.Pence) string {
 	if week <= e.Week {
 		return ""
 	}
@@ -87,7 +89,7 @@ func (e Estimate) WarningFor(o Offer) string {
 }
 
 // Hosting says what hosting involves, and what a host needs before their first guest.
-func Hosting(marketplace.Date) (involves string, needs []string) {
+func Hosting(core.Date) (involves string, needs []string) {
 	return "You let a furnished room to a new colleague from overseas while they look for a home. " +
 			"You choose the dates, and you can accept or decline each request.",
 		roomoffer.Needed()

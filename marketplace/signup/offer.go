@@ -13,7 +13,8 @@ import (
 	"unicode"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/written"
 )
@@ -52,20 +53,20 @@ const MaxAnswer = 120
 type Offer struct {
 	Name, Email, Phone string
 	Trust              string // its name
-	Help               []marketplace.OfferKind
+	Help               []core.OfferKind
 	Postcode           string // optional without a room
 
 	Room        bool
 	Address     string // optional
-	Week        marketplace.Pence
-	From, Until marketplace.Date // the first night and the day of leaving; both optional
+	Week        core.Pence
+	From, Until core.Date // the first night and the day of leaving; both optional
 
 	Bills            bool // the rent includes them
 	Adults, Children int  // who live in the home; optional
 }
 
 // Problems says what is wrong with the offer, by field: name, email, phone, trust, help, postcode, address, rent and until.
-func (o Offer) Problems(ref *assets.Reference, today marketplace.Date) map[string]string {
+func (o Offer) Problems(ref *assets.Reference, today core.Date) map[string]string {
 	problems := map[string]string{}
 	note := func(field string, wrong bool, sentence string) {
 		if wrong && problems[field] == "" {
@@ -75,7 +76,7 @@ func (o Offer) Problems(ref *assets.Reference, today marketplace.Date) map[strin
 	for field, text := range map[string]string{"name": o.Name, "phone": o.Phone, "trust": o.Trust, "address": o.Address} {
 		note(field, len([]rune(text)) > MaxAnswer, "This answer is too long. Use 120 characters or fewer.")
 	}
-	email, err := marketplace.CheckEmail(o.Email)
+	email, err := command.CheckEmail(o.Email)
 	note("name", plain(o.Name) == "", "Enter your name.")
 	note("email", err != nil || email == "", "Enter your email address, like name@example.org.")
 	note("phone", plain(o.Phone) != "" && !isPhone(o.Phone), "Enter a phone number, like 07700 900123.")
@@ -87,7 +88,7 @@ func (o Offer) Problems(ref *assets.Reference, today marketplace.Date) map[strin
 		return problems
 	}
 	if _, err := EstimateFor(ref, o.Postcode, today); err != nil {
-		problems["postcode"] = marketplace.Sentence(err)
+		problems["postcode"] = core.Sentence(err)
 	}
 	note("rent", o.Week <= 0, "Enter the weekly rent.")
 	note("until", !o.Until.IsZero() && o.Until <= max(o.From, today), "The end date must be in the future, and after the start date.")
@@ -153,13 +154,13 @@ func (o Offer) EmailTo(s Scheme, now time.Time) Email {
 		}
 	}
 	lines = slices.Concat(lines, []string{
-		askSubmitted + ": " + now.In(marketplace.London).Format("2 January 2006 15:04:05"), lastLine, "",
+		askSubmitted + ": " + now.In(core.London).Format("2 January 2006 15:04:05"), lastLine, "",
 		leadAdvice, "",
 	})
 	return Email{To: s.Email, Subject: "Offer of " + what + " from " + plain(o.Name), Body: strings.Join(lines, "\n")}
 }
 
-func day(d marketplace.Date) string {
+func day(d core.Date) string {
 	if d.IsZero() {
 		return ""
 	}

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/internal/plaintext"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/mailfile"
 )
 
@@ -240,5 +240,5 @@ func (a *Answers) dropUnanswered() {
 }
 
 func invalid(format string, args ...any) error {
-	return marketplace.Errorf(marketplace.Invalid, format, args...)
+	return core.Errorf(core.Invalid, format, args...)
 }

@@ -12,18 +12,18 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/signup"
 )
 
 var (
 	now   = time.Date(2027, 1, 4, 9, 5, 7, 0, time.UTC)
-	today = marketplace.DateOf(now)
+	today = core.DateOf(now)
 	zoe   = signup.Offer{
 		Name: "Zoë O’Field", Email: "zoe@example.org", Phone: "07700 900101", Trust: "Royal Surrey NHS Foundation Trust",
-		Help: []marketplace.OfferKind{marketplace.OfferPickup}, Postcode: "gu27xx", Room: true,
+		Help: []core.OfferKind{core.OfferPickup}, Postcode: "gu27xx", Room: true,
 		Address: "Flat 2, The Old Invented Bakery, 4 Made-up Road, Stoughton, Guildford, Surrey", Week: 9550,
-		From: marketplace.NewDate(2027, 2, 1), Until: marketplace.NewDate(2027, 8, 1),
+		From: core.NewDate(2027, 2, 1), Until: core.NewDate(2027, 8, 1),
 	}
 	body = zoe.EmailTo(signup.Scheme{}, now).Body
 )
@@ -129,7 +129,7 @@ func TestUnreadableTextNamesItsCause(t *testing.T) {
 	} {
 		expect.Equal(t, signup.IsEmail(text), true, cause)
 		_, err := signup.Read(text)
-		expect.Contains(t, marketplace.Sentence(err), cause)
+		expect.Contains(t, core.Sentence(err), cause)
 	}
 	expect.Equal(t, signup.IsEmail("Your full name:,Work email:\nAnn Settle,ann@example.org\n"), false)
 }
@@ -159,7 +159,7 @@ func TestAnEstimateIsNeverAGuess(t *testing.T) {
 	expect.Contains(t, e.Warning(e.Week+1), "above the estimated rent cap")
 	for postcode, said := range map[string]string{"CF10 1AA": "outside England", "GU99": "no rents for GU99", "Guildford": "Enter a postcode"} {
 		_, err := signup.EstimateFor(ref, postcode, today)
-		expect.Contains(t, marketplace.Sentence(err), said)
+		expect.Contains(t, core.Sentence(err), said)
 	}
 }
 
@@ -183,7 +183,7 @@ func FuzzRead(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		got, err := signup.Read(text)
 		if err != nil {
-			expect.Equal(t, marketplace.CodeOf(err), marketplace.Invalid)
+			expect.Equal(t, core.CodeOf(err), core.Invalid)
 			return
 		}
 		for _, row := range got.Rows {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/written"
 )
@@ -159,7 +159,7 @@ func (w *writer) text() string {
 // plainAnswer matches the parts of a folded answer that an import understands.
 var plainAnswer = func() *regexp.Regexp {
 	known := `\w*\d\w*|a|spare|room|and|per|week(ly)?|month|pw|pounds|gbp|no|yes|all|bills|inc\w*|not sure`
-	for _, kind := range marketplace.OfferKinds() {
+	for _, kind := range core.OfferKinds() {
 		known = written.Fold(kind.Label()) + "|" + known
 	}
 	return regexp.MustCompile(`\b(` + known + `)\b`)

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // A code is 19 random letters (86 bits) and a check letter. The alphabet omits I, L and O, which are misread in
@@ -53,11 +53,11 @@ func parseCode(typed string) (string, error) {
 		return unicode.ToUpper(r)
 	}, typed)
 	if len(letters) != codeLength || strings.Trim(letters, codeAlphabet) != "" {
-		return "", marketplace.Errorf(marketplace.Invalid, "Enter the 20 letters of your code. "+
+		return "", core.Errorf(core.Invalid, "Enter the 20 letters of your code. "+
 			"Codes do not contain numbers or the letters I, L or O.")
 	}
 	if checkLetter(letters[:codeLength-1]) != letters[codeLength-1:] {
-		return "", marketplace.Errorf(marketplace.Invalid, "There is a mistake in this code. Check each letter and try again.")
+		return "", core.Errorf(core.Invalid, "There is a mistake in this code. Check each letter and try again.")
 	}
 	return letters, nil
 }

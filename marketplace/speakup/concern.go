@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // State is how far a concern has got.
@@ -19,36 +20,36 @@ const (
 
 // Concern is a conversation between a writer and the guardians they chose.
 type Concern struct {
-	ID       marketplace.ID
+	ID       core.ID
 	State    State
-	Written  marketplace.Date
+	Written  core.Date
 	Computer string // the member whose computer it was written on
 	Named    bool   // the guardian may name the writer to others
 	Messages []Message
 	// FromRemoved means that some of it was written on a computer that a registrar has removed as from an earlier date.
 	FromRemoved bool
 	// Readers can read new messages. Each lists only the computers that this concern is sealed to.
-	Readers []marketplace.Guardian
+	Readers []members.Guardian
 	// Proposed is who a guardian has asked to hand the concern to, until the writer agrees.
-	Proposed []marketplace.Guardian
+	Proposed []members.Guardian
 	// ReplyDue is the day after which the writer should chase a reply; zero if they are not waiting for one.
-	ReplyDue marketplace.Date
+	ReplyDue core.Date
 
 	letters   []letter // those in effect; the first raised the concern
-	computers []marketplace.ID
+	computers []core.ID
 	shared    bool
 }
 
 // Message is one line of the conversation.
 type Message struct {
-	At       marketplace.Instant
+	At       core.Instant
 	Guardian string // empty for the writer
 	Text     string
 	Event    bool // Text is Settle's description of an action
 }
 
 // withComputers returns the guardians who have a computer that matches, each with only those computers.
-func withComputers(all []marketplace.Guardian, match func(marketplace.GuardianComputer) bool) (found []marketplace.Guardian) {
+func withComputers(all []members.Guardian, match func(members.GuardianComputer) bool) (found []members.Guardian) {
 	for _, g := range all {
 		if g.Computers = filter(g.Computers, match); len(g.Computers) > 0 {
 			found = append(found, g)
@@ -57,25 +58,25 @@ func withComputers(all []marketplace.Guardian, match func(marketplace.GuardianCo
 	return found
 }
 
-func ownersOf(all []marketplace.Guardian, ids []marketplace.ID) []marketplace.Guardian {
-	return withComputers(all, func(c marketplace.GuardianComputer) bool { return slices.Contains(ids, c.ID) })
+func ownersOf(all []members.Guardian, ids []core.ID) []members.Guardian {
+	return withComputers(all, func(c members.GuardianComputer) bool { return slices.Contains(ids, c.ID) })
 }
 
-func trustedOwnersOf(all []marketplace.Guardian, ids []marketplace.ID) []marketplace.Guardian {
-	return withComputers(ownersOf(all, ids), func(c marketplace.GuardianComputer) bool { return c.Trusted })
+func trustedOwnersOf(all []members.Guardian, ids []core.ID) []members.Guardian {
+	return withComputers(ownersOf(all, ids), func(c members.GuardianComputer) bool { return c.Trusted })
 }
 
-func includes(all []marketplace.Guardian, person marketplace.ID) bool {
-	return slices.ContainsFunc(all, func(g marketplace.Guardian) bool { return g.Person == person })
+func includes(all []members.Guardian, person core.ID) bool {
+	return slices.ContainsFunc(all, func(g members.Guardian) bool { return g.Person == person })
 }
 
 // Addable returns the guardians who accept concerns on a computer that cannot read this one, with only those computers.
-func (c *Concern) Addable(all []marketplace.Guardian) []marketplace.Guardian {
-	return withComputers(all, func(at marketplace.GuardianComputer) bool { return at.Reads && !slices.Contains(c.computers, at.ID) })
+func (c *Concern) Addable(all []members.Guardian) []members.Guardian {
+	return withComputers(all, func(at members.GuardianComputer) bool { return at.Reads && !slices.Contains(c.computers, at.ID) })
 }
 
 // foldConcern puts the letters of one concern together. It returns false if the first is missing.
-func foldConcern(letters []letter, guardians []marketplace.Guardian) (c Concern, ok bool) {
+func foldConcern(letters []letter, guardians []members.Guardian) (c Concern, ok bool) {
 	slices.SortStableFunc(letters, func(a, b letter) int {
 		return cmp.Or(cmp.Compare(a.Position, b.Position), cmp.Compare(a.Clock, b.Clock), a.Ref.Compare(b.Ref))
 	})
@@ -94,27 +95,27 @@ func foldConcern(letters []letter, guardians []marketplace.Guardian) (c Concern,
 	}
 	c.Readers, c.Proposed = trustedOwnersOf(guardians, c.computers), c.Addable(c.Proposed)
 	// The writer's order, so that they are always told to call the same person.
-	slices.SortFunc(c.Readers, func(a, b marketplace.Guardian) int {
+	slices.SortFunc(c.Readers, func(a, b members.Guardian) int {
 		return slices.Index(c.computers, a.Computers[0].ID) - slices.Index(c.computers, b.Computers[0].ID)
 	})
 	return c, len(c.letters) > 0
 }
 
-func (c *Concern) accepts(l letter, guardians []marketplace.Guardian) bool {
+func (c *Concern) accepts(l letter, guardians []members.Guardian) bool {
 	switch {
 	case (l.Action == actionRaise) != (len(c.letters) == 0):
 		return false
 	case l.fromWriter():
 		return true
-	case !l.Author.Roles.Has(marketplace.RoleGuardian) || !includes(ownersOf(guardians, c.computers), l.Author.Person):
+	case !l.Author.Roles.Has(core.RoleGuardian) || !includes(ownersOf(guardians, c.computers), l.Author.Person):
 		return false
 	}
 	// Only the writer can add another person.
-	another := func(g marketplace.Guardian) bool { return g.Person != l.Author.Person }
+	another := func(g members.Guardian) bool { return g.Person != l.Author.Person }
 	return l.Action != actionShare || !slices.ContainsFunc(ownersOf(guardians, l.readerIDs()), another)
 }
 
-func (c *Concern) apply(l letter, guardians []marketplace.Guardian) {
+func (c *Concern) apply(l letter, guardians []members.Guardian) {
 	m := Message{At: l.Clock.Instant(), Text: l.text, Event: l.Action != actionRaise && l.Action != actionReply}
 	if !l.fromWriter() {
 		m.Guardian = cmp.Or(l.AuthorName, "A guardian")
@@ -153,8 +154,8 @@ func (c *Concern) apply(l letter, guardians []marketplace.Guardian) {
 	c.letters, c.Messages, c.FromRemoved = append(c.letters, l), append(c.Messages, m), c.FromRemoved || l.Removed
 }
 
-func (c *Concern) awaitReply(since marketplace.Instant) {
-	c.ReplyDue = cmp.Or(c.ReplyDue, marketplace.GuardianReplyDue(since.Date()))
+func (c *Concern) awaitReply(since core.Instant) {
+	c.ReplyDue = cmp.Or(c.ReplyDue, members.GuardianReplyDue(since.Date()))
 	if c.State == Closed {
 		c.State = Open
 	}

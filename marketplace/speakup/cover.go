@@ -8,7 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // CoverSource is a Source with this computer's preferences.
@@ -52,7 +53,7 @@ func drawCover(ctx context.Context, src CoverSource, now time.Time, random *rand
 		return err
 	}
 	guardians, err := src.Guardians(ctx)
-	if err != nil || len(withComputers(guardians, func(c marketplace.GuardianComputer) bool { return c.Trusted })) == 0 {
+	if err != nil || len(withComputers(guardians, func(c members.GuardianComputer) bool { return c.Trusted })) == 0 {
 		return err
 	}
 	drawn, err := src.Setting(ctx, settingDrawn)
@@ -79,12 +80,12 @@ func drawCover(ctx context.Context, src CoverSource, now time.Time, random *rand
 }
 
 // coverLetter returns a letter that nobody can open. It can have any size that a concern can.
-func coverLetter(random *rand.Rand, guardians []marketplace.Guardian) marketplace.SealLetter {
-	size := int(random.ExpFloat64()*1200) % (marketplace.MaxLetter + 1000)
+func coverLetter(random *rand.Rand, guardians []members.Guardian) members.SealLetter {
+	size := int(random.ExpFloat64()*1200) % (members.MaxLetter + 1000)
 	if random.IntN(10) == 0 { // as in scripts with up to 4 bytes a character
 		size = random.IntN(maxLetterBytes)
 	}
-	l := marketplace.SealLetter{Fields: map[marketplace.Field]string{marketplace.FieldLetterText: strings.Repeat(" ", size)}}
+	l := members.SealLetter{Fields: map[core.Field]string{core.FieldLetterText: strings.Repeat(" ", size)}}
 	for range 1 + coverReaders(random, guardians) { // and the code
 		var secret [32]byte
 		cryptorand.Read(secret[:]) // never fails
@@ -95,12 +96,12 @@ func coverLetter(random *rand.Rand, guardians []marketplace.Guardian) marketplac
 
 // coverReaders returns how many computers a concern written here might go to, because anyone can count a letter's
 // recipients in fours. Most writers keep the guardians that the form selects, and some choose others.
-func coverReaders(random *rand.Rand, guardians []marketplace.Guardian) (computers int) {
+func coverReaders(random *rand.Rand, guardians []members.Guardian) (computers int) {
 	all := Reading(guardians)
 	chosen := Local(all)
 	if len(all) > 0 && (len(chosen) == 0 || random.IntN(10) == 0) {
 		one := all[random.IntN(len(all))]
-		if chosen = filter(chosen, func(g marketplace.Guardian) bool { return g.Person != one.Person }); random.IntN(2) == 0 {
+		if chosen = filter(chosen, func(g members.Guardian) bool { return g.Person != one.Person }); random.IntN(2) == 0 {
 			chosen = nil
 		}
 		chosen = append(chosen, one)

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
 )
 
@@ -20,12 +20,12 @@ type Inbox struct {
 	signer  ed25519.PrivateKey // nil for a guardian
 
 	mu     sync.Mutex
-	failed map[marketplace.ID]bool // letters for others, which need no second try
+	failed map[core.ID]bool // letters for others, which need no second try
 }
 
 // ForGuardian returns the inbox of this computer's guardian.
 func ForGuardian(src Source) *Inbox {
-	return &Inbox{src: src, secrets: sync.OnceValue(src.GuardianSecrets), failed: map[marketplace.ID]bool{}}
+	return &Inbox{src: src, secrets: sync.OnceValue(src.GuardianSecrets), failed: map[core.ID]bool{}}
 }
 
 // ForCode returns the inbox of a concern's writer. It fails with Invalid if the code is mistyped.
@@ -35,7 +35,7 @@ func ForCode(src Source, code string) (*Inbox, error) {
 		return nil, err
 	}
 	secrets := func() [][32]byte { return [][32]byte{secret} }
-	return &Inbox{src: src, secrets: secrets, signer: signer, failed: map[marketplace.ID]bool{}}, nil
+	return &Inbox{src: src, secrets: secrets, signer: signer, failed: map[core.ID]bool{}}, nil
 }
 
 // IsWriter reports whether a code opened the inbox.
@@ -55,7 +55,7 @@ func (in *Inbox) Concerns(ctx context.Context) ([]Concern, error) {
 	}
 	local := Local(guardians)
 	if !in.IsWriter() && !includes(local, me.Person) {
-		return nil, marketplace.Errorf(marketplace.NotAllowed,
+		return nil, core.Errorf(core.NotAllowed,
 			"Only a Freedom to Speak Up guardian can see the concerns sent to them. To open a concern you raised, use your code.")
 	}
 	byConcern, err := in.openLetters(ctx)
@@ -72,14 +72,14 @@ func (in *Inbox) Concerns(ctx context.Context) ([]Concern, error) {
 	order := []State{New, Open, Closed}
 	slices.SortFunc(all, func(a, b Concern) int {
 		return cmp.Or(slices.Index(order, a.State)-slices.Index(order, b.State),
-			cmp.Compare(cmp.Or(a.ReplyDue, marketplace.MaxDate), cmp.Or(b.ReplyDue, marketplace.MaxDate)),
+			cmp.Compare(cmp.Or(a.ReplyDue, core.MaxDate), cmp.Or(b.ReplyDue, core.MaxDate)),
 			cmp.Compare(b.letters[0].Clock, a.letters[0].Clock), slices.Compare(a.ID[:], b.ID[:]))
 	})
 	return all, nil
 }
 
 // Concern returns one concern. A code opens only one, so its writer may pass the zero id.
-func (in *Inbox) Concern(ctx context.Context, id marketplace.ID) (Concern, error) {
+func (in *Inbox) Concern(ctx context.Context, id core.ID) (Concern, error) {
 	if in.IsWriter() {
 		id = cmp.Or(id, header{Writer: in.writerKey()}.concernID())
 	}
@@ -90,7 +90,7 @@ func (in *Inbox) Concern(ctx context.Context, id marketplace.ID) (Concern, error
 	if i := slices.IndexFunc(all, func(c Concern) bool { return c.ID == id }); i >= 0 {
 		return all[i], nil
 	}
-	return Concern{}, marketplace.Errorf(marketplace.NotFound,
+	return Concern{}, core.Errorf(core.NotFound,
 		"Settle cannot find this concern. It may not have reached this computer yet, so try again later. "+
 			"A concern is deleted 366 days after it is closed.")
 }
@@ -98,7 +98,7 @@ func (in *Inbox) Concern(ctx context.Context, id marketplace.ID) (Concern, error
 // Opener asks the store for letters.
 type Opener func(letterrows.Query) ([]letterrows.Letter, error)
 
-func (in *Inbox) openLetters(ctx context.Context) (map[marketplace.ID][]letter, error) {
+func (in *Inbox) openLetters(ctx context.Context) (map[core.ID][]letter, error) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	open := func(q letterrows.Query) ([]letterrows.Letter, error) { return in.src.OpenLetters(ctx, q) }
@@ -106,15 +106,15 @@ func (in *Inbox) openLetters(ctx context.Context) (map[marketplace.ID][]letter, 
 }
 
 // openLetters returns the letters that a query opens, and the earlier ones whose file keys or copies they hold, by concern.
-func openLetters(open Opener, q letterrows.Query, forWriter bool) (map[marketplace.ID][]letter, error) {
+func openLetters(open Opener, q letterrows.Query, forWriter bool) (map[core.ID][]letter, error) {
 	var all []letter
-	opened, copyAges := map[marketplace.ID]bool{}, map[marketplace.ID][]marketplace.Date{}
+	opened, copyAges := map[core.ID]bool{}, map[core.ID][]core.Date{}
 	for len(q.Secrets)+len(q.FileKeys)+len(q.Copies) > 0 {
 		rows, err := open(q)
 		if err != nil {
 			return nil, err
 		}
-		q = letterrows.Query{FileKeys: map[marketplace.ID][]byte{}}
+		q = letterrows.Query{FileKeys: map[core.ID][]byte{}}
 		for _, row := range rows {
 			l, ok := decodeLetter(row)
 			if !ok {
@@ -122,16 +122,16 @@ func openLetters(open Opener, q letterrows.Query, forWriter bool) (map[marketpla
 			}
 			all, opened[l.ID] = append(all, l), true
 			for pair := range slices.Chunk(l.Earlier, idSize+fileKeySize) {
-				q.FileKeys[marketplace.ID(pair[:idSize])] = pair[idSize:]
+				q.FileKeys[core.ID(pair[:idSize])] = pair[idSize:]
 			}
 			for _, c := range l.trustedCopies(forWriter) {
 				q.Copies, copyAges[c.ID] = append(q.Copies, c), append(copyAges[c.ID], l.Age)
 			}
 		}
-		maps.DeleteFunc(q.FileKeys, func(id marketplace.ID, _ []byte) bool { return opened[id] })
+		maps.DeleteFunc(q.FileKeys, func(id core.ID, _ []byte) bool { return opened[id] })
 		q.Copies = filter(q.Copies, func(c letterrows.Copy) bool { return !opened[c.ID] })
 	}
-	byConcern := map[marketplace.ID][]letter{}
+	byConcern := map[core.ID][]letter{}
 	for _, l := range all {
 		l.copyAge = slices.Min(append(copyAges[l.ID], l.Age))
 		byConcern[l.concernID()] = append(byConcern[l.concernID()], l)

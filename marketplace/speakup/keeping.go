@@ -6,8 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/members"
 )
 
 // Every letter expires after 366 days, but a concern is kept while it is open, and for 366 days after its last letter.
@@ -17,42 +18,42 @@ const (
 	// copyAfter is the age in days at which a letter, or its latest copy, is copied again.
 	copyAfter = 90
 	// maxLetterBytes is the size of the largest empty letter. Copies never make a letter larger.
-	maxLetterBytes = 4*marketplace.MaxLetter + 1000
+	maxLetterBytes = 4*members.MaxLetter + 1000
 	// headerBytes is enough for a header without file keys, and a signature.
 	headerBytes = 450
 )
 
 // idle returns the days since the concern's last letter.
-func (c *Concern) idle() marketplace.Date {
+func (c *Concern) idle() core.Date {
 	return slices.MinFunc(c.letters, func(a, b letter) int { return int(a.Age - b.Age) }).Age
 }
 
-func (c *Concern) isKept() bool { return c.State != Closed || c.idle() <= marketplace.LetterKept }
+func (c *Concern) isKept() bool { return c.State != Closed || c.idle() <= members.LetterKept }
 
 // KeptUntil returns the last day of a closed concern. For any other, it is the last day if it were closed today.
-func (c *Concern) KeptUntil() marketplace.Date {
+func (c *Concern) KeptUntil() core.Date {
 	today := c.Written + c.letters[0].Age
 	if c.State == Closed {
-		return marketplace.LetterKeptUntil(today - c.idle())
+		return members.LetterKeptUntil(today - c.idle())
 	}
-	return marketplace.LetterKeptUntil(today)
+	return members.LetterKeptUntil(today)
 }
 
 // HasReadHere reports whether any guardian has published one of a computer's keys.
-func HasReadHere(guardians []marketplace.Guardian, secrets [][32]byte) bool {
+func HasReadHere(guardians []members.Guardian, secrets [][32]byte) bool {
 	return slices.ContainsFunc(secrets, func(secret [32]byte) bool {
 		key := publicKey(secret)
-		return len(withComputers(guardians, func(c marketplace.GuardianComputer) bool { return c.Key == key })) > 0
+		return len(withComputers(guardians, func(c members.GuardianComputer) bool { return c.Key == key })) > 0
 	})
 }
 
 // LettersToKeep returns the letters that a guardian's computer must not lose. A former guardian will not hear that a
 // concern has been closed, so their computer only keeps it for 366 days after its last letter.
-func LettersToKeep(guardians []marketplace.Guardian, secrets [][32]byte, open Opener) (keep []letterrows.Letter, err error) {
+func LettersToKeep(guardians []members.Guardian, secrets [][32]byte, open Opener) (keep []letterrows.Letter, err error) {
 	byConcern, err := openLetters(open, letterrows.Query{Secrets: secrets}, false)
 	for _, letters := range byConcern {
 		c, ok := foldConcern(letters, guardians)
-		if ok && (c.idle() <= marketplace.LetterKept || c.State != Closed && HasReadHere(c.Readers, secrets)) {
+		if ok && (c.idle() <= members.LetterKept || c.State != Closed && HasReadHere(c.Readers, secrets)) {
 			for _, l := range c.letters {
 				keep = append(keep, l.Letter)
 			}
@@ -88,17 +89,17 @@ func isDueWith(act action) func(letter) bool {
 
 // trustedCopies leaves out what the letter's author could have forged. The writer's letters are signed.
 func (l letter) trustedCopies(forWriter bool) []letterrows.Copy {
-	if l.fromWriter() && forWriter || !l.fromWriter() && !l.Removed && l.Author.Roles.Has(marketplace.RoleGuardian) {
+	if l.fromWriter() && forWriter || !l.fromWriter() && !l.Removed && l.Author.Roles.Has(core.RoleGuardian) {
 		return l.copies
 	}
-	return filter(l.copies, func(c letterrows.Copy) bool { return c.Fields[marketplace.FieldConcernSignature] != "" })
+	return filter(l.copies, func(c letterrows.Copy) bool { return c.Fields[core.FieldConcernSignature] != "" })
 }
 
 // withCopies puts copies from an open concern in place of an empty letter's spaces, if this is its guardian's computer
 // and any fit. The letter keeps its size, and is written when it would have been.
-func withCopies(ctx context.Context, src Source, empty marketplace.SealLetter) marketplace.SealLetter {
+func withCopies(ctx context.Context, src Source, empty members.SealLetter) members.SealLetter {
 	all, _ := ForGuardian(src).Concerns(ctx) // most computers are not a guardian's
-	size := len(empty.Fields[marketplace.FieldLetterText])
+	size := len(empty.Fields[core.FieldLetterText])
 	for _, c := range all {
 		first := c.letters[0]
 		keys, copies := keysOfReaders([32]byte(first.ReplyKey), c.Readers), c.copies(size-headerBytes, isDueWith(actionCopy))
@@ -106,9 +107,9 @@ func withCopies(ctx context.Context, src Source, empty marketplace.SealLetter) m
 		if err != nil || copies == "" || c.State == Closed {
 			continue
 		}
-		spaces := size - len(copies) - len(fields[marketplace.FieldConcernHeader])
-		fields[marketplace.FieldConcernCopies], fields[marketplace.FieldLetterText] = copies, strings.Repeat(" ", spaces)
-		return marketplace.SealLetter{Fields: fields, Keys: append(keys, empty.Keys[min(len(keys), len(empty.Keys)):]...)}
+		spaces := size - len(copies) - len(fields[core.FieldConcernHeader])
+		fields[core.FieldConcernCopies], fields[core.FieldLetterText] = copies, strings.Repeat(" ", spaces)
+		return members.SealLetter{Fields: fields, Keys: append(keys, empty.Keys[min(len(keys), len(empty.Keys)):]...)}
 	}
 	return empty
 }

@@ -11,8 +11,9 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/members"
 )
 
 // letterKind is the sealed kind of every letter about a concern.
@@ -31,7 +32,7 @@ const (
 )
 
 const (
-	idSize       = len(marketplace.ID{})
+	idSize       = len(core.ID{})
 	fileKeySize  = 16
 	maxComputers = 7   // with the code, 8 recipients: as many as a cover letter can have
 	maxEarlier   = 400 // file keys in one letter
@@ -49,11 +50,11 @@ type header struct {
 	Earlier  []byte `json:"e,omitempty"` // id and file key of earlier letters, for readers who were added later
 }
 
-func (h header) concernID() marketplace.ID { return letterrows.ConcernID(h.Writer) }
+func (h header) concernID() core.ID { return letterrows.ConcernID(h.Writer) }
 
-func (h header) readerIDs() (ids []marketplace.ID) {
+func (h header) readerIDs() (ids []core.ID) {
 	for id := range slices.Chunk(h.Readers, idSize) {
-		ids = append(ids, marketplace.ID(id))
+		ids = append(ids, core.ID(id))
 	}
 	return ids
 }
@@ -66,42 +67,42 @@ type letter struct {
 	signature string // verified; empty on a guardian's letter
 
 	copies  []letterrows.Copy // of earlier letters
-	copyAge marketplace.Date  // days since it was written, or last copied into another
+	copyAge core.Date         // days since it was written, or last copied into another
 }
 
 func (l letter) fromWriter() bool { return l.signature != "" }
 
-func signedBytes(fields map[marketplace.Field]string) []byte {
-	return []byte("settle/concern/1\x00" + fields[marketplace.FieldConcernHeader] + "\x00" + fields[marketplace.FieldLetterText])
+func signedBytes(fields map[core.Field]string) []byte {
+	return []byte("settle/concern/1\x00" + fields[core.FieldConcernHeader] + "\x00" + fields[core.FieldLetterText])
 }
 
 // encodeLetter returns the fields to seal. signer is nil for a guardian, whose log already vouches for them.
-func encodeLetter(h header, text string, signer ed25519.PrivateKey) (map[marketplace.Field]string, error) {
+func encodeLetter(h header, text string, signer ed25519.PrivateKey) (map[core.Field]string, error) {
 	encoded, err := json.Marshal(h)
-	fields := map[marketplace.Field]string{
-		marketplace.FieldLetterKind: letterKind, marketplace.FieldConcernHeader: string(encoded), marketplace.FieldLetterText: text,
+	fields := map[core.Field]string{
+		core.FieldLetterKind: letterKind, core.FieldConcernHeader: string(encoded), core.FieldLetterText: text,
 	}
 	if signer != nil {
-		fields[marketplace.FieldConcernSignature] = base64.RawStdEncoding.EncodeToString(ed25519.Sign(signer, signedBytes(fields)))
+		fields[core.FieldConcernSignature] = base64.RawStdEncoding.EncodeToString(ed25519.Sign(signer, signedBytes(fields)))
 	}
 	return fields, err
 }
 
 // decodeLetter checks a letter, because any member can seal anything to a guardian's key.
 func decodeLetter(row letterrows.Letter) (letter, bool) {
-	l := letter{Letter: row, text: printable(row.Fields[marketplace.FieldLetterText])}
-	if copies := row.Fields[marketplace.FieldConcernCopies]; json.Unmarshal([]byte(copies), &l.copies) != nil {
+	l := letter{Letter: row, text: printable(row.Fields[core.FieldLetterText])}
+	if copies := row.Fields[core.FieldConcernCopies]; json.Unmarshal([]byte(copies), &l.copies) != nil {
 		l.copies = nil
 	}
 	l.Fields = maps.Clone(row.Fields)
-	delete(l.Fields, marketplace.FieldConcernCopies) // or a copy of this letter would hold them again
-	signature, err := base64.RawStdEncoding.DecodeString(row.Fields[marketplace.FieldConcernSignature])
+	delete(l.Fields, core.FieldConcernCopies) // or a copy of this letter would hold them again
+	signature, err := base64.RawStdEncoding.DecodeString(row.Fields[core.FieldConcernSignature])
 	l.signature = string(signature)
-	ok := err == nil && row.Fields[marketplace.FieldLetterKind] == letterKind &&
-		json.Unmarshal([]byte(row.Fields[marketplace.FieldConcernHeader]), &l.header) == nil &&
+	ok := err == nil && row.Fields[core.FieldLetterKind] == letterKind &&
+		json.Unmarshal([]byte(row.Fields[core.FieldConcernHeader]), &l.header) == nil &&
 		len(l.Writer) == ed25519.PublicKeySize && l.Position >= 0 && l.Position <= maxPosition &&
 		len(l.Readers)%idSize == 0 && len(l.Earlier)%(idSize+fileKeySize) == 0 &&
-		utf8.RuneCountInString(l.text) <= marketplace.MaxLetter &&
+		utf8.RuneCountInString(l.text) <= members.MaxLetter &&
 		(l.Action != actionRaise || l.fromWriter() && len(l.ReplyKey) == 32) &&
 		(!l.fromWriter() || ed25519.Verify(l.Writer, signedBytes(row.Fields), signature))
 	return l, ok
@@ -120,16 +121,16 @@ func printable(text string) string {
 // checkText tidies what somebody typed. what is "concern" or "reply".
 func checkText(what, typed string) (string, error) {
 	text := printable(typed)
-	switch over := utf8.RuneCountInString(text) - marketplace.MaxLetter; {
+	switch over := utf8.RuneCountInString(text) - members.MaxLetter; {
 	case !utf8.ValidString(typed):
-		return "", marketplace.Errorf(marketplace.Invalid, "Settle cannot read some characters in your %s. "+
+		return "", core.Errorf(core.Invalid, "Settle cannot read some characters in your %s. "+
 			"Type it again, or save it as plain text (UTF-8).", what)
 	case text == "":
-		return "", marketplace.Errorf(marketplace.Invalid, "Enter your %s.", what)
+		return "", core.Errorf(core.Invalid, "Enter your %s.", what)
 	case over > 0:
-		return "", marketplace.Errorf(marketplace.Invalid,
+		return "", core.Errorf(core.Invalid,
 			"Your %s is %s too long and has not been sent. Shorten it to %s characters. You can add more afterwards.",
-			what, plural.Count(over, "character", "characters"), plural.Number(marketplace.MaxLetter))
+			what, plural.Count(over, "character", "characters"), plural.Number(members.MaxLetter))
 	}
 	return text, nil
 }

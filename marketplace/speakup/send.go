@@ -4,20 +4,21 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // Draft is a concern that has not been sent.
 type Draft struct {
 	Text  string
 	Named bool
-	To    []marketplace.Guardian // as the writer saw them: a computer added since then is left out
+	To    []members.Guardian // as the writer saw them: a computer added since then is left out
 }
 
 // Raised is what the writer is told once. Settle keeps no copy of the code.
 type Raised struct {
 	Code  string
-	Entry marketplace.Ref
+	Entry core.Ref
 }
 
 // Raise sends a new concern.
@@ -49,25 +50,25 @@ func Raise(ctx context.Context, src Source, d Draft) (Raised, error) {
 }
 
 // CheckReaders returns the error that Raise would give for this choice of guardians.
-func CheckReaders(all, chosen []marketplace.Guardian) error {
+func CheckReaders(all, chosen []members.Guardian) error {
 	_, err := chosenComputers(all, chosen)
 	return err
 }
 
 // chosenComputers returns the ids of the chosen guardians' computers that still accept concerns.
-func chosenComputers(current, chosen []marketplace.Guardian) (ids []byte, err error) {
+func chosenComputers(current, chosen []members.Guardian) (ids []byte, err error) {
 	switch {
 	case len(Reading(current)) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardians are using Settle "+
+		return nil, core.Errorf(core.Refused, "Nothing has been sent, because no guardians are using Settle "+
 			"to read concerns. Please %s.", whoToCall(Local(current)))
 	case len(chosen) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardian is selected. "+
+		return nil, core.Errorf(core.Refused, "Nothing has been sent, because no guardian is selected. "+
 			"Select a guardian from any organisation.")
 	}
 	for _, g := range chosen {
-		still := withComputers(current, func(c marketplace.GuardianComputer) bool { return c.Reads && slices.Contains(g.Computers, c) })
+		still := withComputers(current, func(c members.GuardianComputer) bool { return c.Reads && slices.Contains(g.Computers, c) })
 		if len(still) == 0 {
-			return nil, marketplace.Errorf(marketplace.Refused,
+			return nil, core.Errorf(core.Refused,
 				"Nothing has been sent, because %s is not using Settle to read concerns at the moment. "+
 					"Phone them or choose another guardian.", g.Name)
 		}
@@ -79,7 +80,7 @@ func chosenComputers(current, chosen []marketplace.Guardian) (ids []byte, err er
 }
 
 // Reply adds a message to a concern.
-func (in *Inbox) Reply(ctx context.Context, id marketplace.ID, typed string) error {
+func (in *Inbox) Reply(ctx context.Context, id core.ID, typed string) error {
 	text, err := checkText("reply", typed)
 	if err != nil {
 		return err
@@ -88,13 +89,13 @@ func (in *Inbox) Reply(ctx context.Context, id marketplace.ID, typed string) err
 }
 
 // Close marks a concern as finished.
-func (in *Inbox) Close(ctx context.Context, id marketplace.ID) error {
+func (in *Inbox) Close(ctx context.Context, id core.ID) error {
 	return in.addLetter(ctx, id, actionClose, "", nil)
 }
 
 // HandOver lets another guardian read a whole concern, if the writer calls it. A guardian's call only asks the writer,
 // unless it names the guardian themselves, which adds their other computers.
-func (in *Inbox) HandOver(ctx context.Context, id marketplace.ID, to marketplace.Guardian) error {
+func (in *Inbox) HandOver(ctx context.Context, id core.ID, to members.Guardian) error {
 	me, err := in.src.Me(ctx)
 	if err != nil {
 		return err
@@ -103,10 +104,10 @@ func (in *Inbox) HandOver(ctx context.Context, id marketplace.ID, to marketplace
 	if in.IsWriter() || to.Person == me.Person {
 		act = actionShare
 	}
-	return in.addLetter(ctx, id, act, "", []marketplace.Guardian{to})
+	return in.addLetter(ctx, id, act, "", []members.Guardian{to})
 }
 
-func (in *Inbox) addLetter(ctx context.Context, id marketplace.ID, act action, text string, to []marketplace.Guardian) error {
+func (in *Inbox) addLetter(ctx context.Context, id core.ID, act action, text string, to []members.Guardian) error {
 	c, err := in.Concern(ctx, id)
 	if err != nil || act == actionClose && c.State == Closed {
 		return err
@@ -122,7 +123,7 @@ func (in *Inbox) addLetter(ctx context.Context, id marketplace.ID, act action, t
 			return err
 		}
 		if len(c.Addable(to)) == 0 {
-			return marketplace.Errorf(marketplace.Refused, "%s can already read this concern.", Names(to))
+			return core.Errorf(core.Refused, "%s can already read this concern.", Names(to))
 		}
 	}
 	if act == actionShare {
@@ -134,9 +135,9 @@ func (in *Inbox) addLetter(ctx context.Context, id marketplace.ID, act action, t
 	readers := trustedOwnersOf(guardians, c.computers)
 	switch {
 	case in.IsWriter() && len(readers) == 0 && act != actionClose:
-		return marketplace.Errorf(marketplace.Refused, "Your reply has not been sent. %s", NoReaders)
+		return core.Errorf(core.Refused, "Your reply has not been sent. %s", NoReaders)
 	case !in.IsWriter() && !HasReadHere(readers, in.secrets()):
-		return marketplace.Errorf(marketplace.Refused,
+		return core.Errorf(core.Refused,
 			"Nothing has been sent, because this computer has a new security key. "+
 				"In your guardian details, choose to read concerns on this computer. Then hand this concern over to yourself.")
 	}
@@ -155,7 +156,7 @@ func fileKeys(letters []letter) (pairs []byte) {
 	return pairs
 }
 
-func keysOfReaders(writer [32]byte, readers []marketplace.Guardian) [][32]byte {
+func keysOfReaders(writer [32]byte, readers []members.Guardian) [][32]byte {
 	keys := [][32]byte{writer}
 	for _, g := range readers {
 		for _, c := range g.Computers {
@@ -165,23 +166,23 @@ func keysOfReaders(writer [32]byte, readers []marketplace.Guardian) [][32]byte {
 	return keys
 }
 
-func (in *Inbox) sealLetter(ctx context.Context, h header, text, copies string, writer [32]byte, readers []marketplace.Guardian) (marketplace.Ref, error) {
+func (in *Inbox) sealLetter(ctx context.Context, h header, text, copies string, writer [32]byte, readers []members.Guardian) (core.Ref, error) {
 	keys := keysOfReaders(writer, readers)
 	if h.Readers != nil && len(keys) > 1+maxComputers {
-		return marketplace.Ref{}, marketplace.Errorf(marketplace.Refused,
+		return core.Ref{}, core.Errorf(core.Refused,
 			"Nothing has been sent, because the guardians you selected use more than %d computers between them. "+
 				"Select fewer guardians.", maxComputers)
 	}
 	fields, err := encodeLetter(h, text, in.signer)
 	if err != nil {
-		return marketplace.Ref{}, err
+		return core.Ref{}, err
 	}
 	if copies != "" {
-		fields[marketplace.FieldConcernCopies] = copies
+		fields[core.FieldConcernCopies] = copies
 	}
-	receipt, err := in.src.Do(ctx, marketplace.SealLetter{Keys: keys, Fields: fields})
+	receipt, err := in.src.Do(ctx, members.SealLetter{Keys: keys, Fields: fields})
 	if err != nil {
-		return marketplace.Ref{}, err
+		return core.Ref{}, err
 	}
 	return receipt.Refs[0], nil
 }

@@ -8,9 +8,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 )
 
@@ -24,17 +26,17 @@ const (
 // trust is what all its computers share. A letter opens with a key that it was sealed to, or with its file key.
 type trust struct {
 	*testing.T
-	guardians []m.Guardian
+	guardians []members.Guardian
 	letters   []letterrows.Letter
 	sealedTo  [][][32]byte
 	losses    []letterrows.Loss
 }
 
 func newTrust(t *testing.T) *trust {
-	s := &trust{T: t, guardians: []m.Guardian{{Name: "Gail"}, {Name: "Lena"}}}
+	s := &trust{T: t, guardians: []members.Guardian{{Name: "Gail"}, {Name: "Lena"}}}
 	for _, n := range []byte{gail, lena} {
 		g := &s.guardians[n]
-		g.Person, g.Serving, g.Local = m.ID{1, n}, true, true
+		g.Person, g.Serving, g.Local = core.ID{1, n}, true, true
 		s.addComputer(n, n)
 	}
 	return s
@@ -45,7 +47,7 @@ func publicKey(secret [32]byte) [32]byte {
 	return [32]byte(key.PublicKey().Bytes())
 }
 
-// computer is a [speakup.Source].
+// computer is a [Source].
 type computer struct {
 	*trust
 	person, number byte
@@ -55,29 +57,29 @@ func (s *trust) at(person byte) computer { return computer{s, person, person} }
 
 func (s *trust) addComputer(guardian, number byte) computer {
 	c, g := computer{s, guardian, number}, &s.guardians[guardian]
-	published := m.GuardianComputer{ID: m.ID{2, number}, Key: publicKey(c.GuardianSecrets()[0]), Trusted: true, Reads: true}
+	published := members.GuardianComputer{ID: core.ID{2, number}, Key: publicKey(c.GuardianSecrets()[0]), Trusted: true, Reads: true}
 	g.Computers = append(slices.Clip(g.Computers), published)
 	return c
 }
 
-func (c computer) actor() m.Actor {
+func (c computer) actor() core.Actor {
 	if c.person == writer {
-		return m.Actor{Person: m.ID{1, writer}, Roles: m.RoleCoordinator | m.RoleRegistrar}
+		return core.Actor{Person: core.ID{1, writer}, Roles: core.RoleCoordinator | core.RoleRegistrar}
 	}
-	return m.Actor{Person: m.ID{1, c.person}, Roles: m.RoleGuardian}
+	return core.Actor{Person: core.ID{1, c.person}, Roles: core.RoleGuardian}
 }
 
-func (c computer) Me(context.Context) (m.Me, error)                { return m.Me{Actor: c.actor()}, nil }
-func (c computer) Guardians(context.Context) ([]m.Guardian, error) { return c.guardians, nil }
-func (c computer) GuardianSecrets() [][32]byte                     { return [][32]byte{{1: c.number}} }
+func (c computer) Me(context.Context) (command.Me, error)                { return command.Me{Actor: c.actor()}, nil }
+func (c computer) Guardians(context.Context) ([]members.Guardian, error) { return c.guardians, nil }
+func (c computer) GuardianSecrets() [][32]byte                           { return [][32]byte{{1: c.number}} }
 
-func (c computer) Do(_ context.Context, command m.Command) (m.Receipt, error) {
-	letter, n := command.(m.SealLetter), byte(len(c.letters))
+func (c computer) Do(_ context.Context, theCommand command.Command) (command.Receipt, error) {
+	letter, n := theCommand.(members.SealLetter), byte(len(c.letters))
 	c.sealedTo = append(c.sealedTo, letter.Keys)
 	c.letters = append(c.letters, letterrows.Letter{
-		ID: m.ID{n}, Clock: m.Clock(markettest.Start.UnixMilli()) << 16, Author: c.actor(), Fields: letter.Fields, FileKey: slices.Repeat([]byte{n}, 16),
+		ID: core.ID{n}, Clock: core.Clock(markettest.Start.UnixMilli()) << 16, Author: c.actor(), Fields: letter.Fields, FileKey: slices.Repeat([]byte{n}, 16),
 	})
-	return m.Receipt{Refs: []m.Ref{{}}}, nil
+	return command.Receipt{Refs: []core.Ref{{}}}, nil
 }
 
 func (c computer) OpenLetters(_ context.Context, q letterrows.Query) (opened []letterrows.Letter, _ error) {
@@ -101,12 +103,12 @@ func (c computer) canOpen() int {
 }
 
 // raise writes to Gail, and returns the writer's inbox.
-func (s *trust) raise(text string) (*speakup.Inbox, m.ID) {
+func (s *trust) raise(text string) (*speakup.Inbox, core.ID) {
 	raised, err := speakup.Raise(s.Context(), s.at(writer), speakup.Draft{Text: text, To: s.guardians[:1]})
 	expect.NoError(s, err)
 	in, err := speakup.ForCode(s.at(writer), raised.Code)
 	expect.NoError(s, err)
-	c, err := in.Concern(s.Context(), m.ID{})
+	c, err := in.Concern(s.Context(), core.ID{})
 	expect.NoError(s, err)
 	return in, c.ID
 }
@@ -136,29 +138,31 @@ func TestOnlyTheWriterAndTheChosenGuardianCanOpenAConcern(t *testing.T) {
 	expect.Equal(t, s.reads(another), []string{"Bullying"})
 	expect.Equal(t, s.reads(gails), []string{"Bullying", "Unsafe staffing", "Thank you"}, "the unanswered one comes first")
 	expect.Equal(t, s.at(lena).canOpen()+s.at(writer).canOpen(), 0)
-	expect.Equal(t, m.CodeOf(another.Reply(t.Context(), id, "Hello")), m.NotFound)
+	expect.Equal(t, core.CodeOf(another.Reply(t.Context(), id, "Hello")), core.NotFound)
 	_, err := speakup.ForGuardian(s.at(writer)).Concerns(t.Context())
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed, "a coordinator and registrar")
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed, "a coordinator and registrar")
 }
 
 func TestAConcernThatCannotBeSent(t *testing.T) {
-	stopsReading := func(g *m.Guardian) { g.Computers = []m.GuardianComputer{{ID: g.Computers[0].ID, Trusted: true}} }
+	stopsReading := func(g *members.Guardian) {
+		g.Computers = []members.GuardianComputer{{ID: g.Computers[0].ID, Trusted: true}}
+	}
 	for name, c := range map[string]struct {
 		change func(*trust, *speakup.Draft)
-		want   m.Code
+		want   core.Code
 	}{
-		"no text":                {func(_ *trust, d *speakup.Draft) { d.Text = " \x1b\n" }, m.Invalid},
-		"over 4,000 characters":  {func(_ *trust, d *speakup.Draft) { d.Text += "ഒ" }, m.Invalid},
-		"not UTF-8":              {func(_ *trust, d *speakup.Draft) { d.Text = "caf\xe9" }, m.Invalid},
-		"nobody is selected":     {func(_ *trust, d *speakup.Draft) { d.To = nil }, m.Refused},
-		"one has stopped":        {func(s *trust, _ *speakup.Draft) { stopsReading(&s.guardians[lena]) }, m.Refused},
-		"there are no guardians": {func(s *trust, _ *speakup.Draft) { s.guardians = nil }, m.Refused},
+		"no text":                {func(_ *trust, d *speakup.Draft) { d.Text = " \x1b\n" }, core.Invalid},
+		"over 4,000 characters":  {func(_ *trust, d *speakup.Draft) { d.Text += "ഒ" }, core.Invalid},
+		"not UTF-8":              {func(_ *trust, d *speakup.Draft) { d.Text = "caf\xe9" }, core.Invalid},
+		"nobody is selected":     {func(_ *trust, d *speakup.Draft) { d.To = nil }, core.Refused},
+		"one has stopped":        {func(s *trust, _ *speakup.Draft) { stopsReading(&s.guardians[lena]) }, core.Refused},
+		"there are no guardians": {func(s *trust, _ *speakup.Draft) { s.guardians = nil }, core.Refused},
 		"8 computers": {func(s *trust, d *speakup.Draft) {
 			for n := range byte(6) {
 				s.addComputer(gail, 10+n)
 			}
 			d.To = s.guardians
-		}, m.Refused},
+		}, core.Refused},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTrust(t)
@@ -167,7 +171,7 @@ func TestAConcernThatCannotBeSent(t *testing.T) {
 			expect.NoError(t, err)
 			c.change(s, &d)
 			_, err = speakup.Raise(t.Context(), s.at(writer), d)
-			expect.Equal(t, m.CodeOf(err), c.want)
+			expect.Equal(t, core.CodeOf(err), c.want)
 			expect.Len(t, s.letters, 1)
 		})
 	}
@@ -204,7 +208,7 @@ func TestASuccessorReadsAConcernOnlyOnceTheWriterAgrees(t *testing.T) {
 
 	expect.NoError(t, mine.HandOver(t.Context(), id, c.Proposed[0]))
 	expect.Equal(t, s.reads(speakup.ForGuardian(s.at(lena))), []string{"Bullying", "I am leaving"})
-	expect.Equal(t, m.CodeOf(mine.HandOver(t.Context(), id, s.guardians[lena])), m.Refused, "a second time")
+	expect.Equal(t, core.CodeOf(mine.HandOver(t.Context(), id, s.guardians[lena])), core.Refused, "a second time")
 }
 
 func TestAGuardianWhoIsAwayStillGetsRepliesAndOneWhoHasLeftDoesNot(t *testing.T) {
@@ -217,17 +221,17 @@ func TestAGuardianWhoIsAwayStillGetsRepliesAndOneWhoHasLeftDoesNot(t *testing.T)
 
 	g.Serving, g.Computers[0].Trusted = false, false
 	_, err := speakup.ForGuardian(s.at(gail)).Concerns(t.Context())
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
-	expect.Equal(t, m.CodeOf(mine.Reply(t.Context(), id, "Is anyone there?")), m.Refused)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
+	expect.Equal(t, core.CodeOf(mine.Reply(t.Context(), id, "Is anyone there?")), core.Refused)
 	expect.NoError(t, mine.HandOver(t.Context(), id, s.guardians[lena]))
 	expect.NoError(t, mine.Close(t.Context(), id))
 	expect.Equal(t, s.at(gail).canOpen(), 2)
 }
 
 func TestWhatCountsAsWaiting(t *testing.T) {
-	s, written := newTrust(t), m.DateOf(markettest.Start)
+	s, written := newTrust(t), core.DateOf(markettest.Start)
 	gails := speakup.ForGuardian(s.at(gail))
-	waiting := func(days m.Date) int {
+	waiting := func(days core.Date) int {
 		n, err := gails.Waiting(t.Context(), written+days)
 		expect.NoError(t, err)
 		return n
@@ -239,7 +243,7 @@ func TestWhatCountsAsWaiting(t *testing.T) {
 	expect.NoError(t, gails.Close(t.Context(), id))
 	expect.Equal(t, waiting(337), 0, "closed")
 
-	s.losses = []letterrows.Loss{{Concern: m.ID{7}, Written: written, Noticed: written, Cause: letterrows.Erased}, {Cause: letterrows.Erased}}
+	s.losses = []letterrows.Loss{{Concern: core.ID{7}, Written: written, Noticed: written, Cause: letterrows.Erased}, {Cause: letterrows.Erased}}
 	expect.Equal(t, waiting(1), 1, "erased")
 	warnings, err := gails.Warnings(t.Context(), nil)
 	expect.NoError(t, err)
@@ -259,7 +263,7 @@ func TestWhoMayChangeAGuardiansDetails(t *testing.T) {
 	expect.NoError(t, err)
 	details.Phone, details.ReadsHere = "01632 960140", true
 	_, err = markettest.NewWorld(t).Founder.Try(details)
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed, "a registrar cannot turn on reading")
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed, "a registrar cannot turn on reading")
 
 	s.guardians[gail].OwnDetails = true
 	expect.Equal(t, []bool{mayEdit(gail), mayEdit(writer)}, []bool{true, false}, "once she has entered her own")
@@ -270,7 +274,7 @@ func TestAGuardianWhoMovesTrustLeavesTheirConcernsBehind(t *testing.T) {
 	s.raise("Bullying")
 	before := &s.guardians[gail]
 	before.Serving, before.Local, before.Computers[0].Trusted = false, false, false
-	s.guardians = append(s.guardians, m.Guardian{Person: before.Person, Serving: true, Local: true})
+	s.guardians = append(s.guardians, members.Guardian{Person: before.Person, Serving: true, Local: true})
 	expect.Len(t, s.reads(speakup.ForGuardian(s.at(gail))), 0)
 }
 
@@ -281,7 +285,7 @@ func TestARemovedComputerCannotAnswerAConcern(t *testing.T) {
 	lost := speakup.ForGuardian(s.at(gail))
 	expect.NoError(t, lost.Reply(t.Context(), id, "Drop it"))
 	s.guardians[gail].Computers[0].Trusted = false
-	expect.Equal(t, m.CodeOf(lost.Reply(t.Context(), id, "Drop it now")), m.Refused)
+	expect.Equal(t, core.CodeOf(lost.Reply(t.Context(), id, "Drop it now")), core.Refused)
 
 	s.letters[0].Removed, s.letters[1].Removed = true, true
 	expect.Equal(t, s.reads(mine), []string{"Bullying"}, "the code still vouches for the writer")

@@ -6,15 +6,16 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/members"
 )
 
 // Source is what this package needs of the store.
 type Source interface {
-	Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error)
-	Me(ctx context.Context) (marketplace.Me, error)
-	Guardians(ctx context.Context) ([]marketplace.Guardian, error)
+	Do(ctx context.Context, c command.Command) (command.Receipt, error)
+	Me(ctx context.Context) (command.Me, error)
+	Guardians(ctx context.Context) ([]members.Guardian, error)
 	GuardianSecrets() [][32]byte
 	OpenLetters(ctx context.Context, q letterrows.Query) ([]letterrows.Letter, error)
 }
@@ -24,11 +25,11 @@ func filter[T any](all []T, keep func(T) bool) []T {
 }
 
 // Local returns the serving guardians of the user's organisation.
-func Local(all []marketplace.Guardian) []marketplace.Guardian {
-	return filter(all, func(g marketplace.Guardian) bool { return g.Serving && g.Local })
+func Local(all []members.Guardian) []members.Guardian {
+	return filter(all, func(g members.Guardian) bool { return g.Serving && g.Local })
 }
 
 // Reading returns the guardians who accept new concerns in Settle.
-func Reading(all []marketplace.Guardian) []marketplace.Guardian {
-	return filter(all, func(g marketplace.Guardian) bool { return len(g.Reading()) > 0 })
+func Reading(all []members.Guardian) []members.Guardian {
+	return filter(all, func(g members.Guardian) bool { return len(g.Reading()) > 0 })
 }

@@ -10,8 +10,10 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/members"
 )
 
 func TestACodeShowsEveryWrongLetter(t *testing.T) {
@@ -29,39 +31,39 @@ func TestACodeShowsEveryWrongLetter(t *testing.T) {
 }
 
 func TestReplyIsDueAfterFiveWorkingDays(t *testing.T) {
-	for written, due := range map[marketplace.Date]string{
-		marketplace.NewDate(2027, 2, 1): "8 February 2027", marketplace.NewDate(2027, 2, 6): "12 February 2027",
-		marketplace.NewDate(2027, 3, 24): "2 April 2027", // Easter, and the clocks change
+	for written, due := range map[core.Date]string{
+		core.NewDate(2027, 2, 1): "8 February 2027", core.NewDate(2027, 2, 6): "12 February 2027",
+		core.NewDate(2027, 3, 24): "2 April 2027", // Easter, and the clocks change
 	} {
-		expect.Equal(t, marketplace.GuardianReplyDue(written).Long(), due)
+		expect.Equal(t, members.GuardianReplyDue(written).Long(), due)
 	}
 }
 
 var (
 	testSigner    = ed25519.NewKeyFromSeed(make([]byte, 32))
-	gail, lena    = marketplace.ID{1}, marketplace.ID{2} // also the ids of their computers
-	testGuardians = []marketplace.Guardian{
-		{Person: gail, Name: "Gail", Computers: []marketplace.GuardianComputer{{ID: gail, Trusted: true, Reads: true}}},
-		{Person: lena, Name: "Lena", Computers: []marketplace.GuardianComputer{{ID: lena, Trusted: true, Reads: true}}},
+	gail, lena    = core.ID{1}, core.ID{2} // also the ids of their computers
+	testGuardians = []members.Guardian{
+		{Person: gail, Name: "Gail", Computers: []members.GuardianComputer{{ID: gail, Trusted: true, Reads: true}}},
+		{Person: lena, Name: "Lena", Computers: []members.GuardianComputer{{ID: lena, Trusted: true, Reads: true}}},
 	}
 	testRaise = header{Action: actionRaise, ReplyKey: make([]byte, 32), Readers: gail[:]}
 )
 
 // testRow returns a letter from a guardian, or from the writer if author is zero.
-func testRow(t testing.TB, author marketplace.ID, h header) letterrows.Letter {
+func testRow(t testing.TB, author core.ID, h header) letterrows.Letter {
 	var signer ed25519.PrivateKey
 	if h.Writer = testSigner[32:]; author.IsZero() {
 		signer = testSigner
 	}
 	fields, err := encodeLetter(h, "Text", signer)
 	expect.NoError(t, err)
-	return letterrows.Letter{Fields: fields, Author: marketplace.Actor{Person: author, Roles: marketplace.RoleGuardian}}
+	return letterrows.Letter{Fields: fields, Author: core.Actor{Person: author, Roles: core.RoleGuardian}}
 }
 
 func foldRows(t testing.TB, rows ...letterrows.Letter) Concern {
 	var letters []letter
-	for i, row := range append([]letterrows.Letter{testRow(t, marketplace.ID{}, testRaise)}, rows...) {
-		row.Clock, row.FileKey = marketplace.Clock(i), []byte{byte(i)}
+	for i, row := range append([]letterrows.Letter{testRow(t, core.ID{}, testRaise)}, rows...) {
+		row.Clock, row.FileKey = core.Clock(i), []byte{byte(i)}
 		if l, ok := decodeLetter(row); ok {
 			letters = append(letters, l)
 		}
@@ -71,12 +73,12 @@ func foldRows(t testing.TB, rows ...letterrows.Letter) Concern {
 }
 
 func TestWhatALetterDoes(t *testing.T) {
-	var writer marketplace.ID
-	from := func(author marketplace.ID, act action, position int) letterrows.Letter {
+	var writer core.ID
+	from := func(author core.ID, act action, position int) letterrows.Letter {
 		return testRow(t, author, header{Action: act, Position: position, Readers: lena[:]})
 	}
 	altered := from(writer, actionReply, 1)
-	altered.Fields[marketplace.FieldLetterText] = "I withdraw it"
+	altered.Fields[core.FieldLetterText] = "I withdraw it"
 	type rows = []letterrows.Letter
 	type result struct {
 		State    State
@@ -107,11 +109,11 @@ func TestWhatALetterDoes(t *testing.T) {
 // FuzzLetter checks that nothing a guardian's computer writes adds a reader or reaches a terminal as an escape.
 func FuzzLetter(f *testing.F) {
 	for _, h := range []header{testRaise, {Action: actionShare, Readers: lena[:]}, {Action: actionReply}, {Action: actionShare, Readers: []byte{1}}} {
-		f.Add(testRow(f, gail, h).Fields[marketplace.FieldConcernHeader], "\x1b[2J")
+		f.Add(testRow(f, gail, h).Fields[core.FieldConcernHeader], "\x1b[2J")
 	}
 	f.Fuzz(func(t *testing.T, encoded, text string) {
 		row := testRow(t, gail, header{})
-		row.Fields[marketplace.FieldConcernHeader], row.Fields[marketplace.FieldLetterText] = encoded, text
+		row.Fields[core.FieldConcernHeader], row.Fields[core.FieldLetterText] = encoded, text
 		c := foldRows(t, row)
 		expect.Equal(t, Names(c.Readers), "Gail")
 		expect.Lacks(t, c.Messages[len(c.Messages)-1].Text, "\x1b")
@@ -130,8 +132,8 @@ func FuzzCode(f *testing.F) {
 // coverStore counts letters.
 type coverStore struct {
 	Source
-	me        marketplace.Me
-	guardians []marketplace.Guardian
+	me        command.Me
+	guardians []members.Guardian
 	drawn     string
 	letters   int
 	computers int
@@ -139,8 +141,8 @@ type coverStore struct {
 
 func (s *coverStore) CountComputers(context.Context) (int, error) { return s.computers, nil }
 
-func (s *coverStore) Me(context.Context) (marketplace.Me, error) { return s.me, nil }
-func (s *coverStore) Guardians(context.Context) ([]marketplace.Guardian, error) {
+func (s *coverStore) Me(context.Context) (command.Me, error) { return s.me, nil }
+func (s *coverStore) Guardians(context.Context) ([]members.Guardian, error) {
 	return s.guardians, nil
 }
 func (s *coverStore) Setting(context.Context, string) (string, error) { return s.drawn, nil }
@@ -152,9 +154,9 @@ func (s *coverStore) SetSetting(_ context.Context, _, value string) error {
 	return nil
 }
 
-func (s *coverStore) Do(context.Context, marketplace.Command) (marketplace.Receipt, error) {
+func (s *coverStore) Do(context.Context, command.Command) (command.Receipt, error) {
 	s.letters++
-	return marketplace.Receipt{}, nil
+	return command.Receipt{}, nil
 }
 
 func TestCoverIsAboutWeeklyHoweverOftenTheComputerIsOn(t *testing.T) {
@@ -189,7 +191,7 @@ func TestCoverNeedsARealSystemWithAGuardian(t *testing.T) {
 	for s, want := range map[*coverStore]bool{
 		{drawn: longAgo, guardians: testGuardians}: true,
 		{drawn: longAgo}: false,
-		{drawn: longAgo, guardians: testGuardians, me: marketplace.Me{Rehearsal: true}}: false,
+		{drawn: longAgo, guardians: testGuardians, me: command.Me{Rehearsal: true}}: false,
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 24*time.Hour)
@@ -203,27 +205,27 @@ func TestCoverNeedsARealSystemWithAGuardian(t *testing.T) {
 func TestCoverHasEverySizeOfAConcern(t *testing.T) {
 	random, sizes := rand.New(rand.NewPCG(1, 2)), map[int]bool{}
 	for range 1000 {
-		sizes[len(coverLetter(random, testGuardians).Fields[marketplace.FieldLetterText])/1024] = true
+		sizes[len(coverLetter(random, testGuardians).Fields[core.FieldLetterText])/1024] = true
 	}
 	expect.Equal(t, len(sizes), 17)
 }
 
 func TestCoverHasAsManyRecipientsAsAConcernFromHere(t *testing.T) {
-	guardian := func(id byte, local bool, computers int) marketplace.Guardian {
-		g := marketplace.Guardian{Person: marketplace.ID{id}, Serving: true, Local: local}
+	guardian := func(id byte, local bool, computers int) members.Guardian {
+		g := members.Guardian{Person: core.ID{id}, Serving: true, Local: local}
 		for range computers {
-			g.Computers = append(g.Computers, marketplace.GuardianComputer{Trusted: true, Reads: true})
+			g.Computers = append(g.Computers, members.GuardianComputer{Trusted: true, Reads: true})
 		}
 		return g
 	}
 	for name, c := range map[string]struct {
-		guardians   []marketplace.Guardian
+		guardians   []members.Guardian
 		least, most int // of 1,000 letters, how many are padded to 8
 	}{
-		"one guardian":              {[]marketplace.Guardian{guardian(1, true, 1)}, 0, 0},
+		"one guardian":              {[]members.Guardian{guardian(1, true, 1)}, 0, 0},
 		"none who reads":            {nil, 0, 0},
-		"4 local computers":         {[]marketplace.Guardian{guardian(1, true, 2), guardian(2, true, 2)}, 900, 990},
-		"8 only with another trust": {[]marketplace.Guardian{guardian(1, true, 2), guardian(2, false, 2)}, 5, 60},
+		"4 local computers":         {[]members.Guardian{guardian(1, true, 2), guardian(2, true, 2)}, 900, 990},
+		"8 only with another trust": {[]members.Guardian{guardian(1, true, 2), guardian(2, false, 2)}, 5, 60},
 	} {
 		random, eights := rand.New(rand.NewPCG(1, 2)), 0
 		for range 1000 {
@@ -236,14 +238,14 @@ func TestCoverHasAsManyRecipientsAsAConcernFromHere(t *testing.T) {
 }
 
 func TestAGuardianTakesNoUnsignedCopyFromTheWriter(t *testing.T) {
-	signed, unsigned := testRow(t, marketplace.ID{}, testRaise).Copy(), testRow(t, gail, header{Action: actionClose}).Copy()
-	carrier := func(author marketplace.ID) letter {
+	signed, unsigned := testRow(t, core.ID{}, testRaise).Copy(), testRow(t, gail, header{Action: actionClose}).Copy()
+	carrier := func(author core.ID) letter {
 		l, _ := decodeLetter(testRow(t, author, header{Action: actionReply}))
 		l.copies = []letterrows.Copy{signed, unsigned}
 		return l
 	}
-	expect.Equal(t, carrier(marketplace.ID{}).trustedCopies(false), []letterrows.Copy{signed})
-	expect.Len(t, carrier(marketplace.ID{}).trustedCopies(true), 2)
+	expect.Equal(t, carrier(core.ID{}).trustedCopies(false), []letterrows.Copy{signed})
+	expect.Len(t, carrier(core.ID{}).trustedCopies(true), 2)
 	expect.Len(t, carrier(gail).trustedCopies(false), 2)
 }
 
@@ -262,19 +264,19 @@ func (s *oldConcern) OpenLetters(context.Context, letterrows.Query) ([]letterrow
 func TestCopiesChangeNeitherTheSizeNorTheRecipientsOfAnEmptyLetter(t *testing.T) {
 	guardian := testGuardians[0]
 	guardian.Serving, guardian.Local = true, true
-	s := &oldConcern{raised: testRow(t, marketplace.ID{}, testRaise)}
-	s.me.Person, s.guardians = gail, []marketplace.Guardian{guardian}
-	size := func(l marketplace.SealLetter) int {
-		return len(l.Fields[marketplace.FieldLetterText] + l.Fields[marketplace.FieldConcernHeader] + l.Fields[marketplace.FieldConcernCopies])
+	s := &oldConcern{raised: testRow(t, core.ID{}, testRaise)}
+	s.me.Person, s.guardians = gail, []members.Guardian{guardian}
+	size := func(l members.SealLetter) int {
+		return len(l.Fields[core.FieldLetterText] + l.Fields[core.FieldConcernHeader] + l.Fields[core.FieldConcernCopies])
 	}
-	for age, isDue := range map[marketplace.Date]bool{copyAfter - 1: false, copyAfter: true} {
+	for age, isDue := range map[core.Date]bool{copyAfter - 1: false, copyAfter: true} {
 		s.raised.Age = age
 		random, filled := rand.New(rand.NewPCG(1, 2)), 0
 		for range 100 {
 			empty := coverLetter(random, s.guardians)
 			sent := withCopies(t.Context(), s, empty)
 			expect.Equal(t, []int{size(sent), len(sent.Keys)}, []int{size(empty), len(empty.Keys)})
-			if sent.Fields[marketplace.FieldConcernCopies] != "" {
+			if sent.Fields[core.FieldConcernCopies] != "" {
 				filled++
 			}
 		}

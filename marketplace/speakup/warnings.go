@@ -6,8 +6,9 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/members"
 )
 
 // lossIsNewDays is for how long a concern that has gone counts as waiting.
@@ -20,10 +21,10 @@ func (in *Inbox) Warnings(ctx context.Context, all []Concern) (warnings []string
 	if err != nil {
 		return nil, err
 	}
-	here := func(c marketplace.GuardianComputer) bool {
+	here := func(c members.GuardianComputer) bool {
 		return slices.ContainsFunc(in.secrets(), func(secret [32]byte) bool { return publicKey(secret) == c.Key })
 	}
-	since := marketplace.MaxDate
+	since := core.MaxDate
 	for _, c := range own {
 		opens := func(x Concern) bool { return slices.Contains(x.computers, c.ID) }
 		switch {
@@ -38,7 +39,7 @@ func (in *Inbox) Warnings(ctx context.Context, all []Concern) (warnings []string
 	for _, l := range lost {
 		warnings = append(warnings, lossWords(l))
 	}
-	if unread = filter(unread, func(d marketplace.Date) bool { return d >= since }); len(unread) > 0 {
+	if unread = filter(unread, func(d core.Date) bool { return d >= since }); len(unread) > 0 {
 		warnings = append(warnings, plural.Count(len(unread), "encrypted message was", "encrypted messages were")+
 			" erased before reaching this computer, most recently one written on "+slices.Max(unread).Long()+
 			". Most messages are not concerns, but Settle cannot check an erased message.")
@@ -46,7 +47,7 @@ func (in *Inbox) Warnings(ctx context.Context, all []Concern) (warnings []string
 	return warnings, err
 }
 
-func (in *Inbox) ownComputers(ctx context.Context) (own []marketplace.GuardianComputer, _ error) {
+func (in *Inbox) ownComputers(ctx context.Context) (own []members.GuardianComputer, _ error) {
 	me, err := in.src.Me(ctx)
 	if err != nil {
 		return nil, err
@@ -61,7 +62,7 @@ func (in *Inbox) ownComputers(ctx context.Context) (own []marketplace.GuardianCo
 }
 
 // losses returns the earliest missing letter of each concern, and the dates of the letters that nobody could try.
-func (in *Inbox) losses(ctx context.Context, all []Concern) (lost []letterrows.Loss, unread []marketplace.Date, _ error) {
+func (in *Inbox) losses(ctx context.Context, all []Concern) (lost []letterrows.Loss, unread []core.Date, _ error) {
 	var rows []letterrows.Loss
 	if _, err := in.src.OpenLetters(ctx, letterrows.Query{Secrets: in.secrets(), Losses: &rows}); err != nil {
 		return nil, nil, err
@@ -99,7 +100,7 @@ func lossWords(l letterrows.Loss) string {
 }
 
 // Waiting counts the concerns that need the guardian's reply, and those that have recently gone.
-func (in *Inbox) Waiting(ctx context.Context, today marketplace.Date) (int, error) {
+func (in *Inbox) Waiting(ctx context.Context, today core.Date) (int, error) {
 	all, err := in.Concerns(ctx)
 	if err != nil {
 		return 0, err

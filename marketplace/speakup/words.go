@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // Sentences that the window and settlectl share.
@@ -24,7 +25,7 @@ const (
 )
 
 // Names lists guardians for a sentence.
-func Names(all []marketplace.Guardian) string {
+func Names(all []members.Guardian) string {
 	var names []string
 	for _, g := range all {
 		names = append(names, g.Name)
@@ -41,7 +42,7 @@ func Names(all []marketplace.Guardian) string {
 
 // ReadsSince says since when, and on how many computers, a guardian reads concerns. A recent date is the only sign of a
 // computer that somebody else added in their name.
-func ReadsSince(g marketplace.Guardian) string {
+func ReadsSince(g members.Guardian) string {
 	switch computers := g.Reading(); len(computers) {
 	case 0:
 		return "Does not use Settle to read concerns"
@@ -53,7 +54,7 @@ func ReadsSince(g marketplace.Guardian) string {
 }
 
 // whoToCall gives every number, because the first guardian may have handed the concern over.
-func whoToCall(guardians []marketplace.Guardian) string {
+func whoToCall(guardians []members.Guardian) string {
 	var calls []string
 	for _, g := range guardians {
 		if g.Phone != "" {
@@ -67,13 +68,13 @@ func whoToCall(guardians []marketplace.Guardian) string {
 }
 
 // IfNoReply tells the writer who to call, and when.
-func IfNoReply(due marketplace.Date, readers []marketplace.Guardian) string {
+func IfNoReply(due core.Date, readers []members.Guardian) string {
 	return "If you have not had a reply by " + due.Long() + ", " + whoToCall(readers) + "."
 }
 
 // Delivery says whether a letter has left this computer. shared is the last local entry that another computer has
 // confirmed.
-func Delivery(entry, shared marketplace.Ref) (left bool, sentence string) {
+func Delivery(entry, shared core.Ref) (left bool, sentence string) {
 	if entry.Device == shared.Device && entry.Seq > shared.Seq {
 		return false, "Your message has been saved, but it may not have been sent yet. " +
 			"Settle will send it when this computer next connects to another computer."
@@ -82,13 +83,13 @@ func Delivery(entry, shared marketplace.Ref) (left bool, sentence string) {
 }
 
 // LastFromWriter returns the entry of the writer's latest letter.
-func (c *Concern) LastFromWriter() marketplace.Ref {
+func (c *Concern) LastFromWriter() core.Ref {
 	for _, l := range slices.Backward(c.letters) {
 		if l.fromWriter() {
 			return l.Ref
 		}
 	}
-	return marketplace.Ref{}
+	return core.Ref{}
 }
 
 // About says, a sentence a line, what the guardian knows of the writer, who can read the concern and until when.

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -15,14 +17,14 @@ import (
 // key wrote something.
 func unheard(t *testing.T, founder *sqlite.Store, c *clock, keys int) *sqlite.Store {
 	t.Helper()
-	host := invite(t, founder, c, t.TempDir(), fmt.Sprintf("Siân Rees %d", keys), "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, t.TempDir(), fmt.Sprintf("Siân Rees %d", keys), "RA2", core.RoleHost)
 	carry(t, founder, host)
 	for n := range keys + 1 {
 		if n > 0 {
 			reissued(t, host)
 		}
-		do(t, host, marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
-		do(t, host, marketplace.AddHome{LodgerLimit: 1, Address: "2 Mill Lane"})
+		do(t, host, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+		do(t, host, rooms.AddHome{LodgerLimit: 1, Address: "2 Mill Lane"})
 	}
 	return host
 }
@@ -115,7 +117,7 @@ func TestAProofOfARemovedKey(t *testing.T) {
 	if _, ok, err := founder.Admit(t.Context(), proofOf(t, host)); !ok || err != nil {
 		t.Fatal(ok, err)
 	}
-	do(t, founder, marketplace.RevokeDevice{Device: host.Device(), Reason: marketplace.ReasonLost})
+	do(t, founder, members.RevokeDevice{Device: host.Device(), Reason: core.ReasonLost})
 	reissued(t, host)
 	if _, ok, err := founder.Admit(t.Context(), proofOf(t, host)); ok || err != nil {
 		t.Errorf("admitted %v (%v)", ok, err)

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -18,12 +20,12 @@ func TestTasksAndGapsCostLittleForEachArrival(t *testing.T) {
 	ctx, dir, c := t.Context(), t.TempDir(), &clock{markettest.Start}
 	s := foundIn(t, dir, c)
 	record := func(inDays int) {
-		facts := m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(c.now.AddDate(0, 0, inDays)), Airport: "LHR", Nights: 28}
-		one := m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"}}
-		do(t, s, m.Batch{Commands: slices.Repeat([]m.Command{one}, people)})
+		facts := core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, inDays)), Airport: "LHR", Nights: 28}
+		one := arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"}}
+		do(t, s, command.Batch{Commands: slices.Repeat([]command.Command{one}, people)})
 	}
 	home := func(s *sqlite.Store) { sure(s.Agenda(ctx, today.Query{Summary: true, Journeys: true})) }
-	gaps := func(s *sqlite.Store) { sure(s.Gaps(ctx, m.GapFilter{})) }
+	gaps := func(s *sqlite.Store) { sure(s.Gaps(ctx, arrivals.GapFilter{})) }
 	measure := func() (allocations []int) {
 		for _, query := range []func(*sqlite.Store){home, gaps} {
 			cold := testing.AllocsPerRun(1, func() {

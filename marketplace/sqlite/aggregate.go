@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
@@ -14,10 +14,10 @@ import (
 // aggregate is a subject's row, with its entries once the transaction has loaded them.
 type aggregate struct {
 	id          int64
-	subject     marketplace.ID
-	kind        marketplace.AggregateKind
-	projectedAs marketplace.AggregateKind // the kind under which it was last projected
-	born        bool                      // its first entry is stored
+	subject     core.ID
+	kind        core.AggregateKind
+	projectedAs core.AggregateKind // the kind under which it was last projected
+	born        bool               // its first entry is stored
 	loaded      bool
 	entries     []storedEntry
 	// unsaved is true until the row is inserted. The insert waits for the state hash, which saves an update.
@@ -32,16 +32,16 @@ type pending struct {
 	ofSystem    []storedEntry // its new entries
 
 	rows    map[int64]*aggregate
-	cached  map[marketplace.ID]*aggregate // nil for a subject that is known to have no row
+	cached  map[core.ID]*aggregate // nil for a subject that is known to have no row
 	unsaved []*aggregate
 }
 
 func newPending() pending {
-	return pending{rows: map[int64]*aggregate{}, cached: map[marketplace.ID]*aggregate{}}
+	return pending{rows: map[int64]*aggregate{}, cached: map[core.ID]*aggregate{}}
 }
 
 // aggregate returns a subject's row, or nil if there is none.
-func (t *tx) aggregate(ctx context.Context, subject marketplace.ID) (*aggregate, error) {
+func (t *tx) aggregate(ctx context.Context, subject core.ID) (*aggregate, error) {
 	if a, cached := t.pending.cached[subject]; cached {
 		return a, nil
 	}
@@ -100,7 +100,7 @@ func (t *tx) aggregateRow(ctx context.Context, id int64) (*aggregate, error) {
 	if err := t.flush(); err != nil {
 		return nil, err
 	}
-	var subject marketplace.ID
+	var subject core.ID
 	if _, err := one(ctx, t, `SELECT subject FROM aggregate WHERE id = ?`, []any{id}, &subject); err != nil {
 		return nil, err
 	}
@@ -162,7 +162,7 @@ func (t *tx) load(ctx context.Context, a *aggregate) error {
 
 // touch marks the aggregate to be folded.
 func (t *tx) touch(a *aggregate) {
-	if a.kind == marketplace.AggregateSystem {
+	if a.kind == core.AggregateSystem {
 		t.touchSystem()
 		return
 	}
@@ -171,7 +171,7 @@ func (t *tx) touch(a *aggregate) {
 
 // kindWith returns the aggregate's kind once e is added. The birth entry decides. Until it arrives, the lowest kind
 // among the other entries is used, so that the order of arrival does not matter.
-func (a *aggregate) kindWith(e *storedEntry) (kind marketplace.AggregateKind, born bool) {
+func (a *aggregate) kindWith(e *storedEntry) (kind core.AggregateKind, born bool) {
 	switch {
 	case e.birth:
 		return e.aggregate, true
@@ -187,7 +187,7 @@ func (t *tx) classify(ctx context.Context, a *aggregate, e *storedEntry) error {
 	if kind == a.kind && born == a.born {
 		return nil
 	}
-	if a.kind == marketplace.AggregateSystem {
+	if a.kind == core.AggregateSystem {
 		t.touchSystem()
 	}
 	a.kind, a.born = kind, born
@@ -240,7 +240,7 @@ func (c *cache[K, V]) clear() {
 // complete reports whether the log of ref's device is stored up to ref, or up to its fork point. It need not check
 // whether ref is future-dated: the entry that names ref has a later clock and is being folded. No log reaches an entry
 // past maxSeq.
-func (t *tx) complete(ctx context.Context, ref marketplace.Ref) (bool, error) {
+func (t *tx) complete(ctx context.Context, ref core.Ref) (bool, error) {
 	switch {
 	case ref.Seq > maxSeq:
 		return false, nil
@@ -253,7 +253,7 @@ func (t *tx) complete(ctx context.Context, ref marketplace.Ref) (bool, error) {
 
 // recordAwaited records which logs this device needs before it can become an aggregate's keeper. Those logs may grow without
 // touching the aggregate. The table is nearly always empty, which is checked once per transaction.
-func (t *tx) recordAwaited(ctx context.Context, id marketplace.ID, f *folded) error {
+func (t *tx) recordAwaited(ctx context.Context, id core.ID, f *folded) error {
 	if t.awaiting == nil {
 		waits, err := one(ctx, t, `SELECT 1 FROM awaited`, nil, nil)
 		if err != nil {
@@ -277,7 +277,7 @@ func (t *tx) recordAwaited(ctx context.Context, id marketplace.ID, f *folded) er
 }
 
 // awaited returns the entries that this device must hold before it starts as the aggregate's keeper.
-func (f *folded) awaited(self marketplace.DeviceID) []marketplace.Ref {
+func (f *folded) awaited(self core.DeviceID) []core.Ref {
 	switch {
 	case f.room != nil && f.room.Keeper == self && !f.room.Kept.Begun:
 		return f.room.Kept.After
@@ -312,8 +312,8 @@ func (t *tx) checkAwaited(ctx context.Context) error {
 }
 
 // unblocked returns the aggregates whose awaited logs are all complete. A seq of 0 means that no entry is needed.
-func (t *tx) unblocked(ctx context.Context) ([]marketplace.ID, error) {
-	return collectColumn[marketplace.ID](ctx, t, `SELECT subject FROM awaited
+func (t *tx) unblocked(ctx context.Context) ([]core.ID, error) {
+	return collectColumn[core.ID](ctx, t, `SELECT subject FROM awaited
 		LEFT JOIN device ON device.key = awaited.device LEFT JOIN fork ON fork.device = device.id
 		GROUP BY subject HAVING min(awaited.seq = 0 OR awaited.seq <= ?1 AND
 			(awaited.device = ?2 OR coalesce(device.seq >= min(awaited.seq, coalesce(fork.at, awaited.seq)), 0)))`,
@@ -321,7 +321,7 @@ func (t *tx) unblocked(ctx context.Context) ([]marketplace.ID, error) {
 }
 
 // scheduleDuties folds an unblocked aggregate again and schedules its duties.
-func (t *tx) scheduleDuties(ctx context.Context, id marketplace.ID) error {
+func (t *tx) scheduleDuties(ctx context.Context, id core.ID) error {
 	a, err := t.aggregate(ctx, id)
 	if err != nil || a == nil {
 		return err
@@ -336,9 +336,9 @@ func (t *tx) scheduleDuties(ctx context.Context, id marketplace.ID) error {
 	}
 	switch {
 	case f.room != nil:
-		t.dutySources[dutyKey{recordTurn, id}] = f.room
+		t.dutySources[dutyKey{recordTurn, id}] = roomDuties{f.room}
 	case f.offer != nil:
-		t.dutySources[dutyKey{recordTurn, id}] = f.offer
+		t.dutySources[dutyKey{recordTurn, id}] = offerDuties{f.offer}
 	}
 	return nil
 }
@@ -379,5 +379,5 @@ func (t *tx) releaseFuture(ctx context.Context, limit oplog.Clock) error {
 		return err
 	}
 	t.meta.clock = max(t.meta.clock, highest)
-	return t.exec(ctx, `UPDATE entry SET outcome = ?, why = NULL WHERE `+due, marketplace.Applied, limit)
+	return t.exec(ctx, `UPDATE entry SET outcome = ?, why = NULL WHERE `+due, core.Applied, limit)
 }

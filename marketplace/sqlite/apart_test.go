@@ -5,7 +5,11 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -16,7 +20,7 @@ func TestTwoComputersOneArrival(t *testing.T) {
 	ctx := t.Context()
 	c := &clock{markettest.Start}
 	founder := foundIn(t, t.TempDir(), c)
-	other := invite(t, founder, c, t.TempDir(), "Ann Lee", "RA2", marketplace.RoleLead)
+	other := invite(t, founder, c, t.TempDir(), "Ann Lee", "RA2", core.RoleLead)
 	even(t, founder, other)
 	even(t, founder, other)
 	id := arrival(t, founder, c, "RA2")
@@ -25,13 +29,13 @@ func TestTwoComputersOneArrival(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	change := func(s *sqlite.Store, airport string, p marketplace.Personal) {
+	change := func(s *sqlite.Store, airport string, p core.Personal) {
 		c.now = c.now.Add(time.Minute)
-		facts := marketplace.ArrivalFacts{Org: "RA2", Group: stood.Group, At: stood.At, Airport: airport, Nights: stood.Nights}
-		do(t, s, marketplace.ChangeArrival{Arrival: id, Facts: facts, Personal: &p})
+		facts := core.ArrivalFacts{Org: "RA2", Group: stood.Group, At: stood.At, Airport: airport, Nights: stood.Nights}
+		do(t, s, arrivals.ChangeArrival{Arrival: id, Facts: facts, Personal: &p})
 	}
-	change(founder, "LGW", marketplace.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 078"})
-	change(other, "LHR", marketplace.Personal{Given: "Adaeze", Family: "Nwosu", Phone: "+44 7700 900101", Reference: "A-17"})
+	change(founder, "LGW", core.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 078"})
+	change(other, "LHR", core.Personal{Given: "Adaeze", Family: "Nwosu", Phone: "+44 7700 900101", Reference: "A-17"})
 	even(t, founder, other)
 
 	check := func(when string) {
@@ -46,7 +50,7 @@ func TestTwoComputersOneArrival(t *testing.T) {
 			expect.Equal(t, d.Ref, "A-17", when)
 			expect.Equal(t, d.Airport, "LGW", when)
 			expect.Equal(t, d.Alias, "Nurse, 7 December, LGW", when)
-			for _, f := range []marketplace.ArrivalFilter{{Text: "nwosu-hill"}, {Text: "a-17"}, {Text: "7 december, lgw"}, {Sort: "name"}} {
+			for _, f := range []guests.ArrivalFilter{{Text: "nwosu-hill"}, {Text: "a-17"}, {Text: "7 december, lgw"}, {Sort: "name"}} {
 				rows, err := s.Arrivals(ctx, f)
 				expect.NoError(t, err, when)
 				expect.Len(t, rows, 1, when)
@@ -75,7 +79,7 @@ func TestTwoComputersOneArrival(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, task := range today.Tasks {
-			if task.Kind == marketplace.TaskSeeReplaced {
+			if task.Kind == command.TaskSeeReplaced {
 				titles = append(titles, task.Title+". "+task.Detail)
 			}
 		}
@@ -84,8 +88,8 @@ func TestTwoComputersOneArrival(t *testing.T) {
 	if all := append(told(founder), told(other)...); len(all) > 0 {
 		t.Errorf("nothing was replaced, and they read %q", all)
 	}
-	change(founder, "LGW", marketplace.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 080", Phone: "+44 7700 900101", Reference: "A-17"})
-	change(other, "LGW", marketplace.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 082", Phone: "+44 7700 900101", Reference: "A-17"})
+	change(founder, "LGW", core.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 080", Phone: "+44 7700 900101", Reference: "A-17"})
+	change(other, "LGW", core.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 082", Phone: "+44 7700 900101", Reference: "A-17"})
 	even(t, founder, other)
 	want := "You and Ann Lee both changed the details for Adaeze Nwosu-Hill. " +
 		"The 2 computers were not connected to each other at the time. Their change was made later, so it replaced yours. Check that these details are correct: flight."
@@ -97,7 +101,7 @@ func TestTwoComputersOneArrival(t *testing.T) {
 		t.Errorf("after two weeks they still read %q", got)
 	}
 
-	do(t, founder, marketplace.EraseSubject{Subject: id})
+	do(t, founder, amend.EraseSubject{Subject: id})
 	even(t, founder, other)
 	for _, s := range []*sqlite.Store{founder, other} {
 		d, err := s.ArrivalDetail(ctx, id)
@@ -105,7 +109,7 @@ func TestTwoComputersOneArrival(t *testing.T) {
 		expect.Equal(t, d.Family+d.Flight+d.Phone+d.Ref, "")
 		expect.Equal(t, d.Name, "Nurse, 7 December, LGW")
 	}
-	change(other, "LGW", marketplace.Personal{Family: "Nwosu"})
+	change(other, "LGW", core.Personal{Family: "Nwosu"})
 	d, err := other.ArrivalDetail(ctx, id)
 	expect.NoError(t, err)
 	expect.Equal(t, d.Name, "Nwosu")

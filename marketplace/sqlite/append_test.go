@@ -12,26 +12,32 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
 // history lets people of two trusts, on several devices, some of them offline for a while, do what people do.
 func history(w *markettest.World, random *rand.Rand, acts int) {
-	host := w.Join("Siân Rees", "RA2", marketplace.RoleHost)
-	lead := w.Join("Tom Price", "RXX", marketplace.RoleLead)
-	helper := w.Join("Ann Lee", "RXX", marketplace.RoleVolunteer)
+	host := w.Join("Siân Rees", "RA2", core.RoleHost)
+	lead := w.Join("Tom Price", "RXX", core.RoleLead)
+	helper := w.Join("Ann Lee", "RXX", core.RoleVolunteer)
 	people := []*markettest.Device{w.Founder, host, lead, helper}
-	pick := func(ids []marketplace.ID) marketplace.ID { return ids[random.IntN(len(ids))] }
-	var bookings []marketplace.ID
+	pick := func(ids []core.ID) core.ID { return ids[random.IntN(len(ids))] }
+	var theBookings []core.ID
 	host.Room()
 	lead.Arrival()
 	helper.Offer()
 	for range acts {
 		w.Advance(time.Duration(random.IntN(7200)) * time.Second)
-		try := func(d *markettest.Device, c marketplace.Command) marketplace.Receipt {
+		try := func(d *markettest.Device, c command.Command) command.Receipt {
 			r, _ := d.Try(c) // a refusal is a part of life here
 			return r
 		}
@@ -41,15 +47,15 @@ func history(w *markettest.World, random *rand.Rand, acts int) {
 		case 1:
 			lead.Arrival()
 		case 2:
-			r := try(lead, marketplace.RequestBooking{Room: pick(w.RoomIDs()), Arrivals: []marketplace.ID{pick(w.ArrivalIDs())}, Dates: w.Stay(2+random.IntN(60), 7+random.IntN(40))})
-			bookings = append(bookings, r.Began...)
+			r := try(lead, bookings.RequestBooking{Room: pick(w.RoomIDs()), Arrivals: []core.ID{pick(w.ArrivalIDs())}, Dates: w.Stay(2+random.IntN(60), 7+random.IntN(40))})
+			theBookings = append(theBookings, r.Began...)
 		case 3:
-			try(host, marketplace.BlockDates{Room: pick(w.RoomIDs()), Ranges: []marketplace.Range{w.Stay(random.IntN(90), 1+random.IntN(9))}})
+			try(host, rooms.BlockDates{Room: pick(w.RoomIDs()), Ranges: []core.Range{w.Stay(random.IntN(90), 1+random.IntN(9))}})
 		case 4:
-			try(w.Founder, marketplace.MoveRoom{Room: pick(w.RoomIDs()), To: marketplace.RoomSuspended, Reason: marketplace.ReasonSafety})
+			try(w.Founder, bookings.MoveRoom{Room: pick(w.RoomIDs()), To: core.RoomSuspended, Reason: core.ReasonSafety})
 		case 5:
-			try(host, marketplace.MoveRoom{Room: pick(w.RoomIDs()), To: marketplace.RoomPaused})
-			try(host, marketplace.MoveRoom{Room: pick(w.RoomIDs()), To: marketplace.RoomLive})
+			try(host, bookings.MoveRoom{Room: pick(w.RoomIDs()), To: core.RoomPaused})
+			try(host, bookings.MoveRoom{Room: pick(w.RoomIDs()), To: core.RoomLive})
 		case 6:
 			d := people[random.IntN(len(people))]
 			people = append(people, d.Second())
@@ -60,19 +66,19 @@ func history(w *markettest.World, random *rand.Rand, acts int) {
 				d.Online()
 			}
 		case 9:
-			try(lead, marketplace.AskVolunteer{Offer: pick(w.OfferIDs()), Arrival: pick(w.ArrivalIDs()), At: w.Instant() + 5*86400})
+			try(lead, volunteers.AskVolunteer{Offer: pick(w.OfferIDs()), Arrival: pick(w.ArrivalIDs()), At: w.Instant() + 5*86400})
 		case 10:
-			try(w.Founder, marketplace.ChangeRoles{Person: helper.Person, Org: "RXX", Roles: marketplace.RoleVolunteer | marketplace.RoleLead})
+			try(w.Founder, members.ChangeRoles{Person: helper.Person, Org: "RXX", Roles: core.RoleVolunteer | core.RoleLead})
 		default:
-			if len(bookings) == 0 {
+			if len(theBookings) == 0 {
 				continue
 			}
-			b := pick(bookings)
-			try(host, marketplace.AcceptBooking{Booking: b})
+			b := pick(theBookings)
+			try(host, bookings.AcceptBooking{Booking: b})
 			if random.IntN(2) == 0 {
-				try(lead, marketplace.ConfirmBooking{Booking: b})
+				try(lead, bookings.ConfirmBooking{Booking: b})
 			} else {
-				try(lead, marketplace.CancelBooking{Booking: b, Reason: marketplace.ReasonPlansChanged})
+				try(lead, bookings.CancelBooking{Booking: b, Reason: core.ReasonPlansChanged})
 			}
 		}
 	}
@@ -127,13 +133,13 @@ func TestRaceDigestIsTheSameWhateverTheOrder(t *testing.T) {
 // TestErasureIsJudgedByWhoseEntriesItNames: it may arrive before the device whose entries they are is known.
 func TestErasureIsJudgedByWhoseEntriesItNames(t *testing.T) {
 	l := newLogs(t, t.TempDir(), false)
-	lead := l.world.Join("Tom Price", "RXX", marketplace.RoleLead)
+	lead := l.world.Join("Tom Price", "RXX", core.RoleLead)
 	laptop := lead.Second()
-	lead.Do(marketplace.EraseSubject{Subject: laptop.Arrival()})
+	lead.Do(amend.EraseSubject{Subject: laptop.Arrival()})
 	l.take()
 	var of, others []*oplog.Run
 	for _, run := range l.runs(rand.New(rand.NewPCG(1, 1)), true) {
-		if marketplace.DeviceID(run.Device) == laptop.ID {
+		if core.DeviceID(run.Device) == laptop.ID {
 			of = append(of, run)
 		} else {
 			others = append(others, run)
@@ -171,10 +177,10 @@ func TestCatchUpRunsFewStatements(t *testing.T) {
 // A new lead announces her version, which must not make her store the backlog twice.
 func TestJoiningStoresTheBacklogOnce(t *testing.T) {
 	founder, c := found(t)
-	member := invite(t, founder, c, t.TempDir(), "Tom Price", "RXX", marketplace.RoleLead)
+	member := invite(t, founder, c, t.TempDir(), "Tom Price", "RXX", core.RoleLead)
 	even(t, founder, member)
-	do(t, founder, marketplace.Batch{Commands: slices.Repeat([]marketplace.Command{marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}}, 200)})
-	joiner := invite(t, founder, c, t.TempDir(), "Lea Lead", "RXX", marketplace.RoleLead)
+	do(t, founder, command.Batch{Commands: slices.Repeat([]command.Command{rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}}, 200)})
+	joiner := invite(t, founder, c, t.TempDir(), "Lea Lead", "RXX", core.RoleLead)
 	rowsWritten := func(s *sqlite.Store) int {
 		before := sure(sqlite.RowsWritten(s))
 		carry(t, founder, s)

@@ -4,17 +4,21 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/written"
 )
 
-func hasMoved(a *marketplace.Arrival) bool {
+func hasMoved(a *core.Arrival) bool {
 	return a != nil && (len(a.Former) > 0 || a.MovingTo != "")
 }
 
 // projectMove lists an arrival that has changed organisation, or is about to.
-func projectMove(ctx context.Context, t *tx, a *aggregate, arrival *marketplace.Arrival, isNew bool) error {
+func projectMove(ctx context.Context, t *tx, a *aggregate, arrival *core.Arrival, isNew bool) error {
 	switch {
 	case hasMoved(arrival):
 		return t.exec(ctx, "INSERT OR REPLACE INTO arrival_move (arrival, asked_for, at) VALUES (?, ?, ?)", a.id, arrival.MovingTo, arrival.MovedAt())
@@ -25,19 +29,19 @@ func projectMove(ctx context.Context, t *tx, a *aggregate, arrival *marketplace.
 }
 
 // Moved implements marketplace.Index.
-func (x helpIndex) Moved() ([]marketplace.ID, error) {
+func (x helpIndex) Moved() ([]core.ID, error) {
 	return x.a.ids(x.ctx, "SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival ORDER BY a.at, a.id")
 }
 
 // LandingElsewhere implements marketplace.Index.
-func (x helpIndex) LandingElsewhere(at []marketplace.Instant) (all []marketplace.OtherLanding, _ error) {
+func (x helpIndex) LandingElsewhere(at []core.Instant) (all []command.OtherLanding, _ error) {
 	seconds := make([]int64, len(at)) // JSON would write an instant as text
 	for i := range at {
 		seconds[i] = int64(at[i])
 	}
 	err := x.a.each(x.ctx, `SELECT org, staff_group, airport, at, import_key FROM arrival
 		WHERE at IN (SELECT value FROM json_each(?)) AND NOT closed ORDER BY at, id`, []any{list(seconds)}, func(scan scanner) error {
-		var l marketplace.OtherLanding
+		var l command.OtherLanding
 		var key []byte
 		err := scan(&l.Org, &l.Group, &l.Airport, &l.At, &key)
 		if copy(l.Import[:], key); !x.a.actsFor(l.Org) {
@@ -69,9 +73,9 @@ const namesCompared = 120
 // computer notices this as it adds them. Only a coordinator can read the names at two trusts.
 func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) error {
 	type candidate struct {
-		id   marketplace.ID
+		id   core.ID
 		org  string
-		at   marketplace.Instant
+		at   core.Instant
 		last int64
 	}
 	all, err := collect(ctx, a, `WITH due AS NOT MATERIALIZED (
@@ -79,7 +83,7 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) err
 		SELECT id, org, at, last_entry FROM due WHERE at IN (
 			SELECT at FROM due CROSS JOIN entry e ON e.aggregate = due.arrival GROUP BY at
 			HAVING min(arrival) <> max(arrival) AND (min(org) <> max(org) OR min(e.id) >> 40 <> max(e.id) >> 40) ORDER BY at LIMIT ?4)
-		ORDER BY at, id LIMIT ?4`, a.withAffairs(ctx, a.now, namesCompared, a.me.Roles.Has(marketplace.RoleCoordinator)),
+		ORDER BY at, id LIMIT ?4`, a.withAffairs(ctx, a.now, namesCompared, a.me.Roles.Has(core.RoleCoordinator)),
 		func(c *candidate) []any { return []any{&c.id, &c.org, &c.at, &c.last} })
 	if err != nil || len(all) == 0 {
 		return err
@@ -99,7 +103,7 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) err
 				continue
 			}
 			if other.org != c.org || slices.Contains(a.affairs(ctx).Orgs, c.org) && !referencesDiffer(opened[i], opened[k]) {
-				rows.ExpectedTwice = append(rows.ExpectedTwice, [2]marketplace.ID{other.id, c.id})
+				rows.ExpectedTwice = append(rows.ExpectedTwice, [2]core.ID{other.id, c.id})
 				break
 			}
 		}
@@ -107,13 +111,13 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) err
 	return nil
 }
 
-func referencesDiffer(one, other map[marketplace.Field]string) bool {
-	a, b := one[marketplace.FieldReference], other[marketplace.FieldReference]
+func referencesDiffer(one, other map[core.Field]string) bool {
+	a, b := one[core.FieldReference], other[core.FieldReference]
 	return a != "" && b != "" && a != b
 }
 
 // fillMovedGuests adds the guests who have changed organisation since the booking was made.
-func (a *asking) fillMovedGuests(ctx context.Context, d *marketplace.BookingDetail) error {
+func (a *asking) fillMovedGuests(ctx context.Context, d *bookings.BookingDetail) error {
 	for _, id := range d.Fold.Guests() {
 		now, _, err := plannedArrival(ctx, a, id)
 		if err != nil {
@@ -122,15 +126,15 @@ func (a *asking) fillMovedGuests(ctx context.Context, d *marketplace.BookingDeta
 		org := now.Facts.Org
 		moved := org != "" && a.sys.OrgOn(org, a.today) != a.sys.OrgOn(d.GuestOrg, a.today)
 		if moved && (d.State.Open() || a.actsFor(d.GuestOrg) || a.actsFor(org)) {
-			d.MovedGuests = append(d.MovedGuests, marketplace.MovedGuest{Arrival: id, Org: org, Mine: a.actsFor(org)})
+			d.MovedGuests = append(d.MovedGuests, guests.MovedGuest{Arrival: id, Org: org, Mine: a.actsFor(org)})
 		}
 	}
 	return nil
 }
 
-func (a *asking) fillMove(d *marketplace.ArrivalDetail, arrival *marketplace.Arrival) {
+func (a *asking) fillMove(d *arrivals.ArrivalDetail, arrival *core.Arrival) {
 	if !arrival.Closed && !arrival.Erased {
 		d.MovingTo = arrival.MovingTo
 	}
-	d.MovedAway = !a.actsFor(d.Org) && slices.ContainsFunc(arrival.Former, func(f marketplace.FormerOrg) bool { return a.actsFor(f.Org) })
+	d.MovedAway = !a.actsFor(d.Org) && slices.ContainsFunc(arrival.Former, func(f core.FormerOrg) bool { return a.actsFor(f.Org) })
 }

@@ -8,7 +8,12 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -25,7 +30,7 @@ func (p *move) everyone() {
 }
 
 func (p *move) to(by *sqlite.Store, org string) {
-	do(p.t, by, m.MoveArrival{Arrival: p.guest, Org: org})
+	do(p.t, by, arrivals.MoveArrival{Arrival: p.guest, Org: org})
 	p.everyone()
 }
 
@@ -64,38 +69,38 @@ var moves = map[string]func(*move){
 		name := p.page(p.lead).Given
 		p.to(p.founder, "RTP")
 		d := p.page(p.next)
-		p.equal(fmt.Sprint(d.Org, d.Given, d.BedState, d.HasPickup, len(d.Tasks)), fmt.Sprint("RTP", name, m.StateConfirmed, true, 1))
+		p.equal(fmt.Sprint(d.Org, d.Given, d.BedState, d.HasPickup, len(d.Tasks)), fmt.Sprint("RTP", name, core.StateConfirmed, true, 1))
 		expect.Contains(p.t, d.Tasks[0].Detail, "Travel time not checked") // her new trust is far from the room
 		p.equal(p.page(p.lead).Given, "")
 		p.equal([2]int{p.tasksOf(p.next, "moved_to_your_trust"), p.tasksOf(p.lead, "moved_to_your_trust")}, [2]int{1, 0})
-		do(p.t, p.next, m.NameTeam{Arrival: p.guest, Role: m.TeamLead, Person: p.person(p.next)})
+		do(p.t, p.next, arrivals.NameTeam{Arrival: p.guest, Role: core.TeamLead, Person: p.person(p.next)})
 		p.equal(p.tasksOf(p.next, "moved_to_your_trust"), 0)
 	},
 	"her booking and her page say where she has gone": func(p *move) {
-		moved := func(s *sqlite.Store) []m.MovedGuest {
+		moved := func(s *sqlite.Store) []guests.MovedGuest {
 			return sure(s.BookingDetail(p.t.Context(), p.booking)).MovedGuests
 		}
-		do(p.t, p.lead, m.MoveArrival{Arrival: p.guest, Org: "RTP"})
+		do(p.t, p.lead, arrivals.MoveArrival{Arrival: p.guest, Org: "RTP"})
 		p.equal(p.page(p.lead).MovingTo, "RTP")
 		expect.Len(p.t, moved(p.lead), 0)
 		p.everyone()
 		p.everyone()
 		p.equal([2]bool{p.page(p.lead).MovedAway, p.page(p.next).MovedAway}, [2]bool{true, false})
 		for _, s := range []*sqlite.Store{p.lead, p.next, p.host} {
-			expect.Equal(p.t, moved(s), []m.MovedGuest{{Arrival: p.guest, Org: "RTP", Mine: s == p.next}})
+			expect.Equal(p.t, moved(s), []guests.MovedGuest{{Arrival: p.guest, Org: "RTP", Mine: s == p.next}})
 		}
-		p.do(p.host, m.CancelBooking{Booking: p.booking, Side: m.SideHost, Reason: m.ReasonOther})
+		p.do(p.host, bookings.CancelBooking{Booking: p.booking, Side: core.SideHost, Reason: core.ReasonOther})
 		expect.Len(p.t, moved(p.host), 0)
 	},
 	"only the new trust looks for another bed": func(p *move) {
 		p.to(p.founder, "RTP")
-		p.do(p.host, m.CancelBooking{Booking: p.booking, Side: m.SideHost, Reason: m.ReasonOther})
+		p.do(p.host, bookings.CancelBooking{Booking: p.booking, Side: core.SideHost, Reason: core.ReasonOther})
 		p.everyone()
-		p.equal([2]int{p.tasksOf(p.next, m.TaskPlaceArrival), p.tasksOf(p.lead, m.TaskPlaceArrival)}, [2]int{1, 0})
-		p.equal(len(sure(p.lead.Gaps(p.t.Context(), m.GapFilter{})).Rows), 0)
+		p.equal([2]int{p.tasksOf(p.next, command.TaskPlaceArrival), p.tasksOf(p.lead, command.TaskPlaceArrival)}, [2]int{1, 0})
+		p.equal(len(sure(p.lead.Gaps(p.t.Context(), arrivals.GapFilter{})).Rows), 0)
 	},
 	"a lead's move waits for a coordinator's computer, and can be cancelled": func(p *move) {
-		do(p.t, p.lead, m.MoveArrival{Arrival: p.guest, Org: "RTP"})
+		do(p.t, p.lead, arrivals.MoveArrival{Arrival: p.guest, Org: "RTP"})
 		even(p.t, p.lead, p.next)
 		p.equal([2]int{p.tasksOf(p.lead, "move_waiting"), p.tasksOf(p.next, "move_waiting")}, [2]int{1, 1})
 		p.equal(p.page(p.next).Given, "")
@@ -106,27 +111,27 @@ var moves = map[string]func(*move){
 		p.equal([2]int{p.tasksOf(p.lead, "move_waiting"), p.tasksOf(p.next, "moved_to_your_trust")}, [2]int{0, 1})
 	},
 	"a lead cannot take another trust's arrival": func(p *move) {
-		_, err := p.next.Do(p.t.Context(), m.MoveArrival{Arrival: p.guest, Org: "RTP"})
-		p.equal(m.CodeOf(err), m.NotAllowed)
+		_, err := p.next.Do(p.t.Context(), arrivals.MoveArrival{Arrival: p.guest, Org: "RTP"})
+		p.equal(core.CodeOf(err), core.NotAllowed)
 	},
 	"worries stay with the trust that heard them, also after moving back": func(p *move) {
 		p.pastoral(p.host)
 		p.worries(p.lead, "The cold")
 		p.to(p.lead, "RTP")
-		p.equal(p.journey(p.next).Answers.Texts[m.FieldWorries], "")
-		p.equal(p.journey(p.next).Team[m.TeamPastoral].Named, false)
-		do(p.t, p.next, m.RecordAnswers{Arrival: p.guest, Texts: map[m.Field]string{m.FieldMotives: "Her sister"}})
+		p.equal(p.journey(p.next).Answers.Texts[core.FieldWorries], "")
+		p.equal(p.journey(p.next).Team[core.TeamPastoral].Named, false)
+		do(p.t, p.next, arrivals.RecordAnswers{Arrival: p.guest, Texts: map[core.Field]string{core.FieldMotives: "Her sister"}})
 		p.everyone()
 		p.to(p.next, "RXX")
 		texts := p.journey(p.lead).Answers.Texts
-		p.equal([2]string{texts[m.FieldWorries], texts[m.FieldMotives]}, [2]string{"The cold", ""})
+		p.equal([2]string{texts[core.FieldWorries], texts[core.FieldMotives]}, [2]string{"The cold", ""})
 		p.equal(p.tasksOf(p.lead, "moved_to_your_trust"), 1)
 	},
 	"an edit that crossed with the move reaches the new trust": func(p *move) {
 		seen := new(p.page(p.lead)).Seen()
 		edited := seen.Personal
 		edited.Phone = "07700 900555"
-		do(p.t, p.lead, m.ChangeArrival{Arrival: p.guest, Facts: seen.Facts, Personal: &edited, Was: seen})
+		do(p.t, p.lead, arrivals.ChangeArrival{Arrival: p.guest, Facts: seen.Facts, Personal: &edited, Was: seen})
 		p.c.now = p.c.now.Add(time.Minute)
 		p.to(p.founder, "RTP")
 		p.equal(p.page(p.next).Phone, "07700 900555")
@@ -150,13 +155,13 @@ var moves = map[string]func(*move){
 		p.expects("RXX")
 	},
 	"two people add her to one trust while apart": func(p *move) {
-		add := func(by *sqlite.Store, name, ref string) m.ID {
-			return do(p.t, by, m.RecordArrival{
-				Facts:    m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.LandingOn(p.dates.From), Nights: 28},
-				Personal: m.Personal{Given: name, Family: "Twice", Reference: ref},
+		add := func(by *sqlite.Store, name, ref string) core.ID {
+			return do(p.t, by, arrivals.RecordArrival{
+				Facts:    core.ArrivalFacts{Org: "RXX", Group: "nurse", At: core.LandingOn(p.dates.From), Nights: 28},
+				Personal: core.Personal{Given: name, Family: "Twice", Reference: ref},
 			}).Began[0]
 		}
-		same := m.SamePerson{Arrival: add(p.lead, "Bisi", ""), Other: add(p.founder, "Bisi", "")}
+		same := amend.SamePerson{Arrival: add(p.lead, "Bisi", ""), Other: add(p.founder, "Bisi", "")}
 		add(p.lead, "Mary", "N1")
 		add(p.founder, "Mary", "N2")
 		p.everyone()
@@ -177,7 +182,7 @@ func TestMovingToAnotherTrust(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := &move{plan: newPlan(t)}
-			p.next = invite(t, p.founder, p.c, t.TempDir(), "Helen Marsh", "RTP", m.RoleLead)
+			p.next = invite(t, p.founder, p.c, t.TempDir(), "Helen Marsh", "RTP", core.RoleLead)
 			p.everyone()
 			play(p)
 		})

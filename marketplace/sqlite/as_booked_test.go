@@ -5,18 +5,21 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 func TestAHostWhoIsALeadIsNotShownThatTheirRoomWasPaidAsBooked(t *testing.T) {
 	b := newRentBag(t)
-	hostAndLead := invite(t, b.founder, b.c, t.TempDir(), "Hana Moss", "RA2", m.RoleLead|m.RoleHost)
+	hostAndLead := invite(t, b.founder, b.c, t.TempDir(), "Hana Moss", "RA2", core.RoleLead|core.RoleHost)
 	evenAll(t, b.founder, b.lead, hostAndLead)
 	hers := b.lodgeNextTo(sure(hostAndLead.Me(t.Context())).Person)
-	nights := func(reader *sqlite.Store) int { return sure(reader.Nights(t.Context(), m.NightsFilter{}))[0].Nights }
-	before, empty := nights(b.lead), m.Range{From: b.dates.From + 1, To: b.dates.From + 3}
-	chosen := []m.PaidAsBooked{{Booking: hers, Nights: empty}}
+	nights := func(reader *sqlite.Store) int {
+		return sure(reader.Nights(t.Context(), nights.NightsFilter{}))[0].Nights
+	}
+	before, empty := nights(b.lead), core.Range{From: b.dates.From + 1, To: b.dates.From + 3}
+	chosen := []core.PaidAsBooked{{Booking: hers, Nights: empty}}
 	b.do(b.lead, b.month(b.lead, b.dates.From).PayingAsBooked(chosen).List)
 	evenAll(t, b.founder, b.lead, hostAndLead)
 	for reader, want := range map[*sqlite.Store]int{b.lead: 1, b.founder: 1, hostAndLead: 0} {

@@ -8,8 +8,9 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -36,10 +37,10 @@ func TestAfterAnUpgrade(t *testing.T) {
 	if err != nil || len(report.Problems) > 0 {
 		t.Errorf("verify: %v %q", err, report.Problems)
 	}
-	rooms, err := s.Rooms(ctx, marketplace.RoomFilter{})
+	rooms, err := s.Rooms(ctx, rooms.RoomFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, rooms, 2)
-	var until []marketplace.Date
+	var until []core.Date
 	for _, r := range rooms {
 		d, err := s.RoomDetail(ctx, r.Room)
 		if err != nil {
@@ -52,7 +53,7 @@ func TestAfterAnUpgrade(t *testing.T) {
 			until = append(until, d.CheckedUntil)
 		}
 	}
-	if want := marketplace.NewDate(2027, time.April, 13); len(until) != 1 || until[0] != want {
+	if want := core.NewDate(2027, time.April, 13); len(until) != 1 || until[0] != want {
 		t.Errorf("the checks hold until %v, not %v", until, want)
 	}
 	system, _, err := s.Identity(ctx)
@@ -124,10 +125,10 @@ func TestAttachedEntries(t *testing.T) {
 	room := l.world.Founder.Room()
 	until := l.world.Today() + 100
 	l.take()
-	good := encoded(t, marketplace.RoomChecked{Room: room, Until: until})
+	good := encoded(t, core.RoomChecked{Room: room, Until: until})
 	l.raw(l.world.Founder, oplog.Draft{Kind: "room.checked", Version: 1, Facts: good})
-	l.raw(l.world.Founder, oplog.Draft{Kind: "room.checked", Version: 1, Subject: oplog.ID(room), Facts: encoded(t, marketplace.RoomChecked{Room: room, Until: until + 1})})
-	l.raw(l.world.Founder, oplog.Draft{Kind: "room.checked", Version: 1, Facts: encoded(t, marketplace.RoomChecked{Until: until})})
+	l.raw(l.world.Founder, oplog.Draft{Kind: "room.checked", Version: 1, Subject: oplog.ID(room), Facts: encoded(t, core.RoomChecked{Room: room, Until: until + 1})})
+	l.raw(l.world.Founder, oplog.Draft{Kind: "room.checked", Version: 1, Facts: encoded(t, core.RoomChecked{Until: until})})
 	l.raw(l.world.Founder, oplog.Draft{Kind: "room.checked", Version: 9, Facts: good})
 	var digests []string
 	for seed := range uint64(4) {
@@ -156,14 +157,14 @@ func TestAttachedEntries(t *testing.T) {
 func TestAttachedEntriesAreWrittenAgain(t *testing.T) {
 	founder, c := found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
-	today := marketplace.DateOf(c.now)
+	today := core.DateOf(c.now)
 	for i, s := range []*sqlite.Store{one, two} {
 		c.now = c.now.Add(time.Minute)
 		room := live(t, s, c, int32(i))
-		do(t, s, marketplace.ChangeRoom{Room: room, Facts: detail(t, s, room).Facts, Safety: &marketplace.RoomSafety{
+		do(t, s, rooms.ChangeRoom{Room: room, Facts: detail(t, s, room).Facts, Safety: &rooms.RoomSafety{
 			VouchedBy: "Ann", Gas: today, SmokeAlarm: today, COAlarm: today, Electrical: today,
 		}})
 	}
@@ -172,7 +173,7 @@ func TestAttachedEntriesAreWrittenAgain(t *testing.T) {
 		expect.AtMost(t, reissued(t, s).Left, 0)
 		even(t, founder, s)
 	}
-	rooms, err := founder.Rooms(t.Context(), marketplace.RoomFilter{})
+	rooms, err := founder.Rooms(t.Context(), rooms.RoomFilter{})
 	if err != nil || len(rooms) != 2 {
 		t.Fatalf("%d rooms (%v)", len(rooms), err)
 	}
@@ -183,7 +184,7 @@ func TestAttachedEntriesAreWrittenAgain(t *testing.T) {
 	}
 }
 
-func detail(t *testing.T, s *sqlite.Store, room marketplace.ID) marketplace.RoomDetail {
+func detail(t *testing.T, s *sqlite.Store, room core.ID) rooms.RoomDetail {
 	t.Helper()
 	d, err := s.RoomDetail(t.Context(), room)
 	if err != nil {

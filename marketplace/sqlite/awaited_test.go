@@ -6,7 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -14,11 +17,11 @@ import (
 // TestManyWaitForNothing: entries that wait for ever do not slow down commands.
 func TestManyWaitForNothing(t *testing.T) {
 	founder, c := found(t)
-	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
-	act := func() { do(t, founder, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane"}) }
+	act := func() { do(t, founder, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane"}) }
 	before := testing.AllocsPerRun(5, act)
-	if err := sqlite.Await(founder, 5000, marketplace.Ref{Device: host.Device(), Seq: 1 << 30}); err != nil {
+	if err := sqlite.Await(founder, 5000, core.Ref{Device: host.Device(), Seq: 1 << 30}); err != nil {
 		t.Fatal(err)
 	}
 	if after := testing.AllocsPerRun(5, act); after > before+1000 {
@@ -29,7 +32,7 @@ func TestManyWaitForNothing(t *testing.T) {
 // awaiting is a node that a calendar was handed to, and waits for the log of the keeper before.
 type awaiting struct {
 	node, host *sqlite.Store
-	old        marketplace.DeviceID // of that log, which the host has
+	old        core.DeviceID // of that log, which the host has
 	now        func() time.Time
 }
 
@@ -38,8 +41,8 @@ func newAwaiting(t *testing.T, o sqlite.Options) awaiting {
 	ctx := context.Background()
 	founder, c := found(t)
 	o.Now = c.Now
-	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
-	i, err := founder.Invite(ctx, marketplace.InvitePerson{Name: "The node", Org: "RA2", Roles: marketplace.RoleHost})
+	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
+	i, err := founder.Invite(ctx, members.InvitePerson{Name: "The node", Org: "RA2", Roles: core.RoleHost})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,11 +56,11 @@ func newAwaiting(t *testing.T, o sqlite.Options) awaiting {
 	room := live(t, host, c, 0)
 	carry(t, host, node)
 	w := awaiting{node: node, host: host, old: host.Device(), now: c.Now}
-	do(t, host, marketplace.AddHome{LodgerLimit: 2, Address: "2 Mill Lane, Guildford"})
+	do(t, host, rooms.AddHome{LodgerLimit: 2, Address: "2 Mill Lane, Guildford"})
 	if _, err := host.Reissue(ctx); err != nil {
 		t.Fatal(err)
 	}
-	do(t, host, marketplace.HandKeeper{Room: room, To: node.Device()})
+	do(t, host, rooms.HandKeeper{Room: room, To: node.Device()})
 	if carryLog(t, host, node, host.Device()) {
 		t.Fatal("the node begins without the log of the first keeper")
 	}
@@ -67,7 +70,7 @@ func newAwaiting(t *testing.T, o sqlite.Options) awaiting {
 // TestAwaitedRoomIsGone lets rooms that are gone wait beside one that is there.
 func TestAwaitedRoomIsGone(t *testing.T) {
 	w := newAwaiting(t, sqlite.Options{})
-	if err := sqlite.Await(w.node, 3, marketplace.Ref{Device: w.old, Seq: 1}); err != nil {
+	if err := sqlite.Await(w.node, 3, core.Ref{Device: w.old, Seq: 1}); err != nil {
 		t.Fatal(err)
 	}
 	if !carryLog(t, w.host, w.node, w.old) {
@@ -80,7 +83,7 @@ func TestAwaitedRoomIsGone(t *testing.T) {
 func TestReaderGrowsALog(t *testing.T) {
 	ctx := context.Background()
 	w := newAwaiting(t, sqlite.Options{MachineID: "this one"})
-	do(t, w.node, marketplace.AddHome{LodgerLimit: 1, Address: "5 Mill Lane"})
+	do(t, w.node, rooms.AddHome{LodgerLimit: 1, Address: "5 Mill Lane"})
 	reader, err := sqlite.Open(ctx, w.node.Dir(), sqlite.Options{Now: w.now, MachineID: "another"})
 	if err != nil {
 		t.Fatal(err)
@@ -94,7 +97,7 @@ func TestReaderGrowsALog(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	do(t, w.node, marketplace.AddHome{LodgerLimit: 1, Address: "6 Mill Lane"})
+	do(t, w.node, rooms.AddHome{LodgerLimit: 1, Address: "6 Mill Lane"})
 	if after, err := w.node.Vector(ctx); err != nil || after[self] < before[self]+2 {
 		t.Errorf("the node writes %d entries and does not begin (%v)", after[self]-before[self], err)
 	}
@@ -104,7 +107,7 @@ func TestReaderGrowsALog(t *testing.T) {
 func TestCompleteUpTo(t *testing.T) {
 	ctx := context.Background()
 	founder, c := found(t)
-	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
 	vector, err := founder.Vector(ctx)
 	if err != nil {
@@ -113,20 +116,20 @@ func TestCompleteUpTo(t *testing.T) {
 	last := vector[oplog.DeviceID(host.Device())]
 	for _, c := range []struct {
 		name string
-		last marketplace.Ref
+		last core.Ref
 		want bool
 	}{
-		{"its last entry", marketplace.Ref{Device: host.Device(), Seq: last}, true},
-		{"the one after", marketplace.Ref{Device: host.Device(), Seq: last + 1}, false},
-		{"past all that a file holds", marketplace.Ref{Device: host.Device(), Seq: 1 << 40}, false},
-		{"past what a column holds", marketplace.Ref{Device: host.Device(), Seq: 1 << 63}, false},
-		{"past all", marketplace.Ref{Device: host.Device(), Seq: math.MaxUint64}, false},
-		{"a stranger's", marketplace.Ref{Device: marketplace.DeviceID{1}, Seq: 1}, false},
-		{"its own", marketplace.Ref{Device: founder.Device(), Seq: 1 << 30}, true},
+		{"its last entry", core.Ref{Device: host.Device(), Seq: last}, true},
+		{"the one after", core.Ref{Device: host.Device(), Seq: last + 1}, false},
+		{"past all that a file holds", core.Ref{Device: host.Device(), Seq: 1 << 40}, false},
+		{"past what a column holds", core.Ref{Device: host.Device(), Seq: 1 << 63}, false},
+		{"past all", core.Ref{Device: host.Device(), Seq: math.MaxUint64}, false},
+		{"a stranger's", core.Ref{Device: core.DeviceID{1}, Seq: 1}, false},
+		{"its own", core.Ref{Device: founder.Device(), Seq: 1 << 30}, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var here bool
-			if err := sqlite.InView(founder, func(v marketplace.View) { here = v.Complete(c.last) }); err != nil || here != c.want {
+			if err := sqlite.InView(founder, func(v command.View) { here = v.Complete(c.last) }); err != nil || here != c.want {
 				t.Errorf("complete: %v (%v)", here, err)
 			}
 		})

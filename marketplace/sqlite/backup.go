@@ -10,7 +10,7 @@ import (
 	"runtime"
 
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 )
@@ -34,7 +34,7 @@ func (s *Store) Backup(ctx context.Context, file string, progress Progress) erro
 
 func (s *Store) backup(ctx context.Context, file string, progress Progress) error {
 	if onDisk(file) {
-		return marketplace.Errorf(marketplace.Refused, "There is already a file at %s. Choose another name for the backup.", file)
+		return core.Errorf(core.Refused, "There is already a file at %s. Choose another name for the backup.", file)
 	}
 	var copied snapshot
 	defer copied.discard()
@@ -56,7 +56,7 @@ func (s *Store) backup(ctx context.Context, file string, progress Progress) erro
 	if err := saveBackup(file, copied.pages, readers); err != nil || sound {
 		return err
 	}
-	e := marketplace.Errorf(marketplace.Damaged, "Settle has saved a backup, but some records on this computer are damaged. "+
+	e := core.Errorf(core.Damaged, "Settle has saved a backup, but some records on this computer are damaged. "+
 		"Keep your earlier backups. %s", adviceRestore)
 	e.Err = ErrBackedUpDamage
 	return e
@@ -70,7 +70,7 @@ func (a *asking) backupReaders(ctx context.Context) (readers []identity.Recipien
 	}
 	rings, err := a.s.readableRings(ctx, a.querier, a.sys)
 	for _, r := range rings {
-		if r.For.Ring == marketplace.RingRecovery && r.Made.Device == a.sys.Founded.Device {
+		if r.For.Ring == core.RingRecovery && r.Made.Device == a.sys.Founded.Device {
 			readers = append(readers, identity.Recipient(r.Recipient))
 		}
 	}

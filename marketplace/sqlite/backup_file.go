@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 )
@@ -60,7 +60,7 @@ func (s *Store) CheckBackup(path string, stepped func() error) (err error) {
 	case errors.Is(err, io.EOF):
 		return nil
 	case errors.Is(err, identity.ErrDamaged), errors.Is(err, identity.ErrNotForYou):
-		return marketplace.Errorf(marketplace.Unavailable, "Settle could not read the backup that it had just saved in %s. "+
+		return core.Errorf(core.Unavailable, "Settle could not read the backup that it had just saved in %s. "+
 			"Choose another drive.", filepath.Dir(path))
 	}
 	return err
@@ -75,7 +75,7 @@ func openBackup(file io.Reader, keys []identity.Key) (io.Reader, error) {
 		return r, nil
 	}
 	if string(head) != backupHead {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "This backup was made by a newer version of Settle. "+
+		return nil, core.Errorf(core.Unavailable, "This backup was made by a newer version of Settle. "+
 			"Install the latest version, then restore it again.")
 	}
 	if _, err := r.Discard(len(backupHead)); err != nil {

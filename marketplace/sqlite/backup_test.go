@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -23,7 +23,7 @@ func TestABackupShowsNothingWithoutAKey(t *testing.T) {
 	}
 	to := t.TempDir()
 	_, _, err = sqlite.Restore(t.Context(), backup, to, sqlite.Restoring{})
-	expect.Equal(t, marketplace.CodeOf(err), marketplace.Refused)
+	expect.Equal(t, core.CodeOf(err), core.Refused)
 	expect.Equal(t, sqlite.Exists(to), false)
 }
 
@@ -50,7 +50,7 @@ func TestAnAlteredBackupIsRefused(t *testing.T) {
 		for _, file := range files {
 			expect.NoError(t, os.WriteFile(backup, file, 0o600))
 			_, _, err := sqlite.Restore(t.Context(), backup, dir, sqlite.Restoring{Options: sqlite.Options{Now: c.Now}})
-			expect.Contains(t, marketplace.Sentence(err), want, len(file))
+			expect.Contains(t, core.Sentence(err), want, len(file))
 		}
 	}
 }

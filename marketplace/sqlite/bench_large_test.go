@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -32,14 +32,14 @@ func (c *crowd) illustrate(b *testing.B, s *sqlite.Store) {
 		})
 	}
 	wg.Wait()
-	photos := make([]marketplace.Photo, benchPhotos)
+	photos := make([]core.Photo, benchPhotos)
 	for i, jpeg := range pictures {
-		photos[i] = marketplace.Photo{
-			Blob: must[marketplace.BlobID](b)(s.PutPhoto(ctx, jpeg)), Width: marketplace.MaxPhotoSide, Height: photoHeight, Size: len(jpeg),
+		photos[i] = core.Photo{
+			Blob: must[core.BlobID](b)(s.PutPhoto(ctx, jpeg)), Width: core.MaxPhotoSide, Height: photoHeight, Size: len(jpeg),
 		}
 	}
 	for _, r := range c.Rooms {
-		r.Photos = []marketplace.Photo{photos[c.IntN(len(photos))]}
+		r.Photos = []core.Photo{photos[c.IntN(len(photos))]}
 	}
 }
 
@@ -49,10 +49,10 @@ const photoHeight = 1200
 // some 300 kilobytes.
 func picture(seed uint64) []byte {
 	random := rand.New(rand.NewPCG(seed, 7))
-	img := image.NewYCbCr(image.Rect(0, 0, marketplace.MaxPhotoSide, photoHeight), image.YCbCrSubsampleRatio420)
+	img := image.NewYCbCr(image.Rect(0, 0, core.MaxPhotoSide, photoHeight), image.YCbCrSubsampleRatio420)
 	wide, high, turn := 60+300*random.Float64(), 60+300*random.Float64(), 6*random.Float64()
 	for y := range photoHeight {
-		for x := range marketplace.MaxPhotoSide {
+		for x := range core.MaxPhotoSide {
 			shape := math.Sin(float64(x)/wide+turn) * math.Cos(float64(y)/high)
 			img.Y[y*img.YStride+x] = uint8(120 + 70*shape + float64(random.IntN(18)))
 		}

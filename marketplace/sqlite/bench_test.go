@@ -8,7 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -21,18 +24,18 @@ func BenchmarkAct(b *testing.B) {
 		for _, on := range []string{"home", "room"} {
 			b.Run(fmt.Sprintf("%s,flush=%v", on, flush), func(b *testing.B) {
 				s := hosted(b, copyDir(b, template), l)
-				home := do(b, s, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+				home := do(b, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 				room := listed(b, s, home)
-				dates := []marketplace.Range{l.world.Stay(300, 7)}
-				acts := map[string]func(n int) marketplace.Command{
-					"home": func(n int) marketplace.Command {
-						return marketplace.ChangeHome{Home: home, LodgerLimit: 1 + n%2, Address: "1 Mill Lane, Guildford"}
+				dates := []core.Range{l.world.Stay(300, 7)}
+				acts := map[string]func(n int) command.Command{
+					"home": func(n int) command.Command {
+						return rooms.ChangeHome{Home: home, LodgerLimit: 1 + n%2, Address: "1 Mill Lane, Guildford"}
 					},
-					"room": func(n int) marketplace.Command {
+					"room": func(n int) command.Command {
 						if n%2 == 0 {
-							return marketplace.BlockDates{Room: room, Ranges: dates}
+							return rooms.BlockDates{Room: room, Ranges: dates}
 						}
-						return marketplace.OpenDates{Room: room, Ranges: dates}
+						return rooms.OpenDates{Room: room, Ranges: dates}
 					},
 				}
 				if !flush {
@@ -49,7 +52,7 @@ func BenchmarkAct(b *testing.B) {
 					n := len(took)
 					if n%40 == 0 { // a fresh one before its history grows longer than any real one
 						b.StopTimer()
-						home = do(b, s, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+						home = do(b, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 						room = listed(b, s, home)
 						b.StartTimer()
 					}
@@ -65,14 +68,14 @@ func BenchmarkAct(b *testing.B) {
 	}
 }
 
-func listed(b testing.TB, s *sqlite.Store, home marketplace.ID) marketplace.ID {
+func listed(b testing.TB, s *sqlite.Store, home core.ID) core.ID {
 	b.Helper()
-	return do(b, s, marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: marketplace.BedDouble,
-			Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes, Guests: 1,
+	return do(b, s, rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: core.BedDouble,
+			Bathroom: core.BathroomShared, Shared: core.SharedYes, Guests: 1,
 		},
-		Words: marketplace.RoomWords{Title: "Quiet double room"}, Week: 11000,
+		Words: rooms.RoomWords{Title: "Quiet double room"}, Week: 11000,
 	}).Began[0]
 }
 
@@ -137,23 +140,23 @@ func BenchmarkImport(b *testing.B) {
 	for b.Loop() {
 		b.StopTimer()
 		s, c := found(b)
-		today := marketplace.DateOf(c.now)
-		var rooms []marketplace.Command
+		today := core.DateOf(c.now)
+		var theRooms []command.Command
 		for n := range 438 {
-			var ranges []marketplace.Range
+			var ranges []core.Range
 			for k := range 7 + n%5/2 {
-				ranges = append(ranges, marketplace.Range{From: today + marketplace.Date(20*k+10), To: today + marketplace.Date(20*k+15)})
+				ranges = append(ranges, core.Range{From: today + core.Date(20*k+10), To: today + core.Date(20*k+15)})
 			}
-			rooms = append(rooms, marketplace.ImportRoom{
-				Facts: marketplace.RoomFacts{
-					HostOrg: "RA2", Outcode: "GU2", Cell: marketplace.Cell{Lat: 5120 + int32(n%40), Lon: -60}, Area: "Guildford",
-					Bed: marketplace.BedDouble, Bathroom: marketplace.BathroomShared, Guests: 1, Import: [16]byte{1, byte(n), byte(n >> 8)},
+			theRooms = append(theRooms, imports.ImportRoom{
+				Facts: core.RoomFacts{
+					HostOrg: "RA2", Outcode: "GU2", Cell: core.Cell{Lat: 5120 + int32(n%40), Lon: -60}, Area: "Guildford",
+					Bed: core.BedDouble, Bathroom: core.BathroomShared, Guests: 1, Import: [16]byte{1, byte(n), byte(n >> 8)},
 				},
-				Words:     marketplace.RoomWords{Title: "Quiet double room", Description: "At the back of the house."},
+				Words:     rooms.RoomWords{Title: "Quiet double room", Description: "At the back of the house."},
 				Reference: fmt.Sprint("R", n), Safety: "Smoke alarm: yes", Week: 9000, Unavailable: ranges,
 			})
 		}
 		b.StartTimer()
-		do(b, s, marketplace.Batch{Commands: rooms})
+		do(b, s, command.Batch{Commands: theRooms})
 	}
 }

@@ -4,23 +4,23 @@ import (
 	"context"
 	"crypto/sha256"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
 // maxBlob bounds a photo as it is stored: 1,600 pixels of JPEG need a few hundred kilobytes.
 const maxBlob = 2 << 20
 
-var errPhotoSize = marketplace.Errorf(marketplace.Invalid, "The photo must be 2 MB or smaller. Choose a smaller photo.")
+var errPhotoSize = core.Errorf(core.Invalid, "The photo must be 2 MB or smaller. Choose a smaller photo.")
 
 // PutPhoto stores a photo that is already re-encoded and stripped of metadata, and returns the id for AddPhoto. It is
 // idempotent. A photo that is not added to a listing within an hour is deleted. It fails with Invalid if the photo is
 // empty or too large.
-func (s *Store) PutPhoto(ctx context.Context, jpeg []byte) (marketplace.BlobID, error) {
+func (s *Store) PutPhoto(ctx context.Context, jpeg []byte) (core.BlobID, error) {
 	if len(jpeg) == 0 || len(jpeg) > maxBlob {
-		return marketplace.BlobID{}, errPhotoSize
+		return core.BlobID{}, errPhotoSize
 	}
-	id := marketplace.BlobID(sha256.Sum256(jpeg))
+	id := core.BlobID(sha256.Sum256(jpeg))
 	err := s.write(ctx, func(t *tx) error {
 		if err := t.exec(ctx, `INSERT OR IGNORE INTO own_photo (blob) VALUES (?)`, id); err != nil {
 			return err
@@ -34,7 +34,7 @@ func (s *Store) PutPhoto(ctx context.Context, jpeg []byte) (marketplace.BlobID, 
 }
 
 // Blob returns a photo's bytes for another replica, or false if they are not stored or no room shows them.
-func (s *Store) Blob(ctx context.Context, id marketplace.BlobID) (jpeg []byte, ok bool, err error) {
+func (s *Store) Blob(ctx context.Context, id core.BlobID) (jpeg []byte, ok bool, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
 		ok, err = one(ctx, q, `SELECT bytes FROM blob WHERE id = ?1 AND EXISTS (SELECT 1 FROM photo WHERE blob = ?1)`, []any{id}, &jpeg)
 		return err
@@ -48,14 +48,14 @@ func (s *Store) PutBlob(ctx context.Context, jpeg []byte) error {
 	if len(jpeg) == 0 || len(jpeg) > maxBlob {
 		return errPhotoSize
 	}
-	id := marketplace.BlobID(sha256.Sum256(jpeg))
+	id := core.BlobID(sha256.Sum256(jpeg))
 	return s.write(ctx, func(t *tx) error {
 		shown, err := one(ctx, t, `SELECT room FROM photo WHERE blob = ?`, []any{id}, nil)
 		if err != nil {
 			return err
 		}
 		if !shown {
-			return marketplace.Errorf(marketplace.Refused, "Another computer sent a photo that is not part of any listing, "+
+			return core.Errorf(core.Refused, "Another computer sent a photo that is not part of any listing, "+
 				"so Settle did not save it.")
 		}
 		if err := t.exec(ctx, `INSERT INTO blob (id, bytes) VALUES (?, ?) ON CONFLICT (id) DO NOTHING`, id, jpeg); err != nil {
@@ -66,9 +66,9 @@ func (s *Store) PutBlob(ctx context.Context, jpeg []byte) error {
 }
 
 // notifyPhoto notifies subscribers of the rooms that show a newly stored photo.
-func (t *tx) notifyPhoto(ctx context.Context, id marketplace.BlobID) error {
+func (t *tx) notifyPhoto(ctx context.Context, id core.BlobID) error {
 	return t.each(ctx, `SELECT room.id FROM photo JOIN room ON room.room = photo.room WHERE photo.blob = ?`, []any{id}, func(scan scanner) error {
-		var subject marketplace.ID
+		var subject core.ID
 		if err := scan(&subject); err != nil {
 			return err
 		}
@@ -82,16 +82,16 @@ func (t *tx) notifyPhoto(ctx context.Context, id marketplace.BlobID) error {
 
 // MissingBlobs returns up to limit photos that rooms show but that are not stored. The choice is random, so that photos
 // which no peer has do not block the rest.
-func (s *Store) MissingBlobs(ctx context.Context, limit int) ([]marketplace.BlobID, error) {
-	return get(ctx, s.readers.look, func(q querier) ([]marketplace.BlobID, error) {
-		return collectColumn[marketplace.BlobID](ctx, q,
+func (s *Store) MissingBlobs(ctx context.Context, limit int) ([]core.BlobID, error) {
+	return get(ctx, s.readers.look, func(q querier) ([]core.BlobID, error) {
+		return collectColumn[core.BlobID](ctx, q,
 			`SELECT DISTINCT blob FROM photo WHERE NOT EXISTS (SELECT 1 FROM blob WHERE id = photo.blob) ORDER BY random() LIMIT ?`, []any{limit})
 	})
 }
 
 // OwnPhoto is a photo that was added here.
 type OwnPhoto struct {
-	ID     marketplace.BlobID
+	ID     core.BlobID
 	Size   int
 	Seq    uint64         // of the entry in this device's log that added it; 0 under an earlier key
 	Holder oplog.DeviceID // the last peer that confirmed having it; zero for none

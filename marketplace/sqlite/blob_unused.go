@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // How long a photo that no listing shows stays on the disk. It is not served meanwhile.
@@ -18,19 +18,19 @@ const (
 
 // releasePhoto notes when to delete a stored photo, unless a listing shows it by then. certain means that no entry that
 // is out of effect can bring it back.
-func (t *tx) releasePhoto(ctx context.Context, id marketplace.BlobID, after time.Duration, certain bool) error {
+func (t *tx) releasePhoto(ctx context.Context, id core.BlobID, after time.Duration, certain bool) error {
 	return t.exec(ctx, `INSERT OR REPLACE INTO unused_photo (blob, until, certain) SELECT id, ?, ? FROM blob WHERE id = ?`,
 		t.now.Add(after).Unix(), certain, id)
 }
 
 // dropPhotos deletes a room's rows in the table photo, and releases the photos that r no longer shows. r may be nil.
-func dropPhotos(ctx context.Context, t *tx, room int64, r *marketplace.Room) error {
-	shown, err := collectColumn[marketplace.BlobID](ctx, t, "SELECT blob FROM photo WHERE room = ?", []any{room})
+func dropPhotos(ctx context.Context, t *tx, room int64, r *core.Room) error {
+	shown, err := collectColumn[core.BlobID](ctx, t, "SELECT blob FROM photo WHERE room = ?", []any{room})
 	if err != nil || len(shown) == 0 {
 		return err
 	}
 	for _, id := range shown {
-		is := func(p marketplace.Photo) bool { return p.Blob == id }
+		is := func(p core.Photo) bool { return p.Blob == id }
 		if r != nil && slices.ContainsFunc(r.Photos, is) {
 			continue
 		}
@@ -44,8 +44,8 @@ func dropPhotos(ctx context.Context, t *tx, room int64, r *marketplace.Room) err
 // releaseErasedPhotos lets this transaction delete the photos that a room's entries have erased.
 func (t *tx) releaseErasedPhotos(ctx context.Context, entries []storedEntry) error {
 	for i := range entries {
-		f, ok := entries[i].entry.Fact.(*marketplace.RoomPhotosErased)
-		if !ok || entries[i].outcome != marketplace.Applied {
+		f, ok := entries[i].entry.Fact.(*core.RoomPhotosErased)
+		if !ok || entries[i].outcome != core.Applied {
 			continue
 		}
 		for _, id := range f.Photos {
@@ -58,7 +58,7 @@ func (t *tx) releaseErasedPhotos(ctx context.Context, entries []storedEntry) err
 }
 
 type unusedPhoto struct {
-	id                  marketplace.BlobID
+	id                  core.BlobID
 	certain, shown, own bool
 }
 

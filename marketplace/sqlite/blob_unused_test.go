@@ -6,8 +6,13 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -17,8 +22,8 @@ type album struct {
 	c             *clock
 	founder, host *sqlite.Store
 	dirs          []string
-	room          m.ID
-	photo         m.BlobID
+	room          core.ID
+	photo         core.BlobID
 }
 
 const photoPattern = "the pixels of an attic with a skylight "
@@ -29,7 +34,7 @@ var photoBytes = bytes.Repeat([]byte(photoPattern), 500)
 func newAlbum(t *testing.T) *album {
 	a := &album{t: t, c: &clock{markettest.Start}, dirs: []string{t.TempDir(), t.TempDir()}}
 	a.founder = foundIn(t, a.dirs[0], a.c)
-	a.host = invite(t, a.founder, a.c, a.dirs[1], "Siân Rees", "RA2", m.RoleHost)
+	a.host = invite(t, a.founder, a.c, a.dirs[1], "Siân Rees", "RA2", core.RoleHost)
 	even(t, a.founder, a.host)
 	a.room, a.photo = live(t, a.host, a.c, 0), sure(a.host.PutPhoto(t.Context(), photoBytes))
 	a.do(a.host, a.add(a.room))
@@ -37,11 +42,11 @@ func newAlbum(t *testing.T) *album {
 	return a
 }
 
-func (a *album) add(room m.ID) m.AddPhoto {
-	return m.AddPhoto{Room: room, Photo: a.photo, Width: 10, Height: 10, Size: len(photoBytes)}
+func (a *album) add(room core.ID) rooms.AddPhoto {
+	return rooms.AddPhoto{Room: room, Photo: a.photo, Width: 10, Height: 10, Size: len(photoBytes)}
 }
 
-func (a *album) do(s *sqlite.Store, c m.Command) {
+func (a *album) do(s *sqlite.Store, c command.Command) {
 	do(a.t, s, c)
 	even(a.t, a.founder, a.host)
 }
@@ -67,7 +72,7 @@ func (a *album) shared(want bool) {
 		expect.Equal(a.t, served, want)
 		_, err = s.Photo(a.t.Context(), a.photo)
 		expect.Equal(a.t, err == nil, want)
-		expect.Equal(a.t, len(sure(s.HeldBlobs(a.t.Context(), m.BlobID{}, 9))) == 1, want)
+		expect.Equal(a.t, len(sure(s.HeldBlobs(a.t.Context(), core.BlobID{}, 9))) == 1, want)
 		expect.Equal(a.t, s.PutBlob(a.t.Context(), photoBytes) == nil, want)
 		expect.Len(a.t, sure(s.MissingBlobs(a.t.Context(), 9)), 0)
 	}
@@ -76,7 +81,7 @@ func (a *album) shared(want bool) {
 var unusedPhotos = map[string]func(*album){
 	"a removed photo is not shared, and is deleted after an hour": func(a *album) {
 		a.wait(48 * time.Hour)
-		a.do(a.host, m.RemovePhoto{Room: a.room, Photo: a.photo})
+		a.do(a.host, rooms.RemovePhoto{Room: a.room, Photo: a.photo})
 		a.shared(false)
 		a.wait(59 * time.Minute)
 		a.onDisks(true, true)
@@ -85,9 +90,9 @@ var unusedPhotos = map[string]func(*album){
 		a.shared(false)
 	},
 	"a removal can be undone": func(a *album) {
-		a.do(a.host, m.RemovePhoto{Room: a.room, Photo: a.photo})
+		a.do(a.host, rooms.RemovePhoto{Room: a.room, Photo: a.photo})
 		a.wait(time.Minute)
-		a.do(a.host, m.AddPhoto{Room: a.room, Photo: a.photo})
+		a.do(a.host, rooms.AddPhoto{Room: a.room, Photo: a.photo})
 		a.wait(48 * time.Hour)
 		a.onDisks(true, true)
 		a.shared(true)
@@ -95,10 +100,10 @@ var unusedPhotos = map[string]func(*album){
 	"another listing keeps it": func(a *album) {
 		other := live(a.t, a.founder, a.c, 0)
 		a.do(a.founder, a.add(other))
-		a.do(a.host, m.ErasePerson{})
+		a.do(a.host, amend.ErasePerson{})
 		a.wait(48 * time.Hour)
 		a.onDisks(true, true)
-		a.do(a.founder, m.RemovePhoto{Room: other, Photo: a.photo})
+		a.do(a.founder, rooms.RemovePhoto{Room: other, Photo: a.photo})
 		a.wait(time.Hour)
 		a.onDisks(false, false)
 	},
@@ -112,20 +117,20 @@ var unusedPhotos = map[string]func(*album){
 		a.onDisks(true, true)
 	},
 	"erasing the host deletes it at once": func(a *album) {
-		a.do(a.founder, m.ErasePerson{Person: sure(a.host.Me(a.t.Context())).Person})
+		a.do(a.founder, amend.ErasePerson{Person: sure(a.host.Me(a.t.Context())).Person})
 		a.onDisks(false, false)
 		a.shared(false)
 		expect.Len(a.t, sure(a.founder.RoomDetail(a.t.Context(), a.room)).Photos, 0)
 	},
 	"a retired listing keeps it until its details are erased": func(a *album) {
-		a.do(a.host, m.MoveRoom{Room: a.room, To: m.RoomRetired})
+		a.do(a.host, bookings.MoveRoom{Room: a.room, To: core.RoomRetired})
 		a.wait(48 * time.Hour)
 		a.onDisks(true, true)
-		a.do(a.host, m.EraseSubject{Subject: a.room})
+		a.do(a.host, amend.EraseSubject{Subject: a.room})
 		a.onDisks(false, false)
 	},
 	"a computer that was removed by mistake keeps its own": func(a *album) {
-		a.do(a.founder, m.RevokeDevice{Device: a.host.Device(), Reason: m.ReasonLost, LastGood: new(uint64(1))})
+		a.do(a.founder, members.RevokeDevice{Device: a.host.Device(), Reason: core.ReasonLost, LastGood: new(uint64(1))})
 		a.wait(2 * time.Hour)
 		a.onDisks(true, true)
 		a.wait(61 * 24 * time.Hour)

@@ -7,14 +7,16 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
 // projectCalls replaces the row of an arrival's calls.
-func projectCalls(ctx context.Context, t *tx, row int64, a *marketplace.Arrival, isNew bool) error {
+func projectCalls(ctx context.Context, t *tx, row int64, a *core.Arrival, isNew bool) error {
 	if a != nil && len(a.Calls) > 0 {
-		open := slices.ContainsFunc(a.Calls, func(c marketplace.Call) bool { return !c.Ended })
+		open := slices.ContainsFunc(a.Calls, func(c core.Call) bool { return !c.Ended })
 		return t.exec(ctx, "INSERT OR REPLACE INTO call (arrival, open, wake) VALUES (?, ?, 0)", row, open)
 	}
 	if isNew {
@@ -24,9 +26,9 @@ func projectCalls(ctx context.Context, t *tx, row int64, a *marketplace.Arrival,
 }
 
 // replanAskers marks the arrivals who wait for an answer about a room that has changed.
-func (t *tx) replanAskers(r *marketplace.Room) {
+func (t *tx) replanAskers(r *core.Room) {
 	for _, b := range r.Bookings {
-		if b.StateAt(marketplace.InstantOf(t.now)) == marketplace.StateRequested {
+		if b.StateAt(core.InstantOf(t.now)) == core.StateRequested {
 			t.replan(b.Facts.People[0])
 		}
 	}
@@ -45,7 +47,7 @@ func (t *tx) wakeCalls(ctx context.Context) error {
 
 // takesTurns reports whether this transaction may ask the next host or volunteer.
 func (w *logWriter) takesTurns() bool {
-	return w.actor.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) && w.at.IsZero() && !w.t.holdCalls
+	return w.actor.Roles.Has(core.RoleLead|core.RoleCoordinator) && w.at.IsZero() && !w.t.holdCalls
 }
 
 // callDuties advances the calls whose time has come. Its drafts name each other, so nothing may be written before them.
@@ -60,12 +62,12 @@ func (w *logWriter) callDuties(ctx context.Context) ([]sealedDraft, error) {
 		return nil, err
 	}
 	var refusal error
-	batch := marketplace.Batch{Each: func(_ int, _ []marketplace.Draft, err error) { refusal = cmp.Or(refusal, err) }}
-	again := map[int64]*marketplace.Instant{}
+	batch := command.Batch{Each: func(_ int, _ []core.Draft, err error) { refusal = cmp.Or(refusal, err) }}
+	again := map[int64]*core.Instant{}
 	err := w.t.each(ctx, "SELECT c.arrival, a.id, c.wake = 0 FROM call c CROSS JOIN arrival a ON a.arrival = c.arrival WHERE c.wake <= ? ORDER BY a.at, a.id",
-		[]any{marketplace.InstantOf(w.t.now)}, func(scan scanner) error {
+		[]any{core.InstantOf(w.t.now)}, func(scan scanner) error {
 			var row int64
-			c := marketplace.AdvanceCalls{Again: new(marketplace.Instant)}
+			c := bookings.AdvanceCalls{Again: new(core.Instant)}
 			err := scan(&row, &c.Arrival, &c.Acted)
 			c.Acted = c.Acted && w.acted
 			batch.Commands, again[row] = append(batch.Commands, c), c.Again
@@ -80,7 +82,7 @@ func (w *logWriter) callDuties(ctx context.Context) ([]sealedDraft, error) {
 		return nil, err
 	}
 	if refusal != nil {
-		if err := w.noteFailedDuty(ctx, "The next host could not be asked. "+marketplace.Sentence(refusal)); err != nil {
+		if err := w.noteFailedDuty(ctx, "The next host could not be asked. "+core.Sentence(refusal)); err != nil {
 			return nil, err
 		}
 	}
@@ -92,7 +94,7 @@ func (w *logWriter) callDuties(ctx context.Context) ([]sealedDraft, error) {
 	return w.sealDuties(ctx, drafts)
 }
 
-func (w *logWriter) sealDuties(ctx context.Context, drafts []marketplace.Draft) (due []sealedDraft, err error) {
+func (w *logWriter) sealDuties(ctx context.Context, drafts []core.Draft) (due []sealedDraft, err error) {
 	if len(drafts) == 0 {
 		return nil, nil
 	}

@@ -6,13 +6,16 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 func countArrivals(t testing.TB, s *sqlite.Store) int {
 	t.Helper()
-	n, err := s.CountArrivals(context.Background(), marketplace.ArrivalFilter{})
+	n, err := s.CountArrivals(context.Background(), guests.ArrivalFilter{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,8 +33,8 @@ func TestARemovalTakesNothingThatOthersHeld(t *testing.T) {
 	}{{"now", 0, 3}, {"an hour ago", time.Hour, 2}, {"before any of it", 5 * time.Hour, 0}} {
 		t.Run(c.name, func(t *testing.T) {
 			node, at := found(t)
-			lead := invite(t, node, at, t.TempDir(), "Lea Lead", "RA2", marketplace.RoleLead)
-			registrar := invite(t, node, at, t.TempDir(), "Cat Registrar", "RA2", marketplace.RoleRegistrar)
+			lead := invite(t, node, at, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
+			registrar := invite(t, node, at, t.TempDir(), "Cat Registrar", "RA2", core.RoleRegistrar)
 			even(t, node, lead)
 			even(t, node, registrar)
 			at.now = at.now.Add(3 * time.Hour)
@@ -41,9 +44,9 @@ func TestARemovalTakesNothingThatOthersHeld(t *testing.T) {
 			at.now = at.now.Add(2 * time.Hour)
 			arrival(t, lead, at, "RA2")
 			carry(t, lead, node)
-			remove := marketplace.RevokeDevice{Device: lead.Device(), Reason: marketplace.ReasonLost}
+			remove := members.RevokeDevice{Device: lead.Device(), Reason: core.ReasonLost}
 			if c.since > 0 {
-				remove.Since = marketplace.InstantOf(at.now.Add(-c.since))
+				remove.Since = core.InstantOf(at.now.Add(-c.since))
 				last, err := registrar.WrittenBefore(ctx, lead.Device(), remove.Since)
 				if err != nil {
 					t.Fatal(err)
@@ -74,13 +77,13 @@ func TestARemovalTakesNothingThatOthersHeld(t *testing.T) {
 func TestWhenLogsCame(t *testing.T) {
 	ctx := context.Background()
 	node, at := found(t)
-	lead := invite(t, node, at, t.TempDir(), "Lea Lead", "RA2", marketplace.RoleLead)
+	lead := invite(t, node, at, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
 	even(t, node, lead)
 	began := at.now
 	held := map[time.Duration]uint64{}
 	for minute := time.Duration(1); minute < 70*24*60; minute += 1 + minute/3 {
 		at.now = began.Add(minute * time.Minute)
-		do(t, lead, marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+		do(t, lead, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 		carry(t, lead, node)
 		var err error
 		if held[minute*time.Minute], err = lead.Length(ctx); err != nil {
@@ -88,7 +91,7 @@ func TestWhenLogsCame(t *testing.T) {
 		}
 	}
 	for after, want := range held {
-		got, err := node.WrittenBefore(ctx, lead.Device(), marketplace.InstantOf(began.Add(after)))
+		got, err := node.WrittenBefore(ctx, lead.Device(), core.InstantOf(began.Add(after)))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -14,7 +14,7 @@ import (
 // has some two of the features.
 func TestCellKnowsItsPairs(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		features := rapid.Map(rapid.Uint32Range(0, 1<<22-1), func(v uint32) marketplace.Features { return marketplace.Features(v) })
+		features := rapid.Map(rapid.Uint32Range(0, 1<<22-1), func(v uint32) core.Features { return core.Features(v) })
 		stay := rapid.SliceOfN(features, 1, 6).Draw(t, "rooms that stay")
 		left := rapid.SliceOfN(features, 0, 6).Draw(t, "rooms that left")
 		wanted := features.Draw(t, "wanted") & features.Draw(t, "of these")
@@ -35,7 +35,7 @@ func TestCellKnowsItsPairs(t *testing.T) {
 		}
 		for i := range 22 {
 			for j := range 22 {
-				pair := marketplace.Features(1<<i | 1<<j)
+				pair := core.Features(1<<i | 1<<j)
 				there := pair&wanted != pair
 				for _, f := range stay {
 					there = there || f&pair == pair
@@ -51,7 +51,7 @@ func TestCellKnowsItsPairs(t *testing.T) {
 
 func FuzzCellCounts(f *testing.F) {
 	var c sqlite.CellCounts
-	c.Add(marketplace.Wifi|marketplace.Desk, 1)
+	c.Add(core.Wifi|core.Desk, 1)
 	f.Add(c.Kept())
 	f.Add([]byte{0xff})
 	f.Fuzz(func(t *testing.T, b []byte) {

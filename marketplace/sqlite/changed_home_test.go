@@ -6,17 +6,20 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
 // unasked changes an address as 0.12.0 did when it guessed that this was a correction.
-type unasked struct{ m.ChangeHome }
+type unasked struct{ rooms.ChangeHome }
 
-func (c unasked) Decide(v m.View) ([]m.Draft, error) {
-	drafts, err := m.SayIfMoved{Command: c.ChangeHome}.Decide(v)
+func (c unasked) Decide(v command.View) ([]core.Draft, error) {
+	drafts, err := rooms.SayIfMoved{Command: c.ChangeHome}.Decide(v)
 	for _, d := range drafts {
-		if edited, ok := d.Fact.(*m.RecordEdited); ok {
+		if edited, ok := d.Fact.(*core.RecordEdited); ok {
 			edited.Asked = false
 		}
 	}
@@ -26,28 +29,28 @@ func (c unasked) Decide(v m.View) ([]m.Draft, error) {
 // visited is a plan whose host has been approved.
 type visited struct {
 	*plan
-	home m.ID
+	home core.ID
 }
 
 func newVisited(t *testing.T, sharesAddress bool) visited {
 	p := visited{plan: newPlan(t)}
 	p.home = sure(p.host.RoomDetail(t.Context(), p.room)).Facts.Home
 	if sharesAddress {
-		p.do(p.host, m.SetContact{LeadsAnswer: m.SwitchOn})
+		p.do(p.host, amend.SetContact{LeadsAnswer: core.SwitchOn})
 	}
 	p.do(p.host, unasked{p.change("Flat A, 12 Mill Lane")})
-	p.do(p.founder, safety.Approve{People: []m.ID{p.person(p.host)}, Checks: safety.AllChecks})
+	p.do(p.founder, safety.Approve{People: []core.ID{p.person(p.host)}, Checks: safety.AllChecks})
 	return p
 }
 
-func (p visited) change(address string) m.ChangeHome {
-	return m.ChangeHome{Home: p.home, LodgerLimit: 2, Address: address}
+func (p visited) change(address string) rooms.ChangeHome {
+	return rooms.ChangeHome{Home: p.home, LodgerLimit: 2, Address: address}
 }
 
 const hasHostMoved = "Has Siân Rees moved since their home visit?"
 
 func (p visited) isAsked() bool {
-	return slices.ContainsFunc(sure(p.founder.Today(p.t.Context())).Tasks, func(t m.Task) bool { return t.Title == hasHostMoved })
+	return slices.ContainsFunc(sure(p.founder.Today(p.t.Context())).Tasks, func(t command.Task) bool { return t.Title == hasHostMoved })
 }
 
 func TestAnApproverIsAskedAboutAnAddressThatChangedWithoutAQuestion(t *testing.T) {
@@ -71,7 +74,7 @@ func TestAnApproverIsAskedAboutAnAddressThatChangedWithoutAQuestion(t *testing.T
 			p := newVisited(t, !c.hidden)
 			for _, text := range c.changes {
 				if address, answered := strings.CutPrefix(text, "!"); answered {
-					p.do(p.host, m.SayIfMoved{Command: p.change(address)})
+					p.do(p.host, rooms.SayIfMoved{Command: p.change(address)})
 				} else {
 					p.do(p.host, unasked{p.change(address)})
 				}
@@ -90,6 +93,6 @@ func TestEitherAnswerAboutAChangedAddressEndsItsTaskAndKeepsTheBooking(t *testin
 		p.do(p.founder, p.reads(p.founder, "from “Flat A, 12 Mill Lane” to “Flat C, 12 Mill Lane”")[way].Do)
 		p.equal(p.isAsked(), false)
 		p.equal(sure(p.founder.RoomDetail(t.Context(), p.room)).Clearance != before, moved)
-		expect.Equal(t, p.stay(p.lead).State, m.StateConfirmed)
+		expect.Equal(t, p.stay(p.lead).State, core.StateConfirmed)
 	}
 }

@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"os"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -48,10 +49,10 @@ func child(act string) int {
 const oftenActs = 25
 
 // pair is a command of two entries: both are there, or neither.
-func pair() marketplace.Command {
-	return marketplace.Batch{Commands: []marketplace.Command{
-		marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"},
-		marketplace.AddHome{LodgerLimit: 2, Address: "2 Mill Lane"},
+func pair() command.Command {
+	return command.Batch{Commands: []command.Command{
+		rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"},
+		rooms.AddHome{LodgerLimit: 2, Address: "2 Mill Lane"},
 	}}
 }
 

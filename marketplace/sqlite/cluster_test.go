@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -28,7 +28,7 @@ func (s *stores) Found(now func() time.Time) markettest.Computer {
 	return s.keep(sqlite.Found(s.t.Context(), s.t.TempDir(), founding(now()), s.options))
 }
 
-func (s *stores) Join(inviter markettest.Computer, who marketplace.InvitePerson) markettest.Computer {
+func (s *stores) Join(inviter markettest.Computer, who members.InvitePerson) markettest.Computer {
 	i, err := inviter.(*sqlite.Store).Invite(s.t.Context(), who)
 	if err != nil {
 		s.t.Fatal(err)

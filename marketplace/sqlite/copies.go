@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // A copy from before an update, and a data file that a restore or a new join replaced, hold personal details. Each is
@@ -59,7 +59,7 @@ func (t *tx) discardCopiesOf(ctx context.Context, row int64, erased time.Time) e
 		return nil
 	}
 	tidied, err := one(ctx, t, "SELECT 1 FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate WHERE e.id = ? AND g.kind = ?",
-		[]any{row, marketplace.AggregateStatement}, nil)
+		[]any{row, core.AggregateStatement}, nil)
 	if tidied || err != nil {
 		erased = time.Time{}
 	}

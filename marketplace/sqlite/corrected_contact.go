@@ -5,8 +5,11 @@ import (
 	"crypto/sha256"
 	"fmt"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 )
 
 // A lead's contact for one guest follows the lead's own record. Hosts, drivers and pastoral contacts cannot read that,
@@ -14,36 +17,36 @@ import (
 
 // fieldCorrects is sealed in such a copy, and is all that is left if the number was removed. It holds the ID of the
 // agreement or guest, by which a stop applies to the copy.
-const fieldCorrects marketplace.Field = 249
+const fieldCorrects core.Field = 249
 
-func contactCopyID(v marketplace.View, agreement, lead marketplace.ID) (marketplace.ID, error) {
-	own, err := marketplace.ContactChoicesOf(v, lead)
+func contactCopyID(v command.View, agreement, lead core.ID) (core.ID, error) {
+	own, err := members.ContactChoicesOf(v, lead)
 	sum := sha256.Sum256(fmt.Appendf(agreement[:], "settle/corrected-contact %d %d", uint64(own.PhoneSince), int64(own.EmailAt)))
-	return marketplace.ID(sum[:]), err
+	return core.ID(sum[:]), err
 }
 
 // correctedContact reports whether the lead's contact for a guest has been corrected, and drafts the copy if it is due.
-func (d *shareDuties) correctedContact(v marketplace.View, s sharing, lead planLead) (_ []marketplace.Draft, corrected bool, _ error) {
-	history, err := marketplace.ContactHistoryOf(v, lead.person)
+func (d *shareDuties) correctedContact(v command.View, s sharing, lead planLead) (_ []core.Draft, corrected bool, _ error) {
+	history, err := members.ContactHistoryOf(v, lead.person)
 	if err != nil || !history.HasChanges() {
 		return nil, false, err
 	}
 	entered, err := v.Opened(lead.contact)
-	current := history.AsLead().Current(entered[marketplace.FieldPhone])
-	if err != nil || current == entered[marketplace.FieldPhone] {
+	current := history.AsLead().Current(entered[core.FieldPhone])
+	if err != nil || current == entered[core.FieldPhone] {
 		return nil, false, err
 	}
-	fields := map[marketplace.Field]string{marketplace.FieldPhone: current, fieldCorrects: s.about.String()}
+	fields := map[core.Field]string{core.FieldPhone: current, fieldCorrects: s.about.String()}
 	if s.about, err = contactCopyID(v, s.about, lead.person); err != nil {
 		return nil, false, err
 	}
-	open := func() (map[marketplace.Field]string, error) { return fields, nil }
-	due, err := d.share(s, lead.person, lead.contact, open, marketplace.FieldPhone, fieldCorrects)
+	open := func() (map[core.Field]string, error) { return fields, nil }
+	due, err := d.share(s, lead.person, lead.contact, open, core.FieldPhone, fieldCorrects)
 	return due, true, err
 }
 
 // leadsCopy opens the copy of the lead's number that was made for a plan.
-func (a *asking) leadsCopy(ctx context.Context, p *coming.Plan) (map[marketplace.Field]string, error) {
+func (a *asking) leadsCopy(ctx context.Context, p *coming.Plan) (map[core.Field]string, error) {
 	corrected, err := contactCopyID(trialView{ctx, a}, p.ID, p.Lead)
 	if err != nil {
 		return nil, err
@@ -56,7 +59,7 @@ func (a *asking) leadsCopy(ctx context.Context, p *coming.Plan) (map[marketplace
 }
 
 // pastoralContacts drafts the copies for those who give pastoral support.
-func (d *shareDuties) pastoralContacts(a *asking, v marketplace.View, guests []marketplace.ID) (due []marketplace.Draft, _ error) {
+func (d *shareDuties) pastoralContacts(a *asking, v command.View, theGuests []core.ID) (due []core.Draft, _ error) {
 	which := "v.arrival IN (SELECT id FROM aggregate WHERE subject IN " + myPeople + ")"
 	if d.everyone {
 		which = "?1 IS NOT NULL"
@@ -64,13 +67,13 @@ func (d *shareDuties) pastoralContacts(a *asking, v marketplace.View, guests []m
 	rows, err := collect(d.ctx, a, `SELECT v.id, v.pastoral, v.lead, v.org, v.at / ?2 + ?3 AS ends FROM arrival v
 		WHERE `+which+` AND v.pastoral IS NOT NULL AND v.closed = 0 AND ends >= ?4
 			AND (SELECT count(*) FROM member_contact c WHERE c.person = v.lead) > 1 ORDER BY v.id`,
-		[]any{list(guests), day, marketplace.JourneyLasts, a.today},
+		[]any{list(theGuests), day, guests.JourneyLasts, a.today},
 		func(s *sharing) []any { return []any{&s.about, &s.reader, &s.named, &s.org, &s.ends} })
 	for _, s := range rows {
 		if !a.actsFor(s.org) || !a.sys.Reachable(s.reader) || s.reader == s.named || d.leavesToOthers(s, a.me.Person) {
 			continue
 		}
-		lead, err := a.leadOf(d.ctx, s.reader, s.about, s.named, marketplace.ID{}, 0)
+		lead, err := a.leadOf(d.ctx, s.reader, s.about, s.named, core.ID{}, 0)
 		if err != nil {
 			return nil, err
 		}
@@ -87,8 +90,8 @@ func (d *shareDuties) pastoralContacts(a *asking, v marketplace.View, guests []m
 }
 
 // correctForPastoral applies such a copy to a guest's lead.
-func (a *asking) correctForPastoral(ctx context.Context, guest marketplace.ID, member *marketplace.TeamMember) error {
-	lead, err := a.leadOf(ctx, a.me.Person, guest, member.Person, marketplace.ID{}, 0)
+func (a *asking) correctForPastoral(ctx context.Context, guest core.ID, member *core.TeamMember) error {
+	lead, err := a.leadOf(ctx, a.me.Person, guest, member.Person, core.ID{}, 0)
 	if err != nil || lead.contact.IsZero() {
 		return err
 	}
@@ -96,7 +99,7 @@ func (a *asking) correctForPastoral(ctx context.Context, guest marketplace.ID, m
 	if err != nil || len(fields) == 0 {
 		return err
 	}
-	own, err := marketplace.ContactChoicesOf(trialView{ctx, a}, lead.person)
-	member.Contact, member.Corrected = fields[marketplace.FieldPhone], max(member.Corrected, own.PhoneSince)
+	own, err := members.ContactChoicesOf(trialView{ctx, a}, lead.person)
+	member.Contact, member.Corrected = fields[core.FieldPhone], max(member.Corrected, own.PhoneSince)
 	return err
 }

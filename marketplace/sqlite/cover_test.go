@@ -10,7 +10,12 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -20,20 +25,20 @@ type covering struct {
 	*testing.T
 	clock               *clock
 	ann, sue, dee, hana *sqlite.Store // the registrar, two leads, and a lead who may turn out to be the host
-	room                m.ID
-	promised            map[m.ID]m.Range // the longest stay that any computer has shown as agreed
-	cancelled           map[m.ID]bool
+	room                core.ID
+	promised            map[core.ID]core.Range // the longest stay that any computer has shown as agreed
+	cancelled           map[core.ID]bool
 }
 
 func newCovering(t *testing.T) *covering {
-	c := &covering{T: t, promised: map[m.ID]m.Range{}, cancelled: map[m.ID]bool{}}
+	c := &covering{T: t, promised: map[core.ID]core.Range{}, cancelled: map[core.ID]bool{}}
 	c.ann, c.clock = found(t)
-	c.sue = invite(t, c.ann, c.clock, t.TempDir(), "Sue Away", "RA2", m.RoleLead)
-	c.dee = invite(t, c.ann, c.clock, t.TempDir(), "Dee Cover", "RA2", m.RoleLead)
-	c.hana = invite(t, c.ann, c.clock, t.TempDir(), "Hana Host", "RA2", m.RoleLead|m.RoleHost)
+	c.sue = invite(t, c.ann, c.clock, t.TempDir(), "Sue Away", "RA2", core.RoleLead)
+	c.dee = invite(t, c.ann, c.clock, t.TempDir(), "Dee Cover", "RA2", core.RoleLead)
+	c.hana = invite(t, c.ann, c.clock, t.TempDir(), "Hana Host", "RA2", core.RoleLead|core.RoleHost)
 	c.shareAll()
-	facts := m.RoomFacts{Import: [16]byte{1}, HostOrg: "RA2", Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: 1}
-	c.room = do(t, c.sue, m.ImportRoom{Facts: facts, Week: 11000}).Began[0]
+	facts := core.RoomFacts{Import: [16]byte{1}, HostOrg: "RA2", Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: 1}
+	c.room = do(t, c.sue, imports.ImportRoom{Facts: facts, Week: 11000}).Began[0]
 	c.shareAll()
 	return c
 }
@@ -49,43 +54,43 @@ func (c *covering) shareAll() {
 	}
 }
 
-func (c *covering) roomOn(s *sqlite.Store) m.RoomDetail {
+func (c *covering) roomOn(s *sqlite.Store) rooms.RoomDetail {
 	return sure(s.RoomDetail(c.Context(), c.room))
 }
 
-func (c *covering) nights(from, to int) m.Range {
-	landing := m.DateOf(c.clock.now) + 35
-	return m.Range{From: landing + m.Date(from), To: landing + m.Date(to)}
+func (c *covering) nights(from, to int) core.Range {
+	landing := core.DateOf(c.clock.now) + 35
+	return core.Range{From: landing + core.Date(from), To: landing + core.Date(to)}
 }
 
 // try does a command that the rules may refuse.
-func (c *covering) try(s *sqlite.Store, command m.Command) (m.Receipt, bool) {
+func (c *covering) try(s *sqlite.Store, command command.Command) (command.Receipt, bool) {
 	c.clock.now = c.clock.now.Add(time.Second)
 	receipt, err := s.Do(c.Context(), command)
-	if err != nil && !slices.Contains([]m.Code{m.Refused, m.NotAllowed, m.NotFree, m.NotFound, m.Invalid}, m.CodeOf(err)) {
+	if err != nil && !slices.Contains([]core.Code{core.Refused, core.NotAllowed, core.NotFree, core.NotFound, core.Invalid}, core.CodeOf(err)) {
 		c.Fatalf("%T: %v", command, err)
 	}
 	c.Logf("computer %d: %T%v: %v", slices.Index(c.all(), s), command, command, err)
 	return receipt, err == nil
 }
 
-func (c *covering) book(s *sqlite.Store, dates m.Range) m.ID {
-	asked, ok := c.try(s, m.RequestBooking{Room: c.room, Arrivals: []m.ID{arrival(c, s, c.clock, "RA2")}, Dates: dates})
+func (c *covering) book(s *sqlite.Store, dates core.Range) core.ID {
+	asked, ok := c.try(s, bookings.RequestBooking{Room: c.room, Arrivals: []core.ID{arrival(c, s, c.clock, "RA2")}, Dates: dates})
 	if !ok {
-		return m.ID{}
+		return core.ID{}
 	}
-	c.try(s, m.AcceptBooking{Booking: asked.Began[0]})
-	c.try(s, m.ConfirmBooking{Booking: asked.Began[0]})
+	c.try(s, bookings.AcceptBooking{Booking: asked.Began[0]})
+	c.try(s, bookings.ConfirmBooking{Booking: asked.Began[0]})
 	return asked.Began[0]
 }
 
-func (c *covering) extend(s *sqlite.Store, booking m.ID, dates m.Range) {
-	if _, ok := c.try(s, m.ProposeChange{Booking: booking, Side: m.SideGuest, Dates: dates}); ok {
-		c.try(s, m.AnswerChange{Booking: booking, Agree: true})
+func (c *covering) extend(s *sqlite.Store, booking core.ID, dates core.Range) {
+	if _, ok := c.try(s, bookings.ProposeChange{Booking: booking, Side: core.SideGuest, Dates: dates}); ok {
+		c.try(s, bookings.AnswerChange{Booking: booking, Agree: true})
 	}
 }
 
-func (c *covering) tasksAbout(s *sqlite.Store, kind m.TaskKind) []m.ID {
+func (c *covering) tasksAbout(s *sqlite.Store, kind core.TaskKind) []core.ID {
 	return sure(s.Agenda(c.Context(), today.Query{})).Counted[kind]
 }
 
@@ -95,28 +100,28 @@ func TestAnOfflineExtensionThatClashesGivesATask(t *testing.T) {
 	c.shareAll()
 	c.extend(c.sue, first, c.nights(0, 15))
 	second := c.book(c.dee, c.nights(10, 20))
-	expect.Equal(t, slices.Contains(c.tasksAbout(c.dee, m.TaskAwaitKeeper), second), true)
+	expect.Equal(t, slices.Contains(c.tasksAbout(c.dee, command.TaskAwaitKeeper), second), true)
 	do(t, c.dee, sure(c.dee.BookingDetail(t.Context(), second)).Turn.Cover.Do)
 	c.shareAll()
 	expect.Equal(t, slices.Contains(c.tasksAbout(c.sue, "change_not_made"), first), true)
 
 	c.extend(c.sue, second, c.nights(10, 25))
-	expect.Equal(t, slices.Contains(c.tasksAbout(c.sue, m.TaskAwaitKeeper), second), true)
-	do(t, c.sue, m.TakeKeeper{Room: c.room})
+	expect.Equal(t, slices.Contains(c.tasksAbout(c.sue, command.TaskAwaitKeeper), second), true)
+	do(t, c.sue, rooms.TakeKeeper{Room: c.room})
 	expect.Equal(t, sure(c.sue.BookingDetail(t.Context(), second)).Dates, c.nights(10, 25))
 }
 
 func TestRemovingALostComputerKeepsTheCoverThatItShared(t *testing.T) {
 	c := newCovering(t)
-	do(t, c.dee, m.TakeKeeper{Room: c.room})
+	do(t, c.dee, rooms.TakeKeeper{Room: c.room})
 	kept, clashing := c.book(c.dee, c.nights(0, 10)), c.book(c.sue, c.nights(0, 10))
 	even(t, c.sue, c.dee)
 	c.clock.now = c.clock.now.Add(time.Hour)
-	do(t, c.ann, m.RevokeDevice{Device: c.dee.Device(), Reason: m.ReasonLost}) // before she has heard of the cover
+	do(t, c.ann, members.RevokeDevice{Device: c.dee.Device(), Reason: core.ReasonLost}) // before she has heard of the cover
 	even(t, c.ann, c.sue)
-	do(t, c.sue, m.TakeKeeper{Room: c.room})
-	expect.Equal(t, sure(c.sue.BookingDetail(t.Context(), kept)).State, m.StateConfirmed)
-	expect.Equal(t, sure(c.sue.BookingDetail(t.Context(), clashing)).State, m.StateConflict)
+	do(t, c.sue, rooms.TakeKeeper{Room: c.room})
+	expect.Equal(t, sure(c.sue.BookingDetail(t.Context(), kept)).State, core.StateConfirmed)
+	expect.Equal(t, sure(c.sue.BookingDetail(t.Context(), clashing)).State, core.StateConflict)
 }
 
 var covers = flag.Uint64("covers", 0, "how many histories TestCoverHistories plays")
@@ -146,20 +151,20 @@ func (c *covering) step(s *sqlite.Store, random *rand.Rand) {
 			even(c.T, s, other)
 		}
 	case n < 9:
-		if _, ok := c.try(s, m.TakeKeeper{Room: c.room}); ok && s != c.ann && room.KeptBy.Hosts {
+		if _, ok := c.try(s, rooms.TakeKeeper{Room: c.room}); ok && s != c.ann && room.KeptBy.Hosts {
 			c.Fatal("a cover ended the host's own epoch")
 		}
 	case n < 10 && room.Facts.Host.IsZero():
-		c.try(c.hana, m.ClaimRoom{Room: c.room, Home: do(c, c.hana, m.AddHome{LodgerLimit: 2, Address: "1 Mill Lane"}).Began[0]})
+		c.try(c.hana, rooms.ClaimRoom{Room: c.room, Home: do(c, c.hana, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane"}).Began[0]})
 	case n < 15 || len(room.Bookings) == 0:
 		from := 7 * random.IntN(8)
 		c.book(s, c.nights(from, from+7))
 	case n < 19:
 		b := room.Bookings[random.IntN(len(room.Bookings))]
-		c.extend(s, b.ID, m.Range{From: b.Dates.From, To: b.Dates.From + 10})
+		c.extend(s, b.ID, core.Range{From: b.Dates.From, To: b.Dates.From + 10})
 	default:
 		b := room.Bookings[random.IntN(len(room.Bookings))]
-		if _, ok := c.try(s, m.CancelBooking{Booking: b.ID}); ok {
+		if _, ok := c.try(s, bookings.CancelBooking{Booking: b.ID}); ok {
 			c.cancelled[b.ID] = true
 		}
 	}
@@ -167,9 +172,9 @@ func (c *covering) step(s *sqlite.Store, random *rand.Rand) {
 
 // notePromises also checks that no night is held twice.
 func (c *covering) notePromises(s *sqlite.Store) {
-	var held []m.Range
+	var held []core.Range
 	for _, b := range c.roomOn(s).Bookings {
-		if !b.State.In(m.StateAccepted, m.StateConfirmed) {
+		if !b.State.In(core.StateAccepted, core.StateConfirmed) {
 			continue
 		}
 		if slices.ContainsFunc(held, b.Dates.Overlaps) {
@@ -187,16 +192,16 @@ func (c *covering) checkAgreement() {
 		c.notePromises(s)
 		expect.Equal(c, c.roomOn(s).Keeper, c.roomOn(c.ann).Keeper)
 		expect.Equal(c, sure(s.Digest(c.Context())), sure(c.ann.Digest(c.Context())))
-		expect.Len(c, c.tasksAbout(s, m.TaskAwaitKeeper), 0)
+		expect.Len(c, c.tasksAbout(s, command.TaskAwaitKeeper), 0)
 	}
 }
 
 // checkPromises wants every acceptance and extension to stand, to have been cancelled, or to have a task.
 func (c *covering) checkPromises() {
-	told := slices.Concat(c.tasksAbout(c.sue, m.TaskConflict), c.tasksAbout(c.sue, "change_not_made"))
+	told := slices.Concat(c.tasksAbout(c.sue, command.TaskConflict), c.tasksAbout(c.sue, "change_not_made"))
 	for id, dates := range c.promised {
 		b := sure(c.sue.BookingDetail(c.Context(), id))
-		stands := b.State.In(m.StateAccepted, m.StateConfirmed) && b.Dates == dates
+		stands := b.State.In(core.StateAccepted, core.StateConfirmed) && b.Dates == dates
 		if !stands && !c.cancelled[id] && !slices.Contains(told, id) {
 			c.Errorf("%v was agreed for %v, and is now %v for %v without a task: %v", id, dates, b.State, b.Dates, b.Steps)
 		}

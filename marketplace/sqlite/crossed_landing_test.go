@@ -4,25 +4,29 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // olderConfirmation is what versions before 0.6.0 wrote.
-type olderConfirmation struct{ room, booking m.ID }
+type olderConfirmation struct{ room, booking core.ID }
 
-func (c olderConfirmation) Decide(m.View) ([]m.Draft, error) {
-	return []m.Draft{{Subject: c.room, Fact: &m.BookingConfirmed{Booking: c.booking}}}, nil
+func (c olderConfirmation) Decide(command.View) ([]core.Draft, error) {
+	return []core.Draft{{Subject: c.room, Fact: &core.BookingConfirmed{Booking: c.booking}}}, nil
 }
 
 // delayOffline moves the landing on a colleague's computer, which it returns without sharing.
 func (p *plan) delayOffline() *sqlite.Store {
-	colleague := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lea Osei", "RXX", m.RoleLead)
+	colleague := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lea Osei", "RXX", core.RoleLead)
 	for range 2 {
 		p.meet()
 		even(p.t, p.founder, colleague)
 	}
-	p.change(colleague, func(a *m.ArrivalSeen) { a.Facts.At += 3 * 3600 })
+	p.change(colleague, func(a *arrivals.ArrivalSeen) { a.Facts.At += 3 * 3600 })
 	return colleague
 }
 
@@ -31,7 +35,7 @@ func (p *plan) hearFrom(s *sqlite.Store) {
 	p.meet()
 }
 
-func (p *plan) untoldLandings(about m.ID) (n int) {
+func (p *plan) untoldLandings(about core.ID) (n int) {
 	for _, x := range sure(p.lead.Notices(p.t.Context(), about)) {
 		if x.Current && x.Key.Kind == "landing_moved" && x.State != "telephoned" {
 			n++
@@ -51,11 +55,13 @@ func TestAHostHearsOfALandingThatTheConfirmationMissed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newPlan(t)
-			p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
-			p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
-			p.do(p.host, m.AcceptBooking{Booking: p.booking})
+			p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonOther})
+			p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: p.dates})
+			p.do(p.host, bookings.AcceptBooking{Booking: p.booking})
 			colleague := p.delayOffline()
-			tell := func(s *sqlite.Store) { p.do(s, sure(s.Notices(t.Context(), p.booking))[0].Told(m.InstantOf(p.c.now))) }
+			tell := func(s *sqlite.Store) {
+				p.do(s, sure(s.Notices(t.Context(), p.booking))[0].Told(core.InstantOf(p.c.now)))
+			}
 			tell(colleague)
 			if c.heard {
 				p.hearFrom(colleague)
@@ -63,7 +69,7 @@ func TestAHostHearsOfALandingThatTheConfirmationMissed(t *testing.T) {
 			if c.older {
 				p.do(p.lead, olderConfirmation{p.room, p.booking})
 			} else {
-				p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+				p.do(p.lead, bookings.ConfirmBooking{Booking: p.booking})
 			}
 			p.hearFrom(colleague)
 			expect.Equal(t, p.untoldLandings(p.booking), c.want)
@@ -75,25 +81,25 @@ func TestAHostHearsOfALandingThatTheConfirmationMissed(t *testing.T) {
 
 func TestATaxiForALandingThatHadAlreadyChanged(t *testing.T) {
 	p := newPlan(t)
-	p.do(p.lead, m.TakeBackPairing{Pairing: p.lift().Pairing, Reason: m.ReasonPlansChanged})
+	p.do(p.lead, volunteers.TakeBackPairing{Pairing: p.lift().Pairing, Reason: core.ReasonPlansChanged})
 	colleague := p.delayOffline()
-	taxi := m.Arrange{Arrival: p.guest, Gap: m.GapPickup}
+	taxi := arrivals.Arrange{Arrival: p.guest, Gap: core.GapPickup}
 	p.do(p.lead, taxi)
 	p.hearFrom(colleague)
-	expect.Equal(t, p.page(p.lead).PickupGap.Cause, m.CauseMoved)
+	expect.Equal(t, p.page(p.lead).PickupGap.Cause, command.CauseMoved)
 	p.do(p.lead, taxi)
-	expect.Equal(t, p.page(p.lead).PickupGap, m.Gap{})
+	expect.Equal(t, p.page(p.lead).PickupGap, command.Gap{})
 }
 
 func TestADriverHearsOfALandingThatTheRequestMissed(t *testing.T) {
 	p := newPlan(t)
-	p.do(p.lead, m.TakeBackPairing{Pairing: p.lift().Pairing, Reason: m.ReasonPlansChanged})
+	p.do(p.lead, volunteers.TakeBackPairing{Pairing: p.lift().Pairing, Reason: core.ReasonPlansChanged})
 	lands, colleague := p.page(p.lead).At, p.delayOffline()
-	p.change(colleague, func(a *m.ArrivalSeen) { a.Facts.At, a.Facts.Airport = lands, "MAN" })
-	pickup := p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: p.guest})
-	p.do(p.host, m.AnswerPairing{Pairing: pickup, Accept: true})
+	p.change(colleague, func(a *arrivals.ArrivalSeen) { a.Facts.At, a.Facts.Airport = lands, "MAN" })
+	pickup := p.do(p.lead, volunteers.AskVolunteer{Offer: p.offer, Arrival: p.guest})
+	p.do(p.host, volunteers.AnswerPairing{Pairing: pickup, Accept: true})
 	p.hearFrom(colleague)
 	expect.Equal(t, p.untoldLandings(pickup), 1)
-	p.do(p.host, m.StillGo{Pairing: pickup, Lands: lands, Airport: "MAN"})
+	p.do(p.host, volunteers.StillGo{Pairing: pickup, Lands: lands, Airport: "MAN"})
 	expect.Equal(t, p.untoldLandings(pickup), 0)
 }

@@ -4,7 +4,8 @@ import (
 	"context"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/sync/identity"
@@ -18,14 +19,14 @@ const settingDiary = "diary.revision"
 type openDiary struct {
 	stamp diaryStamp // zero if it may be rolled back
 	lines map[noteRow]openLine
-	notes *marketplace.Diary
+	notes *command.Diary
 }
 
 // diaryStamp changes whenever different notes may open.
 type diaryStamp struct {
 	notes, members int64
 	passed         string
-	self           marketplace.DeviceID
+	self           core.DeviceID
 }
 
 // noteRow is an entry with its aggregate's revision, which changes if its private part does.
@@ -37,13 +38,13 @@ type openLine struct {
 	key passedKey
 }
 
-// Diary implements [marketplace.Index].
-func (x helpIndex) Diary() (*marketplace.Diary, error) {
+// Diary implements [command.Index].
+func (x helpIndex) Diary() (*command.Diary, error) {
 	stamp := diaryStamp{self: x.a.self}
 	_, err := one(x.ctx, x.a, "SELECT CAST(value AS INTEGER), ifnull((SELECT value FROM setting WHERE key = ?), '') FROM setting WHERE key = ?",
 		[]any{settingKeysPassed, settingDiary}, &stamp.notes, &stamp.passed)
 	if err != nil || stamp.notes == 0 {
-		return &marketplace.Diary{}, err
+		return &command.Diary{}, err
 	}
 	if _, stamp.members, _, err = x.a.s.membersAt(x.ctx, x.a.querier); err != nil {
 		return nil, err
@@ -58,28 +59,28 @@ func (x helpIndex) Diary() (*marketplace.Diary, error) {
 	return x.a.keepDiary(lines, stamp), nil
 }
 
-// DiaryFrom implements [marketplace.Index].
-func (x helpIndex) DiaryFrom(note marketplace.ID) (*marketplace.Diary, error) {
+// DiaryFrom implements [command.Index].
+func (x helpIndex) DiaryFrom(note core.ID) (*command.Diary, error) {
 	var since int64
 	found, err := one(x.ctx, x.a, "SELECT revision FROM aggregate WHERE subject = ?", []any{note}, &since)
 	if err != nil || !found {
-		return &marketplace.Diary{}, err
+		return &command.Diary{}, err
 	}
 	lines, err := x.a.diaryLines(x.ctx, since)
 	return diaryOf(lines), err
 }
 
-func diaryOf(lines map[noteRow]openLine) *marketplace.Diary {
-	all := make([]*marketplace.DiaryLine, 0, len(lines))
+func diaryOf(lines map[noteRow]openLine) *command.Diary {
+	all := make([]*command.DiaryLine, 0, len(lines))
 	for _, l := range lines {
-		all = append(all, (*marketplace.DiaryLine)(l.Line))
+		all = append(all, (*command.DiaryLine)(l.Line))
 	}
-	return &marketplace.Diary{Lines: all}
+	return &command.Diary{Lines: all}
 }
 
 // keepDiary saves later queries from decrypting the lines again. A rollback would let a transaction's own revision be
 // used again, so nothing with that revision is kept.
-func (a *asking) keepDiary(lines map[noteRow]openLine, stamp diaryStamp) *marketplace.Diary {
+func (a *asking) keepDiary(lines map[noteRow]openLine, stamp diaryStamp) *command.Diary {
 	t, writing := a.querier.(*tx)
 	kept := &openDiary{lines: map[noteRow]openLine{}, notes: diaryOf(lines)}
 	if !writing || t.unchanged() {
@@ -97,7 +98,7 @@ func (a *asking) keepDiary(lines map[noteRow]openLine, stamp diaryStamp) *market
 // diaryLines returns the lines that open here and have changed since a revision.
 func (a *asking) diaryLines(ctx context.Context, since int64) (map[noteRow]openLine, error) {
 	rows, err := collect(ctx, a, `SELECT s.entry, g.revision FROM statement s CROSS JOIN aggregate g ON g.id = s.statement
-		WHERE s.kind = ? AND g.revision >= ?`, []any{marketplace.RecordNoted{}.Kind(), since},
+		WHERE s.kind = ? AND g.revision >= ?`, []any{core.RecordNoted{}.Kind(), since},
 		func(r *noteRow) []any { return []any{&r.entry, &r.revision} })
 	if err != nil {
 		return nil, err
@@ -128,7 +129,7 @@ func (a *asking) appendSealed(ctx context.Context, all []sealedLine, row noteRow
 	if err != nil || !found {
 		return all, err
 	}
-	fact, ok := factIn[*marketplace.RecordNoted](e)
+	fact, ok := factIn[*core.RecordNoted](e)
 	if _, author := a.sys.StandingOf(e.entry.Ref); !ok || !a.actsFor(fact.Org) && author.Person != a.me.Person {
 		return all, nil
 	}
@@ -151,7 +152,7 @@ func (a *asking) openLines(ctx context.Context, sealed []sealedLine, into map[no
 	if err != nil {
 		return err
 	}
-	devices := map[oplog.RingID]marketplace.DeviceID{}
+	devices := map[oplog.RingID]core.DeviceID{}
 	for id, d := range a.sys.Devices {
 		devices[identity.RingIDOf(d.Recipient)] = id
 	}
@@ -188,27 +189,27 @@ func (s *sealedLine) openWith(key identity.FileKey) openLine {
 		return openLine{}
 	}
 	line := s.line
-	line.Fields = make(map[marketplace.Field]string, len(fields))
+	line.Fields = make(map[core.Field]string, len(fields))
 	for field, value := range fields {
-		line.Fields[marketplace.Field(field)] = value
+		line.Fields[core.Field(field)] = value
 	}
 	return openLine{&line, passedKey{sumOf(s.box.Ciphertext), key}}
 }
 
-// KeptFromNotes implements [marketplace.Index].
-func (x helpIndex) KeptFromNotes(records []marketplace.ID) (marketplace.Exclusion, error) {
+// KeptFromNotes implements [command.Index].
+func (x helpIndex) KeptFromNotes(records []core.ID) (command.Exclusion, error) {
 	return safety.Guards{}.KeptFromNotes(trialView(x), x, records)
 }
 
-// BookedUntil implements [marketplace.Index].
-func (x helpIndex) BookedUntil(records []marketplace.ID) (last marketplace.Date, err error) {
+// BookedUntil implements [command.Index].
+func (x helpIndex) BookedUntil(records []core.ID) (last core.Date, err error) {
 	_, err = one(x.ctx, x.a, `SELECT ifnull(max(b.ends), 0) FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE b.state IN ({booking: confirmed, arrived}) AND p.arrival IN `+myPeople, []any{list(records)}, &last)
 	return last, err
 }
 
-// HostsOf implements [marketplace.Index].
-func (x helpIndex) HostsOf(rooms []marketplace.ID) ([]marketplace.ID, error) {
+// HostsOf implements [command.Index].
+func (x helpIndex) HostsOf(rooms []core.ID) ([]core.ID, error) {
 	return x.a.ids(x.ctx, `SELECT coalesce(r.host, r.owner, r.id) FROM json_each(?) j
 		CROSS JOIN aggregate g ON g.subject = unhex(j.value) CROSS JOIN room r ON r.room = g.id
 		ORDER BY j.key`, list(rooms))

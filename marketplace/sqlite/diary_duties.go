@@ -8,7 +8,8 @@ import (
 	"strconv"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -33,20 +34,20 @@ func (t *tx) watchDiary(ctx context.Context, f *folded) error {
 	if f.arrival != nil && (f.arrival.Erased || !f.arrival.JoinedTo.IsZero()) {
 		t.reviewNotes(ctx, 0)
 	}
-	if f.room != nil && f.room.State == marketplace.RoomRetired && f.room.HostPerson().IsZero() {
+	if f.room != nil && f.room.State == core.RoomRetired && f.room.HostPerson().IsZero() {
 		t.reviewNotes(ctx, 0)
 	}
 	if f.statement == nil {
 		return nil
 	}
 	switch fact := f.statement.Fact.(type) {
-	case *marketplace.MemberErased, *marketplace.MemberMerged:
+	case *core.MemberErased, *core.MemberMerged:
 		t.reviewNotes(ctx, 0)
-	case *marketplace.KeysPassed:
+	case *core.KeysPassed:
 		if fact.Device == t.meta.self {
 			t.reviewNotes(ctx, 0)
 		}
-	case *marketplace.RecordNoted:
+	case *core.RecordNoted:
 		t.reviewNotes(ctx, t.nextRevision())
 		return t.noteDiaryChanged(ctx)
 	}
@@ -58,8 +59,8 @@ func (t *tx) noteDiaryChanged(ctx context.Context) error {
 }
 
 // Duties implements dutySource.
-func (d diaryDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
-	isStaff := func(t marketplace.Term) bool { return t.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) }
+func (d diaryDuties) Duties(v command.View) ([]core.Draft, error) {
+	isStaff := func(t core.Term) bool { return t.Roles.Has(core.RoleLead | core.RoleCoordinator) }
 	if p := d.t.sys.Persons[v.Actor().Person]; p == nil || !slices.ContainsFunc(p.Terms, isStaff) {
 		return nil, nil
 	}
@@ -78,11 +79,11 @@ func (d diaryDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
 	return d.draft(v, keys)
 }
 
-func (d diaryDuties) draft(v marketplace.View, keys map[*diary.Line]passedKey) ([]marketplace.Draft, error) {
+func (d diaryDuties) draft(v command.View, keys map[*diary.Line]passedKey) ([]core.Draft, error) {
 	var failed error
-	passed := map[marketplace.DeviceID]map[boxSum]bool{}
+	passed := map[core.DeviceID]map[boxSum]bool{}
 	lines := slices.SortedFunc(maps.Keys(keys), func(x, y *diary.Line) int { return x.Ref.Compare(y.Ref) })
-	duties, err := diary.DutiesFor(v, lines, func(device marketplace.DeviceID, l *diary.Line) bool {
+	duties, err := diary.DutiesFor(v, lines, func(device core.DeviceID, l *diary.Line) bool {
 		if passed[device] == nil && failed == nil {
 			passed[device], failed = sumsPassedTo(d.ctx, d.t, device)
 		}
@@ -90,7 +91,7 @@ func (d diaryDuties) draft(v marketplace.View, keys map[*diary.Line]passedKey) (
 		return passed[device][sumOf(key[:])]
 	})
 	due := duties.Erasures
-	for _, device := range slices.SortedFunc(maps.Keys(duties.Keys), func(x, y marketplace.DeviceID) int { return slices.Compare(x[:], y[:]) }) {
+	for _, device := range slices.SortedFunc(maps.Keys(duties.Keys), func(x, y core.DeviceID) int { return slices.Compare(x[:], y[:]) }) {
 		var lacking []passedKey
 		for _, l := range duties.Keys[device] {
 			lacking = append(lacking, keys[l])
@@ -101,21 +102,21 @@ func (d diaryDuties) draft(v marketplace.View, keys map[*diary.Line]passedKey) (
 }
 
 // note seals a note again for its writer. The duties then pass its key to those who may read it now.
-func (r *reissue) note(ctx context.Context, fact marketplace.Fact, p *oplog.Private) ([]byte, bool, error) {
+func (r *reissue) note(ctx context.Context, fact core.Fact, p *oplog.Private) ([]byte, bool, error) {
 	keys, err := r.keys(ctx)
 	if err != nil {
 		return nil, false, err
 	}
-	fields := unseal(*p, marketplace.DeviceID(r.old), keys)
+	fields := unseal(*p, core.DeviceID(r.old), keys)
 	if len(fields) == 0 || r.another { // it would be signed by the wrong person
 		return nil, false, nil
 	}
 	for field, value := range fields {
-		if id, err := marketplace.ParseID(value); err == nil && !r.ids[id].IsZero() {
+		if id, err := core.ParseID(value); err == nil && !r.ids[id].IsZero() {
 			fields[field] = r.ids[id].String()
 		}
 	}
-	seal := marketplace.Seal{Class: marketplace.ClassB, Fields: fields, Devices: []marketplace.DeviceID{r.actor.Device}}
-	drafts := []marketplace.Draft{{Fact: fact, Private: marketplace.Private{Seal: []marketplace.Seal{seal}}}}
+	seal := core.Seal{Class: core.ClassB, Fields: fields, Devices: []core.DeviceID{r.actor.Device}}
+	drafts := []core.Draft{{Fact: fact, Private: core.Private{Seal: []core.Seal{seal}}}}
 	return r.sealAgain(ctx, drafts)
 }

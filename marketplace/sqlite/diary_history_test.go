@@ -11,7 +11,11 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -24,13 +28,13 @@ var diaryHistories = flag.Uint64("diaries", 0, "how many histories TestDiaryHist
 type noteWorld struct {
 	*keeping
 	random   *rand.Rand
-	users    map[*sqlite.Store]m.ID
-	subjects []m.ID
-	lines    map[m.Ref]m.ID // whom each note or change is about
-	notes    []m.ID
-	names    map[m.ID][]string
-	erased   map[m.ID]bool
-	hadKey   map[*sqlite.Store]map[m.Ref]bool
+	users    map[*sqlite.Store]core.ID
+	subjects []core.ID
+	lines    map[core.Ref]core.ID // whom each note or change is about
+	notes    []core.ID
+	names    map[core.ID][]string
+	erased   map[core.ID]bool
+	hadKey   map[*sqlite.Store]map[core.Ref]bool
 
 	noraLeads, noraHosts, hanaStopped bool
 }
@@ -62,16 +66,16 @@ func TestDiaryHistories(t *testing.T) {
 
 func newNoteWorld(t *testing.T, seed uint64) *noteWorld {
 	w := &noteWorld{
-		keeping: newKeeping(t, m.RoleLead), random: rand.New(rand.NewPCG(seed, 1)), users: map[*sqlite.Store]m.ID{},
-		lines: map[m.Ref]m.ID{}, erased: map[m.ID]bool{}, hadKey: map[*sqlite.Store]map[m.Ref]bool{},
+		keeping: newKeeping(t, core.RoleLead), random: rand.New(rand.NewPCG(seed, 1)), users: map[*sqlite.Store]core.ID{},
+		lines: map[core.Ref]core.ID{}, erased: map[core.ID]bool{}, hadKey: map[*sqlite.Store]map[core.Ref]bool{},
 	}
 	for _, s := range w.computers() {
 		w.users[s] = w.person(s)
 	}
-	driver := m.PersonOf(do(t, w.coordinator, m.InvitePerson{Name: "Dev Driver", Org: "RXX", Roles: m.RoleVolunteer}).Refs[0])
-	w.isNamed(m.TeamLead)
-	w.subjects = []m.ID{w.guest, w.users[w.newHost], driver}
-	w.names = map[m.ID][]string{w.subjects[1]: {"Nora Field"}, driver: {"Dev Driver"}}
+	driver := core.PersonOf(do(t, w.coordinator, members.InvitePerson{Name: "Dev Driver", Org: "RXX", Roles: core.RoleVolunteer}).Refs[0])
+	w.isNamed(core.TeamLead)
+	w.subjects = []core.ID{w.guest, w.users[w.newHost], driver}
+	w.names = map[core.ID][]string{w.subjects[1]: {"Nora Field"}, driver: {"Dev Driver"}}
 	return w
 }
 
@@ -83,35 +87,35 @@ func (w *noteWorld) computers() []*sqlite.Store {
 
 func (w *noteWorld) anyone() *sqlite.Store { return oneOfThem(w, w.computers()) }
 
-func (w *noteWorld) excluded(s *sqlite.Store, about m.ID) bool {
+func (w *noteWorld) excluded(s *sqlite.Store, about core.ID) bool {
 	return w.users[s] == about || s == w.hana && w.hanaStopped || s == w.newHost && (!w.noraLeads || w.noraHosts && about == w.guest)
 }
 
 // try returns nothing for a command that is refused.
-func (w *noteWorld) try(s *sqlite.Store, c m.Command) []m.Ref {
+func (w *noteWorld) try(s *sqlite.Store, c command.Command) []core.Ref {
 	r, err := s.Do(w.t.Context(), c)
 	w.t.Logf("%.6s: %T%+v: %v", w.users[s], c, c, err)
-	if !slices.Contains([]m.Code{m.NotAllowed, m.NotFound, m.Refused, m.Changed}, m.CodeOf(err)) {
+	if !slices.Contains([]core.Code{core.NotAllowed, core.NotFound, core.Refused, core.Changed}, core.CodeOf(err)) {
 		expect.NoError(w.t, err)
 	}
 	return r.Refs
 }
 
 func (w *noteWorld) write() {
-	add := diary.Add{About: oneOfThem(w, w.subjects), Text: "Saxophone", Due: m.DateOf(w.c.now), Owner: w.users[w.anyone()]}
+	add := diary.Add{About: oneOfThem(w, w.subjects), Text: "Saxophone", Due: core.DateOf(w.c.now), Owner: w.users[w.anyone()]}
 	for _, ref := range w.try(w.anyone(), add) {
 		w.lines[ref] = add.About
-		w.notes = append(w.notes, m.SubjectOf(ref))
+		w.notes = append(w.notes, core.SubjectOf(ref))
 	}
 }
 
-func (w *noteWorld) subjectOf(note m.ID) m.ID {
+func (w *noteWorld) subjectOf(note core.ID) core.ID {
 	for ref, about := range w.lines {
-		if m.SubjectOf(ref) == note {
+		if core.SubjectOf(ref) == note {
 			return about
 		}
 	}
-	return m.ID{}
+	return core.ID{}
 }
 
 func (w *noteWorld) change() {
@@ -119,7 +123,7 @@ func (w *noteWorld) change() {
 		return
 	}
 	note := oneOfThem(w, w.notes)
-	changes := []m.Command{diary.HandOver{Note: note, Owner: w.users[w.anyone()]}, diary.PutOff{Note: note, Due: m.DateOf(w.c.now) + 1}}
+	changes := []command.Command{diary.HandOver{Note: note, Owner: w.users[w.anyone()]}, diary.PutOff{Note: note, Due: core.DateOf(w.c.now) + 1}}
 	for _, ref := range w.try(w.anyone(), oneOfThem(w, changes)) {
 		w.lines[ref] = w.subjectOf(note)
 	}
@@ -129,13 +133,13 @@ func (w *noteWorld) rename() {
 	who := oneOfThem(w, w.subjects[1:])
 	name := fmt.Sprintf("Renamed %.6s %d", who, len(w.names[who]))
 	w.names[who] = append(w.names[who], name)
-	w.try(w.anyone(), m.RenameMember{Person: who, Name: name})
+	w.try(w.anyone(), members.RenameMember{Person: who, Name: name})
 }
 
 func (w *noteWorld) meet() { carry(w.t, w.anyone(), w.anyone()) }
 
 // together changes who is excluded while everyone is up to date.
-func (w *noteWorld) together(s *sqlite.Store, c m.Command) bool {
+func (w *noteWorld) together(s *sqlite.Store, c command.Command) bool {
 	w.share()
 	w.checkKeys()
 	defer w.share()
@@ -143,7 +147,7 @@ func (w *noteWorld) together(s *sqlite.Store, c m.Command) bool {
 }
 
 func (w *noteWorld) stopOrResume() {
-	var c m.Command = safety.StopPlacements{Subject: w.users[w.hana]}
+	var c command.Command = safety.StopPlacements{Subject: w.users[w.hana]}
 	if w.hanaStopped {
 		c = safety.ResumePlacements{Subject: w.users[w.hana], Note: "Resolved"}
 	}
@@ -152,9 +156,9 @@ func (w *noteWorld) stopOrResume() {
 }
 
 func (w *noteWorld) changeNorasRole() {
-	c := m.ChangeRoles{Person: w.users[w.newHost], Org: "RXX", Roles: m.RoleHost}
+	c := members.ChangeRoles{Person: w.users[w.newHost], Org: "RXX", Roles: core.RoleHost}
 	if !w.noraLeads {
-		c.Roles |= m.RoleLead
+		c.Roles |= core.RoleLead
 	}
 	if w.together(w.coordinator, c) {
 		w.noraLeads = !w.noraLeads
@@ -162,29 +166,29 @@ func (w *noteWorld) changeNorasRole() {
 }
 
 func (w *noteWorld) bookNora() {
-	if !w.noraHosts && w.together(w.lead, m.RequestBooking{Room: w.newRoom, Arrivals: []m.ID{w.guest}, Dates: w.dates}) {
+	if !w.noraHosts && w.together(w.lead, bookings.RequestBooking{Room: w.newRoom, Arrivals: []core.ID{w.guest}, Dates: w.dates}) {
 		w.noraHosts = true
-		w.do(w.newHost, m.AcceptBooking{Booking: sure(w.lead.Bookings(w.t.Context(), m.BookingFilter{}))[0].Booking})
+		w.do(w.newHost, bookings.AcceptBooking{Booking: sure(w.lead.Bookings(w.t.Context(), bookings.BookingFilter{}))[0].Booking})
 	}
 }
 
 func (w *noteWorld) addLead() {
 	if len(w.everyone) < 4 {
-		later := w.join("Lars Later", m.RoleLead)
+		later := w.join("Lars Later", core.RoleLead)
 		w.users[later] = w.person(later)
 	}
 }
 
 func (w *noteWorld) erase() {
-	var refs []m.Ref
+	var refs []core.Ref
 	who := oneOfThem(w, w.subjects)
 	switch who {
 	case w.guest:
-		refs = w.try(w.lead, m.EraseSubject{Subject: who})
+		refs = w.try(w.lead, amend.EraseSubject{Subject: who})
 	case w.users[w.newHost]:
-		refs = w.try(w.newHost, m.ErasePerson{})
+		refs = w.try(w.newHost, amend.ErasePerson{})
 	default:
-		refs = w.try(w.coordinator, m.ErasePerson{Person: who})
+		refs = w.try(w.coordinator, amend.ErasePerson{Person: who})
 	}
 	w.erased[who] = w.erased[who] || len(refs) > 0
 }
@@ -194,7 +198,7 @@ func (w *noteWorld) checkKeys() {
 		stored := sure(sqlite.StoredNotes(w.t.Context(), s))
 		for ref, opens := range stored {
 			if opens && !w.hadKey[s][ref] && ref.Device != s.Device() && w.excluded(s, w.lines[ref]) {
-				w.t.Fatalf("%.6s got the key of %s while excluded", w.users[s], m.SubjectOf(ref))
+				w.t.Fatalf("%.6s got the key of %s while excluded", w.users[s], core.SubjectOf(ref))
 			}
 		}
 		w.hadKey[s] = stored
@@ -203,7 +207,7 @@ func (w *noteWorld) checkKeys() {
 
 func (w *noteWorld) checkHomes() {
 	w.c.now = w.c.now.AddDate(0, 0, 1)
-	reached := map[m.ID]bool{}
+	reached := map[core.ID]bool{}
 	for _, s := range w.computers() {
 		for _, task := range sure(s.Agenda(w.t.Context(), today.Query{Every: true, Limit: 100})).Tasks {
 			if strings.Contains(task.Detail, "Saxophone") && !w.excluded(s, task.About) {
@@ -221,7 +225,7 @@ func (w *noteWorld) checkErased() {
 		stored := sure(sqlite.StoredNotes(w.t.Context(), s))
 		for ref, about := range w.lines {
 			_, here := stored[ref]
-			expect.Equal(w.t, here, !w.erased[about], "on the disk", m.SubjectOf(ref))
+			expect.Equal(w.t, here, !w.erased[about], "on the disk", core.SubjectOf(ref))
 		}
 		text := sure(sqlite.StoredText(w.t.Context(), s))
 		w.wantNone("plain text", text, "Saxophone")

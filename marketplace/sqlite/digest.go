@@ -12,7 +12,7 @@ import (
 	"slices"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Digest returns a hexadecimal hash of all folded state. Replicas with the same entries have the same digest, in any
@@ -20,7 +20,7 @@ import (
 func (s *Store) Digest(ctx context.Context) (string, error) {
 	h := sha256.New()
 	h.Write([]byte("settle/digest/1"))
-	exports := []any{marketplace.DetailsSaved{}.Kind()} // left out, so that saving a backup or a file does not change it
+	exports := []any{core.DetailsSaved{}.Kind()} // left out, so that saving a backup or a file does not change it
 	err := s.readers.look(ctx, func(q querier) error {
 		m, err := readMeta(ctx, q)
 		if err != nil {
@@ -55,20 +55,20 @@ func (s *Store) systemState(ctx context.Context, q querier) ([]byte, error) {
 	for i := range aside {
 		outcomes[i] = verdict{aside[i].outcome, aside[i].why}
 	}
-	return hashState(marketplace.AggregateSystem, sys, aside, outcomes), err
+	return hashState(core.AggregateSystem, sys, aside, outcomes), err
 }
 
 // stateHash hashes an aggregate's folded value, and the entries that are not in effect with their reasons. Order of
 // arrival, row ids and private parts do not affect it, so replicas with the same entries agree. Future-dated entries
 // are skipped; if there are no others, it returns nil.
-func stateHash(kind marketplace.AggregateKind, value any, all []storedEntry, outcomes []verdict) []byte {
+func stateHash(kind core.AggregateKind, value any, all []storedEntry, outcomes []verdict) []byte {
 	if !slices.ContainsFunc(all, func(e storedEntry) bool { return !e.futureDated() }) {
 		return nil
 	}
 	return hashState(kind, value, all, outcomes)
 }
 
-func hashState(kind marketplace.AggregateKind, value any, all []storedEntry, outcomes []verdict) []byte {
+func hashState(kind core.AggregateKind, value any, all []storedEntry, outcomes []verdict) []byte {
 	buf := stateBuffers.Get().(*[]byte)
 	defer stateBuffers.Put(buf)
 	b := append((*buf)[:0], "settle/state/1"...)
@@ -77,7 +77,7 @@ func hashState(kind marketplace.AggregateKind, value any, all []storedEntry, out
 		b = appendState(b, reflect.ValueOf(value))
 	}
 	for i, v := range outcomes {
-		if v.outcome == marketplace.Applied || all[i].futureDated() {
+		if v.outcome == core.Applied || all[i].futureDated() {
 			continue
 		}
 		b = append(b, all[i].hash[:]...)

@@ -6,7 +6,11 @@ import (
 	"errors"
 
 	"settle.example/settle/internal/outbox"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/sync/identity"
@@ -16,13 +20,13 @@ import (
 // transaction. On success the entries are on disk and in effect; on error nothing has changed. Besides the command's
 // refusals, it fails with NotAMember if this device may not write, and with Unavailable if the disk or the clock
 // prevents it.
-func (s *Store) Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error) {
-	return s.do(ctx, c, func(*tx, marketplace.Receipt) error { return nil })
+func (s *Store) Do(ctx context.Context, c command.Command) (command.Receipt, error) {
+	return s.do(ctx, c, func(*tx, command.Receipt) error { return nil })
 }
 
 // do is like Do, but calls last just before it commits.
-func (s *Store) do(ctx context.Context, c marketplace.Command, last func(*tx, marketplace.Receipt) error) (marketplace.Receipt, error) {
-	var r marketplace.Receipt
+func (s *Store) do(ctx context.Context, c command.Command, last func(*tx, command.Receipt) error) (command.Receipt, error) {
+	var r command.Receipt
 	var done *tx
 	err := s.write(ctx, func(t *tx) error {
 		done = t
@@ -51,12 +55,12 @@ func (s *Store) do(ctx context.Context, c marketplace.Command, last func(*tx, ma
 		if r, err = w.writeDrafts(ctx, drafts); err != nil {
 			return err
 		}
-		if again, ok := c.(marketplace.WriteAgain); ok {
+		if again, ok := c.(amend.WriteAgain); ok {
 			if err := w.writeAgain(ctx, again.Device); err != nil {
 				return err
 			}
 		}
-		_, secret := c.(marketplace.SealLetter)
+		_, secret := c.(members.SealLetter)
 		w.acted = !secret // any duty that follows would be shared at once, and show when the letter was written
 		if err := w.close(ctx); err != nil {
 			return err
@@ -64,9 +68,9 @@ func (s *Store) do(ctx context.Context, c marketplace.Command, last func(*tx, ma
 		return last(t, r)
 	})
 	if err != nil {
-		return marketplace.Receipt{}, err
+		return command.Receipt{}, err
 	}
-	if tick, ok := c.(marketplace.TickStep); ok && tick.Step == marketplace.StepPack && tick.State == marketplace.StepDone {
+	if tick, ok := c.(arrivals.TickStep); ok && tick.Step == core.StepPack && tick.State == core.StepDone {
 		outbox.Remove(s.dir, tick.Arrival.String())
 	}
 	if len(done.broken) > 0 {
@@ -85,13 +89,13 @@ func (t *tx) writerOrRefusal(ctx context.Context) (self *identity.Device, refusa
 	if t.s.Device() != t.meta.self { // another process may have switched to a new key
 		refusal = t.s.openKeys(t.meta.self)
 	}
-	if self = t.s.device(); self == nil || marketplace.DeviceID(self.ID()) != t.meta.self {
+	if self = t.s.device(); self == nil || core.DeviceID(self.ID()) != t.meta.self {
 		return nil, cmp.Or[error](refusal, errReadOnlyCopy), nil
 	}
 	refusal, err = t.s.refusalToWrite(ctx, t, t.meta, t.now)
 	return self, refusal, err
 }
 
-var errReadOnlyCopy = marketplace.Errorf(marketplace.NotAMember,
+var errReadOnlyCopy = core.Errorf(core.NotAMember,
 	"You cannot make changes, because this computer does not have a security key for this system. "+
 		"Ask your Settle registrar (who manages access) to invite you, or restore a backup using the recovery file.")

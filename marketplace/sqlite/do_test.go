@@ -8,30 +8,32 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // drafts is a command that writes what a test wants.
-type drafts []marketplace.Draft
+type drafts []core.Draft
 
-func (d drafts) Decide(marketplace.View) ([]marketplace.Draft, error) { return d, nil }
+func (d drafts) Decide(command.View) ([]core.Draft, error) { return d, nil }
 
 // looking is a command that looks and writes nothing.
-type looking func(v marketplace.View) error
+type looking func(v command.View) error
 
-func (f looking) Decide(v marketplace.View) ([]marketplace.Draft, error) { return nil, f(v) }
+func (f looking) Decide(v command.View) ([]core.Draft, error) { return nil, f(v) }
 
 func TestReceiptNamesWhatBegan(t *testing.T) {
 	s, _ := found(t)
-	var next marketplace.Ref
-	do(t, s, looking(func(v marketplace.View) error { next = v.Next(0); return nil }))
+	var next core.Ref
+	do(t, s, looking(func(v command.View) error { next = v.Next(0); return nil }))
 	r := do(t, s, pair())
 	if r.Refs[0] != next || r.Refs[1].Seq != next.Seq+1 {
 		t.Errorf("the entries are at %v and %v, not from %v on", r.Refs[0].Seq, r.Refs[1].Seq, next.Seq)
 	}
 	for i, ref := range r.Refs {
-		if r.Began[i] != marketplace.SubjectOf(ref) || r.Subjects[i] != r.Began[i] {
+		if r.Began[i] != core.SubjectOf(ref) || r.Subjects[i] != r.Began[i] {
 			t.Errorf("draft %d began %v of %v", i, r.Began[i], r.Subjects[i])
 		}
 	}
@@ -44,27 +46,27 @@ func TestReceiptNamesWhatBegan(t *testing.T) {
 func TestRefusalLeavesNothing(t *testing.T) {
 	s, _ := found(t)
 	before, head := digest(t, s), length(t, s)
-	for name, c := range map[string]marketplace.Command{
-		"the command refuses": marketplace.AddHome{LodgerLimit: -1, Address: "1 Mill Lane"},
-		"the second of a batch refuses": marketplace.Batch{Commands: []marketplace.Command{
-			marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}, marketplace.AddHome{LodgerLimit: -1, Address: "2 Mill Lane"},
+	for name, c := range map[string]command.Command{
+		"the command refuses": rooms.AddHome{LodgerLimit: -1, Address: "1 Mill Lane"},
+		"the second of a batch refuses": command.Batch{Commands: []command.Command{
+			rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}, rooms.AddHome{LodgerLimit: -1, Address: "2 Mill Lane"},
 		}},
-		"the fold refuses": drafts{{Fact: &marketplace.HomeAdded{Org: "RA2", LodgerLimit: -7}}},
+		"the fold refuses": drafts{{Fact: &core.HomeAdded{Org: "RA2", LodgerLimit: -7}}},
 		"too long to seal": drafts{{
-			Fact: &marketplace.HomeAdded{Org: "RA2", LodgerLimit: 1},
-			Private: marketplace.Private{Seal: []marketplace.Seal{{
-				Class: marketplace.ClassB, Fields: map[marketplace.Field]string{marketplace.FieldAddress: strings.Repeat("x", 70_000)},
+			Fact: &core.HomeAdded{Org: "RA2", LodgerLimit: 1},
+			Private: core.Private{Seal: []core.Seal{{
+				Class: core.ClassB, Fields: map[core.Field]string{core.FieldAddress: strings.Repeat("x", 70_000)},
 			}}},
 		}},
 		"too long a text": drafts{{
-			Fact:    &marketplace.HomeAdded{Org: "RA2", LodgerLimit: 1},
-			Private: marketplace.Private{Text: map[marketplace.Field]string{marketplace.FieldTitle: strings.Repeat("x", 70_000)}},
+			Fact:    &core.HomeAdded{Org: "RA2", LodgerLimit: 1},
+			Private: core.Private{Text: map[core.Field]string{core.FieldTitle: strings.Repeat("x", 70_000)}},
 		}},
 		"a guardian whom nobody named": drafts{{
-			Fact: &marketplace.LetterWritten{},
-			Private: marketplace.Private{Seal: []marketplace.Seal{{
-				Class: marketplace.ClassC, To: []marketplace.Audience{{Ring: marketplace.RingGuardian, Org: "RXX"}},
-				Fields: map[marketplace.Field]string{marketplace.FieldLetterText: "I worry"},
+			Fact: &core.LetterWritten{},
+			Private: core.Private{Seal: []core.Seal{{
+				Class: core.ClassC, To: []core.Audience{{Ring: core.RingGuardian, Org: "RXX"}},
+				Fields: map[core.Field]string{core.FieldLetterText: "I worry"},
 			}}},
 		}},
 	} {
@@ -87,7 +89,7 @@ func TestRefusalLeavesNothing(t *testing.T) {
 // wantSentence holds an error to what a person may be shown.
 func wantSentence(t *testing.T, err error) {
 	t.Helper()
-	var e *marketplace.Error
+	var e *core.Error
 	if !errors.As(err, &e) {
 		t.Fatalf("%v (%T) is no sentence for a person", err, err)
 	}
@@ -110,17 +112,17 @@ func length(t testing.TB, s *sqlite.Store) uint64 {
 func TestSealedFieldsOpenHereAndStayOpen(t *testing.T) {
 	dir, c := t.TempDir(), &clock{time.Date(2026, 11, 2, 9, 0, 0, 0, time.UTC)}
 	s := foundIn(t, dir, c)
-	home := do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+	home := do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 	check := func(s *sqlite.Store) {
 		t.Helper()
-		do(t, s, looking(func(v marketplace.View) error {
+		do(t, s, looking(func(v command.View) error {
 			h, err := v.Home(home)
 			if err != nil {
 				return err
 			}
 			fields, err := v.Opened(h.Last)
-			if fields[marketplace.FieldAddress] != "1 Mill Lane, Guildford" {
-				t.Errorf("the address opens as %q", fields[marketplace.FieldAddress])
+			if fields[core.FieldAddress] != "1 Mill Lane, Guildford" {
+				t.Errorf("the address opens as %q", fields[core.FieldAddress])
 			}
 			return err
 		}))
@@ -149,7 +151,7 @@ func TestClockThatGoesBack(t *testing.T) {
 	c.now = c.now.Add(-48 * time.Hour)
 	_, err := s.Do(context.Background(), pair())
 	wantSentence(t, err)
-	if marketplace.CodeOf(err) != marketplace.Unavailable || !strings.Contains(err.Error(), "30 October 2026") || !strings.Contains(err.Error(), "2 November 2026") {
+	if core.CodeOf(err) != core.Unavailable || !strings.Contains(err.Error(), "30 October 2026") || !strings.Contains(err.Error(), "2 November 2026") {
 		t.Errorf("of a clock that is three days behind: %v", err)
 	}
 	if length(t, s) != head {
@@ -231,13 +233,13 @@ func TestPhotos(t *testing.T) {
 		t.Errorf("it reads back as %q, %v", b, err)
 	}
 	r := lodging(t, s)
-	do(t, s, marketplace.AddPhoto{Room: r, Photo: id, Width: 10, Height: 10, Size: 18, Caption: "The desk"})
-	do(t, s, marketplace.AddPhoto{Room: r, Photo: marketplace.BlobID{1}, Width: 10, Height: 10, Size: 18})
+	do(t, s, rooms.AddPhoto{Room: r, Photo: id, Width: 10, Height: 10, Size: 18, Caption: "The desk"})
+	do(t, s, rooms.AddPhoto{Room: r, Photo: core.BlobID{1}, Width: 10, Height: 10, Size: 18})
 	if d, err := s.RoomDetail(ctx, r); err != nil || len(d.Captions) != 2 || d.Captions[0] != "The desk" || d.Captions[1] != "" {
 		t.Errorf("the captions are %q, %v", d.Captions, err)
 	}
 	for name, b := range map[string][]byte{"empty": nil, "large": make([]byte, 3<<20)} {
-		if _, err := s.PutPhoto(ctx, b); !errors.Is(err, marketplace.ErrInvalid) {
+		if _, err := s.PutPhoto(ctx, b); !errors.Is(err, core.ErrInvalid) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

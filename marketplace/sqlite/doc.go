@@ -2,7 +2,7 @@
 // implements the queries of the screens.
 //
 // Each command is one atomic transaction: it is decided, appended to the local log, folded and projected. When
-// [Store.Do] succeeds, the result is on disk. Personal fields (B, C and D of [marketplace.Class]) are sealed first, so
+// [Store.Do] succeeds, the result is on disk. Personal fields (B, C and D of [core.Class]) are sealed first, so
 // their plaintext never reaches the database, its write-ahead log (WAL) or a backup. Several processes may use
 // one folder.
 //

@@ -4,29 +4,32 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	packs "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestAGuestInAnUnpublishedRoomHasAPackAndRent(t *testing.T) {
 	ctx := t.Context()
 	lead, clock := found(t)
-	host := invite(t, lead, clock, t.TempDir(), "Hana", "RA2", m.RoleHost)
+	host := invite(t, lead, clock, t.TempDir(), "Hana", "RA2", core.RoleHost)
 	even(t, lead, host)
-	home := sure(host.Do(ctx, m.AddHome{LodgerLimit: 1, Address: "1 Invented Road"})).Began[0]
-	listing := room(func(l *m.ListRoom) { l.Facts.Home, l.Live = home, false })
+	home := sure(host.Do(ctx, rooms.AddHome{LodgerLimit: 1, Address: "1 Invented Road"})).Began[0]
+	listing := room(func(l *rooms.ListRoom) { l.Facts.Home, l.Live = home, false })
 	draft := sure(host.Do(ctx, listing)).Began[0]
 	even(t, lead, host)
 	_, err := lead.RoomDetail(ctx, draft)
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 
-	today := m.DateOf(clock.now)
-	guest := sure(lead.Do(ctx, nurse(today-1, "Zuri", "Quill", func(a *m.RecordArrival) { a.Facts.Org = "RA2" }))).Began[0]
-	sure(lead.Do(ctx, payment.SetDefault{Org: "RA2", From: today - 7, Terms: m.PaymentTerms{Payer: m.PayerTrust}}))
-	sure(lead.Do(ctx, m.ImportStay{Guests: []m.StayGuest{{Arrival: guest}}, Traces: "none", Stay: m.StayImported{
+	today := core.DateOf(clock.now)
+	guest := sure(lead.Do(ctx, nurse(today-1, "Zuri", "Quill", func(a *arrivals.RecordArrival) { a.Facts.Org = "RA2" }))).Began[0]
+	sure(lead.Do(ctx, payment.SetDefault{Org: "RA2", From: today - 7, Terms: core.PaymentTerms{Payer: core.PayerTrust}}))
+	sure(lead.Do(ctx, imports.ImportStay{Guests: []imports.StayGuest{{Arrival: guest}}, Traces: "none", Stay: core.StayImported{
 		Org: "RA2", HostOrg: "RA2", Stay: guest, Group: "nurse", Room: draft, Week: listing.Week,
-		Nights: m.Range{From: today - 1, To: today + 20},
+		Nights: core.Range{From: today - 1, To: today + 20},
 	}}))
 	evenAll(t, lead, host)
 	expect.Len(t, sure(payment.ReadMonth(ctx, lead, "RA2", today, today)).Hosts, 1)

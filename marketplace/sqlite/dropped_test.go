@@ -4,7 +4,8 @@ import (
 	"context"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -18,25 +19,25 @@ func TestWhatIsSaidAgainOfASubjectThatWent(t *testing.T) {
 	var hosts [2]*sqlite.Store
 	var former [2]oplog.DeviceID
 	for i, name := range []string{"Tom Price", "Ann Lee"} {
-		hosts[i] = invite(t, founder, c, dirs[i], name, "RA2", marketplace.RoleHost|marketplace.RoleLead)
+		hosts[i] = invite(t, founder, c, dirs[i], name, "RA2", core.RoleHost|core.RoleLead)
 		even(t, founder, hosts[i])
 		former[i] = oplog.DeviceID(hosts[i].Device())
 	}
 	even(t, founder, hosts[0])
-	do(t, hosts[1], marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+	do(t, hosts[1], rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 	even(t, founder, hosts[1])
 
 	host, other, shared := twins(t, hosts[0], dirs[0], c)
-	home := do(t, host, marketplace.AddHome{LodgerLimit: 1, Address: "2 Mill Lane", OfOrganisation: true, Org: "RA2"}).Began[0]
-	do(t, other, marketplace.AddHome{LodgerLimit: 1, Address: "3 Mill Lane"})
+	home := do(t, host, rooms.AddHome{LodgerLimit: 1, Address: "2 Mill Lane", OfOrganisation: true, Org: "RA2"}).Began[0]
+	do(t, other, rooms.AddHome{LodgerLimit: 1, Address: "3 Mill Lane"})
 	even(t, founder, host)
 	even(t, founder, hosts[1])
 	began := [2]*oplog.Run{tailOf(t, host, former[0], shared), tailOf(t, other, former[0], shared)}
 
 	writer, other, shared := twins(t, hosts[1], dirs[1], c)
-	do(t, writer, marketplace.ChangeHome{Home: home, LodgerLimit: 2, Address: "2a Mill Lane"})
-	do(t, writer, marketplace.AddHome{LodgerLimit: 2, Address: "4 Mill Lane"})
-	do(t, other, marketplace.AddHome{LodgerLimit: 1, Address: "5 Mill Lane"})
+	do(t, writer, rooms.ChangeHome{Home: home, LodgerLimit: 2, Address: "2a Mill Lane"})
+	do(t, writer, rooms.AddHome{LodgerLimit: 2, Address: "4 Mill Lane"})
+	do(t, other, rooms.AddHome{LodgerLimit: 1, Address: "5 Mill Lane"})
 	changed := [2]*oplog.Run{tailOf(t, writer, former[1], shared), tailOf(t, other, former[1], shared)}
 	reissued(t, writer)
 
@@ -53,7 +54,7 @@ func TestWhatIsSaidAgainOfASubjectThatWent(t *testing.T) {
 			}
 		}
 	}
-	do(t, writer, marketplace.AddHome{LodgerLimit: 2, Address: "6 Mill Lane"})
+	do(t, writer, rooms.AddHome{LodgerLimit: 2, Address: "6 Mill Lane"})
 	if r, err := writer.Verify(ctx, nil); err != nil || len(r.Problems) > 0 {
 		t.Errorf("%v (%v)", r.Problems, err)
 	}

@@ -7,7 +7,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // maxDutyRounds limits how often duties can trigger more duties. One or two rounds are usually enough, but a keeper
@@ -29,7 +30,7 @@ func (w *logWriter) scheduleOwed(ctx context.Context) error {
 		return err
 	}
 	err = t.touchWhere(ctx, `SELECT id FROM aggregate WHERE kind NOT IN (?, ?)`,
-		marketplace.AggregateSystem, marketplace.AggregateErasure)
+		core.AggregateSystem, core.AggregateErasure)
 	if err != nil {
 		return err
 	}
@@ -89,13 +90,13 @@ func (w *logWriter) nextDuties(ctx context.Context) ([]sealedDraft, error) {
 
 // perform writes duties and reports whether all of them are in effect.
 func (w *logWriter) perform(ctx context.Context, due []sealedDraft) (done bool, err error) {
-	var refs []marketplace.Ref
+	var refs []core.Ref
 	for _, e := range due {
 		l, err := w.append(ctx, e)
 		if err != nil {
 			return false, err
 		}
-		refs = append(refs, marketplace.Ref{Device: w.actor.Device, Seq: l.Seq})
+		refs = append(refs, core.Ref{Device: w.actor.Device, Seq: l.Seq})
 	}
 	if err := w.makeRings(ctx); err != nil {
 		return false, err
@@ -104,7 +105,7 @@ func (w *logWriter) perform(ctx context.Context, due []sealedDraft) (done bool, 
 		return false, err
 	}
 	err = w.inEffect(ctx, refs)
-	if marketplace.CodeOf(err) == marketplace.Changed {
+	if core.CodeOf(err) == core.Changed {
 		return false, w.noteFailedDuty(ctx, fmt.Sprintf("An automatic change had no effect (%s).", errors.Unwrap(err)))
 	}
 	return err == nil, err
@@ -112,8 +113,8 @@ func (w *logWriter) perform(ctx context.Context, due []sealedDraft) (done bool, 
 
 // isRefusal reports whether a rule caused err, rather than the computer.
 func isRefusal(err error) bool {
-	switch marketplace.CodeOf(err) {
-	case marketplace.Invalid, marketplace.NotFound, marketplace.Refused, marketplace.NotAllowed, marketplace.NotFree:
+	switch core.CodeOf(err) {
+	case core.Invalid, core.NotFound, core.Refused, core.NotAllowed, core.NotFree:
 		return true
 	}
 	return false
@@ -121,7 +122,7 @@ func isRefusal(err error) bool {
 
 // dutySource is something that can have duties, such as a room or an offer.
 type dutySource interface {
-	Duties(v marketplace.View) ([]marketplace.Draft, error)
+	Duties(v command.View) ([]core.Draft, error)
 }
 
 func (w *logWriter) duties(ctx context.Context) ([]sealedDraft, error) {
@@ -139,7 +140,7 @@ func (w *logWriter) duties(ctx context.Context) ([]sealedDraft, error) {
 		v := &view{ctx: ctx, t: w.t, w: w}
 		drafts, err := k.Duties(v)
 		if isRefusal(err) && !w.acted { // one record must not stop this computer from opening or sharing
-			drafts, err = nil, w.noteFailedDuty(ctx, marketplace.Sentence(err))
+			drafts, err = nil, w.noteFailedDuty(ctx, core.Sentence(err))
 		}
 		if err = errors.Join(err, v.err); err != nil {
 			return nil, err

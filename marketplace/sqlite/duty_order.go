@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"cmp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // dutyTurn is when a source of duties is asked. A transaction has one source for each turn but the last.
@@ -27,7 +27,7 @@ const (
 // dutyKey names a source of duties in a transaction.
 type dutyKey struct {
 	turn   dutyTurn
-	record marketplace.ID
+	record core.ID
 }
 
 func (k dutyKey) compare(other dutyKey) int {

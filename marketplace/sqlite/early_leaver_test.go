@@ -5,7 +5,8 @@ import (
 
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	arrivalpack "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
@@ -13,7 +14,7 @@ import (
 )
 
 func (p *mailing) guestPaysInAdvance() {
-	p.do(p.lead, payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerGuest, When: m.WeeklyInAdvance}})
+	p.do(p.lead, payment.Set{Booking: p.booking, Terms: core.PaymentTerms{Payer: core.PayerGuest, When: core.WeeklyInAdvance}})
 }
 
 func (p *mailing) guideText() string {
@@ -37,7 +38,7 @@ func TestAnEarlyLeaverIsToldWhatSheOwes(t *testing.T) {
 	}
 	expect.Lacks(t, p.guideText(), "Nora")
 	expect.Contains(t, p.callTasks(), "Tell the guest too")
-	next := m.RequestBooking{Room: p.room, Dates: m.Range{From: left, To: left + 2}} // that call ends the task
+	next := bookings.RequestBooking{Room: p.room, Dates: core.Range{From: left, To: left + 2}} // that call ends the task
 	expect.Contains(t, sure(phonecall.DepartureBefore(ctx, p.lead, next)).Say, "Tell the guest too")
 	p.hostHearsNothing()
 }
@@ -55,7 +56,7 @@ func TestASharerWhoLeavesEarlyIsToldHerPart(t *testing.T) {
 	p := newMailing(t)
 	p.moveTwoIn()
 	p.guestPaysInAdvance()
-	p.do(p.lead, m.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
+	p.do(p.lead, bookings.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
 	for _, want := range []string{"Your part: ", "for 3 nights", "was due in advance"} {
 		expect.Contains(t, p.guideText(), want)
 	}

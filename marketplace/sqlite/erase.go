@@ -6,7 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
@@ -14,7 +17,7 @@ import (
 
 // erase removes the private parts that an erasure names from the database, its WAL and its free pages. It also records
 // them, so that parts which arrive later are dropped.
-func (t *tx) erase(ctx context.Context, e *marketplace.Erasure, at time.Time) error {
+func (t *tx) erase(ctx context.Context, e *core.Erasure, at time.Time) error {
 	if err := t.flush(); err != nil {
 		return err
 	}
@@ -86,7 +89,7 @@ func (t *tx) erasePart(ctx context.Context, row int64) error {
 // them to read. Nor may the names in the founding entry.
 func erasable(kind string) bool {
 	switch kind {
-	case marketplace.SystemFounded{}.Kind(), marketplace.RingMade{}.Kind(), marketplace.RingGranted{}.Kind():
+	case core.SystemFounded{}.Kind(), core.RingMade{}.Kind(), core.RingGranted{}.Kind():
 		return false
 	}
 	return true
@@ -111,12 +114,12 @@ func (t *tx) wasErased(ctx context.Context, row int64, kind string) (bool, error
 type journeyDuties struct {
 	ctx     context.Context // of the transaction
 	t       *tx
-	arrival *marketplace.Arrival
+	arrival *core.Arrival
 }
 
 // Duties implements dutySource. It asks the table of erasures, since a part that expired by a wrong clock is gone too.
-func (d journeyDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
-	var erased []marketplace.Ref
+func (d journeyDuties) Duties(v command.View) ([]core.Draft, error) {
+	var erased []core.Ref
 	err := d.t.each(d.ctx, "SELECT e.id FROM entry e CROSS JOIN erased x ON x.entry = e.id WHERE e.aggregate = "+numberOf, []any{d.arrival.ID}, func(scan scanner) error {
 		var row int64
 		if err := scan(&row); err != nil {
@@ -129,13 +132,13 @@ func (d journeyDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if due, err := d.arrival.ErasuresDue(v, erased); err != nil || len(due) > 0 || slices.Contains(erased, d.arrival.Last) {
+	if due, err := amend.ErasuresDue(d.arrival, v, erased); err != nil || len(due) > 0 || slices.Contains(erased, d.arrival.Last) {
 		return due, err
 	}
-	if due, err := d.arrival.MoveDue(v); err != nil || len(due) > 0 {
+	if due, err := arrivals.MoveDue(d.arrival, v); err != nil || len(due) > 0 {
 		return due, err
 	}
-	return d.arrival.CopiesDue(v)
+	return arrivals.CopiesDue(d.arrival, v)
 }
 
 // keepErased repeats in the backup s the erasures of the file that it will replace, as far as that can be read. Otherwise
@@ -149,13 +152,13 @@ func (s *Store) keepErased(ctx context.Context) error {
 		return nil // it is damaged
 	}
 	refs, _ := collect(ctx, reader{Conn: present}, `SELECT key, entry - (device.id << 40) FROM erased JOIN device ON device.id = entry >> 40`,
-		nil, func(r *marketplace.Ref) []any { return []any{&r.Device, &r.Seq} })
+		nil, func(r *core.Ref) []any { return []any{&r.Device, &r.Seq} })
 	if err := present.Close(); err != nil || len(refs) == 0 {
 		return err
 	}
 	return s.write(ctx, func(t *tx) error {
-		known := slices.DeleteFunc(refs, func(r marketplace.Ref) bool { return t.sys.Devices[r.Device] == nil })
-		if err := t.erase(ctx, &marketplace.Erasure{Refs: known}, time.Time{}); err != nil {
+		known := slices.DeleteFunc(refs, func(r core.Ref) bool { return t.sys.Devices[r.Device] == nil })
+		if err := t.erase(ctx, &core.Erasure{Refs: known}, time.Time{}); err != nil {
 			return err
 		}
 		return t.fold(ctx)
@@ -163,7 +166,7 @@ func (s *Store) keepErased(ctx context.Context) error {
 }
 
 // WasErased lets duties tell erased details from ones that this computer cannot read.
-func (x helpIndex) WasErased(ref marketplace.Ref) (bool, error) {
+func (x helpIndex) WasErased(ref core.Ref) (bool, error) {
 	row, err := entryRow(x.ctx, x.a.querier, ref)
 	if err != nil {
 		return false, err

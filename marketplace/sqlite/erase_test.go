@@ -8,7 +8,10 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
@@ -63,17 +66,17 @@ func TestErasedByRequest(t *testing.T) {
 	founderDir, hostDir := t.TempDir(), t.TempDir()
 	c := &clock{markettest.Start}
 	founder := foundIn(t, founderDir, c)
-	host := invite(t, founder, c, hostDir, "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, hostDir, "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
 	room := live(t, host, c, 0)
 	even(t, founder, host)
 	guest, other := arrival(t, founder, c, "RA2"), arrival(t, founder, c, "RA2")
-	from := marketplace.DateOf(c.now) + 40
-	booking := do(t, founder, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{guest}, Dates: marketplace.Range{From: from, To: from + 9}}).Began[0]
-	do(t, founder, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{other}, Dates: marketplace.Range{From: from + 20, To: from + 29}})
+	from := core.DateOf(c.now) + 40
+	booking := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: core.Range{From: from, To: from + 9}}).Began[0]
+	do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{other}, Dates: core.Range{From: from + 20, To: from + 29}})
 	even(t, founder, host)
-	do(t, host, marketplace.AcceptBooking{Booking: booking})
-	do(t, host, marketplace.WriteLetter{About: booking, Text: "Come in by the back door"})
+	do(t, host, bookings.AcceptBooking{Booking: booking})
+	do(t, host, bookings.WriteLetter{About: booking, Text: "Come in by the back door"})
 	even(t, founder, host)
 	away, err := sqlite.Follow(ctx, t.TempDir(), systemOf(t, founder), true, sqlite.Options{Now: c.Now})
 	if err != nil {
@@ -83,12 +86,12 @@ func TestErasedByRequest(t *testing.T) {
 	carry(t, founder, away)
 	before := kept(t, away)
 
-	wantSentence(t, func() error { _, err := host.Do(ctx, marketplace.EraseSubject{Subject: guest}); return err }())
-	wantSentence(t, func() error { _, err := host.Do(ctx, marketplace.ErasePerson{Person: other}); return err }())
-	do(t, founder, marketplace.EraseSubject{Subject: guest})
-	do(t, founder, marketplace.CancelBooking{Booking: booking})
+	wantSentence(t, func() error { _, err := host.Do(ctx, amend.EraseSubject{Subject: guest}); return err }())
+	wantSentence(t, func() error { _, err := host.Do(ctx, amend.ErasePerson{Person: other}); return err }())
+	do(t, founder, amend.EraseSubject{Subject: guest})
+	do(t, founder, bookings.CancelBooking{Booking: booking})
 	even(t, founder, host)
-	do(t, host, marketplace.ErasePerson{})
+	do(t, host, amend.ErasePerson{})
 	even(t, founder, host)
 	even(t, founder, host)
 	gone := 0
@@ -184,9 +187,9 @@ func TestErasedWhileABackupReads(t *testing.T) {
 	s := foundIn(t, dir, c)
 	const title = "Gorseberry cottage, first floor"
 	do(t, s, drafts{{
-		Fact:        &marketplace.OfferMade{Facts: marketplace.OfferFacts{Kind: marketplace.OfferTour, Org: "RA2", Volunteer: person(t, s), Capacity: 1}},
-		Private:     marketplace.Private{Text: map[marketplace.Field]string{marketplace.FieldTitle: title}},
-		DeleteAfter: marketplace.DateOf(c.now),
+		Fact:        &core.OfferMade{Facts: core.OfferFacts{Kind: core.OfferTour, Org: "RA2", Volunteer: person(t, s), Capacity: 1}},
+		Private:     core.Private{Text: map[core.Field]string{core.FieldTitle: title}},
+		DeleteAfter: core.DateOf(c.now),
 	}})
 	endReading := readLong(t, dir)
 	c.now = c.now.AddDate(0, 0, 1)
@@ -206,15 +209,15 @@ func TestErasedWhileABackupReads(t *testing.T) {
 // TestWhoMayErase has somebody without authority erase what others wrote.
 func TestWhoMayErase(t *testing.T) {
 	founder, c := found(t)
-	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
 	guest := arrival(t, founder, c, "RA2")
 	even(t, founder, host)
 	parts := len(kept(t, founder))
-	var founded marketplace.Ref
-	do(t, founder, looking(func(v marketplace.View) error { founded = v.System().Founded; return nil }))
-	for _, refs := range [][]marketplace.Ref{{{Device: founder.Device(), Seq: 3}}, {founded}, {{}}, nil} {
-		if _, err := host.Do(context.Background(), drafts{{Fact: &marketplace.PartsErased{Refs: refs}}}); err == nil {
+	var founded core.Ref
+	do(t, founder, looking(func(v command.View) error { founded = v.System().Founded; return nil }))
+	for _, refs := range [][]core.Ref{{{Device: founder.Device(), Seq: 3}}, {founded}, {{}}, nil} {
+		if _, err := host.Do(context.Background(), drafts{{Fact: &core.PartsErased{Refs: refs}}}); err == nil {
 			t.Errorf("%v was erased", refs)
 		}
 	}
@@ -224,6 +227,6 @@ func TestWhoMayErase(t *testing.T) {
 	if a, err := founder.ArrivalDetail(context.Background(), guest); err != nil || a.Given == "" {
 		t.Errorf("of the guest there is %q (%v)", a.Given, err)
 	}
-	do(t, founder, drafts{{Fact: &marketplace.PartsErased{Refs: []marketplace.Ref{{Device: founder.Device(), Seq: 1 << 50}, {Device: marketplace.DeviceID{7}, Seq: 9}}}}})
+	do(t, founder, drafts{{Fact: &core.PartsErased{Refs: []core.Ref{{Device: founder.Device(), Seq: 1 << 50}, {Device: core.DeviceID{7}, Seq: 9}}}}})
 	even(t, founder, host)
 }

@@ -19,13 +19,21 @@ import (
 	"github.com/emersion/go-message/mail"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	packs "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var emailFolder = flag.String("emails", "", "a folder in which TestEveryEmail keeps its emails")
@@ -34,7 +42,7 @@ var emailFolder = flag.String("emails", "", "a folder in which TestEveryEmail ke
 type postbag struct {
 	*mailing
 	way, folder         string
-	priya, graham, mira m.ID
+	priya, graham, mira core.ID
 	sent                []posted
 }
 
@@ -68,147 +76,147 @@ func TestEveryEmail(t *testing.T) {
 func newPostbag(t *testing.T, way string) *postbag {
 	p := &mailing{plan: &plan{t: t}}
 	p.founder, p.c = found(t)
-	p.lead = invite(t, p.founder, p.c, t.TempDir(), "Ann Marsh", "RA2", m.RoleLead)
-	p.node = invite(t, p.founder, p.c, t.TempDir(), "IT", "RA2", m.RoleVolunteer)
+	p.lead = invite(t, p.founder, p.c, t.TempDir(), "Ann Marsh", "RA2", core.RoleLead)
+	p.node = invite(t, p.founder, p.c, t.TempDir(), "IT", "RA2", core.RoleVolunteer)
 	p.host = p.lead // she answers for everyone
 	evenAll(t, p.founder, p.lead, p.node)
 	b := &postbag{mailing: p, way: way, folder: filepath.Join(cmp.Or(*emailFolder, t.TempDir()), way)}
 	expect.NoError(t, os.MkdirAll(b.folder, 0o700))
 	if way == "relay" {
-		p.do(p.founder, m.NameNode{Device: p.node.Device()})
-		p.do(p.lead, m.SetMailDomains{Domains: "example.org"})
+		p.do(p.founder, members.NameNode{Device: p.node.Device()})
+		p.do(p.lead, members.SetMailDomains{Domains: "example.org"})
 	}
 	b.priya, b.graham, b.mira = b.member("Priya Nair"), b.member("Graham Tull"), b.member("Mira Das")
-	p.do(p.lead, m.SetContact{Phone: new("01632 960101")})
-	terms := m.PaymentTerms{Payer: m.PayerTrust, Nights: 28, When: m.WeeklyInAdvance}
-	p.do(p.lead, payment.SetDefault{Org: "RA2", From: m.DateOf(p.c.now), Terms: terms})
-	p.do(p.lead, m.SetWords{Org: "RA2", Topic: m.TopicWhenPaid, Text: "We pay on the 26th of the next month"})
-	listing, checked := room(), m.DateOf(p.c.now)-5
-	listing.Facts.Home = p.do(p.lead, m.AddHome{For: b.priya, LodgerLimit: 2, Address: "4 Invented Road"})
-	listing.Safety = m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked}
+	p.do(p.lead, amend.SetContact{Phone: new("01632 960101")})
+	terms := core.PaymentTerms{Payer: core.PayerTrust, Nights: 28, When: core.WeeklyInAdvance}
+	p.do(p.lead, payment.SetDefault{Org: "RA2", From: core.DateOf(p.c.now), Terms: terms})
+	p.do(p.lead, command.SetWords{Org: "RA2", Topic: command.TopicWhenPaid, Text: "We pay on the 26th of the next month"})
+	listing, checked := room(), core.DateOf(p.c.now)-5
+	listing.Facts.Home = p.do(p.lead, rooms.AddHome{For: b.priya, LodgerLimit: 2, Address: "4 Invented Road"})
+	listing.Safety = rooms.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked}
 	listing.For, listing.Week, listing.Live, listing.Facts.Guests = b.priya, 105_00, true, 2
 	p.room = p.do(p.lead, listing)
-	p.dates = m.Range{From: m.DateOf(p.c.now) + 35, To: m.DateOf(p.c.now) + 63}
+	p.dates = core.Range{From: core.DateOf(p.c.now) + 35, To: core.DateOf(p.c.now) + 63}
 	p.guest = b.expect("Anjali", p.dates.From)
 	return b
 }
 
-func (b *postbag) member(name string) m.ID {
-	id := m.PersonOf(do(b.t, b.founder, m.ImportPerson{Name: name, Org: "RA2", Roles: m.RoleHost | m.RoleVolunteer}).Refs[0])
-	b.do(b.founder, m.SetContact{Person: id, Email: new(strings.ToLower(strings.Fields(name)[0]) + "@example.org")})
+func (b *postbag) member(name string) core.ID {
+	id := core.PersonOf(do(b.t, b.founder, imports.ImportPerson{Name: name, Org: "RA2", Roles: core.RoleHost | core.RoleVolunteer}).Refs[0])
+	b.do(b.founder, amend.SetContact{Person: id, Email: new(strings.ToLower(strings.Fields(name)[0]) + "@example.org")})
 	return id
 }
 
-func (b *postbag) expect(name string, on m.Date) m.ID {
-	return b.do(b.lead, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(on.Time().Add(450 * time.Minute)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: name, Family: "Thomas", Flight: "ZZ123", Phone: "07700 900200", Email: name + "@example.net"},
+func (b *postbag) expect(name string, on core.Date) core.ID {
+	return b.do(b.lead, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(on.Time().Add(450 * time.Minute)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: name, Family: "Thomas", Flight: "ZZ123", Phone: "07700 900200", Email: name + "@example.net"},
 	})
 }
 
-func (b *postbag) ask(volunteer m.ID, kind m.OfferKind) m.ID {
-	offer := b.do(b.lead, m.MakeOffer{Facts: m.OfferFacts{Volunteer: volunteer, Org: "RA2", Kind: kind, Capacity: 2}})
-	return b.do(b.lead, m.AskVolunteer{Offer: offer, Arrival: b.guest})
+func (b *postbag) ask(volunteer core.ID, kind core.OfferKind) core.ID {
+	offer := b.do(b.lead, volunteers.MakeOffer{Facts: core.OfferFacts{Volunteer: volunteer, Org: "RA2", Kind: kind, Capacity: 2}})
+	return b.do(b.lead, volunteers.AskVolunteer{Offer: offer, Arrival: b.guest})
 }
 
 func (b *postbag) delayedAndExtendedStay() {
-	b.booking = b.do(b.lead, m.RequestBooking{Room: b.room, Arrivals: []m.ID{b.guest}, Dates: b.dates})
-	pickup, buddy := b.ask(b.graham, m.OfferPickup), b.ask(b.mira, m.OfferBuddy)
+	b.booking = b.do(b.lead, bookings.RequestBooking{Room: b.room, Arrivals: []core.ID{b.guest}, Dates: b.dates})
+	pickup, buddy := b.ask(b.graham, core.OfferPickup), b.ask(b.mira, core.OfferBuddy)
 	b.post("request")
-	b.post("confirmed", m.AcceptBooking{Booking: b.booking, Via: m.ViaPhone}, m.ConfirmBooking{Booking: b.booking},
-		m.AcceptPairing{Pairing: pickup, Phone: "07700 900117"}, m.AcceptPairing{Pairing: buddy})
+	b.post("confirmed", bookings.AcceptBooking{Booking: b.booking, Via: core.ViaPhone}, bookings.ConfirmBooking{Booking: b.booking},
+		volunteers.AcceptPairing{Pairing: pickup, Phone: "07700 900117"}, volunteers.AcceptPairing{Pairing: buddy})
 	b.postPack("We are expecting you on Monday 7 December", "Meeting you: Graham (+44 7700 900117)", "You pay: No rent", "+44 1632 960101")
 	b.at(-20, 9)
 	b.post("check")
-	b.edit(func(a *m.ArrivalSeen) { a.Facts.At += 7 * 24 * 3600 })
+	b.edit(func(a *arrivals.ArrivalSeen) { a.Facts.At += 7 * 24 * 3600 })
 	b.post("late")
-	b.dates = m.Range{From: b.dates.From + 7, To: b.dates.To + 7}
-	b.post("new-dates", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Dates: b.dates})
-	b.post("moved", m.AnswerChange{Booking: b.booking, Agree: true}, m.StillGo{Pairing: pickup, Lands: b.page(b.lead).At, Airport: "LHR"})
+	b.dates = core.Range{From: b.dates.From + 7, To: b.dates.To + 7}
+	b.post("new-dates", bookings.ProposeChange{Booking: b.booking, Side: core.SideGuest, Dates: b.dates})
+	b.post("moved", bookings.AnswerChange{Booking: b.booking, Agree: true}, volunteers.StillGo{Pairing: pickup, Lands: b.page(b.lead).At, Airport: "LHR"})
 	b.postPack("Monday 14 December")
 	b.at(-1, 9)
 	b.post("day-before")
 	b.at(0, 15)
-	b.post("arrived", m.MarkArrived{Booking: b.booking}, m.RecordRightToRent{Booking: b.booking, On: b.dates.From, ByHost: true})
+	b.post("arrived", bookings.MarkArrived{Booking: b.booking}, bookings.RecordRightToRent{Booking: b.booking, On: b.dates.From, ByHost: true})
 	b.at(21, 9)
 	b.dates.To += 24
-	b.post("longer", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Dates: b.dates})
-	b.post("extended", m.AnswerChange{Booking: b.booking, Agree: true})
+	b.post("longer", bookings.ProposeChange{Booking: b.booking, Side: core.SideGuest, Dates: b.dates})
+	b.post("extended", bookings.AnswerChange{Booking: b.booking, Agree: true})
 	tasks := sure(b.lead.Agenda(b.t.Context(), today.Query{Every: true, Limit: 50})).Tasks
-	update := slices.IndexFunc(tasks, func(t m.Task) bool { return t.Kind == "send_update" })
+	update := slices.IndexFunc(tasks, func(t command.Task) bool { return t.Kind == "send_update" })
 	expect.Contains(b.t, tasks[update].Detail, "Their share of the rent now comes to £360.")
 	b.postPack("You pay rent from 11 January", "You pay your host: £360", "£105 a week")
 }
 
 func (b *postbag) plansThatFail() {
-	b.post("lower-rent", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Week: 98_00})
+	b.post("lower-rent", bookings.ProposeChange{Booking: b.booking, Side: core.SideGuest, Week: 98_00})
 	b.wait(40)
 	b.post("unanswered")
-	b.post("change-off", m.AnswerChange{Booking: b.booking})
-	b.post("payer", payment.Set{Booking: b.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
-	b.post("already-agreed", m.CorrectBooking{Booking: b.booking, Dates: m.Range{To: b.dates.To + 2}, Agreed: true})
-	b.post("corrected", m.CorrectBooking{Booking: b.booking, Dates: m.Range{From: b.dates.From + 1}})
-	b.edit(func(a *m.ArrivalSeen) { a.Personal.Family, a.Personal.Phone = "<b>Tomas</b>", "07700 900201" })
-	b.post("new-details", m.SetContact{Phone: new("01632 960102")})
-	b.do(b.lead, m.MarkLeft{Booking: b.booking, On: m.DateOf(b.c.now)})
+	b.post("change-off", bookings.AnswerChange{Booking: b.booking})
+	b.post("payer", payment.Set{Booking: b.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
+	b.post("already-agreed", bookings.CorrectBooking{Booking: b.booking, Dates: core.Range{To: b.dates.To + 2}, Agreed: true})
+	b.post("corrected", bookings.CorrectBooking{Booking: b.booking, Dates: core.Range{From: b.dates.From + 1}})
+	b.edit(func(a *arrivals.ArrivalSeen) { a.Personal.Family, a.Personal.Phone = "<b>Tomas</b>", "07700 900201" })
+	b.post("new-details", amend.SetContact{Phone: new("01632 960102")})
+	b.do(b.lead, bookings.MarkLeft{Booking: b.booking, On: core.DateOf(b.c.now)})
 	b.postDraft("left", notice.CallSheet(sure(b.lead.Notices(b.t.Context(), b.booking)))[0])
 
-	next := m.Range{From: b.dates.To + 7, To: b.dates.To + 35}
+	next := core.Range{From: b.dates.To + 7, To: b.dates.To + 35}
 	b.guest = b.expect("Bina", next.From)
-	request := m.RequestBooking{Room: b.room, Arrivals: []m.ID{b.guest, b.expect("Cara", next.From)}, Dates: next}
-	first, pickup := b.do(b.lead, request), b.ask(b.mira, m.OfferPickup)
+	request := bookings.RequestBooking{Room: b.room, Arrivals: []core.ID{b.guest, b.expect("Cara", next.From)}, Dates: next}
+	first, pickup := b.do(b.lead, request), b.ask(b.mira, core.OfferPickup)
 	b.post("sharers")
-	b.post("withdrawn", m.WithdrawBooking{Booking: first}, m.AcceptPairing{Pairing: pickup})
+	b.post("withdrawn", bookings.WithdrawBooking{Booking: first}, volunteers.AcceptPairing{Pairing: pickup})
 	b.booking = b.do(b.lead, request)
-	b.post("both-confirmed", m.AcceptBooking{Booking: b.booking, Via: m.ViaPhone}, m.ConfirmBooking{Booking: b.booking})
-	b.post("one-fewer", m.RemoveGuest{Booking: b.booking, Arrival: request.Arrivals[1]})
-	b.edit(func(a *m.ArrivalSeen) { a.Facts.At += 3 * 24 * 3600 })
-	b.post("kept", m.Arrange{Arrival: b.guest, Gap: m.GapAstray})
-	b.post("cancelled", m.CancelBooking{Booking: b.booking, Side: m.SideGuest}, m.TakeBackPairing{Pairing: pickup})
+	b.post("both-confirmed", bookings.AcceptBooking{Booking: b.booking, Via: core.ViaPhone}, bookings.ConfirmBooking{Booking: b.booking})
+	b.post("one-fewer", bookings.RemoveGuest{Booking: b.booking, Arrival: request.Arrivals[1]})
+	b.edit(func(a *arrivals.ArrivalSeen) { a.Facts.At += 3 * 24 * 3600 })
+	b.post("kept", arrivals.Arrange{Arrival: b.guest, Gap: core.GapAstray})
+	b.post("cancelled", bookings.CancelBooking{Booking: b.booking, Side: core.SideGuest}, volunteers.TakeBackPairing{Pairing: pickup})
 	toDriver := slices.IndexFunc(b.sent, func(e posted) bool { return e.step == "cancelled" && e.to == "mira" })
 	expect.Contains(b.t, b.sent[toDriver].text, "do not go, even at the new time")
-	b.post("new-address", m.SetContact{Person: b.mira, Email: new("m.das@example.org")})
+	b.post("new-address", amend.SetContact{Person: b.mira, Email: new("m.das@example.org")})
 }
 
 // hostWithSettle has the emails that are left.
 func (b *postbag) hostWithSettle() {
-	b.host = invite(b.t, b.founder, b.c, b.t.TempDir(), "Siân Rees", "RA2", m.RoleHost)
+	b.host = invite(b.t, b.founder, b.c, b.t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
 	b.meet()
 	b.room = live(b.t, b.host, b.c, 0)
-	b.do(b.host, m.SetContact{Email: new("sian@example.org")})
-	b.dates = m.Range{From: m.DateOf(b.c.now) + 10, To: m.DateOf(b.c.now) + 38}
+	b.do(b.host, amend.SetContact{Email: new("sian@example.org")})
+	b.dates = core.Range{From: core.DateOf(b.c.now) + 10, To: core.DateOf(b.c.now) + 38}
 	b.guest = b.expect("Dara", b.dates.From)
-	b.post("ignored", m.RequestBooking{Room: b.room, Arrivals: []m.ID{b.guest}, Dates: b.dates})
+	b.post("ignored", bookings.RequestBooking{Room: b.room, Arrivals: []core.ID{b.guest}, Dates: b.dates})
 	b.at(-4, 9)
 	b.post("expired")
-	b.booking = b.do(b.lead, m.RequestBooking{Room: b.room, Arrivals: []m.ID{b.guest}, Dates: b.dates})
-	b.do(b.host, m.AcceptBooking{Booking: b.booking})
-	b.post("booked", m.ConfirmBooking{Booking: b.booking})
-	b.post("message", m.WriteLetter{About: b.booking, Text: "Three suitcases"})
-	b.do(b.host, m.ProposeChange{Booking: b.booking, Dates: m.Range{From: b.dates.From, To: b.dates.To - 1}})
-	b.post("her-change", m.AnswerChange{Booking: b.booking, Agree: true})
+	b.booking = b.do(b.lead, bookings.RequestBooking{Room: b.room, Arrivals: []core.ID{b.guest}, Dates: b.dates})
+	b.do(b.host, bookings.AcceptBooking{Booking: b.booking})
+	b.post("booked", bookings.ConfirmBooking{Booking: b.booking})
+	b.post("message", bookings.WriteLetter{About: b.booking, Text: "Three suitcases"})
+	b.do(b.host, bookings.ProposeChange{Booking: b.booking, Dates: core.Range{From: b.dates.From, To: b.dates.To - 1}})
+	b.post("her-change", bookings.AnswerChange{Booking: b.booking, Agree: true})
 	ann := b.person(b.lead)
-	b.lead = invite(b.t, b.founder, b.c, b.t.TempDir(), "Bea Moss", "RA2", m.RoleLead)
+	b.lead = invite(b.t, b.founder, b.c, b.t.TempDir(), "Bea Moss", "RA2", core.RoleLead)
 	b.meet()
 	b.do(b.founder, leaver.Leave{Person: ann, Successor: b.person(b.lead), Phone: "01632 960103"})
 	b.post("new-lead")
 	b.at(2, 9)
-	b.post("no-show", m.MarkNoShow{Booking: b.booking})
+	b.post("no-show", bookings.MarkNoShow{Booking: b.booking})
 }
 
 // post runs the lead's commands, and sends whatever is then due.
-func (b *postbag) post(step string, commands ...m.Command) {
+func (b *postbag) post(step string, commands ...command.Command) {
 	b.t.Helper()
 	for _, c := range commands {
 		b.do(b.lead, c)
 	}
 	for _, e := range sure(b.node.DueEmailsOverTLS(b.t.Context(), 0)) {
 		text, page := e.Parts("leads@example.org")
-		b.do(b.node, e.Record(m.NoticeMailed))
+		b.do(b.node, e.Record(core.NoticeMailed))
 		b.keep(posted{step, e.To, e.Subject, text, page})
 	}
-	for _, n := range notice.CallSheet(sure(b.lead.Notices(b.t.Context(), m.ID{}))) {
-		if b.way == "draft" && len(notice.Drafts([]notice.Notice{n}, m.InstantOf(b.c.now))) > 0 {
+	for _, n := range notice.CallSheet(sure(b.lead.Notices(b.t.Context(), core.ID{}))) {
+		if b.way == "draft" && len(notice.Drafts([]notice.Notice{n}, core.InstantOf(b.c.now))) > 0 {
 			b.postDraft(step, n)
 		}
 	}
@@ -218,7 +226,7 @@ func (b *postbag) postDraft(step string, n notice.Notice) {
 	if with, suits := n.WithAgreement(); suits {
 		n = with
 	}
-	d := n.Draft(m.InstantOf(b.c.now))
+	d := n.Draft(core.InstantOf(b.c.now))
 	b.do(b.lead, d.Sent)
 	b.keep(posted{step, d.To, d.Subject, d.Body, d.HTML})
 }
@@ -324,10 +332,10 @@ func TestATrustSaysWhenItPaysItsOwnGuestsHosts(t *testing.T) {
 	p := newMailing(t)
 	p.do(p.lead, p.trustPays())
 	note := func() string { return sure(p.host.WhoPays(t.Context(), p.booking)).Rows(payment.ToHost).Trust.Note }
-	p.do(p.founder, m.SetWords{Org: "RA2", Topic: m.TopicWhenPaid, Text: "The host’s trust pays weekly."})
+	p.do(p.founder, command.SetWords{Org: "RA2", Topic: command.TopicWhenPaid, Text: "The host’s trust pays weekly."})
 	expect.Equal(t, note(), "We send this to finance after each month ends.")
-	p.do(p.lead, m.SetWords{Org: "RXX", Topic: m.TopicWhenPaid, Text: "We pay on the 26th,\nsee pay.example/now"})
+	p.do(p.lead, command.SetWords{Org: "RXX", Topic: command.TopicWhenPaid, Text: "We pay on the 26th,\nsee pay.example/now"})
 	expect.Equal(t, note(), "We pay on the 26th, see [link removed].")
-	_, err := p.lead.Do(t.Context(), m.SetWords{Org: "RXX", Topic: m.TopicWhenPaid, Text: strings.Repeat("Soon. ", 30)})
-	expect.Contains(t, m.Sentence(err), "one sentence")
+	_, err := p.lead.Do(t.Context(), command.SetWords{Org: "RXX", Topic: command.TopicWhenPaid, Text: strings.Repeat("Soon. ", 30)})
+	expect.Contains(t, core.Sentence(err), "one sentence")
 }

@@ -11,8 +11,13 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -71,9 +76,9 @@ func lacksEntries(t testing.TB, s, other *sqlite.Store) bool {
 }
 
 // invite lets somebody into the system of s, on a device whose data is in dir.
-func invite(t testing.TB, s *sqlite.Store, c *clock, dir, name, org string, roles marketplace.Roles) *sqlite.Store {
+func invite(t testing.TB, s *sqlite.Store, c *clock, dir, name, org string, roles core.Roles) *sqlite.Store {
 	t.Helper()
-	i, err := s.Invite(context.Background(), marketplace.InvitePerson{Name: name, Org: org, Roles: roles})
+	i, err := s.Invite(context.Background(), members.InvitePerson{Name: name, Org: org, Roles: roles})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,7 +105,7 @@ func systemOf(t testing.TB, s *sqlite.Store) (system oplog.Hash) {
 
 func TestJoinAndExchange(t *testing.T) {
 	s, c := found(t)
-	lead := invite(t, s, c, t.TempDir(), "Tom Price", "RA2", marketplace.RoleLead)
+	lead := invite(t, s, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
 	_, err := lead.Do(context.Background(), pair())
 	wantSentence(t, err) // its membership depends on entries that are not here yet
 	even(t, s, lead)
@@ -108,23 +113,23 @@ func TestJoinAndExchange(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, me.Name, "Tom Price")
 	expect.Equal(t, me.Org, "RA2")
-	expect.Equal(t, me.Roles, marketplace.RoleLead)
+	expect.Equal(t, me.Roles, core.RoleLead)
 	// The founder's device granted the ring of its organisation's leads to the new one, and nobody had to ask.
-	arrival := marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+	arrival := arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}
 	fromFounder, fromLead := do(t, s, arrival).Began[0], do(t, lead, arrival).Began[0]
 	even(t, s, lead)
 	for name, at := range map[string]*sqlite.Store{"founder": s, "lead": lead} {
-		for _, id := range []marketplace.ID{fromFounder, fromLead} {
+		for _, id := range []core.ID{fromFounder, fromLead} {
 			a, err := at.ArrivalDetail(context.Background(), id)
 			if err != nil || a.Given != "Adaeze" {
 				t.Errorf("the %s reads the name of arrival %v as %q (%v)", name, id, a.Given, err)
 			}
 		}
 	}
-	volunteer := invite(t, s, c, t.TempDir(), "Ann Lee", "RA2", marketplace.RoleVolunteer)
+	volunteer := invite(t, s, c, t.TempDir(), "Ann Lee", "RA2", core.RoleVolunteer)
 	even(t, s, volunteer)
 	if a, err := (sqlite.Unfiltered{Of: volunteer}).ArrivalDetail(context.Background(), fromLead); err != nil || a.Given != "" || a.Alias == "" {
 		t.Errorf("a volunteer reads %q, alias %q (%v)", a.Given, a.Alias, err)
@@ -200,10 +205,10 @@ func TestTheLastSignatureProvesWhatCameBefore(t *testing.T) {
 
 func TestPrivatePartsTravelAndAreOwed(t *testing.T) {
 	l := newLogs(t, t.TempDir(), false)
-	l.world.Founder.Offer(func(c *marketplace.MakeOffer) { c.Title = "A lift from the airport" })
+	l.world.Founder.Offer(func(c *volunteers.MakeOffer) { c.Title = "A lift from the airport" })
 	runs := l.runs(rand.New(rand.NewPCG(1, 1)), true)
 	title := func(s *sqlite.Store) string {
-		offers, err := s.Offers(context.Background(), marketplace.OfferFilter{})
+		offers, err := s.Offers(context.Background(), volunteers.OfferFilter{})
 		if err != nil || len(offers) != 1 {
 			t.Fatalf("%d offers (%v)", len(offers), err)
 		}
@@ -254,7 +259,7 @@ func TestEntriesAhead(t *testing.T) {
 	l.world.Founder.Home()
 	l.world.Advance(3 * 24 * time.Hour)
 	l.world.Founder.Home()
-	l.world.Join("Tom Price", "RXX", marketplace.RoleLead).Arrival(func(c *marketplace.RecordArrival) { c.Facts.Org = "RXX" })
+	l.world.Join("Tom Price", "RXX", core.RoleLead).Arrival(func(c *arrivals.RecordArrival) { c.Facts.Org = "RXX" })
 	random := rand.New(rand.NewPCG(1, 1))
 	onTime := l.follow(t, t.TempDir(), false)
 	fill(t, onTime, random, l.runs(random, false))
@@ -270,7 +275,7 @@ func TestEntriesAhead(t *testing.T) {
 	if err != nil || outcomes["ahead"] < 4 {
 		t.Fatalf("of the entries from three days ahead stand %v (%v)", outcomes, err)
 	}
-	if arrivals, err := early.Arrivals(context.Background(), marketplace.ArrivalFilter{}); err != nil || len(arrivals) != 0 {
+	if arrivals, err := early.Arrivals(context.Background(), guests.ArrivalFilter{}); err != nil || len(arrivals) != 0 {
 		t.Errorf("an arrival from ahead of the time is shown (%v)", err)
 	}
 	if err := early.Rebuild(context.Background()); err != nil {
@@ -370,9 +375,9 @@ func TestRunsHoldTheirBounds(t *testing.T) {
 	s, c := found(t)
 	long := strings.Repeat("A long description. ", 150)
 	for range 120 {
-		do(t, s, marketplace.MakeOffer{Facts: marketplace.OfferFacts{Kind: marketplace.OfferTour, Capacity: 1}, Title: "A walk", Note: long[:min(len(long), 1000)]})
+		do(t, s, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferTour, Capacity: 1}, Title: "A walk", Note: long[:min(len(long), 1000)]})
 	}
-	do(t, s, marketplace.Batch{Commands: slicesOf(200, pair())})
+	do(t, s, command.Batch{Commands: slicesOf(200, pair())})
 	other, err := sqlite.Follow(context.Background(), t.TempDir(), systemOf(t, s), true, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
@@ -415,8 +420,8 @@ func TestRunsHoldTheirBounds(t *testing.T) {
 	}
 }
 
-func slicesOf(n int, c marketplace.Command) []marketplace.Command {
-	all := make([]marketplace.Command, n)
+func slicesOf(n int, c command.Command) []command.Command {
+	all := make([]command.Command, n)
 	for i := range all {
 		all[i] = c
 	}
@@ -427,13 +432,13 @@ func slicesOf(n int, c marketplace.Command) []marketplace.Command {
 func TestUselessKeyHarmsItsOwnerAlone(t *testing.T) {
 	l := newLogs(t, t.TempDir(), false)
 	l.noRecipient = true
-	l.world.Join("Tom Price", "RA2", marketplace.RoleLead)
+	l.world.Join("Tom Price", "RA2", core.RoleLead)
 	l.noRecipient = false
-	l.world.Join("Ann Lee", "RA2", marketplace.RoleLead)
+	l.world.Join("Ann Lee", "RA2", core.RoleLead)
 	s := hosted(t, l.filled(t), l)
-	arrival := do(t, s, marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: l.world.Instant() + 40*86400, Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Adaeze"},
+	arrival := do(t, s, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: l.world.Instant() + 40*86400, Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze"},
 	}).Began[0]
 	a, err := s.ArrivalDetail(context.Background(), arrival)
 	if err != nil || a.Given != "Adaeze" {

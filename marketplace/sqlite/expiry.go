@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/clockjump"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -26,7 +26,7 @@ func readDates(ctx context.Context, q querier, m meta, now time.Time) (stored, c
 	if stored.Believed == 0 && m.clock > 0 {
 		stored.Believed = dayOf(m.clock.Time())
 	}
-	compared, err := readNote[marketplace.ClockOff](ctx, q, settingClock)
+	compared, err := readNote[query.ClockOff](ctx, q, settingClock)
 	return stored, stored.On(dayOf(now), compared.What.Ahead > oplog.FutureLimit), err
 }
 

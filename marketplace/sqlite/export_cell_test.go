@@ -1,15 +1,15 @@
 package sqlite
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // CellCounts is what a cell keeps of the features of its rooms.
 type CellCounts struct{ counts pairCounts }
 
 // Add counts a room in (by is 1) or out (-1).
-func (c *CellCounts) Add(features marketplace.Features, by int64) { c.counts.add(features, by) }
+func (c *CellCounts) Add(features core.Features, by int64) { c.counts.add(features, by) }
 
 // May reports whether a search for features looks at the cell's rooms.
-func (c *CellCounts) May(features marketplace.Features) bool {
+func (c *CellCounts) May(features core.Features) bool {
 	has, wanted := c.counts.pairs(), pairsOf(features)
 	for i := range wanted {
 		if has[i]&wanted[i] != wanted[i] {

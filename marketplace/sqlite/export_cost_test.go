@@ -3,11 +3,11 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Decrypted returns how many of some entries the store's queries have decrypted since it was opened.
-func (s *Store) Decrypted(ctx context.Context, refs ...marketplace.Ref) (n int, _ error) {
+func (s *Store) Decrypted(ctx context.Context, refs ...core.Ref) (n int, _ error) {
 	err := s.ask(ctx, func(a *asking) error {
 		keys, err := s.ringKeys(ctx, a.querier)
 		if err != nil {

@@ -6,16 +6,17 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Projected is rooms, arrivals and titles to be written as projections alone, without entries: for benchmarks at a size
 // that would take minutes to act out.
 type Projected struct {
-	Rooms    []*marketplace.Room
-	Arrivals []*marketplace.Arrival
-	Titles   map[marketplace.Ref]string
-	Aliases  map[marketplace.Ref]string
+	Rooms    []*core.Room
+	Arrivals []*core.Arrival
+	Titles   map[core.Ref]string
+	Aliases  map[core.Ref]string
 }
 
 // Project writes projections as a fold would.
@@ -31,16 +32,16 @@ func (s *Store) Project(ctx context.Context, p Projected) error {
 	}
 	return s.write(ctx, func(t *tx) error {
 		for _, r := range p.Rooms {
-			a, err := t.numbered(ctx, r.ID, marketplace.AggregateRoom)
+			a, err := t.numbered(ctx, r.ID, core.AggregateRoom)
 			if err != nil {
 				return err
 			}
-			if err := projectRoom(ctx, t, a, rowsOf(&marketplace.System{}, r), true); err != nil {
+			if err := projectRoom(ctx, t, a, rowsOf(&core.System{}, r), true); err != nil {
 				return err
 			}
 		}
 		for _, arrival := range p.Arrivals {
-			a, err := t.numbered(ctx, arrival.ID, marketplace.AggregateArrival)
+			a, err := t.numbered(ctx, arrival.ID, core.AggregateArrival)
 			if err != nil {
 				return err
 			}
@@ -48,7 +49,7 @@ func (s *Store) Project(ctx context.Context, p Projected) error {
 				return err
 			}
 		}
-		for field, texts := range map[marketplace.Field]map[marketplace.Ref]string{marketplace.FieldTitle: p.Titles, marketplace.FieldAlias: p.Aliases} {
+		for field, texts := range map[core.Field]map[core.Ref]string{core.FieldTitle: p.Titles, core.FieldAlias: p.Aliases} {
 			for ref, text := range texts {
 				entry, err := entryRow(ctx, t, ref)
 				if err != nil {
@@ -64,7 +65,7 @@ func (s *Store) Project(ctx context.Context, p Projected) error {
 }
 
 // numbered gives a subject its number, as its first entry would.
-func (t *tx) numbered(ctx context.Context, subject marketplace.ID, kind marketplace.AggregateKind) (*aggregate, error) {
+func (t *tx) numbered(ctx context.Context, subject core.ID, kind core.AggregateKind) (*aggregate, error) {
 	a := &aggregate{subject: subject, kind: kind}
 	var err error
 	if a.id, err = t.nextRowID(ctx, `SELECT max(id) FROM aggregate`); err != nil {
@@ -124,18 +125,18 @@ func dump(ctx context.Context, q querier, table string) ([]string, error) {
 }
 
 // Pack packs a room and all of its bookings, their rents set under the cap policy in row 7.
-func Pack(r *marketplace.Room) []byte {
+func Pack(r *core.Room) []byte {
 	p := packRoom(r)
 	for _, b := range r.Bookings {
-		p, _ = packPast(packBooking(p, b, 7), b, func(marketplace.Ref) (int64, error) { return 7, nil })
+		p, _ = packPast(packBooking(p, b, 7), b, func(core.Ref) (int64, error) { return 7, nil })
 	}
 	return p
 }
 
 // Unpack reads what Pack wrote; policy is that of row 7.
-func Unpack(packed []byte, policy marketplace.Ref) (*marketplace.Room, error) {
-	u, r := unpacker{words: map[string]string{}}, marketplace.Room{}
-	err := u.room(packed, map[int64]marketplace.Ref{7: policy}, &r)
+func Unpack(packed []byte, policy core.Ref) (*core.Room, error) {
+	u, r := unpacker{words: map[string]string{}}, core.Room{}
+	err := u.room(packed, map[int64]core.Ref{7: policy}, &r)
 	return &r, err
 }
 
@@ -144,6 +145,6 @@ var BusyRanges = busyRanges
 
 // Distance and box of the search.
 var (
-	DistanceKM = func(lat, lon float64, to marketplace.Cell) float64 { return to.DistanceKM(lat, lon) }
+	DistanceKM = func(lat, lon float64, to core.Cell) float64 { return rooms.DistanceKM(to, lat, lon) }
 	BoxAround  = boxAround
 )

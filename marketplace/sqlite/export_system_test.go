@@ -3,7 +3,7 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // ProofsChecked counts the proofs of joining whose signatures the store has checked since it was opened.
@@ -25,7 +25,7 @@ func DoAllMemberDuties(ctx context.Context, s *Store) error {
 }
 
 // Membership returns what the access log is made from, and how many of those entries were taken in without a full fold.
-func Membership(ctx context.Context, s *Store) (refs []marketplace.Ref, direct int, err error) {
+func Membership(ctx context.Context, s *Store) (refs []core.Ref, direct int, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
 		f, err := s.foldedAt(ctx, q)
 		if err != nil {

@@ -6,7 +6,8 @@ import (
 	"os"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -107,17 +108,17 @@ func Outcomes(s *Store) (map[string]int, error) {
 }
 
 // Fold reads bodies as they lie in a file and folds those that can be read.
-func Fold(sys *marketplace.System, kind marketplace.AggregateKind, bodies [][]byte) {
+func Fold(sys *core.System, kind core.AggregateKind, bodies [][]byte) {
 	var all []storedEntry
 	for i, body := range bodies {
-		e, err := decodeRow(rowID(1, uint64(i+1)), marketplace.DeviceID{1}, make([]byte, 32), body, 0, "")
+		e, err := decodeRow(rowID(1, uint64(i+1)), core.DeviceID{1}, make([]byte, 32), body, 0, "")
 		if err == nil {
 			all = append(all, e)
 		}
 	}
 	sortEntries(all)
 	foldToStore(sys, kind, all)
-	marketplace.FoldSystem(foldable(all), nil)
+	core.FoldSystem(foldable(all), nil)
 }
 
 // EntriesOf is the rows of all entries that a store holds.
@@ -208,9 +209,9 @@ func Readers(tb interface{ Fatal(...any) }, s *Store, kind string) (rings []int)
 }
 
 // Rings is the rings of the system.
-func Rings(tb interface{ Fatal(...any) }, s *Store) []marketplace.Ring {
+func Rings(tb interface{ Fatal(...any) }, s *Store) []core.Ring {
 	ctx := context.Background()
-	var sys *marketplace.System
+	var sys *core.System
 	err := s.readers.look(ctx, func(q querier) (err error) {
 		sys, err = s.systemAt(ctx, q)
 		return err
@@ -222,11 +223,11 @@ func Rings(tb interface{ Fatal(...any) }, s *Store) []marketplace.Ring {
 }
 
 // Await lets n rooms that are not here wait for an entry of a device's log.
-func Await(s *Store, n int, last marketplace.Ref) error {
+func Await(s *Store, n int, last core.Ref) error {
 	ctx := context.Background()
 	return s.write(ctx, func(t *tx) error {
 		for i := range n {
-			if err := t.exec(ctx, `INSERT INTO awaited (subject, device, seq) VALUES (?, ?, ?)`, marketplace.ID{0, byte(i), byte(i >> 8)}, last.Device, last.Seq); err != nil {
+			if err := t.exec(ctx, `INSERT INTO awaited (subject, device, seq) VALUES (?, ?, ?)`, core.ID{0, byte(i), byte(i >> 8)}, last.Device, last.Seq); err != nil {
 				return err
 			}
 		}
@@ -236,7 +237,7 @@ func Await(s *Store, n int, last marketplace.Ref) error {
 }
 
 // InView shows what a command would look at.
-func InView(s *Store, f func(marketplace.View)) error {
+func InView(s *Store, f func(command.View)) error {
 	ctx := context.Background()
 	return s.write(ctx, func(t *tx) error {
 		v := &view{ctx: ctx, t: t}
@@ -266,7 +267,7 @@ func ComesIn(s *Store, last time.Time) {
 }
 
 // DoUnguarded writes a command's entries as a version without package safety would.
-func (s *Store) DoUnguarded(ctx context.Context, c marketplace.Command) error {
+func (s *Store) DoUnguarded(ctx context.Context, c command.Command) error {
 	return s.write(ctx, func(t *tx) error {
 		w, err := t.openLog(ctx, s.device())
 		if err != nil {
@@ -284,16 +285,16 @@ func (s *Store) DoUnguarded(ctx context.Context, c marketplace.Command) error {
 }
 
 // AsDuty decides a command as if it were a duty that has become due.
-func AsDuty(ctx context.Context, s *Store, c marketplace.Command) error {
+func AsDuty(ctx context.Context, s *Store, c command.Command) error {
 	return s.write(ctx, func(t *tx) error {
 		t.dutySources[dutyKey{turn: recordTurn}] = commandDuty{c}
 		return t.closeWithDuties(ctx)
 	})
 }
 
-type commandDuty struct{ marketplace.Command }
+type commandDuty struct{ command.Command }
 
-func (c commandDuty) Duties(v marketplace.View) ([]marketplace.Draft, error) { return c.Decide(v) }
+func (c commandDuty) Duties(v command.View) ([]core.Draft, error) { return c.Decide(v) }
 
 // BytesInUse returns the size of the data file without its free pages.
 func BytesInUse(tb interface{ Fatal(...any) }, s *Store) (n int) {
@@ -309,8 +310,8 @@ func BytesInUse(tb interface{ Fatal(...any) }, s *Store) (n int) {
 }
 
 // DoAndRead decrypts a command's first entry before the commit, which an error from read prevents.
-func DoAndRead(ctx context.Context, s *Store, c marketplace.Command, read func(map[marketplace.Field]string) error) error {
-	_, err := s.do(ctx, c, func(t *tx, r marketplace.Receipt) error {
+func DoAndRead(ctx context.Context, s *Store, c command.Command, read func(map[core.Field]string) error) error {
+	_, err := s.do(ctx, c, func(t *tx, r command.Receipt) error {
 		fields, err := s.opened(ctx, t, r.Refs[0])
 		if err != nil {
 			return err

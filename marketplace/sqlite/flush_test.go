@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -17,7 +17,7 @@ import (
 // TestWhoWaitsForTheDisk: local entries are on disk before anybody is notified. Received entries follow soon after.
 func TestWhoWaitsForTheDisk(t *testing.T) {
 	founder, c := found(t)
-	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", marketplace.RoleLead)
+	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
 	want := func(waits bool, of string) {
 		t.Helper()
 		if waited, err := sqlite.WaitedForDisk(founder); err != nil || waited != waits {
@@ -40,7 +40,7 @@ func TestWhoWaitsForTheDisk(t *testing.T) {
 func TestFailedFlush(t *testing.T) {
 	dir, c := t.TempDir(), &clock{markettest.Start}
 	founder := foundIn(t, dir, c)
-	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", marketplace.RoleLead)
+	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
 	even(t, founder, lead)
 	failure := errors.New("the disk does not answer")
 	sqlite.Flushes(founder, func() (err error) { // a system says so once

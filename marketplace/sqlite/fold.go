@@ -6,51 +6,51 @@ import (
 	"slices"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // folded is the result of folding an aggregate.
 type folded struct {
-	kind      marketplace.AggregateKind
-	home      *marketplace.Home
-	room      *marketplace.Room
-	arrival   *marketplace.Arrival
-	offer     *marketplace.Offer
-	letter    *marketplace.Entry
-	erasure   *marketplace.Erasure
-	statement *marketplace.Entry
+	kind      core.AggregateKind
+	home      *core.Home
+	room      *core.Room
+	arrival   *core.Arrival
+	offer     *core.Offer
+	letter    *core.Entry
+	erasure   *core.Erasure
+	statement *core.Entry
 	outcomes  []verdict // one for each entry
 	state     []byte    // see foldToStore
 	rows      *roomRows // a room's projection rows; see foldToStore
 }
 
 type verdict struct {
-	outcome marketplace.Outcome
+	outcome core.Outcome
 	why     string
 }
 
 // foldEntries folds an aggregate other than the system. It is pure. The entries must be in fold order.
-func foldEntries(sys *marketplace.System, kind marketplace.AggregateKind, all []storedEntry) folded {
+func foldEntries(sys *core.System, kind core.AggregateKind, all []storedEntry) folded {
 	f := folded{kind: kind, outcomes: make([]verdict, len(all))}
-	entries, verdicts := foldable(all), []marketplace.Verdict(nil)
+	entries, verdicts := foldable(all), []core.Verdict(nil)
 	switch kind {
-	case marketplace.AggregateHome:
-		f.home, verdicts = marketplace.FoldHome(sys, entries)
-	case marketplace.AggregateRoom:
-		f.room, verdicts = marketplace.FoldRoom(sys, entries)
-	case marketplace.AggregateArrival:
-		f.arrival, verdicts = marketplace.FoldArrival(sys, entries)
-	case marketplace.AggregateOffer:
-		f.offer, verdicts = marketplace.FoldOffer(sys, entries)
-	case marketplace.AggregateLetter:
+	case core.AggregateHome:
+		f.home, verdicts = core.FoldHome(sys, entries)
+	case core.AggregateRoom:
+		f.room, verdicts = core.FoldRoom(sys, entries)
+	case core.AggregateArrival:
+		f.arrival, verdicts = core.FoldArrival(sys, entries)
+	case core.AggregateOffer:
+		f.offer, verdicts = core.FoldOffer(sys, entries)
+	case core.AggregateLetter:
 		f.letter, verdicts = foldLetter(sys, entries)
-	case marketplace.AggregateErasure:
-		f.erasure, verdicts = marketplace.FoldErasure(sys, entries)
-	case marketplace.AggregateStatement:
-		f.statement, verdicts = marketplace.FoldStatement(sys, entries)
+	case core.AggregateErasure:
+		f.erasure, verdicts = core.FoldErasure(sys, entries)
+	case core.AggregateStatement:
+		f.statement, verdicts = core.FoldStatement(sys, entries)
 	default:
 		for _, e := range entries {
-			verdicts = append(verdicts, marketplace.Verdict{Ref: e.Ref, Outcome: marketplace.Unreadable, Why: "newer"})
+			verdicts = append(verdicts, core.Verdict{Ref: e.Ref, Outcome: core.Unreadable, Why: "newer"})
 		}
 	}
 	fillOutcomes(all, verdicts, f.outcomes)
@@ -58,7 +58,7 @@ func foldEntries(sys *marketplace.System, kind marketplace.AggregateKind, all []
 }
 
 // foldToStore adds what only the writer needs. It uses no connection, so it can run in parallel with the writer.
-func foldToStore(sys *marketplace.System, kind marketplace.AggregateKind, all []storedEntry) folded {
+func foldToStore(sys *core.System, kind core.AggregateKind, all []storedEntry) folded {
 	f := foldEntries(sys, kind, all)
 	f.state = stateHash(kind, f.value(), all, f.outcomes)
 	if f.room != nil {
@@ -70,36 +70,36 @@ func foldToStore(sys *marketplace.System, kind marketplace.AggregateKind, all []
 // value returns the folded aggregate, for the digest.
 func (f *folded) value() any {
 	switch f.kind {
-	case marketplace.AggregateHome:
+	case core.AggregateHome:
 		return f.home
-	case marketplace.AggregateRoom:
+	case core.AggregateRoom:
 		return f.room
-	case marketplace.AggregateArrival:
+	case core.AggregateArrival:
 		return f.arrival
-	case marketplace.AggregateOffer:
+	case core.AggregateOffer:
 		return f.offer
-	case marketplace.AggregateLetter:
+	case core.AggregateLetter:
 		return f.letter
-	case marketplace.AggregateErasure:
+	case core.AggregateErasure:
 		return f.erasure
-	case marketplace.AggregateStatement:
+	case core.AggregateStatement:
 		return f.statement
 	}
 	return nil
 }
 
 // foldLetter returns the letter's only entry if its author was allowed to write.
-func foldLetter(sys *marketplace.System, entries []*marketplace.Entry) (letter *marketplace.Entry, verdicts []marketplace.Verdict) {
+func foldLetter(sys *core.System, entries []*core.Entry) (letter *core.Entry, verdicts []core.Verdict) {
 	for _, e := range entries {
 		_, outcome, why := sys.Author(e)
 		switch {
 		case e.Fact == nil:
-			outcome, why = marketplace.Unreadable, "newer"
-		case outcome == marketplace.Applied && e.Subject != marketplace.SubjectOf(e.Ref):
-			outcome, why = marketplace.Void, "misplaced"
+			outcome, why = core.Unreadable, "newer"
+		case outcome == core.Applied && e.Subject != core.SubjectOf(e.Ref):
+			outcome, why = core.Void, "misplaced"
 		}
-		if outcome != marketplace.Applied {
-			verdicts = append(verdicts, marketplace.Verdict{Ref: e.Ref, Outcome: outcome, Why: why})
+		if outcome != core.Applied {
+			verdicts = append(verdicts, core.Verdict{Ref: e.Ref, Outcome: outcome, Why: why})
 			continue
 		}
 		letter = e
@@ -108,8 +108,8 @@ func foldLetter(sys *marketplace.System, entries []*marketplace.Entry) (letter *
 }
 
 // foldable returns the entries that are neither future-dated nor malformed.
-func foldable(all []storedEntry) []*marketplace.Entry {
-	entries := make([]*marketplace.Entry, 0, len(all))
+func foldable(all []storedEntry) []*core.Entry {
+	entries := make([]*core.Entry, 0, len(all))
 	for i := range all {
 		if e := &all[i]; !e.futureDated() && !e.malformed {
 			entries = append(entries, e.entry)
@@ -119,8 +119,8 @@ func foldable(all []storedEntry) []*marketplace.Entry {
 }
 
 // fillOutcomes writes the outcome of every entry.
-func fillOutcomes(all []storedEntry, verdicts []marketplace.Verdict, outcomes []verdict) {
-	byRef := make(map[marketplace.Ref]verdict, len(verdicts))
+func fillOutcomes(all []storedEntry, verdicts []core.Verdict, outcomes []verdict) {
+	byRef := make(map[core.Ref]verdict, len(verdicts))
 	for _, v := range verdicts {
 		byRef[v.Ref] = verdict{v.Outcome, v.Why}
 	}
@@ -129,7 +129,7 @@ func fillOutcomes(all []storedEntry, verdicts []marketplace.Verdict, outcomes []
 		case e.futureDated():
 			outcomes[i] = verdict{e.outcome, e.why}
 		case e.malformed:
-			outcomes[i] = verdict{marketplace.Void, "malformed"}
+			outcomes[i] = verdict{core.Void, "malformed"}
 		case len(byRef) > 0:
 			outcomes[i] = byRef[e.entry.Ref]
 		}
@@ -207,7 +207,7 @@ func (t *tx) loadBatch(ctx context.Context, ids []int64) (foldBatch, error) {
 	for _, id := range ids {
 		a := t.pending.rows[id]
 		delete(t.pending.rows, id)
-		if a.kind == marketplace.AggregateSystem { // its birth entry arrived after it became pending
+		if a.kind == core.AggregateSystem { // its birth entry arrived after it became pending
 			continue
 		}
 		if err := t.load(ctx, a); err != nil {
@@ -220,7 +220,7 @@ func (t *tx) loadBatch(ctx context.Context, ids []int64) (foldBatch, error) {
 }
 
 // fold folds the batch in a goroutine, or directly if it is small. Call wait before reading the results.
-func (b *foldBatch) fold(sys *marketplace.System) {
+func (b *foldBatch) fold(sys *core.System) {
 	b.wait = func() {}
 	fold := func() {
 		for i, a := range b.aggregates {
@@ -255,18 +255,18 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 	if err := t.putOutcomes(ctx, a.entries, f.outcomes); err != nil {
 		return err
 	}
-	if a.projectedAs != f.kind && a.projectedAs != marketplace.AggregateUnknown {
+	if a.projectedAs != f.kind && a.projectedAs != core.AggregateUnknown {
 		if err := t.project(ctx, a, folded{kind: a.projectedAs}, false); err != nil {
 			return err
 		}
 	}
-	isNew := a.projectedAs == marketplace.AggregateUnknown
+	isNew := a.projectedAs == core.AggregateUnknown
 	a.projectedAs = f.kind
 	if err := t.watchTwins(ctx, a, &f, isNew); err != nil {
 		return err
 	}
 	if f.room != nil {
-		t.dutySources[dutyKey{recordTurn, a.subject}] = f.room
+		t.dutySources[dutyKey{recordTurn, a.subject}] = roomDuties{f.room}
 		t.replanAskers(f.room)
 		if len(f.room.Bookings) > 0 || !isNew {
 			t.watchLinks(ctx, f.room.ID)
@@ -281,7 +281,7 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 		t.dutySources[dutyKey{recordTurn, a.subject}] = journeyDuties{ctx, t, f.arrival}
 	}
 	if f.offer != nil {
-		t.dutySources[dutyKey{recordTurn, a.subject}] = f.offer
+		t.dutySources[dutyKey{recordTurn, a.subject}] = offerDuties{f.offer}
 	}
 	if person := f.member(); !person.IsZero() {
 		t.erasedDuties(ctx).people[person], t.mergedDuties()[person] = true, true
@@ -354,22 +354,22 @@ func (t *tx) project(ctx context.Context, a *aggregate, f folded, isNew bool) er
 		return err
 	}
 	switch f.kind {
-	case marketplace.AggregateHome:
+	case core.AggregateHome:
 		return projectHome(ctx, t, a, f.home, isNew)
-	case marketplace.AggregateRoom:
+	case core.AggregateRoom:
 		return projectRoom(ctx, t, a, f.rows, isNew)
-	case marketplace.AggregateArrival:
+	case core.AggregateArrival:
 		return projectArrival(ctx, t, a, f.arrival, isNew)
-	case marketplace.AggregateOffer:
+	case core.AggregateOffer:
 		return projectOffer(ctx, t, a, f.offer)
-	case marketplace.AggregateLetter:
+	case core.AggregateLetter:
 		return projectLetter(ctx, t, a, f.letter)
-	case marketplace.AggregateErasure:
+	case core.AggregateErasure:
 		if f.erasure == nil {
 			return nil // it is not in effect; erased data does not come back
 		}
 		return t.erase(ctx, f.erasure, a.entries[0].entry.Clock.Instant().Time())
-	case marketplace.AggregateStatement:
+	case core.AggregateStatement:
 		return projectAnyStatement(ctx, t, a, f.statement)
 	}
 	return nil
@@ -377,15 +377,15 @@ func (t *tx) project(ctx context.Context, a *aggregate, f folded, isNew bool) er
 
 // projectAnyStatement offers a statement to each feature in turn; nil removes its rows. One that has a table of its own
 // stays out of the general table, which is read without an index.
-func projectAnyStatement(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {
-	for _, index := range []func(context.Context, *tx, *aggregate, *marketplace.Entry) error{
+func projectAnyStatement(ctx context.Context, t *tx, a *aggregate, e *core.Entry) error {
+	for _, index := range []func(context.Context, *tx, *aggregate, *core.Entry) error{
 		projectContact, projectErased, projectVolunteer, notePayerChanged,
 	} {
 		if err := index(ctx, t, a, e); err != nil {
 			return err
 		}
 	}
-	for _, project := range []func(context.Context, *tx, *aggregate, *marketplace.Entry) (own bool, err error){
+	for _, project := range []func(context.Context, *tx, *aggregate, *core.Entry) (own bool, err error){
 		projectSafety, projectMessage, projectSharedContact, projectNotice, projectLink, projectVersion,
 	} {
 		if own, err := project(ctx, t, a, e); own || err != nil {

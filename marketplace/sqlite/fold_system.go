@@ -6,7 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
@@ -22,14 +24,14 @@ func (t *tx) refoldSystem(ctx context.Context) error {
 	if err := t.foldSystem(ctx, false); err != nil {
 		return err
 	}
-	newCap := slices.ContainsFunc(t.sys.Caps, func(c marketplace.Cap) bool {
+	newCap := slices.ContainsFunc(t.sys.Caps, func(c core.Cap) bool {
 		_, ok := before.CapByRef(c.Ref)
 		return !ok
 	})
 	if err := t.touchMembers(ctx, before); err != nil {
 		return err
 	}
-	return t.touchDependants(ctx, marketplace.ChangedDevices(before, t.sys), newCap)
+	return t.touchDependants(ctx, members.ChangedDevices(before, t.sys), newCap)
 }
 
 // foldSystem folds and projects the system aggregate. With strict, it checks the proofs of stored joins again.
@@ -44,7 +46,7 @@ func (t *tx) foldSystem(ctx context.Context, strict bool) error {
 	}
 	v := t.s.verifier(t.meta.system, entries)
 	v.strict = strict
-	fold, verdicts := marketplace.NewSystemFold(foldable(entries), v)
+	fold, verdicts := core.NewSystemFold(foldable(entries), v)
 	outcomes := make([]verdict, len(entries))
 	fillOutcomes(entries, verdicts, outcomes)
 	if err := t.putOutcomes(ctx, entries, outcomes); err != nil {
@@ -60,7 +62,7 @@ func (t *tx) foldSystem(ctx context.Context, strict bool) error {
 
 // putSystemState notes that the system changed, and writes the state hash of other subjects that claim to be a system.
 func (t *tx) putSystemState(ctx context.Context, entries []storedEntry, outcomes []verdict) error {
-	bySubject := map[marketplace.ID][]int{}
+	bySubject := map[core.ID][]int{}
 	for i := range entries {
 		if subject := entries[i].entry.Subject; subject != t.sys.ID || subject.IsZero() {
 			bySubject[subject] = append(bySubject[subject], i)
@@ -75,7 +77,7 @@ func (t *tx) putSystemState(ctx context.Context, entries []storedEntry, outcomes
 		if subject == t.sys.ID {
 			value = t.sys
 		}
-		if err := t.putStateOf(ctx, subject, stateHash(marketplace.AggregateSystem, value, mine, judged)); err != nil {
+		if err := t.putStateOf(ctx, subject, stateHash(core.AggregateSystem, value, mine, judged)); err != nil {
 			return err
 		}
 	}
@@ -91,7 +93,7 @@ func (t *tx) putSystemChanged(ctx context.Context) (err error) {
 	return err
 }
 
-func (t *tx) putStateOf(ctx context.Context, subject marketplace.ID, state []byte) error {
+func (t *tx) putStateOf(ctx context.Context, subject core.ID, state []byte) error {
 	a, err := t.aggregate(ctx, subject)
 	if err != nil {
 		return err
@@ -111,8 +113,8 @@ const (
 )
 
 // touchMembers marks as pending the records that depend on people whose roles or devices have changed.
-func (t *tx) touchMembers(ctx context.Context, before *marketplace.System) error {
-	changes := map[marketplace.ID]deviceChange{}
+func (t *tx) touchMembers(ctx context.Context, before *core.System) error {
+	changes := map[core.ID]deviceChange{}
 	for id, d := range t.sys.Devices {
 		if was := before.Devices[id]; was == nil {
 			changes[d.Person] |= deviceAdded
@@ -135,7 +137,7 @@ func (t *tx) touchMembers(ctx context.Context, before *marketplace.System) error
 }
 
 // touchRecordsOf marks as pending the records of someone who has just joined, left, returned or replaced a device.
-func (t *tx) touchRecordsOf(ctx context.Context, id marketplace.ID, devices deviceChange, before *marketplace.System) error {
+func (t *tx) touchRecordsOf(ctx context.Context, id core.ID, devices deviceChange, before *core.System) error {
 	after, was, is := t.sys, before.Persons[id], t.sys.Persons[id]
 	if devices&deviceAdded != 0 {
 		t.keyDuties(ctx).people[id] = true
@@ -143,7 +145,7 @@ func (t *tx) touchRecordsOf(ctx context.Context, id marketplace.ID, devices devi
 	if was == nil && is.Renamed != 0 || was != nil && !slices.Equal(was.Names(), is.Names()) {
 		// A name may have been corrected offline after an erasure, or its erasure may have arrived first.
 		t.erasedDuties(ctx).people[id] = true
-		if err := t.touchWhere(ctx, "SELECT id FROM aggregate WHERE kind = ?", marketplace.AggregateErasure); err != nil {
+		if err := t.touchWhere(ctx, "SELECT id FROM aggregate WHERE kind = ?", core.AggregateErasure); err != nil {
 			return err
 		}
 	}
@@ -153,13 +155,13 @@ func (t *tx) touchRecordsOf(ctx context.Context, id marketplace.ID, devices devi
 		if err := t.touchWhere(ctx, "SELECT arrival FROM arrival WHERE pastoral = ?", id); err != nil {
 			return err
 		}
-		if is.Roles.Has(marketplace.RoleLead) {
+		if is.Roles.Has(core.RoleLead) {
 			if err := t.touchWhere(ctx, "SELECT arrival FROM arrival WHERE begun AND org = ?", is.Org); err != nil {
 				return err
 			}
 		}
 	}
-	if replaced || before.HasLeft(id, marketplace.RoleHost) != after.HasLeft(id, marketplace.RoleHost) {
+	if replaced || before.HasLeft(id, core.RoleHost) != after.HasLeft(id, core.RoleHost) {
 		if err := t.touchWhere(ctx, "SELECT room FROM room WHERE host = ?1 OR owner = ?1", id); err != nil {
 			return err
 		}
@@ -170,7 +172,7 @@ func (t *tx) touchRecordsOf(ctx context.Context, id marketplace.ID, devices devi
 	return nil
 }
 
-func (t *tx) touchWrittenBy(ctx context.Context, devices []marketplace.DeviceID) error {
+func (t *tx) touchWrittenBy(ctx context.Context, devices []core.DeviceID) error {
 	for _, id := range devices {
 		number, err := deviceNumber(ctx, t, id)
 		if err != nil {
@@ -188,12 +190,12 @@ func (t *tx) touchWrittenBy(ctx context.Context, devices []marketplace.DeviceID)
 
 // touchDependants marks as pending the aggregates that the devices wrote to, and all erasures. With caps it adds those with
 // a rent that may depend on a cap version: one that is missing, or whose author has been revoked.
-func (t *tx) touchDependants(ctx context.Context, devices []marketplace.DeviceID, caps bool) error {
+func (t *tx) touchDependants(ctx context.Context, devices []core.DeviceID, caps bool) error {
 	if err := t.touchWrittenBy(ctx, devices); err != nil {
 		return err
 	}
 	if len(devices) > 0 { // an erasure also depends on the authors of the entries that it names
-		if err := t.touchWhere(ctx, `SELECT id FROM aggregate WHERE kind = ?`, marketplace.AggregateErasure); err != nil {
+		if err := t.touchWhere(ctx, `SELECT id FROM aggregate WHERE kind = ?`, core.AggregateErasure); err != nil {
 			return err
 		}
 	}
@@ -216,7 +218,7 @@ func (t *tx) touchWhere(ctx context.Context, query string, args ...any) error {
 			a.projectedAs = a.kind
 			t.pending.cached[a.subject] = a
 		}
-		if a.kind != marketplace.AggregateSystem {
+		if a.kind != core.AggregateSystem {
 			t.touch(a)
 		}
 		return nil
@@ -263,7 +265,7 @@ func (t *tx) recordReceived(ctx context.Context) error {
 }
 
 // heldBy returns how far a log had been received by the end of the minute of at.
-func heldBy(ctx context.Context, q querier, device marketplace.DeviceID, at marketplace.Instant) (seq uint64, err error) {
+func heldBy(ctx context.Context, q querier, device core.DeviceID, at core.Instant) (seq uint64, err error) {
 	_, err = one(ctx, q, `SELECT min(came.seq, device.seq) FROM came JOIN device ON device.id = came.device WHERE device.key = ? AND at <= ?
 		ORDER BY at DESC LIMIT 1`, []any{device, minuteOf(at.Time())}, &seq)
 	return seq, err
@@ -281,19 +283,19 @@ func (w *logWriter) heldStatements(ctx context.Context) ([]sealedDraft, error) {
 			fault = err
 		}
 	}
-	next := marketplace.Ref{Device: w.actor.Device, Seq: w.w.Next().Seq}
-	drafts := w.t.sys.Answers(next, marketplace.Memory{
-		Held: func(id marketplace.DeviceID, at marketplace.Instant) uint64 {
+	next := core.Ref{Device: w.actor.Device, Seq: w.w.Next().Seq}
+	drafts := amend.Answers(w.t.sys, next, core.Memory{
+		Held: func(id core.DeviceID, at core.Instant) uint64 {
 			seq, err := heldBy(ctx, w.t, id, at)
 			note(err)
 			return seq
 		},
-		Wrote: func(id marketplace.DeviceID) (last uint64, local bool) {
+		Wrote: func(id core.DeviceID) (last uint64, local bool) {
 			local, err := one(ctx, w.t, `SELECT min(last, device.seq) FROM former JOIN device ON device.id = former.device WHERE device.key = ?`, []any{id}, &last)
 			note(err)
 			return last, local
 		},
-		News: func(dated marketplace.Ref) bool { return slices.Contains(w.t.dated, dated) },
+		News: func(dated core.Ref) bool { return slices.Contains(w.t.dated, dated) },
 	})
 	all := make([]sealedDraft, len(drafts))
 	for i, d := range drafts {
@@ -304,7 +306,7 @@ func (w *logWriter) heldStatements(ctx context.Context) ([]sealedDraft, error) {
 
 // WrittenBefore returns how many entries of a device had been received by a given time. If the device was lost or
 // stolen then, that is its last good entry.
-func (s *Store) WrittenBefore(ctx context.Context, device marketplace.DeviceID, at marketplace.Instant) (uint64, error) {
+func (s *Store) WrittenBefore(ctx context.Context, device core.DeviceID, at core.Instant) (uint64, error) {
 	return get(ctx, s.ask, func(a *asking) (uint64, error) {
 		return heldBy(ctx, a.querier, device, at)
 	})
@@ -313,8 +315,8 @@ func (s *Store) WrittenBefore(ctx context.Context, device marketplace.DeviceID, 
 // clockBefore returns the clock that a new entry must follow, besides that of its log: the latest of its subject or,
 // for a system entry, of its dependencies. Folds never compare the clocks of two subjects, so a device with a fast
 // clock does not end deadlines elsewhere.
-func (t *tx) clockBefore(ctx context.Context, d marketplace.Draft) (oplog.Clock, error) {
-	subject := marketplace.RecordOf(d.Subject, d.Fact)
+func (t *tx) clockBefore(ctx context.Context, d core.Draft) (oplog.Clock, error) {
+	subject := core.RecordOf(d.Subject, d.Fact)
 	if refs := t.sys.Follows(d.Fact); len(refs) > 0 || subject.IsZero() || subject == t.sys.ID {
 		var last oplog.Clock
 		for _, ref := range append(refs, t.sys.Empowers(t.meta.self, d.Fact)...) {

@@ -17,9 +17,14 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // released records a release's fold results, by rules number, and its migrations. It adds to testdata/released.json and
@@ -151,7 +156,7 @@ func writeFolded(t *testing.T) {
 	t.Helper()
 	revoked := func(w *markettest.World) {
 		for _, i := range []int{4, 5} { // two hosts: one never was, the other ended halfway
-			w.Founder.Write(marketplace.Draft{Subject: w.System().ID, Fact: &marketplace.MemberRevoked{Device: w.Devices[i].ID, LastGood: uint64(40 * (i - 4))}})
+			w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: w.Devices[i].ID, LastGood: uint64(40 * (i - 4))}})
 		}
 	}
 	_, season := past(t, markettest.HistoryOptions{Seed: 6, Rooms: 8, Days: 120}, revoked)
@@ -174,27 +179,27 @@ func copiesWithAPast(t *testing.T) *sqlite.Store {
 	t.Helper()
 	founder, c := found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", marketplace.RoleHost|marketplace.RoleVolunteer)
-	node := invite(t, founder, c, t.TempDir(), "The node", "RA2", marketplace.RoleLead)
+	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost|core.RoleVolunteer)
+	node := invite(t, founder, c, t.TempDir(), "The node", "RA2", core.RoleLead)
 	even(t, founder, host)
 	even(t, founder, node)
 	room := live(t, host, c, 0)
-	offer := do(t, host, marketplace.MakeOffer{Facts: marketplace.OfferFacts{Kind: marketplace.OfferBuddy, Capacity: 1}}).Began[0]
+	offer := do(t, host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}}).Began[0]
 	even(t, founder, host)
-	dates := marketplace.Range{From: marketplace.DateOf(c.now) + 40, To: marketplace.DateOf(c.now) + 50}
-	var bookings, pairings []marketplace.ID
+	dates := core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50}
+	var theBookings, pairings []core.ID
 	for range 2 {
 		guest := arrival(t, founder, c, "RA2")
-		bookings = append(bookings, do(t, founder, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{guest}, Dates: dates}).Began[0])
-		pairings = append(pairings, do(t, founder, marketplace.AskVolunteer{Offer: offer, Arrival: guest}).Began[0])
+		theBookings = append(theBookings, do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: dates}).Began[0])
+		pairings = append(pairings, do(t, founder, volunteers.AskVolunteer{Offer: offer, Arrival: guest}).Began[0])
 	}
 	even(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
 	for i, s := range []*sqlite.Store{one, two} {
 		c.now = c.now.Add(time.Minute)
-		do(t, s, marketplace.AcceptBooking{Booking: bookings[i]})
-		do(t, s, marketplace.AnswerPairing{Pairing: pairings[i], Accept: true})
-		do(t, s, marketplace.PriceRoom{Room: live(t, s, c, 1), Week: 10000 + marketplace.Pence(i)})
+		do(t, s, bookings.AcceptBooking{Booking: theBookings[i]})
+		do(t, s, volunteers.AnswerPairing{Pairing: pairings[i], Accept: true})
+		do(t, s, rooms.PriceRoom{Room: live(t, s, c, 1), Week: 10000 + core.Pence(i)})
 	}
 	c.now = c.now.Add(time.Hour)
 	everywhere(t, one, two, shared, founder, node)
@@ -206,13 +211,13 @@ func copiesWithAPast(t *testing.T) *sqlite.Store {
 		even(t, founder, two)
 		even(t, founder, node)
 	}
-	do(t, founder, marketplace.TakeKeeper{Room: room, To: node.Device()})
-	do(t, founder, marketplace.RevokeDevice{Device: two.Device(), Reason: marketplace.ReasonLost})
-	do(t, founder, marketplace.EraseSubject{Subject: arrival(t, founder, c, "RA2")})
+	do(t, founder, rooms.TakeKeeper{Room: room, To: node.Device()})
+	do(t, founder, members.RevokeDevice{Device: two.Device(), Reason: core.ReasonLost})
+	do(t, founder, amend.EraseSubject{Subject: arrival(t, founder, c, "RA2")})
 	even(t, founder, node)
 	conflicts := 0
-	for _, id := range bookings {
-		if d, err := founder.BookingDetail(context.Background(), id); err != nil || d.Fold.State == marketplace.StateConflict {
+	for _, id := range theBookings {
+		if d, err := founder.BookingDetail(context.Background(), id); err != nil || d.Fold.State == core.StateConflict {
 			conflicts++
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -37,7 +37,7 @@ func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err
 		return cut, left, err
 	}
 	cut = Cut{Device: a.Device, At: at, Hash: hash}
-	log, err := t.log(ctx, marketplace.DeviceID(a.Device))
+	log, err := t.log(ctx, core.DeviceID(a.Device))
 	if err != nil {
 		return cut, left, err
 	}
@@ -46,7 +46,7 @@ func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err
 			return cut, left, err
 		}
 		if a == nil {
-			log, err = t.log(ctx, marketplace.DeviceID(cut.Device))
+			log, err = t.log(ctx, core.DeviceID(cut.Device))
 			return Cut{}, Held{Device: cut.Device, Seq: log.tip.Seq, Hash: log.tip.Hash}, err
 		}
 	}
@@ -161,7 +161,7 @@ func (t *tx) truncateLog(ctx context.Context, log deviceLog, cut Cut) error {
 // keepTail saves the entries after the cut that this machine wrote, under its current key or a former one.
 func (t *tx) keepTail(ctx context.Context, device int64, cut Cut) error {
 	last := uint64(maxSeq)
-	if marketplace.DeviceID(cut.Device) != t.meta.self {
+	if core.DeviceID(cut.Device) != t.meta.self {
 		if was, err := one(ctx, t, `SELECT last FROM former WHERE device = ?`, []any{device}, &last); err != nil || !was {
 			return err
 		}
@@ -176,7 +176,7 @@ func (t *tx) keepTail(ctx context.Context, device int64, cut Cut) error {
 
 // endAtCut makes the entry at the cut the log's last.
 func (t *tx) endAtCut(ctx context.Context, device int64, cut Cut) error {
-	delete(t.logs, marketplace.DeviceID(cut.Device))
+	delete(t.logs, core.DeviceID(cut.Device))
 	t.logsMoved()
 	var clock oplog.Clock
 	if _, err := one(ctx, t, `SELECT clock FROM entry WHERE id = ?`, []any{rowID(device, cut.At)}, &clock); err != nil {
@@ -191,8 +191,8 @@ func (t *tx) endAtCut(ctx context.Context, device int64, cut Cut) error {
 
 // reclassify recomputes an aggregate's kind after entries were removed.
 func (t *tx) reclassify(ctx context.Context, a *aggregate) error {
-	system := a.kind == marketplace.AggregateSystem
-	a.kind, a.born, a.loaded = marketplace.AggregateUnknown, false, false
+	system := a.kind == core.AggregateSystem
+	a.kind, a.born, a.loaded = core.AggregateUnknown, false, false
 	if err := t.load(ctx, a); err != nil {
 		return err
 	}
@@ -204,7 +204,7 @@ func (t *tx) reclassify(ctx context.Context, a *aggregate) error {
 	if system {
 		t.touchSystem()
 	}
-	if a.kind == marketplace.AggregateSystem && !system { // the system's fold would not delete the old projection
+	if a.kind == core.AggregateSystem && !system { // the system's fold would not delete the old projection
 		if err := t.project(ctx, a, folded{kind: a.projectedAs}, false); err != nil {
 			return err
 		}
@@ -243,7 +243,7 @@ func (s *Store) Cuts(ctx context.Context) ([]Cut, error) {
 // ForkProof returns the two runs that prove the device's fork, or nil if there is none.
 func (s *Store) ForkProof(ctx context.Context, device oplog.DeviceID) (a, b *oplog.Run, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
-		number, err := deviceNumber(ctx, q, marketplace.DeviceID(device))
+		number, err := deviceNumber(ctx, q, core.DeviceID(device))
 		if err != nil || number == 0 {
 			return err
 		}
@@ -293,7 +293,7 @@ func upToCut(v oplog.Verified, cut Cut) (oplog.Verified, error) {
 }
 
 // errCopied is returned while the local log has a proven fork.
-var errCopied = marketplace.Errorf(marketplace.Unavailable,
+var errCopied = core.Errorf(core.Unavailable,
 	"You cannot make changes, because another computer has been using a copy of this computer's security key. "+
 		"Open Settle, go to “This computer” and create a new key. Your work will be kept.")
 
@@ -307,7 +307,7 @@ func (s *Store) GiveWay(ctx context.Context, theirs []*oplog.Run, shared uint64)
 		return Reissued{}, never
 	}
 	done, err := s.renew(ctx, &proof{old: s.device(), theirs: theirs, shared: shared})
-	if code := marketplace.CodeOf(err); errors.Is(err, errCannotGiveWay) || code == marketplace.Changed || code == marketplace.NotAMember {
+	if code := core.CodeOf(err); errors.Is(err, errCannotGiveWay) || code == core.Changed || code == core.NotAMember {
 		return Reissued{}, never
 	}
 	return done, err
@@ -330,14 +330,14 @@ func (t *tx) giveWay(ctx context.Context, p *proof) error {
 	if err != nil {
 		return err
 	}
-	if forked || common.Device != p.old.ID() || marketplace.DeviceID(common.Device) != self || common.At < max(p.shared, 1) {
+	if forked || common.Device != p.old.ID() || core.DeviceID(common.Device) != self || common.At < max(p.shared, 1) {
 		return errCannotGiveWay
 	}
 	if err := t.truncateLocalLog(ctx, log, common, p.old); err != nil {
 		return err
 	}
 	p.wrote = common.At
-	t.meta.self = marketplace.DeviceID{} // append the runs as if they were another device's
+	t.meta.self = core.DeviceID{} // append the runs as if they were another device's
 	for _, run := range p.theirs {
 		if _, err := t.appendRun(ctx, run, nil); err != nil && !errors.Is(err, oplog.ErrDuplicate) {
 			return err
@@ -397,7 +397,7 @@ func (t *tx) truncateLocalLog(ctx context.Context, log deviceLog, end Cut, self 
 	if err := t.exec(ctx, `DELETE FROM erased WHERE entry BETWEEN ? AND ?`, rowID(log.number, end.At+1), rowID(log.number, log.tip.Seq)); err != nil {
 		return err
 	}
-	if err := t.touchWhere(ctx, `SELECT id FROM aggregate WHERE kind = ?`, marketplace.AggregateErasure); err != nil {
+	if err := t.touchWhere(ctx, `SELECT id FROM aggregate WHERE kind = ?`, core.AggregateErasure); err != nil {
 		return err
 	}
 	if err := t.fold(ctx); err != nil {
@@ -442,7 +442,7 @@ func (s *Store) Redate(ctx context.Context) (due bool, err error) {
 		if err != nil {
 			return err
 		}
-		if _, err := w.append(ctx, sealedDraft{draft: marketplace.Draft{Subject: first.entry.Subject, Fact: first.entry.Fact}}); err != nil {
+		if _, err := w.append(ctx, sealedDraft{draft: core.Draft{Subject: first.entry.Subject, Fact: first.entry.Fact}}); err != nil {
 			return err
 		}
 		if err := t.fold(ctx); err != nil {

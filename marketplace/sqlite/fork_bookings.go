@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/internal/undone"
 	"settle.example/settle/sync/oplog"
@@ -26,8 +26,8 @@ func (t *tx) currentBookings(ctx context.Context) ([]undone.Booking, error) {
 		[]any{t.longPast()}, undoneFields)
 }
 
-func (t *tx) longPast() marketplace.Date {
-	return marketplace.DateOf(t.certainNow()) - taskrows.NewsDays
+func (t *tx) longPast() core.Date {
+	return core.DateOf(t.certainNow()) - taskrows.NewsDays
 }
 
 // noteUndone records which of the bookings a fork has just changed.
@@ -40,12 +40,12 @@ func (t *tx) noteUndone(ctx context.Context, before []undone.Booking) error {
 	if err != nil {
 		return err
 	}
-	return t.writeUndone(ctx, append(earlier, undone.Find(before, after, marketplace.InstantOf(t.now))...))
+	return t.writeUndone(ctx, append(earlier, undone.Find(before, after, core.InstantOf(t.now))...))
 }
 
 // forgetPutRight updates the list whenever a room changes, so that a later, ordinary change is not taken for a loss.
 func (t *tx) forgetPutRight(ctx context.Context) error {
-	if !slices.ContainsFunc(t.changed, func(c changedAggregate) bool { return c.kind == marketplace.AggregateRoom }) {
+	if !slices.ContainsFunc(t.changed, func(c changedAggregate) bool { return c.kind == core.AggregateRoom }) {
 		return nil
 	}
 	losses, err := readUndone(ctx, t)

@@ -5,7 +5,7 @@ import (
 	"crypto/sha256"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/sync/oplog"
 )
@@ -17,7 +17,7 @@ import (
 const settingForked = "identity.forked"
 
 func (t *tx) noteOwnFork(ctx context.Context, cut Cut) error {
-	device := marketplace.DeviceID(cut.Device)
+	device := core.DeviceID(cut.Device)
 	if cut.At == 0 || t.redating || device != t.meta.self && !slices.Contains(t.sys.EarlierKeys(t.meta.self), device) {
 		return nil
 	}
@@ -30,7 +30,7 @@ func (a *asking) missingWork(ctx context.Context) (missing taskrows.MissingWork,
 	if err != nil || note.What.IsZero() {
 		return missing, err
 	}
-	number, err := deviceNumber(ctx, a, marketplace.DeviceID(note.What))
+	number, err := deviceNumber(ctx, a, core.DeviceID(note.What))
 	if err != nil {
 		return missing, err
 	}
@@ -38,13 +38,13 @@ func (a *asking) missingWork(ctx context.Context) (missing taskrows.MissingWork,
 	if err != nil || left == nil {
 		return missing, err
 	}
-	rewritten, err := systemFacts(ctx, a, &marketplace.LogRewritten{})
+	rewritten, err := systemFacts(ctx, a, &core.LogRewritten{})
 	if err != nil {
 		return missing, err
 	}
 	saved := map[[32]byte]bool{}
 	for _, e := range rewritten {
-		fact, ok := e.entry.Fact.(*marketplace.LogRewritten)
+		fact, ok := e.entry.Fact.(*core.LogRewritten)
 		if _, author := a.sys.StandingOf(e.entry.Ref); ok && author.Person == a.me.Person {
 			saved[fact.First] = true
 		}
@@ -55,7 +55,7 @@ func (a *asking) missingWork(ctx context.Context) (missing taskrows.MissingWork,
 		if err != nil {
 			return missing, err
 		}
-		since := marketplace.InstantOf(first.Clock.Time())
+		since := core.InstantOf(first.Clock.Time())
 		if !saved[sha256.Sum256(body)] && (missing.Since.IsZero() || since < missing.Since) {
 			missing = taskrows.MissingWork{Since: since, Noticed: note.at()}
 		}

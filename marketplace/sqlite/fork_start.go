@@ -6,7 +6,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
@@ -21,7 +21,7 @@ const maxFalseStart = 64
 // history is the beginning of a log.
 type history struct {
 	run        *oplog.Run
-	began      marketplace.Instant
+	began      core.Instant
 	invitation uint64 // its seq in the inviter's log, which decides between equal times
 	falseStart bool
 }
@@ -34,10 +34,10 @@ func historyOf(run *oplog.Run) history {
 			return h
 		}
 		e := decodeFacts(&body).entry
-		if j, ok := e.Fact.(*marketplace.MemberJoined); ok && i == 0 {
+		if j, ok := e.Fact.(*core.MemberJoined); ok && i == 0 {
 			h.began, h.invitation = e.Clock.Instant(), j.Invitation.Seq
 		}
-		if _, ring := e.Fact.(*marketplace.RingMade); !ring && !needsNoReissue(e.Fact) {
+		if _, ring := e.Fact.(*core.RingMade); !ring && !needsNoReissue(e.Fact) {
 			return h
 		}
 	}
@@ -70,7 +70,7 @@ func (t *tx) forkAtStart(ctx context.Context, log deviceLog, a, b *oplog.Run) (x
 	switch {
 	case err != nil || !ours.after(earlier):
 		return nil, nil, err
-	case !ours.falseStart, marketplace.DeviceID(a.Device) == t.meta.self: // this device must stop using the key
+	case !ours.falseStart, core.DeviceID(a.Device) == t.meta.self: // this device must stop using the key
 		return earlier.run, ours.run, nil
 	case ours.run.Last() != log.tip.Seq: // the rest does not fit in a proof, and may be work
 		return nil, nil, nil

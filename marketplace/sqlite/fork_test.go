@@ -10,7 +10,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -18,17 +19,17 @@ import (
 // copied founds a system with a member, copies the member's folder, and lets both copies go on by themselves.
 func copied(t *testing.T) (founder, one, two *sqlite.Store, c *clock, proof [2]*oplog.Run) {
 	t.Helper()
-	return copiedAs(t, marketplace.RoleHost)
+	return copiedAs(t, core.RoleHost)
 }
 
-func copiedAs(t *testing.T, roles marketplace.Roles) (founder, one, two *sqlite.Store, c *clock, proof [2]*oplog.Run) {
+func copiedAs(t *testing.T, roles core.Roles) (founder, one, two *sqlite.Store, c *clock, proof [2]*oplog.Run) {
 	t.Helper()
 	ctx := context.Background()
 	founder, c = found(t)
 	dir, twin := t.TempDir(), t.TempDir()
 	one = invite(t, founder, c, dir, "Tom Price", "RA2", roles)
 	even(t, founder, one)
-	do(t, one, marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+	do(t, one, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 	carry(t, one, founder)
 	if err := one.Close(); err != nil {
 		t.Fatal(err)
@@ -46,8 +47,8 @@ func copiedAs(t *testing.T, roles marketplace.Roles) (founder, one, two *sqlite.
 		if err != nil {
 			t.Fatal(err)
 		}
-		do(t, s, marketplace.AddHome{LodgerLimit: i + 1, Address: []string{"2 Mill Lane", "3 Mill Lane"}[i]})
-		do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: "4 Mill Lane"})
+		do(t, s, rooms.AddHome{LodgerLimit: i + 1, Address: []string{"2 Mill Lane", "3 Mill Lane"}[i]})
+		do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "4 Mill Lane"})
 		if proof[i], err = runFrom(ctx, s, oplog.DeviceID(s.Device()), shared+1); err != nil || proof[i] == nil {
 			t.Fatalf("no run (%v)", err)
 		}
@@ -163,7 +164,7 @@ func TestCutDeviceWritesNoMore(t *testing.T) {
 	if _, _, err := one.Fork(ctx, proof[0], proof[1]); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := one.Do(ctx, marketplace.AddHome{LodgerLimit: 1, Address: "5 Mill Lane"}); marketplace.CodeOf(err) != marketplace.Unavailable {
+	if _, err := one.Do(ctx, rooms.AddHome{LodgerLimit: 1, Address: "5 Mill Lane"}); core.CodeOf(err) != core.Unavailable {
 		t.Errorf("it goes on: %v", err)
 	}
 }
@@ -178,7 +179,7 @@ func TestForkLeavesNoRowsBehind(t *testing.T) {
 	id, random := oplog.DeviceID(l.world.Founder.ID), rand.New(rand.NewPCG(1, 1))
 	home := l.links[id][len(l.links[id])-1]
 	misplaced := l.raw(l.world.Founder, oplog.Draft{
-		Kind: "member.roles", Version: 1, Subject: oplog.SubjectOf(id, home.Seq+2), Facts: encoded(t, marketplace.MemberRoles{}),
+		Kind: "member.roles", Version: 1, Subject: oplog.SubjectOf(id, home.Seq+2), Facts: encoded(t, core.MemberRoles{}),
 	})
 	l.raw(l.world.Founder, oplog.Draft{Kind: home.Kind, Version: home.Version, Facts: home.Facts})
 	s := l.follow(t, t.TempDir(), true)
@@ -187,7 +188,7 @@ func TestForkLeavesNoRowsBehind(t *testing.T) {
 	for i := range proof {
 		proof[i] = l.run(id, l.links[id][misplaced.Seq:])
 		l.links[id], l.heads[id] = slices.Clip(l.links[id][:misplaced.Seq]), slices.Clip(l.heads[id][:misplaced.Seq])
-		l.raw(l.world.Founder, oplog.Draft{Kind: home.Kind, Version: home.Version, Facts: encoded(t, marketplace.HomeAdded{})})
+		l.raw(l.world.Founder, oplog.Draft{Kind: home.Kind, Version: home.Version, Facts: encoded(t, core.HomeAdded{})})
 	}
 	if _, _, err := s.Fork(ctx, proof[0], proof[1]); err != nil {
 		t.Fatal(err)

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/sync/identity"
 )
@@ -45,7 +45,7 @@ func (t *tx) rememberFormer(ctx context.Context, next *identity.Device, replaced
 }
 
 // ownFormerKeys returns the former keys that belonged to the owner of self.
-func ownFormerKeys(ctx context.Context, q querier, sys *marketplace.System, self marketplace.DeviceID) ([]formerKey, error) {
+func ownFormerKeys(ctx context.Context, q querier, sys *core.System, self core.DeviceID) ([]formerKey, error) {
 	note, err := readNote[[]formerKey](ctx, q, settingFormer)
 	me, member := sys.ActorOf(self)
 	return slices.DeleteFunc(note.What, func(k formerKey) bool {
@@ -55,9 +55,9 @@ func ownFormerKeys(ctx context.Context, q querier, sys *marketplace.System, self
 }
 
 // ownKeys returns the decryption keys of this device and then of its owner's former ones.
-func ownKeys(ctx context.Context, q querier, sys *marketplace.System, self *identity.Device) ([]identity.Key, error) {
+func ownKeys(ctx context.Context, q querier, sys *core.System, self *identity.Device) ([]identity.Key, error) {
 	keys := []identity.Key{self.Key()}
-	former, err := ownFormerKeys(ctx, q, sys, marketplace.DeviceID(self.ID()))
+	former, err := ownFormerKeys(ctx, q, sys, core.DeviceID(self.ID()))
 	for _, k := range former {
 		of := identity.Ring{Public: identity.Recipient(sys.Devices[k.Device].Recipient)}
 		if key, err := identity.OpenRingKey(k.Sealed, of, self.Key()); err == nil {
@@ -70,7 +70,7 @@ func ownKeys(ctx context.Context, q querier, sys *marketplace.System, self *iden
 // CaughtUp tells the store that it holds all that another computer does. It then takes over the calendars and offers that
 // this folder managed before its data file was replaced. Any earlier, it could miss nights that are booked or blocked.
 func (s *Store) CaughtUp(ctx context.Context) error {
-	var stranded []marketplace.DeviceID
+	var stranded []core.DeviceID
 	err := s.askEvenIfRemoved(ctx, func(a *asking) (err error) {
 		stranded, err = a.lostKeepers(ctx)
 		return err
@@ -97,13 +97,13 @@ func (s *Store) CaughtUp(ctx context.Context) error {
 }
 
 // lostKeepers returns the owner's lost keys that still keep a calendar or an offer.
-func (a *asking) lostKeepers(ctx context.Context) (keepers []marketplace.DeviceID, _ error) {
+func (a *asking) lostKeepers(ctx context.Context) (keepers []core.DeviceID, _ error) {
 	former, err := ownFormerKeys(ctx, a, a.sys, a.self)
 	for _, k := range former {
 		if !k.Lost {
 			continue
 		}
-		id := marketplace.DeviceID(k.Device)
+		id := core.DeviceID(k.Device)
 		if a.sys.WasNamed(a.self) && a.sys.NodeOf(a.me.Org, a.today).Device == id {
 			continue // this device would hand them straight back
 		}
@@ -135,7 +135,7 @@ func (a *asking) rejoined(ctx context.Context) (r taskrows.Rejoined, _ error) {
 		r.Stranger, same = d.ID, same || d.Person == a.me.Person
 	}
 	if r.At = note.at(); same {
-		r.Stranger = marketplace.DeviceID{}
+		r.Stranger = core.DeviceID{}
 	}
 	return r, nil
 }

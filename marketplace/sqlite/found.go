@@ -9,7 +9,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -20,10 +22,10 @@ type Founding struct {
 	System    string // the system's name
 	Person    string // the founder's
 	Org       string // code of the founder's organisation, one of Orgs
-	Roles     marketplace.Roles
+	Roles     core.Roles
 	Rehearsal bool
-	Orgs      []marketplace.RecordOrganisation
-	Cap       marketplace.SetCap
+	Orgs      []members.RecordOrganisation
+	Cap       rooms.SetCap
 
 	// Recovery is the path for the recovery keys; by default they wait in the data folder. Passphrase, if set, encrypts
 	// the file.
@@ -40,7 +42,7 @@ func Found(ctx context.Context, dir string, f Founding, o Options) (*Store, erro
 }
 
 func foundIn(ctx context.Context, dir string, f Founding, o Options) (*Store, error) {
-	facts := marketplace.Founding{
+	facts := rooms.Founding{
 		System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: f.Rehearsal, Orgs: f.Orgs, Cap: f.Cap,
 	}
 	if err := facts.Check(); err != nil {
@@ -69,7 +71,7 @@ func foundIn(ctx context.Context, dir string, f Founding, o Options) (*Store, er
 	return s, nil
 }
 
-func (s *Store) found(ctx context.Context, facts marketplace.Founding, f Founding) error {
+func (s *Store) found(ctx context.Context, facts rooms.Founding, f Founding) error {
 	if s.revision() != unseen {
 		return hasSystem(s.dir)
 	}
@@ -78,7 +80,7 @@ func (s *Store) found(ctx context.Context, facts marketplace.Founding, f Foundin
 		return err
 	}
 	root := identity.NewSigningKey()
-	facts.Device = marketplace.DeviceID(self.ID())
+	facts.Device = core.DeviceID(self.ID())
 	facts.Recipient = self.Recipient()
 	facts.Roots = [][32]byte{root.PublicKey()}
 	rand.Read(facts.Nonce[:]) // never fails: crypto/rand stops the program instead
@@ -121,7 +123,7 @@ func recoveryError(err error, path string) error {
 	case errors.Is(err, identity.ErrWeakPassphrase):
 		return passphraseError(err)
 	case errors.Is(err, fs.ErrExist):
-		return marketplace.Errorf(marketplace.Refused, "There is already a file at %s. It may be the recovery file for "+
+		return core.Errorf(core.Refused, "There is already a file at %s. It may be the recovery file for "+
 			"another system. Move that file, or choose another location.", path)
 	}
 	return err
@@ -129,10 +131,10 @@ func recoveryError(err error, path string) error {
 
 // begin writes the founding entries and the first rings in one transaction. Before the commit it calls keep, which
 // saves the keys that must stay out of the database.
-func (s *Store) begin(ctx context.Context, f marketplace.Founding, keep func(system oplog.Hash, rings []identity.Key) error) error {
+func (s *Store) begin(ctx context.Context, f rooms.Founding, keep func(system oplog.Hash, rings []identity.Key) error) error {
 	return s.writeFirst(ctx, f, func(t *tx, w *logWriter) error {
 		var founding oplog.Link
-		drafts := marketplace.FoundingDrafts(f)
+		drafts := rooms.FoundingDrafts(f)
 		private, err := w.sealCommand(ctx, drafts)
 		if err != nil {
 			return err
@@ -171,26 +173,26 @@ func (s *Store) begin(ctx context.Context, f marketplace.Founding, keep func(sys
 
 // foundRings creates the first rings: the recovery ring, whose key it returns, the founder's, the leads' of their
 // organisation, the coordinators', and the guardian's if the founder has that role.
-func (w *logWriter) foundRings(ctx context.Context, f marketplace.Founding) (identity.Key, error) {
+func (w *logWriter) foundRings(ctx context.Context, f rooms.Founding) (identity.Key, error) {
 	w.actor, _ = w.t.sys.ActorOf(w.actor.Device)
 	w.sealer.actor = w.actor
-	of := marketplace.Audience{Ring: marketplace.RingRecovery, Org: f.Org}
+	of := core.Audience{Ring: core.RingRecovery, Org: f.Org}
 	ring, recovery, err := identity.NewRing(identity.RingRecovery, oplog.ID{})
 	if err != nil {
 		return identity.Key{}, err
 	}
-	made := &marketplace.RingMade{For: of, Recipient: ring.Public}
-	if _, err := w.append(ctx, sealedDraft{draft: marketplace.Draft{Subject: w.t.sys.ID, Fact: made}}); err != nil {
+	made := &core.RingMade{For: of, Recipient: ring.Public}
+	if _, err := w.append(ctx, sealedDraft{draft: core.Draft{Subject: w.t.sys.ID, Fact: made}}); err != nil {
 		return identity.Key{}, err
 	}
 	if err := w.t.fold(ctx); err != nil { // the other rings are sealed to the recovery ring too
 		return identity.Key{}, err
 	}
-	for _, a := range []marketplace.Audience{
-		{Ring: marketplace.RingPerson, Person: w.actor.Person},
-		{Ring: marketplace.RingLeads, Org: f.Org},
-		{Ring: marketplace.RingCoordinator},
-		{Ring: marketplace.RingGuardian, Org: f.Org},
+	for _, a := range []core.Audience{
+		{Ring: core.RingPerson, Person: w.actor.Person},
+		{Ring: core.RingLeads, Org: f.Org},
+		{Ring: core.RingCoordinator},
+		{Ring: core.RingGuardian, Org: f.Org},
 	} {
 		if _, _, err := w.sealer.ring(ctx, a); err != nil {
 			return identity.Key{}, err
@@ -200,7 +202,7 @@ func (w *logWriter) foundRings(ctx context.Context, f marketplace.Founding) (ide
 }
 
 // writeFirst is write for a file that holds no system yet.
-func (s *Store) writeFirst(ctx context.Context, f marketplace.Founding, act func(*tx, *logWriter) error) error {
+func (s *Store) writeFirst(ctx context.Context, f rooms.Founding, act func(*tx, *logWriter) error) error {
 	return s.transact(ctx, func(t *tx) error {
 		if err := t.exec(ctx, `INSERT INTO meta (id, system, rehearsal, self, rules) VALUES (1, zeroblob(32), ?, ?, ?)`, f.Rehearsal, f.Device, rules); err != nil {
 			return err
@@ -231,7 +233,7 @@ func (s *Store) Abandon(ctx context.Context) error {
 		return err
 	}
 	if admission != AdmissionUnknown || seq != 1 || s.Device().IsZero() {
-		return marketplace.Errorf(marketplace.Refused, "This computer has already joined the system. Nothing was deleted.")
+		return core.Errorf(core.Refused, "This computer has already joined the system. Nothing was deleted.")
 	}
 	var worked bool
 	if err := s.readers.look(ctx, func(q querier) (err error) {
@@ -241,7 +243,7 @@ func (s *Store) Abandon(ctx context.Context) error {
 		return err
 	}
 	if worked {
-		return marketplace.Errorf(marketplace.Refused, "Nothing was deleted, because this computer still has work from "+
+		return core.Errorf(core.Refused, "Nothing was deleted, because this computer still has work from "+
 			"before it was removed from the system. Wait for the computer to finish joining, or ask your Settle registrar "+
 			"(who manages access) for a new invitation.")
 	}

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -60,15 +60,15 @@ func TestFoundRefuses(t *testing.T) {
 	for name, c := range map[string]struct {
 		dir    string
 		change func(*sqlite.Founding)
-		code   marketplace.Code
+		code   core.Code
 	}{
-		"a folder with a system":      {taken, func(*sqlite.Founding) {}, marketplace.Refused},
-		"no name":                     {t.TempDir(), func(f *sqlite.Founding) { f.System = "" }, marketplace.Invalid},
-		"an unknown organisation":     {t.TempDir(), func(f *sqlite.Founding) { f.Org = "ZZZ" }, marketplace.Invalid},
-		"a weak passphrase":           {t.TempDir(), func(f *sqlite.Founding) { f.Passphrase = "short" }, marketplace.Invalid},
-		"a recovery file in the way":  {t.TempDir(), func(f *sqlite.Founding) { f.Recovery = recovery }, marketplace.Refused},
-		"a path on a network":         {"//server/share/settle", func(*sqlite.Founding) {}, marketplace.Unavailable},
-		"a path on a Windows network": {`\\server\share\settle`, func(*sqlite.Founding) {}, marketplace.Unavailable},
+		"a folder with a system":      {taken, func(*sqlite.Founding) {}, core.Refused},
+		"no name":                     {t.TempDir(), func(f *sqlite.Founding) { f.System = "" }, core.Invalid},
+		"an unknown organisation":     {t.TempDir(), func(f *sqlite.Founding) { f.Org = "ZZZ" }, core.Invalid},
+		"a weak passphrase":           {t.TempDir(), func(f *sqlite.Founding) { f.Passphrase = "short" }, core.Invalid},
+		"a recovery file in the way":  {t.TempDir(), func(f *sqlite.Founding) { f.Recovery = recovery }, core.Refused},
+		"a path on a network":         {"//server/share/settle", func(*sqlite.Founding) {}, core.Unavailable},
+		"a path on a Windows network": {`\\server\share\settle`, func(*sqlite.Founding) {}, core.Unavailable},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := founding(time.Now())
@@ -79,8 +79,8 @@ func TestFoundRefuses(t *testing.T) {
 				t.Fatal("it was founded")
 			}
 			wantSentence(t, err)
-			if marketplace.CodeOf(err) != c.code {
-				t.Errorf("the code is %s: %v", marketplace.CodeOf(err), err)
+			if core.CodeOf(err) != c.code {
+				t.Errorf("the code is %s: %v", core.CodeOf(err), err)
 			}
 		})
 	}
@@ -110,8 +110,8 @@ func TestFoundingAgain(t *testing.T) {
 func TestOpenNothing(t *testing.T) {
 	_, err := sqlite.Open(context.Background(), filepath.Join(t.TempDir(), "empty"), sqlite.Options{})
 	wantSentence(t, err)
-	if marketplace.CodeOf(err) != marketplace.NotAMember {
-		t.Errorf("the code is %s", marketplace.CodeOf(err))
+	if core.CodeOf(err) != core.NotAMember {
+		t.Errorf("the code is %s", core.CodeOf(err))
 	}
 }
 

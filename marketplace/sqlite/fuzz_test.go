@@ -9,8 +9,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -63,7 +66,7 @@ func FuzzFacts(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, kind string, version uint8, facts []byte) {
-		fact, _, _, ok := marketplace.NewFact(kind, uint(version))
+		fact, _, _, ok := core.NewFact(kind, uint(version))
 		if !ok || oplog.Unmarshal(facts, fact) != nil {
 			return
 		}
@@ -84,7 +87,7 @@ func FuzzFold(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, one, other []byte, kind uint8) {
-		sqlite.Fold(l.world.System(), marketplace.AggregateKind(kind%8), [][]byte{one, other})
+		sqlite.Fold(l.world.System(), core.AggregateKind(kind%8), [][]byte{one, other})
 	})
 }
 
@@ -135,14 +138,14 @@ func use(s *sqlite.Store) {
 	tried(s.Audit(ctx))
 	tried(s.Members(ctx))
 	tried(s.CapPolicies(ctx))
-	for _, r := range tried(s.Rooms(ctx, marketplace.RoomFilter{})) {
+	for _, r := range tried(s.Rooms(ctx, rooms.RoomFilter{})) {
 		tried(s.RoomDetail(ctx, r.Room))
 	}
-	for _, b := range tried(s.Bookings(ctx, marketplace.BookingFilter{})) {
+	for _, b := range tried(s.Bookings(ctx, bookings.BookingFilter{})) {
 		tried(s.BookingDetail(ctx, b.Booking))
 		tried(s.Thread(ctx, b.Booking))
 	}
-	for _, a := range tried(s.Arrivals(ctx, marketplace.ArrivalFilter{})) {
+	for _, a := range tried(s.Arrivals(ctx, guests.ArrivalFilter{})) {
 		tried(s.ArrivalDetail(ctx, a.Arrival))
 	}
 	tried(s.Do(ctx, pair()))

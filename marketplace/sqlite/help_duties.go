@@ -6,12 +6,14 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // projectHelpCalls replaces the rows of a person's calls for volunteers, and their row as a colleague.
-func projectHelpCalls(ctx context.Context, t *tx, id marketplace.ID, a *marketplace.Arrival, isNew bool) error {
+func projectHelpCalls(ctx context.Context, t *tx, id core.ID, a *core.Arrival, isNew bool) error {
 	if !isNew {
 		err := errors.Join(t.exec(ctx, "DELETE FROM help_call WHERE arrival = ?", id), t.exec(ctx, "DELETE FROM colleague WHERE id = ?", id))
 		if err != nil {
@@ -22,7 +24,7 @@ func projectHelpCalls(ctx context.Context, t *tx, id marketplace.ID, a *marketpl
 		return nil
 	}
 	for _, c := range a.HelpCalls {
-		kind, _ := marketplace.ParseOfferKind(c.Facts.Help) // the fold has checked it
+		kind, _ := core.ParseOfferKind(c.Facts.Help) // the fold has checked it
 		if err := t.exec(ctx, "INSERT OR REPLACE INTO help_call (arrival, kind, org, hours, open, at) VALUES (?, ?, ?, ?, ?, ?)",
 			id, kind, a.Facts.Org, c.Facts.Hours, !c.Ended, c.At); err != nil {
 			return err
@@ -35,11 +37,11 @@ func projectHelpCalls(ctx context.Context, t *tx, id marketplace.ID, a *marketpl
 }
 
 // projectVolunteer lists a statement under the volunteer whom it describes; nil removes it.
-func projectVolunteer(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {
+func projectVolunteer(ctx context.Context, t *tx, a *aggregate, e *core.Entry) error {
 	if e == nil {
 		return t.exec(ctx, "DELETE FROM volunteer WHERE statement = ?", a.id)
 	}
-	f, ok := e.Fact.(*marketplace.VolunteerDescribed)
+	f, ok := e.Fact.(*core.VolunteerDescribed)
 	if !ok {
 		return nil
 	}
@@ -55,21 +57,21 @@ func projectVolunteer(ctx context.Context, t *tx, a *aggregate, e *marketplace.E
 type volunteerDuties struct {
 	ctx    context.Context // of the transaction
 	t      *tx
-	person marketplace.ID
+	person core.ID
 }
 
 // Duties implements dutySource. It also wakes the calls that wait for this volunteer, who may be full or away now.
-func (d volunteerDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
+func (d volunteerDuties) Duties(v command.View) ([]core.Draft, error) {
 	due := false
 	err := d.t.each(d.ctx, `SELECT p.arrival, p.state, iif(p.state = {pairing: asked}, p.consent_at > 0, EXISTS (SELECT 1 FROM volunteer WHERE person = ?1))
 		FROM offer o CROSS JOIN pairing p ON p.offer = o.offer
 		WHERE o.volunteer = ?1 AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?2)`,
-		[]any{d.person, marketplace.InstantOf(d.t.now)}, func(scan scanner) error {
-			var arrival marketplace.ID
-			var state marketplace.PairingState
+		[]any{d.person, core.InstantOf(d.t.now)}, func(scan scanner) error {
+			var arrival core.ID
+			var state core.PairingState
 			var matters bool
 			err := scan(&arrival, &state, &matters)
-			if due = due || matters; state == marketplace.PairingAsked {
+			if due = due || matters; state == core.PairingAsked {
 				d.t.replan(arrival)
 			}
 			return err
@@ -77,7 +79,7 @@ func (d volunteerDuties) Duties(v marketplace.View) ([]marketplace.Draft, error)
 	if err != nil || !due {
 		return nil, err
 	}
-	volunteer, err := marketplace.VolunteerOf(v, d.person)
+	volunteer, err := volunteers.VolunteerOf(v, d.person)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +94,7 @@ func (t *tx) wakeHelpCalls(ctx context.Context) error {
 	return t.exec(ctx, `INSERT OR REPLACE INTO help_due (arrival, wake) SELECT unhex(j.value), 0 FROM json_each(?) j
 		WHERE EXISTS (SELECT 1 FROM help_call WHERE arrival = unhex(j.value))
 			OR EXISTS (SELECT 1 FROM pairing WHERE arrival = unhex(j.value) AND stopped_at > ?)`,
-		list(slices.Collect(maps.Keys(t.plans))), marketplace.InstantOf(t.now)-match.ReplacedWithin)
+		list(slices.Collect(maps.Keys(t.plans))), core.InstantOf(t.now)-match.ReplacedWithin)
 }
 
 // helpDuties is callDuties for volunteers, and follows it.
@@ -102,7 +104,7 @@ func (w *logWriter) helpDuties(ctx context.Context) ([]sealedDraft, error) {
 	}
 	due, err := collect(ctx, w.t, `SELECT d.arrival, d.wake = 0 AND ? FROM help_due d CROSS JOIN aggregate g ON g.subject = d.arrival
 		LEFT JOIN arrival a ON a.arrival = g.id WHERE d.wake <= ? ORDER BY a.at, d.arrival`,
-		[]any{w.acted, marketplace.InstantOf(w.t.now)}, func(d *match.Due) []any { return []any{&d.Arrival, &d.Acted} })
+		[]any{w.acted, core.InstantOf(w.t.now)}, func(d *match.Due) []any { return []any{&d.Arrival, &d.Acted} })
 	if err != nil || len(due) == 0 {
 		return nil, err
 	}

@@ -5,9 +5,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // home returns every sentence that someone's Home page writes out.
@@ -27,18 +30,18 @@ func (k *keeping) home(s *sqlite.Store) (text string) {
 }
 
 func TestHomeDoesNotTellAStoppedLeadWhoHerGuestMeetsNext(t *testing.T) {
-	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k := newKeeping(t, core.RoleHost|core.RoleLead)
 	k.hosts()
 	before := k.home(k.hana)
 	k.stop()
 	expect.Equal(t, k.home(k.hana), before, "the stop alone changes nothing")
 
 	k.changeEverything()
-	vic := m.PersonOf(do(t, k.coordinator, m.ImportPerson{Name: "Vic Kind", Org: "RXX", Roles: m.RoleVolunteer}).Refs[0])
+	vic := core.PersonOf(do(t, k.coordinator, imports.ImportPerson{Name: "Vic Kind", Org: "RXX", Roles: core.RoleVolunteer}).Refs[0])
 	k.share()
-	offer := k.do(k.lead, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: vic, Org: "RXX", Capacity: 1}})
-	k.do(k.lead, m.AskVolunteer{Offer: offer, Arrival: k.guest})
-	k.do(k.lead, m.RecordAnswers{Arrival: k.guest, Texts: map[m.Field]string{m.FieldHelp: "mentor"}})
+	offer := k.do(k.lead, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Volunteer: vic, Org: "RXX", Capacity: 1}})
+	k.do(k.lead, volunteers.AskVolunteer{Offer: offer, Arrival: k.guest})
+	k.do(k.lead, arrivals.RecordAnswers{Arrival: k.guest, Texts: map[core.Field]string{core.FieldHelp: "mentor"}})
 	k.wantAll("another lead", k.home(k.lead), "Please phone Vic Kind to ask if they can support Ada Guest")
 	k.wantNone("the stopped lead", k.home(k.hana), "Vic Kind", "Nora Field")
 

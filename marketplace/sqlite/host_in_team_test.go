@@ -5,23 +5,25 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestOtherLeadsHearOfAHostInTheGuestsTeam(t *testing.T) {
 	const kind = "host_in_team"
-	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k := newKeeping(t, core.RoleHost|core.RoleLead)
 	k.hosts()
-	for _, role := range []m.TeamRole{m.TeamLead, m.TeamPastoral, m.TeamManager, m.TeamSupervisor} {
+	for _, role := range []core.TeamRole{core.TeamLead, core.TeamPastoral, core.TeamManager, core.TeamSupervisor} {
 		k.isNamed(role)
 		expect.Equal(t, k.hasTask(k.lead, kind), true, role)
 		expect.Equal(t, k.hasTask(k.hana, kind) || k.hasTask(k.newHost, kind) || k.hasTask(k.coordinator, kind), false, role)
-		k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: role, Person: k.person(k.lead)})
+		k.do(k.lead, arrivals.NameTeam{Arrival: k.guest, Role: role, Person: k.person(k.lead)})
 		expect.Equal(t, k.hasTask(k.lead, kind), false, role)
 	}
-	k.isNamed(m.TeamLead)
+	k.isNamed(core.TeamLead)
 	k.do(k.coordinator, leaver.Leave{Person: k.person(k.lead), Successor: k.person(k.hana)})
 	expect.Equal(t, k.hasTask(k.coordinator, kind), true, "the host is the only lead")
 }
@@ -29,14 +31,14 @@ func TestOtherLeadsHearOfAHostInTheGuestsTeam(t *testing.T) {
 func TestOtherLeadsWeighWarningsAboutAHostWhoConfirmedTheirOwnGuest(t *testing.T) {
 	const kind = "confirmed_by_host"
 	for _, byHost := range []bool{true, false} {
-		k := newKeeping(t, m.RoleHost|m.RoleLead)
-		booking := k.do(k.hana, m.RequestBooking{Room: live(t, k.hana, k.c, 0), Arrivals: []m.ID{k.guest}, Dates: k.dates})
-		k.do(k.hana, m.AcceptBooking{Booking: booking})
+		k := newKeeping(t, core.RoleHost|core.RoleLead)
+		booking := k.do(k.hana, bookings.RequestBooking{Room: live(t, k.hana, k.c, 0), Arrivals: []core.ID{k.guest}, Dates: k.dates})
+		k.do(k.hana, bookings.AcceptBooking{Booking: booking})
 		confirmer := k.lead
 		if byHost {
 			confirmer = k.hana
 		}
-		k.do(confirmer, m.ConfirmBooking{Booking: booking})
+		k.do(confirmer, bookings.ConfirmBooking{Booking: booking})
 		expect.Equal(t, k.hasTask(k.lead, kind), false, "without a warning")
 		hers := sure(k.hana.Today(t.Context())).Tasks
 

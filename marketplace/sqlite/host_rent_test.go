@@ -7,23 +7,25 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // newPaidStay has a guest who has spent 3 nights with Hana, at the trust's expense.
 func newPaidStay(t *testing.T) *keeping {
-	k := newKeeping(t, m.RoleHost)
+	k := newKeeping(t, core.RoleHost)
 	k.hosts()
 	k.c.runOn(t, 4, k.everyone...)
-	k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
-	k.do(k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	k.do(k.lead, bookings.MarkArrived{Booking: k.own, On: k.dates.From})
+	k.do(k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 	return k
 }
 
 func (k *keeping) rentMonth(s *sqlite.Store) *payment.Month {
-	return sure(payment.ReadMonth(k.t.Context(), s, "RXX", k.dates.From, m.DateOf(k.c.now)))
+	return sure(payment.ReadMonth(k.t.Context(), s, "RXX", k.dates.From, core.DateOf(k.c.now)))
 }
 
 func TestAPaymentSurvivesAColleaguesOfflineExport(t *testing.T) {
@@ -40,7 +42,7 @@ func TestAPaymentSurvivesAColleaguesOfflineExport(t *testing.T) {
 	expect.Len(t, sure(k.newHost.HostRent(t.Context(), sure(k.lead.BookingDetail(t.Context(), k.own)).Room)), 0)
 
 	_, err := k.hana.Do(t.Context(), k.rentMonth(k.lead).MarkPaid(0))
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 	k.do(k.coordinator, k.rentMonth(k.coordinator).MarkPaid(0))
 	expect.Equal(t, k.rentMonth(k.lead).Progress().State, rentpaid.Sent)
 }
@@ -51,7 +53,7 @@ func TestFinanceIsToldOfAPaymentOnAListThatDoesNotCount(t *testing.T) {
 	do(t, k.lead, paid)
 	do(t, k.lead, k.rentMonth(k.lead).MarkPaid(k.dates.From))
 	k.c.now = k.c.now.Add(time.Hour)
-	do(t, k.coordinator, payment.Set{Booking: k.own, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 1}})
+	do(t, k.coordinator, payment.Set{Booking: k.own, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 1}})
 	do(t, k.coordinator, k.rentMonth(k.coordinator).List)
 	k.share()
 	expect.Contains(t, rentFile(t, sure(k.rentMonth(k.lead).Copy())), "was paid "+paid.Total().String())
@@ -72,8 +74,8 @@ func rentFile(t *testing.T, month *payment.Month) string {
 
 func TestAReturnedPaymentSurvivesOfflineWork(t *testing.T) {
 	k := newPaidStay(t)
-	host, now := k.person(k.hana), m.DateOf(k.c.now)
-	markHost := func(on m.Date) {
+	host, now := k.person(k.hana), core.DateOf(k.c.now)
+	markHost := func(on core.Date) {
 		month := k.rentMonth(k.lead)
 		do(t, k.lead, month.MarkPayee(sure(month.FindPayee(host.String())), on))
 		k.c.now = k.c.now.Add(time.Minute)
@@ -120,11 +122,11 @@ func TestRentIsNotCalledPaidTwiceWhileOneListIsUnpaid(t *testing.T) {
 func TestAStoppedHostSeesNoRentForTheNextRoom(t *testing.T) {
 	k := newPaidStay(t)
 	k.stop()
-	k.dates.From = m.DateOf(k.c.now)
+	k.dates.From = core.DateOf(k.c.now)
 	next := k.book(k.newHost, k.newRoom)
-	k.do(k.lead, m.MoveBooking{Booking: k.own, To: next})
-	k.do(k.lead, m.MarkArrived{Booking: next})
-	k.do(k.coordinator, m.ChangeRoles{Person: k.person(k.hana), Org: "RXX", Roles: m.RoleHost | m.RoleLead})
+	k.do(k.lead, bookings.MoveBooking{Booking: k.own, To: next})
+	k.do(k.lead, bookings.MarkArrived{Booking: next})
+	k.do(k.coordinator, members.ChangeRoles{Person: k.person(k.hana), Org: "RXX", Roles: core.RoleHost | core.RoleLead})
 	k.c.runOn(t, 2, k.everyone...)
 	k.do(k.lead, k.rentMonth(k.lead).List)
 	k.do(k.lead, k.rentMonth(k.lead).MarkPaid(k.dates.From))
@@ -132,5 +134,5 @@ func TestAStoppedHostSeesNoRentForTheNextRoom(t *testing.T) {
 	expect.Len(t, sure(k.hana.HostRent(t.Context(), k.person(k.newHost))), 0)
 	expect.Len(t, k.rentMonth(k.hana).Months, 0)
 	_, err := k.rentMonth(k.hana).Copy()
-	expect.Equal(t, m.CodeOf(err), m.Changed)
+	expect.Equal(t, core.CodeOf(err), core.Changed)
 }

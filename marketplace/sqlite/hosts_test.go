@@ -8,9 +8,16 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -44,14 +51,14 @@ func (p *plan) importRooms(text string) intake.Result {
 	return sure(sure(intake.Rooms(p.t.Context(), p.founder, p.table(text), o)).Apply(p.t.Context(), p.founder, nil))
 }
 
-func (p *plan) managed() (all []m.RoomDetail) {
-	for _, r := range sure(p.founder.Rooms(p.t.Context(), m.RoomFilter{Mine: true})) {
+func (p *plan) managed() (all []rooms.RoomDetail) {
+	for _, r := range sure(p.founder.Rooms(p.t.Context(), rooms.RoomFilter{Mine: true})) {
 		all = append(all, sure(p.founder.RoomDetail(p.t.Context(), r.Room)))
 	}
 	return all
 }
 
-func (p *plan) roomAt(address string) m.RoomDetail {
+func (p *plan) roomAt(address string) rooms.RoomDetail {
 	p.t.Helper()
 	for _, r := range p.managed() {
 		if strings.HasPrefix(r.Address, address) {
@@ -59,16 +66,18 @@ func (p *plan) roomAt(address string) m.RoomDetail {
 		}
 	}
 	p.t.Fatalf("no room is at %q", address)
-	return m.RoomDetail{}
+	return rooms.RoomDetail{}
 }
 
 // moveTo books the guest into a room that the founder manages.
-func (p *plan) moveTo(room m.ID) {
-	p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+func (p *plan) moveTo(room core.ID) {
+	p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonOther})
 	p.booking = p.book(p.founder, room)
 }
 
-func (p *plan) addressStep() m.StepStatus { return p.journey(p.lead).Step("bed_confirmed").Status }
+func (p *plan) addressStep() arrivals.StepStatus {
+	return p.journey(p.lead).Step("bed_confirmed").Status
+}
 
 var hostsWithoutSettle = map[string]func(*plan){
 	"one form brings people, rooms and offers, once": func(p *plan) {
@@ -80,7 +89,7 @@ var hostsWithoutSettle = map[string]func(*plan){
 		p.equal(nora.Title, "Room, GU2")
 		p.equal(sure(p.lead.RoomDetail(p.t.Context(), nora.ID)).Address, "")
 
-		p.do(p.founder, m.SetContact{Person: nora.Owner, Email: new("married@example.org"), Mail: m.SwitchOff})
+		p.do(p.founder, amend.SetContact{Person: nora.Owner, Email: new("married@example.org"), Mail: core.SwitchOff})
 		p.equal(p.signUp(signUpForm).Accepted(), 0)
 		contact := sure(p.founder.Contact(p.t.Context(), nora.Owner))
 		p.equal(fmt.Sprint(contact.Email, contact.MailOff), "married@example.orgtrue")
@@ -113,17 +122,17 @@ Eve Hale,eve@example.org,A spare room,5 New Street,GU2 7XX,90
 		p.moveTo(room.ID)
 		b := p.stay(p.lead)
 		p.equal(b.HostName+"|"+b.Address+"|"+b.Phone, "Nora Field|4 Invented Road, Guildford, GU2 7XX|07700 900101")
-		noPayer := func(m.HostIncome) (string, error) { return "", nil }
+		noPayer := func(nights.HostIncome) (string, error) { return "", nil }
 		statement := sure(report.TaxStatement(p.t.Context(), p.founder, room.Owner, p.c.now, noPayer))
 		expect.Equal(p.t, statement.Sections[0].Paragraphs, []string{"Nora Field", room.Address})
 		expect.Contains(p.t, fmt.Sprint(statement), "£360.00")
-		for _, host := range []m.ID{room.Owner, p.person(p.host)} {
+		for _, host := range []core.ID{room.Owner, p.person(p.host)} {
 			_, err := p.lead.HostYears(p.t.Context(), host)
-			p.equal(m.CodeOf(err), m.NotAllowed)
+			p.equal(core.CodeOf(err), core.NotAllowed)
 		}
-		_, err := p.host.Do(p.t.Context(), m.ClaimRoom{Room: room.ID})
-		p.equal(m.CodeOf(err), m.NotAllowed)
-		expect.Len(p.t, sure(p.host.Rooms(p.t.Context(), m.RoomFilter{ClaimableBy: p.person(p.host)})), 0)
+		_, err := p.host.Do(p.t.Context(), rooms.ClaimRoom{Room: room.ID})
+		p.equal(core.CodeOf(err), core.NotAllowed)
+		expect.Len(p.t, sure(p.host.Rooms(p.t.Context(), rooms.RoomFilter{ClaimableBy: p.person(p.host)})), 0)
 	},
 	"rooms that came before their hosts find them later": func(p *plan) {
 		const list = "Name,Email,Address,Postcode,Rent\nNora Field,nora@example.org,4 Invented Road,GU2 7XX,90\n"
@@ -134,7 +143,7 @@ Eve Hale,eve@example.org,A spare room,5 New Street,GU2 7XX,90
 		expect.Len(p.t, p.managed(), 1)
 		room = p.roomAt("4 Invented")
 		p.equal(room.HostName, "Nora Field")
-		p.do(p.founder, m.ErasePerson{Person: room.Owner})
+		p.do(p.founder, amend.ErasePerson{Person: room.Owner})
 		for _, h := range sure(p.founder.Homes(p.t.Context())) {
 			p.equal(h.Address, "")
 		}
@@ -170,48 +179,48 @@ Eve Hale,eve@example.org,A spare room,5 New Street,GU2 7XX,90
 		expect.Len(p.t, homes, 1)
 		p.equal(fmt.Sprint(homes[0].RoomCount, homes[0].Facts.Limited()), "4 false")
 		p.equal(p.importRooms(list).Unchanged, 3)
-		p.equal(sure(p.founder.CountRooms(p.t.Context(), m.RoomFilter{Text: "r0009"})), 1)
-		p.equal(sure(p.lead.CountRooms(p.t.Context(), m.RoomFilter{Text: "r0009"})), 0)
+		p.equal(sure(p.founder.CountRooms(p.t.Context(), rooms.RoomFilter{Text: "r0009"})), 1)
+		p.equal(sure(p.lead.CountRooms(p.t.Context(), rooms.RoomFilter{Text: "r0009"})), 0)
 	},
 	"a lead finds their rooms by the words of a reference": func(p *plan) {
 		p.importRooms("ref,Postcode,Rent,supply\nLarch 1,GU2 7XX,90,trust\nOak 1,GU2 7XX,90,trust\n")
-		p.equal(sure(p.founder.CountRooms(p.t.Context(), m.RoomFilter{Mine: true, Text: "larch"})), 1)
+		p.equal(sure(p.founder.CountRooms(p.t.Context(), rooms.RoomFilter{Mine: true, Text: "larch"})), 1)
 	},
 	"a task stays open until the address and the safety dates are there": func(p *plan) {
 		p.importRooms("ref,Postcode,Rent,supply\nR1,GU2 7XX,90,trust\n")
 		room := p.managed()[0]
 		expect.Contains(p.t, room.Facts.Lacks().Warning(), "no address and no safety check dates")
 		p.moveTo(room.ID)
-		expect.NotEqual(p.t, p.addressStep(), m.StatusDone)
+		expect.NotEqual(p.t, p.addressStep(), arrivals.StatusDone)
 		expect.Len(p.t, p.reads(p.lead, "to enter the address"), 0)
-		give := p.reads(p.founder, "R1 “Trust-owned room, GU2” has no address")[0].Do.(m.GiveAddress)
+		give := p.reads(p.founder, "R1 “Trust-owned room, GU2” has no address")[0].Do.(rooms.GiveAddress)
 		give.Address = "Larch House, GU2 7XX"
 		p.do(p.founder, give)
 		p.equal(p.stay(p.lead).Address, give.Address)
 		p.equal(p.stay(p.founder).RoomReference+"|"+p.stay(p.lead).RoomReference, "R1|")
-		p.equal(p.addressStep(), m.StatusDone)
+		p.equal(p.addressStep(), arrivals.StatusDone)
 		p.equal(p.tasksOf(p.lead, "enter_address")+p.tasksOf(p.founder, "enter_address"), 0)
 
 		p.equal(p.tasksOf(p.lead, "date_safety")+p.tasksOf(p.founder, "date_safety"), 2)
-		today := m.DateOf(p.c.now)
-		p.do(p.founder, m.ChangeRoom{Room: room.ID, Was: &m.RoomDetail{}, Safety: &m.RoomSafety{NoGas: true, SmokeAlarm: today, Electrical: today}})
+		today := core.DateOf(p.c.now)
+		p.do(p.founder, rooms.ChangeRoom{Room: room.ID, Was: &rooms.RoomDetail{}, Safety: &rooms.RoomSafety{NoGas: true, SmokeAlarm: today, Electrical: today}})
 		p.equal(p.tasksOf(p.lead, "date_safety")+p.tasksOf(p.founder, "date_safety"), 0)
 	},
 	"an acceptance on a computer without the keys gets its address": func(p *plan) {
 		const address = "9 New Road" // no lead has it, so none can pass it on
-		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
-		p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
-		p.do(p.host, m.ChangeHome{Home: sure(p.host.Homes(p.t.Context()))[0].Home, LodgerLimit: 2, Address: address})
-		invitation := sure(p.founder.Invite(p.t.Context(), m.InvitePerson{Person: p.person(p.host)}))
+		p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonOther})
+		p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: p.dates})
+		p.do(p.host, rooms.ChangeHome{Home: sure(p.host.Homes(p.t.Context()))[0].Home, LodgerLimit: 2, Address: address})
+		invitation := sure(p.founder.Invite(p.t.Context(), members.InvitePerson{Person: p.person(p.host)}))
 		second := sure(sqlite.Join(p.t.Context(), p.t.TempDir(), invitation, sqlite.Options{Now: p.c.Now}))
 		p.t.Cleanup(closing(p.t, second))
 		even(p.t, p.founder, second)
 		p.equal(sure(second.RoomDetail(p.t.Context(), p.room)).Address, "")
-		do(p.t, second, m.AcceptBooking{Booking: p.booking})
+		do(p.t, second, bookings.AcceptBooking{Booking: p.booking})
 		even(p.t, p.founder, second)
 		p.c.now = p.c.now.Add(time.Hour)
 		p.meet()
-		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		p.do(p.lead, bookings.ConfirmBooking{Booking: p.booking})
 		p.equal(p.stay(p.lead).Address, address)
 	},
 	"leads hear of a claim that an older version allowed": func(p *plan) {
@@ -223,10 +232,10 @@ Eve Hale,eve@example.org,A spare room,5 New Street,GU2 7XX,90
 	},
 }
 
-type claimAsBefore struct{ room m.ID }
+type claimAsBefore struct{ room core.ID }
 
-func (c claimAsBefore) Decide(v m.View) ([]m.Draft, error) {
-	return []m.Draft{{Subject: c.room, Fact: &m.RoomClaimed{Host: v.Actor().Person}}}, nil
+func (c claimAsBefore) Decide(v command.View) ([]core.Draft, error) {
+	return []core.Draft{{Subject: c.room, Fact: &core.RoomClaimed{Host: v.Actor().Person}}}, nil
 }
 
 func TestHostsWithoutSettle(t *testing.T) {

@@ -6,8 +6,11 @@ import (
 	"crypto/sha256"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/written"
 )
@@ -15,14 +18,14 @@ import (
 // expectedGuest is one guest of a booking or pairing.
 type expectedGuest struct {
 	place                 int
-	arrival, named, asked marketplace.ID // see leadOf
+	arrival, named, asked core.ID // see leadOf
 	org                   string
 	last                  int64 // the arrival's last entry; zero for a colleague who lives here already
 	known                 bool  // they have stayed in this room
 }
 
 // expectedGuests leaves out those who are no longer coming.
-func (a *asking) expectedGuests(ctx context.Context, agreement marketplace.ID) ([]expectedGuest, error) {
+func (a *asking) expectedGuests(ctx context.Context, agreement core.ID) ([]expectedGuest, error) {
 	all, err := collect(ctx, a, `SELECT b.arrival, `+namedLead+`, b.lead, ifnull(v.org, b.guest_org), v.last_entry, b.known, b.place FROM (
 			SELECT p.arrival, p.place, k.lead, k.guest_org, EXISTS (SELECT 1 FROM booking_person x CROSS JOIN booking e ON e.booking = x.booking
 				WHERE x.arrival = p.arrival AND e.room = k.room AND e.arrived_on > 0) AS known
@@ -40,35 +43,35 @@ func (a *asking) expectedGuests(ctx context.Context, agreement marketplace.ID) (
 // A release lets a node email one agreement's details to one address. It is a ContactShared whose About is the release's
 // id. So it stops counting when the node, the address or the trust's choice changes.
 type release struct {
-	id marketplace.ID // zero if the trusts do not allow one
-	marketplace.MailDomains
+	id core.ID // zero if the trusts do not allow one
+	members.MailDomains
 }
 
 // releaseFor needs both trusts to have turned these emails on. The guest's trust chooses the domains.
-func (a *asking) releaseFor(v marketplace.View, agreement marketplace.ID, guestOrg string, to notice.Reach) (r release, err error) {
+func (a *asking) releaseFor(v command.View, agreement core.ID, guestOrg string, to notice.Reach) (r release, err error) {
 	if !to.Node.Active || !to.Contact.Mail() {
 		return r, nil
 	}
 	if a.mailDomains == nil {
-		a.mailDomains = map[string]marketplace.MailDomains{}
+		a.mailDomains = map[string]members.MailDomains{}
 	}
 	for _, org := range []string{to.Node.Org, guestOrg} {
 		if _, known := a.mailDomains[org]; !known {
-			a.mailDomains[org], err = marketplace.MailDomainsOf(v, org)
+			a.mailDomains[org], err = members.MailDomainsOf(v, org)
 		}
 		if r.MailDomains = a.mailDomains[org]; err != nil || len(r.Domains) == 0 {
 			return release{}, err
 		}
 	}
-	address, choice := marketplace.SubjectOf(to.Contact.EmailIn), marketplace.SubjectOf(r.SetIn)
+	address, choice := core.SubjectOf(to.Contact.EmailIn), core.SubjectOf(r.SetIn)
 	sum := sha256.Sum256(slices.Concat(agreement[:], to.Node.Device[:], address[:], choice[:]))
-	r.id = marketplace.ID(sum[:])
+	r.id = core.ID(sum[:])
 	return r, nil
 }
 
 // releases drafts the copies that nodes need for the confirmed agreements of some guests, or of everyone.
-func (d *shareDuties) releases(a *asking, v marketplace.View, guests []marketplace.ID) (due []marketplace.Draft, _ error) {
-	if on, err := one(d.ctx, a, "SELECT 1 FROM statement WHERE kind = ? LIMIT 1", []any{marketplace.MailDomainsSet{}.Kind()}, nil); !on {
+func (d *shareDuties) releases(a *asking, v command.View, guests []core.ID) (due []core.Draft, _ error) {
+	if on, err := one(d.ctx, a, "SELECT 1 FROM statement WHERE kind = ? LIMIT 1", []any{core.MailDomainsSet{}.Kind()}, nil); !on {
 		return nil, err
 	}
 	due, err := d.releaseNotes(a, v, guests)
@@ -87,7 +90,7 @@ func (d *shareDuties) releases(a *asking, v marketplace.View, guests []marketpla
 		[]any{list(guests), a.today, a.now, day, notice.NewsDays},
 		func(s *sharing) []any { return []any{&s.about, &s.reader, &s.ends, &s.flight} })
 	for i := 0; i < len(rows) && err == nil; i++ {
-		var drafts []marketplace.Draft
+		var drafts []core.Draft
 		drafts, err = d.release(a, v, rows[i])
 		due = append(due, drafts...)
 	}
@@ -95,12 +98,12 @@ func (d *shareDuties) releases(a *asking, v marketplace.View, guests []marketpla
 }
 
 // reachOfReader follows a merge of the reader's records, and returns how they are emailed.
-func (d *shareDuties) reachOfReader(a *asking, v marketplace.View, s *sharing) (to notice.Reach, err error) {
+func (d *shareDuties) reachOfReader(a *asking, v command.View, s *sharing) (to notice.Reach, err error) {
 	if s.reader, err = a.toBeTold(d.ctx, s.reader); err != nil || a.sys.Persons[s.reader] == nil {
 		return to, err
 	}
 	to.Node = a.sys.NodeOf(a.sys.Persons[s.reader].Org, a.today)
-	to.Contact, err = marketplace.ContactOf(v, s.reader)
+	to.Contact, err = members.ContactOf(v, s.reader)
 	return to, err
 }
 
@@ -109,15 +112,15 @@ func (r release) mayReach(to notice.Reach) bool {
 	return !r.id.IsZero() && (to.Contact.Email == "" || r.Allows(to.Contact.Email))
 }
 
-func (d *shareDuties) release(a *asking, v marketplace.View, s sharing) (due []marketplace.Draft, err error) {
+func (d *shareDuties) release(a *asking, v command.View, s sharing) (due []core.Draft, err error) {
 	agreement := s.about
 	to, err := d.reachOfReader(a, v, &s)
 	if err != nil {
 		return nil, err
 	}
-	wanted := []marketplace.Field{marketplace.FieldGivenName, marketplace.FieldFamilyName}
+	wanted := []core.Field{core.FieldGivenName, core.FieldFamilyName}
 	if s.flight {
-		wanted = append(wanted, marketplace.FieldFlight, marketplace.FieldTerminal)
+		wanted = append(wanted, core.FieldFlight, core.FieldTerminal)
 	}
 	guests, err := a.expectedGuests(d.ctx, agreement)
 	for i, g := range guests {
@@ -129,7 +132,7 @@ func (d *shareDuties) release(a *asking, v marketplace.View, s sharing) (due []m
 			continue
 		}
 		s.about, s.node, s.arrival, s.named, s.asked, s.org, s.details = r.id, to.Node.Device, g.arrival, g.named, g.asked, g.org, g.last
-		var lead []marketplace.Draft
+		var lead []core.Draft
 		details, err := d.guestsDetails(v, s, wanted...)
 		if err == nil && i == 0 {
 			lead, err = d.leadsNumber(a, v, s)
@@ -157,7 +160,7 @@ func (a *asking) fillIntroduction(ctx context.Context, g *notice.Agreement) erro
 	for _, guest := range guests {
 		in.Version += " " + guest.arrival.String()
 		r, err := a.releaseFor(trialView{ctx, a}, g.ID, guest.org, g.Reach)
-		var at marketplace.Instant
+		var at core.Instant
 		if err == nil && !r.id.IsZero() && guest.last != 0 {
 			at, err = a.releasedAt(ctx, r, guest)
 		}
@@ -166,23 +169,23 @@ func (a *asking) fillIntroduction(ctx context.Context, g *notice.Agreement) erro
 		}
 		in.Since, in.Allowed, in.Released = max(in.Since, at), in.Allowed && !r.id.IsZero(), in.Released && !at.IsZero()
 	}
-	if g.Help == marketplace.OfferPickup && !g.Lands.IsZero() {
+	if g.Help == core.OfferPickup && !g.Lands.IsZero() {
 		plan, err := a.publicPlan(ctx, g.Arrival) // so that the node and the leads agree on the version
 		if err != nil {
 			return err
 		}
-		bed := cmp.Or(plan.Destination(g.Lands).Bed, &marketplace.JourneyBed{})
+		bed := cmp.Or(plan.Destination(g.Lands).Bed, &arrivals.JourneyBed{})
 		in.Version, in.Since = in.Version+" "+bed.Outcode, max(in.Since, bed.Accepted)
 	}
 	return nil
 }
 
-func (a *asking) releasedAt(ctx context.Context, r release, g expectedGuest) (marketplace.Instant, error) {
-	var clock marketplace.Clock
+func (a *asking) releasedAt(ctx context.Context, r release, g expectedGuest) (core.Instant, error) {
+	var clock core.Clock
 	source, err := refOfRow(ctx, a.querier, g.last)
 	if err == nil {
 		_, err = one(ctx, a, `SELECT min(e.clock) FROM shared_contact c CROSS JOIN entry e ON e.id = c.entry
-			WHERE c.person = ? AND c.about = ? AND c.source = ?`, []any{g.arrival, r.id, marketplace.SubjectOf(source)}, &clock)
+			WHERE c.person = ? AND c.about = ? AND c.source = ?`, []any{g.arrival, r.id, core.SubjectOf(source)}, &clock)
 	}
 	return clock.Instant(), err
 }
@@ -199,7 +202,7 @@ func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error
 	}
 	src := a.taskSource(ctx)
 	for _, guest := range guests {
-		var fields map[marketplace.Field]string
+		var fields map[core.Field]string
 		if guest.last != 0 {
 			fields, err = a.personal(ctx, guest.last)
 		}
@@ -217,11 +220,11 @@ func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error
 		}
 		src.keep(err)
 		told := guestIn(fields)
-		told.ID, told.People = guest.arrival, marketplace.NeedsOf(fields).Heads(1)
-		if g.Room.IsZero() && (g.Help != marketplace.OfferPickup || told.Phone == "") { // a driver only needs a number
+		told.ID, told.People = guest.arrival, core.NeedsOf(fields).Heads(1)
+		if g.Room.IsZero() && (g.Help != core.OfferPickup || told.Phone == "") { // a driver only needs a number
 			details, err := a.pairingDetails(ctx, g.ID, guest.arrival)
 			src.keep(err)
-			told.Email, told.ContactBy = fields[marketplace.FieldEmail], details.ContactBy
+			told.Email, told.ContactBy = fields[core.FieldEmail], details.ContactBy
 		}
 		if told.Name == "" {
 			told.Name = src.GuestName(g.ID, guest.arrival)
@@ -243,7 +246,7 @@ func (a *asking) introduceByEmail(ctx context.Context, g *notice.Agreement) erro
 		return err
 	}
 	var told []notice.Guest
-	var first marketplace.ID
+	var first core.ID
 	for _, guest := range guests {
 		r, err := a.releaseFor(v, g.ID, guest.org, g.Reach)
 		if err != nil || a.isKeptFromEmails(g.Person, guest.arrival) || !r.Allows(address) || guest.last == 0 {
@@ -265,21 +268,21 @@ func (a *asking) introduceByEmail(ctx context.Context, g *notice.Agreement) erro
 	return a.introduceLead(ctx, g, guests[0], first)
 }
 
-func (a *asking) isKeptFromEmails(person, guest marketplace.ID) bool {
+func (a *asking) isKeptFromEmails(person, guest core.ID) bool {
 	return slices.ContainsFunc(a.overTLS.Orders[guest], func(o keptaway.Order) bool {
-		return o.Keeps(marketplace.Actor{Person: person})
+		return o.Keeps(core.Actor{Person: person})
 	})
 }
 
-func guestIn(fields map[marketplace.Field]string) notice.Guest {
+func guestIn(fields map[core.Field]string) notice.Guest {
 	return notice.Guest{
-		Name: cmp.Or(namesIn(fields)...), Flight: fields[marketplace.FieldFlight], Terminal: fields[marketplace.FieldTerminal],
-		Phone: written.WithoutMistypedAbroad(fields[marketplace.FieldPhone]),
+		Name: cmp.Or(namesIn(fields)...), Flight: fields[core.FieldFlight], Terminal: fields[core.FieldTerminal],
+		Phone: written.WithoutMistypedAbroad(fields[core.FieldPhone]),
 	}
 }
 
 // introduceLead adds the number that a plan would show. about finds its copy.
-func (a *asking) introduceLead(ctx context.Context, g *notice.Agreement, guest expectedGuest, about marketplace.ID) error {
+func (a *asking) introduceLead(ctx context.Context, g *notice.Agreement, guest expectedGuest, about core.ID) error {
 	p := planRow{arrival: guest.arrival, named: guest.named, asked: guest.asked}
 	p.ID = about
 	err := cmp.Or(a.fillPlanLead(ctx, &p), a.describeLead(ctx, &p.Plan))
@@ -296,7 +299,7 @@ func (s *taskSource) Introduce(g *notice.Agreement) {
 }
 
 // Untold returns an arrival's needs whose host or driver has yet to be told who is coming and when.
-func (s *Store) Untold(ctx context.Context, arrival marketplace.ID) (all []marketplace.Want, err error) {
+func (s *Store) Untold(ctx context.Context, arrival core.ID) (all []arrivals.Want, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		if err := a.requireArrival(ctx, arrival); err != nil {
 			return err
@@ -316,9 +319,9 @@ func (s *Store) Untold(ctx context.Context, arrival marketplace.ID) (all []marke
 				return err
 			case len(found) == 0 || !found[0].IsUntold(a.now):
 			case found[0].Room.IsZero():
-				all = append(all, marketplace.WantPickup)
+				all = append(all, arrivals.WantPickup)
 			default:
-				all = append(all, marketplace.WantBed)
+				all = append(all, arrivals.WantBed)
 			}
 		}
 		return err

@@ -6,15 +6,22 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // introducing has Nora, who only gets emails, as the confirmed host and driver of the founder's guest.
 type introducing struct {
 	*mailing
-	nora, pickup m.ID
+	nora, pickup core.ID
 }
 
 func newIntroducing(t *testing.T) *introducing {
@@ -25,8 +32,8 @@ func newIntroducing(t *testing.T) *introducing {
 		p.signUp(signUpForm)
 		room := p.roomAt("4 Invented")
 		p.nora, p.room = room.Owner, room.ID
-		p.do(p.founder, m.SetContact{Phone: new("01632 960777")})
-		p.offer = p.do(p.founder, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Volunteer: p.nora, Capacity: 3}})
+		p.do(p.founder, amend.SetContact{Phone: new("01632 960777")})
+		p.offer = p.do(p.founder, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Volunteer: p.nora, Capacity: 3}})
 		p.guest = p.newGuest("Zuri", "RA2")
 		p.booking, p.pickup = p.hosts(p.room, p.guest), p.drives(p.offer)
 		expect.Lacks(t, p.send(), "Zuri")
@@ -34,32 +41,34 @@ func newIntroducing(t *testing.T) *introducing {
 	return p
 }
 
-func (p *introducing) newGuest(name, org string) m.ID {
-	return p.do(p.founder, nurse(p.dates.From, name, "Quill", func(a *m.RecordArrival) {
+func (p *introducing) newGuest(name, org string) core.ID {
+	return p.do(p.founder, nurse(p.dates.From, name, "Quill", func(a *arrivals.RecordArrival) {
 		a.Facts.Org, a.Facts.Airport, a.Personal.Flight, a.Personal.Phone = org, "LHR", "ZQ417", "07700 900888"
 	}))
 }
 
-func (p *introducing) hosts(room m.ID, guests ...m.ID) m.ID {
-	id := p.do(p.founder, m.RequestBooking{Room: room, Arrivals: guests, Dates: p.dates})
-	p.do(p.founder, m.AcceptBooking{Booking: id, Via: m.ViaPhone})
-	p.do(p.founder, m.ConfirmBooking{Booking: id})
+func (p *introducing) hosts(room core.ID, guests ...core.ID) core.ID {
+	id := p.do(p.founder, bookings.RequestBooking{Room: room, Arrivals: guests, Dates: p.dates})
+	p.do(p.founder, bookings.AcceptBooking{Booking: id, Via: core.ViaPhone})
+	p.do(p.founder, bookings.ConfirmBooking{Booking: id})
 	return id
 }
 
-func (p *introducing) drives(offer m.ID) m.ID {
-	id := p.do(p.founder, m.AskVolunteer{Offer: offer, Arrival: p.guest})
-	p.do(p.founder, m.AcceptPairing{Pairing: id})
+func (p *introducing) drives(offer core.ID) core.ID {
+	id := p.do(p.founder, volunteers.AskVolunteer{Offer: offer, Arrival: p.guest})
+	p.do(p.founder, volunteers.AcceptPairing{Pairing: id})
 	return id
 }
 
-func (p *introducing) allow(domains string) { p.do(p.founder, m.SetMailDomains{Domains: domains}) }
+func (p *introducing) allow(domains string) {
+	p.do(p.founder, members.SetMailDomains{Domains: domains})
+}
 
 // send records the emails that are due over TLS, and returns Nora's.
 func (p *introducing) send() (text string) {
 	evenAll(p.t, p.node, p.founder)
 	for _, e := range sure(p.node.DueEmailsOverTLS(p.t.Context(), 0)) {
-		if p.do(p.node, e.Record(m.NoticeMailed)); e.Person == p.nora {
+		if p.do(p.node, e.Record(core.NoticeMailed)); e.Person == p.nora {
 			body, _ := e.Parts("leads@example.org")
 			text += e.Subject + body
 		}
@@ -69,18 +78,18 @@ func (p *introducing) send() (text string) {
 	return text
 }
 
-func (p *introducing) notices(about m.ID) []notice.Notice {
+func (p *introducing) notices(about core.ID) []notice.Notice {
 	return sure(p.founder.Notices(p.t.Context(), about))
 }
 
-func (p *introducing) phone(about m.ID) {
-	p.do(p.founder, p.notices(about)[0].Told(m.InstantOf(p.c.now)))
+func (p *introducing) phone(about core.ID) {
+	p.do(p.founder, p.notices(about)[0].Told(core.InstantOf(p.c.now)))
 }
 
 func (p *introducing) wants(untold string, calls int) {
 	p.t.Helper()
 	p.equal(fmt.Sprint(sure(p.founder.Untold(p.t.Context(), p.guest))), untold)
-	p.equal(notice.CountCalls(notice.CallSheet(p.notices(m.ID{}))), calls)
+	p.equal(notice.CountCalls(notice.CallSheet(p.notices(core.ID{}))), calls)
 }
 
 var introductions = map[string]func(*introducing){
@@ -89,46 +98,46 @@ var introductions = map[string]func(*introducing){
 		p.wants("[bed pickup]", 2)
 		p.reads(p.founder, "Guest’s name: Zuri Quill")
 		call := notice.CallSheet(p.notices(p.pickup))[0]
-		link, _ := call.Mailto(m.InstantOf(p.c.now))
+		link, _ := call.Mailto(core.InstantOf(p.c.now))
 		for _, detail := range []string{"Zuri", "417", "960777", "GU2"} {
 			expect.Contains(p.t, call.ToPassOn(), detail)
 			expect.Contains(p.t, link, detail)
 		}
 		p.phone(p.pickup)
 		p.phone(p.booking)
-		p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.Nights-- })
+		p.change(p.founder, func(a *arrivals.ArrivalSeen) { a.Facts.Nights-- })
 		p.wants("[]", 0)
-		p.change(p.founder, func(a *m.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
+		p.change(p.founder, func(a *arrivals.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
 		p.wants("[pickup]", 1)
 		expect.Lacks(p.t, p.readable(p.node), "Zuri")
 	},
 	"the note is emailed to a listed domain, and only over TLS": func(p *introducing) {
 		p.allow("example.org")
-		p.dates = m.Range{From: p.dates.To + 7, To: p.dates.To + 35}
-		guests := []m.ID{p.newGuest("Yara", "RA2")}
-		id := p.do(p.founder, m.RequestBooking{Room: p.room, Arrivals: guests, Dates: p.dates, Note: "Her toddler joins her"})
+		p.dates = core.Range{From: p.dates.To + 7, To: p.dates.To + 35}
+		guests := []core.ID{p.newGuest("Yara", "RA2")}
+		id := p.do(p.founder, bookings.RequestBooking{Room: p.room, Arrivals: guests, Dates: p.dates, Note: "Her toddler joins her"})
 		expect.Lacks(p.t, p.due()[0].Body, "toddler")
 		expect.Contains(p.t, p.send(), "toddler")
 		expect.Lacks(p.t, p.readable(p.node), "Yara")
 		expect.Len(p.t, p.notices(id), 1)
 		p.equal(notice.CountCalls(notice.CallSheet(p.notices(id))), 0)
-		p.do(p.founder, m.AcceptBooking{Booking: id, Via: m.ViaPhone})
-		p.do(p.founder, m.ConfirmBooking{Booking: id})
+		p.do(p.founder, bookings.AcceptBooking{Booking: id, Via: core.ViaPhone})
+		p.do(p.founder, bookings.ConfirmBooking{Booking: id})
 		p.send()
 		p.equal(notice.CountCalls(notice.CallSheet(p.notices(id))), 0)
 	},
 	"a note from before the domain was listed is passed on by the lead": func(p *introducing) {
-		p.dates = m.Range{From: p.dates.To + 7, To: p.dates.To + 35}
-		guests := []m.ID{p.newGuest("Yara", "RA2")}
-		id := p.do(p.founder, m.RequestBooking{Room: p.room, Arrivals: guests, Dates: p.dates, Note: "Her toddler joins her"})
+		p.dates = core.Range{From: p.dates.To + 7, To: p.dates.To + 35}
+		guests := []core.ID{p.newGuest("Yara", "RA2")}
+		id := p.do(p.founder, bookings.RequestBooking{Room: p.room, Arrivals: guests, Dates: p.dates, Note: "Her toddler joins her"})
 		p.wait(1)
 		p.allow("example.org")
 		expect.Lacks(p.t, p.send(), "toddler")
-		p.do(p.founder, m.AcceptBooking{Booking: id, Via: m.ViaPhone})
-		p.do(p.founder, m.ConfirmBooking{Booking: id})
+		p.do(p.founder, bookings.AcceptBooking{Booking: id, Via: core.ViaPhone})
+		p.do(p.founder, bookings.ConfirmBooking{Booking: id})
 		expect.Lacks(p.t, p.send()+p.readable(p.node), "toddler")
 		expect.Contains(p.t, notice.CallSheet(p.notices(id))[0].ToPassOn(), "toddler")
-		draft := notice.Drafts(p.notices(id), m.InstantOf(p.c.now))[0]
+		draft := notice.Drafts(p.notices(id), core.InstantOf(p.c.now))[0]
 		expect.Contains(p.t, draft.Body, "toddler")
 		p.do(p.founder, draft.Sent)
 		p.equal(notice.CountCalls(notice.CallSheet(p.notices(id))), 0)
@@ -138,11 +147,11 @@ var introductions = map[string]func(*introducing){
 		carry(p.t, p.founder, p.host)
 		lee := joinWith(p.t, p.c, invitation)
 		even(p.t, p.host, lee)
-		calls := notice.CallSheet(sure(lee.Notices(p.t.Context(), m.ID{})))
+		calls := notice.CallSheet(sure(lee.Notices(p.t.Context(), core.ID{})))
 		expect.Len(p.t, calls, 2)
 		for _, call := range calls {
 			expect.Contains(p.t, call.ToPassOn(), "cannot read the guest’s details yet")
-			sure(lee.Do(p.t.Context(), call.Told(m.InstantOf(p.c.now))))
+			sure(lee.Do(p.t.Context(), call.Told(core.InstantOf(p.c.now))))
 		}
 		even(p.t, p.founder, lee)
 		p.wants("[bed pickup]", 2)
@@ -160,7 +169,7 @@ var introductions = map[string]func(*introducing){
 		}
 		p.wants("[]", 1) // the driver still needs her number
 		p.equal(p.send(), "")
-		p.change(p.founder, func(a *m.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
+		p.change(p.founder, func(a *arrivals.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
 		expect.Contains(p.t, p.send(), "Flight number: ZQ555")
 		p.day(-1)
 		expect.Lacks(p.t, fmt.Sprint(p.due()), "Zuri")
@@ -180,23 +189,23 @@ var introductions = map[string]func(*introducing){
 	"a bounce or a corrected address undoes an email": func(p *introducing) {
 		p.allow("example.org")
 		p.send()
-		expect.Len(p.t, notice.Bounced(p.notices(m.ID{}), p.nora, m.InstantOf(p.c.now)-7200), 0)
-		p.do(p.founder, notice.Bounced(p.notices(m.ID{}), p.nora, m.InstantOf(p.c.now)))
+		expect.Len(p.t, notice.Bounced(p.notices(core.ID{}), p.nora, core.InstantOf(p.c.now)-7200), 0)
+		p.do(p.founder, notice.Bounced(p.notices(core.ID{}), p.nora, core.InstantOf(p.c.now)))
 		p.wants("[bed pickup]", 2)
-		p.do(p.founder, m.SetContact{Person: p.nora, Email: new("field@example.org")})
+		p.do(p.founder, amend.SetContact{Person: p.nora, Email: new("field@example.org")})
 		expect.Contains(p.t, p.send(), "Zuri")
 		p.wants("[]", 1)
-		p.do(p.founder, m.SetContact{Person: p.nora, Email: new("nora@home.example")})
+		p.do(p.founder, amend.SetContact{Person: p.nora, Email: new("nora@home.example")})
 		expect.Lacks(p.t, p.send(), "Zuri")
 		p.wants("[bed pickup]", 2)
 	},
 	"a new landing that bounced stays as a call": func(p *introducing) {
 		p.phone(p.booking)
 		p.phone(p.pickup)
-		p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
+		p.change(p.founder, func(a *arrivals.ArrivalSeen) { a.Facts.At += 3600 })
 		p.send()
 		p.wants("[]", 0)
-		p.do(p.founder, notice.Bounced(p.notices(m.ID{}), p.nora, m.InstantOf(p.c.now)))
+		p.do(p.founder, notice.Bounced(p.notices(core.ID{}), p.nora, core.InstantOf(p.c.now)))
 		p.wait(20 * 24)
 		p.wants("[bed pickup]", 2)
 	},
@@ -204,7 +213,7 @@ var introductions = map[string]func(*introducing){
 		p.allow("example.org")
 		p.do(p.founder, safety.StopPlacements{Subject: p.nora})
 		expect.Lacks(p.t, p.send(), "Zuri")
-		p.change(p.founder, func(a *m.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
+		p.change(p.founder, func(a *arrivals.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
 		p.day(-1)
 		expect.Lacks(p.t, p.send(), "Zuri")
 		expect.Lacks(p.t, p.readable(p.node), "ZQ555")
@@ -213,24 +222,24 @@ var introductions = map[string]func(*introducing){
 	"a new pickup starts again, and erasing reaches the node": func(p *introducing) {
 		p.allow("example.org")
 		p.send()
-		p.do(p.founder, m.TakeBackPairing{Pairing: p.pickup})
+		p.do(p.founder, volunteers.TakeBackPairing{Pairing: p.pickup})
 		expect.Lacks(p.t, p.send(), "Zuri")
 		p.pickup = p.drives(p.offer)
 		p.wants("[pickup]", 0)
 		expect.Contains(p.t, p.send(), "Zuri")
-		p.do(p.founder, m.TakeBackPairing{Pairing: p.pickup})
-		p.do(p.founder, m.CancelBooking{Booking: p.booking})
-		p.do(p.founder, m.EraseSubject{Subject: p.guest})
+		p.do(p.founder, volunteers.TakeBackPairing{Pairing: p.pickup})
+		p.do(p.founder, bookings.CancelBooking{Booking: p.booking})
+		p.do(p.founder, amend.EraseSubject{Subject: p.guest})
 		expect.Lacks(p.t, p.readable(p.node), "Zuri")
 	},
 	"sharers are both named, and a driver hears of a destination that changes back": func(p *introducing) {
 		p.allow("example.org")
 		p.send()
-		p.do(p.founder, m.CancelBooking{Booking: p.booking})
+		p.do(p.founder, bookings.CancelBooking{Booking: p.booking})
 		expect.Contains(p.t, p.send(), "Going to: Ask")
 		facts := p.roomAt("4 Invented").Facts
 		facts.Guests, facts.Import = 2, [16]byte{7}
-		twin := p.do(p.founder, m.ListRoom{Facts: facts, Words: m.RoomWords{Title: "Twin"}, Week: 9000, Live: true, For: p.nora})
+		twin := p.do(p.founder, rooms.ListRoom{Facts: facts, Words: rooms.RoomWords{Title: "Twin"}, Week: 9000, Live: true, For: p.nora})
 		p.hosts(twin, p.newGuest("Yemi", "RA2"), p.guest)
 		p.wants("[bed pickup]", 0)
 		text := p.send()
@@ -242,13 +251,13 @@ var introductions = map[string]func(*introducing){
 		p.guest = p.newGuest("Yemi", "RXX")
 		p.drives(p.offer)
 		expect.Lacks(p.t, p.send(), "Yemi")
-		p.do(p.lead, m.SetMailDomains{Domains: "nhs.net"})
+		p.do(p.lead, members.SetMailDomains{Domains: "nhs.net"})
 		expect.Lacks(p.t, p.send(), "Yemi")
-		p.do(p.lead, m.SetMailDomains{Domains: "example.org"})
+		p.do(p.lead, members.SetMailDomains{Domains: "example.org"})
 		expect.Contains(p.t, p.send(), "Yemi")
 	},
 	"a driver can still go, for the landing that they were shown": func(p *introducing) {
-		answer := func() m.Command {
+		answer := func() command.Command {
 			all := p.notices(p.pickup)
 			if i := slices.IndexFunc(all, func(n notice.Notice) bool { return n.StillGo() != nil }); i >= 0 {
 				return all[i].StillGo()
@@ -256,15 +265,15 @@ var introductions = map[string]func(*introducing){
 			return nil
 		}
 		for _, airport := range []string{"LGW", "LHR"} {
-			p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.At += 3 * 3600 })
+			p.change(p.founder, func(a *arrivals.ArrivalSeen) { a.Facts.At += 3 * 3600 })
 			expect.Contains(p.t, p.send(), "I can still go: <mailto:leads@example.org?subject=I%20can%20still%20go")
 			old := answer()
-			p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.Airport = airport })
+			p.change(p.founder, func(a *arrivals.ArrivalSeen) { a.Facts.Airport = airport })
 			_, err := p.founder.Do(p.t.Context(), old)
-			p.equal(m.CodeOf(err), m.Changed)
-			p.equal(p.page(p.founder).PickupGap.Cause, m.CauseMoved)
+			p.equal(core.CodeOf(err), core.Changed)
+			p.equal(p.page(p.founder).PickupGap.Cause, command.CauseMoved)
 			p.do(p.founder, answer())
-			p.equal(p.page(p.founder).PickupGap.Kind, m.GapKind(0))
+			p.equal(p.page(p.founder).PickupGap.Kind, core.GapKind(0))
 			p.equal(answer(), nil)
 		}
 	},
@@ -281,12 +290,12 @@ func TestHostsAndDriversAreToldWhoIsComing(t *testing.T) {
 
 func TestADriverAgreesToANewTimeOnHome(t *testing.T) {
 	p := newPlan(t)
-	p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 5 * 3600 })
+	p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Facts.At += 5 * 3600 })
 	still := p.reads(p.host, "I can still go")[0].Do
 	_, err := p.lead.Do(t.Context(), still)
-	p.equal(m.CodeOf(err), m.NotAllowed)
+	p.equal(core.CodeOf(err), core.NotAllowed)
 	p.do(p.host, still)
 	p.equal(p.lift().At, p.page(p.lead).At)
-	p.equal(p.page(p.lead).PickupGap.Kind, m.GapKind(0))
+	p.equal(p.page(p.lead).PickupGap.Kind, core.GapKind(0))
 	expect.Lacks(t, fmt.Sprint(sure(p.host.Today(t.Context())).Tasks), "I can still go")
 }

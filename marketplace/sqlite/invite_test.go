@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -18,12 +19,12 @@ func TestAnInvitationOnPaper(t *testing.T) {
 	s, c := found(t)
 	ctx := context.Background()
 	address := identity.Address{HostPort: "node.invented.example:7946", Device: oplog.DeviceID(s.Device())}
-	until := marketplace.InstantOf(c.now.Add(14 * 24 * time.Hour))
-	i, err := s.Invite(ctx, marketplace.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: marketplace.RoleLead, Until: until}, address)
+	until := core.InstantOf(c.now.Add(14 * 24 * time.Hour))
+	i, err := s.Invite(ctx, members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead, Until: until}, address)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if me, err := s.Me(ctx); err != nil || i.Name != me.System || i.Person != "Tom Price" || !i.Rehearsal || marketplace.InstantOf(i.Until) != until {
+	if me, err := s.Me(ctx); err != nil || i.Name != me.System || i.Person != "Tom Price" || !i.Rehearsal || core.InstantOf(i.Until) != until {
 		t.Errorf("%q, %q, rehearsal %v, until %v (%v)", i.Name, i.Person, i.Rehearsal, i.Until, err)
 	}
 	file, err := identity.FormatInvitation(i)
@@ -39,9 +40,9 @@ func TestAnInvitationOnPaper(t *testing.T) {
 	me, err := lead.Me(ctx)
 	expect.NoError(t, err)
 	expect.Equal(t, me.Name, "Tom Price")
-	expect.Equal(t, me.Roles, marketplace.RoleLead)
+	expect.Equal(t, me.Roles, core.RoleLead)
 
-	second, err := s.Invite(ctx, marketplace.InvitePerson{Person: me.Person})
+	second, err := s.Invite(ctx, members.InvitePerson{Person: me.Person})
 	if err != nil || second.Person != "Tom Price" {
 		t.Fatal(second.Person, err)
 	}
@@ -73,23 +74,23 @@ func joinWith(t testing.TB, c *clock, i identity.Invitation) *sqlite.Store {
 func TestInviteIsRefused(t *testing.T) {
 	s, _ := found(t)
 	good := identity.Address{HostPort: "10.0.0.1:7946", Device: oplog.DeviceID(s.Device())}
-	person := marketplace.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: marketplace.RoleLead}
+	person := members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}
 	before := length(t, s)
 	for name, try := range map[string]struct {
-		c         marketplace.InvitePerson
+		c         members.InvitePerson
 		addresses []identity.Address
 	}{
 		"nowhere":             {person, []identity.Address{{HostPort: "somewhere", Device: good.Device}}},
 		"too many addresses":  {person, slices.Repeat([]identity.Address{good}, 9)},
 		"nobody answers":      {person, []identity.Address{{HostPort: good.HostPort}}},
-		"nobody":              {marketplace.InvitePerson{Org: "RA2", Roles: marketplace.RoleLead}, nil},
-		"nobody that is here": {marketplace.InvitePerson{Person: marketplace.ID{1}}, nil},
+		"nobody":              {members.InvitePerson{Org: "RA2", Roles: core.RoleLead}, nil},
+		"nobody that is here": {members.InvitePerson{Person: core.ID{1}}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := s.Invite(context.Background(), try.c, try.addresses...)
 			if name == "nobody" { // complete, though shorter than wantSentence allows
-				expect.Equal(t, marketplace.CodeOf(err), marketplace.Invalid)
-				expect.Equal(t, marketplace.Sentence(err), "Enter the name.")
+				expect.Equal(t, core.CodeOf(err), core.Invalid)
+				expect.Equal(t, core.Sentence(err), "Enter the name.")
 				return
 			}
 			wantSentence(t, err)

@@ -8,7 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -16,9 +18,9 @@ import (
 
 // Invite runs the command with a new key and returns the invitation, which holds the only copy of its secret. The
 // joining device reaches the system at the addresses. It fails like Do, and with Invalid for a malformed address.
-func (s *Store) Invite(ctx context.Context, c marketplace.InvitePerson, addresses ...identity.Address) (identity.Invitation, error) {
+func (s *Store) Invite(ctx context.Context, c members.InvitePerson, addresses ...identity.Address) (identity.Invitation, error) {
 	var made identity.Invitation
-	err := s.InviteMany(ctx, []marketplace.InvitePerson{c}, addresses, func(all []identity.Invitation) error {
+	err := s.InviteMany(ctx, []members.InvitePerson{c}, addresses, func(all []identity.Invitation) error {
 		made = all[0]
 		return nil
 	})
@@ -31,24 +33,24 @@ func (s *Store) Invite(ctx context.Context, c marketplace.InvitePerson, addresse
 // InviteMany is like Invite for several people, in one transaction. It gives save their invitations, in order, just before
 // it commits, so that none exists whose secret could not be saved. After any error nobody has been invited. save must not
 // use the store.
-func (s *Store) InviteMany(ctx context.Context, people []marketplace.InvitePerson, addresses []identity.Address, save func([]identity.Invitation) error) error {
+func (s *Store) InviteMany(ctx context.Context, people []members.InvitePerson, addresses []identity.Address, save func([]identity.Invitation) error) error {
 	if err := checkAddresses(addresses); err != nil {
 		return err
 	}
 	all, firstDraft, drafted := make([]identity.Invitation, len(people)), make([]int, len(people)), 0
 	var refusal error
-	batch := marketplace.Batch{Each: func(i int, drafts []marketplace.Draft, err error) {
+	batch := command.Batch{Each: func(i int, drafts []core.Draft, err error) {
 		firstDraft[i], drafted, refusal = drafted, drafted+len(drafts), cmp.Or(refusal, err)
 	}}
 	for n, c := range people {
 		all[n] = identity.Invitation{Person: c.Name, OneUse: identity.NewOneUseKey(), Addresses: addresses}
 		if !c.Until.IsZero() {
-			all[n].Until = c.Until.Time().In(marketplace.London)
+			all[n].Until = c.Until.Time().In(core.London)
 		}
 		c.Key = all[n].OneUse.Signing().PublicKey()
 		batch.Commands = append(batch.Commands, c)
 	}
-	_, err := s.do(ctx, batch, func(t *tx, r marketplace.Receipt) error {
+	_, err := s.do(ctx, batch, func(t *tx, r command.Receipt) error {
 		if refusal != nil {
 			return errNotInvited
 		}
@@ -68,8 +70,8 @@ func (s *Store) InviteMany(ctx context.Context, people []marketplace.InvitePerso
 var errNotInvited = errors.New("nobody was invited")
 
 // describeInvitation adds what the joining device needs to know about the system and the entry at ref.
-func (t *tx) describeInvitation(ctx context.Context, i *identity.Invitation, ref marketplace.Ref, c marketplace.InvitePerson) (err error) {
-	read := func(in marketplace.Ref, field marketplace.Field) string {
+func (t *tx) describeInvitation(ctx context.Context, i *identity.Invitation, ref core.Ref, c members.InvitePerson) (err error) {
+	read := func(in core.Ref, field core.Field) string {
 		text, failed := t.s.text(ctx, t, in)
 		err = cmp.Or(err, failed)
 		return text[field]
@@ -79,34 +81,34 @@ func (t *tx) describeInvitation(ctx context.Context, i *identity.Invitation, ref
 	if d := t.sys.Devices[ref.Device]; d != nil {
 		i.Recipient = d.Recipient
 		if sender := t.sys.Persons[d.Person]; sender != nil {
-			i.Sender = read(sender.Name, marketplace.FieldName)
+			i.Sender = read(sender.Name, core.FieldName)
 		}
 	}
 	if p := t.sys.Persons[c.Person]; p != nil {
-		i.Person, c.Org, c.Roles = cmp.Or(i.Person, read(p.Name, marketplace.FieldName)), p.Org, p.Roles
+		i.Person, c.Org, c.Roles = cmp.Or(i.Person, read(p.Name, core.FieldName)), p.Org, p.Roles
 	}
 	if org := t.sys.Orgs[c.Org]; org != nil {
-		i.Org = cmp.Or(read(org.Name, marketplace.FieldName), marketplace.OrgLabel(c.Org))
+		i.Org = cmp.Or(read(org.Name, core.FieldName), command.OrgLabel(c.Org))
 	}
-	i.Name, i.Roles = read(t.sys.Founded, marketplace.FieldTitle), strings.Join(c.Roles.Names(), ", ")
+	i.Name, i.Roles = read(t.sys.Founded, core.FieldTitle), strings.Join(c.Roles.Names(), ", ")
 	return err
 }
 
 func checkAddresses(addresses []identity.Address) error {
 	if len(addresses) > identity.MaxAddresses {
-		return marketplace.Errorf(marketplace.Invalid, "An invitation can include up to %d addresses. "+
+		return core.Errorf(core.Invalid, "An invitation can include up to %d addresses. "+
 			"Remove some, but keep the addresses of any always-on computers.", identity.MaxAddresses).On("addresses")
 	}
 	for _, a := range addresses {
 		err := identity.CheckAddress(a.HostPort)
 		switch {
 		case err != nil:
-			e := marketplace.Errorf(marketplace.Invalid, "“%.60s” is not a valid address. Enter a computer name or IP "+
+			e := core.Errorf(core.Invalid, "“%.60s” is not a valid address. Enter a computer name or IP "+
 				"address and a port, like node.example.org:7946.", a.HostPort).On("addresses")
 			e.Err = err
 			return e
 		case a.Device.IsZero():
-			return marketplace.Errorf(marketplace.Invalid, "Enter the ID of the computer at %.60s.", a.HostPort).On("addresses")
+			return core.Errorf(core.Invalid, "Enter the ID of the computer at %.60s.", a.HostPort).On("addresses")
 		}
 	}
 	return nil
@@ -131,7 +133,7 @@ func (s *Store) Admit(ctx context.Context, proof []*oplog.Run) (done Appended, a
 	err = s.write(ctx, func(t *tx) (err error) {
 		var lacking []*oplog.Run
 		for _, run := range proof {
-			log, err := t.findLog(ctx, marketplace.DeviceID(run.Device))
+			log, err := t.findLog(ctx, core.DeviceID(run.Device))
 			if err != nil {
 				return err
 			}
@@ -157,10 +159,10 @@ func (s *Store) Admit(ctx context.Context, proof []*oplog.Run) (done Appended, a
 }
 
 // proves reports whether the proof's last device is a member and every added run belongs to it or a predecessor.
-func proves(sys *marketplace.System, proof, added []*oplog.Run) bool {
-	id := marketplace.DeviceID(proof[len(proof)-1].Device)
-	standing, _ := sys.StandingOf(marketplace.Ref{Device: id, Seq: 1})
-	if standing != marketplace.StandingMember {
+func proves(sys *core.System, proof, added []*oplog.Run) bool {
+	id := core.DeviceID(proof[len(proof)-1].Device)
+	standing, _ := sys.StandingOf(core.Ref{Device: id, Seq: 1})
+	if standing != core.StandingMember {
 		return false
 	}
 	line := map[oplog.DeviceID]bool{}
@@ -213,7 +215,7 @@ func (s *Store) Proof(ctx context.Context, limit int) ([]*oplog.Run, error) {
 				run.Signature = head.Signature
 			}
 			proof = append(proof, run)
-			d := sys.Devices[marketplace.DeviceID(id)]
+			d := sys.Devices[core.DeviceID(id)]
 			if d == nil {
 				return nil
 			}
@@ -241,11 +243,11 @@ func (s *Store) Standings(ctx context.Context) (map[oplog.DeviceID]Admission, er
 	return all, err
 }
 
-func admissionOf(sys *marketplace.System, id marketplace.DeviceID) Admission {
-	switch standing, _ := sys.StandingOf(marketplace.Ref{Device: id, Seq: maxSeq}); standing {
-	case marketplace.StandingMember:
+func admissionOf(sys *core.System, id core.DeviceID) Admission {
+	switch standing, _ := sys.StandingOf(core.Ref{Device: id, Seq: maxSeq}); standing {
+	case core.StandingMember:
 		return AdmissionMember
-	case marketplace.StandingRevoked:
+	case core.StandingRevoked:
 		return AdmissionRevoked
 	}
 	return AdmissionUnknown
@@ -315,7 +317,7 @@ func follow(ctx context.Context, dir string, system oplog.Hash, rehearsal bool, 
 }
 
 func hasSystem(dir string) error {
-	return marketplace.Errorf(marketplace.Refused, "There is already a Settle system in %s. Open it, or choose another folder.", dir)
+	return core.Errorf(core.Refused, "There is already a Settle system in %s. Open it, or choose another folder.", dir)
 }
 
 // JoinAgain uses an invitation, under a new key, in the folder of a removed device. The old log stays. Once the inviter
@@ -340,11 +342,11 @@ func (t *tx) rememberRemoved(ctx context.Context, p *proof) error {
 	if p.removed == nil {
 		return nil
 	}
-	log, err := t.log(ctx, marketplace.DeviceID(p.removed.ID()))
+	log, err := t.log(ctx, core.DeviceID(p.removed.ID()))
 	if err != nil {
 		return err
 	}
-	was := formerIdentity{Device: marketplace.DeviceID(p.removed.ID())}
+	was := formerIdentity{Device: core.DeviceID(p.removed.ID())}
 	if d := t.sys.Devices[was.Device]; d != nil {
 		was.Person = d.Person
 	}
@@ -401,7 +403,7 @@ func (w *logWriter) finishRejoin(ctx context.Context) error {
 // reissueAll reissues the whole log of a former key.
 func (w *logWriter) reissueAll(ctx context.Context, was formerIdentity) error {
 	keys, _ := w.t.s.locks.openAll(w.t.s.dir)
-	at := slices.IndexFunc(keys, func(k *identity.Device) bool { return marketplace.DeviceID(k.ID()) == was.Device })
+	at := slices.IndexFunc(keys, func(k *identity.Device) bool { return core.DeviceID(k.ID()) == was.Device })
 	log, err := w.t.log(ctx, was.Device)
 	if err != nil || at < 0 || log.tip.Seq < 2 {
 		return err
@@ -428,23 +430,23 @@ func (w *logWriter) reissueAll(ctx context.Context, was formerIdentity) error {
 func (s *Store) Used(ctx context.Context, i identity.Invitation) (used bool, err error) {
 	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
 		ref, err := a.invitedBy(ctx, a.self)
-		used = ref == marketplace.Ref{Device: marketplace.DeviceID(i.Inviter), Seq: i.Seq}
+		used = ref == core.Ref{Device: core.DeviceID(i.Inviter), Seq: i.Seq}
 		return err
 	})
 	return used, err
 }
 
 // invitedBy returns the invitation that a device used, or zero if it was admitted in another way.
-func (a *asking) invitedBy(ctx context.Context, id marketplace.DeviceID) (marketplace.Ref, error) {
-	row, err := entryRow(ctx, a.querier, marketplace.Ref{Device: id, Seq: 1})
+func (a *asking) invitedBy(ctx context.Context, id core.DeviceID) (core.Ref, error) {
+	row, err := entryRow(ctx, a.querier, core.Ref{Device: id, Seq: 1})
 	if err != nil {
-		return marketplace.Ref{}, err
+		return core.Ref{}, err
 	}
 	first, found, err := entryAt(ctx, a.querier, row)
 	if found && err == nil {
-		if j, ok := first.entry.Fact.(*marketplace.MemberJoined); ok {
+		if j, ok := first.entry.Fact.(*core.MemberJoined); ok {
 			return j.Invitation, nil
 		}
 	}
-	return marketplace.Ref{}, err
+	return core.Ref{}, err
 }

@@ -6,16 +6,18 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // TestRemovedByMistake: whoever is invited again takes the invitation up in the old folder, and what they had shared with
 // nobody counts. A computer that was lost is not believed.
 func TestRemovedByMistake(t *testing.T) {
 	ctx := context.Background()
-	for reason, want := range map[marketplace.Reason]int{marketplace.ReasonOther: 2, marketplace.ReasonLost: 1} {
+	for reason, want := range map[core.Reason]int{core.ReasonOther: 2, core.ReasonLost: 1} {
 		founder, c := found(t)
-		lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", marketplace.RoleLead)
+		lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
 		even(t, founder, lead)
 		arrival(t, lead, c, "RA2")
 		even(t, founder, lead)
@@ -26,16 +28,16 @@ func TestRemovedByMistake(t *testing.T) {
 		old := lead.Device()
 		c.now = c.now.Add(time.Hour)
 		arrival(t, lead, c, "RA2") // that nobody else has
-		do(t, founder, marketplace.RevokeDevice{Device: old, Reason: reason})
+		do(t, founder, members.RevokeDevice{Device: old, Reason: reason})
 		c.now = c.now.Add(time.Hour)
-		i, err := founder.Invite(ctx, marketplace.InvitePerson{Person: me.Person})
+		i, err := founder.Invite(ctx, members.InvitePerson{Person: me.Person})
 		if err != nil {
 			t.Fatal(err)
 		}
 		if err := lead.JoinAgain(ctx, i); err != nil {
 			t.Fatal(err)
 		}
-		if err := lead.Abandon(ctx); marketplace.CodeOf(err) != marketplace.Refused {
+		if err := lead.Abandon(ctx); core.CodeOf(err) != core.Refused {
 			t.Fatalf("to stop joining takes her work away: %v", err)
 		}
 		even(t, founder, lead)
@@ -46,7 +48,7 @@ func TestRemovedByMistake(t *testing.T) {
 		if n := countArrivals(t, founder); n != want {
 			t.Errorf("removed as %v, %d of two newcomers are there, not %d", reason, n, want)
 		}
-		do(t, lead, marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+		do(t, lead, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 		even(t, founder, lead)
 	}
 }

@@ -7,37 +7,40 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
 
 // arrival records somebody of an organisation who arrives in five weeks.
-func arrival(t testing.TB, s *sqlite.Store, c *clock, org string) marketplace.ID {
+func arrival(t testing.TB, s *sqlite.Store, c *clock, org string) core.ID {
 	t.Helper()
-	return do(t, s, marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: org, Group: "nurse", At: marketplace.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+	return do(t, s, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: org, Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}).Began[0]
 }
 
 // live lists a room that may be asked for.
-func live(t testing.TB, s *sqlite.Store, c *clock, cell int32) marketplace.ID {
+func live(t testing.TB, s *sqlite.Store, c *clock, cell int32) core.ID {
 	t.Helper()
 	return liveAt(t, s, c, cell, "1 Mill Lane, Guildford")
 }
 
-func liveAt(t testing.TB, s *sqlite.Store, c *clock, cell int32, address string) marketplace.ID {
+func liveAt(t testing.TB, s *sqlite.Store, c *clock, cell int32, address string) core.ID {
 	t.Helper()
-	today := marketplace.DateOf(c.now)
-	return do(t, s, marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Home: do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: address}).Began[0], Outcode: "GU2",
-			Cell: marketplace.Cell{Lat: 5124 + cell, Lon: -60}, Area: "Guildford", Bed: marketplace.BedDouble, Bathroom: marketplace.BathroomShared,
-			Shared: marketplace.SharedYes, Guests: 1, Guards: marketplace.Furnished,
+	today := core.DateOf(c.now)
+	return do(t, s, rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: do(t, s, rooms.AddHome{LodgerLimit: 2, Address: address}).Began[0], Outcode: "GU2",
+			Cell: core.Cell{Lat: 5124 + cell, Lon: -60}, Area: "Guildford", Bed: core.BedDouble, Bathroom: core.BathroomShared,
+			Shared: core.SharedYes, Guests: 1, Guards: core.Furnished,
 		},
-		Words: marketplace.RoomWords{Title: "Quiet double room"}, Week: 11000, Live: true,
-		Safety: marketplace.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
+		Words: rooms.RoomWords{Title: "Quiet double room"}, Week: 11000, Live: true,
+		Safety: rooms.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
 	}).Began[0]
 }
 
@@ -46,26 +49,26 @@ func liveAt(t testing.TB, s *sqlite.Store, c *clock, cell int32, address string)
 func TestLostKeeperTurnsUpAgain(t *testing.T) {
 	ctx := context.Background()
 	founder, c := found(t)
-	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
 	room, near := live(t, host, c, 0), live(t, host, c, 1)
 	live(t, host, c, 40)
 	even(t, founder, host)
-	today := marketplace.DateOf(c.now)
-	dates := marketplace.Range{From: today + 40, To: today + 50}
-	first := do(t, founder, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
-	second := do(t, founder, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+	today := core.DateOf(c.now)
+	dates := core.Range{From: today + 40, To: today + 50}
+	first := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+	second := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
 	even(t, founder, host)
-	do(t, host, marketplace.AcceptBooking{Booking: first})
-	do(t, founder, marketplace.TakeKeeper{Room: room})
-	do(t, founder, marketplace.AcceptBooking{Booking: second})
+	do(t, host, bookings.AcceptBooking{Booking: first})
+	do(t, founder, rooms.TakeKeeper{Room: room})
+	do(t, founder, bookings.AcceptBooking{Booking: second})
 	even(t, founder, host)
 	for name, s := range map[string]*sqlite.Store{"founder": founder, "host": host} {
 		lost, err := s.BookingDetail(ctx, first)
-		if err != nil || lost.State != marketplace.StateConflict {
+		if err != nil || lost.State != core.StateConflict {
 			t.Errorf("at the %s the lost promise is %v (%v)", name, lost.State, err)
 		}
-		if kept, err := s.BookingDetail(ctx, second); err != nil || kept.State != marketplace.StateAccepted {
+		if kept, err := s.BookingDetail(ctx, second); err != nil || kept.State != core.StateAccepted {
 			t.Errorf("at the %s the other is %v (%v)", name, kept.State, err)
 		}
 		others, err := s.Alternatives(ctx, first)
@@ -73,13 +76,13 @@ func TestLostKeeperTurnsUpAgain(t *testing.T) {
 		expect.Len(t, others, 2, name)
 		expect.Equal(t, others[0].Room, near, name)
 	}
-	if _, err := host.Do(ctx, marketplace.AcceptBooking{Booking: first}); err == nil {
+	if _, err := host.Do(ctx, bookings.AcceptBooking{Booking: first}); err == nil {
 		t.Error("a booking in conflict was accepted again")
 	}
 }
 
 // carryLog takes what to lacks of one device's log from from, and reports whether to wrote something itself because of it.
-func carryLog(t *testing.T, from, to *sqlite.Store, device marketplace.DeviceID) (wrote bool) {
+func carryLog(t *testing.T, from, to *sqlite.Store, device core.DeviceID) (wrote bool) {
 	t.Helper()
 	ctx := context.Background()
 	held, err := to.Vector(ctx)
@@ -106,19 +109,19 @@ func carryLog(t *testing.T, from, to *sqlite.Store, device marketplace.DeviceID)
 func TestAwaitedLogComesWithoutTheRoom(t *testing.T) {
 	ctx := context.Background()
 	founder, c := found(t)
-	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
 	dir := t.TempDir()
-	node := invite(t, founder, c, dir, "The node", "RA2", marketplace.RoleLead)
+	node := invite(t, founder, c, dir, "The node", "RA2", core.RoleLead)
 	even(t, founder, node)
 	even(t, founder, host)
 	room := live(t, host, c, 0)
 	carry(t, host, node)
-	do(t, host, marketplace.AddHome{LodgerLimit: 2, Address: "2 Mill Lane, Guildford"})
+	do(t, host, rooms.AddHome{LodgerLimit: 2, Address: "2 Mill Lane, Guildford"})
 	old := host.Device()
 	if _, err := host.Reissue(ctx); err != nil {
 		t.Fatal(err)
 	}
-	do(t, host, marketplace.HandKeeper{Room: room, To: node.Device()})
+	do(t, host, rooms.HandKeeper{Room: room, To: node.Device()})
 	if carryLog(t, host, node, host.Device()) {
 		t.Fatal("the node begins without the log of the first keeper")
 	}
@@ -140,13 +143,13 @@ func TestAwaitedLogComesWithoutTheRoom(t *testing.T) {
 func TestAwaitedLogEndsAtAFork(t *testing.T) {
 	ctx := context.Background()
 	founder, one, _, c, proof := copied(t)
-	node := invite(t, founder, c, t.TempDir(), "The node", "RA2", marketplace.RoleLead)
+	node := invite(t, founder, c, t.TempDir(), "The node", "RA2", core.RoleLead)
 	even(t, founder, node)
 	room := live(t, founder, c, 0)
-	do(t, founder, marketplace.HandKeeper{Room: room, To: one.Device()})
+	do(t, founder, rooms.HandKeeper{Room: room, To: one.Device()})
 	carry(t, founder, one)
 	carry(t, one, founder)
-	do(t, founder, marketplace.TakeKeeper{Room: room, To: node.Device()})
+	do(t, founder, rooms.TakeKeeper{Room: room, To: node.Device()})
 	if carryLog(t, founder, node, founder.Device()) {
 		t.Fatal("the node begins without the log of the copied computer")
 	}

@@ -7,7 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
 )
 
@@ -18,7 +19,7 @@ import (
 type oldValues map[string]string
 
 // add takes the values that differ. The rows fill the last columns, and is may be nil.
-func (o oldValues) add(ctx context.Context, q querier, id marketplace.ID, columns []string, was, is row) error {
+func (o oldValues) add(ctx context.Context, q querier, id core.ID, columns []string, was, is row) error {
 	if err := cmp.Or(was.resolveRefs(ctx, q), was.convert(), is.resolveRefs(ctx, q), is.convert()); err != nil {
 		return err
 	}
@@ -41,10 +42,10 @@ func (o oldValues) selecting(columns ...string) string {
 }
 
 // freeze hides a changed agreement altogether if it was requested after the stop.
-func (m *mask) freeze(ctx context.Context, a *asking, tie marketplace.Tie, knownBefore func(request marketplace.Ref) bool) error {
-	id, kind := tie.Agreement, marketplace.AggregateRoom
+func (m *mask) freeze(ctx context.Context, a *asking, tie command.Tie, knownBefore func(request core.Ref) bool) error {
+	id, kind := tie.Agreement, core.AggregateRoom
 	if tie.Room.ID.IsZero() {
-		kind = marketplace.AggregateOffer
+		kind = core.AggregateOffer
 	}
 	entries, err := entriesWhere(ctx, a.querier, "aggregate IN ("+agreementRecord+")", id)
 	if err != nil {
@@ -63,7 +64,7 @@ func (m *mask) freeze(ctx context.Context, a *asking, tie marketplace.Tie, known
 	return nil
 }
 
-func (m *mask) freezeBooking(ctx context.Context, q querier, r *marketplace.Room, old, now *marketplace.Booking) error {
+func (m *mask) freezeBooking(ctx context.Context, q querier, r *core.Room, old, now *core.Booking) error {
 	for _, guest := range old.Facts.People {
 		when := fmt.Sprintf(" WHEN arrival = %s AND booking = (SELECT booking FROM main.booking WHERE id = %s) THEN ",
 			literal(guest[:]), literal(old.ID[:]))
@@ -82,35 +83,35 @@ func (m *mask) freezeBooking(ctx context.Context, q querier, r *marketplace.Room
 	return m.oldBookings.add(ctx, q, old.ID, bookingColumnNames, was.row, is.row)
 }
 
-func (f *folded) booking(id marketplace.ID) (b *marketplace.Booking) {
+func (f *folded) booking(id core.ID) (b *core.Booking) {
 	if f.room != nil {
 		b, _ = f.room.BookingByID(id)
 	}
 	return b
 }
 
-func (f *folded) pairing(id marketplace.ID) (p *marketplace.Pairing) {
+func (f *folded) pairing(id core.ID) (p *core.Pairing) {
 	if f.offer != nil {
 		p, _ = f.offer.PairingByID(id)
 	}
 	return p
 }
 
-func (m *mask) isFrozen(agreement marketplace.ID) bool {
+func (m *mask) isFrozen(agreement core.ID) bool {
 	return m != nil && slices.Contains(m.frozen, agreement)
 }
 
 // refuseFrozen keeps a frozen agreement from commands, whose own refusals could give its real state. To them it is
 // missing, but the user can still see it in lists.
-func (m *mask) refuseFrozen(agreement marketplace.ID) error {
+func (m *mask) refuseFrozen(agreement core.ID) error {
 	if !m.isFrozen(agreement) {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.NotFound, "%s", keptaway.NotNow)
+	return core.Errorf(core.NotFound, "%s", keptaway.NotNow)
 }
 
 // alters reports whether an agreement is hidden or frozen. The ledger still has its real nights.
-func (m *mask) alters(agreement marketplace.ID) bool {
+func (m *mask) alters(agreement core.ID) bool {
 	return m.isFrozen(agreement) || m != nil && slices.Contains(m.agreements, agreement)
 }
 
@@ -124,7 +125,7 @@ func (m *mask) earlier(all []storedEntry) []storedEntry {
 
 // fold puts the frozen agreements back as they were. The rest is folded from every entry, because other guests may
 // have taken their nights since.
-func (m *mask) fold(sys *marketplace.System, kind marketplace.AggregateKind, entries []storedEntry) folded {
+func (m *mask) fold(sys *core.System, kind core.AggregateKind, entries []storedEntry) folded {
 	is, earlier := foldEntries(sys, kind, entries), m.earlier(entries)
 	if len(earlier) == len(entries) {
 		return is

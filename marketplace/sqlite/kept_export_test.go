@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // EverythingOpened returns all that this computer's keys can decrypt, whether or not a page shows it.
@@ -29,7 +29,7 @@ func EverythingOpened(ctx context.Context, s *Store) (text string, err error) {
 }
 
 // CanOpen reports whether this computer's keys decrypt any part of an entry.
-func CanOpen(ctx context.Context, s *Store, ref marketplace.Ref) (can bool, err error) {
+func CanOpen(ctx context.Context, s *Store, ref core.Ref) (can bool, err error) {
 	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
 		fields, err := s.opened(ctx, a.querier, ref)
 		can = len(fields) > 0
@@ -57,8 +57,8 @@ func SealedKinds(ctx context.Context, s *Store) (kinds []string, err error) {
 }
 
 // StoredNotes returns the notes and changes whose bytes are on this disk, and whether any key on the disk opens each.
-func StoredNotes(ctx context.Context, s *Store) (opens map[marketplace.Ref]bool, err error) {
-	opens = map[marketplace.Ref]bool{}
+func StoredNotes(ctx context.Context, s *Store) (opens map[core.Ref]bool, err error) {
+	opens = map[core.Ref]bool{}
 	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
 		keys, err := s.ringKeys(ctx, a.querier)
 		if err != nil {

@@ -4,7 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -17,7 +18,7 @@ func openRequests(column string) string {
 
 // Ties implements marketplace.TieIndex. A guest's leads are the one on her page, whether they were named or only entered her,
 // and whoever made her open requests, because hosts and volunteers know them as her lead.
-func (x helpIndex) Ties(guests []marketplace.ID) ([]marketplace.Tie, error) {
+func (x helpIndex) Ties(guests []core.ID) ([]command.Tie, error) {
 	if len(guests) == 0 {
 		return nil, nil
 	}
@@ -34,7 +35,7 @@ func (x helpIndex) Ties(guests []marketplace.ID) ([]marketplace.Tie, error) {
 		UNION ALL SELECT v.id, v.pastoral, NULL, NULL, NULL, 1, 0, 0, 0, 0`+ofGuests+` AND v.pastoral IS NOT NULL
 		UNION ALL SELECT v.id, v.lead, NULL, NULL, NULL, 1, 0, 0, 0, 0`+ofGuests+` AND v.lead IS NOT NULL
 		UNION ALL SELECT arrival, lead, NULL, NULL, NULL, 1, 0, 0, 0, 0 FROM `+openRequests("p.arrival")+`
-		ORDER BY 1, 3`, []any{list(guests), x.a.today}, func(t *marketplace.Tie) []any {
+		ORDER BY 1, 3`, []any{list(guests), x.a.today}, func(t *command.Tie) []any {
 		return []any{&t.Guest, &t.Person, &t.Agreement, &t.Room.ID, &t.Room.Home, &t.Open, &t.Hosted, &t.MovedIn, &t.MayGrow, &t.Drives}
 	})
 	for i := 0; i < len(ties) && err == nil; i++ {
@@ -44,7 +45,7 @@ func (x helpIndex) Ties(guests []marketplace.ID) ([]marketplace.Tie, error) {
 }
 
 // TiedGuests implements marketplace.TieIndex.
-func (x helpIndex) TiedGuests(f marketplace.RoomSet) ([]marketplace.ID, error) {
+func (x helpIndex) TiedGuests(f command.RoomSet) ([]core.ID, error) {
 	return x.a.ids(x.ctx, `SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			WHERE b.room IN (`+roomsInFilter+`)
 		UNION SELECT p.arrival FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer IN `+myPeople+`
@@ -59,19 +60,19 @@ const agreementRecord = "SELECT room FROM booking WHERE id = ?1 UNION ALL SELECT
 const statementsNaming = "SELECT s.entry FROM statement s CROSS JOIN entry e ON e.id = s.entry WHERE s.kind = ? AND instr(e.body, ?)"
 
 // Changes implements marketplace.TieIndex.
-func (x helpIndex) Changes(guest marketplace.ID) (all []marketplace.GuestChange, _ error) {
-	ties, err := x.Ties([]marketplace.ID{guest})
+func (x helpIndex) Changes(guest core.ID) (all []command.GuestChange, _ error) {
+	ties, err := x.Ties([]core.ID{guest})
 	if err != nil {
 		return nil, err
 	}
-	add := func(tie marketplace.Tie, where string, args ...any) error {
+	add := func(tie command.Tie, where string, args ...any) error {
 		entries, err := entriesWhere(x.ctx, x.a.querier, where, args...)
 		for _, e := range foldable(entries) {
-			all = append(all, marketplace.GuestChange{Entry: e, Tie: tie})
+			all = append(all, command.GuestChange{Entry: e, Tie: tie})
 		}
 		return err
 	}
-	for _, tie := range slices.DeleteFunc(ties, func(t marketplace.Tie) bool { return t.Agreement.IsZero() }) {
+	for _, tie := range slices.DeleteFunc(ties, func(t command.Tie) bool { return t.Agreement.IsZero() }) {
 		if err := add(tie, `aggregate IN (`+agreementRecord+`)
 			AND (instr(body, ?1) OR id IN (`+requestEntry+`))`, tie.Agreement); err != nil {
 			return nil, err
@@ -79,29 +80,29 @@ func (x helpIndex) Changes(guest marketplace.ID) (all []marketplace.GuestChange,
 		if tie.Room.ID.IsZero() {
 			continue
 		}
-		if err := add(tie, "id IN ("+statementsNaming+")", marketplace.PaymentSet{}.Kind(), tie.Agreement); err != nil {
+		if err := add(tie, "id IN ("+statementsNaming+")", core.PaymentSet{}.Kind(), tie.Agreement); err != nil {
 			return nil, err
 		}
 	}
-	if err := add(marketplace.Tie{}, "id IN ("+statementsNaming+")", marketplace.GuestPayerSet{}.Kind(), guest); err != nil {
+	if err := add(command.Tie{}, "id IN ("+statementsNaming+")", core.GuestPayerSet{}.Kind(), guest); err != nil {
 		return nil, err
 	}
-	err = add(marketplace.Tie{}, "aggregate = "+numberOf, guest)
+	err = add(command.Tie{}, "aggregate = "+numberOf, guest)
 	return all, err
 }
 
 // notePayerChanged makes the guests' duties due, so that the computer of anyone kept from them knows to hide the change.
-func notePayerChanged(ctx context.Context, t *tx, _ *aggregate, e *marketplace.Entry) error {
+func notePayerChanged(ctx context.Context, t *tx, _ *aggregate, e *core.Entry) error {
 	if e == nil {
 		return nil
 	}
 	switch f := e.Fact.(type) {
-	case *marketplace.GuestPayerSet:
+	case *core.GuestPayerSet:
 		t.replan(f.Arrival)
-	case *marketplace.PaymentSet:
+	case *core.PaymentSet:
 		return t.replanWhere(ctx, "SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id = ?", f.Booking)
 	}
 	return nil
 }
 
-func (helpIndex) Encode(f marketplace.Fact) ([]byte, error) { return oplog.Marshal(f) }
+func (helpIndex) Encode(f core.Fact) ([]byte, error) { return oplog.Marshal(f) }

@@ -5,7 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/safety"
@@ -19,7 +20,7 @@ import (
 const settingHeldBack = "duties.held_back"
 
 // limits returns who must be kept from each draft.
-func (w *logWriter) limits(ctx context.Context, drafts []marketplace.Draft) ([]keptaway.Limit, error) {
+func (w *logWriter) limits(ctx context.Context, drafts []core.Draft) ([]keptaway.Limit, error) {
 	v := &view{ctx: ctx, t: w.t, w: w}
 	rule, err := safety.Guards{}.KeptAway(v)
 	if err != nil {
@@ -28,14 +29,14 @@ func (w *logWriter) limits(ctx context.Context, drafts []marketplace.Draft) ([]k
 	limits, err := rule.Limits(v, v.index(), drafts)
 	for i := 0; i < len(drafts) && err == nil; i++ {
 		switch drafts[i].Fact.(type) {
-		case *marketplace.LeadsNoted, *marketplace.RecordNoted:
+		case *core.LeadsNoted, *core.RecordNoted:
 		default:
 			continue
 		}
-		var unconfirmed map[marketplace.DeviceID]marketplace.ID
+		var unconfirmed map[core.DeviceID]core.ID
 		unconfirmed, err = safety.Guards{}.UnconfirmedComputers(v)
 		for id := range unconfirmed { // one in the author's name would be added as a reader
-			if !slices.ContainsFunc(drafts[i].Private.Seal, func(s marketplace.Seal) bool { return slices.Contains(s.Devices, id) }) {
+			if !slices.ContainsFunc(drafts[i].Private.Seal, func(s core.Seal) bool { return slices.Contains(s.Devices, id) }) {
 				limits[i].Without = append(limits[i].Without, id)
 			}
 		}
@@ -44,7 +45,7 @@ func (w *logWriter) limits(ctx context.Context, drafts []marketplace.Draft) ([]k
 }
 
 // sealCommand returns the private parts of a command's drafts.
-func (w *logWriter) sealCommand(ctx context.Context, drafts []marketplace.Draft) ([][]byte, error) {
+func (w *logWriter) sealCommand(ctx context.Context, drafts []core.Draft) ([][]byte, error) {
 	limits, err := w.limits(ctx, drafts)
 	for i := 0; i < len(drafts) && err == nil; i++ {
 		err = limits[i].Refusal(drafts[i])
@@ -56,7 +57,7 @@ func (w *logWriter) sealCommand(ctx context.Context, drafts []marketplace.Draft)
 }
 
 // RefusalOf lets a batch skip a command that sealCommand would refuse, and save the others.
-func (v *view) RefusalOf(batch marketplace.View, drafts []marketplace.Draft) error {
+func (v *view) RefusalOf(batch command.View, drafts []core.Draft) error {
 	rule, err := safety.Guards{}.OrdersReceived(v)
 	if err != nil || !rule.KeepsFromAnyone(v.Actor()) {
 		return err
@@ -69,7 +70,7 @@ func (v *view) RefusalOf(batch marketplace.View, drafts []marketplace.Draft) err
 }
 
 // allowedDuties drops the duties that must wait for a stop to end, and returns the limits of the rest.
-func (w *logWriter) allowedDuties(ctx context.Context, drafts []marketplace.Draft) (due []marketplace.Draft, limits []keptaway.Limit, _ error) {
+func (w *logWriter) allowedDuties(ctx context.Context, drafts []core.Draft) (due []core.Draft, limits []keptaway.Limit, _ error) {
 	all, err := w.limits(ctx, drafts)
 	for i, limit := range all {
 		if !limit.Skips(drafts[i]) {
@@ -91,24 +92,24 @@ func (t *tx) retryHeldBack(ctx context.Context) error {
 }
 
 // confirmedOnly drops the unconfirmed computers from those that are to get a lead's own key, which opens every incident.
-func (t *tx) confirmedOnly(ctx context.Context, me marketplace.Actor, devices []*marketplace.Device) ([]*marketplace.Device, error) {
+func (t *tx) confirmedOnly(ctx context.Context, me core.Actor, devices []*core.Device) ([]*core.Device, error) {
 	unconfirmed, err := safety.Guards{}.UnconfirmedComputers(trialView{ctx, t.asking(me)})
 	if len(unconfirmed) == 0 {
 		return devices, err
 	}
-	devices = slices.DeleteFunc(devices, func(d *marketplace.Device) bool { return !unconfirmed[d.ID].IsZero() })
+	devices = slices.DeleteFunc(devices, func(d *core.Device) bool { return !unconfirmed[d.ID].IsZero() })
 	return devices, t.set(ctx, settingHeldBack, "yes")
 }
 
 // notKeptAway drops the computers of stopped people from those that are to get the leads' key. It would open all that was
 // written between the stop and their appointment. New entries about other guests are still sealed to them.
-func (t *tx) notKeptAway(ctx context.Context, me marketplace.Actor, devices []*marketplace.Device) ([]*marketplace.Device, error) {
+func (t *tx) notKeptAway(ctx context.Context, me core.Actor, devices []*core.Device) ([]*core.Device, error) {
 	rule, err := safety.Guards{}.KeptAway(trialView{ctx, t.asking(me)})
 	if err != nil {
 		return nil, err
 	}
-	allowed := slices.DeleteFunc(slices.Clone(devices), func(d *marketplace.Device) bool {
-		return d.Person != me.Person && rule.KeepsFromAnyone(marketplace.Actor{Person: d.Person, Device: d.ID})
+	allowed := slices.DeleteFunc(slices.Clone(devices), func(d *core.Device) bool {
+		return d.Person != me.Person && rule.KeepsFromAnyone(core.Actor{Person: d.Person, Device: d.ID})
 	})
 	if len(allowed) < len(devices) {
 		err = t.set(ctx, settingHeldBack, "yes")
@@ -135,7 +136,7 @@ func (w *logWriter) keptAwayDuties(ctx context.Context) ([]sealedDraft, error) {
 	v, changes := &view{ctx: ctx, t: w.t, w: w}, w.t.safety
 	changes.Members = changes.Members || w.t.membersChanged
 	drafts, err := safety.Guards{}.KeptAwayDuties(v, v.index(), &changes, w.t.plans)
-	stopsChanged := slices.ContainsFunc(changes.Lists, func(k marketplace.SafetyKey) bool { return k.List == safetyrows.Stops })
+	stopsChanged := slices.ContainsFunc(changes.Lists, func(k command.SafetyKey) bool { return k.List == safetyrows.Stops })
 	if changes.Members || stopsChanged {
 		w.t.reviewNotes(ctx, 0)
 	}
@@ -149,8 +150,8 @@ func (w *logWriter) keptAwayDuties(ctx context.Context) ([]sealedDraft, error) {
 }
 
 // labelledKeysDue passes the keys of labelled entries to the leads who may now read them.
-func labelledKeysDue(v *view) (due []marketplace.Draft, _ error) {
-	if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+func labelledKeysDue(v *view) (due []core.Draft, _ error) {
+	if !v.Actor().Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil, nil
 	}
 	rule, err := safety.Guards{}.KeptAway(v)
@@ -158,8 +159,8 @@ func labelledKeysDue(v *view) (due []marketplace.Draft, _ error) {
 		return nil, err
 	}
 	entries, err := entriesWhere(v.ctx, v.t, "id IN (SELECT entry FROM text WHERE field = ?) AND outcome = {outcome: applied}", keptaway.FieldLabel)
-	lacking := map[*marketplace.Device][]int64{}
-	var devices []*marketplace.Device
+	lacking := map[*core.Device][]int64{}
+	var devices []*core.Device
 	for _, e := range entries {
 		readers, err := missingReaders(v, rule, e)
 		if err != nil {
@@ -186,7 +187,7 @@ func labelledKeysDue(v *view) (due []marketplace.Draft, _ error) {
 }
 
 // missingReaders returns the computers that a labelled entry is meant for, but was not sealed to.
-func missingReaders(v *view, rule *keptaway.Rule, e storedEntry) (missing []*marketplace.Device, _ error) {
+func missingReaders(v *view, rule *keptaway.Rule, e storedEntry) (missing []*core.Device, _ error) {
 	fields, err := v.Opened(e.entry.Ref)
 	if err != nil || len(fields) == 0 {
 		return nil, err
@@ -195,8 +196,8 @@ func missingReaders(v *view, rule *keptaway.Rule, e storedEntry) (missing []*mar
 	if err != nil {
 		return nil, err
 	}
-	draft := marketplace.Draft{Subject: e.entry.Subject, Fact: e.entry.Fact, Private: marketplace.Private{Seal: []marketplace.Seal{{Fields: fields}}}}
-	limits, err := rule.Limits(v, v.index(), []marketplace.Draft{draft})
+	draft := core.Draft{Subject: e.entry.Subject, Fact: e.entry.Fact, Private: core.Private{Seal: []core.Seal{{Fields: fields}}}}
+	limits, err := rule.Limits(v, v.index(), []core.Draft{draft})
 	label, named := labelOf(p), readersIn(fields)
 	if err != nil || !rule.Explains(label, limits[0]) {
 		return nil, err

@@ -9,7 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/safety"
 )
@@ -17,14 +18,14 @@ import (
 // A mask shows guests to someone who is kept from them as they were at the stop. It puts filtered tables in front of
 // every query, so that no page can forget it. What is stored stays the same on every computer. A nil mask hides nothing.
 type mask struct {
-	guests             []marketplace.ID
-	agreements, frozen []marketplace.ID         // that were made since the stop, and that have only changed
-	later              map[marketplace.Ref]bool // the hidden entries
+	guests             []core.ID
+	agreements, frozen []core.ID         // that were made since the stop, and that have only changed
+	later              map[core.Ref]bool // the hidden entries
 
 	oldBookings, oldSharers, oldPairings oldValues
 
 	tables string // a WITH clause
-	folds  cache[marketplace.ID, keptFold]
+	folds  cache[core.ID, keptFold]
 }
 
 // ownMask is the user's mask at one revision of the store.
@@ -50,10 +51,10 @@ func (a *asking) maskForUser(ctx context.Context) (*mask, error) {
 	return m, err
 }
 
-func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketplace.Actor) (*mask, error) {
-	m := &mask{later: map[marketplace.Ref]bool{}, oldBookings: oldValues{}, oldSharers: oldValues{}, oldPairings: oldValues{}}
-	hidden, asTheyWere := []marketplace.Ref{}, []*marketplace.Arrival{}
-	for _, guest := range slices.SortedFunc(maps.Keys(rule.Orders), func(x, y marketplace.ID) int { return slices.Compare(x[:], y[:]) }) {
+func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who core.Actor) (*mask, error) {
+	m := &mask{later: map[core.Ref]bool{}, oldBookings: oldValues{}, oldSharers: oldValues{}, oldPairings: oldValues{}}
+	hidden, asTheyWere := []core.Ref{}, []*core.Arrival{}
+	for _, guest := range slices.SortedFunc(maps.Keys(rule.Orders), func(x, y core.ID) int { return slices.Compare(x[:], y[:]) }) {
 		orders := slices.DeleteFunc(slices.Clone(rule.Orders[guest]), func(o keptaway.Order) bool { return !o.Keeps(who) })
 		if len(orders) == 0 {
 			continue
@@ -63,13 +64,13 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketpla
 			return nil, err
 		}
 		before := len(m.later)
-		var changed []marketplace.Tie
-		var shown []*marketplace.Entry
+		var changed []command.Tie
+		var shown []*core.Entry
 		for _, c := range changes {
 			switch hides := slices.ContainsFunc(orders, func(o keptaway.Order) bool { return o.Hides(a.sys, c) }); {
-			case hides && c.Kind == marketplace.GuestPayerSet{}.Kind(): // it stays in the tables, as it can decide their own rent
+			case hides && c.Kind == core.GuestPayerSet{}.Kind(): // it stays in the tables, as it can decide their own rent
 				m.later[c.Ref] = true
-			case hides && c.Kind == marketplace.PaymentSet{}.Kind():
+			case hides && c.Kind == core.PaymentSet{}.Kind():
 				hidden, changed, m.later[c.Ref] = append(hidden, c.Ref), append(changed, c.Tie), true
 			case hides && c.Agreement.IsZero():
 				hidden, m.later[c.Ref] = append(hidden, c.Ref), true
@@ -83,14 +84,14 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketpla
 			continue
 		}
 		for _, tie := range slices.Compact(changed) {
-			if err := m.freeze(ctx, a, tie, func(request marketplace.Ref) bool {
+			if err := m.freeze(ctx, a, tie, func(request core.Ref) bool {
 				return !slices.ContainsFunc(orders, func(o keptaway.Order) bool { return o.HidesAgreement(a.sys, request, tie, changes) })
 			}); err != nil {
 				return nil, err
 			}
 		}
 		m.guests = append(m.guests, guest)
-		if was, _ := marketplace.FoldArrival(a.sys, shown); was != nil {
+		if was, _ := core.FoldArrival(a.sys, shown); was != nil {
 			asTheyWere = append(asTheyWere, was)
 		}
 	}
@@ -100,7 +101,7 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketpla
 	return m, m.writeTables(ctx, a.querier, hidden, asTheyWere)
 }
 
-func (m *mask) writeTables(ctx context.Context, q querier, hidden []marketplace.Ref, asTheyWere []*marketplace.Arrival) error {
+func (m *mask) writeTables(ctx context.Context, q querier, hidden []core.Ref, asTheyWere []*core.Arrival) error {
 	entries := row{hidden}
 	if err := entries.resolveRefs(ctx, q); err != nil {
 		return err
@@ -137,14 +138,14 @@ func (m *mask) writeTables(ctx context.Context, q querier, hidden []marketplace.
 	return nil
 }
 
-func (m *mask) arrivalTable(ctx context.Context, q querier, asTheyWere []*marketplace.Arrival) (string, error) {
+func (m *mask) arrivalTable(ctx context.Context, q querier, asTheyWere []*core.Arrival) (string, error) {
 	const keys = 2
 	old, unknown := oldValues{}, slices.Clone(m.guests)
 	for _, was := range asTheyWere {
 		if err := old.add(ctx, q, was.ID, arrivalColumnNames, arrivalValues(0, was)[keys:], nil); err != nil {
 			return "", err
 		}
-		unknown = slices.DeleteFunc(unknown, func(id marketplace.ID) bool { return id == was.ID })
+		unknown = slices.DeleteFunc(unknown, func(id core.ID) bool { return id == was.ID })
 	}
 	return "SELECT " + old.selecting(arrivalColumnNames...) + " FROM main.arrival WHERE id NOT IN (" + blobs(unknown) + ")", nil
 }
@@ -162,7 +163,7 @@ func literal(value any) string {
 	return "NULL"
 }
 
-func blobs(ids []marketplace.ID) string {
+func blobs(ids []core.ID) string {
 	all := make([]string, len(ids))
 	for i, id := range ids {
 		all[i] = literal(id[:])
@@ -180,7 +181,7 @@ func (m *mask) apply(query string) string {
 	return m.tables + " " + indexHint.ReplaceAllString(query, "")
 }
 
-func (m *mask) hides(guest marketplace.ID) bool { return m != nil && slices.Contains(m.guests, guest) }
+func (m *mask) hides(guest core.ID) bool { return m != nil && slices.Contains(m.guests, guest) }
 
 // hideGuests takes the guests off the hidden agreements of a fresh fold. The nights and places stay taken.
 func (m *mask) hideGuests(f *folded) {
@@ -189,24 +190,24 @@ func (m *mask) hideGuests(f *folded) {
 	case f.room != nil:
 		for _, b := range f.room.Bookings {
 			if slices.Contains(m.agreements, b.ID) {
-				b.Facts.People = make([]marketplace.ID, len(b.Facts.People))
+				b.Facts.People = make([]core.ID, len(b.Facts.People))
 			}
 		}
 	case f.offer != nil:
 		for _, p := range f.offer.Pairings {
 			if slices.Contains(m.agreements, p.ID) {
-				p.Facts.Arrival = marketplace.ID{}
+				p.Facts.Arrival = core.ID{}
 			}
 		}
 	}
 }
 
 // shown leaves the hidden bookings off a room's page, where one without a name would stand out.
-func (m *mask) shown(all []*marketplace.Booking) []*marketplace.Booking {
+func (m *mask) shown(all []*core.Booking) []*core.Booking {
 	if m == nil {
 		return all
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(b *marketplace.Booking) bool { return slices.Contains(m.agreements, b.ID) })
+	return slices.DeleteFunc(slices.Clone(all), func(b *core.Booking) bool { return slices.Contains(m.agreements, b.ID) })
 }
 
 // behind returns a new query on the same snapshot, which sees it through a mask.
@@ -224,7 +225,7 @@ func (a *asking) behind(m *mask) *asking {
 }
 
 // keptFolds returns the folds that queries with the same mask share.
-func (a *asking) keptFolds() *cache[marketplace.ID, keptFold] {
+func (a *asking) keptFolds() *cache[core.ID, keptFold] {
 	if a.mask != nil {
 		return &a.mask.folds
 	}

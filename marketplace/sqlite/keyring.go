@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -31,7 +31,7 @@ func (k *keyring) forget() {
 }
 
 // has must follow a call of ringKeys.
-func (k *keyring) has(r *marketplace.Ring) bool {
+func (k *keyring) has(r *core.Ring) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	_, open := k.keys[ringID(r)]
@@ -70,7 +70,7 @@ func (s *Store) ringKeys(ctx context.Context, q querier) ([]identity.Key, error)
 
 // membersAt returns the system in q's snapshot and its revision. committed is false in a transaction that changed the
 // system, because a rollback would let the revision number be reused.
-func (s *Store) membersAt(ctx context.Context, q querier) (sys *marketplace.System, members int64, committed bool, err error) {
+func (s *Store) membersAt(ctx context.Context, q querier) (sys *core.System, members int64, committed bool, err error) {
 	if t, ok := q.(*tx); ok {
 		return t.sys, t.meta.members, t.meta.members == t.metaBefore.members, nil
 	}
@@ -87,15 +87,15 @@ func (s *Store) membersAt(ctx context.Context, q querier) (sys *marketplace.Syst
 
 // fillKeyring opens the keys of the rings that this person belongs to now. Keys granted earlier are not used after the
 // person has left or moved to another trust.
-func (s *Store) fillKeyring(ctx context.Context, q querier, sys *marketplace.System, self *identity.Device) error {
+func (s *Store) fillKeyring(ctx context.Context, q querier, sys *core.System, self *identity.Device) error {
 	known := s.keyring.keys
 	s.keyring.keys = map[oplog.RingID]identity.Key{}
 	s.fields.clear() // may hold fields of a ring that they have left
-	if n := len(sys.SuccessorsOf(marketplace.DeviceID(self.ID()))); n != s.keyring.successors || self != s.keyring.of {
+	if n := len(sys.SuccessorsOf(core.DeviceID(self.ID()))); n != s.keyring.successors || self != s.keyring.of {
 		s.keyring.of, s.keyring.successors = self, n
 		s.people.clear() // after GiveWay in another process, the same row ids hold other entries
 	}
-	actor, _ := sys.ActorOf(marketplace.DeviceID(self.ID()))
+	actor, _ := sys.ActorOf(core.DeviceID(self.ID()))
 	rings, err := s.readableRings(ctx, q, sys)
 	if err != nil {
 		return err
@@ -133,7 +133,7 @@ func (s *Store) fillKeyring(ctx context.Context, q querier, sys *marketplace.Sys
 }
 
 // keyToGrant is like openRing, but does not decrypt a key again. A new lead needs every ring that their trust has had.
-func (s *Store) keyToGrant(ctx context.Context, t *tx, r *marketplace.Ring, self *identity.Device) (identity.Key, bool, error) {
+func (s *Store) keyToGrant(ctx context.Context, t *tx, r *core.Ring, self *identity.Device) (identity.Key, bool, error) {
 	s.keyring.mu.Lock()
 	key, open := s.keyring.keys[ringID(r)]
 	s.keyring.mu.Unlock()
@@ -148,7 +148,7 @@ func (s *Store) keyToGrant(ctx context.Context, t *tx, r *marketplace.Ring, self
 }
 
 // openRing looks for a grant of the ring's key that one of the keys opens.
-func (s *Store) openRing(ctx context.Context, q querier, r *marketplace.Ring, keys ...identity.Key) (identity.Key, bool, error) {
+func (s *Store) openRing(ctx context.Context, q querier, r *core.Ring, keys ...identity.Key) (identity.Key, bool, error) {
 	ring := identity.Ring{Public: identity.Recipient(r.Recipient)}
 	var inherited []byte
 	found, err := one(ctx, q, `SELECT sealed FROM ring_key WHERE ring = ?`, []any{ringID(r)}, &inherited)
@@ -163,7 +163,7 @@ func (s *Store) openRing(ctx context.Context, q querier, r *marketplace.Ring, ke
 	mine := func(id oplog.RingID) bool {
 		return slices.ContainsFunc(keys, func(k identity.Key) bool { return identity.RingIDOf(k.Recipient()) == id })
 	}
-	for _, ref := range append([]marketplace.Ref{r.Made}, r.Grants...) {
+	for _, ref := range append([]core.Ref{r.Made}, r.Grants...) {
 		row, err := entryRow(ctx, q, ref)
 		if err != nil {
 			return identity.Key{}, false, err
@@ -187,20 +187,20 @@ func (s *Store) openRing(ctx context.Context, q querier, r *marketplace.Ring, ke
 	return identity.Key{}, false, nil
 }
 
-func ringID(r *marketplace.Ring) oplog.RingID {
+func ringID(r *core.Ring) oplog.RingID {
 	return identity.RingIDOf(identity.Recipient(r.Recipient))
 }
 
 // opened decrypts and merges the sealed fields of an entry that this device may read. The result may be empty. It is
 // cached in memory and never written to disk.
-func (s *Store) opened(ctx context.Context, q querier, ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (s *Store) opened(ctx context.Context, q querier, ref core.Ref) (map[core.Field]string, error) {
 	row, err := entryRow(ctx, q, ref)
 	if err != nil || row == 0 {
-		return map[marketplace.Field]string{}, err
+		return map[core.Field]string{}, err
 	}
 	keys, err := s.ringKeys(ctx, q)
 	if err != nil || len(keys) == 0 {
-		return map[marketplace.Field]string{}, err
+		return map[core.Field]string{}, err
 	}
 	later, err := s.laterKeys(ctx, q)
 	if err != nil {
@@ -214,15 +214,15 @@ func (s *Store) opened(ctx context.Context, q querier, ref marketplace.Ref) (map
 }
 
 // cachedFields may return fields that have been erased since.
-func (s *Store) cachedFields(at openedKey) (map[marketplace.Field]string, bool) {
+func (s *Store) cachedFields(at openedKey) (map[core.Field]string, bool) {
 	if fields, ok := s.fields.get(at); ok {
 		return fields, true
 	}
 	return s.people.get(at)
 }
 
-func (s *Store) unsealRow(ctx context.Context, q querier, row int64, author marketplace.DeviceID, keys []identity.Key, later laterKeys) (
-	map[marketplace.Field]string, error,
+func (s *Store) unsealRow(ctx context.Context, q querier, row int64, author core.DeviceID, keys []identity.Key, later laterKeys) (
+	map[core.Field]string, error,
 ) {
 	at := openedKey{row, len(keys) + len(later.passed)}
 	fields, ok := s.cachedFields(at)
@@ -239,7 +239,7 @@ func (s *Store) unsealRow(ctx context.Context, q querier, row int64, author mark
 	}
 	p, ok, err := s.openable(ctx, q, row)
 	if err != nil || !ok {
-		return map[marketplace.Field]string{}, err
+		return map[core.Field]string{}, err
 	}
 	fields = unseal(p, author, keys)
 	if len(fields) == 0 && isLabelled(p) {
@@ -272,7 +272,7 @@ func (s *Store) keepDecrypted(t *tx) {
 }
 
 // copyForCommand protects cached fields from a command, which may edit them for a new entry.
-func copyForCommand(q querier, fields map[marketplace.Field]string) map[marketplace.Field]string {
+func copyForCommand(q querier, fields map[core.Field]string) map[core.Field]string {
 	if _, writing := q.(*tx); writing {
 		return maps.Clone(fields)
 	}
@@ -286,16 +286,16 @@ type openedKey struct {
 }
 
 // leadsRings returns the leads' rings that the actor has left, and those that they belong to now.
-func leadsRings(sys *marketplace.System, actor marketplace.Actor) (former, present []oplog.RingID) {
+func leadsRings(sys *core.System, actor core.Actor) (former, present []oplog.RingID) {
 	p := sys.Persons[actor.Person]
 	if p == nil || len(p.Terms) < 2 {
 		return nil, nil
 	}
 	for i := range sys.Rings {
 		r := &sys.Rings[i]
-		once := func(t marketplace.Term) bool { return belongs(marketplace.Actor{Org: t.Org, Roles: t.Roles}, r.For) }
+		once := func(t core.Term) bool { return belongs(core.Actor{Org: t.Org, Roles: t.Roles}, r.For) }
 		switch {
-		case r.For.Ring != marketplace.RingLeads:
+		case r.For.Ring != core.RingLeads:
 		case belongs(actor, r.For):
 			present = append(present, ringID(r))
 		case slices.ContainsFunc(p.Terms, once):
@@ -331,14 +331,14 @@ func (s *Store) openable(ctx context.Context, q querier, row int64) (oplog.Priva
 		return slices.ContainsFunc(rings, func(id oplog.RingID) bool { return slices.Contains(box.Rings, id) || slices.Contains(meantFor, id) })
 	}
 	left := func(box oplog.SealedBox) bool { return names(box, former) && !names(box, present) }
-	if org, _, _ := strings.Cut(p.Text[uint(marketplace.FieldConfidants)], " "); org != "" {
+	if org, _, _ := strings.Cut(p.Text[uint(core.FieldConfidants)], " "); org != "" {
 		// A confidence is sealed to people, whose keys outlast their roles. A coordinator may read what they wrote.
 		author, err := refOfRow(ctx, q, row)
 		if err != nil {
 			return p, false, err
 		}
 		_, by := sys.StandingOf(author)
-		may := sys.IsLeadAt(actor, org, marketplace.DateOf(s.now())) || by.Person == actor.Person && actor.Speaks(org)
+		may := sys.IsLeadAt(actor, org, core.DateOf(s.now())) || by.Person == actor.Person && actor.Speaks(org)
 		left = func(oplog.SealedBox) bool { return !may }
 	}
 	if !slices.ContainsFunc(p.Sealed, left) {

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -52,11 +52,11 @@ func (l *keyLocks) open(dir string) (*identity.Device, error) {
 	d, err := identity.Open(dir, lock)
 	switch {
 	case errors.Is(err, identity.ErrLocked):
-		return nil, keyError(err, marketplace.Locked, "Settle is locked. Enter your passphrase to continue.")
+		return nil, keyError(err, core.Locked, "Settle is locked. Enter your passphrase to continue.")
 	case errors.Is(err, identity.ErrPassphrase):
-		return nil, keyError(err, marketplace.Locked, "That passphrase is not correct. Check that Caps Lock is off and try again.").On("passphrase")
+		return nil, keyError(err, core.Locked, "That passphrase is not correct. Check that Caps Lock is off and try again.").On("passphrase")
 	case errors.Is(err, identity.ErrNoSecret):
-		return nil, keyError(err, marketplace.Unavailable, msgNoSecret)
+		return nil, keyError(err, core.Unavailable, msgNoSecret)
 	}
 	return d, err
 }
@@ -69,7 +69,7 @@ func (l *keyLocks) openAll(dir string) (keys []*identity.Device, locked error) {
 		switch {
 		case err == nil:
 			keys = append(keys, d)
-		case errors.Is(err, marketplace.ErrLocked):
+		case errors.Is(err, core.ErrLocked):
 			locked = err
 		}
 	}
@@ -93,15 +93,15 @@ func (l *keyLocks) lockToOpen(file identity.KeyFile) (identity.Lock, error) {
 		return identity.WithPassphrase(l.passphrase), nil
 	}
 	if l.vault == nil {
-		return identity.Lock{}, keyError(nil, marketplace.Unavailable, msgNoVault)
+		return identity.Lock{}, keyError(nil, core.Unavailable, msgNoVault)
 	}
 	secret, ok, err := l.vault.Secret(file.Device.String())
 	if err != nil {
-		return identity.Lock{}, keyError(err, marketplace.Unavailable, msgNoVault)
+		return identity.Lock{}, keyError(err, core.Unavailable, msgNoVault)
 	}
 	lock, err := identity.WithSecret(secret)
 	if !ok || err != nil {
-		return identity.Lock{}, keyError(errors.Join(identity.ErrNoSecret, err), marketplace.Unavailable, msgNoSecret)
+		return identity.Lock{}, keyError(errors.Join(identity.ErrNoSecret, err), core.Unavailable, msgNoSecret)
 	}
 	return lock, nil
 }
@@ -116,12 +116,12 @@ const (
 )
 
 func needsPassphrase() error {
-	return marketplace.Errorf(marketplace.Locked, "Windows does not keep saved passwords on this computer after you log off. "+
-		"Set a passphrase, so that you can open Settle again.").On(marketplace.FieldNewPassphrase)
+	return core.Errorf(core.Locked, "Windows does not keep saved passwords on this computer after you log off. "+
+		"Set a passphrase, so that you can open Settle again.").On(core.FieldNewPassphrase)
 }
 
-func keyError(err error, code marketplace.Code, sentence string) *marketplace.Error {
-	e := marketplace.Errorf(code, "%s", sentence)
+func keyError(err error, code core.Code, sentence string) *core.Error {
+	e := core.Errorf(code, "%s", sentence)
 	e.Err = err
 	return e
 }
@@ -182,7 +182,7 @@ func (l *keyLocks) create(dir string) (*identity.Device, error) {
 func lockFolder(dir string) (release func(), err error) {
 	release, ok, err := db.LockFile(filepath.Join(dir, "found.lock"))
 	if err == nil && !ok {
-		err = marketplace.Errorf(marketplace.Unavailable, "Another Settle window or a settlectl command is using %s. "+
+		err = core.Errorf(core.Unavailable, "Another Settle window or a settlectl command is using %s. "+
 			"Wait for it to finish, then try again.", dir)
 	}
 	return release, err
@@ -226,9 +226,9 @@ const nextKeys = "keys-next"
 
 // swapKeys makes the next key the current one if the database names it. This also completes an interrupted restore or
 // change of key.
-func swapKeys(dir string, self marketplace.DeviceID) error {
+func swapKeys(dir string, self core.DeviceID) error {
 	next, err := identity.Inspect(filepath.Join(dir, nextKeys))
-	if errors.Is(err, identity.ErrNoDevice) || err == nil && marketplace.DeviceID(next.Device) != self {
+	if errors.Is(err, identity.ErrNoDevice) || err == nil && core.DeviceID(next.Device) != self {
 		return nil
 	}
 	if err != nil {
@@ -236,16 +236,16 @@ func swapKeys(dir string, self marketplace.DeviceID) error {
 	}
 	if err := swap(dir, self); err != nil {
 		// Another process may have done so at the same moment.
-		if now, again := identity.Inspect(filepath.Join(dir, keysName)); again != nil || marketplace.DeviceID(now.Device) != self {
+		if now, again := identity.Inspect(filepath.Join(dir, keysName)); again != nil || core.DeviceID(now.Device) != self {
 			return err
 		}
 	}
 	return syncDir(dir)
 }
 
-func swap(dir string, self marketplace.DeviceID) error {
+func swap(dir string, self core.DeviceID) error {
 	if old, err := identity.Inspect(filepath.Join(dir, keysName)); err == nil {
-		if marketplace.DeviceID(old.Device) == self {
+		if core.DeviceID(old.Device) == self {
 			return nil
 		}
 		if err := moveKey(filepath.Join(dir, keysName), formerKeyDir(dir, old.Device)); err != nil {
@@ -293,7 +293,7 @@ func (s *Store) SetPassphrase(_ context.Context, passphrase string) error {
 		return db.Explain(err)
 	}
 	if file.Device != self.ID() {
-		return marketplace.Errorf(marketplace.Changed, "This computer's security key has changed since you opened Settle. "+
+		return core.Errorf(core.Changed, "This computer's security key has changed since you opened Settle. "+
 			"Close Settle and open it again, then set the passphrase.")
 	}
 	next := &keyLocks{passphrase: passphrase, vault: s.locks.vault, forgetful: s.locks.forgetful}
@@ -354,7 +354,7 @@ func passphraseError(err error) error {
 	if !errors.Is(err, identity.ErrWeakPassphrase) {
 		return err
 	}
-	e := marketplace.Errorf(marketplace.Invalid, "The passphrase must be 12 to 200 characters. Try 4 words that you can remember.").On("passphrase")
+	e := core.Errorf(core.Invalid, "The passphrase must be 12 to 200 characters. Try 4 words that you can remember.").On("passphrase")
 	e.Err = err
 	return e
 }

@@ -8,8 +8,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -127,7 +128,7 @@ func TestASealedKeyNeedsItsVault(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			err := writes(dir, sqlite.Options{Now: o.Now, Vault: c.vault})
-			if marketplace.CodeOf(err) != marketplace.Unavailable || !strings.Contains(marketplace.Sentence(err), c.says) {
+			if core.CodeOf(err) != core.Unavailable || !strings.Contains(core.Sentence(err), c.says) {
 				t.Fatalf("it says %v", err)
 			}
 		})
@@ -138,7 +139,7 @@ func TestAPassphraseLocksAFolder(t *testing.T) {
 	v := newVault()
 	dir, o := keyed(t, sqlite.Options{Vault: v})
 	change(t, dir, o, func(s *sqlite.Store) error {
-		if err := s.SetPassphrase(context.Background(), "short"); !errors.Is(err, marketplace.ErrInvalid) {
+		if err := s.SetPassphrase(context.Background(), "short"); !errors.Is(err, core.ErrInvalid) {
 			t.Errorf("a weak passphrase: %v", err)
 		}
 		if err := s.SetPassphrase(context.Background(), words); err != nil {
@@ -151,7 +152,7 @@ func TestAPassphraseLocksAFolder(t *testing.T) {
 		t.Error("a passphrase leaves the vault's secret behind")
 	}
 	for name, given := range map[string]string{"none": "", "a wrong one": "four other words"} {
-		if err := writes(dir, sqlite.Options{Now: o.Now, Passphrase: given}); !errors.Is(err, marketplace.ErrLocked) {
+		if err := writes(dir, sqlite.Options{Now: o.Now, Passphrase: given}); !errors.Is(err, core.ErrLocked) {
 			t.Errorf("with %s: %v", name, err)
 		}
 	}
@@ -171,7 +172,7 @@ func TestRestoreAsksForThePassphraseOfTheKeyHere(t *testing.T) {
 	backup := filepath.Join(t.TempDir(), "b")
 	change(t, dir, o, func(s *sqlite.Store) error { return s.Backup(context.Background(), backup, nil) })
 	locked := sqlite.Options{Now: o.Now}
-	if _, _, err := sqlite.Restore(context.Background(), backup, dir, sqlite.Restoring{Options: locked}); !errors.Is(err, marketplace.ErrLocked) {
+	if _, _, err := sqlite.Restore(context.Background(), backup, dir, sqlite.Restoring{Options: locked}); !errors.Is(err, core.ErrLocked) {
 		t.Fatalf("without it: %v", err)
 	}
 	s, done, err := sqlite.Restore(context.Background(), backup, dir, sqlite.Restoring{Options: o})
@@ -187,7 +188,7 @@ func TestRaceTwoProcessesDoNotSwapKeys(t *testing.T) {
 	dir, o := keyed(t, sqlite.Options{})
 	change(t, dir, o, func(first *sqlite.Store) error {
 		change(t, dir, o, func(s *sqlite.Store) error { return s.Renew(context.Background()) })
-		if err := first.SetPassphrase(context.Background(), words); marketplace.CodeOf(err) != marketplace.Changed {
+		if err := first.SetPassphrase(context.Background(), words); core.CodeOf(err) != core.Changed {
 			t.Errorf("an old key took the place of the new one: %v", err)
 		}
 		return nil
@@ -199,8 +200,8 @@ func TestRaceTwoProcessesDoNotSwapKeys(t *testing.T) {
 
 func wantsNewPassphrase(t *testing.T, err error) {
 	t.Helper()
-	own, ok := errors.AsType[*marketplace.Error](err)
-	if !ok || own.Code != marketplace.Locked || own.Field != marketplace.FieldNewPassphrase {
+	own, ok := errors.AsType[*core.Error](err)
+	if !ok || own.Code != core.Locked || own.Field != core.FieldNewPassphrase {
 		t.Fatalf("got %v, want a request for a new passphrase", err)
 	}
 }
@@ -215,7 +216,7 @@ func TestNoKeyIsLeftToAVaultThatForgets(t *testing.T) {
 	s, err := sqlite.Found(ctx, dir, founding(c.now), o)
 	expect.NoError(t, err)
 	wantsNewPassphrase(t, s.SetPassphrase(ctx, ""))
-	invitation, err := s.Invite(ctx, marketplace.InvitePerson{Name: "Noor Haddad", Org: founding(c.now).Org, Roles: marketplace.RoleHost})
+	invitation, err := s.Invite(ctx, members.InvitePerson{Name: "Noor Haddad", Org: founding(c.now).Org, Roles: core.RoleHost})
 	expect.NoError(t, err)
 	expect.NoError(t, s.Close())
 

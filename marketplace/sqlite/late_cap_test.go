@@ -4,8 +4,9 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -14,18 +15,18 @@ import (
 func TestCapThatComesAfterARevocation(t *testing.T) {
 	l := newLogs(t, t.TempDir(), false)
 	w := l.world
-	host, lead := w.Join("Siân Rees", "RXX", marketplace.RoleHost), w.Join("Tom Price", "RTP", marketplace.RoleLead)
-	coordinator := w.Join("Ola Berg", "RXX", marketplace.RoleCoordinator)
+	host, lead := w.Join("Siân Rees", "RXX", core.RoleHost), w.Join("Tom Price", "RTP", core.RoleLead)
+	coordinator := w.Join("Ola Berg", "RXX", core.RoleCoordinator)
 	room, arrival := host.Room(), lead.Arrival()
 	w.Later()
-	coordinator.Do(marketplace.SetCap{Percent: 90, From: marketplace.DateOf(w.Now()), Areas: markettest.Areas(), Source: "Invented"})
+	coordinator.Do(rooms.SetCap{Percent: 90, From: core.DateOf(w.Now()), Areas: markettest.Areas(), Source: "Invented"})
 	w.Later()
 	good := host.View().Head(host.ID)
-	host.Do(marketplace.PriceRoom{Room: room, Week: 10500})
+	host.Do(rooms.PriceRoom{Room: room, Week: 10500})
 	w.Later()
 	lead.Booked(host, room, arrival, w.Stay(35, 28))
 	w.Later()
-	w.Founder.Write(marketplace.Draft{Subject: w.System().ID, Fact: &marketplace.MemberRevoked{Device: host.ID, LastGood: good}})
+	w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: host.ID, LastGood: good}})
 
 	var first, late []*oplog.Run
 	for _, r := range l.runs(rand.New(rand.NewPCG(1, 1)), true) {

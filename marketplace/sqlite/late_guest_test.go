@@ -4,8 +4,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -16,27 +21,27 @@ func (p *mailing) callsToday() string {
 
 // stopEmails leaves Nora to be phoned.
 func (p *mailing) stopEmails() {
-	p.do(p.founder, m.SetContact{Person: sure(p.lead.Notices(ctx, p.booking))[0].Person, Email: new("")})
+	p.do(p.founder, amend.SetContact{Person: sure(p.lead.Notices(ctx, p.booking))[0].Person, Email: new("")})
 }
 
 // bookHerSecondRoom has Nora's guest stay for a week more, which the trust does not pay for.
 func (p *mailing) bookHerSecondRoom() {
-	next := p.do(p.lead, m.RequestBooking{Room: p.otherRoomOfNora(), Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.To, To: p.dates.To + 7}})
-	p.do(p.founder, m.AcceptBooking{Booking: next, Via: m.ViaPhone})
-	p.do(p.lead, m.ConfirmBooking{Booking: next})
+	next := p.do(p.lead, bookings.RequestBooking{Room: p.otherRoomOfNora(), Arrivals: []core.ID{p.guest}, Dates: core.Range{From: p.dates.To, To: p.dates.To + 7}})
+	p.do(p.founder, bookings.AcceptBooking{Booking: next, Via: core.ViaPhone})
+	p.do(p.lead, bookings.ConfirmBooking{Booking: next})
 	p.sends("Guest pays: £98")
 }
 
-func (p *mailing) otherRoomOfNora() m.ID {
+func (p *mailing) otherRoomOfNora() core.ID {
 	facts := room().Facts
-	facts.HostOrg, facts.Import = "RA2", m.ImportKey(m.AggregateRoom, "RA2", "N2")
+	facts.HostOrg, facts.Import = "RA2", core.ImportKey(core.AggregateRoom, "RA2", "N2")
 	nora := sure(p.lead.Notices(ctx, p.booking))[0].Person
-	p.do(p.founder, m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: "Annexe"}, Week: 98_00, Owner: nora, Address: "4 Elm Row"})
-	return sure(p.founder.Rooms(ctx, m.RoomFilter{Text: "Annexe"}))[0].Room
+	p.do(p.founder, imports.ImportRoom{Facts: facts, Words: rooms.RoomWords{Title: "Annexe"}, Week: 98_00, Owner: nora, Address: "4 Elm Row"})
+	return sure(p.founder.Rooms(ctx, rooms.RoomFilter{Text: "Annexe"}))[0].Room
 }
 
 func (p *mailing) delayAWeek() {
-	p.edit(func(a *m.ArrivalSeen) { a.Facts.At, a.Facts.Airport = m.LandingOn(p.dates.From+7), "LHR" })
+	p.edit(func(a *arrivals.ArrivalSeen) { a.Facts.At, a.Facts.Airport = core.LandingOn(p.dates.From+7), "LHR" })
 }
 
 var lateGuests = map[string]func(*mailing){
@@ -45,7 +50,7 @@ var lateGuests = map[string]func(*mailing){
 		p.delayAWeek()
 		p.goTo(p.dates.From - 5)
 		expect.Lacks(p.t, p.callsToday(), "Nora")
-		for _, day := range []m.Date{0, 3, 6} {
+		for _, day := range []core.Date{0, 3, 6} {
 			p.goTo(p.dates.From + day)
 			expect.Contains(p.t, p.callsToday(), "Nora")
 			expect.Lacks(p.t, p.callsToday(), "starts tonight")
@@ -55,7 +60,7 @@ var lateGuests = map[string]func(*mailing){
 	},
 	"a cancellation that nobody passed on is for today until its nights have passed": func(p *mailing) {
 		p.stopEmails()
-		p.do(p.lead, m.CancelBooking{Booking: p.booking})
+		p.do(p.lead, bookings.CancelBooking{Booking: p.booking})
 		p.goTo(p.dates.To - 1)
 		expect.Contains(p.t, p.callsToday(), "Nora")
 		p.goTo(p.dates.To)
@@ -64,7 +69,7 @@ var lateGuests = map[string]func(*mailing){
 	"a change of payer can wait": func(p *mailing) {
 		p.stopEmails()
 		p.goTo(p.dates.From + 1)
-		p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+		p.do(p.lead, bookings.MarkArrived{Booking: p.booking, On: p.dates.From})
 		p.fund(10)
 		p.goTo(p.dates.From + 3)
 		expect.Contains(p.t, shown(p.t, p.lead, today.Query{Kind: "telephone"}), "Nora")
@@ -87,9 +92,9 @@ var lateGuests = map[string]func(*mailing){
 		p.delayAWeek()
 		p.sendPack()
 		p.equal(updates(), "")
-		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapAstray})
+		p.do(p.lead, arrivals.Arrange{Arrival: p.guest, Gap: core.GapAstray})
 		expect.Contains(p.t, updates(), "what they pay has changed. Their share of the rent now comes to £196.")
-		p.do(p.lead, m.Unarrange{Arrival: p.guest, Gap: m.GapAstray})
+		p.do(p.lead, arrivals.Unarrange{Arrival: p.guest, Gap: core.GapAstray})
 		p.equal(updates(), "")
 	},
 	"a pack from an earlier version is updated once a late arrival is recorded": func(p *mailing) {
@@ -97,17 +102,17 @@ var lateGuests = map[string]func(*mailing){
 		p.delayAWeek()
 		p.sendEarlierPack()
 		p.goTo(p.dates.From + 8)
-		p.equal(p.packStatus(), m.StatusDone)
-		p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From + 7})
-		p.equal(p.packStatus(), m.StatusOpen)
+		p.equal(p.packStatus(), arrivals.StatusDone)
+		p.do(p.lead, bookings.MarkArrived{Booking: p.booking, On: p.dates.From + 7})
+		p.equal(p.packStatus(), arrivals.StatusOpen)
 	},
 	"but not one that already gave the lower share": func(p *mailing) {
 		p.fund(14)
 		p.delayAWeek()
 		p.sendPack()
 		p.goTo(p.dates.From + 8)
-		p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From + 7})
-		p.equal(p.packStatus(), m.StatusDone)
+		p.do(p.lead, bookings.MarkArrived{Booking: p.booking, On: p.dates.From + 7})
+		p.equal(p.packStatus(), arrivals.StatusDone)
 	},
 }
 

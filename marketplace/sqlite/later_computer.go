@@ -9,7 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -39,9 +42,9 @@ type laterKeys struct {
 const settingKeysPassed = "keys.passed"
 
 // keysOf returns the ids of a member's rings, and of the keys of all their computers.
-func keysOf(sys *marketplace.System, person marketplace.ID) (rings, devices []oplog.RingID) {
+func keysOf(sys *core.System, person core.ID) (rings, devices []oplog.RingID) {
 	for i := range sys.Rings {
-		if r := &sys.Rings[i]; r.For.Ring == marketplace.RingPerson && r.For.Person == person {
+		if r := &sys.Rings[i]; r.For.Ring == core.RingPerson && r.For.Person == person {
 			rings = append(rings, ringID(r))
 		}
 	}
@@ -53,7 +56,7 @@ func keysOf(sys *marketplace.System, person marketplace.ID) (rings, devices []op
 	return rings, devices
 }
 
-func newLaterKeys(sys *marketplace.System, person marketplace.ID, self identity.Key, open map[oplog.RingID]identity.Key) laterKeys {
+func newLaterKeys(sys *core.System, person core.ID, self identity.Key, open map[oplog.RingID]identity.Key) laterKeys {
 	rings, devices := keysOf(sys, person)
 	if len(devices) < 2 {
 		return laterKeys{}
@@ -93,11 +96,11 @@ func (s *Store) laterKeys(ctx context.Context, q querier) (laterKeys, error) {
 	return k, err
 }
 
-func keysPassedTo(ctx context.Context, q querier, device marketplace.DeviceID) ([]storedEntry, error) {
+func keysPassedTo(ctx context.Context, q querier, device core.DeviceID) ([]storedEntry, error) {
 	all, err := entriesWhere(ctx, q, "id IN (SELECT entry FROM statement WHERE kind = ?) AND instr(body, ?)",
-		marketplace.KeysPassed{}.Kind(), device)
+		core.KeysPassed{}.Kind(), device)
 	return slices.DeleteFunc(all, func(e storedEntry) bool {
-		f, ok := factIn[*marketplace.KeysPassed](e)
+		f, ok := factIn[*core.KeysPassed](e)
 		return !ok || f.Device != device
 	}), err
 }
@@ -107,13 +110,13 @@ func (s *Store) readPassedKeys(ctx context.Context, q querier) (map[boxSum][]ide
 	if self == nil {
 		return nil, nil
 	}
-	all, err := keysPassedTo(ctx, q, marketplace.DeviceID(self.ID()))
+	all, err := keysPassedTo(ctx, q, core.DeviceID(self.ID()))
 	for _, e := range all {
 		p, _, err := s.private(ctx, q, e.row)
 		if err != nil {
 			return nil, err
 		}
-		addFileKeys(passed, unseal(p, e.entry.Ref.Device, []identity.Key{self.Key()})[marketplace.FieldFileKeys])
+		addFileKeys(passed, unseal(p, e.entry.Ref.Device, []identity.Key{self.Key()})[core.FieldFileKeys])
 	}
 	return passed, err
 }
@@ -142,7 +145,7 @@ func addFileKeys(to map[boxSum][]identity.FileKey, text string) {
 }
 
 // open adds the fields of the boxes whose keys were passed.
-func (k laterKeys) open(p oplog.Private, author marketplace.DeviceID, fields map[marketplace.Field]string) {
+func (k laterKeys) open(p oplog.Private, author core.DeviceID, fields map[core.Field]string) {
 	if len(k.passed) == 0 {
 		return
 	}
@@ -150,7 +153,7 @@ func (k laterKeys) open(p oplog.Private, author marketplace.DeviceID, fields map
 		for _, key := range k.passed[sumOf(box.Ciphertext)] {
 			opened, _ := key.Unseal(box, oplog.DeviceID(author)) // a wrong key opens nothing
 			for field, value := range opened {
-				fields[marketplace.Field(field)] = value
+				fields[core.Field(field)] = value
 			}
 		}
 	}
@@ -175,7 +178,7 @@ func (s *Store) awaitedClasses(ctx context.Context, q querier, row int64) (class
 }
 
 // awaits reports whether any of the entries has details for the user that do not open here yet.
-func (a *asking) awaits(ctx context.Context, refs ...marketplace.Ref) (bool, error) {
+func (a *asking) awaits(ctx context.Context, refs ...core.Ref) (bool, error) {
 	for _, ref := range refs {
 		row, err := entryRow(ctx, a.querier, ref)
 		if err != nil {
@@ -194,10 +197,10 @@ func (a *asking) awaitsRow(ctx context.Context, row int64) (bool, error) {
 }
 
 // Awaits lets commands tell details that have not arrived from ones that are missing.
-func (x helpIndex) Awaits(ref marketplace.Ref) (bool, error) { return x.a.awaits(x.ctx, ref) }
+func (x helpIndex) Awaits(ref core.Ref) (bool, error) { return x.a.awaits(x.ctx, ref) }
 
 // LeavesOut lets duties find details that were sealed before a member had a computer, or had claimed their room.
-func (x helpIndex) LeavesOut(ref marketplace.Ref, person marketplace.ID) (bool, error) {
+func (x helpIndex) LeavesOut(ref core.Ref, person core.ID) (bool, error) {
 	row, err := entryRow(x.ctx, x.a.querier, ref)
 	if err != nil || row == 0 {
 		return false, err
@@ -213,7 +216,7 @@ func (x helpIndex) LeavesOut(ref marketplace.Ref, person marketplace.ID) (bool, 
 
 // recall fills in a host's address, phone number and door notes where their own record does not open here. Leads never
 // had that record, but they can pass on what the host sent with a later acceptance.
-func (s *Store) recall(ctx context.Context, q querier, row int64, fields map[marketplace.Field]string) (map[marketplace.Field]string, error) {
+func (s *Store) recall(ctx context.Context, q querier, row int64, fields map[core.Field]string) (map[core.Field]string, error) {
 	classes, err := s.awaitedClasses(ctx, q, row)
 	if err != nil || !slices.Contains(classes, oplog.ClassB) {
 		return fields, err
@@ -223,12 +226,12 @@ func (s *Store) recall(ctx context.Context, q querier, row int64, fields map[mar
 		return nil, err
 	}
 	var rooms string
-	var wanted []marketplace.Field
+	var wanted []core.Field
 	switch e.entry.Fact.(type) {
-	case *marketplace.HomeAdded, *marketplace.HomeChanged:
-		rooms, wanted = "SELECT room FROM room WHERE home = ?", []marketplace.Field{marketplace.FieldAddress}
-	case *marketplace.RoomListed, *marketplace.RoomChanged:
-		rooms, wanted = "SELECT "+numberOf, []marketplace.Field{marketplace.FieldPhone, marketplace.FieldDoorNotes}
+	case *core.HomeAdded, *core.HomeChanged:
+		rooms, wanted = "SELECT room FROM room WHERE home = ?", []core.Field{core.FieldAddress}
+	case *core.RoomListed, *core.RoomChanged:
+		rooms, wanted = "SELECT "+numberOf, []core.Field{core.FieldPhone, core.FieldDoorNotes}
 	default:
 		return fields, nil
 	}
@@ -248,20 +251,20 @@ func (s *Store) recall(ctx context.Context, q querier, row int64, fields map[mar
 
 // lastSent returns the newest details that the author of a home's or room's entry sent to a guest's leads. It returns
 // none that may have been out of date since.
-func (s *Store) lastSent(ctx context.Context, q querier, of storedEntry, history []storedEntry) (sent map[marketplace.Field]string, _ error) {
-	ofRoom, homes := of.aggregate == marketplace.AggregateRoom, map[marketplace.ID]marketplace.ID{}
+func (s *Store) lastSent(ctx context.Context, q querier, of storedEntry, history []storedEntry) (sent map[core.Field]string, _ error) {
+	ofRoom, homes := of.aggregate == core.AggregateRoom, map[core.ID]core.ID{}
 	for _, e := range history {
 		later := of.entry.Before(e.entry)
 		switch f := e.entry.Fact.(type) {
-		case *marketplace.RoomListed:
+		case *core.RoomListed:
 			homes[e.entry.Subject] = f.Facts.Home
-		case *marketplace.RoomChanged:
+		case *core.RoomChanged:
 			homes[e.entry.Subject] = f.Facts.Home
 			classes, err := s.awaitedClasses(ctx, q, e.row)
 			if err != nil || ofRoom && later && slices.Contains(classes, oplog.ClassB) {
 				return nil, err
 			}
-		case *marketplace.BookingConsented, *marketplace.KeeperAccepted, *marketplace.BookingWayIn:
+		case *core.BookingConsented, *core.KeeperAccepted, *core.BookingWayIn:
 			if !later || e.entry.Ref.Device != of.entry.Ref.Device || !ofRoom && homes[e.entry.Subject] != of.entry.Subject {
 				continue
 			}
@@ -278,21 +281,21 @@ func (s *Store) lastSent(ctx context.Context, q querier, of storedEntry, history
 }
 
 // roomWaiting says that a host's own details of a room have not reached this computer.
-func (a *asking) roomWaiting(ctx context.Context, d *marketplace.RoomDetail) error {
+func (a *asking) roomWaiting(ctx context.Context, d *rooms.RoomDetail) error {
 	if !d.Mine || d.Facts.Host.IsZero() {
 		return nil
 	}
 	waiting, err := a.awaitsAddress(ctx, d.Facts.Home, d.Address)
-	if err == nil && !waiting && (d.Phone+d.DoorNotes == "" || d.Safety[marketplace.FieldSmokeAlarm] == "") {
+	if err == nil && !waiting && (d.Phone+d.DoorNotes == "" || d.Safety[core.FieldSmokeAlarm] == "") {
 		waiting, err = a.awaits(ctx, d.Sealed...)
 	}
 	if waiting {
-		d.Waiting = marketplace.WaitingForHome
+		d.Waiting = command.WaitingForHome
 	}
 	return err
 }
 
-func (a *asking) awaitsAddress(ctx context.Context, home marketplace.ID, address string) (bool, error) {
+func (a *asking) awaitsAddress(ctx context.Context, home core.ID, address string) (bool, error) {
 	if address != "" || home.IsZero() {
 		return false, nil
 	}
@@ -304,7 +307,7 @@ func (a *asking) awaitsAddress(ctx context.Context, home marketplace.ID, address
 }
 
 // bookingWaiting says what a host's computer still lacks of a booking.
-func (a *asking) bookingWaiting(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) (err error) {
+func (a *asking) bookingWaiting(ctx context.Context, d *bookings.BookingDetail, r *core.Room) (err error) {
 	if a.me.Person.IsZero() || r.Facts.Host != a.me.Person {
 		return nil
 	}
@@ -312,13 +315,13 @@ func (a *asking) bookingWaiting(ctx context.Context, d *marketplace.BookingDetai
 		return err
 	}
 	if !d.AwaitsGuest {
-		if d.AwaitsGuest, err = r.AwaitsBriefing(trialView{ctx, a}, &d.Fold); err != nil {
+		if d.AwaitsGuest, err = command.AwaitsBriefing(r, trialView{ctx, a}, &d.Fold); err != nil {
 			return err
 		}
 	}
 	if d.AwaitsGuest {
 		for i := range d.Names { // they are descriptions
-			d.Names[i] += marketplace.WaitingName
+			d.Names[i] += command.WaitingName
 		}
 	} else if d.AwaitsGuest, err = a.awaits(ctx, d.Fold.Began); err != nil { // its key comes with those of the messages
 		return err

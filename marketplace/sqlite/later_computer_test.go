@@ -8,9 +8,15 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	arrivalpack "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // laterWorld is a host who is also a driver, with a guest, a passenger and a conversation. Her first computer is off.
@@ -18,33 +24,33 @@ type laterWorld struct {
 	t                            *testing.T
 	c                            *clock
 	registrar, lead, first, next *sqlite.Store
-	room, guest, booking, pickup m.ID
+	room, guest, booking, pickup core.ID
 }
 
 func newLaterWorld(t *testing.T) *laterWorld {
 	founder, c := found(t)
 	w := &laterWorld{t: t, c: c}
-	join := func(name string, roles m.Roles) *sqlite.Store {
+	join := func(name string, roles core.Roles) *sqlite.Store {
 		s := invite(t, founder, c, t.TempDir(), name, "RA2", roles)
 		even(t, founder, s)
 		return s
 	}
-	w.lead, w.first = join("Tom Price", m.RoleLead), join("Hana Holt", m.RoleHost|m.RoleVolunteer)
-	w.registrar = join("Reg Shaw", m.RoleRegistrar)
+	w.lead, w.first = join("Tom Price", core.RoleLead), join("Hana Holt", core.RoleHost|core.RoleVolunteer)
+	w.registrar = join("Reg Shaw", core.RoleRegistrar)
 	evenAll(t, founder, w.lead, w.first, w.registrar)
 	w.room = live(t, w.first, c, 0)
-	w.do(w.first, m.GiveAddress{Home: sure(w.first.Homes(t.Context()))[0].Home, Rooms: []m.ID{w.room}, DoorNotes: "The blue door."})
-	w.do(w.first, m.SetContact{Phone: new("07700 900123")})
-	offer := w.do(w.first, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 2, Airports: []string{"LHR"}}})
+	w.do(w.first, rooms.GiveAddress{Home: sure(w.first.Homes(t.Context()))[0].Home, Rooms: []core.ID{w.room}, DoorNotes: "The blue door."})
+	w.do(w.first, amend.SetContact{Phone: new("07700 900123")})
+	offer := w.do(w.first, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 2, Airports: []string{"LHR"}}})
 	w.guest = arrival(t, w.lead, c, "RA2")
 	even(t, w.first, w.lead)
-	w.booking, w.pickup = w.request(w.guest, 35), w.do(w.lead, m.AskVolunteer{Offer: offer, Arrival: w.guest})
-	w.do(w.lead, m.WriteLetter{About: w.booking, Text: "She has 2 cases."})
+	w.booking, w.pickup = w.request(w.guest, 35), w.do(w.lead, volunteers.AskVolunteer{Offer: offer, Arrival: w.guest})
+	w.do(w.lead, bookings.WriteLetter{About: w.booking, Text: "She has 2 cases."})
 	even(t, w.first, w.lead)
-	w.do(w.first, m.AcceptBooking{Booking: w.booking})
-	w.do(w.first, m.WriteLetter{About: w.booking, Text: "That is fine."})
+	w.do(w.first, bookings.AcceptBooking{Booking: w.booking})
+	w.do(w.first, bookings.WriteLetter{About: w.booking, Text: "That is fine."})
 	evenAll(t, w.registrar, w.first, w.lead, founder)
-	invitation := sure(w.registrar.Invite(t.Context(), m.InvitePerson{Person: personAt(t, w.first)}))
+	invitation := sure(w.registrar.Invite(t.Context(), members.InvitePerson{Person: personAt(t, w.first)}))
 	c.now = c.now.Add(time.Minute)
 	w.next = sure(sqlite.Join(t.Context(), t.TempDir(), invitation, sqlite.Options{Now: c.Now}))
 	t.Cleanup(closing(t, w.next))
@@ -52,37 +58,37 @@ func newLaterWorld(t *testing.T) *laterWorld {
 	return w
 }
 
-func (w *laterWorld) do(s *sqlite.Store, c m.Command) m.ID {
+func (w *laterWorld) do(s *sqlite.Store, c command.Command) core.ID {
 	w.t.Helper()
 	w.c.now = w.c.now.Add(time.Minute)
 	return do(w.t, s, c).Began[0]
 }
 
-func (w *laterWorld) request(guest m.ID, inDays m.Date) m.ID {
-	from := m.DateOf(w.c.now) + inDays
-	return w.do(w.lead, m.RequestBooking{Room: w.room, Arrivals: []m.ID{guest}, Dates: m.Range{From: from, To: from + 14}})
+func (w *laterWorld) request(guest core.ID, inDays core.Date) core.ID {
+	from := core.DateOf(w.c.now) + inDays
+	return w.do(w.lead, bookings.RequestBooking{Room: w.room, Arrivals: []core.ID{guest}, Dates: core.Range{From: from, To: from + 14}})
 }
 
 // shown is what the second computer shows of the booking, the pickup and her own details.
 func (w *laterWorld) shown() string {
 	ctx := w.t.Context()
 	b, contact := sure(w.next.BookingDetail(ctx, w.booking)), sure(w.next.Contact(ctx, personAt(w.t, w.next)))
-	said := []string{b.Guest, b.Address, b.DoorNotes, contact.Phone, sure(w.next.Pairings(ctx, m.PairingFilter{}))[0].Guest}
+	said := []string{b.Guest, b.Address, b.DoorNotes, contact.Phone, sure(w.next.Pairings(ctx, volunteers.PairingFilter{}))[0].Guest}
 	for _, l := range sure(w.next.Thread(ctx, w.booking)) {
 		said = append(said, l.Text)
 	}
 	return strings.Join(said, "|") + fmt.Sprint(" ", b.AwaitsGuest, b.AwaitsAddress, contact.Waiting)
 }
 
-func (w *laterWorld) hasTask(kind m.TaskKind) bool {
-	return slices.ContainsFunc(sure(w.next.Today(w.t.Context())).Tasks, func(t m.Task) bool { return t.Kind == kind })
+func (w *laterWorld) hasTask(kind core.TaskKind) bool {
+	return slices.ContainsFunc(sure(w.next.Today(w.t.Context())).Tasks, func(t command.Task) bool { return t.Kind == kind })
 }
 
-func (w *laterWorld) passes(s *sqlite.Store) (all []*m.KeysPassed) {
-	expect.NoError(w.t, s.WithView(w.t.Context(), func(v m.View) error {
-		statements, err := v.Statements(m.KeysPassed{}.Kind())
+func (w *laterWorld) passes(s *sqlite.Store) (all []*core.KeysPassed) {
+	expect.NoError(w.t, s.WithView(w.t.Context(), func(v command.View) error {
+		statements, err := v.Statements(core.KeysPassed{}.Kind())
 		for _, s := range statements {
-			all = append(all, s.Fact.(*m.KeysPassed))
+			all = append(all, s.Fact.(*core.KeysPassed))
 		}
 		return err
 	}))
@@ -95,18 +101,18 @@ func TestALaterComputerSaysWhatItWaitsForUntilALeadConnects(t *testing.T) {
 	for _, lost := range []bool{false, true} {
 		w := newLaterWorld(t)
 		if lost {
-			w.do(w.registrar, m.RevokeDevice{Device: w.first.Device(), Reason: m.ReasonLost})
+			w.do(w.registrar, members.RevokeDevice{Device: w.first.Device(), Reason: core.ReasonLost})
 			even(t, w.registrar, w.next)
 		}
 		waiting := w.shown()
-		expect.Equal(t, strings.Count(waiting, m.WaitingName), 2, waiting)
+		expect.Equal(t, strings.Count(waiting, command.WaitingName), 2, waiting)
 		expect.Equal(t, strings.HasSuffix(waiting, "true true true"), true, waiting)
-		expect.Equal(t, sure(w.next.RoomDetail(t.Context(), w.room)).Waiting, m.WaitingForHome)
-		expect.Equal(t, w.hasTask("await_guest_details") && w.hasTask(m.TaskTypeAddress), true)
+		expect.Equal(t, sure(w.next.RoomDetail(t.Context(), w.room)).Waiting, command.WaitingForHome)
+		expect.Equal(t, w.hasTask("await_guest_details") && w.hasTask(command.TaskTypeAddress), true)
 
 		even(t, w.lead, w.next)
 		expect.Equal(t, w.shown(), everythingArrived)
-		expect.Equal(t, w.hasTask("await_guest_details") || w.hasTask(m.TaskTypeAddress), false)
+		expect.Equal(t, w.hasTask("await_guest_details") || w.hasTask(command.TaskTypeAddress), false)
 		expect.Len(t, w.passes(w.next), 1)
 	}
 }
@@ -116,17 +122,17 @@ func TestALaterComputerAnswersARequest(t *testing.T) {
 	even(t, w.lead, w.next)
 	booking := w.request(arrival(t, w.lead, w.c, "RA2"), 70)
 	even(t, w.lead, w.next)
-	w.do(w.next, m.AcceptBooking{Booking: booking})
-	w.do(w.next, m.WriteLetter{About: booking, Text: "See you then."})
+	w.do(w.next, bookings.AcceptBooking{Booking: booking})
+	w.do(w.next, bookings.WriteLetter{About: booking, Text: "See you then."})
 	d := sure(w.next.BookingDetail(t.Context(), booking))
 	expect.Equal(t, d.Guest, "Adaeze Nwosu")
 	expect.Len(t, sure(w.next.Thread(t.Context(), booking)), 1)
-	expect.Equal(t, strings.HasPrefix(d.Turn.Sentence(m.InstantOf(w.c.now)), "Waiting for your other computer"), true)
-	expect.Equal(t, sure(w.next.Today(t.Context())).Tasks[0].Kind, m.TaskAwaitKeeper)
+	expect.Equal(t, strings.HasPrefix(d.Turn.Sentence(core.InstantOf(w.c.now)), "Waiting for your other computer"), true)
+	expect.Equal(t, sure(w.next.Today(t.Context())).Tasks[0].Kind, command.TaskAwaitKeeper)
 
-	w.do(w.next, m.HandKeeper{Room: w.room, To: w.next.Device()})
+	w.do(w.next, rooms.HandKeeper{Room: w.room, To: w.next.Device()})
 	even(t, w.lead, w.next)
-	w.do(w.lead, m.ConfirmBooking{Booking: booking})
+	w.do(w.lead, bookings.ConfirmBooking{Booking: booking})
 	d = sure(w.lead.BookingDetail(t.Context(), booking))
 	expect.Equal(t, d.Address+"|"+d.DoorNotes, "1 Mill Lane, Guildford|The blue door.")
 	expect.Len(t, w.passes(w.lead), 1) // what is new is sealed to the computer itself
@@ -135,12 +141,12 @@ func TestALaterComputerAnswersARequest(t *testing.T) {
 func TestKeysArePassedOnceAndForLateMessages(t *testing.T) {
 	w := newLaterWorld(t)
 	even(t, w.lead, w.next)
-	w.do(w.first, m.WriteLetter{About: w.booking, Text: "Written offline."})
+	w.do(w.first, bookings.WriteLetter{About: w.booking, Text: "Written offline."})
 	carry(t, w.first, w.lead)
 	even(t, w.lead, w.next)
 	expect.Equal(t, w.shown(), strings.Replace(everythingArrived, "fine.", "fine.|Written offline.", 1))
 	expect.Len(t, w.passes(w.lead), 2)
-	w.do(w.lead, m.ConfirmBooking{Booking: w.booking})
+	w.do(w.lead, bookings.ConfirmBooking{Booking: w.booking})
 	expect.Len(t, w.passes(w.lead), 2)
 }
 
@@ -148,30 +154,30 @@ func TestALaterComputerGetsNothingThatWasNotHers(t *testing.T) {
 	t.Run("an erased guest", func(t *testing.T) {
 		w := newLaterWorld(t)
 		even(t, w.lead, w.next)
-		w.do(w.lead, m.EraseSubject{Subject: w.guest})
+		w.do(w.lead, amend.EraseSubject{Subject: w.guest})
 		even(t, w.lead, w.next)
 		shown := w.shown()
 		expect.Equal(t, strings.Contains(shown, "Adaeze") || strings.Contains(shown, "cases") || strings.Contains(shown, "waiting"), false, shown)
 	})
 	t.Run("a member without roles", func(t *testing.T) {
 		w := newLaterWorld(t)
-		w.do(w.registrar, m.ChangeRoles{Person: personAt(t, w.next), Org: "RA2"})
+		w.do(w.registrar, members.ChangeRoles{Person: personAt(t, w.next), Org: "RA2"})
 		even(t, w.registrar, w.lead)
 		expect.Len(t, w.passes(w.lead), 0)
 	})
 	t.Run("the guest's own record", func(t *testing.T) {
 		w := newLaterWorld(t)
 		even(t, w.lead, w.next)
-		expect.NoError(t, w.next.WithView(t.Context(), func(v m.View) error {
+		expect.NoError(t, w.next.WithView(t.Context(), func(v command.View) error {
 			expect.Equal(t, len(sure(sure(v.Arrival(w.guest)).Opened(v.Opened))), 0)
 			return nil
 		}))
 	})
 	t.Run("an address that has changed since", func(t *testing.T) {
 		w := newLaterWorld(t)
-		w.do(w.lead, m.WithdrawBooking{Booking: w.booking})
+		w.do(w.lead, bookings.WithdrawBooking{Booking: w.booking})
 		carry(t, w.lead, w.first)
-		w.do(w.first, m.ChangeHome{Home: sure(w.first.Homes(t.Context()))[0].Home, LodgerLimit: 2, Address: "9 New Road"})
+		w.do(w.first, rooms.ChangeHome{Home: sure(w.first.Homes(t.Context()))[0].Home, LodgerLimit: 2, Address: "9 New Road"})
 		carry(t, w.first, w.lead)
 		even(t, w.lead, w.next)
 		home := sure(w.next.Homes(t.Context()))[0]
@@ -181,7 +187,7 @@ func TestALaterComputerGetsNothingThatWasNotHers(t *testing.T) {
 
 func TestALaterComputerGetsTheLeadsNumber(t *testing.T) {
 	w := newLaterWorld(t)
-	w.do(w.lead, m.SetContact{Phone: new("07700 900111")}) // before the lead has heard of the second computer
+	w.do(w.lead, amend.SetContact{Phone: new("07700 900111")}) // before the lead has heard of the second computer
 	even(t, w.lead, w.next)
 	expect.Equal(t, sure(w.next.Plan(t.Context(), w.booking)).LeadPhone.Text, "07700 900111")
 }
@@ -189,14 +195,14 @@ func TestALaterComputerGetsTheLeadsNumber(t *testing.T) {
 func TestAHostAndTheLeadSeeTheSameNumber(t *testing.T) {
 	w := newLaterWorld(t)
 	facts := sure(w.first.RoomDetail(t.Context(), w.room)).Facts
-	w.do(w.first, m.ChangeRoom{Room: w.room, Facts: facts, Contact: m.RoomContact{Phone: "01632 960777"}.Changed(m.RoomContact{})})
+	w.do(w.first, rooms.ChangeRoom{Room: w.room, Facts: facts, Contact: rooms.RoomContact{Phone: "01632 960777"}.Changed(rooms.RoomContact{})})
 	later := w.request(arrival(t, w.lead, w.c, "RA2"), 70)
 	even(t, w.lead, w.first)
-	w.do(w.first, m.AcceptBooking{Booking: later})
-	w.do(w.first, m.SetContact{Phone: new("07700 900456")})
+	w.do(w.first, bookings.AcceptBooking{Booking: later})
+	w.do(w.first, amend.SetContact{Phone: new("07700 900456")})
 	even(t, w.lead, w.first)
-	w.do(w.lead, m.ConfirmBooking{Booking: w.booking})
-	w.do(w.lead, m.ConfirmBooking{Booking: later})
+	w.do(w.lead, bookings.ConfirmBooking{Booking: w.booking})
+	w.do(w.lead, bookings.ConfirmBooking{Booking: later})
 	carry(t, w.lead, w.first)
 	even(t, w.lead, w.next)
 	for _, s := range []*sqlite.Store{w.lead, w.first, w.next} {
@@ -207,7 +213,7 @@ func TestAHostAndTheLeadSeeTheSameNumber(t *testing.T) {
 
 func TestAPackFallsBackOnTheLeadsOwnNumber(t *testing.T) {
 	w := newLaterWorld(t)
-	w.do(w.lead, m.SetContact{Phone: new("07700 900111")})
+	w.do(w.lead, amend.SetContact{Phone: new("07700 900111")})
 	p := sure(arrivalpack.Read(t.Context(), w.lead, w.guest, w.c.now))
 	expect.Equal(t, slices.ContainsFunc(p.Missing(), func(x arrivalpack.Missing) bool { return x.Code == "phone" }), false)
 	expect.Contains(t, fmt.Sprint(p.Document()), "Tom Price: 07700 900111")

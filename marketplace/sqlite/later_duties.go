@@ -9,7 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/duty"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -19,19 +22,19 @@ import (
 // before. Concerns are sealed to keys that no ring holds, and an erased box has no key.
 
 // withReaders adds a message's readers to its sealed fields.
-func withReaders(fields map[marketplace.Field]string, to []identity.Recipient) map[marketplace.Field]string {
+func withReaders(fields map[core.Field]string, to []identity.Recipient) map[core.Field]string {
 	ids := make([]string, len(to))
 	for i, r := range to {
 		id := identity.RingIDOf(r)
 		ids[i] = hex.EncodeToString(id[:])
 	}
 	fields = maps.Clone(fields)
-	fields[marketplace.FieldLetterReaders] = strings.Join(ids, " ")
+	fields[core.FieldLetterReaders] = strings.Join(ids, " ")
 	return fields
 }
 
-func readersIn(fields map[marketplace.Field]string) (ids []oplog.RingID) {
-	for word := range strings.FieldsSeq(fields[marketplace.FieldLetterReaders]) {
+func readersIn(fields map[core.Field]string) (ids []oplog.RingID) {
+	for word := range strings.FieldsSeq(fields[core.FieldLetterReaders]) {
 		if raw, err := hex.DecodeString(word); err == nil && len(raw) == len(oplog.RingID{}) {
 			ids = append(ids, oplog.RingID(raw))
 		}
@@ -43,15 +46,15 @@ func readersIn(fields map[marketplace.Field]string) (ids []oplog.RingID) {
 type keyDuties struct {
 	ctx      context.Context // of the transaction
 	t        *tx
-	people   map[marketplace.ID]bool
-	letters  []*marketplace.Entry
+	people   map[core.ID]bool
+	letters  []*core.Entry
 	received bool // this computer has been passed keys
 }
 
 func (t *tx) keyDuties(ctx context.Context) *keyDuties {
 	d, ok := t.dutySources[dutyKey{turn: keyTurn}].(*keyDuties)
 	if !ok {
-		d = &keyDuties{ctx: ctx, t: t, people: map[marketplace.ID]bool{}}
+		d = &keyDuties{ctx: ctx, t: t, people: map[core.ID]bool{}}
 		t.dutySources[dutyKey{turn: keyTurn}] = d
 	}
 	return d
@@ -63,14 +66,14 @@ func (t *tx) watchKeys(ctx context.Context, f *folded) error {
 	if person := f.member(); !person.IsZero() {
 		t.keyDuties(ctx).people[person] = true
 	}
-	if f.letter != nil && f.letter.Clock.Instant() > marketplace.InstantOf(t.now)-lateMessage {
+	if f.letter != nil && f.letter.Clock.Instant() > core.InstantOf(t.now)-lateMessage {
 		d := t.keyDuties(ctx)
 		d.letters = append(d.letters, f.letter)
 	}
 	if f.statement == nil {
 		return nil
 	}
-	passed, ok := f.statement.Fact.(*marketplace.KeysPassed)
+	passed, ok := f.statement.Fact.(*core.KeysPassed)
 	if !ok || passed.Device != t.meta.self {
 		return nil
 	}
@@ -92,7 +95,7 @@ func (t *tx) watchKeys(ctx context.Context, f *folded) error {
 }
 
 // Duties implements dutySource.
-func (d *keyDuties) Duties(v marketplace.View) (due []marketplace.Draft, err error) {
+func (d *keyDuties) Duties(v command.View) (due []core.Draft, err error) {
 	me, a := v.Actor(), &asking{querier: d.t, s: d.t.s, sys: d.t.sys}
 	if d.received {
 		if due, err = d.addressesDue(v, a); err != nil {
@@ -107,7 +110,7 @@ func (d *keyDuties) Duties(v marketplace.View) (due []marketplace.Draft, err err
 	if err != nil {
 		return nil, err
 	}
-	for _, person := range slices.SortedFunc(maps.Keys(computers), func(x, y marketplace.ID) int { return bytes.Compare(x[:], y[:]) }) {
+	for _, person := range slices.SortedFunc(maps.Keys(computers), func(x, y core.ID) int { return bytes.Compare(x[:], y[:]) }) {
 		if !d.people[person] && messages[person] == nil {
 			continue
 		}
@@ -127,7 +130,7 @@ func (d *keyDuties) Duties(v marketplace.View) (due []marketplace.Draft, err err
 }
 
 // addressesDue lets the user's rooms send an address that this computer could not read before.
-func (d *keyDuties) addressesDue(v marketplace.View, a *asking) (due []marketplace.Draft, _ error) {
+func (d *keyDuties) addressesDue(v command.View, a *asking) (due []core.Draft, _ error) {
 	rooms, err := a.ids(d.ctx, "SELECT id FROM room WHERE host = ? ORDER BY id", v.Actor().Person)
 	for _, id := range rooms {
 		if d.t.dutySources[dutyKey{recordTurn, id}] != nil { // its turn is still to come
@@ -137,7 +140,7 @@ func (d *keyDuties) addressesDue(v marketplace.View, a *asking) (due []marketpla
 		if err != nil {
 			return nil, err
 		}
-		drafts, err := r.Duties(v)
+		drafts, err := duty.RoomDuties(r, v)
 		if err != nil {
 			return nil, err
 		}
@@ -147,33 +150,33 @@ func (d *keyDuties) addressesDue(v marketplace.View, a *asking) (due []marketpla
 }
 
 // severalComputers returns, by member, the computers of those who have had more than one and whom the actor may help.
-func (d *keyDuties) severalComputers(me marketplace.Actor) map[marketplace.ID][]*marketplace.Device {
-	leads := me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	all := map[marketplace.ID][]*marketplace.Device{}
+func (d *keyDuties) severalComputers(me core.Actor) map[core.ID][]*core.Device {
+	leads := me.Roles.Has(core.RoleLead | core.RoleCoordinator)
+	all := map[core.ID][]*core.Device{}
 	for _, device := range d.t.sys.Devices {
 		if (leads || device.Person == me.Person) && (d.people[device.Person] || d.letters != nil) {
 			all[device.Person] = append(all[device.Person], device)
 		}
 	}
-	maps.DeleteFunc(all, func(person marketplace.ID, devices []*marketplace.Device) bool {
+	maps.DeleteFunc(all, func(person core.ID, devices []*core.Device) bool {
 		return len(devices) < 2 || !d.t.sys.Reachable(person)
 	})
 	return all
 }
 
 // messagesTo returns the new letters that are messages to or from those members.
-func (d *keyDuties) messagesTo(a *asking, members map[marketplace.ID][]*marketplace.Device) (map[marketplace.ID][]int64, error) {
-	found := map[marketplace.ID][]int64{}
+func (d *keyDuties) messagesTo(a *asking, members map[core.ID][]*core.Device) (map[core.ID][]int64, error) {
+	found := map[core.ID][]int64{}
 	for _, e := range d.letters {
 		_, author := a.sys.StandingOf(e.Ref)
-		if members[author.Person] == nil && !author.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		if members[author.Person] == nil && !author.Roles.Has(core.RoleLead|core.RoleCoordinator) {
 			continue
 		}
 		fields, err := a.s.opened(d.ctx, d.t, e.Ref)
 		if err != nil {
 			return nil, err
 		}
-		about, err := marketplace.ParseID(fields[marketplace.FieldLetterAbout])
+		about, err := core.ParseID(fields[core.FieldLetterAbout])
 		if err != nil {
 			continue // not a message, or not for this computer
 		}
@@ -195,14 +198,14 @@ func (d *keyDuties) messagesTo(a *asking, members map[marketplace.ID][]*marketpl
 
 // laterComputer is a computer that joined after another of the same member.
 type laterComputer struct {
-	*marketplace.Device
-	owner               marketplace.Actor
-	joined, memberSince marketplace.Clock
+	*core.Device
+	owner               core.Actor
+	joined, memberSince core.Clock
 	members, held       map[oplog.RingID]bool // all the member's keys, and those that this computer has
 	lacksRing           bool
 }
 
-func (d *keyDuties) laterComputers(devices []*marketplace.Device) (later []*laterComputer, _ error) {
+func (d *keyDuties) laterComputers(devices []*core.Device) (later []*laterComputer, _ error) {
 	var all []*laterComputer
 	for _, device := range devices {
 		row, err := entryRow(d.ctx, d.t, device.Joined)
@@ -216,7 +219,7 @@ func (d *keyDuties) laterComputers(devices []*marketplace.Device) (later []*late
 		all = append(all, c)
 	}
 	slices.SortFunc(all, func(x, y *laterComputer) int {
-		return compareEntries(&marketplace.Entry{Clock: x.joined, Ref: x.Joined}, &marketplace.Entry{Clock: y.joined, Ref: y.Joined})
+		return compareEntries(&core.Entry{Clock: x.joined, Ref: x.Joined}, &core.Entry{Clock: y.joined, Ref: y.Joined})
 	})
 	for _, c := range all[1:] {
 		if c.Revoked || c.ID == d.t.meta.self {
@@ -244,7 +247,7 @@ func (d *keyDuties) readKeys(later []*laterComputer) error {
 	}
 	for i := range d.t.sys.Rings {
 		r := &d.t.sys.Rings[i]
-		var entitled []*marketplace.Device
+		var entitled []*core.Device
 		for _, c := range later {
 			if belongs(c.owner, r.For) {
 				entitled = append(entitled, c.Device)
@@ -256,7 +259,7 @@ func (d *keyDuties) readKeys(later []*laterComputer) error {
 		}
 		for _, c := range later {
 			if slices.Contains(missing, c.Device) {
-				c.lacksRing = c.lacksRing || r.For.Ring == marketplace.RingPerson
+				c.lacksRing = c.lacksRing || r.For.Ring == core.RingPerson
 			} else if belongs(c.owner, r.For) {
 				c.held[ringID(r)] = true
 			}
@@ -271,7 +274,7 @@ func (c *laterComputer) lacks(readers []oplog.RingID) bool {
 }
 
 // keysDue drafts the keys that nobody has passed yet. messages are the rows of new ones.
-func (c *laterComputer) keysDue(ctx context.Context, a *asking, messages []int64) ([]marketplace.Draft, error) {
+func (c *laterComputer) keysDue(ctx context.Context, a *asking, messages []int64) ([]core.Draft, error) {
 	rows, err := collectColumn[int64](ctx, a, `SELECT id FROM entry WHERE outcome = {outcome: applied} AND aggregate IN (SELECT room FROM room WHERE host = ?1
 			UNION ALL SELECT home FROM home WHERE host = ?1 UNION ALL SELECT offer FROM offer WHERE volunteer = ?1)
 		UNION SELECT entry FROM member_contact WHERE person = ?1 UNION SELECT entry FROM volunteer WHERE person = ?1 ORDER BY 1`,
@@ -297,11 +300,11 @@ func (c *laterComputer) keysDue(ctx context.Context, a *asking, messages []int64
 	return passKeys(c.Device, append(keys, more...)), err
 }
 
-func sumsPassedTo(ctx context.Context, q querier, device marketplace.DeviceID) (map[boxSum]bool, error) {
+func sumsPassedTo(ctx context.Context, q querier, device core.DeviceID) (map[boxSum]bool, error) {
 	earlier, err := keysPassedTo(ctx, q, device)
 	passed := map[boxSum]bool{}
 	for _, e := range earlier {
-		for _, sum := range e.entry.Fact.(*marketplace.KeysPassed).Sums {
+		for _, sum := range e.entry.Fact.(*core.KeysPassed).Sums {
 			passed[sum] = true
 		}
 	}
@@ -335,7 +338,7 @@ func (c *laterComputer) unreadMessages(ctx context.Context, a *asking, rows []in
 				return nil, err
 			}
 		}
-		if lacks && fields[marketplace.FieldLetterKind] == marketplace.LetterMessage {
+		if lacks && fields[core.FieldLetterKind] == members.LetterMessage {
 			unread = append(unread, row)
 		}
 	}
@@ -344,15 +347,15 @@ func (c *laterComputer) unreadMessages(ctx context.Context, a *asking, rows []in
 
 // lacksUnaddressed decides for a message that names none of the member's keys: its version did not list readers, or their
 // only computer had been removed. Those from before they had a computer, or had claimed the room, were only for leads.
-func (c *laterComputer) lacksUnaddressed(ctx context.Context, a *asking, row int64, fields map[marketplace.Field]string) (bool, error) {
-	about, _ := marketplace.ParseID(fields[marketplace.FieldLetterAbout])
-	var written, claimed marketplace.Clock
+func (c *laterComputer) lacksUnaddressed(ctx context.Context, a *asking, row int64, fields map[core.Field]string) (bool, error) {
+	about, _ := core.ParseID(fields[core.FieldLetterAbout])
+	var written, claimed core.Clock
 	_, err := one(ctx, a, `SELECT clock, (SELECT coalesce(max(clock), 0) FROM entry
 			WHERE aggregate = (SELECT room FROM booking WHERE id = ?2) AND instr(body, ?3)) FROM entry WHERE id = ?1`,
-		[]any{row, about, []byte(marketplace.RoomClaimed{}.Kind())}, &written, &claimed)
+		[]any{row, about, []byte(core.RoomClaimed{}.Kind())}, &written, &claimed)
 	lacks := c.lacksRing || written < c.joined
 	if readersIn(fields) != nil {
-		lacks = slices.ContainsFunc(a.sys.Removals(), func(r marketplace.Removal) bool {
+		lacks = slices.ContainsFunc(a.sys.Removals(), func(r core.Removal) bool {
 			removed := a.sys.Devices[r.Device]
 			return removed != nil && removed.Person == c.Person && r.At <= written.Instant()
 		})
@@ -383,15 +386,15 @@ func fileKeys(ctx context.Context, a *asking, rows []int64, passed map[boxSum]bo
 	return found, nil
 }
 
-func passKeys(c *marketplace.Device, keys []passedKey) (due []marketplace.Draft) {
-	for some := range slices.Chunk(keys, marketplace.MaxKeysPassed) {
-		fact, lines := &marketplace.KeysPassed{Person: c.Person, Device: c.ID}, make([]string, len(some))
+func passKeys(c *core.Device, keys []passedKey) (due []core.Draft) {
+	for some := range slices.Chunk(keys, core.MaxKeysPassed) {
+		fact, lines := &core.KeysPassed{Person: c.Person, Device: c.ID}, make([]string, len(some))
 		for i, k := range some {
 			fact.Sums, lines[i] = append(fact.Sums, sumOf(k.key[:])), k.String()
 		}
-		due = append(due, marketplace.Draft{Fact: fact, Private: marketplace.Private{Seal: []marketplace.Seal{{
-			Class: marketplace.ClassB, Keys: [][32]byte{c.Recipient},
-			Fields: map[marketplace.Field]string{marketplace.FieldFileKeys: strings.Join(lines, "\n")},
+		due = append(due, core.Draft{Fact: fact, Private: core.Private{Seal: []core.Seal{{
+			Class: core.ClassB, Keys: [][32]byte{c.Recipient},
+			Fields: map[core.Field]string{core.FieldFileKeys: strings.Join(lines, "\n")},
 		}}}})
 	}
 	return due

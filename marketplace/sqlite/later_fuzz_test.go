@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 )
 
@@ -21,7 +21,7 @@ func FuzzPassedKeys(f *testing.F) {
 				}
 			}
 		}
-		if readers := readersIn(map[marketplace.Field]string{marketplace.FieldLetterReaders: text}); len(readers) > len(text)/32 {
+		if readers := readersIn(map[core.Field]string{core.FieldLetterReaders: text}); len(readers) > len(text)/32 {
 			t.Errorf("got %d readers from %d bytes", len(readers), len(text))
 		}
 	})

@@ -6,7 +6,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -20,20 +21,20 @@ func (a *asking) fillNote(ctx context.Context, g *notice.Agreement) error {
 		return err
 	}
 	fields, err := typedRequest(trialView{ctx, a}, b)
-	g.Note = fields[marketplace.FieldNote]
+	g.Note = fields[core.FieldNote]
 	return err
 }
 
 // typedRequest opens a request, unless Settle wrote its note, which may then list the guest's needs.
-func typedRequest(v marketplace.View, b *marketplace.Booking) (map[marketplace.Field]string, error) {
+func typedRequest(v command.View, b *core.Booking) (map[core.Field]string, error) {
 	guest, err := v.Arrival(b.Facts.People[0])
-	if marketplace.CodeOf(err) == marketplace.NotFound {
+	if core.CodeOf(err) == core.NotFound {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
 	}
 	for _, call := range guest.Calls {
-		if slices.ContainsFunc(call.Asks, func(ask marketplace.CallAsk) bool { return ask.Request == b.ID }) {
+		if slices.ContainsFunc(call.Asks, func(ask core.CallAsk) bool { return ask.Request == b.ID }) {
 			return nil, nil
 		}
 	}
@@ -42,18 +43,18 @@ func typedRequest(v marketplace.View, b *marketplace.Booking) (map[marketplace.F
 
 // releaseNotes gives the node the notes of requests that the user is making now, so never one typed before a trust allowed
 // it. A note about sharers stays with the lead, because a copy is erased with only one guest.
-func (d *shareDuties) releaseNotes(a *asking, v marketplace.View, guests []marketplace.ID) (due []marketplace.Draft, _ error) {
+func (d *shareDuties) releaseNotes(a *asking, v command.View, guests []core.ID) (due []core.Draft, _ error) {
 	requests, err := a.ids(d.ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE p.arrival IN `+myPeople+` AND b.state = {booking: requested} AND b.lead = ?2`, list(guests), a.me.Person)
 	for i := 0; i < len(requests) && err == nil; i++ {
-		var drafts []marketplace.Draft
+		var drafts []core.Draft
 		drafts, err = d.releaseNote(a, v, requests[i])
 		due = append(due, drafts...)
 	}
 	return due, err
 }
 
-func (d *shareDuties) releaseNote(a *asking, v marketplace.View, booking marketplace.ID) ([]marketplace.Draft, error) {
+func (d *shareDuties) releaseNote(a *asking, v command.View, booking core.ID) ([]core.Draft, error) {
 	room, err := v.RoomOfBooking(booking)
 	if err != nil {
 		return nil, err
@@ -72,8 +73,8 @@ func (d *shareDuties) releaseNote(a *asking, v marketplace.View, booking marketp
 		return nil, err
 	}
 	s.about, s.node = r.id, to.Node.Device
-	open := func() (map[marketplace.Field]string, error) { return typedRequest(v, b) }
-	return d.share(s, b.Facts.People[0], b.NamesIn(), open, marketplace.FieldNote)
+	open := func() (map[core.Field]string, error) { return typedRequest(v, b) }
+	return d.share(s, b.Facts.People[0], b.NamesIn(), open, core.FieldNote)
 }
 
 // noteByEmail adds the note if it was released to this node.
@@ -92,6 +93,6 @@ func (a *asking) noteByEmail(ctx context.Context, g *notice.Agreement) error {
 		return err
 	}
 	fields, _, err := a.sharedContact(ctx, r.id, guest, b.NamesIn())
-	g.Note = fields[marketplace.FieldNote]
+	g.Note = fields[core.FieldNote]
 	return err
 }

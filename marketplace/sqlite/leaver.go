@@ -4,36 +4,38 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/notice"
 )
 
-func (x helpIndex) Left(person marketplace.ID, since marketplace.Instant) ([]*marketplace.Entry, error) {
+func (x helpIndex) Left(person core.ID, since core.Instant) ([]*core.Entry, error) {
 	return x.entries("id IN (SELECT entry FROM statement WHERE kind = ?1) AND (?2 OR instr(body, ?3)) AND (clock >> 16) / 1000 >= ?4",
-		marketplace.MemberLeft{}.Kind(), person.IsZero(), person[:], since)
+		core.MemberLeft{}.Kind(), person.IsZero(), person[:], since)
 }
 
-func (x helpIndex) ArrivalsOf(person marketplace.ID) ([]marketplace.OpenArrival, error) {
+func (x helpIndex) ArrivalsOf(person core.ID) ([]command.OpenArrival, error) {
 	return collect(x.ctx, x.a, `SELECT id, lead, pastoral, org FROM arrival WHERE at >= ?2 AND closed = 0 AND ?1 IN (lead, pastoral)
-		ORDER BY at DESC, id`, []any{person, x.a.now - marketplace.JourneyLasts*day},
-		func(a *marketplace.OpenArrival) []any { return []any{&a.ID, &a.Lead, &a.Pastoral, &a.Org} })
+		ORDER BY at DESC, id`, []any{person, x.a.now - guests.JourneyLasts*day},
+		func(a *command.OpenArrival) []any { return []any{&a.ID, &a.Lead, &a.Pastoral, &a.Org} })
 }
 
-func (x helpIndex) AgreementsOf(person marketplace.ID) ([]marketplace.OpenAgreement, error) {
+func (x helpIndex) AgreementsOf(person core.ID) ([]command.OpenAgreement, error) {
 	return collect(x.ctx, x.a, `SELECT arrival, lead, ifnull(host, owner), guest_org, asked_at FROM booking
 			WHERE state IN ({booking: requested, accepted, confirmed, arrived}) AND ?1 IN (lead, ifnull(host, owner))
 			AND ends >= ?2 AND (deadline = 0 OR deadline >= ?3)
 		UNION ALL SELECT p.arrival, p.lead, o.volunteer, p.guest_org, p.asked_at FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			WHERE (p.state = {pairing: accepted} AND (p.at = 0 OR p.at >= ?4) OR p.state = {pairing: asked} AND p.deadline >= ?3)
 			AND ?1 IN (p.lead, o.volunteer)`, []any{person, x.a.today, x.a.now, x.a.now - day},
-		func(g *marketplace.OpenAgreement) []any {
+		func(g *command.OpenAgreement) []any {
 			return []any{&g.Arrival, &g.Lead, &g.Person, &g.GuestOrg, &g.Asked}
 		})
 }
 
-func (x helpIndex) KeptOn(devices []marketplace.DeviceID) ([]marketplace.KeptRecords, error) {
+func (x helpIndex) KeptOn(devices []core.DeviceID) ([]command.KeptRecords, error) {
 	if len(devices) == 0 {
 		return nil, nil
 	}
@@ -41,10 +43,10 @@ func (x helpIndex) KeptOn(devices []marketplace.DeviceID) ([]marketplace.KeptRec
 }
 
 // leaverDuties hands over the work of people who have left.
-type leaverDuties struct{ people []marketplace.ID }
+type leaverDuties struct{ people []core.ID }
 
 // Duties implements dutySource.
-func (d *leaverDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
+func (d *leaverDuties) Duties(v command.View) ([]core.Draft, error) {
 	return leaver.Duties(v, d.people)
 }
 
@@ -54,12 +56,12 @@ func (t *tx) watchHandovers(ctx context.Context, f *folded) error {
 	case f.arrival != nil && !f.arrival.Closed:
 		t.watchLeaver(f.arrival.Lead())
 		t.watchLeaver(f.arrival.Pastoral())
-	case f.room != nil && f.room.State != marketplace.RoomRetired:
+	case f.room != nil && f.room.State != core.RoomRetired:
 		t.watchKeeper(f.room.Keeper)
-	case f.offer != nil && f.offer.State != marketplace.OfferClosed:
+	case f.offer != nil && f.offer.State != core.OfferClosed:
 		t.watchKeeper(f.offer.Keeper)
 	case f.statement != nil:
-		if left, ok := f.statement.Fact.(*marketplace.MemberLeft); ok {
+		if left, ok := f.statement.Fact.(*core.MemberLeft); ok {
 			t.watchLeaver(left.Person)
 		}
 	}
@@ -69,13 +71,13 @@ func (t *tx) watchHandovers(ctx context.Context, f *folded) error {
 	return t.watchKeys(ctx, f)
 }
 
-func (t *tx) watchKeeper(id marketplace.DeviceID) {
+func (t *tx) watchKeeper(id core.DeviceID) {
 	if d := t.sys.Devices[id]; d != nil && d.Revoked {
 		t.watchLeaver(d.Person)
 	}
 }
 
-func (t *tx) watchLeaver(person marketplace.ID) {
+func (t *tx) watchLeaver(person core.ID) {
 	if !t.sys.HasLeft(person, 0) {
 		return
 	}

@@ -6,16 +6,18 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 func writeEmptyLetters(tb testing.TB, s *sqlite.Store, n int) {
-	text := map[marketplace.Field]string{marketplace.FieldLetterText: strings.Repeat(" ", 1500)}
-	letter := marketplace.SealLetter{Keys: [][32]byte{{9}}, Fields: text}
-	do(tb, s, marketplace.Batch{Commands: slices.Repeat([]marketplace.Command{letter}, n)})
+	text := map[core.Field]string{core.FieldLetterText: strings.Repeat(" ", 1500)}
+	letter := members.SealLetter{Keys: [][32]byte{{9}}, Fields: text}
+	do(tb, s, command.Batch{Commands: slices.Repeat([]command.Command{letter}, n)})
 }
 
 func TestRaceAGuardianTriesEachEmptyLetterOnce(t *testing.T) {
@@ -25,7 +27,7 @@ func TestRaceAGuardianTriesEachEmptyLetterOnce(t *testing.T) {
 	writeEmptyLetters(t, w.ward, 70)
 	w.share(w.ward, w.guardian, other)
 	triedInVain := func(s *sqlite.Store, secrets ...[32]byte) int {
-		q := letterrows.Query{Secrets: append(s.GuardianSecrets(), secrets...), Failed: map[marketplace.ID]bool{}, Remember: true}
+		q := letterrows.Query{Secrets: append(s.GuardianSecrets(), secrets...), Failed: map[core.ID]bool{}, Remember: true}
 		_, err := s.OpenLetters(t.Context(), q)
 		expect.NoError(t, err)
 		return len(q.Failed)

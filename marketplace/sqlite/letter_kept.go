@@ -4,8 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/sync/oplog"
 )
@@ -16,14 +17,14 @@ const settingKept = "letters.kept"
 // keepConcerns rewrites that record before any letter expires. Every computer that has had a guardian's key does so,
 // whether or not it has a concern.
 func (t *tx) keepConcerns(ctx context.Context) error {
-	today, secrets := marketplace.DateOf(t.now), t.s.GuardianSecrets()
-	expiring, err := one(ctx, t, `SELECT 1 FROM letter WHERE at < ?`, []any{marketplace.Instant(today-marketplace.LetterKept+1) * day}, nil)
+	today, secrets := core.DateOf(t.now), t.s.GuardianSecrets()
+	expiring, err := one(ctx, t, `SELECT 1 FROM letter WHERE at < ?`, []any{core.Instant(today-members.LetterKept+1) * day}, nil)
 	if err != nil || !expiring || len(secrets) == 0 {
 		return err
 	}
 	me, _ := t.sys.ActorOf(t.s.Device())
-	a := &asking{querier: t, s: t.s, sys: t.sys, me: me, today: marketplace.DateOf(t.certainNow())}
-	a.people, a.orgs = map[marketplace.ID]string{}, map[string]string{}
+	a := &asking{querier: t, s: t.s, sys: t.sys, me: me, today: core.DateOf(t.certainNow())}
+	a.people, a.orgs = map[core.ID]string{}, map[string]string{}
 	guardians, err := a.guardianDetails(ctx)
 	if err != nil || !speakup.HasReadHere(guardians, secrets) {
 		return err
@@ -37,7 +38,7 @@ func (t *tx) keepConcerns(ctx context.Context) error {
 	}
 	var expired []letterrows.Copy
 	for _, l := range letters {
-		if today >= marketplace.LetterKeptUntil(l.Clock.Instant().Date()) {
+		if today >= members.LetterKeptUntil(l.Clock.Instant().Date()) {
 			expired = append(expired, l.Copy())
 		}
 	}
@@ -59,7 +60,7 @@ func (a *asking) copiedLetters(ctx context.Context, q letterrows.Query) (found [
 		exists, err := one(ctx, a, `SELECT e.id FROM aggregate g CROSS JOIN entry e ON e.aggregate = g.id
 			WHERE g.subject = ? AND g.kind = {aggregate: letter} AND e.id NOT IN (SELECT entry FROM erased)
 				AND NOT EXISTS (SELECT 1 FROM part WHERE entry = e.id AND state = ?)
-			ORDER BY e.outcome <> {outcome: applied}, e.clock LIMIT 1`, []any{marketplace.ID(content.ID), oplog.Erased}, &row)
+			ORDER BY e.outcome <> {outcome: applied}, e.clock LIMIT 1`, []any{core.ID(content.ID), oplog.Erased}, &row)
 		if err != nil {
 			return nil, err
 		}

@@ -4,8 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -17,17 +18,17 @@ const settingLosses = "letters.lost"
 const removedLetters = `SELECT g.subject, e.id FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate
 	WHERE e.outcome <> {outcome: applied} AND e.why IN ('revoked', 'membership') AND g.kind = {aggregate: letter}`
 
-func readLosses(ctx context.Context, q querier, secrets [][32]byte, today marketplace.Date) ([]letterrows.Loss, error) {
+func readLosses(ctx context.Context, q querier, secrets [][32]byte, today core.Date) ([]letterrows.Loss, error) {
 	var record string
 	_, err := one(ctx, q, `SELECT value FROM setting WHERE key = ?`, []any{settingLosses}, &record)
-	expired := func(l letterrows.Loss) bool { return today > marketplace.LetterKeptUntil(l.Written) }
+	expired := func(l letterrows.Loss) bool { return today > members.LetterKeptUntil(l.Written) }
 	return slices.DeleteFunc(letterrows.OpenLosses(record, secrets), expired), err
 }
 
 // noteLosses records the letters in a range of rows before they go, if this is a guardian's computer. Afterwards nobody
 // could tell that one was a concern.
 func (t *tx) noteLosses(ctx context.Context, from, to int64, cause letterrows.Cause) error {
-	if me, _ := t.sys.ActorOf(t.s.Device()); !me.Roles.Has(marketplace.RoleGuardian) {
+	if me, _ := t.sys.ActorOf(t.s.Device()); !me.Roles.Has(core.RoleGuardian) {
 		return nil
 	}
 	letters, err := entriesWhere(ctx, t, `id BETWEEN ? AND ?
@@ -35,8 +36,8 @@ func (t *tx) noteLosses(ctx context.Context, from, to int64, cause letterrows.Ca
 	if err != nil || len(letters) == 0 {
 		return err
 	}
-	secrets, today := t.s.GuardianSecrets(), marketplace.DateOf(t.now)
-	all, err := readLosses(ctx, t, secrets, marketplace.DateOf(t.certainNow()))
+	secrets, today := t.s.GuardianSecrets(), core.DateOf(t.now)
+	all, err := readLosses(ctx, t, secrets, core.DateOf(t.certainNow()))
 	if err != nil || len(secrets) == 0 {
 		return err
 	}
@@ -54,7 +55,7 @@ func (t *tx) noteLosses(ctx context.Context, from, to int64, cause letterrows.Ca
 		}
 		loss := letterrows.Loss{Letter: e.entry.Subject, Written: e.entry.Clock.Instant().Date(), Noticed: today, Cause: cause}
 		opened, _ := identity.OpenLetter(p.Sealed[0], nil, keys...) // most are for others
-		loss.Identify(opened.Fields[uint(marketplace.FieldConcernHeader)])
+		loss.Identify(opened.Fields[uint(core.FieldConcernHeader)])
 		all = append(all, loss)
 	}
 	record, err := letterrows.SealLosses(all, secrets[0])
@@ -80,16 +81,16 @@ func (a *asking) letterLosses(ctx context.Context, secrets [][32]byte) ([]letter
 	if err != nil {
 		return nil, err
 	}
-	recorded := map[marketplace.ID]bool{}
+	recorded := map[core.ID]bool{}
 	for _, l := range all {
 		recorded[l.Letter] = true
 	}
 	err = a.each(ctx, `SELECT l.id, l.at FROM letter l CROSS JOIN part p ON p.entry = l.entry WHERE p.state = ?`,
 		[]any{oplog.Erased}, func(scan scanner) error {
-			var id marketplace.ID
-			var at marketplace.Instant
+			var id core.ID
+			var at core.Instant
 			err := scan(&id, &at)
-			if !recorded[id] && a.today <= marketplace.LetterKeptUntil(at.Date()) {
+			if !recorded[id] && a.today <= members.LetterKeptUntil(at.Date()) {
 				all = append(all, letterrows.Loss{Letter: id, Written: at.Date(), Cause: letterrows.ErasedUnread})
 			}
 			return err

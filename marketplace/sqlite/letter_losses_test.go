@@ -6,7 +6,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
@@ -16,21 +20,21 @@ import (
 func (w *speakUpTrust) guardianSees() (all []speakup.Concern, warnings string, waiting int) {
 	in, ctx := speakup.ForGuardian(w.guardian), w.t.Context()
 	all = sure(in.Concerns(ctx))
-	return all, strings.Join(sure(in.Warnings(ctx, all)), "\n"), sure(in.Waiting(ctx, marketplace.DateOf(w.clock.Now())))
+	return all, strings.Join(sure(in.Warnings(ctx, all)), "\n"), sure(in.Waiting(ctx, core.DateOf(w.clock.Now())))
 }
 
 // raiseAndShare returns the command that erases the concern's letter, as older versions do when they erase a member.
-func (w *speakUpTrust) raiseAndShare() marketplace.Command {
-	draft := speakup.Draft{Text: concernText, To: []marketplace.Guardian{w.named("Gail Frost")}}
+func (w *speakUpTrust) raiseAndShare() command.Command {
+	draft := speakup.Draft{Text: concernText, To: []members.Guardian{w.named("Gail Frost")}}
 	raised := sure(speakup.Raise(w.t.Context(), w.ward, draft))
 	w.share(w.ward)
-	return marketplace.EraseSubject{Subject: marketplace.SubjectOf(raised.Entry)}
+	return amend.EraseSubject{Subject: core.SubjectOf(raised.Entry)}
 }
 
 func TestAConcernOutlastsTheRemovalOfItsComputerButNotAnErasure(t *testing.T) {
 	w := newSpeakUpTrust(t)
 	erase, first := w.raiseAndShare(), uint64(1)
-	do(t, w.coordinator, marketplace.RevokeDevice{Device: w.ward.Device(), Reason: marketplace.ReasonLost, LastGood: &first})
+	do(t, w.coordinator, members.RevokeDevice{Device: w.ward.Device(), Reason: core.ReasonLost, LastGood: &first})
 	w.share(w.guardian) // which gets the concern and the removal together
 	all, warnings, waiting := w.guardianSees()
 	expect.Equal(t, []any{len(all), warnings, waiting}, []any{1, "", 1})
@@ -70,7 +74,7 @@ func TestAGuardianHearsOfAConcernThatAForkCutOff(t *testing.T) {
 	twin := open(copied)
 	w.ward = open(dir)
 	next := ownLength(t, twin) + 1
-	do(t, twin, marketplace.AddHome{LodgerLimit: 1, Address: "2 Mill Lane"})
+	do(t, twin, rooms.AddHome{LodgerLimit: 1, Address: "2 Mill Lane"})
 	w.raise()
 	w.share(w.ward, w.guardian)
 	_, _, err := w.guardian.Fork(ctx, sure(runFrom(ctx, w.ward, device, next)), sure(runFrom(ctx, twin, device, next)))

@@ -3,26 +3,28 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Commands look for this at run time.
 var _ interface {
-	Links(kind string, record marketplace.ID) ([]*marketplace.Entry, error)
+	Links(kind string, record core.ID) ([]*core.Entry, error)
 } = helpIndex{}
 
 // projectLink lists a statement that links two records under each of them; nil removes it. own is as in projectNotice.
-func projectLink(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, _ error) {
+func projectLink(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own bool, _ error) {
 	if e == nil {
 		return false, t.exec(ctx, "DELETE FROM link WHERE statement = ?", a.id)
 	}
-	var one, other marketplace.ID
+	var one, other core.ID
 	switch f := e.Fact.(type) {
-	case *marketplace.MovePlanned:
+	case *core.MovePlanned:
 		one, other = f.Booking, f.Instead
-	case *marketplace.StayAgreed:
+	case *core.StayAgreed:
 		one, other = f.Booking, f.Room
-	case *marketplace.BedShared:
+	case *core.BedShared:
 		one, other = f.Kept, f.Other
 	default:
 		return false, nil
@@ -37,7 +39,7 @@ func projectLink(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry)
 }
 
 // Links returns the statements of a kind that name a record, oldest first.
-func (x helpIndex) Links(kind string, record marketplace.ID) ([]*marketplace.Entry, error) {
+func (x helpIndex) Links(kind string, record core.ID) ([]*core.Entry, error) {
 	entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM link WHERE record = ? AND kind = ?)", record, kind)
 	return foldable(entries), err
 }
@@ -46,10 +48,10 @@ func (x helpIndex) Links(kind string, record marketplace.ID) ([]*marketplace.Ent
 type linkDuties struct {
 	ctx     context.Context // of the transaction
 	t       *tx
-	changed []marketplace.ID
+	changed []core.ID
 }
 
-func (t *tx) watchLinks(ctx context.Context, room marketplace.ID) {
+func (t *tx) watchLinks(ctx context.Context, room core.ID) {
 	d, ok := t.dutySources[dutyKey{turn: linkTurn}].(*linkDuties)
 	if !ok {
 		d = &linkDuties{ctx: ctx, t: t}
@@ -59,7 +61,7 @@ func (t *tx) watchLinks(ctx context.Context, room marketplace.ID) {
 }
 
 // Duties implements dutySource.
-func (d *linkDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ error) {
+func (d *linkDuties) Duties(v command.View) (due []core.Draft, _ error) {
 	rooms, err := (&asking{querier: d.t}).ids(d.ctx, `SELECT DISTINCT r.id FROM link l CROSS JOIN aggregate g ON g.subject IN (l.record, l.other)
 		CROSS JOIN room r ON r.room = g.id WHERE l.record IN `+myPeople+` AND r.keeper = ?2 ORDER BY 1`, list(d.changed), v.Actor().Device)
 	for _, id := range rooms {
@@ -67,7 +69,7 @@ func (d *linkDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ erro
 		if err != nil {
 			return nil, err
 		}
-		drafts, err := r.SameBedDuties(v)
+		drafts, err := bookings.SameBedDuties(r, v)
 		if err != nil {
 			return nil, err
 		}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
@@ -24,7 +24,7 @@ func deviceOfRow(row int64) int64 { return row >> seqBits }
 func seqOfRow(row int64) uint64 { return uint64(row & maxSeq) }
 
 // entryRow returns the row id of the entry at ref. For an unknown device it returns zero, which matches no row.
-func entryRow(ctx context.Context, q querier, ref marketplace.Ref) (int64, error) {
+func entryRow(ctx context.Context, q querier, ref core.Ref) (int64, error) {
 	if ref.Seq == 0 || ref.Seq > maxSeq {
 		return 0, nil
 	}
@@ -36,43 +36,43 @@ func entryRow(ctx context.Context, q querier, ref marketplace.Ref) (int64, error
 }
 
 // refOfRow returns the ref of the entry in a row, or zero for row 0.
-func refOfRow(ctx context.Context, q querier, row int64) (marketplace.Ref, error) {
+func refOfRow(ctx context.Context, q querier, row int64) (core.Ref, error) {
 	if row == 0 {
-		return marketplace.Ref{}, nil
+		return core.Ref{}, nil
 	}
 	id, err := deviceKey(ctx, q, deviceOfRow(row))
 	if id.IsZero() || err != nil {
-		return marketplace.Ref{}, err
+		return core.Ref{}, err
 	}
-	return marketplace.Ref{Device: id, Seq: seqOfRow(row)}, nil
+	return core.Ref{Device: id, Seq: seqOfRow(row)}, nil
 }
 
 // deviceNumbers caches the devices' numbers for one connection. A committed number never changes.
 type deviceNumbers struct {
-	keys map[int64]marketplace.DeviceID
-	ids  map[marketplace.DeviceID]int64
+	keys map[int64]core.DeviceID
+	ids  map[core.DeviceID]int64
 }
 
 func newDeviceNumbers() *deviceNumbers {
-	return &deviceNumbers{keys: map[int64]marketplace.DeviceID{}, ids: map[marketplace.DeviceID]int64{}}
+	return &deviceNumbers{keys: map[int64]core.DeviceID{}, ids: map[core.DeviceID]int64{}}
 }
 
-func (n *deviceNumbers) of(id marketplace.DeviceID) (int64, bool) {
+func (n *deviceNumbers) of(id core.DeviceID) (int64, bool) {
 	number, ok := n.ids[id]
 	return number, ok
 }
 
-func (n *deviceNumbers) key(number int64) (marketplace.DeviceID, bool) {
+func (n *deviceNumbers) key(number int64) (core.DeviceID, bool) {
 	id, ok := n.keys[number]
 	return id, ok
 }
 
-func (n *deviceNumbers) put(number int64, id marketplace.DeviceID) {
+func (n *deviceNumbers) put(number int64, id core.DeviceID) {
 	n.ids[id], n.keys[number] = number, id
 }
 
 // deviceNumber returns a device's number, or zero if it is unknown.
-func deviceNumber(ctx context.Context, q querier, id marketplace.DeviceID) (number int64, err error) {
+func deviceNumber(ctx context.Context, q querier, id core.DeviceID) (number int64, err error) {
 	known := deviceNumbersOf(q)
 	if n, ok := known.of(id); ok {
 		return n, nil
@@ -85,7 +85,7 @@ func deviceNumber(ctx context.Context, q querier, id marketplace.DeviceID) (numb
 }
 
 // deviceKey returns the device with a number, or zero if there is none.
-func deviceKey(ctx context.Context, q querier, number int64) (id marketplace.DeviceID, err error) {
+func deviceKey(ctx context.Context, q querier, number int64) (id core.DeviceID, err error) {
 	known := deviceNumbersOf(q)
 	if id, ok := known.key(number); ok {
 		return id, nil
@@ -133,7 +133,7 @@ type deviceLog struct {
 }
 
 // findLog returns the state of a device's log, or zero if it is unknown. The transaction caches it.
-func (t *tx) findLog(ctx context.Context, id marketplace.DeviceID) (l deviceLog, err error) {
+func (t *tx) findLog(ctx context.Context, id core.DeviceID) (l deviceLog, err error) {
 	l, known := t.logs[id]
 	if known {
 		return l, nil
@@ -147,7 +147,7 @@ func (t *tx) findLog(ctx context.Context, id marketplace.DeviceID) (l deviceLog,
 }
 
 // log is like findLog, but creates the row of a new device.
-func (t *tx) log(ctx context.Context, id marketplace.DeviceID) (deviceLog, error) {
+func (t *tx) log(ctx context.Context, id core.DeviceID) (deviceLog, error) {
 	l, err := t.findLog(ctx, id)
 	if err != nil || l.number != 0 {
 		return l, err
@@ -176,8 +176,8 @@ func (t *tx) putHead(ctx context.Context, l *deviceLog, head oplog.SignedHead, c
 	}
 	l.since += int64(size)
 	l.tip = oplog.Tip{Seq: head.Seq, Hash: head.Hash, Clock: clock}
-	t.logs[marketplace.DeviceID(head.Device)] = *l
-	if marketplace.DeviceID(head.Device) != t.meta.self {
+	t.logs[core.DeviceID(head.Device)] = *l
+	if core.DeviceID(head.Device) != t.meta.self {
 		t.logsMoved()
 		t.received[l.number] = head.Seq
 	}
@@ -195,13 +195,13 @@ func (t *tx) putHead(ctx context.Context, l *deviceLog, head oplog.SignedHead, c
 type storedEntry struct {
 	row         int64
 	hash        oplog.Hash
-	entry       *marketplace.Entry
-	aggregate   marketplace.AggregateKind // the aggregate of its kind; unknown for a kind of a newer version
-	birth       bool                      // this entry creates its aggregate
-	malformed   bool                      // the kind is known, but the facts do not fit it
-	outcome     marketplace.Outcome
+	entry       *core.Entry
+	aggregate   core.AggregateKind // the aggregate of its kind; unknown for a kind of a newer version
+	birth       bool               // this entry creates its aggregate
+	malformed   bool               // the kind is known, but the facts do not fit it
+	outcome     core.Outcome
 	why         string
-	deleteAfter marketplace.Date // of the private part; not filled in for an entry that is being appended
+	deleteAfter core.Date // of the private part; not filled in for an entry that is being appended
 }
 
 // whyAhead marks a future-dated entry: its clock is more than oplog.FutureLimit ahead of this machine's. Folds skip it
@@ -209,25 +209,25 @@ type storedEntry struct {
 const whyAhead = "ahead"
 
 func (e *storedEntry) futureDated() bool {
-	return e.outcome == marketplace.Waiting && e.why == whyAhead
+	return e.outcome == core.Waiting && e.why == whyAhead
 }
 
 // decodeFacts decodes an entry's facts. Fact is nil for an unknown kind, version or key. It is also nil for facts that do not
 // fit their kind; such an entry is malformed and permanently void. A readable attached entry gets its record as its
 // subject.
 func decodeFacts(e *oplog.Entry) storedEntry {
-	s := storedEntry{entry: &marketplace.Entry{
-		Ref:     marketplace.Ref{Device: marketplace.DeviceID(e.Device), Seq: e.Seq},
-		Clock:   marketplace.Clock(e.Clock),
-		Subject: marketplace.ID(e.Subject),
+	s := storedEntry{entry: &core.Entry{
+		Ref:     core.Ref{Device: core.DeviceID(e.Device), Seq: e.Seq},
+		Clock:   core.Clock(e.Clock),
+		Subject: core.ID(e.Subject),
 		Kind:    e.Kind,
 		Version: uint(e.Version),
 	}}
-	fact, aggregate, begins, ok := marketplace.NewFact(e.Kind, uint(e.Version))
+	fact, aggregate, begins, ok := core.NewFact(e.Kind, uint(e.Version))
 	if !ok {
 		return s
 	}
-	about, attached := fact.(marketplace.Attached)
+	about, attached := fact.(core.Attached)
 	if !attached { // otherwise the record decides the kind
 		s.aggregate = aggregate
 	}
@@ -249,14 +249,14 @@ func decodeFacts(e *oplog.Entry) storedEntry {
 }
 
 // decodeRow decodes a row of the entry table.
-func decodeRow(row int64, device marketplace.DeviceID, hash, body []byte, outcome marketplace.Outcome, why string) (storedEntry, error) {
+func decodeRow(row int64, device core.DeviceID, hash, body []byte, outcome core.Outcome, why string) (storedEntry, error) {
 	e, err := oplog.DecodeBody(oplog.Position{Device: oplog.DeviceID(device), Seq: seqOfRow(row)}, body)
 	if err != nil || len(hash) != len(oplog.Hash{}) {
 		return storedEntry{}, errors.Join(db.ErrDamaged, err)
 	}
 	s := decodeFacts(&e)
 	s.row, s.hash, s.outcome, s.why = row, oplog.Hash(hash), outcome, why
-	s.deleteAfter = marketplace.Date(e.DeleteAfter)
+	s.deleteAfter = core.Date(e.DeleteAfter)
 	return s, nil
 }
 
@@ -295,14 +295,14 @@ func scanEntry(ctx context.Context, q querier, scan scanner) (storedEntry, error
 	if err != nil {
 		return storedEntry{}, err
 	}
-	return decodeRow(row, device, hash, body, marketplace.Outcome(outcome), why)
+	return decodeRow(row, device, hash, body, core.Outcome(outcome), why)
 }
 
 func sortEntries(all []storedEntry) {
 	slices.SortFunc(all, func(a, b storedEntry) int { return compareEntries(a.entry, b.entry) })
 }
 
-func compareEntries(a, b *marketplace.Entry) int {
+func compareEntries(a, b *core.Entry) int {
 	switch {
 	case a.Before(b):
 		return -1

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
@@ -126,7 +126,7 @@ func isFault(err error) bool {
 // appendRun verifies a run before it writes anything, so that an invalid run leaves the transaction clean. It reuses
 // the result in ahead if that was verified against the current tip.
 func (t *tx) appendRun(ctx context.Context, run *oplog.Run, ahead *verifiedRun) (oplog.Verified, error) {
-	id := marketplace.DeviceID(run.Device)
+	id := core.DeviceID(run.Device)
 	log, err := t.findLog(ctx, id)
 	if err != nil {
 		return oplog.Verified{}, err
@@ -257,7 +257,7 @@ func (s *Store) Runs(ctx context.Context, of oplog.Range, f func(*oplog.Run) err
 
 // readRun reads from a seq to the next head. It returns nil if the log ends before from.
 func readRun(ctx context.Context, q querier, device oplog.DeviceID, from uint64) (*oplog.Run, error) {
-	number, err := deviceNumber(ctx, q, marketplace.DeviceID(device))
+	number, err := deviceNumber(ctx, q, core.DeviceID(device))
 	if err != nil || number == 0 || from < 1 || from > maxSeq {
 		return nil, err
 	}
@@ -395,7 +395,7 @@ func (t *tx) lookAhead(ctx context.Context, batch []joinedRun) (*lookahead, erro
 		if _, ok := tips[run.Device]; ok {
 			continue
 		}
-		log, err := t.findLog(ctx, marketplace.DeviceID(run.Device))
+		log, err := t.findLog(ctx, core.DeviceID(run.Device))
 		if err != nil {
 			return nil, err
 		}

@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
@@ -236,8 +236,8 @@ func (t *tx) unpackAll(ctx context.Context, packs string, args ...any) error {
 }
 
 // text returns the class A text of the entry at ref. It is empty if there is none or it was erased.
-func (s *Store) text(ctx context.Context, q querier, ref marketplace.Ref) (map[marketplace.Field]string, error) {
-	fields := map[marketplace.Field]string{}
+func (s *Store) text(ctx context.Context, q querier, ref core.Ref) (map[core.Field]string, error) {
+	fields := map[core.Field]string{}
 	row, err := entryRow(ctx, q, ref)
 	if err != nil || row == 0 {
 		return fields, err
@@ -246,7 +246,7 @@ func (s *Store) text(ctx context.Context, q querier, ref marketplace.Ref) (map[m
 		var field int64
 		var value string
 		err := scan(&field, &value)
-		fields[marketplace.Field(field)] = value
+		fields[core.Field(field)] = value
 		return err
 	})
 	return fields, err
@@ -303,7 +303,7 @@ func (s *Store) Owed(ctx context.Context, limit int) ([]Place, error) {
 // receiver goes by its own date.
 func (s *Store) Part(ctx context.Context, at Place) (part []byte, ok bool, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
-		row, err := entryRow(ctx, q, marketplace.Ref{Device: marketplace.DeviceID(at.Device), Seq: at.Seq})
+		row, err := entryRow(ctx, q, core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq})
 		if err != nil || row == 0 {
 			return err
 		}
@@ -319,7 +319,7 @@ func (s *Store) Part(ctx context.Context, at Place) (part []byte, ok bool, err e
 // with Invalid if the part does not match its entry.
 func (s *Store) PutPart(ctx context.Context, at Place, part []byte) error {
 	return s.write(ctx, func(t *tx) error {
-		row, err := entryRow(ctx, t, marketplace.Ref{Device: marketplace.DeviceID(at.Device), Seq: at.Seq})
+		row, err := entryRow(ctx, t, core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq})
 		if err != nil || row == 0 {
 			return err
 		}
@@ -337,7 +337,7 @@ func (s *Store) PutPart(ctx context.Context, at Place, part []byte) error {
 			return db.ErrDamaged
 		}
 		if len(body)+len(part) > oplog.MaxEntry || e.CheckPrivate(part) != nil {
-			return marketplace.Errorf(marketplace.Invalid, "Another computer sent an address, message or other private "+
+			return core.Errorf(core.Invalid, "Another computer sent an address, message or other private "+
 				"detail that has been damaged or altered. Settle did not save it.")
 		}
 		if err := t.showPart(ctx, row, part); err != nil {

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -17,28 +18,28 @@ import (
 type logWriter struct {
 	t      *tx
 	self   *identity.Device
-	actor  marketplace.Actor
+	actor  core.Actor
 	log    deviceLog
 	w      *oplog.Writer
 	sealer *sealer
-	links  []oplog.Link        // written and not yet under a signed head
-	at     time.Time           // the time of new entries; zero means the transaction's time
-	acted  bool                // the transaction is a person's act
-	saved  marketplace.Receipt // of that act
+	links  []oplog.Link    // written and not yet under a signed head
+	at     time.Time       // the time of new entries; zero means the transaction's time
+	acted  bool            // the transaction is a person's act
+	saved  command.Receipt // of that act
 }
 
 // sealedDraft is a draft with its sealed private part.
 type sealedDraft struct {
-	draft   marketplace.Draft
+	draft   core.Draft
 	private []byte
 }
 
 // openLog returns a writer at the end of the local log.
 func (t *tx) openLog(ctx context.Context, self *identity.Device) (*logWriter, error) {
-	id := marketplace.DeviceID(self.ID())
+	id := core.DeviceID(self.ID())
 	actor, ok := t.sys.ActorOf(id)
 	if !ok {
-		actor = marketplace.Actor{Device: id}
+		actor = core.Actor{Device: id}
 	}
 	log, err := t.log(ctx, id)
 	if err != nil {
@@ -53,8 +54,8 @@ func (t *tx) openLog(ctx context.Context, self *identity.Device) (*logWriter, er
 
 // writeDrafts writes a command's drafts and folds them. It fails unless all are in effect. So a rule that the fold checks and
 // the command misses causes a refusal, not an entry without effect.
-func (w *logWriter) writeDrafts(ctx context.Context, drafts []marketplace.Draft) (marketplace.Receipt, error) {
-	var r marketplace.Receipt
+func (w *logWriter) writeDrafts(ctx context.Context, drafts []core.Draft) (command.Receipt, error) {
+	var r command.Receipt
 	private, err := w.sealCommand(ctx, drafts)
 	if err != nil {
 		return r, err
@@ -64,10 +65,10 @@ func (w *logWriter) writeDrafts(ctx context.Context, drafts []marketplace.Draft)
 		if err != nil {
 			return r, err
 		}
-		ref := marketplace.Ref{Device: marketplace.DeviceID(l.Device), Seq: l.Seq}
+		ref := core.Ref{Device: core.DeviceID(l.Device), Seq: l.Seq}
 		r.Refs = append(r.Refs, ref)
-		r.Subjects = append(r.Subjects, marketplace.RecordOf(marketplace.ID(l.Subject), d.Fact))
-		r.Began = append(r.Began, marketplace.SubjectOf(ref))
+		r.Subjects = append(r.Subjects, core.RecordOf(core.ID(l.Subject), d.Fact))
+		r.Began = append(r.Began, core.SubjectOf(ref))
 	}
 	if err := w.makeRings(ctx); err != nil {
 		return r, err
@@ -94,17 +95,17 @@ func (w *logWriter) makeRings(ctx context.Context) error {
 	return nil
 }
 
-func (w *logWriter) inEffect(ctx context.Context, refs []marketplace.Ref) error {
+func (w *logWriter) inEffect(ctx context.Context, refs []core.Ref) error {
 	for _, ref := range refs {
-		var outcome marketplace.Outcome
+		var outcome core.Outcome
 		var why string
 		if _, err := one(ctx, w.t, `SELECT outcome, why FROM entry WHERE id = ?`, []any{rowID(w.log.number, ref.Seq)}, &outcome, &why); err != nil {
 			return err
 		}
-		if outcome == marketplace.Applied {
+		if outcome == core.Applied {
 			continue
 		}
-		e := marketplace.Errorf(marketplace.Changed, "You cannot do this at the moment. Nothing was changed. "+
+		e := core.Errorf(core.Changed, "You cannot do this at the moment. Nothing was changed. "+
 			"Check the latest details and try again.")
 		e.Err = errors.New("the change was not applied: " + why)
 		return e
@@ -190,11 +191,11 @@ func (t *tx) add(ctx context.Context, device int64, l *oplog.Link, d decoded) er
 	e := d.storedEntry
 	e.row, e.hash = rowID(device, l.Seq), l.Hash
 	if !t.meta.rehearsal && oplog.Ahead(l.Clock, t.now) {
-		e.outcome, e.why = marketplace.Waiting, whyAhead
+		e.outcome, e.why = core.Waiting, whyAhead
 	} else {
 		t.meta.clock = max(t.meta.clock, l.Clock)
 	}
-	if _, ok := e.entry.Fact.(*marketplace.MemberDated); ok {
+	if _, ok := e.entry.Fact.(*core.MemberDated); ok {
 		t.dated = append(t.dated, e.entry.Ref)
 	}
 	a, err := t.ensureAggregate(ctx, &e)

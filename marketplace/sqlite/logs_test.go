@@ -7,8 +7,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -32,7 +33,7 @@ type logs struct {
 func newLogs(tb markettest.TB, dir string, real bool) *logs {
 	l := &logs{tb: tb, dir: dir, links: map[oplog.DeviceID][]oplog.Link{}, heads: map[oplog.DeviceID][]oplog.SignedHead{}}
 	l.world = markettest.NewWorldWith(tb, markettest.Options{
-		Founding: func(f *marketplace.Founding) { f.Rehearsal, f.Recipient = !real, l.devices[0].Recipient() },
+		Founding: func(f *rooms.Founding) { f.Rehearsal, f.Recipient = !real, l.devices[0].Recipient() },
 		Key:      l.key,
 		Prove:    l.prove,
 	})
@@ -69,7 +70,7 @@ func (l *logs) device(id oplog.DeviceID) *identity.Device {
 	return nil
 }
 
-func (l *logs) prove(id marketplace.DeviceID, j *marketplace.MemberJoined) {
+func (l *logs) prove(id core.DeviceID, j *core.MemberJoined) {
 	l.take()
 	device := l.device(oplog.DeviceID(id))
 	if !l.noRecipient {
@@ -77,10 +78,10 @@ func (l *logs) prove(id marketplace.DeviceID, j *marketplace.MemberJoined) {
 	}
 	var s oplog.Signature
 	switch j.Proof {
-	case marketplace.ProofInvitation:
+	case core.ProofInvitation:
 		key := l.invitations[len(l.invitations)-1]
 		s = identity.UseInvitation(key, l.system, device.ID())
-	case marketplace.ProofSuccessor:
+	case core.ProofSuccessor:
 		s = identity.NameSuccessor(l.device(oplog.DeviceID(j.Of)), l.system, device.ID())
 	}
 	j.Signature = s[:]
@@ -122,7 +123,7 @@ func (l *logs) append(w markettest.Written) {
 		}
 	}
 	subject := oplog.ID(w.Entry.Subject)
-	if _, attached := w.Entry.Fact.(marketplace.Attached); attached {
+	if _, attached := w.Entry.Fact.(core.Attached); attached {
 		subject = oplog.ID{}
 	}
 	link, err := writer.Append(oplog.Clock(w.Entry.Clock).Time(), oplog.Draft{

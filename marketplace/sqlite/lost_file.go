@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 )
@@ -27,8 +27,8 @@ func clearLostFile(ctx context.Context, dir string, i *identity.Invitation, o Op
 	}
 	// The old key opens this person's details, and its passphrase must protect the new key too.
 	_, err = o.locks(dir).open(filepath.Join(dir, keysName))
-	if errors.Is(err, marketplace.ErrLocked) ||
-		marketplace.CodeOf(err) == marketplace.Unavailable && !errors.Is(err, identity.ErrNoSecret) {
+	if errors.Is(err, core.ErrLocked) ||
+		core.CodeOf(err) == core.Unavailable && !errors.Is(err, identity.ErrNoSecret) {
 		return "", err
 	}
 	if running(dir) {
@@ -44,7 +44,7 @@ func damaged(ctx context.Context, dir string, o Options) bool {
 		return isDamage(err)
 	}
 	_, _, err = dueMigrations(c)
-	if _, notOurs := errors.AsType[*marketplace.Error](err); notOurs { // a newer version's, or another program's
+	if _, notOurs := errors.AsType[*core.Error](err); notOurs { // a newer version's, or another program's
 		_ = c.Close() // it was only read
 		return false
 	}
@@ -71,7 +71,7 @@ func damaged(ctx context.Context, dir string, o Options) bool {
 	return isDamage(errors.Join(err, s.Close()))
 }
 
-func isDamage(err error) bool { return errors.Is(db.Explain(err), marketplace.ErrDamaged) }
+func isDamage(err error) bool { return errors.Is(db.Explain(err), core.ErrDamaged) }
 
 // Kept returns the new path of the damaged data file that Join replaced with this one, or "" if there was none.
 func (s *Store) Kept() string { return s.kept }
@@ -93,7 +93,7 @@ func setAside(dir string, now time.Time) (kept string, err error) {
 }
 
 func errFolderInUse(dir string) error {
-	return marketplace.Errorf(marketplace.Unavailable, "Settle is using %s. Close Settle, and stop settlectl node "+
+	return core.Errorf(core.Unavailable, "Settle is using %s. Close Settle, and stop settlectl node "+
 		"if it is running. Then try again.", dir)
 }
 
@@ -169,7 +169,7 @@ func markUsed(dir string, i *identity.Invitation) error {
 func refuseUsed(dir string, i *identity.Invitation) error {
 	for _, keyDir := range append(formerKeyDirs(dir), filepath.Join(dir, keysName)) {
 		if onDisk(usedMarker(keyDir, i)) {
-			return marketplace.Errorf(marketplace.Invalid, "You have already used this invitation, and it only works once. "+
+			return core.Errorf(core.Invalid, "You have already used this invitation, and it only works once. "+
 				"Ask your Settle registrar (who manages access) to add a computer for you. Nothing has been changed.").On("invitation")
 		}
 	}

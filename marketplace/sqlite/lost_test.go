@@ -6,14 +6,16 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // joinAfterLoss deletes a computer's data file, and joins again in its folder.
 func joinAfterLoss(t *testing.T, old, registrar *sqlite.Store, c *clock) *sqlite.Store {
-	i := sure(registrar.Invite(t.Context(), m.InvitePerson{Person: personAt(t, old)}))
+	i := sure(registrar.Invite(t.Context(), members.InvitePerson{Person: personAt(t, old)}))
 	expect.NoError(t, old.Close())
 	expect.NoError(t, os.Remove(filepath.Join(old.Dir(), "settle.db")))
 	s := sure(sqlite.Join(t.Context(), old.Dir(), i, sqlite.Options{Now: c.Now}))
@@ -34,8 +36,8 @@ func TestAHostAndTheOnlyLeadCarryOnAfterLosingTheirFiles(t *testing.T) {
 	w.lead = joinAfterLoss(t, w.lead, w.registrar, w.c)
 	expect.Equal(t, sure(w.lead.BookingDetail(ctx, w.booking)).Guest, guest)
 	expect.Len(t, sure(w.lead.Thread(ctx, w.booking)), 2)
-	offer := sure(w.next.Pairings(ctx, m.PairingFilter{}))[0].Offer
-	expect.NoError(t, w.lead.WithView(ctx, func(v m.View) error {
+	offer := sure(w.next.Pairings(ctx, volunteers.PairingFilter{}))[0].Offer
+	expect.NoError(t, w.lead.WithView(ctx, func(v command.View) error {
 		room := sure(v.Room(w.room))
 		expect.Equal(t, room.Keeper, w.next.Device())
 		expect.Equal(t, room.Free(room.Bookings[0].Facts.Dates), false)

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -30,7 +30,7 @@ func TestDiskFull(t *testing.T) {
 		}
 		break
 	}
-	if marketplace.CodeOf(refused) != marketplace.Unavailable || !strings.Contains(refused.Error(), "disk is full") {
+	if core.CodeOf(refused) != core.Unavailable || !strings.Contains(refused.Error(), "disk is full") {
 		t.Fatalf("on a full disk an act answers %v", refused)
 	}
 	wantSentence(t, refused)
@@ -71,7 +71,7 @@ func TestRaceLockedTooLong(t *testing.T) {
 	}
 	_, err = other.Do(context.Background(), pair())
 	wantSentence(t, err)
-	if marketplace.CodeOf(err) != marketplace.Unavailable || !strings.Contains(err.Error(), "another Settle window") {
+	if core.CodeOf(err) != core.Unavailable || !strings.Contains(err.Error(), "another Settle window") {
 		t.Errorf("while another writes: %v", err)
 	}
 	if _, err := other.Me(context.Background()); err != nil {
@@ -92,7 +92,7 @@ func TestNewerSchema(t *testing.T) {
 	tamper(t, dir, "INSERT INTO migration (number, name) VALUES (999, 'from the future')")
 	_, err := sqlite.Open(context.Background(), dir, sqlite.Options{})
 	wantSentence(t, err)
-	if marketplace.CodeOf(err) != marketplace.Unavailable || !strings.Contains(err.Error(), "newer version") {
+	if core.CodeOf(err) != core.Unavailable || !strings.Contains(err.Error(), "newer version") {
 		t.Errorf("of a newer file: %v", err)
 	}
 }

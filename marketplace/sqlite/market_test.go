@@ -6,50 +6,52 @@ import (
 	"path/filepath"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // busyMarket makes the logs of a marketplace with so many rooms, each with a calendar and three stays that were asked for,
 // accepted, confirmed and kept: about 25 entries a room, on eight hosts' and two leads' devices.
-func busyMarket(tb testing.TB, rooms int) *logs {
+func busyMarket(tb testing.TB, theRooms int) *logs {
 	tb.Helper()
 	l := newLogs(tb, tb.TempDir(), false)
 	w := l.world
 	var hosts []*markettest.Device
 	for range 8 {
-		hosts = append(hosts, w.Join("A host", "RA2", marketplace.RoleHost))
+		hosts = append(hosts, w.Join("A host", "RA2", core.RoleHost))
 	}
-	leads := []*markettest.Device{w.Join("A lead", "RA2", marketplace.RoleLead), w.Join("Another", "RXX", marketplace.RoleLead)}
+	leads := []*markettest.Device{w.Join("A lead", "RA2", core.RoleLead), w.Join("Another", "RXX", core.RoleLead)}
 	first := w.Today() + 8
 	type stay struct {
 		host, lead *markettest.Device
-		booking    marketplace.ID
-		dates      marketplace.Range
+		booking    core.ID
+		dates      core.Range
 	}
 	var stays []stay
-	for n := range rooms {
+	for n := range theRooms {
 		host := hosts[n%len(hosts)]
-		room := host.Room(func(c *marketplace.ListRoom) {
-			c.Facts.Cell = marketplace.Cell{Lat: 5115 + int32(n%30), Lon: -80 + int32(n/30%80)}
-			c.Week = 9000 + marketplace.Pence(n%20)*100
+		room := host.Room(func(c *rooms.ListRoom) {
+			c.Facts.Cell = core.Cell{Lat: 5115 + int32(n%30), Lon: -80 + int32(n/30%80)}
+			c.Week = 9000 + core.Pence(n%20)*100
 		})
-		host.Do(marketplace.BlockDates{Room: room, Ranges: []marketplace.Range{{From: first + 200, To: first + 214}}})
-		host.Do(marketplace.PriceRoom{Room: room, Week: 8900 + marketplace.Pence(n%20)*100})
+		host.Do(rooms.BlockDates{Room: room, Ranges: []core.Range{{From: first + 200, To: first + 214}}})
+		host.Do(rooms.PriceRoom{Room: room, Week: 8900 + core.Pence(n%20)*100})
 		for k := range 3 {
 			lead := leads[(n+k)%2]
 			arrival := lead.Arrival()
-			dates := marketplace.Range{From: first + marketplace.Date(40*k), To: first + marketplace.Date(40*k+28)}
+			dates := core.Range{From: first + core.Date(40*k), To: first + core.Date(40*k+28)}
 			stays = append(stays, stay{host, lead, lead.Request(room, arrival, dates), dates})
-			host.Do(marketplace.AcceptBooking{Booking: stays[len(stays)-1].booking})
-			lead.Do(marketplace.ConfirmBooking{Booking: stays[len(stays)-1].booking})
+			host.Do(bookings.AcceptBooking{Booking: stays[len(stays)-1].booking})
+			lead.Do(bookings.ConfirmBooking{Booking: stays[len(stays)-1].booking})
 		}
 	}
 	w.AdvanceTo(first + 130)
 	for _, s := range stays {
-		s.host.Do(marketplace.MarkArrived{Booking: s.booking, On: s.dates.From})
-		s.host.Do(marketplace.MarkLeft{Booking: s.booking, On: s.dates.To})
+		s.host.Do(bookings.MarkArrived{Booking: s.booking, On: s.dates.From})
+		s.host.Do(bookings.MarkLeft{Booking: s.booking, On: s.dates.To})
 	}
 	l.take()
 	return l

@@ -6,31 +6,33 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // Merges are cached with the stops, which depend on them.
-func (x helpIndex) Merges() (marketplace.Merges, error) {
+func (x helpIndex) Merges() (command.Merges, error) {
 	cache, err := x.Cache()
 	if err != nil {
-		return marketplace.Merges{}, err
+		return command.Merges{}, err
 	}
 	if merges, ok := cache.Load(safetyrows.Merges); ok {
-		return merges.(marketplace.Merges), nil
+		return merges.(command.Merges), nil
 	}
 	statements, err := x.entries("id IN (SELECT entry FROM safety WHERE list = ?)", int(safetyrows.Merges))
 	if err != nil {
-		return marketplace.Merges{}, err
+		return command.Merges{}, err
 	}
-	merges := marketplace.MergesIn(x.a.sys, statements)
+	merges := members.MergesIn(x.a.sys, statements)
 	cache.Store(safetyrows.Merges, merges)
 	return merges, nil
 }
 
-func (x helpIndex) MaybeTaken(room, host marketplace.ID) (nights []marketplace.Range, _ error) {
+func (x helpIndex) MaybeTaken(room, host core.ID) (nights []core.Range, _ error) {
 	doubtful, err := x.mayBeListedTwice(host)
 	if err != nil || !doubtful || !x.a.seesAll(visibility.Stays) {
 		return nil, err
@@ -54,20 +56,20 @@ func (x helpIndex) MaybeTaken(room, host marketplace.ID) (nights []marketplace.R
 }
 
 // kept returns the record that stands for a member.
-func (a *asking) kept(ctx context.Context, person marketplace.ID) (marketplace.ID, error) {
+func (a *asking) kept(ctx context.Context, person core.ID) (core.ID, error) {
 	merges, err := helpIndex{ctx, a}.Merges()
 	return merges.Kept(person), err
 }
 
 // withDuplicates returns a member and the records that were merged into theirs, as an argument for json_each.
-func (a *asking) withDuplicates(ctx context.Context, person marketplace.ID) (string, error) {
+func (a *asking) withDuplicates(ctx context.Context, person core.ID) (string, error) {
 	merges, err := helpIndex{ctx, a}.Merges()
 	return list(append(merges.Duplicates(person), person)), err
 }
 
 // toBeTold returns who hears about a volunteer's match. Someone with a computer cannot answer for the offers of a merged
 // record, so leads go on contacting them by that record's details.
-func (a *asking) toBeTold(ctx context.Context, volunteer marketplace.ID) (marketplace.ID, error) {
+func (a *asking) toBeTold(ctx context.Context, volunteer core.ID) (core.ID, error) {
 	kept, err := a.kept(ctx, volunteer)
 	if err != nil || a.sys.Reachable(kept) {
 		return volunteer, err
@@ -76,19 +78,19 @@ func (a *asking) toBeTold(ctx context.Context, volunteer marketplace.ID) (market
 }
 
 // duplicatesOf names the records that were merged into a member's.
-func (a *asking) duplicatesOf(ctx context.Context, merges marketplace.Merges, kept marketplace.ID) (all []marketplace.DuplicateRecord, _ error) {
+func (a *asking) duplicatesOf(ctx context.Context, merges command.Merges, kept core.ID) (all []members.DuplicateRecord, _ error) {
 	for _, id := range merges.Duplicates(kept) {
 		text, err := a.s.text(ctx, a.querier, a.sys.Persons[id].Name)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, marketplace.DuplicateRecord{Person: id, Name: text[marketplace.FieldName]})
+		all = append(all, members.DuplicateRecord{Person: id, Name: text[core.FieldName]})
 	}
 	return all, nil
 }
 
 // mergedDuties holds the members whose records have changed.
-type mergedDuties map[marketplace.ID]bool
+type mergedDuties map[core.ID]bool
 
 func (t *tx) mergedDuties() mergedDuties {
 	d, ok := t.dutySources[dutyKey{turn: mergedTurn}].(mergedDuties)
@@ -100,7 +102,7 @@ func (t *tx) mergedDuties() mergedDuties {
 }
 
 // Duties implements dutySource.
-func (d mergedDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
-	people := slices.SortedFunc(maps.Keys(d), func(a, b marketplace.ID) int { return bytes.Compare(a[:], b[:]) })
+func (d mergedDuties) Duties(v command.View) ([]core.Draft, error) {
+	people := slices.SortedFunc(maps.Keys(d), func(a, b core.ID) int { return bytes.Compare(a[:], b[:]) })
 	return membermerge.RoomsDue(v, people)
 }

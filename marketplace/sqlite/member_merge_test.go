@@ -9,18 +9,24 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // twice is a host at RA2 who signed up with two email addresses.
 type twice struct {
 	*plan
-	nora, again       m.ID
-	ownRoom, sameRoom m.ID
+	nora, again       core.ID
+	ownRoom, sameRoom core.ID
 }
 
 const (
@@ -44,39 +50,41 @@ func newTwice(t *testing.T) *twice {
 func (p *twice) merge() { p.do(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.again}) }
 func (p *twice) undo()  { p.do(p.founder, membermerge.Undo{Duplicate: p.again}) }
 
-func (p *twice) listing(id m.ID) m.RoomDetail { return sure(p.founder.RoomDetail(p.t.Context(), id)) }
-
-func (p *twice) listed(person m.ID) bool {
-	return slices.ContainsFunc(sure(p.lead.Members(p.t.Context())), func(r m.MemberRow) bool { return r.Person.ID == person })
+func (p *twice) listing(id core.ID) rooms.RoomDetail {
+	return sure(p.founder.RoomDetail(p.t.Context(), id))
 }
 
-func (p *twice) offers(person m.ID) []m.OfferRow {
-	return sure(p.founder.Offers(p.t.Context(), m.OfferFilter{Volunteer: person}))
+func (p *twice) listed(person core.ID) bool {
+	return slices.ContainsFunc(sure(p.lead.Members(p.t.Context())), func(r query.MemberRow) bool { return r.Person.ID == person })
 }
 
-func (p *twice) contact(person m.ID) string {
+func (p *twice) offers(person core.ID) []volunteers.OfferRow {
+	return sure(p.founder.Offers(p.t.Context(), volunteers.OfferFilter{Volunteer: person}))
+}
+
+func (p *twice) contact(person core.ID) string {
 	d := sure(p.founder.Contact(p.t.Context(), person))
 	return d.Email + "|" + d.Phone
 }
 
-func (p *twice) clearance(room m.ID) m.Clearance {
+func (p *twice) clearance(room core.ID) command.Clearance {
 	return sure(p.lead.RoomDetail(p.t.Context(), room)).Clearance
 }
 
-func (p *twice) refuses(by *sqlite.Store, c m.Command, words string) {
+func (p *twice) refuses(by *sqlite.Store, c command.Command, words string) {
 	p.t.Helper()
 	if _, err := by.Do(p.t.Context(), c); err == nil || !strings.Contains(err.Error(), words) {
 		p.t.Errorf("%T: got %v, want a refusal with %q", c, err, words)
 	}
 }
 
-func (p *twice) add(name, org string, roles m.Roles) m.ID {
+func (p *twice) add(name, org string, roles core.Roles) core.ID {
 	defer p.meet()
-	return m.PersonOf(do(p.t, p.founder, m.InvitePerson{Name: name, Org: org, Roles: roles}).Refs[0])
+	return core.PersonOf(do(p.t, p.founder, members.InvitePerson{Name: name, Org: org, Roles: roles}).Refs[0])
 }
 
 func (p *twice) localLead() *sqlite.Store {
-	s := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lena Local", "RA2", m.RoleLead|m.ImportedRoles)
+	s := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lena Local", "RA2", core.RoleLead|members.ImportedRoles)
 	even(p.t, p.founder, s)
 	return s
 }
@@ -130,7 +138,7 @@ var merges = map[string]func(*twice){
 		approved := func() [2]bool {
 			return [2]bool{p.clearance(p.ownRoom).Unapproved == "", p.clearance(p.sameRoom).Unapproved == ""}
 		}
-		p.do(p.founder, safety.Approve{People: []m.ID{p.again}, Checks: hostChecks})
+		p.do(p.founder, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
 		p.merge()
 		p.equal(approved(), [2]bool{false, true})
 		p.undo()
@@ -138,14 +146,14 @@ var merges = map[string]func(*twice){
 		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.founder, safety.ApprovalOf, p.nora)).Made, 0)
 	},
 	"a visit before any room was listed approves no other home": func(p *twice) {
-		p.again = p.add("N Field", "RA2", m.RoleHost)
-		p.do(p.founder, safety.Approve{People: []m.ID{p.again}, Checks: hostChecks})
+		p.again = p.add("N Field", "RA2", core.RoleHost)
+		p.do(p.founder, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
 		p.merge()
 		p.equal(p.clearance(p.ownRoom).Unapproved == "", false)
 	},
 	"checks that a lead recorded for their own duplicate do not count": func(p *twice) {
 		lena := p.localLead()
-		do(p.t, lena, safety.Approve{People: []m.ID{p.again}, Checks: hostChecks})
+		do(p.t, lena, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
 		p.nora = p.person(lena)
 		p.refuses(lena, membermerge.Merge{Keep: p.nora, Duplicate: p.again}, "your own records")
 		even(p.t, p.founder, lena)
@@ -156,16 +164,16 @@ var merges = map[string]func(*twice){
 	"nobody gains a role or takes over a member with a computer": func(p *twice) {
 		sian := p.person(p.host)
 		p.refuses(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: sian}, "has been used on a computer")
-		p.refuses(p.founder, membermerge.Merge{Keep: p.add("Nora F", "RA2", m.RoleHost), Duplicate: p.again}, "does not give anyone a role")
-		p.refuses(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RA2", m.RoleLead)}, "a role other than")
-		p.refuses(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RXX", m.RoleHost)}, "different organisations")
+		p.refuses(p.founder, membermerge.Merge{Keep: p.add("Nora F", "RA2", core.RoleHost), Duplicate: p.again}, "does not give anyone a role")
+		p.refuses(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RA2", core.RoleLead)}, "a role other than")
+		p.refuses(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RXX", core.RoleHost)}, "different organisations")
 		p.refuses(p.lead, membermerge.Merge{Keep: p.nora, Duplicate: p.again}, "Only a lead at")
 		p.refuses(p.host, membermerge.Merge{Keep: sian, Duplicate: p.again}, "Only a lead at")
-		p.do(p.founder, unchecked{Fact: &m.MemberMerged{Person: sian, Into: p.nora, Org: "RA2"}})
+		p.do(p.founder, unchecked{Fact: &core.MemberMerged{Person: sian, Into: p.nora, Org: "RA2"}})
 		p.equal(p.listed(sian), true)
 	},
 	"only merges that would succeed are offered": func(p *twice) {
-		elsewhere, sian := p.add("N F", "RXX", m.RoleHost), p.person(p.host)
+		elsewhere, sian := p.add("N F", "RXX", core.RoleHost), p.person(p.host)
 		all := sure(safety.Read(p.t.Context(), p.founder, membermerge.Possible, p.nora))
 		p.equal(all[p.again], membermerge.Merge{Keep: p.nora, Duplicate: p.again})
 		p.equal([2]membermerge.Merge{all[elsewhere], all[p.nora]}, [2]membermerge.Merge{})
@@ -179,26 +187,26 @@ var merges = map[string]func(*twice){
 		even(p.t, p.founder, lena)
 		p.meet()
 		p.equal([2]bool{p.listed(p.nora), p.listed(p.again)}, [2]bool{true, false})
-		p.equal([2]m.ID{p.listing(p.ownRoom).Owner, p.listing(p.sameRoom).Owner}, [2]m.ID{p.nora, p.nora})
+		p.equal([2]core.ID{p.listing(p.ownRoom).Owner, p.listing(p.sameRoom).Owner}, [2]core.ID{p.nora, p.nora})
 	},
 	"one bed under both records is shown and put right": func(p *twice) {
 		p.moveTo(p.sameRoom)
 		p.merge()
 		pairs := sure(safety.Read(p.t.Context(), p.founder, membermerge.SameBeds, p.nora))
 		expect.Len(p.t, pairs, 1)
-		p.equal([2]m.ID{pairs[0].Own.ListedFor, pairs[0].Other.ListedFor}, [2]m.ID{p.nora, p.again})
+		p.equal([2]core.ID{pairs[0].Own.ListedFor, pairs[0].Other.ListedFor}, [2]core.ID{p.nora, p.again})
 		p.equal(fmt.Sprint(pairs[0].Own.Room, pairs[0].Other.Room, pairs[0].Other.Bookings), fmt.Sprint(p.ownRoom, p.sameRoom, 1))
 		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.host, membermerge.SameBeds, p.nora)), 0)
 		p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
-		p.equal(fmt.Sprint(p.listing(p.sameRoom).State, p.stay(p.lead).State), fmt.Sprint(m.RoomPaused, m.StateConfirmed))
+		p.equal(fmt.Sprint(p.listing(p.sameRoom).State, p.stay(p.lead).State), fmt.Sprint(core.RoomPaused, core.StateConfirmed))
 		p.equal(p.listing(p.ownRoom).Blocks[0].Range, p.dates)
 		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.founder, membermerge.SameBeds, p.nora)), 0)
 	},
 	"leaving closes the offers of both records": func(p *twice) {
 		p.merge()
-		p.do(p.founder, m.ChangeRoles{Person: p.nora, Org: "RA2"})
+		p.do(p.founder, members.ChangeRoles{Person: p.nora, Org: "RA2"})
 		for _, o := range p.offers(p.nora) {
-			p.equal(o.State, m.OfferClosed)
+			p.equal(o.State, core.OfferClosed)
 		}
 	},
 	"subject access and erasing cover both records": func(p *twice) {
@@ -212,7 +220,7 @@ var merges = map[string]func(*twice){
 				expect.Equal(p.t, strings.Contains(record(), detail), want, detail)
 			}
 			p.c.now = p.c.now.Add(time.Minute)
-			do(p.t, p.founder, m.ErasePerson{Person: p.nora})
+			do(p.t, p.founder, amend.ErasePerson{Person: p.nora})
 		}
 		p.equal(p.contact(p.again), "|")
 		p.equal(p.signUp(secondSignUp).Accepted(), 0)
@@ -221,9 +229,11 @@ var merges = map[string]func(*twice){
 }
 
 // unchecked is a command that skips the checks of the real one.
-type unchecked m.Draft
+type unchecked core.Draft
 
-func (d unchecked) Decide(m.View) ([]m.Draft, error) { return []m.Draft{m.Draft(d)}, nil }
+func (d unchecked) Decide(command.View) ([]core.Draft, error) {
+	return []core.Draft{core.Draft(d)}, nil
+}
 
 func TestMergingTwoRecordsOfAHost(t *testing.T) {
 	for name, play := range merges {

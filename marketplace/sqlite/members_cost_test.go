@@ -8,7 +8,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -22,19 +24,19 @@ func allocationsOf(f func()) int {
 }
 
 // crowded returns a registrar's, a lead's and a host's computer in a system of hosts, a third of whom have left.
-func crowded(t *testing.T, members int) (map[string]*sqlite.Store, *clock) {
+func crowded(t *testing.T, theMembers int) (map[string]*sqlite.Store, *clock) {
 	l := newLogs(t, t.TempDir(), false)
-	for i := range members {
-		host := l.world.Join(fmt.Sprint("Host ", i), "RA2", m.RoleHost)
+	for i := range theMembers {
+		host := l.world.Join(fmt.Sprint("Host ", i), "RA2", core.RoleHost)
 		if i%3 == 0 {
-			l.world.Founder.Do(m.RevokeDevice{Device: host.ID, Reason: m.ReasonLeft})
+			l.world.Founder.Do(members.RevokeDevice{Device: host.ID, Reason: core.ReasonLeft})
 		}
 	}
 	registrar, c := hosted(t, l.filled(t), l), &clock{l.world.Now()}
 	all := map[string]*sqlite.Store{
 		"registrar": registrar,
-		"lead":      invite(t, registrar, c, t.TempDir(), "Tom Price", "RA2", m.RoleLead),
-		"host":      invite(t, registrar, c, t.TempDir(), "Ann Lee", "RA2", m.RoleHost),
+		"lead":      invite(t, registrar, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead),
+		"host":      invite(t, registrar, c, t.TempDir(), "Ann Lee", "RA2", core.RoleHost),
 	}
 	for _, name := range []string{"lead", "host", "lead"} {
 		even(t, registrar, all[name])
@@ -43,7 +45,7 @@ func crowded(t *testing.T, members int) (map[string]*sqlite.Store, *clock) {
 }
 
 // costOfMember returns what each computer spends on a new member's invitation, join and ring, and on the grants to them.
-func costOfMember(t *testing.T, all map[string]*sqlite.Store, c *clock, roles m.Roles) map[string]int {
+func costOfMember(t *testing.T, all map[string]*sqlite.Store, c *clock, roles core.Roles) map[string]int {
 	ctx, registrar, costs := t.Context(), all["registrar"], map[string]int{}
 	share := func(from *sqlite.Store) {
 		for name, to := range all {
@@ -57,7 +59,7 @@ func costOfMember(t *testing.T, all map[string]*sqlite.Store, c *clock, roles m.
 	share(registrar)
 	carry(t, registrar, joiner)
 	email := "sam@example.org"
-	do(t, joiner, m.SetContact{Email: &email})
+	do(t, joiner, amend.SetContact{Email: &email})
 	share(joiner)
 	return costs
 }
@@ -66,7 +68,7 @@ func TestTheCostOfMembersDoesNotGrow(t *testing.T) {
 	const few, many = 15, 150
 	small, smallClock := crowded(t, few)
 	large, largeClock := crowded(t, many)
-	for _, roles := range []m.Roles{m.RoleVolunteer, m.RoleHost, m.RoleLead} {
+	for _, roles := range []core.Roles{core.RoleVolunteer, core.RoleHost, core.RoleLead} {
 		among := costOfMember(t, small, smallClock, roles)
 		for name, cost := range costOfMember(t, large, largeClock, roles) {
 			expect.AtMost(t, cost, among[name]*5/4, "allocations for a new member on the computer of a", name, roles)

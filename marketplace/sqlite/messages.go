@@ -6,20 +6,22 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/sync/oplog"
 )
 
 // projectMessage writes the rows of the statements about messages; nil removes them. own is as in projectNotice.
-func projectMessage(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, err error) {
+func projectMessage(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own bool, err error) {
 	if e == nil {
 		return false, errors.Join(t.exec(ctx, "DELETE FROM message WHERE statement = ?", a.id),
 			t.exec(ctx, "DELETE FROM message_read WHERE statement = ?", a.id))
 	}
 	switch f := e.Fact.(type) {
-	case *marketplace.MessageSent:
+	case *core.MessageSent:
 		if f.Letter.Device != e.Ref.Device { // nobody announces someone else's letter
 			return true, nil
 		}
@@ -29,7 +31,7 @@ func projectMessage(ctx context.Context, t *tx, a *aggregate, e *marketplace.Ent
 		}
 		return true, t.exec(ctx, "INSERT OR REPLACE INTO message (statement, id, booking, side, letter_entry, at) VALUES (?, ?, ?, ?, ?, ?)",
 			a.id, a.subject, f.Booking, f.To, letter, e.Clock.Instant())
-	case *marketplace.MessageRead:
+	case *core.MessageRead:
 		return true, t.exec(ctx, "INSERT OR REPLACE INTO message_read (statement, message, reader, for_team) VALUES (?, ?, ?, ?)",
 			a.id, f.Message, f.Reader, f.ForTeam)
 	}
@@ -37,7 +39,7 @@ func projectMessage(ctx context.Context, t *tx, a *aggregate, e *marketplace.Ent
 }
 
 // UnreadMessages implements [marketplace.MessageIndex].
-func (x helpIndex) UnreadMessages(booking marketplace.ID) ([]marketplace.UnreadMessage, error) {
+func (x helpIndex) UnreadMessages(booking core.ID) ([]command.UnreadMessage, error) {
 	return x.a.unreadMessages(x.ctx, "m.booking = ?", booking)
 }
 
@@ -48,11 +50,11 @@ func (a *asking) readMessages(ctx context.Context, rows *taskrows.Rows) (err err
 }
 
 // unreadMessages returns the messages m, of bookings b, that meet a condition and have not been erased, oldest first.
-func (a *asking) unreadMessages(ctx context.Context, condition string, args ...any) (all []marketplace.UnreadMessage, _ error) {
+func (a *asking) unreadMessages(ctx context.Context, condition string, args ...any) (all []command.UnreadMessage, _ error) {
 	type row struct {
-		marketplace.UnreadMessage
+		command.UnreadMessage
 		letter       int64
-		named, asked marketplace.ID
+		named, asked core.ID
 	}
 	rows, err := collect(ctx, a, `SELECT m.id, b.id, b.arrival, m.letter_entry, m.at, m.side, b.host, `+namedLead+`, b.lead,
 			iif(m.side = {side: guest}, b.guest_org, iif(b.host IS NULL, b.host_org, ''))
@@ -91,7 +93,7 @@ func (a *asking) unreadMessages(ctx context.Context, condition string, args ...a
 		if err != nil {
 			return nil, err
 		}
-		if r.To == marketplace.SideGuest && lead.person != r.Host && a.isLead(lead.person) {
+		if r.To == core.SideGuest && lead.person != r.Host && a.isLead(lead.person) {
 			r.Lead = lead.person
 		}
 		all = append(all, r.UnreadMessage)
@@ -101,7 +103,7 @@ func (a *asking) unreadMessages(ctx context.Context, condition string, args ...a
 
 // isWithheld reports whether a stop has narrowed a letter's readers, and this computer is not among them. Its user must
 // not be told to ask the sender about it.
-func (a *asking) isWithheld(ctx context.Context, letter marketplace.Ref, row int64) (bool, error) {
+func (a *asking) isWithheld(ctx context.Context, letter core.Ref, row int64) (bool, error) {
 	p, _, err := a.s.private(ctx, a.querier, row)
 	if err != nil || !isLabelled(p) {
 		return false, err
@@ -111,22 +113,22 @@ func (a *asking) isWithheld(ctx context.Context, letter marketplace.Ref, row int
 }
 
 // isLead reports whether a person can read what is sealed to leads.
-func (a *asking) isLead(person marketplace.ID) bool {
-	return a.sys.Reachable(person) && a.sys.Persons[person].Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+func (a *asking) isLead(person core.ID) bool {
+	return a.sys.Reachable(person) && a.sys.Persons[person].Roles.Has(core.RoleLead|core.RoleCoordinator)
 }
 
 // Conversation implements [notice.ConversationSource].
-func (s *Store) Conversation(ctx context.Context, booking marketplace.ID) (c notice.Conversation, err error) {
+func (s *Store) Conversation(ctx context.Context, booking core.ID) (c notice.Conversation, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		r, b, err := a.managedBooking(ctx, booking)
 		if err != nil || r == nil {
 			return err
 		}
-		drafts, err := marketplace.ReadMessages{Booking: booking}.Decide(trialView{ctx, a})
+		drafts, err := bookings.ReadMessages{Booking: booking}.Decide(trialView{ctx, a})
 		if c.Unread = len(drafts); err != nil {
 			return err
 		}
-		if r.SideOf(a.sys, b, a.me, a.today) == marketplace.SideGuest {
+		if r.SideOf(a.sys, b, a.me, a.today) == core.SideGuest {
 			return a.fillHostAsReader(ctx, &c, r, b)
 		}
 		plans, err := a.stayPlans(ctx, "b.id = ?", booking)
@@ -141,20 +143,20 @@ func (s *Store) Conversation(ctx context.Context, booking marketplace.ID) (c not
 }
 
 // managedBooking returns a nil room if the user may see the booking but is on neither side.
-func (a *asking) managedBooking(ctx context.Context, id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
+func (a *asking) managedBooking(ctx context.Context, id core.ID) (*core.Room, *core.Booking, error) {
 	if err := a.requireBooking(ctx, id); err != nil {
 		return nil, nil, err
 	}
 	r, b, err := a.booking(ctx, id)
-	if err != nil || a.me.Person.IsZero() || r.SideOf(a.sys, b, a.me, a.today) == marketplace.SideNone {
+	if err != nil || a.me.Person.IsZero() || r.SideOf(a.sys, b, a.me, a.today) == core.SideNone {
 		return nil, nil, err
 	}
 	return r, b, nil
 }
 
-func (a *asking) fillHostAsReader(ctx context.Context, c *notice.Conversation, r *marketplace.Room, b *marketplace.Booking) error {
+func (a *asking) fillHostAsReader(ctx context.Context, c *notice.Conversation, r *core.Room, b *core.Booking) error {
 	host := notice.Agreement{Person: r.HostPerson(), Room: r.ID, Org: r.Facts.HostOrg}
-	if host.Person.IsZero() && r.Facts.Supply != marketplace.SupplyHome {
+	if host.Person.IsZero() && r.Facts.Supply != core.SupplyHome {
 		return nil
 	}
 	if err := host.Describe(trialView{ctx, a}); err != nil {
@@ -169,7 +171,7 @@ func (a *asking) fillHostAsReader(ctx context.Context, c *notice.Conversation, r
 	if b.ConfirmedAt.IsZero() {
 		return nil
 	}
-	shared, err := a.merged(ctx, []marketplace.Ref{b.Consent, b.Accepted, b.WayIn})
+	shared, err := a.merged(ctx, []core.Ref{b.Consent, b.Accepted, b.WayIn})
 	if err == nil && c.Phone == "" {
 		c.Phone, err = a.hostsPhone(ctx, r, shared)
 	}
@@ -178,7 +180,7 @@ func (a *asking) fillHostAsReader(ctx context.Context, c *notice.Conversation, r
 
 // messagePrompts returns the announcements for the people of some organisations. Without a responsible lead, every lead
 // gets one.
-func (a *asking) messagePrompts(ctx context.Context, orgs []string, began marketplace.Instant) (all []notice.Prompt, _ error) {
+func (a *asking) messagePrompts(ctx context.Context, orgs []string, began core.Instant) (all []notice.Prompt, _ error) {
 	unread, err := a.unreadMessages(ctx, "m.at > ?", a.now-notice.NewsDays*day)
 	if err != nil || len(unread) == 0 {
 		return nil, err
@@ -187,7 +189,7 @@ func (a *asking) messagePrompts(ctx context.Context, orgs []string, began market
 		if !slices.Contains(orgs, p.Org) || !a.sys.Reachable(id) {
 			continue
 		}
-		var theirs []marketplace.UnreadMessage
+		var theirs []command.UnreadMessage
 		for _, m := range unread {
 			var leads []string
 			if m.Lead.IsZero() && a.isLead(id) {

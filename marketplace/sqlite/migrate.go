@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -146,7 +146,7 @@ func schemaOf(c *db.Conn) (int, error) {
 	case id == 0 && tables == 0:
 		return 0, nil
 	case id != applicationID:
-		return 0, marketplace.Errorf(marketplace.Damaged, "The file settle.db in this folder was not created by Settle. "+
+		return 0, core.Errorf(core.Damaged, "The file settle.db in this folder was not created by Settle. "+
 			"Choose another folder, or restore a backup with settlectl restore.")
 	}
 	err := c.Row("SELECT coalesce(max(number), 0) FROM migration", &last)
@@ -154,7 +154,7 @@ func schemaOf(c *db.Conn) (int, error) {
 }
 
 func errNewer() error {
-	e := marketplace.Errorf(marketplace.Unavailable, "This data was saved by a newer version of Settle. "+
+	e := core.Errorf(core.Unavailable, "This data was saved by a newer version of Settle. "+
 		"Nothing was changed. Install the newer version and try again.")
 	e.Err = ErrNewer
 	return e

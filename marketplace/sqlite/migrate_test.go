@@ -13,8 +13,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -38,15 +41,15 @@ func TestMigrateTheOldestFile(t *testing.T) {
 	}
 	defer s.Close()
 	ctx := context.Background()
-	rooms, err := s.Rooms(ctx, marketplace.RoomFilter{})
+	rooms, err := s.Rooms(ctx, rooms.RoomFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, rooms, 1)
 	expect.Equal(t, rooms[0].Title, "Quiet double room")
-	bookings, err := s.Bookings(ctx, marketplace.BookingFilter{})
+	bookings, err := s.Bookings(ctx, bookings.BookingFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, bookings, 1)
-	expect.Equal(t, bookings[0].State, marketplace.StateConfirmed)
-	arrivals, err := s.Arrivals(ctx, marketplace.ArrivalFilter{})
+	expect.Equal(t, bookings[0].State, core.StateConfirmed)
+	arrivals, err := s.Arrivals(ctx, guests.ArrivalFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, arrivals, 1)
 	report, err := s.Verify(ctx, nil)
@@ -166,7 +169,7 @@ func TestStepsComeInAnyOrder(t *testing.T) {
 		}
 	}
 	tamper(t, dir, "INSERT INTO migration (number, name) VALUES (999, '0999_later')")
-	if _, err := sqlite.Open(context.Background(), dir, sqlite.Options{}); marketplace.CodeOf(err) != marketplace.Unavailable {
+	if _, err := sqlite.Open(context.Background(), dir, sqlite.Options{}); core.CodeOf(err) != core.Unavailable {
 		t.Errorf("a file of a newer Settle: %v", err)
 	}
 }
@@ -178,7 +181,7 @@ func TestAnotherSchema(t *testing.T) {
 		t.Fatal(err)
 	}
 	tamper(t, dir, "CREATE TABLE obsolete (a); ALTER TABLE room DROP COLUMN bed; UPDATE projection SET hash = 'other', rules = rules + 1, tables = tables || ' obsolete'")
-	if _, err := sqlite.Open(t.Context(), dir, o); marketplace.CodeOf(err) != marketplace.Unavailable {
+	if _, err := sqlite.Open(t.Context(), dir, o); core.CodeOf(err) != core.Unavailable {
 		t.Fatalf("got %v, want the newer file refused", err)
 	}
 	tamper(t, dir, "UPDATE projection SET rules = rules - 2")
@@ -187,7 +190,7 @@ func TestAnotherSchema(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	if rooms, err := s.Rooms(t.Context(), marketplace.RoomFilter{}); err != nil || len(rooms) != 1 {
+	if rooms, err := s.Rooms(t.Context(), rooms.RoomFilter{}); err != nil || len(rooms) != 1 {
 		t.Errorf("got %d rooms (%v), want 1", len(rooms), err)
 	}
 	if slices.Contains(tables(t, dir), "obsolete") {
@@ -211,7 +214,7 @@ func TestStoredFilesOpen(t *testing.T) {
 			defer s.Close()
 			expect.Len(t, must[sqlite.Report](t)(s.Verify(t.Context(), nil)).Problems, 0)
 			expect.Equal(t, slices.Sorted(slices.Values(tables(t, dir))), slices.Sorted(slices.Values(tables(t, fresh))))
-			if rooms, err := s.CountRooms(t.Context(), marketplace.RoomFilter{}); rooms == 0 {
+			if rooms, err := s.CountRooms(t.Context(), rooms.RoomFilter{}); rooms == 0 {
 				t.Errorf("got no rooms (%v)", err)
 			}
 		})

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -27,7 +27,7 @@ func Move(from, to string) error {
 		return noSystem(from)
 	}
 	if Exists(from) && inUse(filepath.Join(from, fileName)) { // this also merges the WAL into the database
-		return marketplace.Errorf(marketplace.Unavailable,
+		return core.Errorf(core.Unavailable,
 			"Another Settle window or command is using %s. Close it and try again.", from)
 	}
 	if err := os.MkdirAll(to, 0o700); err != nil {

@@ -4,27 +4,29 @@ import (
 	"cmp"
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // The outcomes in the table of notices that tell nobody anything. Their address is the id of the unanswered call.
 const (
-	noticeUnanswered marketplace.NoticeOutcome = iota + 100
+	noticeUnanswered core.NoticeOutcome = iota + 100
 	noticeUndone
 )
 
 // projectNotice writes the rows of the statements that tell people things; nil removes them.
-func projectNotice(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, err error) {
+func projectNotice(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own bool, err error) {
 	if e == nil {
 		return false, t.exec(ctx, "DELETE FROM notice WHERE statement = ?", a.id)
 	}
 	switch f := e.Fact.(type) {
-	case *marketplace.NoticeGiven:
+	case *core.NoticeGiven:
 		k := f.Key
 		return true, t.exec(ctx, `INSERT OR REPLACE INTO notice (statement, about, person, kind, cause, reminder, outcome, address, author, at)
 			VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`, a.id, k.About[:], k.Person[:], string(k.Kind), k.Cause, k.Reminder, f.Outcome,
-			marketplace.SubjectOf(f.Address), e.Ref.Device, e.Clock.Instant())
-	case *marketplace.NoticeUnanswered:
+			core.SubjectOf(f.Address), e.Ref.Device, e.Clock.Instant())
+	case *core.NoticeUnanswered:
 		k, outcome := f.Key, noticeUnanswered
 		if !f.Undoes.IsZero() {
 			outcome = noticeUndone
@@ -32,13 +34,13 @@ func projectNotice(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entr
 		return true, t.exec(ctx, `INSERT OR REPLACE INTO notice (statement, about, person, kind, cause, reminder, outcome, address, author, at)
 			VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`, a.id, k.About[:], k.Person[:], string(k.Kind), k.Cause, k.Reminder, outcome,
 			cmp.Or(f.Undoes, e.Subject), e.Ref.Device, e.Clock.Instant())
-	case *marketplace.AddressCopied: // listed with the contact details, so that it is erased with them
+	case *core.AddressCopied: // listed with the contact details, so that it is erased with them
 		entry, err := entryRow(ctx, t, e.Ref)
 		if err != nil {
 			return true, err
 		}
 		return true, t.exec(ctx, "INSERT OR REPLACE INTO member_contact (statement, person, entry) VALUES (?, ?, ?)", a.id, f.Person, entry)
-	case *marketplace.MemberContact:
+	case *core.MemberContact:
 		t.watchAddresses(ctx, f.Person)
 	}
 	return false, nil
@@ -47,7 +49,7 @@ func projectNotice(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entr
 // orgsWithNode returns the organisations that have an active named node, and those of them whose node is another device.
 func (t *tx) orgsWithNode() (all, elsewhere []string) {
 	for org := range t.sys.Orgs {
-		if node := t.sys.NodeOf(org, marketplace.DateOf(t.now)); node.Active {
+		if node := t.sys.NodeOf(org, core.DateOf(t.now)); node.Active {
 			if all = append(all, org); node.Device != t.meta.self {
 				elsewhere = append(elsewhere, org)
 			}
@@ -64,7 +66,7 @@ func (t *tx) wakeNodeDuties(ctx context.Context) error {
 	if len(orgs) == 0 || self == nil || self.Revoked {
 		return nil
 	}
-	t.dutySources[dutyKey{recordTurn, t.sys.ID}] = t.sys
+	t.dutySources[dutyKey{recordTurn, t.sys.ID}] = systemDuties{t.sys}
 	a := &asking{querier: t}
 	kept, err := a.ids(ctx, `SELECT id FROM (SELECT id, keeper, host_org AS org FROM room WHERE state <> {room: retired}
 			UNION ALL SELECT id, keeper, org FROM offer WHERE state <> {offer: closed})
@@ -83,11 +85,11 @@ func (t *tx) wakeNodeDuties(ctx context.Context) error {
 type addressDuties struct {
 	ctx      context.Context // of the transaction
 	t        *tx
-	people   []marketplace.ID
+	people   []core.ID
 	everyone bool
 }
 
-func (t *tx) watchAddresses(ctx context.Context, people ...marketplace.ID) *addressDuties {
+func (t *tx) watchAddresses(ctx context.Context, people ...core.ID) *addressDuties {
 	d, ok := t.dutySources[dutyKey{turn: addressTurn}].(*addressDuties)
 	if !ok {
 		d = &addressDuties{ctx: ctx, t: t}
@@ -98,7 +100,7 @@ func (t *tx) watchAddresses(ctx context.Context, people ...marketplace.ID) *addr
 }
 
 // Duties implements dutySource.
-func (d *addressDuties) Duties(v marketplace.View) (due []marketplace.Draft, err error) {
+func (d *addressDuties) Duties(v command.View) (due []core.Draft, err error) {
 	var orgs []string
 	if d.everyone {
 		orgs, _ = d.t.orgsWithNode()
@@ -110,9 +112,9 @@ func (d *addressDuties) Duties(v marketplace.View) (due []marketplace.Draft, err
 	}
 	people, err := (&asking{querier: d.t}).ids(d.ctx, `SELECT DISTINCT c.person FROM member_contact c CROSS JOIN person p ON p.id = c.person
 		WHERE (`+of+`) AND (p.id = ?3 OR ?4) ORDER BY 1`,
-		list(d.people), list(orgs), me.Person, me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator))
+		list(d.people), list(orgs), me.Person, me.Roles.Has(core.RoleLead|core.RoleCoordinator))
 	for _, person := range people {
-		contact, err := marketplace.ContactChoicesOf(v, person)
+		contact, err := members.ContactChoicesOf(v, person)
 		if err != nil {
 			return nil, err
 		}
@@ -130,10 +132,10 @@ func (d *addressDuties) Duties(v marketplace.View) (due []marketplace.Draft, err
 }
 
 // eraseOrphans erases this device's copies of erased addresses. Members cannot erase what a lead's computer wrote.
-func (d *addressDuties) eraseOrphans(person marketplace.ID) (due []marketplace.Draft, err error) {
+func (d *addressDuties) eraseOrphans(person core.ID) (due []core.Draft, err error) {
 	all, err := helpIndex{d.ctx, &asking{querier: d.t}}.Contacts(person)
 	for _, e := range all {
-		f, ok := e.Fact.(*marketplace.AddressCopied)
+		f, ok := e.Fact.(*core.AddressCopied)
 		if !ok || e.Ref.Device != d.t.meta.self {
 			continue
 		}
@@ -146,13 +148,13 @@ func (d *addressDuties) eraseOrphans(person marketplace.ID) (due []marketplace.D
 			return nil, err
 		}
 		if !done {
-			due = append(due, marketplace.Draft{Fact: &marketplace.PartsErased{Refs: []marketplace.Ref{e.Ref}}})
+			due = append(due, core.Draft{Fact: &core.PartsErased{Refs: []core.Ref{e.Ref}}})
 		}
 	}
 	return due, err
 }
 
-func isErased(ctx context.Context, q querier, ref marketplace.Ref) (bool, error) {
+func isErased(ctx context.Context, q querier, ref core.Ref) (bool, error) {
 	row, err := entryRow(ctx, q, ref)
 	if err != nil {
 		return false, err

@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -23,7 +25,7 @@ type noted[T any] struct {
 	What T
 }
 
-func (n noted[T]) at() marketplace.Instant { return marketplace.Instant(n.At) }
+func (n noted[T]) at() core.Instant { return core.Instant(n.At) }
 
 // readNote returns a stored observation, or zero if it is missing or unreadable.
 func readNote[T any](ctx context.Context, q querier, key string) (n noted[T], err error) {
@@ -46,27 +48,27 @@ func (t *tx) writeNote(ctx context.Context, key string, what any) error {
 func (s *Store) publishNote(ctx context.Context, key string, what any) error {
 	err := s.writeLazy(ctx, func(t *tx) error { return t.writeNote(ctx, key, what) })
 	if err == nil {
-		s.watch.notifyLocal(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}})
+		s.watch.notifyLocal(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}})
 	}
 	return err
 }
 
 // NoteClock records how far this device's clock differs from its peers'.
-func (s *Store) NoteClock(ctx context.Context, off marketplace.ClockOff) error {
+func (s *Store) NoteClock(ctx context.Context, off query.ClockOff) error {
 	return s.publishNote(ctx, settingClock, off)
 }
 
 // ClockOff returns what NoteClock recorded, unless the clock has been set back since.
-func (s *Store) ClockOff(ctx context.Context) (marketplace.ClockOff, error) {
-	return get(ctx, s.askEvenIfRemoved, func(a *asking) (marketplace.ClockOff, error) {
+func (s *Store) ClockOff(ctx context.Context) (query.ClockOff, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (query.ClockOff, error) {
 		return a.clockOff(ctx)
 	})
 }
 
-func (a *asking) clockOff(ctx context.Context) (marketplace.ClockOff, error) {
-	n, err := readNote[marketplace.ClockOff](ctx, a, settingClock)
+func (a *asking) clockOff(ctx context.Context) (query.ClockOff, error) {
+	n, err := readNote[query.ClockOff](ctx, a, settingClock)
 	if a.now < n.at() {
-		return marketplace.ClockOff{}, err
+		return query.ClockOff{}, err
 	}
 	return n.What, err
 }
@@ -84,7 +86,7 @@ const (
 )
 
 // NoteCall logs that a removed device tried to connect, unless there is a recent report.
-func (s *Store) NoteCall(ctx context.Context, device marketplace.DeviceID) error {
+func (s *Store) NoteCall(ctx context.Context, device core.DeviceID) error {
 	due := false
 	err := s.ask(ctx, func(a *asking) error {
 		calls, err := a.calls(ctx)
@@ -99,18 +101,18 @@ func (s *Store) NoteCall(ctx context.Context, device marketplace.DeviceID) error
 	return err
 }
 
-type noteCall marketplace.MemberCalled
+type noteCall core.MemberCalled
 
-func (c noteCall) Decide(marketplace.View) ([]marketplace.Draft, error) {
-	return []marketplace.Draft{{Fact: (*marketplace.MemberCalled)(&c)}}, nil
+func (c noteCall) Decide(command.View) ([]core.Draft, error) {
+	return []core.Draft{{Fact: (*core.MemberCalled)(&c)}}, nil
 }
 
 // calls returns a recent report for each removed device that tried to connect.
-func (a *asking) calls(ctx context.Context) (map[marketplace.DeviceID]*marketplace.Entry, error) {
-	all, err := systemFacts(ctx, a.querier, &marketplace.MemberCalled{})
-	calls := map[marketplace.DeviceID]*marketplace.Entry{}
+func (a *asking) calls(ctx context.Context) (map[core.DeviceID]*core.Entry, error) {
+	all, err := systemFacts(ctx, a.querier, &core.MemberCalled{})
+	calls := map[core.DeviceID]*core.Entry{}
 	for _, e := range all {
-		if c, ok := e.entry.Fact.(*marketplace.MemberCalled); ok && e.entry.Clock.Instant()+calledFor > a.now {
+		if c, ok := e.entry.Fact.(*core.MemberCalled); ok && e.entry.Clock.Instant()+calledFor > a.now {
 			calls[c.Device] = e.entry
 		}
 	}
@@ -118,6 +120,6 @@ func (a *asking) calls(ctx context.Context) (map[marketplace.DeviceID]*marketpla
 }
 
 // systemFacts returns the system's applied entries of one kind. The result may include other kinds too.
-func systemFacts(ctx context.Context, q querier, of marketplace.Fact) ([]storedEntry, error) {
+func systemFacts(ctx context.Context, q querier, of core.Fact) ([]storedEntry, error) {
 	return entriesWhere(ctx, q, `aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system}) AND outcome = {outcome: applied} AND instr(body, ?)`, []byte(of.Kind()))
 }

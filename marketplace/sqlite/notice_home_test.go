@@ -7,21 +7,26 @@ import (
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const checkSafe = "Check that it is safe to tell them"
 
 func (p *mailing) leaveEarly() {
 	p.moveInWithPack()
-	p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+	p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 }
 
-func (p *mailing) trustPays() m.Command {
-	return payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}}
+func (p *mailing) trustPays() command.Command {
+	return payment.Set{Booking: p.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}}
 }
 
 func (p *mailing) hostHearsNothing() {
@@ -29,7 +34,7 @@ func (p *mailing) hostHearsNothing() {
 	for _, e := range p.due() {
 		expect.Lacks(p.t, e.Body, p.booking.String()[:10])
 	}
-	p.equal(p.tasksOf(p.host, m.TaskSeeBooking), 0)
+	p.equal(p.tasksOf(p.host, command.TaskSeeBooking), 0)
 }
 
 func (p *mailing) tellHost(by *sqlite.Store) {
@@ -37,7 +42,7 @@ func (p *mailing) tellHost(by *sqlite.Store) {
 	p.do(by, p.reads(by, checkSafe)[0].Do)
 }
 
-func (p *mailing) keepsCardAfter(departure m.Command) {
+func (p *mailing) keepsCardAfter(departure command.Command) {
 	ctx := p.t.Context()
 	p.do(p.lead, p.trustPays())
 	row := sure(p.host.BookingDetail(ctx, p.booking)).BookingRow
@@ -49,24 +54,24 @@ func (p *mailing) keepsCardAfter(departure m.Command) {
 	p.equal(sure(p.host.Plan(ctx, p.booking)).Untold == nil, true)
 }
 
-func (p *mailing) moveToOtherRoom(from m.Date) {
+func (p *mailing) moveToOtherRoom(from core.Date) {
 	home := sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home
-	p.do(p.host, m.ChangeHome{Home: home, LodgerLimit: 4})
-	other := p.do(p.host, room(func(l *m.ListRoom) { l.Facts.Home = home }))
-	next := p.do(p.lead, m.RequestBooking{Room: other, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: from, To: p.dates.To}, Instead: p.booking})
-	p.do(p.host, m.AcceptBooking{Booking: next})
-	p.do(p.lead, m.MoveBooking{Booking: p.booking, To: next})
-	p.do(p.lead, m.ConfirmBooking{Booking: next})
+	p.do(p.host, rooms.ChangeHome{Home: home, LodgerLimit: 4})
+	other := p.do(p.host, room(func(l *rooms.ListRoom) { l.Facts.Home = home }))
+	next := p.do(p.lead, bookings.RequestBooking{Room: other, Arrivals: []core.ID{p.guest}, Dates: core.Range{From: from, To: p.dates.To}, Instead: p.booking})
+	p.do(p.host, bookings.AcceptBooking{Booking: next})
+	p.do(p.lead, bookings.MoveBooking{Booking: p.booking, To: next})
+	p.do(p.lead, bookings.ConfirmBooking{Booking: next})
 }
 
 var hostsNews = map[string]func(*mailing){
 	"a declined change is on Home, in the words of its email": func(p *mailing) {
-		p.do(p.host, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To - 7}})
-		p.do(p.lead, m.AnswerChange{Booking: p.booking})
+		p.do(p.host, bookings.ProposeChange{Booking: p.booking, Dates: core.Range{From: p.dates.From, To: p.dates.To - 7}})
+		p.do(p.lead, bookings.AnswerChange{Booking: p.booking})
 		p.sends("we have not agreed to the change")
 		p.reads(p.host, "we have not agreed to the change")
 		p.wait(24 * 15)
-		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), 0)
+		p.equal(p.tasksOf(p.host, command.TaskSeeBooking), 0)
 	},
 	"a new payer is on Home": func(p *mailing) {
 		p.do(p.lead, p.trustPays())
@@ -74,8 +79,8 @@ var hostsNews = map[string]func(*mailing){
 		p.reads(p.host, "Guest pays: £")
 	},
 	"a declined change does not deny a new payer": func(p *mailing) {
-		p.do(p.host, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To - 7}})
-		p.do(p.lead, m.AnswerChange{Booking: p.booking})
+		p.do(p.host, bookings.ProposeChange{Booking: p.booking, Dates: core.Range{From: p.dates.From, To: p.dates.To - 7}})
+		p.do(p.lead, bookings.AnswerChange{Booking: p.booking})
 		p.do(p.lead, p.trustPays())
 		p.do(p.lead, p.guestPays())
 		p.reads(p.host, "We have changed who pays")
@@ -85,27 +90,27 @@ var hostsNews = map[string]func(*mailing){
 		p.do(p.lead, p.guestPays())
 		p.moveInWithPack()
 		p.day(28)
-		p.do(p.host, m.MarkLeft{Booking: p.booking, On: p.dates.To})
+		p.do(p.host, bookings.MarkLeft{Booking: p.booking, On: p.dates.To})
 		p.day(50)
 		p.do(p.lead, p.trustPays())
 		p.reads(p.host, "The guest may already have paid you")
 		expect.Contains(p.t, p.emails(), "We have changed who pays")
 	},
 	"so is a backdated default, but not one for later guests": func(p *mailing) {
-		usually := func(payer m.Payer, from m.Date) {
-			p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: m.PaymentTerms{Payer: payer}, From: from})
+		usually := func(payer core.Payer, from core.Date) {
+			p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: core.PaymentTerms{Payer: payer}, From: from})
 		}
-		usually(m.PayerGuest, p.dates.From)
+		usually(core.PayerGuest, p.dates.From)
 		p.moveInWithPack()
 		p.day(28)
-		p.do(p.host, m.MarkLeft{Booking: p.booking, On: p.dates.To})
+		p.do(p.host, bookings.MarkLeft{Booking: p.booking, On: p.dates.To})
 		p.day(50)
-		usually(m.PayerTrust, p.dates.To)
+		usually(core.PayerTrust, p.dates.To)
 		p.hostHearsNothing()
-		usually(m.PayerTrust, p.dates.From)
-		usually(m.PayerGuest, p.dates.From) // it was a slip
+		usually(core.PayerTrust, p.dates.From)
+		usually(core.PayerGuest, p.dates.From) // it was a slip
 		p.hostHearsNothing()
-		usually(m.PayerTrust, p.dates.From)
+		usually(core.PayerTrust, p.dates.From)
 		p.reads(p.host, "The guest may already have paid you")
 		expect.Contains(p.t, p.emails(), "We have changed who pays")
 	},
@@ -114,22 +119,22 @@ var hostsNews = map[string]func(*mailing){
 		p.wait(24 * 6)
 		p.reads(p.host, "We did not record an answer in time")
 		p.do(p.lead, p.reads(p.lead, "has expired")[0].Do)
-		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), 0)
+		p.equal(p.tasksOf(p.host, command.TaskSeeBooking), 0)
 	},
 	"a cancelled pickup is on Home until its day": func(p *mailing) {
-		p.do(p.lead, m.TakeBackPairing{Pairing: p.lift().Pairing})
+		p.do(p.lead, volunteers.TakeBackPairing{Pairing: p.lift().Pairing})
 		p.day(-1)
-		p.equal(p.tasksOf(p.host, m.TaskSeePairing), 1)
+		p.equal(p.tasksOf(p.host, command.TaskSeePairing), 1)
 		p.day(2)
-		p.equal(p.tasksOf(p.host, m.TaskSeePairing), 0)
+		p.equal(p.tasksOf(p.host, command.TaskSeePairing), 0)
 	},
 	"a host's own cancellation is not on Home": func(p *mailing) {
-		p.do(p.host, m.CancelBooking{Booking: p.booking})
-		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), 0)
+		p.do(p.host, bookings.CancelBooking{Booking: p.booking})
+		p.equal(p.tasksOf(p.host, command.TaskSeeBooking), 0)
 	},
 	"a landing after the first night is news, although another bed is arranged": func(p *mailing) {
-		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: m.Range{From: p.dates.From - 1, To: p.dates.From + 5}})
-		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 2 * 24 * 3600 })
+		p.do(p.lead, arrivals.Arrange{Arrival: p.guest, Gap: core.GapBed, Nights: core.Range{From: p.dates.From - 1, To: p.dates.From + 5}})
+		p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Facts.At += 2 * 24 * 3600 })
 		expect.Contains(p.t, p.states(p.booking), "Flight change")
 		p.expects(p.host, "The room is still booked from")
 	},
@@ -153,26 +158,26 @@ var hostsNews = map[string]func(*mailing){
 		p.saysNothing()
 		p.reads(p.host, "This stay ended on "+(p.dates.From+3).Long())
 
-		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3, Reason: m.ReasonFoundOwnHome})
+		p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3, Reason: core.ReasonFoundOwnHome})
 		p.saysNothing()
-		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 2})
+		p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 2})
 		p.hostHearsNothing()
 		p.reads(p.lead, checkSafe)
 	},
 	"the stay's card waits for the same call": func(p *mailing) {
 		p.moveInWithPack()
-		p.keepsCardAfter(m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+		p.keepsCardAfter(bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 	},
 	"so does a shared stay's": func(p *mailing) {
 		p.moveTwoIn()
-		p.keepsCardAfter(m.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
+		p.keepsCardAfter(bookings.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
 	},
 	"rent to repay waits for the same call": func(p *mailing) {
 		p.do(p.lead, p.trustPays())
 		p.moveInWithPack()
 		p.day(27)
 		p.do(p.lead, sure(p.lead.PaymentBooks(p.t.Context(), "RXX")).List(p.dates.From))
-		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+		p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 		untold := func() int {
 			rent := sure(p.host.HostRent(p.t.Context(), p.person(p.host)))
 			return len(rent) - len(rent.Told())
@@ -193,19 +198,19 @@ var hostsNews = map[string]func(*mailing){
 		p.reads(p.lead, checkSafe)
 		p.day(90)
 		p.equal(p.tasksOf(p.lead, "telephone"), 0)
-		p.do(p.lead, m.CorrectBooking{Booking: p.booking, Dates: m.Range{From: p.dates.From + 1, To: p.dates.From + 3}})
+		p.do(p.lead, bookings.CorrectBooking{Booking: p.booking, Dates: core.Range{From: p.dates.From + 1, To: p.dates.From + 3}})
 		p.hostHearsNothing()
 		p.tellHost(p.lead)
 		p.reads(p.host, "We have corrected our record")
 	},
 	"a host who recorded the departure needs no call": func(p *mailing) {
 		p.moveInWithPack()
-		p.do(p.host, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+		p.do(p.host, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 		p.saysNothing()
 	},
 	"a sharer's departure waits too": func(p *mailing) {
 		p.moveTwoIn()
-		p.do(p.lead, m.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
+		p.do(p.lead, bookings.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
 		p.hostHearsNothing()
 		p.tellHost(p.lead)
 		p.reads(p.host, "One of your guests left")
@@ -237,9 +242,9 @@ func TestHostsNews(t *testing.T) {
 }
 
 func TestAHostWhoIsALeadCannotTellThemselvesOfADeparture(t *testing.T) {
-	h := newPlacement(t, m.RoleHost|m.RoleLead)
+	h := newPlacement(t, core.RoleHost|core.RoleLead)
 	p := &plan{t: t}
-	do(t, h.lead, m.MarkLeft{Booking: h.booking})
+	do(t, h.lead, bookings.MarkLeft{Booking: h.booking})
 	h.share()
 	told := p.reads(h.coordinator, checkSafe)[0].Do
 	do(t, h.host, told)
@@ -248,9 +253,9 @@ func TestAHostWhoIsALeadCannotTellThemselvesOfADeparture(t *testing.T) {
 	for _, task := range sure(h.host.Today(t.Context())).Tasks {
 		t.Log(task.Title, task.Detail)
 		expect.NotEqual(t, task.About, h.booking, task.Title)
-		expect.NotEqual(t, task.Kind, m.TaskPlaceArrival, task.Title)
+		expect.NotEqual(t, task.Kind, command.TaskPlaceArrival, task.Title)
 	}
-	p.equal(p.tasksOf(h.lead, m.TaskPlaceArrival), 1)
+	p.equal(p.tasksOf(h.lead, command.TaskPlaceArrival), 1)
 
 	do(t, h.lead, p.reads(h.lead, checkSafe)[0].Do)
 	h.share()

@@ -7,10 +7,17 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // mailing is a plan whose host's trust has a node without a lead's role. The founder leads that trust.
@@ -23,14 +30,14 @@ func newMailing(t *testing.T) *mailing {
 	p := &mailing{plan: &plan{t: t}}
 	setUpOnce(t, "mailing", func() {
 		*p.plan = *newPlan(t)
-		p.node = invite(t, p.founder, p.c, t.TempDir(), "IT", "RA2", m.RoleVolunteer)
-		p.do(p.founder, m.SetContact{Person: p.person(p.host), Email: new("sian@example.org"), Phone: new("07700 900321")})
-		p.do(p.founder, m.NameNode{Device: p.node.Device()})
+		p.node = invite(t, p.founder, p.c, t.TempDir(), "IT", "RA2", core.RoleVolunteer)
+		p.do(p.founder, amend.SetContact{Person: p.person(p.host), Email: new("sian@example.org"), Phone: new("07700 900321")})
+		p.do(p.founder, members.NameNode{Device: p.node.Device()})
 	}, &p.c, p.fieldsAnd(&p.node)...)
 	return p
 }
 
-func (p *mailing) do(s *sqlite.Store, c m.Command) m.ID {
+func (p *mailing) do(s *sqlite.Store, c command.Command) core.ID {
 	p.t.Helper()
 	id := do(p.t, s, c).Began[0]
 	evenAll(p.t, p.node, s, p.founder, p.lead, p.host)
@@ -54,17 +61,17 @@ func (p *mailing) sends(words ...string) {
 		expect.Lacks(p.t, text, secret)
 	}
 	p.equal(p.due()[0].ID, due[0].ID)
-	p.do(p.node, due[0].Record(m.NoticeMailed))
+	p.do(p.node, due[0].Record(core.NoticeMailed))
 	expect.Len(p.t, p.due(), 0)
 }
 
-func (p *mailing) request() m.ID {
-	dates := m.Range{From: p.dates.To, To: p.dates.To + 28}
-	guest := p.do(p.lead, nurse(dates.From, "Adaeze", "Second", func(a *m.RecordArrival) { a.Facts.Org = "RXX" }))
-	return p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{guest}, Dates: dates, Note: "Three suitcases"})
+func (p *mailing) request() core.ID {
+	dates := core.Range{From: p.dates.To, To: p.dates.To + 28}
+	guest := p.do(p.lead, nurse(dates.From, "Adaeze", "Second", func(a *arrivals.RecordArrival) { a.Facts.Org = "RXX" }))
+	return p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{guest}, Dates: dates, Note: "Three suitcases"})
 }
 
-func (p *mailing) states(about m.ID) string {
+func (p *mailing) states(about core.ID) string {
 	var all []string
 	for _, n := range sure(p.lead.Notices(p.t.Context(), about)) {
 		all = append(all, n.Label()+" "+string(n.State))
@@ -82,7 +89,7 @@ var mailings = map[string]func(*mailing){
 		p.wait(1)
 		p.reads(p.lead, "still not been sent")
 		expect.Len(p.t, sure(p.founder.DueEmails(p.t.Context(), 0)), 0)
-		p.do(p.host, p.due()[0].Record(m.NoticeMailed)) // only a node's word counts
+		p.do(p.host, p.due()[0].Record(core.NoticeMailed)) // only a node's word counts
 		p.sends("sian@example.org", "Hello Siân,", id.String()[:10], "Open Settle", "Tom Price")
 		p.wait(36)
 		p.sends("Reminder")
@@ -97,147 +104,147 @@ var mailings = map[string]func(*mailing){
 		again := p.do(p.lead, p.reads(p.lead, "has expired")[0].Do)
 		p.equal(p.tasksOf(p.lead, "request_expired"), 0)
 		p.sends(again.String()[:10])
-		p.do(p.lead, m.WithdrawBooking{Booking: again})
+		p.do(p.lead, bookings.WithdrawBooking{Booking: again})
 		p.sends("withdrawn")
-		p.do(p.lead, m.WithdrawBooking{Booking: p.request()})
+		p.do(p.lead, bookings.WithdrawBooking{Booking: p.request()})
 		expect.Len(p.t, p.due(), 0)
 	},
 	"the history names who agreed to new dates, not the node": func(p *mailing) {
-		p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
-		p.do(p.host, m.AnswerChange{Booking: p.booking, Agree: true})
+		p.do(p.lead, bookings.ProposeChange{Booking: p.booking, Dates: core.Range{From: p.dates.From, To: p.dates.To + 7}})
+		p.do(p.host, bookings.AnswerChange{Booking: p.booking, Agree: true})
 		d := sure(p.lead.BookingDetail(p.t.Context(), p.booking))
 		last := len(d.Steps) - 1
 		p.equal(d.Fold.Trail[last].Ref.Device, p.node.Device())
 		expect.Contains(p.t, d.Steps[last].Who+" "+d.Steps[last].What, "Siân Rees changed the booking")
 	},
 	"changes of plan reach host and driver": func(p *mailing) {
-		p.do(p.founder, m.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
+		p.do(p.founder, command.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
 		for range 2 {
-			p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
+			p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Facts.At += 3600 })
 			even(p.t, p.lead, p.node)
 			p.sends("guest's flight has changed", "01632 960150", "you are picking up is now landing later.", p.page(p.lead).At.String())
 		}
-		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.Airport = "MAN" })
+		p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Facts.Airport = "MAN" })
 		even(p.t, p.lead, p.node)
 		p.sends("including a flight change", "later, and at a different airport", "(MAN)\nOld details for this person (do not use): "+
-			m.LandingInFull(p.lift().At)+" at ", "(LHR)\nGoing to: Guildford GU")
-		p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
+			core.LandingInFull(p.lift().At)+" at ", "(LHR)\nGoing to: Guildford GU")
+		p.do(p.lead, bookings.ProposeChange{Booking: p.booking, Dates: core.Range{From: p.dates.From, To: p.dates.To + 7}})
 		p.sends("New leaving date", "35 nights")
-		p.do(p.founder, notice.CallSheet(sure(p.founder.Notices(p.t.Context(), m.ID{})))[0].Answer(true))
+		p.do(p.founder, notice.CallSheet(sure(p.founder.Notices(p.t.Context(), core.ID{})))[0].Answer(true))
 		p.equal(p.stay(p.lead).Dates.Nights(), 35)
 		p.c.now = (p.dates.From - 1).Time().Add(7 * time.Hour)
 		expect.Len(p.t, p.due(), 0)
 		p.wait(1)
 		p.sends("right to rent")
-		p.do(p.lead, m.CancelBooking{Booking: p.booking})
-		p.do(p.lead, m.TakeBackPairing{Pairing: p.lift().Pairing})
+		p.do(p.lead, bookings.CancelBooking{Booking: p.booking})
+		p.do(p.lead, volunteers.TakeBackPairing{Pairing: p.lift().Pairing})
 		p.sends("booking has been cancelled", "Thank you for offering")
 		p.equal(p.tasksOf(p.lead, "telephone"), 2)
 	},
 	"only the host is emailed about a clash and each correction": func(p *mailing) {
-		p.do(p.founder, m.SetContact{Email: new("lead@example.org")})
-		p.do(p.lead, m.SetContact{Email: new("tom@example.org")})
+		p.do(p.founder, amend.SetContact{Email: new("lead@example.org")})
+		p.do(p.lead, amend.SetContact{Email: new("tom@example.org")})
 		won, lost := p.request(), p.request()
-		do(p.t, p.host, m.AcceptBooking{Booking: lost})
-		do(p.t, p.founder, m.AcceptBooking{Booking: won, Via: m.ViaPhone})
+		do(p.t, p.host, bookings.AcceptBooking{Booking: lost})
+		do(p.t, p.founder, bookings.AcceptBooking{Booking: won, Via: core.ViaPhone})
 		even(p.t, p.founder, p.node)
 		evenAll(p.t, p.node, p.host, p.founder, p.lead)
 		p.sends("sian@example.org", "We could not book your room", "already taken", lost.String()[:10])
 
-		p.do(p.lead, m.CancelBooking{Booking: p.booking})
+		p.do(p.lead, bookings.CancelBooking{Booking: p.booking})
 		p.sends("sian@example.org", "Your booking has been cancelled")
-		p.do(p.lead, m.CorrectBooking{Booking: p.booking, Reinstate: true})
+		p.do(p.lead, bookings.CorrectBooking{Booking: p.booking, Reinstate: true})
 		expect.Lacks(p.t, p.due()[0].Body, "gets your address")
 		p.sends("sian@example.org", "Can we restore a booking from 7 December?")
 		stay := p.stay(p.lead).Fold.Corrected.ReinstatedAs
-		p.do(p.lead, payment.Set{Booking: stay, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
-		p.do(p.host, m.AcceptBooking{Booking: stay})
-		p.do(p.lead, m.ConfirmBooking{Booking: stay})
+		p.do(p.lead, payment.Set{Booking: stay, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
+		p.do(p.host, bookings.AcceptBooking{Booking: stay})
+		p.do(p.lead, bookings.ConfirmBooking{Booking: stay})
 
 		p.day(28)
-		p.do(p.lead, m.MarkArrived{Booking: stay, On: p.dates.From})
-		p.do(p.founder, m.CorrectBooking{Booking: stay, Dates: m.Range{From: p.dates.From + 1}, Agreed: true})
+		p.do(p.lead, bookings.MarkArrived{Booking: stay, On: p.dates.From})
+		p.do(p.founder, bookings.CorrectBooking{Booking: stay, Dates: core.Range{From: p.dates.From + 1}, Agreed: true})
 		p.sends("Please check who pays", "Guest pays: £424.29")
-		slept := m.Range{From: p.dates.From + 2, To: p.dates.From + 16}
-		p.do(p.host, m.MarkLeft{Booking: stay, On: slept.To}) // or the news would be left to a lead
-		p.do(p.lead, m.CorrectBooking{Booking: stay, Dates: slept})
+		slept := core.Range{From: p.dates.From + 2, To: p.dates.From + 16}
+		p.do(p.host, bookings.MarkLeft{Booking: stay, On: slept.To}) // or the news would be left to a lead
+		p.do(p.lead, bookings.CorrectBooking{Booking: stay, Dates: slept})
 		p.sends("sian@example.org", "We have corrected a stay", slept.From.Long(), slept.To.Long(), "£220 for 14 nights", "may need to repay")
-		p.do(p.lead, m.CorrectBooking{Booking: stay, Pays: payment.Set{Booking: stay, Terms: m.PaymentTerms{Payer: m.PayerTrust}}})
+		p.do(p.lead, bookings.CorrectBooking{Booking: stay, Pays: payment.Set{Booking: stay, Terms: core.PaymentTerms{Payer: core.PayerTrust}}})
 		p.sends("sian@example.org", "Who pays your rent has changed", slept.From.Long(), slept.To.Long())
-		p.do(p.lead, m.CorrectBooking{Booking: stay, Week: 5000})
+		p.do(p.lead, bookings.CorrectBooking{Booking: stay, Week: 5000})
 		p.sends("sian@example.org", slept.From.Long(), slept.To.Long(), "New rent: £50 a week", "14 nights (was £220)")
 		expect.Contains(p.t, notice.CallSheet(sure(p.lead.Notices(p.t.Context(), stay)))[0].Summary(), slept.String())
-		p.do(p.lead, m.CorrectBooking{Booking: stay, Mistake: true})
+		p.do(p.lead, bookings.CorrectBooking{Booking: stay, Mistake: true})
 		p.sends("sian@example.org", "booked from "+p.dates.String(), "no rent is due")
 	},
 	"a driver who is sent a new flight number is still told what changed": func(p *mailing) {
 		was := p.lift().At
-		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At, a.Personal.Flight = a.Facts.At+3600, "ZZ 999" })
+		p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Facts.At, a.Personal.Flight = a.Facts.At+3600, "ZZ 999" })
 		even(p.t, p.lead, p.node)
-		p.sends("is now landing later.", "Old details for this person (do not use): "+m.LandingInFull(was)+" at ")
+		p.sends("is now landing later.", "Old details for this person (do not use): "+core.LandingInFull(was)+" at ")
 	},
 	"a driver who is asked without news of a flight change is told that the time is old": func(p *mailing) {
-		lift, laptop := *p.lift(), invite(p.t, p.founder, p.c, p.t.TempDir(), "Ann", "RXX", m.RoleLead)
+		lift, laptop := *p.lift(), invite(p.t, p.founder, p.c, p.t.TempDir(), "Ann", "RXX", core.RoleLead)
 		evenAll(p.t, laptop, p.founder, p.lead)
 		d := p.page(laptop)
 		d.At += 24 * 3600
-		do(p.t, laptop, m.ChangeArrival{Arrival: p.guest, Facts: d.Seen().Facts})
+		do(p.t, laptop, arrivals.ChangeArrival{Arrival: p.guest, Facts: d.Seen().Facts})
 		p.wait(1)
-		p.do(p.lead, m.AskVolunteer{Arrival: p.guest, Instead: lift.Pairing})
+		p.do(p.lead, volunteers.AskVolunteer{Arrival: p.guest, Instead: lift.Pairing})
 		even(p.t, laptop, p.node)
-		p.sends("Flight now lands: "+m.LandingInFull(lift.At+24*3600), "Old details for this person (do not use): "+m.LandingInFull(lift.At)+"\n")
+		p.sends("Flight now lands: "+core.LandingInFull(lift.At+24*3600), "Old details for this person (do not use): "+core.LandingInFull(lift.At)+"\n")
 	},
 	"a refused or unwanted address means a call, and an erased one gets no email": func(p *mailing) {
 		id, host := p.request(), p.person(p.host)
-		p.do(p.node, p.due()[0].Record(m.NoticeRefused))
+		p.do(p.node, p.due()[0].Record(core.NoticeRefused))
 		p.equal(p.states(id), "Request refused")
-		p.do(p.founder, m.SetContact{Email: new("lead@example.org")})
+		p.do(p.founder, amend.SetContact{Email: new("lead@example.org")})
 		p.sends("lead@example.org", "1 phone call to make")
-		p.do(p.host, m.SetContact{Email: new("rees@example.org"), Mail: m.SwitchOff})
+		p.do(p.host, amend.SetContact{Email: new("rees@example.org"), Mail: core.SwitchOff})
 		p.reads(p.lead, "asked not to receive emails")
-		p.do(p.founder, m.SetContact{Person: host, Mail: m.SwitchOn})
+		p.do(p.founder, amend.SetContact{Person: host, Mail: core.SwitchOn})
 		p.equal(p.due()[0].To, "rees@example.org")
 		p.equal(sure(p.node.Contact(p.t.Context(), host)).Phone, "")
 		p.freeHost()
-		p.do(p.host, m.ErasePerson{})
+		p.do(p.host, amend.ErasePerson{})
 		expect.Len(p.t, p.due(), 0)
-		expect.NoError(p.t, p.node.WithView(p.t.Context(), func(v m.View) error {
-			p.equal(sure(sure(m.ContactChoicesOf(v, host)).EmailOnNode(v)), "")
+		expect.NoError(p.t, p.node.WithView(p.t.Context(), func(v command.View) error {
+			p.equal(sure(sure(members.ContactChoicesOf(v, host)).EmailOnNode(v)), "")
 			return nil
 		}))
 	},
 	"declined help is listed until its deadline": func(p *mailing) {
 		guest := sure(p.lead.BookingDetail(p.t.Context(), p.request())).Arrival
-		p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: guest})
+		p.do(p.lead, volunteers.AskVolunteer{Offer: p.offer, Arrival: guest})
 		p.sends("Can you help", "stay with you")
-		asked := sure(p.lead.Pairings(p.t.Context(), m.PairingFilter{Arrival: guest}))[0]
-		declined := func(after m.Instant) int {
-			return len(sure(p.founder.Pairings(p.t.Context(), m.PairingFilter{Declined: true, DueAfter: after})))
+		asked := sure(p.lead.Pairings(p.t.Context(), volunteers.PairingFilter{Arrival: guest}))[0]
+		declined := func(after core.Instant) int {
+			return len(sure(p.founder.Pairings(p.t.Context(), volunteers.PairingFilter{Declined: true, DueAfter: after})))
 		}
 		p.equal(declined(0), 0)
-		do(p.t, p.founder, m.AnswerPairing{Pairing: asked.Pairing})
+		do(p.t, p.founder, volunteers.AnswerPairing{Pairing: asked.Pairing})
 		p.equal(declined(asked.Deadline-1), 1)
 		p.equal(declined(asked.Deadline), 0)
 	},
 	"the node answers while the host's computer is off": func(p *mailing) {
 		id := p.request()
 		guest := sure(p.lead.BookingDetail(p.t.Context(), id)).Arrival
-		p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: guest})
+		p.do(p.lead, volunteers.AskVolunteer{Offer: p.offer, Arrival: guest})
 		p.sends("Can you help", "stay with you")
-		for _, n := range notice.CallSheet(sure(p.founder.Notices(p.t.Context(), m.ID{}))) {
+		for _, n := range notice.CallSheet(sure(p.founder.Notices(p.t.Context(), core.ID{}))) {
 			do(p.t, p.founder, n.Answer(true))
 		}
 		evenAll(p.t, p.node, p.founder, p.lead)
-		p.equal(sure(p.lead.Pairings(p.t.Context(), m.PairingFilter{Arrival: guest}))[0].State, m.PairingAccepted)
-		p.do(p.lead, m.ConfirmBooking{Booking: id})
+		p.equal(sure(p.lead.Pairings(p.t.Context(), volunteers.PairingFilter{Arrival: guest}))[0].State, core.PairingAccepted)
+		p.do(p.lead, bookings.ConfirmBooking{Booking: id})
 		p.sends("Your booking is confirmed", "Thank you for volunteering")
-		p.do(p.node, m.HandKeeper{Room: p.room, To: p.host.Device()})
+		p.do(p.node, rooms.HandKeeper{Room: p.room, To: p.host.Device()})
 		p.equal(detail(p.t, p.lead, p.room).Keeper, p.host.Device())
 	},
 	"only one copy of a node sends, and a registrar can choose which": func(p *mailing) {
 		first := p.node.Device()
-		named := func() (device m.DeviceID) {
-			expect.NoError(p.t, sqlite.InView(p.founder, func(v m.View) { device = v.System().NodeOf("RA2", m.DateOf(v.Now())).Device }))
+		named := func() (device core.DeviceID) {
+			expect.NoError(p.t, sqlite.InView(p.founder, func(v command.View) { device = v.System().NodeOf("RA2", core.DateOf(v.Now())).Device }))
 			return device
 		}
 		for range 2 {
@@ -248,7 +255,7 @@ var mailings = map[string]func(*mailing){
 		}
 		p.request()
 		expect.Len(p.t, p.due(), 1)
-		p.do(p.founder, m.NameNode{Device: first})
+		p.do(p.founder, members.NameNode{Device: first})
 		p.equal(named(), first)
 		expect.Len(p.t, p.due(), 0)
 	},
@@ -259,7 +266,7 @@ var mailings = map[string]func(*mailing){
 		p.sends(id.String()[:10])
 		p.equal(detail(p.t, p.lead, p.room).Keeper, p.node.Device())
 		p.equal(p.tasksOf(p.founder, "name_node"), 0)
-		p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: sure(p.lead.BookingDetail(p.t.Context(), id)).Arrival})
+		p.do(p.lead, volunteers.AskVolunteer{Offer: p.offer, Arrival: sure(p.lead.BookingDetail(p.t.Context(), id)).Arrival})
 		p.wait(73)
 		p.sends("Our request has closed") // and nothing of the pickup, which she never knew of
 		p.do(p.lead, p.reads(p.lead, "did not answer the request to meet Adaeze Second at the airport")[0].Do)

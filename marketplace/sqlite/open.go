@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 )
@@ -49,9 +49,9 @@ func Exists(dir string) bool {
 // noSystem says why a folder without a data file cannot be opened.
 func noSystem(dir string) error {
 	if _, err := os.Stat(filepath.Join(dir, keysName)); err == nil {
-		return marketplace.Errorf(marketplace.Damaged, "The data file in %s is missing or empty. %s", dir, db.WaysBack)
+		return core.Errorf(core.Damaged, "The data file in %s is missing or empty. %s", dir, db.WaysBack)
 	}
-	return marketplace.Errorf(marketplace.NotAMember, "There is no Settle system in %s yet. "+
+	return core.Errorf(core.NotAMember, "There is no Settle system in %s yet. "+
 		"Set up a new system, join one with an invitation or restore a backup.", dir)
 }
 
@@ -154,7 +154,7 @@ func (s *Store) start(ctx context.Context, o Options) error {
 }
 
 // openKeys loads this device's key. If the key is missing or belongs to another device, the store is read-only.
-func (s *Store) openKeys(self marketplace.DeviceID) error {
+func (s *Store) openKeys(self core.DeviceID) error {
 	if self.IsZero() {
 		return nil
 	}
@@ -164,24 +164,24 @@ func (s *Store) openKeys(self marketplace.DeviceID) error {
 		return err
 	}
 	key, err := s.locks.open(filepath.Join(s.dir, keysName))
-	switch userErr := (*marketplace.Error)(nil); {
+	switch userErr := (*core.Error)(nil); {
 	case errors.Is(err, identity.ErrNoDevice):
 		return nil
 	case errors.As(err, &userErr):
 		return userErr
 	case err != nil:
-		e := marketplace.Errorf(marketplace.Damaged, "Settle cannot read this computer's security key (%s). "+
+		e := core.Errorf(core.Damaged, "Settle cannot read this computer's security key (%s). "+
 			"Restore a backup using the recovery file, or ask your Settle registrar (who manages access) to invite you again.", err)
 		e.Err = err
 		return e
-	case marketplace.DeviceID(key.ID()) == self:
+	case core.DeviceID(key.ID()) == self:
 		s.self.Store(key)
 	}
 	return nil
 }
 
 // checkTip checks that the local log ends at its recorded tip.
-func checkTip(ctx context.Context, q querier, self marketplace.DeviceID) error {
+func checkTip(ctx context.Context, q querier, self core.DeviceID) error {
 	if self.IsZero() {
 		return nil
 	}

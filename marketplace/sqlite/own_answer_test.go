@@ -6,23 +6,27 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const hostsAddress = "1 Mill Lane, Guildford"
 
 // askAgain replaces the plan's booking with a request.
 func (p *plan) askAgain() {
-	p.do(p.lead, m.CancelBooking{Booking: p.booking})
-	p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+	p.do(p.lead, bookings.CancelBooking{Booking: p.booking})
+	p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: p.dates})
 }
 
 // acceptBehindHerBack accepts on a computer that has not heard of the host's choice yet.
 func (p *plan) acceptBehindHerBack() {
 	p.askAgain()
-	do(p.t, p.host, m.SetContact{LeadsAnswer: m.SwitchOff})
-	p.do(p.founder, m.AcceptBooking{Booking: p.booking})
-	p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+	do(p.t, p.host, amend.SetContact{LeadsAnswer: core.SwitchOff})
+	p.do(p.founder, bookings.AcceptBooking{Booking: p.booking})
+	p.do(p.lead, bookings.ConfirmBooking{Booking: p.booking})
 }
 
 // expectAddressOnlyOnceSheAccepts follows the host's task.
@@ -30,11 +34,11 @@ func (p *plan) expectAddressOnlyOnceSheAccepts() {
 	p.t.Helper()
 	p.equal(p.stay(p.lead).Address+p.stay(p.founder).Address, "")
 	expect.Contains(p.t, strings.Join(p.stay(p.lead).Cautions, " "), "has not accepted this one yet")
-	p.equal(p.stay(p.host).Actions[0], m.ActAccept)
+	p.equal(p.stay(p.host).Actions[0], core.ActAccept)
 	p.do(p.host, p.reads(p.host, "accepted this request for you")[0].Do)
 	p.equal(p.stay(p.lead).Address, hostsAddress)
 	expect.Len(p.t, p.stay(p.lead).Cautions, 0)
-	p.equal(slices.Contains(p.stay(p.host).Actions, m.ActAccept), false)
+	p.equal(slices.Contains(p.stay(p.host).Actions, core.ActAccept), false)
 }
 
 var ownAnswerPlans = map[string]func(*plan){
@@ -43,53 +47,53 @@ var ownAnswerPlans = map[string]func(*plan){
 		p.expectAddressOnlyOnceSheAccepts()
 	},
 	"taking over the calendar does not help": func(p *plan) {
-		p.do(p.founder, m.TakeKeeper{Room: p.room})
+		p.do(p.founder, rooms.TakeKeeper{Room: p.room})
 		p.acceptBehindHerBack()
 		p.expectAddressOnlyOnceSheAccepts()
 	},
 	"a new address is not sent either": func(p *plan) {
 		p.acceptBehindHerBack()
 		home := sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home
-		p.do(p.host, m.ChangeHome{Home: home, LodgerLimit: 2, Address: "2 Oak Road"})
+		p.do(p.host, rooms.ChangeHome{Home: home, LodgerLimit: 2, Address: "2 Oak Road"})
 		p.equal(p.stay(p.lead).Address, "")
 	},
 	"letting her leads answer after all sends the address": func(p *plan) {
 		p.acceptBehindHerBack()
-		p.do(p.host, m.SetContact{LeadsAnswer: m.SwitchOn})
+		p.do(p.host, amend.SetContact{LeadsAnswer: core.SwitchOn})
 		p.equal(p.stay(p.lead).Address, hostsAddress)
 	},
 	"a recorded stay gives no address": func(p *plan) {
-		p.do(p.host, m.SetContact{LeadsAnswer: m.SwitchOff})
+		p.do(p.host, amend.SetContact{LeadsAnswer: core.SwitchOff})
 		p.askAgain()
 		p.c.now = p.c.now.AddDate(0, 0, 37)
-		p.do(p.founder, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+		p.do(p.founder, bookings.MarkArrived{Booking: p.booking, On: p.dates.From})
 		p.equal(p.stay(p.founder).Address, "")
-		past := m.Range{From: p.dates.From - 9, To: p.dates.From - 2}
-		p.booking = p.do(p.founder, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: past})
+		past := core.Range{From: p.dates.From - 9, To: p.dates.From - 2}
+		p.booking = p.do(p.founder, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: past})
 		p.equal(p.stay(p.founder).Address, "")
 	},
 	"her own rules are her answer, whoever keeps the calendar": func(p *plan) {
-		p.do(p.host, m.SetContact{LeadsAnswer: m.SwitchOff})
-		p.do(p.host, m.SetInstantRules{Room: p.room, RoomRules: m.RoomRules{On: true, For: m.InstantAny}})
-		p.do(p.founder, m.TakeKeeper{Room: p.room})
+		p.do(p.host, amend.SetContact{LeadsAnswer: core.SwitchOff})
+		p.do(p.host, rooms.SetInstantRules{Room: p.room, RoomRules: core.RoomRules{On: true, For: core.InstantAny}})
+		p.do(p.founder, rooms.TakeKeeper{Room: p.room})
 		p.askAgain()
-		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		p.do(p.lead, bookings.ConfirmBooking{Booking: p.booking})
 		p.equal(p.stay(p.lead).Address, hostsAddress)
 	},
 	"a lead is offered no answer, and is told what to do": func(p *plan) {
-		p.do(p.host, m.SetContact{LeadsAnswer: m.SwitchOff})
+		p.do(p.host, amend.SetContact{LeadsAnswer: core.SwitchOff})
 		p.askAgain()
 		d := p.stay(p.founder)
-		expect.Equal(p.t, d.Actions, []m.BookingAction{m.ActWithdraw})
-		expect.Contains(p.t, d.Turn.Sentence(m.InstantOf(p.c.now)), "ask them to open Settle")
+		expect.Equal(p.t, d.Actions, []core.BookingAction{core.ActWithdraw})
+		expect.Contains(p.t, d.Turn.Sentence(core.InstantOf(p.c.now)), "ask them to open Settle")
 		for _, n := range sure(p.founder.Notices(p.t.Context(), p.booking)) {
 			p.equal(n.MayRecordAnswer(), false)
 		}
 		p.reads(p.host, "would like to stay in your room")
 
-		p.do(p.lead, m.TakeBackPairing{Pairing: p.lift().Pairing})
-		p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: p.guest})
-		open := m.PairingFilter{Open: true}
+		p.do(p.lead, volunteers.TakeBackPairing{Pairing: p.lift().Pairing})
+		p.do(p.lead, volunteers.AskVolunteer{Offer: p.offer, Arrival: p.guest})
+		open := volunteers.PairingFilter{Open: true}
 		p.equal(sure(p.founder.Pairings(p.t.Context(), open))[0].MayAnswer, false)
 		p.equal(sure(p.host.Pairings(p.t.Context(), open))[0].MayAnswer, true)
 	},

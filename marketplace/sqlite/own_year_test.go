@@ -5,14 +5,17 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
-func earnedThisYear(t *testing.T, s *sqlite.Store, today m.Date) m.Pence {
-	for _, y := range sure(s.HostYears(t.Context(), m.ID{})) {
-		if y.From == today.TaxYear().From {
+func earnedThisYear(t *testing.T, s *sqlite.Store, today core.Date) core.Pence {
+	for _, y := range sure(s.HostYears(t.Context(), core.ID{})) {
+		if y.From == nights.TaxYear(today).From {
 			return y.Earned + y.OtherEarned
 		}
 	}
@@ -27,30 +30,30 @@ func TestAHostsMoneyHidesAnUntoldDeparture(t *testing.T) {
 		p.day(27)
 		p.do(p.lead, sure(p.lead.PaymentBooks(t.Context(), "RXX")).List(p.dates.From))
 		sent := sure(p.host.OwnYear(t.Context())).Sent
-		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+		p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 		expect.Equal(t, sure(p.host.OwnYear(t.Context())), rentpaid.Year{Sent: sent})
 
 		p.tellHost(p.lead)
 		y := sure(p.host.OwnYear(t.Context()))
-		expect.Equal(t, y, rentpaid.Year{Sent: sent, Reductions: earnedThisYear(t, p.host, m.DateOf(p.c.now)) - sent})
+		expect.Equal(t, y, rentpaid.Year{Sent: sent, Reductions: earnedThisYear(t, p.host, core.DateOf(p.c.now)) - sent})
 	})
 	t.Run("a sharer with another payer", func(t *testing.T) {
 		p := newMailing(t)
-		p.host = invite(t, p.founder, p.c, t.TempDir(), "Owen Vale", "RA2", m.RoleHost)
+		p.host = invite(t, p.founder, p.c, t.TempDir(), "Owen Vale", "RA2", core.RoleHost)
 		even(t, p.founder, p.host)
 		home := sure(p.host.RoomDetail(t.Context(), liveAt(t, p.host, p.c, 1, "9 Ash Road, Guildford"))).Facts.Home
-		p.room = p.do(p.host, room(func(l *m.ListRoom) { l.Facts.Home, l.Facts.Guests = home, 2 }))
+		p.room = p.do(p.host, room(func(l *rooms.ListRoom) { l.Facts.Home, l.Facts.Guests = home, 2 }))
 		p.guest = arrival(t, p.lead, p.c, "RXX")
-		p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: m.PaymentTerms{Payer: m.PayerGuest}})
-		p.do(p.lead, payment.Set{Arrival: p.guest, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
-		p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest, arrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
-		p.do(p.host, m.AcceptBooking{Booking: p.booking})
-		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: core.PaymentTerms{Payer: core.PayerGuest}})
+		p.do(p.lead, payment.Set{Arrival: p.guest, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
+		p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest, arrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
+		p.do(p.host, bookings.AcceptBooking{Booking: p.booking})
+		p.do(p.lead, bookings.ConfirmBooking{Booking: p.booking})
 		p.moveInWithPack()
 		p.day(10)
 		before := sure(p.host.OwnYear(t.Context()))
 		expect.Equal(t, before.NotSent > 0 && before.FromGuests > 0, true, before)
-		p.do(p.lead, m.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
+		p.do(p.lead, bookings.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
 		expect.Equal(t, sure(p.host.OwnYear(t.Context())), before)
 
 		p.tellHost(p.lead)

@@ -3,7 +3,9 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // Keys of the notes that say when the user's number for guests changed. It is a setting, so no entry says so.
@@ -15,7 +17,7 @@ const (
 // noteLeadPhone must be called before next is stored.
 func (t *tx) noteLeadPhone(ctx context.Context, next string) error {
 	var was string
-	_, err := one(ctx, t, `SELECT value FROM setting WHERE key = ?`, []any{marketplace.SettingLeadPhone}, &was)
+	_, err := one(ctx, t, `SELECT value FROM setting WHERE key = ?`, []any{command.SettingLeadPhone}, &was)
 	switch {
 	case err != nil || was == next:
 		return err
@@ -26,7 +28,7 @@ func (t *tx) noteLeadPhone(ctx context.Context, next string) error {
 }
 
 // fillPackChanges adds what a pack needs to tell whether the household or the user's number has changed.
-func (a *asking) fillPackChanges(ctx context.Context, arrival marketplace.ID, f *marketplace.PackFacts) error {
+func (a *asking) fillPackChanges(ctx context.Context, arrival core.ID, f *members.PackFacts) error {
 	added, err := readNote[bool](ctx, a.querier, settingPhoneAdded)
 	if err != nil {
 		return err
@@ -41,7 +43,7 @@ func (a *asking) fillPackChanges(ctx context.Context, arrival marketplace.ID, f 
 	listings, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT b.room FROM booking_person p
 			CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ?1)
 		AND +outcome = {outcome: applied} AND (instr(body, ?2) OR instr(body, ?3))`,
-		arrival, []byte(marketplace.RoomListed{}.Kind()), []byte(marketplace.RoomChanged{}.Kind()))
+		arrival, []byte(core.RoomListed{}.Kind()), []byte(core.RoomChanged{}.Kind()))
 	f.PhoneAdded, f.PhoneReplaced, f.Listings = added.at(), replaced.at(), foldable(listings)
 	return err
 }

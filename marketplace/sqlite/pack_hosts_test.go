@@ -6,9 +6,14 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	arrivalpack "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const hostsNumber, leadsNumber = "07700 900101", "07700 900200"
@@ -31,29 +36,29 @@ func (p *plan) forHelp(maker *sqlite.Store, phone string) string {
 	return strings.Join(all, "\n")
 }
 
-func (p *plan) names(role m.TeamRole, person m.ID, name, contact string) {
-	p.do(p.lead, m.NameTeam{Arrival: p.guest, Role: role, Person: person, Name: name, Contact: contact})
+func (p *plan) names(role core.TeamRole, person core.ID, name, contact string) {
+	p.do(p.lead, arrivals.NameTeam{Arrival: p.guest, Role: role, Person: person, Name: name, Contact: contact})
 }
 
 var hostsAsHelp = map[string]func(*plan){
-	"pastoral contact": func(p *plan) { p.names(m.TeamPastoral, p.person(p.host), "", "01632 960101") },
-	"manager":          func(p *plan) { p.names(m.TeamManager, p.person(p.host), "", "01632 960101") },
-	"typed name":       func(p *plan) { p.names(m.TeamPastoral, m.ID{}, "Sian Rees", "01632 960101") },
-	"typed number":     func(p *plan) { p.names(m.TeamPastoral, m.ID{}, "Sister Rees", "+44 7700 900101") },
+	"pastoral contact": func(p *plan) { p.names(core.TeamPastoral, p.person(p.host), "", "01632 960101") },
+	"manager":          func(p *plan) { p.names(core.TeamManager, p.person(p.host), "", "01632 960101") },
+	"typed name":       func(p *plan) { p.names(core.TeamPastoral, core.ID{}, "Sian Rees", "01632 960101") },
+	"typed number":     func(p *plan) { p.names(core.TeamPastoral, core.ID{}, "Sister Rees", "+44 7700 900101") },
 	"out of hours": func(p *plan) {
-		p.do(p.lead, m.SetWords{Org: "RXX", Topic: "out_of_hours", Text: "On call: " + hostsNumber})
+		p.do(p.lead, command.SetWords{Org: "RXX", Topic: "out_of_hours", Text: "On call: " + hostsNumber})
 	},
-	"who to call": func(p *plan) { p.do(p.lead, m.SetWords{Org: "RXX", Topic: "phone", Text: hostsNumber}) },
+	"who to call": func(p *plan) { p.do(p.lead, command.SetWords{Org: "RXX", Topic: "phone", Text: hostsNumber}) },
 	"buddy": func(p *plan) {
-		offer := p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
-		p.do(p.host, m.AcceptPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: offer, Arrival: p.guest})})
+		offer := p.do(p.host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}})
+		p.do(p.host, volunteers.AcceptPairing{Pairing: p.do(p.lead, volunteers.AskVolunteer{Offer: offer, Arrival: p.guest})})
 	},
 }
 
 func newHostedPlan(t *testing.T) *plan {
 	p := newPlan(t)
-	p.do(p.host, m.SetContact{Phone: new(hostsNumber)})
-	p.names(m.TeamLead, p.person(p.lead), "", leadsNumber)
+	p.do(p.host, amend.SetContact{Phone: new(hostsNumber)})
+	p.names(core.TeamLead, p.person(p.lead), "", leadsNumber)
 	return p
 }
 
@@ -86,13 +91,13 @@ func TestTheLeadHearsThatAHostIsLeftOut(t *testing.T) {
 
 func TestAHostWhoIsTheLeadIsLeftOutOfHerOwnPack(t *testing.T) {
 	p := newHostedPlan(t)
-	p.do(p.founder, m.ChangeRoles{Person: p.person(p.host), Org: "RXX", Roles: m.RoleHost | m.RoleVolunteer | m.RoleLead})
-	p.names(m.TeamLead, p.person(p.host), "", "01632 960101")
+	p.do(p.founder, members.ChangeRoles{Person: p.person(p.host), Org: "RXX", Roles: core.RoleHost | core.RoleVolunteer | core.RoleLead})
+	p.names(core.TeamLead, p.person(p.host), "", "01632 960101")
 	help := p.forHelp(p.host, "01632 960102")
 	expect.Lacks(t, help, "96010")
 	expect.Contains(t, help, "Then ask a manager at work for help.")
 
-	p.names(m.TeamPastoral, m.ID{}, "Pat Kindly", "07700 900300")
+	p.names(core.TeamPastoral, core.ID{}, "Pat Kindly", "07700 900300")
 	help = p.forHelp(p.lead, "")
 	expect.Lacks(t, help, "96010")
 	expect.Contains(t, help, "Then call your pastoral support contact.")

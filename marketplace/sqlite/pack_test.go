@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -19,14 +19,14 @@ import (
 func TestPartsThatCameTogether(t *testing.T) {
 	ctx, c := context.Background(), &clock{markettest.Start}
 	s := foundIn(t, t.TempDir(), c)
-	titles := map[string]marketplace.Date{"Gorseberry cottage tour": 30, "Elderflower lane tour": 0, "Hawthorn hill tour": 60}
+	titles := map[string]core.Date{"Gorseberry cottage tour": 30, "Elderflower lane tour": 0, "Hawthorn hill tour": 60}
 	for title, days := range titles {
-		d := marketplace.Draft{
-			Fact:    &marketplace.OfferMade{Facts: marketplace.OfferFacts{Kind: marketplace.OfferTour, Org: "RA2", Volunteer: person(t, s), Capacity: 1}},
-			Private: marketplace.Private{Text: map[marketplace.Field]string{marketplace.FieldTitle: title}},
+		d := core.Draft{
+			Fact:    &core.OfferMade{Facts: core.OfferFacts{Kind: core.OfferTour, Org: "RA2", Volunteer: person(t, s), Capacity: 1}},
+			Private: core.Private{Text: map[core.Field]string{core.FieldTitle: title}},
 		}
 		if days > 0 {
-			d.DeleteAfter = marketplace.DateOf(c.now) + days
+			d.DeleteAfter = core.DateOf(c.now) + days
 		}
 		do(t, s, drafts{d})
 	}
@@ -59,7 +59,7 @@ func TestPartsThatCameTogether(t *testing.T) {
 	same(s, together)
 	same(together, follow(together, t.TempDir()))
 	for _, days := range []int{31, 60} {
-		c.runOn(t, days-int(marketplace.DateOf(c.now)-marketplace.DateOf(markettest.Start)), s, together)
+		c.runOn(t, days-int(core.DateOf(c.now)-core.DateOf(markettest.Start)), s, together)
 		same(s, together)
 		for title, last := range titles {
 			if here := remains(t, dir, []byte(title)) != ""; here != (last == 0 || int(last) >= days) {

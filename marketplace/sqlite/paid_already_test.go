@@ -7,15 +7,17 @@ import (
 
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestEveryoneIsWarnedWhenPastNightsChangePayer(t *testing.T) {
-	trust, guest := m.PaymentTerms{Payer: m.PayerTrust}, m.PaymentTerms{Payer: m.PayerGuest}
-	firstNight, viaTrust := m.PaymentTerms{Payer: m.PayerTrust, Nights: 1}, m.PaymentTerms{Payer: m.PayerGuest, ViaTrust: true}
+	trust, guest := core.PaymentTerms{Payer: core.PayerTrust}, core.PaymentTerms{Payer: core.PayerGuest}
+	firstNight, viaTrust := core.PaymentTerms{Payer: core.PayerTrust, Nights: 1}, core.PaymentTerms{Payer: core.PayerGuest, ViaTrust: true}
 	for name, c := range map[string]struct {
-		was, now      m.PaymentTerms
+		was, now      core.PaymentTerms
 		lead          string
 		host, finance bool
 	}{
@@ -23,15 +25,15 @@ func TestEveryoneIsWarnedWhenPastNightsChangePayer(t *testing.T) {
 		"fewer paid nights":     {trust, firstNight, "The trust may already have paid the host", true, false},
 		"now through the trust": {guest, viaTrust, "The guest may already have paid the host", true, true},
 		"paid to the trust":     {viaTrust, trust, "The guest may already have paid the trust", false, true},
-		"only future nights":    {m.PaymentTerms{Payer: m.PayerTrust, Nights: 4}, trust, "", false, false},
-		"the first payer":       {m.PaymentTerms{}, trust, "", false, false},
+		"only future nights":    {core.PaymentTerms{Payer: core.PayerTrust, Nights: 4}, trust, "", false, false},
+		"the first payer":       {core.PaymentTerms{}, trust, "", false, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			k := newKeeping(t, m.RoleHost)
+			k := newKeeping(t, core.RoleHost)
 			do(t, k.lead, payment.SetDefault{Org: "RXX", Terms: c.was})
 			k.hosts()
 			k.c.runOn(t, 5, k.everyone...)
-			k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+			k.do(k.lead, bookings.MarkArrived{Booking: k.own, On: k.dates.From})
 
 			change := payment.Set{Booking: k.own, Terms: c.now}
 			warning := cautionsFor(t, k.lead, change)
@@ -42,7 +44,7 @@ func TestEveryoneIsWarnedWhenPastNightsChangePayer(t *testing.T) {
 			expect.Equal(t, startsLater, c.was == trust || c.was == viaTrust, "rent for those nights goes through finance")
 			expect.Equal(t, cautionsFor(t, k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: c.now}), forDefault)
 			pay := sure(k.lead.WhoPays(t.Context(), k.own))
-			preview := sure(correction.Load(t.Context(), k.lead, m.CorrectBooking{Booking: k.own, Pays: change}, pay))
+			preview := sure(correction.Load(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Pays: change}, pay))
 			expect.Contains(t, fmt.Sprint(preview.Notes), warning)
 
 			k.do(k.lead, change)
@@ -57,7 +59,7 @@ func TestALowerRentSaysWhatHasBeenOverpaid(t *testing.T) {
 	lower := func() (notes, script string) {
 		pay := sure(k.lead.WhoPays(t.Context(), k.own))
 		week := sure(k.lead.BookingDetail(t.Context(), k.own)).Week
-		preview := sure(correction.Load(t.Context(), k.lead, m.CorrectBooking{Booking: k.own, Week: week - 14_00, Agreed: true}, pay))
+		preview := sure(correction.Load(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Week: week - 14_00, Agreed: true}, pay))
 		return fmt.Sprint(preview.Notes), payment.InSentences(preview.NewShares()...)
 	}
 	notes, script := lower()
@@ -69,23 +71,23 @@ func TestALowerRentSaysWhatHasBeenOverpaid(t *testing.T) {
 	expect.Contains(t, script, "Overpaid: £6")
 
 	k = newPaidStay(t)
-	k.do(k.lead, payment.Set{Booking: k.own, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	k.do(k.lead, payment.Set{Booking: k.own, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	notes, script = lower()
 	expect.Contains(t, notes, "If the guest has paid for the nights so far, they should get £6.00 back.")
 	expect.Contains(t, script, "Refund: £6 to your guest")
 
-	k = newKeeping(t, m.RoleHost)
-	sharers := []m.ID{k.guest}
+	k = newKeeping(t, core.RoleHost)
+	sharers := []core.ID{k.guest}
 	k.enter(k.lead)
 	facts := sure(k.newHost.RoomDetail(t.Context(), k.newRoom)).Facts
 	facts.Guests = 2
-	k.do(k.newHost, m.ChangeRoom{Room: k.newRoom, Facts: facts})
-	k.own = k.do(k.lead, m.RequestBooking{Room: k.newRoom, Arrivals: append(sharers, k.guest), Dates: k.dates})
-	k.do(k.newHost, m.AcceptBooking{Booking: k.own})
-	k.do(k.lead, m.ConfirmBooking{Booking: k.own})
+	k.do(k.newHost, rooms.ChangeRoom{Room: k.newRoom, Facts: facts})
+	k.own = k.do(k.lead, bookings.RequestBooking{Room: k.newRoom, Arrivals: append(sharers, k.guest), Dates: k.dates})
+	k.do(k.newHost, bookings.AcceptBooking{Booking: k.own})
+	k.do(k.lead, bookings.ConfirmBooking{Booking: k.own})
 	k.c.runOn(t, 4, k.everyone...)
-	k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
-	k.do(k.lead, payment.Set{Booking: k.own, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	k.do(k.lead, bookings.MarkArrived{Booking: k.own, On: k.dates.From})
+	k.do(k.lead, payment.Set{Booking: k.own, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	notes, script = lower()
 	expect.Contains(t, notes, "If the guests have paid for the nights so far, they should get £6.00 back in total.")
 	expect.Contains(t, script, "Refund: £6 in total to your guests")

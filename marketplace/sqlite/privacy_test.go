@@ -11,9 +11,13 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // secrets is what must be sealed before it reaches the disk: words that occur nowhere else.
@@ -36,33 +40,33 @@ func lived(t testing.TB, dir string, change ...func(*sqlite.Founding)) *sqlite.S
 	t.Helper()
 	c := &clock{markettest.Start}
 	s := foundIn(t, dir, c, change...)
-	today := marketplace.DateOf(c.now)
-	home := do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: secrets["address (class B)"]}).Began[0]
-	room := do(t, s, marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: marketplace.BedDouble,
-			Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes, Guests: 1, Guards: marketplace.Furnished,
+	today := core.DateOf(c.now)
+	home := do(t, s, rooms.AddHome{LodgerLimit: 2, Address: secrets["address (class B)"]}).Began[0]
+	room := do(t, s, rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: core.BedDouble,
+			Bathroom: core.BathroomShared, Shared: core.SharedYes, Guests: 1, Guards: core.Furnished,
 		},
-		Words:   marketplace.RoomWords{Title: "Quiet double room", Description: "At the back.", HouseRules: "No smoking."},
-		Contact: marketplace.RoomContact{Phone: secrets["phone (class B)"], Email: secrets["host's email (class B)"], DoorNotes: secrets["door notes (class B)"]},
-		Safety: marketplace.RoomSafety{
+		Words:   rooms.RoomWords{Title: "Quiet double room", Description: "At the back.", HouseRules: "No smoking."},
+		Contact: rooms.RoomContact{Phone: secrets["phone (class B)"], Email: secrets["host's email (class B)"], DoorNotes: secrets["door notes (class B)"]},
+		Safety: rooms.RoomSafety{
 			VouchedBy: secrets["vouched by (class C)"], Gas: today - 60, SmokeAlarm: today - 5, COAlarm: today - 5, Electrical: today - 400,
 		},
 		Week: 11000, Live: true,
 	}).Began[0]
-	arrival := do(t, s, marketplace.RecordArrival{
-		Facts: marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{
+	arrival := do(t, s, arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{
 			Given: secrets["given name (class B)"], Family: secrets["family name (class B)"],
 			Flight: secrets["flight (class B)"], Email: secrets["arrival's email (B)"],
 		},
 	}).Began[0]
-	booking := do(t, s, marketplace.RequestBooking{
-		Room: room, Arrivals: []marketplace.ID{arrival}, Dates: marketplace.Range{From: today + 36, To: today + 64}, Note: secrets["note to the host (B)"],
+	booking := do(t, s, bookings.RequestBooking{
+		Room: room, Arrivals: []core.ID{arrival}, Dates: core.Range{From: today + 36, To: today + 64}, Note: secrets["note to the host (B)"],
 	}).Began[0]
-	do(t, s, marketplace.AcceptBooking{Booking: booking})
-	do(t, s, marketplace.ConfirmBooking{Booking: booking})
-	do(t, s, marketplace.WriteLetter{About: booking, Text: secrets["message (letter)"]})
+	do(t, s, bookings.AcceptBooking{Booking: booking})
+	do(t, s, bookings.ConfirmBooking{Booking: booking})
+	do(t, s, bookings.WriteLetter{About: booking, Text: secrets["message (letter)"]})
 	if b, err := s.BookingDetail(context.Background(), booking); err != nil || !strings.Contains(b.Address, secrets["address (class B)"]) {
 		t.Fatalf("the parties do not see the address: %q, %v", b.Address, err)
 	}
@@ -76,24 +80,24 @@ func TestAWriterReadsWhatTheyWrote(t *testing.T) {
 	if err != nil || a.Given == "" {
 		t.Errorf("a lead reads %q of the arrival they recorded: %v", a.Given, err)
 	}
-	if got := sqlite.Readers(t, s, (marketplace.ArrivalRecorded{}).Kind()); !slices.Equal(got, []int{3}) { // the leads, the key on paper, the lead who wrote
+	if got := sqlite.Readers(t, s, (core.ArrivalRecorded{}).Kind()); !slices.Equal(got, []int{3}) { // the leads, the key on paper, the lead who wrote
 		t.Errorf("an arrival is sealed to %v rings", got)
 	}
-	host := invite(t, s, c, t.TempDir(), "Ann Lee", "RA2", marketplace.RoleHost)
+	host := invite(t, s, c, t.TempDir(), "Ann Lee", "RA2", core.RoleHost)
 	even(t, s, host)
 	me, err := host.Me(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	do(t, host, marketplace.AddHome{LodgerLimit: 1, Address: "2 Mill Lane, Guildford"}) // it makes the ring of their devices
+	do(t, host, rooms.AddHome{LodgerLimit: 1, Address: "2 Mill Lane, Guildford"}) // it makes the ring of their devices
 	even(t, s, host)
-	do(t, s, marketplace.AddHome{Host: me.Person, LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
-	if got := sqlite.Readers(t, s, (marketplace.HomeAdded{}).Kind()); !slices.Equal(got, []int{2, 3}) && !slices.Equal(got, []int{3, 2}) { // the host, the key on paper; the lead who wrote
+	do(t, s, rooms.AddHome{Host: me.Person, LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
+	if got := sqlite.Readers(t, s, (core.HomeAdded{}).Kind()); !slices.Equal(got, []int{2, 3}) && !slices.Equal(got, []int{3, 2}) { // the host, the key on paper; the lead who wrote
 		t.Errorf("homes are sealed to %v rings", got)
 	}
 	even(t, s, host)
 	for _, by := range []*sqlite.Store{s, host} {
-		if kinds := sqlite.OpenedWith(t, by, s, nil); !slices.Contains(kinds, (marketplace.HomeAdded{}).Kind()) {
+		if kinds := sqlite.OpenedWith(t, by, s, nil); !slices.Contains(kinds, (core.HomeAdded{}).Kind()) {
 			t.Errorf("who recorded the home, or whose it is, opens %v", kinds)
 		}
 	}
@@ -173,12 +177,12 @@ func TestPastItsDate(t *testing.T) {
 	s := foundIn(t, dir, c)
 	const title = "Gorseberry cottage, first floor"
 	do(t, s, drafts{{
-		Fact:        &marketplace.OfferMade{Facts: marketplace.OfferFacts{Kind: marketplace.OfferTour, Org: "RA2", Volunteer: person(t, s), Capacity: 1}},
-		Private:     marketplace.Private{Text: map[marketplace.Field]string{marketplace.FieldTitle: title}},
-		DeleteAfter: marketplace.DateOf(c.now) + 30,
+		Fact:        &core.OfferMade{Facts: core.OfferFacts{Kind: core.OfferTour, Org: "RA2", Volunteer: person(t, s), Capacity: 1}},
+		Private:     core.Private{Text: map[core.Field]string{core.FieldTitle: title}},
+		DeleteAfter: core.DateOf(c.now) + 30,
 	}})
 	shown := func() string {
-		offers, err := s.Offers(context.Background(), marketplace.OfferFilter{})
+		offers, err := s.Offers(context.Background(), volunteers.OfferFilter{})
 		if err != nil || len(offers) != 1 {
 			t.Fatalf("%d offers, %v", len(offers), err)
 		}
@@ -217,7 +221,7 @@ func TestPastItsDate(t *testing.T) {
 	}
 }
 
-func person(t testing.TB, s *sqlite.Store) marketplace.ID {
+func person(t testing.TB, s *sqlite.Store) core.ID {
 	t.Helper()
 	me, err := s.Me(context.Background())
 	if err != nil {

@@ -9,7 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -65,7 +66,7 @@ type row []any
 func (r row) convert() error {
 	for i, a := range r {
 		switch a.(type) {
-		case marketplace.Ref, []marketplace.Ref:
+		case core.Ref, []core.Ref:
 			continue
 		}
 		v, err := db.Value(a)
@@ -81,13 +82,13 @@ func (r row) convert() error {
 func (r row) resolveRefs(ctx context.Context, q querier) error {
 	for i, a := range r {
 		switch a := a.(type) {
-		case marketplace.Ref:
+		case core.Ref:
 			entry, err := entryRow(ctx, q, a)
 			if err != nil {
 				return err
 			}
 			r[i] = entry
-		case []marketplace.Ref:
+		case []core.Ref:
 			entries := make([]int64, len(a))
 			for k, ref := range a {
 				var err error
@@ -107,9 +108,9 @@ func (r row) sum() ([]byte, error) {
 	b := make([]byte, 0, 1024) // on the stack, and large enough for a room or a booking
 	for _, a := range r {
 		switch a := a.(type) {
-		case marketplace.Ref:
+		case core.Ref:
 			b = appendRef(b, a)
-		case []marketplace.Ref:
+		case []core.Ref:
 			b = binary.BigEndian.AppendUint32(append(b, 8), uint32(len(a)))
 			for _, ref := range a {
 				b = appendRef(b, ref)
@@ -126,7 +127,7 @@ func (r row) sum() ([]byte, error) {
 	return h[:16], nil
 }
 
-func appendRef(b []byte, ref marketplace.Ref) []byte {
+func appendRef(b []byte, ref core.Ref) []byte {
 	b = append(append(b, 7), ref.Device[:]...)
 	return binary.BigEndian.AppendUint64(b, ref.Seq)
 }
@@ -154,7 +155,7 @@ func appendValue(b []byte, v driver.Value) []byte {
 }
 
 // ranges appends ranges of dates, for a sum.
-func (r row) ranges(of []marketplace.Range) row {
+func (r row) ranges(of []core.Range) row {
 	r = append(r, len(of))
 	for _, x := range of {
 		r = append(r, x.From, x.To)
@@ -230,7 +231,7 @@ func projectReplaced(ctx context.Context, t *tx, a *aggregate, f *folded, isNew 
 			return err
 		}
 	}
-	var all []marketplace.Replaced
+	var all []core.Replaced
 	switch {
 	case f.arrival != nil:
 		all = f.arrival.Replaced
@@ -252,7 +253,7 @@ func projectReplaced(ctx context.Context, t *tx, a *aggregate, f *folded, isNew 
 var letterWrite = upsert("letter", "letter", "letter", "id", "entry", "at")
 
 // projectLetter writes the row of a letter; nil removes it.
-func projectLetter(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {
+func projectLetter(ctx context.Context, t *tx, a *aggregate, e *core.Entry) error {
 	if e == nil {
 		return t.exec(ctx, "DELETE FROM letter WHERE letter = ?", a.id)
 	}
@@ -269,13 +270,13 @@ var personTable = table{
 	remove: "DELETE FROM person WHERE id = ?",
 }
 
-func personRow(ctx context.Context, t *tx, p *marketplace.Person) (keyedRow, error) {
+func personRow(ctx context.Context, t *tx, p *core.Person) (keyedRow, error) {
 	name, err := entryRow(ctx, t, p.Name)
 	return keyedRow{p.ID[:], row{p.Org, p.Roles, name}}, err
 }
 
 // projectPerson writes one new member.
-func projectPerson(ctx context.Context, t *tx, p *marketplace.Person) error {
+func projectPerson(ctx context.Context, t *tx, p *core.Person) error {
 	r, err := personRow(ctx, t, p)
 	if err != nil {
 		return err
@@ -288,7 +289,7 @@ func projectPerson(ctx context.Context, t *tx, p *marketplace.Person) error {
 }
 
 // projectSystem writes the members and the cap policy. Queries read the rest of the system from the cached fold.
-func projectSystem(ctx context.Context, t *tx, sys *marketplace.System) error {
+func projectSystem(ctx context.Context, t *tx, sys *core.System) error {
 	var persons []keyedRow
 	for _, p := range sys.Persons {
 		r, err := personRow(ctx, t, p)
@@ -305,7 +306,7 @@ func projectSystem(ctx context.Context, t *tx, sys *marketplace.System) error {
 
 // projectCaps writes the versions of the cap policy. Only two things about a version can change: its amounts for
 // services and its scope, which arrive in a separate entry, and whether it is in effect.
-func projectCaps(ctx context.Context, t *tx, sys *marketplace.System) error {
+func projectCaps(ctx context.Context, t *tx, sys *core.System) error {
 	existing, err := collectMap[int64, string](ctx, t, "SELECT entry, services FROM cap", nil)
 	if err != nil {
 		return err
@@ -334,12 +335,12 @@ func projectCaps(ctx context.Context, t *tx, sys *marketplace.System) error {
 	return nil
 }
 
-func projectCap(ctx context.Context, t *tx, entry int64, c *marketplace.Cap, services string) error {
+func projectCap(ctx context.Context, t *tx, entry int64, c *core.Cap, services string) error {
 	if err := t.exec(ctx, "INSERT OR REPLACE INTO cap (entry, percent, starts, services) VALUES (?, ?, ?, ?)", entry, c.Percent, c.From, services); err != nil {
 		return err
 	}
-	for in := range marketplace.PricedServices + 1 {
-		if in&^marketplace.PricedServices != 0 {
+	for in := range rooms.PricedServices + 1 {
+		if in&^rooms.PricedServices != 0 {
 			continue
 		}
 		for area := range c.Areas {

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -16,12 +18,12 @@ var arrivalColumnNames = []string{
 	"home_from", "lost_from", "looking_at", "joined_to",
 }
 
-var arrivals = newProjection("arrival", "arrival", arrivalColumnNames...)
+var theArrivals = newProjection("arrival", "arrival", arrivalColumnNames...)
 
 var apartInsert = db.NewInsert("apart", "last", "field", "entry")
 
 // projectArrival replaces the row of an arrival; nil removes it.
-func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *marketplace.Arrival, isNew bool) error {
+func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *core.Arrival, isNew bool) error {
 	t.replan(a.subject)
 	if err := projectHelpCalls(ctx, t, a.subject, arrival, isNew); err != nil {
 		return err
@@ -67,10 +69,10 @@ func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *marketpla
 			return err
 		}
 	}
-	return arrivals.write(ctx, t, isNew, arrivalValues(a.id, arrival))
+	return theArrivals.write(ctx, t, isNew, arrivalValues(a.id, arrival))
 }
 
-func arrivalValues(number int64, arrival *marketplace.Arrival) row {
+func arrivalValues(number int64, arrival *core.Arrival) row {
 	var arranged strings.Builder
 	for _, x := range arrival.Arranged {
 		fmt.Fprintf(&arranged, "%d %d %d\n", x.Gap, x.Days.From, x.Days.To)
@@ -85,7 +87,7 @@ func arrivalValues(number int64, arrival *marketplace.Arrival) row {
 }
 
 // replan marks these arrivals, so that their gaps are recomputed before the commit.
-func (t *tx) replan(arrivals ...marketplace.ID) {
+func (t *tx) replan(arrivals ...core.ID) {
 	for _, id := range arrivals {
 		t.plans[id] = true
 	}
@@ -94,7 +96,7 @@ func (t *tx) replan(arrivals ...marketplace.ID) {
 // replanWhere is replan for the arrivals that a query names.
 func (t *tx) replanWhere(ctx context.Context, query string, args ...any) error {
 	return t.each(ctx, query, args, func(scan scanner) error {
-		var id marketplace.ID
+		var id core.ID
 		err := scan(&id)
 		t.plans[id] = true
 		return err
@@ -136,7 +138,7 @@ func (t *tx) projectGaps(ctx context.Context) error {
 
 var gapInsert = db.NewInsert("gap", "arrival", "place", "org", "kind", "cause", "about", "starts", "ends", "every", "holds", "held", "shows", "shown")
 
-func (t *tx) projectGapsOf(ctx context.Context, id marketplace.ID, agreed agreements) error {
+func (t *tx) projectGapsOf(ctx context.Context, id core.ID, agreed agreements) error {
 	a, row, existing, err := t.arrivalWithGaps(ctx, id)
 	if err != nil {
 		return err
@@ -144,7 +146,7 @@ func (t *tx) projectGapsOf(ctx context.Context, id marketplace.ID, agreed agreem
 	if row == 0 {
 		return t.exec(ctx, "DELETE FROM gap WHERE arrival = "+numberOf, id)
 	}
-	gaps := marketplace.GapsOf(a, agreed.beds, agreed.pickups)
+	gaps := arrivals.GapsOf(a, agreed.beds, agreed.pickups)
 	if len(gaps)+len(existing) == 0 {
 		return nil
 	}
@@ -168,7 +170,7 @@ func (t *tx) projectGapsOf(ctx context.Context, id marketplace.ID, agreed agreem
 }
 
 // gapsOf reads the stored gaps of the arrival with that row id.
-func gapsOf(ctx context.Context, q querier, arrival int64) (all []marketplace.Gap, err error) {
+func gapsOf(ctx context.Context, q querier, arrival int64) (all []command.Gap, err error) {
 	err = q.each(ctx, "SELECT "+gapColumns+" FROM gap g WHERE g.arrival = ? ORDER BY g.place", []any{arrival}, func(scan scanner) error {
 		g, err := scanGap(scan)
 		all = append(all, g)
@@ -179,18 +181,18 @@ func gapsOf(ctx context.Context, q querier, arrival int64) (all []marketplace.Ga
 
 const gapColumns = "g.kind, g.cause, g.about, g.starts, g.ends, g.every, g.holds, g.held, g.shows, g.shown"
 
-func scanGap(scan scanner) (g marketplace.Gap, err error) {
+func scanGap(scan scanner) (g command.Gap, err error) {
 	err = scan(gapFields(&g)...)
 	return g, err
 }
 
 // gapFields is where gapColumns go.
-func gapFields(g *marketplace.Gap) []any {
+func gapFields(g *command.Gap) []any {
 	return []any{&g.Kind, &g.Cause, &g.About, &g.Nights.From, &g.Nights.To, &g.All, &g.Holds.From, &g.Holds.Until, &g.Shows.From, &g.Shows.Until}
 }
 
 // plannedArrival reads the fields of an arrival that its gaps depend on, and its row id, which is zero if there is none.
-func plannedArrival(ctx context.Context, q querier, id marketplace.ID) (a marketplace.Arrival, row int64, err error) {
+func plannedArrival(ctx context.Context, q querier, id core.ID) (a core.Arrival, row int64, err error) {
 	var arranged string
 	f := &a.Facts
 	_, err = one(ctx, q, `SELECT arrival, org, route, at, airport, nights, closed, lands_since, airport_since, arranged,
@@ -198,7 +200,7 @@ func plannedArrival(ctx context.Context, q querier, id marketplace.ID) (a market
 		&row, &f.Org, &f.Route, &f.At, &f.Airport, &f.Nights, &a.Closed, &a.LandsSince, &a.AirportSince, &arranged,
 		&a.Housing.From, &a.Housing.LostFrom, &a.Housing.LookingAt)
 	for line := range strings.Lines(arranged) {
-		var x marketplace.Arrangement
+		var x core.Arrangement
 		if _, err := fmt.Sscan(line, &x.Gap, &x.Days.From, &x.Days.To); err != nil {
 			return a, row, err
 		}
@@ -209,14 +211,14 @@ func plannedArrival(ctx context.Context, q querier, id marketplace.ID) (a market
 
 // brokenPlan is a new gap caused by a broken agreement, such as a cancelled booking.
 type brokenPlan struct {
-	arrival marketplace.ID
-	gap     marketplace.Gap
+	arrival core.ID
+	gap     command.Gap
 }
 
 // newlyBroken returns the gaps in after that have a cause and were not in before.
-func newlyBroken(arrival marketplace.ID, before, after []marketplace.Gap) (all []brokenPlan) {
+func newlyBroken(arrival core.ID, before, after []command.Gap) (all []brokenPlan) {
 	for _, g := range after {
-		if g.Cause == marketplace.CauseNone || slices.ContainsFunc(before, func(was marketplace.Gap) bool { return was.Cause == g.Cause && was.About == g.About }) {
+		if g.Cause == command.CauseNone || slices.ContainsFunc(before, func(was command.Gap) bool { return was.Cause == g.Cause && was.About == g.About }) {
 			continue
 		}
 		all = append(all, brokenPlan{arrival, g})

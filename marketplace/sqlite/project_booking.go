@@ -7,7 +7,8 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -19,7 +20,7 @@ var bookingColumnNames = []string{
 	"corrected_at", "reinstated_until", "varied_at",
 }
 
-var bookings = newProjection("booking", "booking", bookingColumnNames...)
+var theBookings = newProjection("booking", "booking", bookingColumnNames...)
 
 // storedBooking is the row id and hash of a stored booking.
 type storedBooking struct {
@@ -54,13 +55,13 @@ func projectBookings(ctx context.Context, t *tx, room int64, exists bool, all []
 	return nil
 }
 
-func storedBookings(ctx context.Context, t *tx, room int64, exists bool) (map[marketplace.ID]storedBooking, error) {
+func storedBookings(ctx context.Context, t *tx, room int64, exists bool) (map[core.ID]storedBooking, error) {
 	if !exists {
 		return nil, nil
 	}
-	kept := map[marketplace.ID]storedBooking{}
+	kept := map[core.ID]storedBooking{}
 	err := t.each(ctx, "SELECT id, booking, sum FROM booking WHERE room = ?", []any{room}, func(scan scanner) error {
-		var id marketplace.ID
+		var id core.ID
 		var was storedBooking
 		err := scan(&id, &was.row, &was.sum)
 		kept[id] = was
@@ -86,7 +87,7 @@ func projectBooking(ctx context.Context, t *tx, room int64, was storedBooking, r
 			return err
 		}
 	}
-	if err := bookings.write(ctx, t, !exists, append(row{was.row, rows.id[:], rows.sum, room}, rows.row...)); err != nil {
+	if err := theBookings.write(ctx, t, !exists, append(row{was.row, rows.id[:], rows.sum, room}, rows.row...)); err != nil {
 		return err
 	}
 	if exists {
@@ -99,16 +100,16 @@ func projectBooking(ctx context.Context, t *tx, room int64, was storedBooking, r
 
 // bookingRows holds a booking's row and its child rows, without row ids.
 type bookingRows struct {
-	id      marketplace.ID
+	id      core.ID
 	sum     []byte
 	row     row
-	people  []marketplace.ID
-	left    []marketplace.GuestLeft
+	people  []core.ID
+	left    []core.GuestLeft
 	changes []row
 }
 
 // variedAt returns the time of a booking's last step, if its nights or rent may not be those that were first agreed.
-func variedAt(b *marketplace.Booking) marketplace.Instant {
+func variedAt(b *core.Booking) core.Instant {
 	isAsBooked := cmp.Or(b.ArrivedOn, b.Dates.From) == b.Dates.From && cmp.Or(b.LeftOn, b.Dates.To) == b.Dates.To
 	wasRecordedAgain := b.Noted != nil || b.ArrivalWasUndone() || b.EndWasUndone()
 	if isAsBooked && len(b.Changes) == 0 && b.GuestsChanged.At.IsZero() && !wasRecordedAgain || b.ConfirmedAt.IsZero() {
@@ -118,24 +119,24 @@ func variedAt(b *marketplace.Booking) marketplace.Instant {
 }
 
 // rowsOfBooking makes the rows of one of the room's bookings. It fails for a value that cannot be stored.
-func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRows, err error) {
+func rowsOfBooking(r *core.Room, b *core.Booking) (rows bookingRows, err error) {
 	guests, changed := b.Guests(), b.GuestsChanged
 	if changed.By == r.HostPerson() {
 		changed.At = 0
 	}
 	news, _ := b.News()
 	state := b.State
-	if state == marketplace.StateCompleted && b.AcceptedAt.IsZero() && b.ArrivedOn == b.LeftOn {
-		state = marketplace.StateCancelled // a stay that was only noted can be undone in no other way
+	if state == core.StateCompleted && b.AcceptedAt.IsZero() && b.ArrivedOn == b.LeftOn {
+		state = core.StateCancelled // a stay that was only noted can be undone in no other way
 	}
 	if b.Corrected.Removed && !state.Open() && b.ArrivedOn == b.LeftOn {
-		state = marketplace.StateCancelled
+		state = core.StateCancelled
 	}
 	rows = bookingRows{id: b.ID, people: b.Facts.People, left: b.GuestsLeft, row: row{
 		b.NamesIn(), orNull(r.Facts.Host), r.Facts.HostOrg, b.Facts.GuestOrg, b.StaffGroup(), b.Facts.Lead, firstOf(guests),
 		max(len(guests), 1), b.Dates.From, b.Dates.To, b.Week, state, b.Lapses(), b.Held.From, b.Held.To, b.ArrivedOn, b.LeftOn,
 		len(b.RightToRent) > 0, oldestCheck(r, b), b.Via, b.WayInAt, b.RequestedAt, max(b.AcceptedAt, b.ConsentAt), b.ConfirmedAt,
-		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), b.Dispute() != nil,
+		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), bookings.BookingDispute(b) != nil,
 		b.RentChangedAt, b.Facts.Site, b.PendingDates().Since,
 		b.Corrected.NightsAt, r.ReinstatedUntil(b), variedAt(b),
 	}}
@@ -143,7 +144,7 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 		if !c.RentFrom.IsZero() && !b.CanTake(&c) {
 			continue
 		}
-		if c.State != marketplace.ChangeAgreed && r.RequestBehind(&c) != nil {
+		if c.State != core.ChangeAgreed && r.RequestBehind(&c) != nil {
 			continue // the request has the task and the email
 		}
 		rows.changes = append(rows.changes, row{c.ID, c.Facts.Side, c.Facts.Dates.From, c.Facts.Dates.To, c.Facts.Week, c.RentFrom, c.State, c.Facts.Deadline})
@@ -190,7 +191,7 @@ func (b *bookingRows) writeParts(t *tx, booking int64) error {
 	return nil
 }
 
-func leavingValues(all []marketplace.GuestLeft, guest marketplace.ID) (leftOn any, ownHome bool) {
+func leavingValues(all []core.GuestLeft, guest core.ID) (leftOn any, ownHome bool) {
 	for _, left := range all {
 		if left.Arrival == guest {
 			return int64(left.On), left.OwnHome
@@ -202,7 +203,7 @@ func leavingValues(all []marketplace.GuestLeft, guest marketplace.ID) (leftOn an
 var stayInsert = db.NewInsert("stay", "room", "held_from", "held_to", "bookings", "packed")
 
 // projectStays replaces a room's row in the ledger. exists means that there may be one already.
-func projectStays(ctx context.Context, t *tx, room int64, exists bool, r *marketplace.Room) error {
+func projectStays(ctx context.Context, t *tx, room int64, exists bool, r *core.Room) error {
 	held, bookings, packed, err := packStays(ctx, t, r)
 	if err != nil {
 		return err
@@ -226,8 +227,8 @@ func projectStays(ctx context.Context, t *tx, room int64, exists bool, r *market
 }
 
 // hasNights reports whether a booking has, or can have, slept or planned nights in the ledger.
-func hasNights(b *marketplace.Booking) bool {
-	if b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) {
+func hasNights(b *core.Booking) bool {
+	if b.State.In(core.StateAccepted, core.StateConfirmed, core.StateArrived) {
 		return true
 	}
 	return !b.ArrivedOn.IsZero() && b.Held.Nights() > 0 || b.Noted != nil && len(b.Noted.Nights) > 0
@@ -235,8 +236,8 @@ func hasNights(b *marketplace.Booking) bool {
 
 // packStays encodes what marketplace.EachStay needs of a room and its bookings with nights. packed is nil if there are
 // none. held spans all their nights.
-func packStays(ctx context.Context, t *tx, r *marketplace.Room) (held marketplace.Range, bookings int, packed []byte, err error) {
-	rowOf := func(policy marketplace.Ref) (int64, error) { return entryRow(ctx, t, policy) }
+func packStays(ctx context.Context, t *tx, r *core.Room) (held core.Range, bookings int, packed []byte, err error) {
+	rowOf := func(policy core.Ref) (int64, error) { return entryRow(ctx, t, policy) }
 	for _, b := range r.Bookings {
 		if !hasNights(b) {
 			continue
@@ -245,7 +246,7 @@ func packStays(ctx context.Context, t *tx, r *marketplace.Room) (held marketplac
 		if err != nil {
 			return held, 0, nil, err
 		}
-		nights := []marketplace.Range{b.Held}
+		nights := []core.Range{b.Held}
 		if b.Noted != nil {
 			nights = b.Noted.Nights
 		}
@@ -268,16 +269,16 @@ func packStays(ctx context.Context, t *tx, r *marketplace.Room) (held marketplac
 
 // Numbers are packed as varints and ids as raw bytes. Strings and lists have a length prefix.
 
-func packRoom(r *marketplace.Room) []byte {
+func packRoom(r *core.Room) []byte {
 	p := make([]byte, 0, 256)
-	for _, id := range [...]marketplace.ID{r.ID, r.Facts.Home, r.HostPerson()} {
+	for _, id := range [...]core.ID{r.ID, r.Facts.Home, r.HostPerson()} {
 		p = append(p, id[:]...)
 	}
 	return packText(binary.AppendVarint(p, int64(r.Facts.Supply)), r.Facts.HostOrg)
 }
 
 // packBooking appends a booking. policy is the row of the cap policy under which its rent was set.
-func packBooking(p []byte, b *marketplace.Booking, policy int64) []byte {
+func packBooking(p []byte, b *core.Booking, policy int64) []byte {
 	p = append(p, b.ID[:]...)
 	p = packNumbers(p,
 		int64(b.Dates.From), int64(b.Dates.To), int64(b.Held.From), int64(b.Held.To), int64(b.ArrivedOn), int64(b.LeftOn), int64(b.State),
@@ -304,7 +305,7 @@ func packBooking(p []byte, b *marketplace.Booking, policy int64) []byte {
 }
 
 // packPast appends a booking's earlier rents and its late nights.
-func packPast(p []byte, b *marketplace.Booking, rowOf func(marketplace.Ref) (int64, error)) ([]byte, error) {
+func packPast(p []byte, b *core.Booking, rowOf func(core.Ref) (int64, error)) ([]byte, error) {
 	p = packNumbers(p, int64(len(b.Earlier)))
 	for _, was := range b.Earlier {
 		policy, err := rowOf(was.Cap)
@@ -332,7 +333,7 @@ func packText(p []byte, text string) []byte {
 }
 
 // oldestCheck returns the column rtr_on of a booking.
-func oldestCheck(r *marketplace.Room, b *marketplace.Booking) any {
+func oldestCheck(r *core.Room, b *core.Booking) any {
 	if !r.NeedsRightToRent(b) {
 		return nil
 	}

@@ -7,7 +7,9 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // gapBatch is how many arrivals' agreements one statement reads.
@@ -19,17 +21,17 @@ const maxNewArrivals = 8192
 // newArrival is an arrival that this transaction projected for the first time.
 type newArrival struct {
 	row    int64
-	folded *marketplace.Arrival
+	folded *core.Arrival
 }
 
 // rememberNewArrival saves a catch-up or an import from reading back each arrival that it has just written.
-func (t *tx) rememberNewArrival(a *aggregate, folded *marketplace.Arrival, isNew bool) {
+func (t *tx) rememberNewArrival(a *aggregate, folded *core.Arrival, isNew bool) {
 	if !isNew || folded == nil || len(t.newArrivals) >= maxNewArrivals {
 		delete(t.newArrivals, a.subject)
 		return
 	}
 	if t.newArrivals == nil {
-		t.newArrivals = map[marketplace.ID]newArrival{}
+		t.newArrivals = map[core.ID]newArrival{}
 	}
 	t.newArrivals[a.subject] = newArrival{a.id, folded}
 }
@@ -41,19 +43,19 @@ func (t *tx) forgetReusedRows(ctx context.Context) error {
 	}
 	var last int64
 	_, err := one(ctx, t, "SELECT max(arrival) FROM gap", nil, &last)
-	maps.DeleteFunc(t.newArrivals, func(_ marketplace.ID, a newArrival) bool { return a.row <= last })
+	maps.DeleteFunc(t.newArrivals, func(_ core.ID, a newArrival) bool { return a.row <= last })
 	return err
 }
 
 // plansInRowOrder lists the marked arrivals so that the gaps of new ones are appended to their table, which is faster.
-func (t *tx) plansInRowOrder() []marketplace.ID {
-	return slices.SortedFunc(maps.Keys(t.plans), func(a, b marketplace.ID) int {
+func (t *tx) plansInRowOrder() []core.ID {
+	return slices.SortedFunc(maps.Keys(t.plans), func(a, b core.ID) int {
 		return cmp.Compare(t.newArrivals[a].row, t.newArrivals[b].row)
 	})
 }
 
 // arrivalWithGaps returns an arrival, its row id (zero if there is none) and its stored gaps.
-func (t *tx) arrivalWithGaps(ctx context.Context, id marketplace.ID) (*marketplace.Arrival, int64, []marketplace.Gap, error) {
+func (t *tx) arrivalWithGaps(ctx context.Context, id core.ID) (*core.Arrival, int64, []command.Gap, error) {
 	if a, ok := t.newArrivals[id]; ok {
 		return a.folded, a.row, nil, nil
 	}
@@ -67,27 +69,27 @@ func (t *tx) arrivalWithGaps(ctx context.Context, id marketplace.ID) (*marketpla
 
 // agreements are an arrival's bookings and pickups, each ordered by id.
 type agreements struct {
-	beds    []marketplace.PlannedBed
-	pickups []marketplace.PlannedPickup
+	beds    []command.PlannedBed
+	pickups []core.PlannedPickup
 }
 
 // readAgreements returns the agreements of each arrival.
-func readAgreements(ctx context.Context, q querier, arrivals []marketplace.ID) ([]agreements, error) {
+func readAgreements(ctx context.Context, q querier, arrivals []core.ID) ([]agreements, error) {
 	all, ids := make([]agreements, len(arrivals)), list(arrivals)
 	err := eachPlannedBed(ctx, q, `SELECT j.key, `+plannedBedColumns+` FROM json_each(?) j
 		CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins, []any{ids},
-		func(i int, b marketplace.PlannedBed) { all[i].beds = append(all[i].beds, b) })
+		func(i int, b command.PlannedBed) { all[i].beds = append(all[i].beds, b) })
 	if err != nil {
 		return nil, err
 	}
 	for i := range all {
-		slices.SortFunc(all[i].beds, func(a, b marketplace.PlannedBed) int { return bytes.Compare(a.Booking[:], b.Booking[:]) })
+		slices.SortFunc(all[i].beds, func(a, b command.PlannedBed) int { return bytes.Compare(a.Booking[:], b.Booking[:]) })
 	}
 	err = q.each(ctx, `SELECT j.key, p.id, p.state, p.deadline, p.at, p.asked_at, p.ended_by, o.volunteer_left
 		FROM json_each(?) j CROSS JOIN pairing p ON p.arrival = unhex(j.value) CROSS JOIN offer o ON o.offer = p.offer
-		WHERE o.kind = ? ORDER BY p.id`, []any{ids, marketplace.OfferPickup}, func(scan scanner) error {
+		WHERE o.kind = ? ORDER BY p.id`, []any{ids, core.OfferPickup}, func(scan scanner) error {
 		var i int
-		var p marketplace.PlannedPickup
+		var p core.PlannedPickup
 		err := scan(&i, &p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.By, &p.Gone)
 		all[i].pickups = append(all[i].pickups, p)
 		return err
@@ -102,14 +104,14 @@ const (
 )
 
 // eachPlannedBed runs a query for an index followed by plannedBedColumns, and any more columns.
-func eachPlannedBed(ctx context.Context, q querier, query string, args []any, f func(int, marketplace.PlannedBed), more ...any) error {
+func eachPlannedBed(ctx context.Context, q querier, query string, args []any, f func(int, command.PlannedBed), more ...any) error {
 	var row struct {
 		index    int
-		bed      marketplace.PlannedBed
-		room     marketplace.RoomState
+		bed      command.PlannedBed
+		room     core.RoomState
 		hostLeft bool
 		isOff    bool
-		left     marketplace.GuestLeft
+		left     core.GuestLeft
 	}
 	b := &row.bed
 	columns := []any{
@@ -118,10 +120,10 @@ func eachPlannedBed(ctx context.Context, q querier, query string, args []any, f 
 	}
 	columns = append(columns, more...)
 	return q.each(ctx, query, args, func(scan scanner) error {
-		*b = marketplace.PlannedBed{}
+		*b = command.PlannedBed{}
 		err := scan(columns...)
 		b.Reason = b.Reason.Plain() // plans need no private reason, and more people see them
-		b.Out = marketplace.RoomOut(row.room, row.hostLeft)
+		b.Out = guests.RoomOut(row.room, row.hostLeft)
 		if row.isOff {
 			*b = b.For(&row.left)
 		}

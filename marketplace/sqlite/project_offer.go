@@ -5,7 +5,7 @@ import (
 	"math"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 var (
@@ -19,7 +19,7 @@ var (
 )
 
 // projectOffer replaces the rows of an offer and its pairings; nil removes them.
-func projectOffer(ctx context.Context, t *tx, a *aggregate, o *marketplace.Offer) error {
+func projectOffer(ctx context.Context, t *tx, a *aggregate, o *core.Offer) error {
 	if err := t.replanWhere(ctx, "SELECT arrival FROM pairing WHERE offer = ?", a.id); err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func projectOffer(ctx context.Context, t *tx, a *aggregate, o *marketplace.Offer
 	}
 	f := &o.Facts
 	if err := t.exec(ctx, offerWrite, a.id, a.subject, f.Kind, f.Volunteer, f.Org, joinCodes(f.Languages), joinCodes(f.Outcodes), joinCodes(f.Airports), f.Days,
-		o.Means, f.From, f.Until, o.State, o.HeardOn()+marketplace.OfferLasts+1, o.Taken(), text, orNull(f.Import),
+		o.Means, f.From, f.Until, o.State, o.HeardOn()+core.OfferLasts+1, o.Taken(), text, orNull(f.Import),
 		o.Keeper, t.sys.HasLeft(f.Volunteer, 0), note); err != nil {
 		return err
 	}
@@ -49,7 +49,7 @@ const (
 )
 
 // projectPairings replaces all pairings of an offer and their contacts. An offer has only a few.
-func projectPairings(ctx context.Context, t *tx, offer int64, o *marketplace.Offer) error {
+func projectPairings(ctx context.Context, t *tx, offer int64, o *core.Offer) error {
 	if err := t.execEach(ctx, offer, dropContacts, dropPairings); err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func projectPairings(ctx context.Context, t *tx, offer int64, o *marketplace.Off
 		if err := values.resolveRefs(ctx, t); err != nil {
 			return err
 		}
-		if p.State == marketplace.PairingAccepted || p.State == marketplace.PairingAsked {
+		if p.State == core.PairingAccepted || p.State == core.PairingAsked {
 			t.dutySources[dutyKey{recordTurn, o.Facts.Volunteer}] = volunteerDuties{ctx, t, o.Facts.Volunteer}
 		}
 		t.replan(p.Facts.Arrival)
@@ -77,9 +77,9 @@ func projectPairings(ctx context.Context, t *tx, offer int64, o *marketplace.Off
 }
 
 // pairingValues returns a pairing's row, from asked_entry on.
-func pairingValues(sys *marketplace.System, o *marketplace.Offer, p *marketplace.Pairing) row {
+func pairingValues(sys *core.System, o *core.Offer, p *core.Pairing) row {
 	f, stopped := &p.Facts, p.StoppedAt
-	if p.State == marketplace.PairingAccepted && sys.HasLeft(o.Facts.Volunteer, 0) {
+	if p.State == core.PairingAccepted && sys.HasLeft(o.Facts.Volunteer, 0) {
 		stopped = math.MaxInt64
 	}
 	return row{
@@ -97,7 +97,7 @@ func joinCodes(codes []string) string {
 }
 
 // consentAt counts an earlier keeper's acceptance as a consent, because both wait for the keeper.
-func consentAt(p *marketplace.Pairing) marketplace.Instant {
+func consentAt(p *core.Pairing) core.Instant {
 	if p.ConsentAt.IsZero() && !p.Claim.IsZero() {
 		return p.AskedAt
 	}

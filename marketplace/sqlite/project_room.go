@@ -8,11 +8,12 @@ import (
 	"math"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
-var rooms = newProjection("room", "room", "room", "id", "sum", "ranges_sum", "home", "host", "host_org", "supply", "outcode", "lat", "lon", "area", "included",
+var theRooms = newProjection("room", "room", "room", "id", "sum", "ranges_sum", "home", "host", "host_org", "supply", "outcode", "lat", "lon", "area", "included",
 	"bed", "bathroom", "shared", "features", "guests", "min_nights", "max_nights", "notice_days", "gap_days", "week", "state",
 	"lapses", "pending", "photo", "text_entry", "sealed", "import_key", "keeper", "checked_until", "owner", "safety_dated",
 	"household_entry", "commutes", "rehosted", "adults", "children", "offered_at", "host_left")
@@ -26,17 +27,17 @@ type storedRoom struct {
 
 // roomRows is a room's projection without row ids. Building it needs no connection.
 type roomRows struct {
-	room           *marketplace.Room
+	room           *core.Room
 	left           bool // its host has left
 	row            row  // without its key
 	sum, rangesSum []byte
-	busy           []marketplace.Range
+	busy           []core.Range
 	bookings       []bookingRows
 	err            error // of a value that cannot be stored
 }
 
-func rowsOf(sys *marketplace.System, r *marketplace.Room) *roomRows {
-	left := sys.HasLeft(r.HostPerson(), marketplace.RoleHost)
+func rowsOf(sys *core.System, r *core.Room) *roomRows {
+	left := sys.HasLeft(r.HostPerson(), core.RoleHost)
 	rows := &roomRows{room: r, left: left, row: append(roomRow(r), r.OfferedAt, left), busy: busyRanges(r)}
 	rows.err = rows.row.convert()
 	var err error
@@ -70,7 +71,7 @@ func projectRoom(ctx context.Context, t *tx, a *aggregate, rows *roomRows, isNew
 	r := rows.room
 	sameRow, sameRanges := bytes.Equal(rows.sum, was.sum), bytes.Equal(rows.rangesSum, was.rangesSum)
 	if !sameRow || !sameRanges {
-		if err := rooms.write(ctx, t, !was.exists, append(row{a.id, a.subject[:], rows.sum, rows.rangesSum}, rows.row...)); err != nil {
+		if err := theRooms.write(ctx, t, !was.exists, append(row{a.id, a.subject[:], rows.sum, rows.rangesSum}, rows.row...)); err != nil {
 			return err
 		}
 	}
@@ -101,11 +102,11 @@ func projectRoom(ctx context.Context, t *tx, a *aggregate, rows *roomRows, isNew
 }
 
 func findStoredRoom(ctx context.Context, t *tx, room int64, was *storedRoom) (err error) {
-	var state marketplace.RoomState
+	var state core.RoomState
 	var left bool
 	was.exists, err = one(ctx, t, "SELECT sum, ranges_sum, state, lat, lon, week, features, host_left FROM room WHERE room = ?", []any{room},
 		&was.sum, &was.rangesSum, &state, &was.spot.cell.Lat, &was.spot.cell.Lon, &was.spot.week, &was.spot.features, &left)
-	was.spot.listed = was.exists && state == marketplace.RoomLive && !left
+	was.spot.listed = was.exists && state == core.RoomLive && !left
 	return err
 }
 
@@ -126,7 +127,7 @@ func dropRoom(ctx context.Context, t *tx, room int64, was storedRoom) error {
 		"DELETE FROM reopening WHERE room = ?", "DELETE FROM room WHERE room = ?")
 }
 
-func roomRow(r *marketplace.Room) row {
+func roomRow(r *core.Room) row {
 	var photo any
 	if len(r.Photos) > 0 {
 		photo = r.Photos[0].Blob
@@ -137,15 +138,15 @@ func roomRow(r *marketplace.Room) row {
 	}
 	f := &r.Facts
 	return row{
-		orNull(f.Home), orNull(f.Host), f.HostOrg, f.Supply, f.Outcode, f.Cell.Lat, f.Cell.Lon, f.Area, f.Included & marketplace.PricedServices,
+		orNull(f.Home), orNull(f.Host), f.HostOrg, f.Supply, f.Outcode, f.Cell.Lat, f.Cell.Lon, f.Area, f.Included & rooms.PricedServices,
 		f.Bed, f.Bathroom, f.Shared, f.Features, max(f.Guests, 1), f.MinNights, f.MaxNights, f.NoticeDays, f.GapDays, r.Week, r.State,
-		r.ConfirmedUntil() + 1, f.Pending, photo, r.Text, r.Sealed, orNull(f.Import), r.Keeper[:], r.CheckedUntil, orNull(r.Owner),
+		rooms.ConfirmedUntil(r) + 1, f.Pending, photo, r.Text, r.Sealed, orNull(f.Import), r.Keeper[:], r.CheckedUntil, orNull(r.Owner),
 		!f.Lacks().SafetyDates, r.HouseholdEntry(), commutes, r.HasFormerHost(), f.Household.Adults, f.Household.Children,
 	}
 }
 
 // photosOf returns what projectPhotos writes, for a sum.
-func photosOf(r *marketplace.Room) row {
+func photosOf(r *core.Room) row {
 	all := make(row, 0, len(r.Photos))
 	for _, p := range r.Photos {
 		all = append(all, p.Blob)
@@ -154,7 +155,7 @@ func photosOf(r *marketplace.Room) row {
 }
 
 // projectPhotos replaces the photos that a room shows. exists means that the room already has a row.
-func projectPhotos(ctx context.Context, t *tx, room int64, exists bool, r *marketplace.Room) error {
+func projectPhotos(ctx context.Context, t *tx, room int64, exists bool, r *core.Room) error {
 	if exists {
 		if err := dropPhotos(ctx, t, room, r); err != nil {
 			return err
@@ -171,7 +172,7 @@ func projectPhotos(ctx context.Context, t *tx, room int64, exists bool, r *marke
 var homes = newProjection("home", "home", "home", "id", "host", "org", "lodger_limit", "allowance", "last_entry", "owner", "house")
 
 // projectHome replaces the row of a home; nil removes it.
-func projectHome(ctx context.Context, t *tx, a *aggregate, h *marketplace.Home, isNew bool) error {
+func projectHome(ctx context.Context, t *tx, a *aggregate, h *core.Home, isNew bool) error {
 	if h == nil {
 		return t.exec(ctx, "DELETE FROM home WHERE home = ?", a.id)
 	}
@@ -189,7 +190,7 @@ func projectHome(ctx context.Context, t *tx, a *aggregate, h *marketplace.Home, 
 var busyInsert = db.NewInsert("busy", "room", "starts", "ends")
 
 // projectRanges replaces a room's blocked and busy nights. exists means that the room already has a row.
-func projectRanges(ctx context.Context, t *tx, room int64, exists bool, r *marketplace.Room, busy []marketplace.Range) error {
+func projectRanges(ctx context.Context, t *tx, room int64, exists bool, r *core.Room, busy []core.Range) error {
 	if exists {
 		if err := t.execEach(ctx, room, "DELETE FROM block WHERE room = ?", "DELETE FROM busy WHERE room = ?",
 			"DELETE FROM reopening WHERE room = ?"); err != nil {
@@ -215,7 +216,7 @@ func projectRanges(ctx context.Context, t *tx, room int64, exists bool, r *marke
 }
 
 // rangesOf returns all that projectRanges writes, for a sum.
-func rangesOf(r *marketplace.Room, busy []marketplace.Range) row {
+func rangesOf(r *core.Room, busy []core.Range) row {
 	all := make(row, 0, 8+2*len(r.Blocks)+2*len(r.Bookings))
 	all = append(all, len(r.Blocks))
 	for _, b := range r.Blocks {
@@ -224,8 +225,8 @@ func rangesOf(r *marketplace.Room, busy []marketplace.Range) row {
 	return append(all.ranges(busy), slices.Concat(reopeningRows(r)...)...)
 }
 
-func reopeningRows(r *marketplace.Room) (rows []row) {
-	gap := marketplace.Date(r.Facts.GapDays)
+func reopeningRows(r *core.Room) (rows []row) {
+	gap := core.Date(r.Facts.GapDays)
 	for _, b := range r.Bookings {
 		if nights, until := b.Reopening(); !until.IsZero() {
 			rows = append(rows, row{nights.From - gap, nights.To + gap, until.Date()})
@@ -236,19 +237,19 @@ func reopeningRows(r *marketplace.Room) (rows []row) {
 
 // busyRanges returns the nights closed to new stays, as sorted ranges that neither overlap nor touch. They are the
 // blocked nights, and the held nights with the host's gap days before and after.
-func busyRanges(r *marketplace.Room) []marketplace.Range {
-	var all []marketplace.Range
+func busyRanges(r *core.Room) []core.Range {
+	var all []core.Range
 	for _, b := range r.Blocks {
 		all = append(all, b.Range)
 	}
-	gap := marketplace.Date(max(r.Facts.GapDays, 0))
+	gap := core.Date(max(r.Facts.GapDays, 0))
 	for _, b := range r.Bookings {
 		all = append(all, b.Unheld()...)
 		if b.Held.Nights() > 0 {
-			all = append(all, marketplace.Range{From: b.Held.From - gap, To: b.Held.To + gap})
+			all = append(all, core.Range{From: b.Held.From - gap, To: b.Held.To + gap})
 		}
 	}
-	slices.SortFunc(all, func(a, b marketplace.Range) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) })
+	slices.SortFunc(all, func(a, b core.Range) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) })
 	joined := all[:0]
 	for _, x := range all {
 		if n := len(joined); n > 0 && x.From <= joined[n-1].To {
@@ -270,7 +271,7 @@ type countedCell struct {
 }
 
 // projectCell counts a room that enters a cell (by is 1) or has left it (-1).
-func projectCell(ctx context.Context, t *tx, at marketplace.Cell, features marketplace.Features, by int64) error {
+func projectCell(ctx context.Context, t *tx, at core.Cell, features core.Features, by int64) error {
 	c := t.cells[at]
 	if c == nil {
 		if len(t.cells) == maxCountedCells {
@@ -311,11 +312,11 @@ func (t *tx) writeCells(ctx context.Context) error {
 	return nil
 }
 
-func (c *countedCell) write(ctx context.Context, t *tx, at marketplace.Cell) error {
+func (c *countedCell) write(ctx context.Context, t *tx, at core.Cell) error {
 	if c.rooms <= 0 {
 		return t.exec(ctx, "DELETE FROM cell WHERE lat = ? AND lon = ?", at.Lat, at.Lon)
 	}
-	var least marketplace.Pence
+	var least core.Pence
 	if _, err := one(ctx, t, "SELECT min(week) FROM spot WHERE cell = ?", []any{spotCell(at)}, &least); err != nil {
 		return err
 	}
@@ -335,12 +336,12 @@ const (
 type featurePairs [4]int64
 
 // pairsOf returns every pair of the features.
-func pairsOf(features marketplace.Features) (p featurePairs) {
+func pairsOf(features core.Features) (p featurePairs) {
 	eachPair(features, func(n int) { p[n/64] |= 1 << (n % 64) })
 	return p
 }
 
-func eachPair(features marketplace.Features, f func(n int)) {
+func eachPair(features core.Features, f func(n int)) {
 	for i := range pairedFeatures {
 		if features>>i&1 == 0 {
 			continue
@@ -356,7 +357,7 @@ func eachPair(features marketplace.Features, f func(n int)) {
 // pairCounts is how many rooms have each pair of features.
 type pairCounts [pairCount]int64
 
-func (c *pairCounts) add(features marketplace.Features, by int64) {
+func (c *pairCounts) add(features core.Features, by int64) {
 	eachPair(features, func(n int) { c[n] = max(0, c[n]+by) })
 }
 
@@ -392,29 +393,29 @@ func readCounts(b []byte) (c pairCounts, err error) {
 // spot is a room's key in the search index.
 type spot struct {
 	listed   bool
-	cell     marketplace.Cell
-	week     marketplace.Pence
+	cell     core.Cell
+	week     core.Pence
 	tie      uint32
-	features marketplace.Features
+	features core.Features
 }
 
 // spotCell numbers the cells, each a hundredth of a degree, row by row from the south.
-func spotCell(c marketplace.Cell) int64 { return (int64(c.Lat)+9000)*36001 + int64(c.Lon) + 18000 }
+func spotCell(c core.Cell) int64 { return (int64(c.Lat)+9000)*36001 + int64(c.Lon) + 18000 }
 
 // cellOfSpot reverses spotCell.
-func cellOfSpot(n int64) marketplace.Cell {
-	return marketplace.Cell{Lat: int32(n/36001 - 9000), Lon: int32(n%36001 - 18000)}
+func cellOfSpot(n int64) core.Cell {
+	return core.Cell{Lat: int32(n/36001 - 9000), Lon: int32(n%36001 - 18000)}
 }
 
 // tieOf returns the tie-breaker between otherwise equal rooms: the start of the id.
-func tieOf(id marketplace.ID) uint32 { return binary.BigEndian.Uint32(id[:]) }
+func tieOf(id core.ID) uint32 { return binary.BigEndian.Uint32(id[:]) }
 
 var spotInsert = db.NewInsert("spot", "cell", "week", "tie", "room", "features", "lapses", "guests", "bathroom", "supply", "min_nights", "max_nights",
 	"notice_days", "host_org", "area")
 
 // projectSpot moves a room in the search index and updates the counts of its old and new cell. It removes a room that
 // is nil or not live.
-func projectSpot(ctx context.Context, t *tx, room int64, was spot, r *marketplace.Room) error {
+func projectSpot(ctx context.Context, t *tx, room int64, was spot, r *core.Room) error {
 	if was.listed {
 		if err := t.exec(ctx, "DELETE FROM spot WHERE cell = ? AND week = ? AND tie = ? AND room = ?",
 			spotCell(was.cell), was.week, was.tie, room); err != nil {
@@ -424,7 +425,7 @@ func projectSpot(ctx context.Context, t *tx, room int64, was spot, r *marketplac
 			return err
 		}
 	}
-	if r == nil || r.State != marketplace.RoomLive {
+	if r == nil || r.State != core.RoomLive {
 		return nil
 	}
 	f := &r.Facts
@@ -432,7 +433,7 @@ func projectSpot(ctx context.Context, t *tx, room int64, was spot, r *marketplac
 	if most == 0 {
 		most = math.MaxInt32
 	}
-	if err := t.queue(spotInsert, spotCell(f.Cell), r.Week, tieOf(r.ID), room, f.Features, r.ConfirmedUntil()+1, max(f.Guests, 1), f.Bathroom,
+	if err := t.queue(spotInsert, spotCell(f.Cell), r.Week, tieOf(r.ID), room, f.Features, rooms.ConfirmedUntil(r)+1, max(f.Guests, 1), f.Bathroom,
 		f.Supply, f.MinNights, most, f.NoticeDays, f.HostOrg, f.Area); err != nil {
 		return err
 	}

@@ -10,9 +10,13 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -44,43 +48,43 @@ var errStop = db.ErrStop
 type asking struct {
 	querier
 	s     *Store
-	now   marketplace.Instant
-	today marketplace.Date
-	sys   *marketplace.System
-	me    marketplace.Actor
-	self  marketplace.DeviceID
+	now   core.Instant
+	today core.Date
+	sys   *core.System
+	me    core.Actor
+	self  core.DeviceID
 
-	removed  bool                    // see isRemoved
-	packText []marketplace.Statement // see paragraphs
+	removed  bool                // see isRemoved
+	packText []command.Statement // see paragraphs
 
 	revision, members int64 // of the snapshot and of its system; zero within a command
 
-	openedRefs map[marketplace.Ref]map[marketplace.Field]string // nil within a command, which may erase or edit them
+	openedRefs map[core.Ref]map[core.Field]string // nil within a command, which may erase or edit them
 
-	people        map[marketplace.ID]string // names looked up so far
+	people        map[core.ID]string // names looked up so far
 	orgs          map[string]string
 	local         *assets.Reference
-	cachedAffairs *marketplace.Affairs
-	cachedFormer  map[marketplace.ID]bool // see formerUsers
+	cachedAffairs *core.Affairs
+	cachedFormer  map[core.ID]bool // see formerUsers
 
 	cachedDelivery  *delivery.Standing
 	cachedTracker   *tracker
 	cachedCallsFrom *callDays
 
-	journeys  []marketplace.Statement // see journeySets
-	templates map[templateKey]marketplace.Template
-	bedCalls  map[marketplace.ID][]marketplace.CallStatus
+	journeys  []command.Statement // see journeySets
+	templates map[templateKey]arrivals.Template
+	bedCalls  map[core.ID][]bookings.CallStatus
 	free      *cohort.Market
-	folded    map[marketplace.ID]*marketplace.Arrival // see foldArrivals
-	reasonsIn map[marketplace.ID]*marketplace.Offer   // see offerForReasons
-	folds     map[aggregateOfKind]folded              // set by a query that asks for the same records many times, and changes none
+	folded    map[core.ID]*core.Arrival  // see foldArrivals
+	reasonsIn map[core.ID]*core.Offer    // see offerForReasons
+	folds     map[aggregateOfKind]folded // set by a query that asks for the same records many times, and changes none
 	plans     planCache
 	safety    *safetyCache
 	memo      map[any]any // see helpIndex.Memo
 	mask      *mask
 
-	mailDomains map[string]marketplace.MailDomains // see releaseFor
-	overTLS     *keptaway.Rule                     // set while writing emails that may name guests
+	mailDomains map[string]members.MailDomains // see releaseFor
+	overTLS     *keptaway.Rule                 // set while writing emails that may name guests
 }
 
 // ask runs f on one consistent snapshot of the store. It refuses on a computer that has been removed.
@@ -114,11 +118,11 @@ func (s *Store) askEvenIfRemoved(ctx context.Context, f func(a *asking) error) e
 		if r, ok := q.(reader); ok {
 			q = reader{Conn: r.Conn, sys: sys, members: m.members}
 		}
-		now := marketplace.InstantOf(s.now())
+		now := core.InstantOf(s.now())
 		a := &asking{
 			querier: q, s: s, now: now, today: now.Date(), sys: sys, self: m.self, revision: m.revision, members: m.members,
-			people: map[marketplace.ID]string{}, orgs: map[string]string{}, templates: map[templateKey]marketplace.Template{},
-			openedRefs: map[marketplace.Ref]map[marketplace.Field]string{},
+			people: map[core.ID]string{}, orgs: map[string]string{}, templates: map[templateKey]arrivals.Template{},
+			openedRefs: map[core.Ref]map[core.Field]string{},
 		}
 		a.me, _ = sys.ActorOf(m.self)
 		if a.removed, err = isRemoved(ctx, q, sys, m.self); err != nil {
@@ -141,7 +145,7 @@ func get[Q, T any](ctx context.Context, open func(context.Context, func(Q) error
 }
 
 // person returns a member's display name, or "" if it is not stored.
-func (a *asking) person(ctx context.Context, id marketplace.ID) (string, error) {
+func (a *asking) person(ctx context.Context, id core.ID) (string, error) {
 	if name, ok := a.people[id]; ok || id.IsZero() {
 		return name, nil
 	}
@@ -151,7 +155,7 @@ func (a *asking) person(ctx context.Context, id marketplace.ID) (string, error) 
 		return "", err
 	}
 	text, err := a.s.text(ctx, a.querier, p.Name)
-	a.people[id] = text[marketplace.FieldName]
+	a.people[id] = text[core.FieldName]
 	return a.people[id], err
 }
 
@@ -166,7 +170,7 @@ func (a *asking) org(ctx context.Context, code string) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		if t := text[marketplace.FieldName]; t != "" {
+		if t := text[core.FieldName]; t != "" {
 			name = t
 		}
 	}
@@ -177,16 +181,16 @@ func (a *asking) org(ctx context.Context, code string) (string, error) {
 // myOrgs returns the codes of the user's organisation and its predecessors, or nil unless they are a lead or
 // coordinator.
 func (a *asking) myOrgs() []string {
-	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil
 	}
 	return a.orgCodes(a.me.Org)
 }
 
 // affairs returns the people and organisations that the user acts for today.
-func (a *asking) affairs(ctx context.Context) *marketplace.Affairs {
+func (a *asking) affairs(ctx context.Context) *core.Affairs {
 	if a.cachedAffairs == nil {
-		all := marketplace.AffairsOf(trialView{ctx, a})
+		all := members.AffairsOf(trialView{ctx, a})
 		a.cachedAffairs = &all
 	}
 	return a.cachedAffairs
@@ -208,7 +212,7 @@ func (a *asking) orgCodes(code string) []string {
 }
 
 // opened returns the sealed fields that this device may read of the entry with that row id.
-func (a *asking) opened(ctx context.Context, entry int64) (map[marketplace.Field]string, error) {
+func (a *asking) opened(ctx context.Context, entry int64) (map[core.Field]string, error) {
 	ref, err := refOfRow(ctx, a.querier, entry)
 	if err != nil || ref.IsZero() {
 		return nil, err
@@ -272,16 +276,16 @@ func page(limit, offset int) (int, int) {
 }
 
 // startOf returns the instant at which a date begins in the United Kingdom.
-func startOf(d marketplace.Date) marketplace.Instant {
+func startOf(d core.Date) core.Instant {
 	y, m, day := d.Time().Date()
-	return marketplace.InstantOf(time.Date(y, m, day, 0, 0, 0, 0, marketplace.London))
+	return core.InstantOf(time.Date(y, m, day, 0, 0, 0, 0, core.London))
 }
 
 // reader is a querier on one of the readers' connections.
 type reader struct {
 	*db.Conn
-	sys     *marketplace.System // of the snapshot, once it has been read
-	members int64               // the revision of sys
+	sys     *core.System // of the snapshot, once it has been read
+	members int64        // the revision of sys
 	mask    *mask
 }
 
@@ -313,13 +317,13 @@ func (r reader) each(ctx context.Context, query string, args []any, f func(scan 
 }
 
 type aggregateOfKind struct {
-	id   marketplace.ID
-	kind marketplace.AggregateKind
+	id   core.ID
+	kind core.AggregateKind
 }
 
 // fold folds one aggregate from its entries, for detail pages, which show more than the projection holds. The result is
 // zero if there is no such aggregate.
-func (a *asking) fold(ctx context.Context, id marketplace.ID, kind marketplace.AggregateKind) (folded, error) {
+func (a *asking) fold(ctx context.Context, id core.ID, kind core.AggregateKind) (folded, error) {
 	if f, ok := a.folds[aggregateOfKind{id, kind}]; ok {
 		return f, nil
 	}
@@ -345,8 +349,8 @@ func (a *asking) fold(ctx context.Context, id marketplace.ID, kind marketplace.A
 }
 
 // merged merges the readable sealed fields of several entries. Later entries override earlier ones.
-func (a *asking) merged(ctx context.Context, refs []marketplace.Ref) (map[marketplace.Field]string, error) {
-	all := map[marketplace.Field]string{}
+func (a *asking) merged(ctx context.Context, refs []core.Ref) (map[core.Field]string, error) {
+	all := map[core.Field]string{}
 	for _, ref := range refs {
 		fields, err := a.s.opened(ctx, a.querier, ref)
 		if err != nil {
@@ -359,12 +363,12 @@ func (a *asking) merged(ctx context.Context, refs []marketplace.Ref) (map[market
 
 // actsFor reports whether the user acts for an organisation today, directly or through its successor.
 func (a *asking) actsFor(org string) bool {
-	return a.me.Speaks(org) || a.me.Roles.Has(marketplace.RoleLead) && a.sys.OrgOn(org, a.today) == a.sys.OrgOn(a.me.Org, a.today)
+	return a.me.Speaks(org) || a.me.Roles.Has(core.RoleLead) && a.sys.OrgOn(org, a.today) == a.sys.OrgOn(a.me.Org, a.today)
 }
 
 // notHere returns the error for an unknown id.
 func notHere(what string) error {
-	return marketplace.Errorf(marketplace.NotFound, "Settle cannot find this %s. This computer may not be up to date. "+
+	return core.Errorf(core.NotFound, "Settle cannot find this %s. This computer may not be up to date. "+
 		"Check the list again.", what)
 }
 

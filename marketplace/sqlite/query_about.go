@@ -3,36 +3,36 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Parts implements marketplace.View.
-func (v *view) Parts(about marketplace.ID) ([]*marketplace.Entry, error) {
+func (v *view) Parts(about core.ID) ([]*core.Entry, error) {
 	return v.asking().parts(v.ctx, about)
 }
 
-func (v *view) Messages(arrival marketplace.ID) ([]*marketplace.Entry, error) {
+func (v *view) Messages(arrival core.ID) ([]*core.Entry, error) {
 	return v.asking().messages(v.ctx, arrival)
 }
 
 func (v *view) asking() *asking { return &asking{querier: v.t, s: v.t.s, sys: v.t.sys} }
 
-func (v trialView) Parts(about marketplace.ID) ([]*marketplace.Entry, error) {
+func (v trialView) Parts(about core.ID) ([]*core.Entry, error) {
 	return v.a.parts(v.ctx, about)
 }
 
-func (v trialView) Messages(arrival marketplace.ID) ([]*marketplace.Entry, error) {
+func (v trialView) Messages(arrival core.ID) ([]*core.Entry, error) {
 	return v.a.messages(v.ctx, arrival)
 }
 
-func (a *asking) messages(ctx context.Context, arrival marketplace.ID) ([]*marketplace.Entry, error) {
+func (a *asking) messages(ctx context.Context, arrival core.ID) ([]*core.Entry, error) {
 	threads, err := a.ids(ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE p.arrival = ?1 UNION ALL SELECT id FROM pairing WHERE arrival = ?1`, arrival)
 	if err != nil {
 		return nil, err
 	}
-	var all []*marketplace.Entry
+	var all []*core.Entry
 	for _, about := range threads {
 		rows, err := a.lettersAbout(ctx, about)
 		if err != nil {
@@ -50,7 +50,7 @@ func (a *asking) messages(ctx context.Context, arrival marketplace.ID) ([]*marke
 }
 
 // parts returns the entries about a subject whose private parts are not erased.
-func (a *asking) parts(ctx context.Context, about marketplace.ID) ([]*marketplace.Entry, error) {
+func (a *asking) parts(ctx context.Context, about core.ID) ([]*core.Entry, error) {
 	var rows []int64
 	collect := func(query string, args ...any) error {
 		return a.each(ctx, query, args, func(scan scanner) error {
@@ -81,7 +81,7 @@ func (a *asking) parts(ctx context.Context, about marketplace.ID) ([]*marketplac
 			}
 			rows = append(rows, row)
 		}
-		if err := collect(statementsNaming, marketplace.MemberLeft{}.Kind(), about); err != nil {
+		if err := collect(statementsNaming, core.MemberLeft{}.Kind(), about); err != nil {
 			return nil, err
 		}
 	}
@@ -95,11 +95,11 @@ func (a *asking) parts(ctx context.Context, about marketplace.ID) ([]*marketplac
 		}
 		if err := collect(`SELECT entry FROM letter WHERE entry BETWEEN ?1 AND ?2
 			UNION SELECT entry FROM statement WHERE kind = ?3 AND entry BETWEEN ?1 AND ?2`,
-			rowID(number, 0), rowID(number, maxSeq), marketplace.GuardianNamed{}.Kind()); err != nil {
+			rowID(number, 0), rowID(number, maxSeq), core.GuardianNamed{}.Kind()); err != nil {
 			return nil, err
 		}
 	}
-	var all []*marketplace.Entry
+	var all []*core.Entry
 	for _, row := range rows {
 		deleted, err := isDeleted(ctx, a.querier, row)
 		if err != nil {

@@ -5,8 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/accessrows"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -26,7 +27,7 @@ func noteUpgrade(c *db.Conn, tables []string) error {
 }
 
 // projectArrivalAccess lists the entries of an arrival that belong in the access log.
-func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *marketplace.Arrival, isNew bool) error {
+func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *core.Arrival, isNew bool) error {
 	if !isNew {
 		if err := t.exec(ctx, "DELETE FROM arrival_access WHERE arrival = ?", a.id); err != nil {
 			return err
@@ -35,16 +36,16 @@ func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *mar
 	if arrival == nil {
 		return nil
 	}
-	movedAt := make([]marketplace.Clock, len(arrival.Former))
+	movedAt := make([]core.Clock, len(arrival.Former))
 	for i := range a.entries {
-		if move := slices.IndexFunc(arrival.Former, func(f marketplace.FormerOrg) bool { return f.Move == a.entries[i].entry.Ref }); move >= 0 {
+		if move := slices.IndexFunc(arrival.Former, func(f core.FormerOrg) bool { return f.Move == a.entries[i].entry.Ref }); move >= 0 {
 			movedAt[move] = a.entries[i].entry.Clock
 		}
 	}
 	for i := range a.entries {
 		e, org, isMove := &a.entries[i], arrival.Facts.Org, false
 		// An entry is judged by the trust that the arrival was at when it was written.
-		if next := slices.IndexFunc(movedAt, func(at marketplace.Clock) bool { return e.entry.Clock <= at }); next >= 0 {
+		if next := slices.IndexFunc(movedAt, func(at core.Clock) bool { return e.entry.Clock <= at }); next >= 0 {
 			org, isMove = arrival.Former[next].Org, arrival.Former[next].Move == e.entry.Ref
 		}
 		if !isMove && !accessrows.IsAboutArrival(t.sys, e.entry, org) {
@@ -58,18 +59,18 @@ func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *mar
 }
 
 // accessRows returns the entries that are or may have been in effect, and that want selects.
-func accessRows(entries []storedEntry, want func(*marketplace.Entry) bool) (rows []marketplace.AccessRow) {
+func accessRows(entries []storedEntry, want func(*core.Entry) bool) (rows []command.AccessRow) {
 	for i := range entries {
 		e := &entries[i]
-		if void := e.outcome != marketplace.Applied; e.entry.Fact != nil && (!void || accessrows.OnceInEffect(e.why)) && want(e.entry) {
-			rows = append(rows, marketplace.AccessRow{Entry: e.entry, Void: void})
+		if void := e.outcome != core.Applied; e.entry.Fact != nil && (!void || accessrows.OnceInEffect(e.why)) && want(e.entry) {
+			rows = append(rows, command.AccessRow{Entry: e.entry, Void: void})
 		}
 	}
 	return rows
 }
 
 // Membership implements marketplace.Index. The rows are cached with the system that they belong to.
-func (x helpIndex) Membership() ([]marketplace.AccessRow, error) {
+func (x helpIndex) Membership() ([]command.AccessRow, error) {
 	if f := x.a.s.foldOf(x.a.querier, x.a.sys); f != nil {
 		return f.accessRows(), nil
 	}
@@ -78,31 +79,31 @@ func (x helpIndex) Membership() ([]marketplace.AccessRow, error) {
 }
 
 // Stated implements marketplace.Index.
-func (x helpIndex) Stated(kind string, about marketplace.ID) ([]marketplace.AccessRow, error) {
+func (x helpIndex) Stated(kind string, about core.ID) ([]command.AccessRow, error) {
 	inEffect, args := "SELECT entry FROM statement WHERE kind = ?2", []any{[]byte(kind), kind}
 	switch kind {
-	case marketplace.MemberContact{}.Kind():
+	case core.MemberContact{}.Kind():
 		inEffect, args[1] = "SELECT entry FROM member_contact WHERE person = ?2", about
-	case marketplace.MemberChecked{}.Kind(), marketplace.ChecksSet{}.Kind(), marketplace.MemberMerged{}.Kind():
+	case core.MemberChecked{}.Kind(), core.ChecksSet{}.Kind(), core.MemberMerged{}.Kind():
 		inEffect, args = "SELECT s.entry FROM safety s CROSS JOIN entry e ON e.id = s.entry WHERE instr(e.body, ?1)", args[:1]
 	}
 	entries, err := entriesWhere(x.ctx, x.a.querier, `id IN (`+inEffect+`
 		UNION ALL SELECT id FROM entry WHERE outcome <> {outcome: applied} AND instr(body, ?1))`, args...)
-	return accessRows(entries, func(e *marketplace.Entry) bool {
-		contact, ok := e.Fact.(*marketplace.MemberContact)
+	return accessRows(entries, func(e *core.Entry) bool {
+		contact, ok := e.Fact.(*core.MemberContact)
 		return e.Kind == kind && (!ok || contact.Person == about)
 	}), err
 }
 
 // AboutArrivals implements marketplace.Index.
-func (x helpIndex) AboutArrivals(orgs []string) (all []marketplace.AccessRow, _ error) {
+func (x helpIndex) AboutArrivals(orgs []string) (all []command.AccessRow, _ error) {
 	rule, err := safety.Guards{}.OrdersReceived(trialView(x))
 	if err != nil {
 		return nil, err
 	}
 	// Someone who is kept from a guest is not asked to question their own replacement.
-	shown := func(e *marketplace.Entry) bool {
-		named, ok := e.Fact.(*marketplace.TeamNamed)
+	shown := func(e *core.Entry) bool {
+		named, ok := e.Fact.(*core.TeamNamed)
 		return !ok || !slices.ContainsFunc(rule.Orders[named.Arrival], func(o keptaway.Order) bool { return o.Keeps(x.a.me) })
 	}
 	if orgs == nil {
@@ -118,16 +119,16 @@ func (x helpIndex) AboutArrivals(orgs []string) (all []marketplace.AccessRow, _ 
 			all = append(all, row)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b marketplace.AccessRow) int { return cmp.Compare(a.Clock, b.Clock) })
+	slices.SortStableFunc(all, func(a, b command.AccessRow) int { return cmp.Compare(a.Clock, b.Clock) })
 	return all, err
 }
 
 // ErasedParts implements marketplace.Index.
-func (x helpIndex) ErasedParts() ([]marketplace.AccessRow, error) {
-	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate IN (SELECT id FROM aggregate WHERE kind = ?)", marketplace.AggregateErasure)
-	rows := accessRows(entries, func(e *marketplace.Entry) bool { return e.Kind == marketplace.PartsErased{}.Kind() })
+func (x helpIndex) ErasedParts() ([]command.AccessRow, error) {
+	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate IN (SELECT id FROM aggregate WHERE kind = ?)", core.AggregateErasure)
+	rows := accessRows(entries, func(e *core.Entry) bool { return e.Kind == core.PartsErased{}.Kind() })
 	for i := range rows {
-		for _, ref := range rows[i].Fact.(*marketplace.PartsErased).Refs {
+		for _, ref := range rows[i].Fact.(*core.PartsErased).Refs {
 			row, err := entryRow(x.ctx, x.a.querier, ref)
 			if err != nil {
 				return nil, err
@@ -145,17 +146,17 @@ func (x helpIndex) ErasedParts() ([]marketplace.AccessRow, error) {
 }
 
 // ArrivalName implements marketplace.Index.
-func (x helpIndex) ArrivalName(id marketplace.ID) (string, error) { return x.a.newcomer(x.ctx, id) }
+func (x helpIndex) ArrivalName(id core.ID) (string, error) { return x.a.newcomer(x.ctx, id) }
 
 // FirstArrival implements marketplace.Index.
-func (x helpIndex) FirstArrival(orgs []string) (first marketplace.Clock, err error) {
+func (x helpIndex) FirstArrival(orgs []string) (first core.Clock, err error) {
 	_, err = one(x.ctx, x.a, `SELECT coalesce(min(clock), 0) FROM entry
 		WHERE aggregate = (SELECT min(arrival) FROM arrival WHERE org IN (SELECT value FROM json_each(?)))`, []any{list(orgs)}, &first)
 	return first, err
 }
 
 // Upgraded implements marketplace.Index.
-func (x helpIndex) Upgraded() (clock marketplace.Clock, err error) {
+func (x helpIndex) Upgraded() (clock core.Clock, err error) {
 	_, err = one(x.ctx, x.a, "SELECT CAST(value AS INTEGER) FROM setting WHERE key = ?", []any{settingUpgraded}, &clock)
 	return clock, err
 }

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -14,29 +16,29 @@ import (
 func TestAChangeOfContactDetailsIsEmailedToTheOldAddress(t *testing.T) {
 	p := newMailing(t)
 	host := p.person(p.host)
-	p.do(p.host, m.SetContact{Phone: new("07700 900322")})
+	p.do(p.host, amend.SetContact{Phone: new("07700 900322")})
 	expect.Len(t, p.due(), 0, "she made that change herself")
-	p.do(p.founder, m.SetContact{Person: host, Email: new("other@example.org"), Phone: new("07700 900999"), Mail: m.SwitchOff})
+	p.do(p.founder, amend.SetContact{Person: host, Email: new("other@example.org"), Phone: new("07700 900999"), Mail: core.SwitchOff})
 	expect.Lacks(t, p.due()[0].Body, "other@example.org")
 	p.sends("sian@example.org", "contact details have been changed", "your email address, your phone number, whether you get emails")
-	p.do(p.founder, m.SetContact{Person: host, Phone: new("07700 900998")})
+	p.do(p.founder, amend.SetContact{Person: host, Phone: new("07700 900998")})
 	expect.Len(t, p.due(), 0, "emails are off")
 }
 
 func TestAnUpgradeOnlyTellsOfRecentChangesOfAccess(t *testing.T) {
 	founder, c := found(t)
 	dir := t.TempDir()
-	lead := invite(t, founder, c, dir, "Tom Price", "RA2", m.RoleLead)
+	lead := invite(t, founder, c, dir, "Tom Price", "RA2", core.RoleLead)
 	even(t, founder, lead)
 	person := sure(lead.Me(t.Context())).Person
-	change := func(roles m.Roles, thenDays time.Duration) {
+	change := func(roles core.Roles, thenDays time.Duration) {
 		c.now = c.now.Add(time.Minute)
-		do(t, founder, m.ChangeRoles{Person: person, Org: "RA2", Roles: roles})
+		do(t, founder, members.ChangeRoles{Person: person, Org: "RA2", Roles: roles})
 		even(t, founder, lead)
 		c.now = c.now.Add(thenDays * 24 * time.Hour)
 	}
-	change(m.RoleLead|m.RoleHost, 400)
-	change(m.RoleLead|m.RoleVolunteer, 60)
+	change(core.RoleLead|core.RoleHost, 400)
+	change(core.RoleLead|core.RoleVolunteer, 60)
 	expect.NoError(t, lead.Close())
 	tamper(t, dir, "DROP TABLE arrival_access; UPDATE projection SET hash = '', tables = replace(tables, 'arrival_access', '')")
 	lead = sure(sqlite.Open(t.Context(), dir, sqlite.Options{Now: c.Now}))

@@ -3,15 +3,16 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // Alternatives returns other rooms for a booking whose nights another guest has, the best first. The result is empty if
 // all its nights are past.
-func (s *Store) Alternatives(ctx context.Context, booking marketplace.ID) ([]marketplace.RoomHit, error) {
-	var room *marketplace.Room
-	var b *marketplace.Booking
-	var search marketplace.RoomSearch
+func (s *Store) Alternatives(ctx context.Context, booking core.ID) ([]bookings.RoomHit, error) {
+	var room *core.Room
+	var b *core.Booking
+	var search core.RoomSearch
 	left := false
 	err := s.ask(ctx, func(a *asking) error {
 		if err := a.requireBooking(ctx, booking); err != nil {
@@ -21,7 +22,7 @@ func (s *Store) Alternatives(ctx context.Context, booking marketplace.ID) ([]mar
 		if err != nil {
 			return err
 		}
-		f, err := a.fold(ctx, id, marketplace.AggregateRoom)
+		f, err := a.fold(ctx, id, core.AggregateRoom)
 		if err != nil {
 			return err
 		}
@@ -42,5 +43,5 @@ func (s *Store) Alternatives(ctx context.Context, booking marketplace.ID) ([]mar
 	if err != nil {
 		return nil, err
 	}
-	return room.RankAlternatives(b, found), nil
+	return bookings.RankAlternatives(room, b, found), nil
 }

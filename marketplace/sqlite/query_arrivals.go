@@ -6,13 +6,16 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Arrivals implements marketplace.Queries.
-func (s *Store) Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
-	var rows []marketplace.ArrivalRow
+func (s *Store) Arrivals(ctx context.Context, f guests.ArrivalFilter) ([]guests.ArrivalRow, error) {
+	var rows []guests.ArrivalRow
 	err := s.ask(ctx, func(a *asking) error {
 		w, err := a.whereArrivals(ctx, f)
 		if err != nil {
@@ -34,13 +37,13 @@ func (s *Store) Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]ma
 }
 
 // CountArrivals counts the rows of [Store.Arrivals].
-func (s *Store) CountArrivals(ctx context.Context, f marketplace.ArrivalFilter) (int, error) {
+func (s *Store) CountArrivals(ctx context.Context, f guests.ArrivalFilter) (int, error) {
 	return get(ctx, s.ask, func(a *asking) (int, error) {
 		return a.countArrivals(ctx, f)
 	})
 }
 
-func (a *asking) countArrivals(ctx context.Context, f marketplace.ArrivalFilter) (n int, _ error) {
+func (a *asking) countArrivals(ctx context.Context, f guests.ArrivalFilter) (n int, _ error) {
 	w, err := a.whereArrivals(ctx, f)
 	if err != nil {
 		return 0, err
@@ -49,8 +52,8 @@ func (a *asking) countArrivals(ctx context.Context, f marketplace.ArrivalFilter)
 	return n, err
 }
 
-func (a *asking) whereArrivals(ctx context.Context, f marketplace.ArrivalFilter) (where, error) {
-	w := landingOn(marketplace.Range{From: f.From, To: f.To})
+func (a *asking) whereArrivals(ctx context.Context, f guests.ArrivalFilter) (where, error) {
+	w := landingOn(core.Range{From: f.From, To: f.To})
 	a.onlyOwnArrivals(&w)
 	if f.Org != "" {
 		w.and("a.org = ?", f.Org)
@@ -102,7 +105,7 @@ const bedRank = `CASE ` + guestStateAt + ` WHEN {booking: arrived} THEN 9 WHEN {
 // bestRank is the highest bedRank among an arrival's bookings.
 const bestRank = `ifnull((SELECT max(` + bedRank + `) FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = a.id), 0)`
 
-func arrivalOrder(f marketplace.ArrivalFilter) string {
+func arrivalOrder(f guests.ArrivalFilter) string {
 	way := ""
 	if f.Desc {
 		way = " DESC"
@@ -116,7 +119,7 @@ func arrivalOrder(f marketplace.ArrivalFilter) string {
 	return "a.at" + way + ", a.id" + way
 }
 
-func (a *asking) orderArgs(f marketplace.ArrivalFilter) []any {
+func (a *asking) orderArgs(f guests.ArrivalFilter) []any {
 	if f.Sort == "bed" {
 		return []any{a.now}
 	}
@@ -130,7 +133,7 @@ func (a *asking) arrivalPage(ctx context.Context, w where, order string, orderAr
 }
 
 // arrivalsByName returns a page sorted by name, using the alias where this device cannot read the name.
-func (a *asking) arrivalsByName(ctx context.Context, w where, desc bool, limit, offset int) ([]marketplace.ArrivalRow, error) {
+func (a *asking) arrivalsByName(ctx context.Context, w where, desc bool, limit, offset int) ([]guests.ArrivalRow, error) {
 	type last struct {
 		entry int64
 		alias string
@@ -169,14 +172,14 @@ const arrivalRows = `SELECT a.id, a.org, a.site, a.staff_group, a.route, a.at, a
 type listedArrival struct {
 	row, last, bed int64
 	hasArranged    bool
-	fields         map[marketplace.Field]string
+	fields         map[core.Field]string
 }
 
-func (a *asking) arrivals(ctx context.Context, found []int64) ([]marketplace.ArrivalRow, error) {
-	rows := make([]marketplace.ArrivalRow, 0, len(found))
+func (a *asking) arrivals(ctx context.Context, found []int64) ([]guests.ArrivalRow, error) {
+	rows := make([]guests.ArrivalRow, 0, len(found))
 	listed, lasts := make([]listedArrival, 0, len(found)), make([]int64, 0, len(found))
 	err := a.each(ctx, arrivalRows, []any{a.now, a.now, list(found)}, func(scan scanner) error {
-		var r marketplace.ArrivalRow
+		var r guests.ArrivalRow
 		var l listedArrival
 		err := scan(&r.Arrival, &r.Org, &r.Site, &r.Group, &r.Route, &r.At, &r.Airport, &r.Nights, &r.Needs, &r.Budget, &r.Closed,
 			&l.last, &r.Alias, &l.row, &l.hasArranged, &l.bed)
@@ -203,7 +206,7 @@ func (a *asking) arrivals(ctx context.Context, found []int64) ([]marketplace.Arr
 }
 
 // orPassedOn returns an arrival's opened fields or, if they have no name, any that were shared with the user later.
-func (a *asking) orPassedOn(ctx context.Context, fields map[marketplace.Field]string, id marketplace.ID, last int64) (_ map[marketplace.Field]string, err error) {
+func (a *asking) orPassedOn(ctx context.Context, fields map[core.Field]string, id core.ID, last int64) (_ map[core.Field]string, err error) {
 	if nameIn(fields) == "" {
 		fields, err = a.personal(ctx, last)
 	}
@@ -214,23 +217,23 @@ func (a *asking) orPassedOn(ctx context.Context, fields map[marketplace.Field]st
 }
 
 // fillArrival adds the values from other tables to a row: name, bed, pickup and buddy.
-func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, l listedArrival) (err error) {
+func (a *asking) fillArrival(ctx context.Context, r *guests.ArrivalRow, l listedArrival) (err error) {
 	fields, err := a.orPassedOn(ctx, l.fields, r.Arrival, l.last)
 	if err != nil {
 		return err
 	}
-	r.Personal = marketplace.PersonalOf(fields)
+	r.Personal = guests.PersonalOf(fields)
 	r.Ref = r.Personal.Reference
 	if r.Alias == "" { // erased, or not here yet
-		r.Alias = (&marketplace.ArrivalFacts{Group: r.Group, At: r.At, Airport: r.Airport}).Alias()
+		r.Alias = (&core.ArrivalFacts{Group: r.Group, At: r.At, Airport: r.Airport}).Alias()
 	}
-	whole := marketplace.ArrivalFacts{Group: r.Group, Route: r.Route, Needs: r.Needs}.Unsealed(fields)
+	whole := core.ArrivalFacts{Group: r.Group, Route: r.Route, Needs: r.Needs}.Unsealed(fields)
 	r.Group, r.Route, r.Needs = whole.Group, whole.Route, whole.Needs
 	if r.Name = nameIn(fields); r.Name == "" {
 		r.Name = r.Alias
 	}
 	if r.Closed {
-		f, err := a.fold(ctx, r.Arrival, marketplace.AggregateArrival)
+		f, err := a.fold(ctx, r.Arrival, core.AggregateArrival)
 		if err != nil {
 			return err
 		}
@@ -240,9 +243,9 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, l l
 	}
 	if l.bed != 0 {
 		var outcode string
-		var host marketplace.ID
+		var host core.ID
 		var shared bool
-		var ends, left marketplace.Date
+		var ends, left core.Date
 		var w where
 		w.and("b.booking = ? AND p.arrival = ?", l.bed, r.Arrival)
 		a.onlyOwnBeds(&w)
@@ -253,11 +256,11 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, l l
 		if err != nil {
 			return err
 		}
-		if r.BedState == marketplace.StateArrived && shared && marketplace.LandsFrom(r.At) > a.now { // only the others have come
-			r.BedState = marketplace.StateConfirmed
+		if r.BedState == core.StateArrived && shared && core.LandsFrom(r.At) > a.now { // only the others have come
+			r.BedState = core.StateConfirmed
 		}
 		if host == a.me.Person { // a host can also be a lead
-			r.BedState = r.BedState.ForHost(marketplace.Range{From: r.BedFrom, To: ends}, left)
+			r.BedState = r.BedState.ForHost(core.Range{From: r.BedFrom, To: ends}, left)
 		}
 		if found {
 			if r.BedTitle, err = a.roomName(ctx, r.BedTitle, outcode, host); err != nil {
@@ -278,16 +281,16 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, l l
 	if paired, err := one(ctx, a, "SELECT 1 FROM pairing WHERE arrival = ?", []any{r.Arrival}, nil); !paired {
 		return err
 	}
-	if r.Pickup, r.HasPickup, err = a.pairedAs(ctx, r.Arrival, marketplace.OfferPickup); err != nil {
+	if r.Pickup, r.HasPickup, err = a.pairedAs(ctx, r.Arrival, core.OfferPickup); err != nil {
 		return err
 	}
-	r.Buddy, r.HasBuddy, err = a.pairedAs(ctx, r.Arrival, marketplace.OfferBuddy)
+	r.Buddy, r.HasBuddy, err = a.pairedAs(ctx, r.Arrival, core.OfferBuddy)
 	return err
 }
 
 // pairedAs returns the state of the arrival's best pairing of a kind: accepted, then done or ended, then asked. ok is
 // false if there is none of these.
-func (a *asking) pairedAs(ctx context.Context, arrival marketplace.ID, kind marketplace.OfferKind) (state marketplace.PairingState, ok bool, err error) {
+func (a *asking) pairedAs(ctx context.Context, arrival core.ID, kind core.OfferKind) (state core.PairingState, ok bool, err error) {
 	ok, err = one(ctx, a, `SELECT p.state FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 		WHERE p.arrival = ?1 AND o.kind = ?2 AND (p.state IN ({pairing: accepted, done, ended}) OR p.state = {pairing: asked} AND p.deadline >= ?3)
 		ORDER BY CASE p.state WHEN {pairing: accepted} THEN 0 WHEN {pairing: done} THEN 1 WHEN {pairing: ended} THEN 2 ELSE 3 END, p.asked_at DESC, p.id LIMIT 1`,
@@ -296,8 +299,8 @@ func (a *asking) pairedAs(ctx context.Context, arrival marketplace.ID, kind mark
 }
 
 // ArrivalDetail implements marketplace.Queries.
-func (s *Store) ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error) {
-	var d marketplace.ArrivalDetail
+func (s *Store) ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error) {
+	var d arrivals.ArrivalDetail
 	err := s.ask(ctx, func(a *asking) error {
 		if err := a.requireArrival(ctx, id); err != nil {
 			return err
@@ -307,7 +310,7 @@ func (s *Store) ArrivalDetail(ctx context.Context, id marketplace.ID) (marketpla
 	return d, err
 }
 
-func (a *asking) readArrival(ctx context.Context, id marketplace.ID, d *marketplace.ArrivalDetail) error {
+func (a *asking) readArrival(ctx context.Context, id core.ID, d *arrivals.ArrivalDetail) error {
 	var row int64
 	found, err := one(ctx, a, "SELECT arrival FROM arrival WHERE arrival = "+numberOf, []any{id}, &row)
 	if err != nil {
@@ -328,8 +331,8 @@ func (a *asking) readArrival(ctx context.Context, id marketplace.ID, d *marketpl
 	return a.fillArrivalTasks(ctx, row, d)
 }
 
-func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDetail) error {
-	f, err := a.fold(ctx, d.Arrival, marketplace.AggregateArrival)
+func (a *asking) fillArrivalDetail(ctx context.Context, d *arrivals.ArrivalDetail) error {
+	f, err := a.fold(ctx, d.Arrival, core.AggregateArrival)
 	if err != nil {
 		return err
 	}
@@ -341,7 +344,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 		return err
 	}
 	d.Languages = f.arrival.Facts.Unsealed(fields).Languages
-	p := marketplace.PersonalOf(fields)
+	p := guests.PersonalOf(fields)
 	d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Terminal, d.Note = p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Terminal, p.Note
 	d.Arranged, d.Erased, d.Home = f.arrival.Arranged, f.arrival.Erased, f.arrival.NextHome()
 	a.fillMove(d, f.arrival)
@@ -357,7 +360,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	if err := a.ownShares(ctx, d); err != nil {
 		return err
 	}
-	if d.Pairings, err = a.pairings(ctx, marketplace.PairingFilter{Arrival: d.Arrival}); err != nil {
+	if d.Pairings, err = a.pairings(ctx, volunteers.PairingFilter{Arrival: d.Arrival}); err != nil {
 		return err
 	}
 	return a.fillLastingWishes(ctx, d.Pairings)

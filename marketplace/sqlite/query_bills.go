@@ -4,7 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // What a guest pays is compared with her last pack whenever Home or Arrivals loads. Unless she shares a room, it only
@@ -13,33 +14,33 @@ import (
 // billBasis is what every bill depends on.
 type billBasis struct {
 	members int64 // the revision of the system
-	reader  marketplace.Actor
-	today   marketplace.Date
+	reader  core.Actor
+	today   core.Date
 	terms   [2]int64 // the number of statements about who pays and imported stays, and the sum of their rows
 }
 
 // keptBills is shared by queries, which must not change it.
 type keptBills struct {
 	basis billBasis
-	beds  []marketplace.JourneyBed // with their bills
+	beds  []arrivals.JourneyBed // with their bills
 }
 
-func (k *keptBills) holds(basis billBasis, beds []marketplace.JourneyBed) bool {
-	return k != nil && k.basis == basis && slices.EqualFunc(k.beds, beds, func(was, is marketplace.JourneyBed) bool {
+func (k *keptBills) holds(basis billBasis, beds []arrivals.JourneyBed) bool {
+	return k != nil && k.basis == basis && slices.EqualFunc(k.beds, beds, func(was, is arrivals.JourneyBed) bool {
 		was.News.Bill = is.News.Bill
 		return was == is
 	})
 }
 
 // fillBills adds what each guest pays for her live stays. A list only needs that if there is a sent bill to compare.
-func (a *asking) fillBills(ctx context.Context, people []traveller, live map[marketplace.ID]marketplace.Instant) error {
+func (a *asking) fillBills(ctx context.Context, people []traveller, live map[core.ID]core.Instant) error {
 	people = slices.DeleteFunc(slices.Clone(people), func(p traveller) bool { return !p.hasSentBill && !p.maySendPack })
 	if len(people) == 0 {
 		return nil
 	}
 	basis := billBasis{members: a.members, reader: a.me, today: a.today}
 	_, err := one(ctx, a, "SELECT count(*), ifnull(sum(entry), 0) FROM statement WHERE kind IN (?, ?, ?, ?, ?)",
-		append(slices.Clip(paymentKinds), marketplace.StayImported{}.Kind()), &basis.terms[0], &basis.terms[1])
+		append(slices.Clip(paymentKinds), core.StayImported{}.Kind()), &basis.terms[0], &basis.terms[1])
 	if err != nil {
 		return err
 	}
@@ -65,12 +66,12 @@ func (a *asking) fillBills(ctx context.Context, people []traveller, live map[mar
 
 func (a *asking) foldForBills(p traveller) (fold keptFold, mayKeep bool) {
 	fold, _ = a.keptFolds().get(p.id)
-	isShared := slices.ContainsFunc(p.beds, func(b marketplace.JourneyBed) bool { return b.Shared })
+	isShared := slices.ContainsFunc(p.beds, func(b arrivals.JourneyBed) bool { return b.Shared })
 	return fold, a.revision != 0 && fold.foldKey == p.foldKey && !isShared
 }
 
-func (a *asking) workOutBills(ctx context.Context, people []traveller, live map[marketplace.ID]marketplace.Instant) error {
-	wanted := map[marketplace.ID]marketplace.Instant{}
+func (a *asking) workOutBills(ctx context.Context, people []traveller, live map[core.ID]core.Instant) error {
+	wanted := map[core.ID]core.Instant{}
 	for _, p := range people {
 		for _, b := range p.beds {
 			if since, isLive := live[b.Booking]; isLive {
@@ -93,7 +94,7 @@ func (a *asking) workOutBills(ctx context.Context, people []traveller, live map[
 				stay, err = a.whoPays(ctx, b.Booking)
 			}
 			_, own := stay.For(p.id).Parts()
-			b.News.Bill = marketplace.Bill{Booking: b.Booking, Rent: own.Rent, From: own.Nights.From}
+			b.News.Bill = arrivals.Bill{Booking: b.Booking, Rent: own.Rent, From: own.Nights.From}
 		}
 	}
 	return err

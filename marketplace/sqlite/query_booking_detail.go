@@ -5,16 +5,21 @@ import (
 	"context"
 	"maps"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // BookingDetail implements marketplace.Queries. The host's side always sees the address and door notes; the guest's
 // side sees them once the booking is confirmed.
-func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error) {
-	var d marketplace.BookingDetail
+func (s *Store) BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error) {
+	var d bookings.BookingDetail
 	err := s.ask(ctx, func(a *asking) error {
 		r, b, err := a.booking(ctx, id)
 		if err != nil {
@@ -28,20 +33,20 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		switch {
 		case err != nil:
 			return err
-		case len(rows) == 0 && b.State == marketplace.StateDraft:
+		case len(rows) == 0 && b.State == core.StateDraft:
 			return notHere("booking")
 		case len(rows) == 0:
 			return visibility.Stays.Refusal()
 		}
 		d.BookingRow, d.Fold = rows[0], *b
-		d.Total, d.StaysOn = b.Total(), r.StaysOn(b)
+		d.Total, d.StaysOn = bookings.Total(b), r.StaysOn(b)
 		d.AvgWeek = a.sys.AverageUnder(b.Cap, b.Area, b.Included)
-		d.AvgFrom = a.sys.OriginUnder(b.Cap, b.Area)
+		d.AvgFrom = nights.OriginUnder(a.sys, b.Cap, b.Area)
 		d.Occupier, d.CheckedUntil = r.Facts.Shared, r.CheckedUntil
-		check := r.RightToRent(b, a.now)
+		check := bookings.RoomRightToRent(r, b, a.now)
 		d.RTRFrom, d.RTRNeeded = check.From, check.Needed
 		if !a.me.Person.IsZero() {
-			if d.Actions, err = r.AllowedActions(trialView{ctx, a}, b); err != nil {
+			if d.Actions, err = bookings.AllowedActions(r, trialView{ctx, a}, b); err != nil {
 				return err
 			}
 		}
@@ -49,17 +54,17 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		if d.Turn, err = a.turn(ctx, r, b); err != nil {
 			return err
 		}
-		if d.State.In(marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted) {
-			d.Tenancy = r.TenancyWarning(marketplace.DateOf(trialView{ctx, a}.Now()))
+		if d.State.In(core.StateDraft, core.StateRequested, core.StateAccepted) {
+			d.Tenancy = rooms.TenancyWarning(r, core.DateOf(trialView{ctx, a}.Now()))
 		}
-		ahead := d.State.In(marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed)
+		ahead := d.State.In(core.StateDraft, core.StateRequested, core.StateAccepted, core.StateConfirmed)
 		if ahead && a.actsFor(b.Facts.GuestOrg) {
 			if err := a.fillCautions(ctx, &d, r, b); err != nil {
 				return err
 			}
 		}
 		if d.State.Open() && a.actsFor(b.Facts.GuestOrg) {
-			if d.NeedsNow, err = b.NeedsNow(trialView{ctx, a}); err != nil {
+			if d.NeedsNow, err = guests.BookingNeedsNow(b, trialView{ctx, a}); err != nil {
 				return err
 			}
 		}
@@ -78,7 +83,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 }
 
 // fillParties adds the people involved, and what each side may know of the other.
-func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) error {
+func (a *asking) fillParties(ctx context.Context, d *bookings.BookingDetail, r *core.Room) error {
 	b := &d.Fold
 	successor, err := leaver.ContactFor(trialView{ctx, a}, b.Facts.Lead, b.Facts.GuestOrg)
 	if err != nil {
@@ -106,7 +111,7 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 	if err != nil {
 		return err
 	}
-	d.Note = fields[marketplace.FieldNote]
+	d.Note = fields[core.FieldNote]
 	if d.Names, err = a.guestNames(ctx, b); err != nil {
 		return err
 	}
@@ -132,18 +137,18 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 		if err != nil {
 			return err
 		}
-		d.Address, d.DoorNotes = shared[marketplace.FieldAddress], shared[marketplace.FieldDoorNotes]
+		d.Address, d.DoorNotes = shared[core.FieldAddress], shared[core.FieldDoorNotes]
 		if d.Phone, err = a.hostsPhone(ctx, r, shared); err != nil {
 			return err
 		}
 	}
 	if guest {
-		all, err := a.pairings(ctx, marketplace.PairingFilter{Arrival: d.Arrival, Open: true})
+		all, err := a.pairings(ctx, volunteers.PairingFilter{Arrival: d.Arrival, Open: true})
 		if err != nil {
 			return err
 		}
 		for _, p := range all {
-			if p.Kind == marketplace.OfferPickup && p.State == marketplace.PairingAccepted && p.Lands.IsZero() {
+			if p.Kind == core.OfferPickup && p.State == core.PairingAccepted && p.Lands.IsZero() {
 				d.Pickups = append(d.Pickups, p)
 			}
 		}
@@ -160,26 +165,26 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 }
 
 // provider names the organisation that lets a room. It is empty for a room in someone's home.
-func (a *asking) provider(ctx context.Context, r *marketplace.Room) (string, error) {
+func (a *asking) provider(ctx context.Context, r *core.Room) (string, error) {
 	org, known := a.sys.Orgs[r.Facts.HostOrg]
 	switch {
-	case r.Facts.Supply == marketplace.SupplyHome:
+	case r.Facts.Supply == core.SupplyHome:
 		return "", nil
-	case r.Facts.Supply == marketplace.SupplyUniversity && (!known || org.Type != marketplace.OrgUniversity): // a trust has listed it
+	case r.Facts.Supply == core.SupplyUniversity && (!known || org.Type != core.OrgUniversity): // a trust has listed it
 		return "the university", nil
 	}
 	return a.org(ctx, a.sys.OrgOn(r.Facts.HostOrg, a.today))
 }
 
 // wayIn returns the details that the guest's side was sent. The way into one house is never given with another's address.
-func (a *asking) wayIn(ctx context.Context, b *marketplace.Booking) (map[marketplace.Field]string, error) {
-	all, err := a.merged(ctx, []marketplace.Ref{b.Consent, b.Accepted})
+func (a *asking) wayIn(ctx context.Context, b *core.Booking) (map[core.Field]string, error) {
+	all, err := a.merged(ctx, []core.Ref{b.Consent, b.Accepted})
 	if err != nil {
 		return nil, err
 	}
 	latest, err := a.s.opened(ctx, a.querier, b.WayIn)
-	if !house.IsSame(all[marketplace.FieldAddress], latest[marketplace.FieldAddress]) {
-		delete(all, marketplace.FieldDoorNotes)
+	if !house.IsSame(all[core.FieldAddress], latest[core.FieldAddress]) {
+		delete(all, core.FieldDoorNotes)
 	}
 	maps.Copy(all, latest)
 	return all, err
@@ -187,9 +192,9 @@ func (a *asking) wayIn(ctx context.Context, b *marketplace.Booking) (map[marketp
 
 // fillSentPhone shows a host and the guest's leads the same number: the one sent with the acceptance. If the host has
 // replaced it in their contact details since, only the leads of their own trust can read the new one.
-func (a *asking) fillSentPhone(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) error {
-	sent, err := a.merged(ctx, []marketplace.Ref{d.Fold.Consent, d.Fold.Accepted, d.Fold.WayIn})
-	if err != nil || sent[marketplace.FieldPhone] == "" {
+func (a *asking) fillSentPhone(ctx context.Context, d *bookings.BookingDetail, r *core.Room) error {
+	sent, err := a.merged(ctx, []core.Ref{d.Fold.Consent, d.Fold.Accepted, d.Fold.WayIn})
+	if err != nil || sent[core.FieldPhone] == "" {
 		return err
 	}
 	d.Phone, err = a.hostsPhone(ctx, r, sent)
@@ -197,21 +202,21 @@ func (a *asking) fillSentPhone(ctx context.Context, d *marketplace.BookingDetail
 }
 
 // fillHostSide adds the room's sealed details for the host's side.
-func (a *asking) fillHostSide(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) error {
-	sealed, err := r.Opened(func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (a *asking) fillHostSide(ctx context.Context, d *bookings.BookingDetail, r *core.Room) error {
+	sealed, err := r.Opened(func(ref core.Ref) (map[core.Field]string, error) {
 		return a.s.opened(ctx, a.querier, ref)
 	})
 	if err != nil {
 		return err
 	}
-	host, err := r.HostContact(trialView{ctx, a}, sealed)
+	host, err := rooms.HostContact(r, trialView{ctx, a}, sealed)
 	if err != nil {
 		return err
 	}
-	d.RoomReference = sealed[marketplace.FieldReference]
+	d.RoomReference = sealed[core.FieldReference]
 	d.HostEmail = host.Email
 	d.Phone = cmp.Or(host.Phone, d.Phone)
-	if notes, known := sealed[marketplace.FieldDoorNotes]; known { // a move leaves them empty
+	if notes, known := sealed[core.FieldDoorNotes]; known { // a move leaves them empty
 		d.DoorNotes = notes
 	}
 	address, err := a.addressOf(ctx, r.Facts.Home)
@@ -222,7 +227,7 @@ func (a *asking) fillHostSide(ctx context.Context, d *marketplace.BookingDetail,
 }
 
 // partyNames returns the name, or else the alias, of each guest. It skips guests with neither.
-func (a *asking) partyNames(ctx context.Context, people []marketplace.ID) ([]string, error) {
+func (a *asking) partyNames(ctx context.Context, people []core.ID) ([]string, error) {
 	var names []string
 	for _, id := range people {
 		name, alias, err := a.arrivalNames(ctx, id)
@@ -239,7 +244,7 @@ func (a *asking) partyNames(ctx context.Context, people []marketplace.ID) ([]str
 }
 
 // fillSteps adds the history with names.
-func (a *asking) fillSteps(ctx context.Context, d *marketplace.BookingDetail) error {
+func (a *asking) fillSteps(ctx context.Context, d *bookings.BookingDetail) error {
 	for _, step := range d.Fold.Trail {
 		who, err := a.person(ctx, step.By)
 		switch isComputer := a.sys.IsAlwaysOn(step.By, who); {
@@ -257,18 +262,18 @@ func (a *asking) fillSteps(ctx context.Context, d *marketplace.BookingDetail) er
 		if d.Fold.Clashed() && step == d.Fold.Ending() {
 			who, step.What = "Settle", "found the nights taken"
 		}
-		d.Steps = append(d.Steps, marketplace.StepRow{At: step.At, Who: who, What: step.What})
+		d.Steps = append(d.Steps, bookings.StepRow{At: step.At, Who: who, What: step.What})
 	}
 	return nil
 }
 
 // booking folds a booking with its room, adds when its guests come, and opens its right to rent checks.
-func (a *asking) booking(ctx context.Context, id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
+func (a *asking) booking(ctx context.Context, id core.ID) (*core.Room, *core.Booking, error) {
 	room, err := roomOfBooking(ctx, a.querier, id)
 	if err != nil {
 		return nil, nil, err
 	}
-	f, err := a.fold(ctx, room, marketplace.AggregateRoom)
+	f, err := a.fold(ctx, room, core.AggregateRoom)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -282,16 +287,16 @@ func (a *asking) booking(ctx context.Context, id marketplace.ID) (*marketplace.R
 	if b, err = a.landed(ctx, b); err != nil {
 		return nil, nil, err
 	}
-	return f.room, b, b.OpenChecks(func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+	return f.room, b, b.OpenChecks(func(ref core.Ref) (map[core.Field]string, error) {
 		return a.s.opened(ctx, a.querier, ref)
 	})
 }
 
-func (a *asking) fillCautions(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room, b *marketplace.Booking) (err error) {
-	if d.Cautions, err = r.Cautions(trialView{ctx, a}, b); err != nil || len(d.Cautions) == 0 {
+func (a *asking) fillCautions(ctx context.Context, d *bookings.BookingDetail, r *core.Room, b *core.Booking) (err error) {
+	if d.Cautions, err = bookings.Cautions(r, trialView{ctx, a}, b); err != nil || len(d.Cautions) == 0 {
 		return err
 	}
-	left, err := r.ToCheck(trialView{ctx, a}, b)
-	d.MayCheck = len(left) > 0 && d.State != marketplace.StateDraft
+	left, err := bookings.ToCheck(r, trialView{ctx, a}, b)
+	d.MayCheck = len(left) > 0 && d.State != core.StateDraft
 	return err
 }

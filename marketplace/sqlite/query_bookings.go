@@ -6,13 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
 // Bookings implements marketplace.Queries.
-func (s *Store) Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error) {
-	var rows []marketplace.BookingRow
+func (s *Store) Bookings(ctx context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error) {
+	var rows []bookings.BookingRow
 	err := s.ask(ctx, func(a *asking) error {
 		w, err := a.whereBookings(ctx, f)
 		if err != nil {
@@ -34,7 +35,7 @@ func (s *Store) Bookings(ctx context.Context, f marketplace.BookingFilter) ([]ma
 }
 
 // CountBookings implements marketplace.Queries.
-func (s *Store) CountBookings(ctx context.Context, f marketplace.BookingFilter) (int, error) {
+func (s *Store) CountBookings(ctx context.Context, f bookings.BookingFilter) (int, error) {
 	n := 0
 	err := s.ask(ctx, func(a *asking) error {
 		w, err := a.whereBookings(ctx, f)
@@ -58,7 +59,7 @@ const (
 	stayedTo   = "iif(" + stayBegan + ", ifnull(nullif(b.left_on, 0), max(b.ends, b.arrived_on + 1)), b.ends)"
 )
 
-func (a *asking) whereBookings(ctx context.Context, f marketplace.BookingFilter) (where, error) {
+func (a *asking) whereBookings(ctx context.Context, f bookings.BookingFilter) (where, error) {
 	var w where
 	a.noDraftsOfOthers(&w)
 	a.onlyOwnBeds(&w)
@@ -90,7 +91,7 @@ func (a *asking) whereBookings(ctx context.Context, f marketplace.BookingFilter)
 	if !f.To.IsZero() {
 		w.and(stayedFrom+" < ?", f.To)
 	}
-	if f.Starts != (marketplace.Range{}) {
+	if f.Starts != (core.Range{}) {
 		w.and("b.starts >= ? AND b.starts < ?", f.Starts.From, f.Starts.To)
 	}
 	if strings.TrimSpace(f.Text) != "" {
@@ -158,7 +159,7 @@ func (a *asking) guestsNamed(ctx context.Context, text string) ([]int64, error) 
 		return nil, nil
 	}
 	type hosted struct {
-		id         marketplace.ID
+		id         core.ID
 		row, began int64
 	}
 	bookings, err := collect(ctx, a, "SELECT id, booking, began_entry FROM booking WHERE host = ?", []any{a.me.Person},
@@ -188,10 +189,10 @@ const bookingColumns = `b.booking, b.id, r.id, t.value, r.outcode, ` + bookingSt
 	` + bookingClashed + `,
 	(SELECT min(c.deadline) FROM change c WHERE ` + changeWaits + `)`
 
-// bookingClashed mirrors [marketplace.Booking.Clashed].
+// bookingClashed mirrors [core.Booking.Clashed].
 const bookingClashed = "ifnull(b.state = {booking: declined} AND b.reason = {reason: dates_no_longer_free} AND b.consent_at > 0, 0)"
 
-// changeWaits mirrors [marketplace.Booking.OpenChange]. Its argument is the time.
+// changeWaits mirrors [core.Booking.OpenChange]. Its argument is the time.
 const changeWaits = `c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?
 	AND (c.rent_from > 0 OR b.state IN ({booking: accepted, confirmed, arrived, conflict}))`
 
@@ -201,8 +202,8 @@ const bookingJoin = " CROSS JOIN room r ON r.room = b.room LEFT JOIN text t ON t
 const bookingsNumbered = "SELECT " + bookingColumns + " FROM json_each(?) j CROSS JOIN booking b ON b.booking = j.value" + bookingJoin + " ORDER BY j.key"
 
 // bookings returns the rows of the bookings of those numbers.
-func (a *asking) bookings(ctx context.Context, found []int64) ([]marketplace.BookingRow, error) {
-	rows := []marketplace.BookingRow{}
+func (a *asking) bookings(ctx context.Context, found []int64) ([]bookings.BookingRow, error) {
+	rows := []bookings.BookingRow{}
 	var began []int64
 	err := a.each(ctx, bookingsNumbered, []any{a.now, a.now, list(found)}, func(scan scanner) error {
 		r, entry, err := a.bookingRow(ctx, scan)
@@ -228,8 +229,8 @@ func (a *asking) bookings(ctx context.Context, found []int64) ([]marketplace.Boo
 }
 
 // bookingsWhere returns the matching bookings, the latest start first.
-func (a *asking) bookingsWhere(ctx context.Context, w where) ([]marketplace.BookingRow, error) {
-	found, err := a.bookingPage(ctx, w, marketplace.BookingFilter{})
+func (a *asking) bookingsWhere(ctx context.Context, w where) ([]bookings.BookingRow, error) {
+	found, err := a.bookingPage(ctx, w, bookings.BookingFilter{})
 	if err != nil {
 		return nil, err
 	}
@@ -237,9 +238,9 @@ func (a *asking) bookingsWhere(ctx context.Context, w where) ([]marketplace.Book
 }
 
 // bookingRow reads a row of bookingColumns, all but the guest's name. began is the entry that holds it.
-func (a *asking) bookingRow(ctx context.Context, scan scanner) (r marketplace.BookingRow, began int64, err error) {
-	var host, owner marketplace.ID
-	var change marketplace.Instant
+func (a *asking) bookingRow(ctx context.Context, scan scanner) (r bookings.BookingRow, began int64, err error) {
+	var host, owner core.ID
+	var change core.Instant
 	if err := scan(nil, &r.Booking, &r.Room, &r.RoomTitle, &r.Outcode, &r.State, &r.Dates.From, &r.Dates.To, &r.Week, &r.People, &r.Group, &r.GuestOrg,
 		&r.HostOrg, &host, &owner, &r.Deadline, &r.ArrivedOn, &r.LeftOn, &r.Arrival, &r.Photo, &r.RTRSeen, &r.Via, &began, &r.Clashed, &change); err != nil {
 		return r, 0, err
@@ -263,12 +264,12 @@ func (a *asking) bookingRow(ctx context.Context, scan scanner) (r marketplace.Bo
 }
 
 // sideOf is this person's side of a booking, by the domain's rule.
-func (a *asking) sideOf(host marketplace.ID, hostOrg, guestOrg string) marketplace.Side {
+func (a *asking) sideOf(host core.ID, hostOrg, guestOrg string) core.Side {
 	if a.me.Person.IsZero() {
-		return marketplace.SideNone
+		return core.SideNone
 	}
-	room := marketplace.Room{Facts: marketplace.RoomFacts{Host: host, HostOrg: hostOrg}}
-	booking := marketplace.Booking{Facts: marketplace.BookingFacts{GuestOrg: guestOrg}}
+	room := core.Room{Facts: core.RoomFacts{Host: host, HostOrg: hostOrg}}
+	booking := core.Booking{Facts: core.BookingFacts{GuestOrg: guestOrg}}
 	return room.SideOf(a.sys, &booking, a.me, a.today)
 }
 
@@ -287,7 +288,7 @@ const (
 )
 
 // bookingPage returns the row numbers of a page, in the order that the filter asks for.
-func (a *asking) bookingPage(ctx context.Context, w where, f marketplace.BookingFilter) ([]int64, error) {
+func (a *asking) bookingPage(ctx context.Context, w where, f bookings.BookingFilter) ([]int64, error) {
 	limit, offset := page(f.Limit, f.Offset)
 	column, desc := "b.starts", f.Desc
 	switch f.Sort {
@@ -322,7 +323,7 @@ func (a *asking) bookingPage(ctx context.Context, w where, f marketplace.Booking
 func (a *asking) bookingsByGuest(ctx context.Context, w where, desc bool, limit, offset int) ([]int64, error) {
 	type party struct {
 		began   int64
-		arrival marketplace.ID
+		arrival core.ID
 	}
 	var all []named
 	var parties []party

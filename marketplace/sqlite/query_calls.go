@@ -5,15 +5,17 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/today"
 )
 
 // Calls returns the calls for nights to come of the arrivals for whom this person may act, in the order of the landings.
-func (s *Store) Calls(ctx context.Context) (all []marketplace.CallRow, err error) {
+func (s *Store) Calls(ctx context.Context) (all []bookings.CallRow, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		a.folds = map[aggregateOfKind]folded{}
-		rows, err := a.called(ctx, "a.at + max(a.nights, ?) * ? > ?", marketplace.UsualNights, day, a.now)
+		rows, err := a.called(ctx, "a.at + max(a.nights, ?) * ? > ?", core.UsualNights, day, a.now)
 		src := a.taskSource(ctx)
 		all = today.CallRows(src, rows)
 		return cmp.Or(err, src.err)
@@ -22,7 +24,7 @@ func (s *Store) Calls(ctx context.Context) (all []marketplace.CallRow, err error
 }
 
 // called returns the open arrivals with calls for whom this person may act.
-func (a *asking) called(ctx context.Context, condition string, args ...any) ([]marketplace.ArrivalRow, error) {
+func (a *asking) called(ctx context.Context, condition string, args ...any) ([]guests.ArrivalRow, error) {
 	var found []int64
 	err := a.each(ctx, "SELECT a.arrival, a.org FROM call c CROSS JOIN arrival a ON a.arrival = c.arrival WHERE a.closed = 0 AND "+condition+" ORDER BY a.at, a.id",
 		args, func(scan scanner) error {
@@ -40,21 +42,21 @@ func (a *asking) called(ctx context.Context, condition string, args ...any) ([]m
 	return a.arrivals(ctx, found)
 }
 
-func (a *asking) callsOf(ctx context.Context, id marketplace.ID) ([]marketplace.CallStatus, error) {
+func (a *asking) callsOf(ctx context.Context, id core.ID) ([]bookings.CallStatus, error) {
 	v := trialView{ctx, a}
 	arrival, err := v.Arrival(id)
 	if err != nil {
 		return nil, err
 	}
-	return arrival.CallsAt(v)
+	return bookings.CallsAt(arrival, v)
 }
 
 // openCalls returns the calls that have found no bed yet, by each of their arrivals.
-func (a *asking) openCalls(ctx context.Context) (map[marketplace.ID][]marketplace.CallStatus, error) {
+func (a *asking) openCalls(ctx context.Context) (map[core.ID][]bookings.CallStatus, error) {
 	if a.bedCalls != nil {
 		return a.bedCalls, nil
 	}
-	a.bedCalls = map[marketplace.ID][]marketplace.CallStatus{}
+	a.bedCalls = map[core.ID][]bookings.CallStatus{}
 	ids, err := a.ids(ctx, "SELECT a.id FROM call c CROSS JOIN arrival a ON a.arrival = c.arrival WHERE c.open")
 	for _, id := range ids {
 		calls, err := a.callsOf(ctx, id)
@@ -63,7 +65,7 @@ func (a *asking) openCalls(ctx context.Context) (map[marketplace.ID][]marketplac
 		}
 		for _, s := range calls {
 			for _, person := range s.People() {
-				if s.State == marketplace.CallAsking && !isTakenOff(&s, person) || s.State == marketplace.CallRanOut {
+				if s.State == bookings.CallAsking && !isTakenOff(&s, person) || s.State == bookings.CallRanOut {
 					a.bedCalls[person] = append(a.bedCalls[person], s)
 				}
 			}
@@ -73,9 +75,9 @@ func (a *asking) openCalls(ctx context.Context) (map[marketplace.ID][]marketplac
 }
 
 // isTakenOff reports whether a sharer has been removed from every request that a call is waiting for.
-func isTakenOff(s *marketplace.CallStatus, person marketplace.ID) (off bool) {
+func isTakenOff(s *bookings.CallStatus, person core.ID) (off bool) {
 	for _, r := range s.Requests {
-		if r.Booking == nil || r.Booking.State != marketplace.StateRequested {
+		if r.Booking == nil || r.Booking.State != core.StateRequested {
 			continue
 		}
 		if off = !slices.Contains(r.Booking.Guests(), person); !off {
@@ -85,8 +87,8 @@ func isTakenOff(s *marketplace.CallStatus, person marketplace.ID) (off bool) {
 	return off
 }
 
-func (a *asking) fillTurn(ctx context.Context, b *marketplace.BookingRow) error {
-	if !b.State.In(marketplace.StateRequested, marketplace.StateDeclined) {
+func (a *asking) fillTurn(ctx context.Context, b *bookings.BookingRow) error {
+	if !b.State.In(core.StateRequested, core.StateDeclined) {
 		return nil
 	}
 	if open, err := one(ctx, a, "SELECT 1 FROM call WHERE open AND arrival = "+numberOf, []any{b.Arrival}, nil); !open {

@@ -6,7 +6,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // overCap is marketplace.Cap.Forbids, for a room r and a row c of cap_area.
@@ -24,16 +25,16 @@ func (a *asking) capRow(ctx context.Context) (int64, error) {
 }
 
 // capToday returns the current rent cap, or one without areas.
-func (a *asking) capToday() *marketplace.Cap {
+func (a *asking) capToday() *core.Cap {
 	if c, ok := a.sys.CapOn(a.today); ok {
 		return c
 	}
-	return &marketplace.Cap{}
+	return &core.Cap{}
 }
 
 // CapPolicies implements marketplace.Queries: the latest to come into force first.
-func (s *Store) CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error) {
-	rows := []marketplace.CapPolicy{}
+func (s *Store) CapPolicies(ctx context.Context) ([]rooms.CapPolicy, error) {
+	rows := []rooms.CapPolicy{}
 	err := s.ask(ctx, func(a *asking) error {
 		current, _ := a.sys.CapOn(a.today)
 		for i := range a.sys.Caps {
@@ -51,24 +52,24 @@ func (s *Store) CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error
 		return nil
 	})
 	slices.Reverse(rows) // of two that start on the same day, the later entry wins
-	slices.SortStableFunc(rows, func(a, b marketplace.CapPolicy) int { return -cmp.Compare(a.From, b.From) })
+	slices.SortStableFunc(rows, func(a, b rooms.CapPolicy) int { return -cmp.Compare(a.From, b.From) })
 	return rows, err
 }
 
 // RoomsOver counts the live rooms whose rent a new cap would forbid, the areas with the most first.
-func (s *Store) RoomsOver(ctx context.Context, next marketplace.SetCap) (marketplace.CapPreview, error) {
-	policy := marketplace.Cap{Percent: next.Percent, Areas: map[string]marketplace.CapArea{}, Services: next.Services, HomesOnly: next.HomesOnly}
+func (s *Store) RoomsOver(ctx context.Context, next rooms.SetCap) (rooms.CapPreview, error) {
+	policy := core.Cap{Percent: next.Percent, Areas: map[string]core.CapArea{}, Services: next.Services, HomesOnly: next.HomesOnly}
 	for _, a := range next.Areas {
 		policy.Areas[a.Area] = a
 	}
-	p := marketplace.CapPreview{In: []marketplace.AreaCount{}}
+	p := rooms.CapPreview{In: []rooms.AreaCount{}}
 	err := s.ask(ctx, func(a *asking) error {
 		const query = "SELECT r.area, r.included, r.week, iif(r.host IS NULL, r.supply, {supply: home}), count(*) FROM room r WHERE " +
 			roomStateAt + " = {room: live} GROUP BY 1, 2, 3, 4"
 		over := map[string]int{}
 		err := a.each(ctx, query, []any{a.today}, func(scan scanner) error {
-			var facts marketplace.RoomFacts
-			var week marketplace.Pence
+			var facts core.RoomFacts
+			var week core.Pence
 			var n int
 			err := scan(&facts.Area, &facts.Included, &week, &facts.Supply, &n)
 			p.Live += n
@@ -79,18 +80,18 @@ func (s *Store) RoomsOver(ctx context.Context, next marketplace.SetCap) (marketp
 			return err
 		})
 		for area, n := range over {
-			p.In = append(p.In, marketplace.AreaCount{Area: area, Rooms: n})
+			p.In = append(p.In, rooms.AreaCount{Area: area, Rooms: n})
 		}
 		return err
 	})
-	slices.SortFunc(p.In, func(x, y marketplace.AreaCount) int {
+	slices.SortFunc(p.In, func(x, y rooms.AreaCount) int {
 		return cmp.Or(cmp.Compare(y.Rooms, x.Rooms), cmp.Compare(x.Area, y.Area))
 	})
 	return p, err
 }
 
-func (a *asking) capPolicy(ctx context.Context, c *marketplace.Cap) (marketplace.CapPolicy, error) {
-	p := marketplace.CapPolicy{Cap: *c}
+func (a *asking) capPolicy(ctx context.Context, c *core.Cap) (rooms.CapPolicy, error) {
+	p := rooms.CapPolicy{Cap: *c}
 	p.Areas = maps.Clone(c.Areas)
 	entry, err := entryRow(ctx, a.querier, c.Ref)
 	if err != nil {
@@ -107,7 +108,7 @@ func (a *asking) capPolicy(ctx context.Context, c *marketplace.Cap) (marketplace
 	if err != nil {
 		return p, err
 	}
-	p.Source = text[marketplace.FieldSource]
+	p.Source = text[core.FieldSource]
 	_, author := a.sys.StandingOf(c.Ref)
 	if p.By, err = a.person(ctx, author.Person); err != nil {
 		return p, err

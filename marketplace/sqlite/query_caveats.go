@@ -5,19 +5,21 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/probable"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // Caveats implements [report.CaveatSource]. It uses the filter's dates and organisations.
-func (s *Store) Caveats(ctx context.Context, f marketplace.NightsFilter) (report.Caveats, error) {
+func (s *Store) Caveats(ctx context.Context, f nights.NightsFilter) (report.Caveats, error) {
 	nights, err := s.UnrecordedNights(ctx, f)
 	return nights.Caveats, err
 }
 
 // UnrecordedNights is [Store.Caveats], with the unrecorded nights by month and by trust for those who may see small figures.
-func (s *Store) UnrecordedNights(ctx context.Context, f marketplace.NightsFilter) (c probable.Nights, _ error) {
+func (s *Store) UnrecordedNights(ctx context.Context, f nights.NightsFilter) (c probable.Nights, _ error) {
 	err := s.ask(ctx, func(a *asking) (err error) {
 		f.By, f.Area, f.Group = 0, "", ""
 		if c, err = a.unrecordedNights(ctx, f); err != nil {
@@ -25,23 +27,23 @@ func (s *Store) UnrecordedNights(ctx context.Context, f marketplace.NightsFilter
 		}
 		stays, err := collect(ctx, a, `SELECT id, host_org, guest_org, arrived_on, ends FROM booking
 			WHERE state = {booking: arrived} AND ends < ?`, []any{a.today},
-			func(y *marketplace.Stay) []any {
+			func(y *bookings.Stay) []any {
 				return []any{&y.Booking, &y.HostOrg, &y.GuestOrg, &y.Paid.From, &y.Paid.To}
 			})
-		counted := slices.DeleteFunc(stays, func(y marketplace.Stay) bool { return a.mask.alters(y.Booking) })
-		c.Unfinished = len(marketplace.SelectStays(counted, f, a.sys))
+		counted := slices.DeleteFunc(stays, func(y bookings.Stay) bool { return a.mask.alters(y.Booking) })
+		c.Unfinished = len(nights.SelectStays(counted, f, a.sys))
 		return err
 	})
 	return c, err
 }
 
-func (a *asking) unrecordedNights(ctx context.Context, f marketplace.NightsFilter) (c probable.Nights, _ error) {
-	whole := marketplace.NewNightsReport(f, a.sys)
-	f.By = marketplace.ByMonth | marketplace.ByGuestOrg
-	parts := marketplace.NewNightsReport(f, a.sys)
-	err := a.eachOverdueStay(ctx, f.From, func(y marketplace.Stay) {
+func (a *asking) unrecordedNights(ctx context.Context, f nights.NightsFilter) (c probable.Nights, _ error) {
+	whole := nights.NewNightsReport(f, a.sys)
+	f.By = nights.ByMonth | nights.ByGuestOrg
+	parts := nights.NewNightsReport(f, a.sys)
+	err := a.eachOverdueStay(ctx, f.From, func(y bookings.Stay) {
 		whole.Add(&y)
-		y.Persons, y.Room = nil, marketplace.ID{} // the parts only need nights
+		y.Persons, y.Room = nil, core.ID{} // the parts only need nights
 		parts.Add(&y)
 	})
 	if err != nil {
@@ -53,7 +55,7 @@ func (a *asking) unrecordedNights(ctx context.Context, f marketplace.NightsFilte
 	if !a.seesAll(visibility.Figures) {
 		return c, nil
 	}
-	c.ByMonth, c.ByTrust = map[marketplace.Date]int{}, map[string]int{}
+	c.ByMonth, c.ByTrust = map[core.Date]int{}, map[string]int{}
 	for _, row := range parts.Rows() {
 		c.ByMonth[row.Month] += row.Nights
 		c.ByTrust[a.sys.OrgOn(row.GuestOrg, a.today)] += row.Nights
@@ -61,18 +63,18 @@ func (a *asking) unrecordedNights(ctx context.Context, f marketplace.NightsFilte
 	return c, nil
 }
 
-// arrivalOverdue is [marketplace.Booking.ArrivalOverdue] for a booking b. Its argument is today.
+// arrivalOverdue is [core.Booking.ArrivalOverdue] for a booking b. Its argument is today.
 const arrivalOverdue = "b.state = {booking: confirmed} AND b.starts < ?"
 
 // eachOverdueStay gives the past nights of bookings whose arrival is overdue, as if they were slept since the landing.
 // It reuses Persons.
-func (a *asking) eachOverdueStay(ctx context.Context, since marketplace.Date, take func(marketplace.Stay)) error {
+func (a *asking) eachOverdueStay(ctx context.Context, since core.Date, take func(bookings.Stay)) error {
 	dues, err := a.lateDues(ctx, arrivalOverdue, a.today)
 	if err != nil {
 		return err
 	}
-	var stay, next marketplace.Stay
-	var guest marketplace.ID
+	var stay, next bookings.Stay
+	var guest core.ID
 	err = a.each(ctx, `SELECT b.id, r.id, b.host_org, b.guest_org, b.starts, b.ends, p.arrival
 		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
 		WHERE `+arrivalOverdue+` AND b.ends > ? AND p.left_on IS NULL ORDER BY b.starts, b.booking`,
@@ -83,8 +85,8 @@ func (a *asking) eachOverdueStay(ctx context.Context, since marketplace.Date, ta
 			}
 			if next.Booking != stay.Booking {
 				take(stay) // the first has no nights
-				first := max(next.Paid.From, marketplace.EmptyUntil(next.Paid, 0, dues[next.Booking]))
-				next.Paid = marketplace.Range{From: min(first, a.today), To: min(next.Paid.To, a.today)}
+				first := max(next.Paid.From, bookings.EmptyUntil(next.Paid, 0, dues[next.Booking]))
+				next.Paid = core.Range{From: min(first, a.today), To: min(next.Paid.To, a.today)}
 				next.Persons = stay.Persons[:0]
 				stay = next
 			}
@@ -99,7 +101,7 @@ func (a *asking) eachOverdueStay(ctx context.Context, since marketplace.Date, ta
 }
 
 // BookedUnchecked implements [report.CaveatSource].
-func (s *Store) BookedUnchecked(ctx context.Context, nights marketplace.Range) (found bool, _ error) {
+func (s *Store) BookedUnchecked(ctx context.Context, nights core.Range) (found bool, _ error) {
 	err := s.ask(ctx, func(a *asking) error {
 		_, err := one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room r CROSS JOIN booking b ON b.room = r.room
 			WHERE NOT r.safety_dated AND b.confirmed_at > 0 AND b.held_to > ? AND b.held_from < ?)`,

@@ -7,9 +7,12 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -32,7 +35,7 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	if a.free != nil {
 		return a.free, nil
 	}
-	m := &cohort.Market{Now: a.now, Homes: map[marketplace.ID]assign.Home{}}
+	m := &cohort.Market{Now: a.now, Homes: map[core.ID]assign.Home{}}
 	var w where
 	plans, err := a.recheckAll(ctx)
 	if err != nil {
@@ -40,7 +43,7 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	}
 	w.and(`a.closed = 0 AND a.arrival IN (SELECT arrival FROM gap WHERE kind = ? AND ends > ?
 		UNION ALL SELECT value FROM json_each(?))`,
-		int(marketplace.GapBed), a.today-marketplace.UsualNights, planRows(plans, nil))
+		int(core.GapBed), a.today-core.UsualNights, planRows(plans, nil))
 	found, err := a.arrivalPage(ctx, w, "a.at, a.id", nil, -1, 0)
 	if err != nil {
 		return nil, err
@@ -67,7 +70,7 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 }
 
 // fillMissing finds the nights of the person's bed gaps for which no host is being asked.
-func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, asked []marketplace.Range) error {
+func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, asked []core.Range) error {
 	v := trialView{ctx, a}
 	arrival, err := v.Arrival(p.Arrival)
 	if err != nil {
@@ -85,7 +88,7 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, a
 	p.Work = cohort.WorkplaceIn(ref, p.Site, p.Org)
 	gaps, err := a.knownGaps(ctx, row, p.Arrival)
 	for _, g := range gaps {
-		if g.Kind != marketplace.GapBed || !g.Holds.Has(a.now) || g.Cause == marketplace.CauseNotCome || g.Cause == marketplace.CauseStaying {
+		if g.Kind != core.GapBed || !g.Holds.Has(a.now) || g.Cause == command.CauseNotCome || g.Cause == command.CauseStaying {
 			continue
 		}
 		if a.now < g.Shows.Until {
@@ -93,14 +96,14 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, a
 		}
 		g.Nights.From = max(g.Nights.From, a.today)
 		p.Missing = append(p.Missing, g.Nights.Without(slices.Concat(asked, p.Missing)...)...)
-		p.Moved = p.Moved || g.Cause == marketplace.CauseMoved && !arrival.LandsSince.IsZero()
+		p.Moved = p.Moved || g.Cause == command.CauseMoved && !arrival.LandsSince.IsZero()
 	}
-	slices.SortFunc(p.Missing, func(x, y marketplace.Range) int { return cmp.Compare(x.From, y.From) })
+	slices.SortFunc(p.Missing, func(x, y core.Range) int { return cmp.Compare(x.From, y.From) })
 	return err
 }
 
 // requestedNights returns, by arrival, the nights for which a host is being asked, in a call or by hand.
-func (a *asking) requestedNights(ctx context.Context) (map[marketplace.ID][]marketplace.Range, error) {
+func (a *asking) requestedNights(ctx context.Context) (map[core.ID][]core.Range, error) {
 	calls, err := a.openCalls(ctx)
 	if err != nil {
 		return nil, err
@@ -109,10 +112,10 @@ func (a *asking) requestedNights(ctx context.Context) (map[marketplace.ID][]mark
 	if err != nil {
 		return nil, err
 	}
-	requested, called := map[marketplace.ID][]marketplace.Range{}, map[marketplace.ID]bool{}
+	requested, called := map[core.ID][]core.Range{}, map[core.ID]bool{}
 	for arrival, open := range calls {
 		for _, s := range open {
-			if s.State == marketplace.CallAsking {
+			if s.State == bookings.CallAsking {
 				requested[arrival] = append(requested[arrival], s.Nights)
 			}
 			for _, x := range s.Asks {
@@ -125,9 +128,9 @@ func (a *asking) requestedNights(ctx context.Context) (map[marketplace.ID][]mark
 		WHERE b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?) AND p.left_on IS NULL AND NOT `+isBlocked+`
 			AND NOT `+givenAway,
 		[]any{a.now}, func(scan scanner) error {
-			var arrival, booking marketplace.ID
+			var arrival, booking core.ID
 			var room int64
-			var nights marketplace.Range
+			var nights core.Range
 			err := scan(&arrival, &booking, &room, &nights.From, &nights.To)
 			if !called[booking] && !stopped[room] {
 				requested[arrival] = append(requested[arrival], nights)
@@ -159,12 +162,12 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		if err != nil {
 			return err
 		}
-		clearance, err := r.Clearance(trialView{ctx, a})
+		clearance, err := command.RoomClearance(r, trialView{ctx, a})
 		if err != nil {
 			return err
 		}
 		room := cohort.Room{
-			Room: r, Free: r.Vacancies(a.sys, a.now), OverLocalCap: overCap[id], AwayUntil: away[id],
+			Room: r, Free: bookings.Vacancies(r, a.sys, a.now), OverLocalCap: overCap[id], AwayUntil: away[id],
 			Unapproved: clearance.Unapproved, Avoided: slices.Concat(avoided[r.HostPerson()], avoided[id]),
 		}
 		if room.Free, err = a.withoutUntold(ctx, r, room.Free); err != nil {
@@ -179,7 +182,7 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		if r.Facts.NoticeDays > 0 {
 			atOnce := *r
 			atOnce.Facts.NoticeDays = 0
-			room.Empty = atOnce.Vacancies(a.sys, a.now)
+			room.Empty = bookings.Vacancies(&atOnce, a.sys, a.now)
 		}
 		if err := a.fillMarketWords(ctx, &room); err != nil {
 			return err
@@ -190,7 +193,7 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		}
 		room.Warning = warnings.Titles()
 		if warnings.WouldNotHostAgain() {
-			room.AwayUntil = marketplace.MaxDate
+			room.AwayUntil = core.MaxDate
 		}
 		if room.DaysAway, err = a.daysAway(ctx, r.HostPerson()); err != nil {
 			return err
@@ -209,7 +212,7 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 }
 
 // maybeTakenIn includes the nights that the market already offers in another listing, so that a plan never uses both.
-func (a *asking) maybeTakenIn(ctx context.Context, m *cohort.Market, r *marketplace.Room) ([]marketplace.Range, error) {
+func (a *asking) maybeTakenIn(ctx context.Context, m *cohort.Market, r *core.Room) ([]core.Range, error) {
 	index := helpIndex{ctx, a}
 	if doubtful, err := index.mayBeListedTwice(r.HostPerson()); err != nil || !doubtful {
 		return nil, err
@@ -223,11 +226,11 @@ func (a *asking) maybeTakenIn(ctx context.Context, m *cohort.Market, r *marketpl
 	return nights, err
 }
 
-// hostsAway returns [marketplace.Room.HostAwayUntil] by room. It also covers the other rooms of the same home or private host.
+// hostsAway returns [core.Room.HostAwayUntil] by room. It also covers the other rooms of the same home or private host.
 // If only is not nil, it reads no more than that room's answer needs.
-func (a *asking) hostsAway(ctx context.Context, only *marketplace.Room) (map[marketplace.ID]marketplace.Date, error) {
+func (a *asking) hostsAway(ctx context.Context, only *core.Room) (map[core.ID]core.Date, error) {
 	query, args := `SELECT DISTINCT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
-		WHERE b.reason IN ({reason: host_unwell, home_repairs, host_unavailable}) AND b.ends > ?`, []any{a.today - marketplace.HostRest}
+		WHERE b.reason IN ({reason: host_unwell, home_repairs, host_unavailable}) AND b.ends > ?`, []any{a.today - core.HostRest}
 	if only != nil {
 		query += " AND (r.id = ? OR r.home = ? OR ifnull(r.host, r.owner) = ?)"
 		args = append(args, only.ID, orNull(only.Facts.Home), orNull(only.HostPerson()))
@@ -236,14 +239,14 @@ func (a *asking) hostsAway(ctx context.Context, only *marketplace.Room) (map[mar
 	if err != nil {
 		return nil, err
 	}
-	away := map[marketplace.ID]marketplace.Date{}
+	away := map[core.ID]core.Date{}
 	for _, id := range rooms {
 		r, err := trialView{ctx, a}.Room(id)
 		if err != nil {
 			return nil, err
 		}
 		same, err := a.ids(ctx, `SELECT id FROM room WHERE home = ?1 UNION SELECT id FROM room WHERE (host = ?2 OR owner = ?2) AND supply = ?3`,
-			orNull(r.Facts.Home), orNull(r.HostPerson()), marketplace.SupplyHome)
+			orNull(r.Facts.Home), orNull(r.HostPerson()), core.SupplyHome)
 		if err != nil {
 			return nil, err
 		}
@@ -256,10 +259,10 @@ func (a *asking) hostsAway(ctx context.Context, only *marketplace.Room) (map[mar
 }
 
 // roomsNear returns the rooms in a state in the order of their ids, leaving out those that are far from everybody's work.
-func (a *asking) roomsNear(ctx context.Context, people []cohort.Person, state string, most int) (ids []marketplace.ID, err error) {
+func (a *asking) roomsNear(ctx context.Context, people []cohort.Person, state string, most int) (ids []core.ID, err error) {
 	type spot struct {
-		id   marketplace.ID
-		cell marketplace.Cell
+		id   core.ID
+		cell core.Cell
 		km   float64
 	}
 	all, err := collect(ctx, a, "SELECT id, lat, lon FROM room WHERE "+state, []any{a.today},
@@ -271,20 +274,20 @@ func (a *asking) roomsNear(ctx context.Context, people []cohort.Person, state st
 		}
 		seen[p.Work.Code] = true
 		for i := range all {
-			all[i].km = all[i].cell.DistanceKM(p.Work.Lat, p.Work.Lon)
+			all[i].km = rooms.DistanceKM(all[i].cell, p.Work.Lat, p.Work.Lon)
 		}
 		slices.SortFunc(all, func(x, y spot) int { return cmp.Compare(x.km, y.km) })
 		for _, s := range all[:min(len(all), most)] {
 			ids = append(ids, s.id)
 		}
 	}
-	slices.SortFunc(ids, func(x, y marketplace.ID) int { return slices.Compare(x[:], y[:]) })
+	slices.SortFunc(ids, func(x, y core.ID) int { return slices.Compare(x[:], y[:]) })
 	return slices.Compact(ids), err
 }
 
 // fillLodgers adds a home's limit, and who stays or asks to stay in any of its rooms.
-func (a *asking) fillLodgers(ctx context.Context, m *cohort.Market, id marketplace.ID) error {
-	f, err := a.fold(ctx, id, marketplace.AggregateHome)
+func (a *asking) fillLodgers(ctx context.Context, m *cohort.Market, id core.ID) error {
+	f, err := a.fold(ctx, id, core.AggregateHome)
 	if f.home == nil {
 		return err
 	}
@@ -309,8 +312,8 @@ func (a *asking) fillLodgers(ctx context.Context, m *cohort.Market, id marketpla
 	return err
 }
 
-func (a *asking) ids(ctx context.Context, query string, args ...any) ([]marketplace.ID, error) {
-	return collectColumn[marketplace.ID](ctx, a, query, args)
+func (a *asking) ids(ctx context.Context, query string, args ...any) ([]core.ID, error) {
+	return collectColumn[core.ID](ctx, a, query, args)
 }
 
 func (a *asking) fillMarketWords(ctx context.Context, r *cohort.Room) error {
@@ -318,7 +321,7 @@ func (a *asking) fillMarketWords(ctx context.Context, r *cohort.Room) error {
 	if err != nil {
 		return err
 	}
-	r.Household = marketplace.HouseholdIn(text[marketplace.FieldHousehold], r.Facts.Features)
-	r.Title, err = a.roomName(ctx, text[marketplace.FieldTitle], r.Facts.Outcode, r.HostPerson())
+	r.Household = rooms.HouseholdIn(text[core.FieldHousehold], r.Facts.Features)
+	r.Title, err = a.roomName(ctx, text[core.FieldTitle], r.Facts.Outcode, r.HostPerson())
 	return err
 }

@@ -5,11 +5,15 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // namedLead selects the lead of arrival v, unless they have moved to another trust than that of booking b.
@@ -17,16 +21,16 @@ const namedLead = "iif(v.org = b.guest_org, v.lead, NULL)"
 
 // planLead is the lead whom a host or volunteer deals with.
 type planLead struct {
-	person  marketplace.ID      // zero if nobody is left
-	changed marketplace.Instant // when it became this person, if that was since the plan was agreed
-	contact marketplace.Ref     // the entry that says how the guest can contact them
+	person  core.ID      // zero if nobody is left
+	changed core.Instant // when it became this person, if that was since the plan was agreed
+	contact core.Ref     // the entry that says how the guest can contact them
 }
 
 // leadOf prefers a lead who was named for the guest, then the one who asked, then whoever entered the arrival. named is
 // from the arrival's row, which does not say whether they were named or only entered it. It passes over anyone who is
 // no longer a lead, or whom the helper must not contact about the guest.
 func (a *asking) leadOf(
-	ctx context.Context, helper, arrival, named, asked marketplace.ID, agreed marketplace.Instant,
+	ctx context.Context, helper, arrival, named, asked core.ID, agreed core.Instant,
 ) (lead planLead, _ error) {
 	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
 	if err != nil {
@@ -35,12 +39,12 @@ func (a *asking) leadOf(
 	var entries []storedEntry
 	if !named.IsZero() {
 		entries, err = entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied} AND instr(body, ?)",
-			arrival, []byte(marketplace.TeamNamed{}.Kind()))
+			arrival, []byte(core.TeamNamed{}.Kind()))
 	}
-	order, was := []marketplace.ID{asked, named}, asked
+	order, was := []core.ID{asked, named}, asked
 	for _, e := range entries {
-		if f, ok := e.entry.Fact.(*marketplace.TeamNamed); ok && f.Role == marketplace.TeamLead {
-			order, lead = []marketplace.ID{named, asked}, planLead{changed: e.entry.Clock.Instant()}
+		if f, ok := e.entry.Fact.(*core.TeamNamed); ok && f.Role == core.TeamLead {
+			order, lead = []core.ID{named, asked}, planLead{changed: e.entry.Clock.Instant()}
 			if f.Sealed {
 				lead.contact = e.entry.Ref
 			}
@@ -49,13 +53,13 @@ func (a *asking) leadOf(
 			}
 		}
 	}
-	if i := slices.IndexFunc(order, func(id marketplace.ID) bool {
-		return !id.IsZero() && !a.sys.HasLeft(id, marketplace.RoleLead|marketplace.RoleCoordinator) && !rule.HidesContact(arrival, id, helper, a.me)
+	if i := slices.IndexFunc(order, func(id core.ID) bool {
+		return !id.IsZero() && !a.sys.HasLeft(id, core.RoleLead|core.RoleCoordinator) && !rule.HidesContact(arrival, id, helper, a.me)
 	}); i >= 0 {
 		lead.person = order[i]
 	}
 	if lead.person != named {
-		lead.contact = marketplace.Ref{}
+		lead.contact = core.Ref{}
 	}
 	if lead.changed = max(lead.changed, agreed); agreed.IsZero() || lead.person == was {
 		lead.changed = 0
@@ -64,13 +68,13 @@ func (a *asking) leadOf(
 }
 
 // phoneIn returns the entry with the lead's number: the one given for this guest, or else their own.
-func (l planLead) phoneIn(v marketplace.View) (marketplace.Ref, error) {
-	contact, err := marketplace.ContactChoicesOf(v, l.person)
+func (l planLead) phoneIn(v command.View) (core.Ref, error) {
+	contact, err := members.ContactChoicesOf(v, l.person)
 	return cmp.Or(l.contact, contact.AsLead().PhoneIn), err
 }
 
 // Plan implements [coming.Source]. It is empty for someone who is on neither side of the booking, or is not the volunteer.
-func (s *Store) Plan(ctx context.Context, id marketplace.ID) (p coming.Plan, err error) {
+func (s *Store) Plan(ctx context.Context, id core.ID) (p coming.Plan, err error) {
 	err = s.ask(ctx, func(a *asking) (err error) {
 		if p, err = a.ownHelp(ctx, id); err != nil || !p.ID.IsZero() {
 			return err
@@ -94,7 +98,7 @@ func (s *Store) Plan(ctx context.Context, id marketplace.ID) (p coming.Plan, err
 }
 
 // ownHelp returns the described plan of one-off help that the user has accepted or is asked for. Otherwise it is empty.
-func (a *asking) ownHelp(ctx context.Context, pairing marketplace.ID) (coming.Plan, error) {
+func (a *asking) ownHelp(ctx context.Context, pairing core.ID) (coming.Plan, error) {
 	all, err := a.helpPlans(ctx, "p.at > 0 AND p.state IN ({pairing: asked, accepted}) AND p.id = ? AND o.volunteer = ?", pairing, a.me.Person)
 	if err != nil || len(all) == 0 {
 		return coming.Plan{}, err
@@ -116,23 +120,23 @@ func (a *asking) readPlans(ctx context.Context, rows *taskrows.Rows) error {
 	return err
 }
 
-var planStates = map[marketplace.BookingState]coming.State{
-	marketplace.StateRequested: coming.Asked, marketplace.StateAccepted: coming.Accepted, marketplace.StateConfirmed: coming.Confirmed,
-	marketplace.StateArrived: coming.Started, marketplace.StateCancelled: coming.Cancelled, marketplace.StateWithdrawn: coming.Cancelled,
+var planStates = map[core.BookingState]coming.State{
+	core.StateRequested: coming.Asked, core.StateAccepted: coming.Accepted, core.StateConfirmed: coming.Confirmed,
+	core.StateArrived: coming.Started, core.StateCancelled: coming.Cancelled, core.StateWithdrawn: coming.Cancelled,
 }
 
 // planRow is a plan with what its lead is worked out from.
 type planRow struct {
 	coming.Plan
-	arrival, named, asked marketplace.ID
+	arrival, named, asked core.ID
 }
 
 // stayPlans returns the plans, without texts, of the bookings b in rooms r that meet a condition.
 func (a *asking) stayPlans(ctx context.Context, condition string, args ...any) (all []coming.Plan, _ error) {
 	type row struct {
 		planRow
-		state    marketplace.BookingState
-		deadline marketplace.Instant
+		state    core.BookingState
+		deadline core.Instant
 	}
 	rows, err := collect(ctx, a, `SELECT b.id, ifnull(b.host, b.owner), b.guest_org, b.accepted_at, r.id,
 			iif(b.arrived_on > 0, b.arrived_on, b.starts), iif(b.left_on > b.arrived_on, b.left_on, b.ends), b.week,
@@ -158,13 +162,13 @@ func (a *asking) stayPlans(ctx context.Context, condition string, args ...any) (
 
 // landingFor returns zero instead of a landing that does not affect a host, because the guest stays somewhere else first
 // or it is only their first working day.
-func (a *asking) landingFor(ctx context.Context, guest marketplace.ID, lands marketplace.Instant, firstNight marketplace.Date) (
-	marketplace.Instant, error,
+func (a *asking) landingFor(ctx context.Context, guest core.ID, lands core.Instant, firstNight core.Date) (
+	core.Instant, error,
 ) {
 	if forWork, err := a.onlyStartsWork(ctx, guest, lands); err != nil || forWork {
 		return 0, err
 	}
-	if lands.IsZero() || marketplace.NightOf(lands) >= firstNight { // no other bed can come first
+	if lands.IsZero() || guests.NightOf(lands) >= firstNight { // no other bed can come first
 		return lands, nil
 	}
 	plan, err := a.publicPlan(ctx, guest)
@@ -207,9 +211,9 @@ func (a *asking) fillPlanGuests(ctx context.Context, p *coming.Plan) (err error)
 
 // driverRow is one request for a guest's pickup.
 type driverRow struct {
-	person                  marketplace.ID
+	person                  core.ID
 	accepted, asked, doubts bool
-	stopped                 marketplace.Instant
+	stopped                 core.Instant
 }
 
 // currentDriver returns whoever has accepted, or else someone who had accepted and is being asked again.
@@ -247,7 +251,7 @@ func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest
 	all = slices.DeleteFunc(all, func(d driverRow) bool {
 		return (d.accepted || d.asked) && rule.HidesContact(g.Arrival, d.person, p.Person, a.me)
 	})
-	g.Pickup.Arranged = arrival.ArrangedFor(marketplace.GapPickup)
+	g.Pickup.Arranged = arrival.ArrangedFor(core.GapPickup)
 	current := currentDriver(all, g.Pickup.Arranged)
 	for _, d := range all {
 		if d.person != current.person && !d.stopped.IsZero() && d.stopped >= p.Agreed {
@@ -257,7 +261,7 @@ func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest
 	if current.person.IsZero() {
 		return nil
 	}
-	volunteer, err := marketplace.VolunteerOf(trialView{ctx, a}, current.person)
+	volunteer, err := volunteers.VolunteerOf(trialView{ctx, a}, current.person)
 	if err != nil {
 		return err
 	}
@@ -287,10 +291,10 @@ func (a *asking) helpPlans(ctx context.Context, condition string, args ...any) (
 	})
 	for i := 0; i < len(rows) && err == nil; i++ {
 		r := &rows[i]
-		if r.guest.Arrival, r.guest.Pairing = r.arrival, r.ID; r.Help != marketplace.OfferPickup {
+		if r.guest.Arrival, r.guest.Pairing = r.arrival, r.ID; r.Help != core.OfferPickup {
 			r.guest.Lands, r.guest.Moved = 0, 0
 		}
-		if r.accepted && r.Help == marketplace.OfferPickup {
+		if r.accepted && r.Help == core.OfferPickup {
 			plan, err := a.publicPlan(ctx, r.arrival)
 			if err != nil {
 				return nil, err
@@ -316,7 +320,7 @@ func (a *asking) fillPlanLead(ctx context.Context, r *planRow) error {
 
 // reminders returns the unsent reminders for the hosts and drivers of some organisations.
 func (a *asking) reminders(ctx context.Context, orgs []string) (all []notice.Prompt, _ error) {
-	if !marketplace.IsCivilHour(a.now) {
+	if !command.IsCivilHour(a.now) {
 		return nil, nil
 	}
 	const members = " IN (SELECT id FROM person WHERE org IN " + myTrusts + ")"
@@ -376,13 +380,13 @@ func (a *asking) reminder(ctx context.Context, p *coming.Plan) (notice.Prompt, e
 	return reminder.Introducing(&found[0]), err
 }
 
-func (a *asking) wasMailed(ctx context.Context, key marketplace.NoticeKey) (bool, error) {
-	given, err := a.noticesGiven(ctx, []marketplace.ID{key.About})
-	return slices.ContainsFunc(given[key.About], func(g notice.Given) bool { return g.Key == key && g.Outcome == marketplace.NoticeMailed }), err
+func (a *asking) wasMailed(ctx context.Context, key core.NoticeKey) (bool, error) {
+	given, err := a.noticesGiven(ctx, []core.ID{key.About})
+	return slices.ContainsFunc(given[key.About], func(g notice.Given) bool { return g.Key == key && g.Outcome == core.NoticeMailed }), err
 }
 
 // addPrompts adds the unsent reminders and announcements to what the node's recipients get.
-func (a *asking) addPrompts(ctx context.Context, people []notice.Recipient, began marketplace.Instant) ([]notice.Recipient, error) {
+func (a *asking) addPrompts(ctx context.Context, people []notice.Recipient, began core.Instant) ([]notice.Recipient, error) {
 	orgs := a.orgCodes(a.me.Org)
 	prompts, err := a.reminders(ctx, orgs)
 	if err != nil {

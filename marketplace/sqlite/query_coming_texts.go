@@ -7,10 +7,13 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -18,14 +21,14 @@ import (
 func (s *taskSource) DescribePlan(p *coming.Plan) { s.keep(s.a.describePlan(s.ctx, p)) }
 
 // OwnHelp implements [today.Source].
-func (s *taskSource) OwnHelp(pairing marketplace.ID) coming.Plan {
+func (s *taskSource) OwnHelp(pairing core.ID) coming.Plan {
 	p, err := s.a.ownHelp(s.ctx, pairing)
 	s.keep(err)
 	return p
 }
 
 // WhoPays implements [today.Source].
-func (s *taskSource) WhoPays(booking marketplace.ID) []string {
+func (s *taskSource) WhoPays(booking core.ID) []string {
 	pay, err := s.a.whoPays(s.ctx, booking)
 	s.keep(err)
 	room, _ := s.Booking(booking)
@@ -33,7 +36,7 @@ func (s *taskSource) WhoPays(booking marketplace.ID) []string {
 }
 
 // DepositBack is for a task about the end of a stay.
-func (s *taskSource) DepositBack(booking marketplace.ID) string {
+func (s *taskSource) DepositBack(booking core.ID) string {
 	pay, err := s.a.whoPays(s.ctx, booking)
 	s.keep(err)
 	if room, _ := s.Booking(booking); room != nil && room.HostPerson() == s.a.me.Person {
@@ -43,7 +46,7 @@ func (s *taskSource) DepositBack(booking marketplace.ID) string {
 }
 
 // TermsAfter prices a change for a task's text.
-func (s *taskSource) TermsAfter(booking marketplace.ID, c *marketplace.BookingChange) payment.Proposal {
+func (s *taskSource) TermsAfter(booking core.ID, c *core.BookingChange) payment.Proposal {
 	pay, err := s.a.whoPays(s.ctx, booking)
 	room, b := s.Booking(booking)
 	if s.keep(err); b == nil || pay.Booking.IsZero() {
@@ -87,7 +90,7 @@ func (a *asking) describePlan(ctx context.Context, p *coming.Plan) error {
 		return src.err
 	}
 	if isHost && p.Dates.To > a.today {
-		p.ToDo = p.StepsForHost(room.TakesLodgers() && room.TenancyWarning(a.today) == "")
+		p.ToDo = p.StepsForHost(room.TakesLodgers() && rooms.TenancyWarning(room, a.today) == "")
 	}
 	p.AgreedDates, p.AgreedWeek = b.Facts.Dates, b.Facts.Week
 	asked := namesIn(src.opened(b.NamesIn()))
@@ -112,15 +115,15 @@ func (a *asking) describePlan(ctx context.Context, p *coming.Plan) error {
 }
 
 // fillEarlierLanding folds the arrival as it was at an earlier time.
-func (a *asking) fillEarlierLanding(ctx context.Context, g *coming.Guest, at marketplace.Instant) error {
-	was, err := a.arrivalAsOf(ctx, g.Arrival, marketplace.LastClockOf(at))
+func (a *asking) fillEarlierLanding(ctx context.Context, g *coming.Guest, at core.Instant) error {
+	was, err := a.arrivalAsOf(ctx, g.Arrival, core.LastClockOf(at))
 	if was != nil && was.Facts.At != g.Lands {
 		g.Earlier = was.Facts.At
 	}
 	return err
 }
 
-func (s *taskSource) opened(ref marketplace.Ref) map[marketplace.Field]string {
+func (s *taskSource) opened(ref core.Ref) map[core.Field]string {
 	fields, err := s.View().Opened(ref)
 	s.keep(err)
 	return fields
@@ -135,7 +138,7 @@ func (a *asking) describeLead(ctx context.Context, p *coming.Plan) (err error) {
 	if err != nil {
 		return err
 	}
-	if phone := own[marketplace.FieldPhone]; phone != "" {
+	if phone := own[core.FieldPhone]; phone != "" {
 		history, err := a.contactHistory(ctx, p.Lead)
 		p.LeadPhone.Text = written.WithoutMistyped(history.AsLead().Current(phone))
 		return err
@@ -146,7 +149,7 @@ func (a *asking) describeLead(ctx context.Context, p *coming.Plan) (err error) {
 	}
 	fields, err := a.leadsCopy(ctx, p)
 	open := p.State != coming.Over && p.State != coming.Cancelled // no copy is made otherwise
-	phone := written.WithoutMistyped(fields[marketplace.FieldPhone])
+	phone := written.WithoutMistyped(fields[core.FieldPhone])
 	p.LeadPhone = coming.Detail{Text: phone, Waiting: open && fields[fieldCorrects] == "", Private: p.Person != a.me.Person}
 	return err
 }
@@ -161,14 +164,14 @@ func (a *asking) describeGuest(ctx context.Context, p *coming.Plan, g *coming.Gu
 	fields, err := a.personal(ctx, last)
 	waiting, private := false, len(fields) == 0 && p.Person != a.me.Person
 	if err == nil && len(fields) == 0 {
-		var source marketplace.Ref
+		var source core.Ref
 		if source, err = refOfRow(ctx, a.querier, last); err == nil {
 			fields, waiting, err = a.sharedContact(ctx, p.ID, g.Arrival, source)
 		}
 	}
-	g.Flight = coming.Detail{Text: fields[marketplace.FieldFlight], Waiting: waiting, Private: private}
-	g.Phone = coming.Detail{Text: written.WithoutMistypedAbroad(fields[marketplace.FieldPhone]), Waiting: waiting, Private: private}
-	g.Terminal = fields[marketplace.FieldTerminal]
+	g.Flight = coming.Detail{Text: fields[core.FieldFlight], Waiting: waiting, Private: private}
+	g.Phone = coming.Detail{Text: written.WithoutMistypedAbroad(fields[core.FieldPhone]), Waiting: waiting, Private: private}
+	g.Terminal = fields[core.FieldTerminal]
 	return err
 }
 
@@ -176,9 +179,9 @@ func (a *asking) describePassenger(ctx context.Context, p *coming.Plan, g *comin
 	src := a.taskSource(ctx)
 	var asked int64
 	src.lookUp(requestEntry, g.Pairing, &asked)
-	row := marketplace.PairingRow{Pairing: g.Pairing, Arrival: g.Arrival, State: marketplace.PairingAsked}
+	row := volunteers.PairingRow{Pairing: g.Pairing, Arrival: g.Arrival, State: core.PairingAsked}
 	if p.State == coming.Confirmed { // only then may the volunteer have the guest's number
-		row.State = marketplace.PairingAccepted
+		row.State = core.PairingAccepted
 	}
 	src.keep(a.fillMeeting(ctx, &row, asked))
 	shared, err := a.opened(ctx, asked)
@@ -198,7 +201,7 @@ func (a *asking) describePassenger(ctx context.Context, p *coming.Plan, g *comin
 }
 
 // WhoPays implements [payment.HostSource].
-func (s *Store) WhoPays(ctx context.Context, booking marketplace.ID) (stay payment.Stay, err error) {
+func (s *Store) WhoPays(ctx context.Context, booking core.ID) (stay payment.Stay, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		if err = a.requireBooking(ctx, booking); err == nil {
 			stay, err = a.whoPays(ctx, booking)
@@ -209,22 +212,22 @@ func (s *Store) WhoPays(ctx context.Context, booking marketplace.ID) (stay payme
 }
 
 // termsAround returns the statements that decide who pays for a booking. Other bookings' only matter if its guests have some.
-func (a *asking) termsAround(ctx context.Context, booking marketplace.ID, hasOthers bool) ([]storedEntry, error) {
-	kinds := []string{marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind()}
+func (a *asking) termsAround(ctx context.Context, booking core.ID, hasOthers bool) ([]storedEntry, error) {
+	kinds := []string{core.PaymentDefaultSet{}.Kind(), core.GuestPayerSet{}.Kind()}
 	if hasOthers {
-		kinds = append(kinds, marketplace.PaymentSet{}.Kind(), marketplace.TermsCarried{}.Kind())
+		kinds = append(kinds, core.PaymentSet{}.Kind(), core.TermsCarried{}.Kind())
 	}
 	return entriesWhere(ctx, a.querier, `id IN (SELECT entry FROM statement WHERE kind IN (SELECT value FROM json_each(?))
-		UNION ALL `+statementsNaming+`)`, list(kinds), marketplace.PaymentSet{}.Kind(), booking)
+		UNION ALL `+statementsNaming+`)`, list(kinds), core.PaymentSet{}.Kind(), booking)
 }
 
 // whoPays also counts the guest's nights in rooms that the user may not see.
-func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.Stay, error) {
+func (a *asking) whoPays(ctx context.Context, booking core.ID) (payment.Stay, error) {
 	return a.whoPaysBefore(ctx, booking, news.Departure{})
 }
 
 // whoPaysBefore takes no account of a departure, if one is given.
-func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, departure news.Departure) (payment.Stay, error) {
+func (a *asking) whoPaysBefore(ctx context.Context, booking core.ID, departure news.Departure) (payment.Stay, error) {
 	rows, err := a.bookingsOfSameGuests(ctx, booking)
 	own := slices.IndexFunc(rows, func(b payment.Booking) bool { return b.Booking == booking })
 	if err != nil || own < 0 {
@@ -234,9 +237,9 @@ func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, depa
 	if err != nil {
 		return payment.Stay{}, err
 	}
-	src, d := a.taskSource(ctx), marketplace.BookingDetail{BookingRow: rows[own].BookingRow}
+	src, d := a.taskSource(ctx), bookings.BookingDetail{BookingRow: rows[own].BookingRow}
 	d.Fold.Facts.People, d.Fold.GuestsLeft = rows[own].Everyone, rows[own].Left
-	facts := marketplace.PaymentFactsOf(a.sys, a.me, foldable(entries), d.GuestOrg, a.today)
+	facts := bookings.PaymentFactsOf(a.sys, a.me, foldable(entries), d.GuestOrg, a.today)
 	facts.OrgName = src.OrgName(facts.Org)
 	facts.WhenPaid, err = a.whenPaid(ctx, facts.Org)
 	src.keep(err)
@@ -251,7 +254,7 @@ func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, depa
 	}
 	d.Fold.GuestsLeft = departure.Others(d.Fold.GuestsLeft)
 	if departure.EndsStay() {
-		d.State, d.LeftOn = marketplace.StateArrived, 0
+		d.State, d.LeftOn = core.StateArrived, 0
 	}
 	if room, b := src.Booking(booking); b != nil {
 		d.Provider, err = a.provider(ctx, room)
@@ -284,7 +287,7 @@ func (a *asking) fillWhoPays(ctx context.Context, g *notice.Agreement) error {
 }
 
 // isOnlyRoom is false for a host who is not a member, because their other rooms are not known.
-func (a *asking) isOnlyRoom(ctx context.Context, room, host marketplace.ID) (bool, error) {
+func (a *asking) isOnlyRoom(ctx context.Context, room, host core.ID) (bool, error) {
 	if host.IsZero() {
 		return false, nil
 	}
@@ -293,7 +296,7 @@ func (a *asking) isOnlyRoom(ctx context.Context, room, host marketplace.ID) (boo
 }
 
 // GuestShare is zero if no payer is recorded.
-func (s *taskSource) GuestShare(booking, guest marketplace.ID) marketplace.Pence {
+func (s *taskSource) GuestShare(booking, guest core.ID) core.Pence {
 	pay, err := s.a.whoPays(s.ctx, booking)
 	if s.keep(err); !pay.Recorded() {
 		return 0

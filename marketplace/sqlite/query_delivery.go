@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 )
@@ -14,8 +14,8 @@ import (
 type tracker struct {
 	delivery.Standing
 	a         *asking
-	computers map[marketplace.ID][]delivery.Computer
-	receipts  map[marketplace.DeviceID]delivery.Receipt
+	computers map[core.ID][]delivery.Computer
+	receipts  map[core.DeviceID]delivery.Receipt
 }
 
 func (a *asking) tracker(ctx context.Context) (*tracker, error) {
@@ -26,7 +26,7 @@ func (a *asking) tracker(ctx context.Context) (*tracker, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &tracker{s, a, map[marketplace.ID][]delivery.Computer{}, map[marketplace.DeviceID]delivery.Receipt{}}
+	t := &tracker{s, a, map[core.ID][]delivery.Computer{}, map[core.DeviceID]delivery.Receipt{}}
 	me, _ := a.sys.ActorOf(a.self)
 	for _, c := range s.Others {
 		unread := c.AlwaysOn && a.sys.WasNamed(c.Device) // nobody sits at it
@@ -38,7 +38,7 @@ func (a *asking) tracker(ctx context.Context) (*tracker, error) {
 	return t, nil
 }
 
-func (t *tracker) progress(ctx context.Context, person marketplace.ID, at marketplace.Instant, entries []marketplace.Ref) (
+func (t *tracker) progress(ctx context.Context, person core.ID, at core.Instant, entries []core.Ref) (
 	delivery.Progress, error,
 ) {
 	change := delivery.Change{At: at}
@@ -57,7 +57,7 @@ func (t *tracker) progress(ctx context.Context, person marketplace.ID, at market
 	return t.ProgressOf(change, t.computers[person]), nil
 }
 
-func (t *tracker) holds(ctx context.Context, computer marketplace.DeviceID, entries []marketplace.Ref) (_ bool, err error) {
+func (t *tracker) holds(ctx context.Context, computer core.DeviceID, entries []core.Ref) (_ bool, err error) {
 	if _, known := t.receipts[computer]; !known {
 		if t.receipts[computer], err = receiptOf(ctx, t.a, computer); err != nil {
 			return false, err
@@ -81,7 +81,7 @@ func (a *asking) fillDelivery(ctx context.Context, g *notice.Agreement) (awaited
 	if err != nil {
 		return false, err
 	}
-	times := []marketplace.Instant{g.Since, g.Moved, g.GuestsAt, g.CorrectedAt, g.PayerAt, g.LeadChanged, g.TermsAt}
+	times := []core.Instant{g.Since, g.Moved, g.GuestsAt, g.CorrectedAt, g.PayerAt, g.LeadChanged, g.TermsAt}
 	if g.Stage == notice.Withdrawn {
 		times = append(times, g.AskedAt)
 	}
@@ -109,20 +109,20 @@ func (a *asking) fillDelivery(ctx context.Context, g *notice.Agreement) (awaited
 
 // entriesOfNews returns the entries behind one of an agreement's times. Projections keep only the second, so this
 // includes any others about the same record in that second.
-func (a *asking) entriesOfNews(ctx context.Context, g *notice.Agreement, at marketplace.Instant) ([]marketplace.Ref, error) {
-	var arrival marketplace.ID
+func (a *asking) entriesOfNews(ctx context.Context, g *notice.Agreement, at core.Instant) ([]core.Ref, error) {
+	var arrival core.ID
 	var kinds []string
 	if at == g.Moved || at == g.TermsAt {
 		arrival = g.Arrival
 	}
 	if at == g.PayerAt || at == g.LeadChanged || at == g.TermsAt {
-		kinds = []string{marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind(), marketplace.MemberLeft{}.Kind()}
+		kinds = []string{core.PaymentDefaultSet{}.Kind(), core.PaymentSet{}.Kind(), core.MemberLeft{}.Kind()}
 	}
 	return collect(ctx, a, `SELECT d.key, e.id - (d.id << 40) FROM entry e CROSS JOIN device d ON d.id = e.id >> 40
 		WHERE (e.clock >> 16) / 1000 = ?4 AND e.aggregate IN (SELECT room FROM booking WHERE id = ?1
 			UNION ALL SELECT offer FROM pairing WHERE id = ?1 UNION ALL SELECT id FROM aggregate WHERE subject = ?2
 			UNION ALL SELECT statement FROM statement WHERE kind IN (SELECT value FROM json_each(?3)))`,
-		[]any{g.ID, orNull(arrival), list(kinds), at}, func(r *marketplace.Ref) []any { return []any{&r.Device, &r.Seq} })
+		[]any{g.ID, orNull(arrival), list(kinds), at}, func(r *core.Ref) []any { return []any{&r.Device, &r.Seq} })
 }
 
 // readDelivery must follow readSafety.
@@ -137,7 +137,7 @@ func (a *asking) readDelivery(ctx context.Context, rows *taskrows.Rows) (err err
 	for _, stop := range rows.Safety.OwnStops {
 		unheard := taskrows.UnheardStop{Subject: stop.Subject, Name: stop.Name}
 		for person := range t.computers {
-			places := a.sys.Persons[person].Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+			places := a.sys.Persons[person].Roles.Has(core.RoleLead | core.RoleCoordinator)
 			if !places || slices.Contains(stop.HiddenFrom, person) {
 				continue
 			}
@@ -149,7 +149,7 @@ func (a *asking) readDelivery(ctx context.Context, rows *taskrows.Rows) (err err
 				unheard.Leads = append(unheard.Leads, person)
 			}
 		}
-		slices.SortFunc(unheard.Leads, func(x, y marketplace.ID) int { return slices.Compare(x[:], y[:]) })
+		slices.SortFunc(unheard.Leads, func(x, y core.ID) int { return slices.Compare(x[:], y[:]) })
 		same := func(s taskrows.UnheardStop) bool {
 			return s.Subject == stop.Subject && slices.Equal(s.Leads, unheard.Leads)
 		}

@@ -4,8 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -17,11 +19,11 @@ const (
 )
 
 // saidNotAgain reports whether the user can read that the host's last stay put them off hosting.
-func saidNotAgain(v marketplace.View, r *marketplace.Room) (bool, error) {
+func saidNotAgain(v command.View, r *core.Room) (bool, error) {
 	for _, b := range slices.Backward(r.Bookings) {
 		if !b.ArrivedOn.IsZero() && !b.Facts.People[0].IsZero() { // zero if the user is kept from the guest
 			said, err := safety.FeedbackOn(v, b.ID)
-			return said.HostsLatest().Again == marketplace.WishNo, err
+			return said.HostsLatest().Again == core.WishNo, err
 		}
 	}
 	return false, nil
@@ -47,7 +49,7 @@ func (a *asking) fillDormant(ctx context.Context, m *cohort.Market) error {
 		if err != nil {
 			return err
 		}
-		clearance, err := r.Clearance(v)
+		clearance, err := command.RoomClearance(r, v)
 		if err != nil {
 			return err
 		}
@@ -59,9 +61,9 @@ func (a *asking) fillDormant(ctx context.Context, m *cohort.Market) error {
 			continue
 		}
 		live := *r
-		live.State, live.ConfirmedOn, live.CheckedUntil = marketplace.RoomLive, a.today, 0
+		live.State, live.ConfirmedOn, live.CheckedUntil = core.RoomLive, a.today, 0
 		room := cohort.Room{
-			Room: r, Free: live.Vacancies(a.sys, a.now), AwayUntil: away[id], Avoided: slices.Concat(avoided[r.HostPerson()], avoided[id]),
+			Room: r, Free: bookings.Vacancies(&live, a.sys, a.now), AwayUntil: away[id], Avoided: slices.Concat(avoided[r.HostPerson()], avoided[id]),
 		}
 		if err := a.fillMarketWords(ctx, &room); err != nil {
 			return err

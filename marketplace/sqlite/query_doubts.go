@@ -7,27 +7,28 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/probable"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 )
 
 // KnownStays implements [probable.Source].
-func (s *Store) KnownStays(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]*probable.Stay, error) {
-	return get(ctx, s.ask, func(a *asking) (map[marketplace.ID]*probable.Stay, error) {
+func (s *Store) KnownStays(ctx context.Context, bookings []core.ID) (map[core.ID]*probable.Stay, error) {
+	return get(ctx, s.ask, func(a *asking) (map[core.ID]*probable.Stay, error) {
 		return a.knownStays(ctx, bookings)
 	})
 }
 
-func (a *asking) knownStays(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]*probable.Stay, error) {
+func (a *asking) knownStays(ctx context.Context, bookings []core.ID) (map[core.ID]*probable.Stay, error) {
 	news, err := a.stayNews(ctx)
 	if err != nil {
 		return nil, err
 	}
 	type row struct {
 		probable.Stay
-		guest marketplace.ID
+		guest core.ID
 	}
 	var shown where
 	shown.and("b.id IN (SELECT unhex(value) FROM json_each(?)) AND p.left_on IS NULL", list(bookings))
@@ -41,8 +42,8 @@ func (a *asking) knownStays(ctx context.Context, bookings []marketplace.ID) (map
 	if err != nil {
 		return nil, err
 	}
-	stays, staysOf := map[marketplace.ID]*probable.Stay{}, map[marketplace.ID][]*probable.Stay{}
-	var guests []marketplace.ID
+	stays, staysOf := map[core.ID]*probable.Stay{}, map[core.ID][]*probable.Stay{}
+	var guests []core.ID
 	for i, r := range rows {
 		if stays[r.Booking] == nil {
 			rows[i].News = news
@@ -102,10 +103,10 @@ func (a *asking) stayNews(ctx context.Context) (*probable.News, error) {
 }
 
 func (a *asking) readDenials(ctx context.Context, rows *taskrows.Rows) error {
-	denials, err := a.s.statements(ctx, a.querier, marketplace.NotMovedIn{}.Kind())
-	rows.NotMovedIn = map[marketplace.NotMovedIn]marketplace.Date{}
+	denials, err := a.s.statements(ctx, a.querier, core.NotMovedIn{}.Kind())
+	rows.NotMovedIn = map[core.NotMovedIn]core.Date{}
 	for _, s := range denials {
-		rows.NotMovedIn[*s.Fact.(*marketplace.NotMovedIn)] = s.Clock.Instant().Date()
+		rows.NotMovedIn[*s.Fact.(*core.NotMovedIn)] = s.Clock.Instant().Date()
 	}
 	return err
 }
@@ -123,7 +124,7 @@ func (a *asking) readClosedGuests(ctx context.Context, rows *taskrows.Rows) (err
 		return err
 	}
 	var closed where
-	closed.and("a.closed AND a.at >= ?", startOf(a.today-marketplace.JourneyLasts))
+	closed.and("a.closed AND a.at >= ?", startOf(a.today-guests.JourneyLasts))
 	closed.and("(a.org IN (SELECT value FROM json_each(?)) OR ? IN (a.lead, a.pastoral))", list(a.affairs(ctx).Orgs), a.me.Person)
 	closed.and(`(a.begun AND a.joined_to IS NULL OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE p.arrival = a.id AND p.left_on IS NULL AND b.state IN ({booking: confirmed, arrived}) AND b.ends > ?))`, rows.CallsFrom)
@@ -133,7 +134,7 @@ func (a *asking) readClosedGuests(ctx context.Context, rows *taskrows.Rows) (err
 
 // hearAnswers counts a guest's answers about their stay as word from them. It only decrypts those that could matter.
 func (a *asking) hearAnswers(ctx context.Context, journeys []taskrows.Journey) error {
-	unheard := map[marketplace.ID]bool{}
+	unheard := map[core.ID]bool{}
 	for _, j := range journeys {
 		if j.InCare && j.Heard.IsZero() && j.Lands.Date() <= a.today {
 			for _, b := range j.Beds() {
@@ -148,7 +149,7 @@ func (a *asking) hearAnswers(ctx context.Context, journeys []taskrows.Journey) e
 	if err != nil {
 		return err
 	}
-	answered = slices.DeleteFunc(answered, func(booking marketplace.ID) bool { return !unheard[booking] })
+	answered = slices.DeleteFunc(answered, func(booking core.ID) bool { return !unheard[booking] })
 	last, err := safety.LastAnswered(trialView{ctx, a}, answered)
 	for i, j := range journeys {
 		if at := last[j.Arrival]; j.Heard.IsZero() && at >= j.AnswersFrom {

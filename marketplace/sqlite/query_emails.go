@@ -5,29 +5,33 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
 // DueEmails returns what this device must send now. That is nothing unless it is its trust's named node. began is when
 // it first had a relay.
-func (s *Store) DueEmails(ctx context.Context, began marketplace.Instant) ([]notice.Email, error) {
+func (s *Store) DueEmails(ctx context.Context, began core.Instant) ([]notice.Email, error) {
 	return s.dueEmails(ctx, began, false)
 }
 
 // DueEmailsOverTLS is [Store.DueEmails] for a relay that is reached over TLS. Only these emails can name a guest.
-func (s *Store) DueEmailsOverTLS(ctx context.Context, began marketplace.Instant) ([]notice.Email, error) {
+func (s *Store) DueEmailsOverTLS(ctx context.Context, began core.Instant) ([]notice.Email, error) {
 	return s.dueEmails(ctx, began, true)
 }
 
-func (s *Store) dueEmails(ctx context.Context, began marketplace.Instant, overTLS bool) (all []notice.Email, err error) {
+func (s *Store) dueEmails(ctx context.Context, began core.Instant, overTLS bool) (all []notice.Email, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		if !a.isNamedNode() {
 			return nil
 		}
-		allowed, err := marketplace.MailDomainsOf(trialView{ctx, a}, a.me.Org)
+		allowed, err := members.MailDomainsOf(trialView{ctx, a}, a.me.Org)
 		if err == nil && overTLS && len(allowed.Domains) > 0 {
 			a.overTLS, err = safety.Guards{}.KeptAway(trialView{ctx, a})
 		}
@@ -48,7 +52,7 @@ func (s *Store) dueEmails(ctx context.Context, began marketplace.Instant, overTL
 }
 
 // maskedEmails writes each person's emails from what their own pages would show.
-func (a *asking) maskedEmails(ctx context.Context, began marketplace.Instant) (all []notice.Email, _ error) {
+func (a *asking) maskedEmails(ctx context.Context, began core.Instant) (all []notice.Email, _ error) {
 	emails, err := a.emails(ctx, began)
 	if err != nil || len(emails) == 0 {
 		return nil, err
@@ -57,9 +61,9 @@ func (a *asking) maskedEmails(ctx context.Context, began marketplace.Instant) (a
 	if err != nil {
 		return nil, err
 	}
-	rewritten := map[marketplace.ID]bool{}
+	rewritten := map[core.ID]bool{}
 	for _, e := range emails {
-		switch m, err := a.maskFor(ctx, rule, marketplace.Actor{Person: e.Person}); {
+		switch m, err := a.maskFor(ctx, rule, core.Actor{Person: e.Person}); {
 		case err != nil:
 			return nil, err
 		case m == nil:
@@ -76,7 +80,7 @@ func (a *asking) maskedEmails(ctx context.Context, began marketplace.Instant) (a
 	return all, nil
 }
 
-func (a *asking) emails(ctx context.Context, began marketplace.Instant) ([]notice.Email, error) {
+func (a *asking) emails(ctx context.Context, began core.Instant) ([]notice.Email, error) {
 	people, err := a.recipients(ctx, a.orgCodes(a.me.Org))
 	if err == nil {
 		people, err = a.addPrompts(ctx, people, began)
@@ -88,13 +92,13 @@ func (a *asking) emails(ctx context.Context, began marketplace.Instant) ([]notic
 }
 
 // contactEmails returns the emails about recent changes of contact details at the node's trust.
-func (a *asking) contactEmails(ctx context.Context, began marketplace.Instant) (all []notice.Email, _ error) {
+func (a *asking) contactEmails(ctx context.Context, began core.Instant) (all []notice.Email, _ error) {
 	people, err := a.ids(ctx, `SELECT c.person FROM member_contact c CROSS JOIN person p ON p.id = c.person CROSS JOIN entry e ON e.id = c.entry
 		WHERE p.org IN `+myTrusts+` GROUP BY c.person HAVING count(*) > 2 AND (max(e.clock) >> 16) / 1000 >= ?1 ORDER BY 1`,
 		a.now-notice.NewsDays*day, list(a.orgCodes(a.me.Org))) // an address, its copy for the node, and a change
 	for _, person := range people {
-		emails, failed := notice.ContactEmails(trialView{ctx, a}, person, began, func(key marketplace.NoticeKey) bool {
-			given, failed := a.noticesGiven(ctx, []marketplace.ID{key.About})
+		emails, failed := notice.ContactEmails(trialView{ctx, a}, person, began, func(key core.NoticeKey) bool {
+			given, failed := a.noticesGiven(ctx, []core.ID{key.About})
 			err = errors.Join(err, failed)
 			return len(given) > 0
 		})
@@ -104,7 +108,7 @@ func (a *asking) contactEmails(ctx context.Context, began marketplace.Instant) (
 }
 
 // firstEmail goes back to the trust's first email, so that a new node sends what its predecessor left.
-func (a *asking) firstEmail(ctx context.Context, began marketplace.Instant) (marketplace.Instant, error) {
+func (a *asking) firstEmail(ctx context.Context, began core.Instant) (core.Instant, error) {
 	first := began
 	_, err := one(ctx, a, `SELECT n.at FROM notice n CROSS JOIN person p ON p.id = n.person
 		WHERE n.outcome = {notice: mailed} AND p.org = ? ORDER BY n.statement LIMIT 1`, []any{a.me.Org}, &first)
@@ -112,7 +116,7 @@ func (a *asking) firstEmail(ctx context.Context, began marketplace.Instant) (mar
 }
 
 func (a *asking) recipients(ctx context.Context, orgs []string) (all []notice.Recipient, err error) {
-	rows, err := a.agreements(ctx, orgs, marketplace.ID{})
+	rows, err := a.agreements(ctx, orgs, core.ID{})
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +125,7 @@ func (a *asking) recipients(ctx context.Context, orgs []string) (all []notice.Re
 	if err != nil {
 		return nil, err
 	}
-	people := map[marketplace.ID]notice.Recipient{}
+	people := map[core.ID]notice.Recipient{}
 	for _, n := range notices {
 		if n.State == notice.Waiting {
 			g := n.Agreement
@@ -148,10 +152,10 @@ func (a *asking) recipients(ctx context.Context, orgs []string) (all []notice.Re
 // leadsChores counts the bookings to confirm and the calls to make. It leaves out the calls that this node's own
 // emails are about to make unnecessary.
 func (a *asking) leadsChores(orgs []string, rows []notice.Agreement, notices []notice.Notice) (all []notice.Chore) {
-	counts := map[marketplace.TaskKind]int{}
+	counts := map[core.TaskKind]int{}
 	for i := range rows {
 		if rows[i].Stage == notice.Accepted && slices.Contains(orgs, rows[i].GuestOrg) {
-			counts[marketplace.TaskConfirmBooking]++
+			counts[command.TaskConfirmBooking]++
 		}
 	}
 	for _, n := range notice.CallSheet(notices) {
@@ -160,9 +164,9 @@ func (a *asking) leadsChores(orgs []string, rows []notice.Agreement, notices []n
 		}
 	}
 	for id, p := range a.sys.Persons {
-		for _, kind := range []marketplace.TaskKind{marketplace.TaskConfirmBooking, notice.TaskTelephone} {
-			if counts[kind] > 0 && !a.sys.HasLeft(id, marketplace.RoleLead) && slices.Contains(orgs, p.Org) {
-				all = append(all, notice.Chore{Key: marketplace.NoticeKey{Person: id, Kind: kind, About: id}, Count: counts[kind]})
+		for _, kind := range []core.TaskKind{command.TaskConfirmBooking, notice.TaskTelephone} {
+			if counts[kind] > 0 && !a.sys.HasLeft(id, core.RoleLead) && slices.Contains(orgs, p.Org) {
+				all = append(all, notice.Chore{Key: core.NoticeKey{Person: id, Kind: kind, About: id}, Count: counts[kind]})
 			}
 		}
 	}
@@ -171,7 +175,7 @@ func (a *asking) leadsChores(orgs []string, rows []notice.Agreement, notices []n
 
 // unsentChores adds the chores of hosts to more, for the people who have had no digest today.
 func (a *asking) unsentChores(ctx context.Context, orgs []string, more []notice.Chore) ([]notice.Chore, error) {
-	if _, open := notice.DigestKey(marketplace.ID{}, a.now); !open {
+	if _, open := notice.DigestKey(core.ID{}, a.now); !open {
 		return nil, nil
 	}
 	all, err := collect(ctx, a, `SELECT c.person, c.kind, c.id, c.due, c.due, t.value FROM (
@@ -184,8 +188,8 @@ func (a *asking) unsentChores(ctx context.Context, orgs []string, more []notice.
 		) c CROSS JOIN person p ON p.id = c.person LEFT JOIN text t ON t.entry = c.text_entry AND t.field = {field: title}
 		WHERE p.org IN `+myTrusts+` ORDER BY c.due, c.id, c.kind`,
 		[]any{
-			a.today, list(orgs), taskrows.ReconfirmDays, marketplace.CheckAhead, marketplace.RightToRentWindow(a.today),
-			marketplace.TaskReconfirm, marketplace.TaskRenewCheck, marketplace.TaskRightToRent,
+			a.today, list(orgs), taskrows.ReconfirmDays, rooms.CheckAhead, bookings.RightToRentWindow(a.today),
+			command.TaskReconfirm, command.TaskRenewCheck, command.TaskRightToRent,
 		}, func(c *notice.Chore) []any {
 			return []any{&c.Key.Person, &c.Key.Kind, &c.Key.About, &c.Key.Cause, &c.By, &c.Title}
 		})
@@ -193,13 +197,13 @@ func (a *asking) unsentChores(ctx context.Context, orgs []string, more []notice.
 		return nil, err
 	}
 	all = append(all, more...)
-	var ids []marketplace.ID
+	var ids []core.ID
 	for _, c := range all {
 		ids = append(ids, c.Key.About, c.Key.Person)
 	}
 	given, err := a.noticesGiven(ctx, ids)
-	sent := func(key marketplace.NoticeKey) bool {
-		return slices.ContainsFunc(given[key.About], func(g notice.Given) bool { return g.Key == key && g.Outcome == marketplace.NoticeMailed })
+	sent := func(key core.NoticeKey) bool {
+		return slices.ContainsFunc(given[key.About], func(g notice.Given) bool { return g.Key == key && g.Outcome == core.NoticeMailed })
 	}
 	return slices.DeleteFunc(all, func(c notice.Chore) bool {
 		digest, _ := notice.DigestKey(c.Key.Person, a.now)

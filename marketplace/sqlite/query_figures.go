@@ -5,19 +5,22 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // tally fills in the four figures of the home page.
-func (a *asking) tally(ctx context.Context, today *marketplace.Today) error {
+func (a *asking) tally(ctx context.Context, today *query.Today) error {
 	var err error
-	if today.ArrivingIn7, err = a.countArrivals(ctx, marketplace.ArrivalFilter{Within7: true}); err != nil {
+	if today.ArrivingIn7, err = a.countArrivals(ctx, guests.ArrivalFilter{Within7: true}); err != nil {
 		return err
 	}
 	var staying where
-	staying.and("b.state = ?", marketplace.StateArrived)
+	staying.and("b.state = ?", core.StateArrived)
 	staying.either(a.myBookings()...)
 	if _, err := one(ctx, a, "SELECT sum(b.people) FROM booking b"+staying.String(), staying.args, &today.StayingNow); err != nil {
 		return err
@@ -34,13 +37,13 @@ func (a *asking) tally(ctx context.Context, today *marketplace.Today) error {
 
 // tallyLists fills in the figures that open a list, with that list's own query.
 func (a *asking) tallyLists(ctx context.Context, agenda *today.Agenda) (err error) {
-	if agenda.ArrivingSoon = agenda.ArrivingIn7; a.me.Roles.Has(marketplace.RoleCoordinator) {
-		agenda.ArrivingSoon, err = a.countArrivals(ctx, marketplace.ArrivalFilter{Within7: true, EveryOrg: true})
+	if agenda.ArrivingSoon = agenda.ArrivingIn7; a.me.Roles.Has(core.RoleCoordinator) {
+		agenda.ArrivingSoon, err = a.countArrivals(ctx, guests.ArrivalFilter{Within7: true, EveryOrg: true})
 	}
 	if err != nil || !a.seesAll(visibility.Figures) {
 		return err
 	}
-	f, err := newFinder(ctx, a, marketplace.RoomSearch{Dates: today.NightsCounted(a.today), Limit: today.MostRoomsCounted})
+	f, err := newFinder(ctx, a, core.RoomSearch{Dates: today.NightsCounted(a.today), Limit: today.MostRoomsCounted})
 	if err != nil {
 		return err
 	}
@@ -77,9 +80,9 @@ func (a *asking) freeTonight(ctx context.Context) (int, error) {
 // nightsThisMonth counts the nights slept since the first of the month, in the whole system.
 func (a *asking) nightsThisMonth(ctx context.Context) (int, error) {
 	y, m, _ := a.today.Time().Date()
-	month := marketplace.Range{From: marketplace.NewDate(y, m, 1), To: marketplace.NewDate(y, m+1, 1)}
+	month := core.Range{From: core.NewDate(y, m, 1), To: core.NewDate(y, m+1, 1)}
 	nights := 0
-	err := a.eachStay(ctx, stayScope{since: month.From, held: true}, func(s *marketplace.Stay) {
+	err := a.eachStay(ctx, stayScope{since: month.From, held: true}, func(s *bookings.Stay) {
 		nights += max(0, s.Occupied().Clip(month).Nights())
 	})
 	return nights, err

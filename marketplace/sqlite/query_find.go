@@ -7,7 +7,9 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -41,13 +43,13 @@ type candidate struct {
 // FindRooms implements marketplace.Queries. At equal distance the cheapest room comes first. It omits rooms that are
 // not live, not reconfirmed, stopped or over the current cap, and those whose home is at its lodger limit. For
 // someone who may not see calendars, it does not check which rooms are free.
-func (s *Store) FindRooms(ctx context.Context, search marketplace.RoomSearch) ([]marketplace.RoomHit, error) {
-	return get(ctx, s.ask, func(a *asking) ([]marketplace.RoomHit, error) {
+func (s *Store) FindRooms(ctx context.Context, search core.RoomSearch) ([]bookings.RoomHit, error) {
+	return get(ctx, s.ask, func(a *asking) ([]bookings.RoomHit, error) {
 		return a.findRooms(ctx, search)
 	})
 }
 
-func (a *asking) findRooms(ctx context.Context, search marketplace.RoomSearch) ([]marketplace.RoomHit, error) {
+func (a *asking) findRooms(ctx context.Context, search core.RoomSearch) ([]bookings.RoomHit, error) {
 	f, err := newFinder(ctx, a, search)
 	if err != nil {
 		return nil, err
@@ -55,7 +57,7 @@ func (a *asking) findRooms(ctx context.Context, search marketplace.RoomSearch) (
 	return f.results(ctx)
 }
 
-func (f *finder) results(ctx context.Context) ([]marketplace.RoomHit, error) {
+func (f *finder) results(ctx context.Context) ([]bookings.RoomHit, error) {
 	if err := f.readBackground(ctx); err != nil {
 		return nil, err
 	}
@@ -66,7 +68,7 @@ func (f *finder) results(ctx context.Context) ([]marketplace.RoomHit, error) {
 	if f.search.Suggest {
 		f.limit = max(wanted, suggestFrom)
 	}
-	f.hits = make([]marketplace.RoomHit, 0, f.limit)
+	f.hits = make([]bookings.RoomHit, 0, f.limit)
 	if err := f.find(ctx); err != nil {
 		return nil, err
 	}
@@ -100,14 +102,14 @@ func (f *finder) addShortNotice(ctx context.Context) error {
 type finder struct {
 	*asking
 	background
-	search marketplace.RoomSearch
+	search core.RoomSearch
 	limit  int
 	args   []any // of spotMatches
 	cells  []any // of cellMatches
 
 	countOnly bool // no hits are loaded
 	found     int
-	hits      []marketplace.RoomHit
+	hits      []bookings.RoomHit
 	checked   map[int64]fit.Findings // the candidates so far, and whether their home is full
 }
 
@@ -126,14 +128,14 @@ const spotMatches = `s.features & ?2 = ?2 AND s.lapses > ?3 AND s.guests >= ?4 A
 // cellMatches selects the cells that can contain a matching room.
 const cellMatches = "least <= ?1 AND pairs0 & ?2 = ?2 AND pairs1 & ?3 = ?3 AND pairs2 & ?4 = ?4 AND pairs3 & ?5 = ?5"
 
-func newFinder(ctx context.Context, a *asking, search marketplace.RoomSearch) (*finder, error) {
+func newFinder(ctx context.Context, a *asking, search core.RoomSearch) (*finder, error) {
 	dates := search.Dates
-	if dates != (marketplace.Range{}) && !dates.Valid() {
-		return nil, marketplace.Errorf(marketplace.Invalid, "The leaving date must be after the first night, and the stay "+
+	if dates != (core.Range{}) && !dates.Valid() {
+		return nil, core.Errorf(core.Invalid, "The leaving date must be after the first night, and the stay "+
 			"must be 1,200 nights or fewer. Change the dates.").On("dates")
 	}
 	if search.Near && (math.Abs(search.Lat) > 90 || math.Abs(search.Lon) > 180 || search.Lat != search.Lat || search.Lon != search.Lon) {
-		return nil, marketplace.Errorf(marketplace.Invalid, "Settle cannot find that place on the map. Choose another place.").On("near")
+		return nil, core.Errorf(core.Invalid, "Settle cannot find that place on the map. Choose another place.").On("near")
 	}
 	f := &finder{asking: a, search: search, limit: search.Limit, checked: map[int64]fit.Findings{}}
 	f.party.People = search.Guests
@@ -146,7 +148,7 @@ func newFinder(ctx context.Context, a *asking, search marketplace.RoomSearch) (*
 	if err != nil {
 		return nil, err
 	}
-	if dates == (marketplace.Range{}) || (late || dates.From < a.today) && !search.Suggest {
+	if dates == (core.Range{}) || (late || dates.From < a.today) && !search.Suggest {
 		atMostMin, notice = math.MaxInt32, math.MaxInt32
 	}
 	supply := 0
@@ -165,7 +167,7 @@ func newFinder(ctx context.Context, a *asking, search marketplace.RoomSearch) (*
 		return nil, err
 	}
 	if !a.seesAll(visibility.Stays) { // or they could find someone's stays and blocked nights by trying dates
-		f.search.Dates = marketplace.Range{}
+		f.search.Dates = core.Range{}
 	}
 	f.args = []any{
 		search.Features, a.today, max(search.Guests, 1), search.Bathroom, supply, search.HostOrg, atMostMin, atLeastMax, notice, most, policy,
@@ -225,9 +227,9 @@ type cellDistance struct {
 func (f *finder) cellsBetween(ctx context.Context, from, to float64) ([]cellDistance, error) {
 	south, north, west, east := boxAround(f.search.Lat, f.search.Lon, to)
 	var cells []cellDistance
-	err := f.eachCell(ctx, " AND lat BETWEEN ?6 AND ?7 AND lon BETWEEN ?8 AND ?9", []any{south, north, west, east}, func(at marketplace.Cell, rooms int) {
-		if distance := at.DistanceKM(f.search.Lat, f.search.Lon); distance > from && distance <= to {
-			cells = append(cells, cellDistance{spotCell(at), rooms, distance})
+	err := f.eachCell(ctx, " AND lat BETWEEN ?6 AND ?7 AND lon BETWEEN ?8 AND ?9", []any{south, north, west, east}, func(at core.Cell, theRooms int) {
+		if distance := rooms.DistanceKM(at, f.search.Lat, f.search.Lon); distance > from && distance <= to {
+			cells = append(cells, cellDistance{spotCell(at), theRooms, distance})
 		}
 	})
 	slices.SortFunc(cells, func(a, b cellDistance) int {
@@ -237,9 +239,9 @@ func (f *finder) cellsBetween(ctx context.Context, from, to float64) ([]cellDist
 }
 
 // eachCell calls take for each cell that meets the condition and can contain a matching room.
-func (f *finder) eachCell(ctx context.Context, condition string, args []any, take func(at marketplace.Cell, rooms int)) error {
+func (f *finder) eachCell(ctx context.Context, condition string, args []any, take func(at core.Cell, rooms int)) error {
 	return f.each(ctx, "SELECT lat, lon, rooms FROM cell WHERE "+cellMatches+condition, append(slices.Clone(f.cells), args...), func(scan scanner) error {
-		var at marketplace.Cell
+		var at core.Cell
 		var rooms int
 		err := scan(&at.Lat, &at.Lon, &rooms)
 		take(at, rooms)
@@ -317,7 +319,7 @@ func (f *finder) cheapest(ctx context.Context) error {
 		return f.takeInOrder(ctx, findCheapest, 0, -1)
 	}
 	var cells []cellDistance
-	if err := f.eachCell(ctx, "", nil, func(at marketplace.Cell, rooms int) {
+	if err := f.eachCell(ctx, "", nil, func(at core.Cell, rooms int) {
 		cells = append(cells, cellDistance{spotCell(at), rooms, -1})
 	}); err != nil {
 		return err
@@ -385,12 +387,12 @@ const findCrowded = `SELECT r.room, r.home, h.lodger_limit FROM json_each(?1) j 
 
 // full returns the rooms whose home would exceed its lodger limit during the stay.
 func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, error) {
-	if f.search.Dates == (marketplace.Range{}) {
+	if f.search.Dates == (core.Range{}) {
 		return nil, nil
 	}
 	type crowded struct {
 		room  int64
-		home  marketplace.ID
+		home  core.ID
 		limit int
 	}
 	rooms := make([]int64, len(batch))
@@ -404,11 +406,11 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 	}
 	full := map[int64]bool{}
 	for _, c := range homes {
-		n, err := lodgersIn(ctx, f.querier, c.home, f.search.Dates, marketplace.ID{})
+		n, err := lodgersIn(ctx, f.querier, c.home, f.search.Dates, core.ID{})
 		if err != nil {
 			return nil, err
 		}
-		p := marketplace.Placement{Room: &marketplace.Room{}, Party: f.party, LodgerLimit: c.limit, Lodgers: n}
+		p := bookings.Placement{Room: &core.Room{}, Party: f.party, LodgerLimit: c.limit, Lodgers: n}
 		full[c.room] = p.Check(fit.Lodgers) != 0
 	}
 	return full, nil
@@ -417,10 +419,10 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 // boxAround returns the bounding box of the cells within km of a place. Near a pole or the date line it spans all
 // longitudes.
 func boxAround(lat, lon, km float64) (south, north, west, east int32) {
-	dLat := degrees(km / marketplace.EarthRadiusKM)
+	dLat := degrees(km / bookings.EarthRadiusKM)
 	south, north = hundredths(math.Floor, lat-dLat, 90), hundredths(math.Ceil, lat+dLat, 90)
 	west, east = -18000, 18000
-	sinLon := math.Sin(min(km/marketplace.EarthRadiusKM, math.Pi/2)) / math.Cos(radians(lat))
+	sinLon := math.Sin(min(km/bookings.EarthRadiusKM, math.Pi/2)) / math.Cos(radians(lat))
 	if math.Abs(lat)+dLat >= 90 || sinLon >= 1 {
 		return south, north, west, east
 	}

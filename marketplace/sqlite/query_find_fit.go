@@ -11,36 +11,40 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/household"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Commands look for these at run time.
 var (
 	_ interface {
-		HostAwayUntil(r *marketplace.Room) (marketplace.Date, error)
-		MaybeTaken(room, host marketplace.ID) ([]marketplace.Range, error)
+		HostAwayUntil(r *core.Room) (core.Date, error)
+		MaybeTaken(room, host core.ID) ([]core.Range, error)
 	} = helpIndex{}
 	_ interface {
-		Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error)
-		Traceable(v marketplace.View, guest marketplace.ID) (bool, error)
-		Reported(v marketplace.View, guest marketplace.ID) (bool, error)
-		LastIncidents(v marketplace.View) (map[marketplace.ID]marketplace.Instant, error)
-		MayInvite(v marketplace.View, p *marketplace.Person) error
-		KeptFromGuests(v marketplace.View) []marketplace.ID
-		BooksLate(v marketplace.View, guests []marketplace.ID, nights marketplace.Range) (bool, error)
+		Avoided(v command.View) (map[core.ID][]core.ID, error)
+		Traceable(v command.View, guest core.ID) (bool, error)
+		Reported(v command.View, guest core.ID) (bool, error)
+		LastIncidents(v command.View) (map[core.ID]core.Instant, error)
+		MayInvite(v command.View, p *core.Person) error
+		KeptFromGuests(v command.View) []core.ID
+		BooksLate(v command.View, guests []core.ID, nights core.Range) (bool, error)
 	} = safety.Guards{}
 )
 
 // background is what a search needs, besides a room's row, to check a placement.
 type background struct {
-	party    marketplace.Party
+	party    bookings.Party
 	guestOrg string // empty without a guest
-	away     map[marketplace.ID]marketplace.Date
-	avoided  map[marketplace.ID][]marketplace.ID
-	history  map[marketplace.ID]bool             // the rooms whose bookings matter, which are folded
-	vacated  map[marketplace.ID][]marketplace.ID // by host
+	away     map[core.ID]core.Date
+	avoided  map[core.ID][]core.ID
+	history  map[core.ID]bool      // the rooms whose bookings matter, which are folded
+	vacated  map[core.ID][]core.ID // by host
 }
 
 // readBackground reads nothing for someone who may not see stays, or the results would show where a guest has been.
@@ -52,9 +56,9 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 		return err
 	}
 	v := trialView{ctx, f.asking}
-	var rooms, requested, declined []marketplace.ID
+	var rooms, requested, declined []core.ID
 	if len(f.search.For) > 0 {
-		if f.party, err = marketplace.ReadParty(v, f.search.For); err != nil {
+		if f.party, err = bookings.ReadParty(v, f.search.For); err != nil {
 			return err
 		}
 		if _, err = one(ctx, f, "SELECT org FROM arrival WHERE arrival = "+numberOf, []any{f.search.For[0]}, &f.guestOrg); err != nil {
@@ -78,7 +82,7 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 	if err == nil {
 		f.vacated, err = helpIndex{ctx, f.asking}.vacatedRooms()
 	}
-	f.history = map[marketplace.ID]bool{}
+	f.history = map[core.ID]bool{}
 	for _, id := range slices.Concat(rooms, requested, declined) {
 		f.history[id] = true
 	}
@@ -102,20 +106,20 @@ func (f *finder) readWorkplaces(ctx context.Context) error {
 }
 
 // rank reorders the nearest rooms, because stated minutes count for more than straight lines.
-func (f *finder) rank(hits []marketplace.RoomHit) {
-	if f.search.Near && slices.ContainsFunc(hits, func(h marketplace.RoomHit) bool { return h.Trip.By != "" }) {
-		slices.SortStableFunc(hits, func(x, y marketplace.RoomHit) int {
+func (f *finder) rank(hits []bookings.RoomHit) {
+	if f.search.Near && slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return h.Trip.By != "" }) {
+		slices.SortStableFunc(hits, func(x, y bookings.RoomHit) int {
 			return cmp.Compare(x.Trip.Effort(x.DistanceKM), y.Trip.Effort(y.DistanceKM))
 		})
 	}
 	if f.search.Suggest {
-		slices.SortStableFunc(hits, func(x, y marketplace.RoomHit) int { return x.Findings.Doubt() - y.Findings.Doubt() })
+		slices.SortStableFunc(hits, func(x, y bookings.RoomHit) int { return x.Findings.Doubt() - y.Findings.Doubt() })
 	}
 }
 
 // householdOf shows when a room is free only to those who may see its calendar.
-func (a *asking) householdOf(host marketplace.ID, text string, has marketplace.Features) household.Notes {
-	notes := marketplace.HouseholdIn(text, has)
+func (a *asking) householdOf(host core.ID, text string, has core.Features) household.Notes {
+	notes := rooms.HouseholdIn(text, has)
 	if notes.Availability != "" && !a.seesCalendarOf(host) {
 		notes.Availability = ""
 	}
@@ -131,17 +135,17 @@ const findHits = `SELECT r.id, r.outcode, r.area, r.included, r.week, r.features
 
 // addHits loads and checks candidates, and keeps those that the search wants.
 func (f *finder) addHits(ctx context.Context, batch []candidate) error {
-	rooms := make([]int64, len(batch))
+	theRooms := make([]int64, len(batch))
 	for i, c := range batch {
-		rooms[i] = c.room
+		theRooms[i] = c.room
 	}
-	hits := make([]marketplace.RoomHit, 0, len(rooms))
-	places := make([]marketplace.RoomPlace, 0, len(rooms))
-	commutes := make([][]marketplace.Commute, len(rooms))
-	err := f.each(ctx, findHits, []any{list(rooms), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
-		var h marketplace.RoomHit
-		var host, home marketplace.ID
-		var in marketplace.Included
+	hits := make([]bookings.RoomHit, 0, len(theRooms))
+	places := make([]command.RoomPlace, 0, len(theRooms))
+	commutes := make([][]core.Commute, len(theRooms))
+	err := f.each(ctx, findHits, []any{list(theRooms), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
+		var h bookings.RoomHit
+		var host, home core.ID
+		var in core.Included
 		var stated, notes string
 		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
 			&home, &h.MinNights, &h.MaxNights, &h.NoticeDays, &h.Title, &h.Sleeps, &stated, &h.Adults, &h.Children, &notes, &h.Asked)
@@ -152,10 +156,10 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 		h.DistanceKM, h.Cell = batch[len(hits)].distance, cellOfSpot(batch[len(hits)].cell)
 		policy := f.capToday()
 		h.CapWeek, h.AvgWeek = policy.LimitWith(h.Area, in)
-		h.NotCapped = policy.Exempts(&marketplace.RoomFacts{Supply: h.Supply, Host: host})
-		h.LeadAnswers = f.leadAnswers(&marketplace.RoomFacts{Supply: h.Supply, Host: host, HostOrg: h.HostOrg})
+		h.NotCapped = policy.Exempts(&core.RoomFacts{Supply: h.Supply, Host: host})
+		h.LeadAnswers = f.leadAnswers(&core.RoomFacts{Supply: h.Supply, Host: host, HostOrg: h.HostOrg})
 		hits = append(hits, h)
-		places = append(places, marketplace.RoomPlace{ID: h.Room, Home: home, Host: host, Outcode: h.Outcode, Supply: h.Supply})
+		places = append(places, command.RoomPlace{ID: h.Room, Home: home, Host: host, Outcode: h.Outcode, Supply: h.Supply})
 		return err
 	})
 	for i := 0; i < len(hits) && err == nil; i++ {
@@ -164,14 +168,14 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 			continue
 		}
 		h.HostName, err = f.person(ctx, places[i].Host)
-		h.Title = marketplace.RoomName(h.Title, h.HostName)
+		h.Title = rooms.RoomName(h.Title, h.HostName)
 		f.hits, f.found = append(f.hits, *h), f.found+1
 	}
 	return err
 }
 
 // leadAnswers is true for the guest's trust's own rooms, and for the reader's hosts who do not use Settle.
-func (f *finder) leadAnswers(room *marketplace.RoomFacts) bool {
+func (f *finder) leadAnswers(room *core.RoomFacts) bool {
 	if !f.actsFor(room.HostOrg) {
 		return false
 	}
@@ -182,12 +186,12 @@ func (f *finder) leadAnswers(room *marketplace.RoomFacts) bool {
 }
 
 // check adds the findings to a room that can be requested.
-func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row marketplace.RoomPlace, commutes []marketplace.Commute) (err error) {
+func (f *finder) check(ctx context.Context, h *bookings.RoomHit, row command.RoomPlace, commutes []core.Commute) (err error) {
 	if h.Clearance, err = f.roomClearance(ctx, row); err != nil {
 		return err
 	}
-	p := marketplace.Placement{
-		Room: &marketplace.Room{Facts: *h.Facts(), Commutes: commutes}, Household: h.Household, Party: f.party, Nights: f.search.Dates, Now: f.now,
+	p := bookings.Placement{
+		Room: &core.Room{Facts: *h.Facts(), Commutes: commutes}, Household: h.Household, Party: f.party, Nights: f.search.Dates, Now: f.now,
 		Clearance: h.Clearance, AwayUntil: f.away[h.Room], Avoided: slices.Concat(f.avoided[row.Host], f.avoided[h.Room]),
 	}
 	p.Room.Facts.Outcode, p.Room.Facts.Cell = h.Outcode, h.Cell
@@ -199,7 +203,7 @@ func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row marketpl
 		return err
 	}
 	vacated := f.vacated[row.Host]
-	mayBeUntold := slices.Contains(vacated, h.Room) || vacated != nil && row.Supply == marketplace.SupplyHome
+	mayBeUntold := slices.Contains(vacated, h.Room) || vacated != nil && row.Supply == core.SupplyHome
 	if f.history[h.Room] || mayBeUntold {
 		if p.Room, err = (trialView{ctx, f.asking}).Room(h.Room); err != nil {
 			return err
@@ -220,21 +224,21 @@ func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row marketpl
 	return err
 }
 
-func (x helpIndex) HostAwayUntil(r *marketplace.Room) (marketplace.Date, error) {
+func (x helpIndex) HostAwayUntil(r *core.Room) (core.Date, error) {
 	away, err := x.a.hostsAway(x.ctx, r)
 	return away[r.ID], err
 }
 
 // daysAway returns a host's days away, if the user may know them.
-func (a *asking) daysAway(ctx context.Context, host marketplace.ID) ([]marketplace.Range, error) {
+func (a *asking) daysAway(ctx context.Context, host core.ID) ([]core.Range, error) {
 	if host != a.me.Person && !a.seesAll(visibility.Stays) {
 		return nil, nil
 	}
-	return marketplace.DaysAwayOf(trialView{ctx, a}, host)
+	return volunteers.DaysAwayOf(trialView{ctx, a}, host)
 }
 
-// fillBackground adds what [marketplace.RoomDetail.Placement] needs from other records.
-func (a *asking) fillBackground(ctx context.Context, d *marketplace.RoomDetail) (err error) {
+// fillBackground adds what [bookings.RoomDetailPlacement] needs from other records.
+func (a *asking) fillBackground(ctx context.Context, d *rooms.RoomDetail) (err error) {
 	if d.DaysAway, err = a.daysAway(ctx, d.HostPerson()); err != nil || !a.seesAll(visibility.Stays) {
 		return err
 	}
@@ -256,10 +260,10 @@ func (a *asking) fillBackground(ctx context.Context, d *marketplace.RoomDetail) 
 	}
 	return a.each(ctx, `SELECT b.held_from, b.held_to, b.people FROM room r CROSS JOIN booking b ON b.room = r.room
 		WHERE r.home = ? AND b.held_to > ? ORDER BY 1, 2`, []any{d.Facts.Home, a.today}, func(scan scanner) error {
-		var held marketplace.Range
+		var held core.Range
 		var people int
 		err := scan(&held.From, &held.To, &people)
-		d.LodgerStays = append(d.LodgerStays, slices.Repeat([]marketplace.Range{held}, people)...)
+		d.LodgerStays = append(d.LodgerStays, slices.Repeat([]core.Range{held}, people)...)
 		return err
 	})
 }

@@ -5,12 +5,14 @@ import (
 
 	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // RoomChoice is [Store.FindRooms], with the reason why each other live room was left out.
-func (s *Store) RoomChoice(ctx context.Context, search marketplace.RoomSearch) (choice roomsearch.Choice, err error) {
+func (s *Store) RoomChoice(ctx context.Context, search core.RoomSearch) (choice roomsearch.Choice, err error) {
 	err = s.askAbout(ctx, visibility.Planning, func(a *asking) error {
 		f, err := newFinder(ctx, a, search)
 		if err != nil {
@@ -32,13 +34,13 @@ const findMisses = `SELECT s.room, x.subject, s.cell, s.week, s.guests, s.min_ni
 		AND b.starts = (SELECT max(starts) FROM busy WHERE room = s.room AND starts < ?2)`
 
 // misses follows results.
-func (f *finder) misses(ctx context.Context) (map[marketplace.ID]roomsearch.Miss, error) {
-	all, nights := map[marketplace.ID]roomsearch.Miss{}, f.search.Dates
-	p := marketplace.Placement{Room: &marketplace.Room{}, Party: f.party, Nights: nights}
+func (f *finder) misses(ctx context.Context) (map[core.ID]roomsearch.Miss, error) {
+	all, nights := map[core.ID]roomsearch.Miss{}, f.search.Dates
+	p := bookings.Placement{Room: &core.Room{}, Party: f.party, Nights: nights}
 	terms := &p.Room.Facts
 	err := f.each(ctx, findMisses, []any{nights.From, nights.To, f.today}, func(scan scanner) error {
 		var row, cell int64
-		var id marketplace.ID
+		var id core.ID
 		var miss roomsearch.Miss
 		var reopening bool
 		err := scan(&row, &id, &cell, &miss.Week, &terms.Guests, &terms.MinNights, &terms.MaxNights, &miss.Taken.From, &miss.Taken.To, &reopening)
@@ -46,7 +48,7 @@ func (f *finder) misses(ctx context.Context) (map[marketplace.ID]roomsearch.Miss
 			return err
 		}
 		miss.MinNights, miss.MaxNights = terms.MinNights, terms.MaxNights
-		miss.KM = cellOfSpot(cell).DistanceKM(f.search.Lat, f.search.Lon)
+		miss.KM = rooms.DistanceKM(cellOfSpot(cell), f.search.Lat, f.search.Lon)
 		miss.Findings = p.Check(fit.FamilyTooLarge|fit.TooShort|fit.TooLong) | f.checked[row]
 		miss.Findings |= fit.Taken.If(miss.Taken.Overlaps(nights)) | fit.Reopening.If(reopening)
 		all[id] = miss

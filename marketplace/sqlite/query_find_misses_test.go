@@ -5,26 +5,28 @@ import (
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // roomWith lists another of the host's rooms.
-func (p *plan) roomWith(cell int32, change func(*m.RoomFacts)) m.ID {
+func (p *plan) roomWith(cell int32, change func(*core.RoomFacts)) core.ID {
 	room := live(p.t, p.host, p.c, cell)
 	facts := sure(p.host.RoomDetail(p.t.Context(), room)).Facts
 	change(&facts)
-	p.do(p.host, m.ChangeRoom{Room: room, Facts: facts})
+	p.do(p.host, rooms.ChangeRoom{Room: room, Facts: facts})
 	return room
 }
 
 func TestARoomThatOnlyFailsOnNoticeIsListedLastIfAskedFor(t *testing.T) {
 	p := newPlan(t)
-	wary := p.roomWith(1, func(f *m.RoomFacts) { f.NoticeDays = 2 })
-	p.roomWith(2, func(f *m.RoomFacts) { f.NoticeDays, f.MinNights = 2, 28 })
-	day := m.DateOf(p.c.now)
-	search := m.RoomSearch{Dates: m.Range{From: day, To: day + 14}}
-	found := func() []m.RoomHit { return sure(p.lead.FindRooms(t.Context(), search)) }
+	wary := p.roomWith(1, func(f *core.RoomFacts) { f.NoticeDays = 2 })
+	p.roomWith(2, func(f *core.RoomFacts) { f.NoticeDays, f.MinNights = 2, 28 })
+	day := core.DateOf(p.c.now)
+	search := core.RoomSearch{Dates: core.Range{From: day, To: day + 14}}
+	found := func() []bookings.RoomHit { return sure(p.lead.FindRooms(t.Context(), search)) }
 	expect.Len(t, found(), 1)
 
 	search.ShortNotice = true
@@ -40,7 +42,7 @@ func TestARoomThatOnlyFailsOnNoticeIsListedLastIfAskedFor(t *testing.T) {
 
 func TestAProposalSaysWhenOnlyNoticeIsInTheWay(t *testing.T) {
 	p := newPlan(t)
-	p.roomWith(1, func(f *m.RoomFacts) { f.NoticeDays, f.MinNights = 2, 28 })
+	p.roomWith(1, func(f *core.RoomFacts) { f.NoticeDays, f.MinNights = 2, 28 })
 	arrival(t, p.lead, p.c, "RXX")
 	p.c.set(p.dates.From - 1)
 	line := sure(p.lead.Market(t.Context())).Propose(t.Context(), cohort.Choice{}, nil).Lines[0]
@@ -50,14 +52,14 @@ func TestAProposalSaysWhenOnlyNoticeIsInTheWay(t *testing.T) {
 
 func TestASearchSaysWhyItLeftEachRoomOut(t *testing.T) {
 	p := newPlan(t)
-	brief := p.roomWith(1, func(f *m.RoomFacts) { f.MaxNights = 14 })
-	free := p.roomWith(2, func(f *m.RoomFacts) { f.MaxNights = 28 })
-	search := m.RoomSearch{Dates: p.dates, For: []m.ID{arrival(t, p.lead, p.c, "RXX")}}
+	brief := p.roomWith(1, func(f *core.RoomFacts) { f.MaxNights = 14 })
+	free := p.roomWith(2, func(f *core.RoomFacts) { f.MaxNights = 28 })
+	search := core.RoomSearch{Dates: p.dates, For: []core.ID{arrival(t, p.lead, p.c, "RXX")}}
 	choice := sure(p.lead.RoomChoice(t.Context(), search))
 	expect.Len(t, choice.Hits, 1)
 	expect.Equal(t, choice.Hits[0].Room, free)
 	expect.Equal(t, choice.WhyNot(brief, &search), "maximum 14 nights")
 	expect.Equal(t, choice.WhyNot(p.room, &search), "taken until "+p.dates.To.Time().Format("2 Jan"))
-	_, err := p.host.RoomChoice(t.Context(), m.RoomSearch{Dates: p.dates})
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	_, err := p.host.RoomChoice(t.Context(), core.RoomSearch{Dates: p.dates})
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }

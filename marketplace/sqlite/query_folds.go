@@ -3,12 +3,12 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // foldKey names one state of an aggregate.
 type foldKey struct {
-	id       marketplace.ID
+	id       core.ID
 	revision int64
 	state    string
 }
@@ -17,18 +17,18 @@ type foldKey struct {
 // because its journey may have sealed details. Queries share it and must not change it.
 type keptFold struct {
 	foldKey
-	arrival  *marketplace.Arrival
+	arrival  *core.Arrival
 	brief    *keptJourney // of the arrival
 	overseen *keptJourney // the same with nothing unsealed, which a coordinator's Home reads between visits to Arrivals
 	bills    *keptBills   // of the arrival
-	room     *marketplace.Room
-	reader   marketplace.Actor // of the room; see hideConcerns
+	room     *core.Room
+	reader   core.Actor // of the room; see hideConcerns
 }
 
 // foldArrivals adds to a.folded, reading only the arrivals that have changed since an earlier query.
 func (a *asking) foldArrivals(ctx context.Context, people []traveller) error {
 	if a.folded == nil {
-		a.folded = make(map[marketplace.ID]*marketplace.Arrival, len(people))
+		a.folded = make(map[core.ID]*core.Arrival, len(people))
 	}
 	var changed []foldKey
 	var rows []int64
@@ -52,14 +52,14 @@ func (a *asking) foldArrivals(ctx context.Context, people []traveller) error {
 	}
 	for i, key := range changed {
 		sortEntries(entries[i])
-		a.folded[key.id], _ = marketplace.FoldArrival(a.sys, foldable(entries[i]))
+		a.folded[key.id], _ = core.FoldArrival(a.sys, foldable(entries[i]))
 		a.keptFolds().put(key.id, keptFold{foldKey: key, arrival: a.folded[key.id]})
 	}
 	return nil
 }
 
 // keptBooking returns a booking and its room from a kept fold. Both are nil if the booking is not here.
-func (a *asking) keptBooking(ctx context.Context, id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
+func (a *asking) keptBooking(ctx context.Context, id core.ID) (*core.Room, *core.Booking, error) {
 	var key foldKey
 	found, err := one(ctx, a, "SELECT g.subject, g.revision, hex(g.state) FROM booking b CROSS JOIN aggregate g ON g.id = b.room WHERE b.id = ?",
 		[]any{id}, &key.id, &key.revision, &key.state)
@@ -68,7 +68,7 @@ func (a *asking) keptBooking(ctx context.Context, id marketplace.ID) (*marketpla
 	}
 	kept, _ := a.keptFolds().get(key.id)
 	if kept.foldKey != key || kept.reader != a.me {
-		f, err := a.fold(ctx, key.id, marketplace.AggregateRoom)
+		f, err := a.fold(ctx, key.id, core.AggregateRoom)
 		if err != nil || f.room == nil {
 			return nil, nil, err
 		}

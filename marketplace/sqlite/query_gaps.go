@@ -6,7 +6,11 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
@@ -20,14 +24,14 @@ const lacksBed = `EXISTS (SELECT 1 FROM gap g WHERE g.arrival = a.arrival AND g.
 
 // withoutBed is lacksBed for the plans as the user knows them. With stillNeeded, it leaves out gaps that have passed.
 func (a *asking) withoutBed(ctx context.Context, w *where, stillNeeded bool) error {
-	var since marketplace.Instant
+	var since core.Instant
 	if stillNeeded {
 		since = a.now
 	}
 	plans, err := a.recheckAll(ctx)
 	bedless := planRows(plans, func(p *recheckedPlan) bool {
 		gaps := slices.Clone(a.gapsForLeads(p.arrival.Facts.Org, p.gaps))
-		return roster.WithoutBed(slices.DeleteFunc(gaps, func(g marketplace.Gap) bool { return g.Shows.Until <= since }), a.now)
+		return roster.WithoutBed(slices.DeleteFunc(gaps, func(g command.Gap) bool { return g.Shows.Until <= since }), a.now)
 	})
 	w.and("iif(a.arrival IN (SELECT value FROM json_each(?)), a.arrival IN (SELECT value FROM json_each(?)), "+lacksBed+")",
 		planRows(plans, nil), bedless, a.now, a.now, since, a.now, a.now, roster.Soon(a.today).To)
@@ -35,12 +39,12 @@ func (a *asking) withoutBed(ctx context.Context, w *where, stillNeeded bool) err
 }
 
 // shownGaps returns the gaps of an arrival that show now, the worst first. Only leads may know of a second room.
-func (a *asking) shownGaps(ctx context.Context, row int64, r *marketplace.ArrivalRow) ([]marketplace.Gap, error) {
+func (a *asking) shownGaps(ctx context.Context, row int64, r *guests.ArrivalRow) ([]command.Gap, error) {
 	all, err := a.knownGaps(ctx, row, r.Arrival)
-	all = slices.DeleteFunc(a.gapsForLeads(r.Org, all), func(g marketplace.Gap) bool {
-		return !g.Shows.Has(a.now) || g.Kind == marketplace.GapDouble && !a.seesAll(visibility.Stays)
+	all = slices.DeleteFunc(a.gapsForLeads(r.Org, all), func(g command.Gap) bool {
+		return !g.Shows.Has(a.now) || g.Kind == core.GapDouble && !a.seesAll(visibility.Stays)
 	})
-	slices.SortStableFunc(all, func(x, y marketplace.Gap) int { return int(x.Kind) - int(y.Kind) })
+	slices.SortStableFunc(all, func(x, y command.Gap) int { return int(x.Kind) - int(y.Kind) })
 	for i := range all {
 		a.markMove(ctx, &all[i], r.Arrival)
 	}
@@ -48,14 +52,14 @@ func (a *asking) shownGaps(ctx context.Context, row int64, r *marketplace.Arriva
 }
 
 // fillArrivalGaps adds the arrival's gaps to its row.
-func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow, l listedArrival) error {
+func (a *asking) fillArrivalGaps(ctx context.Context, r *guests.ArrivalRow, l listedArrival) error {
 	hasHome := false
 	if l.hasArranged {
 		planned, _, err := plannedArrival(ctx, a, r.Arrival)
 		if err != nil {
 			return err
 		}
-		r.BedArranged, r.PickupArranged = planned.ArrangedFor(marketplace.GapBed), planned.ArrangedFor(marketplace.GapPickup)
+		r.BedArranged, r.PickupArranged = planned.ArrangedFor(core.GapBed), planned.ArrangedFor(core.GapPickup)
 		hasHome = !planned.Housing.From.IsZero()
 	}
 	if (r.BedArranged || hasHome) && r.Booking.IsZero() {
@@ -70,15 +74,15 @@ func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow,
 	}
 	gaps, err := a.shownGaps(ctx, l.row, r)
 	if p := a.plans.rechecked[r.Arrival]; p != nil {
-		r.BedArranged = r.BedArranged || slices.ContainsFunc(p.Runs(), func(run marketplace.Run) bool { return run.Imported })
+		r.BedArranged = r.BedArranged || slices.ContainsFunc(p.Runs(), func(run arrivals.Run) bool { return run.Imported })
 		r.PickupArranged = r.PickupArranged && !p.meeterLeft
 	}
 	for _, g := range gaps {
 		switch {
 		case !g.OfPickup():
 			r.BedGap = cmp.Or(r.BedGap, g)
-		case g.Kind == marketplace.GapMisfit && !a.plans.rechecked[r.Arrival].IsPickup(g.About):
-		case r.PickupGap.Kind == 0, r.PickupGap.Cause == marketplace.CauseUnavailable: // a misfit says why
+		case g.Kind == core.GapMisfit && !a.plans.rechecked[r.Arrival].IsPickup(g.About):
+		case r.PickupGap.Kind == 0, r.PickupGap.Cause == command.CauseUnavailable: // a misfit says why
 			r.PickupGap = g
 		}
 	}
@@ -86,30 +90,30 @@ func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow,
 }
 
 // fillBookingGap adds to an agreed booking the gap that affects it, if any.
-func (a *asking) fillBookingGap(ctx context.Context, r *marketplace.BookingRow) error {
-	if staying := !r.ArrivedOn.IsZero() && r.LeftOn.IsZero(); !staying && r.State != marketplace.StateAccepted && r.State != marketplace.StateConfirmed {
+func (a *asking) fillBookingGap(ctx context.Context, r *bookings.BookingRow) error {
+	if staying := !r.ArrivedOn.IsZero() && r.LeftOn.IsZero(); !staying && r.State != core.StateAccepted && r.State != core.StateConfirmed {
 		return nil
 	}
-	var guest marketplace.ID // any of those who share it
+	var guest core.ID // any of those who share it
 	_, err := one(ctx, a, "SELECT "+gapColumns+`, p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 		CROSS JOIN aggregate x ON x.subject = p.arrival CROSS JOIN gap g ON g.arrival = x.id
 		WHERE b.id = ?1 AND p.left_on IS NULL AND g.about = ?1 AND g.shows <= ?2 AND g.shown > ?2 ORDER BY g.kind LIMIT 1`,
 		[]any{r.Booking, a.now}, append(gapFields(&r.Gap), &guest)...)
-	if err != nil || r.Gap.Kind != marketplace.GapDouble && r.Gap.Kind != marketplace.GapCountedTwice {
+	if err != nil || r.Gap.Kind != core.GapDouble && r.Gap.Kind != core.GapCountedTwice {
 		return err
 	}
 	// A host must not learn that a guest who is still in the house has another room.
 	plan, err := a.recheck(ctx, guest)
-	if plan != nil && plan.IsBeingMoved() && r.Gap.Kind == marketplace.GapDouble || r.Side != marketplace.SideGuest {
-		r.Gap = marketplace.Gap{}
+	if plan != nil && plan.IsBeingMoved() && r.Gap.Kind == core.GapDouble || r.Side != core.SideGuest {
+		r.Gap = command.Gap{}
 	}
 	a.markMove(ctx, &r.Gap, guest)
 	return err
 }
 
 // markMove lets a list tell a planned move from 2 bookings of which one should be cancelled.
-func (a *asking) markMove(ctx context.Context, g *marketplace.Gap, guest marketplace.ID) {
-	from, _ := g.PlannedMove(trialView{ctx, a}, guest)
+func (a *asking) markMove(ctx context.Context, g *command.Gap, guest core.ID) {
+	from, _ := bookings.PlannedMove(g, trialView{ctx, a}, guest)
 	g.Moving = from != nil
 }
 
@@ -117,16 +121,16 @@ func (a *asking) markMove(ctx context.Context, g *marketplace.Gap, guest marketp
 const maxBroken = 20
 
 // describeBroken describes the plans that a command broke. It ignores errors, because the command is already committed.
-func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []marketplace.BrokenPlan) {
+func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []command.BrokenPlan) {
 	_ = s.ask(ctx, func(a *asking) error {
 		src := a.taskSource(ctx)
 		for _, b := range pageOf(broken, maxBroken, 0) {
-			if !b.gap.Shows.Has(a.now) || b.gap.Cause == marketplace.CauseDeclined { // nothing had been agreed
+			if !b.gap.Shows.Has(a.now) || b.gap.Cause == command.CauseDeclined { // nothing had been agreed
 				continue
 			}
 			known, _ := a.recheck(ctx, b.arrival)
-			sameCause := func(g marketplace.Gap) bool { return g.About == b.gap.About && g.Cause == b.gap.Cause }
-			if b.gap.Kind == marketplace.GapTwoDrivers && known != nil && !slices.ContainsFunc(known.gaps, sameCause) {
+			sameCause := func(g command.Gap) bool { return g.About == b.gap.About && g.Cause == b.gap.Cause }
+			if b.gap.Kind == core.GapTwoDrivers && known != nil && !slices.ContainsFunc(known.gaps, sameCause) {
 				continue // the lead chose this driver last
 			}
 			if plan := today.BrokenPlan(src, b.arrival, b.gap); src.err == nil {
@@ -139,7 +143,7 @@ func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []
 }
 
 // fillArrivalTasks adds one task for each gap of an arrival that shows now.
-func (a *asking) fillArrivalTasks(ctx context.Context, row int64, d *marketplace.ArrivalDetail) error {
+func (a *asking) fillArrivalTasks(ctx context.Context, row int64, d *arrivals.ArrivalDetail) error {
 	gaps, err := a.shownGaps(ctx, row, &d.ArrivalRow)
 	src := a.taskSource(ctx)
 	privacy, unread := safety.Guards{}.Privacy(trialView{ctx, a}, d.Arrival)
@@ -149,16 +153,16 @@ func (a *asking) fillArrivalTasks(ctx context.Context, row int64, d *marketplace
 }
 
 // fillMisfit marks, for the guests' side, an agreed booking that the rule for rooms now objects to.
-func (a *asking) fillMisfit(ctx context.Context, r *marketplace.BookingRow) error {
-	agreed := r.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
+func (a *asking) fillMisfit(ctx context.Context, r *bookings.BookingRow) error {
+	agreed := r.State.In(core.StateAccepted, core.StateConfirmed, core.StateArrived)
 	if !agreed || r.Gap.Kind != 0 || r.Dates.To <= a.today || len(a.myOrgs()) == 0 {
 		return nil
 	}
 	guests, err := a.ids(ctx, "SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id = ?", r.Booking)
 	for i := 0; i < len(guests) && err == nil; i++ {
-		var misfits []marketplace.Gap
+		var misfits []command.Gap
 		misfits, err = a.misfitsOf(ctx, guests[i])
-		if n := slices.IndexFunc(misfits, func(g marketplace.Gap) bool { return g.About == r.Booking }); n >= 0 {
+		if n := slices.IndexFunc(misfits, func(g command.Gap) bool { return g.About == r.Booking }); n >= 0 {
 			r.Gap = misfits[n]
 		}
 	}
@@ -166,7 +170,7 @@ func (a *asking) fillMisfit(ctx context.Context, r *marketplace.BookingRow) erro
 }
 
 // Gaps returns what this person's newcomers lack, the most pressing first.
-func (s *Store) Gaps(ctx context.Context, f marketplace.GapFilter) (all marketplace.GapList, err error) {
+func (s *Store) Gaps(ctx context.Context, f arrivals.GapFilter) (all arrivals.GapList, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		var rows taskrows.Rows
 		if err := a.readGaps(ctx, &rows); err != nil {
@@ -202,7 +206,7 @@ func (a *asking) readGapsExcept(ctx context.Context, rows *taskrows.Rows, known 
 		FROM `+openGaps+` AND g.shows <= ?1
 		AND g.arrival NOT IN (SELECT value FROM json_each(?4))
 		AND (?2 OR g.about IS NOT NULL OR g.org IN (SELECT value FROM json_each(?3))) ORDER BY g.arrival, g.place`,
-		[]any{a.now, a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs(ctx).Orgs), list(known)},
+		[]any{a.now, a.me.Roles.Has(core.RoleCoordinator), list(a.affairs(ctx).Orgs), list(known)},
 		func(g *taskrows.Gap) []any {
 			return append(gapFields(&g.Gap), &g.Arrival, &g.At, &g.Org, &g.AgreedBy)
 		})
@@ -213,7 +217,7 @@ func (a *asking) readGapsExcept(ctx context.Context, rows *taskrows.Rows, known 
 	if err != nil {
 		return err
 	}
-	agreedBy := map[marketplace.ID]string{}
+	agreedBy := map[core.ID]string{}
 	rows.Gaps = slices.DeleteFunc(rows.Gaps, func(g taskrows.Gap) bool {
 		agreedBy[g.About] = g.AgreedBy
 		return a.plans.rechecked[g.Arrival] != nil

@@ -5,7 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -15,12 +16,12 @@ func (a *asking) fillBedNews(ctx context.Context, people ...traveller) error {
 	if err != nil {
 		return err
 	}
-	live := map[marketplace.ID]marketplace.Instant{} // with the time from which a change is news
-	var beds []marketplace.ID
+	live := map[core.ID]core.Instant{} // with the time from which a change is news
+	var beds []core.ID
 	for _, p := range people {
 		for _, b := range p.beds {
 			beds = append(beds, b.Booking)
-			if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && b.Dates.To > a.today {
+			if b.State.In(core.StateConfirmed, core.StateArrived) && b.Dates.To > a.today {
 				live[b.Booking] = max(b.Accepted, upgraded)
 			}
 		}
@@ -55,22 +56,22 @@ func (a *asking) fillBedNews(ctx context.Context, people ...traveller) error {
 }
 
 // noteLowerBill is for a pack that recorded no bill. It counts a late arrival as a correction if the guest was to pay.
-func (a *asking) noteLowerBill(ctx context.Context, b *marketplace.JourneyBed, guest traveller) error {
-	if guest.hasSentBill || b.State != marketplace.StateArrived || b.ArrivedOn <= b.Dates.From+1 || b.Dates.To <= a.today {
+func (a *asking) noteLowerBill(ctx context.Context, b *arrivals.JourneyBed, guest traveller) error {
+	if guest.hasSentBill || b.State != core.StateArrived || b.ArrivedOn <= b.Dates.From+1 || b.Dates.To <= a.today {
 		return nil
 	}
 	pay, err := a.whoPays(ctx, b.Booking)
 	terms := pay.For(guest.id).Terms
-	hadShare := terms.Payer == marketplace.PayerGuest || terms.Nights > 0 && terms.Nights < b.Dates.Nights()
+	hadShare := terms.Payer == core.PayerGuest || terms.Nights > 0 && terms.Nights < b.Dates.Nights()
 	if hadShare {
-		b.News.Corrected = max(b.News.Corrected, marketplace.InstantOf(b.ArrivedOn.Time()))
+		b.News.Corrected = max(b.News.Corrected, core.InstantOf(b.ArrivedOn.Time()))
 	}
 	return err
 }
 
 // rebookings returns those of some stays whose dates, rent or sharers may have changed since a time.
-func (a *asking) rebookings(ctx context.Context, stays []marketplace.ID, since marketplace.Instant) (map[marketplace.ID]marketplace.BedNews, error) {
-	all := map[marketplace.ID]marketplace.BedNews{}
+func (a *asking) rebookings(ctx context.Context, stays []core.ID, since core.Instant) (map[core.ID]arrivals.BedNews, error) {
+	all := map[core.ID]arrivals.BedNews{}
 	return all, a.each(ctx, `SELECT b.id,
 			iif(b.corrected_at > ?1 OR b.news_at > ?1 AND b.arrived_on > 0 AND b.arrived_on <> b.starts, b.news_at, 0) AS corrected,
 			b.news_at > ?1 AND (SELECT count(*) FROM booking_person WHERE booking = b.booking) > 1 AS shared
@@ -80,10 +81,10 @@ func (a *asking) rebookings(ctx context.Context, stays []marketplace.ID, since m
 				OR EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: in_effect} AND c.deadline >= ?1)
 					AND EXISTS (SELECT 1 FROM entry WHERE aggregate = b.room AND (clock >> 16) / 1000 >= ?1)))`,
 		[]any{since, a.today, list(stays)}, func(scan scanner) error {
-			var id marketplace.ID
+			var id core.ID
 			var shared bool
-			var b *marketplace.Booking
-			changes := marketplace.BedNews{Rebooked: true}
+			var b *core.Booking
+			changes := arrivals.BedNews{Rebooked: true}
 			err := scan(&id, &changes.Corrected, &shared)
 			if err == nil && shared {
 				_, b, err = a.keptBooking(ctx, id)
@@ -97,30 +98,30 @@ func (a *asking) rebookings(ctx context.Context, stays []marketplace.ID, since m
 }
 
 // staysWithNewTerms returns who pays for those of some bookings whose terms may have been set since their times.
-func (a *asking) staysWithNewTerms(ctx context.Context, since map[marketplace.ID]marketplace.Instant) (map[marketplace.ID]payment.Stay, error) {
+func (a *asking) staysWithNewTerms(ctx context.Context, since map[core.ID]core.Instant) (map[core.ID]payment.Stay, error) {
 	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?)) AND (clock >> 16) / 1000 >= ?",
-		marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(), marketplace.PaymentSet{}.Kind(),
+		core.PaymentDefaultSet{}.Kind(), core.GuestPayerSet{}.Kind(), core.PaymentSet{}.Kind(),
 		slices.Min(slices.Collect(maps.Values(since))))
-	var forAny marketplace.Instant
-	own := map[marketplace.ID]marketplace.Instant{}
+	var forAny core.Instant
+	own := map[core.ID]core.Instant{}
 	for _, e := range foldable(entries) {
-		if set, ok := e.Fact.(*marketplace.PaymentSet); ok {
+		if set, ok := e.Fact.(*core.PaymentSet); ok {
 			own[set.Booking] = e.Clock.Instant()
 		} else {
 			forAny = e.Clock.Instant()
 		}
 	}
 	wanted := maps.Clone(since)
-	maps.DeleteFunc(wanted, func(id marketplace.ID, at marketplace.Instant) bool { return max(own[id], forAny) < at })
+	maps.DeleteFunc(wanted, func(id core.ID, at core.Instant) bool { return max(own[id], forAny) < at })
 	if err != nil || len(wanted) == 0 {
 		return nil, err
 	}
 	return a.termsByBooking(ctx, wanted)
 }
 
-func (a *asking) termsByBooking(ctx context.Context, wanted map[marketplace.ID]marketplace.Instant) (map[marketplace.ID]payment.Stay, error) {
+func (a *asking) termsByBooking(ctx context.Context, wanted map[core.ID]core.Instant) (map[core.ID]payment.Stay, error) {
 	stays, err := a.termsOfStays(ctx, wanted)
-	byBooking := map[marketplace.ID]payment.Stay{}
+	byBooking := map[core.ID]payment.Stay{}
 	for _, s := range stays {
 		byBooking[s.Booking] = s
 	}

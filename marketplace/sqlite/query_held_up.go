@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -14,9 +14,9 @@ const (
 )
 
 // unrepaired returns the members among some device numbers that have not taken a new key since.
-func (a *asking) unrepaired(ctx context.Context, numbers string) ([]marketplace.DeviceID, error) {
+func (a *asking) unrepaired(ctx context.Context, numbers string) ([]core.DeviceID, error) {
 	all, err := a.devices(ctx, `SELECT key FROM device WHERE id IN (`+numbers+`)`)
-	return slices.DeleteFunc(all, func(id marketplace.DeviceID) bool {
+	return slices.DeleteFunc(all, func(id core.DeviceID) bool {
 		_, member := a.sys.ActorOf(id)
 		return !member || len(a.sys.SuccessorsOf(id)) > 0
 	}), err
@@ -24,9 +24,9 @@ func (a *asking) unrepaired(ctx context.Context, numbers string) ([]marketplace.
 
 func (x helpIndex) StopsMayBeAhead() (bool, error) {
 	ahead, err := x.a.unrepaired(x.ctx, devicesAhead)
-	return slices.ContainsFunc(ahead, func(id marketplace.DeviceID) bool {
+	return slices.ContainsFunc(ahead, func(id core.DeviceID) bool {
 		owner, _ := x.a.sys.ActorOf(id)
-		return owner.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+		return owner.Roles.Has(core.RoleLead | core.RoleCoordinator)
 	}), err
 }
 

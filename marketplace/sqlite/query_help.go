@@ -4,7 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/helpcount"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -28,8 +28,8 @@ func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []helpcount.
 		if err != nil {
 			return err
 		}
-		numbered := map[marketplace.ID]marketplace.ID{}
-		return a.each(ctx, helpPairings, []any{marketplace.ContactMissed}, func(scan scanner) error {
+		numbered := map[core.ID]core.ID{}
+		return a.each(ctx, helpPairings, []any{core.ContactMissed}, func(scan scanner) error {
 			var p helpcount.Pairing
 			var workplace string
 			if err := scan(&p.Kind, &p.Volunteer, &p.HostOrg, &p.Guest, &p.GuestOrg, &p.State, &p.At, &p.AnsweredAt,
@@ -45,8 +45,8 @@ func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []helpcount.
 				p.Volunteer, p.Guest = standIn(numbered, p.Volunteer), standIn(numbered, p.Guest)
 			}
 			if follow {
-				p.HostOrg = a.sys.OrgOn(p.HostOrg, marketplace.MaxDate)
-				p.GuestOrg = a.sys.OrgOn(p.GuestOrg, marketplace.MaxDate)
+				p.HostOrg = a.sys.OrgOn(p.HostOrg, core.MaxDate)
+				p.GuestOrg = a.sys.OrgOn(p.GuestOrg, core.MaxDate)
 			}
 			all = append(all, p)
 			return nil
@@ -56,7 +56,7 @@ func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []helpcount.
 }
 
 // standIn returns a number in place of an id, and the same number for the same id.
-func standIn(numbered map[marketplace.ID]marketplace.ID, id marketplace.ID) marketplace.ID {
+func standIn(numbered map[core.ID]core.ID, id core.ID) core.ID {
 	number, known := numbered[id]
 	if !known {
 		binary.BigEndian.PutUint64(number[:], uint64(len(numbered))+1)

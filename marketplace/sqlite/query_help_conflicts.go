@@ -4,7 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/match"
 )
@@ -12,21 +13,21 @@ import (
 // readBusyVolunteers follows readPairings. A lead may answer for hundreds of volunteers, so it reads only those who could
 // have a clash or be over their limit.
 func (a *asking) readBusyVolunteers(ctx context.Context, rows *taskrows.Rows) error {
-	var people []marketplace.ID
-	accepted, soon := map[marketplace.ID]int{}, map[marketplace.ID]int{}
+	var people []core.ID
+	accepted, soon := map[core.ID]int{}, map[core.ID]int{}
 	merges, err := helpIndex{ctx, a}.Merges()
 	if err != nil {
 		return err
 	}
 	for _, p := range rows.Pairings {
 		p.Volunteer = merges.Kept(p.Volunteer)
-		if p.State != marketplace.PairingAccepted || p.VolunteerLeft {
+		if p.State != core.PairingAccepted || p.VolunteerLeft {
 			continue
 		}
 		if accepted[p.Volunteer]++; accepted[p.Volunteer] == 2 {
 			people = append(people, p.Volunteer)
 		}
-		if p.Kind.Latest(p.At) > a.now && p.At.Date() <= a.today+marketplace.PickupAhead+1 {
+		if p.Kind.Latest(p.At) > a.now && p.At.Date() <= a.today+guests.PickupAhead+1 {
 			soon[p.Volunteer]++
 		}
 	}
@@ -35,8 +36,8 @@ func (a *asking) readBusyVolunteers(ctx context.Context, rows *taskrows.Rows) er
 		if err != nil {
 			return err
 		}
-		if soon[person] < 2 && !slices.ContainsFunc(profiles, func(e *marketplace.Entry) bool {
-			f, ok := e.Fact.(*marketplace.VolunteerDescribed)
+		if soon[person] < 2 && !slices.ContainsFunc(profiles, func(e *core.Entry) bool {
+			f, ok := e.Fact.(*core.VolunteerDescribed)
 			return ok && f.Limit > 0 && f.Limit < accepted[person]
 		}) {
 			continue
@@ -60,11 +61,11 @@ func (a *asking) readOutdatedHelp(ctx context.Context, rows *taskrows.Rows) (err
 		WHERE n.at > ?2 AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?1)
 			AND o.kind <> {help: pickup} AND NOT o.volunteer_left
 			AND (p.at = 0 OR p.at > ?1) AND (n.closed OR p.at > 0 AND p.at < n.at AND o.kind <> ?3)`,
-		[]any{a.now, a.now - taskrows.NewsDays*day, marketplace.OfferKit}, func(h *taskrows.OutdatedHelp) []any {
+		[]any{a.now, a.now - taskrows.NewsDays*day, core.OfferKit}, func(h *taskrows.OutdatedHelp) []any {
 			return []any{&h.Pairing, &h.Arrival, &h.Volunteer, &h.Org, &h.Kind, &h.At, &h.Lands, &h.Closed}
 		})
 	rows.OutdatedHelp = slices.DeleteFunc(rows.OutdatedHelp, func(h taskrows.OutdatedHelp) bool {
-		return !h.Closed && h.At >= marketplace.LandsFrom(h.Lands)
+		return !h.Closed && h.At >= core.LandsFrom(h.Lands)
 	})
 	return err
 }

@@ -6,38 +6,42 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // The volunteer has no computer, so their lead gets their tasks.
 func TestHelpThatNoLongerFitsBecomesATask(t *testing.T) {
-	changing := func(change func(*m.ArrivalFacts)) func(m.ChangeArrival, m.ID) m.Command {
-		return func(c m.ChangeArrival, _ m.ID) m.Command {
+	changing := func(change func(*core.ArrivalFacts)) func(arrivals.ChangeArrival, core.ID) command.Command {
+		return func(c arrivals.ChangeArrival, _ core.ID) command.Command {
 			change(&c.Facts)
 			return c
 		}
 	}
 	for name, c := range map[string]struct {
-		kind   m.OfferKind
-		mishap func(second m.ChangeArrival, volunteer m.ID) m.Command
-		task   m.TaskKind
+		kind   core.OfferKind
+		mishap func(second arrivals.ChangeArrival, volunteer core.ID) command.Command
+		task   core.TaskKind
 		says   string
 	}{
-		"a partner comes too": {m.OfferPickup, changing(func(f *m.ArrivalFacts) { f.Needs = m.NeedCouple }), "help_clashes", "including their family members"},
-		"two airports":        {m.OfferPickup, changing(func(f *m.ArrivalFacts) { f.Airport = "LGW" }), "help_clashes", "somewhere else"},
-		"a later flight":      {m.OfferKeys, changing(func(f *m.ArrivalFacts) { f.At += 24 * 3600 }), "cancel_help", "does not arrive until"},
-		"they will not come": {m.OfferBuddy, func(c m.ChangeArrival, _ m.ID) m.Command {
-			return m.CloseArrival{Arrival: c.Arrival, Reason: m.ReasonArrivalCancelled}
+		"a partner comes too": {core.OfferPickup, changing(func(f *core.ArrivalFacts) { f.Needs = core.NeedCouple }), "help_clashes", "including their family members"},
+		"two airports":        {core.OfferPickup, changing(func(f *core.ArrivalFacts) { f.Airport = "LGW" }), "help_clashes", "somewhere else"},
+		"a later flight":      {core.OfferKeys, changing(func(f *core.ArrivalFacts) { f.At += 24 * 3600 }), "cancel_help", "does not arrive until"},
+		"they will not come": {core.OfferBuddy, func(c arrivals.ChangeArrival, _ core.ID) command.Command {
+			return arrivals.CloseArrival{Arrival: c.Arrival, Reason: core.ReasonArrivalCancelled}
 		}, "cancel_help", "has been closed"},
-		"a lower limit": {m.OfferBuddy, func(_ m.ChangeArrival, ann m.ID) m.Command {
-			return m.DescribeVolunteer{Person: ann, Profile: m.VolunteerProfile{Limit: 1}}
+		"a lower limit": {core.OfferBuddy, func(_ arrivals.ChangeArrival, ann core.ID) command.Command {
+			return volunteers.DescribeVolunteer{Person: ann, Profile: volunteers.VolunteerProfile{Limit: 1}}
 		}, "over_limit", "Ann Lee has agreed to support 2 people"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			now := markettest.Start
 			store := (&stores{t: t}).Found(func() time.Time { return now })
-			run := func(c m.Command) m.Receipt {
+			run := func(c command.Command) command.Receipt {
 				now = now.Add(time.Minute)
 				r, err := store.Do(t.Context(), c)
 				if err != nil {
@@ -45,28 +49,28 @@ func TestHelpThatNoLongerFitsBecomesATask(t *testing.T) {
 				}
 				return r
 			}
-			tasks := func(want int) []m.Task {
+			tasks := func(want int) []command.Task {
 				t.Helper()
 				today, err := store.Today(t.Context())
-				found := slices.DeleteFunc(today.Tasks, func(task m.Task) bool { return task.Kind != c.task })
+				found := slices.DeleteFunc(today.Tasks, func(task command.Task) bool { return task.Kind != c.task })
 				if err != nil || len(found) != want {
 					t.Fatalf("want %d tasks, got %+v, %v", want, found, err)
 				}
 				return found
 			}
-			ann := m.PersonOf(run(m.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
-			offer := run(m.MakeOffer{Facts: m.OfferFacts{Kind: c.kind, Volunteer: ann, Org: "RA2", Capacity: 2}}).Began[0]
-			facts := m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(now.AddDate(0, 0, 9)), Airport: "LHR"}
-			ask := m.AskVolunteer{Offer: offer}
+			ann := core.PersonOf(run(members.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: core.RoleVolunteer}).Refs[0])
+			offer := run(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: c.kind, Volunteer: ann, Org: "RA2", Capacity: 2}}).Began[0]
+			facts := core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(now.AddDate(0, 0, 9)), Airport: "LHR"}
+			ask := volunteers.AskVolunteer{Offer: offer}
 			if c.kind.OneOff() {
 				ask.At = facts.At
 			}
 			for _, name := range []string{"Asha", "Bindu"} {
-				ask.Arrival = run(m.RecordArrival{Facts: facts, Personal: m.Personal{Given: name}}).Began[0]
-				run(m.AcceptPairing{Pairing: run(ask).Began[0]})
+				ask.Arrival = run(arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: name}}).Began[0]
+				run(volunteers.AcceptPairing{Pairing: run(ask).Began[0]})
 			}
 			tasks(0)
-			run(c.mishap(m.ChangeArrival{Arrival: ask.Arrival, Facts: facts}, ann))
+			run(c.mishap(arrivals.ChangeArrival{Arrival: ask.Arrival, Facts: facts}, ann))
 			task := tasks(1)[0]
 			expect.Contains(t, task.Title+task.Detail, c.says)
 			for _, way := range task.Ways() {

@@ -4,15 +4,18 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // roomsOfHost selects one room, and the rooms of a list of records, which it takes twice.
 const roomsOfHost = `(SELECT room FROM room WHERE room = ` + numberOf + ` OR host IN (SELECT unhex(value) FROM json_each(?))
 	OR host IS NULL AND owner IN (SELECT unhex(value) FROM json_each(?)))`
 
-func (x helpIndex) ShownBookings(of marketplace.ID) ([]marketplace.BookingDetail, error) {
+func (x helpIndex) ShownBookings(of core.ID) ([]bookings.BookingDetail, error) {
 	records, err := x.a.withDuplicates(x.ctx, of)
 	if err != nil {
 		return nil, err
@@ -29,13 +32,13 @@ func (x helpIndex) ShownBookings(of marketplace.ID) ([]marketplace.BookingDetail
 	if x.a.folds == nil { // a host's bookings share a few rooms
 		x.a.folds = map[aggregateOfKind]folded{}
 	}
-	var all []marketplace.BookingDetail
+	var all []bookings.BookingDetail
 	for _, row := range slices.Backward(rows) {
 		_, b, err := x.a.booking(x.ctx, row.Booking)
 		if err != nil {
 			return nil, err
 		}
-		d := marketplace.BookingDetail{BookingRow: row, Fold: *b}
+		d := bookings.BookingDetail{BookingRow: row, Fold: *b}
 		if d.RecordedBy, err = x.a.person(x.ctx, b.RecordedBy); err != nil {
 			return nil, err
 		}
@@ -47,13 +50,13 @@ func (x helpIndex) ShownBookings(of marketplace.ID) ([]marketplace.BookingDetail
 	return all, nil
 }
 
-func (x helpIndex) ShownPairings(of marketplace.ID) (all []marketplace.PairingRow, _ error) {
+func (x helpIndex) ShownPairings(of core.ID) (all []volunteers.PairingRow, _ error) {
 	if x.a.sys.Persons[of] == nil {
-		return x.a.pairings(x.ctx, marketplace.PairingFilter{Arrival: of})
+		return x.a.pairings(x.ctx, volunteers.PairingFilter{Arrival: of})
 	}
 	offers, err := x.OffersBy(of)
 	for _, offer := range offers {
-		rows, err := x.a.pairings(x.ctx, marketplace.PairingFilter{Offer: offer})
+		rows, err := x.a.pairings(x.ctx, volunteers.PairingFilter{Offer: offer})
 		if err != nil {
 			return nil, err
 		}
@@ -62,7 +65,7 @@ func (x helpIndex) ShownPairings(of marketplace.ID) (all []marketplace.PairingRo
 	return all, err
 }
 
-func (x helpIndex) ShownRooms(host marketplace.ID) ([]marketplace.RoomRow, error) {
+func (x helpIndex) ShownRooms(host core.ID) ([]rooms.RoomRow, error) {
 	records, err := x.a.withDuplicates(x.ctx, host)
 	if err != nil {
 		return nil, err
@@ -73,9 +76,9 @@ func (x helpIndex) ShownRooms(host marketplace.ID) ([]marketplace.RoomRow, error
 	return x.a.rooms(x.ctx, w, -1, 0)
 }
 
-func (x helpIndex) ShownEntries(record marketplace.ID) ([]*marketplace.Entry, error) {
+func (x helpIndex) ShownEntries(record core.ID) ([]*core.Entry, error) {
 	if !x.a.seesAll(visibility.Arrivals) { // a colleague who already lives here is in no list of arrivals
-		f, err := x.a.fold(x.ctx, record, marketplace.AggregateArrival)
+		f, err := x.a.fold(x.ctx, record, core.AggregateArrival)
 		if err != nil || f.arrival != nil && (f.arrival.Pastoral() != x.a.me.Person || x.a.me.Roles == 0) {
 			return nil, cmp.Or(err, visibility.Arrivals.Refusal())
 		}
@@ -84,11 +87,11 @@ func (x helpIndex) ShownEntries(record marketplace.ID) ([]*marketplace.Entry, er
 	return foldable(x.a.mask.earlier(entries)), err
 }
 
-func (x helpIndex) ShownTerms(org string) ([]*marketplace.Entry, error) {
+func (x helpIndex) ShownTerms(org string) ([]*core.Entry, error) {
 	facts, err := x.a.paymentFacts(x.ctx, org)
-	return slices.DeleteFunc(facts.Entries, func(e *marketplace.Entry) bool { return x.a.mask != nil && x.a.mask.later[e.Ref] }), err
+	return slices.DeleteFunc(facts.Entries, func(e *core.Entry) bool { return x.a.mask != nil && x.a.mask.later[e.Ref] }), err
 }
 
-func (x helpIndex) MemberName(person marketplace.ID) (string, error) {
+func (x helpIndex) MemberName(person core.ID) (string, error) {
 	return x.a.person(x.ctx, person)
 }

@@ -11,7 +11,11 @@ import (
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -21,7 +25,7 @@ import (
 func (h *placement) histories(s *sqlite.Store, members ...*sqlite.Store) string {
 	ctx := h.t.Context()
 	lines, err := recordhistory.OfGuest(ctx, s, sure(assets.Builtin()), h.guest)
-	if m.CodeOf(err) != m.NotAllowed {
+	if core.CodeOf(err) != core.NotAllowed {
 		expect.NoError(h.t, err)
 	}
 	lines = append(lines, sure(recordhistory.OfBooking(ctx, s, h.booking))...)
@@ -36,20 +40,20 @@ func (h *placement) histories(s *sqlite.Store, members ...*sqlite.Store) string 
 }
 
 func TestHistoryShowsEachLineOnlyToThoseWhoMayKnow(t *testing.T) {
-	for _, roles := range []m.Roles{m.RoleHost, m.RoleHost | m.RoleLead} {
+	for _, roles := range []core.Roles{core.RoleHost, core.RoleHost | core.RoleLead} {
 		h := newPlacement(t, roles)
-		stranger := h.join("Sam Stranger", "RXX", m.RoleHost|m.RoleRegistrar)
-		do(t, h.lead, m.EditPersonal{Arrival: h.guest, Edit: func(p *m.Personal) { p.Flight = "BA100" }})
-		do(t, h.coordinator, m.EditPersonal{Arrival: h.guest, Edit: func(p *m.Personal) { p.Phone = "07700 900201" }}) // offline
-		do(t, h.lead, payment.Set{Booking: h.booking, Terms: m.PaymentTerms{Payer: m.PayerGuest}, Deposit: 5000})
-		do(t, h.host, m.SetContact{Phone: new("07700 900301")})
+		stranger := h.join("Sam Stranger", "RXX", core.RoleHost|core.RoleRegistrar)
+		do(t, h.lead, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Flight = "BA100" }})
+		do(t, h.coordinator, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Phone = "07700 900201" }}) // offline
+		do(t, h.lead, payment.Set{Booking: h.booking, Terms: core.PaymentTerms{Payer: core.PayerGuest}, Deposit: 5000})
+		do(t, h.host, amend.SetContact{Phone: new("07700 900301")})
 		do(t, h.lead, diary.Add{About: h.guest, Text: "Has a saxophone"})
 		do(t, h.lead, diary.Add{About: personAt(t, h.host), Text: "Phoned twice"})
 		h.share()
 		even(t, h.coordinator, stranger)
 
 		leads := "coordinator lead"
-		if roles.Has(m.RoleLead) {
+		if roles.Has(core.RoleLead) {
 			leads += " host"
 		}
 		for name, s := range map[string]*sqlite.Store{"coordinator": h.coordinator, "lead": h.lead, "other": h.other, "host": h.host, "stranger": stranger} {
@@ -73,33 +77,33 @@ func TestHistoryShowsEachLineOnlyToThoseWhoMayKnow(t *testing.T) {
 			}
 		}
 		_, err := hostpage.Read(t.Context(), stranger, personAt(t, h.host))
-		expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+		expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 	}
 }
 
 func TestHistoryTellsSomeoneKeptAwayNothingNew(t *testing.T) {
-	h, ctx := newPlacement(t, m.RoleHost|m.RoleLead), t.Context()
-	room, day := liveAt(t, h.coordinator, h.c, 1, "9 Other Street"), m.DateOf(h.c.now)
+	h, ctx := newPlacement(t, core.RoleHost|core.RoleLead), t.Context()
+	room, day := liveAt(t, h.coordinator, h.c, 1, "9 Other Street"), core.DateOf(h.c.now)
 	h.share()
-	request := func(from m.Date) m.ID {
-		return do(t, h.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{h.guest}, Dates: m.Range{From: from, To: from + 14}}).Began[0]
+	request := func(from core.Date) core.ID {
+		return do(t, h.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{h.guest}, Dates: core.Range{From: from, To: from + 14}}).Began[0]
 	}
 	known := request(day + 26)
 	h.share()
 	seen := func() string {
 		next, own := sure(hostpage.Read(ctx, h.host, personAt(t, h.coordinator))), sure(hostpage.Read(ctx, h.host, personAt(t, h.host)))
-		found := sure(h.host.Arrivals(ctx, m.ArrivalFilter{Text: "07700 900777"}))
+		found := sure(h.host.Arrivals(ctx, guests.ArrivalFilter{Text: "07700 900777"}))
 		return fmt.Sprint(h.histories(h.host, h.host, h.coordinator), next.Guests, own.Stopped, own.Rooms, len(found), sure(h.host.WhoPays(ctx, known)).Deposit)
 	}
 	before := seen()
 	do(t, h.lead, safety.StopPlacements{Subject: personAt(t, h.host)})
 	h.feelsUnsafe()
-	do(t, h.lead, payment.Set{Booking: known, Terms: m.PaymentTerms{Payer: m.PayerTrust}, Deposit: 5000})
+	do(t, h.lead, payment.Set{Booking: known, Terms: core.PaymentTerms{Payer: core.PayerTrust}, Deposit: 5000})
 	h.share()
 	expect.Equal(t, seen(), before, "after only a change of payer")
 
-	do(t, h.lead, m.EditPersonal{Arrival: h.guest, Edit: func(p *m.Personal) { p.Flight, p.Phone = "BA200", "07700 900777" }})
-	do(t, h.lead, m.WithdrawBooking{Booking: known})
+	do(t, h.lead, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Flight, p.Phone = "BA200", "07700 900777" }})
+	do(t, h.lead, bookings.WithdrawBooking{Booking: known})
 	request(day + 45)
 	h.share()
 	expect.Equal(t, seen(), before)
@@ -112,18 +116,18 @@ func TestHistoryTellsSomeoneKeptAwayNothingNew(t *testing.T) {
 }
 
 func TestSearchFindsOnlyPresentDetailsThatTheUserCanRead(t *testing.T) {
-	h, ctx := newPlacement(t, m.RoleHost), t.Context()
-	pastoral := h.join("Pat Pastoral", "RXX", m.RoleVolunteer)
+	h, ctx := newPlacement(t, core.RoleHost), t.Context()
+	pastoral := h.join("Pat Pastoral", "RXX", core.RoleVolunteer)
 	h.share()
-	do(t, h.lead, m.EditPersonal{Arrival: h.guest, Edit: func(p *m.Personal) { p.Phone, p.Email = "07700 900201", "ag@example.org" }})
-	do(t, h.lead, m.NameTeam{Arrival: h.guest, Role: m.TeamPastoral, Person: personAt(t, pastoral)})
-	do(t, h.host, m.SetContact{Phone: new("07700 900300")})
-	do(t, h.host, m.SetContact{Phone: new("07700 900301")})
+	do(t, h.lead, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Phone, p.Email = "07700 900201", "ag@example.org" }})
+	do(t, h.lead, arrivals.NameTeam{Arrival: h.guest, Role: core.TeamPastoral, Person: personAt(t, pastoral)})
+	do(t, h.host, amend.SetContact{Phone: new("07700 900300")})
+	do(t, h.host, amend.SetContact{Phone: new("07700 900301")})
 	h.share()
 	even(t, h.coordinator, pastoral)
 	for s, want := range map[*sqlite.Store]int{h.coordinator: 1, h.lead: 1, pastoral: 1, h.other: 0, h.host: 0} {
 		for _, text := range []string{"Ada", "+44 (0)7700-900201", "AG@example.org"} {
-			expect.Len(t, sure(s.Arrivals(ctx, m.ArrivalFilter{Text: text})), want, text)
+			expect.Len(t, sure(s.Arrivals(ctx, guests.ArrivalFilter{Text: text})), want, text)
 		}
 	}
 	for s, want := range map[*sqlite.Store]int{h.coordinator: 1, h.lead: 1, h.other: 0} {

@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
@@ -62,7 +62,7 @@ func (a *asking) countUnrecorded(ctx context.Context, h *roster.Home) error {
 	if !a.seesAll(visibility.Figures) {
 		return nil
 	}
-	first := a.today + 1 - marketplace.Date(a.today.Time().Day())
+	first := a.today + 1 - core.Date(a.today.Time().Day())
 	_, err := one(ctx, a, "SELECT sum(min(b.ends, ?) - max(b.starts, ?)) FROM booking b WHERE "+arrivalOverdue+" AND b.ends > ?",
 		[]any{a.today, first, a.today, first}, &h.UnrecordedNights)
 	return err
@@ -89,7 +89,7 @@ func (a *asking) trustsInUse(ctx context.Context) (map[string]*roster.Trust, err
 		return nil, err
 	}
 	for id, p := range a.sys.Persons {
-		if p.Roles.Has(marketplace.RoleLead) && a.sys.Reachable(id) {
+		if p.Roles.Has(core.RoleLead) && a.sys.Reachable(id) {
 			codes = append(codes, p.Org)
 		}
 	}
@@ -109,7 +109,7 @@ func (a *asking) trustsInUse(ctx context.Context) (map[string]*roster.Trust, err
 }
 
 func (a *asking) fillRent(ctx context.Context, trusts map[string]*roster.Trust) error {
-	lastMonthEnd := a.today - marketplace.Date(a.today.Time().Day())
+	lastMonthEnd := a.today - core.Date(a.today.Time().Day())
 	unchecked, err := collectColumn[string](ctx, a, "SELECT DISTINCT guest_org FROM booking WHERE state = {booking: confirmed} AND starts <= ?",
 		[]any{lastMonthEnd})
 	if err != nil {

@@ -7,7 +7,11 @@ import (
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -31,11 +35,13 @@ func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
 	}
 	due, unhelped := listed(roster.Due, ""), sure(s.WaitingForHelp(t.Context(), waiting.Filter{})).People
 	for _, p := range slices.Concat(due, listed(roster.Landing, "")) {
-		bed := p.Ready[m.WantBed]
-		if bed.State != m.ProvisionToCheck { // which may be about the dates of a missing bed, or about one that they have
-			expect.Equal(t, bed.State == m.ProvisionMissing, !p.BedFrom.IsZero(), "the Bed column", bed)
+		bed := p.Ready[arrivals.WantBed]
+		if bed.State != arrivals.ProvisionToCheck { // which may be about the dates of a missing bed, or about one that they have
+			expect.Equal(t, bed.State == arrivals.ProvisionMissing, !p.BedFrom.IsZero(), "the Bed column", bed)
 		}
-		lacksHelp := slices.ContainsFunc(p.Missing(), func(w m.Want) bool { return w == m.WantPickup || w == m.WantBuddy || w == m.WantHelp })
+		lacksHelp := slices.ContainsFunc(p.Missing(), func(w arrivals.Want) bool {
+			return w == arrivals.WantPickup || w == arrivals.WantBuddy || w == arrivals.WantHelp
+		})
 		i := slices.IndexFunc(unhelped, func(x waiting.Person) bool { return x.Arrival == p.Arrival })
 		emailed := i >= 0 && len(unhelped[i].Messages) > 0
 		expect.Equal(t, i >= 0, lacksHelp || emailed, "waiting", p.Summary())
@@ -53,30 +59,30 @@ func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
 // checkWithoutBed checks that settlectl lists everyone whom Home counts.
 func checkWithoutBed(t *testing.T, s *sqlite.Store, counted []*roster.Person) {
 	t.Helper()
-	rows := sure(s.Arrivals(t.Context(), m.ArrivalFilter{WithoutBed: true, Closed: true}))
+	rows := sure(s.Arrivals(t.Context(), guests.ArrivalFilter{WithoutBed: true, Closed: true}))
 	for _, p := range counted {
-		isListed := slices.ContainsFunc(rows, func(r m.ArrivalRow) bool { return r.Arrival == p.Arrival })
+		isListed := slices.ContainsFunc(rows, func(r guests.ArrivalRow) bool { return r.Arrival == p.Arrival })
 		expect.Equal(t, isListed, true, "without a bed from", p.BedFrom)
 	}
 }
 
 func TestSomeoneWhoIsPartlyBookedHasNoBed(t *testing.T) {
-	for name, c := range map[string]struct{ booked, missing m.Range }{
-		"the booking starts late":     {m.Range{From: 4, To: 14}, m.Range{To: 4}},
-		"the booking ends in 4 weeks": {m.Range{To: 18}, m.Range{From: 18, To: 28}},
+	for name, c := range map[string]struct{ booked, missing core.Range }{
+		"the booking starts late":     {core.Range{From: 4, To: 14}, core.Range{To: 4}},
+		"the booking ends in 4 weeks": {core.Range{To: 18}, core.Range{From: 18, To: 28}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newPlan(t)
 			lands := p.dates.From
 			p.guest = arrival(t, p.lead, p.c, "RXX")
-			p.dates = m.Range{From: lands + c.booked.From, To: lands + c.booked.To}
+			p.dates = core.Range{From: lands + c.booked.From, To: lands + c.booked.To}
 			room := live(t, p.host, p.c, 1)
 			p.meet()
 			p.book(p.host, room)
 			p.c.set(lands - 10)
 			expect.Equal(t, checkHomeCounts(t, p.founder).NoBed, 1)
 			guest := sure(p.lead.Roster(t.Context(), roster.Filter{Group: roster.NoBed, First: 1})).People[0]
-			expect.Equal(t, guest.NightsToBook(lands-10), m.Range{From: lands + c.missing.From, To: lands + c.missing.To})
+			expect.Equal(t, guest.NightsToBook(lands-10), core.Range{From: lands + c.missing.From, To: lands + c.missing.To})
 		})
 	}
 }
@@ -87,7 +93,7 @@ func TestSomeoneWhoseRequestedRoomIsGivenAwayHasNoBed(t *testing.T) {
 	p.guest = arrival(t, p.lead, p.c, "RXX")
 	p.c.set(p.dates.From - 10)
 	p.meet()
-	p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{first}, Dates: p.dates})
+	p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{first}, Dates: p.dates})
 	p.book(p.host, room)
 	expect.Equal(t, checkHomeCounts(t, p.founder).NoBed, 1)
 }
@@ -103,32 +109,32 @@ func TestHomeCountsGuestsAtEveryTrust(t *testing.T) {
 		expect.Equal(t, sure(p.lead.Home(t.Context(), today.Query{Summary: true})).Staying, h.Staying)
 	}
 	counts(0, 1, 0, 0)
-	sharers := []m.ID{arrival(t, p.lead, p.c, "RXX"), arrival(t, p.lead, p.c, "RXX")}
+	sharers := []core.ID{arrival(t, p.lead, p.c, "RXX"), arrival(t, p.lead, p.c, "RXX")}
 	p.c.set(p.dates.From - 10)
 	twin := live(t, p.host, p.c, 1)
 	facts := sure(p.host.RoomDetail(t.Context(), twin)).Facts
 	facts.Guests = 2
-	p.do(p.host, m.ChangeRoom{Room: twin, Facts: facts})
+	p.do(p.host, rooms.ChangeRoom{Room: twin, Facts: facts})
 	counts(0, 3, 2, 2)
-	booking := p.do(p.lead, m.RequestBooking{Room: twin, Arrivals: sharers, Dates: p.dates})
+	booking := p.do(p.lead, bookings.RequestBooking{Room: twin, Arrivals: sharers, Dates: p.dates})
 	counts(0, 3, 0, 2)
-	p.do(p.host, m.AcceptBooking{Booking: booking})
-	p.do(p.lead, m.ConfirmBooking{Booking: booking})
+	p.do(p.host, bookings.AcceptBooking{Booking: booking})
+	p.do(p.lead, bookings.ConfirmBooking{Booking: booking})
 	p.c.set(p.dates.From + 1)
-	p.do(p.lead, m.MarkArrived{Booking: booking, On: p.dates.From})
+	p.do(p.lead, bookings.MarkArrived{Booking: booking, On: p.dates.From})
 	counts(2, 0, 0, 0)
 
 	for _, nights := range []int{28, 120} { // only the second still needs a bed
-		p.do(p.lead, m.RecordArrival{
-			Facts:    m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.InstantOf(p.c.now.AddDate(0, 0, -100)), Airport: "LHR", Nights: nights},
-			Personal: m.Personal{Given: "Kofi", Family: "Ansah"},
+		p.do(p.lead, arrivals.RecordArrival{
+			Facts:    core.ArrivalFacts{Org: "RXX", Group: "nurse", At: core.InstantOf(p.c.now.AddDate(0, 0, -100)), Airport: "LHR", Nights: nights},
+			Personal: core.Personal{Given: "Kofi", Family: "Ansah"},
 		})
 	}
-	p.do(p.lead, m.RecordAnswers{Arrival: sharers[0], Buddy: m.WishYes})
+	p.do(p.lead, arrivals.RecordAnswers{Arrival: sharers[0], Buddy: core.WishYes})
 	counts(2, 0, 1, 1)
 
 	for late, want := range []int{0, 2} {
-		p.c.set(p.dates.To + m.Date(late))
+		p.c.set(p.dates.To + core.Date(late))
 		expect.Equal(t, checkHomeCounts(t, p.founder).MayHaveLeft, want)
 	}
 	p.c.set(p.dates.To + 15)
@@ -142,6 +148,6 @@ func TestRentIsInDoubtUntilAnArrivalAndAPayerAreRecorded(t *testing.T) {
 		return slices.ContainsFunc(checkHomeCounts(t, p.founder).ByTrust, is)
 	}
 	expect.Equal(t, anyTrust(func(t roster.Trust) bool { return t.Unchecked }), true)
-	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	p.do(p.lead, bookings.MarkArrived{Booking: p.booking, On: p.dates.From})
 	expect.Equal(t, anyTrust(func(t roster.Trust) bool { return t.NoPayer && !t.Unchecked }), true)
 }

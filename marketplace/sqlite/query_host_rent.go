@@ -7,11 +7,12 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 // HostRent implements [rentpaid.Source]. The host and their leads see all of it, and other leads what their own trust owes.
-func (s *Store) HostRent(ctx context.Context, host marketplace.ID) (all rentpaid.Amounts, err error) {
+func (s *Store) HostRent(ctx context.Context, host core.ID) (all rentpaid.Amounts, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		all, err = trialView{ctx, a}.HostRent(host)
 		if err != nil {
@@ -42,7 +43,7 @@ func (s *Store) OwnYear(ctx context.Context) (y rentpaid.Year, err error) {
 			earnings[amount.Booking] = e
 		}
 		for booking, e := range earnings {
-			y.Add(a.today.TaxYear(), e, rent.Of(booking))
+			y.Add(nights.TaxYear(a.today), e, rent.Of(booking))
 		}
 		return nil
 	})
@@ -50,14 +51,14 @@ func (s *Store) OwnYear(ctx context.Context) (y rentpaid.Year, err error) {
 }
 
 // ownEarnings returns the user's rent in this tax year by booking. Imported stays have the zero ID.
-func (a *asking) ownEarnings(ctx context.Context) (map[marketplace.ID]rentpaid.Earnings, error) {
+func (a *asking) ownEarnings(ctx context.Context) (map[core.ID]rentpaid.Earnings, error) {
 	stays, err := a.ledger(ctx, stayScope{host: &a.me.Person})
 	if err != nil {
 		return nil, err
 	}
-	all := map[marketplace.ID]rentpaid.Earnings{}
+	all := map[core.ID]rentpaid.Earnings{}
 	for _, s := range stays {
-		e, nights := all[s.Booking], s.Paid.Clip(a.today.TaxYear())
+		e, nights := all[s.Booking], s.Paid.Clip(nights.TaxYear(a.today))
 		if nights.Nights() <= 0 {
 			continue
 		}
@@ -82,17 +83,17 @@ func (a *asking) ownEarnings(ctx context.Context) (map[marketplace.ID]rentpaid.E
 }
 
 // HostRent is [Store.HostRent] within a query.
-func (v trialView) HostRent(host marketplace.ID) (rentpaid.Amounts, error) {
+func (v trialView) HostRent(host core.ID) (rentpaid.Amounts, error) {
 	return v.hostRent(host, false)
 }
 
 // UnsentRent includes the stays whose arrival nobody has recorded yet.
-func (x helpIndex) UnsentRent(host marketplace.ID) (marketplace.Date, error) {
+func (x helpIndex) UnsentRent(host core.ID) (core.Date, error) {
 	rent, err := trialView(x).hostRent(host, true)
 	return rent.FirstUnsent(), err
 }
 
-func (v trialView) hostRent(host marketplace.ID, withOverdue bool) (all rentpaid.Amounts, _ error) {
+func (v trialView) hostRent(host core.ID, withOverdue bool) (all rentpaid.Amounts, _ error) {
 	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
@@ -136,7 +137,7 @@ const onceOwnedBy = `owner IS NOT NULL AND EXISTS (SELECT 1 FROM main.booking b 
 	AND EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = room.room AND instr(e.body, ?1) AND instr(e.body, CAST('room.owner' AS BLOB)))`
 
 // roomsHostedBy includes rooms that a member may have hosted before.
-func (v trialView) roomsHostedBy(host marketplace.ID) (rooms []*marketplace.Room, _ error) {
+func (v trialView) roomsHostedBy(host core.ID) (rooms []*core.Room, _ error) {
 	condition := "room = (SELECT id FROM aggregate WHERE subject = ?1)"
 	if v.a.sys.Persons[host] != nil {
 		condition = hostedBy + " OR " + onceOwnedBy
@@ -147,7 +148,7 @@ func (v trialView) roomsHostedBy(host marketplace.ID) (rooms []*marketplace.Room
 		if err != nil {
 			return nil, err
 		}
-		if room.Facts.Supply == marketplace.SupplyHome { // any other room's rent goes to an organisation
+		if room.Facts.Supply == core.SupplyHome { // any other room's rent goes to an organisation
 			rooms = append(rooms, room)
 		}
 	}

@@ -4,18 +4,22 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // keptStays saves decoding every imported stay again for each query of a report.
 type keptStays struct {
 	revision int64
-	since    marketplace.Date
-	stays    []marketplace.Stay
+	since    core.Date
+	stays    []bookings.Stay
 }
 
 // importedStays returns the finished stays from lists. It may leave out those that ended before a date.
-func (a *asking) importedStays(ctx context.Context, since marketplace.Date) ([]marketplace.Stay, error) {
+func (a *asking) importedStays(ctx context.Context, since core.Date) ([]bookings.Stay, error) {
 	if a.revision == 0 { // within a command
 		return a.readImportedStays(ctx, since)
 	}
@@ -35,28 +39,28 @@ func (a *asking) importedStays(ctx context.Context, since marketplace.Date) ([]m
 	return copies, nil
 }
 
-func (a *asking) readImportedStays(ctx context.Context, since marketplace.Date) ([]marketplace.Stay, error) {
+func (a *asking) readImportedStays(ctx context.Context, since core.Date) ([]bookings.Stay, error) {
 	// A stay is imported after it has ended, so older entries need not be read.
-	earliest := int64(startOf(max(since, marketplace.MinDate))) * 1000 << 16
+	earliest := int64(startOf(max(since, core.MinDate))) * 1000 << 16
 	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?) AND +clock >= ?",
-		marketplace.StayImported{}.Kind(), earliest)
-	all := make([]marketplace.Statement, len(entries))
+		core.StayImported{}.Kind(), earliest)
+	all := make([]command.Statement, len(entries))
 	for i := range entries {
 		all[i].Entry = entries[i].entry
 	}
-	return marketplace.CountedStays(a.sys, all), err
+	return imports.CountedStays(a.sys, all), err
 }
 
 // onlyHostedBy keeps the imported stays that name a host, or name none and were in a room that is now theirs.
-func (a *asking) onlyHostedBy(ctx context.Context, host marketplace.ID, all []marketplace.Stay) ([]marketplace.Stay, error) {
-	rooms := map[marketplace.ID]bool{}
+func (a *asking) onlyHostedBy(ctx context.Context, host core.ID, all []bookings.Stay) ([]bookings.Stay, error) {
+	rooms := map[core.ID]bool{}
 	err := a.each(ctx, "SELECT id FROM room WHERE "+hostedBy, []any{host}, func(scan scanner) error {
-		var id marketplace.ID
+		var id core.ID
 		err := scan(&id)
 		rooms[id] = true
 		return err
 	})
-	return slices.DeleteFunc(all, func(s marketplace.Stay) bool {
+	return slices.DeleteFunc(all, func(s bookings.Stay) bool {
 		if s.HostID.IsZero() {
 			return !rooms[s.Room]
 		}
@@ -65,14 +69,14 @@ func (a *asking) onlyHostedBy(ctx context.Context, host marketplace.ID, all []ma
 }
 
 // describeImported is describe for a stay whose guest and room may have no record.
-func (a *asking) describeImported(ctx context.Context, s *marketplace.Stay) (err error) {
+func (a *asking) describeImported(ctx context.Context, s *bookings.Stay) (err error) {
 	s.Title = "Imported stay"
-	if a.mask != nil && slices.ContainsFunc(s.Persons, func(id marketplace.ID) bool { return slices.Contains(a.mask.guests, id) }) {
+	if a.mask != nil && slices.ContainsFunc(s.Persons, func(id core.ID) bool { return slices.Contains(a.mask.guests, id) }) {
 		s.Persons = nil
 		return nil
 	}
 	if s.Imported.Outcode != "" {
-		s.Title = marketplace.RoomWithOutcode(s.Title, s.Imported.Outcode)
+		s.Title = rooms.RoomWithOutcode(s.Title, s.Imported.Outcode)
 	}
 	s.Guest, _, err = a.arrivalNames(ctx, s.Persons[0])
 	return err

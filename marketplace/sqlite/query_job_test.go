@@ -9,25 +9,33 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var ctx = context.Background()
 
-func date(y int, m time.Month, d int) marketplace.Date { return marketplace.NewDate(y, m, d) }
+func date(y int, m time.Month, d int) core.Date { return core.NewDate(y, m, d) }
 
 // room is a room of the founder's own that is ready to go live, near the Royal Surrey County Hospital.
-func room(edit ...func(*marketplace.ListRoom)) marketplace.ListRoom {
-	c := marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -61}, Area: "Guildford", Bed: marketplace.BedDouble,
-			Bathroom: marketplace.BathroomPrivate, Shared: marketplace.SharedYes, Features: marketplace.Wifi | marketplace.Desk | marketplace.Lock,
-			Guards: marketplace.Furnished,
+func room(edit ...func(*rooms.ListRoom)) rooms.ListRoom {
+	c := rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -61}, Area: "Guildford", Bed: core.BedDouble,
+			Bathroom: core.BathroomPrivate, Shared: core.SharedYes, Features: core.Wifi | core.Desk | core.Lock,
+			Guards: core.Furnished,
 		},
-		Words:   marketplace.RoomWords{Title: "Quiet room near the hospital", Description: "On the second floor.", HouseRules: "No shoes indoors."},
-		Contact: marketplace.RoomContact{Phone: "01632 960123", DoorNotes: "The blue door.", Email: "host@example.org"},
-		Safety:  marketplace.RoomSafety{VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: date(2026, 10, 1), COAlarm: date(2026, 10, 1), Electrical: date(2025, 3, 1)},
+		Words:   rooms.RoomWords{Title: "Quiet room near the hospital", Description: "On the second floor.", HouseRules: "No shoes indoors."},
+		Contact: rooms.RoomContact{Phone: "01632 960123", DoorNotes: "The blue door.", Email: "host@example.org"},
+		Safety:  rooms.RoomSafety{VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: date(2026, 10, 1), COAlarm: date(2026, 10, 1), Electrical: date(2025, 3, 1)},
 		Week:    11000, Live: true,
 	}
 	for _, f := range edit {
@@ -37,21 +45,21 @@ func room(edit ...func(*marketplace.ListRoom)) marketplace.ListRoom {
 }
 
 // lodging is a room in a home of the founder's.
-func lodging(t testing.TB, s *sqlite.Store, edit ...func(*marketplace.ListRoom)) marketplace.ID {
+func lodging(t testing.TB, s *sqlite.Store, edit ...func(*rooms.ListRoom)) core.ID {
 	t.Helper()
-	home := do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU2 7XX"}).Began[0]
-	return do(t, s, room(append([]func(*marketplace.ListRoom){func(c *marketplace.ListRoom) { c.Facts.Home = home }}, edit...)...)).Began[0]
+	home := do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU2 7XX"}).Began[0]
+	return do(t, s, room(append([]func(*rooms.ListRoom){func(c *rooms.ListRoom) { c.Facts.Home = home }}, edit...)...)).Began[0]
 }
 
 // nurse is an arrival of the founder's organisation, at six in the morning.
-func nurse(on marketplace.Date, given, family string, edit ...func(*marketplace.RecordArrival)) marketplace.RecordArrival {
+func nurse(on core.Date, given, family string, edit ...func(*arrivals.RecordArrival)) arrivals.RecordArrival {
 	y, m, d := on.Time().Date()
-	c := marketplace.RecordArrival{
-		Facts: marketplace.ArrivalFacts{
-			Group: "nurse", Route: marketplace.RouteInternational, Airport: "LHR", Nights: 28,
-			At: marketplace.InstantOf(time.Date(y, m, d, 6, 5, 0, 0, marketplace.London)),
+	c := arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{
+			Group: "nurse", Route: core.RouteInternational, Airport: "LHR", Nights: 28,
+			At: core.InstantOf(time.Date(y, m, d, 6, 5, 0, 0, core.London)),
 		},
-		Personal: marketplace.Personal{Given: given, Family: family, Flight: "BA 076", Email: "nurse@example.org", Reference: "A001"},
+		Personal: core.Personal{Given: given, Family: family, Flight: "BA 076", Email: "nurse@example.org", Reference: "A001"},
 	}
 	for _, f := range edit {
 		f(&c)
@@ -69,56 +77,56 @@ func must[T any](t testing.TB) func(v T, err error) T {
 	}
 }
 
-func (c *clock) set(on marketplace.Date) { c.now = on.Time().Add(9 * time.Hour) }
+func (c *clock) set(on core.Date) { c.now = on.Time().Add(9 * time.Hour) }
 
 // The main job on one machine: listed, found, asked for, accepted, confirmed, lived in, counted.
 func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	s, c := found(t, capForEngland(t))
 	r := lodging(t, s)
 	arrival := do(t, s, nurse(date(2026, 12, 7), "Adaeze", "Nwosu")).Began[0]
-	stay := marketplace.Range{From: date(2026, 12, 7), To: date(2027, 1, 4)}
+	stay := core.Range{From: date(2026, 12, 7), To: date(2027, 1, 4)}
 
-	search := marketplace.RoomSearch{Dates: stay, Near: true, Lat: 51.2405, Lon: -0.6052, Features: marketplace.Wifi | marketplace.Desk, MaxWeek: 11500}
-	hits := must[[]marketplace.RoomHit](t)(s.FindRooms(ctx, search))
+	search := core.RoomSearch{Dates: stay, Near: true, Lat: 51.2405, Lon: -0.6052, Features: core.Wifi | core.Desk, MaxWeek: 11500}
+	hits := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, search))
 	if len(hits) != 1 || hits[0].Room != r || hits[0].Title != "Quiet room near the hospital" || hits[0].HostName != "Maya Okafor" ||
 		hits[0].CapWeek != 13866 || hits[0].AvgWeek != 15407 || hits[0].DistanceKM <= 0 || hits[0].DistanceKM > 2 || hits[0].Asked != 0 {
 		t.Fatalf("the search found %+v", hits)
 	}
-	today := must[marketplace.Today](t)(s.Today(ctx))
+	today := must[query.Today](t)(s.Today(ctx))
 	expect.Equal(t, today.TotalTasks, 0) // before anything is due
 	expect.Equal(t, today.FreeTonight, 1)
 
-	b := do(t, s, marketplace.RequestBooking{Room: r, Arrivals: []marketplace.ID{arrival}, Dates: stay, Note: "She lands at six."}).Began[0]
+	b := do(t, s, bookings.RequestBooking{Room: r, Arrivals: []core.ID{arrival}, Dates: stay, Note: "She lands at six."}).Began[0]
 	c.now = c.now.Add(time.Hour)
-	hits = must[[]marketplace.RoomHit](t)(s.FindRooms(ctx, search)) // a requested room stays available, and only others' requests count
+	hits = must[[]bookings.RoomHit](t)(s.FindRooms(ctx, search)) // a requested room stays available, and only others' requests count
 	expect.Len(t, hits, 1)
 	expect.Equal(t, hits[0].Asked, 0)
 	task := onlyTask(t, s)
-	expect.Equal(t, task.Kind, marketplace.TaskAnswerRequest)
+	expect.Equal(t, task.Kind, command.TaskAnswerRequest)
 	expect.Equal(t, task.About, b)
 	expect.Equal(t, task.Title, "Adaeze Nwosu would like to stay in your room from 7 December 2026 to 4 January 2027")
 	expect.NotEqual(t, task.Due, 0)
 	expect.Equal(t, task.Overdue, false)
-	do(t, s, marketplace.AcceptBooking{Booking: b})
-	expect.Len(t, must[[]marketplace.RoomHit](t)(s.FindRooms(ctx, search)), 0) // an accepted room is not found
-	expect.Equal(t, onlyTask(t, s).Kind, marketplace.TaskConfirmBooking)
-	d := must[marketplace.BookingDetail](t)(s.BookingDetail(ctx, b))
-	expect.Equal(t, d.State, marketplace.StateAccepted)
+	do(t, s, bookings.AcceptBooking{Booking: b})
+	expect.Len(t, must[[]bookings.RoomHit](t)(s.FindRooms(ctx, search)), 0) // an accepted room is not found
+	expect.Equal(t, onlyTask(t, s).Kind, command.TaskConfirmBooking)
+	d := must[bookings.BookingDetail](t)(s.BookingDetail(ctx, b))
+	expect.Equal(t, d.State, core.StateAccepted)
 	expect.Equal(t, d.Total, 44000)
 	expect.Equal(t, d.KeptHere, true)
 	expect.Equal(t, d.KeeperName, "Maya Okafor")
 	expect.Equal(t, d.Note, "She lands at six.")
 	expect.Equal(t, d.Names, []string{"Adaeze Nwosu"})
 	expect.Equal(t, d.LeadName, "Maya Okafor")
-	expect.Equal(t, slices.Contains(d.Actions, marketplace.ActConfirm), true)
-	do(t, s, marketplace.ConfirmBooking{Booking: b})
-	do(t, s, marketplace.WriteLetter{About: b, Text: "Who meets her at the door?"})
-	d = must[marketplace.BookingDetail](t)(s.BookingDetail(ctx, b))
+	expect.Equal(t, slices.Contains(d.Actions, core.ActConfirm), true)
+	do(t, s, bookings.ConfirmBooking{Booking: b})
+	do(t, s, bookings.WriteLetter{About: b, Text: "Who meets her at the door?"})
+	d = must[bookings.BookingDetail](t)(s.BookingDetail(ctx, b))
 	expect.Equal(t, d.Address, "1 Mill Lane, Guildford GU2 7XX")
 	expect.Equal(t, d.Phone, "01632 960123")
 	expect.Equal(t, d.DoorNotes, "The blue door.")
 	expect.Equal(t, d.HostEmail, "host@example.org")
-	if d.RTRFrom != date(2026, 11, 9) || !d.RTRNeeded || d.Occupier != marketplace.SharedYes {
+	if d.RTRFrom != date(2026, 11, 9) || !d.RTRNeeded || d.Occupier != core.SharedYes {
 		t.Fatalf("right to rent from %s, needed %v; shared %v", d.RTRFrom, d.RTRNeeded, d.Occupier)
 	}
 	expect.AtLeast(t, len(d.Steps), 3)
@@ -127,69 +135,69 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	if d.RecordedBy != "Maya Okafor" {
 		t.Errorf("%q wrote the host's yes down", d.RecordedBy)
 	}
-	thread := must[[]marketplace.Letter](t)(s.Thread(ctx, b))
+	thread := must[[]bookings.Letter](t)(s.Thread(ctx, b))
 	expect.Len(t, thread, 1)
 	expect.Equal(t, thread[0].Text, "Who meets her at the door?")
 	expect.Equal(t, thread[0].Mine, true)
 	expect.Equal(t, thread[0].From, "Maya Okafor")
-	expect.Len(t, must[[]marketplace.Letter](t)(s.Thread(ctx, r)), 0)
+	expect.Len(t, must[[]bookings.Letter](t)(s.Thread(ctx, r)), 0)
 
 	c.set(date(2026, 12, 8))
 	kinds := taskKinds(t, s)
-	if !slices.Equal(kinds, []marketplace.TaskKind{marketplace.TaskJourneySteps, marketplace.TaskRightToRent, "back_up_work", marketplace.TaskMarkArrived}) {
+	if !slices.Equal(kinds, []core.TaskKind{arrivals.TaskJourneySteps, command.TaskRightToRent, "back_up_work", command.TaskMarkArrived}) {
 		t.Fatalf("on the day after the first night the tasks are %v", kinds)
 	}
-	do(t, s, marketplace.MarkArrived{Booking: b, On: date(2026, 12, 7)})
+	do(t, s, bookings.MarkArrived{Booking: b, On: date(2026, 12, 7)})
 	do(t, s, seen{r, b, date(2026, 12, 8)})
 	c.set(date(2026, 12, 20))
-	today = must[marketplace.Today](t)(s.Today(ctx))
-	expect.Equal(t, taskKinds(t, s), []marketplace.TaskKind{marketplace.TaskJourneySteps, "back_up_work"}) // only her call
-	expect.NoError(t, s.NoteBackup(ctx, marketplace.Ref{Device: s.Device(), Seq: sure(s.Length(ctx))}))
+	today = must[query.Today](t)(s.Today(ctx))
+	expect.Equal(t, taskKinds(t, s), []core.TaskKind{arrivals.TaskJourneySteps, "back_up_work"}) // only her call
+	expect.NoError(t, s.NoteBackup(ctx, core.Ref{Device: s.Device(), Seq: sure(s.Length(ctx))}))
 	expect.Equal(t, today.StayingNow, 1)
 	expect.Equal(t, today.FreeTonight, 0)
 	expect.Equal(t, today.NightsMonth, 13)
-	rows := must[[]marketplace.NightsRow](t)(s.Nights(ctx, marketplace.NightsFilter{By: marketplace.ByMonth}))
+	rows := must[[]nights.NightsRow](t)(s.Nights(ctx, nights.NightsFilter{By: nights.ByMonth}))
 	expect.Len(t, rows, 2)
 	expect.Equal(t, rows[0].Nights, 13)
 	expect.Equal(t, rows[0].Planned, 12)
 	expect.Equal(t, rows[1].Planned, 3)
 	expect.Equal(t, rows[0].People, 1)
 	expect.Equal(t, rows[0].Saving, 13*(15407-11000)/7)
-	stays := must[[]marketplace.Stay](t)(s.Stays(ctx, marketplace.NightsFilter{WithMonth: date(2026, 12, 1)}))
+	stays := must[[]bookings.Stay](t)(s.Stays(ctx, nights.NightsFilter{WithMonth: date(2026, 12, 1)}))
 	expect.Len(t, stays, 1)
 	expect.Equal(t, stays[0].Booking, b)
 	expect.Equal(t, stays[0].Room, r)
 	expect.Equal(t, stays[0].Guest, "Adaeze Nwosu")
 	expect.Equal(t, stays[0].Paid.Nights(), 13)
 	expect.Equal(t, stays[0].Title, "Quiet room near the hospital")
-	years := must[[]marketplace.HostYear](t)(s.HostYears(ctx, marketplace.ID{}))
+	years := must[[]nights.HostYear](t)(s.HostYears(ctx, core.ID{}))
 	expect.Len(t, years, 1)
 	expect.Equal(t, years[0].Year, "2026-27")
 	expect.Equal(t, years[0].Expected, 44000)
 	expect.Equal(t, years[0].Limit, 750000)
 	c.set(date(2027, 1, 4))
-	expect.Equal(t, taskKinds(t, s), []marketplace.TaskKind{ // on the last morning, with her first call and the one after 4 weeks
-		"no_next_home", marketplace.TaskJourneySteps, "rent_has_no_payer", marketplace.TaskJourneySteps, marketplace.TaskMarkLeft,
+	expect.Equal(t, taskKinds(t, s), []core.TaskKind{ // on the last morning, with her first call and the one after 4 weeks
+		"no_next_home", arrivals.TaskJourneySteps, "rent_has_no_payer", arrivals.TaskJourneySteps, command.TaskMarkLeft,
 	})
-	do(t, s, marketplace.MarkLeft{Booking: b})
-	row := onlyBooking(t, s, marketplace.BookingFilter{})
-	expect.Equal(t, row.State, marketplace.StateCompleted)
+	do(t, s, bookings.MarkLeft{Booking: b})
+	row := onlyBooking(t, s, bookings.BookingFilter{})
+	expect.Equal(t, row.State, core.StateCompleted)
 	expect.Equal(t, row.LeftOn, date(2027, 1, 4))
 	expect.Equal(t, row.RTRSeen, true)
 }
 
-func onlyTask(t *testing.T, s *sqlite.Store) marketplace.Task {
+func onlyTask(t *testing.T, s *sqlite.Store) command.Task {
 	t.Helper()
-	today := must[marketplace.Today](t)(s.Today(ctx))
+	today := must[query.Today](t)(s.Today(ctx))
 	expect.Len(t, today.Tasks, 1)
 	expect.Equal(t, today.TotalTasks, 1)
 	return today.Tasks[0]
 }
 
-func taskKinds(t *testing.T, s *sqlite.Store) []marketplace.TaskKind {
+func taskKinds(t *testing.T, s *sqlite.Store) []core.TaskKind {
 	t.Helper()
-	var kinds []marketplace.TaskKind
-	for _, task := range must[marketplace.Today](t)(s.Today(ctx)).Tasks {
+	var kinds []core.TaskKind
+	for _, task := range must[query.Today](t)(s.Today(ctx)).Tasks {
 		kinds = append(kinds, task.Kind)
 		if task.Title == "" || task.Detail == "" || strings.Contains(task.Title, "%!") || strings.Contains(task.Detail, "%!") {
 			t.Errorf("the words of %s are %q, %q", task.Kind, task.Title, task.Detail)
@@ -198,9 +206,9 @@ func taskKinds(t *testing.T, s *sqlite.Store) []marketplace.TaskKind {
 	return kinds
 }
 
-func onlyBooking(t *testing.T, s *sqlite.Store, f marketplace.BookingFilter) marketplace.BookingRow {
+func onlyBooking(t *testing.T, s *sqlite.Store, f bookings.BookingFilter) bookings.BookingRow {
 	t.Helper()
-	rows := must[[]marketplace.BookingRow](t)(s.Bookings(ctx, f))
+	rows := must[[]bookings.BookingRow](t)(s.Bookings(ctx, f))
 	n := must[int](t)(s.CountBookings(ctx, f))
 	if len(rows) != 1 || n != 1 {
 		t.Fatalf("one booking was expected, not %d (counted %d)", len(rows), n)
@@ -210,53 +218,53 @@ func onlyBooking(t *testing.T, s *sqlite.Store, f marketplace.BookingFilter) mar
 
 // seen records a right to rent check.
 type seen struct {
-	room, booking marketplace.ID
-	on            marketplace.Date
+	room, booking core.ID
+	on            core.Date
 }
 
-func (c seen) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	return []marketplace.Draft{{Subject: c.room, Fact: &marketplace.RightToRentSeen{Booking: c.booking, On: c.on, By: v.Actor().Person}}}, nil
+func (c seen) Decide(v command.View) ([]core.Draft, error) {
+	return []core.Draft{{Subject: c.room, Fact: &core.RightToRentSeen{Booking: c.booking, On: c.on, By: v.Actor().Person}}}, nil
 }
 
 // An id that nothing goes by is an error with a sentence, an empty list is not.
 func TestNothingHere(t *testing.T) {
 	s, _ := found(t)
-	none := marketplace.ID{1, 2, 3}
+	none := core.ID{1, 2, 3}
 	for name, ask := range map[string]func() error{
 		"room":    func() error { _, err := s.RoomDetail(ctx, none); return err },
 		"booking": func() error { _, err := s.BookingDetail(ctx, none); return err },
 		"arrival": func() error { _, err := s.ArrivalDetail(ctx, none); return err },
 		"offer":   func() error { _, err := s.OfferDetail(ctx, none); return err },
-		"photo":   func() error { _, err := s.Photo(ctx, marketplace.BlobID{1}); return err },
+		"photo":   func() error { _, err := s.Photo(ctx, core.BlobID{1}); return err },
 	} {
-		if err := ask(); !errors.Is(err, marketplace.ErrNotFound) || !strings.Contains(marketplace.Sentence(err), name) {
+		if err := ask(); !errors.Is(err, core.ErrNotFound) || !strings.Contains(core.Sentence(err), name) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	for name, count := range map[string]func() (int, error){
-		"rooms": func() (int, error) { r, err := s.Rooms(ctx, marketplace.RoomFilter{}); return len(r), err },
+		"rooms": func() (int, error) { r, err := s.Rooms(ctx, rooms.RoomFilter{}); return len(r), err },
 		"found": func() (int, error) {
-			r, err := s.FindRooms(ctx, marketplace.RoomSearch{Near: true, Lat: 51})
+			r, err := s.FindRooms(ctx, core.RoomSearch{Near: true, Lat: 51})
 			return len(r), err
 		},
 		"bookings": func() (int, error) {
-			r, err := s.Bookings(ctx, marketplace.BookingFilter{Mine: true})
+			r, err := s.Bookings(ctx, bookings.BookingFilter{Mine: true})
 			return len(r), err
 		},
 		"arrivals": func() (int, error) {
-			r, err := s.Arrivals(ctx, marketplace.ArrivalFilter{Sort: "name"})
+			r, err := s.Arrivals(ctx, guests.ArrivalFilter{Sort: "name"})
 			return len(r), err
 		},
-		"offers": func() (int, error) { r, err := s.Offers(ctx, marketplace.OfferFilter{}); return len(r), err },
+		"offers": func() (int, error) { r, err := s.Offers(ctx, volunteers.OfferFilter{}); return len(r), err },
 		"pairings": func() (int, error) {
-			r, err := s.Pairings(ctx, marketplace.PairingFilter{Mine: true})
+			r, err := s.Pairings(ctx, volunteers.PairingFilter{Mine: true})
 			return len(r), err
 		},
 		"nights": func() (int, error) {
-			r, err := s.Nights(ctx, marketplace.NightsFilter{By: marketplace.ByMonth})
+			r, err := s.Nights(ctx, nights.NightsFilter{By: nights.ByMonth})
 			return len(r), err
 		},
-		"stays":  func() (int, error) { r, err := s.Stays(ctx, marketplace.NightsFilter{}); return len(r), err },
+		"stays":  func() (int, error) { r, err := s.Stays(ctx, nights.NightsFilter{}); return len(r), err },
 		"homes":  func() (int, error) { r, err := s.Homes(ctx); return len(r), err },
 		"audit":  func() (int, error) { r, err := s.Audit(ctx); return len(r), err },
 		"thread": func() (int, error) { r, err := s.Thread(ctx, none); return len(r), err },

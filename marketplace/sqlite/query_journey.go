@@ -4,30 +4,34 @@ import (
 	"cmp"
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Journey returns an arrival's steps, team, answers and next home.
-func (s *Store) Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error) {
-	return get(ctx, s.ask, func(a *asking) (marketplace.Journey, error) {
+func (s *Store) Journey(ctx context.Context, id core.ID) (arrivals.Journey, error) {
+	return get(ctx, s.ask, func(a *asking) (arrivals.Journey, error) {
 		if err := a.requireArrival(ctx, id); err != nil {
-			return marketplace.Journey{}, err
+			return arrivals.Journey{}, err
 		}
 		return a.journey(ctx, id, true)
 	})
 }
 
 // template returns the steps for those who land with an organisation on a day.
-func (a *asking) template(ctx context.Context, org string, lands marketplace.Date) (marketplace.Template, error) {
+func (a *asking) template(ctx context.Context, org string, lands core.Date) (arrivals.Template, error) {
 	all, err := a.journeySets(ctx)
 	key := templateKey{org, lands}
 	if err != nil || a.templates[key] != nil {
 		return a.templates[key], err
 	}
-	a.templates[key] = marketplace.StepsOf(a.sys, all, org, lands).Template
+	a.templates[key] = arrivals.StepsOf(a.sys, all, org, lands).Template
 	words, err := a.paragraphs(ctx, org)
-	if words.For(org, marketplace.TopicVisa, marketplace.English) != nil {
+	if words.For(org, arrivals.TopicVisa, command.English) != nil {
 		a.templates[key] = a.templates[key].WithVisaPromise()
 	}
 	return a.templates[key], err
@@ -35,10 +39,10 @@ func (a *asking) template(ctx context.Context, org string, lands marketplace.Dat
 
 type templateKey struct {
 	org   string
-	lands marketplace.Date
+	lands core.Date
 }
 
-func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j marketplace.Journey, err error) {
+func (a *asking) journey(ctx context.Context, id core.ID, unseal bool) (j arrivals.Journey, err error) {
 	in, err := a.planInput(ctx, id)
 	if err != nil {
 		return j, err
@@ -62,10 +66,10 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 	if err = a.fillBedNews(ctx, guest); err != nil {
 		return j, err
 	}
-	if j, err = marketplace.JourneyOf(in); err == nil && unseal {
-		j.NotShared, err = in.Arrival.NotSharedWith(trialView{ctx, a})
+	if j, err = arrivals.JourneyOf(in); err == nil && unseal {
+		j.NotShared, err = arrivals.NotSharedWith(in.Arrival, trialView{ctx, a})
 	}
-	name := func(person marketplace.ID, into *string) {
+	name := func(person core.ID, into *string) {
 		if err == nil && !person.IsZero() {
 			*into, err = a.person(ctx, person)
 		}
@@ -74,12 +78,12 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 		member := &j.Team[i]
 		name(member.Person, &member.Name)
 		if err == nil && member.Contact != "" {
-			var history marketplace.ContactHistory
+			var history members.ContactHistory
 			history, err = a.contactHistory(ctx, member.Person)
 			history.Correct(member)
 		}
 	}
-	if lead := &j.Team[marketplace.TeamLead]; err == nil && lead.Contact != "" && in.Arrival.Pastoral() == a.me.Person {
+	if lead := &j.Team[core.TeamLead]; err == nil && lead.Contact != "" && in.Arrival.Pastoral() == a.me.Person {
 		err = a.correctForPastoral(ctx, id, lead)
 	}
 	for i := range j.NotShared {
@@ -92,20 +96,20 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 }
 
 // journeyBeds returns the bookings of each arrival, ordered by id.
-func (a *asking) journeyBeds(ctx context.Context, arrivals ...marketplace.ID) (map[marketplace.ID][]marketplace.JourneyBed, error) {
-	all := make(map[marketplace.ID][]marketplace.JourneyBed, len(arrivals))
+func (a *asking) journeyBeds(ctx context.Context, theArrivals ...core.ID) (map[core.ID][]arrivals.JourneyBed, error) {
+	all := make(map[core.ID][]arrivals.JourneyBed, len(theArrivals))
 	stopped, err := a.stoppedRooms(ctx)
 	if err != nil {
 		return nil, err
 	}
-	var bed marketplace.JourneyBed
+	var bed arrivals.JourneyBed
 	var room int64
 	err = eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room,
 			b.accepted_at, r.outcode, b.rent_at, ifnull(b.host, b.owner), r.home, r.safety_dated = 0
 		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
-		[]any{list(arrivals), marketplace.SupplyHome}, func(i int, planned marketplace.PlannedBed) {
+		[]any{list(theArrivals), core.SupplyHome}, func(i int, planned command.PlannedBed) {
 			bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.LeftOn.IsZero()
-			all[arrivals[i]] = append(all[arrivals[i]], bed)
+			all[theArrivals[i]] = append(all[theArrivals[i]], bed)
 		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Accepted, &bed.Outcode, &bed.RentChanged, &bed.Host, &bed.Home,
 		&bed.Undated)
 	for _, beds := range all {
@@ -119,11 +123,11 @@ func (a *asking) journeyBeds(ctx context.Context, arrivals ...marketplace.ID) (m
 }
 
 // journeyPairings returns the pairings of each arrival, ordered by id.
-func (a *asking) journeyPairings(ctx context.Context, arrivals ...marketplace.ID) (map[marketplace.ID][]marketplace.JourneyPairing, error) {
+func (a *asking) journeyPairings(ctx context.Context, theArrivals ...core.ID) (map[core.ID][]arrivals.JourneyPairing, error) {
 	const contacts = "FROM contact c WHERE c.pairing = p.pairing"
 	const heard = "(SELECT ifnull(max(happened), 0) " + contacts + " AND how <> ?2)"
 	type row struct {
-		marketplace.JourneyPairing
+		arrivals.JourneyPairing
 		guest int
 		title string
 	}
@@ -133,26 +137,26 @@ func (a *asking) journeyPairings(ctx context.Context, arrivals ...marketplace.ID
 			iif(p.state = {pairing: accepted}, 0, max(p.stopped_at, p.called_off)),
 			iif(o.kind IN ({help: mentor, coach}), (SELECT value FROM text WHERE entry = o.text_entry AND field = {field: title}), '')
 		FROM json_each(?1) j CROSS JOIN pairing p ON p.arrival = unhex(j.value) CROSS JOIN offer o ON o.offer = p.offer ORDER BY p.id`,
-		[]any{list(arrivals), marketplace.ContactMissed}, func(p *row) []any {
+		[]any{list(theArrivals), core.ContactMissed}, func(p *row) []any {
 			return []any{
 				&p.guest, &p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.Answered, &p.Noted, &p.By,
 				&p.Gone, &p.Volunteer, &p.Kind, &p.Heard, &p.Tried, &p.Logged, &p.Dropped, &p.title,
 			}
 		})
-	all := map[marketplace.ID][]marketplace.JourneyPairing{}
+	all := map[core.ID][]arrivals.JourneyPairing{}
 	for i := 0; i < len(rows) && err == nil; i++ {
 		p := &rows[i]
-		p.Confidential = marketplace.IsConfidentialHelp(p.title)
-		if p.State == marketplace.PairingAccepted || p.State == marketplace.PairingAsked {
+		p.Confidential = volunteers.IsConfidentialHelp(p.title)
+		if p.State == core.PairingAccepted || p.State == core.PairingAsked {
 			p.Stopped, err = safety.Guards{}.IsStopped(trialView{ctx, a}, p.Volunteer)
 		}
-		all[arrivals[p.guest]] = append(all[arrivals[p.guest]], p.JourneyPairing)
+		all[theArrivals[p.guest]] = append(all[theArrivals[p.guest]], p.JourneyPairing)
 	}
 	return all, err
 }
 
 // newcomer returns an arrival's name, or the alias where that is sealed for others.
-func (a *asking) newcomer(ctx context.Context, id marketplace.ID) (string, error) {
+func (a *asking) newcomer(ctx context.Context, id core.ID) (string, error) {
 	if arrival := a.folded[id]; arrival != nil {
 		fields, err := arrival.OpenedBy(a.me, a.open(ctx))
 		if name := nameIn(fields); err != nil || name != "" {
@@ -168,7 +172,7 @@ func (a *asking) newcomer(ctx context.Context, id marketplace.ID) (string, error
 }
 
 // pastoralCopy returns an arrival's sealed fields for its pastoral person; nil for anybody else.
-func (a *asking) pastoralCopy(ctx context.Context, id marketplace.ID) (map[marketplace.Field]string, error) {
+func (a *asking) pastoralCopy(ctx context.Context, id core.ID) (map[core.Field]string, error) {
 	if mine, err := one(ctx, a, "SELECT 1 FROM arrival WHERE arrival = "+numberOf+" AND pastoral = ?", []any{id, a.me.Person}, nil); !mine {
 		return nil, err
 	}

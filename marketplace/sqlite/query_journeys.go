@@ -4,13 +4,17 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // journeyScope chooses among the journeys under way.
 type journeyScope struct {
-	marketplace.GapFilter
+	arrivals.GapFilter
 	withGaps  bool // also those that nobody has begun, and the gaps of each
 	everyOrg  bool // also those that are not in the user's care, begun or not
 	allInCare bool // count everyone as in the user's care
@@ -23,8 +27,8 @@ type traveller struct {
 	inCare, booked, paired bool
 	hasSentBill            bool
 	maySendPack            bool // this is their whole journey, from which a pack is marked as sent
-	beds                   []marketplace.JourneyBed
-	pairings               []marketplace.JourneyPairing
+	beds                   []arrivals.JourneyBed
+	pairings               []arrivals.JourneyPairing
 }
 
 // readJourneys reads the journeys of arrivals and of colleagues.
@@ -96,12 +100,12 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, scope jo
 }
 
 // fillJourneyGaps keeps the gaps that apply now, as the user knows them.
-func (a *asking) fillJourneyGaps(ctx context.Context, j *taskrows.Journey, stored map[int64][]marketplace.Gap) {
+func (a *asking) fillJourneyGaps(ctx context.Context, j *taskrows.Journey, stored map[int64][]command.Gap) {
 	gaps, isRead := stored[j.Row]
 	if !isRead {
 		gaps = j.Gaps
 	}
-	j.Gaps = slices.DeleteFunc(gaps, func(g marketplace.Gap) bool { return g.Shows.Until <= a.now || !g.Holds.Has(a.now) })
+	j.Gaps = slices.DeleteFunc(gaps, func(g command.Gap) bool { return g.Shows.Until <= a.now || !g.Holds.Has(a.now) })
 	if p := a.plans.rechecked[j.Arrival]; p != nil {
 		j.Gaps = a.gapsForLeads(j.Org, p.gaps)
 	}
@@ -121,8 +125,8 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 	if err != nil {
 		return nil, err
 	}
-	near := marketplace.RemindedDays(sets, a.today)
-	near.To = max(near.To, a.today+marketplace.Date(max(scope.Within, marketplace.BedAhead))+2) // an early landing needs the night before
+	near := arrivals.RemindedDays(sets, a.today)
+	near.To = max(near.To, a.today+core.Date(max(scope.Within, guests.BedAhead))+2) // an early landing needs the night before
 	const (
 		inCare         = "iif(?3 <> '', a.org = ?3, ?15 OR a.org IN " + myTrusts + " OR ?4 IN (a.lead, a.pastoral))"
 		hasOngoingHelp = `EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
@@ -142,9 +146,9 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		OR a.id IN (SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early}) AND b.ends >= ?11
 			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= ?13))`
-	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps || scope.everyOrg,
-		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead,
-		startOf(a.today-marketplace.BuddyDays), scope.allInCare, callsFrom)
+	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-guests.JourneyLasts), scope.everyOrg, scope.withGaps || scope.everyOrg,
+		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+arrivals.MoveOnAhead,
+		startOf(a.today-volunteers.BuddyDays), scope.allInCare, callsFrom)
 	return a.travellersWhere(ctx, inCare, `
 		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasOngoingHelp+` OR `+lostBuddy+` OR ?7 AND CASE
 			WHEN a.at >= ?10 THEN `+broken+` OR a.arrival IN (SELECT a.arrival FROM arrival a
@@ -167,7 +171,7 @@ func (a *asking) travellersWhere(ctx context.Context, inCare, condition string, 
 
 // prepareJourneys reads what journeyInput needs for many people at once.
 func (a *asking) prepareJourneys(ctx context.Context, people []traveller) error {
-	var booked, paired []marketplace.ID
+	var booked, paired []core.ID
 	for _, p := range people {
 		if p.booked {
 			booked = append(booked, p.id)
@@ -190,8 +194,8 @@ func (a *asking) prepareJourneys(ctx context.Context, people []traveller) error 
 	return a.foldArrivals(ctx, people)
 }
 
-func (a *asking) journeyInput(ctx context.Context, p traveller) (in marketplace.JourneyInput, err error) {
-	in = marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now, Arrival: a.folded[p.id]}
+func (a *asking) journeyInput(ctx context.Context, p traveller) (in arrivals.JourneyInput, err error) {
+	in = arrivals.JourneyInput{System: a.sys, Reader: a.me, Now: a.now, Arrival: a.folded[p.id]}
 	in.Beds, in.Pairings = p.beds, p.pairings
 	if p.inCare {
 		in.Open = a.open(ctx)

@@ -8,7 +8,9 @@ import (
 	"slices"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Most people on a long list have no volunteer or open request. Their brief journeys only change with their own record,
@@ -17,31 +19,31 @@ import (
 // journeyBasis is what such a journey depends on, apart from the arrival's fold and beds.
 type journeyBasis struct {
 	members  int64 // the revision of the system
-	reader   marketplace.Actor
-	today    marketplace.Date
+	reader   core.Actor
+	today    core.Date
 	calls    callDays
 	steps    string // the statements that choose them
 	packText int    // how many statements there are, because one step follows them
 
-	onlyStarted bool // see [marketplace.JourneyInput]
+	onlyStarted bool // see [arrivals.JourneyInput]
 }
 
 // keptJourney is shared by queries, which must not change it.
 type keptJourney struct {
 	basis   journeyBasis
-	beds    []marketplace.JourneyBed
+	beds    []arrivals.JourneyBed
 	opened  []openedEntry
-	journey *marketplace.Journey
-	gaps    func() []marketplace.Gap // if nothing has been booked or asked for
+	journey *arrivals.Journey
+	gaps    func() []command.Gap // if nothing has been booked or asked for
 }
 
 type openedEntry struct {
-	ref    marketplace.Ref
-	fields map[marketplace.Field]string
+	ref    core.Ref
+	fields map[core.Field]string
 }
 
 // holds also opens the sealed details again, because they may have been erased or shared since.
-func (k *keptJourney) holds(basis journeyBasis, in *marketplace.JourneyInput) bool {
+func (k *keptJourney) holds(basis journeyBasis, in *arrivals.JourneyInput) bool {
 	if k == nil || k.basis != basis || !slices.Equal(k.beds, in.Beds) {
 		return false
 	}
@@ -54,7 +56,7 @@ func (k *keptJourney) holds(basis journeyBasis, in *marketplace.JourneyInput) bo
 }
 
 // keptRefs lists the sealed details that holds will open.
-func (a *asking) keptRefs(people []traveller) (refs []marketplace.Ref) {
+func (a *asking) keptRefs(people []traveller) (refs []core.Ref) {
 	for i := range people {
 		if fold, _ := a.keptFolds().get(people[i].id); fold.brief != nil {
 			for _, e := range fold.brief.opened {
@@ -89,8 +91,8 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 	basis.onlyStarted = basis.onlyStarted && !in.Arrival.JourneyBegun() // or it makes no difference
 	in.Brief, in.OnlyStarted = true, basis.onlyStarted
 	fold, _ := a.keptFolds().get(p.id)
-	mayExpire := slices.ContainsFunc(p.beds, func(b marketplace.JourneyBed) bool {
-		return b.State.In(marketplace.StateRequested, marketplace.StateAccepted)
+	mayExpire := slices.ContainsFunc(p.beds, func(b arrivals.JourneyBed) bool {
+		return b.State.In(core.StateRequested, core.StateAccepted)
 	})
 	standsAlone := !mayExpire && !p.paired && len(in.Misfits)+len(in.Imported)+len(in.KeptAway) == 0
 	keep := standsAlone && a.revision != 0 && fold.foldKey == p.foldKey
@@ -103,7 +105,7 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 	}
 	var opened []openedEntry
 	if open := in.Open; open != nil {
-		in.Open = func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+		in.Open = func(ref core.Ref) (map[core.Field]string, error) {
 			keep = keep && a.mask == nil // erasure only clears the store's own folds
 			fields, err := open(ref)
 			if !slices.ContainsFunc(opened, func(e openedEntry) bool { return e.ref == ref }) {
@@ -112,9 +114,9 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 			return fields, err
 		}
 	}
-	j, err := marketplace.JourneyOf(in)
+	j, err := arrivals.JourneyOf(in)
 	arrival := in.Arrival
-	gaps := sync.OnceValue(func() []marketplace.Gap { return marketplace.GapsOf(arrival, nil, nil) })
+	gaps := sync.OnceValue(func() []command.Gap { return arrivals.GapsOf(arrival, nil, nil) })
 	made := &keptJourney{basis, p.beds, opened, &j, gaps}
 	if err == nil && keep {
 		*kept = made

@@ -6,13 +6,17 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // keeper describes the keeper of a room or offer. owner is the room's host, if any.
-func (a *asking) keeper(ctx context.Context, id marketplace.DeviceID, owner marketplace.ID) (marketplace.KeeperRow, error) {
-	k := marketplace.KeeperRow{Device: id, Here: id == a.self && !a.self.IsZero()}
+func (a *asking) keeper(ctx context.Context, id core.DeviceID, owner core.ID) (command.KeeperRow, error) {
+	k := command.KeeperRow{Device: id, Here: id == a.self && !a.self.IsZero()}
 	d := a.sys.Devices[id]
 	if d == nil {
 		k.Revoked = admissionOf(a.sys, id) == AdmissionRevoked
@@ -34,7 +38,7 @@ func (a *asking) keeper(ctx context.Context, id marketplace.DeviceID, owner mark
 	}
 	receipt, err := readNote[delivery.Receipt](ctx, a, settingReceipt+id.String())
 	if receipt.What.Route.UsesFiles() { // such a computer is never seen on the network
-		k.Seen = max(k.Seen, min(marketplace.Instant(receipt.What.Heard), a.now))
+		k.Seen = max(k.Seen, min(core.Instant(receipt.What.Heard), a.now))
 	}
 	if a.hidesLastSeen(d.Person, k.AlwaysOn) {
 		k.Seen, k.SeenHidden = 0, true
@@ -43,17 +47,17 @@ func (a *asking) keeper(ctx context.Context, id marketplace.DeviceID, owner mark
 }
 
 // Keeper lets a command say whose computer it waits for.
-func (x helpIndex) Keeper(id marketplace.DeviceID) (marketplace.KeeperRow, error) {
-	return x.a.keeper(x.ctx, id, marketplace.ID{})
+func (x helpIndex) Keeper(id core.DeviceID) (command.KeeperRow, error) {
+	return x.a.keeper(x.ctx, id, core.ID{})
 }
 
 // lastActive returns the later of a device's last contact and its newest entry, and whether it claims to be always on.
-func (a *asking) lastActive(ctx context.Context, id marketplace.DeviceID) (at marketplace.Instant, alwaysOn bool, err error) {
+func (a *asking) lastActive(ctx context.Context, id core.DeviceID) (at core.Instant, alwaysOn bool, err error) {
 	at, alwaysOn, err = a.lastContact(ctx, id)
 	if err != nil || id == a.self {
 		return at, alwaysOn, err
 	}
-	var newest marketplace.Clock
+	var newest core.Clock
 	if _, err = one(ctx, a, `SELECT clock FROM device WHERE key = ?`, []any{id}, &newest); newest.Instant() <= a.now {
 		at = max(at, newest.Instant())
 	}
@@ -61,7 +65,7 @@ func (a *asking) lastActive(ctx context.Context, id marketplace.DeviceID) (at ma
 }
 
 // seen is like lastActive, but zero without any contact. By entries alone, a host who only reads would look absent.
-func (a *asking) seen(ctx context.Context, id marketplace.DeviceID) (marketplace.Instant, bool, error) {
+func (a *asking) seen(ctx context.Context, id core.DeviceID) (core.Instant, bool, error) {
 	if at, alwaysOn, err := a.lastContact(ctx, id); err != nil || at.IsZero() {
 		return at, alwaysOn, err
 	}
@@ -69,28 +73,28 @@ func (a *asking) seen(ctx context.Context, id marketplace.DeviceID) (marketplace
 }
 
 // lastContact returns when the device was last seen on the network, and whether it claims to be always on.
-func (a *asking) lastContact(ctx context.Context, id marketplace.DeviceID) (at marketplace.Instant, alwaysOn bool, err error) {
+func (a *asking) lastContact(ctx context.Context, id core.DeviceID) (at core.Instant, alwaysOn bool, err error) {
 	_, err = one(ctx, a, `SELECT coalesce(max(at), 0), coalesce(max(always_on), 0) FROM address WHERE device = ?`, []any{id}, &at, &alwaysOn)
 	return at, alwaysOn, err
 }
 
 // turn says which person or device a booking is waiting for.
-func (a *asking) turn(ctx context.Context, r *marketplace.Room, b *marketplace.Booking) (marketplace.Turn, error) {
-	s := marketplace.Turn{For: r.WaitsFor(a.sys, b, a.now)}
+func (a *asking) turn(ctx context.Context, r *core.Room, b *core.Booking) (rooms.Turn, error) {
+	s := rooms.Turn{For: r.WaitsFor(a.sys, b, a.now)}
 	var err error
 	if s.Keeper, err = a.keeper(ctx, r.Keeper, r.Facts.Host); err != nil {
 		return s, err
 	}
-	if s.For == marketplace.WaitsForHost {
+	if s.For == core.WaitsForHost {
 		if _, err := one(ctx, a, "SELECT "+overtaken+" FROM booking b WHERE b.id = ?", []any{b.ID}, &s.Overtaken); err != nil {
 			return s, err
 		}
 	}
-	if s.For == marketplace.WaitsForKeeper {
-		s.Cover = r.CoverWay(trialView{ctx, a})
+	if s.For == core.WaitsForKeeper {
+		s.Cover = rooms.CoverWay(r, trialView{ctx, a})
 	}
-	if host, guest := r.Sides(a.sys, b, a.me, a.today); s.For == marketplace.WaitsForHost && guest && !host && !a.sys.Reachable(r.Facts.Host) {
-		s.Ask = marketplace.LeadsToAsk(trialView{ctx, a}, r.Facts.HostOrg)
+	if host, guest := r.Sides(a.sys, b, a.me, a.today); s.For == core.WaitsForHost && guest && !host && !a.sys.Reachable(r.Facts.Host) {
+		s.Ask = rooms.LeadsToAsk(trialView{ctx, a}, r.Facts.HostOrg)
 	}
 	if r.Facts.Host.IsZero() {
 		return s, nil
@@ -98,8 +102,8 @@ func (a *asking) turn(ctx context.Context, r *marketplace.Room, b *marketplace.B
 	if s.HostName, err = a.person(ctx, r.Facts.Host); err != nil {
 		return s, err
 	}
-	if s.For == marketplace.WaitsForHost {
-		if s.HostOnly, err = marketplace.AnswersInPerson(trialView{ctx, a}, r.Facts.Host); err != nil {
+	if s.For == core.WaitsForHost {
+		if s.HostOnly, err = volunteers.AnswersInPerson(trialView{ctx, a}, r.Facts.Host); err != nil {
 			return s, err
 		}
 	}
@@ -117,18 +121,18 @@ func (a *asking) turn(ctx context.Context, r *marketplace.Room, b *marketplace.B
 		}
 		s.HostSeen = max(s.HostSeen, at)
 	}
-	slices.SortFunc(s.HostDevices, func(a, b marketplace.DeviceID) int { return bytes.Compare(a[:], b[:]) })
+	slices.SortFunc(s.HostDevices, func(a, b core.DeviceID) int { return bytes.Compare(a[:], b[:]) })
 	return s, nil
 }
 
 // Turns returns, by booking id, whom each booking is waiting for. It omits those that wait for nobody. Each room is
 // folded, so ask only for the bookings on screen.
-func (s *Store) Turns(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]marketplace.Turn, error) {
-	turns := map[marketplace.ID]marketplace.Turn{}
+func (s *Store) Turns(ctx context.Context, bookings []core.ID) (map[core.ID]rooms.Turn, error) {
+	turns := map[core.ID]rooms.Turn{}
 	err := s.ask(ctx, func(a *asking) error {
-		rooms := map[marketplace.ID]*marketplace.Room{}
+		rooms := map[core.ID]*core.Room{}
 		for _, id := range bookings {
-			if err := a.requireBooking(ctx, id); marketplace.CodeOf(err) == marketplace.NotAllowed {
+			if err := a.requireBooking(ctx, id); core.CodeOf(err) == core.NotAllowed {
 				continue
 			} else if err != nil {
 				return err
@@ -138,7 +142,7 @@ func (s *Store) Turns(ctx context.Context, bookings []marketplace.ID) (map[marke
 				return err
 			}
 			if _, known := rooms[at]; !known {
-				f, err := a.fold(ctx, at, marketplace.AggregateRoom)
+				f, err := a.fold(ctx, at, core.AggregateRoom)
 				if err != nil {
 					return err
 				}
@@ -156,7 +160,7 @@ func (s *Store) Turns(ctx context.Context, bookings []marketplace.ID) (map[marke
 			if err != nil {
 				return err
 			}
-			if turn.For != marketplace.WaitsForNobody {
+			if turn.For != core.WaitsForNobody {
 				turns[id] = turn
 			}
 		}
@@ -166,30 +170,30 @@ func (s *Store) Turns(ctx context.Context, bookings []marketplace.ID) (map[marke
 }
 
 // KeptBy returns the rooms and offers in use that a device keeps, as the command that takes them over.
-func (s *Store) KeptBy(ctx context.Context, device marketplace.DeviceID) (kept marketplace.TakeKept, err error) {
+func (s *Store) KeptBy(ctx context.Context, device core.DeviceID) (kept amend.TakeKept, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		if err := a.requireKeeper(device); err != nil {
 			return err
 		}
-		all, err := a.keptBy(ctx, []marketplace.DeviceID{device})
+		all, err := a.keptBy(ctx, []core.DeviceID{device})
 		if len(all) > 0 {
-			kept = marketplace.TakeKept(all[0])
+			kept = amend.TakeKept(all[0])
 		}
 		return err
 	})
 	return kept, err
 }
 
-func (a *asking) keptBy(ctx context.Context, devices []marketplace.DeviceID) (all []marketplace.KeptRecords, err error) {
+func (a *asking) keptBy(ctx context.Context, devices []core.DeviceID) (all []command.KeptRecords, err error) {
 	const kept = `keeper IN (SELECT unhex(value) FROM json_each(?1))`
 	err = a.each(ctx, `SELECT keeper, id, 1 FROM room WHERE state <> ?2 AND `+kept+` UNION ALL SELECT keeper, id, 0 FROM offer WHERE state <> ?3 AND `+kept+` ORDER BY 1, 2`,
-		[]any{list(devices), marketplace.RoomRetired, marketplace.OfferClosed}, func(scan scanner) error {
-			var keeper marketplace.DeviceID
-			var id marketplace.ID
+		[]any{list(devices), core.RoomRetired, core.OfferClosed}, func(scan scanner) error {
+			var keeper core.DeviceID
+			var id core.ID
 			var room bool
 			err := scan(&keeper, &id, &room)
 			if len(all) == 0 || all[len(all)-1].Device != keeper {
-				all = append(all, marketplace.KeptRecords{Device: keeper})
+				all = append(all, command.KeptRecords{Device: keeper})
 			}
 			if k := &all[len(all)-1]; room {
 				k.Rooms = append(k.Rooms, id)

@@ -6,7 +6,10 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -14,25 +17,25 @@ import (
 func TestWhereARequestStands(t *testing.T) {
 	s, c := found(t)
 	ctx := context.Background()
-	host := invite(t, s, c, t.TempDir(), "Siân Rees", "RXX", marketplace.RoleHost)
+	host := invite(t, s, c, t.TempDir(), "Siân Rees", "RXX", core.RoleHost)
 	even(t, s, host)
-	home := do(t, host, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
-	today := marketplace.DateOf(c.now)
-	room := do(t, host, marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: marketplace.BedDouble,
-			Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes, Guests: 1, Guards: marketplace.Furnished,
+	home := do(t, host, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+	today := core.DateOf(c.now)
+	room := do(t, host, rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: core.BedDouble,
+			Bathroom: core.BathroomShared, Shared: core.SharedYes, Guests: 1, Guards: core.Furnished,
 		},
-		Words: marketplace.RoomWords{Title: "Quiet double room"}, Week: 11000, Live: true,
-		Safety: marketplace.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
+		Words: rooms.RoomWords{Title: "Quiet double room"}, Week: 11000, Live: true,
+		Safety: rooms.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
 	}).Began[0]
 	even(t, s, host)
-	arrival := do(t, s, marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+	arrival := do(t, s, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}).Began[0]
-	booking := do(t, s, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival}, Dates: marketplace.Range{From: today + 35, To: today + 63}}).Began[0]
-	at := func(s *sqlite.Store) marketplace.Turn {
+	booking := do(t, s, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival}, Dates: core.Range{From: today + 35, To: today + 63}}).Began[0]
+	at := func(s *sqlite.Store) rooms.Turn {
 		t.Helper()
 		d, err := s.BookingDetail(ctx, booking)
 		if err != nil {
@@ -41,7 +44,7 @@ func TestWhereARequestStands(t *testing.T) {
 		return d.Turn
 	}
 	c.now = c.now.Add(3 * time.Hour)
-	now := marketplace.InstantOf(c.now)
+	now := core.InstantOf(c.now)
 	if got, want := at(s).Sentence(now), "Waiting for Siân Rees to answer."; got != want {
 		t.Errorf("it says %q", got)
 	}
@@ -55,13 +58,13 @@ func TestWhereARequestStands(t *testing.T) {
 	if got, want := at(s).Sentence(now), "Waiting for Siân Rees to answer. Their computer was last connected 2 hours ago."; got != want {
 		t.Errorf("it says %q", got)
 	}
-	do(t, s, marketplace.AcceptBooking{Booking: booking, Via: marketplace.ViaPhone})
+	do(t, s, bookings.AcceptBooking{Booking: booking, Via: core.ViaPhone})
 	if got, want := at(s).Sentence(now), "Waiting for the host’s computer, last connected 2 hours ago."; got != want {
 		t.Errorf("it says %q", got)
 	}
 	even(t, s, host)
 	got := at(host)
-	expect.Equal(t, got.For, marketplace.WaitsForGuest)
+	expect.Equal(t, got.For, core.WaitsForGuest)
 	expect.Equal(t, got.Keeper.Here, true)
 	expect.Equal(t, got.HostHere, true)
 	d, err := s.RoomDetail(ctx, room)

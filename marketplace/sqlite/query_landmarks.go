@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -18,7 +19,7 @@ func (s *Store) Landmarks(ctx context.Context) (marks delivery.Landmarks, err er
 		if marks.News, err = a.lastNews(ctx); err != nil {
 			return err
 		}
-		var last marketplace.Clock
+		var last core.Clock
 		const query = "SELECT (SELECT count(*) FROM erased), (SELECT clock FROM device WHERE key = ?)"
 		if _, err = one(ctx, a, query, []any{a.self}, &marks.Erased, &last); err != nil {
 			return err
@@ -34,7 +35,7 @@ func (s *Store) Landmarks(ctx context.Context) (marks delivery.Landmarks, err er
 // knownRemovals caches RecentRemovals, which is asked whenever entries are sent.
 type knownRemovals struct {
 	members int64
-	on      marketplace.Date
+	on      core.Date
 	places  []Place
 	devices map[oplog.DeviceID]bool
 }
@@ -44,7 +45,7 @@ type knownRemovals struct {
 func (s *Store) RecentRemovals(ctx context.Context) (places []Place, removed map[oplog.DeviceID]bool, _ error) {
 	known := s.removals.Load()
 	err := s.readers.look(ctx, func(q querier) error {
-		now := marketplace.InstantOf(s.now())
+		now := core.InstantOf(s.now())
 		m, err := readMeta(ctx, q)
 		if err != nil || known != nil && known.members == m.members && known.on == now.Date() {
 			return err
@@ -86,7 +87,7 @@ func (s *Store) BeforeLetters(ctx context.Context, at Place) (seq uint64, err er
 
 // lastNews skips the letters at the end of each log, except for messages written here. Only a letter's readers can tell
 // a message from a concern.
-func (a *asking) lastNews(ctx context.Context) (map[marketplace.DeviceID]uint64, error) {
+func (a *asking) lastNews(ctx context.Context) (map[core.DeviceID]uint64, error) {
 	news, err := a.placesOf(ctx, `SELECT d.key, ifnull((SELECT e.id FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate
 		WHERE e.id BETWEEN d.id << 40 AND (d.id << 40 | d.seq) AND g.kind <> {aggregate: letter} ORDER BY e.id DESC LIMIT 1), 0)
 		FROM device d`)
@@ -101,7 +102,7 @@ func (a *asking) lastNews(ctx context.Context) (map[marketplace.DeviceID]uint64,
 		if err != nil {
 			return nil, err
 		}
-		if fields[marketplace.FieldLetterKind] == marketplace.LetterMessage {
+		if fields[core.FieldLetterKind] == members.LetterMessage {
 			news[a.self] = seqOfRow(row)
 			break
 		}
@@ -113,8 +114,8 @@ func (a *asking) lastNews(ctx context.Context) (map[marketplace.DeviceID]uint64,
 // not know its author's role.
 func (a *asking) markRemovals(ctx context.Context, marks *delivery.Landmarks) error {
 	marks.Managers = managersOf(a.sys)
-	marks.RemovedAt = map[marketplace.DeviceID]marketplace.Instant{}
-	var last marketplace.Instant
+	marks.RemovedAt = map[core.DeviceID]core.Instant{}
+	var last core.Instant
 	for _, r := range a.sys.Removals() {
 		if r.Device.IsZero() {
 			continue
@@ -144,16 +145,16 @@ func (a *asking) markRemovals(ctx context.Context, marks *delivery.Landmarks) er
 }
 
 func (a *asking) withdrawals(ctx context.Context) ([]storedEntry, error) {
-	if !slices.ContainsFunc(a.sys.Invitations, func(i marketplace.Invitation) bool { return i.Withdrawn }) {
+	if !slices.ContainsFunc(a.sys.Invitations, func(i core.Invitation) bool { return i.Withdrawn }) {
 		return nil, nil
 	}
-	return systemFacts(ctx, a.querier, &marketplace.MemberUninvited{})
+	return systemFacts(ctx, a.querier, &core.MemberUninvited{})
 }
 
 // managersOf returns the computers that have invited, removed or changed the roles of anyone, with their earlier keys.
-func managersOf(sys *marketplace.System) map[marketplace.DeviceID]bool {
-	all := map[marketplace.DeviceID]bool{}
-	add := func(id marketplace.DeviceID) {
+func managersOf(sys *core.System) map[core.DeviceID]bool {
+	all := map[core.DeviceID]bool{}
+	add := func(id core.DeviceID) {
 		for !id.IsZero() && !all[id] {
 			all[id] = true
 			if d := sys.Devices[id]; d != nil {
@@ -171,10 +172,10 @@ func managersOf(sys *marketplace.System) map[marketplace.DeviceID]bool {
 }
 
 // placesOf runs a query that selects a device's key and one of its entries.
-func (a *asking) placesOf(ctx context.Context, query string, args ...any) (map[marketplace.DeviceID]uint64, error) {
-	all := map[marketplace.DeviceID]uint64{}
+func (a *asking) placesOf(ctx context.Context, query string, args ...any) (map[core.DeviceID]uint64, error) {
+	all := map[core.DeviceID]uint64{}
 	return all, a.each(ctx, query, args, func(scan scanner) error {
-		var id marketplace.DeviceID
+		var id core.DeviceID
 		var row int64
 		err := scan(&id, &row)
 		all[id] = seqOfRow(row)

@@ -4,18 +4,20 @@ import (
 	"cmp"
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 )
 
 // newLeadNumbers returns when the lead's number changed, for each agreement with someone who cannot look it up in Settle.
-func (a *asking) newLeadNumbers(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
+func (a *asking) newLeadNumbers(ctx context.Context) (map[core.ID]core.Instant, error) {
 	oldest := a.now - notice.NewsDays*day
 	leads, err := a.ids(ctx, `SELECT p.id FROM person p WHERE p.roles & ?1 AND (SELECT count(*) > 1 AND max(e.clock >> 16) / 1000 > ?2
-		FROM member_contact c CROSS JOIN entry e ON e.id = c.entry WHERE c.person = p.id)`, marketplace.RoleLead|marketplace.RoleCoordinator, oldest)
-	changed := map[marketplace.ID]marketplace.Instant{}
+		FROM member_contact c CROSS JOIN entry e ON e.id = c.entry WHERE c.person = p.id)`, core.RoleLead|core.RoleCoordinator, oldest)
+	changed := map[core.ID]core.Instant{}
 	for _, lead := range leads {
-		own, err := marketplace.ContactChoicesOf(trialView{ctx, a}, lead)
+		own, err := members.ContactChoicesOf(trialView{ctx, a}, lead)
 		if err != nil {
 			return nil, err
 		}
@@ -35,7 +37,7 @@ func (a *asking) newLeadNumbers(ctx context.Context) (map[marketplace.ID]marketp
 }
 
 // relyingOnNumberOf returns the stays and matches of people without Settle whose number for a lead follows the lead's record.
-func (a *asking) relyingOnNumberOf(ctx context.Context, person marketplace.ID) (agreements []marketplace.ID, _ error) {
+func (a *asking) relyingOnNumberOf(ctx context.Context, person core.ID) (agreements []core.ID, _ error) {
 	history, err := a.contactHistory(ctx, person)
 	if err != nil || !history.HasChanges() {
 		return nil, err
@@ -58,7 +60,7 @@ func (a *asking) relyingOnNumberOf(ctx context.Context, person marketplace.ID) (
 		if err != nil {
 			return nil, err
 		}
-		contact := entered[marketplace.FieldPhone]
+		contact := entered[core.FieldPhone]
 		if lead.person == person && (lead.contact.IsZero() || history.Current(contact) != contact) {
 			agreements = append(agreements, s.about)
 		}
@@ -68,10 +70,10 @@ func (a *asking) relyingOnNumberOf(ctx context.Context, person marketplace.ID) (
 
 // fillLeadsNumber adds the lead's work number, if the user can read it, for a draft.
 func (a *asking) fillLeadsNumber(ctx context.Context, g *notice.Agreement) error {
-	contact, err := marketplace.ContactOf(trialView{ctx, a}, g.Lead)
+	contact, err := members.ContactOf(trialView{ctx, a}, g.Lead)
 	g.LeadsOwnNumber = cmp.Or(contact.AsLead().Phone, g.LeadPhone)
 	if err == nil && g.LeadsOwnNumber == "" && g.Lead == a.me.Person {
-		_, err = one(ctx, a, "SELECT value FROM setting WHERE key = ?", []any{marketplace.SettingLeadPhone}, &g.LeadsOwnNumber)
+		_, err = one(ctx, a, "SELECT value FROM setting WHERE key = ?", []any{command.SettingLeadPhone}, &g.LeadsOwnNumber)
 	}
 	return err
 }

@@ -4,10 +4,13 @@ import (
 	"context"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/helpfit"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // The queries of misfits share their arguments: one arrival or NULL, the user's organisations or NULL for all, now and the
@@ -61,29 +64,29 @@ const (
 
 // misfitCandidate is a booking or pairing that may no longer fit one of its guests.
 type misfitCandidate struct {
-	id, guest marketplace.ID
+	id, guest core.ID
 	changed   bool // the room or home has, or the request was declined
 	edited    bool // the guest's record has been
 	last      int64
-	needs     marketplace.Needs
+	needs     core.Needs
 
-	room     marketplace.RoomPlace
-	features marketplace.Features
+	room     command.RoomPlace
+	features core.Features
 	staying  bool
 
-	offer             marketplace.OfferFacts
-	state             marketplace.OfferState
+	offer             core.OfferFacts
+	state             core.OfferState
 	left              bool
 	airports, airport string
-	begins            marketplace.Instant
+	begins            core.Instant
 }
 
-type gapsByGuest = map[marketplace.ID][]marketplace.Gap
+type gapsByGuest = map[core.ID][]command.Gap
 
 // misfits asks the rules for rooms and help again, for one arrival or, if that is zero, all whom the user acts for.
-func (a *asking) misfits(ctx context.Context, arrival marketplace.ID) (gapsByGuest, error) {
+func (a *asking) misfits(ctx context.Context, arrival core.ID) (gapsByGuest, error) {
 	args := []any{orNull(arrival), list(a.myOrgs()), a.now}
-	if a.me.Roles.Has(marketplace.RoleCoordinator) {
+	if a.me.Roles.Has(core.RoleCoordinator) {
 		args[1] = nil
 	}
 	bookings, pairings := misfitBookings, misfitPairings+" AND ?1 IS NULL"
@@ -94,13 +97,13 @@ func (a *asking) misfits(ctx context.Context, arrival marketplace.ID) (gapsByGue
 	if err := a.misfitRooms(ctx, bookings, append(args, a.today), all); err != nil {
 		return nil, err
 	}
-	args = append(args, a.now-taskrows.NewsDays*day, marketplace.LandingOn(a.today))
-	args = append(args, a.now-(marketplace.BuddyDays+1)*day, a.today-marketplace.BuddyDays)
+	args = append(args, a.now-taskrows.NewsDays*day, core.LandingOn(a.today))
+	args = append(args, a.now-(volunteers.BuddyDays+1)*day, a.today-volunteers.BuddyDays)
 	return all, a.misfitHelp(ctx, pairings+" ORDER BY +p.id", args, all)
 }
 
 // mayHaveLostApproval is false for someone who never had one, if none is required.
-func mayHaveLostApproval(c marketplace.Clearance) bool {
+func mayHaveLostApproval(c command.Clearance) bool {
 	return c.Barred() || !c.ApprovedUntil.IsZero()
 }
 
@@ -119,7 +122,7 @@ func (a *asking) misfitRooms(ctx context.Context, query string, args []any, all 
 	if err != nil {
 		return err
 	}
-	var checked marketplace.ID
+	var checked core.ID
 	for _, c := range found {
 		clearance, err := a.roomClearance(ctx, c.room)
 		if err != nil {
@@ -144,12 +147,12 @@ func (a *asking) misfitRooms(ctx context.Context, query string, args []any, all 
 	return nil
 }
 
-func (a *asking) addRoomMisfit(ctx context.Context, booking marketplace.ID, all gapsByGuest) error {
+func (a *asking) addRoomMisfit(ctx context.Context, booking core.ID, all gapsByGuest) error {
 	r, b, err := a.keptBooking(ctx, booking)
 	if b == nil {
 		return err
 	}
-	g, guests, err := r.MisfitOf(trialView{ctx, a}, b)
+	g, guests, err := bookings.MisfitOf(r, trialView{ctx, a}, b)
 	for _, guest := range guests {
 		all[guest] = append(all[guest], g)
 	}
@@ -164,10 +167,10 @@ func (a *asking) misfitHelp(ctx context.Context, query string, args []any, all g
 	if err != nil {
 		return err
 	}
-	view, everAway := trialView{ctx, a}, map[marketplace.ID]bool{}
+	view, everAway := trialView{ctx, a}, map[core.ID]bool{}
 	for _, c := range found {
 		who := c.offer.Volunteer
-		if _, known := everAway[who]; !known && (c.begins.Date() >= a.today || c.offer.Kind == marketplace.OfferBuddy) {
+		if _, known := everAway[who]; !known && (c.begins.Date() >= a.today || c.offer.Kind == core.OfferBuddy) {
 			if everAway[who], err = a.hasDaysAway(ctx, who); err != nil {
 				return err
 			}
@@ -184,7 +187,7 @@ func (a *asking) misfitHelp(ctx context.Context, query string, args []any, all g
 			return err
 		}
 		if p, ok := o.PairingByID(c.id); ok {
-			if g, err := o.MisfitOf(view, p); err != nil {
+			if g, err := bookings.OfferMisfitOf(o, view, p); err != nil {
 				return err
 			} else if g.Kind != 0 {
 				all[c.guest] = append(all[c.guest], g)
@@ -197,16 +200,16 @@ func (a *asking) misfitHelp(ctx context.Context, query string, args []any, all g
 // isStillOffered asks the rule for help about the offer's row.
 func (c *misfitCandidate) isStillOffered() bool {
 	c.offer.Airports = strings.FieldsFunc(c.airports, func(r rune) bool { return r == ',' })
-	h := marketplace.Helping{
-		Offer: &marketplace.Offer{Facts: c.offer}, State: c.state, Volunteer: &marketplace.Volunteer{}, HasLeft: c.left,
-		Wanted: &marketplace.Commitment{Kind: c.offer.Kind, Airport: c.airport}, Day: c.begins.Date(),
+	h := volunteers.Helping{
+		Offer: &core.Offer{Facts: c.offer}, State: c.state, Volunteer: &volunteers.Volunteer{}, HasLeft: c.left,
+		Wanted: &volunteers.Commitment{Kind: c.offer.Kind, Airport: c.airport}, Day: c.begins.Date(),
 	}
 	return h.Check(helpfit.Rechecking) == 0
 }
 
 // hasDaysAway reports whether a host or volunteer has days away that are not over.
-func (a *asking) hasDaysAway(ctx context.Context, person marketplace.ID) (bool, error) {
-	days, err := marketplace.DaysAwayOf(trialView{ctx, a}, person)
+func (a *asking) hasDaysAway(ctx context.Context, person core.ID) (bool, error) {
+	days, err := volunteers.DaysAwayOf(trialView{ctx, a}, person)
 	return len(days) > 0, err
 }
 
@@ -230,7 +233,7 @@ func (a *asking) misfitCandidates(ctx context.Context, query string, args []any,
 		return nil, err
 	}
 	for i, c := range edited {
-		c.needs |= marketplace.NeedsOf(opened[i])
+		c.needs |= core.NeedsOf(opened[i])
 	}
 	return found, nil
 }

@@ -5,22 +5,23 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // phoneReader returns the phone number in an entry, if it has the one that is wanted.
-type phoneReader func(*marketplace.Entry) (string, error)
+type phoneReader func(*core.Entry) (string, error)
 
 // latestNumber returns the last phone number in a record's entries, and when it replaced a different one or none.
 // It has to compare them, because most edits are about something else.
-func (a *asking) latestNumber(ctx context.Context, record marketplace.ID, read phoneReader) (
-	latest string, since marketplace.Instant, _ error,
+func (a *asking) latestNumber(ctx context.Context, record core.ID, read phoneReader) (
+	latest string, since core.Instant, _ error,
 ) {
 	stored, err := entriesWhere(ctx, a.querier, "outcome = {outcome: applied} AND aggregate = "+numberOf, record)
 	entries := foldable(stored)
-	slices.SortStableFunc(entries, func(x, y *marketplace.Entry) int { return cmp.Compare(x.Clock, y.Clock) })
+	slices.SortStableFunc(entries, func(x, y *core.Entry) int { return cmp.Compare(x.Clock, y.Clock) })
 	for _, e := range entries {
 		phone, err := read(e)
 		if err != nil {
@@ -34,12 +35,12 @@ func (a *asking) latestNumber(ctx context.Context, record marketplace.ID, read p
 }
 
 // guestNews is when a guest's number and name last changed. Each is zero unless that is news.
-type guestNews struct{ number, name marketplace.Instant }
+type guestNews struct{ number, name core.Instant }
 
 // add takes in the changes after a time, among some of a record's entries.
-func (n *guestNews) add(ctx context.Context, a *asking, record marketplace.ID, after marketplace.Instant, wanted func(*marketplace.Entry) bool) error {
+func (n *guestNews) add(ctx context.Context, a *asking, record core.ID, after core.Instant, wanted func(*core.Entry) bool) error {
 	var name string
-	_, since, err := a.latestNumber(ctx, record, func(e *marketplace.Entry) (string, error) {
+	_, since, err := a.latestNumber(ctx, record, func(e *core.Entry) (string, error) {
 		if !wanted(e) {
 			return "", nil
 		}
@@ -49,7 +50,7 @@ func (n *guestNews) add(ctx context.Context, a *asking, record marketplace.ID, a
 			n.name = max(n.name, e.Clock.Instant())
 		}
 		name = next
-		return fields[marketplace.FieldPhone], err
+		return fields[core.FieldPhone], err
 	})
 	if since > after {
 		n.number = max(n.number, since)
@@ -57,18 +58,18 @@ func (n *guestNews) add(ctx context.Context, a *asking, record marketplace.ID, a
 	return err
 }
 
-func (a *asking) phoneWhere(ctx context.Context, wanted func(*marketplace.Entry) bool) phoneReader {
-	return func(e *marketplace.Entry) (string, error) {
+func (a *asking) phoneWhere(ctx context.Context, wanted func(*core.Entry) bool) phoneReader {
+	return func(e *core.Entry) (string, error) {
 		if !wanted(e) {
 			return "", nil
 		}
 		fields, err := a.open(ctx)(e.Ref)
-		return fields[marketplace.FieldPhone], err
+		return fields[core.FieldPhone], err
 	}
 }
 
 // fillNewNumber finds a guest's new number or name in her volunteer's briefings.
-func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed marketplace.Instant) error {
+func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed core.Instant) error {
 	if briefed <= g.AskedAt {
 		return nil
 	}
@@ -77,8 +78,8 @@ func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed
 		return err
 	}
 	var news guestNews
-	err = news.add(ctx, a, o.ID, g.AskedAt, func(e *marketplace.Entry) bool {
-		briefing, ok := e.Fact.(*marketplace.PartyBriefed)
+	err = news.add(ctx, a, o.ID, g.AskedAt, func(e *core.Entry) bool {
+		briefing, ok := e.Fact.(*core.PartyBriefed)
 		return ok && briefing.About == p.ID || e.Ref == p.Asked
 	})
 	g.NumberAt, g.NameAt = news.number, news.name
@@ -86,13 +87,13 @@ func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed
 }
 
 // ongoingHelp returns nil if the help is over.
-func (a *asking) ongoingHelp(ctx context.Context, pairing marketplace.ID) (*marketplace.Offer, *marketplace.Pairing, error) {
+func (a *asking) ongoingHelp(ctx context.Context, pairing core.ID) (*core.Offer, *core.Pairing, error) {
 	v := trialView{ctx, a}
 	o, err := v.OfferOfPairing(pairing)
 	if err != nil {
 		return nil, nil, err
 	}
-	if p, ok := o.PairingByID(pairing); ok && !o.IsOver(v, p) {
+	if p, ok := o.PairingByID(pairing); ok && !volunteers.IsOver(o, v, p) {
 		return o, p, nil
 	}
 	return nil, nil, nil
@@ -100,10 +101,10 @@ func (a *asking) ongoingHelp(ctx context.Context, pairing marketplace.ID) (*mark
 
 // newGuestNumbers returns the stays whose host cannot look up a guest's recent new number or name.
 // only is a booking, or zero for all of them.
-func (a *asking) newGuestNumbers(ctx context.Context, only marketplace.ID) (map[marketplace.ID]guestNews, error) {
+func (a *asking) newGuestNumbers(ctx context.Context, only core.ID) (map[core.ID]guestNews, error) {
 	type stay struct {
-		id, guest, host marketplace.ID
-		known           marketplace.Instant // any earlier number is not news
+		id, guest, host core.ID
+		known           core.Instant // any earlier number is not news
 	}
 	which := "?1 IS NULL"
 	if !only.IsZero() {
@@ -116,7 +117,7 @@ func (a *asking) newGuestNumbers(ctx context.Context, only marketplace.ID) (map[
 			AND p.left_on IS NULL AND v.closed = 0 AND (e.clock >> 16) / 1000 > max(b.asked_at, ?4)`,
 		[]any{orNull(only), list(a.affairs(ctx).Orgs), a.today, a.now - notice.NewsDays*day},
 		func(s *stay) []any { return []any{&s.id, &s.guest, &s.host, &s.known} })
-	changed := map[marketplace.ID]guestNews{}
+	changed := map[core.ID]guestNews{}
 	for _, s := range stays {
 		if a.sys.Reachable(s.host) {
 			continue
@@ -132,9 +133,9 @@ func (a *asking) newGuestNumbers(ctx context.Context, only marketplace.ID) (map[
 	return changed, err
 }
 
-func isGuestsDetails(e *marketplace.Entry) bool {
+func isGuestsDetails(e *core.Entry) bool {
 	switch e.Fact.(type) {
-	case *marketplace.ArrivalRecorded, *marketplace.ArrivalChanged:
+	case *core.ArrivalRecorded, *core.ArrivalChanged:
 		return true
 	}
 	return false
@@ -144,7 +145,7 @@ func isGuestsDetails(e *marketplace.Entry) bool {
 func (a *asking) readNewNumbers(ctx context.Context, rows *taskrows.Rows) error {
 	type edited struct {
 		taskrows.NewNumber
-		known marketplace.Instant // any earlier number is not news
+		known core.Instant // any earlier number is not news
 	}
 	all, err := collect(ctx, a, `SELECT x.id, x.arrival, x.person, x.is_stay, max(x.agreed, v.at - 86400) AS known FROM (
 			SELECT id, arrival, ifnull(host, owner) AS person, 1 AS is_stay, confirmed_at AS agreed, way_in_at AS edited
@@ -165,7 +166,7 @@ func (a *asking) readNewNumbers(ctx context.Context, rows *taskrows.Rows) error 
 			return err
 		}
 		given, err := one(ctx, a, "SELECT 1 FROM notice WHERE about = ? AND kind = ? AND cause = ? AND outcome = ?",
-			[]any{e.About, string(notice.TaskGiveNumber), e.Since, marketplace.NoticePhoned}, nil)
+			[]any{e.About, string(notice.TaskGiveNumber), e.Since, core.NoticePhoned}, nil)
 		if err != nil {
 			return err
 		}
@@ -181,15 +182,15 @@ func (a *asking) fillHostsNumber(ctx context.Context, n *taskrows.NewNumber) err
 	if b == nil {
 		return err
 	}
-	n.Phone, n.Since, err = a.latestNumber(ctx, room.ID, a.phoneWhere(ctx, func(e *marketplace.Entry) bool {
-		sent, ok := e.Fact.(*marketplace.BookingWayIn)
+	n.Phone, n.Since, err = a.latestNumber(ctx, room.ID, a.phoneWhere(ctx, func(e *core.Entry) bool {
+		sent, ok := e.Fact.(*core.BookingWayIn)
 		return ok && sent.Booking == b.ID || e.Ref == b.Consent || e.Ref == b.Accepted
 	}))
 	if err != nil || n.Phone == "" {
 		return err
 	}
 	last, err := a.open(ctx)(b.WayIn)
-	if phone, given := last[marketplace.FieldPhone]; given && phone == "" { // it has been removed
+	if phone, given := last[core.FieldPhone]; given && phone == "" { // it has been removed
 		n.Phone, n.Since = "", b.WayInAt
 	}
 	return err
@@ -202,11 +203,11 @@ func (a *asking) fillVolunteersNumber(ctx context.Context, n *taskrows.NewNumber
 		return err
 	}
 	refs := p.DetailsIn()
-	if now, err := marketplace.ReadPairingDetails(a.open(ctx), refs); err != nil || now.VolunteerPhone == "" {
+	if now, err := volunteers.ReadPairingDetails(a.open(ctx), refs); err != nil || now.VolunteerPhone == "" {
 		return err
 	}
-	n.Phone, n.Since, err = a.latestNumber(ctx, o.ID, func(e *marketplace.Entry) (string, error) {
-		then, err := marketplace.ReadPairingDetails(a.open(ctx), refs[:slices.Index(refs, e.Ref)+1])
+	n.Phone, n.Since, err = a.latestNumber(ctx, o.ID, func(e *core.Entry) (string, error) {
+		then, err := volunteers.ReadPairingDetails(a.open(ctx), refs[:slices.Index(refs, e.Ref)+1])
 		return then.VolunteerPhone, err
 	})
 	return err

@@ -8,20 +8,23 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // Nights implements marketplace.Queries. The rules of the ledger are NightsReport's.
-func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.NightsRow, error) {
-	var rows []marketplace.NightsRow
+func (s *Store) Nights(ctx context.Context, f nights.NightsFilter) ([]nights.NightsRow, error) {
+	var rows []nights.NightsRow
 	err := s.ask(ctx, func(a *asking) error {
-		if (f.By&marketplace.ByArea != 0 || f.Area != "") && !a.seesAll(visibility.Areas) {
+		if (f.By&nights.ByArea != 0 || f.Area != "") && !a.seesAll(visibility.Areas) {
 			return visibility.Areas.Refusal()
 		}
 		report, err := a.nightsReport(ctx, f)
 		if err == nil {
-			scope := stayScope{since: f.From, supply: f.By&marketplace.BySupply != 0 || f.Supply != "", away: true}
+			scope := stayScope{since: f.From, supply: f.By&nights.BySupply != 0 || f.Supply != "", away: true}
 			err = a.eachStay(ctx, scope, report.Add)
 		}
 		rows = report.Rows()
@@ -37,10 +40,10 @@ const keptRecords = `WITH RECURSIVE chain (merged, kept) AS (SELECT id, joined_t
 	SELECT merged, kept FROM chain WHERE kept NOT IN (SELECT merged FROM chain)`
 
 // nightsReport returns an empty report that counts a guest once, however many records she had.
-func (a *asking) nightsReport(ctx context.Context, f marketplace.NightsFilter) (*marketplace.NightsReport, error) {
-	report := marketplace.NewNightsReport(f, a.sys)
+func (a *asking) nightsReport(ctx context.Context, f nights.NightsFilter) (*nights.NightsReport, error) {
+	report := nights.NewNightsReport(f, a.sys)
 	return report, a.each(ctx, keptRecords, nil, func(scan scanner) error {
-		var merged, kept marketplace.ID
+		var merged, kept core.ID
 		err := scan(&merged, &kept)
 		report.CountAsOne(merged, kept)
 		return err
@@ -49,8 +52,8 @@ func (a *asking) nightsReport(ctx context.Context, f marketplace.NightsFilter) (
 
 // Stays implements marketplace.Queries, in the order of their first nights. Anyone but a lead or coordinator gets only
 // the stays in their own rooms.
-func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error) {
-	var stays []marketplace.Stay
+func (s *Store) Stays(ctx context.Context, f nights.NightsFilter) ([]bookings.Stay, error) {
+	var stays []bookings.Stay
 	err := s.ask(ctx, func(a *asking) error {
 		scope := stayScope{since: f.From, supply: true, away: true, rentOnly: !f.WithMonth.IsZero()}
 		if !a.seesAll(visibility.Stays) {
@@ -60,8 +63,8 @@ func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]market
 		if err != nil {
 			return err
 		}
-		stays = marketplace.SelectStays(all, f, a.sys)
-		slices.SortFunc(stays, func(x, y marketplace.Stay) int {
+		stays = nights.SelectStays(all, f, a.sys)
+		slices.SortFunc(stays, func(x, y bookings.Stay) int {
 			return cmp.Or(cmp.Compare(firstNight(x), firstNight(y)), slices.Compare(x.Booking[:], y.Booking[:]))
 		})
 		if f.Unnamed && a.mask == nil { // describing also hides who stayed from someone who is kept from them
@@ -73,14 +76,14 @@ func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]market
 }
 
 // HostYears implements marketplace.Queries. Only the host may see their income.
-func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketplace.HostYear, error) {
-	var years []marketplace.HostYear
+func (s *Store) HostYears(ctx context.Context, person core.ID) ([]nights.HostYear, error) {
+	var years []nights.HostYear
 	err := s.ask(ctx, func(a *asking) error {
 		if person.IsZero() {
 			person = a.me.Person
 		}
 		if p := a.sys.Persons[person]; person != a.me.Person && (p == nil || !a.actsFor(p.Org) || a.sys.Reachable(person)) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only the host can see their income. "+
+			return core.Errorf(core.NotAllowed, "Only the host can see their income. "+
 				"If they do not use Settle, a lead at their trust can print it for them.")
 		}
 		stays, err := a.ledger(ctx, stayScope{host: &person})
@@ -93,7 +96,7 @@ func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketp
 		if err := a.planFromLandings(ctx, stays); err != nil {
 			return err
 		}
-		l := marketplace.Lettings{Stays: stays}
+		l := nights.Lettings{Stays: stays}
 		err = a.fillLettings(ctx, &l, person)
 		years = l.Years(a.today)
 		return err
@@ -102,7 +105,7 @@ func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketp
 }
 
 // planFromLandings leaves out the nights that a late guest will miss, so that a host expects what the exports will pay.
-func (a *asking) planFromLandings(ctx context.Context, stays []marketplace.Stay) error {
+func (a *asking) planFromLandings(ctx context.Context, stays []bookings.Stay) error {
 	for i := range stays {
 		s := &stays[i]
 		if s.Paid.Nights() > 0 || s.Planned.Nights() <= 0 || s.Imported != nil {
@@ -125,13 +128,13 @@ const hostedBy = "host = ?1 OR owner = ?1 AND host IS NULL"
 const staysHostedBy = " WHERE y.room IN (SELECT room FROM room WHERE " + hostedBy + ")"
 
 // fillLettings adds a host's homes and rooms. It folds them, because projections hold no history.
-func (a *asking) fillLettings(ctx context.Context, l *marketplace.Lettings, host marketplace.ID) error {
+func (a *asking) fillLettings(ctx context.Context, l *nights.Lettings, host core.ID) error {
 	type record struct {
-		id   marketplace.ID
-		kind marketplace.AggregateKind
+		id   core.ID
+		kind core.AggregateKind
 	}
 	records, err := collect(ctx, a, "SELECT id, ?2 FROM home WHERE "+hostedBy+" UNION ALL SELECT id, ?3 FROM room WHERE "+hostedBy+" ORDER BY 1",
-		[]any{host, marketplace.AggregateHome, marketplace.AggregateRoom},
+		[]any{host, core.AggregateHome, core.AggregateRoom},
 		func(r *record) []any { return []any{&r.id, &r.kind} })
 	if err != nil {
 		return err
@@ -146,7 +149,7 @@ func (a *asking) fillLettings(ctx context.Context, l *marketplace.Lettings, host
 			l.Rooms = append(l.Rooms, f.room)
 			for _, b := range f.room.Bookings {
 				if b.ArrivalOverdue(a.today) && !a.mask.alters(b.ID) {
-					l.Unrecorded = append(l.Unrecorded, marketplace.Range{From: b.Dates.From, To: min(b.Dates.To, a.today)})
+					l.Unrecorded = append(l.Unrecorded, core.Range{From: b.Dates.From, To: min(b.Dates.To, a.today)})
 				}
 			}
 		}
@@ -155,7 +158,7 @@ func (a *asking) fillLettings(ctx context.Context, l *marketplace.Lettings, host
 }
 
 // describe fills in the titles, and the guests' names or aliases.
-func (a *asking) describe(ctx context.Context, stays []marketplace.Stay) error {
+func (a *asking) describe(ctx context.Context, stays []bookings.Stay) error {
 	for i := range stays {
 		s := &stays[i]
 		if s.Imported != nil {
@@ -166,7 +169,7 @@ func (a *asking) describe(ctx context.Context, stays []marketplace.Stay) error {
 		}
 		var title, outcode string
 		var began int64
-		var arrival marketplace.ID
+		var arrival core.ID
 		if _, err := one(ctx, a, "SELECT t.value, r.outcode, b.began_entry, b.arrival FROM booking b"+bookingJoin+" WHERE b.id = ?", []any{s.Booking},
 			&title, &outcode, &began, &arrival); err != nil {
 			return err
@@ -180,7 +183,7 @@ func (a *asking) describe(ctx context.Context, stays []marketplace.Stay) error {
 	return nil
 }
 
-func firstNight(s marketplace.Stay) marketplace.Date {
+func firstNight(s bookings.Stay) core.Date {
 	if s.Paid.Nights() > 0 {
 		return s.Paid.From
 	}
@@ -198,25 +201,25 @@ func pageOf[T any](all []T, limit, offset int) []T {
 
 // stayScope narrows the ledger.
 type stayScope struct {
-	host  *marketplace.ID  // only this person's
-	since marketplace.Date // stays that ended earlier may be left out
-	held  bool             // so may rooms with no nights held between then and today
+	host  *core.ID  // only this person's
+	since core.Date // stays that ended earlier may be left out
+	held  bool      // so may rooms with no nights held between then and today
 
 	supply   bool // imported stays need that of their rooms
-	away     bool // see [marketplace.Stay.Away]
+	away     bool // see [bookings.Stay.Away]
 	rentOnly bool // it does not matter which nights were empty, and finding those takes time
 }
 
 // ledger returns the stays as of today, both booked and imported. Titles and guests are empty.
-func (a *asking) ledger(ctx context.Context, scope stayScope) ([]marketplace.Stay, error) {
-	var stays []marketplace.Stay
-	err := a.eachStay(ctx, scope, func(s *marketplace.Stay) { stays = append(stays, *s) })
+func (a *asking) ledger(ctx context.Context, scope stayScope) ([]bookings.Stay, error) {
+	var stays []bookings.Stay
+	err := a.eachStay(ctx, scope, func(s *bookings.Stay) { stays = append(stays, *s) })
 	return stays, err
 }
 
 // eachStay is like ledger, but calls take with one reused Stay. marketplace.EachStay decides which nights are slept and
 // which are planned.
-func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marketplace.Stay)) error {
+func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*bookings.Stay)) error {
 	imported, err := a.importedStays(ctx, scope.since)
 	if err == nil && scope.supply {
 		err = a.fillFromListings(ctx, imported)
@@ -224,7 +227,7 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 	if err != nil {
 		return err
 	}
-	condition, args, landedSince := "", []any{}, marketplace.MinDate
+	condition, args, landedSince := "", []any{}, core.MinDate
 	if scope.host != nil {
 		condition, args = staysHostedBy, []any{*scope.host}
 		if imported, err = a.onlyHostedBy(ctx, *scope.host, imported); err != nil {
@@ -244,32 +247,32 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 	if err != nil {
 		return err
 	}
-	takeShown := func(s *marketplace.Stay) {
+	takeShown := func(s *bookings.Stay) {
 		if markAway(s); !a.mask.alters(s.Booking) { // its dates and rent would say where the guest is
 			take(s)
 		}
 	}
-	var dues map[marketplace.ID][]marketplace.Due
+	var dues map[core.ID][]core.Due
 	if !scope.rentOnly {
 		if dues, err = a.duesOfLateStays(ctx, landedSince); err != nil {
 			return err
 		}
 	}
-	return a.eachBookedRoom(ctx, condition, args, func(r *marketplace.Room) {
+	return a.eachBookedRoom(ctx, condition, args, func(r *core.Room) {
 		for _, b := range r.Bookings {
 			b.Dues = dues[b.ID]
 		}
-		marketplace.EachStay(a.sys, r, a.today, takeShown)
+		nights.EachStay(a.sys, r, a.today, takeShown)
 	})
 }
 
 // fillFromListings gives imported stays the supply and host of their rooms, where those are listed.
-func (a *asking) fillFromListings(ctx context.Context, imported []marketplace.Stay) error {
-	byRoom := map[marketplace.ID][]*marketplace.Stay{}
+func (a *asking) fillFromListings(ctx context.Context, imported []bookings.Stay) error {
+	byRoom := map[core.ID][]*bookings.Stay{}
 	for i, s := range imported {
 		byRoom[s.Room] = append(byRoom[s.Room], &imported[i])
 	}
-	rooms, err := helpIndex{ctx, a}.Rooms(marketplace.RoomSet{IDs: slices.Collect(maps.Keys(byRoom))})
+	rooms, err := helpIndex{ctx, a}.Rooms(command.RoomSet{IDs: slices.Collect(maps.Keys(byRoom))})
 	for _, r := range rooms {
 		for _, s := range byRoom[r.ID] {
 			s.Supply, s.SupplyUnknown, s.Home, s.HostID = r.Supply, false, r.Home, cmp.Or(s.HostID, r.Host)
@@ -279,11 +282,11 @@ func (a *asking) fillFromListings(ctx context.Context, imported []marketplace.St
 }
 
 // setAsideUncapped treats an imported stay in an organisation's listed room like a booked one.
-func (a *asking) setAsideUncapped(ctx context.Context, s *marketplace.Stay) error {
+func (a *asking) setAsideUncapped(ctx context.Context, s *bookings.Stay) error {
 	if policy, ok := a.sys.CapByRef(s.Cap); !ok || !policy.HomesOnly {
 		return nil
 	}
-	var room marketplace.RoomFacts
+	var room core.RoomFacts
 	_, err := one(ctx, a, "SELECT supply, host FROM room WHERE room = "+numberOf, []any{s.Room}, &room.Supply, &room.Host)
 	if room.OfOrganisation() {
 		s.SetAsideUncapped(a.sys, s.Imported.Included)
@@ -292,8 +295,8 @@ func (a *asking) setAsideUncapped(ctx context.Context, s *marketplace.Stay) erro
 }
 
 // eachBookedRoom reads the matching rows y into one reused Room, including the bookings that the user's mask hides.
-func (a *asking) eachBookedRoom(ctx context.Context, condition string, args []any, take func(*marketplace.Room)) error {
-	policies := make(map[int64]marketplace.Ref, len(a.sys.Caps))
+func (a *asking) eachBookedRoom(ctx context.Context, condition string, args []any, take func(*core.Room)) error {
+	policies := make(map[int64]core.Ref, len(a.sys.Caps))
 	for i := range a.sys.Caps {
 		entry, err := entryRow(ctx, a.querier, a.sys.Caps[i].Ref)
 		if err != nil {
@@ -301,7 +304,7 @@ func (a *asking) eachBookedRoom(ctx context.Context, condition string, args []an
 		}
 		policies[entry] = a.sys.Caps[i].Ref
 	}
-	var room marketplace.Room
+	var room core.Room
 	u := unpacker{words: map[string]string{}}
 	return a.each(ctx, "SELECT y.packed FROM stay y"+condition, args, func(scan scanner) error {
 		var packed []byte
@@ -326,20 +329,20 @@ type unpacker struct {
 	rest     []byte
 	bad      bool
 	words    map[string]string // interned strings
-	people   []marketplace.ID  // shared by all rooms: stays keep slices of it
-	bookings []*marketplace.Booking
+	people   []core.ID         // shared by all rooms: stays keep slices of it
+	bookings []*core.Booking
 }
 
 // room fills r with a room and its bookings, whose cap policies are named by their rows.
-func (u *unpacker) room(packed []byte, policies map[int64]marketplace.Ref, r *marketplace.Room) error {
+func (u *unpacker) room(packed []byte, policies map[int64]core.Ref, r *core.Room) error {
 	u.rest, u.bad = packed, false
 	r.ID, r.Facts.Home, r.Facts.Host = u.id(), u.id(), u.id()
-	r.Facts.Supply = marketplace.Supply(u.number())
+	r.Facts.Supply = core.Supply(u.number())
 	r.Facts.HostOrg = u.text()
 	n := 0
 	for ; len(u.rest) > 0 && !u.bad; n++ {
 		if n == len(u.bookings) {
-			u.bookings = append(u.bookings, &marketplace.Booking{})
+			u.bookings = append(u.bookings, &core.Booking{})
 		}
 		u.booking(policies, u.bookings[n])
 	}
@@ -350,53 +353,53 @@ func (u *unpacker) room(packed []byte, policies map[int64]marketplace.Ref, r *ma
 	return nil
 }
 
-func (u *unpacker) booking(policies map[int64]marketplace.Ref, b *marketplace.Booking) {
+func (u *unpacker) booking(policies map[int64]core.Ref, b *core.Booking) {
 	b.ID = u.id()
 	b.Dates.From, b.Dates.To = u.date(), u.date()
 	b.Held.From, b.Held.To = u.date(), u.date()
 	b.ArrivedOn, b.LeftOn = u.date(), u.date()
-	b.State, b.ConfirmBy = marketplace.BookingState(u.number()), marketplace.Instant(u.number())
-	b.Week = marketplace.Pence(u.number())
+	b.State, b.ConfirmBy = core.BookingState(u.number()), core.Instant(u.number())
+	b.Week = core.Pence(u.number())
 	b.Cap = policies[u.number()]
-	b.Included = marketplace.Included(u.number())
+	b.Included = core.Included(u.number())
 	b.Area = u.text()
 	b.Facts.GuestOrg = u.text()
 	b.Facts.Groups = append(b.Facts.Groups[:0], u.text())
 	first := len(u.people)
-	for ids := u.take(uint64(len(marketplace.ID{}))); len(ids) > 0; ids = ids[len(marketplace.ID{}):] {
-		u.people = append(u.people, marketplace.ID(ids[:len(marketplace.ID{})]))
+	for ids := u.take(uint64(len(core.ID{}))); len(ids) > 0; ids = ids[len(core.ID{}):] {
+		u.people = append(u.people, core.ID(ids[:len(core.ID{})]))
 	}
 	b.Facts.People = u.people[first:len(u.people):len(u.people)]
 	b.GuestsLeft = nil
 	for n := u.number(); n > 0 && !u.bad; n-- {
 		if place, on := u.number(), u.date(); place >= 0 && place < int64(len(b.Facts.People)) {
-			b.GuestsLeft = append(b.GuestsLeft, marketplace.GuestLeft{Arrival: b.Facts.People[place], On: on})
+			b.GuestsLeft = append(b.GuestsLeft, core.GuestLeft{Arrival: b.Facts.People[place], On: on})
 		}
 	}
 	b.Noted = u.notes()
 	b.Earlier, b.Late = nil, nil
 	for n := u.number(); n > 0 && !u.bad; n-- {
-		b.Earlier = append(b.Earlier, marketplace.EarlierRent{Until: u.date(), Week: marketplace.Pence(u.number()), Cap: policies[u.number()]})
+		b.Earlier = append(b.Earlier, core.EarlierRent{Until: u.date(), Week: core.Pence(u.number()), Cap: policies[u.number()]})
 	}
 	for n := u.number(); n > 0 && !u.bad; n-- {
-		b.Late = append(b.Late, marketplace.LateNights{Range: marketplace.Range{From: u.date(), To: u.date()}, On: u.date()})
+		b.Late = append(b.Late, core.LateNights{Range: core.Range{From: u.date(), To: u.date()}, On: u.date()})
 	}
 }
 
 // notes reads a stay's notes, or returns nil if it has none.
-func (u *unpacker) notes() *marketplace.StayNotes {
+func (u *unpacker) notes() *core.StayNotes {
 	on := u.number()
 	if on == 0 {
 		return nil
 	}
-	notes := &marketplace.StayNotes{On: marketplace.Date(on)}
+	notes := &core.StayNotes{On: core.Date(on)}
 	for n := u.number(); n > 0 && !u.bad; n-- {
-		notes.Nights = append(notes.Nights, marketplace.Range{From: u.date(), To: u.date()})
+		notes.Nights = append(notes.Nights, core.Range{From: u.date(), To: u.date()})
 	}
 	return notes
 }
 
-func (u *unpacker) date() marketplace.Date { return marketplace.Date(u.number()) }
+func (u *unpacker) date() core.Date { return core.Date(u.number()) }
 
 func (u *unpacker) number() int64 {
 	v, n := binary.Varint(u.rest)
@@ -420,7 +423,7 @@ func (u *unpacker) take(size uint64) []byte {
 	return b
 }
 
-func (u *unpacker) id() (id marketplace.ID) {
+func (u *unpacker) id() (id core.ID) {
 	if len(u.rest) < len(id) {
 		u.bad, u.rest = true, nil
 		return id

@@ -6,8 +6,10 @@ import (
 
 	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
@@ -38,7 +40,7 @@ func (a *asking) fillDeparture(ctx context.Context, g *notice.Agreement) error {
 		return err
 	}
 	records := d.Records(g.ID, entries)
-	byHost := slices.ContainsFunc(records, func(e *marketplace.Entry) bool {
+	byHost := slices.ContainsFunc(records, func(e *core.Entry) bool {
 		_, author := a.sys.StandingOf(e.Ref)
 		return !g.Person.IsZero() && author.Person == g.Person
 	})
@@ -46,7 +48,7 @@ func (a *asking) fillDeparture(ctx context.Context, g *notice.Agreement) error {
 	if err != nil {
 		return err
 	}
-	if news.Of(marketplace.StateEndedEarly, news.Facts{ByThem: byHost, AskedAgain: staysOn && !d.Sharer}).Kind != news.EarlyEnd {
+	if news.Of(core.StateEndedEarly, news.Facts{ByThem: byHost, AskedAgain: staysOn && !d.Sharer}).Kind != news.EarlyEnd {
 		return nil
 	}
 	d.At = g.Since
@@ -77,7 +79,7 @@ func (a *asking) markUntold(ctx context.Context, rent rentpaid.Amounts) error {
 }
 
 // untoldDeparture is zero if there is none. It leaves out one from before an upgrade, which has already been shown.
-func (a *asking) untoldDeparture(ctx context.Context, booking marketplace.ID) (news.Departure, error) {
+func (a *asking) untoldDeparture(ctx context.Context, booking core.ID) (news.Departure, error) {
 	found, err := a.agreements(ctx, a.affairs(ctx).Orgs, booking)
 	if err != nil || len(found) == 0 || !found[0].LeftEarly || !found[0].Departure.IsSinceUpgrade() {
 		return news.Departure{}, err
@@ -87,7 +89,7 @@ func (a *asking) untoldDeparture(ctx context.Context, booking marketplace.ID) (n
 
 // Untold reads less than untoldDeparture, because searches for a bed ask it, and notices depend on those. Its answer
 // does not depend on the user's trust. It includes the nights of any other listing that may be for the same bed.
-func (x helpIndex) Untold(r *marketplace.Room) (all []marketplace.UntoldNights, _ error) {
+func (x helpIndex) Untold(r *core.Room) (all []command.UntoldNights, _ error) {
 	elsewhere, err := x.bookingsOfVacatedTwins(r)
 	if err != nil {
 		return nil, err
@@ -106,34 +108,34 @@ func (x helpIndex) Untold(r *marketplace.Room) (all []marketplace.UntoldNights, 
 		if err != nil {
 			return nil, err
 		}
-		g.OfTrust = g.Person.IsZero() && r.Facts.Supply != marketplace.SupplyHome
+		g.OfTrust = g.Person.IsZero() && r.Facts.Supply != core.SupplyHome
 		if err := x.a.fillDeparture(x.ctx, &g); err != nil {
 			return nil, err
 		}
-		given, err := x.a.noticesGiven(x.ctx, []marketplace.ID{b.ID})
+		given, err := x.a.noticesGiven(x.ctx, []core.ID{b.ID})
 		if err != nil {
 			return nil, err
 		}
 		if g.Given = given[b.ID]; g.HasUntoldDeparture() && g.Departure.IsSinceUpgrade() {
-			all = append(all, marketplace.UntoldNights{Booking: b.ID, Nights: marketplace.Range{From: g.Departure.On, To: b.Dates.To}})
+			all = append(all, command.UntoldNights{Booking: b.ID, Nights: core.Range{From: g.Departure.On, To: b.Dates.To}})
 		}
 	}
 	return all, nil
 }
 
 // vacatedRooms returns, by host, the rooms in which a guest has given up nights that are still to come.
-func (x helpIndex) vacatedRooms() (map[marketplace.ID][]marketplace.ID, error) {
+func (x helpIndex) vacatedRooms() (map[core.ID][]core.ID, error) {
 	type key struct{}
-	if byHost, ok := x.Memo()[key{}].(map[marketplace.ID][]marketplace.ID); ok {
+	if byHost, ok := x.Memo()[key{}].(map[core.ID][]core.ID); ok {
 		return byHost, nil
 	}
 	rows, err := collect(x.ctx, x.a, `SELECT ifnull(r.host, r.owner), r.id FROM booking b CROSS JOIN room r ON r.room = b.room
 		WHERE b.news_at > 0 AND b.left_on BETWEEN 1 AND b.ends - 1 AND b.ends > ?`,
-		[]any{x.a.today}, func(row *[2]marketplace.ID) []any { return []any{&row[0], &row[1]} })
+		[]any{x.a.today}, func(row *[2]core.ID) []any { return []any{&row[0], &row[1]} })
 	if err != nil {
 		return nil, err
 	}
-	byHost := map[marketplace.ID][]marketplace.ID{}
+	byHost := map[core.ID][]core.ID{}
 	for _, row := range rows {
 		if host, room := row[0], row[1]; !slices.Contains(byHost[host], room) {
 			byHost[host] = append(byHost[host], room)
@@ -143,17 +145,17 @@ func (x helpIndex) vacatedRooms() (map[marketplace.ID][]marketplace.ID, error) {
 	return byHost, nil
 }
 
-func (x helpIndex) bookingsOfVacatedTwins(r *marketplace.Room) (all []*marketplace.Booking, _ error) {
+func (x helpIndex) bookingsOfVacatedTwins(r *core.Room) (all []*core.Booking, _ error) {
 	vacated, err := x.vacatedRooms()
 	for _, id := range vacated[r.HostPerson()] {
-		if id == r.ID || r.Facts.Supply != marketplace.SupplyHome {
+		if id == r.ID || r.Facts.Supply != core.SupplyHome {
 			continue
 		}
 		other, err := trialView(x).Room(id)
 		if err != nil {
 			return nil, err
 		}
-		twin, err := r.LooksLikeTwinOf(trialView(x), other)
+		twin, err := bookings.LooksLikeTwinOf(r, trialView(x), other)
 		if err != nil {
 			return nil, err
 		}
@@ -165,9 +167,9 @@ func (x helpIndex) bookingsOfVacatedTwins(r *marketplace.Room) (all []*marketpla
 }
 
 // withoutUntold returns the nights that Settle can propose.
-func (a *asking) withoutUntold(ctx context.Context, r *marketplace.Room, free []marketplace.Range) (rest []marketplace.Range, _ error) {
+func (a *asking) withoutUntold(ctx context.Context, r *core.Room, free []core.Range) (rest []core.Range, _ error) {
 	untold, err := helpIndex{ctx, a}.Untold(r)
-	var hidden []marketplace.Range
+	var hidden []core.Range
 	for _, u := range untold {
 		hidden = append(hidden, u.Nights)
 	}
@@ -178,7 +180,7 @@ func (a *asking) withoutUntold(ctx context.Context, r *marketplace.Room, free []
 }
 
 // beforeUntoldDeparture returns what the host's Home keeps showing. It is nil if there is no such departure.
-func (a *asking) beforeUntoldDeparture(ctx context.Context, booking marketplace.ID) (*coming.AsBooked, error) {
+func (a *asking) beforeUntoldDeparture(ctx context.Context, booking core.ID) (*coming.AsBooked, error) {
 	departure, err := a.untoldDeparture(ctx, booking)
 	if err != nil || departure.On.IsZero() {
 		return nil, err
@@ -197,7 +199,7 @@ func (a *asking) beforeUntoldDeparture(ctx context.Context, booking marketplace.
 	}
 	was, gone := &coming.AsBooked{Payers: pay.Rows(payment.ToHost).Payers(), Terms: pay.Rows(payment.ToHost)}, departure.Others(b.GuestsLeft)
 	for i, guest := range b.Facts.People {
-		if i < len(names) && !slices.ContainsFunc(gone, func(g marketplace.GuestLeft) bool { return g.Arrival == guest }) {
+		if i < len(names) && !slices.ContainsFunc(gone, func(g core.GuestLeft) bool { return g.Arrival == guest }) {
 			was.Names = append(was.Names, names[i])
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 )
@@ -44,22 +44,22 @@ const (
 )
 
 // stageBooking gathers what package news needs to know about a booking.
-func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state marketplace.BookingState, facts news.Facts) error {
+func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state core.BookingState, facts news.Facts) error {
 	if !g.Deadline.IsZero() && g.Deadline < a.now {
-		state, g.Since = marketplace.StateExpired, g.Deadline
-	} else if state.In(marketplace.StateExpired, marketplace.StateNoShow) {
+		state, g.Since = core.StateExpired, g.Deadline
+	} else if state.In(core.StateExpired, core.StateNoShow) {
 		_, b, err := a.keptBooking(ctx, g.ID)
 		if b == nil {
 			return err
 		}
-		if state == marketplace.StateExpired { // its nights may have been released much later
+		if state == core.StateExpired { // its nights may have been released much later
 			g.Since = b.ConfirmBy
 		} else {
 			step, _ := b.LastSurprise()
 			g.ByThem = step.By == g.Person
 		}
 	}
-	if state == marketplace.StateDeclined {
+	if state == core.StateDeclined {
 		facts.Agreed, g.ByThem = g.Clashed, !g.Clashed
 	}
 	if news.Of(state, facts).Cause == news.Expired {
@@ -76,7 +76,7 @@ func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state ma
 		}
 	}
 	g.Stage, g.Cause, g.GuestCame = stageOf[v.Kind], v.Cause, facts.GuestCame
-	g.Staying = state == marketplace.StateArrived && g.Dates.To > a.today
+	g.Staying = state == core.StateArrived && g.Dates.To > a.today
 	if g.Stage == notice.Asked {
 		return a.fillAnswerBy(ctx, g)
 	}
@@ -85,16 +85,16 @@ func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state ma
 
 // pairingState is what a pairing's row says of its state.
 type pairingState struct {
-	state                        marketplace.PairingState
-	reason                       marketplace.Reason
+	state                        core.PairingState
+	reason                       core.Reason
 	consented, calledOff, byLead bool
 }
 
 // stagePairing is stageBooking for a pairing.
 func (a *asking) stagePairing(ctx context.Context, g *notice.Agreement, p pairingState) error {
-	facts := news.Facts{Agreed: p.calledOff || p.consented && p.state == marketplace.PairingAsked}
-	isLate := p.state == marketplace.PairingAsked && g.Deadline < a.now
-	if p.state == marketplace.PairingWithdrawn && !p.calledOff {
+	facts := news.Facts{Agreed: p.calledOff || p.consented && p.state == core.PairingAsked}
+	isLate := p.state == core.PairingAsked && g.Deadline < a.now
+	if p.state == core.PairingWithdrawn && !p.calledOff {
 		_, last, err := a.clocksOf(ctx, g.ID)
 		if err != nil {
 			return err
@@ -106,18 +106,18 @@ func (a *asking) stagePairing(ctx context.Context, g *notice.Agreement, p pairin
 		if _, err := one(ctx, a, laterPairings, []any{g.ID, a.now}, &underWay, &known); err != nil {
 			return err
 		}
-		p.state, g.Since, facts.AskedAgain = marketplace.PairingExpired, g.Deadline, underWay || known
+		p.state, g.Since, facts.AskedAgain = core.PairingExpired, g.Deadline, underWay || known
 	}
 	v := news.Of(p.state, facts)
 	g.Stage, g.Cause, g.ByThem = stageOf[v.Kind], v.Cause, v.Kind == news.Confirmation
-	g.Ended = g.Stage == notice.Cancelled && p.reason == marketplace.ReasonLeft && !g.Help.OneOff()
+	g.Ended = g.Stage == notice.Cancelled && p.reason == core.ReasonLeft && !g.Help.OneOff()
 	return nil
 }
 
 // fillChanges adds the changes that wait for the host, and those that have closed.
 func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 	room, b, err := a.keptBooking(ctx, g.ID)
-	if b == nil || b.StateAt(a.now).In(marketplace.StateConflict, marketplace.StateExpired) {
+	if b == nil || b.StateAt(a.now).In(core.StateConflict, core.StateExpired) {
 		return err
 	}
 	g.Dates, g.Week = b.Agreed()
@@ -125,15 +125,15 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 	if err != nil {
 		return err
 	}
-	stopped := rule.KeepsFromAnyone(marketplace.Actor{Person: g.Person})
+	stopped := rule.KeepsFromAnyone(core.Actor{Person: g.Person})
 	for _, c := range b.Changes {
-		i := slices.IndexFunc(b.Trail, func(s marketplace.Step) bool { return marketplace.SubjectOf(s.Ref) == c.ID })
+		i := slices.IndexFunc(b.Trail, func(s core.Step) bool { return core.SubjectOf(s.Ref) == c.ID })
 		if i < 0 || !b.CanTake(&c) || room.RequestBehind(&c) != nil {
 			continue
 		}
 		f, state := c.Facts, c.StateAt(a.now)
-		closed := news.Change{ID: c.ID, At: f.Deadline, Facts: news.Facts{Agreed: f.Side == marketplace.SideHost}}
-		if state != marketplace.ChangeOpen && state != marketplace.ChangeLapsed {
+		closed := news.Change{ID: c.ID, At: f.Deadline, Facts: news.Facts{Agreed: f.Side == core.SideHost}}
+		if state != core.ChangeOpen && state != core.ChangeLapsed {
 			if err := a.fillAnswer(ctx, g, &closed, b.Trail[i].At); err != nil {
 				return err
 			}
@@ -143,7 +143,7 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 			g.Changes = append(g.Changes, notice.Change{
 				ID: c.ID, Dates: f.Dates, Week: f.Week, RentFrom: c.RentFrom, Asked: b.Trail[i].At, Deadline: f.Deadline,
 			})
-		} else if state != marketplace.ChangeOpen && !stopped { // someone who is stopped hears no new plans
+		} else if state != core.ChangeOpen && !stopped { // someone who is stopped hears no new plans
 			g.Closed = append(g.Closed, closed)
 		}
 	}
@@ -152,19 +152,19 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 }
 
 // fillAnswer finds when a change was decided, and whether the host refused it in Settle. The fold keeps neither.
-func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *news.Change, proposed marketplace.Instant) error {
+func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *news.Change, proposed core.Instant) error {
 	entries, err := a.appliedSince(ctx, g.Room, proposed)
 	if err != nil {
 		return err
 	}
 	for _, e := range entries {
-		answer := marketplace.ChangeAnswered{Agree: true}
+		answer := core.ChangeAnswered{Agree: true}
 		switch f := e.Fact.(type) {
-		case *marketplace.ChangeAnswered:
+		case *core.ChangeAnswered:
 			answer = *f
-		case *marketplace.RepricingAnswered:
+		case *core.RepricingAnswered:
 			answer.Change, answer.Agree = f.Change, f.Agree
-		case *marketplace.KeeperChanged:
+		case *core.KeeperChanged:
 			answer.Change = f.Change
 		}
 		if answer.Change == c.ID {
@@ -176,7 +176,7 @@ func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *news.Ch
 }
 
 // appliedSince returns the entries of a room that count, from a time on, oldest first.
-func (a *asking) appliedSince(ctx context.Context, room marketplace.ID, since marketplace.Instant) ([]*marketplace.Entry, error) {
+func (a *asking) appliedSince(ctx context.Context, room core.ID, since core.Instant) ([]*core.Entry, error) {
 	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND +outcome = {outcome: applied} AND (clock >> 16) / 1000 >= ?",
 		room, since)
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
@@ -33,22 +33,22 @@ const unsettledStays = `WITH touched (booking, at, itself) AS (
 		AND (b.state IN ({booking: accepted, confirmed}) OR b.arrived_on > 0) GROUP BY b.id`
 
 // readUnsettled takes the stays whose payers have changed, with when they did.
-func (a *asking) readUnsettled(ctx context.Context, payers map[marketplace.ID]marketplace.Instant) (map[marketplace.ID]marketplace.Instant, error) {
+func (a *asking) readUnsettled(ctx context.Context, payers map[core.ID]core.Instant) (map[core.ID]core.Instant, error) {
 	var times [][2]any
 	for booking, at := range payers {
 		times = append(times, [2]any{booking, int64(at)})
 	}
-	return collectMap[marketplace.ID, marketplace.Instant](ctx, a, unsettledStays, []any{a.now - notice.NewsDays*day, list(times)})
+	return collectMap[core.ID, core.Instant](ctx, a, unsettledStays, []any{a.now - notice.NewsDays*day, list(times)})
 }
 
 // readUnconfirmed finds the new stays that began before their hosts heard the confirmation. An imported stay that was
 // already under way, or a guest's second booking of a room, is no news.
-func (a *asking) readUnconfirmed(ctx context.Context) (map[marketplace.ID]bool, error) {
+func (a *asking) readUnconfirmed(ctx context.Context) (map[core.ID]bool, error) {
 	upgraded, err := a.upgradedFor(ctx, settingPromisesFrom)
 	if err != nil {
 		return nil, err
 	}
-	return collectMap[marketplace.ID, bool](ctx, a, `SELECT b.id, 1 FROM booking b
+	return collectMap[core.ID, bool](ctx, a, `SELECT b.id, 1 FROM booking b
 		WHERE b.state IN ({booking: confirmed, arrived}) AND b.confirmed_at >= ?1 AND b.ends > ?2
 			AND iif(b.arrived_on > 0, b.arrived_on >= b.starts, b.starts < ?2)
 			AND NOT EXISTS (SELECT 1 FROM notice WHERE about = b.id AND kind = 'confirmed' AND outcome IN ({notice: mailed, phoned}))
@@ -74,7 +74,7 @@ func (a *asking) fillSharers(ctx context.Context, g *notice.Agreement) (err erro
 }
 
 // agreedStay is whoPays with any change that both sides have agreed, and that the calendar has yet to make.
-func (a *asking) agreedStay(ctx context.Context, booking marketplace.ID) (payment.Stay, error) {
+func (a *asking) agreedStay(ctx context.Context, booking core.ID) (payment.Stay, error) {
 	pay, err := a.whoPays(ctx, booking)
 	if err != nil || pay.Booking.IsZero() {
 		return pay, err
@@ -89,15 +89,15 @@ func (a *asking) agreedStay(ctx context.Context, booking marketplace.ID) (paymen
 // hearing is what someone last heard, and the clock of the entry that shows it.
 type hearing struct {
 	notice.Heard
-	clock marketplace.Clock
+	clock core.Clock
 }
 
-func hearingAt(clock marketplace.Clock) hearing {
+func hearingAt(clock core.Clock) hearing {
 	return hearing{notice.Heard{At: clock.Instant()}, clock}
 }
 
 // fillHeard finds what a host or volunteer last heard, if something may have changed it. moved is when a landing last did.
-func (a *asking) fillHeard(ctx context.Context, g *notice.Agreement, moved marketplace.Instant) error {
+func (a *asking) fillHeard(ctx context.Context, g *notice.Agreement, moved core.Instant) error {
 	isLive := g.Stage == notice.Accepted || g.Stage == notice.Confirmed || g.Stage == notice.Over && g.GuestCame
 	isUnsettled, hasLanding := !g.TermsAt.IsZero(), !g.Lands.IsZero() || !g.Arrives.IsZero()
 	hasNewLanding := hasLanding && (!moved.IsZero() || g.FirstNight.ForHost() != "" || g.LacksLanding())
@@ -109,7 +109,7 @@ func (a *asking) fillHeard(ctx context.Context, g *notice.Agreement, moved marke
 		return nil
 	}
 	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a}) // a node has this, but cannot read stops
-	if err != nil || rule.KeepsFromAnyone(marketplace.Actor{Person: g.Person}) {
+	if err != nil || rule.KeepsFromAnyone(core.Actor{Person: g.Person}) {
 		return err
 	}
 	heard := a.lastHearing(g)
@@ -134,10 +134,10 @@ func (a *asking) fillHeard(ctx context.Context, g *notice.Agreement, moved marke
 func (a *asking) lastHearing(g *notice.Agreement) hearing {
 	told, agreed := g.LastTold(), cmp.Or(g.AcceptedAt, g.Since)
 	if shown := a.now - notice.NewsDays*day; g.Delivery != nil && max(told.At, agreed) < shown { // their Home has had older news
-		return hearingAt(marketplace.LastClockOf(shown))
+		return hearingAt(core.LastClockOf(shown))
 	}
 	if told.At < agreed && (told.At.IsZero() || g.Delivery != nil) {
-		return hearingAt(marketplace.LastClockOf(agreed))
+		return hearingAt(core.LastClockOf(agreed))
 	}
 	heard := hearingAt(told.Clock)
 	heard.Terms, heard.Exact = told.Recorded()
@@ -164,13 +164,13 @@ func (a *asking) fillEarlierLandings(ctx context.Context, g *notice.Agreement, h
 }
 
 // arrivalAsOf folds an arrival's earlier entries, or all of them if then is zero. It is nil if there were none.
-func (a *asking) arrivalAsOf(ctx context.Context, guest marketplace.ID, then marketplace.Clock) (*marketplace.Arrival, error) {
+func (a *asking) arrivalAsOf(ctx context.Context, guest core.ID, then core.Clock) (*core.Arrival, error) {
 	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND +outcome = {outcome: applied} AND +clock <= ?",
 		guest, cmp.Or(then, math.MaxInt64))
 	if err != nil || len(entries) == 0 {
 		return nil, err
 	}
-	was, _ := marketplace.FoldArrival(a.sys, foldable(entries))
+	was, _ := core.FoldArrival(a.sys, foldable(entries))
 	return was, nil
 }
 
@@ -209,8 +209,8 @@ func (a *asking) fillEarlierRent(ctx context.Context, g *notice.Agreement, heard
 			*heard = hearingAt(e.Clock)
 		}
 	}
-	priceAsOf := func(then marketplace.Clock) {
-		room, _ := marketplace.FoldRoom(a.sys, slices.DeleteFunc(slices.Clone(entries), func(e *marketplace.Entry) bool { return e.Clock > then }))
+	priceAsOf := func(then core.Clock) {
+		room, _ := core.FoldRoom(a.sys, slices.DeleteFunc(slices.Clone(entries), func(e *core.Entry) bool { return e.Clock > then }))
 		if room == nil {
 			return
 		}

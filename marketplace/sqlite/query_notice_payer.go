@@ -5,7 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
@@ -13,9 +14,9 @@ import (
 // newPayers returns the stays whose payer has changed recently, and after the host agreed, with the time of the change.
 // A finished stay counts if it was given its own terms after the day on which it was entered, or if a backdated default
 // means that its host could be paid twice.
-func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
-	usual, own, oldest := marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind(), a.now-notice.NewsDays*day
-	agreed, err := collectMap[marketplace.ID, marketplace.Instant](ctx, a, `SELECT DISTINCT b.id, b.accepted_at
+func (a *asking) newPayers(ctx context.Context) (map[core.ID]core.Instant, error) {
+	usual, own, oldest := core.PaymentDefaultSet{}.Kind(), core.PaymentSet{}.Kind(), a.now-notice.NewsDays*day
+	agreed, err := collectMap[core.ID, core.Instant](ctx, a, `SELECT DISTINCT b.id, b.accepted_at
 		FROM entry e CROSS JOIN booking b WHERE e.id IN (SELECT entry FROM statement WHERE kind IN (?1, ?2)) AND (e.clock >> 16) / 1000 > ?3
 			AND b.booking IN (SELECT booking FROM booking WHERE state IN ({booking: accepted, confirmed, arrived})
 				UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > ?3 AND left_on > arrived_on)
@@ -40,7 +41,7 @@ func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.
 		return nil, nil
 	}
 	stays, err := a.termsOfStays(ctx, candidates)
-	changed := map[marketplace.ID]marketplace.Instant{}
+	changed := map[core.ID]core.Instant{}
 	for _, s := range stays {
 		at := s.PayerChanged()
 		if at <= max(candidates[s.Booking], oldest) {
@@ -61,23 +62,23 @@ func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.
 }
 
 // pastStaysUnderNewDefaults returns the finished stays that a recent default may reach, with when each was accepted.
-func (a *asking) pastStaysUnderNewDefaults(ctx context.Context, oldest marketplace.Instant) (map[marketplace.ID]marketplace.Instant, error) {
+func (a *asking) pastStaysUnderNewDefaults(ctx context.Context, oldest core.Instant) (map[core.ID]core.Instant, error) {
 	defaults, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?) AND (clock >> 16) / 1000 > ?",
-		marketplace.PaymentDefaultSet{}.Kind(), oldest)
+		core.PaymentDefaultSet{}.Kind(), oldest)
 	if err != nil {
 		return nil, err
 	}
-	accepted := map[marketplace.ID]marketplace.Instant{}
+	accepted := map[core.ID]core.Instant{}
 	for _, e := range defaults {
-		usual, ok := e.entry.Fact.(*marketplace.PaymentDefaultSet)
+		usual, ok := e.entry.Fact.(*core.PaymentDefaultSet)
 		if !ok {
 			continue
 		}
 		err := a.each(ctx, `SELECT id, accepted_at FROM booking WHERE state IN ({booking: completed, ended_early, moved})
 			AND max(starts, arrived_on) >= ? AND left_on > arrived_on AND asked_at < ?`,
 			[]any{usual.From, startOf(e.entry.Clock.Instant().Date())}, func(scan scanner) error {
-				var booking marketplace.ID
-				var at marketplace.Instant
+				var booking core.ID
+				var at core.Instant
 				err := scan(&booking, &at)
 				accepted[booking] = at
 				return err
@@ -90,7 +91,7 @@ func (a *asking) pastStaysUnderNewDefaults(ctx context.Context, oldest marketpla
 }
 
 // termsOfStays is whoPays for many bookings, at their latest rents. A new default makes every open stay a candidate.
-func (a *asking) termsOfStays(ctx context.Context, wanted map[marketplace.ID]marketplace.Instant) (all []payment.Stay, _ error) {
+func (a *asking) termsOfStays(ctx context.Context, wanted map[core.ID]core.Instant) (all []payment.Stay, _ error) {
 	rows, err := a.bookingsOfSameGuests(ctx, slices.Collect(maps.Keys(wanted))...)
 	if err != nil {
 		return nil, err
@@ -99,20 +100,20 @@ func (a *asking) termsOfStays(ctx context.Context, wanted map[marketplace.ID]mar
 	if err != nil {
 		return nil, err
 	}
-	byGuest := map[marketplace.ID][]*payment.Booking{}
+	byGuest := map[core.ID][]*payment.Booking{}
 	for _, b := range rows {
 		for _, guest := range b.Everyone {
 			byGuest[guest] = append(byGuest[guest], &b)
 		}
 	}
-	byOrg := map[string]marketplace.PaymentFacts{}
+	byOrg := map[string]bookings.PaymentFacts{}
 	for _, b := range rows {
 		if _, ok := wanted[b.Booking]; !ok {
 			continue
 		}
 		facts, known := byOrg[b.GuestOrg]
 		if !known {
-			facts = marketplace.PaymentFactsOf(a.sys, a.me, entries, b.GuestOrg, a.today)
+			facts = bookings.PaymentFactsOf(a.sys, a.me, entries, b.GuestOrg, a.today)
 			if err = a.addOtherNights(ctx, &facts); err != nil {
 				return nil, err
 			}

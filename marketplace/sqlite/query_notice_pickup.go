@@ -4,7 +4,7 @@ import (
 	"context"
 	"strconv"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -25,7 +25,7 @@ func (a *asking) fillFlightAsked(ctx context.Context, g *notice.Agreement) error
 		return nil
 	}
 	// The projection's asked_entry will not do, because it moves on whenever the volunteer is sent new details.
-	var asked marketplace.Clock
+	var asked core.Clock
 	row, err := entryRow(ctx, a.querier, p.Asked)
 	if err == nil {
 		_, err = one(ctx, a, "SELECT clock FROM entry WHERE id = ?", []any{row}, &asked)
@@ -42,7 +42,7 @@ func (a *asking) fillFlightAsked(ctx context.Context, g *notice.Agreement) error
 
 // fillEmailTerms adds the terms that take time to read: who pays a host, and where a driver is going.
 func (a *asking) fillEmailTerms(ctx context.Context, g *notice.Agreement) (err error) {
-	if g.Help != marketplace.OfferPickup || g.Lands.IsZero() || g.Stage != notice.Asked && g.Stage != notice.Confirmed {
+	if g.Help != core.OfferPickup || g.Lands.IsZero() || g.Stage != notice.Asked && g.Stage != notice.Confirmed {
 		return a.fillWhoPays(ctx, g)
 	}
 	g.Going, err = a.destination(ctx, g.Arrival, g.Lands)
@@ -50,7 +50,7 @@ func (a *asking) fillEmailTerms(ctx context.Context, g *notice.Agreement) (err e
 }
 
 // introduceIfUnheard treats a driver as if they had no computer, while it lacks a guest's new details or destination.
-func (a *asking) introduceIfUnheard(ctx context.Context, g *notice.Agreement, briefed marketplace.Instant) error {
+func (a *asking) introduceIfUnheard(ctx context.Context, g *notice.Agreement, briefed core.Instant) error {
 	plan, err := a.publicPlan(ctx, g.Arrival)
 	if err != nil {
 		return err
@@ -66,7 +66,7 @@ func (a *asking) introduceIfUnheard(ctx context.Context, g *notice.Agreement, br
 	entries, err := collect(ctx, a, `SELECT d.key, e.id - (d.id << 40) FROM entry e CROSS JOIN device d ON d.id = e.id >> 40
 		WHERE (e.clock >> 16) / 1000 = ?3 AND e.aggregate IN (SELECT offer FROM pairing WHERE id = ?1
 			UNION ALL SELECT b.room FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ?2)`,
-		[]any{g.ID, g.Arrival, changed}, func(r *marketplace.Ref) []any { return []any{&r.Device, &r.Seq} })
+		[]any{g.ID, g.Arrival, changed}, func(r *core.Ref) []any { return []any{&r.Device, &r.Seq} })
 	if err != nil {
 		return err
 	}

@@ -9,14 +9,17 @@ import (
 
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 )
 
 // Notices implements [notice.Source]. Only the person, the leads of either side and the node see them.
-func (s *Store) Notices(ctx context.Context, about marketplace.ID) (all []notice.Notice, err error) {
+func (s *Store) Notices(ctx context.Context, about core.ID) (all []notice.Notice, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		orgs := a.affairs(ctx).Orgs
 		if a.isNamedNode() {
@@ -54,7 +57,7 @@ func (a *asking) isNamedNode() bool {
 // noticesForUser asks nobody to phone themselves, or to chase someone who is stopped. It shows a host no news that
 // is waiting for a lead, even if they are a lead too.
 func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([]notice.Notice, error) {
-	onHold := map[marketplace.ID]bool{} // until the lead has decided whether they go ahead
+	onHold := map[core.ID]bool{} // until the lead has decided whether they go ahead
 	for i := range rows {
 		g := &rows[i]
 		g.Own = !g.Person.IsZero() && g.Person == a.me.Person
@@ -66,9 +69,9 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 			g.Delivery = nil
 		}
 		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Departure.EndsStay() // they must hear of that
-		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
+		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(core.RoleCoordinator)
 		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
-			g.FirstNight, g.Unconfirmed = marketplace.FirstNight{}, false
+			g.FirstNight, g.Unconfirmed = bookings.FirstNight{}, false
 			g.Lands, g.Moved, g.NumberAt, g.NameAt, g.Sharers, g.Heard = 0, 0, 0, 0, nil, notice.Heard{}
 		} else if err := a.fillNote(ctx, g); err != nil {
 			return nil, err
@@ -108,8 +111,8 @@ func (a *asking) isWithStopped(ctx context.Context, g *notice.Agreement) (bool, 
 }
 
 // agreements returns one booking or pairing, or else those of some organisations that may have a current notice.
-func (a *asking) agreements(ctx context.Context, orgs []string, about marketplace.ID) ([]notice.Agreement, error) {
-	anyOrg := !about.IsZero() && a.me.Roles.Has(marketplace.RoleCoordinator)
+func (a *asking) agreements(ctx context.Context, orgs []string, about core.ID) ([]notice.Agreement, error) {
+	anyOrg := !about.IsZero() && a.me.Roles.Has(core.RoleCoordinator)
 	args := []any{a.me.Person, list(orgs), a.now, a.now - notice.NewsDays*day, a.today, orNull(about), anyOrg}
 	leadNumbers, err := a.newLeadNumbers(ctx)
 	if err != nil {
@@ -130,7 +133,7 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 	if err := a.fillGiven(ctx, all); err != nil {
 		return nil, err
 	}
-	reaches := map[marketplace.ID]notice.Reach{{}: {}}
+	reaches := map[core.ID]notice.Reach{{}: {}}
 	for i := range all {
 		g := &all[i]
 		if _, known := reaches[g.Person]; !known {
@@ -152,7 +155,7 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 
 // fillGiven adds what the log says that each person has been told.
 func (a *asking) fillGiven(ctx context.Context, all []notice.Agreement) error {
-	ids := make([]marketplace.ID, len(all))
+	ids := make([]core.ID, len(all))
 	for i := range all {
 		ids[i] = all[i].ID
 	}
@@ -195,7 +198,7 @@ func (a *asking) replaceStoppedLeads(ctx context.Context, all []notice.Agreement
 		if !rule.HidesContact(g.Arrival, g.Lead, g.Person, a.me) {
 			continue
 		}
-		var named marketplace.ID
+		var named core.ID
 		var lead planLead
 		if _, err = one(ctx, a, "SELECT lead FROM arrival WHERE arrival = "+numberOf, []any{g.Arrival}, &named); err == nil {
 			lead, err = a.leadOf(ctx, g.Person, g.Arrival, named, g.Lead, 0)
@@ -277,7 +280,7 @@ const (
 	ORDER BY p.asked_at, p.id`
 )
 
-func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, args []any, changed []marketplace.ID) (all []notice.Agreement, err error) {
+func (a *asking) bookingAgreements(ctx context.Context, about core.ID, args []any, changed []core.ID) (all []notice.Agreement, err error) {
 	payers, err := a.newPayers(ctx)
 	if err != nil {
 		return nil, err
@@ -296,22 +299,22 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		return nil, err
 	}
 	changed = slices.AppendSeq(changed, maps.Keys(unconfirmed))
-	var overseen marketplace.Roles
-	if a.me.Roles.Has(marketplace.RoleCoordinator) { // a trust's only lead may be the host
-		overseen = marketplace.RoleLead | marketplace.RoleCoordinator
+	var overseen core.Roles
+	if a.me.Roles.Has(core.RoleCoordinator) { // a trust's only lead may be the host
+		overseen = core.RoleLead | core.RoleCoordinator
 	}
-	args = append(slices.Clip(args), list(changed), marketplace.SupplyHome, a.today-news.DepartureDays, overseen)
+	args = append(slices.Clip(args), list(changed), core.SupplyHome, a.today-news.DepartureDays, overseen)
 	err = a.each(ctx, agreementBookings, args, func(scan scanner) error {
 		var g notice.Agreement
-		var supply marketplace.Supply
-		var state marketplace.BookingState
+		var supply core.Supply
+		var state core.BookingState
 		var facts news.Facts
 		var changing, claimed, hasNews, suspended bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
 			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &g.AcceptedAt, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
 			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &facts.AskedAgain, &g.Clashed,
 			&facts.GuestCame, &g.Departure.On, &g.Departure.Sharer, &hasNews)
-		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
+		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != core.SupplyHome, g.Deadline, payers[g.ID]
 		if err != nil {
 			return err
 		}
@@ -326,9 +329,9 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		if facts.AskedAgain { // it was reinstated, and the new booking has the news
 			g.CorrectedAt, g.Staying = 0, false
 		}
-		seesGuests := a.sys.Reachable(g.Person) && (claimed || a.sys.Persons[g.Person].Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator))
+		seesGuests := a.sys.Reachable(g.Person) && (claimed || a.sys.Persons[g.Person].Roles.Has(core.RoleLead|core.RoleCoordinator))
 		if seesGuests {
-			g.Delivery = map[marketplace.Instant]delivery.Progress{}
+			g.Delivery = map[core.Instant]delivery.Progress{}
 		} else if !suspended {
 			g.NumberAt, g.NameAt = numbers[g.ID].number, numbers[g.ID].name
 			g.Unconfirmed = unconfirmed[g.ID] && g.Departure.On.IsZero() && !a.formerUsers()[g.Person] // who saw it in Settle
@@ -368,7 +371,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 // dropKnownLanding needs nobody to tell a host of a new flight once they have agreed new dates for it in Settle.
 func (a *asking) dropKnownLanding(ctx context.Context, g *notice.Agreement) error {
 	_, b, err := a.keptBooking(ctx, g.ID)
-	if b != nil && b.AgreedDatesSince(g.Person, g.Moved) && b.Dates.From == marketplace.NightOf(g.Lands) {
+	if b != nil && b.AgreedDatesSince(g.Person, g.Moved) && b.Dates.From == guests.NightOf(g.Lands) {
 		g.Moved = 0
 	}
 	return err
@@ -377,7 +380,7 @@ func (a *asking) dropKnownLanding(ctx context.Context, g *notice.Agreement) erro
 func (a *asking) fillAnswerBy(ctx context.Context, g *notice.Agreement) error {
 	calls, err := a.openCalls(ctx)
 	for _, call := range calls[g.Arrival] {
-		if slices.ContainsFunc(call.Requests, func(x marketplace.CallRequest) bool { return x.Booking.ID == g.ID }) {
+		if slices.ContainsFunc(call.Requests, func(x bookings.CallRequest) bool { return x.Booking.ID == g.ID }) {
 			g.AnswerBy = min(g.Deadline, call.TurnEnd(g.Since))
 		}
 	}
@@ -389,7 +392,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		var g notice.Agreement
 		var p pairingState
 		var hours int
-		var briefed marketplace.Clock
+		var briefed core.Clock
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Help, &g.Meeting, &p.state, &g.Deadline,
 			&p.consented, &p.calledOff, &p.byLead, &p.reason, &g.Since, &g.AskedAt, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed, &g.Offer)
 		if err == nil {
@@ -401,15 +404,15 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		if !g.Help.OneOff() && !g.Lands.IsZero() {
 			g.Arrives = g.Lands.Date()
 		}
-		if g.Help != marketplace.OfferPickup {
+		if g.Help != core.OfferPickup {
 			g.Lands = 0
 		}
 		err = cmp.Or(err, a.stagePairing(ctx, &g, p))
 		switch {
 		case a.sys.Reachable(g.Person):
-			g.Delivery = map[marketplace.Instant]delivery.Progress{}
+			g.Delivery = map[core.Instant]delivery.Progress{}
 		case g.Stage != notice.Confirmed:
-		case g.Help == marketplace.OfferPickup: // a driver is briefed again for a new name, flight or number
+		case g.Help == core.OfferPickup: // a driver is briefed again for a new name, flight or number
 			g.Introduction = notice.Introduction{Version: strconv.FormatUint(uint64(briefed), 10), Since: briefed.Instant()}
 		default:
 			g.Introduction.Version = "help"
@@ -436,7 +439,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 }
 
 // clocksOf returns the first and last clocks of the entries that answer or end a booking or pairing.
-func (a *asking) clocksOf(ctx context.Context, id marketplace.ID) (first, last marketplace.Clock, err error) {
+func (a *asking) clocksOf(ctx context.Context, id core.ID) (first, last core.Clock, err error) {
 	_, err = one(ctx, a, `SELECT min(clock), max(clock) FROM entry WHERE instr(body, ?1)
 		AND aggregate IN (SELECT room FROM booking WHERE id = ?1 UNION ALL SELECT offer FROM pairing WHERE id = ?1)`,
 		[]any{id}, &first, &last)
@@ -458,13 +461,13 @@ func (a *asking) fillLandingNews(ctx context.Context, g *notice.Agreement) error
 		) x CROSS JOIN aggregate g ON g.subject = x.arrival CROSS JOIN arrival v ON v.arrival = g.id
 			CROSS JOIN entry e ON e.aggregate = x.record CROSS JOIN text t ON t.entry = e.id
 		WHERE moved > 0 AND moved < x.given AND (e.clock >> 16) / 1000 = x.given AND t.field = ?2
-		ORDER BY moved, v.id`, []any{g.ID, marketplace.FieldLandings}, func(scan scanner) error {
+		ORDER BY moved, v.id`, []any{g.ID, guests.FieldLandings}, func(scan scanner) error {
 		var given string
-		var guest marketplace.ID
-		var now marketplace.ArrivalFacts
-		var moved marketplace.Instant
+		var guest core.ID
+		var now core.ArrivalFacts
+		var moved core.Instant
 		err := scan(&given, &guest, &now.At, &now.Airport, &moved)
-		if marketplace.GaveOtherLanding(given, guest, &now) {
+		if guests.GaveOtherLanding(given, guest, &now) {
 			g.Arrival, g.Lands, g.Airport, g.Moved, g.Crossed = guest, now.At, now.Airport, moved, true
 		}
 		return err
@@ -489,7 +492,7 @@ func (a *asking) orderEvents(ctx context.Context, g *notice.Agreement) error {
 	if g.BeforeNode = g.BeforeNode || last < named; err != nil || g.Since != g.Moved {
 		return err
 	}
-	var changed marketplace.Clock
+	var changed core.Clock
 	_, err = one(ctx, a, "SELECT e.clock FROM arrival v CROSS JOIN entry e ON e.id = v.last_entry WHERE v.arrival = "+numberOf,
 		[]any{g.Arrival}, &changed)
 	if changed < first {
@@ -499,44 +502,44 @@ func (a *asking) orderEvents(ctx context.Context, g *notice.Agreement) error {
 }
 
 // reach treats an erased address as none.
-func (a *asking) reach(ctx context.Context, person marketplace.ID) (r notice.Reach, err error) {
+func (a *asking) reach(ctx context.Context, person core.ID) (r notice.Reach, err error) {
 	p := a.sys.Persons[person]
 	if p == nil {
 		return r, nil
 	}
 	r.UsesSettle, r.HasLeft, r.Node = a.sys.Reachable(person), a.sys.HasLeft(person, 0), a.sys.NodeOf(p.Org, a.today)
-	if r.Contact, err = marketplace.ContactChoicesOf(trialView{ctx, a}, person); err != nil || r.Contact.EmailIn.IsZero() {
+	if r.Contact, err = members.ContactChoicesOf(trialView{ctx, a}, person); err != nil || r.Contact.EmailIn.IsZero() {
 		return r, err
 	}
 	if erased, err := isErased(ctx, a.querier, r.Contact.EmailIn); erased || err != nil {
-		r.Contact.EmailIn = marketplace.Ref{}
+		r.Contact.EmailIn = core.Ref{}
 		return r, err
 	}
 	by, err := a.devices(ctx, "SELECT author FROM notice WHERE outcome = {notice: refused} AND address = ?",
-		marketplace.SubjectOf(r.Contact.EmailIn))
+		core.SubjectOf(r.Contact.EmailIn))
 	r.Refused = slices.ContainsFunc(by, a.sys.WasNamed)
 	return r, err
 }
 
-func (a *asking) noticesGiven(ctx context.Context, about []marketplace.ID) (map[marketplace.ID][]notice.Given, error) {
+func (a *asking) noticesGiven(ctx context.Context, about []core.ID) (map[core.ID][]notice.Given, error) {
 	all, _, err := a.noticesAndTries(ctx, about)
 	return all, err
 }
 
 // noticesAndTries returns the notices in the log by what they are about, and the unanswered calls since the last answered one.
 // Both are oldest first.
-func (a *asking) noticesAndTries(ctx context.Context, about []marketplace.ID) (
-	all map[marketplace.ID][]notice.Given, tries map[marketplace.ID][]notice.Try, _ error,
+func (a *asking) noticesAndTries(ctx context.Context, about []core.ID) (
+	all map[core.ID][]notice.Given, tries map[core.ID][]notice.Try, _ error,
 ) {
-	all, tries = map[marketplace.ID][]notice.Given{}, map[marketplace.ID][]notice.Try{}
+	all, tries = map[core.ID][]notice.Given{}, map[core.ID][]notice.Try{}
 	return all, tries, a.each(ctx, `SELECT n.about, n.person, n.kind, n.cause, n.reminder, n.outcome, n.at, n.author, n.address,
 			e.clock, ifnull(t.value, '')
 		FROM notice n CROSS JOIN entry e ON e.aggregate = n.statement AND +e.outcome = {outcome: applied}
 			LEFT JOIN text t ON t.entry = e.id AND t.field = ?2
-		WHERE n.about IN `+myPeople+` ORDER BY n.at, n.statement`, []any{list(about), marketplace.FieldTerms}, func(scan scanner) error {
+		WHERE n.about IN `+myPeople+` ORDER BY n.at, n.statement`, []any{list(about), members.FieldTerms}, func(scan scanner) error {
 		var g notice.Given
-		var author marketplace.DeviceID
-		var call marketplace.ID
+		var author core.DeviceID
+		var call core.ID
 		err := scan(&g.Key.About, &g.Key.Person, &g.Key.Kind, &g.Key.Cause, &g.Key.Reminder, &g.Outcome, &g.At, &author, &call, &g.Clock, &g.Terms)
 		g.Address = call
 		switch id := g.Key.About; {
@@ -546,10 +549,10 @@ func (a *asking) noticesAndTries(ctx context.Context, about []marketplace.ID) (
 			tries[id] = append(tries[id], notice.Try{ID: call, Key: g.Key, At: g.At})
 		case g.Outcome == noticeUndone:
 			tries[id] = slices.DeleteFunc(tries[id], func(t notice.Try) bool { return t.ID == call })
-		case g.Outcome == marketplace.NoticePhoned && g.Address != marketplace.SubjectOf(marketplace.Ref{}):
-			g.Outcome, g.ByLead = marketplace.NoticeMailed, true
+		case g.Outcome == core.NoticePhoned && g.Address != core.SubjectOf(core.Ref{}):
+			g.Outcome, g.ByLead = core.NoticeMailed, true
 			all[id] = append(all[id], g)
-		case g.Outcome == marketplace.NoticePhoned:
+		case g.Outcome == core.NoticePhoned:
 			all[id], tries[id] = append(all[id], g), nil
 		case a.sys.WasNamed(author) || g.IsBounce():
 			all[id] = append(all[id], g)

@@ -7,8 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // offerStateAt is an offer's state. Its arguments are today, the day for which a buddy is wanted, and today again.
@@ -18,12 +20,12 @@ var offerStateAt = fmt.Sprintf(`CASE WHEN o.state <> {offer: open} THEN o.state 
 		LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival a ON a.arrival = g.id
 		WHERE p.offer = o.offer AND p.state = {pairing: accepted} AND abs(max(ifnull(a.at, 0), p.asked_at) / %d - ?) < %d)) THEN {offer: full}
 	WHEN ? >= o.lapses THEN {offer: lapsed} ELSE {offer: open} END`,
-	ongoingKinds(), day, marketplace.BuddyDays)
+	ongoingKinds(), day, volunteers.BuddyDays)
 
 // ongoingKinds lists the kinds of offer that are not one-off, and so occupy a slot continuously.
 func ongoingKinds() string {
 	var kinds []string
-	for _, k := range marketplace.OfferKinds() {
+	for _, k := range core.OfferKinds() {
 		if !k.OneOff() {
 			kinds = append(kinds, strconv.Itoa(int(k)))
 		}
@@ -33,8 +35,8 @@ func ongoingKinds() string {
 
 // Offers implements marketplace.Queries, sorted by kind. In the filter, Mine selects the user's offers; in a row, it
 // means that they may change it.
-func (s *Store) Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error) {
-	var rows []marketplace.OfferRow
+func (s *Store) Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunteers.OfferRow, error) {
+	var rows []volunteers.OfferRow
 	err := s.ask(ctx, func(a *asking) error {
 		limit, offset := page(f.Limit, f.Offset)
 		w, err := a.whereOffers(ctx, f)
@@ -47,8 +49,8 @@ func (s *Store) Offers(ctx context.Context, f marketplace.OfferFilter) ([]market
 }
 
 // OfferDetail implements marketplace.Queries.
-func (s *Store) OfferDetail(ctx context.Context, id marketplace.ID) (marketplace.OfferDetail, error) {
-	var d marketplace.OfferDetail
+func (s *Store) OfferDetail(ctx context.Context, id core.ID) (volunteers.OfferDetail, error) {
+	var d volunteers.OfferDetail
 	err := s.ask(ctx, func(a *asking) error {
 		if err := a.requireShown(ctx, visibility.Listings, a.onlyShownOffers, "offer o WHERE o.offer = "+numberOf, id); err != nil {
 			return err
@@ -63,21 +65,21 @@ func (s *Store) OfferDetail(ctx context.Context, id marketplace.ID) (marketplace
 			return notHere("offer")
 		}
 		d.OfferRow = rows[0]
-		if d.Pairings, err = a.pairings(ctx, marketplace.PairingFilter{Offer: id}); err != nil {
+		if d.Pairings, err = a.pairings(ctx, volunteers.PairingFilter{Offer: id}); err != nil {
 			return err
 		}
-		f, err := a.fold(ctx, id, marketplace.AggregateOffer)
+		f, err := a.fold(ctx, id, core.AggregateOffer)
 		if err != nil || f.offer == nil {
 			return err
 		}
 		d.Epoch, d.Facts.Volunteer = f.offer.Epoch, f.offer.Facts.Volunteer // a change must repeat it, even after a merge
-		d.KeptBy, err = a.keeper(ctx, f.offer.Keeper, marketplace.ID{})
+		d.KeptBy, err = a.keeper(ctx, f.offer.Keeper, core.ID{})
 		return err
 	})
 	return d, err
 }
 
-func (a *asking) whereOffers(ctx context.Context, f marketplace.OfferFilter) (where, error) {
+func (a *asking) whereOffers(ctx context.Context, f volunteers.OfferFilter) (where, error) {
 	var w where
 	a.onlyShownOffers(&w)
 	if f.Kind != nil {
@@ -113,18 +115,18 @@ func (a *asking) whereOffers(ctx context.Context, f marketplace.OfferFilter) (wh
 
 // weekdayBit returns the day of the week within marketplace.Weekdays: Monday is the lowest bit. 1 January 1970 was a
 // Thursday.
-func weekdayBit(d marketplace.Date) marketplace.Weekdays {
+func weekdayBit(d core.Date) core.Weekdays {
 	return 1 << (((int(d)+3)%7 + 7) % 7)
 }
 
-func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit, offset int) ([]marketplace.OfferRow, error) {
+func (a *asking) offers(ctx context.Context, w where, on core.Date, limit, offset int) ([]volunteers.OfferRow, error) {
 	query := `SELECT o.id, o.kind, o.volunteer, o.org, o.languages, o.outcodes, o.airports, o.days, o.capacity, o.starts, o.until, o.taken, ` + offerStateAt +
 		`, t.value, n.value FROM offer o LEFT JOIN text t ON t.entry = o.text_entry AND t.field = {field: title} LEFT JOIN text n ON n.entry = o.note_entry AND n.field = {field: offers}` +
 		w.String() + " ORDER BY o.kind, o.id LIMIT ? OFFSET ?"
 	args := append([]any{a.today, max(a.today, on), a.today}, w.args...)
-	rows := []marketplace.OfferRow{}
+	rows := []volunteers.OfferRow{}
 	err := a.each(ctx, query, append(args, limit, offset), func(scan scanner) error {
-		var r marketplace.OfferRow
+		var r volunteers.OfferRow
 		var languages, outcodes, airports string
 		f := &r.Facts
 		err := scan(&r.Offer, &f.Kind, &f.Volunteer, &f.Org, &languages, &outcodes, &airports, &f.Days, &f.Capacity, &f.From, &f.Until, &r.Taken,
@@ -141,7 +143,7 @@ func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit
 			return nil, err
 		}
 		r := &rows[i]
-		offer := marketplace.Offer{Facts: r.Facts}
+		offer := core.Offer{Facts: r.Facts}
 		r.Mine = !a.me.Person.IsZero() && offer.MayChange(a.sys, a.me, a.today)
 		r.HideContacts()
 		if r.Volunteer, err = a.person(ctx, r.Facts.Volunteer); err != nil {
@@ -162,13 +164,13 @@ func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit
 }
 
 // freeFinishedPlaces stops counting matches that are over, although nobody has ended them.
-func (a *asking) freeFinishedPlaces(ctx context.Context, r *marketplace.OfferRow) error {
-	ends := r.Facts.Kind == marketplace.OfferBuddy || r.Facts.Kind == marketplace.OfferHousing
+func (a *asking) freeFinishedPlaces(ctx context.Context, r *volunteers.OfferRow) error {
+	ends := r.Facts.Kind == core.OfferBuddy || r.Facts.Kind == core.OfferHousing
 	if !ends || r.Taken == 0 {
 		return nil
 	}
 	old, err := one(ctx, a, "SELECT 1 FROM pairing WHERE offer = "+numberOf+" AND state = {pairing: accepted} AND asked_at < ?",
-		[]any{r.Offer, startOf(a.today + 1 - marketplace.BuddyDays)}, nil)
+		[]any{r.Offer, startOf(a.today + 1 - volunteers.BuddyDays)}, nil)
 	if !old {
 		return err
 	}
@@ -178,7 +180,7 @@ func (a *asking) freeFinishedPlaces(ctx context.Context, r *marketplace.OfferRow
 		return err
 	}
 	for _, p := range o.Pairings {
-		if o.IsOver(v, p) {
+		if volunteers.IsOver(o, v, p) {
 			r.Taken--
 		}
 	}
@@ -198,13 +200,13 @@ func splitCodes(codes string) []string {
 const pairingStateAt = "iif(p.state = {pairing: asked} AND p.deadline < ?, {pairing: expired}, p.state)"
 
 // Pairings implements marketplace.Queries: the latest question first.
-func (s *Store) Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error) {
-	return get(ctx, s.ask, func(a *asking) ([]marketplace.PairingRow, error) {
+func (s *Store) Pairings(ctx context.Context, f volunteers.PairingFilter) ([]volunteers.PairingRow, error) {
+	return get(ctx, s.ask, func(a *asking) ([]volunteers.PairingRow, error) {
 		return a.pairings(ctx, f)
 	})
 }
 
-func (a *asking) wherePairings(ctx context.Context, f marketplace.PairingFilter) where {
+func (a *asking) wherePairings(ctx context.Context, f volunteers.PairingFilter) where {
 	var w where
 	a.onlyOwnMatches(&w)
 	if f.Mine {
@@ -242,20 +244,20 @@ func (a *asking) wherePairings(ctx context.Context, f marketplace.PairingFilter)
 	return w
 }
 
-func (a *asking) pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error) {
+func (a *asking) pairings(ctx context.Context, f volunteers.PairingFilter) ([]volunteers.PairingRow, error) {
 	w := a.wherePairings(ctx, f)
 	limit, _ := page(f.Limit, 0)
 	type hidden struct {
 		pairing, asked int64
 		guestOrg, org  string
-		volunteer      marketplace.ID
+		volunteer      core.ID
 	}
-	rows := []marketplace.PairingRow{}
+	rows := []volunteers.PairingRow{}
 	var more []hidden
 	err := a.each(ctx, "SELECT p.pairing, p.id, o.id, o.kind, o.volunteer, o.org, p.arrival, p.guest_org, "+pairingStateAt+`, p.reason, p.at, p.deadline, p.asked_entry
 		FROM pairing p JOIN offer o ON o.offer = p.offer`+w.String()+" ORDER BY p.asked_at DESC, p.id LIMIT ?",
 		append(append([]any{a.now}, w.args...), limit), func(scan scanner) error {
-			var r marketplace.PairingRow
+			var r volunteers.PairingRow
 			var h hidden
 			err := scan(&h.pairing, &r.Pairing, &r.Offer, &r.Kind, &h.volunteer, &h.org, &r.Arrival, &h.guestOrg, &r.State, &r.Reason, &r.At, &r.Deadline, &h.asked)
 			rows, more = append(rows, r), append(more, h)
@@ -292,47 +294,47 @@ func (a *asking) pairings(ctx context.Context, f marketplace.PairingFilter) ([]m
 
 // pairingSide returns the user's side. In order of priority: the volunteer is the host; those who act for the guest's
 // organisation are the guest; those who act for the volunteer's are the host.
-func (a *asking) pairingSide(volunteer marketplace.ID, org, guestOrg string) marketplace.Side {
+func (a *asking) pairingSide(volunteer core.ID, org, guestOrg string) core.Side {
 	switch {
 	case a.me.Person.IsZero():
-		return marketplace.SideNone
+		return core.SideNone
 	case volunteer == a.me.Person:
-		return marketplace.SideHost
+		return core.SideHost
 	case a.actsFor(guestOrg):
-		return marketplace.SideGuest
+		return core.SideGuest
 	case a.actsFor(org):
-		return marketplace.SideHost
+		return core.SideHost
 	}
-	return marketplace.SideNone
+	return core.SideNone
 }
 
 // fillMeeting adds the flight and contact details: from the arrival if readable, otherwise from the volunteer's copy.
-func (a *asking) fillMeeting(ctx context.Context, r *marketplace.PairingRow, asked int64) error {
+func (a *asking) fillMeeting(ctx context.Context, r *volunteers.PairingRow, asked int64) error {
 	shared, err := a.opened(ctx, asked)
 	if err != nil {
 		return err
 	}
 	var last int64
 	if _, err := one(ctx, a, `SELECT last_entry, airport, iif(EXISTS (SELECT 1 FROM gap g WHERE g.arrival = a.arrival AND g.about = ? AND g.cause = ?), at, 0)
-		FROM arrival a WHERE arrival = `+numberOf, []any{r.Pairing, marketplace.CauseMoved, r.Arrival}, &last, &r.Airport, &r.Lands); err != nil {
+		FROM arrival a WHERE arrival = `+numberOf, []any{r.Pairing, command.CauseMoved, r.Arrival}, &last, &r.Airport, &r.Lands); err != nil {
 		return err
 	}
 	current, err := a.personal(ctx, last)
-	field := func(f marketplace.Field) string { return cmp.Or(current[f], shared[f]) }
-	r.Flight, r.Terminal, r.Note = field(marketplace.FieldFlight), field(marketplace.FieldTerminal), shared[marketplace.FieldNote]
-	if r.State == marketplace.PairingAccepted {
+	field := func(f core.Field) string { return cmp.Or(current[f], shared[f]) }
+	r.Flight, r.Terminal, r.Note = field(core.FieldFlight), field(core.FieldTerminal), shared[core.FieldNote]
+	if r.State == core.PairingAccepted {
 		if len(current) == 0 { // otherwise an empty value has been removed
 			current = shared
 		}
-		r.Phone, r.Email = current[marketplace.FieldPhone], current[marketplace.FieldEmail]
+		r.Phone, r.Email = current[core.FieldPhone], current[core.FieldEmail]
 	}
 	return err
 }
 
-func (a *asking) contacts(ctx context.Context, pairing int64, id marketplace.ID) ([]marketplace.ContactLogged, error) {
-	var all []marketplace.ContactLogged
+func (a *asking) contacts(ctx context.Context, pairing int64, id core.ID) ([]core.ContactLogged, error) {
+	var all []core.ContactLogged
 	err := a.each(ctx, "SELECT happened, how FROM contact WHERE pairing = ? ORDER BY place", []any{pairing}, func(scan scanner) error {
-		c := marketplace.ContactLogged{Pairing: id}
+		c := core.ContactLogged{Pairing: id}
 		err := scan(&c.On, &c.How)
 		all = append(all, c)
 		return err

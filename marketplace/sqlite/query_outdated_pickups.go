@@ -3,7 +3,7 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/guests"
 )
 
 // pickupMayBeAhead is true of an arrival who has yet to land at the time ?2. It is also true if they came up to 60 days
@@ -12,7 +12,7 @@ const pickupMayBeAhead = `at > ?2 - 60 * 86400 AND (at > ?2 - 86400 OR lands_sin
 	AND CAST(substr(arranged, nullif(instr(char(10) || arranged, char(10) || {gap: pickup} || ' '), 0) + 2) AS INTEGER) >= ?3)`
 
 // OutdatedPickups returns the user's guests whose taxi or colleague expects another flight.
-func (s *Store) OutdatedPickups(ctx context.Context) (all []marketplace.ArrivalRow, err error) {
+func (s *Store) OutdatedPickups(ctx context.Context) (all []guests.ArrivalRow, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		guests, err := a.ids(ctx, `SELECT id FROM arrival WHERE org IN (SELECT value FROM json_each(?1)) AND `+pickupMayBeAhead+`
 			AND arranged <> '' AND max(lands_since, airport_since) > 0`, list(a.affairs(ctx).Orgs), a.now, a.today)

@@ -7,10 +7,11 @@ import (
 	"sort"
 
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // wasAgreed is true of a pairing that is accepted, or was cancelled after that.
@@ -20,8 +21,8 @@ const wasAgreed = "(state = {pairing: accepted} OR state = {pairing: withdrawn} 
 func (a *asking) readOutings(ctx context.Context, rows *taskrows.Rows) error {
 	type agreed struct {
 		outing.News
-		kind  marketplace.OfferKind
-		lands marketplace.Instant
+		kind  core.OfferKind
+		lands core.Instant
 	}
 	all, err := collect(ctx, a, `SELECT p.id, p.arrival, o.id, o.volunteer, o.kind, p.at, v.at, ifnull(v.org, p.guest_org),
 			p.state <> {pairing: accepted} OR o.volunteer_left
@@ -31,7 +32,7 @@ func (a *asking) readOutings(ctx context.Context, rows *taskrows.Rows) error {
 			AND (v.closed = 0 OR p.arrival IN (SELECT id FROM colleague))
 			AND p.id = (SELECT id FROM pairing WHERE arrival = p.arrival AND offer = p.offer AND (`+wasAgreed+` OR finished_on > 0)
 				ORDER BY state = {pairing: accepted} DESC, asked_at DESC, id LIMIT 1) AND p.finished_on = 0
-		ORDER BY p.at, p.id`, []any{a.now, list(a.affairs(ctx).Orgs), marketplace.OfferPickup}, func(g *agreed) []any {
+		ORDER BY p.at, p.id`, []any{a.now, list(a.affairs(ctx).Orgs), core.OfferPickup}, func(g *agreed) []any {
 		return []any{&g.Pairing, &g.Arrival, &g.Of, &g.Volunteer, &g.kind, &g.At, &g.lands, &g.Org, &g.Off}
 	})
 	for _, g := range all {
@@ -42,7 +43,7 @@ func (a *asking) readOutings(ctx context.Context, rows *taskrows.Rows) error {
 		if err != nil {
 			return err
 		}
-		g.Title, g.Place, g.Lands = cmp.Or(words[marketplace.FieldTitle], g.kind.Label()), words[marketplace.FieldOffers], g.lands.Date()
+		g.Title, g.Place, g.Lands = cmp.Or(words[core.FieldTitle], g.kind.Label()), words[core.FieldOffers], g.lands.Date()
 		if err := a.addIfUntold(ctx, rows, g.News, 0); err != nil {
 			return err
 		}
@@ -50,20 +51,20 @@ func (a *asking) readOutings(ctx context.Context, rows *taskrows.Rows) error {
 	return err
 }
 
-func (a *asking) offerWords(ctx context.Context, offer marketplace.ID) (map[marketplace.Field]string, error) {
+func (a *asking) offerWords(ctx context.Context, offer core.ID) (map[core.Field]string, error) {
 	v := trialView{ctx, a}
 	o, err := v.Offer(offer)
 	if err != nil {
 		return nil, err
 	}
-	return o.Words(v.Text)
+	return volunteers.Words(o, v.Text)
 }
 
 // addIfUntold counts only the last thing that a guest heard, because plans can change back.
-func (a *asking) addIfUntold(ctx context.Context, rows *taskrows.Rows, n outing.News, since marketplace.Clock) error {
+func (a *asking) addIfUntold(ctx context.Context, rows *taskrows.Rows, n outing.News, since core.Clock) error {
 	_, err := one(ctx, a, `SELECT n.cause FROM notice n CROSS JOIN entry e ON e.aggregate = n.statement
 		WHERE n.about = ? AND n.kind = ? AND n.outcome = ? AND e.clock > ? ORDER BY e.clock DESC LIMIT 1`,
-		[]any{n.Arrival, string(n.Told().Key.Kind), marketplace.NoticePhoned, since}, &n.Heard)
+		[]any{n.Arrival, string(n.Told().Key.Kind), core.NoticePhoned, since}, &n.Heard)
 	if n.IsDue(a.today) {
 		rows.Outings = append(rows.Outings, n)
 	}
@@ -72,7 +73,7 @@ func (a *asking) addIfUntold(ctx context.Context, rows *taskrows.Rows, n outing.
 
 // readEvents compares the directory's events with those in each guest's pack. It needs rows.Journeys.
 func (a *asking) readEvents(ctx context.Context, rows *taskrows.Rows) error {
-	changes, err := a.s.statements(ctx, a.querier, marketplace.DirectorySet{}.Kind())
+	changes, err := a.s.statements(ctx, a.querier, core.DirectorySet{}.Kind())
 	if err != nil || len(changes) == 0 {
 		return err
 	}

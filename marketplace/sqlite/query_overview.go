@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
@@ -59,7 +59,7 @@ func (a *asking) fillFlights(ctx context.Context, people []today.Person) (err er
 		if err != nil {
 			return err
 		}
-		p.Airport, p.Flight = arrival.Facts.Airport, fields[marketplace.FieldFlight]
+		p.Airport, p.Flight = arrival.Facts.Airport, fields[core.FieldFlight]
 	}
 	return nil
 }

@@ -5,19 +5,20 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // keptNights saves decoding every imported stay for each booking in a list.
 type keptNights struct {
 	revision         int64
-	imported, merged map[marketplace.ID][]marketplace.Range // by guest
-	merges           []*marketplace.Entry
-	exported         []marketplace.RentRow
+	imported, merged map[core.ID][]core.Range // by guest
+	merges           []*core.Entry
+	exported         []core.RentRow
 }
 
 // addOtherNights adds the nights from lists and merged records, which count towards those an organisation pays for.
-func (a *asking) addOtherNights(ctx context.Context, f *marketplace.PaymentFacts) (err error) {
+func (a *asking) addOtherNights(ctx context.Context, f *bookings.PaymentFacts) (err error) {
 	if len(f.Entries) == 0 || f.ImportedNights != nil {
 		return nil
 	}
@@ -31,13 +32,13 @@ func (a *asking) addOtherNights(ctx context.Context, f *marketplace.PaymentFacts
 	f.ImportedNights, f.MergedNights, f.Exported = kept.imported, kept.merged, kept.exported
 	if len(kept.merges) > 0 {
 		f.Entries = slices.Concat(f.Entries, kept.merges)
-		slices.SortStableFunc(f.Entries, func(x, y *marketplace.Entry) int { return cmp.Compare(x.Clock, y.Clock) })
+		slices.SortStableFunc(f.Entries, func(x, y *core.Entry) int { return cmp.Compare(x.Clock, y.Clock) })
 	}
 	return nil
 }
 
 func (a *asking) otherNights(ctx context.Context, orgs []string) (keptNights, error) {
-	kept := keptNights{revision: a.revision, imported: map[marketplace.ID][]marketplace.Range{}, merged: map[marketplace.ID][]marketplace.Range{}}
+	kept := keptNights{revision: a.revision, imported: map[core.ID][]core.Range{}, merged: map[core.ID][]core.Range{}}
 	stays, err := a.importedStays(ctx, 0)
 	if err != nil {
 		return kept, err
@@ -58,7 +59,7 @@ func (a *asking) otherNights(ctx context.Context, orgs []string) (keptNights, er
 }
 
 // addMergedNights gives each of a person's records the nights of the others.
-func (a *asking) addMergedNights(ctx context.Context, kept *keptNights, person marketplace.ID, orgs []string) error {
+func (a *asking) addMergedNights(ctx context.Context, kept *keptNights, person core.ID, orgs []string) error {
 	records, err := a.ids(ctx, `WITH RECURSIVE record(id) AS (SELECT ? UNION
 		SELECT v.id FROM record r CROSS JOIN main.arrival v ON v.joined_to = r.id) SELECT id FROM record`, person)
 	if err != nil {
@@ -82,7 +83,7 @@ func (a *asking) addMergedNights(ctx context.Context, kept *keptNights, person m
 			}
 		}
 	}
-	hasOtherNights := func(record marketplace.ID) bool { return len(kept.merged[record]) > 0 }
+	hasOtherNights := func(record core.ID) bool { return len(kept.merged[record]) > 0 }
 	for _, b := range bookings {
 		if slices.ContainsFunc(b.Everyone, hasOtherNights) {
 			err = cmp.Or(err, a.addExported(ctx, kept, b.Booking))
@@ -94,18 +95,18 @@ func (a *asking) addMergedNights(ctx context.Context, kept *keptNights, person m
 	entries, err := entriesWhere(ctx, a.querier,
 		"aggregate IN (SELECT id FROM aggregate WHERE subject IN (SELECT unhex(value) FROM json_each(?)))", list(records))
 	for _, e := range foldable(entries) {
-		if merge, ok := e.Fact.(*marketplace.ArrivalJoined); ok && merge.Kept {
+		if merge, ok := e.Fact.(*core.ArrivalJoined); ok && merge.Kept {
 			kept.merges = append(kept.merges, e)
 		}
 	}
 	return err
 }
 
-func (a *asking) addExported(ctx context.Context, kept *keptNights, booking marketplace.ID) error {
-	entries, err := entriesWhere(ctx, a.querier, "id IN ("+statementsNaming+")", marketplace.RentExported{}.Kind(), booking)
+func (a *asking) addExported(ctx context.Context, kept *keptNights, booking core.ID) error {
+	entries, err := entriesWhere(ctx, a.querier, "id IN ("+statementsNaming+")", core.RentExported{}.Kind(), booking)
 	for _, e := range foldable(entries) {
-		if sent, ok := e.Fact.(*marketplace.RentExported); ok {
-			isOther := func(r marketplace.RentRow) bool { return r.Booking != booking || r.FromGuest }
+		if sent, ok := e.Fact.(*core.RentExported); ok {
+			isOther := func(r core.RentRow) bool { return r.Booking != booking || r.FromGuest }
 			kept.exported = append(kept.exported, slices.DeleteFunc(slices.Clone(sent.Rows), isOther)...)
 		}
 	}

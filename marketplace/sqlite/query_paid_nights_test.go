@@ -5,22 +5,24 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // withSecondRecord ends Anjali's 28 paid nights, and has a duplicate of her stay on from 4 January to 8 February.
-func withSecondRecord(t *testing.T, sharers ...string) (b *postbag, twin m.ID) {
+func withSecondRecord(t *testing.T, sharers ...string) (b *postbag, twin core.ID) {
 	b = newRentBag(t)
 	b.at(28, 12)
-	b.do(b.lead, m.MarkLeft{Booking: b.booking})
+	b.do(b.lead, bookings.MarkLeft{Booking: b.booking})
 	twin = b.expect("Anju", b.dates.To)
-	request := m.RequestBooking{Room: b.room, Arrivals: []m.ID{twin}, Dates: m.Range{From: b.dates.To, To: b.dates.To + 35}}
+	request := bookings.RequestBooking{Room: b.room, Arrivals: []core.ID{twin}, Dates: core.Range{From: b.dates.To, To: b.dates.To + 35}}
 	for _, name := range sharers {
 		request.Arrivals = append(request.Arrivals, b.expect(name, b.dates.To))
 	}
 	b.booking = b.do(b.lead, request)
-	b.post("second", m.AcceptBooking{Booking: b.booking, Via: m.ViaPhone}, m.ConfirmBooking{Booking: b.booking})
-	b.do(b.lead, m.MarkArrived{Booking: b.booking, On: b.dates.To})
+	b.post("second", bookings.AcceptBooking{Booking: b.booking, Via: core.ViaPhone}, bookings.ConfirmBooking{Booking: b.booking})
+	b.do(b.lead, bookings.MarkArrived{Booking: b.booking, On: b.dates.To})
 	return b, twin
 }
 
@@ -28,8 +30,8 @@ func TestAMergeCountsBothRecordsForNightsThatAreNotExported(t *testing.T) {
 	const firstStay, night, share = 3 * 15_00, 15_00, 7_50
 	for name, c := range map[string]struct {
 		sharers  []string
-		exported m.Date // nights of the second stay
-		want     m.Pence
+		exported core.Date // nights of the second stay
+		want     core.Pence
 	}{
 		"nothing exported":    {nil, 0, firstStay},
 		"10 nights exported":  {nil, 10, firstStay + 10*night},
@@ -41,7 +43,7 @@ func TestAMergeCountsBothRecordsForNightsThatAreNotExported(t *testing.T) {
 			january := b.dates.To
 			b.at(28+c.exported, 15)
 			b.do(b.lead, b.month(b.lead, january).List)
-			b.do(b.lead, m.SamePerson{Arrival: twin, Other: b.guest})
+			b.do(b.lead, amend.SamePerson{Arrival: twin, Other: b.guest})
 			b.at(58, 9)
 			for range 2 { // the list itself must change nothing
 				month := b.month(b.lead, january)
@@ -58,7 +60,7 @@ func TestAHostHearsThatAMergeHasChangedWhoPays(t *testing.T) {
 	b, twin := withSecondRecord(t)
 	b.at(29, 9)
 	b.post("arrived")
-	b.do(b.lead, m.SamePerson{Arrival: twin, Other: b.guest})
+	b.do(b.lead, amend.SamePerson{Arrival: twin, Other: b.guest})
 	b.at(29, 15)
 	before := len(b.sent)
 	b.post("merged")

@@ -7,21 +7,22 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // turnHours selects the hours of the open call that pairing p of offer o belongs to, or NULL.
 const turnHours = "(SELECT hours FROM help_call c WHERE c.arrival = p.arrival AND c.kind = o.kind AND c.open)"
 
 // fillOpenPairing adds what a volunteer needs while a pairing is asked or accepted.
-func (a *asking) fillOpenPairing(ctx context.Context, r *marketplace.PairingRow) error {
-	if r.State != marketplace.PairingAsked && r.State != marketplace.PairingAccepted {
+func (a *asking) fillOpenPairing(ctx context.Context, r *volunteers.PairingRow) error {
+	if r.State != core.PairingAsked && r.State != core.PairingAccepted {
 		return nil
 	}
-	var asked, answered, lands marketplace.Instant
+	var asked, answered, lands core.Instant
 	var hours int
 	_, err := one(ctx, a, `SELECT p.asked_at, p.answered_at, p.consent_at > 0 AND p.state = {pairing: asked}, `+turnHours+`,
 			(SELECT at FROM arrival WHERE arrival = `+numberOf+`) FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.id = ?`,
@@ -29,8 +30,8 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *marketplace.PairingRow)
 	if err != nil {
 		return err
 	}
-	if r.State == marketplace.PairingAsked {
-		if r.InPerson, err = marketplace.AnswersInPerson(trialView{ctx, a}, r.VolunteerID); err != nil {
+	if r.State == core.PairingAsked {
+		if r.InPerson, err = volunteers.AnswersInPerson(trialView{ctx, a}, r.VolunteerID); err != nil {
 			return err
 		}
 		r.MayAnswer = r.MayAnswer && (!r.InPerson || r.VolunteerID == a.me.Person)
@@ -40,7 +41,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *marketplace.PairingRow)
 		if err != nil {
 			return err
 		}
-		r.Cover = offer.CoverWay(trialView{ctx, a})
+		r.Cover = volunteers.CoverWay(offer, trialView{ctx, a})
 	}
 	if r.AnswerBy = r.Deadline; hours > 0 {
 		r.AnswerBy = min(r.Deadline, match.TurnEnd(asked, hours, r.Kind.Latest(r.At)))
@@ -48,7 +49,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *marketplace.PairingRow)
 	if r.PairingDetails, err = a.pairingDetails(ctx, r.Pairing, r.Arrival); err != nil {
 		return err
 	}
-	if r.State != marketplace.PairingAccepted {
+	if r.State != core.PairingAccepted {
 		r.ContactBy = "" // like the phone number, which it may contain
 	}
 	if err = a.fillJobAndLead(ctx, r); err != nil {
@@ -59,21 +60,21 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *marketplace.PairingRow)
 		if err != nil {
 			return err
 		}
-		r.OfferNote = words[marketplace.FieldOffers]
+		r.OfferNote = words[core.FieldOffers]
 	}
 	switch {
 	case !r.Kind.OneOff():
 		r.Begins = max(lands, cmp.Or(answered, a.now)).Date()
-	case r.Side != marketplace.SideNone:
+	case r.Side != core.SideNone:
 		r.Destination, err = a.destination(ctx, r.Arrival, r.At)
 	}
 	return err
 }
 
 // fillJobAndLead says who the help is for, and who to ask about it. A lead who has left is not named.
-func (a *asking) fillJobAndLead(ctx context.Context, r *marketplace.PairingRow) error {
+func (a *asking) fillJobAndLead(ctx context.Context, r *volunteers.PairingRow) error {
 	var org, site, group string
-	var named, asked marketplace.ID
+	var named, asked core.ID
 	found, err := one(ctx, a, `SELECT a.org, a.site, a.staff_group, coalesce(a.lead, p.lead), p.lead FROM pairing p, arrival a
 		WHERE p.id = ? AND a.arrival = `+numberOf, []any{r.Pairing, r.Arrival}, &org, &site, &group, &named, &asked)
 	if err != nil || !found {
@@ -84,7 +85,7 @@ func (a *asking) fillJobAndLead(ctx context.Context, r *marketplace.PairingRow) 
 		return err
 	}
 	role := "Works"
-	if group = marketplace.PlainGroup(group); group != "" && group != "other" {
+	if group = core.PlainGroup(group); group != "" && group != "other" {
 		role = ref.StaffGroupLabel(group)
 	}
 	r.Job = role + " at " + cmp.Or(ref.SiteName(site), ref.OrganisationName(org))
@@ -92,7 +93,7 @@ func (a *asking) fillJobAndLead(ctx context.Context, r *marketplace.PairingRow) 
 	if err != nil {
 		return err
 	}
-	for _, lead := range []marketplace.ID{named, asked, successor.Person} {
+	for _, lead := range []core.ID{named, asked, successor.Person} {
 		if !lead.IsZero() && !a.sys.HasLeft(lead, 0) {
 			r.Lead, err = a.person(ctx, lead)
 			break
@@ -102,9 +103,9 @@ func (a *asking) fillJobAndLead(ctx context.Context, r *marketplace.PairingRow) 
 }
 
 // fillLastingWishes adds the wishes to move that volunteers passed on before their help ended.
-func (a *asking) fillLastingWishes(ctx context.Context, rows []marketplace.PairingRow) error {
+func (a *asking) fillLastingWishes(ctx context.Context, rows []volunteers.PairingRow) error {
 	for i, r := range rows {
-		if r.State == marketplace.PairingAsked || r.State == marketplace.PairingAccepted || r.Kind == marketplace.OfferPickup {
+		if r.State == core.PairingAsked || r.State == core.PairingAccepted || r.Kind == core.OfferPickup {
 			continue
 		}
 		details, err := a.pairingDetails(ctx, r.Pairing, r.Arrival)
@@ -117,17 +118,17 @@ func (a *asking) fillLastingWishes(ctx context.Context, rows []marketplace.Pairi
 }
 
 // pairingDetails hides a wish to move from the guest's host, who may have been given the key since.
-func (a *asking) pairingDetails(ctx context.Context, pairing, arrival marketplace.ID) (d marketplace.PairingDetails, err error) {
+func (a *asking) pairingDetails(ctx context.Context, pairing, arrival core.ID) (d volunteers.PairingDetails, err error) {
 	rows, err := collectColumn[int64](ctx, a, "SELECT j.value FROM pairing p, json_each(p.details) j WHERE p.id = ? ORDER BY j.key",
 		[]any{pairing})
-	refs := make([]marketplace.Ref, len(rows))
+	refs := make([]core.Ref, len(rows))
 	for i := 0; i < len(rows) && err == nil; i++ {
 		refs[i], err = refOfRow(ctx, a.querier, rows[i])
 	}
 	if err != nil {
 		return d, err
 	}
-	if d, err = marketplace.ReadPairingDetails(a.open(ctx), refs); err != nil || d.WantsToMove.IsZero() {
+	if d, err = volunteers.ReadPairingDetails(a.open(ctx), refs); err != nil || d.WantsToMove.IsZero() {
 		return d, err
 	}
 	hosted, err := one(ctx, a, `SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ? AND ifnull(b.host, b.owner) = ?
@@ -139,7 +140,7 @@ func (a *asking) pairingDetails(ctx context.Context, pairing, arrival marketplac
 }
 
 // destination names the town of a guest's room. Its address stays with the host, the guest and their leads.
-func (a *asking) destination(ctx context.Context, arrival marketplace.ID, at marketplace.Instant) (string, error) {
+func (a *asking) destination(ctx context.Context, arrival core.ID, at core.Instant) (string, error) {
 	plan, err := a.plan(ctx, arrival)
 	if err != nil {
 		return "", err
@@ -176,10 +177,10 @@ func (a *asking) readSearches(ctx context.Context, rows *taskrows.Rows) error {
 	}
 	err = a.each(ctx, `SELECT c.arrival, c.org, c.hours, (SELECT max(p.asked_at) `+ofCall+`{pairing: asked}), (SELECT max(p.at) `+ofCall+`{pairing: asked})
 		FROM help_call c WHERE c.open`, nil, func(scan scanner) error {
-		var id marketplace.ID
+		var id core.ID
 		var org string
 		var hours int
-		var asked, at marketplace.Instant
+		var asked, at core.Instant
 		err := scan(&id, &org, &hours, &asked, &at)
 		waiting := !asked.IsZero() && match.TurnEnd(asked, hours, at) > a.now && (at.IsZero() || at > a.now+taskrows.UnansweredDays*day)
 		if !waiting && a.actsFor(org) && !slices.Contains(people, id) {
@@ -196,7 +197,7 @@ func (a *asking) readSearches(ctx context.Context, rows *taskrows.Rows) error {
 // readWishesToMove opens the recent notes that may hold one.
 func (a *asking) readWishesToMove(ctx context.Context, rows *taskrows.Rows) error {
 	noted, err := collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, p.guest_org FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-		WHERE p.noted_at > 0 AND p.noted_at > ? AND o.kind <> {help: pickup}`, []any{a.now - marketplace.BuddyDays*day},
+		WHERE p.noted_at > 0 AND p.noted_at > ? AND o.kind <> {help: pickup}`, []any{a.now - volunteers.BuddyDays*day},
 		func(w *taskrows.WishToMove) []any { return []any{&w.Pairing, &w.Arrival, &w.Volunteer, &w.Org} })
 	for _, w := range noted {
 		if !a.actsFor(w.Org) {
@@ -223,7 +224,7 @@ func (a *asking) readWorkload(ctx context.Context, rows *taskrows.Rows) error {
 		rows.SilentOffers, err = collect(ctx, a, `SELECT id, kind, volunteer, lapses - ?4 FROM offer
 			WHERE state = {offer: open} AND (until = 0 OR until >= max(lapses, ?3)) AND volunteer_left = 0
 			AND (volunteer = ?6 AND lapses <= ?3 + ?7 OR org IN `+myTrusts+` AND lapses - ?4 <= ?3 - ?5)`,
-			a.withAffairs(ctx, a.today, marketplace.OfferLasts+1, silentDays, a.me.Person, taskrows.ReconfirmDays),
+			a.withAffairs(ctx, a.today, core.OfferLasts+1, silentDays, a.me.Person, taskrows.ReconfirmDays),
 			func(o *taskrows.SilentOffer) []any { return []any{&o.ID, &o.Kind, &o.Volunteer, &o.Heard} })
 	}
 	return err

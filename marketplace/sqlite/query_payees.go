@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -28,7 +28,7 @@ func (a *asking) payeeName(ctx context.Context, payee rentpaid.Payee) (string, e
 		return "", err
 	}
 	fields, err := a.listingFields(ctx, sealed)
-	return fields[marketplace.FieldName], err
+	return fields[core.FieldName], err
 }
 
 // readPayees adds who receives the exported rent. It only folds the few rooms that have changed hands.
@@ -37,20 +37,20 @@ func (a *asking) readPayees(ctx context.Context, b *payment.Books) (err error) {
 		return nil
 	}
 	view := trialView{ctx, a}
-	if b.Payees, err = a.rentStatements(ctx, b.Facts.Org, marketplace.PayeePaid{}); err != nil {
+	if b.Payees, err = a.rentStatements(ctx, b.Facts.Org, core.PayeePaid{}); err != nil {
 		return err
 	}
 	if b.Merges, err = view.Index().Merges(); err != nil {
 		return err
 	}
-	b.Rooms = map[marketplace.ID]*marketplace.Room{}
-	var toFold []marketplace.ID
+	b.Rooms = map[core.ID]*core.Room{}
+	var toFold []core.ID
 	err = a.each(ctx, `SELECT b.id, r.rehosted, r.id, r.home, r.host, r.owner, r.host_org, r.supply
 		FROM main.booking b CROSS JOIN main.room r ON r.room = b.room WHERE b.guest_org IN (SELECT value FROM json_each(?))`,
 		[]any{list(b.Orgs)}, func(scan scanner) error {
-			var booking marketplace.ID
+			var booking core.ID
 			var rehosted bool
-			r := &marketplace.Room{}
+			r := &core.Room{}
 			err := scan(&booking, &rehosted, &r.ID, &r.Facts.Home, &r.Facts.Host, &r.Owner, &r.Facts.HostOrg, &r.Facts.Supply)
 			b.Rooms[booking] = r
 			if rehosted {

@@ -6,35 +6,38 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/layout"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // PaymentFacts returns what an organisation has stated about who pays.
-func (s *Store) PaymentFacts(ctx context.Context, org string) (marketplace.PaymentFacts, error) {
-	return get(ctx, s.ask, func(a *asking) (marketplace.PaymentFacts, error) {
+func (s *Store) PaymentFacts(ctx context.Context, org string) (bookings.PaymentFacts, error) {
+	return get(ctx, s.ask, func(a *asking) (bookings.PaymentFacts, error) {
 		return a.paymentFacts(ctx, org)
 	})
 }
 
 // paymentStatements returns everything that decides who pays, for every organisation.
 var paymentKinds = []any{
-	marketplace.TermsCarried{}.Kind(), marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(), marketplace.PaymentSet{}.Kind(),
+	core.TermsCarried{}.Kind(), core.PaymentDefaultSet{}.Kind(), core.GuestPayerSet{}.Kind(), core.PaymentSet{}.Kind(),
 }
 
-func (a *asking) paymentStatements(ctx context.Context) ([]*marketplace.Entry, error) {
+func (a *asking) paymentStatements(ctx context.Context) ([]*core.Entry, error) {
 	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?, ?))", paymentKinds...)
 	return foldable(entries), err
 }
 
-func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.PaymentFacts, _ error) {
+func (a *asking) paymentFacts(ctx context.Context, org string) (f bookings.PaymentFacts, _ error) {
 	entries, err := a.paymentStatements(ctx)
 	if err != nil {
 		return f, err
 	}
-	f = marketplace.PaymentFactsOf(a.sys, a.me, entries, org, a.today)
+	f = bookings.PaymentFactsOf(a.sys, a.me, entries, org, a.today)
 	if f.Entries, err = a.onlyOwnPayments(ctx, f.Entries); err != nil {
 		return f, err
 	}
@@ -50,10 +53,10 @@ func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.Pa
 	return f, err
 }
 
-// whenPaid is [marketplace.PaymentFacts.WhenPaid].
+// whenPaid is [bookings.PaymentFacts.WhenPaid].
 func (a *asking) whenPaid(ctx context.Context, org string) (string, error) {
 	words, err := a.paragraphs(ctx, org)
-	found := words.For(org, marketplace.TopicWhenPaid, marketplace.English)
+	found := words.For(org, command.TopicWhenPaid, command.English)
 	if found == nil {
 		return "", err
 	}
@@ -70,17 +73,17 @@ func (s *Store) PaymentBooks(ctx context.Context, org string) (*payment.Books, e
 // PaymentBooks is [Store.PaymentBooks] for a caution.
 func (v trialView) PaymentBooks(org string) (*payment.Books, error) {
 	if !v.a.actsFor(org) {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
-			"trust owes. Ask one of them.", marketplace.OrgLabel(org))
+		return nil, core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
+			"trust owes. Ask one of them.", command.OrgLabel(org))
 	}
 	return v.a.books(v.ctx, org)
 }
 
 // rentChangesKey is everything outside the log that [payment.Books.Review] depends on.
 type rentChangesKey struct {
-	reader marketplace.Actor
+	reader core.Actor
 	org    string
-	today  marketplace.Date
+	today  core.Date
 }
 
 // keptRentChanges saves Home from comparing years of lists after a change that cannot affect rent.
@@ -128,8 +131,8 @@ func (a *asking) rentMayDifferFrom(ctx context.Context, revision int64) (bool, e
 		AND (kind IN (?, ?, ?) OR EXISTS (SELECT 1 FROM main.arrival v WHERE v.arrival = g.id AND (v.lands_since > 0 OR v.joined_to IS NOT NULL)))
 		AND NOT EXISTS (SELECT 1 FROM main.statement s WHERE s.statement = g.id AND s.kind IN (?, ?)) LIMIT 1`,
 		[]any{
-			revision, marketplace.AggregateSystem, marketplace.AggregateRoom, marketplace.AggregateStatement,
-			marketplace.NoticeGiven{}.Kind(), marketplace.NoticeUnanswered{}.Kind(), // the most frequent statements
+			revision, core.AggregateSystem, core.AggregateRoom, core.AggregateStatement,
+			core.NoticeGiven{}.Kind(), core.NoticeUnanswered{}.Kind(), // the most frequent statements
 		}, new(int))
 }
 
@@ -141,10 +144,10 @@ func (a *asking) compareRentExports(ctx context.Context, org string) (kept keptR
 	const query = `SELECT 1 WHERE EXISTS (SELECT 1 FROM statement WHERE kind = ?1)
 		OR EXISTS (SELECT 1 FROM statement WHERE kind IN (?2, ?3, ?4))
 		AND EXISTS (SELECT 1 FROM main.booking WHERE starts <= ?5 OR arrived_on BETWEEN 1 AND ?5)`
-	lastMonthEnd := a.today - marketplace.Date(a.today.Time().Day())
+	lastMonthEnd := a.today - core.Date(a.today.Time().Day())
 	needed, err := one(ctx, a, query, []any{
-		marketplace.RentExported{}.Kind(), marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(),
-		marketplace.PaymentSet{}.Kind(), lastMonthEnd,
+		core.RentExported{}.Kind(), core.PaymentDefaultSet{}.Kind(), core.GuestPayerSet{}.Kind(),
+		core.PaymentSet{}.Kind(), lastMonthEnd,
 	}, new(int))
 	if err != nil {
 		return kept, err
@@ -163,18 +166,18 @@ func (a *asking) compareRentExports(ctx context.Context, org string) (kept keptR
 }
 
 // rentStatements returns an organisation's statements of one kind.
-func (a *asking) rentStatements(ctx context.Context, org string, kind marketplace.Fact) ([]*marketplace.Entry, error) {
+func (a *asking) rentStatements(ctx context.Context, org string, kind core.Fact) ([]*core.Entry, error) {
 	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", kind.Kind())
-	return marketplace.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today).Entries, err
+	return bookings.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today).Entries, err
 }
 
 // books leaves it to the caller to check who is asking.
 func (a *asking) books(ctx context.Context, org string) (*payment.Books, error) {
-	return a.booksFor(ctx, org, marketplace.ID{})
+	return a.booksFor(ctx, org, core.ID{})
 }
 
 // booksFor only reads the stays of a host's or room's guests, including those in other rooms. A zero host means everyone.
-func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) (b *payment.Books, err error) {
+func (a *asking) booksFor(ctx context.Context, org string, host core.ID) (b *payment.Books, err error) {
 	b = &payment.Books{Orgs: a.orgCodes(a.sys.OrgOn(org, a.today)), Today: a.today}
 	if b.Facts, err = a.paymentFacts(ctx, org); err != nil {
 		return nil, err
@@ -182,10 +185,10 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 	if err = a.addOtherNights(ctx, &b.Facts); err != nil { // a host's facts have none
 		return nil, err
 	}
-	if b.Exports, err = a.rentStatements(ctx, org, marketplace.RentExported{}); err != nil {
+	if b.Exports, err = a.rentStatements(ctx, org, core.RentExported{}); err != nil {
 		return nil, err
 	}
-	if b.Paid, err = a.rentStatements(ctx, org, marketplace.RentPaid{}); err != nil {
+	if b.Paid, err = a.rentStatements(ctx, org, core.RentPaid{}); err != nil {
 		return nil, err
 	}
 	if err = a.readPayees(ctx, b); err != nil {
@@ -206,9 +209,9 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 		return nil, err
 	}
 	// The mask is passed over here, so that nobody exports a list without knowing that it is short.
-	b.Stays = make([]marketplace.Stay, 0, len(b.Bookings))
-	b.Hidden = map[marketplace.ID]marketplace.Date{}
-	take := func(s *marketplace.Stay) {
+	b.Stays = make([]bookings.Stay, 0, len(b.Bookings))
+	b.Hidden = map[core.ID]core.Date{}
+	take := func(s *bookings.Stay) {
 		switch {
 		case !a.mask.alters(s.Booking):
 			b.Stays = append(b.Stays, *s)
@@ -218,8 +221,8 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 			b.Hidden[s.Booking] = 0
 		}
 	}
-	err = a.eachBookedRoom(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", args, func(r *marketplace.Room) {
-		marketplace.EachStay(a.sys, r, a.today, take)
+	err = a.eachBookedRoom(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", args, func(r *core.Room) {
+		nights.EachStay(a.sys, r, a.today, take)
 		for _, booking := range r.Bookings {
 			if !a.mask.alters(booking.ID) {
 				b.AddOverdue(r, booking)
@@ -230,7 +233,7 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 }
 
 // bookingsOfSameGuests returns some bookings, and all the others that their guests are on.
-func (a *asking) bookingsOfSameGuests(ctx context.Context, bookings ...marketplace.ID) ([]payment.Booking, error) {
+func (a *asking) bookingsOfSameGuests(ctx context.Context, bookings ...core.ID) ([]payment.Booking, error) {
 	rows, err := a.paidBookings(ctx, ` WHERE b.booking IN (SELECT other.booking FROM booking this
 		CROSS JOIN booking_person guest ON guest.booking = this.booking
 		CROSS JOIN booking_person other ON other.arrival = guest.arrival
@@ -250,15 +253,15 @@ func (a *asking) paidBookings(ctx context.Context, condition string, args ...any
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+condition+" ORDER BY b.booking, p.place", args,
 		func(scan scanner) error {
 			var r payment.Booking
-			var guest marketplace.GuestLeft
-			var lands marketplace.Instant
+			var guest core.GuestLeft
+			var lands core.Instant
 			err := scan(&r.Booking, &r.GuestOrg, &r.Arrival, &r.State, &r.Deadline, &r.Dates.From, &r.Dates.To,
 				&r.ArrivedOn, &r.LeftOn, &r.Week, &guest.Arrival, &guest.On, &lands)
 			if !lands.IsZero() {
 				r.Lands = lands.Date()
 			}
-			if r.State == marketplace.StateAccepted && a.now > r.Deadline {
-				r.State = marketplace.StateExpired
+			if r.State == core.StateAccepted && a.now > r.Deadline {
+				r.State = core.StateExpired
 			}
 			if n := len(all); n == 0 || all[n-1].Booking != r.Booking {
 				all = append(all, r)

@@ -7,20 +7,24 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // Me implements marketplace.Queries.
-func (s *Store) Me(ctx context.Context) (marketplace.Me, error) {
-	var me marketplace.Me
+func (s *Store) Me(ctx context.Context) (command.Me, error) {
+	var me command.Me
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
 		me.Actor, me.Rehearsal, me.Removed = a.me, a.sys.Rehearsal, a.removed
 		text, err := a.s.text(ctx, a.querier, a.sys.Founded)
 		if err != nil {
 			return err
 		}
-		me.System = text[marketplace.FieldTitle]
+		me.System = text[core.FieldTitle]
 		if me.Name, err = a.person(ctx, a.me.Person); err != nil {
 			return err
 		}
@@ -46,8 +50,8 @@ func (a *asking) hasOneTrust(ctx context.Context) (bool, error) {
 }
 
 // Organisations implements marketplace.Queries: by name.
-func (s *Store) Organisations(ctx context.Context) ([]marketplace.OrgRow, error) {
-	rows := []marketplace.OrgRow{}
+func (s *Store) Organisations(ctx context.Context) ([]members.OrgRow, error) {
+	rows := []members.OrgRow{}
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
 		for _, code := range slices.Sorted(maps.Keys(a.sys.Orgs)) {
 			name, err := a.org(ctx, code)
@@ -56,21 +60,21 @@ func (s *Store) Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
 			}
 			o := *a.sys.Orgs[code]
 			o.Successors = slices.Clone(o.Successors)
-			rows = append(rows, marketplace.OrgRow{Org: o, NameText: name, KeptDays: a.sys.Retention(o.Code)})
+			rows = append(rows, members.OrgRow{Org: o, NameText: name, KeptDays: a.sys.Retention(o.Code)})
 		}
 		return nil
 	})
-	slices.SortStableFunc(rows, func(a, b marketplace.OrgRow) int {
+	slices.SortStableFunc(rows, func(a, b members.OrgRow) int {
 		return strings.Compare(strings.ToLower(a.NameText), strings.ToLower(b.NameText))
 	})
 	return rows, err
 }
 
 // Members implements marketplace.Queries: by name.
-func (s *Store) Members(ctx context.Context) ([]marketplace.MemberRow, error) {
-	rows := []marketplace.MemberRow{}
+func (s *Store) Members(ctx context.Context) ([]query.MemberRow, error) {
+	rows := []query.MemberRow{}
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
-		devices := map[marketplace.ID][]marketplace.Device{}
+		devices := map[core.ID][]core.Device{}
 		for _, d := range a.sys.Devices {
 			devices[d.Person] = append(devices[d.Person], *d)
 		}
@@ -90,21 +94,21 @@ func (s *Store) Members(ctx context.Context) ([]marketplace.MemberRow, error) {
 			if err != nil {
 				return err
 			}
-			slices.SortFunc(devices[id], func(x, y marketplace.Device) int { return slices.Compare(x.ID[:], y.ID[:]) })
+			slices.SortFunc(devices[id], func(x, y core.Device) int { return slices.Compare(x.ID[:], y.ID[:]) })
 			former, err := p.FormerNames(trialView{ctx, a}.Text)
 			if err != nil {
 				return err
 			}
 			person := *p
 			person.Terms = slices.Clone(p.Terms)
-			rows = append(rows, marketplace.MemberRow{
+			rows = append(rows, query.MemberRow{
 				Person: person, Name: name, Devices: devices[id], This: id == a.me.Person, Duplicates: duplicates,
 				AlwaysOn: a.sys.IsAlwaysOn(id, name), FormerNames: former,
 			})
 		}
 		return nil
 	})
-	slices.SortFunc(rows, func(a, b marketplace.MemberRow) int {
+	slices.SortFunc(rows, func(a, b query.MemberRow) int {
 		if c := strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)); c != 0 {
 			return c
 		}
@@ -117,7 +121,7 @@ func (s *Store) Members(ctx context.Context) ([]marketplace.MemberRow, error) {
 func (a *asking) guardians(ctx context.Context, org string) ([]string, error) {
 	var names []string
 	for id, p := range a.sys.Persons {
-		if p.Org != org || a.sys.HasLeft(id, marketplace.RoleGuardian) {
+		if p.Org != org || a.sys.HasLeft(id, core.RoleGuardian) {
 			continue
 		}
 		name, err := a.person(ctx, id)
@@ -134,31 +138,31 @@ func (a *asking) guardians(ctx context.Context, org string) ([]string, error) {
 
 // Computers returns all current and former devices in the order of joining. It includes those that wait because their
 // invitation was used twice, and those that are excluded because their predecessor was revoked.
-func (s *Store) Computers(ctx context.Context) ([]marketplace.ComputerRow, error) {
-	rows := []marketplace.ComputerRow{}
+func (s *Store) Computers(ctx context.Context) ([]query.ComputerRow, error) {
+	rows := []query.ComputerRow{}
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
 		lost := a.sys.Lost()
 		for _, d := range a.sys.Devices {
-			rows = append(rows, marketplace.ComputerRow{Device: d.ID, Person: d.Person, Revoked: d.Revoked, Lost: d.Revoked && lost[d.Person] == d.ID})
+			rows = append(rows, query.ComputerRow{Device: d.ID, Person: d.Person, Revoked: d.Revoked, Lost: d.Revoked && lost[d.Person] == d.ID})
 		}
 		for _, i := range a.sys.Invitations {
 			for _, id := range i.Uses {
 				if a.sys.Devices[id] == nil {
-					rows = append(rows, marketplace.ComputerRow{Device: id})
+					rows = append(rows, query.ComputerRow{Device: id})
 				}
 			}
 		}
 		for _, id := range a.sys.Disowned() {
-			rows = append(rows, marketplace.ComputerRow{Device: id, Revoked: true})
+			rows = append(rows, query.ComputerRow{Device: id, Revoked: true})
 		}
 		named := a.sys.NamedNodes(a.today)
 		// Whoever runs a trust's always-on computer has to see which computers reach it.
-		isNode := slices.ContainsFunc(named, func(n marketplace.NamedNode) bool { return n.Device == a.self })
+		isNode := slices.ContainsFunc(named, func(n core.NamedNode) bool { return n.Device == a.self })
 		activities, err := a.activities(ctx)
 		for n := range rows {
 			r, of := &rows[n], activities[rows[n].Device]
 			r.Here = r.Device == a.self && !a.self.IsZero()
-			r.Named = slices.ContainsFunc(named, func(n marketplace.NamedNode) bool { return n.Device == r.Device })
+			r.Named = slices.ContainsFunc(named, func(n core.NamedNode) bool { return n.Device == r.Device })
 			r.Joined, r.Seen, r.AlwaysOn = of.joined, of.last, of.alwaysOn
 			if !isNode && a.hidesLastSeen(r.Person, r.AlwaysOn || r.Named) {
 				r.Seen, r.SeenHidden = 0, true
@@ -166,7 +170,7 @@ func (s *Store) Computers(ctx context.Context) ([]marketplace.ComputerRow, error
 		}
 		return err
 	})
-	slices.SortFunc(rows, func(x, y marketplace.ComputerRow) int {
+	slices.SortFunc(rows, func(x, y query.ComputerRow) int {
 		return cmp.Or(cmp.Compare(x.Joined, y.Joined), slices.Compare(x.Device[:], y.Device[:]))
 	})
 	return rows, err
@@ -174,16 +178,16 @@ func (s *Store) Computers(ctx context.Context) ([]marketplace.ComputerRow, error
 
 // activity is when a device wrote its first entry, and the latest of its entries, connections and receipts.
 type activity struct {
-	joined, last marketplace.Instant
+	joined, last core.Instant
 	alwaysOn     bool
 }
 
 // activities returns the activity of every device, with two statements however many there are.
-func (a *asking) activities(ctx context.Context) (map[marketplace.DeviceID]activity, error) {
-	all := make(map[marketplace.DeviceID]activity, len(a.sys.Devices))
+func (a *asking) activities(ctx context.Context) (map[core.DeviceID]activity, error) {
+	all := make(map[core.DeviceID]activity, len(a.sys.Devices))
 	err := a.each(ctx, `SELECT d.key, e.clock, d.clock FROM device d CROSS JOIN entry e ON e.id = (d.id << 40) + 1`, nil, func(scan scanner) error {
-		var id marketplace.DeviceID
-		var first, newest marketplace.Clock
+		var id core.DeviceID
+		var first, newest core.Clock
 		err := scan(&id, &first, &newest)
 		of := activity{joined: first.Instant()}
 		if id != a.self && newest.Instant() <= a.now {
@@ -199,8 +203,8 @@ func (a *asking) activities(ctx context.Context) (map[marketplace.DeviceID]activ
 		UNION ALL SELECT unhex(substr(key, length(?1) + 1)), min(value ->> '$.What.Heard', ?2), 0
 			FROM setting WHERE key BETWEEN ?1 AND ?1 || 'g' AND json_valid(value))
 		GROUP BY device`, []any{settingReceipt, a.now}, func(scan scanner) error {
-		var id marketplace.DeviceID
-		var contact marketplace.Instant
+		var id core.DeviceID
+		var contact core.Instant
 		var alwaysOn bool
 		err := scan(&id, &contact, &alwaysOn)
 		all[id] = activity{all[id].joined, max(all[id].last, contact), alwaysOn}
@@ -210,22 +214,22 @@ func (a *asking) activities(ctx context.Context) (map[marketplace.DeviceID]activ
 
 // KeptRooms returns the rooms whose calendar a device keeps, by outcode, rent and id. It includes rooms that were
 // handed to the device and that it has not started to keep.
-func (s *Store) KeptRooms(ctx context.Context, device marketplace.DeviceID) ([]marketplace.RoomRow, error) {
-	rows := []marketplace.RoomRow{}
+func (s *Store) KeptRooms(ctx context.Context, device core.DeviceID) ([]rooms.RoomRow, error) {
+	rows := []rooms.RoomRow{}
 	err := s.ask(ctx, func(a *asking) error {
 		if err := a.requireKeeper(device); err != nil {
 			return err
 		}
 		var w where
-		w.and("r.keeper = ? AND r.state <> ?", device, marketplace.RoomRetired)
+		w.and("r.keeper = ? AND r.state <> ?", device, core.RoomRetired)
 		var n int
 		_, err := one(ctx, a, "SELECT count(*) FROM room r"+w.String(), w.args, &n)
 		if err == nil && n > 0 {
 			rows, err = a.rooms(ctx, w, n, 0)
 		}
 		for i, r := range rows { // a registrar takes over every calendar, including those of rooms that they cannot open
-			if err := a.requireRoom(ctx, r.Room); marketplace.CodeOf(err) == marketplace.NotAllowed {
-				rows[i] = marketplace.RoomRow{Room: r.Room, Title: "Unpublished room", CalendarHidden: true}
+			if err := a.requireRoom(ctx, r.Room); core.CodeOf(err) == core.NotAllowed {
+				rows[i] = rooms.RoomRow{Room: r.Room, Title: "Unpublished room", CalendarHidden: true}
 			} else if err != nil {
 				return err
 			}
@@ -237,15 +241,15 @@ func (s *Store) KeptRooms(ctx context.Context, device marketplace.DeviceID) ([]m
 
 // mayKeep returns a superset of the rooms and offers that a device keeps: those that it wrote to and those that name
 // it. A new keeper may not have written anything yet.
-func mayKeep(ctx context.Context, q querier, device marketplace.DeviceID, number int64) ([]marketplace.ID, error) {
-	return collectColumn[marketplace.ID](ctx, q, `SELECT subject FROM aggregate WHERE kind IN (?, ?) AND id IN
+func mayKeep(ctx context.Context, q querier, device core.DeviceID, number int64) ([]core.ID, error) {
+	return collectColumn[core.ID](ctx, q, `SELECT subject FROM aggregate WHERE kind IN (?, ?) AND id IN
 		(SELECT aggregate FROM entry WHERE id BETWEEN ? AND ? UNION ALL SELECT aggregate FROM entry WHERE instr(body, ?)) ORDER BY id`,
-		[]any{marketplace.AggregateRoom, marketplace.AggregateOffer, rowID(number, 0), rowID(number, maxSeq), device})
+		[]any{core.AggregateRoom, core.AggregateOffer, rowID(number, 0), rowID(number, maxSeq), device})
 }
 
 // Invitations returns every invitation that a device can use or has used, the latest first.
-func (s *Store) Invitations(ctx context.Context) ([]marketplace.InvitationRow, error) {
-	rows := []marketplace.InvitationRow{}
+func (s *Store) Invitations(ctx context.Context) ([]query.InvitationRow, error) {
+	rows := []query.InvitationRow{}
 	tries, err := s.tries(ctx)
 	if err != nil {
 		return nil, err
@@ -255,7 +259,7 @@ func (s *Store) Invitations(ctx context.Context) ([]marketplace.InvitationRow, e
 			if i.Person != a.me.Person && !a.seesAll(visibility.Access) {
 				continue
 			}
-			r := marketplace.InvitationRow{Invitation: i, State: i.StateAt(a.now), Again: triesOf(tries, i.Ref)}
+			r := query.InvitationRow{Invitation: i, State: i.StateAt(a.now), Again: triesOf(tries, i.Ref)}
 			r.Uses = slices.Clone(i.Uses)
 			if p := a.sys.Persons[i.Person]; p != nil {
 				r.Org, r.Roles = p.Org, p.Roles
@@ -278,8 +282,8 @@ func (s *Store) Invitations(ctx context.Context) ([]marketplace.InvitationRow, e
 const maxAudit = 1000
 
 // Audit implements marketplace.Queries: the latest first, at most 1,000.
-func (s *Store) Audit(ctx context.Context) ([]marketplace.AuditRow, error) {
-	rows := []marketplace.AuditRow{}
+func (s *Store) Audit(ctx context.Context) ([]query.AuditRow, error) {
+	rows := []query.AuditRow{}
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
 		if err := a.each(ctx, "SELECT id, hash, body, outcome, why FROM entry WHERE outcome <> {outcome: applied} ORDER BY clock DESC, id DESC LIMIT ?", []any{maxAudit},
 			func(scan scanner) error {
@@ -287,8 +291,8 @@ func (s *Store) Audit(ctx context.Context) ([]marketplace.AuditRow, error) {
 				if err != nil {
 					return err
 				}
-				rows = append(rows, marketplace.AuditRow{
-					Verdict: marketplace.Verdict{Ref: e.entry.Ref, Outcome: e.outcome, Why: e.why},
+				rows = append(rows, query.AuditRow{
+					Verdict: core.Verdict{Ref: e.entry.Ref, Outcome: e.outcome, Why: e.why},
 					Kind:    e.entry.Kind, At: e.entry.Clock.Instant(), Subject: e.entry.Subject,
 				})
 				return nil
@@ -298,7 +302,7 @@ func (s *Store) Audit(ctx context.Context) ([]marketplace.AuditRow, error) {
 		for i := range rows {
 			_, author := a.sys.StandingOf(rows[i].Ref)
 			if author.Person != a.me.Person && !a.seesAll(visibility.Access) {
-				rows[i].Ref, rows[i].Subject, rows[i].By = marketplace.Ref{}, marketplace.ID{}, "Another member"
+				rows[i].Ref, rows[i].Subject, rows[i].By = core.Ref{}, core.ID{}, "Another member"
 				continue
 			}
 			var err error

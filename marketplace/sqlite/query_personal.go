@@ -9,25 +9,29 @@ import (
 
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/written"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
 // personal returns an arrival's readable sealed fields, given the row id of its last entry.
-func (a *asking) personal(ctx context.Context, last int64) (map[marketplace.Field]string, error) {
+func (a *asking) personal(ctx context.Context, last int64) (map[core.Field]string, error) {
 	fields, err := a.opened(ctx, last)
 	if err != nil {
 		return nil, err
 	}
-	all := []map[marketplace.Field]string{fields}
+	all := []map[core.Field]string{fields}
 	err = a.mergeApart(ctx, []int64{last}, all)
 	return all[0], err
 }
 
 // personalAll is personal for many arrivals. An element is nil if the last private part is missing or erased.
-func (a *asking) personalAll(ctx context.Context, lasts []int64) ([]map[marketplace.Field]string, error) {
+func (a *asking) personalAll(ctx context.Context, lasts []int64) ([]map[core.Field]string, error) {
 	all, err := a.openedAll(ctx, lasts)
 	if err != nil {
 		return nil, err
@@ -36,12 +40,12 @@ func (a *asking) personalAll(ctx context.Context, lasts []int64) ([]map[marketpl
 }
 
 // mergeApart merges in the fields that are stored outside an arrival's last entry. Such fields are rare.
-func (a *asking) mergeApart(ctx context.Context, lasts []int64, all []map[marketplace.Field]string) error {
-	apart := map[int][]marketplace.HeldField{}
+func (a *asking) mergeApart(ctx context.Context, lasts []int64, all []map[core.Field]string) error {
+	apart := map[int][]core.HeldField{}
 	err := a.each(ctx, "SELECT j.key, p.field, p.entry FROM json_each(?) j CROSS JOIN apart p ON p.last = j.value ORDER BY p.field", []any{list(lasts)},
 		func(scan scanner) error {
 			var i int
-			var h marketplace.HeldField
+			var h core.HeldField
 			var entry int64
 			if err := scan(&i, &h.Field, &entry); err != nil {
 				return err
@@ -59,7 +63,7 @@ func (a *asking) mergeApart(ctx context.Context, lasts []int64, all []map[market
 		if err != nil {
 			return err
 		}
-		arrival := marketplace.Arrival{Last: last, Apart: held}
+		arrival := core.Arrival{Last: last, Apart: held}
 		if all[i], err = arrival.Opened(a.open(ctx)); err != nil {
 			return err
 		}
@@ -67,9 +71,9 @@ func (a *asking) mergeApart(ctx context.Context, lasts []int64, all []map[market
 	return nil
 }
 
-// open returns the callback for [marketplace.Arrival.Opened].
-func (a *asking) open(ctx context.Context) func(marketplace.Ref) (map[marketplace.Field]string, error) {
-	return func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+// open returns the callback for [core.Arrival.Opened].
+func (a *asking) open(ctx context.Context) func(core.Ref) (map[core.Field]string, error) {
+	return func(ref core.Ref) (map[core.Field]string, error) {
 		if fields, ok := a.openedRefs[ref]; ok {
 			return fields, nil
 		}
@@ -82,7 +86,7 @@ func (a *asking) open(ctx context.Context) func(marketplace.Ref) (map[marketplac
 }
 
 // reopen saves open from asking about each cached entry in turn whether it has been erased. It decrypts nothing.
-func (a *asking) reopen(ctx context.Context, refs []marketplace.Ref) error {
+func (a *asking) reopen(ctx context.Context, refs []core.Ref) error {
 	if len(refs) == 0 || a.openedRefs == nil {
 		return nil
 	}
@@ -120,10 +124,10 @@ func (a *asking) reopen(ctx context.Context, refs []marketplace.Ref) error {
 // of a millisecond, and there are thousands.
 type fieldCache struct {
 	mu  sync.Mutex
-	all map[openedKey]map[marketplace.Field]string
+	all map[openedKey]map[core.Field]string
 }
 
-func (s *fieldCache) get(key openedKey) (map[marketplace.Field]string, bool) {
+func (s *fieldCache) get(key openedKey) (map[core.Field]string, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	fields, ok := s.all[key]
@@ -131,11 +135,11 @@ func (s *fieldCache) get(key openedKey) (map[marketplace.Field]string, bool) {
 }
 
 // put adds decrypted fields. It first empties the cache if that is much larger than the current request.
-func (s *fieldCache) put(asked []openedKey, opened []map[marketplace.Field]string) {
+func (s *fieldCache) put(asked []openedKey, opened []map[core.Field]string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.all == nil || len(s.all) > 2*len(asked)+cacheHalf {
-		s.all = make(map[openedKey]map[marketplace.Field]string, len(asked))
+		s.all = make(map[openedKey]map[core.Field]string, len(asked))
 	}
 	for i, key := range asked {
 		s.all[key] = opened[i]
@@ -153,8 +157,8 @@ const openBatchSize = 512
 
 // openedAll is opened for many row ids. It decrypts uncached entries in parallel. An element is nil if its private part
 // is missing or erased.
-func (a *asking) openedAll(ctx context.Context, rows []int64) ([]map[marketplace.Field]string, error) {
-	all := make([]map[marketplace.Field]string, len(rows))
+func (a *asking) openedAll(ctx context.Context, rows []int64) ([]map[core.Field]string, error) {
+	all := make([]map[core.Field]string, len(rows))
 	ring, err := a.s.ringKeys(ctx, a.querier)
 	if err != nil || len(ring) == 0 {
 		return all, err
@@ -170,7 +174,7 @@ func (a *asking) openedAll(ctx context.Context, rows []int64) ([]map[marketplace
 	}
 	for part := range slices.Chunk(missing, openBatchSize) {
 		boxes, here := make([]oplog.Private, len(part)), make([]bool, len(part))
-		authors := make([]marketplace.DeviceID, len(part))
+		authors := make([]core.DeviceID, len(part))
 		for n, i := range part {
 			ref, err := refOfRow(ctx, a.querier, rows[i])
 			if err != nil {
@@ -206,7 +210,7 @@ func (a *asking) openedAll(ctx context.Context, rows []int64) ([]map[marketplace
 }
 
 // forgetErased clears the elements that this or another process has erased since they were cached.
-func (a *asking) forgetErased(ctx context.Context, rows []int64, all []map[marketplace.Field]string) error {
+func (a *asking) forgetErased(ctx context.Context, rows []int64, all []map[core.Field]string) error {
 	return a.each(ctx, `SELECT j.key FROM json_each(?) j CROSS JOIN part p ON p.entry = j.value WHERE p.state <> ?`, []any{list(rows), int64(oplog.Present)},
 		func(scan scanner) error {
 			var i int
@@ -217,28 +221,28 @@ func (a *asking) forgetErased(ctx context.Context, rows []int64, all []map[marke
 }
 
 // unseal returns the fields of a private part that the keys open, merged.
-func unseal(p oplog.Private, author marketplace.DeviceID, keys []identity.Key) map[marketplace.Field]string {
-	fields := map[marketplace.Field]string{}
+func unseal(p oplog.Private, author core.DeviceID, keys []identity.Key) map[core.Field]string {
+	fields := map[core.Field]string{}
 	for _, box := range p.Sealed {
 		opened, err := identity.Unseal(box, oplog.DeviceID(author), keys...)
 		if err != nil {
 			continue // sealed for others, or damaged: either way nothing that can be shown
 		}
 		for field, value := range opened {
-			fields[marketplace.Field(field)] = value
+			fields[core.Field(field)] = value
 		}
 	}
 	return fields
 }
 
 // KnownArrivals returns all arrivals that the user is responsible for, including closed ones, by landing time.
-func (s *Store) KnownArrivals(ctx context.Context) ([]marketplace.KnownArrival, error) {
-	var known []marketplace.KnownArrival
+func (s *Store) KnownArrivals(ctx context.Context) ([]amend.KnownArrival, error) {
+	var known []amend.KnownArrival
 	err := s.ask(ctx, func(a *asking) error {
 		var lasts []int64
 		err := a.each(ctx, `SELECT id, org, at, closed, import_key, last_entry, last_entry IN (SELECT entry FROM erased)
 			FROM arrival ORDER BY at, id`, nil, func(scan scanner) error {
-			var k marketplace.KnownArrival
+			var k amend.KnownArrival
 			var last int64
 			var key []byte
 			if err := scan(&k.Arrival, &k.Org, &k.At, &k.Closed, &key, &last, &k.Erased); err != nil {
@@ -262,12 +266,12 @@ func (s *Store) KnownArrivals(ctx context.Context) ([]marketplace.KnownArrival, 
 		}
 		for i := range known {
 			k := &known[i]
-			_, open := opened[i][marketplace.FieldGivenName] // see marketplace.Personal
-			k.Personal, k.Sealed = marketplace.PersonalOf(opened[i]), opened[i] != nil && !open
+			_, open := opened[i][core.FieldGivenName] // see marketplace.Personal
+			k.Personal, k.Sealed = guests.PersonalOf(opened[i]), opened[i] != nil && !open
 			if !k.Closed && !k.Erased {
 				continue
 			}
-			f, err := a.fold(ctx, k.Arrival, marketplace.AggregateArrival)
+			f, err := a.fold(ctx, k.Arrival, core.AggregateArrival)
 			if err != nil {
 				return err
 			}
@@ -289,7 +293,7 @@ func (s *Store) KnownArrivals(ctx context.Context) ([]marketplace.KnownArrival, 
 const someone = "A colleague"
 
 // guest returns the name of the first guest of a booking or pairing if it is readable, otherwise the alias.
-func (a *asking) guest(ctx context.Context, began int64, arrival marketplace.ID) (string, error) {
+func (a *asking) guest(ctx context.Context, began int64, arrival core.ID) (string, error) {
 	fields, err := a.opened(ctx, began)
 	if err != nil {
 		return "", err
@@ -303,19 +307,19 @@ func (a *asking) guest(ctx context.Context, began int64, arrival marketplace.ID)
 	}
 	waiting, err := a.awaitsRow(ctx, began)
 	if alias = cmp.Or(alias, someone); waiting {
-		alias += marketplace.WaitingName
+		alias += command.WaitingName
 	}
 	return alias, err
 }
 
 // fillGuest adds the guest's name and needs from the sealed request.
-func (a *asking) fillGuest(ctx context.Context, r *marketplace.BookingRow, began int64) error {
+func (a *asking) fillGuest(ctx context.Context, r *bookings.BookingRow, began int64) error {
 	fields, err := a.opened(ctx, began)
 	if err != nil {
 		return err
 	}
 	names := namesIn(fields)
-	if r.Needs = marketplace.NeedsOf(fields); len(names) == 1 {
+	if r.Needs = core.NeedsOf(fields); len(names) == 1 {
 		r.Guest, err = a.currentName(ctx, r.Booking, r.Arrival, names[0])
 	} else {
 		r.Guest, err = a.guest(ctx, began, r.Arrival)
@@ -332,7 +336,7 @@ func (a *asking) fillGuest(ctx context.Context, r *marketplace.BookingRow, began
 }
 
 // fillRemainingGuests names a shared booking from its guests' own records. Erasing one guest erases all the request's names.
-func (a *asking) fillRemainingGuests(ctx context.Context, r *marketplace.BookingRow) error {
+func (a *asking) fillRemainingGuests(ctx context.Context, r *bookings.BookingRow) error {
 	if r.Guest != someone {
 		return nil
 	}
@@ -349,7 +353,7 @@ func (a *asking) fillRemainingGuests(ctx context.Context, r *marketplace.Booking
 }
 
 // arrivalNames returns an arrival's name, if readable, and its alias.
-func (a *asking) arrivalNames(ctx context.Context, arrival marketplace.ID) (name, alias string, err error) {
+func (a *asking) arrivalNames(ctx context.Context, arrival core.ID) (name, alias string, err error) {
 	var last int64
 	found, err := one(ctx, a, "SELECT a.last_entry, t.value FROM arrival a LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias} WHERE a.arrival = "+numberOf,
 		[]any{arrival}, &last, &alias)
@@ -361,7 +365,7 @@ func (a *asking) arrivalNames(ctx context.Context, arrival marketplace.ID) (name
 }
 
 // nameIn returns the first guest's name within sealed fields.
-func nameIn(fields map[marketplace.Field]string) string {
+func nameIn(fields map[core.Field]string) string {
 	if names := namesIn(fields); len(names) > 0 {
 		return names[0]
 	}
@@ -369,12 +373,12 @@ func nameIn(fields map[marketplace.Field]string) string {
 }
 
 // namesIn returns the guests' names in sealed fields: an arrival's name, or a booking's list with one name per line.
-func namesIn(fields map[marketplace.Field]string) []string {
-	if full := strings.TrimSpace(fields[marketplace.FieldGivenName] + " " + fields[marketplace.FieldFamilyName]); full != "" {
+func namesIn(fields map[core.Field]string) []string {
+	if full := strings.TrimSpace(fields[core.FieldGivenName] + " " + fields[core.FieldFamilyName]); full != "" {
 		return []string{full}
 	}
 	var names []string
-	for name := range strings.Lines(fields[marketplace.FieldName]) {
+	for name := range strings.Lines(fields[core.FieldName]) {
 		if name = strings.TrimSpace(name); name != "" {
 			names = append(names, name)
 		}
@@ -384,15 +388,15 @@ func namesIn(fields map[marketplace.Field]string) []string {
 
 // arrivalsNamed returns the arrivals that the user can read whose name, reference, sealed staff group, phone number or
 // email address matches a search. They are decrypted and compared in memory.
-func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]marketplace.ID, error) {
+func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]core.ID, error) {
 	var readable where
-	if !a.me.Roles.Has(marketplace.RoleCoordinator) {
+	if !a.me.Roles.Has(core.RoleCoordinator) {
 		readable.and("org IN (SELECT value FROM json_each(?)) OR pastoral = ?", list(a.affairs(ctx).Orgs), orNull(a.me.Person))
 	}
-	var ids, named []marketplace.ID
+	var ids, named []core.ID
 	var lasts []int64
 	if err := a.each(ctx, "SELECT id, last_entry FROM arrival"+readable.String(), readable.args, func(scan scanner) error {
-		var id marketplace.ID
+		var id core.ID
 		var last int64
 		err := scan(&id, &last)
 		ids, lasts = append(ids, id), append(lasts, last)
@@ -411,8 +415,8 @@ func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]marketplace.
 				return nil, err
 			}
 		}
-		if contact.Matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) ||
-			written.Holds(written.Fold(nameIn(fields)+" "+fields[marketplace.FieldReference]+" "+marketplace.SealedGroup(fields)), text) {
+		if contact.Matches(fields[core.FieldPhone], fields[core.FieldEmail]) ||
+			written.Holds(written.Fold(nameIn(fields)+" "+fields[core.FieldReference]+" "+core.SealedGroup(fields)), text) {
 			named = append(named, ids[i])
 		}
 	}
@@ -422,7 +426,7 @@ func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]marketplace.
 // named is a row id with the name to sort by.
 type named struct {
 	row  int64
-	id   marketplace.ID
+	id   core.ID
 	name string
 }
 

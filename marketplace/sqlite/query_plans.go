@@ -5,7 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
@@ -14,28 +17,28 @@ import (
 // planCache is what one query has read for guests' plans.
 type planCache struct {
 	// rechecked has the plans whose gaps differ from the stored ones, and nil for others that have been checked.
-	rechecked map[marketplace.ID]*recheckedPlan
+	rechecked map[core.ID]*recheckedPlan
 	complete  bool
 	displaced []safety.Displaced
 	keptAway  *keptaway.Rule
-	guests    map[marketplace.ID]*marketplace.Arrival // because rechecking and wording a plan read one many times
-	stored    map[int64][]marketplace.Gap             // of a page of arrivals, by row
+	guests    map[core.ID]*core.Arrival // because rechecking and wording a plan read one many times
+	stored    map[int64][]command.Gap   // of a page of arrivals, by row
 
-	imported      map[marketplace.ID][]marketplace.Range
-	importedSince marketplace.Date
+	imported      map[core.ID][]core.Range
+	importedSince core.Date
 }
 
 // recheckedPlan is the plan of a guest about whom the user knows more than the projection can.
 type recheckedPlan struct {
-	marketplace.GuestPlan
+	arrivals.GuestPlan
 	row           int64
-	arrival       *marketplace.Arrival
-	misfits, gaps []marketplace.Gap
+	arrival       *core.Arrival
+	misfits, gaps []command.Gap
 	meeterLeft    bool
 }
 
 // plan returns a guest's plan. It is empty if their record is not here.
-func (a *asking) plan(ctx context.Context, guest marketplace.ID) (*marketplace.GuestPlan, error) {
+func (a *asking) plan(ctx context.Context, guest core.ID) (*arrivals.GuestPlan, error) {
 	p, err := a.recheck(ctx, guest)
 	if p != nil {
 		return &p.GuestPlan, err
@@ -47,13 +50,13 @@ func (a *asking) plan(ctx context.Context, guest marketplace.ID) (*marketplace.G
 }
 
 // publicPlan returns the beds of a guest's plan as every computer has them.
-func (a *asking) publicPlan(ctx context.Context, guest marketplace.ID) (*marketplace.GuestPlan, error) {
+func (a *asking) publicPlan(ctx context.Context, guest core.ID) (*arrivals.GuestPlan, error) {
 	arrival, _, err := plannedArrival(ctx, a, guest)
 	if err != nil {
 		return nil, err
 	}
 	beds, err := a.journeyBeds(ctx, guest)
-	p := marketplace.PlanOf(marketplace.JourneyInput{Arrival: &arrival, Now: a.now, Beds: beds[guest]})
+	p := arrivals.PlanOf(arrivals.JourneyInput{Arrival: &arrival, Now: a.now, Beds: beds[guest]})
 	return p.Public(), err
 }
 
@@ -61,13 +64,13 @@ func (a *asking) publicPlan(ctx context.Context, guest marketplace.ID) (*marketp
 const fewRechecks = 4
 
 // recheck returns nil if the guest's stored gaps are all that the user knows.
-func (a *asking) recheck(ctx context.Context, guest marketplace.ID) (_ *recheckedPlan, err error) {
+func (a *asking) recheck(ctx context.Context, guest core.ID) (_ *recheckedPlan, err error) {
 	switch _, known := a.plans.rechecked[guest]; {
 	case known, a.plans.complete, guest.IsZero():
 	case len(a.plans.rechecked) < fewRechecks:
 		err = a.readRechecks(ctx, guest)
 	default:
-		err = a.readRechecks(ctx, marketplace.ID{})
+		err = a.readRechecks(ctx, core.ID{})
 	}
 	return a.plans.rechecked[guest], err
 }
@@ -75,7 +78,7 @@ func (a *asking) recheck(ctx context.Context, guest marketplace.ID) (_ *rechecke
 // recheckAll returns every plan that recheck would, in the order of their rows.
 func (a *asking) recheckAll(ctx context.Context) (all []*recheckedPlan, err error) {
 	if !a.plans.complete {
-		err = a.readRechecks(ctx, marketplace.ID{})
+		err = a.readRechecks(ctx, core.ID{})
 	}
 	all = slices.DeleteFunc(slices.Collect(maps.Values(a.plans.rechecked)), func(p *recheckedPlan) bool { return p == nil })
 	slices.SortFunc(all, func(x, y *recheckedPlan) int { return int(x.row - y.row) })
@@ -83,10 +86,10 @@ func (a *asking) recheckAll(ctx context.Context) (all []*recheckedPlan, err erro
 }
 
 // readRechecks works out the plan of one guest or, if that is zero, of all whose stored gaps may not be the whole story.
-func (a *asking) readRechecks(ctx context.Context, only marketplace.ID) error {
+func (a *asking) readRechecks(ctx context.Context, only core.ID) error {
 	if a.plans.rechecked == nil {
-		a.plans.rechecked = map[marketplace.ID]*recheckedPlan{}
-		a.plans.guests = map[marketplace.ID]*marketplace.Arrival{}
+		a.plans.rechecked = map[core.ID]*recheckedPlan{}
+		a.plans.guests = map[core.ID]*core.Arrival{}
 	}
 	moment := recheckMoment{a.revision, a.me, a.now}
 	mayShare := a.revision != 0 && a.mask == nil
@@ -104,17 +107,17 @@ func (a *asking) readRechecks(ctx context.Context, only marketplace.ID) error {
 // sharedRechecks saves the several queries of one page from each rechecking everyone. They must not change it.
 type sharedRechecks struct {
 	moment    recheckMoment
-	plans     map[marketplace.ID]*recheckedPlan
+	plans     map[core.ID]*recheckedPlan
 	displaced []safety.Displaced
 }
 
 type recheckMoment struct {
 	revision int64
-	reader   marketplace.Actor
-	now      marketplace.Instant
+	reader   core.Actor
+	now      core.Instant
 }
 
-func (a *asking) workOutRechecks(ctx context.Context, only marketplace.ID) error {
+func (a *asking) workOutRechecks(ctx context.Context, only core.ID) error {
 	a.plans.rechecked[only], a.plans.complete = nil, only.IsZero()
 	if len(a.myOrgs()) == 0 {
 		return nil
@@ -142,7 +145,7 @@ func (a *asking) workOutRechecks(ctx context.Context, only marketplace.ID) error
 }
 
 // guestsWithOtherPlans finds those whose transport outside Settle may be out of date, or whose imported stay fills a gap.
-func (a *asking) guestsWithOtherPlans(ctx context.Context, only marketplace.ID) (all []marketplace.ID, _ error) {
+func (a *asking) guestsWithOtherPlans(ctx context.Context, only core.ID) (all []core.ID, _ error) {
 	whose := "?1 IS NULL"
 	if !only.IsZero() {
 		whose = "v.arrival = (SELECT id FROM aggregate WHERE subject = ?1)"
@@ -161,10 +164,10 @@ func (a *asking) guestsWithOtherPlans(ctx context.Context, only marketplace.ID) 
 		UNION SELECT v.id, v.at FROM (SELECT 1 FROM statement WHERE kind = ?4 LIMIT 1) CROSS JOIN arrival v
 			CROSS JOIN gap g ON g.arrival = v.arrival
 			WHERE `+whose+` AND v.at < ?2 AND v.closed = 0 AND g.kind = {gap: bed} AND g.starts < ?3 ORDER BY 2`,
-		[]any{orNull(only), a.now, a.today, marketplace.StayImported{}.Kind(), mayLackMeeter},
+		[]any{orNull(only), a.now, a.today, core.StayImported{}.Kind(), mayLackMeeter},
 		func(l *taskrows.Landing) []any { return []any{&l.Arrival, &l.At} })
 	for i := 0; i < len(found) && err == nil; i++ {
-		var stays []marketplace.Range
+		var stays []core.Range
 		if !found[i].At.IsZero() {
 			stays, err = a.finishedStays(ctx, found[i].Arrival, found[i].At)
 		}
@@ -176,7 +179,7 @@ func (a *asking) guestsWithOtherPlans(ctx context.Context, only marketplace.ID) 
 }
 
 // finishedStays returns the finished stays that lists give for a guest.
-func (a *asking) finishedStays(ctx context.Context, guest marketplace.ID, lands marketplace.Instant) ([]marketplace.Range, error) {
+func (a *asking) finishedStays(ctx context.Context, guest core.ID, lands core.Instant) ([]core.Range, error) {
 	if lands > a.now {
 		return nil, nil
 	}
@@ -189,7 +192,7 @@ func (a *asking) finishedStays(ctx context.Context, guest marketplace.ID, lands 
 		if err != nil {
 			return nil, err
 		}
-		c.imported, c.importedSince = map[marketplace.ID][]marketplace.Range{}, since
+		c.imported, c.importedSince = map[core.ID][]core.Range{}, since
 		for i := range stays {
 			for _, person := range stays[i].Persons {
 				c.imported[person] = append(c.imported[person], stays[i].Imported.Nights)
@@ -199,7 +202,7 @@ func (a *asking) finishedStays(ctx context.Context, guest marketplace.ID, lands 
 	return a.plans.imported[guest], nil
 }
 
-func (a *asking) readPlan(ctx context.Context, guest marketplace.ID, misfits []marketplace.Gap) (*recheckedPlan, error) {
+func (a *asking) readPlan(ctx context.Context, guest core.ID, misfits []command.Gap) (*recheckedPlan, error) {
 	p := &recheckedPlan{misfits: misfits}
 	found, err := one(ctx, a, "SELECT arrival FROM arrival WHERE arrival = "+numberOf, []any{guest}, &p.row)
 	if !found || a.mask.hides(guest) {
@@ -210,13 +213,13 @@ func (a *asking) readPlan(ctx context.Context, guest marketplace.ID, misfits []m
 		return nil, err
 	}
 	in.Misfits = misfits
-	if in.MeeterLeft, err = in.Arrival.MeeterHasLeft(trialView{ctx, a}); err != nil {
+	if in.MeeterLeft, err = guests.MeeterHasLeft(in.Arrival, trialView{ctx, a}); err != nil {
 		return nil, err
 	}
-	p.arrival, p.meeterLeft, p.GuestPlan = in.Arrival, in.MeeterLeft, marketplace.PlanOf(in)
+	p.arrival, p.meeterLeft, p.GuestPlan = in.Arrival, in.MeeterLeft, arrivals.PlanOf(in)
 	p.gaps = p.Gaps()
 	if a.actsFor(p.arrival.Facts.Org) {
-		var untold []marketplace.Gap
+		var untold []command.Gap
 		untold, err = p.Misdirected(trialView{ctx, a})
 		p.gaps = append(p.gaps, untold...)
 	}
@@ -224,8 +227,8 @@ func (a *asking) readPlan(ctx context.Context, guest marketplace.ID, misfits []m
 }
 
 // planInput reads what has been arranged for one guest.
-func (a *asking) planInput(ctx context.Context, guest marketplace.ID) (in marketplace.JourneyInput, err error) {
-	in = marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now}
+func (a *asking) planInput(ctx context.Context, guest core.ID) (in arrivals.JourneyInput, err error) {
+	in = arrivals.JourneyInput{System: a.sys, Reader: a.me, Now: a.now}
 	if in.Arrival, err = (trialView{ctx, a}).Arrival(guest); err != nil {
 		return in, err
 	}
@@ -242,7 +245,7 @@ func (a *asking) planInput(ctx context.Context, guest marketplace.ID) (in market
 	return in, err
 }
 
-func (a *asking) misfitsOf(ctx context.Context, guest marketplace.ID) ([]marketplace.Gap, error) {
+func (a *asking) misfitsOf(ctx context.Context, guest core.ID) ([]command.Gap, error) {
 	p, err := a.recheck(ctx, guest)
 	if p == nil {
 		return nil, err
@@ -251,7 +254,7 @@ func (a *asking) misfitsOf(ctx context.Context, guest marketplace.ID) ([]marketp
 }
 
 // knownGaps returns the gaps of a guest's plan.
-func (a *asking) knownGaps(ctx context.Context, row int64, guest marketplace.ID) ([]marketplace.Gap, error) {
+func (a *asking) knownGaps(ctx context.Context, row int64, guest core.ID) ([]command.Gap, error) {
 	if p, err := a.recheck(ctx, guest); err != nil {
 		return nil, err
 	} else if p != nil {
@@ -264,18 +267,18 @@ func (a *asking) knownGaps(ctx context.Context, row int64, guest marketplace.ID)
 }
 
 // storedGaps is gapsOf for many rows.
-func storedGaps(ctx context.Context, q querier, rows []int64) (map[int64][]marketplace.Gap, error) {
-	all := make(map[int64][]marketplace.Gap, len(rows))
+func storedGaps(ctx context.Context, q querier, rows []int64) (map[int64][]command.Gap, error) {
+	all := make(map[int64][]command.Gap, len(rows))
 	for _, row := range rows {
 		all[row] = nil
 	}
 	var row int64
-	var g marketplace.Gap
+	var g command.Gap
 	into := append(gapFields(&g), &row)
 	// The primary key gives each person's gaps in order, and sorting them again is slow.
 	err := q.each(ctx, "SELECT "+gapColumns+", g.arrival FROM json_each(?) j CROSS JOIN gap g ON g.arrival = j.value",
 		[]any{list(slices.Sorted(maps.Keys(all)))}, func(scan scanner) error {
-			g = marketplace.Gap{}
+			g = command.Gap{}
 			err := scan(into...)
 			all[row] = append(all[row], g)
 			return err
@@ -284,9 +287,9 @@ func storedGaps(ctx context.Context, q querier, rows []int64) (map[int64][]marke
 }
 
 // gapsForLeads leaves out what a stop has caused, unless the user is one of the guest's leads.
-func (a *asking) gapsForLeads(org string, gaps []marketplace.Gap) []marketplace.Gap {
-	return slices.DeleteFunc(slices.Clone(gaps), func(g marketplace.Gap) bool {
-		return g.Cause == marketplace.CauseUnavailable && !a.actsFor(org)
+func (a *asking) gapsForLeads(org string, gaps []command.Gap) []command.Gap {
+	return slices.DeleteFunc(slices.Clone(gaps), func(g command.Gap) bool {
+		return g.Cause == command.CauseUnavailable && !a.actsFor(org)
 	})
 }
 

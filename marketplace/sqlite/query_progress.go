@@ -3,18 +3,20 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/query"
 )
 
 // ProgressFacts returns every organisation's self-assessments, workforce figures and pledges.
-func (s *Store) ProgressFacts(ctx context.Context) (f marketplace.ProgressFacts, err error) {
+func (s *Store) ProgressFacts(ctx context.Context) (f query.ProgressFacts, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		f.System = a.sys
-		if f.Assessments, err = s.statements(ctx, a.querier, marketplace.AssessmentGiven{}.Kind()); err != nil {
+		if f.Assessments, err = s.statements(ctx, a.querier, core.AssessmentGiven{}.Kind()); err != nil {
 			return err
 		}
-		if f.Figures, err = s.statements(ctx, a.querier, marketplace.FiguresGiven{}.Kind()); err != nil {
+		if f.Figures, err = s.statements(ctx, a.querier, core.FiguresGiven{}.Kind()); err != nil {
 			return err
 		}
 		f.Pledges, err = a.pledges(ctx)
@@ -26,9 +28,9 @@ func (s *Store) ProgressFacts(ctx context.Context) (f marketplace.ProgressFacts,
 	return f, err
 }
 
-func (a *asking) pledges(ctx context.Context) ([]marketplace.Pledge, error) {
-	read := func(kind string) ([]marketplace.Statement, error) { return a.s.statements(ctx, a.querier, kind) }
-	return marketplace.PledgesOf(a.sys, read, a.today)
+func (a *asking) pledges(ctx context.Context) ([]query.Pledge, error) {
+	read := func(kind string) ([]command.Statement, error) { return a.s.statements(ctx, a.querier, kind) }
+	return query.PledgesOf(a.sys, read, a.today)
 }
 
 func (a *asking) readPledges(ctx context.Context, rows *taskrows.Rows) (err error) {

@@ -3,8 +3,9 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // openReasons puts back the private reasons that this computer can open, before a query folds the entries.
@@ -22,13 +23,13 @@ func (a *asking) openReasons(ctx context.Context, entries []storedEntry) error {
 
 // fillPairingReason gives a row of a list the reason that the user may know. It folds the offer only if the reason is
 // hidden from some people, or may be sealed.
-func (a *asking) fillPairingReason(ctx context.Context, r *marketplace.PairingRow) error {
-	if r.State != marketplace.PairingDeclined && r.State != marketplace.PairingWithdrawn {
+func (a *asking) fillPairingReason(ctx context.Context, r *volunteers.PairingRow) error {
+	if r.State != core.PairingDeclined && r.State != core.PairingWithdrawn {
 		return nil
 	}
 	if r.Reason == r.Reason.Plain() {
-		maySeal := r.Reason == marketplace.ReasonOther || r.Reason == marketplace.ReasonHostUnavailable
-		if !maySeal || r.Side == marketplace.SideNone {
+		maySeal := r.Reason == core.ReasonOther || r.Reason == core.ReasonHostUnavailable
+		if !maySeal || r.Side == core.SideNone {
 			return nil
 		}
 	}
@@ -46,13 +47,13 @@ func (a *asking) fillPairingReason(ctx context.Context, r *marketplace.PairingRo
 }
 
 // offerForReasons folds an offer once for each query.
-func (a *asking) offerForReasons(ctx context.Context, id marketplace.ID) (*marketplace.Offer, error) {
+func (a *asking) offerForReasons(ctx context.Context, id core.ID) (*core.Offer, error) {
 	if o, known := a.reasonsIn[id]; known {
 		return o, nil
 	}
-	f, err := a.fold(ctx, id, marketplace.AggregateOffer)
+	f, err := a.fold(ctx, id, core.AggregateOffer)
 	if a.reasonsIn == nil {
-		a.reasonsIn = map[marketplace.ID]*marketplace.Offer{}
+		a.reasonsIn = map[core.ID]*core.Offer{}
 	}
 	a.reasonsIn[id] = f.offer
 	return f.offer, err

@@ -6,19 +6,19 @@ import (
 	"encoding/hex"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // Referenced returns the bookings, pairings and arrivals whose IDs start with the reference in an email.
-func (s *Store) Referenced(ctx context.Context, reference string) (all []marketplace.ID, err error) {
+func (s *Store) Referenced(ctx context.Context, reference string) (all []core.ID, err error) {
 	err = s.askAbout(ctx, visibility.Stays, func(a *asking) error {
 		prefix, invalid := hex.DecodeString(reference)
 		if invalid != nil || len(prefix) == 0 {
 			return nil
 		}
-		last := slices.Concat(prefix, slices.Repeat([]byte{0xff}, len(marketplace.ID{})))
+		last := slices.Concat(prefix, slices.Repeat([]byte{0xff}, len(core.ID{})))
 		all, err = a.ids(ctx, `SELECT id FROM booking WHERE id BETWEEN ?1 AND ?2
 			UNION ALL SELECT id FROM pairing WHERE id BETWEEN ?1 AND ?2
 			UNION ALL SELECT a.id FROM aggregate g CROSS JOIN arrival a ON a.arrival = g.id WHERE g.subject BETWEEN ?1 AND ?2`, prefix, last)
@@ -29,8 +29,8 @@ func (s *Store) Referenced(ctx context.Context, reference string) (all []marketp
 
 // Requests returns the notices of each booking or pairing, followed by the request that began it. It reads what they
 // have in common only once.
-func (s *Store) Requests(ctx context.Context, ids []marketplace.ID) (map[marketplace.ID][]notice.Notice, error) {
-	all := map[marketplace.ID][]notice.Notice{}
+func (s *Store) Requests(ctx context.Context, ids []core.ID) (map[core.ID][]notice.Notice, error) {
+	all := map[core.ID][]notice.Notice{}
 	return all, s.askAbout(ctx, visibility.Stays, func(a *asking) error {
 		src, orgs := a.taskSource(ctx), a.affairs(ctx).Orgs
 		for _, id := range ids {

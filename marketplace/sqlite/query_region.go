@@ -7,8 +7,10 @@ import (
 	"slices"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/visibility"
@@ -20,7 +22,7 @@ type localView struct {
 	ref   *assets.Reference
 
 	revision int64 // when it was last found to be current
-	day      marketplace.Date
+	day      core.Date
 }
 
 // Reference returns the reference data with this system's employers, workplaces and corrections. It returns the same
@@ -40,16 +42,16 @@ func (a *asking) localReference(ctx context.Context) (*assets.Reference, error) 
 		a.local = view.ref
 		return a.local, nil
 	}
-	var orgs []marketplace.OrgRow
+	var orgs []members.OrgRow
 	for _, code := range slices.Sorted(maps.Keys(a.sys.Orgs)) {
 		name, err := a.org(ctx, code)
 		if err != nil {
 			return nil, err
 		}
-		orgs = append(orgs, marketplace.OrgRow{Org: *a.sys.Orgs[code], NameText: name})
+		orgs = append(orgs, members.OrgRow{Org: *a.sys.Orgs[code], NameText: name})
 	}
-	var statements []marketplace.Statement
-	for _, kind := range []string{marketplace.SiteRecorded{}.Kind(), marketplace.OutcodeSet{}.Kind()} {
+	var statements []command.Statement
+	for _, kind := range []string{core.SiteRecorded{}.Kind(), core.OutcodeSet{}.Kind()} {
 		some, err := a.s.statements(ctx, a.querier, kind)
 		if err != nil {
 			return nil, err
@@ -102,7 +104,7 @@ func (a *asking) areaMismatches(ctx context.Context, limit int) ([]region.Mismat
 
 func (a *asking) mismatchesWhere(ctx context.Context, condition string, arg any, limit int) ([]region.Mismatch, error) {
 	policy, capped := a.sys.CapOn(a.today)
-	confirmations, err := a.s.statements(ctx, a.querier, marketplace.AreaConfirmed{}.Kind())
+	confirmations, err := a.s.statements(ctx, a.querier, core.AreaConfirmed{}.Kind())
 	if err != nil || !capped {
 		return nil, err
 	}
@@ -130,7 +132,7 @@ func (a *asking) mismatchesWhere(ctx context.Context, condition string, arg any,
 
 func (a *asking) readAreas(ctx context.Context, rows *taskrows.Rows) (err error) {
 	rows.OwnMismatches, err = a.mismatchesWhere(ctx, "r.host = ?", a.me.Person, taskrows.MismatchesCounted)
-	if err != nil || !a.me.Roles.Has(marketplace.RoleCoordinator) {
+	if err != nil || !a.me.Roles.Has(core.RoleCoordinator) {
 		return err
 	}
 	ref, err := a.localReference(ctx)
@@ -144,9 +146,9 @@ func (a *asking) readAreas(ctx context.Context, rows *taskrows.Rows) (err error)
 }
 
 // overLocalCap returns which of some rooms are over the cap of the area that their postcode suggests.
-func (a *asking) overLocalCap(ctx context.Context, rooms []marketplace.ID) (map[marketplace.ID]bool, error) {
+func (a *asking) overLocalCap(ctx context.Context, rooms []core.ID) (map[core.ID]bool, error) {
 	all, err := a.mismatchesWhere(ctx, "r.room IN (SELECT id FROM aggregate WHERE subject IN (SELECT unhex(value) FROM json_each(?)))", list(rooms), 0)
-	over := map[marketplace.ID]bool{}
+	over := map[core.ID]bool{}
 	for _, m := range all {
 		for _, room := range m.Rooms {
 			over[room.ID] = room.OverCap

@@ -10,7 +10,9 @@ import (
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -22,8 +24,8 @@ const roomFrom = ` FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.
 	LEFT JOIN person p ON p.id = ifnull(r.host, r.owner) LEFT JOIN text n ON n.entry = p.name_entry AND n.field = {field: name}`
 
 // Rooms implements marketplace.Queries: by outcode, then by rent.
-func (s *Store) Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error) {
-	return get(ctx, s.ask, func(a *asking) ([]marketplace.RoomRow, error) {
+func (s *Store) Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error) {
+	return get(ctx, s.ask, func(a *asking) ([]rooms.RoomRow, error) {
 		w, err := a.whereRooms(ctx, f)
 		if err != nil {
 			return nil, err
@@ -34,7 +36,7 @@ func (s *Store) Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketpl
 }
 
 // CountRooms implements marketplace.Queries.
-func (s *Store) CountRooms(ctx context.Context, f marketplace.RoomFilter) (int, error) {
+func (s *Store) CountRooms(ctx context.Context, f rooms.RoomFilter) (int, error) {
 	n := 0
 	err := s.ask(ctx, func(a *asking) error {
 		w, err := a.whereRooms(ctx, f)
@@ -48,14 +50,14 @@ func (s *Store) CountRooms(ctx context.Context, f marketplace.RoomFilter) (int, 
 }
 
 // roomSearchJoin returns the joins that a filter needs.
-func roomSearchJoin(f marketplace.RoomFilter) string {
+func roomSearchJoin(f rooms.RoomFilter) string {
 	if f.Text == "" {
 		return ""
 	}
 	return roomFrom[len(" FROM room r"):]
 }
 
-func (a *asking) whereRooms(ctx context.Context, f marketplace.RoomFilter) (where, error) {
+func (a *asking) whereRooms(ctx context.Context, f rooms.RoomFilter) (where, error) {
 	var w where
 	a.onlyShownRooms(&w)
 	if f.Mine {
@@ -87,7 +89,7 @@ func (a *asking) whereRooms(ctx context.Context, f marketplace.RoomFilter) (wher
 	}
 	if !f.ClaimableBy.IsZero() {
 		w.and("r.host IS NULL AND r.supply = ? AND r.state <> {room: retired} AND (r.owner = ? OR r.owner IS NULL AND r.pending = 1)",
-			marketplace.SupplyHome, f.ClaimableBy)
+			core.SupplyHome, f.ClaimableBy)
 	}
 	if f.Reprice {
 		policy, err := a.capRow(ctx)
@@ -111,26 +113,26 @@ const maxReferencesRead = 5000
 
 // roomsWithReference returns, as JSON, the rooms that the user manages and whose sealed reference or host's details match.
 // Decrypting takes time, so a search of all rooms for plain words only opens homes whose host is not a member.
-func (a *asking) roomsWithReference(ctx context.Context, f marketplace.RoomFilter) (string, error) {
+func (a *asking) roomsWithReference(ctx context.Context, f rooms.RoomFilter) (string, error) {
 	found, contact, text := []int64{}, lookup.Parse(f.Text), strings.ToLower(strings.TrimSpace(f.Text))
 	payee := rentpaid.ParseReference(text)
 	opensAll := f.Mine || !contact.IsZero() || strings.ContainsAny(text, "0123456789")
-	args := []any{marketplace.SupplyHome, opensAll, list(a.myOrgs()), a.me.Roles.Has(marketplace.RoleCoordinator), maxReferencesRead}
+	args := []any{core.SupplyHome, opensAll, list(a.myOrgs()), a.me.Roles.Has(core.RoleCoordinator), maxReferencesRead}
 	err := a.each(ctx, `SELECT room, ifnull(home, id), sealed, owner IS NULL AND supply = ? AS unlinked FROM room
 		WHERE host IS NULL AND (unlinked OR ? AND import_key IS NOT NULL)
 		AND (host_org IN (SELECT value FROM json_each(?)) OR ?) LIMIT ?`, args, func(scan scanner) error {
 		var room int64
 		var sealed string
-		var home marketplace.ID
+		var home core.ID
 		var unlinked bool
 		if err := scan(&room, &home, &sealed, &unlinked); err != nil {
 			return err
 		}
 		fields, err := a.listingFields(ctx, sealed)
-		if opensAll && strings.Contains(strings.ToLower(fields[marketplace.FieldReference]), text) ||
-			unlinked && written.Holds(written.Fold(fields[marketplace.FieldName]), text) ||
+		if opensAll && strings.Contains(strings.ToLower(fields[core.FieldReference]), text) ||
+			unlinked && written.Holds(written.Fold(fields[core.FieldName]), text) ||
 			payee != "" && payee == rentpaid.Reference(home) ||
-			contact.Matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) {
+			contact.Matches(fields[core.FieldPhone], fields[core.FieldEmail]) {
 			found = append(found, room)
 		}
 		return err
@@ -143,27 +145,27 @@ const roomColumns = `r.room, r.id, t.value, r.outcode, r.area, r.included, r.wee
 	(SELECT count(*) FROM booking b WHERE b.room = r.room AND ` + bookingStateAt + ` IN ({booking: requested, accepted, confirmed, arrived, conflict})),
 	(SELECT min(b.starts) FROM booking b WHERE b.room = r.room AND b.starts >= ? AND b.held_to > 0 AND b.arrived_on = 0)`
 
-func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]marketplace.RoomRow, error) {
+func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]rooms.RoomRow, error) {
 	query := "SELECT " + roomColumns + " FROM (SELECT r.room AS found" + roomFrom + w.String() + " ORDER BY r.outcode, r.week, r.id LIMIT ? OFFSET ?)" +
 		" CROSS JOIN room r ON r.room = found" + roomFrom[len(" FROM room r"):] + " ORDER BY r.outcode, r.week, r.id"
 	args := append([]any{a.today, a.now, a.today}, w.args...)
-	rows := []marketplace.RoomRow{}
+	rows := []rooms.RoomRow{}
 	var entries []string
 	err := a.each(ctx, query, append(args, limit, offset), func(scan scanner) error {
-		var r marketplace.RoomRow
-		var stored marketplace.RoomState
+		var r rooms.RoomRow
+		var stored core.RoomState
 		var sealed string
-		var in marketplace.Included
+		var in core.Included
 		err := scan(nil, &r.Room, &r.Title, &r.Outcode, &r.Area, &in, &r.Week, &r.State, &r.Pending, &r.HostOrg, &r.Host, &r.HostName, &r.Supply, &r.Photo,
 			&r.Home, &sealed, &stored, &r.Owner, &r.Lacks.SafetyDates, &r.Open, &r.NextFrom)
 		r.Title, r.Lacks.Address = titleOf(r.Title, r.Outcode), r.Home.IsZero()
 		if !a.seesCalendarOf(cmp.Or(r.Host, r.Owner)) {
 			r.Open, r.NextFrom, r.CalendarHidden = 0, 0, true
 		}
-		policy, facts := a.capToday(), marketplace.RoomFacts{Area: r.Area, Included: in, Supply: r.Supply, Host: r.Host}
+		policy, facts := a.capToday(), core.RoomFacts{Area: r.Area, Included: in, Supply: r.Supply, Host: r.Host}
 		r.CapWeek, _ = policy.LimitWith(r.Area, in)
 		r.NotCapped = policy.Exempts(&facts)
-		r.Reprice = stored != marketplace.RoomRetired && policy.Forbids(r.Week, &facts)
+		r.Reprice = stored != core.RoomRetired && policy.Forbids(r.Week, &facts)
 		rows, entries = append(rows, r), append(entries, sealed)
 		return err
 	})
@@ -176,11 +178,11 @@ func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]marke
 			return nil, err
 		}
 		r := &rows[i]
-		r.Ref, r.Email = fields[marketplace.FieldReference], fields[marketplace.FieldEmail]
-		r.PrivateTitle = fields[marketplace.FieldPrivateTitle]
-		place := marketplace.RoomPlace{ID: r.Room, Home: r.Home, Host: cmp.Or(r.Host, r.Owner), Outcode: r.Outcode, Supply: r.Supply}
+		r.Ref, r.Email = fields[core.FieldReference], fields[core.FieldEmail]
+		r.PrivateTitle = fields[rooms.FieldPrivateTitle]
+		place := command.RoomPlace{ID: r.Room, Home: r.Home, Host: cmp.Or(r.Host, r.Owner), Outcode: r.Outcode, Supply: r.Supply}
 		if place.Host.IsZero() {
-			r.ListedHost = fields[marketplace.FieldName]
+			r.ListedHost = fields[core.FieldName]
 		}
 		if r.Clearance, err = a.roomClearance(ctx, place); err != nil {
 			return nil, err
@@ -190,12 +192,12 @@ func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]marke
 }
 
 // listingFields returns the sealed fields of a room that this device can read. The last entry that has one wins.
-func (a *asking) listingFields(ctx context.Context, sealed string) (map[marketplace.Field]string, error) {
+func (a *asking) listingFields(ctx context.Context, sealed string) (map[core.Field]string, error) {
 	var entries []int64
 	if err := json.Unmarshal([]byte(sealed), &entries); err != nil {
 		return nil, err
 	}
-	all := map[marketplace.Field]string{}
+	all := map[core.Field]string{}
 	for _, entry := range entries {
 		fields, err := a.opened(ctx, entry)
 		if err != nil {
@@ -218,27 +220,27 @@ func titleOf(title, outcode string) string {
 }
 
 // roomName returns what the user calls a room. Hosts need not be told their own name.
-func (a *asking) roomName(ctx context.Context, title, outcode string, host marketplace.ID) (string, error) {
+func (a *asking) roomName(ctx context.Context, title, outcode string, host core.ID) (string, error) {
 	if title = titleOf(title, outcode); host == a.me.Person {
 		return title, nil
 	}
 	name, err := a.person(ctx, host)
-	return marketplace.RoomName(title, name), err
+	return rooms.RoomName(title, name), err
 }
 
 // safetyFields are the sealed fields of a listing that say who vouches and when safety items were checked.
-var safetyFields = []marketplace.Field{
-	marketplace.FieldVouchedBy, marketplace.FieldGasSafety, marketplace.FieldSmokeAlarm, marketplace.FieldCOAlarm, marketplace.FieldElectrical,
+var safetyFields = []core.Field{
+	core.FieldVouchedBy, core.FieldGasSafety, core.FieldSmokeAlarm, core.FieldCOAlarm, core.FieldElectrical,
 }
 
 // RoomDetail implements marketplace.Queries.
-func (s *Store) RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error) {
-	var d marketplace.RoomDetail
+func (s *Store) RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error) {
+	var d rooms.RoomDetail
 	err := s.ask(ctx, func(a *asking) error {
 		if err := a.requireRoom(ctx, id); err != nil {
 			return err
 		}
-		f, err := a.fold(ctx, id, marketplace.AggregateRoom)
+		f, err := a.fold(ctx, id, core.AggregateRoom)
 		if err != nil {
 			return err
 		}
@@ -250,8 +252,8 @@ func (s *Store) RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.
 		}
 		d.Room = *f.room
 		d.Bookings = a.mask.shown(d.Bookings)
-		d.StateNow = d.Room.StateAt(a.now)
-		if d.Clearance, err = f.room.Clearance(trialView{ctx, a}); err != nil {
+		d.StateNow = rooms.StateAt(&d.Room, a.now)
+		if d.Clearance, err = command.RoomClearance(f.room, trialView{ctx, a}); err != nil {
 			return err
 		}
 		d.Mine = !a.me.Person.IsZero() && d.Room.MayChange(a.sys, a.me, a.today)
@@ -259,10 +261,10 @@ func (s *Store) RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.
 		if d.KeptBy, err = a.keeper(ctx, f.room.Keeper, f.room.Facts.Host); err != nil {
 			return err
 		}
-		if ways := f.room.KeeperWays(trialView{ctx, a}); len(ways) > 0 {
+		if ways := rooms.KeeperWays(f.room, trialView{ctx, a}); len(ways) > 0 {
 			d.KeptBy.TakeOver = ways[0]
 		}
-		for _, fill := range []func(context.Context, *marketplace.RoomDetail) error{
+		for _, fill := range []func(context.Context, *rooms.RoomDetail) error{
 			a.fillWords, a.fillCap, a.fillHost, a.fillSealed, a.roomWaiting, a.fillBusy, a.fillBackground,
 		} {
 			if err := fill(ctx, &d); err != nil {
@@ -275,50 +277,50 @@ func (s *Store) RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.
 }
 
 // fillWords adds what everyone may read.
-func (a *asking) fillWords(ctx context.Context, d *marketplace.RoomDetail) error {
-	text, err := d.Words(func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (a *asking) fillWords(ctx context.Context, d *rooms.RoomDetail) error {
+	text, err := d.Words(func(ref core.Ref) (map[core.Field]string, error) {
 		return a.s.text(ctx, a.querier, ref)
 	})
-	d.Title = titleOf(text[marketplace.FieldTitle], d.Facts.Outcode)
-	d.Description, d.Rules = text[marketplace.FieldDescription], text[marketplace.FieldHouseRules]
-	d.Household = a.householdOf(d.HostPerson(), text[marketplace.FieldHousehold], d.Facts.Features)
+	d.Title = titleOf(text[core.FieldTitle], d.Facts.Outcode)
+	d.Description, d.Rules = text[core.FieldDescription], text[core.FieldHouseRules]
+	d.Household = a.householdOf(d.HostPerson(), text[core.FieldHousehold], d.Facts.Features)
 	for _, p := range d.Photos {
 		if err != nil {
 			return err
 		}
 		text, err = a.s.text(ctx, a.querier, p.Text)
-		d.Captions = append(d.Captions, text[marketplace.FieldTitle])
+		d.Captions = append(d.Captions, text[core.FieldTitle])
 	}
 	return err
 }
 
 // fillCap adds the cap of the room's area under the policy in force, and where its figures come from.
-func (a *asking) fillCap(ctx context.Context, d *marketplace.RoomDetail) error {
+func (a *asking) fillCap(ctx context.Context, d *rooms.RoomDetail) error {
 	policy, ok := a.sys.CapOn(a.today)
 	if !ok {
 		return nil
 	}
 	d.CapPercent, d.NotCapped = policy.Percent, policy.Exempts(&d.Facts)
-	d.CapArea, d.CapBasis = policy.Areas[d.Facts.Area], policy.Basis(d.Facts.Area, d.Facts.Included)
+	d.CapArea, d.CapBasis = policy.Areas[d.Facts.Area], rooms.Basis(policy, d.Facts.Area, d.Facts.Included)
 	d.CapWeek, d.AvgWeek = policy.LimitWith(d.Facts.Area, d.Facts.Included)
-	d.Reprice = d.State != marketplace.RoomRetired && d.Room.Reprice(a.sys, a.today)
+	d.Reprice = d.State != core.RoomRetired && d.Room.Reprice(a.sys, a.today)
 	text, err := a.s.text(ctx, a.querier, policy.Ref)
-	d.CapSource = text[marketplace.FieldSource]
+	d.CapSource = text[core.FieldSource]
 	return err
 }
 
-func (a *asking) fillHost(ctx context.Context, d *marketplace.RoomDetail) (err error) {
+func (a *asking) fillHost(ctx context.Context, d *rooms.RoomDetail) (err error) {
 	if d.HostName, err = a.person(ctx, d.HostPerson()); err != nil {
 		return err
 	}
-	var home marketplace.HomeAdded
+	var home core.HomeAdded
 	if _, err := one(ctx, a, "SELECT host, lodger_limit FROM home WHERE home = "+numberOf, []any{d.Facts.Home}, &home.Host, &home.LodgerLimit); err != nil {
 		return err
 	}
 	if home.Limited() {
 		d.LodgerLimit = home.LodgerLimit
 	}
-	if d.OwnerDetails, err = d.OwnerContact(trialView{ctx, a}); err != nil {
+	if d.OwnerDetails, err = rooms.OwnerContact(&d.Room, trialView{ctx, a}); err != nil {
 		return err
 	}
 	d.HostOrgName, err = a.org(ctx, d.Facts.HostOrg)
@@ -326,8 +328,8 @@ func (a *asking) fillHost(ctx context.Context, d *marketplace.RoomDetail) (err e
 }
 
 // fillSealed adds what this device may open: contacts, address and safety dates.
-func (a *asking) fillSealed(ctx context.Context, d *marketplace.RoomDetail) error {
-	open := func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (a *asking) fillSealed(ctx context.Context, d *rooms.RoomDetail) error {
+	open := func(ref core.Ref) (map[core.Field]string, error) {
 		return a.s.opened(ctx, a.querier, ref)
 	}
 	fields, err := d.Room.Opened(open)
@@ -338,16 +340,16 @@ func (a *asking) fillSealed(ctx context.Context, d *marketplace.RoomDetail) erro
 	if err != nil {
 		return err
 	}
-	d.Phone, d.DoorNotes = history.Current(fields[marketplace.FieldPhone]), fields[marketplace.FieldDoorNotes]
-	d.Email, d.Reference = history.Current(fields[marketplace.FieldEmail]), fields[marketplace.FieldReference]
+	d.Phone, d.DoorNotes = history.Current(fields[core.FieldPhone]), fields[core.FieldDoorNotes]
+	d.Email, d.Reference = history.Current(fields[core.FieldEmail]), fields[core.FieldReference]
 	if d.HostPerson().IsZero() {
-		d.AwaitedName = fields[marketplace.FieldName]
+		d.AwaitedName = fields[core.FieldName]
 	}
 	d.RefIsTitle = giveaway.InReference(fields)
 	for _, f := range safetyFields {
 		if fields[f] != "" {
 			if d.Safety == nil {
-				d.Safety = map[marketplace.Field]string{}
+				d.Safety = map[core.Field]string{}
 			}
 			d.Safety[f] = fields[f]
 		}
@@ -357,7 +359,7 @@ func (a *asking) fillSealed(ctx context.Context, d *marketplace.RoomDetail) erro
 }
 
 // addressOf returns a home's address, where this device may open it.
-func (a *asking) addressOf(ctx context.Context, home marketplace.ID) (string, error) {
+func (a *asking) addressOf(ctx context.Context, home core.ID) (string, error) {
 	if home.IsZero() {
 		return "", nil
 	}
@@ -366,15 +368,15 @@ func (a *asking) addressOf(ctx context.Context, home marketplace.ID) (string, er
 		return "", err
 	}
 	fields, err := a.opened(ctx, last)
-	return fields[marketplace.FieldAddress], err
+	return fields[core.FieldAddress], err
 }
 
 // fillBusy adds the calendar, with the guests of those bookings that are this person's.
-func (a *asking) fillBusy(ctx context.Context, d *marketplace.RoomDetail) error {
+func (a *asking) fillBusy(ctx context.Context, d *rooms.RoomDetail) error {
 	d.Busy = d.Room.Busy(a.now)
 	for i := range d.Busy {
 		b, ok := d.Room.BookingByID(d.Busy[i].Booking)
-		if !ok || a.sideOf(d.Facts.Host, d.Facts.HostOrg, b.Facts.GuestOrg) == marketplace.SideNone {
+		if !ok || a.sideOf(d.Facts.Host, d.Facts.HostOrg, b.Facts.GuestOrg) == core.SideNone {
 			continue
 		}
 		began, err := entryRow(ctx, a.querier, b.NamesIn())
@@ -389,17 +391,17 @@ func (a *asking) fillBusy(ctx context.Context, d *marketplace.RoomDetail) error 
 }
 
 // firstOf returns the first of a party.
-func firstOf(people []marketplace.ID) marketplace.ID {
+func firstOf(people []core.ID) core.ID {
 	if len(people) == 0 {
-		return marketplace.ID{}
+		return core.ID{}
 	}
 	return people[0]
 }
 
 // Homes implements marketplace.Queries: this person's own first, then those that they manage as a lead.
 // A coordinator gets every organisation's.
-func (s *Store) Homes(ctx context.Context) ([]marketplace.HomeRow, error) {
-	rows := []marketplace.HomeRow{}
+func (s *Store) Homes(ctx context.Context) ([]rooms.HomeRow, error) {
+	rows := []rooms.HomeRow{}
 	err := s.ask(ctx, func(a *asking) error {
 		if a.me.Person.IsZero() {
 			return nil
@@ -408,8 +410,8 @@ func (s *Store) Homes(ctx context.Context) ([]marketplace.HomeRow, error) {
 		if err := a.each(ctx, `SELECT h.id, h.owner, h.host, h.org, h.lodger_limit, h.allowance, h.last_entry, (SELECT count(*) FROM room r WHERE r.home = h.id AND r.state <> {room: retired}),
 			coalesce(n.outcode, ''), coalesce(n.area, ''), ifnull(n.supply = ?4, 0)
 			FROM home h LEFT JOIN room n ON n.room = (SELECT max(room) FROM room WHERE home = h.id) WHERE h.host = ?1 OR h.host IS NULL AND (?3 OR h.owner = ?1 OR h.org IN (SELECT value FROM json_each(?2))) ORDER BY h.host IS NULL, h.id`,
-			[]any{a.me.Person, list(a.myOrgs()), a.me.Roles.Has(marketplace.RoleCoordinator), marketplace.SupplyHome}, func(scan scanner) error {
-				var r marketplace.HomeRow
+			[]any{a.me.Person, list(a.myOrgs()), a.me.Roles.Has(core.RoleCoordinator), core.SupplyHome}, func(scan scanner) error {
+				var r rooms.HomeRow
 				var last int64
 				err := scan(&r.Home, &r.Owner, &r.Facts.Host, &r.Facts.Org, &r.Facts.LodgerLimit, &r.Facts.Allowance, &last, &r.RoomCount, &r.Outcode, &r.Area, &r.Private)
 				rows, lasts = append(rows, r), append(lasts, last)
@@ -422,7 +424,7 @@ func (s *Store) Homes(ctx context.Context) ([]marketplace.HomeRow, error) {
 			if err != nil {
 				return err
 			}
-			if rows[i].Address = fields[marketplace.FieldAddress]; rows[i].Address == "" {
+			if rows[i].Address = fields[core.FieldAddress]; rows[i].Address == "" {
 				if rows[i].Waiting, err = a.awaitsRow(ctx, lasts[i]); err != nil {
 					return err
 				}
@@ -434,7 +436,7 @@ func (s *Store) Homes(ctx context.Context) ([]marketplace.HomeRow, error) {
 }
 
 // Photo implements marketplace.Queries. It finds a photo that a room shows, or that was stored here for a form.
-func (s *Store) Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error) {
+func (s *Store) Photo(ctx context.Context, id core.BlobID) ([]byte, error) {
 	var bytes []byte
 	err := s.ask(ctx, func(a *asking) error {
 		found, err := one(ctx, a, `SELECT bytes FROM blob WHERE id = ?1 AND (EXISTS (SELECT 1 FROM photo WHERE blob = ?1)

@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/written"
@@ -31,7 +33,7 @@ func (s *Store) Roster(ctx context.Context, f roster.Filter) (all roster.List, e
 type rosterQuery struct {
 	*asking
 	filter  roster.Filter
-	bedless map[marketplace.ID]bedNeed
+	bedless map[core.ID]bedNeed
 }
 
 func (q *rosterQuery) choose(ctx context.Context) (all roster.List, err error) {
@@ -80,7 +82,7 @@ func (q *rosterQuery) group(ctx context.Context) (_ []*roster.Person, err error)
 	if q.filter.Group == roster.Due || q.filter.Group == roster.InNeed {
 		return q.due(ctx)
 	}
-	if q.bedless, err = q.bedsNeeded(ctx, marketplace.MaxDate, nil); err != nil {
+	if q.bedless, err = q.bedsNeeded(ctx, core.MaxDate, nil); err != nil {
 		return nil, err
 	}
 	var w where
@@ -88,7 +90,7 @@ func (q *rosterQuery) group(ctx context.Context) (_ []*roster.Person, err error)
 	case roster.Landing:
 		w = landingOn(q.filter.Dates)
 	case roster.ThisWeek:
-		w, err = q.whereArrivals(ctx, marketplace.ArrivalFilter{Within7: true, EveryOrg: true, Closed: true})
+		w, err = q.whereArrivals(ctx, guests.ArrivalFilter{Within7: true, EveryOrg: true, Closed: true})
 	case roster.Arriving:
 		w = landingOn(roster.Soon(q.today))
 	case roster.Staying:
@@ -104,7 +106,7 @@ func (q *rosterQuery) group(ctx context.Context) (_ []*roster.Person, err error)
 
 // due returns the overview, and then the others of its period, who need nothing yet or only a bed.
 func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
-	f := today.OverviewFilter{GapFilter: marketplace.GapFilter{Within: q.filter.Days}, Lacking: q.filter.Group == roster.InNeed}
+	f := today.OverviewFilter{GapFilter: arrivals.GapFilter{Within: q.filter.Days}, Lacking: q.filter.Group == roster.InNeed}
 	f.EveryOrg = q.filter.Org != roster.Supported
 	var codes []string // of the chosen trust, and any that merged into it
 	if f.EveryOrg && q.coordinates() {
@@ -118,13 +120,13 @@ func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 	if err != nil {
 		return nil, err
 	}
-	period := marketplace.Range{From: q.today, To: q.today + marketplace.Date(f.Within) + 1}
+	period := core.Range{From: q.today, To: q.today + core.Date(f.Within) + 1}
 	if f.Within == 0 {
-		period.To = marketplace.MaxDate
+		period.To = core.MaxDate
 	}
 	end := period.To
 	if q.filter.Text != "" { // which may find anyone
-		end = marketplace.MaxDate
+		end = core.MaxDate
 	}
 	if q.bedless, err = q.bedsNeeded(ctx, end, rows.Journeys); err != nil {
 		return nil, err
@@ -145,7 +147,7 @@ func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 
 // alsoIn returns who is listed after the overview. With no limit of days, that is everyone whom a lead looks after now.
 func (q *rosterQuery) alsoIn(
-	ctx context.Context, period marketplace.Range, underWay []taskrows.Journey, listed map[marketplace.ID]bool,
+	ctx context.Context, period core.Range, underWay []taskrows.Journey, listed map[core.ID]bool,
 ) ([]*roster.Person, error) {
 	isListed := func(p *roster.Person) bool { return listed[p.Arrival] }
 	landing := landingOn(period)
@@ -170,28 +172,28 @@ func (q *rosterQuery) alsoIn(
 			}
 		}
 	}
-	w.either(staying, among(slices.DeleteFunc(named, func(id marketplace.ID) bool { return listed[id] })))
+	w.either(staying, among(slices.DeleteFunc(named, func(id core.ID) bool { return listed[id] })))
 	rest, err := q.peopleWhere(ctx, w)
 	return append(expected, slices.DeleteFunc(rest, isListed)...), err
 }
 
-func (q *rosterQuery) months(ctx context.Context) (firsts []marketplace.Date, _ error) {
+func (q *rosterQuery) months(ctx context.Context) (firsts []core.Date, _ error) {
 	if !q.filter.Months {
 		return nil, nil
 	}
 	var w where
 	w.and("(? OR NOT a.closed)", q.filter.Closed)
 	q.onlyAt(ctx, &w, q.filter.Org)
-	hours, err := collectColumn[marketplace.Instant](ctx, q.asking, "SELECT DISTINCT a.at / 3600 * 3600 FROM arrival a"+w.String(), w.args)
+	hours, err := collectColumn[core.Instant](ctx, q.asking, "SELECT DISTINCT a.at / 3600 * 3600 FROM arrival a"+w.String(), w.args)
 	for _, hour := range hours { // because SQL does not know when the clocks change
 		firsts = append(firsts, roster.Month(hour.Date()).From)
 	}
 	thisMonth := roster.Month(q.today).From
-	slices.SortFunc(firsts, func(a, b marketplace.Date) int { return roster.NextFirst(a, b, thisMonth) })
+	slices.SortFunc(firsts, func(a, b core.Date) int { return roster.NextFirst(a, b, thisMonth) })
 	return slices.Compact(firsts), err
 }
 
-func (q *rosterQuery) bedlessBefore(end marketplace.Date) (people []marketplace.ID) {
+func (q *rosterQuery) bedlessBefore(end core.Date) (people []core.ID) {
 	for id, need := range q.bedless {
 		if need.from < end {
 			people = append(people, id)
@@ -202,7 +204,7 @@ func (q *rosterQuery) bedlessBefore(end marketplace.Date) (people []marketplace.
 
 // search returns everyone with the filter's lead and text, whenever they land.
 func (q *rosterQuery) search(ctx context.Context) ([]*roster.Person, error) {
-	f := marketplace.ArrivalFilter{Lead: q.filter.Lead, Closed: true}
+	f := guests.ArrivalFilter{Lead: q.filter.Lead, Closed: true}
 	led, err := q.whereArrivals(ctx, f)
 	if err != nil {
 		return nil, err
@@ -225,8 +227,8 @@ func (q *rosterQuery) search(ctx context.Context) ([]*roster.Person, error) {
 }
 
 // onFlight finds people by their flight, with or without its space, for as long as their journey lasts.
-func (q *rosterQuery) onFlight(ctx context.Context, w where) (found []marketplace.ID, _ error) {
-	w.and("a.at >= ?", startOf(q.today-marketplace.JourneyLasts))
+func (q *rosterQuery) onFlight(ctx context.Context, w where) (found []core.ID, _ error) {
+	w.and("a.at >= ?", startOf(q.today-guests.JourneyLasts))
 	q.onlyAt(ctx, &w, q.filter.Org)
 	var people []roster.Person
 	var lasts []int64
@@ -240,7 +242,7 @@ func (q *rosterQuery) onFlight(ctx context.Context, w where) (found []marketplac
 	}
 	opened, err := q.personalAll(ctx, lasts)
 	for i, fields := range opened {
-		flight := fields[marketplace.FieldFlight]
+		flight := fields[core.FieldFlight]
 		words := []string{nameIn(fields), people[i].Airport, flight, strings.ReplaceAll(flight, " ", "")}
 		if written.Holds(written.Fold(strings.Join(words, " ")), q.filter.Text) {
 			found = append(found, people[i].Arrival)
@@ -260,8 +262,8 @@ func (q *rosterQuery) peopleWhere(ctx context.Context, w where) (people []*roste
 	return people, err
 }
 
-func idSet(ids []marketplace.ID) map[marketplace.ID]bool {
-	set := make(map[marketplace.ID]bool, len(ids))
+func idSet(ids []core.ID) map[core.ID]bool {
+	set := make(map[core.ID]bool, len(ids))
 	for _, id := range ids {
 		set[id] = true
 	}

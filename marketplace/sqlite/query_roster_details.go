@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
@@ -78,8 +80,8 @@ func (q *rosterQuery) assess(ctx context.Context, people []*roster.Person) error
 	if rows.Requested, err = q.requestedNights(ctx); err != nil {
 		return err
 	}
-	src, assessed := q.taskSource(ctx), map[marketplace.ID]today.Person{}
-	for _, p := range today.Overview(src, &rows, today.OverviewFilter{GapFilter: marketplace.GapFilter{Within: q.filter.Days}}) {
+	src, assessed := q.taskSource(ctx), map[core.ID]today.Person{}
+	for _, p := range today.Overview(src, &rows, today.OverviewFilter{GapFilter: arrivals.GapFilter{Within: q.filter.Days}}) {
 		assessed[p.Arrival] = p
 	}
 	for _, p := range people {
@@ -99,7 +101,7 @@ func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) err
 		LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias}`, []any{list(roster.IDs(people))}, func(scan scanner) error {
 		var i int
 		var last int64
-		var r marketplace.ArrivalRow
+		var r guests.ArrivalRow
 		err := scan(&i, &last, &r.Org, &r.Site, &r.Group, &r.Airport, &r.Nights, &r.Closed, &r.Alias)
 		p := people[i]
 		p.Org, p.Site, p.StaffGroup, p.Airport = r.Org, r.Site, r.Group, r.Airport
@@ -122,29 +124,29 @@ func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) err
 		if err != nil {
 			return err
 		}
-		facts := marketplace.ArrivalFacts{Group: p.StaffGroup, At: p.Lands, Airport: p.Airport}
+		facts := core.ArrivalFacts{Group: p.StaffGroup, At: p.Lands, Airport: p.Airport}
 		p.Name = cmp.Or(nameIn(fields), p.Name, facts.Alias())
-		p.Flight, p.StaffGroup = fields[marketplace.FieldFlight], facts.Unsealed(fields).Group
+		p.Flight, p.StaffGroup = fields[core.FieldFlight], facts.Unsealed(fields).Group
 		if q.filter.Private && p.Providers.MayName {
-			p.Private = roster.PrivateOf(p.Providers, names, marketplace.PersonalOf(fields))
+			p.Private = roster.PrivateOf(p.Providers, names, guests.PersonalOf(fields))
 		}
 	}
 	return nil
 }
 
 // providerNames names everyone's hosts, drivers and buddies in one query.
-func (q *rosterQuery) providerNames(ctx context.Context, people []*roster.Person) (map[marketplace.ID]string, error) {
+func (q *rosterQuery) providerNames(ctx context.Context, people []*roster.Person) (map[core.ID]string, error) {
 	merges, err := helpIndex{ctx, q.asking}.Merges()
 	if err != nil || !q.filter.Private {
 		return nil, err
 	}
-	var members, kept []marketplace.ID
+	var members, kept []core.ID
 	for _, p := range people {
-		for _, id := range []marketplace.ID{p.Providers.Host, p.Providers.Driver, p.Providers.Buddy} {
+		for _, id := range []core.ID{p.Providers.Host, p.Providers.Driver, p.Providers.Buddy} {
 			members, kept = append(members, id), append(kept, merges.Kept(id))
 		}
 	}
-	names := map[marketplace.ID]string{}
+	names := map[core.ID]string{}
 	err = q.each(ctx, `SELECT j.key, n.value FROM json_each(?) j CROSS JOIN person p ON p.id = unhex(j.value)
 		CROSS JOIN text n ON n.entry = p.name_entry AND n.field = {field: name}`, []any{list(kept)}, func(scan scanner) error {
 		var i int

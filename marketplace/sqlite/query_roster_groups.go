@@ -4,13 +4,14 @@ import (
 	"context"
 
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // These choose the people both for Home's counts and for the lists that they open. Each condition is on the arrival a.
 
-func (a *asking) coordinates() bool { return a.me.Roles.Has(marketplace.RoleCoordinator) }
+func (a *asking) coordinates() bool { return a.me.Roles.Has(core.RoleCoordinator) }
 
 // onlyAt applies [roster.Filter.Org].
 func (a *asking) onlyAt(ctx context.Context, w *where, org string) {
@@ -24,12 +25,12 @@ func (a *asking) onlyAt(ctx context.Context, w *where, org string) {
 	}
 }
 
-func among(people []marketplace.ID) (w where) {
+func among(people []core.ID) (w where) {
 	w.and("a.arrival IN (SELECT x.id FROM json_each(?) j CROSS JOIN aggregate x ON x.subject = unhex(j.value))", list(people))
 	return w
 }
 
-func landingOn(days marketplace.Range) (w where) {
+func landingOn(days core.Range) (w where) {
 	if !days.From.IsZero() {
 		w.and("a.at >= ?", startOf(days.From))
 	}
@@ -44,10 +45,10 @@ func landingOn(days marketplace.Range) (w where) {
 const overstayDays = 14
 
 // staying leaves out a sharer who has left, or who lands on a later day.
-func (a *asking) staying() where { return a.stayingPast(marketplace.MaxDate) }
+func (a *asking) staying() where { return a.stayingPast(core.MaxDate) }
 
 // stayingPast chooses those of them whose booking ends before a day.
-func (a *asking) stayingPast(day marketplace.Date) (w where) {
+func (a *asking) stayingPast(day core.Date) (w where) {
 	w.and(`a.arrival IN (SELECT guest.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 		CROSS JOIN aggregate x ON x.subject = p.arrival CROSS JOIN arrival guest ON guest.arrival = x.id
 		WHERE b.state = {booking: arrived} AND p.left_on IS NULL AND (b.people = 1 OR guest.at < ?) AND b.ends >= ? AND b.ends < ?)`,
@@ -57,12 +58,12 @@ func (a *asking) stayingPast(day marketplace.Date) (w where) {
 
 type bedNeed struct {
 	org         string
-	from, until marketplace.Date // see [roster.Person]
+	from, until core.Date // see [roster.Person]
 }
 
 // bedsNeeded returns everyone, at any trust, who needs a bed before a date, and some who need one later. It is quicker
 // if given journeys that have their gaps.
-func (a *asking) bedsNeeded(ctx context.Context, end marketplace.Date, known []taskrows.Journey) (map[marketplace.ID]bedNeed, error) {
+func (a *asking) bedsNeeded(ctx context.Context, end core.Date, known []taskrows.Journey) (map[core.ID]bedNeed, error) {
 	plans, err := a.recheckAll(ctx)
 	if err != nil {
 		return nil, err
@@ -71,8 +72,8 @@ func (a *asking) bedsNeeded(ctx context.Context, end marketplace.Date, known []t
 	if err != nil {
 		return nil, err
 	}
-	all := map[marketplace.ID]bedNeed{}
-	decide := func(id marketplace.ID, org string, gaps []marketplace.Gap) {
+	all := map[core.ID]bedNeed{}
+	decide := func(id core.ID, org string, gaps []command.Gap) {
 		switch gap := roster.BedNeeded(gaps, requested[id], a.now); {
 		case gap.All:
 			all[id] = bedNeed{org: org, from: gap.Nights.From}
@@ -92,10 +93,10 @@ func (a *asking) bedsNeeded(ctx context.Context, end marketplace.Date, known []t
 		[]any{a.now, end, list(rowsOfJourneys(known))}, func(g *taskrows.Gap) []any {
 			return []any{&g.Arrival, &g.Org, &g.Cause, &g.Nights.From, &g.Nights.To, &g.All}
 		})
-	var gaps []marketplace.Gap // of one person
-	present := marketplace.Span{From: a.now, Until: a.now + 1}
+	var gaps []command.Gap // of one person
+	present := core.Span{From: a.now, Until: a.now + 1}
 	for i, g := range stored {
-		g.Kind, g.Holds, g.Shows = marketplace.GapBed, present, present // as the query has checked
+		g.Kind, g.Holds, g.Shows = core.GapBed, present, present // as the query has checked
 		gaps = append(gaps, g.Gap)
 		if i+1 < len(stored) && stored[i+1].Arrival == g.Arrival {
 			continue

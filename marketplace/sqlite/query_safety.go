@@ -4,17 +4,20 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
-func (a *asking) roomClearance(ctx context.Context, r marketplace.RoomPlace) (marketplace.Clearance, error) {
+func (a *asking) roomClearance(ctx context.Context, r command.RoomPlace) (command.Clearance, error) {
 	return safety.Guards{}.RowClearance(trialView{ctx, a}, r)
 }
 
-func (a *asking) helpClearance(ctx context.Context, volunteer marketplace.ID, kind marketplace.OfferKind) (marketplace.Clearance, error) {
-	return safety.Guards{}.HelpClearance(trialView{ctx, a}, marketplace.OfferedHelp{Volunteer: volunteer, Kind: kind})
+func (a *asking) helpClearance(ctx context.Context, volunteer core.ID, kind core.OfferKind) (command.Clearance, error) {
+	return safety.Guards{}.HelpClearance(trialView{ctx, a}, command.OfferedHelp{Volunteer: volunteer, Kind: kind})
 }
 
 // stoppedRows is the row ids of the stopped rooms at one revision of the store.
@@ -55,13 +58,13 @@ func (a *asking) anyStopped(ctx context.Context, query string, args ...any) (boo
 	return slices.ContainsFunc(rows, func(row int64) bool { return stopped[row] }), err
 }
 
-func (a *asking) isStopped(ctx context.Context, room marketplace.ID) (bool, error) {
+func (a *asking) isStopped(ctx context.Context, room core.ID) (bool, error) {
 	return a.anyStopped(ctx, "SELECT "+numberOf, room)
 }
 
 // keptFrom returns the people who are kept from a guest. Only other leads and coordinators are told.
-func (a *asking) keptFrom(ctx context.Context, guest marketplace.ID) (people []marketplace.ID, _ error) {
-	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+func (a *asking) keptFrom(ctx context.Context, guest core.ID) (people []core.ID, _ error) {
+	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil, nil
 	}
 	if a.plans.keptAway == nil {
@@ -82,7 +85,7 @@ func (a *asking) keptFrom(ctx context.Context, guest marketplace.ID) (people []m
 // hideConcerns hides the reasons that the owner of this computer, or whoever a query is for, may not know.
 func (a *asking) hideConcerns(f *folded) {
 	owner, _ := a.sys.ActorOf(a.self)
-	for _, reader := range slices.Compact([]marketplace.Actor{a.me, owner}) {
+	for _, reader := range slices.Compact([]core.Actor{a.me, owner}) {
 		switch {
 		case f.room != nil:
 			f.room.HideConcerns(a.sys, reader, a.today)
@@ -95,27 +98,27 @@ func (a *asking) hideConcerns(f *folded) {
 }
 
 // guardBooking adds whether the booking's room is cleared, and a safety reason that only an incident holds.
-func (a *asking) guardBooking(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) (err error) {
+func (a *asking) guardBooking(ctx context.Context, d *bookings.BookingDetail, r *core.Room) (err error) {
 	v := trialView{ctx, a}
 	if !d.State.Open() {
 		unsafe, err := safety.Guards{}.EndedForSafety(v, d.Booking)
 		if unsafe {
-			d.Fold.Reason = marketplace.ReasonSafety
+			d.Fold.Reason = core.ReasonSafety
 		}
 		return err
 	}
-	if d.Clearance, err = r.Clearance(v); !d.Fold.ConfirmedAt.IsZero() || r.HostPerson() == a.me.Person {
+	if d.Clearance, err = command.RoomClearance(r, v); !d.Fold.ConfirmedAt.IsZero() || r.HostPerson() == a.me.Person {
 		d.Clearance.Unapproved = ""
 	}
 	return err
 }
 
 // guardPairing is guardBooking for a row of a list.
-func (a *asking) guardPairing(ctx context.Context, r *marketplace.PairingRow, volunteer marketplace.ID) (err error) {
-	if r.State != marketplace.PairingAsked && r.State != marketplace.PairingAccepted {
+func (a *asking) guardPairing(ctx context.Context, r *volunteers.PairingRow, volunteer core.ID) (err error) {
+	if r.State != core.PairingAsked && r.State != core.PairingAccepted {
 		return a.fillPairingReason(ctx, r)
 	}
-	if r.Clearance, err = a.helpClearance(ctx, volunteer, r.Kind); r.State == marketplace.PairingAccepted || volunteer == a.me.Person {
+	if r.Clearance, err = a.helpClearance(ctx, volunteer, r.Kind); r.State == core.PairingAccepted || volunteer == a.me.Person {
 		r.Clearance.Unapproved = ""
 	}
 	return err
@@ -129,7 +132,7 @@ func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error
 		return err
 	}
 	err = a.readDisplaced(ctx, rows)
-	rows.Rehousing = map[marketplace.ID]taskrows.Rehousing{}
+	rows.Rehousing = map[core.ID]taskrows.Rehousing{}
 	for _, x := range rows.Safety.Displaced {
 		if x.Booking != nil && err == nil {
 			rows.Rehousing[x.Booking.ID], err = a.rehousing(ctx, &x, rows.Unhoused)
@@ -141,14 +144,14 @@ func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error
 // readDisplaced reads the agreements that stops affect, and the nights that they leave without a bed.
 func (a *asking) readDisplaced(ctx context.Context, rows *taskrows.Rows) error {
 	plans, err := a.recheckAll(ctx)
-	rows.Unhoused = map[marketplace.ID][]marketplace.Range{}
+	rows.Unhoused = map[core.ID][]core.Range{}
 	for _, p := range plans {
 		if !p.IsBeingMoved() || p.arrival.Closed {
 			continue
 		}
-		var nights []marketplace.Range
+		var nights []core.Range
 		for _, run := range p.Runs() {
-			if run.Why == marketplace.CauseUnavailable {
+			if run.Why == command.CauseUnavailable {
 				nights = append(nights, run.Nights)
 			}
 		}
@@ -170,10 +173,10 @@ func (a *asking) readDisplaced(ctx context.Context, rows *taskrows.Rows) error {
 // rehousing returns the next step for the guests of a booking. If sharers are moving separately, it is for those who
 // are furthest from having another bed.
 func (a *asking) rehousing(
-	ctx context.Context, x *safety.Displaced, unhoused map[marketplace.ID][]marketplace.Range,
+	ctx context.Context, x *safety.Displaced, unhoused map[core.ID][]core.Range,
 ) (r taskrows.Rehousing, _ error) {
-	var least marketplace.PlannedBed
-	guests := slices.DeleteFunc(slices.Clone(x.Guests), func(id marketplace.ID) bool { return len(unhoused[id]) == 0 })
+	var least command.PlannedBed
+	guests := slices.DeleteFunc(slices.Clone(x.Guests), func(id core.ID) bool { return len(unhoused[id]) == 0 })
 	if len(guests) == 0 {
 		guests = x.Guests
 	}
@@ -182,7 +185,7 @@ func (a *asking) rehousing(
 		if err != nil {
 			return r, err
 		}
-		var best marketplace.PlannedBed
+		var best command.PlannedBed
 		for _, b := range plan.OpenBeds() {
 			if b.Booking != x.Booking.ID && b.Dates.Overlaps(x.Nights) && b.State >= best.State {
 				best = b.PlannedBed
@@ -196,15 +199,15 @@ func (a *asking) rehousing(
 		}
 	}
 	switch {
-	case least.State >= marketplace.StateConfirmed:
+	case least.State >= core.StateConfirmed:
 		r.Confirmed = least.Booking
 	case !least.Booking.IsZero():
 		r.Asked = least.Booking
 	default:
-		rest := &marketplace.Booking{Dates: x.Nights, Facts: marketplace.BookingFacts{People: r.Guests}}
+		rest := &core.Booking{Dates: x.Nights, Facts: core.BookingFacts{People: r.Guests}}
 		search, _ := x.Room.AlternativeSearch(rest, a.today)
 		hits, err := a.findRooms(ctx, search)
-		r.Rooms = x.Room.RankAlternatives(x.Booking, hits)
+		r.Rooms = bookings.RankAlternatives(x.Room, x.Booking, hits)
 		return r, err
 	}
 	warning, err := safety.KnownRoomWarning(trialView{ctx, a}, least.Booking)

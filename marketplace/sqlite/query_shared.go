@@ -4,20 +4,23 @@ import (
 	"context"
 
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice"
 )
 
 // ownShares changes the bookings that a guest was taken off to how they ended for that guest.
-func (a *asking) ownShares(ctx context.Context, d *marketplace.ArrivalDetail) error {
+func (a *asking) ownShares(ctx context.Context, d *arrivals.ArrivalDetail) error {
 	return a.each(ctx, `SELECT b.id, p.left_on FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE p.arrival = ? AND p.left_on IS NOT NULL`, []any{d.Arrival}, func(scan scanner) error {
-		var left marketplace.GuestLeft
+		var left core.GuestLeft
 		err := scan(&left.Booking, &left.On)
 		for i := range d.Bookings {
 			if r := &d.Bookings[i]; r.Booking == left.Booking {
-				own := marketplace.PlannedBed{ArrivedOn: r.ArrivedOn, LeftOn: r.LeftOn}.For(&left)
-				r.State, r.ArrivedOn, r.LeftOn, r.Deadline, r.Gap = own.State, own.ArrivedOn, own.LeftOn, 0, marketplace.Gap{}
+				own := command.PlannedBed{ArrivedOn: r.ArrivedOn, LeftOn: r.LeftOn}.For(&left)
+				r.State, r.ArrivedOn, r.LeftOn, r.Deadline, r.Gap = own.State, own.ArrivedOn, own.LeftOn, 0, command.Gap{}
 				r.Arrival, r.Guest, r.Sharers, r.People = d.Arrival, d.Name, "", 1
 			}
 		}
@@ -26,9 +29,9 @@ func (a *asking) ownShares(ctx context.Context, d *marketplace.ArrivalDetail) er
 }
 
 // nameInParty picks one guest from the names that were sent with a booking or pairing, and corrects the name.
-func (a *asking) nameInParty(ctx context.Context, names []string, began int64, arrival marketplace.ID) (string, error) {
+func (a *asking) nameInParty(ctx context.Context, names []string, began int64, arrival core.ID) (string, error) {
 	var place int
-	var booking marketplace.ID
+	var booking core.ID
 	if _, err := one(ctx, a, `SELECT p.place, b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE p.arrival = ? AND b.began_entry = ?`, []any{arrival, began}, &place, &booking); err != nil {
 		return "", err
@@ -56,14 +59,14 @@ func (a *asking) fillLatestLanding(ctx context.Context, g *notice.Agreement) err
 
 // fillSameTrip counts the other people whom a volunteer has agreed to help on the same trip.
 func (a *asking) fillSameTrip(ctx context.Context, g *notice.Agreement) error {
-	trip, untimed := marketplace.Span{From: g.Meeting - marketplace.SameTrip, Until: g.Meeting + marketplace.SameTrip}, marketplace.Instant(0)
-	if day := g.Meeting.Date(); g.Help == marketplace.OfferPickup {
-		if untimed = marketplace.LandingOn(day); g.Meeting == untimed { // it could be with anyone who lands that day
-			trip = marketplace.Span{From: startOf(day) - 1, Until: startOf(day + 1)}
+	trip, untimed := core.Span{From: g.Meeting - guests.SameTrip, Until: g.Meeting + guests.SameTrip}, core.Instant(0)
+	if day := g.Meeting.Date(); g.Help == core.OfferPickup {
+		if untimed = core.LandingOn(day); g.Meeting == untimed { // it could be with anyone who lands that day
+			trip = core.Span{From: startOf(day) - 1, Until: startOf(day + 1)}
 		}
 	}
 	if outing.Is(g.Help) { // or one that has moved by an hour would seem to have lost a guest
-		trip = marketplace.Span{From: g.Meeting - 1, Until: g.Meeting + 1}
+		trip = core.Span{From: g.Meeting - 1, Until: g.Meeting + 1}
 	}
 	_, err := one(ctx, a, `SELECT count(DISTINCT n.arrival), max(n.at) FROM pairing p CROSS JOIN pairing n ON n.offer = p.offer
 		WHERE p.id = ? AND n.arrival <> p.arrival AND n.state = {pairing: accepted} AND (n.at > ? AND n.at < ? OR n.at = ?)`,

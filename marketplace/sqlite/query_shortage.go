@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/feature/shortage"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -32,18 +32,18 @@ func (s *Store) BedShortages(ctx context.Context) (outlook shortage.Outlook, err
 }
 
 // bedNeeds returns the runs of nights without a bed that start before a day. A request is not yet a bed.
-func (a *asking) bedNeeds(ctx context.Context, before marketplace.Date) ([]shortage.Need, error) {
+func (a *asking) bedNeeds(ctx context.Context, before core.Date) ([]shortage.Need, error) {
 	plans, err := a.recheckAll(ctx)
 	if err != nil {
 		return nil, err
 	}
-	// The nights are those of [marketplace.Gap.ToBook].
+	// The nights are those of [command.Gap.ToBook].
 	needs, err := collect(ctx, a, `SELECT a.id, a.org, a.site, g.starts,
 			iif(g.every AND a.nights = 0 AND g.ends = g.starts + 1, g.starts + ?2, g.ends)
 		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival
 		WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND g.starts < ?4 AND a.closed = 0
 			AND a.arrival NOT IN (SELECT value FROM json_each(?3))`,
-		[]any{a.now, marketplace.UsualNights, planRows(plans, nil), before},
+		[]any{a.now, core.UsualNights, planRows(plans, nil), before},
 		func(n *shortage.Need) []any {
 			return []any{&n.Arrival, &n.Org, &n.Work.Code, &n.Nights.From, &n.Nights.To}
 		})

@@ -7,30 +7,31 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/shortage"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // offeredRoom is a room that a search can find.
 type offeredRoom struct {
 	row, cell int64
 	minNights int
-	free      []marketplace.Range
+	free      []core.Range
 }
 
 // close takes some nights away, and any vacancy that is then too short for the host to accept.
-func (r *offeredRoom) close(nights ...marketplace.Range) {
-	var left []marketplace.Range
+func (r *offeredRoom) close(nights ...core.Range) {
+	var left []core.Range
 	for _, free := range r.free {
 		left = append(left, free.Without(nights...)...)
 	}
-	r.free = slices.DeleteFunc(left, func(free marketplace.Range) bool { return free.Nights() < r.minNights })
+	r.free = slices.DeleteFunc(left, func(free core.Range) bool { return free.Nights() < r.minNights })
 }
 
 // homesOnOffer is what Find beds could propose, except that a request takes no nights. As in a search, a host's notice
 // rules out no room. Every board paper asks, so it reads the search's index instead of folding each room.
-func (a *asking) homesOnOffer(ctx context.Context, period marketplace.Range) ([]shortage.Home, error) {
-	anyRoom, err := newFinder(ctx, a, marketplace.RoomSearch{})
+func (a *asking) homesOnOffer(ctx context.Context, period core.Range) ([]shortage.Home, error) {
+	anyRoom, err := newFinder(ctx, a, core.RoomSearch{})
 	if err != nil {
 		return nil, err
 	}
@@ -65,18 +66,18 @@ func (a *asking) homesOnOffer(ctx context.Context, period marketplace.Range) ([]
 	return homes, err
 }
 
-func (a *asking) fillFreeNights(ctx context.Context, rooms map[int64]*offeredRoom, period marketplace.Range) error {
+func (a *asking) fillFreeNights(ctx context.Context, rooms map[int64]*offeredRoom, period core.Range) error {
 	longest := 0
 	for _, r := range rooms {
-		r.free = []marketplace.Range{{From: a.today, To: marketplace.MaxDate}}
+		r.free = []core.Range{{From: a.today, To: core.MaxDate}}
 		longest = max(longest, r.minNights)
 	}
-	period.To += marketplace.Date(longest) // to see whether the last vacancy is long enough
+	period.To += core.Date(longest) // to see whether the last vacancy is long enough
 	return a.closeBusyNights(ctx, rooms, period)
 }
 
 // closeBusyNights reads the calendars as one list of packed numbers, which is several times quicker than a row for each.
-func (a *asking) closeBusyNights(ctx context.Context, rooms map[int64]*offeredRoom, period marketplace.Range) error {
+func (a *asking) closeBusyNights(ctx context.Context, rooms map[int64]*offeredRoom, period core.Range) error {
 	var packed string
 	_, err := one(ctx, a, `SELECT concat_ws(',',
 		(SELECT `+packedNights+` FROM busy WHERE ends > ?1 AND starts < ?2),
@@ -85,13 +86,13 @@ func (a *asking) closeBusyNights(ctx context.Context, rooms map[int64]*offeredRo
 		return err
 	}
 	var row int64
-	var nights []marketplace.Range
+	var nights []core.Range
 	closeRoom := func() {
 		if r := rooms[row]; r != nil {
 			r.close(nights...)
 		}
 	}
-	day := func(bits int64) marketplace.Date { return period.From + marketplace.Date(bits&0xffff) }
+	day := func(bits int64) core.Date { return period.From + core.Date(bits&0xffff) }
 	for number := range strings.SplitSeq(packed, ",") {
 		n, err := strconv.ParseInt(number, 10, 64)
 		if err != nil {
@@ -101,7 +102,7 @@ func (a *asking) closeBusyNights(ctx context.Context, rooms map[int64]*offeredRo
 			closeRoom()
 			row, nights = n>>32, nights[:0]
 		}
-		nights = append(nights, marketplace.Range{From: day(n >> 16), To: day(n)})
+		nights = append(nights, core.Range{From: day(n >> 16), To: day(n)})
 	}
 	closeRoom()
 	return nil
@@ -120,12 +121,12 @@ func (a *asking) closeForHosts(ctx context.Context, rooms map[int64]*offeredRoom
 	if err != nil {
 		return err
 	}
-	policy, err := a.roomClearance(ctx, marketplace.RoomPlace{})
+	policy, err := a.roomClearance(ctx, command.RoomPlace{})
 	if err != nil || !policy.Required && len(away)+len(merges.AllKept())+len(a.formerUsers()) == 0 {
 		return err
 	}
 	type listing struct {
-		marketplace.RoomPlace
+		command.RoomPlace
 		row int64
 	}
 	listings, err := collect(ctx, a, "SELECT room, id, home, ifnull(host, owner), outcode, supply FROM room WHERE state = {room: live}", nil,
@@ -142,7 +143,7 @@ func (a *asking) closeForHosts(ctx context.Context, rooms map[int64]*offeredRoom
 			continue
 		}
 		if away[l.ID] > a.today {
-			r.close(marketplace.Range{From: a.today, To: away[l.ID]})
+			r.close(core.Range{From: a.today, To: away[l.ID]})
 		}
 		if err := a.countBedOnce(ctx, r, l.RoomPlace, &counted); err != nil {
 			return err
@@ -152,7 +153,7 @@ func (a *asking) closeForHosts(ctx context.Context, rooms map[int64]*offeredRoom
 }
 
 // countBedOnce closes the nights that are booked or already counted in a listing that may be the same bed.
-func (a *asking) countBedOnce(ctx context.Context, r *offeredRoom, listing marketplace.RoomPlace, counted *cohort.Market) error {
+func (a *asking) countBedOnce(ctx context.Context, r *offeredRoom, listing command.RoomPlace, counted *cohort.Market) error {
 	if doubtful, err := (helpIndex{ctx, a}).mayBeListedTwice(listing.Host); err != nil || !doubtful {
 		return err
 	}
@@ -173,10 +174,10 @@ func (a *asking) takeSharedHomes(ctx context.Context, rooms map[int64]*offeredRo
 		FROM (SELECT home FROM room WHERE home IS NOT NULL GROUP BY home HAVING count(*) > 1) m
 			CROSS JOIN aggregate g ON g.subject = m.home CROSS JOIN home h ON h.home = g.id CROSS JOIN room r ON r.home = m.home
 			LEFT JOIN booking b ON b.room = r.room AND b.held_to > ?
-		WHERE h.host IS NOT NULL OR h.lodger_limit <> ? ORDER BY 1`, []any{a.today, marketplace.NoLodgerLimit}, func(scan scanner) error {
+		WHERE h.host IS NOT NULL OR h.lodger_limit <> ? ORDER BY 1`, []any{a.today, core.NoLodgerLimit}, func(scan scanner) error {
 		var homeRow, roomRow int64
 		var limit, people int
-		var held marketplace.Range
+		var held core.Range
 		if err := scan(&homeRow, &limit, &roomRow, &held.From, &held.To, &people); err != nil {
 			return err
 		}
@@ -184,7 +185,7 @@ func (a *asking) takeSharedHomes(ctx context.Context, rooms map[int64]*offeredRo
 			homes, last = append(homes, shortage.Home{Limit: limit}), homeRow
 		}
 		home := &homes[len(homes)-1]
-		home.Lodgers = append(home.Lodgers, slices.Repeat([]marketplace.Range{held}, people)...)
+		home.Lodgers = append(home.Lodgers, slices.Repeat([]core.Range{held}, people)...)
 		if r := rooms[roomRow]; r != nil {
 			home.Cell, home.Free = cellOfSpot(r.cell), append(home.Free, r.free...)
 			delete(rooms, roomRow)

@@ -5,7 +5,9 @@ import (
 
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -25,7 +27,7 @@ func shortages(t *testing.T, s *sqlite.Store) map[string]int {
 const farnhamRoad = "Farnham Road Hospital" // in Guildford, as the rooms are
 
 func TestShortageOfRoomsWithinReach(t *testing.T) {
-	h := newPlacement(t, m.RoleHost)
+	h := newPlacement(t, core.RoleHost)
 	arrival(t, h.other, h.c, "RTP")
 	h.share()
 	expect.Equal(t, shortages(t, h.coordinator), map[string]int{"East Surrey Hospital": 1})
@@ -35,7 +37,7 @@ func TestShortageOfRoomsWithinReach(t *testing.T) {
 }
 
 func TestShortageAfterAStopIsKeptFromTheHost(t *testing.T) {
-	h := newPlacement(t, m.RoleHost|m.RoleLead)
+	h := newPlacement(t, core.RoleHost|core.RoleLead)
 	live(t, h.host, h.c, 1)
 	h.share()
 	before := sure(h.host.BedShortages(t.Context()))
@@ -45,34 +47,34 @@ func TestShortageAfterAStopIsKeptFromTheHost(t *testing.T) {
 }
 
 func TestShortageOnlyCountsRoomsThatCanBeBooked(t *testing.T) {
-	relist := func(p *plan, room m.ID, edit func(*m.RoomFacts)) {
-		facts, today := sure(p.host.RoomDetail(p.t.Context(), room)).Facts, m.DateOf(p.c.now)
+	relist := func(p *plan, room core.ID, edit func(*core.RoomFacts)) {
+		facts, today := sure(p.host.RoomDetail(p.t.Context(), room)).Facts, core.DateOf(p.c.now)
 		edit(&facts)
-		p.do(p.host, m.BlockDates{Room: room, Ranges: []m.Range{p.dates}})
-		other := p.do(p.host, m.ListRoom{
-			Facts: facts, Words: m.RoomWords{Title: "Attic"}, Week: 11000, Live: true,
-			Safety: m.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
+		p.do(p.host, rooms.BlockDates{Room: room, Ranges: []core.Range{p.dates}})
+		other := p.do(p.host, rooms.ListRoom{
+			Facts: facts, Words: rooms.RoomWords{Title: "Attic"}, Week: 11000, Live: true,
+			Safety: rooms.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
 		})
-		p.do(p.host, m.BlockDates{Room: other, Ranges: []m.Range{{From: p.dates.To, To: p.dates.To + 1}}})
+		p.do(p.host, rooms.BlockDates{Room: other, Ranges: []core.Range{{From: p.dates.To, To: p.dates.To + 1}}})
 	}
 	for name, c := range map[string]struct {
-		change func(p *plan, room, guest m.ID)
+		change func(p *plan, room, guest core.ID)
 		short  int
 	}{
-		"another free room": {func(p *plan, room, _ m.ID) { relist(p, room, func(*m.RoomFacts) {}) }, 0},
-		"too little notice": {func(p *plan, room, _ m.ID) { relist(p, room, func(f *m.RoomFacts) { f.NoticeDays = 40 }) }, 0},
-		"too few nights":    {func(p *plan, room, _ m.ID) { relist(p, room, func(f *m.RoomFacts) { f.MinNights = 70 }) }, 1},
-		"a request is neither a bed nor a room taken": {func(p *plan, room, guest m.ID) {
-			p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: p.dates})
+		"another free room": {func(p *plan, room, _ core.ID) { relist(p, room, func(*core.RoomFacts) {}) }, 0},
+		"too little notice": {func(p *plan, room, _ core.ID) { relist(p, room, func(f *core.RoomFacts) { f.NoticeDays = 40 }) }, 0},
+		"too few nights":    {func(p *plan, room, _ core.ID) { relist(p, room, func(f *core.RoomFacts) { f.MinNights = 70 }) }, 1},
+		"a request is neither a bed nor a room taken": {func(p *plan, room, guest core.ID) {
+			p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: p.dates})
 			arrival(p.t, p.lead, p.c, "RXX")
 		}, 1},
-		"a home with 3 rooms takes 2 lodgers": {func(p *plan, room, _ m.ID) {
+		"a home with 3 rooms takes 2 lodgers": {func(p *plan, room, _ core.ID) {
 			home := sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home
-			relist(p, room, func(f *m.RoomFacts) { f.Home = home })
-			relist(p, live(p.t, p.host, p.c, 2), func(f *m.RoomFacts) { f.Home = home })
+			relist(p, room, func(f *core.RoomFacts) { f.Home = home })
+			relist(p, live(p.t, p.host, p.c, 2), func(f *core.RoomFacts) { f.Home = home })
 			arrival(p.t, p.lead, p.c, "RXX")
 		}, 1},
-		"a required approval also affects the guest who is booked": {func(p *plan, _, _ m.ID) {
+		"a required approval also affects the guest who is booked": {func(p *plan, _, _ core.ID) {
 			policy := safety.UsualPolicy()
 			policy.Required = true
 			p.do(p.founder, policy)

@@ -5,26 +5,27 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/clockjump"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
 // Guardians returns the present and former Freedom to Speak Up guardians by organisation, deputies last.
-func (s *Store) Guardians(ctx context.Context) ([]marketplace.Guardian, error) {
-	return get(ctx, s.ask, func(a *asking) ([]marketplace.Guardian, error) {
+func (s *Store) Guardians(ctx context.Context) ([]members.Guardian, error) {
+	return get(ctx, s.ask, func(a *asking) ([]members.Guardian, error) {
 		return a.guardianDetails(ctx)
 	})
 }
 
-func (a *asking) guardianDetails(ctx context.Context) ([]marketplace.Guardian, error) {
-	statements, err := a.s.statements(ctx, a.querier, marketplace.GuardianNamed{}.Kind())
+func (a *asking) guardianDetails(ctx context.Context) ([]members.Guardian, error) {
+	statements, err := a.s.statements(ctx, a.querier, core.GuardianNamed{}.Kind())
 	if err != nil {
 		return nil, err
 	}
-	all := marketplace.GuardiansOf(a.sys, statements, a.today)
+	all := members.GuardiansOf(a.sys, statements, a.today)
 	for i := range all {
 		g := &all[i]
 		if g.Name, err = a.person(ctx, g.Person); err != nil {
@@ -36,7 +37,7 @@ func (a *asking) guardianDetails(ctx context.Context) ([]marketplace.Guardian, e
 		g.Name, g.Local = cmp.Or(g.Name, "A guardian"), g.Org == a.sys.OrgOn(a.me.Org, a.today)
 	}
 	rank := map[bool]int{true: 1}
-	slices.SortFunc(all, func(x, y marketplace.Guardian) int {
+	slices.SortFunc(all, func(x, y members.Guardian) int {
 		return cmp.Or(cmp.Compare(x.OrgName, y.OrgName), rank[x.Deputy]-rank[y.Deputy], cmp.Compare(x.Name, y.Name),
 			slices.Compare(x.Person[:], y.Person[:]))
 	})
@@ -44,10 +45,10 @@ func (a *asking) guardianDetails(ctx context.Context) ([]marketplace.Guardian, e
 }
 
 // guardiansAt returns an organisation's serving guardians.
-func (a *asking) guardiansAt(ctx context.Context, org string) ([]marketplace.Guardian, error) {
+func (a *asking) guardiansAt(ctx context.Context, org string) ([]members.Guardian, error) {
 	all, err := a.guardianDetails(ctx)
 	org = a.sys.OrgOn(org, a.today)
-	return slices.DeleteFunc(all, func(g marketplace.Guardian) bool { return !g.Serving || g.Org != org }), err
+	return slices.DeleteFunc(all, func(g members.Guardian) bool { return !g.Serving || g.Org != org }), err
 }
 
 // GuardianSecrets returns the keys with which this computer reads concerns: its current one, then its predecessors'. They
@@ -138,8 +139,8 @@ func (a *asking) currentLetters(ctx context.Context, q letterrows.Query) (all []
 	if err != nil {
 		return nil, 0, err
 	}
-	lastExpiry := min(a.today, marketplace.Date(dates.What.Shown))
-	since := marketplace.Instant(lastExpiry-marketplace.LetterKept-2) * day
+	lastExpiry := min(a.today, core.Date(dates.What.Shown))
+	since := core.Instant(lastExpiry-members.LetterKept-2) * day
 	all, err = collect(ctx, a, "SELECT id, entry FROM letter WHERE at >= ? UNION ALL "+removedLetters, []any{since},
 		func(l *letterrows.Tried) []any { return []any{&l.Letter, &l.Entry} })
 	for i, l := range all {
@@ -172,15 +173,15 @@ func (a *asking) openLetters(ctx context.Context, batch []sealedLetter, keys []i
 			}
 			continue
 		}
-		content := letterrows.Copy{ID: l.Letter, FileKey: l.opened.FileKey, Fields: map[marketplace.Field]string{}}
+		content := letterrows.Copy{ID: l.Letter, FileKey: l.opened.FileKey, Fields: map[core.Field]string{}}
 		for field, value := range l.opened.Fields {
-			content.Fields[marketplace.Field(field)] = value
+			content.Fields[core.Field(field)] = value
 		}
 		letter, err := a.letterAt(ctx, l.Entry, content)
 		if err != nil {
 			return nil, err
 		}
-		if a.isSealedBy(letter, marketplace.DeviceID(l.opened.Author)) {
+		if a.isSealedBy(letter, core.DeviceID(l.opened.Author)) {
 			found = append(found, letter)
 		}
 	}
@@ -201,12 +202,12 @@ func (a *asking) letterAt(ctx context.Context, row int64, content letterrows.Cop
 	return letterrows.Letter{
 		ID: content.ID, Fields: content.Fields, FileKey: content.FileKey,
 		Ref: e.entry.Ref, Clock: e.entry.Clock, Age: a.today - e.entry.Clock.Instant().Date(),
-		Author: author, AuthorName: name, Removed: standing != marketplace.StandingMember,
+		Author: author, AuthorName: name, Removed: standing != core.StandingMember,
 	}, err
 }
 
 // isSealedBy is false if someone else sealed the letter. A reissued letter names an earlier device of the same person.
-func (a *asking) isSealedBy(l letterrows.Letter, sealer marketplace.DeviceID) bool {
+func (a *asking) isSealedBy(l letterrows.Letter, sealer core.DeviceID) bool {
 	d := a.sys.Devices[sealer]
 	return sealer == l.Ref.Device || d != nil && d.Person == l.Author.Person
 }

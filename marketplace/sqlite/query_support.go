@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/support"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -13,7 +14,7 @@ import (
 type landing struct {
 	traveller
 	org    string
-	at     marketplace.Instant
+	at     core.Instant
 	closed bool
 	noShow bool // for any booking
 }
@@ -41,7 +42,7 @@ func (s *Store) Arrived(ctx context.Context, f support.Filter) (all support.Peop
 		all = append(all, others...)
 		if !a.seesAll(visibility.Arrivals) {
 			for _, p := range all {
-				p.Arrival = marketplace.ID{}
+				p.Arrival = core.ID{}
 			}
 		}
 		return err
@@ -73,8 +74,8 @@ func (a *asking) thoseWhoCame(ctx context.Context, people []traveller, detail su
 		if a.folded[t.id] == nil {
 			continue
 		}
-		record := support.Record{JourneyInput: marketplace.JourneyInput{System: a.sys, Now: a.now, Arrival: a.folded[t.id], Beds: t.beds}}
-		missedBed := slices.ContainsFunc(t.beds, func(b marketplace.JourneyBed) bool { return b.State == marketplace.StateNoShow })
+		record := support.Record{JourneyInput: arrivals.JourneyInput{System: a.sys, Now: a.now, Arrival: a.folded[t.id], Beds: t.beds}}
+		missedBed := slices.ContainsFunc(t.beds, func(b arrivals.JourneyBed) bool { return b.State == core.StateNoShow })
 		if detail != support.DatesOnly || missedBed { // the whole input checks every plan again, which is slow
 			if record.JourneyInput, err = a.journeyInput(ctx, t); err != nil {
 				return nil, err
@@ -113,9 +114,9 @@ func (a *asking) readClosing(ctx context.Context, t traveller, r *support.Record
 			}
 			for _, e := range foldable([]storedEntry{stored}) {
 				switch e.Fact.(type) {
-				case *marketplace.ArrivalRecorded:
+				case *core.ArrivalRecorded:
 					r.AddedOn = e.Clock.Instant().Date()
-				case *marketplace.ArrivalClosed:
+				case *core.ArrivalClosed:
 					r.ClosedOn = max(r.ClosedOn, e.Clock.Instant().Date())
 				}
 			}
@@ -125,11 +126,11 @@ func (a *asking) readClosing(ctx context.Context, t traveller, r *support.Record
 		return err
 	}
 	// If the lead who closed the record was also the volunteer, the pairing says that they stopped.
-	r.CalledOff = map[marketplace.ID]marketplace.Date{}
+	r.CalledOff = map[core.ID]core.Date{}
 	return a.each(ctx, `SELECT id, max(called_off, iif(stopped_at <= ?, stopped_at, 0)) FROM pairing
 		WHERE arrival = ? AND state = {pairing: withdrawn}`, []any{a.now, t.id}, func(scan scanner) error {
-		var pairing marketplace.ID
-		var at marketplace.Instant
+		var pairing core.ID
+		var at core.Instant
 		err := scan(&pairing, &at)
 		r.CalledOff[pairing] = at.Date()
 		return err

@@ -4,11 +4,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/feature/support"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
-func (p *plan) counted(from m.Date) support.People {
-	filter := support.Filter{Landed: m.Range{From: from, To: m.DateOf(p.c.now) + 1}, Detail: support.Steps}
+func (p *plan) counted(from core.Date) support.People {
+	filter := support.Filter{Landed: core.Range{From: from, To: core.DateOf(p.c.now) + 1}, Detail: support.Steps}
 	return sure(p.founder.Arrived(p.t.Context(), filter))
 }
 
@@ -22,12 +23,12 @@ func TestWhatLeavingCancelledStillCountsAsArranged(t *testing.T) {
 		p.equal(support.Step{Key: step, Outcome: leaver.Outcome(step)}, support.Step{Key: step, Outcome: support.Received})
 	}
 	p.equal(leaver.NoBed, false)
-	p.equal(leaver.Unhoused, m.Date(0))
+	p.equal(leaver.Unhoused, core.Date(0))
 }
 
 func TestALaterBedDoesNotHideArrivingWithoutOne(t *testing.T) {
 	p := newPlan(t)
-	p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At -= 5 * 24 * 60 * 60 })
+	p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Facts.At -= 5 * 24 * 60 * 60 })
 	p.day(1)
 	p.equal(p.counted(0)[0].NoBed, true)
 }

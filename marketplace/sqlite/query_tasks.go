@@ -4,8 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -14,7 +15,7 @@ import (
 const maxTasks = 50
 
 // Today implements marketplace.Queries. [Store.Agenda] also reaches the tasks after the first 50.
-func (s *Store) Today(ctx context.Context) (marketplace.Today, error) {
+func (s *Store) Today(ctx context.Context) (query.Today, error) {
 	agenda, err := s.agenda(ctx, today.Query{Limit: maxTasks}, true)
 	return agenda.Today, err
 }
@@ -39,7 +40,7 @@ func (s *Store) agenda(ctx context.Context, q today.Query, withFigures bool) (ag
 
 // readAgenda returns the rows that it used. With everyJourney, they include every trust's journeys and their gaps.
 func (a *asking) readAgenda(ctx context.Context, agenda *today.Agenda, q today.Query, everyJourney bool) (*taskrows.Rows, error) {
-	if q.Brief && a.me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if q.Brief && a.me.Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		q.Journeys = false // their tasks and the Arrivals page say the same
 	}
 	toRead := q
@@ -77,7 +78,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 			return nil, err
 		}
 	}
-	coordinates := a.me.Roles.Has(marketplace.RoleCoordinator)
+	coordinates := a.me.Roles.Has(core.RoleCoordinator)
 	if q.Brief && coordinates {
 		rows.OtherLeads = a.otherLeads(ctx)
 	}
@@ -96,10 +97,10 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 }
 
 // otherLeads leaves out anyone who is kept from a guest, because they do not get all of their trust's tasks.
-func (a *asking) otherLeads(ctx context.Context) map[string][]marketplace.ID {
-	all, kept := map[string][]marketplace.ID{}, safety.Guards{}.KeptFromGuests(trialView{ctx, a})
+func (a *asking) otherLeads(ctx context.Context) map[string][]core.ID {
+	all, kept := map[string][]core.ID{}, safety.Guards{}.KeptFromGuests(trialView{ctx, a})
 	for id, p := range a.sys.Persons {
-		if p.Roles.Has(marketplace.RoleLead) && id != a.me.Person && a.sys.Reachable(id) && !slices.Contains(kept, id) {
+		if p.Roles.Has(core.RoleLead) && id != a.me.Person && a.sys.Reachable(id) && !slices.Contains(kept, id) {
 			org := a.sys.OrgOn(p.Org, a.today)
 			all[org] = append(all[org], id)
 		}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/notelines"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/visibility"
@@ -27,7 +27,7 @@ func (a *asking) readEdits(ctx context.Context, rows *taskrows.Rows) (err error)
 		if e.LostNeeds, err = a.lostNeeds(ctx, e); err != nil {
 			return err
 		}
-		e.Fields = marketplace.ReplacedWords(e.Fields)
+		e.Fields = core.ReplacedWords(e.Fields)
 	}
 	return err
 }
@@ -47,32 +47,32 @@ func (a *asking) lostNeeds(ctx context.Context, e *taskrows.Edit) (lost []string
 		return nil, err
 	}
 	if slices.Contains(what, "needs") {
-		mine, err := a.lastWritten(ctx, e, marketplace.FieldNeeds)
+		mine, err := a.lastWritten(ctx, e, core.FieldNeeds)
 		if err != nil {
 			return nil, err
 		}
-		lost = (marketplace.NeedsOf(mine) &^ marketplace.NeedsOf(now)).Labels()
+		lost = (core.NeedsOf(mine) &^ core.NeedsOf(now)).Labels()
 	}
 	if slices.Contains(what, "note") {
-		mine, err := a.lastWritten(ctx, e, marketplace.FieldNote)
+		mine, err := a.lastWritten(ctx, e, core.FieldNote)
 		if err != nil {
 			return nil, err
 		}
-		lines := notelines.NotIn(now[marketplace.FieldNote], mine[marketplace.FieldNote])
+		lines := notelines.NotIn(now[core.FieldNote], mine[core.FieldNote])
 		lost = append(lost, strings.FieldsFunc(lines, func(r rune) bool { return r == '\n' })...)
 	}
 	return lost, nil
 }
 
 // lastWritten opens the user's last change of a guest's field before it was replaced.
-func (a *asking) lastWritten(ctx context.Context, e *taskrows.Edit, field marketplace.Field) (map[marketplace.Field]string, error) {
+func (a *asking) lastWritten(ctx context.Context, e *taskrows.Edit, field core.Field) (map[core.Field]string, error) {
 	entries, err := helpIndex{ctx: ctx, a: a}.ShownEntries(e.Arrival)
 	if err != nil {
 		return nil, err
 	}
-	var mine, previous marketplace.Ref
+	var mine, previous core.Ref
 	for _, entry := range entries {
-		edited, ok := entry.Fact.(*marketplace.RecordEdited)
+		edited, ok := entry.Fact.(*core.RecordEdited)
 		if !ok || !slices.Contains(edited.Fields, field) || entry.Clock.Instant() > e.At+1 {
 			continue
 		}
@@ -80,7 +80,7 @@ func (a *asking) lastWritten(ctx context.Context, e *taskrows.Edit, field market
 		if author.Person == a.me.Person && previous.Device != entry.Ref.Device {
 			mine = previous
 		}
-		previous = marketplace.Ref{Device: entry.Ref.Device, Seq: entry.Ref.Seq - 1} // the change that it describes
+		previous = core.Ref{Device: entry.Ref.Device, Seq: entry.Ref.Seq - 1} // the change that it describes
 	}
 	return a.s.opened(ctx, a.querier, mine)
 }

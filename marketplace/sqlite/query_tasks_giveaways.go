@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -13,7 +13,7 @@ const mostCompared = 100
 
 // listingWords is a listing's public text, and where its private details are.
 type listingWords struct {
-	room, home   marketplace.ID
+	room, home   core.ID
 	isHome       bool
 	text, sealed string
 }
@@ -46,7 +46,7 @@ func (a *asking) editableListings(ctx context.Context) ([]listingWords, error) {
 		WHERE r.room IN (SELECT room FROM room WHERE host = ?1
 			UNION ALL SELECT room FROM room WHERE host_org IN (SELECT value FROM json_each(?2)) AND host IS NULL)
 		AND r.state <> {room: retired} GROUP BY r.room ORDER BY r.host IS NULL, r.supply <> ?3, r.room`
-	return collect(ctx, a, query, []any{a.me.Person, list(a.affairs(ctx).Orgs), marketplace.SupplyHome},
+	return collect(ctx, a, query, []any{a.me.Person, list(a.affairs(ctx).Orgs), core.SupplyHome},
 		func(l *listingWords) []any { return []any{&l.room, &l.home, &l.isHome, &l.text, &l.sealed} })
 }
 
@@ -56,5 +56,5 @@ func (a *asking) knownOfHome(ctx context.Context, l listingWords) (giveaway.Know
 		return giveaway.Known{}, err
 	}
 	address, err := a.addressOf(ctx, l.home)
-	return giveaway.Known{Address: address, DoorNotes: fields[marketplace.FieldDoorNotes]}, err
+	return giveaway.Known{Address: address, DoorNotes: fields[core.FieldDoorNotes]}, err
 }

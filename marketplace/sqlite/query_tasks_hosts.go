@@ -4,7 +4,8 @@ import (
 	"context"
 
 	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -23,18 +24,18 @@ func (a *asking) readUnreadyRooms(ctx context.Context, rows *taskrows.Rows) (err
 func (a *asking) readWrongClaims(ctx context.Context, rows *taskrows.Rows) (err error) {
 	rows.WrongClaims, err = collect(ctx, a, `SELECT id, host, owner FROM room INDEXED BY room_owner
 		WHERE owner IS NOT NULL AND host <> owner AND state NOT IN (?3, ?4) AND host_org IN `+myTrusts,
-		a.withAffairs(ctx, marketplace.RoomSuspended, marketplace.RoomRetired), func(c *taskrows.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
+		a.withAffairs(ctx, core.RoomSuspended, core.RoomRetired), func(c *taskrows.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
 	return err
 }
 
 func (a *asking) readAwaitedHosts(ctx context.Context, rows *taskrows.Rows) error {
-	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil
 	}
-	v, seen := trialView{ctx, a}, map[marketplace.ID]bool{}
-	all, err := v.Statements(marketplace.HostAwaited{}.Kind())
+	v, seen := trialView{ctx, a}, map[core.ID]bool{}
+	all, err := v.Statements(core.HostAwaited{}.Kind())
 	for _, s := range all {
-		f, ok := s.Fact.(*marketplace.HostAwaited)
+		f, ok := s.Fact.(*core.HostAwaited)
 		if !ok || f.Room.IsZero() || seen[f.Room] || !a.actsFor(f.Org) {
 			continue
 		}
@@ -48,14 +49,14 @@ func (a *asking) readAwaitedHosts(ctx context.Context, rows *taskrows.Rows) erro
 		if err != nil {
 			return err
 		}
-		if host, err := r.AwaitedHost(v); err != nil {
+		if host, err := imports.AwaitedHost(r, v); err != nil {
 			return err
 		} else if host.HostName != "" {
 			rows.AwaitedHosts = append(rows.AwaitedHosts, taskrows.AwaitedHost{Room: r.ID, Name: host.HostName, Email: host.Email, Phone: host.Phone})
 		}
 	}
 	if len(all) > 0 && err == nil {
-		rows.AwaitedHelp, err = marketplace.AwaitedVolunteers(v)
+		rows.AwaitedHelp, err = imports.AwaitedVolunteers(v)
 	}
 	if err == nil {
 		rows.Named, err = namedhelp.Waiting(v, all)

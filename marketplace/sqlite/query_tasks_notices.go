@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 )
@@ -12,7 +12,7 @@ import (
 // readNotices reads the user's own news, and the calls that a lead has to make. It follows readGaps.
 func (a *asking) readNotices(ctx context.Context, rows *taskrows.Rows) error {
 	orgs := a.affairs(ctx).Orgs
-	all, err := a.agreements(ctx, orgs, marketplace.ID{})
+	all, err := a.agreements(ctx, orgs, core.ID{})
 	if err != nil {
 		return err
 	}
@@ -23,7 +23,7 @@ func (a *asking) readNotices(ctx context.Context, rows *taskrows.Rows) error {
 	if len(orgs) > 0 {
 		rows.CallSheet = notice.CallSheet(notices)
 	}
-	rows.News = map[marketplace.ID][]notice.Notice{}
+	rows.News = map[core.ID][]notice.Notice{}
 	for _, n := range notices {
 		if n.OnHome(a.now) {
 			rows.News[n.ID] = append(rows.News[n.ID], n)
@@ -64,7 +64,7 @@ func (a *asking) readExpired(ctx context.Context, rows *taskrows.Rows) (err erro
 			AND (o.kind <> ?5 OR v.arranged = '' OR EXISTS (`+gapOpen+` AND x.kind = {gap: pickup}))
 			AND NOT EXISTS (SELECT 1 FROM pairing n CROSS JOIN offer f ON f.offer = n.offer WHERE n.arrival = p.arrival
 				AND f.kind = o.kind AND ((n.asked_at, n.id) > (p.asked_at, p.id) OR n.state = {pairing: accepted}))`,
-		[]any{a.now, list(a.affairs(ctx).Orgs), a.today, a.now - taskrows.NewsDays*day, marketplace.OfferPickup, marketplace.LandingOn(a.today)},
+		[]any{a.now, list(a.affairs(ctx).Orgs), a.today, a.now - taskrows.NewsDays*day, core.OfferPickup, core.LandingOn(a.today)},
 		func(e *taskrows.Expired) []any { return []any{&e.ID, &e.Arrival, &e.Person, &e.Deadline, &e.IsPairing} })
 	return err
 }

@@ -3,7 +3,7 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -14,7 +14,7 @@ const (
 )
 
 func (a *asking) readUnfinishedRooms(ctx context.Context, rows *taskrows.Rows) error {
-	if !a.me.Roles.Has(marketplace.RoleHost) {
+	if !a.me.Roles.Has(core.RoleHost) {
 		return nil
 	}
 	ids, err := a.ids(ctx, `SELECT id FROM room INDEXED BY room_host

@@ -4,8 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // The people and organisations that the user acts for, in a query whose arguments come from withAffairs.
@@ -30,7 +33,7 @@ const nightsAre = `iif(b.state = {booking: requested}, EXISTS (SELECT 1 FROM boo
 	AND NOT EXISTS (SELECT 1 FROM booking_person zp WHERE zp.booking = z.booking AND zp.arrival = b.arrival) AND z.state IN `
 
 func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err error) {
-	soon := a.today + max(marketplace.RightToRentWindow(a.today), marketplace.BedAhead)
+	soon := a.today + max(bookings.RightToRentWindow(a.today), guests.BedAhead)
 	correctable := a.today - 2*365
 	rows.Bookings, err = collect(ctx, a, `SELECT b.id, b.arrival, b.host, b.host_org, b.guest_org, b.state, b.starts, b.ends,
 			b.arrived_on, b.left_on, b.deadline, b.calendar_at, b.news_at, b.held_to > 0, r.state = {room: suspended}, r.host_left,
@@ -70,10 +73,10 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 	if err != nil {
 		return err
 	}
-	changes := map[marketplace.ID][]taskrows.Change{}
+	changes := map[core.ID][]taskrows.Change{}
 	err = a.each(ctx, `SELECT b.id, c.side, c.starts, c.ends, c.week, c.rent_from, c.deadline FROM change c CROSS JOIN booking b ON b.booking = c.booking
 		WHERE c.state = {change: open} AND c.deadline >= ? ORDER BY c.deadline, c.id`, []any{a.now}, func(scan scanner) error {
-		var id marketplace.ID
+		var id core.ID
 		var c taskrows.Change
 		err := scan(&id, &c.By, &c.Dates.From, &c.Dates.To, &c.Week, &c.RentFrom, &c.Deadline)
 		changes[id] = append(changes[id], c)
@@ -160,7 +163,7 @@ func (a *asking) readChecks(ctx context.Context, rows *taskrows.Rows) (err error
 		AND (r.host_left = 0 OR EXISTS (`+booked+` AND b.state = {booking: arrived}))
 		AND (r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`
 			OR r.checked_until < ?3 AND EXISTS (`+booked+` AND b.guest_org IN `+myTrusts+`))`,
-		a.withAffairs(ctx, a.today, marketplace.CheckAhead), func(c *taskrows.Check) []any {
+		a.withAffairs(ctx, a.today, rooms.CheckAhead), func(c *taskrows.Check) []any {
 			return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until, &c.Occupied}
 		})
 	return err
@@ -177,7 +180,7 @@ func (a *asking) readHomes(ctx context.Context, rows *taskrows.Rows) error {
 				return err
 			}
 			fields, err := a.opened(ctx, entry)
-			if err != nil || fields[marketplace.FieldAddress] != "" {
+			if err != nil || fields[core.FieldAddress] != "" {
 				return err
 			}
 			h.Rooms, err = a.ids(ctx, "SELECT id FROM room WHERE home = ? AND host = ?", h.ID, a.me.Person)
@@ -188,14 +191,14 @@ func (a *asking) readHomes(ctx context.Context, rows *taskrows.Rows) error {
 
 // readLodgers reads a coordinator's from every trust, because a trust's only lead may be the host.
 func (a *asking) readLodgers(ctx context.Context, rows *taskrows.Rows) (err error) {
-	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil
 	}
 	rows.Lodgers, err = collect(ctx, a, `SELECT DISTINCT n.id, ifnull(b.host, b.owner), n.lead, n.pastoral, n.org
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN arrival n ON n.id = p.arrival
 		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends >= ?3 AND ifnull(b.host, b.owner) IS NOT NULL
 			AND p.left_on IS NULL AND n.closed = 0 AND (?4 OR n.org IN `+myTrusts+`)`,
-		a.withAffairs(ctx, a.today, a.me.Roles.Has(marketplace.RoleCoordinator)),
+		a.withAffairs(ctx, a.today, a.me.Roles.Has(core.RoleCoordinator)),
 		func(l *taskrows.Lodger) []any { return []any{&l.Arrival, &l.Host, &l.Lead, &l.Pastoral, &l.Org} })
 	rows.Lodgers = slices.DeleteFunc(rows.Lodgers, func(l taskrows.Lodger) bool { return a.mask.hides(l.Arrival) })
 	return err
@@ -214,7 +217,7 @@ func (a *asking) readUnled(ctx context.Context, rows *taskrows.Rows) (err error)
 	if unled := a.affairs(ctx).Unled; len(unled) > 0 {
 		rows.Unled, err = collect(ctx, a, `SELECT org, count(*), min(at) FROM arrival
 			WHERE closed = 0 AND at >= ? AND (at > ? OR at = ?) AND org IN (SELECT value FROM json_each(?)) GROUP BY org`,
-			[]any{startOf(a.today), a.now, marketplace.LandingOn(a.today), list(unled)}, func(u *taskrows.Unled) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
+			[]any{startOf(a.today), a.now, core.LandingOn(a.today), list(unled)}, func(u *taskrows.Unled) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
 	}
 	return err
 }

@@ -5,10 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/clockjump"
 	"settle.example/settle/marketplace/internal/outofhours"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
 )
@@ -19,7 +22,7 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 	if c.Clock, err = a.clockOff(ctx); err != nil {
 		return err
 	}
-	compared, err := readNote[marketplace.ClockOff](ctx, a, settingClock)
+	compared, err := readNote[query.ClockOff](ctx, a, settingClock)
 	if err != nil {
 		return err
 	}
@@ -47,7 +50,7 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 	}
 	silent, err := readNote[[]oplog.DeviceID](ctx, a, settingSilent)
 	for _, node := range silent.What {
-		s := taskrows.Silence{Device: marketplace.DeviceID(node), Tried: silent.at()}
+		s := taskrows.Silence{Device: core.DeviceID(node), Tried: silent.at()}
 		if s.Heard, _, err = a.lastActive(ctx, s.Device); err != nil {
 			return err
 		}
@@ -78,11 +81,11 @@ func (a *asking) setAside(ctx context.Context) (all []taskrows.SetAside, err err
 
 // readMembers reads what removed devices have left behind.
 func (a *asking) readMembers(ctx context.Context, rows *taskrows.Rows) (err error) {
-	if !a.me.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
+	if !a.me.Roles.Has(core.RoleRegistrar | core.RoleCoordinator) {
 		return nil
 	}
 	m := &rows.Members
-	m.Stored = map[marketplace.DeviceID]uint64{}
+	m.Stored = map[core.DeviceID]uint64{}
 	for _, r := range a.sys.Undated() {
 		var seq uint64
 		if _, err := one(ctx, a, "SELECT seq FROM device WHERE key = ?", []any{r.Device}, &seq); err != nil {
@@ -104,7 +107,7 @@ func (a *asking) readMembers(ctx context.Context, rows *taskrows.Rows) (err erro
 			return err
 		}
 	}
-	gone := slices.DeleteFunc(a.sys.Known(), func(id marketplace.DeviceID) bool { return admissionOf(a.sys, id) != AdmissionRevoked })
+	gone := slices.DeleteFunc(a.sys.Known(), func(id core.DeviceID) bool { return admissionOf(a.sys, id) != AdmissionRevoked })
 	if len(gone) > 0 {
 		m.Kept, err = a.keptBy(ctx, gone)
 	}
@@ -112,12 +115,12 @@ func (a *asking) readMembers(ctx context.Context, rows *taskrows.Rows) (err erro
 }
 
 // erasedMembers returns when each was erased.
-func (a *asking) erasedMembers(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
-	all := map[marketplace.ID]marketplace.Instant{}
+func (a *asking) erasedMembers(ctx context.Context) (map[core.ID]core.Instant, error) {
+	all := map[core.ID]core.Instant{}
 	const query = "SELECT m.person, min(e.clock) FROM member_erased m CROSS JOIN entry e ON e.id = m.entry GROUP BY m.person"
 	return all, a.each(ctx, query, nil, func(scan scanner) error {
-		var person marketplace.ID
-		var at marketplace.Clock
+		var person core.ID
+		var at core.Clock
 		err := scan(&person, &at)
 		all[person] = at.Instant()
 		return err
@@ -132,9 +135,9 @@ func (a *asking) voidEntries(ctx context.Context) (all []taskrows.VoidEntry, err
 	for _, e := range void {
 		v := taskrows.VoidEntry{Entry: e.entry}
 		switch f := v.Fact.(type) {
-		case *marketplace.MemberInvited:
+		case *core.MemberInvited:
 			v.Invitee, err = a.invitee(ctx, v.Entry)
-		case *marketplace.MemberRevokedV2:
+		case *core.MemberRevokedV2:
 			v.LastGood, err = heldBy(ctx, a.querier, f.Device, v.Clock.Instant())
 		}
 		if err != nil {
@@ -146,12 +149,12 @@ func (a *asking) voidEntries(ctx context.Context) (all []taskrows.VoidEntry, err
 }
 
 // invitee returns the invited person's name, even if the invitation is void.
-func (a *asking) invitee(ctx context.Context, e *marketplace.Entry) (string, error) {
-	if f, ok := e.Fact.(*marketplace.MemberInvited); ok && !f.Person.IsZero() {
+func (a *asking) invitee(ctx context.Context, e *core.Entry) (string, error) {
+	if f, ok := e.Fact.(*core.MemberInvited); ok && !f.Person.IsZero() {
 		return a.person(ctx, f.Person)
 	}
 	text, err := a.s.text(ctx, a.querier, e.Ref)
-	return text[marketplace.FieldName], err
+	return text[core.FieldName], err
 }
 
 // outsiders finds devices whose work has no effect, because their inviter was removed or another device was chosen
@@ -173,8 +176,8 @@ func (a *asking) outsiders(ctx context.Context) ([]taskrows.Outsider, error) {
 		if err != nil {
 			return nil, err
 		}
-		if !found || invitation.outcome != marketplace.Void && admissionOf(a.sys, id) != AdmissionRevoked ||
-			slices.ContainsFunc(facts, func(w *marketplace.LogRewritten) bool { return w.Device == id }) {
+		if !found || invitation.outcome != core.Void && admissionOf(a.sys, id) != AdmissionRevoked ||
+			slices.ContainsFunc(facts, func(w *core.LogRewritten) bool { return w.Device == id }) {
 			continue
 		}
 		name, err := a.invitee(ctx, invitation.entry)
@@ -187,7 +190,7 @@ func (a *asking) outsiders(ctx context.Context) ([]taskrows.Outsider, error) {
 }
 
 // invitationOf returns the entry of the invitation that a device used.
-func (a *asking) invitationOf(ctx context.Context, id marketplace.DeviceID) (storedEntry, bool, error) {
+func (a *asking) invitationOf(ctx context.Context, id core.DeviceID) (storedEntry, bool, error) {
 	ref, err := a.invitedBy(ctx, id)
 	if err != nil {
 		return storedEntry{}, false, err
@@ -200,33 +203,33 @@ func (a *asking) invitationOf(ctx context.Context, id marketplace.DeviceID) (sto
 }
 
 // devices runs a query that selects device keys.
-func (a *asking) devices(ctx context.Context, query string, args ...any) ([]marketplace.DeviceID, error) {
-	return collectColumn[marketplace.DeviceID](ctx, a, query, args)
+func (a *asking) devices(ctx context.Context, query string, args ...any) ([]core.DeviceID, error) {
+	return collectColumn[core.DeviceID](ctx, a, query, args)
 }
 
 // readSetup reads how far a new system or member has got.
 func (a *asking) readSetup(ctx context.Context, rows *taskrows.Rows) error {
 	s := &rows.Setup
-	if a.me.Roles.Has(marketplace.RoleGuardian) {
+	if a.me.Roles.Has(core.RoleGuardian) {
 		guardians, err := a.guardiansAt(ctx, a.me.Org)
 		if err != nil {
 			return err
 		}
-		s.GuardianUnlisted = slices.ContainsFunc(guardians, func(g marketplace.Guardian) bool { return g.Person == a.me.Person && !g.OwnDetails })
+		s.GuardianUnlisted = slices.ContainsFunc(guardians, func(g members.Guardian) bool { return g.Person == a.me.Person && !g.OwnDetails })
 	}
-	if a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		v := trialView{ctx, a}
 		number, err := outofhours.Text(v, a.me.Org)
 		if err != nil {
 			return err
 		}
-		defaults, err := v.Statements(marketplace.PaymentDefaultSet{}.Kind())
+		defaults, err := v.Statements(core.PaymentDefaultSet{}.Kind())
 		if err != nil {
 			return err
 		}
 		s.NoOutOfHours = number == ""
-		s.NoPayer = !slices.ContainsFunc(defaults, func(d marketplace.Statement) bool {
-			f, ok := d.Fact.(*marketplace.PaymentDefaultSet)
+		s.NoPayer = !slices.ContainsFunc(defaults, func(d command.Statement) bool {
+			f, ok := d.Fact.(*core.PaymentDefaultSet)
 			return ok && a.sys.OrgOn(f.Org, a.today) == a.sys.OrgOn(a.me.Org, a.today)
 		})
 	}
@@ -237,7 +240,7 @@ func (a *asking) readSetup(ctx context.Context, rows *taskrows.Rows) error {
 		EXISTS (SELECT 1 FROM room WHERE host IS NULL AND owner = ?3 AND state <> {room: retired}),
 		EXISTS (SELECT 1 FROM offer WHERE volunteer = ?3),
 		(SELECT group_concat(key, ' ') FROM setting WHERE ?4 AND instr(key, ?5) = 1 AND value <> '')`,
-		[]any{a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs(ctx).Orgs), a.me.Person, a.me.Device == a.self, today.HideSetting("")},
+		[]any{a.me.Roles.Has(core.RoleCoordinator), list(a.affairs(ctx).Orgs), a.me.Person, a.me.Device == a.self, today.HideSetting("")},
 		&s.Rooms, &s.Bookings, &s.Arrivals, &s.OwnRooms, &s.RoomToClaim, &s.OwnOffers, &hidden)
 	s.Hidden = strings.Fields(hidden)
 	return err

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -30,9 +30,9 @@ func (a *asking) readUncounted(ctx context.Context, rows *taskrows.Rows) error {
 	}
 	type row struct {
 		movedin.Candidate
-		guest marketplace.ID
+		guest core.ID
 		org   string
-		ended marketplace.Instant
+		ended core.Instant
 	}
 	found, err := collect(ctx, a, `SELECT b.id, b.arrival, b.guest_org, b.ended_at, (SELECT ifnull(min(n.starts), 0) FROM `+otherBookings+`
 			AND n.starts >= b.starts AND (n.state = {booking: confirmed} OR n.arrived_on <> n.left_on))
@@ -46,7 +46,7 @@ func (a *asking) readUncounted(ctx context.Context, rows *taskrows.Rows) error {
 		return err
 	}
 	for _, r := range found {
-		r.Denied = rows.NotMovedIn[marketplace.NotMovedIn{Org: r.org, Booking: r.Booking}]
+		r.Denied = rows.NotMovedIn[core.NotMovedIn{Org: r.org, Booking: r.Booking}]
 		isAnswered := !r.ended.IsZero() && r.Denied >= r.ended.Date() // so its room need not be folded
 		if isAnswered || a.mask.hides(r.guest) {
 			continue

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -19,8 +20,8 @@ type letterCache struct {
 }
 
 // Thread implements marketplace.Queries: the earliest letter first.
-func (s *Store) Thread(ctx context.Context, about marketplace.ID) ([]marketplace.Letter, error) {
-	letters := []marketplace.Letter{}
+func (s *Store) Thread(ctx context.Context, about core.ID) ([]bookings.Letter, error) {
+	letters := []bookings.Letter{}
 	err := s.ask(ctx, func(a *asking) error {
 		entries, err := a.lettersAbout(ctx, about)
 		if err != nil {
@@ -37,14 +38,14 @@ func (s *Store) Thread(ctx context.Context, about marketplace.ID) ([]marketplace
 		}
 		return nil
 	})
-	slices.SortStableFunc(letters, func(a, b marketplace.Letter) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(letters, func(a, b bookings.Letter) int { return cmp.Compare(a.At, b.At) })
 	return letters, err
 }
 
 // possibleMessages returns the letters whose author and time fit a booking or pairing. Every computer writes empty letters
 // to hide concerns, and trying each ring's key on all of them would take seconds.
-func (a *asking) possibleMessages(ctx context.Context, about marketplace.ID) ([]int64, error) {
-	var owner marketplace.ID
+func (a *asking) possibleMessages(ctx context.Context, about core.ID) ([]int64, error) {
+	var owner core.ID
 	var row int64
 	if _, err := one(ctx, a.querier, `SELECT r.host, b.began_entry FROM booking b JOIN room r USING (room) WHERE b.id = ?1
 		UNION ALL SELECT o.volunteer, p.asked_entry FROM pairing p JOIN offer o USING (offer) WHERE p.id = ?1`, []any{about}, &owner, &row); err != nil {
@@ -54,14 +55,14 @@ func (a *asking) possibleMessages(ctx context.Context, about marketplace.ID) ([]
 	if err != nil {
 		return nil, err
 	}
-	var since marketplace.Instant
-	if found && !a.sys.Rehearsal && marketplace.SubjectOf(began.entry.Ref) == about {
+	var since core.Instant
+	if found && !a.sys.Rehearsal && core.SubjectOf(began.entry.Ref) == about {
 		since = began.entry.Clock.Instant() - 2*day // a clock more than a day behind cannot write
 	}
 	var letters []int64
 	err = a.each(ctx, "SELECT l.entry, d.key FROM letter l JOIN device d ON d.id = l.entry >> 40 WHERE l.at >= ? ORDER BY l.at, l.id",
 		[]any{since}, func(scan scanner) error {
-			var device marketplace.DeviceID
+			var device core.DeviceID
 			err := scan(&row, &device)
 			if !found || a.mayHaveActedFor(device, owner) {
 				letters = append(letters, row)
@@ -72,19 +73,19 @@ func (a *asking) possibleMessages(ctx context.Context, about marketplace.ID) ([]
 }
 
 // mayHaveActedFor reports whether a device is the owner's, or that of someone who has ever been a lead or coordinator.
-func (a *asking) mayHaveActedFor(device marketplace.DeviceID, owner marketplace.ID) bool {
+func (a *asking) mayHaveActedFor(device core.DeviceID, owner core.ID) bool {
 	d := a.sys.Devices[device]
 	if d == nil || d.Person == owner || a.sys.Persons[d.Person] == nil {
 		return true
 	}
-	return slices.ContainsFunc(a.sys.Persons[d.Person].Terms, func(t marketplace.Term) bool {
-		return t.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	return slices.ContainsFunc(a.sys.Persons[d.Person].Terms, func(t core.Term) bool {
+		return t.Roles.Has(core.RoleLead | core.RoleCoordinator)
 	})
 }
 
 // lettersAbout returns the entries of the letters about a booking or pairing. A letter's subject is sealed, so each
 // letter is decrypted once.
-func (a *asking) lettersAbout(ctx context.Context, about marketplace.ID) ([]int64, error) {
+func (a *asking) lettersAbout(ctx context.Context, about core.ID) ([]int64, error) {
 	m, err := readMeta(ctx, a.querier)
 	if err != nil {
 		return nil, err
@@ -122,7 +123,7 @@ func (a *asking) lettersAbout(ctx context.Context, about marketplace.ID) ([]int6
 			if err != nil {
 				return nil, err
 			}
-			subject = fields[marketplace.FieldLetterAbout]
+			subject = fields[core.FieldLetterAbout]
 			cached.about[entry] = subject
 		}
 		if subject == about.String() {
@@ -132,7 +133,7 @@ func (a *asking) lettersAbout(ctx context.Context, about marketplace.ID) ([]int6
 	return found, nil
 }
 
-func (a *asking) letter(ctx context.Context, entry int64) (l marketplace.Letter, ok bool, err error) {
+func (a *asking) letter(ctx context.Context, entry int64) (l bookings.Letter, ok bool, err error) {
 	e, found, err := entryAt(ctx, a.querier, entry)
 	if !found || err != nil {
 		return l, false, err
@@ -145,8 +146,8 @@ func (a *asking) letter(ctx context.Context, entry int64) (l marketplace.Letter,
 		return l, false, err
 	}
 	_, author := a.sys.StandingOf(e.entry.Ref)
-	l = marketplace.Letter{
-		At: e.entry.Clock.Instant(), Mine: author.Person == a.me.Person && !author.Person.IsZero(), Text: fields[marketplace.FieldLetterText],
+	l = bookings.Letter{
+		At: e.entry.Clock.Instant(), Mine: author.Person == a.me.Person && !author.Person.IsZero(), Text: fields[core.FieldLetterText],
 		Ref: e.entry.Ref,
 	}
 	l.From, err = a.person(ctx, author.Person)
@@ -155,7 +156,7 @@ func (a *asking) letter(ctx context.Context, entry int64) (l marketplace.Letter,
 
 // hasLeftThread reports whether a message was sealed to a computer's key for a role that the user no longer has.
 // That key, unlike a ring's, stays in use.
-func (a *asking) hasLeftThread(ctx context.Context, fields map[marketplace.Field]string) (bool, error) {
+func (a *asking) hasLeftThread(ctx context.Context, fields map[core.Field]string) (bool, error) {
 	me := a.sys.Persons[a.me.Person]
 	if me == nil || len(me.Terms) < 2 {
 		return false, nil
@@ -164,8 +165,8 @@ func (a *asking) hasLeftThread(ctx context.Context, fields map[marketplace.Field
 	if !slices.ContainsFunc(readersIn(fields), func(id oplog.RingID) bool { return slices.Contains(own, id) }) {
 		return false, nil
 	}
-	about, _ := marketplace.ParseID(fields[marketplace.FieldLetterAbout])
-	var owner marketplace.ID
+	about, _ := core.ParseID(fields[core.FieldLetterAbout])
+	var owner core.ID
 	var guestOrg, hostOrg string
 	_, err := one(ctx, a.querier, `SELECT host, guest_org, iif(host IS NULL, host_org, guest_org) FROM booking WHERE id = ?1
 		UNION ALL SELECT o.volunteer, p.guest_org, p.guest_org FROM pairing p JOIN offer o USING (offer) WHERE p.id = ?1`,

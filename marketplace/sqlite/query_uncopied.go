@@ -5,8 +5,9 @@ import (
 	"context"
 
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/query"
 )
 
 // settingBackedUp is the last of this computer's entries that a backup holds. That covers its earlier keys too.
@@ -19,13 +20,13 @@ type backedUp struct {
 }
 
 // NoteBackup records that a backup outside the data folder holds this computer's work, up to an entry.
-func (s *Store) NoteBackup(ctx context.Context, last marketplace.Ref) error {
+func (s *Store) NoteBackup(ctx context.Context, last core.Ref) error {
 	return s.publishNote(ctx, settingBackedUp, backedUp{last.Device, last.Seq})
 }
 
 // BackupPlanChanged reloads the pages that show the plan of backups or the recovery file, which are outside the database.
 func (s *Store) BackupPlanChanged() {
-	s.watch.notifyLocal(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}})
+	s.watch.notifyLocal(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}})
 }
 
 // readUncopied reads the state of backups, and finds the oldest work that is neither on another computer nor in a backup.
@@ -37,7 +38,7 @@ func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
 	u, plan := &rows.Uncopied, backupplan.Read(a.s.dir, m.system)
 	u.Automatic, u.Problem, u.Damaged = plan.Folder != "", plan.Problem, plan.Problem != "" && plan.IsDamaged()
 	u.Recovery = a.s.Recovery()
-	if u.Automatic && u.Recovery.Path == "" && a.me.Roles.Has(marketplace.RoleRegistrar) {
+	if u.Automatic && u.Recovery.Path == "" && a.me.Roles.Has(core.RoleRegistrar) {
 		kept, err := a.isRecoveryKept(ctx)
 		if err != nil {
 			return err
@@ -60,7 +61,7 @@ func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
 		return err
 	}
 	if standing.Since.IsZero() {
-		compared, err := readNote[marketplace.ClockOff](ctx, a, settingClock)
+		compared, err := readNote[query.ClockOff](ctx, a, settingClock)
 		if err != nil {
 			return err
 		}
@@ -71,7 +72,7 @@ func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
 }
 
 // oldestUncopied goes back through this computer's keys, as far as the latest that has a copy.
-func (a *asking) oldestUncopied(ctx context.Context, shared uint64, backup backedUp) (oldest marketplace.Instant, _ error) {
+func (a *asking) oldestUncopied(ctx context.Context, shared uint64, backup backedUp) (oldest core.Instant, _ error) {
 	d := a.sys.Devices[a.self]
 	for copied, steps := shared, 0; d != nil && steps < len(a.sys.Devices); d, steps = a.sys.Devices[d.Of], steps+1 {
 		log, err := deviceNumber(ctx, a, d.ID)
@@ -102,7 +103,7 @@ func (a *asking) heldElsewhere(ctx context.Context, log int64) (seq uint64, err 
 	return seq, err
 }
 
-func (a *asking) firstWorkAfter(ctx context.Context, log int64, seq uint64) (at marketplace.Instant, err error) {
+func (a *asking) firstWorkAfter(ctx context.Context, log int64, seq uint64) (at core.Instant, err error) {
 	err = a.each(ctx, `SELECT id, hash, body, outcome, why FROM entry WHERE id > ? AND id <= ? ORDER BY id`,
 		[]any{rowID(log, seq), rowID(log, maxSeq)}, func(scan scanner) error {
 			e, err := scanEntry(ctx, a.querier, scan)

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 )
@@ -28,7 +28,7 @@ func (a *asking) readCancellations(ctx context.Context, rows *taskrows.Rows) err
 
 func (a *asking) addCancellation(ctx context.Context, g *notice.Agreement, rows *taskrows.Rows) error {
 	entries, err := a.entriesOfNews(ctx, g, g.Since)
-	if err != nil || !slices.ContainsFunc(entries, func(e marketplace.Ref) bool { return e.Device == a.self }) {
+	if err != nil || !slices.ContainsFunc(entries, func(e core.Ref) bool { return e.Device == a.self }) {
 		return err
 	}
 	var plans []coming.Plan

@@ -5,7 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -13,7 +14,7 @@ import (
 
 // granters returns who can grant a leads' ring that this computer belongs to and lacks.
 func (a *asking) granters(ctx context.Context) (names unreadable.Granters, _ error) {
-	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil, nil
 	}
 	if _, err := a.s.ringKeys(ctx, a.querier); err != nil {
@@ -21,7 +22,7 @@ func (a *asking) granters(ctx context.Context) (names unreadable.Granters, _ err
 	}
 	for i := range a.sys.Rings {
 		r := &a.sys.Rings[i]
-		if r.For.Ring != marketplace.RingLeads || !belongs(a.me, r.For) || a.s.keyring.has(r) {
+		if r.For.Ring != core.RingLeads || !belongs(a.me, r.For) || a.s.keyring.has(r) {
 			continue
 		}
 		holders, err := a.grantersOf(ctx, r)
@@ -35,9 +36,9 @@ func (a *asking) granters(ctx context.Context) (names unreadable.Granters, _ err
 }
 
 // grantersOf names the people who may grant a ring, and have a computer with its key.
-func (a *asking) grantersOf(ctx context.Context, r *marketplace.Ring) (names []string, _ error) {
+func (a *asking) grantersOf(ctx context.Context, r *core.Ring) (names []string, _ error) {
 	granted := map[oplog.RingID]bool{}
-	for _, ref := range append([]marketplace.Ref{r.Made}, r.Grants...) {
+	for _, ref := range append([]core.Ref{r.Made}, r.Grants...) {
 		row, err := entryRow(ctx, a.querier, ref)
 		if err != nil {
 			return nil, err
@@ -70,7 +71,7 @@ func (a *asking) grantersOf(ctx context.Context, r *marketplace.Ring) (names []s
 	return names, nil
 }
 
-func (a *asking) whyUnreadable(ctx context.Context, ref marketplace.Ref) (unreadable.Cause, error) {
+func (a *asking) whyUnreadable(ctx context.Context, ref core.Ref) (unreadable.Cause, error) {
 	row, err := entryRow(ctx, a.querier, ref)
 	if err != nil || row == 0 {
 		return 0, err
@@ -91,8 +92,8 @@ func (a *asking) whyUnreadable(ctx context.Context, ref marketplace.Ref) (unread
 }
 
 // whyNoAddress looks at the newest details that were sent, because an older address may be wrong by now.
-func (a *asking) whyNoAddress(ctx context.Context, b *marketplace.Booking) (unreadable.Cause, error) {
-	for _, ref := range []marketplace.Ref{b.WayIn, b.Accepted, b.Consent} {
+func (a *asking) whyNoAddress(ctx context.Context, b *core.Booking) (unreadable.Cause, error) {
+	for _, ref := range []core.Ref{b.WayIn, b.Accepted, b.Consent} {
 		if fields, err := a.s.opened(ctx, a.querier, ref); err != nil || len(fields) > 0 {
 			return 0, err
 		}
@@ -104,7 +105,7 @@ func (a *asking) whyNoAddress(ctx context.Context, b *marketplace.Booking) (unre
 }
 
 // fillUnreadable says what was sent about a booking and cannot be shown.
-func (a *asking) fillUnreadable(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) error {
+func (a *asking) fillUnreadable(ctx context.Context, d *bookings.BookingDetail, r *core.Room) error {
 	b := &d.Fold
 	host, guest := r.Sides(a.sys, b, a.me, a.today)
 	if !host && !guest {
@@ -138,7 +139,7 @@ func (a *asking) fillUnreadable(ctx context.Context, d *marketplace.BookingDetai
 	return err
 }
 
-func (a *asking) countUnreadable(ctx context.Context, booking, host marketplace.ID) (map[unreadable.Cause]int, error) {
+func (a *asking) countUnreadable(ctx context.Context, booking, host core.ID) (map[unreadable.Cause]int, error) {
 	letters, err := collectColumn[int64](ctx, a, "SELECT letter_entry FROM message WHERE booking = ?", []any{booking})
 	count := map[unreadable.Cause]int{}
 	for _, row := range letters {
@@ -161,13 +162,13 @@ func (a *asking) countUnreadable(ctx context.Context, booking, host marketplace.
 	return count, err
 }
 
-func (x helpIndex) IsUnreadable(entry marketplace.Ref) (bool, error) {
+func (x helpIndex) IsUnreadable(entry core.Ref) (bool, error) {
 	why, err := x.a.whyUnreadable(x.ctx, entry)
 	return why != 0 && why != unreadable.Expired, err
 }
 
 // WhyNoAddress implements [today.Source].
-func (s *taskSource) WhyNoAddress(booking marketplace.ID) unreadable.Cause {
+func (s *taskSource) WhyNoAddress(booking core.ID) unreadable.Cause {
 	_, b := s.Booking(booking)
 	if b == nil {
 		return 0
@@ -178,7 +179,7 @@ func (s *taskSource) WhyNoAddress(booking marketplace.ID) unreadable.Cause {
 }
 
 // WhyUnreadable implements [today.Source].
-func (s *taskSource) WhyUnreadable(entry marketplace.Ref) unreadable.Cause {
+func (s *taskSource) WhyUnreadable(entry core.Ref) unreadable.Cause {
 	why, err := s.a.whyUnreadable(s.ctx, entry)
 	s.keep(err)
 	return why

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -26,7 +26,7 @@ func (s *Store) askAbout(ctx context.Context, t visibility.Topic, f func(a *aski
 
 // requireShown refuses a record that the condition hides. from is the table and the condition that finds the record by
 // its id. An unknown record is left for the caller to report.
-func (a *asking) requireShown(ctx context.Context, t visibility.Topic, only func(*where), from string, id marketplace.ID) error {
+func (a *asking) requireShown(ctx context.Context, t visibility.Topic, only func(*where), from string, id core.ID) error {
 	var w where
 	if only(&w); len(w.conditions) == 0 {
 		return nil
@@ -49,7 +49,7 @@ func (a *asking) onlyOwnArrivals(w *where) {
 	}
 }
 
-func (a *asking) requireArrival(ctx context.Context, id marketplace.ID) error {
+func (a *asking) requireArrival(ctx context.Context, id core.ID) error {
 	return a.requireShown(ctx, visibility.Arrivals, a.onlyOwnArrivals, "arrival a WHERE a.arrival = "+numberOf, id)
 }
 
@@ -70,12 +70,12 @@ func (a *asking) onlyOwnBeds(w *where) {
 	}
 }
 
-func (a *asking) requireBooking(ctx context.Context, id marketplace.ID) error {
+func (a *asking) requireBooking(ctx context.Context, id core.ID) error {
 	return a.requireShown(ctx, visibility.Stays, a.onlyOwnBeds, "booking b WHERE b.id = ?", id)
 }
 
 // onlyOwnPayments drops the statements about other people's bookings.
-func (a *asking) onlyOwnPayments(ctx context.Context, entries []*marketplace.Entry) ([]*marketplace.Entry, error) {
+func (a *asking) onlyOwnPayments(ctx context.Context, entries []*core.Entry) ([]*core.Entry, error) {
 	var w where
 	if a.onlyOwnBeds(&w); len(w.conditions) == 0 {
 		return entries, nil
@@ -85,13 +85,13 @@ func (a *asking) onlyOwnPayments(ctx context.Context, entries []*marketplace.Ent
 		return nil, err
 	}
 	guests, err := a.ids(ctx, "SELECT g.arrival FROM booking b CROSS JOIN booking_person g ON g.booking = b.booking"+w.String(), w.args...)
-	return slices.DeleteFunc(entries, func(e *marketplace.Entry) bool {
+	return slices.DeleteFunc(entries, func(e *core.Entry) bool {
 		switch set := e.Fact.(type) {
-		case *marketplace.PaymentSet:
+		case *core.PaymentSet:
 			return !slices.Contains(own, set.Booking)
-		case *marketplace.TermsCarried:
+		case *core.TermsCarried:
 			return !slices.Contains(own, set.Booking)
-		case *marketplace.GuestPayerSet:
+		case *core.GuestPayerSet:
 			return !slices.Contains(guests, set.Arrival)
 		}
 		return false
@@ -119,7 +119,7 @@ func (a *asking) noOthersDrafts(w *where) {
 		w.and(`(r.state <> {room: draft} OR ifnull(r.host, r.owner) IS ?
 			OR EXISTS (SELECT 1 FROM booking WHERE room = r.room AND state <> {booking: draft})
 			OR (r.host IS NULL OR r.offered_at > 0) AND (? OR r.host_org IN (SELECT value FROM json_each(?))))`,
-			a.me.Person, a.me.Roles.Has(marketplace.RoleCoordinator), list(a.myOrgs()))
+			a.me.Person, a.me.Roles.Has(core.RoleCoordinator), list(a.myOrgs()))
 	}
 }
 
@@ -135,7 +135,7 @@ func (a *asking) onlyShownRooms(w *where) {
 	a.onlyPublishedRooms(w)
 }
 
-func (a *asking) requireRoom(ctx context.Context, id marketplace.ID) error {
+func (a *asking) requireRoom(ctx context.Context, id core.ID) error {
 	const from = "room r WHERE r.room = " + numberOf
 	if err := a.requireShown(ctx, visibility.Drafts, a.noOthersDrafts, from, id); err != nil {
 		return err
@@ -144,17 +144,17 @@ func (a *asking) requireRoom(ctx context.Context, id marketplace.ID) error {
 }
 
 // seesCalendarOf reports whether the user may see the stays and blocked nights in a host's rooms.
-func (a *asking) seesCalendarOf(host marketplace.ID) bool {
+func (a *asking) seesCalendarOf(host core.ID) bool {
 	return a.seesAll(visibility.Stays) || host == a.me.Person
 }
 
 // hidesLastSeen reports whether the user may not know when a person's computer last connected.
-func (a *asking) hidesLastSeen(person marketplace.ID, alwaysOn bool) bool {
+func (a *asking) hidesLastSeen(person core.ID, alwaysOn bool) bool {
 	return !a.self.IsZero() && !visibility.ShowsLastSeen(a.me.Roles, person == a.me.Person, alwaysOn)
 }
 
 // requireKeeper refuses to list what someone else's computer manages.
-func (a *asking) requireKeeper(device marketplace.DeviceID) error {
+func (a *asking) requireKeeper(device core.DeviceID) error {
 	if d := a.sys.Devices[device]; a.seesAll(visibility.Access) || d != nil && d.Person == a.me.Person {
 		return nil
 	}
@@ -163,8 +163,8 @@ func (a *asking) requireKeeper(device marketplace.DeviceID) error {
 
 // listingOf returns the part of a room that is its published listing. It copies what may be shown, so that a field
 // added to Room stays hidden until it is added here.
-func listingOf(r *marketplace.Room) *marketplace.Room {
-	return &marketplace.Room{
+func listingOf(r *core.Room) *core.Room {
+	return &core.Room{
 		ID: r.ID, Facts: r.Facts, Week: r.Week, Cap: r.Cap, State: r.State, ListedAt: r.ListedAt, ConfirmedOn: r.ConfirmedOn,
 		CheckedUntil: r.CheckedUntil, Keeper: r.Keeper, Epoch: r.Epoch, Instant: r.Instant, Text: r.Text, Photos: r.Photos,
 		Owner: r.Owner, Declarations: r.Declarations, Merged: r.Merged, Commutes: r.Commutes,

@@ -6,7 +6,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -38,7 +39,7 @@ func (a *asking) waitingForHelp(ctx context.Context, rows *taskrows.Rows, f wait
 		if !j.Leads || f.Org != "" && f.Org != org {
 			continue
 		}
-		expired := a.today > j.Lands.Date()+marketplace.Date(arrival.Facts.Nights+a.sys.Retention(j.Org))
+		expired := a.today > j.Lands.Date()+core.Date(arrival.Facts.Nights+a.sys.Retention(j.Org))
 		if j.Answers.Given && !hasKey[j.Org] && !arrival.Erased && !expired {
 			fields, err := arrival.Opened(a.open(ctx))
 			if err != nil {
@@ -56,7 +57,7 @@ func (a *asking) waitingForHelp(ctx context.Context, rows *taskrows.Rows, f wait
 		}
 		awaited := waiting.For(j.Journey, j.Gaps, a.now)
 		if f.Recent {
-			awaited = waiting.Recent(j.Journey, marketplace.HelpNeeded)
+			awaited = waiting.Recent(j.Journey, arrivals.HelpNeeded)
 		}
 		if len(awaited) > 0 {
 			all.People = append(all.People, waiting.Person{Journey: j.Journey, Awaited: awaited})
@@ -68,7 +69,7 @@ func (a *asking) waitingForHelp(ctx context.Context, rows *taskrows.Rows, f wait
 }
 
 // withWishes opens the answers of someone whom a coordinator only oversees.
-func (a *asking) withWishes(ctx context.Context, j marketplace.Journey) (*marketplace.Journey, error) {
+func (a *asking) withWishes(ctx context.Context, j arrivals.Journey) (*arrivals.Journey, error) {
 	steps, err := a.template(ctx, j.Org, j.Lands.Date())
 	if err == nil {
 		j.Help, err = j.Plan().WantedHelp(steps, a.open(ctx))
@@ -97,7 +98,7 @@ func (a *asking) colleagueJourneys(ctx context.Context, scope journeyScope) (all
 		if !inCare && !scope.everyOrg {
 			continue
 		}
-		j, err := marketplace.JourneyOf(marketplace.JourneyInput{
+		j, err := arrivals.JourneyOf(arrivals.JourneyInput{
 			System: a.sys, Reader: a.me, Now: a.now, Arrival: c, Pairings: p.pairings, Open: a.open(ctx), Brief: true,
 		})
 		if err != nil {

@@ -13,9 +13,15 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -28,11 +34,11 @@ func past(t *testing.T, o markettest.HistoryOptions, next ...func(*markettest.Wo
 	type joining struct {
 		device     *identity.Device
 		invitation identity.SigningKey
-		fact       *marketplace.MemberJoined
+		fact       *core.MemberJoined
 	}
 	var joins []joining
 	o.Options.Key = l.key
-	o.Options.Prove = func(id marketplace.DeviceID, j *marketplace.MemberJoined) {
+	o.Options.Prove = func(id core.DeviceID, j *core.MemberJoined) {
 		device := l.device(oplog.DeviceID(id))
 		j.Recipient = device.Recipient()
 		joins = append(joins, joining{device, l.invitations[len(l.invitations)-1], j})
@@ -91,17 +97,17 @@ func pages[T any](t *testing.T, read func(limit, offset int) ([]T, error)) []T {
 }
 
 func checkRooms(t *testing.T, w *markettest.World, s *sqlite.Store) {
-	rows := pages(t, func(limit, offset int) ([]marketplace.RoomRow, error) {
-		return s.Rooms(ctx, marketplace.RoomFilter{Limit: limit, Offset: offset})
+	rows := pages(t, func(limit, offset int) ([]rooms.RoomRow, error) {
+		return s.Rooms(ctx, rooms.RoomFilter{Limit: limit, Offset: offset})
 	})
-	if n := must[int](t)(s.CountRooms(ctx, marketplace.RoomFilter{})); n != len(rows) || n != len(w.RoomIDs()) {
+	if n := must[int](t)(s.CountRooms(ctx, rooms.RoomFilter{})); n != len(rows) || n != len(w.RoomIDs()) {
 		t.Errorf("%d rooms, counted %d, listed %d", len(w.RoomIDs()), n, len(rows))
 	}
-	states := map[marketplace.RoomState]int{}
+	states := map[core.RoomState]int{}
 	reprice := 0
 	for i, row := range rows {
 		r := w.Room(row.Room)
-		open, next := 0, marketplace.Date(0)
+		open, next := 0, core.Date(0)
 		for _, b := range r.Bookings {
 			if b.StateAt(w.Instant()).Open() {
 				open++
@@ -111,7 +117,7 @@ func checkRooms(t *testing.T, w *markettest.World, s *sqlite.Store) {
 			}
 		}
 		states[row.State]++
-		expect.Equal(t, row.State, r.StateAt(w.Instant()))
+		expect.Equal(t, row.State, rooms.StateAt(r, w.Instant()))
 		expect.Equal(t, row.Week, r.Week)
 		expect.Equal(t, row.Pending, r.Facts.Pending)
 		expect.Equal(t, row.Open, open)
@@ -129,31 +135,31 @@ func checkRooms(t *testing.T, w *markettest.World, s *sqlite.Store) {
 		if i > 0 && (row.Outcode < rows[i-1].Outcode || row.Outcode == rows[i-1].Outcode && row.Week < rows[i-1].Week) {
 			t.Errorf("room %d is out of order", i)
 		}
-		detail := must[marketplace.RoomDetail](t)(s.RoomDetail(ctx, row.Room))
+		detail := must[rooms.RoomDetail](t)(s.RoomDetail(ctx, row.Room))
 		expect.Equal(t, detail.StateNow, row.State, row.Room)
 		expect.Len(t, detail.Busy, len(r.Busy(w.Instant())), row.Room)
 		expect.Equal(t, detail.Title, row.Title, row.Room)
 		expect.Equal(t, detail.Mine, false, row.Room)
 	}
 	for state, want := range states {
-		if n := must[int](t)(s.CountRooms(ctx, marketplace.RoomFilter{State: &state})); n != want {
+		if n := must[int](t)(s.CountRooms(ctx, rooms.RoomFilter{State: &state})); n != want {
 			t.Errorf("%d rooms are %s, counted %d", want, state, n)
 		}
 	}
-	if n := must[int](t)(s.CountRooms(ctx, marketplace.RoomFilter{Reprice: true})); n != reprice {
+	if n := must[int](t)(s.CountRooms(ctx, rooms.RoomFilter{Reprice: true})); n != reprice {
 		t.Errorf("%d rooms are to re-price, counted %d", reprice, n)
 	}
 }
 
 func checkBookings(t *testing.T, w *markettest.World, s *sqlite.Store) {
-	rows := pages(t, func(limit, offset int) ([]marketplace.BookingRow, error) {
-		return s.Bookings(ctx, marketplace.BookingFilter{Limit: limit, Offset: offset})
+	rows := pages(t, func(limit, offset int) ([]bookings.BookingRow, error) {
+		return s.Bookings(ctx, bookings.BookingFilter{Limit: limit, Offset: offset})
 	})
-	states, all := map[marketplace.BookingState]int{}, 0
+	states, all := map[core.BookingState]int{}, 0
 	for _, id := range w.RoomIDs() {
 		all += len(w.Room(id).Bookings)
 	}
-	if n := must[int](t)(s.CountBookings(ctx, marketplace.BookingFilter{})); n != all || len(rows) != all {
+	if n := must[int](t)(s.CountBookings(ctx, bookings.BookingFilter{})); n != all || len(rows) != all {
 		t.Errorf("%d bookings, counted %d, listed %d", all, n, len(rows))
 	}
 	if all < 20 {
@@ -175,7 +181,7 @@ func checkBookings(t *testing.T, w *markettest.World, s *sqlite.Store) {
 		expect.Equal(t, row.GuestOrg, b.Facts.GuestOrg)
 		expect.Equal(t, row.HostOrg, r.Facts.HostOrg)
 		expect.Equal(t, row.RTRSeen, len(b.RightToRent) > 0)
-		expect.Equal(t, row.Side, marketplace.SideNone)
+		expect.Equal(t, row.Side, core.SideNone)
 		if lapses := b.Lapses(); lapses >= w.Instant() && row.Deadline != lapses && !change {
 			t.Errorf("booking %s lapses at %s, not %s", row.Booking, lapses, row.Deadline)
 		}
@@ -187,13 +193,13 @@ func checkBookings(t *testing.T, w *markettest.World, s *sqlite.Store) {
 		}
 	}
 	for state, want := range states {
-		f := marketplace.BookingFilter{States: []marketplace.BookingState{state}}
+		f := bookings.BookingFilter{States: []core.BookingState{state}}
 		if n := must[int](t)(s.CountBookings(ctx, f)); n != want {
 			t.Errorf("%d bookings are %s, counted %d", want, state, n)
 		}
 	}
 	if len(rows) > 0 {
-		d := must[marketplace.BookingDetail](t)(s.BookingDetail(ctx, rows[0].Booking))
+		d := must[bookings.BookingDetail](t)(s.BookingDetail(ctx, rows[0].Booking))
 		expect.Equal(t, d.State, rows[0].State) // as a stranger sees it
 		expect.NotEqual(t, len(d.Steps), 0)
 		expect.Len(t, d.Actions, 0)
@@ -203,7 +209,7 @@ func checkBookings(t *testing.T, w *markettest.World, s *sqlite.Store) {
 
 func checkArrivals(t *testing.T, w *markettest.World, s *sqlite.Store) {
 	without := 0
-	beds := map[marketplace.ID][]*marketplace.Booking{}
+	beds := map[core.ID][]*core.Booking{}
 	for _, id := range w.RoomIDs() {
 		for _, b := range w.Room(id).Bookings {
 			for _, p := range b.Facts.People {
@@ -211,13 +217,13 @@ func checkArrivals(t *testing.T, w *markettest.World, s *sqlite.Store) {
 			}
 		}
 	}
-	hasBed := []marketplace.BookingState{
-		marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived, marketplace.StateCompleted,
-		marketplace.StateEndedEarly, marketplace.StateMoved,
+	hasBed := []core.BookingState{
+		core.StateAccepted, core.StateConfirmed, core.StateArrived, core.StateCompleted,
+		core.StateEndedEarly, core.StateMoved,
 	}
 	for _, sort := range []string{"at", "name", "bed", "group"} {
-		rows := pages(t, func(limit, offset int) ([]marketplace.ArrivalRow, error) {
-			return s.Arrivals(ctx, marketplace.ArrivalFilter{Closed: true, Sort: sort, Desc: sort == "bed", Limit: limit, Offset: offset})
+		rows := pages(t, func(limit, offset int) ([]guests.ArrivalRow, error) {
+			return s.Arrivals(ctx, guests.ArrivalFilter{Closed: true, Sort: sort, Desc: sort == "bed", Limit: limit, Offset: offset})
 		})
 		if len(rows) != len(w.ArrivalIDs()) {
 			t.Errorf("by %s %d of %d arrivals are listed", sort, len(rows), len(w.ArrivalIDs()))
@@ -233,13 +239,13 @@ func checkArrivals(t *testing.T, w *markettest.World, s *sqlite.Store) {
 			expect.Equal(t, row.Closed, a.Closed)
 			expect.Equal(t, row.Name, row.Alias)
 			expect.NotEqual(t, row.Alias, "")
-			bed := slices.ContainsFunc(beds[row.Arrival], func(b *marketplace.Booking) bool { return slices.Contains(hasBed, b.StateAt(w.Instant())) })
-			if !a.Closed && slices.ContainsFunc(w.Gaps(row.Arrival), func(g marketplace.Gap) bool {
-				return g.Kind == marketplace.GapBed && (g.All && g.Holds.Has(w.Instant()) || g.Shows.Has(w.Instant()))
+			bed := slices.ContainsFunc(beds[row.Arrival], func(b *core.Booking) bool { return slices.Contains(hasBed, b.StateAt(w.Instant())) })
+			if !a.Closed && slices.ContainsFunc(w.Gaps(row.Arrival), func(g command.Gap) bool {
+				return g.Kind == core.GapBed && (g.All && g.Holds.Has(w.Instant()) || g.Shows.Has(w.Instant()))
 			}) {
 				without++
 			}
-			if bed && (row.Booking.IsZero() || !slices.Contains(hasBed, row.BedState) && row.BedState != marketplace.StateRequested) {
+			if bed && (row.Booking.IsZero() || !slices.Contains(hasBed, row.BedState) && row.BedState != core.StateRequested) {
 				t.Errorf("arrival %s has a bed: %+v", row.Arrival, row)
 			}
 			if !row.Booking.IsZero() && w.Booking(row.Booking).StateAt(w.Instant()) != row.BedState {
@@ -247,16 +253,16 @@ func checkArrivals(t *testing.T, w *markettest.World, s *sqlite.Store) {
 			}
 		}
 	}
-	if n := must[int](t)(s.CountArrivals(ctx, marketplace.ArrivalFilter{WithoutBed: true})); n != without {
+	if n := must[int](t)(s.CountArrivals(ctx, guests.ArrivalFilter{WithoutBed: true})); n != without {
 		t.Errorf("%d arrivals are without a bed, counted %d", without, n)
 	}
 }
 
 // finishedBuddies counts the matches that no longer take a place, although nobody has ended them.
-func finishedBuddies(t *testing.T, s *sqlite.Store, o *marketplace.Offer) (n int) {
-	expect.NoError(t, s.WithView(ctx, func(v marketplace.View) error {
+func finishedBuddies(t *testing.T, s *sqlite.Store, o *core.Offer) (n int) {
+	expect.NoError(t, s.WithView(ctx, func(v command.View) error {
 		for _, p := range o.Pairings {
-			if o.Facts.Kind == marketplace.OfferBuddy && o.IsOver(v, p) {
+			if o.Facts.Kind == core.OfferBuddy && volunteers.IsOver(o, v, p) {
 				n++
 			}
 		}
@@ -266,8 +272,8 @@ func finishedBuddies(t *testing.T, s *sqlite.Store, o *marketplace.Offer) (n int
 }
 
 func checkOffers(t *testing.T, w *markettest.World, s *sqlite.Store) {
-	rows := pages(t, func(limit, offset int) ([]marketplace.OfferRow, error) {
-		return s.Offers(ctx, marketplace.OfferFilter{Limit: limit, Offset: offset})
+	rows := pages(t, func(limit, offset int) ([]volunteers.OfferRow, error) {
+		return s.Offers(ctx, volunteers.OfferFilter{Limit: limit, Offset: offset})
 	})
 	if len(rows) != len(w.OfferIDs()) {
 		t.Errorf("%d of %d offers are listed", len(rows), len(w.OfferIDs()))
@@ -278,9 +284,9 @@ func checkOffers(t *testing.T, w *markettest.World, s *sqlite.Store) {
 	for _, row := range rows {
 		o := w.Offer(row.Offer)
 		want := o.StateAt(w.Instant())
-		if want == marketplace.OfferFull && o.Facts.Kind == marketplace.OfferBuddy && w.Today() > o.HeardOn()+marketplace.OfferLasts {
+		if want == core.OfferFull && o.Facts.Kind == core.OfferBuddy && w.Today() > o.HeardOn()+core.OfferLasts {
 			// The store also knows the landings, so it frees a place after its 12 weeks.
-			if row.State == marketplace.OfferLapsed {
+			if row.State == core.OfferLapsed {
 				want = row.State
 			}
 		}
@@ -288,7 +294,7 @@ func checkOffers(t *testing.T, w *markettest.World, s *sqlite.Store) {
 		expect.Equal(t, row.Taken, o.Taken()-finishedBuddies(t, s, o))
 		expect.Equal(t, row.Facts.Kind, o.Facts.Kind)
 		expect.Equal(t, row.Facts.Airports, o.Facts.Airports)
-		d := must[marketplace.OfferDetail](t)(s.OfferDetail(ctx, row.Offer))
+		d := must[volunteers.OfferDetail](t)(s.OfferDetail(ctx, row.Offer))
 		if len(d.Pairings) != len(o.Pairings) {
 			t.Errorf("offer %s shows %d of %d pairings", row.Offer, len(d.Pairings), len(o.Pairings))
 		}
@@ -302,40 +308,40 @@ func checkOffers(t *testing.T, w *markettest.World, s *sqlite.Store) {
 }
 
 func checkNights(t *testing.T, w *markettest.World, s *sqlite.Store) {
-	var stays []marketplace.Stay
+	var stays []bookings.Stay
 	for _, id := range w.RoomIDs() {
 		stays = append(stays, markettest.StaysOf(w.System(), w.Room(id), w.Today())...)
 	}
-	for _, f := range []marketplace.NightsFilter{
+	for _, f := range []nights.NightsFilter{
 		{},
-		{By: marketplace.ByMonth},
-		{By: marketplace.ByMonth | marketplace.ByHostOrg | marketplace.ByGuestOrg | marketplace.ByArea | marketplace.ByGroup, Follow: true},
-		{By: marketplace.ByGuestOrg, HostOrg: "RA2", From: w.Today() - 60, To: w.Today() + 30},
+		{By: nights.ByMonth},
+		{By: nights.ByMonth | nights.ByHostOrg | nights.ByGuestOrg | nights.ByArea | nights.ByGroup, Follow: true},
+		{By: nights.ByGuestOrg, HostOrg: "RA2", From: w.Today() - 60, To: w.Today() + 30},
 	} {
-		got, want := must[[]marketplace.NightsRow](t)(s.Nights(ctx, f)), markettest.GroupNights(stays, f, w.System())
+		got, want := must[[]nights.NightsRow](t)(s.Nights(ctx, f)), markettest.GroupNights(stays, f, w.System())
 		expect.Equal(t, got, want, f)
 	}
-	all := must[[]marketplace.Stay](t)(s.Stays(ctx, marketplace.NightsFilter{}))
-	nights := 0
+	all := must[[]bookings.Stay](t)(s.Stays(ctx, nights.NightsFilter{}))
+	theNights := 0
 	for i := range all {
-		nights += all[i].Paid.Nights()
+		theNights += all[i].Paid.Nights()
 		expect.NotEqual(t, all[i].Title, "")
 		expect.NotEqual(t, all[i].Guest, "")
 		all[i].Title, all[i].Guest = "", ""
 	}
-	want := marketplace.SelectStays(stays, marketplace.NightsFilter{}, w.System())
-	slices.SortFunc(want, func(a, b marketplace.Stay) int {
+	want := nights.SelectStays(stays, nights.NightsFilter{}, w.System())
+	slices.SortFunc(want, func(a, b bookings.Stay) int {
 		return cmp.Or(cmp.Compare(first(a), first(b)), slices.Compare(a.Booking[:], b.Booking[:]))
 	})
-	if diff := gocmp.Diff(want, all, gocmp.AllowUnexported(marketplace.Stay{})); diff != "" {
+	if diff := gocmp.Diff(want, all, gocmp.AllowUnexported(bookings.Stay{})); diff != "" {
 		t.Errorf("behind the figures stands (- by the folds, + by the store):\n%s", diff)
 	}
-	if rows := must[[]marketplace.NightsRow](t)(s.Nights(ctx, marketplace.NightsFilter{})); len(rows) > 0 && rows[0].Nights != nights {
-		t.Errorf("behind %d nights stand stays with %d", rows[0].Nights, nights)
+	if rows := must[[]nights.NightsRow](t)(s.Nights(ctx, nights.NightsFilter{})); len(rows) > 0 && rows[0].Nights != theNights {
+		t.Errorf("behind %d nights stand stays with %d", rows[0].Nights, theNights)
 	}
 }
 
-func first(s marketplace.Stay) marketplace.Date {
+func first(s bookings.Stay) core.Date {
 	if s.Paid.Nights() > 0 {
 		return s.Paid.From
 	}
@@ -347,7 +353,7 @@ func TestSearchFindsWhatMayBeAskedFor(t *testing.T) {
 	w, s := past(t, markettest.HistoryOptions{Seed: 2, Rooms: 24, Days: 120}, func(w *markettest.World) {
 		for i, id := range w.RoomIDs() {
 			if i%3 == 0 {
-				_, _ = w.Founder.Try(marketplace.RequestBooking{Room: id, Arrivals: []marketplace.ID{w.Founder.Arrival()}, Dates: w.Stay(30+i, 20)})
+				_, _ = w.Founder.Try(bookings.RequestBooking{Room: id, Arrivals: []core.ID{w.Founder.Arrival()}, Dates: w.Stay(30+i, 20)})
 			}
 		}
 	})
@@ -360,14 +366,14 @@ func TestSearchFindsWhatMayBeAskedFor(t *testing.T) {
 			w.Advance(50 * 24 * time.Hour)
 		}
 		dates := w.Stay(random.IntN(90), 1+random.IntN(60))
-		search := marketplace.RoomSearch{Dates: dates, Near: i%2 == 0, Lat: 51.2 + random.Float64()/5, Lon: -0.8 + random.Float64()/2, Limit: 500}
-		hits := must[[]marketplace.RoomHit](t)(s.FindRooms(ctx, search))
-		there := map[marketplace.ID]bool{}
+		search := core.RoomSearch{Dates: dates, Near: i%2 == 0, Lat: 51.2 + random.Float64()/5, Lon: -0.8 + random.Float64()/2, Limit: 500}
+		hits := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, search))
+		there := map[core.ID]bool{}
 		for n, h := range hits {
 			there[h.Room] = true
 			asked := 0
 			for _, b := range w.Room(h.Room).Bookings {
-				if b.StateAt(w.Instant()) == marketplace.StateRequested && b.Dates.Overlaps(dates) {
+				if b.StateAt(w.Instant()) == core.StateRequested && b.Dates.Overlaps(dates) {
 					asked++
 				}
 			}
@@ -384,7 +390,7 @@ func TestSearchFindsWhatMayBeAskedFor(t *testing.T) {
 			}
 		}
 		for _, id := range w.RoomIDs() {
-			_, err := marketplace.RequestBooking{Room: id, Arrivals: []marketplace.ID{arrival}, Dates: dates}.Decide(lead.View())
+			_, err := bookings.RequestBooking{Room: id, Arrivals: []core.ID{arrival}, Dates: dates}.Decide(lead.View())
 			if (err == nil) != there[id] {
 				t.Errorf("%s: found %v, but asking says %v", w.Room(id).Facts.Outcode, there[id], err)
 			}
@@ -396,7 +402,7 @@ func TestSearchFindsWhatMayBeAskedFor(t *testing.T) {
 		}
 		fewer := search
 		fewer.Limit = 3
-		some := must[[]marketplace.RoomHit](t)(s.FindRooms(ctx, fewer))
+		some := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, fewer))
 		if !slices.Equal(some, hits[:min(3, len(hits))]) {
 			t.Errorf("the first three of %d are others than when only three are wanted", len(hits))
 		}
@@ -409,27 +415,27 @@ func TestSearchFindsWhatMayBeAskedFor(t *testing.T) {
 func TestSearchFilters(t *testing.T) {
 	w, s := past(t, markettest.HistoryOptions{Seed: 4, Rooms: 30, Days: 20})
 	dates := w.Stay(60, 28)
-	all := must[[]marketplace.RoomHit](t)(s.FindRooms(ctx, marketplace.RoomSearch{Dates: dates, Near: true, Lat: 51.3, Lon: -0.4}))
+	all := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, core.RoomSearch{Dates: dates, Near: true, Lat: 51.3, Lon: -0.4}))
 	if len(all) < 10 {
 		t.Fatalf("only %d rooms to choose from", len(all))
 	}
 	for name, c := range map[string]struct {
-		search marketplace.RoomSearch
-		keep   func(marketplace.RoomHit) bool
+		search core.RoomSearch
+		keep   func(bookings.RoomHit) bool
 	}{
-		"features":     {marketplace.RoomSearch{Features: marketplace.Wifi | marketplace.Garden}, func(h marketplace.RoomHit) bool { return h.Features.Has(marketplace.Wifi | marketplace.Garden) }},
-		"rent":         {marketplace.RoomSearch{MaxWeek: 10000}, func(h marketplace.RoomHit) bool { return h.Week <= 10000 }},
-		"distance":     {marketplace.RoomSearch{WithinKM: 12}, func(h marketplace.RoomHit) bool { return h.DistanceKM <= 12 }},
-		"bathroom":     {marketplace.RoomSearch{Bathroom: marketplace.BathroomPrivate}, func(h marketplace.RoomHit) bool { return h.Bathroom == marketplace.BathroomPrivate }},
-		"organisation": {marketplace.RoomSearch{HostOrg: "RXX"}, func(h marketplace.RoomHit) bool { return h.HostOrg == "RXX" }},
-		"supply":       {marketplace.RoomSearch{Supply: []marketplace.Supply{marketplace.SupplyHome}}, func(marketplace.RoomHit) bool { return true }},
-		"other supply": {marketplace.RoomSearch{Supply: []marketplace.Supply{marketplace.SupplyTrust, marketplace.SupplyUniversity}}, func(marketplace.RoomHit) bool { return false }},
-		"two guests":   {marketplace.RoomSearch{Guests: 2}, func(marketplace.RoomHit) bool { return false }},
+		"features":     {core.RoomSearch{Features: core.Wifi | core.Garden}, func(h bookings.RoomHit) bool { return h.Features.Has(core.Wifi | core.Garden) }},
+		"rent":         {core.RoomSearch{MaxWeek: 10000}, func(h bookings.RoomHit) bool { return h.Week <= 10000 }},
+		"distance":     {core.RoomSearch{WithinKM: 12}, func(h bookings.RoomHit) bool { return h.DistanceKM <= 12 }},
+		"bathroom":     {core.RoomSearch{Bathroom: core.BathroomPrivate}, func(h bookings.RoomHit) bool { return h.Bathroom == core.BathroomPrivate }},
+		"organisation": {core.RoomSearch{HostOrg: "RXX"}, func(h bookings.RoomHit) bool { return h.HostOrg == "RXX" }},
+		"supply":       {core.RoomSearch{Supply: []core.Supply{core.SupplyHome}}, func(bookings.RoomHit) bool { return true }},
+		"other supply": {core.RoomSearch{Supply: []core.Supply{core.SupplyTrust, core.SupplyUniversity}}, func(bookings.RoomHit) bool { return false }},
+		"two guests":   {core.RoomSearch{Guests: 2}, func(bookings.RoomHit) bool { return false }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.search.Dates, c.search.Near, c.search.Lat, c.search.Lon = dates, true, 51.3, -0.4
-			got := must[[]marketplace.RoomHit](t)(s.FindRooms(ctx, c.search))
-			want := slices.DeleteFunc(slices.Clone(all), func(h marketplace.RoomHit) bool { return !c.keep(h) })
+			got := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, c.search))
+			want := slices.DeleteFunc(slices.Clone(all), func(h bookings.RoomHit) bool { return !c.keep(h) })
 			if !slices.Equal(got, want) {
 				t.Errorf("found %d instead of %d:\n%s", len(got), len(want), fmt.Sprintln(got, want))
 			}
@@ -439,12 +445,12 @@ func TestSearchFilters(t *testing.T) {
 
 func TestSearchRefusesNonsense(t *testing.T) {
 	s, _ := found(t)
-	for name, search := range map[string]marketplace.RoomSearch{
-		"backwards": {Dates: marketplace.Range{From: date(2027, 1, 4), To: date(2026, 12, 7)}},
-		"for ever":  {Dates: marketplace.Range{From: date(2027, 1, 4), To: date(2037, 1, 4)}},
+	for name, search := range map[string]core.RoomSearch{
+		"backwards": {Dates: core.Range{From: date(2027, 1, 4), To: date(2026, 12, 7)}},
+		"for ever":  {Dates: core.Range{From: date(2027, 1, 4), To: date(2037, 1, 4)}},
 		"nowhere":   {Near: true, Lat: 151},
 	} {
-		if _, err := s.FindRooms(ctx, search); marketplace.CodeOf(err) != marketplace.Invalid {
+		if _, err := s.FindRooms(ctx, search); core.CodeOf(err) != core.Invalid {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -455,8 +461,8 @@ func TestSearchRefusesNonsense(t *testing.T) {
 func TestProjectionsAreThoseOfARebuild(t *testing.T) {
 	revoke := func(w *markettest.World) {
 		for _, i := range []int{4, 5} { // two hosts: one never was, the other ended halfway
-			w.Founder.Write(marketplace.Draft{
-				Subject: w.System().ID, Fact: &marketplace.MemberRevoked{Device: w.Devices[i].ID, LastGood: uint64(40 * (i - 4))},
+			w.Founder.Write(core.Draft{
+				Subject: w.System().ID, Fact: &core.MemberRevoked{Device: w.Devices[i].ID, LastGood: uint64(40 * (i - 4))},
 			})
 		}
 	}
@@ -474,7 +480,7 @@ func TestProjectionsAreThoseOfARebuild(t *testing.T) {
 			if len(after) < 300 {
 				t.Errorf("%d rows show little", len(after))
 			}
-			if n := must[int](t)(s.CountRooms(ctx, marketplace.RoomFilter{})); n != len(w.RoomIDs()) {
+			if n := must[int](t)(s.CountRooms(ctx, rooms.RoomFilter{})); n != len(w.RoomIDs()) {
 				t.Errorf("%d rooms of %d", n, len(w.RoomIDs()))
 			}
 		})

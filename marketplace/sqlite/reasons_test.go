@@ -6,48 +6,54 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // rawFacts is a command that prints the facts of a subject as they are on disk.
 type rawFacts struct {
-	subject m.ID
+	subject core.ID
 	into    *strings.Builder
 }
 
-func (c rawFacts) Decide(v m.View) ([]m.Draft, error) {
-	entries, err := v.(m.PastView).History(c.subject)
+func (c rawFacts) Decide(v command.View) ([]core.Draft, error) {
+	entries, err := v.(command.PastView).History(c.subject)
 	for _, e := range entries {
 		fmt.Fprintf(c.into, "%+v\n", e.Fact)
 	}
 	return nil, err
 }
 
-func (h *placement) onDisk(subject m.ID) string {
+func (h *placement) onDisk(subject core.ID) string {
 	var text strings.Builder
 	do(h.t, h.other, rawFacts{subject, &text})
 	return text.String()
 }
 
-func (h *placement) whyEnded(s *sqlite.Store) m.Reason {
+func (h *placement) whyEnded(s *sqlite.Store) core.Reason {
 	return sure(s.BookingDetail(h.t.Context(), h.booking)).Fold.Reason
 }
 
 func TestOnlyTheTwoSidesReadAPrivateReason(t *testing.T) {
 	for _, c := range []struct {
-		why, plain m.Reason
+		why, plain core.Reason
 		words      string
 		older      bool
 	}{
-		{m.ReasonHostUnwell, m.ReasonHostUnavailable, "unwell", false},
-		{m.ReasonHostUnwell, m.ReasonHostUnavailable, "unwell", true},
-		{m.ReasonPrice, m.ReasonOther, "the price", false},
-		{m.ReasonNotSuitable, m.ReasonOther, "does not suit", true},
+		{core.ReasonHostUnwell, core.ReasonHostUnavailable, "unwell", false},
+		{core.ReasonHostUnwell, core.ReasonHostUnavailable, "unwell", true},
+		{core.ReasonPrice, core.ReasonOther, "the price", false},
+		{core.ReasonNotSuitable, core.ReasonOther, "does not suit", true},
 	} {
 		t.Run(fmt.Sprint(c.why, " older ", c.older), func(t *testing.T) {
-			h := newPlacement(t, m.RoleHost)
-			if left := (m.MarkLeft{Booking: h.booking, Reason: c.why}); c.older {
+			h := newPlacement(t, core.RoleHost)
+			if left := (bookings.MarkLeft{Booking: h.booking, Reason: c.why}); c.older {
 				expect.NoError(t, h.lead.DoUnguarded(t.Context(), left))
 			} else {
 				do(t, h.lead, left)
@@ -60,65 +66,65 @@ func TestOnlyTheTwoSidesReadAPrivateReason(t *testing.T) {
 			}
 			expect.Equal(t, h.whyEnded(h.other), c.plain)
 			expect.Lacks(t, h.pages(h.other), c.words)
-			hits := sure(h.other.FindRooms(t.Context(), m.RoomSearch{}))
-			expect.Equal(t, hits[0].HostAway, c.plain == m.ReasonHostUnavailable, "another trust avoids the host")
+			hits := sure(h.other.FindRooms(t.Context(), core.RoomSearch{}))
+			expect.Equal(t, hits[0].HostAway, c.plain == core.ReasonHostUnavailable, "another trust avoids the host")
 		})
 	}
 }
 
 func TestErasingEitherPersonErasesAPrivateReason(t *testing.T) {
 	for name, erase := range map[string]func(*placement){
-		"the host":  func(h *placement) { do(h.t, h.coordinator, m.ErasePerson{Person: person(h.t, h.host)}) },
-		"the guest": func(h *placement) { do(h.t, h.lead, m.EraseSubject{Subject: h.guest}) },
+		"the host":  func(h *placement) { do(h.t, h.coordinator, amend.ErasePerson{Person: person(h.t, h.host)}) },
+		"the guest": func(h *placement) { do(h.t, h.lead, amend.EraseSubject{Subject: h.guest}) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			h := newPlacement(t, m.RoleHost)
-			do(t, h.host, m.MarkLeft{Booking: h.booking, Reason: m.ReasonHostUnwell})
+			h := newPlacement(t, core.RoleHost)
+			do(t, h.host, bookings.MarkLeft{Booking: h.booking, Reason: core.ReasonHostUnwell})
 			h.share()
-			expect.Equal(t, h.whyEnded(h.lead), m.ReasonHostUnwell)
+			expect.Equal(t, h.whyEnded(h.lead), core.ReasonHostUnwell)
 			erase(h)
 			h.share()
 			h.share()
-			expect.Equal(t, h.whyEnded(h.lead), m.ReasonHostUnavailable)
-			expect.Equal(t, h.whyEnded(h.coordinator), m.ReasonHostUnavailable)
+			expect.Equal(t, h.whyEnded(h.lead), core.ReasonHostUnavailable)
+			expect.Equal(t, h.whyEnded(h.coordinator), core.ReasonHostUnavailable)
 		})
 	}
 }
 
 func TestPrivateReasonsOfRoomsMatchesArrivalsAndComputers(t *testing.T) {
-	h, ctx := newPlacement(t, m.RoleHost|m.RoleVolunteer), t.Context()
-	offer := do(t, h.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}}).Began[0]
+	h, ctx := newPlacement(t, core.RoleHost|core.RoleVolunteer), t.Context()
+	offer := do(t, h.host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}}).Began[0]
 	h.share()
-	pairing := do(t, h.lead, m.AskVolunteer{Offer: offer, Arrival: h.guest}).Began[0]
+	pairing := do(t, h.lead, volunteers.AskVolunteer{Offer: offer, Arrival: h.guest}).Began[0]
 	h.share()
-	do(t, h.host, m.AnswerPairing{Pairing: pairing, Reason: m.ReasonHostUnwell})
-	do(t, h.coordinator, m.MoveRoom{Room: h.room, To: m.RoomSuspended, Reason: m.ReasonNotSuitable})
-	do(t, h.lead, m.MarkLeft{Booking: h.booking})
+	do(t, h.host, volunteers.AnswerPairing{Pairing: pairing, Reason: core.ReasonHostUnwell})
+	do(t, h.coordinator, bookings.MoveRoom{Room: h.room, To: core.RoomSuspended, Reason: core.ReasonNotSuitable})
+	do(t, h.lead, bookings.MarkLeft{Booking: h.booking})
 	h.share()
-	do(t, h.lead, m.CloseArrival{Arrival: h.guest, Reason: m.ReasonPrice})
-	gone := h.join("Gus Gone", "RXX", m.RoleHost)
-	do(t, h.coordinator, m.RevokeDevice{Device: gone.Device(), Reason: m.ReasonHostUnwell})
+	do(t, h.lead, arrivals.CloseArrival{Arrival: h.guest, Reason: core.ReasonPrice})
+	gone := h.join("Gus Gone", "RXX", core.RoleHost)
+	do(t, h.coordinator, members.RevokeDevice{Device: gone.Device(), Reason: core.ReasonHostUnwell})
 	h.share()
-	expect.Equal(t, sure(h.lead.Pairings(ctx, m.PairingFilter{Arrival: h.guest}))[0].Reason, m.ReasonHostUnwell)
-	expect.Equal(t, sure(h.host.RoomDetail(ctx, h.room)).Reason, m.ReasonNotSuitable)
-	expect.Equal(t, sure(h.other.RoomDetail(ctx, h.room)).Reason, m.ReasonOther)
-	expect.NoError(t, h.lead.WithView(ctx, func(v m.View) error {
-		expect.Equal(t, sure(v.Arrival(h.guest)).Reason, m.ReasonPrice)
+	expect.Equal(t, sure(h.lead.Pairings(ctx, volunteers.PairingFilter{Arrival: h.guest}))[0].Reason, core.ReasonHostUnwell)
+	expect.Equal(t, sure(h.host.RoomDetail(ctx, h.room)).Reason, core.ReasonNotSuitable)
+	expect.Equal(t, sure(h.other.RoomDetail(ctx, h.room)).Reason, core.ReasonOther)
+	expect.NoError(t, h.lead.WithView(ctx, func(v command.View) error {
+		expect.Equal(t, sure(v.Arrival(h.guest)).Reason, core.ReasonPrice)
 		return nil
 	}))
-	for _, row := range sure(h.other.Pairings(ctx, m.PairingFilter{Arrival: h.guest})) {
-		expect.Equal(t, row.Reason, m.ReasonHostUnavailable)
+	for _, row := range sure(h.other.Pairings(ctx, volunteers.PairingFilter{Arrival: h.guest})) {
+		expect.Equal(t, row.Reason, core.ReasonHostUnavailable)
 	}
-	var system m.ID
-	expect.NoError(t, h.other.WithView(ctx, func(v m.View) error { system = v.System().ID; return nil }))
+	var system core.ID
+	expect.NoError(t, h.other.WithView(ctx, func(v command.View) error { system = v.System().ID; return nil }))
 	disk := h.onDisk(offer) + h.onDisk(h.room) + h.onDisk(h.guest) + h.onDisk(system)
 	expect.Contains(t, disk, "Reason:host_unavailable")
 	for _, secret := range []string{"host_unwell", "not_suitable", "Reason:price"} {
 		expect.Lacks(t, disk, secret)
 	}
 
-	do(t, h.coordinator, m.ErasePerson{Person: person(t, h.host)})
+	do(t, h.coordinator, amend.ErasePerson{Person: person(t, h.host)})
 	h.share()
-	expect.Equal(t, sure(h.lead.Pairings(ctx, m.PairingFilter{Arrival: h.guest}))[0].Reason, m.ReasonHostUnavailable)
-	expect.Equal(t, sure(h.lead.RoomDetail(ctx, h.room)).Reason, m.ReasonOther)
+	expect.Equal(t, sure(h.lead.Pairings(ctx, volunteers.PairingFilter{Arrival: h.guest}))[0].Reason, core.ReasonHostUnavailable)
+	expect.Equal(t, sure(h.lead.RoomDetail(ctx, h.room)).Reason, core.ReasonOther)
 }

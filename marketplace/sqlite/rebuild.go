@@ -7,7 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Rebuild recreates all projections from the log in one transaction. It decodes and folds in parallel while one
@@ -53,7 +53,7 @@ type rawAggregate struct {
 type storedRow struct {
 	id         int64
 	hash, body []byte
-	outcome    marketplace.Outcome
+	outcome    core.Outcome
 	why        string
 }
 
@@ -95,7 +95,7 @@ func (t *tx) moveStrays(ctx context.Context, strays []storedEntry) error {
 }
 
 // foldEach folds in parallel the aggregates that from sends. It calls put in this goroutine, in no fixed order.
-func foldEach(ctx context.Context, sys *marketplace.System, keys map[int64]marketplace.DeviceID,
+func foldEach(ctx context.Context, sys *core.System, keys map[int64]core.DeviceID,
 	from func(context.Context, chan<- []rawAggregate) error, put func(*refolded) error,
 ) error {
 	ctx, cancel := context.WithCancel(ctx)
@@ -136,8 +136,8 @@ func foldEach(ctx context.Context, sys *marketplace.System, keys map[int64]marke
 	return fault
 }
 
-func deviceKeys(ctx context.Context, q querier) (map[int64]marketplace.DeviceID, error) {
-	return collectMap[int64, marketplace.DeviceID](ctx, q, `SELECT id, key FROM device`, nil)
+func deviceKeys(ctx context.Context, q querier) (map[int64]core.DeviceID, error) {
+	return collectMap[int64, core.DeviceID](ctx, q, `SELECT id, key FROM device`, nil)
 }
 
 // readAggregates sends the log's entries, grouped by aggregate. It skips system aggregates, except those without a birth entry,
@@ -163,7 +163,7 @@ func readAggregates(ctx context.Context, q querier, to chan<- []rawAggregate) er
 		if err := scan(&id, &subject, &kind, &born, &g.state, &r.id, &r.hash, &r.body, &outcome, &r.why); err != nil {
 			return err
 		}
-		r.outcome = marketplace.Outcome(outcome)
+		r.outcome = core.Outcome(outcome)
 		if id != last {
 			if len(batch) == rebuildBatchSize {
 				if err := send(); err != nil {
@@ -172,7 +172,7 @@ func readAggregates(ctx context.Context, q querier, to chan<- []rawAggregate) er
 			}
 			last = id
 			copy(g.subject[:], subject)
-			g.id, g.kind, g.projectedAs, g.born = id, marketplace.AggregateKind(kind), marketplace.AggregateKind(kind), born != 0
+			g.id, g.kind, g.projectedAs, g.born = id, core.AggregateKind(kind), core.AggregateKind(kind), born != 0
 			g.wasBorn = g.born
 			batch = append(batch, g)
 		}
@@ -196,7 +196,7 @@ type refolded struct {
 
 // classify determines the aggregate's kind and separates the entries that belong elsewhere.
 func (r *refolded) classify(all []storedEntry) {
-	r.kind, r.born = marketplace.AggregateUnknown, false
+	r.kind, r.born = core.AggregateUnknown, false
 	for i := range all {
 		e := &all[i]
 		if e.entry.Subject != r.subject {
@@ -214,7 +214,7 @@ func (r *refolded) misfiled() bool {
 	return r.kind != r.projectedAs || r.born != r.wasBorn || len(r.strays) > 0
 }
 
-func refold(sys *marketplace.System, keys map[int64]marketplace.DeviceID, batch []rawAggregate) []refolded {
+func refold(sys *core.System, keys map[int64]core.DeviceID, batch []rawAggregate) []refolded {
 	out := make([]refolded, len(batch))
 	for i, g := range batch {
 		r := &out[i]
@@ -245,7 +245,7 @@ func (t *tx) putRefolded(ctx context.Context, r *refolded) error {
 			return err
 		}
 	}
-	if r.kind == marketplace.AggregateSystem || r.projectedAs == marketplace.AggregateSystem {
+	if r.kind == core.AggregateSystem || r.projectedAs == core.AggregateSystem {
 		return t.leaveToSystem(ctx, r)
 	}
 	if err := t.putOutcomes(ctx, r.entries, r.folded.outcomes); err != nil {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/sync/oplog"
 )
@@ -25,7 +25,7 @@ func (s *Store) NoteReceipts(ctx context.Context, route delivery.Route, made tim
 	news := false
 	err := s.writeLazy(ctx, func(t *tx) error {
 		for from, heads := range held {
-			id := marketplace.DeviceID(from)
+			id := core.DeviceID(from)
 			if _, member := t.sys.ActorOf(id); !member || id == t.meta.self {
 				continue
 			}
@@ -42,13 +42,13 @@ func (s *Store) NoteReceipts(ctx context.Context, route delivery.Route, made tim
 		return t.writeNote(ctx, settingFirstReceipt, true)
 	})
 	if err == nil && news {
-		s.watch.notifyLocal(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}})
+		s.watch.notifyLocal(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}})
 	}
 	return err
 }
 
 // noteReceipt reports whether the receipt could change a task.
-func (t *tx) noteReceipt(ctx context.Context, from marketplace.DeviceID, next delivery.Receipt, heads []Held) (bool, error) {
+func (t *tx) noteReceipt(ctx context.Context, from core.DeviceID, next delivery.Receipt, heads []Held) (bool, error) {
 	was, err := receiptOf(ctx, t, from)
 	if err != nil {
 		return false, err
@@ -68,7 +68,7 @@ func (t *tx) noteReceipt(ctx context.Context, from marketplace.DeviceID, next de
 	case next.Made > was.Made || next.Made < was.Made && next.Made <= now: // one from the future is news only once
 		next.Heard = min(next.Made, now)
 	}
-	knowsUs := slices.ContainsFunc(heads, func(h Held) bool { return marketplace.DeviceID(h.Device) == t.meta.self })
+	knowsUs := slices.ContainsFunc(heads, func(h Held) bool { return core.DeviceID(h.Device) == t.meta.self })
 	if next.Route == delivery.Hand && !knowsUs { // an invitation's records do not show how its sender shares
 		next.Route = ""
 	}
@@ -98,7 +98,7 @@ func marksOf(ctx context.Context, q querier, heads []Held) (map[int64]delivery.M
 }
 
 // receiptOf returns a computer's receipt, without the marks of histories that have since been replaced here.
-func receiptOf(ctx context.Context, q querier, from marketplace.DeviceID) (delivery.Receipt, error) {
+func receiptOf(ctx context.Context, q querier, from core.DeviceID) (delivery.Receipt, error) {
 	n, err := readNote[delivery.Receipt](ctx, q, settingReceipt+from.String())
 	for log, mark := range n.What.Logs {
 		same, err := one(ctx, q, "SELECT 1 FROM entry e WHERE id = ? AND "+markHash+" = ?", []any{rowID(log, mark.Seq), mark.Hash}, nil)
@@ -153,7 +153,7 @@ func (a *asking) delivery(ctx context.Context) (s delivery.Standing, err error) 
 	_, err = one(ctx, a, `SELECT e.id - ?1 FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate
 		WHERE e.id BETWEEN ?1 AND ?2 AND g.kind <> ?3 AND g.id NOT IN (SELECT statement FROM version_seen)
 			AND NOT EXISTS (SELECT 1 FROM safety s WHERE s.statement = g.id AND s.list = ?4) ORDER BY e.id DESC LIMIT 1`,
-		[]any{rowID(log, 0), rowID(log, maxSeq), marketplace.AggregateLetter, int(safetyrows.Updates)}, &s.Latest)
+		[]any{rowID(log, 0), rowID(log, maxSeq), core.AggregateLetter, int(safetyrows.Updates)}, &s.Latest)
 	if err != nil {
 		return s, err
 	}
@@ -178,7 +178,7 @@ func (a *asking) delivery(ctx context.Context) (s delivery.Standing, err error) 
 
 // otherComputers returns the other members' current keys, with how much of one log each holds.
 func (a *asking) otherComputers(ctx context.Context, log int64) ([]delivery.Computer, error) {
-	heard := map[marketplace.DeviceID]delivery.Computer{}
+	heard := map[core.DeviceID]delivery.Computer{}
 	err := a.each(ctx, `SELECT unhex(substr(key, length(?1) + 1)), value ->> '$.What.Route',
 			min(value ->> '$.What.Heard', ?4), min(value ->> '$.What.Linked', ?4),
 			(SELECT e.id - ?2 FROM entry e WHERE e.id = ?2 + (value ->> (?3 || '.Seq')) AND `+markHash+` = value ->> (?3 || '.Hash')),
@@ -194,7 +194,7 @@ func (a *asking) otherComputers(ctx context.Context, log int64) ([]delivery.Comp
 		return nil, err
 	}
 	versions, err := a.versionsSeen(ctx)
-	replaced, nodes := map[marketplace.DeviceID]bool{}, map[marketplace.DeviceID]bool{}
+	replaced, nodes := map[core.DeviceID]bool{}, map[core.DeviceID]bool{}
 	for _, d := range a.sys.Devices {
 		if !d.Of.IsZero() {
 			replaced[d.Of] = true

@@ -6,7 +6,7 @@ import (
 	"maps"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -25,10 +25,10 @@ func (s *Store) NoteAhead(ctx context.Context, from oplog.DeviceID, heads []Held
 	lacked := map[string]uint64{}
 	for _, h := range heads {
 		if h.Seq > here[h.Device] {
-			lacked[marketplace.DeviceID(h.Device).String()] = min(h.Seq, maxSeq)
+			lacked[core.DeviceID(h.Device).String()] = min(h.Seq, maxSeq)
 		}
 	}
-	writer, changed := marketplace.DeviceID(from), false
+	writer, changed := core.DeviceID(from), false
 	err = s.writeLazy(ctx, func(t *tx) error {
 		note, err := readNote[headsAhead](ctx, t, settingAhead)
 		if _, member := t.sys.ActorOf(writer); err != nil || !member || maps.Equal(note.What[writer.String()], lacked) {
@@ -43,7 +43,7 @@ func (s *Store) NoteAhead(ctx context.Context, from oplog.DeviceID, heads []Held
 		return t.writeNote(ctx, settingAhead, all)
 	})
 	if err == nil && changed {
-		s.watch.notifyLocal(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}})
+		s.watch.notifyLocal(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}})
 	}
 	return err
 }
@@ -58,7 +58,7 @@ func (a *asking) markAhead(ctx context.Context, others []delivery.Computer, sett
 	for i := range others {
 		c := &others[i]
 		for log, seq := range note.What[c.Device.String()] {
-			var id marketplace.DeviceID
+			var id core.DeviceID
 			var complete bool
 			_, err := one(ctx, a, `SELECT key, seq >= ? OR id IN (SELECT device FROM fork) FROM device WHERE key = unhex(?)`,
 				[]any{seq, log}, &id, &complete)

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -15,19 +15,19 @@ import (
 // user's roles and removes itself. Recover fails with Refused if the user is already a registrar, with Invalid if the
 // file does not fit, and with NotAMember if this device is not a member.
 func (s *Store) Recover(ctx context.Context, file, passphrase string) error {
-	return s.RecoverFrom(ctx, file, passphrase, marketplace.DeviceID{}, 0)
+	return s.RecoverFrom(ctx, file, passphrase, core.DeviceID{}, 0)
 }
 
 // RecoverFrom is like Recover, but first removes a stolen device as of a time, which voids all that it wrote since. The
 // temporary device joins as the stolen device's owner, who may always remove it.
-func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen marketplace.DeviceID, since marketplace.Instant) error {
+func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen core.DeviceID, since core.Instant) error {
 	rec, err := identity.ReadRecovery(file, passphrase)
 	if err != nil {
 		return recoveryUnread(err)
 	}
 	return s.write(ctx, func(t *tx) error {
 		if rec.System != t.meta.system {
-			return marketplace.Errorf(marketplace.Invalid, "This recovery file is for another system. "+
+			return core.Errorf(core.Invalid, "This recovery file is for another system. "+
 				"Use the file that was created when this system was set up.")
 		}
 		if !stolen.IsZero() {
@@ -39,16 +39,16 @@ func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen
 		switch {
 		case !ok:
 			return errReadOnlyCopy
-		case me.Roles.Has(marketplace.RoleRegistrar) && !stolen.IsZero():
+		case me.Roles.Has(core.RoleRegistrar) && !stolen.IsZero():
 			return nil
-		case me.Roles.Has(marketplace.RoleRegistrar):
-			return marketplace.Errorf(marketplace.Refused, "You are already a registrar, so you can invite and remove people.")
+		case me.Roles.Has(core.RoleRegistrar):
+			return core.Errorf(core.Refused, "You are already a registrar, so you can invite and remove people.")
 		}
 		if err := t.nameRegistrar(ctx, rec, me); err != nil {
 			return err
 		}
-		if now, _ := t.sys.ActorOf(t.meta.self); !now.Roles.Has(marketplace.RoleRegistrar) {
-			return marketplace.Errorf(marketplace.Invalid, "This recovery file does not work for this system. "+
+		if now, _ := t.sys.ActorOf(t.meta.self); !now.Roles.Has(core.RoleRegistrar) {
+			return core.Errorf(core.Invalid, "This recovery file does not work for this system. "+
 				"Use the file that was created when the system was set up.")
 		}
 		return nil
@@ -56,62 +56,62 @@ func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen
 }
 
 // nameRegistrar writes the log by which the recovery file makes somebody a registrar.
-func (t *tx) nameRegistrar(ctx context.Context, rec identity.Recovery, me marketplace.Actor) error {
+func (t *tx) nameRegistrar(ctx context.Context, rec identity.Recovery, me core.Actor) error {
 	p := &proof{root: rec}
 	for id, person := range t.sys.Persons { // any registrar will do; the lowest id makes it deterministic
-		if person.Roles.Has(marketplace.RoleRegistrar) && (p.person.IsZero() || slices.Compare(id[:], p.person[:]) < 0) {
+		if person.Roles.Has(core.RoleRegistrar) && (p.person.IsZero() || slices.Compare(id[:], p.person[:]) < 0) {
 			p.person = id
 		}
 	}
 	if p.person.IsZero() {
-		return marketplace.Errorf(marketplace.Refused, "This system has never had a registrar, so there is no registrar "+
+		return core.Errorf(core.Refused, "This system has never had a registrar, so there is no registrar "+
 			"access to recover. Set up a new system.")
 	}
-	until := []marketplace.Ref{}
+	until := []core.Ref{}
 	for id, other := range t.sys.Devices {
 		if other.Person == me.Person && !other.Revoked {
 			log, err := t.findLog(ctx, id)
 			if err != nil {
 				return err
 			}
-			until = append(until, marketplace.Ref{Device: id, Seq: log.tip.Seq})
+			until = append(until, core.Ref{Device: id, Seq: log.tip.Seq})
 		}
 	}
-	slices.SortFunc(until, marketplace.Ref.Compare)
-	return t.rootAct(ctx, p, func(marketplace.Ref) []marketplace.Draft {
-		return []marketplace.Draft{{Subject: t.sys.ID, Fact: &marketplace.MemberRoles{Person: me.Person, Org: me.Org, Roles: me.Roles | marketplace.RoleRegistrar, Until: until}}}
+	slices.SortFunc(until, core.Ref.Compare)
+	return t.rootAct(ctx, p, func(core.Ref) []core.Draft {
+		return []core.Draft{{Subject: t.sys.ID, Fact: &core.MemberRoles{Person: me.Person, Org: me.Org, Roles: me.Roles | core.RoleRegistrar, Until: until}}}
 	})
 }
 
 // removeStolen writes the log by which the recovery file removes a computer.
-func (t *tx) removeStolen(ctx context.Context, rec identity.Recovery, stolen marketplace.DeviceID, since marketplace.Instant) error {
+func (t *tx) removeStolen(ctx context.Context, rec identity.Recovery, stolen core.DeviceID, since core.Instant) error {
 	d := t.sys.Devices[stolen]
 	if d == nil || stolen == t.meta.self {
-		return marketplace.Errorf(marketplace.NotFound, "You can only remove another computer that has joined this system. "+
+		return core.Errorf(core.NotFound, "You can only remove another computer that has joined this system. "+
 			"Choose one from the list of members.")
 	}
 	last, err := heldBy(ctx, t, stolen, since)
 	if err != nil {
 		return err
 	}
-	return t.rootAct(ctx, &proof{root: rec, person: d.Person}, func(first marketplace.Ref) []marketplace.Draft {
-		return []marketplace.Draft{
-			{Subject: t.sys.ID, Fact: &marketplace.MemberRevokedV2{Device: stolen, LastGood: max(last, 1), Reason: marketplace.ReasonLost}},
-			{Fact: &marketplace.MemberDated{Of: first, Since: since}},
+	return t.rootAct(ctx, &proof{root: rec, person: d.Person}, func(first core.Ref) []core.Draft {
+		return []core.Draft{
+			{Subject: t.sys.ID, Fact: &core.MemberRevokedV2{Device: stolen, LastGood: max(last, 1), Reason: core.ReasonLost}},
+			{Fact: &core.MemberDated{Of: first, Since: since}},
 		}
 	})
 }
 
 // rootAct admits a temporary device with the root key. The device writes act's entries and then removes itself.
-func (t *tx) rootAct(ctx context.Context, p *proof, act func(first marketplace.Ref) []marketplace.Draft) error {
+func (t *tx) rootAct(ctx context.Context, p *proof, act func(first core.Ref) []core.Draft) error {
 	d, err := identity.New()
 	if err != nil {
 		return err
 	}
-	id := marketplace.DeviceID(d.ID())
-	drafts := append([]marketplace.Draft{{Subject: t.sys.ID, Fact: p.joined(t.meta.system, d)}}, act(marketplace.Ref{Device: id, Seq: 2})...)
-	drafts = append(drafts, marketplace.Draft{
-		Subject: t.sys.ID, Fact: &marketplace.MemberRevokedV2{Device: id, LastGood: uint64(len(drafts) + 1), Reason: marketplace.ReasonReplaced},
+	id := core.DeviceID(d.ID())
+	drafts := append([]core.Draft{{Subject: t.sys.ID, Fact: p.joined(t.meta.system, d)}}, act(core.Ref{Device: id, Seq: 2})...)
+	drafts = append(drafts, core.Draft{
+		Subject: t.sys.ID, Fact: &core.MemberRevokedV2{Device: id, LastGood: uint64(len(drafts) + 1), Reason: core.ReasonReplaced},
 	})
 	w, err := oplog.NewWriter(d, t.meta.system, oplog.Tip{}, t.meta.clock)
 	if err != nil {

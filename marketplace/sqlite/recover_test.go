@@ -8,68 +8,72 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
-func tasksOf(t testing.TB, s *sqlite.Store, kind marketplace.TaskKind) (found []marketplace.Task) {
+func tasksOf(t testing.TB, s *sqlite.Store, kind core.TaskKind) (found []command.Task) {
 	t.Helper()
 	today, err := s.Today(context.Background())
 	if err != nil {
 		t.Fatal(err)
 	}
-	return slices.DeleteFunc(today.Tasks, func(task marketplace.Task) bool { return task.Kind != kind })
+	return slices.DeleteFunc(today.Tasks, func(task command.Task) bool { return task.Kind != kind })
 }
 
 // TestTheRecoveryFileNamesARegistrar where the only one's computer is gone, also on computers that hear of it later.
 func TestTheRecoveryFileNamesARegistrar(t *testing.T) {
 	ctx := context.Background()
 	founder, c := found(t)
-	lead := invite(t, founder, c, t.TempDir(), "Bob Lead", "RA2", marketplace.RoleLead)
-	other := invite(t, founder, c, t.TempDir(), "Ola Berg", "RA2", marketplace.RoleCoordinator)
+	lead := invite(t, founder, c, t.TempDir(), "Bob Lead", "RA2", core.RoleLead)
+	other := invite(t, founder, c, t.TempDir(), "Ola Berg", "RA2", core.RoleCoordinator)
 	even(t, founder, lead)
 	even(t, founder, other)
 	file := filepath.Join(founder.Dir(), sqlite.RecoveryName)
-	if err := founder.Recover(ctx, file, ""); marketplace.CodeOf(err) != marketplace.Refused {
+	if err := founder.Recover(ctx, file, ""); core.CodeOf(err) != core.Refused {
 		t.Errorf("a registrar recovers: %v", err)
 	}
 	stranger, _ := found(t)
-	if err := lead.Recover(ctx, filepath.Join(stranger.Dir(), sqlite.RecoveryName), ""); marketplace.CodeOf(err) != marketplace.Invalid {
+	if err := lead.Recover(ctx, filepath.Join(stranger.Dir(), sqlite.RecoveryName), ""); core.CodeOf(err) != core.Invalid {
 		t.Errorf("another system's file: %v", err)
 	}
 	if err := lead.Recover(ctx, file, ""); err != nil {
 		t.Fatal(err)
 	}
-	third := invite(t, lead, c, t.TempDir(), "Cat Registrar", "RA2", marketplace.RoleRegistrar)
+	third := invite(t, lead, c, t.TempDir(), "Cat Registrar", "RA2", core.RoleRegistrar)
 	even(t, lead, other)
 	even(t, lead, third)
 	for name, s := range map[string]*sqlite.Store{"herself": lead, "a coordinator": other, "the next registrar": third} {
-		told := tasksOf(t, s, marketplace.TaskRecovered)
+		told := tasksOf(t, s, query.TaskRecovered)
 		expect.Len(t, told, 1, name)
 		expect.Contains(t, told[0].Title, "Bob Lead", name)
 	}
 	c.now = c.now.Add(15 * 24 * time.Hour)
-	expect.Len(t, tasksOf(t, other, marketplace.TaskRecovered), 0) // gone after two weeks
+	expect.Len(t, tasksOf(t, other, query.TaskRecovered), 0) // gone after two weeks
 }
 
 // TestWhatARemovalLeftOutIsRead: an older Settle does not date a removal. A registrar reads what does not count, and dates it.
 func TestWhatARemovalLeftOutIsRead(t *testing.T) {
 	founder, c := found(t)
-	lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", marketplace.RoleLead)
+	lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
 	even(t, founder, lead)
 	known := written(t, lead)
 	c.now = c.now.Add(time.Hour)
 	arrival(t, lead, c, "RA2")
 	even(t, founder, lead)
 	c.now = c.now.Add(time.Hour)
-	do(t, founder, marketplace.RevokeDevice{Device: lead.Device(), LastGood: &known})
-	told := tasksOf(t, founder, marketplace.TaskDateRemoval)
+	do(t, founder, members.RevokeDevice{Device: lead.Device(), LastGood: &known})
+	told := tasksOf(t, founder, query.TaskDateRemoval)
 	expect.Len(t, told, 1)
 	expect.Contains(t, told[0].Title, "Lea Lead")
 	expect.Equal(t, countArrivals(t, founder), 0)
-	do(t, founder, marketplace.RevokeDevice{Device: lead.Device()})
-	expect.Len(t, tasksOf(t, founder, marketplace.TaskDateRemoval), 0)
+	do(t, founder, members.RevokeDevice{Device: lead.Device()})
+	expect.Len(t, tasksOf(t, founder, query.TaskDateRemoval), 0)
 	expect.Equal(t, countArrivals(t, founder), 1)
 }
 
@@ -87,9 +91,9 @@ func written(t testing.TB, s *sqlite.Store) uint64 {
 func TestAFastClockEndsNobodysDeadline(t *testing.T) {
 	founder, c := found(t)
 	fast := &clock{c.now.Add(20 * time.Hour)}
-	volunteer := invite(t, founder, fast, t.TempDir(), "Carl Fast", "RTP", marketplace.RoleVolunteer)
+	volunteer := invite(t, founder, fast, t.TempDir(), "Carl Fast", "RTP", core.RoleVolunteer)
 	even(t, founder, volunteer)
-	do(t, volunteer, marketplace.MakeOffer{Facts: marketplace.OfferFacts{Kind: marketplace.OfferBuddy, Capacity: 1}})
+	do(t, volunteer, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}})
 	even(t, founder, volunteer)
 	arrival(t, founder, c, "RA2")
 	own := written(t, founder)

@@ -13,8 +13,8 @@ import (
 
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -80,7 +80,7 @@ func (s *Store) ReleaseRecovery(ctx context.Context, keep func(text []byte) erro
 			return err
 		}
 		if errors.Join(s.removeRecovery(lockedRecoveryName), s.removeRecovery(RecoveryName)) != nil {
-			return marketplace.Errorf(marketplace.Unavailable, "Your copy of the recovery file is ready, but the original "+
+			return core.Errorf(core.Unavailable, "Your copy of the recovery file is ready, but the original "+
 				"is still on this computer. You need to delete %s.", s.Recovery().Path)
 		}
 		return nil
@@ -95,7 +95,7 @@ func (s *Store) ReleaseRecovery(ctx context.Context, keep func(text []byte) erro
 func (s *Store) changeRecovery(change func(text []byte) error) error {
 	release, ok, err := s.Lock("recovery")
 	if !ok {
-		return cmp.Or(db.Explain(err), error(marketplace.Errorf(marketplace.Unavailable,
+		return cmp.Or(db.Explain(err), error(core.Errorf(core.Unavailable,
 			"Another Settle window or a settlectl command is using the recovery file. Try again in a minute.")))
 	}
 	defer release()
@@ -111,7 +111,7 @@ func (s *Store) recoveryText() ([]byte, error) {
 	plain, plainErr := os.ReadFile(s.plainRecoveryPath())
 	if !onDisk(s.lockedRecoveryPath()) {
 		if errors.Is(plainErr, fs.ErrNotExist) {
-			return nil, marketplace.Errorf(marketplace.Unavailable, "Settle cannot find the recovery file in %s. "+
+			return nil, core.Errorf(core.Unavailable, "Settle cannot find the recovery file in %s. "+
 				"Check whether it has already been moved.", s.dir)
 		}
 		return plain, plainErr
@@ -121,7 +121,7 @@ func (s *Store) recoveryText() ([]byte, error) {
 	case plainErr != nil:
 		return unlocked, err
 	case err == nil && !bytes.Equal(plain, unlocked):
-		return nil, marketplace.Errorf(marketplace.Refused, "There are 2 different recovery files in the data folder. "+
+		return nil, core.Errorf(core.Refused, "There are 2 different recovery files in the data folder. "+
 			"Move %s somewhere safe, then try again.", s.plainRecoveryPath())
 	}
 	return plain, nil
@@ -132,7 +132,7 @@ func (s *Store) readLockedRecovery() ([]byte, error) {
 	keys, _ := s.locks.decryptionKeys(s.dir)
 	text, err := identity.ReadLockedRecovery(s.lockedRecoveryPath(), keys...)
 	if err != nil {
-		return nil, keyError(err, marketplace.Unavailable, "Settle cannot unlock the recovery file, because the file is "+
+		return nil, keyError(err, core.Unavailable, "Settle cannot unlock the recovery file, because the file is "+
 			"damaged or this computer’s earlier key is not available.")
 	}
 	return text, nil
@@ -191,9 +191,9 @@ func (a *asking) isRecoveryKept(ctx context.Context) (bool, error) {
 			return true, nil
 		}
 	}
-	saved, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", marketplace.DetailsSaved{}.Kind())
+	saved, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", core.DetailsSaved{}.Kind())
 	return slices.ContainsFunc(saved, func(e storedEntry) bool {
-		f, ok := factIn[*marketplace.DetailsSaved](e)
+		f, ok := factIn[*core.DetailsSaved](e)
 		return ok && accesslog.File(f.File) == accesslog.RecoveryFile
 	}), err
 }

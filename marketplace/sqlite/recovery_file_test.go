@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -105,7 +105,7 @@ func TestLockingNeverReplacesAnotherRecoveryFile(t *testing.T) {
 	other := filepath.Join(dir, sqlite.RecoveryName)
 	expect.NoError(t, os.WriteFile(other, []byte("another system’s"), 0o600))
 	change(t, dir, o, func(s *sqlite.Store) error {
-		expect.Contains(t, marketplace.Sentence(s.LockRecovery()), "2 different recovery files")
+		expect.Contains(t, core.Sentence(s.LockRecovery()), "2 different recovery files")
 		expect.NoError(t, os.Remove(other))
 		expect.Contains(t, recoveryText(t, s), "settle recovery 1")
 		return nil
@@ -116,5 +116,5 @@ func TestANewSystemNeverReplacesALockedRecoveryFile(t *testing.T) {
 	dir, o := keyed(t, sqlite.Options{Passphrase: words})
 	expect.NoError(t, os.Remove(filepath.Join(dir, "settle.db")))
 	_, err := sqlite.Found(t.Context(), dir, founding(o.Now()), o)
-	expect.Contains(t, marketplace.Sentence(err), "recovery file for another system")
+	expect.Contains(t, core.Sentence(err), "recovery file for another system")
 }

@@ -5,7 +5,8 @@ import (
 	"context"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -91,7 +92,7 @@ func (t *tx) withdrawFuture(ctx context.Context, p *proof) error {
 	return t.forkAfter(ctx, p.old, last, log.tip.Clock.Time())
 }
 
-var errKeyFromFuture = marketplace.Errorf(marketplace.Unavailable, "This computer's key was created on a later date than "+
+var errKeyFromFuture = core.Errorf(core.Unavailable, "This computer's key was created on a later date than "+
 	"its clock shows now. Check the date. If it is correct, restore an earlier backup, or join or set up again in a new data folder.")
 
 // forkAfter ends the local log at last, by signing a second entry for the next position. That entry is dated at, and
@@ -108,7 +109,7 @@ func (t *tx) forkAfter(ctx context.Context, self *identity.Device, last oplog.Ti
 	if err != nil {
 		return err
 	}
-	fact := &marketplace.LogRewritten{Device: t.meta.self}
+	fact := &core.LogRewritten{Device: t.meta.self}
 	facts, err := oplog.Marshal(fact)
 	if err != nil {
 		return err
@@ -128,7 +129,7 @@ func (t *tx) forkAfter(ctx context.Context, self *identity.Device, last oplog.Ti
 }
 
 // setTime gives the next entry the time of e, which it replaces, or the present time if that was wrong.
-func (r *reissue) setTime(ctx context.Context, e *marketplace.Entry, d *marketplace.Draft) (err error) {
+func (r *reissue) setTime(ctx context.Context, e *core.Entry, d *core.Draft) (err error) {
 	at, after := e.Clock.Time(), oplog.Clock(e.Clock)
 	if (r.t.redating || r.another && !r.t.meta.rehearsal) && oplog.Ahead(after, r.t.now) {
 		r.shortenRetention(d)
@@ -141,13 +142,13 @@ func (r *reissue) setTime(ctx context.Context, e *marketplace.Entry, d *marketpl
 }
 
 // shortenRetention corrects the deletion dates that count from the day of writing.
-func (r *reissue) shortenRetention(d *marketplace.Draft) {
-	today := marketplace.DateOf(r.t.now)
+func (r *reissue) shortenRetention(d *core.Draft) {
+	today := core.DateOf(r.t.now)
 	switch f := d.Fact.(type) {
-	case *marketplace.LetterWritten:
-		d.DeleteAfter = min(d.DeleteAfter, marketplace.LetterKeptUntil(today))
-	case *marketplace.LeadsNoted:
-		f.Until = min(f.Until, today+marketplace.Date(r.t.sys.Retention(f.Org)))
+	case *core.LetterWritten:
+		d.DeleteAfter = min(d.DeleteAfter, members.LetterKeptUntil(today))
+	case *core.LeadsNoted:
+		f.Until = min(f.Until, today+core.Date(r.t.sys.Retention(f.Org)))
 		d.DeleteAfter = f.Until
 	}
 }
@@ -176,7 +177,7 @@ func (t *tx) deferFuture(ctx context.Context) error {
 	}); err != nil {
 		return err
 	}
-	if err := t.exec(ctx, `UPDATE entry SET outcome = ?, why = ? WHERE clock > ?`, marketplace.Waiting, whyAhead, limit); err != nil {
+	if err := t.exec(ctx, `UPDATE entry SET outcome = ?, why = ? WHERE clock > ?`, core.Waiting, whyAhead, limit); err != nil {
 		return err
 	}
 	return t.fold(ctx)

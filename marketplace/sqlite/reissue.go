@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
@@ -44,12 +44,12 @@ func (s *Store) RenewalDue(ctx context.Context) (Renewal, error) {
 
 // Reissued is the result of switching to a new identity.
 type Reissued struct {
-	Device  marketplace.DeviceID // the new one
-	Cut     int                  // entries removed from the old log after the fork point
-	Entries int                  // how many of them were reissued
-	Left    int                  // how many failed or lost part of their effect; the rest need no reissue
-	Rooms   int                  // calendars handed to the new device
-	Offers  int                  // offers handed to the new device
+	Device  core.DeviceID // the new one
+	Cut     int           // entries removed from the old log after the fork point
+	Entries int           // how many of them were reissued
+	Left    int           // how many failed or lost part of their effect; the rest need no reissue
+	Rooms   int           // calendars handed to the new device
+	Offers  int           // offers handed to the new device
 }
 
 // Reissue switches this device to a new key, which the old key names as its successor. It is needed after a fork, a
@@ -70,7 +70,7 @@ func (s *Store) renew(ctx context.Context, p *proof) (Reissued, error) {
 		return Reissued{}, db.Explain(err)
 	}
 	defer release()
-	if current, err := s.followKey(ctx); err != nil || p.old != nil && current != marketplace.DeviceID(p.old.ID()) {
+	if current, err := s.followKey(ctx); err != nil || p.old != nil && current != core.DeviceID(p.old.ID()) {
 		return Reissued{Device: current}, err // another process has just done it
 	}
 	if err := os.RemoveAll(filepath.Join(s.dir, nextKeys)); err != nil {
@@ -85,11 +85,11 @@ func (s *Store) renew(ctx context.Context, p *proof) (Reissued, error) {
 	}
 	s.moved.Store(false)
 	s.keyring.forget()
-	return p.reissued, db.Explain(s.openKeys(marketplace.DeviceID(next.ID())))
+	return p.reissued, db.Explain(s.openKeys(core.DeviceID(next.ID())))
 }
 
 // followKey loads the key that the file names, in case another process has switched to it.
-func (s *Store) followKey(ctx context.Context) (current marketplace.DeviceID, err error) {
+func (s *Store) followKey(ctx context.Context) (current core.DeviceID, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
 		m, err := readMeta(ctx, q)
 		current = m.self
@@ -103,14 +103,14 @@ func (s *Store) followKey(ctx context.Context) (current marketplace.DeviceID, er
 }
 
 // errNothingShared is for a device that was copied before it had joined.
-var errNothingShared = marketplace.Errorf(marketplace.NotAMember,
+var errNothingShared = core.Errorf(core.NotAMember,
 	"This computer's security key was copied before it was first used, so it cannot be replaced. "+
 		"Ask your Settle registrar (who manages access) to invite you again.")
 
 // continueFrom sets the writer's clock back to the end of the old log, so that reissued entries keep their order among
 // other devices' entries. It does nothing unless that log forked or gave way, or the date is unlikely: nobody would admit
 // a key from a later year.
-func (w *logWriter) continueFrom(ctx context.Context, was marketplace.DeviceID, p *proof) error {
+func (w *logWriter) continueFrom(ctx context.Context, was core.DeviceID, p *proof) error {
 	log, err := w.t.log(ctx, was)
 	if err != nil {
 		return err
@@ -130,7 +130,7 @@ func (w *logWriter) continueFrom(ctx context.Context, was marketplace.DeviceID, 
 }
 
 // succeed takes over the predecessor's calendars and reissues its entries after the cut.
-func (w *logWriter) succeed(ctx context.Context, was marketplace.DeviceID, p *proof) error {
+func (w *logWriter) succeed(ctx context.Context, was core.DeviceID, p *proof) error {
 	p.reissued.Device = w.actor.Device
 	openings, err := w.takeCalendars(ctx, was, &p.reissued)
 	if err != nil {
@@ -139,7 +139,7 @@ func (w *logWriter) succeed(ctx context.Context, was marketplace.DeviceID, p *pr
 	if err := w.performAll(ctx); err != nil { // start as keeper before any acceptance is reissued
 		return err
 	}
-	if p.old == nil || marketplace.DeviceID(p.old.ID()) != was {
+	if p.old == nil || core.DeviceID(p.old.ID()) != was {
 		return nil
 	}
 	old, err := w.t.log(ctx, was)
@@ -174,7 +174,7 @@ func (w *logWriter) succeed(ctx context.Context, was marketplace.DeviceID, p *pr
 // reissuePending reissues the entries that this machine wrote under former keys and that a fork has since removed. Entries
 // whose key cannot be opened now stay for later.
 func (w *logWriter) reissuePending(ctx context.Context) error {
-	waiting, err := collectMap[marketplace.DeviceID, int64](ctx, w.t,
+	waiting, err := collectMap[core.DeviceID, int64](ctx, w.t,
 		`SELECT DISTINCT device.key, tail.device FROM tail CROSS JOIN device ON device.id = tail.device`, nil)
 	if err != nil || len(waiting) == 0 {
 		return err
@@ -184,7 +184,7 @@ func (w *logWriter) reissuePending(ctx context.Context) error {
 		if err != nil {
 			continue
 		}
-		if number, ok := waiting[marketplace.DeviceID(old.ID())]; ok {
+		if number, ok := waiting[core.DeviceID(old.ID())]; ok {
 			if err := w.newReissue(old.ID(), old.Key()).tail(ctx, number); err != nil {
 				return err
 			}
@@ -196,8 +196,8 @@ func (w *logWriter) reissuePending(ctx context.Context) error {
 
 // takeCalendars hands the old device's calendars and offers to this one. It returns the entries that open the new
 // epochs, by room or offer.
-func (w *logWriter) takeCalendars(ctx context.Context, was marketplace.DeviceID, done *Reissued) (map[marketplace.ID]marketplace.Ref, error) {
-	openings := map[marketplace.ID]marketplace.Ref{}
+func (w *logWriter) takeCalendars(ctx context.Context, was core.DeviceID, done *Reissued) (map[core.ID]core.Ref, error) {
+	openings := map[core.ID]core.Ref{}
 	if was.IsZero() {
 		return openings, nil
 	}
@@ -218,8 +218,8 @@ func (w *logWriter) takeCalendars(ctx context.Context, was marketplace.DeviceID,
 			return nil, err
 		}
 		sortEntries(a.entries)
-		handed := marketplace.KeeperHanded{To: w.actor.Device, Last: marketplace.Ref{Device: was, Seq: old.tip.Seq}}
-		var fact marketplace.Fact
+		handed := core.KeeperHanded{To: w.actor.Device, Last: core.Ref{Device: was, Seq: old.tip.Seq}}
+		var fact core.Fact
 		switch f := foldEntries(w.t.sys, a.kind, a.entries); {
 		case f.room != nil && f.room.Keeper == was:
 			handed.Ends = f.room.Kept.Opened
@@ -227,16 +227,16 @@ func (w *logWriter) takeCalendars(ctx context.Context, was marketplace.DeviceID,
 			done.Rooms++
 		case f.offer != nil && f.offer.Keeper == was:
 			handed.Ends = f.offer.Kept.Opened
-			fact = (*marketplace.OfferHanded)(&handed)
+			fact = (*core.OfferHanded)(&handed)
 			done.Offers++
 		default:
 			continue
 		}
-		l, err := w.append(ctx, sealedDraft{draft: marketplace.Draft{Subject: a.subject, Fact: fact}})
+		l, err := w.append(ctx, sealedDraft{draft: core.Draft{Subject: a.subject, Fact: fact}})
 		if err != nil {
 			return nil, err
 		}
-		openings[a.subject] = marketplace.Ref{Device: w.actor.Device, Seq: l.Seq}
+		openings[a.subject] = core.Ref{Device: w.actor.Device, Seq: l.Seq}
 	}
 	return openings, w.t.fold(ctx)
 }
@@ -262,7 +262,7 @@ func (t *tx) keepTaken(ctx context.Context, device int64, cut Cut) error {
 		SELECT ?1, entry.id - ?2, entry.body, part.bytes, aggregate.subject, ?5, ?6, min(?7, coalesce(part.delete_after, ?7))
 		FROM entry JOIN aggregate ON aggregate.id = entry.aggregate LEFT JOIN part ON part.entry = entry.id
 		WHERE entry.id BETWEEN ?3 AND ?4 AND entry.outcome <> ?8 AND entry.id - ?2 NOT IN (SELECT seq FROM tail WHERE device = ?1)`,
-		device, rowID(device, 0), rowID(device, cut.At+1), rowID(device, maxSeq), first, t.now.Unix(), int64(oplog.DayOf(t.now))+takenFor, marketplace.Void)
+		device, rowID(device, 0), rowID(device, cut.At+1), rowID(device, maxSeq), first, t.now.Unix(), int64(oplog.DayOf(t.now))+takenFor, core.Void)
 }
 
 // dropTaken deletes matching rows from the table taken and schedules a truncation of the WAL.
@@ -295,10 +295,10 @@ func (t *tx) dropReissued(ctx context.Context) error {
 }
 
 // rewrites returns all LogRewritten facts that are in effect.
-func rewrites(ctx context.Context, q querier) (facts []*marketplace.LogRewritten, err error) {
-	all, err := systemFacts(ctx, q, &marketplace.LogRewritten{})
+func rewrites(ctx context.Context, q querier) (facts []*core.LogRewritten, err error) {
+	all, err := systemFacts(ctx, q, &core.LogRewritten{})
 	for _, e := range all {
-		if w, ok := e.entry.Fact.(*marketplace.LogRewritten); ok {
+		if w, ok := e.entry.Fact.(*core.LogRewritten); ok {
 			facts = append(facts, w)
 		}
 	}
@@ -306,7 +306,7 @@ func rewrites(ctx context.Context, q querier) (facts []*marketplace.LogRewritten
 }
 
 // rewrittenThrough returns how far one history of a log has been reissued.
-func rewrittenThrough(ctx context.Context, q querier, device marketplace.DeviceID, first [32]byte) (through uint64, err error) {
+func rewrittenThrough(ctx context.Context, q querier, device core.DeviceID, first [32]byte) (through uint64, err error) {
 	facts, err := rewrites(ctx, q)
 	for _, w := range facts {
 		if w.Device == device && w.First == first {
@@ -317,7 +317,7 @@ func rewrittenThrough(ctx context.Context, q querier, device marketplace.DeviceI
 }
 
 // takenOf returns the saved entries of a device that still need to be reissued.
-func takenOf(ctx context.Context, q querier, sys *marketplace.System, device marketplace.DeviceID) ([]cutEntry, error) {
+func takenOf(ctx context.Context, q querier, sys *core.System, device core.DeviceID) ([]cutEntry, error) {
 	number, err := deviceNumber(ctx, q, device)
 	if err != nil {
 		return nil, err
@@ -338,7 +338,7 @@ func takenOf(ctx context.Context, q querier, sys *marketplace.System, device mar
 	}
 	again, err := reissuedSilently(ctx, q, sys, device)
 	return slices.DeleteFunc(all, func(e cutEntry) bool {
-		_, ring := e.entry.Fact.(*marketplace.RingMade)
+		_, ring := e.entry.Fact.(*core.RingMade)
 		return ring || needsNoReissue(e.entry.Fact) || again[fingerprintOf(e.entry)]
 	}), err
 }
@@ -349,12 +349,12 @@ type fingerprint struct {
 	at   int64
 }
 
-func fingerprintOf(e *marketplace.Entry) fingerprint {
+func fingerprintOf(e *core.Entry) fingerprint {
 	return fingerprint{e.Kind, e.Clock.Time().UnixMilli()}
 }
 
 // reissuedSilently returns the entries of a device's successors that wrote no LogRewritten. Older versions reissue without one.
-func reissuedSilently(ctx context.Context, q querier, sys *marketplace.System, device marketplace.DeviceID) (map[fingerprint]bool, error) {
+func reissuedSilently(ctx context.Context, q querier, sys *core.System, device core.DeviceID) (map[fingerprint]bool, error) {
 	again := map[fingerprint]bool{}
 	for _, next := range sys.SuccessorsOf(device) {
 		number, err := deviceNumber(ctx, q, next)
@@ -365,7 +365,7 @@ func reissuedSilently(ctx context.Context, q querier, sys *marketplace.System, d
 		if err != nil {
 			return nil, err
 		}
-		if slices.ContainsFunc(all, func(e storedEntry) bool { return e.entry.Kind == marketplace.LogRewritten{}.Kind() }) {
+		if slices.ContainsFunc(all, func(e storedEntry) bool { return e.entry.Kind == core.LogRewritten{}.Kind() }) {
 			continue
 		}
 		for _, e := range all {
@@ -377,25 +377,25 @@ func reissuedSilently(ctx context.Context, q querier, sys *marketplace.System, d
 
 // anyoneMayReissue reports whether another device may reissue an entry. Only the author may reissue system entries, erasures,
 // letters and keeper entries. Others can only quote a message: see messageHeading.
-func anyoneMayReissue(e *marketplace.Entry) bool {
+func anyoneMayReissue(e *core.Entry) bool {
 	if e.Fact == nil {
 		return false
 	}
-	switch _, kind, _, _ := marketplace.NewFact(e.Kind, e.Fact.Version()); kind {
-	case marketplace.AggregateSystem, marketplace.AggregateErasure, marketplace.AggregateLetter:
+	switch _, kind, _, _ := core.NewFact(e.Kind, e.Fact.Version()); kind {
+	case core.AggregateSystem, core.AggregateErasure, core.AggregateLetter:
 		return false
 	}
 	return !strings.HasPrefix(e.Kind, "keeper.")
 }
 
 // writeAgain carries out a marketplace.WriteAgain.
-func (w *logWriter) writeAgain(ctx context.Context, device marketplace.DeviceID) error {
+func (w *logWriter) writeAgain(ctx context.Context, device core.DeviceID) error {
 	all, err := takenOf(ctx, w.t, w.t.sys, device)
 	if err != nil {
 		return err
 	}
 	if len(all) == 0 {
-		return marketplace.Errorf(marketplace.NotFound, "There are no changes to restore from that computer. "+
+		return core.Errorf(core.NotFound, "There are no changes to restore from that computer. "+
 			"Someone may have already restored them.")
 	}
 	var first oplog.Hash

@@ -8,8 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/identity"
@@ -23,10 +27,10 @@ type reissue struct {
 	*logWriter
 	old      oplog.DeviceID
 	key      identity.Key
-	another  bool                               // the log was another computer's
-	openings map[marketplace.ID]marketplace.Ref // the entries that handed the old device's calendars and offers to this one
-	ids      map[marketplace.ID]marketplace.ID
-	refs     map[marketplace.Ref]marketplace.Ref
+	another  bool                 // the log was another computer's
+	openings map[core.ID]core.Ref // the entries that handed the old device's calendars and offers to this one
+	ids      map[core.ID]core.ID
+	refs     map[core.Ref]core.Ref
 	rings    []identity.Key // keys of the rings created after the cut
 	degraded int            // reissued entries that lost part of their effect
 
@@ -36,7 +40,7 @@ type reissue struct {
 
 // newReissue starts a reissue of a device's entries. key opens what was sealed to that device.
 func (w *logWriter) newReissue(old oplog.DeviceID, key identity.Key) *reissue {
-	return &reissue{logWriter: w, old: old, key: key, ids: map[marketplace.ID]marketplace.ID{}, refs: map[marketplace.Ref]marketplace.Ref{}}
+	return &reissue{logWriter: w, old: old, key: key, ids: map[core.ID]core.ID{}, refs: map[core.Ref]core.Ref{}}
 }
 
 // cutEntry is an entry that was removed from its log because it lay after the cut.
@@ -58,7 +62,7 @@ func readCut(ctx context.Context, q querier, device oplog.DeviceID, query string
 			return db.ErrDamaged
 		}
 		s.storedEntry = decodeFacts(&e)
-		s.deleteAfter = marketplace.Date(e.DeleteAfter)
+		s.deleteAfter = core.Date(e.DeleteAfter)
 		all = append(all, s)
 		return nil
 	})
@@ -73,7 +77,7 @@ func (r *reissue) tail(ctx context.Context, device int64) error {
 	}
 	r.cut = len(tail)
 	first := sha256.Sum256(tail[0].body)
-	through, err := rewrittenThrough(ctx, r.t, marketplace.DeviceID(r.old), first)
+	through, err := rewrittenThrough(ctx, r.t, core.DeviceID(r.old), first)
 	if err != nil {
 		return err
 	}
@@ -87,7 +91,7 @@ func (r *reissue) tail(ctx context.Context, device int64) error {
 // already reissued the entries that any device may reissue.
 func (r *reissue) all(ctx context.Context, all []cutEntry, first [32]byte, through uint64) error {
 	for _, e := range all { // collect ring keys first: entries sealed to a new ring precede its RingMade
-		if fact, ok := e.entry.Fact.(*marketplace.RingMade); ok {
+		if fact, ok := e.entry.Fact.(*core.RingMade); ok {
 			var p oplog.Private
 			if p.UnmarshalBinary(e.part) != nil {
 				continue // erased or unreadable
@@ -101,7 +105,7 @@ func (r *reissue) all(ctx context.Context, all []cutEntry, first [32]byte, throu
 		if needsNoReissue(e.entry.Fact) || e.entry.Ref.Seq <= through && anyoneMayReissue(e.entry) {
 			continue
 		}
-		if read, ok := e.entry.Fact.(*marketplace.MessageRead); ok && r.another && read.Reader != r.actor.Person {
+		if read, ok := e.entry.Fact.(*core.MessageRead); ok && r.another && read.Reader != r.actor.Person {
 			continue // the message only shows as unread again
 		}
 		degraded := r.degraded
@@ -115,13 +119,13 @@ func (r *reissue) all(ctx context.Context, all []cutEntry, first [32]byte, throu
 			r.done.About = withTopic(r.done.About, e.entry.Kind)
 		}
 	}
-	fact := &marketplace.LogRewritten{Device: marketplace.DeviceID(r.old), First: first, Through: all[len(all)-1].entry.Ref.Seq}
-	if _, err := r.append(ctx, sealedDraft{draft: marketplace.Draft{Fact: fact}}); err != nil {
+	fact := &core.LogRewritten{Device: core.DeviceID(r.old), First: first, Through: all[len(all)-1].entry.Ref.Seq}
+	if _, err := r.append(ctx, sealedDraft{draft: core.Draft{Fact: fact}}); err != nil {
 		return err
 	}
 	// An arrival may have been erased meanwhile. Its duty erases what has just been written about it.
 	if err := r.t.touchWhere(ctx, `SELECT DISTINCT a.id FROM erased x CROSS JOIN entry e ON e.id = x.entry
-		CROSS JOIN aggregate a ON a.id = e.aggregate WHERE a.kind = ?`, marketplace.AggregateArrival); err != nil {
+		CROSS JOIN aggregate a ON a.id = e.aggregate WHERE a.kind = ?`, core.AggregateArrival); err != nil {
 		return err
 	}
 	return r.t.fold(ctx)
@@ -129,11 +133,11 @@ func (r *reissue) all(ctx context.Context, all []cutEntry, first [32]byte, throu
 
 // needsNoReissue reports whether an entry needs no reissue: it applies only to the old key, or is a duty that this
 // device performs by itself.
-func needsNoReissue(fact marketplace.Fact) bool {
+func needsNoReissue(fact core.Fact) bool {
 	switch fact.(type) {
-	case *marketplace.SystemFounded, *marketplace.MemberJoined, *marketplace.KeeperBegan, *marketplace.OfferBegan, *marketplace.RingGranted, *marketplace.LogHeld, *marketplace.NodePlaced,
-		*marketplace.MemberCalled, *marketplace.NodeReady, *marketplace.AddressCopied, *marketplace.ContactShared, *marketplace.DeviceUpdated,
-		*marketplace.DeviceReads, *marketplace.VersionSeen, *marketplace.KeysPassed:
+	case *core.SystemFounded, *core.MemberJoined, *core.KeeperBegan, *core.OfferBegan, *core.RingGranted, *core.LogHeld, *core.NodePlaced,
+		*core.MemberCalled, *core.NodeReady, *core.AddressCopied, *core.ContactShared, *core.DeviceUpdated,
+		*core.DeviceReads, *core.VersionSeen, *core.KeysPassed:
 		return true
 	}
 	return false
@@ -145,30 +149,30 @@ func (r *reissue) entry(ctx context.Context, e *storedEntry, part []byte) (bool,
 	if fact == nil {
 		return false, nil // written by a newer version: its ids cannot be rewritten
 	}
-	if _, letter := fact.(*marketplace.LetterWritten); r.another && !letter && !anyoneMayReissue(e.entry) {
+	if _, letter := fact.(*core.LetterWritten); r.another && !letter && !anyoneMayReissue(e.entry) {
 		return false, nil
 	}
-	if sent, ok := fact.(*marketplace.MessageSent); ok && r.refs[sent.Letter].IsZero() {
+	if sent, ok := fact.(*core.MessageSent); ok && r.refs[sent.Letter].IsZero() {
 		return false, nil // its letter was not reissued
 	}
-	if i, ok := fact.(*marketplace.MemberInvited); ok && i.Key != [32]byte{} {
+	if i, ok := fact.(*core.MemberInvited); ok && i.Key != [32]byte{} {
 		r.degraded++ // the person is created, but their invitation file names the old ref
 	}
-	f, handed := fact.(*marketplace.KeeperHanded)
-	if of, ok := fact.(*marketplace.OfferHanded); ok {
-		f, handed = (*marketplace.KeeperHanded)(of), true
+	f, handed := fact.(*core.KeeperHanded)
+	if of, ok := fact.(*core.OfferHanded); ok {
+		f, handed = (*core.KeeperHanded)(of), true
 	}
 	if opened, ok := r.openings[e.entry.Subject]; ok && handed {
-		f.Ends, f.Last = opened, marketplace.Ref{}
+		f.Ends, f.Last = opened, core.Ref{}
 	}
-	d := marketplace.Draft{Fact: fact, DeleteAfter: e.deleteAfter}
-	if _, attached := fact.(marketplace.Attached); !attached && e.entry.Subject != marketplace.SubjectOf(e.entry.Ref) {
+	d := core.Draft{Fact: fact, DeleteAfter: e.deleteAfter}
+	if _, attached := fact.(core.Attached); !attached && e.entry.Subject != core.SubjectOf(e.entry.Ref) {
 		d.Subject = e.entry.Subject
 		if other, ok := r.ids[d.Subject]; ok {
 			d.Subject = other
 		}
 	}
-	marketplace.Rewrite(fact, r.ids, r.refs)
+	amend.Rewrite(fact, r.ids, r.refs)
 	if r.another {
 		askAs(fact, r.actor.Person)
 	}
@@ -183,28 +187,28 @@ func (r *reissue) entry(ctx context.Context, e *storedEntry, part []byte) (bool,
 	if err != nil {
 		return false, err
 	}
-	now := marketplace.Ref{Device: r.actor.Device, Seq: l.Seq}
+	now := core.Ref{Device: r.actor.Device, Seq: l.Seq}
 	r.refs[e.entry.Ref] = now
-	r.ids[marketplace.SubjectOf(e.entry.Ref)] = marketplace.SubjectOf(now)
-	r.ids[marketplace.PersonOf(e.entry.Ref)] = marketplace.PersonOf(now)
+	r.ids[core.SubjectOf(e.entry.Ref)] = core.SubjectOf(now)
+	r.ids[core.PersonOf(e.entry.Ref)] = core.PersonOf(now)
 	if err := r.t.fold(ctx); err != nil {
 		return false, err
 	}
 	// The new keeper may already have given the same answer as a duty.
 	return one(ctx, r.t, `SELECT 1 FROM entry WHERE id = ? AND (outcome <> ? OR why IN ('answered', 'not_held'))`,
-		[]any{rowID(r.log.number, l.Seq), marketplace.Void}, nil)
+		[]any{rowID(r.log.number, l.Seq), core.Void}, nil)
 }
 
 // askAs puts a request in the name of the person who restores it, since nobody may ask in another's name.
-func askAs(fact marketplace.Fact, lead marketplace.ID) {
+func askAs(fact core.Fact, lead core.ID) {
 	switch f := fact.(type) {
-	case *marketplace.BookingDrafted:
+	case *core.BookingDrafted:
 		f.Facts.Lead = lead
-	case *marketplace.BookingRequested:
+	case *core.BookingRequested:
 		f.Facts.Lead = lead
-	case *marketplace.StayNoted:
+	case *core.StayNoted:
 		f.Facts.Lead = lead
-	case *marketplace.PairingAskedFor:
+	case *core.PairingAskedFor:
 		f.Lead = lead
 	}
 }
@@ -217,19 +221,19 @@ func later(a, b time.Time) time.Time {
 }
 
 // private seals the entry's private part again. It returns false if that fails and the entry needs the part.
-func (r *reissue) private(ctx context.Context, fact marketplace.Fact, part []byte) ([]byte, bool, error) {
+func (r *reissue) private(ctx context.Context, fact core.Fact, part []byte) ([]byte, bool, error) {
 	var p oplog.Private
 	if part == nil || p.UnmarshalBinary(part) != nil {
-		_, letter := fact.(*marketplace.LetterWritten)
-		_, ring := fact.(*marketplace.RingMade)
+		_, letter := fact.(*core.LetterWritten)
+		_, ring := fact.(*core.RingMade)
 		return nil, !letter && !ring, nil
 	}
 	switch f := fact.(type) {
-	case *marketplace.RingMade:
+	case *core.RingMade:
 		return r.ring(f, &p)
-	case *marketplace.LetterWritten:
+	case *core.LetterWritten:
 		return r.letter(ctx, &p)
-	case *marketplace.RecordNoted:
+	case *core.RecordNoted:
 		return r.note(ctx, f, &p)
 	}
 	var boxes []oplog.SealedBox
@@ -298,7 +302,7 @@ func (r *reissue) readersOf(rings []oplog.RingID) []identity.Recipient {
 		}
 	}
 	for id, d := range r.t.sys.Devices {
-		if _, ok := r.t.sys.ActorOf(id); ok && id != marketplace.DeviceID(r.old) && slices.Contains(rings, identity.RingIDOf(identity.Recipient(d.Recipient))) {
+		if _, ok := r.t.sys.ActorOf(id); ok && id != core.DeviceID(r.old) && slices.Contains(rings, identity.RingIDOf(identity.Recipient(d.Recipient))) {
 			add(identity.Recipient(d.Recipient))
 		}
 	}
@@ -307,7 +311,7 @@ func (r *reissue) readersOf(rings []oplog.RingID) []identity.Recipient {
 }
 
 // ring grants a ring's key to its devices as they are now.
-func (r *reissue) ring(fact *marketplace.RingMade, p *oplog.Private) ([]byte, bool, error) {
+func (r *reissue) ring(fact *core.RingMade, p *oplog.Private) ([]byte, bool, error) {
 	key, ok := r.ringKey(fact, p)
 	if !ok {
 		return nil, false, nil
@@ -317,7 +321,7 @@ func (r *reissue) ring(fact *marketplace.RingMade, p *oplog.Private) ([]byte, bo
 }
 
 // ringKey opens the key of a ring that the old device made.
-func (r *reissue) ringKey(fact *marketplace.RingMade, p *oplog.Private) (identity.Key, bool) {
+func (r *reissue) ringKey(fact *core.RingMade, p *oplog.Private) (identity.Key, bool) {
 	ring := identity.Ring{Public: identity.Recipient(fact.Recipient)}
 	for _, box := range p.Sealed {
 		if key, err := identity.OpenRingKey(box.Ciphertext, ring, r.key); err == nil {
@@ -341,12 +345,12 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 		if err != nil {
 			continue
 		}
-		about, err := marketplace.ParseID(fields[uint(marketplace.FieldLetterAbout)])
+		about, err := core.ParseID(fields[uint(core.FieldLetterAbout)])
 		if other, ok := r.ids[about]; ok && err == nil {
 			about = other
-			fields[uint(marketplace.FieldLetterAbout)] = about.String()
+			fields[uint(core.FieldLetterAbout)] = about.String()
 		}
-		if fields[uint(marketplace.FieldLetterKind)] != marketplace.LetterMessage {
+		if fields[uint(core.FieldLetterKind)] != members.LetterMessage {
 			if r.another {
 				break
 			}
@@ -359,7 +363,7 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 			return b, err == nil, err
 		}
 		v := &view{ctx: ctx, t: r.t, w: r.logWriter}
-		drafts, err := marketplace.WriteLetter{About: about, Text: fields[uint(marketplace.FieldLetterText)]}.Decide(v)
+		drafts, err := bookings.WriteLetter{About: about, Text: fields[uint(core.FieldLetterText)]}.Decide(v)
 		if err != nil {
 			return nil, false, v.err
 		}
@@ -368,7 +372,7 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 			return nil, false, v.err
 		}
 		message := drafts[0].Private.Seal[0].Fields
-		message[marketplace.FieldLetterText] = heading + message[marketplace.FieldLetterText]
+		message[core.FieldLetterText] = heading + message[core.FieldLetterText]
 		return r.sealAgain(ctx, drafts)
 	}
 	unchanged, err := p.MarshalBinary()
@@ -376,7 +380,7 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 }
 
 // sealAgain returns the first draft's private part, sealed for those who may read it now.
-func (r *reissue) sealAgain(ctx context.Context, drafts []marketplace.Draft) ([]byte, bool, error) {
+func (r *reissue) sealAgain(ctx context.Context, drafts []core.Draft) ([]byte, bool, error) {
 	limits, err := r.limits(ctx, drafts)
 	if err != nil {
 		return nil, false, err
@@ -390,8 +394,8 @@ func (r *reissue) sealAgain(ctx context.Context, drafts []marketplace.Draft) ([]
 
 // messageHeading says whose words a message has, if someone else restores it. It holds no name, which would outlast that
 // member's erasure. ok is false if the author is on neither side.
-func (r *reissue) messageHeading(v marketplace.View, about marketplace.ID) (heading string, ok bool) {
-	device := r.t.sys.Devices[marketplace.DeviceID(r.old)]
+func (r *reissue) messageHeading(v command.View, about core.ID) (heading string, ok bool) {
+	device := r.t.sys.Devices[core.DeviceID(r.old)]
 	if !r.another || device == nil || device.Person == r.actor.Person {
 		return "", !r.another || device != nil
 	}
@@ -404,7 +408,7 @@ func (r *reissue) messageHeading(v marketplace.View, about marketplace.ID) (head
 	}
 	author := r.t.sys.Persons[device.Person]
 	return restored + "A recruitment lead or coordinator wrote:\n",
-		author != nil && author.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+		author != nil && author.Roles.Has(core.RoleLead|core.RoleCoordinator)
 }
 
 // topics says what entries are about, by the first word of their kinds.

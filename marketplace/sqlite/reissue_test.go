@@ -8,8 +8,13 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -83,24 +88,24 @@ func TestCopiesGoOnUnderTheirOwnNames(t *testing.T) {
 	ctx := context.Background()
 	founder, c := found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
 	room := live(t, host, c, 0)
 	even(t, founder, host)
-	today := marketplace.DateOf(c.now)
-	dates := marketplace.Range{From: today + 40, To: today + 50}
-	var asked [2]marketplace.ID
+	today := core.DateOf(c.now)
+	dates := core.Range{From: today + 40, To: today + 50}
+	var asked [2]core.ID
 	for i := range asked {
-		asked[i] = do(t, founder, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+		asked[i] = do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
 	}
 	even(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
 	for i, s := range []*sqlite.Store{one, two} {
 		c.now = c.now.Add(time.Minute)
-		do(t, s, marketplace.AcceptBooking{Booking: asked[i]})
-		do(t, s, marketplace.WriteLetter{About: asked[i], Text: []string{"From the first", "From the second"}[i]})
+		do(t, s, bookings.AcceptBooking{Booking: asked[i]})
+		do(t, s, bookings.WriteLetter{About: asked[i], Text: []string{"From the first", "From the second"}[i]})
 		own := live(t, s, c, 1)
-		do(t, s, marketplace.PriceRoom{Room: own, Week: 10000 + marketplace.Pence(i)})
+		do(t, s, rooms.PriceRoom{Room: own, Week: 10000 + core.Pence(i)})
 	}
 	c.now = c.now.Add(100 * time.Hour) // past every deadline: reissued entries keep their time
 	everywhere(t, one, two, shared, founder)
@@ -126,7 +131,7 @@ func TestCopiesGoOnUnderTheirOwnNames(t *testing.T) {
 	if one.Device() == two.Device() {
 		t.Fatal("they still have one name")
 	}
-	states := map[marketplace.BookingState]int{}
+	states := map[core.BookingState]int{}
 	for i, id := range asked {
 		d, err := founder.BookingDetail(ctx, id)
 		if err != nil {
@@ -137,19 +142,19 @@ func TestCopiesGoOnUnderTheirOwnNames(t *testing.T) {
 		expect.NoError(t, err, i)
 		expect.Len(t, thread, 1, i)
 		expect.Equal(t, thread[0].Text, []string{"From the first", "From the second"}[i], i)
-		if address := d.Address; d.Fold.State == marketplace.StateAccepted && address != "" {
+		if address := d.Address; d.Fold.State == core.StateAccepted && address != "" {
 			t.Error("the address shows before it is confirmed")
 		}
 	}
-	if states[marketplace.StateAccepted] != 1 || states[marketplace.StateConflict] != 1 {
+	if states[core.StateAccepted] != 1 || states[core.StateConflict] != 1 {
 		t.Errorf("of two guests for one bed: %v", states)
 	}
-	rooms, err := founder.Rooms(ctx, marketplace.RoomFilter{})
-	if err != nil || len(rooms) != 3 {
-		t.Fatalf("%d rooms (%v)", len(rooms), err)
+	theRooms, err := founder.Rooms(ctx, rooms.RoomFilter{})
+	if err != nil || len(theRooms) != 3 {
+		t.Fatalf("%d rooms (%v)", len(theRooms), err)
 	}
-	for _, want := range []marketplace.Pence{10000, 10001} {
-		if !slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Week == want && r.State == marketplace.RoomLive }) {
+	for _, want := range []core.Pence{10000, 10001} {
+		if !slices.ContainsFunc(theRooms, func(r rooms.RoomRow) bool { return r.Week == want && r.State == core.RoomLive }) {
 			t.Errorf("no live room costs %v", want)
 		}
 	}
@@ -182,28 +187,28 @@ func TestCopiesGoOnUnderTheirOwnNames(t *testing.T) {
 func TestALetterKeepsItsReaders(t *testing.T) {
 	founder, c := found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", marketplace.RoleHost)
-	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RXX", marketplace.RoleLead)
+	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
+	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RXX", core.RoleLead)
 	even(t, founder, host)
 	room := live(t, host, c, 0)
 	even(t, founder, host)
 	even(t, founder, lead)
-	today := marketplace.DateOf(c.now)
-	booking := do(t, lead, marketplace.RequestBooking{
-		Room: room, Arrivals: []marketplace.ID{arrival(t, lead, c, "RXX")}, Dates: marketplace.Range{From: today + 40, To: today + 50},
+	today := core.DateOf(c.now)
+	booking := do(t, lead, bookings.RequestBooking{
+		Room: room, Arrivals: []core.ID{arrival(t, lead, c, "RXX")}, Dates: core.Range{From: today + 40, To: today + 50},
 	}).Began[0]
 	even(t, founder, lead)
 	even(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
-	letter := func(kind string, to ...marketplace.Audience) drafts {
-		return drafts{{Fact: &marketplace.LetterWritten{}, Private: marketplace.Private{Seal: []marketplace.Seal{{
-			Class: marketplace.ClassB, To: to,
-			Fields: map[marketplace.Field]string{
-				marketplace.FieldLetterKind: kind, marketplace.FieldLetterAbout: booking.String(), marketplace.FieldLetterText: "A " + kind,
+	letter := func(kind string, to ...core.Audience) drafts {
+		return drafts{{Fact: &core.LetterWritten{}, Private: core.Private{Seal: []core.Seal{{
+			Class: core.ClassB, To: to,
+			Fields: map[core.Field]string{
+				core.FieldLetterKind: kind, core.FieldLetterAbout: booking.String(), core.FieldLetterText: "A " + kind,
 			},
 		}}}}}
 	}
-	do(t, one, letter("concern", marketplace.Audience{Ring: marketplace.RingLeads, Org: "RA2"}))
+	do(t, one, letter("concern", core.Audience{Ring: core.RingLeads, Org: "RA2"}))
 	do(t, two, pair())
 	everywhere(t, one, two, shared, founder, lead)
 	before := sqlite.EntriesOf(t, one)
@@ -230,12 +235,12 @@ func TestNothingWaitsAfterACopy(t *testing.T) {
 	ctx := context.Background()
 	founder, c := found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
 	for i, s := range []*sqlite.Store{one, two} {
 		c.now = c.now.Add(time.Minute)
-		do(t, s, marketplace.AddHome{LodgerLimit: 1 + i, Address: "1 Mill Lane"})
+		do(t, s, rooms.AddHome{LodgerLimit: 1 + i, Address: "1 Mill Lane"})
 	}
 	c.now = c.now.Add(time.Hour)
 	everywhere(t, one, two, shared, founder)
@@ -264,7 +269,7 @@ func TestNothingWaitsAfterACopy(t *testing.T) {
 func TestANewKeyBeforeTheProof(t *testing.T) {
 	founder, c := found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", marketplace.RoleHost)
+	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
 	live(t, host, c, 0)
 	even(t, founder, host)
@@ -272,7 +277,7 @@ func TestANewKeyBeforeTheProof(t *testing.T) {
 	one, two, shared := twins(t, host, dir, c)
 	for i, s := range []*sqlite.Store{one, two} {
 		c.now = c.now.Add(time.Minute)
-		do(t, s, marketplace.PriceRoom{Room: live(t, s, c, 1), Week: 10000 + marketplace.Pence(i)})
+		do(t, s, rooms.PriceRoom{Room: live(t, s, c, 1), Week: 10000 + core.Pence(i)})
 	}
 	a, b := tailOf(t, one, old, shared), tailOf(t, two, old, shared)
 	for range 2 { // and another after that
@@ -291,12 +296,12 @@ func TestANewKeyBeforeTheProof(t *testing.T) {
 		even(t, founder, one)
 		even(t, founder, two)
 	}
-	rooms, err := founder.Rooms(t.Context(), marketplace.RoomFilter{})
-	if err != nil || len(rooms) != 3 {
-		t.Fatalf("%d rooms (%v)", len(rooms), err)
+	theRooms, err := founder.Rooms(t.Context(), rooms.RoomFilter{})
+	if err != nil || len(theRooms) != 3 {
+		t.Fatalf("%d rooms (%v)", len(theRooms), err)
 	}
-	for _, want := range []marketplace.Pence{10000, 10001} {
-		if !slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Week == want && r.State == marketplace.RoomLive }) {
+	for _, want := range []core.Pence{10000, 10001} {
+		if !slices.ContainsFunc(theRooms, func(r rooms.RoomRow) bool { return r.Week == want && r.State == core.RoomLive }) {
 			t.Errorf("no live room costs %v", want)
 		}
 	}
@@ -326,7 +331,7 @@ func TestTwoNewKeysOffline(t *testing.T) {
 	}{{"nobody met", false}, {"others met", true}} {
 		t.Run(c.name, func(t *testing.T) {
 			founder, at := found(t)
-			host := invite(t, founder, at, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
+			host := invite(t, founder, at, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
 			even(t, founder, host)
 			known := host.Device()
 			reissued(t, host)
@@ -345,8 +350,8 @@ func TestTwoNewKeysOffline(t *testing.T) {
 				t.Fatalf("the key is not let in (%v)", err)
 			}
 			computers, err := founder.Members(ctx)
-			if err != nil || !slices.ContainsFunc(computers, func(m marketplace.MemberRow) bool {
-				return slices.ContainsFunc(m.Devices, func(d marketplace.Device) bool { return d.ID == host.Device() && d.Of == known })
+			if err != nil || !slices.ContainsFunc(computers, func(m query.MemberRow) bool {
+				return slices.ContainsFunc(m.Devices, func(d core.Device) bool { return d.ID == host.Device() && d.Of == known })
 			}) {
 				t.Errorf("it is named by another than the last that is known (%v)", err)
 			}
@@ -354,7 +359,7 @@ func TestTwoNewKeysOffline(t *testing.T) {
 			if digest(t, founder) != digest(t, host) {
 				t.Error("they differ")
 			}
-			do(t, host, marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+			do(t, host, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 		})
 	}
 }
@@ -365,31 +370,31 @@ func TestAStolenKeyGoesOnUnderNoOther(t *testing.T) {
 	ctx := context.Background()
 	founder, c := found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", marketplace.RoleRegistrar)
+	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleRegistrar)
 	even(t, founder, host)
 	lost := host.Device()
 	theirs := &clock{c.now}
 	_, thief, _ := twins(t, host, dir, theirs)
 	c.now = c.now.Add(2 * time.Hour)
-	do(t, founder, marketplace.RevokeDevice{Device: lost, Reason: marketplace.ReasonLost})
+	do(t, founder, members.RevokeDevice{Device: lost, Reason: core.ReasonLost})
 	reissued(t, thief)
-	do(t, thief, marketplace.InvitePerson{Name: "A friend", Org: "RA2", Roles: marketplace.RoleRegistrar})
+	do(t, thief, members.InvitePerson{Name: "A friend", Org: "RA2", Roles: core.RoleRegistrar})
 	even(t, founder, thief)
 	for name, s := range map[string]*sqlite.Store{"founder": founder, "thief": thief} {
 		if got, err := s.Admission(ctx, oplog.DeviceID(thief.Device())); err != nil || got != sqlite.AdmissionRevoked {
 			t.Errorf("at the %s the thief's new key stands at %v (%v)", name, got, err)
 		}
 		members, err := s.Members(ctx)
-		if err != nil || slices.ContainsFunc(members, func(m marketplace.MemberRow) bool { return m.Name == "A friend" }) {
+		if err != nil || slices.ContainsFunc(members, func(m query.MemberRow) bool { return m.Name == "A friend" }) {
 			t.Errorf("at the %s the thief invited a friend (%v)", name, err)
 		}
 	}
 	if digest(t, founder) != digest(t, thief) {
 		t.Error("they differ")
 	}
-	do(t, founder, marketplace.ChooseInvitee{Device: thief.Device()}) // it was no thief
+	do(t, founder, members.ChooseInvitee{Device: thief.Device()}) // it was no thief
 	even(t, founder, thief)
-	if _, err := thief.Do(ctx, marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}); err != nil {
+	if _, err := thief.Do(ctx, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}); err != nil {
 		t.Errorf("upheld, it may not write: %v", err)
 	}
 }
@@ -399,24 +404,24 @@ func TestAStolenKeyGoesOnUnderNoOther(t *testing.T) {
 func TestRenewKeepsTheOffers(t *testing.T) {
 	ctx := context.Background()
 	s, c := found(t)
-	offer := do(t, s, marketplace.MakeOffer{Facts: marketplace.OfferFacts{Kind: marketplace.OfferBuddy, Capacity: 2}}).Began[0]
-	ask := func() marketplace.ID {
-		return do(t, s, marketplace.AskVolunteer{Offer: offer, Arrival: arrival(t, s, c, "RA2")}).Began[0]
+	offer := do(t, s, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 2}}).Began[0]
+	ask := func() core.ID {
+		return do(t, s, volunteers.AskVolunteer{Offer: offer, Arrival: arrival(t, s, c, "RA2")}).Began[0]
 	}
-	do(t, s, marketplace.AnswerPairing{Pairing: ask(), Accept: true})
+	do(t, s, volunteers.AnswerPairing{Pairing: ask(), Accept: true})
 	for range 2 {
 		done := reissued(t, s)
 		expect.Equal(t, done.Offers, 1)
 		expect.Equal(t, done.Rooms, 0)
 	}
 	second := ask()
-	do(t, s, marketplace.AnswerPairing{Pairing: second, Accept: true})
+	do(t, s, volunteers.AnswerPairing{Pairing: second, Accept: true})
 	d, err := s.OfferDetail(ctx, offer)
 	expect.NoError(t, err)
 	expect.Equal(t, d.Epoch, 3)
 	expect.Equal(t, d.KeptBy.Here, true)
 	expect.Equal(t, d.Taken, 2)
-	expect.Equal(t, d.State, marketplace.OfferFull)
+	expect.Equal(t, d.State, core.OfferFull)
 	r, err := s.Verify(ctx, nil)
 	expect.NoError(t, err)
 	expect.Len(t, r.Problems, 0)
@@ -428,18 +433,18 @@ func TestCopiesKeepAnOffer(t *testing.T) {
 	ctx := context.Background()
 	founder, c := found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", marketplace.RoleVolunteer)
+	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleVolunteer)
 	even(t, founder, host)
-	offer := do(t, host, marketplace.MakeOffer{Facts: marketplace.OfferFacts{Kind: marketplace.OfferBuddy, Capacity: 1}}).Began[0]
+	offer := do(t, host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}}).Began[0]
 	even(t, founder, host)
-	var asked []marketplace.ID
+	var asked []core.ID
 	for range 2 {
-		asked = append(asked, do(t, founder, marketplace.AskVolunteer{Offer: offer, Arrival: arrival(t, founder, c, "RA2")}).Began[0])
+		asked = append(asked, do(t, founder, volunteers.AskVolunteer{Offer: offer, Arrival: arrival(t, founder, c, "RA2")}).Began[0])
 	}
 	even(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
-	do(t, one, marketplace.AnswerPairing{Pairing: asked[0], Accept: true})
-	do(t, two, marketplace.AnswerPairing{Pairing: asked[1], Accept: true})
+	do(t, one, volunteers.AnswerPairing{Pairing: asked[0], Accept: true})
+	do(t, two, volunteers.AnswerPairing{Pairing: asked[1], Accept: true})
 	everywhere(t, one, two, shared, founder, one, two)
 	for _, s := range []*sqlite.Store{one, two} {
 		done := reissued(t, s)
@@ -453,12 +458,12 @@ func TestCopiesKeepAnOffer(t *testing.T) {
 	}
 	even(t, founder, one)
 
-	states := map[marketplace.PairingState]int{}
+	states := map[core.PairingState]int{}
 	d, err := founder.OfferDetail(ctx, offer)
 	for _, p := range d.Pairings {
 		states[p.State]++
 	}
-	if err != nil || states[marketplace.PairingAccepted] != 1 || states[marketplace.PairingDeclined] != 1 || d.Taken != 1 {
+	if err != nil || states[core.PairingAccepted] != 1 || states[core.PairingDeclined] != 1 || d.Taken != 1 {
 		t.Errorf("they stand at %v (%v)", states, err)
 	}
 	for _, s := range []*sqlite.Store{one, two} {
@@ -473,14 +478,14 @@ func TestRenewKeepsTheCalendars(t *testing.T) {
 	ctx := context.Background()
 	s, c := found(t)
 	room := live(t, s, c, 0)
-	id := do(t, s, marketplace.RequestBooking{
-		Room: room, Arrivals: []marketplace.ID{arrival(t, s, c, "RA2")}, Dates: marketplace.Range{From: marketplace.DateOf(c.now) + 40, To: marketplace.DateOf(c.now) + 50},
+	id := do(t, s, bookings.RequestBooking{
+		Room: room, Arrivals: []core.ID{arrival(t, s, c, "RA2")}, Dates: core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50},
 	}).Began[0]
 	done := reissued(t, s)
 	expect.Equal(t, done.Rooms, 1)
 	expect.Equal(t, done.Entries, 0)
-	do(t, s, marketplace.AcceptBooking{Booking: id})
-	if d, err := s.BookingDetail(ctx, id); err != nil || d.Fold.State != marketplace.StateAccepted || !d.KeptHere {
+	do(t, s, bookings.AcceptBooking{Booking: id})
+	if d, err := s.BookingDetail(ctx, id); err != nil || d.Fold.State != core.StateAccepted || !d.KeptHere {
 		t.Errorf("accepted it is %v (%v)", d.Fold.State, err)
 	}
 }
@@ -489,19 +494,19 @@ func TestRenewKeepsTheCalendars(t *testing.T) {
 // lost keeper promised has not come: it goes along, and waits on.
 func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 	founder, c := found(t)
-	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
-	node := invite(t, founder, c, t.TempDir(), "The node", "RA2", marketplace.RoleLead)
+	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
+	node := invite(t, founder, c, t.TempDir(), "The node", "RA2", core.RoleLead)
 	even(t, founder, host)
 	even(t, founder, node)
 	room := live(t, host, c, 0)
-	dates := marketplace.Range{From: marketplace.DateOf(c.now) + 40, To: marketplace.DateOf(c.now) + 50}
+	dates := core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50}
 	even(t, founder, host)
 	even(t, founder, node)
-	asked := do(t, founder, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+	asked := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
 	even(t, founder, host)
-	do(t, host, marketplace.AcceptBooking{Booking: asked})
+	do(t, host, bookings.AcceptBooking{Booking: asked})
 	even(t, founder, host)
-	do(t, founder, marketplace.TakeKeeper{Room: room, To: node.Device()})
+	do(t, founder, rooms.TakeKeeper{Room: room, To: node.Device()})
 	length := ownLength(t, founder)
 	for from := uint64(1); from <= length; {
 		run, err := runFrom(t.Context(), founder, oplog.DeviceID(founder.Device()), from)
@@ -523,7 +528,7 @@ func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 	even(t, founder, host)
 	for name, s := range map[string]*sqlite.Store{"founder": founder, "host": host, "node": node} {
 		b, err := s.BookingDetail(t.Context(), asked)
-		if err != nil || b.State != marketplace.StateAccepted || b.Fold.Held != dates || b.KeptHere != (s == node) {
+		if err != nil || b.State != core.StateAccepted || b.Fold.Held != dates || b.KeptHere != (s == node) {
 			t.Errorf("at the %s it is %v, holding %v, kept here %v (%v)", name, b.State, b.Fold.Held, b.KeptHere, err)
 		}
 	}

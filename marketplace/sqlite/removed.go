@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -28,7 +28,7 @@ func (s *Store) NoteRemoved(ctx context.Context, by oplog.DeviceID, refused bool
 		if notice, err = removalNoticeFor(ctx, a, a.sys, a.self); notice.By == nil {
 			notice.Device = a.self
 		}
-		news = refused != slices.Contains(notice.By, [32]byte(by)) && admissionOf(a.sys, marketplace.DeviceID(by)) == AdmissionMember
+		news = refused != slices.Contains(notice.By, [32]byte(by)) && admissionOf(a.sys, core.DeviceID(by)) == AdmissionMember
 		return err
 	})
 	if err != nil || !news {
@@ -42,13 +42,13 @@ func (s *Store) NoteRemoved(ctx context.Context, by oplog.DeviceID, refused bool
 		return t.writeNote(ctx, settingRemoved, notice)
 	})
 	if err == nil {
-		s.watch.notifyLocal(marketplace.Change{})
+		s.watch.notifyLocal(core.Change{})
 	}
 	return err
 }
 
 // removalNoticeFor returns the notice about a device or a predecessor, since a new key made here changes nothing.
-func removalNoticeFor(ctx context.Context, q querier, sys *marketplace.System, self marketplace.DeviceID) (removalNotice, error) {
+func removalNoticeFor(ctx context.Context, q querier, sys *core.System, self core.DeviceID) (removalNotice, error) {
 	note, err := readNote[removalNotice](ctx, q, settingRemoved)
 	if len(note.What.By) == 0 {
 		return removalNotice{}, err
@@ -62,7 +62,7 @@ func removalNoticeFor(ctx context.Context, q querier, sys *marketplace.System, s
 }
 
 // isRemoved reports whether this computer knows that it has been removed, and has not been admitted again since.
-func isRemoved(ctx context.Context, q querier, sys *marketplace.System, self marketplace.DeviceID) (bool, error) {
+func isRemoved(ctx context.Context, q querier, sys *core.System, self core.DeviceID) (bool, error) {
 	if self.IsZero() {
 		return false, nil
 	}

@@ -7,20 +7,25 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
-func readsToday(t *testing.T, s *sqlite.Store, kind marketplace.TaskKind, want int) []marketplace.Task {
+func readsToday(t *testing.T, s *sqlite.Store, kind core.TaskKind, want int) []command.Task {
 	t.Helper()
 	today, err := s.Today(t.Context())
-	of := slices.DeleteFunc(today.Tasks, func(task marketplace.Task) bool { return task.Kind != kind })
+	of := slices.DeleteFunc(today.Tasks, func(task command.Task) bool { return task.Kind != kind })
 	expect.NoError(t, err, kind)
 	expect.Len(t, of, want, kind)
 	return of
 }
 
-func personAt(t *testing.T, s *sqlite.Store) marketplace.ID {
+func personAt(t *testing.T, s *sqlite.Store) core.ID {
 	t.Helper()
 	me, err := s.Me(t.Context())
 	if err != nil {
@@ -29,7 +34,7 @@ func personAt(t *testing.T, s *sqlite.Store) marketplace.ID {
 	return me.Person
 }
 
-func inviteBack(t *testing.T, by, s *sqlite.Store, who marketplace.InvitePerson) {
+func inviteBack(t *testing.T, by, s *sqlite.Store, who members.InvitePerson) {
 	t.Helper()
 	i, err := by.Invite(t.Context(), who)
 	if err == nil {
@@ -44,49 +49,49 @@ func inviteBack(t *testing.T, by, s *sqlite.Store, who marketplace.InvitePerson)
 func TestASecondRegistrarIsAskedForAndCanActAtOnce(t *testing.T) {
 	founder, c := found(t)
 	slow := &clock{now: c.now}
-	second := invite(t, founder, slow, t.TempDir(), "Reg Second", "RA2", marketplace.RoleLead)
+	second := invite(t, founder, slow, t.TempDir(), "Reg Second", "RA2", core.RoleLead)
 	even(t, founder, second)
-	if err := founder.NoteClock(t.Context(), marketplace.ClockOff{}); err != nil { // it has been connected
+	if err := founder.NoteClock(t.Context(), query.ClockOff{}); err != nil { // it has been connected
 		t.Fatal(err)
 	}
-	readsToday(t, founder, marketplace.TaskSecondRegistrar, 1)
+	readsToday(t, founder, query.TaskSecondRegistrar, 1)
 	c.now = c.now.Add(time.Hour)
-	do(t, founder, marketplace.ChangeRoles{Person: personAt(t, second), Org: "RA2", Roles: marketplace.RoleRegistrar})
-	readsToday(t, founder, marketplace.TaskSecondRegistrar, 0)
+	do(t, founder, members.ChangeRoles{Person: personAt(t, second), Org: "RA2", Roles: core.RoleRegistrar})
+	readsToday(t, founder, query.TaskSecondRegistrar, 0)
 	even(t, founder, second)
-	do(t, second, marketplace.InvitePerson{Name: "Hal Host", Org: "RA2", Roles: marketplace.RoleHost})
+	do(t, second, members.InvitePerson{Name: "Hal Host", Org: "RA2", Roles: core.RoleHost})
 }
 
 func TestWhatALostRegistrarDidIsDoneAgain(t *testing.T) {
 	founder, c := found(t)
-	lost := invite(t, founder, c, t.TempDir(), "Reg Lost", "RA2", marketplace.RoleRegistrar)
-	witness := invite(t, founder, c, t.TempDir(), "Wit Ness", "RA2", marketplace.RoleHost)
-	leaver := invite(t, founder, c, t.TempDir(), "Lee Ver", "RA2", marketplace.RoleHost)
+	lost := invite(t, founder, c, t.TempDir(), "Reg Lost", "RA2", core.RoleRegistrar)
+	witness := invite(t, founder, c, t.TempDir(), "Wit Ness", "RA2", core.RoleHost)
+	leaver := invite(t, founder, c, t.TempDir(), "Lee Ver", "RA2", core.RoleHost)
 	evenAll(t, founder, lost, witness, leaver)
 	c.now = c.now.Add(time.Hour)
-	lead := invite(t, lost, c, t.TempDir(), "Lea Lead", "RA2", marketplace.RoleLead|marketplace.RoleHost)
+	lead := invite(t, lost, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead|core.RoleHost)
 	even(t, lost, lead)
 	arrival(t, lead, c, "RA2")
-	do(t, lead, marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
-	do(t, lost, marketplace.ChangeRoles{Person: personAt(t, witness), Org: "RA2", Roles: marketplace.RoleVolunteer})
-	do(t, lost, marketplace.RevokeDevice{Device: leaver.Device()})
+	do(t, lead, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+	do(t, lost, members.ChangeRoles{Person: personAt(t, witness), Org: "RA2", Roles: core.RoleVolunteer})
+	do(t, lost, members.RevokeDevice{Device: leaver.Device()})
 	evenAll(t, lost, lead, witness)
 	c.now = c.now.Add(time.Hour)
-	do(t, founder, marketplace.RevokeDevice{Device: lost.Device(), Reason: marketplace.ReasonLost})
+	do(t, founder, members.RevokeDevice{Device: lost.Device(), Reason: core.ReasonLost})
 	even(t, founder, witness)
 
-	readsToday(t, founder, marketplace.TaskLeftOut, 1)
-	for _, task := range readsToday(t, founder, marketplace.TaskDoAgain, 3) {
-		if who, ok := task.Ways()[0].Do.(marketplace.InvitePerson); ok {
+	readsToday(t, founder, query.TaskLeftOut, 1)
+	for _, task := range readsToday(t, founder, query.TaskDoAgain, 3) {
+		if who, ok := task.Ways()[0].Do.(members.InvitePerson); ok {
 			inviteBack(t, founder, lead, who)
 		} else {
 			do(t, founder, task.Ways()[0].Do)
 		}
 	}
-	readsToday(t, founder, marketplace.TaskDoAgain, 0)
-	readsToday(t, founder, marketplace.TaskLeftOut, 0)
-	readsToday(t, lead, marketplace.TaskWrittenAgain, 0) // nothing was left
-	rows, err := founder.Arrivals(t.Context(), marketplace.ArrivalFilter{})
+	readsToday(t, founder, query.TaskDoAgain, 0)
+	readsToday(t, founder, query.TaskLeftOut, 0)
+	readsToday(t, lead, query.TaskWrittenAgain, 0) // nothing was left
+	rows, err := founder.Arrivals(t.Context(), guests.ArrivalFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, rows, 1)
 	expect.NotEqual(t, rows[0].Name, rows[0].Alias)
@@ -94,12 +99,12 @@ func TestWhatALostRegistrarDidIsDoneAgain(t *testing.T) {
 
 func TestALostComputerThatIsFoundBringsItsWork(t *testing.T) {
 	founder, c := found(t)
-	lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", marketplace.RoleLead)
+	lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
 	even(t, founder, lead)
 	arrival(t, lead, c, "RA2")
-	do(t, founder, marketplace.RevokeDevice{Device: lead.Device(), Reason: marketplace.ReasonLost})
+	do(t, founder, members.RevokeDevice{Device: lead.Device(), Reason: core.ReasonLost})
 	c.now = c.now.Add(time.Hour)
-	inviteBack(t, founder, lead, marketplace.InvitePerson{Person: personAt(t, lead), Found: true})
+	inviteBack(t, founder, lead, members.InvitePerson{Person: personAt(t, lead), Found: true})
 	if n := countArrivals(t, founder); n != 1 {
 		t.Errorf("%d newcomers are there", n)
 	}
@@ -107,15 +112,15 @@ func TestALostComputerThatIsFoundBringsItsWork(t *testing.T) {
 
 func TestTheRecoveryFileUndoesAThief(t *testing.T) {
 	founder, c := found(t)
-	stolen := invite(t, founder, c, t.TempDir(), "Reg Stolen", "RA2", marketplace.RoleRegistrar)
-	other := invite(t, founder, c, t.TempDir(), "Co Ordinator", "RA2", marketplace.RoleCoordinator)
+	stolen := invite(t, founder, c, t.TempDir(), "Reg Stolen", "RA2", core.RoleRegistrar)
+	other := invite(t, founder, c, t.TempDir(), "Co Ordinator", "RA2", core.RoleCoordinator)
 	evenAll(t, founder, stolen, other)
-	since := marketplace.InstantOf(c.now)
+	since := core.InstantOf(c.now)
 	c.now = c.now.Add(time.Hour)
-	do(t, stolen, marketplace.RevokeDevice{Device: founder.Device()})
+	do(t, stolen, members.RevokeDevice{Device: founder.Device()})
 	even(t, stolen, other)
-	readsToday(t, other, marketplace.TaskRegistrarRemoved, 1)
-	do(t, stolen, marketplace.RevokeDevice{Device: other.Device()})
+	readsToday(t, other, query.TaskRegistrarRemoved, 1)
+	do(t, stolen, members.RevokeDevice{Device: other.Device()})
 	even(t, stolen, other)
 	if err := other.RecoverFrom(t.Context(), filepath.Join(founder.Dir(), sqlite.RecoveryName), "", stolen.Device(), since); err != nil {
 		t.Fatal(err)
@@ -127,12 +132,12 @@ func TestTheRecoveryFileUndoesAThief(t *testing.T) {
 			t.Errorf("%s stands as %d, not %d (%v)", s.Device(), got, want, err)
 		}
 	}
-	readsToday(t, founder, marketplace.TaskDoAgain, 0) // nothing of the thief's is offered
+	readsToday(t, founder, query.TaskDoAgain, 0) // nothing of the thief's is offered
 }
 
 func TestWhatAForkCutIsOfferedUntilItIsWrittenAgain(t *testing.T) {
 	for _, by := range []string{"the copy", "a lead", "nobody"} {
-		founder, one, _, c, proof := copiedAs(t, marketplace.RoleLead|marketplace.RoleHost)
+		founder, one, _, c, proof := copiedAs(t, core.RoleLead|core.RoleHost)
 		arrival(t, one, c, "RA2")
 		even(t, founder, one)
 		want := countArrivals(t, founder)
@@ -141,23 +146,23 @@ func TestWhatAForkCutIsOfferedUntilItIsWrittenAgain(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		readsToday(t, founder, marketplace.TaskWriteAgain, 0)
+		readsToday(t, founder, query.TaskWriteAgain, 0)
 		c.now = c.now.Add(25 * time.Hour)
-		task := readsToday(t, founder, marketplace.TaskWriteAgain, 1)[0]
+		task := readsToday(t, founder, query.TaskWriteAgain, 1)[0]
 		switch by {
 		case "a lead":
 			do(t, founder, task.Ways()[0].Do)
 			even(t, founder, one)
 		case "nobody":
 			c.runOn(t, 61, founder)
-			readsToday(t, founder, marketplace.TaskWriteAgain, 0)
+			readsToday(t, founder, query.TaskWriteAgain, 0)
 			continue
 		}
 		if _, err := one.Reissue(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		even(t, founder, one)
-		readsToday(t, founder, marketplace.TaskWriteAgain, 0)
+		readsToday(t, founder, query.TaskWriteAgain, 0)
 		if n := countArrivals(t, founder); n != want {
 			t.Errorf("written again by %s, there are %d newcomers, not %d", by, n, want)
 		}

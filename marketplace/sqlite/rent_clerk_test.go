@@ -14,8 +14,10 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
 )
@@ -54,7 +56,7 @@ func TestMergingHostsDoesNotDeductADebt(t *testing.T) {
 	c.send(c.month(c.began))
 	c.payFile(c.month(c.began), false)
 	c.clock.runOn(t, 9, c.store)
-	do(t, c.store, payment.Set{Booking: c.stays[0].id, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	do(t, c.store, payment.Set{Booking: c.stays[0].id, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	c.send(c.month(c.today()))
 	c.payFile(c.month(c.today()), false)
 	do(t, c.store, membermerge.Merge{Keep: c.hosts[1], Duplicate: c.hosts[0]})
@@ -68,11 +70,11 @@ func TestAnUnpaidHostIsNotAskedForMoneyBack(t *testing.T) {
 	do(t, c.store, c.month(c.began).MarkPaidExcept(c.today(), nil, rentpaid.Payee{ID: c.hosts[0]}))
 	c.clock.runOn(t, 30, c.store) // in the same month, the 2 amounts would cancel out
 	for _, stay := range c.stays[:2] {
-		do(t, c.store, payment.Set{Booking: stay.id, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+		do(t, c.store, payment.Set{Booking: stay.id, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	}
 	expect.Equal(t, c.read(c.month(c.today()), "To recover")[rentpaid.Reference(c.hosts[0])], 0)
 	c.sendAsVersion7()
-	for _, day := range []m.Date{c.began, c.today()} {
+	for _, day := range []core.Date{c.began, c.today()} {
 		file := rentFile(t, sure(c.month(day).Copy()))
 		expect.Contains(t, file, "Nora Field is still owed rent for "+c.month(c.began).Name())
 		expect.Equal(t, strings.Contains(file, "Omar Hill is still owed"), false)
@@ -80,13 +82,13 @@ func TestAnUnpaidHostIsNotAskedForMoneyBack(t *testing.T) {
 }
 
 // byReference is an amount for each payee reference.
-type byReference map[string]m.Pence
+type byReference map[string]core.Pence
 
 type clerk struct {
 	*rentHistory
-	hosts  []m.ID
-	tray   map[m.Date]byReference // each month's current file, until it is paid
-	latest map[m.Date]byReference // the payments that can still bounce
+	hosts  []core.ID
+	tray   map[core.Date]byReference // each month's current file, until it is paid
+	latest map[core.Date]byReference // the payments that can still bounce
 	bank   byReference
 
 	invoiced map[hostMonth]bool // debts that must not be deducted
@@ -94,12 +96,12 @@ type clerk struct {
 
 type hostMonth struct {
 	host  string
-	month m.Date
+	month core.Date
 }
 
 func clerkOf(h *rentHistory) *clerk {
 	return &clerk{
-		rentHistory: h, tray: map[m.Date]byReference{}, latest: map[m.Date]byReference{}, bank: byReference{}, invoiced: map[hostMonth]bool{},
+		rentHistory: h, tray: map[core.Date]byReference{}, latest: map[core.Date]byReference{}, bank: byReference{}, invoiced: map[hostMonth]bool{},
 	}
 }
 
@@ -107,7 +109,7 @@ func clerkOf(h *rentHistory) *clerk {
 func (c *clerk) colleagueAt(org string) *clerk {
 	other := clerkOf(&rentHistory{t: c.t, random: c.random, store: c.store, clock: c.clock, began: c.began, org: org})
 	other.hosts = c.hosts
-	do(c.t, c.store, payment.SetDefault{Org: org, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	do(c.t, c.store, payment.SetDefault{Org: org, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 	other.bookAny()
 	return other
 }
@@ -115,17 +117,17 @@ func (c *clerk) colleagueAt(org string) *clerk {
 func newClerk(t *testing.T, seed uint64) *clerk {
 	c := clerkOf(newRentHistory(t, seed))
 	for _, name := range []string{"Nora Field", "Omar Hill", "Pia Lane"} {
-		host := m.PersonOf(do(t, c.store, m.InvitePerson{Name: name, Org: "RA2", Roles: m.RoleHost}).Refs[0])
+		host := core.PersonOf(do(t, c.store, members.InvitePerson{Name: name, Org: "RA2", Roles: core.RoleHost}).Refs[0])
 		c.hosts = append(c.hosts, host)
 		c.bookWith(host)
 	}
 	return c
 }
 
-func (c *clerk) anyHost() m.ID { return c.hosts[c.random.IntN(len(c.hosts))] }
-func (c *clerk) bookAny()      { c.bookWith(c.anyHost()) }
+func (c *clerk) anyHost() core.ID { return c.hosts[c.random.IntN(len(c.hosts))] }
+func (c *clerk) bookAny()         { c.bookWith(c.anyHost()) }
 
-func (c *clerk) month(day m.Date) *payment.Month {
+func (c *clerk) month(day core.Date) *payment.Month {
 	return sure(payment.ReadMonth(c.t.Context(), c.store, c.org, day, c.today()))
 }
 
@@ -146,9 +148,9 @@ func (c *clerk) notes(month *payment.Month, host string) string {
 }
 
 // penceIn returns the first amount in some words, or zero.
-func penceIn(words string) m.Pence {
+func penceIn(words string) core.Pence {
 	amount := regexp.MustCompile(`-?[\d,]+\.\d\d`).FindString(words)
-	return m.Pence(sure(strconv.ParseUint("0"+strings.NewReplacer(",", "", ".", "").Replace(amount), 10, 32)))
+	return core.Pence(sure(strconv.ParseUint("0"+strings.NewReplacer(",", "", ".", "").Replace(amount), 10, 32)))
 }
 
 // read adds up a column.
@@ -159,7 +161,7 @@ func (c *clerk) read(month *payment.Month, column string) byReference {
 			sums[host] += penceIn(cell)
 		}
 	}
-	maps.DeleteFunc(sums, func(_ string, sum m.Pence) bool { return sum == 0 })
+	maps.DeleteFunc(sums, func(_ string, sum core.Pence) bool { return sum == 0 })
 	return sums
 }
 
@@ -180,7 +182,7 @@ func (c *clerk) send(month *payment.Month) {
 // lowers reports whether a list's new rows lower any rent that another list has still to pay to a host.
 func lowers(list payment.List, other *payment.Month, host string) bool {
 	return slices.ContainsFunc(sure(other.Copy()).Stays(), func(s rentpaid.Stay) bool {
-		var change m.Pence
+		var change core.Pence
 		for _, r := range list.Rows[len(list.Rows)-list.New:] {
 			if r.Booking == s.Booking && startOfMonth(r.From) == s.Month {
 				change += r.Owed
@@ -299,9 +301,9 @@ func (c *clerk) bounce() {
 	}
 }
 
-func (c *clerk) tasks() []m.Task {
+func (c *clerk) tasks() []command.Task {
 	all := sure(c.store.Agenda(c.t.Context(), today.Query{Every: true, Limit: 500})).Tasks
-	return slices.DeleteFunc(all, func(t m.Task) bool {
+	return slices.DeleteFunc(all, func(t command.Task) bool {
 		return today.KindOf(t.Kind).Topic != today.TopicPayments || strings.HasPrefix(t.Detail, "This is for") == (c.org == "RA2")
 	})
 }
@@ -316,9 +318,9 @@ func (c *clerk) chase() {
 }
 
 // follow reports whether it did a task. It leaves a month whose file is waiting to be paid.
-func (c *clerk) follow(task m.Task) bool {
+func (c *clerk) follow(task command.Task) bool {
 	host, invoiced := regexp.MustCompile(`H-\w+`).FindString(task.Detail), false
-	var months []m.Date
+	var months []core.Date
 	for first := startOfMonth(c.began); first <= c.today(); first = startOfMonth(first + 31) {
 		if strings.Contains(task.Title+task.Detail, first.Time().Format("January 2006")) {
 			months = append(months, first)
@@ -326,7 +328,7 @@ func (c *clerk) follow(task m.Task) bool {
 		}
 	}
 	switch {
-	case host == "" || slices.ContainsFunc(months, func(first m.Date) bool { return len(c.tray[first]) > 0 }):
+	case host == "" || slices.ContainsFunc(months, func(first core.Date) bool { return len(c.tray[first]) > 0 }):
 		return false
 	case strings.HasPrefix(task.Title, "Export"):
 		month := c.month(months[0])
@@ -352,7 +354,7 @@ func (c *clerk) follow(task m.Task) bool {
 }
 
 // settle pays or collects one host's amount, from a copy of the list.
-func (c *clerk) settle(first m.Date, host string) {
+func (c *clerk) settle(first core.Date, host string) {
 	month := c.month(first)
 	expect.Equal(c.t, lowers(month.List, month, host), false, "held rent is paid after it was lowered")
 	c.bank[host] += c.read(sure(month.Copy()), "To pay")[host] - c.read(sure(month.Copy()), "To recover")[host]
@@ -377,7 +379,7 @@ func (c *clerk) finish() {
 	extra := maps.Clone(c.bank)
 	for _, s := range c.stays {
 		if !s.guestPays {
-			extra[rentpaid.Reference(s.host)] -= nightly * m.Pence(s.nights.Nights())
+			extra[rentpaid.Reference(s.host)] -= nightly * core.Pence(s.nights.Nights())
 		}
 	}
 	for host, pence := range extra {

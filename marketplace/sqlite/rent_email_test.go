@@ -8,9 +8,12 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -21,40 +24,40 @@ func newRentBag(t *testing.T) *postbag {
 	b.booking = b.confirm(b.room, b.guest)
 	b.post("confirmed", payment.Set{Booking: b.booking, Deposit: 150_00})
 	b.at(0, 15)
-	b.do(b.lead, m.MarkArrived{Booking: b.booking})
+	b.do(b.lead, bookings.MarkArrived{Booking: b.booking})
 	b.at(26, 9)
 	return b
 }
 
-func (b *postbag) confirm(room, guest m.ID) m.ID {
-	id := b.do(b.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: b.dates})
-	b.do(b.lead, m.AcceptBooking{Booking: id, Via: m.ViaPhone})
-	b.do(b.lead, m.ConfirmBooking{Booking: id})
+func (b *postbag) confirm(room, guest core.ID) core.ID {
+	id := b.do(b.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: b.dates})
+	b.do(b.lead, bookings.AcceptBooking{Booking: id, Via: core.ViaPhone})
+	b.do(b.lead, bookings.ConfirmBooking{Booking: id})
 	return id
 }
 
 // lodgeNextTo has a second guest stay for the same nights, in the room of some member.
-func (b *postbag) lodgeNextTo(host m.ID) m.ID {
+func (b *postbag) lodgeNextTo(host core.ID) core.ID {
 	listing := room()
-	listing.Facts.Home = b.do(b.lead, m.AddHome{For: host, LodgerLimit: 2, Address: "9 Other Road"})
-	checked := m.DateOf(b.c.now) - 5
-	listing.Safety = m.RoomSafety{VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: checked, COAlarm: checked, Electrical: checked}
+	listing.Facts.Home = b.do(b.lead, rooms.AddHome{For: host, LodgerLimit: 2, Address: "9 Other Road"})
+	checked := core.DateOf(b.c.now) - 5
+	listing.Safety = rooms.RoomSafety{VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: checked, COAlarm: checked, Electrical: checked}
 	listing.For, listing.Week, listing.Live, listing.Words.Title = host, 70_00, true, "Loft"
-	stay := m.NoteStay{Room: b.do(b.lead, listing), Arrivals: []m.ID{b.expect("Bina", b.dates.From)}}
-	stay.Nights = m.Range{From: b.dates.From, To: b.dates.From + 10}
+	stay := bookings.NoteStay{Room: b.do(b.lead, listing), Arrivals: []core.ID{b.expect("Bina", b.dates.From)}}
+	stay.Nights = core.Range{From: b.dates.From, To: b.dates.From + 10}
 	return b.do(b.lead, stay)
 }
 
-func (b *postbag) month(s *sqlite.Store, day m.Date) *payment.Month {
-	return sure(payment.ReadMonth(b.t.Context(), s, "RA2", day, m.DateOf(b.c.now)))
+func (b *postbag) month(s *sqlite.Store, day core.Date) *payment.Month {
+	return sure(payment.ReadMonth(b.t.Context(), s, "RA2", day, core.DateOf(b.c.now)))
 }
 
-func (b *postbag) exportRent(day m.Date) []thanks.RentEmail {
+func (b *postbag) exportRent(day core.Date) []thanks.RentEmail {
 	b.do(b.lead, b.month(b.lead, day).List)
 	return b.rentEmails(day)
 }
 
-func (b *postbag) rentEmails(day m.Date) []thanks.RentEmail {
+func (b *postbag) rentEmails(day core.Date) []thanks.RentEmail {
 	return sure(thanks.Rent(b.t.Context(), b.lead, b.month(b.lead, day)))
 }
 
@@ -76,7 +79,7 @@ func (b *postbag) replyTo(d notice.Draft, words string) string {
 func TestARentEmailFollowsTheRecordedList(t *testing.T) {
 	b := newRentBag(t)
 	_, err := thanks.Rent(t.Context(), b.lead, b.month(b.lead, b.dates.From))
-	expect.Contains(t, m.Sentence(err), "December 2026 has not been exported")
+	expect.Contains(t, core.Sentence(err), "December 2026 has not been exported")
 
 	d := b.exportRent(b.dates.From)[0].Draft
 	b.checkRentEmail(d, "asked finance to pay you £375.", "Guest: Anjali Thomas", "For: 25 nights, 7 to 31 December", "Leaves: Monday 4 January",
@@ -85,19 +88,19 @@ func TestARentEmailFollowsTheRecordedList(t *testing.T) {
 	expect.AtLeast(t, 80, posted{text: d.Body}.words())
 	t.Log(posted{text: d.Body}.words(), "words:", d.Body)
 
-	b.do(b.lead, b.month(b.lead, b.dates.From).MarkPaid(m.DateOf(b.c.now)))
-	b.do(b.lead, m.SetMailDomains{Domains: "nhs.net"})
+	b.do(b.lead, b.month(b.lead, b.dates.From).MarkPaid(core.DateOf(b.c.now)))
+	b.do(b.lead, members.SetMailDomains{Domains: "nhs.net"})
 	d = b.rentEmails(b.dates.From)[0].Draft
 	b.checkRentEmail(d, "Finance has paid you £375.")
 	expect.Contains(t, d.Subject, "[secure]")
 
-	b.do(b.lead, m.MarkLeft{Booking: b.booking, On: b.dates.From + 5})
+	b.do(b.lead, bookings.MarkLeft{Booking: b.booking, On: b.dates.From + 5})
 	b.at(60, 9)
 	january := b.exportRent(b.dates.To)[0]
 	expect.Equal(t, january.Draft, notice.Draft{})
 	expect.Contains(t, january.LeftOut, "not been told")
 	call := notice.CallSheet(sure(b.lead.Notices(t.Context(), b.booking)))[0]
-	expect.Contains(t, call.Draft(m.InstantOf(b.c.now)).Body, "£150 deposit, please return it")
+	expect.Contains(t, call.Draft(core.InstantOf(b.c.now)).Body, "£150 deposit, please return it")
 	b.postDraft("left", call)
 	b.checkRentEmail(b.rentEmails(b.dates.To)[0].Draft, "£300 is due back", "Adjustment: £300 less for 20 nights in December",
 		"Stay ended: Saturday 12 December", "£150, to return to your guest")
@@ -107,8 +110,8 @@ func TestARentEmailFollowsTheRecordedList(t *testing.T) {
 func TestARentEmailGivesNoLeavingDateForAGuestWhoNeverCame(t *testing.T) {
 	b := newRentBag(t)
 	b.exportRent(b.dates.From)
-	b.do(b.lead, m.UndoArrival{Booking: b.booking})
-	b.do(b.lead, m.MarkNoShow{Booking: b.booking})
+	b.do(b.lead, bookings.UndoArrival{Booking: b.booking})
+	b.do(b.lead, bookings.MarkNoShow{Booking: b.booking})
 	b.at(60, 9)
 	d := b.exportRent(b.dates.To)[0].Draft
 	b.checkRentEmail(d, "£150, to return to your guest")
@@ -136,7 +139,7 @@ func TestAReplyPutsEachOfItsStaysInDoubtWithOneTask(t *testing.T) {
 
 func TestAYesToARentEmailDoesNotAnswerAnOpenChange(t *testing.T) {
 	b := newRentBag(t)
-	b.post("extension", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Dates: m.Range{From: b.dates.From, To: b.dates.To + 7}})
+	b.post("extension", bookings.ProposeChange{Booking: b.booking, Side: core.SideGuest, Dates: core.Range{From: b.dates.From, To: b.dates.To + 7}})
 	d := b.exportRent(b.dates.From)[0].Draft
 	expect.Contains(t, d.Body, "Leaves: Monday 4 January")
 	expect.Contains(t, b.replyTo(d, "Yes"), "does not answer an open request")
@@ -149,9 +152,9 @@ func TestAYesToARentEmailDoesNotAnswerAnOpenChange(t *testing.T) {
 func TestWhoGetsNoRentEmail(t *testing.T) {
 	for want, upset := range map[string]func(*postbag){
 		"have been stopped": func(b *postbag) { b.do(b.lead, safety.StopPlacements{Subject: b.priya}) },
-		"not been told":     func(b *postbag) { b.do(b.lead, m.MarkLeft{Booking: b.booking}) },
+		"not been told":     func(b *postbag) { b.do(b.lead, bookings.MarkLeft{Booking: b.booking}) },
 		"not on the list":   func(b *postbag) { b.lodgeNextTo(b.priya) },
-		"they have left":    func(b *postbag) { b.do(b.lead, diary.HasLeft(b.guest, b.booking, "there", m.DateOf(b.c.now))) },
+		"they have left":    func(b *postbag) { b.do(b.lead, diary.HasLeft(b.guest, b.booking, "there", core.DateOf(b.c.now))) },
 		"An email from them": func(b *postbag) {
 			b.imports("From: priya@example.org\nSubject: My guest\n\nShe has gone to a friend")
 			even(t, b.founder, b.lead)
@@ -168,7 +171,7 @@ func TestWhoGetsNoRentEmail(t *testing.T) {
 
 func TestALeadGetsNothingAboutHerOwnRoomsRent(t *testing.T) {
 	b := newRentBag(t)
-	b.do(b.founder, m.ChangeRoles{Person: b.person(b.lead), Org: "RA2", Roles: m.RoleLead | m.RoleHost})
+	b.do(b.founder, members.ChangeRoles{Person: b.person(b.lead), Org: "RA2", Roles: core.RoleLead | core.RoleHost})
 	b.lodgeNextTo(b.person(b.lead))
 	expect.Lacks(t, fmt.Sprint(b.exportRent(b.dates.From)), "Bina")
 	expect.Len(t, b.rentEmails(b.dates.From), 1)
@@ -177,31 +180,31 @@ func TestALeadGetsNothingAboutHerOwnRoomsRent(t *testing.T) {
 
 func TestNewsOfAPaymentWarnsOfADepartureBeforeTheExport(t *testing.T) {
 	b := newRentBag(t)
-	b.do(b.lead, m.MarkLeft{Booking: b.booking, On: b.dates.From + 5})
+	b.do(b.lead, bookings.MarkLeft{Booking: b.booking, On: b.dates.From + 5})
 	b.exportRent(b.dates.From)
-	b.do(b.lead, b.month(b.lead, b.dates.From).MarkPaid(m.DateOf(b.c.now)))
-	expect.Contains(t, fmt.Sprint(sure(thanks.Paid(t.Context(), b.lead, b.priya, m.MaxDate)).Warnings), "A guest left early")
+	b.do(b.lead, b.month(b.lead, b.dates.From).MarkPaid(core.DateOf(b.c.now)))
+	expect.Contains(t, fmt.Sprint(sure(thanks.Paid(t.Context(), b.lead, b.priya, core.MaxDate)).Warnings), "A guest left early")
 }
 
 func TestANoToALateGuestIsLeftForAPhoneCall(t *testing.T) {
-	for later, want := range map[m.Date]string{7: "Phone them before you record an answer", 0: "Declined."} {
+	for later, want := range map[core.Date]string{7: "Phone them before you record an answer", 0: "Declined."} {
 		b := newPostbag(t, "draft")
 		b.booking = b.confirm(b.room, b.guest)
 		b.post("confirmed", payment.Set{Booking: b.booking, Deposit: 150_00})
-		b.post("change", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Dates: m.Range{From: b.dates.From + later, To: b.dates.To + 7}})
+		b.post("change", bookings.ProposeChange{Booking: b.booking, Side: core.SideGuest, Dates: core.Range{From: b.dates.From + later, To: b.dates.To + 7}})
 		expect.Contains(t, b.replyTo(notice.Draft{Subject: b.sent[len(b.sent)-1].subject}, "No sorry"), want)
 		expect.Equal(t, strings.Contains(fmt.Sprint(b.emailTasks(b.lead)), "Phone them"), later > 0)
-		b.post("cancelled", m.CancelBooking{Booking: b.booking, Side: m.SideGuest})
+		b.post("cancelled", bookings.CancelBooking{Booking: b.booking, Side: core.SideGuest})
 		expect.Contains(t, b.sent[len(b.sent)-1].text, "£150 deposit, please return it")
 	}
 }
 
 func TestTheLastRentEmailDoesNotAskWhetherTheGuestHasLeft(t *testing.T) {
 	b := newRentBag(t)
-	b.do(b.lead, payment.Set{Booking: b.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 26}})
+	b.do(b.lead, payment.Set{Booking: b.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 26}})
 	b.checkRentEmail(b.exportRent(b.dates.From)[0].Draft, "For: 25 nights", "if your guest has left")
 	b.at(60, 9)
 	b.checkRentEmail(b.exportRent(b.dates.To)[0].Draft, "Trust pays for: 1 night", "Booked until: Monday 4 January", "Tell us if this is wrong. ")
-	b.do(b.lead, m.MarkLeft{Booking: b.booking, On: b.dates.To})
+	b.do(b.lead, bookings.MarkLeft{Booking: b.booking, On: b.dates.To})
 	b.checkRentEmail(b.rentEmails(b.dates.To)[0].Draft, "Stay ended: Monday 4 January", "Tell us if this is wrong. ")
 }

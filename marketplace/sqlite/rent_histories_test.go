@@ -10,8 +10,11 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -40,15 +43,15 @@ func TestRentHistories(t *testing.T) {
 }
 
 type rentNight struct {
-	booking m.ID
-	date    m.Date
+	booking core.ID
+	date    core.Date
 }
 
 type rentStay struct {
-	id        m.ID
-	nights    m.Range
+	id        core.ID
+	nights    core.Range
 	guestPays bool
-	host      m.ID
+	host      core.ID
 }
 
 type rentHistory struct {
@@ -56,29 +59,29 @@ type rentHistory struct {
 	random *rand.Rand
 	store  *sqlite.Store
 	clock  *clock
-	began  m.Date
+	began  core.Date
 	org    string // that pays
 
 	stays []*rentStay
-	lists map[m.Date][]m.RentRow // the latest of each month
-	paid  map[m.Date]m.Pence
+	lists map[core.Date][]core.RentRow // the latest of each month
+	paid  map[core.Date]core.Pence
 }
 
 func newRentHistory(t *testing.T, seed uint64) *rentHistory {
-	h := &rentHistory{t: t, random: rand.New(rand.NewPCG(seed, 1)), lists: map[m.Date][]m.RentRow{}, paid: map[m.Date]m.Pence{}}
+	h := &rentHistory{t: t, random: rand.New(rand.NewPCG(seed, 1)), lists: map[core.Date][]core.RentRow{}, paid: map[core.Date]core.Pence{}}
 	h.store, h.clock = found(t)
 	h.began, h.org = h.today(), "RA2"
-	do(t, h.store, payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	do(t, h.store, payment.SetDefault{Org: "RA2", Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 	return h
 }
 
-func startOfMonth(day m.Date) m.Date { return day + 1 - m.Date(day.Time().Day()) }
+func startOfMonth(day core.Date) core.Date { return day + 1 - core.Date(day.Time().Day()) }
 
-func (h *rentHistory) today() m.Date      { return m.DateOf(h.clock.now) }
+func (h *rentHistory) today() core.Date   { return core.DateOf(h.clock.now) }
 func (h *rentHistory) anyStay() *rentStay { return h.stays[h.random.IntN(len(h.stays))] }
 
 func (h *rentHistory) anyMonth() *payment.Month {
-	day := h.began + m.Date(h.random.IntN(int(h.today()-h.began)+1))
+	day := h.began + core.Date(h.random.IntN(int(h.today()-h.began)+1))
 	return sure(payment.ReadMonth(h.t.Context(), h.store, h.org, day, h.today()))
 }
 
@@ -89,39 +92,39 @@ func (h *rentHistory) wait() {
 	}
 	for _, s := range h.stays {
 		if s.nights.To <= h.today() && sure(h.store.BookingDetail(h.t.Context(), s.id)).LeftOn.IsZero() {
-			do(h.t, h.store, m.MarkLeft{Booking: s.id, On: s.nights.To})
+			do(h.t, h.store, bookings.MarkLeft{Booking: s.id, On: s.nights.To})
 		}
 	}
 }
 
 func (h *rentHistory) book() { h.bookWith(personAt(h.t, h.store)) }
 
-func (h *rentHistory) bookWith(host m.ID) {
-	nights := m.Range{From: h.today(), To: h.today() + m.Date(14+h.random.IntN(50))}
-	room := do(h.t, h.store, m.ListRoom{Words: m.RoomWords{Title: fmt.Sprint("Attic ", h.org, len(h.stays))}, Week: 7 * nightly, Live: true, Facts: m.RoomFacts{
-		HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Guests: 1,
+func (h *rentHistory) bookWith(host core.ID) {
+	nights := core.Range{From: h.today(), To: h.today() + core.Date(14+h.random.IntN(50))}
+	room := do(h.t, h.store, rooms.ListRoom{Words: rooms.RoomWords{Title: fmt.Sprint("Attic ", h.org, len(h.stays))}, Week: 7 * nightly, Live: true, Facts: core.RoomFacts{
+		HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: core.Cell{Lat: 5124, Lon: -60}, Guests: 1,
 		Pending: true, Import: [16]byte{1, byte(len(h.stays)), h.org[2]},
 	}}).Subjects[0]
-	do(h.t, h.store, m.NameOwner{Room: room, Person: host})
-	guest := do(h.t, h.store, nurse(nights.From, "Ada", fmt.Sprint("Guest", h.org, len(h.stays)), func(c *m.RecordArrival) {
+	do(h.t, h.store, rooms.NameOwner{Room: room, Person: host})
+	guest := do(h.t, h.store, nurse(nights.From, "Ada", fmt.Sprint("Guest", h.org, len(h.stays)), func(c *arrivals.RecordArrival) {
 		c.Facts.Org = h.org
 		c.Personal.Email, c.Personal.Reference = "", ""
 	})).Began[0]
-	id := do(h.t, h.store, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: nights}).Began[0]
-	do(h.t, h.store, m.AcceptBooking{Booking: id})
-	do(h.t, h.store, m.ConfirmBooking{Booking: id})
-	do(h.t, h.store, m.MarkArrived{Booking: id, On: nights.From})
+	id := do(h.t, h.store, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: nights}).Began[0]
+	do(h.t, h.store, bookings.AcceptBooking{Booking: id})
+	do(h.t, h.store, bookings.ConfirmBooking{Booking: id})
+	do(h.t, h.store, bookings.MarkArrived{Booking: id, On: nights.From})
 	h.stays = append(h.stays, &rentStay{id: id, nights: nights, host: host})
 }
 
 func (h *rentHistory) changePayer() {
-	s, payer := h.anyStay(), m.PayerTrust
+	s, payer := h.anyStay(), core.PayerTrust
 	s.guestPays = !s.guestPays
 	if s.guestPays {
-		payer = m.PayerGuest
+		payer = core.PayerGuest
 	}
-	change := payment.Set{Booking: s.id, Terms: m.PaymentTerms{Payer: payer}}
-	slept := m.Pence(min(s.nights.To, h.today())-s.nights.From) * nightly
+	change := payment.Set{Booking: s.id, Terms: core.PaymentTerms{Payer: payer}}
+	slept := core.Pence(min(s.nights.To, h.today())-s.nights.From) * nightly
 	warning := cautionsFor(h.t, h.store, change)
 	expect.Equal(h.t, strings.Contains(warning, "may already have paid the host "+slept.String()), slept > 0, warning)
 	do(h.t, h.store, change)
@@ -130,8 +133,8 @@ func (h *rentHistory) changePayer() {
 // shorten records an early departure, perhaps long afterwards.
 func (h *rentHistory) shorten() {
 	if s := h.anyStay(); s.nights.From < h.today() && h.today() < s.nights.To {
-		s.nights.To = s.nights.From + 1 + m.Date(h.random.IntN(int(h.today()-s.nights.From)))
-		do(h.t, h.store, m.MarkLeft{Booking: s.id, On: s.nights.To})
+		s.nights.To = s.nights.From + 1 + core.Date(h.random.IntN(int(h.today()-s.nights.From)))
+		do(h.t, h.store, bookings.MarkLeft{Booking: s.id, On: s.nights.To})
 	}
 }
 
@@ -147,14 +150,16 @@ func (h *rentHistory) unlisted() map[rentNight]int {
 		for _, r := range rows {
 			length := max(r.Nights, -r.Nights)
 			for i := range length {
-				nights[rentNight{r.Booking, r.From + m.Date(i)}] -= r.Nights / length
+				nights[rentNight{r.Booking, r.From + core.Date(i)}] -= r.Nights / length
 			}
 		}
 	}
 	return nights
 }
 
-func (h *rentHistory) listed(month m.Date) m.Pence { return payment.List{Rows: h.lists[month]}.Total() }
+func (h *rentHistory) listed(month core.Date) core.Pence {
+	return payment.List{Rows: h.lists[month]}.Total()
+}
 
 func (h *rentHistory) export() {
 	month := h.anyMonth()
@@ -163,7 +168,7 @@ func (h *rentHistory) export() {
 	for night, times := range h.unlisted() {
 		_, exported := h.lists[startOfMonth(night.date)]
 		if night.date < month.Days.To && (night.date >= first || exported) {
-			want += m.Pence(times) * nightly
+			want += core.Pence(times) * nightly
 		}
 	}
 	expect.Equal(h.t, month.List.Total(), want, month.Name())
@@ -190,14 +195,14 @@ func (h *rentHistory) pay() {
 }
 
 func (h *rentHistory) payOutside() {
-	month, added := h.anyMonth(), map[m.Date]m.Pence{}
+	month, added := h.anyMonth(), map[core.Date]core.Pence{}
 	for night := range h.unlisted() {
 		first := startOfMonth(night.date)
 		if _, exported := h.lists[first]; !exported && first <= month.Days.From && first < startOfMonth(h.today()) {
 			added[first] += nightly
 		}
 	}
-	_, err := h.store.Do(h.t.Context(), month.PaidOutside(m.MinDate, month.Days.From))
+	_, err := h.store.Do(h.t.Context(), month.PaidOutside(core.MinDate, month.Days.From))
 	expect.Equal(h.t, err == nil, len(added) > 0, err)
 	for first, pence := range added {
 		recorded := sure(sure(payment.ReadMonth(h.t.Context(), h.store, "RA2", first, h.today())).Copy())
@@ -213,11 +218,11 @@ func (h *rentHistory) check() {
 			tasks += task.Title + task.Detail
 		}
 	}
-	want, wrong := map[rentpaid.State]m.Pence{}, map[m.Date]bool{}
+	want, wrong := map[rentpaid.State]core.Pence{}, map[core.Date]bool{}
 	for night, times := range h.unlisted() {
 		first := startOfMonth(night.date)
 		wrong[first] = wrong[first] || times != 0
-		want[rentpaid.NotSent] += m.Pence(times) * nightly
+		want[rentpaid.NotSent] += core.Pence(times) * nightly
 	}
 	for first := range wrong {
 		if first < startOfMonth(h.today()) {

@@ -6,7 +6,10 @@ import (
 
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -16,15 +19,15 @@ import (
 // newOverdueStay has a guest who was due at Hana's some nights ago. Hana is also a lead.
 func newOverdueStay(t *testing.T, nights int) *keeping {
 	t.Helper()
-	k := newKeeping(t, m.RoleHost|m.RoleLead)
-	k.do(k.lead, payment.SetDefault{Org: "RXX", Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 2, ViaTrust: true}})
+	k := newKeeping(t, core.RoleHost|core.RoleLead)
+	k.do(k.lead, payment.SetDefault{Org: "RXX", Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 2, ViaTrust: true}})
 	k.hosts()
 	k.c.runOn(t, nights+1, append(k.everyone, k.coordinator)...)
 	return k
 }
 
 func (k *keeping) firstMonth(s *sqlite.Store) *payment.Month {
-	return sure(payment.ReadMonth(k.t.Context(), s, "RXX", k.dates.From, m.DateOf(k.c.now)))
+	return sure(payment.ReadMonth(k.t.Context(), s, "RXX", k.dates.From, core.DateOf(k.c.now)))
 }
 
 func TestAListAsPlannedIsTheOneThatRecordingWouldGive(t *testing.T) {
@@ -37,10 +40,10 @@ func TestAListAsPlannedIsTheOneThatRecordingWouldGive(t *testing.T) {
 		}
 		before := k.firstMonth(k.lead)
 		unchanged := file(before)
-		assumed, _ := before.AsPlanned([]m.ID{k.own})
+		assumed, _ := before.AsPlanned([]core.ID{k.own})
 		expect.Equal(t, assumed.List.Total(), before.Additions[0].Owed)
 		expect.Equal(t, file(before), unchanged)
-		k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+		k.do(k.lead, bookings.MarkArrived{Booking: k.own, On: k.dates.From})
 		expect.Equal(t, file(assumed), file(k.firstMonth(k.lead)))
 	}
 }
@@ -48,7 +51,7 @@ func TestAListAsPlannedIsTheOneThatRecordingWouldGive(t *testing.T) {
 func TestTwoLeadsExportTheSameUnrecordedStay(t *testing.T) {
 	k := newOverdueStay(t, 3)
 	for _, s := range []*sqlite.Store{k.lead, k.hana} {
-		_, record := k.firstMonth(s).AsPlanned([]m.ID{k.own})
+		_, record := k.firstMonth(s).AsPlanned([]core.ID{k.own})
 		sure(s.Do(t.Context(), record))
 	}
 	k.share()
@@ -61,16 +64,16 @@ func TestTwoLeadsExportTheSameUnrecordedStay(t *testing.T) {
 
 func TestAnExportAsPlannedSavesEverythingOrNothing(t *testing.T) {
 	k := newOverdueStay(t, 3)
-	_, record := k.firstMonth(k.lead).AsPlanned([]m.ID{k.own})
+	_, record := k.firstMonth(k.lead).AsPlanned([]core.ID{k.own})
 	k.do(k.hana, k.firstMonth(k.hana).List)
 	_, err := k.lead.Do(t.Context(), record)
-	expect.Equal(t, m.CodeOf(err), m.Changed, "a colleague exported first")
+	expect.Equal(t, core.CodeOf(err), core.Changed, "a colleague exported first")
 	expect.Len(t, k.firstMonth(k.lead).Additions, 1)
 
-	_, record = k.firstMonth(k.lead).AsPlanned([]m.ID{k.own})
-	k.do(k.hana, m.MarkArrived{Booking: k.own, On: k.dates.From + 1})
+	_, record = k.firstMonth(k.lead).AsPlanned([]core.ID{k.own})
+	k.do(k.hana, bookings.MarkArrived{Booking: k.own, On: k.dates.From + 1})
 	_, err = k.lead.Do(t.Context(), record)
-	expect.Equal(t, m.CodeOf(err), m.Changed, "the host knew better")
+	expect.Equal(t, core.CodeOf(err), core.Changed, "the host knew better")
 	expect.Len(t, sure(k.lead.PaymentBooks(t.Context(), "RXX")).Exports, 1)
 }
 
@@ -80,8 +83,8 @@ func TestHomesEstimateFollowsALaterLanding(t *testing.T) {
 	before := estimate()
 	d := sure(k.lead.ArrivalDetail(t.Context(), k.guest))
 	seen := d.Seen()
-	seen.Facts.At = m.LandingOn(k.dates.From + 5)
-	k.do(k.lead, m.ChangeArrival{Arrival: k.guest, Facts: seen.Facts, Personal: &seen.Personal})
+	seen.Facts.At = core.LandingOn(k.dates.From + 5)
+	k.do(k.lead, arrivals.ChangeArrival{Arrival: k.guest, Facts: seen.Facts, Personal: &seen.Personal})
 	addition := k.firstMonth(k.lead).Additions[0]
 	expect.Equal(t, addition.FirstNight, k.dates.From+5)
 	about := "About " + payment.Pounds((addition.Owed+50)/100*100) + " "
@@ -93,7 +96,7 @@ func TestADoubtTellsAHostNothingOfAnIncident(t *testing.T) {
 	k := newOverdueStay(t, 3)
 	doubt := func(s *sqlite.Store) string {
 		b := sure(s.BookingDetail(t.Context(), k.own))
-		_, words := probable.Begun(sure(s.KnownStays(t.Context(), []m.ID{k.own}))[k.own], &b)
+		_, words := probable.Begun(sure(s.KnownStays(t.Context(), []core.ID{k.own}))[k.own], &b)
 		return words
 	}
 	before := doubt(k.hana)
@@ -110,8 +113,8 @@ func TestHomeCountsUnrecordedStaysSeparately(t *testing.T) {
 		return []int{h.Staying, h.UnrecordedGuests, h.NightsMonth, h.UnrecordedNights}
 	}
 	expect.Equal(t, counts(), []int{0, 1, 0, 3})
-	expect.Equal(t, sure(k.coordinator.UnrecordedNights(t.Context(), m.NightsFilter{})).ByTrust, map[string]int{"RXX": 3})
-	expect.Equal(t, len(sure(k.newHost.UnrecordedNights(t.Context(), m.NightsFilter{})).ByTrust), 0)
-	k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+	expect.Equal(t, sure(k.coordinator.UnrecordedNights(t.Context(), nights.NightsFilter{})).ByTrust, map[string]int{"RXX": 3})
+	expect.Equal(t, len(sure(k.newHost.UnrecordedNights(t.Context(), nights.NightsFilter{})).ByTrust), 0)
+	k.do(k.lead, bookings.MarkArrived{Booking: k.own, On: k.dates.From})
 	expect.Equal(t, counts(), []int{1, 0, 3, 0})
 }

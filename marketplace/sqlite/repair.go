@@ -5,8 +5,9 @@ import (
 	"context"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/clockjump"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -52,20 +53,20 @@ func (s *Store) Health(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		compared, err := readNote[marketplace.ClockOff](ctx, q, settingClock)
+		compared, err := readNote[query.ClockOff](ctx, q, settingClock)
 		switch off := compared.What; {
 		case off.Sure && off.Ahead.Abs() > oplog.FutureLimit && compared.At <= now.Unix():
-			return marketplace.Errorf(marketplace.Unavailable, "%s", off.Sentence())
+			return core.Errorf(core.Unavailable, "%s", off.Sentence())
 		case !m.rehearsal && unconfirmedJump(dates, compared) > 0:
-			return marketplace.Errorf(marketplace.Unavailable, "This computer's date has jumped forward to %s, and no other "+
-				"computer has confirmed that date yet. Check the date.", marketplace.DateOf(now).Long())
+			return core.Errorf(core.Unavailable, "This computer's date has jumped forward to %s, and no other "+
+				"computer has confirmed that date yet. Check the date.", core.DateOf(now).Long())
 		}
 		return err
 	})
 }
 
 // unconfirmedJump returns how many days the clock has jumped, unless another computer has agreed with it since.
-func unconfirmedJump(d clockjump.Dates, compared noted[marketplace.ClockOff]) int {
+func unconfirmedJump(d clockjump.Dates, compared noted[query.ClockOff]) int {
 	on := dayOf(time.Unix(compared.At, 0))
 	if on >= max(d.JumpedTo, d.Shown-clockjump.Grace) && compared.What.Ahead <= oplog.FutureLimit {
 		return 0
@@ -83,7 +84,7 @@ func (t *tx) holdCallsInDoubt(ctx context.Context) error {
 	if !t.dateUnlikely() {
 		return nil
 	}
-	compared, err := readNote[marketplace.ClockOff](ctx, t, settingClock)
+	compared, err := readNote[query.ClockOff](ctx, t, settingClock)
 	t.holdCalls = unconfirmedJump(t.dates, compared) > 0
 	return err
 }
@@ -97,10 +98,10 @@ func (s *Store) refusalToWrite(ctx context.Context, q querier, m meta, now time.
 	case forked:
 		refusal = errCopied
 	case oplog.Ahead(latest, now) && !m.rehearsal:
-		refusal = marketplace.Errorf(marketplace.Unavailable,
+		refusal = core.Errorf(core.Unavailable,
 			"Nothing can be saved, because this computer's date (%s) is earlier than the date of the latest change (%s). "+
 				"Correct the date on this computer. If it is already right, connect to another computer or create a new key in Settings.",
-			marketplace.DateOf(now).Long(), marketplace.DateOf(latest.Time()).Long())
+			core.DateOf(now).Long(), core.DateOf(latest.Time()).Long())
 	}
 	return refusal, err
 }
@@ -146,7 +147,7 @@ func (a *asking) stalled(ctx context.Context) (string, error) {
 	}
 	refusal, err := a.s.refusalToWrite(ctx, a, m, a.s.now())
 	if problem := cmp.Or(refusal, a.s.stalledBy()); problem != nil || err != nil {
-		return marketplace.Sentence(cmp.Or(problem, err)), err
+		return core.Sentence(cmp.Or(problem, err)), err
 	}
 	return a.failedDuty(ctx)
 }

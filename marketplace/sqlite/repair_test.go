@@ -6,7 +6,10 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -24,19 +27,19 @@ func newMishap(t *testing.T) *mishap {
 	p := &mishap{plan: &plan{t: t}}
 	p.founder, p.c = found(t, func(f *sqlite.Founding) { f.Rehearsal = false })
 	p.clocks = map[*sqlite.Store]*clock{p.founder: p.c}
-	member := func(name, org string, role m.Roles) *sqlite.Store {
+	member := func(name, org string, role core.Roles) *sqlite.Store {
 		c := &clock{now: p.c.now}
 		s := invite(t, p.founder, c, t.TempDir(), name, org, role)
 		p.clocks[s] = c
 		return s
 	}
-	p.lead, p.host = member("Tom Price", "RXX", m.RoleLead), member("Siân Rees", "RA2", m.RoleHost)
-	p.node = member("IT", "RA2", m.RoleVolunteer)
+	p.lead, p.host = member("Tom Price", "RXX", core.RoleLead), member("Siân Rees", "RA2", core.RoleHost)
+	p.node = member("IT", "RA2", core.RoleVolunteer)
 	p.share()
 	p.room, p.guest = live(t, p.host, p.c, 0), arrival(t, p.lead, p.c, "RXX")
-	p.do(p.founder, m.NameNode{Device: p.node.Device()})
-	p.dates = m.Range{From: m.DateOf(p.c.now) + 35, To: m.DateOf(p.c.now) + 63}
-	p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+	p.do(p.founder, members.NameNode{Device: p.node.Device()})
+	p.dates = core.Range{From: core.DateOf(p.c.now) + 35, To: core.DateOf(p.c.now) + 63}
+	p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: p.dates})
 	return p
 }
 
@@ -74,7 +77,7 @@ func (p *mishap) pass(d time.Duration) {
 	}
 }
 
-func (p *mishap) do(s *sqlite.Store, c m.Command) m.ID {
+func (p *mishap) do(s *sqlite.Store, c command.Command) core.ID {
 	p.t.Helper()
 	defer p.share()
 	return do(p.t, s, c).Began[0]
@@ -106,8 +109,8 @@ func (p *mishap) readsName() bool { return p.page(p.lead).Personal.Given != "" }
 
 // holdsName reports whether the guest's encrypted details are on a computer's disk.
 func (p *mishap) holdsName(s *sqlite.Store) bool {
-	var ref m.Ref
-	expect.NoError(p.t, sqlite.InView(s, func(v m.View) { ref = sure(v.Arrival(p.guest)).Last }))
+	var ref core.Ref
+	expect.NoError(p.t, sqlite.InView(s, func(v command.View) { ref = sure(v.Arrival(p.guest)).Last }))
 	_, held, err := s.Part(p.t.Context(), oplog.Place{Device: oplog.DeviceID(ref.Device), Seq: ref.Seq})
 	expect.NoError(p.t, err)
 	return held
@@ -120,10 +123,10 @@ func (p *mishap) rollBackNode() {
 	expect.NoError(p.t, p.node.Close())
 	expect.NoError(p.t, os.CopyFS(snapshot, os.DirFS(p.node.Dir())))
 	p.node = p.reopen(p.node, p.node.Dir())
-	p.do(p.host, m.AcceptBooking{Booking: p.booking})
-	p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+	p.do(p.host, bookings.AcceptBooking{Booking: p.booking})
+	p.do(p.lead, bookings.ConfirmBooking{Booking: p.booking})
 	p.node = p.reopen(p.node, snapshot)
-	do(p.t, p.node, m.PlaceNode{Addresses: []string{"node.example.org:7946"}})
+	do(p.t, p.node, members.PlaceNode{Addresses: []string{"node.example.org:7946"}})
 	_, _, err := p.node.Fork(ctx, sure(runFrom(ctx, p.node, id, next)), sure(runFrom(ctx, p.lead, id, next)))
 	expect.NoError(p.t, err)
 }
@@ -131,11 +134,11 @@ func (p *mishap) rollBackNode() {
 func TestAHostReadsWhatWasSentWhileSheHadNoComputer(t *testing.T) {
 	p := newPlan(t)
 	host := p.person(p.host)
-	do(t, p.founder, m.RevokeDevice{Device: p.host.Device(), Reason: m.ReasonReplaced})
+	do(t, p.founder, members.RevokeDevice{Device: p.host.Device(), Reason: core.ReasonReplaced})
 	even(t, p.founder, p.lead)
 	p.c.now = p.c.now.Add(time.Hour)
-	do(t, p.lead, m.WriteLetter{About: p.booking, Text: "She lands at 6"})
-	invitation := sure(p.founder.Invite(t.Context(), m.InvitePerson{Person: host}))
+	do(t, p.lead, bookings.WriteLetter{About: p.booking, Text: "She lands at 6"})
+	invitation := sure(p.founder.Invite(t.Context(), members.InvitePerson{Person: host}))
 	p.host = sure(sqlite.Join(t.Context(), t.TempDir(), invitation, sqlite.Options{Now: p.c.Now}))
 	t.Cleanup(closing(t, p.host))
 	p.meet()
@@ -150,9 +153,9 @@ func TestASystemSetUpInTheWrongYearSaysWhatToDo(t *testing.T) {
 
 func TestAFailedDutyIsReportedForADayAndStopsNothing(t *testing.T) {
 	p := newPlan(t)
-	for words, duty := range map[string]m.Command{
-		"Only a registrar": m.NameNode{Device: p.host.Device()},
-		"had no effect":    unchecked{Subject: p.room, Fact: &m.BookingConfirmed{Booking: p.booking}},
+	for words, duty := range map[string]command.Command{
+		"Only a registrar": members.NameNode{Device: p.host.Device()},
+		"had no effect":    unchecked{Subject: p.room, Fact: &core.BookingConfirmed{Booking: p.booking}},
 	} {
 		expect.NoError(t, sqlite.AsDuty(t.Context(), p.host, duty))
 		p.reads(p.host, words)

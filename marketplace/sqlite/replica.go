@@ -6,7 +6,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -123,7 +123,7 @@ func (w *waitingRange) find(ctx context.Context, q querier) (bool, error) {
 	if w.From > w.To || w.From < 1 || w.From > maxSeq {
 		return false, nil
 	}
-	number, err := deviceNumber(ctx, q, marketplace.DeviceID(w.Device))
+	number, err := deviceNumber(ctx, q, core.DeviceID(w.Device))
 	if err != nil || number == 0 {
 		return false, err
 	}
@@ -180,7 +180,7 @@ func (s *Store) Admission(ctx context.Context, id oplog.DeviceID) (Admission, er
 		if err != nil {
 			return err
 		}
-		admission = admissionOf(sys, marketplace.DeviceID(id))
+		admission = admissionOf(sys, core.DeviceID(id))
 		return nil
 	})
 	return admission, err
@@ -210,9 +210,9 @@ func (s *Store) Recipients(ctx context.Context) ([]identity.Recipient, error) {
 }
 
 // HeldBlobs returns up to limit ids of stored photos that rooms show, in order, starting after the given id.
-func (s *Store) HeldBlobs(ctx context.Context, after marketplace.BlobID, limit int) ([]marketplace.BlobID, error) {
-	return get(ctx, s.readers.look, func(q querier) ([]marketplace.BlobID, error) {
-		return collectColumn[marketplace.BlobID](ctx, q,
+func (s *Store) HeldBlobs(ctx context.Context, after core.BlobID, limit int) ([]core.BlobID, error) {
+	return get(ctx, s.readers.look, func(q querier) ([]core.BlobID, error) {
+		return collectColumn[core.BlobID](ctx, q,
 			`SELECT id FROM blob WHERE id > ? AND id IN (SELECT blob FROM photo) ORDER BY id LIMIT ?`, []any{after, limit})
 	})
 }
@@ -220,7 +220,7 @@ func (s *Store) HeldBlobs(ctx context.Context, after marketplace.BlobID, limit i
 // HashAt returns an entry's hash, or zero if it is not stored.
 func (s *Store) HashAt(ctx context.Context, at Place) (hash oplog.Hash, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
-		row, err := entryRow(ctx, q, marketplace.Ref{Device: marketplace.DeviceID(at.Device), Seq: at.Seq})
+		row, err := entryRow(ctx, q, core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq})
 		if err != nil || row == 0 {
 			return err
 		}

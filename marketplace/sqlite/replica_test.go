@@ -11,8 +11,12 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -102,8 +106,8 @@ func TestHeadsNameTheHashAtTheEnd(t *testing.T) {
 func TestAdmission(t *testing.T) {
 	s, c := found(t)
 	ctx := context.Background()
-	lead := invite(t, s, c, t.TempDir(), "Tom Price", "RA2", marketplace.RoleLead)
-	ask := func(at *sqlite.Store, id marketplace.DeviceID) sqlite.Admission {
+	lead := invite(t, s, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
+	ask := func(at *sqlite.Store, id core.DeviceID) sqlite.Admission {
 		t.Helper()
 		a, err := at.Admission(ctx, oplog.DeviceID(id))
 		if err != nil {
@@ -114,11 +118,11 @@ func TestAdmission(t *testing.T) {
 	if got := ask(s, lead.Device()); got != sqlite.AdmissionUnknown {
 		t.Errorf("before its entry is here the lead is %v", got)
 	}
-	var told []marketplace.Change
-	cancel := s.Subscribe(func(c marketplace.Change) { told = append(told, c) })
+	var told []core.Change
+	cancel := s.Subscribe(func(c core.Change) { told = append(told, c) })
 	even(t, s, lead)
 	cancel()
-	if !slices.ContainsFunc(told, marketplace.Change.Members) {
+	if !slices.ContainsFunc(told, core.Change.Members) {
 		t.Error("nobody was told that members changed")
 	}
 	if got := ask(s, lead.Device()); got != sqlite.AdmissionMember {
@@ -127,9 +131,9 @@ func TestAdmission(t *testing.T) {
 	if to, err := s.Recipients(ctx); err != nil || len(to) != 2 {
 		t.Errorf("%d recipients (%v)", len(to), err)
 	}
-	var system marketplace.ID
-	do(t, s, looking(func(v marketplace.View) error { system = v.System().ID; return nil }))
-	do(t, s, drafts{{Subject: system, Fact: &marketplace.MemberRevoked{Device: lead.Device(), LastGood: 1}}})
+	var system core.ID
+	do(t, s, looking(func(v command.View) error { system = v.System().ID; return nil }))
+	do(t, s, drafts{{Subject: system, Fact: &core.MemberRevoked{Device: lead.Device(), LastGood: 1}}})
 	if got := ask(s, lead.Device()); got != sqlite.AdmissionRevoked {
 		t.Errorf("revoked the lead is %v", got)
 	}
@@ -141,7 +145,7 @@ func TestAdmission(t *testing.T) {
 func TestOwedPartsComeLater(t *testing.T) {
 	ctx := context.Background()
 	s, c := found(t)
-	key := do(t, s, marketplace.MakeOffer{Facts: marketplace.OfferFacts{Kind: marketplace.OfferTour, Capacity: 1}, Title: "A walk", Note: "Round the lake"}).Refs[0]
+	key := do(t, s, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferTour, Capacity: 1}, Title: "A walk", Note: "Round the lake"}).Refs[0]
 	bare, err := sqlite.Follow(ctx, t.TempDir(), systemOf(t, s), true, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
@@ -181,7 +185,7 @@ func TestOwedPartsComeLater(t *testing.T) {
 	if !slices.Contains(owed, at) || len(owed) < 4 {
 		t.Fatalf("owed are %v", owed)
 	}
-	if err := bare.PutPart(ctx, at, []byte("something else")); !errors.Is(err, marketplace.ErrInvalid) {
+	if err := bare.PutPart(ctx, at, []byte("something else")); !errors.Is(err, core.ErrInvalid) {
 		t.Errorf("a part that was not promised: %v", err)
 	}
 	if err := bare.PutPart(ctx, sqlite.Place{Device: at.Device, Seq: 1 << 30}, []byte("x")); err != nil {
@@ -202,7 +206,7 @@ func TestOwedPartsComeLater(t *testing.T) {
 			t.Fatalf("what came is not what is there (%v)", err)
 		}
 	}
-	offers, err := bare.Offers(ctx, marketplace.OfferFilter{})
+	offers, err := bare.Offers(ctx, volunteers.OfferFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, offers, 1)
 	expect.Equal(t, offers[0].Title, "A walk")
@@ -222,19 +226,19 @@ func TestPhotosAreMissingUntilTheyCome(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	room := listed(t, s, do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0])
-	do(t, s, marketplace.AddPhoto{Room: room, Photo: id, Width: 10, Height: 10, Size: len(photo)})
+	room := listed(t, s, do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0])
+	do(t, s, rooms.AddPhoto{Room: room, Photo: id, Width: 10, Height: 10, Size: len(photo)})
 	other, err := sqlite.Follow(ctx, t.TempDir(), systemOf(t, s), true, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(closing(t, other))
-	if err := other.PutBlob(ctx, photo); !errors.Is(err, marketplace.ErrRefused) {
+	if err := other.PutBlob(ctx, photo); !errors.Is(err, core.ErrRefused) {
 		t.Errorf("a photo that no room shows: %v", err)
 	}
 	carry(t, s, other)
 	missing, err := other.MissingBlobs(ctx, 5)
-	if err != nil || !slices.Equal(missing, []marketplace.BlobID{id}) {
+	if err != nil || !slices.Equal(missing, []core.BlobID{id}) {
 		t.Fatalf("missing are %v (%v)", missing, err)
 	}
 	blob, ok, err := s.Blob(ctx, id)
@@ -250,7 +254,7 @@ func TestPhotosAreMissingUntilTheyCome(t *testing.T) {
 	if missing, err := other.MissingBlobs(ctx, 5); err != nil || len(missing) != 0 {
 		t.Errorf("still missing: %v (%v)", missing, err)
 	}
-	do(t, s, marketplace.RemovePhoto{Room: room, Photo: id})
+	do(t, s, rooms.RemovePhoto{Room: room, Photo: id})
 	third, err := sqlite.Follow(ctx, t.TempDir(), systemOf(t, s), true, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
@@ -276,7 +280,7 @@ func TestAddressesAreReplaced(t *testing.T) {
 	all, err := s.Addresses(ctx)
 	expect.NoError(t, err)
 	expect.Equal(t, all, []sqlite.Address{node, heard})
-	if err := s.SaveAddresses(ctx, []sqlite.Address{{Address: strings.Repeat("a", 256)}}); !errors.Is(err, marketplace.ErrInvalid) {
+	if err := s.SaveAddresses(ctx, []sqlite.Address{{Address: strings.Repeat("a", 256)}}); !errors.Is(err, core.ErrInvalid) {
 		t.Errorf("an endless address: %v", err)
 	}
 	all, err = s.Addresses(ctx)
@@ -288,7 +292,7 @@ func TestAddressesAreReplaced(t *testing.T) {
 func TestAdmit(t *testing.T) {
 	ctx := context.Background()
 	s, c := found(t)
-	inv, err := s.Invite(ctx, marketplace.InvitePerson{Name: "Bram Visser", Org: "RA2", Roles: marketplace.RoleHost})
+	inv, err := s.Invite(ctx, members.InvitePerson{Name: "Bram Visser", Org: "RA2", Roles: core.RoleHost})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -351,10 +355,10 @@ func TestMovedSinceTellsWhatMoved(t *testing.T) {
 		return m
 	}
 	expect.Len(t, moved(), 0) // nothing moved
-	do(t, founder, marketplace.AddHome{LodgerLimit: 1, Address: "9 Mill Lane"})
+	do(t, founder, rooms.AddHome{LodgerLimit: 1, Address: "9 Mill Lane"})
 	m := moved()
 	expect.Len(t, m, 1)
-	expect.Equal(t, marketplace.DeviceID(m[0].Device), founder.Device())
+	expect.Equal(t, core.DeviceID(m[0].Device), founder.Device())
 	expect.Equal(t, slices.Contains(heads(t, founder), m[0].Held), true)
 	carry(t, one, founder)
 	device := oplog.DeviceID(one.Device())

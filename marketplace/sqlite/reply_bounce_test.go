@@ -5,7 +5,11 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	arrivalpack "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/reply"
@@ -23,8 +27,10 @@ func (p *plan) saveReport(report string) int {
 	return sure(preview.Save(p.t.Context(), p.lead)).Count(reply.Saved)
 }
 
-func (p *plan) sendPack()        { p.tick(p.lead, m.StepPack, m.StepDone, 0) }
-func (p *plan) packIsSent() bool { return p.journey(p.lead).Step(m.StepPack).Status == m.StatusDone }
+func (p *plan) sendPack() { p.tick(p.lead, core.StepPack, core.StepDone, 0) }
+func (p *plan) packIsSent() bool {
+	return p.journey(p.lead).Step(core.StepPack).Status == arrivals.StatusDone
+}
 
 var bouncedPacks = map[string]func(*plan){
 	"a first pack is to be sent again, once": func(p *plan) {
@@ -67,7 +73,7 @@ var bouncedPacks = map[string]func(*plan){
 	"an update after she has landed is a task again": func(p *plan) {
 		p.sendPack()
 		p.day(5)
-		p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+		p.do(p.lead, bookings.MarkArrived{Booking: p.booking, On: p.dates.From})
 		p.bookNextRoom()
 		p.sendPack()
 		p.equal(p.tasksOf(p.lead, "send_update"), 0)
@@ -81,7 +87,7 @@ var bouncedPacks = map[string]func(*plan){
 	"her address was corrected before the report was imported": func(p *plan) {
 		p.sendPack()
 		report := p.bounce()
-		p.change(p.lead, func(seen *m.ArrivalSeen) { seen.Personal.Email = "ada.obi@example.net" })
+		p.change(p.lead, func(seen *arrivals.ArrivalSeen) { seen.Personal.Email = "ada.obi@example.net" })
 		p.equal(p.saveReport(report), 1)
 		p.equal(p.packIsSent(), false)
 		p.sendPack()
@@ -90,7 +96,7 @@ var bouncedPacks = map[string]func(*plan){
 	"an update has gone to her corrected address": func(p *plan) {
 		p.sendPack()
 		report := p.bounce()
-		p.change(p.lead, func(seen *m.ArrivalSeen) { seen.Personal.Email = "ada.obi@example.net" })
+		p.change(p.lead, func(seen *arrivals.ArrivalSeen) { seen.Personal.Email = "ada.obi@example.net" })
 		p.landsOn(1)
 		p.sendPack()
 		p.equal(p.saveReport(report), 0)
@@ -98,13 +104,13 @@ var bouncedPacks = map[string]func(*plan){
 	"2 guests have the address": func(p *plan) {
 		p.sendPack()
 		p.guest = arrival(p.t, p.lead, p.c, "RXX")
-		p.change(p.lead, func(seen *m.ArrivalSeen) { seen.Personal.Given, seen.Personal.Email = "Bea", "ada@example.net" })
+		p.change(p.lead, func(seen *arrivals.ArrivalSeen) { seen.Personal.Given, seen.Personal.Email = "Bea", "ada@example.net" })
 		p.sendPack()
 		p.equal(p.saveReport(p.bounce()), 2)
 	},
 	"an email to her host only mentions her": func(p *plan) {
-		p.do(p.founder, m.ChangeRoles{Person: p.person(p.host), Org: "RXX", Roles: m.RoleHost | m.RoleVolunteer})
-		p.do(p.host, m.SetContact{Email: new("sian@example.org")})
+		p.do(p.founder, members.ChangeRoles{Person: p.person(p.host), Org: "RXX", Roles: core.RoleHost | core.RoleVolunteer})
+		p.do(p.host, amend.SetContact{Email: new("sian@example.org")})
 		p.sendPack()
 		p.saveReport("From: post@example.org\nSubject: Undeliverable: Your guest\n\nTo: sian@example.org\nGuest: ada@example.net")
 		p.equal(p.packIsSent(), true)
@@ -116,7 +122,7 @@ func TestAPackThatBouncedIsNotSent(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := newPlan(t)
-			p.change(p.lead, func(seen *m.ArrivalSeen) { seen.Personal.Email = "ada@example.net" })
+			p.change(p.lead, func(seen *arrivals.ArrivalSeen) { seen.Personal.Email = "ada@example.net" })
 			story(p)
 		})
 	}
@@ -126,9 +132,9 @@ func TestACancellationThatBouncedIsUntoldAfterTheAddressIsCorrected(t *testing.T
 	b := newPostbag(t, "draft")
 	b.booking = b.confirm(b.room, b.guest)
 	b.post("confirmed")
-	b.post("cancelled", m.CancelBooking{Booking: b.booking, Side: m.SideGuest})
+	b.post("cancelled", bookings.CancelBooking{Booking: b.booking, Side: core.SideGuest})
 	report := "From: post@example.org\nDate: " + b.c.now.Format(time.RFC1123Z) + "\nX-Failed-Recipients: priya@example.org\n\n"
-	b.do(b.lead, m.SetContact{Person: b.priya, Email: new("p.nair@example.org")})
+	b.do(b.lead, amend.SetContact{Person: b.priya, Email: new("p.nair@example.org")})
 	expect.Equal(t, b.saveReport(report), 1)
 	calls := notice.CallSheet(sure(b.lead.Notices(t.Context(), b.booking)))
 	expect.Equal(t, calls[0].State, notice.Refused)

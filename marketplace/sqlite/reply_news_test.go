@@ -7,7 +7,10 @@ import (
 
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/today"
 )
@@ -42,9 +45,9 @@ func TestAFigureTypedOverAQuotationIsATask(t *testing.T) {
 		"Monday 4 January": "Monday 4 December", "£150": "£375",
 	}
 	b.checkFigures(d.Subject, d.Body, corrections)
-	b.do(b.lead, b.month(b.lead, b.dates.From).MarkPaid(m.DateOf(b.c.now)))
+	b.do(b.lead, b.month(b.lead, b.dates.From).MarkPaid(core.DateOf(b.c.now)))
 	b.checkFigures(d.Subject, d.Body, corrections)
-	paid := sure(thanks.Paid(t.Context(), b.lead, b.priya, m.MaxDate))
+	paid := sure(thanks.Paid(t.Context(), b.lead, b.priya, core.MaxDate))
 	b.checkFigures(paid.Subject, paid.Body, map[string]string{"£375": "£300"})
 
 	d.Body = strings.Replace(d.Body, "25 nights", "5 nights", 1)
@@ -54,7 +57,7 @@ func TestAFigureTypedOverAQuotationIsATask(t *testing.T) {
 
 func TestAFigureTypedOverTheLatestChangeIsATask(t *testing.T) {
 	b := newRentBag(t)
-	b.post("already-agreed", m.CorrectBooking{Booking: b.booking, Dates: m.Range{To: b.dates.To + 7}, Agreed: true})
+	b.post("already-agreed", bookings.CorrectBooking{Booking: b.booking, Dates: core.Range{To: b.dates.To + 7}, Agreed: true})
 	latest := b.sent[len(b.sent)-1]
 	b.checkFigures(latest.subject, latest.text, map[string]string{"Monday 11 January": "Monday 18 January"})
 	b.checkFigures(b.sent[0].subject, b.sent[0].text, nil)
@@ -85,12 +88,12 @@ func TestNewsInASubjectIsATask(t *testing.T) {
 }
 
 func TestAnEmailFromAClosedRecordIsATaskUntilItIsFollowedUp(t *testing.T) {
-	for _, reason := range []m.Reason{m.ReasonLeft, m.ReasonOther} {
+	for _, reason := range []core.Reason{core.ReasonLeft, core.ReasonOther} {
 		b := newPostbag(t, "draft")
-		b.do(b.lead, m.CloseArrival{Arrival: b.guest, Reason: reason})
+		b.do(b.lead, arrivals.CloseArrival{Arrival: b.guest, Reason: reason})
 		email := "From: Anjali@example.net\nSubject: Please help\n\nI have nowhere to go."
 		sure(sure(reply.Preview(t.Context(), b.lead, mailOf(email))).Save(t.Context(), b.lead))
-		tasks := func() []m.Task {
+		tasks := func() []command.Task {
 			return sure(b.lead.Agenda(t.Context(), today.Query{Urgent: true, Kind: "arrival_asks", Limit: 9})).Tasks
 		}
 		expect.Contains(t, fmt.Sprint(tasks()), "nowhere to go")

@@ -10,9 +10,12 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func mailOf(emails ...string) (mail reply.Mail) {
@@ -57,7 +60,7 @@ func TestAnAnswerSentInTimeCounts(t *testing.T) {
 		undated := p.links()[0]
 		inTime := "Date: " + p.c.now.Format(time.RFC1123Z) + "\n" + undated
 		if p.wait(7 * 24); taken {
-			p.do(p.host, m.AcceptBooking{Booking: p.request()})
+			p.do(p.host, bookings.AcceptBooking{Booking: p.request()})
 			expect.Contains(t, p.imports(inTime), "For you to decide.")
 			continue
 		}
@@ -73,7 +76,7 @@ func TestAnAnswerSentInTimeCounts(t *testing.T) {
 
 func TestMailFromKnownPeopleReachesTheLead(t *testing.T) {
 	p := newMailing(t)
-	guest := p.do(p.founder, nurse(p.dates.From, "Ana", "Lopez", func(a *m.RecordArrival) { a.Personal.Email = "ana@example.net" }))
+	guest := p.do(p.founder, nurse(p.dates.From, "Ana", "Lopez", func(a *arrivals.RecordArrival) { a.Personal.Email = "ana@example.net" }))
 	const unsafe = "From: ana@example.net\nSubject: Re: Your pack\n\nI do not feel safe"
 	for email, want := range map[string]string{
 		unsafe: "New task",
@@ -90,7 +93,7 @@ func TestMailFromKnownPeopleReachesTheLead(t *testing.T) {
 	expect.Contains(t, p.imports(unsafe), "Saved as a task")
 	expect.Contains(t, p.imports(unsafe), "Already recorded")
 	saved := sure(p.founder.Journey(t.Context(), guest)).Messages[0]
-	expect.Equal(t, saved.Topic, m.MessageOther)
+	expect.Equal(t, saved.Topic, arrivals.MessageOther)
 	expect.Contains(t, saved.Key, "wrote_call_", "older versions keep this topic from hosts")
 	expect.Contains(t, saved.Words, "I do not feel safe")
 }
@@ -102,7 +105,7 @@ func TestADriversEmails(t *testing.T) {
 		return "From: " + address + "\nSubject: " + sure(url.QueryUnescape(replyLink.FindStringSubmatch(p.send())[1])) + "\n\n"
 	}
 	delay := func() string {
-		p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.At += 3 * 3600 })
+		p.change(p.founder, func(a *arrivals.ArrivalSeen) { a.Facts.At += 3 * 3600 })
 		return answer()
 	}
 	p.allow("example.org")
@@ -120,7 +123,7 @@ func TestADriversEmails(t *testing.T) {
 	expect.Contains(t, p.imports(old), "For you to decide.")
 
 	p = newIntroducing(t)
-	p.do(p.founder, m.AskVolunteer{Offer: p.offer, Arrival: p.newGuest("Yemi", "RA2")})
+	p.do(p.founder, volunteers.AskVolunteer{Offer: p.offer, Arrival: p.newGuest("Yemi", "RA2")})
 	late := answer()
 	p.wait(5 * 24)
 	plan := sure(reply.Preview(t.Context(), p.founder, mailOf(late)))
@@ -133,14 +136,14 @@ func TestADriversEmails(t *testing.T) {
 // cohortReplies returns a store that is asking n hosts in turn, and their acceptances.
 func cohortReplies(t testing.TB, n int) (*sqlite.Store, reply.Mail) {
 	s, c := found(t)
-	from := m.DateOf(c.now) + 30
+	from := core.DateOf(c.now) + 30
 	for i := range n {
 		room := live(t, s, c, int32(i%10))
 		guest := do(t, s, nurse(from, "Guest", fmt.Sprint(i))).Began[0]
-		do(t, s, m.CallHosts{Arrivals: []m.ID{guest}, Nights: m.Range{From: from, To: from + 28}, Rooms: []m.ID{room}})
+		do(t, s, bookings.CallHosts{Arrivals: []core.ID{guest}, Nights: core.Range{From: from, To: from + 28}, Rooms: []core.ID{room}})
 	}
 	var emails []string
-	for _, n := range sure(s.Notices(t.Context(), m.ID{})) {
+	for _, n := range sure(s.Notices(t.Context(), core.ID{})) {
 		emails = append(emails, fmt.Sprintf("From: %s\nSubject: Accept (%.10s) [%s]\n\nThanks", n.Name, n.ID.String(), n.Check()))
 	}
 	return s, mailOf(emails...)

@@ -6,13 +6,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
 
-func (p *mailing) emailTasks(s *sqlite.Store) []m.Task {
+func (p *mailing) emailTasks(s *sqlite.Store) []command.Task {
 	evenAll(p.t, p.founder, p.lead, p.host)
 	return sure(s.Agenda(p.t.Context(), today.Query{Kind: today.TaskHostEmail, Every: true, Limit: 10})).Tasks
 }
@@ -49,7 +49,7 @@ func TestSavingAnAnswerFinishesItsTask(t *testing.T) {
 	p.request()
 	var mail reply.Mail
 	mail.Add("reply.eml", strings.NewReader(p.links()[0]+"Yes but only until 1 March"))
-	tasksAfter := func(decided, ticked bool) []m.Task {
+	tasksAfter := func(decided, ticked bool) []command.Task {
 		plan := sure(reply.Preview(t.Context(), p.founder, mail))
 		plan.Items[0].Decided, plan.Items[0].Ticked = decided, ticked
 		sure(plan.Save(t.Context(), p.founder))

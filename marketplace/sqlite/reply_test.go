@@ -9,7 +9,10 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/sqlite"
@@ -25,7 +28,7 @@ func (p *mailing) links() (emails []string) {
 		expect.Contains(p.t, page, link[1])
 		emails = append(emails, "From: sian@example.org\nSubject: "+sure(url.QueryUnescape(link[1]))+"\n\n")
 	}
-	p.do(p.node, email.Record(m.NoticeMailed))
+	p.do(p.node, email.Record(core.NoticeMailed))
 	return emails
 }
 
@@ -38,12 +41,12 @@ func (p *mailing) imports(email string) string {
 
 func TestRepliesFromTheLinksInEmails(t *testing.T) {
 	p := newMailing(t)
-	change := func(nights m.Date) []string {
-		p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To - nights}})
+	change := func(nights core.Date) []string {
+		p.do(p.lead, bookings.ProposeChange{Booking: p.booking, Dates: core.Range{From: p.dates.From, To: p.dates.To - nights}})
 		return p.links()
 	}
 	first := change(1)
-	p.do(p.lead, m.AnswerChange{Booking: p.booking})
+	p.do(p.lead, bookings.AnswerChange{Booking: p.booking})
 	second := change(2)
 	expect.Contains(t, p.imports(first[0]), "For you to decide. This request has already been declined or withdrawn")
 	expect.Contains(t, p.imports(second[0]), "Accepted.")
@@ -55,21 +58,21 @@ func TestRepliesFromTheLinksInEmails(t *testing.T) {
 	expect.Contains(t, p.imports(links[1]), "Declined.")
 	expect.Contains(t, p.imports(links[1]), "Already recorded.")
 
-	p.do(p.host, m.SetContact{LeadsAnswer: m.SwitchOff})
+	p.do(p.host, amend.SetContact{LeadsAnswer: core.SwitchOff})
 	p.request()
 	expect.Len(t, p.links(), 0, "a lead could not record the answer")
 }
 
 func TestALeadIsNotShownAGuestsAnswerAboutTheirOwnRoom(t *testing.T) {
 	p := newPlan(t)
-	other := invite(t, p.founder, p.c, t.TempDir(), "Bea Moss", "RXX", m.RoleLead|m.RoleHost)
+	other := invite(t, p.founder, p.c, t.TempDir(), "Bea Moss", "RXX", core.RoleLead|core.RoleHost)
 	evenAll(t, p.founder, other, p.lead)
 	room := live(t, other, p.c, 0)
 	evenAll(t, p.founder, other, p.lead)
-	dates := m.Range{From: p.dates.To, To: p.dates.To + 28}
-	booking := p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: dates})
-	p.do(p.lead, m.RecordMessage{Arrival: p.guest, Topic: m.MessageMove, Booking: booking, Words: "Too noisy"})
-	p.do(p.lead, m.RecordMessage{Arrival: p.guest, Topic: m.MessageCall})
+	dates := core.Range{From: p.dates.To, To: p.dates.To + 28}
+	booking := p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{p.guest}, Dates: dates})
+	p.do(p.lead, arrivals.RecordMessage{Arrival: p.guest, Topic: arrivals.MessageMove, Booking: booking, Words: "Too noisy"})
+	p.do(p.lead, arrivals.RecordMessage{Arrival: p.guest, Topic: arrivals.MessageCall})
 	evenAll(t, p.founder, other, p.lead)
 	for s, want := range map[*sqlite.Store]int{p.lead: 2, other: 1, p.founder: 0} {
 		expect.Len(t, sure(s.Journey(t.Context(), p.guest)).Messages, want)

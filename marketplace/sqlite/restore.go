@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 )
@@ -108,7 +108,7 @@ func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 	}
 	done := Restored{MayWrite: s.device() != nil, Sentence: why, Kept: kept}
 	if done.MayWrite && r.root != nil && r.AsRegistrar {
-		if err := s.Recover(ctx, r.Recovery, r.Passphrase); err != nil && !errors.Is(err, marketplace.ErrRefused) {
+		if err := s.Recover(ctx, r.Recovery, r.Passphrase); err != nil && !errors.Is(err, core.ErrRefused) {
 			return nil, Restored{Kept: kept}, errors.Join(err, s.Close())
 		}
 	}

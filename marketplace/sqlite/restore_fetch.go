@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/filekind"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 )
@@ -41,7 +41,7 @@ func (r Restoring) fetch(ctx context.Context, file, to string) (missing string, 
 	withLog := before[1].size > 0
 	err = r.fetchPages(ctx, file, to, withLog)
 	if after, err := stampsOf(file, log); err != nil || after != before {
-		return "", errors.Join(err, marketplace.Errorf(marketplace.Unavailable, "You cannot restore from %s while Settle "+
+		return "", errors.Join(err, core.Errorf(core.Unavailable, "You cannot restore from %s while Settle "+
 			"is using it. Close Settle, or make a backup with settlectl backup. Then try again.", file))
 	}
 	switch {
@@ -69,24 +69,24 @@ func dataFileAt(path string) (string, error) {
 	if err == nil && info.IsDir() {
 		inside := filepath.Join(path, fileName)
 		if info, err = os.Stat(inside); errors.Is(err, fs.ErrNotExist) {
-			return "", marketplace.Errorf(marketplace.NotFound, "The folder %s does not contain a file called %s. "+
+			return "", core.Errorf(core.NotFound, "The folder %s does not contain a file called %s. "+
 				"Choose the backup file instead.", path, fileName)
 		}
 		path = inside
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return "", marketplace.Errorf(marketplace.NotFound, "There is no file at %s. Check the name of the backup.", path)
+		return "", core.Errorf(core.NotFound, "There is no file at %s. Check the name of the backup.", path)
 	case errors.Is(err, fs.ErrPermission):
 		return "", mayNotRead(path)
 	case err == nil && !filekind.IsOrdinary(info.Mode()):
-		return "", marketplace.Errorf(marketplace.Invalid, "%s is not a backup file. Choose the backup file instead.", path)
+		return "", core.Errorf(core.Invalid, "%s is not a backup file. Choose the backup file instead.", path)
 	}
 	return path, err
 }
 
 func mayNotRead(path string) error {
-	return marketplace.Errorf(marketplace.Unavailable, "You do not have permission to read %s. "+
+	return core.Errorf(core.Unavailable, "You do not have permission to read %s. "+
 		"Ask the person who made the backup for access, or copy it to a folder you can read.", path)
 }
 
@@ -156,12 +156,12 @@ func (r Restoring) fetchPages(ctx context.Context, file, to string, withLog bool
 func (r Restoring) noKey(locked error) error {
 	switch {
 	case r.root != nil:
-		return marketplace.Errorf(marketplace.Invalid, "This recovery file does not open the backup, so they may be for "+
+		return core.Errorf(core.Invalid, "This recovery file does not open the backup, so they may be for "+
 			"different systems. Nothing was changed. Use the file that was created when this system was set up.")
 	case locked != nil:
 		return locked
 	}
-	return marketplace.Errorf(marketplace.Refused, "This backup is encrypted, and this computer does not have its key. "+
+	return core.Errorf(core.Refused, "This backup is encrypted, and this computer does not have its key. "+
 		"Nothing was changed. Restore it again with your scheme’s recovery file (--recovery in settlectl). "+
 		"If you do not have that file, ask your Settle registrar (who manages access).")
 }
@@ -210,7 +210,7 @@ func copyFile(ctx context.Context, from, to string, keys []identity.Key, progres
 // badBackup rewords a Damaged error, so that it refers to the backup.
 func badBackup(err error) error {
 	if isDamage(err) {
-		e := marketplace.Errorf(marketplace.Damaged, "This file is not a complete Settle backup. Nothing was changed. "+
+		e := core.Errorf(core.Damaged, "This file is not a complete Settle backup. Nothing was changed. "+
 			"Use another backup, or join again with a new invitation.")
 		e.Err = err
 		return e

@@ -7,7 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -73,7 +74,7 @@ func TestRestoreOfACopiedFolder(t *testing.T) {
 			beside := strings.TrimSuffix(from, "settle.db")
 			before := namesIn(t, beside)
 			restored, done := restore(t, from, t.TempDir(), filepath.Join(live, sqlite.RecoveryName), c)
-			all, err := restored.Arrivals(t.Context(), marketplace.ArrivalFilter{})
+			all, err := restored.Arrivals(t.Context(), guests.ArrivalFilter{})
 			if err != nil || len(all) < want.least || len(all) > many {
 				t.Errorf("%d arrivals came back of %d (%v)", len(all), many, err)
 			}
@@ -90,7 +91,7 @@ func TestRestoreOfACopiedFolder(t *testing.T) {
 	}
 	_, _, err := sqlite.Restore(t.Context(), t.TempDir(), t.TempDir(), sqlite.Restoring{})
 	wantSentence(t, err)
-	if marketplace.CodeOf(err) != marketplace.NotFound {
+	if core.CodeOf(err) != core.NotFound {
 		t.Errorf("an empty folder: %v", err)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -16,7 +16,7 @@ const (
 )
 
 // noteRestored is for the backup s, whose own notes are about the backup before it.
-func (s *Store) noteRestored(ctx context.Context, self marketplace.DeviceID) error {
+func (s *Store) noteRestored(ctx context.Context, self core.DeviceID) error {
 	seq, err := s.Length(ctx)
 	if err != nil {
 		return err
@@ -24,7 +24,7 @@ func (s *Store) noteRestored(ctx context.Context, self marketplace.DeviceID) err
 	if err := s.publishNote(ctx, settingRestoredFrom, [32]byte(self)); err != nil {
 		return err
 	}
-	return s.NoteBackup(ctx, marketplace.Ref{Device: self, Seq: seq})
+	return s.NoteBackup(ctx, core.Ref{Device: self, Seq: seq})
 }
 
 // readRestored finds what is left to do after the user has restored their backup on another computer.
@@ -44,12 +44,12 @@ func (a *asking) readRestored(ctx context.Context, u *taskrows.Uncopied, plan ba
 			u.OldKeys = append(u.OldKeys, id)
 		}
 	}
-	slices.SortFunc(u.OldKeys, func(x, y marketplace.DeviceID) int { return slices.Compare(x[:], y[:]) })
+	slices.SortFunc(u.OldKeys, func(x, y core.DeviceID) int { return slices.Compare(x[:], y[:]) })
 	return nil
 }
 
 // firstKeyOf returns the key with which a computer joined.
-func firstKeyOf(sys *marketplace.System, id marketplace.DeviceID) marketplace.DeviceID {
+func firstKeyOf(sys *core.System, id core.DeviceID) core.DeviceID {
 	if earlier := sys.EarlierKeys(id); len(earlier) > 0 {
 		return earlier[len(earlier)-1]
 	}
@@ -61,7 +61,7 @@ func (s *Store) leftToDo(ctx context.Context, usedRecovery bool) (said string) {
 	var rows taskrows.Rows
 	var registrar bool
 	_ = s.ask(ctx, func(a *asking) error { // the restore has worked, and Home would report this error
-		registrar = a.me.Roles.Has(marketplace.RoleRegistrar)
+		registrar = a.me.Roles.Has(core.RoleRegistrar)
 		return a.readUncopied(ctx, &rows)
 	})
 	if rows.Uncopied.NotResumed {

@@ -5,17 +5,17 @@ import (
 	"errors"
 	"path/filepath"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 )
 
 // keepRejoined adds the folder's present entries to the backup s, if the folder has joined again since the backup was
 // made. It then stays a member even if the backup's key has been removed. It returns the backup's system afterwards.
-func (s *Store) keepRejoined(ctx context.Context, sys *marketplace.System, was marketplace.DeviceID, o Options) (
-	_ *marketplace.System, err error,
+func (s *Store) keepRejoined(ctx context.Context, sys *core.System, was core.DeviceID, o Options) (
+	_ *core.System, err error,
 ) {
 	key, err := identity.Inspect(filepath.Join(s.dir, keysName))
-	self := marketplace.DeviceID(key.Device)
+	self := core.DeviceID(key.Device)
 	if err != nil || sys.Devices[self] != nil || !Exists(s.dir) || damaged(ctx, s.dir, o) {
 		return sys, nil
 	}
@@ -36,14 +36,14 @@ func (s *Store) keepRejoined(ctx context.Context, sys *marketplace.System, was m
 	return s.foldedSystem(ctx)
 }
 
-func (s *Store) foldedSystem(ctx context.Context) (*marketplace.System, error) {
-	return get(ctx, s.readers.look, func(q querier) (*marketplace.System, error) {
+func (s *Store) foldedSystem(ctx context.Context) (*core.System, error) {
+	return get(ctx, s.readers.look, func(q querier) (*core.System, error) {
 		return s.systemAt(ctx, q)
 	})
 }
 
 // joinedSince reports whether a device now belongs to the owner of was, and neither it nor a predecessor was known before.
-func joinedSince(before, now *marketplace.System, was, id marketplace.DeviceID) bool {
+func joinedSince(before, now *core.System, was, id core.DeviceID) bool {
 	for d, steps := now.Devices[id], 0; d != nil && steps < len(now.Devices); d, steps = now.Devices[d.Of], steps+1 {
 		if d.Root || before.Devices[d.ID] != nil { // it was only restored
 			return false

@@ -9,7 +9,8 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
@@ -99,7 +100,7 @@ func TestRestore(t *testing.T) {
 // wantOpens looks for what was sealed for the person before.
 func wantOpens(t *testing.T, s *sqlite.Store) {
 	t.Helper()
-	bookings, err := s.Bookings(context.Background(), marketplace.BookingFilter{})
+	bookings, err := s.Bookings(context.Background(), bookings.BookingFilter{})
 	if err != nil || len(bookings) != 1 {
 		t.Fatalf("%d bookings (%v)", len(bookings), err)
 	}
@@ -115,10 +116,10 @@ func wantReadOnly(t *testing.T, s *sqlite.Store, done sqlite.Restored) {
 	expect.Contains(t, done.Sentence, "registrar")
 	_, err := s.Do(context.Background(), pair())
 	wantSentence(t, err)
-	if marketplace.CodeOf(err) != marketplace.NotAMember || !strings.Contains(err.Error(), "registrar") {
+	if core.CodeOf(err) != core.NotAMember || !strings.Contains(err.Error(), "registrar") {
 		t.Errorf("writing without a key: %v", err)
 	}
-	bookings, err := s.Bookings(context.Background(), marketplace.BookingFilter{})
+	bookings, err := s.Bookings(context.Background(), bookings.BookingFilter{})
 	if err != nil || len(bookings) != 1 {
 		t.Errorf("%d bookings can be read (%v)", len(bookings), err)
 	}
@@ -149,16 +150,16 @@ func TestRestoreRefuses(t *testing.T) {
 	}
 	for name, r := range map[string]struct {
 		file, recovery string
-		code           marketplace.Code
+		code           core.Code
 	}{
-		"no such file":                {filepath.Join(dir, "nothing"), "", marketplace.NotFound},
-		"an empty file":               {write(nil), "", marketplace.Damaged},
-		"a file cut short":            {write(whole[:len(whole)/2]), recovery, marketplace.Damaged},
-		"a file overwritten":          {write(torn), recovery, marketplace.Damaged},
-		"something else":              {write([]byte(strings.Repeat("not a database ", 999))), "", marketplace.Damaged},
-		"another's recovery file":     {backup, filepath.Join(other, sqlite.RecoveryName), marketplace.Invalid},
-		"no such recovery file":       {backup, filepath.Join(dir, "nothing"), marketplace.NotFound},
-		"a recovery file that is not": {backup, write([]byte("hello")), marketplace.Invalid},
+		"no such file":                {filepath.Join(dir, "nothing"), "", core.NotFound},
+		"an empty file":               {write(nil), "", core.Damaged},
+		"a file cut short":            {write(whole[:len(whole)/2]), recovery, core.Damaged},
+		"a file overwritten":          {write(torn), recovery, core.Damaged},
+		"something else":              {write([]byte(strings.Repeat("not a database ", 999))), "", core.Damaged},
+		"another's recovery file":     {backup, filepath.Join(other, sqlite.RecoveryName), core.Invalid},
+		"no such recovery file":       {backup, filepath.Join(dir, "nothing"), core.NotFound},
+		"a recovery file that is not": {backup, write([]byte("hello")), core.Invalid},
 	} {
 		t.Run(name, func(t *testing.T) {
 			to := t.TempDir()
@@ -168,8 +169,8 @@ func TestRestoreRefuses(t *testing.T) {
 				t.Fatal("it was restored")
 			}
 			wantSentence(t, err)
-			if marketplace.CodeOf(err) != r.code {
-				t.Errorf("the code is %s: %v", marketplace.CodeOf(err), err)
+			if core.CodeOf(err) != r.code {
+				t.Errorf("the code is %s: %v", core.CodeOf(err), err)
 			}
 			for _, left := range []string{"settle.db", "settle.db.restoring"} {
 				if _, err := os.Stat(filepath.Join(to, left)); err == nil {
@@ -190,7 +191,7 @@ func TestRaceRestoreWhileOpen(t *testing.T) {
 	before := digest(t, s)
 	_, _, err = sqlite.Restore(context.Background(), backup, dir, sqlite.Restoring{})
 	wantSentence(t, err)
-	if marketplace.CodeOf(err) != marketplace.Unavailable {
+	if core.CodeOf(err) != core.Unavailable {
 		t.Errorf("restoring over a store that is open: %v", err)
 	}
 	if digest(t, s) != before {

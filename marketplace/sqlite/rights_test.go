@@ -4,8 +4,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // allEven brings every store up to date through the first.
@@ -21,19 +25,19 @@ func allEven(t *testing.T, hub *sqlite.Store, others ...*sqlite.Store) {
 func TestConfidencesReachLeadsAndNoCoordinator(t *testing.T) {
 	const worry, step = "owes the agency money", "wellbeing"
 	coordinator, c := found(t)
-	lead := invite(t, coordinator, c, t.TempDir(), "Bob Lead", "RTP", marketplace.RoleLead)
+	lead := invite(t, coordinator, c, t.TempDir(), "Bob Lead", "RTP", core.RoleLead)
 	allEven(t, coordinator, lead)
 	ada := arrival(t, lead, c, "RTP")
-	do(t, lead, marketplace.RecordAnswers{Arrival: ada, Texts: map[marketplace.Field]string{
-		marketplace.FieldWorries: worry, marketplace.FieldContactBy: "WhatsApp",
+	do(t, lead, arrivals.RecordAnswers{Arrival: ada, Texts: map[core.Field]string{
+		core.FieldWorries: worry, core.FieldContactBy: "WhatsApp",
 	}})
-	do(t, lead, marketplace.TickStep{Arrival: ada, Step: step, State: marketplace.StepDone})
+	do(t, lead, arrivals.TickStep{Arrival: ada, Step: step, State: core.StepDone})
 	check := func(who string, s *sqlite.Store, reads bool) {
 		t.Helper()
 		j, err := s.Journey(t.Context(), ada)
 		expect.NoError(t, err)
-		expect.Equal(t, j.Answers.Texts[marketplace.FieldContactBy], "WhatsApp", who)
-		expect.Equal(t, j.Answers.Texts[marketplace.FieldWorries] == worry, reads, who)
+		expect.Equal(t, j.Answers.Texts[core.FieldContactBy], "WhatsApp", who)
+		expect.Equal(t, j.Answers.Texts[core.FieldWorries] == worry, reads, who)
 		expect.Equal(t, j.Step(step) != nil, reads, who) // it must not show as open either
 		expect.Equal(t, reads && j.Step(step).Answered(), reads, who)
 	}
@@ -41,47 +45,47 @@ func TestConfidencesReachLeadsAndNoCoordinator(t *testing.T) {
 	check("her lead", lead, true)
 	check("a coordinator", coordinator, false)
 
-	later := invite(t, coordinator, c, t.TempDir(), "Lena Later", "RTP", marketplace.RoleLead)
+	later := invite(t, coordinator, c, t.TempDir(), "Lena Later", "RTP", core.RoleLead)
 	allEven(t, coordinator, later, lead)
 	check("a lead who joined later", later, true)
 	check("a coordinator, after that", coordinator, false)
 
 	other := arrival(t, coordinator, c, "RTP")
-	do(t, coordinator, marketplace.Arrange{Arrival: other, Gap: marketplace.GapPickup})
-	do(t, coordinator, marketplace.RequestBooking{
-		Room: live(t, coordinator, c, 0), Arrivals: []marketplace.ID{other},
-		Dates: marketplace.Range{From: marketplace.DateOf(c.now) + 35, To: marketplace.DateOf(c.now) + 63},
+	do(t, coordinator, arrivals.Arrange{Arrival: other, Gap: core.GapPickup})
+	do(t, coordinator, bookings.RequestBooking{
+		Room: live(t, coordinator, c, 0), Arrivals: []core.ID{other},
+		Dates: core.Range{From: core.DateOf(c.now) + 35, To: core.DateOf(c.now) + 63},
 	})
-	_, err := coordinator.Do(t.Context(), marketplace.SamePerson{Arrival: ada, Other: other})
-	expect.Equal(t, marketplace.CodeOf(err), marketplace.Refused, "a join that would lose the worry")
+	_, err := coordinator.Do(t.Context(), amend.SamePerson{Arrival: ada, Other: other})
+	expect.Equal(t, core.CodeOf(err), core.Refused, "a join that would lose the worry")
 
-	do(t, lead, marketplace.NameTeam{Arrival: ada, Role: marketplace.TeamPastoral, Person: person(t, coordinator)})
+	do(t, lead, arrivals.NameTeam{Arrival: ada, Role: core.TeamPastoral, Person: person(t, coordinator)})
 	allEven(t, coordinator, lead)
 	check("a coordinator who gives her pastoral support", coordinator, true)
 }
 
 func TestOtherComputersFinishAnErasure(t *testing.T) {
 	founder, c := found(t)
-	first := invite(t, founder, c, t.TempDir(), "Bob Lead", "RTP", marketplace.RoleLead)
-	second := invite(t, founder, c, t.TempDir(), "Lena Lead", "RTP", marketplace.RoleLead)
+	first := invite(t, founder, c, t.TempDir(), "Bob Lead", "RTP", core.RoleLead)
+	second := invite(t, founder, c, t.TempDir(), "Lena Lead", "RTP", core.RoleLead)
 	room := live(t, founder, c, 0)
 	allEven(t, founder, first, second)
-	ada, from := arrival(t, first, c, "RTP"), marketplace.DateOf(c.now)+35
-	booking := do(t, first, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{ada}, Dates: marketplace.Range{From: from, To: from + 28}}).Began[0]
-	do(t, first, marketplace.WriteLetter{About: booking, Text: "Adaeze plays the cello."})
+	ada, from := arrival(t, first, c, "RTP"), core.DateOf(c.now)+35
+	booking := do(t, first, bookings.RequestBooking{Room: room, Arrivals: []core.ID{ada}, Dates: core.Range{From: from, To: from + 28}}).Began[0]
+	do(t, first, bookings.WriteLetter{About: booking, Text: "Adaeze plays the cello."})
 	allEven(t, founder, first, second)
 
-	do(t, second, marketplace.EraseSubject{Subject: ada}) // who wrote none of it
+	do(t, second, amend.EraseSubject{Subject: ada}) // who wrote none of it
 	d, err := first.ArrivalDetail(t.Context(), ada)
 	expect.NoError(t, err)
 	edit := d.Seen()
 	edit.Personal.Phone = "07700 900123"
-	do(t, first, marketplace.ChangeArrival{Arrival: ada, Facts: edit.Facts, Personal: &edit.Personal}) // before hearing of it
+	do(t, first, arrivals.ChangeArrival{Arrival: ada, Facts: edit.Facts, Personal: &edit.Personal}) // before hearing of it
 	even(t, first, second)
 	for _, s := range []*sqlite.Store{first, second} {
 		d, err := s.ArrivalDetail(t.Context(), ada)
 		expect.NoError(t, err)
-		expect.Equal(t, d.Personal, marketplace.Personal{})
+		expect.Equal(t, d.Personal, core.Personal{})
 		expect.Equal(t, d.Bookings[0].Guest, "A colleague")
 		messages, err := s.Thread(t.Context(), booking)
 		expect.NoError(t, err)
@@ -91,18 +95,18 @@ func TestOtherComputersFinishAnErasure(t *testing.T) {
 
 func TestAPickupRequestedMeanwhileFollowsAJoin(t *testing.T) {
 	founder, c := found(t)
-	lead := invite(t, founder, c, t.TempDir(), "Bob Lead", "RA2", marketplace.RoleLead)
-	both := []marketplace.ID{arrival(t, founder, c, "RA2"), arrival(t, founder, c, "RA2")}
+	lead := invite(t, founder, c, t.TempDir(), "Bob Lead", "RA2", core.RoleLead)
+	both := []core.ID{arrival(t, founder, c, "RA2"), arrival(t, founder, c, "RA2")}
 	offer := do(t, founder, drafts{{
-		Fact: &marketplace.OfferMade{Facts: marketplace.OfferFacts{Kind: marketplace.OfferPickup, Org: "RA2", Volunteer: person(t, founder), Capacity: 1}},
+		Fact: &core.OfferMade{Facts: core.OfferFacts{Kind: core.OfferPickup, Org: "RA2", Volunteer: person(t, founder), Capacity: 1}},
 	}}).Began[0]
 	allEven(t, founder, lead)
-	stays := do(t, founder, marketplace.SamePerson{Arrival: both[0], Other: both[1]}).Subjects[0]
+	stays := do(t, founder, amend.SamePerson{Arrival: both[0], Other: both[1]}).Subjects[0]
 	duplicate := both[0]
 	if duplicate == stays {
 		duplicate = both[1]
 	}
-	do(t, lead, marketplace.AskVolunteer{Offer: offer, Arrival: duplicate})
+	do(t, lead, volunteers.AskVolunteer{Offer: offer, Arrival: duplicate})
 	allEven(t, founder, lead)
 	d, err := lead.ArrivalDetail(t.Context(), stays)
 	expect.NoError(t, err)

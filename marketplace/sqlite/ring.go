@@ -7,55 +7,55 @@ import (
 	"slices"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
 // ringDevices returns the active devices that belong to an audience's ring, ordered by id.
-func (t *tx) ringDevices(a marketplace.Audience) []*marketplace.Device {
-	var all []*marketplace.Device
+func (t *tx) ringDevices(a core.Audience) []*core.Device {
+	var all []*core.Device
 	for id, d := range t.sys.Devices {
-		if d.Revoked || a.Ring == marketplace.RingPerson && d.Person != a.Person {
+		if d.Revoked || a.Ring == core.RingPerson && d.Person != a.Person {
 			continue
 		}
 		if actor, ok := t.sys.ActorOf(id); ok && belongs(actor, a) {
 			all = append(all, d)
 		}
 	}
-	slices.SortFunc(all, func(x, y *marketplace.Device) int { return bytes.Compare(x.ID[:], y.ID[:]) })
+	slices.SortFunc(all, func(x, y *core.Device) int { return bytes.Compare(x.ID[:], y.ID[:]) })
 	return all
 }
 
-func belongs(actor marketplace.Actor, a marketplace.Audience) bool {
+func belongs(actor core.Actor, a core.Audience) bool {
 	switch a.Ring {
-	case marketplace.RingPerson:
+	case core.RingPerson:
 		return actor.Person == a.Person
-	case marketplace.RingLeads:
+	case core.RingLeads:
 		return actor.Speaks(a.Org)
-	case marketplace.RingCoordinator:
-		return actor.Roles.Has(marketplace.RoleCoordinator)
-	case marketplace.RingGuardian:
-		return actor.Roles.Has(marketplace.RoleGuardian) && actor.Org == a.Org
+	case core.RingCoordinator:
+		return actor.Roles.Has(core.RoleCoordinator)
+	case core.RingGuardian:
+		return actor.Roles.Has(core.RoleGuardian) && actor.Org == a.Org
 	}
 	return false
 }
 
 // recovery returns the recovery ring that a ring's key is also sealed to: the organisation's, otherwise any in the
 // system. A guardian's ring has none. Concerns use no ring at all: see package speakup.
-func (t *tx) recovery(a marketplace.Audience) []identity.Recipient {
-	if a.Ring == marketplace.RingGuardian || a.Ring == marketplace.RingRecovery {
+func (t *tx) recovery(a core.Audience) []identity.Recipient {
+	if a.Ring == core.RingGuardian || a.Ring == core.RingRecovery {
 		return nil
 	}
 	org := a.Org
 	if p := t.sys.Persons[a.Person]; p != nil {
 		org = p.Org
 	}
-	if r, ok := t.sys.RingFor(marketplace.Audience{Ring: marketplace.RingRecovery, Org: org}); ok {
+	if r, ok := t.sys.RingFor(core.Audience{Ring: core.RingRecovery, Org: org}); ok {
 		return []identity.Recipient{identity.Recipient(r.Recipient)}
 	}
 	for _, r := range slices.Backward(t.sys.Rings) {
-		if r.For.Ring == marketplace.RingRecovery && !r.Replaced {
+		if r.For.Ring == core.RingRecovery && !r.Replaced {
 			return []identity.Recipient{identity.Recipient(r.Recipient)}
 		}
 	}
@@ -75,13 +75,13 @@ func (t *tx) ringMade(m madeRing, self *identity.Device) (sealedDraft, error) {
 	to = append(to, t.recovery(m.of)...)
 	private, err := grant(m.of.Ring, m.key, to)
 	return sealedDraft{
-		draft:   marketplace.Draft{Subject: t.sys.ID, Fact: &marketplace.RingMade{For: m.of, Recipient: m.ring.Public, Replaces: m.replaces}},
+		draft:   core.Draft{Subject: t.sys.ID, Fact: &core.RingMade{For: m.of, Recipient: m.ring.Public, Replaces: m.replaces}},
 		private: private,
 	}, err
 }
 
 // grant returns a private part that holds a ring's key sealed to the recipients.
-func grant(kind marketplace.RingKind, key identity.Key, to []identity.Recipient) ([]byte, error) {
+func grant(kind core.RingKind, key identity.Key, to []identity.Recipient) ([]byte, error) {
 	var boxes []oplog.SealedBox
 	for part := range slices.Chunk(to, maxReaders) {
 		sealed, err := identity.SealRingKey(key, part)
@@ -115,11 +115,11 @@ func usable(any identity.Key, to []identity.Recipient) []identity.Recipient {
 	})
 }
 
-func ringClass(kind marketplace.RingKind) oplog.Class {
+func ringClass(kind core.RingKind) oplog.Class {
 	switch kind {
-	case marketplace.RingPerson:
+	case core.RingPerson:
 		return oplog.ClassD
-	case marketplace.RingCoordinator, marketplace.RingGuardian:
+	case core.RingCoordinator, core.RingGuardian:
 		return oplog.ClassC
 	}
 	return oplog.ClassB
@@ -128,13 +128,13 @@ func ringClass(kind marketplace.RingKind) oplog.Class {
 // ringDuties drafts grants for devices that lack a ring key which this device holds and may grant. It includes replaced
 // rings, because new devices need older data too. It looks only at the devices that devicesOf gives for a ring.
 func (t *tx) ringDuties(
-	ctx context.Context, self *identity.Device, actor marketplace.Actor, devicesOf func(marketplace.Audience) []*marketplace.Device,
+	ctx context.Context, self *identity.Device, actor core.Actor, devicesOf func(core.Audience) []*core.Device,
 ) ([]sealedDraft, error) {
 	var due []sealedDraft
-	devices := map[marketplace.Audience][]*marketplace.Device{}
+	devices := map[core.Audience][]*core.Device{}
 	for i := range t.sys.Rings {
 		r := &t.sys.Rings[i]
-		if !actor.MayMakeRing(r.For) || r.For.Ring == marketplace.RingRecovery {
+		if !actor.MayMakeRing(r.For) || r.For.Ring == core.RingRecovery {
 			continue
 		}
 		members, listed := devices[r.For]
@@ -143,9 +143,9 @@ func (t *tx) ringDuties(
 			devices[r.For] = members
 		}
 		missing, err := t.ungranted(ctx, r, slices.Clone(members))
-		if err == nil && len(missing) > 0 && r.For.Ring == marketplace.RingPerson {
+		if err == nil && len(missing) > 0 && r.For.Ring == core.RingPerson {
 			missing, err = t.confirmedOnly(ctx, actor, missing)
-		} else if err == nil && len(missing) > 0 && r.For.Ring == marketplace.RingLeads {
+		} else if err == nil && len(missing) > 0 && r.For.Ring == core.RingLeads {
 			missing, err = t.notKeptAway(ctx, actor, missing)
 		}
 		if err != nil {
@@ -161,7 +161,7 @@ func (t *tx) ringDuties(
 		if !ok {
 			continue
 		}
-		granted := &marketplace.RingGranted{Ring: r.ID}
+		granted := &core.RingGranted{Ring: r.ID}
 		var to []identity.Recipient
 		for _, d := range missing {
 			granted.Devices = append(granted.Devices, d.ID)
@@ -174,18 +174,18 @@ func (t *tx) ringDuties(
 		if private == nil {
 			continue
 		}
-		due = append(due, sealedDraft{draft: marketplace.Draft{Subject: t.sys.ID, Fact: granted}, private: private})
+		due = append(due, sealedDraft{draft: core.Draft{Subject: t.sys.ID, Fact: granted}, private: private})
 	}
 	return due, nil
 }
 
 // ungranted returns those of the ring's devices that have no grant of its key. It returns none if a grant's private part is
 // missing, because the recipients are then unknown.
-func (t *tx) ungranted(ctx context.Context, r *marketplace.Ring, devices []*marketplace.Device) ([]*marketplace.Device, error) {
+func (t *tx) ungranted(ctx context.Context, r *core.Ring, devices []*core.Device) ([]*core.Device, error) {
 	if len(devices) == 0 {
 		return nil, nil
 	}
-	for _, ref := range append([]marketplace.Ref{r.Made}, r.Grants...) {
+	for _, ref := range append([]core.Ref{r.Made}, r.Grants...) {
 		row, err := entryRow(ctx, t, ref)
 		if err != nil {
 			return nil, err
@@ -194,7 +194,7 @@ func (t *tx) ungranted(ctx context.Context, r *marketplace.Ring, devices []*mark
 		if err != nil || !ok {
 			return nil, err
 		}
-		devices = slices.DeleteFunc(devices, func(d *marketplace.Device) bool {
+		devices = slices.DeleteFunc(devices, func(d *core.Device) bool {
 			id := identity.RingIDOf(identity.Recipient(d.Recipient))
 			return slices.ContainsFunc(p.Sealed, func(b oplog.SealedBox) bool { return slices.Contains(b.Rings, id) })
 		})
@@ -211,7 +211,7 @@ func (w *logWriter) leadRings(ctx context.Context) ([]sealedDraft, error) {
 	var orgs []string
 	for id, d := range w.t.sys.Devices {
 		actor, ok := w.t.sys.ActorOf(id)
-		if ok && !d.Revoked && actor.Roles.Has(marketplace.RoleLead) && !slices.Contains(orgs, actor.Org) {
+		if ok && !d.Revoked && actor.Roles.Has(core.RoleLead) && !slices.Contains(orgs, actor.Org) {
 			orgs = append(orgs, actor.Org)
 		}
 	}
@@ -222,7 +222,7 @@ func (w *logWriter) leadRings(ctx context.Context) ([]sealedDraft, error) {
 	}
 	slices.Sort(orgs)
 	for _, org := range orgs {
-		if _, _, err := w.sealer.ring(ctx, marketplace.Audience{Ring: marketplace.RingLeads, Org: org}); err != nil {
+		if _, _, err := w.sealer.ring(ctx, core.Audience{Ring: core.RingLeads, Org: org}); err != nil {
 			return nil, err
 		}
 	}
@@ -246,11 +246,11 @@ func (w *logWriter) leadRings(ctx context.Context) ([]sealedDraft, error) {
 type compromisedRings struct {
 	mu          sync.Mutex
 	members     int64
-	compromised map[marketplace.ID]bool
+	compromised map[core.ID]bool
 }
 
 // compromised reports whether a removed device has the ring's key.
-func (t *tx) compromised(ctx context.Context, r *marketplace.Ring) (bool, error) {
+func (t *tx) compromised(ctx context.Context, r *core.Ring) (bool, error) {
 	committed := t.meta.members == t.metaBefore.members // otherwise a rollback could let the revision be reused
 	known := &t.s.compromised
 	known.mu.Lock()
@@ -265,21 +265,21 @@ func (t *tx) compromised(ctx context.Context, r *marketplace.Ring) (bool, error)
 		return compromised, err
 	}
 	if known.compromised == nil || known.members != t.meta.members {
-		known.compromised, known.members = map[marketplace.ID]bool{}, t.meta.members
+		known.compromised, known.members = map[core.ID]bool{}, t.meta.members
 	}
 	known.compromised[r.ID] = compromised
 	return compromised, nil
 }
 
-func (t *tx) findCompromised(ctx context.Context, r *marketplace.Ring) (bool, error) {
-	if r.For.Ring == marketplace.RingRecovery {
+func (t *tx) findCompromised(ctx context.Context, r *core.Ring) (bool, error) {
+	if r.For.Ring == core.RingRecovery {
 		return false, nil // its key is on paper
 	}
 	removed := t.removedFrom(r)
 	if len(removed) == 0 {
 		return false, nil
 	}
-	for _, ref := range append([]marketplace.Ref{r.Made}, r.Grants...) {
+	for _, ref := range append([]core.Ref{r.Made}, r.Grants...) {
 		row, err := entryRow(ctx, t, ref)
 		if err != nil {
 			return false, err
@@ -301,15 +301,15 @@ func (t *tx) findCompromised(ctx context.Context, r *marketplace.Ring) (bool, er
 		if err != nil {
 			return false, err
 		}
-		granted, ok := factIn[*marketplace.RingGranted](e)
-		if !ok || slices.ContainsFunc(granted.Devices, func(id marketplace.DeviceID) bool { return removed[t.keyOf(id)] }) {
+		granted, ok := factIn[*core.RingGranted](e)
+		if !ok || slices.ContainsFunc(granted.Devices, func(id core.DeviceID) bool { return removed[t.keyOf(id)] }) {
 			return true, nil
 		}
 	}
 	return false, nil
 }
 
-func factIn[F marketplace.Fact](e storedEntry) (f F, ok bool) {
+func factIn[F core.Fact](e storedEntry) (f F, ok bool) {
 	if e.entry == nil {
 		return f, false
 	}
@@ -318,7 +318,7 @@ func factIn[F marketplace.Fact](e storedEntry) (f F, ok bool) {
 }
 
 // keyOf returns the id of the public key under which a device receives grants.
-func (t *tx) keyOf(id marketplace.DeviceID) oplog.RingID {
+func (t *tx) keyOf(id core.DeviceID) oplog.RingID {
 	if d := t.sys.Devices[id]; d != nil {
 		return identity.RingIDOf(identity.Recipient(d.Recipient))
 	}
@@ -332,7 +332,7 @@ func (t *tx) keyOf(id marketplace.DeviceID) oplog.RingID {
 
 // removedFrom returns the keys of devices that do not belong to the ring, such as revoked ones or those whose owner's
 // roles changed. The ring's creator is exempt, so that it can grant the key to later members.
-func (t *tx) removedFrom(r *marketplace.Ring) map[oplog.RingID]bool {
+func (t *tx) removedFrom(r *core.Ring) map[oplog.RingID]bool {
 	removed := map[oplog.RingID]bool{}
 	for id, d := range t.sys.Devices {
 		actor, member := t.sys.ActorOf(id)
@@ -348,7 +348,7 @@ func (t *tx) removedFrom(r *marketplace.Ring) map[oplog.RingID]bool {
 		delete(removed, identity.RingIDOf(identity.Recipient(d.Recipient)))
 	}
 	for i := range t.sys.Rings {
-		if other := &t.sys.Rings[i]; other.For.Ring == marketplace.RingRecovery {
+		if other := &t.sys.Rings[i]; other.For.Ring == core.RingRecovery {
 			delete(removed, ringID(other))
 		}
 	}
@@ -373,12 +373,12 @@ func (w *logWriter) remakeRings(ctx context.Context) error {
 }
 
 // members returns the device keys to use instead of a ring that is compromised or does not exist yet.
-func (s *sealer) members(ctx context.Context, a marketplace.Audience) ([]identity.Recipient, error) {
+func (s *sealer) members(ctx context.Context, a core.Audience) ([]identity.Recipient, error) {
 	if r, ok := s.t.sys.RingFor(a); ok {
 		if compromised, err := s.t.compromised(ctx, &r); err != nil || !compromised {
 			return nil, err
 		}
-	} else if a.Ring != marketplace.RingPerson && !s.t.hasLeadComputer(a) { // somebody who may will create the ring
+	} else if a.Ring != core.RingPerson && !s.t.hasLeadComputer(a) { // somebody who may will create the ring
 		return nil, nil
 	}
 	var to []identity.Recipient
@@ -395,7 +395,7 @@ func (s *sealer) members(ctx context.Context, a marketplace.Audience) ([]identit
 // because its author, or the device that authorised the author, was revoked. Nothing new is sealed to the latter, but
 // others used them in good faith, and reading needs only the key. Grants that lost their effect count for the same
 // reason.
-func (s *Store) readableRings(ctx context.Context, q querier, sys *marketplace.System) ([]marketplace.Ring, error) {
+func (s *Store) readableRings(ctx context.Context, q querier, sys *core.System) ([]core.Ring, error) {
 	if f := s.foldOf(q, sys); f != nil && !f.ringsUndone {
 		return sys.Rings, nil
 	}
@@ -407,14 +407,14 @@ func (s *Store) readableRings(ctx context.Context, q querier, sys *marketplace.S
 		return sys.Rings, err
 	}
 	rings := slices.Clone(sys.Rings)
-	grants := map[marketplace.ID][]marketplace.Ref{}
+	grants := map[core.ID][]core.Ref{}
 	for _, e := range undone {
 		switch fact := e.entry.Fact.(type) {
-		case *marketplace.RingMade:
-			rings = append(rings, marketplace.Ring{
-				ID: marketplace.SubjectOf(e.entry.Ref), For: fact.For, Recipient: fact.Recipient, Made: e.entry.Ref, Replaced: true,
+		case *core.RingMade:
+			rings = append(rings, core.Ring{
+				ID: core.SubjectOf(e.entry.Ref), For: fact.For, Recipient: fact.Recipient, Made: e.entry.Ref, Replaced: true,
 			})
-		case *marketplace.RingGranted:
+		case *core.RingGranted:
 			grants[fact.Ring] = append(grants[fact.Ring], e.entry.Ref)
 		}
 	}

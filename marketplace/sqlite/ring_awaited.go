@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 )
 
@@ -13,13 +13,13 @@ import (
 
 // ringAt is an audience's newest ring at one value of meta.members.
 type ringAt struct {
-	of      marketplace.Audience
+	of      core.Audience
 	members int64
 }
 
 // withoutRing returns the keys of a member's computers, or of a trust's leads', that have not been granted their ring.
-func (s *sealer) withoutRing(ctx context.Context, a marketplace.Audience) ([]identity.Recipient, error) {
-	if a.Ring != marketplace.RingPerson && a.Ring != marketplace.RingLeads {
+func (s *sealer) withoutRing(ctx context.Context, a core.Audience) ([]identity.Recipient, error) {
+	if a.Ring != core.RingPerson && a.Ring != core.RingLeads {
 		return nil, nil
 	}
 	t, known := s.t, &s.t.s.ungranted
@@ -32,7 +32,7 @@ func (s *sealer) withoutRing(ctx context.Context, a marketplace.Audience) ([]ide
 		return to, nil
 	}
 	devices := t.ringDevices(a)
-	if r, ok := t.sys.RingFor(a); ok && (len(devices) > 1 || a.Ring == marketplace.RingLeads) {
+	if r, ok := t.sys.RingFor(a); ok && (len(devices) > 1 || a.Ring == core.RingLeads) {
 		missing, err := t.ungranted(ctx, &r, devices)
 		if err != nil {
 			return nil, err
@@ -46,15 +46,15 @@ func (s *sealer) withoutRing(ctx context.Context, a marketplace.Audience) ([]ide
 }
 
 // hasLeadComputer reports whether the audience is a trust's leads, and one of them has joined.
-func (t *tx) hasLeadComputer(a marketplace.Audience) bool {
-	return a.Ring == marketplace.RingLeads && slices.ContainsFunc(t.ringDevices(a), func(d *marketplace.Device) bool {
+func (t *tx) hasLeadComputer(a core.Audience) bool {
+	return a.Ring == core.RingLeads && slices.ContainsFunc(t.ringDevices(a), func(d *core.Device) bool {
 		actor, _ := t.sys.ActorOf(d.ID)
-		return actor.Org == a.Org && actor.Roles.Has(marketplace.RoleLead)
+		return actor.Org == a.Org && actor.Roles.Has(core.RoleLead)
 	})
 }
 
 // makesRingAhead reports whether the actor creates a leads' ring before someone with these roles has joined, so that
 // later leads can read their first work. A registrar does not, because they could not grant it.
-func makesRingAhead(actor marketplace.Actor, invited marketplace.Roles) bool {
-	return actor.Roles.Has(marketplace.RoleCoordinator) && invited.Has(marketplace.RoleLead)
+func makesRingAhead(actor core.Actor, invited core.Roles) bool {
+	return actor.Roles.Has(core.RoleCoordinator) && invited.Has(core.RoleLead)
 }

@@ -5,8 +5,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -14,22 +17,22 @@ import (
 type awayWorld struct {
 	laterWorld
 	coordinator *sqlite.Store
-	offer       m.ID
+	offer       core.ID
 }
 
 func newAwayWorld(t *testing.T) *awayWorld {
-	founder, c := found(t, func(f *sqlite.Founding) { f.Roles = m.RoleCoordinator | m.RoleRegistrar })
+	founder, c := found(t, func(f *sqlite.Founding) { f.Roles = core.RoleCoordinator | core.RoleRegistrar })
 	w := &awayWorld{laterWorld: laterWorld{t: t, c: c}, coordinator: founder}
-	w.first = invite(t, founder, c, t.TempDir(), "Hana Holt", "RA2", m.RoleHost|m.RoleVolunteer)
-	w.registrar = invite(t, founder, c, t.TempDir(), "Reg Shaw", "RA2", m.RoleRegistrar)
+	w.first = invite(t, founder, c, t.TempDir(), "Hana Holt", "RA2", core.RoleHost|core.RoleVolunteer)
+	w.registrar = invite(t, founder, c, t.TempDir(), "Reg Shaw", "RA2", core.RoleRegistrar)
 	evenAll(t, founder, w.first, w.registrar)
 	w.room = live(t, w.first, c, 0)
-	w.offer = w.do(w.first, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 2, Airports: []string{"LHR"}}})
+	w.offer = w.do(w.first, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 2, Airports: []string{"LHR"}}})
 	return w
 }
 
 // joins invites someone, who then connects only to the host.
-func (w *awayWorld) joins(by *sqlite.Store, who m.InvitePerson) *sqlite.Store {
+func (w *awayWorld) joins(by *sqlite.Store, who members.InvitePerson) *sqlite.Store {
 	invitation := sure(by.Invite(w.t.Context(), who))
 	carry(w.t, by, w.first)
 	s := joinWith(w.t, w.c, invitation)
@@ -40,11 +43,11 @@ func (w *awayWorld) joins(by *sqlite.Store, who m.InvitePerson) *sqlite.Store {
 // book leaves the host's acceptance and messages on her own computer.
 func (w *awayWorld) book(org string) {
 	guest := arrival(w.t, w.lead, w.c, org)
-	w.booking, w.pickup = w.request(guest, 35), w.do(w.lead, m.AskVolunteer{Offer: w.offer, Arrival: guest})
+	w.booking, w.pickup = w.request(guest, 35), w.do(w.lead, volunteers.AskVolunteer{Offer: w.offer, Arrival: guest})
 	even(w.t, w.first, w.lead)
-	w.do(w.first, m.AcceptBooking{Booking: w.booking})
-	w.do(w.first, m.WriteLetter{About: w.booking, Text: "Does she eat fish?"})
-	w.do(w.first, m.WriteLetter{About: w.pickup, Text: "Which terminal?"})
+	w.do(w.first, bookings.AcceptBooking{Booking: w.booking})
+	w.do(w.first, bookings.WriteLetter{About: w.booking, Text: "Does she eat fish?"})
+	w.do(w.first, bookings.WriteLetter{About: w.pickup, Text: "Which terminal?"})
 }
 
 func (w *awayWorld) messages(s *sqlite.Store) int {
@@ -57,8 +60,8 @@ func (w *awayWorld) readsEverything(s *sqlite.Store) {
 	expect.Equal(w.t, []any{w.messages(s), d.Address, d.UnreadableAddress + d.UnreadableMessages}, []any{2, "1 Mill Lane, Guildford", ""})
 }
 
-func newLeadAt(org, name string) m.InvitePerson {
-	return m.InvitePerson{Name: name, Org: org, Roles: m.RoleLead}
+func newLeadAt(org, name string) members.InvitePerson {
+	return members.InvitePerson{Name: name, Org: org, Roles: core.RoleLead}
 }
 
 func TestANewLeadReadsTheHostWithoutTheCoordinator(t *testing.T) {
@@ -68,13 +71,13 @@ func TestANewLeadReadsTheHostWithoutTheCoordinator(t *testing.T) {
 		"on a new computer": func(w *awayWorld, org string) *sqlite.Store {
 			old := w.joins(w.coordinator, newLeadAt(org, "Lea"))
 			even(w.t, w.coordinator, old)
-			return w.joins(w.coordinator, m.InvitePerson{Person: personAt(w.t, old)})
+			return w.joins(w.coordinator, members.InvitePerson{Person: personAt(w.t, old)})
 		},
 		"a second lead, given the role later": func(w *awayWorld, org string) *sqlite.Store {
 			even(w.t, w.coordinator, w.joins(w.coordinator, newLeadAt(org, "Tom")))
-			s := w.joins(w.coordinator, m.InvitePerson{Name: "Lea", Org: org, Roles: m.RoleHost})
+			s := w.joins(w.coordinator, members.InvitePerson{Name: "Lea", Org: org, Roles: core.RoleHost})
 			even(w.t, w.registrar, s)
-			w.do(w.registrar, m.ChangeRoles{Person: personAt(w.t, s), Org: org, Roles: m.RoleLead})
+			w.do(w.registrar, members.ChangeRoles{Person: personAt(w.t, s), Org: org, Roles: core.RoleLead})
 			even(w.t, w.registrar, s)
 			return s
 		},
@@ -86,12 +89,12 @@ func TestANewLeadReadsTheHostWithoutTheCoordinator(t *testing.T) {
 				w.lead = become(w, org)
 				w.book(org)
 				even(t, w.first, w.lead)
-				w.do(w.lead, m.ConfirmBooking{Booking: w.booking})
+				w.do(w.lead, bookings.ConfirmBooking{Booking: w.booking})
 				w.readsEverything(w.lead)
 
 				evenAll(t, w.coordinator, w.lead, w.registrar, stranger)
 				expect.Equal(t, w.messages(stranger)+w.messages(w.registrar), 0)
-				w.do(w.coordinator, m.ChangeRoles{Person: personAt(t, w.lead), Org: other, Roles: m.RoleLead})
+				w.do(w.coordinator, members.ChangeRoles{Person: personAt(t, w.lead), Org: other, Roles: core.RoleLead})
 				even(t, w.coordinator, w.lead)
 				expect.Equal(t, w.messages(w.lead), 0)
 				expect.Equal(t, sure(w.lead.BookingDetail(t.Context(), w.booking)).Address, "")
@@ -105,7 +108,7 @@ func TestALeadIsToldWhoMustOpenSettleForEarlierDetails(t *testing.T) {
 	w.lead = w.joins(w.coordinator, newLeadAt("RXX", "Tom"))
 	w.book("RXX")
 	even(t, w.first, w.lead)
-	w.do(w.lead, m.ConfirmBooking{Booking: w.booking})
+	w.do(w.lead, bookings.ConfirmBooking{Booking: w.booking})
 	even(t, w.first, w.lead)
 	second := w.joins(w.registrar, newLeadAt("RXX", "Lea"))
 
@@ -136,7 +139,7 @@ func TestDetailsThatHaveNotArrivedAreNotShownAsUnsent(t *testing.T) {
 		_, err := w.lead.Append(ctx, run)
 		return err
 	}))
-	w.do(w.lead, m.ConfirmBooking{Booking: w.booking})
+	w.do(w.lead, bookings.ConfirmBooking{Booking: w.booking})
 	d := sure(w.lead.BookingDetail(ctx, w.booking))
 	expect.Contains(t, d.UnreadableMessages, "1 message has not reached this computer")
 	expect.Contains(t, d.UnreadableAddress, "have not reached this computer")

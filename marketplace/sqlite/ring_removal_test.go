@@ -7,8 +7,11 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -30,9 +33,9 @@ func TestARevokedDeviceOpensNothingSealedAfterwards(t *testing.T) {
 			t.Fatal(err)
 		}
 		all := []*member{founder}
-		join := func(name, org string, roles marketplace.Roles, person marketplace.ID) {
+		join := func(name, org string, roles core.Roles, person core.ID) {
 			c.now = c.now.Add(time.Second)
-			i, err := founder.Invite(context.Background(), marketplace.InvitePerson{Name: name, Org: org, Roles: roles, Person: person})
+			i, err := founder.Invite(context.Background(), members.InvitePerson{Name: name, Org: org, Roles: roles, Person: person})
 			if err != nil {
 				t.Fatalf("invite: %v", err)
 			}
@@ -52,9 +55,9 @@ func TestARevokedDeviceOpensNothingSealedAfterwards(t *testing.T) {
 				}
 			}
 		}
-		join("a lead", "RA2", marketplace.RoleLead, marketplace.ID{})
-		join("another registrar", "RXX", marketplace.RoleRegistrar|marketplace.RoleLead, marketplace.ID{})
-		join("a host", "RA2", marketplace.RoleHost, marketplace.ID{})
+		join("a lead", "RA2", core.RoleLead, core.ID{})
+		join("another registrar", "RXX", core.RoleRegistrar|core.RoleLead, core.ID{})
+		join("a host", "RA2", core.RoleHost, core.ID{})
 		meet()
 		removed := map[*member]map[int64]bool{} // with the entries from before everybody knew
 		for range 6 {
@@ -65,7 +68,7 @@ func TestARevokedDeviceOpensNothingSealedAfterwards(t *testing.T) {
 				if m == founder || m.out {
 					continue
 				}
-				do(t, founder.Store, marketplace.RevokeDevice{Device: m.Device()})
+				do(t, founder.Store, members.RevokeDevice{Device: m.Device()})
 				m.out = true
 				meet()
 				removed[m] = sqlite.EntriesOf(t, founder.Store)
@@ -75,7 +78,7 @@ func TestARevokedDeviceOpensNothingSealedAfterwards(t *testing.T) {
 				}
 			case 2:
 				if me, err := m.Me(context.Background()); err == nil && !m.out && m != founder {
-					_, _ = founder.Do(context.Background(), marketplace.ChangeRoles{Person: me.Person, Org: "RXX", Roles: me.Roles ^ marketplace.RoleVolunteer})
+					_, _ = founder.Do(context.Background(), members.ChangeRoles{Person: me.Person, Org: "RXX", Roles: me.Roles ^ core.RoleVolunteer})
 				}
 			}
 			for _, m := range all {
@@ -96,23 +99,23 @@ func TestARevokedDeviceOpensNothingSealedAfterwards(t *testing.T) {
 // seal does what seals something: to the person's own devices, to the leads of an organisation, to the coordinators.
 func seal(s *sqlite.Store, c *clock) {
 	ctx := context.Background()
-	today := marketplace.DateOf(c.now)
-	home, err := s.Do(ctx, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
+	today := core.DateOf(c.now)
+	home, err := s.Do(ctx, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
 	if err == nil {
-		_, _ = s.Do(ctx, marketplace.ListRoom{
-			Facts:   marketplace.RoomFacts{Home: home.Began[0], Outcode: "GU2", Area: "Guildford"},
-			Words:   marketplace.RoomWords{Title: "A room"},
-			Contact: marketplace.RoomContact{Phone: "01483 496000"},
-			Safety:  marketplace.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today},
+		_, _ = s.Do(ctx, rooms.ListRoom{
+			Facts:   core.RoomFacts{Home: home.Began[0], Outcode: "GU2", Area: "Guildford"},
+			Words:   rooms.RoomWords{Title: "A room"},
+			Contact: rooms.RoomContact{Phone: "01483 496000"},
+			Safety:  rooms.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today},
 		})
 	}
 	me, err := s.Me(ctx)
 	if err != nil {
 		return
 	}
-	_, _ = s.Do(ctx, marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: me.Org, Group: "nurse", At: marketplace.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+	_, _ = s.Do(ctx, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: me.Org, Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	})
 }
 
@@ -121,11 +124,11 @@ func seal(s *sqlite.Store, c *clock) {
 func TestDeputyReadsWhatWasSealedBefore(t *testing.T) {
 	ctx := context.Background()
 	s, c := found(t)
-	deputy := invite(t, s, c, t.TempDir(), "Ann Lee", "RA2", marketplace.RoleHost)
+	deputy := invite(t, s, c, t.TempDir(), "Ann Lee", "RA2", core.RoleHost)
 	even(t, s, deputy)
 	before := arrival(t, s, c, "RA2")
 	even(t, s, deputy)
-	reads := func(id marketplace.ID) bool {
+	reads := func(id core.ID) bool {
 		t.Helper()
 		a, err := sqlite.Unfiltered{Of: deputy}.ArrivalDetail(ctx, id)
 		if err != nil {
@@ -140,20 +143,20 @@ func TestDeputyReadsWhatWasSealedBefore(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	do(t, s, marketplace.ChangeRoles{Person: me.Person, Org: "RA2", Roles: marketplace.RoleHost | marketplace.RoleLead})
+	do(t, s, members.ChangeRoles{Person: me.Person, Org: "RA2", Roles: core.RoleHost | core.RoleLead})
 	even(t, s, deputy)
 	if !reads(before) {
 		t.Error("a deputy does not read what was sealed before")
 	}
-	do(t, s, marketplace.ChangeRoles{Person: me.Person, Org: "RA2", Roles: marketplace.RoleHost})
+	do(t, s, members.ChangeRoles{Person: me.Person, Org: "RA2", Roles: core.RoleHost})
 	after := arrival(t, s, c, "RA2")
 	even(t, s, deputy)
 	if reads(after) {
 		t.Error("who is no deputy any more reads what is new")
 	}
-	laptop := invite(t, s, c, t.TempDir(), "Tom Price", "RA2", marketplace.RoleLead)
+	laptop := invite(t, s, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
 	even(t, s, laptop)
-	for _, id := range []marketplace.ID{before, after} {
+	for _, id := range []core.ID{before, after} {
 		if a, err := laptop.ArrivalDetail(ctx, id); err != nil || a.Given == "" {
 			t.Errorf("a new lead reads %q of the arrival (%v)", a.Given, err)
 		}
@@ -161,6 +164,6 @@ func TestDeputyReadsWhatWasSealedBefore(t *testing.T) {
 	rows, err := s.Invitations(ctx)
 	expect.NoError(t, err)
 	expect.Len(t, rows, 2)
-	expect.Equal(t, rows[0].State, marketplace.InvitationUsed)
+	expect.Equal(t, rows[0].State, core.InvitationUsed)
 	expect.Equal(t, rows[0].Name, "Tom Price")
 }

@@ -5,7 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -17,10 +18,10 @@ func TestWhatWasSealedToAnUndoneRingIsRead(t *testing.T) {
 	ctx := context.Background()
 	s, c := found(t)
 	dir := t.TempDir()
-	registrar := invite(t, s, c, t.TempDir(), "Ann Lee", "RXX", marketplace.RoleRegistrar)
-	lead := invite(t, s, c, t.TempDir(), "Tom Price", "RXX", marketplace.RoleLead)
-	other := invite(t, s, c, dir, "Sam Hill", "RXX", marketplace.RoleLead)
-	host := invite(t, s, c, t.TempDir(), "Mia Ray", "RXX", marketplace.RoleHost)
+	registrar := invite(t, s, c, t.TempDir(), "Ann Lee", "RXX", core.RoleRegistrar)
+	lead := invite(t, s, c, t.TempDir(), "Tom Price", "RXX", core.RoleLead)
+	other := invite(t, s, c, dir, "Sam Hill", "RXX", core.RoleLead)
+	host := invite(t, s, c, t.TempDir(), "Mia Ray", "RXX", core.RoleHost)
 	share := func(with *sqlite.Store, all ...*sqlite.Store) {
 		t.Helper()
 		for range 2 {
@@ -34,7 +35,7 @@ func TestWhatWasSealedToAnUndoneRingIsRead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	second, err := s.Invite(ctx, marketplace.InvitePerson{Name: me.Name, Org: "RXX", Roles: me.Roles, Person: me.Person})
+	second, err := s.Invite(ctx, members.InvitePerson{Name: me.Name, Org: "RXX", Roles: me.Roles, Person: me.Person})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +47,7 @@ func TestWhatWasSealedToAnUndoneRingIsRead(t *testing.T) {
 	}
 	good := vector[oplog.DeviceID(registrar.Device())]
 
-	do(t, lead, marketplace.RevokeDevice{Device: lost.Device(), Reason: marketplace.ReasonLost})
+	do(t, lead, members.RevokeDevice{Device: lost.Device(), Reason: core.ReasonLost})
 	share(registrar, lead, other, host) // the registrar makes the leads another ring
 	id := arrival(t, lead, c, "RXX")
 	share(registrar, lead, other, host)
@@ -61,14 +62,14 @@ func TestWhatWasSealedToAnUndoneRingIsRead(t *testing.T) {
 	if !reads(other) || reads(host) {
 		t.Fatal("before, the other lead does not read the name, or a host does")
 	}
-	theirs := func(r marketplace.Ring) bool {
-		return r.Made.Device == registrar.Device() && r.For.Ring == marketplace.RingLeads
+	theirs := func(r core.Ring) bool {
+		return r.Made.Device == registrar.Device() && r.For.Ring == core.RingLeads
 	}
 	if !slices.ContainsFunc(sqlite.Rings(t, registrar), theirs) {
 		t.Fatal("the registrar made the leads no ring")
 	}
 	share(s, registrar)
-	do(t, s, marketplace.RevokeDevice{Device: registrar.Device(), Reason: marketplace.ReasonLost, LastGood: &good})
+	do(t, s, members.RevokeDevice{Device: registrar.Device(), Reason: core.ReasonLost, LastGood: &good})
 	share(s, lead, other, host)
 	if slices.ContainsFunc(sqlite.Rings(t, s), theirs) {
 		t.Fatal("the registrar's ring is in effect still")

@@ -8,9 +8,14 @@ import (
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -22,16 +27,16 @@ type randomScheme struct {
 	t             *testing.T
 	c             *clock
 	lead          *sqlite.Store
-	rooms, guests []m.ID
+	rooms, guests []core.ID
 }
 
 func newRandomScheme(t *testing.T, seed uint64) *randomScheme {
 	s := &randomScheme{Rand: rand.New(rand.NewPCG(seed, 1)), t: t}
 	s.lead, s.c = found(t)
-	for _, needs := range []m.Needs{0, m.NeedHalalKitchen, m.NeedCouple, m.NeedWomenOnly, m.NeedOwnBathroom, m.NeedStepFree | m.NeedNoPets} {
-		s.guests = append(s.guests, do(t, s.lead, m.RecordArrival{
-			Facts:    m.ArrivalFacts{Group: "nurse", At: m.InstantOf(s.c.now.AddDate(0, 0, 5+s.IntN(30))), Nights: 7 + s.IntN(20), Needs: needs},
-			Personal: m.Personal{Given: "Ada", Family: fmt.Sprint("Guest", len(s.guests))},
+	for _, needs := range []core.Needs{0, core.NeedHalalKitchen, core.NeedCouple, core.NeedWomenOnly, core.NeedOwnBathroom, core.NeedStepFree | core.NeedNoPets} {
+		s.guests = append(s.guests, do(t, s.lead, arrivals.RecordArrival{
+			Facts:    core.ArrivalFacts{Group: "nurse", At: core.InstantOf(s.c.now.AddDate(0, 0, 5+s.IntN(30))), Nights: 7 + s.IntN(20), Needs: needs},
+			Personal: core.Personal{Given: "Ada", Family: fmt.Sprint("Guest", len(s.guests))},
 		}).Began[0])
 	}
 	for _, story := range []string{"booked", "requested", "declined", "ill", "stopped", "resumed"} {
@@ -51,56 +56,56 @@ func (s *randomScheme) addHost(story string) {
 	case "requested": // a proposal also keeps a place in the home for a request
 		guest, limit = arrival(t, s.lead, s.c, "RA2"), 2
 	}
-	host := invite(t, s.lead, s.c, t.TempDir(), "Hana "+story, "RA2", m.RoleHost)
+	host := invite(t, s.lead, s.c, t.TempDir(), "Hana "+story, "RA2", core.RoleHost)
 	even(t, s.lead, host)
-	home, first := do(t, host, m.AddHome{LodgerLimit: limit, Address: "1 " + story + " Lane"}).Began[0], len(s.rooms)
+	home, first := do(t, host, rooms.AddHome{LodgerLimit: limit, Address: "1 " + story + " Lane"}).Began[0], len(s.rooms)
 	for i := range 3 {
-		s.rooms = append(s.rooms, do(t, host, room(func(c *m.ListRoom) {
+		s.rooms = append(s.rooms, do(t, host, room(func(c *rooms.ListRoom) {
 			f := &c.Facts
 			c.Words.Pets = []string{"", "None", "A dog"}[i]
 			if f.Home, f.Guests, f.GapDays = home, 1+s.IntN(2), s.IntN(8); i > 0 {
 				f.MinNights, f.MaxNights, f.NoticeDays = s.sometimes(14), s.sometimes(18), s.sometimes(14)
-				f.Features = []m.Features{0, m.Kitchen, m.WomenOnly, m.StepFree}[s.IntN(4)]
-				f.Bathroom = []m.Bathroom{m.BathroomShared, m.BathroomPrivate}[s.IntN(2)]
+				f.Features = []core.Features{0, core.Kitchen, core.WomenOnly, core.StepFree}[s.IntN(4)]
+				f.Bathroom = []core.Bathroom{core.BathroomShared, core.BathroomPrivate}[s.IntN(2)]
 			}
 		})).Began[0])
 	}
 	even(t, s.lead, host)
-	from := m.DateOf(s.c.now) + m.Date(5+s.IntN(20))
-	booking := do(t, s.lead, m.RequestBooking{Room: s.rooms[first], Arrivals: []m.ID{guest}, Dates: m.Range{From: from, To: from + 14}}).Began[0]
+	from := core.DateOf(s.c.now) + core.Date(5+s.IntN(20))
+	booking := do(t, s.lead, bookings.RequestBooking{Room: s.rooms[first], Arrivals: []core.ID{guest}, Dates: core.Range{From: from, To: from + 14}}).Began[0]
 	even(t, s.lead, host)
 	switch story {
 	case "declined":
-		do(t, host, m.DeclineBooking{Booking: booking})
+		do(t, host, bookings.DeclineBooking{Booking: booking})
 	case "ill":
-		do(t, host, m.DeclineBooking{Booking: booking, Reason: m.ReasonHostUnwell})
+		do(t, host, bookings.DeclineBooking{Booking: booking, Reason: core.ReasonHostUnwell})
 	case "booked", "stopped", "resumed":
-		do(t, host, m.AcceptBooking{Booking: booking})
+		do(t, host, bookings.AcceptBooking{Booking: booking})
 	}
 	even(t, s.lead, host)
 	if story == "stopped" || story == "resumed" {
-		do(t, s.lead, m.CancelBooking{Booking: booking, Side: m.SideGuest, Reason: m.ReasonSafety})
+		do(t, s.lead, bookings.CancelBooking{Booking: booking, Side: core.SideGuest, Reason: core.ReasonSafety})
 	}
 	if story == "resumed" {
 		do(t, s.lead, safety.ResumePlacements{Subject: s.rooms[first], Note: "Investigated."})
 	}
 }
 
-func (s *randomScheme) allows(c m.Command) bool {
-	return s.lead.WithView(s.t.Context(), func(v m.View) error {
+func (s *randomScheme) allows(c command.Command) bool {
+	return s.lead.WithView(s.t.Context(), func(v command.View) error {
 		_, err := c.Decide(v)
 		return err
 	}) == nil
 }
 
-func hasRoom(hits []m.RoomHit, room m.ID) bool {
-	return slices.ContainsFunc(hits, func(h m.RoomHit) bool { return h.Room == room })
+func hasRoom(hits []bookings.RoomHit, room core.ID) bool {
+	return slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return h.Room == room })
 }
 
 // compareRoutes asks every route about every room for one guest, and returns all that was found.
 func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (seen fit.Findings) {
-	t, ctx, guests := s.t, s.t.Context(), []m.ID{p.Arrival}
-	search := m.RoomSearch{Dates: p.Stay, For: guests, Guests: 1}
+	t, ctx, guests := s.t, s.t.Context(), []core.ID{p.Arrival}
+	search := core.RoomSearch{Dates: p.Stay, For: guests, Guests: 1}
 	listed := sure(s.lead.FindRooms(ctx, search))
 	search.Suggest = true
 	suggested := sure(s.lead.FindRooms(ctx, search))
@@ -108,7 +113,7 @@ func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (se
 	expect.Equal(t, sure(s.lead.FindRooms(ctx, search)), suggested[:min(1, len(suggested))], "the limit comes last")
 	for i, id := range s.rooms {
 		page := sure(s.lead.RoomDetail(ctx, id))
-		found := page.Placement(p.Stay, market.Now, &p.ArrivalRow).Check(fit.All &^ fit.Listing)
+		found := bookings.RoomDetailPlacement(&page, p.Stay, market.Now, &p.ArrivalRow).Check(fit.All &^ fit.Listing)
 		alone := *market
 		alone.People = []cohort.Person{p}
 		alone.Rooms = slices.DeleteFunc(slices.Clone(market.Rooms), func(r cohort.Room) bool { return r.ID != id })
@@ -116,8 +121,8 @@ func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (se
 		can, should := !found.Has(fit.Refuse), !found.Has(fit.Refuse|fit.NeverSuggest)
 		expect.Equal(t, map[string]bool{
 			"search": hasRoom(listed, id), "suggestion": hasRoom(suggested, id), "proposal": whole == 1,
-			"request": s.allows(m.RequestBooking{Room: id, Arrivals: guests, Dates: p.Stay}),
-			"reserve": s.allows(m.CallHosts{Arrivals: guests, Nights: p.Stay, Rooms: []m.ID{{1}, id}}),
+			"request": s.allows(bookings.RequestBooking{Room: id, Arrivals: guests, Dates: p.Stay}),
+			"reserve": s.allows(bookings.CallHosts{Arrivals: guests, Nights: p.Stay, Rooms: []core.ID{{1}, id}}),
 		}, map[string]bool{"search": can, "request": can, "suggestion": should, "proposal": should, "reserve": should},
 			fmt.Sprintf("%s in room %d, with findings %b", p.Name, i, found))
 		seen |= found
@@ -142,50 +147,50 @@ func TestEveryRouteAgreesWhichRoomsWillDo(t *testing.T) {
 }
 
 func TestOnlyReadersOfAnIncidentAreWarnedOfItsHost(t *testing.T) {
-	h := newPlacement(t, m.RoleHost|m.RoleLead)
+	h := newPlacement(t, core.RoleHost|core.RoleLead)
 	h.feelsUnsafe()
 	do(t, h.coordinator, safety.ResumePlacements{Subject: h.room, Note: "Investigated."})
 	h.share()
 	for s, knows := range map[*sqlite.Store]bool{h.lead: true, h.other: false, h.host: false} {
-		hits := sure(s.FindRooms(t.Context(), m.RoomSearch{For: []m.ID{h.guest}}))
+		hits := sure(s.FindRooms(t.Context(), core.RoomSearch{For: []core.ID{h.guest}}))
 		expect.Equal(t, hits[0].Findings.Has(fit.Avoided), knows)
 		expect.Equal(t, len(sure(s.RoomDetail(t.Context(), h.room)).Avoided) > 0, knows)
 	}
 }
 
 func TestABedInAStoppedRoomIsNotCounted(t *testing.T) {
-	h := newPlacement(t, m.RoleHost|m.RoleLead)
+	h := newPlacement(t, core.RoleHost|core.RoleLead)
 	h.feelsUnsafe()
 	for s, knows := range map[*sqlite.Store]bool{h.lead: true, h.host: false} {
-		lacksBed := func(r m.GapRow) bool { return slices.Contains(r.Missing(), m.WantBed) }
-		expect.Equal(t, slices.ContainsFunc(sure(s.Gaps(t.Context(), m.GapFilter{})).Rows, lacksBed), knows)
-		expect.Equal(t, sure(s.ArrivalDetail(t.Context(), h.guest)).BedGap.Kind == m.GapBed, knows)
-		expect.Equal(t, sure(s.CountArrivals(t.Context(), m.ArrivalFilter{WithoutBed: true})) == 1, knows)
+		lacksBed := func(r arrivals.GapRow) bool { return slices.Contains(r.Missing(), arrivals.WantBed) }
+		expect.Equal(t, slices.ContainsFunc(sure(s.Gaps(t.Context(), arrivals.GapFilter{})).Rows, lacksBed), knows)
+		expect.Equal(t, sure(s.ArrivalDetail(t.Context(), h.guest)).BedGap.Kind == core.GapBed, knows)
+		expect.Equal(t, sure(s.CountArrivals(t.Context(), guests.ArrivalFilter{WithoutBed: true})) == 1, knows)
 	}
 }
 
 func TestEveryPageAgreesWhoNeedsABed(t *testing.T) {
-	h, ctx := newPlacement(t, m.RoleHost), t.Context()
-	room, first := live(t, h.host, h.c, 1), m.DateOf(h.c.now)+14
+	h, ctx := newPlacement(t, core.RoleHost), t.Context()
+	room, first := live(t, h.host, h.c, 1), core.DateOf(h.c.now)+14
 	h.share()
-	for i, requested := range []m.Date{0, 14, 28} {
-		guest := do(t, h.lead, m.RecordArrival{
-			Facts:    m.ArrivalFacts{Group: "nurse", At: m.InstantOf(h.c.now.AddDate(0, 0, 14)), Nights: 28},
-			Personal: m.Personal{Given: "Bea", Family: fmt.Sprint("Guest", i)},
+	for i, requested := range []core.Date{0, 14, 28} {
+		guest := do(t, h.lead, arrivals.RecordArrival{
+			Facts:    core.ArrivalFacts{Group: "nurse", At: core.InstantOf(h.c.now.AddDate(0, 0, 14)), Nights: 28},
+			Personal: core.Personal{Given: "Bea", Family: fmt.Sprint("Guest", i)},
 		}).Began[0]
 		if requested > 0 {
-			do(t, h.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: first, To: first + requested}})
+			do(t, h.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: core.Range{From: first, To: first + requested}})
 		}
 	}
 	check := func(need int, home string) {
 		t.Helper()
 		expect.Len(t, sure(h.lead.Market(ctx)).People, need)
-		gaps := sure(h.lead.Gaps(ctx, m.GapFilter{}))
+		gaps := sure(h.lead.Gaps(ctx, arrivals.GapFilter{}))
 		expect.Contains(t, gaps.TallyWords(), fmt.Sprint(need, " need a bed"))
 		expect.Len(t, slices.DeleteFunc(sure(h.lead.Overview(ctx, today.OverviewFilter{})), func(p today.Person) bool {
-			return p.Ready[m.WantBed].State != m.ProvisionMissing
+			return p.Ready[arrivals.WantBed].State != arrivals.ProvisionMissing
 		}), need)
-		expect.Equal(t, sure(h.lead.Agenda(ctx, today.Query{Kind: m.TaskPlaceArrival})).Placing.Title, home)
+		expect.Equal(t, sure(h.lead.Agenda(ctx, today.Query{Kind: command.TaskPlaceArrival})).Placing.Title, home)
 	}
 	check(2, "2 people need a bed in the next 3 weeks and 1 person is waiting for a host")
 	h.feelsUnsafe()
@@ -193,7 +198,7 @@ func TestEveryPageAgreesWhoNeedsABed(t *testing.T) {
 }
 
 func TestARoomWhoseHostHasLeftIsNotFreeTonight(t *testing.T) {
-	h := newPlacement(t, m.RoleHost)
+	h := newPlacement(t, core.RoleHost)
 	live(t, h.host, h.c, 1)
 	h.share()
 	free := func() int { return sure(h.coordinator.Agenda(t.Context(), today.Query{Summary: true})).FreeTonight }

@@ -6,13 +6,15 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/safety"
 )
 
 // projectSafety lists a statement of package safety; nil removes it. It reports whether the statement is one.
-func projectSafety(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, err error) {
+func projectSafety(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own bool, err error) {
 	if e == nil {
 		return false, errors.Join(t.exec(ctx, "DELETE FROM safety WHERE statement = ?", a.id), t.noteSafetyChanged(ctx))
 	}
@@ -33,7 +35,7 @@ func projectSafety(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entr
 	if key.List == safetyrows.Stops { // a search may be waiting for someone who is stopped now
 		err = errors.Join(t.exec(ctx, "UPDATE call SET wake = 0 WHERE open AND wake > 0"), t.exec(ctx, "UPDATE help_due SET wake = 0 WHERE wake > 0"))
 	}
-	if f, ok := e.Fact.(*marketplace.LeadsNoted); ok && (f.Open == marketplace.SwitchOff || !f.Of.IsZero()) {
+	if f, ok := e.Fact.(*core.LeadsNoted); ok && (f.Open == core.SwitchOff || !f.Of.IsZero()) {
 		t.reviewNotes(ctx, 0)
 		err = errors.Join(err, t.retryHeldBack(ctx)) // a stop may have ended, or a computer been confirmed
 	}
@@ -71,8 +73,8 @@ type safetyCache struct {
 
 type safetyCacheKey struct {
 	revision, members int64
-	reader            marketplace.Actor
-	today             marketplace.Date
+	reader            core.Actor
+	today             core.Date
 }
 
 func (x helpIndex) Cache() (*sync.Map, error) {
@@ -110,16 +112,16 @@ func (x helpIndex) Memo() map[any]any {
 }
 
 // Safeguards is how commands find the rules of package safety.
-func (helpIndex) Safeguards() marketplace.Safeguards { return safety.Guards{} }
+func (helpIndex) Safeguards() command.Safeguards { return safety.Guards{} }
 
 // ListedSince implements marketplace.Index.
-func (x helpIndex) ListedSince(list marketplace.SafetyList, since marketplace.Instant) ([]*marketplace.Entry, error) {
+func (x helpIndex) ListedSince(list command.SafetyList, since core.Instant) ([]*core.Entry, error) {
 	entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM safety WHERE list = ?) AND (clock >> 16) / 1000 >= ?", int(list), since)
 	return foldable(entries), err
 }
 
 // Listed implements marketplace.Index.
-func (x helpIndex) Listed(key marketplace.SafetyKey) ([]*marketplace.Entry, error) {
+func (x helpIndex) Listed(key command.SafetyKey) ([]*core.Entry, error) {
 	query, args := "id IN (SELECT entry FROM safety WHERE list = ?)", []any{int(key.List)}
 	if !key.About.IsZero() {
 		query, args = "id IN (SELECT entry FROM safety WHERE list = ? AND about = ?)", append(args, key.About)
@@ -135,45 +137,45 @@ const roomsInFilter = `SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o
 	UNION ALL SELECT g.id FROM json_each(?3) j CROSS JOIN aggregate g ON g.subject = unhex(j.value)
 	UNION ALL SELECT o.room FROM json_each(?4) j CROSS JOIN room o ON o.outcode = j.value`
 
-func filterArgs(f *marketplace.RoomSet) []any {
+func filterArgs(f *command.RoomSet) []any {
 	return []any{list(f.Hosts), list(f.Homes), list(f.IDs), list(f.Outcodes)}
 }
 
 // Rooms implements marketplace.Index.
-func (x helpIndex) Rooms(f marketplace.RoomSet) ([]marketplace.RoomPlace, error) {
+func (x helpIndex) Rooms(f command.RoomSet) ([]command.RoomPlace, error) {
 	return collect(x.ctx, x.a, `SELECT r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.state FROM room r
 		WHERE r.room IN (`+roomsInFilter+`) AND (NOT ?5 OR EXISTS (SELECT 1 FROM booking b WHERE b.room = r.room))
 		ORDER BY (SELECT min(e.clock) FROM entry e WHERE e.aggregate = r.room AND ?1 <> '[]'), r.id`,
-		append(filterArgs(&f), f.Booked), func(r *marketplace.RoomPlace) []any {
+		append(filterArgs(&f), f.Booked), func(r *command.RoomPlace) []any {
 			return []any{&r.ID, &r.Home, &r.Host, &r.Outcode, &r.Supply, &r.State}
 		})
 }
 
 // House implements marketplace.Index.
-func (x helpIndex) House(home marketplace.ID) (house marketplace.ID, err error) {
+func (x helpIndex) House(home core.ID) (house core.ID, err error) {
 	_, err = one(x.ctx, x.a, "SELECT house FROM home WHERE id = ? AND house IS NOT NULL", []any{home}, &house)
 	return house, err
 }
 
 // HomeChanges implements marketplace.Index.
-func (x helpIndex) HomeChanges() ([]*marketplace.Entry, error) {
+func (x helpIndex) HomeChanges() ([]*core.Entry, error) {
 	return x.entries(`outcome = {outcome: applied} AND aggregate IN (SELECT h.home FROM home h CROSS JOIN entry l ON l.id = h.last_entry
 		CROSS JOIN entry e ON e.aggregate = h.home WHERE ifnull(h.host, h.owner) IS NOT NULL AND e.clock < l.clock)`)
 }
 
 // Offers implements marketplace.Index.
-func (x helpIndex) Offers(volunteers []marketplace.ID) ([]marketplace.OfferedHelp, error) {
+func (x helpIndex) Offers(volunteers []core.ID) ([]command.OfferedHelp, error) {
 	return collect(x.ctx, x.a, "SELECT volunteer, kind FROM offer WHERE volunteer IN "+myPeople+" AND state <> {offer: closed}",
-		[]any{list(volunteers)}, func(o *marketplace.OfferedHelp) []any { return []any{&o.Volunteer, &o.Kind} })
+		[]any{list(volunteers)}, func(o *command.OfferedHelp) []any { return []any{&o.Volunteer, &o.Kind} })
 }
 
 // EndedForSafety implements marketplace.Index.
-func (x helpIndex) EndedForSafety() ([]marketplace.ID, error) {
+func (x helpIndex) EndedForSafety() ([]core.ID, error) {
 	return x.a.ids(x.ctx, "SELECT id FROM booking WHERE reason = {reason: safety} ORDER BY ended_at, id")
 }
 
 // bookedLodgings leaves out the nights before a late landing.
-func (x helpIndex) bookedLodgings(nights marketplace.Range) (all []marketplace.Lodging, _ error) {
+func (x helpIndex) bookedLodgings(nights core.Range) (all []command.Lodging, _ error) {
 	dues, err := x.a.lateDues(x.ctx, "b.ends > ? AND b.starts < ?", nights.From, nights.To)
 	if err != nil {
 		return nil, err
@@ -184,12 +186,12 @@ func (x helpIndex) bookedLodgings(nights marketplace.Range) (all []marketplace.L
 		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
 		WHERE (b.state = {booking: confirmed} OR `+stayBegan+`) AND max(`+stayedFrom+`, ?1) < min(`+stayedTo+`, ?2)
 			AND (p.left_on IS NULL OR p.left_on > ?1)`,
-		[]any{nights.From, nights.To, marketplace.SupplyHome}, func(scan scanner) error {
-			var b marketplace.BookingRow
-			var l marketplace.Lodging
+		[]any{nights.From, nights.To, core.SupplyHome}, func(scan scanner) error {
+			var b bookings.BookingRow
+			var l command.Lodging
 			err := scan(&b.Booking, &b.Dates.From, &b.Dates.To, &b.ArrivedOn,
 				&l.Guest, &l.GuestOrg, &l.HostOrg, &l.UnclaimedHome, &l.InHome, &l.Host, &l.Nights.From, &l.Nights.To)
-			l.Nights.From = max(l.Nights.From, marketplace.EmptyUntil(b.Dates, b.ArrivedOn, dues[b.Booking]))
+			l.Nights.From = max(l.Nights.From, bookings.EmptyUntil(b.Dates, b.ArrivedOn, dues[b.Booking]))
 			if l.Nights.Clip(nights).Nights() > 0 {
 				all = append(all, l)
 			}
@@ -199,7 +201,7 @@ func (x helpIndex) bookedLodgings(nights marketplace.Range) (all []marketplace.L
 }
 
 // Lodgings implements [safetyrows.Lodgings].
-func (x helpIndex) Lodgings(nights marketplace.Range) ([]marketplace.Lodging, error) {
+func (x helpIndex) Lodgings(nights core.Range) ([]command.Lodging, error) {
 	imported, err := x.a.importedStays(x.ctx, nights.From)
 	if err == nil {
 		err = x.a.fillFromListings(x.ctx, imported)
@@ -212,9 +214,9 @@ func (x helpIndex) Lodgings(nights marketplace.Range) ([]marketplace.Lodging, er
 		if !s.Paid.Overlaps(nights) {
 			continue
 		}
-		inHome := s.Supply == marketplace.SupplyHome && !s.SupplyUnknown
+		inHome := s.Supply == core.SupplyHome && !s.SupplyUnknown
 		for _, guest := range s.Persons {
-			all = append(all, marketplace.Lodging{Guest: guest, GuestOrg: s.GuestOrg, InHome: inHome, Host: s.HostID, Nights: s.Paid, Imported: true})
+			all = append(all, command.Lodging{Guest: guest, GuestOrg: s.GuestOrg, InHome: inHome, Host: s.HostID, Nights: s.Paid, Imported: true})
 		}
 	}
 	return all, err

@@ -5,8 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -16,17 +18,17 @@ import (
 type sealer struct {
 	t     *tx
 	self  *identity.Device
-	actor marketplace.Actor
+	actor core.Actor
 	made  []madeRing
 
 	ungranted cache[ringAt, []identity.Recipient] // see withoutRing
 }
 
 type madeRing struct {
-	of       marketplace.Audience
+	of       core.Audience
 	ring     identity.Ring
 	key      identity.Key
-	replaces marketplace.ID // a compromised ring
+	replaces core.ID // a compromised ring
 }
 
 // maxReaders limits the recipients of a box. Package identity pads a letter's recipients to a multiple of four.
@@ -35,11 +37,11 @@ const maxReaders = 60
 // maxSingleReaders limits the computers that stand in for a ring. Any others are passed the key.
 const maxSingleReaders = 40
 
-var errUnsealable = marketplace.Errorf(marketplace.Invalid, "This is too long to save. Shorten it, or send it in 2 parts.")
+var errUnsealable = core.Errorf(core.Invalid, "This is too long to save. Shorten it, or send it in 2 parts.")
 
 // private returns each draft's encoded private part, or nil if it has none. It finds the readers sequentially, because
 // that may create rings. Sealing takes most of a command's time, so it runs in parallel.
-func (s *sealer) private(ctx context.Context, drafts []marketplace.Draft, limits []keptaway.Limit) ([][]byte, error) {
+func (s *sealer) private(ctx context.Context, drafts []core.Draft, limits []keptaway.Limit) ([][]byte, error) {
 	plans := make([]sealPlan, len(drafts))
 	for i, d := range drafts {
 		plans[i] = sealPlan{draft: d, label: keptaway.Label{Stops: limits[i].Stops}}
@@ -66,14 +68,14 @@ func (s *sealer) private(ctx context.Context, drafts []marketplace.Draft, limits
 
 // sealPlan is a draft with the readers of each of its seals.
 type sealPlan struct {
-	draft   marketplace.Draft
+	draft   core.Draft
 	readers [][]identity.Recipient
 	label   keptaway.Label
 }
 
 // leaveOut replaces each audience that includes one of some computers with its other computers. If that affects a lead,
 // it adds the audience to the label.
-func (s *sealer) leaveOut(seal marketplace.Seal, without []marketplace.DeviceID, label *keptaway.Label) marketplace.Seal {
+func (s *sealer) leaveOut(seal core.Seal, without []core.DeviceID, label *keptaway.Label) core.Seal {
 	if len(without) == 0 {
 		return seal
 	}
@@ -81,16 +83,16 @@ func (s *sealer) leaveOut(seal marketplace.Seal, without []marketplace.DeviceID,
 	seal.To = nil
 	for _, a := range audiences {
 		members := s.t.ringDevices(a)
-		i := slices.IndexFunc(members, func(d *marketplace.Device) bool { return slices.Contains(without, d.ID) })
+		i := slices.IndexFunc(members, func(d *core.Device) bool { return slices.Contains(without, d.ID) })
 		if i < 0 {
 			seal.To = append(seal.To, a)
 			continue
 		}
-		if out, _ := s.t.sys.ActorOf(members[i].ID); out.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		if out, _ := s.t.sys.ActorOf(members[i].ID); out.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 			label.For = append(label.For, a)
 		}
-		if a.Ring == marketplace.RingLeads {
-			seal.To = append(seal.To, marketplace.Audience{Ring: marketplace.RingRecovery, Org: a.Org})
+		if a.Ring == core.RingLeads {
+			seal.To = append(seal.To, core.Audience{Ring: core.RingRecovery, Org: a.Org})
 		}
 		for _, d := range members {
 			if len(devices) < maxSingleReaders && !slices.Contains(devices, d.ID) {
@@ -98,7 +100,7 @@ func (s *sealer) leaveOut(seal marketplace.Seal, without []marketplace.DeviceID,
 			}
 		}
 	}
-	seal.Devices = slices.DeleteFunc(devices, func(id marketplace.DeviceID) bool { return slices.Contains(without, id) })
+	seal.Devices = slices.DeleteFunc(devices, func(id core.DeviceID) bool { return slices.Contains(without, id) })
 	return seal
 }
 
@@ -106,7 +108,7 @@ func (p *sealPlan) seal(self *identity.Device) ([]byte, error) {
 	if p.draft.Private.Empty() {
 		return nil, nil
 	}
-	_, isNote := p.draft.Fact.(*marketplace.LeadsNoted) // package safety chooses its later readers
+	_, isNote := p.draft.Fact.(*core.LeadsNoted) // package safety chooses its later readers
 	text := byNumber(p.draft.Private.Text)
 	if len(p.label.Stops) > 0 && len(p.label.For) > 0 && !isNote {
 		text[uint(keptaway.FieldLabel)] = p.label.String()
@@ -114,13 +116,13 @@ func (p *sealPlan) seal(self *identity.Device) ([]byte, error) {
 	var boxes []oplog.SealedBox
 	for i, seal := range p.draft.Private.Seal {
 		class, fields := oplog.Class(seal.Class), seal.Fields
-		if p.draft.Fact.Kind() == (marketplace.LetterWritten{}).Kind() || isNote && seal.Keys != nil {
+		if p.draft.Fact.Kind() == (core.LetterWritten{}).Kind() || isNote && seal.Keys != nil {
 			class = oplog.ClassLetter // hides the letter's readers and class
-			if seal.Keys == nil && fields[marketplace.FieldLetterKind] == marketplace.LetterMessage {
+			if seal.Keys == nil && fields[core.FieldLetterKind] == members.LetterMessage {
 				fields = withReaders(fields, p.readers[i])
 			}
 		}
-		if _, ok := p.draft.Fact.(*marketplace.RecordNoted); ok { // who is left out would show whom it is about
+		if _, ok := p.draft.Fact.(*core.RecordNoted); ok { // who is left out would show whom it is about
 			class, fields = oplog.ClassLetter, withReaders(fields, p.readers[i])
 		}
 		box, err := sealBox(self, class, byNumber(fields), p.readers[i])
@@ -148,7 +150,7 @@ func sealBox(self *identity.Device, class oplog.Class, fields map[uint]string, t
 }
 
 // byNumber converts the keys of fields to the plain numbers that oplog uses.
-func byNumber(fields map[marketplace.Field]string) map[uint]string {
+func byNumber(fields map[core.Field]string) map[uint]string {
 	numbered := make(map[uint]string, len(fields))
 	for field, value := range fields {
 		numbered[uint(field)] = value
@@ -158,7 +160,7 @@ func byNumber(fields map[marketplace.Field]string) map[uint]string {
 
 // readers returns the recipients of a seal: the author's ring and the audiences' rings. It adds the computers that lack
 // their ring, unless they are to be left out.
-func (s *sealer) readers(ctx context.Context, seal marketplace.Seal, without []marketplace.DeviceID) ([]identity.Recipient, error) {
+func (s *sealer) readers(ctx context.Context, seal core.Seal, without []core.DeviceID) ([]identity.Recipient, error) {
 	if seal.Keys != nil {
 		to := make([]identity.Recipient, len(seal.Keys))
 		for i, key := range seal.Keys {
@@ -166,7 +168,7 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal, without []m
 		}
 		return to, nil
 	}
-	own := marketplace.Audience{Ring: marketplace.RingPerson, Person: s.actor.Person}
+	own := core.Audience{Ring: core.RingPerson, Person: s.actor.Person}
 	author, ok, err := s.ring(ctx, own)
 	if err != nil {
 		return nil, err
@@ -177,7 +179,7 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal, without []m
 	to := []identity.Recipient{author}
 	add := func(found []identity.Recipient) {
 		for _, r := range found {
-			leftOut := slices.ContainsFunc(without, func(id marketplace.DeviceID) bool { return s.t.sys.Devices[id].Recipient == r })
+			leftOut := slices.ContainsFunc(without, func(id core.DeviceID) bool { return s.t.sys.Devices[id].Recipient == r })
 			if !leftOut && !slices.Contains(to, r) {
 				to = append(to, r)
 			}
@@ -196,9 +198,9 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal, without []m
 		}
 	}
 	if len(to) > maxReaders {
-		return nil, marketplace.Errorf(marketplace.Refused, "You cannot send this to more than %d people. Choose fewer people.", maxReaders-1)
+		return nil, core.Errorf(core.Refused, "You cannot send this to more than %d people. Choose fewer people.", maxReaders-1)
 	}
-	for _, a := range append([]marketplace.Audience{own}, seal.To...) {
+	for _, a := range append([]core.Audience{own}, seal.To...) {
 		waiting, err := s.withoutRing(ctx, a)
 		if err != nil {
 			return nil, err
@@ -209,7 +211,7 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal, without []m
 }
 
 // audience returns the key of an audience's ring, or fallback keys. The result may be empty.
-func (s *sealer) audience(ctx context.Context, a marketplace.Audience) ([]identity.Recipient, error) {
+func (s *sealer) audience(ctx context.Context, a core.Audience) ([]identity.Recipient, error) {
 	r, ok, err := s.ring(ctx, a)
 	if err != nil || ok {
 		return []identity.Recipient{r}, err
@@ -218,30 +220,30 @@ func (s *sealer) audience(ctx context.Context, a marketplace.Audience) ([]identi
 		return to, err
 	}
 	switch a.Ring {
-	case marketplace.RingGuardian:
-		return nil, marketplace.Errorf(marketplace.Refused, "%s has no guardian in Settle yet, so nobody would be able to "+
+	case core.RingGuardian:
+		return nil, core.Errorf(core.Refused, "%s has no guardian in Settle yet, so nobody would be able to "+
 			"read this. Ask your Settle registrar (who manages access) to add one, or use your trust's own Freedom to "+
-			"Speak Up service.", marketplace.OrgLabel(a.Org))
-	case marketplace.RingRecovery: // only another recovery key may substitute for a recovery key
-		return s.t.recovery(marketplace.Audience{Ring: marketplace.RingLeads, Org: a.Org}), nil
+			"Speak Up service.", command.OrgLabel(a.Org))
+	case core.RingRecovery: // only another recovery key may substitute for a recovery key
+		return s.t.recovery(core.Audience{Ring: core.RingLeads, Org: a.Org}), nil
 	}
 	return nil, nil
 }
 
 // withStandIns replaces each audience that has no key, such as a host without a computer, with the leads who look after them.
-func (s *sealer) withStandIns(ctx context.Context, seal marketplace.Seal) (marketplace.Seal, error) {
-	if seal.Class != marketplace.ClassB || seal.Keys != nil {
+func (s *sealer) withStandIns(ctx context.Context, seal core.Seal) (core.Seal, error) {
+	if seal.Class != core.ClassB || seal.Keys != nil {
 		return seal, nil
 	}
 	seal.To = slices.Clone(seal.To)
 	for i, a := range seal.To {
 		if keys, err := s.audience(ctx, a); err != nil {
 			return seal, err
-		} else if len(keys) > 0 || a.Ring == marketplace.RingRecovery {
+		} else if len(keys) > 0 || a.Ring == core.RingRecovery {
 			continue
 		}
 		for _, org := range []string{s.orgOf(a, seal.To), s.actor.Org} {
-			leads := marketplace.Audience{Ring: marketplace.RingLeads, Org: org}
+			leads := core.Audience{Ring: core.RingLeads, Org: org}
 			if _, ok, err := s.ring(ctx, leads); err != nil {
 				return seal, err
 			} else if ok {
@@ -255,8 +257,8 @@ func (s *sealer) withStandIns(ctx context.Context, seal marketplace.Seal) (marke
 
 // orgOf returns the trust that looks after an audience. Someone whom this command adds is not a member yet, so theirs is
 // the trust that the rest of the seal names.
-func (s *sealer) orgOf(a marketplace.Audience, all []marketplace.Audience) string {
-	if a.Ring != marketplace.RingPerson {
+func (s *sealer) orgOf(a core.Audience, all []core.Audience) string {
+	if a.Ring != core.RingPerson {
 		return s.actor.Org
 	}
 	if p := s.t.sys.Persons[a.Person]; p != nil {
@@ -271,8 +273,8 @@ func (s *sealer) orgOf(a marketplace.Audience, all []marketplace.Audience) strin
 }
 
 // ring returns an audience's newest ring. If that is missing or compromised, it creates one if the user may.
-func (s *sealer) ring(ctx context.Context, a marketplace.Audience) (identity.Recipient, bool, error) {
-	var replaces marketplace.ID
+func (s *sealer) ring(ctx context.Context, a core.Audience) (identity.Recipient, bool, error) {
+	var replaces core.ID
 	if r, ok := s.t.sys.RingFor(a); ok {
 		compromised, err := s.t.compromised(ctx, &r)
 		if err != nil || !compromised {
@@ -286,10 +288,10 @@ func (s *sealer) ring(ctx context.Context, a marketplace.Audience) (identity.Rec
 		}
 	}
 	// A recovery ring is created only at founding, when its key goes into the recovery file.
-	if !s.actor.MayMakeRing(a) || a.Ring == marketplace.RingRecovery {
+	if !s.actor.MayMakeRing(a) || a.Ring == core.RingRecovery {
 		return identity.Recipient{}, false, nil
 	}
-	if a.Ring == marketplace.RingGuardian && len(s.t.ringDevices(a)) == 0 {
+	if a.Ring == core.RingGuardian && len(s.t.ringDevices(a)) == 0 {
 		return identity.Recipient{}, false, nil
 	}
 	ring, key, err := identity.NewRing(ringKind(a.Ring), oplog.ID(a.Person))
@@ -300,15 +302,15 @@ func (s *sealer) ring(ctx context.Context, a marketplace.Audience) (identity.Rec
 	return ring.Public, true, nil
 }
 
-func ringKind(k marketplace.RingKind) identity.RingKind {
+func ringKind(k core.RingKind) identity.RingKind {
 	switch k {
-	case marketplace.RingPerson:
+	case core.RingPerson:
 		return identity.RingPerson
-	case marketplace.RingLeads:
+	case core.RingLeads:
 		return identity.RingLeads
-	case marketplace.RingCoordinator:
+	case core.RingCoordinator:
 		return identity.RingCoordinator
-	case marketplace.RingGuardian:
+	case core.RingGuardian:
 		return identity.RingGuardian
 	}
 	return identity.RingRecovery

@@ -5,22 +5,26 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 func TestWhoReadsFaithHealthAndOrigin(t *testing.T) {
 	lead, c := found(t)
-	host := invite(t, lead, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
-	other := invite(t, lead, c, t.TempDir(), "Tom Price", "RXX", marketplace.RoleLead)
+	host := invite(t, lead, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
+	other := invite(t, lead, c, t.TempDir(), "Tom Price", "RXX", core.RoleLead)
 	even(t, lead, host)
 	room := live(t, host, c, 0)
 	even(t, lead, host)
-	dates := marketplace.Range{From: marketplace.DateOf(c.now) + 40, To: marketplace.DateOf(c.now) + 50}
-	id := do(t, lead, marketplace.RecordArrival{Alias: "Refugee with clinical training", Personal: marketplace.Personal{Given: "Samira"}, Facts: marketplace.ArrivalFacts{
-		Group: "refugee", Route: marketplace.RouteRefugee, At: marketplace.InstantOf(dates.From.Time()), Needs: marketplace.NeedHalalKitchen, Languages: []string{"ar"},
+	dates := core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50}
+	id := do(t, lead, arrivals.RecordArrival{Alias: "Refugee with clinical training", Personal: core.Personal{Given: "Samira"}, Facts: core.ArrivalFacts{
+		Group: "refugee", Route: core.RouteRefugee, At: core.InstantOf(dates.From.Time()), Needs: core.NeedHalalKitchen, Languages: []string{"ar"},
 	}}).Began[0]
-	booking := do(t, lead, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{id}, Dates: dates}).Began[0]
+	booking := do(t, lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{id}, Dates: dates}).Began[0]
 
 	const nothing = "other unknown [] []; found 0; asked []"
 	reads := func(who string, s *sqlite.Store, want string) {
@@ -34,7 +38,7 @@ func TestWhoReadsFaithHealthAndOrigin(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		n, err := s.CountArrivals(t.Context(), marketplace.ArrivalFilter{Text: "refugee"})
+		n, err := s.CountArrivals(t.Context(), guests.ArrivalFilter{Text: "refugee"})
 		if got := fmt.Sprintf("%s %s %v %v; found %d; asked %v", a.Group, a.Route, a.Needs.Names(), a.Languages, n, b.Needs.Names()); got != want {
 			t.Errorf("%s reads %q, want %q (%v)", who, got, want, err)
 		}
@@ -45,7 +49,7 @@ func TestWhoReadsFaithHealthAndOrigin(t *testing.T) {
 	reads("the lead", lead, "refugee refugee [halal-kitchen] [ar]; found 1; asked [halal-kitchen]")
 	reads("the host", host, "other unknown [] []; found 0; asked [halal-kitchen]")
 	reads("another trust's lead", other, nothing)
-	do(t, lead, marketplace.EraseSubject{Subject: id})
+	do(t, lead, amend.EraseSubject{Subject: id})
 	reads("after erasing, the lead", lead, nothing)
 	reads("after erasing, the host", host, nothing)
 }

@@ -5,30 +5,31 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // projectSharedContact writes the row of a ContactShared; nil removes it. own is as in projectNotice.
-func projectSharedContact(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, err error) {
+func projectSharedContact(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own bool, err error) {
 	if e == nil {
 		return false, t.exec(ctx, "DELETE FROM shared_contact WHERE statement = ?", a.id)
 	}
 	switch f := e.Fact.(type) {
-	case *marketplace.MemberContact:
-		if p := t.sys.Persons[f.Person]; p != nil && p.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	case *core.MemberContact:
+		if p := t.sys.Persons[f.Person]; p != nil && p.Roles.Has(core.RoleLead|core.RoleCoordinator) {
 			t.watchShares(ctx).everyone = true
-		} else if f.Email == marketplace.SwitchOn || f.Mail == marketplace.SwitchOn {
+		} else if f.Email == core.SwitchOn || f.Mail == core.SwitchOn {
 			t.watchShares(ctx).addresses = true
 		}
-	case *marketplace.MailDomainsSet:
+	case *core.MailDomainsSet:
 		t.watchShares(ctx).addresses = true
-	case *marketplace.ContactShared:
+	case *core.ContactShared:
 		entry, err := entryRow(ctx, t, e.Ref)
 		if err != nil {
 			return true, err
 		}
 		return true, t.exec(ctx, "INSERT OR REPLACE INTO shared_contact (statement, about, person, source, computers, entry) VALUES (?, ?, ?, ?, ?, ?)",
-			a.id, f.About, f.Of, marketplace.SubjectOf(f.Source), f.Computers, entry)
+			a.id, f.About, f.Of, core.SubjectOf(f.Source), f.Computers, entry)
 	}
 	return false, nil
 }
@@ -39,9 +40,9 @@ type shareDuties struct {
 	t        *tx
 	everyone bool // otherwise only the arrivals whose plans the transaction touched
 
-	addresses bool             // there is a change in who can be emailed a guest's details
-	joined    []marketplace.ID // members with a new computer, whose guests count as touched
-	computers map[marketplace.ID][]marketplace.DeviceID
+	addresses bool      // there is a change in who can be emailed a guest's details
+	joined    []core.ID // members with a new computer, whose guests count as touched
+	computers map[core.ID][]core.DeviceID
 }
 
 // watchShares returns the transaction's duties. Only leads and coordinators have any.
@@ -49,7 +50,7 @@ func (t *tx) watchShares(ctx context.Context) *shareDuties {
 	d, ok := t.dutySources[dutyKey{turn: shareTurn}].(*shareDuties)
 	if !ok {
 		d = &shareDuties{ctx: ctx, t: t}
-		if me, _ := t.sys.ActorOf(t.meta.self); me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		if me, _ := t.sys.ActorOf(t.meta.self); me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 			t.dutySources[dutyKey{turn: shareTurn}] = d
 		}
 	}
@@ -58,20 +59,20 @@ func (t *tx) watchShares(ctx context.Context) *shareDuties {
 
 // sharing is one guest of an open booking or pairing.
 type sharing struct {
-	about, reader, arrival, named, asked marketplace.ID
+	about, reader, arrival, named, asked core.ID
 	org                                  string
-	ends                                 marketplace.Date
+	ends                                 core.Date
 	details                              int64 // the arrival's last entry, if a host is to have their details
 
 	readerOrg string // without a reader: the copy is for the leads who manage the room
 
-	node   marketplace.DeviceID // for a release: the copy is for this computer to email
-	flight bool                 // for a release: the reader needs to know it
+	node   core.DeviceID // for a release: the copy is for this computer to email
+	flight bool          // for a release: the reader needs to know it
 }
 
 // Duties implements dutySource.
-func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ error) {
-	me, now := v.Actor(), marketplace.InstantOf(v.Now())
+func (d *shareDuties) Duties(v command.View) (due []core.Draft, _ error) {
+	me, now := v.Actor(), core.InstantOf(v.Now())
 	a := &asking{s: d.t.s, querier: d.t, sys: d.t.sys, me: me, now: now, today: now.Date()}
 	touched, err := d.touchedArrivals(a)
 	if err != nil {
@@ -102,7 +103,7 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 		WHERE `+pairings+` AND p.at > 0 AND max(p.at, ifnull(v.at, 0)) > ?4 - ?6
 			AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?4) AND (?5 OR p.guest_org IN `+myTrusts+`)
 		ORDER BY 1, 3`,
-		[]any{list(touched), list(a.orgCodes(me.Org)), a.today, now, me.Roles.Has(marketplace.RoleCoordinator), day},
+		[]any{list(touched), list(a.orgCodes(me.Org)), a.today, now, me.Roles.Has(core.RoleCoordinator), day},
 		func(s *sharing) []any {
 			return []any{&s.about, &s.reader, &s.arrival, &s.named, &s.asked, &s.org, &s.ends, &s.details}
 		})
@@ -117,7 +118,7 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 		if err != nil {
 			return nil, err
 		}
-		guest, err := d.guestsDetails(v, s, marketplace.FieldPhone, marketplace.FieldFlight, marketplace.FieldTerminal)
+		guest, err := d.guestsDetails(v, s, core.FieldPhone, core.FieldFlight, core.FieldTerminal)
 		if err != nil {
 			return nil, err
 		}
@@ -137,12 +138,12 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 
 // leavesToOthers reports whether a computer that is catching up passes over another lead's guest. Computers that were up to
 // date have looked at them already, and each look decrypts the guest's details.
-func (d *shareDuties) leavesToOthers(s sharing, me marketplace.ID) bool {
+func (d *shareDuties) leavesToOthers(s sharing, me core.ID) bool {
 	return d.t.catchingUp && s.named != me && s.asked != me && !slices.Contains(d.joined, s.reader)
 }
 
 // leavesAllToOthers reports whether leavesToOthers holds for every guest, as for a new lead, so that none need be read.
-func (d *shareDuties) leavesAllToOthers(me marketplace.ID) (bool, error) {
+func (d *shareDuties) leavesAllToOthers(me core.ID) (bool, error) {
 	if !d.t.catchingUp || len(d.joined) > 0 {
 		return false, nil
 	}
@@ -151,7 +152,7 @@ func (d *shareDuties) leavesAllToOthers(me marketplace.ID) (bool, error) {
 	return !leads, err
 }
 
-func (d *shareDuties) touchedArrivals(a *asking) ([]marketplace.ID, error) {
+func (d *shareDuties) touchedArrivals(a *asking) ([]core.ID, error) {
 	all := slices.Collect(maps.Keys(d.t.plans))
 	for _, person := range d.joined {
 		guests, err := a.ids(d.ctx, `SELECT p.arrival FROM room r CROSS JOIN booking b ON b.room = r.room
@@ -166,7 +167,7 @@ func (d *shareDuties) touchedArrivals(a *asking) ([]marketplace.ID, error) {
 	return all, nil
 }
 
-func (d *shareDuties) leadsNumber(a *asking, v marketplace.View, s sharing) ([]marketplace.Draft, error) {
+func (d *shareDuties) leadsNumber(a *asking, v command.View, s sharing) ([]core.Draft, error) {
 	lead, err := a.leadOf(d.ctx, s.reader, s.arrival, s.named, s.asked, 0)
 	if err != nil || lead.person == s.reader {
 		return nil, err
@@ -180,10 +181,10 @@ func (d *shareDuties) leadsNumber(a *asking, v marketplace.View, s sharing) ([]m
 			return due, err
 		}
 	}
-	return d.share(s, lead.person, source, func() (map[marketplace.Field]string, error) { return v.Opened(source) }, marketplace.FieldPhone)
+	return d.share(s, lead.person, source, func() (map[core.Field]string, error) { return v.Opened(source) }, core.FieldPhone)
 }
 
-func (d *shareDuties) guestsDetails(v marketplace.View, s sharing, wanted ...marketplace.Field) ([]marketplace.Draft, error) {
+func (d *shareDuties) guestsDetails(v command.View, s sharing, wanted ...core.Field) ([]core.Draft, error) {
 	if s.details == 0 {
 		return nil, nil
 	}
@@ -191,7 +192,7 @@ func (d *shareDuties) guestsDetails(v marketplace.View, s sharing, wanted ...mar
 	if err != nil {
 		return nil, err
 	}
-	return d.share(s, s.arrival, source, func() (map[marketplace.Field]string, error) {
+	return d.share(s, s.arrival, source, func() (map[core.Field]string, error) {
 		arrival, err := v.Arrival(s.arrival)
 		if err != nil {
 			return nil, err
@@ -202,20 +203,20 @@ func (d *shareDuties) guestsDetails(v marketplace.View, s sharing, wanted ...mar
 
 // share drafts a copy of some fields, unless the reader has one or there is nothing to copy. Readers only use the copy
 // of the current source, so a removed number needs no entry.
-func (d *shareDuties) share(s sharing, of marketplace.ID, source marketplace.Ref,
-	open func() (map[marketplace.Field]string, error), wanted ...marketplace.Field,
-) ([]marketplace.Draft, error) {
-	computers := []marketplace.DeviceID{s.node}
+func (d *shareDuties) share(s sharing, of core.ID, source core.Ref,
+	open func() (map[core.Field]string, error), wanted ...core.Field,
+) ([]core.Draft, error) {
+	computers := []core.DeviceID{s.node}
 	if s.node.IsZero() {
 		computers = d.computersOf(s.reader)
 	}
 	done, err := one(d.ctx, d.t, "SELECT 1 FROM shared_contact WHERE about = ? AND person = ? AND source = ? AND computers >= ?",
-		[]any{s.about, of, marketplace.SubjectOf(source), len(computers)}, nil)
+		[]any{s.about, of, core.SubjectOf(source), len(computers)}, nil)
 	if done || err != nil {
 		return nil, err
 	}
 	all, err := open()
-	fields := map[marketplace.Field]string{}
+	fields := map[core.Field]string{}
 	for _, f := range wanted {
 		if all[f] != "" {
 			fields[f] = all[f]
@@ -224,21 +225,21 @@ func (d *shareDuties) share(s sharing, of marketplace.ID, source marketplace.Ref
 	if err != nil || len(fields) == 0 {
 		return nil, err
 	}
-	to := []marketplace.Audience{{Ring: marketplace.RingPerson, Person: s.reader}, {Ring: marketplace.RingLeads, Org: s.org}}
+	to := []core.Audience{{Ring: core.RingPerson, Person: s.reader}, {Ring: core.RingLeads, Org: s.org}}
 	if s.reader.IsZero() && s.readerOrg != "" {
-		to[0] = marketplace.Audience{Ring: marketplace.RingLeads, Org: s.readerOrg}
+		to[0] = core.Audience{Ring: core.RingLeads, Org: s.readerOrg}
 	}
-	return []marketplace.Draft{{
-		Fact:        &marketplace.ContactShared{About: s.about, Org: s.org, Of: of, Source: source, Computers: len(computers)},
-		Private:     marketplace.Private{Seal: []marketplace.Seal{{Class: marketplace.ClassB, To: to, Devices: computers, Fields: fields}}},
-		DeleteAfter: min(s.ends+marketplace.BookingKept, marketplace.MaxDate),
+	return []core.Draft{{
+		Fact:        &core.ContactShared{About: s.about, Org: s.org, Of: of, Source: source, Computers: len(computers)},
+		Private:     core.Private{Seal: []core.Seal{{Class: core.ClassB, To: to, Devices: computers, Fields: fields}}},
+		DeleteAfter: min(s.ends+command.BookingKept, core.MaxDate),
 	}}, nil
 }
 
 // computersOf includes removed computers, so that the number only grows. Sealing leaves those out.
-func (d *shareDuties) computersOf(person marketplace.ID) []marketplace.DeviceID {
+func (d *shareDuties) computersOf(person core.ID) []core.DeviceID {
 	if d.computers == nil {
-		d.computers = map[marketplace.ID][]marketplace.DeviceID{}
+		d.computers = map[core.ID][]core.DeviceID{}
 		for id, device := range d.t.sys.Devices {
 			d.computers[device.Person] = append(d.computers[device.Person], id)
 		}
@@ -248,11 +249,11 @@ func (d *shareDuties) computersOf(person marketplace.ID) []marketplace.DeviceID 
 
 // sharedContact opens the copy of a person's details that was made from source. waiting is true if there is a copy that
 // this computer cannot open yet.
-func (a *asking) sharedContact(ctx context.Context, about, of marketplace.ID, source marketplace.Ref) (
-	fields map[marketplace.Field]string, waiting bool, _ error,
+func (a *asking) sharedContact(ctx context.Context, about, of core.ID, source core.Ref) (
+	fields map[core.Field]string, waiting bool, _ error,
 ) {
 	entries, err := collectColumn[int64](ctx, a, "SELECT entry FROM shared_contact WHERE about = ? AND person = ? AND source = ? ORDER BY computers DESC, entry",
-		[]any{about, of, marketplace.SubjectOf(source)})
+		[]any{about, of, core.SubjectOf(source)})
 	for i := 0; i < len(entries) && err == nil && len(fields) == 0; i++ {
 		fields, err = a.opened(ctx, entries[i])
 	}

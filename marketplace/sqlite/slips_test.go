@@ -12,10 +12,18 @@ import (
 
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	arrivalpack "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -47,11 +55,11 @@ type slipStory struct {
 	clock      *clock
 	lead, host *sqlite.Store // the same, if the host has no computer
 
-	room, booking m.ID
-	guests        []m.ID
-	dates         m.Range
-	week          m.Pence
-	terms         m.PaymentTerms
+	room, booking core.ID
+	guests        []core.ID
+	dates         core.Range
+	week          core.Pence
+	terms         core.PaymentTerms
 	due           []func() // corrections that can wait
 	seen          []any
 }
@@ -79,7 +87,7 @@ func (s *slipStory) slips(what string) bool {
 }
 
 // mistyped returns the value that is entered, and plans its correction if that is the wrong one.
-func mistyped[T any](s *slipStory, what string, right, wrong T, correction func() m.CorrectBooking) T {
+func mistyped[T any](s *slipStory, what string, right, wrong T, correction func() bookings.CorrectBooking) T {
 	if !s.slips(what) {
 		return right
 	}
@@ -88,7 +96,7 @@ func mistyped[T any](s *slipStory, what string, right, wrong T, correction func(
 }
 
 // enter saves a name or number, perhaps wrongly at first.
-func (s *slipStory) enter(by *sqlite.Store, what, right, wrong string, command func(string) m.Command) (entered string) {
+func (s *slipStory) enter(by *sqlite.Store, what, right, wrong string, command func(string) command.Command) (entered string) {
 	entered = right
 	if s.slips(what) {
 		entered = wrong
@@ -98,13 +106,13 @@ func (s *slipStory) enter(by *sqlite.Store, what, right, wrong string, command f
 	return entered
 }
 
-func setPhone(phone string) m.Command { return m.SetContact{Phone: &phone} }
+func setPhone(phone string) command.Command { return amend.SetContact{Phone: &phone} }
 
-func rename(name string) m.Command { return m.RenameMember{Name: name} }
+func rename(name string) command.Command { return members.RenameMember{Name: name} }
 
-func (s *slipStory) today() m.Date { return m.DateOf(s.clock.now) }
+func (s *slipStory) today() core.Date { return core.DateOf(s.clock.now) }
 
-func (s *slipStory) save(by *sqlite.Store, c m.Command) m.Receipt {
+func (s *slipStory) save(by *sqlite.Store, c command.Command) command.Receipt {
 	s.t.Helper()
 	s.clock.now = s.clock.now.Add(time.Minute)
 	r, err := by.Do(s.t.Context(), c)
@@ -112,7 +120,7 @@ func (s *slipStory) save(by *sqlite.Store, c m.Command) m.Receipt {
 	return r
 }
 
-func (s *slipStory) do(by *sqlite.Store, c m.Command) m.Receipt {
+func (s *slipStory) do(by *sqlite.Store, c command.Command) command.Receipt {
 	s.t.Helper()
 	defer s.share()
 	return s.save(by, c)
@@ -125,19 +133,19 @@ func (s *slipStory) share() {
 }
 
 // endByMistake may be corrected before the host's computer hears of it.
-func (s *slipStory) endByMistake(c m.Command) {
+func (s *slipStory) endByMistake(c command.Command) {
 	s.save(s.lead, c)
 	if s.luck.IntN(2) == 0 {
 		s.share()
 	}
 }
 
-func (s *slipStory) detail() *m.BookingDetail {
+func (s *slipStory) detail() *bookings.BookingDetail {
 	return new(sure(s.lead.BookingDetail(s.t.Context(), s.booking)))
 }
 
 // correct gets the host's agreement one way or the other, and expects what the preview said.
-func (s *slipStory) correct(c m.CorrectBooking) {
+func (s *slipStory) correct(c bookings.CorrectBooking) {
 	s.t.Helper()
 	c.Booking, c.Agreed = s.booking, c.Agreed || s.luck.IntN(2) == 0
 	preview, err := correction.Load(s.t.Context(), s.lead, c, sure(payment.Read(s.t.Context(), s.lead, s.detail())))
@@ -147,46 +155,46 @@ func (s *slipStory) correct(c m.CorrectBooking) {
 		s.booking = next
 		s.agree()
 	} else if preview.Waits {
-		s.do(s.host, m.AnswerChange{Booking: s.booking, Agree: true})
+		s.do(s.host, bookings.AnswerChange{Booking: s.booking, Agree: true})
 	}
-	nights, rent := s.detail().Fold.Counted(m.InstantOf(s.clock.now))
+	nights, rent := bookings.Counted(&s.detail().Fold, core.InstantOf(s.clock.now))
 	expect.Equal(s.t, []any{preview.After.Nights, preview.After.Rent}, []any{nights.Nights(), rent}, c)
 }
 
 func (s *slipStory) agree() {
-	if s.detail().State == m.StateRequested {
-		s.do(s.host, m.AcceptBooking{Booking: s.booking})
+	if s.detail().State == core.StateRequested {
+		s.do(s.host, bookings.AcceptBooking{Booking: s.booking})
 	}
-	if s.detail().State == m.StateAccepted {
-		s.do(s.lead, m.ConfirmBooking{Booking: s.booking})
+	if s.detail().State == core.StateAccepted {
+		s.do(s.lead, bookings.ConfirmBooking{Booking: s.booking})
 	}
 }
 
 func (s *slipStory) begin() {
 	s.lead, s.clock = found(s.t)
-	s.host, s.week = s.lead, m.Pence(7000+s.plot.IntN(2500))
-	s.dates.From = s.today() + m.Date(5+s.plot.IntN(25))
-	s.dates.To = s.dates.From + m.Date(14+s.plot.IntN(30))
-	listed := mistyped(s, "rent", s.week, m.Pence(5900+4000*s.luck.IntN(2)), func() m.CorrectBooking { return m.CorrectBooking{Week: s.week} })
+	s.host, s.week = s.lead, core.Pence(7000+s.plot.IntN(2500))
+	s.dates.From = s.today() + core.Date(5+s.plot.IntN(25))
+	s.dates.To = s.dates.From + core.Date(14+s.plot.IntN(30))
+	listed := mistyped(s, "rent", s.week, core.Pence(5900+4000*s.luck.IntN(2)), func() bookings.CorrectBooking { return bookings.CorrectBooking{Week: s.week} })
 	const address = "1 Invented Road"
-	words, facts := m.RoomWords{Title: "Garden room"}, m.RoomFacts{
-		Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: m.BedDouble, Bathroom: m.BathroomShared,
-		Shared: m.SharedYes, Guests: 2, Guards: m.Furnished, HostOrg: "RA2",
+	words, facts := rooms.RoomWords{Title: "Garden room"}, core.RoomFacts{
+		Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: core.BedDouble, Bathroom: core.BathroomShared,
+		Shared: core.SharedYes, Guests: 2, Guards: core.Furnished, HostOrg: "RA2",
 	}
 	if s.plot.IntN(2) == 0 {
-		s.host = invite(s.t, s.lead, s.clock, s.t.TempDir(), "Hana", "RA2", m.RoleHost)
+		s.host = invite(s.t, s.lead, s.clock, s.t.TempDir(), "Hana", "RA2", core.RoleHost)
 		s.share()
 		s.enter(s.host, "host's name", "Hana Hurst", "Hana Hrust", rename)
 		s.enter(s.host, "host's number", "07700 900301", "07700 900310", setPhone)
-		facts.Home = s.do(s.host, m.AddHome{LodgerLimit: 2, Address: address}).Began[0]
-		checks := m.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: s.today(), COAlarm: s.today(), Electrical: s.today()}
-		s.do(s.host, m.ListRoom{Facts: facts, Words: words, Week: listed, Live: true, Safety: checks})
+		facts.Home = s.do(s.host, rooms.AddHome{LodgerLimit: 2, Address: address}).Began[0]
+		checks := rooms.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: s.today(), COAlarm: s.today(), Electrical: s.today()}
+		s.do(s.host, rooms.ListRoom{Facts: facts, Words: words, Week: listed, Live: true, Safety: checks})
 	} else {
-		facts.Import = m.ImportKey(m.AggregateRoom, "RA2", words.Title)
-		s.do(s.lead, m.ImportRoom{Facts: facts, Words: words, Week: listed, Address: address})
+		facts.Import = core.ImportKey(core.AggregateRoom, "RA2", words.Title)
+		s.do(s.lead, imports.ImportRoom{Facts: facts, Words: words, Week: listed, Address: address})
 	}
-	s.room = sure(s.lead.Rooms(s.t.Context(), m.RoomFilter{}))[0].Room
-	s.do(s.lead, payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 3}})
+	s.room = sure(s.lead.Rooms(s.t.Context(), rooms.RoomFilter{}))[0].Room
+	s.do(s.lead, payment.SetDefault{Org: "RA2", Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 3}})
 	s.enter(s.lead, "lead's name", "Lea Field", "Lea Feild", rename)
 	leadPhone := s.enter(s.lead, "lead's number", "07700 900302", "07700 900320", setPhone)
 	s.addGuest("Bea", leadPhone)
@@ -196,84 +204,84 @@ func (s *slipStory) begin() {
 }
 
 func (s *slipStory) addGuest(name, leadPhone string) {
-	guest := s.do(s.lead, m.RecordArrival{Personal: m.Personal{Given: name}, Facts: m.ArrivalFacts{
-		Org: "RA2", Site: "RA201", Group: "nurse", Route: m.RouteInternational, Airport: "LHR", Nights: s.dates.Nights(),
-		At: m.InstantOf(s.dates.From.Time().Add(7 * time.Hour)),
+	guest := s.do(s.lead, arrivals.RecordArrival{Personal: core.Personal{Given: name}, Facts: core.ArrivalFacts{
+		Org: "RA2", Site: "RA201", Group: "nurse", Route: core.RouteInternational, Airport: "LHR", Nights: s.dates.Nights(),
+		At: core.InstantOf(s.dates.From.Time().Add(7 * time.Hour)),
 	}}).Began[0]
 	s.guests = append(s.guests, guest)
-	s.do(s.lead, m.NameTeam{Arrival: guest, Role: m.TeamLead, Person: sure(s.lead.Me(s.t.Context())).Person, Contact: leadPhone})
-	s.enter(s.lead, "guest's name", "Cruz", "Curz", func(family string) m.Command {
-		return m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.Family = family }}
+	s.do(s.lead, arrivals.NameTeam{Arrival: guest, Role: core.TeamLead, Person: sure(s.lead.Me(s.t.Context())).Person, Contact: leadPhone})
+	s.enter(s.lead, "guest's name", "Cruz", "Curz", func(family string) command.Command {
+		return arrivals.EditPersonal{Arrival: guest, Edit: func(p *core.Personal) { p.Family = family }}
 	})
-	s.enter(s.lead, "guest's number", "07700 900303", "07700 900330", func(phone string) m.Command {
-		return m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.Phone = phone }}
+	s.enter(s.lead, "guest's number", "07700 900303", "07700 900330", func(phone string) command.Command {
+		return arrivals.EditPersonal{Arrival: guest, Edit: func(p *core.Personal) { p.Phone = phone }}
 	})
 }
 
 func (s *slipStory) book() {
 	asked := s.dates
 	if s.slips("booked dates") {
-		asked = m.Range{From: asked.From + 1, To: asked.To - 3}
+		asked = core.Range{From: asked.From + 1, To: asked.To - 3}
 	}
-	s.booking = s.do(s.lead, m.RequestBooking{Room: s.room, Arrivals: s.guests, Dates: asked}).Began[0]
-	s.terms = m.PaymentTerms{Payer: m.PayerTrust, Nights: 10 * s.plot.IntN(2), ViaTrust: s.plot.IntN(2) == 0}
-	terms := mistyped(s, "payer", s.terms, m.PaymentTerms{Payer: m.PayerGuest}, func() m.CorrectBooking {
-		return m.CorrectBooking{Pays: payment.Set{Booking: s.booking, Terms: s.terms, Deposit: 10000}}
+	s.booking = s.do(s.lead, bookings.RequestBooking{Room: s.room, Arrivals: s.guests, Dates: asked}).Began[0]
+	s.terms = core.PaymentTerms{Payer: core.PayerTrust, Nights: 10 * s.plot.IntN(2), ViaTrust: s.plot.IntN(2) == 0}
+	terms := mistyped(s, "payer", s.terms, core.PaymentTerms{Payer: core.PayerGuest}, func() bookings.CorrectBooking {
+		return bookings.CorrectBooking{Pays: payment.Set{Booking: s.booking, Terms: s.terms, Deposit: 10000}}
 	})
 	s.do(s.lead, payment.Set{Booking: s.booking, Terms: terms, Deposit: 10000})
 	if s.slips("refusal") {
-		s.do(s.host, m.DeclineBooking{Booking: s.booking})
-		s.correct(m.CorrectBooking{Reinstate: true})
+		s.do(s.host, bookings.DeclineBooking{Booking: s.booking})
+		s.correct(bookings.CorrectBooking{Reinstate: true})
 	}
 	s.agree()
-	s.correct(m.CorrectBooking{Dates: s.dates})
+	s.correct(bookings.CorrectBooking{Dates: s.dates})
 	if s.plot.IntN(3) == 0 { // a real discount
 		s.week -= 700
-		s.correct(m.CorrectBooking{Week: s.week})
+		s.correct(bookings.CorrectBooking{Week: s.week})
 	}
 	if s.slips("cancellation") {
-		s.endByMistake(m.CancelBooking{Booking: s.booking})
-		s.correct(m.CorrectBooking{Reinstate: true})
+		s.endByMistake(bookings.CancelBooking{Booking: s.booking})
+		s.correct(bookings.CorrectBooking{Reinstate: true})
 	}
 }
 
 func (s *slipStory) arrive() {
 	s.clock.set(s.dates.From + 3)
 	if s.slips("no-show") {
-		s.endByMistake(m.MarkNoShow{Booking: s.booking})
-		s.correct(m.CorrectBooking{Reinstate: true})
+		s.endByMistake(bookings.MarkNoShow{Booking: s.booking})
+		s.correct(bookings.CorrectBooking{Reinstate: true})
 	}
 	if s.slips("cancellation after the first night") {
-		s.endByMistake(m.CancelBooking{Booking: s.booking})
-		s.correct(m.CorrectBooking{Reinstate: true})
+		s.endByMistake(bookings.CancelBooking{Booking: s.booking})
+		s.correct(bookings.CorrectBooking{Reinstate: true})
 		return
 	}
-	came := mistyped(s, "arrival date", s.dates.From, s.dates.From+m.Date(4*s.luck.IntN(2)-2), func() m.CorrectBooking {
-		return m.CorrectBooking{Dates: m.Range{From: s.dates.From}}
+	came := mistyped(s, "arrival date", s.dates.From, s.dates.From+core.Date(4*s.luck.IntN(2)-2), func() bookings.CorrectBooking {
+		return bookings.CorrectBooking{Dates: core.Range{From: s.dates.From}}
 	})
-	s.do(s.lead, m.MarkArrived{Booking: s.booking, On: came})
+	s.do(s.lead, bookings.MarkArrived{Booking: s.booking, On: came})
 	if s.slips("departure") {
-		s.endByMistake(m.MarkLeft{Booking: s.booking})
-		s.correct(m.CorrectBooking{Reinstate: true})
+		s.endByMistake(bookings.MarkLeft{Booking: s.booking})
+		s.correct(bookings.CorrectBooking{Reinstate: true})
 	}
 }
 
 func (s *slipStory) leave() {
-	left := s.dates.To - m.Date(3*s.plot.IntN(2))
+	left := s.dates.To - core.Date(3*s.plot.IntN(2))
 	s.clock.set(s.dates.To + 10)
-	entered := mistyped(s, "leaving date", left, left+m.Date(4*s.luck.IntN(2)-2), func() m.CorrectBooking {
-		return m.CorrectBooking{Dates: m.Range{To: left}}
+	entered := mistyped(s, "leaving date", left, left+core.Date(4*s.luck.IntN(2)-2), func() bookings.CorrectBooking {
+		return bookings.CorrectBooking{Dates: core.Range{To: left}}
 	})
-	s.do(s.lead, m.MarkLeft{Booking: s.booking, On: entered})
+	s.do(s.lead, bookings.MarkLeft{Booking: s.booking, On: entered})
 	if s.slips("a stay that never happened") {
-		stay := s.do(s.lead, m.NoteStay{Room: s.room, Arrivals: s.guests, Nights: m.Range{From: s.today() - 5, To: s.today()}}).Began[0]
+		stay := s.do(s.lead, bookings.NoteStay{Room: s.room, Arrivals: s.guests, Nights: core.Range{From: s.today() - 5, To: s.today()}}).Began[0]
 		s.do(s.lead, payment.Set{Booking: stay, Terms: s.terms})
-		s.due = append(s.due, func() { s.do(s.lead, m.CorrectBooking{Booking: stay, Mistake: true}) })
+		s.due = append(s.due, func() { s.do(s.lead, bookings.CorrectBooking{Booking: stay, Mistake: true}) })
 	}
 }
 
 // export saves each month's list of rent owed, and returns what they add up to.
-func (s *slipStory) export() (total m.Pence) {
+func (s *slipStory) export() (total core.Pence) {
 	for day := s.dates.From - 2; day <= s.today(); day++ {
 		if day == s.today() || (day+1).Time().Day() == 1 {
 			list := sure(s.lead.PaymentBooks(s.t.Context(), "RA2")).List(day)
@@ -303,7 +311,7 @@ func (s *slipStory) look() {
 	for _, store := range []*sqlite.Store{s.lead, s.host} {
 		d, room := sure(store.BookingDetail(ctx, s.booking)), sure(store.RoomDetail(ctx, s.room))
 		pay := sure(payment.Read(ctx, store, &d))
-		nights, rent := d.Fold.SleptBy(s.today())
+		nights, rent := nights.SleptBy(&d.Fold, s.today())
 		s.seen = append(s.seen, nights, rent, pay.Summary(), report.AgreementWith(&d, &room, pay.ForAgreement(), "Trial", s.clock.now))
 		if plan := sure(store.Plan(ctx, s.booking)); d.State.Open() { // hosts get no numbers afterwards
 			s.seen = append(s.seen, plan.LeadName, plan.LeadPhone.Text)
@@ -312,12 +320,12 @@ func (s *slipStory) look() {
 			}
 		}
 	}
-	var nights int
-	var saving m.Pence
-	for _, stay := range sure(s.lead.Stays(ctx, m.NightsFilter{})) {
-		nights, saving = nights+stay.Paid.Nights(), saving+stay.Saving()
+	var theNights int
+	var saving core.Pence
+	for _, stay := range sure(s.lead.Stays(ctx, nights.NightsFilter{})) {
+		theNights, saving = theNights+stay.Paid.Nights(), saving+stay.Saving()
 	}
-	s.seen = append(s.seen, nights, saving)
+	s.seen = append(s.seen, theNights, saving)
 	for _, guest := range s.guests {
 		s.seen = append(s.seen, sure(arrivalpack.Read(ctx, s.lead, guest, s.clock.now)).Document())
 	}

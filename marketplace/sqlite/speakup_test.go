@@ -11,9 +11,14 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -36,7 +41,7 @@ type speakUpTrust struct {
 func newSpeakUpTrust(t *testing.T) *speakUpTrust {
 	w := &speakUpTrust{t: t}
 	w.coordinator, w.clock = found(t)
-	w.ward = invite(t, w.coordinator, w.clock, t.TempDir(), "Ward 7", "RA2", marketplace.RoleHost)
+	w.ward = invite(t, w.coordinator, w.clock, t.TempDir(), "Ward 7", "RA2", core.RoleHost)
 	w.guardian = w.addGuardian("Gail Frost", "RA2")
 	return w
 }
@@ -48,12 +53,12 @@ func (w *speakUpTrust) share(stores ...*sqlite.Store) {
 }
 
 func (w *speakUpTrust) addGuardian(name, org string) *sqlite.Store {
-	return w.startReading(invite(w.t, w.coordinator, w.clock, w.t.TempDir(), name, org, marketplace.RoleGuardian))
+	return w.startReading(invite(w.t, w.coordinator, w.clock, w.t.TempDir(), name, org, core.RoleGuardian))
 }
 
 // secondComputer is what a registrar can set up in the guardian's name.
 func (w *speakUpTrust) secondComputer() *sqlite.Store {
-	i, err := w.coordinator.Invite(w.t.Context(), marketplace.InvitePerson{Person: person(w.t, w.guardian)})
+	i, err := w.coordinator.Invite(w.t.Context(), members.InvitePerson{Person: person(w.t, w.guardian)})
 	expect.NoError(w.t, err)
 	s, err := sqlite.Join(w.t.Context(), w.t.TempDir(), i, sqlite.Options{Now: w.clock.Now})
 	expect.NoError(w.t, err)
@@ -63,7 +68,7 @@ func (w *speakUpTrust) secondComputer() *sqlite.Store {
 
 func (w *speakUpTrust) startReading(s *sqlite.Store) *sqlite.Store {
 	w.share(s)
-	d, err := speakup.DetailsOf(w.t.Context(), s, marketplace.ID{})
+	d, err := speakup.DetailsOf(w.t.Context(), s, core.ID{})
 	expect.NoError(w.t, err)
 	d.Phone, d.ReadsHere = "01632 960555", true
 	do(w.t, s, d)
@@ -71,15 +76,15 @@ func (w *speakUpTrust) startReading(s *sqlite.Store) *sqlite.Store {
 	return s
 }
 
-func (w *speakUpTrust) named(name string) marketplace.Guardian {
+func (w *speakUpTrust) named(name string) members.Guardian {
 	all, err := w.coordinator.Guardians(w.t.Context())
 	expect.NoError(w.t, err)
-	return all[slices.IndexFunc(all, func(g marketplace.Guardian) bool { return g.Name == name })]
+	return all[slices.IndexFunc(all, func(g members.Guardian) bool { return g.Name == name })]
 }
 
 // raise writes to Gail Frost on the ward computer, and returns the code with its inbox on the coordinator's computer.
 func (w *speakUpTrust) raise() (code string, writer *speakup.Inbox) {
-	raised, err := speakup.Raise(w.t.Context(), w.ward, speakup.Draft{Text: concernText, To: []marketplace.Guardian{w.named("Gail Frost")}})
+	raised, err := speakup.Raise(w.t.Context(), w.ward, speakup.Draft{Text: concernText, To: []members.Guardian{w.named("Gail Frost")}})
 	expect.NoError(w.t, err)
 	writer, err = speakup.ForCode(w.coordinator, raised.Code)
 	expect.NoError(w.t, err)
@@ -134,7 +139,7 @@ func lettersInLog(t *testing.T, s *sqlite.Store) (boxes []oplog.SealedBox, shape
 
 func TestOnlyTheGuardianAndTheCodeOpenAConcern(t *testing.T) {
 	w, ctx := newSpeakUpTrust(t), t.Context()
-	do(t, w.ward, marketplace.AddHome{LodgerLimit: 1, Address: "2 Mill Lane"}) // gives the ward a ring
+	do(t, w.ward, rooms.AddHome{LodgerLimit: 1, Address: "2 Mill Lane"}) // gives the ward a ring
 	others := map[string]*sqlite.Store{"the coordinator": w.coordinator, "a deputy who was left out": w.addGuardian("Dev Rao", "RA2")}
 	before, err := w.ward.Today(ctx)
 	expect.NoError(t, err)
@@ -187,12 +192,12 @@ func TestAConcernLooksLikeAMessage(t *testing.T) {
 	w.addGuardian("Gail Frost", "RA2")
 	before := ownLength(t, s)
 	_, writer := w.raise()
-	expect.NoError(t, writer.Reply(t.Context(), marketplace.ID{}, replyText))
-	expect.NoError(t, writer.Close(t.Context(), marketplace.ID{}))
+	expect.NoError(t, writer.Reply(t.Context(), core.ID{}, replyText))
+	expect.NoError(t, writer.Close(t.Context(), core.ID{}))
 	expect.Equal(t, ownLength(t, s), before+3)
 	_, shapes := lettersInLog(t, s)
 	expect.Equal(t, shapes, slices.Repeat(shapes[:1], 4))
-	bookings, err := s.Bookings(t.Context(), marketplace.BookingFilter{})
+	bookings, err := s.Bookings(t.Context(), bookings.BookingFilter{})
 	expect.NoError(t, err)
 	thread, err := s.Thread(t.Context(), bookings[0].Booking)
 	expect.NoError(t, err)
@@ -210,11 +215,11 @@ func TestAConcernIsHandedOverOnlyByItsWriterAndItsLettersExpire(t *testing.T) {
 	w.share(w.guardian)
 	expect.Equal(t, w.lettersOpened(successor), 0)
 
-	do(t, w.coordinator, marketplace.ChangeRoles{Person: person(t, w.guardian), Org: "RA2", Roles: marketplace.RoleHost})
+	do(t, w.coordinator, members.ChangeRoles{Person: person(t, w.guardian), Org: "RA2", Roles: core.RoleHost})
 	w.share(w.guardian)
 	_, err := guardian.Concerns(ctx)
-	expect.Equal(t, marketplace.CodeOf(err), marketplace.NotAllowed)
-	expect.Equal(t, marketplace.CodeOf(writer.Reply(ctx, id, "Is anyone there?")), marketplace.Refused)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
+	expect.Equal(t, core.CodeOf(writer.Reply(ctx, id, "Is anyone there?")), core.Refused)
 	expect.NoError(t, writer.HandOver(ctx, id, w.onlyConcern(writer).Proposed[0]))
 	w.share(successor)
 	c := w.onlyConcern(speakup.ForGuardian(successor))
@@ -245,7 +250,7 @@ func TestAConcernFollowsAGuardianToAnotherComputer(t *testing.T) {
 	expect.NoError(t, writer.Reply(ctx, id, "This crosses with the hand-over."))
 	w.share(w.guardian)
 
-	do(t, w.coordinator, marketplace.RevokeDevice{Device: w.guardian.Device(), Reason: marketplace.ReasonLost})
+	do(t, w.coordinator, members.RevokeDevice{Device: w.guardian.Device(), Reason: core.ReasonLost})
 	expect.NoError(t, writer.Reply(ctx, id, replyText))
 	w.share(laptop)
 	expect.Len(t, w.onlyConcern(speakup.ForGuardian(laptop)).Messages, 4)
@@ -267,27 +272,27 @@ func TestAConcernSurvivesACopiedWardComputer(t *testing.T) {
 func TestNobodyElsePublishesAGuardiansKeyOrPhone(t *testing.T) {
 	w := newSpeakUpTrust(t)
 	gail, key := person(t, w.guardian), [32]byte{9}
-	for s, fact := range map[*sqlite.Store]marketplace.GuardianNamed{
+	for s, fact := range map[*sqlite.Store]core.GuardianNamed{
 		w.coordinator: {Org: "RA2", Person: gail, Key: key, Reads: true},
 		w.ward:        {Org: "RA2", Person: person(t, w.ward), Key: key, Reads: true},
 		w.guardian:    {Org: "RXX", Person: gail, Key: key, Reads: true},
 	} {
-		_, err := s.Do(t.Context(), marketplace.NameGuardian{GuardianNamed: fact, Phone: "1"})
-		expect.Equal(t, marketplace.CodeOf(err), marketplace.Changed, fact)
+		_, err := s.Do(t.Context(), members.NameGuardian{GuardianNamed: fact, Phone: "1"})
+		expect.Equal(t, core.CodeOf(err), core.Changed, fact)
 	}
 	w.clock.now = w.clock.now.AddDate(0, 0, 1)
-	do(t, w.coordinator, marketplace.NameGuardian{GuardianNamed: marketplace.GuardianNamed{Org: "RA2", Person: gail}, Phone: "1"})
+	do(t, w.coordinator, members.NameGuardian{GuardianNamed: core.GuardianNamed{Org: "RA2", Person: gail}, Phone: "1"})
 	expect.Equal(t, w.named("Gail Frost").Phone, "01632 960555")
-	do(t, w.coordinator, marketplace.ErasePerson{Person: gail})
+	do(t, w.coordinator, amend.ErasePerson{Person: gail})
 	expect.Equal(t, w.named("A guardian").Phone, "")
 }
 
 // BenchmarkOpenLetters tries one key on a year's empty letters from 40 computers.
 func BenchmarkOpenLetters(b *testing.B) {
 	s, _ := found(b)
-	letter := marketplace.SealLetter{Keys: [][32]byte{{9}}, Fields: map[marketplace.Field]string{marketplace.FieldLetterText: " "}}
+	letter := members.SealLetter{Keys: [][32]byte{{9}}, Fields: map[core.Field]string{core.FieldLetterText: " "}}
 	for range 40 {
-		do(b, s, marketplace.Batch{Commands: slices.Repeat([]marketplace.Command{letter}, 52)})
+		do(b, s, command.Batch{Commands: slices.Repeat([]command.Command{letter}, 52)})
 	}
 	for b.Loop() {
 		_, err := s.OpenLetters(b.Context(), letterrows.Query{Secrets: s.GuardianSecrets()})
@@ -299,7 +304,7 @@ func TestTheWriterIsAlwaysToldToCallTheSameGuardian(t *testing.T) {
 	w := newSpeakUpTrust(t)
 	w.addGuardian("Lena Marsh", "RXX")
 	gail, lena := w.named("Gail Frost"), w.named("Lena Marsh")
-	for _, to := range [][]marketplace.Guardian{{gail, lena}, {lena, gail}} {
+	for _, to := range [][]members.Guardian{{gail, lena}, {lena, gail}} {
 		raised, err := speakup.Raise(t.Context(), w.ward, speakup.Draft{Text: concernText, To: to})
 		expect.NoError(t, err)
 		writer, err := speakup.ForCode(w.ward, raised.Code)
@@ -311,12 +316,12 @@ func TestTheWriterIsAlwaysToldToCallTheSameGuardian(t *testing.T) {
 
 func TestANewGuardianIsAskedForTheirDetails(t *testing.T) {
 	w := newSpeakUpTrust(t)
-	deputy := invite(t, w.coordinator, w.clock, t.TempDir(), "Dev Rao", "RA2", marketplace.RoleGuardian)
+	deputy := invite(t, w.coordinator, w.clock, t.TempDir(), "Dev Rao", "RA2", core.RoleGuardian)
 	w.share(deputy)
 	asked := func(s *sqlite.Store) bool {
 		agenda, err := s.Agenda(t.Context(), today.Query{Summary: true})
 		expect.NoError(t, err)
-		return slices.ContainsFunc(agenda.FirstSteps, func(step marketplace.Task) bool { return step.Kind == today.StepGuardian })
+		return slices.ContainsFunc(agenda.FirstSteps, func(step command.Task) bool { return step.Kind == today.StepGuardian })
 	}
 	expect.Equal(t, []bool{asked(deputy), asked(w.ward)}, []bool{true, false})
 	expect.Equal(t, asked(w.startReading(deputy)), false)

@@ -14,7 +14,9 @@ import (
 
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/outbox"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -29,7 +31,7 @@ type Options struct {
 	// Vault stores the secrets of keys without a passphrase. It may be nil.
 	Vault Vault
 	// VaultForgets may be nil. If it reports that a folder outlives the vault's secrets, its key needs a passphrase:
-	// without one, Open, Found, Join and Restore fail with Locked, on [marketplace.FieldNewPassphrase].
+	// without one, Open, Found, Join and Restore fail with Locked, on [core.FieldNewPassphrase].
 	VaultForgets func(dir string) bool
 	// MachineID identifies this machine, or is empty if unknown. A folder that moves to another machine needs a new
 	// identity (see RenewalDue).
@@ -73,10 +75,10 @@ type Store struct {
 	keyring     keyring
 	compromised compromisedRings
 	ungranted   cache[ringAt, []identity.Recipient]
-	fields      cache[openedKey, map[marketplace.Field]string]
+	fields      cache[openedKey, map[core.Field]string]
 	people      fieldCache
 	births      cache[birthKey, bool] // results of bornPast
-	keptFolds   cache[marketplace.ID, keptFold]
+	keptFolds   cache[core.ID, keptFold]
 	rentChanges cache[rentChangesKey, keptRentChanges]
 	guestNights cache[string, keptNights] // by organisation
 	imported    atomic.Pointer[keptStays]
@@ -95,11 +97,11 @@ type Store struct {
 }
 
 // Device is this device's id; zero where it has no key for the system.
-func (s *Store) Device() marketplace.DeviceID {
+func (s *Store) Device() core.DeviceID {
 	if d := s.device(); d != nil {
-		return marketplace.DeviceID(d.ID())
+		return core.DeviceID(d.ID())
 	}
-	return marketplace.DeviceID{}
+	return core.DeviceID{}
 }
 
 func (s *Store) device() *identity.Device { return s.self.Load() }
@@ -154,11 +156,11 @@ func (s *Store) Setting(ctx context.Context, key string) (value string, err erro
 func (s *Store) SetSetting(ctx context.Context, key, value string) error {
 	const maxValue = 64 << 10
 	if key == "" || len(key) > 100 || len(value) > maxValue {
-		return marketplace.Errorf(marketplace.Invalid, "A setting’s name can have up to 100 characters, and its value can "+
+		return core.Errorf(core.Invalid, "A setting’s name can have up to 100 characters, and its value can "+
 			"have up to %d characters.", maxValue)
 	}
 	err := s.writeLazy(ctx, func(t *tx) error {
-		if key == marketplace.SettingLeadPhone {
+		if key == command.SettingLeadPhone {
 			if err := t.noteLeadPhone(ctx, value); err != nil {
 				return err
 			}
@@ -172,7 +174,7 @@ func (s *Store) SetSetting(ctx context.Context, key, value string) error {
 		return err
 	}
 	if strings.HasPrefix(key, delivery.SettingFolder) { // Home has tasks about these
-		s.watch.notifyLocal(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}})
+		s.watch.notifyLocal(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}})
 	}
 	return s.Flush(ctx) // waits for the disk without blocking other writers
 }
@@ -216,8 +218,8 @@ func (s *Store) Nodes(ctx context.Context) ([]Address, error) {
 			if err != nil {
 				return err
 			}
-			said := strings.Fields(text[marketplace.FieldAddress])
-			for _, at := range said[:min(len(said), marketplace.MaxNodeAddresses)] {
+			said := strings.Fields(text[core.FieldAddress])
+			for _, at := range said[:min(len(said), members.MaxNodeAddresses)] {
 				if len(at) <= maxAddress {
 					all = append(all, Address{Device: oplog.DeviceID(n.Device), Address: at, AlwaysOn: true, At: n.At.Time()})
 				}
@@ -241,7 +243,7 @@ func machineSum(id string) string {
 }
 
 // errMoved is returned while the folder is not on the machine that created its key.
-var errMoved = marketplace.Errorf(marketplace.Unavailable,
+var errMoved = core.Errorf(core.Unavailable,
 	"You cannot make changes yet, because Settle's data folder was moved or copied from another computer. "+
 		"Open Settle, go to “This computer” and create a new key. Nothing will be lost.")
 
@@ -309,7 +311,7 @@ func (s *Store) Addresses(ctx context.Context) ([]Address, error) {
 // SaveAddresses replaces the stored addresses. It fails with Invalid if one is too long or there are too many.
 func (s *Store) SaveAddresses(ctx context.Context, all []Address) error {
 	if len(all) > maxAddresses {
-		return marketplace.Errorf(marketplace.Invalid, "You can save up to %d addresses for other computers.", maxAddresses)
+		return core.Errorf(core.Invalid, "You can save up to %d addresses for other computers.", maxAddresses)
 	}
 	return s.write(ctx, func(t *tx) error {
 		if err := t.exec(ctx, `DELETE FROM address`); err != nil {
@@ -317,7 +319,7 @@ func (s *Store) SaveAddresses(ctx context.Context, all []Address) error {
 		}
 		for _, a := range all {
 			if len(a.Address) > maxAddress {
-				return marketplace.Errorf(marketplace.Invalid, "Enter the address as a computer name and a port, like "+
+				return core.Errorf(core.Invalid, "Enter the address as a computer name and a port, like "+
 					"node.trust.example:7946.")
 			}
 			at := int64(0)
@@ -340,7 +342,7 @@ var lockName = regexp.MustCompile(`^[a-z][a-z-]{0,30}$`)
 // from a to z and '-'.
 func (s *Store) Lock(name string) (release func(), ok bool, err error) {
 	if !lockName.MatchString(name) {
-		return nil, false, marketplace.Errorf(marketplace.Invalid, "The name of a lock can only contain the letters a to z.")
+		return nil, false, core.Errorf(core.Invalid, "The name of a lock can only contain the letters a to z.")
 	}
 	return db.LockFile(filepath.Join(s.dir, name+".lock"))
 }

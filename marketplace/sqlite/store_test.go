@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -75,13 +77,13 @@ func closing(t testing.TB, s io.Closer) func() {
 }
 
 func founding(now time.Time) sqlite.Founding {
-	f := markettest.Founding(marketplace.DateOf(now))
+	f := markettest.Founding(core.DateOf(now))
 	return sqlite.Founding{
 		System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap,
 	}
 }
 
-func do(t testing.TB, s *sqlite.Store, c marketplace.Command) marketplace.Receipt {
+func do(t testing.TB, s *sqlite.Store, c command.Command) command.Receipt {
 	t.Helper()
 	r, err := s.Do(context.Background(), c)
 	expect.NoError(t, err, c)
@@ -90,7 +92,7 @@ func do(t testing.TB, s *sqlite.Store, c marketplace.Command) marketplace.Receip
 
 func TestFoundAndDo(t *testing.T) {
 	s, _ := found(t)
-	r := do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
+	r := do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
 	expect.Len(t, r.Refs, 1)
 	expect.Equal(t, r.Began[0], r.Subjects[0])
 	me, err := s.Me(context.Background())

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
@@ -50,32 +50,32 @@ func encoded(tb markettest.TB, v any) []byte {
 // says it is.
 func TestStrangeEntries(t *testing.T) {
 	for name, c := range map[string]struct {
-		draft func(l *logs, room marketplace.ID) oplog.Draft
+		draft func(l *logs, room core.ID) oplog.Draft
 		why   string
 	}{
-		"an unknown kind": {func(l *logs, room marketplace.ID) oplog.Draft {
+		"an unknown kind": {func(l *logs, room core.ID) oplog.Draft {
 			return oplog.Draft{Kind: "room.painted", Version: 1, Subject: oplog.ID(room), Facts: encoded(l.tb, map[int]string{1: "green"})}
 		}, "newer"},
-		"an unknown kind of its own": {func(l *logs, room marketplace.ID) oplog.Draft {
+		"an unknown kind of its own": {func(l *logs, room core.ID) oplog.Draft {
 			return oplog.Draft{Kind: "parking.offered", Version: 1, Facts: encoded(l.tb, map[int]int{1: 7})}
 		}, "newer"},
-		"an unknown version": {func(l *logs, room marketplace.ID) oplog.Draft {
+		"an unknown version": {func(l *logs, room core.ID) oplog.Draft {
 			return oplog.Draft{Kind: "room.priced", Version: 9, Subject: oplog.ID(room), Facts: encoded(l.tb, map[int]int{1: 7})}
 		}, "newer"},
-		"an unknown key": {func(l *logs, room marketplace.ID) oplog.Draft {
+		"an unknown key": {func(l *logs, room core.ID) oplog.Draft {
 			return oplog.Draft{Kind: "room.reconfirmed", Version: 1, Subject: oplog.ID(room), Facts: encoded(l.tb, map[int]int{1: 20000, 99: 7})}
 		}, "newer"},
-		"facts of another kind": {func(l *logs, room marketplace.ID) oplog.Draft {
+		"facts of another kind": {func(l *logs, room core.ID) oplog.Draft {
 			return oplog.Draft{Kind: "room.priced", Version: 1, Subject: oplog.ID(room), Facts: encoded(l.tb, map[int]string{1: "a lot", 2: "of it"})}
 		}, "malformed"},
-		"a home on a room": {func(l *logs, room marketplace.ID) oplog.Draft {
-			return oplog.Draft{Kind: "home.changed", Version: 1, Subject: oplog.ID(room), Facts: encoded(l.tb, marketplace.HomeChanged{Org: "RA2", LodgerLimit: 1})}
+		"a home on a room": {func(l *logs, room core.ID) oplog.Draft {
+			return oplog.Draft{Kind: "home.changed", Version: 1, Subject: oplog.ID(room), Facts: encoded(l.tb, core.HomeChanged{Org: "RA2", LodgerLimit: 1})}
 		}, "misplaced"},
-		"a letter on a room": {func(l *logs, room marketplace.ID) oplog.Draft {
-			return oplog.Draft{Kind: "letter.written", Version: 1, Subject: oplog.ID(room), Facts: encoded(l.tb, marketplace.LetterWritten{})}
+		"a letter on a room": {func(l *logs, room core.ID) oplog.Draft {
+			return oplog.Draft{Kind: "letter.written", Version: 1, Subject: oplog.ID(room), Facts: encoded(l.tb, core.LetterWritten{})}
 		}, "misplaced"},
-		"a second system": {func(l *logs, room marketplace.ID) oplog.Draft {
-			return oplog.Draft{Kind: "system.founded", Version: 1, Facts: encoded(l.tb, marketplace.SystemFounded{Org: "RA2", Roots: [][32]byte{}})}
+		"a second system": {func(l *logs, room core.ID) oplog.Draft {
+			return oplog.Draft{Kind: "system.founded", Version: 1, Facts: encoded(l.tb, core.SystemFounded{Org: "RA2", Roots: [][32]byte{}})}
 		}, "other_system"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -127,7 +127,7 @@ func TestStrangeEntriesInAnyOrder(t *testing.T) {
 		for range rapid.IntRange(1, 25).Draw(rt, "strange") {
 			kind := kinds[random.IntN(len(kinds))]
 			facts := encoded(rt, map[int]int{})
-			if fact, _, _, ok := marketplace.NewFact(kind, 1); ok && random.IntN(4) > 0 {
+			if fact, _, _, ok := core.NewFact(kind, 1); ok && random.IntN(4) > 0 {
 				facts = encoded(rt, fact)
 			}
 			l.raw(l.world.Devices[random.IntN(len(l.world.Devices))], oplog.Draft{

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/outbox"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -19,7 +19,7 @@ type watch struct {
 	turn    sync.Mutex // held while subscribers are called
 	mu      sync.Mutex // guards what follows
 	next    int
-	calls   map[int]func(marketplace.Change)
+	calls   map[int]func(core.Change)
 	seen    int64 // revision that subscribers know of
 	running bool
 	done    sync.WaitGroup
@@ -41,13 +41,13 @@ func pollPause(sinceChange time.Duration) time.Duration {
 	return restEvery
 }
 
-func (w *watch) init(s *Store) { w.s, w.calls, w.seen = s, map[int]func(marketplace.Change){}, unseen }
+func (w *watch) init(s *Store) { w.s, w.calls, w.seen = s, map[int]func(core.Change){}, unseen }
 
 // unseen is an unknown revision. The next poll then reports that everything may have changed.
 const unseen = -1
 
 // Subscribe implements marketplace.Store. Calls come one after another.
-func (s *Store) Subscribe(f func(marketplace.Change)) (cancel func()) {
+func (s *Store) Subscribe(f func(core.Change)) (cancel func()) {
 	w := &s.watch
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -92,7 +92,7 @@ func (s *Store) revision() int64 {
 func (w *watch) stop() { w.done.Wait() }
 
 // notify notifies subscribers of a revision that this process committed.
-func (w *watch) notify(revision int64, c marketplace.Change) {
+func (w *watch) notify(revision int64, c core.Change) {
 	w.turn.Lock()
 	defer w.turn.Unlock()
 	w.mu.Lock()
@@ -104,16 +104,16 @@ func (w *watch) notify(revision int64, c marketplace.Change) {
 }
 
 // notifyLocal notifies subscribers of a change to unreplicated data, which has no revision.
-func (w *watch) notifyLocal(c marketplace.Change) {
+func (w *watch) notifyLocal(c core.Change) {
 	w.turn.Lock()
 	defer w.turn.Unlock()
 	w.call(c)
 }
 
 // call calls the subscribers. The caller must hold w.turn.
-func (w *watch) call(c marketplace.Change) {
+func (w *watch) call(c core.Change) {
 	w.mu.Lock()
-	calls := make([]func(marketplace.Change), 0, len(w.calls))
+	calls := make([]func(core.Change), 0, len(w.calls))
 	for _, id := range slices.Sorted(maps.Keys(w.calls)) {
 		calls = append(calls, w.calls[id])
 	}
@@ -168,7 +168,7 @@ func (w *watch) poll(ctx context.Context, c *db.Conn) {
 	if err != nil || m.revision == seen {
 		return
 	}
-	var change marketplace.Change
+	var change core.Change
 	if seen != unseen {
 		if change, err = changedSince(ctx, reader{Conn: c}, seen); err != nil {
 			return
@@ -183,18 +183,18 @@ func (w *watch) poll(ctx context.Context, c *db.Conn) {
 // manyChanges limits the subjects listed in a Change. Above it, the Change means that everything may have changed.
 const manyChanges = 500
 
-func changedSince(ctx context.Context, q querier, revision int64) (marketplace.Change, error) {
+func changedSince(ctx context.Context, q querier, revision int64) (core.Change, error) {
 	changed, err := collect(ctx, q, `SELECT kind, subject FROM aggregate WHERE revision > ? LIMIT ?`, []any{revision, manyChanges + 1},
 		func(c *changedAggregate) []any { return []any{&c.kind, &c.subject} })
 	return changeOf(changed), err
 }
 
 // changeOf builds a Change. An empty one means that everything may have changed, for example after a rebuild.
-func changeOf(changed []changedAggregate) marketplace.Change {
+func changeOf(changed []changedAggregate) core.Change {
 	if len(changed) > manyChanges {
-		return marketplace.Change{}
+		return core.Change{}
 	}
-	var c marketplace.Change
+	var c core.Change
 	for _, a := range changed {
 		if !slices.Contains(c.Kinds, a.kind) {
 			c.Kinds = append(c.Kinds, a.kind)

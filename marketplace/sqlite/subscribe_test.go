@@ -8,14 +8,16 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // patience is how long a test waits for what must come before it says that it did not.
 const patience = 30 * time.Second
 
-func await(t *testing.T, changes <-chan marketplace.Change, want func(marketplace.Change) bool) {
+func await(t *testing.T, changes <-chan core.Change, want func(core.Change) bool) {
 	t.Helper()
 	end := time.After(patience)
 	for {
@@ -33,11 +35,11 @@ func await(t *testing.T, changes <-chan marketplace.Change, want func(marketplac
 func TestRaceSubscribersHearOfChanges(t *testing.T) {
 	dir, c := t.TempDir(), &clock{time.Now()}
 	s := foundIn(t, dir, c)
-	changes := make(chan marketplace.Change, 100)
-	cancel := s.Subscribe(func(c marketplace.Change) { changes <- c })
-	homeOf := func(id marketplace.ID) func(marketplace.Change) bool {
-		return func(c marketplace.Change) bool {
-			return slices.Contains(c.Subjects, id) && slices.Contains(c.Kinds, marketplace.AggregateHome)
+	changes := make(chan core.Change, 100)
+	cancel := s.Subscribe(func(c core.Change) { changes <- c })
+	homeOf := func(id core.ID) func(core.Change) bool {
+		return func(c core.Change) bool {
+			return slices.Contains(c.Subjects, id) && slices.Contains(c.Kinds, core.AggregateHome)
 		}
 	}
 	await(t, changes, homeOf(do(t, s, pair()).Began[0]))
@@ -53,7 +55,7 @@ func TestRaceSubscribersHearOfChanges(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	await(t, changes, func(c marketplace.Change) bool { return slices.Contains(c.Kinds, marketplace.AggregateHome) })
+	await(t, changes, func(c core.Change) bool { return slices.Contains(c.Kinds, core.AggregateHome) })
 
 	cancel()
 	for len(changes) > 0 {
@@ -74,14 +76,14 @@ func childCommand(act, dir string) *exec.Cmd {
 
 func TestRaceManyChangesAreEverything(t *testing.T) {
 	s, _ := found(t)
-	changes := make(chan marketplace.Change, 100)
-	defer s.Subscribe(func(c marketplace.Change) { changes <- c })()
-	var many []marketplace.Command
+	changes := make(chan core.Change, 100)
+	defer s.Subscribe(func(c core.Change) { changes <- c })()
+	var many []command.Command
 	for range 600 {
-		many = append(many, marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+		many = append(many, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 	}
-	do(t, s, marketplace.Batch{Commands: many})
-	await(t, changes, func(c marketplace.Change) bool { return len(c.Subjects) == 0 })
+	do(t, s, command.Batch{Commands: many})
+	await(t, changes, func(c core.Change) bool { return len(c.Subjects) == 0 })
 }
 
 func TestRaceSubscribersMayCancelFromWithin(t *testing.T) {
@@ -89,7 +91,7 @@ func TestRaceSubscribersMayCancelFromWithin(t *testing.T) {
 	calls := make(chan struct{}, 10)
 	var cancel func()
 	ready := make(chan struct{})
-	cancel = s.Subscribe(func(marketplace.Change) {
+	cancel = s.Subscribe(func(core.Change) {
 		<-ready
 		cancel()
 		calls <- struct{}{}

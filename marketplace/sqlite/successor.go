@@ -10,7 +10,8 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -24,7 +25,7 @@ func takeIdentity(ctx context.Context, path, dir string, r Restoring) (why strin
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
 	var m meta
-	var sys *marketplace.System
+	var sys *core.System
 	if err := s.readers.look(ctx, func(q querier) (err error) {
 		if m, err = readMeta(ctx, q); err != nil {
 			return err
@@ -74,7 +75,7 @@ type proof struct {
 	old    *identity.Device // ProofSuccessor: the predecessor
 	namer  *identity.Device // signs for the new device: old or its predecessor
 	root   identity.Recovery
-	person marketplace.ID // ProofRoot
+	person core.ID // ProofRoot
 
 	invitation *identity.Invitation // ProofInvitation
 	removed    *identity.Device     // the removed device that used this folder, if any
@@ -92,19 +93,19 @@ type proof struct {
 }
 
 // joined returns the fact with which the next device joins.
-func (p *proof) joined(system oplog.Hash, next *identity.Device) *marketplace.MemberJoined {
-	j := &marketplace.MemberJoined{Recipient: next.Recipient()}
+func (p *proof) joined(system oplog.Hash, next *identity.Device) *core.MemberJoined {
+	j := &core.MemberJoined{Recipient: next.Recipient()}
 	var signature oplog.Signature
 	switch {
 	case p.old != nil:
-		j.Proof, j.Of = marketplace.ProofSuccessor, marketplace.DeviceID(p.namer.ID())
+		j.Proof, j.Of = core.ProofSuccessor, core.DeviceID(p.namer.ID())
 		signature = identity.NameSuccessor(p.namer, system, next.ID())
 	case p.invitation != nil:
-		invited := marketplace.Ref{Device: marketplace.DeviceID(p.invitation.Inviter), Seq: p.invitation.Seq}
-		j.Proof, j.Invitation = marketplace.ProofInvitation, invited
+		invited := core.Ref{Device: core.DeviceID(p.invitation.Inviter), Seq: p.invitation.Seq}
+		j.Proof, j.Invitation = core.ProofInvitation, invited
 		signature = identity.UseInvitation(p.invitation.OneUse.Signing(), system, next.ID())
 	default:
-		j.Proof, j.Person = marketplace.ProofRoot, p.person
+		j.Proof, j.Person = core.ProofRoot, p.person
 		signature = identity.SignRootAct(p.root.Root, system, next.ID(), 1, rootAct(p.person, j.Recipient))
 	}
 	j.Signature = signature[:]
@@ -112,22 +113,22 @@ func (p *proof) joined(system oplog.Hash, next *identity.Device) *marketplace.Me
 }
 
 // system returns the subject of the system's entries.
-func (p *proof) system(sys *marketplace.System) marketplace.ID {
+func (p *proof) system(sys *core.System) core.ID {
 	if p.invitation != nil {
-		return marketplace.ID(p.invitation.Subject)
+		return core.ID(p.invitation.Subject)
 	}
 	return sys.ID
 }
 
 // findProof looks for a key that can name a new device.
-func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof, string, error) {
+func (s *Store) findProof(sys *core.System, m meta, r Restoring) (*proof, string, error) {
 	if r.root != nil && r.root.System != m.system {
-		return nil, "", marketplace.Errorf(marketplace.Invalid, "This recovery file and the backup are for different "+
+		return nil, "", core.Errorf(core.Invalid, "This recovery file and the backup are for different "+
 			"systems. Use the file that was created when this system was set up.")
 	}
 	keys, locked := s.locks.openAll(s.dir)
 	for _, old := range keys {
-		if _, ok := sys.ActorOf(marketplace.DeviceID(old.ID())); ok {
+		if _, ok := sys.ActorOf(core.DeviceID(old.ID())); ok {
 			return &proof{old: old}, "", nil
 		}
 	}
@@ -148,15 +149,15 @@ func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof,
 }
 
 func recoveryUnread(err error) error {
-	e := marketplace.Errorf(marketplace.Invalid, "The recovery file cannot be used: %s.", err)
+	e := core.Errorf(core.Invalid, "The recovery file cannot be used: %s.", err)
 	switch {
 	case errors.Is(err, identity.ErrLocked):
-		e = marketplace.Errorf(marketplace.Invalid, "The recovery file is protected. Enter its passphrase.").On("passphrase")
+		e = core.Errorf(core.Invalid, "The recovery file is protected. Enter its passphrase.").On("passphrase")
 	case errors.Is(err, identity.ErrPassphrase):
-		e = marketplace.Errorf(marketplace.Invalid, "That is not the correct passphrase for the recovery file. "+
+		e = core.Errorf(core.Invalid, "That is not the correct passphrase for the recovery file. "+
 			"Check that Caps Lock is off and try again.").On("passphrase")
 	case errors.Is(err, os.ErrNotExist):
-		e = marketplace.Errorf(marketplace.NotFound, "There is no recovery file with that name. Check where you saved it.")
+		e = core.Errorf(core.NotFound, "There is no recovery file with that name. Check where you saved it.")
 	}
 	e.Err = err
 	return e
@@ -164,13 +165,13 @@ func recoveryUnread(err error) error {
 
 func (s *Store) forgetSelf(ctx context.Context) error {
 	return s.write(ctx, func(t *tx) error {
-		t.meta.self = marketplace.DeviceID{}
+		t.meta.self = core.DeviceID{}
 		return nil
 	})
 }
 
 // errNotYetIn refuses a new key to a device that is still joining, because its invitation is bound to its current key.
-var errNotYetIn = marketplace.Errorf(marketplace.NotAMember,
+var errNotYetIn = core.Errorf(core.NotAMember,
 	"This computer has not finished joining, so you cannot change its key yet. "+
 		"Connect it to the other computers or import a transfer file first.")
 
@@ -197,7 +198,7 @@ func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *pr
 			return err
 		}
 		if p.old != nil {
-			if t.sys.Devices[marketplace.DeviceID(p.old.ID())] == nil {
+			if t.sys.Devices[core.DeviceID(p.old.ID())] == nil {
 				return errNotYetIn
 			}
 			var err error
@@ -212,7 +213,7 @@ func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *pr
 			return err
 		}
 		was := t.meta.self
-		t.meta.self = marketplace.DeviceID(next.ID())
+		t.meta.self = core.DeviceID(next.ID())
 		if err := errors.Join(t.rememberMachine(ctx), t.rememberBeginning(ctx)); err != nil {
 			return err
 		}
@@ -220,12 +221,12 @@ func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *pr
 		if err != nil {
 			return err
 		}
-		if p.old != nil && marketplace.DeviceID(p.old.ID()) == was {
+		if p.old != nil && core.DeviceID(p.old.ID()) == was {
 			if err := w.continueFrom(ctx, was, p); err != nil {
 				return err
 			}
 		}
-		l, err := w.append(ctx, sealedDraft{draft: marketplace.Draft{Subject: p.system(t.sys), Fact: p.joined(t.meta.system, next)}})
+		l, err := w.append(ctx, sealedDraft{draft: core.Draft{Subject: p.system(t.sys), Fact: p.joined(t.meta.system, next)}})
 		if err != nil {
 			return err
 		}
@@ -234,7 +235,7 @@ func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *pr
 		}
 		// A join by invitation may wait for the invitation's entry. The other proofs must take effect at once.
 		if p.invitation == nil {
-			if err := w.inEffect(ctx, []marketplace.Ref{{Device: t.meta.self, Seq: l.Seq}}); err != nil {
+			if err := w.inEffect(ctx, []core.Ref{{Device: t.meta.self, Seq: l.Seq}}); err != nil {
 				return err
 			}
 		}
@@ -255,16 +256,16 @@ func (t *tx) inheritRings(ctx context.Context, next *identity.Device, p *proof) 
 	keys, person := p.root.Rings, p.person
 	if p.old != nil {
 		keys = []identity.Key{p.old.Key()}
-		actor, _ := t.sys.ActorOf(marketplace.DeviceID(p.old.ID()))
+		actor, _ := t.sys.ActorOf(core.DeviceID(p.old.ID()))
 		person = actor.Person
 	}
 	if p.removed != nil {
 		keys = []identity.Key{p.removed.Key()}
-		if d := t.sys.Devices[marketplace.DeviceID(p.removed.ID())]; d != nil {
+		if d := t.sys.Devices[core.DeviceID(p.removed.ID())]; d != nil {
 			person = d.Person
 		}
 	}
-	actor := marketplace.Actor{Person: person}
+	actor := core.Actor{Person: person}
 	if p := t.sys.Persons[person]; p != nil {
 		actor.Org, actor.Roles = p.Org, p.Roles
 	}
@@ -306,7 +307,7 @@ func (t *tx) rememberBeginning(ctx context.Context) error {
 // namer returns the key that names the successor. That is the current key or, if no peer has been seen since it was
 // created, its predecessor. Peers admit only a device that a known key names.
 func (t *tx) namer(ctx context.Context, present *identity.Device) (*identity.Device, error) {
-	d := t.sys.Devices[marketplace.DeviceID(present.ID())]
+	d := t.sys.Devices[core.DeviceID(present.ID())]
 	if d == nil || d.Of.IsZero() {
 		return present, nil
 	}
@@ -326,7 +327,7 @@ func (t *tx) namer(ctx context.Context, present *identity.Device) (*identity.Dev
 	}
 	keys, _ := t.s.locks.openAll(t.s.dir)
 	for _, key := range keys {
-		if marketplace.DeviceID(key.ID()) == d.Of {
+		if core.DeviceID(key.ID()) == d.Of {
 			return key, nil
 		}
 	}
@@ -336,20 +337,20 @@ func (t *tx) namer(ctx context.Context, present *identity.Device) (*identity.Dev
 // UsedAgain is Admit's error for a device whose invitation another device has already used. The proof is signed with
 // the invitation's key, so the caller really has the invitation.
 type UsedAgain struct {
-	Invitation marketplace.Ref
-	Device     marketplace.DeviceID // the caller
-	known      bool                 // the second use is already in the log, where everyone sees it
+	Invitation core.Ref
+	Device     core.DeviceID // the caller
+	known      bool          // the second use is already in the log, where everyone sees it
 }
 
 // Error implements error, for logs.
 func (u *UsedAgain) Error() string {
-	return fmt.Sprintf("the invitation %s has already been used by another computer", marketplace.SubjectOf(u.Invitation))
+	return fmt.Sprintf("the invitation %s has already been used by another computer", core.SubjectOf(u.Invitation))
 }
 
 // usedAgain returns an error if the proof's first device shares its invitation with another, otherwise nil. added holds
 // the runs of the proof that were new.
-func usedAgain(sys *marketplace.System, proof, added []*oplog.Run) *UsedAgain {
-	id := marketplace.DeviceID(proof[0].Device)
+func usedAgain(sys *core.System, proof, added []*oplog.Run) *UsedAgain {
+	id := core.DeviceID(proof[0].Device)
 	for n := range sys.Invitations {
 		if i := &sys.Invitations[n]; len(i.Uses) > 1 && slices.Contains(i.Uses, id) {
 			return &UsedAgain{Invitation: i.Ref, Device: id, known: !slices.Contains(added, proof[0])}
@@ -378,7 +379,7 @@ type storedTry struct {
 	At      int64          `json:"at"` // Unix seconds
 }
 
-func (k *storedTry) of(r marketplace.Ref) bool {
+func (k *storedTry) of(r core.Ref) bool {
 	return k.Inviter == oplog.DeviceID(r.Device) && k.Seq == r.Seq
 }
 
@@ -407,12 +408,12 @@ func (s *Store) KeepTry(ctx context.Context, u *UsedAgain, from string) error {
 	if err := s.SetSetting(ctx, settingTries, string(text)); err != nil {
 		return err
 	}
-	s.watch.notifyLocal(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}})
+	s.watch.notifyLocal(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}})
 	return nil
 }
 
 // addTry prepends an attempt to the list. It returns false if the change is not worth a write.
-func addTry(all []storedTry, ref marketplace.Ref, try storedTry) ([]storedTry, bool) {
+func addTry(all []storedTry, ref core.Ref, try storedTry) ([]storedTry, bool) {
 	each := 0
 	kept := []storedTry{try}
 	for _, k := range all {
@@ -452,12 +453,12 @@ func (s *Store) tries(ctx context.Context) ([]storedTry, error) {
 }
 
 // triesOf returns who tried to use the invitation again, the latest first.
-func triesOf(all []storedTry, ref marketplace.Ref) []marketplace.InvitationTry {
-	var tries []marketplace.InvitationTry
+func triesOf(all []storedTry, ref core.Ref) []query.InvitationTry {
+	var tries []query.InvitationTry
 	for _, k := range all {
 		if k.of(ref) {
-			tries = append(tries, marketplace.InvitationTry{
-				Device: marketplace.DeviceID(k.Device), From: k.From, At: marketplace.InstantOf(time.Unix(k.At, 0)),
+			tries = append(tries, query.InvitationTry{
+				Device: core.DeviceID(k.Device), From: k.From, At: core.InstantOf(time.Unix(k.At, 0)),
 			})
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 
 	"settle.example/settle/internal/synced"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // refuseSynced refuses to create a system in a synchronised folder. A copy made during a write is corrupt, and a copy
@@ -22,7 +22,7 @@ func refuseSynced(dir string, o Options) error {
 	if info, err := os.Stat(filepath.Join(dir, fileName)); err == nil && info.Size() > 0 {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.Unavailable, "%s automatically copies %s to other computers. "+
+	return core.Errorf(core.Unavailable, "%s automatically copies %s to other computers. "+
 		"This can damage Settle's data, so your work could be lost. Choose %s.", by, dir, o.suggestedFolder())
 }
 
@@ -38,7 +38,7 @@ func refuseSharedRecovery(path string) error {
 	if synced.By(filepath.Dir(path)) != synced.Library {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.Refused, "%s Choose somewhere else, such as a USB stick.", synced.RecoveryRisk(filepath.Dir(path)))
+	return core.Errorf(core.Refused, "%s Choose somewhere else, such as a USB stick.", synced.RecoveryRisk(filepath.Dir(path)))
 }
 
 // suggestedFolder returns the text that suggests a suitable folder.

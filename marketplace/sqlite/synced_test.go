@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -59,7 +59,7 @@ func TestNoSystemBeginsInASyncedFolder(t *testing.T) {
 					return
 				}
 				wantSentence(t, err)
-				if marketplace.CodeOf(err) != marketplace.Unavailable || !strings.HasPrefix(err.Error(), of.by) || !strings.Contains(err.Error(), "/home/ann/settle") {
+				if core.CodeOf(err) != core.Unavailable || !strings.HasPrefix(err.Error(), of.by) || !strings.Contains(err.Error(), "/home/ann/settle") {
 					t.Errorf("it says %v", err)
 				}
 			}
@@ -75,7 +75,7 @@ func TestATeamIsNotGivenTheRecoveryFile(t *testing.T) {
 	f := founding(c.now)
 	f.Recovery = filepath.Join(library, "recovery.txt")
 	_, err := sqlite.Found(t.Context(), t.TempDir(), f, sqlite.Options{Now: c.Now})
-	expect.Contains(t, marketplace.Sentence(err), "anyone in the team")
+	expect.Contains(t, core.Sentence(err), "anyone in the team")
 }
 
 // TestASystemInASyncedFolderGoesOn opens one that has been there for long, and says how to move it.

@@ -5,13 +5,14 @@ import (
 	"slices"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/accessrows"
 )
 
 // foldedSystem is the system at one value of meta.members, whichever process wrote that. It is shared and never changes.
 type foldedSystem struct {
-	*marketplace.SystemFold
+	*core.SystemFold
 	members int64
 	// keysSince is the value of meta.members since which this device's rights and ring keys have stayed the same.
 	keysSince int64
@@ -19,7 +20,7 @@ type foldedSystem struct {
 	ringsUndone bool
 
 	// The entries for the access log: those of the last full fold, and the ones taken in since.
-	membership, newMembership []marketplace.AccessRow
+	membership, newMembership []command.AccessRow
 }
 
 // systemCache keeps the folded system between transactions.
@@ -36,7 +37,7 @@ func (c *systemCache) put(f *foldedSystem) {
 }
 
 // foldOf returns the fold whose system is sys, or nil if it is no longer kept.
-func (s *Store) foldOf(q querier, sys *marketplace.System) *foldedSystem {
+func (s *Store) foldOf(q querier, sys *core.System) *foldedSystem {
 	if t, ok := q.(*tx); ok && t.sys == sys {
 		return t.system
 	}
@@ -49,7 +50,7 @@ func (s *Store) foldOf(q querier, sys *marketplace.System) *foldedSystem {
 }
 
 // systemAt returns the system in q's snapshot. The value is shared and must not be modified.
-func (s *Store) systemAt(ctx context.Context, q querier) (*marketplace.System, error) {
+func (s *Store) systemAt(ctx context.Context, q querier) (*core.System, error) {
 	f, err := s.foldedAt(ctx, q)
 	if err != nil {
 		return nil, err
@@ -61,7 +62,7 @@ func (s *Store) systemAt(ctx context.Context, q querier) (*marketplace.System, e
 func (s *Store) foldedAt(ctx context.Context, q querier) (*foldedSystem, error) {
 	var members int64
 	if found, err := one(ctx, q, `SELECT members FROM meta WHERE id = 1`, nil, &members); err != nil || !found {
-		return &foldedSystem{SystemFold: &marketplace.SystemFold{System: &marketplace.System{}}}, err
+		return &foldedSystem{SystemFold: &core.SystemFold{System: &core.System{}}}, err
 	}
 	s.cache.mu.Lock()
 	defer s.cache.mu.Unlock()
@@ -89,17 +90,17 @@ func (s *Store) foldedAt(ctx context.Context, q querier) (*foldedSystem, error) 
 	if m.rules == rules {
 		v.admitted = admittedJoins(entries)
 	}
-	fold, _ := marketplace.NewSystemFold(foldable(entries), v)
+	fold, _ := core.NewSystemFold(foldable(entries), v)
 	s.cache.latest = newFoldedSystem(fold, entries, members)
 	return s.cache.latest, nil
 }
 
-func newFoldedSystem(fold *marketplace.SystemFold, entries []storedEntry, members int64) *foldedSystem {
+func newFoldedSystem(fold *core.SystemFold, entries []storedEntry, members int64) *foldedSystem {
 	f := &foldedSystem{SystemFold: fold, members: members, keysSince: members, membership: accessRows(entries, accessrows.IsMembership)}
 	for i := range entries {
 		switch entries[i].entry.Fact.(type) {
-		case *marketplace.RingMade, *marketplace.RingGranted:
-			f.ringsUndone = f.ringsUndone || entries[i].outcome != marketplace.Applied
+		case *core.RingMade, *core.RingGranted:
+			f.ringsUndone = f.ringsUndone || entries[i].outcome != core.Applied
 		}
 	}
 	return f
@@ -119,11 +120,11 @@ func (s *Store) systemEntries(ctx context.Context, q querier) ([]storedEntry, er
 }
 
 // accessRows returns the entries that change who has access, oldest first.
-func (f *foldedSystem) accessRows() []marketplace.AccessRow {
+func (f *foldedSystem) accessRows() []command.AccessRow {
 	if len(f.newMembership) == 0 {
 		return f.membership
 	}
-	all := make([]marketplace.AccessRow, 0, len(f.membership)+len(f.newMembership))
+	all := make([]command.AccessRow, 0, len(f.membership)+len(f.newMembership))
 	rest := f.membership
 	for _, row := range slices.SortedFunc(slices.Values(f.newMembership), compareRows) {
 		at, _ := slices.BinarySearchFunc(rest, row, compareRows)
@@ -132,4 +133,4 @@ func (f *foldedSystem) accessRows() []marketplace.AccessRow {
 	return append(all, rest...)
 }
 
-func compareRows(a, b marketplace.AccessRow) int { return compareEntries(a.Entry, b.Entry) }
+func compareRows(a, b command.AccessRow) int { return compareEntries(a.Entry, b.Entry) }

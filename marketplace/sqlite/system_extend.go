@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/accessrows"
 )
 
@@ -17,7 +17,7 @@ func (t *tx) touchSystem() { t.pending.system, t.pending.wholeSystem = true, tru
 
 // touchWith is like touch, for an aggregate that has gained an entry.
 func (t *tx) touchWith(a *aggregate, e storedEntry) {
-	if a.kind != marketplace.AggregateSystem || e.futureDated() {
+	if a.kind != core.AggregateSystem || e.futureDated() {
 		t.touch(a)
 		return
 	}
@@ -58,16 +58,16 @@ func (t *tx) extendSystem(ctx context.Context) (bool, error) {
 }
 
 // takeInMembers projects new people, and marks as pending what depends on them and on new devices.
-func (t *tx) takeInMembers(ctx context.Context, before *marketplace.System, entries []*marketplace.Entry) error {
-	var people []marketplace.ID
-	var devices []marketplace.DeviceID
+func (t *tx) takeInMembers(ctx context.Context, before *core.System, entries []*core.Entry) error {
+	var people []core.ID
+	var devices []core.DeviceID
 	for _, e := range entries {
 		switch fact := e.Fact.(type) {
-		case *marketplace.MemberInvited:
+		case *core.MemberInvited:
 			if fact.Person.IsZero() {
-				people = append(people, marketplace.PersonOf(e.Ref))
+				people = append(people, core.PersonOf(e.Ref))
 			}
-		case *marketplace.MemberJoined:
+		case *core.MemberJoined:
 			joiner, _ := t.sys.ActorOf(e.Ref.Device)
 			t.joiners, people, devices = append(t.joiners, joiner), append(people, joiner.Person), append(devices, joiner.Device)
 			t.watchAddresses(ctx, joiner.Person)
@@ -77,9 +77,9 @@ func (t *tx) takeInMembers(ctx context.Context, before *marketplace.System, entr
 			shares.joined = append(shares.joined, joiner.Person)
 		}
 	}
-	slices.SortFunc(people, func(a, b marketplace.ID) int { return bytes.Compare(a[:], b[:]) })
+	slices.SortFunc(people, func(a, b core.ID) int { return bytes.Compare(a[:], b[:]) })
 	people = slices.Compact(people)
-	changes := map[marketplace.ID]deviceChange{}
+	changes := map[core.ID]deviceChange{}
 	for _, id := range devices {
 		changes[t.sys.Devices[id].Person] = deviceAdded
 	}
@@ -101,23 +101,23 @@ func (t *tx) takeInMembers(ctx context.Context, before *marketplace.System, entr
 	}
 	// An erasure waits for the authors of the entries that it names.
 	return t.touchWhere(ctx, `SELECT e.aggregate FROM entry e CROSS JOIN aggregate a ON a.id = e.aggregate
-		WHERE e.outcome = {outcome: waiting} AND e.outcome <> {outcome: applied} AND a.kind = ?`, marketplace.AggregateErasure)
+		WHERE e.outcome = {outcome: waiting} AND e.outcome <> {outcome: applied} AND a.kind = ?`, core.AggregateErasure)
 }
 
 // concernsSelf reports whether the entries may change what this device can read or must do, beyond granting rings to
 // the devices that joined. So may duties that an earlier transaction could not perform.
-func (t *tx) concernsSelf(ctx context.Context, before *marketplace.System, entries []*marketplace.Entry) (bool, error) {
+func (t *tx) concernsSelf(ctx context.Context, before *core.System, entries []*core.Entry) (bool, error) {
 	me, member := before.ActorOf(t.meta.self)
-	concerns := func(e *marketplace.Entry) bool {
+	concerns := func(e *core.Entry) bool {
 		switch fact := e.Fact.(type) {
-		case *marketplace.MemberJoined:
+		case *core.MemberJoined:
 			joiner, _ := t.sys.ActorOf(e.Ref.Device)
 			return joiner.Person == me.Person || t.sys.WasNamed(joiner.Device) || t.lacksLeadsRing(joiner)
-		case *marketplace.MemberInvited:
-			return makesRingAhead(me, fact.Roles) && t.lacksLeadsRing(marketplace.Actor{Org: fact.Org, Roles: fact.Roles})
-		case *marketplace.RingMade:
-			return fact.For.Ring != marketplace.RingPerson || fact.For.Person == me.Person
-		case *marketplace.RingGranted:
+		case *core.MemberInvited:
+			return makesRingAhead(me, fact.Roles) && t.lacksLeadsRing(core.Actor{Org: fact.Org, Roles: fact.Roles})
+		case *core.RingMade:
+			return fact.For.Ring != core.RingPerson || fact.For.Person == me.Person
+		case *core.RingGranted:
 			return !t.isRoutineGrant(fact)
 		}
 		return false
@@ -128,18 +128,18 @@ func (t *tx) concernsSelf(ctx context.Context, before *marketplace.System, entri
 	return one(ctx, t, `SELECT 1 FROM setting WHERE key = ?`, []any{settingMemberDuties}, nil)
 }
 
-func (t *tx) lacksLeadsRing(a marketplace.Actor) bool {
-	if !a.Roles.Has(marketplace.RoleLead) {
+func (t *tx) lacksLeadsRing(a core.Actor) bool {
+	if !a.Roles.Has(core.RoleLead) {
 		return false
 	}
-	_, found := t.sys.RingFor(marketplace.Audience{Ring: marketplace.RingLeads, Org: a.Org})
+	_, found := t.sys.RingFor(core.Audience{Ring: core.RingLeads, Org: a.Org})
 	return !found
 }
 
 // isRoutineGrant reports whether a grant is only to other devices that belong to its ring, so that it compromises nothing.
-func (t *tx) isRoutineGrant(grant *marketplace.RingGranted) bool {
-	ring := slices.IndexFunc(t.sys.Rings, func(r marketplace.Ring) bool { return r.ID == grant.Ring })
-	return !slices.ContainsFunc(grant.Devices, func(id marketplace.DeviceID) bool {
+func (t *tx) isRoutineGrant(grant *core.RingGranted) bool {
+	ring := slices.IndexFunc(t.sys.Rings, func(r core.Ring) bool { return r.ID == grant.Ring })
+	return !slices.ContainsFunc(grant.Devices, func(id core.DeviceID) bool {
 		to, member := t.sys.ActorOf(id)
 		return id == t.meta.self || !member || !belongs(to, t.sys.Rings[ring].For)
 	})
@@ -164,7 +164,7 @@ func (w *logWriter) memberDuties(ctx context.Context) ([]sealedDraft, error) {
 		if len(joiners) == 0 {
 			return nil, nil
 		}
-		return t.ringDuties(ctx, w.self, w.actor, func(ring marketplace.Audience) (members []*marketplace.Device) {
+		return t.ringDuties(ctx, w.self, w.actor, func(ring core.Audience) (members []*core.Device) {
 			for _, joiner := range joiners {
 				if belongs(joiner, ring) {
 					members = append(members, t.sys.Devices[joiner.Device])

@@ -9,8 +9,13 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -24,7 +29,7 @@ func reopen(t testing.TB, s *sqlite.Store, c *clock) *sqlite.Store {
 }
 
 // runsFor returns what to lacks of one device's log, as far as from has it.
-func runsFor(t testing.TB, device m.DeviceID, from, to *sqlite.Store) (runs []*oplog.Run) {
+func runsFor(t testing.TB, device core.DeviceID, from, to *sqlite.Store) (runs []*oplog.Run) {
 	t.Helper()
 	ctx, id := context.Background(), oplog.DeviceID(device)
 	lacking := oplog.Range{Device: id, From: sure(to.Vector(ctx))[id] + 1, To: sure(from.Vector(ctx))[id]}
@@ -49,9 +54,9 @@ type growing struct {
 func newGrowing(t *testing.T, seed uint64) *growing {
 	founder, c := found(t)
 	g := &growing{Rand: rand.New(rand.NewPCG(seed, 1)), t: t, c: c}
-	g.all = []*sqlite.Store{founder, invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", m.RoleLead), invite(t, founder, c, t.TempDir(), "Ann Lee", "RA2", m.RoleHost)}
+	g.all = []*sqlite.Store{founder, invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead), invite(t, founder, c, t.TempDir(), "Ann Lee", "RA2", core.RoleHost)}
 	even(t, founder, g.all[2])
-	do(t, founder, m.NameNode{Device: g.all[2].Device()})
+	do(t, founder, members.NameNode{Device: g.all[2].Device()})
 	for i, s := range g.all {
 		even(t, g.all[1], founder)
 		even(t, g.all[2], founder)
@@ -69,12 +74,12 @@ func (g *growing) send(from, to *sqlite.Store) {
 	expect.Len(g.t, sure(to.Append(g.t.Context(), runsFor(g.t, from.Device(), from, to)...)).Faults, 0)
 }
 
-func (g *growing) invitation() m.InvitePerson {
+func (g *growing) invitation() members.InvitePerson {
 	if g.IntN(5) == 0 {
-		return m.InvitePerson{Person: sure(g.all[g.IntN(len(g.all))].Me(g.t.Context())).Person, Name: "Sam Example", Org: "RA2", Roles: m.RoleHost}
+		return members.InvitePerson{Person: sure(g.all[g.IntN(len(g.all))].Me(g.t.Context())).Person, Name: "Sam Example", Org: "RA2", Roles: core.RoleHost}
 	}
-	roles := []m.Roles{m.RoleHost, m.RoleVolunteer, m.RoleLead, m.RoleCoordinator, m.RoleGuardian}[g.IntN(5)]
-	return m.InvitePerson{Name: fmt.Sprint("Sam Example", g.Int()), Org: []string{"RA2", "RXX"}[g.IntN(2)], Roles: roles}
+	roles := []core.Roles{core.RoleHost, core.RoleVolunteer, core.RoleLead, core.RoleCoordinator, core.RoleGuardian}[g.IntN(5)]
+	return members.InvitePerson{Name: fmt.Sprint("Sam Example", g.Int()), Org: []string{"RA2", "RXX"}[g.IntN(2)], Roles: roles}
 }
 
 // join uses an invitation, sometimes one that has been used, on a computer whose clock may be slow.
@@ -102,17 +107,17 @@ func (g *growing) step() {
 		g.join()
 	case 6:
 		lost := errors.New("the codes could not be saved")
-		err := founder.InviteMany(ctx, []m.InvitePerson{g.invitation(), g.invitation()}, nil, func([]identity.Invitation) error { return lost })
+		err := founder.InviteMany(ctx, []members.InvitePerson{g.invitation(), g.invitation()}, nil, func([]identity.Invitation) error { return lost })
 		expect.Equal(g.t, errors.Is(err, lost), true, err)
 	case 7:
 		email := fmt.Sprint("sam", g.IntN(99), "@example.org")
 		carry(g.t, founder, newest)
-		_, _ = newest.Do(ctx, m.SetContact{Email: &email})
+		_, _ = newest.Do(ctx, amend.SetContact{Email: &email})
 	case 8:
 		if len(g.all) > 5 {
 			me := sure(newest.Me(ctx))
-			_, _ = founder.Do(ctx, []m.Command{
-				m.RevokeDevice{Device: newest.Device(), Reason: m.ReasonLeft}, m.ChangeRoles{Person: me.Person, Org: "RA2", Roles: m.RoleVolunteer},
+			_, _ = founder.Do(ctx, []command.Command{
+				members.RevokeDevice{Device: newest.Device(), Reason: core.ReasonLeft}, members.ChangeRoles{Person: me.Person, Org: "RA2", Roles: core.RoleVolunteer},
 			}[g.IntN(2)])
 		}
 	case 9: // rolled back unless the last of the two admits its device, and the first is known
@@ -155,13 +160,13 @@ func (g *growing) compare() {
 func TestAGrantThatCouldNotBeWrittenFollowsTheNextNewMember(t *testing.T) {
 	ctx, c := t.Context(), &clock{markettest.Start}
 	founder := foundIn(t, t.TempDir(), c, func(f *sqlite.Founding) { f.Rehearsal = false })
-	arrival := do(t, founder, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"},
+	arrival := do(t, founder, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}).Began[0]
-	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", m.RoleLead)
+	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
 	c.now = c.now.AddDate(0, 0, 30)
-	do(t, founder, m.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
+	do(t, founder, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
 	length := sure(founder.Length(ctx))
 
 	c.now = c.now.AddDate(0, 0, -30) // a computer whose clock is behind writes nothing
@@ -169,7 +174,7 @@ func TestAGrantThatCouldNotBeWrittenFollowsTheNextNewMember(t *testing.T) {
 	expect.Equal(t, sure(founder.Length(ctx)), length)
 
 	c.now = c.now.AddDate(0, 0, 30)
-	sure(reopen(t, founder, c).Invite(ctx, m.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: m.RoleHost}))
+	sure(reopen(t, founder, c).Invite(ctx, members.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: core.RoleHost}))
 	carry(t, founder, lead)
 	expect.Equal(t, sure(lead.ArrivalDetail(ctx, arrival)).Given, "Adaeze")
 }
@@ -177,7 +182,7 @@ func TestAGrantThatCouldNotBeWrittenFollowsTheNextNewMember(t *testing.T) {
 func TestOnlyOpeningReliesOnTheStoredOutcomeOfAJoin(t *testing.T) {
 	ctx := t.Context()
 	s, c := found(t)
-	forged := sure(s.Invite(ctx, m.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: m.RoleLead}))
+	forged := sure(s.Invite(ctx, members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}))
 	forged.OneUse = identity.NewOneUseKey()
 	stranger := joinWith(t, c, forged)
 	admission := func(s *sqlite.Store) sqlite.Admission {

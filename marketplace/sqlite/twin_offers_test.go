@@ -9,8 +9,11 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/sqlite"
@@ -25,8 +28,8 @@ type mailbox struct {
 func newMailbox(t *testing.T) *mailbox {
 	p := &mailbox{plan: plan{t: t}}
 	p.founder, p.c = found(t)
-	p.lead = invite(t, p.founder, p.c, t.TempDir(), "Tom Price", "RA2", m.RoleLead)
-	p.other = invite(t, p.founder, p.c, t.TempDir(), "Mair Jones", "RA2", m.RoleLead)
+	p.lead = invite(t, p.founder, p.c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
+	p.other = invite(t, p.founder, p.c, t.TempDir(), "Mair Jones", "RA2", core.RoleLead)
 	p.share()
 	return p
 }
@@ -38,18 +41,18 @@ func (p *mailbox) share() {
 }
 
 // saves imports someone's offer and returns its room.
-func (p *mailbox) saves(s *sqlite.Store, name string) m.ID {
+func (p *mailbox) saves(s *sqlite.Store, name string) core.ID {
 	email := "Ladies only, says " + name + "\n" + strings.NewReplacer(
 		"name: ", "name: "+name+" Nair", "email: ", "email: "+name+"@example.org", "Postcode: ", "Postcode: GU2 7XH", "rent: ", "rent: 90",
 	).Replace(signup.BlankRoom("", "RA2").Body)
 	before := p.liveRooms(s)
 	sure(sure(intake.PlanSignUps(p.t.Context(), s, p.table(email), nil, p.answers())).Apply(p.t.Context(), s, nil))
-	return slices.DeleteFunc(p.liveRooms(s), func(id m.ID) bool { return slices.Contains(before, id) })[0]
+	return slices.DeleteFunc(p.liveRooms(s), func(id core.ID) bool { return slices.Contains(before, id) })[0]
 }
 
-func (p *mailbox) liveRooms(s *sqlite.Store) (all []m.ID) {
-	for _, r := range sure(s.Rooms(p.t.Context(), m.RoomFilter{})) {
-		if r.State == m.RoomLive {
+func (p *mailbox) liveRooms(s *sqlite.Store) (all []core.ID) {
+	for _, r := range sure(s.Rooms(p.t.Context(), rooms.RoomFilter{})) {
+		if r.State == core.RoomLive {
 			all = append(all, r.Room)
 		}
 	}
@@ -59,7 +62,7 @@ func (p *mailbox) liveRooms(s *sqlite.Store) (all []m.ID) {
 // addHosts does the coordinator's tasks.
 func (p *mailbox) addHosts() {
 	for _, room := range p.liveRooms(p.founder) {
-		do(p.t, p.founder, m.AddAwaitedHost{Room: room})
+		do(p.t, p.founder, imports.AddAwaitedHost{Room: room})
 	}
 }
 
@@ -80,9 +83,9 @@ func (p *mailbox) wantsHosts(n int) {
 func TestAHostsWordsAreReadBeforeSheIsAMember(t *testing.T) {
 	t.Parallel()
 	p := newMailbox(t)
-	room, guest, today := p.saves(p.lead, "Priya"), arrival(t, p.other, p.c, "RA2"), m.DateOf(p.c.now)
+	room, guest, today := p.saves(p.lead, "Priya"), arrival(t, p.other, p.c, "RA2"), core.DateOf(p.c.now)
 	p.share()
-	request := m.CallHosts{Rooms: []m.ID{room}, Arrivals: []m.ID{guest}, Nights: m.Range{From: today + 35, To: today + 63}}
+	request := bookings.CallHosts{Rooms: []core.ID{room}, Arrivals: []core.ID{guest}, Nights: core.Range{From: today + 35, To: today + 63}}
 	expect.Contains(t, fmt.Sprint(caution.Load(t.Context(), p.other, request)), "Ladies only")
 	p.wantsHosts(1)
 }

@@ -6,7 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -20,7 +22,7 @@ type twinSearch struct {
 // watchTwins schedules the search when another device's imported record arrives or a replaced room changes.
 // Call it before the record is projected.
 func (t *tx) watchTwins(ctx context.Context, a *aggregate, f *folded, isNew bool) (err error) {
-	foreign := func(key [16]byte, by marketplace.Ref) bool { return key != [16]byte{} && by.Device != t.meta.self }
+	foreign := func(key [16]byte, by core.Ref) bool { return key != [16]byte{} && by.Device != t.meta.self }
 	arrives := f.arrival != nil && foreign(f.arrival.Facts.Import, f.arrival.Last) || f.offer != nil && foreign(f.offer.Facts.Import, f.offer.Text) ||
 		f.room != nil && foreign(f.room.Facts.Import, f.room.Text)
 	known := false
@@ -28,35 +30,35 @@ func (t *tx) watchTwins(ctx context.Context, a *aggregate, f *folded, isNew bool
 		known, err = one(ctx, t, `SELECT 1 FROM room WHERE room = ?1 UNION ALL SELECT 1 FROM arrival WHERE arrival = ?1
 			UNION ALL SELECT 1 FROM offer WHERE offer = ?1`, []any{a.id}, nil)
 	}
-	if arrives && !known || f.room != nil && f.room.Reason == marketplace.ReasonReplaced {
+	if arrives && !known || f.room != nil && f.room.Reason == core.ReasonReplaced {
 		t.dutySources[dutyKey{turn: twinTurn}] = twinSearch{ctx, t}
 	}
 	return err
 }
 
 // Duties implements kept.
-func (s twinSearch) Duties(v marketplace.View) ([]marketplace.Draft, error) {
+func (s twinSearch) Duties(v command.View) ([]core.Draft, error) {
 	device, err := deviceNumber(s.ctx, s.t, s.t.meta.self)
-	if err != nil || !v.Actor().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if err != nil || !v.Actor().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		return nil, err
 	}
-	var all []marketplace.Twins
+	var all []imports.Twins
 	for _, of := range []struct {
-		kind              marketplace.AggregateKind
+		kind              core.AggregateKind
 		table, open, each string
 	}{
-		{marketplace.AggregateArrival, "arrival", "o.closed = f.closed", "o.id"},
-		{marketplace.AggregateRoom, "room", "1", "o.id, f.id"}, // the first may be a neighbour's
-		{marketplace.AggregateOffer, "offer", "1", "o.id"},
+		{core.AggregateArrival, "arrival", "o.closed = f.closed", "o.id"},
+		{core.AggregateRoom, "room", "1", "o.id, f.id"}, // the first may be a neighbour's
+		{core.AggregateOffer, "offer", "1", "o.id"},
 	} {
 		// The search starts from this computer's own log, so that a first catch-up costs nothing.
 		err := s.t.each(s.ctx, fmt.Sprintf(`SELECT min(f.id), o.id, min(e.id) FROM entry e CROSS JOIN %[1]s o ON o.%[1]s = e.aggregate
 			CROSS JOIN %[1]s f ON f.import_key = o.import_key AND f.id < o.id WHERE e.id BETWEEN ? AND ? AND %[2]s GROUP BY %[3]s`, of.table, of.open, of.each),
 			[]any{rowID(device, 1), rowID(device, maxSeq)}, func(scan scanner) error {
-				t := marketplace.Twins{Kind: of.kind}
+				t := imports.Twins{Kind: of.kind}
 				var row int64
 				err := scan(&t.First, &t.Other, &row)
-				if t.Other == marketplace.SubjectOf(marketplace.Ref{Device: s.t.meta.self, Seq: uint64(row - rowID(device, 0))}) {
+				if t.Other == core.SubjectOf(core.Ref{Device: s.t.meta.self, Seq: uint64(row - rowID(device, 0))}) {
 					all = append(all, t)
 				}
 				return err
@@ -65,8 +67,8 @@ func (s twinSearch) Duties(v marketplace.View) ([]marketplace.Draft, error) {
 			return nil, err
 		}
 	}
-	var due []marketplace.Draft
-	merged := map[marketplace.ID]bool{}
+	var due []core.Draft
+	merged := map[core.ID]bool{}
 	for _, t := range all {
 		if merged[t.Other] {
 			continue
@@ -134,11 +136,11 @@ func (a *asking) readMaybeTwins(ctx context.Context, rows *taskrows.Rows) error 
 }
 
 // formerUsers returns the hosts who carry on without the computer that they had. A lead has to list their rooms again.
-func (a *asking) formerUsers() map[marketplace.ID]bool {
+func (a *asking) formerUsers() map[core.ID]bool {
 	if a.cachedFormer == nil {
-		a.cachedFormer = map[marketplace.ID]bool{}
+		a.cachedFormer = map[core.ID]bool{}
 		for _, r := range a.sys.Removals() {
-			if d := a.sys.Devices[r.Device]; d != nil && !a.sys.Reachable(d.Person) && !a.sys.HasLeft(d.Person, marketplace.RoleHost) {
+			if d := a.sys.Devices[r.Device]; d != nil && !a.sys.Reachable(d.Person) && !a.sys.HasLeft(d.Person, core.RoleHost) {
 				a.cachedFormer[d.Person] = true
 			}
 		}
@@ -146,13 +148,13 @@ func (a *asking) formerUsers() map[marketplace.ID]bool {
 	return a.cachedFormer
 }
 
-func (x helpIndex) mayBeListedTwice(host marketplace.ID) (bool, error) {
+func (x helpIndex) mayBeListedTwice(host core.ID) (bool, error) {
 	merges, err := x.Merges()
 	return len(merges.Duplicates(host)) > 0 || x.a.formerUsers()[host], err
 }
 
 // mayShareBed reports whether two listings may be one bed, after a merge or because a lead has listed it again.
-func (a *asking) mayShareBed(r, other *marketplace.Room) bool {
+func (a *asking) mayShareBed(r, other *core.Room) bool {
 	sameHome := r.HostPerson() == other.HostPerson() && r.Facts.Outcode == other.Facts.Outcode
 	oneClaimed := r.Facts.Host.IsZero() != other.Facts.Host.IsZero()
 	return r.MayShareBedWith(other) || sameHome && oneClaimed && a.formerUsers()[r.HostPerson()]

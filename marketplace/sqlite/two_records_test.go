@@ -4,32 +4,36 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
-func (k *keeping) secondRecord(given string) m.ID {
-	return k.do(k.lead, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Group: "nurse", At: m.InstantOf(k.c.now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: given, Family: "Guest"},
+func (k *keeping) secondRecord(given string) core.ID {
+	return k.do(k.lead, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Group: "nurse", At: core.InstantOf(k.c.now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: given, Family: "Guest"},
 	})
 }
 
 func TestAStopCoversTheBookingsOfAMergedRecord(t *testing.T) {
 	t.Parallel()
 	for _, stopFirst := range []bool{true, false} {
-		k := newKeeping(t, m.RoleHost|m.RoleLead)
+		k := newKeeping(t, core.RoleHost|core.RoleLead)
 		k.hosts()
 		other := k.secondRecord("Adaeze")
-		booking := k.do(k.lead, m.RequestBooking{Room: k.newRoom, Arrivals: []m.ID{other}, Dates: k.dates})
+		booking := k.do(k.lead, bookings.RequestBooking{Room: k.newRoom, Arrivals: []core.ID{other}, Dates: k.dates})
 		if stopFirst {
 			k.stop()
 		}
-		k.do(k.lead, m.SamePerson{Arrival: k.guest, Other: other})
+		k.do(k.lead, amend.SamePerson{Arrival: k.guest, Other: other})
 		if !stopFirst {
 			k.stop()
 		}
-		k.do(k.newHost, m.WriteLetter{About: booking, Text: newMessage})
+		k.do(k.newHost, bookings.WriteLetter{About: booking, Text: newMessage})
 		expect.Contains(t, sure(sqlite.EverythingOpened(t.Context(), k.lead)), newMessage)
 		expect.Lacks(t, sure(sqlite.EverythingOpened(t.Context(), k.hana)), newMessage, "stop first:", stopFirst)
 	}
@@ -37,15 +41,15 @@ func TestAStopCoversTheBookingsOfAMergedRecord(t *testing.T) {
 
 func TestASharerWhoIsTakenOffARequestNeedsABedAgain(t *testing.T) {
 	t.Parallel()
-	k := newKeeping(t, m.RoleHost)
+	k := newKeeping(t, core.RoleHost)
 	facts := sure(k.newHost.RoomDetail(t.Context(), k.newRoom)).Facts
 	facts.Guests = 2
-	k.do(k.newHost, m.ChangeRoom{Room: k.newRoom, Facts: facts})
+	k.do(k.newHost, rooms.ChangeRoom{Room: k.newRoom, Facts: facts})
 	sharer := k.secondRecord("Bola")
-	k.do(k.lead, m.CallHosts{Arrivals: []m.ID{k.guest, sharer}, Nights: k.dates, Rooms: []m.ID{k.newRoom}})
+	k.do(k.lead, bookings.CallHosts{Arrivals: []core.ID{k.guest, sharer}, Nights: k.dates, Rooms: []core.ID{k.newRoom}})
 	expect.Len(t, sure(k.lead.Market(t.Context())).People, 0)
-	request := sure(k.lead.Bookings(t.Context(), m.BookingFilter{}))[0].Booking
-	k.do(k.lead, m.RemoveGuest{Booking: request, Arrival: sharer})
+	request := sure(k.lead.Bookings(t.Context(), bookings.BookingFilter{}))[0].Booking
+	k.do(k.lead, bookings.RemoveGuest{Booking: request, Arrival: sharer})
 	waiting := sure(k.lead.Market(t.Context())).People
 	expect.Len(t, waiting, 1)
 	expect.Equal(t, waiting[0].Arrival, sharer)

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/clockjump"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/sqlite/db"
@@ -26,10 +26,10 @@ type tx struct {
 	*conn
 	s      *Store
 	now    time.Time
-	sys    *marketplace.System // as folded within the transaction; never nil
-	system *foldedSystem       // of sys
+	sys    *core.System  // as folded within the transaction; never nil
+	system *foldedSystem // of sys
 
-	sysBefore *marketplace.System // at the start of the transaction
+	sysBefore *core.System // at the start of the transaction
 
 	dates       clockjump.Dates // as of now
 	datesBefore clockjump.Dates // by which the private parts have been expired
@@ -44,43 +44,43 @@ type tx struct {
 	dutySources    map[dutyKey]dutySource  // folded rooms and offers whose duties are still to be checked
 	awaiting       *bool                   // whether anything waits for a log; nil while unknown
 	awaitedChecked bool                    // see checkAwaited
-	cells          map[marketplace.Cell]*countedCell
+	cells          map[core.Cell]*countedCell
 	last           map[string]int64 // see nextRowID
-	logs           map[marketplace.DeviceID]deviceLog
+	logs           map[core.DeviceID]deviceLog
 	packing        packing
-	received       map[int64]uint64              // others' logs that grew, by their devices' numbers
-	dated          []marketplace.Ref             // the MemberDated entries added in this transaction
-	large          bool                          // a large transaction
-	catchingUp     bool                          // it appends a backlog
-	anyErased      *bool                         // whether anything was ever erased by request; nil while unknown
-	erased         bool                          // on request, rather than with age
-	truncate       bool                          // something was erased, so the WAL must be truncated
-	membersChanged bool                          // the system was folded: grants may be due
-	joiners        []marketplace.Actor           // devices that joined without that; only their grants may be due
-	plans          map[marketplace.ID]bool       // arrivals whose gaps must be recomputed
-	newArrivals    map[marketplace.ID]newArrival // those of plans that have no stored gaps yet
-	broken         []brokenPlan                  // for the receipt
-	holdCalls      bool                          // calls are not advanced
-	safety         safetyrows.Changes            // for safetyDuties
+	received       map[int64]uint64       // others' logs that grew, by their devices' numbers
+	dated          []core.Ref             // the MemberDated entries added in this transaction
+	large          bool                   // a large transaction
+	catchingUp     bool                   // it appends a backlog
+	anyErased      *bool                  // whether anything was ever erased by request; nil while unknown
+	erased         bool                   // on request, rather than with age
+	truncate       bool                   // something was erased, so the WAL must be truncated
+	membersChanged bool                   // the system was folded: grants may be due
+	joiners        []core.Actor           // devices that joined without that; only their grants may be due
+	plans          map[core.ID]bool       // arrivals whose gaps must be recomputed
+	newArrivals    map[core.ID]newArrival // those of plans that have no stored gaps yet
+	broken         []brokenPlan           // for the receipt
+	holdCalls      bool                   // calls are not advanced
+	safety         safetyrows.Changes     // for safetyDuties
 	safetyCache    *safetyCache
 
-	decrypted map[openedKey]map[marketplace.Field]string // see keepDecrypted
+	decrypted map[openedKey]map[core.Field]string // see keepDecrypted
 }
 
 // meta is the one row of the table of that name.
 type meta struct {
 	system    oplog.Hash
 	rehearsal bool
-	self      marketplace.DeviceID // zero while no device may write here
-	clock     oplog.Clock          // greatest clock folded
-	revision  int64                // of the last transaction that changed something
-	members   int64                // revision at which the system was last folded
+	self      core.DeviceID // zero while no device may write here
+	clock     oplog.Clock   // greatest clock folded
+	revision  int64         // of the last transaction that changed something
+	members   int64         // revision at which the system was last folded
 	rules     int
 }
 
 type changedAggregate struct {
-	kind    marketplace.AggregateKind
-	subject marketplace.ID
+	kind    core.AggregateKind
+	subject core.ID
 }
 
 // write runs f under the file's write lock, commits, and notifies subscribers. On an error it rolls back. On success
@@ -132,8 +132,8 @@ func (s *Store) attempt(ctx context.Context, f func(*tx) error, as db.Durability
 	}
 	t := &tx{
 		conn: c, s: s, now: s.now(), pending: newPending(), dutySources: map[dutyKey]dutySource{},
-		cells: map[marketplace.Cell]*countedCell{}, last: map[string]int64{}, logs: map[marketplace.DeviceID]deviceLog{},
-		received: map[int64]uint64{}, plans: map[marketplace.ID]bool{}, decrypted: map[openedKey]map[marketplace.Field]string{},
+		cells: map[core.Cell]*countedCell{}, last: map[string]int64{}, logs: map[core.DeviceID]deviceLog{},
+		received: map[int64]uint64{}, plans: map[core.ID]bool{}, decrypted: map[openedKey]map[core.Field]string{},
 	}
 	before := s.disk.rows(context.WithoutCancel(ctx), t)
 	if err = t.run(ctx, f); err == nil {
@@ -335,7 +335,7 @@ func (t *tx) nextRowID(ctx context.Context, last string) (int64, error) {
 
 // disk remembers whether the last write failed because of the disk.
 type disk struct {
-	refused atomic.Pointer[marketplace.Error]
+	refused atomic.Pointer[core.Error]
 }
 
 // Refused returns the disk or permission error of the first failed write, until a write succeeds.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -19,7 +19,7 @@ const updateCopyName = "before-update.db"
 // ErrNewer is the cause of the error with which data from a newer Settle is refused.
 var ErrNewer = errors.New("the data is from a newer version")
 
-var errOpenElsewhere = marketplace.Errorf(marketplace.Unavailable,
+var errOpenElsewhere = core.Errorf(core.Unavailable,
 	"Settle has been updated. To continue, close any other Settle windows and stop settlectl if it is running.")
 
 // CopyBeforeUpdate returns the copy that was made before the data in dir was last migrated. [Restore] accepts it.

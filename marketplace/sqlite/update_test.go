@@ -11,8 +11,11 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -42,7 +45,7 @@ func TestRaceAnUpdateWaitsForTheOtherWindow(t *testing.T) {
 		must[sql.Result](t)(old.Exec("UPDATE meta SET clock = clock"))
 
 		_, err := sqlite.Open(t.Context(), dir, atStart())
-		expect.Contains(t, marketplace.Sentence(err), "Settle has been updated. To continue, close any other Settle windows")
+		expect.Contains(t, core.Sentence(err), "Settle has been updated. To continue, close any other Settle windows")
 		expect.Equal(t, tables(t, dir), before)
 		expect.Equal(t, hasUpdateCopy(dir), false)
 		must[sql.Result](t)(old.Exec("UPDATE meta SET clock = clock"))
@@ -50,7 +53,7 @@ func TestRaceAnUpdateWaitsForTheOtherWindow(t *testing.T) {
 		expect.NoError(t, old.Close())
 		first := must[*sqlite.Store](t)(sqlite.Open(t.Context(), dir, atStart()))
 		second := must[*sqlite.Store](t)(sqlite.Open(t.Context(), dir, atStart()))
-		expect.Len(t, must[[]marketplace.RoomRow](t)(second.Rooms(t.Context(), marketplace.RoomFilter{})), 1)
+		expect.Len(t, must[[]rooms.RoomRow](t)(second.Rooms(t.Context(), rooms.RoomFilter{})), 1)
 		expect.NoError(t, errors.Join(first.Close(), second.Close()))
 	}
 }
@@ -84,7 +87,7 @@ func TestGoingBackToTheCopy(t *testing.T) {
 	expect.NoError(t, err)
 	defer s.Close()
 	expect.Equal(t, restored.MayWrite, true)
-	expect.Len(t, must[[]marketplace.RoomRow](t)(s.Rooms(t.Context(), marketplace.RoomFilter{})), 1)
+	expect.Len(t, must[[]rooms.RoomRow](t)(s.Rooms(t.Context(), rooms.RoomFilter{})), 1)
 }
 
 func TestTheCopyIsKeptFor30Days(t *testing.T) {
@@ -102,12 +105,12 @@ func TestAnErasureDeletesTheCopy(t *testing.T) {
 	dir := outdated(t, olderSchema)
 	s := must[*sqlite.Store](t)(sqlite.Open(t.Context(), dir, atStart()))
 	defer s.Close()
-	arrival := do(t, s, marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(markettest.Start.AddDate(0, 0, 30)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+	arrival := do(t, s, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(markettest.Start.AddDate(0, 0, 30)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}).Began[0]
 	expect.Equal(t, hasUpdateCopy(dir), true)
-	do(t, s, marketplace.EraseSubject{Subject: arrival})
+	do(t, s, amend.EraseSubject{Subject: arrival})
 	expect.Equal(t, hasUpdateCopy(dir), false)
 }
 

@@ -3,7 +3,7 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // These note when this folder was first used by a version that gives some news, and whether an earlier version made it.
@@ -49,11 +49,11 @@ func (t *tx) noteUpgrade(ctx context.Context) error {
 }
 
 // upgraded is zero in a folder that began with 0.8.0 or later, so that a new lead has the news that others left untold.
-func (a *asking) upgraded(ctx context.Context) (marketplace.Instant, error) {
+func (a *asking) upgraded(ctx context.Context) (core.Instant, error) {
 	return a.upgradedFor(ctx, settingNewsFrom)
 }
 
-func (a *asking) upgradedFor(ctx context.Context, setting string) (marketplace.Instant, error) {
+func (a *asking) upgradedFor(ctx context.Context, setting string) (core.Instant, error) {
 	note, err := readNote[bool](ctx, a.querier, setting)
 	if err != nil || !note.What {
 		return 0, err
@@ -61,10 +61,10 @@ func (a *asking) upgradedFor(ctx context.Context, setting string) (marketplace.I
 	return note.at(), nil
 }
 
-// callDays is [marketplace.JourneyInput.Upgraded] and [marketplace.JourneyInput.CallsWidened].
-type callDays struct{ began, widened marketplace.Date }
+// callDays is [arrivals.JourneyInput.Upgraded] and [arrivals.JourneyInput.CallsWidened].
+type callDays struct{ began, widened core.Date }
 
-func (a *asking) callsFrom(ctx context.Context) (began, widened marketplace.Date, _ error) {
+func (a *asking) callsFrom(ctx context.Context) (began, widened core.Date, _ error) {
 	if a.cachedCallsFrom == nil {
 		calls, err := a.upgradedFor(ctx, settingCallsFrom)
 		if err != nil {

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -18,7 +20,7 @@ import (
 func usedOnce(t *testing.T) (*sqlite.Store, *clock, identity.Invitation) {
 	t.Helper()
 	founder, c := found(t)
-	i, err := founder.Invite(context.Background(), marketplace.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: marketplace.RoleLead})
+	i, err := founder.Invite(context.Background(), members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +43,7 @@ func tryAgain(t *testing.T, founder, other *sqlite.Store, from string) {
 	}
 }
 
-func triesIn(t *testing.T, s *sqlite.Store) []marketplace.InvitationTry {
+func triesIn(t *testing.T, s *sqlite.Store) []query.InvitationTry {
 	t.Helper()
 	rows, err := s.Invitations(context.Background())
 	if err != nil || len(rows) != 1 {
@@ -58,7 +60,7 @@ func TestWhoTriesAnInvitationAgainIsKept(t *testing.T) {
 	}
 	other := joinWith(t, c, i)
 	told := 0
-	defer founder.Subscribe(func(c marketplace.Change) {
+	defer founder.Subscribe(func(c core.Change) {
 		if c.Members() {
 			told++
 		}
@@ -70,17 +72,17 @@ func TestWhoTriesAnInvitationAgainIsKept(t *testing.T) {
 	first := c.now
 	got := triesIn(t, founder)
 	expect.Len(t, got, 1)
-	expect.Equal(t, got[0], marketplace.InvitationTry{Device: other.Device(), From: "192.0.2.7", At: marketplace.InstantOf(first)})
+	expect.Equal(t, got[0], query.InvitationTry{Device: other.Device(), From: "192.0.2.7", At: core.InstantOf(first)})
 	c.now = c.now.Add(time.Minute)
 	tryAgain(t, founder, other, "192.0.2.7")
 	got = triesIn(t, founder) // not every call is written
 	expect.Len(t, got, 1)
-	expect.Equal(t, got[0].At, marketplace.InstantOf(first))
+	expect.Equal(t, got[0].At, core.InstantOf(first))
 	c.now = c.now.Add(time.Hour)
 	tryAgain(t, founder, other, strings.Repeat("9", 500))
 	got = triesIn(t, founder)
 	expect.Len(t, got, 1)
-	expect.Equal(t, got[0].At, marketplace.InstantOf(c.now))
+	expect.Equal(t, got[0].At, core.InstantOf(c.now))
 	expect.AtMost(t, len(got[0].From), 64)
 	if after, err := founder.Digest(context.Background()); err != nil || after != before {
 		t.Errorf("it is in the log (%v)", err)

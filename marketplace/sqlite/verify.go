@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
@@ -52,7 +52,7 @@ type verification struct {
 	progress Progress
 	done     int
 	total    int
-	names    map[marketplace.DeviceID]string
+	names    map[core.DeviceID]string
 	logBad   bool
 	parts    privateCheck
 }
@@ -95,7 +95,7 @@ func (v *verification) pages(ctx context.Context) error {
 			return errStop
 		})
 	}
-	if !sound || errors.Is(db.Explain(err), marketplace.ErrDamaged) {
+	if !sound || errors.Is(db.Explain(err), core.ErrDamaged) {
 		v.problem(true, "Part of the data file is damaged. %s", adviceRestore)
 		return nil
 	}
@@ -111,21 +111,21 @@ func (v *verification) count(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	v.names = map[marketplace.DeviceID]string{}
+	v.names = map[core.DeviceID]string{}
 	for id, d := range sys.Devices {
 		if p := sys.Persons[d.Person]; p != nil {
 			text, err := v.s.text(ctx, v.q, p.Name)
 			if err != nil {
 				return err
 			}
-			v.names[id] = text[marketplace.FieldName]
+			v.names[id] = text[core.FieldName]
 		}
 	}
 	return nil
 }
 
 // whose names a device by the person who uses it.
-func (v *verification) whose(id marketplace.DeviceID) string {
+func (v *verification) whose(id core.DeviceID) string {
 	if name := v.names[id]; name != "" {
 		return name + "'s computer"
 	}
@@ -142,7 +142,7 @@ func (v *verification) step() {
 func (v *verification) photos(ctx context.Context) error {
 	bad := 0
 	err := v.q.each(ctx, `SELECT id, bytes FROM blob`, nil, func(scan scanner) error {
-		var id marketplace.BlobID
+		var id core.BlobID
 		var b []byte
 		err := scan(&id, &b)
 		if sha256.Sum256(b) != id {
@@ -179,7 +179,7 @@ func (v *verification) folds(ctx context.Context) error {
 	}
 	proofs := v.s.verifier(m.system, entries)
 	proofs.strict = true
-	sys, verdicts := marketplace.FoldSystem(foldable(entries), proofs)
+	sys, verdicts := core.FoldSystem(foldable(entries), proofs)
 	outcomes := make([]verdict, len(entries))
 	fillOutcomes(entries, verdicts, outcomes)
 	stale := 0
@@ -192,7 +192,7 @@ func (v *verification) folds(ctx context.Context) error {
 	}
 	v.done += len(entries)
 	err = foldEach(ctx, sys, keys, func(ctx context.Context, to chan<- []rawAggregate) error { return readAggregates(ctx, v.q, to) }, func(r *refolded) error {
-		if r.err == nil && r.projectedAs == marketplace.AggregateSystem && !r.misfiled() {
+		if r.err == nil && r.projectedAs == core.AggregateSystem && !r.misfiled() {
 			return nil // folded with the system
 		}
 		v.report.Subjects++
@@ -227,10 +227,10 @@ func (v *verification) logs(ctx context.Context) error {
 		return err
 	}
 	var logs []deviceLog
-	var ids []marketplace.DeviceID
+	var ids []core.DeviceID
 	err = v.q.each(ctx, `SELECT id, key, seq, hash, clock FROM device ORDER BY key`, nil, func(scan scanner) error {
 		var l deviceLog
-		var id marketplace.DeviceID
+		var id core.DeviceID
 		err := scan(&l.number, &id, &l.tip.Seq, &l.tip.Hash, &l.tip.Clock)
 		logs, ids = append(logs, l), append(ids, id)
 		return err
@@ -248,7 +248,7 @@ func (v *verification) logs(ctx context.Context) error {
 }
 
 // log checks one hash chain, its signed heads and its private parts.
-func (v *verification) log(ctx context.Context, id marketplace.DeviceID, l deviceLog, system oplog.Hash) error {
+func (v *verification) log(ctx context.Context, id core.DeviceID, l deviceLog, system oplog.Hash) error {
 	v.report.Devices++
 	at := oplog.Position{Device: oplog.DeviceID(id), Seq: 1, Prev: system}
 	tip := oplog.Tip{}

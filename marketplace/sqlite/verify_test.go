@@ -11,7 +11,7 @@ import (
 	_ "github.com/mattn/go-sqlite3"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -60,7 +60,7 @@ func TestVerifyFinds(t *testing.T) {
 			s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{markettest.Start}).Now})
 			if err != nil {
 				wantSentence(t, err) // found sooner still
-				if marketplace.CodeOf(err) != marketplace.Damaged {
+				if core.CodeOf(err) != core.Damaged {
 					t.Errorf("opening answers %v", err)
 				}
 				return
@@ -84,7 +84,7 @@ func TestVerifyFinds(t *testing.T) {
 			expect.Contains(t, report.Problems[0], c.says)
 			expect.Equal(t, report.Stale, c.stale)
 			for _, p := range report.Problems {
-				wantSentence(t, marketplace.Errorf(marketplace.Damaged, "%s", p))
+				wantSentence(t, core.Errorf(core.Damaged, "%s", p))
 			}
 			if c.stale {
 				if err := s.Rebuild(context.Background()); err != nil {
@@ -149,8 +149,8 @@ func TestDamagedFile(t *testing.T) {
 				t.Fatal("it was opened")
 			}
 			wantSentence(t, err)
-			if marketplace.CodeOf(err) != marketplace.Damaged || !strings.Contains(err.Error(), "settlectl restore") {
-				t.Errorf("the code is %s: %v", marketplace.CodeOf(err), err)
+			if core.CodeOf(err) != core.Damaged || !strings.Contains(err.Error(), "settlectl restore") {
+				t.Errorf("the code is %s: %v", core.CodeOf(err), err)
 			}
 			if after, err := os.ReadFile(path); err != nil || string(after) != string(content) {
 				t.Errorf("the damaged file was changed (%v)", err)
@@ -164,8 +164,8 @@ func TestDamagedFile(t *testing.T) {
 		}
 		_, err := sqlite.Open(context.Background(), dir, sqlite.Options{})
 		wantSentence(t, err)
-		if marketplace.CodeOf(err) != marketplace.Damaged || !strings.Contains(err.Error(), "settlectl restore") {
-			t.Errorf("the code is %s: %v", marketplace.CodeOf(err), err)
+		if core.CodeOf(err) != core.Damaged || !strings.Contains(err.Error(), "settlectl restore") {
+			t.Errorf("the code is %s: %v", core.CodeOf(err), err)
 		}
 	})
 }
@@ -181,7 +181,7 @@ func TestADamagedMembershipIsSaid(t *testing.T) {
 		defer s.Close()
 		_, err = s.Standings(t.Context())
 	}
-	if marketplace.CodeOf(err) != marketplace.Damaged {
+	if core.CodeOf(err) != core.Damaged {
 		t.Errorf("who takes part: %v", err)
 	}
 }

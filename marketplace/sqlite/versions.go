@@ -4,7 +4,8 @@ import (
 	"context"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -26,9 +27,9 @@ func (s *Store) NoteVersion(ctx context.Context, outdated bool, at time.Time, de
 	return nil
 }
 
-type versionNews []marketplace.Draft
+type versionNews []core.Draft
 
-func (n versionNews) Decide(marketplace.View) ([]marketplace.Draft, error) { return n, nil }
+func (n versionNews) Decide(command.View) ([]core.Draft, error) { return n, nil }
 
 func (a *asking) versionNews(ctx context.Context, outdated bool, at time.Time, devices []oplog.DeviceID) (news versionNews, _ error) {
 	if _, member := a.sys.ActorOf(a.self); !member || a.removed {
@@ -39,7 +40,7 @@ func (a *asking) versionNews(ctx context.Context, outdated bool, at time.Time, d
 		return nil, err
 	}
 	for _, device := range devices {
-		id := marketplace.DeviceID(device)
+		id := core.DeviceID(device)
 		if _, member := a.sys.ActorOf(id); !member || id == a.self || seen[id].outdated == outdated {
 			continue
 		}
@@ -47,11 +48,11 @@ func (a *asking) versionNews(ctx context.Context, outdated bool, at time.Time, d
 		if err != nil {
 			return nil, err
 		}
-		isStale := at.Unix() < last.Made || marketplace.InstantOf(at) <= seen[id].at
+		isStale := at.Unix() < last.Made || core.InstantOf(at) <= seen[id].at
 		if outdated && isStale { // it may have been upgraded since it made that file
 			continue
 		}
-		news = append(news, marketplace.Draft{Fact: &marketplace.VersionSeen{Device: id, Outdated: outdated}})
+		news = append(news, core.Draft{Fact: &core.VersionSeen{Device: id, Outdated: outdated}})
 	}
 	return news, nil
 }
@@ -59,15 +60,15 @@ func (a *asking) versionNews(ctx context.Context, outdated bool, at time.Time, d
 // versionSeen is the newest statement about a computer's version.
 type versionSeen struct {
 	outdated bool
-	at       marketplace.Instant
+	at       core.Instant
 }
 
-func (a *asking) versionsSeen(ctx context.Context) (map[marketplace.DeviceID]versionSeen, error) {
-	all := map[marketplace.DeviceID]versionSeen{}
+func (a *asking) versionsSeen(ctx context.Context) (map[core.DeviceID]versionSeen, error) {
+	all := map[core.DeviceID]versionSeen{}
 	// The lowest bit carries the finding, so it also decides between equal clocks.
 	err := a.each(ctx, `SELECT device, max(clock << 1 | outdated) & 1, (max(clock) >> 16) / 1000
 		FROM version_seen GROUP BY device`, nil, func(scan scanner) error {
-		var id marketplace.DeviceID
+		var id core.DeviceID
 		var seen versionSeen
 		err := scan(&id, &seen.outdated, &seen.at)
 		all[id] = seen
@@ -76,12 +77,12 @@ func (a *asking) versionsSeen(ctx context.Context) (map[marketplace.DeviceID]ver
 	return all, err
 }
 
-// projectVersion lists a [marketplace.VersionSeen]; nil removes it. It reports whether the statement is one.
-func projectVersion(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, _ error) {
+// projectVersion lists a [core.VersionSeen]; nil removes it. It reports whether the statement is one.
+func projectVersion(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own bool, _ error) {
 	if e == nil {
 		return false, t.exec(ctx, "DELETE FROM version_seen WHERE statement = ?", a.id)
 	}
-	seen, own := e.Fact.(*marketplace.VersionSeen)
+	seen, own := e.Fact.(*core.VersionSeen)
 	if !own {
 		return false, nil
 	}

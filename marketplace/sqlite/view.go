@@ -7,7 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // view implements marketplace.View on a command's transaction.
@@ -15,32 +17,32 @@ type view struct {
 	ctx    context.Context // a view lives for one call of Decide
 	t      *tx
 	w      *logWriter
-	folded map[marketplace.ID]folded
+	folded map[core.ID]folded
 	mask   *mask // of the user, in a command
 	err    error // of a method that cannot return one
 }
 
-func (v *view) Now() time.Time              { return v.t.now }
-func (v *view) Actor() marketplace.Actor    { return v.w.actor }
-func (v *view) System() *marketplace.System { return v.t.sys }
+func (v *view) Now() time.Time       { return v.t.now }
+func (v *view) Actor() core.Actor    { return v.w.actor }
+func (v *view) System() *core.System { return v.t.sys }
 
-func (v *view) Home(id marketplace.ID) (*marketplace.Home, error) {
-	f, err := v.fold(id, marketplace.AggregateHome)
+func (v *view) Home(id core.ID) (*core.Home, error) {
+	f, err := v.fold(id, core.AggregateHome)
 	return found(f.home, err, "home")
 }
 
-func (v *view) Room(id marketplace.ID) (*marketplace.Room, error) {
-	f, err := v.fold(id, marketplace.AggregateRoom)
+func (v *view) Room(id core.ID) (*core.Room, error) {
+	f, err := v.fold(id, core.AggregateRoom)
 	return found(f.room, err, "room")
 }
 
-func (v *view) Arrival(id marketplace.ID) (*marketplace.Arrival, error) {
-	f, err := v.fold(id, marketplace.AggregateArrival)
+func (v *view) Arrival(id core.ID) (*core.Arrival, error) {
+	f, err := v.fold(id, core.AggregateArrival)
 	return found(f.arrival, err, "arrival")
 }
 
-func (v *view) Offer(id marketplace.ID) (*marketplace.Offer, error) {
-	f, err := v.fold(id, marketplace.AggregateOffer)
+func (v *view) Offer(id core.ID) (*core.Offer, error) {
+	f, err := v.fold(id, core.AggregateOffer)
 	return found(f.offer, err, "offer")
 }
 
@@ -52,7 +54,7 @@ func found[T any](aggregate *T, err error, what string) (*T, error) {
 }
 
 // fold folds an aggregate from its entries, and caches it for the command.
-func (v *view) fold(id marketplace.ID, kind marketplace.AggregateKind) (folded, error) {
+func (v *view) fold(id core.ID, kind core.AggregateKind) (folded, error) {
 	if f, ok := v.folded[id]; ok && f.kind == kind {
 		return f, nil
 	}
@@ -69,47 +71,47 @@ func (v *view) fold(id marketplace.ID, kind marketplace.AggregateKind) (folded, 
 	}
 	f := foldEntries(v.t.sys, a.kind, entries)
 	if v.folded == nil {
-		v.folded = map[marketplace.ID]folded{}
+		v.folded = map[core.ID]folded{}
 	}
 	v.folded[id] = f
 	return f, nil
 }
 
-func (v *view) RoomOfBooking(booking marketplace.ID) (*marketplace.Room, error) {
+func (v *view) RoomOfBooking(booking core.ID) (*core.Room, error) {
 	id, err := roomOfBooking(v.ctx, masked{v.t, v.mask}, booking)
 	if err = cmp.Or(err, v.mask.refuseFrozen(booking)); err != nil || id.IsZero() {
-		return found[marketplace.Room](nil, err, "booking")
+		return found[core.Room](nil, err, "booking")
 	}
 	return v.Room(id)
 }
 
-func (v *view) OfferOfPairing(pairing marketplace.ID) (*marketplace.Offer, error) {
+func (v *view) OfferOfPairing(pairing core.ID) (*core.Offer, error) {
 	id, err := offerOfPairing(v.ctx, masked{v.t, v.mask}, pairing)
 	if err = cmp.Or(err, v.mask.refuseFrozen(pairing)); err != nil || id.IsZero() {
-		return found[marketplace.Offer](nil, err, "match")
+		return found[core.Offer](nil, err, "match")
 	}
 	return v.Offer(id)
 }
 
-func (v *view) LodgersIn(home marketplace.ID, dates marketplace.Range, except marketplace.ID) (int, error) {
+func (v *view) LodgersIn(home core.ID, dates core.Range, except core.ID) (int, error) {
 	return lodgersIn(v.ctx, v.t, home, dates, except)
 }
 
-func (v *view) BookedElsewhere(arrival marketplace.ID, dates marketplace.Range, except marketplace.ID) (marketplace.ID, error) {
-	return bookedElsewhere(v.ctx, masked{v.t, v.mask}, marketplace.InstantOf(v.t.now), arrival, dates, except)
+func (v *view) BookedElsewhere(arrival core.ID, dates core.Range, except core.ID) (core.ID, error) {
+	return bookedElsewhere(v.ctx, masked{v.t, v.mask}, core.InstantOf(v.t.now), arrival, dates, except)
 }
 
-func (v *view) Imported(key [16]byte) (marketplace.ID, error) { return imported(v.ctx, v.t, key) }
+func (v *view) Imported(key [16]byte) (core.ID, error) { return imported(v.ctx, v.t, key) }
 
-func (v *view) History(subject marketplace.ID) ([]*marketplace.Entry, error) {
+func (v *view) History(subject core.ID) ([]*core.Entry, error) {
 	all, err := v.entries("aggregate = (SELECT id FROM aggregate WHERE subject = ?)", subject)
 	if v.mask.hides(subject) {
-		all = slices.DeleteFunc(all, func(e *marketplace.Entry) bool { return v.mask.later[e.Ref] })
+		all = slices.DeleteFunc(all, func(e *core.Entry) bool { return v.mask.later[e.Ref] })
 	}
 	return all, err
 }
 
-func (v *view) Written(device marketplace.DeviceID, from, to uint64) ([]*marketplace.Entry, error) {
+func (v *view) Written(device core.DeviceID, from, to uint64) ([]*core.Entry, error) {
 	number, err := deviceNumber(v.ctx, v.t, device)
 	if err != nil || number == 0 {
 		return nil, err
@@ -117,41 +119,41 @@ func (v *view) Written(device marketplace.DeviceID, from, to uint64) ([]*marketp
 	return v.entries("id BETWEEN ? AND ?", rowID(number, from), rowID(number, min(to, maxSeq)))
 }
 
-func (v *view) entries(where string, args ...any) ([]*marketplace.Entry, error) {
+func (v *view) entries(where string, args ...any) ([]*core.Entry, error) {
 	found, err := entriesWhere(v.ctx, v.t, where, args...)
-	entries := make([]*marketplace.Entry, len(found))
+	entries := make([]*core.Entry, len(found))
 	for i := range found {
 		entries[i] = found[i].entry
 	}
 	return entries, err
 }
 
-func (v *view) AskedFor(arrival marketplace.ID) (last marketplace.Clock, err error) {
+func (v *view) AskedFor(arrival core.ID) (last core.Clock, err error) {
 	_, err = one(v.ctx, v.t, `SELECT ifnull(max(clock), 0) FROM entry WHERE id IN (
 		SELECT b.began_entry FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ?1
 		UNION ALL SELECT asked_entry FROM pairing WHERE arrival = ?1)`, []any{arrival}, &last)
 	return last, err
 }
 
-func (v *view) Next(n int) marketplace.Ref {
-	return marketplace.Ref{Device: v.w.actor.Device, Seq: v.w.w.Next().Seq + uint64(n)}
+func (v *view) Next(n int) core.Ref {
+	return core.Ref{Device: v.w.actor.Device, Seq: v.w.w.Next().Seq + uint64(n)}
 }
 
-func (v *view) Head(id marketplace.DeviceID) (seq uint64) {
+func (v *view) Head(id core.DeviceID) (seq uint64) {
 	_, err := one(v.ctx, v.t, `SELECT seq FROM device WHERE key = ?`, []any{id}, &seq)
 	v.err = errors.Join(v.err, err)
 	return seq
 }
 
-func (v *view) Complete(ref marketplace.Ref) bool {
+func (v *view) Complete(ref core.Ref) bool {
 	here, err := v.t.complete(v.ctx, ref)
 	v.err = errors.Join(v.err, err)
 	return here
 }
 
-func (v *view) Lost(bookings []marketplace.ID) (lost []marketplace.ID) {
+func (v *view) Lost(bookings []core.ID) (lost []core.ID) {
 	err := v.t.each(v.ctx, `SELECT device.key, fork.at FROM fork JOIN device ON device.id = fork.device`, nil, func(scan scanner) error {
-		var id marketplace.DeviceID
+		var id core.DeviceID
 		var at uint64
 		err := scan(&id, &at)
 		if err == nil {
@@ -165,14 +167,14 @@ func (v *view) Lost(bookings []marketplace.ID) (lost []marketplace.ID) {
 
 // birthKey is the cache key of bornPast. The result for a key never changes.
 type birthKey struct {
-	id     marketplace.ID
-	device marketplace.DeviceID
+	id     core.ID
+	device core.DeviceID
 	cut    uint64
 }
 
 // bornPast is marketplace.BornPast with a cache.
-func (s *Store) bornPast(ids []marketplace.ID, device marketplace.DeviceID, cut uint64) (born []marketplace.ID) {
-	var unknown []marketplace.ID
+func (s *Store) bornPast(ids []core.ID, device core.DeviceID, cut uint64) (born []core.ID) {
+	var unknown []core.ID
 	for _, id := range ids {
 		switch past, known := s.births.get(birthKey{id, device, cut}); {
 		case !known:
@@ -184,7 +186,7 @@ func (s *Store) bornPast(ids []marketplace.ID, device marketplace.DeviceID, cut 
 	if len(unknown) == 0 {
 		return born
 	}
-	found := marketplace.BornPast(unknown, device, cut)
+	found := rooms.BornPast(unknown, device, cut)
 	for _, id := range unknown {
 		s.births.put(birthKey{id, device, cut}, false)
 	}
@@ -194,27 +196,27 @@ func (s *Store) bornPast(ids []marketplace.ID, device marketplace.DeviceID, cut 
 	return append(born, found...)
 }
 
-func (v *view) Opened(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (v *view) Opened(ref core.Ref) (map[core.Field]string, error) {
 	return v.t.s.opened(v.ctx, v.t, ref)
 }
 
-func (v *view) Text(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (v *view) Text(ref core.Ref) (map[core.Field]string, error) {
 	return v.t.s.text(v.ctx, v.t, ref)
 }
 
 // Queries on the projections that implement marketplace.View.
 
 // lodgersIn returns the largest number of guests that the home has at one time within dates, leaving one booking out.
-func lodgersIn(ctx context.Context, q querier, home marketplace.ID, dates marketplace.Range, except marketplace.ID) (int, error) {
+func lodgersIn(ctx context.Context, q querier, home core.ID, dates core.Range, except core.ID) (int, error) {
 	type step struct {
-		on   marketplace.Date
+		on   core.Date
 		more int
 	}
 	var steps []step
 	err := q.each(ctx, `SELECT b.held_from, b.held_to, b.people FROM room r CROSS JOIN booking b ON b.room = r.room
 		WHERE r.home = ? AND b.held_to > ? AND b.held_from < ? AND b.id <> ?`,
 		[]any{home, dates.From, dates.To, except}, func(scan scanner) error {
-			var held marketplace.Range
+			var held core.Range
 			var people int
 			err := scan(&held.From, &held.To, &people)
 			held = held.Clip(dates)
@@ -232,39 +234,39 @@ func lodgersIn(ctx context.Context, q querier, home marketplace.ID, dates market
 
 // bookedElsewhere returns a booking of the arrival that overlaps dates and is accepted and not lapsed, confirmed or
 // staying, leaving one out; zero when there is none. Of several it is the one with the lowest id.
-func bookedElsewhere(ctx context.Context, q querier, now marketplace.Instant, arrival marketplace.ID, dates marketplace.Range, except marketplace.ID) (marketplace.ID, error) {
-	var id marketplace.ID
+func bookedElsewhere(ctx context.Context, q querier, now core.Instant, arrival core.ID, dates core.Range, except core.ID) (core.ID, error) {
+	var id core.ID
 	_, err := one(ctx, q, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE p.arrival = ? AND p.left_on IS NULL AND b.starts < ? AND b.ends > ? AND b.id <> ? AND `+bookingStateAt+` IN (?, ?, ?) ORDER BY b.id LIMIT 1`,
-		[]any{arrival, dates.To, dates.From, except, now, marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived}, &id)
+		[]any{arrival, dates.To, dates.From, except, now, core.StateAccepted, core.StateConfirmed, core.StateArrived}, &id)
 	return id, err
 }
 
 // BedsOf implements caution.Index. Commands also ask it, to find the stay that a booking continues.
-func (x helpIndex) BedsOf(guest marketplace.ID) (all []marketplace.PlannedBed, _ error) {
+func (x helpIndex) BedsOf(guest core.ID) (all []command.PlannedBed, _ error) {
 	query := "SELECT 0, " + plannedBedColumns + " FROM booking_person p " + plannedBedJoins + " WHERE p.arrival = ? ORDER BY b.id"
-	err := eachPlannedBed(x.ctx, x.a, query, []any{guest}, func(_ int, bed marketplace.PlannedBed) { all = append(all, bed) })
+	err := eachPlannedBed(x.ctx, x.a, query, []any{guest}, func(_ int, bed command.PlannedBed) { all = append(all, bed) })
 	return all, err
 }
 
 // roomOfBooking returns the room that a booking belongs to; zero when it is not here.
-func roomOfBooking(ctx context.Context, q querier, booking marketplace.ID) (marketplace.ID, error) {
-	var id marketplace.ID
+func roomOfBooking(ctx context.Context, q querier, booking core.ID) (core.ID, error) {
+	var id core.ID
 	_, err := one(ctx, q, "SELECT r.id FROM booking b JOIN room r ON r.room = b.room WHERE b.id = ?", []any{booking}, &id)
 	return id, err
 }
 
 // offerOfPairing returns the offer that a pairing belongs to; zero when it is not here.
-func offerOfPairing(ctx context.Context, q querier, pairing marketplace.ID) (marketplace.ID, error) {
-	var id marketplace.ID
+func offerOfPairing(ctx context.Context, q querier, pairing core.ID) (core.ID, error) {
+	var id core.ID
 	_, err := one(ctx, q, "SELECT o.id FROM pairing p JOIN offer o ON o.offer = p.offer WHERE p.id = ?", []any{pairing}, &id)
 	return id, err
 }
 
 // imported returns the room, arrival or offer with an import key, or zero. If concurrent imports created several, it
 // returns the lowest id.
-func imported(ctx context.Context, q querier, key [16]byte) (marketplace.ID, error) {
-	var id marketplace.ID
+func imported(ctx context.Context, q querier, key [16]byte) (core.ID, error) {
+	var id core.ID
 	_, err := one(ctx, q, `SELECT id FROM room WHERE import_key = ?1 UNION ALL SELECT id FROM arrival WHERE import_key = ?1
 		UNION ALL SELECT id FROM offer WHERE import_key = ?1 ORDER BY id LIMIT 1`,
 		[]any{key}, &id)
@@ -280,40 +282,40 @@ type trialView struct {
 	a   *asking
 }
 
-func (v trialView) Now() time.Time              { return v.a.now.Time() }
-func (v trialView) Actor() marketplace.Actor    { return v.a.me }
-func (v trialView) System() *marketplace.System { return v.a.sys }
+func (v trialView) Now() time.Time       { return v.a.now.Time() }
+func (v trialView) Actor() core.Actor    { return v.a.me }
+func (v trialView) System() *core.System { return v.a.sys }
 
-func (v trialView) Home(id marketplace.ID) (*marketplace.Home, error) {
-	f, err := v.a.fold(v.ctx, id, marketplace.AggregateHome)
+func (v trialView) Home(id core.ID) (*core.Home, error) {
+	f, err := v.a.fold(v.ctx, id, core.AggregateHome)
 	return found(f.home, err, "home")
 }
 
-func (v trialView) Room(id marketplace.ID) (*marketplace.Room, error) {
-	f, err := v.a.fold(v.ctx, id, marketplace.AggregateRoom)
+func (v trialView) Room(id core.ID) (*core.Room, error) {
+	f, err := v.a.fold(v.ctx, id, core.AggregateRoom)
 	return found(f.room, err, "room")
 }
 
-func (v trialView) Arrival(id marketplace.ID) (*marketplace.Arrival, error) {
+func (v trialView) Arrival(id core.ID) (*core.Arrival, error) {
 	if arrival := v.a.folded[id]; arrival != nil {
 		return arrival, nil
 	}
 	if arrival := v.a.plans.guests[id]; arrival != nil {
 		return arrival, nil
 	}
-	f, err := v.a.fold(v.ctx, id, marketplace.AggregateArrival)
+	f, err := v.a.fold(v.ctx, id, core.AggregateArrival)
 	if v.a.plans.guests != nil {
 		v.a.plans.guests[id] = f.arrival
 	}
 	return found(f.arrival, err, "arrival")
 }
 
-func (v trialView) Offer(id marketplace.ID) (*marketplace.Offer, error) {
-	f, err := v.a.fold(v.ctx, id, marketplace.AggregateOffer)
+func (v trialView) Offer(id core.ID) (*core.Offer, error) {
+	f, err := v.a.fold(v.ctx, id, core.AggregateOffer)
 	return found(f.offer, err, "offer")
 }
 
-func (v trialView) RoomOfBooking(booking marketplace.ID) (*marketplace.Room, error) {
+func (v trialView) RoomOfBooking(booking core.ID) (*core.Room, error) {
 	id, err := roomOfBooking(v.ctx, v.a, booking)
 	if err != nil {
 		return nil, err
@@ -321,7 +323,7 @@ func (v trialView) RoomOfBooking(booking marketplace.ID) (*marketplace.Room, err
 	return v.Room(id)
 }
 
-func (v trialView) OfferOfPairing(pairing marketplace.ID) (*marketplace.Offer, error) {
+func (v trialView) OfferOfPairing(pairing core.ID) (*core.Offer, error) {
 	id, err := offerOfPairing(v.ctx, v.a, pairing)
 	if err != nil {
 		return nil, err
@@ -329,27 +331,27 @@ func (v trialView) OfferOfPairing(pairing marketplace.ID) (*marketplace.Offer, e
 	return v.Offer(id)
 }
 
-func (v trialView) LodgersIn(home marketplace.ID, dates marketplace.Range, except marketplace.ID) (int, error) {
+func (v trialView) LodgersIn(home core.ID, dates core.Range, except core.ID) (int, error) {
 	return lodgersIn(v.ctx, v.a, home, dates, except)
 }
 
-func (v trialView) BookedElsewhere(arrival marketplace.ID, dates marketplace.Range, except marketplace.ID) (marketplace.ID, error) {
+func (v trialView) BookedElsewhere(arrival core.ID, dates core.Range, except core.ID) (core.ID, error) {
 	return bookedElsewhere(v.ctx, v.a, v.a.now, arrival, dates, except)
 }
 
-func (v trialView) Imported(key [16]byte) (marketplace.ID, error) { return imported(v.ctx, v.a, key) }
+func (v trialView) Imported(key [16]byte) (core.ID, error) { return imported(v.ctx, v.a, key) }
 
-func (v trialView) Opened(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (v trialView) Opened(ref core.Ref) (map[core.Field]string, error) {
 	return v.a.s.opened(v.ctx, v.a.querier, ref)
 }
 
-func (v trialView) Text(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+func (v trialView) Text(ref core.Ref) (map[core.Field]string, error) {
 	return v.a.s.text(v.ctx, v.a.querier, ref)
 }
 
 // No command that a query offers depends on the state of the logs.
 
-func (trialView) Next(int) marketplace.Ref               { return marketplace.Ref{} }
-func (trialView) Head(marketplace.DeviceID) uint64       { return 0 }
-func (trialView) Complete(marketplace.Ref) bool          { return true }
-func (trialView) Lost([]marketplace.ID) []marketplace.ID { return nil }
+func (trialView) Next(int) core.Ref         { return core.Ref{} }
+func (trialView) Head(core.DeviceID) uint64 { return 0 }
+func (trialView) Complete(core.Ref) bool    { return true }
+func (trialView) Lost([]core.ID) []core.ID  { return nil }

@@ -13,12 +13,21 @@ import (
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -55,83 +64,83 @@ var aboutTheComputer = strings.Fields("Audit ClockOff Computers Delivery IsRecov
 // queries returns the arguments of each query that takes any, aimed at the scheme's private things.
 func (w *scheme) queries(t *testing.T) map[string][][]any {
 	t.Helper()
-	year := marketplace.Range{From: w.today, To: w.today + 365}
+	year := core.Range{From: w.today, To: w.today + 365}
 	hosts := w.computers["the host"].Device()
 	return map[string][][]any{
 		"Agenda":          {{today.Query{Summary: true, Journeys: true}}, {today.Query{Limit: 50}}},
 		"Alternatives":    {{w.booking}},
 		"ArrivalDetail":   {{w.arrival}},
-		"Arrivals":        {{marketplace.ArrivalFilter{}}, {marketplace.ArrivalFilter{Text: "LHR", Sort: "name"}}},
+		"Arrivals":        {{guests.ArrivalFilter{}}, {guests.ArrivalFilter{Text: "LHR", Sort: "name"}}},
 		"Backup":          {{filepath.Join(t.TempDir(), "backup"), sqlite.Progress(nil)}},
 		"BookingDetail":   {{w.booking}},
-		"Bookings":        {{marketplace.BookingFilter{}}, {marketplace.BookingFilter{Room: w.room}}, {marketplace.BookingFilter{Arrival: w.arrival}}},
-		"RoomsOver":       {{marketplace.SetCap{Percent: 90}}},
-		"ClosedNights":    {{[]marketplace.ID{w.room}, year}},
+		"Bookings":        {{bookings.BookingFilter{}}, {bookings.BookingFilter{Room: w.room}}, {bookings.BookingFilter{Arrival: w.arrival}}},
+		"RoomsOver":       {{rooms.SetCap{Percent: 90}}},
+		"ClosedNights":    {{[]core.ID{w.room}, year}},
 		"Contact":         {{w.host}},
 		"Conversation":    {{w.booking}},
 		"Plan":            {{w.booking}},
 		"WhoPays":         {{w.booking}},
-		"CountArrivals":   {{marketplace.ArrivalFilter{}}},
-		"CountBookings":   {{marketplace.BookingFilter{}}},
-		"CountRooms":      {{marketplace.RoomFilter{}}},
+		"CountArrivals":   {{guests.ArrivalFilter{}}},
+		"CountBookings":   {{bookings.BookingFilter{}}},
+		"CountRooms":      {{rooms.RoomFilter{}}},
 		"Directory":       {{"RA2"}},
-		"DueEmails":       {{marketplace.Instant(0)}},
-		"FindRooms":       {{marketplace.RoomSearch{}}},
+		"DueEmails":       {{core.Instant(0)}},
+		"FindRooms":       {{core.RoomSearch{}}},
 		"OutdatedPickups": {{}},
-		"Gaps":            {{marketplace.GapFilter{}}},
+		"Gaps":            {{arrivals.GapFilter{}}},
 		"HelpPairings":    {{false}},
 		"Home":            {{today.Query{Summary: true}}},
 		"HostRent":        {{w.host}},
 		"OwnYear":         {{}},
 		"HostYears":       {{w.host}},
 		"Journey":         {{w.arrival}},
-		"KnownStays":      {{[]marketplace.ID{w.booking}}},
+		"KnownStays":      {{[]core.ID{w.booking}}},
 		"KeptBy":          {{hosts}},
 		"KeptRooms":       {{hosts}},
 		"FixBlocks":       {{8}},
-		"Caveats":         {{marketplace.NightsFilter{}}},
+		"Caveats":         {{nights.NightsFilter{}}},
 
-		"UnrecordedNights": {{marketplace.NightsFilter{}}},
-		"BookedUnchecked":  {{marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}}},
+		"UnrecordedNights": {{nights.NightsFilter{}}},
+		"BookedUnchecked":  {{core.Range{From: core.MinDate, To: core.MaxDate}}},
 
 		"Arrived": {
-			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}}},
-			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Steps}},
-			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Wishes}},
-			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Registration}},
+			{support.Filter{Landed: core.Range{To: core.MaxDate}}},
+			{support.Filter{Landed: core.Range{To: core.MaxDate}, Detail: support.Steps}},
+			{support.Filter{Landed: core.Range{To: core.MaxDate}, Detail: support.Wishes}},
+			{support.Filter{Landed: core.Range{To: core.MaxDate}, Detail: support.Registration}},
 		},
 
-		"Nights":         {{marketplace.NightsFilter{}}},
-		"Notices":        {{marketplace.ID{}}, {w.booking}},
+		"Nights":         {{nights.NightsFilter{}}},
+		"Notices":        {{core.ID{}}, {w.booking}},
 		"OfferDetail":    {{w.offer}},
-		"Offers":         {{marketplace.OfferFilter{}}},
+		"Offers":         {{volunteers.OfferFilter{}}},
 		"OpenLetters":    {{letterrows.Query{}}},
 		"Overview":       {{today.OverviewFilter{}}},
 		"WaitingForHelp": {{waiting.Filter{}}},
 
 		"Roster":       {{roster.Filter{First: 9}}, {roster.Filter{Group: roster.Landing, Text: "LHR", First: 9}}},
 		"PackFacts":    {{w.arrival, "RA2"}},
-		"Pairings":     {{marketplace.PairingFilter{}}, {marketplace.PairingFilter{Offer: w.offer}}},
+		"Pairings":     {{volunteers.PairingFilter{}}, {volunteers.PairingFilter{Offer: w.offer}}},
 		"PaymentBooks": {{"RA2"}},
 		"PaymentFacts": {{"RA2"}},
-		"Photo":        {{marketplace.BlobID{}}},
+		"Photo":        {{core.BlobID{}}},
 		"Referenced":   {{w.booking.String()[:10]}},
-		"Requests":     {{[]marketplace.ID{w.booking}}},
-		"RoomChoice":   {{marketplace.RoomSearch{Dates: year}}},
+		"Requests":     {{[]core.ID{w.booking}}},
+		"RoomChoice":   {{core.RoomSearch{Dates: year}}},
 		"RoomDetail":   {{w.room}, {w.draft}, {w.paused}},
-		"Rooms":        {{marketplace.RoomFilter{}}, {marketplace.RoomFilter{Text: "Attic"}}},
-		"Starters":     {{[]marketplace.ID{w.arrival}}},
+		"Rooms":        {{rooms.RoomFilter{}}, {rooms.RoomFilter{Text: "Attic"}}},
+		"Starters":     {{[]core.ID{w.arrival}}},
 		"ArrivalLeads": {{""}},
-		"Stays":        {{marketplace.NightsFilter{}}},
+		"Stays":        {{nights.NightsFilter{}}},
 		"Steps":        {{"RA2"}},
 		"Thread":       {{w.booking}},
 		"Untold":       {{w.arrival}},
 
-		"DueEmailsOverTLS": {{marketplace.Instant(0)}},
+		"DueEmailsOverTLS": {{core.Instant(0)}},
 
-		"Turns":         {{[]marketplace.ID{w.booking}}},
+		"Turns":         {{[]core.ID{w.booking}}},
 		"Words":         {{"RA2"}},
-		"WrittenBefore": {{hosts, marketplace.Instant(0)}},
+		"WrittenBefore": {{hosts, core.Instant(0)}},
 	}
 }
 
@@ -176,8 +185,8 @@ func (w *scheme) askWithCallbacks(ctx context.Context, s *sqlite.Store) []answer
 		return func(value any, err error) { all = append(all, answer{query, value, err}) }
 	}
 	add("match.WorkloadOf")(match.Read(ctx, s, match.WorkloadOf, w.volunteer))
-	add("match.Rank")(match.Read(ctx, s, match.Rank, match.Need{Arrival: w.arrival, Kind: marketplace.OfferBuddy}))
-	add("match.Searches")(match.Read(ctx, s, match.Searches, []marketplace.ID{w.arrival}))
+	add("match.Rank")(match.Read(ctx, s, match.Rank, match.Need{Arrival: w.arrival, Kind: core.OfferBuddy}))
+	add("match.Searches")(match.Read(ctx, s, match.Searches, []core.ID{w.arrival}))
 	add("match.Colleagues")(match.Read(ctx, s, match.Colleagues, ""))
 	return all
 }
@@ -190,11 +199,11 @@ func TestEveryRoleAgainstEveryQuery(t *testing.T) {
 			seen := map[privateThing]bool{}
 			for _, a := range w.askEverything(t, s) {
 				removed := who == removedLead && !slices.Contains(aboutTheComputer, a.query)
-				code := marketplace.CodeOf(a.err)
+				code := core.CodeOf(a.err)
 				switch {
 				case removed != errors.Is(a.err, visibility.ErrRemoved):
 					t.Errorf("%s: got error %v", a.query, a.err)
-				case !removed && a.err != nil && code != marketplace.NotAllowed && code != marketplace.NotFound:
+				case !removed && a.err != nil && code != core.NotAllowed && code != core.NotFound:
 					t.Errorf("%s fails: %v", a.query, a.err)
 				}
 				for _, thing := range w.thingsIn(a.value) {
@@ -216,25 +225,25 @@ func TestEveryRoleAgainstEveryQuery(t *testing.T) {
 	t.Run("counts and searches give nothing away", func(t *testing.T) {
 		stranger, lead := w.computers["another volunteer"], w.computers["the lead"]
 		count := must[int](t)
-		expect.Equal(t, count(stranger.CountArrivals(t.Context(), marketplace.ArrivalFilter{})), 0)
-		expect.Equal(t, count(stranger.CountBookings(t.Context(), marketplace.BookingFilter{})), 0)
-		expect.Equal(t, count(stranger.CountRooms(t.Context(), marketplace.RoomFilter{})), 1)
-		for _, first := range []marketplace.Date{w.today + 40, w.today + 102} { // booked, and blocked
-			search := marketplace.RoomSearch{Dates: marketplace.Range{From: first, To: first + 14}}
-			expect.Len(t, must[[]marketplace.RoomHit](t)(stranger.FindRooms(t.Context(), search)), 1)
-			expect.Len(t, must[[]marketplace.RoomHit](t)(lead.FindRooms(t.Context(), search)), 0)
+		expect.Equal(t, count(stranger.CountArrivals(t.Context(), guests.ArrivalFilter{})), 0)
+		expect.Equal(t, count(stranger.CountBookings(t.Context(), bookings.BookingFilter{})), 0)
+		expect.Equal(t, count(stranger.CountRooms(t.Context(), rooms.RoomFilter{})), 1)
+		for _, first := range []core.Date{w.today + 40, w.today + 102} { // booked, and blocked
+			search := core.RoomSearch{Dates: core.Range{From: first, To: first + 14}}
+			expect.Len(t, must[[]bookings.RoomHit](t)(stranger.FindRooms(t.Context(), search)), 1)
+			expect.Len(t, must[[]bookings.RoomHit](t)(lead.FindRooms(t.Context(), search)), 0)
 		}
 	})
 
 	t.Run("the totals on the Home page are for leads", func(t *testing.T) {
-		expect.Equal(t, must[marketplace.Today](t)(w.computers["the lead"].Today(t.Context())).FreeTonight, 1)
-		expect.Equal(t, must[marketplace.Today](t)(w.computers["another host"].Today(t.Context())).FreeTonight, 0)
+		expect.Equal(t, must[query.Today](t)(w.computers["the lead"].Today(t.Context())).FreeTonight, 1)
+		expect.Equal(t, must[query.Today](t)(w.computers["another host"].Today(t.Context())).FreeTonight, 0)
 	})
 
 	t.Run("helping someone does not open their record", func(t *testing.T) {
 		for _, who := range []string{"the host", "the volunteer"} {
 			_, err := w.computers[who].ArrivalDetail(t.Context(), w.arrival)
-			expect.Equal(t, marketplace.CodeOf(err), marketplace.NotAllowed, who)
+			expect.Equal(t, core.CodeOf(err), core.NotAllowed, who)
 		}
 	})
 }
@@ -252,59 +261,59 @@ func TestARemovedComputerStaysClosedUntilItIsLetBackIn(t *testing.T) {
 		"a computer that has not heard accepts it": {next: func(t *testing.T, c computers) { greet(t, c.lead, c.founder, false) }},
 		"it takes a new key":                       {next: func(t *testing.T, c computers) { expect.NoError(t, c.lead.Renew(t.Context())) }},
 		"it uses an invitation that nobody has confirmed": {next: func(t *testing.T, c computers) {
-			i, err := c.founder.Invite(t.Context(), marketplace.InvitePerson{Person: personAt(t, c.lead)})
+			i, err := c.founder.Invite(t.Context(), members.InvitePerson{Person: personAt(t, c.lead)})
 			expect.NoError(t, errors.Join(err, c.lead.JoinAgain(t.Context(), i)))
 		}},
 		"the computer that refused it accepts it": {opens: true, next: func(t *testing.T, c computers) { greet(t, c.lead, c.colleague, false) }},
 		"the computer that refused it is removed": {opens: true, next: func(t *testing.T, c computers) {
-			do(t, c.founder, marketplace.RevokeDevice{Device: c.colleague.Device(), Reason: marketplace.ReasonLost})
+			do(t, c.founder, members.RevokeDevice{Device: c.colleague.Device(), Reason: core.ReasonLost})
 			carry(t, c.founder, c.lead)
 		}},
 		"it is invited again": {opens: true, next: func(t *testing.T, c computers) {
-			do(t, c.founder, marketplace.RevokeDevice{Device: c.lead.Device(), Reason: marketplace.ReasonOther})
-			inviteBack(t, c.founder, c.lead, marketplace.InvitePerson{Person: personAt(t, c.lead)})
+			do(t, c.founder, members.RevokeDevice{Device: c.lead.Device(), Reason: core.ReasonOther})
+			inviteBack(t, c.founder, c.lead, members.InvitePerson{Person: personAt(t, c.lead)})
 			evenAll(t, c.founder, c.lead)
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			founder, clock := found(t)
-			colleague := invite(t, founder, clock, t.TempDir(), "Cal Colleague", "RA2", marketplace.RoleHost)
-			lead := invite(t, founder, clock, t.TempDir(), "Lea Lead", "RA2", marketplace.RoleLead)
+			colleague := invite(t, founder, clock, t.TempDir(), "Cal Colleague", "RA2", core.RoleHost)
+			lead := invite(t, founder, clock, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
 			evenAll(t, founder, colleague, lead)
 			unshared := arrival(t, lead, clock, "RA2")
 			expect.NoError(t, lead.NoteRemoved(t.Context(), oplog.DeviceID{1}, true))
 			expect.Equal(t, countArrivals(t, lead), 1, "a stranger's word")
 
 			greet(t, lead, colleague, true)
-			_, err := lead.Do(t.Context(), marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+			_, err := lead.Do(t.Context(), rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 			expect.Equal(t, errors.Is(err, visibility.ErrRemoved), true, err)
 
 			c.next(t, computers{founder, colleague, lead})
 			detail, err := lead.ArrivalDetail(t.Context(), unshared)
 			expect.Equal(t, errors.Is(err, visibility.ErrRemoved), !c.opens, err)
 			expect.Equal(t, detail.Given == "Adaeze", c.opens, detail.Given)
-			expect.Equal(t, must[marketplace.Me](t)(lead.Me(t.Context())).Removed, !c.opens)
+			expect.Equal(t, must[command.Me](t)(lead.Me(t.Context())).Removed, !c.opens)
 		})
 	}
 }
 
 func TestAReceiptNamesBrokenPlansOnlyToThoseWhoSeeThem(t *testing.T) {
-	for roles, want := range map[marketplace.Roles]bool{marketplace.RoleRegistrar: false, marketplace.RoleCoordinator: true} {
+	for roles, want := range map[core.Roles]bool{core.RoleRegistrar: false, core.RoleCoordinator: true} {
 		founder, c := found(t)
-		host := invite(t, founder, c, t.TempDir(), "Hana Host", "RA2", marketplace.RoleHost)
+		host := invite(t, founder, c, t.TempDir(), "Hana Host", "RA2", core.RoleHost)
 		remover := invite(t, founder, c, t.TempDir(), "Reg Access", "RA2", roles)
 		evenAll(t, founder, host, remover)
-		room, landing := live(t, host, c, 0), marketplace.DateOf(c.now)+35
+		room, landing := live(t, host, c, 0), core.DateOf(c.now)+35
 		evenAll(t, founder, host)
-		booking := do(t, founder, marketplace.RequestBooking{
-			Room: room, Arrivals: []marketplace.ID{arrival(t, founder, c, "RA2")}, Dates: marketplace.Range{From: landing, To: landing + 28},
+		booking := do(t, founder, bookings.RequestBooking{
+			Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: core.Range{From: landing, To: landing + 28},
 		}).Began[0]
 		evenAll(t, founder, host)
-		do(t, host, marketplace.AcceptBooking{Booking: booking})
+		do(t, host, bookings.AcceptBooking{Booking: booking})
 		evenAll(t, founder, host)
-		do(t, founder, marketplace.ConfirmBooking{Booking: booking})
+		do(t, founder, bookings.ConfirmBooking{Booking: booking})
 		evenAll(t, founder, remover)
-		receipt := do(t, remover, marketplace.RevokeDevice{Device: host.Device(), Reason: marketplace.ReasonLeft})
+		receipt := do(t, remover, members.RevokeDevice{Device: host.Device(), Reason: core.ReasonLeft})
 		expect.Equal(t, len(receipt.Broke) > 0, want, roles, receipt.Broke)
 	}
 }

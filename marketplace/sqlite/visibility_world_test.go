@@ -7,9 +7,14 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -34,54 +39,54 @@ type scheme struct {
 	computers map[string]*sqlite.Store
 	traces    map[privateThing][]any // values that give each thing away
 
-	room, draft, paused, booking, arrival, offer, volunteer, host marketplace.ID
-	today                                                         marketplace.Date
+	room, draft, paused, booking, arrival, offer, volunteer, host core.ID
+	today                                                         core.Date
 }
 
 func newScheme(t *testing.T) *scheme {
 	t.Helper()
 	founder, c := found(t)
-	w := &scheme{computers: map[string]*sqlite.Store{"a coordinator": founder}, today: marketplace.DateOf(c.now)}
+	w := &scheme{computers: map[string]*sqlite.Store{"a coordinator": founder}, today: core.DateOf(c.now)}
 	var others []*sqlite.Store
-	join := func(name, org string, roles marketplace.Roles) *sqlite.Store {
+	join := func(name, org string, roles core.Roles) *sqlite.Store {
 		s := invite(t, founder, c, t.TempDir(), name, org, roles)
 		w.computers[name], others = s, append(others, s)
 		return s
 	}
-	lead, host := join("the lead", "RA2", marketplace.RoleLead), join("the host", "RA2", marketplace.RoleHost)
-	volunteer, pastoral := join("the volunteer", "RA2", marketplace.RoleVolunteer), join("the pastoral contact", "RA2", marketplace.RoleVolunteer)
-	removed := join(removedLead, "RA2", marketplace.RoleLead)
-	join("another trust's lead", "RTP", marketplace.RoleLead)
-	join("another host", "RA2", marketplace.RoleHost)
-	join("another volunteer", "RTP", marketplace.RoleVolunteer)
-	join("a registrar", "RA2", marketplace.RoleRegistrar)
-	join("a guardian", "RA2", marketplace.RoleGuardian)
+	lead, host := join("the lead", "RA2", core.RoleLead), join("the host", "RA2", core.RoleHost)
+	volunteer, pastoral := join("the volunteer", "RA2", core.RoleVolunteer), join("the pastoral contact", "RA2", core.RoleVolunteer)
+	removed := join(removedLead, "RA2", core.RoleLead)
+	join("another trust's lead", "RTP", core.RoleLead)
+	join("another host", "RA2", core.RoleHost)
+	join("another volunteer", "RTP", core.RoleVolunteer)
+	join("a registrar", "RA2", core.RoleRegistrar)
+	join("a guardian", "RA2", core.RoleGuardian)
 	evenAll(t, founder, others...)
 
 	w.host, w.volunteer = personAt(t, host), personAt(t, volunteer)
 	w.room, w.paused = live(t, host, c, 0), live(t, host, c, 1)
-	do(t, host, marketplace.MoveRoom{Room: w.paused, To: marketplace.RoomPaused})
-	facts := must[marketplace.RoomDetail](t)(host.RoomDetail(t.Context(), w.room)).Facts
-	w.draft = do(t, host, marketplace.ListRoom{Facts: facts, Words: marketplace.RoomWords{Title: "Attic once he moves out"}}).Began[0]
-	blocked, away := marketplace.Range{From: w.today + 101, To: w.today + 109}, marketplace.Range{From: w.today + 201, To: w.today + 209}
-	do(t, host, marketplace.BlockDates{Room: w.room, Ranges: []marketplace.Range{blocked}})
-	do(t, volunteer, marketplace.DescribeVolunteer{Profile: marketplace.VolunteerProfile{Away: []marketplace.Range{away}}})
-	w.offer = do(t, volunteer, marketplace.MakeOffer{Facts: marketplace.OfferFacts{Kind: marketplace.OfferBuddy, Capacity: 2}}).Began[0]
+	do(t, host, bookings.MoveRoom{Room: w.paused, To: core.RoomPaused})
+	facts := must[rooms.RoomDetail](t)(host.RoomDetail(t.Context(), w.room)).Facts
+	w.draft = do(t, host, rooms.ListRoom{Facts: facts, Words: rooms.RoomWords{Title: "Attic once he moves out"}}).Began[0]
+	blocked, away := core.Range{From: w.today + 101, To: w.today + 109}, core.Range{From: w.today + 201, To: w.today + 209}
+	do(t, host, rooms.BlockDates{Room: w.room, Ranges: []core.Range{blocked}})
+	do(t, volunteer, volunteers.DescribeVolunteer{Profile: volunteers.VolunteerProfile{Away: []core.Range{away}}})
+	w.offer = do(t, volunteer, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 2}}).Began[0]
 	evenAll(t, founder, lead, host, volunteer)
 
 	w.arrival = arrival(t, lead, c, "RA2")
-	nights := marketplace.Range{From: w.today + 37, To: w.today + 59}
-	w.booking = do(t, lead, marketplace.RequestBooking{Room: w.room, Arrivals: []marketplace.ID{w.arrival}, Dates: nights}).Began[0]
-	pairing := do(t, lead, marketplace.AskVolunteer{Offer: w.offer, Arrival: w.arrival}).Began[0]
-	do(t, lead, marketplace.NameTeam{Arrival: w.arrival, Role: marketplace.TeamPastoral, Person: personAt(t, pastoral)})
+	nights := core.Range{From: w.today + 37, To: w.today + 59}
+	w.booking = do(t, lead, bookings.RequestBooking{Room: w.room, Arrivals: []core.ID{w.arrival}, Dates: nights}).Began[0]
+	pairing := do(t, lead, volunteers.AskVolunteer{Offer: w.offer, Arrival: w.arrival}).Began[0]
+	do(t, lead, arrivals.NameTeam{Arrival: w.arrival, Role: core.TeamPastoral, Person: personAt(t, pastoral)})
 	evenAll(t, founder, lead, host, volunteer)
-	do(t, host, marketplace.AcceptBooking{Booking: w.booking})
-	do(t, volunteer, marketplace.AnswerPairing{Pairing: pairing, Accept: true})
+	do(t, host, bookings.AcceptBooking{Booking: w.booking})
+	do(t, volunteer, volunteers.AnswerPairing{Pairing: pairing, Accept: true})
 	evenAll(t, founder, host, volunteer, lead)
-	do(t, lead, marketplace.ConfirmBooking{Booking: w.booking})
-	do(t, lead, payment.Set{Booking: w.booking, Terms: marketplace.PaymentTerms{Payer: marketplace.PayerTrust}})
-	expiry := marketplace.InstantOf(c.now.Add(77 * time.Hour))
-	_, err := founder.Invite(t.Context(), marketplace.InvitePerson{Name: "Ivy Invited", Org: "RA2", Roles: marketplace.RoleHost, Until: expiry})
+	do(t, lead, bookings.ConfirmBooking{Booking: w.booking})
+	do(t, lead, payment.Set{Booking: w.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
+	expiry := core.InstantOf(c.now.Add(77 * time.Hour))
+	_, err := founder.Invite(t.Context(), members.InvitePerson{Name: "Ivy Invited", Org: "RA2", Roles: core.RoleHost, Until: expiry})
 	expect.NoError(t, err)
 	evenAll(t, founder, others...)
 	expect.NoError(t, removed.NoteRemoved(t.Context(), oplog.DeviceID(founder.Device()), true))
@@ -108,7 +113,7 @@ func (w *scheme) thingsIn(answer any) (things []privateThing) {
 
 func holdsValue(v, trace reflect.Value) bool {
 	switch {
-	case !v.IsValid(), v.Type() == reflect.TypeFor[*marketplace.System](): // members and roles, which everyone sees
+	case !v.IsValid(), v.Type() == reflect.TypeFor[*core.System](): // members and roles, which everyone sees
 		return false
 	case v.Type() == trace.Type():
 		return v.Equal(trace)

@@ -5,7 +5,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // TestTheAddressFollowsAnAcceptanceByRules: the device that keeps the calendar cannot open the host's address, and the
@@ -13,35 +17,35 @@ import (
 func TestTheAddressFollowsAnAcceptanceByRules(t *testing.T) {
 	keeper, c := found(t)
 	ctx := context.Background()
-	host := invite(t, keeper, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
-	lead := invite(t, keeper, c, t.TempDir(), "Tom Price", "RTP", marketplace.RoleLead)
+	host := invite(t, keeper, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
+	lead := invite(t, keeper, c, t.TempDir(), "Tom Price", "RTP", core.RoleLead)
 	even(t, keeper, host)
 	even(t, keeper, lead)
-	today := marketplace.DateOf(c.now)
-	room := do(t, keeper, marketplace.ImportRoom{
-		Facts: marketplace.RoomFacts{HostOrg: "RA2", Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Import: [16]byte{7}},
+	today := core.DateOf(c.now)
+	room := do(t, keeper, imports.ImportRoom{
+		Facts: core.RoomFacts{HostOrg: "RA2", Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Import: [16]byte{7}},
 		Week:  10000, Reference: "Q1",
 	}).Began[0]
-	arrival := do(t, lead, marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Org: "RTP", Group: "nurse", At: marketplace.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+	arrival := do(t, lead, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RTP", Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}).Began[0]
 	even(t, keeper, host)
-	home := do(t, host, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
-	do(t, host, marketplace.ClaimRoom{Room: room, Home: home})
-	rules := do(t, host, marketplace.SetInstantRules{Room: room, RoomRules: marketplace.RoomRules{On: true, For: marketplace.InstantAny}}).Refs[0]
+	home := do(t, host, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+	do(t, host, rooms.ClaimRoom{Room: room, Home: home})
+	rules := do(t, host, rooms.SetInstantRules{Room: room, RoomRules: core.RoomRules{On: true, For: core.InstantAny}}).Refs[0]
 	even(t, keeper, host) // claimed, the calendar is the host's
-	do(t, host, marketplace.HandKeeper{Room: room, To: keeper.Device()})
+	do(t, host, rooms.HandKeeper{Room: room, To: keeper.Device()})
 	even(t, keeper, host)
 	even(t, keeper, lead)
 
-	booking := do(t, lead, marketplace.RequestBooking{
-		Room: room, Arrivals: []marketplace.ID{arrival}, Dates: marketplace.Range{From: today + 35, To: today + 63},
+	booking := do(t, lead, bookings.RequestBooking{
+		Room: room, Arrivals: []core.ID{arrival}, Dates: core.Range{From: today + 35, To: today + 63},
 	}).Began[0]
 	even(t, keeper, lead)
-	do(t, lead, marketplace.ConfirmBooking{Booking: booking})
+	do(t, lead, bookings.ConfirmBooking{Booking: booking})
 	d, err := lead.BookingDetail(ctx, booking)
-	if err != nil || d.Fold.State != marketplace.StateConfirmed || d.Fold.Via != marketplace.ViaRules || d.Fold.Consent != rules || d.Via != marketplace.ViaRules || !d.Agreed() {
+	if err != nil || d.Fold.State != core.StateConfirmed || d.Fold.Via != core.ViaRules || d.Fold.Consent != rules || d.Via != core.ViaRules || !d.Agreed() {
 		t.Fatalf("it stands at %v, via %v (%v)", d.Fold.State, d.Fold.Via, err)
 	}
 	if d.Address != "" {
@@ -57,7 +61,7 @@ func TestTheAddressFollowsAnAcceptanceByRules(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, r.Room.Instant.Ref, rules)
 	expect.Equal(t, r.Room.Instant.On, true)
-	stranger := invite(t, keeper, c, t.TempDir(), "Eve Stranger", "RXX", marketplace.RoleLead)
+	stranger := invite(t, keeper, c, t.TempDir(), "Eve Stranger", "RXX", core.RoleLead)
 	even(t, keeper, stranger)
 	if d, err := stranger.BookingDetail(ctx, booking); err != nil || d.Address != "" {
 		t.Errorf("a lead elsewhere reads %q (%v)", d.Address, err)

@@ -14,7 +14,9 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -61,7 +63,7 @@ func meanwhile(t *testing.T, dir string, c *clock) (again, stop func()) {
 	calls := 0
 	for _, act := range []func() error{
 		func() error { _, err := s.Do(t.Context(), pair()); return err },
-		func() error { _, err := s.Arrivals(t.Context(), marketplace.ArrivalFilter{Limit: 50}); return err },
+		func() error { _, err := s.Arrivals(t.Context(), guests.ArrivalFilter{Limit: 50}); return err },
 	} {
 		go func() {
 			var err error
@@ -100,19 +102,19 @@ func TestRaceErasedMeansErased(t *testing.T) {
 	c := &clock{markettest.Start}
 	dirs := []string{t.TempDir(), t.TempDir()}
 	s := foundIn(t, dirs[0], c)
-	other := invite(t, s, c, dirs[1], "Siân Rees", "RA2", marketplace.RoleLead|marketplace.RoleHost)
+	other := invite(t, s, c, dirs[1], "Siân Rees", "RA2", core.RoleLead|core.RoleHost)
 	for _, s := range []*sqlite.Store{s, other} {
 		if err := sqlite.Volatile(s); err != nil {
 			t.Fatal(err)
 		}
 	}
 	even(t, s, other)
-	var gone []marketplace.ID
+	var gone []core.ID
 	for i := range many {
 		by := []*sqlite.Store{s, other}[i%2] // so that rows come between others
 		gone = append(gone, arrival(t, by, c, "RA2"), do(t, by, drafts{{
-			Fact:    &marketplace.OfferMade{Facts: marketplace.OfferFacts{Kind: marketplace.OfferTour, Org: "RA2", Volunteer: person(t, by), Capacity: 1}},
-			Private: marketplace.Private{Text: map[marketplace.Field]string{marketplace.FieldTitle: fmt.Sprint(mark, " ", i)}},
+			Fact:    &core.OfferMade{Facts: core.OfferFacts{Kind: core.OfferTour, Org: "RA2", Volunteer: person(t, by), Capacity: 1}},
+			Private: core.Private{Text: map[core.Field]string{core.FieldTitle: fmt.Sprint(mark, " ", i)}},
 		}}).Began[0])
 		if i%20 == 0 {
 			arrival(t, by, c, "RA2") // which stays
@@ -126,7 +128,7 @@ func TestRaceErasedMeansErased(t *testing.T) {
 	again, stop := meanwhile(t, dirs[0], c)
 	for i, id := range gone {
 		again()
-		do(t, s, marketplace.EraseSubject{Subject: id})
+		do(t, s, amend.EraseSubject{Subject: id})
 		if i%500 == 0 {
 			carry(t, s, other)
 		}

@@ -6,7 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // If any one lead stops working without notice, every guest's pack and first call still reach someone who is working. That
@@ -15,7 +18,7 @@ import (
 // loseALead gives a trust a second lead, and then lets either of them do nothing at all.
 func (w *week) loseALead() {
 	org := anyOf(w, weekTrusts...)
-	leads := []*colleague{w.leads[org], w.join("Bea", org, m.RoleLead)}
+	leads := []*colleague{w.leads[org], w.join("Bea", org, core.RoleLead)}
 	w.shareAll()
 	w.Shuffle(len(leads), func(i, j int) { leads[i], leads[j] = leads[j], leads[i] })
 	absent, working := leads[0], leads[1]
@@ -27,9 +30,9 @@ func (w *week) loseALead() {
 		w.clock.set(w.today() + 1)
 		w.diary = append(w.diary, "It is "+w.today().Long()+", and "+absent.name+" is away")
 		w.share(working)
-		tasks := where(w.tasks(working), func(t m.Task) bool { return t.Quiet == "" })
+		tasks := where(w.tasks(working), func(t command.Task) bool { return t.Quiet == "" })
 		for _, g := range expected {
-			w.checkCover(g, absent, where(tasks, func(t m.Task) bool { return t.About == g.ID }))
+			w.checkCover(g, absent, where(tasks, func(t command.Task) bool { return t.About == g.ID }))
 		}
 	}
 }
@@ -37,27 +40,27 @@ func (w *week) loseALead() {
 // expectGuestOf gives a guest a hotel or a room, and may leave her calls to a pastoral contact who does not make them either.
 func (w *week) expectGuestOf(lead *colleague) *weekGuest {
 	c := w.newScene().recordArrival()
-	c.Facts.Org, c.Facts.At, c.Facts.Nights = lead.org, w.landing(w.today()+m.Date(2+w.IntN(4))), 28
+	c.Facts.Org, c.Facts.At, c.Facts.Nights = lead.org, w.landing(w.today()+core.Date(2+w.IntN(4))), 28
 	g := w.guest(w.must(lead, c))
-	w.attempt(lead, m.NameTeam{Arrival: g.ID, Role: m.TeamLead, Person: lead.id})
+	w.attempt(lead, arrivals.NameTeam{Arrival: g.ID, Role: core.TeamLead, Person: lead.id})
 	if w.chance(40) {
-		w.attempt(lead, m.NameTeam{Arrival: g.ID, Role: m.TeamPastoral, Person: anyOf(w, lead, w.node).id})
+		w.attempt(lead, arrivals.NameTeam{Arrival: g.ID, Role: core.TeamPastoral, Person: anyOf(w, lead, w.node).id})
 	}
 	if w.chance(60) {
 		room, _ := w.newRoomOf(&colleague{org: lead.org}, lead)
-		stay := w.attempt(lead, m.RequestBooking{Room: room, Arrivals: []m.ID{g.ID}, Dates: w.nightsOf(g)})
-		w.attempt(lead, m.AcceptBooking{Booking: stay})
-		w.attempt(lead, m.ConfirmBooking{Booking: stay})
+		stay := w.attempt(lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{g.ID}, Dates: w.nightsOf(g)})
+		w.attempt(lead, bookings.AcceptBooking{Booking: stay})
+		w.attempt(lead, bookings.ConfirmBooking{Booking: stay})
 	}
 	if !slices.ContainsFunc(w.staysOf(g), isFirm) {
-		w.must(lead, m.Arrange{Arrival: g.ID, Gap: m.GapBed})
+		w.must(lead, arrivals.Arrange{Arrival: g.ID, Gap: core.GapBed})
 	}
 	return g
 }
 
-func (w *week) checkCover(g *weekGuest, absent *colleague, tasks []m.Task) {
+func (w *week) checkCover(g *weekGuest, absent *colleague, tasks []command.Task) {
 	lands := g.Facts.At.Date()
-	workingDays := func(after, until m.Date) (n int) {
+	workingDays := func(after, until core.Date) (n int) {
 		for day := after + 1; day <= until; day++ {
 			if day.IsWorkingDay() {
 				n++
@@ -66,7 +69,7 @@ func (w *week) checkCover(g *weekGuest, absent *colleague, tasks []m.Task) {
 		return n
 	}
 	has := func(title string) bool {
-		return slices.ContainsFunc(tasks, func(t m.Task) bool {
+		return slices.ContainsFunc(tasks, func(t command.Task) bool {
 			return strings.Contains(t.Title, title) && strings.Contains(t.Detail, absent.name)
 		})
 	}

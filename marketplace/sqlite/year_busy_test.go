@@ -14,10 +14,17 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var (
@@ -114,12 +121,12 @@ type week struct {
 
 	coordinator, node *colleague
 	serial            int // for values that are used only once
-	heads             map[m.DeviceID]uint64
+	heads             map[core.DeviceID]uint64
 	exchanges         int // that brought the coordinator something new
 }
 
-func (w *week) now() m.Instant { return m.InstantOf(w.clock.now) }
-func (w *week) today() m.Date  { return m.DateOf(w.clock.now) }
+func (w *week) now() core.Instant { return core.InstantOf(w.clock.now) }
+func (w *week) today() core.Date  { return core.DateOf(w.clock.now) }
 
 func (w *week) chance(percent int) bool { return w.IntN(100) < percent }
 
@@ -138,9 +145,9 @@ func (w *week) address() string {
 }
 
 // landing returns a time in the evening that no other landing has. Everything else happens earlier in the day.
-func (w *week) landing(day m.Date) m.Instant {
+func (w *week) landing(day core.Date) core.Instant {
 	w.landings++
-	return m.InstantOf(day.Time().Add(time.Duration(19+w.landings/55)*time.Hour + time.Duration(1+w.landings%55)*time.Minute))
+	return core.InstantOf(day.Time().Add(time.Duration(19+w.landings/55)*time.Hour + time.Duration(1+w.landings%55)*time.Minute))
 }
 
 // breaks reports each kind of fault once, and marks its place in the diary.
@@ -159,31 +166,31 @@ func (w *week) breaks(promise, format string, args ...any) {
 var weekTrusts = []string{"RXX", "RTP"}
 
 func (w *week) begin() {
-	w.weekModel, w.heads = newWeekModel(), map[m.DeviceID]uint64{}
-	w.listener = listener{beliefs: map[m.ID]belief{}, proposals: map[m.ID]belief{}}
+	w.weekModel, w.heads = newWeekModel(), map[core.DeviceID]uint64{}
+	w.listener = listener{beliefs: map[core.ID]belief{}, proposals: map[core.ID]belief{}}
 	store, clock := found(w.t)
-	w.clock, w.coordinator = clock, &colleague{name: "Maya", org: "RA2", roles: m.RoleCoordinator}
+	w.clock, w.coordinator = clock, &colleague{name: "Maya", org: "RA2", roles: core.RoleCoordinator}
 	w.connect(w.coordinator, store)
-	const helps = m.RoleHost | m.RoleVolunteer
-	w.node = w.join("Always-on", "RXX", m.RoleVolunteer)
+	const helps = core.RoleHost | core.RoleVolunteer
+	w.node = w.join("Always-on", "RXX", core.RoleVolunteer)
 	if !w.noRelay {
-		w.must(w.coordinator, m.NameNode{Device: w.node.store.Device()})
+		w.must(w.coordinator, members.NameNode{Device: w.node.store.Device()})
 	}
 	for i, org := range weekTrusts {
-		w.leads[org] = w.join([]string{"Lea", "Ned"}[i], org, m.RoleLead)
-		w.must(w.leads[org], payment.SetDefault{Org: org, From: w.today() - 7, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+		w.leads[org] = w.join([]string{"Lea", "Ned"}[i], org, core.RoleLead)
+		w.must(w.leads[org], payment.SetDefault{Org: org, From: w.today() - 7, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 	}
 	w.hosts = []*colleague{
-		w.join("Hana", "RXX", helps|anyOf(w, m.RoleLead, m.RoleLead, m.RoleCoordinator, m.RoleRegistrar)),
+		w.join("Hana", "RXX", helps|anyOf(w, core.RoleLead, core.RoleLead, core.RoleCoordinator, core.RoleRegistrar)),
 		w.join("Kofi", "RXX", helps), w.join("Ines", "RTP", helps),
 	}
 	for i, name := range []string{"Nora", "Omar", "Duplicate"} { // they have no computer
-		w.must(w.coordinator, m.ImportPerson{Name: name, Org: weekTrusts[i%2], Roles: helps})
+		w.must(w.coordinator, imports.ImportPerson{Name: name, Org: weekTrusts[i%2], Roles: helps})
 	}
 	for _, host := range w.hosts {
 		w.furnish(host)
 	}
-	w.must(w.leads["RXX"], w.importedRoom("RXX", m.ID{}))
+	w.must(w.leads["RXX"], w.importedRoom("RXX", core.ID{}))
 	w.shareAll()
 	for range 4 {
 		w.try(draw((*scene).recordArrival))
@@ -201,7 +208,7 @@ func (w *week) twoRoles() *colleague { return w.hosts[0] }
 // duplicate is the record that turns out to be another member's.
 func (w *week) duplicate() *colleague { return w.hosts[5] }
 
-func (w *week) join(name, org string, roles m.Roles) *colleague {
+func (w *week) join(name, org string, roles core.Roles) *colleague {
 	c := &colleague{name: name, org: org, roles: roles}
 	w.connect(c, invite(w.t, w.coordinator.store, w.clock, w.t.TempDir(), name, org, roles))
 	return c
@@ -216,7 +223,7 @@ func (w *week) connect(c *colleague, store *sqlite.Store) {
 
 // furnish gives a host a number, a room and an offer, and usually an approval.
 func (w *week) furnish(host *colleague) {
-	by, contact := host, m.SetContact{Person: host.id, Phone: new(w.phone())}
+	by, contact := host, amend.SetContact{Person: host.id, Phone: new(w.phone())}
 	if w.chance(70) {
 		contact.Email = new(w.unique("member%d@example.org"))
 	}
@@ -224,12 +231,12 @@ func (w *week) furnish(host *colleague) {
 		by = w.leads[host.org]
 		w.must(by, w.importedRoom(host.org, host.id))
 	} else {
-		w.must(by, w.listing(w.must(by, m.AddHome{LodgerLimit: 4, Address: w.address()})))
+		w.must(by, w.listing(w.must(by, rooms.AddHome{LodgerLimit: 4, Address: w.address()})))
 	}
 	w.must(by, contact)
-	w.must(by, m.MakeOffer{Facts: w.offerOf(host)})
+	w.must(by, volunteers.MakeOffer{Facts: w.offerOf(host)})
 	if w.chance(80) {
-		w.must(w.leads[host.org], safety.Approve{People: []m.ID{host.id}, Checks: safety.AllChecks})
+		w.must(w.leads[host.org], safety.Approve{People: []core.ID{host.id}, Checks: safety.AllChecks})
 	}
 }
 
@@ -273,10 +280,10 @@ func (w *week) findHelp() {
 func (w *week) followTask() {
 	lead := w.leads[anyOf(w, weekTrusts...)]
 	w.share(lead)
-	var buttons []m.Command
+	var buttons []command.Command
 	for _, task := range w.tasks(lead) {
 		for _, way := range task.Ways() {
-			if _, isCall := way.Do.(m.RecordNotices); way.Do != nil && !way.Open && !isCall { // checkTold makes the calls
+			if _, isCall := way.Do.(bookings.RecordNotices); way.Do != nil && !way.Open && !isCall { // checkTold makes the calls
 				buttons = append(buttons, way.Do)
 			}
 		}
@@ -309,7 +316,7 @@ func (w *week) try(d commandDraw) bool {
 	return false
 }
 
-func (w *week) must(by *colleague, command m.Command) (began m.ID) {
+func (w *week) must(by *colleague, command command.Command) (began core.ID) {
 	w.t.Helper()
 	r, err := w.do(by, command)
 	expect.NoError(w.t, err, by.name, commandName(command))
@@ -320,28 +327,28 @@ func (w *week) must(by *colleague, command m.Command) (began m.ID) {
 }
 
 // save runs a command without sharing.
-func (w *week) save(by *colleague, command m.Command) (m.Receipt, error) {
-	if w.neglects(by, command) {
-		return m.Receipt{}, nil
+func (w *week) save(by *colleague, theCommand command.Command) (command.Receipt, error) {
+	if w.neglects(by, theCommand) {
+		return command.Receipt{}, nil
 	}
 	if !w.telling {
 		w.clock.now = w.clock.now.Add(5 * time.Second)
 	}
-	r, err := by.store.Do(w.t.Context(), command)
-	if err != nil && m.CodeOf(err) == "internal" {
-		w.t.Fatalf("%s: %s: %v", by.name, w.describe(command), err)
+	r, err := by.store.Do(w.t.Context(), theCommand)
+	if err != nil && core.CodeOf(err) == "internal" {
+		w.t.Fatalf("%s: %s: %v", by.name, w.describe(theCommand), err)
 	}
 	if len(r.Refs) == 0 {
 		return r, err
 	}
-	w.saved[commandName(command)]++
-	w.diary = append(w.diary, by.name+": "+w.describe(command))
-	w.note(by, command, r)
+	w.saved[commandName(theCommand)]++
+	w.diary = append(w.diary, by.name+": "+w.describe(theCommand))
+	w.note(by, theCommand, r)
 	by.shared = -1
 	return r, nil
 }
 
-func (w *week) do(by *colleague, command m.Command) (m.Receipt, error) {
+func (w *week) do(by *colleague, command command.Command) (command.Receipt, error) {
 	w.hearOf(command)
 	w.share(by)
 	r, err := w.save(by, command)
@@ -385,13 +392,13 @@ func (w *week) shareAll() {
 
 // observe reads the new entries and their records. The model takes states and dates from them, but no judgement.
 func (w *week) observe() {
-	var fresh []*m.Entry
+	var fresh []*core.Entry
 	stays, matches := w.stays(), w.matches()
-	expect.NoError(w.t, sqlite.InView(w.coordinator.store, func(v m.View) {
+	expect.NoError(w.t, sqlite.InView(w.coordinator.store, func(v command.View) {
 		for _, c := range w.people {
 			if c.store != nil && v.Head(c.store.Device()) > w.heads[c.store.Device()] {
 				device := c.store.Device()
-				fresh = append(fresh, sure(v.(m.PastView).Written(device, w.heads[device]+1, v.Head(device)))...)
+				fresh = append(fresh, sure(v.(command.PastView).Written(device, w.heads[device]+1, v.Head(device)))...)
 				w.heads[device] = v.Head(device)
 			}
 		}
@@ -400,9 +407,9 @@ func (w *week) observe() {
 		return
 	}
 	w.exchanges++
-	expect.NoError(w.t, w.coordinator.store.WithView(w.t.Context(), func(v m.View) error {
+	expect.NoError(w.t, w.coordinator.store.WithView(w.t.Context(), func(v command.View) error {
 		for _, e := range fresh {
-			for _, id := range append(valuesIn[m.ID](e.Fact), e.Subject) {
+			for _, id := range append(valuesIn[core.ID](e.Fact), e.Subject) {
 				w.reread(v, id)
 			}
 		}
@@ -415,7 +422,7 @@ func (w *week) observe() {
 	w.noteAnswers(fresh)
 }
 
-func (w *week) reread(v m.View, id m.ID) {
+func (w *week) reread(v command.View, id core.ID) {
 	if g := w.guest(id); g != nil {
 		g.Arrival = sure(v.Arrival(id))
 	} else if r, err := v.Room(id); err == nil {
@@ -450,8 +457,8 @@ func (w *week) check() {
 
 func anyOf[T any](w *week, from ...T) T { return from[w.IntN(len(from))] }
 
-func inOrder[T any](all map[m.ID]T) (values []T) {
-	for _, id := range slices.SortedFunc(maps.Keys(all), func(a, b m.ID) int { return slices.Compare(a[:], b[:]) }) {
+func inOrder[T any](all map[core.ID]T) (values []T) {
+	for _, id := range slices.SortedFunc(maps.Keys(all), func(a, b core.ID) int { return slices.Compare(a[:], b[:]) }) {
 		values = append(values, all[id])
 	}
 	return values

@@ -4,10 +4,15 @@ package sqlite_test
 
 import (
 	"settle.example/settle/internal/feature/giveaway"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -15,92 +20,92 @@ import (
 const misspelt = "Misspelt"
 
 var roomDraws = []commandDraw{
-	draw(func(s *scene) m.AddHome {
+	draw(func(s *scene) rooms.AddHome {
 		s.by(s.memberWho(hasComputer))
-		return m.AddHome{LodgerLimit: 2, Address: s.address()}
+		return rooms.AddHome{LodgerLimit: 2, Address: s.address()}
 	}),
-	draw(func(s *scene) m.ChangeHome {
-		return m.ChangeHome{Home: s.aRoom().Facts.Home, LodgerLimit: 4, Address: s.address()}
+	draw(func(s *scene) rooms.ChangeHome {
+		return rooms.ChangeHome{Home: s.aRoom().Facts.Home, LodgerLimit: 4, Address: s.address()}
 	}),
-	draw(func(s *scene) m.SayIfMoved {
-		return m.SayIfMoved{Command: m.ChangeHome{Home: s.aRoom().Facts.Home, LodgerLimit: 4, Address: s.address()}, Moved: true}
+	draw(func(s *scene) rooms.SayIfMoved {
+		return rooms.SayIfMoved{Command: rooms.ChangeHome{Home: s.aRoom().Facts.Home, LodgerLimit: 4, Address: s.address()}, Moved: true}
 	}),
-	draw(func(s *scene) m.RecordMove { return m.RecordMove{Room: s.aRoom().ID} }),
-	draw(func(s *scene) m.ShareHome {
-		return m.ShareHome{Home: s.aRoom().Facts.Home, Shared: true, Since: s.today()}
+	draw(func(s *scene) rooms.RecordMove { return rooms.RecordMove{Room: s.aRoom().ID} }),
+	draw(func(s *scene) rooms.ShareHome {
+		return rooms.ShareHome{Home: s.aRoom().Facts.Home, Shared: true, Since: s.today()}
 	}),
-	draw(func(s *scene) m.GiveAddress {
+	draw(func(s *scene) rooms.GiveAddress {
 		r := s.aRoom()
-		return m.GiveAddress{Home: r.Facts.Home, Rooms: []m.ID{r.ID}, Address: s.address(), Phone: s.phone()}
+		return rooms.GiveAddress{Home: r.Facts.Home, Rooms: []core.ID{r.ID}, Address: s.address(), Phone: s.phone()}
 	}),
-	draw(func(s *scene) m.ListRoom {
-		return s.listing(s.roomThat(func(r *m.Room) bool { return !r.Facts.Host.IsZero() }).Facts.Home)
+	draw(func(s *scene) rooms.ListRoom {
+		return s.listing(s.roomThat(func(r *core.Room) bool { return !r.Facts.Host.IsZero() }).Facts.Home)
 	}),
-	draw(func(s *scene) m.ImportRoom {
+	draw(func(s *scene) imports.ImportRoom {
 		host := s.aMember()
 		return s.importedRoom(host.org, host.id)
 	}),
-	draw(func(s *scene) m.ChangeRoom {
+	draw(func(s *scene) rooms.ChangeRoom {
 		r := s.aRoom()
 		facts := r.Facts
-		facts.Features ^= m.Kitchen
-		return m.ChangeRoom{Room: r.ID, Facts: facts}
+		facts.Features ^= core.Kitchen
+		return rooms.ChangeRoom{Room: r.ID, Facts: facts}
 	}),
 	draw(func(s *scene) giveaway.Remove {
-		r := s.roomThat(func(r *m.Room) bool { return r.Facts.Host.IsZero() })
-		s.attempt(s.coordinator, m.ChangeRoom{Room: r.ID, Facts: r.Facts, Words: &m.RoomWords{Title: s.unique("Room%d"), Description: "Door code 4821"}})
+		r := s.roomThat(func(r *core.Room) bool { return r.Facts.Host.IsZero() })
+		s.attempt(s.coordinator, rooms.ChangeRoom{Room: r.ID, Facts: r.Facts, Words: &rooms.RoomWords{Title: s.unique("Room%d"), Description: "Door code 4821"}})
 		defer s.by(s.coordinator)
 		return giveaway.Remove{Room: r.ID}
 	}),
-	draw(func(s *scene) m.PriceRoom { return m.PriceRoom{Room: s.aRoom().ID, Week: 10000} }),
-	draw(func(s *scene) m.ChangeRoom {
+	draw(func(s *scene) rooms.PriceRoom { return rooms.PriceRoom{Room: s.aRoom().ID, Week: 10000} }),
+	draw(func(s *scene) rooms.ChangeRoom {
 		r := s.aRoom()
-		return m.ChangeRoom{Room: r.ID, Facts: r.Facts, Declared: &m.Declaration{Premises: m.MainHome, Consents: true}}
+		return rooms.ChangeRoom{Room: r.ID, Facts: r.Facts, Declared: &core.Declaration{Premises: core.MainHome, Consents: true}}
 	}),
-	draw(func(s *scene) m.SetInstantRules {
-		return m.SetInstantRules{Room: s.aRoom().ID, RoomRules: m.RoomRules{On: true}}
+	draw(func(s *scene) rooms.SetInstantRules {
+		return rooms.SetInstantRules{Room: s.aRoom().ID, RoomRules: core.RoomRules{On: true}}
 	}),
-	draw(func(s *scene) m.MoveRoom {
+	draw(func(s *scene) bookings.MoveRoom {
 		s.by(s.coordinator)
-		return m.MoveRoom{Room: s.aRoom().ID, To: anyOf(s.week, m.RoomLive, m.RoomLive, m.RoomPaused, m.RoomSuspended), Reason: m.ReasonOther}
+		return bookings.MoveRoom{Room: s.aRoom().ID, To: anyOf(s.week, core.RoomLive, core.RoomLive, core.RoomPaused, core.RoomSuspended), Reason: core.ReasonOther}
 	}).repeated(2),
-	draw(func(s *scene) m.StateCommute {
-		return m.StateCommute{Room: s.aRoom().ID, Commute: m.Commute{Site: "RA201", By: "bus", Minutes: 75}}
+	draw(func(s *scene) rooms.StateCommute {
+		return rooms.StateCommute{Room: s.aRoom().ID, Commute: core.Commute{Site: "RA201", By: "bus", Minutes: 75}}
 	}),
-	draw(func(s *scene) m.ReconfirmRoom { return m.ReconfirmRoom{Room: s.aRoom().ID} }),
-	draw(func(s *scene) m.BlockDates { return m.BlockDates{Room: s.aRoom().ID, Ranges: s.someNights()} }),
-	draw(func(s *scene) m.OpenDates {
-		r := s.roomThat(func(r *m.Room) bool { return len(r.Blocks) > 0 })
-		return m.OpenDates{Room: r.ID, Ranges: []m.Range{{From: s.today(), To: s.today() + 30}}}
+	draw(func(s *scene) rooms.ReconfirmRoom { return rooms.ReconfirmRoom{Room: s.aRoom().ID} }),
+	draw(func(s *scene) rooms.BlockDates { return rooms.BlockDates{Room: s.aRoom().ID, Ranges: s.someNights()} }),
+	draw(func(s *scene) rooms.OpenDates {
+		r := s.roomThat(func(r *core.Room) bool { return len(r.Blocks) > 0 })
+		return rooms.OpenDates{Room: r.ID, Ranges: []core.Range{{From: s.today(), To: s.today() + 30}}}
 	}),
-	draw(func(s *scene) m.HandKeeper {
-		return m.HandKeeper{Room: s.aRoom().ID, To: anyOf(s.week, s.computers()...).store.Device()}
+	draw(func(s *scene) rooms.HandKeeper {
+		return rooms.HandKeeper{Room: s.aRoom().ID, To: anyOf(s.week, s.computers()...).store.Device()}
 	}),
-	draw(func(s *scene) m.TakeKeeper {
+	draw(func(s *scene) rooms.TakeKeeper {
 		if s.chance(50) {
 			r := s.aRoom()
 			s.by(s.leads[r.Facts.HostOrg])
-			return m.TakeKeeper{Room: r.ID}
+			return rooms.TakeKeeper{Room: r.ID}
 		}
 		defer s.by(s.coordinator)
-		return m.TakeKeeper{Room: s.aRoom().ID, To: s.leads["RXX"].store.Device()}
+		return rooms.TakeKeeper{Room: s.aRoom().ID, To: s.leads["RXX"].store.Device()}
 	}),
-	draw(func(s *scene) m.NameOwner {
-		return m.NameOwner{Room: s.roomThat(func(r *m.Room) bool { return s.hostOf(r).id.IsZero() }).ID, Person: s.aMember().id}
+	draw(func(s *scene) rooms.NameOwner {
+		return rooms.NameOwner{Room: s.roomThat(func(r *core.Room) bool { return s.hostOf(r).id.IsZero() }).ID, Person: s.aMember().id}
 	}),
-	draw(func(s *scene) m.AddAwaitedHost {
+	draw(func(s *scene) imports.AddAwaitedHost {
 		org := anyOf(s.week, weekTrusts...)
-		offer := s.importedRoom(org, m.ID{})
+		offer := s.importedRoom(org, core.ID{})
 		offer.HostName, offer.Email = anyOf(s.week, s.unique("Member%d"), s.aMember().name), s.unique("member%d@example.org")
 		s.must(s.leads[org], offer)
 		defer s.by(s.coordinator)
-		return m.AddAwaitedHost{Room: s.roomThat(func(r *m.Room) bool { return r.Facts.Import == offer.Facts.Import }).ID}
+		return imports.AddAwaitedHost{Room: s.roomThat(func(r *core.Room) bool { return r.Facts.Import == offer.Facts.Import }).ID}
 	}),
-	draw(func(s *scene) m.ClaimRoom {
+	draw(func(s *scene) rooms.ClaimRoom {
 		r, host := s.roomToClaim()
-		own := s.roomThat(func(r *m.Room) bool { return r.Facts.Host == host.id })
+		own := s.roomThat(func(r *core.Room) bool { return r.Facts.Host == host.id })
 		s.by(host)
-		return m.ClaimRoom{Room: r.ID, Home: own.Facts.Home}
+		return rooms.ClaimRoom{Room: r.ID, Home: own.Facts.Home}
 	}),
 	draw(func(s *scene) roomoffer.Claim {
 		r, _ := s.roomToClaim()
@@ -114,53 +119,53 @@ var roomDraws = []commandDraw{
 }
 
 var memberDraws = []commandDraw{
-	draw(func(s *scene) m.InvitePerson {
-		return m.InvitePerson{Name: s.unique("Member%d"), Org: "RTP", Roles: m.RoleHost | m.RoleVolunteer}
+	draw(func(s *scene) members.InvitePerson {
+		return members.InvitePerson{Name: s.unique("Member%d"), Org: "RTP", Roles: core.RoleHost | core.RoleVolunteer}
 	}),
-	draw(func(s *scene) m.ImportPerson {
-		return m.ImportPerson{Name: s.unique("Member%d"), Org: "RXX", Roles: m.RoleHost | m.RoleVolunteer}
+	draw(func(s *scene) imports.ImportPerson {
+		return imports.ImportPerson{Name: s.unique("Member%d"), Org: "RXX", Roles: core.RoleHost | core.RoleVolunteer}
 	}),
-	draw(func(s *scene) m.AddAwaitedVolunteer {
-		who := m.ImportPerson{Name: anyOf(s.week, s.unique("Member%d"), s.aMember().name), Email: s.unique("member%d@example.org")}
-		s.must(s.leads["RXX"], m.ImportOffer{Facts: s.offerOf(&colleague{org: "RXX"}), Awaited: who})
+	draw(func(s *scene) imports.AddAwaitedVolunteer {
+		who := imports.ImportPerson{Name: anyOf(s.week, s.unique("Member%d"), s.aMember().name), Email: s.unique("member%d@example.org")}
+		s.must(s.leads["RXX"], imports.ImportOffer{Facts: s.offerOf(&colleague{org: "RXX"}), Awaited: who})
 		s.by(s.coordinator)
-		return m.AddAwaitedVolunteer{Email: who.Email, Discard: s.chance(20)}
+		return imports.AddAwaitedVolunteer{Email: who.Email, Discard: s.chance(20)}
 	}),
-	draw(func(s *scene) m.SetContact {
-		return m.SetContact{Person: s.aMember().id, Phone: new(s.phone()), LeadsAnswer: anyOf(s.week, m.SwitchKept, m.SwitchOn)}
+	draw(func(s *scene) amend.SetContact {
+		return amend.SetContact{Person: s.aMember().id, Phone: new(s.phone()), LeadsAnswer: anyOf(s.week, core.SwitchKept, core.SwitchOn)}
 	}).repeated(3),
-	draw(func(s *scene) m.RenameMember {
+	draw(func(s *scene) members.RenameMember {
 		who := s.aMember()
 		s.by(s.coordinator)
 		if !s.impossible {
-			s.must(s.coordinator, m.RenameMember{Person: who.id, Name: s.unique(misspelt + "%d")})
+			s.must(s.coordinator, members.RenameMember{Person: who.id, Name: s.unique(misspelt + "%d")})
 		}
-		return m.RenameMember{Person: who.id, Name: who.name}
+		return members.RenameMember{Person: who.id, Name: who.name}
 	}),
-	draw(func(s *scene) m.ChangeRoles {
+	draw(func(s *scene) members.ChangeRoles {
 		c := s.aMember()
 		s.by(s.coordinator, s.twoRoles())
 		if c.store != nil && s.chance(50) {
-			return m.ChangeRoles{Person: c.id, Org: c.org, Roles: c.roles ^ m.RoleLead}
+			return members.ChangeRoles{Person: c.id, Org: c.org, Roles: c.roles ^ core.RoleLead}
 		}
-		return m.ChangeRoles{Person: c.id, Org: anyOf(s.week, weekTrusts...), Roles: c.roles}
+		return members.ChangeRoles{Person: c.id, Org: anyOf(s.week, weekTrusts...), Roles: c.roles}
 	}).repeated(2),
 	draw(func(s *scene) leaver.Leave {
 		defer s.by(s.coordinator)
-		return leaver.Leave{Person: s.aMember().id, Successor: anyOf(s.week, m.ID{}, s.leads["RXX"].id, s.twoRoles().id)}
+		return leaver.Leave{Person: s.aMember().id, Successor: anyOf(s.week, core.ID{}, s.leads["RXX"].id, s.twoRoles().id)}
 	}),
-	draw(func(s *scene) m.RevokeDevice {
+	draw(func(s *scene) members.RevokeDevice {
 		defer s.by(s.coordinator)
-		return m.RevokeDevice{Device: s.memberWho(hasComputer).store.Device(), Reason: m.ReasonLeft}
+		return members.RevokeDevice{Device: s.memberWho(hasComputer).store.Device(), Reason: core.ReasonLeft}
 	}),
-	draw(func(s *scene) m.TakeKept {
+	draw(func(s *scene) amend.TakeKept {
 		defer s.by(s.coordinator)
 		gone := s.memberWho(func(c *colleague) bool { return c.left && c.store != nil })
 		return sure(s.coordinator.store.KeptBy(s.t.Context(), gone.store.Device()))
 	}),
-	draw(func(s *scene) m.ErasePerson {
+	draw(func(s *scene) amend.ErasePerson {
 		defer s.by(s.coordinator)
-		return m.ErasePerson{Person: s.memberWho(func(c *colleague) bool { return c.left }).id}
+		return amend.ErasePerson{Person: s.memberWho(func(c *colleague) bool { return c.left }).id}
 	}),
 	draw(func(s *scene) membermerge.Merge {
 		s.by(s.coordinator)
@@ -171,8 +176,8 @@ var memberDraws = []commandDraw{
 	}),
 	draw(func(s *scene) membermerge.KeepListing {
 		duplicate := s.duplicate()
-		a := s.roomThat(func(r *m.Room) bool { return r.FirstOwner == duplicate.id && len(s.sameBed) == 0 })
-		b := s.roomThat(func(r *m.Room) bool { return r.FirstOwner != duplicate.id && s.hostOf(r) == duplicate.mergedInto })
+		a := s.roomThat(func(r *core.Room) bool { return r.FirstOwner == duplicate.id && len(s.sameBed) == 0 })
+		b := s.roomThat(func(r *core.Room) bool { return r.FirstOwner != duplicate.id && s.hostOf(r) == duplicate.mergedInto })
 		if s.chance(50) {
 			a, b = b, a
 		}
@@ -189,7 +194,7 @@ var safetyDraws = []commandDraw{
 		return policy
 	}).repeated(2),
 	draw(func(s *scene) safety.Approve {
-		return safety.Approve{People: []m.ID{s.aMember().id}, Checks: safety.AllChecks, Withdraw: s.chance(30)}
+		return safety.Approve{People: []core.ID{s.aMember().id}, Checks: safety.AllChecks, Withdraw: s.chance(30)}
 	}).repeated(3),
 	draw(func(s *scene) safety.StopPlacements {
 		s.involveTrust("RXX")
@@ -209,21 +214,21 @@ var safetyDraws = []commandDraw{
 	draw(func(s *scene) safety.Answers {
 		b := s.stayWithHost()
 		if anyOf(s.week, true, false, false) {
-			return safety.Answers{Booking: b.ID, From: m.SideHost, Safe: m.WishYes, Going: safety.GoingBadly}
+			return safety.Answers{Booking: b.ID, From: core.SideHost, Safe: core.WishYes, Going: safety.GoingBadly}
 		}
-		return safety.Answers{Booking: b.ID, From: m.SideGuest, Guest: b.Guests()[0], Safe: anyOf(s.week, m.WishYes, m.WishNo)}
+		return safety.Answers{Booking: b.ID, From: core.SideGuest, Guest: b.Guests()[0], Safe: anyOf(s.week, core.WishYes, core.WishNo)}
 	}),
 	draw(func(s *scene) safety.MisfileAnswers {
 		b := s.stayWithHost()
 		if !s.impossible {
-			s.attempt(s.coordinator, safety.Answers{Booking: b.ID, From: m.SideGuest, Guest: b.Guests()[0], Safe: m.WishYes})
+			s.attempt(s.coordinator, safety.Answers{Booking: b.ID, From: core.SideGuest, Guest: b.Guests()[0], Safe: core.WishYes})
 		}
 		return safety.MisfileAnswers{Booking: b.ID}
 	}),
 	draw(func(s *scene) safety.FollowUpGuest { return safety.FollowUpGuest{Booking: s.stayWithHost().ID} }),
 	draw(func(s *scene) safety.FollowUpHost { return safety.FollowUpHost{Booking: s.stayWithHost().ID} }),
 	draw(func(s *scene) safety.RecordChoice {
-		return safety.RecordChoice{Booking: s.stayIn(m.StateRequested, m.StateAccepted).ID, Agreed: true}
+		return safety.RecordChoice{Booking: s.stayIn(core.StateRequested, core.StateAccepted).ID, Agreed: true}
 	}),
 	draw(func(s *scene) safety.AddNote { return safety.AddNote{Incident: s.anIncident(), Text: s.words()} }),
 	draw(func(s *scene) safety.TakeIncident { return safety.TakeIncident{Incident: s.anIncident()} }),
@@ -235,7 +240,7 @@ var safetyDraws = []commandDraw{
 	}).repeated(3),
 	draw(func(s *scene) safety.CorrectIncident {
 		defer s.by(s.coordinator)
-		return safety.CorrectIncident{Incident: s.anIncident(), Booking: anyOf(s.week, m.ID{}, s.stayWithHost().ID), Text: s.words()}
+		return safety.CorrectIncident{Incident: s.anIncident(), Booking: anyOf(s.week, core.ID{}, s.stayWithHost().ID), Text: s.words()}
 	}),
 	draw(func(s *scene) safety.ShareIncident {
 		return safety.ShareIncident{Incident: s.anIncident(), With: s.twoRoles().id}
@@ -244,7 +249,7 @@ var safetyDraws = []commandDraw{
 
 // clashAlready reports whether two listings were booked for one night before anyone knew that they are one bed. Only a
 // lead can settle that.
-func clashAlready(a, b *m.Room) bool {
+func clashAlready(a, b *core.Room) bool {
 	for _, x := range a.Bookings {
 		for _, y := range b.Bookings {
 			if x.Held.Overlaps(y.Held) {

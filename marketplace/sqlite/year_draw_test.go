@@ -12,19 +12,19 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 )
 
 // commandDraw makes random commands of one type.
 type commandDraw struct {
 	name  string
 	times int // at most, in one history
-	make  func(*scene) m.Command
+	make  func(*scene) command.Command
 }
 
-func draw[C m.Command](f func(*scene) C) commandDraw {
+func draw[C command.Command](f func(*scene) C) commandDraw {
 	var zero C
-	return commandDraw{commandName(zero), 1, func(s *scene) m.Command { return f(s) }}
+	return commandDraw{commandName(zero), 1, func(s *scene) command.Command { return f(s) }}
 }
 
 func (d commandDraw) repeated(times int) commandDraw {

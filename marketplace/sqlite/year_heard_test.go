@@ -9,7 +9,11 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/movedin"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -17,26 +21,26 @@ import (
 // says so. Her answer about safety is only saved against a home that the caller was shown.
 
 // noteWord keeps the last day on which someone recorded a guest's own words.
-func (w *week) noteWord(command m.Command) {
-	var guest m.ID
-	switch c := command.(type) {
-	case m.Batch:
+func (w *week) noteWord(theCommand command.Command) {
+	var guest core.ID
+	switch c := theCommand.(type) {
+	case command.Batch:
 		for _, each := range c.Commands {
 			w.noteWord(each)
 		}
-	case m.TickStep:
-		if c.State == m.StepDone && (c.Step == m.DayHeard || (&m.JourneyStep{Key: c.Step}).IsCheckIn()) {
+	case arrivals.TickStep:
+		if c.State == core.StepDone && (c.Step == core.DayHeard || (&arrivals.JourneyStep{Key: c.Step}).IsCheckIn()) {
 			guest = c.Arrival
 		}
-	case m.RecordMessage:
-		if c.Topic != m.MessageFlight {
+	case arrivals.RecordMessage:
+		if c.Topic != arrivals.MessageFlight {
 			guest = c.Arrival
 		}
 	case safety.Answers:
-		if c.From == m.SideGuest {
+		if c.From == core.SideGuest {
 			guest = w.stay(c.Booking).Guests()[0]
 		}
-	case m.SamePerson:
+	case amend.SamePerson:
 		one, other := w.guest(c.Arrival), w.guest(c.Other)
 		one.heard = max(one.heard, other.heard)
 		other.heard = one.heard
@@ -50,8 +54,8 @@ var asksAfterHer = regexp.MustCompile(`^(Check that .* has arrived safely|Nobody
 
 // sleepsOutside reports whether a hotel or relative has a bed for her tonight.
 func (w *week) sleepsOutside(g *weekGuest) bool {
-	return !g.Closed && !g.Resident && slices.ContainsFunc(g.Arranged, func(x m.Arrangement) bool {
-		return x.Gap == m.GapBed && x.Days.From <= w.today() && w.today() < x.Days.To
+	return !g.Closed && !g.Resident && slices.ContainsFunc(g.Arranged, func(x core.Arrangement) bool {
+		return x.Gap == core.GapBed && x.Days.From <= w.today() && w.today() < x.Days.To
 	})
 }
 
@@ -61,7 +65,7 @@ func (w *week) checkHomesAskedAbout(lead *colleague) {
 		for _, way := range task.Ways() {
 			for _, said := range valuesIn[safety.Answers](way.Do) {
 				g, asked := w.guest(said.Guest), w.stay(said.Booking)
-				homeOf := func(b weekStay) m.ID { return cmp.Or(b.room.Facts.Home, b.room.ID) }
+				homeOf := func(b weekStay) core.ID { return cmp.Or(b.room.Facts.Home, b.room.ID) }
 				hasOtherHome := slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && homeOf(b) != homeOf(asked) })
 				if !hasOtherHome && (!w.sleepsOutside(g) || !asked.ArrivedOn.IsZero()) {
 					continue
@@ -83,15 +87,15 @@ func (w *week) checkHeard() {
 	for _, g := range w.guests {
 		landed := g.Facts.At.Date()
 		hasBed := w.sleepsOutside(g) || slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool {
-			isExpected := b.State == m.StateConfirmed && !g.Closed
-			return (isExpected || b.State == m.StateArrived) && b.Dates.To > w.today()
+			isExpected := b.State == core.StateConfirmed && !g.Closed
+			return (isExpected || b.State == core.StateArrived) && b.Dates.To > w.today()
 		})
 		if !hasBed || landed >= w.today() || g.heard >= landed || g.Erased || !g.JoinedTo.IsZero() {
 			continue
 		}
 		isAsked := func(c *colleague) bool {
 			isHerContact := c.id == g.Pastoral() && w.today() == landed+1 // who has the first day to themselves
-			return (c.isStaff() || isHerContact) && slices.ContainsFunc(w.tasks(c), func(t m.Task) bool {
+			return (c.isStaff() || isHerContact) && slices.ContainsFunc(w.tasks(c), func(t command.Task) bool {
 				return t.About == g.ID && t.Quiet == "" && asksAfterHer.MatchString(t.Title)
 			})
 		}
@@ -106,25 +110,25 @@ func (w *week) checkHeard() {
 func (w *week) forgetGuests() {
 	lead := w.leads[anyOf(w, weekTrusts...)]
 	w.recordsNothing = nil
-	var stays []m.ID
-	expectGuest := func() m.ID {
+	var stays []core.ID
+	expectGuest := func() core.ID {
 		arrival := w.newScene().recordArrival()
 		arrival.Facts.Org, arrival.Facts.At, arrival.Facts.Nights = lead.org, w.landing(w.today()), 70
 		return w.must(lead, arrival)
 	}
-	w.must(lead, m.Arrange{Arrival: expectGuest(), Gap: m.GapBed})
+	w.must(lead, arrivals.Arrange{Arrival: expectGuest(), Gap: core.GapBed})
 	for range 5 {
-		booking := w.offerNewRoom(lead, expectGuest(), m.ID{})
-		w.attempt(lead, m.ConfirmBooking{Booking: booking})
+		booking := w.offerNewRoom(lead, expectGuest(), core.ID{})
+		w.attempt(lead, bookings.ConfirmBooking{Booking: booking})
 		stays = append(stays, booking)
 	}
-	stays = where(stays, func(id m.ID) bool { return !id.IsZero() && isFirm(w.stay(id)) })
-	for _, days := range []m.Date{2, 3, 12, 20} {
+	stays = where(stays, func(id core.ID) bool { return !id.IsZero() && isFirm(w.stay(id)) })
+	for _, days := range []core.Date{2, 3, 12, 20} {
 		w.clock.set(w.today() + days)
 		w.diary = append(w.diary, "It is "+w.today().Long())
 		if days == 3 && len(stays) > 0 { // a move is agreed, and nobody records whether it happened
 			next := w.offerNewRoom(lead, w.stay(stays[0]).Guests()[0], stays[0])
-			w.attempt(lead, m.ConfirmBooking{Booking: next, KeepOthers: true})
+			w.attempt(lead, bookings.ConfirmBooking{Booking: next, KeepOthers: true})
 		}
 		for _, id := range stays {
 			if w.chance(50) {
@@ -137,19 +141,19 @@ func (w *week) forgetGuests() {
 }
 
 // halfRecord returns something that a lead learns about a guest, and records without changing her booking.
-func (w *week) halfRecord(b weekStay) m.Command {
+func (w *week) halfRecord(b weekStay) command.Command {
 	g := w.guest(b.Guests()[0])
 	later := g.Facts
-	later.At = w.landing(w.today() + anyOf[m.Date](w, -1, 0, 6))
-	return anyOf[m.Command](w,
-		m.ChangeArrival{Arrival: g.ID, Facts: later, Personal: &g.personal},
-		m.RecordNoAnswer{Arrival: g.ID},
-		m.Arrange{Arrival: g.ID, Gap: m.GapBed, Nights: m.Range{From: w.today(), To: w.today() + 4}},
+	later.At = w.landing(w.today() + anyOf[core.Date](w, -1, 0, 6))
+	return anyOf[command.Command](w,
+		arrivals.ChangeArrival{Arrival: g.ID, Facts: later, Personal: &g.personal},
+		arrivals.RecordNoAnswer{Arrival: g.ID},
+		arrivals.Arrange{Arrival: g.ID, Gap: core.GapBed, Nights: core.Range{From: w.today(), To: w.today() + 4}},
 		movedin.Never{Booking: b.ID},
-		m.MarkArrived{Booking: b.ID, On: b.Dates.From, AsPlanned: true},
-		m.PlanNextHome{Arrival: g.ID, Home: m.NextHome{State: m.HomeFound, From: w.today() + 1}},
-		m.RecordLeaving{Arrival: g.ID},
-		m.NameTeam{Arrival: g.ID, Role: m.TeamPastoral, Person: w.node.id},
-		m.TickStep{Arrival: g.ID, Step: "checkin_1", State: m.StepDone},
+		bookings.MarkArrived{Booking: b.ID, On: b.Dates.From, AsPlanned: true},
+		arrivals.PlanNextHome{Arrival: g.ID, Home: core.NextHome{State: core.HomeFound, From: w.today() + 1}},
+		arrivals.RecordLeaving{Arrival: g.ID},
+		arrivals.NameTeam{Arrival: g.ID, Role: core.TeamPastoral, Person: w.node.id},
+		arrivals.TickStep{Arrival: g.ID, Step: "checkin_1", State: core.StepDone},
 	)
 }

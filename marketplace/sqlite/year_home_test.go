@@ -6,7 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -21,24 +22,24 @@ var homePhrases = []phrase{
 }
 
 // homeOf returns the news and plans about someone's own hosting and help. A lead's other tasks are not addressed to a host.
-func (w *week) homeOf(who *colleague) []m.Task {
+func (w *week) homeOf(who *colleague) []command.Task {
 	w.share(who)
 	home := sure(who.store.Agenda(w.t.Context(), today.Query{Summary: true, Every: true, Limit: 500}))
-	all := where(home.Tasks, func(t m.Task) bool {
-		return t.Kind == m.TaskSeeBooking || t.Kind == m.TaskSeePairing || t.Kind == m.TaskReleaseNights || t.Kind == m.TaskAnswerPairing
+	all := where(home.Tasks, func(t command.Task) bool {
+		return t.Kind == command.TaskSeeBooking || t.Kind == command.TaskSeePairing || t.Kind == command.TaskReleaseNights || t.Kind == command.TaskAnswerPairing
 	})
 	for _, plan := range home.Coming {
 		all = append(all, plan.Task)
 	}
 	known := w.agreements()
-	return where(all, func(t m.Task) bool { return slices.Contains(known, t.About) && w.helperOf(t.About) == who })
+	return where(all, func(t command.Task) bool { return slices.Contains(known, t.About) && w.helperOf(t.About) == who })
 }
 
 func (w *week) readHomes() {
 	w.helpRequests = nil
 	for _, who := range where(w.people, w.helpsInSettle) {
 		for _, task := range w.homeOf(who) {
-			if task.Kind == m.TaskAnswerPairing {
+			if task.Kind == command.TaskAnswerPairing {
 				w.helpRequests = append(w.helpRequests, task.About)
 				continue
 			}
@@ -54,18 +55,18 @@ func (w *week) readHomes() {
 }
 
 func (w *week) helpsInSettle(c *colleague) bool {
-	return hasComputer(c) && slices.ContainsFunc(w.agreements(), func(id m.ID) bool { return w.helperOf(id) == c })
+	return hasComputer(c) && slices.ContainsFunc(w.agreements(), func(id core.ID) bool { return w.helperOf(id) == c })
 }
 
 // namedIn includes the other cancelled places on an outing, which share a task.
-func (w *week) namedIn(task m.Task) []m.ID {
-	all := []m.ID{task.About}
+func (w *week) namedIn(task command.Task) []core.ID {
+	all := []core.ID{task.About}
 	if !task.Outing {
 		return all
 	}
 	first := w.match(task.About)
 	for _, p := range first.offer.Pairings {
-		if p.Facts.At == first.Facts.At && p.State != m.PairingAccepted {
+		if p.Facts.At == first.Facts.At && p.State != core.PairingAccepted {
 			all = append(all, p.ID)
 		}
 	}
@@ -86,7 +87,7 @@ func (w *week) untoldDepartures() []weekStay {
 	return where(w.stays(), func(b weekStay) bool { return w.leftEarly(b) && w.beliefs[b.ID]["departure"] == "" })
 }
 
-func (w *week) noteDeparture(e *m.Entry, booking m.ID, day m.Date) {
+func (w *week) noteDeparture(e *core.Entry, booking core.ID, day core.Date) {
 	if !booking.IsZero() && !day.IsZero() && w.authorOf(e) == w.helperOf(booking) {
 		w.learn(booking, belief{"departure": day.Long()})
 	}
@@ -99,7 +100,7 @@ func (w *week) checkHomesKeepDepartures() {
 			continue
 		}
 		for _, task := range w.homeOf(host) {
-			if task.About == b.ID && task.Kind == m.TaskSeeBooking {
+			if task.About == b.ID && task.Kind == command.TaskSeeBooking {
 				w.breaks("told", "%s's Home has news after an early departure: %s", host.name, task.Title)
 			}
 		}

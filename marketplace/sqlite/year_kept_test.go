@@ -11,11 +11,17 @@ import (
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports"
 	packs "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // The second promise: after a stop, nothing new about the guest reaches that person's keys, pages or emails.
@@ -24,7 +30,7 @@ import (
 type secret struct {
 	text  string
 	plain bool
-	about []m.ID
+	about []core.ID
 }
 
 // The kinds of entries that have an encrypted part. Those about a guest must hold her ID, or that of her stay or match.
@@ -40,7 +46,7 @@ var (
 )
 
 // keptFromAny returns who must not hear of something that has these IDs in it. They do hear of their own agreements.
-func (w *week) keptFromAny(ids []m.ID, author *colleague) []*colleague {
+func (w *week) keptFromAny(ids []core.ID, author *colleague) []*colleague {
 	parties := []*colleague{author}
 	for _, b := range w.stays() {
 		if slices.Contains(ids, b.ID) {
@@ -58,34 +64,36 @@ func (w *week) keptFromAny(ids []m.ID, author *colleague) []*colleague {
 	})
 }
 
-func idsOf(e *m.Entry) []m.ID { return append(valuesIn[m.ID](e.Fact), e.Subject, m.SubjectOf(e.Ref)) }
+func idsOf(e *core.Entry) []core.ID {
+	return append(valuesIn[core.ID](e.Fact), e.Subject, core.SubjectOf(e.Ref))
+}
 
-func timeOfDay(at m.Instant) string { return at.Time().Format("15:04") }
+func timeOfDay(at core.Instant) string { return at.Time().Format("15:04") }
 
-func (w *week) noteSecrets(by *colleague, command m.Command, r m.Receipt) {
+func (w *week) noteSecrets(by *colleague, command command.Command, r command.Receipt) {
 	var news []secret
-	flight := func(g *weekGuest, at m.Instant, p m.Personal) {
+	flight := func(g *weekGuest, at core.Instant, p core.Personal) {
 		if news = append(news, secret{text: p.Flight}); at != g.Facts.At {
 			news = append(news, secret{text: timeOfDay(at), plain: true})
 		}
 	}
 	switch c := command.(type) {
-	case m.ChangeArrival:
+	case arrivals.ChangeArrival:
 		flight(w.guest(c.Arrival), c.Facts.At, *c.Personal)
-	case m.ImportArrival:
+	case imports.ImportArrival:
 		flight(w.guest(c.Arrival), c.Facts.At, c.Personal)
 	case safety.CorrectIncident: // the report was about someone else
 		for _, host := range w.hosts {
 			for i, s := range host.secrets {
 				if !c.Booking.IsZero() && s.text == sure(safety.Read(w.t.Context(), by.store, safety.IncidentByID, c.Incident)).Text {
-					host.secrets[i].about = []m.ID{c.Booking}
+					host.secrets[i].about = []core.ID{c.Booking}
 				}
 			}
 		}
 	case namedhelp.Note:
 		news = append(news, secret{text: c.Phone})
-	case m.EditPersonal:
-		var p m.Personal
+	case arrivals.EditPersonal:
+		var p core.Personal
 		c.Edit(&p)
 		news = append(news, secret{text: p.Phone})
 	}
@@ -94,9 +102,9 @@ func (w *week) noteSecrets(by *colleague, command m.Command, r m.Receipt) {
 			news, w.written[text] = append(news, secret{text: text}), true
 		}
 	}
-	about := valuesIn[m.ID](command)
-	if request, ok := command.(m.RequestBooking); ok { // not the booking that it replaces
-		about = append([]m.ID{r.Began[0]}, request.Arrivals...)
+	about := valuesIn[core.ID](command)
+	if request, ok := command.(bookings.RequestBooking); ok { // not the booking that it replaces
+		about = append([]core.ID{r.Began[0]}, request.Arrivals...)
 	} else {
 		about = append(about, r.Began...)
 	}
@@ -109,26 +117,26 @@ func (w *week) noteSecrets(by *colleague, command m.Command, r m.Receipt) {
 }
 
 // noteEntries records which new entries are closed to whom, and then who is now kept from whom.
-func (w *week) noteEntries(fresh []*m.Entry) {
+func (w *week) noteEntries(fresh []*core.Entry) {
 	for _, e := range fresh {
-		if named, ok := e.Fact.(*m.TeamNamed); ok {
+		if named, ok := e.Fact.(*core.TeamNamed); ok {
 			w.guest(named.Arrival).team[named.Role] = named.Person
 		}
 		if !slices.Contains(sealedAboutGuests, e.Kind) {
 			continue
 		}
-		claims := func(x *m.Entry) bool { return x.Kind == (m.RoomClaimed{}).Kind() && x.Ref.Device == e.Ref.Device }
+		claims := func(x *core.Entry) bool { return x.Kind == (core.RoomClaimed{}).Kind() && x.Ref.Device == e.Ref.Device }
 		if slices.ContainsFunc(fresh, claims) { // that computer had no tie to the guest, so it could not know of the stop
 			continue
 		}
-		began := m.SubjectOf(e.Ref)
+		began := core.SubjectOf(e.Ref)
 		for _, c := range w.keptFromAny(idsOf(e), w.authorOf(e)) {
 			if c.closedTo = append(c.closedTo, e); w.stay(began).Booking != nil {
 				c.secrets = append(c.secrets, secret{began.String(), true, idsOf(e)})
 			}
 		}
 	}
-	tie := func(guest m.ID, c *colleague) {
+	tie := func(guest core.ID, c *colleague) {
 		if c.stopped {
 			w.guest(guest).keptFrom[c] = true
 		}
@@ -159,18 +167,18 @@ func (w *week) checkSealedKinds() {
 	}
 }
 
-func (w *week) checkKeptAway(emails map[m.ID]string) {
+func (w *week) checkKeptAway(emails map[core.ID]string) {
 	for _, c := range where(w.hosts, func(c *colleague) bool { return c.stopped && len(c.secrets)+len(c.closedTo) > 0 }) {
 		// A merge or a claim can make someone else's booking their own.
 		c.secrets = where(c.secrets, func(s secret) bool { return slices.Contains(w.keptFromAny(s.about, nil), c) })
-		c.closedTo = where(c.closedTo, func(e *m.Entry) bool { return slices.Contains(w.keptFromAny(idsOf(e), nil), c) })
+		c.closedTo = where(c.closedTo, func(e *core.Entry) bool { return slices.Contains(w.keptFromAny(idsOf(e), nil), c) })
 		places := map[string]string{}
 		if hasComputer(c) {
 			places = w.pagesOf(c)
 			places["keys"] = sure(sqlite.EverythingOpened(w.t.Context(), c.store))
 			for _, e := range c.closedTo {
 				if sure(sqlite.CanOpen(w.t.Context(), c.store, e.Ref)) {
-					w.breaks("kept away", "%s can decrypt %s by %s, on %s", c.name, e.Kind, w.authorOf(e).name, w.nameOf(m.RecordOf(e.Subject, e.Fact)))
+					w.breaks("kept away", "%s can decrypt %s by %s, on %s", c.name, e.Kind, w.authorOf(e).name, w.nameOf(core.RecordOf(e.Subject, e.Fact)))
 				}
 			}
 		}
@@ -189,22 +197,22 @@ func (w *week) checkKeptAway(emails map[m.ID]string) {
 func (w *week) pagesOf(c *colleague) map[string]string {
 	ctx, s, pages := w.t.Context(), c.store, map[string]string{}
 	show := func(answer any, err error) {
-		if code := m.CodeOf(err); code != m.NotAllowed && code != m.NotFound {
+		if code := core.CodeOf(err); code != core.NotAllowed && code != core.NotFound {
 			expect.NoError(w.t, err, c.name, fmt.Sprintf("%T", answer))
-			pages[fmt.Sprintf("%T", answer)] += fmt.Sprintln(textIn(answer), valuesIn[m.Instant](answer), valuesIn[m.ID](answer))
+			pages[fmt.Sprintf("%T", answer)] += fmt.Sprintln(textIn(answer), valuesIn[core.Instant](answer), valuesIn[core.ID](answer))
 		}
 	}
 	show(s.Agenda(ctx, today.Query{Every: true, Limit: 500, Summary: true, Journeys: true}))
-	show(s.Arrivals(ctx, m.ArrivalFilter{}))
+	show(s.Arrivals(ctx, guests.ArrivalFilter{}))
 	show(s.KnownArrivals(ctx))
-	show(s.Bookings(ctx, m.BookingFilter{}))
-	show(s.Pairings(ctx, m.PairingFilter{}))
-	show(s.Gaps(ctx, m.GapFilter{}))
+	show(s.Bookings(ctx, bookings.BookingFilter{}))
+	show(s.Pairings(ctx, volunteers.PairingFilter{}))
+	show(s.Gaps(ctx, arrivals.GapFilter{}))
 	show(s.WaitingForHelp(ctx, waiting.Filter{}))
 	show(s.Roster(ctx, roster.Filter{Group: roster.Landing, Closed: true, First: 500}))
 	show(s.Overview(ctx, today.OverviewFilter{}))
 	show(s.Calls(ctx))
-	show(s.Notices(ctx, m.ID{}))
+	show(s.Notices(ctx, core.ID{}))
 	show(safety.ReadAll(ctx, s, safety.Incidents))
 	for _, g := range where(w.guests, func(g *weekGuest) bool { return g.keptFrom[c] }) {
 		show(s.ArrivalDetail(ctx, g.ID))

@@ -8,8 +8,14 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -19,12 +25,12 @@ import (
 type visit struct {
 	person   *colleague
 	org      string
-	home     m.ID
+	home     core.ID
 	district string // a room in another one is in another house
 }
 
-func (w *week) noteApproval(command m.Command) {
-	moved := func(home m.ID) {
+func (w *week) noteApproval(command command.Command) {
+	moved := func(home core.ID) {
 		for v := range w.visits {
 			w.visits[v] = w.visits[v] && (home.IsZero() || v.home != home)
 		}
@@ -32,29 +38,29 @@ func (w *week) noteApproval(command m.Command) {
 	switch c := command.(type) {
 	case safety.Approve:
 		who := w.person(c.People[0])
-		rooms := where(inOrder(w.rooms), func(r *m.Room) bool { return w.hostOf(r) == who })
-		w.visits[visit{who, who.org, m.ID{}, ""}] = !c.Withdraw
+		rooms := where(inOrder(w.rooms), func(r *core.Room) bool { return w.hostOf(r) == who })
+		w.visits[visit{who, who.org, core.ID{}, ""}] = !c.Withdraw
 		for _, r := range rooms {
 			w.visits[visit{who, who.org, r.Facts.Home, r.Facts.Outcode}] = !c.Withdraw
 		}
 		who.checksCarried = who.checksCarried || len(rooms) == 0
-	case m.ChangeRoles: // a trust's own checks count again if the person comes back to it
+	case members.ChangeRoles: // a trust's own checks count again if the person comes back to it
 		who := w.person(c.Person)
-		who.approved = who.approved || w.visits[visit{who, c.Org, m.ID{}, ""}]
-	case m.ChangeHome:
+		who.approved = who.approved || w.visits[visit{who, c.Org, core.ID{}, ""}]
+	case rooms.ChangeHome:
 		moved(c.Home)
-	case m.GiveAddress:
+	case rooms.GiveAddress:
 		moved(c.Home)
-	case m.KeepRoom:
+	case bookings.KeepRoom:
 		w.kept[c.Booking] = true
-	case m.KeepVolunteer:
+	case bookings.KeepVolunteer:
 		w.kept[c.Pairing] = true
 	}
 }
 
 // isBarred reports whether a room lacks a required approval. The model does not follow checks from one record to another,
 // or to a room that was listed as somebody else's or nobody's.
-func (w *week) isBarred(r *m.Room) bool {
+func (w *week) isBarred(r *core.Room) bool {
 	if r.Facts.OfOrganisation() { // it has no host to approve
 		return false
 	}
@@ -66,39 +72,39 @@ func (w *week) isBarred(r *m.Room) bool {
 }
 
 // isKept reports whether a lead has chosen to go ahead, and has not been asked again.
-func (w *week) isKept(agreement, guest m.ID) bool {
-	return w.kept[agreement] && !w.isQuestioned(agreement, guest, m.CauseUnapproved)
+func (w *week) isKept(agreement, guest core.ID) bool {
+	return w.kept[agreement] && !w.isQuestioned(agreement, guest, command.CauseUnapproved)
 }
 
 // isQuestioned asks the lead's computer about what the model does not follow. The pages must still agree with the answer.
-func (w *week) isQuestioned(agreement, guest m.ID, cause m.GapCause) bool {
-	var all []m.Objection
-	expect.NoError(w.t, w.leads[w.guest(guest).Facts.Org].store.WithView(w.t.Context(), func(v m.View) (err error) {
+func (w *week) isQuestioned(agreement, guest core.ID, cause command.GapCause) bool {
+	var all []command.Objection
+	expect.NoError(w.t, w.leads[w.guest(guest).Facts.Org].store.WithView(w.t.Context(), func(v command.View) (err error) {
 		if b := w.stay(agreement); b.Booking != nil {
-			all, err = b.room.Objections(v, b.Booking)
+			all, err = bookings.Objections(b.room, v, b.Booking)
 			return err
 		}
 		p := firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == agreement })
-		all, err = p.offer.Objections(v, p.Pairing)
+		all, err = bookings.OfferObjections(p.offer, v, p.Pairing)
 		return err
 	}))
-	return slices.ContainsFunc(all, func(o m.Objection) bool { return o.Cause == cause })
+	return slices.ContainsFunc(all, func(o command.Objection) bool { return o.Cause == cause })
 }
 
 func (w *week) canHelp(p weekMatch) bool {
 	helper, guest := w.person(p.offer.Facts.Volunteer), p.Facts.Arrival
 	switch {
-	case helper.stopped, helper.left, w.isQuestioned(p.ID, guest, m.CauseAway):
+	case helper.stopped, helper.left, w.isQuestioned(p.ID, guest, command.CauseAway):
 		return false
 	case helper.checksCarried:
-		return !w.isQuestioned(p.ID, guest, m.CauseUnapproved)
+		return !w.isQuestioned(p.ID, guest, command.CauseUnapproved)
 	}
-	return !w.required || w.visits[visit{helper, helper.org, m.ID{}, ""}] || w.isKept(p.ID, guest)
+	return !w.required || w.visits[visit{helper, helper.org, core.ID{}, ""}] || w.isKept(p.ID, guest)
 }
 
-func outsideBeds(g *weekGuest) (all []m.Range) {
+func outsideBeds(g *weekGuest) (all []core.Range) {
 	for _, a := range g.Arranged {
-		if a.Gap == m.GapBed {
+		if a.Gap == core.GapBed {
 			all = append(all, a.Days)
 		}
 	}
@@ -109,7 +115,7 @@ func (w *week) checkLanding(desk *leadDesk, g *weekGuest, pack string) {
 	if slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool { return !b.ArrivedOn.IsZero() }) {
 		return
 	}
-	night := m.Range{From: g.Facts.At.Date(), To: g.Facts.At.Date() + 1}
+	night := core.Range{From: g.Facts.At.Date(), To: g.Facts.At.Date() + 1}
 	outside := slices.ContainsFunc(outsideBeds(g), night.Overlaps)
 	beds := where(w.staysOf(g), func(b weekStay) bool { return !outside && w.isUsable(b) && b.Dates.Overlaps(night) })
 	hasHome := !g.Housing.From.IsZero() && g.Housing.From <= night.From
@@ -138,11 +144,11 @@ func (w *week) checkLanding(desk *leadDesk, g *weekGuest, pack string) {
 // checkWhoHasADriver returns her drivers, and whether a host's computer can tell that.
 func (w *week) checkWhoHasADriver(desk *leadDesk, g *weekGuest, pack string) (drivers []weekMatch, known bool) {
 	asked := where(w.matches(), func(p weekMatch) bool {
-		open := slices.Contains([]m.PairingState{m.PairingAsked, m.PairingAccepted, m.PairingDone, m.PairingEnded}, p.StateAt(w.now()))
-		return open && p.Facts.Arrival == g.ID && p.offer.Facts.Kind == m.OfferPickup
+		open := slices.Contains([]core.PairingState{core.PairingAsked, core.PairingAccepted, core.PairingDone, core.PairingEnded}, p.StateAt(w.now()))
+		return open && p.Facts.Arrival == g.ID && p.offer.Facts.Kind == core.OfferPickup
 	})
-	if g.ArrangedFor(m.GapPickup) || slices.ContainsFunc(asked, func(p weekMatch) bool {
-		return p.State != m.PairingAccepted || p.Facts.At != g.Facts.At && p.Facts.At.Date() == g.Facts.At.Date() // a driver may wait
+	if g.ArrangedFor(core.GapPickup) || slices.ContainsFunc(asked, func(p weekMatch) bool {
+		return p.State != core.PairingAccepted || p.Facts.At != g.Facts.At && p.Facts.At.Date() == g.Facts.At.Date() // a driver may wait
 	}) {
 		return nil, false
 	}
@@ -150,11 +156,11 @@ func (w *week) checkWhoHasADriver(desk *leadDesk, g *weekGuest, pack string) (dr
 	if met := strings.Contains(pack, "will meet you"); met != (len(drivers) > 0) {
 		w.breaks("agree", "the pack says that %s has a driver: %t", w.nameOf(g.ID), met)
 	}
-	row := firstWhere(desk.gaps.Rows, func(r m.GapRow) bool { return r.Arrival == g.ID })
-	lacks := slices.ContainsFunc(row.Lacks, func(l m.Lack) bool {
-		return l.Want == m.WantPickup && (len(drivers) == 0 || l.Gap == nil || l.Gap.Kind == m.GapPickup)
+	row := firstWhere(desk.gaps.Rows, func(r arrivals.GapRow) bool { return r.Arrival == g.ID })
+	lacks := slices.ContainsFunc(row.Lacks, func(l arrivals.Lack) bool {
+		return l.Want == arrivals.WantPickup && (len(drivers) == 0 || l.Gap == nil || l.Gap.Kind == core.GapPickup)
 	})
-	if due := g.Facts.At.Date() <= w.today()+m.PickupAhead; due && lacks == (len(drivers) > 0) {
+	if due := g.Facts.At.Date() <= w.today()+guests.PickupAhead; due && lacks == (len(drivers) > 0) {
 		w.breaks("agree", "Gaps says that %s needs a driver: %t", w.nameOf(g.ID), lacks)
 	}
 	return drivers, len(drivers) == len(asked)

@@ -8,9 +8,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	packs "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // TestLateGuests draws the stays that a busy week seldom has time for: late, kept, shared and followed by a second room. It
@@ -20,7 +23,7 @@ func TestLateGuests(t *testing.T) {
 		w.noRelay = seed%2 == 1
 		w.begin()
 		lead := w.leads["RXX"]
-		terms := m.PaymentTerms{Payer: m.PayerTrust, Nights: 9 + w.IntN(8), When: m.WeeklyInAdvance}
+		terms := core.PaymentTerms{Payer: core.PayerTrust, Nights: 9 + w.IntN(8), When: core.WeeklyInAdvance}
 		w.must(lead, payment.SetDefault{Org: lead.org, From: w.today() + 2, Terms: terms})
 		var parties []lateParty
 		for range 3 {
@@ -34,7 +37,7 @@ func TestLateGuests(t *testing.T) {
 			w.checkStories()
 			w.tellEveryone()
 		}
-		var promised map[m.ID]string
+		var promised map[core.ID]string
 		for _, days := range []int{2, 2, 6} { // to the booked night, to a day between and to after every landing
 			for range days {
 				w.passDay()
@@ -54,65 +57,65 @@ func TestLateGuests(t *testing.T) {
 // lateParty is one guest or 2 sharers, and their rooms in order.
 type lateParty struct {
 	guests []*weekGuest
-	stays  []m.ID
+	stays  []core.ID
 }
 
 func (w *week) bookParty(lead *colleague) (p lateParty) {
 	first := w.today() + 2
-	var guests []m.ID
+	var guests []core.ID
 	for range anyOf(w, 1, 1, 2) {
 		c := w.newScene().recordArrival()
 		c.Facts.Org, c.Facts.At, c.Facts.Nights, c.Facts.Needs = lead.org, w.landing(first), 24, 0
 		guests = append(guests, w.must(lead, c))
 		p.guests = append(p.guests, w.guest(guests[len(guests)-1]))
 	}
-	whole, early, later := m.Range{From: first, To: first + 24}, m.Range{From: first, To: first + 12}, m.Range{From: first + 12, To: first + 24}
-	for _, nights := range anyOf(w, []m.Range{whole}, []m.Range{early, later}) {
+	whole, early, later := core.Range{From: first, To: first + 24}, core.Range{From: first, To: first + 12}, core.Range{From: first + 12, To: first + 24}
+	for _, nights := range anyOf(w, []core.Range{whole}, []core.Range{early, later}) {
 		host := anyOf(w, w.hosts[1], w.hosts[3])
 		room, answers := w.newRoomOf(host, lead)
-		stay := w.must(lead, m.RequestBooking{Room: room, Arrivals: guests, Dates: nights})
-		w.must(answers, m.AcceptBooking{Booking: stay})
+		stay := w.must(lead, bookings.RequestBooking{Room: room, Arrivals: guests, Dates: nights})
+		w.must(answers, bookings.AcceptBooking{Booking: stay})
 		w.shareAll()
-		w.attempt(lead, m.ConfirmBooking{Booking: stay})
+		w.attempt(lead, bookings.ConfirmBooking{Booking: stay})
 		p.stays, w.usedUp[stay] = append(p.stays, stay), true // the model only knows of a trust that pays for every night
 	}
 	return p
 }
 
 // newRoomOf also returns who answers for it.
-func (w *week) newRoomOf(host, lead *colleague) (m.ID, *colleague) {
+func (w *week) newRoomOf(host, lead *colleague) (core.ID, *colleague) {
 	if hasComputer(host) {
-		return w.must(host, w.listing(w.must(host, m.AddHome{LodgerLimit: 4, Address: w.address()}))), host
+		return w.must(host, w.listing(w.must(host, rooms.AddHome{LodgerLimit: 4, Address: w.address()}))), host
 	}
 	listing := w.importedRoom(host.org, host.id)
 	w.must(lead, listing)
-	return firstWhere(inOrder(w.rooms), func(r *m.Room) bool { return r.Facts.Import == listing.Facts.Import }).ID, lead
+	return firstWhere(inOrder(w.rooms), func(r *core.Room) bool { return r.Facts.Import == listing.Facts.Import }).ID, lead
 }
 
 func (w *week) delayParty(p lateParty) {
 	for _, g := range p.guests {
 		facts := g.Facts
-		facts.At = w.landing(facts.At.Date() + anyOf[m.Date](w, 0, 1, 3, 5, 7))
-		w.must(w.leads[facts.Org], m.ChangeArrival{Arrival: g.ID, Facts: facts, Personal: &g.personal})
+		facts.At = w.landing(facts.At.Date() + anyOf[core.Date](w, 0, 1, 3, 5, 7))
+		w.must(w.leads[facts.Org], arrivals.ChangeArrival{Arrival: g.ID, Facts: facts, Personal: &g.personal})
 	}
 }
 
 func (w *week) keepDates(p lateParty) {
 	for _, g := range where(p.guests, func(*weekGuest) bool { return w.chance(40) }) {
-		w.attempt(w.leads[g.Facts.Org], m.Arrange{Arrival: g.ID, Gap: m.GapAstray})
+		w.attempt(w.leads[g.Facts.Org], arrivals.Arrange{Arrival: g.ID, Gap: core.GapAstray})
 	}
 }
 
 // exportAsPlanned records every arrival that an export offers, and returns what the trust's lists pay for each booking.
-func (w *week) exportAsPlanned(lead *colleague) map[m.ID]m.Pence {
-	paid := map[m.ID]m.Pence{}
+func (w *week) exportAsPlanned(lead *colleague) map[core.ID]core.Pence {
+	paid := map[core.ID]core.Pence{}
 	for day := w.today() - 100; day <= w.today(); day++ {
 		if day.Time().Day() != 1 {
 			continue
 		}
 		w.share(lead)
 		for _, a := range sure(payment.ReadMonth(ctx, lead.store, lead.org, day, w.today())).Additions {
-			w.attempt(lead, m.MarkArrived{Booking: a.Booking, On: a.FirstNight, AsPlanned: true})
+			w.attempt(lead, bookings.MarkArrived{Booking: a.Booking, On: a.FirstNight, AsPlanned: true})
 		}
 		for _, row := range sure(payment.ReadMonth(ctx, lead.store, lead.org, day, w.today())).List.Rows {
 			if !row.Adjusts {
@@ -123,7 +126,7 @@ func (w *week) exportAsPlanned(lead *colleague) map[m.ID]m.Pence {
 	return paid
 }
 
-func (w *week) expectPaid(parties []lateParty, promised map[m.ID]string, paid map[m.ID]m.Pence) {
+func (w *week) expectPaid(parties []lateParty, promised map[core.ID]string, paid map[core.ID]core.Pence) {
 	for _, p := range parties {
 		for _, id := range p.stays {
 			if share := promised[id]; share != payment.Pounds(paid[id]) && (share != "" || paid[id] > 0) {

@@ -8,8 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // The listener stands for every host and volunteer. It learns from their own answers and the words that they are given,
@@ -36,7 +39,7 @@ func says(topic, means, pattern string) phrase {
 
 var planPhrases = []phrase{
 	says("plan", planAsked, `Could .* stay |Could you meet|Can you help|\bRequest: |been asked to|restore it|`+
-		regexp.QuoteMeta(m.JoinWords)+"|"+regexp.QuoteMeta(m.TakeOverWords)),
+		regexp.QuoteMeta(bookings.JoinWords)+"|"+regexp.QuoteMeta(bookings.TakeOverWords)),
 	says("plan", planOn, `is confirmed|now confirmed|is going ahead|Confirmation: |Guest’s details: |have agreed to (be|meet)`),
 	says("plan", planOff, `been cancelled|have cancelled|withdrawn (this|our) request|request will not go ahead|Cancellation: |Withdrawn request: |`+
 		`request to .* has been (withdrawn|replaced)|no longer (expected|needs|need this)|ended this match|One person fewer|Replaced by|replaces (this|these)|`+
@@ -83,13 +86,13 @@ func understand(words string, phrases []phrase) belief {
 }
 
 type listener struct {
-	beliefs   map[m.ID]belief
-	proposals map[m.ID]belief // the terms that a yes would agree to
+	beliefs   map[core.ID]belief
+	proposals map[core.ID]belief // the terms that a yes would agree to
 
-	helpRequests []m.ID // that are on a volunteer's Home
+	helpRequests []core.ID // that are on a volunteer's Home
 }
 
-func (l *listener) learn(about m.ID, news belief) {
+func (l *listener) learn(about core.ID, news belief) {
 	if l.beliefs[about] == nil {
 		l.beliefs[about] = belief{}
 	}
@@ -99,7 +102,7 @@ func (l *listener) learn(about m.ID, news belief) {
 	maps.Copy(l.beliefs[about], news)
 }
 
-func (w *week) hear(about m.ID, words string) {
+func (w *week) hear(about core.ID, words string) {
 	w.diary = append(w.diary, "Heard about "+w.nameOf(about)+": "+strings.Join(strings.Fields(words), " "))
 	words, ifAgreed, _ := strings.Cut(words, "these figures will apply instead")
 	plan, terms := understand(words, planPhrases), understand(words, termPhrases)
@@ -140,7 +143,7 @@ func (w *week) readEmail(body string) {
 	}
 }
 
-func (w *week) agreements() (all []m.ID) {
+func (w *week) agreements() (all []core.ID) {
 	for _, b := range w.stays() {
 		all = append(all, b.ID)
 	}
@@ -150,59 +153,59 @@ func (w *week) agreements() (all []m.ID) {
 	return all
 }
 
-func (w *week) match(id m.ID) weekMatch {
+func (w *week) match(id core.ID) weekMatch {
 	return firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == id })
 }
 
 // helperOf returns the host or volunteer.
-func (w *week) helperOf(id m.ID) *colleague {
+func (w *week) helperOf(id core.ID) *colleague {
 	if b := w.stay(id); b.Booking != nil {
 		return w.hostOf(b.room)
 	}
 	return w.person(w.match(id).offer.Facts.Volunteer)
 }
 
-func (w *week) termsOf(b *m.Booking) belief {
+func (w *week) termsOf(b *core.Booking) belief {
 	terms := w.sharesOf(b)
 	if terms["leaves"] = b.Dates.To.Long(); b.ArrivedOn.IsZero() {
 		terms["arrives"] = b.Dates.From.Long()
 	}
 	if len(b.Earlier) == 0 {
-		terms["total"] = payment.Pounds((b.Week*m.Pence(max(nightsToPay(b).Nights(), 0))*2 + 7) / 14)
+		terms["total"] = payment.Pounds((b.Week*core.Pence(max(nightsToPay(b).Nights(), 0))*2 + 7) / 14)
 	}
 	return terms
 }
 
 // noteAnswers takes what hosts and volunteers said or saw for themselves, whoever recorded it.
-func (w *week) noteAnswers(entries []*m.Entry) {
+func (w *week) noteAnswers(entries []*core.Entry) {
 	for _, e := range entries {
 		switch f := e.Fact.(type) {
-		case *m.BookingConsented:
+		case *core.BookingConsented:
 			w.agreeTo(f.Booking)
-		case *m.KeeperAccepted:
+		case *core.KeeperAccepted:
 			if w.beliefs[f.Booking]["plan"] != planOff {
 				w.agreeTo(f.Booking)
 			}
-		case *m.BookingArrivedOn:
+		case *core.BookingArrivedOn:
 			w.noteOwnRecord(e, f.Booking)
-		case *m.BookingNoShowed:
+		case *core.BookingNoShowed:
 			w.noteEnding(e, f.Booking)
-		case *m.BookingCancelled:
+		case *core.BookingCancelled:
 			w.noteEnding(e, f.Booking)
-		case *m.BookingWithdrawn:
+		case *core.BookingWithdrawn:
 			w.noteEnding(e, f.Booking)
-		case *m.BookingLeftOn:
+		case *core.BookingLeftOn:
 			w.noteDeparture(e, f.Booking, f.On)
-		case *m.BookingMovedTo:
+		case *core.BookingMovedTo:
 			w.noteDeparture(e, f.Booking, f.On)
-		case *m.StayNoted:
+		case *core.StayNoted:
 			w.noteDeparture(e, f.Booking, f.Left)
 			w.noteOwnRecord(e, f.Booking)
-		case *m.StayCorrected:
+		case *core.StayCorrected:
 			if b := w.stay(f.Booking); f.Agreed && b.Booking != nil { // the lead has been through it with her
 				w.learn(b.ID, w.termsOf(b.Booking))
 			}
-		case *m.StayUndone: // both can see that she has not left
+		case *core.StayUndone: // both can see that she has not left
 			b := w.stay(f.Booking)
 			if !b.ArrivedOn.IsZero() {
 				w.agreeTo(b.ID)
@@ -211,28 +214,28 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 				w.learn(b.ID, belief{"plan": planOn})
 			}
 			w.letGuestsSee(b)
-		case *m.ChangeProposed:
+		case *core.ChangeProposed:
 			delete(w.proposals, f.Booking) // only the latest is compared
-			if f.Side == m.SideHost {
+			if f.Side == core.SideHost {
 				w.learn(f.Booking, belief{"change": changeOpen})
 			}
-		case *m.RepricingAnswered:
+		case *core.RepricingAnswered:
 			w.answerChange(w.authorOf(e), f.Change, f.Agree)
-		case *m.ChangeAnswered:
+		case *core.ChangeAnswered:
 			w.answerChange(w.authorOf(e), f.Change, f.Agree)
 		}
 	}
 }
 
 // noteOwnRecord lets a host see the new total when she records the nights herself.
-func (w *week) noteOwnRecord(e *m.Entry, booking m.ID) {
+func (w *week) noteOwnRecord(e *core.Entry, booking core.ID) {
 	if b := w.stay(booking); b.Booking != nil && w.authorOf(e) == w.helperOf(booking) {
 		w.learn(booking, w.termsOf(b.Booking))
 	}
 }
 
 // noteEnding takes an ending that the host recorded in person.
-func (w *week) noteEnding(e *m.Entry, booking m.ID) {
+func (w *week) noteEnding(e *core.Entry, booking core.ID) {
 	if w.authorOf(e) == w.helperOf(booking) && !w.stay(booking).State.Open() {
 		w.learn(booking, belief{"plan": planOff})
 	}
@@ -251,7 +254,7 @@ func (w *week) hasMovedIn(g *weekGuest) bool {
 	return slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool { return !b.ArrivedOn.IsZero() })
 }
 
-func (w *week) agreeTo(booking m.ID) {
+func (w *week) agreeTo(booking core.ID) {
 	b := w.stay(booking)
 	terms := w.termsOf(b.Booking)
 	// An import books what is left of a stay that she agreed outside Settle. Nobody has quoted her that part's price.
@@ -262,14 +265,14 @@ func (w *week) agreeTo(booking m.ID) {
 	w.learn(booking, belief{"plan": planOn})
 }
 
-func (w *week) answerChange(by *colleague, id m.ID, agree bool) {
+func (w *week) answerChange(by *colleague, id core.ID, agree bool) {
 	for _, b := range w.stays() {
-		c := firstWhere(b.Changes, func(c m.BookingChange) bool { return c.ID == id })
+		c := firstWhere(b.Changes, func(c core.BookingChange) bool { return c.ID == id })
 		speaksForHost := by == w.hostOf(b.room) || by.org != b.Facts.GuestOrg && by != w.coordinator
 		if c.ID == id && !agree && speaksForHost {
 			w.learn(b.ID, belief{"change": changeClosed})
 		}
-		if agree && c.Facts.Side == m.SideGuest {
+		if agree && c.Facts.Side == core.SideGuest {
 			w.learn(b.ID, w.termsOf(b.After(&c, w.today())))
 			w.learn(b.ID, belief{"change": changeClosed})
 		}
@@ -277,28 +280,28 @@ func (w *week) answerChange(by *colleague, id m.ID, agree bool) {
 }
 
 // noteAnswer takes the answers that only the command shows to be theirs.
-func (w *week) noteAnswer(command m.Command, r m.Receipt) {
+func (w *week) noteAnswer(command command.Command, r command.Receipt) {
 	on, off := belief{"plan": planOn}, belief{"plan": planOff}
 	switch c := command.(type) {
-	case m.AnswerChange:
+	case bookings.AnswerChange:
 		if c.ForHost && !c.Agree {
 			w.learn(c.Booking, belief{"change": changeClosed})
 		}
-	case m.DeclineBooking:
+	case bookings.DeclineBooking:
 		w.learn(c.Booking, off)
-	case m.AcceptPairing:
+	case volunteers.AcceptPairing:
 		w.learn(c.Pairing, on)
 		if !c.Lands.IsZero() {
 			w.learn(c.Pairing, belief{"landing": timeOfDay(c.Lands)})
 		}
-	case m.AcceptExpired:
+	case bookings.AcceptExpired:
 		w.learn(c.Request, off)
 		w.learn(r.Began[0], on)
-	case m.AnswerPairing:
+	case volunteers.AnswerPairing:
 		w.learn(c.Pairing, map[bool]belief{true: on, false: off}[c.Accept])
-	case m.StillGo:
+	case volunteers.StillGo:
 		w.learn(c.Pairing, belief{"landing": timeOfDay(c.Lands)})
-	case m.StopHelping:
+	case volunteers.StopHelping:
 		w.learn(c.Pairing, off)
 	}
 }

@@ -10,12 +10,21 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/namedhelp"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // weekModel is what someone would know who watched every command. It calls none of the rules that it checks.
@@ -23,32 +32,32 @@ type weekModel struct {
 	people, hosts []*colleague
 	leads         map[string]*colleague // by trust; they are never stopped
 	guests        []*weekGuest
-	rooms         map[m.ID]*m.Room
-	offers        map[m.ID]*m.Offer
+	rooms         map[core.ID]*core.Room
+	offers        map[core.ID]*core.Offer
 
-	required  bool          // approval is
-	sameBed   map[m.ID]m.ID // the listing that was kept, by the other
-	wereKept  []m.ID        // even if the 2 were separated again
-	payers    map[m.ID]m.Payer
-	usedUp    map[m.ID]bool   // an earlier booking may have had all the nights that the trust pays for
-	numbers   map[m.ID]string // that a driver gave for a match, or a host for a room
+	required  bool                // approval is
+	sameBed   map[core.ID]core.ID // the listing that was kept, by the other
+	wereKept  []core.ID           // even if the 2 were separated again
+	payers    map[core.ID]core.Payer
+	usedUp    map[core.ID]bool   // an earlier booking may have had all the nights that the trust pays for
+	numbers   map[core.ID]string // that a driver gave for a match, or a host for a room
 	written   map[string]bool
-	incidents []m.ID
+	incidents []core.ID
 	landings  int
-	slept     map[m.ID]*realStay
+	slept     map[core.ID]*realStay
 	visits    map[visit]bool
-	kept      map[m.ID]bool // agreements that a lead has chosen to keep
+	kept      map[core.ID]bool // agreements that a lead has chosen to keep
 
 	hostNames     map[[16]byte]string // in lists of rooms, by the key of the import
-	mayLackNumber map[m.ID]bool       // whoever accepted the match may not read the driver's number, so the lead is asked for it
+	mayLackNumber map[core.ID]bool    // whoever accepted the match may not read the driver's number, so the lead is asked for it
 }
 
 func newWeekModel() weekModel {
 	return weekModel{
-		leads: map[string]*colleague{}, rooms: map[m.ID]*m.Room{}, offers: map[m.ID]*m.Offer{}, sameBed: map[m.ID]m.ID{},
-		mayLackNumber: map[m.ID]bool{}, hostNames: map[[16]byte]string{},
-		slept: map[m.ID]*realStay{}, visits: map[visit]bool{}, kept: map[m.ID]bool{},
-		payers: map[m.ID]m.Payer{}, usedUp: map[m.ID]bool{}, numbers: map[m.ID]string{}, written: map[string]bool{},
+		leads: map[string]*colleague{}, rooms: map[core.ID]*core.Room{}, offers: map[core.ID]*core.Offer{}, sameBed: map[core.ID]core.ID{},
+		mayLackNumber: map[core.ID]bool{}, hostNames: map[[16]byte]string{},
+		slept: map[core.ID]*realStay{}, visits: map[visit]bool{}, kept: map[core.ID]bool{},
+		payers: map[core.ID]core.Payer{}, usedUp: map[core.ID]bool{}, numbers: map[core.ID]string{}, written: map[string]bool{},
 	}
 }
 
@@ -56,33 +65,33 @@ func newWeekModel() weekModel {
 type colleague struct {
 	removed bool // their computer was, but they are still a member
 
-	id               m.ID
+	id               core.ID
 	name, org, phone string
-	roles            m.Roles
+	roles            core.Roles
 	store            *sqlite.Store // nil if they have no computer
 	shared           int
 
 	mergedInto, partedFrom  *colleague
 	mergedPhones            []string // of the records that were joined
 	stopped, approved, left bool
-	stoppedOn               m.Date
-	checksCarried           bool       // by a merge, or to a first room
-	secrets                 []secret   // new since the stop
-	closedTo                []*m.Entry // likewise
+	stoppedOn               core.Date
+	checksCarried           bool          // by a merge, or to a first room
+	secrets                 []secret      // new since the stop
+	closedTo                []*core.Entry // likewise
 }
 
-func (c *colleague) isStaff() bool { return c.roles.Has(m.RoleLead | m.RoleCoordinator) }
+func (c *colleague) isStaff() bool { return c.roles.Has(core.RoleLead | core.RoleCoordinator) }
 
 type weekGuest struct {
-	*m.Arrival
-	personal m.Personal
-	team     map[m.TeamRole]m.ID
+	*core.Arrival
+	personal core.Personal
+	team     map[core.TeamRole]core.ID
 	keptFrom map[*colleague]bool
-	reported []m.ID  // the hosts of her safety incidents
-	pack     string  // what her last pack said
-	cameOn   string  // the unplanned days of arrival in that pack
-	listed   m.Range // the nights of her imported stay
-	heard    m.Date  // when someone last recorded her own words
+	reported []core.ID  // the hosts of her safety incidents
+	pack     string     // what her last pack said
+	cameOn   string     // the unplanned days of arrival in that pack
+	listed   core.Range // the nights of her imported stay
+	heard    core.Date  // when someone last recorded her own words
 
 	bills map[string]string // in her last pack
 
@@ -91,13 +100,13 @@ type weekGuest struct {
 }
 
 type weekStay struct {
-	*m.Booking
-	room *m.Room
+	*core.Booking
+	room *core.Room
 }
 
 type weekMatch struct {
-	*m.Pairing
-	offer *m.Offer
+	*core.Pairing
+	offer *core.Offer
 }
 
 func (w *weekModel) stays() (all []weekStay) {
@@ -129,23 +138,23 @@ func firstWhere[T any](all []T, wanted func(T) bool) (found T) {
 	return found
 }
 
-func (w *weekModel) stay(id m.ID) weekStay {
+func (w *weekModel) stay(id core.ID) weekStay {
 	return firstWhere(w.stays(), func(b weekStay) bool { return b.ID == id })
 }
 
-func (w *weekModel) guest(id m.ID) *weekGuest {
+func (w *weekModel) guest(id core.ID) *weekGuest {
 	return firstWhere(w.guests, func(g *weekGuest) bool { return g.ID == id })
 }
 
 // noHost stands for the host of a room that has none.
 var noHost = &colleague{name: "nobody"}
 
-func (w *weekModel) record(id m.ID) *colleague {
+func (w *weekModel) record(id core.ID) *colleague {
 	return cmp.Or(firstWhere(w.people, func(c *colleague) bool { return c.id == id }), noHost)
 }
 
 // person follows merges.
-func (w *weekModel) person(id m.ID) *colleague {
+func (w *weekModel) person(id core.ID) *colleague {
 	c := w.record(id)
 	for c.mergedInto != nil {
 		c = c.mergedInto
@@ -153,20 +162,20 @@ func (w *weekModel) person(id m.ID) *colleague {
 	return c
 }
 
-func (w *weekModel) hostOf(r *m.Room) *colleague { return w.person(cmp.Or(r.Facts.Host, r.Owner)) }
+func (w *weekModel) hostOf(r *core.Room) *colleague { return w.person(cmp.Or(r.Facts.Host, r.Owner)) }
 
 func (w *weekModel) computers() []*colleague {
 	return where(w.people, hasComputer)
 }
 
-func (w *weekModel) authorOf(e *m.Entry) *colleague {
+func (w *weekModel) authorOf(e *core.Entry) *colleague {
 	return firstWhere(w.people, func(c *colleague) bool { return c.store != nil && c.store.Device() == e.Ref.Device })
 }
 
-func (w *weekModel) bedOf(r *m.Room) m.ID { return cmp.Or(w.sameBed[r.ID], r.ID) }
+func (w *weekModel) bedOf(r *core.Room) core.ID { return cmp.Or(w.sameBed[r.ID], r.ID) }
 
 // note updates the model with a command that was saved.
-func (w *week) note(by *colleague, command m.Command, r m.Receipt) {
+func (w *week) note(by *colleague, command command.Command, r command.Receipt) {
 	w.noteSecrets(by, command, r)
 	w.noteGuest(by, command, r)
 	w.noteMember(command, r)
@@ -180,22 +189,22 @@ func (w *week) note(by *colleague, command m.Command, r m.Receipt) {
 	}
 }
 
-func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
-	add := func(p m.Personal) {
+func (w *week) noteGuest(by *colleague, command command.Command, r command.Receipt) {
+	add := func(p core.Personal) {
 		w.guests = append(w.guests, &weekGuest{
-			Arrival: &m.Arrival{ID: r.Began[0]}, personal: p, team: map[m.TeamRole]m.ID{}, keptFrom: map[*colleague]bool{},
+			Arrival: &core.Arrival{ID: r.Began[0]}, personal: p, team: map[core.TeamRole]core.ID{}, keptFrom: map[*colleague]bool{},
 		})
 	}
 	switch c := command.(type) {
-	case m.RecordArrival:
+	case arrivals.RecordArrival:
 		add(c.Personal)
-	case m.RecordColleague:
+	case arrivals.RecordColleague:
 		add(c.Personal)
-	case m.ChangeArrival:
+	case arrivals.ChangeArrival:
 		w.guest(c.Arrival).personal = *c.Personal
-	case m.ImportArrival:
+	case imports.ImportArrival:
 		w.guest(c.Arrival).personal = c.Personal
-	case m.SamePerson:
+	case amend.SamePerson:
 		one, other := w.guest(c.Arrival), w.guest(c.Other)
 		maps.Copy(one.keptFrom, other.keptFrom)
 		for _, g := range []*weekGuest{one, other} {
@@ -203,9 +212,9 @@ func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
 			g.pack = "" // either pack may be the one that she has
 			g.keptFrom, g.personal = one.keptFrom, sure(by.store.ArrivalDetail(w.t.Context(), g.ID)).Personal
 		}
-	case m.ReopenArrival: // after a merge, that says that they are two people after all
+	case guests.ReopenArrival: // after a merge, that says that they are two people after all
 		w.guest(c.Arrival).keptFrom = maps.Clone(w.guest(c.Arrival).keptFrom)
-	case m.EditPersonal:
+	case arrivals.EditPersonal:
 		c.Edit(&w.guest(c.Arrival).personal)
 	case namedhelp.Note:
 		w.guest(c.Guest).personal.SetHelper(c.Kind, c.Name, c.Phone)
@@ -215,53 +224,53 @@ func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
 		} else {
 			w.payers[c.Booking] = c.Terms.Payer
 		}
-	case m.AcceptPairing:
+	case volunteers.AcceptPairing:
 		offer := firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == c.Pairing }).offer.Facts
 		w.mayLackNumber[c.Pairing] = by.stopped || w.person(offer.Volunteer).org != offer.Org
 		w.numbers[c.Pairing] = c.Phone
-	case m.GivePhone:
+	case volunteers.GivePhone:
 		w.numbers[c.Pairing] = c.Phone
-	case m.GiveAddress:
+	case rooms.GiveAddress:
 		w.numbers[c.Rooms[0]] = cmp.Or(c.Phone, w.numbers[c.Rooms[0]])
 	}
 }
 
-func (w *week) noteMember(command m.Command, r m.Receipt) {
-	add := func(name, org string, roles m.Roles) {
-		c := &colleague{id: m.PersonOf(r.Refs[0]), name: name, org: org, roles: roles}
+func (w *week) noteMember(command command.Command, r command.Receipt) {
+	add := func(name, org string, roles core.Roles) {
+		c := &colleague{id: core.PersonOf(r.Refs[0]), name: name, org: org, roles: roles}
 		w.people, w.hosts = append(w.people, c), append(w.hosts, c)
 	}
 	switch c := command.(type) {
-	case m.ImportPerson:
+	case imports.ImportPerson:
 		add(c.Name, c.Org, c.Roles)
-	case m.InvitePerson:
+	case members.InvitePerson:
 		add(c.Name, c.Org, c.Roles)
-	case m.ImportRoom:
+	case imports.ImportRoom:
 		w.hostNames[c.Facts.Import] = c.HostName
-	case m.AddAwaitedHost:
+	case imports.AddAwaitedHost:
 		listed := w.rooms[c.Room].Facts
 		namesake := slices.ContainsFunc(w.people, func(p *colleague) bool {
 			return p.name == w.hostNames[listed.Import] && w.person(p.id).stopped
 		})
-		add(w.unique("Awaited%d"), listed.HostOrg, m.RoleHost)
+		add(w.unique("Awaited%d"), listed.HostOrg, core.RoleHost)
 		w.people[len(w.people)-1].stopped = namesake // until a coordinator says that they are someone else
-	case m.AddAwaitedVolunteer:
+	case imports.AddAwaitedVolunteer:
 		if !c.Discard {
-			add(w.unique("Awaited%d"), "RXX", m.RoleVolunteer)
+			add(w.unique("Awaited%d"), "RXX", core.RoleVolunteer)
 		}
-	case m.SetContact:
+	case amend.SetContact:
 		w.record(c.Person).phone = *c.Phone
-	case m.ChangeRoles:
+	case members.ChangeRoles:
 		w.record(c.Person).org, w.record(c.Person).roles = c.Org, c.Roles
 	case leaver.Leave:
 		w.noteLeaver(c.Person)
-	case m.ErasePerson:
+	case amend.ErasePerson:
 		w.record(c.Person).left = true
-	case m.RevokeDevice:
-		w.noteLeaver(w.authorOf(&m.Entry{Ref: m.Ref{Device: c.Device}}).id)
+	case members.RevokeDevice:
+		w.noteLeaver(w.authorOf(&core.Entry{Ref: core.Ref{Device: c.Device}}).id)
 	case safety.RemoveComputers:
 		for _, row := range sure(w.coordinator.store.Computers(w.t.Context())) { // a stop can cover a household
-			if owner := w.authorOf(&m.Entry{Ref: m.Ref{Device: row.Device}}); row.Revoked {
+			if owner := w.authorOf(&core.Entry{Ref: core.Ref{Device: row.Device}}); row.Revoked {
 				owner.removed = true
 			}
 		}
@@ -280,8 +289,8 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		other := w.record(c.Duplicate)
 		other.partedFrom, other.mergedInto, other.phone = other.mergedInto, nil, ""
 		clear(w.sameBed)
-	case m.MoveRoom:
-		if c.To == m.RoomLive { // that says that they are two beds after all
+	case bookings.MoveRoom:
+		if c.To == core.RoomLive { // that says that they are two beds after all
 			delete(w.sameBed, c.Room)
 		}
 	case membermerge.KeepListing:
@@ -291,14 +300,14 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 }
 
 // noteLeaver marks all of a member's records, even if those are separated again.
-func (w *week) noteLeaver(member m.ID) {
+func (w *week) noteLeaver(member core.ID) {
 	for _, record := range where(w.people, func(r *colleague) bool { return w.person(r.id) == w.person(member) }) {
 		record.left = true
 	}
 }
 
-func (w *week) noteSafety(by *colleague, command m.Command, r m.Receipt) {
-	unsafe := func(booking m.ID, is bool) {
+func (w *week) noteSafety(by *colleague, command command.Command, r command.Receipt) {
+	unsafe := func(booking core.ID, is bool) {
 		if b := w.stay(booking); is && by.isStaff() && by != w.hostOf(b.room) {
 			w.hostOf(b.room).stopped = true
 			if guests := b.Facts.People; len(guests) == 1 {
@@ -320,35 +329,35 @@ func (w *week) noteSafety(by *colleague, command m.Command, r m.Receipt) {
 		wrong := sure(safety.Read(w.t.Context(), by.store, safety.IncidentByID, c.Incident))
 		for _, id := range wrong.Guests {
 			g := w.guest(id)
-			g.reported = where(g.reported, func(host m.ID) bool { return w.person(host) != w.person(wrong.Person) })
+			g.reported = where(g.reported, func(host core.ID) bool { return w.person(host) != w.person(wrong.Person) })
 		}
 		unsafe(c.Booking, !c.Booking.IsZero() && wrong.Kind == safety.KindSafety)
 	case safety.Answers:
-		unsafe(c.Booking, c.Safe == m.WishNo)
+		unsafe(c.Booking, c.Safe == core.WishNo)
 	case safety.ResumePlacements:
 		p := w.person(c.Subject)
 		p.stopped, p.stoppedOn, p.secrets, p.closedTo = false, 0, nil, nil
 		for _, g := range w.guests {
 			delete(g.keptFrom, p)
 		}
-		for _, b := range where(w.stays(), func(b weekStay) bool { return w.hostOf(b.room) == p && b.State == m.StateArrived }) {
+		for _, b := range where(w.stays(), func(b weekStay) bool { return w.hostOf(b.room) == p && b.State == core.StateArrived }) {
 			w.letGuestsSee(b) // the manual has the coordinator tell them
 		}
 	}
 }
 
-func commandName(c m.Command) string { return fmt.Sprintf("%T", c) }
+func commandName(c command.Command) string { return fmt.Sprintf("%T", c) }
 
 // describe writes a command for the diary, with names for its IDs.
-func (w *weekModel) describe(c m.Command) string {
+func (w *weekModel) describe(c command.Command) string {
 	text := fmt.Sprintf("%T%v", c, c)
-	for _, id := range valuesIn[m.ID](c) {
+	for _, id := range valuesIn[core.ID](c) {
 		text = strings.ReplaceAll(text, id.String(), "<"+w.nameOf(id)+">")
 	}
-	return fmt.Sprintf("%.220s", strings.ReplaceAll(text, m.ID{}.String(), "-"))
+	return fmt.Sprintf("%.220s", strings.ReplaceAll(text, core.ID{}.String(), "-"))
 }
 
-func (w *weekModel) nameOf(id m.ID) string {
+func (w *weekModel) nameOf(id core.ID) string {
 	short := id.String()[:4]
 	if g := w.guest(id); g != nil {
 		return g.personal.Given

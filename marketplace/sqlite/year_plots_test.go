@@ -3,16 +3,22 @@
 package sqlite_test
 
 import (
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // A plot is a few commands about the same people, which chance would seldom put in a row. Each history has one. A plot
 // checks nothing itself, and any of its commands may be refused.
 var weekPlots = []func(*week){(*week).reportHost, (*week).stopDriver, (*week).mergeBeds}
 
-func (w *week) attempt(by *colleague, command m.Command) (began m.ID) {
+func (w *week) attempt(by *colleague, command command.Command) (began core.ID) {
 	if r, _ := w.do(by, command); len(r.Began) > 0 {
 		began = r.Began[0]
 	}
@@ -25,36 +31,36 @@ func (w *week) newGuest() (*weekGuest, *colleague) {
 	return w.guest(w.must(w.leads[c.Facts.Org], c)), w.leads[c.Facts.Org]
 }
 
-func (w *week) book(g *weekGuest, r *m.Room) m.ID {
-	id := w.attempt(w.leads[g.Facts.Org], m.RequestBooking{Room: r.ID, Arrivals: []m.ID{g.ID}, Dates: w.nightsOf(g)})
-	w.attempt(w.leads[r.Facts.HostOrg], m.AcceptBooking{Booking: id})
+func (w *week) book(g *weekGuest, r *core.Room) core.ID {
+	id := w.attempt(w.leads[g.Facts.Org], bookings.RequestBooking{Room: r.ID, Arrivals: []core.ID{g.ID}, Dates: w.nightsOf(g)})
+	w.attempt(w.leads[r.Facts.HostOrg], bookings.AcceptBooking{Booking: id})
 	w.shareAll()
-	w.attempt(w.leads[g.Facts.Org], m.ConfirmBooking{Booking: id})
+	w.attempt(w.leads[g.Facts.Org], bookings.ConfirmBooking{Booking: id})
 	return id
 }
 
 func (w *week) delay(g *weekGuest) {
 	facts, personal := g.Facts, g.personal
 	facts.At, personal.Flight = w.landing(facts.At.Date()), w.unique("VS1%03d")
-	w.attempt(w.leads[facts.Org], m.ChangeArrival{Arrival: g.ID, Facts: facts, Personal: &personal})
+	w.attempt(w.leads[facts.Org], arrivals.ChangeArrival{Arrival: g.ID, Facts: facts, Personal: &personal})
 }
 
 func (w *week) reportHost() {
 	s := w.newScene()
-	room := s.roomThat(func(r *m.Room) bool { return hasComputer(w.hostOf(r)) && !w.hostOf(r).stopped })
+	room := s.roomThat(func(r *core.Room) bool { return hasComputer(w.hostOf(r)) && !w.hostOf(r).stopped })
 	if s.impossible {
 		return
 	}
 	g, lead := w.newGuest()
 	host, stay, longer := w.hostOf(room), w.book(g, room), w.nightsOf(g)
 	longer.To += 2
-	w.attempt(lead, m.ProposeChange{Booking: stay, Side: m.SideGuest, Dates: longer})
+	w.attempt(lead, bookings.ProposeChange{Booking: stay, Side: core.SideGuest, Dates: longer})
 	w.attempt(lead, safety.Report{Booking: stay, Kind: safety.KindSafety, Text: w.words()})
-	w.attempt(host, m.AnswerChange{Booking: stay, Agree: true})
+	w.attempt(host, bookings.AnswerChange{Booking: stay, Agree: true})
 	w.delay(g)
-	w.attempt(lead, m.CancelBooking{Booking: stay, Side: m.SideGuest})
-	w.attempt(w.coordinator, anyOf[m.Command](w,
-		m.ChangeRoles{Person: host.id, Org: g.Facts.Org, Roles: host.roles | m.RoleLead},
+	w.attempt(lead, bookings.CancelBooking{Booking: stay, Side: core.SideGuest})
+	w.attempt(w.coordinator, anyOf[command.Command](w,
+		members.ChangeRoles{Person: host.id, Org: g.Facts.Org, Roles: host.roles | core.RoleLead},
 		safety.ResumePlacements{Subject: host.id, Note: w.words()}))
 }
 
@@ -62,17 +68,17 @@ func (w *week) stopDriver() {
 	g, lead := w.newGuest()
 	driver := w.newScene().memberWho(func(c *colleague) bool { return isCurrent(c) && !c.stopped && c.org == w.node.org })
 	facts := w.offerOf(driver)
-	facts.Kind = m.OfferPickup
-	pickup := w.attempt(lead, m.AskVolunteer{Offer: w.attempt(w.leads[driver.org], m.MakeOffer{Facts: facts}), Arrival: g.ID})
-	w.attempt(w.leads[driver.org], m.AcceptPairing{Pairing: pickup})
+	facts.Kind = core.OfferPickup
+	pickup := w.attempt(lead, volunteers.AskVolunteer{Offer: w.attempt(w.leads[driver.org], volunteers.MakeOffer{Facts: facts}), Arrival: g.ID})
+	w.attempt(w.leads[driver.org], volunteers.AcceptPairing{Pairing: pickup})
 	w.attempt(lead, safety.StopPlacements{Subject: driver.id})
 	w.delay(g)
 }
 
 func (w *week) mergeBeds() {
 	s, duplicate := w.newScene(), w.duplicate()
-	other := s.roomThat(func(r *m.Room) bool { return w.hostOf(r) == duplicate })
-	keep := s.roomThat(func(r *m.Room) bool { return w.hostOf(r) != duplicate && w.hostOf(r).org == duplicate.org })
+	other := s.roomThat(func(r *core.Room) bool { return w.hostOf(r) == duplicate })
+	keep := s.roomThat(func(r *core.Room) bool { return w.hostOf(r) != duplicate && w.hostOf(r).org == duplicate.org })
 	if s.impossible {
 		return
 	}
@@ -84,7 +90,7 @@ func (w *week) mergeBeds() {
 	}
 	w.attempt(w.coordinator, membermerge.KeepListing{Keep: keep.ID, Other: other.ID})
 	w.shareAll()
-	w.attempt(w.coordinator, m.OpenDates{Room: keep.ID, Ranges: []m.Range{w.nightsOf(first)}})
+	w.attempt(w.coordinator, rooms.OpenDates{Room: keep.ID, Ranges: []core.Range{w.nightsOf(first)}})
 	second, _ := w.newGuest()
 	w.book(second, keep)
 }

@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/resident"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -29,9 +31,9 @@ func rentStartIn(words string) belief {
 
 // termsAsHeard is termsOf, except while a landing is late and the host knows that rent starts when her guest comes. She
 // may then have heard sums that count from a landing, including one that has since moved.
-func (w *week) termsAsHeard(b *m.Booking, heard belief) belief {
+func (w *week) termsAsHeard(b *core.Booking, heard belief) belief {
 	terms := w.termsOf(b)
-	landsLate := !slices.ContainsFunc(b.Guests(), func(id m.ID) bool { return w.guest(id).Facts.At.Date() <= b.Dates.From+1 })
+	landsLate := !slices.ContainsFunc(b.Guests(), func(id core.ID) bool { return w.guest(id).Facts.At.Date() <= b.Dates.From+1 })
 	if !b.ArrivedOn.IsZero() || !landsLate || w.beliefs[b.ID][rentStarts] != whenTheyCome {
 		return terms
 	}
@@ -51,14 +53,14 @@ func (w *week) termsAsHeard(b *m.Booking, heard belief) belief {
 func (w *week) checkPromised(b weekStay) {
 	host, heard := w.hostOf(b.room), w.beliefs[b.ID]
 	isSilenced := host == noHost || host.left || host.stopped
-	if isSilenced || b.State != m.StateConfirmed || heard[trustShare] == "" || w.truthOfStay(b)[trustShare] == "" {
+	if isSilenced || b.State != core.StateConfirmed || heard[trustShare] == "" || w.truthOfStay(b)[trustShare] == "" {
 		return
 	}
-	if slices.ContainsFunc(b.Guests(), func(id m.ID) bool { return !w.isToLand(w.guest(id)) }) { // a task asks when she came
+	if slices.ContainsFunc(b.Guests(), func(id core.ID) bool { return !w.isToLand(w.guest(id)) }) { // a task asks when she came
 		return
 	}
 	paid := *b.Booking
-	paid.ArrivedOn = sure(w.coordinator.store.KnownStays(ctx, []m.ID{b.ID}))[b.ID].FirstNight()
+	paid.ArrivedOn = sure(w.coordinator.store.KnownStays(ctx, []core.ID{b.ID}))[b.ID].FirstNight()
 	if share := w.sharesOf(&paid)[trustShare]; share != heard[trustShare] && heard[rentStarts] != whenTheyCome {
 		w.breaks("promised", "%s expects %s, but the exports would pay %s (%s)", host.name, heard[trustShare], share, w.nameOf(b.ID))
 	}
@@ -81,17 +83,17 @@ func (w *week) upsetFirstNights() {
 }
 
 // bookAndTell reports false if the host cannot be booked, for example without an approval.
-func (w *week) bookAndTell(lead *colleague, g *weekGuest, host *colleague, nights m.Range) (weekStay, bool) {
+func (w *week) bookAndTell(lead *colleague, g *weekGuest, host *colleague, nights core.Range) (weekStay, bool) {
 	listing := w.importedRoom(host.org, host.id)
 	w.must(lead, listing)
-	room := firstWhere(inOrder(w.rooms), func(r *m.Room) bool { return r.Facts.Import == listing.Facts.Import })
-	stay := w.attempt(lead, m.RequestBooking{Room: room.ID, Arrivals: []m.ID{g.ID}, Dates: nights})
-	w.attempt(lead, m.AcceptBooking{Booking: stay})
+	room := firstWhere(inOrder(w.rooms), func(r *core.Room) bool { return r.Facts.Import == listing.Facts.Import })
+	stay := w.attempt(lead, bookings.RequestBooking{Room: room.ID, Arrivals: []core.ID{g.ID}, Dates: nights})
+	w.attempt(lead, bookings.AcceptBooking{Booking: stay})
 	w.shareAll()
-	w.attempt(lead, m.ConfirmBooking{Booking: stay})
+	w.attempt(lead, bookings.ConfirmBooking{Booking: stay})
 	w.tellHosts()
 	b := w.stay(stay)
-	return b, b.Booking != nil && b.State == m.StateConfirmed
+	return b, b.Booking != nil && b.State == core.StateConfirmed
 }
 
 func (w *week) tellHosts() {
@@ -104,7 +106,7 @@ func (w *week) tellHosts() {
 // expectFirmRent is for a first night that must not have moved.
 func (w *week) expectFirmRent(b weekStay) {
 	w.tellHosts()
-	first := sure(w.coordinator.store.KnownStays(ctx, []m.ID{b.ID}))[b.ID].FirstNight()
+	first := sure(w.coordinator.store.KnownStays(ctx, []core.ID{b.ID}))[b.ID].FirstNight()
 	if first != b.Dates.From || w.beliefs[b.ID][rentStarts] == whenTheyCome {
 		w.breaks("promised", "the rent of %s starts on %s, and its host heard %q", w.nameOf(b.ID), first, w.beliefs[b.ID][rentStarts])
 	}
@@ -117,15 +119,15 @@ func (w *week) landLate(lead *colleague, g *weekGuest, host *colleague) {
 		return
 	}
 	later := g.Facts
-	later.At = w.landing(b.Dates.From + m.Date(2+w.IntN(6)))
-	w.must(lead, m.ChangeArrival{Arrival: g.ID, Facts: later, Personal: &g.personal})
+	later.At = w.landing(b.Dates.From + core.Date(2+w.IntN(6)))
+	w.must(lead, arrivals.ChangeArrival{Arrival: g.ID, Facts: later, Personal: &g.personal})
 	if w.chance(60) {
 		w.tellHosts()
 	}
-	w.must(lead, m.Arrange{Arrival: g.ID, Gap: m.GapAstray})
+	w.must(lead, arrivals.Arrange{Arrival: g.ID, Gap: core.GapAstray})
 	w.expectFirmRent(b)
 	if w.chance(50) {
-		w.must(lead, m.Unarrange{Arrival: g.ID, Gap: m.GapAstray})
+		w.must(lead, arrivals.Unarrange{Arrival: g.ID, Gap: core.GapAstray})
 		w.tellHosts()
 	}
 }
@@ -133,23 +135,23 @@ func (w *week) landLate(lead *colleague, g *weekGuest, host *colleague) {
 func (w *week) startWorkLater(lead *colleague, g *weekGuest, host *colleague) {
 	firstDay := g.Facts.At.Date()
 	w.must(lead, resident.Start{Arrival: g.ID, FirstDay: firstDay, InUK: true})
-	if b, booked := w.bookAndTell(lead, g, host, m.Range{From: firstDay - m.Date(1+w.IntN(3)), To: firstDay + 14}); booked {
-		w.must(lead, resident.Start{Arrival: g.ID, FirstDay: firstDay + m.Date(w.IntN(4))})
+	if b, booked := w.bookAndTell(lead, g, host, core.Range{From: firstDay - core.Date(1+w.IntN(3)), To: firstDay + 14}); booked {
+		w.must(lead, resident.Start{Arrival: g.ID, FirstDay: firstDay + core.Date(w.IntN(4))})
 		w.expectFirmRent(b)
 	}
 }
 
 func (w *week) dropHotel(lead *colleague, g *weekGuest, host *colleague) {
 	nights := w.nightsOf(g)
-	w.must(lead, m.Arrange{Arrival: g.ID, Gap: m.GapBed, Nights: m.Range{From: nights.From, To: nights.From + 3}})
-	b, booked := w.bookAndTell(lead, g, host, m.Range{From: nights.From + 3, To: nights.To})
+	w.must(lead, arrivals.Arrange{Arrival: g.ID, Gap: core.GapBed, Nights: core.Range{From: nights.From, To: nights.From + 3}})
+	b, booked := w.bookAndTell(lead, g, host, core.Range{From: nights.From + 3, To: nights.To})
 	if !booked {
 		return
 	}
-	w.must(lead, m.ProposeChange{Booking: b.ID, Side: m.SideGuest, Dates: nights})
+	w.must(lead, bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: nights})
 	w.tellHosts()
-	w.must(lead, m.AnswerChange{Booking: b.ID, Agree: true})
-	w.must(lead, m.Unarrange{Arrival: g.ID, Gap: m.GapBed})
+	w.must(lead, bookings.AnswerChange{Booking: b.ID, Agree: true})
+	w.must(lead, arrivals.Unarrange{Arrival: g.ID, Gap: core.GapBed})
 	w.tellHosts()
 	if !strings.Contains(w.beliefs[b.ID]["landings"], timeOfDay(g.Facts.At)) {
 		w.breaks("promised", "%s comes straight from a landing that %s has not heard", w.nameOf(g.ID), host.name)
@@ -162,10 +164,10 @@ func (w *week) extendAsAgreed(lead *colleague, g *weekGuest, host *colleague) {
 	if !booked {
 		return
 	}
-	w.must(lead, payment.Set{Booking: b.ID, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 14 + w.IntN(3)}})
+	w.must(lead, payment.Set{Booking: b.ID, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 14 + w.IntN(3)}})
 	w.tellHosts()
 	shares := w.sharesOf(b.Booking)
-	w.must(lead, m.CorrectBooking{Booking: b.ID, Dates: m.Range{To: b.Dates.To + 7}, Agreed: true})
+	w.must(lead, bookings.CorrectBooking{Booking: b.ID, Dates: core.Range{To: b.Dates.To + 7}, Agreed: true})
 	w.learn(b.ID, shares)
 	w.tellHosts()
 }

@@ -10,7 +10,11 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/thanks"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/safety"
@@ -22,11 +26,11 @@ import (
 
 // silentStay is a stay whose true nights only its host and the model know.
 type silentStay struct {
-	booking m.ID
+	booking core.ID
 	host    *colleague
 	guest   string
-	slept   m.Range
-	known   m.Date // the end of the last month for which the host got an email
+	slept   core.Range
+	known   core.Date // the end of the last month for which the host got an email
 }
 
 // rentQuarter is one trust's quarter, in which no lead phones a guest.
@@ -42,10 +46,10 @@ func (w *week) answerRentEmails() {
 	for _, host := range append(hosts, anyOf(w, hosts...)) {
 		l.lodge(host)
 	}
-	var months []m.Range
+	var months []core.Range
 	for range 4 { // the last list has only adjustments
-		first := w.today() - m.Date(w.today().Time().Day()) + 1
-		month := m.Range{From: first, To: m.DateOf(first.Time().AddDate(0, 1, 0))}
+		first := w.today() - core.Date(w.today().Time().Day()) + 1
+		month := core.Range{From: first, To: core.DateOf(first.Time().AddDate(0, 1, 0))}
 		w.clock.set(month.To + 1)
 		w.diary, months = append(w.diary, "It is "+w.today().Long()), append(months, month)
 		l.assumeArrivals()
@@ -58,10 +62,10 @@ func (w *week) answerRentEmails() {
 }
 
 func (l *rentQuarter) newHost() *colleague {
-	l.must(l.coordinator, m.ImportPerson{Name: "Host " + string(rune('A'+len(l.people)%26)) + "son", Org: l.lead.org, Roles: m.RoleHost})
+	l.must(l.coordinator, imports.ImportPerson{Name: "Host " + string(rune('A'+len(l.people)%26)) + "son", Org: l.lead.org, Roles: core.RoleHost})
 	host := l.people[len(l.people)-1]
-	l.must(l.lead, m.SetContact{Person: host.id, Phone: new(l.phone()), Email: new(addressOf(host))})
-	l.must(l.lead, safety.Approve{People: []m.ID{host.id}, Checks: safety.AllChecks})
+	l.must(l.lead, amend.SetContact{Person: host.id, Phone: new(l.phone()), Email: new(addressOf(host))})
+	l.must(l.lead, safety.Approve{People: []core.ID{host.id}, Checks: safety.AllChecks})
 	return host
 }
 
@@ -73,18 +77,20 @@ func (l *rentQuarter) lodge(host *colleague) {
 	arrival.Facts.Org, arrival.Facts.At, arrival.Facts.Nights, arrival.Facts.Needs = l.lead.org, l.landing(l.today()), 56, 0
 	g, listing := l.guest(l.must(l.lead, arrival)), l.importedRoom(l.lead.org, host.id)
 	l.must(l.lead, listing)
-	booking := l.book(g, firstWhere(inOrder(l.rooms), func(r *m.Room) bool { return r.Facts.Import == listing.Facts.Import }))
+	booking := l.book(g, firstWhere(inOrder(l.rooms), func(r *core.Room) bool { return r.Facts.Import == listing.Facts.Import }))
 	if l.shareAll(); booking.IsZero() || !isFirm(l.stay(booking)) {
 		return
 	}
 	slept := l.stay(booking).Dates
-	slept.To = anyOf(l.week, slept.To, slept.From, slept.From+m.Date(1+l.IntN(50)))
+	slept.To = anyOf(l.week, slept.To, slept.From, slept.From+core.Date(1+l.IntN(50)))
 	l.all = append(l.all, &silentStay{booking: booking, host: host, guest: g.personal.Given + " " + g.personal.Family, slept: slept})
 }
 
 // upsetOne has the lead learn something that a host must not hear from a rent email.
 func (l *rentQuarter) upsetOne() {
-	staying := where(l.all, func(s *silentStay) bool { return l.stay(s.booking).State == m.StateArrived && s.slept.To > l.today() })
+	staying := where(l.all, func(s *silentStay) bool {
+		return l.stay(s.booking).State == core.StateArrived && s.slept.To > l.today()
+	})
 	if len(staying) == 0 {
 		return
 	}
@@ -92,35 +98,35 @@ func (l *rentQuarter) upsetOne() {
 	guest := l.stay(s.booking).Guests()[0]
 	anyOf(l.week,
 		func() { l.must(l.lead, safety.StopPlacements{Subject: s.host.id}) },
-		func() { l.must(l.lead, m.MarkLeft{Booking: s.booking, On: max(s.slept.From+1, l.today()-3)}) },
+		func() { l.must(l.lead, bookings.MarkLeft{Booking: s.booking, On: max(s.slept.From+1, l.today()-3)}) },
 		func() {
-			l.attempt(l.lead, m.MoveBooking{Booking: s.booking, To: l.offerNewRoom(l.lead, guest, s.booking), Finish: true})
+			l.attempt(l.lead, bookings.MoveBooking{Booking: s.booking, To: l.offerNewRoom(l.lead, guest, s.booking), Finish: true})
 		},
 	)()
 	l.shareAll()
 	s.slept.To = cmp.Or(l.stay(s.booking).LeftOn, s.slept.To)
 }
 
-func (l *rentQuarter) read(month m.Range) *payment.Month {
+func (l *rentQuarter) read(month core.Range) *payment.Month {
 	l.shareAll()
 	return sure(payment.ReadMonth(l.t.Context(), l.lead.store, l.lead.org, month.From, l.today()))
 }
 
 func (l *rentQuarter) assumeArrivals() {
 	for _, s := range l.all {
-		if b := l.stay(s.booking); b.State == m.StateConfirmed {
-			l.must(l.lead, m.MarkArrived{Booking: b.ID, On: b.Dates.From, AsPlanned: true})
+		if b := l.stay(s.booking); b.State == core.StateConfirmed {
+			l.must(l.lead, bookings.MarkArrived{Booking: b.ID, On: b.Dates.From, AsPlanned: true})
 		}
 	}
 }
 
-func (l *rentQuarter) export(month m.Range) {
+func (l *rentQuarter) export(month core.Range) {
 	sure(l.lead.store.Do(l.t.Context(), l.read(month).List))
 	l.lead.shared = -1
 }
 
 // sendRentEmails checks every email, including those about the stays of the busy days.
-func (l *rentQuarter) sendRentEmails(month m.Range) {
+func (l *rentQuarter) sendRentEmails(month core.Range) {
 	var inbox reply.Mail
 	for _, e := range sure(thanks.Rent(l.t.Context(), l.lead.store, l.read(month))) {
 		host := l.person(e.ID)
@@ -146,7 +152,7 @@ func (l *rentQuarter) sendRentEmails(month m.Range) {
 }
 
 // answer compares only the words of an email with what the host knows.
-func (l *rentQuarter) answer(host *colleague, email string, month m.Range) string {
+func (l *rentQuarter) answer(host *colleague, email string, month core.Range) string {
 	var news []string
 	for _, s := range where(l.all, func(s *silentStay) bool { return s.host == host }) {
 		s.known = month.To
@@ -167,7 +173,7 @@ var newsInReply = regexp.MustCompile(`(Guest\d+ Invented) (?:never came|left on 
 
 // actOnReplies reads only Home. The lead then tells the hosts, unless she is too busy.
 func (l *rentQuarter) actOnReplies() {
-	for _, task := range where(l.tasks(l.lead), func(t m.Task) bool { return t.Kind == today.TaskHostEmail }) {
+	for _, task := range where(l.tasks(l.lead), func(t command.Task) bool { return t.Kind == today.TaskHostEmail }) {
 		news := newsInReply.FindAllStringSubmatch(task.Detail, -1)
 		if news == nil {
 			l.breaks("rent email", "thanks are a task: %s", task.Detail)
@@ -175,10 +181,10 @@ func (l *rentQuarter) actOnReplies() {
 		for _, said := range news {
 			booking := firstWhere(l.all, func(s *silentStay) bool { return s.guest == said[1] }).booking
 			if said[2] == "" {
-				l.must(l.lead, m.CorrectBooking{Booking: booking, Mistake: true})
+				l.must(l.lead, bookings.CorrectBooking{Booking: booking, Mistake: true})
 				l.saved["a silent no-show"]++
 			} else {
-				l.must(l.lead, m.MarkLeft{Booking: booking, On: sure(m.ParseDate(said[2]))})
+				l.must(l.lead, bookings.MarkLeft{Booking: booking, On: sure(core.ParseDate(said[2]))})
 				l.saved["a silent early leaver"]++
 			}
 		}
@@ -190,18 +196,18 @@ func (l *rentQuarter) actOnReplies() {
 }
 
 // checkLists adds up what the lists have for each stay, up to its host's last email.
-func (l *rentQuarter) checkLists(months []m.Range) {
-	var rows []m.RentRow
+func (l *rentQuarter) checkLists(months []core.Range) {
+	var rows []core.RentRow
 	for _, month := range months {
 		rows = slices.Concat(rows, sure(l.read(month).Copy()).List.Rows)
 	}
 	for _, s := range l.all {
-		var listed m.Pence
-		for _, r := range where(rows, func(r m.RentRow) bool { return r.Booking == s.booking && r.From < s.known }) {
+		var listed core.Pence
+		for _, r := range where(rows, func(r core.RentRow) bool { return r.Booking == s.booking && r.From < s.known }) {
 			listed += r.Owed
 		}
-		nights := max(s.slept.Clip(m.Range{From: s.slept.From, To: s.known}).Nights(), 0)
-		if rent := l.stay(s.booking).Week * m.Pence(nights) / 7; listed < rent || listed > rent+1 {
+		nights := max(s.slept.Clip(core.Range{From: s.slept.From, To: s.known}).Nights(), 0)
+		if rent := l.stay(s.booking).Week * core.Pence(nights) / 7; listed < rent || listed > rent+1 {
 			l.breaks("rent email", "the lists come to %s instead of %s for %s", listed, rent, l.nameOf(s.booking))
 		}
 		l.saved["a night that a host checked"] += nights

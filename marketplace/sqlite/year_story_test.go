@@ -13,7 +13,8 @@ import (
 	bookingpage "settle.example/settle/app/ui/booking"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/ui/uitest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	packs "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
@@ -26,8 +27,8 @@ import (
 
 // story is what may be said about a stay, or about one guest's part of it.
 type story struct {
-	shares []string // that the trust pays
-	lands  m.Date   // nobody arrives before this. It is zero if the record says otherwise
+	shares []string  // that the trust pays
+	lands  core.Date // nobody arrives before this. It is zero if the record says otherwise
 }
 
 var (
@@ -39,21 +40,21 @@ var (
 )
 
 // firstLanding is zero if a guest is already in the UK, because she may move in before her first working day.
-func (w *week) firstLanding(guests ...m.ID) (day m.Date, kept bool) {
+func (w *week) firstLanding(guests ...core.ID) (day core.Date, kept bool) {
 	for _, id := range guests {
 		g := w.guest(id)
 		if g.Facts.Airport == "" {
 			return 0, false
 		}
 		if lands := g.Facts.At.Date(); day.IsZero() || lands <= day {
-			day, kept = lands, g.ArrangedFor(m.GapAstray) || kept && lands == day
+			day, kept = lands, g.ArrangedFor(core.GapAstray) || kept && lands == day
 		}
 	}
 	return day, kept
 }
 
 // firstPaidNight allows a day's grace. All landings here are in the evening.
-func (w *week) firstPaidNight(b *m.Booking) m.Date {
+func (w *week) firstPaidNight(b *core.Booking) core.Date {
 	if lands, kept := w.firstLanding(b.Guests()...); b.ArrivedOn.IsZero() && !kept && lands > b.Dates.From+1 && lands < b.Dates.To {
 		return lands
 	}
@@ -61,8 +62,8 @@ func (w *week) firstPaidNight(b *m.Booking) m.Date {
 }
 
 // storyOf is about the whole room, unless it is given one guest.
-func (w *week) storyOf(b weekStay, guest m.ID) story {
-	pay := sure(w.coordinator.store.WhoPays(ctx, b.ID)).Corrected(b.Booking, m.Range{From: w.firstPaidNight(b.Booking), To: b.Dates.To}, nil)
+func (w *week) storyOf(b weekStay, guest core.ID) story {
+	pay := sure(w.coordinator.store.WhoPays(ctx, b.ID)).Corrected(b.Booking, core.Range{From: w.firstPaidNight(b.Booking), To: b.Dates.To}, nil)
 	lands, kept := w.firstLanding(b.Guests()...)
 	recordWins := !b.ArrivedOn.IsZero() && (b.ArrivedOn != b.Dates.From || !kept && lands > b.Dates.From+1)
 	if !guest.IsZero() {
@@ -98,7 +99,7 @@ func (w *week) expectStory(b weekStay, source, words string, right story) (share
 	return shares
 }
 
-func (w *week) dayNamed(words string) m.Date {
+func (w *week) dayNamed(words string) core.Date {
 	switch strings.ToLower(words) {
 	case "today", "tonight":
 		return w.today()
@@ -116,29 +117,29 @@ func (w *week) dayNamed(words string) m.Date {
 
 // isPlainStay leaves out one with a proposal, a departure or a host who hears no new plans.
 func (w *week) isPlainStay(b weekStay) bool {
-	isChanging := slices.ContainsFunc(b.Changes, func(c m.BookingChange) bool { return c.State == m.ChangeOpen || c.State == m.ChangeAgreed })
-	isWithItsTrust := !slices.ContainsFunc(b.Guests(), func(id m.ID) bool {
+	isChanging := slices.ContainsFunc(b.Changes, func(c core.BookingChange) bool { return c.State == core.ChangeOpen || c.State == core.ChangeAgreed })
+	isWithItsTrust := !slices.ContainsFunc(b.Guests(), func(id core.ID) bool {
 		return !isExpected(w.guest(id)) || w.guest(id).Facts.Org != b.Facts.GuestOrg || len(w.guest(id).keptFrom) > 0
 	})
 	return isFirm(b) && w.isUsable(b) && b.LeftOn.IsZero() && len(b.GuestsLeft) == 0 && !isChanging && isWithItsTrust
 }
 
 // checkStories reads everything about each stay, and returns the trust's share that its page gives.
-func (w *week) checkStories() map[m.ID]string {
+func (w *week) checkStories() map[core.ID]string {
 	w.shareAll()
-	onPage := map[m.ID]string{}
-	tasks, drafts := map[*colleague][]m.Task{}, map[*colleague][]notice.Draft{}
+	onPage := map[core.ID]string{}
+	tasks, drafts := map[*colleague][]command.Task{}, map[*colleague][]notice.Draft{}
 	for _, b := range where(w.stays(), w.isPlainStay) {
-		lead, host, whole := w.leads[b.Facts.GuestOrg], w.hostOf(b.room), w.storyOf(b, m.ID{})
+		lead, host, whole := w.leads[b.Facts.GuestOrg], w.hostOf(b.room), w.storyOf(b, core.ID{})
 		for _, reader := range where([]*colleague{lead, host}, hasComputer) {
 			if reader == host && b.room.Facts.Host != host.id { // a lead manages it for her
 				continue
 			}
 			if tasks[reader] == nil {
 				home := sure(reader.store.Agenda(ctx, today.Query{Summary: true, Every: true, Limit: 500}))
-				tasks[reader], drafts[reader] = valuesIn[m.Task]([]any{home.Tasks, home.Coming}), notice.Drafts(w.notices(reader), w.now())
+				tasks[reader], drafts[reader] = valuesIn[command.Task]([]any{home.Tasks, home.Coming}), notice.Drafts(w.notices(reader), w.now())
 			}
-			for _, task := range where(tasks[reader], func(t m.Task) bool { return t.About == b.ID }) {
+			for _, task := range where(tasks[reader], func(t command.Task) bool { return t.About == b.ID }) {
 				w.expectStory(b, "a task", task.Title+"\n"+task.Detail, whole)
 			}
 			for _, draft := range drafts[reader] {

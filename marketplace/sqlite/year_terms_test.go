@@ -8,8 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // The listener remembers each guest's landing and each payer's share. These draws change them without anyone meaning to.
@@ -45,13 +49,13 @@ func landingsIn(words string) belief {
 }
 
 // sharesOf trusts the arithmetic, which other promises check.
-func (w *week) sharesOf(b *m.Booking) belief {
+func (w *week) sharesOf(b *core.Booking) belief {
 	pay := sure(w.coordinator.store.WhoPays(w.t.Context(), b.ID))
 	trust, guest := pay.Corrected(b, nightsToPay(b), nil).Parts()
 	return belief{trustShare: payment.Pounds(trust.Rent), guestShare: payment.Pounds(guest.Rent)}
 }
 
-func nightsToPay(b *m.Booking) m.Range {
+func nightsToPay(b *core.Booking) core.Range {
 	nights := b.Dates
 	if !b.ArrivedOn.IsZero() {
 		nights.From = b.ArrivedOn
@@ -62,7 +66,7 @@ func nightsToPay(b *m.Booking) m.Range {
 // checkLandings expects a host who has heard of any landing to have heard of each.
 func (w *week) checkLandings(b weekStay) {
 	host, heard := w.hostOf(b.room), w.beliefs[b.ID]["landings"]
-	if heard == "" || host == noHost || host.left || host.stopped || b.State != m.StateConfirmed || w.truthOfStay(b)["plan"] != planOn {
+	if heard == "" || host == noHost || host.left || host.stopped || b.State != core.StateConfirmed || w.truthOfStay(b)["plan"] != planOn {
 		return
 	}
 	for _, id := range b.Guests() {
@@ -100,14 +104,14 @@ func (w *week) aStayThat(suits func(weekStay) bool) (weekStay, *colleague, bool)
 }
 
 func (w *week) arriveLate() {
-	if b, lead, found := w.aStayThat(func(b weekStay) bool { return b.State == m.StateConfirmed && b.Dates.From < w.today() }); found {
-		w.attempt(lead, m.MarkArrived{Booking: b.ID, On: w.today()})
+	if b, lead, found := w.aStayThat(func(b weekStay) bool { return b.State == core.StateConfirmed && b.Dates.From < w.today() }); found {
+		w.attempt(lead, bookings.MarkArrived{Booking: b.ID, On: w.today()})
 	}
 }
 
 func (w *week) fundSomeNights() {
 	if b, lead, found := w.aStayThat(isFirm); found {
-		w.attempt(lead, payment.Set{Booking: b.ID, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 2 + w.IntN(12)}})
+		w.attempt(lead, payment.Set{Booking: b.ID, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 2 + w.IntN(12)}})
 	}
 }
 
@@ -120,11 +124,11 @@ func (w *week) bookSharers() {
 	c.Personal, c.Facts.At = w.newScene().newPersonal(), w.landing(w.today()+5)
 	second, listing := w.guest(w.must(lead, c)), w.importedRoom(host.org, host.id)
 	w.must(w.leads[host.org], listing)
-	room := firstWhere(inOrder(w.rooms), func(r *m.Room) bool { return r.Facts.Import == listing.Facts.Import })
-	stay := w.attempt(lead, m.RequestBooking{Room: room.ID, Arrivals: []m.ID{first.ID, second.ID}, Dates: w.nightsOf(first)})
-	w.attempt(w.leads[host.org], m.AcceptBooking{Booking: stay})
+	room := firstWhere(inOrder(w.rooms), func(r *core.Room) bool { return r.Facts.Import == listing.Facts.Import })
+	stay := w.attempt(lead, bookings.RequestBooking{Room: room.ID, Arrivals: []core.ID{first.ID, second.ID}, Dates: w.nightsOf(first)})
+	w.attempt(w.leads[host.org], bookings.AcceptBooking{Booking: stay})
 	w.shareAll()
-	w.attempt(lead, m.ConfirmBooking{Booking: stay})
+	w.attempt(lead, bookings.ConfirmBooking{Booking: stay})
 	w.tellEveryone()
 	for _, g := range where([]*weekGuest{first, second}, func(*weekGuest) bool { return w.chance(60) }) {
 		w.delay(g)
@@ -135,13 +139,13 @@ func (w *week) delayBuddysGuest() {
 	g, lead := w.newGuest()
 	buddy := anyOf(w, w.hosts...)
 	facts := w.offerOf(buddy)
-	facts.Kind = m.OfferBuddy
-	match := w.attempt(lead, m.AskVolunteer{Offer: w.attempt(w.leads[buddy.org], m.MakeOffer{Facts: facts}), Arrival: g.ID})
-	w.attempt(w.leads[buddy.org], m.AcceptPairing{Pairing: match})
+	facts.Kind = core.OfferBuddy
+	match := w.attempt(lead, volunteers.AskVolunteer{Offer: w.attempt(w.leads[buddy.org], volunteers.MakeOffer{Facts: facts}), Arrival: g.ID})
+	w.attempt(w.leads[buddy.org], volunteers.AcceptPairing{Pairing: match})
 	w.tellEveryone()
 	later := g.Facts
-	later.At = w.landing(later.At.Date() + m.Date(w.IntN(3))) // a new time on the same day is no news
-	w.attempt(lead, m.ChangeArrival{Arrival: g.ID, Facts: later, Personal: &g.personal})
+	later.At = w.landing(later.At.Date() + core.Date(w.IntN(3))) // a new time on the same day is no news
+	w.attempt(lead, arrivals.ChangeArrival{Arrival: g.ID, Facts: later, Personal: &g.personal})
 }
 
 // outrunCalendar gives a host other news while her agreed extension is waiting for a computer that is off.
@@ -152,13 +156,13 @@ func (w *week) outrunCalendar() {
 	if !found {
 		return
 	}
-	w.attempt(lead, m.ProposeChange{Booking: b.ID, Side: m.SideGuest, Dates: m.Range{From: b.Dates.From, To: b.Dates.To + 3}})
+	w.attempt(lead, bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: core.Range{From: b.Dates.From, To: b.Dates.To + 3}})
 	for _, step := range []struct {
 		by      *colleague
-		command m.Command
+		command command.Command
 	}{
-		{w.coordinator, m.AnswerChange{Booking: b.ID, Agree: true}},
-		{lead, payment.Set{Booking: b.ID, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 2 + w.IntN(12)}}},
+		{w.coordinator, bookings.AnswerChange{Booking: b.ID, Agree: true}},
+		{lead, payment.Set{Booking: b.ID, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 2 + w.IntN(12)}}},
 	} {
 		w.share(step.by)
 		_, _ = w.save(step.by, step.command) // either may be refused
@@ -176,16 +180,16 @@ func (w *week) phoneFromOldNews() {
 		return
 	}
 	other := w.leads[b.room.Facts.HostOrg]
-	w.attempt(lead, payment.Set{Booking: b.ID, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 1}})
+	w.attempt(lead, payment.Set{Booking: b.ID, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 1}})
 	w.share(other)
-	tasks := where(w.tasks(other), func(t m.Task) bool { return t.About == b.ID && t.Kind == "telephone" })
-	w.attempt(lead, payment.Set{Booking: b.ID, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 3}})
+	tasks := where(w.tasks(other), func(t command.Task) bool { return t.About == b.ID && t.Kind == "telephone" })
+	w.attempt(lead, payment.Set{Booking: b.ID, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 3}})
 	if w.chance(50) {
 		w.delay(w.guest(b.Guests()[0]))
 	}
 	w.makeCalls(lead)
 	for _, task := range tasks {
-		if i := slices.IndexFunc(task.Ways(), func(way m.Way) bool { _, isCall := way.Do.(m.RecordNotices); return isCall }); i >= 0 {
+		if i := slices.IndexFunc(task.Ways(), func(way command.Way) bool { _, isCall := way.Do.(bookings.RecordNotices); return isCall }); i >= 0 {
 			w.hear(b.ID, task.Detail)
 			_, _ = w.save(other, task.Ways()[i].Do) // the call was made, whether or not it can be recorded
 		}

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 )
 
 var (
@@ -36,7 +36,7 @@ func (s *seededStores) Found(now func() time.Time) markettest.Computer {
 	return s.stores.Found(now)
 }
 
-func (s *seededStores) Join(inviter markettest.Computer, who marketplace.InvitePerson) markettest.Computer {
+func (s *seededStores) Join(inviter markettest.Computer, who members.InvitePerson) markettest.Computer {
 	s.reseed()
 	return s.stores.Join(inviter, who)
 }

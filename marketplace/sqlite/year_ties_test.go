@@ -5,7 +5,7 @@ package sqlite_test
 import (
 	"slices"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/safety"
 )
@@ -13,7 +13,7 @@ import (
 // The first promise: no bed has two guests, and nobody is newly tied to someone who is stopped or lacks a required approval.
 
 func (w *week) isPromised(b weekStay) bool {
-	return isFirm(b) || b.State == m.StateAccepted && w.now() <= b.ConfirmBy
+	return isFirm(b) || b.State == core.StateAccepted && w.now() <= b.ConfirmBy
 }
 
 func (w *week) checkBeds() {
@@ -28,10 +28,10 @@ func (w *week) checkBeds() {
 }
 
 // checkNewTies compares the stays and matches with what they were before some entries.
-func (w *week) checkNewTies(stays []weekStay, matches []weekMatch, fresh []*m.Entry) {
-	judge := func(happened bool, what string, id m.ID, with *colleague, needsApproval bool) {
+func (w *week) checkNewTies(stays []weekStay, matches []weekMatch, fresh []*core.Entry) {
+	judge := func(happened bool, what string, id core.ID, with *colleague, needsApproval bool) {
 		// A lead's own computer is not told of her stop. checkAgreement expects the other leads to see what she does.
-		unaware := with.isStaff() && slices.ContainsFunc(fresh, func(e *m.Entry) bool { return w.authorOf(e) == with })
+		unaware := with.isStaff() && slices.ContainsFunc(fresh, func(e *core.Entry) bool { return w.authorOf(e) == with })
 		if happened && with.stopped && !unaware {
 			w.breaks("no new tie", "%s: %s, although %s is stopped", what, w.nameOf(id), with.name)
 		}
@@ -42,14 +42,14 @@ func (w *week) checkNewTies(stays []weekStay, matches []weekMatch, fresh []*m.En
 	for _, b := range w.stays() {
 		was, host := firstWhere(stays, func(x weekStay) bool { return x.ID == b.ID }), w.hostOf(b.room)
 		if was.Booking == nil {
-			was.Booking = &m.Booking{}
+			was.Booking = &core.Booking{}
 		}
 		movedIn := !isFirm(was) && b.Dates.To == w.guest(b.Facts.People[0]).listed.To
 		if b.Dates.To <= w.today() || movedIn { // it records what has already happened
 			continue
 		}
-		judge(was.State == m.StateDraft && b.State != m.StateDraft && b.State.Open(), "requested", b.ID, host, false)
-		judge(isFirm(b) && was.State < m.StateConfirmed, "confirmed", b.ID, host, !b.room.Facts.OfOrganisation())
+		judge(was.State == core.StateDraft && b.State != core.StateDraft && b.State.Open(), "requested", b.ID, host, false)
+		judge(isFirm(b) && was.State < core.StateConfirmed, "confirmed", b.ID, host, !b.room.Facts.OfOrganisation())
 		judge(isFirm(b) && isFirm(was) && len(b.Guests()) > len(was.Guests()), "guest added", b.ID, host, false)
 	}
 	for _, p := range w.matches() {
@@ -58,15 +58,15 @@ func (w *week) checkNewTies(stays []weekStay, matches []weekMatch, fresh []*m.En
 	}
 	for _, e := range fresh { // these are judged when they are agreed, since a keeper may apply them much later
 		switch f := e.Fact.(type) {
-		case *m.TeamNamed:
-			carried := slices.ContainsFunc(fresh, func(x *m.Entry) bool { return x.Kind == (m.ArrivalJoined{}).Kind() })
+		case *core.TeamNamed:
+			carried := slices.ContainsFunc(fresh, func(x *core.Entry) bool { return x.Kind == (core.ArrivalJoined{}).Kind() })
 			judge(!carried, "named", f.Arrival, w.person(f.Person), false)
-		case *m.StayUndone:
+		case *core.StayUndone:
 			was := firstWhere(stays, func(b weekStay) bool { return b.ID == f.Booking })
 			judge(!isFirm(was) && was.Dates.To > w.today(), "reopened", was.ID, w.hostOf(was.room), false)
-		case *m.ChangeAnswered:
+		case *core.ChangeAnswered:
 			for _, was := range stays {
-				change := firstWhere(was.Changes, func(c m.BookingChange) bool { return c.ID == f.Change })
+				change := firstWhere(was.Changes, func(c core.BookingChange) bool { return c.ID == f.Change })
 				judge(f.Agree && change.Facts.Dates.To > was.Dates.To, "extended", was.ID, w.hostOf(was.room), false)
 			}
 		}
@@ -80,7 +80,7 @@ func (w *week) checkReported(lead *colleague) {
 		if x.Misfiled || x.ReporterOnly || len(x.Guests) == 0 {
 			continue
 		}
-		for _, kind := range []m.OfferKind{m.OfferBuddy, m.OfferPickup} {
+		for _, kind := range []core.OfferKind{core.OfferBuddy, core.OfferPickup} {
 			ranking, _ := match.Read(ctx, lead.store, match.Rank, match.Need{Arrival: x.Guests[0], Kind: kind}) // the guest may have gone
 			if slices.ContainsFunc(ranking.Candidates, func(c match.Candidate) bool { return c.Person == x.Person }) {
 				w.breaks("no new tie", "%s is suggested to %s, who reported them", x.About, w.nameOf(x.Guests[0]))

@@ -11,7 +11,9 @@ import (
 	"strings"
 	"time"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice"
 	packs "settle.example/settle/marketplace/pack"
 )
@@ -23,8 +25,8 @@ func (w *week) payerOf(b weekStay) string {
 	if w.usedUp[b.ID] {
 		return ""
 	}
-	if payer := w.payers[b.ID]; payer != m.PayerUnset && len(b.Facts.People) == 1 {
-		return map[m.Payer]string{m.PayerTrust: "trust", m.PayerGuest: "guest"}[payer]
+	if payer := w.payers[b.ID]; payer != core.PayerUnset && len(b.Facts.People) == 1 {
+		return map[core.Payer]string{core.PayerTrust: "trust", core.PayerGuest: "guest"}[payer]
 	}
 	switch least, most := w.trustOwes(b, 1); {
 	case least > 0:
@@ -39,7 +41,7 @@ func (w *week) isToLand(g *weekGuest) bool { return isExpected(g) && g.Facts.At 
 
 func (w *week) pickups() []weekMatch {
 	return where(w.matches(), func(p weekMatch) bool {
-		return p.State == m.PairingAccepted && p.offer.Facts.Kind == m.OfferPickup && w.isToLand(w.guest(p.Facts.Arrival)) &&
+		return p.State == core.PairingAccepted && p.offer.Facts.Kind == core.OfferPickup && w.isToLand(w.guest(p.Facts.Arrival)) &&
 			w.canHelp(p)
 	})
 }
@@ -50,18 +52,18 @@ func (w *week) holdClock() (release func()) {
 }
 
 // sendEmails returns the text by recipient. Some of the emails bounce.
-func (w *week) sendEmails() map[m.ID]string {
-	texts := map[m.ID]string{}
+func (w *week) sendEmails() map[core.ID]string {
+	texts := map[core.ID]string{}
 	w.share(w.node)
 	for _, e := range sure(w.node.store.DueEmailsOverTLS(w.t.Context(), 0)) {
 		texts[e.Person] += e.Subject + e.Body
-		w.must(w.node, e.Record(m.NoticeMailed))
+		w.must(w.node, e.Record(core.NoticeMailed))
 		if !w.chance(w.bounces) {
 			w.readEmail(e.Body)
 			continue
 		}
 		w.diary = append(w.diary, "It bounces")
-		for _, given := range e.Record(m.NoticeMailed) {
+		for _, given := range e.Record(core.NoticeMailed) {
 			w.learn(given.Key.About, belief{"bounced": "yes"})
 		}
 		for _, org := range weekTrusts {
@@ -77,7 +79,7 @@ func (w *week) sendEmails() map[m.ID]string {
 
 func (w *week) notices(lead *colleague) []notice.Notice {
 	w.share(lead)
-	return sure(lead.store.Notices(w.t.Context(), m.ID{}))
+	return sure(lead.store.Notices(w.t.Context(), core.ID{}))
 }
 
 // sendDrafts leaves some of them unsent.
@@ -94,10 +96,10 @@ func (w *week) sendDrafts(lead *colleague) {
 func (w *week) makeCalls(lead *colleague) (calls int) {
 	w.share(lead)
 	known := w.agreements() // reading the tasks can ask the next volunteer in turn
-	var made m.RecordNotices
+	var made bookings.RecordNotices
 	for _, task := range w.tasks(lead) {
 		for _, way := range task.Ways() {
-			told, isCall := way.Do.(m.RecordNotices)
+			told, isCall := way.Do.(bookings.RecordNotices)
 			if made = append(made, told...); isCall && task.Kind == notice.TaskTelephone {
 				w.hear(task.About, task.Detail)
 				if slices.Contains(known, task.About) {
@@ -142,7 +144,7 @@ func (w *week) checkTold() {
 	}
 }
 
-func (w *week) compare(id m.ID, heard, truth belief) {
+func (w *week) compare(id core.ID, heard, truth belief) {
 	who := w.helperOf(id)
 	if who == noHost || who.left || who.stopped && truth["plan"] != planOff { // someone who is stopped hears no new plans
 		return
@@ -163,19 +165,19 @@ func (w *week) hasNewEmails() bool {
 }
 
 // isOnCard reports whether a guest's card on Home has a detail that is looked up on the day. Anything else must be news.
-func (w *week) isOnCard(who *colleague, id m.ID, topic, value string) bool {
+func (w *week) isOnCard(who *colleague, id core.ID, topic, value string) bool {
 	if !hasComputer(who) || topic != "landing" && topic != "flight" && topic != "number" {
 		return false
 	}
 	plan, err := who.store.Plan(w.t.Context(), id)
-	return err == nil && strings.Contains(fmt.Sprintln(textIn(plan), valuesIn[m.Instant](plan)), value)
+	return err == nil && strings.Contains(fmt.Sprintln(textIn(plan), valuesIn[core.Instant](plan)), value)
 }
 
 func (w *week) truthOfStay(b weekStay) belief {
 	// A host who was asked again after an expiry or a mistake, or has given the nights to someone else, has moved on.
-	expired := b.StateAt(w.now()) == m.StateExpired
-	movedOn := slices.ContainsFunc(b.room.Bookings, func(x *m.Booking) bool {
-		undecided := w.hostOf(b.room).stopped && x.StateAt(w.now()) == m.StateRequested // he hears once a lead withdraws it
+	expired := b.StateAt(w.now()) == core.StateExpired
+	movedOn := slices.ContainsFunc(b.room.Bookings, func(x *core.Booking) bool {
+		undecided := w.hostOf(b.room).stopped && x.StateAt(w.now()) == core.StateRequested // he hears once a lead withdraws it
 		again := x.RequestedAt > b.RequestedAt && slices.Contains(b.Facts.People, x.Facts.People[0]) && (len(w.beliefs[x.ID]) > 0 || undecided)
 		gaveNights := b.AcceptedAt.IsZero() && isFirm(weekStay{Booking: x, room: b.room})
 		return x.Dates.Overlaps(b.Dates) && (expired && (again || gaveNights) || again && b.Corrected.ReinstatedAs == x.ID)
@@ -183,23 +185,23 @@ func (w *week) truthOfStay(b weekStay) belief {
 	switch state := b.StateAt(w.now()); {
 	case w.leftEarly(b):
 		return belief{"departure": b.LeftOn.Long()}
-	case b.Dates.To <= w.today(), state.In(m.StateDraft, m.StateRequested, m.StateConflict):
+	case b.Dates.To <= w.today(), state.In(core.StateDraft, core.StateRequested, core.StateConflict):
 		return nil
 	case w.isPromised(b) && b.LeftOn.IsZero():
 		return w.truthOfLiveStay(b)
-	case b.Reason == m.ReasonAddedByMistake && b.ConfirmedAt == b.RequestedAt: // an import made up her answer
+	case b.Reason == core.ReasonAddedByMistake && b.ConfirmedAt == b.RequestedAt: // an import made up her answer
 		return nil
-	case !b.ArrivedOn.IsZero(), movedOn, b.By == m.SideHost && !b.Clashed():
+	case !b.ArrivedOn.IsZero(), movedOn, b.By == core.SideHost && !b.Clashed():
 		return nil
 	}
 	return belief{"plan": planOff}
 }
 
 func (w *week) truthOfLiveStay(b weekStay) belief {
-	if !w.isUsable(b) || slices.ContainsFunc(b.Changes, func(c m.BookingChange) bool { return c.State == m.ChangeAgreed }) {
+	if !w.isUsable(b) || slices.ContainsFunc(b.Changes, func(c core.BookingChange) bool { return c.State == core.ChangeAgreed }) {
 		return nil // the lead has yet to decide, or the calendar to answer
 	}
-	if w.realStay(b.ID).neverCame && b.Dispute() != nil {
+	if w.realStay(b.ID).neverCame && bookings.BookingDispute(b.Booking) != nil {
 		return nil // the arrival was only assumed, and checkDifference expects a task
 	}
 	truth := belief{} // the answer to an open change will decide the terms
@@ -209,7 +211,7 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 	}
 	truth["plan"], truth["payer"] = planOn, w.payerOf(b)
 	g, host := w.guest(b.Guests()[0]), w.hostOf(b.room)
-	if w.isToLand(g) && b.State == m.StateConfirmed && !w.staysElsewhereFirst(g, b) && len(b.Facts.People) == 1 {
+	if w.isToLand(g) && b.State == core.StateConfirmed && !w.staysElsewhereFirst(g, b) && len(b.Facts.People) == 1 {
 		truth["landing"] = timeOfDay(g.Facts.At)
 	}
 	hasNumber := w.beliefs[b.ID]["number"] != "" && len(b.Facts.People) == 1 || hasComputer(host) && b.room.Facts.Host == host.id
@@ -221,20 +223,20 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 
 func (w *week) staysElsewhereFirst(g *weekGuest, b weekStay) bool {
 	isEarlier := func(x weekStay) bool {
-		lands := m.NightOf(g.Facts.At)
+		lands := guests.NightOf(g.Facts.At)
 		// The next host's notices must not show that another host is stopped or lacks approval, so that bed still counts for them.
 		isStopped := w.isPromised(x) && w.hostOf(x.room).stopped
-		counts := w.isUsable(x) || isStopped || x.State == m.StateConfirmed && w.isBarred(x.room)
+		counts := w.isUsable(x) || isStopped || x.State == core.StateConfirmed && w.isBarred(x.room)
 		isFirstBed := counts && x.Dates.From <= lands && lands < b.Dates.From // even if the bookings overlap
 		return isFirstBed || x.Dates.To <= b.Dates.From || !x.ArrivedOn.IsZero() && x.LeftOn.IsZero() && x.ArrivedOn < b.Dates.From
 	}
 	hasOwnHome := !g.Housing.From.IsZero() && g.Housing.From < b.Dates.From
 	return hasOwnHome || slices.ContainsFunc(w.staysOf(g), isEarlier) ||
-		slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To <= b.Dates.From })
+		slices.ContainsFunc(outsideBeds(g), func(bed core.Range) bool { return bed.To <= b.Dates.From })
 }
 
 func (w *week) truthOfMatch(p weekMatch) belief {
-	askedAgain := slices.ContainsFunc(p.offer.Pairings, func(x *m.Pairing) bool {
+	askedAgain := slices.ContainsFunc(p.offer.Pairings, func(x *core.Pairing) bool {
 		knows := w.beliefs[x.ID]["plan"] != "" || slices.Contains(w.helpRequests, x.ID)
 		return x.AskedAt > p.AskedAt && x.Facts.Arrival == p.Facts.Arrival && knows
 	})
@@ -245,13 +247,13 @@ func (w *week) truthOfMatch(p weekMatch) belief {
 			truth["number"] = g.personal.Phone
 		}
 		return truth
-	case state == m.PairingAccepted && p.offer.Facts.Kind == m.OfferBuddy && w.isToLand(g):
+	case state == core.PairingAccepted && p.offer.Facts.Kind == core.OfferBuddy && w.isToLand(g):
 		if !w.canHelp(p) {
 			return nil // like a driver, they are phoned once the lead has decided
 		}
 		return belief{"start": g.Facts.At.Date().Long()}
-	case askedAgain, !p.Facts.At.IsZero() && p.Facts.At < w.now(), p.TakenBackBy == m.SideHost:
-	case state == m.PairingWithdrawn, state == m.PairingExpired, state == m.PairingDeclined:
+	case askedAgain, !p.Facts.At.IsZero() && p.Facts.At < w.now(), p.TakenBackBy == core.SideHost:
+	case state == core.PairingWithdrawn, state == core.PairingExpired, state == core.PairingDeclined:
 		return belief{"plan": planOff}
 	}
 	return nil
@@ -271,7 +273,7 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 	if strings.Contains(text, misspelt) {
 		w.breaks("told", "a new pack for %s has a name that was corrected", w.nameOf(g.ID))
 	}
-	step := p.Journey.Step(m.StepPack)
+	step := p.Journey.Step(core.StepPack)
 	var cameOn string // she knows which day she came, however often that record changes
 	for _, b := range w.staysOf(g) {
 		if !b.ArrivedOn.IsZero() && b.ArrivedOn != b.Dates.From {
@@ -323,8 +325,8 @@ func (w *week) numbersFor(g *weekGuest, p *packs.Pack, stays []weekStay) (all []
 	}
 	for _, pickup := range w.pickups() {
 		others := slices.ContainsFunc(w.matches(), func(x weekMatch) bool {
-			agreed := x.State == m.PairingAccepted || x.State == m.PairingDone
-			return x != pickup && x.Facts.Arrival == g.ID && agreed && x.offer.Facts.Kind == m.OfferPickup
+			agreed := x.State == core.PairingAccepted || x.State == core.PairingDone
+			return x != pickup && x.Facts.Arrival == g.ID && agreed && x.offer.Facts.Kind == core.OfferPickup
 		})
 		meetsHer := pickup.Facts.Arrival == g.ID && pickup.Facts.At == g.Facts.At && p.Arrival.PickupGap.Kind == 0
 		if given, agreed := w.numbers[pickup.ID]; agreed && meetsHer && !others {

@@ -8,7 +8,10 @@ import (
 
 	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/rentpaid"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -17,33 +20,33 @@ import (
 
 // sleep puts each guest who has landed into their confirmed room for tonight, without telling Settle.
 func (w *week) sleep() {
-	tonight := m.Range{From: w.today(), To: w.today() + 1}
+	tonight := core.Range{From: w.today(), To: w.today() + 1}
 	for _, b := range w.stays() {
 		g, s := w.guest(b.Guests()[0]), w.realStay(b.ID)
 		hasAnother := slices.ContainsFunc(w.staysOf(g), func(other weekStay) bool {
 			return other.ID != b.ID && (isFirm(other) || !other.ArrivedOn.IsZero()) && other.Dates.Overlaps(tonight)
 		})
-		if b.State == m.StateConfirmed && b.Dates.Overlaps(tonight) && g.Facts.At.Date() <= w.today() && !s.neverCame && !hasAnother {
+		if b.State == core.StateConfirmed && b.Dates.Overlaps(tonight) && g.Facts.At.Date() <= w.today() && !s.neverCame && !hasAnother {
 			s.unrecorded = append(s.unrecorded, w.today())
 		}
 	}
 }
 
 // noteDenial believes anyone who says that a guest was not there. Cancelling a booking does not say that.
-func (w *week) noteDenial(command m.Command) {
+func (w *week) noteDenial(command command.Command) {
 	switch c := command.(type) {
-	case m.MarkNoShow:
+	case bookings.MarkNoShow:
 		w.realStay(c.Booking).unrecorded = nil
 	case movedin.Never:
 		w.realStay(c.Booking).unrecorded = nil
-	case m.NoteStay: // she slept somewhere else
+	case bookings.NoteStay: // she slept somewhere else
 		for _, guest := range c.Arrivals {
 			for _, b := range w.staysOf(w.guest(guest)) {
 				s := w.realStay(b.ID)
-				s.unrecorded = where(s.unrecorded, func(night m.Date) bool { return night < c.Nights.From || night >= c.Nights.To })
+				s.unrecorded = where(s.unrecorded, func(night core.Date) bool { return night < c.Nights.From || night >= c.Nights.To })
 			}
 		}
-	case m.CorrectBooking:
+	case bookings.CorrectBooking:
 		if c.Mistake || c.Reinstate { // the new booking has the nights
 			w.realStay(c.Booking).unrecorded = nil
 		}
@@ -51,9 +54,9 @@ func (w *week) noteDenial(command m.Command) {
 }
 
 // neglects reports whether a command is one that a lead who records nothing never gets round to.
-func (w *week) neglects(by *colleague, command m.Command) bool {
+func (w *week) neglects(by *colleague, command command.Command) bool {
 	switch command.(type) {
-	case m.MarkArrived, m.MarkLeft, m.MarkNoShow, movedin.Never:
+	case bookings.MarkArrived, bookings.MarkLeft, bookings.MarkNoShow, movedin.Never:
 		return by == w.recordsNothing
 	}
 	return false
@@ -62,13 +65,13 @@ func (w *week) neglects(by *colleague, command m.Command) bool {
 func (w *week) checkUnrecorded(desk *leadDesk) {
 	for _, b := range w.stays() {
 		landed := w.guest(b.Guests()[0]).Facts.At.Date() // a flight can turn out to have been later
-		nights := where(w.realStay(b.ID).unrecorded, func(night m.Date) bool { return night >= landed && !w.countsOnAnother(b, night) })
+		nights := where(w.realStay(b.ID).unrecorded, func(night core.Date) bool { return night >= landed && !w.countsOnAnother(b, night) })
 		if b.Facts.GuestOrg != desk.lead.org || !b.ArrivedOn.IsZero() || len(nights) == 0 {
 			continue
 		}
 		asked := slices.Concat(w.askedAtExport(desk, b, nights[0]), w.askedOnHome(desk, b.ID))
 		for _, night := range nights {
-			if !slices.ContainsFunc(asked, func(r m.Range) bool { return r.From <= night && night < r.To }) {
+			if !slices.ContainsFunc(asked, func(r core.Range) bool { return r.From <= night && night < r.To }) {
 				w.breaks("unrecorded", "nobody will be asked about the night of %s for %s", night, w.nameOf(b.ID))
 			}
 			w.saved["a night that nobody recorded"]++
@@ -77,14 +80,14 @@ func (w *week) checkUnrecorded(desk *leadDesk) {
 }
 
 // countsOnAnother reports whether the guest's night in that room is recorded on another booking, such as one that was put back.
-func (w *week) countsOnAnother(b weekStay, night m.Date) bool {
+func (w *week) countsOnAnother(b weekStay, night core.Date) bool {
 	return slices.ContainsFunc(w.staysOf(w.guest(b.Guests()[0])), func(x weekStay) bool {
-		return x.room.ID == b.room.ID && x.State == m.StateArrived && x.ArrivedOn <= night && night < x.Dates.To
+		return x.room.ID == b.room.ID && x.State == core.StateArrived && x.ArrivedOn <= night && night < x.Dates.To
 	})
 }
 
 // askedOnHome returns the nights that a task about rent offers to count.
-func (w *week) askedOnHome(desk *leadDesk, booking m.ID) (nights []m.Range) {
+func (w *week) askedOnHome(desk *leadDesk, booking core.ID) (nights []core.Range) {
 	for _, t := range desk.tasks {
 		if t.About != booking || !strings.Contains(t.Detail+t.Also, "£") {
 			continue
@@ -93,8 +96,8 @@ func (w *week) askedOnHome(desk *leadDesk, booking m.ID) (nights []m.Range) {
 			switch c := way.Do.(type) {
 			case movedin.Stayed:
 				nights = append(nights, c.Nights)
-			case m.MarkArrived:
-				nights = append(nights, m.Range{From: c.On, To: w.today()})
+			case bookings.MarkArrived:
+				nights = append(nights, core.Range{From: c.On, To: w.today()})
 			}
 		}
 	}
@@ -103,33 +106,33 @@ func (w *week) askedOnHome(desk *leadDesk, booking m.ID) (nights []m.Range) {
 
 // askedAtExport returns a stay's nights if exporting their month asks about it. If the trust sends none of its rent, the
 // task to record the arrival has to ask instead.
-func (w *week) askedAtExport(desk *leadDesk, b weekStay, night m.Date) []m.Range {
+func (w *week) askedAtExport(desk *leadDesk, b weekStay, night core.Date) []core.Range {
 	month := sure(payment.ReadMonth(ctx, desk.lead.store, desk.lead.org, night, w.today()))
 	asked := slices.ContainsFunc(month.Additions, func(a rentpaid.Addition) bool { return a.Booking == b.ID })
 	if !slices.ContainsFunc(month.Unchecked(), func(l payment.Line) bool { return l.Booking == b.ID }) {
-		asked = slices.ContainsFunc(desk.tasks, func(t m.Task) bool { return t.Kind == m.TaskMarkArrived && t.About == b.ID })
+		asked = slices.ContainsFunc(desk.tasks, func(t command.Task) bool { return t.Kind == command.TaskMarkArrived && t.About == b.ID })
 	}
 	if !asked {
 		return nil
 	}
-	return []m.Range{b.Dates}
+	return []core.Range{b.Dates}
 }
 
 // changeUnrecordedStays lets guests move in unrecorded, then changes their plans. Chance alone seldom does both in a week.
 func (w *week) changeUnrecordedStays() {
 	lead := w.leads[anyOf(w, weekTrusts...)]
 	w.recordsNothing = lead
-	var bookings []m.ID
+	var theBookings []core.ID
 	for range 3 {
 		arrival := w.newScene().recordArrival()
 		arrival.Facts.Org, arrival.Facts.At, arrival.Facts.Nights = lead.org, w.landing(w.today()), 14
-		booking := w.offerNewRoom(lead, w.must(lead, arrival), m.ID{})
-		w.attempt(lead, m.ConfirmBooking{Booking: booking})
-		bookings = append(bookings, booking)
+		booking := w.offerNewRoom(lead, w.must(lead, arrival), core.ID{})
+		w.attempt(lead, bookings.ConfirmBooking{Booking: booking})
+		theBookings = append(theBookings, booking)
 	}
 	w.passDay()
 	w.passDay()
-	for _, id := range bookings {
+	for _, id := range theBookings {
 		if !id.IsZero() {
 			w.changePlans(lead, w.stay(id))
 		}
@@ -137,7 +140,7 @@ func (w *week) changeUnrecordedStays() {
 	w.check()
 	w.recordsNothing = nil
 	for _, t := range w.tasks(lead) {
-		if t.Kind == "stay_records_differ" && slices.Contains(bookings, t.About) {
+		if t.Kind == "stay_records_differ" && slices.Contains(theBookings, t.About) {
 			w.must(lead, anyOf(w, t.Ways()...).Do)
 		}
 	}
@@ -145,16 +148,16 @@ func (w *week) changeUnrecordedStays() {
 }
 
 // offerNewRoom returns an accepted booking from tonight.
-func (w *week) offerNewRoom(lead *colleague, guest, instead m.ID) m.ID {
+func (w *week) offerNewRoom(lead *colleague, guest, instead core.ID) core.ID {
 	known := inOrder(w.rooms)
-	w.must(lead, w.importedRoom(lead.org, m.ID{}))
-	room := firstWhere(inOrder(w.rooms), func(r *m.Room) bool {
-		return !slices.ContainsFunc(known, func(old *m.Room) bool { return old.ID == r.ID })
+	w.must(lead, w.importedRoom(lead.org, core.ID{}))
+	room := firstWhere(inOrder(w.rooms), func(r *core.Room) bool {
+		return !slices.ContainsFunc(known, func(old *core.Room) bool { return old.ID == r.ID })
 	})
 	w.shareAll()
-	nights := m.Range{From: w.today(), To: w.nightsOf(w.guest(guest)).To}
-	booking := w.attempt(lead, m.RequestBooking{Room: room.ID, Arrivals: []m.ID{guest}, Dates: nights, Instead: instead})
-	w.attempt(lead, m.AcceptBooking{Booking: booking})
+	nights := core.Range{From: w.today(), To: w.nightsOf(w.guest(guest)).To}
+	booking := w.attempt(lead, bookings.RequestBooking{Room: room.ID, Arrivals: []core.ID{guest}, Dates: nights, Instead: instead})
+	w.attempt(lead, bookings.AcceptBooking{Booking: booking})
 	w.shareAll()
 	return booking
 }
@@ -162,18 +165,22 @@ func (w *week) offerNewRoom(lead *colleague, guest, instead m.ID) m.ID {
 func (w *week) changePlans(lead *colleague, b weekStay) {
 	guest := b.Guests()[0]
 	anyOf(w,
-		func() { w.attempt(lead, m.CancelBooking{Booking: b.ID, Side: anyOf(w, m.SideGuest, m.SideHost)}) },
-		func() { w.attempt(lead, m.CloseArrival{Arrival: guest, Open: &m.Agreed{Bookings: []m.ID{b.ID}}}) },
 		func() {
-			w.attempt(lead, m.MoveBooking{Booking: b.ID, To: w.offerNewRoom(lead, guest, b.ID), Finish: w.chance(50)})
+			w.attempt(lead, bookings.CancelBooking{Booking: b.ID, Side: anyOf(w, core.SideGuest, core.SideHost)})
 		},
 		func() {
-			w.attempt(lead, m.ProposeChange{Booking: b.ID, Dates: m.Range{From: w.today(), To: b.Dates.To + 7}})
-			w.attempt(lead, m.AnswerChange{Booking: b.ID, Agree: true})
+			w.attempt(lead, arrivals.CloseArrival{Arrival: guest, Open: &arrivals.Agreed{Bookings: []core.ID{b.ID}}})
 		},
 		func() {
-			w.attempt(w.coordinator, m.MoveRoom{Room: b.room.ID, To: m.RoomSuspended})
-			w.attempt(lead, m.ConfirmBooking{Booking: w.offerNewRoom(lead, guest, m.ID{})})
+			w.attempt(lead, bookings.MoveBooking{Booking: b.ID, To: w.offerNewRoom(lead, guest, b.ID), Finish: w.chance(50)})
+		},
+		func() {
+			w.attempt(lead, bookings.ProposeChange{Booking: b.ID, Dates: core.Range{From: w.today(), To: b.Dates.To + 7}})
+			w.attempt(lead, bookings.AnswerChange{Booking: b.ID, Agree: true})
+		},
+		func() {
+			w.attempt(w.coordinator, bookings.MoveRoom{Room: b.room.ID, To: core.RoomSuspended})
+			w.attempt(lead, bookings.ConfirmBooking{Booking: w.offerNewRoom(lead, guest, core.ID{})})
 		},
 	)()
 }

@@ -7,8 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // TestListener plays a fortnight in which plans keep failing, for people with and without Settle. Every other history has
@@ -42,12 +45,12 @@ func upsetDraws() []commandDraw {
 		_, name, _ := strings.Cut(d.name, ".")
 		return slices.Contains(usual, name)
 	})
-	answer := draw(func(s *scene) m.AnswerChange {
+	answer := draw(func(s *scene) bookings.AnswerChange {
 		b := s.stayThat(func(b weekStay) bool { _, isOpen := b.OpenChange(s.now()); return isOpen })
-		return m.AnswerChange{Booking: b.ID, Agree: s.chance(50), ForHost: s.chance(30)}
+		return bookings.AnswerChange{Booking: b.ID, Agree: s.chance(50), ForHost: s.chance(30)}
 	})
-	late := draw(func(s *scene) m.AcceptExpired {
-		return m.AcceptExpired{Request: s.stayThat(func(b weekStay) bool { return b.StateAt(s.now()) == m.StateExpired }).ID}
+	late := draw(func(s *scene) bookings.AcceptExpired {
+		return bookings.AcceptExpired{Request: s.stayThat(func(b weekStay) bool { return b.StateAt(s.now()) == core.StateExpired }).ID}
 	})
 	return append(draws, answer, answer, late, draw((*scene).proposeChange), draw((*scene).proposeChange))
 }
@@ -59,20 +62,20 @@ func (w *week) askSomeoneWithoutSettle() {
 	lead, host := w.leads[c.Facts.Org], anyOf(w, w.hosts[3:]...)
 	g, listing := w.guest(w.must(lead, c)), w.importedRoom(host.org, host.id)
 	w.must(w.leads[host.org], listing)
-	room := firstWhere(inOrder(w.rooms), func(r *m.Room) bool { return r.Facts.Import == listing.Facts.Import })
-	stay := w.attempt(lead, m.RequestBooking{Room: room.ID, Arrivals: []m.ID{g.ID}, Dates: w.nightsOf(g)})
+	room := firstWhere(inOrder(w.rooms), func(r *core.Room) bool { return r.Facts.Import == listing.Facts.Import })
+	stay := w.attempt(lead, bookings.RequestBooking{Room: room.ID, Arrivals: []core.ID{g.ID}, Dates: w.nightsOf(g)})
 	if w.chance(75) {
-		w.attempt(w.leads[host.org], m.AcceptBooking{Booking: stay})
+		w.attempt(w.leads[host.org], bookings.AcceptBooking{Booking: stay})
 		w.shareAll()
 	}
 	if w.chance(70) {
-		w.attempt(lead, m.ConfirmBooking{Booking: stay})
+		w.attempt(lead, bookings.ConfirmBooking{Booking: stay})
 	}
 	if w.chance(50) {
-		offer := w.attempt(w.leads[host.org], m.MakeOffer{Facts: w.offerOf(host)})
-		match := w.attempt(lead, m.AskVolunteer{Offer: offer, Arrival: g.ID})
+		offer := w.attempt(w.leads[host.org], volunteers.MakeOffer{Facts: w.offerOf(host)})
+		match := w.attempt(lead, volunteers.AskVolunteer{Offer: offer, Arrival: g.ID})
 		if w.chance(60) {
-			w.attempt(w.leads[host.org], m.AcceptPairing{Pairing: match})
+			w.attempt(w.leads[host.org], volunteers.AcceptPairing{Pairing: match})
 		}
 	}
 }
@@ -87,16 +90,16 @@ func (w *week) askAMember() {
 	c.Facts.Nights += 7
 	lead, host := w.leads[c.Facts.Org], anyOf(w, w.hosts[:3]...)
 	g := w.guest(w.must(lead, c))
-	room := w.must(host, w.listing(w.must(host, m.AddHome{LodgerLimit: 4, Address: w.address()})))
+	room := w.must(host, w.listing(w.must(host, rooms.AddHome{LodgerLimit: 4, Address: w.address()})))
 	nights := w.nightsOf(g)
-	stay := w.attempt(lead, m.RequestBooking{Room: room, Arrivals: []m.ID{g.ID}, Dates: nights})
-	w.attempt(host, m.AcceptBooking{Booking: stay})
+	stay := w.attempt(lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{g.ID}, Dates: nights})
+	w.attempt(host, bookings.AcceptBooking{Booking: stay})
 	w.shareAll()
 	if w.chance(80) {
-		w.attempt(lead, m.ConfirmBooking{Booking: stay})
+		w.attempt(lead, bookings.ConfirmBooking{Booking: stay})
 	}
 	if w.chance(50) {
-		w.attempt(host, m.ProposeChange{Booking: stay, Dates: m.Range{From: nights.From, To: nights.To - 1}})
+		w.attempt(host, bookings.ProposeChange{Booking: stay, Dates: core.Range{From: nights.From, To: nights.To - 1}})
 	}
 }
 

@@ -1,21 +1,22 @@
 package today
 
 import (
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
-	taskComputerAdded   marketplace.TaskKind = "computer_in_your_name"
-	taskRolesChanged    marketplace.TaskKind = "your_roles_changed"
-	taskSelfAppointed   marketplace.TaskKind = "self_appointed"
-	taskAccessGiven     marketplace.TaskKind = "access_given"
-	taskGuardianChanged marketplace.TaskKind = "guardian_changed"
-	taskTeamChosen      marketplace.TaskKind = "team_chosen"
-	taskContactChanged  marketplace.TaskKind = "contact_changed"
+	taskComputerAdded   core.TaskKind = "computer_in_your_name"
+	taskRolesChanged    core.TaskKind = "your_roles_changed"
+	taskSelfAppointed   core.TaskKind = "self_appointed"
+	taskAccessGiven     core.TaskKind = "access_given"
+	taskGuardianChanged core.TaskKind = "guardian_changed"
+	taskTeamChosen      core.TaskKind = "team_chosen"
+	taskContactChanged  core.TaskKind = "contact_changed"
 )
 
-var accessTasks = map[accesslog.Cause]marketplace.TaskKind{
+var accessTasks = map[accesslog.Cause]core.TaskKind{
 	accesslog.ComputerAdded: taskComputerAdded, accesslog.RolesChanged: taskRolesChanged, accesslog.SelfAppointed: taskSelfAppointed,
 	accesslog.AccessGiven: taskAccessGiven, accesslog.GuardianChanged: taskGuardianChanged, accesslog.TeamChosen: taskTeamChosen,
 	accesslog.ContactChanged: taskContactChanged,
@@ -25,6 +26,6 @@ var accessTasks = map[accesslog.Cause]marketplace.TaskKind{
 func (r *reader) findAccessTasks() {
 	for _, a := range r.rows.Access {
 		r.addWorded(task{kind: accessTasks[a.Cause], about: a.Read.ID()},
-			text{title: a.Title, detail: a.Detail, ways: []marketplace.Way{{Label: "Mark as read", Do: a.Read}}})
+			text{title: a.Title, detail: a.Detail, ways: []command.Way{{Label: "Mark as read", Do: a.Read}}})
 	}
 }

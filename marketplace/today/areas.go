@@ -2,14 +2,15 @@ package today
 
 import (
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 const (
-	taskAddAreas   marketplace.TaskKind = "add_areas"       // a coordinator: the cap lacks rental areas
-	taskCheckAreas marketplace.TaskKind = "check_areas"     // a coordinator: rooms are in unexpected areas
-	taskCheckArea  marketplace.TaskKind = "check_room_area" // a host: nobody else can change their room
+	taskAddAreas   core.TaskKind = "add_areas"       // a coordinator: the cap lacks rental areas
+	taskCheckAreas core.TaskKind = "check_areas"     // a coordinator: rooms are in unexpected areas
+	taskCheckArea  core.TaskKind = "check_room_area" // a host: nobody else can change their room
 )
 
 func (r *reader) findAreaTasks() {
@@ -24,7 +25,7 @@ func (r *reader) findAreaTasks() {
 	if shortfall := r.rows.CapShortfall; !shortfall.From.IsZero() {
 		title, detail, action := shortfall.Words()
 		r.addWorded(task{kind: taskAddAreas, urgent: shortfall.Lost && shortfall.From == r.today},
-			text{title: title, detail: detail, ways: []marketplace.Way{{Label: action, Do: shortfall}}})
+			text{title: title, detail: detail, ways: []command.Way{{Label: action, Do: shortfall}}})
 	}
 	rooms, overCap := 0, 0
 	for _, m := range r.rows.AreaMismatches {

@@ -4,23 +4,26 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const (
-	taskArrivalAsks marketplace.TaskKind = "arrival_asks"
-	taskArrivalSays marketplace.TaskKind = "arrival_says"
+	taskArrivalAsks core.TaskKind = "arrival_asks"
+	taskArrivalSays core.TaskKind = "arrival_says"
 )
 
 // goodNewsDays is how long a message that needs no action stays on the Home page.
 const goodNewsDays = 7
 
-var messageAdvice = map[marketplace.MessageTopic]string{
-	marketplace.MessageMove:   "Their host has not been told. Speak to the guest in private before you do anything else.",
-	marketplace.MessageFlight: "Settle does not change their flight for you. Check that their record has the new details.",
-	marketplace.MessageTalk:   "Phone them to find out how you can help.",
-	marketplace.MessageCall:   "Their phone number is on their page, if you have one.",
-	marketplace.MessageOther:  "Read the whole email in your mailbox.",
+var messageAdvice = map[arrivals.MessageTopic]string{
+	arrivals.MessageMove:   "Their host has not been told. Speak to the guest in private before you do anything else.",
+	arrivals.MessageFlight: "Settle does not change their flight for you. Check that their record has the new details.",
+	arrivals.MessageTalk:   "Phone them to find out how you can help.",
+	arrivals.MessageCall:   "Their phone number is on their page, if you have one.",
+	arrivals.MessageOther:  "Read the whole email in your mailbox.",
 }
 
 // findArrivalEmails finds what arrivals have sent from the links in their packs.
@@ -40,15 +43,15 @@ func (r *reader) findArrivalEmails() {
 	}
 }
 
-func (r *reader) wordArrivalEmail(j *marketplace.Journey, m marketplace.ArrivalMessage) text {
+func (r *reader) wordArrivalEmail(j *arrivals.Journey, m arrivals.ArrivalMessage) text {
 	t := text{
 		title:  r.ArrivalName(j.Arrival) + " has " + m.Topic.Label(),
 		detail: "Their email was imported on " + m.On.Long() + ".",
-		ways:   []marketplace.Way{{Label: "View arrival", Do: marketplace.TickStep{Arrival: j.Arrival}, Open: true}},
+		ways:   []command.Way{{Label: "View arrival", Do: arrivals.TickStep{Arrival: j.Arrival}, Open: true}},
 	}
 	if m.Words != "" {
 		t.detail = sentences(t.detail, "They wrote: “"+m.Words+"”.")
-	} else if m.Topic == marketplace.MessageFlight {
+	} else if m.Topic == arrivals.MessageFlight {
 		t.detail = sentences(t.detail, "Read the email in your mailbox for the new flight.")
 	}
 	if advice := messageAdvice[m.Topic]; advice != "" {
@@ -60,11 +63,11 @@ func (r *reader) wordArrivalEmail(j *marketplace.Journey, m marketplace.ArrivalM
 	} else if kind, ok := m.Topic.Help(); ok && j.Leads && !j.Closed {
 		t.detail = sentences(t.detail, waiting.AnswerThem, "Keep this task until a volunteer accepts.")
 		label := "Find a " + string(m.Topic)
-		if kind == marketplace.OfferHousing {
+		if kind == core.OfferHousing {
 			label = "Find a volunteer"
 		}
-		t.ways[0] = marketplace.Way{Label: label, Do: marketplace.AskVolunteer{Arrival: j.Arrival, Wanted: kind}, Open: true}
+		t.ways[0] = command.Way{Label: label, Do: volunteers.AskVolunteer{Arrival: j.Arrival, Wanted: kind}, Open: true}
 	}
-	t.ways = append(t.ways, marketplace.Way{Label: "Mark as followed up", Do: marketplace.FollowUpMessage{Arrival: j.Arrival, Key: m.Key}})
+	t.ways = append(t.ways, command.Way{Label: "Mark as followed up", Do: arrivals.FollowUpMessage{Arrival: j.Arrival, Key: m.Key}})
 	return t
 }

@@ -8,7 +8,10 @@ import (
 
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -19,7 +22,7 @@ type booking struct {
 }
 
 func (r *reader) findBookingTasks() {
-	together := task{kind: marketplace.TaskConfirmCalls}
+	together := task{kind: bookings.TaskConfirmCalls}
 	accepted := 0
 	for i := range r.rows.Bookings {
 		b := booking{Booking: &r.rows.Bookings[i]}
@@ -44,7 +47,7 @@ func (r *reader) findBookingTasks() {
 		} else if r.isNews(b.NewsAt) {
 			r.olderNews = true
 		}
-		if b.forGuest && b.InCall && b.State == marketplace.StateAccepted && b.Deadline >= r.now && !r.isDisplaced(b.ID) {
+		if b.forGuest && b.InCall && b.State == core.StateAccepted && b.Deadline >= r.now && !r.isDisplaced(b.ID) {
 			accepted, together.due = accepted+1, min(cmp.Or(together.due, b.Deadline), b.Deadline)
 		}
 	}
@@ -63,10 +66,10 @@ const latestNews = 50
 const fewAcceptances = 3
 
 // bookingText words a task from the booking's row, whose RoomTitle is in quotation marks.
-type bookingText func(marketplace.BookingRow) text
+type bookingText func(bookings.BookingRow) text
 
-func (r *reader) addForBooking(b booking, kind marketplace.TaskKind, due marketplace.Instant, words bookingText) {
-	own := kind == marketplace.TaskAnswerRequest && b.Host == r.me.Person
+func (r *reader) addForBooking(b booking, kind core.TaskKind, due core.Instant, words bookingText) {
+	own := kind == command.TaskAnswerRequest && b.Host == r.me.Person
 	r.add(task{kind: kind, about: b.ID, arrival: b.Arrival, due: due, own: own, booking: b.Booking}, func() text {
 		row := r.BookingRow(b.ID)
 		row.RoomTitle = quoted(row.RoomTitle)
@@ -80,21 +83,21 @@ func (r *reader) findNextAnswer(b booking) {
 	case slices.ContainsFunc(r.rows.Twins, func(t taskrows.Twin) bool { return t.SameBed && t.Booking == b.ID }): // see findTwins
 	case b.Overtaken && inTime:
 		r.addOvertaken(b)
-	case b.State == marketplace.StateRequested && inTime && b.forHost && !slices.Contains(r.rows.Stopped, b.ID):
-		r.addForBooking(b, marketplace.TaskAnswerRequest, b.Deadline, func(row marketplace.BookingRow) text {
+	case b.State == core.StateRequested && inTime && b.forHost && !slices.Contains(r.rows.Stopped, b.ID):
+		r.addForBooking(b, command.TaskAnswerRequest, b.Deadline, func(row bookings.BookingRow) text {
 			return r.requestText(b, row)
 		})
-	case b.State == marketplace.StateAccepted && inTime && b.forGuest && !b.Suspended && !b.HostLeft && !r.isDisplaced(b.ID):
+	case b.State == core.StateAccepted && inTime && b.forGuest && !b.Suspended && !b.HostLeft && !r.isDisplaced(b.ID):
 		r.addConfirm(b)
-	case b.State == marketplace.StateAccepted && !inTime && b.forHost && b.Held:
-		r.addForBooking(b, marketplace.TaskReleaseNights, b.Deadline, func(row marketplace.BookingRow) text {
+	case b.State == core.StateAccepted && !inTime && b.forHost && b.Held:
+		r.addForBooking(b, command.TaskReleaseNights, b.Deadline, func(row bookings.BookingRow) text {
 			return text{
 				title:  fmt.Sprintf("The booking for %s was not confirmed in time", row.Guest),
 				detail: fmt.Sprintf("%s is still being held from %s. Release the nights or contact the guest’s recruitment lead.", row.RoomTitle, row.Dates),
 			}
 		})
-	case b.State == marketplace.StateConflict:
-		r.addForBooking(b, marketplace.TaskConflict, startOf(b.Dates.From), func(row marketplace.BookingRow) text {
+	case b.State == core.StateConflict:
+		r.addForBooking(b, command.TaskConflict, startOf(b.Dates.From), func(row bookings.BookingRow) text {
 			if !b.ArrivedOn.IsZero() { // perhaps only as planned, while the host was releasing the nights
 				return text{
 					title:  fmt.Sprintf("%s is no longer held, so %s may need another room", row.RoomTitle, row.Guest),
@@ -110,26 +113,26 @@ func (r *reader) findNextAnswer(b booking) {
 	}
 }
 
-const taskOvertaken marketplace.TaskKind = "request_overtaken"
+const taskOvertaken core.TaskKind = "request_overtaken"
 
 func (r *reader) addOvertaken(b booking) {
-	r.addForBooking(b, taskOvertaken, b.Deadline, func(row marketplace.BookingRow) text {
+	r.addForBooking(b, taskOvertaken, b.Deadline, func(row bookings.BookingRow) text {
 		t := text{
 			title:  fmt.Sprintf("The room request for %s cannot be accepted", row.Guest),
 			detail: fmt.Sprintf("Someone else has booked or reserved %s for some or all of the nights from %s.", row.RoomTitle, row.Dates),
 		}
 		if !b.forGuest {
-			decline := marketplace.DeclineBooking{Booking: b.ID, Reason: marketplace.ReasonDatesNoLongerFree}
-			t.ways = []marketplace.Way{{Label: "Decline", Do: decline}}
+			decline := bookings.DeclineBooking{Booking: b.ID, Reason: core.ReasonDatesNoLongerFree}
+			t.ways = []command.Way{{Label: "Decline", Do: decline}}
 			return t
 		}
 		_, _, find := r.expiredBooking(taskrows.Expired{ID: b.ID})
-		t.ways = []marketplace.Way{find, {Label: "Withdraw request", Do: marketplace.WithdrawBooking{Booking: b.ID}}}
+		t.ways = []command.Way{find, {Label: "Withdraw request", Do: bookings.WithdrawBooking{Booking: b.ID}}}
 		return t
 	})
 }
 
-func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
+func (r *reader) requestText(b booking, row bookings.BookingRow) text {
 	room, which, standIn := row.RoomTitle, "", ""
 	if b.Host == r.me.Person {
 		room, which = "your room", fmt.Sprintf("The request is for %s.", row.RoomTitle)
@@ -159,17 +162,17 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 	return t
 }
 
-func answerBy(deadline marketplace.Instant) string {
+func answerBy(deadline core.Instant) string {
 	return "Answer by " + deadline.Date().Long() + "."
 }
 
 // rivalNote says if accepting a request would rule out another.
-func (r *reader) rivalNote(request marketplace.ID) string {
+func (r *reader) rivalNote(request core.ID) string {
 	room, b := r.Booking(request)
 	if b == nil {
 		return ""
 	}
-	placement := marketplace.Placement{Room: room, Party: marketplace.Party{Arrivals: b.Guests()}, Nights: b.Dates, Now: r.now}
+	placement := bookings.Placement{Room: room, Party: bookings.Party{Arrivals: b.Guests()}, Nights: b.Dates, Now: r.now}
 	if placement.Check(fit.AskedByOthers) == 0 {
 		return ""
 	}
@@ -177,29 +180,29 @@ func (r *reader) rivalNote(request marketplace.ID) string {
 }
 
 // leadsNote is empty for a call's request, whose note Settle writes.
-func (r *reader) leadsNote(row marketplace.BookingRow) string {
+func (r *reader) leadsNote(row bookings.BookingRow) string {
 	room, b := r.Booking(row.Booking)
 	if room == nil || !row.TurnEnds.IsZero() {
 		return ""
 	}
 	sent, err := r.View().Opened(b.NamesIn())
-	if err != nil || sent[marketplace.FieldNote] == "" {
+	if err != nil || sent[core.FieldNote] == "" {
 		return ""
 	}
-	return "Note from the recruitment lead: " + quoted(sent[marketplace.FieldNote])
+	return "Note from the recruitment lead: " + quoted(sent[core.FieldNote])
 }
 
 func (r *reader) addConfirm(b booking) {
 	due := b.Deadline
 	if due.Date() > b.Dates.To { // only then is it worth folding the room
 		if _, whole := r.Booking(b.ID); whole != nil {
-			due = whole.ConfirmDue()
+			due = bookings.ConfirmDue(whole)
 		}
 	}
-	r.addForBooking(b, marketplace.TaskConfirmBooking, due, func(row marketplace.BookingRow) text { return r.confirmText(b, row, due) })
+	r.addForBooking(b, command.TaskConfirmBooking, due, func(row bookings.BookingRow) text { return r.confirmText(b, row, due) })
 }
 
-func (r *reader) confirmText(b booking, row marketplace.BookingRow, due marketplace.Instant) text {
+func (r *reader) confirmText(b booking, row bookings.BookingRow, due core.Instant) text {
 	detail := fmt.Sprintf("Confirm the booking by %s to keep %s.", deadlineWords(due), row.RoomTitle)
 	cautions, _ := r.beforeConfirming(b.ID, caution.Read)
 	detail = sentences(detail, cautions)
@@ -215,8 +218,8 @@ func (r *reader) findChanges(b booking) {
 	if len(b.Changes) == 0 {
 		return
 	}
-	isOpen := b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
-	toAnswer := map[marketplace.Side]bool{marketplace.SideGuest: b.forHost, marketplace.SideHost: b.forGuest}
+	isOpen := b.State.In(core.StateAccepted, core.StateConfirmed, core.StateArrived)
+	toAnswer := map[core.Side]bool{core.SideGuest: b.forHost, core.SideHost: b.forGuest}
 	for _, c := range b.Changes {
 		if toAnswer[c.By] && !c.RentFrom.IsZero() {
 			toAnswer[c.By] = false
@@ -226,7 +229,7 @@ func (r *reader) findChanges(b booking) {
 			continue
 		}
 		toAnswer[c.By] = false
-		r.addForBooking(b, marketplace.TaskAnswerChange, c.Deadline, func(row marketplace.BookingRow) text {
+		r.addForBooking(b, command.TaskAnswerChange, c.Deadline, func(row bookings.BookingRow) text {
 			var proposed []string
 			var also string
 			if c.Dates != row.Dates {
@@ -244,7 +247,7 @@ func (r *reader) findChanges(b booking) {
 				detail: sentences(fmt.Sprintf("%s is currently booked from %s at %s.", row.RoomTitle, row.Dates, row.Week.Week()),
 					r.termsAfter(b.ID, c), fmt.Sprintf("Accept or decline the change by %s.", deadlineWords(c.Deadline))),
 				short: r.shortChange(b, c, row, strings.Join(proposed, " at ")),
-				also:  also, forHost: c.By == marketplace.SideGuest && b.Host != r.me.Person,
+				also:  also, forHost: c.By == core.SideGuest && b.Host != r.me.Person,
 			}
 		})
 	}
@@ -260,7 +263,7 @@ func newRentAdvice(b booking) string {
 
 // findTwins finds what a double import leaves to a person: two guests in a room, or two beds for a guest.
 func (r *reader) findTwins() {
-	listed := map[marketplace.ID]bool{}
+	listed := map[core.ID]bool{}
 	for _, twin := range r.rows.Twins {
 		b, other := r.BookingRow(twin.Booking), r.BookingRow(twin.Other)
 		same, t := b.RoomTitle == other.RoomTitle, text{
@@ -284,17 +287,17 @@ func (r *reader) findTwins() {
 		}
 		if same && !listed[b.Booking] {
 			listed[b.Booking] = true
-			t.ways = (&marketplace.Gap{Kind: marketplace.GapDouble, About: b.Booking}).Ways(r.View(), b.Arrival)
-			r.addWorded(task{kind: marketplace.TaskImportedTwice, about: b.Booking, arrival: b.Arrival, due: startOf(b.Dates.From)}, t)
+			t.ways = arrivals.Ways((&command.Gap{Kind: core.GapDouble, About: b.Booking}), r.View(), b.Arrival)
+			r.addWorded(task{kind: command.TaskImportedTwice, about: b.Booking, arrival: b.Arrival, due: startOf(b.Dates.From)}, t)
 		}
 	}
 }
 
-const taskMaybeSameBed marketplace.TaskKind = "maybe_same_bed"
+const taskMaybeSameBed core.TaskKind = "maybe_same_bed"
 
 // findDoubtfulBeds finds guests who are booked for the same night in two listings that may be one bed.
 func (r *reader) findDoubtfulBeds() {
-	listed := map[marketplace.ID]bool{}
+	listed := map[core.ID]bool{}
 	for _, twin := range r.rows.Twins {
 		listed[twin.Booking] = listed[twin.Booking] || twin.SameBed
 	}

@@ -3,14 +3,18 @@ package today_test
 import (
 	"testing"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // listBooking gives the page a booking of Sam's room for Ada.
-func (h *home) listBooking(state m.BookingState) *taskrows.Booking {
+func (h *home) listBooking(state core.BookingState) *taskrows.Booking {
 	h.Bookings = append(h.Bookings, taskrows.Booking{
 		ID: someID, Arrival: h.ada, Host: h.sam.Person, HostOrg: "RA2", GuestOrg: "RXX",
 		State: state, Dates: fortnight, Deadline: at(5, 9),
@@ -20,19 +24,19 @@ func (h *home) listBooking(state m.BookingState) *taskrows.Booking {
 
 func TestARequestSaysWhoMustAnswerAndByWhen(t *testing.T) {
 	var b *taskrows.Booking
-	managed := func(h *home) { h.reader, b.Host = h.maya, m.ID{} }
-	checkHome(t, func(h *home) { h.reader, b = h.sam, h.listBooking(m.StateRequested) }, homeCases{
+	managed := func(h *home) { h.reader, b.Host = h.maya, core.ID{} }
+	checkHome(t, func(h *home) { h.reader, b = h.sam, h.listBooking(core.StateRequested) }, homeCases{
 		{"the host", asIs, "stay in your room … The trust pays. … by 20 January … will expire"},
 		{"during their turn", func(h *home) { h.row.TurnEnds = at(1, 9) }, "by 16 January … another host may also be asked"},
 		{"after their turn", func(h *home) { h.row.TurnEnds = morning }, "You can still accept"},
 		{"a host without Settle", managed, "Sam does not use Settle"},
 		{"a host who has joined", func(h *home) {
 			managed(h)
-			h.room = &m.Room{Owner: h.sam.Person}
+			h.room = &core.Room{Owner: h.sam.Person}
 		}, "Sam has joined Settle"},
 		{"the lead's own unclaimed room", func(h *home) {
 			managed(h)
-			h.room = &m.Room{Owner: h.maya.Person}
+			h.room = &core.Room{Owner: h.maya.Person}
 		}, "would like to stay … never Settle"},
 		{"taken nights, for the host", func(*home) { b.Overtaken = true }, "cannot be accepted … [Decline]"},
 		{"taken nights, for the lead", func(h *home) {
@@ -42,7 +46,7 @@ func TestARequestSaysWhoMustAnswerAndByWhen(t *testing.T) {
 			h.Twins = []taskrows.Twin{{Booking: b.ID, SameBed: true}}
 		}, "is listed twice … never would like to stay"},
 		{"a bed with 2 titles", func(h *home) {
-			h.Twins, h.titles = []taskrows.Twin{{Booking: b.ID, Other: otherID, SameBed: true}}, map[m.ID]string{otherID: "Loft"}
+			h.Twins, h.titles = []taskrows.Twin{{Booking: b.ID, Other: otherID, SameBed: true}}, map[core.ID]string{otherID: "Loft"}
 		}, "is also listed as “Loft”"},
 		{"a guest imported twice", func(h *home) { h.Twins = []taskrows.Twin{{SameGuest: true}} }, "Ada has 2 arrival records"},
 	})
@@ -52,21 +56,21 @@ func TestAcceptancesToConfirm(t *testing.T) {
 	accepted := func(n int) func(*home) {
 		return func(h *home) {
 			for range n {
-				h.listBooking(m.StateAccepted).InCall = true
+				h.listBooking(core.StateAccepted).InCall = true
 			}
 		}
 	}
 	checkHome(t, asIs, homeCases{
 		{"3 are confirmed one by one", accepted(3), "Sam has accepted … never all at once"},
 		{"4 can be confirmed together", accepted(4), "accepted 4 room requests"},
-		{"an unapproved host", func(h *home) { h.listBooking(m.StateAccepted).ID = h.book() }, "has not been approved"},
+		{"an unapproved host", func(h *home) { h.listBooking(core.StateAccepted).ID = h.book() }, "has not been approved"},
 	})
 }
 
 func TestAConsentThatWaitsForAnotherComputer(t *testing.T) {
 	start := func(h *home) {
-		h.reader, h.room, h.whole = h.sam, &m.Room{}, &m.Booking{}
-		b := h.listBooking(m.StateRequested)
+		h.reader, h.room, h.whole = h.sam, &core.Room{}, &core.Booking{}
+		b := h.listBooking(core.StateRequested)
 		b.PendingAt, b.Deadline = at(0, 8), 0
 	}
 	checkHome(t, start, homeCases{
@@ -81,20 +85,20 @@ func TestAConsentThatWaitsForAnotherComputer(t *testing.T) {
 
 func TestAConfirmedStay(t *testing.T) {
 	var b *taskrows.Booking
-	checkHome(t, func(h *home) { h.reader, b = h.sam, h.listBooking(m.StateConfirmed) }, homeCases{
+	checkHome(t, func(h *home) { h.reader, b = h.sam, h.listBooking(core.StateConfirmed) }, homeCases{
 		{"all is well", asIs, nothing},
-		{"a new rent", func(*home) { b.Changes = []taskrows.Change{{By: m.SideGuest, Dates: fortnight, Week: 9000}} }, "changed to £90"},
+		{"a new rent", func(*home) { b.Changes = []taskrows.Change{{By: core.SideGuest, Dates: fortnight, Week: 9000}} }, "changed to £90"},
 		{"new dates", func(h *home) {
-			h.Bookings[0].Changes = []taskrows.Change{{By: m.SideGuest, Dates: h.w.Stay(36, 7)}}
+			h.Bookings[0].Changes = []taskrows.Change{{By: core.SideGuest, Dates: h.w.Stay(36, 7)}}
 		}, "changed to 20 February"},
 		{"a suspended room", func(h *home) {
-			b.Suspended, h.room = true, &m.Room{}
+			b.Suspended, h.room = true, &core.Room{}
 		}, "is suspended, but Ada is booked … Reason:"},
 		{"an address that is on its way", func(h *home) {
 			h.reader, h.unread, b.HasHome, b.Dates = h.ruth, unreadable.NotArrived, true, h.w.Stay(2, 7)
 		}, "have not reached this computer"},
 		{"the host accepted it", func(h *home) {
-			h.sam.Do(m.SetContact{LeadsAnswer: m.SwitchOff})
+			h.sam.Do(amend.SetContact{LeadsAnswer: core.SwitchOff})
 			b.ID = h.book()
 		}, nothing},
 	})
@@ -103,11 +107,11 @@ func TestAConfirmedStay(t *testing.T) {
 func TestNewsOfABookingGoesToTheOtherSide(t *testing.T) {
 	var b *taskrows.Booking
 	cancelled := func(h *home) {
-		b = h.listBooking(m.StateCancelled)
+		b = h.listBooking(core.StateCancelled)
 		b.ID, b.NewsAt = h.book(), morning
-		h.ruth.Do(m.CancelBooking{Booking: b.ID, Reason: m.ReasonPlansChanged})
+		h.ruth.Do(bookings.CancelBooking{Booking: b.ID, Reason: core.ReasonPlansChanged})
 	}
-	asManager := func(h *home) { h.reader, b.Host = h.w.Join("Hal", "RA2", m.RoleLead), m.ID{} }
+	asManager := func(h *home) { h.reader, b.Host = h.w.Join("Hal", "RA2", core.RoleLead), core.ID{} }
 	checkHome(t, cancelled, homeCases{
 		{"the lead who cancelled", asIs, nothing},
 		{"a lead who manages the room", asManager, "Ada: Ruth cancelled"},
@@ -123,31 +127,31 @@ func TestNewsOfABookingGoesToTheOtherSide(t *testing.T) {
 		{"one guest has left", func(h *home) {
 			b.ID = h.share()
 			asManager(h)
-			h.ruth.Do(m.RemoveGuest{Booking: b.ID, Arrival: h.ada})
+			h.ruth.Do(bookings.RemoveGuest{Booking: b.ID, Arrival: h.ada})
 		}, "is now for Bea … dates and rent have not changed"},
 	})
 }
 
 // newsOfCancelling takes a zero room for a pairing.
-func newsOfCancelling(id, room m.ID) map[m.ID][]notice.Notice {
+func newsOfCancelling(id, room core.ID) map[core.ID][]notice.Notice {
 	cancelled := notice.Agreement{ID: id, Room: room, Own: true, Stage: notice.Cancelled, Since: morning, Dates: fortnight}
-	return map[m.ID][]notice.Notice{id: notice.Of([]notice.Agreement{cancelled}, morning)}
+	return map[core.ID][]notice.Notice{id: notice.Of([]notice.Agreement{cancelled}, morning)}
 }
 
 // share books Ada and Bea into one room.
-func (h *home) share() m.ID {
-	room := h.sam.Room(func(c *m.ListRoom) { c.Facts.Guests = 2 })
-	bea := h.ruth.Arrival(func(c *m.RecordArrival) { c.Personal = m.Personal{Given: "Bea", Family: "Lodger"} })
-	id := h.ruth.Do(m.RequestBooking{Room: room, Arrivals: []m.ID{h.ada, bea}, Dates: fortnight}).Began[0]
-	h.sam.Do(m.AcceptBooking{Booking: id})
-	h.ruth.Do(m.ConfirmBooking{Booking: id})
+func (h *home) share() core.ID {
+	room := h.sam.Room(func(c *rooms.ListRoom) { c.Facts.Guests = 2 })
+	bea := h.ruth.Arrival(func(c *arrivals.RecordArrival) { c.Personal = core.Personal{Given: "Bea", Family: "Lodger"} })
+	id := h.ruth.Do(bookings.RequestBooking{Room: room, Arrivals: []core.ID{h.ada, bea}, Dates: fortnight}).Began[0]
+	h.sam.Do(bookings.AcceptBooking{Booking: id})
+	h.ruth.Do(bookings.ConfirmBooking{Booking: id})
 	return id
 }
 
 func TestWhenAHostIsAskedToCheckTheRightToRent(t *testing.T) {
 	var b *taskrows.Booking
 	start := func(h *home) {
-		h.reader, b = h.sam, h.listBooking(m.StateConfirmed)
+		h.reader, b = h.sam, h.listBooking(core.StateConfirmed)
 		b.ID, b.NeedsCheck = h.book(), true
 		h.w.AdvanceTo(fortnight.From - 5)
 	}
@@ -157,12 +161,12 @@ func TestWhenAHostIsAskedToCheckTheRightToRent(t *testing.T) {
 		{"too early to count", func(h *home) { h.w.SetNow(morning.Time()) }, nothing},
 		{"on the day", func(h *home) { h.w.AdvanceTo(fortnight.From) }, "today, before they move in"},
 		{"just checked", func(h *home) { b.OldestCheck = h.w.Today() }, nothing},
-		{"a lead who stands in", func(h *home) { h.reader, b.Host = h.maya, m.ID{} }, "The host must check"},
+		{"a lead who stands in", func(h *home) { h.reader, b.Host = h.maya, core.ID{} }, "The host must check"},
 	})
 }
 
 func TestAnExpiredRequestCanBeSentAgain(t *testing.T) {
-	expire := func(h *home, id m.ID, help bool) {
+	expire := func(h *home, id core.ID, help bool) {
 		h.Expired = []taskrows.Expired{{ID: id, Arrival: h.ada, Person: h.sam.Person, IsPairing: help}}
 		h.w.AdvanceTo(friday + 20)
 	}
@@ -180,7 +184,7 @@ func TestAnExpiredRequestCanBeSentAgain(t *testing.T) {
 func TestAPhoneCallSaysWhoToRing(t *testing.T) {
 	var a *notice.Agreement
 	start := func(h *home) {
-		a = &notice.Agreement{Person: h.sam.Person, Org: "RA2", Help: m.OfferBuddy}
+		a = &notice.Agreement{Person: h.sam.Person, Org: "RA2", Help: core.OfferBuddy}
 		h.reader, h.CallSheet = h.maya, []notice.Notice{{Agreement: a, Call: "They have not answered yet."}}
 	}
 	checkHome(t, start, homeCases{

@@ -5,18 +5,20 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 )
 
 // awaitedChangeText words a lead's proposal for a lead who only records the host's answer. It reports false if the
 // reader has to decide.
-func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace.BookingRow, proposed string) (text, bool) {
+func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row bookings.BookingRow, proposed string) (text, bool) {
 	i := slices.IndexFunc(r.rows.CallSheet, func(n notice.Notice) bool {
-		return n.ID == b.ID && n.Key.Kind == marketplace.TaskAnswerChange
+		return n.ID == b.ID && n.Key.Kind == command.TaskAnswerChange
 	})
-	if c.By != marketplace.SideGuest || b.Host == r.me.Person || i < 0 || r.rows.CallSheet[i].OfTrust {
+	if c.By != core.SideGuest || b.Host == r.me.Person || i < 0 || r.rows.CallSheet[i].OfTrust {
 		return text{}, false
 	}
 	asked, warning := "needs to be asked", ""
@@ -31,7 +33,7 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace
 		asked = "is being asked by email"
 	}
 	return text{
-		short: marketplace.Short{Detail: sentences(warning, r.shortChange(b, c, row, proposed).Detail)},
+		short: command.Short{Detail: sentences(warning, r.shortChange(b, c, row, proposed).Detail)},
 		title: fmt.Sprintf("%s %s to change the booking for %s", cmp.Or(row.HostName, "The host"), asked, row.Guest),
 		detail: sentences(warning, fmt.Sprintf("The proposal is for %s. %s is currently booked from %s at %s. Record the host’s answer by %s.",
 			proposed, row.RoomTitle, row.Dates, row.Week.Week(), deadlineWords(c.Deadline))),
@@ -40,16 +42,16 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace
 }
 
 // shortChange is empty for the host, who decides from the whole text.
-func (r *reader) shortChange(b booking, c taskrows.Change, row marketplace.BookingRow, proposed string) marketplace.Short {
+func (r *reader) shortChange(b booking, c taskrows.Change, row bookings.BookingRow, proposed string) command.Short {
 	if b.Host == r.me.Person {
-		return marketplace.Short{}
+		return command.Short{}
 	}
-	return marketplace.Short{Title: "Can the booking for " + row.Guest + " be changed?", Detail: sentences(proposed+".", answerBy(c.Deadline))}
+	return command.Short{Title: "Can the booking for " + row.Guest + " be changed?", Detail: sentences(proposed+".", answerBy(c.Deadline))}
 }
 
 func (r *reader) addCorrectedRent(b booking, c taskrows.Change) {
-	r.addForBooking(b, marketplace.TaskAnswerChange, c.Deadline, func(row marketplace.BookingRow) text {
-		proposed := marketplace.RentFromNight(c.Week, c.RentFrom)
+	r.addForBooking(b, command.TaskAnswerChange, c.Deadline, func(row bookings.BookingRow) text {
+		proposed := core.RentFromNight(c.Week, c.RentFrom)
 		if awaited, ok := r.awaitedChangeText(b, c, row, proposed); ok {
 			return awaited
 		}

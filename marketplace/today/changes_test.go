@@ -5,7 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
@@ -14,9 +15,9 @@ import (
 
 // proposal is a lead's change to a booking whose host does not use Settle.
 func (c colleagues) proposal(state notice.State, ofTrust bool) taskrows.Rows {
-	b := taskrows.Booking{ID: m.ID{1}, Arrival: m.ID{2}, HostOrg: "RA2", GuestOrg: "RA2", State: m.StateConfirmed, Dates: c.Stay(40, 28)}
-	b.Changes = []taskrows.Change{{By: m.SideGuest, Dates: c.Stay(38, 28), Deadline: c.Instant() + 3600}}
-	n := notice.Notice{Agreement: &notice.Agreement{ID: b.ID, OfTrust: ofTrust}, Key: m.NoticeKey{Kind: m.TaskAnswerChange}, State: state}
+	b := taskrows.Booking{ID: core.ID{1}, Arrival: core.ID{2}, HostOrg: "RA2", GuestOrg: "RA2", State: core.StateConfirmed, Dates: c.Stay(40, 28)}
+	b.Changes = []taskrows.Change{{By: core.SideGuest, Dates: c.Stay(38, 28), Deadline: c.Instant() + 3600}}
+	n := notice.Notice{Agreement: &notice.Agreement{ID: b.ID, OfTrust: ofTrust}, Key: core.NoticeKey{Kind: command.TaskAnswerChange}, State: state}
 	return taskrows.Rows{Bookings: []taskrows.Booking{b}, CallSheet: []notice.Notice{n}}
 }
 
@@ -35,10 +36,10 @@ func TestALeadIsNotAskedToDecideOnTheirOwnProposal(t *testing.T) {
 func TestAProposalDoesNotHideThatTheDriverHasTheWrongFlight(t *testing.T) {
 	c := newColleagues(t)
 	rows := c.proposal(notice.Mailed, false)
-	for _, kind := range []m.GapKind{m.GapBed, m.GapPickup} {
+	for _, kind := range []core.GapKind{core.GapBed, core.GapPickup} {
 		rows.Gaps = append(rows.Gaps, taskrows.Gap{
-			Gap: m.Gap{Kind: kind, Cause: m.CauseMoved, About: m.ID{1}, Nights: c.Stay(38, 2)}, Org: "RA2",
-			Landing: taskrows.Landing{Arrival: m.ID{2}, At: m.LandingOn(c.Today() + 38)},
+			Gap: command.Gap{Kind: kind, Cause: command.CauseMoved, About: core.ID{1}, Nights: c.Stay(38, 2)}, Org: "RA2",
+			Landing: taskrows.Landing{Arrival: core.ID{2}, At: core.LandingOn(c.Today() + 38)},
 		})
 	}
 	s := today.AgendaOf(desk{view: c.all["host's lead"].View()}, &rows, today.Query{Summary: true}).Summary
@@ -53,17 +54,17 @@ func TestAProposalDoesNotHideThatTheDriverHasTheWrongFlight(t *testing.T) {
 }
 
 func TestOneProblemIsOneTask(t *testing.T) {
-	c, id, guest := newColleagues(t), m.ID{1}, m.ID{2}
+	c, id, guest := newColleagues(t), core.ID{1}, core.ID{2}
 	for name, rows := range map[string]taskrows.Rows{
 		"no safety dates": {
 			Unready:  []taskrows.UnreadyRoom{undated(id)},
 			Listings: []taskrows.Listings{{Problem: taskrows.Incomplete, Own: []taskrows.Listing{{ID: id}}}},
 		},
 		"stopped driver": {
-			Safety: safety.Attention{Displaced: []safety.Displaced{{Guests: []m.ID{guest}, Offer: &m.Offer{}, Pairing: &m.Pairing{ID: id}}}},
+			Safety: safety.Attention{Displaced: []safety.Displaced{{Guests: []core.ID{guest}, Offer: &core.Offer{}, Pairing: &core.Pairing{ID: id}}}},
 			Gaps: []taskrows.Gap{{
-				Gap: m.Gap{Kind: m.GapPickup, Cause: m.CauseUnavailable}, Org: "RA2",
-				Landing: taskrows.Landing{Arrival: guest, At: m.LandingOn(c.Today() + 8)},
+				Gap: command.Gap{Kind: core.GapPickup, Cause: command.CauseUnavailable}, Org: "RA2",
+				Landing: taskrows.Landing{Arrival: guest, At: core.LandingOn(c.Today() + 8)},
 			}},
 		},
 	} {
@@ -71,7 +72,7 @@ func TestOneProblemIsOneTask(t *testing.T) {
 	}
 }
 
-func undated(room m.ID) (u taskrows.UnreadyRoom) {
+func undated(room core.ID) (u taskrows.UnreadyRoom) {
 	u.Room, u.SafetyDates = room, true
 	return u
 }

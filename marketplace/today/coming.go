@@ -5,35 +5,38 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const (
-	taskGuestDue     marketplace.TaskKind = "guest_due"
-	taskHelpDue      marketplace.TaskKind = "help_due"
-	taskGuestChanged marketplace.TaskKind = "guest_plans_changed"
-	taskHelpChanged  marketplace.TaskKind = "help_plans_changed"
+	taskGuestDue     core.TaskKind = "guest_due"
+	taskHelpDue      core.TaskKind = "help_due"
+	taskGuestChanged core.TaskKind = "guest_plans_changed"
+	taskHelpChanged  core.TaskKind = "help_plans_changed"
 )
 
 // Coming is a guest, or one-off help, that the reader has agreed to. It is also a task while it is close or has just
 // changed.
 type Coming struct {
-	marketplace.Task
+	command.Task
 	Close   bool // today or tomorrow
 	Changes []string
 	Lines   []coming.Line
 }
 
 // Is reports whether a task is this plan.
-func (c *Coming) Is(t marketplace.Task) bool { return isComing(t.Kind) && t.About == c.About }
+func (c *Coming) Is(t command.Task) bool { return isComing(t.Kind) && t.About == c.About }
 
 // comingShown is how many plans a summary shows, apart from those that are tasks.
 const comingShown = 3
 
-func isComing(k marketplace.TaskKind) bool {
+func isComing(k core.TaskKind) bool {
 	return k == taskGuestDue || k == taskHelpDue || k == taskGuestChanged || k == taskHelpChanged
 }
 
@@ -45,7 +48,7 @@ func (r *reader) taskOfPlan(p *coming.Plan) (t task, counts bool) {
 	}
 	// It names no arrival, so that another task about the same guest cannot hide it.
 	t = task{kind: due, about: p.ID, due: p.Starts(), urgent: p.IsClose(r.now)}
-	if p.Help == marketplace.OfferBuddy { // nobody expects them at the airport
+	if p.Help == core.OfferBuddy { // nobody expects them at the airport
 		return t, false
 	}
 	if !t.urgent && p.JustChanged(r.now) {
@@ -66,14 +69,14 @@ func (r *reader) findComing() {
 }
 
 // termsAfter says what the rent would be after a change, and who would pay it.
-func (r *reader) termsAfter(booking marketplace.ID, c taskrows.Change) string {
-	change := marketplace.BookingChange{RentFrom: c.RentFrom, Facts: marketplace.ChangeProposed{Dates: c.Dates, Week: c.Week}}
+func (r *reader) termsAfter(booking core.ID, c taskrows.Change) string {
+	change := core.BookingChange{RentFrom: c.RentFrom, Facts: core.ChangeProposed{Dates: c.Dates, Week: c.Week}}
 	return payment.InSentences(r.TermsAfter(booking, &change).InBrief()...)
 }
 
 // guestShare follows another sentence. It is empty if the guest pays nothing.
-func (r *reader) guestShare(j *marketplace.Journey) string {
-	var share marketplace.Pence
+func (r *reader) guestShare(j *arrivals.Journey) string {
+	var share core.Pence
 	for _, stay := range j.Stays() {
 		share += r.GuestShare(stay.Booking, j.Arrival)
 	}
@@ -84,7 +87,7 @@ func (r *reader) guestShare(j *marketplace.Journey) string {
 }
 
 // leadOfHelp names the recruitment lead of the reader's own one-off help, with their number, and says if a family is coming.
-func (r *reader) leadOfHelp(pairing marketplace.ID) string {
+func (r *reader) leadOfHelp(pairing core.ID) string {
 	p := r.OwnHelp(pairing)
 	if p.ID.IsZero() {
 		return ""
@@ -97,12 +100,12 @@ func (r *reader) leadOfHelp(pairing marketplace.ID) string {
 }
 
 // stillToCome reports whether a delayed guest has yet to arrive, so that nobody is asked whether they did.
-func (r *reader) stillToCome(id marketplace.ID) bool {
+func (r *reader) stillToCome(id core.ID) bool {
 	return slices.ContainsFunc(r.rows.Plans, func(p coming.Plan) bool { return p.ID == id && p.Starts() > r.now })
 }
 
 // whileUnderWay returns the facts of help that has only just begun, because the volunteer may still be at the airport.
-func (r *reader) whileUnderWay(id marketplace.ID) string {
+func (r *reader) whileUnderWay(id core.ID) string {
 	isTheirs := func(g coming.Guest) bool { return g.Pairing == id }
 	if i := slices.IndexFunc(r.rows.Plans, func(p coming.Plan) bool { return p.ID == id || slices.ContainsFunc(p.Guests, isTheirs) }); i >= 0 {
 		return inSentences(r.wordPlan(r.rows.Plans[i], task{}).Lines...)
@@ -136,7 +139,7 @@ func (r *reader) listComing() (all []Coming, later int) {
 func (r *reader) wordPlan(p coming.Plan, t task) Coming {
 	p.Guests = slices.Clone(p.Guests)
 	r.DescribePlan(&p)
-	c := Coming{Task: marketplace.Task{Kind: t.kind, About: p.ID, Due: t.due}, Close: t.urgent, Changes: p.Changes(), Lines: p.Lines()}
+	c := Coming{Task: command.Task{Kind: t.kind, About: p.ID, Due: t.due}, Close: t.urgent, Changes: p.Changes(), Lines: p.Lines()}
 	first := p.FirstToCome()
 	names, when, verb := first.Names(), p.When(r.today), "is"
 	if len(first.Guests) > 1 {
@@ -145,7 +148,7 @@ func (r *reader) wordPlan(p coming.Plan, t task) Coming {
 	switch {
 	case p.InDoubt():
 		c.Title = fmt.Sprintf("The plans for %s have changed", names)
-	case p.Help == marketplace.OfferBuddy:
+	case p.Help == core.OfferBuddy:
 		c.Title = fmt.Sprintf("You are a buddy for %s, who arrives %s", names, when)
 	case !p.IsStay():
 		c.Title = fmt.Sprintf("You are due to %s %s", helpPhrase(p.Help, names), when)
@@ -155,9 +158,9 @@ func (r *reader) wordPlan(p coming.Plan, t task) Coming {
 	default:
 		c.Title = fmt.Sprintf("%s %s coming to stay %s", names, verb, when)
 	}
-	if p.Help == marketplace.OfferPickup && p.State == coming.Confirmed && !p.InDoubt() && !p.Guests[0].Moved.IsZero() && p.Starts() > r.now {
+	if p.Help == core.OfferPickup && p.State == coming.Confirmed && !p.InDoubt() && !p.Guests[0].Moved.IsZero() && p.Starts() > r.now {
 		g := p.Guests[0]
-		c.MendedBy([]marketplace.Way{{Label: "I can still go", Do: marketplace.StillGo{Pairing: p.ID, Lands: g.Lands, Airport: g.Airport}}})
+		c.MendedBy([]command.Way{{Label: "I can still go", Do: volunteers.StillGo{Pairing: p.ID, Lands: g.Lands, Airport: g.Airport}}})
 	}
 	c.Detail = sentences(strings.Join(c.Changes, " "), inSentences(c.Lines...))
 	return c

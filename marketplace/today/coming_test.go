@@ -5,12 +5,13 @@ import (
 	"slices"
 	"testing"
 
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // plan adds a stay or some help that the reader has agreed to.
-func (h *home) plan(help m.OfferKind, inDays int) *coming.Plan {
+func (h *home) plan(help core.OfferKind, inDays int) *coming.Plan {
 	lands := at(inDays, 14)
 	h.Plans = append(h.Plans, coming.Plan{
 		ID: someID, State: coming.Confirmed, Help: help, Meeting: lands, Guests: []coming.Guest{{Name: "Ada", Lands: lands}},
@@ -24,11 +25,11 @@ func TestWhatIsComingUp(t *testing.T) {
 	shown := func(h *home) (text string) {
 		a := h.agenda()
 		for _, c := range a.Coming {
-			text += page([]m.Task{c.Task})
+			text += page([]command.Task{c.Task})
 		}
 		return fmt.Sprintf("%s%d later, %d to do", text, a.ComingLater, a.TotalTasks)
 	}
-	checkText(t, shown, func(h *home) { h.reader, h.query.Summary, p = h.sam, true, h.plan(m.OfferPickup, 5) }, homeCases{
+	checkText(t, shown, func(h *home) { h.reader, h.query.Summary, p = h.sam, true, h.plan(core.OfferPickup, 5) }, homeCases{
 		{"a pickup", asIs, "(help_due) You are due to meet Ada … Ruth … 0 to do"},
 		{"tomorrow", func(h *home) { h.w.AdvanceTo(friday + 4) }, "tomorrow … 1 to do"},
 		{"under way", func(h *home) { h.w.AdvanceTo(friday + 6) }, "never Ada"},

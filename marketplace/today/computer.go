@@ -6,26 +6,29 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/query"
 )
 
 const (
-	taskStalled     marketplace.TaskKind = "automatic_work_failed"
-	taskWorkMissing marketplace.TaskKind = "work_missing"
+	taskStalled     core.TaskKind = "automatic_work_failed"
+	taskWorkMissing core.TaskKind = "work_missing"
 )
 
 // findComputerTasks finds problems that this computer has noticed.
 func (r *reader) findComputerTasks() {
 	c := &r.rows.Computer
 	if c.Clock.Ahead != 0 {
-		r.addWorded(task{kind: marketplace.TaskClock}, text{
+		r.addWorded(task{kind: query.TaskClock}, text{
 			title: strings.TrimSuffix(c.Clock.Sentence(), "."),
 			detail: fmt.Sprintf("The clock shows %s. %s "+
 				"Settle will check the clock again when this computer next connects to another one.", r.now, c.Clock.Consequence()),
 		})
 	} else if c.DateJumped {
-		r.addWorded(task{kind: marketplace.TaskClock}, text{
+		r.addWorded(task{kind: query.TaskClock}, text{
 			title: "Check that today is " + r.today.Long(),
 			detail: "This computer’s date has moved forward by more than 3 months since Settle was last used. " +
 				"If it is wrong, correct it before you make any changes. Any details that are hidden will then return.",
@@ -47,7 +50,7 @@ func (r *reader) findComputerTasks() {
 			title = "This computer’s data seems to have come from a backup or copy"
 		}
 		detail := fmt.Sprintf("Settle found this problem on %s. %s", c.ReissuedAt, DescribeReissue(c.Reissue))
-		r.addWorded(task{kind: marketplace.TaskWrittenAgain}, text{title: title, detail: detail})
+		r.addWorded(task{kind: query.TaskWrittenAgain}, text{title: title, detail: detail})
 	}
 	r.findRejoinTasks()
 	if r.isNews(c.Missing.Noticed) {
@@ -62,12 +65,12 @@ func (r *reader) findComputerTasks() {
 		if !r.sys.AnswersFor(r.me, s.Device) {
 			continue
 		}
-		r.addWorded(task{kind: marketplace.TaskWriteAgain, about: r.ownerOf(s.Device)}, text{
+		r.addWorded(task{kind: query.TaskWriteAgain, about: r.ownerOf(s.Device)}, text{
 			title: fmt.Sprintf("%s made by %s may need to be restored", plural.Of(s.Entries, "change"), r.ownerName(s.Device)),
 			detail: fmt.Sprintf("Settle ignored changes from 2 computers because they were using copies of the same data "+
 				"folder. You can restore these changes to %s, made since %s. Check who made the changes before you restore them.",
 				strings.Join(s.About, ", "), s.Since),
-			ways: []marketplace.Way{{Label: "Restore changes", Do: marketplace.WriteAgain{Device: s.Device}}},
+			ways: []command.Way{{Label: "Restore changes", Do: amend.WriteAgain{Device: s.Device}}},
 		})
 	}
 }
@@ -109,7 +112,7 @@ func (r *reader) findSilentNodes() {
 		if owner := r.ownerOf(s.Device); r.sys.IsAlwaysOn(owner, whose) {
 			whose = r.OrgName(r.sys.Persons[owner].Org)
 		}
-		r.addWorded(task{kind: marketplace.TaskNodeSilent, about: r.ownerOf(s.Device)}, text{
+		r.addWorded(task{kind: query.TaskNodeSilent, about: r.ownerOf(s.Device)}, text{
 			title: fmt.Sprintf("The always-on computer belonging to %s is not responding", whose),
 			detail: fmt.Sprintf("It last connected on %s. Contact the person who looks after it. "+
 				"If it is no longer used, remove it (computer %s) and invite a new one.", s.Heard, shortID(s.Device)),
@@ -117,18 +120,18 @@ func (r *reader) findSilentNodes() {
 	}
 }
 
-func (r *reader) ownerOf(id marketplace.DeviceID) marketplace.ID {
+func (r *reader) ownerOf(id core.DeviceID) core.ID {
 	if d := r.sys.Devices[id]; d != nil {
 		return d.Person
 	}
-	return marketplace.ID{}
+	return core.ID{}
 }
 
-func (r *reader) ownerName(id marketplace.DeviceID) string { return r.nameOf(r.ownerOf(id)) }
+func (r *reader) ownerName(id core.DeviceID) string { return r.nameOf(r.ownerOf(id)) }
 
 // unnamed is used within a sentence for a member whose name is not on this computer.
 const unnamed = "a colleague"
 
-func (r *reader) nameOf(person marketplace.ID) string { return cmp.Or(r.PersonName(person), unnamed) }
+func (r *reader) nameOf(person core.ID) string { return cmp.Or(r.PersonName(person), unnamed) }
 
-func shortID(id marketplace.DeviceID) string { return id.String()[:8] }
+func shortID(id core.DeviceID) string { return id.String()[:8] }

@@ -4,9 +4,11 @@ import (
 	"testing"
 	"time"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/internal/undone"
+	"settle.example/settle/marketplace/query"
 )
 
 func TestProblemsWithThisComputer(t *testing.T) {
@@ -34,11 +36,11 @@ func TestProblemsWithThisComputer(t *testing.T) {
 		{"waiting for details", func(h *home) { h.Awaited = 2 }, "details of 2 requests"},
 		{"waiting for access", func(h *home) { h.Granters = []string{"Maya"} }, "Ask Maya to open Settle"},
 		{"a coordinator's future date", func(h *home) {
-			h.Computer.Ahead = []m.DeviceID{h.maya.ID}
+			h.Computer.Ahead = []core.DeviceID{h.maya.ID}
 		}, "“Maya” have a future date"},
-		{"another trust's host's date", func(h *home) { h.Computer.Ahead = []m.DeviceID{h.sam.ID} }, nothing},
+		{"another trust's host's date", func(h *home) { h.Computer.Ahead = []core.DeviceID{h.sam.ID} }, nothing},
 		{"this clock is the slow one", func(h *home) {
-			h.Computer.Ahead, h.Computer.Clock = []m.DeviceID{h.maya.ID}, m.ClockOff{Sure: true, Ahead: -time.Hour}
+			h.Computer.Ahead, h.Computer.Clock = []core.DeviceID{h.maya.ID}, query.ClockOff{Sure: true, Ahead: -time.Hour}
 		}, "never “Maya”"},
 	})
 }
@@ -46,16 +48,18 @@ func TestProblemsWithThisComputer(t *testing.T) {
 func TestABookingThatAComputerProblemUndid(t *testing.T) {
 	var l *undone.Loss
 	start := func(h *home) {
-		b := undone.Booking{ID: someID, Arrival: h.ada, Host: h.sam.Person, GuestOrg: "RXX", Dates: fortnight, State: m.StateConfirmed}
+		b := undone.Booking{ID: someID, Arrival: h.ada, Host: h.sam.Person, GuestOrg: "RXX", Dates: fortnight, State: core.StateConfirmed}
 		h.Computer.Undone = []undone.Loss{{Was: b, Is: b, At: morning}}
 		l = &h.Computer.Undone[0]
 	}
-	went := func(from, to m.BookingState) func(*home) { return func(*home) { l.Was.State, l.Is.State = from, to } }
+	went := func(from, to core.BookingState) func(*home) {
+		return func(*home) { l.Was.State, l.Is.State = from, to }
+	}
 	checkHome(t, start, homeCases{
-		{"the confirmation", went(m.StateConfirmed, m.StateAccepted), "no longer confirmed … Confirm the booking again"},
-		{"the acceptance", went(m.StateAccepted, m.StateRequested), "no longer accepted … ask them to accept again"},
-		{"the cancellation", went(m.StateCancelled, m.StateConfirmed), "is open again"},
-		{"the arrival", went(m.StateArrived, m.StateConfirmed), "Record their arrival again"},
+		{"the confirmation", went(core.StateConfirmed, core.StateAccepted), "no longer confirmed … Confirm the booking again"},
+		{"the acceptance", went(core.StateAccepted, core.StateRequested), "no longer accepted … ask them to accept again"},
+		{"the cancellation", went(core.StateCancelled, core.StateConfirmed), "is open again"},
+		{"the arrival", went(core.StateArrived, core.StateConfirmed), "Record their arrival again"},
 		{"new dates, for the host", func(h *home) {
 			h.reader, l.Is.Dates.To = h.sam, friday+40
 		}, "for Ada has gone back to its earlier dates"},
@@ -78,8 +82,8 @@ func TestABookingThatAComputerProblemDelays(t *testing.T) {
 func TestAnEditThatWasOverwritten(t *testing.T) {
 	checkHome(t, func(h *home) { h.Edits = []taskrows.Edit{{By: h.maya.Person, Title: "Attic"}} }, homeCases{
 		{"an arrival", func(h *home) { h.Edits[0].Arrival = h.ada }, "You and Maya both changed the details for Ada"},
-		{"a room", func(h *home) { h.Edits[0].Room, h.query.Kind = someID, m.TaskSeeRoomReplaced }, "both changed “Attic”"},
-		{"an offer", func(h *home) { h.Edits[0].Offer, h.query.Kind = someID, m.TaskSeeOfferReplaced }, "replaced yours"},
+		{"a room", func(h *home) { h.Edits[0].Room, h.query.Kind = someID, command.TaskSeeRoomReplaced }, "both changed “Attic”"},
+		{"an offer", func(h *home) { h.Edits[0].Offer, h.query.Kind = someID, command.TaskSeeOfferReplaced }, "replaced yours"},
 		{"by oneself", asMaya, "on 2 different computers"},
 	})
 }

@@ -7,17 +7,21 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 )
 
 const (
-	taskRoomExposed    marketplace.TaskKind = "room_exposed"
-	taskStoppedInvited marketplace.TaskKind = "stopped_invited"
-	taskBookArranged   marketplace.TaskKind = "book_arranged_bed"
-	taskCheckMove      marketplace.TaskKind = "check_moved_guest"
-	taskNeedlessCopy   marketplace.TaskKind = "remove_computer"
+	taskRoomExposed    core.TaskKind = "room_exposed"
+	taskStoppedInvited core.TaskKind = "stopped_invited"
+	taskBookArranged   core.TaskKind = "book_arranged_bed"
+	taskCheckMove      core.TaskKind = "check_moved_guest"
+	taskNeedlessCopy   core.TaskKind = "remove_computer"
 )
 
 // findCopyTasks leads from an exposed room, through a removal, to an ordinary booking.
@@ -47,19 +51,19 @@ func (r *reader) findCopyTasks() {
 
 func (r *reader) doubtText(x safetyrows.Doubt) text {
 	guest := r.ArrivalName(x.Guest)
-	unarrange := marketplace.Unarrange{Arrival: x.Guest, Gap: marketplace.GapBed, Said: x.Bed.Said}
+	unarrange := arrivals.Unarrange{Arrival: x.Guest, Gap: core.GapBed, Said: x.Bed.Said}
 	switch x.Kind {
 	case safetyrows.LaterDeparture:
 		return text{
 			title:  fmt.Sprintf("A stopped host has recorded that %s left on %s", guest, x.Booking.LeftOn.Long()),
 			detail: "Correct the date if it is wrong, or the host will be owed rent until then.",
-			ways:   []marketplace.Way{{Label: "Record departure", Do: marketplace.MarkLeft{Booking: x.Booking.ID}, Open: true}},
+			ways:   []command.Way{{Label: "Record departure", Do: bookings.MarkLeft{Booking: x.Booking.ID}, Open: true}},
 		}
 	case safetyrows.OldBed:
 		return text{
 			title:  fmt.Sprintf("%s’s arranged bed from %s is out of date", guest, x.Bed.Days.From.Long()),
 			detail: "Remove it, so that Settle can tell when they have no bed.",
-			ways:   []marketplace.Way{{Label: "Remove arrangement", Do: unarrange}},
+			ways:   []command.Way{{Label: "Remove arrangement", Do: unarrange}},
 		}
 	default:
 		return text{
@@ -70,7 +74,7 @@ func (r *reader) doubtText(x safetyrows.Doubt) text {
 }
 
 // GuestTasks is [ArrivalTasks], with the tasks about keeping the guest's room private.
-func GuestTasks(src Source, arrival marketplace.ID, gaps []marketplace.Gap, privacy safetyrows.Privacy) []marketplace.Task {
+func GuestTasks(src Source, arrival core.ID, gaps []command.Gap, privacy safetyrows.Privacy) []command.Task {
 	r := newReader(src, nil)
 	for _, x := range privacy.Exposed {
 		r.addExposed(x)
@@ -78,11 +82,11 @@ func GuestTasks(src Source, arrival marketplace.ID, gaps []marketplace.Gap, priv
 	for _, bed := range privacy.Beds {
 		r.addLateBed(bed)
 	}
-	gaps = slices.DeleteFunc(slices.Clone(gaps), func(g marketplace.Gap) bool { return isSameBed(privacy, g) })
+	gaps = slices.DeleteFunc(slices.Clone(gaps), func(g command.Gap) bool { return isSameBed(privacy, g) })
 	return append(r.wordTasks(r.tasks), ArrivalTasks(src, arrival, gaps)...)
 }
 
-func (r *reader) isExposed(guest marketplace.ID) bool {
+func (r *reader) isExposed(guest core.ID) bool {
 	return slices.ContainsFunc(r.rows.Safety.Privacy.Exposed, func(x safetyrows.Exposed) bool { return x.Guest == guest })
 }
 
@@ -107,7 +111,7 @@ func (r *reader) removeComputersText(x *safety.Invited) text {
 			"for %s. A host who takes them in is not paid until the room is booked. "+
 			"Settle never ends this automatically, because they would notice. Do not tell your Settle registrar why.",
 			r.listArrivals(x.Guests)),
-		ways: []marketplace.Way{x.Remove},
+		ways: []command.Way{x.Remove},
 	}
 	if x.Joined {
 		t.detail = "Remove their computers when your trust is ready for them to know."
@@ -118,24 +122,24 @@ func (r *reader) removeComputersText(x *safety.Invited) text {
 // arrangeByPhone is the next step for a guest whose booking could be traced.
 const arrangeByPhone = "Arrange a bed by phone, without requesting or blocking the room in Settle."
 
-const whyByPhone = marketplace.TraceWarning + " You can book the bed once a coordinator who is not involved has removed " +
+const whyByPhone = bookings.TraceWarning + " You can book the bed once a coordinator who is not involved has removed " +
 	"that person’s computers. Ask the new host not to tell anyone where the guest is."
 
 // asksForRoom reports whether a way would put a new room on record.
-func asksForRoom(w marketplace.Way) bool {
+func asksForRoom(w command.Way) bool {
 	switch w.Do.(type) {
-	case marketplace.RequestBooking, marketplace.CallHosts:
+	case bookings.RequestBooking, bookings.CallHosts:
 		return true
 	}
 	return false
 }
 
 // isSameBed reports whether a gap is only that a bed is both arranged and booked. Its advice would be to cancel.
-func isSameBed(privacy safetyrows.Privacy, g marketplace.Gap) bool {
-	return g.Kind == marketplace.GapDouble && g.Cause == marketplace.CauseArranged && isBookedLate(privacy, g.About)
+func isSameBed(privacy safetyrows.Privacy, g command.Gap) bool {
+	return g.Kind == core.GapDouble && g.Cause == command.CauseArranged && isBookedLate(privacy, g.About)
 }
 
-func isBookedLate(privacy safetyrows.Privacy, booking marketplace.ID) bool {
+func isBookedLate(privacy safetyrows.Privacy, booking core.ID) bool {
 	return slices.ContainsFunc(privacy.Beds, func(x safetyrows.LateBed) bool { return x.Booking != nil && x.Booking.ID == booking })
 }
 
@@ -156,20 +160,20 @@ func (r *reader) bookBedText(bed safetyrows.LateBed) text {
 		why: "The person who is stopped no longer receives new bookings. Until you book the bed, its nights are not held, " +
 			"counted or paid for. Settle asks about the nights already slept once you have confirmed the booking.",
 	}
-	rest := marketplace.Range{From: max(bed.Days.From, r.today), To: bed.Days.To}
+	rest := core.Range{From: max(bed.Days.From, r.today), To: bed.Days.To}
 	if rest.Nights() <= 0 {
 		t.detail = fmt.Sprintf("If it was a room in Settle, select “Record a past stay” in Bookings for %s.", bed.Days)
 		t.why = ""
 		return t
 	}
-	request := marketplace.RequestBooking{Arrivals: []marketplace.ID{bed.Guest}, Dates: rest, Note: "As agreed by phone."}
-	t.ways = []marketplace.Way{{Label: "Book this bed", Do: request, Open: true}}
+	request := bookings.RequestBooking{Arrivals: []core.ID{bed.Guest}, Dates: rest, Note: "As agreed by phone."}
+	t.ways = []command.Way{{Label: "Book this bed", Do: request, Open: true}}
 	if bed.Refused {
 		t.title = "Does " + r.ArrivalName(bed.Guest) + " still have a bed?"
 		t.detail = "It is marked as arranged, but the booking was declined or cancelled. Phone the guest today."
 		t.why = "If they have slept in a host’s room, select “Record a past stay” in Bookings, so that the host is paid."
-		unarrange := marketplace.Unarrange{Arrival: bed.Guest, Gap: marketplace.GapBed, Said: bed.Said}
-		t.ways = []marketplace.Way{{Label: "Find a room", Do: request, Open: true}, {Label: "They have no bed", Do: unarrange}}
+		unarrange := arrivals.Unarrange{Arrival: bed.Guest, Gap: core.GapBed, Said: bed.Said}
+		t.ways = []command.Way{{Label: "Find a room", Do: request, Open: true}, {Label: "They have no bed", Do: unarrange}}
 	}
 	return t
 }
@@ -178,19 +182,19 @@ func (r *reader) bookBedText(bed safetyrows.LateBed) text {
 func (r *reader) firstNightText(bed safetyrows.LateBed) text {
 	b, first := bed.Booking, bed.Days.From
 	guest, room := r.ArrivalName(bed.Guest), quoted(r.BookingRow(b.ID).RoomTitle)
-	unarrange := marketplace.Unarrange{Arrival: bed.Guest, Gap: marketplace.GapBed, Said: bed.Said}
+	unarrange := arrivals.Unarrange{Arrival: bed.Guest, Gap: core.GapBed, Said: bed.Said}
 	if first >= min(b.Dates.From, r.today) || bed.Recorded {
 		return text{
 			title:  fmt.Sprintf("%s is now booked into %s", guest, room),
 			detail: "Keep the booking in place of the bed that was marked as arranged.",
-			ways:   []marketplace.Way{{Label: "Keep the booking", Do: unarrange}},
+			ways:   []command.Way{{Label: "Keep the booking", Do: unarrange}},
 		}
 	}
-	arrive := marketplace.Batch{Commands: []marketplace.Command{marketplace.MarkArrived{Booking: b.ID, On: first}, unarrange}}
+	arrive := command.Batch{Commands: []command.Command{bookings.MarkArrived{Booking: b.ID, On: first}, unarrange}}
 	return text{
 		title:  fmt.Sprintf("Has %s been staying in %s since %s?", guest, room, first.Long()),
 		detail: "If so, record that as their arrival date, so that the host is paid for every night.",
-		ways:   []marketplace.Way{{Label: "Record arrival", Do: arrive}, {Label: "It was a different bed", Do: unarrange}},
+		ways:   []command.Way{{Label: "Record arrival", Do: arrive}, {Label: "It was a different bed", Do: unarrange}},
 	}
 }
 
@@ -199,7 +203,7 @@ const erasingDays = 14
 
 // findNeedlessCopies finds the computers of people who have no role or have been erased.
 func (r *reader) findNeedlessCopies() {
-	why := map[marketplace.DeviceID]string{}
+	why := map[core.DeviceID]string{}
 	for id, d := range r.sys.Devices {
 		erasedAt, erased := r.rows.Members.Erased[d.Person]
 		switch p := r.sys.Persons[d.Person]; {
@@ -210,13 +214,13 @@ func (r *reader) findNeedlessCopies() {
 			why[id] = " has no role"
 		}
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(why), func(a, b marketplace.DeviceID) int { return slices.Compare(a[:], b[:]) }) {
+	for _, id := range slices.SortedFunc(maps.Keys(why), func(a, b core.DeviceID) int { return slices.Compare(a[:], b[:]) }) {
 		owner := r.ownerOf(id)
 		r.add(task{kind: taskNeedlessCopy, about: owner}, func() text {
 			return text{
 				title:  cmp.Or(r.PersonName(owner), "A member") + why[id] + ", but their computer still receives every booking",
 				detail: fmt.Sprintf("Remove computer %s, unless they still need Settle.", shortID(id)),
-				ways:   []marketplace.Way{{Label: "Remove computer", Do: marketplace.RevokeDevice{Device: id}}},
+				ways:   []command.Way{{Label: "Remove computer", Do: members.RevokeDevice{Device: id}}},
 			}
 		})
 	}

@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/catchup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -14,7 +16,7 @@ import (
 // coverDays is how many working days a call stays with the person whose turn it is.
 const coverDays = 3
 
-func afterWorkingDays(day marketplace.Date, n int) marketplace.Date {
+func afterWorkingDays(day core.Date, n int) core.Date {
 	for n > 0 {
 		if day++; day.IsWorkingDay() {
 			n--
@@ -24,11 +26,11 @@ func afterWorkingDays(day marketplace.Date, n int) marketplace.Date {
 }
 
 // needsCover reports whether the reader gets a colleague's unsent pack, unsent update or unmade first call.
-func (r *reader) needsCover(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
+func (r *reader) needsCover(j *arrivals.Journey, s *arrivals.PlannedStep) bool {
 	switch {
 	case !j.MayCover || !j.HasStarted(s.Key) || s.Chased.IsZero() || s.Chased > r.today:
-	case s.Key == marketplace.StepPack:
-		return r.fliesSoon(j) && r.now < marketplace.LandedBy(j.Lands) || j.StayUpdate != "" && r.movesSoon(j)
+	case s.Key == core.StepPack:
+		return r.fliesSoon(j) && r.now < core.LandedBy(j.Lands) || j.StayUpdate != "" && r.movesSoon(j)
 	case s.Key == catchup.First:
 		return r.today >= afterWorkingDays(j.Lands.Date(), coverDays) && r.quietOfStep(j, s) == ""
 	}
@@ -36,20 +38,20 @@ func (r *reader) needsCover(j *marketplace.Journey, s *marketplace.PlannedStep) 
 }
 
 // movesSoon is true from the last working day before the guest moves into a room.
-func (r *reader) movesSoon(j *marketplace.Journey) bool {
-	return slices.ContainsFunc(j.Stays(), func(b marketplace.JourneyBed) bool {
+func (r *reader) movesSoon(j *arrivals.Journey) bool {
+	return slices.ContainsFunc(j.Stays(), func(b arrivals.JourneyBed) bool {
 		return b.ArrivedOn.IsZero() && r.today <= b.Dates.From && b.Dates.From <= afterWorkingDays(r.today, 1)
 	})
 }
 
 // isTheirLead includes whoever stands in for a lead who is missing, or is the guest's host.
-func (r *reader) isTheirLead(j *marketplace.Journey) bool {
+func (r *reader) isTheirLead(j *arrivals.Journey) bool {
 	lead := j.TurnOf("lead")
 	return lead == r.me.Person || (lead.IsZero() || j.IsHost(lead)) && r.responsibleFor(j.Org)
 }
 
 // whoseGuest is empty unless the guest has another lead.
-func (r *reader) whoseGuest(j *marketplace.Journey) string {
+func (r *reader) whoseGuest(j *arrivals.Journey) string {
 	lead := j.TurnOf("lead")
 	if lead.IsZero() || lead == r.me.Person || !j.Leads {
 		return ""
@@ -61,22 +63,22 @@ func (r *reader) whoseGuest(j *marketplace.Journey) string {
 const stepAskAboutStay = "ask_about_stay"
 
 // findUnaskedStays has a lead put the 3 questions that a call could not.
-func (r *reader) findUnaskedStays(j *marketplace.Journey) {
+func (r *reader) findUnaskedStays(j *arrivals.Journey) {
 	if !j.Leads || j.IsHost(r.me.Person) {
 		return
 	}
-	asked := map[marketplace.ID]bool{}
+	asked := map[core.ID]bool{}
 	for i := range j.Steps {
 		call := &j.Steps[i]
 		isFirst := call.Key == catchup.First && (r.today > j.Lands.Date() || call.Answered())
-		if isFirst || call.IsCheckIn() && call.Status == marketplace.StatusDone {
+		if isFirst || call.IsCheckIn() && call.Status == arrivals.StatusDone {
 			r.askAfterCall(j, call, asked)
 		}
 	}
 }
 
 // askAfterCall adds a task for each stay that is not in asked.
-func (r *reader) askAfterCall(j *marketplace.Journey, call *marketplace.PlannedStep, asked map[marketplace.ID]bool) {
+func (r *reader) askAfterCall(j *arrivals.Journey, call *arrivals.PlannedStep, asked map[core.ID]bool) {
 	for _, stay := range r.unaskedStays(j, call) {
 		since := max(j.Lands.Date(), stay.LeftOn)
 		if stay.LeftOn.IsZero() || call.Answered() && stay.LeftOn > call.On {
@@ -88,15 +90,15 @@ func (r *reader) askAfterCall(j *marketplace.Journey, call *marketplace.PlannedS
 		}
 		asked[stay.Booking] = true
 		r.add(task{
-			kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, person: j.Arrival, apart: true,
-			due: startOf(since+2) - 60, owed: r.now, step: &marketplace.PlannedStep{JourneyStep: marketplace.JourneyStep{Key: stepAskAboutStay}},
+			kind: arrivals.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, person: j.Arrival, apart: true,
+			due: startOf(since+2) - 60, owed: r.now, step: &arrivals.PlannedStep{JourneyStep: arrivals.JourneyStep{Key: stepAskAboutStay}},
 		}, func() text { return r.askAboutStayText(j, stay, call) })
 	}
 }
 
 // unaskedStays returns each home that the guest left before the call, and her current one if the caller was not a lead.
-func (r *reader) unaskedStays(j *marketplace.Journey, call *marketplace.PlannedStep) (all []marketplace.JourneyBed) {
-	isMade := call.Status == marketplace.StatusDone
+func (r *reader) unaskedStays(j *arrivals.Journey, call *arrivals.PlannedStep) (all []arrivals.JourneyBed) {
+	isMade := call.Status == arrivals.StatusDone
 	if isMade && r.isOld(call.On) {
 		return nil
 	}
@@ -105,9 +107,9 @@ func (r *reader) unaskedStays(j *marketplace.Journey, call *marketplace.PlannedS
 		day = call.On
 	}
 	caller := r.sys.Persons[call.By]
-	couldNotAsk := isMade && caller != nil && !caller.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+	couldNotAsk := isMade && caller != nil && !caller.Roles.Has(core.RoleLead|core.RoleCoordinator)
 	for i, b := range stays {
-		staysOn := slices.ContainsFunc(stays[i+1:], func(next marketplace.JourneyBed) bool {
+		staysOn := slices.ContainsFunc(stays[i+1:], func(next arrivals.JourneyBed) bool {
 			return cmp.Or(next.Home, next.Room) == cmp.Or(b.Home, b.Room) && next.Dates.From <= day
 		})
 		hadLeft := b.LeftOn > b.ArrivedOn && b.LeftOn <= day
@@ -121,14 +123,14 @@ func (r *reader) unaskedStays(j *marketplace.Journey, call *marketplace.PlannedS
 	return all
 }
 
-func (r *reader) lacksAnswers(j *marketplace.Journey, booking marketplace.ID) bool {
+func (r *reader) lacksAnswers(j *arrivals.Journey, booking core.ID) bool {
 	said, err := safety.FeedbackOn(r.View(), booking) // one unreadable booking must not hide every task
 	return err == nil && said.ForGuest && !slices.ContainsFunc(said.Given, func(a safety.GivenAnswers) bool {
-		return a.From == marketplace.SideGuest && a.Guest == j.Arrival && !a.Misfiled && a.At >= j.AnswersFrom
+		return a.From == core.SideGuest && a.Guest == j.Arrival && !a.Misfiled && a.At >= j.AnswersFrom
 	})
 }
 
-func (r *reader) askAboutStayText(j *marketplace.Journey, stay marketplace.JourneyBed, call *marketplace.PlannedStep) text {
+func (r *reader) askAboutStayText(j *arrivals.Journey, stay arrivals.JourneyBed, call *arrivals.PlannedStep) text {
 	row := r.BookingRow(stay.Booking)
 	why := r.nameOf(call.By) + " called them, but only a lead can record whether they feel safe."
 	if !stay.LeftOn.IsZero() {
@@ -137,10 +139,10 @@ func (r *reader) askAboutStayText(j *marketplace.Journey, stay marketplace.Journ
 	if phone := r.ArrivalRow(j.Arrival).Personal.Phone; phone != "" {
 		why += " Phone them on " + phone + "."
 	}
-	answers := safety.Answers{Booking: stay.Booking, From: marketplace.SideGuest, Guest: j.Arrival}
+	answers := safety.Answers{Booking: stay.Booking, From: core.SideGuest, Guest: j.Arrival}
 	return text{
 		title:  "Ask " + r.ArrivalName(j.Arrival) + " about their stay " + catchup.Where(row),
 		detail: sentences(r.whoseGuest(j), why),
-		ways:   []marketplace.Way{{Label: "Record answers", Do: answers, Open: true}},
+		ways:   []command.Way{{Label: "Record answers", Do: answers, Open: true}},
 	}
 }

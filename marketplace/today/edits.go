@@ -5,18 +5,18 @@ import (
 	"fmt"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // findReplacedEdits finds the reader's changes that someone replaced without having seen them.
 func (r *reader) findReplacedEdits() {
 	for _, e := range r.rows.Edits {
-		t := task{kind: marketplace.TaskSeeReplaced, about: cmp.Or(e.Room, e.Offer, e.Arrival), arrival: e.Arrival}
+		t := task{kind: command.TaskSeeReplaced, about: cmp.Or(e.Room, e.Offer, e.Arrival), arrival: e.Arrival}
 		if !e.Room.IsZero() {
-			t.kind = marketplace.TaskSeeRoomReplaced
+			t.kind = command.TaskSeeRoomReplaced
 		} else if !e.Offer.IsZero() {
-			t.kind = marketplace.TaskSeeOfferReplaced
+			t.kind = command.TaskSeeOfferReplaced
 		}
 		r.add(t, func() text { return r.replacedText(e) })
 	}

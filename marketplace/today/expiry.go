@@ -5,17 +5,19 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const (
-	taskInvitationsEnd marketplace.TaskKind = "invitations_expiring"
-	taskReviewRents    marketplace.TaskKind = "review_rents"
-	taskReviewLaw      marketplace.TaskKind = "review_law"
+	taskInvitationsEnd core.TaskKind = "invitations_expiring"
+	taskReviewRents    core.TaskKind = "review_rents"
+	taskReviewLaw      core.TaskKind = "review_law"
 )
 
 // TaskNewerRents offers newer averages for the rent cap. Like a first step, it is hidden by its [HideSetting].
-const TaskNewerRents marketplace.TaskKind = "newer_rents"
+const TaskNewerRents core.TaskKind = "newer_rents"
 
 // Days of warning.
 const (
@@ -41,25 +43,25 @@ func (r *reader) findExpiringInvitations() {
 }
 
 // Dismissible returns the kinds of task that their [DismissSetting] hides.
-func Dismissible() []marketplace.TaskKind {
-	return []marketplace.TaskKind{TaskNewerRents, taskReviewRents, taskReviewLaw}
+func Dismissible() []core.TaskKind {
+	return []core.TaskKind{TaskNewerRents, taskReviewRents, taskReviewLaw}
 }
 
 // DismissSetting is like [HideSetting], but only hides a yearly reminder for the tax year of the date.
-func DismissSetting(kind marketplace.TaskKind, on marketplace.Date) string {
+func DismissSetting(kind core.TaskKind, on core.Date) string {
 	if kind == taskReviewRents || kind == taskReviewLaw {
-		return HideSetting(kind) + "." + on.TaxYear().From.String()
+		return HideSetting(kind) + "." + nights.TaxYear(on).From.String()
 	}
 	return HideSetting(kind)
 }
 
-func (r *reader) isDismissed(kind marketplace.TaskKind) bool {
+func (r *reader) isDismissed(kind core.TaskKind) bool {
 	return slices.Contains(r.rows.Setup.Hidden, DismissSetting(kind, r.today))
 }
 
 // findAgeingFacts reminds coordinators of old rents and law, until they are updated or the reminder is dismissed.
 func (r *reader) findAgeingFacts() {
-	if !r.me.Roles.Has(marketplace.RoleCoordinator) {
+	if !r.me.Roles.Has(core.RoleCoordinator) {
 		return
 	}
 	if newer := r.rows.NewerRents; !newer.From.IsZero() && !r.isDismissed(TaskNewerRents) {
@@ -73,12 +75,12 @@ func (r *reader) findAgeingFacts() {
 	}
 	switch {
 	case r.isDismissed(taskReviewLaw):
-	case marketplace.StaleNote(r.today) != "":
+	case rooms.StaleNote(r.today) != "":
 		r.addWorded(task{kind: taskReviewLaw}, text{
 			title:  "Ask IT to update Settle",
 			detail: "The legal information in packs and agreements is from an earlier tax year, and may be out of date.",
 		})
-	case marketplace.StaleNote(r.today+reviewAhead) != "":
+	case rooms.StaleNote(r.today+reviewAhead) != "":
 		r.addWorded(task{kind: taskReviewLaw}, text{
 			title:  "Ask IT to update Settle in April",
 			detail: "From 6 April, packs and agreements will say that their legal information is from the last tax year.",
@@ -89,7 +91,7 @@ func (r *reader) findAgeingFacts() {
 // whyRentsAreOld is empty while the cap's averages are recent. Changing only its percentage does not make them newer.
 func (r *reader) whyRentsAreOld() string {
 	const year = 365
-	latest, ok := r.sys.CapOn(marketplace.MaxDate)
+	latest, ok := r.sys.CapOn(core.MaxDate)
 	if !ok {
 		return ""
 	}
@@ -100,12 +102,12 @@ func (r *reader) whyRentsAreOld() string {
 	if r.today >= since+year-reviewAhead {
 		return "The cap’s average rents have not changed since " + since.Long() + "."
 	}
-	var newest marketplace.Date
+	var newest core.Date
 	for _, area := range latest.Areas {
-		if area.RentsTo().IsZero() || area.Frozen() { // entered by hand, or left to TaskNewerRents
+		if rooms.RentsTo(area).IsZero() || rooms.Frozen(area) { // entered by hand, or left to TaskNewerRents
 			return ""
 		}
-		newest = max(newest, area.RentsTo())
+		newest = max(newest, rooms.RentsTo(area))
 	}
 	if newest.IsZero() || r.today < newest+2*year { // a year for the next rents, and another to publish them
 		return ""

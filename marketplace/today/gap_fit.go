@@ -7,14 +7,17 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
-const taskCheckPlan marketplace.TaskKind = "check_plan"
+const taskCheckPlan core.TaskKind = "check_plan"
 
 // describeMisfit describes a room or help that no longer fits.
-func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (title, detail string) {
+func (r *reader) describeMisfit(a *guests.ArrivalRow, g command.Gap) (title, detail string) {
 	if !g.OfPickup() {
 		return r.describeShortfall(a, g)
 	}
@@ -24,10 +27,10 @@ func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (t
 	}
 	volunteer, help := cmp.Or(r.PersonName(offer.Facts.Volunteer), "A volunteer"), helpPhrase(offer.Facts.Kind, a.Name)
 	whyNot := "They declined the request, and nobody else has been asked."
-	var objections []marketplace.Objection
+	var objections []command.Objection
 	if p, ok := offer.PairingByID(g.About); ok {
-		objections, _ = offer.Objections(r.View(), p) // they have just been read, and the title is true without them
-		if !p.CalledOff.IsZero() && p.Reason == marketplace.ReasonTooBusy {
+		objections, _ = bookings.OfferObjections(offer, r.View(), p) // they have just been read, and the title is true without them
+		if !p.CalledOff.IsZero() && p.Reason == core.ReasonTooBusy {
 			whyNot = "They accepted, but were already fully booked. Nobody else has been asked."
 		}
 		if !p.Facts.At.IsZero() {
@@ -35,22 +38,22 @@ func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (t
 		}
 	}
 	switch g.Cause {
-	case marketplace.CauseRedirected:
+	case command.CauseRedirected:
 		return fmt.Sprintf("Tell %s that the address for %s is changing", volunteer, a.Name),
 			"The driver may still have the area of a room that is not available. " +
 				"Ask them to check the address with you before they set off. Do not give a reason."
-	case marketplace.CauseGone:
+	case command.CauseGone:
 		return fmt.Sprintf("%s can no longer %s", volunteer, help), sentences(wordsOf(objections), "Cancel this help. Find another volunteer if it is still needed.")
-	case marketplace.CauseUnapproved:
+	case command.CauseUnapproved:
 		return fmt.Sprintf("%s is not approved to %s", volunteer, help), sentences(wordsOf(objections),
 			"The pack leaves them out until their checks are recorded, or you keep this volunteer. Nothing has been cancelled.")
-	case marketplace.CauseChanged:
+	case command.CauseChanged:
 		return fmt.Sprintf("Check that %s can still %s", volunteer, help),
 			sentences(wordsOf(objections), "Find another volunteer, or check and keep this one.")
-	case marketplace.CauseAway:
+	case command.CauseAway:
 		return fmt.Sprintf("%s is due to %s, but will be away", volunteer, help),
 			"Check with them. If they cannot go, find another volunteer."
-	case marketplace.CauseDeclined:
+	case command.CauseDeclined:
 		return fmt.Sprintf("%s cannot %s", volunteer, help), whyNot
 	}
 	return fmt.Sprintf("The car collecting %s may be too small", a.Name),
@@ -59,45 +62,45 @@ func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (t
 			a.Needs.Heads(1), volunteer)
 }
 
-func wordsOf(objections []marketplace.Objection) (words string) {
+func wordsOf(objections []command.Objection) (words string) {
 	for _, o := range objections {
 		words = sentences(words, o.Words)
 	}
 	return words
 }
 
-func (r *reader) describeShortfall(a *marketplace.ArrivalRow, g marketplace.Gap) (title, detail string) {
+func (r *reader) describeShortfall(a *guests.ArrivalRow, g command.Gap) (title, detail string) {
 	title, detail = "The room booked for "+a.Name+" may no longer suit them",
 		"Find another room, or check with the host and keep this one."
 	room, b := r.Booking(g.About)
 	if room == nil {
 		return title, detail
 	}
-	objections, _ := room.Objections(r.View(), b)
+	objections, _ := bookings.Objections(room, r.View(), b)
 	switch {
-	case b.State == marketplace.StateRequested:
+	case b.State == core.StateRequested:
 		title = "The room requested for " + a.Name + " is no longer available"
-		if g.Cause == marketplace.CauseTooSmall {
+		if g.Cause == command.CauseTooSmall {
 			title = "The room requested for " + a.Name + " is too small"
 		}
 		return title, sentences(wordsOf(objections), "Withdraw the request, and find another room.")
-	case g.Cause == marketplace.CauseLeaving:
+	case g.Cause == command.CauseLeaving:
 		title = "The room for " + a.Name + " is booked for longer than they need"
 		detail = "Agree a leaving date with the host, or keep this room until " + b.Dates.To.Long() + "."
-	case g.Cause == marketplace.CauseUnapproved && b.ArrivedOn.IsZero():
+	case g.Cause == command.CauseUnapproved && b.ArrivedOn.IsZero():
 		title = "The host for " + a.Name + " is not approved"
 		detail = "The pack leaves out the room until the checks are recorded, or you keep this room. Nothing has been cancelled."
-	case g.Cause == marketplace.CauseUnapproved:
+	case g.Cause == command.CauseUnapproved:
 		title = a.Name + " is staying with a host who is not approved"
 		detail = "Ask a coordinator whether the stay can continue. Then keep this room, or find another."
-	case g.Cause == marketplace.CauseChanged:
+	case g.Cause == command.CauseChanged:
 		title, detail = "Check the room booked for "+a.Name, "If the stay can go ahead, keep this room. Otherwise, find another."
 	}
 	detail = sentences(wordsOf(objections), detail)
-	short, _ := room.ShortfallOf(r.View(), b) // it has just been read, and the title is true without it
-	short.Needs &= a.Needs                    // anyone who shares the room has their own task
+	short, _ := guests.ShortfallOf(room, r.View(), b) // it has just been read, and the title is true without it
+	short.Needs &= a.Needs                            // anyone who shares the room has their own task
 	if short.TooSmall {
-		short.Needs &^= marketplace.NeedCouple | marketplace.NeedChildren
+		short.Needs &^= core.NeedCouple | core.NeedChildren
 	}
 	if short.Needs != 0 {
 		detail = sentences("The listing does not cover these needs: "+strings.ToLower(strings.Join(short.Needs.Labels(), ", "))+".", detail)
@@ -114,12 +117,12 @@ func (r *reader) describeShortfall(a *marketplace.ArrivalRow, g marketplace.Gap)
 }
 
 // describeShared rewords a gap about a booking that other guests still need.
-func (r *reader) describeShared(t *text, a *marketplace.ArrivalRow, g marketplace.Gap, b *marketplace.BookingRow) {
-	if firstWayIs[marketplace.MoveBooking](t.ways) {
+func (r *reader) describeShared(t *text, a *guests.ArrivalRow, g command.Gap, b *bookings.BookingRow) {
+	if firstWayIs[bookings.MoveBooking](t.ways) {
 		t.detail = fmt.Sprintf("If they are moving to %s, record the move. Anyone who is not moving will keep their bed.", b.RoomTitle)
 		return
 	}
-	if !slices.ContainsFunc(t.ways, func(w marketplace.Way) bool { _, is := w.Do.(marketplace.RemoveGuest); return is }) {
+	if !slices.ContainsFunc(t.ways, func(w command.Way) bool { _, is := w.Do.(bookings.RemoveGuest); return is }) {
 		return
 	}
 	var others []string
@@ -131,33 +134,33 @@ func (r *reader) describeShared(t *text, a *marketplace.ArrivalRow, g marketplac
 		}
 	}
 	switch {
-	case g.Kind == marketplace.GapClosed && a.JoinedTo.IsZero():
+	case g.Kind == core.GapClosed && a.JoinedTo.IsZero():
 		t.title = fmt.Sprintf("The record for %s is closed, but they are still on the booking for %s", a.Name, b.RoomTitle)
 		t.detail = "Remove them from the booking."
-	case g.Kind == marketplace.GapClosed:
+	case g.Kind == core.GapClosed:
 		t.detail = "Remove the duplicate from the booking, then check that the main record has a bed."
-	case g.Kind == marketplace.GapDouble:
+	case g.Kind == core.GapDouble:
 		t.detail = fmt.Sprintf("If they are not staying in %s, remove them from that booking.", b.RoomTitle)
-	case g.Kind == marketplace.GapAstray && !b.ArrivedOn.IsZero():
+	case g.Kind == core.GapAstray && !b.ArrivedOn.IsZero():
 		t.detail = "The stay began without them, but their nights and rent count from its first night. " +
 			"To correct this, remove them from the booking, then add them again from the day they arrive."
-	case g.Kind == marketplace.GapAstray:
+	case g.Kind == core.GapAstray:
 		t.detail = fmt.Sprintf("Keep the dates if they will move into %s later. Otherwise, remove them from the booking.", b.RoomTitle)
 	}
 	t.detail = sentences(t.detail, "The booking will continue for "+plural.And(others)+".")
 }
 
 // leftOn returns the day on which one guest left a booking, which may have continued for others.
-func (r *reader) leftOn(b *marketplace.BookingRow, arrival marketplace.ID) marketplace.Date {
+func (r *reader) leftOn(b *bookings.BookingRow, arrival core.ID) core.Date {
 	if _, whole := r.Booking(b.Booking); whole != nil {
-		return marketplace.PlannedBed{ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}.For(whole.Left(arrival)).LeftOn
+		return command.PlannedBed{ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}.For(whole.Left(arrival)).LeftOn
 	}
 	return b.LeftOn
 }
 
 // isLeftToCall reports whether a host's refusal needs no early task, because hosts are being asked in turn.
 func (r *reader) isLeftToCall(g *taskrows.Gap) bool {
-	return g.Kind == marketplace.GapBed && g.Cause == marketplace.CauseDeclined && g.Nights.From > r.today+marketplace.BedAhead &&
+	return g.Kind == core.GapBed && g.Cause == command.CauseDeclined && g.Nights.From > r.today+guests.BedAhead &&
 		len(r.OpenCalls()[g.Arrival]) > 0
 }
 
@@ -166,11 +169,11 @@ func (r *reader) stillGoing(cancelled taskrows.Pairing) string {
 	var names []string
 	for _, p := range r.rows.Pairings {
 		same := p.Volunteer == cancelled.Volunteer && p.Kind == cancelled.Kind && p.Arrival != cancelled.Arrival
-		together := max(p.At-cancelled.At, cancelled.At-p.At) < marketplace.SameTrip
-		if p.Kind == marketplace.OfferPickup && (marketplace.MayLackTime(p.At) || marketplace.MayLackTime(cancelled.At)) {
+		together := max(p.At-cancelled.At, cancelled.At-p.At) < guests.SameTrip
+		if p.Kind == core.OfferPickup && (core.MayLackTime(p.At) || core.MayLackTime(cancelled.At)) {
 			together = p.At.Date() == cancelled.At.Date()
 		}
-		if same && p.State == marketplace.PairingAccepted && !p.At.IsZero() && together {
+		if same && p.State == core.PairingAccepted && !p.At.IsZero() && together {
 			names = append(names, r.GuestName(p.ID, p.Arrival))
 		}
 	}
@@ -181,7 +184,7 @@ func (r *reader) stillGoing(cancelled taskrows.Pairing) string {
 }
 
 // guestsChangedText tells the other side that someone has left or rejoined a shared booking.
-func (r *reader) guestsChangedText(row marketplace.BookingRow, b *marketplace.Booking) text {
+func (r *reader) guestsChangedText(row bookings.BookingRow, b *core.Booking) text {
 	var names []string
 	for _, id := range b.Guests() {
 		names = append(names, r.GuestName(b.ID, id))

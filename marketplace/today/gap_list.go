@@ -3,20 +3,23 @@ package today
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // GapList returns what each person in the reader's care lacks, the most pressing first.
-func GapList(src Source, rows *taskrows.Rows, f marketplace.GapFilter) (marketplace.GapList, error) {
+func GapList(src Source, rows *taskrows.Rows, f arrivals.GapFilter) (arrivals.GapList, error) {
 	r := newReader(src, rows)
 	all := r.listGaps(f)
 	if f.Org != "" && !r.mayActFor(f.Org) && len(all.Rows)+len(all.Next) == 0 {
-		return all, marketplace.Errorf(marketplace.Invalid, "Only coordinators and recruitment leads at %s can see what "+
-			"its new colleagues still need.", marketplace.OrgLabel(f.Org))
+		return all, core.Errorf(core.Invalid, "Only coordinators and recruitment leads at %s can see what "+
+			"its new colleagues still need.", command.OrgLabel(f.Org))
 	}
 	r.sortByUrgency(all.Rows, nil)
-	for _, rows := range [][]marketplace.GapRow{all.Rows, all.Next} {
+	for _, rows := range [][]arrivals.GapRow{all.Rows, all.Next} {
 		for i := range rows {
 			rows[i].Name, rows[i].Act = r.ArrivalName(rows[i].Arrival), r.bestAction(&rows[i])
 		}
@@ -25,18 +28,18 @@ func GapList(src Source, rows *taskrows.Rows, f marketplace.GapFilter) (marketpl
 }
 
 // listGaps returns the list unsorted, without names and actions. It includes everyone who has a gap on Home.
-func (r *reader) listGaps(f marketplace.GapFilter) (all marketplace.GapList) {
-	r.eachInCare(f, func(j *marketplace.Journey, gaps []marketplace.Gap) {
+func (r *reader) listGaps(f arrivals.GapFilter) (all arrivals.GapList) {
+	r.eachInCare(f, func(j *arrivals.Journey, gaps []command.Gap) {
 		if row := j.Lacks(gaps, r.now, f.Within); len(row.Lacks) > 0 {
 			all.Rows = append(all.Rows, row)
-		} else if !j.Leads || marketplace.LandedBy(j.Lands) >= r.now && len(all.Next) < taskrows.NextShown {
+		} else if !j.Leads || core.LandedBy(j.Lands) >= r.now && len(all.Next) < taskrows.NextShown {
 			all.Next = append(all.Next, row)
 		}
 	})
 	return all
 }
 
-func (r *reader) withRequests(j *marketplace.Journey) *marketplace.Journey {
+func (r *reader) withRequests(j *arrivals.Journey) *arrivals.Journey {
 	if r.rows.Requested == nil {
 		return j
 	}
@@ -44,13 +47,13 @@ func (r *reader) withRequests(j *marketplace.Journey) *marketplace.Journey {
 }
 
 // eachInCare calls list for every journey in the reader's care, and for everyone else who has a gap.
-func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Journey, []marketplace.Gap)) {
-	listed := make(map[marketplace.ID]bool, len(r.rows.Journeys))
+func (r *reader) eachInCare(f arrivals.GapFilter, list func(*arrivals.Journey, []command.Gap)) {
+	listed := make(map[core.ID]bool, len(r.rows.Journeys))
 	for _, j := range r.rows.Journeys {
 		if j.InCare && j.MayTick {
 			listed[j.Arrival] = true
 			if len(r.rows.Safety.Privacy.Beds) > 0 {
-				j.Gaps = slices.DeleteFunc(slices.Clone(j.Gaps), func(g marketplace.Gap) bool { return isSameBed(r.rows.Safety.Privacy, g) })
+				j.Gaps = slices.DeleteFunc(slices.Clone(j.Gaps), func(g command.Gap) bool { return isSameBed(r.rows.Safety.Privacy, g) })
 			}
 			list(r.withRequests(j.Journey), j.Gaps)
 		}
@@ -73,21 +76,21 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 }
 
 // bestAction deals with the worst lack that the reader can do something about now.
-func (r *reader) bestAction(row *marketplace.GapRow) marketplace.Way {
+func (r *reader) bestAction(row *arrivals.GapRow) command.Way {
 	mayAct := r.mayActFor(row.Org)
 	for _, s := range r.OpenCalls()[row.Arrival] {
-		if s.State != marketplace.CallRanOut || !mayAct {
+		if s.State != bookings.CallRanOut || !mayAct {
 			continue
 		}
 		// Hosts who have not answered by now are no reason to wait.
 		if _, best := r.describeNextTurn(&s); best != nil {
-			return marketplace.Way{Label: askNextBest, Do: best}
+			return command.Way{Label: askNextBest, Do: best}
 		}
-		return marketplace.Way{Label: "Find a room", Do: marketplace.RequestBooking{Arrivals: s.People(), Dates: s.Nights}, Open: true}
+		return command.Way{Label: "Find a room", Do: bookings.RequestBooking{Arrivals: s.People(), Dates: s.Nights}, Open: true}
 	}
 	for _, l := range row.Lacks {
 		if l.Gap != nil && mayAct {
-			if ways := l.Gap.Ways(r.View(), row.Arrival); len(ways) > 0 {
+			if ways := arrivals.Ways(l.Gap, r.View(), row.Arrival); len(ways) > 0 {
 				return ways[0]
 			}
 		}
@@ -95,5 +98,5 @@ func (r *reader) bestAction(row *marketplace.GapRow) marketplace.Way {
 			return l.Way
 		}
 	}
-	return marketplace.SeeJourney(row.Arrival)
+	return arrivals.SeeJourney(row.Arrival)
 }

@@ -2,10 +2,11 @@ package today
 
 import (
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
-const taskGiveaway marketplace.TaskKind = "private_in_listing"
+const taskGiveaway core.TaskKind = "private_in_listing"
 
 func (r *reader) findGiveaways() {
 	for _, id := range r.rows.Giveaways {
@@ -13,7 +14,7 @@ func (r *reader) findGiveaways() {
 			t := text{
 				title: "Remove private details from " + quoted(r.RoomTitle(id)),
 				also:  giveaway.CopiesRemain + " If nothing is private, reword the listing.",
-				ways:  []marketplace.Way{{Label: "Remove details", Do: giveaway.Remove{Room: id}}},
+				ways:  []command.Way{{Label: "Remove details", Do: giveaway.Remove{Room: id}}},
 			}
 			if room, err := r.View().Room(id); err == nil { // the Source keeps the error
 				_, found, _ := giveaway.CheckRoom(r.View(), room)

@@ -2,15 +2,16 @@ package today
 
 import (
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/unreadable"
 )
 
 const (
-	taskAwaitDetails  marketplace.TaskKind = "await_guest_details"
-	taskAwaitAccess   marketplace.TaskKind = "await_access"
-	taskColleagueLeft marketplace.TaskKind = "colleague_left"
+	taskAwaitDetails  core.TaskKind = "await_guest_details"
+	taskAwaitAccess   core.TaskKind = "await_access"
+	taskColleagueLeft core.TaskKind = "colleague_left"
 )
 
 // findHandoverTasks says what a later computer is waiting for, and who has taken over from someone who has left.
@@ -33,19 +34,19 @@ func (r *reader) findHandoverTasks() {
 		})
 	}
 	for _, n := range r.rows.Leavers {
-		read := accesslog.MarkRead{Changes: []marketplace.Ref{n.Ref}}
+		read := accesslog.MarkRead{Changes: []core.Ref{n.Ref}}
 		r.addWorded(task{kind: taskColleagueLeft, about: read.ID()},
-			text{title: n.Title, detail: n.Detail, ways: []marketplace.Way{{Label: "Mark as read", Do: read}}})
+			text{title: n.Title, detail: n.Detail, ways: []command.Way{{Label: "Mark as read", Do: read}}})
 	}
 }
 
 // unreadableAddress explains an address that was sent but cannot be shown. Otherwise it is empty.
-func (r *reader) unreadableAddress(booking marketplace.ID) string {
+func (r *reader) unreadableAddress(booking core.ID) string {
 	return r.rows.Granters.Address(r.WhyNoAddress(booking))
 }
 
 // unreadableMessages does the same for messages.
-func (r *reader) unreadableMessages(all []marketplace.UnreadMessage) string {
+func (r *reader) unreadableMessages(all []command.UnreadMessage) string {
 	count := map[unreadable.Cause]int{}
 	for _, m := range all {
 		count[r.WhyUnreadable(m.Letter)]++

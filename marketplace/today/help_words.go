@@ -4,33 +4,33 @@ import (
 	"cmp"
 	"fmt"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // helpPhrases says what a volunteer does, because the label of a type of help does not fit into a sentence.
-var helpPhrases = map[marketplace.OfferKind]string{
-	marketplace.OfferPickup:    "meet %s at the airport",
-	marketplace.OfferBuddy:     "support %s as their buddy",
-	marketplace.OfferMentor:    "mentor %s",
-	marketplace.OfferCoach:     "give %s career coaching",
-	marketplace.OfferTour:      "show %s around town",
-	marketplace.OfferBank:      "help %s open a bank account",
-	marketplace.OfferGP:        "help %s register with a GP",
-	marketplace.OfferSIM:       "help %s get a UK SIM card",
-	marketplace.OfferSchool:    "help %s apply for a school place",
-	marketplace.OfferWorship:   "help %s find a place of worship",
-	marketplace.OfferTransport: "help %s use public transport",
-	marketplace.OfferDialect:   "help %s understand local expressions and hospital terms",
-	marketplace.OfferNI:        "help %s get a National Insurance number",
-	marketplace.OfferShopping:  "go shopping with %s",
-	marketplace.OfferFamily:    "support %s and their family",
-	marketplace.OfferKeys:      "welcome %s and hand over the keys",
-	marketplace.OfferKit:       "bring %s a starter kit",
-	marketplace.OfferExam:      "help %s practise for an exam",
-	marketplace.OfferHousing:   "help %s find a home",
+var helpPhrases = map[core.OfferKind]string{
+	core.OfferPickup:    "meet %s at the airport",
+	core.OfferBuddy:     "support %s as their buddy",
+	core.OfferMentor:    "mentor %s",
+	core.OfferCoach:     "give %s career coaching",
+	core.OfferTour:      "show %s around town",
+	core.OfferBank:      "help %s open a bank account",
+	core.OfferGP:        "help %s register with a GP",
+	core.OfferSIM:       "help %s get a UK SIM card",
+	core.OfferSchool:    "help %s apply for a school place",
+	core.OfferWorship:   "help %s find a place of worship",
+	core.OfferTransport: "help %s use public transport",
+	core.OfferDialect:   "help %s understand local expressions and hospital terms",
+	core.OfferNI:        "help %s get a National Insurance number",
+	core.OfferShopping:  "go shopping with %s",
+	core.OfferFamily:    "support %s and their family",
+	core.OfferKeys:      "welcome %s and hand over the keys",
+	core.OfferKit:       "bring %s a starter kit",
+	core.OfferExam:      "help %s practise for an exam",
+	core.OfferHousing:   "help %s find a home",
 }
 
 // helpPhrase returns "help Ada Obi open a bank account".
-func helpPhrase(kind marketplace.OfferKind, guest string) string {
+func helpPhrase(kind core.OfferKind, guest string) string {
 	return fmt.Sprintf(cmp.Or(helpPhrases[kind], "help %s"), guest)
 }

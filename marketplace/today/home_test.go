@@ -6,9 +6,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/markettest"
@@ -24,76 +28,76 @@ type home struct {
 	nameless                bool
 	w                       *markettest.World
 	ruth, sam, maya, reader *markettest.Device
-	ada                     m.ID
+	ada                     core.ID
 	query                   today.Query
 
 	// What lookups return. A booking that the world has is looked up there instead.
-	arrival m.ArrivalRow
-	row     m.BookingRow
-	titles  map[m.ID]string // by booking, where they differ from row
-	room    *m.Room
-	whole   *m.Booking
-	keeper  m.KeeperRow
-	calls   map[m.ID][]m.CallStatus
-	journey *m.Journey
+	arrival guests.ArrivalRow
+	row     bookings.BookingRow
+	titles  map[core.ID]string // by booking, where they differ from row
+	room    *core.Room
+	whole   *core.Booking
+	keeper  command.KeeperRow
+	calls   map[core.ID][]bookings.CallStatus
+	journey *arrivals.Journey
 	rent    []payment.Change
 	unread  unreadable.Cause
 }
 
 var (
 	morning         = at(0, 9)
-	someID, otherID = m.ID{1}, m.ID{2}
-	fortnight       = m.Range{From: friday + 35, To: friday + 49}
+	someID, otherID = core.ID{1}, core.ID{2}
+	fortnight       = core.Range{From: friday + 35, To: friday + 49}
 )
 
 func newHome(t *testing.T) *home {
 	w := markettest.NewWorldWith(t, markettest.Options{Now: morning.Time()})
-	h := &home{w: w, maya: w.Founder, ruth: w.Join("Ruth", "RXX", m.RoleLead), query: today.Query{Limit: 50}}
-	h.sam, h.reader, h.ada = w.Join("Sam", "RA2", m.RoleHost|m.RoleVolunteer), h.ruth, h.ruth.Arrival()
-	h.arrival = m.ArrivalRow{Arrival: h.ada, Name: "Ada", Org: "RXX", At: at(35, 6), Airport: "LHR"}
-	h.row = m.BookingRow{Arrival: h.ada, Guest: "Ada", RoomTitle: "Attic", HostName: "Sam", Dates: fortnight}
+	h := &home{w: w, maya: w.Founder, ruth: w.Join("Ruth", "RXX", core.RoleLead), query: today.Query{Limit: 50}}
+	h.sam, h.reader, h.ada = w.Join("Sam", "RA2", core.RoleHost|core.RoleVolunteer), h.ruth, h.ruth.Arrival()
+	h.arrival = guests.ArrivalRow{Arrival: h.ada, Name: "Ada", Org: "RXX", At: at(35, 6), Airport: "LHR"}
+	h.row = bookings.BookingRow{Arrival: h.ada, Guest: "Ada", RoomTitle: "Attic", HostName: "Sam", Dates: fortnight}
 	return h
 }
 
-func (h *home) View() m.View                                 { return h.reader.View() }
-func (*home) OrgName(code string) string                     { return code }
-func (*home) RoomTitle(m.ID) string                          { return "Attic" }
-func (h *home) GuestName(_, id m.ID) string                  { return h.ArrivalName(id) }
-func (h *home) ArrivalRow(m.ID) m.ArrivalRow                 { return h.arrival }
-func (h *home) Journey(m.ID) *m.Journey                      { return h.journey }
-func (h *home) CheckedBooking(id m.ID) (*m.Room, *m.Booking) { return h.Booking(id) }
-func (*home) AddressKnown(m.ID) bool                         { return false }
-func (h *home) Keeper(*m.Room) m.KeeperRow                   { return h.keeper }
-func (*home) Entered(m.ID) m.Instant                         { return 0 }
-func (h *home) Calls(id m.ID) []m.CallStatus                 { return h.calls[id] }
-func (h *home) OpenCalls() map[m.ID][]m.CallStatus           { return h.calls }
-func (*home) Market() *cohort.Market                         { return nil }
-func (h *home) RentChanges(string) []payment.Change          { return h.rent }
-func (h *home) WhyNoAddress(m.ID) unreadable.Cause           { return h.unread }
-func (h *home) WhyUnreadable(m.Ref) unreadable.Cause         { return h.unread }
-func (*home) DescribePlan(p *coming.Plan)                    { p.LeadName = "Ruth" }
-func (*home) OwnHelp(id m.ID) coming.Plan                    { return coming.Plan{ID: id, LeadName: "Ruth"} }
-func (*home) WhoPays(m.ID) []string                          { return []string{"The trust pays."} }
+func (h *home) View() command.View                                    { return h.reader.View() }
+func (*home) OrgName(code string) string                              { return code }
+func (*home) RoomTitle(core.ID) string                                { return "Attic" }
+func (h *home) GuestName(_, id core.ID) string                        { return h.ArrivalName(id) }
+func (h *home) ArrivalRow(core.ID) guests.ArrivalRow                  { return h.arrival }
+func (h *home) Journey(core.ID) *arrivals.Journey                     { return h.journey }
+func (h *home) CheckedBooking(id core.ID) (*core.Room, *core.Booking) { return h.Booking(id) }
+func (*home) AddressKnown(core.ID) bool                               { return false }
+func (h *home) Keeper(*core.Room) command.KeeperRow                   { return h.keeper }
+func (*home) Entered(core.ID) core.Instant                            { return 0 }
+func (h *home) Calls(id core.ID) []bookings.CallStatus                { return h.calls[id] }
+func (h *home) OpenCalls() map[core.ID][]bookings.CallStatus          { return h.calls }
+func (*home) Market() *cohort.Market                                  { return nil }
+func (h *home) RentChanges(string) []payment.Change                   { return h.rent }
+func (h *home) WhyNoAddress(core.ID) unreadable.Cause                 { return h.unread }
+func (h *home) WhyUnreadable(core.Ref) unreadable.Cause               { return h.unread }
+func (*home) DescribePlan(p *coming.Plan)                             { p.LeadName = "Ruth" }
+func (*home) OwnHelp(id core.ID) coming.Plan                          { return coming.Plan{ID: id, LeadName: "Ruth"} }
+func (*home) WhoPays(core.ID) []string                                { return []string{"The trust pays."} }
 
-func (h *home) Party(*m.Booking) ([]string, m.Needs) {
+func (h *home) Party(*core.Booking) ([]string, core.Needs) {
 	if h.nameless {
 		return nil, 0
 	}
 	return []string{"Ada"}, 0
 }
 
-func (h *home) PersonName(id m.ID) string {
-	return map[m.ID]string{h.ruth.Person: "Ruth", h.sam.Person: "Sam", h.maya.Person: "Maya"}[id]
+func (h *home) PersonName(id core.ID) string {
+	return map[core.ID]string{h.ruth.Person: "Ruth", h.sam.Person: "Sam", h.maya.Person: "Maya"}[id]
 }
 
-func (h *home) ArrivalName(id m.ID) string {
+func (h *home) ArrivalName(id core.ID) string {
 	if id == h.ada {
 		return "Ada"
 	}
 	return "Bea"
 }
 
-func (h *home) BookingRow(id m.ID) m.BookingRow {
+func (h *home) BookingRow(id core.ID) bookings.BookingRow {
 	row := h.row
 	row.Booking = id
 	if title, ok := h.titles[id]; ok {
@@ -102,7 +106,7 @@ func (h *home) BookingRow(id m.ID) m.BookingRow {
 	return row
 }
 
-func (h *home) Booking(id m.ID) (*m.Room, *m.Booking) {
+func (h *home) Booking(id core.ID) (*core.Room, *core.Booking) {
 	if room, err := h.View().RoomOfBooking(id); err == nil {
 		return room, h.w.Booking(id)
 	}
@@ -110,7 +114,7 @@ func (h *home) Booking(id m.ID) (*m.Room, *m.Booking) {
 }
 
 // book books Ada into a new room of Sam's.
-func (h *home) book() m.ID { return h.ruth.Booked(h.sam, h.sam.Room(), h.ada, fortnight) }
+func (h *home) book() core.ID { return h.ruth.Booked(h.sam, h.sam.Room(), h.ada, fortnight) }
 
 func asSam(h *home)  { h.reader = h.sam }
 func asMaya(h *home) { h.reader = h.maya }
@@ -119,7 +123,7 @@ func asIs(*home)     {}
 func (h *home) agenda() today.Agenda { return today.AgendaOf(h, &h.Rows, h.query) }
 
 // page writes out tasks, with their kinds in round brackets and their buttons in square ones.
-func page(tasks []m.Task) (text string) {
+func page(tasks []command.Task) (text string) {
 	for _, task := range tasks {
 		text += fmt.Sprintf("(%s) %s. %s %s%s", task.Kind, task.Title, task.Detail, task.Also, task.Why)
 		for _, way := range task.Ways() {

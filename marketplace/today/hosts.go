@@ -5,17 +5,20 @@ import (
 	"fmt"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const (
-	taskEnterAddress marketplace.TaskKind = "enter_address"
-	taskDateSafety   marketplace.TaskKind = "date_safety"
-	taskWrongClaim   marketplace.TaskKind = "wrong_claim"
-	taskAddHost      marketplace.TaskKind = "add_host"
-	taskAddVolunteer marketplace.TaskKind = "add_volunteer"
+	taskEnterAddress core.TaskKind = "enter_address"
+	taskDateSafety   core.TaskKind = "date_safety"
+	taskWrongClaim   core.TaskKind = "wrong_claim"
+	taskAddHost      core.TaskKind = "add_host"
+	taskAddVolunteer core.TaskKind = "add_volunteer"
 )
 
 func (r *reader) findUnreadyRooms() {
@@ -25,7 +28,7 @@ func (r *reader) findUnreadyRooms() {
 			if u.From >= r.today { // once they are there, it is only needed for the agreement
 				t.arrival, t.due = u.Arrival, startOf(u.From)
 			}
-			r.add(t, func() text { return r.unreadyText(u, "address", marketplace.AddressWay(u.Room)) })
+			r.add(t, func() text { return r.unreadyText(u, "address", rooms.AddressWay(u.Room)) })
 		}
 		if u.SafetyDates {
 			r.add(task{kind: taskDateSafety, about: u.Room}, func() text { return r.undatedText(u) })
@@ -35,15 +38,15 @@ func (r *reader) findUnreadyRooms() {
 
 // undatedText names the electrical check if it is the only date that is missing, and lists the room's other open questions.
 func (r *reader) undatedText(u taskrows.UnreadyRoom) text {
-	way := (&marketplace.Room{ID: u.Room}).NewCheckWay()
+	way := rooms.NewCheckWay((&core.Room{ID: u.Room}))
 	way.Label = "Enter dates"
 	room, err := r.View().Room(u.Room)
 	if err != nil || !room.MayChange(r.sys, r.me, r.today) {
 		return r.unreadyText(u, "safety check dates", way)
 	}
 	missing, rest := "safety check dates", *room
-	rest.Facts.Guards |= marketplace.SafetyDated // the title says so
-	if fields, err := room.Opened(r.View().Opened); err == nil && marketplace.HasDatesButElectrical(fields) {
+	rest.Facts.Guards |= core.SafetyDated // the title says so
+	if fields, err := room.Opened(r.View().Opened); err == nil && rooms.HasDatesButElectrical(fields) {
 		missing = "electrical check date"
 	}
 	t := r.unreadyText(u, missing, way)
@@ -51,7 +54,7 @@ func (r *reader) undatedText(u taskrows.UnreadyRoom) text {
 	return t
 }
 
-func (r *reader) unreadyText(u taskrows.UnreadyRoom, missing string, way marketplace.Way) text {
+func (r *reader) unreadyText(u taskrows.UnreadyRoom, missing string, way command.Way) text {
 	b := r.BookingRow(u.Booking)
 	t := text{
 		title:  fmt.Sprintf("%s has no %s recorded", quoted(b.RoomTitle), missing),
@@ -59,14 +62,14 @@ func (r *reader) unreadyText(u taskrows.UnreadyRoom, missing string, way marketp
 	}
 	if listed, err := r.View().Room(u.Room); err == nil { // many imported rooms have the same title
 		reference := r.referenceOf(listed)
-		if _, notAnID := marketplace.ParseID(reference); notAnID != nil { // an export's references are IDs, which help nobody
+		if _, notAnID := core.ParseID(reference); notAnID != nil { // an export's references are IDs, which help nobody
 			t.title = sentences(reference, t.title)
 		}
 	}
-	room := marketplace.Room{Facts: marketplace.RoomFacts{Host: u.Host, HostOrg: u.HostOrg}}
+	room := core.Room{Facts: core.RoomFacts{Host: u.Host, HostOrg: u.HostOrg}}
 	switch {
 	case room.MayChange(r.sys, r.me, r.today):
-		t.ways = []marketplace.Way{way}
+		t.ways = []command.Way{way}
 	case u.Host.IsZero():
 		t.detail += fmt.Sprintf(" Ask a lead at %s to enter the %s.", r.OrgName(u.HostOrg), missing)
 	default:
@@ -83,7 +86,7 @@ func (r *reader) findWrongClaims() {
 				title: fmt.Sprintf("%s has claimed %s, which was listed for %s", host, quoted(r.RoomTitle(c.Room)), owner),
 				detail: "Check with both people. If the claim is a mistake, ask a coordinator to suspend the room. " +
 					"Then offer the room again.",
-				ways: []marketplace.Way{{Label: "Confirm new host", Do: marketplace.NameOwner{Room: c.Room, Person: c.Host}}},
+				ways: []command.Way{{Label: "Confirm new host", Do: rooms.NameOwner{Room: c.Room, Person: c.Host}}},
 			}
 		})
 	}
@@ -93,7 +96,7 @@ func (r *reader) findWrongClaims() {
 func (r *reader) findAwaitedHosts() {
 	for _, h := range r.rows.AwaitedHosts {
 		r.add(task{kind: taskAddHost, about: h.Room}, func() text {
-			if !r.me.Roles.Has(marketplace.RoleCoordinator | marketplace.RoleRegistrar) {
+			if !r.me.Roles.Has(core.RoleCoordinator | core.RoleRegistrar) {
 				return text{
 					title:  h.Name + " is waiting for a coordinator to add them as a host",
 					detail: "Your coordinator has a task to do this. You can then record the host’s checks under Approvals.",
@@ -106,7 +109,7 @@ func (r *reader) findAwaitedHosts() {
 			return text{
 				title:  "Add " + h.Name + " as a host",
 				detail: fmt.Sprintf("A lead has saved their offer of %s. Check that %s.", quoted(r.RoomTitle(h.Room)), contact),
-				ways:   []marketplace.Way{{Label: "Add host", Do: marketplace.AddAwaitedHost{Room: h.Room}}},
+				ways:   []command.Way{{Label: "Add host", Do: imports.AddAwaitedHost{Room: h.Room}}},
 			}
 		})
 	}
@@ -123,11 +126,11 @@ func (r *reader) findAwaitedVolunteers() {
 			title:  w.Name + " is waiting for a coordinator to add them as a volunteer",
 			detail: fmt.Sprintf("They have offered %s. Settle keeps the offer until %s.", plural.And(help), w.Until.Long()),
 		}
-		if r.me.Roles.Has(marketplace.RoleCoordinator) {
+		if r.me.Roles.Has(core.RoleCoordinator) {
 			t.title, t.also = "Add "+w.Name+" as a volunteer", "Check that "+w.Email+" is a colleague’s email address."
-			t.ways = []marketplace.Way{
-				{Label: "Add volunteer", Do: marketplace.AddAwaitedVolunteer{Email: w.Email}},
-				{Label: "Discard offer", Do: marketplace.AddAwaitedVolunteer{Email: w.Email, Discard: true}},
+			t.ways = []command.Way{
+				{Label: "Add volunteer", Do: imports.AddAwaitedVolunteer{Email: w.Email}},
+				{Label: "Discard offer", Do: imports.AddAwaitedVolunteer{Email: w.Email, Discard: true}},
 			}
 		}
 		r.addWorded(task{kind: taskAddVolunteer}, t)

@@ -5,19 +5,23 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const (
-	taskMatchWaits marketplace.TaskKind = "match_awaits_keeper"
-	taskNotChanged marketplace.TaskKind = "change_not_made"
-	taskNotFreed   marketplace.TaskKind = "nights_not_released"
+	taskMatchWaits core.TaskKind = "match_awaits_keeper"
+	taskNotChanged core.TaskKind = "change_not_made"
+	taskNotFreed   core.TaskKind = "nights_not_released"
 )
 
 // findPendingDates finds an acceptance or agreed change that the room's calendar does not hold.
 func (r *reader) findPendingDates(b booking) {
-	involved, registrar := b.forHost || b.forGuest || r.responsibleFor(b.HostOrg), r.me.Roles.Has(marketplace.RoleRegistrar)
+	involved, registrar := b.forHost || b.forGuest || r.responsibleFor(b.HostOrg), r.me.Roles.Has(core.RoleRegistrar)
 	if b.PendingAt.IsZero() || !involved && !registrar {
 		return
 	}
@@ -25,13 +29,13 @@ func (r *reader) findPendingDates(b booking) {
 	if room == nil {
 		return
 	}
-	pending, cover := whole.PendingDates(), room.CoverWay(r.View())
+	pending, cover := whole.PendingDates(), rooms.CoverWay(room, r.View())
 	switch {
 	case max(b.Dates.To, pending.Dates.To) <= r.today:
 	case pending.Refused:
 		r.findRefusedChange(b, pending)
 	case involved && r.timeToCover(b.ID, cover, b.PendingAt):
-		r.addForBooking(b, marketplace.TaskAwaitKeeper, b.neededBy(), func(row marketplace.BookingRow) text {
+		r.addForBooking(b, command.TaskAwaitKeeper, b.neededBy(), func(row bookings.BookingRow) text {
 			agreed := fmt.Sprintf("The host of %s has agreed to a stay from %s, but the calendar has not been updated.", row.RoomTitle, pending.Dates)
 			return coverText(b.waitingPart()+" for "+row.Guest, agreed, cover)
 		})
@@ -49,55 +53,55 @@ func (r *reader) findUnreleased(b booking) {
 	if room == nil || whole.Unreleased().To <= r.today || r.now < whole.EndedAt+day {
 		return
 	}
-	cover, nights := room.CoverWay(r.View()), whole.Unreleased()
+	cover, nights := rooms.CoverWay(room, r.View()), whole.Unreleased()
 	if cover.Do == nil || slices.Contains(r.rows.Stopped, b.ID) {
 		return
 	}
-	r.addForBooking(b, taskNotFreed, startOf(max(nights.From, r.today+1)), func(row marketplace.BookingRow) text {
+	r.addForBooking(b, taskNotFreed, startOf(max(nights.From, r.today+1)), func(row bookings.BookingRow) text {
 		return coverText("The calendar for "+row.RoomTitle, "The room is no longer booked from "+nights.String()+", but nobody can request it yet.", cover)
 	})
 }
 
 // timeToCover tells a lead who can cover at once. One who can only ask waits a day, so that the others have time to act.
-func (r *reader) timeToCover(agreement marketplace.ID, cover marketplace.Way, since marketplace.Instant) bool {
+func (r *reader) timeToCover(agreement core.ID, cover command.Way, since core.Instant) bool {
 	return !slices.Contains(r.rows.Stopped, agreement) && (cover.Do != nil || cover.Open && r.now >= since+day)
 }
 
-func coverText(what, agreed string, cover marketplace.Way) text {
+func coverText(what, agreed string, cover command.Way) text {
 	t := text{title: what + " is waiting for another computer", detail: sentences(agreed, cover.Say)}
 	if cover.Do != nil {
-		t.ways = []marketplace.Way{cover}
+		t.ways = []command.Way{cover}
 	}
 	return t
 }
 
 func (b booking) waitingPart() string {
-	if b.State == marketplace.StateRequested {
+	if b.State == core.StateRequested {
 		return "The booking"
 	}
 	return "The change to the booking"
 }
 
 // neededBy is the first night or, once the guest has moved in, the present leaving date.
-func (b booking) neededBy() marketplace.Instant {
-	if b.State == marketplace.StateArrived {
+func (b booking) neededBy() core.Instant {
+	if b.State == core.StateArrived {
 		return startOf(b.Dates.To)
 	}
 	return startOf(b.Dates.From)
 }
 
 // findSilentKeeper finds a keeper that has not answered for a day, or has been removed.
-func (r *reader) findSilentKeeper(b booking, room *marketplace.Room) {
+func (r *reader) findSilentKeeper(b booking, room *core.Room) {
 	keeper := r.Keeper(room)
 	ownOther := keeper.Hosts && !keeper.Here && b.Host == r.me.Person // they can fix that themselves, so they hear at once
 	if !keeper.Revoked && !ownOther && r.now < b.PendingAt+day {
 		return
 	}
 	if !b.forHost && !visibility.Stays.OpenTo(r.me.Roles) { // a registrar can help without knowing whose booking it is
-		r.addWorded(task{kind: marketplace.TaskAwaitKeeper, due: b.PendingAt + day}, text{
+		r.addWorded(task{kind: command.TaskAwaitKeeper, due: b.PendingAt + day}, text{
 			title:  "A booking cannot go ahead until the computer that manages its room’s calendar connects",
 			detail: fmt.Sprintf("The computer belongs to %s. If it cannot connect, take over the calendar.", cmp.Or(keeper.Person, "a former member")),
-			ways:   room.KeeperWays(r.View()),
+			ways:   rooms.KeeperWays(room, r.View()),
 		})
 		return
 	}
@@ -105,12 +109,12 @@ func (r *reader) findSilentKeeper(b booking, room *marketplace.Room) {
 	if ownOther { // the request may expire long before the stay
 		due = min(due, startOf(r.today+1)-1)
 	}
-	r.addForBooking(b, marketplace.TaskAwaitKeeper, due, func(row marketplace.BookingRow) text {
+	r.addForBooking(b, command.TaskAwaitKeeper, due, func(row bookings.BookingRow) text {
 		owner := cmp.Or(keeper.Person, "its owner")
 		t := text{
 			title:  fmt.Sprintf("%s for %s cannot go ahead until the computer that manages %s connects", b.waitingPart(), row.Guest, row.RoomTitle),
 			detail: r.advice("Ask "+owner+" to open Settle on that computer.", "Send "+owner+" a transfer file, and import one back."),
-			ways:   room.KeeperWays(r.View()),
+			ways:   rooms.KeeperWays(room, r.View()),
 		}
 		if keeper.Revoked {
 			t.detail = "That computer has been removed."
@@ -127,11 +131,11 @@ func (r *reader) findSilentKeeper(b booking, room *marketplace.Room) {
 }
 
 // findRefusedChange finds an agreed change whose nights were taken. An offline computer may have shown it as made.
-func (r *reader) findRefusedChange(b booking, change marketplace.PendingDates) {
+func (r *reader) findRefusedChange(b booking, change core.PendingDates) {
 	if !b.forHost && !b.forGuest || !r.isNews(change.Since) {
 		return
 	}
-	r.addForBooking(b, taskNotChanged, b.neededBy(), func(row marketplace.BookingRow) text {
+	r.addForBooking(b, taskNotChanged, b.neededBy(), func(row bookings.BookingRow) text {
 		t := text{
 			title: fmt.Sprintf("The booking for %s could not be changed to %s", row.Guest, change.Dates),
 			detail: fmt.Sprintf("The change was agreed, but some of those nights are no longer available. %s is still booked from %s.",
@@ -150,7 +154,7 @@ func (r *reader) findWaitingMatches() {
 		if err != nil { // the match's own page reports it
 			continue
 		}
-		cover := offer.CoverWay(r.View())
+		cover := volunteers.CoverWay(offer, r.View())
 		if !r.timeToCover(m.ID, cover, m.Since) {
 			continue
 		}

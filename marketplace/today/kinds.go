@@ -7,7 +7,11 @@ import (
 
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 )
 
 // urgency orders tasks, the most urgent first.
@@ -87,11 +91,11 @@ type Kind struct {
 }
 
 // KindOf looks up a kind of task.
-func KindOf(name marketplace.TaskKind) Kind { return kinds[name] }
+func KindOf(name core.TaskKind) Kind { return kinds[name] }
 
 // Kinds returns the kinds that [Query] can list, in alphabetical order.
-func Kinds() []marketplace.TaskKind {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(kinds)), func(k marketplace.TaskKind) bool { return kinds[k].urgency == unlisted })
+func Kinds() []core.TaskKind {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(kinds)), func(k core.TaskKind) bool { return kinds[k].urgency == unlisted })
 }
 
 // Headline sums up n tasks: "22 people need a bed".
@@ -114,10 +118,10 @@ func (k Kind) inConfidence() Kind {
 }
 
 // taskLanding is someone who lands today and has no urgent task.
-const taskLanding marketplace.TaskKind = "arrives_today"
+const taskLanding core.TaskKind = "arrives_today"
 
 // kinds has a row for every kind of task. A test checks it against the constants.
-var kinds = map[marketplace.TaskKind]Kind{
+var kinds = map[core.TaskKind]Kind{
 	taskIncident: kind(setback, TopicIncident, "View incident",
 		"incident needs your attention", "incidents need your attention"),
 	taskMoveGuest: kind(safetyMove, TopicBooking, "View booking",
@@ -223,9 +227,9 @@ var kinds = map[marketplace.TaskKind]Kind{
 	taskAccessGiven: kind(news, TopicAccess, "View access log",
 		"person gave colleagues access", "people gave colleagues access"),
 
-	marketplace.TaskConflict: kind(emergency, TopicBooking, "Fix booking",
+	command.TaskConflict: kind(emergency, TopicBooking, "Fix booking",
 		"room is double-booked", "rooms are double-booked"),
-	marketplace.TaskImportedTwice: kind(emergency, TopicBooking, "View booking",
+	command.TaskImportedTwice: kind(emergency, TopicBooking, "View booking",
 		"booking clashes with another booking after an import", "bookings clash with other bookings after an import"),
 
 	taskBookingUndone: kind(emergency, TopicBooking, "View booking",
@@ -246,38 +250,38 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"old computer still has access", "old computers still have access"),
 	taskStalled: kind(warning, TopicComputer, "View this computer",
 		"computer could not finish its automatic work", "computers could not finish their automatic work"),
-	marketplace.TaskClock: kind(warning, TopicSharing, "Go to Sharing",
+	query.TaskClock: kind(warning, TopicSharing, "Go to Sharing",
 		"computer has the wrong time", "computers have the wrong time"),
-	marketplace.TaskWrittenAgain: kind(warning, TopicSharing, "Go to Sharing",
+	query.TaskWrittenAgain: kind(warning, TopicSharing, "Go to Sharing",
 		"computer has had its changes restored", "computers have had their changes restored"),
 	TaskRejoined: kind(warning, TopicSharing, "Go to Sharing",
 		"computer needs your registrar’s help", "computers need your registrar’s help"),
 	taskWorkMissing: kind(warning, TopicSharing, "Go to Sharing",
 		"computer may be missing some of your changes", "computers may be missing some of your changes"),
-	marketplace.TaskWriteAgain: kind(warning, TopicSharing, "Go to Sharing",
+	query.TaskWriteAgain: kind(warning, TopicSharing, "Go to Sharing",
 		"computer has missing changes", "computers have missing changes"),
-	marketplace.TaskNodeSilent: kind(warning, TopicSharing, "Go to Sharing",
+	query.TaskNodeSilent: kind(warning, TopicSharing, "Go to Sharing",
 		"always-on computer is not responding", "always-on computers are not responding"),
-	marketplace.TaskChooseInvitee: kind(warning, TopicPeople, "Choose computer",
+	query.TaskChooseInvitee: kind(warning, TopicPeople, "Choose computer",
 		"invitation was used twice", "invitations were used twice"),
-	marketplace.TaskRecovered: kind(warning, TopicPeople, "View people",
+	query.TaskRecovered: kind(warning, TopicPeople, "View people",
 		"registrar was added using the recovery file", "registrars were added using the recovery file"),
-	marketplace.TaskRegistrarRemoved: kind(warning, TopicPeople, "View people",
+	query.TaskRegistrarRemoved: kind(warning, TopicPeople, "View people",
 		"registrar’s computer was removed", "registrars’ computers were removed"),
-	marketplace.TaskStillCalls: kind(warning, TopicPeople, "View people",
+	query.TaskStillCalls: kind(warning, TopicPeople, "View people",
 		"removed computer is trying to connect", "removed computers are trying to connect"),
-	marketplace.TaskKeeperGone: kind(warning, TopicPeople, "View people",
+	query.TaskKeeperGone: kind(warning, TopicPeople, "View people",
 		"removed computer still manages room calendars or offers of help", "removed computers still manage room calendars or offers of help"),
-	marketplace.TaskDoAgain: kind(warning, TopicPeople, "View people",
+	query.TaskDoAgain: kind(warning, TopicPeople, "View people",
 		"change to someone’s access did not take effect", "changes to people’s access did not take effect"),
 
-	marketplace.TaskDateRemoval: kind(setback, TopicPeople, "View people",
+	query.TaskDateRemoval: kind(setback, TopicPeople, "View people",
 		"removed computer has changes that have not been applied", "removed computers have changes that have not been applied"),
-	marketplace.TaskLeftOut: kind(setback, TopicPeople, "View people",
+	query.TaskLeftOut: kind(setback, TopicPeople, "View people",
 		"computer needs a new invitation", "computers need a new invitation"),
-	marketplace.TaskSeeCall: kind(setback, TopicBed, "View arrival",
+	bookings.TaskSeeCall: kind(setback, TopicBed, "View arrival",
 		"room search needs your attention", "room searches need your attention").listedBy("Find beds"),
-	marketplace.TaskConfirmCalls: kind(setback, TopicCohort, "View requests",
+	bookings.TaskConfirmCalls: kind(setback, TopicCohort, "View requests",
 		"cohort has bookings ready to confirm", "cohorts have bookings ready to confirm"),
 
 	taskGuestDue: kind(deadline, TopicBooking, "View booking",
@@ -307,17 +311,17 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"request for help has expired", "requests for help have expired"),
 	taskTelephone: kind(deadline, TopicCalls, "View requests",
 		"phone call to make", "phone calls to make").listedBy("View requests"),
-	marketplace.TaskAnswerRequest: kind(deadline, TopicBooking, "Answer request",
+	command.TaskAnswerRequest: kind(deadline, TopicBooking, "Answer request",
 		"room request needs an answer", "room requests need an answer").listedBy("View requests"),
-	marketplace.TaskConfirmBooking: kind(deadline, TopicBooking, "Confirm booking",
+	command.TaskConfirmBooking: kind(deadline, TopicBooking, "Confirm booking",
 		"booking needs confirming", "bookings need confirming").listedBy("View bookings"),
-	marketplace.TaskAnswerChange: kind(deadline, TopicBooking, "View change",
+	command.TaskAnswerChange: kind(deadline, TopicBooking, "View change",
 		"booking change needs an answer", "booking changes need an answer"),
-	marketplace.TaskAnswerPairing: kind(deadline, TopicHelp, "Answer request",
+	command.TaskAnswerPairing: kind(deadline, TopicHelp, "Answer request",
 		"request for help needs an answer", "requests for help need an answer").listedBy("View requests"),
-	marketplace.TaskPlaceArrival: kind(deadline, TopicBed, "View arrival",
+	command.TaskPlaceArrival: kind(deadline, TopicBed, "View arrival",
 		"person needs a bed", "people need a bed").listedBy("Find beds"),
-	marketplace.TaskMeetArrival: kind(deadline, TopicArrival, "View arrival",
+	command.TaskMeetArrival: kind(deadline, TopicArrival, "View arrival",
 		"person needs an airport pickup", "people need an airport pickup").listedBy("Arrange pickups"),
 	taskFindVolunteer: kind(deadline, TopicSearches, "View requests",
 		"volunteer search needs your attention", "volunteer searches need your attention"),
@@ -351,9 +355,9 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"update is due", "updates are due"),
 	taskSeeReplacement: kind(news, TopicSearches, "View requests",
 		"volunteer is being replaced", "volunteers are being replaced"),
-	marketplace.TaskTwoBeds: kind(deadline, TopicBed, "View arrival",
+	command.TaskTwoBeds: kind(deadline, TopicBed, "View arrival",
 		"person is moving or has 2 rooms booked", "people are moving or have 2 rooms booked"),
-	marketplace.TaskTypeAddress: kind(deadline, TopicMyRooms, "View my rooms",
+	command.TaskTypeAddress: kind(deadline, TopicMyRooms, "View my rooms",
 		"home address needs to be entered again", "home addresses need to be entered again"),
 	taskEnterAddress: kind(deadline, TopicRoom, "View room",
 		"booked room has no address", "booked rooms have no address"),
@@ -367,7 +371,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"room may have been claimed by the wrong person", "rooms may have been claimed by the wrong people"),
 	taskOwnAnswer: kind(deadline, TopicBooking, "View booking",
 		"booking is waiting for your own answer", "bookings are waiting for your own answer"),
-	marketplace.TaskAwaitAddress: kind(deadline, TopicBooking, "View booking",
+	command.TaskAwaitAddress: kind(deadline, TopicBooking, "View booking",
 		"guest is waiting for an address", "guests are waiting for an address"),
 	taskSendUpdate: kind(setback, TopicArrival, "View arrival",
 		"guest has not been told of a change to their stay", "guests have not been told of a change to their stay"),
@@ -379,9 +383,9 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"person has no next home recorded", "people have no next home recorded"),
 	taskMaybeSameBed: kind(setback, TopicBooking, "View booking",
 		"booking may be for another guest’s bed", "bookings may be for another guest’s bed"),
-	marketplace.TaskRightToRent: kind(deadline, TopicBooking, "View booking",
+	command.TaskRightToRent: kind(deadline, TopicBooking, "View booking",
 		"right to rent check is due", "right to rent checks are due"),
-	marketplace.TaskAwaitKeeper: kind(deadline, TopicBooking, "View booking",
+	command.TaskAwaitKeeper: kind(deadline, TopicBooking, "View booking",
 		"booking is waiting for another computer to connect", "bookings are waiting for another computer to connect"),
 	taskMatchWaits: kind(deadline, TopicHelp, "View details",
 		"match is waiting for another computer to connect", "matches are waiting for another computer to connect"),
@@ -390,15 +394,15 @@ var kinds = map[marketplace.TaskKind]Kind{
 	taskNotChanged: kind(setback, TopicBooking, "View booking",
 		"booking could not be changed", "bookings could not be changed"),
 
-	marketplace.TaskNameLead: kind(followUp, TopicPeople, "View people",
+	command.TaskNameLead: kind(followUp, TopicPeople, "View people",
 		"organisation has no recruitment lead", "organisations have no recruitment lead"),
-	marketplace.TaskGiveBack: kind(followUp, TopicBed, "View arrival",
+	command.TaskGiveBack: kind(followUp, TopicBed, "View arrival",
 		"room or pickup is no longer needed", "rooms or pickups are no longer needed"),
-	marketplace.TaskReleaseNights: kind(followUp, TopicBooking, "View booking",
+	command.TaskReleaseNights: kind(followUp, TopicBooking, "View booking",
 		"booking was not confirmed in time", "bookings were not confirmed in time"),
-	marketplace.TaskMarkArrived: kind(followUp, TopicBooking, "Record arrival",
+	command.TaskMarkArrived: kind(followUp, TopicBooking, "Record arrival",
 		"booking has no arrival recorded", "bookings have no arrival recorded"),
-	marketplace.TaskMarkLeft: kind(followUp, TopicBooking, "Record departure",
+	command.TaskMarkLeft: kind(followUp, TopicBooking, "Record departure",
 		"booking has no departure recorded", "bookings have no departure recorded"),
 	taskOwnGuest: kind(setback, TopicBooking, "View booking",
 		"booking was confirmed by its own host", "bookings were confirmed by their own hosts").inConfidence(),
@@ -418,28 +422,28 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"trust has exported the same rent twice", "trusts have exported the same rent twice"),
 	taskRentChanged: kind(followUp, TopicPayments, "View rent owed",
 		"exported list of rent owed has changed", "exported lists of rent owed have changed"),
-	marketplace.TaskCorrectStay: kind(followUp, TopicArrival, "View arrival",
+	command.TaskCorrectStay: kind(followUp, TopicArrival, "View arrival",
 		"person is recorded as staying in 2 rooms", "people are recorded as staying in 2 rooms"),
-	marketplace.TaskFinishPairing: kind(followUp, TopicHelp, "Record outcome",
+	command.TaskFinishPairing: kind(followUp, TopicHelp, "Record outcome",
 		"volunteering commitment has no outcome recorded", "volunteering commitments have no outcome recorded"),
-	marketplace.TaskRenewCheck: kind(followUp, TopicRoom, "View room",
+	command.TaskRenewCheck: kind(followUp, TopicRoom, "View room",
 		"room needs a new safety check", "rooms need a new safety check"),
-	marketplace.TaskNoContact: kind(followUp, TopicArrival, "View arrival",
+	arrivals.TaskNoContact: kind(followUp, TopicArrival, "View arrival",
 		"person has not been in touch recently", "people have not been in touch recently"),
 	taskWaitingForHelp: kind(followUp, TopicWaiting, "View list",
 		"reminder about people who are waiting for help", "reminders about people who are waiting for help"),
 	taskHaveTheyMet: kind(followUp, TopicHelp, "View details",
 		"volunteer has no contact recorded", "volunteers have no contact recorded"),
-	marketplace.TaskKeepInTouch: kind(followUp, TopicHelp, "View details",
+	arrivals.TaskKeepInTouch: kind(followUp, TopicHelp, "View details",
 		"person is due to hear from you", "people are due to hear from you"),
 
-	marketplace.TaskJourneySteps: kind(routine, TopicArrival, "View arrival",
+	arrivals.TaskJourneySteps: kind(routine, TopicArrival, "View arrival",
 		"person has steps due", "people have steps due"),
 	taskKeepPledge: kind(routine, TopicPledge, "View pledge",
 		"pledge is overdue", "pledges are overdue"),
-	marketplace.TaskReconfirm: kind(routine, TopicMyRooms, "View room",
+	command.TaskReconfirm: kind(routine, TopicMyRooms, "View room",
 		"room needs to be confirmed as available", "rooms need to be confirmed as available"),
-	marketplace.TaskReprice: kind(hiddenRoom, TopicListing, "Change rent",
+	command.TaskReprice: kind(hiddenRoom, TopicListing, "Change rent",
 		"room is over the rent cap", "rooms are over the rent cap"),
 	taskAddAreas: kind(hiddenRoom, TopicCap, "View rent cap",
 		"rent cap does not cover every rental area", "rent caps do not cover every rental area"),
@@ -447,39 +451,39 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"rental area needs checking", "rental areas need checking"),
 	taskCheckArea: kind(tidying, TopicListing, "Edit listing",
 		"of your rooms may be in the wrong rental area", "of your rooms may be in the wrong rental area"),
-	marketplace.TaskCompleteRoom: kind(tidying, TopicListing, "Complete listing",
+	command.TaskCompleteRoom: kind(tidying, TopicListing, "Complete listing",
 		"room listing is incomplete", "room listings are incomplete"),
 
-	marketplace.TaskSeeReplaced: kind(news, TopicArrival, "View arrival",
+	command.TaskSeeReplaced: kind(news, TopicArrival, "View arrival",
 		"change to an arrival’s details was overwritten", "changes to arrivals’ details were overwritten"),
-	marketplace.TaskSeeRoomReplaced: kind(news, TopicListing, "View listing",
+	command.TaskSeeRoomReplaced: kind(news, TopicListing, "View listing",
 		"change to a room was overwritten", "changes to rooms were overwritten"),
-	marketplace.TaskSeeOfferReplaced: kind(news, TopicOffer, "View offer",
+	command.TaskSeeOfferReplaced: kind(news, TopicOffer, "View offer",
 		"change to an offer was overwritten", "changes to offers were overwritten"),
-	marketplace.TaskSeeBooking: kind(news, TopicBooking, "View booking",
+	command.TaskSeeBooking: kind(news, TopicBooking, "View booking",
 		"booking has been updated", "bookings have been updated"),
-	marketplace.TaskSeePairing: kind(news, TopicHelp, "View details",
+	command.TaskSeePairing: kind(news, TopicHelp, "View details",
 		"request for help was cancelled", "requests for help were cancelled"),
-	marketplace.TaskSecondRegistrar: kind(advice, TopicPeople, "View people",
+	query.TaskSecondRegistrar: kind(advice, TopicPeople, "View people",
 		"more registrar is needed", "more registrars are needed"),
 
 	// These have their own places in an Agenda, outside the list of tasks.
-	marketplace.TaskSeeGaps:   {urgency: unlisted, Topic: TopicArrival, Button: "View arrivals"},
-	marketplace.TaskLateSteps: {urgency: unlisted, Topic: TopicArrival, Button: "View arrivals"},
-	taskLanding:               {urgency: unlisted, Topic: TopicArrival, Button: "View arrival"},
-	StepRecovery:              {urgency: unlisted, Topic: TopicBackups, Button: "Print or move recovery file"},
-	StepCap:                   {urgency: unlisted, Topic: TopicCap, Button: "View rent cap"},
-	StepInvite:                {urgency: unlisted, Topic: TopicPeople, Button: "Invite a colleague"},
-	StepRooms:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "Import rooms"},
-	StepBook:                  {urgency: unlisted, Topic: TopicCohort, Button: "Find beds"},
-	StepArrivals:              {urgency: unlisted, Topic: TopicArrival, Button: "Import arrivals"},
-	StepListRoom:              {urgency: unlisted, Topic: TopicListing, Button: "Offer a room"},
-	StepClaim:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "View room"},
-	StepOffer:                 {urgency: unlisted, Topic: TopicHelp, Button: "Offer help"},
-	StepScheme:                {urgency: unlisted, Topic: TopicCap, Button: "Enter scheme details"},
-	StepStays:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "Import stays"},
-	StepBackup:                {urgency: unlisted, Topic: TopicBackups, Button: "Go to backups"},
-	StepFolder:                {urgency: unlisted, Topic: TopicComputer, Button: "Use a shared folder"},
-	StepAlwaysOn:              {urgency: unlisted, Topic: TopicComputer, Button: "View the steps"},
-	StepGuardian:              {urgency: unlisted, Topic: TopicPeople, Button: "Enter details"},
+	arrivals.TaskSeeGaps:   {urgency: unlisted, Topic: TopicArrival, Button: "View arrivals"},
+	arrivals.TaskLateSteps: {urgency: unlisted, Topic: TopicArrival, Button: "View arrivals"},
+	taskLanding:            {urgency: unlisted, Topic: TopicArrival, Button: "View arrival"},
+	StepRecovery:           {urgency: unlisted, Topic: TopicBackups, Button: "Print or move recovery file"},
+	StepCap:                {urgency: unlisted, Topic: TopicCap, Button: "View rent cap"},
+	StepInvite:             {urgency: unlisted, Topic: TopicPeople, Button: "Invite a colleague"},
+	StepRooms:              {urgency: unlisted, Topic: TopicMyRooms, Button: "Import rooms"},
+	StepBook:               {urgency: unlisted, Topic: TopicCohort, Button: "Find beds"},
+	StepArrivals:           {urgency: unlisted, Topic: TopicArrival, Button: "Import arrivals"},
+	StepListRoom:           {urgency: unlisted, Topic: TopicListing, Button: "Offer a room"},
+	StepClaim:              {urgency: unlisted, Topic: TopicMyRooms, Button: "View room"},
+	StepOffer:              {urgency: unlisted, Topic: TopicHelp, Button: "Offer help"},
+	StepScheme:             {urgency: unlisted, Topic: TopicCap, Button: "Enter scheme details"},
+	StepStays:              {urgency: unlisted, Topic: TopicMyRooms, Button: "Import stays"},
+	StepBackup:             {urgency: unlisted, Topic: TopicBackups, Button: "Go to backups"},
+	StepFolder:             {urgency: unlisted, Topic: TopicComputer, Button: "Use a shared folder"},
+	StepAlwaysOn:           {urgency: unlisted, Topic: TopicComputer, Button: "View the steps"},
+	StepGuardian:           {urgency: unlisted, Topic: TopicPeople, Button: "Enter details"},
 }

@@ -12,19 +12,19 @@ import (
 
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestEveryKindOfTaskIsInTheTable(t *testing.T) {
 	declaration := regexp.MustCompile(`TaskKind\s+= "(\w+)"`)
-	declared := map[marketplace.TaskKind]bool{outing.Task: true}
+	declared := map[core.TaskKind]bool{outing.Task: true}
 	err := filepath.WalkDir("..", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
 		source, err := os.ReadFile(path)
 		for _, match := range declaration.FindAllSubmatch(source, -1) {
-			declared[marketplace.TaskKind(match[1])] = true
+			declared[core.TaskKind(match[1])] = true
 		}
 		return err
 	})

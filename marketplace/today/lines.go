@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // This file decides which tasks a summary names, and which it only counts.
@@ -14,7 +16,7 @@ const mostNamed = 3
 
 // pile is the tasks that would share a line.
 type pile struct {
-	kind    marketplace.TaskKind
+	kind    core.TaskKind
 	unheard bool
 }
 
@@ -24,7 +26,7 @@ func (t *task) pile() pile { return pile{t.kind, t.unheard} }
 func sizePiles(tasks []task, isNamed func(*task) bool) map[pile]int {
 	type member struct {
 		pile
-		person marketplace.ID
+		person core.ID
 	}
 	sizes, seen := map[pile]int{}, map[member]bool{}
 	for i := range tasks {
@@ -40,7 +42,7 @@ func sizePiles(tasks []task, isNamed func(*task) bool) map[pile]int {
 // chooseFirst adds any small piles to the first of today's tasks. A coordinator's page needs that space for the trusts.
 func (r *reader) chooseFirst(urgent []task) []task {
 	first := firstOf(urgent)
-	onlyCoordinates := r.me.Roles.Has(marketplace.RoleCoordinator) && !r.me.Roles.Has(marketplace.RoleLead)
+	onlyCoordinates := r.me.Roles.Has(core.RoleCoordinator) && !r.me.Roles.Has(core.RoleLead)
 	if !r.brief || onlyCoordinates {
 		return first
 	}
@@ -51,7 +53,7 @@ func (r *reader) chooseFirst(urgent []task) []task {
 // chooseOwnLines returns a test for the tasks outside first that get a line each. Scripts get one for each kind.
 func (r *reader) chooseOwnLines(first []task) func(*task) bool {
 	// A lead's other requests are counted as "4 hosts have not answered yet", which would hide their own.
-	leads := r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	leads := r.me.Roles.Has(core.RoleLead | core.RoleCoordinator)
 	namesGuests := r.brief && r.countGuestsToPhone(first) <= firstShown
 	standsOut := func(t *task) bool { return t.unlisted || leads && t.own || namesGuests && t.phonesGuest() }
 	sizes := sizePiles(r.tasks, func(t *task) bool { return standsOut(t) || t.isAmong(first) })
@@ -142,18 +144,18 @@ func (r *reader) sharedLine(t *task, p tally) Line {
 	switch {
 	case t.unheard:
 		line.Title = UnheardHeadline(line.Count)
-	case t.kind == marketplace.TaskJourneySteps:
+	case t.kind == arrivals.TaskJourneySteps:
 		line.Title = kinds[t.kind].Headline(peopleWithSteps(r.tasks, false))
-	case t.kind == marketplace.TaskRightToRent:
+	case t.kind == command.TaskRightToRent:
 		line.Title = r.rightToRentHeadline(r.tasks, p.total)
-	case t.kind == marketplace.TaskPlaceArrival:
+	case t.kind == command.TaskPlaceArrival:
 		placing := r.placing()
 		line.Title = placing.Title
 		if placing.Before.IsZero() {
 			line.Button = "View list"
 		}
 	}
-	if p.shown > 0 && (r.brief || t.kind == marketplace.TaskPlaceArrival) {
+	if p.shown > 0 && (r.brief || t.kind == command.TaskPlaceArrival) {
 		line.sayNamed(p.shown)
 	}
 	return line

@@ -3,20 +3,23 @@ package today_test
 import (
 	"testing"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 func TestWhatARegistrarHearsAboutComputers(t *testing.T) {
-	remove := func(by, d *markettest.Device) { by.Do(m.RevokeDevice{Device: d.ID, Reason: m.ReasonOther}) }
+	remove := func(by, d *markettest.Device) { by.Do(members.RevokeDevice{Device: d.ID, Reason: core.ReasonOther}) }
 	silent := func(days int) func(*home) {
 		return func(h *home) {
 			h.Computer.Silent = []taskrows.Silence{{Device: h.sam.ID, Heard: at(-days, 9), Tried: morning}}
 		}
 	}
 	kept := func(h *home) {
-		h.Members.Kept = []m.KeptRecords{{Rooms: []m.ID{someID}, Offers: []m.ID{someID, otherID}}}
+		h.Members.Kept = []command.KeptRecords{{Rooms: []core.ID{someID}, Offers: []core.ID{someID, otherID}}}
 	}
 	checkHome(t, asMaya, homeCases{
 		{"a practice system on one computer", asIs, nothing},
@@ -30,47 +33,47 @@ func TestWhatARegistrarHearsAboutComputers(t *testing.T) {
 		{"calendars left behind", kept, "1 room calendar and 2 volunteer offers … [Take over]"},
 		{"a coordinator cannot take them", func(h *home) {
 			kept(h)
-			h.reader = h.w.Join("Cora", "RA2", m.RoleCoordinator)
+			h.reader = h.w.Join("Cora", "RA2", core.RoleCoordinator)
 		}, nothing},
 		{"their own removal of a host", func(h *home) { remove(h.maya, h.sam) }, nothing},
 		{"a removed computer calls", func(h *home) {
 			remove(h.maya, h.sam)
-			h.Members.Callers = map[m.DeviceID]*m.Entry{h.sam.ID: {}}
+			h.Members.Callers = map[core.DeviceID]*core.Entry{h.sam.ID: {}}
 		}, "Sam is still trying to connect"},
 		{"a registrar was removed", func(h *home) {
-			h.reader = h.w.Join("Vic", "RA2", m.RoleRegistrar)
-			remove(h.maya, h.w.Join("Nia", "RA2", m.RoleRegistrar))
+			h.reader = h.w.Join("Vic", "RA2", core.RoleRegistrar)
+			remove(h.maya, h.w.Join("Nia", "RA2", core.RoleRegistrar))
 		}, "a registrar, was removed … belongs to Maya"},
 	})
 }
 
 func TestAChangeOfAccessThatDidNotTakeEffect(t *testing.T) {
-	void := func(h *home, by *markettest.Device, f m.Fact, invitee string) {
-		e := &m.Entry{Ref: by.View().Next(0), Fact: f}
+	void := func(h *home, by *markettest.Device, f core.Fact, invitee string) {
+		e := &core.Entry{Ref: by.View().Next(0), Fact: f}
 		h.Members.Void = []taskrows.VoidEntry{{Entry: e, Invitee: invitee}}
 	}
 	checkHome(t, asMaya, homeCases{
 		{"an invitation", func(h *home) {
-			void(h, h.maya, &m.MemberInvited{Org: "RXX"}, "Nia")
+			void(h, h.maya, &core.MemberInvited{Org: "RXX"}, "Nia")
 		}, "invitation for Nia … [Invite again]"},
-		{"they have joined since", func(h *home) { void(h, h.maya, &m.MemberInvited{Org: "RXX"}, "Ruth") }, nothing},
-		{"it was never allowed", func(h *home) { void(h, h.sam, &m.MemberInvited{Org: "RXX"}, "Nia") }, nothing},
+		{"they have joined since", func(h *home) { void(h, h.maya, &core.MemberInvited{Org: "RXX"}, "Ruth") }, nothing},
+		{"it was never allowed", func(h *home) { void(h, h.sam, &core.MemberInvited{Org: "RXX"}, "Nia") }, nothing},
 		{"roles", func(h *home) {
-			void(h, h.maya, &m.MemberRoles{Person: h.ruth.Person, Org: "RXX"}, "")
+			void(h, h.maya, &core.MemberRoles{Person: h.ruth.Person, Org: "RXX"}, "")
 		}, "Ruth (no role at RXX) … [Change roles]"},
 		{"roles that they have", func(h *home) {
-			void(h, h.maya, &m.MemberRoles{Person: h.ruth.Person, Org: "RXX", Roles: m.RoleLead}, "")
+			void(h, h.maya, &core.MemberRoles{Person: h.ruth.Person, Org: "RXX", Roles: core.RoleLead}, "")
 		}, nothing},
 		{"a removal", func(h *home) {
-			void(h, h.maya, &m.MemberRevokedV2{Device: h.sam.ID}, "")
+			void(h, h.maya, &core.MemberRevokedV2{Device: h.sam.ID}, "")
 		}, "belonging to Sam … [Remove computer]"},
 	})
 }
 
 func TestWhoIsRemindedOfAPledge(t *testing.T) {
-	var p *m.Pledge
+	var p *query.Pledge
 	start := func(h *home) {
-		h.Pledges = []m.Pledge{{State: m.PledgeOpen}}
+		h.Pledges = []query.Pledge{{State: core.PledgeOpen}}
 		p = &h.Pledges[0]
 		p.Owner, p.Org, p.Due = h.ruth.Person, "RXX", friday-1
 	}

@@ -4,15 +4,16 @@ import (
 	"cmp"
 	"fmt"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
-const taskReadMessage marketplace.TaskKind = "read_message"
+const taskReadMessage core.TaskKind = "read_message"
 
 // findMessages finds one task for each booking with unread messages. It never shows their text, because Home is often
 // left open.
 func (r *reader) findMessages() {
-	unread := map[marketplace.ID][]marketplace.UnreadMessage{}
+	unread := map[core.ID][]command.UnreadMessage{}
 	for _, m := range r.rows.Messages {
 		if m.IsFor(r.me.Person, r.affairs.Orgs) {
 			unread[m.Booking] = append(unread[m.Booking], m)
@@ -23,7 +24,7 @@ func (r *reader) findMessages() {
 	}
 }
 
-func (r *reader) messageText(all []marketplace.UnreadMessage) text {
+func (r *reader) messageText(all []command.UnreadMessage) text {
 	last := all[len(all)-1]
 	row, author := r.BookingRow(last.Booking), cmp.Or(r.PersonName(last.Author), "A colleague")
 	t := text{

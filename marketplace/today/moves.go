@@ -3,13 +3,17 @@ package today
 import (
 	"fmt"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
-	taskMovedIn       marketplace.TaskKind = "moved_to_your_trust"
-	taskMoveWaiting   marketplace.TaskKind = "move_waiting"
-	taskExpectedTwice marketplace.TaskKind = "expected_at_two_trusts"
+	taskMovedIn       core.TaskKind = "moved_to_your_trust"
+	taskMoveWaiting   core.TaskKind = "move_waiting"
+	taskExpectedTwice core.TaskKind = "expected_at_two_trusts"
 )
 
 func (r *reader) findMoveTasks() {
@@ -30,9 +34,9 @@ func (r *reader) findMoveTasks() {
 					title: one.Name + " may have been added twice",
 					detail: "The 2 records have the same name and arrival time. If this is one person, merge them before " +
 						"you find a bed. Otherwise, give each record its own reference.",
-					ways: []marketplace.Way{
-						{Label: "Merge records", Do: marketplace.SamePerson{Arrival: pair[0], Other: pair[1]}},
-						marketplace.SeeJourney(pair[1]),
+					ways: []command.Way{
+						{Label: "Merge records", Do: amend.SamePerson{Arrival: pair[0], Other: pair[1]}},
+						arrivals.SeeJourney(pair[1]),
 					},
 				}
 			}
@@ -45,22 +49,22 @@ func (r *reader) findMoveTasks() {
 	}
 }
 
-func (r *reader) movedInText(a *marketplace.Arrival) text {
+func (r *reader) movedInText(a *core.Arrival) text {
 	row, from := r.ArrivalRow(a.ID), r.OrgName(a.Former[len(a.Former)-1].Org)
 	t := text{
 		title:  fmt.Sprintf("%s has moved to %s from %s", row.Name, r.OrgName(row.Org), from),
 		detail: "Check their workplace and choose their team.",
-		ways: []marketplace.Way{
-			{Label: "Choose a lead", Do: marketplace.NameTeam{Arrival: a.ID, Role: marketplace.TeamLead}, Open: true},
-			marketplace.SeeJourney(a.ID),
+		ways: []command.Way{
+			{Label: "Choose a lead", Do: arrivals.NameTeam{Arrival: a.ID, Role: core.TeamLead}, Open: true},
+			arrivals.SeeJourney(a.ID),
 		},
 	}
 	if !row.Booking.IsZero() || row.HasPickup || row.HasBuddy {
 		t.detail += " Their bookings and matches continue. To change one, ask the trust that arranged it or a coordinator."
 	}
-	if room, b := r.Booking(row.Booking); b != nil && r.wouldAccept(b.TakeOverWay(room.ID, r.today).Do) {
+	if room, b := r.Booking(row.Booking); b != nil && r.wouldAccept(bookings.TakeOverWay(b, room.ID, r.today).Do) {
 		t.detail += " If your trust is responsible for the rest of their stay, take over the booking."
-		t.ways = append(t.ways, b.TakeOverWay(room.ID, r.today))
+		t.ways = append(t.ways, bookings.TakeOverWay(b, room.ID, r.today))
 	}
 	if a.AwaitsSharing() {
 		t.detail += " A lead at " + from + " can share their earlier answers and private steps, if they agree."
@@ -68,20 +72,20 @@ func (r *reader) movedInText(a *marketplace.Arrival) text {
 	return t
 }
 
-func (r *reader) moveWaitingText(a *marketplace.Arrival) text {
+func (r *reader) moveWaitingText(a *core.Arrival) text {
 	from, to := r.OrgName(a.Facts.Org), r.OrgName(a.MovingTo)
 	t := text{title: fmt.Sprintf("%s is moving from %s to %s", r.ArrivalName(a.ID), from, to)}
 	const finishes = "The move will finish when a coordinator’s computer receives it. "
 	switch {
-	case r.me.Roles.Has(marketplace.RoleCoordinator):
+	case r.me.Roles.Has(core.RoleCoordinator):
 		t.detail = "This computer could not finish the move automatically. Check that it is up to date."
-		t.ways = []marketplace.Way{{Label: "Finish the move", Do: a.MoveAsked()}}
+		t.ways = []command.Way{{Label: "Finish the move", Do: arrivals.MoveAsked(a)}}
 	case r.responsibleFor(a.MovingTo):
 		t.detail = finishes + "You will then see their name and details. Do not add them again."
 	default:
 		t.detail = finishes + "Until then, you are responsible for them. If it is urgent, " +
 			r.advice("ask a coordinator to open Settle.", "swap transfer files with a coordinator.")
-		t.ways = []marketplace.Way{{Label: "Cancel the move", Do: marketplace.MoveArrival{Arrival: a.ID, Org: a.Facts.Org}}}
+		t.ways = []command.Way{{Label: "Cancel the move", Do: arrivals.MoveArrival{Arrival: a.ID, Org: a.Facts.Org}}}
 	}
 	return t
 }

@@ -6,7 +6,8 @@ import (
 	"slices"
 
 	verdict "settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 )
@@ -15,13 +16,13 @@ import (
 
 // findHostsNews makes one task for each booking. It runs after findBookingTasks.
 func (r *reader) findHostsNews() {
-	inOrder := func(x, y marketplace.ID) int { return slices.Compare(x[:], y[:]) }
+	inOrder := func(x, y core.ID) int { return slices.Compare(x[:], y[:]) }
 	for _, id := range slices.SortedFunc(maps.Keys(r.rows.News), inOrder) {
 		all := r.rows.News[id]
 		if all[0].Room.IsZero() || r.knowsOfEnding(all[0].Agreement) {
 			continue
 		}
-		r.add(task{kind: marketplace.TaskSeeBooking, about: id, arrival: all[0].Arrival}, func() text { return r.newsText(all) })
+		r.add(task{kind: command.TaskSeeBooking, about: id, arrival: all[0].Arrival}, func() text { return r.newsText(all) })
 	}
 }
 
@@ -30,7 +31,7 @@ func (r *reader) knowsOfEnding(a *notice.Agreement) bool {
 	if a.Stage != notice.Cancelled {
 		return false
 	}
-	if slices.ContainsFunc(r.tasks, func(t task) bool { return t.about == a.ID && t.kind == marketplace.TaskReleaseNights }) {
+	if slices.ContainsFunc(r.tasks, func(t task) bool { return t.about == a.ID && t.kind == command.TaskReleaseNights }) {
 		return true
 	}
 	_, b := r.Booking(a.ID)
@@ -60,7 +61,7 @@ func (r *reader) newsText(all []notice.Notice) text {
 }
 
 // isHostsNews reports whether a step is left to the host's notices. Other corrected arrivals and departures have none.
-func (r *reader) isHostsNews(b *marketplace.Booking, step marketplace.Step, noted bool) bool {
+func (r *reader) isHostsNews(b *core.Booking, step core.Step, noted bool) bool {
 	return !noted || step == b.GuestsChanged || slices.ContainsFunc(r.rows.News[b.ID], func(n notice.Notice) bool {
 		isNewTerms := step.At == n.TermsAt && n.GuestCame // terms alone do not say that a no-show was undone
 		return step.At == n.CorrectedAt || step.At == n.Departure.At || isNewTerms
@@ -68,7 +69,7 @@ func (r *reader) isHostsNews(b *marketplace.Booking, step marketplace.Step, note
 }
 
 // endOfHelp returns a volunteer's news that a match is off, or nil. A request that replaces it says so itself.
-func (r *reader) endOfHelp(pairing marketplace.ID) *notice.Agreement {
+func (r *reader) endOfHelp(pairing core.ID) *notice.Agreement {
 	for _, n := range r.rows.News[pairing] {
 		if n.Stage == notice.Withdrawn || n.Stage == notice.Cancelled && !n.Replaced {
 			return n.Agreement
@@ -85,7 +86,7 @@ func (r *reader) endOfHelpWords(p taskrows.Pairing, end *notice.Agreement) (titl
 		return "There is no longer any need to %[2]s", "Their recruitment lead has ended this match. Thank you for volunteering."
 	case end.Cause == verdict.Expired:
 		title, why = "The request to %[2]s has closed", "No answer was recorded in time. If you can still help, tell the recruitment lead."
-	case p.Reason == marketplace.ReasonTooBusy:
+	case p.Reason == core.ReasonTooBusy:
 		why = "You had already accepted other requests, and this one would have put you over your limit."
 	}
 	return title, sentences(why, cmp.Or(r.stillGoing(p), "Thank you for offering to help."))

@@ -6,17 +6,24 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const (
-	taskTelephone   marketplace.TaskKind = "telephone"
-	taskExpired     marketplace.TaskKind = "request_expired"
-	taskHelpExpired marketplace.TaskKind = "pairing_expired"
-	taskNameNode    marketplace.TaskKind = "name_node"
-	taskGiveNumber  marketplace.TaskKind = "give_number"
+	taskTelephone   core.TaskKind = "telephone"
+	taskExpired     core.TaskKind = "request_expired"
+	taskHelpExpired core.TaskKind = "pairing_expired"
+	taskNameNode    core.TaskKind = "name_node"
+	taskGiveNumber  core.TaskKind = "give_number"
 )
 
 // findPhoneCalls makes one task of the calls that give a volunteer the same news about an outing.
@@ -37,7 +44,7 @@ func (r *reader) findPhoneCalls() {
 		call := task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due, leftToOthers: n.LeftToOthers}
 		call.person, call.owed = cmp.Or(n.Person, n.Room, n.ID), n.OwedFrom(r.today)
 		if r.startsTonight(&n) { // with no arrival, it neither hides the guest's other tasks nor is hidden by them
-			call.urgent, call.arrival = true, marketplace.ID{}
+			call.urgent, call.arrival = true, core.ID{}
 		}
 		if n.NeedsAnswer() && !n.ForCoordinator {
 			call.asks = n.Key.Kind
@@ -51,9 +58,9 @@ func (r *reader) startsTonight(n *notice.Notice) bool {
 	isOn := n.Staying || n.Stage == notice.Asked || n.Stage == notice.Accepted || n.Stage == notice.Confirmed
 	night := max(n.Dates.From, n.FirstNight.AtDoor)
 	if night > n.Dates.From && n.Lands.Date() == night { // a landing after midnight belongs to the night before
-		night = marketplace.NightOf(n.Lands)
+		night = guests.NightOf(n.Lands)
 	}
-	return isOn && !n.LeftEarly && !n.Room.IsZero() && marketplace.NightOf(r.now) <= night && night <= r.today
+	return isOn && !n.LeftEarly && !n.Room.IsZero() && guests.NightOf(r.now) <= night && night <= r.today
 }
 
 // whyPhone ends the title of a call. It names the guest as the Requests page does.
@@ -63,13 +70,13 @@ func (r *reader) whyPhone(call []notice.Notice) string {
 		return "about " + plural.Of(len(call), "guest")
 	}
 	switch guest := r.GuestName(n.ID, n.Arrival); {
-	case n.Key.Kind == marketplace.TaskAnswerPairing:
+	case n.Key.Kind == command.TaskAnswerPairing:
 		return "to ask if they can " + helpPhrase(n.Help, guest)
-	case n.Key.Kind == marketplace.TaskAnswerRequest:
+	case n.Key.Kind == command.TaskAnswerRequest:
 		return "to ask if " + guest + " can stay"
 	case r.startsTonight(n):
 		return "about " + guest + "’s stay, which starts tonight"
-	case n.Key.Kind == marketplace.TaskAnswerChange:
+	case n.Key.Kind == command.TaskAnswerChange:
 		return "to ask about changing " + guest + "’s stay"
 	case n.Stage == notice.Cancelled, n.Stage == notice.Withdrawn:
 		return "because the plans for " + guest + " have changed"
@@ -81,25 +88,25 @@ func (r *reader) whyPhone(call []notice.Notice) string {
 }
 
 // answerWays records the answer that a host or volunteer gives on the phone.
-func answerWays(call []notice.Notice) []marketplace.Way {
-	var yes, no marketplace.Batch
+func answerWays(call []notice.Notice) []command.Way {
+	var yes, no command.Batch
 	for _, n := range call {
 		yes.Commands = append(yes.Commands, n.Answer(true))
 		no.Commands = append(no.Commands, n.Answer(false))
 	}
-	return []marketplace.Way{{Label: "They said yes", Do: yes, Open: true}, {Label: "They said no", Do: no, Open: true}}
+	return []command.Way{{Label: "They said yes", Do: yes, Open: true}, {Label: "They said no", Do: no, Open: true}}
 }
 
 // countContacts counts the people whom a lead has to phone, or whose answers are awaited. It is zero for other kinds.
-func (r *reader) countContacts(kind marketplace.TaskKind) int {
+func (r *reader) countContacts(kind core.TaskKind) int {
 	if len(r.left) > 0 { // the Requests page also lists other leads' people
 		return 0
 	}
 	switch kind {
 	case taskTelephone:
 		return notice.CountPeople(r.rows.CallSheet, (*notice.Notice).NeedsCall)
-	case marketplace.TaskAnswerRequest, marketplace.TaskAnswerPairing:
-		ofHelp := kind == marketplace.TaskAnswerPairing
+	case command.TaskAnswerRequest, command.TaskAnswerPairing:
+		ofHelp := kind == command.TaskAnswerPairing
 		return notice.CountPeople(r.rows.CallSheet, func(n *notice.Notice) bool {
 			return n.NeedsAnswer() && n.Room.IsZero() == ofHelp && (n.OfTrust || n.Person != r.me.Person)
 		})
@@ -108,7 +115,7 @@ func (r *reader) countContacts(kind marketplace.TaskKind) int {
 }
 
 func (r *reader) phoneText(all []notice.Notice) text {
-	var told marketplace.RecordNotices
+	var told bookings.RecordNotices
 	var news, details []string
 	for _, n := range all {
 		if n.Describe(r.View()) != nil { // the call sheet reports the error
@@ -127,7 +134,7 @@ func (r *reader) phoneText(all []notice.Notice) text {
 	n := all[0]
 	t := text{title: "Please phone " + n.Who(), detail: sentences(sentences(news...), n.Explanation(r.now), sentences(slices.Compact(details)...))}
 	if len(told) > 0 {
-		t.ways = []marketplace.Way{{Label: n.ContactedLabel(), Do: told}}
+		t.ways = []command.Way{{Label: n.ContactedLabel(), Do: told}}
 	}
 	if n.NeedsAnswer() {
 		t.answers = answerWays(all)
@@ -135,12 +142,12 @@ func (r *reader) phoneText(all []notice.Notice) text {
 	t.short = r.shortCall(all)
 	switch verb, _ := n.HowToContact(); {
 	case n.ForCoordinator:
-		t.short = marketplace.Short{}
+		t.short = command.Short{}
 		t.title = "Ask " + r.overseer() + " to contact " + n.Who()
 		return t // they are stopped, so the title does not link them to a guest
 	case !n.MayAnswer && (n.Phone == "" || n.NeedsAnswer()):
-		leads := marketplace.LeadsToAsk(r.View(), n.Org)
-		t.short = marketplace.Short{}
+		leads := rooms.LeadsToAsk(r.View(), n.Org)
+		t.short = command.Short{}
 		t.title = "Ask " + leads + " to phone " + n.Who()
 		if n.LeftToOthers {
 			t.title = plural.Capital(leads) + " has a task to phone " + n.Who()
@@ -157,10 +164,10 @@ func (r *reader) phoneText(all []notice.Notice) text {
 }
 
 // shortCall keeps the whole text after an early departure, because a lead who dials from Home must read its warning.
-func (r *reader) shortCall(call []notice.Notice) marketplace.Short {
+func (r *reader) shortCall(call []notice.Notice) command.Short {
 	n := &call[0]
 	verb, contact := n.HowToContact()
-	s := marketplace.Short{Button: n.ContactLabel()}
+	s := command.Short{Button: n.ContactLabel()}
 	if !n.LeftEarly {
 		s.Title, s.Detail = verb+" "+n.Who()+" "+r.whyPhone(call), contact+" · "+n.Why()
 	}
@@ -185,7 +192,7 @@ func (r *reader) findNewNumbers() {
 				row := r.BookingRow(n.About)
 				guests = row.AllGuests()
 			}
-			key := marketplace.NoticeKey{Kind: notice.TaskGiveNumber, About: n.About, Cause: int64(n.Since)}
+			key := core.NoticeKey{Kind: notice.TaskGiveNumber, About: n.About, Cause: int64(n.Since)}
 			whose := cmp.Or(r.PersonName(n.Person), "their host")
 			title, detail := fmt.Sprintf("Give %s the new phone number for %s", guests, whose), "The number is now "+n.Phone+"."
 			if n.Phone == "" {
@@ -193,9 +200,9 @@ func (r *reader) findNewNumbers() {
 			}
 			return text{
 				title: title, detail: detail,
-				ways: []marketplace.Way{
-					{Label: "Mark as passed on", Do: marketplace.RecordNotices{{Key: key, Outcome: marketplace.NoticePhoned}}},
-					marketplace.SeeJourney(n.Arrival),
+				ways: []command.Way{
+					{Label: "Mark as passed on", Do: bookings.RecordNotices{{Key: key, Outcome: core.NoticePhoned}}},
+					arrivals.SeeJourney(n.Arrival),
 				},
 			}
 		})
@@ -218,7 +225,7 @@ func (r *reader) findExpiredRequests() {
 				return t
 			}
 			if _, err := again.Decide(r.View()); err == nil {
-				t.ways = []marketplace.Way{{Label: "Ask again", Do: again}}
+				t.ways = []command.Way{{Label: "Ask again", Do: again}}
 			}
 			t.ways = append(t.ways, other)
 			return t
@@ -226,28 +233,28 @@ func (r *reader) findExpiredRequests() {
 	}
 }
 
-func (r *reader) expiredBooking(e taskrows.Expired) (what string, again marketplace.Command, other marketplace.Way) {
+func (r *reader) expiredBooking(e taskrows.Expired) (what string, again command.Command, other command.Way) {
 	room, b := r.Booking(e.ID)
 	if room == nil {
 		return "for the room", nil, other
 	}
-	request := marketplace.RequestBooking{Arrivals: b.Guests(), Dates: marketplace.Range{From: max(b.Dates.From, r.today), To: b.Dates.To}}
-	other = marketplace.Way{Label: "Find another room", Do: request, Open: true}
+	request := bookings.RequestBooking{Arrivals: b.Guests(), Dates: core.Range{From: max(b.Dates.From, r.today), To: b.Dates.To}}
+	other = command.Way{Label: "Find another room", Do: request, Open: true}
 	request.Room = room.ID
 	if sent, err := r.View().Opened(b.NamesIn()); err == nil {
-		request.Note = sent[marketplace.FieldNote]
+		request.Note = sent[core.FieldNote]
 	}
 	return fmt.Sprintf("for %s from %s", quoted(r.RoomTitle(room.ID)), b.WholeStay()), request, other
 }
 
-func (r *reader) expiredPairing(e taskrows.Expired) (what string, again marketplace.Command, other marketplace.Way) {
+func (r *reader) expiredPairing(e taskrows.Expired) (what string, again command.Command, other command.Way) {
 	offer, err := r.View().OfferOfPairing(e.ID)
 	if err != nil {
 		return "for help", nil, other
 	}
-	request := marketplace.AskVolunteer{Arrival: e.Arrival}
-	other = marketplace.Way{Label: "Find another volunteer", Do: request, Open: true}
-	if p, ok := offer.PairingByID(e.ID); ok && offer.Facts.Kind != marketplace.OfferPickup {
+	request := volunteers.AskVolunteer{Arrival: e.Arrival}
+	other = command.Way{Label: "Find another volunteer", Do: request, Open: true}
+	if p, ok := offer.PairingByID(e.ID); ok && offer.Facts.Kind != core.OfferPickup {
 		request.At = p.Facts.At
 	}
 	request.Instead = e.ID
@@ -256,7 +263,7 @@ func (r *reader) expiredPairing(e taskrows.Expired) (what string, again marketpl
 
 // findUnnamedNodes tells registrars when a named node has been removed or restored, because emails then stop.
 func (r *reader) findUnnamedNodes() {
-	if !r.me.Roles.Has(marketplace.RoleRegistrar) {
+	if !r.me.Roles.Has(core.RoleRegistrar) {
 		return
 	}
 	for _, named := range r.sys.NamedNodes(r.today) {
@@ -275,7 +282,7 @@ func (r *reader) findUnnamedNodes() {
 		}
 		for _, device := range spare {
 			if owner, ok := r.sys.ActorOf(device); ok && owner.Org == named.Org && device != named.Device && t.ways == nil {
-				t.ways = []marketplace.Way{{Label: "Use computer " + device.String()[:8], Do: marketplace.NameNode{Device: device}}}
+				t.ways = []command.Way{{Label: "Use computer " + device.String()[:8], Do: members.NameNode{Device: device}}}
 			}
 		}
 		r.addWorded(task{kind: taskNameNode}, t)
@@ -283,8 +290,8 @@ func (r *reader) findUnnamedNodes() {
 }
 
 // findRejoinedNode finds a newer always-on computer of the same owner, while the named one has not announced itself since.
-func (r *reader) findRejoinedNode(named marketplace.NamedNode) {
-	var newest marketplace.Node
+func (r *reader) findRejoinedNode(named core.NamedNode) {
+	var newest core.Node
 	for _, node := range r.sys.Nodes() {
 		if r.ownerOf(node.Device) == r.ownerOf(named.Device) && node.At >= newest.At {
 			newest = node
@@ -298,6 +305,6 @@ func (r *reader) findRejoinedNode(named marketplace.NamedNode) {
 		title: "Check the always-on computer for " + r.OrgName(named.Org),
 		detail: fmt.Sprintf("Computer %.8s has started as an always-on computer. If it replaces computer %.8s, choose it now. "+
 			"It will not send emails until you do.", newest.Device, named.Device),
-		ways: []marketplace.Way{{Label: fmt.Sprintf("Use computer %.8s", newest.Device), Do: marketplace.NameNode{Device: newest.Device}}},
+		ways: []command.Way{{Label: fmt.Sprintf("Use computer %.8s", newest.Device), Do: members.NameNode{Device: newest.Device}}},
 	})
 }

@@ -6,8 +6,10 @@ import (
 
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -17,7 +19,7 @@ func (r *reader) findOutingNews() {
 		outing.Plan
 		org string // a coordinator may not be shown other trusts' tasks
 	}
-	everyone := map[audience]marketplace.RecordNotices{}
+	everyone := map[audience]bookings.RecordNotices{}
 	for _, n := range r.rows.Outings {
 		if slices.Contains(r.rows.Stopped, n.Pairing) {
 			continue
@@ -28,7 +30,7 @@ func (r *reader) findOutingNews() {
 		r.add(task{kind: outing.Task, about: n.Arrival, arrival: n.Arrival, due: due, allDay: true}, func() text {
 			t := r.outingText(n)
 			if all := everyone[with]; len(all) > 1 {
-				t.ways = append(t.ways, marketplace.Way{Label: "Mark all " + plural.Number(len(all)) + " as told", Do: all})
+				t.ways = append(t.ways, command.Way{Label: "Mark all " + plural.Number(len(all)) + " as told", Do: all})
 			}
 			return t
 		})
@@ -59,12 +61,12 @@ func (r *reader) outingText(n outing.News) text {
 	return text{
 		title:  "Tell " + r.ArrivalName(n.Arrival) + news,
 		detail: inSentences(slices.DeleteFunc(lines, func(l coming.Line) bool { return l.Value == "" })...),
-		ways:   []marketplace.Way{{Label: "Mark as told", Do: marketplace.RecordNotices{n.Told()}}},
+		ways:   []command.Way{{Label: "Mark as told", Do: bookings.RecordNotices{n.Told()}}},
 	}
 }
 
 // joinOuting adds a pairing to its outing's task of a kind. It reports whether there was one.
-func (r *reader) joinOuting(p taskrows.Pairing, kind marketplace.TaskKind, due marketplace.Instant) bool {
+func (r *reader) joinOuting(p taskrows.Pairing, kind core.TaskKind, due core.Instant) bool {
 	if !outing.Is(p.Kind) || slices.Contains(r.rows.Frozen, p.ID) {
 		return false
 	}
@@ -80,16 +82,16 @@ func (r *reader) joinOuting(p taskrows.Pairing, kind marketplace.TaskKind, due m
 
 // outingOf leaves out a guest for whom there was no place, because their task gives another reason.
 func outingOf(p taskrows.Pairing) outing.Key {
-	if p.Reason == marketplace.ReasonTooBusy {
+	if p.Reason == core.ReasonTooBusy {
 		return outing.Key{}
 	}
 	return outing.KeyOf(p.Kind, p.Offer, p.At)
 }
 
 // partyNames names everyone in a cancellation, because the outing may go ahead for the rest.
-func (r *reader) partyNames(first taskrows.Pairing, kind marketplace.TaskKind, others []marketplace.ID) string {
+func (r *reader) partyNames(first taskrows.Pairing, kind core.TaskKind, others []core.ID) string {
 	names := []string{r.GuestName(first.ID, first.Arrival)}
-	if kind != marketplace.TaskSeePairing && len(others) > 0 {
+	if kind != command.TaskSeePairing && len(others) > 0 {
 		return names[0] + " and " + plural.Count(len(others), "other person", "other people")
 	}
 	for _, p := range r.rows.Pairings {

@@ -4,15 +4,17 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // OverviewFilter chooses who is in an overview.
 type OverviewFilter struct {
 	// GapFilter lists everyone who lacks something, and everyone else who lands within its days. The default is
-	// [marketplace.PlannedAhead], so that nobody leaves the list as soon as their overdue bed is booked.
-	marketplace.GapFilter
+	// [arrivals.PlannedAhead], so that nobody leaves the list as soon as their overdue bed is booked.
+	arrivals.GapFilter
 	// Lacking leaves out everyone who lacks nothing yet. The rest are the people whom the Home page counts.
 	Lacking bool
 	// EveryOrg gives a coordinator the people at every trust.
@@ -21,32 +23,32 @@ type OverviewFilter struct {
 
 // Person is one row of an overview. Lacks is empty if nothing needs attention yet.
 type Person struct {
-	marketplace.GapRow
+	arrivals.GapRow
 	Airport, Flight string
-	Ready           marketplace.Readiness
-	Providers       marketplace.Providers
-	PackSent        marketplace.TickStep // records that the pack has been sent with the plans as they are in this row
+	Ready           arrivals.Readiness
+	Providers       arrivals.Providers
+	PackSent        arrivals.TickStep // records that the pack has been sent with the plans as they are in this row
 }
 
 // Overview returns the people in the reader's care with the state of their needs. The most pressing come first.
 // The store adds the flights.
 func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 	r := newReader(src, rows)
-	if f.EveryOrg && r.me.Roles.Has(marketplace.RoleCoordinator) { // closed and old records only have their gaps
+	if f.EveryOrg && r.me.Roles.Has(core.RoleCoordinator) { // closed and old records only have their gaps
 		for i := range rows.Gaps {
 			if org := rows.Gaps[i].Org; !r.responsibleFor(org) {
 				r.affairs.Orgs = append(r.affairs.Orgs, org)
 			}
 		}
 	}
-	var listed []marketplace.GapRow
-	people, neededBy := map[marketplace.ID]Person{}, map[marketplace.ID]marketplace.Date{}
-	r.eachInCare(f.GapFilter, func(j *marketplace.Journey, gaps []marketplace.Gap) {
+	var listed []arrivals.GapRow
+	people, neededBy := map[core.ID]Person{}, map[core.ID]core.Date{}
+	r.eachInCare(f.GapFilter, func(j *arrivals.Journey, gaps []command.Gap) {
 		lands := j.Lands.Date()
 		if j.Colleague && !f.Lacking {
 			return
 		}
-		soon := lands >= j.Today && lands <= j.Today+marketplace.Date(cmp.Or(f.Within, marketplace.PlannedAhead))
+		soon := lands >= j.Today && lands <= j.Today+core.Date(cmp.Or(f.Within, arrivals.PlannedAhead))
 		row := j.Lacks(gaps, r.now, f.Within)
 		if len(row.Lacks) == 0 && !rows.Overview.Everyone && (f.Lacking || !soon && j.Leads) {
 			return
@@ -56,7 +58,7 @@ func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 			neededBy[j.Arrival] = max(lands, j.Today)
 		}
 		listed = append(listed, row)
-		people[j.Arrival] = Person{Ready: ready, Providers: j.Providers, PackSent: j.Tick(marketplace.StepPack, marketplace.StepDone, 0)}
+		people[j.Arrival] = Person{Ready: ready, Providers: j.Providers, PackSent: j.Tick(core.StepPack, core.StepDone, 0)}
 	})
 	r.sortByUrgency(listed, neededBy)
 	all := make([]Person, 0, len(people))
@@ -71,19 +73,19 @@ func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 	return all
 }
 
-func hasEssentials(ready marketplace.Readiness) bool {
-	return min(ready[marketplace.WantBed].State, ready[marketplace.WantPickup].State, ready[marketplace.WantPack].State) >=
-		marketplace.ProvisionDone
+func hasEssentials(ready arrivals.Readiness) bool {
+	return min(ready[arrivals.WantBed].State, ready[arrivals.WantPickup].State, ready[arrivals.WantPack].State) >=
+		arrivals.ProvisionDone
 }
 
-var helpWants = map[marketplace.OfferKind]marketplace.Want{
-	marketplace.OfferPickup: marketplace.WantPickup, marketplace.OfferBuddy: marketplace.WantBuddy,
+var helpWants = map[core.OfferKind]arrivals.Want{
+	core.OfferPickup: arrivals.WantPickup, core.OfferBuddy: arrivals.WantBuddy,
 }
 
 // markDisplaced marks a need while an agreement with someone who is stopped has yet to be ended. It gives no reason.
-func (r *reader) markDisplaced(j *marketplace.Journey, ready marketplace.Readiness) (marked bool) {
+func (r *reader) markDisplaced(j *arrivals.Journey, ready arrivals.Readiness) (marked bool) {
 	for _, x := range r.rows.Safety.Displaced {
-		want := marketplace.WantBed
+		want := arrivals.WantBed
 		if x.Booking == nil {
 			want = helpWants[x.Offer.Facts.Kind]
 		}
@@ -91,8 +93,8 @@ func (r *reader) markDisplaced(j *marketplace.Journey, ready marketplace.Readine
 			continue
 		}
 		marked = true
-		if ready[want].State >= marketplace.ProvisionDone { // otherwise its gap says more
-			ready[want] = marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: "Not available"}
+		if ready[want].State >= arrivals.ProvisionDone { // otherwise its gap says more
+			ready[want] = arrivals.Provided{State: arrivals.ProvisionToCheck, Label: "Check", Note: "Not available"}
 		}
 	}
 	return marked

@@ -4,18 +4,18 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // taskOwnGuest quotes the warnings about a lead who confirmed a guest into their own home.
-const taskOwnGuest marketplace.TaskKind = "confirmed_by_host"
+const taskOwnGuest core.TaskKind = "confirmed_by_host"
 
 // findOwnGuests finds the bookings that a lead confirmed in their own home, while there is a warning about them. It is
 // hidden from them, so nobody has weighed it.
 func (r *reader) findOwnGuests() {
 	for _, l := range r.rows.Lodgers {
 		host := r.sys.Persons[l.Host]
-		if host == nil || !host.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) || l.Host == r.me.Person || !r.mayActFor(l.Org) {
+		if host == nil || !host.Roles.Has(core.RoleLead|core.RoleCoordinator) || l.Host == r.me.Person || !r.mayActFor(l.Org) {
 			continue
 		}
 		beds, _ := r.View().Index().BedsOf(l.Arrival)
@@ -25,14 +25,14 @@ func (r *reader) findOwnGuests() {
 	}
 }
 
-func (r *reader) findOwnGuest(booking, guest, host marketplace.ID) {
+func (r *reader) findOwnGuest(booking, guest, host core.ID) {
 	room, b := r.Booking(booking)
-	confirmedByHost := func(s marketplace.Step) bool { return s.By == host && s.What == "confirmed" }
+	confirmedByHost := func(s core.Step) bool { return s.By == host && s.What == "confirmed" }
 	if b == nil || !b.State.Open() || room.HostPerson() != host || !slices.ContainsFunc(b.Trail, confirmedByHost) {
 		return
 	}
 	w, err := caution.About(r.View(), caution.OfRoom(room.ID))
-	if b.State == marketplace.StateArrived { // a note only matters while another room can be chosen
+	if b.State == core.StateArrived { // a note only matters while another room can be chosen
 		w.Notes = nil
 	}
 	if err == nil && len(w.Sentences()) == 0 {

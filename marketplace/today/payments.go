@@ -5,18 +5,19 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 const (
-	taskRentChanged   marketplace.TaskKind = "exported_rent_changed"
-	taskRentNotSent   marketplace.TaskKind = "rent_not_sent"
-	taskRentNotPaid   marketplace.TaskKind = "rent_not_paid"
-	taskRentSentTwice marketplace.TaskKind = "rent_sent_twice"
-	taskHostNotPaid   marketplace.TaskKind = "host_not_paid"
-	taskRentToRecover marketplace.TaskKind = "rent_to_recover"
-	taskRentNoPayer   marketplace.TaskKind = "rent_has_no_payer"
+	taskRentChanged   core.TaskKind = "exported_rent_changed"
+	taskRentNotSent   core.TaskKind = "rent_not_sent"
+	taskRentNotPaid   core.TaskKind = "rent_not_paid"
+	taskRentSentTwice core.TaskKind = "rent_sent_twice"
+	taskHostNotPaid   core.TaskKind = "host_not_paid"
+	taskRentToRecover core.TaskKind = "rent_to_recover"
+	taskRentNoPayer   core.TaskKind = "rent_has_no_payer"
 )
 
 // daysToPay allows for a monthly payment run.
@@ -102,7 +103,7 @@ func (r *reader) addSplitAccount(c rentpaid.MarkNet, reference string) {
 	}
 	detail := sentences("There is "+c.ToPay.String()+" to pay for "+c.Held.Names()+", and "+c.ToRecover.String()+" to recover for "+c.Overpaid.Names()+".",
 		"Ask finance to deduct one from the other. If they have already paid or invoiced either, mark each month separately.", reference)
-	r.addRentTask(kind, c.Org, title, detail, marketplace.Way{Label: "Mark as settled", Do: c, Open: true})
+	r.addRentTask(kind, c.Org, title, detail, command.Way{Label: "Mark as settled", Do: c, Open: true})
 }
 
 func (r *reader) findMissingPayers(org string, months rentpaid.Months) {
@@ -142,11 +143,11 @@ func (r *reader) addEstimatedRent(org string, e rentpaid.Estimate) {
 		amount = "About " + payment.Pounds(pounds*100) + " for " + plural.Of(e.Hosts, "host") + "."
 	}
 	detail := sentences(amount, months, "Check that "+plural.Of(e.Stays, "stay")+" went as booked.")
-	export := marketplace.Way{Label: "Check and export", Do: rentpaid.CheckAndExport{Org: org, Month: e.Next}, Open: true}
+	export := command.Way{Label: "Check and export", Do: rentpaid.CheckAndExport{Org: org, Month: e.Next}, Open: true}
 	r.addRentTask(taskRentNotSent, org, title, detail, export)
 }
 
-func (r *reader) addRentTask(kind marketplace.TaskKind, org, title, detail string, ways ...marketplace.Way) {
+func (r *reader) addRentTask(kind core.TaskKind, org, title, detail string, ways ...command.Way) {
 	if org != r.sys.OrgOn(r.me.Org, r.today) {
 		detail = sentences("This is for "+r.OrgName(org)+".", detail)
 	}

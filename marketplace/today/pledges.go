@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
-const taskKeepPledge marketplace.TaskKind = "keep_pledge"
+const taskKeepPledge core.TaskKind = "keep_pledge"
 
 // findPledgeTasks gives an overdue pledge to its owner. The leads get it if the owner has left or has no computer.
 func (r *reader) findPledgeTasks() {

@@ -8,8 +8,11 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -22,19 +25,19 @@ func reasons(h *home) (text string) {
 	return text
 }
 
-func stepDue(key string, daysAgo m.Date) m.PlannedStep {
+func stepDue(key string, daysAgo core.Date) arrivals.PlannedStep {
 	s := lateStep(key, key)
 	s.Due, s.Chased = friday-daysAgo, friday-daysAgo
 	return s
 }
 
 func TestWhichStepsAreQuiet(t *testing.T) {
-	var j *m.Journey
+	var j *arrivals.Journey
 	start := func(h *home) {
 		j = h.listJourney(h.ada, -30)
 		j.Short = true
 	}
-	due := func(steps ...m.PlannedStep) func(*home) { return func(*home) { j.Steps = steps } }
+	due := func(steps ...arrivals.PlannedStep) func(*home) { return func(*home) { j.Steps = steps } }
 	checkText(t, reasons, start, homeCases{
 		{"14 days late", due(stepDue("bank", 14)), "/: Ada: bank"},
 		{"an old step hides no new one", due(stepDue("bank", 15), stepDue("gp", 0)), "/old: Ada: bank … /: Ada: gp"},
@@ -44,26 +47,26 @@ func TestWhichStepsAreQuiet(t *testing.T) {
 		{"in the call", due(stepDue("induction", 17), stepDue("checkin_28", 0)), "/covered: Ada: induction … /: Catch up with Ada"},
 		{"an old call covers nothing", due(stepDue("induction", 1), stepDue("checkin_28", 15)), "/: Ada: induction … /old: Catch up"},
 		{"someone else's call", func(h *home) {
-			j.Steps = []m.PlannedStep{stepDue("induction", 1), stepDue("checkin_28", 0)}
+			j.Steps = []arrivals.PlannedStep{stepDue("induction", 1), stepDue("checkin_28", 0)}
 			j.Steps[1].Turn = h.sam.Person
 		}, "/: Ada: induction … never Catch up"},
-		{"2 unanswered calls", func(*home) { j.Steps, j.Tries.Count = []m.PlannedStep{stepDue("checkin_1", 29)}, 2 }, "/: Check that Ada"},
+		{"2 unanswered calls", func(*home) { j.Steps, j.Tries.Count = []arrivals.PlannedStep{stepDue("checkin_1", 29)}, 2 }, "/: Check that Ada"},
 	})
 }
 
 func TestAPackWaitsForANewRoomUntilTheLastWeek(t *testing.T) {
-	var j *m.Journey
+	var j *arrivals.Journey
 	start := func(h *home) {
 		j = h.listJourney(h.ada, 8)
-		j.Steps = []m.PlannedStep{stepDue(m.StepPack, 0), stepDue("welcome_call", 0)}
+		j.Steps = []arrivals.PlannedStep{stepDue(core.StepPack, 0), stepDue("welcome_call", 0)}
 		j.Steps[0].Changed = "the bed has changed"
-		b := &m.Booking{ID: someID, State: m.StateConfirmed, Facts: m.BookingFacts{GuestOrg: "RXX"}}
-		h.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []m.ID{h.ada}, Room: &m.Room{}, Booking: b, Nights: fortnight}}
-		h.Rehousing = map[m.ID]taskrows.Rehousing{someID: {Guests: []m.ID{h.ada}}}
+		b := &core.Booking{ID: someID, State: core.StateConfirmed, Facts: core.BookingFacts{GuestOrg: "RXX"}}
+		h.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []core.ID{h.ada}, Room: &core.Room{}, Booking: b, Nights: fortnight}}
+		h.Rehousing = map[core.ID]taskrows.Rehousing{someID: {Guests: []core.ID{h.ada}}}
 	}
 	checkText(t, reasons, start, homeCases{
 		{"8 days before", asIs, "/covered: Ada: pack_sent … /: Ada: welcome_call"},
-		{"7 days before", func(*home) { j.Lands = m.LandingOn(friday + 7) }, "/: Ada: pack_sent"},
+		{"7 days before", func(*home) { j.Lands = core.LandingOn(friday + 7) }, "/: Ada: pack_sent"},
 		{"another trust finds the room", func(h *home) { h.Safety.Displaced[0].Org = "RTP" }, "/: Ada: pack_sent"},
 		{"a room is confirmed", func(h *home) { h.Rehousing[someID] = taskrows.Rehousing{Confirmed: otherID} }, "/: Ada: pack_sent"},
 	})
@@ -72,32 +75,32 @@ func TestAPackWaitsForANewRoomUntilTheLastWeek(t *testing.T) {
 
 func TestAGuestWhoIsStillThereIsMovedFirst(t *testing.T) {
 	h := newHome(t)
-	for i, ends := range []m.Date{friday - 20, friday + 5} {
-		b := &m.Booking{ID: m.ID{byte(i + 1)}, State: m.StateArrived, Dates: m.Range{From: ends - 28, To: ends}, ArrivedOn: ends - 28}
+	for i, ends := range []core.Date{friday - 20, friday + 5} {
+		b := &core.Booking{ID: core.ID{byte(i + 1)}, State: core.StateArrived, Dates: core.Range{From: ends - 28, To: ends}, ArrivedOn: ends - 28}
 		h.Safety.Displaced = append(h.Safety.Displaced,
-			safety.Displaced{Org: "RXX", Guests: []m.ID{h.ada}, Room: &m.Room{}, Booking: b, Nights: m.Range{From: friday, To: friday + 1}})
+			safety.Displaced{Org: "RXX", Guests: []core.ID{h.ada}, Room: &core.Room{}, Booking: b, Nights: core.Range{From: friday, To: friday + 1}})
 	}
-	h.Rehousing = map[m.ID]taskrows.Rehousing{{1}: {Guests: []m.ID{h.ada}}, {2}: {Guests: []m.ID{h.ada}}}
+	h.Rehousing = map[core.ID]taskrows.Rehousing{{1}: {Guests: []core.ID{h.ada}}, {2}: {Guests: []core.ID{h.ada}}}
 	tasks := h.agenda().Tasks
-	expect.Equal(t, tasks[0].About, m.ID{2})
+	expect.Equal(t, tasks[0].About, core.ID{2})
 	expect.Contains(t, tasks[1].Detail, "may have left")
 }
 
 func TestWhenANextHomeIsQuiet(t *testing.T) {
-	ends := func(inDays m.Date, next m.NextHome) func(*home) {
+	ends := func(inDays core.Date, next core.NextHome) func(*home) {
 		return func(h *home) {
 			j := h.listJourney(h.ada, -60)
 			j.MustMoveOn, j.StayEnds, j.Home = true, friday+inDays, next
 		}
 	}
-	looking := m.NextHome{State: m.HomeLooking}
+	looking := core.NextHome{State: core.HomeLooking}
 	checkText(t, reasons, asIs, homeCases{
-		{"not asked", ends(14, m.NextHome{}), "no_next_home/:"},
+		{"not asked", ends(14, core.NextHome{}), "no_next_home/:"},
 		{"looking", ends(6, looking), "no_next_home/not_yet"},
 		{"looking with 5 days left", ends(5, looking), "no_next_home/:"},
-		{"no guarantor", ends(10, m.NextHome{State: m.HomeLooking, Guarantor: m.GuarantorRefused}), "no_next_home/:"},
+		{"no guarantor", ends(10, core.NextHome{State: core.HomeLooking, Guarantor: core.GuarantorRefused}), "no_next_home/:"},
 		{"still looking", ends(-30, looking), "no_next_home/:"},
-		{"never recorded", ends(-15, m.NextHome{}), "no_next_home/old"},
+		{"never recorded", ends(-15, core.NextHome{}), "no_next_home/old"},
 	})
 	urgent := func(h *home) { h.query.Urgent = true }
 	checkText(t, reasons, urgent, homeCases{
@@ -111,10 +114,10 @@ func TestWhenANextHomeIsQuiet(t *testing.T) {
 }
 
 func TestWhenARightToRentCheckIsQuiet(t *testing.T) {
-	from := func(days m.Date) func(*home) {
+	from := func(days core.Date) func(*home) {
 		return func(h *home) {
-			dates := m.Range{From: friday + days, To: friday + days + 28}
-			h.Bookings = []taskrows.Booking{{ID: someID, Arrival: h.ada, HostOrg: "RXX", State: m.StateConfirmed, NeedsCheck: true, Dates: dates}}
+			dates := core.Range{From: friday + days, To: friday + days + 28}
+			h.Bookings = []taskrows.Booking{{ID: someID, Arrival: h.ada, HostOrg: "RXX", State: core.StateConfirmed, NeedsCheck: true, Dates: dates}}
 		}
 	}
 	checkText(t, reasons, asIs, homeCases{
@@ -132,12 +135,12 @@ func TestWhenARightToRentCheckIsQuiet(t *testing.T) {
 func TestEveryTaskIsOnOneListAndNoCoverIsQuiet(t *testing.T) {
 	h := newHome(t)
 	rapid.Check(t, func(t *rapid.T) {
-		days := func(name string) m.Date { return m.Date(rapid.IntRange(-20, 40).Draw(t, name)) }
+		days := func(name string) core.Date { return core.Date(rapid.IntRange(-20, 40).Draw(t, name)) }
 		h.Journeys = nil
 		j := h.listJourney(h.ada, -30)
 		j.Short, j.MustMoveOn = rapid.Bool().Draw(t, "short"), rapid.Bool().Draw(t, "moves on")
 		j.StayEnds, j.Tries.Count = friday-days("ended"), rapid.IntRange(0, 2).Draw(t, "tries")
-		j.Home.State = m.HomeState(rapid.IntRange(0, 2).Draw(t, "home"))
+		j.Home.State = core.HomeState(rapid.IntRange(0, 2).Draw(t, "home"))
 		for _, key := range []string{"checkin_1", "induction", "guardian_met", "checkin_28", "next_home", "bank", "osce_sat", "checkin_182"} {
 			j.Steps = append(j.Steps, stepDue(key, days(key)))
 		}
@@ -145,10 +148,10 @@ func TestEveryTaskIsOnOneListAndNoCoverIsQuiet(t *testing.T) {
 			q.Every, q.Summary, q.Limit = true, true, 50
 			return today.AgendaOf(h, &h.Rows, q)
 		}
-		current, covered := list(today.Query{Current: true}), list(today.Query{Quiet: m.QuietCovered}).TotalTasks
+		current, covered := list(today.Query{Current: true}), list(today.Query{Quiet: query.QuietCovered}).TotalTasks
 		expect.Equal(t, current.TotalTasks+current.NotYet+current.Old+covered, list(today.Query{}).TotalTasks)
 		expect.Equal(t, current.Separate, current.TotalTasks)
-		expect.Equal(t, slices.ContainsFunc(current.First, func(task m.Task) bool { return task.Quiet != "" }), false)
+		expect.Equal(t, slices.ContainsFunc(current.First, func(task command.Task) bool { return task.Quiet != "" }), false)
 		if covered > 0 {
 			expect.Contains(t, page(current.Tasks), "[Record call]")
 		}

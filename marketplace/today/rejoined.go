@@ -3,11 +3,11 @@ package today
 import (
 	"fmt"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // TaskRejoined is a step that is left after a computer has joined again or was restored.
-const TaskRejoined marketplace.TaskKind = "rejoined"
+const TaskRejoined core.TaskKind = "rejoined"
 
 func (r *reader) findRejoinTasks() {
 	left := r.rows.Computer.Rejoined

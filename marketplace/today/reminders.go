@@ -2,16 +2,16 @@ package today
 
 import (
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // The reminders that leads write. Their ways name the note.
 const (
-	TaskGuestReminder   marketplace.TaskKind = "guest_reminder"
-	TaskMemberReminder  marketplace.TaskKind = "member_reminder"
-	TaskGeneralReminder marketplace.TaskKind = "general_reminder"
-	TaskHostEmail       marketplace.TaskKind = "host_email"
-	TaskVolunteerEmail  marketplace.TaskKind = "volunteer_email"
+	TaskGuestReminder   core.TaskKind = "guest_reminder"
+	TaskMemberReminder  core.TaskKind = "member_reminder"
+	TaskGeneralReminder core.TaskKind = "general_reminder"
+	TaskHostEmail       core.TaskKind = "host_email"
+	TaskVolunteerEmail  core.TaskKind = "volunteer_email"
 )
 
 func (r *reader) findReminders() {
@@ -21,7 +21,7 @@ func (r *reader) findReminders() {
 			t.kind = TaskMemberReminder
 		}
 		if n.About == diary.Nobody {
-			t.kind, t.about = TaskGeneralReminder, marketplace.ID{}
+			t.kind, t.about = TaskGeneralReminder, core.ID{}
 		}
 		words := text{title: n.Title(), detail: sentences(quoted(n.Excerpt()), n.Signature()), ways: n.Ways()}
 		if n.Email.Digest != "" {

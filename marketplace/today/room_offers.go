@@ -4,15 +4,16 @@ import (
 	"cmp"
 	"fmt"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/roomoffer"
 )
 
 const (
-	taskFinishOffer    marketplace.TaskKind = "finish_offer"
-	taskClaimToAnswer  marketplace.TaskKind = "claim_to_answer"
-	taskSeeOfferedRoom marketplace.TaskKind = "see_offered_room"
-	taskAgreeRent      marketplace.TaskKind = "agree_rent"
+	taskFinishOffer    core.TaskKind = "finish_offer"
+	taskClaimToAnswer  core.TaskKind = "claim_to_answer"
+	taskSeeOfferedRoom core.TaskKind = "see_offered_room"
+	taskAgreeRent      core.TaskKind = "agree_rent"
 )
 
 // IsRoomOffer reports whether the line is about offered rooms that are not ready to book.
@@ -22,7 +23,7 @@ func (l Line) IsRoomOffer() bool {
 
 func (r *reader) findUnfinishedOffers() {
 	for _, room := range r.rows.Unfinished {
-		if room.State == marketplace.RoomLive && !room.Facts.Host.IsZero() {
+		if room.State == core.RoomLive && !room.Facts.Host.IsZero() {
 			continue // findListingTasks has it
 		}
 		r.add(task{kind: taskFinishOffer, about: room.ID}, func() text {
@@ -44,7 +45,7 @@ func (r *reader) findRequestsBeforeClaim() {
 }
 
 // askTheHost tells a lead how to get the answer of a host whose room they manage.
-func (r *reader) askTheHost(row marketplace.BookingRow) string {
+func (r *reader) askTheHost(row bookings.BookingRow) string {
 	if room, _ := r.Booking(row.Booking); room != nil && room.Facts.Host.IsZero() && r.sys.Reachable(room.Owner) {
 		if room.Owner == r.me.Person {
 			return ""
@@ -56,7 +57,7 @@ func (r *reader) askTheHost(row marketplace.BookingRow) string {
 }
 
 // nextStepFor says what the reader must do next for a room. It is empty unless the room is theirs and unfinished.
-func (r *reader) nextStepFor(id marketplace.ID) string {
+func (r *reader) nextStepFor(id core.ID) string {
 	for _, room := range r.rows.Unfinished {
 		if room.ID == id {
 			return roomoffer.ChecklistOf(room, room.Reprice(r.sys, r.today), r.today).Reminder()
@@ -69,7 +70,7 @@ func (r *reader) nextStepFor(id marketplace.ID) string {
 func (r *reader) findOfferedRooms() {
 	for _, row := range r.rows.Offered {
 		approved := row.Clearance.Unapproved == ""
-		if approved && row.State != marketplace.RoomDraft || row.Clearance.Stopped {
+		if approved && row.State != core.RoomDraft || row.Clearance.Stopped {
 			continue
 		}
 		r.add(task{kind: taskSeeOfferedRoom, about: row.Room}, func() text {

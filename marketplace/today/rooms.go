@@ -5,15 +5,17 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 )
 
-var listingKinds = map[taskrows.Problem]marketplace.TaskKind{
-	taskrows.Incomplete:  marketplace.TaskCompleteRoom,
-	taskrows.OverCap:     marketplace.TaskReprice,
-	taskrows.Unconfirmed: marketplace.TaskReconfirm,
+var listingKinds = map[taskrows.Problem]core.TaskKind{
+	taskrows.Incomplete:  command.TaskCompleteRoom,
+	taskrows.OverCap:     command.TaskReprice,
+	taskrows.Unconfirmed: command.TaskReconfirm,
 }
 
 var listingAdvice = map[taskrows.Problem]string{
@@ -78,10 +80,10 @@ func (r *reader) homesOnlyAdvice() string {
 	if policy, ok := r.sys.CapOn(r.today); !ok || policy.HomesOnly {
 		return ""
 	}
-	return " " + marketplace.HomesOnlyAdvice
+	return " " + rooms.HomesOnlyAdvice
 }
 
-func (r *reader) missingFrom(id marketplace.ID) string {
+func (r *reader) missingFrom(id core.ID) string {
 	room, err := r.View().Room(id)
 	if err != nil { // the Source keeps the error
 		return ""
@@ -92,8 +94,8 @@ func (r *reader) missingFrom(id marketplace.ID) string {
 func (r *reader) findExpiringChecks() {
 	for _, c := range r.rows.Checks {
 		unsafe := c.Occupied && c.Until < r.today
-		r.add(task{kind: marketplace.TaskRenewCheck, about: c.Room, due: startOf(c.Until + 1), urgent: unsafe}, func() text {
-			room := marketplace.Room{ID: c.Room, CheckedUntil: c.Until, Facts: marketplace.RoomFacts{Host: c.Host, HostOrg: c.HostOrg}}
+		r.add(task{kind: command.TaskRenewCheck, about: c.Room, due: startOf(c.Until + 1), urgent: unsafe}, func() text {
+			room := core.Room{ID: c.Room, CheckedUntil: c.Until, Facts: core.RoomFacts{Host: c.Host, HostOrg: c.HostOrg}}
 			verb := "expires"
 			if room.ChecksOver(r.today) {
 				verb = "expired"
@@ -106,7 +108,7 @@ func (r *reader) findExpiringChecks() {
 				t.detail = "A guest is living there, so the gas or electrical check needs to be renewed now."
 			}
 			if room.MayChange(r.sys, r.me, r.today) {
-				t.ways = []marketplace.Way{room.NewCheckWay()}
+				t.ways = []command.Way{rooms.NewCheckWay(&room)}
 			} else {
 				t.detail += " Ask the host for the new certificate."
 			}
@@ -117,11 +119,11 @@ func (r *reader) findExpiringChecks() {
 
 func (r *reader) findMissingAddresses() {
 	for _, h := range r.rows.Homes {
-		r.addWorded(task{kind: marketplace.TaskTypeAddress, about: h.ID}, text{
+		r.addWorded(task{kind: command.TaskTypeAddress, about: h.ID}, text{
 			title: "This computer is waiting for your address",
 			detail: "Your address is encrypted. It will appear after your other computer has connected. " +
 				"If you cannot use that computer, enter the address again so that your guests’ recruitment leads can see it.",
-			ways: []marketplace.Way{{Label: "Enter address", Do: marketplace.GiveAddress{Home: h.ID, Rooms: h.Rooms}, Open: true}},
+			ways: []command.Way{{Label: "Enter address", Do: rooms.GiveAddress{Home: h.ID, Rooms: h.Rooms}, Open: true}},
 		})
 	}
 }

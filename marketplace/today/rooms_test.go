@@ -3,15 +3,17 @@ package today_test
 import (
 	"testing"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestAListingThatNeedsAttention(t *testing.T) {
-	listing := func(problem taskrows.Problem, lapses m.Date) func(*home) {
+	listing := func(problem taskrows.Problem, lapses core.Date) func(*home) {
 		own := []taskrows.Listing{{ID: someID, Area: "Guildford", Week: 30000, Lapses: lapses}}
 		return func(h *home) { h.Listings = []taskrows.Listings{{Problem: problem, Own: own}} }
 	}
@@ -26,8 +28,8 @@ func TestAListingThatNeedsAttention(t *testing.T) {
 		{"another host's old check", func(h *home) {
 			h.Checks = []taskrows.Check{{Host: h.maya.Person, Until: friday - 1}}
 		}, "expired on 14 January … Ask the host"},
-		{"an unfinished offer", func(h *home) { h.Unfinished = []*m.Room{{ID: someID}} }, "Finish your offer"},
-		{"a live room is no longer an offer", func(h *home) { h.Unfinished = []*m.Room{h.w.Room(h.sam.Room())} }, nothing},
+		{"an unfinished offer", func(h *home) { h.Unfinished = []*core.Room{{ID: someID}} }, "Finish your offer"},
+		{"a live room is no longer an offer", func(h *home) { h.Unfinished = []*core.Room{h.w.Room(h.sam.Room())} }, nothing},
 	})
 }
 
@@ -41,9 +43,9 @@ func TestABookedRoomThatLacksDetails(t *testing.T) {
 	checkHome(t, start, homeCases{
 		{"the lead, urgently", func(h *home) { h.query.Urgent = true }, "Ask Sam to enter the address"},
 		{"the host", asSam, "has no address … never Ask"},
-		{"a managed room", func(*home) { u.Host = m.ID{} }, "Ask a lead at RA2"},
+		{"a managed room", func(*home) { u.Host = core.ID{} }, "Ask a lead at RA2"},
 		{"its reference", func(h *home) {
-			h.reader, u.Room = h.sam, h.sam.Room(func(c *m.ListRoom) { c.Contact.Reference = "R12" })
+			h.reader, u.Room = h.sam, h.sam.Room(func(c *rooms.ListRoom) { c.Contact.Reference = "R12" })
 		}, "R12 “Attic”"},
 		{"safety dates", func(h *home) { h.reader, u.SafetyDates = h.sam, true }, "[Enter dates]"},
 	})
@@ -51,12 +53,12 @@ func TestABookedRoomThatLacksDetails(t *testing.T) {
 
 func TestALeadHearsOfAnOfferUntilItCanBeBooked(t *testing.T) {
 	start := func(h *home) {
-		h.Offered = []m.RoomRow{{Room: h.sam.Room(), HostName: "Sam", Outcode: "GU2", Clearance: m.Clearance{Unapproved: "Not yet."}}}
+		h.Offered = []rooms.RoomRow{{Room: h.sam.Room(), HostName: "Sam", Outcode: "GU2", Clearance: command.Clearance{Unapproved: "Not yet."}}}
 	}
 	checkHome(t, start, homeCases{
 		{"waiting", asIs, "Sam has offered a room in GU2"},
 		{"approved", func(h *home) { h.Offered[0].Clearance.Unapproved = "" }, "once they have finished their listing"},
-		{"approved and published", func(h *home) { h.Offered[0].Clearance.Unapproved, h.Offered[0].State = "", m.RoomLive }, nothing},
+		{"approved and published", func(h *home) { h.Offered[0].Clearance.Unapproved, h.Offered[0].State = "", core.RoomLive }, nothing},
 		{"stopped", func(h *home) { h.Offered[0].Clearance.Stopped = true }, nothing},
 	})
 }
@@ -96,6 +98,6 @@ func TestAGuestIsGivenANewNumberUnlessItsOwnerIsStopped(t *testing.T) {
 	}
 	checkHome(t, start, homeCases{
 		{"a buddy", asIs, "new phone number for Sam … 07700 900999 … [Mark as passed on]"},
-		{"stopped", func(h *home) { h.Stopped = []m.ID{someID} }, nothing},
+		{"stopped", func(h *home) { h.Stopped = []core.ID{someID} }, nothing},
 	})
 }

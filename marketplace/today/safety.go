@@ -6,23 +6,29 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const (
-	taskIncident         marketplace.TaskKind = "see_incident"
-	taskReportCorrected  marketplace.TaskKind = "report_corrected"
-	taskMoveGuest        marketplace.TaskKind = "move_guest"
-	taskReplaceVolunteer marketplace.TaskKind = "replace_volunteer"
-	taskAwaitStops       marketplace.TaskKind = "await_stops"
-	taskConfirmComputer  marketplace.TaskKind = "confirm_computer"
-	taskReplaceContact   marketplace.TaskKind = "replace_contact"
-	taskCoverTrust       marketplace.TaskKind = "cover_trust"
-	taskNoOversight      marketplace.TaskKind = "no_coordinator_can_act"
-	taskReviewStop       marketplace.TaskKind = "review_stop"
-	taskRenewApproval    marketplace.TaskKind = "renew_approval"
-	taskApprove          marketplace.TaskKind = "approve"
+	taskIncident         core.TaskKind = "see_incident"
+	taskReportCorrected  core.TaskKind = "report_corrected"
+	taskMoveGuest        core.TaskKind = "move_guest"
+	taskReplaceVolunteer core.TaskKind = "replace_volunteer"
+	taskAwaitStops       core.TaskKind = "await_stops"
+	taskConfirmComputer  core.TaskKind = "confirm_computer"
+	taskReplaceContact   core.TaskKind = "replace_contact"
+	taskCoverTrust       core.TaskKind = "cover_trust"
+	taskNoOversight      core.TaskKind = "no_coordinator_can_act"
+	taskReviewStop       core.TaskKind = "review_stop"
+	taskRenewApproval    core.TaskKind = "renew_approval"
+	taskApprove          core.TaskKind = "approve"
 )
 
 // findIncidentTasks never quotes an incident, because other people can see a Home page over a shoulder.
@@ -36,7 +42,7 @@ func (r *reader) findIncidentTasks() {
 		switch {
 		case x.Owner.IsZero():
 			t.title = x.Title + " needs an owner"
-			t.ways = []marketplace.Way{{Label: "Take incident", Do: safety.TakeIncident{Incident: x.ID}}}
+			t.ways = []command.Way{{Label: "Take incident", Do: safety.TakeIncident{Incident: x.ID}}}
 		case x.Passed:
 			t.title = x.Title + " has been passed to you"
 			t.detail += " You own it now. Add a note to say what you will do."
@@ -62,7 +68,7 @@ func (r *reader) findIncidentTasks() {
 	}
 }
 
-func (r *reader) isDisplaced(booking marketplace.ID) bool {
+func (r *reader) isDisplaced(booking core.ID) bool {
 	_, displaced := r.rows.Rehousing[booking]
 	return displaced
 }
@@ -88,14 +94,14 @@ func (r *reader) findDisplacedGuests() {
 }
 
 // mayHaveLeft is usual when a lead records no departures.
-func (r *reader) mayHaveLeft(b *marketplace.Booking) bool {
+func (r *reader) mayHaveLeft(b *core.Booking) bool {
 	return b.Dates.Valid() && b.Dates.To < r.today
 }
 
 // hasAnotherBed reports whether all that is left is to end the booking.
 func (r *reader) hasAnotherBed(x *safety.Displaced) bool {
 	plan := r.rows.Rehousing[x.Booking.ID]
-	isUnhoused := func(guest marketplace.ID) bool {
+	isUnhoused := func(guest core.ID) bool {
 		nights, known := r.rows.Unhoused[guest]
 		return !known || len(nights) > 0
 	}
@@ -117,8 +123,8 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		needs, is, speakTo = "need", "are", "each guest"
 	}
 	t := text{title: fmt.Sprintf("%s %s another room from %s", guest, needs, x.Nights.From.Long()), also: plan.Warning}
-	end := marketplace.Way{Label: "Cancel booking", Do: marketplace.CancelBooking{Booking: b.ID, Side: marketplace.SideGuest}}
-	hasBegun := b.State == marketplace.StateConfirmed && b.Dates.From <= r.today
+	end := command.Way{Label: "Cancel booking", Do: bookings.CancelBooking{Booking: b.ID, Side: core.SideGuest}}
+	hasBegun := b.State == core.StateConfirmed && b.Dates.From <= r.today
 	mayBeThere := x.CameEarly || hasBegun && r.ArrivalRow(x.Guests[0]).At.Date() <= r.today
 	switch {
 	case !b.ArrivedOn.IsZero():
@@ -128,16 +134,16 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		if r.mayHaveLeft(b) {
 			t.why = fmt.Sprintf("Nobody has recorded that they left %s, which is no longer available.", room)
 		}
-		end = marketplace.Way{Label: "Record move", Do: marketplace.MoveBooking{Booking: b.ID, To: plan.Confirmed}, Open: true}
+		end = command.Way{Label: "Record move", Do: bookings.MoveBooking{Booking: b.ID, To: plan.Confirmed}, Open: true}
 	case mayBeThere:
 		t.title = guest + " " + needs + " to move to another room"
 		t.detail = fmt.Sprintf("Speak to %s in private today.", speakTo)
 		t.why = fmt.Sprintf("They may be staying in %s, which is no longer available. Their arrival has not been recorded.", room)
-	case b.State == marketplace.StateConfirmed:
+	case b.State == core.StateConfirmed:
 		t.detail = fmt.Sprintf("They are booked into %s, which is no longer available.", room)
 	default:
 		t.detail = fmt.Sprintf("%s was requested for them, but it is no longer available.", room)
-		end = marketplace.Way{Label: "Withdraw request", Do: marketplace.WithdrawBooking{Booking: b.ID}}
+		end = command.Way{Label: "Withdraw request", Do: bookings.WithdrawBooking{Booking: b.ID}}
 	}
 	if r.mayHaveLeft(b) {
 		t.detail += " They may have left already, because their booking ended on " + b.Dates.To.Long() + "."
@@ -159,53 +165,53 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		t.detail = "They do not need another room from Settle. End this booking once they are safe."
 		t.why = sentences(t.why, "The host will see that the booking has ended, but not why.")
 		if !b.ArrivedOn.IsZero() {
-			end = marketplace.Way{Label: "Record departure", Do: marketplace.MarkLeft{Booking: b.ID}, Open: true}
+			end = command.Way{Label: "Record departure", Do: bookings.MarkLeft{Booking: b.ID}, Open: true}
 		}
 		return r.endingText(t, x, end)
 	case !plan.Asked.IsZero() && r.isExposed(plan.Guests[0]):
 		t.also = sentences(fmt.Sprintf("The request for %s could be traced, so choose a different host if they must not be found.",
 			quoted(other.RoomTitle)), t.also)
-	case other.State == marketplace.StateAccepted && !plan.Asked.IsZero():
+	case other.State == core.StateAccepted && !plan.Asked.IsZero():
 		t.also = sentences(fmt.Sprintf("The host of %s has accepted.", quoted(other.RoomTitle)), t.also)
-		t.ways = []marketplace.Way{{Label: "Confirm new booking", Do: marketplace.ConfirmBooking{Booking: other.Booking}}}
+		t.ways = []command.Way{{Label: "Confirm new booking", Do: bookings.ConfirmBooking{Booking: other.Booking}}}
 		return t
 	case !plan.Asked.IsZero():
 		t.also = sentences(fmt.Sprintf("%s has been requested. Phone its host if they have not answered.", quoted(other.RoomTitle)), t.also)
 	}
-	find := marketplace.RequestBooking{Arrivals: plan.Guests, Dates: x.Nights}
+	find := bookings.RequestBooking{Arrivals: plan.Guests, Dates: x.Nights}
 	if r.ArrivalRow(plan.Guests[0]).Traceable {
 		t.also, t.why = sentences(arrangeByPhone, t.also), sentences(t.why, whyByPhone)
 		for i, id := range plan.Guests {
-			way := marketplace.Way{Label: "Mark as arranged", Do: marketplace.Arrange{Arrival: id, Gap: marketplace.GapBed, Nights: x.Nights}}
+			way := command.Way{Label: "Mark as arranged", Do: arrivals.Arrange{Arrival: id, Gap: core.GapBed, Nights: x.Nights}}
 			if len(names) > 1 {
 				way.Label += " for " + names[i]
 			}
 			t.ways = append(t.ways, way)
 		}
-		t.ways = append(t.ways, marketplace.Way{Label: "Find a host to phone", Do: find, Open: true})
+		t.ways = append(t.ways, command.Way{Label: "Find a host to phone", Do: find, Open: true})
 		return t
 	}
-	t.ways = []marketplace.Way{{Label: "Find another room", Do: find, Open: true}}
+	t.ways = []command.Way{{Label: "Find another room", Do: find, Open: true}}
 	for _, hit := range plan.Rooms {
 		request := find
 		if request.Room = hit.Room; len(t.ways) <= roomsOffered && r.wouldAccept(request) {
-			t.ways = append(t.ways, marketplace.Way{Label: "Request " + quoted(hit.Title), Do: request, Open: true})
+			t.ways = append(t.ways, command.Way{Label: "Request " + quoted(hit.Title), Do: request, Open: true})
 		}
 	}
 	return t
 }
 
 // endingText offers the way to end a booking only to someone who may.
-func (r *reader) endingText(t text, x *safety.Displaced, end marketplace.Way) text {
+func (r *reader) endingText(t text, x *safety.Displaced, end command.Way) text {
 	if r.mayActFor(x.Booking.Facts.GuestOrg) {
-		t.ways = []marketplace.Way{end}
+		t.ways = []command.Way{end}
 		return r.askIfMovedIn(t, x.Booking.ID)
 	}
 	t.detail = r.askToEnd(x.Booking) + " They have this task too."
 	return t
 }
 
-func (r *reader) wouldAccept(c marketplace.Command) bool {
+func (r *reader) wouldAccept(c command.Command) bool {
 	_, err := c.Decide(r.View())
 	return err == nil
 }
@@ -215,7 +221,7 @@ func (r *reader) overseer() string { return cmp.Or(r.rows.Safety.Oversight.Ask, 
 
 func (r *reader) notToldWords(who string) string {
 	words := "The " + who + " has not been told."
-	if !r.me.Roles.Has(marketplace.RoleCoordinator) {
+	if !r.me.Roles.Has(core.RoleCoordinator) {
 		words += " Ask " + r.overseer() + " before you contact the " + who + "."
 	}
 	return words
@@ -225,7 +231,7 @@ func (r *reader) leadWarning(x *safety.Displaced) string {
 	switch {
 	case x.StoppedLead != "":
 		return "Do not discuss the guest’s plans with " + x.StoppedLead + ", who is a lead but is covered by the stop."
-	case x.Unseen && r.me.Roles.Has(marketplace.RoleCoordinator):
+	case x.Unseen && r.me.Roles.Has(core.RoleCoordinator):
 		return "The guest’s lead may not be able to see this in Settle, so phone the lead."
 	}
 	return ""
@@ -237,9 +243,9 @@ func (r *reader) replaceVolunteerText(x *safety.Displaced) text {
 		title: fmt.Sprintf("%s needs another volunteer (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label()),
 		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available.", r.notToldWords("volunteer"),
 			r.leadWarning(x), x.Warning),
-		ways: []marketplace.Way{
-			{Label: "Withdraw request", Do: marketplace.TakeBackPairing{Pairing: p.ID, Reason: marketplace.ReasonPlansChanged}},
-			{Label: "Find another volunteer", Do: marketplace.AskVolunteer{Arrival: x.Guests[0], Wanted: kind}, Open: true},
+		ways: []command.Way{
+			{Label: "Withdraw request", Do: volunteers.TakeBackPairing{Pairing: p.ID, Reason: core.ReasonPlansChanged}},
+			{Label: "Find another volunteer", Do: volunteers.AskVolunteer{Arrival: x.Guests[0], Wanted: kind}, Open: true},
 		},
 	}
 	if slices.Contains(r.rows.Replaced, p.ID) {
@@ -271,7 +277,7 @@ func (r *reader) findStopTasks() {
 		detail := "Their contact is no longer available. Settle has not told the contact this. " + privacy
 		r.add(task{kind: taskReplaceContact, about: vacancy.Arrival}, func() text {
 			t := r.replaceContactText(vacancy, detail)
-			if len(attention.Vacancies) > maxNamed && vacancy.Role == marketplace.TeamLead {
+			if len(attention.Vacancies) > maxNamed && vacancy.Role == core.TeamLead {
 				t.also = "To change many at once, import your arrivals again with a “Recruitment lead” column."
 			}
 			return t
@@ -286,7 +292,7 @@ func (r *reader) findStopTasks() {
 			title: r.OrgName(org) + " needs another recruitment lead",
 			detail: "It has no lead who can see all its guests, because of a stop. " +
 				"Until it has one, you also get its tasks and may need to export its rent owed. Settle has not told the person who is stopped.",
-			ways: []marketplace.Way{{Label: "Invite a lead", Do: marketplace.InvitePerson{Org: org, Roles: marketplace.RoleLead}, Open: true}},
+			ways: []command.Way{{Label: "Invite a lead", Do: members.InvitePerson{Org: org, Roles: core.RoleLead}, Open: true}},
 		})
 	}
 	for _, person := range attention.Unconfirmed {
@@ -318,18 +324,18 @@ func (r *reader) findAvoidedContacts() {
 	}
 }
 
-func (r *reader) replaceContactText(role marketplace.NameTeam, detail string) text {
+func (r *reader) replaceContactText(role arrivals.NameTeam, detail string) text {
 	return text{
 		title:  fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(role.Arrival), role.Role.Label()),
 		detail: detail,
-		ways:   []marketplace.Way{{Label: "Choose someone", Do: role, Open: true}},
+		ways:   []command.Way{{Label: "Choose someone", Do: role, Open: true}},
 	}
 }
 
 // maxNamed keeps a task readable when a stopped lead had hundreds of guests.
 const maxNamed = 10
 
-func (r *reader) listArrivals(arrivals []marketplace.ID) string {
+func (r *reader) listArrivals(arrivals []core.ID) string {
 	var names []string
 	for _, id := range arrivals[:min(len(arrivals), maxNamed)] {
 		names = append(names, r.ArrivalName(id))
@@ -340,13 +346,13 @@ func (r *reader) listArrivals(arrivals []marketplace.ID) string {
 	return plural.And(names)
 }
 
-func (r *reader) confirmComputerText(person marketplace.ID) text {
+func (r *reader) confirmComputerText(person core.ID) text {
 	t := text{
 		title: fmt.Sprintf("Check that %s really has a new computer", r.PersonName(person)),
 		detail: "It was added by someone who is involved in an incident or a stop, so it cannot see those records yet. " +
 			"Do not ask the person who added it.",
 		also: fmt.Sprintf("Phone %s. If they did not set it up, a coordinator must remove it.", r.PersonName(person)),
-		ways: []marketplace.Way{{Label: "Confirm computer", Do: safety.ConfirmComputers{Person: person}}},
+		ways: []command.Way{{Label: "Confirm computer", Do: safety.ConfirmComputers{Person: person}}},
 	}
 	if person == r.me.Person {
 		t.title, t.also = "Confirm that the new computer in your name is yours", "If you did not set it up, a coordinator must remove it."
@@ -381,10 +387,10 @@ func (r *reader) changedHomeText(home safety.ChangedHome) text {
 	if home.Is == "" {
 		change = "They have saved the address of " + quoted(r.RoomTitle(home.Room)) + " again. Only they can read it, so ask them."
 	}
-	same := safety.Approve{People: []marketplace.ID{home.Host}, Checks: safety.CheckHome, Room: home.Room, On: home.Visited}
+	same := safety.Approve{People: []core.ID{home.Host}, Checks: safety.CheckHome, Room: home.Room, On: home.Visited}
 	return text{
 		title:  "Has " + home.Name + " moved since their home visit?",
 		detail: change + " Another home needs its own visit and safety checks. Bookings stay confirmed.",
-		ways:   []marketplace.Way{{Label: "Record a move", Do: marketplace.RecordMove{Room: home.Room}}, {Label: "Keep the visit", Do: same}},
+		ways:   []command.Way{{Label: "Record a move", Do: rooms.RecordMove{Room: home.Room}}, {Label: "Keep the visit", Do: same}},
 	}
 }

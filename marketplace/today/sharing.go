@@ -6,22 +6,22 @@ import (
 
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
-	taskNoNews        marketplace.TaskKind = "no_news"
-	taskBehind        marketplace.TaskKind = "behind"
-	taskUnreceived    marketplace.TaskKind = "changes_not_received"
-	taskSendFile      marketplace.TaskKind = "send_transfer_file"
-	taskFolderProblem marketplace.TaskKind = "folder_problem"
-	taskChooseFolder  marketplace.TaskKind = "choose_folder"
-	taskUpgrade       marketplace.TaskKind = "upgrade_computers"
+	taskNoNews        core.TaskKind = "no_news"
+	taskBehind        core.TaskKind = "behind"
+	taskUnreceived    core.TaskKind = "changes_not_received"
+	taskSendFile      core.TaskKind = "send_transfer_file"
+	taskFolderProblem core.TaskKind = "folder_problem"
+	taskChooseFolder  core.TaskKind = "choose_folder"
+	taskUpgrade       core.TaskKind = "upgrade_computers"
 
 	// TaskPassOnStop names the leads who may not have received a stop that the user made.
-	TaskPassOnStop marketplace.TaskKind = "pass_on_stop"
+	TaskPassOnStop core.TaskKind = "pass_on_stop"
 	// TaskPassOnCancellation says that a guest's lead may not have received a cancellation that the user made.
-	TaskPassOnCancellation marketplace.TaskKind = "pass_on_cancellation"
+	TaskPassOnCancellation core.TaskKind = "pass_on_cancellation"
 )
 
 func (r *reader) findSharingTasks() {
@@ -53,9 +53,9 @@ func (r *reader) findSharingTasks() {
 	}
 }
 
-func (r *reader) whenStopArrives(leads []marketplace.ID) string {
+func (r *reader) whenStopArrives(leads []core.ID) string {
 	s := &r.rows.Delivery
-	cutOff := slices.DeleteFunc(ownersOf(s.CutOff()), func(id marketplace.ID) bool { return !slices.Contains(leads, id) })
+	cutOff := slices.DeleteFunc(ownersOf(s.CutOff()), func(id core.ID) bool { return !slices.Contains(leads, id) })
 	const never = " will not get it until they install the latest version of Settle."
 	switch len(cutOff) {
 	case 0:
@@ -68,7 +68,7 @@ func (r *reader) whenStopArrives(leads []marketplace.ID) string {
 
 func (r *reader) findCutOff() {
 	cutOff := r.rows.Delivery.CutOff()
-	if len(cutOff) == 0 || !r.me.Roles.Has(marketplace.RoleRegistrar) {
+	if len(cutOff) == 0 || !r.me.Roles.Has(core.RoleRegistrar) {
 		return
 	}
 	r.add(task{kind: taskUpgrade}, func() text {
@@ -80,7 +80,7 @@ func (r *reader) findCutOff() {
 	})
 }
 
-func ownersOf(computers []delivery.Computer) (people []marketplace.ID) {
+func ownersOf(computers []delivery.Computer) (people []core.ID) {
 	for _, c := range computers {
 		if !slices.Contains(people, c.Person) {
 			people = append(people, c.Person)
@@ -90,7 +90,7 @@ func ownersOf(computers []delivery.Computer) (people []marketplace.ID) {
 }
 
 func (r *reader) findMissingNews() {
-	s, places := &r.rows.Delivery, r.me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+	s, places := &r.rows.Delivery, r.me.Roles.Has(core.RoleLead|core.RoleCoordinator)
 	risk := "You may be missing new requests or changes of plan."
 	switch {
 	case s.IsBehind():
@@ -109,7 +109,7 @@ func (r *reader) findMissingNews() {
 }
 
 func (r *reader) whoIsAhead() string {
-	var people []marketplace.ID
+	var people []core.ID
 	for _, c := range r.rows.Delivery.Others {
 		if c.Ahead && c.Person != r.me.Person && !slices.Contains(people, c.Person) {
 			people = append(people, c.Person)
@@ -158,7 +158,7 @@ func (r *reader) findWhoNeedsFile() {
 	})
 }
 
-func (r *reader) listPeople(people []marketplace.ID) string {
+func (r *reader) listPeople(people []core.ID) string {
 	const most = 8
 	var names []string
 	for _, id := range people {

@@ -6,7 +6,10 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -14,12 +17,12 @@ import (
 func (r *reader) findStayTasks(b booking) {
 	r.findOwnAnswer(b)
 	r.findStayToEnd(b)
-	confirmed, from := b.State == marketplace.StateConfirmed, b.Dates.From
+	confirmed, from := b.State == core.StateConfirmed, b.Dates.From
 	if confirmed && from < r.today && !r.stillToCome(b.ID) && !isBookedLate(r.rows.Safety.Privacy, b.ID) {
 		r.addArrival(b)
 	}
-	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.Dates.To <= r.today && b.State != marketplace.StateConflict && !r.staysOn(b) {
-		r.addForBooking(b, marketplace.TaskMarkLeft, startOf(b.Dates.To), func(row marketplace.BookingRow) text {
+	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.Dates.To <= r.today && b.State != core.StateConflict && !r.staysOn(b) {
+		r.addForBooking(b, command.TaskMarkLeft, startOf(b.Dates.To), func(row bookings.BookingRow) text {
 			return text{
 				title:  fmt.Sprintf("Did %s leave on %s?", row.AllGuests(), row.Dates.To.Long()),
 				detail: fmt.Sprintf("Record when they left %s, so that their nights are counted correctly.", row.RoomTitle),
@@ -27,8 +30,8 @@ func (r *reader) findStayTasks(b booking) {
 			}
 		})
 	}
-	if confirmed && b.forGuest && b.HasHome && from >= r.today-1 && from <= r.today+marketplace.BedAhead && !r.AddressKnown(b.ID) {
-		r.addForBooking(b, marketplace.TaskAwaitAddress, startOf(from), func(row marketplace.BookingRow) text {
+	if confirmed && b.forGuest && b.HasHome && from >= r.today-1 && from <= r.today+guests.BedAhead && !r.AddressKnown(b.ID) {
+		r.addForBooking(b, command.TaskAwaitAddress, startOf(from), func(row bookings.BookingRow) text {
 			return text{
 				title: fmt.Sprintf("%s needs the address of %s by %s", row.Guest, row.RoomTitle, from.Long()),
 				detail: cmp.Or(r.unreadableAddress(b.ID),
@@ -37,7 +40,7 @@ func (r *reader) findStayTasks(b booking) {
 		})
 	}
 	if b.Suspended && b.Host == r.me.Person && r.isBookedAhead(b) {
-		r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+		r.addForBooking(b, command.TaskSeeBooking, 0, func(row bookings.BookingRow) text {
 			detail := "The guest’s recruitment lead will look for another bed. Your coordinator can lift the suspension."
 			if room, _ := r.Booking(b.ID); room != nil {
 				detail = fmt.Sprintf("Reason: %s. %s", room.Reason.Label(), detail)
@@ -48,8 +51,8 @@ func (r *reader) findStayTasks(b booking) {
 	}
 }
 
-func daysOf(b *taskrows.Booking) marketplace.StayDays {
-	return marketplace.DaysOf(&marketplace.BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, b.Dues)
+func daysOf(b *taskrows.Booking) bookings.StayDays {
+	return bookings.DaysOf(&bookings.BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, b.Dues)
 }
 
 // addArrival asks about the day on which the guests probably came, once it has come. Its age counts from their first paid night.
@@ -58,7 +61,7 @@ func (r *reader) addArrival(b booking) {
 	if days.MovesIn > r.today {
 		return
 	}
-	r.addForBooking(b, marketplace.TaskMarkArrived, startOf(days.Paid.From), func(row marketplace.BookingRow) text {
+	r.addForBooking(b, command.TaskMarkArrived, startOf(days.Paid.From), func(row bookings.BookingRow) text {
 		guests, stay := row.AllGuests(), r.stayOf(b.Booking)
 		if len(b.Dues) > 1 {
 			guests = cmp.Or(r.firstToCome(b.ID), guests)
@@ -76,16 +79,16 @@ func (r *reader) addArrival(b booking) {
 }
 
 // firstToCome leaves out a sharer who lands later.
-func (r *reader) firstToCome(booking marketplace.ID) string {
+func (r *reader) firstToCome(booking core.ID) string {
 	_, b := r.CheckedBooking(booking)
 	if b == nil {
 		return ""
 	}
 	names, _ := r.Party(b)
-	return plural.And(b.FirstToCome(names))
+	return plural.And(bookings.FirstToCome(b, names))
 }
 
-const taskAgreeLeaving marketplace.TaskKind = "agree_leaving"
+const taskAgreeLeaving core.TaskKind = "agree_leaving"
 
 // findStayToEnd rechecks the stay of a guest whose record is closed. A room that is unavailable has a gap instead.
 func (r *reader) findStayToEnd(b booking) {
@@ -96,27 +99,27 @@ func (r *reader) findStayToEnd(b booking) {
 	if whole == nil {
 		return
 	}
-	objections, _ := room.Objections(r.View(), whole) // one unreadable record must not hide every task
-	if !slices.ContainsFunc(objections, func(o marketplace.Objection) bool { return o.Cause == marketplace.CauseLeaving }) {
+	objections, _ := bookings.Objections(room, r.View(), whole) // one unreadable record must not hide every task
+	if !slices.ContainsFunc(objections, func(o command.Objection) bool { return o.Cause == command.CauseLeaving }) {
 		return
 	}
-	r.addForBooking(b, taskAgreeLeaving, 0, func(row marketplace.BookingRow) text {
+	r.addForBooking(b, taskAgreeLeaving, 0, func(row bookings.BookingRow) text {
 		return text{
 			title: fmt.Sprintf("Agree when %s will leave %s, and who pays", row.Guest, row.RoomTitle),
 			detail: sentences(wordsOf(objections), "The stay continues until "+b.Dates.To.Long()+", with any rent that the trust has agreed to pay.",
 				"Record any changes on the booking, then mark this as agreed."),
-			ways: []marketplace.Way{{Label: "Mark as agreed", Do: marketplace.KeepRoom{Booking: b.ID}}},
+			ways: []command.Way{{Label: "Mark as agreed", Do: bookings.KeepRoom{Booking: b.ID}}},
 		}
 	})
 }
 
-const taskDisputed marketplace.TaskKind = "stay_records_differ"
+const taskDisputed core.TaskKind = "stay_records_differ"
 
 func (r *reader) addDispute(b booking) {
-	r.addForBooking(b, taskDisputed, 0, func(row marketplace.BookingRow) text {
+	r.addForBooking(b, taskDisputed, 0, func(row bookings.BookingRow) text {
 		t := text{title: fmt.Sprintf("Check when %s stayed at %s", row.AllGuests(), row.RoomTitle)}
-		if _, whole := r.Booking(b.ID); whole != nil && whole.Dispute() != nil {
-			d := whole.Dispute()
+		if _, whole := r.Booking(b.ID); whole != nil && bookings.BookingDispute(whole) != nil {
+			d := bookings.BookingDispute(whole)
 			t.detail = d.Words(r.nameOf(d.By)) + " Find out what happened, then record it."
 			t.ways = d.Ways
 		}
@@ -125,7 +128,7 @@ func (r *reader) addDispute(b booking) {
 	r.tasks[len(r.tasks)-1].urgent = b.LeftOn.IsZero() // the guest may have no bed tonight
 }
 
-func (r *reader) mayHaveStayedOn(booking marketplace.ID) string {
+func (r *reader) mayHaveStayedOn(booking core.ID) string {
 	_, b := r.Booking(booking)
 	if b == nil || b.UnansweredExtension().IsZero() {
 		return ""
@@ -134,26 +137,26 @@ func (r *reader) mayHaveStayedOn(booking marketplace.ID) string {
 }
 
 func (r *reader) isBookedAhead(b booking) bool {
-	return b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && b.Dates.To > r.today
+	return b.State.In(core.StateConfirmed, core.StateArrived) && b.Dates.To > r.today
 }
 
 // findRightToRent finds a check that the host must make now. If every adult has one, the row only shows whether a
 // check may be too early or too old, and the sealed details decide.
 func (r *reader) findRightToRent(b booking) {
-	if !b.forHost || !b.NeedsCheck || !b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
+	if !b.forHost || !b.NeedsCheck || !b.State.In(core.StateConfirmed, core.StateArrived) {
 		return
 	}
 	// Until a departure is recorded, the guest may still live there. A booking that continues the stay has its own task.
 	if b.Dates.To <= r.today && r.staysOn(b) {
 		return
 	}
-	window, due := marketplace.RightToRentWindow(r.today), daysOf(b.Booking).MovesIn
+	window, due := bookings.RightToRentWindow(r.today), daysOf(b.Booking).MovesIn
 	hasOwnDays := len(b.Dues) > 1 // sharers who may land apart
 	if max(b.Dates.From, due) > r.today+window {
 		return
 	}
 	if !b.OldestCheck.IsZero() || hasOwnDays {
-		lasts := marketplace.Date(28 * marketplace.RuleOn("right_to_rent_follow_up", r.today).Number) // days, at least
+		lasts := core.Date(28 * command.RuleOn("right_to_rent_follow_up", r.today).Number) // days, at least
 		if !hasOwnDays && b.OldestCheck >= max(due-window, r.today+window-lasts) {
 			return
 		}
@@ -161,12 +164,12 @@ func (r *reader) findRightToRent(b booking) {
 		if room == nil {
 			return
 		}
-		check := room.RightToRent(whole, r.now)
+		check := bookings.RoomRightToRent(room, whole, r.now)
 		if due = check.DueBy; !check.Due {
 			return
 		}
 	}
-	r.addForBooking(b, marketplace.TaskRightToRent, startOf(due), r.rightToRentText)
+	r.addForBooking(b, command.TaskRightToRent, startOf(due), r.rightToRentText)
 	// Many hosts can only make the check when the guest reaches their door.
 	r.tasks[len(r.tasks)-1].allDay = b.ArrivedOn.IsZero() || due > b.ArrivedOn
 }
@@ -175,12 +178,12 @@ func (r *reader) findRightToRent(b booking) {
 func (r *reader) rightToRentHeadline(tasks []task, checks int) string {
 	late, midnight := 0, startOf(r.today)
 	for i := range tasks {
-		if t := &tasks[i]; t.kind == marketplace.TaskRightToRent && t.due < midnight {
+		if t := &tasks[i]; t.kind == command.TaskRightToRent && t.due < midnight {
 			late++
 		}
 	}
 	if late == 0 {
-		return kinds[marketplace.TaskRightToRent].Headline(checks)
+		return kinds[command.TaskRightToRent].Headline(checks)
 	}
 	title := plural.Count(late, "right to rent check is overdue", "right to rent checks are overdue")
 	if late < checks {
@@ -189,7 +192,7 @@ func (r *reader) rightToRentHeadline(tasks []task, checks int) string {
 	return title
 }
 
-func (r *reader) rightToRentText(row marketplace.BookingRow) text {
+func (r *reader) rightToRentText(row bookings.BookingRow) text {
 	room, b := r.CheckedBooking(row.Booking)
 	if room == nil {
 		return text{title: fmt.Sprintf("Check %s’s right to rent", row.Guest)}
@@ -202,8 +205,8 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 	if !b.OldestCheck().IsZero() {
 		again = " again"
 	}
-	check, adults := room.RightToRent(b, r.now), b.AdultChecks(r.today)
-	next := slices.IndexFunc(adults, func(c marketplace.AdultCheck) bool { return c.DueBy == check.DueBy })
+	check, adults := bookings.RoomRightToRent(room, b, r.now), bookings.AdultChecks(b, r.today)
+	next := slices.IndexFunc(adults, func(c bookings.AdultCheck) bool { return c.DueBy == check.DueBy })
 	if next >= 0 && len(b.Dues) > 1 && len(names) == len(b.Facts.People) { // sharers can have different days
 		row.Guest = b.AdultName(adults[next].Adult, names)
 	}
@@ -215,10 +218,10 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 		title = fmt.Sprintf("Check %s’s right to rent%s now (it was due before %s)", row.Guest, again, check.DueBy.Long())
 	}
 	if slices.Contains(r.rows.Stopped, row.Booking) && room.HostPerson() != r.me.Person {
-		return text{title: title, detail: "The host must make this check. " + marketplace.AskBeforeContact}
+		return text{title: title, detail: "The host must make this check. " + command.AskBeforeContact}
 	}
 	if len(b.Checks) == 0 && b.Adults() == 1 {
-		kept := marketplace.RuleOn("right_to_rent_keep_record", r.today).String()
+		kept := command.RuleOn("right_to_rent_keep_record", r.today).String()
 		if room.HostPerson() == r.me.Person {
 			return text{title: title, detail: "You must check each adult’s right to rent. " +
 				"Keep a dated copy of the evidence until " + kept + " after the stay ends."}
@@ -226,7 +229,7 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 		return text{title: title, detail: "The host must check each adult’s right to rent. " +
 			"They must keep a dated copy of the evidence until " + kept + " after the stay ends."}
 	}
-	return text{title: title, detail: sentences(b.AdultNotes(names, r.today)...)}
+	return text{title: title, detail: sentences(bookings.AdultNotes(b, names, r.today)...)}
 }
 
 // findBookingNews finds a booking that the other side ended or recorded nights for. A lead sees a host's cancellation
@@ -240,7 +243,7 @@ func (r *reader) findBookingNews(b booking) {
 		return
 	}
 	if other, night := room.AlsoNoted(whole); other != nil {
-		r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+		r.addForBooking(b, command.TaskSeeBooking, 0, func(row bookings.BookingRow) text {
 			name := r.GuestName(other.ID, other.Facts.People[0])
 			return text{
 				title: fmt.Sprintf("%s and %s are both recorded as staying in %s on %s", row.Guest, name, row.RoomTitle, night.Long()),
@@ -251,7 +254,7 @@ func (r *reader) findBookingNews(b booking) {
 		return
 	}
 	if why := whole.NotReopened(r.now); why != "" {
-		r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+		r.addForBooking(b, command.TaskSeeBooking, 0, func(row bookings.BookingRow) text {
 			return text{title: fmt.Sprintf("%s’s booking for %s has not been reopened", row.Guest, row.RoomTitle), detail: why}
 		})
 		return
@@ -263,24 +266,24 @@ func (r *reader) findBookingNews(b booking) {
 	if room.HostPerson() == r.me.Person && r.isHostsNews(whole, step, noted) {
 		return
 	}
-	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == marketplace.SideGuest
+	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == core.SideGuest
 	if !r.isNews(step.At) || step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {
 		return
 	}
-	r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+	r.addForBooking(b, command.TaskSeeBooking, 0, func(row bookings.BookingRow) text {
 		if step == whole.GuestsChanged {
 			return r.guestsChangedText(row, whole)
 		}
 		return text{
-			title:  fmt.Sprintf("%s: %s %s", row.Guest, r.nameOf(step.By), marketplace.StepWords(step.What)),
+			title:  fmt.Sprintf("%s: %s %s", row.Guest, r.nameOf(step.By), core.StepWords(step.What)),
 			detail: fmt.Sprintf("If this is wrong, open the booking for %s.", row.RoomTitle),
 		}
 	})
 }
 
 // addLateWithdrawal tells the guest's side, including whoever withdrew.
-func (r *reader) addLateWithdrawal(b booking, step marketplace.Step) {
-	r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+func (r *reader) addLateWithdrawal(b booking, step core.Step) {
+	r.addForBooking(b, command.TaskSeeBooking, 0, func(row bookings.BookingRow) text {
 		return text{
 			title: fmt.Sprintf("%s’s booking for %s is still confirmed", row.Guest, row.RoomTitle),
 			detail: fmt.Sprintf("%s tried to withdraw the request, but it had already been confirmed on another computer. "+

@@ -7,7 +7,9 @@ import (
 
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
@@ -18,7 +20,7 @@ const (
 )
 
 // callDue returns the latest call among some steps that is not old, or nil.
-func (r *reader) callDue(j *marketplace.Journey, steps []*marketplace.PlannedStep) *catchup.Call {
+func (r *reader) callDue(j *arrivals.Journey, steps []*arrivals.PlannedStep) *catchup.Call {
 	s := catchup.Latest(steps)
 	if s != nil && r.quietOfStep(j, s) != "" {
 		s = r.awaitedCall(j)
@@ -39,12 +41,12 @@ func (r *reader) stepFor(call *catchup.Call) string {
 
 // stepGroup is the same for steps that go quiet together, and so can share a task.
 type stepGroup struct {
-	quiet                  marketplace.Quiet
+	quiet                  command.Quiet
 	isCall, inCall, isWish bool
 	awaitsRoom, callsToday bool
 }
 
-func (r *reader) groupOf(j *marketplace.Journey, s *marketplace.PlannedStep, call *catchup.Call) stepGroup {
+func (r *reader) groupOf(j *arrivals.Journey, s *arrivals.PlannedStep, call *catchup.Call) stepGroup {
 	return stepGroup{
 		quiet:      r.quietOfStep(j, s),
 		isCall:     call != nil && catchup.IsCall(s.Key) && s.Key == r.stepFor(call),
@@ -56,19 +58,19 @@ func (r *reader) groupOf(j *marketplace.Journey, s *marketplace.PlannedStep, cal
 }
 
 // addSteps gives each group of a person's steps one task.
-func (r *reader) addSteps(j *marketplace.Journey, steps []*marketplace.PlannedStep, call *catchup.Call) {
+func (r *reader) addSteps(j *arrivals.Journey, steps []*arrivals.PlannedStep, call *catchup.Call) {
 	for further := false; len(steps) > 0; further = true {
 		s := r.stepToName(j, steps)
 		group, before := r.groupOf(j, s, call), len(steps)
 		checksIn := false
-		steps = slices.DeleteFunc(steps, func(other *marketplace.PlannedStep) bool {
+		steps = slices.DeleteFunc(steps, func(other *arrivals.PlannedStep) bool {
 			shares := other == s || r.groupOf(j, other, call) == group
 			checksIn = checksIn || shares && other.IsCheckIn()
 			return shares
 		})
 		more := before - len(steps) - 1
 		t := task{
-			kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, person: j.Arrival, due: startOf(s.Due+1) - 60,
+			kind: arrivals.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, person: j.Arrival, due: startOf(s.Due+1) - 60,
 			urgent: r.isLastMinute(j, s), step: s, group: group, further: further,
 		}
 		if group.isCall {
@@ -79,16 +81,16 @@ func (r *reader) addSteps(j *marketplace.Journey, steps []*marketplace.PlannedSt
 }
 
 // stepToName prefers a pack, then another step, whose details have changed. Then comes an unsent pack, then a required step, then the oldest.
-func (r *reader) stepToName(j *marketplace.Journey, steps []*marketplace.PlannedStep) *marketplace.PlannedStep {
-	place := func(s *marketplace.PlannedStep) int {
-		isPack, hasChanged := s.Key == marketplace.StepPack, s.Changed != ""
+func (r *reader) stepToName(j *arrivals.Journey, steps []*arrivals.PlannedStep) *arrivals.PlannedStep {
+	place := func(s *arrivals.PlannedStep) int {
+		isPack, hasChanged := s.Key == core.StepPack, s.Changed != ""
 		return slices.Index([]bool{r.isLastMinute(j, s), hasChanged && isPack, hasChanged, isPack, s.Floor, true}, true)
 	}
-	return slices.MinFunc(steps, func(x, y *marketplace.PlannedStep) int { return place(x) - place(y) })
+	return slices.MinFunc(steps, func(x, y *arrivals.PlannedStep) int { return place(x) - place(y) })
 }
 
-func (r *reader) isLastMinute(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
-	return s.Key == marketplace.StepPack && (s.Changed != "" || !j.HostedUntil.IsZero()) && r.fliesSoon(j)
+func (r *reader) isLastMinute(j *arrivals.Journey, s *arrivals.PlannedStep) bool {
+	return s.Key == core.StepPack && (s.Changed != "" || !j.HostedUntil.IsZero()) && r.fliesSoon(j)
 }
 
 var callTitles = map[string]string{
@@ -97,7 +99,7 @@ var callTitles = map[string]string{
 	catchup.SixMonths: "Catch up with %s after 6 months",
 }
 
-func (r *reader) stepText(j *marketplace.Journey, s *marketplace.PlannedStep, more int, checksIn bool) text {
+func (r *reader) stepText(j *arrivals.Journey, s *arrivals.PlannedStep, more int, checksIn bool) text {
 	name := r.ArrivalName(j.Arrival)
 	t := text{title: name + ": " + s.Title, detail: s.Note(j.Today) + "."}
 	if catchup.IsCall(s.Key) {
@@ -122,7 +124,7 @@ func (r *reader) stepText(j *marketplace.Journey, s *marketplace.PlannedStep, mo
 		t.detail = "You can ask about this in the 4-week call."
 	}
 	if way := j.WayTo(s.Key); way.Do != nil {
-		t.ways = []marketplace.Way{way, marketplace.SeeJourney(j.Arrival)}
+		t.ways = []command.Way{way, arrivals.SeeJourney(j.Arrival)}
 	}
 	if s.IsCheckIn() && t.ways != nil {
 		t.ways = append(t.ways, j.NoAnswerWays()[0])
@@ -165,7 +167,7 @@ func (r *reader) urgencyOfCall(t *task) urgency {
 }
 
 func peopleWithSteps(tasks []task, withUnheard bool) int {
-	people := map[marketplace.ID]bool{}
+	people := map[core.ID]bool{}
 	for i := range tasks {
 		if t := &tasks[i]; t.step != nil && (withUnheard || !t.unheard) {
 			people[t.arrival] = true
@@ -190,7 +192,7 @@ func shareSteps(tasks []task) []task {
 		return tasks
 	}
 	slices.SortFunc(people, func(x, y *task) int { return cmp.Or(cmp.Compare(x.due, y.due), x.found-y.found) })
-	sharing := make(map[marketplace.ID]bool, more)
+	sharing := make(map[core.ID]bool, more)
 	for _, t := range people[fewJourneys:] {
 		sharing[t.arrival] = true
 	}

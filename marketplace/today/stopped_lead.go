@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // endedByStoppedLead says if a guest lacks a bed because of a lead who is now stopped. Their entries still count, so only a
 // colleague can put that right. It is usually empty.
-func (r *reader) endedByStoppedLead(guest marketplace.ID, nights marketplace.Range) (warning string) {
+func (r *reader) endedByStoppedLead(guest core.ID, nights core.Range) (warning string) {
 	stops, _ := safety.Stops(r.View()) // the task matters more than this detail
 	if len(stops) == 0 {
 		return ""

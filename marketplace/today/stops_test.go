@@ -3,7 +3,9 @@ package today_test
 import (
 	"testing"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 )
@@ -26,11 +28,11 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 	var x *safety.Displaced
 	plan := func(h *home, p taskrows.Rehousing) {
 		p.Guests = x.Guests
-		h.Rehousing = map[m.ID]taskrows.Rehousing{someID: p}
+		h.Rehousing = map[core.ID]taskrows.Rehousing{someID: p}
 	}
 	start := func(h *home) {
-		b := &m.Booking{ID: someID, State: m.StateConfirmed, Facts: m.BookingFacts{GuestOrg: "RXX"}}
-		h.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []m.ID{h.ada}, Room: &m.Room{}, Booking: b, Nights: fortnight}}
+		b := &core.Booking{ID: someID, State: core.StateConfirmed, Facts: core.BookingFacts{GuestOrg: "RXX"}}
+		h.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []core.ID{h.ada}, Room: &core.Room{}, Booking: b, Nights: fortnight}}
 		x = &h.Safety.Displaced[0]
 		plan(h, taskrows.Rehousing{})
 	}
@@ -40,12 +42,12 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 		{"her lead cannot see it", func(h *home) { h.reader, x.Unseen = h.maya, true }, "phone the lead"},
 		{"now at another trust", func(*home) { x.Org = "RTP" }, nothing},
 		{"a room is free", func(h *home) {
-			plan(h, taskrows.Rehousing{Rooms: []m.RoomHit{{Room: h.sam.Room(), Title: "Loft"}}})
+			plan(h, taskrows.Rehousing{Rooms: []bookings.RoomHit{{Room: h.sam.Room(), Title: "Loft"}}})
 		}, "[Request “Loft”]"},
 		{"another was requested", func(h *home) { plan(h, taskrows.Rehousing{Asked: otherID}) }, "has been requested"},
 		{"another has accepted", func(h *home) {
 			plan(h, taskrows.Rehousing{Asked: otherID})
-			h.row.State = m.StateAccepted
+			h.row.State = core.StateAccepted
 		}, "[Confirm new booking]"},
 		{"ready to move", func(h *home) {
 			plan(h, taskrows.Rehousing{Confirmed: otherID})
@@ -56,13 +58,13 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 			x.Warning = "Sam may not have the stop."
 		}, "is moving … Sam may not have the stop."},
 		{"housed elsewhere", func(h *home) {
-			h.Unhoused, x.Booking.ArrivedOn = map[m.ID][]m.Range{h.ada: nil}, friday
+			h.Unhoused, x.Booking.ArrivedOn = map[core.ID][]core.Range{h.ada: nil}, friday
 		}, "do not need another room … [Record departure]"},
 		{"sharers who could be traced", func(h *home) {
-			x.Guests, h.arrival.Traceable = []m.ID{h.ada, otherID}, true
+			x.Guests, h.arrival.Traceable = []core.ID{h.ada, otherID}, true
 			plan(h, taskrows.Rehousing{})
 		}, "Ada and Bea need another … [Mark as arranged for Bea]"},
-		{"a volunteer instead", func(*home) { x.Booking, x.Offer, x.Pairing = nil, &m.Offer{}, &m.Pairing{} }, "Ada needs another volunteer"},
+		{"a volunteer instead", func(*home) { x.Booking, x.Offer, x.Pairing = nil, &core.Offer{}, &core.Pairing{} }, "Ada needs another volunteer"},
 	})
 }
 
@@ -72,15 +74,15 @@ func TestStopsAndApprovalsToLookAt(t *testing.T) {
 		{"a new stop", func(h *home) { h.Safety.Stops = []safety.Stop{{Name: "Sam"}} }, "Placements with Sam are stopped"},
 		{"a namesake", func(h *home) { h.Safety.Stops = []safety.Stop{{Name: "Sam", Namesake: true}} }, "the same name"},
 		{"a stopped contact", func(h *home) {
-			h.Safety.Vacancies = []m.NameTeam{{Arrival: h.ada}}
+			h.Safety.Vacancies = []arrivals.NameTeam{{Arrival: h.ada}}
 		}, "will not see changes"},
 		{"a stopped contact who may see changes", func(h *home) {
-			h.Safety.Vacancies = []m.NameTeam{{Arrival: h.ada}}
-			h.Safety.Unheard = map[m.ID]string{h.ada: "Sam may not have the stop."}
+			h.Safety.Vacancies = []arrivals.NameTeam{{Arrival: h.ada}}
+			h.Safety.Unheard = map[core.ID]string{h.ada: "Sam may not have the stop."}
 		}, "Sam may not have the stop. … never will not see changes"},
 		{"stops not received", func(h *home) { h.Safety.Awaited = true }, safety.StopsAwaited},
-		{"a colleague's new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.maya.Person} }, "Phone Maya"},
-		{"one's own new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.ruth.Person} }, "in your name is yours"},
+		{"a colleague's new computer", func(h *home) { h.Safety.Unconfirmed = []core.ID{h.maya.Person} }, "Phone Maya"},
+		{"one's own new computer", func(h *home) { h.Safety.Unconfirmed = []core.ID{h.ruth.Person} }, "in your name is yours"},
 		{"an expired approval", func(h *home) {
 			h.Safety.Renewals = []safety.Approval{{State: safety.Expired}}
 		}, "approval expired"},

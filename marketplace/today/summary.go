@@ -7,14 +7,17 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/query"
 )
 
 // Summary is a person's tasks on one screen.
 type Summary struct {
-	First  []marketplace.Task // the first few tasks for today, each person once
-	Urgent int                // the number of tasks for today, including First
-	Lines  []Line             // for the tasks outside First: one for each kind, or for each task if a brief summary has few
+	First  []command.Task // the first few tasks for today, each person once
+	Urgent int            // the number of tasks for today, including First
+	Lines  []Line         // for the tasks outside First: one for each kind, or for each task if a brief summary has few
 
 	Arriving, ArrivingShown int  // the people who land today or tonight, and how many of them are in First
 	BelowBeds               int  // how many tasks at the end of First go below the lines of people who have no bed
@@ -29,19 +32,19 @@ type Summary struct {
 
 	NotYet, Old int // how many tasks are quiet for each of those reasons
 
-	FirstSteps []marketplace.Task // for a new system or member
+	FirstSteps []command.Task // for a new system or member
 }
 
 // Line represents one task, or all tasks of one kind.
 type Line struct {
-	Kind   marketplace.TaskKind
+	Kind   core.TaskKind
 	Count  int
-	Title  string            // "22 people need a bed"
-	Button string            // opens the list
-	Only   *marketplace.Task // the task itself, if only one is not in First
-	People int               // for calls and requests: the hosts or volunteers whom the Requests page lists
-	Named  bool              // Title says that some of the tasks are in First
-	NoBed  bool              // it counts someone who has no bed
+	Title  string        // "22 people need a bed"
+	Button string        // opens the list
+	Only   *command.Task // the task itself, if only one is not in First
+	People int           // for calls and requests: the hosts or volunteers whom the Requests page lists
+	Named  bool          // Title says that some of the tasks are in First
+	NoBed  bool          // it counts someone who has no bed
 
 	Urgent  bool // it has a task for today that is not in First
 	Routine bool // none of its tasks is a warning, so a busy page may fold it
@@ -58,22 +61,22 @@ func (l *Line) sayNamed(n int) {
 const MostRoomsCounted = 500
 
 // NightsCounted returns the usual stay, starting in a week. Few hosts take a guest without notice.
-func NightsCounted(today marketplace.Date) marketplace.Range {
+func NightsCounted(today core.Date) core.Range {
 	const week = 7
-	return marketplace.Range{From: today + week, To: today + week + marketplace.UsualNights}
+	return core.Range{From: today + week, To: today + week + core.UsualNights}
 }
 
 // IsLanding reports whether a task only announces that someone lands today.
-func IsLanding(kind marketplace.TaskKind) bool { return kind == taskLanding }
+func IsLanding(kind core.TaskKind) bool { return kind == taskLanding }
 
 // firstShown is how many of today's tasks fit on a small screen.
 const firstShown = 4
 
 // safetyKinds go above a missing bed when they are urgent. An arrival's own words may say that they are not safe.
-var safetyKinds = []marketplace.TaskKind{taskIncident, taskReviewStop, taskWantsToMove, taskArrivalAsks}
+var safetyKinds = []core.TaskKind{taskIncident, taskReviewStop, taskWantsToMove, taskArrivalAsks}
 
 // complaintKinds go above next homes, of which there can be many.
-var complaintKinds = []marketplace.TaskKind{TaskUnhappyGuest, TaskUnhappyHost, TaskHostEmail, TaskVolunteerEmail}
+var complaintKinds = []core.TaskKind{TaskUnhappyGuest, TaskUnhappyHost, TaskHostEmail, TaskVolunteerEmail}
 
 // rankTasks gives each task its urgency, and marks those for today.
 func (r *reader) rankTasks(tasks []task) {
@@ -82,8 +85,8 @@ func (r *reader) rankTasks(tasks []task) {
 	for next.Time().Weekday() == time.Saturday || next.Time().Weekday() == time.Sunday {
 		next++
 	}
-	soon := marketplace.Span{From: startOf(marketplace.NightOf(r.now)), Until: startOf(next) + 12*hour + 1}
-	landing, awaited := map[marketplace.ID]bool{}, r.awaitedRequests(soon)
+	soon := core.Span{From: startOf(guests.NightOf(r.now)), Until: startOf(next) + 12*hour + 1}
+	landing, awaited := map[core.ID]bool{}, r.awaitedRequests(soon)
 	for _, l := range r.rows.Landings {
 		landing[l.Arrival] = true
 	}
@@ -153,8 +156,8 @@ func compareTasks(x, y task) int {
 // urgentTasks returns the tasks for today with each person once, except that a pack hides no other problem, and a call
 // is always listed. Only safety, beds and tonight's problems come before the people who land today.
 func (r *reader) urgentTasks() (all []task) {
-	listed, hasGap := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
-	hasProblem := map[marketplace.ID]bool{}
+	listed, hasGap := map[core.ID]bool{}, map[core.ID]bool{}
+	hasProblem := map[core.ID]bool{}
 	var ready, later []task
 	for _, t := range r.tasks {
 		if !t.urgent || listed[t.arrival] && !t.apart && !t.isCall() && (hasProblem[t.arrival] || t.step != nil) {
@@ -215,8 +218,8 @@ func (t *task) followsBeds() bool {
 }
 
 // isRoutine reports whether a kind is work that leads can be left to do, a message, or a coordinator's paperwork.
-func isRoutine(kind marketplace.TaskKind) bool {
-	paperwork := []marketplace.TaskKind{
+func isRoutine(kind core.TaskKind) bool {
+	paperwork := []core.TaskKind{
 		taskSeeOfferedRoom, taskApprove, taskRenewApproval, taskRentNotSent, taskRentNotPaid, TaskNewerRents, taskReviewRents,
 		taskWaitingForHelp, // the table of trusts counts these people
 	}
@@ -256,7 +259,7 @@ func (r *reader) summarise() Summary {
 		Lines: r.listLines(first, urgent), Arriving: len(r.rows.Landings), OlderNews: r.olderNews,
 	}
 	s.Coming, s.ComingLater = r.listComing()
-	s.NotYet, s.Old = countQuiet(r.quiet, marketplace.QuietNotYet), countQuiet(r.quiet, marketplace.QuietOld)
+	s.NotYet, s.Old = countQuiet(r.quiet, query.QuietNotYet), countQuiet(r.quiet, query.QuietOld)
 	for _, t := range first {
 		if t.landing {
 			s.ArrivingShown++

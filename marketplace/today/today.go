@@ -16,58 +16,64 @@ import (
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/internal/unreadable"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/query"
 )
 
 // Source looks up the details of single records in one snapshot. A lookup that fails returns a zero value, and whoever
 // provides the Source must then discard the result.
 type Source interface {
 	// View gives the person, the time and the system. Commands are tried on it before they are offered.
-	View() marketplace.View
+	View() command.View
 
-	PersonName(person marketplace.ID) string
+	PersonName(person core.ID) string
 	OrgName(code string) string
-	RoomTitle(room marketplace.ID) string
+	RoomTitle(room core.ID) string
 	// ArrivalName and GuestName return the alias if the name cannot be read. A host or volunteer reads the name in
 	// their booking or pairing, which is the agreement.
-	ArrivalName(arrival marketplace.ID) string
-	GuestName(agreement, arrival marketplace.ID) string
+	ArrivalName(arrival core.ID) string
+	GuestName(agreement, arrival core.ID) string
 	// Party returns the names and needs that were sent with a request.
-	Party(*marketplace.Booking) ([]string, marketplace.Needs)
+	Party(*core.Booking) ([]string, core.Needs)
 
-	ArrivalRow(arrival marketplace.ID) marketplace.ArrivalRow
-	Journey(arrival marketplace.ID) *marketplace.Journey
-	BookingRow(booking marketplace.ID) marketplace.BookingRow
-	Booking(booking marketplace.ID) (*marketplace.Room, *marketplace.Booking)
+	ArrivalRow(arrival core.ID) guests.ArrivalRow
+	Journey(arrival core.ID) *arrivals.Journey
+	BookingRow(booking core.ID) bookings.BookingRow
+	Booking(booking core.ID) (*core.Room, *core.Booking)
 	// CheckedBooking also opens the right to rent checks.
-	CheckedBooking(booking marketplace.ID) (*marketplace.Room, *marketplace.Booking)
-	AddressKnown(booking marketplace.ID) bool
-	Keeper(*marketplace.Room) marketplace.KeeperRow
+	CheckedBooking(booking core.ID) (*core.Room, *core.Booking)
+	AddressKnown(booking core.ID) bool
+	Keeper(*core.Room) command.KeeperRow
 	// Entered returns when a record was first saved.
-	Entered(record marketplace.ID) marketplace.Instant
+	Entered(record core.ID) core.Instant
 
-	Calls(arrival marketplace.ID) []marketplace.CallStatus
+	Calls(arrival core.ID) []bookings.CallStatus
 	// OpenCalls returns the calls that have not found a bed, by arrival.
-	OpenCalls() map[marketplace.ID][]marketplace.CallStatus
+	OpenCalls() map[core.ID][]bookings.CallStatus
 	Market() *cohort.Market
 
 	// DescribePlan adds the texts of a plan, and Introduce adds a guest's details to a notice.
 	DescribePlan(*coming.Plan)
 	Introduce(*notice.Agreement)
 	// OwnHelp returns the described plan of one-off help, if the reader is its volunteer.
-	OwnHelp(pairing marketplace.ID) coming.Plan
+	OwnHelp(pairing core.ID) coming.Plan
 
 	// WhoPays says who pays for a booking, in sentences.
-	WhoPays(booking marketplace.ID) []string
-	TermsAfter(booking marketplace.ID, c *marketplace.BookingChange) payment.Proposal
-	GuestShare(booking, guest marketplace.ID) marketplace.Pence
-	DepositBack(booking marketplace.ID) string
+	WhoPays(booking core.ID) []string
+	TermsAfter(booking core.ID, c *core.BookingChange) payment.Proposal
+	GuestShare(booking, guest core.ID) core.Pence
+	DepositBack(booking core.ID) string
 
 	// RentChanges returns the exported months that have changed, if the person may export the organisation's lists.
 	RentChanges(org string) []payment.Change
@@ -76,8 +82,8 @@ type Source interface {
 	LacksPayers(org string) bool
 	PayeeName(rentpaid.Payee) string
 
-	WhyNoAddress(booking marketplace.ID) unreadable.Cause
-	WhyUnreadable(entry marketplace.Ref) unreadable.Cause
+	WhyNoAddress(booking core.ID) unreadable.Cause
+	WhyUnreadable(entry core.Ref) unreadable.Cause
 	SharingRoute() delivery.Route
 }
 
@@ -93,16 +99,16 @@ type Query struct {
 
 	NoScripts bool // leave out what to say in a phone call, because the window shows that when the call is opened
 
-	Every         bool                 // list each task separately, rather than one task for many rooms or journeys
-	Kind          marketplace.TaskKind // list only this kind
-	Urgent        bool                 // list only what must be done today
-	Arriving      bool                 // list only the people who land today or tonight
-	Unheard       bool                 // list only the guests whose first call is over 2 weeks late
-	Offset, Limit int                  // the part of the list to word; a Limit of 0 only counts
+	Every         bool          // list each task separately, rather than one task for many rooms or journeys
+	Kind          core.TaskKind // list only this kind
+	Urgent        bool          // list only what must be done today
+	Arriving      bool          // list only the people who land today or tonight
+	Unheard       bool          // list only the guests whose first call is over 2 weeks late
+	Offset, Limit int           // the part of the list to word; a Limit of 0 only counts
 
 	// The summary and today's tasks never include quiet tasks. Other lists do, unless one of these is set.
-	Current bool              // leave them out
-	Quiet   marketplace.Quiet // list only those with this reason
+	Current bool          // leave them out
+	Quiet   command.Quiet // list only those with this reason
 }
 
 // lists reports whether a task belongs in the list. For people, the guests whom nobody has heard from have their own.
@@ -116,28 +122,28 @@ func (q *Query) lists(t *task) bool {
 	return q.Kind == "" || t.kind == q.Kind && !(t.unheard && q.Current)
 }
 
-func (q *Query) wants(quiet marketplace.Quiet) bool {
+func (q *Query) wants(quiet command.Quiet) bool {
 	return quiet == q.Quiet || q.Quiet == "" && !q.Current
 }
 
 // Agenda is a person's tasks.
 type Agenda struct {
-	marketplace.Today
+	query.Today
 	Summary
-	Journeys []marketplace.Task // counts, without names
-	Trusts   []Trust            // for a coordinator's brief summary, or for Query.Trust
-	GapTally string             // the first count's detail, as scripts read it
+	Journeys []command.Task // counts, without names
+	Trusts   []Trust        // for a coordinator's brief summary, or for Query.Trust
+	GapTally string         // the first count's detail, as scripts read it
 
-	Separate int                       // the number of tasks that are not quiet, counting each room or journey of a shared task
-	ToAnswer int                       // the requests and changes that wait for this person's own answer, apart from urgent ones
-	Title    string                    // for a list of one kind, if it says more than [Kind.Headline]
-	Placing  Placing                   // for a list of the people who need a bed
-	Sites    map[marketplace.ID]string // the workplace of each arrival whose gap was worded
+	Separate int                // the number of tasks that are not quiet, counting each room or journey of a shared task
+	ToAnswer int                // the requests and changes that wait for this person's own answer, apart from urgent ones
+	Title    string             // for a list of one kind, if it says more than [Kind.Headline]
+	Placing  Placing            // for a list of the people who need a bed
+	Sites    map[core.ID]string // the workplace of each arrival whose gap was worded
 
-	Counted map[marketplace.TaskKind][]marketplace.ID // what all the tasks are about, so that a bulk action covers no more
-	Orgs    []string                                  // the trusts whose guests the person is responsible for
+	Counted map[core.TaskKind][]core.ID // what all the tasks are about, so that a bulk action covers no more
+	Orgs    []string                    // the trusts whose guests the person is responsible for
 
-	AskedAgain map[marketplace.ID]string // why a request for help replaces one that was agreed, by pairing
+	AskedAgain map[core.ID]string // why a request for help replaces one that was agreed, by pairing
 }
 
 // finders is every source of tasks.
@@ -177,7 +183,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		r.tasks = r.left[q.Trust]
 	}
 	listed := r.sortTasks(q.Current && q.Quiet == "")
-	a := Agenda{Sites: r.sites, Counted: map[marketplace.TaskKind][]marketplace.ID{}, Orgs: r.affairs.Orgs, AskedAgain: r.askedAgain}
+	a := Agenda{Sites: r.sites, Counted: map[core.TaskKind][]core.ID{}, Orgs: r.affairs.Orgs, AskedAgain: r.askedAgain}
 	for _, t := range listed {
 		if t.quiet == "" {
 			a.Separate += max(t.count, 1)
@@ -190,7 +196,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 			a.Counted[t.kind] = append(a.Counted[t.kind], *t.others...)
 		}
 	}
-	if q.Kind == marketplace.TaskPlaceArrival {
+	if q.Kind == command.TaskPlaceArrival {
 		a.Placing = r.placing()
 		a.Title = a.Placing.Title
 	}
@@ -202,7 +208,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		a.Trusts = slices.DeleteFunc(r.trustLines(), func(t Trust) bool { return t.Org != q.Trust })
 	}
 	if q.Journeys {
-		gaps := r.listGaps(marketplace.GapFilter{})
+		gaps := r.listGaps(arrivals.GapFilter{})
 		a.Journeys, a.GapTally = r.countJourneys(&gaps), gaps.Tally()
 	}
 	if q.Urgent || q.Arriving {
@@ -210,7 +216,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		listed = r.urgentTasks()
 	}
 	listed = slices.DeleteFunc(listed, func(t task) bool { return !q.lists(&t) })
-	if q.Kind == marketplace.TaskJourneySteps {
+	if q.Kind == arrivals.TaskJourneySteps {
 		a.Title = kinds[q.Kind].Headline(peopleWithSteps(listed, true))
 	}
 	if q.Unheard {
@@ -219,7 +225,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	if !q.Every && !q.Urgent && len(rows.OtherLeads) == 0 {
 		listed = shareSteps(listed)
 	}
-	if a.TotalTasks = len(listed); q.Kind == marketplace.TaskRightToRent {
+	if a.TotalTasks = len(listed); q.Kind == command.TaskRightToRent {
 		a.Title = r.rightToRentHeadline(listed, len(listed))
 	}
 	listed = listed[min(max(q.Offset, 0), len(listed)):]
@@ -249,23 +255,23 @@ func (r *reader) sortTasks(onlyCurrent bool) []task {
 type reader struct {
 	Source
 	rows    *taskrows.Rows
-	sys     *marketplace.System
-	me      marketplace.Actor
-	affairs marketplace.Affairs
-	now     marketplace.Instant
-	today   marketplace.Date
+	sys     *core.System
+	me      core.Actor
+	affairs core.Affairs
+	now     core.Instant
+	today   core.Date
 	every   bool // see Query.Every
 	brief   bool // see Query.Brief
 	tasks   []task
 	quiet   []task            // taken out of tasks once they have been found
 	left    map[string][]task // to the leads of each trust
-	sites   map[marketplace.ID]string
+	sites   map[core.ID]string
 
-	noScripts  bool                                    // see Query.NoScripts
-	journeys   map[marketplace.ID]*marketplace.Journey // see journeyOf
-	news       *probable.News                          // see stayNews
-	olderNews  bool                                    // see Summary.OlderNews
-	askedAgain map[marketplace.ID]string               // see Agenda.AskedAgain
+	noScripts  bool                          // see Query.NoScripts
+	journeys   map[core.ID]*arrivals.Journey // see journeyOf
+	news       *probable.News                // see stayNews
+	olderNews  bool                          // see Summary.OlderNews
+	askedAgain map[core.ID]string            // see Agenda.AskedAgain
 }
 
 // newReader takes nil rows for wording a single task.
@@ -275,10 +281,10 @@ func newReader(src Source, rows *taskrows.Rows) *reader {
 		rows.Delivery.Route = src.SharingRoute()
 	}
 	v := src.View()
-	r := &reader{Source: src, rows: rows, sys: v.System(), me: v.Actor(), now: marketplace.InstantOf(v.Now())}
-	r.today, r.sites = r.now.Date(), map[marketplace.ID]string{}
-	r.askedAgain = map[marketplace.ID]string{}
-	r.affairs = marketplace.AffairsOf(v)
+	r := &reader{Source: src, rows: rows, sys: v.System(), me: v.Actor(), now: core.InstantOf(v.Now())}
+	r.today, r.sites = r.now.Date(), map[core.ID]string{}
+	r.askedAgain = map[core.ID]string{}
+	r.affairs = members.AffairsOf(v)
 	return r
 }
 
@@ -292,53 +298,53 @@ func (r *reader) mayActFor(org string) bool {
 
 // task is a task before it is worded.
 type task struct {
-	kind    marketplace.TaskKind
-	about   marketplace.ID
-	arrival marketplace.ID // the person it concerns, if any
-	person  marketplace.ID // who a line counts, if they may have several tasks of its kind
-	due     marketplace.Instant
-	owed    marketplace.Instant   // from then on, it is for today until it is done
-	count   int                   // how many tasks it represents, if more than one
-	urgent  bool                  // must be done today; rankTasks also sets this from the table of kinds
-	first   bool                  // goes before every other task
-	bedless bool                  // its person has no bed for tonight or for their first night
-	landing bool                  // its person lands today or tonight
-	anyTime bool                  // it is due at a landing whose time is not known, so it may be needed early that day
-	allDay  bool                  // it can still be done in time on the day that it is due
-	apart   bool                  // today's list shows it even if its person has another task there
-	own     bool                  // a request for the reader's own room or help
-	bed     marketplace.Provision // for TaskPlaceArrival: as in the grid's Bed column
+	kind    core.TaskKind
+	about   core.ID
+	arrival core.ID // the person it concerns, if any
+	person  core.ID // who a line counts, if they may have several tasks of its kind
+	due     core.Instant
+	owed    core.Instant       // from then on, it is for today until it is done
+	count   int                // how many tasks it represents, if more than one
+	urgent  bool               // must be done today; rankTasks also sets this from the table of kinds
+	first   bool               // goes before every other task
+	bedless bool               // its person has no bed for tonight or for their first night
+	landing bool               // its person lands today or tonight
+	anyTime bool               // it is due at a landing whose time is not known, so it may be needed early that day
+	allDay  bool               // it can still be done in time on the day that it is due
+	apart   bool               // today's list shows it even if its person has another task there
+	own     bool               // a request for the reader's own room or help
+	bed     arrivals.Provision // for TaskPlaceArrival: as in the grid's Bed column
 	outing  outing.Key
-	others  *[]marketplace.ID // the outing's other pairings, which are found later
+	others  *[]core.ID // the outing's other pairings, which are found later
 	rank    int
 	found   int // its place before ranking, which settles ties
 	words   func() text
 
-	quiet        marketplace.Quiet
+	quiet        command.Quiet
 	booking      *taskrows.Booking
-	step         *marketplace.PlannedStep // the one that it names
-	group        stepGroup                // of that step
-	call         *catchup.Call            // that it offers
-	unheard      bool                     // see isLongUnheard
-	asks         marketplace.TaskKind     // of a phone call: the request that it gets an answer to
-	covering     bool                     // it answers a quiet task
-	rehousing    bool                     // its guest's room is not available, and they have no other yet
-	mayHaveLeft  bool                     // that room, because their booking is over
-	leftToOthers bool                     // see [notice.Notice]
-	unlisted     bool                     // the page that lists its kind does not show it, so it never shares a line
-	further      bool                     // its person has a more important step in another task
+	step         *arrivals.PlannedStep // the one that it names
+	group        stepGroup             // of that step
+	call         *catchup.Call         // that it offers
+	unheard      bool                  // see isLongUnheard
+	asks         core.TaskKind         // of a phone call: the request that it gets an answer to
+	covering     bool                  // it answers a quiet task
+	rehousing    bool                  // its guest's room is not available, and they have no other yet
+	mayHaveLeft  bool                  // that room, because their booking is over
+	leftToOthers bool                  // see [notice.Notice]
+	unlisted     bool                  // the page that lists its kind does not show it, so it never shares a line
+	further      bool                  // its person has a more important step in another task
 }
 
 // text is what a task says and offers.
 type text struct {
 	title, detail, also string
-	short               marketplace.Short
-	why                 string // see [marketplace.Task.Why]
-	ways                []marketplace.Way
-	answers             []marketplace.Way // further ways, for the request that it covers
-	saysWhen            bool              // the title says when the person arrives
-	forHost             bool              // see [marketplace.Task.ForHost]
-	host                marketplace.ID    // see [marketplace.Task.Host]
+	short               command.Short
+	why                 string // see [command.Task.Why]
+	ways                []command.Way
+	answers             []command.Way // further ways, for the request that it covers
+	saysWhen            bool          // the title says when the person arrives
+	forHost             bool          // see [command.Task.ForHost]
+	host                core.ID       // see [command.Task.Host]
 }
 
 // add records a task whose wording needs lookups.
@@ -350,8 +356,8 @@ func (r *reader) add(t task, words func() text) {
 // addWorded records a task that is rare or cheap to word.
 func (r *reader) addWorded(t task, words text) { r.add(t, func() text { return words }) }
 
-func (r *reader) wordTasks(tasks []task) []marketplace.Task {
-	all := make([]marketplace.Task, len(tasks))
+func (r *reader) wordTasks(tasks []task) []command.Task {
+	all := make([]command.Task, len(tasks))
 	for i, t := range tasks {
 		w := t.words()
 		if t.call != nil {
@@ -372,7 +378,7 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 				w.short.Detail = sentences(r.whoArrivesWhen(&a)+".", w.short.Detail)
 			}
 		}
-		all[i] = marketplace.Task{
+		all[i] = command.Task{
 			Kind: t.kind, About: t.about, Due: t.due, Overdue: r.isOverdue(t), Title: w.title, Detail: w.detail, Also: w.also,
 			Why: w.why, Short: w.short, ForHost: w.forHost, Host: w.host, Outing: t.others != nil && len(*t.others) > 0, Quiet: t.quiet,
 		}
@@ -397,15 +403,15 @@ const (
 )
 
 // isNews reports whether something happened recently enough to be mentioned.
-func (r *reader) isNews(at marketplace.Instant) bool { return at > r.now-taskrows.NewsDays*day }
+func (r *reader) isNews(at core.Instant) bool { return at > r.now-taskrows.NewsDays*day }
 
-func startOf(d marketplace.Date) marketplace.Instant {
+func startOf(d core.Date) core.Instant {
 	year, month, date := d.Time().Date()
-	return marketplace.InstantOf(time.Date(year, month, date, 0, 0, 0, 0, marketplace.London))
+	return core.InstantOf(time.Date(year, month, date, 0, 0, 0, 0, core.London))
 }
 
 // deadlineWords leaves out the time of a deadline that is at the end of its day.
-func deadlineWords(at marketplace.Instant) string {
+func deadlineWords(at core.Instant) string {
 	if (at + 60).Date() > at.Date() {
 		return at.Date().Long()
 	}

@@ -7,82 +7,85 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/today"
 )
 
 // friday is the day of these tests. It is in winter, so UTC is local time.
-var friday = marketplace.NewDate(2027, time.January, 15)
+var friday = core.NewDate(2027, time.January, 15)
 
-func at(days, hour int) marketplace.Instant {
-	return marketplace.InstantOf(friday.Time()) + marketplace.Instant((days*24+hour)*3600)
+func at(days, hour int) core.Instant {
+	return core.InstantOf(friday.Time()) + core.Instant((days*24+hour)*3600)
 }
 
 // lead is a lead at 09:00 on Friday. A lookup that these tests do not expect panics.
 type lead struct {
 	stubs
 	rows    taskrows.Rows
-	people  map[marketplace.ID]marketplace.ArrivalRow
-	entered marketplace.Instant
-	roles   marketplace.Roles
+	people  map[core.ID]guests.ArrivalRow
+	entered core.Instant
+	roles   core.Roles
 	lookups int
-	index   marketplace.Index // of a new system
+	index   command.Index // of a new system
 }
 
 type view struct {
-	marketplace.View
-	roles marketplace.Roles
-	index marketplace.Index
+	command.View
+	roles core.Roles
+	index command.Index
 }
 
-func (v view) Index() marketplace.Index { return v.index }
+func (v view) Index() command.Index { return v.index }
 
 func (view) Now() time.Time { return at(0, 9).Time() }
-func (v view) Actor() marketplace.Actor {
-	return marketplace.Actor{Person: marketplace.ID{0, 1}, Org: "RXX", Roles: v.roles}
+func (v view) Actor() core.Actor {
+	return core.Actor{Person: core.ID{0, 1}, Org: "RXX", Roles: v.roles}
 }
 
-func (view) System() *marketplace.System {
-	return &marketplace.System{Orgs: map[string]*marketplace.Org{"RXX": {}}}
+func (view) System() *core.System {
+	return &core.System{Orgs: map[string]*core.Org{"RXX": {}}}
 }
 
-func (view) Arrival(marketplace.ID) (*marketplace.Arrival, error) {
-	return nil, marketplace.ErrNotFound
+func (view) Arrival(core.ID) (*core.Arrival, error) {
+	return nil, core.ErrNotFound
 }
 
 func newLead(t *testing.T) *lead {
 	t.Helper()
 	index := markettest.NewWorld(t).Founder.View().Index()
-	return &lead{people: map[marketplace.ID]marketplace.ArrivalRow{}, roles: marketplace.RoleLead, index: index}
+	return &lead{people: map[core.ID]guests.ArrivalRow{}, roles: core.RoleLead, index: index}
 }
 
-func (l *lead) View() marketplace.View                               { return view{roles: l.roles, index: l.index} }
-func (l *lead) Entered(marketplace.ID) marketplace.Instant           { return l.entered }
-func (*lead) OpenCalls() map[marketplace.ID][]marketplace.CallStatus { return nil }
+func (l *lead) View() command.View                         { return view{roles: l.roles, index: l.index} }
+func (l *lead) Entered(core.ID) core.Instant               { return l.entered }
+func (*lead) OpenCalls() map[core.ID][]bookings.CallStatus { return nil }
 
-func (l *lead) ArrivalRow(id marketplace.ID) marketplace.ArrivalRow {
+func (l *lead) ArrivalRow(id core.ID) guests.ArrivalRow {
 	l.lookups++
 	return l.people[id]
 }
 
-func (l *lead) lands(name string, when marketplace.Instant) taskrows.Landing {
-	id := marketplace.ID{byte(len(l.people) + 1)}
-	l.people[id] = marketplace.ArrivalRow{Arrival: id, Name: name, At: when}
+func (l *lead) lands(name string, when core.Instant) taskrows.Landing {
+	id := core.ID{byte(len(l.people) + 1)}
+	l.people[id] = guests.ArrivalRow{Arrival: id, Name: name, At: when}
 	return taskrows.Landing{Arrival: id, At: when}
 }
 
-func (l *lead) withoutBed(name string, when marketplace.Instant, cause marketplace.GapCause) taskrows.Landing {
-	landing, nights := l.lands(name, when), marketplace.Range{From: when.Date(), To: friday + 30}
-	gap := marketplace.Gap{Kind: marketplace.GapBed, Cause: cause, All: true, Nights: nights}
+func (l *lead) withoutBed(name string, when core.Instant, cause command.GapCause) taskrows.Landing {
+	landing, nights := l.lands(name, when), core.Range{From: when.Date(), To: friday + 30}
+	gap := command.Gap{Kind: core.GapBed, Cause: cause, All: true, Nights: nights}
 	l.rows.Gaps = append(l.rows.Gaps, taskrows.Gap{Gap: gap, Landing: landing, Org: "RXX"})
 	return landing
 }
 
 func (l *lead) agenda(q today.Query) today.Agenda { return today.AgendaOf(l, &l.rows, q) }
 
-func titles(tasks []marketplace.Task) (all []string) {
+func titles(tasks []command.Task) (all []string) {
 	for _, t := range tasks {
 		all = append(all, t.Title)
 	}
@@ -91,18 +94,18 @@ func titles(tasks []marketplace.Task) (all []string) {
 
 func TestAnEarlierTaskDoesNotHideAMissingBed(t *testing.T) {
 	l := newLead(t)
-	ada := l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)
+	ada := l.withoutBed("Ada", at(0, 20), command.CauseNone)
 	l.rows.Landings = []taskrows.Landing{ada}
-	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(0, 12)}}
+	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: core.StateRequested, Deadline: at(0, 12)}}
 	expect.Equal(t, titles(l.agenda(today.Query{Summary: true}).First), []string{"Ada arrives today at 20:00 and has no bed"})
 }
 
 func TestNoBedWithinAWeekIsForToday(t *testing.T) {
 	l := newLead(t)
-	l.withoutBed("Later", at(7, 12), marketplace.CauseNone)
-	l.withoutBed("Ben", at(5, 12), marketplace.CauseNone)
-	ada := l.withoutBed("Ada", at(6, 12), marketplace.CauseNone)
-	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(0, 12)}}
+	l.withoutBed("Later", at(7, 12), command.CauseNone)
+	l.withoutBed("Ben", at(5, 12), command.CauseNone)
+	ada := l.withoutBed("Ada", at(6, 12), command.CauseNone)
+	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: core.StateRequested, Deadline: at(0, 12)}}
 	expect.Equal(t, titles(l.agenda(today.Query{Urgent: true, Limit: 9}).Tasks), []string{
 		"Ben arrives on 20 January 2027 and has no bed", "Ada arrives on 21 January 2027 and has no bed",
 	})
@@ -111,14 +114,14 @@ func TestNoBedWithinAWeekIsForToday(t *testing.T) {
 func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 	l := newLead(t)
 	for range 60 {
-		l.withoutBed("Earlier", at(-10, 12), marketplace.CauseNone)
+		l.withoutBed("Earlier", at(-10, 12), command.CauseNone)
 	}
-	l.withoutBed("Monday evening", at(3, 18), marketplace.CauseNone)
-	l.withoutBed("Mo", at(3, 6), marketplace.CauseNone)
-	ada := l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)
-	l.withoutBed("Lin", at(-5, 12), marketplace.CauseSuspended)
+	l.withoutBed("Monday evening", at(3, 18), command.CauseNone)
+	l.withoutBed("Mo", at(3, 6), command.CauseNone)
+	ada := l.withoutBed("Ada", at(0, 20), command.CauseNone)
+	l.withoutBed("Lin", at(-5, 12), command.CauseSuspended)
 	l.rows.Landings = []taskrows.Landing{ada, l.lands("Ravi", at(1, 1))}
-	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(0, 22)}}
+	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: core.StateRequested, Deadline: at(0, 22)}}
 
 	a := l.agenda(today.Query{Summary: true})
 	expect.Equal(t, titles(a.First), []string{
@@ -127,17 +130,17 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 		"Mo arrives on 18 January 2027 and has no bed",
 		"Ravi arrives tonight at 01:00",
 	})
-	expect.Equal(t, a.Lines[1].Only.Kind, marketplace.TaskAnswerRequest) // although Ada is named above
+	expect.Equal(t, a.Lines[1].Only.Kind, command.TaskAnswerRequest) // although Ada is named above
 	a.Lines[1].Only = nil
 	expect.Equal(t, a.Lines, []today.Line{
-		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Named: true, Button: "Find beds", NoBed: true, Urgent: true},
-		{Kind: marketplace.TaskAnswerRequest, Count: 1, Title: "1 room request needs an answer", Button: "View requests"},
+		{Kind: command.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Named: true, Button: "Find beds", NoBed: true, Urgent: true},
+		{Kind: command.TaskAnswerRequest, Count: 1, Title: "1 room request needs an answer", Button: "View requests"},
 	})
 	expect.Equal(t, l.lookups, 6) // only what is shown is worded
 
-	reached := map[marketplace.ID]bool{}
+	reached := map[core.ID]bool{}
 	for offset := 0; offset < 100; offset += 25 {
-		for _, task := range l.agenda(today.Query{Kind: marketplace.TaskPlaceArrival, Offset: offset, Limit: 25}).Tasks {
+		for _, task := range l.agenda(today.Query{Kind: command.TaskPlaceArrival, Offset: offset, Limit: 25}).Tasks {
 			reached[task.About] = true
 		}
 	}
@@ -146,7 +149,7 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 
 func TestNothingIsLateBeforeItWasEntered(t *testing.T) {
 	for name, c := range map[string]struct {
-		lands, entered marketplace.Instant
+		lands, entered core.Instant
 		late           bool
 	}{
 		"entered today, after landing":     {at(-9, 8), at(0, 8), false},
@@ -157,7 +160,7 @@ func TestNothingIsLateBeforeItWasEntered(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			l := newLead(t)
 			l.entered = c.entered
-			l.withoutBed("Ada", c.lands, marketplace.CauseNone)
+			l.withoutBed("Ada", c.lands, command.CauseNone)
 			expect.Equal(t, l.agenda(today.Query{Limit: 1}).Tasks[0].Overdue, c.late)
 		})
 	}
@@ -165,29 +168,29 @@ func TestNothingIsLateBeforeItWasEntered(t *testing.T) {
 
 func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 	for name, c := range map[string]struct {
-		roles marketplace.Roles
+		roles core.Roles
 		setup taskrows.Setup
 		want  string
 	}{
 		"founder": {
-			marketplace.RoleCoordinator | marketplace.RoleHost,
+			core.RoleCoordinator | core.RoleHost,
 			taskrows.Setup{NoPayer: true},
 			"[enter_scheme_details import_rooms import_arrivals import_stays view_rent_cap invite_colleagues]",
 		},
-		"working alone":  {marketplace.RoleCoordinator, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[make_backup invite_colleagues]"},
-		"registrar":      {marketplace.RoleRegistrar, taskrows.Setup{}, "[use_shared_folder set_up_always_on invite_colleagues]"},
-		"lists imported": {marketplace.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true}, "[book_first_beds]"},
-		"system in use":  {marketplace.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[]"},
-		"lead":           {marketplace.RoleLead, taskrows.Setup{Rooms: true}, "[import_arrivals]"},
-		"host":           {marketplace.RoleHost | marketplace.RoleVolunteer, taskrows.Setup{Rooms: true, OwnOffers: true}, "[list_room]"},
-		"imported host":  {marketplace.RoleHost, taskrows.Setup{Rooms: true, RoomToClaim: true}, "[claim_room]"},
-		"volunteer":      {marketplace.RoleVolunteer, taskrows.Setup{}, "[offer_help]"},
-		"skipped":        {marketplace.RoleVolunteer, taskrows.Setup{Hidden: []string{today.HideSetting(today.StepOffer)}}, "[]"},
+		"working alone":  {core.RoleCoordinator, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[make_backup invite_colleagues]"},
+		"registrar":      {core.RoleRegistrar, taskrows.Setup{}, "[use_shared_folder set_up_always_on invite_colleagues]"},
+		"lists imported": {core.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true}, "[book_first_beds]"},
+		"system in use":  {core.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[]"},
+		"lead":           {core.RoleLead, taskrows.Setup{Rooms: true}, "[import_arrivals]"},
+		"host":           {core.RoleHost | core.RoleVolunteer, taskrows.Setup{Rooms: true, OwnOffers: true}, "[list_room]"},
+		"imported host":  {core.RoleHost, taskrows.Setup{Rooms: true, RoomToClaim: true}, "[claim_room]"},
+		"volunteer":      {core.RoleVolunteer, taskrows.Setup{}, "[offer_help]"},
+		"skipped":        {core.RoleVolunteer, taskrows.Setup{Hidden: []string{today.HideSetting(today.StepOffer)}}, "[]"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLead(t)
 			l.roles, l.rows.Setup = c.roles, c.setup
-			var got []marketplace.TaskKind
+			var got []core.TaskKind
 			for _, step := range l.agenda(today.Query{Summary: true}).FirstSteps {
 				got = append(got, step.Kind)
 			}
@@ -198,18 +201,18 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 
 func TestArrivalsComeStraightAfterMissingBeds(t *testing.T) {
 	l := newLead(t)
-	l.withoutBed("Mo", at(3, 6), marketplace.CauseNone)
+	l.withoutBed("Mo", at(3, 6), command.CauseNone)
 	for i, name := range []string{"Ada", "Ben", "Cy", "Di", "Eve"} {
 		l.rows.Landings = append(l.rows.Landings, l.lands(name, at(0, 12+i)))
 	}
-	l.rows.Gaps = append(l.rows.Gaps, taskrows.Gap{Gap: marketplace.Gap{Kind: marketplace.GapPickup}, Landing: l.rows.Landings[4]})
+	l.rows.Gaps = append(l.rows.Gaps, taskrows.Gap{Gap: command.Gap{Kind: core.GapPickup}, Landing: l.rows.Landings[4]})
 	a := l.agenda(today.Query{Summary: true, Arriving: true})
 	expect.Equal(t, titles(a.First)[1:3], []string{"Eve arrives today at 16:00", "Ada arrives today"})
 	expect.Equal(t, []int{a.Arriving, a.ArrivingShown, a.TotalTasks}, []int{5, 3, 5})
-	expect.Equal(t, l.agenda(today.Query{Kind: marketplace.TaskPlaceArrival}).Placing.Before, friday+4)
+	expect.Equal(t, l.agenda(today.Query{Kind: command.TaskPlaceArrival}).Placing.Before, friday+4)
 }
 
-func (l *lead) Booking(marketplace.ID) (*marketplace.Room, *marketplace.Booking) {
+func (l *lead) Booking(core.ID) (*core.Room, *core.Booking) {
 	l.lookups++
 	return nil, nil
 }
@@ -233,26 +236,26 @@ func TestASharedTaskCountsEachRoom(t *testing.T) {
 // caller is a lead who has asked hosts for a bed.
 type caller struct {
 	*lead
-	calls map[marketplace.ID][]marketplace.CallStatus
+	calls map[core.ID][]bookings.CallStatus
 }
 
-func (c caller) OpenCalls() map[marketplace.ID][]marketplace.CallStatus { return c.calls }
-func (caller) RoomTitle(marketplace.ID) string                          { return "Loft" }
+func (c caller) OpenCalls() map[core.ID][]bookings.CallStatus { return c.calls }
+func (caller) RoomTitle(core.ID) string                       { return "Loft" }
 
 func TestAskingHostsKeepsTheLandingInSight(t *testing.T) {
 	l := newLead(t)
-	ada := l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)
-	l.people[ada.Arrival] = marketplace.ArrivalRow{Arrival: ada.Arrival, Name: "Ada", At: ada.At, Org: "RXX"}
-	request := marketplace.CallRequest{Room: &marketplace.Room{}, Booking: &marketplace.Booking{}}
-	request.Event, request.Booking.State = marketplace.TurnAsked, marketplace.StateRequested
+	ada := l.withoutBed("Ada", at(0, 20), command.CauseNone)
+	l.people[ada.Arrival] = guests.ArrivalRow{Arrival: ada.Arrival, Name: "Ada", At: ada.At, Org: "RXX"}
+	request := bookings.CallRequest{Room: &core.Room{}, Booking: &core.Booking{}}
+	request.Event, request.Booking.State = core.TurnAsked, core.StateRequested
 	request.Booking.RequestedAt, request.Booking.Facts.Deadline = at(-9, 9), at(0, 20)
-	call := marketplace.CallStatus{
-		Call: &marketplace.Call{}, State: marketplace.CallAsking, Nights: l.rows.Gaps[0].Nights,
-		Requests: []marketplace.CallRequest{request, request, request},
+	call := bookings.CallStatus{
+		Call: &core.Call{}, State: bookings.CallAsking, Nights: l.rows.Gaps[0].Nights,
+		Requests: []bookings.CallRequest{request, request, request},
 	}
-	l.rows.Requested = map[marketplace.ID][]marketplace.Range{ada.Arrival: {call.Nights}}
-	src := caller{l, map[marketplace.ID][]marketplace.CallStatus{ada.Arrival: {call}}}
-	a := today.AgendaOf(src, &l.rows, today.Query{Kind: marketplace.TaskPlaceArrival, Limit: 1})
+	l.rows.Requested = map[core.ID][]core.Range{ada.Arrival: {call.Nights}}
+	src := caller{l, map[core.ID][]bookings.CallStatus{ada.Arrival: {call}}}
+	a := today.AgendaOf(src, &l.rows, today.Query{Kind: command.TaskPlaceArrival, Limit: 1})
 	expect.Equal(t, a.Tasks[0].Title, "Ada arrives today at 20:00 and still needs a bed")
 	expect.Equal(t, strings.Split(a.Tasks[0].Detail, ". ")[0], "3 hosts have not answered yet (“Loft”, “Loft”, “Loft”)")
 	expect.Equal(t, a.Placing, today.Placing{Asked: true, Title: "1 person is waiting for a host"})

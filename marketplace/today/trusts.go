@@ -7,7 +7,10 @@ import (
 
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -19,12 +22,12 @@ type Trust struct {
 }
 
 // routineKinds can be left to a trust's leads. A kind that is about safety or the law must not be added.
-var routineKinds = []marketplace.TaskKind{
-	marketplace.TaskPlaceArrival, marketplace.TaskSeeCall, marketplace.TaskMeetArrival, marketplace.TaskGiveBack, taskCheckPlan,
-	marketplace.TaskAnswerRequest, marketplace.TaskConfirmBooking, marketplace.TaskAnswerChange, marketplace.TaskReleaseNights,
-	marketplace.TaskMarkArrived, marketplace.TaskMarkLeft, marketplace.TaskJourneySteps, taskTelephone, taskExpired,
-	marketplace.TaskAnswerPairing, marketplace.TaskFinishPairing, taskFindVolunteer, taskTwoVolunteers, taskSeeReplacement, taskHelpExpired,
-	marketplace.TaskCompleteRoom, marketplace.TaskReconfirm, marketplace.TaskReprice, outing.Task, taskSendUpdate,
+var routineKinds = []core.TaskKind{
+	command.TaskPlaceArrival, bookings.TaskSeeCall, command.TaskMeetArrival, command.TaskGiveBack, taskCheckPlan,
+	command.TaskAnswerRequest, command.TaskConfirmBooking, command.TaskAnswerChange, command.TaskReleaseNights,
+	command.TaskMarkArrived, command.TaskMarkLeft, arrivals.TaskJourneySteps, taskTelephone, taskExpired,
+	command.TaskAnswerPairing, command.TaskFinishPairing, taskFindVolunteer, taskTwoVolunteers, taskSeeReplacement, taskHelpExpired,
+	command.TaskCompleteRoom, command.TaskReconfirm, command.TaskReprice, outing.Task, taskSendUpdate,
 }
 
 // leaveToLeads removes other leads' routine work from a coordinator's ranked tasks, and returns it by trust. Today's
@@ -49,7 +52,7 @@ func (r *reader) leaveToLeads() map[string][]task {
 }
 
 // otherLeadsTrust returns a trust's current code, or "" if work there with this named lead, if any, is the reader's.
-func (r *reader) otherLeadsTrust(org string, lead marketplace.ID) string {
+func (r *reader) otherLeadsTrust(org string, lead core.ID) string {
 	org = r.sys.OrgOn(org, r.today)
 	others := r.rows.OtherLeads[org]
 	if len(others) == 0 || lead == r.me.Person || r.sys.IsLeadAt(r.me, org, r.today) && !slices.Contains(others, lead) {
@@ -61,13 +64,13 @@ func (r *reader) otherLeadsTrust(org string, lead marketplace.ID) string {
 // overseen says whose work a guest, agreement or room is.
 type overseen struct {
 	org  string
-	lead marketplace.ID
+	lead core.ID
 	keep bool // it is the reader's own, or it concerns safety or a bed in the next week
 }
 
-func (r *reader) oversee() map[marketplace.ID]overseen {
-	all, me, soon := map[marketplace.ID]overseen{}, r.me.Person, r.today+escalationDays
-	note := func(id marketplace.ID, org string, keep bool) {
+func (r *reader) oversee() map[core.ID]overseen {
+	all, me, soon := map[core.ID]overseen{}, r.me.Person, r.today+escalationDays
+	note := func(id core.ID, org string, keep bool) {
 		known := all[id]
 		all[id] = overseen{cmp.Or(known.org, org), known.lead, known.keep || keep}
 	}
@@ -75,16 +78,16 @@ func (r *reader) oversee() map[marketplace.ID]overseen {
 		all[j.Arrival] = overseen{j.Org, j.TurnOf("lead"), j.TurnOf("pastoral") == me}
 	}
 	for _, g := range r.rows.Gaps {
-		unsafe := g.Cause == marketplace.CauseUnavailable || g.Kind == marketplace.GapMisfit && g.Cause != marketplace.CauseLeaving
+		unsafe := g.Cause == command.CauseUnavailable || g.Kind == core.GapMisfit && g.Cause != command.CauseLeaving
 		landing := g.At.Date() >= r.today && g.At.Date() < soon
-		note(g.Arrival, g.Org, unsafe || landing || g.Kind == marketplace.GapBed && g.Nights.From < soon)
+		note(g.Arrival, g.Org, unsafe || landing || g.Kind == core.GapBed && g.Nights.From < soon)
 	}
 	for _, b := range r.rows.Bookings {
 		org := b.HostOrg
 		if r.responsibleFor(b.GuestOrg) {
 			org = b.GuestOrg
 		}
-		unsettled := b.State.In(marketplace.StateRequested, marketplace.StateAccepted) || len(b.Changes) > 0
+		unsettled := b.State.In(core.StateRequested, core.StateAccepted) || len(b.Changes) > 0
 		note(b.ID, org, b.Host == me || unsettled && b.Dates.From < soon)
 	}
 	for _, p := range r.rows.Pairings {
@@ -108,7 +111,7 @@ func (r *reader) trustLines() (all []Trust) {
 	if len(r.rows.OtherLeads) == 0 {
 		return nil
 	}
-	steps := r.lateSteps(func(j *marketplace.Journey) string { return r.otherLeadsTrust(j.Org, j.TurnOf("lead")) })
+	steps := r.lateSteps(func(j *arrivals.Journey) string { return r.otherLeadsTrust(j.Org, j.TurnOf("lead")) })
 	homeless := map[string]int{}
 	for _, j := range r.rows.Journeys {
 		isListed := func(t task) bool { return t.kind == taskNoNextHome && t.about == j.Arrival }

@@ -4,15 +4,17 @@ import (
 	"cmp"
 
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 const (
-	taskBackUp       marketplace.TaskKind = "back_up_work"
-	taskCheckBackups marketplace.TaskKind = "check_backups"
-	taskMoveRecovery marketplace.TaskKind = "move_recovery_file"
-	taskRemoveOld    marketplace.TaskKind = "remove_old_computer"
+	taskBackUp       core.TaskKind = "back_up_work"
+	taskCheckBackups core.TaskKind = "check_backups"
+	taskMoveRecovery core.TaskKind = "move_recovery_file"
+	taskRemoveOld    core.TaskKind = "remove_old_computer"
 )
 
 func (r *reader) needsBackup() bool {
@@ -33,7 +35,7 @@ func (r *reader) mustMoveRecovery() bool {
 }
 
 // isBackupUrgent reports whether a task about backups is for today, because work could be lost.
-func (r *reader) isBackupUrgent(kind marketplace.TaskKind) bool {
+func (r *reader) isBackupUrgent(kind core.TaskKind) bool {
 	switch kind {
 	case taskCheckBackups:
 		return r.needsBackup() || r.rows.Uncopied.Damaged
@@ -67,7 +69,7 @@ func (r *reader) findBackupTasks() {
 			detail: "It may still be on the computer where " + r.ownerName(r.sys.Founded.Device) + " set up Settle. " +
 				"No backup opens on another computer without it, so you could lose any work that has not been shared. " +
 				"Ask them to move or print it, or find it yourself.",
-			ways: []marketplace.Way{{Label: "I have seen it in a safe place", Do: accesslog.Export{File: accesslog.RecoveryFile}}},
+			ways: []command.Way{{Label: "I have seen it in a safe place", Do: accesslog.Export{File: accesslog.RecoveryFile}}},
 		})
 	}
 	for _, key := range u.OldKeys {
@@ -76,7 +78,7 @@ func (r *reader) findBackupTasks() {
 			detail: "You restored a backup from computer " + shortID(key) + ", which still has access. " +
 				"If you share with colleagues, get their latest changes first. " +
 				"If someone else may have used that computer, remove it in People instead, and enter the date it was lost.",
-			ways: []marketplace.Way{{Label: "Remove old computer", Do: marketplace.RevokeDevice{Device: key}}},
+			ways: []command.Way{{Label: "Remove old computer", Do: members.RevokeDevice{Device: key}}},
 		})
 	}
 	r.findUncopiedWork()

@@ -5,7 +5,8 @@ import (
 
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
@@ -21,16 +22,16 @@ func TestWorkWithoutACopy(t *testing.T) {
 }
 
 func TestPeopleComeBeforeBackupsUnlessWorkCouldBeLost(t *testing.T) {
-	for since, first := range map[marketplace.Instant]marketplace.TaskKind{at(-1, 9): marketplace.TaskAnswerRequest, at(-8, 9): "check_backups"} {
+	for since, first := range map[core.Instant]core.TaskKind{at(-1, 9): command.TaskAnswerRequest, at(-8, 9): "check_backups"} {
 		l := newLead(t)
 		l.rows.Uncopied = taskrows.Uncopied{Since: since, Problem: "The folder is missing."}
-		l.rows.Bookings = []taskrows.Booking{{HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(6, 22)}}
+		l.rows.Bookings = []taskrows.Booking{{HostOrg: "RXX", State: core.StateRequested, Deadline: at(6, 22)}}
 		expect.Equal(t, l.agenda(today.Query{Limit: 5}).Tasks[0].Kind, first)
 	}
 }
 
 func TestWhatCouldLoseASchemeIsForToday(t *testing.T) {
-	for kind, u := range map[marketplace.TaskKind]taskrows.Uncopied{
+	for kind, u := range map[core.TaskKind]taskrows.Uncopied{
 		"back_up_work":       {Since: morning, Alone: true, Never: true},
 		"move_recovery_file": {Recovery: backupplan.Recovery{Path: "key.txt"}, Automatic: true},
 		"check_backups":      {Problem: "Some records are damaged.", Damaged: true},

@@ -4,7 +4,8 @@ import (
 	"fmt"
 
 	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // findUncountedNights asks about stays that were ended, postponed or replaced before anyone recorded the arrival.
@@ -24,12 +25,12 @@ func (r *reader) findUncountedNights() {
 	}
 }
 
-func waysToDecide(d movedin.Doubt) []marketplace.Way {
-	return []marketplace.Way{{Label: "They stayed", Do: d.Yes, Open: true}, {Label: "They did not stay", Do: d.No}}
+func waysToDecide(d movedin.Doubt) []command.Way {
+	return []command.Way{{Label: "They stayed", Do: d.Yes, Open: true}, {Label: "They did not stay", Do: d.No}}
 }
 
 // askIfMovedIn adds the question to the task about a guest who has to leave a room.
-func (r *reader) askIfMovedIn(t text, booking marketplace.ID) text {
+func (r *reader) askIfMovedIn(t text, booking core.ID) text {
 	for _, d := range r.rows.Uncounted {
 		if d.Booking == booking {
 			t.also = sentences(t.also, "Nobody has recorded whether they moved in.", d.Stake())

@@ -4,19 +4,19 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/undone"
 )
 
 const (
-	taskBookingUndone  marketplace.TaskKind = "booking_undone"
-	taskBookingMissing marketplace.TaskKind = "booking_missing"
-	taskBookingHeldUp  marketplace.TaskKind = "booking_held_up"
-	taskChangesAhead   marketplace.TaskKind = "changes_ahead"
+	taskBookingUndone  core.TaskKind = "booking_undone"
+	taskBookingMissing core.TaskKind = "booking_missing"
+	taskBookingHeldUp  core.TaskKind = "booking_held_up"
+	taskChangesAhead   core.TaskKind = "changes_ahead"
 )
 
 // sidesOf returns the sides of a booking that the reader acts for.
-func (r *reader) sidesOf(host marketplace.ID, hostOrg, guestOrg string) (forHost, forGuest bool) {
+func (r *reader) sidesOf(host core.ID, hostOrg, guestOrg string) (forHost, forGuest bool) {
 	return slices.Contains(r.affairs.People, host) || host.IsZero() && r.responsibleFor(hostOrg), r.responsibleFor(guestOrg)
 }
 
@@ -56,15 +56,15 @@ func (r *reader) lostGuest(l undone.Loss, forGuest bool) string {
 // describeLoss returns a title with a place for the guest's name, and what to do.
 func describeLoss(l undone.Loss, forGuest bool) (title, advice string) {
 	title = "The booking for %s is no longer confirmed"
-	if l.Was.State == marketplace.StateAccepted {
+	if l.Was.State == core.StateAccepted {
 		title = "The request for %s is no longer accepted"
 	}
 	switch {
 	case !l.Was.Open():
 		return "The booking for %s had ended, but is open again", "Check the booking and record again how it ended."
-	case l.Is.Open() && l.Is.Dates != l.Was.Dates && l.Is.State >= marketplace.StateConfirmed:
+	case l.Is.Open() && l.Is.Dates != l.Was.Dates && l.Is.State >= core.StateConfirmed:
 		return "The booking for %s has gone back to its earlier dates", "Agree the change of dates again."
-	case l.Is.State == marketplace.StateConfirmed:
+	case l.Is.State == core.StateConfirmed:
 		return "The booking for %s no longer shows that they arrived", "Record their arrival again."
 	case l.Is.ID.IsZero():
 		title = "The booking for %s is missing"
@@ -72,9 +72,9 @@ func describeLoss(l undone.Loss, forGuest bool) (title, advice string) {
 	switch {
 	case !forGuest:
 		return title, "The guest may still be relying on the room. Contact their recruitment lead before you offer these nights to anyone else."
-	case l.Is.State == marketplace.StateAccepted:
+	case l.Is.State == core.StateAccepted:
 		return title, "The host’s answer has been restored. Confirm the booking again."
-	case l.Is.State == marketplace.StateRequested:
+	case l.Is.State == core.StateRequested:
 		return title, "Phone the host today and ask them to accept again, then confirm. If the request has expired, send a new one."
 	}
 	return title, "Someone else may now have these nights. Phone the host today, then book the room again or find another one."
@@ -110,7 +110,7 @@ func (r *reader) findHeldUpBookings() {
 // findChangesAhead warns leads and coordinators of changes that they cannot see. The words are the same whatever is waiting,
 // because a report may be about the reader.
 func (r *reader) findChangesAhead() {
-	const staff = marketplace.RoleLead | marketplace.RoleCoordinator
+	const staff = core.RoleLead | core.RoleCoordinator
 	for _, id := range r.rows.Computer.Ahead {
 		owner, _ := r.sys.ActorOf(id)
 		if id == r.me.Device || !r.me.Roles.Has(staff) || !owner.Roles.Has(staff) && !r.mayActFor(owner.Org) {

@@ -3,15 +3,17 @@ package today
 import (
 	"cmp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // TaskUnhappyHost is about a booking whose host said that it is going badly, or that they would not host again.
-const TaskUnhappyHost marketplace.TaskKind = "unhappy_host"
+const TaskUnhappyHost core.TaskKind = "unhappy_host"
 
 // TaskUnhappyGuest is about an arrival who said the same of their stay.
-const TaskUnhappyGuest marketplace.TaskKind = "unhappy_guest"
+const TaskUnhappyGuest core.TaskKind = "unhappy_guest"
 
 func (r *reader) findUnhappyAnswers() {
 	for _, a := range r.rows.Safety.UnhappyGuests {
@@ -19,7 +21,7 @@ func (r *reader) findUnhappyAnswers() {
 			return text{
 				title:  "Talk to " + r.GuestName(a.Booking, a.Guest) + " about their stay",
 				detail: a.Complaint() + " Speak to them in private, and do not tell the host.",
-				ways:   []marketplace.Way{{Label: "Mark as followed up", Do: safety.FollowUpGuest{Booking: a.Booking, Guest: a.Guest}}},
+				ways:   []command.Way{{Label: "Mark as followed up", Do: safety.FollowUpGuest{Booking: a.Booking, Guest: a.Guest}}},
 			}
 		})
 	}
@@ -37,16 +39,16 @@ func (r *reader) unhappyHostText(a *safety.GivenAnswers) text {
 	t := text{
 		title:  "Talk to " + host + " about hosting " + r.GuestName(a.Booking, a.Guest),
 		detail: a.Complaint(),
-		ways:   []marketplace.Way{{Label: "Mark as followed up", Do: safety.FollowUpHost{Booking: a.Booking}}},
+		ways:   []command.Way{{Label: "Mark as followed up", Do: safety.FollowUpHost{Booking: a.Booking}}},
 	}
-	pause := marketplace.MoveRoom{Room: room.ID, To: marketplace.RoomPaused}
-	switch clearance, err := room.Clearance(r.View()); {
+	pause := bookings.MoveRoom{Room: room.ID, To: core.RoomPaused}
+	switch clearance, err := command.RoomClearance(room, r.View()); {
 	case err != nil || clearance.Stopped:
 		t.also = "Ask " + r.overseer() + " before you contact the host."
-	case a.Again != marketplace.WishNo || room.State != marketplace.RoomLive:
+	case a.Again != core.WishNo || room.State != core.RoomLive:
 	case r.wouldAccept(pause):
 		t.also = "Their room can still be requested."
-		t.ways = append(t.ways, marketplace.Way{Label: "Pause listing", Do: pause})
+		t.ways = append(t.ways, command.Way{Label: "Pause listing", Do: pause})
 	default:
 		t.also = "Their room can still be requested, so ask whether they want to pause it."
 	}

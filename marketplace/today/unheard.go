@@ -6,14 +6,15 @@ import (
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // Silence is not good news. This file finds the guests whom nobody has heard from, and the stays that are in doubt.
 
 // awaitedCall returns a guest's first call while it is due and nobody has heard from them, or nil.
-func (r *reader) awaitedCall(j *marketplace.Journey) *marketplace.PlannedStep {
+func (r *reader) awaitedCall(j *arrivals.Journey) *arrivals.PlannedStep {
 	if !j.Followed || !j.Heard.IsZero() {
 		return nil
 	}
@@ -28,20 +29,20 @@ func (r *reader) awaitedCall(j *marketplace.Journey) *marketplace.PlannedStep {
 	return s
 }
 
-func lastDay(j *marketplace.Journey) marketplace.Date { return max(j.HostedUntil, j.StayEnds) }
+func lastDay(j *arrivals.Journey) core.Date { return max(j.HostedUntil, j.StayEnds) }
 
 // isLongUnheard reports whether a step is such a call, and shares a line with the others.
-func (r *reader) isLongUnheard(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
+func (r *reader) isLongUnheard(j *arrivals.Journey, s *arrivals.PlannedStep) bool {
 	return s.Key == catchup.First && r.isOld(s.Due) && s == r.awaitedCall(j)
 }
 
 // backsUp reports whether the reader also gets a first call that is someone else's turn. That person may be away.
-func (r *reader) backsUp(j *marketplace.Journey, call *marketplace.PlannedStep) bool {
+func (r *reader) backsUp(j *arrivals.Journey, call *arrivals.PlannedStep) bool {
 	return r.isTheirLead(j) && call.Due < r.today || r.responsibleFor(j.Org) && r.isOld(call.Due)
 }
 
 // hasBadNews reports whether anything besides their silence suggests that a guest is missing.
-func (r *reader) hasBadNews(j *marketplace.Journey, call *marketplace.PlannedStep) bool {
+func (r *reader) hasBadNews(j *arrivals.Journey, call *arrivals.PlannedStep) bool {
 	if r.isOld(max(lastDay(j), call.Due)) { // it must not hide today's guests for ever
 		return false
 	}
@@ -49,13 +50,13 @@ func (r *reader) hasBadNews(j *marketplace.Journey, call *marketplace.PlannedSte
 }
 
 // whyMissing is empty unless a guest is known not to have been where they were expected.
-func (r *reader) whyMissing(j *marketplace.Journey) string {
+func (r *reader) whyMissing(j *arrivals.Journey) string {
 	if j.MissedPickup() {
 		return probable.NotMet
 	}
 	for _, b := range j.Beds() {
-		notInBy := r.rows.NotMovedIn[marketplace.NotMovedIn{Org: j.Org, Booking: b.Booking}]
-		if b.State == marketplace.StateConfirmed && notInBy >= j.Lands.Date() {
+		notInBy := r.rows.NotMovedIn[core.NotMovedIn{Org: j.Org, Booking: b.Booking}]
+		if b.State == core.StateConfirmed && notInBy >= j.Lands.Date() {
 			return probable.NotMovedIn(notInBy)
 		}
 	}
@@ -74,13 +75,13 @@ func (r *reader) doubtAbout(b *taskrows.Booking) string {
 	case b.ArrivedOn.IsZero():
 		return stay.Doubt()
 	}
-	return stay.Absence(marketplace.Range{From: b.ArrivedOn, To: b.Dates.To}).Doubt
+	return stay.Absence(core.Range{From: b.ArrivedOn, To: b.Dates.To}).Doubt
 }
 
 // stayOf has no journeys unless the reader leads the guests.
 func (r *reader) stayOf(b *taskrows.Booking) probable.Stay {
 	stay := probable.Stay{News: r.stayNews(), Booking: b.ID, Room: b.Room, Host: cmp.Or(b.Host, b.Owner), Org: b.GuestOrg, Dates: b.Dates}
-	guests := []marketplace.ID{b.Arrival}
+	guests := []core.ID{b.Arrival}
 	if b.Shared {
 		if _, whole := r.Booking(b.ID); whole != nil {
 			guests = whole.Guests()

@@ -6,34 +6,36 @@ import (
 
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
 
 // awaitCall adds a guest whose first call was due some days ago, and who is booked for 10 more nights.
-func (h *home) awaitCall(guest m.ID, daysAgo m.Date) *m.Journey {
+func (h *home) awaitCall(guest core.ID, daysAgo core.Date) *arrivals.Journey {
 	j, call := h.listJourney(guest, -int(daysAgo)-1), lateStep(catchup.First, "Phone them")
 	call.Due, call.Chased = friday-daysAgo, friday-daysAgo
-	j.Followed, j.HostedUntil, j.Steps = true, friday+10, []m.PlannedStep{call}
+	j.Followed, j.HostedUntil, j.Steps = true, friday+10, []arrivals.PlannedStep{call}
 	return j
 }
 
 func TestAGuestStaysOnHomeUntilSomeoneHearsFromThem(t *testing.T) {
 	const unheard, call = "Nobody has heard from Ada", "Ada … never Nobody has heard"
-	due := func(daysAgo m.Date, edit func(*m.Journey)) func(*home) {
+	due := func(daysAgo core.Date, edit func(*arrivals.Journey)) func(*home) {
 		return func(h *home) { edit(h.awaitCall(h.ada, daysAgo)) }
 	}
-	silent := func(*m.Journey) {}
-	gone := func(j *m.Journey) { j.HostedUntil = friday - 15 }
-	colleagues := func(j *m.Journey) { j.Steps[0].Turn = otherID }
+	silent := func(*arrivals.Journey) {}
+	gone := func(j *arrivals.Journey) { j.HostedUntil = friday - 15 }
+	colleagues := func(j *arrivals.Journey) { j.Steps[0].Turn = otherID }
 	checkHome(t, func(h *home) { h.query.Current = true }, homeCases{
 		{"14 days late", due(14, silent), call},
 		{"15 days late", due(15, silent), unheard},
-		{"heard from", due(15, func(j *m.Journey) { j.Heard = friday - 15 }), nothing},
-		{"the stay ended 14 days ago", due(40, func(j *m.Journey) { j.HostedUntil = friday - 14 }), unheard},
+		{"heard from", due(15, func(j *arrivals.Journey) { j.Heard = friday - 15 }), nothing},
+		{"the stay ended 14 days ago", due(40, func(j *arrivals.Journey) { j.HostedUntil = friday - 14 }), unheard},
 		{"it ended 15 days ago", due(40, gone), nothing},
-		{"after an unanswered call", due(40, func(j *m.Journey) { gone(j); j.Tries.Count = 1 }), unheard},
+		{"after an unanswered call", due(40, func(j *arrivals.Journey) { gone(j); j.Tries.Count = 1 }), unheard},
 		{"another lead's guest, in their turn", func(h *home) {
 			h.reader = h.sam
 			colleagues(h.awaitCall(h.ada, 15))
@@ -44,7 +46,7 @@ func TestAGuestStaysOnHomeUntilSomeoneHearsFromThem(t *testing.T) {
 }
 
 func TestAfter14DaysOnlyBadNewsMakesACallUrgent(t *testing.T) {
-	tried := func(daysAgo m.Date, until m.Date) func(*home) {
+	tried := func(daysAgo core.Date, until core.Date) func(*home) {
 		return func(h *home) {
 			j := h.awaitCall(h.ada, daysAgo)
 			j.Tries.Count, j.HostedUntil = 1, until
@@ -70,14 +72,14 @@ func TestManyUnheardGuestsShareOneLine(t *testing.T) {
 		}
 		return text
 	}
-	urgent := func(j *m.Journey) { j.Tries.Count = 2 }
+	urgent := func(j *arrivals.Journey) { j.Tries.Count = 2 }
 	checkText(t, summary, asIs, homeCases{
 		{"one", func(h *home) { h.awaitCall(h.ada, 20) }, "1, opens Nobody has heard from Ada"},
 		{"two", func(h *home) { h.awaitCall(h.ada, 20); h.awaitCall(otherID, 30) }, "opens Nobody has heard from Ada … opens Nobody has heard from Bea"},
 		{"four, and one who is named above", func(h *home) {
 			urgent(h.awaitCall(h.ada, 30))
 			for i := range byte(4) {
-				h.awaitCall(m.ID{9, i}, 20)
+				h.awaitCall(core.ID{9, i}, 20)
 			}
 		}, "Nobody has heard from 5 guests (including 1 named above): 5 … never opens"},
 		{"all are named above", func(h *home) { urgent(h.awaitCall(h.ada, 20)) }, nothing},
@@ -86,15 +88,15 @@ func TestManyUnheardGuestsShareOneLine(t *testing.T) {
 }
 
 func TestAGuestWhoHadNotMovedInMayBeMissing(t *testing.T) {
-	for said, isUrgent := range map[m.Date]bool{friday - 17: false, friday - 16: true} { // they landed 16 days ago
+	for said, isUrgent := range map[core.Date]bool{friday - 17: false, friday - 16: true} { // they landed 16 days ago
 		h := newHome(t)
-		bed := m.JourneyBed{PlannedBed: m.PlannedBed{Booking: someID, State: m.StateConfirmed, Dates: m.Range{From: friday - 16, To: friday + 10}}}
-		j, err := m.JourneyOf(m.JourneyInput{System: h.w.System(), Now: morning, Arrival: h.w.Arrival(h.ada), Beds: []m.JourneyBed{bed}})
+		bed := arrivals.JourneyBed{PlannedBed: command.PlannedBed{Booking: someID, State: core.StateConfirmed, Dates: core.Range{From: friday - 16, To: friday + 10}}}
+		j, err := arrivals.JourneyOf(arrivals.JourneyInput{System: h.w.System(), Now: morning, Arrival: h.w.Arrival(h.ada), Beds: []arrivals.JourneyBed{bed}})
 		expect.NoError(t, err)
 		awaited := h.awaitCall(h.ada, 15)
 		j.Lands, j.Steps, j.Begun, j.Leads = awaited.Lands, awaited.Steps, true, true
 		h.Journeys = []taskrows.Journey{{Journey: &j, InCare: true}}
-		h.NotMovedIn, h.query.Urgent = map[m.NotMovedIn]m.Date{{Org: "RXX", Booking: someID}: said}, true
+		h.NotMovedIn, h.query.Urgent = map[core.NotMovedIn]core.Date{{Org: "RXX", Booking: someID}: said}, true
 		expect.Equal(t, len(h.agenda().Tasks) > 0, isUrgent, said)
 	}
 }

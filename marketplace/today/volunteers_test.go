@@ -3,24 +3,28 @@ package today_test
 import (
 	"testing"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestWhatAVolunteerIsAsked(t *testing.T) {
 	var p *taskrows.Pairing
 	start := func(h *home) {
 		h.reader, h.Pairings = h.sam, []taskrows.Pairing{{
-			ID: someID, Arrival: h.ada, Volunteer: h.sam.Person, Kind: m.OfferPickup, State: m.PairingAsked,
+			ID: someID, Arrival: h.ada, Volunteer: h.sam.Person, Kind: core.OfferPickup, State: core.PairingAsked,
 			At: at(9, 14), Asked: morning, Deadline: at(5, 9), Noted: true,
 		}}
 		p = &h.Pairings[0]
 	}
-	cancelled := func(h *home, arrival m.ID, when m.Instant) {
+	cancelled := func(h *home, arrival core.ID, when core.Instant) {
 		was := *p
-		was.State, was.CalledOff, was.Arrival, was.At = m.PairingWithdrawn, morning, arrival, when
-		was.ID, h.News = otherID, newsOfCancelling(otherID, m.ID{})
+		was.State, was.CalledOff, was.Arrival, was.At = core.PairingWithdrawn, morning, arrival, when
+		was.ID, h.News = otherID, newsOfCancelling(otherID, core.ID{})
 		h.News[otherID][0].Replaced = arrival == p.Arrival
 		h.Pairings = append(h.Pairings, was)
 	}
@@ -34,45 +38,45 @@ func TestWhatAVolunteerIsAsked(t *testing.T) {
 			cancelled(h, h.ada, at(8, 14))
 		}, "instead? … the pickup that was agreed for 23 January"},
 		{"one passenger fewer", func(h *home) {
-			p.State = m.PairingAccepted
+			p.State = core.PairingAccepted
 			cancelled(h, otherID, p.At)
 		}, "still needed for Ada"},
 		{"one fewer, whose time was not known", func(h *home) {
-			p.State = m.PairingAccepted
-			cancelled(h, otherID, m.LandingOn(friday+9))
+			p.State = core.PairingAccepted
+			cancelled(h, otherID, core.LandingOn(friday+9))
 		}, "still needed for Ada"},
 		{"over their limit", func(h *home) {
-			p.Reason = m.ReasonTooBusy
+			p.Reason = core.ReasonTooBusy
 			cancelled(h, otherID, p.At)
 		}, "over your limit … Thank you"},
 		{"a delayed flight", func(h *home) {
-			p.State, p.At = m.PairingAccepted, at(0, 6)
-			h.plan(m.OfferPickup, 3)
+			p.State, p.At = core.PairingAccepted, at(0, 6)
+			h.plan(core.OfferPickup, 3)
 		}, "never Did you"},
 		{"still at the airport", func(h *home) {
-			p.State, p.At = m.PairingAccepted, at(-1, 14)
-			h.plan(m.OfferPickup, -1)
+			p.State, p.At = core.PairingAccepted, at(-1, 14)
+			h.plan(core.OfferPickup, -1)
 		}, "Did you meet Ada … Ruth"},
 	})
 }
 
 func TestABuddyIsAskedToKeepInTouch(t *testing.T) {
 	start := func(h *home) {
-		h.Pairings = []taskrows.Pairing{{Arrival: h.ada, Volunteer: h.sam.Person, Kind: m.OfferBuddy, State: m.PairingAccepted}}
-		h.reader, h.journey = h.sam, &m.Journey{Contact: m.Contact{Buddy: h.sam.Person, Since: friday - 8, Until: friday + 30}}
+		h.Pairings = []taskrows.Pairing{{Arrival: h.ada, Volunteer: h.sam.Person, Kind: core.OfferBuddy, State: core.PairingAccepted}}
+		h.reader, h.journey = h.sam, &arrivals.Journey{Contact: arrivals.Contact{Buddy: h.sam.Person, Since: friday - 8, Until: friday + 30}}
 	}
 	checkHome(t, start, homeCases{
 		{"after a week", asIs, "in touch with Ada since 7 January … [We met]"},
 		{"just spoken", func(h *home) { h.journey.Contact.Since = friday }, nothing},
 		{"after 12 weeks", func(h *home) { h.journey.Contact.Until = friday - 1 }, "[Mark as finished]"},
 		{"she has left", func(h *home) { h.journey.Stopped = true }, nothing},
-		{"away", func(h *home) { h.Workload.Away = []m.Range{h.w.Stay(0, 1)} }, nothing},
+		{"away", func(h *home) { h.Workload.Away = []core.Range{h.w.Stay(0, 1)} }, nothing},
 	})
 }
 
 func TestHelpThatCannotGoAheadAsAgreed(t *testing.T) {
-	busy := match.Workload{VolunteerProfile: m.VolunteerProfile{Limit: 1}, Supporting: 2, Name: "Sam"}
-	full := match.Workload{Name: "Sam", Clashes: []match.Clash{{Why: m.ClashFull}}}
+	busy := match.Workload{VolunteerProfile: volunteers.VolunteerProfile{Limit: 1}, Supporting: 2, Name: "Sam"}
+	full := match.Workload{Name: "Sam", Clashes: []match.Clash{{Why: volunteers.ClashFull}}}
 	checkHome(t, asIs, homeCases{
 		{"over one's limit", func(h *home) { h.Workload = busy }, "your limit is 1"},
 		{"over their limit", func(h *home) { h.BusyVolunteers = []match.Workload{busy} }, "Sam has agreed to support 2 people"},
@@ -94,23 +98,23 @@ func TestHelpThatCannotGoAheadAsAgreed(t *testing.T) {
 func TestWhenASearchForAVolunteerNeedsALead(t *testing.T) {
 	var s *match.Search
 	start := func(h *home) {
-		h.Searches = []match.Search{{Need: match.Need{Arrival: h.ada, Kind: m.OfferTour}, Name: "Ada", Org: "RXX", State: m.CallAsking}}
+		h.Searches = []match.Search{{Need: match.Need{Arrival: h.ada, Kind: core.OfferTour}, Name: "Ada", Org: "RXX", State: bookings.CallAsking}}
 		s = &h.Searches[0]
 	}
-	noDriver := func(*home) { s.Kind, s.State, s.Words = m.OfferPickup, m.CallRanOut, "Everyone declined." }
+	noDriver := func(*home) { s.Kind, s.State, s.Words = core.OfferPickup, bookings.CallRanOut, "Everyone declined." }
 	checkHome(t, start, homeCases{
 		{"still asking", asIs, nothing},
 		{"3 days before", func(*home) { s.At = at(3, 9) }, "Nobody has agreed to show Ada"},
 		{"3 days before, for a coordinator", func(h *home) { h.reader, s.At = h.maya, at(3, 9) }, nothing},
 		{"ran out, for a coordinator", func(h *home) {
-			h.reader, s.State = h.maya, m.CallRanOut
+			h.reader, s.State = h.maya, bookings.CallRanOut
 		}, "A volunteer is needed … [Stop looking]"},
 		{"a replacement", func(*home) { s.Replacing = true }, "finding a new volunteer"},
-		{"2 accepted", func(*home) { s.State, s.Open = m.CallAccepted, []match.Answer{{Name: "Sam"}, {Name: "Vic"}} }, "[Cancel Vic’s help]"},
+		{"2 accepted", func(*home) { s.State, s.Open = bookings.CallAccepted, []match.Answer{{Name: "Sam"}, {Name: "Vic"}} }, "[Cancel Vic’s help]"},
 		{"no driver", noDriver, "[Mark as arranged]"},
 		{"one task for a pickup", func(h *home) {
 			noDriver(h)
-			h.listGap(m.GapPickup, m.CauseNone)
+			h.listGap(core.GapPickup, command.CauseNone)
 		}, "has no pickup … Everyone declined. … never is needed"},
 	})
 }

@@ -8,12 +8,13 @@ import (
 
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
-	taskWaitingForHelp marketplace.TaskKind = "waiting_for_help"
-	taskHaveTheyMet    marketplace.TaskKind = "have_they_met"
+	taskWaitingForHelp core.TaskKind = "waiting_for_help"
+	taskHaveTheyMet    core.TaskKind = "have_they_met"
 )
 
 // findAwaitedHelp gives the people who need a volunteer one task, and asks about each volunteer who is silent.
@@ -23,10 +24,10 @@ func (r *reader) findAwaitedHelp() {
 		if !j.InCare {
 			continue
 		}
-		if needed := waiting.Recent(j.Journey, marketplace.HelpNeeded); len(needed) > 0 {
+		if needed := waiting.Recent(j.Journey, arrivals.HelpNeeded); len(needed) > 0 {
 			people = append(people, waiting.Person{Journey: j.Journey, Awaited: needed})
 		}
-		for _, h := range waiting.Recent(j.Journey, marketplace.HelpSilent) {
+		for _, h := range waiting.Recent(j.Journey, arrivals.HelpSilent) {
 			r.askIfTheyMet(j.Journey, h)
 		}
 	}
@@ -71,12 +72,12 @@ func (r *reader) nameWaiting(people []waiting.Person) (t text) {
 }
 
 // isCountedWish reports whether a step only repeats that someone is waiting for a buddy.
-func isCountedWish(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
-	isBuddy := func(h marketplace.WantedHelp) bool { return h.Kind == marketplace.OfferBuddy }
-	return s.Key == stepBuddy && slices.ContainsFunc(waiting.Recent(j, marketplace.HelpNeeded), isBuddy)
+func isCountedWish(j *arrivals.Journey, s *arrivals.PlannedStep) bool {
+	isBuddy := func(h arrivals.WantedHelp) bool { return h.Kind == core.OfferBuddy }
+	return s.Key == stepBuddy && slices.ContainsFunc(waiting.Recent(j, arrivals.HelpNeeded), isBuddy)
 }
 
-func (r *reader) askIfTheyMet(j *marketplace.Journey, h marketplace.WantedHelp) {
+func (r *reader) askIfTheyMet(j *arrivals.Journey, h arrivals.WantedHelp) {
 	r.add(task{kind: taskHaveTheyMet, about: h.Pairing, arrival: j.Arrival}, func() text {
 		guest, volunteer := r.ArrivalName(j.Arrival), r.nameOf(h.Volunteer)
 		return text{

@@ -5,14 +5,16 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/safety"
 )
 
 var (
-	newFlight   = Missing{Want: marketplace.WantPickup, Code: "flight_reported", Label: marketplace.MessageFlight.Doubt()}
-	roomRefused = Missing{Want: marketplace.WantBed, Code: "room_refused", Label: marketplace.MessageMove.Doubt()}
+	newFlight   = Missing{Want: arrivals.WantPickup, Code: "flight_reported", Label: arrivals.MessageFlight.Doubt()}
+	roomRefused = Missing{Want: arrivals.WantBed, Code: "room_refused", Label: arrivals.MessageMove.Doubt()}
 )
 
 // RefusesRoom reports whether the person would like another room.
@@ -20,29 +22,29 @@ func (c Check) RefusesRoom() bool { return slices.Contains(c.Missing, roomRefuse
 
 // addReported adds what the person has told their leads, and nobody has dealt with.
 func (c *Check) addReported(ctx context.Context, from Source, p pack.Member, now time.Time) error {
-	for _, m := range p.Journey.Reported(marketplace.InstantOf(now)) {
-		if m.Topic == marketplace.MessageFlight {
+	for _, m := range p.Journey.Reported(core.InstantOf(now)) {
+		if m.Topic == arrivals.MessageFlight {
 			c.add(newFlight)
 		} else {
 			c.add(roomRefused)
 		}
 	}
 	// A refusal by phone has no task to follow up, so it lasts until they agree or have another room. It is always a caution.
-	bookings := slices.DeleteFunc(p.WithCautions(), func(booking marketplace.ID) bool {
-		return slices.ContainsFunc(p.Journey.Messages, func(m marketplace.ArrivalMessage) bool {
-			return m.Topic == marketplace.MessageMove && m.IsAbout(booking)
+	bookings := slices.DeleteFunc(p.WithCautions(), func(booking core.ID) bool {
+		return slices.ContainsFunc(p.Journey.Messages, func(m arrivals.ArrivalMessage) bool {
+			return m.Topic == arrivals.MessageMove && m.IsAbout(booking)
 		})
 	})
 	if len(bookings) == 0 {
 		return nil
 	}
-	return from.WithView(ctx, func(v marketplace.View) error {
+	return from.WithView(ctx, func(v command.View) error {
 		for _, booking := range bookings {
 			said, err := safety.FeedbackOn(v, booking)
 			if err != nil {
 				return err
 			}
-			if said.Choice == marketplace.WishNo {
+			if said.Choice == core.WishNo {
 				c.add(roomRefused)
 			}
 		}

@@ -8,31 +8,36 @@ import (
 
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // step is something that happens to Anju's plans.
 type step func(*world)
 
 func driverPhone(phone string) step {
-	return func(w *world) { w.do(m.GivePhone{Pairing: w.pickup, Phone: phone}) }
+	return func(w *world) { w.do(volunteers.GivePhone{Pairing: w.pickup, Phone: phone}) }
 }
 
-func personal(edit func(*m.Personal)) step {
-	return func(w *world) { w.do(m.EditPersonal{Arrival: w.anju, Edit: edit}) }
+func personal(edit func(*core.Personal)) step {
+	return func(w *world) { w.do(arrivals.EditPersonal{Arrival: w.anju, Edit: edit}) }
 }
 
 func byTaxi(w *world) {
-	w.do(m.TakeBackPairing{Pairing: w.pickup})
-	personal(func(p *m.Personal) { p.Taxi = "Wey Cars" })(w)
-	w.do(m.TickStep{Arrival: w.anju, Step: "pickup_arranged", State: m.StepDone})
+	w.do(volunteers.TakeBackPairing{Pairing: w.pickup})
+	personal(func(p *core.Personal) { p.Taxi = "Wey Cars" })(w)
+	w.do(arrivals.TickStep{Arrival: w.anju, Step: "pickup_arranged", State: core.StepDone})
 }
 
 func leadPhone(phone string) step {
 	return func(w *world) {
-		w.do(m.NameTeam{Arrival: w.anju, Role: m.TeamLead, Person: sure(w.store.Me(w.t.Context())).Person, Contact: phone})
+		w.do(arrivals.NameTeam{Arrival: w.anju, Role: core.TeamLead, Person: sure(w.store.Me(w.t.Context())).Person, Contact: phone})
 	}
 }
 
@@ -44,21 +49,21 @@ func typedPhone(phone string) step {
 }
 
 func words(topic, text string) step {
-	return func(w *world) { w.do(m.SetWords{Org: "RA2", Topic: topic, Text: text}) }
+	return func(w *world) { w.do(command.SetWords{Org: "RA2", Topic: topic, Text: text}) }
 }
 
 func household(adults int) step {
 	return func(w *world) {
 		facts := sure(w.store.RoomDetail(w.t.Context(), w.room)).Facts
 		facts.Household.Adults = adults
-		w.do(m.ChangeRoom{Room: w.room, Facts: facts})
+		w.do(rooms.ChangeRoom{Room: w.room, Facts: facts})
 	}
 }
 
 func (w *world) pack() *pack.Pack { return sure(pack.Read(w.t.Context(), w.store, w.anju, w.now)) }
 
 func (w *world) homeAsksToResend(reason string) bool {
-	return slices.ContainsFunc(sure(w.store.Agenda(w.t.Context(), today.Query{Limit: 50})).Tasks, func(t m.Task) bool {
+	return slices.ContainsFunc(sure(w.store.Agenda(w.t.Context(), today.Query{Limit: 50})).Tasks, func(t command.Task) bool {
 		return strings.Contains(t.Detail, "Send an update") && strings.Contains(t.Detail, reason)
 	})
 }
@@ -74,15 +79,15 @@ func TestADetailAddedOrChangedAfterSendingPutsThePackOutOfDate(t *testing.T) {
 		"driver’s number added":   {driverPhone(""), driverPhone("07700 900124"), driver, true},
 		"driver’s number changed": {nil, driverPhone("07700 900124"), driver, true},
 		"driver’s number in the same second": {nil, func(w *world) {
-			sure(w.store.Do(w.t.Context(), m.GivePhone{Pairing: w.pickup, Phone: "07700 900124"}))
+			sure(w.store.Do(w.t.Context(), volunteers.GivePhone{Pairing: w.pickup, Phone: "07700 900124"}))
 		}, driver, true},
-		"a colleague meets them": {byTaxi, personal(func(p *m.Personal) { p.SetPickup(m.Personal{MetBy: "Nora Field", MetByPhone: "01632 960100"}) }), "the details of who will meet them have changed", true},
-		"taxi’s number added":    {byTaxi, personal(func(p *m.Personal) { p.TaxiPhone = "01632 960100" }), "the taxi details have changed", true},
-		"name corrected":         {nil, personal(func(p *m.Personal) { p.Family = "Cruze" }), "their name has been corrected", true},
-		"terminal changed":       {nil, personal(func(p *m.Personal) { p.Terminal = "2" }), "the flight number or terminal has changed", true},
+		"a colleague meets them": {byTaxi, personal(func(p *core.Personal) { p.SetPickup(core.Personal{MetBy: "Nora Field", MetByPhone: "01632 960100"}) }), "the details of who will meet them have changed", true},
+		"taxi’s number added":    {byTaxi, personal(func(p *core.Personal) { p.TaxiPhone = "01632 960100" }), "the taxi details have changed", true},
+		"name corrected":         {nil, personal(func(p *core.Personal) { p.Family = "Cruze" }), "their name has been corrected", true},
+		"terminal changed":       {nil, personal(func(p *core.Personal) { p.Terminal = "2" }), "the flight number or terminal has changed", true},
 		"lead’s number added":    {typedPhone(""), leadPhone("07700 900125"), lead, true},
 		"lead’s number changed":  {leadPhone("07700 900125"), leadPhone("07700 900126"), lead, true},
-		"lead’s contact details": {typedPhone(""), func(w *world) { w.do(m.SetContact{Phone: new("07700 900127")}) }, help, false},
+		"lead’s contact details": {typedPhone(""), func(w *world) { w.do(amend.SetContact{Phone: new("07700 900127")}) }, help, false},
 		"typed number added":     {typedPhone(""), typedPhone("07700 900128"), help, false},
 		"typed number changed":   {nil, typedPhone("07700 900128"), help, false},
 		"trust’s number added":   {typedPhone(""), words("phone", "Call 01632 960101."), help, false},
@@ -90,21 +95,21 @@ func TestADetailAddedOrChangedAfterSendingPutsThePackOutOfDate(t *testing.T) {
 		"out of hours changed":   {nil, words("out_of_hours", "01632 960102"), outOfHours, false},
 		"household added":        {household(0), household(1), "who lives in the home has changed", false},
 		"workplace added": {
-			func(w *world) { w.change(func(f *m.ArrivalFacts) { f.Site = "" }) },
-			func(w *world) { w.change(func(f *m.ArrivalFacts) { f.Site = "RA201" }) }, "the workplace has changed", true,
+			func(w *world) { w.change(func(f *core.ArrivalFacts) { f.Site = "" }) },
+			func(w *world) { w.change(func(f *core.ArrivalFacts) { f.Site = "RA201" }) }, "the workplace has changed", true,
 		},
 		"landing time added": {
-			func(w *world) { byTaxi(w); w.change(func(f *m.ArrivalFacts) { f.At = m.LandingOn(f.At.Date()) }) },
+			func(w *world) { byTaxi(w); w.change(func(f *core.ArrivalFacts) { f.At = core.LandingOn(f.At.Date()) }) },
 			func(w *world) {
-				personal(func(p *m.Personal) { p.TaxiPhone = "01632 960100" })(w)
-				w.change(func(f *m.ArrivalFacts) { f.At += 3600 })
-				w.do(m.TickStep{Arrival: w.anju, Step: "pickup_arranged", State: m.StepDone})
+				personal(func(p *core.Personal) { p.TaxiPhone = "01632 960100" })(w)
+				w.change(func(f *core.ArrivalFacts) { f.At += 3600 })
+				w.do(arrivals.TickStep{Arrival: w.anju, Step: "pickup_arranged", State: core.StepDone})
 			}, "the flight now lands at a different time", true,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.supply = m.SupplyHome
+			w.supply = core.SupplyHome
 			w.book(w.anju).giveAddress()
 			if c.before != nil {
 				c.before(w)
@@ -115,7 +120,7 @@ func TestADetailAddedOrChangedAfterSendingPutsThePackOutOfDate(t *testing.T) {
 			_, changed := w.pack().Sent()
 			expect.Contains(t, changed, c.reason)
 			expect.Equal(t, w.check().Summary(), "Pack out of date")
-			expect.Equal(t, w.check().Correct(w.overview(90)[0]).Ready[m.WantPack].Label, "Resend")
+			expect.Equal(t, w.check().Correct(w.overview(90)[0]).Ready[arrivals.WantPack].Label, "Resend")
 			expect.Equal(t, w.homeAsksToResend(c.reason), c.isTask)
 			w.sendPack()
 			expect.Equal(t, w.check().Sentence(), "Ready to travel.")
@@ -127,8 +132,8 @@ func TestADetailAddedOrChangedAfterSendingPutsThePackOutOfDate(t *testing.T) {
 func TestOtherChangesLeaveAPackUpToDate(t *testing.T) {
 	w := readyWorld(t)
 	saved := w.pack()
-	personal(func(p *m.Personal) { p.Note, p.Email = "Prefers a window seat", "anju@example.org" })(w)
-	w.change(func(f *m.ArrivalFacts) { f.Budget = 12000 })
+	personal(func(p *core.Personal) { p.Note, p.Email = "Prefers a window seat", "anju@example.org" })(w)
+	w.change(func(f *core.ArrivalFacts) { f.Budget = 12000 })
 	words("out_of_hours", "Call the site manager on +44 1632 960150.")(w)
 	driverPhone("07700 900123")(w)
 	typedPhone("+44 7700 900555")(w)
@@ -142,7 +147,7 @@ func TestOtherChangesLeaveAPackUpToDate(t *testing.T) {
 func TestCorrectingAnEmailWarnsOfASentPack(t *testing.T) {
 	w := newWorld(t)
 	save := func(email string) string {
-		edit := m.EditPersonal{Arrival: w.anju, Edit: func(p *m.Personal) { p.Email = email }}
+		edit := arrivals.EditPersonal{Arrival: w.anju, Edit: func(p *core.Personal) { p.Email = email }}
 		defer w.do(edit)
 		return strings.Join(caution.Load(t.Context(), w.store, edit).Sentences(caution.Read), " ")
 	}

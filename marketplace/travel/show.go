@@ -6,7 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -14,10 +15,10 @@ import (
 func (c Check) Correct(p today.Person) today.Person {
 	p.Ready = maps.Clone(p.Ready)
 	for _, m := range c.Missing {
-		if state := p.Ready[m.Want].State; state != marketplace.ProvisionDone && state != marketplace.ProvisionNotNeeded {
+		if state := p.Ready[m.Want].State; state != arrivals.ProvisionDone && state != arrivals.ProvisionNotNeeded {
 			continue
 		}
-		need := marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: m.Label}
+		need := arrivals.Provided{State: arrivals.ProvisionToCheck, Label: "Check", Note: m.Label}
 		switch m.Code {
 		case "driver_phone", "taxi_phone": // a cell has little room, and its column says what it is about
 			need.Note = "No number"
@@ -26,7 +27,7 @@ func (c Check) Correct(p today.Person) today.Person {
 		case hostNotTold.Code, driverNotTold.Code:
 			need.Note = "Not told"
 		case noSafetyDates.Code:
-			need.Note = marketplace.NoSafetyDates
+			need.Note = arrivals.NoSafetyDates
 		case noBed.Code:
 			need.Note = "Not confirmed"
 		case codeIncomplete:
@@ -40,16 +41,16 @@ func (c Check) Correct(p today.Person) today.Person {
 }
 
 // Need is [Check.Correct] for one need.
-func (c Check) Need(want marketplace.Want, need marketplace.Provided) marketplace.Provided {
-	if slices.Contains(c.Missing, newFlight) && need.State == marketplace.ProvisionDone { // the bed may be needed sooner too
-		return marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: "New flight"}
+func (c Check) Need(want arrivals.Want, need arrivals.Provided) arrivals.Provided {
+	if slices.Contains(c.Missing, newFlight) && need.State == arrivals.ProvisionDone { // the bed may be needed sooner too
+		return arrivals.Provided{State: arrivals.ProvisionToCheck, Label: "Check", Note: "New flight"}
 	}
 	c.Missing = slices.DeleteFunc(slices.Clone(c.Missing), func(m Missing) bool { return m.Want != want })
-	return c.Correct(today.Person{Ready: marketplace.Readiness{want: need}}).Ready[want]
+	return c.Correct(today.Person{Ready: arrivals.Readiness{want: need}}).Ready[want]
 }
 
 // AddTo adds the result of the check to each task that only announces a landing.
-func AddTo(ctx context.Context, from Source, tasks []marketplace.Task, now time.Time) error {
+func AddTo(ctx context.Context, from Source, tasks []command.Task, now time.Time) error {
 	for i := range tasks {
 		if t := &tasks[i]; today.IsLanding(t.Kind) {
 			c, err := Read(ctx, from, t.About, now)

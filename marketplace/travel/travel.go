@@ -11,7 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -20,7 +23,7 @@ type Source interface {
 	pack.Source
 	Setting(ctx context.Context, key string) (string, error)
 	// Untold returns the parts of a plan whose host or driver has not been told.
-	Untold(ctx context.Context, arrival marketplace.ID) ([]marketplace.Want, error)
+	Untold(ctx context.Context, arrival core.ID) ([]arrivals.Want, error)
 }
 
 // The two results, as people read them.
@@ -39,10 +42,10 @@ type Check struct {
 
 // Missing is one reason why someone is not ready.
 type Missing struct {
-	Want   marketplace.Want // bed, pickup or pack
-	Code   string           // for programs; it never changes
-	Label  string           // "No address"
-	Detail string           // what an incomplete pack lacks, or which later nights have no bed
+	Want   arrivals.Want // bed, pickup or pack
+	Code   string        // for programs; it never changes
+	Label  string        // "No address"
+	Detail string        // what an incomplete pack lacks, or which later nights have no bed
 }
 
 // IsReady reports whether the person is ready to travel.
@@ -86,7 +89,7 @@ func (c *Check) add(m Missing) {
 	}
 }
 
-func (c *Check) lacks(want marketplace.Want) bool {
+func (c *Check) lacks(want arrivals.Want) bool {
 	return slices.ContainsFunc(c.Missing, func(m Missing) bool { return m.Want == want })
 }
 
@@ -99,58 +102,58 @@ const (
 )
 
 var (
-	noBed    = Missing{Want: marketplace.WantBed, Code: "bed", Label: "No confirmed bed"}
-	noPickup = Missing{Want: marketplace.WantPickup, Code: "pickup", Label: "No pickup"}
+	noBed    = Missing{Want: arrivals.WantBed, Code: "bed", Label: "No confirmed bed"}
+	noPickup = Missing{Want: arrivals.WantPickup, Code: "pickup", Label: "No pickup"}
 
-	noSafetyDates = Missing{Want: marketplace.WantBed, Code: "safety_dates", Label: "No safety check dates"}
+	noSafetyDates = Missing{Want: arrivals.WantBed, Code: "safety_dates", Label: "No safety check dates"}
 )
 
 // ofPlans has the codes of a pack's gaps that are about the bed or the pickup.
 var ofPlans = map[string]Missing{
 	"bed":          noBed,
 	"pickup":       noPickup,
-	"address":      {Want: marketplace.WantBed, Code: "address", Label: "No address"},
-	"landing_time": {Want: marketplace.WantPickup, Code: "landing_time", Label: "No landing time"},
-	"driver_phone": {Want: marketplace.WantPickup, Code: "driver_phone", Label: "No driver’s number"},
-	"taxi_phone":   {Want: marketplace.WantPickup, Code: "taxi_phone", Label: "No taxi number"},
+	"address":      {Want: arrivals.WantBed, Code: "address", Label: "No address"},
+	"landing_time": {Want: arrivals.WantPickup, Code: "landing_time", Label: "No landing time"},
+	"driver_phone": {Want: arrivals.WantPickup, Code: "driver_phone", Label: "No driver’s number"},
+	"taxi_phone":   {Want: arrivals.WantPickup, Code: "taxi_phone", Label: "No taxi number"},
 }
 
 // Glance returns what a row of a list shows to be missing. It needs no query. If isFinal is false, the row shows nothing
 // wrong and only [Read] can tell.
-func Glance(a *marketplace.ArrivalRow, now time.Time) (c Check, isFinal bool) {
-	if a.Closed || marketplace.LandedBy(a.At) < marketplace.InstantOf(now) {
+func Glance(a *guests.ArrivalRow, now time.Time) (c Check, isFinal bool) {
+	if a.Closed || core.LandedBy(a.At) < core.InstantOf(now) {
 		return c, true
 	}
 	c.Applies = true
 	switch g := a.BedGap; {
-	case g.Kind == marketplace.GapBed && g.Cause != marketplace.CauseMoved:
+	case g.Kind == core.GapBed && g.Cause != command.CauseMoved:
 		c.add(noBed)
 	case g.Kind != 0:
-		c.add(Missing{Want: marketplace.WantBed, Code: codePlans, Label: g.Words()})
-	case !a.BedArranged && !a.BedState.In(marketplace.StateConfirmed, marketplace.StateArrived):
+		c.add(Missing{Want: arrivals.WantBed, Code: codePlans, Label: g.Words()})
+	case !a.BedArranged && !a.BedState.In(core.StateConfirmed, core.StateArrived):
 		c.add(noBed)
 	}
-	flies := a.Airport != "" && a.Route != marketplace.RouteDomestic
+	flies := a.Airport != "" && a.Route != core.RouteDomestic
 	switch g := a.PickupGap; {
-	case g.Kind == marketplace.GapPickup && g.Cause != marketplace.CauseMoved:
+	case g.Kind == core.GapPickup && g.Cause != command.CauseMoved:
 		c.add(noPickup)
 	case g.Kind != 0:
-		c.add(Missing{Want: marketplace.WantPickup, Code: codePlans, Label: g.Words()})
-	case flies && !a.PickupArranged && (!a.HasPickup || a.Pickup == marketplace.PairingAsked):
+		c.add(Missing{Want: arrivals.WantPickup, Code: codePlans, Label: g.Words()})
+	case flies && !a.PickupArranged && (!a.HasPickup || a.Pickup == core.PairingAsked):
 		c.add(noPickup)
 	}
 	return c, len(c.Missing) > 0
 }
 
 // Read checks one arrival. It reads their pack, which takes several queries, so only call it for people who are shown.
-func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (Check, error) {
+func Read(ctx context.Context, from Source, arrival core.ID, now time.Time) (Check, error) {
 	phone, err := from.Setting(ctx, pack.SettingPhone)
 	if err != nil {
 		return Check{}, err
 	}
 	p, err := pack.ReadGaps(ctx, from, arrival, phone, now)
 	if err != nil {
-		if code := marketplace.CodeOf(err); code == marketplace.NotAllowed || code == marketplace.NotFound {
+		if code := core.CodeOf(err); code == core.NotAllowed || code == core.NotFound {
 			return Check{}, nil
 		}
 		return Check{}, err
@@ -168,17 +171,17 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 		c.add(noSafetyDates)
 		c.Note = "Ask the host for the dates of their gas check, alarm tests and any electrical check"
 	}
-	order := []marketplace.Want{marketplace.WantBed, marketplace.WantPickup, marketplace.WantPack}
+	order := []arrivals.Want{arrivals.WantBed, arrivals.WantPickup, arrivals.WantPack}
 	slices.SortStableFunc(c.Missing, func(x, y Missing) int { return slices.Index(order, x.Want) - slices.Index(order, y.Want) })
 	return c, nil
 }
 
 var (
-	hostNotTold   = Missing{Want: marketplace.WantBed, Code: "host_not_told", Label: "Host not told"}
-	driverNotTold = Missing{Want: marketplace.WantPickup, Code: "driver_not_told", Label: "Driver not told"}
+	hostNotTold   = Missing{Want: arrivals.WantBed, Code: "host_not_told", Label: "Host not told"}
+	driverNotTold = Missing{Want: arrivals.WantPickup, Code: "driver_not_told", Label: "Driver not told"}
 )
 
-func (c *Check) addUntold(ctx context.Context, from Source, arrival marketplace.ID) error {
+func (c *Check) addUntold(ctx context.Context, from Source, arrival core.ID) error {
 	untold, err := from.Untold(ctx, arrival)
 	for _, m := range []Missing{hostNotTold, driverNotTold} {
 		if slices.Contains(untold, m.Want) {
@@ -200,19 +203,19 @@ func (c *Check) addPack(p pack.Member) {
 			lacking = append(lacking, label)
 		}
 	}
-	step := p.Journey.Step(marketplace.StepPack)
-	if step != nil && step.Status == marketplace.StatusNotNeeded {
+	step := p.Journey.Step(core.StepPack)
+	if step != nil && step.Status == arrivals.StatusNotNeeded {
 		return
 	}
 	switch sent, changed := p.Sent(); {
 	case step == nil: // the trust does not record it
 	case sent.IsZero():
-		c.add(Missing{Want: marketplace.WantPack, Code: codeNotSent, Label: "Pack not sent"})
+		c.add(Missing{Want: arrivals.WantPack, Code: codeNotSent, Label: "Pack not sent"})
 	case changed != "":
-		c.add(Missing{Want: marketplace.WantPack, Code: codeOutOfDate, Label: "Pack out of date"})
+		c.add(Missing{Want: arrivals.WantPack, Code: codeOutOfDate, Label: "Pack out of date"})
 	}
 	if len(p.Gaps) > 0 {
-		c.add(Missing{Want: marketplace.WantPack, Code: codeIncomplete, Label: "Pack incomplete", Detail: strings.Join(lacking, ", ")})
+		c.add(Missing{Want: arrivals.WantPack, Code: codeIncomplete, Label: "Pack incomplete", Detail: strings.Join(lacking, ", ")})
 	}
 }
 
@@ -220,7 +223,7 @@ func (c *Check) addPack(p pack.Member) {
 func (c *Check) dateLateGap(p pack.Member) {
 	missing, runs := slices.Index(c.Missing, noBed), p.Journey.Plan().Runs()
 	for i, run := range runs {
-		if run.HasBed() && (run.Bed == nil || run.Bed.State != marketplace.StateAccepted) {
+		if run.HasBed() && (run.Bed == nil || run.Bed.State != core.StateAccepted) {
 			continue
 		}
 		if i > 0 && missing >= 0 {

@@ -3,7 +3,7 @@
 // encrypted detail depends on their keys.
 package visibility
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // Topic is a kind of record that not every member may see in full. Published listings, the directory, members' names and
 // roles, the rent cap and a trust's own statements have none, because everyone sees them.
@@ -23,11 +23,11 @@ const (
 	LastSeen              // when computers last connected, which can show who a guest's new host is
 )
 
-const leads = marketplace.RoleLead | marketplace.RoleCoordinator
+const leads = core.RoleLead | core.RoleCoordinator
 
 // rules says who sees everyone's records of a topic, and what the others are told. They see only their own.
 var rules = [...]struct {
-	roles   marketplace.Roles
+	roles   core.Roles
 	refusal string
 }{
 	Listings: {leads, "This listing is not published. Only its owner, a recruitment lead or a coordinator can see it."},
@@ -37,29 +37,29 @@ var rules = [...]struct {
 	Matches:  {leads, "Only the volunteer, a recruitment lead or a coordinator can see a volunteer's matches and days away."},
 	Planning: {leads, "Only a recruitment lead or a coordinator can see this information."},
 	Figures:  {leads, "Only a recruitment lead or a coordinator can see figures that cover fewer than 8 people."},
-	Access:   {leads | marketplace.RoleRegistrar, "Only a Settle registrar (who manages access), a recruitment lead or a coordinator can see this."},
+	Access:   {leads | core.RoleRegistrar, "Only a Settle registrar (who manages access), a recruitment lead or a coordinator can see this."},
 	Areas:    {leads, "Only a recruitment lead or a coordinator can see nights by rental area. Group the figures in another way."},
-	LastSeen: {leads | marketplace.RoleRegistrar, "You can only see when your own computers and always-on computers last connected."},
+	LastSeen: {leads | core.RoleRegistrar, "You can only see when your own computers and always-on computers last connected."},
 }
 
 // Roles returns the roles that see everyone's records of the topic.
-func (t Topic) Roles() marketplace.Roles { return rules[t].roles }
+func (t Topic) Roles() core.Roles { return rules[t].roles }
 
 // OpenTo reports whether someone with these roles sees everyone's records of the topic, and not just their own.
-func (t Topic) OpenTo(roles marketplace.Roles) bool { return roles.Has(rules[t].roles) }
+func (t Topic) OpenTo(roles core.Roles) bool { return roles.Has(rules[t].roles) }
 
 // Refusal returns the error for someone who asks for a record of the topic that is not theirs.
 func (t Topic) Refusal() error {
-	return marketplace.Errorf(marketplace.NotAllowed, "%s", rules[t].refusal)
+	return core.Errorf(core.NotAllowed, "%s", rules[t].refusal)
 }
 
 // ShowsLastSeen reports whether someone with these roles may know when a computer last connected. An always-on computer
 // says nothing about a person.
-func ShowsLastSeen(roles marketplace.Roles, own, alwaysOn bool) bool {
+func ShowsLastSeen(roles core.Roles, own, alwaysOn bool) bool {
 	return own || alwaysOn || LastSeen.OpenTo(roles)
 }
 
 // ErrRemoved is the answer to every query and command on a computer that knows it is no longer a member.
-var ErrRemoved error = marketplace.Errorf(marketplace.NotAMember, "This computer has been removed from the system, so it "+
+var ErrRemoved error = core.Errorf(core.NotAMember, "This computer has been removed from the system, so it "+
 	"cannot show or change any records. Your work has not been deleted. To join again, ask your Settle registrar (who manages "+
 	"access) for a new invitation.")

@@ -4,24 +4,24 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/visibility"
 )
 
 func TestWhoSeesEveryonesRecords(t *testing.T) {
-	const leads = marketplace.RoleLead | marketplace.RoleCoordinator
-	for topic, want := range map[visibility.Topic]marketplace.Roles{
+	const leads = core.RoleLead | core.RoleCoordinator
+	for topic, want := range map[visibility.Topic]core.Roles{
 		visibility.Listings: leads, visibility.Stays: leads, visibility.Arrivals: leads, visibility.Matches: leads,
-		visibility.Planning: leads, visibility.Figures: leads, visibility.Access: leads | marketplace.RoleRegistrar, visibility.Drafts: 0,
-		visibility.Areas: leads, visibility.LastSeen: leads | marketplace.RoleRegistrar,
+		visibility.Planning: leads, visibility.Figures: leads, visibility.Access: leads | core.RoleRegistrar, visibility.Drafts: 0,
+		visibility.Areas: leads, visibility.LastSeen: leads | core.RoleRegistrar,
 	} {
-		for _, role := range []marketplace.Roles{
-			0, marketplace.RoleHost, marketplace.RoleVolunteer, marketplace.RoleLead, marketplace.RoleCoordinator,
-			marketplace.RoleRegistrar, marketplace.RoleGuardian,
+		for _, role := range []core.Roles{
+			0, core.RoleHost, core.RoleVolunteer, core.RoleLead, core.RoleCoordinator,
+			core.RoleRegistrar, core.RoleGuardian,
 		} {
 			expect.Equal(t, topic.OpenTo(role), want&role != 0, topic, role)
-			expect.Equal(t, topic.OpenTo(role|marketplace.RoleHost), want&role != 0, topic, role)
+			expect.Equal(t, topic.OpenTo(role|core.RoleHost), want&role != 0, topic, role)
 		}
-		expect.Equal(t, marketplace.CodeOf(topic.Refusal()), marketplace.NotAllowed, topic)
+		expect.Equal(t, core.CodeOf(topic.Refusal()), core.NotAllowed, topic)
 	}
 }

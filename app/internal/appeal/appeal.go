@@ -12,7 +12,9 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/safety"
@@ -22,9 +24,9 @@ import (
 
 // Source has the scheme's details.
 type Source interface {
-	PaymentFacts(ctx context.Context, org string) (marketplace.PaymentFacts, error)
-	Words(ctx context.Context, org string) (marketplace.Words, error)
-	WithView(ctx context.Context, f func(marketplace.View) error) error
+	PaymentFacts(ctx context.Context, org string) (bookings.PaymentFacts, error)
+	Words(ctx context.Context, org string) (command.Words, error)
+	WithView(ctx context.Context, f func(command.View) error) error
 }
 
 // Appeal is what one trust's appeal is made from.
@@ -33,21 +35,21 @@ type Appeal struct {
 	Area    string // whose cap is shown; at first, that of the trust's headquarters
 	Phone   string // optional. A lead's saved number is private, so it is never filled in
 
-	me     marketplace.Me
+	me     command.Me
 	trust  string // as imports recognise it
-	today  marketplace.Date
-	cap    marketplace.Cap
+	today  core.Date
+	cap    core.Cap
 	checks safety.Checks
-	terms  marketplace.PaymentTerms
+	terms  core.PaymentTerms
 
 	whenPaid string
 }
 
 // Read returns the appeal of the user's own trust.
-func Read(ctx context.Context, from Source, ref *assets.Reference, me marketplace.Me) (Appeal, error) {
+func Read(ctx context.Context, from Source, ref *assets.Reference, me command.Me) (Appeal, error) {
 	a := Appeal{me: me, trust: ref.OrganisationName(me.Org)}
-	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-		return a, marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can make an appeal to staff.")
+	if !me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
+		return a, core.Errorf(core.NotAllowed, "Only a lead or a coordinator can make an appeal to staff.")
 	}
 	if err := from.WithView(ctx, a.readRules); err != nil {
 		return a, err
@@ -69,11 +71,11 @@ func Read(ctx context.Context, from Source, ref *assets.Reference, me marketplac
 	return a, err
 }
 
-func (a *Appeal) readRules(v marketplace.View) error {
-	a.today = marketplace.DateOf(v.Now())
+func (a *Appeal) readRules(v command.View) error {
+	a.today = core.DateOf(v.Now())
 	inForce, ok := v.System().CapOn(a.today)
 	if !ok {
-		return marketplace.Errorf(marketplace.Refused, "The appeal needs a rent cap. Ask your coordinator to set one.")
+		return core.Errorf(core.Refused, "The appeal needs a rent cap. Ask your coordinator to set one.")
 	}
 	policy, err := safety.PolicyOf(v)
 	a.cap, a.checks = *inForce, policy.Host
@@ -85,7 +87,7 @@ func (a Appeal) Areas() []string { return slices.Sorted(maps.Keys(a.cap.Areas)) 
 
 // Advice says what the appeal has to leave out. It may be empty.
 func (a Appeal) Advice() string {
-	if a.terms.Payer != marketplace.PayerUnset {
+	if a.terms.Payer != core.PayerUnset {
 		return ""
 	}
 	return "The appeal does not say who pays the rent, because this is not set or is about to change. You can check it under Scheme details."
@@ -100,15 +102,15 @@ func (a Appeal) Writer(path string) (func(io.Writer) error, error) {
 	area, capped := region.AreaNamed(a.Areas(), a.Area)
 	switch {
 	case write == nil:
-		return nil, marketplace.Errorf(marketplace.Invalid, "End the file’s name with .pdf for a poster, .html for a web page or .eml for an email.")
+		return nil, core.Errorf(core.Invalid, "End the file’s name with .pdf for a poster, .html for a web page or .eml for an email.")
 	case a.Mailbox == "":
-		return nil, marketplace.Errorf(marketplace.Refused, "Enter your team’s mailbox first, so that staff can send you their offers.").On("mailbox")
+		return nil, core.Errorf(core.Refused, "Enter your team’s mailbox first, so that staff can send you their offers.").On("mailbox")
 	case a.Area == "":
-		return nil, marketplace.Errorf(marketplace.Invalid, "Choose the rental area where most of your staff live.").On("area")
+		return nil, core.Errorf(core.Invalid, "Choose the rental area where most of your staff live.").On("area")
 	case !capped:
 		return nil, region.UnknownArea(a.Areas(), a.Area)
 	case a.Phone != "" && !phoneNumber.MatchString(written.WithoutMistyped(a.Phone)):
-		return nil, marketplace.Errorf(marketplace.Invalid, "Enter a phone number, like 07700 900123.").On("phone")
+		return nil, core.Errorf(core.Invalid, "Enter a phone number, like 07700 900123.").On("phone")
 	}
 	a.Area = area
 	c, err := a.content()

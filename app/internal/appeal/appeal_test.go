@@ -9,16 +9,17 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/signup"
 )
 
 func example() Appeal {
 	return Appeal{
-		Mailbox: "welcome@example.org", Area: "guildford", trust: "St Anne’s & Wey Trust", me: m.Me{Name: "Ann <i>Lee 🙂"},
-		today: m.DateOf(time.Date(2027, 1, 4, 12, 0, 0, 0, time.UTC)),
-		cap:   m.Cap{Percent: 50, Services: m.Services{Bills: 20_00}, Areas: map[string]m.CapArea{"Guildford": {Average: 180_00}}},
+		Mailbox: "welcome@example.org", Area: "guildford", trust: "St Anne’s & Wey Trust", me: command.Me{Name: "Ann <i>Lee 🙂"},
+		today: core.DateOf(time.Date(2027, 1, 4, 12, 0, 0, 0, time.UTC)),
+		cap:   core.Cap{Percent: 50, Services: core.Services{Bills: 20_00}, Areas: map[string]core.CapArea{"Guildford": {Average: 180_00}}},
 	}
 }
 
@@ -37,7 +38,7 @@ func TestItOnlySaysWhatTheSchemeHasSet(t *testing.T) {
 	expect.Contains(t, bare, "£100.00")
 	expect.Lacks(t, bare, "<i>")
 	a.cap.Percent, a.checks, a.Phone = 90, safety.CheckHome, "07700 900100"
-	a.terms = m.PaymentTerms{Payer: m.PayerTrust, Nights: 28, When: m.WeeklyInAdvance}
+	a.terms = core.PaymentTerms{Payer: core.PayerTrust, Nights: 28, When: core.WeeklyInAdvance}
 	full := saved(t, a, "a.html")
 	for _, words := range []string{"£180.00", "tell HMRC", "home visit", "first 28 nights", "every week, in advance", "tel:07700900100"} {
 		expect.Contains(t, full, words)
@@ -64,7 +65,7 @@ func TestTheEmailHasABlankOfferAndAOnePagePoster(t *testing.T) {
 	a.checks, a.trust = safety.AllChecks, strings.Repeat("Long ", 24)
 	email := saved(t, a, "a.EML")
 	_, err := signup.Read(email)
-	expect.Contains(t, m.Sentence(err), "has not been filled in")
+	expect.Contains(t, core.Sentence(err), "has not been filled in")
 	files := signup.Attachments([]byte(email))
 	expect.Len(t, files, 1)
 	expect.Equal(t, strings.Count(string(files[0].Data), "/Type /Page\n"), 1)
@@ -79,7 +80,7 @@ func TestRefusals(t *testing.T) {
 		a := example()
 		change(&a)
 		_, err := a.Writer("a.pdf")
-		expect.Contains(t, m.Sentence(err), want)
+		expect.Contains(t, core.Sentence(err), want)
 	}
 }
 

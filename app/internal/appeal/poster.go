@@ -10,7 +10,7 @@ import (
 	"codeberg.org/go-fonts/liberation/liberationsansregular"
 	"codeberg.org/go-pdf/fpdf"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Measures of an A4 page, in millimetres.
@@ -45,7 +45,7 @@ func writePoster(c *content, w io.Writer) error {
 			return p.Output(w)
 		}
 	}
-	return marketplace.Errorf(marketplace.Refused, "The appeal does not fit on one page. Save it as a web page instead.")
+	return core.Errorf(core.Refused, "The appeal does not fit on one page. Save it as a web page instead.")
 }
 
 func newPoster(c *content, size float64) *poster {

@@ -9,9 +9,11 @@ import (
 	qrcode "github.com/skip2/go-qrcode"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -56,7 +58,7 @@ type content struct {
 const exampleWeeks = 8
 
 func (a Appeal) content() (*content, error) {
-	week, _ := a.cap.LimitWith(a.Area, marketplace.IncludesBills)
+	week, _ := a.cap.LimitWith(a.Area, core.IncludesBills)
 	example := fmt.Sprintf("%s for %d weeks", pounds(week*exampleWeeks/10_00*10_00), exampleWeeks)
 	c := &content{
 		From: cmp.Or(a.me.OrgName, a.trust), Title: "Do you have a spare room?",
@@ -68,7 +70,7 @@ func (a Appeal) content() (*content, error) {
 		Next: "What happens next", Steps: a.steps(), Needs: needs(), Tax: a.tax(week), Help: a.otherHelp(), Questions: a.questions(),
 		SmallPrint: []string{
 			strings.ReplaceAll(signup.Privacy, "\n\n", " "),
-			"Figures for " + a.today.Long() + ". This is not tax advice. " + marketplace.StaleNote(a.today, "rent_a_room_limit", "council_tax"),
+			"Figures for " + a.today.Long() + ". This is not tax advice. " + rooms.StaleNote(a.today, "rent_a_room_limit", "council_tax"),
 		},
 		made: a.today.Time(),
 	}
@@ -84,9 +86,9 @@ func (a Appeal) content() (*content, error) {
 	return c, nil
 }
 
-func pounds(p marketplace.Pence) string { return "£" + plural.Number(int(p/100)) }
+func pounds(p core.Pence) string { return "£" + plural.Number(int(p/100)) }
 
-func (a Appeal) basis(withBills marketplace.Pence) string {
+func (a Appeal) basis(withBills core.Pence) string {
 	text := "This is our rent cap for " + a.Area + ", with bills. "
 	if without, _ := a.cap.LimitWith(a.Area, 0); without < withBills {
 		text += "Without bills it is " + without.String() + ". "
@@ -106,17 +108,17 @@ func (a Appeal) steps() []step {
 	}
 }
 
-func whoPays(t marketplace.PaymentTerms, monthly string) string {
+func whoPays(t core.PaymentTerms, monthly string) string {
 	guest := strings.TrimSpace("pays you "+payment.Frequencies[t.When].Words) + "."
 	if t.ViaTrust {
 		guest = "pays us, and we pay you."
 	}
 	switch {
-	case t.Payer == marketplace.PayerUnset:
+	case t.Payer == core.PayerUnset:
 		return "Ask us who will pay the rent, and when, before you accept a guest."
-	case t.Payer == marketplace.PayerGuest && t.ViaTrust:
+	case t.Payer == core.PayerGuest && t.ViaTrust:
 		return "Your guest usually " + guest + " " + monthly
-	case t.Payer == marketplace.PayerGuest:
+	case t.Payer == core.PayerGuest:
 		return "Your guest usually " + guest
 	case t.Nights == 0:
 		return "We usually pay for the whole stay. " + monthly
@@ -132,16 +134,16 @@ func needs() section {
 	return s
 }
 
-func (a Appeal) tax(week marketplace.Pence) section {
-	limit, shared := marketplace.RentARoomLimit(false, a.today), marketplace.RentARoomLimit(true, a.today)
+func (a Appeal) tax(week core.Pence) section {
+	limit, shared := nights.RentARoomLimit(false, a.today), nights.RentARoomLimit(true, a.today)
 	bills := "This includes money for bills."
-	switch year := marketplace.Rent(week, 365); {
+	switch year := core.Rent(week, 365); {
 	case year > limit:
 		bills += " A full year at " + week.Week() + " is over the limit, so you would need to tell HMRC."
 	case year > shared:
 		bills += " A full year at " + week.Week() + " is only over the lower limit."
 	}
-	councilTax, _, _ := strings.Cut(marketplace.RuleText(a.today, "council_tax"), ".")
+	councilTax, _, _ := strings.Cut(rooms.RuleText(a.today, "council_tax"), ".")
 	return section{"Will you pay tax?", []paragraph{
 		{
 			plain("The first "), bold(pounds(limit) + " in a tax year is tax-free"),
@@ -153,18 +155,18 @@ func (a Appeal) tax(week marketplace.Pence) section {
 }
 
 func (a Appeal) otherHelp() paragraph {
-	offer := func(text string, kind marketplace.OfferKind) span {
+	offer := func(text string, kind core.OfferKind) span {
 		return span{Text: text, Link: signup.BlankHelp(a.Mailbox, a.trust, kind).Link().String()}
 	}
 	return paragraph{
-		bold("No spare room?"), plain(" You could "), offer("meet someone at the airport", marketplace.OfferPickup),
-		plain(" or "), offer("be a buddy", marketplace.OfferBuddy), plain("."),
+		bold("No spare room?"), plain(" You could "), offer("meet someone at the airport", core.OfferPickup),
+		plain(" or "), offer("be a buddy", core.OfferBuddy), plain("."),
 	}
 }
 
 // helpWithoutLinks is for readers of paper or plain text, who only have the offer of a room.
 func helpWithoutLinks() string {
-	return fmt.Sprintf("In the offer email, change “%s” to “%s” or “%s”.", signup.SpareRoom, marketplace.OfferPickup.Label(), marketplace.OfferBuddy.Label())
+	return fmt.Sprintf("In the offer email, change “%s” to “%s” or “%s”.", signup.SpareRoom, core.OfferPickup.Label(), core.OfferBuddy.Label())
 }
 
 func (a Appeal) questions() paragraph {

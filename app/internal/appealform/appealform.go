@@ -14,7 +14,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Label is for the buttons that open the dialog.
@@ -77,22 +78,22 @@ func (f *form) submit(extension string) bool {
 	for _, field := range f.fields {
 		field.SetError("")
 	}
-	mailbox, err := marketplace.CheckEmail(f.mailbox.Text())
+	mailbox, err := command.CheckEmail(f.mailbox.Text())
 	if err != nil {
-		f.fields["mailbox"].SetError(marketplace.Sentence(err))
+		f.fields["mailbox"].SetError(core.Sentence(err))
 		return false
 	}
 	a, name := f.stored, "appeal-to-staff"+extension
 	a.Mailbox, a.Area, a.Phone = mailbox, f.area, strings.TrimSpace(f.phone.Text())
 	write, err := a.Writer(name)
-	refusal, ok := errors.AsType[*marketplace.Error](err)
+	refusal, ok := errors.AsType[*core.Error](err)
 	switch {
 	case ok && f.fields[refusal.Field] != nil:
 		f.fields[refusal.Field].SetError(refusal.Message)
 	case err != nil:
 		f.desk.Fail(err)
 	case f.stored.Mailbox == "":
-		f.desk.Act(marketplace.SetWords{Org: f.desk.Me().Org, Topic: "mailbox", Text: mailbox}, "", func(marketplace.Receipt) { f.save(name, write) })
+		f.desk.Act(command.SetWords{Org: f.desk.Me().Org, Topic: "mailbox", Text: mailbox}, "", func(command.Receipt) { f.save(name, write) })
 	default:
 		f.save(name, write)
 	}

@@ -8,7 +8,10 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -16,8 +19,8 @@ import (
 type guest struct {
 	*smallscheme.Scheme
 	lead, reader  *storetest.Computer
-	id, host, bed m.ID
-	landing       m.Date
+	id, host, bed core.ID
+	landing       core.Date
 }
 
 func newGuest(t *testing.T) *guest {
@@ -31,22 +34,22 @@ func guestOf(s *smallscheme.Scheme, lead *storetest.Computer) *guest {
 	g := &guest{Scheme: s.As(lead), lead: lead, reader: s.Founder, host: s.Member("Hana Host"), landing: s.Today() + 30}
 	g.id = g.Guest("Ada", 30)
 	g.bed = g.Book(g.Room(g.host), g.id, 30)
-	g.Match(g.Offer(g.Member("Dev Driver"), m.OfferPickup), g.id)
+	g.Match(g.Offer(g.Member("Dev Driver"), core.OfferPickup), g.id)
 	return g
 }
 
 // on moves the clock to the evening of a day, counted from the landing.
-func (g *guest) on(day m.Date) *guest {
+func (g *guest) on(day core.Date) *guest {
 	g.Now = (g.landing + day).Time().Add(18 * time.Hour)
 	return g
 }
 
-func (g *guest) arrives() { g.Do(g.lead, m.MarkArrived{Booking: g.bed, On: g.landing}) }
+func (g *guest) arrives() { g.Do(g.lead, bookings.MarkArrived{Booking: g.bed, On: g.landing}) }
 
 // due is what the reader can record.
-func (g *guest) due(kind Kind, only ...m.ID) []Event {
+func (g *guest) due(kind Kind, only ...core.ID) []Event {
 	g.T.Helper()
-	all, err := Due(g.T.Context(), g.reader.Store, kind, only, m.InstantOf(g.Now))
+	all, err := Due(g.T.Context(), g.reader.Store, kind, only, core.InstantOf(g.Now))
 	expect.NoError(g.T, err)
 	return all
 }
@@ -57,15 +60,15 @@ func TestWhatIsDue(t *testing.T) {
 	g := newGuest(t)
 	expect.Equal(t, Count(g.on(-1).due(Arrival)), "nothing")
 	expect.Equal(t, Count(g.on(1).due(Arrival, g.bed)), "1 arrival and 1 pickup")
-	expect.Equal(t, Count(g.due(Arrival, m.ID{9})), "nothing")
+	expect.Equal(t, Count(g.due(Arrival, core.ID{9})), "nothing")
 	g.arrives()
 	expect.Equal(t, Count(g.on(27).due(Departure)), "nothing")
 	record, undo := Commands(g.on(30).due(Departure))
-	expect.Equal(t, record.Commands, []m.Command{m.MarkLeft{Booking: g.bed, On: g.landing + 28, AsPlanned: true}})
+	expect.Equal(t, record.Commands, []command.Command{bookings.MarkLeft{Booking: g.bed, On: g.landing + 28, AsPlanned: true}})
 	g.Do(g.lead, record)
 	expect.Equal(t, g.Booking(g.bed).LeftOn, g.landing+28)
 	g.Do(g.lead, undo)
-	expect.Equal(t, g.Booking(g.bed).State, m.StateArrived)
+	expect.Equal(t, g.Booking(g.bed).State, core.StateArrived)
 }
 
 func TestWhatIsLeftUnticked(t *testing.T) {
@@ -75,11 +78,11 @@ func TestWhatIsLeftUnticked(t *testing.T) {
 	}{
 		"as planned":         {func(*guest) {}, "nothing"},
 		"unticked last time": {func(g *guest) { g.on(1).arrives() }, "1 pickup"},
-		"a no-show":          {func(g *guest) { g.on(1).Do(g.lead, m.MarkNoShow{Booking: g.bed}) }, "1 pickup"},
-		"a taxi":             {func(g *guest) { g.Do(g.lead, m.Arrange{Arrival: g.id, Gap: m.GapPickup}) }, "1 pickup"},
+		"a no-show":          {func(g *guest) { g.on(1).Do(g.lead, bookings.MarkNoShow{Booking: g.bed}) }, "1 pickup"},
+		"a taxi":             {func(g *guest) { g.Do(g.lead, arrivals.Arrange{Arrival: g.id, Gap: core.GapPickup}) }, "1 pickup"},
 		"a stopped host":     {func(g *guest) { g.Do(g.lead, safety.StopPlacements{Subject: g.host}) }, "1 arrival"},
-		"a later landing":    {func(g *guest) { g.ChangeGuest(g.id, func(f *m.ArrivalFacts) { f.At += 3 * 24 * 3600 }) }, "1 arrival and 1 pickup"},
-		"a proposed change":  {func(g *guest) { g.on(1).Do(g.lead, m.ProposeChange{Booking: g.bed, Week: 100_00}) }, "1 arrival"},
+		"a later landing":    {func(g *guest) { g.ChangeGuest(g.id, func(f *core.ArrivalFacts) { f.At += 3 * 24 * 3600 }) }, "1 arrival and 1 pickup"},
+		"a proposed change":  {func(g *guest) { g.on(1).Do(g.lead, bookings.ProposeChange{Booking: g.bed, Week: 100_00}) }, "1 arrival"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := newGuest(t)
@@ -91,8 +94,8 @@ func TestWhatIsLeftUnticked(t *testing.T) {
 
 func TestAnotherTrustsGuestIsOnlyTickedForThoseWhoWereAsked(t *testing.T) {
 	s := smallscheme.New(t)
-	coordinator := s.Join("Cora Lane", "RTP", m.RoleCoordinator)
-	g := guestOf(s, s.Join("Megan Price", "RXX", m.RoleLead)).on(1)
+	coordinator := s.Join("Cora Lane", "RTP", core.RoleCoordinator)
+	g := guestOf(s, s.Join("Megan Price", "RXX", core.RoleLead)).on(1)
 	expect.Equal(t, g.unticked(), "1 pickup", "the founder answers for her host")
 	g.reader = coordinator
 	expect.Equal(t, g.unticked(), "1 arrival and 1 pickup")
@@ -101,9 +104,9 @@ func TestAnotherTrustsGuestIsOnlyTickedForThoseWhoWereAsked(t *testing.T) {
 func TestALandingAfterMidnightHasOneDate(t *testing.T) {
 	s := smallscheme.New(t)
 	g := &guest{Scheme: s, reader: s.Founder, id: s.Guest("Ada", 2), landing: s.Today() + 1}
-	g.ChangeGuest(g.id, func(f *m.ArrivalFacts) { f.At = m.InstantOf(time.Date(2027, 1, 7, 0, 45, 0, 0, time.UTC)) })
+	g.ChangeGuest(g.id, func(f *core.ArrivalFacts) { f.At = core.InstantOf(time.Date(2027, 1, 7, 0, 45, 0, 0, time.UTC)) })
 	g.Book(g.Room(g.Member("Hana Host")), g.id, 1)
-	g.Match(g.Offer(g.Member("Dev Driver"), m.OfferPickup), g.id)
+	g.Match(g.Offer(g.Member("Dev Driver"), core.OfferPickup), g.id)
 	due := g.on(2).due(Arrival)
 	expect.Equal(t, due[0].Words, "Ada Example arrived at “Hana Host’s spare room in Guildford” on 7 January 2027")
 	expect.Equal(t, due[1].Words, "Ada Example was met by Dev Driver on 7 January 2027")
@@ -116,11 +119,11 @@ func TestAMissingCheckIsOfferedAndNamedAtTheDeparture(t *testing.T) {
 	expect.Equal(t, g.on(-28).due(Check)[0].On, g.landing-28)
 	g.on(0).arrives()
 	record, _ := Commands(g.on(30).due(Check))
-	expect.Equal(t, record.Commands, []m.Command{m.RecordRightToRent{Booking: g.bed, On: g.landing, ByHost: true}})
+	expect.Equal(t, record.Commands, []command.Command{bookings.RecordRightToRent{Booking: g.bed, On: g.landing, ByHost: true}})
 	expect.Contains(t, g.due(Departure)[0].Doubt, "A right to rent check is missing.")
-	g.Do(g.lead, m.CountAdults{Booking: g.bed, Adults: 2})
+	g.Do(g.lead, bookings.CountAdults{Booking: g.bed, Adults: 2})
 	expect.Len(t, g.due(Check), 0)
-	g.Do(g.lead, m.CountAdults{Booking: g.bed, Adults: 1})
+	g.Do(g.lead, bookings.CountAdults{Booking: g.bed, Adults: 1})
 	g.Do(g.lead, record)
 	expect.Len(t, g.due(Check), 0)
 	expect.Lacks(t, g.due(Departure)[0].Doubt, "right to rent")

@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -32,13 +34,13 @@ func (a Absent) EmptyNights() string {
 }
 
 // AsBooked returns the choice to pay for the empty nights.
-func (a Absent) AsBooked() marketplace.PaidAsBooked {
-	return marketplace.PaidAsBooked{Booking: a.Booking, Nights: a.Empty}
+func (a Absent) AsBooked() core.PaidAsBooked {
+	return core.PaidAsBooked{Booking: a.Booking, Nights: a.Empty}
 }
 
 // Caution is for an empty room whose host may not know. Nobody can record telling them before the departure is recorded.
 func (a Absent) Caution() string {
-	_, isLate := a.Way.Do.(marketplace.CorrectBooking)
+	_, isLate := a.Way.Do.(bookings.CorrectBooking)
 	if !a.IsEmpty() || !a.InHome || isLate {
 		return ""
 	}
@@ -49,11 +51,11 @@ func (a Absent) Caution() string {
 }
 
 // Ways returns how to put the record right, or to end the doubt. None lowers the rent until the user has given a date.
-func (a Absent) Ways() []marketplace.Way {
+func (a Absent) Ways() []command.Way {
 	if a.Word.Doubt == "" || a.IsEmpty() {
-		return []marketplace.Way{a.Way}
+		return []command.Way{a.Way}
 	}
-	return []marketplace.Way{a.Way, a.Word.Done}
+	return []command.Way{a.Way, a.Word.Done}
 }
 
 // CheckOngoing returns the stays whose guests may not have been there, with the empty rooms first.
@@ -66,7 +68,7 @@ func CheckOngoing(ctx context.Context, src Source, m *payment.Month) ([]Absent, 
 		return nil, err
 	}
 	stays := m.Ongoing()
-	var bookings []marketplace.ID
+	var bookings []core.ID
 	for _, s := range stays {
 		bookings = append(bookings, s.Booking)
 	}
@@ -108,9 +110,9 @@ func checkStay(ctx context.Context, src Source, stay rentpaid.Ongoing, known *pr
 		return a, err
 	}
 	a.Guest, a.Host = cmp.Or(a.Guest, plural.And(b.GuestNames()), b.Guest), cmp.Or(a.Host, b.HostName, b.RoomTitle)
-	view := marketplace.Way{Label: "View booking", Do: rentpaid.ViewBooking{Booking: stay.Booking}, Open: true}
+	view := command.Way{Label: "View booking", Do: rentpaid.ViewBooking{Booking: stay.Booking}, Open: true}
 	if a.Doubt != "" {
-		if _, isDeparture := a.Way.Do.(marketplace.MarkLeft); isDeparture && b.Clearance.Stopped { // they must not hear too soon
+		if _, isDeparture := a.Way.Do.(bookings.MarkLeft); isDeparture && b.Clearance.Stopped { // they must not hear too soon
 			a.Way = view
 		}
 		return a, nil

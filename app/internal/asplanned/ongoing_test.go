@@ -8,34 +8,34 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestUpgradingRevivesNoEmailAboutASettledStay(t *testing.T) {
 	s := smallscheme.New(t)
 	host, today := s.Member("Hana Host"), s.Today()+90
-	leaving := map[m.Date]m.ID{}
+	leaving := map[core.Date]core.ID{}
 	for _, days := range []int{22, 42, 67} { // the stays end 40 days ago, 20 days ago and in 5 days
-		booking := s.Book(s.Room(host), s.Guest("Ada", days), m.Date(days))
+		booking := s.Book(s.Room(host), s.Guest("Ada", days), core.Date(days))
 		leaving[s.Booking(booking).Dates.To] = booking
 	}
-	upgraded := m.LandingOn(today - 10)
+	upgraded := core.LandingOn(today - 10)
 	for name, c := range map[string]struct {
-		at     m.Instant
-		leaves m.Date
-		owed   m.Pence
-		reader m.ID
+		at     core.Instant
+		leaves core.Date
+		owed   core.Pence
+		reader core.ID
 		doubts int
 	}{
-		"old, ended and paid":   {upgraded - 1, today - 40, 0, m.ID{}, 0},
-		"old, and on this list": {upgraded - 1, today - 20, 70_00, m.ID{}, 1},
-		"old, and under way":    {upgraded - 1, today + 5, 0, m.ID{}, 1},
-		"new, ended and paid":   {upgraded + 1, today - 40, 0, m.ID{}, 1},
+		"old, ended and paid":   {upgraded - 1, today - 40, 0, core.ID{}, 0},
+		"old, and on this list": {upgraded - 1, today - 20, 70_00, core.ID{}, 1},
+		"old, and under way":    {upgraded - 1, today + 5, 0, core.ID{}, 1},
+		"new, ended and paid":   {upgraded + 1, today - 40, 0, core.ID{}, 1},
 		"read by its host":      {upgraded + 1, today + 5, 70_00, host, 0},
 	} {
 		booking := leaving[c.leaves]
 		email := diary.Note{At: c.at, Email: diary.Email{Digest: "1", Booking: booking}}
-		news := &probable.News{Reader: c.reader, Now: m.LandingOn(today), Upgraded: upgraded, Reminders: []diary.Note{email}}
+		news := &probable.News{Reader: c.reader, Now: core.LandingOn(today), Upgraded: upgraded, Reminders: []diary.Note{email}}
 		stay := rentpaid.Ongoing{Lodging: rentpaid.Lodging{Booking: booking}, Owed: c.owed}
 		found, err := checkStay(t.Context(), s.Founder.Store, stay, &probable.Stay{News: news, Booking: booking, Host: host})
 		expect.NoError(t, err)

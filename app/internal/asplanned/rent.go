@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -18,7 +18,7 @@ type Rent struct {
 
 // UndecidedWarning reminds someone who is exporting rent of the stays that only Home asks about, such as cancelled ones.
 func UndecidedWarning(ctx context.Context, src Source) (string, error) {
-	const kind marketplace.TaskKind = "stay_records_differ"
+	const kind core.TaskKind = "stay_records_differ"
 	if mayHave, err := src.MayHaveUndecidedStays(ctx); err != nil || !mayHave { // Home is slow to work out
 		return "", err
 	}
@@ -31,7 +31,7 @@ func UndecidedWarning(ctx context.Context, src Source) (string, error) {
 
 // CheckRent finds the doubts about the stays that a month's list leaves out.
 func CheckRent(ctx context.Context, src Source, additions []rentpaid.Addition) ([]Rent, error) {
-	var bookings []marketplace.ID
+	var bookings []core.ID
 	for _, a := range additions {
 		bookings = append(bookings, a.Booking)
 	}
@@ -61,7 +61,7 @@ func CheckRent(ctx context.Context, src Source, additions []rentpaid.Addition) (
 }
 
 // knownStays returns a stay for each booking, which is blank if the user cannot see it.
-func knownStays(ctx context.Context, src Source, bookings []marketplace.ID) (all []*probable.Stay, _ error) {
+func knownStays(ctx context.Context, src Source, bookings []core.ID) (all []*probable.Stay, _ error) {
 	if len(bookings) == 0 {
 		return nil, nil
 	}

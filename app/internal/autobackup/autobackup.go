@@ -15,8 +15,8 @@ import (
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -31,7 +31,7 @@ const (
 const damageFound = "Some records on this computer are damaged, so Settle is keeping your earlier backups. " +
 	"Restore the latest backup that does not have “damaged” in its name, or join again with a new invitation."
 
-var errBusy = marketplace.Errorf(marketplace.Unavailable, "Settle is making a backup. Try again in a minute.")
+var errBusy = core.Errorf(core.Unavailable, "Settle is making a backup. Try again in a minute.")
 
 // Plan returns this computer's plan, without touching the chosen folder.
 func Plan(ctx context.Context, s *sqlite.Store) (backupplan.Plan, error) {
@@ -49,7 +49,7 @@ func Use(ctx context.Context, s *sqlite.Store, folder string, now time.Time) err
 		folder = filepath.Join(folder, backupplan.Subfolder)
 	}
 	if location.IsShared(ctx, s, folder) {
-		return marketplace.Errorf(marketplace.Refused, "You cannot keep backups in your scheme’s shared folder, "+
+		return core.Errorf(core.Refused, "You cannot keep backups in your scheme’s shared folder, "+
 			"because other members could delete them. Choose a folder that only you can open.")
 	}
 	return update(ctx, s, func(p *backupplan.Plan) error {
@@ -127,7 +127,7 @@ func MakeIfDue(ctx context.Context, s *sqlite.Store, on backupplan.Occasion, now
 		case err != nil && ctx.Err() != nil:
 			p.Problem = "Settle closed before it could finish a backup in " + p.Folder + ". Choose a folder on a faster drive."
 		case err != nil:
-			p.Problem = marketplace.Sentence(err)
+			p.Problem = core.Sentence(err)
 		}
 		p.Checked, p.Entries, problem = now, held.Entries(), p.Problem
 		return nil
@@ -214,7 +214,7 @@ func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder str
 }
 
 func addFile(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder string, now time.Time) (err error) {
-	last := marketplace.Ref{Device: s.Device()}
+	last := core.Ref{Device: s.Device()}
 	if last.Seq, err = s.Length(ctx); err != nil {
 		return err
 	}

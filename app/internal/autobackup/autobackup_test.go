@@ -18,9 +18,10 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -36,20 +37,20 @@ func newLaptop(t *testing.T) *laptop { return newLaptopWith(t, nil) }
 
 func newLaptopWith(t *testing.T, store sqlite.Vault) *laptop {
 	w := &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}
-	f, o := markettest.Founding(m.DateOf(w.Now)), w.Options()
+	f, o := markettest.Founding(core.DateOf(w.Now)), w.Options()
 	o.Vault = store
-	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | m.RoleLead, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | core.RoleLead, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
 	return &laptop{w, w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, o)), t.TempDir()}
 }
 
-func (l *laptop) colleague(roles m.Roles) *laptop {
-	return &laptop{l.World, l.World.Invite(l.Computer, m.InvitePerson{Name: "Ben Holt", Org: l.Org, Roles: roles}), l.T.TempDir()}
+func (l *laptop) colleague(roles core.Roles) *laptop {
+	return &laptop{l.World, l.World.Invite(l.Computer, members.InvitePerson{Name: "Ben Holt", Org: l.Org, Roles: roles}), l.T.TempDir()}
 }
 
 func (l *laptop) use() { expect.NoError(l.T, Use(l.T.Context(), l.Store, l.drive, l.Now)) }
 
 func (l *laptop) work() {
-	_, err := l.Store.Invite(l.T.Context(), m.InvitePerson{Name: "Host " + l.Now.Format("Jan 2 15 04 05"), Org: l.Org, Roles: m.RoleHost})
+	_, err := l.Store.Invite(l.T.Context(), members.InvitePerson{Name: "Host " + l.Now.Format("Jan 2 15 04 05"), Org: l.Org, Roles: core.RoleHost})
 	expect.NoError(l.T, err)
 }
 
@@ -181,7 +182,7 @@ func TestARefusedFolderLeavesTheChoiceAlone(t *testing.T) {
 		l.Dir(): "data folder", filepath.Join(l.Dir(), "keys"): "data folder", shared: "shared folder",
 		filepath.Join(l.drive, "typo"): "is missing", l.files()[0]: "cannot save a backup",
 	} {
-		expect.Contains(t, m.Sentence(Use(t.Context(), l.Store, folder, l.Now)), want)
+		expect.Contains(t, core.Sentence(Use(t.Context(), l.Store, folder, l.Now)), want)
 		expect.Equal(t, l.plan().Folder, filepath.Join(l.drive, backupplan.Subfolder))
 	}
 	expect.Equal(t, backupplan.Read(l.Dir(), [32]byte{1}).Folder, "", "another system in the same data folder")
@@ -193,7 +194,7 @@ func TestAFailedCopyLeavesNothing(t *testing.T) {
 	before := l.files()
 	for cause, want := range map[error]string{syscall.ENOSPC: "full", syscall.EROFS: "read-only", fs.ErrPermission: "permission"} {
 		err := copyFile(l.Store, before[0], before[0]+"2", func() error { return cause })
-		expect.Contains(t, m.Sentence(explain("E:", err)), want)
+		expect.Contains(t, core.Sentence(explain("E:", err)), want)
 		expect.Equal(t, l.files(), before)
 	}
 }
@@ -204,17 +205,17 @@ func TestACopyThatDoesNotReadBackIsNotKept(t *testing.T) {
 	before, cut := l.files(), filepath.Join(t.TempDir(), "cut")
 	whole, err := os.ReadFile(before[0])
 	expect.NoError(t, errors.Join(err, os.WriteFile(cut, whole[:len(whole)-1], 0o600)))
-	expect.Contains(t, m.Sentence(copyFile(l.Store, cut, before[0]+"2", func() error { return nil })), "could not read the backup")
+	expect.Contains(t, core.Sentence(copyFile(l.Store, cut, before[0]+"2", func() error { return nil })), "could not read the backup")
 	expect.Equal(t, l.files(), before)
 }
 
 func TestABlockedFolderIsNotCalledMissing(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), backupplan.Subfolder)
 	blocked := &fs.PathError{Op: "mkdir", Path: folder, Err: fs.ErrNotExist}
-	expect.Contains(t, m.Sentence(explain(folder, blocked)), "security software")
+	expect.Contains(t, core.Sentence(explain(folder, blocked)), "security software")
 	expect.NoError(t, os.Mkdir(folder, 0o700))
 	blocked.Path = filepath.Join(folder, "backup.db")
-	expect.Contains(t, m.Sentence(explain(folder, blocked)), "security software")
+	expect.Contains(t, core.Sentence(explain(folder, blocked)), "security software")
 }
 
 func TestAHangingFolderIsAbandoned(t *testing.T) {
@@ -223,7 +224,7 @@ func TestAHangingFolderIsAbandoned(t *testing.T) {
 			<-t.Context().Done()
 			return nil
 		}
-		expect.Contains(t, m.Sentence(watch(t.Context(), "H:", hang)), "not responding")
+		expect.Contains(t, core.Sentence(watch(t.Context(), "H:", hang)), "not responding")
 		closing, cancel := context.WithCancel(t.Context())
 		cancel()
 		expect.Equal(t, errors.Is(watch(closing, "E:", hang), context.Canceled), true)
@@ -295,7 +296,7 @@ func (l *laptop) backUpUnencrypted() (files []string) {
 
 func TestTheLastUnencryptedBackupStaysUntilTheRecoveryFileIsKept(t *testing.T) {
 	founder := newLaptop(t)
-	both := []*laptop{founder, founder.colleague(m.RoleLead)}
+	both := []*laptop{founder, founder.colleague(core.RoleLead)}
 	for _, l := range both {
 		old := l.backUpUnencrypted()
 		for range backupplan.Keep + 2 {
@@ -343,7 +344,7 @@ func TestDamagedRecordsNeverReplaceASoundBackup(t *testing.T) {
 	sound := l.files()
 	l.keepRecovery(false)
 	l.whileClosed(func(path string, data []byte) error {
-		name := []byte(markettest.Founding(m.DateOf(l.Now)).System)
+		name := []byte(markettest.Founding(core.DateOf(l.Now)).System)
 		return os.WriteFile(path, bytes.ReplaceAll(data, name, bytes.ToUpper(name)), 0o600)
 	})
 	for range backupplan.Keep + 1 {

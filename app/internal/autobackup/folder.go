@@ -17,7 +17,7 @@ import (
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/internal/synced"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -63,14 +63,14 @@ func watch(ctx context.Context, folder string, work func(alive func() error) err
 }
 
 func explain(folder string, err error) error {
-	if _, worded := errors.AsType[*marketplace.Error](err); worded || err == nil {
+	if _, worded := errors.AsType[*core.Error](err); worded || err == nil {
 		return err
 	}
 	advice := "The folder is not responding. Check your connection, or choose another folder."
 	if !errors.Is(err, os.ErrDeadlineExceeded) { // looking at such a folder would hang too
 		advice = cannotsave.In(folder, err)
 	}
-	e := marketplace.Errorf(marketplace.Unavailable, "Settle cannot save a backup in %s. %s", folder, advice)
+	e := core.Errorf(core.Unavailable, "Settle cannot save a backup in %s. %s", folder, advice)
 	e.Err = err
 	return e
 }
@@ -78,7 +78,7 @@ func explain(folder string, err error) error {
 // prepare creates the subfolder, unless it is no place for backups.
 func prepare(folder, data string) error {
 	if location.Within(folder, data) {
-		return marketplace.Errorf(marketplace.Refused, "Backups in Settle’s data folder would be lost with your data. "+
+		return core.Errorf(core.Refused, "Backups in Settle’s data folder would be lost with your data. "+
 			"Choose a folder on a network drive or USB stick.")
 	}
 	if err := os.Mkdir(folder, 0o700); !errors.Is(err, fs.ErrExist) {

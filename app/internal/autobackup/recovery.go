@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/synced"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -35,7 +35,7 @@ func MoveRecovery(ctx context.Context, s *sqlite.Store, folder string) (string, 
 		to := filepath.Join(folder, sqlite.RecoveryName)
 		return to, s.ReleaseRecovery(ctx, func(text []byte) error { return saveRecovery(ctx, to, text) })
 	}
-	return "", marketplace.Errorf(marketplace.Refused, "%s Choose somewhere else, such as a separate USB stick.", risk)
+	return "", core.Errorf(core.Refused, "%s Choose somewhere else, such as a separate USB stick.", risk)
 }
 
 func hasBackups(folder string) bool {
@@ -50,7 +50,7 @@ func saveRecovery(ctx context.Context, to string, text []byte) error {
 		return err == nil && bytes.Equal(there, text)
 	}
 	if _, err := os.Lstat(to); err == nil && !isSaved() { // an interrupted move can be repeated
-		return marketplace.Errorf(marketplace.Refused, "A file called %s already exists in %s. "+
+		return core.Errorf(core.Refused, "A file called %s already exists in %s. "+
 			"It may belong to another system. Choose another folder.", filepath.Base(to), filepath.Dir(to))
 	}
 	err := wholefile.Write(ctx, to, "The recovery file", func(w io.Writer) error {
@@ -61,7 +61,7 @@ func saveRecovery(ctx context.Context, to string, text []byte) error {
 		return err
 	})
 	if err == nil && !isSaved() {
-		return marketplace.Errorf(marketplace.Unavailable, "Settle could not read the copy it saved in %s. "+
+		return core.Errorf(core.Unavailable, "Settle could not read the copy it saved in %s. "+
 			"The original file is still on this computer. Try another USB stick.", filepath.Dir(to))
 	}
 	return err

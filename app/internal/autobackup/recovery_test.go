@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -29,7 +31,7 @@ func TestTheRecoveryFileOnlyMovesSomewhereSafe(t *testing.T) {
 		filepath.Join(stick, "typo"): "does not exist", library: "anyone in the team",
 	} {
 		_, err := MoveRecovery(t.Context(), l.Store, folder)
-		expect.Contains(t, m.Sentence(err), want)
+		expect.Contains(t, core.Sentence(err), want)
 	}
 	expect.NoError(t, os.WriteFile(filepath.Join(stick, sqlite.RecoveryName), ours, 0o600), "a move that was interrupted")
 	moved, err := MoveRecovery(t.Context(), l.Store, stick)
@@ -85,20 +87,20 @@ func TestASchemeThatKeptItsRecoveryFileGetsEverythingBack(t *testing.T) {
 			return l, false
 		},
 		"a registrar who has left": func(l *laptop, _ passwordStore) (*laptop, bool) {
-			next := l.colleague(m.RoleLead | m.RoleRegistrar | m.RoleCoordinator)
-			l.World.Do(next.Computer, m.RevokeDevice{Device: l.Store.Device(), Reason: m.ReasonLeft})
+			next := l.colleague(core.RoleLead | core.RoleRegistrar | core.RoleCoordinator)
+			l.World.Do(next.Computer, members.RevokeDevice{Device: l.Store.Device(), Reason: core.ReasonLeft})
 			return next, false
 		},
-		"a colleague’s dead computer": func(l *laptop, _ passwordStore) (*laptop, bool) { return l.colleague(m.RoleLead), false },
+		"a colleague’s dead computer": func(l *laptop, _ passwordStore) (*laptop, bool) { return l.colleague(core.RoleLead), false },
 	}
 	for name, mishap := range mishaps {
 		for kept, printed := range map[string]bool{"moved": false, "printed": true} {
 			t.Run(name+", "+kept, func(t *testing.T) {
 				store := passwordStore{}
 				l := newLaptopWith(t, store)
-				guest := l.World.Do(l.Computer, m.RecordArrival{
-					Facts:    m.ArrivalFacts{Org: l.Org, Group: "nurse", At: m.InstantOf(l.Now.Add(30 * day)), Airport: "LHR", Nights: 28},
-					Personal: m.Personal{Given: "Anjali", Family: "Menon", Phone: phone},
+				guest := l.World.Do(l.Computer, arrivals.RecordArrival{
+					Facts:    core.ArrivalFacts{Org: l.Org, Group: "nurse", At: core.InstantOf(l.Now.Add(30 * day)), Airport: "LHR", Nights: 28},
+					Personal: core.Personal{Given: "Anjali", Family: "Menon", Phone: phone},
 				}).Began[0]
 				recovery := l.keepRecovery(printed)
 				l, folderLeft := mishap(l, store)

@@ -6,8 +6,10 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -40,7 +42,7 @@ func TestTheReminderRecurs(t *testing.T) {
 func TestLettersAndExportsNeedNoReminder(t *testing.T) {
 	l := newLaptop(t)
 	l.use()
-	l.World.Do(l.Computer, m.SealLetter{Keys: [][32]byte{{9}}, Fields: map[m.Field]string{m.FieldLetterText: "A concern"}})
+	l.World.Do(l.Computer, members.SealLetter{Keys: [][32]byte{{9}}, Fields: map[core.Field]string{core.FieldLetterText: "A concern"}})
 	l.World.Do(l.Computer, accesslog.Export{File: accesslog.Packs})
 	expect.NoError(t, l.Renew(t.Context()))
 	expect.Equal(t, l.taskAfter(30), "")
@@ -68,10 +70,10 @@ func TestBackupsOnThisComputerDoNotEndTheReminder(t *testing.T) {
 
 func TestAnotherRegistrarIsAskedUntilTheRecoveryFileIsKnownToBeSafe(t *testing.T) {
 	founder := newLaptop(t)
-	next := founder.colleague(m.RoleLead | m.RoleRegistrar)
-	founder.World.Do(next.Computer, m.RevokeDevice{Device: founder.Store.Device(), Reason: m.ReasonLeft})
+	next := founder.colleague(core.RoleLead | core.RoleRegistrar)
+	founder.World.Do(next.Computer, members.RevokeDevice{Device: founder.Store.Device(), Reason: core.ReasonLeft})
 	next.backUpUnencrypted()
-	tasks := func() []m.Task {
+	tasks := func() []command.Task {
 		next.after(0)
 		a, err := next.Agenda(t.Context(), today.Query{Kind: "move_recovery_file", Limit: 1})
 		expect.NoError(t, err)

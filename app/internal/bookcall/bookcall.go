@@ -16,8 +16,12 @@ import (
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Data is what the dialogs read.
@@ -25,12 +29,12 @@ type Data interface {
 	drafts.Source
 	phonecall.Source
 	pickupform.Data
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
+	Arrivals(ctx context.Context, f guests.ArrivalFilter) ([]guests.ArrivalRow, error)
 }
 
 // Open shows the dialog that suits a room. It asks for the guest and dates if the stay lacks them. saved, if not nil, is
 // called once there is a booking, and the dialog may then still be open. A screen can call reload to keep it up to date.
-func Open(desk ui.Desk, data Data, room marketplace.ID, stay listing.Stay, saved func(booking marketplace.ID)) (reload func()) {
+func Open(desk ui.Desk, data Data, room core.ID, stay listing.Stay, saved func(booking core.ID)) (reload func()) {
 	s := &booking{desk: desk, data: data, room: room, stay: stay, saved: saved}
 	s.load(s.open)
 	return s.reload
@@ -40,9 +44,9 @@ func Open(desk ui.Desk, data Data, room marketplace.ID, stay listing.Stay, saved
 type booking struct {
 	desk  ui.Desk
 	data  Data
-	room  marketplace.ID
+	room  core.ID
 	stay  listing.Stay
-	saved func(marketplace.ID)
+	saved func(core.ID)
 
 	records
 	latest  ui.Latest
@@ -51,19 +55,19 @@ type booking struct {
 
 // records is what the dialog reads before it opens.
 type records struct {
-	d        marketplace.RoomDetail
+	d        rooms.RoomDetail
 	warnings caution.Warnings
-	host     *notice.Agreement        // nil unless the data is a store
-	arrival  *marketplace.ArrivalRow  // for whom it was opened
-	choices  []marketplace.ArrivalRow // that person, then everyone without a bed
+	host     *notice.Agreement   // nil unless the data is a store
+	arrival  *guests.ArrivalRow  // for whom it was opened
+	choices  []guests.ArrivalRow // that person, then everyone without a bed
 }
 
 // mostChoices limits the list of guests.
 const mostChoices = 500
 
 func (s *booking) load(then func()) {
-	waiting := marketplace.ArrivalFilter{NeedsBed: true, Limit: mostChoices}
-	if me := s.desk.Me(); !me.Roles.Has(marketplace.RoleCoordinator) {
+	waiting := guests.ArrivalFilter{NeedsBed: true, Limit: mostChoices}
+	if me := s.desk.Me(); !me.Roles.Has(core.RoleCoordinator) {
 		waiting.Org = me.Org
 	}
 	read := func(ctx context.Context) (records, error) { return s.read(ctx, waiting) }
@@ -106,7 +110,7 @@ func (s *booking) isByPhone() bool {
 }
 
 // PhonesHost reports whether a room is usually booked in a call. It must not be called on the UI goroutine.
-func PhonesHost(ctx context.Context, data caution.Source, room *marketplace.Room, user marketplace.ID) (bool, error) {
+func PhonesHost(ctx context.Context, data caution.Source, room *core.Room, user core.ID) (bool, error) {
 	host, err := readHost(ctx, data, room)
 	if err != nil || host == nil {
 		return false, err
@@ -114,16 +118,16 @@ func PhonesHost(ctx context.Context, data caution.Source, room *marketplace.Room
 	return phonecall.IsUsual(host, user), nil
 }
 
-func readHost(ctx context.Context, data caution.Source, room *marketplace.Room) (host *notice.Agreement, err error) {
-	err = data.WithView(ctx, func(v marketplace.View) (err error) {
-		host, err = phonecall.Host(v, room, marketplace.ID{})
+func readHost(ctx context.Context, data caution.Source, room *core.Room) (host *notice.Agreement, err error) {
+	err = data.WithView(ctx, func(v command.View) (err error) {
+		host, err = phonecall.Host(v, room, core.ID{})
 		return err
 	})
 	return host, err
 }
 
-func (s *booking) finds(codes fit.Findings, nights marketplace.Range) bool {
-	placement := s.d.Placement(nights, marketplace.InstantOf(s.desk.Now()))
+func (s *booking) finds(codes fit.Findings, nights core.Range) bool {
+	placement := bookings.RoomDetailPlacement(&s.d, nights, core.InstantOf(s.desk.Now()))
 	return nights.Valid() && placement.Check(codes) != 0
 }
 
@@ -143,14 +147,14 @@ func (s *booking) reload() {
 }
 
 // finish tells the screen of the new booking.
-func (s *booking) finish(r marketplace.Receipt) {
+func (s *booking) finish(r command.Receipt) {
 	s.changed = nil
 	if s.saved != nil && len(r.Began) > 0 {
 		s.saved(r.Began[0])
 	}
 }
 
-func (s *booking) read(ctx context.Context, waiting marketplace.ArrivalFilter) (r records, err error) {
+func (s *booking) read(ctx context.Context, waiting guests.ArrivalFilter) (r records, err error) {
 	if r.d, err = s.data.RoomDetail(ctx, s.room); err != nil {
 		return r, err
 	}
@@ -168,11 +172,11 @@ func (s *booking) read(ctx context.Context, waiting marketplace.ArrivalFilter) (
 	if err != nil {
 		return r, err
 	}
-	others := slices.DeleteFunc(slices.Clone(r.choices), func(a marketplace.ArrivalRow) bool { return a.Arrival == guest.Arrival })
+	others := slices.DeleteFunc(slices.Clone(r.choices), func(a guests.ArrivalRow) bool { return a.Arrival == guest.Arrival })
 	r.arrival = &guest.ArrivalRow
 	r.choices = slices.Insert(others, 0, guest.ArrivalRow)
 	return r, nil
 }
 
-func (s *booking) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
-func (s *booking) name() string            { return marketplace.RoomName(s.d.Title, s.d.HostName) }
+func (s *booking) today() core.Date { return core.DateOf(s.desk.Now()) }
+func (s *booking) name() string     { return rooms.RoomName(s.d.Title, s.d.HostName) }

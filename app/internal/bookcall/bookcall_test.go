@@ -14,11 +14,15 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestOneCallBooksTheRoomAndTellsTheHost(t *testing.T) {
@@ -28,7 +32,7 @@ func TestOneCallBooksTheRoomAndTellsTheHost(t *testing.T) {
 	uitest.Lacks(t, o.dialog().Content, "900063")
 	o.hasNoBookings()
 	o.press(bookcall.SaidYes)
-	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+	expect.Equal(t, o.state(o.booking), core.StateConfirmed)
 	o.wants("Tell Margaret who is coming", "Booked", "It is confirmed.", "Ancy Cherian, 07700 900063", "right to rent")
 	o.press(bookcall.Told)
 	expect.Equal(t, o.callAbout(o.booking) == nil, true)
@@ -43,15 +47,15 @@ func TestACallsFormLeavesItsScriptInView(t *testing.T) {
 	dialog := xwidget.NewDialog("", o.dialog().Content)
 	expect.AtLeast(t, dialog.MaxWidth, 800, "room for the form and the script side by side")
 	o.press(bookcall.SaidYes)
-	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+	expect.Equal(t, o.state(o.booking), core.StateConfirmed)
 }
 
 func TestACallWarnsOfAnotherGuestsRequest(t *testing.T) {
 	o := newOffice(t)
 	rival := o.request()
-	rival.Arrivals = o.Do(o.helen, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.LandingOn(o.stay.Dates.From), Nights: 28},
-		Personal: m.Personal{Given: "Fay", Family: "Example"},
+	rival.Arrivals = o.Do(o.helen, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.LandingOn(o.stay.Dates.From), Nights: 28},
+		Personal: core.Personal{Given: "Fay", Family: "Example"},
 	}).Began
 	o.Do(o.helen, *rival)
 	o.open()
@@ -59,15 +63,15 @@ func TestACallWarnsOfAnotherGuestsRequest(t *testing.T) {
 }
 
 func TestTheOtherAnswers(t *testing.T) {
-	for label, want := range map[string]m.BookingState{
-		"Yes, but ask Ancy first": m.StateAccepted, bookcall.SaidNo: m.StateDeclined,
-		bookcall.NoAnswer: m.StateRequested, bookcall.EmailInstead: m.StateRequested,
+	for label, want := range map[string]core.BookingState{
+		"Yes, but ask Ancy first": core.StateAccepted, bookcall.SaidNo: core.StateDeclined,
+		bookcall.NoAnswer: core.StateRequested, bookcall.EmailInstead: core.StateRequested,
 	} {
 		o := newOffice(t)
 		o.open()
 		o.press(label)
 		expect.Equal(t, o.state(o.booking), want, label)
-		expect.Equal(t, o.callAbout(o.booking) != nil, want == m.StateRequested, label)
+		expect.Equal(t, o.callAbout(o.booking) != nil, want == core.StateRequested, label)
 		uitest.Lacks(t, o.dialog().Content, "Booked", "900063")
 	}
 }
@@ -83,8 +87,8 @@ func TestEveryWarningComesBeforeThePressAndANoteIsNotOne(t *testing.T) {
 		expect.Lacks(t, uitest.Said(banner), "Rang her")
 	}
 	o.wants(caution.Load(t.Context(), o.helen, *o.request()).Sentences(caution.Read)...)
-	held := o.Do(o.helen, m.BookByPhone{Request: o.request(), Answer: m.PhoneHold}).Began[0]
-	o.wants(caution.Load(t.Context(), o.helen, m.ConfirmBooking{Booking: held}).Sentences(caution.Read)...)
+	held := o.Do(o.helen, bookings.BookByPhone{Request: o.request(), Answer: bookings.PhoneHold}).Began[0]
+	o.wants(caution.Load(t.Context(), o.helen, bookings.ConfirmBooking{Booking: held}).Sentences(caution.Read)...)
 }
 
 func TestAYesStopsAtAcceptedIfTheFirstHostWouldSeeIt(t *testing.T) {
@@ -99,9 +103,9 @@ func TestAYesStopsAtAcceptedIfTheFirstHostWouldSeeIt(t *testing.T) {
 		}
 		o.open()
 		o.wants(why, bookcall.SaidYesHold)
-		second := o.Do(o.helen, m.BookByPhone{Request: request}).Began[0]
-		expect.Equal(t, o.state(second), m.StateAccepted)
-		expect.Equal(t, o.state(first), m.StateConfirmed)
+		second := o.Do(o.helen, bookings.BookByPhone{Request: request}).Began[0]
+		expect.Equal(t, o.state(second), core.StateAccepted)
+		expect.Equal(t, o.state(first), core.StateConfirmed)
 	}
 }
 
@@ -129,59 +133,59 @@ func TestAFullDiskSaysWhatWasSaved(t *testing.T) {
 
 func TestOnlyTheHostsYesWaivesTheNotice(t *testing.T) {
 	o := newOffice(t)
-	o.stay.Dates.From = m.DateOf(o.Now)
+	o.stay.Dates.From = core.DateOf(o.Now)
 	o.open()
 	o.wants("2 days’ notice")
 	o.press(bookcall.NoAnswer)
 	o.hasNoBookings()
 	past := o.request()
 	past.Dates.From--
-	_, err := o.helen.Do(t.Context(), m.BookByPhone{Request: past, Answer: m.PhoneDecline})
-	expect.Equal(t, m.CodeOf(err), m.Invalid)
+	_, err := o.helen.Do(t.Context(), bookings.BookByPhone{Request: past, Answer: bookings.PhoneDecline})
+	expect.Equal(t, core.CodeOf(err), core.Invalid)
 	o.open()
 	o.press(bookcall.SaidYes)
-	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+	expect.Equal(t, o.state(o.booking), core.StateConfirmed)
 }
 
 func TestAnotherTrustsCalendarIsWaitedFor(t *testing.T) {
 	o := newOffice(t)
-	otto := o.Invite(o.helen, m.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: m.RoleLead})
+	otto := o.Invite(o.helen, members.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: core.RoleLead})
 	o.room = o.addRoom(otto, o.addMember("Rita Royal", "RTP"))
 	o.open()
 	o.press(bookcall.SaidYes) // nothing is shared, as if Otto's computer were off
 	o.wants("Waiting", "not booked yet")
 	uitest.Lacks(t, o.dialog().Content, "Booked", "900063", bookcall.Told)
-	expect.Equal(t, o.state(o.booking), m.StateRequested)
+	expect.Equal(t, o.state(o.booking), core.StateRequested)
 	o.Share()
-	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+	expect.Equal(t, o.state(o.booking), core.StateConfirmed)
 	expect.Equal(t, o.callAbout(o.booking).NeedsCall(), true)
 }
 
 func TestALeadOnlyActsForTheirOwnSide(t *testing.T) {
 	o := newOffice(t)
-	otto := o.Invite(o.helen, m.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: m.RoleLead})
+	otto := o.Invite(o.helen, members.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: core.RoleLead})
 	o.room = o.addRoom(otto, o.addMember("Rita Royal", "RTP"))
-	o.helen = o.Invite(o.helen, m.InvitePerson{Name: "Lea Lead", Org: "RA2", Roles: m.RoleLead})
+	o.helen = o.Invite(o.helen, members.InvitePerson{Name: "Lea Lead", Org: "RA2", Roles: core.RoleLead})
 	o.desk.Person.Actor = o.helen.Actor
 	o.open()
 	o.wants("Request “Double room”")
-	_, err := o.helen.Do(t.Context(), m.BookByPhone{Request: o.request()})
-	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	_, err := o.helen.Do(t.Context(), bookings.BookByPhone{Request: o.request()})
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 	o.dialog().Verbs[1].Do()
 	o.Share()
-	o.Do(otto, m.BookByPhone{Booking: o.booking})
-	expect.Equal(t, o.state(o.booking), m.StateAccepted)
+	o.Do(otto, bookings.BookByPhone{Booking: o.booking})
+	expect.Equal(t, o.state(o.booking), core.StateAccepted)
 }
 
 func TestAHostWhoUsesSettleGetsARequest(t *testing.T) {
 	o := newOffice(t)
-	o.room = o.addRoom(o.Invite(o.helen, m.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: m.RoleHost}), m.ID{})
+	o.room = o.addRoom(o.Invite(o.helen, members.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: core.RoleHost}), core.ID{})
 	o.open()
 	o.wants("Request “Double room”")
 }
 
 func TestTheTermsReadOutAreThoseThatAreSaved(t *testing.T) {
-	terms := m.PaymentTerms{Payer: m.PayerTrust, Nights: 35}
+	terms := core.PaymentTerms{Payer: core.PayerTrust, Nights: 35}
 	for _, isOwnTerms := range []bool{false, true} {
 		o := newOffice(t)
 		_, first := o.bookElsewhere()
@@ -190,7 +194,7 @@ func TestTheTermsReadOutAreThoseThatAreSaved(t *testing.T) {
 		} else {
 			o.Do(o.helen, payment.SetDefault{Org: "RA2", Terms: terms})
 		}
-		o.stay.Dates = m.Range{From: o.stay.Dates.To, To: o.stay.Dates.To + 14}
+		o.stay.Dates = core.Range{From: o.stay.Dates.To, To: o.stay.Dates.To + 14}
 		q, err := phonecall.Ask(t.Context(), o.helen, *o.request())
 		expect.NoError(t, err)
 		saved := o.callAbout(o.Do(o.helen, *o.request()).Began[0])
@@ -201,7 +205,7 @@ func TestTheTermsReadOutAreThoseThatAreSaved(t *testing.T) {
 func TestAHostWhoSaidYesHearsThatItWasAMistake(t *testing.T) {
 	o := newOffice(t)
 	_, booking := o.bookElsewhere()
-	o.Do(o.helen, m.CancelBooking{Booking: booking, Side: m.SideGuest, Reason: m.ReasonAddedByMistake})
+	o.Do(o.helen, bookings.CancelBooking{Booking: booking, Side: core.SideGuest, Reason: core.ReasonAddedByMistake})
 	expect.Equal(t, o.callAbout(booking) != nil, true)
 }
 
@@ -231,10 +235,10 @@ func TestTheEmailHasTheAgreementButNotTheGuestsNumber(t *testing.T) {
 }
 
 func TestDriversAndBuddiesAreBookedInOneCall(t *testing.T) {
-	for kind, airports := range map[m.OfferKind][]string{m.OfferPickup: {"LHR"}, m.OfferBuddy: nil} {
+	for kind, airports := range map[core.OfferKind][]string{core.OfferPickup: {"LHR"}, core.OfferBuddy: nil} {
 		o := newOffice(t)
 		o.Do(o.helen, diary.Add{About: o.stay.Arrival, Text: "Rang her"})
-		o.Do(o.helen, m.MakeOffer{Facts: m.OfferFacts{Kind: kind, Volunteer: o.addMember("Sam Reed", "RA2"), Org: "RA2", Airports: airports, Capacity: 3}})
+		o.Do(o.helen, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: kind, Volunteer: o.addMember("Sam Reed", "RA2"), Org: "RA2", Airports: airports, Capacity: 3}})
 		o.desk.Put(matching.New(o.desk, o.helen.Store, ui.FindVolunteer(match.Need{Arrival: o.stay.Arrival, Kind: kind})))
 		uitest.Wants(t, o.desk.Page(), "Rang her")
 		uitest.Press(t, o.desk, "Ask by phone")
@@ -243,7 +247,7 @@ func TestDriversAndBuddiesAreBookedInOneCall(t *testing.T) {
 		o.press(bookcall.SaidYes)
 		o.wants("It is confirmed.", "Ancy Cherian, 07700 900063")
 		o.press(bookcall.Told)
-		expect.Equal(t, o.callAbout(m.ID{}) == nil, true)
+		expect.Equal(t, o.callAbout(core.ID{}) == nil, true)
 	}
 }
 
@@ -256,7 +260,7 @@ func TestRequestsHasTheSameCall(t *testing.T) {
 	uitest.Wants(t, o.desk.Page(), "It is confirmed.", "07700 900063")
 	uitest.Press(t, o.desk, bookcall.Told)
 	uitest.Press(t, o.desk, "Save now")
-	expect.Equal(t, o.state(booking), m.StateConfirmed)
+	expect.Equal(t, o.state(booking), core.StateConfirmed)
 	expect.Equal(t, o.callAbout(booking) == nil, true)
 }
 
@@ -264,11 +268,11 @@ func TestAYesThatWaitsIsWarnedOfBeforeTheNext(t *testing.T) {
 	o := newOffice(t)
 	o.open()
 	uitest.Lacks(t, o.dialog().Content, "will wait")
-	otto := o.Invite(o.helen, m.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: m.RoleLead})
+	otto := o.Invite(o.helen, members.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: core.RoleLead})
 	o.room = o.addRoom(otto, o.addMember("Rita Royal", "RTP"))
-	dev := o.Do(o.helen, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(o.Now.AddDate(0, 0, 10)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: "Dev", Family: "Shah"},
+	dev := o.Do(o.helen, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(o.Now.AddDate(0, 0, 10)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Dev", Family: "Shah"},
 	}).Began[0]
 	o.open()
 	o.wants("the booking will wait")
@@ -281,8 +285,8 @@ func TestAYesThatWaitsIsWarnedOfBeforeTheNext(t *testing.T) {
 
 func TestAYesThatWaitsForTheHostsComputerIsUnderWaiting(t *testing.T) {
 	o := newOffice(t)
-	o.room = o.addRoom(o.Invite(o.helen, m.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: m.RoleHost}), m.ID{})
-	_, err := o.helen.Do(t.Context(), m.BookByPhone{Request: o.request()})
+	o.room = o.addRoom(o.Invite(o.helen, members.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: core.RoleHost}), core.ID{})
+	_, err := o.helen.Do(t.Context(), bookings.BookByPhone{Request: o.request()})
 	expect.NoError(t, err)
 	o.desk.Put(callsheet.Open(o.desk, o.helen.Store, ui.To(ui.PageCallSheet), xwidget.RealTime))
 	uitest.Wants(t, o.desk.Page(), "Hana Host", "the nights are not held yet")
@@ -291,13 +295,13 @@ func TestAYesThatWaitsForTheHostsComputerIsUnderWaiting(t *testing.T) {
 
 func TestAGuestWhoCouldBeTracedGetsABedWithoutARequest(t *testing.T) {
 	o := newOffice(t)
-	hana := o.Invite(o.helen, m.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: m.RoleHost})
+	hana := o.Invite(o.helen, members.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: core.RoleHost})
 	first := o.request()
-	first.Room = o.addRoom(hana, m.ID{})
-	o.Do(o.helen, m.BookByPhone{Request: first})
+	first.Room = o.addRoom(hana, core.ID{})
+	o.Do(o.helen, bookings.BookByPhone{Request: first})
 	o.Do(o.helen, safety.StopPlacements{Subject: first.Room})
 	o.open()
-	o.wants("07700 900111", m.TraceWarning, "not been approved")
+	o.wants("07700 900111", bookings.TraceWarning, "not been approved")
 	uitest.Lacks(t, o.dialog().Content, "They said", bookcall.NoAnswer)
 	o.press("Book in Settle anyway")
 	o.wants(bookcall.SaidNo)
@@ -311,13 +315,13 @@ func TestAGuestWhoCouldBeTracedGetsABedWithoutARequest(t *testing.T) {
 func TestOneCallTellsTheHostThatAGuestLeftAndBooksHerNights(t *testing.T) {
 	for label, isTold := range map[string]bool{bookcall.SaidYes: true, bookcall.SaidNo: true, bookcall.NoAnswer: false} {
 		o := newOffice(t)
-		first := o.Do(o.helen, m.BookByPhone{Request: o.request()}).Began[0]
+		first := o.Do(o.helen, bookings.BookByPhone{Request: o.request()}).Began[0]
 		o.stay.Arrival = o.addGuest("Fay", "Example")
 		o.Now = o.Now.AddDate(0, 0, 13)
 		o.desk.Time = o.Now
-		o.Do(o.helen, m.MarkArrived{Booking: first, On: o.stay.Dates.From})
-		o.stay.Dates.From = m.DateOf(o.Now)
-		o.Do(o.helen, m.MarkLeft{Booking: first, On: o.stay.Dates.From})
+		o.Do(o.helen, bookings.MarkArrived{Booking: first, On: o.stay.Dates.From})
+		o.stay.Dates.From = core.DateOf(o.Now)
+		o.Do(o.helen, bookings.MarkLeft{Booking: first, On: o.stay.Dates.From})
 		o.open()
 		o.wants("Tell the host first", "Check that it is safe", "This stay ended on 14 March")
 		uitest.Lacks(t, o.dialog().Content, bookcall.EmailInstead)
@@ -325,7 +329,7 @@ func TestOneCallTellsTheHostThatAGuestLeftAndBooksHerNights(t *testing.T) {
 		expect.Equal(t, o.callAbout(first) == nil, isTold, label)
 		expect.Equal(t, o.booking.IsZero(), !isTold, label)
 		if label == bookcall.SaidYes {
-			expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+			expect.Equal(t, o.state(o.booking), core.StateConfirmed)
 		}
 	}
 }

@@ -14,7 +14,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -24,10 +26,10 @@ type call struct {
 	source Data
 	latest ui.Latest
 
-	who, about string                  // the host or volunteer; the room or help and its guest
-	page       ui.Route                // of the booking or match, once there is one
-	guest      *marketplace.ArrivalRow // only for a room
-	shown      []string                // the cautions
+	who, about string             // the host or volunteer; the room or help and its guest
+	page       ui.Route           // of the booking or match, once there is one
+	guest      *guests.ArrivalRow // only for a room
+	shown      []string           // the cautions
 
 	content, script *fyne.Container
 	problem         *xwidget.Banner
@@ -89,7 +91,7 @@ func forYouOnly(all []string) fyne.CanvasObject {
 }
 
 // save runs a command. explain adds what is and is not saved to its error.
-func (c *call) save(command marketplace.Command, explain func(error) error, done func(marketplace.Receipt)) {
+func (c *call) save(command command.Command, explain func(error) error, done func(command.Receipt)) {
 	if c.busy {
 		return
 	}
@@ -102,11 +104,11 @@ func (c *call) save(command marketplace.Command, explain func(error) error, done
 }
 
 func notSaved(err error) error {
-	return marketplace.Errorf(marketplace.CodeOf(err), "Nothing from this call has been saved. %s", marketplace.Sentence(err))
+	return core.Errorf(core.CodeOf(err), "Nothing from this call has been saved. %s", core.Sentence(err))
 }
 
 func (c *call) showProblem(err error) {
-	c.problem.Set(xwidget.BannerError, "", marketplace.Sentence(err))
+	c.problem.Set(xwidget.BannerError, "", core.Sentence(err))
 	c.problem.Show()
 	refresh(c.desk, c.content)
 }
@@ -128,7 +130,7 @@ func (c *call) declined() { c.end("You have recorded that " + c.who + " declined
 const requestWaits = "The request has been saved. You can record their answer on the Requests page."
 
 // withNotice passes on the request or news, if a lead still has to deliver it.
-func (c *call) withNotice(id marketplace.ID, then func(*notice.Notice)) {
+func (c *call) withNotice(id core.ID, then func(*notice.Notice)) {
 	read := func(ctx context.Context) (*notice.Notice, error) { return phonecall.Open(ctx, c.source, id) }
 	deskwork.Load(c.desk, &c.latest, read, func(n *notice.Notice) {
 		if n != nil && n.NeedsCall() {
@@ -137,12 +139,12 @@ func (c *call) withNotice(id marketplace.ID, then func(*notice.Notice)) {
 	})
 }
 
-func (c *call) noAnswer(id marketplace.ID) {
+func (c *call) noAnswer(id core.ID) {
 	c.end(requestWaits)
 	c.withNotice(id, func(n *notice.Notice) { c.desk.Act(n.NoAnswer(), "", nil) })
 }
 
-func (c *call) emailInstead(id marketplace.ID) {
+func (c *call) emailInstead(id core.ID) {
 	c.end(requestWaits)
 	c.withNotice(id, c.writeEmail)
 }
@@ -151,7 +153,7 @@ func (c *call) writeEmail(n *notice.Notice) { standing.EmailNotice(c.desk, n, ni
 
 func canEmail(a *notice.Agreement) bool { return a.Email != "" && !a.Contact.MailOff }
 
-func (c *call) now() marketplace.Instant { return marketplace.InstantOf(c.desk.Now()) }
+func (c *call) now() core.Instant { return core.InstantOf(c.desk.Now()) }
 
 // heading starts with a link, so that a second Enter lands there instead of on an answer.
 func (c *call) heading(before ...fyne.CanvasObject) fyne.CanvasObject {

@@ -6,26 +6,28 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // bookStay labels the button for a stay that has begun.
 const bookStay = "Book this stay"
 
 // hasBegun reports whether the first night has passed, so that there is nothing to ask the host.
-func (s *booking) hasBegun(nights marketplace.Range) bool {
+func (s *booking) hasBegun(nights core.Range) bool {
 	return nights.Valid() && nights.From < s.today() && s.stay.Instead.IsZero()
 }
 
 // begun returns the form's stay, and whether it has begun.
-func (f *stayForm) begun() (marketplace.BookCurrentStay, bool) {
+func (f *stayForm) begun() (bookings.BookCurrentStay, bool) {
 	c, _ := f.value()
-	stay := marketplace.BookCurrentStay{Room: c.Room, Arrivals: c.Arrivals, Nights: c.Dates}
+	stay := bookings.BookCurrentStay{Room: c.Room, Arrivals: c.Arrivals, Nights: c.Dates}
 	return stay, f.s.hasBegun(c.Dates)
 }
 
 // reopen shows the dialog that suits other nights.
-func (s *booking) reopen(guest marketplace.ID, nights marketplace.Range) {
+func (s *booking) reopen(guest core.ID, nights core.Range) {
 	s.stay.Arrival, s.stay.Dates = guest, nights
 	s.load(s.open)
 }
@@ -42,23 +44,23 @@ func (h *hostCall) alreadyHere() fyne.CanvasObject {
 }
 
 // begunWords says what booking such a stay will do.
-func (s *booking) begunWords(nights marketplace.Range) string {
+func (s *booking) begunWords(nights core.Range) string {
 	week := s.d.RentOn(nights.From)
 	return "Settle will record that they moved in on " + nights.From.Long() + ". The total rent is " +
-		marketplace.Rent(week, nights.Nights()).String() + " (" + week.Week() + ")."
+		core.Rent(week, nights.Nights()).String() + " (" + week.Week() + ")."
 }
 
 // BookBegun saves a stay that has begun, and asks if the room could not be booked for a new guest. shown are the
 // cautions that the user has read.
-func BookBegun(desk ui.Desk, c marketplace.BookCurrentStay, shown []string, saved func(marketplace.Receipt), failed func(error)) {
+func BookBegun(desk ui.Desk, c bookings.BookCurrentStay, shown []string, saved func(command.Receipt), failed func(error)) {
 	desk.Try(caution.Shown(c, shown...), "The stay has been recorded.", saved, func(err error) {
 		failed(err)
-		way := marketplace.WayIn(err)
+		way := command.WayIn(err)
 		if way == nil {
 			return
 		}
-		if answered, asks := way.Do.(marketplace.BookCurrentStay); asks {
-			question := ui.Question{Title: "Do they live there now?", Body: marketplace.Sentence(err), Verb: way.Label, Keep: "Go back"}
+		if answered, asks := way.Do.(bookings.BookCurrentStay); asks {
+			question := ui.Question{Title: "Do they live there now?", Body: core.Sentence(err), Verb: way.Label, Keep: "Go back"}
 			desk.Ask(question, func() { BookBegun(desk, answered, shown, saved, failed) })
 		}
 	})

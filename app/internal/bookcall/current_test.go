@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // lateOffice is on the 11th day of a stay that has not been booked.
@@ -26,14 +27,14 @@ func TestAStayThatHasBegunNeedsNoCall(t *testing.T) {
 	o.open()
 	o.wants("moved in on 11 March 2027", "£360.00")
 	o.bookThisStay()
-	expect.Equal(t, o.state(o.booking), m.StateArrived)
+	expect.Equal(t, o.state(o.booking), core.StateArrived)
 	expect.Equal(t, o.callAbout(o.booking) == nil, true)
 	expect.Len(t, o.desk.Asked, 0)
 }
 
 func TestAStayInARoomThatIsNotOfferedIsAskedAbout(t *testing.T) {
 	o := lateOffice(t)
-	o.Do(o.helen, m.MoveRoom{Room: o.room, To: m.RoomPaused})
+	o.Do(o.helen, bookings.MoveRoom{Room: o.room, To: core.RoomPaused})
 	o.open()
 	o.bookThisStay()
 	expect.Contains(t, o.desk.Asked[0].Body, "Ancy Cherian really lives there now")
@@ -41,16 +42,16 @@ func TestAStayInARoomThatIsNotOfferedIsAskedAbout(t *testing.T) {
 
 	o.desk.SayYes = true
 	o.bookThisStay()
-	expect.Equal(t, o.state(o.booking), m.StateArrived)
+	expect.Equal(t, o.state(o.booking), core.StateArrived)
 }
 
 func TestACallAboutAGuestWhoHasLandedOffersHerWholeStay(t *testing.T) {
 	o := lateOffice(t)
-	o.stay.Dates.From = m.DateOf(o.Now)
+	o.stay.Dates.From = core.DateOf(o.Now)
 	o.open()
 	o.wants("If they already live in this room")
 	o.press("They have already moved in")
 	o.wants("moved in on 11 March 2027")
 	o.bookThisStay()
-	expect.Equal(t, o.state(o.booking), m.StateArrived)
+	expect.Equal(t, o.state(o.booking), core.StateArrived)
 }

@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -25,10 +27,10 @@ type datesCall struct {
 }
 
 // Dates returns [ui.Options.CallAboutDates].
-func Dates(source Data) func(ui.Desk, marketplace.ID, func()) {
+func Dates(source Data) func(ui.Desk, core.ID, func()) {
 	var latest ui.Latest // so that a second press opens no second call
-	return func(desk ui.Desk, booking marketplace.ID, otherwise func()) {
-		now := marketplace.InstantOf(desk.Now())
+	return func(desk ui.Desk, booking core.ID, otherwise func()) {
+		now := core.InstantOf(desk.Now())
 		read := func(ctx context.Context) (*phonecall.Dates, error) {
 			return phonecall.AskDates(ctx, source, booking, now)
 		}
@@ -50,12 +52,12 @@ func Dates(source Data) func(ui.Desk, marketplace.ID, func()) {
 }
 
 // askToWithdraw is for a flight that has changed again before the host has answered.
-func askToWithdraw(desk ui.Desk, change *marketplace.BookingChange, then func()) {
+func askToWithdraw(desk ui.Desk, change *core.BookingChange, then func()) {
 	desk.Ask(ui.Question{
 		Title: "Withdraw the dates that you proposed?", Verb: "Withdraw change", Keep: "Leave it open",
 		Body: "The host is still being asked about " + change.Facts.Dates.String() + ". The guest now arrives on a different day.",
 	}, func() {
-		desk.Act(marketplace.AnswerChange{Booking: change.Facts.Booking, Change: change.ID}, "", func(marketplace.Receipt) { then() })
+		desk.Act(bookings.AnswerChange{Booking: change.Facts.Booking, Change: change.ID}, "", func(command.Receipt) { then() })
 	})
 }
 
@@ -125,7 +127,7 @@ func (c *datesCall) nextDriver() fyne.CanvasObject {
 }
 
 func (c *datesCall) agree() {
-	c.save(c.chosen.Yes, notSaved, func(marketplace.Receipt) {
+	c.save(c.chosen.Yes, notSaved, func(command.Receipt) {
 		c.close()
 		RecordTerms(c.desk, c.source, c.Host.ID, c.Host.Lands, c.sayOutcome)
 	})
@@ -133,10 +135,10 @@ func (c *datesCall) agree() {
 
 // sayOutcome reads the booking, because another computer may have to check the nights.
 func (c *datesCall) sayOutcome() {
-	read := func(ctx context.Context) (marketplace.BookingDetail, error) {
+	read := func(ctx context.Context) (bookings.BookingDetail, error) {
 		return c.source.BookingDetail(ctx, c.Host.ID)
 	}
-	deskwork.Load(c.desk, &c.latest, read, func(b marketplace.BookingDetail) {
+	deskwork.Load(c.desk, &c.latest, read, func(b bookings.BookingDetail) {
 		words := "The booking is from " + b.Dates.String() + ", and " + c.who + " has been told."
 		if b.Fold.AwaitsCalendar() {
 			words = "Their answer has been saved. The dates will change when the computer that manages the room’s calendar connects."
@@ -156,7 +158,7 @@ func (c *datesCall) refuse() {
 	}
 	if len(c.Choices) == 0 && c.Host.FirstNight.Undecided { // or the booking would look as if it only needed a call
 		words := c.who + " said no to every choice of dates. Agree other dates, or find another room."
-		c.desk.Act(diary.Add{About: c.Host.Sharers[0].Guest, Text: words, Due: marketplace.DateOf(c.desk.Now())}, "", nil)
+		c.desk.Act(diary.Add{About: c.Host.Sharers[0].Guest, Text: words, Due: core.DateOf(c.desk.Now())}, "", nil)
 	}
 	c.refused = true
 	c.show()
@@ -168,7 +170,7 @@ func (c *datesCall) missed() {
 }
 
 func (c *datesCall) ask() {
-	c.save(c.chosen.Ask, notSaved, func(marketplace.Receipt) {
+	c.save(c.chosen.Ask, notSaved, func(command.Receipt) {
 		words := "The new dates have been proposed. The booking will not change until the host agrees."
 		if c.chosen.Keeps {
 			words = ui.DatesKept
@@ -181,12 +183,12 @@ func (c *datesCall) ask() {
 }
 
 // RecordTerms saves [phonecall.ToldTerms]. If that fails, the host's call stays open.
-func RecordTerms(desk ui.Desk, source notice.Source, booking marketplace.ID, lands marketplace.Instant, then func()) {
-	now := marketplace.InstantOf(desk.Now())
-	read := func(ctx context.Context) (marketplace.RecordNotices, error) {
+func RecordTerms(desk ui.Desk, source notice.Source, booking core.ID, lands core.Instant, then func()) {
+	now := core.InstantOf(desk.Now())
+	read := func(ctx context.Context) (bookings.RecordNotices, error) {
 		return phonecall.ToldTerms(ctx, source, booking, lands, now)
 	}
-	deskwork.Load(desk, new(ui.Latest), read, func(told marketplace.RecordNotices) {
-		desk.Act(told, "", func(marketplace.Receipt) { then() })
+	deskwork.Load(desk, new(ui.Latest), read, func(told bookings.RecordNotices) {
+		desk.Act(told, "", func(command.Receipt) { then() })
 	})
 }

@@ -12,7 +12,10 @@ import (
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 )
@@ -22,7 +25,7 @@ const rentStarts = "Rent starts on the night your guest comes"
 // bookedOffice has a stay from 11 March to 8 April, for which the host has been told that the trust pays £360.
 func bookedOffice(t *testing.T) *office {
 	o := newOffice(t)
-	o.Do(o.helen, payment.SetDefault{Org: "RA2", From: m.DateOf(o.Now), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}})
+	o.Do(o.helen, payment.SetDefault{Org: "RA2", From: core.DateOf(o.Now), Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 28}})
 	o.open()
 	o.wants(payment.NightsStayed)
 	o.press(bookcall.SaidYes)
@@ -34,8 +37,8 @@ func (o *office) delay(days int) {
 	guest, err := o.helen.ArrivalDetail(o.T.Context(), o.stay.Arrival)
 	expect.NoError(o.T, err)
 	seen := guest.Seen()
-	seen.Facts.At += m.Instant(days * 24 * 3600)
-	o.Do(o.helen, m.ChangeArrival{Arrival: o.stay.Arrival, Facts: seen.Facts, Personal: &seen.Personal})
+	seen.Facts.At += core.Instant(days * 24 * 3600)
+	o.Do(o.helen, arrivals.ChangeArrival{Arrival: o.stay.Arrival, Facts: seen.Facts, Personal: &seen.Personal})
 }
 
 func (o *office) openDates() (opened bool) {
@@ -50,7 +53,7 @@ func (o *office) choose(position int) {
 	}
 }
 
-func (o *office) detail(booking m.ID) *m.BookingDetail {
+func (o *office) detail(booking core.ID) *bookings.BookingDetail {
 	d, err := o.helen.BookingDetail(o.T.Context(), booking)
 	expect.NoError(o.T, err)
 	return &d
@@ -58,10 +61,10 @@ func (o *office) detail(booking m.ID) *m.BookingDetail {
 
 // exported returns the nights that March's export would pay for, and any doubt about them.
 func (o *office) exported() (nights int, doubt string) {
-	o.Now = m.NewDate(2027, 4, 2).Time()
-	month, err := payment.ReadMonth(o.T.Context(), o.helen, "RA2", m.NewDate(2027, 3, 1), m.DateOf(o.Now))
+	o.Now = core.NewDate(2027, 4, 2).Time()
+	month, err := payment.ReadMonth(o.T.Context(), o.helen, "RA2", core.NewDate(2027, 3, 1), core.DateOf(o.Now))
 	expect.NoError(o.T, err)
-	known, err := o.helen.KnownStays(o.T.Context(), []m.ID{o.booking})
+	known, err := o.helen.KnownStays(o.T.Context(), []core.ID{o.booking})
 	expect.NoError(o.T, err)
 	_, doubt = probable.Begun(known[o.booking], o.detail(o.booking))
 	return int(month.Days.To - month.Additions[0].FirstNight), doubt
@@ -93,7 +96,7 @@ func TestWithoutTheCallAHostHearsTheLandingButNoTotal(t *testing.T) {
 	o.delay(7)
 	o.openDates()
 	o.press(bookcall.NoAnswer)
-	n, now := o.callAbout(o.booking), m.InstantOf(o.Now)
+	n, now := o.callAbout(o.booking), core.InstantOf(o.Now)
 	expect.Equal(t, n.Tries.Count, 1)
 	for _, words := range []string{n.Draft(now).Body, n.Summary() + n.ToPassOn(), uitest.Said(bookcall.Script(n.Script(now)))} {
 		expect.Contains(t, words, rentStarts)
@@ -125,7 +128,7 @@ func TestASecondFlightWithdrawsTheFirstProposal(t *testing.T) {
 	for again, want := range map[int]string{4: "Can Ancy come 7 days later", -3: ""} {
 		o := bookedOffice(t)
 		o.delay(3)
-		o.Do(o.helen, m.CorrectBooking{Booking: o.booking, Dates: m.Range{From: o.stay.Dates.From + 3, To: o.stay.Dates.To + 3}})
+		o.Do(o.helen, bookings.CorrectBooking{Booking: o.booking, Dates: core.Range{From: o.stay.Dates.From + 3, To: o.stay.Dates.To + 3}})
 		expect.Equal(t, o.openDates(), false)
 		o.delay(again)
 		o.desk.SayYes = true
@@ -137,11 +140,11 @@ func TestASecondFlightWithdrawsTheFirstProposal(t *testing.T) {
 
 func TestTheCallOnlyOffersFreeDates(t *testing.T) {
 	o := bookedOffice(t)
-	next := m.Range{From: o.stay.Dates.To, To: o.stay.Dates.To + 28}
-	guest := o.Do(o.helen, m.RecordArrival{
-		Facts: m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.LandingOn(next.From), Nights: 28}, Personal: m.Personal{Given: "Fay", Family: "Example"},
+	next := core.Range{From: o.stay.Dates.To, To: o.stay.Dates.To + 28}
+	guest := o.Do(o.helen, arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.LandingOn(next.From), Nights: 28}, Personal: core.Personal{Given: "Fay", Family: "Example"},
 	}).Began
-	o.Do(o.helen, m.BookByPhone{Request: &m.RequestBooking{Room: o.room, Arrivals: guest, Dates: next}})
+	o.Do(o.helen, bookings.BookByPhone{Request: &bookings.RequestBooking{Room: o.room, Arrivals: guest, Dates: next}})
 	o.delay(7)
 	o.openDates()
 	o.wants("Start later", "Keep these dates")
@@ -167,7 +170,7 @@ func TestALateFlightOpensNoCallToAStoppedHost(t *testing.T) {
 }
 
 func TestAFirstWorkingDayIsNoLanding(t *testing.T) {
-	for days, want := range map[m.Date]string{7: "", 8: "Their first working day is not until 19 March 2027."} {
+	for days, want := range map[core.Date]string{7: "", 8: "Their first working day is not until 19 March 2027."} {
 		o := bookedOffice(t)
 		o.delay(3)
 		o.Do(o.helen, resident.Start{Arrival: o.stay.Arrival, FirstDay: o.stay.Dates.From + 3, InUK: true})
@@ -181,7 +184,7 @@ func TestAFirstWorkingDayIsNoLanding(t *testing.T) {
 
 func TestAHostWhoHasAlreadyAgreedStillHearsWhoPays(t *testing.T) {
 	o := bookedOffice(t)
-	o.Do(o.helen, m.CorrectBooking{Booking: o.booking, Dates: m.Range{To: o.stay.Dates.To + 7}, Agreed: true})
+	o.Do(o.helen, bookings.CorrectBooking{Booking: o.booking, Dates: core.Range{To: o.stay.Dates.To + 7}, Agreed: true})
 	expect.Contains(t, o.callAbout(o.booking).ToPassOn(), "The guest pays you £90")
 	expect.Contains(t, o.callAbout(o.booking).ToPassOn(), payment.AmendAgreement)
 	bookcall.RecordTerms(o.desk, o.helen, o.booking, 0, func() {})
@@ -189,39 +192,39 @@ func TestAHostWhoHasAlreadyAgreedStillHearsWhoPays(t *testing.T) {
 }
 
 // holdNextRoom has Nora accept a move on the stay's eighth day.
-func (o *office) holdNextRoom() m.ID {
+func (o *office) holdNextRoom() core.ID {
 	o.Now = o.Now.AddDate(0, 0, 17)
 	request := o.request()
 	request.Room, request.Instead = o.addRoom(o.helen, o.addMember("Nora Field", "RA2")), o.booking
-	request.Dates.From = m.DateOf(o.Now)
-	return o.Do(o.helen, m.BookByPhone{Request: request}).Began[0]
+	request.Dates.From = core.DateOf(o.Now)
+	return o.Do(o.helen, bookings.BookByPhone{Request: request}).Began[0]
 }
 
 func TestAMoveSavesNoEarlierNightAndItsHostStillHearsTheConfirmation(t *testing.T) {
 	o := bookedOffice(t)
 	next := o.holdNextRoom()
-	o.Do(o.helen, m.MarkArrived{Booking: o.booking, On: o.stay.Dates.From})
-	o.Do(o.helen, m.MoveBooking{Booking: o.booking, To: next, On: m.DateOf(o.Now) - 2, Finish: true})
-	expect.Equal(t, o.detail(next).ArrivedOn, m.DateOf(o.Now))
+	o.Do(o.helen, bookings.MarkArrived{Booking: o.booking, On: o.stay.Dates.From})
+	o.Do(o.helen, bookings.MoveBooking{Booking: o.booking, To: next, On: core.DateOf(o.Now) - 2, Finish: true})
+	expect.Equal(t, o.detail(next).ArrivedOn, core.DateOf(o.Now))
 	n := o.callAbout(next)
 	for _, want := range []string{"It is confirmed", "Ancy Cherian", "bank details", "£270"} {
 		expect.Contains(t, n.ToPassOn(), want)
 	}
-	o.Do(o.helen, n.Told(m.InstantOf(o.Now)))
+	o.Do(o.helen, n.Told(core.InstantOf(o.Now)))
 	expect.Equal(t, o.callAbout(next) == nil, true)
 }
 
 func TestNotYetNeverCancelsTheOldBooking(t *testing.T) {
 	o := bookedOffice(t)
-	notYet := m.ConfirmBooking{Booking: o.holdNextRoom(), KeepOthers: true}
-	o.Do(o.helen, m.MoveRoom{Room: o.room, To: m.RoomSuspended, Reason: m.ReasonHomeRepairs})
+	notYet := bookings.ConfirmBooking{Booking: o.holdNextRoom(), KeepOthers: true}
+	o.Do(o.helen, bookings.MoveRoom{Room: o.room, To: core.RoomSuspended, Reason: core.ReasonHomeRepairs})
 	questions, err := movedin.Questions(t.Context(), o.helen, notYet)
 	expect.NoError(t, err)
 	expect.Equal(t, questions[0].Words(), "Did Ancy Cherian move in with Margaret Okafor?")
 	plan, err := movedin.PlanFor(notYet, []movedin.Answer{{Question: questions[0], No: true}})
 	expect.NoError(t, err)
-	o.Do(o.helen, m.Batch{Commands: plan.Last})
-	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+	o.Do(o.helen, command.Batch{Commands: plan.Last})
+	expect.Equal(t, o.state(o.booking), core.StateConfirmed)
 
 	o.Do(o.helen, safety.StopPlacements{Subject: o.room})
 	questions, err = movedin.Questions(t.Context(), o.helen, notYet)
@@ -232,18 +235,18 @@ func TestNotYetNeverCancelsTheOldBooking(t *testing.T) {
 func TestALateGuestHearsThatHerBillHasFallen(t *testing.T) {
 	for paidNights, wantsUpdate := range map[int]bool{24: true, 28: false} {
 		o := bookedOffice(t)
-		o.Do(o.helen, payment.Set{Booking: o.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: paidNights}})
-		journey := func() *m.Journey {
+		o.Do(o.helen, payment.Set{Booking: o.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: paidNights}})
+		journey := func() *arrivals.Journey {
 			j, err := o.helen.Journey(t.Context(), o.stay.Arrival)
 			expect.NoError(t, err)
 			return &j
 		}
-		o.Do(o.helen, journey().Tick(m.StepPack, m.StepDone, 0))
-		o.Now = m.LandingOn(o.stay.Dates.From + 7).Time()
+		o.Do(o.helen, journey().Tick(core.StepPack, core.StepDone, 0))
+		o.Now = core.LandingOn(o.stay.Dates.From + 7).Time()
 		expect.Equal(t, journey().StayUpdate, "")
-		o.Do(o.helen, m.MarkArrived{Booking: o.booking, On: o.stay.Dates.From + 6})
+		o.Do(o.helen, bookings.MarkArrived{Booking: o.booking, On: o.stay.Dates.From + 6})
 		expect.Equal(t, journey().StayUpdate != "", wantsUpdate)
-		o.Do(o.helen, journey().Tick(m.StepPack, m.StepDone, 0))
+		o.Do(o.helen, journey().Tick(core.StepPack, core.StepDone, 0))
 		expect.Equal(t, journey().StayUpdate, "")
 	}
 }

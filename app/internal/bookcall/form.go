@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // maxNote is how much a note to the host may hold here: a few sentences.
@@ -67,7 +69,7 @@ func (f *stayForm) addPerson(i int) {
 		if g, ok := ref.StaffGroup(a.Group); ok {
 			note = g.Label + ", " + note
 		}
-		if !a.Booking.IsZero() && a.BedState == marketplace.StateRequested {
+		if !a.Booking.IsZero() && a.BedState == core.StateRequested {
 			note = "Already has a room request, arrival date " + a.At.Date().Short()
 		}
 		options = append(options, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: note})
@@ -105,14 +107,14 @@ func (f *stayForm) chosen(o xwidget.Option) {
 func (f *stayForm) noteHint() string {
 	hint := "Add anything that could help the host decide. If they do not use Settle, they get this note by " +
 		"phone or email. Do not include health details or other private information."
-	if a := f.s.arrival; a != nil && a.Needs&marketplace.NeedQuiet != 0 {
+	if a := f.s.arrival; a != nil && a.Needs&core.NeedQuiet != 0 {
 		hint = "The guest needs to rest after night shifts, so ask the host whether the home is quiet during the day. " + hint
 	}
 	return hint
 }
 
 // guests returns the chosen people.
-func (f *stayForm) guests() (guests []*marketplace.ArrivalRow) {
+func (f *stayForm) guests() (guests []*guests.ArrivalRow) {
 	for _, a := range f.s.choices {
 		if slices.ContainsFunc(f.people, func(p *xwidget.Select) bool { return p.Value() == a.Arrival.String() }) {
 			guests = append(guests, &a)
@@ -122,10 +124,10 @@ func (f *stayForm) guests() (guests []*marketplace.ArrivalRow) {
 }
 
 // value returns the request so far, and whether it has its guest and dates.
-func (f *stayForm) value() (c marketplace.RequestBooking, whole bool) {
-	c = marketplace.RequestBooking{Room: f.s.d.ID, Note: f.note.Text(), Instead: f.s.stay.Instead}
+func (f *stayForm) value() (c bookings.RequestBooking, whole bool) {
+	c = bookings.RequestBooking{Room: f.s.d.ID, Note: f.note.Text(), Instead: f.s.stay.Instead}
 	for _, person := range f.people {
-		if id, err := marketplace.ParseID(person.Value()); err == nil {
+		if id, err := core.ParseID(person.Value()); err == nil {
 			c.Arrivals = append(c.Arrivals, id)
 		}
 	}
@@ -133,12 +135,12 @@ func (f *stayForm) value() (c marketplace.RequestBooking, whole bool) {
 	if err != nil || from.IsZero() {
 		return c, false
 	}
-	c.Dates = marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
+	c.Dates = core.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
 	return c, f.people[0].Value() != ""
 }
 
 // command is like value, but also says at each field what is missing.
-func (f *stayForm) command() (c marketplace.RequestBooking, ok bool) {
+func (f *stayForm) command() (c bookings.RequestBooking, ok bool) {
 	f.noted.SetError("")
 	f.fields[0].SetError("")
 	if f.people[0].Value() == "" {
@@ -153,7 +155,7 @@ func (f *stayForm) command() (c marketplace.RequestBooking, ok bool) {
 }
 
 func (f *stayForm) isTraceable() bool {
-	return slices.ContainsFunc(f.guests(), func(a *marketplace.ArrivalRow) bool { return a.Traceable })
+	return slices.ContainsFunc(f.guests(), func(a *guests.ArrivalRow) bool { return a.Traceable })
 }
 
 func (f *stayForm) isShortNotice() bool {

@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // hostCall asks a host for a room. Nothing is saved until the call has an outcome.
@@ -133,38 +135,38 @@ func (h *hostCall) label() {
 }
 
 // send saves the command that goes with the form's request.
-func (h *hostCall) send(command func(marketplace.RequestBooking) marketplace.Command, then func(marketplace.ID)) {
+func (h *hostCall) send(theCommand func(bookings.RequestBooking) command.Command, then func(core.ID)) {
 	request, ok := h.form.command()
 	if !ok {
 		refresh(h.desk, h.content)
 		return
 	}
-	h.save(command(request), notSaved, func(r marketplace.Receipt) {
+	h.save(theCommand(request), notSaved, func(r command.Receipt) {
 		h.page = ui.ToID(ui.PageBooking, r.Began[0])
 		h.s.finish(r)
 		then(r.Began[0])
 	})
 }
 
-func (h *hostCall) answer(answer marketplace.PhoneAnswer, then func(marketplace.ID)) {
-	h.send(func(r marketplace.RequestBooking) marketplace.Command {
+func (h *hostCall) answer(answer bookings.PhoneAnswer, then func(core.ID)) {
+	h.send(func(r bookings.RequestBooking) command.Command {
 		r.Told = h.first.Told
-		return marketplace.BookByPhone{Request: &r, Answer: answer}
+		return bookings.BookByPhone{Request: &r, Answer: answer}
 	}, then)
 }
 
-func (h *hostCall) request(then func(marketplace.ID)) {
-	h.send(func(r marketplace.RequestBooking) marketplace.Command { return r }, then)
+func (h *hostCall) request(then func(core.ID)) {
+	h.send(func(r bookings.RequestBooking) command.Command { return r }, then)
 }
 
 func (h *hostCall) accept(confirm bool) {
-	answer, stop := marketplace.PhoneHold, h.stop
+	answer, stop := bookings.PhoneHold, h.stop
 	if confirm {
-		answer = marketplace.PhoneBook
+		answer = bookings.PhoneBook
 	} else if stop == "" {
 		stop = "When the guest agrees, confirm it on the Requests page."
 	}
-	h.answer(answer, func(id marketplace.ID) {
+	h.answer(answer, func(id core.ID) {
 		if h.stop != "" && !h.s.stay.Instead.IsZero() { // the next step of a move is on its page
 			h.end("You have recorded that " + h.who + " said yes.")
 			h.desk.Go(h.page)
@@ -183,7 +185,7 @@ func (h *hostCall) decline() {
 		h.end(leftNoTrace)
 		return
 	}
-	h.answer(marketplace.PhoneDecline, func(marketplace.ID) { h.declined() })
+	h.answer(bookings.PhoneDecline, func(core.ID) { h.declined() })
 }
 
 // missed leaves an ordinary request, unless it could be traced or the host has to be spoken to first.

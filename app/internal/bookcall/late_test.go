@@ -9,17 +9,18 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 )
 
 // extension adds 2 weeks, which are past the nights that the trust pays for.
-func (o *office) extension() m.CorrectBooking {
-	return m.CorrectBooking{Booking: o.booking, Dates: m.Range{To: o.stay.Dates.To + 14}, Agreed: true}
+func (o *office) extension() bookings.CorrectBooking {
+	return bookings.CorrectBooking{Booking: o.booking, Dates: core.Range{To: o.stay.Dates.To + 14}, Agreed: true}
 }
 
-func (o *office) whoPays(booking m.ID) payment.Stay {
+func (o *office) whoPays(booking core.ID) payment.Stay {
 	pay, err := o.helen.WhoPays(o.T.Context(), booking)
 	expect.NoError(o.T, err)
 	return pay
@@ -46,7 +47,7 @@ func TestIfTheCallIsIgnoredEverySumCountsFromTheLanding(t *testing.T) {
 	expect.Contains(t, payment.InSentences(preview.NewShares()...), guestPays)
 	o.Do(o.helen, o.extension())
 
-	n, now := o.callAbout(o.booking), m.InstantOf(o.Now)
+	n, now := o.callAbout(o.booking), core.InstantOf(o.Now)
 	toHost := n.Draft(now).Body
 	for _, want := range []string{trustPays, guestPays, rentStarts, "Booked from: Thursday 11 March"} {
 		expect.Contains(t, toHost, want)
@@ -63,8 +64,8 @@ func TestIfTheCallIsIgnoredEverySumCountsFromTheLanding(t *testing.T) {
 	expect.Contains(t, toGuest.String(), "£90")
 	expect.Lacks(t, toGuest.String(), "£180")
 
-	o.Now = m.LandingOn(o.stay.Dates.From + 8).Time()
-	o.Do(o.helen, m.MarkArrived{Booking: o.booking, On: o.stay.Dates.From + 7})
+	o.Now = core.LandingOn(o.stay.Dates.From + 8).Time()
+	o.Do(o.helen, bookings.MarkArrived{Booking: o.booking, On: o.stay.Dates.From + 7})
 	paid := payment.InSentences(o.whoPays(o.booking).Rows(payment.ToHost).Payers()...)
 	expect.Contains(t, paid, trustPays)
 	expect.Contains(t, paid, guestPays)
@@ -74,19 +75,19 @@ func TestKeptDatesCanBeExtendedBeforeTheGuestLands(t *testing.T) {
 	o := bookedOffice(t)
 	o.delay(7)
 	o.keepDates()
-	o.Now = m.LandingOn(o.stay.Dates.From + 3).Time()
+	o.Now = core.LandingOn(o.stay.Dates.From + 3).Time()
 	o.Do(o.helen, o.extension())
 	booking := o.detail(o.booking)
-	expect.Equal(t, booking.Dates, m.Range{From: o.stay.Dates.From, To: o.stay.Dates.To + 14})
+	expect.Equal(t, booking.Dates, core.Range{From: o.stay.Dates.From, To: o.stay.Dates.To + 14})
 	expect.Equal(t, booking.Fold.Held, booking.Dates)
-	expect.Equal(t, booking.State, m.StateConfirmed)
+	expect.Equal(t, booking.State, core.StateConfirmed)
 }
 
 func TestAnExtensionShowsTheGuestsShareBeforeHerArrivalIsRecorded(t *testing.T) {
 	o := bookedOffice(t)
-	o.Now = m.LandingOn(o.stay.Dates.From + 8).Time()
+	o.Now = core.LandingOn(o.stay.Dates.From + 8).Time()
 	_, err := correction.Load(t.Context(), o.helen.Store, o.extension(), o.whoPays(o.booking))
-	expect.Contains(t, m.Sentence(err), "record their arrival first")
+	expect.Contains(t, core.Sentence(err), "record their arrival first")
 	notes := fmt.Sprint(o.previewExtension().Notes)
 	expect.Contains(t, notes, "rises from £0 to £180")
 	expect.Contains(t, notes, "count from 11 March 2027")
@@ -98,13 +99,13 @@ func TestAnotherRoomForALateGuestGetsAllHerPaidNights(t *testing.T) {
 	o := bookedOffice(t)
 	o.delay(7)
 	o.room, o.stay.Instead = o.addRoom(o.helen, o.addMember("Nora Field", "RA2")), o.booking
-	o.stay.Dates = m.Range{From: o.stay.Dates.From + 7, To: o.stay.Dates.To + 7}
+	o.stay.Dates = core.Range{From: o.stay.Dates.From + 7, To: o.stay.Dates.To + 7}
 	o.open()
 	o.wants(allPaid, "Select “View tasks”")
 	uitest.Lacks(t, o.dialog().Content, "Guest pays")
 	o.press(bookcall.SaidYesHold)
 	trust, guest := o.whoPays(o.booking).Parts()
-	expect.Equal(t, []m.Pence{trust.Rent, guest.Rent}, []m.Pence{360_00, 0})
+	expect.Equal(t, []core.Pence{trust.Rent, guest.Rent}, []core.Pence{360_00, 0})
 }
 
 func TestSharersPacksCountFromTheLandingOnlyIfBothAreLate(t *testing.T) {
@@ -112,11 +113,11 @@ func TestSharersPacksCountFromTheLandingOnlyIfBothAreLate(t *testing.T) {
 	o := newOffice(t)
 	o.sleeps = 2
 	o.room = o.addRoom(o.helen, o.addMember("Nora Field", "RA2"))
-	o.Do(o.helen, payment.SetDefault{Org: "RA2", From: m.DateOf(o.Now), Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	o.Do(o.helen, payment.SetDefault{Org: "RA2", From: core.DateOf(o.Now), Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	request := o.request()
 	request.Arrivals = append(request.Arrivals, o.addGuest("Bincy", "Thomas"))
-	o.Do(o.helen, m.BookByPhone{Request: request})
-	emailTo := func(guest m.ID) string {
+	o.Do(o.helen, bookings.BookByPhone{Request: request})
+	emailTo := func(guest core.ID) string {
 		p, err := pack.Read(t.Context(), o.helen.Store, guest, o.Now)
 		expect.NoError(t, err)
 		_, text := p.Mailto()

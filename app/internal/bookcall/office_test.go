@@ -12,8 +12,14 @@ import (
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // office is a coordinator's window on a real store, with a guest and a host who only has a phone.
@@ -21,7 +27,7 @@ type office struct {
 	storetest.World
 	desk          *uitest.Desk
 	helen         *storetest.Computer
-	room, booking m.ID
+	room, booking core.ID
 	stay          listing.Stay
 	sleeps        int // in each room that is added
 	diskFull      bool
@@ -31,61 +37,61 @@ func newOffice(t *testing.T) *office {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	o := &office{World: storetest.World{T: t, Now: time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC), Tick: time.Minute}, sleeps: 1}
-	founding := setup.Founding{System: "Trial", Person: "Helen Marsh", Org: "RA2", Roles: m.RoleLead | m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
+	founding := setup.Founding{System: "Trial", Person: "Helen Marsh", Org: "RA2", Roles: core.RoleLead | core.RoleCoordinator | core.RoleRegistrar, Rehearsal: true}
 	o.helen = o.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, o.Options()))
 	o.room = o.addRoom(o.helen, o.addMember("Margaret Okafor", "RA2"))
-	o.stay.Dates = m.Range{From: m.DateOf(o.Now) + 10, To: m.DateOf(o.Now) + 38}
+	o.stay.Dates = core.Range{From: core.DateOf(o.Now) + 10, To: core.DateOf(o.Now) + 38}
 	o.stay.Arrival = o.addGuest("Ancy", "Cherian")
 	o.desk = uitest.New(t)
 	o.desk.Time, o.desk.Person.Actor = o.Now, o.helen.Actor
-	o.desk.Do = func(c m.Command) (m.Receipt, error) {
+	o.desk.Do = func(c command.Command) (command.Receipt, error) {
 		if o.diskFull {
-			return m.Receipt{}, m.Errorf(m.Unavailable, "The disk is full.")
+			return command.Receipt{}, core.Errorf(core.Unavailable, "The disk is full.")
 		}
 		return o.helen.Do(t.Context(), c)
 	}
 	return o
 }
 
-func (o *office) addGuest(given, family string) m.ID {
-	return o.Do(o.helen, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(o.Now.AddDate(0, 0, 10)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: given, Family: family, Phone: "07700 900063", Flight: "ZZ 313"},
+func (o *office) addGuest(given, family string) core.ID {
+	return o.Do(o.helen, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(o.Now.AddDate(0, 0, 10)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: given, Family: family, Phone: "07700 900063", Flight: "ZZ 313"},
 	}).Began[0]
 }
 
-func (o *office) addMember(name, org string) m.ID {
-	person := m.PersonOf(o.Do(o.helen, m.InvitePerson{Name: name, Org: org, Roles: m.RoleHost | m.RoleVolunteer}).Refs[0])
-	o.Do(o.helen, m.SetContact{Person: person, Phone: new("07700 900111"), Email: new(name[:3] + "@example.org")})
+func (o *office) addMember(name, org string) core.ID {
+	person := core.PersonOf(o.Do(o.helen, members.InvitePerson{Name: name, Org: org, Roles: core.RoleHost | core.RoleVolunteer}).Refs[0])
+	o.Do(o.helen, amend.SetContact{Person: person, Phone: new("07700 900111"), Email: new(name[:3] + "@example.org")})
 	return person
 }
 
-func (o *office) addRoom(keeper *storetest.Computer, host m.ID) m.ID {
-	checked := m.DateOf(o.Now) - 5
-	home := o.Do(keeper, m.AddHome{For: host, LodgerLimit: 2, Address: o.Now.Format("4") + " Invented Lane, Guildford"}).Began[0]
-	return o.Do(keeper, m.ListRoom{
-		Facts: m.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: o.sleeps, NoticeDays: 2, Bed: m.BedDouble,
-			Bathroom: m.BathroomShared, Shared: m.SharedYes, Household: m.Household{Adults: 2}, Guards: m.Furnished,
+func (o *office) addRoom(keeper *storetest.Computer, host core.ID) core.ID {
+	checked := core.DateOf(o.Now) - 5
+	home := o.Do(keeper, rooms.AddHome{For: host, LodgerLimit: 2, Address: o.Now.Format("4") + " Invented Lane, Guildford"}).Began[0]
+	return o.Do(keeper, rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: o.sleeps, NoticeDays: 2, Bed: core.BedDouble,
+			Bathroom: core.BathroomShared, Shared: core.SharedYes, Household: core.Household{Adults: 2}, Guards: core.Furnished,
 		},
-		Safety: m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
-		Words:  m.RoomWords{Title: "Double room"}, Week: 9000, Live: true, For: host,
+		Safety: rooms.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
+		Words:  rooms.RoomWords{Title: "Double room"}, Week: 9000, Live: true, For: host,
 	}).Began[0]
 }
 
-func (o *office) request() *m.RequestBooking {
-	return &m.RequestBooking{Room: o.room, Arrivals: []m.ID{o.stay.Arrival}, Dates: o.stay.Dates}
+func (o *office) request() *bookings.RequestBooking {
+	return &bookings.RequestBooking{Room: o.room, Arrivals: []core.ID{o.stay.Arrival}, Dates: o.stay.Dates}
 }
 
 // bookElsewhere gives the guest a confirmed room with another host.
-func (o *office) bookElsewhere() (room, booking m.ID) {
+func (o *office) bookElsewhere() (room, booking core.ID) {
 	request := o.request()
 	request.Room = o.addRoom(o.helen, o.addMember("Nora Field", "RA2"))
-	return request.Room, o.Do(o.helen, m.BookByPhone{Request: request}).Began[0]
+	return request.Room, o.Do(o.helen, bookings.BookByPhone{Request: request}).Began[0]
 }
 
 func (o *office) open() {
-	bookcall.Open(o.desk, o.helen.Store, o.room, o.stay, func(id m.ID) { o.booking = id })
+	bookcall.Open(o.desk, o.helen.Store, o.room, o.stay, func(id core.ID) { o.booking = id })
 	expect.Len(o.T, o.desk.Failed, 0)
 }
 
@@ -107,14 +113,14 @@ func (o *office) wants(texts ...string) {
 	}
 }
 
-func (o *office) state(booking m.ID) m.BookingState {
+func (o *office) state(booking core.ID) core.BookingState {
 	o.T.Helper()
 	d, err := o.helen.BookingDetail(o.T.Context(), booking)
 	expect.NoError(o.T, err)
 	return d.State
 }
 
-func (o *office) callAbout(id m.ID) *notice.Notice {
+func (o *office) callAbout(id core.ID) *notice.Notice {
 	n, err := phonecall.Open(o.T.Context(), o.helen, id)
 	expect.NoError(o.T, err)
 	return n
@@ -122,7 +128,7 @@ func (o *office) callAbout(id m.ID) *notice.Notice {
 
 func (o *office) hasNoBookings() {
 	o.T.Helper()
-	all, err := o.helen.Bookings(o.T.Context(), m.BookingFilter{})
+	all, err := o.helen.Bookings(o.T.Context(), bookings.BookingFilter{})
 	expect.NoError(o.T, err)
 	expect.Len(o.T, all, 0)
 }

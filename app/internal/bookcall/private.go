@@ -9,7 +9,11 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // openPrivateCall is for a guest who could be traced. It saves nothing about the room, not even a refusal or a missed call.
@@ -19,7 +23,7 @@ func (s *booking) openPrivateCall() {
 	if !nights.Valid() {
 		nights = listing.StillNeeded(*s.arrival, s.desk.Now()).Dates
 	}
-	arrange := marketplace.Way{Do: marketplace.Arrange{Arrival: s.arrival.Arrival, Gap: marketplace.GapBed, Nights: nights}}
+	arrange := command.Way{Do: arrivals.Arrange{Arrival: s.arrival.Arrival, Gap: core.GapBed, Nights: nights}}
 	arranged := xwidget.NewButton(xwidget.Primary, "Mark as arranged", func() {
 		c.close()
 		ui.WayButton(s.desk, arrange).OnTapped()
@@ -37,12 +41,12 @@ func (s *booking) openPrivateCall() {
 }
 
 // privateCautions includes those about the host, because marking a bed as arranged checks nothing.
-func (s *booking) privateCautions(nights marketplace.Range) []string {
-	placement := s.d.Placement(nights, marketplace.InstantOf(s.desk.Now()), s.arrival)
+func (s *booking) privateCautions(nights core.Range) []string {
+	placement := bookings.RoomDetailPlacement(&s.d, nights, core.InstantOf(s.desk.Now()), s.arrival)
 	placement.Party.Locate(s.desk.Reference())
 	found := placement.Check(fit.All &^ fit.Listing)
 	all := slices.Concat(placement.Cautions(found), s.warnings.List().Warnings().Sentences(caution.Read))
-	all = append(all, s.d.Clearance.Warning(), s.d.TenancyWarning(s.today()), s.d.Facts.Lacks().Warning())
+	all = append(all, s.d.Clearance.Warning(), rooms.TenancyWarning(&s.d.Room, s.today()), s.d.Facts.Lacks().Warning())
 	if found.Has(fit.Calendar | fit.HomeFull) {
 		all = append(all, "Some of these nights are not available.")
 	}

@@ -7,15 +7,17 @@ import (
 	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestAnOrdinaryCallSavesNoRefusalOrMissedCallThatCouldBeTraced(t *testing.T) {
 	for _, label := range []string{bookcall.SaidNo, bookcall.NoAnswer} {
 		o := newOffice(t)
-		stopped := o.Invite(o.helen, m.InvitePerson{Name: "Sam Stone", Org: "RA2", Roles: m.RoleVolunteer})
-		o.Do(o.helen, m.NameTeam{Arrival: o.stay.Arrival, Role: m.TeamPastoral, Person: stopped.Person})
+		stopped := o.Invite(o.helen, members.InvitePerson{Name: "Sam Stone", Org: "RA2", Roles: core.RoleVolunteer})
+		o.Do(o.helen, arrivals.NameTeam{Arrival: o.stay.Arrival, Role: core.TeamPastoral, Person: stopped.Person})
 		o.Do(o.helen, safety.StopPlacements{Subject: stopped.Person}) // his computer still gets every entry
 		bookcall.Open(o.desk, o.helen.Store, o.room, listing.Stay{Dates: o.stay.Dates}, nil)
 		o.press(label)

@@ -17,7 +17,10 @@ import (
 	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // request is the form that asks the host for the room.
@@ -69,7 +72,7 @@ func newRequest(s *booking) *request {
 	f.sooner = xwidget.NewCheckBox(s.usualNotice()+" They have agreed to less", nil)
 	f.notes = xwidget.VBox(0)
 	f.content = xwidget.VBox(look.Space16, f.problem, f.caution)
-	f.ofRoom = append(s.warnings.List().Warnings().Sentences(caution.Read), s.d.Clearance.Warning(), s.d.TenancyWarning(s.today()))
+	f.ofRoom = append(s.warnings.List().Warnings().Sentences(caution.Read), s.d.Clearance.Warning(), rooms.TenancyWarning(&s.d.Room, s.today()))
 	if s.isOwnRoom() {
 		f.ofRoom = append(f.ofRoom, s.d.Facts.Lacks().Warning())
 	}
@@ -104,8 +107,8 @@ func (f *request) showCost() {
 	const notHeld = "The nights are not held until they accept."
 	from, to, err := f.dates.Value()
 	f.total.Content = "Select the dates to see how long the host has to answer. " + notHeld
-	if now := marketplace.InstantOf(f.s.desk.Now()); err == nil && !from.IsZero() {
-		deadline := marketplace.RequestDeadline(now, max(ui.DateOf(from), now.Date()))
+	if now := core.InstantOf(f.s.desk.Now()); err == nil && !from.IsZero() {
+		deadline := command.RequestDeadline(now, max(ui.DateOf(from), now.Date()))
 		f.total.Content = "The host has until " + deadline.String() + " to answer. " + notHeld
 	}
 	if f.s.isOwnRoom() {
@@ -114,11 +117,11 @@ func (f *request) showCost() {
 			f.total.Content += " " + ownroom.Waits
 		}
 	}
-	nights := marketplace.Range{From: f.s.today(), To: f.s.today()}
+	nights := core.Range{From: f.s.today(), To: f.s.today()}
 	if err == nil && !from.IsZero() {
-		nights = marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
+		nights = core.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
 	}
-	placement := f.s.d.Placement(nights, marketplace.InstantOf(f.s.desk.Now()), f.guests()...)
+	placement := bookings.RoomDetailPlacement(&f.s.d, nights, core.InstantOf(f.s.desk.Now()), f.guests()...)
 	placement.Party.Locate(f.s.desk.Reference())
 	found := placement.Check(fit.All &^ fit.Listing)
 	switch {
@@ -128,7 +131,7 @@ func (f *request) showCost() {
 	case f.s.hasBegun(nights):
 		f.total.Content, found = f.s.begunWords(nights), found&^fit.TooSoon
 	default:
-		rent := marketplace.Rent(f.s.d.Week, xwidget.Nights(from, to))
+		rent := core.Rent(f.s.d.Week, xwidget.Nights(from, to))
 		f.total.Content = "The total rent is " + rent.String() + " (" + f.s.d.Week.Week() + "). " + f.total.Content
 	}
 	f.ofGuests = placement.Cautions(found)
@@ -157,7 +160,7 @@ func (f *request) bookBegun() bool {
 	default:
 		f.sending = true
 		f.problem.Hide()
-		BookBegun(f.s.desk, stay, slices.Concat(f.ofRoom, f.ofGuests), func(r marketplace.Receipt) {
+		BookBegun(f.s.desk, stay, slices.Concat(f.ofRoom, f.ofGuests), func(r command.Receipt) {
 			f.close()
 			f.s.finish(r)
 			ui.Finished(f.s.desk)
@@ -189,17 +192,17 @@ func (f *request) send(book bool) bool {
 	if first := f.people[0]; first.Value() != "" {
 		names = first.Options[first.Selected].Label
 	}
-	var command marketplace.Command = c
+	var theCommand command.Command = c
 	toast := "You have requested “" + f.s.name() + "” for " + names + "."
 	switch {
 	case book && c.Instead.IsZero():
-		command, toast = marketplace.BookOwnRoom{Room: c.Room, Request: c}, ""
+		theCommand, toast = bookings.BookOwnRoom{Room: c.Room, Request: c}, ""
 	case !f.sooner.Hidden && !c.ShortNotice: // the request is refused, and says why
 	case book: // this stops at accepted if the old host would see it
-		command, toast = marketplace.BookByPhone{Request: &c}, ""
+		theCommand, toast = bookings.BookByPhone{Request: &c}, ""
 	}
-	shown := caution.Shown(command, slices.Concat(f.ofRoom, f.ofGuests)...)
-	f.s.desk.Try(shown, toast, func(r marketplace.Receipt) {
+	shown := caution.Shown(theCommand, slices.Concat(f.ofRoom, f.ofGuests)...)
+	f.s.desk.Try(shown, toast, func(r command.Receipt) {
 		f.sending = false
 		f.close()
 		f.s.finish(r)
@@ -220,7 +223,7 @@ func (f *request) send(book bool) bool {
 
 // refused shows the sentence at the field that it is about, or above them all.
 func (f *request) refused(err error) {
-	if e, ok := errors.AsType[*marketplace.Error](err); ok {
+	if e, ok := errors.AsType[*core.Error](err); ok {
 		switch e.Field {
 		case "arrivals":
 			f.fields[0].SetError(e.Message)
@@ -236,13 +239,13 @@ func (f *request) refused(err error) {
 			return
 		}
 	}
-	f.problem.Set(xwidget.BannerError, "", marketplace.Sentence(err))
+	f.problem.Set(xwidget.BannerError, "", core.Sentence(err))
 	f.problem.Show()
 	f.refresh()
 }
 
 // sayIfBooked reads the booking of an own room, which may be waiting for another computer.
-func (s *booking) sayIfBooked(r marketplace.Receipt) {
+func (s *booking) sayIfBooked(r command.Receipt) {
 	read := func(ctx context.Context) (phonecall.Result, error) {
 		return phonecall.AfterHost(ctx, s.data, r.Began[0], "")
 	}

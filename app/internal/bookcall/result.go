@@ -13,8 +13,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
 )
@@ -26,7 +27,7 @@ func (c *call) showResult(read func(context.Context) (phonecall.Result, error)) 
 		switch {
 		case err != nil:
 			c.showOutcome(look.Neutral, "Saved", "Their answer has been saved. Check the Requests page before you give them any details. "+
-				marketplace.Sentence(err))
+				core.Sentence(err))
 		case r.ToTell != nil:
 			c.showDetails(r.ToTell)
 		case r.State == phonecall.Booked:
@@ -48,7 +49,7 @@ func (c *call) showOutcome(tone look.Tone, tag, words string) {
 // showDetails records only the notices on show, so any later news still needs a call.
 func (c *call) showDetails(n *notice.Notice) {
 	told := xwidget.NewButton(xwidget.Primary, Told, func() {
-		c.save(n.Told(c.now()), phonecall.NotRecorded, func(marketplace.Receipt) {
+		c.save(n.Told(c.now()), phonecall.NotRecorded, func(command.Receipt) {
 			c.finish()
 			c.desk.Toast("It is booked, and "+c.who+" has been told.", nil)
 		})
@@ -72,7 +73,7 @@ func (c *call) nextForGuest() fyne.CanvasObject {
 	}
 	name := givenName(g.Name, "the guest")
 	pickup := pickupform.Dialog{Arrival: g.Arrival, Saved: next.Hide, FindVolunteer: func() {
-		c.desk.Go(ui.FindVolunteer(match.Need{Arrival: g.Arrival, Kind: marketplace.OfferPickup}))
+		c.desk.Go(ui.FindVolunteer(match.Need{Arrival: g.Arrival, Kind: core.OfferPickup}))
 	}}
 	meet := quiet(pickupform.Label, func() { pickup.Open(c.desk, c.source) })
 	next.Objects = nextFor(name, meet)

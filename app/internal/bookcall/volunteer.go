@@ -9,13 +9,15 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Volunteer opens the call about a request for help that has been saved. It calls otherwise instead if the volunteer
 // uses Settle, or the user cannot answer for them.
-func Volunteer(desk ui.Desk, data Data, pairing marketplace.ID, otherwise func()) {
+func Volunteer(desk ui.Desk, data Data, pairing core.ID, otherwise func()) {
 	read := func(ctx context.Context) (*phonecall.Question, error) {
 		return phonecall.AskVolunteer(ctx, data, pairing)
 	}
@@ -38,14 +40,14 @@ func (c *call) askVolunteer(n *notice.Notice, cautions caution.List) {
 		c.script.Add(xwidget.NewField("Driver’s phone number (optional)", "Check that they are happy for it to be printed in the arrival pack.", phone))
 	}
 	yes := xwidget.NewButton(xwidget.Primary, SaidYes, func() {
-		c.save(marketplace.AcceptPairing{Pairing: n.ID, Phone: phone.Text(), NoPhone: phone.Text() == ""}, onlyRequested, func(marketplace.Receipt) {
+		c.save(volunteers.AcceptPairing{Pairing: n.ID, Phone: phone.Text(), NoPhone: phone.Text() == ""}, onlyRequested, func(command.Receipt) {
 			c.showResult(func(ctx context.Context) (phonecall.Result, error) {
 				return phonecall.AfterVolunteer(ctx, c.source, n.ID)
 			})
 		})
 	})
 	no := xwidget.NewButton(xwidget.Secondary, SaidNo, func() {
-		c.save(n.Answer(false), onlyRequested, func(marketplace.Receipt) { c.declined() })
+		c.save(n.Answer(false), onlyRequested, func(command.Receipt) { c.declined() })
 	})
 	missed := xwidget.NewButton(xwidget.Secondary, NoAnswer, func() { c.noAnswer(n.ID) })
 	email := quiet(EmailInstead, func() { c.emailInstead(n.ID) })
@@ -54,5 +56,5 @@ func (c *call) askVolunteer(n *notice.Notice, cautions caution.List) {
 }
 
 func onlyRequested(err error) error {
-	return marketplace.Errorf(marketplace.CodeOf(err), "The request has been saved, but their answer has not. %s", marketplace.Sentence(err))
+	return core.Errorf(core.CodeOf(err), "The request has been saved, but their answer has not. %s", core.Sentence(err))
 }

@@ -15,22 +15,24 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // Source is what the form reads. The store is one.
 type Source interface {
 	safety.Source
-	Journey(context.Context, marketplace.ID) (marketplace.Journey, error)
-	ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error)
+	Journey(context.Context, core.ID) (arrivals.Journey, error)
+	ArrivalDetail(context.Context, core.ID) (arrivals.ArrivalDetail, error)
 }
 
 type form struct {
 	desk  ui.Desk
 	src   Source
 	call  *catchup.Call
-	guest marketplace.ArrivalDetail
+	guest arrivals.ArrivalDetail
 	notes diary.Form
 
 	rows    []fyne.CanvasObject
@@ -51,7 +53,7 @@ type form struct {
 }
 
 // Open reads what is still open for a call, which is one of the guest's steps, and asks about it.
-func Open(desk ui.Desk, src Source, guest marketplace.ID, step string) {
+func Open(desk ui.Desk, src Source, guest core.ID, step string) {
 	read := func(ctx context.Context) (*form, error) {
 		journey, err := src.Journey(ctx, guest)
 		if err != nil {
@@ -62,7 +64,7 @@ func Open(desk ui.Desk, src Source, guest marketplace.ID, step string) {
 			return nil, err
 		}
 		f := &form{desk: desk, src: src, guest: detail}
-		return f, src.WithView(ctx, func(v marketplace.View) error {
+		return f, src.WithView(ctx, func(v command.View) error {
 			f.notes, err = diary.FormFor(v, guest)
 			if err != nil {
 				return err

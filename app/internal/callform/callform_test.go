@@ -20,19 +20,25 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // stay is Ada's 4 weeks with Beth, who is also a lead. Graham drives her and is her buddy. Nothing is recorded after the booking.
 type stay struct {
 	*storetest.World
 	lead, host, volunteer *storetest.Computer
-	ada, booking          m.ID
-	nights                m.Range
+	ada, booking          core.ID
+	nights                core.Range
 	homes                 int
 	desk                  *uitest.Desk
 }
@@ -40,45 +46,45 @@ type stay struct {
 func newStay(t *testing.T, daysAfterLanding int) *stay {
 	test.NewTempApp(t)
 	s := &stay{World: &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}}
-	f := markettest.Founding(m.DateOf(s.Now))
-	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | m.RoleLead, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
+	f := markettest.Founding(core.DateOf(s.Now))
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | core.RoleLead, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
 	s.lead = s.Add(sqlite.Found(t.Context(), t.TempDir(), founding, s.Options()))
-	s.host = s.Invite(s.lead, m.InvitePerson{Name: "Beth Carver", Org: f.Org, Roles: m.RoleHost | m.RoleLead})
-	s.volunteer = s.Invite(s.lead, m.InvitePerson{Name: "Graham Tull", Org: f.Org, Roles: m.RoleVolunteer})
-	s.Do(s.lead, m.ChooseSteps{Short: true})
+	s.host = s.Invite(s.lead, members.InvitePerson{Name: "Beth Carver", Org: f.Org, Roles: core.RoleHost | core.RoleLead})
+	s.volunteer = s.Invite(s.lead, members.InvitePerson{Name: "Graham Tull", Org: f.Org, Roles: core.RoleVolunteer})
+	s.Do(s.lead, arrivals.ChooseSteps{Short: true})
 
 	lands := s.Now.AddDate(0, 0, 20)
-	s.nights = m.Range{From: m.DateOf(lands), To: m.DateOf(lands) + 28}
-	s.ada = s.Do(s.lead, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: f.Org, Group: "nurse", At: m.InstantOf(lands), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: "Ada", Family: "Alder", Phone: "07700 900052"},
+	s.nights = core.Range{From: core.DateOf(lands), To: core.DateOf(lands) + 28}
+	s.ada = s.Do(s.lead, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: f.Org, Group: "nurse", At: core.InstantOf(lands), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Ada", Family: "Alder", Phone: "07700 900052"},
 	}).Began[0]
-	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Name: "Pat Example"})
-	s.booking = s.book(s.host, m.RequestBooking{Dates: s.nights})
-	for _, offer := range []m.OfferFacts{{Kind: m.OfferPickup, Airports: []string{"LHR"}, Capacity: 1}, {Kind: m.OfferBuddy, Capacity: 1}} {
-		ask := m.AskVolunteer{Offer: s.Do(s.volunteer, m.MakeOffer{Facts: offer}).Began[0], Arrival: s.ada}
-		s.Do(s.volunteer, m.AcceptPairing{Pairing: s.Do(s.lead, ask).Began[0]})
+	s.Do(s.lead, arrivals.NameTeam{Arrival: s.ada, Role: core.TeamPastoral, Name: "Pat Example"})
+	s.booking = s.book(s.host, bookings.RequestBooking{Dates: s.nights})
+	for _, offer := range []core.OfferFacts{{Kind: core.OfferPickup, Airports: []string{"LHR"}, Capacity: 1}, {Kind: core.OfferBuddy, Capacity: 1}} {
+		ask := volunteers.AskVolunteer{Offer: s.Do(s.volunteer, volunteers.MakeOffer{Facts: offer}).Began[0], Arrival: s.ada}
+		s.Do(s.volunteer, volunteers.AcceptPairing{Pairing: s.Do(s.lead, ask).Began[0]})
 	}
 	s.Now = lands.AddDate(0, 0, daysAfterLanding)
 	return s
 }
 
-func (s *stay) book(host *storetest.Computer, request m.RequestBooking) m.ID {
+func (s *stay) book(host *storetest.Computer, request bookings.RequestBooking) core.ID {
 	s.homes++
-	home := s.Do(host, m.AddHome{LodgerLimit: 2, Address: fmt.Sprint(s.homes, " Mill Lane, Guildford")}).Began[0]
-	checked := m.DateOf(s.Now) - 5
-	room := s.Do(host, m.ListRoom{
-		Facts: m.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Shared: m.SharedYes,
-			Included: m.IncludesBills, Guests: 1, Household: m.Household{Adults: 2}, Guards: m.Furnished,
+	home := s.Do(host, rooms.AddHome{LodgerLimit: 2, Address: fmt.Sprint(s.homes, " Mill Lane, Guildford")}).Began[0]
+	checked := core.DateOf(s.Now) - 5
+	room := s.Do(host, rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Shared: core.SharedYes,
+			Included: core.IncludesBills, Guests: 1, Household: core.Household{Adults: 2}, Guards: core.Furnished,
 		},
-		Words: m.RoomWords{Title: "Attic"}, Week: 9800, Live: true,
-		Safety: m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
+		Words: rooms.RoomWords{Title: "Attic"}, Week: 9800, Live: true,
+		Safety: rooms.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
 	}).Began[0]
-	request.Room, request.Arrivals = room, []m.ID{s.ada}
+	request.Room, request.Arrivals = room, []core.ID{s.ada}
 	booking := s.Do(s.lead, request).Began[0]
-	s.Do(host, m.AcceptBooking{Booking: booking})
-	s.Do(s.lead, m.ConfirmBooking{Booking: booking, KeepOthers: true})
+	s.Do(host, bookings.AcceptBooking{Booking: booking})
+	s.Do(s.lead, bookings.ConfirmBooking{Booking: booking, KeepOthers: true})
 	return booking
 }
 
@@ -87,7 +93,7 @@ func (s *stay) open(as *storetest.Computer, step string) fyne.CanvasObject {
 	expect.NoError(s.T, err)
 	s.desk = uitest.New(s.T)
 	s.desk.Person, s.desk.Time = me, s.Now
-	s.desk.Do = func(c m.Command) (m.Receipt, error) { return as.Do(s.T.Context(), c) }
+	s.desk.Do = func(c command.Command) (command.Receipt, error) { return as.Do(s.T.Context(), c) }
 	callform.Open(s.desk, as, s.ada, step)
 	expect.Len(s.T, s.desk.Failed, 0)
 	return s.desk.Dialogs[0].Content
@@ -116,7 +122,7 @@ func (s *stay) save() (closed bool) {
 	return s.desk.Dialogs[0].Closed
 }
 
-func (s *stay) booked() m.BookingDetail {
+func (s *stay) booked() bookings.BookingDetail {
 	b, err := s.lead.BookingDetail(s.T.Context(), s.booking)
 	expect.NoError(s.T, err)
 	return b
@@ -147,7 +153,7 @@ func TestOnlyWhatIsAnsweredIsSaved(t *testing.T) {
 	s.answer("airport", "Yes", "feel safe", "Yes", "stay going", "Badly")
 	expect.Equal(t, s.save(), true)
 
-	expect.Equal(t, s.booked().State, m.StateConfirmed)
+	expect.Equal(t, s.booked().State, core.StateConfirmed)
 	expect.Lacks(t, s.home(), "arrived safely")
 	expect.Contains(t, s.home(), "Did Ada Alder arrive")
 	expect.Contains(t, s.home(), "Talk to Ada Alder about their stay")
@@ -160,8 +166,8 @@ func TestKeptDatesAreWhatACallRecords(t *testing.T) {
 	expect.NoError(t, err)
 	late := guest.Seen().Facts
 	late.At += 7 * 24 * 3600
-	s.Do(s.lead, m.ChangeArrival{Arrival: s.ada, Facts: late})
-	s.Do(s.lead, m.Arrange{Arrival: s.ada, Gap: m.GapAstray})
+	s.Do(s.lead, arrivals.ChangeArrival{Arrival: s.ada, Facts: late})
+	s.Do(s.lead, arrivals.Arrange{Arrival: s.ada, Gap: core.GapAstray})
 	s.Now = s.Now.AddDate(0, 0, 13)
 	uitest.Wants(t, s.open(s.lead, catchup.First), "Have they moved in with Beth Carver?",
 		"Rent counts from "+s.nights.From.Time().Format("2 January"), "right to rent on "+late.At.Date().Time().Format("2 January"))
@@ -200,14 +206,14 @@ func TestAGuestWhoHasNotMovedInKeepsTheirCall(t *testing.T) {
 
 // agreeMove confirms a room with Hilda from Ada's third night, and leaves Beth's booking open.
 func (s *stay) agreeMove() {
-	hilda := s.Invite(s.lead, m.InvitePerson{Name: "Hilda Brook", Org: "RA2", Roles: m.RoleHost})
-	s.book(hilda, m.RequestBooking{Dates: m.Range{From: s.nights.From + 2, To: s.nights.To}, Instead: s.booking, ShortNotice: true})
+	hilda := s.Invite(s.lead, members.InvitePerson{Name: "Hilda Brook", Org: "RA2", Roles: core.RoleHost})
+	s.book(hilda, bookings.RequestBooking{Dates: core.Range{From: s.nights.From + 2, To: s.nights.To}, Instead: s.booking, ShortNotice: true})
 }
 
 func TestNotSafeIsSavedAgainstTheHomeThatWasSelected(t *testing.T) {
 	for host, other := range map[string]string{"Beth Carver": "Hilda Brook", "Hilda Brook": "Beth Carver"} {
 		s := newStay(t, 2)
-		s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
+		s.Do(s.lead, bookings.MarkArrived{Booking: s.booking, On: s.nights.From})
 		s.agreeMove()
 		form := s.open(s.lead, catchup.First)
 		uitest.Lacks(t, form, "feel safe")
@@ -223,27 +229,27 @@ func TestNotSafeIsSavedAgainstTheHomeThatWasSelected(t *testing.T) {
 
 func TestMovingIntoTheNewHomeLeavesATaskAboutTheOld(t *testing.T) {
 	s := newStay(t, 2)
-	s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
+	s.Do(s.lead, bookings.MarkArrived{Booking: s.booking, On: s.nights.From})
 	s.agreeMove()
 	s.open(s.lead, catchup.First)
 	s.answer("Whose home", "Hilda Brook", "move in", "Yes")
 	expect.Equal(t, s.save(), true)
-	expect.Equal(t, s.booked().State, m.StateArrived)
+	expect.Equal(t, s.booked().State, core.StateArrived)
 	expect.Contains(t, s.home(), "Ada Alder is recorded as staying in 2 rooms")
 }
 
 func TestSomewhereElseRecordsNothingAboutAHost(t *testing.T) {
 	s := newStay(t, 2)
-	s.Do(s.lead, m.Arrange{Arrival: s.ada, Gap: m.GapBed, Nights: m.Range{From: s.nights.From, To: s.nights.From + 3}})
+	s.Do(s.lead, arrivals.Arrange{Arrival: s.ada, Gap: core.GapBed, Nights: core.Range{From: s.nights.From, To: s.nights.From + 3}})
 	form := s.open(s.lead, catchup.First)
 	s.answer("Whose home", "Beth Carver", "move in", "Yes", "feel safe", "No", "Whose home", "Somewhere else")
 	uitest.Wants(t, form, "Ask whether they feel safe where they are", "Report a problem")
 	expect.Equal(t, s.save(), true)
-	expect.Equal(t, s.booked().State, m.StateConfirmed)
+	expect.Equal(t, s.booked().State, core.StateConfirmed)
 	expect.Lacks(t, s.home(), "Safety incident")
 	expect.Lacks(t, s.home(), "arrived safely")
 
-	s.Do(s.lead, m.CancelBooking{Booking: s.booking})
+	s.Do(s.lead, bookings.CancelBooking{Booking: s.booking})
 	form = s.open(s.lead, catchup.FourWeeks)
 	uitest.Wants(t, form, "Ask whether they feel safe where they are", "Report a problem")
 	uitest.Lacks(t, form, "Whose home")
@@ -251,14 +257,14 @@ func TestSomewhereElseRecordsNothingAboutAHost(t *testing.T) {
 
 func TestTwoBookingsInOneHomeNeedNoQuestion(t *testing.T) {
 	s := newStay(t, 2)
-	later := m.Range{From: s.nights.To, To: s.nights.To + 14}
-	next := s.Do(s.lead, m.RequestBooking{Room: s.booked().Room, Arrivals: []m.ID{s.ada}, Dates: later}).Began[0]
-	s.Do(s.host, m.AcceptBooking{Booking: next})
-	s.Do(s.lead, m.ConfirmBooking{Booking: next})
+	later := core.Range{From: s.nights.To, To: s.nights.To + 14}
+	next := s.Do(s.lead, bookings.RequestBooking{Room: s.booked().Room, Arrivals: []core.ID{s.ada}, Dates: later}).Began[0]
+	s.Do(s.host, bookings.AcceptBooking{Booking: next})
+	s.Do(s.lead, bookings.ConfirmBooking{Booking: next})
 	uitest.Lacks(t, s.open(s.lead, catchup.First), "Whose home")
 	s.answer("move in", "Yes")
 	s.save()
-	expect.Equal(t, s.booked().State, m.StateArrived)
+	expect.Equal(t, s.booked().State, core.StateArrived)
 }
 
 func TestAStoppedHostIsOneOfTheHomes(t *testing.T) {
@@ -272,8 +278,8 @@ func TestAStoppedHostIsOneOfTheHomes(t *testing.T) {
 
 func TestAHostNeitherSeesOtherHomesNorEndsTheCall(t *testing.T) {
 	s := newStay(t, 2)
-	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamLead, Person: s.host.Person})
-	s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
+	s.Do(s.lead, arrivals.NameTeam{Arrival: s.ada, Role: core.TeamLead, Person: s.host.Person})
+	s.Do(s.lead, bookings.MarkArrived{Booking: s.booking, On: s.nights.From})
 	s.agreeMove()
 	agenda, err := s.host.Agenda(t.Context(), today.Query{Every: true, Limit: 50})
 	expect.NoError(t, err)
@@ -296,11 +302,11 @@ func TestOneLateCallRecordsAWholeStay(t *testing.T) {
 	s.answer("move in", "Yes", "airport", "Yes", "feel safe", "Yes", "right to rent", "Another day", "buddy", "Met", "induction", "Yes",
 		"guardian", "Not yet", "next home", "Found", "Moving date", s.nights.To.Long(), "guarantor", "Not needed", "move out", "Yes")
 	expect.Equal(t, s.save(), false)
-	expect.Equal(t, s.booked().State, m.StateArrived, "the departure waits for the check")
+	expect.Equal(t, s.booked().State, core.StateArrived, "the departure waits for the check")
 
 	s.answer("right to rent", "Yes")
 	expect.Equal(t, s.save(), true)
-	expect.Equal(t, s.booked().State, m.StateCompleted)
+	expect.Equal(t, s.booked().State, core.StateCompleted)
 	expect.Len(t, s.booked().Fold.Checks, 1)
 	expect.Equal(t, strings.Count(s.home(), "Ada"), 1, s.home())
 	expect.Contains(t, s.home(), "Freedom to Speak Up")
@@ -312,7 +318,7 @@ func TestEachCallerOnlyGetsTheirOwnQuestions(t *testing.T) {
 	uitest.Wants(t, form, "You are their host", "move in")
 	uitest.Lacks(t, form, "feel safe staying")
 
-	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Person: s.volunteer.Person})
+	s.Do(s.lead, arrivals.NameTeam{Arrival: s.ada, Role: core.TeamPastoral, Person: s.volunteer.Person})
 	expect.Contains(t, s.home(), "has no home recorded")
 	form = s.open(s.volunteer, catchup.FourWeeks)
 	uitest.Lacks(t, form, "feel safe staying", "Beth", "right to rent", "induction")
@@ -322,16 +328,16 @@ func TestEachCallerOnlyGetsTheirOwnQuestions(t *testing.T) {
 
 func TestTheLeadHearsWhenAHostEndsAnUnrecordedStay(t *testing.T) {
 	s := newStay(t, 10)
-	cancel := m.CancelBooking{Booking: s.booking, Side: m.SideHost, Reason: m.ReasonHostUnwell}
+	cancel := bookings.CancelBooking{Booking: s.booking, Side: core.SideHost, Reason: core.ReasonHostUnwell}
 	questions, err := movedin.Questions(t.Context(), s.host, cancel)
 	expect.NoError(t, err)
 	plan, err := movedin.PlanFor(cancel, []movedin.Answer{{Question: questions[0], Came: s.nights.From}})
 	expect.NoError(t, err)
-	s.Do(s.host, m.Batch{Commands: plan.First})
+	s.Do(s.host, command.Batch{Commands: plan.First})
 
-	expect.Equal(t, s.booked().State, m.StateArrived)
+	expect.Equal(t, s.booked().State, core.StateArrived)
 	expect.Contains(t, s.home(), "message")
 	letters, err := s.lead.Thread(t.Context(), s.booking)
 	expect.NoError(t, err)
-	expect.Contains(t, letters[0].Text, "This stay needs to end early. Reason: "+m.ReasonHostUnwell.Label())
+	expect.Contains(t, letters[0].Text, "This stay needs to end early. Reason: "+core.ReasonHostUnwell.Label())
 }

@@ -4,7 +4,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // askStillThere only saves a reminder, because the host hears of a departure and the lead may not know its date.
@@ -16,12 +17,12 @@ func (f *form) askStillThere() {
 	q := ask(f, "Are they still living "+f.where()+"?", "", yesOrNo...)
 	q.group.OnChanged = func(xwidget.Option) {
 		if f.reword != nil {
-			f.reword(q.value() == marketplace.WishNo)
+			f.reword(q.value() == core.WishNo)
 		}
 	}
-	q.reveal(marketplace.WishNo, xwidget.NewText(xwidget.Muted, "Saving adds a reminder to record when they left."))
-	f.record(func() marketplace.Command {
-		if f.hasLeft = q.value() == marketplace.WishNo && !f.stillComing; !f.hasLeft {
+	q.reveal(core.WishNo, xwidget.NewText(xwidget.Muted, "Saving adds a reminder to record when they left."))
+	f.record(func() command.Command {
+		if f.hasLeft = q.value() == core.WishNo && !f.stillComing; !f.hasLeft {
 			return nil
 		}
 		return diary.HasLeft(j.Arrival, stay.Booking, f.where(), j.Today)

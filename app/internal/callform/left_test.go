@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
 )
@@ -19,18 +21,18 @@ const reminder = "Record when Ada Alder left"
 // longStay is 4 weeks into 8, which the trust pays for.
 func longStay(t *testing.T) *stay {
 	s := newStay(t, 1)
-	s.Do(s.lead, payment.Set{Booking: s.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
-	s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
-	s.Do(s.lead, m.TickStep{Arrival: s.ada, Step: catchup.First, State: m.StepDone})
+	s.Do(s.lead, payment.Set{Booking: s.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
+	s.Do(s.lead, bookings.MarkArrived{Booking: s.booking, On: s.nights.From})
+	s.Do(s.lead, arrivals.TickStep{Arrival: s.ada, Step: catchup.First, State: core.StepDone})
 	s.nights.To += 28
-	s.Do(s.lead, m.ProposeChange{Booking: s.booking, Side: m.SideGuest, Dates: s.nights})
-	s.Do(s.host, m.AnswerChange{Booking: s.booking, Agree: true})
+	s.Do(s.lead, bookings.ProposeChange{Booking: s.booking, Side: core.SideGuest, Dates: s.nights})
+	s.Do(s.host, bookings.AnswerChange{Booking: s.booking, Agree: true})
 	s.Now = s.Now.AddDate(0, 0, 28)
 	return s
 }
 
 func (s *stay) doubtsAtExport() (doubts []string) {
-	month, err := payment.ReadMonth(s.T.Context(), s.lead, "RA2", m.DateOf(s.Now), m.DateOf(s.Now))
+	month, err := payment.ReadMonth(s.T.Context(), s.lead, "RA2", core.DateOf(s.Now), core.DateOf(s.Now))
 	expect.NoError(s.T, err)
 	all, err := asplanned.CheckOngoing(s.T.Context(), s.lead, month)
 	expect.NoError(s.T, err)
@@ -60,10 +62,10 @@ func TestAGuestWhoHasLeftIsInDoubtUntilTheirDepartureIsRecorded(t *testing.T) {
 	expect.Lacks(t, fmt.Sprint(hostsHome.Tasks), "no longer live")
 
 	s.Now = s.Now.AddDate(0, 0, 2)
-	s.Do(s.lead, m.MarkLeft{Booking: s.booking})
+	s.Do(s.lead, bookings.MarkLeft{Booking: s.booking})
 	expect.Len(t, s.doubtsAtExport(), 1, "that date is after the call")
-	s.Do(s.lead, m.UndoDeparture{Booking: s.booking})
-	s.Do(s.lead, m.MarkLeft{Booking: s.booking, On: s.nights.From + 10})
+	s.Do(s.lead, bookings.UndoDeparture{Booking: s.booking})
+	s.Do(s.lead, bookings.MarkLeft{Booking: s.booking, On: s.nights.From + 10})
 	expect.Lacks(t, s.home(), reminder)
 	expect.Len(t, s.doubtsAtExport(), 0)
 }
@@ -92,7 +94,7 @@ func TestACallThatStopsTheHostOffersNoDeparture(t *testing.T) {
 
 func TestAPastoralContactIsAskedToTellTheLead(t *testing.T) {
 	s := longStay(t)
-	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Person: s.volunteer.Person})
+	s.Do(s.lead, arrivals.NameTeam{Arrival: s.ada, Role: core.TeamPastoral, Person: s.volunteer.Person})
 	form := s.open(s.volunteer, catchup.FourWeeks)
 	uitest.Wants(t, form, "If they have moved, tell their lead.")
 	uitest.Lacks(t, form, "still living")

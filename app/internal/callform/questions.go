@@ -13,8 +13,12 @@ import (
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // question is a row of options, each of which stands for a value.
@@ -82,16 +86,16 @@ func (q *question[T]) reveal(when T, extra fyne.CanvasObject) {
 
 func (q *question[T]) warn(when T, words string) { q.reveal(when, xwidget.NewInsetText(words)) }
 
-func (f *form) record(command func() marketplace.Command, fields ...*xwidget.Field) {
+func (f *form) record(command func() command.Command, fields ...*xwidget.Field) {
 	f.answers = append(f.answers, &answer{fields: fields, command: command})
 }
 
 // dateField returns a field, and a function that reads it. That gives zero, and sets the error, if there is no date.
-func (f *form) dateField(label string) (*xwidget.Field, func() marketplace.Date) {
+func (f *form) dateField(label string) (*xwidget.Field, func() core.Date) {
 	input := xwidget.NewDateField(nil)
 	input.Now = f.desk.Now
 	field := xwidget.NewField(label, "", input)
-	return field, func() marketplace.Date {
+	return field, func() core.Date {
 		day, err := input.Value()
 		if field.Check(err) && day.IsZero() {
 			field.SetError("Enter the date")
@@ -113,10 +117,10 @@ const (
 var whether = []option[outcome]{{onTheDay, "Yes"}, {anotherDay, "Another day"}, {notYet, "Not yet"}}
 
 // dayOf adds the field for another day. Its function gives zero unless the thing happened.
-func (f *form) dayOf(q *question[outcome], label string, planned marketplace.Date) (*xwidget.Field, func() marketplace.Date) {
+func (f *form) dayOf(q *question[outcome], label string, planned core.Date) (*xwidget.Field, func() core.Date) {
 	field, typed := f.dateField(label)
 	q.reveal(anotherDay, field)
-	return field, func() marketplace.Date {
+	return field, func() core.Date {
 		switch q.value() {
 		case onTheDay:
 			return planned
@@ -127,11 +131,11 @@ func (f *form) dayOf(q *question[outcome], label string, planned marketplace.Dat
 	}
 }
 
-func (f *form) booking() marketplace.BookingRow {
+func (f *form) booking() bookings.BookingRow {
 	return catchup.BookingsOf(&f.guest)(f.call.Stay.Booking)
 }
 
-func (f *form) volunteer(p marketplace.JourneyPairing) string {
+func (f *form) volunteer(p arrivals.JourneyPairing) string {
 	for _, row := range f.guest.Pairings {
 		if row.Pairing == p.Pairing && row.Volunteer != "" {
 			return row.Volunteer
@@ -161,17 +165,17 @@ func (f *form) askMovingIn() {
 	q.warn(notYet, "Check that they have somewhere to sleep tonight. When you save, the booking will open so that you can change its dates.")
 	q.warn(never, "The booking will end, and the host will be told. Check that they have somewhere to sleep tonight.")
 	field, day := f.dayOf(q, "First night", f.call.FirstNight)
-	f.record(func() marketplace.Command {
+	f.record(func() command.Command {
 		f.stillComing = q.value() == notYet
 		if f.stillComing && !stay.Shared { // or the rent would assume that they came as booked
 			return movedin.Never{Booking: stay.Booking}
 		}
 		if q.value() == never {
-			return marketplace.MarkNoShow{Booking: stay.Booking}
+			return bookings.MarkNoShow{Booking: stay.Booking}
 		}
 		if on := day(); !on.IsZero() {
 			f.movedIn = true
-			return marketplace.MarkArrived{Booking: stay.Booking, On: on}
+			return bookings.MarkArrived{Booking: stay.Booking, On: on}
 		}
 		return nil
 	}, q.Field, field)
@@ -181,9 +185,9 @@ func (f *form) askPickup() {
 	if f.call.Pickup.Pairing.IsZero() {
 		return
 	}
-	outcomes := []option[marketplace.PairingState]{{marketplace.PairingDone, "Yes"}, {marketplace.PairingNotDone, "No"}}
+	outcomes := []option[core.PairingState]{{core.PairingDone, "Yes"}, {core.PairingNotDone, "No"}}
 	q := ask(f, "Did "+f.volunteer(f.call.Pickup)+" meet them at the airport?", "", outcomes...)
-	f.record(func() marketplace.Command {
+	f.record(func() command.Command {
 		if !q.answered() {
 			return nil
 		}
@@ -191,7 +195,7 @@ func (f *form) askPickup() {
 	}, q.Field)
 }
 
-var yesOrNo = []option[marketplace.Wish]{{marketplace.WishYes, "Yes"}, {marketplace.WishNo, "No"}}
+var yesOrNo = []option[core.Wish]{{core.WishYes, "Yes"}, {core.WishNo, "No"}}
 
 func (f *form) where() string { return f.call.Where(catchup.BookingsOf(&f.guest)) }
 
@@ -209,7 +213,7 @@ func (f *form) askFeelings() {
 	stay := f.call.Stay
 	feelSafe, how := f.feelingsLabels(!stay.LeftOn.IsZero() || stay.Dates.To < f.call.Journey.Today)
 	safe := ask(f, feelSafe, "", yesOrNo...)
-	safe.warn(marketplace.WishNo, "This opens a safety incident and stops placements with the host. "+
+	safe.warn(core.WishNo, "This opens a safety incident and stops placements with the host. "+
 		"Add any details to the incident, not to the note below.")
 	going := ask(f, how, "", labelled(safety.GoingWell, safety.GoingOK, safety.GoingBadly)...)
 	again := ask(f, "Would they do it again?", "", yesOrNo...)
@@ -218,7 +222,7 @@ func (f *form) askFeelings() {
 		safe.Refresh()
 		going.Refresh()
 	}
-	command := func() marketplace.Command {
+	command := func() command.Command {
 		said := f.call.BlankAnswers()
 		said.Safe, said.Going, said.Again = safe.value(), going.value(), again.value()
 		if said == f.call.BlankAnswers() {
@@ -241,9 +245,9 @@ func (f *form) askRightToRent() {
 	label := "Did " + cmp.Or(f.booking().HostName, "the host") + " check " + whose + " right to rent on " + f.call.AtDoor().DayAndMonth() + "?"
 	q := ask(f, label, "The host must have kept a dated copy.", whether...)
 	field, day := f.dayOf(q, "Date of the check", f.call.AtDoor())
-	f.record(func() marketplace.Command {
+	f.record(func() command.Command {
 		if on := day(); !on.IsZero() {
-			return marketplace.Batch{Commands: f.call.Checks(on)}
+			return command.Batch{Commands: f.call.Checks(on)}
 		}
 		return nil
 	}, q.Field, field)
@@ -254,18 +258,18 @@ func (f *form) askBuddy() {
 		return
 	}
 	buddy := f.volunteer(f.call.Buddy)
-	q := ask(f, "Has their buddy, "+buddy+", been in touch this week?", "", []option[marketplace.ContactKind]{
-		{marketplace.ContactInPerson, "Met"},
-		{marketplace.ContactCall, "Phoned"},
-		{marketplace.ContactMessage, "Messaged"},
-		{marketplace.ContactMissed, "No"},
+	q := ask(f, "Has their buddy, "+buddy+", been in touch this week?", "", []option[core.ContactKind]{
+		{core.ContactInPerson, "Met"},
+		{core.ContactCall, "Phoned"},
+		{core.ContactMessage, "Messaged"},
+		{core.ContactMissed, "No"},
 	}...)
-	q.warn(marketplace.ContactMissed, "Remind "+buddy+", or ask whether they would like another buddy.")
-	f.record(func() marketplace.Command {
+	q.warn(core.ContactMissed, "Remind "+buddy+", or ask whether they would like another buddy.")
+	f.record(func() command.Command {
 		if !q.answered() {
 			return nil
 		}
-		return marketplace.LogContact{Pairing: f.call.Buddy.Pairing, How: q.value()}
+		return volunteers.LogContact{Pairing: f.call.Buddy.Pairing, How: q.value()}
 	}, q.Field)
 }
 
@@ -273,11 +277,11 @@ func (f *form) askSteps() {
 	j := f.call.Journey
 	for _, step := range f.call.Steps {
 		q := ask(f, catchup.StepQuestion(step), "", option[bool]{true, "Yes"}, option[bool]{false, "Not yet"})
-		f.record(func() marketplace.Command {
+		f.record(func() command.Command {
 			if !q.value() {
 				return nil
 			}
-			return j.Tick(step, marketplace.StepDone, 0)
+			return j.Tick(step, core.StepDone, 0)
 		}, q.Field)
 	}
 }
@@ -286,25 +290,25 @@ func (f *form) askNextHome() {
 	if !f.call.NextHome {
 		return
 	}
-	q := ask(f, "Have they found their next home?", "", labelled(marketplace.HomeFound, marketplace.HomeLooking, marketplace.HomeNotNeeded)...)
+	q := ask(f, "Have they found their next home?", "", labelled(core.HomeFound, core.HomeLooking, core.HomeNotNeeded)...)
 	field, day := f.dateField("Moving date")
-	q.reveal(marketplace.HomeFound, field)
+	q.reveal(core.HomeFound, field)
 	guarantor := ask(f, "Do they have a guarantor?", "", labelled(
-		marketplace.GuarantorAgreed, marketplace.GuarantorAsked, marketplace.GuarantorRefused, marketplace.GuarantorNotNeeded)...)
-	f.record(func() marketplace.Command {
+		core.GuarantorAgreed, core.GuarantorAsked, core.GuarantorRefused, core.GuarantorNotNeeded)...)
+	f.record(func() command.Command {
 		if !q.answered() && !guarantor.answered() {
 			return nil
 		}
 		home := f.call.Journey.Home
 		home.State = cmp.Or(q.value(), home.State)
 		home.Guarantor = cmp.Or(guarantor.value(), home.Guarantor)
-		if q.value() == marketplace.HomeFound {
+		if q.value() == core.HomeFound {
 			home.From = day()
 		}
 		if field.Error != "" {
 			return nil
 		}
-		return marketplace.PlanNextHome{Arrival: f.call.Journey.Arrival, Home: home}
+		return arrivals.PlanNextHome{Arrival: f.call.Journey.Arrival, Home: home}
 	}, q.Field, field, guarantor.Field)
 }
 
@@ -319,12 +323,12 @@ func (f *form) askLeaving() {
 	q := ask(f, "Did they move out on "+stay.Dates.To.DayAndMonth()+"?", hint, whether...)
 	q.warn(notYet, "If they are staying longer, extend the booking so that the host is paid.")
 	field, day := f.dayOf(q, "Leaving date", stay.Dates.To)
-	f.record(func() marketplace.Command {
+	f.record(func() command.Command {
 		on := day()
 		if on.IsZero() || f.anyFailed() { // a check that was refused could not be corrected afterwards
 			return nil
 		}
-		return marketplace.MarkLeft{Booking: stay.Booking, On: on}
+		return bookings.MarkLeft{Booking: stay.Booking, On: on}
 	}, q.Field, field)
 }
 
@@ -335,7 +339,7 @@ func (f *form) askNote() {
 	text := xwidget.NewTextArea(2, diary.MaxText)
 	field := xwidget.NewField("Note (optional)", f.notes.Advice, text)
 	f.rows = append(f.rows, field)
-	f.record(func() marketplace.Command {
+	f.record(func() command.Command {
 		if strings.TrimSpace(text.Text()) == "" {
 			return nil
 		}

@@ -8,7 +8,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -16,7 +17,7 @@ import (
 type answer struct {
 	fields []*xwidget.Field // the first shows a refusal
 	// command returns nil if the question is unanswered, or after setting an error on a field.
-	command func() marketplace.Command
+	command func() command.Command
 	saved   bool
 }
 
@@ -40,13 +41,13 @@ func (a *answer) markSaved() {
 
 func (f *form) anyFailed() bool { return slices.ContainsFunc(f.answers, (*answer).failed) }
 
-func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
+func (f *form) save(done func(command.Receipt), failed func(error)) {
 	if f.whose != nil && !f.whose.answered() { // or the call would end without the question about safety
 		f.whose.SetError("Select whose home they are in")
 		failed(nil)
 		return
 	}
-	closed := func(r marketplace.Receipt) {
+	closed := func(r command.Receipt) {
 		done(r)
 		if f.home.stillComing {
 			f.desk.Go(ui.ToID(ui.PageBooking, f.home.call.Stay.Booking))
@@ -66,13 +67,13 @@ func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
 		case f.home.anyFailed(), f.anyFailed():
 			refused(nil)
 		case f.home.stillComing:
-			closed(marketplace.Receipt{})
+			closed(command.Receipt{})
 		case f.call.OwnGuest && f.call.Journey.LeftToOthers:
-			closed(marketplace.Receipt{})
+			closed(command.Receipt{})
 			f.desk.Toast("Your answers have been saved. Someone else still needs to phone them.", nil)
 		default:
 			// A batch has no Undo, which would leave the answers behind.
-			made := marketplace.Batch{Commands: []marketplace.Command{f.call.Journey.Tick(f.call.Step, marketplace.StepDone, 0)}}
+			made := command.Batch{Commands: []command.Command{f.call.Journey.Tick(f.call.Step, core.StepDone, 0)}}
 			f.desk.Try(made, "The call with "+f.guest.Name+" has been recorded.", closed, refused)
 		}
 	})
@@ -85,26 +86,26 @@ func (f *form) saveEach(answers []*answer, finished func()) {
 		return
 	}
 	a, next := answers[0], func() { f.saveEach(answers[1:], finished) }
-	var command marketplace.Command
+	var theCommand command.Command
 	if !a.saved {
-		command = a.command()
+		theCommand = a.command()
 	}
-	if command == nil {
+	if theCommand == nil {
 		next()
 		return
 	}
-	f.desk.Try(command, "", func(marketplace.Receipt) {
+	f.desk.Try(theCommand, "", func(command.Receipt) {
 		a.markSaved()
 		if f.whose != nil && slices.Contains(f.home.answers, a) {
 			f.whose.group.Disable()
 		}
-		if said, ok := command.(safety.Answers); ok {
-			f.unsafe = said.Safe == marketplace.WishNo
+		if said, ok := theCommand.(safety.Answers); ok {
+			f.unsafe = said.Safe == core.WishNo
 			f.stopped = f.unsafe
 		}
 		next()
 	}, func(err error) {
-		a.fields[0].SetError(marketplace.Sentence(err))
+		a.fields[0].SetError(core.Sentence(err))
 		next()
 	})
 }

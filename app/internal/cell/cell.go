@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // If returns the text if the condition is true, and otherwise nothing.
@@ -20,7 +20,7 @@ func If(condition bool, text string) string {
 func Number(n int) string { return If(n != 0, strconv.Itoa(n)) }
 
 // Pounds returns an amount without the pound sign.
-func Pounds(p marketplace.Pence) string { return plural.PlainPounds(int64(p)) }
+func Pounds(p core.Pence) string { return plural.PlainPounds(int64(p)) }
 
 // YesNo returns "yes" or "no".
 func YesNo(is bool) string {

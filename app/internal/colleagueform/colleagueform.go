@@ -13,15 +13,17 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Form is the dialog. Only Record is needed.
 type Form struct {
-	Record      marketplace.RecordColleague // what the fields start with
+	Record      arrivals.RecordColleague // what the fields start with
 	Title, Body string
-	Command     func(marketplace.RecordColleague) marketplace.Command // if there is more to save than the record
-	Done        func(marketplace.Receipt)
+	Command     func(arrivals.RecordColleague) command.Command // if there is more to save than the record
+	Done        func(command.Receipt)
 }
 
 // Open shows the dialog.
@@ -44,13 +46,13 @@ func (f Form) Open(desk ui.Desk) {
 		Title: cmp.Or(f.Title, "Add a colleague"), Body: f.Body, Verb: "Save", Cancel: "Cancel", Toast: "The colleague’s details have been saved.",
 		Content: []fyne.CanvasObject{xwidget.Columns(3, 240, look.Space16, fields...), wishes}, Done: f.Done,
 		Box: xwidget.WideBox(look.Space16),
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			for value, input := range texts {
 				*value = strings.TrimSpace(input.Text())
 			}
-			address, err := marketplace.CheckEmail(record.Personal.Email)
+			address, err := command.CheckEmail(record.Personal.Email)
 			if err != nil {
-				email.SetError(marketplace.Sentence(err))
+				email.SetError(core.Sentence(err))
 				return nil
 			}
 			record.Personal.Email = address
@@ -62,7 +64,7 @@ func (f Form) Open(desk ui.Desk) {
 	}.Show(desk)
 }
 
-func jobFields(desk ui.Desk, record *marketplace.RecordColleague) (fields []fyne.CanvasObject) {
+func jobFields(desk ui.Desk, record *arrivals.RecordColleague) (fields []fyne.CanvasObject) {
 	ref := desk.Reference()
 	add := func(label string, options []xwidget.Option, value *string, name string) {
 		fields = append(fields, xwidget.NewField(label, "", parts.SelectOf(label, options, *value, name, func(o xwidget.Option) { *value = o.Value })))
@@ -77,7 +79,7 @@ func jobFields(desk ui.Desk, record *marketplace.RecordColleague) (fields []fyne
 	}
 	add("Staff group", groups, &record.Group, "")
 	add("Workplace", sites, &record.Site, ref.SiteName(record.Site))
-	if desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if desk.Me().Roles.Has(core.RoleCoordinator) {
 		add("Employer", parts.TrustOptions(ref), &record.Org, ref.OrganisationName(record.Org))
 	}
 	return fields

@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Question is the fields for one journey.
@@ -23,7 +25,7 @@ type Question struct {
 }
 
 // New starts with the room's answer for a site. If that is empty, it is the last that was answered, or the user's main site.
-func New(desk ui.Desk, room *marketplace.Room, site string) *Question {
+func New(desk ui.Desk, room *core.Room, site string) *Question {
 	ref := desk.Reference()
 	if n := len(room.Commutes); n > 0 {
 		site = cmp.Or(site, room.Commutes[n-1].Site)
@@ -44,7 +46,7 @@ func New(desk ui.Desk, room *marketplace.Room, site string) *Question {
 	q := &Question{minutes: xwidget.NewNumberField(1, commute.MaxMinutes)}
 	q.site = xwidget.NewSelect("Select a workplace", sites, func(o xwidget.Option) {
 		if len(room.Commutes) > 0 { // or one hospital's answer would be saved for another
-			q.Write(marketplace.Commute(room.CommuteTo(o.Value)))
+			q.Write(core.Commute(rooms.CommuteTo(room, o.Value)))
 		}
 	})
 	q.way = xwidget.NewSelect("Not checked", ways, func(o xwidget.Option) {
@@ -55,7 +57,7 @@ func New(desk ui.Desk, room *marketplace.Room, site string) *Question {
 	q.Workplace = xwidget.NewField("Travel to", "", q.site)
 	q.Way = xwidget.NewField("How they would travel", "", q.way)
 	q.Minutes = xwidget.NewField("Minutes from door to door", "Settle rounds this up to the next 5 minutes.", q.minutes)
-	q.Write(marketplace.Commute(room.CommuteTo(site)))
+	q.Write(core.Commute(rooms.CommuteTo(room, site)))
 	return q
 }
 
@@ -65,7 +67,7 @@ func isTimed(way string) bool { return way != "" && way != commute.NoWay }
 func (q *Question) Fields() []*xwidget.Field { return []*xwidget.Field{q.Workplace, q.Way, q.Minutes} }
 
 // Write fills in an answer.
-func (q *Question) Write(c marketplace.Commute) {
+func (q *Question) Write(c core.Commute) {
 	q.site.SetValue(c.Site)
 	q.way.SetValue(c.By)
 	q.minutes.SetText("")
@@ -75,9 +77,9 @@ func (q *Question) Write(c marketplace.Commute) {
 }
 
 // Read returns the answer.
-func (q *Question) Read() marketplace.Commute {
+func (q *Question) Read() core.Commute {
 	minutes, _ := q.minutes.Value() // Check reports the error
-	return marketplace.Commute{Site: q.site.Value(), By: q.way.Value(), Minutes: minutes}
+	return core.Commute{Site: q.site.Value(), By: q.way.Value(), Minutes: minutes}
 }
 
 // Check shows any problem at its field.
@@ -99,10 +101,10 @@ func (q *Question) Check() {
 }
 
 // Card shows a room's journeys, starting with the one to a guest's workplace. site may be empty.
-func Card(desk ui.Desk, room *marketplace.Room, site string) fyne.CanvasObject {
+func Card(desk ui.Desk, room *core.Room, site string) fyne.CanvasObject {
 	ref, content := desk.Reference(), xwidget.VBox(look.Space8)
 	if site != "" || len(room.Commutes) == 0 {
-		trip := room.TripTo(commute.Workplace(ref, site, ""))
+		trip := rooms.TripTo(room, commute.Workplace(ref, site, ""))
 		content.Add(xwidget.NewText(xwidget.Body, trip.Sentence()))
 	}
 	for _, c := range room.Commutes {
@@ -116,14 +118,14 @@ func Card(desk ui.Desk, room *marketplace.Room, site string) fyne.CanvasObject {
 	return xwidget.NewTitledCard("Getting to work", content)
 }
 
-func ask(desk ui.Desk, room *marketplace.Room, site string) {
+func ask(desk ui.Desk, room *core.Room, site string) {
 	q := New(desk, room, site)
 	ui.ActForm{
 		Title: "Getting to work", Body: commute.Question + " Every member can see your answer.",
 		Verb: "Save travel time", Toast: "The travel time has been saved.", Fields: q.Fields(),
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			q.Check()
-			return marketplace.StateCommute{Room: room.ID, Commute: q.Read()}
+			return rooms.StateCommute{Room: room.ID, Commute: q.Read()}
 		},
 	}.Show(desk)
 }

@@ -8,13 +8,16 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )
 
 // IsChoice reports whether someone with these roles could take part without a copy.
-func IsChoice(roles marketplace.Roles) bool {
-	return roles&^(marketplace.RoleHost|marketplace.RoleVolunteer) == 0
+func IsChoice(roles core.Roles) bool {
+	return roles&^(core.RoleHost|core.RoleVolunteer) == 0
 }
 
 // Notice is what someone must read before they give a copy. It is zero if there is no choice to make.
@@ -29,12 +32,12 @@ const (
 )
 
 // For returns the part of the notice that needs no records.
-func For(name string, roles marketplace.Roles) Notice {
-	if !IsChoice(roles) || strings.EqualFold(name, marketplace.AlwaysOnName) {
+func For(name string, roles core.Roles) Notice {
+	if !IsChoice(roles) || strings.EqualFold(name, core.AlwaysOnName) {
 		return Notice{}
 	}
 	own := "offers of help"
-	if roles.Has(marketplace.RoleHost) {
+	if roles.Has(core.RoleHost) {
 		own = "room"
 	}
 	return Notice{
@@ -44,7 +47,7 @@ func For(name string, roles marketplace.Roles) Notice {
 }
 
 // ForNew is for someone who is not a member yet, and so has had no checks.
-func ForNew(name string, roles marketplace.Roles) Notice {
+func ForNew(name string, roles core.Roles) Notice {
 	n := For(name, roles)
 	if n != (Notice{}) {
 		n.Text += notApproved
@@ -54,7 +57,7 @@ func ForNew(name string, roles marketplace.Roles) Notice {
 
 // ForMember adds what the user may know of a member's approval, and any removal. A removal is mentioned whatever their
 // roles, because a host who is stopped can also be a lead.
-func ForMember(v marketplace.View, person marketplace.ID) (Notice, error) {
+func ForMember(v command.View, person core.ID) (Notice, error) {
 	p := v.System().Persons[person]
 	name, err := nameOf(v, person)
 	if err != nil || p == nil || person == v.Actor().Person || v.System().IsAlwaysOn(person, name) {
@@ -68,7 +71,7 @@ func ForMember(v marketplace.View, person marketplace.ID) (Notice, error) {
 	if IsChoice(p.Roles) && !approval.Person.IsZero() && approval.State != safety.Approved {
 		n.Text += notApproved
 	}
-	removed, err := removals(v, []marketplace.ID{person})
+	removed, err := removals(v, []core.ID{person})
 	if removed != "" {
 		n.Question = cmp.Or(n.Question, "Give "+name+" a copy of the records again?")
 		n.Text = strings.TrimSpace(n.Text + removed)
@@ -77,8 +80,8 @@ func ForMember(v marketplace.View, person marketplace.ID) (Notice, error) {
 }
 
 // ForList is ForMember for the people in a list who have no computer.
-func ForList(v marketplace.View, list []marketplace.KnownMember) (Notice, error) {
-	var people []marketplace.ID
+func ForList(v command.View, list []members.KnownMember) (Notice, error) {
+	var people []core.ID
 	for _, p := range list {
 		if IsChoice(p.Roles) && !v.System().Reachable(p.ID) {
 			people = append(people, p.ID)
@@ -104,8 +107,8 @@ func ForList(v marketplace.View, list []marketplace.KnownMember) (Notice, error)
 }
 
 // removals says who last removed a computer of each person. It leaves out any that they removed themselves.
-func removals(v marketplace.View, people []marketplace.ID) (words string, _ error) {
-	sys, said := v.System(), map[marketplace.ID]bool{}
+func removals(v command.View, people []core.ID) (words string, _ error) {
+	sys, said := v.System(), map[core.ID]bool{}
 	for _, r := range slices.Backward(sys.Removals()) {
 		d := sys.Devices[r.Device]
 		_, by := sys.StandingOf(r.Ref)
@@ -129,24 +132,24 @@ func removals(v marketplace.View, people []marketplace.ID) (words string, _ erro
 	return words, nil
 }
 
-func nameOf(v marketplace.View, person marketplace.ID) (string, error) {
+func nameOf(v command.View, person core.ID) (string, error) {
 	p := v.System().Persons[person]
 	if p == nil {
 		return "Someone", nil
 	}
 	text, err := v.Text(p.Name)
-	return cmp.Or(text[marketplace.FieldName], "Someone"), err
+	return cmp.Or(text[core.FieldName], "Someone"), err
 }
 
 // Held counts one person's copies. An invitation counts even once it has ended, because its file can include the records.
 type Held struct{ Active, Removed, Invitations int }
 
 // Holders returns everyone who holds a copy, or may do.
-func Holders(members []marketplace.MemberRow, invitations []marketplace.InvitationRow) map[marketplace.ID]Held {
-	all := map[marketplace.ID]Held{}
-	unused := map[marketplace.ID]int{}
+func Holders(members []query.MemberRow, invitations []query.InvitationRow) map[core.ID]Held {
+	all := map[core.ID]Held{}
+	unused := map[core.ID]int{}
 	for _, i := range invitations {
-		if i.State != marketplace.InvitationUsed {
+		if i.State != core.InvitationUsed {
 			unused[i.Person]++
 		}
 	}
@@ -154,7 +157,7 @@ func Holders(members []marketplace.MemberRow, invitations []marketplace.Invitati
 		h := Held{Invitations: unused[m.Person.ID]}
 		for _, d := range m.Devices {
 			switch {
-			case slices.ContainsFunc(m.Devices, func(next marketplace.Device) bool { return next.Of == d.ID }): // an earlier key
+			case slices.ContainsFunc(m.Devices, func(next core.Device) bool { return next.Of == d.ID }): // an earlier key
 			case d.Revoked:
 				h.Removed++
 			default:

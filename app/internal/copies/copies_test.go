@@ -5,24 +5,26 @@ import (
 
 	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestOnlyHostsAndVolunteersHaveAChoice(t *testing.T) {
-	expect.Contains(t, copies.ForNew(" Hana ", m.RoleHost).String(), "Give Hana a copy of the records? They can then manage their own room")
-	expect.Contains(t, copies.ForNew("", m.RoleVolunteer).String(), "their own offers of help")
-	expect.Equal(t, copies.ForNew(m.AlwaysOnName, m.RoleVolunteer), copies.Notice{})
-	for _, role := range []m.Roles{m.RoleLead, m.RoleCoordinator, m.RoleRegistrar, m.RoleGuardian} {
-		expect.Equal(t, copies.ForNew("Hana", m.RoleHost|role), copies.Notice{})
+	expect.Contains(t, copies.ForNew(" Hana ", core.RoleHost).String(), "Give Hana a copy of the records? They can then manage their own room")
+	expect.Contains(t, copies.ForNew("", core.RoleVolunteer).String(), "their own offers of help")
+	expect.Equal(t, copies.ForNew(core.AlwaysOnName, core.RoleVolunteer), copies.Notice{})
+	for _, role := range []core.Roles{core.RoleLead, core.RoleCoordinator, core.RoleRegistrar, core.RoleGuardian} {
+		expect.Equal(t, copies.ForNew("Hana", core.RoleHost|role), copies.Notice{})
 	}
 }
 
 func TestTheNoticeGivesARemovalButNeverAStop(t *testing.T) {
-	for _, roles := range []m.Roles{m.RoleHost, m.RoleHost | m.RoleLead} {
+	for _, roles := range []core.Roles{core.RoleHost, core.RoleHost | core.RoleLead} {
 		t.Run(roles.String(), func(t *testing.T) {
 			w := withHana(t, roles)
-			reg := w.join("Reg", m.RoleRegistrar)
+			reg := w.join("Reg", core.RoleRegistrar)
 			notice := func(c *computer) string {
 				return must(safety.Read(t.Context(), c, copies.ForMember, w.hana.Person)).String()
 			}
@@ -38,8 +40,8 @@ func TestTheNoticeGivesARemovalButNeverAStop(t *testing.T) {
 }
 
 func TestTheNoticeForAList(t *testing.T) {
-	w := withHana(t, m.RoleHost)
-	everyone := must(safety.ReadAll(t.Context(), w.cora, m.KnownMembers))
+	w := withHana(t, core.RoleHost)
+	everyone := must(safety.ReadAll(t.Context(), w.cora, imports.KnownMembers))
 	notice := func() string { return must(safety.Read(t.Context(), w.cora, copies.ForList, everyone)).Text }
 	expect.Contains(t, notice(), "You cannot take a copy back. 1 of them is not approved")
 	w.stop()
@@ -48,19 +50,19 @@ func TestTheNoticeForAList(t *testing.T) {
 }
 
 func TestWhoHoldsACopy(t *testing.T) {
-	member := func(id byte, devices ...m.Device) m.MemberRow {
-		return m.MemberRow{Person: m.Person{ID: m.ID{id}}, Devices: devices}
+	member := func(id byte, devices ...core.Device) query.MemberRow {
+		return query.MemberRow{Person: core.Person{ID: core.ID{id}}, Devices: devices}
 	}
-	invited := func(id byte, state m.InvitationState) m.InvitationRow {
-		return m.InvitationRow{Invitation: m.Invitation{Person: m.ID{id}}, State: state}
+	invited := func(id byte, state core.InvitationState) query.InvitationRow {
+		return query.InvitationRow{Invitation: core.Invitation{Person: core.ID{id}}, State: state}
 	}
-	old, next := m.DeviceID{1}, m.DeviceID{2}
-	held := copies.Holders([]m.MemberRow{
-		member(1, m.Device{ID: old, Revoked: true}, m.Device{ID: next}),
-		member(2, m.Device{ID: old, Revoked: true}, m.Device{ID: next, Of: old}),
+	old, next := core.DeviceID{1}, core.DeviceID{2}
+	held := copies.Holders([]query.MemberRow{
+		member(1, core.Device{ID: old, Revoked: true}, core.Device{ID: next}),
+		member(2, core.Device{ID: old, Revoked: true}, core.Device{ID: next, Of: old}),
 		member(3),
 		member(4),
-	}, []m.InvitationRow{invited(1, m.InvitationUsed), invited(3, m.InvitationOpen), invited(3, m.InvitationWithdrawn)})
-	expect.Equal(t, held, map[m.ID]copies.Held{{1}: {Active: 1, Removed: 1}, {2}: {Active: 1}, {3}: {Invitations: 2}})
-	expect.Equal(t, held[m.ID{1}].Computers(), "1 active, 1 removed")
+	}, []query.InvitationRow{invited(1, core.InvitationUsed), invited(3, core.InvitationOpen), invited(3, core.InvitationWithdrawn)})
+	expect.Equal(t, held, map[core.ID]copies.Held{{1}: {Active: 1, Removed: 1}, {2}: {Active: 1}, {3}: {Invitations: 2}})
+	expect.Equal(t, held[core.ID{1}].Computers(), "1 active, 1 removed")
 }

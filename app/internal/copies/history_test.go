@@ -15,9 +15,13 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -28,9 +32,9 @@ type history struct {
 	*world
 	*rand.Rand
 	max, reg    *computer // a second lead; a registrar, who cannot see stops
-	person      m.ID      // Hana
+	person      core.ID   // Hana
 	staff, hers []*computer
-	removals    map[*computer]m.Ref
+	removals    map[*computer]core.Ref
 	requests    []request
 	folders     map[*computer]string // each one's copy of the shared folder
 	files       string
@@ -38,7 +42,7 @@ type history struct {
 }
 
 type request struct {
-	entry  m.Ref
+	entry  core.Ref
 	barred []*computer // whose removal its computer had stored
 }
 
@@ -58,19 +62,19 @@ func TestHistories(t *testing.T) {
 func anyOf[T any](h *history, all ...T) T { return all[h.IntN(len(all))] }
 
 func (h *history) begin() {
-	h.removals, h.folders, h.files = map[*computer]m.Ref{}, map[*computer]string{}, h.T.TempDir()
-	h.max, h.reg = h.join("Max", m.RoleLead), h.join("Reg", m.RoleRegistrar)
+	h.removals, h.folders, h.files = map[*computer]core.Ref{}, map[*computer]string{}, h.T.TempDir()
+	h.max, h.reg = h.join("Max", core.RoleLead), h.join("Reg", core.RoleRegistrar)
 	h.staff = []*computer{h.cora, h.lea, h.max}
-	roles := anyOf(h, m.RoleHost, m.RoleHost|m.RoleLead, m.RoleVolunteer)
+	roles := anyOf(h, core.RoleHost, core.RoleHost|core.RoleLead, core.RoleVolunteer)
 	h.person = h.add("Hana", roles)
-	if roles == m.RoleVolunteer {
-		offer := h.Do(h.lea, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1, Volunteer: h.person}}).Began[0]
-		h.Do(h.lea, m.AskVolunteer{Offer: offer, Arrival: h.ada})
+	if roles == core.RoleVolunteer {
+		offer := h.Do(h.lea, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1, Volunteer: h.person}}).Began[0]
+		h.Do(h.lea, volunteers.AskVolunteer{Offer: offer, Arrival: h.ada})
 	} else {
-		h.book(h.lea, h.listFor(h.person, "1 Mill Lane"), h.ada, m.Range{From: h.today(), To: h.today() + 7})
+		h.book(h.lea, h.listFor(h.person, "1 Mill Lane"), h.ada, core.Range{From: h.today(), To: h.today() + 7})
 	}
 	for range anyOf(h, 0, 1, 1, 1, 2) {
-		h.hers = append(h.hers, h.Invite(h.cora, m.InvitePerson{Person: h.person}))
+		h.hers = append(h.hers, h.Invite(h.cora, members.InvitePerson{Person: h.person}))
 	}
 }
 
@@ -91,7 +95,7 @@ func (h *history) play() {
 }
 
 // try runs a command, which may be refused on a computer that is not up to date.
-func (h *history) try(on *computer, c m.Command) (m.Receipt, bool) {
+func (h *history) try(on *computer, c command.Command) (command.Receipt, bool) {
 	h.Now = h.Now.Add(time.Minute)
 	r, err := on.Do(h.T.Context(), c)
 	h.T.Logf("%s: %T %v", h.name(on), c, err)
@@ -108,16 +112,16 @@ func (h *history) joinAgain() {
 	if len(h.hers) < 2 {
 		h.T.Log("Hana joins")
 		h.Online = append(slices.Clone(h.staff), h.reg)
-		h.hers = append(h.hers, h.Invite(h.reg, m.InvitePerson{Person: h.person}))
+		h.hers = append(h.hers, h.Invite(h.reg, members.InvitePerson{Person: h.person}))
 	}
 }
 
 func (h *history) request() {
-	lead, from := anyOf(h, h.lea, h.lea, h.max, h.cora), h.today()+7*m.Date(1+len(h.requests))
+	lead, from := anyOf(h, h.lea, h.lea, h.max, h.cora), h.today()+7*core.Date(1+len(h.requests))
 	if h.IntN(2) == 0 {
 		h.share(h.cora, lead)
 	}
-	r, ok := h.try(lead, m.RequestBooking{Room: h.noras, Arrivals: []m.ID{h.ada}, Dates: m.Range{From: from, To: from + 7}})
+	r, ok := h.try(lead, bookings.RequestBooking{Room: h.noras, Arrivals: []core.ID{h.ada}, Dates: core.Range{From: from, To: from + 7}})
 	expect.Equal(h.T, ok, true)
 	x := request{entry: r.Refs[0]}
 	for c, removal := range h.removals {
@@ -151,10 +155,10 @@ func (h *history) pages(c *computer) (all []string) {
 	for _, t := range h.tasks(c, "") {
 		all = append(all, fmt.Sprint(t.Kind, t.Title, t.Detail, t.Also, t.Why, len(t.Ways())))
 	}
-	for _, b := range must(c.Bookings(h.T.Context(), m.BookingFilter{})) {
+	for _, b := range must(c.Bookings(h.T.Context(), bookings.BookingFilter{})) {
 		all = append(all, fmt.Sprint(b.Booking, b.State, b.Guest, b.Dates))
 	}
-	for _, p := range must(c.Pairings(h.T.Context(), m.PairingFilter{})) {
+	for _, p := range must(c.Pairings(h.T.Context(), volunteers.PairingFilter{})) {
 		all = append(all, fmt.Sprint(p.Pairing, p.State))
 	}
 	return all
@@ -169,11 +173,11 @@ func (h *history) removeAll() { h.removes(safety.RemoveComputers{Subject: h.pers
 func (h *history) removeOne() {
 	if len(h.hers) > 0 {
 		c := anyOf(h, h.hers...)
-		h.removes(m.RevokeDevice{Device: c.Store.Device()}, c)
+		h.removes(members.RevokeDevice{Device: c.Store.Device()}, c)
 	}
 }
 
-func (h *history) removes(command m.Command, computers ...*computer) {
+func (h *history) removes(command command.Command, computers ...*computer) {
 	if r, ok := h.try(h.cora, command); ok {
 		for _, c := range computers {
 			h.removals[c] = cmp.Or(h.removals[c], r.Refs[len(r.Refs)-1])
@@ -294,7 +298,7 @@ func (h *history) check() {
 		}
 		expect.Equal(h.T, h.admits(h.cora, c), true, "only a coordinator removes a computer")
 		for _, t := range h.tasks(c, "") {
-			expect.Equal(h.T, slices.Contains([]m.TaskKind{exposed, toRemove, toBook, toMove}, t.Kind), false, t.Title)
+			expect.Equal(h.T, slices.Contains([]core.TaskKind{exposed, toRemove, toBook, toMove}, t.Kind), false, t.Title)
 			expect.Equal(h.T, t.Why, "")
 		}
 	}

@@ -7,17 +7,24 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestAGuestWhoSpeaksUpAfterMovingIsWarnedWhileSheStays(t *testing.T) {
-	w := withHana(t, m.RoleHost|m.RoleLead)
-	outsider := w.Invite(w.cora, m.InvitePerson{Name: "Otto", Org: "RXX", Roles: m.RoleLead})
+	w := withHana(t, core.RoleHost|core.RoleLead)
+	outsider := w.Invite(w.cora, members.InvitePerson{Name: "Otto", Org: "RXX", Roles: core.RoleLead})
 	w.leave()
 	next := w.move()
-	w.Do(w.lea, m.MarkArrived{Booking: next})
+	w.Do(w.lea, bookings.MarkArrived{Booking: next})
 	expect.Equal(t, w.isWarned(w.lea), false)
 	w.stop()
 	for _, told := range []*computer{w.lea, w.cora} {
@@ -33,14 +40,14 @@ func TestAGuestWhoSpeaksUpAfterMovingIsWarnedWhileSheStays(t *testing.T) {
 	w.wait(1)
 	expect.Len(t, w.tasks(w.lea, exposed), 0)
 	expect.Equal(t, w.isWarned(w.lea), true)
-	w.Do(w.lea, m.MarkLeft{Booking: next, On: w.today()})
+	w.Do(w.lea, bookings.MarkLeft{Booking: next, On: w.today()})
 	expect.Equal(t, w.isWarned(w.lea), false)
 }
 
 func TestABookingIsOnlySafeIfItsLeadHadHeardOfTheRemoval(t *testing.T) {
 	for name, heard := range map[string]bool{"she had": true, "she was offline": false} {
 		t.Run(name, func(t *testing.T) {
-			w := withHana(t, m.RoleHost)
+			w := withHana(t, core.RoleHost)
 			w.stop()
 			w.leave()
 			if !heard {
@@ -50,7 +57,7 @@ func TestABookingIsOnlySafeIfItsLeadHadHeardOfTheRemoval(t *testing.T) {
 			w.wait(2)
 			w.move()
 			w.Online = []*computer{w.cora, w.lea}
-			for _, reader := range []*computer{w.cora, w.lea, w.join("Max", m.RoleLead)} {
+			for _, reader := range []*computer{w.cora, w.lea, w.join("Max", core.RoleLead)} {
 				expect.Equal(t, w.isWarned(reader), !heard)
 			}
 		})
@@ -58,12 +65,12 @@ func TestABookingIsOnlySafeIfItsLeadHadHeardOfTheRemoval(t *testing.T) {
 }
 
 func TestADraftFromBeforeARemovalExposesItsRoom(t *testing.T) {
-	w := withHana(t, m.RoleHost)
+	w := withHana(t, core.RoleHost)
 	w.stop()
 	w.leave()
-	draft := w.Do(w.lea, m.DraftBooking{Room: w.noras, Arrivals: []m.ID{w.ada}, Dates: w.rest()}).Began[0]
+	draft := w.Do(w.lea, bookings.DraftBooking{Room: w.noras, Arrivals: []core.ID{w.ada}, Dates: w.rest()}).Began[0]
 	w.remove()
-	w.Do(w.lea, m.RequestBooking{Booking: draft})
+	w.Do(w.lea, bookings.RequestBooking{Booking: draft})
 	w.task(w.lea, exposed)
 }
 
@@ -83,11 +90,11 @@ func TestAnInvitationIsACopyUntilItEnds(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
-			hana := w.add("Hana", m.RoleHost)
+			hana := w.add("Hana", core.RoleHost)
 			first := w.book(w.lea, w.listFor(hana, "1 Mill Lane"), w.ada, w.nights)
-			must(w.cora.Invite(t.Context(), m.InvitePerson{Person: hana, Until: m.InstantOf(w.Now.Add(time.Hour))}))
+			must(w.cora.Invite(t.Context(), members.InvitePerson{Person: hana, Until: core.InstantOf(w.Now.Add(time.Hour))}))
 			w.Do(w.lea, safety.StopPlacements{Subject: hana})
-			w.Do(w.lea, m.CancelBooking{Booking: first, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+			w.Do(w.lea, bookings.CancelBooking{Booking: first, Side: core.SideGuest, Reason: core.ReasonPlansChanged})
 			c.first(w)
 			c.then(w)
 			expect.Equal(t, w.isWarned(w.lea), c.warned)
@@ -97,30 +104,30 @@ func TestAnInvitationIsACopyUntilItEnds(t *testing.T) {
 }
 
 func TestNoTaskOffersToRequestARoomThatCouldBeTraced(t *testing.T) {
-	w := withHana(t, m.RoleHost)
+	w := withHana(t, core.RoleHost)
 	w.stop()
 	move := w.task(w.lea, toMove)
 	w.leave()
-	for _, task := range []*m.Task{move, &must(w.lea.ArrivalDetail(t.Context(), w.ada)).Tasks[0]} {
+	for _, task := range []*command.Task{move, &must(w.lea.ArrivalDetail(t.Context(), w.ada)).Tasks[0]} {
 		expect.AtMost(t, strings.Count(task.Detail+task.Also, "."), 2, task)
 		expect.Contains(t, task.Detail+task.Also, "by phone")
-		expect.Contains(t, task.Why, m.TraceWarning)
+		expect.Contains(t, task.Why, bookings.TraceWarning)
 		expect.Equal(t, task.Ways()[0].Label, "Mark as arranged")
 		for _, way := range task.Ways() {
-			request, _ := way.Do.(m.RequestBooking)
-			expect.Equal(t, request.Room, m.ID{})
+			request, _ := way.Do.(bookings.RequestBooking)
+			expect.Equal(t, request.Room, core.ID{})
 		}
 	}
 }
 
 func TestRemovingTheirComputers(t *testing.T) {
-	w := withHana(t, m.RoleHost|m.RoleLead)
-	w.Invite(w.cora, m.InvitePerson{Person: w.hana.Person})
-	must(w.cora.Invite(t.Context(), m.InvitePerson{Person: w.hana.Person}))
+	w := withHana(t, core.RoleHost|core.RoleLead)
+	w.Invite(w.cora, members.InvitePerson{Person: w.hana.Person})
+	must(w.cora.Invite(t.Context(), members.InvitePerson{Person: w.hana.Person}))
 	remove := safety.RemoveComputers{Subject: w.hana.Person}
-	w.refused(w.cora, remove, m.Refused, "have not been stopped")
+	w.refused(w.cora, remove, core.Refused, "have not been stopped")
 	w.stop()
-	w.refused(w.lea, remove, m.NotAllowed, "Only a coordinator")
+	w.refused(w.lea, remove, core.NotAllowed, "Only a coordinator")
 	expect.Len(t, w.tasks(w.cora, toRemove), 0, "while Ada is in the house")
 	expect.Contains(t, must(safety.Read(t.Context(), w.cora, safety.AttentionOf, nil)).Invited[0].Remove.Say, "still staying")
 
@@ -132,12 +139,12 @@ func TestRemovingTheirComputers(t *testing.T) {
 	}
 	expect.Lacks(t, way.Say, "still staying")
 	w.remove()
-	w.refused(w.cora, remove, m.Refused, "no computers or invitations")
+	w.refused(w.cora, remove, core.Refused, "no computers or invitations")
 	expect.Equal(t, must(w.lea.ArrivalDetail(t.Context(), w.ada)).Traceable, false)
-	expect.Len(t, w.tasks(w.cora, m.TaskKeeperGone), 0)
+	expect.Len(t, w.tasks(w.cora, query.TaskKeeperGone), 0)
 
 	w.Do(w.cora, safety.ResumePlacements{Subject: w.hana.Person, Note: "A misunderstanding."})
-	expect.NoError(t, w.lea.WithView(t.Context(), func(v m.View) error {
+	expect.NoError(t, w.lea.WithView(t.Context(), func(v command.View) error {
 		expect.Equal(t, v.System().Reachable(w.hana.Person), false)
 		expect.Len(t, v.System().Removals(), 2)
 		for _, r := range v.System().Removals() {
@@ -148,28 +155,28 @@ func TestRemovingTheirComputers(t *testing.T) {
 }
 
 func TestTheLastRegistrarIsNotRemoved(t *testing.T) {
-	w := withHana(t, m.RoleHost|m.RoleRegistrar)
-	w.Invite(w.cora, m.InvitePerson{Person: w.hana.Person})
-	w.Do(w.cora, m.ChangeRoles{Person: w.cora.Person, Org: "RA2", Roles: m.RoleCoordinator})
+	w := withHana(t, core.RoleHost|core.RoleRegistrar)
+	w.Invite(w.cora, members.InvitePerson{Person: w.hana.Person})
+	w.Do(w.cora, members.ChangeRoles{Person: w.cora.Person, Org: "RA2", Roles: core.RoleCoordinator})
 	w.stop()
-	w.refused(w.cora, safety.RemoveComputers{Subject: w.hana.Person}, m.Refused, "no Settle registrar")
-	reg := w.join("Reg", m.RoleRegistrar)
+	w.refused(w.cora, safety.RemoveComputers{Subject: w.hana.Person}, core.Refused, "no Settle registrar")
+	reg := w.join("Reg", core.RoleRegistrar)
 	w.remove()
-	advice := w.task(reg, m.TaskKeeperGone).Detail
+	advice := w.task(reg, query.TaskKeeperGone).Detail
 	expect.Contains(t, advice, "ask whoever removed it")
 	expect.Lacks(t, advice, "invite")
 }
 
 func TestAComputerThatTheyAddedInALeadsNameCountsAsTheirs(t *testing.T) {
-	w := withHana(t, m.RoleHost|m.RoleRegistrar)
+	w := withHana(t, core.RoleHost|core.RoleRegistrar)
 	w.stop()
 	w.leave()
-	added := w.Invite(w.hana, m.InvitePerson{Person: w.lea.Person})
+	added := w.Invite(w.hana, members.InvitePerson{Person: w.lea.Person})
 	w.Online = []*computer{w.cora, w.lea}
-	w.Do(w.cora, m.RevokeDevice{Device: w.hana.Store.Device()})
+	w.Do(w.cora, members.RevokeDevice{Device: w.hana.Store.Device()})
 	w.move()
 	expect.Contains(t, w.task(w.cora, toRemove).Title, "Whoever has Lea’s new computer")
-	w.Do(w.cora, m.RevokeDevice{Device: added.Store.Device()})
+	w.Do(w.cora, members.RevokeDevice{Device: added.Store.Device()})
 	w.task(w.lea, exposed)
 }
 
@@ -183,58 +190,58 @@ func (w *world) arrangeByPhone(days int) {
 	w.remove()
 }
 
-func (w *world) bookLate() m.ID {
-	request := w.task(w.lea, toBook).Ways()[0].Do.(m.RequestBooking)
+func (w *world) bookLate() core.ID {
+	request := w.task(w.lea, toBook).Ways()[0].Do.(bookings.RequestBooking)
 	return w.book(w.lea, w.noras, request.Arrivals[0], request.Dates)
 }
 
 // Ada moves on 29 January, and the late booking is made on 1 February.
 func TestBookingLateGivesTheSameNightsAndRentAsBookingAtOnce(t *testing.T) {
-	for name, book := range map[string]func(*world) m.ID{
-		"at once": func(w *world) m.ID {
+	for name, book := range map[string]func(*world) core.ID{
+		"at once": func(w *world) core.ID {
 			w.leave()
 			id := w.move()
-			w.Do(w.lea, m.MarkArrived{Booking: id})
+			w.Do(w.lea, bookings.MarkArrived{Booking: id})
 			return id
 		},
-		"3 days late": func(w *world) m.ID {
+		"3 days late": func(w *world) core.ID {
 			w.arrangeByPhone(3)
 			id := w.bookLate()
 			w.wait(1)
-			expect.Equal(w.T, w.onHerPage(w.lea), []m.TaskKind{toBook})
+			expect.Equal(w.T, w.onHerPage(w.lea), []core.TaskKind{toBook})
 			for _, task := range w.tasks(w.lea, "") {
-				expect.NotEqual(w.T, task.Kind, m.TaskMarkArrived)
+				expect.NotEqual(w.T, task.Kind, command.TaskMarkArrived)
 				expect.Lacks(w.T, task.Detail, "Cancel the booking")
 			}
 			w.Do(w.lea, w.task(w.lea, toBook).Ways()[0].Do)
 			return id
 		},
-		"after the booked date was recorded as her arrival": func(w *world) m.ID {
+		"after the booked date was recorded as her arrival": func(w *world) core.ID {
 			w.arrangeByPhone(3)
 			id := w.bookLate()
-			w.Do(w.lea, m.MarkArrived{Booking: id})
+			w.Do(w.lea, bookings.MarkArrived{Booking: id})
 			w.Do(w.lea, w.task(w.lea, toBook).Ways()[0].Do)
 			return id
 		},
-		"on the same day": func(w *world) m.ID {
+		"on the same day": func(w *world) core.ID {
 			w.arrangeByPhone(0)
 			id := w.bookLate()
 			w.Do(w.lea, w.task(w.lea, toBook).Ways()[0].Do)
-			w.Do(w.lea, m.MarkArrived{Booking: id})
+			w.Do(w.lea, bookings.MarkArrived{Booking: id})
 			return id
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := withHana(t, m.RoleHost)
-			w.Do(w.lea, payment.SetDefault{Org: "RA2", From: w.nights.From, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+			w := withHana(t, core.RoleHost)
+			w.Do(w.lea, payment.SetDefault{Org: "RA2", From: w.nights.From, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 			id := book(w)
 			expect.Len(t, w.onHerPage(w.lea), 0)
 			w.wait(30)
-			w.Do(w.lea, m.MarkLeft{Booking: id, On: w.nights.To})
+			w.Do(w.lea, bookings.MarkLeft{Booking: id, On: w.nights.To})
 			b := must(w.lea.BookingDetail(t.Context(), id)).Fold
 			expect.Equal(t, b.WholeStay().Nights(), 25)
-			expect.Equal(t, b.Total(), 32146)
-			for day, want := range map[m.Date]payment.Amounts{w.nights.From: {Nights: 3, Owed: 3858}, w.nights.To: {Nights: 22, Owed: 28288}} {
+			expect.Equal(t, bookings.Total(&b), 32146)
+			for day, want := range map[core.Date]payment.Amounts{w.nights.From: {Nights: 3, Owed: 3858}, w.nights.To: {Nights: 22, Owed: 28288}} {
 				hosts := must(payment.ReadMonth(t.Context(), w.lea.Store, "RA2", day, w.today())).Hosts
 				hosts = slices.DeleteFunc(hosts, func(h payment.Host) bool { return h.Name != "Nora" })
 				expect.Len(t, hosts, 1)
@@ -245,7 +252,7 @@ func TestBookingLateGivesTheSameNightsAndRentAsBookingAtOnce(t *testing.T) {
 }
 
 func TestAHotelIsNotPaidToTheNextHost(t *testing.T) {
-	w := withHana(t, m.RoleHost)
+	w := withHana(t, core.RoleHost)
 	w.arrangeByPhone(3)
 	id := w.bookLate()
 	w.Do(w.lea, w.task(w.lea, toBook).Ways()[1].Do)
@@ -254,7 +261,7 @@ func TestAHotelIsNotPaidToTheNextHost(t *testing.T) {
 }
 
 func TestTheOfferToBookLasts14Days(t *testing.T) {
-	w := withHana(t, m.RoleHost)
+	w := withHana(t, core.RoleHost)
 	w.arrangeByPhone(1)
 	w.wait(13)
 	w.task(w.lea, toBook)
@@ -263,20 +270,20 @@ func TestTheOfferToBookLasts14Days(t *testing.T) {
 }
 
 func TestABedWhoseNightsHavePassedIsRecordedAsAPastStay(t *testing.T) {
-	w := withHana(t, m.RoleHost)
+	w := withHana(t, core.RoleHost)
 	nights := w.rest()
 	w.arrangeByPhone(26)
 	expect.Contains(t, w.task(w.lea, toBook).Detail, "Record a past stay")
-	w.Do(w.lea, m.NoteStay{Room: w.noras, Arrivals: []m.ID{w.ada}, Nights: nights})
+	w.Do(w.lea, bookings.NoteStay{Room: w.noras, Arrivals: []core.ID{w.ada}, Nights: nights})
 	expect.Len(t, w.tasks(w.lea, toBook), 0)
 }
 
 func TestAComputerThatNobodyNeedsIsATask(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	vic, eve := w.join("Vic", m.RoleVolunteer), w.join("Eve", m.RoleHost)
-	w.Do(w.cora, m.ChangeRoles{Person: vic.Person, Org: "RA2"})
-	w.Do(w.cora, m.ErasePerson{Person: eve.Person})
+	vic, eve := w.join("Vic", core.RoleVolunteer), w.join("Eve", core.RoleHost)
+	w.Do(w.cora, members.ChangeRoles{Person: vic.Person, Org: "RA2"})
+	w.Do(w.cora, amend.ErasePerson{Person: eve.Person})
 	w.Online = []*computer{w.cora, w.lea}
 	expect.Len(t, w.tasks(w.lea, needless), 0)
 	expect.Contains(t, w.task(w.cora, needless).Title, "Vic has no role")
@@ -288,29 +295,29 @@ func TestAComputerThatNobodyNeedsIsATask(t *testing.T) {
 }
 
 func TestARoomThatIsListedAgainMayBeTheSameBed(t *testing.T) {
-	w := withHana(t, m.RoleHost)
+	w := withHana(t, core.RoleHost)
 	again := w.listFor(w.hana.Person, "1 Mill Lane")
 	expect.Len(t, must(w.lea.RoomDetail(t.Context(), again)).MaybeTaken, 0, "while she has a computer")
 	w.disconnect(w.hana.Person)
-	w.Do(w.cora, m.RevokeDevice{Device: w.hana.Store.Device()})
-	w.refused(w.lea, m.ReconfirmRoom{Room: w.hanas}, m.NotAllowed, "offer the room again")
-	expect.Equal(t, must(w.lea.RoomDetail(t.Context(), again)).MaybeTaken, []m.Range{w.rest()})
+	w.Do(w.cora, members.RevokeDevice{Device: w.hana.Store.Device()})
+	w.refused(w.lea, rooms.ReconfirmRoom{Room: w.hanas}, core.NotAllowed, "offer the room again")
+	expect.Equal(t, must(w.lea.RoomDetail(t.Context(), again)).MaybeTaken, []core.Range{w.rest()})
 	w.book(w.lea, again, w.addGuest("Bea"), w.rest())
 	expect.Len(t, w.tasks(w.lea, "maybe_same_bed"), 2)
 }
 
 func TestALateBookingNeedsNoNotice(t *testing.T) {
-	w := withHana(t, m.RoleHost)
-	w.noras = w.list(w.lea, w.add("Omar", m.RoleHost), "8 Sample Street", func(f *m.RoomFacts) { f.NoticeDays, f.MinNights = 2, 25 })
-	isFoundFor := func(guest m.ID) bool {
-		hits := must(w.lea.FindRooms(t.Context(), m.RoomSearch{For: []m.ID{guest}, Dates: w.rest()}))
-		return slices.ContainsFunc(hits, func(h m.RoomHit) bool { return h.Room == w.noras })
+	w := withHana(t, core.RoleHost)
+	w.noras = w.list(w.lea, w.add("Omar", core.RoleHost), "8 Sample Street", func(f *core.RoomFacts) { f.NoticeDays, f.MinNights = 2, 25 })
+	isFoundFor := func(guest core.ID) bool {
+		hits := must(w.lea.FindRooms(t.Context(), core.RoomSearch{For: []core.ID{guest}, Dates: w.rest()}))
+		return slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return h.Room == w.noras })
 	}
 	w.arrangeByPhone(3)
 	bea := w.addGuest("Bea")
-	w.Do(w.lea, m.Arrange{Arrival: bea, Gap: m.GapBed, Nights: w.rest()})
+	w.Do(w.lea, arrivals.Arrange{Arrival: bea, Gap: core.GapBed, Nights: w.rest()})
 	expect.Equal(t, isFoundFor(bea), false)
-	w.refused(w.lea, m.RequestBooking{Room: w.noras, Arrivals: []m.ID{bea}, Dates: w.rest()}, m.Refused, "25 nights")
+	w.refused(w.lea, bookings.RequestBooking{Room: w.noras, Arrivals: []core.ID{bea}, Dates: w.rest()}, core.Refused, "25 nights")
 	expect.Equal(t, isFoundFor(w.ada), true)
 	w.bookLate()
 }

@@ -5,7 +5,7 @@ import (
 	"context"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 )
 
 // Load is [ui.Load] for something that the user has just asked for. It shows any error instead of calling show.
@@ -31,8 +31,8 @@ func Long(desk ui.Desk, title string, run func(ctx context.Context, progress fun
 }
 
 // Checked returns a [ui.ActForm]'s Run for a command that can be refused while it is built.
-func Checked(desk ui.Desk, toast string, build func() (marketplace.Command, error)) func(func(marketplace.Receipt), func(error)) {
-	return func(done func(marketplace.Receipt), failed func(error)) {
+func Checked(desk ui.Desk, toast string, build func() (command.Command, error)) func(func(command.Receipt), func(error)) {
+	return func(done func(command.Receipt), failed func(error)) {
 		c, err := build()
 		if err != nil {
 			failed(err)

@@ -7,32 +7,35 @@ import (
 	"time"
 
 	"settle.example/settle/internal/eml"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Source is the store.
 type Source interface {
 	payment.Source
 	accesslog.Recorder
-	Me(ctx context.Context) (marketplace.Me, error)
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+	Me(ctx context.Context) (command.Me, error)
+	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
+	RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error)
 }
 
 // WithAgreements returns the drafts for some notices, and the lodger agreements to [Save] with them. It adds each agreement to the access log.
 func WithAgreements(ctx context.Context, from Source, all []notice.Notice, now time.Time) (_ []notice.Draft, agreements []Attachment, _ error) {
-	sheet, at := notice.CallSheet(all), marketplace.InstantOf(now)
+	sheet, at := notice.CallSheet(all), core.InstantOf(now)
 	for i := range sheet {
 		n, suits := sheet[i].WithAgreement()
 		if !suits || len(notice.Drafts(sheet[i:i+1], at)) == 0 {
 			continue
 		}
 		file, err := readAgreement(ctx, from, n.ID, now)
-		if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotAllowed && code != marketplace.NotFound {
+		if code := core.CodeOf(err); err != nil && code != core.NotAllowed && code != core.NotFound {
 			return nil, nil, err
 		}
 		if file != nil {
@@ -43,9 +46,9 @@ func WithAgreements(ctx context.Context, from Source, all []notice.Notice, now t
 }
 
 // readAgreement returns nil unless the user manages the booking and can read its guests' names.
-func readAgreement(ctx context.Context, from Source, booking marketplace.ID, now time.Time) (*eml.File, error) {
+func readAgreement(ctx context.Context, from Source, booking core.ID, now time.Time) (*eml.File, error) {
 	b, err := from.BookingDetail(ctx, booking)
-	if err != nil || b.Side == marketplace.SideNone || len(b.Names) == 0 {
+	if err != nil || b.Side == core.SideNone || len(b.Names) == 0 {
 		return nil, err
 	}
 	me, meErr := from.Me(ctx)

@@ -18,7 +18,8 @@ import (
 	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/internal/eml"
 	"settle.example/settle/internal/webmail"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -44,7 +45,7 @@ func FileName(d notice.Draft) string {
 // CheckFolder refuses a folder that has other files, which could be out-of-date drafts.
 func CheckFolder(folder string) error {
 	if files, _ := os.ReadDir(folder); len(files) > 0 {
-		return marketplace.Errorf(marketplace.Invalid, "The folder %s is not empty. Choose a new folder.", folder)
+		return core.Errorf(core.Invalid, "The folder %s is not empty. Choose a new folder.", folder)
 	}
 	return nil
 }
@@ -55,7 +56,7 @@ func NewFolder(folder string) error {
 		return err
 	}
 	if err := os.MkdirAll(folder, 0o700); err != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "%s", cannotsave.Folder(folder, err))
+		return core.Errorf(core.Unavailable, "%s", cannotsave.Folder(folder, err))
 	}
 	return nil
 }
@@ -128,7 +129,7 @@ func Outdated(folder string, waiting []notice.Draft) (warnings []string) {
 }
 
 // Sent returns the command that records that the drafts have been sent.
-func Sent(all []notice.Draft) (c marketplace.RecordNotices) {
+func Sent(all []notice.Draft) (c bookings.RecordNotices) {
 	for _, d := range all {
 		c = append(c, d.Sent...)
 	}

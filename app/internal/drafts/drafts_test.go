@@ -12,7 +12,8 @@ import (
 
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -20,7 +21,7 @@ func draft(booking byte) notice.Draft {
 	return notice.Draft{
 		Who: "../Zoë O’Field", To: "zoe+rooms@example.org", Subject: "Your guest’s flight",
 		Body: "Hello,\n\n£95 </textarea> " + strings.Repeat("and more ", 300) + "Ada",
-		Sent: m.RecordNotices{{Key: m.NoticeKey{About: m.ID{booking}}}},
+		Sent: bookings.RecordNotices{{Key: core.NoticeKey{About: core.ID{booking}}}},
 	}
 }
 
@@ -60,5 +61,5 @@ func TestOnlyWhatWasSavedCanBeMarkedAsSent(t *testing.T) {
 	all[2].Sent[0].Key.Cause++ // the flight has changed again
 	all[3].To = "corrected@example.org"
 	expect.Equal(t, drafts.Sent(drafts.In(folder, all)), all[0].Sent)
-	expect.Equal(t, m.CodeOf(drafts.Save(t.Context(), folder, all)), m.Invalid, "old drafts could be sent by mistake")
+	expect.Equal(t, core.CodeOf(drafts.Save(t.Context(), folder, all)), core.Invalid, "old drafts could be sent by mistake")
 }

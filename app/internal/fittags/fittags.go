@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 )
 
 var labels = map[fit.Findings]string{
@@ -55,7 +55,7 @@ func Of(found fit.Findings) (tags []xwidget.ItemTag) {
 }
 
 // OfHit returns the tags of a search result. It leaves out what would be the same on most rows.
-func OfHit(h *marketplace.RoomHit) (tags []xwidget.ItemTag) {
+func OfHit(h *bookings.RoomHit) (tags []xwidget.ItemTag) {
 	warn := func(text string) { tags = append(tags, xwidget.ItemTag{Text: text, Tone: look.Warning}) }
 	if h.Warning != "" {
 		warn(warnings.Tag)

@@ -5,13 +5,13 @@ import (
 
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
 func (c *computer) standing() delivery.Standing { return must(c.Delivery(c.w.Context())) }
 
-func (c *computer) task(kind marketplace.TaskKind) (detail string) {
+func (c *computer) task(kind core.TaskKind) (detail string) {
 	for _, task := range must(c.Agenda(c.w.Context(), today.Query{Kind: kind, Limit: 1})).Tasks {
 		detail = task.Detail
 	}
@@ -25,7 +25,7 @@ func TestHearingFromAnotherAbsenteeDoesNotEndTheWarning(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, sue, tom, hana := newScheme(t)
-			una := sue.admit("Una", marketplace.RoleLead).use()
+			una := sue.admit("Una", core.RoleLead).use()
 			w.rest(w.all...)
 			w.wait(40 * day)
 			w.rest(sue, una)
@@ -69,7 +69,7 @@ func TestAColleagueWhoOnlyReadsHasBeenSeen(t *testing.T) {
 	w, sue, tom, _ := newScheme(t)
 	w.wait(5 * day)
 	w.round(tom, sue)
-	seen := map[marketplace.DeviceID]marketplace.Date{}
+	seen := map[core.DeviceID]core.Date{}
 	for _, c := range must(sue.Computers(t.Context())) {
 		seen[c.Device] = c.Seen.Date()
 	}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"path/filepath"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // CheckCarried fails for a file that someone took from the folder to import by hand, if a pass would hold it back.
@@ -21,7 +21,7 @@ func (f *Folder) CheckCarried(ctx context.Context, path string) error {
 	keys, err := f.transfer.Keys(ctx)
 	content, _ := f.disk.read(path)
 	if _, verdict := p.open(carried, content, keys); verdict == signed && !p.mayImport(carried) {
-		return marketplace.Errorf(marketplace.Refused, "This file depends on changes that this computer does not have. "+
+		return core.Errorf(core.Refused, "This file depends on changes that this computer does not have. "+
 			"Use the shared folder in Settle, or ask a colleague for a transfer file that includes everything.")
 	}
 	return err

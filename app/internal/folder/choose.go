@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Use starts sharing through a folder, with a first pass. Nothing changes unless Settle can write there. Unless sure is
@@ -60,12 +60,12 @@ func (f *Folder) choose(ctx context.Context, path, problem string) error {
 // checkApart keeps this computer's keys and unencrypted records out of the folder.
 func (f *Folder) checkApart(ctx context.Context, path string) error {
 	if f.contains(ctx, path, f.store.Dir()) || f.contains(ctx, f.store.Dir(), path) {
-		return marketplace.Errorf(marketplace.Refused, "The shared folder must be separate from Settle’s data folder (%s), "+
+		return core.Errorf(core.Refused, "The shared folder must be separate from Settle’s data folder (%s), "+
 			"which holds this computer’s security key. Choose another folder.", f.store.Dir())
 	}
 	backups, err := autobackup.Plan(ctx, f.store)
 	if err == nil && f.contains(ctx, path, backups.Folder) {
-		return marketplace.Errorf(marketplace.Refused, "This folder holds your backups, which other members could delete. "+
+		return core.Errorf(core.Refused, "This folder holds your backups, which other members could delete. "+
 			"Choose another folder to share.")
 	}
 	return err
@@ -100,7 +100,7 @@ func (f *Folder) checkFamiliar(ctx context.Context, path string, listed map[stri
 	default:
 		return nil
 	}
-	refusal := marketplace.Errorf(marketplace.Refused, "“%s” has none of your scheme’s shared files. %s", filepath.Base(path), advice)
+	refusal := core.Errorf(core.Refused, "“%s” has none of your scheme’s shared files. %s", filepath.Base(path), advice)
 	refusal.Err = delivery.ErrUnfamiliarFolder
 	return refusal
 }

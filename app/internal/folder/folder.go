@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -28,7 +28,7 @@ type Transfer interface {
 	// Header describes what this computer holds now.
 	Header(ctx context.Context) (Header, error)
 	// Write writes everything but the end item. A header without heads is written alone.
-	Write(ctx context.Context, w io.Writer, h Header, entries []oplog.Range, photos []marketplace.BlobID) error
+	Write(ctx context.Context, w io.Writer, h Header, entries []oplog.Range, photos []core.BlobID) error
 
 	// ReadHeader fails with ErrNewer for a later format.
 	ReadHeader(file []byte) (Header, error)

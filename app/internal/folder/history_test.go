@@ -14,7 +14,10 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -45,11 +48,11 @@ type history struct {
 	rand     *rand.Rand
 	concerns func(*computer) bool // who raises them
 
-	guests  []marketplace.Receipt
+	guests  []command.Receipt
 	removed *computer
-	secret  []marketplace.Ref // saved by computers that knew of the removal
+	secret  []core.Ref // saved by computers that knew of the removal
 	held    map[*computer]oplog.VersionVector
-	erased  map[*computer]map[marketplace.Ref]bool
+	erased  map[*computer]map[core.Ref]bool
 	sent    []parcel
 }
 
@@ -61,14 +64,14 @@ func play(t *testing.T, seed uint64, concerns func(*computer) bool) *history {
 	w, sue := newWorld(t)
 	h := &history{
 		world: w, rand: rand.New(rand.NewPCG(seed, 0)), concerns: concerns,
-		held: map[*computer]oplog.VersionVector{}, erased: map[*computer]map[marketplace.Ref]bool{},
+		held: map[*computer]oplog.VersionVector{}, erased: map[*computer]map[core.Ref]bool{},
 	}
 	for _, name := range othersFiles {
 		w.cloud[name] = []byte("not Settle's")
 	}
 	w.onWrite = h.checkReaders
 	for _, name := range []string{"Tom", "Lea", "Max"} {
-		sue.admit(name, marketplace.RoleLead).use()
+		sue.admit(name, core.RoleLead).use()
 	}
 	for range h.rand.IntN(4) {
 		w.round(w.all...)
@@ -104,12 +107,12 @@ func (h *history) work(c *computer) {
 			c.raiseConcern()
 		}
 	case n < 23 && len(h.guests) > 0:
-		_, _ = c.Do(h.Context(), marketplace.EraseSubject{Subject: h.guests[h.rand.IntN(len(h.guests))].Began[0]}) // if it is here
+		_, _ = c.Do(h.Context(), amend.EraseSubject{Subject: h.guests[h.rand.IntN(len(h.guests))].Began[0]}) // if it is here
 	case n < 25 && h.removed == nil && c != sue && must(sue.Admission(h.Context(), c.id())) == sqlite.AdmissionMember:
-		sue.do(marketplace.RevokeDevice{Device: c.Device()})
+		sue.do(members.RevokeDevice{Device: c.Device()})
 		h.removed = c
 	case n == 25 && len(h.all) < 5:
-		must(sue.admit("Nia", marketplace.RoleLead).shared.Use(h.Context(), h.path, true))
+		must(sue.admit("Nia", core.RoleLead).shared.Use(h.Context(), h.path, true))
 	case n == 26 && h.rand.IntN(3) == 0:
 		h.wait(40 * day)
 	}
@@ -168,7 +171,7 @@ func (h *history) check(c *computer) {
 		expect.AtLeast(h, held[log], seq, c.name, "lost entries")
 	}
 	h.held[c] = held
-	erased := map[marketplace.Ref]bool{}
+	erased := map[core.Ref]bool{}
 	for _, guest := range h.guests {
 		ref := guest.Refs[0]
 		_, there, err := c.Part(h.Context(), oplog.Place{Device: oplog.DeviceID(ref.Device), Seq: ref.Seq})
@@ -190,7 +193,7 @@ func (h *history) check(c *computer) {
 }
 
 // hasErased tells missing details that were erased from those that are still to come.
-func (h *history) hasErased(c *computer, guest marketplace.Receipt) bool {
+func (h *history) hasErased(c *computer, guest command.Receipt) bool {
 	ref := guest.Refs[0]
 	return c.holds(ref) && !slices.Contains(must(c.Owed(h.Context(), 1000)), oplog.Place{Device: oplog.DeviceID(ref.Device), Seq: ref.Seq})
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -16,7 +16,7 @@ const (
 	photoDelay = 24 * time.Hour
 )
 
-func shortID(id marketplace.BlobID) uint64 { return binary.BigEndian.Uint64(id[:]) }
+func shortID(id core.BlobID) uint64 { return binary.BigEndian.Uint64(id[:]) }
 
 // writePhotos keeps photos in a file of their own, so that they are not uploaded again with every change. It reports
 // whether that file is needed.
@@ -37,7 +37,7 @@ func (p *pass) writePhotos() (needed bool, _ error) {
 }
 
 // photosToSend serves the readers that wrote last first, so that someone on leave does not hold up the others.
-func (p *pass) photosToSend() (chosen []marketplace.BlobID, _ error) {
+func (p *pass) photosToSend() (chosen []core.BlobID, _ error) {
 	asked, lacked := map[uint64]int64{}, map[uint64]time.Time{}
 	for _, r := range p.readerFiles() {
 		for _, id := range p.here.Shown {

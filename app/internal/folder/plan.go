@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -67,7 +67,7 @@ func planFor(s *standing, readers []reader) plan {
 // offersUnasked chooses what to write for nobody in particular. The managers' logs let any member check a newcomer's
 // invitation while its sender is away.
 func (s *standing) offersUnasked(log oplog.DeviceID) bool {
-	wanted := log == s.From || s.marks.Managers[marketplace.DeviceID(log)]
+	wanted := log == s.From || s.marks.Managers[core.DeviceID(log)]
 	return wanted && s.head(log).Seq <= maxUnasked && (len(s.members) > 1 || s.joining())
 }
 

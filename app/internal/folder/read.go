@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -291,7 +291,7 @@ func (p *pass) noteRemoval(f *file) error {
 
 // noteCall tells the registrars that a removed computer is still being used.
 func (p *pass) noteCall(f *file) {
-	id := marketplace.DeviceID(f.Header.From)
+	id := core.DeviceID(f.Header.From)
 	if !f.Mine && f.Header.Made.Sub(p.here.marks.RemovedAt[id].Time()) > lateAfter {
 		_ = p.store.NoteCall(p.ctx, id) // a computer that may not write can still share
 	}

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -54,7 +54,7 @@ func TestAnEarlierFileThatStaysDoesNotNameAnUpgradedComputer(t *testing.T) {
 func TestARemovedComputerLocksWhateverItsVersion(t *testing.T) {
 	w, sue, tom, _ := newScheme(t)
 	tom.leaveBehind()
-	sue.do(marketplace.RevokeDevice{Device: tom.Device()})
+	sue.do(members.RevokeDevice{Device: tom.Device()})
 	w.round(sue, tom)
 	expect.Equal(t, tom.isLocked(), true)
 	expect.Len(t, sue.standing().CutOff(), 0)

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
@@ -20,11 +20,11 @@ const (
 )
 
 var (
-	errReadOnlyCopy = marketplace.Errorf(marketplace.NotAMember, "This computer has read-only access, so it cannot use a "+
+	errReadOnlyCopy = core.Errorf(core.NotAMember, "This computer has read-only access, so it cannot use a "+
 		"shared folder. Ask your Settle registrar (who manages access) to invite you.")
-	errBusy = marketplace.Errorf(marketplace.Unavailable, "Settle is still checking the shared folder. Try again in a minute.")
+	errBusy = core.Errorf(core.Unavailable, "Settle is still checking the shared folder. Try again in a minute.")
 
-	errTooMuch = marketplace.Errorf(marketplace.Unavailable, "A colleague’s computer is missing more than %d MB of changes, "+
+	errTooMuch = core.Errorf(core.Unavailable, "A colleague’s computer is missing more than %d MB of changes, "+
 		"which is too much for the shared folder. Give them a transfer file. Sharing will then continue automatically.", maxFile>>20)
 )
 
@@ -55,7 +55,7 @@ func failure(dir string, cause error, sentence string) error {
 	case errors.Is(cause, errHanging):
 		sentence = "The folder %s is not responding. Check your connection, and that OneDrive or your sync program is running."
 	}
-	e := marketplace.Errorf(marketplace.Unavailable, sentence+" Your work is saved on this computer.", dir)
+	e := core.Errorf(core.Unavailable, sentence+" Your work is saved on this computer.", dir)
 	e.Err = cause
 	return e
 }
@@ -85,7 +85,7 @@ func (p *pass) count(v verdict) (n int) {
 func (p *pass) obstacle(failed error) string {
 	switch {
 	case failed != nil:
-		return marketplace.Sentence(failed)
+		return core.Sentence(failed)
 	case p.here.locked:
 		return "This computer has been removed from the system. To find out why, ask your Settle registrar (who manages access)."
 	case p.invitationWasUsed():
@@ -117,7 +117,7 @@ func (p *pass) invitationWasUsed() bool {
 // warning says what needs attention although sharing continues.
 func (p *pass) warning(readers []*file) string {
 	switch fast, _ := p.here.wasFast(readers, p.at); {
-	case p.recoveryFile && p.here.marks.Managers[marketplace.DeviceID(p.here.From)]: // nobody else is pointed to it
+	case p.recoveryFile && p.here.marks.Managers[core.DeviceID(p.here.From)]: // nobody else is pointed to it
 		return "The recovery file is in the shared folder, where any member could use it to read everything. " +
 			"Move it somewhere private now, and empty the folder’s recycle bin."
 	case fast:

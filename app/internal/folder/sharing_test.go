@@ -12,32 +12,35 @@ import (
 	"settle.example/settle/app/internal/folder"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/sync/identity"
 )
 
 func TestTwoTrustsRequestOneBed(t *testing.T) {
 	w, sue := newWorld(t)
-	hana, lea := sue.admit("Hana", marketplace.RoleHost).use(), sue.admit("Lea", marketplace.RoleLead).use()
-	tom := w.join(sue.invite(marketplace.InvitePerson{Name: "Tom", Org: "RTP", Roles: marketplace.RoleLead})).use()
+	hana, lea := sue.admit("Hana", core.RoleHost).use(), sue.admit("Lea", core.RoleLead).use()
+	tom := w.join(sue.invite(members.InvitePerson{Name: "Tom", Org: "RTP", Roles: core.RoleLead})).use()
 	room := hana.listRoom()
 	w.writes = nil
 	w.round(w.all...)
 	w.round(w.all...)
-	request := func(lead *computer) marketplace.ID {
-		nights := marketplace.Range{From: w.today() + 35, To: w.today() + 63}
-		return lead.do(marketplace.RequestBooking{Room: room, Arrivals: lead.addGuest().Began[:1], Dates: nights}).Began[0]
+	request := func(lead *computer) core.ID {
+		nights := core.Range{From: w.today() + 35, To: w.today() + 63}
+		return lead.do(bookings.RequestBooking{Room: room, Arrivals: lead.addGuest().Began[:1], Dates: nights}).Began[0]
 	}
 	first, second := request(tom), request(lea)
 	w.round(w.all...)
 	w.round(w.all...)
-	hana.do(marketplace.AcceptBooking{Booking: first})
-	_, err := hana.Do(t.Context(), marketplace.AcceptBooking{Booking: second})
+	hana.do(bookings.AcceptBooking{Booking: first})
+	_, err := hana.Do(t.Context(), bookings.AcceptBooking{Booking: second})
 	expect.NotEqual(t, err, nil)
 	w.round(w.all...)
-	tom.do(marketplace.ConfirmBooking{Booking: first})
+	tom.do(bookings.ConfirmBooking{Booking: first})
 	w.round(tom, hana, sue, lea)
-	expect.Equal(t, must(hana.BookingDetail(t.Context(), first)).State, marketplace.StateConfirmed)
+	expect.Equal(t, must(hana.BookingDetail(t.Context(), first)).State, core.StateConfirmed)
 	expect.AtMost(t, len(w.writes), 15)
 }
 
@@ -108,7 +111,7 @@ func TestReturningAfter40Days(t *testing.T) {
 
 func TestJoiningWhileTheInviterIsOff(t *testing.T) {
 	w, sue, tom, _ := newScheme(t)
-	lea := sue.admit("Lea", marketplace.RoleLead).use() // Sue's file does not have the invitation
+	lea := sue.admit("Lea", core.RoleLead).use() // Sue's file does not have the invitation
 	expect.Contains(t, lea.pass().Company(), "your scheme’s folder")
 	tom.addGuest()
 	w.converge(tom, lea)
@@ -116,7 +119,7 @@ func TestJoiningWhileTheInviterIsOff(t *testing.T) {
 
 func TestAnInvitationOnlyWorksOnce(t *testing.T) {
 	w, sue := newWorld(t)
-	invitation := sue.invite(marketplace.InvitePerson{Name: "Tom", Org: "RA2", Roles: marketplace.RoleLead})
+	invitation := sue.invite(members.InvitePerson{Name: "Tom", Org: "RA2", Roles: core.RoleLead})
 	tom := w.join(invitation).use()
 	w.converge(sue, tom)
 	second := w.join(invitation).use()
@@ -129,7 +132,7 @@ func TestAnInvitationOnlyWorksOnce(t *testing.T) {
 
 func TestOneComputerBridgesForAnother(t *testing.T) {
 	w, sue, tom, _ := newScheme(t)
-	nia := sue.admit("Nia", marketplace.RoleLead)
+	nia := sue.admit("Nia", core.RoleLead)
 	guest := nia.addGuest()
 	nia.carry(sue)
 	w.round(sue, tom)
@@ -139,7 +142,7 @@ func TestOneComputerBridgesForAnother(t *testing.T) {
 func TestARemovedComputerLocksAndCanBeInvitedAgain(t *testing.T) {
 	w, sue, tom, hana := newScheme(t)
 	old, person := maps.Clone(w.cloud), must(hana.Me(t.Context())).Person
-	sue.do(marketplace.RevokeDevice{Device: hana.Device()})
+	sue.do(members.RevokeDevice{Device: hana.Device()})
 	w.converge(sue, tom)
 	expect.Contains(t, hana.sync().Problem, "has been removed")
 	clear(hana.disk.Files)
@@ -149,18 +152,18 @@ func TestARemovedComputerLocksAndCanBeInvitedAgain(t *testing.T) {
 	hana.pass()
 	expect.Equal(t, hana.isLocked(), true, "after putting old files back")
 
-	expect.NoError(t, replication.JoinAgain(t.Context(), hana.Store, sue.invite(marketplace.InvitePerson{Person: person})))
+	expect.NoError(t, replication.JoinAgain(t.Context(), hana.Store, sue.invite(members.InvitePerson{Person: person})))
 	w.rest(w.all...)
 	expect.Equal(t, hana.isLocked(), false)
 }
 
 func TestSomeoneWhoIsNotYetAReaderCannotPassABookingOn(t *testing.T) {
 	w, sue, tom, hana := newScheme(t)
-	nia := sue.admit("Nia", marketplace.RoleLead)
+	nia := sue.admit("Nia", core.RoleLead)
 	nia.carry(sue)
 	w.rest(sue, tom, hana)
 	sue.carry(nia)
-	sue.do(marketplace.RevokeDevice{Device: hana.Device()})
+	sue.do(members.RevokeDevice{Device: hana.Device()})
 	w.converge(sue, tom)
 	guest := tom.addGuest().Refs[0]
 	tom.sync()
@@ -168,7 +171,7 @@ func TestSomeoneWhoIsNotYetAReaderCannotPassABookingOn(t *testing.T) {
 	carried := filepath.Join(t.TempDir(), last.name)
 	expect.NoError(t, os.WriteFile(carried, last.content, 0o600))
 	_, err := replication.Import(t.Context(), nia.Store, carried, replication.Importing{})
-	expect.Contains(t, marketplace.Sentence(err), "depends on changes")
+	expect.Contains(t, core.Sentence(err), "depends on changes")
 	nia.disk.Put(last.name, last.content) // only Tom's file has arrived
 	must(nia.shared.Use(t.Context(), w.path, false))
 	expect.Equal(t, nia.holds(guest), false)
@@ -193,7 +196,7 @@ func TestUnsignedFilesDoNothing(t *testing.T) {
 	w.round(tom, sue)
 	tom.unsign()
 	expect.AtLeast(t, tom.status().Waits(), 1, "after an unsigned receipt")
-	sue.do(marketplace.RevokeDevice{Device: hana.Device()})
+	sue.do(members.RevokeDevice{Device: hana.Device()})
 	sue.sync()
 	hana.unsign()
 	expect.Equal(t, hana.isLocked(), false, "after an unsigned notice")
@@ -223,13 +226,13 @@ func TestAConcernWaitsForTheNextFile(t *testing.T) {
 func TestPhotosComeFromTheirOwnerOrADayLater(t *testing.T) {
 	w, sue, tom, hana := newScheme(t)
 	const photos = 40 // more than fit in one file
-	var room marketplace.ID
+	var room core.ID
 	for n := range photos {
 		if n%5 == 0 {
 			room = hana.listRoom()
 		}
 		jpeg := append([]byte("\xff\xd8\xff"), bytes.Repeat([]byte{byte(n)}, 250<<10)...)
-		hana.do(marketplace.AddPhoto{Room: room, Photo: must(hana.PutPhoto(t.Context(), jpeg)), Width: 800, Height: 600, Size: len(jpeg)})
+		hana.do(rooms.AddPhoto{Room: room, Photo: must(hana.PutPhoto(t.Context(), jpeg)), Width: 800, Height: 600, Size: len(jpeg)})
 	}
 	w.converge(hana, sue) // Tom is on leave
 	expect.Len(t, must(sue.MissingBlobs(t.Context(), 100)), 0)

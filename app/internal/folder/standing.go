@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -74,11 +74,11 @@ func (s *standing) wasFast(readers []*file, now time.Time) (fast, corrected bool
 }
 
 // news returns how much of a log is worth writing a file for.
-func (s *standing) news(log oplog.DeviceID) uint64 { return s.marks.News[marketplace.DeviceID(log)] }
+func (s *standing) news(log oplog.DeviceID) uint64 { return s.marks.News[core.DeviceID(log)] }
 
 // removal returns how much of a log a reader needs to know of every removal.
 func (s *standing) removal(log oplog.DeviceID) uint64 {
-	return s.marks.Removals[marketplace.DeviceID(log)]
+	return s.marks.Removals[core.DeviceID(log)]
 }
 
 func (s *standing) headHashes() map[oplog.Place]oplog.Hash {

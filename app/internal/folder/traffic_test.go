@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
@@ -55,7 +55,7 @@ func BenchmarkTraffic(b *testing.B) {
 	for back := 364; back > 0; back -= *everyNthDay {
 		opens, away := markettest.Start.AddDate(0, 0, -back), days/10%computers
 		present := slices.Delete(slices.Clone(w.all), away, away+1)
-		due := slices.DeleteFunc(slices.Clone(changes), func(c change) bool { return marketplace.DateOf(c.at) != marketplace.DateOf(opens) })
+		due := slices.DeleteFunc(slices.Clone(changes), func(c change) bool { return core.DateOf(c.at) != core.DateOf(opens) })
 		for at := time.Duration(0); at <= 8*time.Hour; at += step {
 			closing, bytes := at == 8*time.Hour, make([]int, len(present))
 			for ; len(due) > 0 && (closing || due[0].at.Before(opens.Add(at))); due = due[1:] {
@@ -115,7 +115,7 @@ func BenchmarkFolder(b *testing.B) {
 func newLeads(b *testing.B, computers int) *world {
 	w, sue := newWorld(b)
 	for n := 1; n < computers; n++ {
-		sue.admit(fmt.Sprint("Lead ", n), marketplace.RoleLead).carry(sue)
+		sue.admit(fmt.Sprint("Lead ", n), core.RoleLead).carry(sue)
 	}
 	for _, c := range w.all[1:] { // by hand, because each would otherwise admit each of the others separately
 		sue.carry(c)

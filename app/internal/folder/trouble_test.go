@@ -17,7 +17,7 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -143,7 +143,7 @@ func TestOnlyTheRegistrarIsWarnedOfTheRecoveryFile(t *testing.T) {
 
 func TestChoosingAFolderOnDisk(t *testing.T) {
 	w, sue := newWorld(t)
-	tom := sue.admit("Tom", marketplace.RoleLead)
+	tom := sue.admit("Tom", core.RoleLead)
 	hers, his := replication.SharedFolder(sue.Store, w.now), replication.SharedFolder(tom.Store, w.now)
 	for path, want := range map[string]string{
 		w.path:                                "cannot find",
@@ -154,14 +154,14 @@ func TestChoosingAFolderOnDisk(t *testing.T) {
 		t.TempDir():                           "use the folder called “Settle sharing”",
 	} {
 		_, err := his.Use(t.Context(), path, false)
-		expect.Contains(t, marketplace.Sentence(err), want, path)
+		expect.Contains(t, core.Sentence(err), want, path)
 		expect.Equal(t, must(his.Path(t.Context())), "")
 	}
 	expect.NoError(t, os.Mkdir(w.path, 0o700))
 	must(hers.Pass(t.Context()))
 	must(his.Use(t.Context(), w.path, false))
 	expect.Equal(t, must(hers.Pass(t.Context())).Readers, 1)
-	expect.Contains(t, marketplace.Sentence(location.RefuseInvitation(t.Context(), sue, filepath.Join(w.path, "Lea.settle"))), "privately")
+	expect.Contains(t, core.Sentence(location.RefuseInvitation(t.Context(), sue, filepath.Join(w.path, "Lea.settle"))), "privately")
 
 	expect.NoError(t, os.RemoveAll(w.path))
 	expect.Equal(t, must(his.Flush(t.Context())).Failed, true)

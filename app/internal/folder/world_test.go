@@ -15,8 +15,13 @@ import (
 	"settle.example/settle/app/internal/folder"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -65,7 +70,7 @@ func must[T any](answer T, err error) T {
 
 func (w *world) now() time.Time          { return markettest.Start.Add(time.Duration(w.elapsed.Load())) }
 func (w *world) wait(d time.Duration)    { w.elapsed.Add(int64(d)) }
-func (w *world) today() marketplace.Date { return marketplace.DateOf(w.now()) }
+func (w *world) today() core.Date        { return core.DateOf(w.now()) }
 func (w *world) options() sqlite.Options { return sqlite.Options{Now: w.now} }
 
 // newWorld returns a system whose coordinator uses the folder.
@@ -81,7 +86,7 @@ func newWorld(t testing.TB) (*world, *computer) {
 // newScheme adds a lead and a host, and lets all three catch up.
 func newScheme(t testing.TB) (w *world, sue, tom, hana *computer) {
 	w, sue = newWorld(t)
-	tom, hana = sue.admit("Tom", marketplace.RoleLead).use(), sue.admit("Hana", marketplace.RoleHost).use()
+	tom, hana = sue.admit("Tom", core.RoleLead).use(), sue.admit("Hana", core.RoleHost).use()
 	w.converge(w.all...)
 	return w, sue, tom, hana
 }
@@ -132,7 +137,7 @@ func (c *computer) download() {
 	}
 }
 
-func (c *computer) invite(who marketplace.InvitePerson) replication.Invitation {
+func (c *computer) invite(who members.InvitePerson) replication.Invitation {
 	ctx, file := c.w.Context(), filepath.Join(c.w.TempDir(), "invitation.settle")
 	expect.NoError(c.w, replication.InvitationFile{Records: true}.Save(ctx, c.Store, file, must(c.Invite(ctx, who))))
 	return must(replication.ReadInvitation(file))
@@ -142,8 +147,8 @@ func (w *world) join(i replication.Invitation) *computer {
 	return w.add(i.Person, must(replication.Join(w.Context(), w.TempDir(), i, w.options())))
 }
 
-func (c *computer) admit(name string, roles marketplace.Roles) *computer {
-	return c.w.join(c.invite(marketplace.InvitePerson{Name: name, Org: "RA2", Roles: roles}))
+func (c *computer) admit(name string, roles core.Roles) *computer {
+	return c.w.join(c.invite(members.InvitePerson{Name: name, Org: "RA2", Roles: roles}))
 }
 
 func (c *computer) use() *computer {
@@ -197,7 +202,7 @@ func (c *computer) vector() oplog.VersionVector { return must(c.Vector(c.w.Conte
 func (c *computer) isLocked() bool              { return must(c.Me(c.w.Context())).Removed }
 func (c *computer) status() replication.Status  { return must(replication.Now(c.w.Context(), c.Store)) }
 
-func (c *computer) holds(entry marketplace.Ref) bool {
+func (c *computer) holds(entry core.Ref) bool {
 	return c.vector()[oplog.DeviceID(entry.Device)] >= entry.Seq
 }
 
@@ -222,46 +227,46 @@ func (c *computer) decrypt(content []byte) []byte {
 	return must(io.ReadAll(plain))
 }
 
-func (c *computer) do(command marketplace.Command) marketplace.Receipt {
+func (c *computer) do(command command.Command) command.Receipt {
 	c.w.Helper()
 	r, err := c.Do(c.w.Context(), command)
 	expect.NoError(c.w, err, c.name, command)
 	return r
 }
 
-func (c *computer) addGuest() marketplace.Receipt {
+func (c *computer) addGuest() command.Receipt {
 	w := c.w
 	w.wait(time.Second)
-	return c.do(marketplace.RecordArrival{
-		Facts: marketplace.ArrivalFacts{
-			Org: must(c.Me(w.Context())).Org, Group: "nurse", At: marketplace.InstantOf(w.now().Add(35 * day)), Airport: "LHR", Nights: 28,
+	return c.do(arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{
+			Org: must(c.Me(w.Context())).Org, Group: "nurse", At: core.InstantOf(w.now().Add(35 * day)), Airport: "LHR", Nights: 28,
 		},
-		Personal: marketplace.Personal{Given: "Ada", Family: fmt.Sprint("Guest", w.now().Unix())},
+		Personal: core.Personal{Given: "Ada", Family: fmt.Sprint("Guest", w.now().Unix())},
 	})
 }
 
 func (c *computer) guests() int {
-	return len(must(c.Arrivals(c.w.Context(), marketplace.ArrivalFilter{})))
+	return len(must(c.Arrivals(c.w.Context(), guests.ArrivalFilter{})))
 }
 
-func (c *computer) listRoom() marketplace.ID {
-	home := c.do(marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+func (c *computer) listRoom() core.ID {
+	home := c.do(rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 	checked := c.w.today() - 5
-	return c.do(marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Area: "Guildford",
-			Bed: marketplace.BedDouble, Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes, Guests: 1,
-			Household: marketplace.Household{Adults: 2, Languages: []string{"en"}}, Guards: marketplace.Furnished,
+	return c.do(rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford",
+			Bed: core.BedDouble, Bathroom: core.BathroomShared, Shared: core.SharedYes, Guests: 1,
+			Household: core.Household{Adults: 2, Languages: []string{"en"}}, Guards: core.Furnished,
 		},
-		Words: marketplace.RoomWords{Title: "Quiet double room"}, Week: 11000, Live: true,
-		Safety: marketplace.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
+		Words: rooms.RoomWords{Title: "Quiet double room"}, Week: 11000, Live: true,
+		Safety: rooms.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
 	}).Began[0]
 }
 
-func (c *computer) raiseConcern() marketplace.Ref {
+func (c *computer) raiseConcern() core.Ref {
 	_, guardian := c.w.all[0].identity()
-	return c.do(marketplace.SealLetter{
-		Keys: [][32]byte{guardian.Recipient()}, Fields: map[marketplace.Field]string{marketplace.FieldLetterText: "I am worried."},
+	return c.do(members.SealLetter{
+		Keys: [][32]byte{guardian.Recipient()}, Fields: map[core.Field]string{core.FieldLetterText: "I am worried."},
 	}).Refs[0]
 }
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -153,7 +153,7 @@ func (p *pass) writeNotices(needed map[slot]bool) error {
 }
 
 // publish puts a new file in the folder. Without recipients, it is for every member.
-func (p *pass) publish(h Header, l label, photos []marketplace.BlobID, to ...identity.Recipient) (err error) {
+func (p *pass) publish(h Header, l label, photos []core.BlobID, to ...identity.Recipient) (err error) {
 	h.Made = p.at.UTC().Truncate(time.Second)
 	p.Serial++
 	l.Serial, l.ReplyTo = p.Serial, oplog.Hash(p.here.key.Recipient())
@@ -194,7 +194,7 @@ func (p *pass) publish(h Header, l label, photos []marketplace.BlobID, to ...ide
 	return cannotWrite(p.Dir, err)
 }
 
-func (p *pass) pack(h Header, l label, photos []marketplace.BlobID) ([]byte, error) {
+func (p *pass) pack(h Header, l label, photos []core.BlobID) ([]byte, error) {
 	proof, err := p.store.Proof(p.ctx, replica.MaxProof)
 	if err != nil {
 		return nil, err

@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Label is the text of a button that calls [Open].
@@ -112,5 +112,5 @@ func (f form) refuse(path string, err error) {
 		verbs = append(verbs, ui.Verb{Text: "Use it anyway", Kind: xwidget.Secondary, Do: then(func() { f.use(path, true) })})
 	}
 	verbs = append(verbs, ui.Verb{Text: "Choose another folder", Kind: xwidget.Primary, Do: then(f.choose)})
-	dismiss = f.desk.Dialog(title, xwidget.NewText(xwidget.Body, marketplace.Sentence(err)), verbs...)
+	dismiss = f.desk.Dialog(title, xwidget.NewText(xwidget.Body, core.Sentence(err)), verbs...)
 }

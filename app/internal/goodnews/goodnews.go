@@ -16,16 +16,16 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
 // Email is one that can be drafted.
 type Email struct {
-	To    marketplace.ID
+	To    core.ID
 	Name  string
-	Draft func(context.Context, thanks.Source, marketplace.ID) (thanks.Email, error)
+	Draft func(context.Context, thanks.Source, core.ID) (thanks.Email, error)
 }
 
 // Show drafts the only email, or saves several in a folder.
@@ -44,7 +44,7 @@ func Show(desk ui.Desk, data thanks.Source, all ...Email) {
 		for _, e := range all {
 			email, err := e.Draft(ctx, data, e.To)
 			if err != nil {
-				notes = append(notes, e.Name+" is left out. "+marketplace.Sentence(err))
+				notes = append(notes, e.Name+" is left out. "+core.Sentence(err))
 				continue
 			}
 			ready = append(ready, email.Draft)
@@ -72,7 +72,7 @@ func OfRent(desk ui.Desk, data thanks.Source, hosts rentpaid.Balances) []fyne.Ca
 	for _, host := range hosts {
 		for _, paid := range slices.Backward(host.Payments) {
 			if paid.Pence > 0 && !paid.On.IsZero() && !host.ID.IsZero() {
-				all = append(all, Email{host.ID, host.Name, func(ctx context.Context, src thanks.Source, id marketplace.ID) (thanks.Email, error) {
+				all = append(all, Email{host.ID, host.Name, func(ctx context.Context, src thanks.Source, id core.ID) (thanks.Email, error) {
 					return thanks.Paid(ctx, src, id, paid.On)
 				}})
 				break

@@ -7,39 +7,41 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/report"
 )
 
 // Source is the store.
 type Source interface {
-	Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	WithView(context.Context, func(marketplace.View) error) error
+	Arrivals(context.Context, guests.ArrivalFilter) ([]guests.ArrivalRow, error)
+	WithView(context.Context, func(command.View) error) error
 }
 
 // Guarantee is one person's. Name is their alias if the user cannot read it.
 type Guarantee struct {
-	Arrival marketplace.ID
+	Arrival core.ID
 	Name    string
-	Home    marketplace.NextHome
-	Left    marketplace.Date // the trust
+	Home    core.NextHome
+	Left    core.Date // the trust
 }
 
 // Read returns those that the user's trust gives or its arrivals have. A guarantee outlasts a closed record.
 func Read(ctx context.Context, src Source) (all []Guarantee, _ error) {
-	rows, err := src.Arrivals(ctx, marketplace.ArrivalFilter{Closed: true})
+	rows, err := src.Arrivals(ctx, guests.ArrivalFilter{Closed: true})
 	if err != nil {
 		return nil, err
 	}
-	err = src.WithView(ctx, func(v marketplace.View) error {
-		sys, me, today := v.System(), v.Actor(), marketplace.DateOf(v.Now())
+	err = src.WithView(ctx, func(v command.View) error {
+		sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
 		for _, row := range rows {
 			a, err := v.Arrival(row.Arrival)
 			if err != nil {
 				return err
 			}
 			home := a.NextHome()
-			counts := home.Org != "" && home.Guarantor != marketplace.GuarantorRefused && a.JoinedTo.IsZero()
+			counts := home.Org != "" && home.Guarantor != core.GuarantorRefused && a.JoinedTo.IsZero()
 			if counts && (a.LookedAfterBy(sys, me, today) || sys.IsLeadAt(me, home.Org, today)) {
 				all = append(all, Guarantee{a.ID, row.Name, home, a.LeftOn()})
 			}
@@ -63,7 +65,7 @@ func Report(all []Guarantee, ref *assets.Reference, now time.Time) report.Report
 	return report.Report{Title: "Guarantees", Made: now, Sections: []report.Section{{Heading: "Guarantees", Table: table}}}
 }
 
-func dateCell(day marketplace.Date) report.Cell {
+func dateCell(day core.Date) report.Cell {
 	if day.IsZero() {
 		return report.Text("")
 	}

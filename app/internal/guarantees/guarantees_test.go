@@ -7,25 +7,26 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestOnlyTheTrustsInvolvedListAGuarantee(t *testing.T) {
 	s := smallscheme.New(t)
-	lead := s.Join("Ruth", "RXX", m.RoleLead)
-	for _, home := range []m.NextHome{
-		{Guarantor: m.GuarantorAgreed, Org: "RTP"},
-		{Guarantor: m.GuarantorAsked, Org: "RXX"},
-		{Guarantor: m.GuarantorRefused, Org: "RXX"},
-		{Guarantor: m.GuarantorAgreed}, // a relative
+	lead := s.Join("Ruth", "RXX", core.RoleLead)
+	for _, home := range []core.NextHome{
+		{Guarantor: core.GuarantorAgreed, Org: "RTP"},
+		{Guarantor: core.GuarantorAsked, Org: "RXX"},
+		{Guarantor: core.GuarantorRefused, Org: "RXX"},
+		{Guarantor: core.GuarantorAgreed}, // a relative
 	} {
-		s.Do(lead, m.PlanNextHome{Arrival: s.As(lead).Guest("Ada", 35), Home: home})
+		s.Do(lead, arrivals.PlanNextHome{Arrival: s.As(lead).Guest("Ada", 35), Home: home})
 	}
 	for reader, want := range map[*storetest.Computer]int{
 		lead: 2, s.Founder: 2,
-		s.Join("Tom", "RTP", m.RoleLead): 1,
-		s.Join("Una", "RA2", m.RoleLead): 0,
-		s.Join("Sam", "RXX", m.RoleHost): 0,
+		s.Join("Tom", "RTP", core.RoleLead): 1,
+		s.Join("Una", "RA2", core.RoleLead): 0,
+		s.Join("Sam", "RXX", core.RoleHost): 0,
 	} {
 		all, err := guarantees.Read(t.Context(), reader.Store)
 		expect.NoError(t, err)

@@ -7,20 +7,21 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Label is the dialog's title, and the button that opens it.
 const Label = "Name a buddy or mentor"
 
 // Open starts with what the note already has. saved may be nil.
-func Open(desk ui.Desk, note namedhelp.Note, saved func(marketplace.Receipt)) {
+func Open(desk ui.Desk, note namedhelp.Note, saved func(command.Receipt)) {
 	kind := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: marketplace.OfferBuddy.String(), Label: "Buddy"}, {Value: marketplace.OfferMentor.String(), Label: "Mentor"},
+		{Value: core.OfferBuddy.String(), Label: "Buddy"}, {Value: core.OfferMentor.String(), Label: "Mentor"},
 	}, nil)
 	kind.SetValue(note.Kind.String())
 	name, phone := xwidget.NewTextField(""), xwidget.NewTextField("")
-	name.MaxLength, phone.MaxLength = marketplace.MaxName, marketplace.MaxName
+	name.MaxLength, phone.MaxLength = core.MaxName, core.MaxName
 	name.SetText(note.Name)
 	phone.SetText(note.Phone)
 	askName, askPhone := xwidget.NewField("Full name", "", name), xwidget.NewField("Phone", "", phone).WithKey("helper_phone")
@@ -31,8 +32,8 @@ func Open(desk ui.Desk, note namedhelp.Note, saved func(marketplace.Receipt)) {
 	ui.ActForm{
 		Title: Label, Verb: "Save", Cancel: "Cancel", Toast: "The name has been saved.", Fields: fields, Done: saved,
 		Body: "They will not be in the pack, or get the guest’s details, until they are added and approved.",
-		Command: func() marketplace.Command {
-			note.Kind, _ = marketplace.ParseOfferKind(kind.Value()) // the values are kinds
+		Command: func() command.Command {
+			note.Kind, _ = core.ParseOfferKind(kind.Value()) // the values are kinds
 			if note.Name = strings.TrimSpace(name.Text()); note.Name == "" {
 				askName.SetError("Enter their name")
 			}

@@ -15,7 +15,9 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/safety"
 )
@@ -24,12 +26,12 @@ type scheme struct {
 	*smallscheme.Scheme
 	lead  *storetest.Computer // at another trust, and cannot add members
 	desk  *uitest.Desk
-	guest m.ID
+	guest core.ID
 }
 
 func newScheme(t *testing.T) *scheme {
 	s := &scheme{Scheme: smallscheme.New(t)}
-	s.lead = s.Join("Megan Price", "RXX", m.RoleLead)
+	s.lead = s.Join("Megan Price", "RXX", core.RoleLead)
 	policy := safety.UsualPolicy()
 	policy.Required = true
 	s.Do(s.Founder, policy)
@@ -43,16 +45,16 @@ func (s *scheme) showGuest() {
 	s.desk.Put(arrival.New(s.desk, s.lead.Store, ui.ToID(ui.PageArrival, s.guest)))
 }
 
-func (s *scheme) tasks(c *storetest.Computer) []m.Task {
+func (s *scheme) tasks(c *storetest.Computer) []command.Task {
 	agenda, err := c.Today(s.T.Context())
 	expect.NoError(s.T, err)
 	return agenda.Tasks
 }
 
-func (s *scheme) task(c *storetest.Computer, title string) *m.Task {
+func (s *scheme) task(c *storetest.Computer, title string) *command.Task {
 	s.T.Helper()
 	all := s.tasks(c)
-	i := slices.IndexFunc(all, func(t m.Task) bool { return t.Title == title })
+	i := slices.IndexFunc(all, func(t command.Task) bool { return t.Title == title })
 	if i < 0 {
 		s.T.Fatalf("there is no task %q in %v", title, all)
 	}
@@ -62,7 +64,7 @@ func (s *scheme) task(c *storetest.Computer, title string) *m.Task {
 func TestANamedBuddyIsAddedApprovedAndMatched(t *testing.T) {
 	s := newScheme(t)
 	d := s.desk
-	d.Put(matching.New(d, s.lead.Store, ui.FindVolunteer(match.Need{Arrival: s.guest, Kind: m.OfferBuddy})))
+	d.Put(matching.New(d, s.lead.Store, ui.FindVolunteer(match.Need{Arrival: s.guest, Kind: core.OfferBuddy})))
 	uitest.Lacks(t, d.Page(), "View all offers")
 	uitest.Press(t, d, "Name a buddy")
 	form := d.Dialogs[0]
@@ -77,8 +79,8 @@ func TestANamedBuddyIsAddedApprovedAndMatched(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Liza Cruz, 07700 900818", "waiting for a coordinator")
 	s.task(s.lead, "Liza Cruz is waiting for a coordinator to add them as a volunteer")
 	s.Do(s.Founder, s.task(s.Founder, "Add Liza Cruz as a volunteer").Ways()[0].Do)
-	_, err := d.Do(namedhelp.Match{Guest: s.guest, Kind: m.OfferBuddy})
-	expect.Equal(t, m.CodeOf(err), m.Refused)
+	_, err := d.Do(namedhelp.Match{Guest: s.guest, Kind: core.OfferBuddy})
+	expect.Equal(t, core.CodeOf(err), core.Refused)
 
 	for _, next := range []string{"Record checks", "Confirm buddy"} {
 		s.showGuest()
@@ -89,14 +91,14 @@ func TestANamedBuddyIsAddedApprovedAndMatched(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Len(t, guest.Pairings, 1)
 	p := guest.Pairings[0]
-	expect.Equal(t, []any{p.Volunteer, p.VolunteerPhone, p.State, guest.Personal.Buddy}, []any{"Liza Cruz", "07700 900818", m.PairingAccepted, ""})
+	expect.Equal(t, []any{p.Volunteer, p.VolunteerPhone, p.State, guest.Personal.Buddy}, []any{"Liza Cruz", "07700 900818", core.PairingAccepted, ""})
 }
 
 func TestOnlyThoseWhoMayKnowOfAStopHearThatAHelperIsDoubtful(t *testing.T) {
 	s := newScheme(t)
-	gary := s.Join("Gary Webb", "RXX", m.RoleLead|m.RoleVolunteer)
-	other := s.Join("Olive Other", "RTP", m.RoleLead)
-	s.Do(s.lead, namedhelp.Note{Guest: s.guest, Kind: m.OfferMentor, Name: "Mr Gary Webb", Phone: "07700 900555"})
+	gary := s.Join("Gary Webb", "RXX", core.RoleLead|core.RoleVolunteer)
+	other := s.Join("Olive Other", "RTP", core.RoleLead)
+	s.Do(s.lead, namedhelp.Note{Guest: s.guest, Kind: core.OfferMentor, Name: "Mr Gary Webb", Phone: "07700 900555"})
 	s.Do(s.Founder, safety.StopPlacements{Subject: gary.Person})
 
 	s.task(s.lead, "Mr Gary Webb may not be available")
@@ -110,9 +112,9 @@ func TestOnlyThoseWhoMayKnowOfAStopHearThatAHelperIsDoubtful(t *testing.T) {
 func TestNamedHelpersFollowAMerge(t *testing.T) {
 	s := newScheme(t)
 	twin := s.As(s.lead).Guest("Maria", 40)
-	s.Do(s.lead, namedhelp.Note{Guest: twin, Kind: m.OfferBuddy, Name: "Liza Cruz", Phone: "07700 900818"})
-	s.Do(s.lead, namedhelp.Note{Guest: s.guest, Kind: m.OfferMentor, Name: "Mona Reed", Phone: "07700 900222"})
-	s.Do(s.lead, m.SamePerson{Arrival: s.guest, Other: twin})
+	s.Do(s.lead, namedhelp.Note{Guest: twin, Kind: core.OfferBuddy, Name: "Liza Cruz", Phone: "07700 900818"})
+	s.Do(s.lead, namedhelp.Note{Guest: s.guest, Kind: core.OfferMentor, Name: "Mona Reed", Phone: "07700 900222"})
+	s.Do(s.lead, amend.SamePerson{Arrival: s.guest, Other: twin})
 	expect.Contains(t, s.task(s.Founder, "Add Liza Cruz as a volunteer").Detail, "07700 900818")
 	expect.Contains(t, s.task(s.Founder, "Add Mona Reed as a volunteer").Detail, "07700 900222")
 }

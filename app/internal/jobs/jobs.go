@@ -5,7 +5,7 @@ import (
 	_ "embed" // jobs.txt and words.txt
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 //go:embed jobs.txt
@@ -20,7 +20,7 @@ type Job struct {
 }
 
 // For returns the jobs of someone with these roles. Where 2 jobs have one title, they get the first.
-func For(roles marketplace.Roles) (all []Job) {
+func For(roles core.Roles) (all []Job) {
 	listed := map[string]bool{}
 	for block := range strings.SplitSeq(withoutComments(jobsFile), "\n\n") {
 		title, rest, _ := strings.Cut(block, "\n")
@@ -36,11 +36,11 @@ func For(roles marketplace.Roles) (all []Job) {
 	return all
 }
 
-func isFor(roles marketplace.Roles, who string) bool {
-	if roles.Has(marketplace.RoleCoordinator) {
-		roles |= marketplace.RoleLead
+func isFor(roles core.Roles, who string) bool {
+	if roles.Has(core.RoleCoordinator) {
+		roles |= core.RoleLead
 	}
-	wanted, _ := marketplace.ParseRoles(who) // a test checks the file
+	wanted, _ := core.ParseRoles(who) // a test checks the file
 	return who == "everyone" || roles.Has(wanted)
 }
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestEveryJobIsComplete(t *testing.T) {
@@ -19,7 +19,7 @@ func TestEveryJobIsComplete(t *testing.T) {
 			t.Fatalf("%q has too few lines", block)
 		}
 		who, routes, _ := strings.Cut(lines[1], ": ")
-		if _, err := marketplace.ParseRoles(who); err != nil && who != "everyone" || routes == "" {
+		if _, err := core.ParseRoles(who); err != nil && who != "everyone" || routes == "" {
 			t.Errorf("%s: cannot read %q", lines[0], lines[1])
 		}
 		for name := range strings.SplitSeq(lines[2], ", ") {
@@ -50,7 +50,7 @@ func TestEveryLabelThatAJobQuotesExists(t *testing.T) {
 	}
 }
 
-func titlesFor(roles marketplace.Roles) (titles []string) {
+func titlesFor(roles core.Roles) (titles []string) {
 	for _, job := range For(roles) {
 		titles = append(titles, job.Title)
 	}
@@ -58,18 +58,18 @@ func titlesFor(roles marketplace.Roles) (titles []string) {
 }
 
 func TestJobsAreOnlyForTheirRoles(t *testing.T) {
-	for title, roles := range map[string][]marketplace.Roles{
-		"Pay hosts":                 {marketplace.RoleLead, marketplace.RoleCoordinator},
-		"Change someone’s roles":    {marketplace.RoleRegistrar, marketplace.RoleCoordinator},
-		"Read concerns sent to you": {marketplace.RoleGuardian},
-		"Block nights in your room": {marketplace.RoleHost},
-		"Stop helping someone":      {marketplace.RoleVolunteer},
+	for title, roles := range map[string][]core.Roles{
+		"Pay hosts":                 {core.RoleLead, core.RoleCoordinator},
+		"Change someone’s roles":    {core.RoleRegistrar, core.RoleCoordinator},
+		"Read concerns sent to you": {core.RoleGuardian},
+		"Block nights in your room": {core.RoleHost},
+		"Stop helping someone":      {core.RoleVolunteer},
 	} {
-		for role := marketplace.RoleHost; role <= marketplace.RoleGuardian; role <<= 1 {
+		for role := core.RoleHost; role <= core.RoleGuardian; role <<= 1 {
 			expect.Equal(t, slices.Contains(titlesFor(role), title), slices.Contains(roles, role), title, role)
 		}
 	}
-	titles := titlesFor(marketplace.RoleHost | marketplace.RoleCoordinator | marketplace.RoleRegistrar)
+	titles := titlesFor(core.RoleHost | core.RoleCoordinator | core.RoleRegistrar)
 	slices.Sort(titles)
 	expect.Equal(t, len(slices.Compact(slices.Clone(titles))), len(titles), "someone with several roles gets each job once")
 }

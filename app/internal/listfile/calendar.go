@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"settle.example/settle/internal/ical"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // CalendarWarning is said before a calendar file is saved, and in each of its events.
@@ -15,14 +16,14 @@ const CalendarWarning = "Your calendar will not update if a flight changes."
 
 // Landing is an event for a lead's calendar.
 type Landing struct {
-	Arrival     marketplace.ID
+	Arrival     core.ID
 	Name, Where string
-	At          marketplace.Instant
+	At          core.Instant
 }
 
 // WriteCalendar writes the landings as private events, because colleagues often share calendars. UIDs last and SEQUENCE
 // rises, so that a later file can update the events of an earlier one. Classic Outlook opens a separate calendar instead.
-func (l List) WriteCalendar(w io.Writer, me marketplace.Me, now time.Time) error {
+func (l List) WriteCalendar(w io.Writer, me command.Me, now time.Time) error {
 	var lines []string
 	// The ID lets a later file replace that calendar. MS-OXCICAL 2.1.3.1.1.17 and 18 forbid both lines for a single event.
 	// A partial list has none, or it would replace everyone else's landings.
@@ -30,7 +31,7 @@ func (l List) WriteCalendar(w io.Writer, me marketplace.Me, now time.Time) error
 		id := sha256.Sum256([]byte(me.Person.String() + "/landings"))
 		lines = append(lines, "X-WR-CALNAME:Settle landings", fmt.Sprintf("X-WR-RELCALID:settle-%x", id[:16]))
 	}
-	description := "Saved on " + marketplace.DateOf(now).Long() + ". " + CalendarWarning + " Check the time in Settle."
+	description := "Saved on " + core.DateOf(now).Long() + ". " + CalendarWarning + " Check the time in Settle."
 	for _, landing := range l.Landings {
 		title := landing.Name + " lands"
 		if me.Rehearsal {
@@ -48,7 +49,7 @@ func (l List) WriteCalendar(w io.Writer, me marketplace.Me, now time.Time) error
 
 // times gives the whole day if the time is not known.
 func (l Landing) times() []string {
-	if day := l.At.Date(); marketplace.MayLackTime(l.At) {
+	if day := l.At.Date(); core.MayLackTime(l.At) {
 		return []string{"DTSTART;VALUE=DATE:" + day.Time().Format(ical.Day), "DTEND;VALUE=DATE:" + (day + 1).Time().Format(ical.Day)}
 	}
 	at := l.At.Time().UTC()

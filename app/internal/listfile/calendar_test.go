@@ -8,7 +8,8 @@ import (
 
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestALeadsCalendarKeepsItsID(t *testing.T) {
@@ -16,10 +17,10 @@ func TestALeadsCalendarKeepsItsID(t *testing.T) {
 		var list listfile.List
 		now := time.Date(2027, 3, day, 9, 0, 0, 0, time.UTC)
 		for i := range landings {
-			list.Landings = append(list.Landings, listfile.Landing{Arrival: marketplace.ID{byte(i)}, At: marketplace.InstantOf(now)})
+			list.Landings = append(list.Landings, listfile.Landing{Arrival: core.ID{byte(i)}, At: core.InstantOf(now)})
 		}
 		var file strings.Builder
-		expect.NoError(t, list.WriteCalendar(&file, marketplace.Me{Actor: marketplace.Actor{Person: marketplace.ID{lead}}}, now))
+		expect.NoError(t, list.WriteCalendar(&file, command.Me{Actor: core.Actor{Person: core.ID{lead}}}, now))
 		return file.String()
 	}
 	idOf := regexp.MustCompile(`X-WR-RELCALID:\S+`).FindString

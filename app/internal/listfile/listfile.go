@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -45,15 +47,15 @@ func Texts(texts ...string) (cells []report.Cell) {
 }
 
 // LandingTime has its own column, so that a spreadsheet can sort by the date.
-func LandingTime(lands marketplace.Instant) report.Cell {
-	if marketplace.MayLackTime(lands) {
+func LandingTime(lands core.Instant) report.Cell {
+	if core.MayLackTime(lands) {
 		return report.Text(report.NotKnown)
 	}
-	return report.Text(lands.Time().In(marketplace.London).Format("15:04"))
+	return report.Text(lands.Time().In(core.London).Format("15:04"))
 }
 
 // Day returns a real date, or an empty cell for zero.
-func Day(day marketplace.Date) report.Cell {
+func Day(day core.Date) report.Cell {
 	if day.IsZero() {
 		return report.Cell{}
 	}
@@ -61,7 +63,7 @@ func Day(day marketplace.Date) report.Cell {
 }
 
 // StarterCells returns someone's lead, manager and first working day.
-func StarterCells(s marketplace.Starter) []report.Cell {
+func StarterCells(s arrivals.Starter) []report.Cell {
 	return append(Texts(s.Lead.Name, s.Manager.Name), Day(s.FirstDay))
 }
 
@@ -75,7 +77,7 @@ func (l List) Export() accesslog.Export {
 }
 
 // Writer returns what writes the list as "xlsx" or "pdf", or nil for any other format.
-func (l List) Writer(format string, me marketplace.Me, now time.Time) func(io.Writer) error {
+func (l List) Writer(format string, me command.Me, now time.Time) func(io.Writer) error {
 	write := map[string]func(io.Writer, report.Report) error{"xlsx": report.WriteXLSX, "pdf": report.WritePDF}[format]
 	if write == nil {
 		return nil
@@ -86,12 +88,12 @@ func (l List) Writer(format string, me marketplace.Me, now time.Time) func(io.Wr
 	}
 	about := append([]string{plural.Of(len(l.Rows), "row")}, l.Filters...)
 	r := report.Report{
-		Title: l.Title, Subtitle: strings.Join(about, " · "), Made: now.In(marketplace.London),
+		Title: l.Title, Subtitle: strings.Join(about, " · "), Made: now.In(core.London),
 		Sections: []report.Section{{Paragraphs: []string{privacyWarning(me)}, Table: table}},
 	}
 	return func(w io.Writer) error { return write(w, r.MadeBy(me)) }
 }
 
-func privacyWarning(me marketplace.Me) string {
+func privacyWarning(me command.Me) string {
 	return "Saved by " + me.Name + ". This list contains personal details. Keep it private, and delete it when you have finished."
 }

@@ -9,14 +9,16 @@ import (
 	"time"
 	"unicode"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/written"
 )
 
 // Starter is all that a ward manager is told about someone who is joining them.
 type Starter struct {
-	marketplace.Starter
+	arrivals.Starter
 	Name, Job, Trust string
 }
 
@@ -30,7 +32,7 @@ type WardSheet struct {
 // sheet if nothing else tells them apart.
 func (l List) WardSheets() (sheets []WardSheet, unmanaged int) {
 	type manager struct {
-		person               marketplace.ID
+		person               core.ID
 		name, contact, trust string
 	}
 	place, named := map[manager]int{}, map[string]int{}
@@ -59,16 +61,16 @@ func (l List) WardSheets() (sheets []WardSheet, unmanaged int) {
 }
 
 // Write writes a PDF. It has its own order and no filters, because the list's could say who has no bed.
-func (s WardSheet) Write(w io.Writer, me marketplace.Me, now time.Time) error {
+func (s WardSheet) Write(w io.Writer, me command.Me, now time.Time) error {
 	table := &report.Table{Columns: []report.Column{{Title: "Name"}, {Title: "Job"}, {Title: "First working day"}, {Title: "Recruitment lead"}}}
 	for _, p := range slices.SortedFunc(slices.Values(s.Starters), func(a, b Starter) int {
-		return cmp.Or(cmp.Compare(cmp.Or(a.FirstDay, marketplace.MaxDate), cmp.Or(b.FirstDay, marketplace.MaxDate)), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(cmp.Compare(cmp.Or(a.FirstDay, core.MaxDate), cmp.Or(b.FirstDay, core.MaxDate)), cmp.Compare(a.Name, b.Name))
 	}) {
 		firstDay := cmp.Or(Day(p.FirstDay), report.Text(report.NotKnown))
 		table.Rows = append(table.Rows, append(Texts(p.Name, p.Job), firstDay, report.Text(p.Lead.Name)))
 	}
 	r := report.Report{
-		Title: "New starters", Subtitle: "For " + s.Manager, Made: now.In(marketplace.London),
+		Title: "New starters", Subtitle: "For " + s.Manager, Made: now.In(core.London),
 		Sections: []report.Section{{Paragraphs: []string{privacyWarning(me)}, Table: table}},
 	}
 	return report.WritePDF(w, r.MadeBy(me))

@@ -11,7 +11,7 @@ import (
 
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/synced"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // WhoCanOpen follows a sentence about the shared folder.
@@ -52,7 +52,7 @@ func RefuseInvitation(ctx context.Context, s Settings, path string) error {
 	if !IsShared(ctx, s, path) {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.Refused, "Do not save an invitation in the shared folder, because anyone who "+
+	return core.Errorf(core.Refused, "Do not save an invitation in the shared folder, because anyone who "+
 		"can open the folder could use it. Save it somewhere else and send it privately.")
 }
 

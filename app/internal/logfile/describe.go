@@ -10,7 +10,7 @@ import (
 	"strings"
 	"syscall"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // describe gives the causes of an error without its messages for people, its paths or its addresses.
@@ -18,7 +18,7 @@ func describe(err error) string {
 	switch e := err.(type) { //nolint:errorlint // it walks the chain itself
 	case nil:
 		return ""
-	case *marketplace.Error:
+	case *core.Error:
 		return join(string(e.Code), describe(e.Err))
 	case *fs.PathError:
 		return join(e.Op, describe(e.Err))

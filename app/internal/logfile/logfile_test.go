@@ -16,7 +16,7 @@ import (
 
 	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func exported(t *testing.T, dir string) string {
@@ -28,7 +28,7 @@ func exported(t *testing.T, dir string) string {
 
 func TestCausesStayAndPeopleGo(t *testing.T) {
 	full := &fs.PathError{Op: "write", Path: `C:\Users\ada nwosu\Pack for Ada.pdf`, Err: syscall.ENOSPC}
-	refused := marketplace.Errorf(marketplace.Unavailable, "The pack for ada could not be written.")
+	refused := core.Errorf(core.Unavailable, "The pack for ada could not be written.")
 	refused.Err = fmt.Errorf("save the pack: %w", full)
 	for want, err := range map[string]error{
 		"unavailable: save the pack: write: " + syscall.ENOSPC.Error(): refused,

@@ -13,12 +13,13 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Notes is what the card shows.
 type Notes struct {
-	person marketplace.ID
+	person core.ID
 	all    []diary.Note
 	form   diary.Form
 
@@ -26,9 +27,9 @@ type Notes struct {
 }
 
 // Read must not be called on the UI goroutine.
-func Read(ctx context.Context, data caution.Source, person marketplace.ID) (Notes, error) {
+func Read(ctx context.Context, data caution.Source, person core.ID) (Notes, error) {
 	n := Notes{person: person}
-	err := data.WithView(ctx, func(v marketplace.View) (err error) {
+	err := data.WithView(ctx, func(v command.View) (err error) {
 		if n.all, err = diary.About(v, person); err != nil {
 			return err
 		}
@@ -106,7 +107,7 @@ func (n Notes) showAll(desk ui.Desk) {
 	for _, note := range n.all {
 		ways := note.Ways()
 		if note.MayErase {
-			ways = append(ways, marketplace.Way{Label: "Erase note", Do: diary.Erase{Note: note.ID}})
+			ways = append(ways, command.Way{Label: "Erase note", Do: diary.Erase{Note: note.ID}})
 		}
 		actions := xwidget.Flow(look.Space8)
 		for _, way := range ways {
@@ -128,7 +129,7 @@ func (n Notes) showAll(desk ui.Desk) {
 func (n Notes) add(desk ui.Desk) {
 	text := xwidget.NewTextArea(3, diary.MaxText)
 	day := xwidget.NewDateField(nil)
-	day.Now, day.Min = desk.Now, ui.DayOf(marketplace.DateOf(desk.Now()))
+	day.Now, day.Min = desk.Now, ui.DayOf(core.DateOf(desk.Now()))
 	title, noun := "Add a note about "+n.form.Name, "note"
 	dayLabel, ownerHint := "Date of reminder (optional)", "If you choose a colleague and no date, they are reminded today."
 	if n.person == diary.Nobody {
@@ -150,7 +151,7 @@ func (n Notes) add(desk ui.Desk) {
 	ui.ActForm{
 		Title: title, Verb: "Save " + noun, Toast: "The " + noun + " has been saved.", Fields: fields,
 		Body: n.form.Advice + " If you are worried about someone’s safety, use “Report a problem” instead.",
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			if strings.TrimSpace(text.Text()) == "" {
 				textField.SetError("Enter the note")
 				return nil

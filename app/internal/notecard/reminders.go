@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const remindersShown = 100
@@ -38,7 +38,7 @@ func (s *reminders) Content() fyne.CanvasObject {
 }
 
 // Reload implements [ui.Reloader].
-func (s *reminders) Reload(marketplace.Change) { s.load() }
+func (s *reminders) Reload(core.Change) { s.load() }
 
 func (s *reminders) load() {
 	read := func(ctx context.Context) (Notes, error) { return Read(ctx, s.data, diary.Nobody) }

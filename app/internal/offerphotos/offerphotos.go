@@ -15,7 +15,7 @@ import (
 
 	"settle.example/settle/app/photo"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/signup"
 )
@@ -24,18 +24,18 @@ import (
 const Warning = "Only keep photos of the room or home, because every member can see them. Settle removes their location data."
 
 // maxOpened limits the attachments that are decoded for one offer, because each can take seconds.
-const maxOpened = 3 * marketplace.MaxPhotos
+const maxOpened = 3 * core.MaxPhotos
 
 // Store keeps the offers and their photos.
 type Store interface {
 	intake.Store
-	PutPhoto(ctx context.Context, jpeg []byte) (marketplace.BlobID, error)
-	Blob(ctx context.Context, id marketplace.BlobID) (jpeg []byte, shown bool, err error)
+	PutPhoto(ctx context.Context, jpeg []byte) (core.BlobID, error)
+	Blob(ctx context.Context, id core.BlobID) (jpeg []byte, shown bool, err error)
 }
 
 // Photo is a picture that is ready to be stored.
 type Photo struct {
-	marketplace.RoomPhotoAdded
+	core.RoomPhotoAdded
 	Name, From string
 	JPEG       []byte
 	Keep       bool
@@ -111,7 +111,7 @@ func (s *Set) add(t *intake.Table, a signup.Attachment) (why string) {
 	var err error
 	p.JPEG, p.Width, p.Height, err = photo.Prepare(bytes.NewReader(a.Data))
 	if err != nil {
-		problem, _, _ := strings.Cut(marketplace.Sentence(err), ". ") // the advice is for someone who is choosing a file
+		problem, _, _ := strings.Cut(core.Sentence(err), ". ") // the advice is for someone who is choosing a file
 		return problem + ". If you need it for the listing, ask them to send it as a small JPEG."
 	}
 	p.Photo, p.Size = sha256.Sum256(p.JPEG), len(p.JPEG)
@@ -144,7 +144,7 @@ func leftOut(name, from, why string) string {
 // Import applies the offers together with the chosen photos, so that one undo reverts both.
 func (s *Set) Import(ctx context.Context, store Store, offers *intake.SignUps, progress func(int, int)) (intake.Result, error) {
 	chosen := slices.DeleteFunc(slices.Clone(s.Photos), func(p *Photo) bool { return !p.Keep })
-	offers.Photos = map[int][]marketplace.RoomPhotoAdded{}
+	offers.Photos = map[int][]core.RoomPhotoAdded{}
 	for _, p := range chosen {
 		if _, err := store.PutPhoto(ctx, p.JPEG); err != nil {
 			return intake.Result{}, err
@@ -173,7 +173,7 @@ func (s *Set) Outcome() (said []string) {
 		case p.saved:
 			saved++
 		case p.Keep:
-			why := fmt.Sprintf("The room was not imported, already has %d photos or is managed by its host.", marketplace.MaxPhotos)
+			why := fmt.Sprintf("The room was not imported, already has %d photos or is managed by its host.", core.MaxPhotos)
 			said = append(said, leftOut(p.Name, p.From, why))
 		default:
 			said = append(said, leftOut(p.Name, p.From, "To add it, import the email again and choose it."))

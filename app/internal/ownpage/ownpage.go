@@ -16,8 +16,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -25,7 +26,7 @@ import (
 // Section is a person's hosting or their volunteering.
 type Section interface {
 	// Read runs in the background, and returns what adds the cards on the UI goroutine.
-	Read(ctx context.Context, me marketplace.Me) (add func(*Page), err error)
+	Read(ctx context.Context, me command.Me) (add func(*Page), err error)
 	ui.Helper
 }
 
@@ -40,16 +41,16 @@ type Page struct {
 	Offers, Folds []fyne.CanvasObject
 
 	approval *safety.Approval
-	covered  []marketplace.Task
+	covered  []command.Task
 }
 
 // IsHome reports whether someone's hosting and volunteering are on their Home page.
-func IsHome(me marketplace.Me) bool {
-	return !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+func IsHome(me command.Me) bool {
+	return !me.Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 // Back returns the way to a person's own cards: the given one for a lead, and Home for anyone else.
-func Back(me marketplace.Me, label string, to ui.Route) (string, ui.Route) {
+func Back(me command.Me, label string, to ui.Route) (string, ui.Route) {
 	if IsHome(me) {
 		return "Back to Home", ui.To(ui.PageHome)
 	}
@@ -57,24 +58,24 @@ func Back(me marketplace.Me, label string, to ui.Route) (string, ui.Route) {
 }
 
 // Plan stands for every kind of task that only repeats a [today.Coming].
-const Plan marketplace.TaskKind = "plan"
+const Plan core.TaskKind = "plan"
 
 // Cover records that a card says all that a task would, so that Home leaves the task out.
-func (p *Page) Cover(kind marketplace.TaskKind, about marketplace.ID) {
-	p.covered = append(p.covered, marketplace.Task{Kind: kind, About: about})
+func (p *Page) Cover(kind core.TaskKind, about core.ID) {
+	p.covered = append(p.covered, command.Task{Kind: kind, About: about})
 }
 
 // Covers reports whether a card stands for a task.
-func (p *Page) Covers(t marketplace.Task) bool {
+func (p *Page) Covers(t command.Task) bool {
 	if slices.ContainsFunc(p.Agenda.Coming, func(c today.Coming) bool { return c.Is(t) }) {
 		t.Kind = Plan
 	}
-	return slices.Contains(p.covered, marketplace.Task{Kind: t.Kind, About: t.About})
+	return slices.Contains(p.covered, command.Task{Kind: t.Kind, About: t.About})
 }
 
 // HasTask reports whether the page has a task of one of these kinds about a record.
-func (p *Page) HasTask(about marketplace.ID, kinds ...marketplace.TaskKind) bool {
-	return slices.ContainsFunc(kinds, func(k marketplace.TaskKind) bool { return slices.Contains(p.Agenda.Counted[k], about) })
+func (p *Page) HasTask(about core.ID, kinds ...core.TaskKind) bool {
+	return slices.ContainsFunc(kinds, func(k core.TaskKind) bool { return slices.Contains(p.Agenda.Counted[k], about) })
 }
 
 // AcceptKind makes accepting the first request the page's main action.
@@ -147,9 +148,9 @@ func Text(style xwidget.TextStyle, text string) fyne.CanvasObject {
 }
 
 // Day leaves out the year of a date within 6 months of now.
-func Day(now time.Time, d marketplace.Date) string {
+func Day(now time.Time, d core.Date) string {
 	const halfYear = 182
-	if away := d - marketplace.DateOf(now); max(away, -away) > halfYear {
+	if away := d - core.DateOf(now); max(away, -away) > halfYear {
 		return d.Long()
 	}
 	return d.DayAndMonth()

@@ -4,7 +4,8 @@ package packfix
 import (
 	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -15,7 +16,7 @@ type Fix struct {
 }
 
 // For returns the fix for a code of [pack.Missing], or of a check before travel.
-func For(p *pack.Pack, code string, me marketplace.Me) Fix {
+func For(p *pack.Pack, code string, me command.Me) Fix {
 	if booking, ownRoom := p.StayLacking(code); !booking.IsZero() {
 		return ofStay(code, booking, ownRoom)
 	}
@@ -32,7 +33,7 @@ var ofGuest = map[string]struct{ label, do string }{
 	"driver_phone": {"Add number", "driver-phone"},
 	"workplace":    {"Select workplace", "workplace"},
 	"start":        {"Enter first working day", "start"},
-	"phone":        {"Add a number for delays", marketplace.TeamLead.String()},
+	"phone":        {"Add a number for delays", core.TeamLead.String()},
 	"bed":          {"View arrival", ""},
 	"plans":        {"View arrival", ""},
 	"volunteer":    {"View arrival", ""},
@@ -40,7 +41,7 @@ var ofGuest = map[string]struct{ label, do string }{
 	"bank_holiday": {"View arrival", ""},
 }
 
-func ofStay(code string, booking, ownRoom marketplace.ID) Fix {
+func ofStay(code string, booking, ownRoom core.ID) Fix {
 	view, edit := ui.ToID(ui.PageBooking, booking), ui.ToID(ui.PageListRoom, ownRoom).Set("then", "back")
 	switch {
 	case code == "payer", code == "payment_time":
@@ -55,10 +56,10 @@ func ofStay(code string, booking, ownRoom marketplace.ID) Fix {
 	return Fix{"Edit listing", edit.Set("step", "safety").Set("field", "premises")}
 }
 
-func ofTrust(p *pack.Pack, code string, me marketplace.Me) Fix {
+func ofTrust(p *pack.Pack, code string, me command.Me) Fix {
 	scheme := ui.To(ui.PageScheme).Set("then", "back")
 	ownTrust := p.Arrival.Org == me.Org
-	addsGuardian := code == "guardian" && me.Roles.Has(marketplace.RoleRegistrar)
+	addsGuardian := code == "guardian" && me.Roles.Has(core.RoleRegistrar)
 	switch {
 	case addsGuardian && ownTrust && len(p.Facts.SpeakUp) == 0:
 		return Fix{"Add guardian", scheme.Set("field", "guardian")}

@@ -10,7 +10,10 @@ import (
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // Label is the question, and the button that asks it.
@@ -19,19 +22,19 @@ const Label = "Who will meet them?"
 // Data is what the dialog reads.
 type Data interface {
 	ui.ContactSource
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
+	ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error)
 }
 
 // Dialog records one person's pickup.
 type Dialog struct {
-	Arrival       marketplace.ID
+	Arrival       core.ID
 	FindVolunteer func() // if set, a volunteer is one of the answers
 	Saved         func() // optional
 }
 
 type recorded struct {
-	guest marketplace.ArrivalDetail
-	own   marketplace.ContactDetails
+	guest arrivals.ArrivalDetail
+	own   members.ContactDetails
 }
 
 // Open reads what is recorded, and then asks.
@@ -54,7 +57,7 @@ func (d Dialog) present(desk ui.Desk, r recorded) {
 	dismiss = ui.ActForm{
 		Title: "Pickup for " + cmp.Or(r.guest.Name, r.guest.Alias, "this person"), Verb: "Save", Cancel: "Cancel", Toast: "The pickup has been recorded.",
 		Content: []fyne.CanvasObject{q.content}, Fields: q.fields(),
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			if q.who.Value() == byVolunteer {
 				dismiss()
 				d.FindVolunteer()
@@ -64,9 +67,9 @@ func (d Dialog) present(desk ui.Desk, r recorded) {
 				q.firm.required("Enter the taxi firm")
 			}
 			pickup := q.read()
-			return marketplace.Batch{Commands: arrange(d.Arrival, func(p *marketplace.Personal) { p.SetPickup(pickup) })}
+			return command.Batch{Commands: arrange(d.Arrival, func(p *core.Personal) { p.SetPickup(pickup) })}
 		},
-		Done: func(marketplace.Receipt) {
+		Done: func(command.Receipt) {
 			if d.Saved != nil {
 				d.Saved()
 			}
@@ -76,13 +79,13 @@ func (d Dialog) present(desk ui.Desk, r recorded) {
 }
 
 // ForAll completes a form that records the same pickup for several people.
-func ForAll(desk ui.Desk, arrivals []marketplace.ID, form ui.ActForm) ui.ActForm {
-	q := newQuestions(desk, marketplace.Personal{}, desk.Setting(ui.SettingPhone), false)
+func ForAll(desk ui.Desk, arrivals []core.ID, form ui.ActForm) ui.ActForm {
+	q := newQuestions(desk, core.Personal{}, desk.Setting(ui.SettingPhone), false)
 	q.who.SetValue(byTaxi)
 	q.showDetails()
 	form.Content, form.Fields = []fyne.CanvasObject{q.content}, q.fields()
-	form.Command = func() marketplace.Command {
-		var all marketplace.Batch
+	form.Command = func() command.Command {
+		var all command.Batch
 		edit := adding(q.read())
 		for _, arrival := range arrivals {
 			all.Commands = append(all.Commands, arrange(arrival, edit)...)
@@ -93,8 +96,8 @@ func ForAll(desk ui.Desk, arrivals []marketplace.ID, form ui.ActForm) ui.ActForm
 }
 
 // adding replaces a pickup. Without a name or a firm, it only changes the details that were entered.
-func adding(entered marketplace.Personal) func(*marketplace.Personal) {
-	return func(p *marketplace.Personal) {
+func adding(entered core.Personal) func(*core.Personal) {
+	return func(p *core.Personal) {
 		if entered.Taxi != "" || entered.MetBy != "" {
 			p.SetPickup(entered)
 			return
@@ -104,9 +107,9 @@ func adding(entered marketplace.Personal) func(*marketplace.Personal) {
 	}
 }
 
-func arrange(arrival marketplace.ID, edit func(*marketplace.Personal)) []marketplace.Command {
-	return []marketplace.Command{
-		marketplace.Arrange{Arrival: arrival, Gap: marketplace.GapPickup},
-		marketplace.EditPersonal{Arrival: arrival, Edit: edit},
+func arrange(arrival core.ID, edit func(*core.Personal)) []command.Command {
+	return []command.Command{
+		arrivals.Arrange{Arrival: arrival, Gap: core.GapPickup},
+		arrivals.EditPersonal{Arrival: arrival, Edit: edit},
 	}
 }

@@ -4,24 +4,24 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestOnlyANewFirmOrNameReplacesATaxi(t *testing.T) {
-	for entered, want := range map[m.Personal]m.Personal{
+	for entered, want := range map[core.Personal]core.Personal{
 		{TaxiFare: "Paid"}:   {Taxi: "Wey Cars", TaxiPhone: "01632 960123", TaxiFare: "Paid"},
 		{Taxi: "Ace Cabs"}:   {Taxi: "Ace Cabs"},
 		{MetBy: "Ada Price"}: {MetBy: "Ada Price"},
 	} {
-		p := m.Personal{Taxi: "Wey Cars", TaxiPhone: "01632 960123"}
+		p := core.Personal{Taxi: "Wey Cars", TaxiPhone: "01632 960123"}
 		adding(entered)(&p)
 		expect.Equal(t, p, want)
 	}
 }
 
 func TestEnteringNothingKeepsWhoMeetsThem(t *testing.T) {
-	want := m.Personal{MetBy: "Ada Price", MetByPhone: "07700 900123"}
+	want := core.Personal{MetBy: "Ada Price", MetByPhone: "07700 900123"}
 	p := want
-	adding(m.Personal{})(&p)
+	adding(core.Personal{})(&p)
 	expect.Equal(t, p, want)
 }

@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -39,7 +39,7 @@ type detail struct {
 
 func newDetail(label, hint, text string) detail {
 	input := xwidget.NewTextField("")
-	input.MaxLength = marketplace.MaxName
+	input.MaxLength = core.MaxName
 	input.SetText(text)
 	return detail{xwidget.NewField(label, hint, input), input}
 }
@@ -55,12 +55,12 @@ func (d detail) required(ifEmpty string) string {
 
 func (d detail) number() string {
 	if err := pack.CheckPhone(d.text()); err != nil {
-		d.SetError(marketplace.Sentence(err))
+		d.SetError(core.Sentence(err))
 	}
 	return d.required("Enter the number that they can call from the airport")
 }
 
-func newQuestions(desk ui.Desk, p marketplace.Personal, myPhone string, withVolunteer bool) *questions {
+func newQuestions(desk ui.Desk, p core.Personal, myPhone string, withVolunteer bool) *questions {
 	myName := desk.Me().Name
 	answer := answerIn(p, myName)
 	name, phone := p.Meeter()
@@ -94,7 +94,7 @@ func options(withVolunteer bool) []xwidget.Option {
 	return append(all, xwidget.Option{Value: byTaxi, Label: "A taxi"}, xwidget.Option{Value: byNobody, Label: "Nobody, they will make their own way"})
 }
 
-func answerIn(p marketplace.Personal, myName string) string {
+func answerIn(p core.Personal, myName string) string {
 	switch {
 	case p.TaxiWords() != "":
 		return byTaxi
@@ -139,17 +139,17 @@ func (q *questions) focusMissingNumber() {
 }
 
 // read returns the pickup, and sets an error on any field that is not ready.
-func (q *questions) read() marketplace.Personal {
+func (q *questions) read() core.Personal {
 	switch q.who.Value() {
 	case byMe:
-		return marketplace.Personal{MetBy: q.myName, MetByPhone: q.myPhone.number()}
+		return core.Personal{MetBy: q.myName, MetByPhone: q.myPhone.number()}
 	case byColleague:
-		return marketplace.Personal{MetBy: q.name.required("Enter the colleague’s name"), MetByPhone: q.phone.number()}
+		return core.Personal{MetBy: q.name.required("Enter the colleague’s name"), MetByPhone: q.phone.number()}
 	case byTaxi:
-		return marketplace.Personal{Taxi: q.firm.text(), TaxiPhone: q.firmPhone.text(), TaxiFare: q.fare.text()}
+		return core.Personal{Taxi: q.firm.text(), TaxiPhone: q.firmPhone.text(), TaxiFare: q.fare.text()}
 	case byNobody:
-		return marketplace.Personal{MetBy: marketplace.MetByNobody}
+		return core.Personal{MetBy: core.MetByNobody}
 	}
 	q.choice.SetError("Select who will meet them")
-	return marketplace.Personal{}
+	return core.Personal{}
 }

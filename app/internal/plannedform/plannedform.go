@@ -13,7 +13,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 // Label names the action.
@@ -28,16 +30,16 @@ func Label(kind asplanned.Kind) string {
 }
 
 // Open asks which of the events that are due happened. only is as in [asplanned.Due].
-func Open(desk ui.Desk, data asplanned.Source, kind asplanned.Kind, only ...marketplace.ID) {
-	now := marketplace.InstantOf(desk.Now())
+func Open(desk ui.Desk, data asplanned.Source, kind asplanned.Kind, only ...core.ID) {
+	now := core.InstantOf(desk.Now())
 	open(desk, data, kind, func(ctx context.Context, src asplanned.Source) ([]asplanned.Event, error) {
 		return asplanned.Due(ctx, src, kind, only, now)
 	})
 }
 
 // OpenUncounted asks about the arrivals that a report is missing.
-func OpenUncounted(desk ui.Desk, data asplanned.Source, f marketplace.NightsFilter) {
-	now := marketplace.InstantOf(desk.Now())
+func OpenUncounted(desk ui.Desk, data asplanned.Source, f nights.NightsFilter) {
+	now := core.InstantOf(desk.Now())
 	open(desk, data, asplanned.Arrival, func(ctx context.Context, src asplanned.Source) ([]asplanned.Event, error) {
 		return asplanned.Uncounted(ctx, src, f, now)
 	})
@@ -103,7 +105,7 @@ func (f *form) row(e asplanned.Event) fyne.CanvasObject {
 	}))
 }
 
-func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
+func (f *form) save(done func(command.Receipt), failed func(error)) {
 	var chosen []asplanned.Event
 	for i, e := range f.events {
 		if f.boxes[i].Checked {
@@ -111,11 +113,11 @@ func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
 		}
 	}
 	if len(chosen) == 0 {
-		failed(marketplace.Errorf(marketplace.Invalid, "Tick what happened, or select “Not now”."))
+		failed(core.Errorf(core.Invalid, "Tick what happened, or select “Not now”."))
 		return
 	}
 	record, undo := asplanned.Commands(chosen)
-	f.desk.Try(record, "", func(r marketplace.Receipt) {
+	f.desk.Try(record, "", func(r command.Receipt) {
 		done(r)
 		var revert func()
 		if len(undo.Commands) > 0 {

@@ -13,11 +13,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
-func states(s *smallscheme.Scheme, guests ...m.ID) (all []string) {
+func states(s *smallscheme.Scheme, guests ...core.ID) (all []string) {
 	s.T.Helper()
 	for _, id := range guests {
 		guest := s.Arrival(id)
@@ -32,10 +33,10 @@ func box(desk *uitest.Desk, words string) *xwidget.CheckBox {
 
 func TestOnlyWhatIsTickedIsRecordedAndUndone(t *testing.T) {
 	s := smallscheme.New(t)
-	var guests, bookings []m.ID
+	var guests, bookings []core.ID
 	for _, name := range []string{"Ada", "Bola", "Chi"} {
 		guest := s.Guest(name, 1)
-		s.Match(s.Offer(s.Member("Driver of "+name), m.OfferPickup), guest)
+		s.Match(s.Offer(s.Member("Driver of "+name), core.OfferPickup), guest)
 		guests, bookings = append(guests, guest), append(bookings, s.Book(s.Room(s.Member("Host of "+name)), guest, 1))
 	}
 	s.Do(s.Founder, safety.StopPlacements{Subject: s.Booking(bookings[2]).Room}) // so Chi's arrival is in doubt
@@ -56,7 +57,7 @@ func TestWhatEndsALegalTaskIsNeverTickedInAdvance(t *testing.T) {
 	s := smallscheme.New(t)
 	ada := s.Book(s.Room(s.Member("Hana Host")), s.Guest("Ada", 1), 1)
 	bola := s.MoveIn(s.Room(s.Member("Ivy Host")), s.Guest("Bola", 1))
-	s.Do(s.Founder, m.MarkArrived{Booking: ada, On: s.Today() - 7})
+	s.Do(s.Founder, bookings.MarkArrived{Booking: ada, On: s.Today() - 7})
 	desk := s.Desk(s.Founder)
 	plannedform.Open(desk, s.Founder.Store, asplanned.Check)
 	test.Tap(box(desk, "Bola Example was checked"))

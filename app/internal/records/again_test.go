@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/internal/records"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/intake"
 )
@@ -22,12 +24,12 @@ func TestAHostsNewDatesThatClashWithABookingArePointedOut(t *testing.T) {
 	s := found(t, march)
 	s.load(imports.People, "hosts.csv", fmt.Sprintf(list, ","))
 	s.load(imports.Rooms, "hosts.csv", fmt.Sprintf(list, ","))
-	nights := m.Range{From: m.NewDate(2037, 4, 1), To: m.NewDate(2037, 4, 29)}
-	facts := m.ArrivalFacts{Group: "nurse", At: m.InstantOf(nights.From.Time()), Nights: nights.Nights()}
-	guest := s.do(m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Ada", Family: "Obi"}}).Began[0]
-	booking := s.do(m.RequestBooking{Room: s.rooms()[0].Room, Arrivals: []m.ID{guest}, Dates: nights}).Began[0]
-	s.do(m.AcceptBooking{Booking: booking})
-	s.do(m.ConfirmBooking{Booking: booking})
+	nights := core.Range{From: core.NewDate(2037, 4, 1), To: core.NewDate(2037, 4, 29)}
+	facts := core.ArrivalFacts{Group: "nurse", At: core.InstantOf(nights.From.Time()), Nights: nights.Nights()}
+	guest := s.do(arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Ada", Family: "Obi"}}).Began[0]
+	booking := s.do(bookings.RequestBooking{Room: s.rooms()[0].Room, Arrivals: []core.ID{guest}, Dates: nights}).Began[0]
+	s.do(bookings.AcceptBooking{Booking: booking})
+	s.do(bookings.ConfirmBooking{Booking: booking})
 	for dates, want := range map[string]string{
 		",2037-04-15": "until 15 April 2037", ",2037-03-25": "until 25 March 2037", "2037-04-08,": "from 8 April 2037",
 		",": "", "2037-04-01,2037-04-29": "", "2037-04-29,": "", "2037-03-01,2037-05-31": "",
@@ -49,7 +51,7 @@ func TestAMovedEventIsAskedAbout(t *testing.T) {
 		expect.Len(t, s.load(imports.Directory, "events.csv", fmt.Sprintf(list, "2037-03-24")).OtherEvents, 0)
 		s.all = map[string]string{intake.AskSameEvent + ":3": answer}
 		p := s.plan(imports.Directory, "events.csv", fmt.Sprintf(list, "2037-03-31"))
-		asked := intake.OtherEvent{Line: 3, Name: "Welcome lunch", Date: m.NewDate(2037, 3, 31), Known: m.NewDate(2037, 3, 24)}
+		asked := intake.OtherEvent{Line: 3, Name: "Welcome lunch", Date: core.NewDate(2037, 3, 31), Known: core.NewDate(2037, 3, 24)}
 		expect.Equal(t, p.OtherEvents, []intake.OtherEvent{asked})
 		got := []int{p.New, p.Updated, len(p.Rejected)}
 		expect.Equal(t, got, []int{want.added, want.moved, want.heldBack}, answer)
@@ -79,7 +81,7 @@ func TestAnOldExportNeverRestoresAnOldFlight(t *testing.T) {
 	} {
 		s, folder := found(t, march), t.TempDir()
 		s.load(imports.Arrivals, "arrivals.csv", fmt.Sprintf(list, "06:20"))
-		must(records.Save(t.Context(), s.Store, folder, records.Options{Today: m.DateOf(march), Reference: must(assets.Builtin())}))
+		must(records.Save(t.Context(), s.Store, folder, records.Options{Today: core.DateOf(march), Reference: must(assets.Builtin())}))
 		export := string(must(os.ReadFile(filepath.Join(folder, "arrivals.csv"))))
 		expect.Equal(t, s.load(imports.Arrivals, "arrivals.csv", later(export)).Updated, 1, name)
 		p := s.load(imports.Arrivals, "arrivals.csv", export)

@@ -13,7 +13,12 @@ import (
 	"settle.example/settle/internal/differ"
 	changes "settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // These tests find the fields of Personal and ArrivalFacts by reflection, so they fail if a new one is forgotten anywhere.
@@ -21,10 +26,10 @@ import (
 
 // samples are the values of the details for which any text will not do.
 var samples = map[string]any{
-	"Org": "RTP", "Site": "RA201", "Group": "midwife", "Route": m.RouteReturning, "At": m.InstantOf(march.AddDate(0, 1, 3)),
-	"Airport": "LGW", "Nights": 42, "Needs": m.Needs(1), "Budget": m.Pence(123_00), "Languages": []string{"ml", "fil"},
+	"Org": "RTP", "Site": "RA201", "Group": "midwife", "Route": core.RouteReturning, "At": core.InstantOf(march.AddDate(0, 1, 3)),
+	"Airport": "LGW", "Nights": 42, "Needs": core.Needs(1), "Budget": core.Pence(123_00), "Languages": []string{"ml", "fil"},
 	"Email": "ada@example.org", "Phone": "07700 900123", "Flight": "AI 131", "Terminal": "2",
-	"TaxiPhone": "01632 960160", "MetByPhone": "07700 900456", "WomensRoom": m.WomensRoomYes,
+	"TaxiPhone": "01632 960160", "MetByPhone": "07700 900456", "WomensRoom": rooms.WomensRoomYes,
 	"BuddyPhone": "07700 900457", "MentorPhone": "07700 900458",
 }
 
@@ -34,27 +39,27 @@ var required = []string{"Given", "Family", "Org", "Group", "At"}
 // detail is one field, with 2 records that differ only in it.
 type detail struct {
 	name          string
-	with, without m.ArrivalSeen
+	with, without arrivals.ArrivalSeen
 }
 
-func (d detail) in(record *m.ArrivalSeen) reflect.Value {
+func (d detail) in(record *arrivals.ArrivalSeen) reflect.Value {
 	if field := reflect.ValueOf(&record.Personal).Elem().FieldByName(d.name); field.IsValid() {
 		return field
 	}
 	return reflect.ValueOf(&record.Facts).Elem().FieldByName(d.name)
 }
 
-func (d detail) expectIn(t *testing.T, got m.ArrivalSeen, advice string) {
+func (d detail) expectIn(t *testing.T, got arrivals.ArrivalSeen, advice string) {
 	t.Helper()
 	expect.Equal(t, d.in(&got).Interface(), d.in(&d.with).Interface(), advice)
 }
 
 func everyDetail(t *testing.T) (all []detail) {
-	usual := m.ArrivalSeen{
-		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(march.AddDate(0, 1, 0)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: "Ada", Family: "Osei"},
+	usual := arrivals.ArrivalSeen{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(march.AddDate(0, 1, 0)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Ada", Family: "Osei"},
 	}
-	for _, field := range slices.Concat(reflect.VisibleFields(reflect.TypeFor[m.Personal]()), reflect.VisibleFields(reflect.TypeFor[m.ArrivalFacts]())) {
+	for _, field := range slices.Concat(reflect.VisibleFields(reflect.TypeFor[core.Personal]()), reflect.VisibleFields(reflect.TypeFor[core.ArrivalFacts]())) {
 		d := detail{name: field.Name, without: usual}
 		switch field.Name {
 		case "Import": // a key, and not a detail
@@ -83,16 +88,16 @@ func everyDetail(t *testing.T) (all []detail) {
 	return all
 }
 
-func (s *system) record(r m.ArrivalSeen) m.ID {
-	return s.do(m.RecordArrival{Facts: r.Facts, Personal: r.Personal}).Began[0]
+func (s *system) record(r arrivals.ArrivalSeen) core.ID {
+	return s.do(arrivals.RecordArrival{Facts: r.Facts, Personal: r.Personal}).Began[0]
 }
 
 // stored follows any merge to the record that stays.
-func (s *system) stored(id m.ID) (r m.ArrivalSeen) {
-	expect.NoError(s.t, s.WithView(s.t.Context(), func(v m.View) error {
-		kept := must(m.RecordsOf(v, id))[0]
+func (s *system) stored(id core.ID) (r arrivals.ArrivalSeen) {
+	expect.NoError(s.t, s.WithView(s.t.Context(), func(v command.View) error {
+		kept := must(guests.RecordsOf(v, id))[0]
 		opened := must(kept.Opened(v.Opened))
-		r = m.ArrivalSeen{Facts: kept.Facts.Unsealed(opened), Personal: m.PersonalOf(opened)}
+		r = arrivals.ArrivalSeen{Facts: kept.Facts.Unsealed(opened), Personal: guests.PersonalOf(opened)}
 		return nil
 	}))
 	return r
@@ -102,8 +107,8 @@ func TestEveryDetailSurvivesMerging(t *testing.T) {
 	s := found(t, march)
 	for _, d := range everyDetail(t) {
 		t.Run(d.name, func(t *testing.T) {
-			for _, pair := range [][2]m.ArrivalSeen{{d.with, d.without}, {d.without, d.with}} { // the later record usually wins
-				merge := m.SamePerson{Arrival: s.record(pair[0]), Other: s.record(pair[1]), Choices: &differ.Choices{}}
+			for _, pair := range [][2]arrivals.ArrivalSeen{{d.with, d.without}, {d.without, d.with}} { // the later record usually wins
+				merge := amend.SamePerson{Arrival: s.record(pair[0]), Other: s.record(pair[1]), Choices: &differ.Choices{}}
 				s.do(merge)
 				if slices.Contains(required, d.name) || slices.Contains([]string{"MetByPhone", "BuddyPhone", "MentorPhone"}, d.name) { // which is chosen together with the name
 					expect.Len(t, merge.Choices.Found, 1, "the user must hear that the records differ")
@@ -121,9 +126,9 @@ func TestHistoryShowsAChangeToEveryDetail(t *testing.T) {
 		t.Run(d.name, func(t *testing.T) {
 			id := s.record(d.without)
 			if d.name == "Org" {
-				s.do(m.MoveArrival{Arrival: id, Org: d.with.Facts.Org})
+				s.do(arrivals.MoveArrival{Arrival: id, Org: d.with.Facts.Org})
 			} else {
-				s.do(m.ChangeArrival{Arrival: id, Facts: d.with.Facts, Personal: &d.with.Personal})
+				s.do(arrivals.ChangeArrival{Arrival: id, Facts: d.with.Facts, Personal: &d.with.Personal})
 			}
 			d.expectIn(t, s.stored(id), "add it to texts in core_arrival.go")
 			lines := must(changes.OfGuest(t.Context(), s.Store, must(assets.Builtin()), id))
@@ -134,15 +139,15 @@ func TestHistoryShowsAChangeToEveryDetail(t *testing.T) {
 
 func TestEveryDetailSurvivesExportAndImport(t *testing.T) {
 	old, fresh, folder := found(t, march), found(t, march), t.TempDir()
-	details, exported := everyDetail(t), map[string]m.ID{}
+	details, exported := everyDetail(t), map[string]core.ID{}
 	for _, d := range details {
 		exported[d.name] = old.record(d.with)
 	}
-	must(records.Save(t.Context(), old.Store, folder, records.Options{Today: m.DateOf(march), Reference: must(assets.Builtin())}))
+	must(records.Save(t.Context(), old.Store, folder, records.Options{Today: core.DateOf(march), Reference: must(assets.Builtin())}))
 	file := string(must(os.ReadFile(filepath.Join(folder, "arrivals.csv"))))
 	fresh.load(imports.Arrivals, "arrivals.csv", file)
 
-	imported := map[string]m.ArrivalSeen{}
+	imported := map[string]arrivals.ArrivalSeen{}
 	for _, row := range fresh.arrivals() {
 		imported[row.Personal.Reference] = fresh.stored(row.Arrival)
 	}

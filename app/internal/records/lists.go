@@ -15,10 +15,16 @@ import (
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -52,8 +58,8 @@ func (s *sheet) write(folder string) (err error) {
 }
 
 func (x *export) readRooms(ctx context.Context) error {
-	rows, err := pages(func(limit, offset int) ([]marketplace.RoomRow, error) {
-		return x.store.Rooms(ctx, marketplace.RoomFilter{Limit: limit, Offset: offset})
+	rows, err := pages(func(limit, offset int) ([]rooms.RoomRow, error) {
+		return x.store.Rooms(ctx, rooms.RoomFilter{Limit: limit, Offset: offset})
 	})
 	if err != nil {
 		return err
@@ -76,17 +82,17 @@ func (x *export) readRooms(ctx context.Context) error {
 			return err
 		}
 		host, responsible := x.members[d.HostPerson()]
-		if !d.Mine && !responsible || d.State == marketplace.RoomRetired {
+		if !d.Mine && !responsible || d.State == core.RoomRetired {
 			if x.booked[r.Room] {
 				x.Notes = append(x.Notes, "“"+d.Title+"” has a stay that has not finished, but you cannot export the room. "+
 					"List it in the other system before you import the stays.")
 			}
 			continue
 		}
-		if d.Mine && d.State == marketplace.RoomLive {
-			x.Closing = append(x.Closing, marketplace.MoveRoom{Room: r.Room, To: marketplace.RoomPaused})
+		if d.Mine && d.State == core.RoomLive {
+			x.Closing = append(x.Closing, bookings.MoveRoom{Room: r.Room, To: core.RoomPaused})
 		}
-		if d.Clearance.Stopped || d.State == marketplace.RoomSuspended { // the other system would offer it
+		if d.Clearance.Stopped || d.State == core.RoomSuspended { // the other system would offer it
 			x.Notes = append(x.Notes, "“"+d.Title+"” has not been exported because it is not available. Ask a coordinator.")
 			if x.booked[r.Room] {
 				x.Notes = append(x.Notes, "“"+d.Title+"” has a stay that has not finished, which the other system will reject. "+
@@ -99,21 +105,21 @@ func (x *export) readRooms(ctx context.Context) error {
 		}
 		ref, f := r.Room.String(), d.Facts
 		row := []string{
-			ref, d.Title, f.HostOrg, f.Outcode, degrees(f.Cell.Lat), degrees(f.Cell.Lon), f.Area, cell.Pounds(d.Week), f.Supply.String(), cell.If(f.Bed != marketplace.BedUnknown, f.Bed.String()), cell.If(f.Bathroom != marketplace.BathroomUnknown, f.Bathroom.String()),
+			ref, d.Title, f.HostOrg, f.Outcode, degrees(f.Cell.Lat), degrees(f.Cell.Lon), f.Area, cell.Pounds(d.Week), f.Supply.String(), cell.If(f.Bed != core.BedUnknown, f.Bed.String()), cell.If(f.Bathroom != core.BathroomUnknown, f.Bathroom.String()),
 			strconv.Itoa(max(f.Guests, 1)), cell.Number(f.MinNights), cell.Number(f.MaxNights), d.Description, d.Rules,
 		}
 		for _, feature := range intake.FeatureColumns {
 			row = append(row, cell.YesNo(f.Features.Has(feature)))
 		}
-		row = append(row, cmp.Or(d.Household.Pets, cell.If(f.Features.Has(marketplace.NoPets), "no")))
+		row = append(row, cmp.Or(d.Household.Pets, cell.If(f.Features.Has(core.NoPets), "no")))
 		rooms.add(append(row, strings.Join(f.Included.Names(), "; "), d.Address,
 			cmp.Or(d.Email, d.OwnerDetails.Email, host.Contact.Email), cmp.Or(d.Phone, d.OwnerDetails.Phone),
-			cell.If(f.Features.Has(marketplace.NoSmoking), "no"), cell.YesNo(f.Features.Has(marketplace.WomenOnly)))...)
+			cell.If(f.Features.Has(core.NoSmoking), "no"), cell.YesNo(f.Features.Has(core.WomenOnly)))...)
 		if x.All {
 			rooms.extend(host.Name)
 		}
-		rooms.extend(cell.YesNo(f.Features.Has(marketplace.WomenGuests)), d.Household.Residents, d.Household.Availability, journeys(d.Commutes))
-		if f.Supply == marketplace.SupplyHome {
+		rooms.extend(cell.YesNo(f.Features.Has(core.WomenGuests)), d.Household.Residents, d.Household.Availability, journeys(d.Commutes))
+		if f.Supply == core.SupplyHome {
 			rooms.people = append(rooms.people, cmp.Or(f.Host, d.OwnerDetails.Person, f.Home, r.Room).String())
 		}
 		for _, b := range d.Busy {
@@ -130,7 +136,7 @@ func (x *export) readRooms(ctx context.Context) error {
 	return nil
 }
 
-func journeys(all []marketplace.Commute) string {
+func journeys(all []core.Commute) string {
 	var said []string
 	for _, c := range all {
 		said = append(said, c.Site+": "+commute.Answer(c).Label())
@@ -144,19 +150,19 @@ func degrees(hundredths int32) string {
 
 // readArrivals only includes those who have a bed if their stays are exported too.
 func (x *export) readArrivals(ctx context.Context) error {
-	rows, err := pages(func(limit, offset int) ([]marketplace.ArrivalRow, error) {
-		return x.store.Arrivals(ctx, marketplace.ArrivalFilter{NeedsBed: true, Limit: limit, Offset: offset})
+	rows, err := pages(func(limit, offset int) ([]guests.ArrivalRow, error) {
+		return x.store.Arrivals(ctx, guests.ArrivalFilter{NeedsBed: true, Limit: limit, Offset: offset})
 	})
 	if err != nil {
 		return err
 	}
-	waiting := map[marketplace.ID]bool{}
+	waiting := map[core.ID]bool{}
 	for _, r := range rows {
 		waiting[r.Arrival] = true
 	}
 	if x.All {
-		if rows, err = pages(func(limit, offset int) ([]marketplace.ArrivalRow, error) {
-			return x.store.Arrivals(ctx, marketplace.ArrivalFilter{Closed: true, Limit: limit, Offset: offset})
+		if rows, err = pages(func(limit, offset int) ([]guests.ArrivalRow, error) {
+			return x.store.Arrivals(ctx, guests.ArrivalFilter{Closed: true, Limit: limit, Offset: offset})
 		}); err != nil {
 			return err
 		}
@@ -191,8 +197,8 @@ func (x *export) readArrivals(ctx context.Context) error {
 			return err
 		}
 		lands := d.At.Date().String()
-		if !marketplace.MayLackTime(d.At) {
-			lands += d.At.Time().In(marketplace.London).Format("T15:04")
+		if !core.MayLackTime(d.At) {
+			lands += d.At.Time().In(core.London).Format("T15:04")
 		}
 		row := []string{
 			r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport + cell.If(j.InUK, resident.Label), lands,
@@ -202,16 +208,16 @@ func (x *export) readArrivals(ctx context.Context) error {
 			row = append(row, cell.If(j.Begun && !m.Gone, m.Name), cell.If(!m.Gone, m.Contact))
 		}
 		table := table
-		if d.Closed || d.At.Date()+marketplace.Date(d.Nights) < x.Today && !x.booked[r.Arrival] {
+		if d.Closed || d.At.Date()+core.Date(d.Nights) < x.Today && !x.booked[r.Arrival] {
 			table = past
 		}
-		table.add(append(row, j.Days[marketplace.DayStart].String(), cell.If(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()),
+		table.add(append(row, j.Days[core.DayStart].String(), cell.If(j.Answers.Buddy != core.WishUnsaid, j.Answers.Buddy.String()),
 			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish, d.Personal.TaxiFare, d.Personal.WomensRoom, d.Personal.MetBy, d.Personal.MetByPhone,
-			cell.If(d.Route != marketplace.RouteUnknown, d.Route.Label()), strings.Join(d.Languages, ", "),
+			cell.If(d.Route != core.RouteUnknown, d.Route.Label()), strings.Join(d.Languages, ", "),
 			d.Personal.Buddy, d.Personal.BuddyPhone, d.Personal.Mentor, d.Personal.MentorPhone)...)
 		table.people = append(table.people, r.Arrival.String())
 		if waiting[r.Arrival] {
-			x.Closing = append(x.Closing, marketplace.CloseArrival{Arrival: r.Arrival, Reason: marketplace.ReasonPlansChanged})
+			x.Closing = append(x.Closing, arrivals.CloseArrival{Arrival: r.Arrival, Reason: core.ReasonPlansChanged})
 		}
 	}
 	return nil
@@ -223,8 +229,8 @@ func (x *export) readOffers(ctx context.Context) error {
 		return err
 	}
 	onlyOwn := !visibility.Listings.OpenTo(me.Roles)
-	rows, err := pages(func(limit, offset int) ([]marketplace.OfferRow, error) {
-		return x.store.Offers(ctx, marketplace.OfferFilter{Mine: onlyOwn, Limit: limit, Offset: offset})
+	rows, err := pages(func(limit, offset int) ([]volunteers.OfferRow, error) {
+		return x.store.Offers(ctx, volunteers.OfferFilter{Mine: onlyOwn, Limit: limit, Offset: offset})
 	})
 	if err != nil {
 		return err
@@ -233,11 +239,11 @@ func (x *export) readOffers(ctx context.Context) error {
 	table.add("ref", "volunteer", "trust_ods", "kind", "days", "from", "until", "capacity", "languages", "title", "note",
 		"airports", "outcodes")
 	for _, r := range rows {
-		if r.State == marketplace.OfferClosed {
+		if r.State == core.OfferClosed {
 			continue
 		}
 		if r.Mine && r.State.IsOffered() {
-			x.Closing = append(x.Closing, marketplace.MoveOffer{Offer: r.Offer, To: marketplace.OfferPaused})
+			x.Closing = append(x.Closing, volunteers.MoveOffer{Offer: r.Offer, To: core.OfferPaused})
 		}
 		if r.Clearance.Stopped { // the other system would offer it
 			x.Notes = append(x.Notes, "An offer from "+r.Volunteer+" has not been exported because it is not available. Ask a coordinator.")
@@ -265,7 +271,7 @@ func (x *export) readDirectory(ctx context.Context) error {
 		return err
 	}
 	var all []directory.Item
-	for _, org := range slices.Insert(orgs, 0, marketplace.OrgRow{}) {
+	for _, org := range slices.Insert(orgs, 0, members.OrgRow{}) {
 		d, err := x.store.Directory(ctx, org.Code)
 		if err != nil {
 			return err

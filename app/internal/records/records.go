@@ -11,33 +11,38 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // Store is what an export reads. Its queries leave out what the user may not see.
 type Store interface {
-	marketplace.Store
+	query.Store
 	accesslog.Recorder
 	directory.Source
-	Journey(ctx context.Context, arrival marketplace.ID) (marketplace.Journey, error)
-	KnownArrivals(ctx context.Context) ([]marketplace.KnownArrival, error)
-	WithView(ctx context.Context, read func(marketplace.View) error) error
+	Journey(ctx context.Context, arrival core.ID) (arrivals.Journey, error)
+	KnownArrivals(ctx context.Context) ([]amend.KnownArrival, error)
+	WithView(ctx context.Context, read func(command.View) error) error
 }
 
 // Options say what to save.
 type Options struct {
 	All       bool // also stays, hosts, volunteers and every arrival
-	Today     marketplace.Date
+	Today     core.Date
 	Reference *assets.Reference
 }
 
 // Saved describes an export.
 type Saved struct {
-	Rows    map[string]int        // by file name, without .csv
-	Notes   []string              // what was left out
-	Closing []marketplace.Command // would stop the exported records being booked here too
+	Rows    map[string]int    // by file name, without .csv
+	Notes   []string          // what was left out
+	Closing []command.Command // would stop the exported records being booked here too
 }
 
 // History counts what only an export of all records has.
@@ -53,19 +58,19 @@ type export struct {
 	Saved
 	store   Store
 	sheets  []*sheet
-	members map[marketplace.ID]marketplace.KnownMember
-	booked  map[marketplace.ID]bool // the bookings in stays.csv that have not finished, and their rooms and guests
+	members map[core.ID]members.KnownMember
+	booked  map[core.ID]bool // the bookings in stays.csv that have not finished, and their rooms and guests
 }
 
 // Save writes the files into a new or empty folder. It first records the export in the access log.
 func Save(ctx context.Context, store Store, folder string, o Options) (Saved, error) {
 	entries, err := os.ReadDir(folder)
 	if len(entries) > 0 {
-		return Saved{}, marketplace.Errorf(marketplace.Refused, "%s already contains files. Choose a new folder.", folder)
+		return Saved{}, core.Errorf(core.Refused, "%s already contains files. Choose a new folder.", folder)
 	}
 	if err != nil {
 		if err := os.Mkdir(folder, 0o700); err != nil {
-			return Saved{}, marketplace.Errorf(marketplace.Invalid, "%s", cannotsave.Folder(folder, err))
+			return Saved{}, core.Errorf(core.Invalid, "%s", cannotsave.Folder(folder, err))
 		}
 	}
 	x := &export{Options: o, store: store, Saved: Saved{Rows: map[string]int{}}}
@@ -93,7 +98,7 @@ func Save(ctx context.Context, store Store, folder string, o Options) (Saved, er
 			for _, partial := range x.sheets { // or the next try would refuse this folder
 				_ = os.Remove(filepath.Join(folder, partial.name))
 			}
-			return Saved{}, marketplace.Errorf(marketplace.Unavailable, "The file %s could not be saved. "+
+			return Saved{}, core.Errorf(core.Unavailable, "The file %s could not be saved. "+
 				"Free up some space, or choose another folder.", table.name)
 		}
 	}

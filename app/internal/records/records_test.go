@@ -14,8 +14,12 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -28,39 +32,39 @@ func randomSystem(t *testing.T, random *rand.Rand) *system {
 	}
 	list := "Guest,Host,From,To,Weekly rent,Total rent\n"
 	for range 8 {
-		from, rent := m.DateOf(march)-m.Date(60+random.IntN(1200)), []string{"%.2f,", ",%.2f"}[random.IntN(2)]
+		from, rent := core.DateOf(march)-core.Date(60+random.IntN(1200)), []string{"%.2f,", ",%.2f"}[random.IntN(2)]
 		list += fmt.Sprintf("Ada %s,%s,%s,%s,"+rent+"\n", name(), []string{"", "Kim Gone", "Nora Field"}[random.IntN(3)],
-			from, from+m.Date(1+random.IntN(50)), 100*random.Float64())
+			from, from+core.Date(1+random.IntN(50)), 100*random.Float64())
 	}
 	s.load(imports.Stays, "old.csv", list)
 	for range 25 {
-		today := m.DateOf(s.now)
-		from := today + m.Date(random.IntN(20)-5)
-		request := m.RequestBooking{Room: s.rooms()[random.IntN(3)].Room, Dates: m.Range{From: from, To: from + m.Date(8+random.IntN(30))}}
+		today := core.DateOf(s.now)
+		from := today + core.Date(random.IntN(20)-5)
+		request := bookings.RequestBooking{Room: s.rooms()[random.IntN(3)].Room, Dates: core.Range{From: from, To: from + core.Date(8+random.IntN(30))}}
 		group := []string{"nurse", "doctor"}[random.IntN(2)]
 		for range 1 + random.IntN(2) {
-			facts := m.ArrivalFacts{Group: group, At: m.InstantOf(from.Time()), Nights: request.Dates.Nights()}
-			request.Arrivals = append(request.Arrivals, s.do(m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Zoë", Family: name()}}).Began[0])
+			facts := core.ArrivalFacts{Group: group, At: core.InstantOf(from.Time()), Nights: request.Dates.Nights()}
+			request.Arrivals = append(request.Arrivals, s.do(arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Zoë", Family: name()}}).Began[0])
 		}
 		if r, err := s.Do(t.Context(), request); err == nil { // the room may be taken
-			s.do(m.AcceptBooking{Booking: r.Began[0]})
-			s.do(m.ConfirmBooking{Booking: r.Began[0]})
+			s.do(bookings.AcceptBooking{Booking: r.Began[0]})
+			s.do(bookings.ConfirmBooking{Booking: r.Began[0]})
 		}
 		s.now = s.now.AddDate(0, 0, 1+random.IntN(5))
 		for _, b := range s.bookings() {
-			switch today, event := m.DateOf(s.now), random.IntN(8); {
-			case b.State == m.StateConfirmed && b.Dates.From <= today:
-				s.do(m.MarkArrived{Booking: b.Booking, On: b.Dates.From})
-			case b.State != m.StateArrived:
+			switch today, event := core.DateOf(s.now), random.IntN(8); {
+			case b.State == core.StateConfirmed && b.Dates.From <= today:
+				s.do(bookings.MarkArrived{Booking: b.Booking, On: b.Dates.From})
+			case b.State != core.StateArrived:
 			case event == 0 || b.Dates.To <= today:
-				s.do(m.MarkLeft{Booking: b.Booking})
+				s.do(bookings.MarkLeft{Booking: b.Booking})
 			case event > 5:
 				if d := must(s.BookingDetail(t.Context(), b.Booking)); len(d.Fold.Guests()) > 1 {
-					s.do(m.RemoveGuest{Booking: b.Booking, Arrival: d.Fold.Guests()[event%2], On: today})
+					s.do(bookings.RemoveGuest{Booking: b.Booking, Arrival: d.Fold.Guests()[event%2], On: today})
 				}
 			case event == 1:
-				s.do(m.ProposeChange{Booking: b.Booking, Side: m.SideGuest, Week: b.Week - 333})
-				s.do(m.AnswerChange{Booking: b.Booking, Agree: true})
+				s.do(bookings.ProposeChange{Booking: b.Booking, Side: core.SideGuest, Week: b.Week - 333})
+				s.do(bookings.AnswerChange{Booking: b.Booking, Agree: true})
 			}
 		}
 	}
@@ -68,7 +72,7 @@ func randomSystem(t *testing.T, random *rand.Rand) *system {
 }
 
 func (s *system) figures() (all []string) {
-	for _, r := range must(s.Nights(s.t.Context(), m.NightsFilter{By: m.ByMonth | m.ByArea | m.ByGroup | m.ByHostOrg | m.ByGuestOrg})) {
+	for _, r := range must(s.Nights(s.t.Context(), nights.NightsFilter{By: nights.ByMonth | nights.ByArea | nights.ByGroup | nights.ByHostOrg | nights.ByGuestOrg})) {
 		all = append(all, fmt.Sprintln(r.Month, r.Area, r.Group, r.HostOrg, r.GuestOrg, r.Nights, r.Planned, r.People))
 	}
 	return all
@@ -77,20 +81,20 @@ func (s *system) figures() (all []string) {
 // byGuest returns each named guest's nights and seven times their rent, which needs no rounding. It also counts the
 // sharers who left.
 func (s *system) byGuest() (all map[string][2]float64, leavers int) {
-	all, names := map[string][2]float64{}, map[m.ID]string{}
+	all, names := map[string][2]float64{}, map[core.ID]string{}
 	for _, a := range must(s.KnownArrivals(s.t.Context())) {
 		names[a.Arrival] = a.Personal.Family
 	}
-	for _, stay := range must(s.Stays(s.t.Context(), m.NightsFilter{})) {
-		var left []m.GuestLeft
+	for _, stay := range must(s.Stays(s.t.Context(), nights.NightsFilter{})) {
+		var left []core.GuestLeft
 		if stay.Imported == nil {
 			left = must(s.BookingDetail(s.t.Context(), stay.Booking)).Fold.GuestsLeft
 		}
 		leavers += len(left)
 		for _, part := range append(stay.ByRent(stay.Paid), stay.ByRent(stay.Planned)...) {
 			for night := part.Nights.From; night < part.Nights.To; night++ {
-				present := slices.DeleteFunc(slices.Clone(stay.Persons), func(id m.ID) bool {
-					return m.OwnNights(part.Nights, id, left).To <= night
+				present := slices.DeleteFunc(slices.Clone(stay.Persons), func(id core.ID) bool {
+					return bookings.OwnNights(part.Nights, id, left).To <= night
 				})
 				for _, id := range present {
 					sum := all[names[id]]
@@ -107,7 +111,7 @@ func TestAnExportGivesANewSystemTheSameNightsAndRent(t *testing.T) {
 	for seed := range expect.Rounds[uint64](30) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			old, folder := randomSystem(t, rand.New(rand.NewPCG(seed, 1))), t.TempDir()
-			must(records.Save(t.Context(), old.Store, folder, records.Options{All: true, Today: m.DateOf(old.now), Reference: must(assets.Builtin())}))
+			must(records.Save(t.Context(), old.Store, folder, records.Options{All: true, Today: core.DateOf(old.now), Reference: must(assets.Builtin())}))
 			file := func(name string) string { return string(must(os.ReadFile(filepath.Join(folder, name)))) }
 			expect.Equal(t, file("unavailable.csv"), "\ufeffref,from,to\n")
 			fresh := found(t, old.now)
@@ -134,7 +138,7 @@ func TestAnExportGivesANewSystemTheSameNightsAndRent(t *testing.T) {
 
 func TestRoomsThatHostsListedAreExportedButNotPaused(t *testing.T) {
 	s := smallscheme.New(t)
-	host := s.Join("Nora Field", "RA2", m.RoleHost|m.RoleVolunteer)
+	host := s.Join("Nora Field", "RA2", core.RoleHost|core.RoleVolunteer)
 	s.Room(host.Person)
 	s.Room(host.Person)
 	o := records.Options{All: true, Today: s.Today(), Reference: must(assets.Builtin())}
@@ -149,7 +153,7 @@ func TestAnExportSaysWhenAGuestLivesInAStoppedRoom(t *testing.T) {
 	s := withRooms(t, march)
 	s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,70")
 	s.do(safety.StopPlacements{Subject: s.bookings()[0].Room})
-	o := records.Options{All: true, Today: m.DateOf(march), Reference: must(assets.Builtin())}
+	o := records.Options{All: true, Today: core.DateOf(march), Reference: must(assets.Builtin())}
 	saved := must(records.Save(t.Context(), s.Store, t.TempDir(), o))
 	expect.Contains(t, fmt.Sprint(saved.Notes), "Move the guest to another room")
 }
@@ -173,12 +177,12 @@ func TestACorrectedAddressIsAskedAbout(t *testing.T) {
 
 func TestAnEditedExportUpdatesItsOwnRoomsAndRevivesNone(t *testing.T) {
 	s, folder := withRooms(t, march), t.TempDir()
-	must(records.Save(t.Context(), s.Store, folder, records.Options{Today: m.DateOf(march), Reference: must(assets.Builtin())}))
-	byRent := func(week m.Pence) m.RoomRow {
-		return s.rooms()[slices.IndexFunc(s.rooms(), func(r m.RoomRow) bool { return r.Week == week })]
+	must(records.Save(t.Context(), s.Store, folder, records.Options{Today: core.DateOf(march), Reference: must(assets.Builtin())}))
+	byRent := func(week core.Pence) rooms.RoomRow {
+		return s.rooms()[slices.IndexFunc(s.rooms(), func(r rooms.RoomRow) bool { return r.Week == week })]
 	}
 	cheapest := byRent(70_00).Room
-	s.do(m.MoveRoom{Room: byRent(92_50).Room, To: m.RoomRetired})
+	s.do(bookings.MoveRoom{Room: byRent(92_50).Room, To: core.RoomRetired})
 	edited := strings.Replace(string(must(os.ReadFile(filepath.Join(folder, "rooms.csv")))), ",70.00,", ",75.00,", 1)
 	p := s.load(imports.Rooms, "rooms.csv", edited)
 	expect.Equal(t, []int{p.New, p.Updated, p.Unchanged, len(p.LeftOut)}, []int{0, 1, 1, 1})

@@ -8,7 +8,12 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/cell"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 )
 
 // readMembers adds the hosts and volunteers whom the user is responsible for.
@@ -16,25 +21,25 @@ func (x *export) readMembers(ctx context.Context) error {
 	hosts, volunteers := &sheet{name: "hosts.csv"}, &sheet{name: "volunteers.csv"}
 	hosts.add("name", "email", "phone", "trust_ods", "roles")
 	volunteers.add(hosts.rows[0]...)
-	x.sheets, x.members = append(x.sheets, hosts, volunteers), map[marketplace.ID]marketplace.KnownMember{}
-	return x.store.WithView(ctx, func(v marketplace.View) error {
-		all, err := marketplace.KnownMembers(v)
-		slices.SortStableFunc(all, func(a, b marketplace.KnownMember) int { return strings.Compare(a.Name, b.Name) })
+	x.sheets, x.members = append(x.sheets, hosts, volunteers), map[core.ID]members.KnownMember{}
+	return x.store.WithView(ctx, func(v command.View) error {
+		all, err := imports.KnownMembers(v)
+		slices.SortStableFunc(all, func(a, b members.KnownMember) int { return strings.Compare(a.Name, b.Name) })
 		for _, m := range all {
 			if me := v.Actor(); m.Name == "" || m.ID != me.Person && !me.Speaks(m.Org) {
 				continue
 			}
 			x.members[m.ID] = m
-			offer := marketplace.Offer{Facts: marketplace.OfferFacts{Volunteer: m.ID, Org: m.Org}}
-			if clearance, err := offer.Clearance(v); err != nil {
+			offer := core.Offer{Facts: core.OfferFacts{Volunteer: m.ID, Org: m.Org}}
+			if clearance, err := command.OfferClearance(&offer, v); err != nil {
 				return err
 			} else if clearance.Stopped { // the other system would not know
 				x.Notes = append(x.Notes, m.Name+" has not been exported because they are not available. Ask a coordinator.")
 				continue
 			}
-			for role, table := range map[marketplace.Roles]*sheet{marketplace.RoleHost: hosts, marketplace.RoleVolunteer: volunteers} {
+			for role, table := range map[core.Roles]*sheet{core.RoleHost: hosts, core.RoleVolunteer: volunteers} {
 				if m.Roles.Has(role) && !v.System().IsAlwaysOn(m.ID, m.Name) {
-					table.add(m.Name, m.Contact.Email, m.Contact.Phone, m.Org, strings.Join((m.Roles&marketplace.ImportedRoles).Names(), "; "))
+					table.add(m.Name, m.Contact.Email, m.Contact.Phone, m.Org, strings.Join((m.Roles&members.ImportedRoles).Names(), "; "))
 					table.people = append(table.people, m.ID.String())
 				}
 			}
@@ -48,8 +53,8 @@ func (x *export) readStays(ctx context.Context) error {
 	table := &sheet{name: "stays.csv"}
 	table.add("guest", "trust_ods", "profession", "host", "host_email", "host_trust", "room", "room_ref", "outcode", "rental_area",
 		"rent_includes", "first_night", "leaving_date", "nights", "rent_week", "rent_total", "status")
-	x.sheets, x.booked = append(x.sheets, table), map[marketplace.ID]bool{}
-	stays, err := x.store.Stays(ctx, marketplace.NightsFilter{})
+	x.sheets, x.booked = append(x.sheets, table), map[core.ID]bool{}
+	stays, err := x.store.Stays(ctx, nights.NightsFilter{})
 	if err != nil {
 		return err
 	}
@@ -57,16 +62,16 @@ func (x *export) readStays(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	names := map[marketplace.ID]string{}
+	names := map[core.ID]string{}
 	for _, a := range arrivals {
 		names[a.Arrival] = strings.TrimSpace(a.Personal.Given + " " + a.Personal.Family)
 	}
-	bookings, err := pages(func(limit, offset int) ([]marketplace.BookingRow, error) {
-		return x.store.Bookings(ctx, marketplace.BookingFilter{Limit: limit, Offset: offset})
+	bookings, err := pages(func(limit, offset int) ([]bookings.BookingRow, error) {
+		return x.store.Bookings(ctx, bookings.BookingFilter{Limit: limit, Offset: offset})
 	})
-	shown, unrecorded := map[marketplace.ID]bool{}, 0
+	shown, unrecorded := map[core.ID]bool{}, 0
 	for _, b := range bookings {
-		if shown[b.Booking] = true; b.State == marketplace.StateConfirmed && b.Dates.From < x.Today {
+		if shown[b.Booking] = true; b.State == core.StateConfirmed && b.Dates.From < x.Today {
 			unrecorded++
 		}
 	}
@@ -74,8 +79,8 @@ func (x *export) readStays(ctx context.Context) error {
 		x.Notes = append(x.Notes, fmt.Sprintf("Bookings whose past nights are left out because no arrival is recorded: %d. "+
 			"Record those arrivals, then export again.", unrecorded))
 	}
-	return cmp.Or(err, x.store.WithView(ctx, func(v marketplace.View) error {
-		rooms := map[marketplace.ID]*marketplace.Room{}
+	return cmp.Or(err, x.store.WithView(ctx, func(v command.View) error {
+		rooms := map[core.ID]*core.Room{}
 		for i := range stays {
 			s := &stays[i]
 			if s.Imported != nil && len(s.Persons) > 0 {
@@ -96,24 +101,24 @@ func (x *export) readStays(ctx context.Context) error {
 	}))
 }
 
-func (x *export) addBooking(table *sheet, s *marketplace.Stay, r *marketplace.Room, names map[marketplace.ID]string) {
+func (x *export) addBooking(table *sheet, s *bookings.Stay, r *core.Room, names map[core.ID]string) {
 	b, ok := r.BookingByID(s.Booking)
 	if !ok {
 		return
 	}
 	nights := s.Paid
-	if s.HostID = r.HostPerson(); s.Planned.Nights() > 0 && b.State != marketplace.StateAccepted {
-		nights = marketplace.Range{From: cmp.Or(nights.From, s.Planned.From), To: s.Planned.To}
-		for _, id := range append([]marketplace.ID{b.ID, r.ID}, b.Guests()...) {
+	if s.HostID = r.HostPerson(); s.Planned.Nights() > 0 && b.State != core.StateAccepted {
+		nights = core.Range{From: cmp.Or(nights.From, s.Planned.From), To: s.Planned.To}
+		for _, id := range append([]core.ID{b.ID, r.ID}, b.Guests()...) {
 			x.booked[id] = true
 		}
 	}
-	var emptyRent marketplace.Pence // the row of the guest's first night has it
+	var emptyRent core.Pence // the row of the guest's first night has it
 	for _, part := range s.ByRent(nights) {
 		for rest := part.Nights; rest.Nights() > 0; {
-			f := marketplace.StayImported{Nights: rest, Week: part.Week, Outcode: r.Facts.Outcode, Area: s.Area, Included: b.Included}
+			f := core.StayImported{Nights: rest, Week: part.Week, Outcode: r.Facts.Outcode, Area: s.Area, Included: b.Included}
 			for _, id := range s.Persons {
-				if own := marketplace.OwnNights(rest, id, b.GuestsLeft); own.Nights() > 0 {
+				if own := bookings.OwnNights(rest, id, b.GuestsLeft); own.Nights() > 0 {
 					f.People, f.Nights.To = append(f.People, id), min(f.Nights.To, own.To)
 				}
 			}
@@ -127,10 +132,10 @@ func (x *export) addBooking(table *sheet, s *marketplace.Stay, r *marketplace.Ro
 
 // addOccupied leaves empty nights out of a finished row, but keeps their rent. It returns any rent that no row has yet.
 func (x *export) addOccupied(
-	table *sheet, s *marketplace.Stay, f marketplace.StayImported, emptyRent marketplace.Pence, names map[marketplace.ID]string,
-) marketplace.Pence {
+	table *sheet, s *bookings.Stay, f core.StayImported, emptyRent core.Pence, names map[core.ID]string,
+) core.Pence {
 	if f.Nights.To <= x.Today && f.Nights.From <= s.EmptyUntil {
-		f.Total, f.Nights.From = emptyRent+marketplace.Rent(f.Week, f.Nights.Nights()), s.EmptyUntil
+		f.Total, f.Nights.From = emptyRent+core.Rent(f.Week, f.Nights.Nights()), s.EmptyUntil
 	}
 	if f.Nights.Nights() <= 0 {
 		return f.Total
@@ -142,7 +147,7 @@ func (x *export) addOccupied(
 const paymentsStay = "The other system will not show rent owed for finished stays, or count them towards the nights that your trust pays for. " +
 	"This includes the nights before a change of rent or guests. Save the rent owed from this system, and check who pays for each current stay."
 
-func (x *export) addStay(table *sheet, s *marketplace.Stay, f marketplace.StayImported, names map[marketplace.ID]string) {
+func (x *export) addStay(table *sheet, s *bookings.Stay, f core.StayImported, names map[core.ID]string) {
 	var guests []string
 	for _, id := range f.People {
 		guests, table.people = append(guests, cmp.Or(names[id], "Guest "+id.String())), append(table.people, id.String())

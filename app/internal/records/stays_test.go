@@ -9,9 +9,13 @@ import (
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/held"
+	marketplaceimports "settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/nights"
 )
 
 const stayHeadings = "Guest,Host,Postcode,Moved in,Moved out,Weekly rent\n"
@@ -19,7 +23,7 @@ const stayHeadings = "Guest,Host,Postcode,Moved in,Moved out,Weekly rent\n"
 func TestOldStaysCountWithoutNamesOrSavings(t *testing.T) {
 	s, list := found(t, march), string(must(os.ReadFile("../../../docs/examples/stays.csv")))
 	s.load(imports.Stays, "pilot.csv", list)
-	want := m.NightsRow{Nights: 112, NoAverage: 112, NotedLater: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
+	want := nights.NightsRow{Nights: 112, NoAverage: 112, NotedLater: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
 	expect.Equal(t, s.total(), want)
 	expect.Len(t, must(s.KnownArrivals(t.Context())), 0)
 	expect.Len(t, s.rooms(), 0)
@@ -50,7 +54,7 @@ func TestARecentGuestCanBeErased(t *testing.T) {
 	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-04-01,2037-04-08,63\n"
 	s.now = march.AddDate(0, 2, 0)
 	s.load(imports.Stays, "a.csv", list)
-	stay := must(s.Stays(t.Context(), m.NightsFilter{}))[0]
+	stay := must(s.Stays(t.Context(), nights.NightsFilter{}))[0]
 	expect.Equal(t, stay.Guest, "Ada Osei")
 	expect.Equal(t, stay.Rent(), 6300)
 	expect.Equal(t, stay.Saving() > 0, true)
@@ -58,11 +62,11 @@ func TestARecentGuestCanBeErased(t *testing.T) {
 	ref := must(assets.Builtin())
 	expect.Contains(t, fmt.Sprint(must(held.Read(t.Context(), s.Store, ref, stay.Persons[0])).Sections), "£63.00")
 	expect.Contains(t, fmt.Sprint(must(held.ReadMember(t.Context(), s.Store, ref, stay.HostID)).Sections), "£63.00")
-	_, err := s.Do(t.Context(), m.NoteStay{Room: stay.Room, Arrivals: stay.Persons, Nights: stay.Paid})
-	expect.Contains(t, m.Sentence(err), "already been imported")
-	s.do(m.EraseSubject{Subject: stay.Persons[0]})
+	_, err := s.Do(t.Context(), bookings.NoteStay{Room: stay.Room, Arrivals: stay.Persons, Nights: stay.Paid})
+	expect.Contains(t, core.Sentence(err), "already been imported")
+	s.do(amend.EraseSubject{Subject: stay.Persons[0]})
 	s.load(imports.Stays, "a.csv", list+"Ada Osei,Omar Hale,GU1,2037-04-08,2037-04-15,63")
-	for _, stay := range must(s.Stays(t.Context(), m.NightsFilter{})) {
+	for _, stay := range must(s.Stays(t.Context(), nights.NightsFilter{})) {
 		expect.Equal(t, stay.Guest, "")
 	}
 	expect.Equal(t, s.total().Nights, 14)
@@ -72,10 +76,10 @@ func TestACurrentStayIsOneBooking(t *testing.T) {
 	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,70"
 	s.load(imports.Stays, "a.csv", list)
 	expect.Len(t, s.bookings(), 1)
-	expect.Equal(t, s.bookings()[0].State, m.StateArrived)
+	expect.Equal(t, s.bookings()[0].State, core.StateArrived)
 	b := must(s.BookingDetail(t.Context(), s.bookings()[0].Booking))
 	expect.Equal(t, fmt.Sprint(b.WholeStay().Nights(), b.Total), "12 £120.00")
-	s.do(m.ProposeChange{Booking: b.Booking, Dates: m.Range{From: b.ArrivedOn, To: b.Dates.To + 1}})
+	s.do(bookings.ProposeChange{Booking: b.Booking, Dates: core.Range{From: b.ArrivedOn, To: b.Dates.To + 1}})
 	s.load(imports.Stays, "cheaper.csv", stayHeadings+"Bea Moyo,Omar Hale,GU1,2037-03-10,2037-03-22,63")
 	s.now = march.AddDate(0, 0, 7)
 	expect.Equal(t, s.load(imports.Stays, "a.csv", list).Unchanged, 1)
@@ -86,7 +90,7 @@ func TestAListDoesNotBringBackACancelledBooking(t *testing.T) {
 	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-04-10,2037-04-22,70"
 	s.all = map[string]string{intake.AskAgreed: "yes"}
 	s.load(imports.Stays, "a.csv", list)
-	s.do(m.CancelBooking{Booking: s.bookings()[0].Booking})
+	s.do(bookings.CancelBooking{Booking: s.bookings()[0].Booking})
 	expect.Contains(t, fmt.Sprint(s.plan(imports.Stays, "a.csv", list).Refusals()), "already has a booking")
 }
 
@@ -96,7 +100,7 @@ func TestAWarningOnlyHoldsBackAFutureStay(t *testing.T) {
 	const list = "Guest,Host,From,To,Weekly rent,Status\nAda Osei,Nora Field,%s,2037-04-22,70,Confirmed"
 	expect.Contains(t, fmt.Sprint(s.plan(imports.Stays, "a.csv", fmt.Sprintf(list, "2037-04-01")).Notes()), "becomes a request")
 	s.load(imports.Stays, "a.csv", fmt.Sprintf(list, "2037-03-10"))
-	expect.Equal(t, s.bookings()[0].State, m.StateArrived)
+	expect.Equal(t, s.bookings()[0].State, core.StateArrived)
 }
 
 func TestDoubtsAboutStaysAreShown(t *testing.T) {
@@ -134,7 +138,7 @@ func TestHeadingsOfStays(t *testing.T) {
 		"Name,Host,Arrived,Planned departure,Actual departure,Rent,Deposit\nAda Osei,Kim Gone,2030-01-01,2030-02-01,2030-01-22,£70 pw,50",
 		"Host trust,Nurse,Host,Arrival date,Moved in,Left,Rent pw\nRXX,Ada Osei,Kim Gone,2029-12-28,2030-01-01,2030-01-22,70",
 	} {
-		c := s.load(imports.Stays, "a.csv", list).Commands[0].(m.ImportStay)
+		c := s.load(imports.Stays, "a.csv", list).Commands[0].(marketplaceimports.ImportStay)
 		got := fmt.Sprintln(c.Guests[0].Family, c.Stay.Org, c.Place, s.total().Nights, s.total().Rent)
 		expect.Equal(t, got, "Osei RA2 Kim Gone 21 £210.00\n", list)
 		s.undo("a.csv")
@@ -150,8 +154,8 @@ func FuzzRowOfStays(f *testing.F) {
 		mapping := intake.Map(table, intake.StayColumns)
 		table.Rows[0].Cells = []string{guest, from, nights, rent}
 		for _, c := range must(intake.PlanStays(t.Context(), s.Store, table, mapping, intake.Answers{Org: "RA2", Today: march}, "")).Commands {
-			stay := c.(m.ImportStay).Stay
-			expect.Equal(t, new(stay.Counted(&m.System{}, 0)).Rent(), stay.Total)
+			stay := c.(marketplaceimports.ImportStay).Stay
+			expect.Equal(t, new(marketplaceimports.Counted(&stay, &core.System{}, 0)).Rent(), stay.Total)
 		}
 	})
 }
@@ -175,9 +179,9 @@ func TestDatesAndRentsAsPeopleTypeThem(t *testing.T) {
 		fortnight + "70\nBea Moyo,03/20/2023,04/05/2023,70": "0 £0.00 2",
 	} {
 		p := s.plan(imports.Stays, "a.csv", "Guest,Check in,Check out,Rent\nAda Osei,"+rows)
-		var sum m.NightsRow
+		var sum nights.NightsRow
 		for _, c := range p.Commands {
-			stay := new(c.(m.ImportStay).Stay).Counted(&m.System{}, 0)
+			stay := marketplaceimports.Counted(new(c.(marketplaceimports.ImportStay).Stay), &core.System{}, 0)
 			sum.Nights, sum.Rent = sum.Nights+stay.Paid.Nights(), sum.Rent+stay.Rent()
 		}
 		expect.Equal(t, fmt.Sprint(sum.Nights, sum.Rent, len(p.Rejected)), want, rows)
@@ -187,14 +191,14 @@ func TestDatesAndRentsAsPeopleTypeThem(t *testing.T) {
 func TestAStaysDatesMayBeHeadedInThePresentTense(t *testing.T) {
 	p := withRooms(t, march).plan(imports.Stays, "a.csv", "Guest,Arrives,Leaves,Weekly rent\nAda Osei,01/03/2023,15/03/2023,70")
 	expect.Len(t, p.Commands, 1)
-	expect.Equal(t, new(p.Commands[0].(m.ImportStay).Stay).Counted(&m.System{}, 0).Paid.Nights(), 14)
+	expect.Equal(t, marketplaceimports.Counted(new(p.Commands[0].(marketplaceimports.ImportStay).Stay), &core.System{}, 0).Paid.Nights(), 14)
 }
 
 func TestRequestsSentOneAtATimeAreWithdrawnWithTheirList(t *testing.T) {
 	s := withRooms(t, march)
 	s.load(imports.Arrivals, "wrong.csv", "Name,Arrival date\nAda Osei,2037-04-01")
 	a := s.arrivals()[0]
-	s.do(m.RequestBooking{Room: s.rooms()[0].Room, Arrivals: []m.ID{a.Arrival}, Dates: m.Range{From: a.At.Date(), To: a.At.Date() + 9}})
+	s.do(bookings.RequestBooking{Room: s.rooms()[0].Room, Arrivals: []core.ID{a.Arrival}, Dates: core.Range{From: a.At.Date(), To: a.At.Date() + 9}})
 	expect.Equal(t, s.undo("wrong.csv").Stays[0].Name, "Ada Osei")
 	expect.Equal(t, must(must(intake.Imports(t.Context(), s))[0].StopSearches(t.Context(), s.Store)), 1)
 	expect.Len(t, s.undo("wrong.csv").Stays, 0)
@@ -216,13 +220,13 @@ func TestACurrentStayThatIsUndoneOrEnds(t *testing.T) {
 	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-29,70"
 	s.load(imports.Stays, "a.csv", list)
 	expect.Len(t, s.undo("a.csv").Stays, 0)
-	expect.Equal(t, s.bookings()[0].State, m.StateCancelled)
+	expect.Equal(t, s.bookings()[0].State, core.StateCancelled)
 	expect.Equal(t, s.total().Nights, 0)
 	s.load(imports.Stays, "a.csv", list)
 	s.now = march.AddDate(0, 0, 2)
 	for _, b := range s.bookings() {
-		if b.State == m.StateArrived {
-			s.do(m.MarkLeft{Booking: b.Booking})
+		if b.State == core.StateArrived {
+			s.do(bookings.MarkLeft{Booking: b.Booking})
 		}
 	}
 	expect.Contains(t, fmt.Sprint(s.plan(imports.Stays, "a.csv", list).Refusals()), "10 March 2037 to 29 March 2037, and they left on 22 March")
@@ -235,7 +239,7 @@ func TestACurrentStayAtALowerRentIsOneBooking(t *testing.T) {
 	b := must(s.BookingDetail(t.Context(), s.bookings()[0].Booking))
 	expect.Equal(t, fmt.Sprint(b.WholeStay().Nights(), b.Total, must(s.RoomDetail(t.Context(), b.Room)).Week), "12 £108.00 £70.00")
 	expect.Len(t, s.undo("a.csv").Stays, 0)
-	expect.Equal(t, s.bookings()[0].State, m.StateCancelled)
+	expect.Equal(t, s.bookings()[0].State, core.StateCancelled)
 	expect.Len(t, s.undo("rooms.csv").Stays, 0)
 }
 
@@ -250,15 +254,15 @@ func TestAHostIsToldOfTheWholeStay(t *testing.T) {
 	s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,70")
 	b := s.bookings()[0]
 	expect.Equal(t, must(s.Plan(t.Context(), b.Booking)).Dates.String(), "10 March 2037 to 22 March 2037")
-	s.do(m.ProposeChange{Booking: b.Booking, Side: m.SideGuest, Dates: m.Range{From: b.ArrivedOn, To: b.Dates.To + 1}})
+	s.do(bookings.ProposeChange{Booking: b.Booking, Side: core.SideGuest, Dates: core.Range{From: b.ArrivedOn, To: b.Dates.To + 1}})
 	expect.Contains(t, must(s.Notices(t.Context(), b.Booking))[0].Summary(), "10 March 2037 to 23 March 2037")
 }
 
 func TestCorrectingAnImportDoesNotTellTheHostThatNobodyIsComing(t *testing.T) {
 	s := withRooms(t, march)
 	news := func() (all string) {
-		for _, n := range must(s.Notices(t.Context(), m.ID{})) {
-			_, text := n.Mailto(m.InstantOf(march))
+		for _, n := range must(s.Notices(t.Context(), core.ID{})) {
+			_, text := n.Mailto(core.InstantOf(march))
 			all += text
 		}
 		return all
@@ -270,7 +274,7 @@ func TestCorrectingAnImportDoesNotTellTheHostThatNobodyIsComing(t *testing.T) {
 	const future = stayHeadings + "Bea Moyo,Nora Field,GU2,2037-04-10,2037-04-22,70"
 	s.all = map[string]string{intake.AskAgreed: "yes"}
 	s.load(imports.Stays, "b.csv", future)
-	s.do(must(s.Notices(t.Context(), m.ID{}))[0].Told(m.InstantOf(march)))
+	s.do(must(s.Notices(t.Context(), core.ID{}))[0].Told(core.InstantOf(march)))
 	s.undo("b.csv")
 	expect.Contains(t, news(), "recorded by mistake")
 	s.load(imports.Stays, "c.csv", strings.Replace(future, "04-22", "04-23", 1))
@@ -286,7 +290,7 @@ func BenchmarkImportStays(b *testing.B) {
 	for _, stays := range []int{1000, 10000} {
 		var list strings.Builder
 		for i := range stays {
-			from := m.DateOf(march) - m.Date(30+i%10*110)
+			from := core.DateOf(march) - core.Date(30+i%10*110)
 			fmt.Fprintf(&list, "A%[1]s G%[1]s,K%[2]s H%[2]s,GU2,%s,%s,70\n", name(i), name(i/10), from, from+14)
 		}
 		b.Run(fmt.Sprint(stays), func(b *testing.B) {

@@ -8,8 +8,13 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -34,7 +39,7 @@ func found(t testing.TB, now time.Time) *system {
 	t.Setenv("SETTLE_KEYRING", "off")
 	s := &system{t: t, now: now}
 	s.Store = must(setup.Found(t.Context(), t.TempDir()+"/data", must(assets.Builtin()), setup.Founding{
-		System: "Trial", Person: "Ann Example", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar | m.RoleLead, Rehearsal: true,
+		System: "Trial", Person: "Ann Example", Org: "RA2", Roles: core.RoleCoordinator | core.RoleRegistrar | core.RoleLead, Rehearsal: true,
 	}, sqlite.Options{Now: func() time.Time { return s.now }}))
 	t.Cleanup(func() { expect.NoError(t, s.Close()) })
 	return s
@@ -68,16 +73,20 @@ func (s *system) undo(name string) intake.Undone {
 	return intake.Undone{}
 }
 
-func (s *system) do(c m.Command) m.Receipt { return must(s.Do(s.t.Context(), c)) }
+func (s *system) do(c command.Command) command.Receipt { return must(s.Do(s.t.Context(), c)) }
 
-func (s *system) total() m.NightsRow {
-	return append(must(s.Nights(s.t.Context(), m.NightsFilter{})), m.NightsRow{})[0]
+func (s *system) total() nights.NightsRow {
+	return append(must(s.Nights(s.t.Context(), nights.NightsFilter{})), nights.NightsRow{})[0]
 }
 
-func (s *system) arrivals() []m.ArrivalRow { return must(s.Arrivals(s.t.Context(), m.ArrivalFilter{})) }
+func (s *system) arrivals() []guests.ArrivalRow {
+	return must(s.Arrivals(s.t.Context(), guests.ArrivalFilter{}))
+}
 
-func (s *system) bookings() []m.BookingRow { return must(s.Bookings(s.t.Context(), m.BookingFilter{})) }
-func (s *system) rooms() []m.RoomRow       { return must(s.Rooms(s.t.Context(), m.RoomFilter{})) }
+func (s *system) bookings() []bookings.BookingRow {
+	return must(s.Bookings(s.t.Context(), bookings.BookingFilter{}))
+}
+func (s *system) rooms() []rooms.RoomRow { return must(s.Rooms(s.t.Context(), rooms.RoomFilter{})) }
 
 const hosts = `Host name,Email,Title,Postcode,Address,Weekly rent,Sleeps,Minimum stay
 Nora Field,nora@example.org,Garden room,GU2 7XX,1 Test Lane,70,2,5

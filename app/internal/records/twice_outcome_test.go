@@ -7,10 +7,13 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/caution"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var (
@@ -29,7 +32,7 @@ func (h *history) outcome() (all []string) {
 		say("room %s: %s, %s, %s, %s, %s, stopped %t, approved %t", d.Address, d.Title, d.State, d.Week, d.Facts.Bathroom,
 			d.Facts.Features.Names(), d.Clearance.Stopped, d.Clearance.Warning() == "")
 	}
-	for _, o := range must(h.Offers(ctx, m.OfferFilter{})) {
+	for _, o := range must(h.Offers(ctx, volunteers.OfferFilter{})) {
 		say("offer %s by %s", o.Facts.Kind, o.Volunteer)
 	}
 	for _, a := range h.arrivals() {
@@ -38,7 +41,7 @@ func (h *history) outcome() (all []string) {
 	for _, row := range h.figures() {
 		say("nights %s", row)
 	}
-	for month := m.NewDate(2037, 3, 1); month <= h.today(); month = m.DateOf(month.Time().AddDate(0, 1, 0)) {
+	for month := core.NewDate(2037, 3, 1); month <= h.today(); month = core.DateOf(month.Time().AddDate(0, 1, 0)) {
 		for _, stay := range must(payment.ReadMonth(ctx, h.Store, "RA2", month, h.today())).Stays() {
 			if !slices.ContainsFunc(h.guests, func(g *guest) bool { return g.losesTerms && strings.HasSuffix(stay.Guest, g.family) }) {
 				say("rent for %s: %s to %s for %s", month, stay.ToPay, stay.Host, stay.Guest)
@@ -76,17 +79,17 @@ func (h *history) describeGuest(g *guest, say func(string, ...any)) {
 	document := must(pack.Read(h.t.Context(), h.Store, record, h.now)).Document()
 	say("%s’s pack has %s", g.family, slices.Compact(streetAddress.FindAllString(fmt.Sprint(document), -1)))
 	say("%s has %d matches", g.family, len(must(h.ArrivalDetail(h.t.Context(), record)).Pairings))
-	later := m.Range{From: h.today() + 30, To: h.today() + 40}
+	later := core.Range{From: h.today() + 30, To: h.today() + 40}
 	for _, place := range h.homes {
 		host := h.hostOf(place)
-		h.view(func(v m.View) {
-			cautions, refusal := caution.Before(v, m.RequestBooking{Room: place.room, Arrivals: []m.ID{record}, Dates: later})
+		h.view(func(v command.View) {
+			cautions, refusal := caution.Before(v, bookings.RequestBooking{Room: place.room, Arrivals: []core.ID{record}, Dates: later})
 			cautions = slices.DeleteFunc(cautions, func(c caution.Caution) bool { return g.losesTerms && strings.Contains(c.Text, "Change who pays") })
 			say("%s at %s: %v, %v", g.family, place.street, cautions, refusal)
 			orders := must(safety.Guards{}.KeptAway(v)).Orders[record]
 			isKept := false
 			for _, order := range orders {
-				isKept = isKept || order.Keeps(m.Actor{Person: host})
+				isKept = isKept || order.Keeps(core.Actor{Person: host})
 			}
 			say("%s and %s: avoided %t, kept apart %t", g.family, place.host, slices.Contains(must(safety.AvoidedMembers(v))[record], host), isKept)
 		})

@@ -10,9 +10,13 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var (
@@ -58,14 +62,14 @@ type history struct {
 // home is a row of the lead's list of rooms. A host can have several.
 type home struct {
 	host, street, title string
-	week                m.Pence
-	room                m.ID
+	week                core.Pence
+	room                core.ID
 }
 
 type guest struct {
 	family string
-	lands  m.Date
-	record m.ID // as it was first entered
+	lands  core.Date
+	record core.ID // as it was first entered
 
 	losesTerms bool // a merge has warned that it does not keep who pays
 }
@@ -95,31 +99,31 @@ func pick[T any](r *rand.Rand, all []T) T { return all[r.IntN(len(all))] }
 
 func (h *history) tidies(percent int) bool { return h.tidier != nil && h.tidier.IntN(100) < percent }
 
-func (h *history) today() m.Date { return m.DateOf(h.now) }
+func (h *history) today() core.Date { return core.DateOf(h.now) }
 
 func (h *history) note(format string, args ...any) {
 	h.diary = append(h.diary, h.today().String()+" "+fmt.Sprintf(format, args...))
 }
 
 // try returns what a command began, or zero if it was refused.
-func (h *history) try(c m.Command) (began m.ID) {
+func (h *history) try(c command.Command) (began core.ID) {
 	h.now = h.now.Add(time.Second)
 	receipt, err := h.Do(h.t.Context(), c)
-	expect.Equal(h.t, err != nil && m.CodeOf(err) == "internal", false, err)
+	expect.Equal(h.t, err != nil && core.CodeOf(err) == "internal", false, err)
 	if h.note("    %T %v", c, err); err == nil && len(receipt.Began) > 0 {
 		began = receipt.Began[0]
 	}
 	return began
 }
 
-func (h *history) view(read func(m.View)) {
-	expect.NoError(h.t, h.WithView(h.t.Context(), func(v m.View) error { read(v); return nil }))
+func (h *history) view(read func(command.View)) {
+	expect.NoError(h.t, h.WithView(h.t.Context(), func(v command.View) error { read(v); return nil }))
 }
 
 // recordsOf returns a guest's records, starting with the one that is in use.
-func (h *history) recordsOf(g *guest) (all []m.ID) {
-	h.view(func(v m.View) {
-		for _, a := range must(m.RecordsOf(v, g.record)) {
+func (h *history) recordsOf(g *guest) (all []core.ID) {
+	h.view(func(v command.View) {
+		for _, a := range must(guests.RecordsOf(v, g.record)) {
 			all = append(all, a.ID)
 		}
 	})
@@ -127,35 +131,35 @@ func (h *history) recordsOf(g *guest) (all []m.ID) {
 }
 
 // staysOf has the latest first.
-func (h *history) staysOf(g *guest) []m.BookingRow {
+func (h *history) staysOf(g *guest) []bookings.BookingRow {
 	records := h.recordsOf(g)
-	all := slices.DeleteFunc(h.bookings(), func(b m.BookingRow) bool { return !slices.Contains(records, b.Arrival) })
-	slices.SortFunc(all, func(x, y m.BookingRow) int { return int(y.Dates.From - x.Dates.From) })
+	all := slices.DeleteFunc(h.bookings(), func(b bookings.BookingRow) bool { return !slices.Contains(records, b.Arrival) })
+	slices.SortFunc(all, func(x, y bookings.BookingRow) int { return int(y.Dates.From - x.Dates.From) })
 	return all
 }
 
-func (h *history) hostOf(place *home) (host m.ID) {
-	h.view(func(v m.View) { host = must(v.Index().Merges()).Kept(must(v.Room(place.room)).HostPerson()) })
+func (h *history) hostOf(place *home) (host core.ID) {
+	h.view(func(v command.View) { host = must(v.Index().Merges()).Kept(must(v.Room(place.room)).HostPerson()) })
 	return host
 }
 
 func (h *history) book(g *guest, place *home, nights int) {
 	stays := h.staysOf(g)
 	from := max(h.today()+1, g.lands)
-	if slices.ContainsFunc(stays, func(b m.BookingRow) bool { return b.State.Open() || b.Dates.From >= from }) {
+	if slices.ContainsFunc(stays, func(b bookings.BookingRow) bool { return b.State.Open() || b.Dates.From >= from }) {
 		return
 	}
 	h.note("%s is booked at %s", g.family, place.street)
-	request := m.RequestBooking{Room: place.room, Arrivals: h.recordsOf(g)[:1], Dates: m.Range{From: from, To: from + m.Date(3+nights)}}
+	request := bookings.RequestBooking{Room: place.room, Arrivals: h.recordsOf(g)[:1], Dates: core.Range{From: from, To: from + core.Date(3+nights)}}
 	var refusal error
-	h.view(func(v m.View) { _, refusal = request.Decide(v) })
+	h.view(func(v command.View) { _, refusal = request.Decide(v) })
 	if refusal == nil && h.tidies(50) { // the record with the booking is the one that is kept
-		request.Arrivals = []m.ID{h.enterAgain(g)}
+		request.Arrivals = []core.ID{h.enterAgain(g)}
 		defer h.merge(g, request.Arrivals[0])
 	}
 	if booking := h.try(request); !booking.IsZero() {
-		h.try(m.AcceptBooking{Booking: booking})
-		h.try(m.ConfirmBooking{Booking: booking})
+		h.try(bookings.AcceptBooking{Booking: booking})
+		h.try(bookings.ConfirmBooking{Booking: booking})
 	}
 }
 
@@ -163,17 +167,17 @@ func (h *history) passDays(_ *guest, _ *home, days int) {
 	h.now = h.now.AddDate(0, 0, 1+days/2)
 	for _, g := range h.guests {
 		for _, b := range h.staysOf(g) {
-			if b.State == m.StateConfirmed && b.Dates.From <= h.today() {
-				h.try(m.MarkArrived{Booking: b.Booking, On: b.Dates.From})
+			if b.State == core.StateConfirmed && b.Dates.From <= h.today() {
+				h.try(bookings.MarkArrived{Booking: b.Booking, On: b.Dates.From})
 			}
 			if b.State.Open() && b.Dates.To <= h.today() {
-				h.try(m.MarkLeft{Booking: b.Booking, On: b.Dates.To})
+				h.try(bookings.MarkLeft{Booking: b.Booking, On: b.Dates.To})
 			}
 		}
 	}
 }
 
-func (h *history) onLatestStay(g *guest, command func(b m.BookingRow) m.Command) {
+func (h *history) onLatestStay(g *guest, command func(b bookings.BookingRow) command.Command) {
 	if stays := h.staysOf(g); len(stays) > 0 {
 		h.note("About %s’s latest stay", g.family)
 		h.try(command(stays[0]))
@@ -181,18 +185,18 @@ func (h *history) onLatestStay(g *guest, command func(b m.BookingRow) m.Command)
 }
 
 func (h *history) endEarly(g *guest, _ *home, _ int) {
-	h.onLatestStay(g, func(b m.BookingRow) m.Command {
+	h.onLatestStay(g, func(b bookings.BookingRow) command.Command {
 		if b.ArrivedOn.IsZero() {
-			return m.CancelBooking{Booking: b.Booking, Side: m.SideGuest}
+			return bookings.CancelBooking{Booking: b.Booking, Side: core.SideGuest}
 		}
-		return m.MarkLeft{Booking: b.Booking, On: h.today(), Reason: m.ReasonOther}
+		return bookings.MarkLeft{Booking: b.Booking, On: h.today(), Reason: core.ReasonOther}
 	})
 }
 
 func (h *history) report(g *guest, _ *home, n int) {
-	h.onLatestStay(g, func(b m.BookingRow) m.Command {
+	h.onLatestStay(g, func(b bookings.BookingRow) command.Command {
 		if n%3 == 0 {
-			return safety.Answers{Booking: b.Booking, From: m.SideGuest, Going: safety.GoingBadly}
+			return safety.Answers{Booking: b.Booking, From: core.SideGuest, Going: safety.GoingBadly}
 		}
 		return safety.Report{Booking: b.Booking, Kind: safety.Kinds()[n%len(safety.Kinds())], AboutGuest: n > 9, Text: "Invented words."}
 	})
@@ -202,25 +206,25 @@ func (h *history) stop(_ *guest, place *home, n int) {
 	if h.note("About the host of %s", place.street); n < 4 {
 		h.try(safety.StopPlacements{Subject: h.hostOf(place)})
 	} else {
-		h.try(safety.Approve{People: []m.ID{h.hostOf(place)}, Checks: safety.AllChecks})
+		h.try(safety.Approve{People: []core.ID{h.hostOf(place)}, Checks: safety.AllChecks})
 	}
 }
 
 func (h *history) changePayer(g *guest, _ *home, nights int) {
-	h.onLatestStay(g, func(b m.BookingRow) m.Command {
+	h.onLatestStay(g, func(b bookings.BookingRow) command.Command {
 		h.hasLimit = true
-		return payment.Set{Booking: b.Booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: nights}}
+		return payment.Set{Booking: b.Booking, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: nights}}
 	})
 }
 
 func (h *history) raiseRent(_ *guest, place *home, pounds int) {
-	place.week = m.Pence(80+pounds) * 100
+	place.week = core.Pence(80+pounds) * 100
 	h.importRooms("The list has a new rent")
 }
 
 func (h *history) findBuddy(g *guest, _ *home, _ int) {
-	offer := must(h.Offers(h.t.Context(), m.OfferFilter{}))[0].Offer
-	if match := h.try(m.AskVolunteer{Offer: offer, Arrival: h.recordsOf(g)[0]}); !match.IsZero() {
-		h.try(m.AcceptPairing{Pairing: match})
+	offer := must(h.Offers(h.t.Context(), volunteers.OfferFilter{}))[0].Offer
+	if match := h.try(volunteers.AskVolunteer{Offer: offer, Arrival: h.recordsOf(g)[0]}); !match.IsZero() {
+		h.try(volunteers.AcceptPairing{Pairing: match})
 	}
 }

@@ -13,10 +13,16 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/differ"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	marketplaceimports "settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -37,7 +43,7 @@ func (h *history) begin() {
 		}
 	}
 	h.note("%+v", h.layout)
-	terms := m.PaymentTerms{Payer: m.PayerTrust, Nights: 10 * h.events.IntN(2)}
+	terms := core.PaymentTerms{Payer: core.PayerTrust, Nights: 10 * h.events.IntN(2)}
 	h.hasLimit = terms.Nights > 0
 	h.do(payment.SetDefault{Org: "RA2", From: h.today(), Terms: terms})
 	h.homes = []*home{
@@ -48,14 +54,14 @@ func (h *history) begin() {
 	}
 	h.importRooms("The first list")
 	for _, place := range h.homes {
-		place.room = h.rooms()[slices.IndexFunc(h.rooms(), func(r m.RoomRow) bool { return r.Week == place.week })].Room
+		place.room = h.rooms()[slices.IndexFunc(h.rooms(), func(r rooms.RoomRow) bool { return r.Week == place.week })].Room
 	}
 	for i, family := range []string{"Okonkwo", "Reyes", "Thomas", "Moyo"} {
-		h.guests = append(h.guests, &guest{family: family, lands: h.today() + m.Date(2+3*i)})
+		h.guests = append(h.guests, &guest{family: family, lands: h.today() + core.Date(2+3*i)})
 	}
 	h.importArrivals()
 	for _, g := range h.guests {
-		g.record = h.arrivals()[slices.IndexFunc(h.arrivals(), func(a m.ArrivalRow) bool { return a.At.Date() == g.lands })].Arrival
+		g.record = h.arrivals()[slices.IndexFunc(h.arrivals(), func(a guests.ArrivalRow) bool { return a.At.Date() == g.lands })].Arrival
 	}
 	h.load(imports.People, "help.csv", buddies)
 	h.load(imports.Offers, "help.csv", buddies)
@@ -106,7 +112,7 @@ func (h *history) loadAnswering(kind imports.Kind, name, text string) {
 	}
 	for _, change := range plan.Changes {
 		if strings.Contains(change.String(), "record their home visit again") {
-			h.do(safety.Approve{People: []m.ID{h.hostOf(&home{room: change.Subject})}, Checks: safety.AllChecks})
+			h.do(safety.Approve{People: []core.ID{h.hostOf(&home{room: change.Subject})}, Checks: safety.AllChecks})
 		}
 	}
 }
@@ -190,18 +196,18 @@ func (h *history) importOwnExport() {
 	}
 }
 
-func (h *history) enterAgain(g *guest) m.ID {
+func (h *history) enterAgain(g *guest) core.ID {
 	detail := must(h.ArrivalDetail(h.t.Context(), h.recordsOf(g)[0]))
 	seen := detail.Seen()
 	seen.Facts.Import, seen.Personal.Reference = [16]byte{}, ""
 	h.now = h.now.Add(time.Hour) // or else it would be taken for a double click
-	return h.do(m.RecordArrival{Facts: seen.Facts, Personal: seen.Personal}).Began[0]
+	return h.do(arrivals.RecordArrival{Facts: seen.Facts, Personal: seen.Personal}).Began[0]
 }
 
-func (h *history) merge(g *guest, duplicate m.ID) {
+func (h *history) merge(g *guest, duplicate core.ID) {
 	h.note("%s is entered twice, and merged", g.family)
 	var said differ.Choices
-	h.do(m.SamePerson{Arrival: h.recordsOf(g)[0], Other: duplicate, Choices: &said})
+	h.do(amend.SamePerson{Arrival: h.recordsOf(g)[0], Other: duplicate, Choices: &said})
 	g.losesTerms = g.losesTerms || slices.ContainsFunc(said.Found, func(d differ.Difference) bool {
 		return d.Label == "Payment terms" || h.hasLimit && strings.Contains(d.Label, "limit on what the trust pays")
 	})
@@ -216,8 +222,8 @@ func (h *history) enterHostAgain() {
 		}
 	}
 	expect.NotEqual(h.t, name, "")
-	duplicate := m.PersonOf(h.do(m.ImportPerson{Name: name + " Again", Org: "RA2", Roles: m.RoleHost}).Refs[0])
-	h.do(m.RenameMember{Person: duplicate, Name: name})
+	duplicate := core.PersonOf(h.do(marketplaceimports.ImportPerson{Name: name + " Again", Org: "RA2", Roles: core.RoleHost}).Refs[0])
+	h.do(members.RenameMember{Person: duplicate, Name: name})
 	merge := membermerge.Merge{Keep: host, Duplicate: duplicate}
 	if h.tidies(50) {
 		merge = membermerge.Merge{Keep: duplicate, Duplicate: host}

@@ -3,12 +3,12 @@ package rolehelp
 
 import (
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // For returns the sections for everyone, then those for leads if the user is a lead or coordinator.
 func For(desk ui.Desk, everyone, leads []ui.HelpSection) []ui.HelpSection {
-	if desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return append(everyone, leads...)
 	}
 	return everyone

@@ -13,7 +13,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/roomoffer"
 )
 
@@ -98,8 +99,8 @@ func (q *Questions) SetPlace(street, postcode string) {
 }
 
 // SetRent fills in the rent, unless it is zero.
-func (q *Questions) SetRent(week marketplace.Pence, in marketplace.Included) {
-	if q.bills.SetChecked(in&marketplace.IncludesBills != 0); week > 0 {
+func (q *Questions) SetRent(week core.Pence, in core.Included) {
+	if q.bills.SetChecked(in&core.IncludesBills != 0); week > 0 {
 		q.rent.SetPence(int64(week))
 	}
 }
@@ -123,20 +124,20 @@ func (q *Questions) Read() roomoffer.Offer {
 	o.Adults, _ = q.adults.Value()
 	o.Children, _ = q.children.Value()
 	if q.bills.Checked {
-		o.Included = marketplace.IncludesBills
+		o.Included = core.IncludesBills
 	}
 	return o
 }
 
 // Check shows each problem at its field. Unless the answers must be complete, only the postcode is needed.
-func (q *Questions) Check(ref *assets.Reference, today marketplace.Date, complete bool) {
+func (q *Questions) Check(ref *assets.Reference, today core.Date, complete bool) {
 	for _, f := range q.Fields() {
 		f.SetError("")
 	}
 	o := q.Read()
-	for _, problem := range o.Problems(ref, marketplace.ContactDetails{}, today) {
+	for _, problem := range o.Problems(ref, members.ContactDetails{}, today) {
 		if f := q.Named(problem.Field); f != nil && (complete || f != q.Address && f != q.Rent) {
-			f.SetError(marketplace.Sentence(problem))
+			f.SetError(core.Sentence(problem))
 		}
 	}
 	if _, err := q.rent.Pence(); err != nil && q.rent.Text() != "" {

@@ -15,8 +15,8 @@ import (
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -27,14 +27,14 @@ func (a Action) read(ctx context.Context, rows Reader) (listfile.List, error) {
 		return list, err
 	}
 	if len(list.Rows) == 0 {
-		return list, marketplace.Errorf(marketplace.Refused, "The list is empty. Change your search or filters.")
+		return list, core.Errorf(core.Refused, "The list is empty. Change your search or filters.")
 	}
 	list.Kind = a.Kind
 	return list, nil
 }
 
 func (a Action) fileName(format string) string {
-	return strings.ToLower(a.Kind.Title) + "-" + marketplace.DateOf(a.Desk.Now()).String() + "." + format
+	return strings.ToLower(a.Kind.Title) + "-" + core.DateOf(a.Desk.Now()).String() + "." + format
 }
 
 func (a Action) save(format string, rows Reader) {
@@ -59,7 +59,7 @@ func (a Action) saveCalendar(rows Reader) {
 			return err
 		}
 		if len(list.Landings) == 0 {
-			return marketplace.Errorf(marketplace.Refused, "Nobody in this list is due to land. Change your search or filters.")
+			return core.Errorf(core.Refused, "Nobody in this list is due to land. Change your search or filters.")
 		}
 		write := func(w io.Writer) error { return list.WriteCalendar(w, me, now) }
 		return ui.WriteExport(ctx, a.Desk, accesslog.Of(accesslog.ArrivalList, len(list.Landings)), path, file.What, write)
@@ -69,7 +69,7 @@ func (a Action) saveCalendar(rows Reader) {
 // saveWardSheets writes separate files, so that sending one shows a manager nobody else's starters.
 func (a Action) saveWardSheets(rows Reader) {
 	me, now := a.Desk.Me(), a.Desk.Now()
-	a.Desk.Save("Save the sheets in a new folder", "starters-"+marketplace.DateOf(now).String(), func(folder string) {
+	a.Desk.Save("Save the sheets in a new folder", "starters-"+core.DateOf(now).String(), func(folder string) {
 		var sheets []listfile.WardSheet
 		var unmanaged int
 		deskwork.Long(a.Desk, "Saving the sheets", func(ctx context.Context, _ func(int, int)) error {
@@ -78,7 +78,7 @@ func (a Action) saveWardSheets(rows Reader) {
 				return err
 			}
 			if sheets, unmanaged = list.WardSheets(); len(sheets) == 0 {
-				return marketplace.Errorf(marketplace.Refused, "Settle does not know the manager of anyone in this list. Add one on each arrival’s page.")
+				return core.Errorf(core.Refused, "Settle does not know the manager of anyone in this list. Add one on each arrival’s page.")
 			}
 			if err := drafts.NewFolder(folder); err != nil {
 				return err

@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
@@ -129,7 +129,7 @@ func Filters(search string, selects ...*xwidget.Select) (words []string) {
 // Words returns both lines of a grid's cell as one text.
 func Words(c xwidget.Cell) string {
 	lines := []string{cmp.Or(c.Tag, c.Text), c.Warning, c.Secondary}
-	if lines[0] == marketplace.StateAccepted.Label() {
+	if lines[0] == core.StateAccepted.Label() {
 		lines[0] = "To confirm" // as released: people's spreadsheets filter by it
 	}
 	return strings.Join(slices.DeleteFunc(lines, func(line string) bool { return line == "" }), " · ")

@@ -6,9 +6,9 @@ import (
 	"settle.example/settle/app/internal/savelist"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestASavedStatusKeepsItsReleasedWords(t *testing.T) {
-	expect.Equal(t, savelist.Words(xwidget.Cell{Tag: marketplace.StateAccepted.Label()}), "To confirm")
+	expect.Equal(t, savelist.Words(xwidget.Cell{Tag: core.StateAccepted.Label()}), "To confirm")
 }

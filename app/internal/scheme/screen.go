@@ -12,44 +12,48 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // Data is what the page reads.
 type Data interface {
-	PaymentFacts(ctx context.Context, org string) (marketplace.PaymentFacts, error)
-	Words(ctx context.Context, org string) (marketplace.Words, error)
-	Contact(ctx context.Context, person marketplace.ID) (marketplace.ContactDetails, error)
-	Guardians(ctx context.Context) ([]marketplace.Guardian, error)
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-	WithView(ctx context.Context, f func(marketplace.View) error) error
+	PaymentFacts(ctx context.Context, org string) (bookings.PaymentFacts, error)
+	Words(ctx context.Context, org string) (command.Words, error)
+	Contact(ctx context.Context, person core.ID) (members.ContactDetails, error)
+	Guardians(ctx context.Context) ([]members.Guardian, error)
+	Members(ctx context.Context) ([]query.MemberRow, error)
+	WithView(ctx context.Context, f func(command.View) error) error
 }
 
 // details is what has been recorded so far.
 type details struct {
-	pays      marketplace.PaymentFacts
-	words     marketplace.Words
-	contact   marketplace.ContactDetails
-	domains   marketplace.MailDomains
-	guardians []marketplace.Guardian  // who serve at the trust
-	members   []marketplace.MemberRow // only read if there is no guardian
+	pays      bookings.PaymentFacts
+	words     command.Words
+	contact   members.ContactDetails
+	domains   members.MailDomains
+	guardians []members.Guardian // who serve at the trust
+	members   []query.MemberRow  // only read if there is no guardian
 }
 
-func read(ctx context.Context, data Data, me marketplace.Me) (d details, _ error) {
-	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-		return d, marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can change the scheme’s details.")
+func read(ctx context.Context, data Data, me command.Me) (d details, _ error) {
+	if !me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
+		return d, core.Errorf(core.NotAllowed, "Only a lead or a coordinator can change the scheme’s details.")
 	}
 	var errs [6]error
 	d.pays, errs[0] = data.PaymentFacts(ctx, me.Org)
 	d.words, errs[1] = data.Words(ctx, me.Org)
 	d.contact, errs[2] = data.Contact(ctx, me.Person)
 	d.guardians, errs[3] = data.Guardians(ctx)
-	d.guardians = slices.DeleteFunc(d.guardians, func(g marketplace.Guardian) bool { return !g.Serving || !g.Local })
+	d.guardians = slices.DeleteFunc(d.guardians, func(g members.Guardian) bool { return !g.Serving || !g.Local })
 	if len(d.guardians) == 0 {
 		d.members, errs[4] = data.Members(ctx)
 	}
-	errs[5] = data.WithView(ctx, func(v marketplace.View) (err error) {
-		d.domains, err = marketplace.MailDomainsOf(v, me.Org)
+	errs[5] = data.WithView(ctx, func(v command.View) (err error) {
+		d.domains, err = members.MailDomainsOf(v, me.Org)
 		return err
 	})
 	return d, errors.Join(errs[:]...)
@@ -82,8 +86,8 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload implements [ui.Reloader].
-func (s *screen) Reload(c marketplace.Change) {
-	if c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) {
+func (s *screen) Reload(c core.Change) {
+	if c.Members() || slices.Contains(c.Kinds, core.AggregateStatement) {
 		s.load()
 	}
 }
@@ -129,7 +133,7 @@ func (s *screen) Leave() string {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Emailing guests’ details", Body: marketplace.MailDomainsAdvice},
+		{Heading: "Emailing guests’ details", Body: members.MailDomainsAdvice},
 		{Heading: "Where offers go", Body: "Staff can offer a room or help without joining. The note for your IT team asks " +
 			"them to send these offers to your team’s mailbox. To save the note, go to Sharing and select “Always-on computer”."},
 		{Heading: "Changing details later", Body: "Change your own phone number on the People page, and your guardian’s on the " +

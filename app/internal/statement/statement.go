@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
 )
@@ -20,8 +22,8 @@ type Source interface {
 }
 
 // Read returns a host's statement. A zero host is the user.
-func Read(ctx context.Context, source Source, host marketplace.ID, me marketplace.Me, now time.Time) (report.Report, error) {
-	r, err := report.TaxStatement(ctx, source, host, now, func(income marketplace.HostIncome) (string, error) {
+func Read(ctx context.Context, source Source, host core.ID, me command.Me, now time.Time) (report.Report, error) {
+	r, err := report.TaxStatement(ctx, source, host, now, func(income nights.HostIncome) (string, error) {
 		stay, err := source.WhoPays(ctx, income.Booking)
 		return payers(stay, income.Dates), err
 	})
@@ -36,7 +38,7 @@ func Read(ctx context.Context, source Source, host marketplace.ID, me marketplac
 }
 
 // payers says who pays for some nights of a stay, or nothing if that is not recorded. It names no guest.
-func payers(stay payment.Stay, nights marketplace.Range) string {
+func payers(stay payment.Stay, nights core.Range) string {
 	trust, guest := stay.Parts()
 	byTrust, byGuest := trust.Nights.Overlaps(nights), guest.Nights.Overlaps(nights)
 	switch {

@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -42,14 +43,14 @@ func show(desk ui.Desk, stored *pack.SupportPage) {
 	submit := func() bool {
 		page := *stored
 		var err error
-		if page.Mailbox, err = marketplace.CheckEmail(input.Text()); err == nil {
+		if page.Mailbox, err = command.CheckEmail(input.Text()); err == nil {
 			err = page.Check()
 		}
 		switch {
 		case err != nil:
-			field.SetError(marketplace.Sentence(err))
+			field.SetError(core.Sentence(err))
 		case page.Mailbox != stored.Mailbox:
-			desk.Act(marketplace.SetWords{Org: desk.Me().Org, Topic: "mailbox", Text: page.Mailbox}, "", func(marketplace.Receipt) { save(desk, &page) })
+			desk.Act(command.SetWords{Org: desk.Me().Org, Topic: "mailbox", Text: page.Mailbox}, "", func(command.Receipt) { save(desk, &page) })
 		default:
 			save(desk, &page)
 		}

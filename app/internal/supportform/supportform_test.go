@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 )
 
 func TestTheDialogAsksForAMailboxAndKeepsIt(t *testing.T) {
@@ -26,7 +26,7 @@ func TestTheDialogAsksForAMailboxAndKeepsIt(t *testing.T) {
 	expect.Equal(t, save(), false)
 	mailbox.SetText("team@example.org")
 	expect.Equal(t, save(), true)
-	expect.Equal(t, desk.Done, []m.Command{m.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"}})
+	expect.Equal(t, desk.Done, []command.Command{command.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"}})
 	expect.Len(t, desk.Failed, 0)
 	expect.Equal(t, desk.Offered, []string{"support-page.html"})
 }

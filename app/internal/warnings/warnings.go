@@ -11,7 +11,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -24,7 +25,7 @@ func Read(ctx context.Context, data caution.Source, about caution.Subject) (caut
 }
 
 // Banners returns the warnings for the page of a record.
-func Banners(desk ui.Desk, w caution.Warnings, record marketplace.ID) (all []fyne.CanvasObject) {
+func Banners(desk ui.Desk, w caution.Warnings, record core.ID) (all []fyne.CanvasObject) {
 	for _, x := range w.Open {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, x.Title, x.Detail, action(desk, x, record)))
 	}
@@ -42,7 +43,7 @@ func Notes(notes []string) fyne.CanvasObject {
 }
 
 // NotesBefore reads the notes about the people in a command, as paragraphs to add to the question that leads to it.
-func NotesBefore(desk ui.Desk, data caution.Source, latest *ui.Latest, command marketplace.Command, ask func(paragraphs string)) {
+func NotesBefore(desk ui.Desk, data caution.Source, latest *ui.Latest, command command.Command, ask func(paragraphs string)) {
 	deskwork.Load(desk, latest, func(ctx context.Context) (string, error) {
 		paragraphs := append([]string{""}, caution.Load(ctx, data, command).Notes()...)
 		return strings.Join(paragraphs, "\n\n"), nil
@@ -50,19 +51,19 @@ func NotesBefore(desk ui.Desk, data caution.Source, latest *ui.Latest, command m
 }
 
 // action only offers to follow answers up on a page that is about that stay.
-func action(desk ui.Desk, x safety.Warning, record marketplace.ID) fyne.CanvasObject {
-	view := func(label string, page ui.Page, id marketplace.ID) fyne.CanvasObject {
+func action(desk ui.Desk, x safety.Warning, record core.ID) fyne.CanvasObject {
+	view := func(label string, page ui.Page, id core.ID) fyne.CanvasObject {
 		return ui.CompactButton(xwidget.Secondary, label, func() { desk.Go(ui.ToID(page, id)) })
 	}
 	said := x.Answers
-	followUp := marketplace.Way{Label: "Mark as followed up", Do: safety.FollowUpHost{Booking: said.Booking}}
+	followUp := command.Way{Label: "Mark as followed up", Do: safety.FollowUpHost{Booking: said.Booking}}
 	switch {
 	case !x.Incident.IsZero():
 		return view("View incident", ui.PageIncident, x.Incident)
 	case record != said.Booking && record != said.Guest:
 		return view("View that booking", ui.PageBooking, said.Booking)
-	case said.From == marketplace.SideGuest:
+	case said.From == core.SideGuest:
 		followUp.Do = safety.FollowUpGuest{Booking: said.Booking, Guest: said.Guest}
 	}
-	return ui.WayButtons(desk, []marketplace.Way{followUp})[0]
+	return ui.WayButtons(desk, []command.Way{followUp})[0]
 }

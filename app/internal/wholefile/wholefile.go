@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/internal/filekind"
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Write writes to a temporary file and renames it. what names the file in errors, such as "The report".
@@ -25,7 +25,7 @@ type Locker interface {
 	AwaitLock(ctx context.Context, name string) (release func(), ok bool, err error)
 }
 
-var errBusy = marketplace.Errorf(marketplace.Unavailable, "Another export is still running on this computer. Try again when it has finished.")
+var errBusy = core.Errorf(core.Unavailable, "Another export is still running on this computer. Try again when it has finished.")
 
 // WriteThen is [Write] for a file that must be recorded. It calls record once the file is on the disk under its own name.
 // If that fails, it puts back the file that it replaced, or leaves none. Calls take turns, or one could undo another's file.
@@ -44,7 +44,7 @@ func WriteThen(ctx context.Context, folder Locker, path, what string, write func
 	}
 	ctx = context.WithoutCancel(ctx) // it is too late to stop
 	if err = record(ctx); err != nil && undo(ctx) != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "Settle could not record that it saved %s. Delete that file, and do not send it.", path)
+		return core.Errorf(core.Unavailable, "Settle could not record that it saved %s. Delete that file, and do not send it.", path)
 	}
 	return explain(ctx, path, what, err)
 }
@@ -80,7 +80,7 @@ func explain(ctx context.Context, path, what string, err error) error {
 	if err == nil || ctx.Err() != nil {
 		return err
 	}
-	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be saved. %s", what, advice(path, err))
+	e := core.Errorf(core.Unavailable, "%s could not be saved. %s", what, advice(path, err))
 	e.Err = err
 	return e
 }
@@ -101,7 +101,7 @@ func replace(ctx context.Context, path string, write func(*os.File) error) error
 }
 
 func advice(path string, err error) string {
-	if e, ok := errors.AsType[*marketplace.Error](err); ok {
+	if e, ok := errors.AsType[*core.Error](err); ok {
 		return e.Message
 	}
 	return cannotsave.File(path, err)

@@ -12,7 +12,7 @@ import (
 
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAFailureNamesItsCauseAndLeavesNothingBehind(t *testing.T) {
@@ -31,7 +31,7 @@ func TestAFailureNamesItsCauseAndLeavesNothingBehind(t *testing.T) {
 			t.Fatal(err)
 		}
 		err := wholefile.Write(t.Context(), filepath.Join(dir, c.name), "The report", func(io.Writer) error { return c.err })
-		expect.Contains(t, marketplace.Sentence(err), advice)
+		expect.Contains(t, core.Sentence(err), advice)
 		left, _ := os.ReadDir(dir)
 		expect.Equal(t, len(left), 1)
 	}
@@ -69,7 +69,7 @@ func TestARefusedExportLeavesTheFileOfOneThatOverlappedIt(t *testing.T) {
 			return writing("first")(w)
 		}, func(context.Context) error { return nil }))
 		close(saved)
-		expect.Contains(t, marketplace.Sentence(<-refused), "could not be saved")
+		expect.Contains(t, core.Sentence(<-refused), "could not be saved")
 	})
 	text, err := os.ReadFile(path)
 	expect.NoError(t, err)

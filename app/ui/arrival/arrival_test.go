@@ -10,13 +10,16 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // onlyArrival returns the one person whom a form has added.
-func onlyArrival(t *testing.T, s *smallscheme.Scheme) m.ArrivalDetail {
+func onlyArrival(t *testing.T, s *smallscheme.Scheme) arrivals.ArrivalDetail {
 	t.Helper()
-	rows, err := s.Founder.Arrivals(t.Context(), m.ArrivalFilter{})
+	rows, err := s.Founder.Arrivals(t.Context(), guests.ArrivalFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, rows, 1)
 	return s.Arrival(rows[0].Arrival)
@@ -24,7 +27,7 @@ func onlyArrival(t *testing.T, s *smallscheme.Scheme) m.ArrivalDetail {
 
 func TestAnArrivalWithoutABedLeadsToTheSearch(t *testing.T) {
 	g := newGuest(t)
-	g.match("Tom Bright", m.OfferPickup)
+	g.match("Tom Bright", core.OfferPickup)
 	desk := g.open()
 	uitest.Picture(t, desk, "arrival")
 	uitest.Press(t, desk, "Find a room")
@@ -56,22 +59,22 @@ func TestAFullFormRecordsWhatWasWritten(t *testing.T) {
 	uitest.Press(t, desk, "Add arrival")
 	uitest.Press(t, desk, "Add arrival") // a second press adds nobody
 	got := onlyArrival(t, s)
-	expect.Equal(t, got.At, m.InstantOf(time.Date(2027, 7, 7, 5, 5, 0, 0, time.UTC)), "in summer time")
+	expect.Equal(t, got.At, core.InstantOf(time.Date(2027, 7, 7, 5, 5, 0, 0, time.UTC)), "in summer time")
 	expect.Equal(t, got.Group, "midwife")
 	expect.Equal(t, got.Nights, 28)
-	expect.Equal(t, got.Needs, m.NeedHalalKitchen)
-	expect.Equal(t, got.Personal, m.Personal{Given: "Amara", Family: "Osei", Flight: "BA 74"})
+	expect.Equal(t, got.Needs, core.NeedHalalKitchen)
+	expect.Equal(t, got.Personal, core.Personal{Given: "Amara", Family: "Osei", Flight: "BA 74"})
 	expect.Equal(t, screen.(ui.Leaver).Leave(), "")
 }
 
 func TestChangingKeepsWhatWasNotTouchedAndARefusalIsShown(t *testing.T) {
 	g := newGuest(t, withNeeds)
 	before := g.saved()
-	desk, _ := show(g.Scheme, g.Join("Sam Hart", "RA2", m.RoleLead), g.route())
+	desk, _ := show(g.Scheme, g.Join("Sam Hart", "RA2", core.RoleLead), g.route())
 	uitest.Press(t, desk, "Edit details")
-	g.do(m.MoveArrival{Arrival: g.id, Org: "RTP"})
+	g.do(arrivals.MoveArrival{Arrival: g.id, Org: "RTP"})
 	uitest.Press(t, desk, "Save changes")
-	sent := desk.Done[0].(m.ChangeArrival)
+	sent := desk.Done[0].(arrivals.ChangeArrival)
 	expect.Equal(t, sent.Facts, before.Seen().Facts)
 	expect.Equal(t, *sent.Personal, before.Personal)
 	uitest.Wants(t, desk.Page(), "There is a problem", "Only a lead at Surrey and Sussex Healthcare NHS Trust or a coordinator can change")
@@ -79,10 +82,10 @@ func TestChangingKeepsWhatWasNotTouchedAndARefusalIsShown(t *testing.T) {
 }
 
 func TestTheFormKeepsWhatItDoesNotShow(t *testing.T) {
-	g := newGuest(t, withNeeds, func(c *m.RecordArrival) {
+	g := newGuest(t, withNeeds, func(c *arrivals.RecordArrival) {
 		c.Facts.Site, c.Facts.Airport, c.Facts.Group = "ZZ999", "ZZZ", "orthoptist"
 		c.Facts.Needs = c.Facts.Needs.WithFamily(5)
-		c.Facts.At = m.InstantOf(time.Date(2027, 10, 31, 0, 30, 0, 0, time.UTC)) // the first 01:30 of that night
+		c.Facts.At = core.InstantOf(time.Date(2027, 10, 31, 0, 30, 0, 0, time.UTC)) // the first 01:30 of that night
 		c.Personal.Reference, c.Personal.Flight = "C-17", "ET 900 to Addis Ababa, then ET 700"
 	})
 	before, desk := g.saved(), g.open()
@@ -92,7 +95,7 @@ func TestTheFormKeepsWhatItDoesNotShow(t *testing.T) {
 	uitest.Press(t, desk, "Save changes")
 	want, after := before.Seen(), g.saved()
 	want.Personal.Phone = "07700 900123"
-	want.Facts.Needs &^= m.NeedParking
+	want.Facts.Needs &^= core.NeedParking
 	expect.Equal(t, after.Seen(), want)
 }
 
@@ -101,28 +104,28 @@ func TestClosingAsksWhy(t *testing.T) {
 	desk := g.open()
 	uitest.Press(t, desk, "Close arrival")
 	uitest.Answer(t, desk, "Close arrival")
-	expect.Equal(t, desk.Done[0].(m.CloseArrival).Reason, m.ReasonArrivalCancelled)
+	expect.Equal(t, desk.Done[0].(arrivals.CloseArrival).Reason, core.ReasonArrivalCancelled)
 	expect.Equal(t, g.saved().Closed, true)
 }
 
 func TestAStayThatIsOverNeedsNoWelcome(t *testing.T) {
-	arrives := func(g guest, stay m.ID) { g.do(m.MarkArrived{Booking: stay, On: g.Today() - 1}) }
-	leavesAfter := func(days int) func(guest, m.ID) {
-		return func(g guest, stay m.ID) {
+	arrives := func(g guest, stay core.ID) { g.do(bookings.MarkArrived{Booking: stay, On: g.Today() - 1}) }
+	leavesAfter := func(days int) func(guest, core.ID) {
+		return func(g guest, stay core.ID) {
 			arrives(g, stay)
 			g.pass(days - 1)
-			g.do(m.MarkLeft{Booking: stay, On: g.Today()})
+			g.do(bookings.MarkLeft{Booking: stay, On: g.Today()})
 		}
 	}
-	for state, test := range map[m.BookingState]struct {
-		happens func(guest, m.ID)
+	for state, test := range map[core.BookingState]struct {
+		happens func(guest, core.ID)
 		urged   bool
 	}{
-		m.StateConfirmed:  {func(guest, m.ID) {}, true},
-		m.StateArrived:    {arrives, true},
-		m.StateCompleted:  {leavesAfter(28), false},
-		m.StateEndedEarly: {leavesAfter(5), false},
-		m.StateNoShow:     {func(g guest, stay m.ID) { g.do(m.MarkNoShow{Booking: stay}) }, false},
+		core.StateConfirmed:  {func(guest, core.ID) {}, true},
+		core.StateArrived:    {arrives, true},
+		core.StateCompleted:  {leavesAfter(28), false},
+		core.StateEndedEarly: {leavesAfter(5), false},
+		core.StateNoShow:     {func(g guest, stay core.ID) { g.do(bookings.MarkNoShow{Booking: stay}) }, false},
 	} {
 		t.Run(state.String(), func(t *testing.T) {
 			g := newGuest(t)
@@ -155,13 +158,13 @@ func TestACoordinatorErasesEverything(t *testing.T) {
 	uitest.Lacks(t, desk.LastDialog().Content, "ask a coordinator")
 	uitest.Answer(t, desk, "Erase their details")
 	expect.Equal(t, desk.LastDialog().Closed, true)
-	expect.Equal(t, g.saved().Personal, m.Personal{})
+	expect.Equal(t, g.saved().Personal, core.Personal{})
 	uitest.Wants(t, desk.Page(), "This person’s details have been erased.")
 }
 
 func TestALeadErasesAndIsToldWhatIsLeft(t *testing.T) {
 	g := newGuest(t)
-	lead := g.Join("Sam Hart", "RA2", m.RoleLead)
+	lead := g.Join("Sam Hart", "RA2", core.RoleLead)
 	eraseIsRefused := func(why string) {
 		desk := askToErase(t, g, lead)
 		uitest.Answer(t, desk, "Erase their details")
@@ -177,23 +180,23 @@ func TestALeadErasesAndIsToldWhatIsLeft(t *testing.T) {
 
 	g.Online = append(g.Online, g.Founder)
 	g.Share()
-	expect.Equal(t, g.saved().Personal, m.Personal{})
+	expect.Equal(t, g.saved().Personal, core.Personal{})
 	eraseIsRefused("There are no details to erase.")
 }
 
 func TestAHostIsNotOfferedErasing(t *testing.T) {
 	g := newGuest(t)
-	host := g.Join("Hana Host", "RA2", m.RoleHost)
-	g.do(m.NameTeam{Arrival: g.id, Role: m.TeamPastoral, Person: host.Person}) // or she could not open the page
+	host := g.Join("Hana Host", "RA2", core.RoleHost)
+	g.do(arrivals.NameTeam{Arrival: g.id, Role: core.TeamPastoral, Person: host.Person}) // or she could not open the page
 	desk, _ := show(g.Scheme, host, g.route())
 	uitest.Wants(t, desk.Page(), "Ikhidie Olaoluwa")
 	uitest.Lacks(t, desk.Page(), eraseButton)
 }
 
 func TestTheFormTellsNoTimeFromMidday(t *testing.T) {
-	unknown := m.LandingOn(m.NewDate(2027, time.January, 22))
-	for typed, want := range map[string]m.Instant{"": unknown, "12:00": m.LandingAt(unknown.Time())} {
-		g := newGuest(t, func(c *m.RecordArrival) { c.Facts.At = unknown })
+	unknown := core.LandingOn(core.NewDate(2027, time.January, 22))
+	for typed, want := range map[string]core.Instant{"": unknown, "12:00": core.LandingAt(unknown.Time())} {
+		g := newGuest(t, func(c *arrivals.RecordArrival) { c.Facts.At = unknown })
 		desk := g.open()
 		uitest.Press(t, desk, "Edit details")
 		clock := field(t, desk, "Landing time").Control.(*xwidget.ClockField)
@@ -208,7 +211,7 @@ func TestTheFormTellsNoTimeFromMidday(t *testing.T) {
 
 func TestAnotherAirportClearsTheRecordedTerminal(t *testing.T) {
 	for typed, want := range map[string]string{"4": "", "South": "South"} {
-		g := newGuest(t, func(c *m.RecordArrival) { c.Personal.Terminal = "4" })
+		g := newGuest(t, func(c *arrivals.RecordArrival) { c.Personal.Terminal = "4" })
 		desk := g.open()
 		uitest.Press(t, desk, "Edit details")
 		field(t, desk, "Terminal").Control.(*xwidget.TextField).SetText(typed)
@@ -263,7 +266,7 @@ func TestSomeoneInTheUKNeedsNoFlight(t *testing.T) {
 		field(t, desk, "First night").Control.(*xwidget.DateField).SetText(firstNight)
 		uitest.Press(t, desk, "Add arrival")
 		got := onlyArrival(t, s)
-		expect.Equal(t, got.At, m.LandingOn(m.NewDate(2027, 7, want.day)))
+		expect.Equal(t, got.At, core.LandingOn(core.NewDate(2027, 7, want.day)))
 		expect.Equal(t, got.Nights, want.nights)
 		expect.Equal(t, got.Airport, "")
 	}

@@ -12,14 +12,18 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/payment"
 )
 
 func (s *screen) bed() *need {
 	d := &s.detail
-	n := &need{icon: look.IconBed, label: "Bed", want: marketplace.WantBed, status: standing.BedOf(&d.ArrivalRow, s.desk.Now())}
-	if s.stay.stopped[d.Booking] && d.BedGap.Cause != marketplace.CauseUnavailable {
+	n := &need{icon: look.IconBed, label: "Bed", want: arrivals.WantBed, status: standing.BedOf(&d.ArrivalRow, s.desk.Now())}
+	if s.stay.stopped[d.Booking] && d.BedGap.Cause != command.CauseUnavailable {
 		n.status = unavailable
 	}
 	for _, b := range d.Bookings {
@@ -31,7 +35,7 @@ func (s *screen) bed() *need {
 		n.say(xwidget.Body, s.roomWanted())
 	}
 	s.addArranged(n)
-	neverSought := len(d.Bookings) == 0 && d.BedGap.All && d.BedGap.Cause == marketplace.CauseNone
+	neverSought := len(d.Bookings) == 0 && d.BedGap.All && d.BedGap.Cause == command.CauseNone
 	s.addTasks(n, neverSought && !d.Traceable)
 	if len(n.tasks) == 0 && !s.stay.stopped[d.Booking] {
 		n.say(xwidget.Body, n.status.Note)
@@ -43,19 +47,19 @@ func (s *screen) bed() *need {
 		n.urge(way.Label, s.follow(way))
 	}
 	switch {
-	case !s.needsRoom() || n.searches || d.BedGap.Cause == marketplace.CauseNotCome:
+	case !s.needsRoom() || n.searches || d.BedGap.Cause == command.CauseNotCome:
 	case d.Traceable:
 		if len(n.tasks) == 0 {
 			n.say(xwidget.Body, "Arrange a bed by phone, without requesting or blocking the room in Settle.")
-			arrange := marketplace.Arrange{Arrival: d.Arrival, Gap: marketplace.GapBed, Nights: s.nightsToFind()}
-			n.offer("Mark as arranged", s.follow(marketplace.Way{Do: arrange}))
+			arrange := arrivals.Arrange{Arrival: d.Arrival, Gap: core.GapBed, Nights: s.nightsToFind()}
+			n.offer("Mark as arranged", s.follow(command.Way{Do: arrange}))
 		}
 		n.urge("Find a host to phone", s.findRoom)
 	case n.isMet():
 		n.offer("Find a room", s.findRoom)
-	case n.status.State == marketplace.ProvisionMissing && d.BedGap.Kind == 0: // too far off to have a task
-		arrange := marketplace.Arrange{Arrival: d.Arrival, Gap: marketplace.GapBed, Nights: d.Seen().Facts.Wanted()}
-		n.offer("Mark as arranged", s.follow(marketplace.Way{Do: arrange}))
+	case n.status.State == arrivals.ProvisionMissing && d.BedGap.Kind == 0: // too far off to have a task
+		arrange := arrivals.Arrange{Arrival: d.Arrival, Gap: core.GapBed, Nights: d.Seen().Facts.Wanted()}
+		n.offer("Mark as arranged", s.follow(command.Way{Do: arrange}))
 		n.urge("Find a room", s.findRoom)
 	default:
 		n.urge("Find a room", s.findRoom)
@@ -63,7 +67,7 @@ func (s *screen) bed() *need {
 	return n
 }
 
-func (s *screen) addBooking(n *need, b marketplace.BookingRow) {
+func (s *screen) addBooking(n *need, b bookings.BookingRow) {
 	state := s.bookingWord(b)
 	if state == n.status.Label {
 		state = ""
@@ -73,27 +77,27 @@ func (s *screen) addBooking(n *need, b marketplace.BookingRow) {
 	}
 	n.lines = append(n.lines, s.bookingLink(b))
 	n.say(xwidget.Caption, dotted(stayWords(b), b.HostName, state))
-	if b.State == marketplace.StateAccepted && !s.stay.stopped[b.Booking] && s.mayArrange() {
-		n.urge("Confirm booking", s.follow(marketplace.Way{Do: marketplace.ConfirmBooking{Booking: b.Booking}}))
+	if b.State == core.StateAccepted && !s.stay.stopped[b.Booking] && s.mayArrange() {
+		n.urge("Confirm booking", s.follow(command.Way{Do: bookings.ConfirmBooking{Booking: b.Booking}}))
 	}
 }
 
 // firstBooking returns the earliest booking whose host is waiting for the guest, or zero.
-func (s *screen) firstBooking() marketplace.ID {
-	var first marketplace.BookingRow
+func (s *screen) firstBooking() core.ID {
+	var first bookings.BookingRow
 	for _, b := range s.detail.Bookings {
-		if b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed) && b.Dates.From < cmp.Or(first.Dates.From, marketplace.MaxDate) {
+		if b.State.In(core.StateAccepted, core.StateConfirmed) && b.Dates.From < cmp.Or(first.Dates.From, core.MaxDate) {
 			first = b
 		}
 	}
 	return first.Booking
 }
 
-func (s *screen) bookingLink(b marketplace.BookingRow) fyne.CanvasObject {
+func (s *screen) bookingLink(b bookings.BookingRow) fyne.CanvasObject {
 	return xwidget.NewLink(cmp.Or(b.RoomTitle, "View booking"), func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 }
 
-func stayWords(b marketplace.BookingRow) string {
+func stayWords(b bookings.BookingRow) string {
 	dates := stayed.Dates(b)
 	return dates.From.Short() + " to " + dates.To.Short()
 }
@@ -113,26 +117,26 @@ func (s *screen) roomWanted() string {
 func (s *screen) needsRoom() bool {
 	d := &s.detail
 	return s.mayArrange() &&
-		(d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0) || d.BedGap.Cause == marketplace.CauseUnavailable)
+		(d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0) || d.BedGap.Cause == command.CauseUnavailable)
 }
 
 // over reports whether the stay has ended.
-func over(bed marketplace.BookingState) bool {
-	return bed.In(marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateNoShow)
+func over(bed core.BookingState) bool {
+	return bed.In(core.StateCompleted, core.StateEndedEarly, core.StateNoShow)
 }
 
-func (s *screen) nightsToFind() marketplace.Range {
+func (s *screen) nightsToFind() core.Range {
 	d := &s.detail
-	nights := marketplace.NightsToSearch(d.At, cmp.Or(d.Nights, marketplace.UsualNights))
-	if d.BedGap.Kind == marketplace.GapBed && !d.BedGap.All {
+	nights := guests.NightsToSearch(d.At, cmp.Or(d.Nights, core.UsualNights))
+	if d.BedGap.Kind == core.GapBed && !d.BedGap.All {
 		nights = d.BedGap.Nights
 	}
-	return (&marketplace.Gap{Nights: nights}).Ahead(marketplace.DateOf(s.desk.Now()))
+	return (&command.Gap{Nights: nights}).Ahead(core.DateOf(s.desk.Now()))
 }
 
 func (s *screen) findRoom() { s.findRoomFor(s.nightsToFind()) }
 
-func (s *screen) findRoomFor(nights marketplace.Range) {
+func (s *screen) findRoomFor(nights core.Range) {
 	d := &s.detail
 	s.desk.Go(ui.To(ui.PageFind).Set("arrival", d.Arrival.String()).Set("arrive", nights.From.String()).
 		Set("leave", nights.To.String()).Set("near", d.Site))

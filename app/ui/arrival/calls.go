@@ -7,17 +7,18 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
 // readCalls returns the calls that the user can make to the guest's hosts and volunteers. It leaves out those that must
 // wait until it is safe, or go through a coordinator.
-func readCalls(ctx context.Context, data Data, d *marketplace.ArrivalDetail) (calls []notice.Notice, _ error) {
+func readCalls(ctx context.Context, data Data, d *arrivals.ArrivalDetail) (calls []notice.Notice, _ error) {
 	if !d.Mine {
 		return nil, nil
 	}
-	var agreements []marketplace.ID
+	var agreements []core.ID
 	for _, b := range d.Bookings {
 		if d.Closed || b.State.Open() {
 			agreements = append(agreements, b.Booking)

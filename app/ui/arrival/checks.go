@@ -9,7 +9,10 @@ import (
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/travel"
 )
 
@@ -34,7 +37,7 @@ func (s *screen) addChecks(n *need) {
 			s.addCheck(n, m.Label, s.fixFor(m.Code))
 		}
 	}
-	isBooked := n.want == marketplace.WantBed && n.status.State == marketplace.ProvisionDone && s.detail.BedState == marketplace.StateConfirmed
+	isBooked := n.want == arrivals.WantBed && n.status.State == arrivals.ProvisionDone && s.detail.BedState == core.StateConfirmed
 	if !isBooked || s.doubtsBed() {
 		n.status = s.travel.Need(n.want, n.status)
 	}
@@ -44,7 +47,7 @@ func (s *screen) addChecks(n *need) {
 func (s *screen) doubtsBed() bool {
 	return slices.ContainsFunc(s.travel.Missing, func(m travel.Missing) bool {
 		onlyADetail := slices.Contains([]string{"host_not_told", "safety_dates", "address"}, m.Code)
-		return m.Code == "flight_reported" || m.Want == marketplace.WantBed && !onlyADetail
+		return m.Code == "flight_reported" || m.Want == arrivals.WantBed && !onlyADetail
 	})
 }
 
@@ -119,7 +122,7 @@ func (s *screen) opens(label string, to ui.Route) fix {
 
 func (s *screen) flightFix() fix {
 	for _, m := range s.emailsToFollowUp() {
-		if m.Topic == marketplace.MessageFlight {
+		if m.Topic == arrivals.MessageFlight {
 			return fix{"Update flight", func() { s.editWith(s.detail, &m) }}
 		}
 	}
@@ -135,16 +138,16 @@ func (s *screen) laterBedFix() fix {
 	return fix{}
 }
 
-func (s *screen) wayToAddress() (marketplace.Way, bool) {
+func (s *screen) wayToAddress() (command.Way, bool) {
 	way := s.journey.WayTo("bed_confirmed")
-	_, ok := way.Do.(marketplace.GiveAddress)
+	_, ok := way.Do.(rooms.GiveAddress)
 	return way, ok
 }
 
 // askPickupPhone asks for the number of the volunteer or colleague who will meet them.
 func (s *screen) askPickupPhone() {
 	for _, p := range s.detail.Pairings {
-		if p.Kind == marketplace.OfferPickup && p.State == marketplace.PairingAccepted && !p.Clearance.Stopped {
+		if p.Kind == core.OfferPickup && p.State == core.PairingAccepted && !p.Clearance.Stopped {
 			s.askDriversPhone(p)
 			return
 		}

@@ -13,7 +13,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/history"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func (s *screen) contact() fyne.CanvasObject {
@@ -33,7 +35,7 @@ func (s *screen) contact() fyne.CanvasObject {
 	default:
 		add(xwidget.Strong, cmp.Or(d.Phone, "No phone number"))
 		add(xwidget.Body, d.Email)
-		add(xwidget.Muted, s.journey.Answers.Texts[marketplace.FieldContactBy])
+		add(xwidget.Muted, s.journey.Answers.Texts[core.FieldContactBy])
 	}
 	return parts.Card(parts.Head("Contact", ""), lines)
 }
@@ -75,7 +77,7 @@ func (s *screen) answers() fyne.CanvasObject {
 
 func (s *screen) nextHome() fyne.CanvasObject {
 	home, stayEnds := s.journey.Home, long(s.journey.StayEnds)
-	if home.State == marketplace.HomeNotNeeded && len(s.detail.Bookings) == 0 { // their own home has no last day
+	if home.State == core.HomeNotNeeded && len(s.detail.Bookings) == 0 { // their own home has no last day
 		stayEnds = ""
 	}
 	return editable([]parts.Fact{
@@ -111,7 +113,7 @@ func (s *screen) details() fyne.CanvasObject {
 		stage := []parts.Fact{{Label: "Stage of registration", Value: s.journey.Stage.Label()}}
 		box.Add(editable(stage, ui.CompactButton(xwidget.Secondary, "Edit stage", s.askStage)))
 	}
-	womensRoom := map[string]string{marketplace.WomensRoomYes: "Yes", marketplace.WomensRoomNo: "No"}
+	womensRoom := map[string]string{rooms.WomensRoomYes: "Yes", rooms.WomensRoomNo: "No"}
 	box.Add(parts.List(
 		parts.Fact{Label: "Recruitment route", Value: d.Route.Label()},
 		parts.Fact{Label: "Organisation", Value: ref.OrganisationName(d.Org)},
@@ -128,12 +130,12 @@ func (s *screen) details() fyne.CanvasObject {
 
 func (s *screen) keyDates() fyne.CanvasObject {
 	var facts []parts.Fact
-	for _, key := range marketplace.JourneyDays {
+	for _, key := range arrivals.JourneyDays {
 		day := long(s.journey.Days[key])
-		if key == marketplace.DayStart {
+		if key == core.DayStart {
 			day = cmp.Or(day, "Not recorded (assumed to be a week after they arrive)")
 		}
-		facts = append(facts, parts.Fact{Label: marketplace.DayLabel(key), Value: day})
+		facts = append(facts, parts.Fact{Label: arrivals.DayLabel(key), Value: day})
 	}
 	return editable(facts, ui.CompactButton(xwidget.Secondary, "Edit dates", s.askDays))
 }
@@ -159,7 +161,7 @@ func (s *screen) history() fyne.CanvasObject {
 }
 
 // long returns a date in words; empty for none.
-func long(d marketplace.Date) string {
+func long(d core.Date) string {
 	if d.IsZero() {
 		return ""
 	}

@@ -18,21 +18,24 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // form records an arrival or changes one. Its controls edit a copy of what is stored, so a value that has no control,
 // or that a control cannot show in full, is kept.
 type form struct {
 	s        *screen
-	id       marketplace.ID // zero for a new arrival
-	was      *marketplace.ArrivalSeen
-	facts    marketplace.ArrivalFacts
-	personal marketplace.Personal
+	id       core.ID // zero for a new arrival
+	was      *arrivals.ArrivalSeen
+	facts    core.ArrivalFacts
+	personal core.Personal
 	spoken   []string
 	inputs   refill.Inputs
-	saving   bool                        // so that a second press does not add the person twice
-	reported *marketplace.ArrivalMessage // the email about a changed flight that the user is entering
+	saving   bool                     // so that a second press does not add the person twice
+	reported *arrivals.ArrivalMessage // the email about a changed flight that the user is entering
 
 	plans firstPlans // of a new arrival
 
@@ -50,7 +53,7 @@ type form struct {
 }
 
 // edit shows the form.
-func (s *screen) edit(d marketplace.ArrivalDetail) { s.editWith(d, nil) }
+func (s *screen) edit(d arrivals.ArrivalDetail) { s.editWith(d, nil) }
 
 // editAt shows the form with the cursor in one of its named fields.
 func (s *screen) editAt(name string) {
@@ -66,11 +69,11 @@ func (s *screen) editAt(name string) {
 }
 
 // editWith shows the form, with any email that reported a changed flight.
-func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.ArrivalMessage) {
+func (s *screen) editWith(d arrivals.ArrivalDetail, reported *arrivals.ArrivalMessage) {
 	title, verb := "Edit details for "+name(d), "Save changes"
 	if d.Arrival.IsZero() {
 		title, verb = "Add an arrival", "Add arrival"
-		d.Route, d.Nights = marketplace.RouteInternational, 28
+		d.Route, d.Nights = core.RouteInternational, 28
 	}
 	f := &form{s: s, id: d.Arrival, was: d.Seen(), reported: reported}
 	if s.form != nil {
@@ -138,9 +141,9 @@ func (f *form) fields() fyne.CanvasObject {
 func (f *form) email() *xwidget.Field {
 	address := &f.personal.Email
 	field := f.text("Email", "", 250, address)
-	f.readers = append(f.readers, func() { *address = marketplace.BareEmail(*address) })
+	f.readers = append(f.readers, func() { *address = command.BareEmail(*address) })
 	return f.require(field, "Enter one email address, like name@example.org", func() bool {
-		_, err := marketplace.CheckEmail(*address)
+		_, err := command.CheckEmail(*address)
 		return err == nil || *address == f.was.Personal.Email
 	})
 }
@@ -245,14 +248,14 @@ func (f *form) selection(placeholder string, options []xwidget.Option, value *st
 
 func (f *form) route() *xwidget.Field {
 	var options []xwidget.Option
-	for r := marketplace.RouteUnknown; r <= marketplace.RouteStudent; r++ {
+	for r := core.RouteUnknown; r <= core.RouteStudent; r++ {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(int(r)), Label: r.Label()})
 	}
 	value := strconv.Itoa(int(f.facts.Route))
 	field := f.choice("Recruitment route", "This answer is encrypted", "", options, &value)
 	f.readers = append(f.readers, func() {
 		n, _ := strconv.Atoi(value) // every option is a number
-		f.facts.Route = marketplace.Route(n)
+		f.facts.Route = core.Route(n)
 	})
 	return field
 }
@@ -260,11 +263,11 @@ func (f *form) route() *xwidget.Field {
 func (f *form) landing() (day, clock *xwidget.Field) {
 	on, at := xwidget.NewDateField(nil), xwidget.NewClockField()
 	on.Now = f.s.desk.Now
-	stored := f.facts.At.Time().In(marketplace.London)
+	stored := f.facts.At.Time().In(core.London)
 	if !f.id.IsZero() || !f.facts.At.IsZero() {
 		on.SetValue(f.facts.At.Date().Time())
 	}
-	timed := !f.id.IsZero() && !marketplace.MayLackTime(f.facts.At)
+	timed := !f.id.IsZero() && !core.MayLackTime(f.facts.At)
 	if timed {
 		at.SetText(stored.Format("15:04"))
 	}
@@ -276,11 +279,11 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 		hour, minute, clockErr = at.Value()
 		switch date := ui.DateIn(on); {
 		case strings.TrimSpace(at.Text()) == "":
-			f.facts.At, clockErr = marketplace.LandingOn(date), nil
+			f.facts.At, clockErr = core.LandingOn(date), nil
 		case !timed || date != f.facts.At.Date() || hour != stored.Hour() || minute != stored.Minute():
 			// The fields show neither seconds nor which 01:30 is meant when the clocks go back.
 			y, m, d := date.Time().Date()
-			f.facts.At = marketplace.LandingAt(time.Date(y, m, d, hour, minute, 0, 0, marketplace.London))
+			f.facts.At = core.LandingAt(time.Date(y, m, d, hour, minute, 0, 0, core.London))
 		}
 	})
 	day = f.require(xwidget.NewField("Landing date", "For example 7 12 2026", on),
@@ -315,14 +318,14 @@ func (f *form) budget() *xwidget.Field {
 	var valid bool
 	f.readers = append(f.readers, func() {
 		pence, err := input.Pence()
-		f.facts.Budget, valid = marketplace.Pence(max(0, pence)), err == nil || strings.TrimSpace(input.Text()) == ""
+		f.facts.Budget, valid = core.Pence(max(0, pence)), err == nil || strings.TrimSpace(input.Text()) == ""
 	})
 	return f.require(xwidget.NewField("Maximum rent", "Leave this blank if you do not know", input), "Enter an amount such as 110 or 110.50", func() bool { return valid })
 }
 
 func (f *form) needs() *xwidget.Field {
 	var options []xwidget.Option
-	for bit := marketplace.Needs(1); bit <= marketplace.NeedNoSmoking; bit <<= 1 {
+	for bit := core.Needs(1); bit <= core.NeedNoSmoking; bit <<= 1 {
 		options = append(options, xwidget.Option{Value: bit.Names()[0], Label: bit.Labels()[0]})
 	}
 	input := xwidget.NewCheckGroup(options, true, nil)
@@ -347,7 +350,7 @@ func (f *form) needs() *xwidget.Field {
 // family follows needs, because partner and children count towards the number.
 func (f *form) family() *xwidget.Field {
 	options := []xwidget.Option{{Value: "0", Label: "Work out automatically"}}
-	for n := 2; n <= marketplace.MaxFamily; n++ {
+	for n := 2; n <= core.MaxFamily; n++ {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(n), Label: strconv.Itoa(n) + " people"})
 	}
 	value := "0"
@@ -365,7 +368,7 @@ func (f *form) family() *xwidget.Field {
 
 func (f *form) womensRoom() *xwidget.Field {
 	options := []xwidget.Option{
-		{Label: "Not recorded"}, {Value: marketplace.WomensRoomYes, Label: "Yes"}, {Value: marketplace.WomensRoomNo, Label: "No"},
+		{Label: "Not recorded"}, {Value: rooms.WomensRoomYes, Label: "Yes"}, {Value: rooms.WomensRoomNo, Label: "No"},
 	}
 	return f.choice("Can they have a room for women?", "Some hosts only take women. If you select Yes, Settle also suggests "+
 		"those rooms. This answer is optional and encrypted", "Not recorded", options, &f.personal.WomensRoom)
@@ -374,12 +377,12 @@ func (f *form) womensRoom() *xwidget.Field {
 // refused shows a command's error at its field if it has one, which opens the field's fold.
 func (f *form) refused(err error) {
 	f.saving = false
-	var refusal *marketplace.Error
+	var refusal *core.Error
 	if errors.As(err, &refusal) && f.refusable[refusal.Field] != nil {
-		f.refusable[refusal.Field].SetError(marketplace.Sentence(err))
+		f.refusable[refusal.Field].SetError(core.Sentence(err))
 		f.summary.Update()
 	} else if err != nil {
-		f.summary.Update(marketplace.Sentence(err))
+		f.summary.Update(core.Sentence(err))
 	}
 }
 
@@ -407,11 +410,11 @@ func (f *form) discard() {
 }
 
 func (f *form) save() {
-	f.saveThen(func(added marketplace.ID) { f.s.desk.Go(ui.ToID(ui.PageArrival, added)) })
+	f.saveThen(func(added core.ID) { f.s.desk.Go(ui.ToID(ui.PageArrival, added)) })
 }
 
 // saveThen validates the form and runs its command. It only calls next for a new arrival.
-func (f *form) saveThen(next func(added marketplace.ID)) {
+func (f *form) saveThen(next func(added core.ID)) {
 	f.facts = f.was.Facts
 	f.facts.Languages = f.spoken
 	for _, step := range slices.Concat(f.readers, f.checks) {
@@ -423,7 +426,7 @@ func (f *form) saveThen(next func(added marketplace.ID)) {
 	f.saving = true
 	s, facts, personal := f.s, f.facts, f.personal
 	if f.id.IsZero() {
-		s.desk.Try(f.unlessExpired(marketplace.RecordArrival{Facts: facts, Personal: personal}), "This person has been added to Arrivals.", func(r marketplace.Receipt) {
+		s.desk.Try(f.unlessExpired(arrivals.RecordArrival{Facts: facts, Personal: personal}), "This person has been added to Arrivals.", func(r command.Receipt) {
 			s.form = nil
 			if len(r.Began) == 0 {
 				s.desk.Go(ui.To(ui.PageArrivals))
@@ -436,8 +439,8 @@ func (f *form) saveThen(next func(added marketplace.ID)) {
 		}, f.refused)
 		return
 	}
-	change, saved := f.withFollowUp(marketplace.ChangeArrival{Arrival: f.id, Facts: facts, Personal: &personal, Was: f.was})
-	s.desk.Try(f.unlessExpired(f.withFirstDay(f.withResidence(change))), saved, func(marketplace.Receipt) {
+	change, saved := f.withFollowUp(arrivals.ChangeArrival{Arrival: f.id, Facts: facts, Personal: &personal, Was: f.was})
+	s.desk.Try(f.unlessExpired(f.withFirstDay(f.withResidence(change))), saved, func(command.Receipt) {
 		s.form = nil
 		s.load()
 		if facts.At != f.was.Facts.At {

@@ -4,7 +4,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 )
 
 func (f *form) flight() *xwidget.Details {
@@ -44,7 +45,7 @@ func (f *form) airport() (airport, terminal *xwidget.Field) {
 }
 
 // reportedFlight keeps the person's own words in view while the user enters them.
-func reportedFlight(m marketplace.ArrivalMessage) fyne.CanvasObject {
+func reportedFlight(m arrivals.ArrivalMessage) fyne.CanvasObject {
 	words := "Read the email in your mailbox for the new flight."
 	if m.Words != "" {
 		words = "They wrote: “" + m.Words + "”."
@@ -53,12 +54,12 @@ func reportedFlight(m marketplace.ArrivalMessage) fyne.CanvasObject {
 }
 
 // withFollowUp returns what to save, and what to say afterwards. Entering a reported flight deals with its email.
-func (f *form) withFollowUp(c marketplace.ChangeArrival) (marketplace.Command, string) {
+func (f *form) withFollowUp(c arrivals.ChangeArrival) (command.Command, string) {
 	isSame := c.Facts.At == f.was.Facts.At && c.Facts.Airport == f.was.Facts.Airport &&
 		c.Personal.Flight == f.was.Personal.Flight && c.Personal.Terminal == f.was.Personal.Terminal
 	if f.reported == nil || isSame {
 		return c, "Your changes have been saved."
 	}
-	both := []marketplace.Command{c, marketplace.FollowUpMessage{Arrival: f.id, Key: f.reported.Key}}
-	return marketplace.Batch{Commands: both}, "The new flight has been saved, and their email is marked as followed up."
+	both := []command.Command{c, arrivals.FollowUpMessage{Arrival: f.id, Key: f.reported.Key}}
+	return command.Batch{Commands: both}, "The new flight has been saved, and their email is marked as followed up."
 }

@@ -4,12 +4,15 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // firstPlans is what a complete pack needs besides a bed. Once an arrival exists, these are changed on their page.
 type firstPlans struct {
-	start      marketplace.Date
+	start      core.Date
 	taxiBooked bool
 	ownHome    bool
 	inUK       bool
@@ -24,7 +27,7 @@ func (f *form) taxiBooked() *xwidget.Field {
 		func() bool { return !f.plans.taxiBooked || f.personal.Taxi != "" && f.personal.TaxiPhone != "" })
 }
 
-func (f *form) date(value marketplace.Date) *xwidget.DateField {
+func (f *form) date(value core.Date) *xwidget.DateField {
 	input := xwidget.NewDateField(nil)
 	input.Now = f.s.desk.Now
 	if !value.IsZero() {
@@ -35,7 +38,7 @@ func (f *form) date(value marketplace.Date) *xwidget.DateField {
 }
 
 func (f *form) firstDay() *xwidget.Field {
-	was := f.s.journey.Days[marketplace.DayStart]
+	was := f.s.journey.Days[core.DayStart]
 	start := f.date(was)
 	f.readers = append(f.readers, func() { f.plans.start = ui.DateIn(start) })
 	return f.require(xwidget.NewField("First working day", "Leave this blank if you do not know it", start),
@@ -47,45 +50,45 @@ func (f *form) firstDay() *xwidget.Field {
 }
 
 // withFirstDay adds a new first working day to a change.
-func (f *form) withFirstDay(change marketplace.Command) marketplace.Command {
+func (f *form) withFirstDay(change command.Command) command.Command {
 	j := &f.s.journey
-	if f.plans.inUK || f.plans.start == j.Days[marketplace.DayStart] {
+	if f.plans.inUK || f.plans.start == j.Days[core.DayStart] {
 		return change
 	}
-	state := marketplace.StepPlanned
+	state := core.StepPlanned
 	if f.plans.start.IsZero() {
-		state = marketplace.StepOpen
+		state = core.StepOpen
 	}
-	return marketplace.Batch{Commands: []marketplace.Command{change, j.Tick(marketplace.DayStart, state, f.plans.start)}}
+	return command.Batch{Commands: []command.Command{change, j.Tick(core.DayStart, state, f.plans.start)}}
 }
 
 // addAnother starts a new form with what a cohort shares. All of that is in view, so that nothing is copied unseen.
-func (f *form) addAnother(marketplace.ID) {
+func (f *form) addAnother(core.ID) {
 	s := f.s
-	shared := marketplace.ArrivalRow{Group: f.facts.Group, Site: f.facts.Site}
+	shared := guests.ArrivalRow{Group: f.facts.Group, Site: f.facts.Site}
 	s.journey.Days = nil
 	if !f.plans.inUK {
-		shared.At, shared.Airport = marketplace.LandingOn(f.facts.At.Date()), f.facts.Airport
-		s.journey.Days = map[string]marketplace.Date{marketplace.DayStart: f.plans.start}
+		shared.At, shared.Airport = core.LandingOn(f.facts.At.Date()), f.facts.Airport
+		s.journey.Days = map[string]core.Date{core.DayStart: f.plans.start}
 	}
-	s.edit(marketplace.ArrivalDetail{ArrivalRow: shared})
+	s.edit(arrivals.ArrivalDetail{ArrivalRow: shared})
 	s.form.flightFold.SetOpen(shared.Airport != "" || !f.plans.start.IsZero())
 }
 
-func (p firstPlans) save(desk ui.Desk, id marketplace.ID) {
-	var all []marketplace.Command
+func (p firstPlans) save(desk ui.Desk, id core.ID) {
+	var all []command.Command
 	if p.inUK {
 		all = resident.Mark(id, p.start)
 	} else if !p.start.IsZero() {
-		all = append(all, marketplace.TickStep{Arrival: id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: p.start})
+		all = append(all, arrivals.TickStep{Arrival: id, Step: core.DayStart, State: core.StepPlanned, On: p.start})
 	}
 	if p.taxiBooked {
-		all = append(all, marketplace.Arrange{Arrival: id, Gap: marketplace.GapPickup})
+		all = append(all, arrivals.Arrange{Arrival: id, Gap: core.GapPickup})
 	}
 	if p.ownHome {
-		all = append(all, marketplace.RecordOwnHome{Arrival: id})
+		all = append(all, arrivals.RecordOwnHome{Arrival: id})
 	}
 	if len(all) > 0 {
-		desk.Act(marketplace.Batch{Commands: all}, "", nil)
+		desk.Act(command.Batch{Commands: all}, "", nil)
 	}
 }

@@ -10,7 +10,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // dates asks for the landing or, for someone who is already in the UK, for when they start.
@@ -41,7 +43,7 @@ func (f *form) dates(day, clock *xwidget.Field) fyne.CanvasObject {
 }
 
 func (f *form) startInUK() (start, night *xwidget.Field) {
-	firstDay, firstNight := f.s.journey.Days[marketplace.DayStart], marketplace.Date(0)
+	firstDay, firstNight := f.s.journey.Days[core.DayStart], core.Date(0)
 	if stored := f.facts.At.Date(); f.s.journey.InUK && (stored < firstDay || firstDay.IsZero()) {
 		firstNight = stored
 	}
@@ -75,25 +77,25 @@ func (f *form) startInUK() (start, night *xwidget.Field) {
 }
 
 // withResidence adds the answer about living in the UK to a change.
-func (f *form) withResidence(change marketplace.Command) marketplace.Command {
-	all := []marketplace.Command{change}
+func (f *form) withResidence(change command.Command) command.Command {
+	all := []command.Command{change}
 	switch {
 	case f.s.detail.Closed, !f.plans.inUK && !f.s.journey.InUK:
 		return change
-	case f.plans.inUK && f.s.journey.InUK && f.plans.start == f.s.journey.Days[marketplace.DayStart]:
+	case f.plans.inUK && f.s.journey.InUK && f.plans.start == f.s.journey.Days[core.DayStart]:
 		return change
 	case f.plans.inUK:
-		return marketplace.Batch{Commands: append(all, resident.Mark(f.id, f.plans.start)...)}
+		return command.Batch{Commands: append(all, resident.Mark(f.id, f.plans.start)...)}
 	}
-	return marketplace.Batch{Commands: append(all, marketplace.TickStep{Arrival: f.id, Step: marketplace.StepInUK})}
+	return command.Batch{Commands: append(all, arrivals.TickStep{Arrival: f.id, Step: core.StepInUK})}
 }
 
 // unlessExpired refuses a new date that would erase the details that are being saved.
-func (f *form) unlessExpired(save marketplace.Command) marketplace.Command {
+func (f *form) unlessExpired(save command.Command) command.Command {
 	facts := f.facts
-	if !f.id.IsZero() && facts.At == f.was.Facts.At || facts.Wanted().To >= marketplace.DateOf(f.s.desk.Now()) {
+	if !f.id.IsZero() && facts.At == f.was.Facts.At || facts.Wanted().To >= core.DateOf(f.s.desk.Now()) {
 		return save
 	}
 	facts.Org = cmp.Or(facts.Org, f.s.desk.Me().Org)
-	return marketplace.Batch{Commands: []marketplace.Command{resident.RefuseExpired(facts), save}}
+	return command.Batch{Commands: []command.Command{resident.RefuseExpired(facts), save}}
 }

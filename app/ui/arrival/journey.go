@@ -14,13 +14,14 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 )
 
 // strip returns the four phases. Choosing one opens it.
 func (s *screen) strip() fyne.CanvasObject {
 	var steps []xwidget.JourneyStep
-	for _, phase := range marketplace.Phases {
+	for _, phase := range arrivals.Phases {
 		p := s.journey.Progress(phase)
 		step := xwidget.JourneyStep{Title: phase.Label(), Note: fmt.Sprintf("%d of %d done", p.Done, p.All-p.NotNeeded)}
 		if p.NotNeeded > 0 {
@@ -39,9 +40,9 @@ func (s *screen) strip() fyne.CanvasObject {
 		steps = append(steps, step)
 	}
 	strip := xwidget.NewJourneyStrip()
-	strip.Chosen = slices.Index(marketplace.Phases[:], s.phase)
+	strip.Chosen = slices.Index(arrivals.Phases[:], s.phase)
 	strip.OnChosen = func(i int) {
-		s.phase, s.focus = marketplace.Phases[i], firstInPhase
+		s.phase, s.focus = arrivals.Phases[i], firstInPhase
 		s.show()
 	}
 	strip.SetSteps(steps...)
@@ -59,7 +60,7 @@ const (
 func (s *screen) steps() fyne.CanvasObject {
 	const mostAhead = 4
 	j, phase := &s.journey, s.journey.Pressing()
-	homeIsATask := slices.ContainsFunc(s.stayLacks(), func(l marketplace.Lack) bool { return l.Want == marketplace.WantNextHome })
+	homeIsATask := slices.ContainsFunc(s.stayLacks(), func(l arrivals.Lack) bool { return l.Want == arrivals.WantNextHome })
 	var rows []fyne.CanvasObject
 	ahead := 0
 	for _, step := range j.Steps {
@@ -83,7 +84,7 @@ func (s *screen) steps() fyne.CanvasObject {
 
 func (s *screen) progress() string {
 	var done, needed int
-	for _, phase := range marketplace.Phases {
+	for _, phase := range arrivals.Phases {
 		p := s.journey.Progress(phase)
 		done += p.Done
 		needed += p.All - p.NotNeeded
@@ -112,7 +113,7 @@ func (s *screen) allSteps() fyne.CanvasObject {
 var ownerWords = map[string]string{"hr": "HR", "arrival": "the new colleague", "pastoral": "pastoral support"}
 
 // step shows one step. Its last button becomes the focus target with that key.
-func (s *screen) step(step marketplace.PlannedStep, target string) fyne.CanvasObject {
+func (s *screen) step(step arrivals.PlannedStep, target string) fyne.CanvasObject {
 	j := &s.journey
 	said := step.Note(j.Today)
 	if !step.Answered() {
@@ -123,7 +124,7 @@ func (s *screen) step(step marketplace.PlannedStep, target string) fyne.CanvasOb
 	}
 	note, mark := xwidget.NewText(xwidget.Caption, said), xwidget.NewGlyph(look.IconClock, look.ColorSecondary, 20)
 	switch {
-	case step.Status == marketplace.StatusDone:
+	case step.Status == arrivals.StatusDone:
 		mark = xwidget.NewGlyph(look.IconCheck, look.Success.Figure(), 20)
 	case step.Answered():
 		mark = xwidget.NewGlyph(look.IconInfo, look.ColorSecondary, 20)
@@ -151,7 +152,7 @@ func (s *screen) step(step marketplace.PlannedStep, target string) fyne.CanvasOb
 }
 
 // nextCheckIn returns the key of the first check-in that is still to do, once the person may have landed.
-func nextCheckIn(j *marketplace.Journey) string {
+func nextCheckIn(j *arrivals.Journey) string {
 	for _, step := range j.Steps {
 		if step.IsCheckIn() && !step.Answered() && !step.Untracked && j.Lands.Date() <= j.Today {
 			return step.Key
@@ -170,7 +171,7 @@ func (s *screen) unansweredCalls() fyne.CanvasObject {
 }
 
 // act returns the button that gets a step done.
-func (s *screen) act(step marketplace.PlannedStep, way marketplace.Way, target string) fyne.CanvasObject {
+func (s *screen) act(step arrivals.PlannedStep, way command.Way, target string) fyne.CanvasObject {
 	if catchup.IsCall(step.Key) && s.journey.Lands.Date() <= s.journey.Today {
 		return ui.CompactButton(xwidget.Quiet, catchup.Label(step.Key), func() {
 			s.focus = target
@@ -179,13 +180,13 @@ func (s *screen) act(step marketplace.PlannedStep, way marketplace.Way, target s
 	}
 	var do func()
 	switch c := way.Do.(type) {
-	case marketplace.NameTeam:
+	case arrivals.NameTeam:
 		do = func() { s.askTeam(c.Role) }
-	case marketplace.RecordAnswers:
+	case arrivals.RecordAnswers:
 		do = s.askQuestions
-	case marketplace.PlanNextHome:
+	case arrivals.PlanNextHome:
 		do = s.askHome
-	case marketplace.TickStep:
+	case arrivals.TickStep:
 		do = func() {
 			s.focus = target
 			s.desk.Act(c, "The step has been marked as done.", nil)

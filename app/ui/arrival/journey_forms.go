@@ -11,7 +11,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 )
 
 // begin opens the form that the route's choice "do" names, once.
@@ -42,10 +46,10 @@ func (s *screen) openTravelForm(do string) {
 		s.askPickupPhone()
 	case "time", "workplace", "start", "taxi-phone", "email":
 		s.editAt(do)
-	case marketplace.ReasonArrivalCancelled.String():
+	case core.ReasonArrivalCancelled.String():
 		s.closeArrival()
-	case marketplace.ReasonArrivalDelayed.String():
-		s.askToClose(marketplace.ReasonArrivalDelayed)
+	case core.ReasonArrivalDelayed.String():
+		s.askToClose(core.ReasonArrivalDelayed)
 	}
 }
 
@@ -57,7 +61,7 @@ func (s *screen) openJourneyForm(do string) {
 		s.askHome()
 	}
 	for i := range s.journey.Team {
-		if role := marketplace.TeamRole(i); role.String() == do {
+		if role := core.TeamRole(i); role.String() == do {
 			s.askTeam(role)
 		}
 	}
@@ -81,12 +85,12 @@ func radios(options []xwidget.Option, selected int) *xwidget.RadioGroup {
 }
 
 // dateField asks for a day that may be left out. read sets the field's error.
-func (s *screen) dateField(label, hint string, day marketplace.Date) (field *xwidget.Field, read func() marketplace.Date) {
+func (s *screen) dateField(label, hint string, day core.Date) (field *xwidget.Field, read func() core.Date) {
 	input := xwidget.NewDateField(nil)
 	input.Now = s.desk.Now
 	input.SetValue(ui.DayOf(day))
 	field = xwidget.NewField(label, hint, input)
-	return field, func() marketplace.Date {
+	return field, func() core.Date {
 		day, err := input.Value()
 		field.Check(err)
 		return ui.DateOf(day)
@@ -102,14 +106,14 @@ func textOf(text string) *xwidget.TextField {
 // peer is somebody of the same trust who lands within a fortnight of this arrival.
 type peer struct {
 	name    string
-	journey marketplace.Journey
+	journey arrivals.Journey
 }
 
 // askStep says more of a step than "done today", also for peers who have it open.
-func (s *screen) askStep(step marketplace.PlannedStep) {
+func (s *screen) askStep(step arrivals.PlannedStep) {
 	j := s.journey
 	deskwork.Load(s.desk, &s.asking, func(ctx context.Context) (peers []peer, err error) {
-		rows, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{Org: j.Org, From: j.Lands.Date() - 14, To: j.Lands.Date() + 15})
+		rows, err := s.data.Arrivals(ctx, guests.ArrivalFilter{Org: j.Org, From: j.Lands.Date() - 14, To: j.Lands.Date() + 15})
 		for _, r := range rows {
 			other, err := s.data.Journey(ctx, r.Arrival)
 			if err != nil {
@@ -125,12 +129,12 @@ func (s *screen) askStep(step marketplace.PlannedStep) {
 	})
 }
 
-func (s *screen) stepForm(j *marketplace.Journey, step marketplace.PlannedStep, peers []peer) ui.ActForm {
+func (s *screen) stepForm(j *arrivals.Journey, step arrivals.PlannedStep, peers []peer) ui.ActForm {
 	state := radios([]xwidget.Option{ // in the order of StepState
 		{Value: "open", Label: "To do"}, {Value: "done", Label: "Done"}, {Value: "not_needed", Label: "Not needed"}, {Value: "planned", Label: "Planned for another day"},
-	}, int(marketplace.StepDone))
+	}, int(core.StepDone))
 	if step.Answered() {
-		state.Selected = int(marketplace.StepOpen)
+		state.Selected = int(core.StepOpen)
 	}
 	on, day := s.dateField("Date", "Leave this blank to use today’s date", 0)
 	fields := []*xwidget.Field{xwidget.NewField("Status", "", state), on}
@@ -142,9 +146,9 @@ func (s *screen) stepForm(j *marketplace.Journey, step marketplace.PlannedStep, 
 	if len(peers) > 0 {
 		fields = append(fields, xwidget.NewField("Make the same change for these people", "", also))
 	}
-	return ui.ActForm{Title: step.Title, Body: step.Why, Verb: "Save", Toast: "Saved.", Fields: fields, Command: func() marketplace.Command {
-		to, on := marketplace.StepState(state.Selected), day()
-		all := marketplace.Batch{Commands: []marketplace.Command{j.Tick(step.Key, to, on)}}
+	return ui.ActForm{Title: step.Title, Body: step.Why, Verb: "Save", Toast: "Saved.", Fields: fields, Command: func() command.Command {
+		to, on := core.StepState(state.Selected), day()
+		all := command.Batch{Commands: []command.Command{j.Tick(step.Key, to, on)}}
 		for _, p := range peers {
 			if slices.Contains(also.Values(), p.journey.Arrival.String()) {
 				all.Commands = append(all.Commands, p.journey.Tick(step.Key, to, on))
@@ -168,10 +172,10 @@ func sharesWord(a, b string) bool {
 }
 
 // askTeam names somebody for a role.
-func (s *screen) askTeam(role marketplace.TeamRole) {
+func (s *screen) askTeam(role core.TeamRole) {
 	was := s.journey.Team[role]
 	if was.Gone {
-		was = marketplace.TeamMember{}
+		was = core.TeamMember{}
 	}
 	org, arrival := s.journey.Org, s.journey.Arrival
 	read := func(ctx context.Context) ([]xwidget.Option, error) {
@@ -196,9 +200,9 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 		}
 		var fields []*xwidget.Field
 		switch role {
-		case marketplace.TeamLead:
+		case core.TeamLead:
 			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who))
-		case marketplace.TeamPastoral:
+		case core.TeamPastoral:
 			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who), xwidget.NewField("Or enter the name of someone who does not use Settle", "The lead will need "+
 				"to mark steps as done on this person’s behalf", outside))
 		default:
@@ -207,10 +211,10 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 		ui.ActForm{
 			Title: role.Label() + " for " + name(s.detail), Body: roleHints[role], Verb: "Save", Toast: "Saved.",
 			Fields: append(fields, xwidget.NewField("Phone or email", "These contact details will appear in the arrival pack", contact)),
-			Command: func() marketplace.Command {
-				c := marketplace.NameTeam{Arrival: s.journey.Arrival, Role: role, Name: outside.Text(), Contact: marketplace.BareEmail(contact.Text())}
+			Command: func() command.Command {
+				c := arrivals.NameTeam{Arrival: s.journey.Arrival, Role: role, Name: outside.Text(), Contact: command.BareEmail(contact.Text())}
 				if c.Name == "" {
-					c.Person, _ = marketplace.ParseID(who.Value()) // zero for nobody
+					c.Person, _ = core.ParseID(who.Value()) // zero for nobody
 				}
 				return c
 			},
@@ -223,24 +227,24 @@ func (s *screen) askDays() {
 	j := s.journey
 	form := ui.ActForm{Title: "Key dates", Body: "The first 3 dates are used to work out when steps are due. " +
 		"All dates except the first working day are encrypted.", Verb: "Save", Toast: "Saved."}
-	var reads []func() marketplace.Date
-	for _, key := range marketplace.JourneyDays {
-		field, read := s.dateField(marketplace.DayLabel(key), "", j.Days[key])
+	var reads []func() core.Date
+	for _, key := range arrivals.JourneyDays {
+		field, read := s.dateField(arrivals.DayLabel(key), "", j.Days[key])
 		form.Fields, reads = append(form.Fields, field), append(reads, read)
 	}
-	form.Command = func() marketplace.Command {
-		var all marketplace.Batch
-		for i, key := range marketplace.JourneyDays {
+	form.Command = func() command.Command {
+		var all command.Batch
+		for i, key := range arrivals.JourneyDays {
 			switch day := reads[i](); day {
 			case j.Days[key]:
 			case 0:
-				all.Commands = append(all.Commands, j.Tick(key, marketplace.StepOpen, 0))
+				all.Commands = append(all.Commands, j.Tick(key, core.StepOpen, 0))
 			default:
-				if key == marketplace.DayStart {
+				if key == core.DayStart {
 					all.Commands = append(all.Commands, resident.Start{Arrival: j.Arrival, FirstDay: day})
 					continue
 				}
-				all.Commands = append(all.Commands, j.Tick(key, marketplace.StepPlanned, day))
+				all.Commands = append(all.Commands, j.Tick(key, core.StepPlanned, day))
 			}
 		}
 		return all
@@ -250,12 +254,12 @@ func (s *screen) askDays() {
 
 // askHome notes the next home and its guarantor.
 func (s *screen) askHome() {
-	deskwork.Load(s.desk, &s.asking, s.data.Organisations, func(orgs []marketplace.OrgRow) {
+	deskwork.Load(s.desk, &s.asking, s.data.Organisations, func(orgs []members.OrgRow) {
 		h, options := s.journey.Home, []xwidget.Option{{Label: "A private individual or company"}}
 		for _, o := range orgs {
 			options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText})
 		}
-		state, guarantor := xwidget.NewSelect("", choices(marketplace.HomeNotNeeded), nil), xwidget.NewSelect("", choices(marketplace.GuarantorNotNeeded), nil)
+		state, guarantor := xwidget.NewSelect("", choices(core.HomeNotNeeded), nil), xwidget.NewSelect("", choices(core.GuarantorNotNeeded), nil)
 		state.Selected, guarantor.Selected = int(h.State), int(h.Guarantor)
 		org := xwidget.NewSelect(options[0].Label, options, nil)
 		org.SetValue(h.Org)
@@ -265,9 +269,9 @@ func (s *screen) askHome() {
 			Body: "People who are new to the UK often need a guarantor to rent a home. " +
 				"If they have another stay booked in Settle, that stay counts as their next home.",
 			Fields: []*xwidget.Field{xwidget.NewField("Status", "", state), from, xwidget.NewField("Guarantor", "", guarantor), xwidget.NewField("Who is the guarantor?", "", org)},
-			Command: func() marketplace.Command {
-				return marketplace.PlanNextHome{Arrival: s.journey.Arrival, Home: marketplace.NextHome{
-					State: marketplace.HomeState(state.Selected), From: day(), Guarantor: marketplace.Guarantor(guarantor.Selected), Org: org.Value(),
+			Command: func() command.Command {
+				return arrivals.PlanNextHome{Arrival: s.journey.Arrival, Home: core.NextHome{
+					State: core.HomeState(state.Selected), From: day(), Guarantor: core.Guarantor(guarantor.Selected), Org: org.Value(),
 				}}
 			},
 		}.Show(s.desk)
@@ -275,12 +279,12 @@ func (s *screen) askHome() {
 }
 
 func (s *screen) askStage() {
-	stage := xwidget.NewSelect("", choices(marketplace.StageRegistered), nil)
+	stage := xwidget.NewSelect("", choices(arrivals.StageRegistered), nil)
 	stage.Selected = int(s.journey.Stage)
 	ui.ActForm{
 		Title: "Registration for " + name(s.detail), Verb: "Save", Toast: "Saved.",
 		Body:    "Only the trust’s leads and the person giving pastoral support can see this.",
 		Fields:  []*xwidget.Field{xwidget.NewField("Stage", "", stage)},
-		Command: func() marketplace.Command { return s.journey.SetStage(marketplace.RegistrationStage(stage.Selected)) },
+		Command: func() command.Command { return s.journey.SetStage(arrivals.RegistrationStage(stage.Selected)) },
 	}.Show(s.desk)
 }

@@ -10,7 +10,9 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestALateStepIsNotFolded(t *testing.T) {
@@ -24,13 +26,13 @@ func TestALateStepIsNotFolded(t *testing.T) {
 	}
 	uitest.Wants(t, row, "Open a bank account", "2 days late")
 	uitest.Button(row, "Mark as done").Tapped(nil)
-	expect.Equal(t, g.journey().Step("bank").Status, m.StatusDone)
+	expect.Equal(t, g.journey().Step("bank").Status, arrivals.StatusDone)
 }
 
 // answer opens the questionnaire of someone who has answered one question already, and answers another.
 func answer(t *testing.T, g guest) (*uitest.Desk, ui.Screen) {
 	t.Helper()
-	g.do(m.RecordAnswers{Arrival: g.id, Texts: map[m.Field]string{m.FieldMotives: "To learn"}})
+	g.do(arrivals.RecordAnswers{Arrival: g.id, Texts: map[core.Field]string{core.FieldMotives: "To learn"}})
 	desk, screen := show(g.Scheme, g.Founder, g.route().Set("do", "answers"))
 	field(t, desk, "Is anything worrying you?").Control.(*xwidget.TextField).SetText("The cold")
 	return desk, screen
@@ -40,23 +42,23 @@ func answer(t *testing.T, g guest) (*uitest.Desk, ui.Screen) {
 func saveAnswer(t *testing.T, g guest, desk *uitest.Desk) {
 	t.Helper()
 	uitest.Press(t, desk, "Save answers")
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{m.RecordAnswers{Arrival: g.id, Texts: map[m.Field]string{m.FieldWorries: "The cold"}}})
-	expect.Equal(t, g.journey().Answers.Texts, map[m.Field]string{m.FieldMotives: "To learn", m.FieldWorries: "The cold"})
+	expect.Equal(t, desk.Done[0].(command.Batch).Commands, []command.Command{arrivals.RecordAnswers{Arrival: g.id, Texts: map[core.Field]string{core.FieldWorries: "The cold"}}})
+	expect.Equal(t, g.journey().Answers.Texts, map[core.Field]string{core.FieldMotives: "To learn", core.FieldWorries: "The cold"})
 }
 
 func TestTheQuestionnaireSurvivesAReloadAndSavesWhatChanged(t *testing.T) {
 	g := newGuest(t)
 	desk, screen := answer(t, g)
-	screen.(ui.Reloader).Reload(m.Change{})
+	screen.(ui.Reloader).Reload(core.Change{})
 	saveAnswer(t, g, desk)
 }
 
 func TestANewSupporterDoesNotInheritThePhoneNumber(t *testing.T) {
 	g := newGuest(t)
-	member := m.NameTeam{Person: g.Join("Beth Carver", "RA2", m.RoleHost).Person}
-	outsider := m.NameTeam{Name: "Beth Carver"}
+	member := arrivals.NameTeam{Person: g.Join("Beth Carver", "RA2", core.RoleHost).Person}
+	outsider := arrivals.NameTeam{Name: "Beth Carver"}
 	for name, c := range map[string]struct {
-		was         m.NameTeam
+		was         arrivals.NameTeam
 		typed, want string
 	}{
 		"instead of a member": {member, "Nora Quill", ""},
@@ -64,9 +66,9 @@ func TestANewSupporterDoesNotInheritThePhoneNumber(t *testing.T) {
 		"pasted over a name":  {outsider, "Ọla Quill", ""},
 		"a corrected name":    {outsider, "Beth Carvers", "07700 900802"},
 	} {
-		c.was.Arrival, c.was.Role, c.was.Contact = g.id, m.TeamPastoral, "07700 900802"
+		c.was.Arrival, c.was.Role, c.was.Contact = g.id, core.TeamPastoral, "07700 900802"
 		g.do(c.was)
-		desk, _ := show(g.Scheme, g.Founder, g.route().Set("do", m.TeamPastoral.String()))
+		desk, _ := show(g.Scheme, g.Founder, g.route().Set("do", core.TeamPastoral.String()))
 		fields := uitest.All[*xwidget.TextField](desk.LastDialog().Content)
 		typed, contact := fields[len(fields)-2], fields[len(fields)-1]
 		expect.Equal(t, contact.Text(), "07700 900802", name)

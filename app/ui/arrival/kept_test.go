@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAKeptFormShowsWhatChangedMeanwhile(t *testing.T) {
@@ -22,10 +22,10 @@ func TestAKeptFormShowsWhatChangedMeanwhile(t *testing.T) {
 	uitest.Return(screen)
 	expect.Len(t, desk.Toasts, 0)
 
-	g.change(func(f *m.ArrivalFacts, p *m.Personal) {
+	g.change(func(f *core.ArrivalFacts, p *core.Personal) {
 		f.At += 3 * 86400
 		p.Flight, f.Airport, f.Languages = "VS 412", "LGW", []string{"yo"}
-		f.Needs |= m.NeedHalalKitchen
+		f.Needs |= core.NeedHalalKitchen
 	})
 	uitest.Return(screen)
 	expect.Len(t, desk.Toasts, 1)
@@ -37,15 +37,15 @@ func TestAKeptFormShowsWhatChangedMeanwhile(t *testing.T) {
 	before := g.saved()
 	uitest.Press(t, desk, "Save changes")
 	want, after := before.Seen(), g.saved()
-	want.Facts.At = m.InstantOf(time.Date(2027, 1, 25, 9, 30, 0, 0, time.UTC))
-	want.Facts.Group, want.Facts.Needs = "midwife", m.NeedStepFree|m.NeedHalalKitchen
+	want.Facts.At = core.InstantOf(time.Date(2027, 1, 25, 9, 30, 0, 0, time.UTC))
+	want.Facts.Group, want.Facts.Needs = "midwife", core.NeedStepFree|core.NeedHalalKitchen
 	expect.Equal(t, after.Seen(), want)
 }
 
 func TestKeptQuestionsShowWhatChangedMeanwhile(t *testing.T) {
 	g := newGuest(t)
 	desk, screen := answer(t, g)
-	g.change(func(f *m.ArrivalFacts, p *m.Personal) { p.Phone, f.Languages = "07700 900456", []string{"yo"} })
+	g.change(func(f *core.ArrivalFacts, p *core.Personal) { p.Phone, f.Languages = "07700 900456", []string{"yo"} })
 	uitest.Return(screen)
 	uitest.Wants(t, desk.Page(), "07700 900456")
 	saveAnswer(t, g, desk)

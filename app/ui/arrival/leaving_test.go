@@ -6,12 +6,15 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
 	g := newGuest(t)
-	g.match("Joan Mensah", m.OfferBuddy)
+	g.match("Joan Mensah", core.OfferBuddy)
 	g.pass(landsIn + 7)
 	desk := g.open()
 	uitest.Press(t, desk, "Close arrival")
@@ -24,7 +27,7 @@ func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
 	uitest.Answer(t, desk, "Save and close arrival")
 	expect.Equal(t, g.journey().LeavingWords(), "Left the trust on 29 January 2027. Reason: “A promotion”")
 	expect.Equal(t, g.saved().Closed, true)
-	expect.Equal(t, g.saved().Pairings[0].State, m.PairingWithdrawn)
+	expect.Equal(t, g.saved().Pairings[0].State, core.PairingWithdrawn)
 }
 
 func TestSomeoneWhoMovedInIsTakenToHaveLeftTheTrust(t *testing.T) {
@@ -37,13 +40,15 @@ func TestSomeoneWhoMovedInIsTakenToHaveLeftTheTrust(t *testing.T) {
 	stay := g.book(g.Member("Pat Lane"))
 	g.pass(landsIn + 1)
 	expect.Equal(t, suggested(), "arrival_cancelled")
-	g.do(m.MarkArrived{Booking: stay, On: g.Today() - 1})
+	g.do(bookings.MarkArrived{Booking: stay, On: g.Today() - 1})
 	expect.Equal(t, suggested(), "left")
 }
 
 func TestSomeoneWhoLivesHereHasNoLandingOrStay(t *testing.T) {
-	g := newGuest(t, func(c *m.RecordArrival) { c.Facts.Airport, c.Personal.Flight, c.Facts.Route = "", "", m.RouteRefugee })
-	g.do(m.RecordOwnHome{Arrival: g.id})
+	g := newGuest(t, func(c *arrivals.RecordArrival) {
+		c.Facts.Airport, c.Personal.Flight, c.Facts.Route = "", "", core.RouteRefugee
+	})
+	g.do(arrivals.RecordOwnHome{Arrival: g.id})
 	g.pass(landsIn + 7)
 	page := uitest.Unfold(g.open().Page())
 	uitest.Wants(t, page, "Next home", "Not needed")
@@ -52,7 +57,7 @@ func TestSomeoneWhoLivesHereHasNoLandingOrStay(t *testing.T) {
 
 func TestAnOwnHomeIsNotAnArrangedBed(t *testing.T) {
 	g := newGuest(t)
-	g.do(m.RecordOwnHome{Arrival: g.id})
+	g.do(arrivals.RecordOwnHome{Arrival: g.id})
 	page := g.open().Page()
 	uitest.Wants(t, page, "Own home")
 	uitest.Lacks(t, page, "Outside Settle")
@@ -67,15 +72,15 @@ func TestAnOwnHomeSaysThatABookingsRentContinues(t *testing.T) {
 }
 
 func TestAStageOfRegistrationIsSavedPrivately(t *testing.T) {
-	g := newGuest(t, func(c *m.RecordArrival) { c.Facts.Group = "msw" })
+	g := newGuest(t, func(c *arrivals.RecordArrival) { c.Facts.Group = "msw" })
 	g.do(g.journey().SetStage(1))
 	desk := g.open()
 	uitest.Wants(t, uitest.Unfold(desk.Page()), "Preparing for the English test")
 	uitest.Press(t, desk, "Edit stage")
 	uitest.All[*xwidget.Select](desk.LastDialog().Content)[0].Selected = 2
 	uitest.Answer(t, desk, "Save")
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
-		m.TickStep{Arrival: g.id, Step: "registration_stage_exams", State: m.StepDone, Private: true},
+	expect.Equal(t, desk.Done[0].(command.Batch).Commands, []command.Command{
+		arrivals.TickStep{Arrival: g.id, Step: "registration_stage_exams", State: core.StepDone, Private: true},
 	})
 	expect.Equal(t, g.journey().Stage, 2)
 }

@@ -6,15 +6,18 @@ import (
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // chooseTrust asks which trust the person is moving to.
 func (s *screen) chooseTrust() {
-	deskwork.Load(s.desk, &s.asking, s.data.Organisations, func(orgs []marketplace.OrgRow) {
+	deskwork.Load(s.desk, &s.asking, s.data.Organisations, func(orgs []members.OrgRow) {
 		var options []xwidget.Option
 		for _, o := range orgs {
-			if o.Code != s.detail.Org && (o.ValidTo.IsZero() || o.ValidTo >= marketplace.DateOf(s.desk.Now())) {
+			if o.Code != s.detail.Org && (o.ValidTo.IsZero() || o.ValidTo >= core.DateOf(s.desk.Now())) {
 				options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText})
 			}
 		}
@@ -34,7 +37,7 @@ func (s *screen) askToMove(orgs []xwidget.Option) {
 		"Answers and private steps are not shared. If the person agrees, a lead can then select “Share with new trust”.",
 	}
 	toast := name(d) + " has moved to their new trust."
-	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if !s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		about = append(about, "The move takes effect when a coordinator’s computer receives this change. "+
 			"Until then, you can cancel it.")
 		toast = name(d) + " will move when a coordinator’s computer receives this change."
@@ -44,17 +47,17 @@ func (s *screen) askToMove(orgs []xwidget.Option) {
 	}
 	ui.ActForm{
 		Title: "Move " + name(d) + " to another trust", Verb: "Move record", Cancel: "Cancel", Toast: toast, Content: content,
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			if choice.Value() == "" {
 				field.SetError("Select their new trust")
 			}
-			return marketplace.MoveArrival{Arrival: d.Arrival, Org: choice.Value()}
+			return arrivals.MoveArrival{Arrival: d.Arrival, Org: choice.Value()}
 		},
 	}.Show(s.desk)
 }
 
 // moveBanners explain a move that is waiting, or one that has taken the person from the user's trust.
-func (s *screen) moveBanners(d marketplace.ArrivalDetail) (all []fyne.CanvasObject) {
+func (s *screen) moveBanners(d arrivals.ArrivalDetail) (all []fyne.CanvasObject) {
 	trust := s.desk.Reference().OrganisationName
 	if d.MovedAway {
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "This person has moved to "+trust(d.Org),
@@ -67,7 +70,7 @@ func (s *screen) moveBanners(d marketplace.ArrivalDetail) (all []fyne.CanvasObje
 	var actions []fyne.CanvasObject
 	if d.Mine {
 		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Cancel the move", func() {
-			s.desk.Act(marketplace.MoveArrival{Arrival: d.Arrival, Org: d.Org}, ui.MoveCancelled, nil)
+			s.desk.Act(arrivals.MoveArrival{Arrival: d.Arrival, Org: d.Org}, ui.MoveCancelled, nil)
 		}))
 	}
 	return append(all, xwidget.NewBanner(xwidget.BannerInfo, "This person is moving to "+trust(d.MovingTo),

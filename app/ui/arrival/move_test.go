@@ -6,14 +6,15 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAWaitingMoveIsShownAndCanBeCancelled(t *testing.T) {
 	g := newGuest(t)
-	lead := g.Join("Sam Hart", "RA2", m.RoleLead)
+	lead := g.Join("Sam Hart", "RA2", core.RoleLead)
 	g.Online = []*storetest.Computer{lead} // a coordinator's computer would carry it out
-	g.Do(lead, m.MoveArrival{Arrival: g.id, Org: "RTP"})
+	g.Do(lead, arrivals.MoveArrival{Arrival: g.id, Org: "RTP"})
 	desk, _ := show(g.Scheme, lead, g.route())
 	uitest.Wants(t, desk.Page(), "This person is moving to Surrey and Sussex")
 	uitest.Press(t, desk, "Cancel the move")
@@ -25,8 +26,8 @@ func TestAWaitingMoveIsShownAndCanBeCancelled(t *testing.T) {
 
 func TestAFormerTrustIsToldWhereThePersonWent(t *testing.T) {
 	g := newGuest(t)
-	lead := g.Join("Sam Hart", "RA2", m.RoleLead)
-	g.Do(lead, m.MoveArrival{Arrival: g.id, Org: "RTP"})
+	lead := g.Join("Sam Hart", "RA2", core.RoleLead)
+	g.Do(lead, arrivals.MoveArrival{Arrival: g.id, Org: "RTP"})
 	desk, _ := show(g.Scheme, lead, g.route())
 	uitest.Wants(t, desk.Page(), "This person has moved to Surrey and Sussex")
 	uitest.Lacks(t, desk.Page(), "Ikhidie")

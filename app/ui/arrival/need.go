@@ -11,15 +11,17 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // need is a row of the summary. It takes in the tasks, steps and travel checks that are about the same thing.
 type need struct {
 	icon   look.Icon
 	label  string
-	want   marketplace.Want
-	status marketplace.Provided
+	want   arrivals.Want
+	status arrivals.Provided
 
 	lines   []fyne.CanvasObject
 	buttons []fyne.CanvasObject // beside the lines
@@ -33,11 +35,11 @@ type need struct {
 }
 
 // stepsInRows are the steps that a row stands for, in the order in which they are done.
-var stepsInRows = map[marketplace.Want][]string{
-	marketplace.WantBed:    {"bed_booked", "bed_confirmed"},
-	marketplace.WantPickup: {"pickup_arranged"},
-	marketplace.WantBuddy:  {"buddy_named"},
-	marketplace.WantPack:   {marketplace.StepPack},
+var stepsInRows = map[arrivals.Want][]string{
+	arrivals.WantBed:    {"bed_booked", "bed_confirmed"},
+	arrivals.WantPickup: {"pickup_arranged"},
+	arrivals.WantBuddy:  {"buddy_named"},
+	arrivals.WantPack:   {core.StepPack},
 }
 
 func hasRow(step string) bool {
@@ -51,7 +53,7 @@ func hasRow(step string) bool {
 
 func (n *need) isBlank() bool { return len(n.lines)+len(n.buttons)+len(n.tasks)+len(n.checks) == 0 }
 
-func (n *need) isMet() bool { return n.status.State >= marketplace.ProvisionDone }
+func (n *need) isMet() bool { return n.status.State >= arrivals.ProvisionDone }
 
 func (n *need) needsWork() bool { return n.warns || !n.isMet() || len(n.buttons)+len(n.checks) > 0 }
 
@@ -116,33 +118,33 @@ func (s *screen) addDue(n *need) {
 			continue
 		}
 		due := step.Note(s.journey.Today)
-		if n.status.State != marketplace.ProvisionMissing && step.Changed == "" { // or the host or volunteer would seem late
+		if n.status.State != arrivals.ProvisionMissing && step.Changed == "" { // or the host or volunteer would seem late
 			due = "This step is " + strings.ToLower(due)
 		}
 		dueBeforeAdded := !step.Due.IsZero() && step.Due < s.journey.Today && step.Chased.IsZero()
 		if step.Pressing() {
 			n.warn(due)
-		} else if n.status.State == marketplace.ProvisionMissing && !dueBeforeAdded {
+		} else if n.status.State == arrivals.ProvisionMissing && !dueBeforeAdded {
 			n.say(xwidget.Caption, due)
 		}
 		return
 	}
 }
 
-func (s *screen) follow(w marketplace.Way) func() { return ui.WayButton(s.desk, w).OnTapped }
+func (s *screen) follow(w command.Way) func() { return ui.WayButton(s.desk, w).OnTapped }
 
 // readiness is the state of a need that has no gaps.
-func (s *screen) readiness(want marketplace.Want) marketplace.Provided {
-	return s.journey.Readiness(nil, marketplace.InstantOf(s.desk.Now()))[want]
+func (s *screen) readiness(want arrivals.Want) arrivals.Provided {
+	return s.journey.Readiness(nil, core.InstantOf(s.desk.Now()))[want]
 }
 
 func (s *screen) pack() *need {
-	n := &need{icon: look.IconMail, label: "Pack", want: marketplace.WantPack, status: s.readiness(marketplace.WantPack)}
-	step := s.journey.Step(marketplace.StepPack)
+	n := &need{icon: look.IconMail, label: "Pack", want: arrivals.WantPack, status: s.readiness(arrivals.WantPack)}
+	step := s.journey.Step(core.StepPack)
 	switch {
 	case step == nil: // the trust does not use this step
 		n.status = notRecorded
-	case step.Status == marketplace.StatusDone:
+	case step.Status == arrivals.StatusDone:
 		n.say(xwidget.Body, joined(" by ", "Sent on "+s.day(step.On), step.ByName))
 	case !step.Answered() && step.Changed == "" && s.landed():
 		n.status = notRecorded
@@ -161,6 +163,6 @@ func (s *screen) pack() *need {
 }
 
 var (
-	notRecorded = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
-	unavailable = marketplace.Provided{State: marketplace.ProvisionMissing, Label: standing.Word(standing.RequestUnavailable)}
+	notRecorded = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "None recorded"}
+	unavailable = arrivals.Provided{State: arrivals.ProvisionMissing, Label: standing.Word(standing.RequestUnavailable)}
 )

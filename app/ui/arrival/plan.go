@@ -11,15 +11,19 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // tasksInRows says which row shows a kind of task. The others have a card of their own.
-var tasksInRows = map[marketplace.TaskKind]marketplace.Want{
-	marketplace.TaskPlaceArrival: marketplace.WantBed,
-	marketplace.TaskTwoBeds:      marketplace.WantBed,
-	marketplace.TaskCorrectStay:  marketplace.WantBed,
-	marketplace.TaskMeetArrival:  marketplace.WantPickup,
+var tasksInRows = map[core.TaskKind]arrivals.Want{
+	command.TaskPlaceArrival: arrivals.WantBed,
+	command.TaskTwoBeds:      arrivals.WantBed,
+	command.TaskCorrectStay:  arrivals.WantBed,
+	command.TaskMeetArrival:  arrivals.WantPickup,
 }
 
 // addTasks adds a row's tasks. If nothing was ever arranged, the tag says it all and only the buttons are needed.
@@ -37,7 +41,7 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 			}
 			continue
 		}
-		if t.Kind == marketplace.TaskPlaceArrival && s.awaitsFirstHost() {
+		if t.Kind == command.TaskPlaceArrival && s.awaitsFirstHost() {
 			t.Title = "" // it would only repeat the landing and the tag
 		}
 		if slices.Contains(s.travel.Codes(), "host_not_told") && s.hostCall() != nil && slices.ContainsFunc(ways, proposesDates) {
@@ -45,14 +49,14 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 		}
 		buttons := ui.WayButtons(s.desk, ways)
 		for i, w := range ways {
-			if _, opensThisPage := w.Do.(marketplace.ChangeArrival); opensThisPage {
+			if _, opensThisPage := w.Do.(arrivals.ChangeArrival); opensThisPage {
 				buttons[i] = ui.CompactButton(xwidget.Secondary, "Change arrival date", func() { s.editAt("date") })
 			} else if arrangesPickup(w) {
 				buttons[i] = ui.CompactButton(xwidget.Secondary, pickupform.Label, s.askPickup)
 			}
 		}
 		// The main action has the focus, so it must not be one that a stray Enter would carry out.
-		if n.next == nil && len(ways) > 0 && ways[0].Open && n.status.State != marketplace.ProvisionAsked {
+		if n.next == nil && len(ways) > 0 && ways[0].Open && n.status.State != arrivals.ProvisionAsked {
 			n.next, _ = buttons[0].(*xwidget.Button)
 		}
 		n.hasFold = n.hasFold || t.Why != ""
@@ -63,26 +67,26 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 
 func (s *screen) awaitsFirstHost() bool {
 	d := &s.detail
-	return len(d.Bookings) == 1 && d.BedState == marketplace.StateRequested && d.BedGap.All && d.BedGap.Cause == marketplace.CauseNone
+	return len(d.Bookings) == 1 && d.BedState == core.StateRequested && d.BedGap.All && d.BedGap.Cause == command.CauseNone
 }
 
 // isSearch reports whether a way only opens the search for a room or a volunteer.
-func isSearch(w marketplace.Way) bool {
+func isSearch(w command.Way) bool {
 	switch c := w.Do.(type) {
-	case marketplace.RequestBooking:
+	case bookings.RequestBooking:
 		return c.Room.IsZero() && c.Booking.IsZero() && c.Instead.IsZero()
-	case marketplace.AskVolunteer:
+	case volunteers.AskVolunteer:
 		return c.Offer.IsZero() && c.Instead.IsZero()
 	}
 	return false
 }
 
-func proposesDates(w marketplace.Way) bool {
-	_, ok := w.Do.(marketplace.ProposeChange)
+func proposesDates(w command.Way) bool {
+	_, ok := w.Do.(bookings.ProposeChange)
 	return ok
 }
 
-func task(t marketplace.Task, buttons []fyne.CanvasObject) fyne.CanvasObject {
+func task(t command.Task, buttons []fyne.CanvasObject) fyne.CanvasObject {
 	title := xwidget.NewText(xwidget.Strong, t.Title)
 	detail := xwidget.NewText(xwidget.Muted, t.Detail)
 	title.Hidden, detail.Hidden = t.Title == "", t.Detail == ""
@@ -102,8 +106,8 @@ func (s *screen) otherTasks() fyne.CanvasObject {
 		}
 	}
 	for _, lack := range s.stayLacks() {
-		title, ways := lack.Title(), []marketplace.Way{lack.Way}
-		if lack.Want == marketplace.WantContact {
+		title, ways := lack.Title(), []command.Way{lack.Way}
+		if lack.Want == arrivals.WantContact {
 			title = joined(". ", title, s.journey.Tries.Words(s.journey.Today))
 			ways = append(ways, s.journey.NoAnswerWays()...)
 		}
@@ -115,7 +119,7 @@ func (s *screen) otherTasks() fyne.CanvasObject {
 	return parts.Card(rows...)
 }
 
-func (s *screen) stayLacks() []marketplace.Lack {
+func (s *screen) stayLacks() []arrivals.Lack {
 	if !s.journey.MayTick {
 		return nil
 	}
@@ -125,22 +129,22 @@ func (s *screen) stayLacks() []marketplace.Lack {
 // addArranged adds the bed or pickup that was arranged outside Settle.
 func (s *screen) addArranged(n *need) {
 	for _, a := range s.detail.Arranged {
-		if (a.Gap == marketplace.GapPickup) == (n.want == marketplace.WantPickup) {
+		if (a.Gap == core.GapPickup) == (n.want == arrivals.WantPickup) {
 			n.tasks = append(n.tasks, s.arranged(a))
 		}
 	}
 }
 
-func (s *screen) arranged(a marketplace.Arrangement) fyne.CanvasObject {
+func (s *screen) arranged(a core.Arrangement) fyne.CanvasObject {
 	d := &s.detail
 	words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, d.ArrangedWords(a)))
-	remove := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
+	remove := command.Way{Label: "Remove", Do: arrivals.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
 	var buttons []fyne.CanvasObject
-	if a.Gap == marketplace.GapPickup && a.Days.From == d.At.Date() {
+	if a.Gap == core.GapPickup && a.Days.From == d.At.Date() {
 		if who := s.whoMeets(); who != "" {
 			words.Add(xwidget.NewText(xwidget.Body, who))
 		}
-		remove.Do = marketplace.Batch{Commands: []marketplace.Command{remove.Do, marketplace.RemoveTaxi(d.Arrival)}}
+		remove.Do = command.Batch{Commands: []command.Command{remove.Do, arrivals.RemoveTaxi(d.Arrival)}}
 		if d.Mine {
 			buttons = append(buttons, ui.CompactButton(xwidget.Quiet, "Edit pickup", s.askPickup))
 		}
@@ -152,9 +156,9 @@ func (s *screen) arranged(a marketplace.Arrangement) fyne.CanvasObject {
 }
 
 // removing first says who is still expecting to meet the guest, because their details go with the arrangement.
-func (s *screen) removing(a marketplace.Arrangement, remove func()) func() {
+func (s *screen) removing(a core.Arrangement, remove func()) func() {
 	p := &s.detail.Personal
-	if a.Gap != marketplace.GapPickup || p.MakesOwnWay() || p.TaxiWords()+p.MeeterWords() == "" || s.landed() {
+	if a.Gap != core.GapPickup || p.MakesOwnWay() || p.TaxiWords()+p.MeeterWords() == "" || s.landed() {
 		return remove
 	}
 	body := "Tell " + cmp.Or(p.TaxiWords(), p.MeeterWords()) + " that they are no longer needed. Settle does not contact them."
@@ -171,21 +175,21 @@ func (s *screen) whoMeets() string {
 		return "Making their own way"
 	case p.MeeterWords() != "":
 		return "Met by " + p.MeeterWords()
-	case s.detail.At.Date() < marketplace.DateOf(s.desk.Now()):
+	case s.detail.At.Date() < core.DateOf(s.desk.Now()):
 		return ""
 	}
 	return "Their pack does not say who will meet them"
 }
 
-func arrangesPickup(w marketplace.Way) bool {
-	c, ok := w.Do.(marketplace.Arrange)
-	return ok && c.Gap == marketplace.GapPickup
+func arrangesPickup(w command.Way) bool {
+	c, ok := w.Do.(arrivals.Arrange)
+	return ok && c.Gap == core.GapPickup
 }
 
 func (s *screen) askPickup() {
 	dialog := pickupform.Dialog{Arrival: s.detail.Arrival}
 	if !s.detail.PickupArranged { // a search finds nobody until that is removed
-		dialog.FindVolunteer = func() { s.find(marketplace.OfferPickup) }
+		dialog.FindVolunteer = func() { s.find(core.OfferPickup) }
 	}
 	dialog.Open(s.desk, s.data)
 }

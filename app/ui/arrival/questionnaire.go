@@ -11,34 +11,37 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // questionnaire is the questions, worded to be read out on the telephone.
 type questionnaire struct {
-	was   marketplace.Answers
+	was   guests.Answers
 	buddy *xwidget.RadioGroup
 	help  *xwidget.CheckGroup
-	texts map[marketplace.Field]*xwidget.TextField
+	texts map[core.Field]*xwidget.TextField
 
 	matchBy   string
-	seen      *marketplace.ArrivalSeen // languages are part of the arrival, not of the answers
+	seen      *arrivals.ArrivalSeen // languages are part of the arrival, not of the answers
 	languages []string
 	inputs    refill.Inputs
 	saving    bool // so that a second press saves nothing
 }
 
 // changes holds only what the person changed, so that a colleague's answers of the meantime stay.
-func (q *questionnaire) changes() marketplace.RecordAnswers {
-	c := marketplace.RecordAnswers{Texts: map[marketplace.Field]string{}}
-	if wish := marketplace.Wish(q.buddy.Selected + 1); wish != q.was.Buddy {
+func (q *questionnaire) changes() arrivals.RecordAnswers {
+	c := arrivals.RecordAnswers{Texts: map[core.Field]string{}}
+	if wish := core.Wish(q.buddy.Selected + 1); wish != q.was.Buddy {
 		c.Buddy = wish
 	}
 	if help := q.help.Values(); !slices.Equal(help, q.was.Help()) {
-		c.Texts[marketplace.FieldHelp] = strings.Join(help, ",")
+		c.Texts[core.FieldHelp] = strings.Join(help, ",")
 	}
-	if q.matchBy != q.was.Texts[marketplace.FieldMatchBy] {
-		c.Texts[marketplace.FieldMatchBy] = q.matchBy
+	if q.matchBy != q.was.Texts[core.FieldMatchBy] {
+		c.Texts[core.FieldMatchBy] = q.matchBy
 	}
 	for field, input := range q.texts {
 		if input.Text() != q.was.Texts[field] {
@@ -48,18 +51,18 @@ func (q *questionnaire) changes() marketplace.RecordAnswers {
 	return c
 }
 
-func (q *questionnaire) commands(arrival marketplace.ID) []marketplace.Command {
+func (q *questionnaire) commands(arrival core.ID) []command.Command {
 	answers := q.changes()
 	answers.Arrival = arrival
 	if slices.Equal(q.languages, q.seen.Facts.Languages) {
-		return []marketplace.Command{answers}
+		return []command.Command{answers}
 	}
-	change := marketplace.ChangeArrival{Arrival: arrival, Facts: q.seen.Facts, Personal: &q.seen.Personal, Was: q.seen}
+	change := arrivals.ChangeArrival{Arrival: arrival, Facts: q.seen.Facts, Personal: &q.seen.Personal, Was: q.seen}
 	change.Facts.Languages = q.languages
-	return []marketplace.Command{answers, change}
+	return []command.Command{answers, change}
 }
 
-func (q *questionnaire) text(field marketplace.Field, question string, input *xwidget.TextField) *xwidget.Field {
+func (q *questionnaire) text(field core.Field, question string, input *xwidget.TextField) *xwidget.Field {
 	input.SetText(q.was.Texts[field])
 	q.inputs.Text(input)
 	q.texts[field] = input
@@ -70,18 +73,18 @@ func (q *questionnaire) text(field marketplace.Field, question string, input *xw
 func (s *screen) askQuestions() {
 	j := s.journey
 	var kinds []xwidget.Option
-	for _, kind := range marketplace.HelpKinds {
-		kinds = append(kinds, xwidget.Option{Value: kind, Label: marketplace.HelpLabel(kind)})
+	for _, kind := range arrivals.HelpKinds {
+		kinds = append(kinds, xwidget.Option{Value: kind, Label: guests.HelpLabel(kind)})
 	}
 	q := &questionnaire{
-		was: j.Answers, buddy: radios(choices(marketplace.WishNo)[1:], int(j.Answers.Buddy)-1), help: xwidget.NewCheckGroup(kinds, true, nil),
-		texts: map[marketplace.Field]*xwidget.TextField{}, seen: s.detail.Seen(),
+		was: j.Answers, buddy: radios(choices(core.WishNo)[1:], int(j.Answers.Buddy)-1), help: xwidget.NewCheckGroup(kinds, true, nil),
+		texts: map[core.Field]*xwidget.TextField{}, seen: s.detail.Seen(),
 	}
 	if s.questions != nil {
 		q.inputs = s.questions.inputs.Next()
 	}
 	q.buddy.Selected = refill.Value(&q.inputs, q.buddy.Selected, func() int { return q.buddy.Selected })
-	q.matchBy = refill.Value(&q.inputs, q.was.Texts[marketplace.FieldMatchBy], func() string { return q.matchBy })
+	q.matchBy = refill.Value(&q.inputs, q.was.Texts[core.FieldMatchBy], func() string { return q.matchBy })
 	q.languages = refill.List(&q.inputs, s.detail.Languages, func() []string { return q.languages })
 	q.help.SetValues(q.was.Help()...)
 	q.inputs.Ticks(q.help)
@@ -99,16 +102,16 @@ func (s *screen) askQuestions() {
 			return
 		}
 		q.saving = true
-		all := marketplace.Batch{Commands: q.commands(j.Arrival)}
+		all := command.Batch{Commands: q.commands(j.Arrival)}
 		if called.Checked {
-			all.Commands = append(all.Commands, j.Tick("welcome_call", marketplace.StepDone, 0))
+			all.Commands = append(all.Commands, j.Tick("welcome_call", core.StepDone, 0))
 		}
-		s.desk.Try(all, "The answers have been saved.", func(marketplace.Receipt) { leave() }, func(err error) {
+		s.desk.Try(all, "The answers have been saved.", func(command.Receipt) { leave() }, func(err error) {
 			q.saving = false
-			wrong.Update(marketplace.Sentence(err))
+			wrong.Update(core.Sentence(err))
 		})
 	}
-	first := q.text(marketplace.FieldContactBy, "How and when should we contact you?", xwidget.NewTextField("For example, by phone after 6pm"))
+	first := q.text(core.FieldContactBy, "How and when should we contact you?", xwidget.NewTextField("For example, by phone after 6pm"))
 	practical := xwidget.VBox(look.Space16, first, xwidget.NewField("Would you like a buddy?", "A buddy is a colleague who "+
 		"will keep in touch with you every week for 12 weeks", q.buddy),
 		standing.MatchByField("Would you like a volunteer who…", &q.matchBy))
@@ -119,9 +122,9 @@ func (s *screen) askQuestions() {
 		practical.Add(parts.List(parts.Fact{Label: "Languages (their recruitment lead can change these)", Value: spoken}))
 	}
 	personal := xwidget.VBox(look.Space16,
-		q.text(marketplace.FieldCompanions, "Is anyone coming with you, now or later?", xwidget.NewTextField("")),
-		q.text(marketplace.FieldMotives, "What made you decide to come?", xwidget.NewTextArea(3, marketplace.MaxProse)),
-		q.text(marketplace.FieldWorries, "Is anything worrying you?", xwidget.NewTextArea(3, marketplace.MaxProse)), called)
+		q.text(core.FieldCompanions, "Is anyone coming with you, now or later?", xwidget.NewTextField("")),
+		q.text(core.FieldMotives, "What made you decide to come?", xwidget.NewTextArea(3, core.MaxProse)),
+		q.text(core.FieldWorries, "Is anything worrying you?", xwidget.NewTextArea(3, core.MaxProse)), called)
 	all := xwidget.VBox(look.Space16, xwidget.Columns(2, 320, look.Space32, practical, personal), xwidget.NewField("What would you like help with?", "", q.help))
 	s.questions = q
 	page := xwidget.NewPage(

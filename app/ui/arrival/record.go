@@ -15,11 +15,15 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // recordActions returns what the More menu offers.
-func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Button) {
+func (s *screen) recordActions(d arrivals.ArrivalDetail) (all []*xwidget.Button) {
 	add := func(text string, do func()) { all = append(all, xwidget.NewButton(xwidget.Quiet, text, do)) }
 	for _, home := range s.homesToChooseFrom() {
 		add("Report a problem (staying with "+home.name+")", func() { safetyforms.Report(s.desk, s.data, s.problem(home.booking), nil) })
@@ -32,8 +36,8 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Butt
 	}
 	if !d.Closed {
 		add("Find a volunteer", s.findVolunteer)
-		add(helperform.Label, func() { helperform.Open(s.desk, namedhelp.Note{Guest: d.Arrival, Kind: marketplace.OfferBuddy}, nil) })
-		if s.journey.Home.State < marketplace.HomeFound || s.needsRoom() {
+		add(helperform.Label, func() { helperform.Open(s.desk, namedhelp.Note{Guest: d.Arrival, Kind: core.OfferBuddy}, nil) })
+		if s.journey.Home.State < core.HomeFound || s.needsRoom() {
 			add("Has their own home", s.askOwnHome)
 		}
 		add("Save letter for an agent or bank", s.createLetter)
@@ -51,7 +55,7 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Butt
 // erase confirms the erasure of an arrival's name and contacts.
 func (s *screen) erase() {
 	d, note := s.detail, ""
-	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if !s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		note = "Any details entered by a colleague will be erased when that colleague’s computer next connects. " +
 			"If you need them erased urgently, ask a coordinator to open Settle."
 	}
@@ -73,7 +77,7 @@ func (s *screen) erase() {
 			"a short encrypted code that stops the person being added again if someone imports an old list",
 			"any needs, languages or recruitment route that an older version of Settle saved without encryption",
 		},
-		Command: marketplace.EraseSubject{Subject: d.Arrival},
+		Command: amend.EraseSubject{Subject: d.Arrival},
 	}.Ask(s.desk, s.load)
 }
 
@@ -81,12 +85,12 @@ func (s *screen) erase() {
 func (s *screen) chooseDuplicate() {
 	d := s.detail
 	const half = 180 // days; a visa can delay a landing by this much
-	filter := marketplace.ArrivalFilter{Org: d.Org, From: d.At.Date() - half, To: d.At.Date() + half, Sort: "name"}
-	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	filter := guests.ArrivalFilter{Org: d.Org, From: d.At.Date() - half, To: d.At.Date() + half, Sort: "name"}
+	if s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		filter.Org = "" // two trusts may each have added the person
 	}
-	deskwork.Load(s.desk, &s.asking, func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, filter) },
-		func(rows []marketplace.ArrivalRow) {
+	deskwork.Load(s.desk, &s.asking, func(ctx context.Context) ([]guests.ArrivalRow, error) { return s.data.Arrivals(ctx, filter) },
+		func(rows []guests.ArrivalRow) {
 			var options []xwidget.Option
 			for i := range rows {
 				if r := &rows[i]; r.Arrival != d.Arrival {
@@ -109,14 +113,14 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 	ui.ActForm{
 		Title: "Merge " + name(s.detail) + " with another record", Verb: "Merge records", Cancel: "Cancel",
 		Toast: "The records have been merged.", Content: []fyne.CanvasObject{about, field},
-		Command: func() marketplace.Command {
-			other, err := marketplace.ParseID(choice.Value())
+		Command: func() command.Command {
+			other, err := core.ParseID(choice.Value())
 			if err != nil {
 				field.SetError("Select the duplicate record")
 			}
-			return marketplace.SamePerson{Arrival: s.detail.Arrival, Other: other}
+			return amend.SamePerson{Arrival: s.detail.Arrival, Other: other}
 		},
-		Done: func(r marketplace.Receipt) {
+		Done: func(r command.Receipt) {
 			if len(r.Subjects) > 0 && r.Subjects[0] != s.detail.Arrival {
 				s.desk.Go(ui.ToID(ui.PageArrival, r.Subjects[0]))
 			}
@@ -128,7 +132,7 @@ func (s *screen) askLeaving() {
 	field, day := s.dateField("Leaving date", "This is counted on the Progress page, and is not encrypted", s.journey.Today)
 	const readers = "Only the trust’s leads can see this, and their pastoral contact if that person is a coordinator"
 	why := textOf("")
-	example, _ := s.detail.Closing(marketplace.ReasonLeft)
+	example, _ := s.detail.Closing(core.ReasonLeft)
 	ui.ActForm{
 		Example: example,
 		Title:   "When did " + name(s.detail) + " leave?", Verb: "Save and close arrival", Toast: "The arrival has been closed.",
@@ -136,9 +140,9 @@ func (s *screen) askLeaving() {
 		Fields: []*xwidget.Field{
 			field, xwidget.NewField("Why they left (optional)", readers, why),
 		},
-		Command: func() marketplace.Command {
-			closing, _ := s.detail.Closing(marketplace.ReasonLeft)
-			return marketplace.RecordLeaving{Arrival: closing.Arrival, On: day(), Why: why.Text(), Open: closing.Open}
+		Command: func() command.Command {
+			closing, _ := s.detail.Closing(core.ReasonLeft)
+			return arrivals.RecordLeaving{Arrival: closing.Arrival, On: day(), Why: why.Text(), Open: closing.Open}
 		},
 	}.Show(s.desk)
 }
@@ -146,7 +150,7 @@ func (s *screen) askLeaving() {
 func (s *screen) askOwnHome() {
 	body := "Settle will stop asking for a bed or a next home. Any volunteers and steps will continue."
 	for _, b := range s.detail.Bookings {
-		if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && b.Dates.To > marketplace.DateOf(s.desk.Now()) {
+		if b.State.In(core.StateConfirmed, core.StateArrived) && b.Dates.To > core.DateOf(s.desk.Now()) {
 			body = "Their booking will continue until " + b.Dates.To.Long() + ", and so will its rent. " +
 				"If they are moving out sooner, open the booking and change or end it.\n\n" + body
 			break
@@ -155,6 +159,6 @@ func (s *screen) askOwnHome() {
 	s.desk.Ask(ui.Question{
 		Title: "Does " + name(s.detail) + " have their own home?", Verb: "Record own home", Keep: "Not now", Body: body,
 	}, func() {
-		s.desk.Act(marketplace.RecordOwnHome{Arrival: s.detail.Arrival}, "Their own home has been recorded.", nil)
+		s.desk.Act(arrivals.RecordOwnHome{Arrival: s.detail.Arrival}, "Their own home has been recorded.", nil)
 	})
 }

@@ -7,7 +7,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -20,13 +21,13 @@ func TestACheckInAsksTheGuestAndAStoppedBedIsFlagged(t *testing.T) {
 	uitest.Press(t, desk, "Record guest’s answers")
 	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("no")
 	desk.Dialogs[0].Verbs[1].Do()
-	expect.Equal(t, desk.Done, []m.Command{safety.Answers{Booking: stay, From: m.SideGuest, Guest: g.id, Safe: m.WishNo}})
-	screen.(ui.Reloader).Reload(m.Change{})
+	expect.Equal(t, desk.Done, []command.Command{safety.Answers{Booking: stay, From: core.SideGuest, Guest: g.id, Safe: core.WishNo}})
+	screen.(ui.Reloader).Reload(core.Change{})
 	uitest.Wants(t, desk.Page(), "needs another room", "“Loft room” is not available", "Did not feel safe.")
 
 	desk.SayYes = true
 	uitest.Press(t, desk, "Mark as a mistake")
-	screen.(ui.Reloader).Reload(m.Change{})
+	screen.(ui.Reloader).Reload(core.Change{})
 	uitest.Lacks(t, desk.Page(), "Did not feel safe.")
 	uitest.Wants(t, desk.Page(), "needs another room")
 }

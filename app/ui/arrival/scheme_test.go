@@ -11,7 +11,12 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // landsIn is how many days away the guest's flight is, unless a test changes it.
@@ -20,19 +25,19 @@ const landsIn = 17
 // guest is a scheme with one arrival, Ikhidie Olaoluwa. Nothing is arranged at first.
 type guest struct {
 	*smallscheme.Scheme
-	id m.ID
+	id core.ID
 }
 
 // newGuest records a nurse who lands at Heathrow at 06:05 on 22 January 2027.
-func newGuest(t *testing.T, edit ...func(*m.RecordArrival)) guest {
+func newGuest(t *testing.T, edit ...func(*arrivals.RecordArrival)) guest {
 	t.Helper()
 	s := smallscheme.New(t)
-	c := m.RecordArrival{
-		Facts: m.ArrivalFacts{
-			Org: "RA2", Site: "RA201", Group: "nurse", Route: m.RouteInternational, At: m.InstantOf(time.Date(2027, 1, 22, 6, 5, 0, 0, time.UTC)),
+	c := arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{
+			Org: "RA2", Site: "RA201", Group: "nurse", Route: core.RouteInternational, At: core.InstantOf(time.Date(2027, 1, 22, 6, 5, 0, 0, time.UTC)),
 			Airport: "LHR", Nights: 28, Budget: 11500, Languages: []string{"en", "yo"},
 		},
-		Personal: m.Personal{Given: "Ikhidie", Family: "Olaoluwa", Flight: "BA 74"},
+		Personal: core.Personal{Given: "Ikhidie", Family: "Olaoluwa", Flight: "BA 74"},
 	}
 	for _, f := range edit {
 		f(&c)
@@ -40,19 +45,19 @@ func newGuest(t *testing.T, edit ...func(*m.RecordArrival)) guest {
 	return guest{s, s.Do(s.Founder, c).Subjects[0]}
 }
 
-func withNeeds(c *m.RecordArrival) { c.Facts.Needs = m.NeedStepFree | m.NeedParking }
+func withNeeds(c *arrivals.RecordArrival) { c.Facts.Needs = core.NeedStepFree | core.NeedParking }
 
 // do runs a command on the founder's computer.
-func (g guest) do(c m.Command) m.Receipt {
+func (g guest) do(c command.Command) command.Receipt {
 	g.T.Helper()
 	return g.Do(g.Founder, c)
 }
 
 func (g guest) pass(days int) { g.Now = g.Now.AddDate(0, 0, days) }
 
-func (g guest) saved() m.ArrivalDetail { return g.Arrival(g.id) }
+func (g guest) saved() arrivals.ArrivalDetail { return g.Arrival(g.id) }
 
-func (g guest) journey() *m.Journey {
+func (g guest) journey() *arrivals.Journey {
 	g.T.Helper()
 	j, err := g.Founder.Journey(g.T.Context(), g.id)
 	expect.NoError(g.T, err)
@@ -60,34 +65,34 @@ func (g guest) journey() *m.Journey {
 }
 
 // change is an edit that is saved while the page is open.
-func (g guest) change(edit func(*m.ArrivalFacts, *m.Personal)) {
+func (g guest) change(edit func(*core.ArrivalFacts, *core.Personal)) {
 	g.T.Helper()
 	saved := g.saved()
 	seen := saved.Seen()
 	edit(&seen.Facts, &seen.Personal)
-	g.do(m.ChangeArrival{Arrival: g.id, Facts: seen.Facts, Personal: &seen.Personal})
+	g.do(arrivals.ChangeArrival{Arrival: g.id, Facts: seen.Facts, Personal: &seen.Personal})
 }
 
 // book confirms the guest's nights in a host's loft room.
-func (g guest) book(host m.ID) m.ID {
-	return g.Book(g.Room(host, func(c *m.ListRoom) { c.Words.Title = "Loft room" }), g.id, landsIn)
+func (g guest) book(host core.ID) core.ID {
+	return g.Book(g.Room(host, func(c *rooms.ListRoom) { c.Words.Title = "Loft room" }), g.id, landsIn)
 }
 
 // moveIn books a room, and lets the time pass until 04:00 on the day after the landing.
-func (g guest) moveIn(host m.ID) m.ID {
+func (g guest) moveIn(host core.ID) core.ID {
 	g.T.Helper()
 	booking := g.book(host)
 	g.pass(landsIn + 1)
-	g.do(m.MarkArrived{Booking: booking, On: g.Today() - 1})
+	g.do(bookings.MarkArrived{Booking: booking, On: g.Today() - 1})
 	return booking
 }
 
 // ask requests the help of a new volunteer, who does not use Settle.
-func (g guest) ask(name string, kind m.OfferKind) (pairing, volunteer m.ID) {
+func (g guest) ask(name string, kind core.OfferKind) (pairing, volunteer core.ID) {
 	g.T.Helper()
 	volunteer = g.Member(name)
-	offer := g.Offer(volunteer, kind, func(c *m.MakeOffer) {
-		if kind == m.OfferPickup {
+	offer := g.Offer(volunteer, kind, func(c *volunteers.MakeOffer) {
+		if kind == core.OfferPickup {
 			c.Facts.Airports = []string{"LHR"}
 		}
 	})
@@ -95,10 +100,10 @@ func (g guest) ask(name string, kind m.OfferKind) (pairing, volunteer m.ID) {
 }
 
 // match is ask, and records that they accepted.
-func (g guest) match(name string, kind m.OfferKind) (pairing, volunteer m.ID) {
+func (g guest) match(name string, kind core.OfferKind) (pairing, volunteer core.ID) {
 	g.T.Helper()
 	pairing, volunteer = g.ask(name, kind)
-	g.do(m.AcceptPairing{Pairing: pairing})
+	g.do(volunteers.AcceptPairing{Pairing: pairing})
 	return pairing, volunteer
 }
 

@@ -22,10 +22,15 @@ import (
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/travel"
 )
@@ -38,14 +43,14 @@ type Data interface {
 	notice.Source
 	pickupform.Data
 	travel.Source
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+	Arrivals(ctx context.Context, f guests.ArrivalFilter) ([]guests.ArrivalRow, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
 }
 
 // record is what the page has read.
 type record struct {
-	detail   marketplace.ArrivalDetail
-	journey  marketplace.Journey
+	detail   arrivals.ArrivalDetail
+	journey  arrivals.Journey
 	stay     stayRecord
 	lodgings lodgings
 	calls    []notice.Notice
@@ -66,7 +71,7 @@ type screen struct {
 	form      *form          // while the arrival is being recorded or changed
 
 	folds    parts.Folds
-	phase    marketplace.Phase          // the one that "All steps" shows
+	phase    core.Phase                 // the one that "All steps" shows
 	seenOpen map[string]bool            // steps, during this visit
 	targets  map[string]*xwidget.Button // by step
 	focus    string                     // the target that gets the keyboard when the page is built again
@@ -92,7 +97,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.root = container.NewStack()
 	if s.route.ID.IsZero() {
-		s.edit(marketplace.ArrivalDetail{})
+		s.edit(arrivals.ArrivalDetail{})
 		return s.root
 	}
 	s.put(xwidget.NewPage(xwidget.NewPageHeader("Arrival", ""), xwidget.VBox(0, xwidget.NewText(xwidget.Muted, "Loading…"))))
@@ -101,7 +106,7 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload reloads the page, unless the form is open.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	if s.form == nil && s.questions == nil {
 		s.load()
 	}
@@ -117,7 +122,7 @@ func (s *screen) Resumed() {
 
 // editable returns all that the form and the questions show.
 func (r *record) editable() []any {
-	return []any{r.detail.Seen(), r.journey.InUK, r.journey.Days[marketplace.DayStart], r.journey.Answers}
+	return []any{r.detail.Seen(), r.journey.InUK, r.journey.Days[core.DayStart], r.journey.Answers}
 }
 
 // refill builds the open form again if the record has changed.
@@ -155,7 +160,7 @@ func (s *screen) load() {
 			r.stay, err = readStay(ctx, s.data, &r.detail)
 		}
 		if err == nil {
-			r.lodgings, err = readLodgings(ctx, s.data, &r, marketplace.DateOf(now))
+			r.lodgings, err = readLodgings(ctx, s.data, &r, core.DateOf(now))
 		}
 		if err == nil {
 			r.calls, err = readCalls(ctx, s.data, &r.detail)
@@ -232,7 +237,7 @@ func (s *screen) focusOn(key string) {
 	}
 }
 
-func (s *screen) closedBanner(d marketplace.ArrivalDetail) []fyne.CanvasObject {
+func (s *screen) closedBanner(d arrivals.ArrivalDetail) []fyne.CanvasObject {
 	var actions []fyne.CanvasObject
 	words := cmp.Or(s.journey.LeavingWords(), "This arrival has been closed.")
 	switch {
@@ -251,7 +256,7 @@ func (s *screen) closedBanner(d marketplace.ArrivalDetail) []fyne.CanvasObject {
 }
 
 func (s *screen) reopen() {
-	s.desk.Act(marketplace.ReopenArrival{Arrival: s.detail.Arrival}, "The arrival has been reopened.", nil)
+	s.desk.Act(guests.ReopenArrival{Arrival: s.detail.Arrival}, "The arrival has been reopened.", nil)
 }
 
 // remarks come first, because one may say "do not book yet".
@@ -261,27 +266,27 @@ func (s *screen) remarks() fyne.CanvasObject {
 
 func (s *screen) mayArrange() bool { return s.detail.Mine && !s.detail.Closed }
 
-func name(d marketplace.ArrivalDetail) string { return cmp.Or(d.Name, d.Alias) }
+func name(d arrivals.ArrivalDetail) string { return cmp.Or(d.Name, d.Alias) }
 
 // mainAction is the key of the green button among the focus targets.
 const mainAction = "main action"
 
 // job says what they will do, where and from when.
-func (s *screen) job(d marketplace.ArrivalDetail) string {
+func (s *screen) job(d arrivals.ArrivalDetail) string {
 	ref := s.desk.Reference()
 	place := ref.OrganisationName(d.Org)
 	if site, ok := ref.Workplace(d.Site); ok {
 		place = site.Name
 	}
 	job := commas(ref.StaffGroupLabel(d.Group), place)
-	if start := s.journey.Days[marketplace.DayStart]; start >= max(s.journey.Today, d.At.Date()) && !d.Closed {
+	if start := s.journey.Days[core.DayStart]; start >= max(s.journey.Today, d.At.Date()) && !d.Closed {
 		return dotted(job, "starts work on "+s.day(start))
 	}
 	return job
 }
 
 // actions returns the header's buttons.
-func (s *screen) actions(d marketplace.ArrivalDetail) (all []fyne.CanvasObject) {
+func (s *screen) actions(d arrivals.ArrivalDetail) (all []fyne.CanvasObject) {
 	if add := s.notes.AddButton(s.desk); add != nil {
 		all = append(all, add)
 	}
@@ -294,19 +299,19 @@ func (s *screen) actions(d marketplace.ArrivalDetail) (all []fyne.CanvasObject) 
 	return append(all, xwidget.NewMoreButton(s.recordActions(d)...))
 }
 
-func (s *screen) closeArrival() { s.askToClose(marketplace.ReasonArrivalCancelled) }
+func (s *screen) closeArrival() { s.askToClose(core.ReasonArrivalCancelled) }
 
 // askToClose asks why. Someone who has moved in cannot be "no longer coming", and would not be counted as a leaver.
-func (s *screen) askToClose(likeliest marketplace.Reason) {
+func (s *screen) askToClose(likeliest core.Reason) {
 	reason := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: marketplace.ReasonArrivalCancelled.String(), Label: marketplace.ReasonArrivalCancelled.Label()},
-		{Value: marketplace.ReasonArrivalDelayed.String(), Label: "Delayed, with no new date yet"},
-		{Value: marketplace.ReasonLeft.String(), Label: "Has left the trust"},
-		{Value: marketplace.ReasonAddedByMistake.String(), Label: marketplace.ReasonAddedByMistake.Label()},
-		{Value: marketplace.ReasonOther.String(), Label: marketplace.ReasonOther.Label()},
+		{Value: core.ReasonArrivalCancelled.String(), Label: core.ReasonArrivalCancelled.Label()},
+		{Value: core.ReasonArrivalDelayed.String(), Label: "Delayed, with no new date yet"},
+		{Value: core.ReasonLeft.String(), Label: "Has left the trust"},
+		{Value: core.ReasonAddedByMistake.String(), Label: core.ReasonAddedByMistake.Label()},
+		{Value: core.ReasonOther.String(), Label: core.ReasonOther.Label()},
 	}, nil)
 	if s.movedIn() {
-		likeliest = marketplace.ReasonLeft
+		likeliest = core.ReasonLeft
 	}
 	reason.SetValue(likeliest.String())
 	var dismiss func()
@@ -317,18 +322,18 @@ func (s *screen) askToClose(likeliest marketplace.Reason) {
 	dismiss = ui.ActForm{
 		Title: "Close this arrival?", Verb: "Close arrival", Cancel: "Go back", Toast: done, Destructive: true,
 		Content: []fyne.CanvasObject{xwidget.NewField("Reason", "", reason), effect},
-		Command: func() marketplace.Command {
-			why, err := marketplace.ParseReason(reason.Value())
+		Command: func() command.Command {
+			why, err := core.ParseReason(reason.Value())
 			if err != nil {
 				return nil
 			}
-			if why == marketplace.ReasonLeft {
+			if why == core.ReasonLeft {
 				dismiss()
 				s.askLeaving()
 				return nil
 			}
 			closing, _ := s.detail.Closing(why)
-			if stays := correction.StaysOf(&s.detail); why == marketplace.ReasonAddedByMistake && len(stays) > 0 {
+			if stays := correction.StaysOf(&s.detail); why == core.ReasonAddedByMistake && len(stays) > 0 {
 				dismiss()
 				s.closeWithStays(closing, stays, done)
 				return nil
@@ -339,15 +344,15 @@ func (s *screen) askToClose(likeliest marketplace.Reason) {
 }
 
 // closeWithStays offers to remove the stays of a record that was added by mistake.
-func (s *screen) closeWithStays(closing marketplace.CloseArrival, stays []correction.Stay, toast string) {
-	var all []marketplace.Command
+func (s *screen) closeWithStays(closing arrivals.CloseArrival, stays []correction.Stay, toast string) {
+	var all []command.Command
 	body := "These stays would still count in reports and rent owed, so closing the record will remove them:\n"
 	for _, stay := range stays {
 		all, body = append(all, stay.Remove), body+"\n"+stay.Words
 	}
 	body += "\n\nIf someone did stay, go back and choose another reason."
 	q := ui.Question{Title: "Remove their stays too?", Body: body, Verb: "Remove stays and close", Keep: "Go back", Destructive: true}
-	s.desk.Ask(q, func() { s.desk.Act(marketplace.Batch{Commands: append(all, closing)}, toast, nil) })
+	s.desk.Ask(q, func() { s.desk.Act(command.Batch{Commands: append(all, closing)}, toast, nil) })
 }
 
 // Help says what the page is for.
@@ -373,7 +378,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"contact details once they accept. A confirmed host sees the flight and phone number. " +
 			"A host who gets a request also sees what the guest needs from the room."},
 		{Heading: "Faith, health and ethnic origin", Body: "Someone’s needs, languages and recruitment route can reveal their " +
-			"faith, health or ethnic origin. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
+			"faith, health or ethnic origin. " + rooms.RuleText(core.DateOf(s.desk.Now()), "special_category") +
 			" Do not include nationality, passport or visa details in a note."},
 	}
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{

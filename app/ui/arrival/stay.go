@@ -12,16 +12,19 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 // lodging is a confirmed booking, or else a bed that was arranged outside Settle.
 type lodging struct {
-	nights  marketplace.Range // from the day that the guest moves in
-	booking marketplace.BookingDetail
+	nights  core.Range // from the day that the guest moves in
+	booking bookings.BookingDetail
 	terms   payment.Rows
-	outside marketplace.Arrangement
+	outside core.Arrangement
 	stopped bool
 }
 
@@ -34,19 +37,19 @@ type lodgings struct {
 }
 
 // readLodgings reads through BookingDetail, so it shows nobody more than the booking's own page does.
-func readLodgings(ctx context.Context, data Data, r *record, today marketplace.Date) (lodgings, error) {
+func readLodgings(ctx context.Context, data Data, r *record, today core.Date) (lodgings, error) {
 	d := &r.detail
 	if !d.Mine {
 		return lodgings{}, nil
 	}
 	var all []lodging
 	for _, a := range d.Arranged {
-		if a.Gap == marketplace.GapBed && !d.OwnHome && !d.Closed && a.Days.To > today {
+		if a.Gap == core.GapBed && !d.OwnHome && !d.Closed && a.Days.To > today {
 			all = append(all, lodging{nights: a.Days, outside: a})
 		}
 	}
 	for _, row := range d.Bookings {
-		if row.State != marketplace.StateArrived && (row.State != marketplace.StateConfirmed || row.Dates.To <= today) {
+		if row.State != core.StateArrived && (row.State != core.StateConfirmed || row.Dates.To <= today) {
 			continue
 		}
 		b, err := data.BookingDetail(ctx, row.Booking)
@@ -61,7 +64,7 @@ func readLodgings(ctx context.Context, data Data, r *record, today marketplace.D
 			return lodgings{}, err
 		}
 		l := lodging{booking: b, terms: pay.For(d.Arrival).Rows(payment.ToStaff), stopped: r.stay.stopped[b.Booking] || b.Clearance.Stopped}
-		l.nights = marketplace.Range{From: b.Fold.DaysFor(d.Arrival).MovesIn, To: l.terms.Nights.To}
+		l.nights = core.Range{From: bookings.DaysFor(&b.Fold, d.Arrival).MovesIn, To: l.terms.Nights.To}
 		if l.nights.Valid() { // or she lands after the last night, and a task asks for new dates
 			all = append(all, l)
 		}
@@ -71,11 +74,11 @@ func readLodgings(ctx context.Context, data Data, r *record, today marketplace.D
 
 // isHidden reports whether a query failed because the user cannot see its record.
 func isHidden(err error) bool {
-	code := marketplace.CodeOf(err)
-	return code == marketplace.NotFound || code == marketplace.NotAllowed
+	code := core.CodeOf(err)
+	return code == core.NotFound || code == core.NotAllowed
 }
 
-func chooseLodgings(all []lodging, today marketplace.Date) lodgings {
+func chooseLodgings(all []lodging, today core.Date) lodgings {
 	where := func(keep func(lodging) bool) []lodging {
 		return slices.DeleteFunc(slices.Clone(all), func(l lodging) bool { return !keep(l) })
 	}
@@ -118,7 +121,7 @@ func (s *screen) bookedStay(l *lodging, tag fyne.CanvasObject) []fyne.CanvasObje
 	b := &l.booking
 	var buttons []fyne.CanvasObject
 	if s.lodgings.isClear && len(b.Actions) > 0 {
-		buttons = append(buttons, xwidget.NewButton(xwidget.Secondary, "Change", func() { s.desk.Go(ui.ChangeDates(b.Booking, marketplace.Range{})) }))
+		buttons = append(buttons, xwidget.NewButton(xwidget.Secondary, "Change", func() { s.desk.Go(ui.ChangeDates(b.Booking, core.Range{})) }))
 	}
 	buttons = append(buttons, xwidget.NewButton(xwidget.Quiet, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) }))
 	host := parts.Fact{Label: "Host", Value: commas(cmp.Or(b.HostName, s.desk.Reference().OrganisationName(b.HostOrg)), b.Phone)}
@@ -138,7 +141,7 @@ func (s *screen) bookedStay(l *lodging, tag fyne.CanvasObject) []fyne.CanvasObje
 
 // stayTitle only says "Staying" of a recorded arrival that nothing contradicts.
 func (s *screen) stayTitle(l *lodging) (title, under string) {
-	b, today := &l.booking, marketplace.DateOf(s.desk.Now())
+	b, today := &l.booking, core.DateOf(s.desk.Now())
 	where := "in “" + b.RoomTitle + "”"
 	if b.HostName != "" {
 		where = "with " + b.HostName
@@ -160,20 +163,20 @@ func (s *screen) stayTitle(l *lodging) (title, under string) {
 
 func (s *screen) leaves(l *lodging) parts.Fact {
 	f := parts.Fact{Label: "Leaves", Value: weekday(l.nights.To)}
-	if l.nights.To < marketplace.DateOf(s.desk.Now()) {
+	if l.nights.To < core.DateOf(s.desk.Now()) {
 		f.Label = "Due to leave"
 	}
 	return f
 }
 
-func weekday(d marketplace.Date) string { return d.Time().Format("Monday 2 January") }
+func weekday(d core.Date) string { return d.Time().Format("Monday 2 January") }
 
 func (s *screen) outsideStay(l *lodging, tag fyne.CanvasObject) []fyne.CanvasObject {
 	title := "Staying in a bed arranged outside Settle"
-	if l.nights.From > marketplace.DateOf(s.desk.Now()) {
+	if l.nights.From > core.DateOf(s.desk.Now()) {
 		title = "Next stay is outside Settle, from " + weekday(l.nights.From)
 	}
-	remove := marketplace.Way{Do: marketplace.Unarrange{Arrival: s.detail.Arrival, Gap: marketplace.GapBed, Said: l.outside.Said}}
+	remove := command.Way{Do: arrivals.Unarrange{Arrival: s.detail.Arrival, Gap: core.GapBed, Said: l.outside.Said}}
 	return []fyne.CanvasObject{
 		parts.Head(title, "", xwidget.NewButton(xwidget.Quiet, "Remove", s.follow(remove))),
 		parts.Sentences(parts.Fact{Label: "Address", Value: cmp.Or(s.detail.Addresses[l.outside.Said], "Not recorded"), Extra: tag}, s.leaves(l)),
@@ -194,7 +197,7 @@ func (s *screen) otherBeds() (rows []fyne.CanvasObject) {
 		rows = append(rows, xwidget.NewRule(), parts.Sentences(f))
 	}
 	for _, a := range s.detail.Arranged {
-		if a.Gap != marketplace.GapPickup && !slices.ContainsFunc(s.lodgings.shown, func(l lodging) bool { return l.outside == a }) {
+		if a.Gap != core.GapPickup && !slices.ContainsFunc(s.lodgings.shown, func(l lodging) bool { return l.outside == a }) {
 			rows = append(rows, xwidget.NewRule(), s.arranged(a))
 		}
 	}

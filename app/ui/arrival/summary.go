@@ -10,7 +10,10 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // summary answers what a lead is asked on the phone: when they land, where they sleep and who meets them.
@@ -23,7 +26,7 @@ func (s *screen) summary() (cards []fyne.CanvasObject) {
 	bed := s.bed()
 	needs := slices.Concat([]*need{bed, s.pickup(), s.buddy(), s.pack()}, s.otherHelp())
 	if s.journey.InUK {
-		needs = slices.DeleteFunc(needs, func(n *need) bool { return n.want == marketplace.WantPickup && n.isBlank() })
+		needs = slices.DeleteFunc(needs, func(n *need) bool { return n.want == arrivals.WantPickup && n.isBlank() })
 	}
 	if s.detail.Closed {
 		needs = slices.DeleteFunc(needs, (*need).isBlank)
@@ -45,7 +48,7 @@ func (s *screen) summary() (cards []fyne.CanvasObject) {
 // markMainAction makes the first thing to do green. A buddy can wait until they are ready to travel.
 func (s *screen) markMainAction(needs []*need) {
 	for _, n := range needs {
-		canWait := n.want == marketplace.WantBuddy && len(s.travel.Missing) > 0
+		canWait := n.want == arrivals.WantBuddy && len(s.travel.Missing) > 0
 		if n.next != nil && !canWait {
 			n.next.Kind = xwidget.Primary
 			s.targets[mainAction] = n.next
@@ -55,22 +58,22 @@ func (s *screen) markMainAction(needs []*need) {
 }
 
 func (s *screen) movedIn() bool {
-	return slices.ContainsFunc(s.detail.Bookings, func(b marketplace.BookingRow) bool { return !b.ArrivedOn.IsZero() })
+	return slices.ContainsFunc(s.detail.Bookings, func(b bookings.BookingRow) bool { return !b.ArrivedOn.IsZero() })
 }
 
 // landed counts a guest who has moved in today, because their flight may have no time.
 func (s *screen) landed() bool {
 	at, now := s.detail.At, s.desk.Now()
-	return marketplace.LandedBy(at).Time().Before(now) || s.movedIn() && at.Date() <= marketplace.DateOf(now)
+	return core.LandedBy(at).Time().Before(now) || s.movedIn() && at.Date() <= core.DateOf(now)
 }
 
 func (s *screen) landing() string {
 	d := &s.detail
 	when := s.day(d.At.Date())
-	if !marketplace.MayLackTime(d.At) {
-		when += d.At.Time().In(marketplace.London).Format(" at 15:04")
+	if !core.MayLackTime(d.At) {
+		when += d.At.Time().In(core.London).Format(" at 15:04")
 	}
-	neverCame := d.BedState == marketplace.StateNoShow || d.BedGap.Cause == marketplace.CauseNotCome
+	neverCame := d.BedState == core.StateNoShow || d.BedGap.Cause == command.CauseNotCome
 	notComing := d.Closed && d.JoinedTo.IsZero() && s.journey.Left.IsZero()
 	switch {
 	case (notComing || neverCame) && !s.movedIn():
@@ -83,7 +86,7 @@ func (s *screen) landing() string {
 		return "Arrival on " + when
 	case !s.landed():
 		return "Lands on " + when
-	case s.movedIn() || d.Pickup == marketplace.PairingDone:
+	case s.movedIn() || d.Pickup == core.PairingDone:
 		return "Landed on " + when
 	}
 	return "Flight on " + when // nobody has recorded that they came
@@ -104,14 +107,14 @@ func (s *screen) flight() string {
 	if terminal != "" && !strings.Contains(strings.ToLower(terminal), "terminal") {
 		terminal = "terminal " + terminal
 	}
-	if marketplace.MayLackTime(d.At) && d.Airport != "" && !s.landed() {
+	if core.MayLackTime(d.At) && d.Airport != "" && !s.landed() {
 		flight = commas(flight, "time not known")
 	}
 	return dotted(commas(airport, terminal), flight)
 }
 
 // day leaves out the year if it is this year.
-func (s *screen) day(d marketplace.Date) string {
+func (s *screen) day(d core.Date) string {
 	if d.Time().Year() == s.desk.Now().Year() {
 		return d.DayAndMonth()
 	}

@@ -11,16 +11,19 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestThePageStartsWithFlightBedAndPhone(t *testing.T) {
-	g := newGuest(t, func(c *m.RecordArrival) { c.Personal.Phone, c.Personal.Terminal = "07700 900456", "5" })
+	g := newGuest(t, func(c *arrivals.RecordArrival) { c.Personal.Phone, c.Personal.Terminal = "07700 900456", "5" })
 	notices, err := g.Founder.Notices(t.Context(), g.book(g.Member("Pat Lane")))
 	expect.NoError(t, err)
-	g.do(notices[len(notices)-1].Told(m.InstantOf(g.Now)))
-	g.match("Tom Bright", m.OfferPickup)
+	g.do(notices[len(notices)-1].Told(core.InstantOf(g.Now)))
+	g.match("Tom Bright", core.OfferPickup)
 	desk := g.open()
 	cards := uitest.All[*xwidget.Card](desk.Page())
 	uitest.Wants(t, cards[0], "Next stay is with Pat Lane from Friday 22 January", "Confirmed")
@@ -30,7 +33,7 @@ func TestThePageStartsWithFlightBedAndPhone(t *testing.T) {
 }
 
 func TestARoomIsSoughtFromTodayForTheUsualStay(t *testing.T) {
-	g := newGuest(t, func(c *m.RecordArrival) { c.Facts.Nights = 0 })
+	g := newGuest(t, func(c *arrivals.RecordArrival) { c.Facts.Nights = 0 })
 	g.pass(landsIn + 5)
 	desk := g.open()
 	uitest.Press(t, desk, "Find a room")
@@ -38,9 +41,9 @@ func TestARoomIsSoughtFromTodayForTheUsualStay(t *testing.T) {
 }
 
 // taskTitle returns the title of the guest's task of some kind.
-func taskTitle(t *testing.T, g guest, kind m.TaskKind) string {
+func taskTitle(t *testing.T, g guest, kind core.TaskKind) string {
 	t.Helper()
-	tasks := slices.DeleteFunc(g.saved().Tasks, func(task m.Task) bool { return task.Kind != kind })
+	tasks := slices.DeleteFunc(g.saved().Tasks, func(task command.Task) bool { return task.Kind != kind })
 	expect.Len(t, tasks, 1, kind)
 	return tasks[0].Title
 }
@@ -53,13 +56,13 @@ func TestARowReplacesOnlyATaskThatRepeatsIt(t *testing.T) {
 	}{
 		"never sought": {func(guest) {}, false, "Find a room"},
 		"cancelled": {func(g guest) {
-			g.do(m.CancelBooking{Booking: g.book(g.Member("Pat Lane")), Side: m.SideHost, Reason: m.ReasonPlansChanged})
+			g.do(bookings.CancelBooking{Booking: g.book(g.Member("Pat Lane")), Side: core.SideHost, Reason: core.ReasonPlansChanged})
 		}, true, "Find a room"},
 		"could be traced": {func(g guest) {
-			host := g.Join("Hana Host", "RA2", m.RoleHost).Person
+			host := g.Join("Hana Host", "RA2", core.RoleHost).Person
 			stay := g.book(host)
 			g.do(safety.StopPlacements{Subject: host})
-			g.do(m.CancelBooking{Booking: stay, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+			g.do(bookings.CancelBooking{Booking: stay, Side: core.SideGuest, Reason: core.ReasonPlansChanged})
 		}, true, "Find a host to phone"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -67,7 +70,7 @@ func TestARowReplacesOnlyATaskThatRepeatsIt(t *testing.T) {
 			test.happens(g)
 			page := g.open().Page()
 			uitest.Wants(t, page, "No bed", "Mark as arranged", test.search)
-			expect.Equal(t, strings.Contains(uitest.Said(page), taskTitle(t, g, m.TaskPlaceArrival)), test.shown)
+			expect.Equal(t, strings.Contains(uitest.Said(page), taskTitle(t, g, command.TaskPlaceArrival)), test.shown)
 			expect.Equal(t, uitest.Button(page, test.search).Kind, xwidget.Primary)
 		})
 	}
@@ -75,18 +78,18 @@ func TestARowReplacesOnlyATaskThatRepeatsIt(t *testing.T) {
 
 func TestATaskThatBelongsToNoRowIsShown(t *testing.T) {
 	g := newGuest(t)
-	g.match("Tom Bright", m.OfferPickup)
-	g.do(m.Arrange{Arrival: g.id, Gap: m.GapPickup})
-	uitest.Wants(t, g.open().Page(), taskTitle(t, g, m.TaskGiveBack))
+	g.match("Tom Bright", core.OfferPickup)
+	g.do(arrivals.Arrange{Arrival: g.id, Gap: core.GapPickup})
+	uitest.Wants(t, g.open().Page(), taskTitle(t, g, command.TaskGiveBack))
 }
 
 func TestAGuestWhoHasMovedInNeedsNoDriver(t *testing.T) {
-	g := newGuest(t, func(c *m.RecordArrival) { c.Facts.At = m.LandingOn(c.Facts.At.Date()) })
+	g := newGuest(t, func(c *arrivals.RecordArrival) { c.Facts.At = core.LandingOn(c.Facts.At.Date()) })
 	stay := g.book(g.Member("Pat Lane"))
 	g.pass(landsIn)
 	g.Now = g.Now.Add(5 * time.Hour)
 	uitest.Wants(t, g.open().Page(), "No pickup", "Who will meet them?")
-	g.do(m.MarkArrived{Booking: stay, On: g.Today()})
+	g.do(bookings.MarkArrived{Booking: stay, On: g.Today()})
 	page := g.open().Page()
 	uitest.Wants(t, page, "Landed on")
 	uitest.Lacks(t, page, "No pickup", "Who will meet them?")
@@ -94,15 +97,15 @@ func TestAGuestWhoHasMovedInNeedsNoDriver(t *testing.T) {
 
 func TestAFlightCanBeAddedAfterThePickupIsArranged(t *testing.T) {
 	for _, airport := range []string{"", "LHR"} {
-		g := newGuest(t, func(c *m.RecordArrival) { c.Facts.Airport = airport })
-		g.do(m.Arrange{Arrival: g.id, Gap: m.GapPickup})
+		g := newGuest(t, func(c *arrivals.RecordArrival) { c.Facts.Airport = airport })
+		g.do(arrivals.Arrange{Arrival: g.id, Gap: core.GapPickup})
 		expect.Equal(t, strings.Contains(uitest.Said(g.open().Page()), "Add flight"), airport == "", airport)
 	}
 }
 
 func TestWhoMeetsThemIsNotMissedAfterTheLandingDay(t *testing.T) {
 	g := newGuest(t)
-	g.do(m.Arrange{Arrival: g.id, Gap: m.GapPickup})
+	g.do(arrivals.Arrange{Arrival: g.id, Gap: core.GapPickup})
 	g.pass(landsIn)
 	g.Now = g.Now.Add(5 * time.Hour)
 	uitest.Wants(t, g.open().Page(), "does not say who will meet")
@@ -112,8 +115,8 @@ func TestWhoMeetsThemIsNotMissedAfterTheLandingDay(t *testing.T) {
 
 func TestRemovingAPickupSaysWhoToTell(t *testing.T) {
 	g := newGuest(t)
-	g.do(m.Arrange{Arrival: g.id, Gap: m.GapPickup})
-	g.do(m.EditPersonal{Arrival: g.id, Edit: func(p *m.Personal) { p.MetBy, p.MetByPhone = "Sue Lamb", "07700 900301" }})
+	g.do(arrivals.Arrange{Arrival: g.id, Gap: core.GapPickup})
+	g.do(arrivals.EditPersonal{Arrival: g.id, Edit: func(p *core.Personal) { p.MetBy, p.MetByPhone = "Sue Lamb", "07700 900301" }})
 	desk := g.open()
 	desk.SayYes = true
 	uitest.Press(t, desk, "Remove")

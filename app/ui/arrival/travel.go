@@ -9,23 +9,25 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/travel"
 )
 
-func readTravel(ctx context.Context, data Data, d *marketplace.ArrivalDetail, now time.Time) (travel.Check, error) {
+func readTravel(ctx context.Context, data Data, d *arrivals.ArrivalDetail, now time.Time) (travel.Check, error) {
 	if glance, _ := travel.Glance(&d.ArrivalRow, now); !glance.Applies {
 		return travel.Check{}, nil
 	}
 	return travel.Read(ctx, data, d.Arrival, now)
 }
 
-func (s *screen) emailsToFollowUp() []marketplace.ArrivalMessage {
+func (s *screen) emailsToFollowUp() []arrivals.ArrivalMessage {
 	if !s.travel.Applies {
 		return nil
 	}
-	return s.journey.Reported(marketplace.InstantOf(s.desk.Now()))
+	return s.journey.Reported(core.InstantOf(s.desk.Now()))
 }
 
 func (s *screen) reportedEmails() (banners []fyne.CanvasObject) {
@@ -37,7 +39,7 @@ func (s *screen) reportedEmails() (banners []fyne.CanvasObject) {
 
 // addBedAdvice says what to do about the checks that have no task or banner.
 func (s *screen) addBedAdvice(n *need) {
-	refuses := func(m marketplace.ArrivalMessage) bool { return m.Topic == marketplace.MessageMove }
+	refuses := func(m arrivals.ArrivalMessage) bool { return m.Topic == arrivals.MessageMove }
 	if s.travel.RefusesRoom() && !slices.ContainsFunc(s.emailsToFollowUp(), refuses) {
 		n.say(xwidget.Caption, "Find another room. If they now agree to this one, record that on the booking.")
 	}
@@ -47,15 +49,15 @@ func (s *screen) addBedAdvice(n *need) {
 }
 
 // reported shows an email that stops someone from being ready to travel.
-func (s *screen) reported(m marketplace.ArrivalMessage) fyne.CanvasObject {
+func (s *screen) reported(m arrivals.ArrivalMessage) fyne.CanvasObject {
 	words := "Their email was imported on " + m.On.Long() + ". "
 	if m.Words != "" {
 		words += "They wrote: “" + m.Words + "”. "
 	}
-	buttons := ui.WayButtons(s.desk, []marketplace.Way{
-		{Label: "Mark as followed up", Do: marketplace.FollowUpMessage{Arrival: s.detail.Arrival, Key: m.Key}},
+	buttons := ui.WayButtons(s.desk, []command.Way{
+		{Label: "Mark as followed up", Do: arrivals.FollowUpMessage{Arrival: s.detail.Arrival, Key: m.Key}},
 	})
-	if m.Topic == marketplace.MessageFlight {
+	if m.Topic == arrivals.MessageFlight {
 		words += "Settle does not change their flight for you. Check that their record has the new details."
 		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(ui.CompactButton(xwidget.Secondary, "Update flight", func() { s.editWith(s.detail, &m) })))
 	} else {

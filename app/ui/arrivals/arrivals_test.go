@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 var everyoneExpected = ui.To(ui.PageArrivals).Set("show", "all")
@@ -18,13 +18,13 @@ var everyoneExpected = ui.To(ui.PageArrivals).Set("show", "all")
 // cohort is 4 people at 3 trusts. Dhruv has a bed, and a room has been requested for Chizoba.
 type cohort struct {
 	*smallscheme.Scheme
-	ikhidie, dhruv, mercy m.ID
+	ikhidie, dhruv, mercy core.ID
 }
 
 func newCohort(t *testing.T) cohort {
 	t.Helper()
 	s := smallscheme.New(t)
-	add := func(name, org, site string, inDays m.Date) m.ID {
+	add := func(name, org, site string, inDays core.Date) core.ID {
 		record := flying(s, name, "BA 74", inDays)
 		record.Facts.Org, record.Facts.Site = org, site
 		return s.Do(s.Founder, record).Subjects[0]
@@ -33,7 +33,7 @@ func newCohort(t *testing.T) cohort {
 	room := s.Room(s.Member("Pat Lane"))
 	notices, err := s.Founder.Notices(t.Context(), s.Book(room, c.dhruv, 12))
 	expect.NoError(t, err)
-	s.Do(s.Founder, notices[len(notices)-1].Told(m.InstantOf(s.Now)))
+	s.Do(s.Founder, notices[len(notices)-1].Told(core.InstantOf(s.Now)))
 	s.Request(room, add("Chizoba", "RXX", "RXX22", 60), 60)
 	return c
 }
@@ -71,7 +71,7 @@ func TestARowLeadsToItsArrivalAndToItsRoom(t *testing.T) {
 
 func TestALeadSeesTheirOwnOrganisationsArrivals(t *testing.T) {
 	c := newCohort(t)
-	lead := c.Join("Sam Hart", "RA2", m.RoleLead)
+	lead := c.Join("Sam Hart", "RA2", core.RoleLead)
 	expect.Equal(t, listed(show(c.Scheme, lead, everyoneExpected)), "Ikhidie Mercy")
 }
 

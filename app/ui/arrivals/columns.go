@@ -9,21 +9,22 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // needs are the grid's columns, with the noun for a count of what is still to do. A narrow grid hides a column rather
 // than cut its statuses.
 var needs = []struct {
-	want             marketplace.Want
+	want             arrivals.Want
 	title, noun      string
 	width, hideBelow float32
 }{
-	{marketplace.WantBed, "Bed", "bed", 140, 0},
-	{marketplace.WantPickup, "Pickup", "pickup", 110, 560},
-	{marketplace.WantBuddy, "Buddy", "buddy", 104, 780},
-	{marketplace.WantPastoral, "Pastoral", "pastoral contact", 76, 900},
-	{marketplace.WantPack, "Pack", "pack", 96, 690},
+	{arrivals.WantBed, "Bed", "bed", 140, 0},
+	{arrivals.WantPickup, "Pickup", "pickup", 110, 560},
+	{arrivals.WantBuddy, "Buddy", "buddy", 104, 780},
+	{arrivals.WantPastoral, "Pastoral", "pastoral contact", 76, 900},
+	{arrivals.WantPack, "Pack", "pack", 96, 690},
 }
 
 func (s *screen) columns() []xwidget.Column[*roster.Person] {
@@ -41,40 +42,40 @@ func (s *screen) columns() []xwidget.Column[*roster.Person] {
 }
 
 // needCell leaves out how a settled pickup was arranged, which would be on most rows.
-func (s *screen) needCell(p *roster.Person, want marketplace.Want) xwidget.Cell {
+func (s *screen) needCell(p *roster.Person, want arrivals.Want) xwidget.Cell {
 	need := p.Ready[want]
-	if want == marketplace.WantPickup && need.State == marketplace.ProvisionDone {
+	if want == arrivals.WantPickup && need.State == arrivals.ProvisionDone {
 		need.Note = ""
 	}
 	need = s.travel.corrected(p, want, need)
 	name := p.Private.Names[want]
-	if want == marketplace.WantBuddy && name != "" && p.Providers.Buddy.IsZero() { // a lead has only written her down
-		need = marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Named"}
+	if want == arrivals.WantBuddy && name != "" && p.Providers.Buddy.IsZero() { // a lead has only written her down
+		need = arrivals.Provided{State: arrivals.ProvisionToCheck, Label: "Named"}
 	}
-	if name != "" && need.State != marketplace.ProvisionMissing {
+	if name != "" && need.State != arrivals.ProvisionMissing {
 		return namedCell(name, want, need, p.Providers)
 	}
 	return statusCell(want, need)
 }
 
 // namedCell gives a name in place of a status. Anything to check goes under it.
-func namedCell(name string, want marketplace.Want, need marketplace.Provided, who marketplace.Providers) xwidget.Cell {
+func namedCell(name string, want arrivals.Want, need arrivals.Provided, who arrivals.Providers) xwidget.Cell {
 	cell := xwidget.Cell{Text: name}
-	if want == marketplace.WantBed {
+	if want == arrivals.WantBed {
 		cell.Text = "With " + name
 	}
 	switch leaves := who.Nights.To.Time().Format("2 Jan"); {
-	case need.State < marketplace.ProvisionDone, need.Label == marketplace.DidTheyArrive:
+	case need.State < arrivals.ProvisionDone, need.Label == arrivals.DidTheyArrive:
 		cell.Warning = cmp.Or(need.Note, need.Label)
-	case want == marketplace.WantBed && who.MovedIn:
+	case want == arrivals.WantBed && who.MovedIn:
 		cell.Secondary = "Until " + leaves
-	case want == marketplace.WantBed:
+	case want == arrivals.WantBed:
 		cell.Secondary = who.Nights.From.Time().Format("2 Jan") + " to " + leaves
 	}
 	return cell
 }
 
-func statusCell(want marketplace.Want, need marketplace.Provided) xwidget.Cell {
+func statusCell(want arrivals.Want, need arrivals.Provided) xwidget.Cell {
 	tone, word := standing.NeedTag(want, need)
 	return quiet.Cell(xwidget.Cell{Tag: word, Secondary: need.Note, Tone: tone})
 }
@@ -97,18 +98,18 @@ func (s *screen) landingCell(p *roster.Person) xwidget.Cell {
 		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "Closed"}
 	case p.InUK:
 		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "In the UK"}
-	case p.Lands.Date() < marketplace.DateOf(s.desk.Now()):
+	case p.Lands.Date() < core.DateOf(s.desk.Now()):
 		return xwidget.Cell{Text: p.Lands.Date().Short()}
-	case marketplace.MayLackTime(p.Lands):
+	case core.MayLackTime(p.Lands):
 		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: strings.TrimSpace(p.Airport + " " + p.Flight)}
 	}
-	return xwidget.Cell{Text: marketplace.LandingWords(p.Lands, "2 Jan"), Secondary: strings.TrimSpace(p.Airport + " " + p.Flight)}
+	return xwidget.Cell{Text: core.LandingWords(p.Lands, "2 Jan"), Secondary: strings.TrimSpace(p.Airport + " " + p.Flight)}
 }
 
 func dotted(labels []string) string { return strings.Join(labels, " · ") }
 
 // having returns the people whose need is in one of some states.
-func having(people []*roster.Person, want marketplace.Want, states ...marketplace.Provision) []*roster.Person {
+func having(people []*roster.Person, want arrivals.Want, states ...arrivals.Provision) []*roster.Person {
 	return slices.DeleteFunc(slices.Clone(people), func(p *roster.Person) bool {
 		need, known := p.Ready[want]
 		return !known || !slices.Contains(states, need.State)

@@ -16,8 +16,13 @@ import (
 	"settle.example/settle/internal/test/pdftest"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	marketplacearrivals "settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const bedColumn, packColumn = 2, 6
@@ -25,7 +30,7 @@ const bedColumn, packColumn = 2, 6
 // welcomed is Maria, who landed yesterday and has moved in with Pat. Gary met her, and Liza is her buddy.
 type welcomed struct {
 	*smallscheme.Scheme
-	maria, pat, room, stay m.ID
+	maria, pat, room, stay core.ID
 }
 
 func newWelcomed(t *testing.T) *welcomed {
@@ -33,15 +38,15 @@ func newWelcomed(t *testing.T) *welcomed {
 	w.maria, w.pat = w.GuestWithNote("Maria", 1, "Visa awaited"), w.Member("Pat Lane")
 	w.room = w.Room(w.pat)
 	w.stay = w.Book(w.room, w.maria, 1)
-	for name, facts := range map[string]m.OfferFacts{
-		"Gary Webb": {Kind: m.OfferPickup, Airports: []string{"LHR"}}, "Liza Cruz": {Kind: m.OfferBuddy},
+	for name, facts := range map[string]core.OfferFacts{
+		"Gary Webb": {Kind: core.OfferPickup, Airports: []string{"LHR"}}, "Liza Cruz": {Kind: core.OfferBuddy},
 	} {
 		facts.Volunteer, facts.Capacity = w.Member(name), 1
-		offer := w.Do(w.Founder, m.MakeOffer{Facts: facts}).Began[0]
-		w.Do(w.Founder, m.AnswerPairing{Pairing: w.Do(w.Founder, m.AskVolunteer{Offer: offer, Arrival: w.maria}).Began[0], Accept: true})
+		offer := w.Do(w.Founder, volunteers.MakeOffer{Facts: facts}).Began[0]
+		w.Do(w.Founder, volunteers.AnswerPairing{Pairing: w.Do(w.Founder, volunteers.AskVolunteer{Offer: offer, Arrival: w.maria}).Began[0], Accept: true})
 	}
 	w.Now = w.Now.AddDate(0, 0, 2)
-	w.Do(w.Founder, m.MarkArrived{Booking: w.stay, On: w.Today() - 1})
+	w.Do(w.Founder, bookings.MarkArrived{Booking: w.stay, On: w.Today() - 1})
 	return w
 }
 
@@ -64,19 +69,19 @@ func TestArrivalsNamesTheHostDriverAndBuddy(t *testing.T) {
 func TestADriverFromOutsideSettleIsNamed(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
 	guest := w.Guest("Maria", 9)
-	w.Do(w.Founder, m.Arrange{Arrival: guest, Gap: m.GapPickup})
-	w.Do(w.Founder, m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.MetBy = "Jo Marsh" }})
+	w.Do(w.Founder, marketplacearrivals.Arrange{Arrival: guest, Gap: core.GapPickup})
+	w.Do(w.Founder, marketplacearrivals.EditPersonal{Arrival: guest, Edit: func(p *core.Personal) { p.MetBy = "Jo Marsh" }})
 	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn+1].Text, "Jo Marsh")
 }
 
 func TestARoomWithoutSafetyDatesNeedsCheckingBeforeAndAfterTheLanding(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
-	room := w.Room(w.Member("Pat Lane"), func(c *m.ListRoom) {
-		c.Safety, c.Facts.Pending, c.Facts.Import = m.RoomSafety{}, true, m.ImportKey(m.AggregateRoom, w.Founder.Org, "R1")
+	room := w.Room(w.Member("Pat Lane"), func(c *rooms.ListRoom) {
+		c.Safety, c.Facts.Pending, c.Facts.Import = rooms.RoomSafety{}, true, core.ImportKey(core.AggregateRoom, w.Founder.Org, "R1")
 	})
 	notices, err := w.Founder.Notices(t.Context(), w.Book(room, w.Guest("Kwame", 1), 1))
 	expect.NoError(t, err)
-	w.Do(w.Founder, notices[len(notices)-1].Told(m.InstantOf(w.Now)))
+	w.Do(w.Founder, notices[len(notices)-1].Told(core.InstantOf(w.Now)))
 	for range 2 {
 		cell := grid(w.open(w.Founder)).Cells(0)[bedColumn]
 		expect.Equal(t, cell.Text, "With Pat Lane")
@@ -93,15 +98,15 @@ func TestNamesAreOnlyForThoseWhoMayKnowThem(t *testing.T) {
 		return len(list.People) > 0 && list.People[0].Private.Names != nil
 	}
 	org := w.Founder.Org
-	colleague := w.Join("Lea Second", org, m.RoleLead)
+	colleague := w.Join("Lea Second", org, core.RoleLead)
 	expect.Equal(t, sees(colleague), true, "a lead at her trust")
-	expect.Equal(t, sees(w.Join("Cora Third", "RTP", m.RoleCoordinator)), true, "a coordinator")
-	expect.Equal(t, sees(w.Join("Otto Other", "RTP", m.RoleLead)), false, "another trust's lead")
+	expect.Equal(t, sees(w.Join("Cora Third", "RTP", core.RoleCoordinator)), true, "a coordinator")
+	expect.Equal(t, sees(w.Join("Otto Other", "RTP", core.RoleLead)), false, "another trust's lead")
 
-	w.Do(w.Founder, m.ChangeRoles{Person: w.pat, Org: org, Roles: m.RoleHost | m.RoleLead})
-	pat := w.Invite(w.Founder, m.InvitePerson{Person: w.pat})
+	w.Do(w.Founder, members.ChangeRoles{Person: w.pat, Org: org, Roles: core.RoleHost | core.RoleLead})
+	pat := w.Invite(w.Founder, members.InvitePerson{Person: w.pat})
 	expect.Equal(t, sees(pat), false, "her host")
-	w.Do(w.Founder, m.MarkLeft{Booking: w.stay, On: w.Today()})
+	w.Do(w.Founder, bookings.MarkLeft{Booking: w.stay, On: w.Today()})
 	w.Book(w.Room(w.Member("Ruth Bell")), w.maria, 0)
 	expect.Equal(t, grid(w.open(colleague)).Cells(0)[bedColumn].Text, "With Ruth Bell")
 	expect.Equal(t, sees(pat), false, "her former host")
@@ -112,7 +117,7 @@ func TestNamesAreOnlyForThoseWhoMayKnowThem(t *testing.T) {
 
 func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 	w := newWelcomed(t)
-	w.Do(w.Founder, m.NameTeam{Arrival: w.maria, Role: m.TeamManager, Name: "Cleo Marsh"})
+	w.Do(w.Founder, marketplacearrivals.NameTeam{Arrival: w.maria, Role: core.TeamManager, Name: "Cleo Marsh"})
 	list := fmt.Sprint(savedRows(t, w.open(w.Founder)))
 
 	desk := w.open(w.Founder)
@@ -135,6 +140,6 @@ func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 
 func TestABuddyWhoIsOnlyWrittenDownIsNamedButNotConfirmed(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
-	w.Do(w.Founder, m.EditPersonal{Arrival: w.Guest("Maria", 9), Edit: func(p *m.Personal) { p.Buddy = "Liza Cruz" }})
+	w.Do(w.Founder, marketplacearrivals.EditPersonal{Arrival: w.Guest("Maria", 9), Edit: func(p *core.Personal) { p.Buddy = "Liza Cruz" }})
 	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn+2], xwidget.Cell{Text: "Liza Cruz", Warning: "Named"})
 }

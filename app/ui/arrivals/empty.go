@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // showEmpty says why nobody is listed.
@@ -46,7 +46,7 @@ func (s *screen) offerOthers(all []*roster.Person) {
 	if periodOf(s.route) == expectedAndStaying {
 		title = "Nobody is expected or staying"
 	}
-	day := marketplace.DateOf(s.desk.Now())
+	day := core.DateOf(s.desk.Now())
 	expected := slices.DeleteFunc(slices.Clone(all), func(p *roster.Person) bool { return p.Closed || p.Lands.Date() < day })
 	switch {
 	case len(all) == 0:

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const periodWidth, trustWidth, searchWidth = 272, 210, 236
@@ -22,12 +22,12 @@ var chips = []struct {
 	icon       look.Icon
 }{{"nobed", "Without a bed", look.IconBed}, {"closed", "Include closed", look.IconEye}}
 
-func seesAllTrusts(desk ui.Desk) bool { return desk.Me().Roles.Has(marketplace.RoleCoordinator) }
+func seesAllTrusts(desk ui.Desk) bool { return desk.Me().Roles.Has(core.RoleCoordinator) }
 
 // filter reads the route.
 func (s *screen) filter() roster.Filter {
 	r := s.route
-	f := periodFilter(periodOf(r), marketplace.DateOf(s.desk.Now()))
+	f := periodFilter(periodOf(r), core.DateOf(s.desk.Now()))
 	f.Org, f.Lead, f.Text, f.OrManager = r.Get("org"), r.GetID("lead"), r.Get("text"), true
 	f.WithoutBed, f.Closed = r.Get("nobed") == "yes", r.Get("closed") == "yes"
 	f.Sort, f.Descending = r.Get("sort"), r.Get("down") == "yes"

@@ -11,7 +11,11 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 var byName = ui.To(ui.PageArrivals).Set("show", "gaps").Set("sort", "name")
@@ -19,10 +23,10 @@ var byName = ui.To(ui.PageArrivals).Set("show", "gaps").Set("sort", "name")
 // trio is Anju and José, who land together on 14 January, and Kofi, who lands later. Only Anju has a bed.
 type trio struct {
 	*smallscheme.Scheme
-	anju, jose, kofi, stay m.ID
+	anju, jose, kofi, stay core.ID
 }
 
-func newTrio(t *testing.T, kofiLandsIn m.Date) trio {
+func newTrio(t *testing.T, kofiLandsIn core.Date) trio {
 	t.Helper()
 	s := trio{Scheme: smallscheme.New(t)}
 	s.anju = s.Do(s.Founder, flying(s.Scheme, "Anju", "AI 131", 9)).Subjects[0]
@@ -51,7 +55,7 @@ func TestAnActionIsOnlyForThoseWhoNeedIt(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "3 people listed. 1 needs a bed within 5 weeks, 1 later.", "14 Jan, 06:30", "LHR AI 131", "With Pat Lane")
 	selectAll(desk)
 	uitest.Press(t, desk, "Find beds (2)")
-	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]m.ID{s.jose, s.kofi}))
+	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]core.ID{s.jose, s.kofi}))
 
 	back := s.open(desk.Noted[len(desk.Noted)-1])
 	uitest.Wants(t, back.Page(), "3 selected", "Find drivers (3)")
@@ -64,7 +68,7 @@ func TestATaxiIsEnteredOnceForEveryone(t *testing.T) {
 		uitest.All[*xwidget.TextField](desk.LastDialog().Content)[i].SetText(text)
 	}
 	uitest.Answer(t, desk, "Mark as arranged")
-	for guest, want := range map[m.ID]m.Personal{
+	for guest, want := range map[core.ID]core.Personal{
 		s.anju: {Given: "Anju", Flight: "AI 131"}, s.jose: {Given: "José", Flight: "AI 131"}, s.kofi: {Given: "Kofi", Flight: "BA 78"},
 	} {
 		want.Family, want.Taxi, want.TaxiPhone, want.TaxiFare = "Example", "Wey Cars", "01632 960160", "The trust"
@@ -89,8 +93,8 @@ func TestSomeoneOutsideSettleCanSupportSeveralPeople(t *testing.T) {
 	expect.Len(t, desk.Done, 0)
 	uitest.All[*xwidget.TextField](form)[0].SetText("Frances Doyle")
 	uitest.Answer(t, desk, "Save")
-	for guest, want := range map[m.ID]string{s.anju: "", s.jose: "Frances Doyle", s.kofi: "Frances Doyle"} {
-		expect.Equal(t, journeyOf(t, s.Scheme, guest).Team[m.TeamPastoral].Name, want)
+	for guest, want := range map[core.ID]string{s.anju: "", s.jose: "Frances Doyle", s.kofi: "Frances Doyle"} {
+		expect.Equal(t, journeyOf(t, s.Scheme, guest).Team[core.TeamPastoral].Name, want)
 	}
 }
 
@@ -102,21 +106,21 @@ func TestNobodyStartsWorkBeforeTheyLand(t *testing.T) {
 		uitest.All[*xwidget.DateField](desk.LastDialog().Content)[0].SetText(day)
 		uitest.Answer(t, desk, "Save")
 	}
-	for _, guest := range []m.ID{s.anju, s.jose, s.kofi} {
-		expect.Equal(t, journeyOf(t, s.Scheme, guest).Days[m.DayStart], m.NewDate(2027, 1, 18))
+	for _, guest := range []core.ID{s.anju, s.jose, s.kofi} {
+		expect.Equal(t, journeyOf(t, s.Scheme, guest).Days[core.DayStart], core.NewDate(2027, 1, 18))
 	}
 }
 
 func TestOnePersonIsOfferedTheirBestAction(t *testing.T) {
 	s := smallscheme.New(t)
-	leaver := s.Join("Sam Hart", "RA2", m.RoleLead)
+	leaver := s.Join("Sam Hart", "RA2", core.RoleLead)
 	kofi := s.As(leaver).Guest("Kofi", 10)
-	s.Do(s.Founder, m.Batch{Commands: []m.Command{
-		m.Arrange{Arrival: kofi, Gap: m.GapBed},
-		m.Arrange{Arrival: kofi, Gap: m.GapPickup},
-		m.NameTeam{Arrival: kofi, Role: m.TeamPastoral, Name: "Frances Doyle"},
+	s.Do(s.Founder, command.Batch{Commands: []command.Command{
+		arrivals.Arrange{Arrival: kofi, Gap: core.GapBed},
+		arrivals.Arrange{Arrival: kofi, Gap: core.GapPickup},
+		arrivals.NameTeam{Arrival: kofi, Role: core.TeamPastoral, Name: "Frances Doyle"},
 	}})
-	s.Do(s.Founder, m.ChangeRoles{Person: leaver.Person, Org: "RA2", Roles: m.RoleHost, AtOnce: true})
+	s.Do(s.Founder, members.ChangeRoles{Person: leaver.Person, Org: "RA2", Roles: core.RoleHost, AtOnce: true})
 	desk := show(s, s.Founder, ui.To(ui.PageArrivals))
 	uitest.Wants(t, desk.Page(), "Kofi Example", "No lead")
 	selectAll(desk)
@@ -130,18 +134,18 @@ func newLateTrio(t *testing.T) trio {
 	t.Helper()
 	s := newTrio(t, 200)
 	for _, key := range []string{"first_money", "right_to_rent", "checkin_1"} { // so that they are late, although not required
-		s.Do(s.Founder, journeyOf(t, s.Scheme, s.anju).Tick(key, m.StepPlanned, s.Today()+10))
+		s.Do(s.Founder, journeyOf(t, s.Scheme, s.anju).Tick(key, core.StepPlanned, s.Today()+10))
 	}
 	s.Now = s.Now.AddDate(0, 0, 9+28)
-	s.Do(s.Founder, m.Batch{Commands: []m.Command{
-		m.MarkArrived{Booking: s.stay, On: m.NewDate(2027, 1, 14)}, m.RecordNoAnswer{Arrival: s.anju}, m.RecordNoAnswer{Arrival: s.jose},
+	s.Do(s.Founder, command.Batch{Commands: []command.Command{
+		bookings.MarkArrived{Booking: s.stay, On: core.NewDate(2027, 1, 14)}, arrivals.RecordNoAnswer{Arrival: s.anju}, arrivals.RecordNoAnswer{Arrival: s.jose},
 	}})
 	return s
 }
 
 func TestHomeCanOpenTheStepsOfSomePeople(t *testing.T) {
 	s := newLateTrio(t)
-	desk := s.open(byName.WithPeople([]m.ID{s.anju}).Set("do", "steps"))
+	desk := s.open(byName.WithPeople([]core.ID{s.anju}).Set("do", "steps"))
 	expect.Len(t, desk.Dialogs, 1)
 	expect.Equal(t, desk.Dialogs[0].Title, "Mark steps as done")
 	uitest.Lacks(t, desk.Dialogs[0].Content, "José")
@@ -160,9 +164,9 @@ func TestStepsAreMarkedTogetherOnlyForThoseWhoHaveThemDue(t *testing.T) {
 	}
 	uitest.Find(form, func(c *xwidget.CheckBox) bool { return c.Label == anju.Step("induction").Title }).Tapped(nil)
 	uitest.Answer(t, desk, "Mark as done")
-	done := func(guest m.ID) m.Command {
-		return m.TickStep{Arrival: guest, Step: "induction", State: m.StepDone, On: s.Today()}
+	done := func(guest core.ID) command.Command {
+		return arrivals.TickStep{Arrival: guest, Step: "induction", State: core.StepDone, On: s.Today()}
 	}
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{done(s.anju), done(s.jose)})
-	expect.Equal(t, journeyOf(t, s.Scheme, s.jose).Step("induction").Status, m.StatusDone)
+	expect.Equal(t, desk.Done[0].(command.Batch).Commands, []command.Command{done(s.anju), done(s.jose)})
+	expect.Equal(t, journeyOf(t, s.Scheme, s.jose).Step("induction").Status, arrivals.StatusDone)
 }

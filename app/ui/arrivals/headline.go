@@ -7,7 +7,8 @@ import (
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // headline says how many people are listed and whose they are, and counts the first need that is still to arrange or check.
@@ -22,7 +23,7 @@ func (s *screen) headline() string {
 	if s.list.Closed > 0 && s.route.Get("landed") != "" { // some never came, and some came and have left
 		line += ", not including " + xwidget.CountOf(s.list.Closed, "closed record", "closed records")
 	}
-	need := bedsNeeded(s.shown, marketplace.DateOf(s.desk.Now()))
+	need := bedsNeeded(s.shown, core.DateOf(s.desk.Now()))
 	allAssessed := !slices.ContainsFunc(s.shown, func(p *roster.Person) bool { return p.Ready == nil && !p.Complete })
 	if ready := s.countReady(); allAssessed && ready > 0 {
 		line += ", " + xwidget.FormatCount(ready) + " ready to travel"
@@ -47,7 +48,7 @@ func (s *screen) scope() string {
 }
 
 // bedsNeeded sets apart the people whom Home counts from those who need a bed later.
-func bedsNeeded(people []*roster.Person, day marketplace.Date) string {
+func bedsNeeded(people []*roster.Person, day core.Date) string {
 	var soon, later int
 	for _, p := range people {
 		if p.BedFrom >= roster.Soon(day).To {
@@ -67,10 +68,10 @@ func bedsNeeded(people []*roster.Person, day marketplace.Date) string {
 
 func firstNeed(people []*roster.Person) string {
 	for _, n := range needs {
-		left := len(having(people, n.want, marketplace.ProvisionMissing))
-		doubtful := len(having(people, n.want, marketplace.ProvisionToCheck))
+		left := len(having(people, n.want, arrivals.ProvisionMissing))
+		doubtful := len(having(people, n.want, arrivals.ProvisionToCheck))
 		switch {
-		case n.want == marketplace.WantBuddy: // not everyone wants one
+		case n.want == arrivals.WantBuddy: // not everyone wants one
 		case left > 0:
 			return xwidget.CountOf(left, "needs", "need") + " a " + n.noun + "."
 		case doubtful > 0:

@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/travel"
 )
@@ -19,21 +21,21 @@ import (
 // briefNotesCell is the Notes column on the screen. Late steps and wishes for help would be on most rows, so they are only
 // shown if nothing else is missing, or the reader has come to follow them up.
 func (s *screen) briefNotesCell(p *roster.Person) xwidget.Cell {
-	isHelp := func(l marketplace.Lack) bool { return l.Want == marketplace.WantHelp }
-	isCommon := func(l marketplace.Lack) bool { return isHelp(l) || l.Want == marketplace.WantSteps }
+	isHelp := func(l arrivals.Lack) bool { return l.Want == arrivals.WantHelp }
+	isCommon := func(l arrivals.Lack) bool { return isHelp(l) || l.Want == arrivals.WantSteps }
 	lacks := slices.DeleteFunc(slices.Clone(p.Lacks), isCommon)
 	if len(lacks) > 0 && s.leads() && periodOf(s.route) != standing.InNeed {
 		return s.notesCell(p, lacks, "")
 	}
 	lacks = slices.DeleteFunc(slices.Clone(p.Lacks), isHelp)
 	if wishes := len(p.Lacks) - len(lacks); wishes > 1 {
-		return s.notesCell(p, append(lacks, marketplace.Lack{Label: fmt.Sprintf("waiting for %d types of help", wishes)}), "")
+		return s.notesCell(p, append(lacks, arrivals.Lack{Label: fmt.Sprintf("waiting for %d types of help", wishes)}), "")
 	}
 	return s.notesCell(p, p.Lacks, "")
 }
 
 // notesCell says that someone is ready to travel, and lists those of their lacks that have no column.
-func (s *screen) notesCell(p *roster.Person, lacks []marketplace.Lack, advice string) xwidget.Cell {
+func (s *screen) notesCell(p *roster.Person, lacks []arrivals.Lack, advice string) xwidget.Cell {
 	var labels []string
 	for _, m := range slices.Backward(s.checks[p.Arrival].Missing) {
 		if m.Detail != "" {
@@ -41,8 +43,8 @@ func (s *screen) notesCell(p *roster.Person, lacks []marketplace.Lack, advice st
 		}
 	}
 	for _, l := range lacks {
-		misfit := l.Gap != nil && l.Gap.Kind == marketplace.GapMisfit // it may be about help that has no column
-		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != marketplace.WantTidying || p.Ready == nil || misfit || l.Reported) {
+		misfit := l.Gap != nil && l.Gap.Kind == core.GapMisfit // it may be about help that has no column
+		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != arrivals.WantTidying || p.Ready == nil || misfit || l.Reported) {
 			labels = append(labels, l.Title())
 		}
 	}
@@ -60,10 +62,10 @@ func (s *screen) notesCell(p *roster.Person, lacks []marketplace.Lack, advice st
 // loadNotes fills in the Notes column afterwards, so that the grid does not wait for it.
 func (s *screen) loadNotes() {
 	people := roster.IDs(slices.DeleteFunc(slices.Clone(s.shown), func(p *roster.Person) bool { return !p.Complete }))
-	read := func(ctx context.Context) (map[marketplace.ID]string, error) {
-		return safety.ReadAll(ctx, s.data, func(v marketplace.View) (map[marketplace.ID]string, error) { return diary.Latest(v, people) })
+	read := func(ctx context.Context) (map[core.ID]string, error) {
+		return safety.ReadAll(ctx, s.data, func(v command.View) (map[core.ID]string, error) { return diary.Latest(v, people) })
 	}
-	ui.Load(s.desk.Work(), &s.notesLoad, read, func(notes map[marketplace.ID]string, err error) {
+	ui.Load(s.desk.Work(), &s.notesLoad, read, func(notes map[core.ID]string, err error) {
 		if err != nil {
 			s.put(ui.Failure(err, s.load))
 		} else if !maps.Equal(notes, s.openNotes) {

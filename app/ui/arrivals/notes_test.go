@@ -6,7 +6,9 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // withFewLacks has 4 people who landed 12 days ago. Ada and Bea have 3 steps late, and nobody has heard from Ada.
@@ -15,24 +17,24 @@ func withFewLacks(t *testing.T) *smallscheme.Scheme {
 	t.Helper()
 	s := smallscheme.New(t)
 	ada, bea := s.Guest("Ada", 1), s.Guest("Bea", 1)
-	s.Match(s.Offer(s.Member("Liza Cruz"), m.OfferBuddy), ada)
+	s.Match(s.Offer(s.Member("Liza Cruz"), core.OfferBuddy), ada)
 	s.Now = s.Now.AddDate(0, 0, 13)
 	cai, dev := s.Guest("Cai", -12), s.Guest("Dev", -12) // their steps were due before they were added
-	for guest, help := range map[m.ID]string{ada: "bank,gp", bea: "", cai: "bank", dev: "bank,gp"} {
-		s.Do(s.Founder, m.Batch{Commands: []m.Command{
-			m.RecordOwnHome{Arrival: guest},
-			m.NameTeam{Arrival: guest, Role: m.TeamPastoral, Name: "Frances Doyle"},
-			m.RecordAnswers{Arrival: guest, Texts: map[m.Field]string{m.FieldHelp: help}},
+	for guest, help := range map[core.ID]string{ada: "bank,gp", bea: "", cai: "bank", dev: "bank,gp"} {
+		s.Do(s.Founder, command.Batch{Commands: []command.Command{
+			arrivals.RecordOwnHome{Arrival: guest},
+			arrivals.NameTeam{Arrival: guest, Role: core.TeamPastoral, Name: "Frances Doyle"},
+			arrivals.RecordAnswers{Arrival: guest, Texts: map[core.Field]string{core.FieldHelp: help}},
 		}})
-		var ticks m.Batch
+		var ticks command.Batch
 		j := journeyOf(t, s, guest)
 		for _, step := range j.Steps {
-			if step.Status == m.StatusLate && !slices.Contains([]string{"bank", "gp", "ni_number"}, step.Key) {
-				ticks.Commands = append(ticks.Commands, j.Tick(step.Key, m.StepNotNeeded, 0))
+			if step.Status == arrivals.StatusLate && !slices.Contains([]string{"bank", "gp", "ni_number"}, step.Key) {
+				ticks.Commands = append(ticks.Commands, j.Tick(step.Key, core.StepNotNeeded, 0))
 			}
 		}
 		if guest != ada {
-			ticks.Commands = append(ticks.Commands, j.Tick(m.DayHeard, m.StepDone, 0))
+			ticks.Commands = append(ticks.Commands, j.Tick(core.DayHeard, core.StepDone, 0))
 		}
 		s.Do(s.Founder, ticks)
 	}
@@ -58,7 +60,7 @@ func TestCommonNotesOnlyShowWhereTheyAreTheReason(t *testing.T) {
 func TestARowDoesNotSayWhatMostRowsWould(t *testing.T) {
 	const landingColumn, pickupColumn, savedPickupColumn = 1, 3, 6
 	w := newWorld(t)
-	w.Do(w.office, m.Arrange{Arrival: w.add(w.office, "Ada", 1), Gap: m.GapPickup})
+	w.Do(w.office, arrivals.Arrange{Arrival: w.add(w.office, "Ada", 1), Gap: core.GapPickup})
 	w.Now = w.Now.AddDate(0, 0, 3)
 	desk := w.open(w.office, "")
 	cells := grid(desk).Cells(0)

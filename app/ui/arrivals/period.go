@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // A period says who is listed. It is one of these, a [roster.Group], a number of days, the first of a month or some past
@@ -56,7 +57,7 @@ func (s *screen) showPeriods() {
 		month := xwidget.Option{Value: first.String(), Label: monthLabel(first)}
 		if f.Dates == roster.Month(first) {
 			month.Value = chosen
-		} else if roster.Month(first).To <= marketplace.DateOf(s.desk.Now()) {
+		} else if roster.Month(first).To <= core.DateOf(s.desk.Now()) {
 			month.Value = first.Time().Format("2006-01..2006-01")
 		}
 		options = append(options, month)
@@ -108,7 +109,7 @@ func withPeriod(r ui.Route, period string) ui.Route {
 		r = r.Set(key, "")
 	}
 	_, isPast := parseMonths(period)
-	_, notMonth := marketplace.ParseDate(period)
+	_, notMonth := core.ParseDate(period)
 	days, _ := strconv.Atoi(period)
 	switch {
 	case isGroup(period):
@@ -125,11 +126,11 @@ func withPeriod(r ui.Route, period string) ui.Route {
 	return r.Set("show", "gaps")
 }
 
-func periodFilter(period string, day marketplace.Date) roster.Filter {
+func periodFilter(period string, day core.Date) roster.Filter {
 	if months, isPast := parseMonths(period); isPast {
 		return roster.Filter{Group: roster.Landing, Dates: months}
 	}
-	if first, err := marketplace.ParseDate(period); err == nil {
+	if first, err := core.ParseDate(period); err == nil {
 		month := roster.Month(first)
 		return roster.Filter{Group: roster.Landing, Dates: month, Days: max(1, int(month.To-day))}
 	}
@@ -139,21 +140,21 @@ func periodFilter(period string, day marketplace.Date) roster.Filter {
 	case period == everyone:
 		return roster.Filter{Group: roster.Landing}
 	case period == everyoneExpected:
-		return roster.Filter{Group: roster.Landing, Dates: marketplace.Range{From: day - recentDays}}
+		return roster.Filter{Group: roster.Landing, Dates: core.Range{From: day - recentDays}}
 	}
 	days, _ := strconv.Atoi(period) // zero for the default
-	return roster.Filter{Days: min(days, marketplace.JourneyLasts)}
+	return roster.Filter{Days: min(days, guests.JourneyLasts)}
 }
 
-func parseMonths(period string) (days marketplace.Range, ok bool) {
+func parseMonths(period string) (days core.Range, ok bool) {
 	first, last, _ := strings.Cut(period, "..")
-	from, fromErr := marketplace.ParseDate(first + "-01")
-	lastMonth, lastErr := marketplace.ParseDate(last + "-01")
+	from, fromErr := core.ParseDate(first + "-01")
+	lastMonth, lastErr := core.ParseDate(last + "-01")
 	if fromErr != nil || lastErr != nil {
 		return days, false
 	}
-	days = marketplace.Range{From: from, To: roster.Month(lastMonth).To}
+	days = core.Range{From: from, To: roster.Month(lastMonth).To}
 	return days, days.From < days.To
 }
 
-func monthLabel(d marketplace.Date) string { return d.Time().Format("January 2006") }
+func monthLabel(d core.Date) string { return d.Time().Format("January 2006") }

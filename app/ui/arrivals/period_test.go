@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 var threeViews = []string{"Current", "Needs something", "Everyone"}
@@ -35,7 +36,7 @@ func TestTheMenuHasTheViewsAndTheMonthsThatHaveSomeone(t *testing.T) {
 	expect.Equal(t, labels(menu(empty.open(empty.office, ""))), threeViews)
 	w := newScheme(t)
 	w.Do(w.office, w.arrival("Fay", "RA2", -400))
-	w.Do(w.office, m.CloseArrival{Arrival: w.Do(w.office, w.arrival("Gil", "RA2", 50)).Subjects[0], Reason: m.ReasonPlansChanged})
+	w.Do(w.office, arrivals.CloseArrival{Arrival: w.Do(w.office, w.arrival("Gil", "RA2", 50)).Subjects[0], Reason: core.ReasonPlansChanged})
 	for choices, months := range map[string][]string{
 		"":                     {"November 2026", "December 2026", "March 2027", "August 2026", "October 2025"},
 		"show=gaps&org=RTP":    {"December 2026"},
@@ -68,7 +69,7 @@ func TestEachChoiceListsItsPeopleAndOutlastsBack(t *testing.T) {
 func TestAMonthGoesByUKTime(t *testing.T) {
 	w := newWorld(t)
 	c := w.arrival("Ada", "RA2", 0)
-	c.Facts.At = m.InstantOf(time.Date(2027, 6, 1, 0, 30, 0, 0, m.London))
+	c.Facts.At = core.InstantOf(time.Date(2027, 6, 1, 0, 30, 0, 0, core.London))
 	w.Do(w.office, c)
 	desk := w.open(w.office, "")
 	choose(t, menu(desk), "June 2027")
@@ -129,8 +130,8 @@ func TestEveryRouteSaysWhoItListsAndSavesItsReleasedColumns(t *testing.T) {
 
 func TestAnImportOfSeveralMonthsOpensWithEveryoneSelected(t *testing.T) {
 	w := newWorld(t)
-	var people []m.ID
-	var landings []m.Date
+	var people []core.ID
+	var landings []core.Date
 	for _, days := range []int{3, 200, 400} {
 		c := w.arrival("Ada", "RA2", days)
 		people, landings = append(people, w.Do(w.office, c).Subjects[0]), append(landings, c.Facts.At.Date())

@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/app/internal/savelist"
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -36,7 +37,7 @@ func (s *screen) captureTicked() (int, savelist.Reader) {
 }
 
 // capture reads everyone who is listed, or only some of them.
-func (s *screen) capture(only map[marketplace.ID]bool) savelist.Reader {
+func (s *screen) capture(only map[core.ID]bool) savelist.Reader {
 	saved, f := &screen{desk: s.desk, route: s.route}, s.filter()
 	f.First = math.MaxInt
 	headings, filters := dueHeadings, s.filterLabels()
@@ -77,14 +78,14 @@ func (s *screen) capture(only map[marketplace.ID]bool) savelist.Reader {
 
 // appendLanding leaves out anyone who is not flying in, today or later.
 func (s *screen) appendLanding(all []listfile.Landing, p *roster.Person) []listfile.Landing {
-	if p.InUK || p.Closed || p.Lands.Date() < marketplace.DateOf(s.desk.Now()) {
+	if p.InUK || p.Closed || p.Lands.Date() < core.DateOf(s.desk.Now()) {
 		return all
 	}
 	return append(all, listfile.Landing{Arrival: p.Arrival, Name: p.Name, Where: strings.TrimSpace(p.Airport + " " + p.Flight), At: p.Lands})
 }
 
 // savedCells returns a row by its headings.
-func (s *screen) savedCells(p *roster.Person, starter marketplace.Starter) map[string]report.Cell {
+func (s *screen) savedCells(p *roster.Person, starter arrivals.Starter) map[string]report.Cell {
 	ref, team := s.desk.Reference(), listfile.StarterCells(starter)
 	cells := map[string]report.Cell{
 		"Name":              report.Text(p.Name),
@@ -100,7 +101,7 @@ func (s *screen) savedCells(p *roster.Person, starter marketplace.Starter) map[s
 		"Manager":           team[1],
 		"First working day": team[2],
 	}
-	cells["Job"] = report.Text(ref.StaffGroupLabel(marketplace.PlainGroup(p.StaffGroup))) // a manager need not know of a refugee
+	cells["Job"] = report.Text(ref.StaffGroupLabel(core.PlainGroup(p.StaffGroup))) // a manager need not know of a refugee
 	if p.InUK {
 		cells["Time"], cells["Airport"] = report.Text(""), report.Text(resident.Label)
 	}

@@ -16,8 +16,10 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/pdftest"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func savedRows(t *testing.T, desk *uitest.Desk) [][]string {
@@ -34,7 +36,7 @@ func savedRows(t *testing.T, desk *uitest.Desk) [][]string {
 
 func TestASavedListHasEveryRowAndNoFormula(t *testing.T) {
 	w := newWorld(t)
-	w.Do(w.office, m.Batch{Commands: slices.Repeat([]m.Command{w.arrival("Ada", "RA2", 3)}, 60)}) // more than the page has read
+	w.Do(w.office, command.Batch{Commands: slices.Repeat([]command.Command{w.arrival("Ada", "RA2", 3)}, 60)}) // more than the page has read
 	w.Do(w.office, w.arrival("=1+1", "RA2", 4))
 	desk := w.open(w.office, "closed=yes")
 	rows := savedRows(t, desk)
@@ -75,7 +77,7 @@ func TestLandingsGoIntoALeadsCalendar(t *testing.T) {
 		expect.Contains(t, string(calendar), line)
 	}
 	expect.Lacks(t, string(calendar), "Eve")
-	expect.Contains(t, string(calendar), "DESCRIPTION:Saved on "+m.DateOf(desk.Now()).Long())
+	expect.Contains(t, string(calendar), "DESCRIPTION:Saved on "+core.DateOf(desk.Now()).Long())
 	expect.Equal(t, desk.Exports, []accesslog.Export{{File: accesslog.ArrivalList, People: 3}})
 }
 
@@ -95,17 +97,17 @@ func TestOnlyAWholeListReplacesTheCalendarOfLandings(t *testing.T) {
 
 func TestEachWardManagerGetsOnlyHerOwnStarters(t *testing.T) {
 	w := newScheme(t)
-	managed := func(name, org, group, manager string) m.ID {
+	managed := func(name, org, group, manager string) core.ID {
 		record := w.arrival(name, org, 5)
 		record.Facts.Group = group
 		id := w.Do(w.office, record).Subjects[0]
-		w.Do(w.office, m.NameTeam{Arrival: id, Role: m.TeamManager, Name: manager})
+		w.Do(w.office, arrivals.NameTeam{Arrival: id, Role: core.TeamManager, Name: manager})
 		return id
 	}
 	managed("Fay", "RTP", "refugee", "cleo marsh")
 	managed("Gus", "RA2", "nurse", "Cleo Marsh")
 	managed("Hal", "RA2", "nurse", "../Ivy Lane")
-	w.Do(w.office, m.CloseArrival{Arrival: managed("Joy", "RA2", "nurse", "../Ivy Lane"), Reason: m.ReasonPlansChanged})
+	w.Do(w.office, arrivals.CloseArrival{Arrival: managed("Joy", "RA2", "nurse", "../Ivy Lane"), Reason: core.ReasonPlansChanged})
 	desk := w.open(w.office, "show=all&closed=yes&text=Example")
 	desk.Pick = filepath.Join(t.TempDir(), "starters")
 	uitest.Press(t, desk, "Save this list")

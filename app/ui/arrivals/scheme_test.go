@@ -13,7 +13,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	marketplacearrivals "settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // show opens the page on someone's computer. Nothing that is done there may fail.
@@ -25,15 +26,15 @@ func show(s *smallscheme.Scheme, on *storetest.Computer, r ui.Route) *uitest.Des
 }
 
 // flying is a nurse for the Royal Surrey, who lands at 06:30 in so many days.
-func flying(s *smallscheme.Scheme, name, flight string, inDays m.Date) m.RecordArrival {
+func flying(s *smallscheme.Scheme, name, flight string, inDays core.Date) marketplacearrivals.RecordArrival {
 	lands := (s.Today() + inDays).Time().Add(6*time.Hour + 30*time.Minute)
-	return m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RA2", Site: "RA201", Group: "nurse", At: m.InstantOf(lands), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: name, Family: "Example", Flight: flight},
+	return marketplacearrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Site: "RA201", Group: "nurse", At: core.InstantOf(lands), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: name, Family: "Example", Flight: flight},
 	}
 }
 
-func journeyOf(t *testing.T, s *smallscheme.Scheme, guest m.ID) *m.Journey {
+func journeyOf(t *testing.T, s *smallscheme.Scheme, guest core.ID) *marketplacearrivals.Journey {
 	t.Helper()
 	j, err := s.Founder.Journey(t.Context(), guest)
 	expect.NoError(t, err)

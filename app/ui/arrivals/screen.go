@@ -13,7 +13,8 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/travel"
 )
 
@@ -23,8 +24,8 @@ type Data interface {
 	roster.Source
 	teamchoice.Data
 	travel.Source
-	ArrivalLeads(ctx context.Context, org string) (map[marketplace.ID]string, error)
-	Starters(ctx context.Context, arrivals []marketplace.ID) (map[marketplace.ID]marketplace.Starter, error)
+	ArrivalLeads(ctx context.Context, org string) (map[core.ID]string, error)
+	Starters(ctx context.Context, arrivals []core.ID) (map[core.ID]arrivals.Starter, error)
 	CallsToMake(ctx context.Context) (int, error)
 }
 
@@ -32,7 +33,7 @@ type Data interface {
 // or show=all. Its other choices are org, lead, text, nobed, closed, sort, down and people. With do=steps, it asks about
 // those people's steps.
 func Open(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	s := &screen{desk: desk, data: data, ticked: map[marketplace.ID]bool{}}
+	s := &screen{desk: desk, data: data, ticked: map[core.ID]bool{}}
 	s.route = withPeriod(r.WithPeople(nil).Set("do", ""), periodOf(r))
 	s.asksSteps = r.Get("do") == "steps"
 	if !s.leads() { // they have no filters to undo a choice with
@@ -55,13 +56,13 @@ type screen struct {
 
 	list            roster.List
 	shown           []*roster.Person // the list, with packs checked
-	inView          []marketplace.ID // see At
+	inView          []core.ID        // see At
 	loaded, loading bool
-	justTyped       bool                      // the search leaves out managers until it has listed names, because they are slow to read
-	ticked          map[marketplace.ID]bool   // only those who are shown count as selected
-	openNotes       map[marketplace.ID]string // see diary.Latest
+	justTyped       bool               // the search leaves out managers until it has listed names, because they are slow to read
+	ticked          map[core.ID]bool   // only those who are shown count as selected
+	openNotes       map[core.ID]string // see diary.Latest
 	travel          *checker
-	checks          map[marketplace.ID]travel.Check // of those whose packs have been sent
+	checks          map[core.ID]travel.Check // of those whose packs have been sent
 
 	drawn         outline
 	header        *xwidget.PageHeader
@@ -107,12 +108,12 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.card = xwidget.NewPlainCard(xwidget.Inset(0, 0, 1, 0, xwidget.Frame(edges, s.grid))) // rows stop above its border
 	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the arrivals…")))
 	s.root = xwidget.NewTablePage(s.header, tabs, s.body, filters...)
-	s.Reload(marketplace.Change{})
+	s.Reload(core.Change{})
 	return s.root
 }
 
 // Reload reads again. The selection stays.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	s.travel.expire()
 	s.load()
 	s.loadFollowUps()
@@ -210,7 +211,7 @@ type outline struct {
 }
 
 func (s *screen) leads() bool {
-	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	return s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 func (s *screen) put(o fyne.CanvasObject) {

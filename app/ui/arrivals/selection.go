@@ -15,7 +15,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
@@ -55,9 +57,9 @@ func (a bulkAction) showOn(b *xwidget.Button, selected []*roster.Person) {
 	b.Enable()
 }
 
-func without(want marketplace.Want, also ...marketplace.Provision) func([]*roster.Person) []*roster.Person {
+func without(want arrivals.Want, also ...arrivals.Provision) func([]*roster.Person) []*roster.Person {
 	return func(people []*roster.Person) []*roster.Person {
-		return having(people, want, append([]marketplace.Provision{marketplace.ProvisionMissing}, also...)...)
+		return having(people, want, append([]arrivals.Provision{arrivals.ProvisionMissing}, also...)...)
 	}
 }
 
@@ -67,9 +69,9 @@ func (s *screen) buildBar() fyne.CanvasObject {
 		return func(people []*roster.Person) { s.desk.Go(r.WithPeople(roster.IDs(people))) }
 	}
 	b.actions = []bulkAction{
-		{"Find beds", without(marketplace.WantBed), open(ui.To(ui.PageCohort))},
-		{"Find drivers", without(marketplace.WantPickup), open(ui.FindVolunteer(match.Need{Kind: marketplace.OfferPickup}))},
-		{"Find buddies", without(marketplace.WantBuddy), open(ui.FindVolunteer(match.Need{Kind: marketplace.OfferBuddy}))},
+		{"Find beds", without(arrivals.WantBed), open(ui.To(ui.PageCohort))},
+		{"Find drivers", without(arrivals.WantPickup), open(ui.FindVolunteer(match.Need{Kind: core.OfferPickup}))},
+		{"Find buddies", without(arrivals.WantBuddy), open(ui.FindVolunteer(match.Need{Kind: core.OfferBuddy}))},
 		{"Assign team", nil, s.nameTeam},
 		{"Create packs", nil, func(people []*roster.Person) { s.desk.Go(ui.PacksFor(roster.IDs(people))) }},
 	}
@@ -92,7 +94,7 @@ func (s *screen) buildBar() fyne.CanvasObject {
 
 func (s *screen) recordPlanned(kind asplanned.Kind) bulkAction {
 	landed := func(people []*roster.Person) []*roster.Person {
-		day := marketplace.DateOf(s.desk.Now())
+		day := core.DateOf(s.desk.Now())
 		return slices.DeleteFunc(slices.Clone(people), func(p *roster.Person) bool { return p.Lands.Date() > day })
 	}
 	open := func(people []*roster.Person) { plannedform.Open(s.desk, s.data, kind, roster.IDs(people)...) }
@@ -164,7 +166,7 @@ func (s *screen) loadMore() {
 }
 
 // findRoom returns the search for someone's room: their remaining nights, near their work.
-func findRoom(p *roster.Person, day marketplace.Date) ui.Route {
+func findRoom(p *roster.Person, day core.Date) ui.Route {
 	nights := p.NightsToBook(day)
 	return ui.To(ui.PageFind).SetID("arrival", p.Arrival).Set("arrive", nights.From.String()).Set("leave", nights.To.String()).Set("near", p.Site)
 }
@@ -176,7 +178,7 @@ func (s *screen) showMore(selected []*roster.Person) {
 	title := countPeople(len(selected)) + " selected"
 	if p := selected[0]; len(selected) == 1 && len(p.Lacks) > 0 {
 		title = p.Name
-		best := ui.WayButtons(s.desk, []marketplace.Way{p.Act})[0]
+		best := ui.WayButtons(s.desk, []command.Way{p.Act})[0]
 		if b, ok := best.(*xwidget.Button); ok {
 			follow := b.OnTapped
 			b.OnTapped = func() {
@@ -187,10 +189,10 @@ func (s *screen) showMore(selected []*roster.Person) {
 		rows.Objects = append(rows.Objects, xwidget.NewText(xwidget.Body, p.Summary()), xwidget.Row(0, best), xwidget.NewRule())
 	}
 	// A bed that is needed soon is among the lacks, and has the best action.
-	if p := selected[0]; len(selected) == 1 && !p.BedFrom.IsZero() && !slices.Contains(p.Missing(), marketplace.WantBed) {
+	if p := selected[0]; len(selected) == 1 && !p.BedFrom.IsZero() && !slices.Contains(p.Missing(), arrivals.WantBed) {
 		rows.Add(xwidget.Row(0, ui.CompactButton(xwidget.Secondary, "Find a room", func() {
 			dismiss()
-			s.desk.Go(findRoom(p, marketplace.DateOf(s.desk.Now())))
+			s.desk.Go(findRoom(p, core.DateOf(s.desk.Now())))
 		})))
 	}
 	for _, a := range []bulkAction{
@@ -198,8 +200,8 @@ func (s *screen) showMore(selected []*roster.Person) {
 		s.recordPlanned(asplanned.Departure),
 		{markStepsLabel, nil, s.markSteps},
 		{"Set the first working day", nil, s.setFirstDay},
-		{"Mark packs as sent", without(marketplace.WantPack, marketplace.ProvisionToCheck), s.markPacksSent},
-		{"Record pickups arranged outside Settle", without(marketplace.WantPickup), s.arrangePickups},
+		{"Mark packs as sent", without(arrivals.WantPack, arrivals.ProvisionToCheck), s.markPacksSent},
+		{"Record pickups arranged outside Settle", without(arrivals.WantPickup), s.arrangePickups},
 	} {
 		button := ui.CompactButton(xwidget.Secondary, a.label, func() {
 			dismiss()

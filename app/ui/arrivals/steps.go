@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 const markStepsLabel = "Mark steps as done"
@@ -18,7 +20,7 @@ const markStepsLabel = "Mark steps as done"
 type sharedStep struct {
 	key, title string
 	names      []string
-	ticks      []marketplace.TickStep
+	ticks      []arrivals.TickStep
 }
 
 // sharedSteps returns the steps that are due and only need a tick. Private and legal steps are recorded one person at a time.
@@ -28,8 +30,8 @@ func sharedSteps(ctx context.Context, data Data, people []*roster.Person) (all [
 		if err != nil {
 			return nil, err
 		}
-		add := func(title string, way marketplace.Way) {
-			tick, ok := way.Do.(marketplace.TickStep)
+		add := func(title string, way command.Way) {
+			tick, ok := way.Do.(arrivals.TickStep)
 			if !ok || way.Open || !j.MayTick {
 				return
 			}
@@ -46,11 +48,11 @@ func sharedSteps(ctx context.Context, data Data, people []*roster.Person) (all [
 			}
 		}
 		for _, l := range j.StayLacks() {
-			if l.Want == marketplace.WantContact {
+			if l.Want == arrivals.WantContact {
 				add("Get in touch with them", l.Way)
 			}
-			if l.Want == marketplace.WantNextHome && j.Home.State == marketplace.HomeUnplanned && j.StayEnds <= j.Today {
-				add("Check that they have moved to their next home", marketplace.Way{Do: j.Tick("next_home", marketplace.StepDone, 0)})
+			if l.Want == arrivals.WantNextHome && j.Home.State == core.HomeUnplanned && j.StayEnds <= j.Today {
+				add("Check that they have moved to their next home", command.Way{Do: j.Tick("next_home", core.StepDone, 0)})
 			}
 		}
 	}
@@ -76,15 +78,15 @@ func (s *screen) askSteps(steps []sharedStep) {
 	}
 	done, day := xwidget.NewCheckGroup(options, false, nil), xwidget.NewDateField(nil)
 	day.Now = s.desk.Now
-	day.SetValue(ui.DayOf(marketplace.DateOf(s.desk.Now())))
+	day.SetValue(ui.DayOf(core.DateOf(s.desk.Now())))
 	which, when := xwidget.NewField("What has been done?", "", done), xwidget.NewField("Date", "A catch-up counts as contact on this date.", day)
 	ui.ActForm{
 		Title: markStepsLabel, Body: "Only tick a step if it has been done for everyone listed under it.",
 		Verb: "Mark as done", Toast: "The steps have been marked as done.", Fields: []*xwidget.Field{which, when},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			on, err := day.Value()
 			when.Check(err)
-			var all marketplace.Batch
+			var all command.Batch
 			for _, step := range steps {
 				if !slices.Contains(done.Values(), step.key) {
 					continue

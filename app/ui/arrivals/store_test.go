@@ -8,15 +8,18 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrivals"
+	uiarrivals "settle.example/settle/app/ui/arrivals"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -27,33 +30,33 @@ type world struct {
 
 func newWorld(t *testing.T) *world {
 	w := &world{World: storetest.World{T: t, Now: time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC), Tick: time.Second}}
-	f := markettest.Founding(m.DateOf(w.Now))
+	f := markettest.Founding(core.DateOf(w.Now))
 	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
 	w.office = w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, w.Options()))
 	return w
 }
 
-func (w *world) arrival(name, org string, inDays int) m.RecordArrival {
-	return m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: org, Group: "nurse", At: m.InstantOf(w.Now.AddDate(0, 0, inDays)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: name, Family: "Example"},
+func (w *world) arrival(name, org string, inDays int) arrivals.RecordArrival {
+	return arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: org, Group: "nurse", At: core.InstantOf(w.Now.AddDate(0, 0, inDays)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: name, Family: "Example"},
 	}
 }
 
 // newScheme has 5 people. Bea is at Tom's trust, Ada has a bed, and Eve's record is closed.
 func newScheme(t *testing.T) *world {
 	w := newWorld(t)
-	w.lead = w.Invite(w.office, m.InvitePerson{Name: "Tom Price", Org: "RTP", Roles: m.RoleLead})
+	w.lead = w.Invite(w.office, members.InvitePerson{Name: "Tom Price", Org: "RTP", Roles: core.RoleLead})
 	ada := w.arrival("Ada", "RA2", 3)
-	w.Do(w.office, m.Arrange{Arrival: w.Do(w.office, ada).Subjects[0], Gap: m.GapBed})
+	w.Do(w.office, arrivals.Arrange{Arrival: w.Do(w.office, ada).Subjects[0], Gap: core.GapBed})
 	flying := w.arrival("Bea", "RTP", 20)
 	flying.Personal.Flight = "AI 131"
 	bea := w.Do(w.lead, flying).Subjects[0]
-	w.Do(w.lead, m.NameTeam{Arrival: bea, Role: m.TeamManager, Name: "Cleo Marsh"})
-	w.Do(w.lead, m.TickStep{Arrival: bea, Step: m.DayStart, State: m.StepPlanned, On: m.NewDate(2027, 2, 1)})
+	w.Do(w.lead, arrivals.NameTeam{Arrival: bea, Role: core.TeamManager, Name: "Cleo Marsh"})
+	w.Do(w.lead, arrivals.TickStep{Arrival: bea, Step: core.DayStart, State: core.StepPlanned, On: core.NewDate(2027, 2, 1)})
 	w.Do(w.office, w.arrival("Cai", "RA2", 100))
 	w.Do(w.office, w.arrival("Dev", "RA2", -100))
-	w.Do(w.office, m.CloseArrival{Arrival: w.Do(w.office, w.arrival("Eve", "RA2", 25)).Subjects[0], Reason: m.ReasonPlansChanged})
+	w.Do(w.office, arrivals.CloseArrival{Arrival: w.Do(w.office, w.arrival("Eve", "RA2", 25)).Subjects[0], Reason: core.ReasonPlansChanged})
 	return w
 }
 
@@ -67,7 +70,7 @@ func (w *world) desk(on *storetest.Computer) *uitest.Desk {
 
 func (w *world) open(on *storetest.Computer, choices string) *uitest.Desk {
 	desk := w.desk(on)
-	desk.Put(arrivals.Open(desk, on.Store, ui.Route{Page: ui.PageArrivals, With: choices}))
+	desk.Put(uiarrivals.Open(desk, on.Store, ui.Route{Page: ui.PageArrivals, With: choices}))
 	return desk
 }
 
@@ -169,7 +172,7 @@ func TestNobodyOutOfSightIsSelected(t *testing.T) {
 func TestALongListIsReadAsItIsNeeded(t *testing.T) {
 	const people = 410
 	w := newWorld(t)
-	w.Do(w.office, m.Batch{Commands: slices.Repeat([]m.Command{w.arrival("Ada", "RA2", 50)}, people)})
+	w.Do(w.office, command.Batch{Commands: slices.Repeat([]command.Command{w.arrival("Ada", "RA2", 50)}, people)})
 	desk := w.open(w.office, "show=all")
 	expect.Equal(t, grid(desk).Cells(people - 1)[2].Tag, "No bed")
 	selectAll(desk)
@@ -188,9 +191,9 @@ func (s *countingStore) Roster(ctx context.Context, f roster.Filter) (roster.Lis
 
 func TestRowsFarApartAreEachReadOnce(t *testing.T) {
 	w := newWorld(t)
-	w.Do(w.office, m.Batch{Commands: slices.Repeat([]m.Command{w.arrival("Ada", "RA2", 3)}, 150)})
+	w.Do(w.office, command.Batch{Commands: slices.Repeat([]command.Command{w.arrival("Ada", "RA2", 3)}, 150)})
 	desk, store := w.desk(w.office), &countingStore{Store: w.office.Store}
-	desk.Put(arrivals.Open(desk, store, ui.To(ui.PageArrivals)))
+	desk.Put(uiarrivals.Open(desk, store, ui.To(ui.PageArrivals)))
 	for _, row := range []int{60, 149, 60, 149} {
 		grid(desk).Cells(row)
 	}
@@ -199,10 +202,10 @@ func TestRowsFarApartAreEachReadOnce(t *testing.T) {
 
 func TestPeopleInTheUKCanStartEarlier(t *testing.T) {
 	w := newWorld(t)
-	var last m.ID
+	var last core.ID
 	for _, days := range []int{20, 100} {
 		last = w.Do(w.office, w.arrival("Su", "RA2", days)).Subjects[0]
-		w.Do(w.office, resident.Start{Arrival: last, FirstDay: m.DateOf(w.Now) + m.Date(days), InUK: true})
+		w.Do(w.office, resident.Start{Arrival: last, FirstDay: core.DateOf(w.Now) + core.Date(days), InUK: true})
 	}
 	desk := w.open(w.office, "text=Su")
 	selectAll(desk)
@@ -212,7 +215,7 @@ func TestPeopleInTheUKCanStartEarlier(t *testing.T) {
 	desk.Dialogs[0].Verbs[1].Do()
 	w.Do(w.office, desk.Done[0])
 	d, _ := w.office.ArrivalDetail(t.Context(), last)
-	expect.Equal(t, d.At.Date(), m.NewDate(2026, 12, 1))
+	expect.Equal(t, d.At.Date(), core.NewDate(2026, 12, 1))
 }
 
 func TestOneTrustIsNotNamedOrFilteredBy(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // leadFilter chooses one lead's arrivals.
@@ -35,8 +35,8 @@ func (f *leadFilter) load(desk ui.Desk, data Data, route *ui.Route, page fyne.Ca
 	if seesAllTrusts(desk) {
 		org = ""
 	}
-	read := func(ctx context.Context) (map[marketplace.ID]string, error) { return data.ArrivalLeads(ctx, org) }
-	ui.Load(desk.Work(), &f.latest, read, func(leads map[marketplace.ID]string, _ error) { // the grid reports a store that cannot be read
+	read := func(ctx context.Context) (map[core.ID]string, error) { return data.ArrivalLeads(ctx, org) }
+	ui.Load(desk.Work(), &f.latest, read, func(leads map[core.ID]string, _ error) { // the grid reports a store that cannot be read
 		options := []xwidget.Option{anyLead}
 		for id, name := range leads {
 			options = append(options, xwidget.Option{Value: id.String(), Label: name})

@@ -15,7 +15,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // namesShown is how many names a dialog lists before it only counts.
@@ -33,7 +35,7 @@ func namesOf(people []*roster.Person) string {
 }
 
 // forEach returns one command for all the people. If it is refused for one of them, nothing is saved.
-func forEach(people []*roster.Person, command func(*roster.Person) marketplace.Command) (all marketplace.Batch) {
+func forEach(people []*roster.Person, command func(*roster.Person) command.Command) (all command.Batch) {
 	for _, p := range people {
 		all.Commands = append(all.Commands, command(p))
 	}
@@ -46,7 +48,7 @@ func (s *screen) markPacksSent(people []*roster.Person) {
 		Body: "You have selected " + namesOf(people) + ". If anyone’s plans have changed since you created their pack, create " +
 			"and send a new one first.",
 	}, func() {
-		s.desk.Act(forEach(people, func(p *roster.Person) marketplace.Command { return p.PackSent }),
+		s.desk.Act(forEach(people, func(p *roster.Person) command.Command { return p.PackSent }),
 			xwidget.CountOf(len(people), "pack has", "packs have")+" been marked as sent.", nil)
 	})
 }
@@ -69,7 +71,7 @@ func (s *screen) setFirstDay(people []*roster.Person) {
 			countPeople(len(people)) + ".",
 		Body: "The date you enter will be the first working day for " + namesOf(people) + ". It will replace any date already " +
 			"recorded, and will be printed in the arrival pack.", Fields: []*xwidget.Field{field},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			start := ui.DateIn(day)
 			abroad := slices.DeleteFunc(slices.Clone(people), func(p *roster.Person) bool { return p.InUK || p.Lands.Date() <= start })
 			if start.IsZero() {
@@ -79,14 +81,14 @@ func (s *screen) setFirstDay(people []*roster.Person) {
 				field.SetError(last.Name + " does not arrive until " + last.Lands.Date().Long() + ". Enter a later date, or " +
 					"remove them from your selection.")
 			}
-			return forEach(people, func(p *roster.Person) marketplace.Command {
+			return forEach(people, func(p *roster.Person) command.Command {
 				return resident.Start{Arrival: p.Arrival, FirstDay: start}
 			})
 		},
 	}.Show(s.desk)
 }
 
-var teamRoles = []marketplace.TeamRole{marketplace.TeamPastoral, marketplace.TeamLead, marketplace.TeamManager, marketplace.TeamSupervisor}
+var teamRoles = []core.TeamRole{core.TeamPastoral, core.TeamLead, core.TeamManager, core.TeamSupervisor}
 
 // nameTeam names one person in one role for several arrivals. Only a lead has to be a member.
 func (s *screen) nameTeam(people []*roster.Person) {
@@ -104,7 +106,7 @@ func (s *screen) nameTeam(people []*roster.Person) {
 	role := xwidget.NewSelect("", roles, nil)
 	role.Selected = 0
 	if !s.route.GetID("lead").IsZero() { // one lead's guests are usually being handed over
-		role.Selected = slices.Index(teamRoles, marketplace.TeamLead)
+		role.Selected = slices.Index(teamRoles, core.TeamLead)
 	}
 	memberField := xwidget.NewField("Colleague who uses Settle", "You can only choose someone who can take this role for everyone you selected.", member)
 	role.OnChanged = func(xwidget.Option) { s.offerColleagues(member, teamRoles[role.Selected], people) }
@@ -118,16 +120,16 @@ func (s *screen) nameTeam(people []*roster.Person) {
 		Fields: []*xwidget.Field{
 			xwidget.NewField("Role", "", role), memberField, outsiderField, xwidget.NewField("Phone or email for the arrival pack (optional)", "", contact),
 		},
-		Command: func() marketplace.Command {
-			c := marketplace.NameTeam{Role: teamRoles[role.Selected], Name: strings.TrimSpace(outsider.Text()), Contact: marketplace.BareEmail(contact.Text())}
-			c.Person, _ = marketplace.ParseID(member.Value()) // zero for nobody
+		Command: func() command.Command {
+			c := arrivals.NameTeam{Role: teamRoles[role.Selected], Name: strings.TrimSpace(outsider.Text()), Contact: command.BareEmail(contact.Text())}
+			c.Person, _ = core.ParseID(member.Value()) // zero for nobody
 			switch {
-			case c.Person.IsZero() && c.Role == marketplace.TeamLead:
+			case c.Person.IsZero() && c.Role == core.TeamLead:
 				memberField.SetError("Select a lead who uses Settle")
 			case c.Person.IsZero() && c.Name == "":
 				memberField.SetError("Select a colleague, or enter a name")
 			}
-			return forEach(people, func(p *roster.Person) marketplace.Command {
+			return forEach(people, func(p *roster.Person) command.Command {
 				c.Arrival = p.Arrival
 				return c
 			})
@@ -136,7 +138,7 @@ func (s *screen) nameTeam(people []*roster.Person) {
 	role.OnChanged(roles[role.Selected])
 }
 
-func (s *screen) offerColleagues(member *xwidget.Select, role marketplace.TeamRole, people []*roster.Person) {
+func (s *screen) offerColleagues(member *xwidget.Select, role core.TeamRole, people []*roster.Person) {
 	org, arrivals := people[0].Org, roster.IDs(people)
 	read := func(ctx context.Context) ([]xwidget.Option, error) {
 		return teamchoice.Read(ctx, s.data, s.desk.Reference(), role, org, arrivals...)

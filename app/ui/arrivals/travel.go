@@ -8,7 +8,8 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/travel"
 )
 
@@ -19,23 +20,23 @@ type checker struct {
 	changed func()
 	latest  ui.Latest
 
-	known        map[marketplace.ID]travel.Check
-	asked        map[marketplace.ID]bool // since the data last changed
-	queue        []marketplace.ID
+	known        map[core.ID]travel.Check
+	asked        map[core.ID]bool // since the data last changed
+	queue        []core.ID
 	busy, asking bool
 
-	readNow func(marketplace.ID) // replaces the queue; see newWaitingChecker
+	readNow func(core.ID) // replaces the queue; see newWaitingChecker
 	failed  error
 }
 
 func newChecker(desk ui.Desk, data Data, changed func()) *checker {
-	return &checker{desk: desk, source: data, changed: changed, known: map[marketplace.ID]travel.Check{}, asked: map[marketplace.ID]bool{}}
+	return &checker{desk: desk, source: data, changed: changed, known: map[core.ID]travel.Check{}, asked: map[core.ID]bool{}}
 }
 
 // newWaitingChecker reads each check when it is asked for, so that a saved list has no gaps. It is not for the UI goroutine.
 func newWaitingChecker(ctx context.Context, desk ui.Desk, data Data) *checker {
 	c := newChecker(desk, data, nil)
-	c.readNow = func(id marketplace.ID) {
+	c.readNow = func(id core.ID) {
 		check, err := travel.Read(ctx, c.source, id, desk.Now())
 		c.known[id], c.asked[id] = check, true
 		c.failed = cmp.Or(c.failed, err)
@@ -47,7 +48,7 @@ func newWaitingChecker(ctx context.Context, desk ui.Desk, data Data) *checker {
 func (c *checker) expire() { clear(c.asked) }
 
 // of returns a person's check, or false while the first one is being read.
-func (c *checker) of(id marketplace.ID) (travel.Check, bool) {
+func (c *checker) of(id core.ID) (travel.Check, bool) {
 	switch {
 	case c.asked[id]:
 	case c.readNow != nil:
@@ -67,14 +68,14 @@ func (c *checker) readQueue() {
 	}
 	ids, now := c.queue, c.desk.Now()
 	c.queue, c.busy = nil, true
-	ui.Load(c.desk.Work(), &c.latest, func(ctx context.Context) (_ map[marketplace.ID]travel.Check, failed error) {
-		all := make(map[marketplace.ID]travel.Check, len(ids))
+	ui.Load(c.desk.Work(), &c.latest, func(ctx context.Context) (_ map[core.ID]travel.Check, failed error) {
+		all := make(map[core.ID]travel.Check, len(ids))
 		for _, id := range ids {
 			check, err := travel.Read(ctx, c.source, id, now)
 			all[id], failed = check, cmp.Or(failed, err)
 		}
 		return all, failed
-	}, func(all map[marketplace.ID]travel.Check, _ error) { // whoever could not be read is shown as not checked
+	}, func(all map[core.ID]travel.Check, _ error) { // whoever could not be read is shown as not checked
 		maps.Copy(c.known, all)
 		if c.busy = false; !c.asking {
 			c.changed()
@@ -98,9 +99,9 @@ const (
 // travelWords says whether someone is ready to travel, or else the first thing missing beside a bed and a pickup.
 func (s *screen) travelWords(p *roster.Person) string {
 	switch {
-	case p.Closed || marketplace.LandedBy(p.Lands) < marketplace.InstantOf(s.desk.Now()):
+	case p.Closed || core.LandedBy(p.Lands) < core.InstantOf(s.desk.Now()):
 		return ""
-	case !isMet(p, marketplace.WantBed) || !isMet(p, marketplace.WantPickup):
+	case !isMet(p, arrivals.WantBed) || !isMet(p, arrivals.WantPickup):
 		return travel.NotReady
 	}
 	switch check, _ := s.travel.of(p.Arrival); {
@@ -113,9 +114,9 @@ func (s *screen) travelWords(p *roster.Person) string {
 }
 
 // corrected returns one need of someone who is on the screen. A bed or pickup is not settled if their pack shows a problem with it.
-func (c *checker) corrected(p *roster.Person, want marketplace.Want, need marketplace.Provided) marketplace.Provided {
-	inPack := want == marketplace.WantBed || want == marketplace.WantPickup
-	if inPack && need.State == marketplace.ProvisionDone && marketplace.LandedBy(p.Lands) >= marketplace.InstantOf(c.desk.Now()) {
+func (c *checker) corrected(p *roster.Person, want arrivals.Want, need arrivals.Provided) arrivals.Provided {
+	inPack := want == arrivals.WantBed || want == arrivals.WantPickup
+	if inPack && need.State == arrivals.ProvisionDone && core.LandedBy(p.Lands) >= core.InstantOf(c.desk.Now()) {
 		check, _ := c.of(p.Arrival)
 		return check.Need(want, need)
 	}
@@ -124,19 +125,19 @@ func (c *checker) corrected(p *roster.Person, want marketplace.Want, need market
 
 // mayBeReady reports whether only the pack's contents can tell if someone is ready to travel.
 func (s *screen) mayBeReady(p *roster.Person) bool {
-	return isMet(p, marketplace.WantPack) && !p.Closed && marketplace.LandedBy(p.Lands) >= marketplace.InstantOf(s.desk.Now())
+	return isMet(p, arrivals.WantPack) && !p.Closed && core.LandedBy(p.Lands) >= core.InstantOf(s.desk.Now())
 }
 
-func isMet(p *roster.Person, want marketplace.Want) bool {
+func isMet(p *roster.Person, want arrivals.Want) bool {
 	state := p.Ready[want].State
-	return state == marketplace.ProvisionDone || state == marketplace.ProvisionNotNeeded
+	return state == arrivals.ProvisionDone || state == arrivals.ProvisionNotNeeded
 }
 
 // checked returns the people with their packs checked, and notes the results. A pack is only “Sent” once it is known to be
 // complete.
 func (s *screen) checked() []*roster.Person {
 	people := slices.Clone(s.list.People)
-	s.checks = map[marketplace.ID]travel.Check{}
+	s.checks = map[core.ID]travel.Check{}
 	order := s.filter()
 	for i, p := range people {
 		if !s.mayBeReady(p) {
@@ -145,14 +146,14 @@ func (s *screen) checked() []*roster.Person {
 		check, known := s.travel.of(p.Arrival)
 		p = new(*p)
 		p.Person, people[i] = check.Correct(p.Person), p
-		switch pack := p.Ready[marketplace.WantPack]; {
-		case !check.Applies && pack.State == marketplace.ProvisionDone:
-			pack = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: notChecked, Note: "Marked as sent"}
+		switch pack := p.Ready[arrivals.WantPack]; {
+		case !check.Applies && pack.State == arrivals.ProvisionDone:
+			pack = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: notChecked, Note: "Marked as sent"}
 			if !known {
 				pack.Label = checking
 			}
-			p.Ready[marketplace.WantPack] = pack
-		case !check.IsReady() || isMet(p, marketplace.WantBed) && isMet(p, marketplace.WantPickup):
+			p.Ready[arrivals.WantPack] = pack
+		case !check.IsReady() || isMet(p, arrivals.WantBed) && isMet(p, arrivals.WantPickup):
 			s.checks[p.Arrival] = check
 		}
 		if len(check.Missing) > 0 && order.Sort == "" {

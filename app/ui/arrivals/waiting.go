@@ -6,7 +6,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // followUps are the buttons to what a lead must do after asking: phone those who do not use Settle, and confirm beds.
@@ -38,9 +39,9 @@ func (s *screen) loadFollowUps() {
 		if n.calls, err = s.data.CallsToMake(ctx); err != nil {
 			return n, err
 		}
-		accepted, err := s.data.Bookings(ctx, marketplace.BookingFilter{Mine: true, States: []marketplace.BookingState{marketplace.StateAccepted}})
+		accepted, err := s.data.Bookings(ctx, bookings.BookingFilter{Mine: true, States: []core.BookingState{core.StateAccepted}})
 		for _, b := range accepted {
-			if b.Side == marketplace.SideGuest {
+			if b.Side == core.SideGuest {
 				n.confirm++
 			}
 		}

@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // accept shows the terms, and then records the host's acceptance. A lead may have received it by phone.
@@ -17,7 +18,7 @@ func (s *screen) accept() {
 	q := ui.ActForm{
 		Title: "Accept this guest?", Verb: "Accept", Cancel: "Not yet",
 		Toast:   "You have accepted the request. Next, " + s.lead() + " needs to confirm the booking.",
-		Command: always(marketplace.AcceptBooking{Booking: s.b.Booking, OnlyIfRead: true}),
+		Command: always(bookings.AcceptBooking{Booking: s.b.Booking, OnlyIfRead: true}),
 	}
 	if s.b.Tenancy != "" {
 		q.Content = append(q.Content, xwidget.NewBanner(xwidget.BannerWarning, "Get advice first", s.b.Tenancy))
@@ -33,7 +34,7 @@ func (s *screen) accept() {
 		q.Title, q.Verb = "Did "+s.hostPerson()+" accept by phone?", "Record acceptance"
 		q.Toast = "You have recorded that " + s.hostPerson() + " accepted by phone."
 		q.Content = append(q.Content, paragraph("Read these details to the host first. "+s.whoGetsAddress("the host’s")))
-		q.Command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
+		q.Command = always(bookings.AcceptBooking{Booking: s.b.Booking, Via: core.ViaPhone})
 	default:
 		q.Content = append(q.Content, paragraph(s.whoGetsAddress("the room’s")))
 	}

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // act is the label and handler of a booking action.
@@ -18,18 +18,18 @@ type act struct {
 	do      func(*screen)
 }
 
-var acts = map[marketplace.BookingAction]act{
-	marketplace.ActSend:     {"Send request", true, (*screen).send},
-	marketplace.ActWithdraw: {"Withdraw", false, (*screen).withdraw},
-	marketplace.ActAccept:   {"Accept", true, (*screen).accept},
-	marketplace.ActDecline:  {"Decline", false, (*screen).decline},
-	marketplace.ActConfirm:  {"Confirm booking", true, (*screen).confirm},
-	marketplace.ActRelease:  {"Release nights", true, (*screen).release},
-	marketplace.ActCancel:   {"Cancel booking", false, (*screen).cancel},
-	marketplace.ActArrived:  {"Record arrival", true, (*screen).arrived},
-	marketplace.ActLeft:     {"Record departure", true, (*screen).left},
-	marketplace.ActNoShow:   {"Record no-show", false, (*screen).noShow},
-	marketplace.ActMove:     {"Move to another room", false, (*screen).move},
+var acts = map[core.BookingAction]act{
+	core.ActSend:     {"Send request", true, (*screen).send},
+	core.ActWithdraw: {"Withdraw", false, (*screen).withdraw},
+	core.ActAccept:   {"Accept", true, (*screen).accept},
+	core.ActDecline:  {"Decline", false, (*screen).decline},
+	core.ActConfirm:  {"Confirm booking", true, (*screen).confirm},
+	core.ActRelease:  {"Release nights", true, (*screen).release},
+	core.ActCancel:   {"Cancel booking", false, (*screen).cancel},
+	core.ActArrived:  {"Record arrival", true, (*screen).arrived},
+	core.ActLeft:     {"Record departure", true, (*screen).left},
+	core.ActNoShow:   {"Record no-show", false, (*screen).noShow},
+	core.ActMove:     {"Move to another room", false, (*screen).move},
 }
 
 // toolbar sorts the actions into those that the booking's state calls for, and those under More.
@@ -65,8 +65,8 @@ func (s *screen) buttons() (all []fyne.CanvasObject) {
 		t.main(moveLabel, func() { s.moveFrom(s.b.movesFrom) })
 	}
 	for _, name := range s.b.Actions {
-		inMove := isMove && (name == marketplace.ActConfirm || name == marketplace.ActArrived || name == marketplace.ActMove)
-		if name != marketplace.ActCancel && !inMove {
+		inMove := isMove && (name == core.ActConfirm || name == core.ActArrived || name == core.ActMove)
+		if name != core.ActCancel && !inMove {
 			s.addAct(&t, name)
 		}
 	}
@@ -76,11 +76,11 @@ func (s *screen) buttons() (all []fyne.CanvasObject) {
 	if s.b.pay.MayChange && s.goesAhead() {
 		t.add(!s.b.pay.Recorded(), "Change who pays", func() { standing.EditWhoPays(s.desk, s.b.pay) })
 	}
-	if s.hasWayIn() && s.b.Side != marketplace.SideHost {
+	if s.hasWayIn() && s.b.Side != core.SideHost {
 		t.add(false, "Copy address and phone", s.copyAddress)
 	}
-	if s.can(marketplace.ActCancel) {
-		s.addAct(&t, marketplace.ActCancel)
+	if s.can(core.ActCancel) {
+		s.addAct(&t, core.ActCancel)
 	}
 	all = s.manageHere()
 	for _, b := range t.shown {
@@ -92,7 +92,7 @@ func (s *screen) buttons() (all []fyne.CanvasObject) {
 	return append(all, xwidget.NewMoreButton(t.more...))
 }
 
-func (s *screen) addAct(t *toolbar, name marketplace.BookingAction) {
+func (s *screen) addAct(t *toolbar, name core.BookingAction) {
 	a, ok := acts[name]
 	do := func() { a.do(s) }
 	switch {
@@ -104,31 +104,31 @@ func (s *screen) addAct(t *toolbar, name marketplace.BookingAction) {
 	}
 }
 
-func (s *screen) label(a marketplace.BookingAction) string {
+func (s *screen) label(a core.BookingAction) string {
 	switch {
-	case a == marketplace.ActAccept && !s.isHost() && s.hasHost():
+	case a == core.ActAccept && !s.isHost() && s.hasHost():
 		return "Record acceptance"
-	case a == marketplace.ActMove && s.b.moveAgreed:
+	case a == core.ActMove && s.b.moveAgreed:
 		return "Record move"
-	case a == marketplace.ActArrived && s.today() < s.b.DueOn():
+	case a == core.ActArrived && s.today() < s.b.DueOn():
 		return "Record early arrival"
 	}
 	return acts[a].label
 }
 
 // isLikely reports whether an action is needed often enough in this state to stay in view.
-func (s *screen) isLikely(a marketplace.BookingAction) bool {
+func (s *screen) isLikely(a core.BookingAction) bool {
 	switch a {
-	case marketplace.ActDecline, marketplace.ActLeft:
+	case core.ActDecline, core.ActLeft:
 		return true
-	case marketplace.ActWithdraw:
-		return s.b.State == marketplace.StateDraft || s.b.Clearance.Stopped
-	case marketplace.ActNoShow:
+	case core.ActWithdraw:
+		return s.b.State == core.StateDraft || s.b.Clearance.Stopped
+	case core.ActNoShow:
 		return s.b.DueOn() < s.today()
-	case marketplace.ActMove:
-		return s.b.moveAgreed && !s.b.Clearance.Stopped || s.b.Gap.Kind == marketplace.GapMisfit
-	case marketplace.ActCancel:
-		return s.awaitsOwnAnswer() || s.b.Clearance.Stopped || s.b.Gap.Kind == marketplace.GapClosed
+	case core.ActMove:
+		return s.b.moveAgreed && !s.b.Clearance.Stopped || s.b.Gap.Kind == core.GapMisfit
+	case core.ActCancel:
+		return s.awaitsOwnAnswer() || s.b.Clearance.Stopped || s.b.Gap.Kind == core.GapClosed
 	default:
 		return s.primary(a)
 	}
@@ -142,7 +142,7 @@ func (s *screen) addLinks(t *toolbar) {
 	case guest && ended && !s.b.TurnEnds.IsZero():
 		t.main("View requests", func() { s.desk.Go(ui.HostsAnswers()) })
 	case !s.mayRehouse(), ended && s.b.housed:
-	case ended && !s.b.State.In(marketplace.StateCompleted, marketplace.StateMoved):
+	case ended && !s.b.State.In(core.StateCompleted, core.StateMoved):
 		if s.today() < s.b.Dates.To {
 			t.main("Find another room", s.find)
 		} else {
@@ -151,7 +151,7 @@ func (s *screen) addLinks(t *toolbar) {
 	case !guest && s.b.State.In(agreed...): // the guest has moved to the user's trust
 		t.add(true, "Find another room", s.offerRooms)
 	}
-	if !own.IsZero() && s.b.Gap.Kind != 0 && s.b.Gap.Kind != marketplace.GapMisfit { // its buttons are on this page
+	if !own.IsZero() && s.b.Gap.Kind != 0 && s.b.Gap.Kind != core.GapMisfit { // its buttons are on this page
 		t.add(true, "View tasks", s.opens(ui.PageArrival, own))
 	}
 	if guest && !s.isOwnRoom() && !s.b.Fold.MovedTo.IsZero() { // a host is not shown where a guest went
@@ -168,23 +168,23 @@ func (s *screen) addLinks(t *toolbar) {
 
 // packIsNext reports whether a confirmed booking needs nothing else before its guest travels.
 func (s *screen) packIsNext() bool {
-	return s.b.State == marketplace.StateConfirmed && !s.b.packSent && s.b.Gap.Kind == 0 &&
+	return s.b.State == core.StateConfirmed && !s.b.packSent && s.b.Gap.Kind == 0 &&
 		!s.mustAnswer() && !slices.ContainsFunc(s.b.Actions, s.primary)
 }
 
 // repeats reports whether an action would record a date again. The correction form does that.
-func (s *screen) repeats(a marketplace.BookingAction) bool {
-	return a == marketplace.ActArrived && (s.b.State == marketplace.StateArrived || !s.b.ArrivedOn.IsZero()) ||
-		a == marketplace.ActLeft && !s.b.LeftOn.IsZero()
+func (s *screen) repeats(a core.BookingAction) bool {
+	return a == core.ActArrived && (s.b.State == core.StateArrived || !s.b.ArrivedOn.IsZero()) ||
+		a == core.ActLeft && !s.b.LeftOn.IsZero()
 }
 
 // primary reports whether an action is the expected one now. Leaving is always allowed, but primary only once it is due.
-func (s *screen) primary(a marketplace.BookingAction) bool {
-	if a == marketplace.ActArrived {
-		return s.b.State == marketplace.StateConfirmed && s.today() >= s.b.DueOn()
+func (s *screen) primary(a core.BookingAction) bool {
+	if a == core.ActArrived {
+		return s.b.State == core.StateConfirmed && s.today() >= s.b.DueOn()
 	}
-	return acts[a].primary && !s.repeats(a) && (a != marketplace.ActLeft || s.today() >= s.b.Dates.To)
+	return acts[a].primary && !s.repeats(a) && (a != core.ActLeft || s.today() >= s.b.Dates.To)
 }
 
 // mustAnswer reports whether a change awaits this user's answer, which is then the primary button.
-func (s *screen) mustAnswer() bool { return s.can(marketplace.ActAgree) }
+func (s *screen) mustAnswer() bool { return s.can(core.ActAgree) }

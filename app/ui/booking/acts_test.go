@@ -8,7 +8,10 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 )
 
 // answerForm presses a button of the page, and then the verb of the dialog that it must open first.
@@ -37,24 +40,24 @@ func TestTheButtonsTakeADraftToAnArrival(t *testing.T) {
 	d := s.open(s.Founder)
 	uitest.Press(t, d, "Send request")
 	expect.Len(t, d.Toasts, 1)
-	expect.Equal(t, s.state(), m.StateRequested)
+	expect.Equal(t, s.state(), core.StateRequested)
 
 	d = s.open(s.host)
 	answerForm(t, d, "Accept", "Accept")
-	expect.Equal(t, d.Done, []m.Command{m.AcceptBooking{Booking: s.id, OnlyIfRead: true}})
+	expect.Equal(t, d.Done, []command.Command{bookings.AcceptBooking{Booking: s.id, OnlyIfRead: true}})
 	answerForm(t, s.open(s.Founder), "Confirm booking", "Confirm")
-	expect.Equal(t, s.state(), m.StateConfirmed)
+	expect.Equal(t, s.state(), core.StateConfirmed)
 
 	answerForm(t, s.until(booked.From+1).open(s.host), "Record arrival", "Record arrival")
 	expect.Equal(t, s.detail().ArrivedOn, booked.From)
 }
 
 func TestALeadRecordsAnAcceptanceByPhone(t *testing.T) {
-	listed := withoutRoom(t).fromList(m.ImportRoom{}) // which names no host
+	listed := withoutRoom(t).fromList(imports.ImportRoom{}) // which names no host
 	for _, s := range []*stay{byPhone(t), listed} {
 		answerForm(t, s.requested().open(s.Founder), "Record acceptance", "Record acceptance")
-		expect.Equal(t, s.state(), m.StateAccepted)
-		expect.Equal(t, s.detail().Via, m.ViaPhone)
+		expect.Equal(t, s.state(), core.StateAccepted)
+		expect.Equal(t, s.detail().Via, core.ViaPhone)
 	}
 }
 
@@ -73,7 +76,7 @@ func TestAHostReleasesNightsThatWereNotConfirmedInTime(t *testing.T) {
 	d := s.until(s.Today() + 4).open(s.host)
 	uitest.Wants(t, d.Page(), "Maya Okafor did not confirm it by 8 January 2027, 09:00. The nights are still being held")
 	sayNoThenYes(t, d, "Release nights")
-	expect.Equal(t, s.detail().Fold.Held, m.Range{})
+	expect.Equal(t, s.detail().Fold.Held, core.Range{})
 }
 
 func TestDecliningNeedsAReason(t *testing.T) {
@@ -83,10 +86,10 @@ func TestDecliningNeedsAReason(t *testing.T) {
 	uitest.Answer(t, d, "Decline")
 	uitest.Wants(t, dialog(t, d, "Decline this request?"), "Select the reason that fits best.")
 	expect.Len(t, d.Done, 0)
-	uitest.Choose(t, d, m.ReasonHomeRepairs.Label())
+	uitest.Choose(t, d, core.ReasonHomeRepairs.Label())
 	submit(t, d, "Decline")
-	expect.Equal(t, s.state(), m.StateDeclined)
-	expect.Equal(t, s.detail().Fold.Reason, m.ReasonHomeRepairs)
+	expect.Equal(t, s.state(), core.StateDeclined)
+	expect.Equal(t, s.detail().Fold.Reason, core.ReasonHomeRepairs)
 }
 
 func TestCancellingSaysWhoAndWhy(t *testing.T) {
@@ -99,7 +102,7 @@ func TestCancellingSaysWhoAndWhy(t *testing.T) {
 	uitest.Press(t, d, "Cancel booking")
 	uitest.Wants(t, dialog(t, d, "Cancel this booking?"), "The stay starts in 4 days.", "Who is cancelling?")
 	uitest.Choose(t, d, "The host")
-	uitest.Choose(t, d, m.ReasonHostUnwell.Label())
+	uitest.Choose(t, d, core.ReasonHostUnwell.Label())
 	submit(t, d, "Cancel booking")
 	uitest.Wants(t, s.open(s.Founder).Page(), "The host cancelled the booking (the host is unwell).")
 }
@@ -110,10 +113,10 @@ func TestLeavingEarlyNeedsAReason(t *testing.T) {
 	uitest.Press(t, d, "Record departure")
 	uitest.Answer(t, d, "Record departure")
 	uitest.Wants(t, dialog(t, d, "Record that "+guest+" left"), "Select the reason that fits best.")
-	uitest.Choose(t, d, m.ReasonFoundOwnHome.Label())
+	uitest.Choose(t, d, core.ReasonFoundOwnHome.Label())
 	submit(t, d, "Record departure")
 	expect.Equal(t, s.detail().LeftOn, s.Today())
-	expect.Equal(t, s.detail().Fold.Reason, m.ReasonFoundOwnHome)
+	expect.Equal(t, s.detail().Fold.Reason, core.ReasonFoundOwnHome)
 }
 
 func TestLeavingOnTimeNeedsNoReason(t *testing.T) {
@@ -122,7 +125,7 @@ func TestLeavingOnTimeNeedsNoReason(t *testing.T) {
 	uitest.Press(t, d, "Record departure")
 	uitest.Lacks(t, dialog(t, d, "Record that "+guest+" left"), "Why did they leave early?")
 	submit(t, d, "Record departure")
-	expect.Equal(t, s.state(), m.StateCompleted)
+	expect.Equal(t, s.state(), core.StateCompleted)
 	expect.Equal(t, s.detail().LeftOn, booked.To)
 }
 
@@ -141,14 +144,16 @@ func TestARefusalStaysInTheDialog(t *testing.T) {
 	s := byPhone(t).accepted()
 	d := s.open(s.Founder)
 	save := d.Do
-	d.Do = func(m.Command) (m.Receipt, error) { return m.Receipt{}, m.Errorf(m.Unavailable, "The disk is full.") }
+	d.Do = func(command.Command) (command.Receipt, error) {
+		return command.Receipt{}, core.Errorf(core.Unavailable, "The disk is full.")
+	}
 	uitest.Press(t, d, "Confirm booking")
 	uitest.Answer(t, d, "Confirm")
 	uitest.Wants(t, dialog(t, d, "Confirm this booking?"), "The disk is full.")
 	expect.Equal(t, d.LastDialog().Closed, false)
 	d.Do = save
 	submit(t, d, "Confirm")
-	expect.Equal(t, s.state(), m.StateConfirmed)
+	expect.Equal(t, s.state(), core.StateConfirmed)
 }
 
 func TestAChangeIsProposedAndRefusedAtItsField(t *testing.T) {
@@ -159,7 +164,7 @@ func TestAChangeIsProposedAndRefusedAtItsField(t *testing.T) {
 	form := dialog(t, d, "Change this booking")
 	in[*xwidget.DateRangeField](t, form).SetValue(booked.From.Time(), (booked.To + 7).Time())
 	uitest.Answer(t, d, "Save change")
-	expect.Equal(t, d.Done, []m.Command{m.CorrectBooking{Booking: s.id, Dates: m.Range{To: booked.To + 7}}})
+	expect.Equal(t, d.Done, []command.Command{bookings.CorrectBooking{Booking: s.id, Dates: core.Range{To: booked.To + 7}}})
 	expect.Contains(t, uitest.Find(form, func(f *xwidget.Field) bool { return f.Key == "dates" }).Error, "The room is not available on some or all of the nights")
 
 	uitest.Choose(t, d, "The rent")
@@ -170,8 +175,8 @@ func TestAChangeIsProposedAndRefusedAtItsField(t *testing.T) {
 }
 
 // proposed opens the page after someone has proposed to move the stay by 3 days.
-func (s *stay) proposed(by, reader *storetest.Computer) (d *uitest.Desk, change m.ID) {
-	s.Do(by, m.ProposeChange{Booking: s.id, Dates: m.Range{From: booked.From + 3, To: booked.To + 3}})
+func (s *stay) proposed(by, reader *storetest.Computer) (d *uitest.Desk, change core.ID) {
+	s.Do(by, bookings.ProposeChange{Booking: s.id, Dates: core.Range{From: booked.From + 3, To: booked.To + 3}})
 	changes := s.detail().Fold.Changes
 	d = s.open(reader)
 	d.SayYes = true
@@ -184,7 +189,7 @@ func TestALeadsAnswerForTheHostSaysWhoseItIs(t *testing.T) {
 		d, change := s.proposed(s.Founder, s.Founder)
 		uitest.Lacks(t, d.Page(), "Accept change", "Decline change")
 		uitest.Press(t, d, button)
-		expect.Equal(t, d.Done, []m.Command{m.AnswerChange{Booking: s.id, Change: change, ForHost: forHost}})
+		expect.Equal(t, d.Done, []command.Command{bookings.AnswerChange{Booking: s.id, Change: change, ForHost: forHost}})
 		expect.Equal(t, s.detail().HasChange, false)
 	}
 	d, _ := s.proposed(s.Founder, s.Founder)
@@ -195,7 +200,7 @@ func TestALeadsAnswerForTheHostSaysWhoseItIs(t *testing.T) {
 func TestAProposalStartsFromAChangeThatWaitsForTheCalendar(t *testing.T) {
 	s := withHost(t).confirmed()
 	s.apart()
-	s.Do(s.Founder, m.CorrectBooking{Booking: s.id, Dates: m.Range{To: booked.To + 3}, Agreed: true})
+	s.Do(s.Founder, bookings.CorrectBooking{Booking: s.id, Dates: core.Range{To: booked.To + 3}, Agreed: true})
 	expect.Equal(t, s.detail().Dates, booked)
 	d := s.open(s.Founder)
 	uitest.Press(t, d, "Change")
@@ -216,7 +221,7 @@ func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	d, _ = s.proposed(s.Founder, s.host)
 	uitest.Wants(t, d.Page(), "Guest’s proposed change", "New leaving date\nSunday 21 February 2027", "Who pays", "3 days left")
 	answerForm(t, d, "Accept change", "Accept change")
-	expect.Equal(t, s.detail().Dates, m.Range{From: booked.From + 3, To: booked.To + 3})
+	expect.Equal(t, s.detail().Dates, core.Range{From: booked.From + 3, To: booked.To + 3})
 }
 
 func TestARightToRentCheckIsRecordedAndCanBeMarkedAsAMistake(t *testing.T) {
@@ -227,7 +232,7 @@ func TestARightToRentCheckIsRecordedAndCanBeMarkedAsAMistake(t *testing.T) {
 	uitest.Press(t, d, "Record a check")
 	in[*xwidget.RadioGroup](t, dialog(t, d, "Right to rent check")).SetValue("host")
 	submit(t, d, "Record check")
-	expect.Equal(t, d.Done, []m.Command{m.RecordRightToRent{Booking: s.id, On: s.Today(), ByHost: true, Adult: 1}})
+	expect.Equal(t, d.Done, []command.Command{bookings.RecordRightToRent{Booking: s.id, On: s.Today(), ByHost: true, Adult: 1}})
 
 	d = s.open(s.Founder)
 	uitest.Unfold(d.Page())
@@ -256,9 +261,9 @@ func TestAHostReadsTheNoteAndNoAdviceForLeads(t *testing.T) {
 	s := withHost(t).requested()
 	uitest.Wants(t, s.open(s.host).Page(), "Note from the recruitment lead: "+note)
 
-	s.Do(s.host, m.DeclineBooking{Booking: s.id, Reason: m.ReasonPlansChanged})
+	s.Do(s.host, bookings.DeclineBooking{Booking: s.id, Reason: core.ReasonPlansChanged})
 	uitest.Lacks(t, uitest.Unfold(s.open(s.host).Page()), "another room")
 	s.requested().until(s.Today() + 4)
-	expect.Equal(t, s.state(), m.StateExpired)
+	expect.Equal(t, s.state(), core.StateExpired)
 	uitest.Lacks(t, uitest.Unfold(s.open(s.host).Page()), "another room")
 }

@@ -9,9 +9,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // agreement asks in which format to save the agreement to sign, and where.
@@ -20,7 +20,7 @@ func (s *screen) agreement() {
 		{Value: "pdf", Label: "PDF", Note: "To print or send"}, {Value: "html", Label: "Web page", Note: "Designed for phones and screen readers"},
 	}, nil)
 	choose.SetValue("pdf")
-	content := xwidget.VBox(look.Space16, paragraph(marketplace.RuleText(s.today(), "agreement")+" The file is not "+
+	content := xwidget.VBox(look.Space16, paragraph(rooms.RuleText(s.today(), "agreement")+" The file is not "+
 		"encrypted, so only share it with the host and the guest."),
 		xwidget.NewField("Format", "", choose))
 	page := report.AgreementWith(&s.b.BookingDetail, &s.b.room, s.b.pay.ForAgreement(), s.desk.Me().System, s.desk.Now()).MadeBy(s.desk.Me())

@@ -11,76 +11,78 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func paragraph(text string) fyne.CanvasObject { return xwidget.NewText(xwidget.Body, text) }
 
 // withNights returns the dates of a stay for use inside a sentence.
-func withNights(r marketplace.Range) string {
+func withNights(r core.Range) string {
 	return r.String() + " (" + xwidget.CountOf(r.Nights(), "night", "nights") + ")"
 }
 
 // always wraps a command that needs no input.
-func always(c marketplace.Command) func() marketplace.Command {
-	return func() marketplace.Command { return c }
+func always(c command.Command) func() command.Command {
+	return func() command.Command { return c }
 }
 
 // send sends a draft. It can be undone, so it asks nothing.
 func (s *screen) send() {
-	s.desk.Act(marketplace.RequestBooking{Booking: s.b.Booking}, "The request has been saved. You now need to wait for "+
+	s.desk.Act(bookings.RequestBooking{Booking: s.b.Booking}, "The request has been saved. You now need to wait for "+
 		s.host()+" to answer.", nil)
 }
 
 func (s *screen) withdraw() {
 	body := "The host will no longer be able to accept this request. You can send a new request later."
-	if s.b.State == marketplace.StateDraft {
+	if s.b.State == core.StateDraft {
 		body = "This request was never sent, so the host will not be told. You can send a new request later."
 	}
 	s.desk.Ask(ui.Question{
 		Title: "Withdraw this request?", Body: body,
 		Verb: "Withdraw request", Keep: "Go back", Destructive: true,
 	}, func() {
-		s.desk.Act(marketplace.WithdrawBooking{Booking: s.b.Booking}, "The request has been withdrawn.", nil)
+		s.desk.Act(bookings.WithdrawBooking{Booking: s.b.Booking}, "The request has been withdrawn.", nil)
 	})
 }
 
 // awaitsOwnAnswer reports whether a lead accepted for this host, who has chosen to answer in person.
 func (s *screen) awaitsOwnAnswer() bool {
-	return s.b.State != marketplace.StateRequested && s.can(marketplace.ActAccept)
+	return s.b.State != core.StateRequested && s.can(core.ActAccept)
 }
 
 // The reasons that each side may choose from.
 var (
-	declineReasons = []marketplace.Reason{
-		marketplace.ReasonDatesNoLongerFree, marketplace.ReasonNotSuitable, marketplace.ReasonHostUnwell,
-		marketplace.ReasonHomeRepairs, marketplace.ReasonPlansChanged, marketplace.ReasonPrice, marketplace.ReasonNotRecognised,
-		marketplace.ReasonSafety, marketplace.ReasonOther,
+	declineReasons = []core.Reason{
+		core.ReasonDatesNoLongerFree, core.ReasonNotSuitable, core.ReasonHostUnwell,
+		core.ReasonHomeRepairs, core.ReasonPlansChanged, core.ReasonPrice, core.ReasonNotRecognised,
+		core.ReasonSafety, core.ReasonOther,
 	}
-	hostReasons = []marketplace.Reason{
-		marketplace.ReasonHostUnwell, marketplace.ReasonHomeRepairs, marketplace.ReasonPlansChanged,
-		marketplace.ReasonSafety, marketplace.ReasonDatesNoLongerFree, marketplace.ReasonOther,
+	hostReasons = []core.Reason{
+		core.ReasonHostUnwell, core.ReasonHomeRepairs, core.ReasonPlansChanged,
+		core.ReasonSafety, core.ReasonDatesNoLongerFree, core.ReasonOther,
 	}
-	guestReasons = []marketplace.Reason{
-		marketplace.ReasonArrivalDelayed, marketplace.ReasonArrivalCancelled, marketplace.ReasonAlreadyPlaced,
-		marketplace.ReasonFoundOwnHome, marketplace.ReasonNotSuitable, marketplace.ReasonTooFar, marketplace.ReasonPrice, marketplace.ReasonSafety,
-		marketplace.ReasonPlansChanged, marketplace.ReasonOther,
+	guestReasons = []core.Reason{
+		core.ReasonArrivalDelayed, core.ReasonArrivalCancelled, core.ReasonAlreadyPlaced,
+		core.ReasonFoundOwnHome, core.ReasonNotSuitable, core.ReasonTooFar, core.ReasonPrice, core.ReasonSafety,
+		core.ReasonPlansChanged, core.ReasonOther,
 	}
-	leaveReasons = []marketplace.Reason{
-		marketplace.ReasonFoundOwnHome, marketplace.ReasonPlansChanged, marketplace.ReasonNotSuitable,
-		marketplace.ReasonTooFar, marketplace.ReasonPrice, marketplace.ReasonSafety, marketplace.ReasonHostUnwell, marketplace.ReasonHomeRepairs, marketplace.ReasonOther,
+	leaveReasons = []core.Reason{
+		core.ReasonFoundOwnHome, core.ReasonPlansChanged, core.ReasonNotSuitable,
+		core.ReasonTooFar, core.ReasonPrice, core.ReasonSafety, core.ReasonHostUnwell, core.ReasonHomeRepairs, core.ReasonOther,
 	}
 )
 
 const whoSeesReason = "The host, the leads at both trusts and coordinators will see this reason, unless it is a safety concern."
 
 // reasonField returns a field that takes one of several reasons.
-func reasonField(label, hint string, reasons []marketplace.Reason) (*xwidget.Select, *xwidget.Field) {
+func reasonField(label, hint string, reasons []core.Reason) (*xwidget.Select, *xwidget.Field) {
 	choose := xwidget.NewSelect("Select a reason", reasonOptions(reasons), nil)
 	return choose, xwidget.NewField(label, hint, choose).WithKey("reason")
 }
 
-func reasonOptions(reasons []marketplace.Reason) []xwidget.Option {
+func reasonOptions(reasons []core.Reason) []xwidget.Option {
 	options := make([]xwidget.Option, len(reasons))
 	for i, r := range reasons {
 		options[i] = xwidget.Option{Value: r.String(), Label: r.Label()}
@@ -89,8 +91,8 @@ func reasonOptions(reasons []marketplace.Reason) []xwidget.Option {
 }
 
 // reasonIn returns the chosen reason, or sets an error on the field.
-func reasonIn(choose *xwidget.Select, f *xwidget.Field) marketplace.Reason {
-	r, err := marketplace.ParseReason(choose.Value())
+func reasonIn(choose *xwidget.Select, f *xwidget.Field) core.Reason {
+	r, err := core.ParseReason(choose.Value())
 	if err != nil {
 		f.SetError("Select the reason that fits best.")
 	}
@@ -99,19 +101,19 @@ func reasonIn(choose *xwidget.Select, f *xwidget.Field) marketplace.Reason {
 
 func (s *screen) decline() {
 	choose, why := reasonField("Reason", "The leads at both trusts and coordinators will see your reason. It will help them find another room.", declineReasons)
-	explainSafety := s.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideGuest })
+	explainSafety := s.explainSafety(choose, why, func() core.Side { return core.SideGuest })
 	blocks, mayBlock := xwidget.NewText(xwidget.Body, blocksNights), s.b.room.Mine && len(s.b.room.NightsToBlock(&s.b.Fold, s.now())) > 0
 	blocks.Hide()
 	choose.OnChanged = func(xwidget.Option) {
-		blocks.Hidden = !mayBlock || choose.Value() != marketplace.ReasonDatesNoLongerFree.String()
+		blocks.Hidden = !mayBlock || choose.Value() != core.ReasonDatesNoLongerFree.String()
 		explainSafety()
 	}
 	ui.ActForm{
 		Title: "Decline this request?", Verb: "Decline", Destructive: true, Cancel: "Go back", Toast: "You have declined " +
 			"the request, so " + s.lead() + " will look for another room.",
 		Content: []fyne.CanvasObject{listing.Declining(s.guest(), s.today()), why, blocks},
-		Command: func() marketplace.Command {
-			return marketplace.DeclineBooking{Booking: s.b.Booking, Reason: reasonIn(choose, why)}
+		Command: func() command.Command {
+			return bookings.DeclineBooking{Booking: s.b.Booking, Reason: reasonIn(choose, why)}
 		},
 	}.Show(s.desk)
 }
@@ -123,7 +125,7 @@ func (s *screen) release() {
 			"offline. If this leads to a double booking, you will both be told.",
 		Verb: "Release nights", Keep: "Go back", Destructive: true,
 	}, func() {
-		s.desk.Act(marketplace.ReleaseBooking{Booking: s.b.Booking}, "The nights are available again.", nil)
+		s.desk.Act(bookings.ReleaseBooking{Booking: s.b.Booking}, "The nights are available again.", nil)
 	})
 }
 
@@ -132,26 +134,26 @@ func (s *screen) cancel() {
 	choose, why := reasonField("Reason", whoSeesReason, guestReasons)
 	side := s.b.Side
 	outcome := xwidget.NewText(xwidget.Body, s.cancelling(side, false))
-	explainSafety := s.explainSafety(choose, why, func() marketplace.Side {
-		if side == marketplace.SideHost {
-			return marketplace.SideGuest
+	explainSafety := s.explainSafety(choose, why, func() core.Side {
+		if side == core.SideHost {
+			return core.SideGuest
 		}
-		return marketplace.SideHost
+		return core.SideHost
 	})
 	explain := func() {
 		if !s.b.Fold.ArrivalOverdue(s.today()) {
-			outcome.SetContent(s.cancelling(side, choose.Value() == marketplace.ReasonDatesNoLongerFree.String()))
+			outcome.SetContent(s.cancelling(side, choose.Value() == core.ReasonDatesNoLongerFree.String()))
 		}
 		explainSafety()
 	}
 	choose.OnChanged = func(xwidget.Option) { explain() }
 	who := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: marketplace.SideGuest.String(), Label: "The guest or their lead", Note: s.orgs.Name(s.b.GuestOrg)},
-		{Value: marketplace.SideHost.String(), Label: "The host", Note: s.host()},
+		{Value: core.SideGuest.String(), Label: "The guest or their lead", Note: s.orgs.Name(s.b.GuestOrg)},
+		{Value: core.SideHost.String(), Label: "The host", Note: s.host()},
 	}, func(o xwidget.Option) {
-		side = marketplace.SideGuest
-		if o.Value == marketplace.SideHost.String() {
-			side = marketplace.SideHost
+		side = core.SideGuest
+		if o.Value == core.SideHost.String() {
+			side = core.SideHost
 		}
 		choose.SetOptions(reasonOptions(reasonsOf(side)))
 		explain()
@@ -165,9 +167,9 @@ func (s *screen) cancel() {
 	form := ui.ActForm{
 		Title: "Cancel this booking?", Verb: "Cancel booking", Destructive: true, Cancel: "Go back", Toast: "The booking has been cancelled.",
 		Content: append(body, why),
-		Example: marketplace.CancelBooking{Booking: s.b.Booking},
-		Command: func() marketplace.Command {
-			return marketplace.CancelBooking{Booking: s.b.Booking, Side: side, Reason: reasonIn(choose, why)}
+		Example: bookings.CancelBooking{Booking: s.b.Booking},
+		Command: func() command.Command {
+			return bookings.CancelBooking{Booking: s.b.Booking, Side: side, Reason: reasonIn(choose, why)}
 		},
 	}
 	if s.b.Fold.ArrivalOverdue(s.today()) {
@@ -179,9 +181,9 @@ func (s *screen) cancel() {
 }
 
 // askHowItEnds follows a hotel, or a cancellation that only recorded the arrival. Both leave the stay running.
-func (s *screen) askHowItEnds(marketplace.Receipt) {
+func (s *screen) askHowItEnds(command.Receipt) {
 	deskwork.Load(s.desk, new(ui.Latest), s.read, func(b pageData) {
-		if b.State != marketplace.StateArrived || b.Clearance.Stopped { // a stop has its own task, and the host must not hear
+		if b.State != core.StateArrived || b.Clearance.Stopped { // a stop has its own task, and the host must not hear
 			return
 		}
 		s.choose("When does the stay end?", "The room and its rent continue until "+b.Dates.To.Long()+", unless you record when "+s.guest()+
@@ -190,8 +192,8 @@ func (s *screen) askHowItEnds(marketplace.Receipt) {
 	})
 }
 
-func reasonsOf(side marketplace.Side) []marketplace.Reason {
-	if side == marketplace.SideHost {
+func reasonsOf(side core.Side) []core.Reason {
+	if side == core.SideHost {
 		return hostReasons
 	}
 	return guestReasons
@@ -205,9 +207,9 @@ func (s *screen) withDeposit(text string) string {
 const blocksNights = "These nights will be blocked in the room’s calendar, so that nobody is offered them."
 
 // cancelling says what a cancellation by one side means. unavailable is whether the reason is that the dates are.
-func (s *screen) cancelling(by marketplace.Side, unavailable bool) string {
+func (s *screen) cancelling(by core.Side, unavailable bool) string {
 	text := "The nights will become available for other guests."
-	if unavailable && s.b.State != marketplace.StateConflict { // which holds none
+	if unavailable && s.b.State != core.StateConflict { // which holds none
 		text = blocksNights
 	}
 	text = s.withDeposit(text)

@@ -12,8 +12,12 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -33,9 +37,9 @@ func TestTheWayInIsShownOnceItIsConfirmed(t *testing.T) {
 func TestABookingMadeWithoutTheHostsComputerHasNoAddressYet(t *testing.T) {
 	s := withHost(t)
 	s.apart()
-	s.Do(s.Founder, m.TakeKeeper{Room: s.room})
+	s.Do(s.Founder, rooms.TakeKeeper{Room: s.room})
 	s.requested()
-	s.Do(s.Founder, m.AcceptBooking{Booking: s.id, Via: m.ViaPhone})
+	s.Do(s.Founder, bookings.AcceptBooking{Booking: s.id, Via: core.ViaPhone})
 	uitest.Wants(t, s.confirmed().open(s.Founder).Page(), "This computer has not received the address yet")
 }
 
@@ -43,14 +47,14 @@ func TestWhatALodgersStayAsks(t *testing.T) {
 	s := byPhone(t).accepted()
 	uitest.Wants(t, uitest.Unfold(s.open(s.Founder).Page()), "Excluded occupier", "reasonable notice", "£480.00 at most")
 
-	s.Do(s.Founder, m.WithdrawBooking{Booking: s.id})
-	s.fromList(m.ImportRoom{Facts: m.RoomFacts{Supply: m.SupplyUniversity}}).requested().accepted()
+	s.Do(s.Founder, bookings.WithdrawBooking{Booking: s.id})
+	s.fromList(imports.ImportRoom{Facts: core.RoomFacts{Supply: core.SupplyUniversity}}).requested().accepted()
 	page := uitest.Unfold(s.open(s.Founder).Page())
 	uitest.Lacks(t, page, "Excluded occupier")
 	uitest.Wants(t, page, "student accommodation is exempt")
 }
 
-var errDamaged = m.Errorf(m.Damaged, "The database is damaged.")
+var errDamaged = core.Errorf(core.Damaged, "The database is damaged.")
 
 // noAlternatives fails to find other rooms while it has an error.
 type noAlternatives struct {
@@ -58,7 +62,7 @@ type noAlternatives struct {
 	err error
 }
 
-func (n *noAlternatives) Alternatives(ctx context.Context, id m.ID) ([]m.RoomHit, error) {
+func (n *noAlternatives) Alternatives(ctx context.Context, id core.ID) ([]bookings.RoomHit, error) {
 	if n.err != nil {
 		return nil, n.err
 	}
@@ -70,8 +74,8 @@ func TestAConflictIsExplainedAndOtherRoomsAreListed(t *testing.T) {
 	s.Book(s.room, s.Guest("Farah", 10), 10)
 	uitest.Wants(t, s.open(s.Founder).Page(), "No other suitable room is available from 21 January 2027", "Search for more rooms")
 
-	garden := s.otherRoom("Garden room", func(c *m.ListRoom) { c.Week = 115_00 })
-	s.otherRoom("Loft room", func(c *m.ListRoom) { c.Facts.Cell.Lat += 10 })
+	garden := s.otherRoom("Garden room", func(c *rooms.ListRoom) { c.Week = 115_00 })
+	s.otherRoom("Loft room", func(c *rooms.ListRoom) { c.Facts.Cell.Lat += 10 })
 	page := s.open(s.host).Page()
 	uitest.Wants(t, page, "The guest’s lead needs to request another room", "Garden room")
 	uitest.Lacks(t, page, "Request room", "Search for more rooms")
@@ -85,8 +89,8 @@ func TestAConflictIsExplainedAndOtherRoomsAreListed(t *testing.T) {
 		"Garden room", "Closest match", "£115.00 a week, £460.00 in total. This room costs £19.00 a week more.", "Loft room")
 
 	uitest.Press(t, d, "Request room")
-	expect.Equal(t, d.Done, []m.Command{m.RequestBooking{Room: garden, Arrivals: []m.ID{s.guest}, Dates: booked, Instead: s.id}})
-	expect.Equal(t, s.Listing(garden).Bookings[0].State, m.StateRequested)
+	expect.Equal(t, d.Done, []command.Command{bookings.RequestBooking{Room: garden, Arrivals: []core.ID{s.guest}, Dates: booked, Instead: s.id}})
+	expect.Equal(t, s.Listing(garden).Bookings[0].State, core.StateRequested)
 	uitest.Press(t, d, "Search for more rooms")
 	search := d.Routes[0]
 	expect.Equal(t, search.Page, ui.PageFind)
@@ -108,16 +112,16 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	uitest.Press(t, d, "Record move")
 	expect.Equal(t, d.Routes, []ui.Route{moveRoute(s.id, next)})
 
-	s.Do(s.Founder, m.ConfirmBooking{Booking: next})
+	s.Do(s.Founder, bookings.ConfirmBooking{Booking: next})
 	page := s.openAt(s.Founder, ui.ToID(ui.PageBooking, next)).Page()
 	uitest.Lacks(t, page, "Record move") // the other booking is the room that she is leaving
 }
 
 // withMessages adds a question from the host, and the lead's answer.
 func (s *stay) withMessages() *stay {
-	s.Do(s.host, m.WriteLetter{About: s.id, Text: "Does she need a parking space?"})
-	s.Do(s.Founder, m.ReadMessages{Booking: s.id})
-	s.Do(s.Founder, m.WriteLetter{About: s.id, Text: "She does not drive, thank you."})
+	s.Do(s.host, bookings.WriteLetter{About: s.id, Text: "Does she need a parking space?"})
+	s.Do(s.Founder, bookings.ReadMessages{Booking: s.id})
+	s.Do(s.Founder, bookings.WriteLetter{About: s.id, Text: "She does not drive, thank you."})
 	return s
 }
 
@@ -135,7 +139,7 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 	uitest.Unfold(d.Page())
 	expect.Contains(t, screen.(ui.Leaver).Leave(), "Your message has not been sent yet.")
 
-	s.Do(s.host, m.RecordRightToRent{Booking: s.id, ByHost: true, Unlimited: true})
+	s.Do(s.host, bookings.RecordRightToRent{Booking: s.id, ByHost: true, Unlimited: true})
 	uitest.Return(screen)
 	uitest.Wants(t, d.Page(), "Amara Obi recorded a right to rent check on 5 January 2027")
 	expect.Equal(t, messageBox(d) == box, true)
@@ -148,7 +152,7 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 	uitest.Press(t, d, "Send")
 	expect.Len(t, d.Done, 1, "an empty message is not sent")
 
-	d.Do = func(m.Command) (m.Receipt, error) { return m.Receipt{}, errDamaged }
+	d.Do = func(command.Command) (command.Receipt, error) { return command.Receipt{}, errDamaged }
 	box.SetText("once more")
 	uitest.Press(t, d, "Send")
 	expect.Len(t, d.Failed, 1)
@@ -198,9 +202,9 @@ type unreadable struct {
 	err error
 }
 
-func (u *unreadable) BookingDetail(ctx context.Context, id m.ID) (m.BookingDetail, error) {
+func (u *unreadable) BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error) {
 	if u.err != nil {
-		return m.BookingDetail{}, u.err
+		return bookings.BookingDetail{}, u.err
 	}
 	return u.Store.BookingDetail(ctx, id)
 }
@@ -219,7 +223,7 @@ func TestWhatCannotBeRead(t *testing.T) {
 	}
 	expect.AtLeast(t, len(screen.(ui.Helper).Help()), 3, "there is still help")
 
-	d = s.openAt(s.Founder, ui.ToID(ui.PageBooking, m.ID{1}))
+	d = s.openAt(s.Founder, ui.ToID(ui.PageBooking, core.ID{1}))
 	uitest.Wants(t, d.Page(), "Booking not found")
 	uitest.Press(t, d, "View bookings")
 	expect.Equal(t, d.Routes, []ui.Route{ui.To(ui.PageBookings)})
@@ -228,7 +232,7 @@ func TestWhatCannotBeRead(t *testing.T) {
 func TestTheStatusAndNewMessagesAreSpoken(t *testing.T) {
 	s := withHost(t).confirmed().withMessages()
 	d, screen := s.show(s.Founder, s.Founder.Store, s.route())
-	s.Do(s.host, m.WriteLetter{About: s.id, Text: "There are 3 steps."})
+	s.Do(s.host, bookings.WriteLetter{About: s.id, Text: "There are 3 steps."})
 	uitest.Return(screen)
 	var news string
 	for n := range xwidget.Describe(d.Window().Canvas()).All() {

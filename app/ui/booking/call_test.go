@@ -6,7 +6,8 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestOneCallCoversEveryNotice(t *testing.T) {
@@ -20,6 +21,6 @@ func TestNewsOfAnEarlyDepartureHasABanner(t *testing.T) {
 	const banner = "Before you contact the host"
 	s := byPhone(t).staying()
 	uitest.Lacks(t, s.open(s.Founder).Page(), banner)
-	s.Do(s.Founder, m.MarkLeft{Booking: s.id, Reason: m.ReasonPlansChanged})
+	s.Do(s.Founder, bookings.MarkLeft{Booking: s.id, Reason: core.ReasonPlansChanged})
 	uitest.Wants(t, s.open(s.Founder).Page(), banner)
 }

@@ -10,8 +10,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
@@ -20,11 +20,11 @@ import (
 // choice lets a lead show the guest the room before confirming it, and record what they said.
 func (s *screen) choice() section {
 	f := s.b.feedback
-	if !f.ForGuest || s.b.Clearance.Stopped || !s.b.State.In(marketplace.StateRequested, marketplace.StateAccepted) {
+	if !f.ForGuest || s.b.Clearance.Stopped || !s.b.State.In(core.StateRequested, core.StateAccepted) {
 		return section{}
 	}
-	x := section{title: "Ask the guest", status: " (optional)", urgent: f.Choice == marketplace.WishNo, build: s.guestsChoice}
-	if f.Choice == marketplace.WishYes {
+	x := section{title: "Ask the guest", status: " (optional)", urgent: f.Choice == core.WishNo, build: s.guestsChoice}
+	if f.Choice == core.WishYes {
 		x.status = ": agreed"
 	}
 	return x
@@ -36,7 +36,7 @@ func (s *screen) guestsChoice() fyne.CanvasObject {
 		"booking. The host never sees the guest’s answer.")
 	buttons := xwidget.Flow(look.Space8)
 	if len(s.b.MovedGuests) == 0 || s.ownGuest() == s.b.Arrival {
-		offer := func(name string, guest marketplace.ID) {
+		offer := func(name string, guest core.ID) {
 			buttons.Add(compact("Save page for "+name, func() { s.offerPage(guest) }))
 		}
 		if s.b.People < 2 {
@@ -53,12 +53,12 @@ func (s *screen) guestsChoice() fyne.CanvasObject {
 			s.desk.Act(safety.RecordChoice{Booking: s.id, Agreed: agreed}, "The guest’s answer has been saved.", nil)
 		}))
 	}
-	if f.Choice != marketplace.WishYes {
+	if f.Choice != core.WishYes {
 		record("Agreed", true)
 	} else {
 		words = xwidget.NewText(xwidget.Strong, "The guest agreed to this room on "+f.Chosen.Date().Long()+".")
 	}
-	if f.Choice != marketplace.WishNo {
+	if f.Choice != core.WishNo {
 		record("Would like another room", false)
 	} else {
 		words = xwidget.NewText(xwidget.Strong, "The guest asked for another room on "+f.Chosen.Date().Long()+".")
@@ -69,7 +69,7 @@ func (s *screen) guestsChoice() fyne.CanvasObject {
 	return xwidget.VBox(12, words, buttons)
 }
 
-func (s *screen) offerPage(guest marketplace.ID) {
+func (s *screen) offerPage(guest core.ID) {
 	content := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body,
 		"The page shows the photos, description, household, house rules, travel to work and cost, but not the address. "+
 			"Check the page before you send it, in case it shows where the host lives."))
@@ -90,7 +90,7 @@ func (s *screen) offerPage(guest marketplace.ID) {
 	s.desk.Dialog("Save a page for the guest?", content, append(verbs, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary})...)
 }
 
-func (s *screen) savePage(guest marketplace.ID) {
+func (s *screen) savePage(guest core.ID) {
 	phone, now := s.desk.Setting(ui.SettingPhone), s.desk.Now()
 	name := "room-" + s.b.Dates.From.String() + "-" + guest.String()[:6] + ".html" // a cohort shares the date
 	file := deskwork.File{

@@ -6,11 +6,12 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestARoomsPageHasTheGuestsOwnFileNameAndLeadsToTheDescription(t *testing.T) {
-	s := withoutRoom(t).fromList(m.ImportRoom{Words: m.RoomWords{Description: "Bright room"}}).requested()
+	s := withoutRoom(t).fromList(imports.ImportRoom{Words: rooms.RoomWords{Description: "Bright room"}}).requested()
 	d := s.open(s.Founder)
 	uitest.Unfold(d.Page())
 	uitest.Press(t, d, "Save page for guest")

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/roomoffer"
 )
 
@@ -20,8 +20,8 @@ func (s *screen) isListedForMe() bool {
 
 // mustClaim reports whether the request is waiting for an answer that the user can give once they claim the room.
 func (s *screen) mustClaim() bool {
-	return s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && s.isListedForMe() &&
-		s.desk.Me().Roles.Has(marketplace.RoleHost)
+	return s.b.State == core.StateRequested && s.b.Fold.Consent.IsZero() && s.isListedForMe() &&
+		s.desk.Me().Roles.Has(core.RoleHost)
 }
 
 // claim replaces the booking's state, for a room that did not become the user's when they joined.

@@ -5,13 +5,14 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 )
 
 func TestARoomPutInAMembersNameIsConfirmedBeforeAnyAnswer(t *testing.T) {
 	s := withoutRoom(t)
-	s.host = s.Join(host, "RA2", m.RoleHost)
-	d := s.fromList(m.ImportRoom{Owner: s.host.Person}).requested().open(s.host)
+	s.host = s.Join(host, "RA2", core.RoleHost)
+	d := s.fromList(imports.ImportRoom{Owner: s.host.Person}).requested().open(s.host)
 	uitest.Wants(t, d.Page(), "Waiting for your answer", "Accept or decline by")
 	uitest.Lacks(t, d.Page(), "Email the host")
 	uitest.Press(t, d, "This is my room")

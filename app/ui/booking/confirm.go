@@ -11,7 +11,10 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func (s *screen) openIfAsked() {
@@ -27,16 +30,16 @@ func (s *screen) openIfAsked() {
 		s.changeAt("")
 	case first == "change" && len(s.slips()) > 0:
 		s.change()
-		s.newDates = marketplace.Range{}
+		s.newDates = core.Range{}
 	case first == "payer" && s.b.pay.MayChange:
 		standing.EditWhoPays(s.desk, s.b.pay)
-	case first == "accept" && s.can(marketplace.ActAccept) && !s.b.AwaitsGuest:
+	case first == "accept" && s.can(core.ActAccept) && !s.b.AwaitsGuest:
 		s.accept()
-	case first == "decline" && s.can(marketplace.ActDecline):
+	case first == "decline" && s.can(core.ActDecline):
 		s.decline()
-	case first == "agree" && hasChange && s.can(marketplace.ActAgree):
+	case first == "agree" && hasChange && s.can(core.ActAgree):
 		s.agree(change)
-	case first == "refuse" && hasChange && s.can(marketplace.ActRefuse):
+	case first == "refuse" && hasChange && s.can(core.ActRefuse):
 		s.refuse(change.ID, change.Facts.Side == s.b.Side)
 	case first == "ask":
 		s.desk.Window().Canvas().Focus(s.message.FocusTarget())
@@ -45,11 +48,11 @@ func (s *screen) openIfAsked() {
 	case first == "answers" && s.b.feedback.ForGuest:
 		s.askGuest()
 	case !guest:
-	case first == "confirm" && s.b.State == marketplace.StateAccepted && !s.b.Clearance.Barred():
+	case first == "confirm" && s.b.State == core.StateAccepted && !s.b.Clearance.Barred():
 		s.confirm()
 	case first == "rehouse":
 		s.rehouse()
-	case first == "arrived" && s.b.ArrivedOn.IsZero() && slices.Contains(s.b.Actions, marketplace.ActArrived):
+	case first == "arrived" && s.b.ArrivedOn.IsZero() && slices.Contains(s.b.Actions, core.ActArrived):
 		s.arrived()
 	}
 }
@@ -60,7 +63,7 @@ func (s *screen) confirm() {
 		s.moveFrom(s.b.movesFrom)
 		return
 	}
-	confirm := caution.Shown(marketplace.ConfirmBooking{Booking: s.b.Booking}, s.b.beforeConfirming...)
+	confirm := caution.Shown(bookings.ConfirmBooking{Booking: s.b.Booking}, s.b.beforeConfirming...)
 	q := ui.ActForm{
 		Title: "Confirm this booking?", Verb: "Confirm", Cancel: "Go back",
 		Toast:   "The booking for " + s.guest() + " is confirmed.",
@@ -83,24 +86,24 @@ func (s *screen) confirm() {
 // askForAddress saves an address with the form's command.
 func (s *screen) askForAddress(q *ui.ActForm) {
 	address := xwidget.NewTextField("")
-	address.MaxLength = marketplace.MaxLine
+	address.MaxLength = core.MaxLine
 	f := xwidget.NewField("Address (optional)", "If you know the address, enter it now, including the postcode", address)
 	q.Content = append(q.Content, f.WithKey("address"))
-	command := q.Command
-	q.Command = func() marketplace.Command {
-		confirm := command()
+	theCommand := q.Command
+	q.Command = func() command.Command {
+		confirm := theCommand()
 		if text := strings.TrimSpace(address.Text()); text != "" && confirm != nil {
-			give := marketplace.GiveAddress{Rooms: []marketplace.ID{s.b.Room}, Address: text}
-			return marketplace.Batch{Commands: []marketplace.Command{give, confirm}}
+			give := rooms.GiveAddress{Rooms: []core.ID{s.b.Room}, Address: text}
+			return command.Batch{Commands: []command.Command{give, confirm}}
 		}
 		return confirm
 	}
 }
 
 // lacks is empty while the room has not reached this computer.
-func (s *screen) lacks() marketplace.RoomLacks {
+func (s *screen) lacks() core.RoomLacks {
 	if s.b.room.ID.IsZero() {
-		return marketplace.RoomLacks{}
+		return core.RoomLacks{}
 	}
 	return s.b.room.Facts.Lacks()
 }

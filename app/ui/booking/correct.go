@@ -14,9 +14,12 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/feature/ownroom"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const changeLabel = "Change"
@@ -33,11 +36,11 @@ type correctionForm struct {
 	call            *fyne.Container // what to tell the host, if it goes under the inputs
 
 	previews  ui.Latest
-	cautions  []string                   // that outcome shows
-	unchanged marketplace.CorrectBooking // the last that would have saved nothing
-	ends      marketplace.Date           // before the change
+	cautions  []string                // that outcome shows
+	unchanged bookings.CorrectBooking // the last that would have saved nothing
+	ends      core.Date               // before the change
 	dismiss   func()
-	next      marketplace.Command // runs once the change is saved; may be nil
+	next      command.Command // runs once the change is saved; may be nil
 }
 
 // change opens at the dates, which are what usually changes.
@@ -55,8 +58,8 @@ func (s *screen) changeAt(first string) {
 		f.chosen()
 	}
 	form := ui.ActForm{Title: "Change this booking", Verb: "Save change"}
-	if first == datesSlip && s.can(marketplace.ActPropose) {
-		form.Example = marketplace.ProposeChange{Booking: s.b.Booking, Dates: marketplace.Range{From: s.b.Dates.From, To: s.b.Dates.To + 1}}
+	if first == datesSlip && s.can(core.ActPropose) {
+		form.Example = bookings.ProposeChange{Booking: s.b.Booking, Dates: core.Range{From: s.b.Dates.From, To: s.b.Dates.To + 1}}
 	}
 	f.open(form)
 }
@@ -91,16 +94,16 @@ func (f *correctionForm) open(form ui.ActForm) {
 }
 
 // saved says what is still to happen, and opens the booking that has taken this one's place, if there is one.
-func (f *correctionForm) saved(marketplace.Receipt) {
+func (f *correctionForm) saved(command.Receipt) {
 	if f.next != nil {
 		f.desk.Act(f.next, "", nil)
 	}
 	if f.readOut.Checked {
 		bookcall.RecordTerms(f.desk, f.data, f.id, 0, func() {})
 	}
-	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (marketplace.BookingDetail, error) {
+	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (bookings.BookingDetail, error) {
 		return f.data.BookingDetail(ctx, f.id)
-	}, func(d marketplace.BookingDetail, _ error) {
+	}, func(d bookings.BookingDetail, _ error) {
 		if next := d.Fold.Corrected.ReinstatedAs; !next.IsZero() {
 			f.desk.Go(ui.ToID(ui.PageBooking, next))
 		}
@@ -133,14 +136,14 @@ func (f *correctionForm) chosen() {
 }
 
 // read returns the correction so far. With mark, it sets an error on a field that is not ready.
-func (f *correctionForm) read(mark bool) (marketplace.CorrectBooking, bool) {
+func (f *correctionForm) read(mark bool) (bookings.CorrectBooking, bool) {
 	part, chosen := f.parts[f.choice.Value()]
-	c := marketplace.CorrectBooking{Booking: f.b.Booking, Agreed: part.needsHost && f.agreed.Checked}
+	c := bookings.CorrectBooking{Booking: f.b.Booking, Agreed: part.needsHost && f.agreed.Checked}
 	ready := chosen && part.fill(&c, mark)
 	return c, ready
 }
 
-func (f *correctionForm) command() marketplace.Command {
+func (f *correctionForm) command() command.Command {
 	c, ready := f.read(true)
 	switch {
 	case f.choice.Value() == "":
@@ -168,7 +171,7 @@ func (f *correctionForm) preview() {
 		f.outcome.Objects, f.call.Objects, f.cautions = nil, nil, nil
 		switch {
 		case err != nil:
-			f.outcome.Add(xwidget.NewLiveText(xwidget.Strong, marketplace.Sentence(err)))
+			f.outcome.Add(xwidget.NewLiveText(xwidget.Strong, core.Sentence(err)))
 		case p != nil:
 			f.showOutcome(c, *p)
 		}
@@ -178,7 +181,7 @@ func (f *correctionForm) preview() {
 	})
 }
 
-func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.Preview) {
+func (f *correctionForm) showOutcome(c bookings.CorrectBooking, p correction.Preview) {
 	if !p.Changes {
 		f.unchanged = c
 	}
@@ -223,13 +226,13 @@ func (s *screen) readCorrections(ctx context.Context, b *pageData) error {
 		next, err := s.data.BookingDetail(ctx, id)
 		b.reinstated = err == nil && (next.State.Open() || next.Agreed())
 	}
-	if b.Side != marketplace.SideGuest {
+	if b.Side != core.SideGuest {
 		return nil
 	}
-	return s.data.WithView(ctx, func(v marketplace.View) error {
-		room := marketplace.Room{Facts: b.room.Facts}
-		forHost, _ := room.Sides(v.System(), &b.Fold, v.Actor(), marketplace.DateOf(v.Now()))
-		inPerson, err := marketplace.AnswersInPerson(v, room.Facts.Host)
+	return s.data.WithView(ctx, func(v command.View) error {
+		room := core.Room{Facts: b.room.Facts}
+		forHost, _ := room.Sides(v.System(), &b.Fold, v.Actor(), core.DateOf(v.Now()))
+		inPerson, err := volunteers.AnswersInPerson(v, room.Facts.Host)
 		b.mayAgree = forHost && !inPerson
 		return err
 	})

@@ -11,7 +11,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // slip is one answer to "What do you want to change?".
@@ -25,7 +26,7 @@ type slipPart struct {
 	content   fyne.CanvasObject
 	fields    []*xwidget.Field
 	needsHost bool // they agree, or are told
-	fill      func(c *marketplace.CorrectBooking, mark bool) (ready bool)
+	fill      func(c *bookings.CorrectBooking, mark bool) (ready bool)
 }
 
 const datesSlip = "The dates"
@@ -42,8 +43,8 @@ func (s *screen) slips() (all []slip) {
 	if b.Fold.Corrected.Removed && b.ArrivedOn == b.LeftOn {
 		notLeft = "It was removed by mistake"
 	}
-	counts := b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) || b.ArrivedOn != b.LeftOn
-	proposes := s.can(marketplace.ActPropose)
+	counts := b.State.In(core.StateAccepted, core.StateConfirmed, core.StateArrived) || b.ArrivedOn != b.LeftOn
+	proposes := s.can(core.ActPropose)
 	offer(proposes || counts || !b.ArrivedOn.IsZero(), datesSlip, (*correctionForm).dates)
 	if proposes && s.newRentFrom() > cmp.Or(b.ArrivedOn, b.Dates.From) {
 		from := "tonight"
@@ -56,9 +57,9 @@ func (s *screen) slips() (all []slip) {
 		offer(proposes || counts, "The rent", (*correctionForm).rent)
 	}
 	offer(counts && b.pay.MayChange, "Who pays", (*correctionForm).payer)
-	offer(s.can(marketplace.ActUndoArrived), "The guest has not arrived yet", (*correctionForm).notArrived)
-	offer(s.can(marketplace.ActUndoLeft), notLeft, (*correctionForm).reopen)
-	offer(s.can(marketplace.ActUndoNoShow), "The guest has arrived or is still coming", (*correctionForm).reopen)
+	offer(s.can(core.ActUndoArrived), "The guest has not arrived yet", (*correctionForm).notArrived)
+	offer(s.can(core.ActUndoLeft), notLeft, (*correctionForm).reopen)
+	offer(s.can(core.ActUndoNoShow), "The guest has arrived or is still coming", (*correctionForm).reopen)
 	offer(guest && b.Fold.IsCalledOff(), "It was "+b.State.String()+" by mistake", (*correctionForm).reinstate)
 	offer(guest && counts, "This stay was entered by mistake", (*correctionForm).mistake)
 	return all
@@ -71,9 +72,9 @@ func (s *screen) endings() (all []option) {
 			all = append(all, option{label, open})
 		}
 	}
-	offer(s.can(marketplace.ActLeft) && !s.repeats(marketplace.ActLeft), "The guest has left", s.left)
-	offer(s.can(marketplace.ActCancel), "Cancel the booking", s.cancel)
-	offer(s.can(marketplace.ActMove), "Move to another room", s.move)
+	offer(s.can(core.ActLeft) && !s.repeats(core.ActLeft), "The guest has left", s.left)
+	offer(s.can(core.ActCancel), "Cancel the booking", s.cancel)
+	offer(s.can(core.ActMove), "Move to another room", s.move)
 	offer(s.b.State.In(agreed...) && s.mayRecordHotel(), "Move to a hotel or family", s.recordHotel)
 	return all
 }
@@ -95,7 +96,7 @@ func (f *correctionForm) withEndings(options []xwidget.Option) *xwidget.Select {
 	})
 }
 
-func (f *correctionForm) nightsField() (*xwidget.Field, func(*marketplace.CorrectBooking, bool) bool) {
+func (f *correctionForm) nightsField() (*xwidget.Field, func(*bookings.CorrectBooking, bool) bool) {
 	input := xwidget.NewDateRangeField(nil)
 	input.SetNow(f.desk.Now)
 	agreed, _ := f.b.Fold.Agreed()
@@ -105,9 +106,9 @@ func (f *correctionForm) nightsField() (*xwidget.Field, func(*marketplace.Correc
 	input.SetValue(cmp.Or(f.b.ArrivedOn, agreed.From).Time(), cmp.Or(f.b.LeftOn, agreed.To).Time())
 	input.OnRange = func(time.Time, time.Time) { f.preview() }
 	nights := xwidget.NewField("Nights", "", input)
-	return nights, func(c *marketplace.CorrectBooking, mark bool) bool {
+	return nights, func(c *bookings.CorrectBooking, mark bool) bool {
 		from, to, err := input.Value()
-		c.Dates = marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
+		c.Dates = core.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
 		return err == nil || mark && nights.Check(err)
 	}
 }
@@ -115,7 +116,7 @@ func (f *correctionForm) nightsField() (*xwidget.Field, func(*marketplace.Correc
 func (f *correctionForm) dates() slipPart {
 	nights, fill := f.nightsField()
 	choose, why := reasonField("Why did they leave early?", whoSeesReason, leaveReasons)
-	f.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideHost })
+	f.explainSafety(choose, why, func() core.Side { return core.SideHost })
 	was := f.b.Fold.Reason
 	if slices.Contains(leaveReasons, was) {
 		choose.SetValue(was.String())
@@ -123,8 +124,8 @@ func (f *correctionForm) dates() slipPart {
 	why.Hidden = f.b.LeftOn.IsZero() || f.b.LeftOn >= f.b.Dates.To
 	return slipPart{
 		content: xwidget.VBox(look.Space16, nights, why), fields: []*xwidget.Field{nights.WithKey("dates")}, needsHost: true,
-		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
-			if reason, err := marketplace.ParseReason(choose.Value()); err == nil && reason != was && !why.Hidden {
+		fill: func(c *bookings.CorrectBooking, mark bool) bool {
+			if reason, err := core.ParseReason(choose.Value()); err == nil && reason != was && !why.Hidden {
 				c.Reason = &reason
 			}
 			ready := fill(c, mark)
@@ -144,9 +145,9 @@ func (f *correctionForm) newRent() slipPart {
 	return f.rentQuestions("New rent", f.newRentFrom())
 }
 
-func (s *screen) newRentFrom() marketplace.Date { return min(s.today(), s.b.Dates.To-1) }
+func (s *screen) newRentFrom() core.Date { return min(s.today(), s.b.Dates.To-1) }
 
-func (f *correctionForm) rentQuestions(label string, notBefore marketplace.Date) slipPart {
+func (f *correctionForm) rentQuestions(label string, notBefore core.Date) slipPart {
 	amount, day := xwidget.NewMoneyField("a week"), xwidget.NewDateField(nil)
 	_, week := f.b.Fold.Agreed()
 	amount.SetPence(int64(week))
@@ -157,17 +158,17 @@ func (f *correctionForm) rentQuestions(label string, notBefore marketplace.Date)
 	rent, from := xwidget.NewField(label, "", amount), xwidget.NewField("From the night of", "", day)
 	return slipPart{
 		content: xwidget.Columns(2, 200, look.Space16, rent, from), fields: []*xwidget.Field{rent.WithKey("rent"), from.WithKey("from")}, needsHost: true,
-		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
+		fill: func(c *bookings.CorrectBooking, mark bool) bool {
 			pence, badRent := amount.Pence()
 			if badRent == nil && pence == 0 {
-				badRent = marketplace.Errorf(marketplace.Invalid, "The rent cannot be £0. If the host has waived it, enter £0.01.")
+				badRent = core.Errorf(core.Invalid, "The rent cannot be £0. If the host has waived it, enter £0.01.")
 			}
 			night, badDay := day.Value()
 			if mark {
 				rent.Check(badRent)
 				from.Check(badDay)
 			}
-			c.Week, c.From = marketplace.Pence(pence), ui.DateOf(night)
+			c.Week, c.From = core.Pence(pence), ui.DateOf(night)
 			return badRent == nil && badDay == nil
 		},
 	}
@@ -175,15 +176,15 @@ func (f *correctionForm) rentQuestions(label string, notBefore marketplace.Date)
 
 func (f *correctionForm) payer() slipPart {
 	questions, read := standing.WhoPaysQuestions(f.b.pay, f.preview)
-	return slipPart{content: questions, fill: func(c *marketplace.CorrectBooking, mark bool) bool {
+	return slipPart{content: questions, fill: func(c *bookings.CorrectBooking, mark bool) bool {
 		c.Pays = read(mark)
 		return c.Pays != nil
 	}}
 }
 
 // explained is the part for a slip that needs no more answers.
-func explained(text string, set func(*marketplace.CorrectBooking)) slipPart {
-	return slipPart{content: paragraph(text), fill: func(c *marketplace.CorrectBooking, _ bool) bool {
+func explained(text string, set func(*bookings.CorrectBooking)) slipPart {
+	return slipPart{content: paragraph(text), fill: func(c *bookings.CorrectBooking, _ bool) bool {
 		set(c)
 		return true
 	}}
@@ -191,12 +192,12 @@ func explained(text string, set func(*marketplace.CorrectBooking)) slipPart {
 
 func (*correctionForm) notArrived() slipPart {
 	return explained("The booking will go back to confirmed, and its nights will still be held. "+
-		"No nights will be counted until you record the arrival again.", func(c *marketplace.CorrectBooking) { c.NotArrived = true })
+		"No nights will be counted until you record the arrival again.", func(c *bookings.CorrectBooking) { c.NotArrived = true })
 }
 
 func (f *correctionForm) reopen() slipPart {
 	return explained("The booking will continue until "+f.b.Dates.To.Long()+", as long as its nights are still available.",
-		func(c *marketplace.CorrectBooking) { c.Reinstate = true })
+		func(c *bookings.CorrectBooking) { c.Reinstate = true })
 }
 
 func (f *correctionForm) reinstate() slipPart {
@@ -204,7 +205,7 @@ func (f *correctionForm) reinstate() slipPart {
 	text := paragraph("Settle will book the room again, with the same rent, deposit and payment terms.")
 	return slipPart{
 		content: xwidget.VBox(look.Space16, text, nights), fields: []*xwidget.Field{nights.WithKey("dates")}, needsHost: true,
-		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
+		fill: func(c *bookings.CorrectBooking, mark bool) bool {
 			c.Reinstate = true
 			return fill(c, mark)
 		},
@@ -213,7 +214,7 @@ func (f *correctionForm) reinstate() slipPart {
 
 func (f *correctionForm) mistake() slipPart {
 	part := explained("Its nights and rent will no longer count. Its history and any incident will be kept.",
-		func(c *marketplace.CorrectBooking) { c.Mistake = true })
+		func(c *bookings.CorrectBooking) { c.Mistake = true })
 	part.needsHost = !f.b.ArrivedOn.IsZero() // before that, it is a cancellation
 	return part
 }

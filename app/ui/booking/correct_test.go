@@ -5,12 +5,13 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestMistakesCanBeUndone(t *testing.T) {
 	s := byPhone(t).staying()
-	undo := func(slip string, want m.BookingState) {
+	undo := func(slip string, want core.BookingState) {
 		t.Helper()
 		d := s.open(s.Founder)
 		uitest.Press(t, d, "Change")
@@ -18,17 +19,17 @@ func TestMistakesCanBeUndone(t *testing.T) {
 		submit(t, d, "Save change")
 		expect.Equal(t, s.state(), want, slip)
 	}
-	s.Do(s.Founder, m.MarkLeft{Booking: s.id, Reason: m.ReasonPlansChanged})
-	undo("The guest has not left", m.StateArrived)
-	undo("The guest has not arrived yet", m.StateConfirmed)
-	s.Do(s.Founder, m.MarkNoShow{Booking: s.id})
-	undo("The guest has arrived or is still coming", m.StateConfirmed)
+	s.Do(s.Founder, bookings.MarkLeft{Booking: s.id, Reason: core.ReasonPlansChanged})
+	undo("The guest has not left", core.StateArrived)
+	undo("The guest has not arrived yet", core.StateConfirmed)
+	s.Do(s.Founder, bookings.MarkNoShow{Booking: s.id})
+	undo("The guest has arrived or is still coming", core.StateConfirmed)
 }
 
 func TestAReinstatedStayWaitsForItsHost(t *testing.T) {
 	s := byPhone(t).confirmed()
-	s.Do(s.Founder, m.CancelBooking{Booking: s.id, Reason: m.ReasonPlansChanged})
-	s.until(booked.From+10).Do(s.Founder, m.CorrectBooking{Booking: s.id, Reinstate: true})
+	s.Do(s.Founder, bookings.CancelBooking{Booking: s.id, Reason: core.ReasonPlansChanged})
+	s.until(booked.From+10).Do(s.Founder, bookings.CorrectBooking{Booking: s.id, Reinstate: true})
 	s.id = s.detail().Fold.Corrected.ReinstatedAs
 	page := s.open(s.Founder).Page()
 	uitest.Wants(t, page, "Not booked yet", "the request will expire")

@@ -13,20 +13,23 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // terms has the agreement, the price in detail, and what kind of occupier the guest is.
 func (s *screen) terms() section {
 	return section{title: "Agreement, price and law", build: func() fyne.CanvasObject {
 		r, rows := &s.b.room, xwidget.VBox(12)
-		if !r.ID.IsZero() && r.TakesLodgers() && s.b.Agreed() && s.goesAhead() && s.b.Side != marketplace.SideNone {
+		if !r.ID.IsZero() && r.TakesLodgers() && s.b.Agreed() && s.goesAhead() && s.b.Side != core.SideNone {
 			rows.Add(xwidget.Row(0, compact("Save agreement to sign", s.agreement)))
 		}
 		rows.Add(parts.List(s.priceFacts()...))
 		if !r.ID.IsZero() {
-			occupier, notice := r.Tenure(s.today())
-			rows.Add(listing.Dated(listing.Notes(occupier, notice, r.MoneyNote(s.b.Week, s.today())), s.today()))
+			occupier, notice := rooms.Tenure(&r.Room, s.today())
+			rows.Add(listing.Dated(listing.Notes(occupier, notice, rooms.MoneyNote(&r.Room, s.b.Week, s.today())), s.today()))
 		}
 		return rows
 	}}
@@ -35,10 +38,10 @@ func (s *screen) terms() section {
 func (s *screen) priceFacts() (facts []parts.Fact) {
 	add := func(label, value string) { facts = append(facts, parts.Fact{Label: label, Value: value}) }
 	if s.b.Agreed() && s.goesAhead() {
-		nights, total := s.b.Fold.Expected()
+		nights, total := bookings.Expected(&s.b.Fold)
 		add("Total rent", total.String()+" for "+plural.Of(nights.Nights(), "night"))
 	}
-	if nights, rent := s.b.Fold.SleptBy(s.today()); rent > 0 {
+	if nights, rent := nights.SleptBy(&s.b.Fold, s.today()); rent > 0 {
 		add("Nights counted", plural.Of(nights, "night")+" ("+rent.String()+" in rent)")
 	}
 	if pay := s.b.pay; pay.Recorded() && s.goesAhead() {
@@ -80,7 +83,7 @@ func (s *screen) past() section {
 func (s *screen) loadHistory() {
 	ui.Load(s.desk.Work(), &s.steps, s.readHistory, func(lines []history.Line, err error) {
 		if err != nil {
-			s.history.Objects = []fyne.CanvasObject{paragraph(marketplace.Sentence(err)), xwidget.Row(0, compact("Try again", s.loadHistory))}
+			s.history.Objects = []fyne.CanvasObject{paragraph(core.Sentence(err)), xwidget.Row(0, compact("Try again", s.loadHistory))}
 		} else {
 			s.history.Objects = []fyne.CanvasObject{historycard.Body(s.desk, lines)}
 		}

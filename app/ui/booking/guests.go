@@ -5,22 +5,25 @@ import (
 	"slices"
 
 	"settle.example/settle/app/ui/standing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // readGuests takes from the guests' own pages why the room needs checking, and whether they need another.
 func (s *screen) readGuests(ctx context.Context, b *pageData) error {
-	matters := !b.State.Open() || b.Gap.Kind == marketplace.GapMisfit
+	matters := !b.State.Open() || b.Gap.Kind == core.GapMisfit
 	if !matters || !standing.MayRehouse(&b.BookingDetail, s.desk.Me()) {
 		return nil
 	}
-	isAboutRoom := func(w marketplace.Way) bool {
-		return w.Do == marketplace.KeepRoom{Booking: s.id} || w.Do == marketplace.WithdrawBooking{Booking: s.id}
+	isAboutRoom := func(w command.Way) bool {
+		return w.Do == bookings.KeepRoom{Booking: s.id} || w.Do == bookings.WithdrawBooking{Booking: s.id}
 	}
 	b.housed = true
 	for _, id := range b.Fold.Guests() {
 		guest, err := s.data.ArrivalDetail(ctx, id)
-		if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotFound && code != marketplace.NotAllowed {
+		if code := core.CodeOf(err); err != nil && code != core.NotFound && code != core.NotAllowed {
 			return err
 		}
 		b.housed = b.housed && !needsRoom(&guest.ArrivalRow, !b.ArrivedOn.IsZero())
@@ -33,9 +36,9 @@ func (s *screen) readGuests(ctx context.Context, b *pageData) error {
 	return nil
 }
 
-func needsRoom(guest *marketplace.ArrivalRow, movedIn bool) bool {
-	if guest.BedGap.Kind == marketplace.GapBed {
-		return guest.BedGap.Cause != marketplace.CauseNotCome // they need a new date first
+func needsRoom(guest *guests.ArrivalRow, movedIn bool) bool {
+	if guest.BedGap.Kind == core.GapBed {
+		return guest.BedGap.Cause != command.CauseNotCome // they need a new date first
 	}
 	hasBed := guest.OwnHome || guest.BedArranged || !guest.Booking.IsZero()
 	return !guest.Closed && !hasBed && !movedIn // an arrival that is far off has no gap yet

@@ -3,7 +3,7 @@ package booking
 import (
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Help explains the page.
@@ -18,7 +18,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Changing dates or rent", Body: "Select “Change”. The host and the lead must both agree before " +
 			"the booking changes. If the host has already agreed by phone, their lead can tick the box to say so. " +
 			"Use the same button to correct a mistake."},
-		{Heading: "Right to rent", Body: marketplace.RuleText(s.today(), "right_to_rent_when", "right_to_rent_again", "right_to_rent_copy")},
+		{Heading: "Right to rent", Body: rooms.RuleText(s.today(), "right_to_rent_when", "right_to_rent_again", "right_to_rent_copy")},
 		{Heading: "Arriving and leaving", Body: "Record when the guest arrived and when they left. " +
 			"Only the nights between these dates are counted in Settle’s figures. You can correct both dates later."},
 		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Otherwise, select “Report a " +

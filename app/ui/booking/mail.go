@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -29,10 +29,10 @@ func (s *screen) mail() {
 
 // addEmails adds the request or the thanks. Thanking is the next action, unless something else needs the lead.
 func (s *screen) addEmails(t *toolbar) {
-	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.isOnlooker() && !s.b.Clearance.Stopped {
+	if s.b.State == core.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.isOnlooker() && !s.b.Clearance.Stopped {
 		t.add(len(t.shown) == 0, "Email the host", s.mail)
 	}
-	isLead := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	isLead := s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 	if !isLead || s.isOwnRoom() || s.isOnlooker() || !thanks.Hosted(&s.b.room.Room, &s.b.BookingDetail) {
 		return
 	}
@@ -53,7 +53,7 @@ func (s *screen) hasNotices() bool {
 
 // notices are a card while the host needs a call or has to answer. Once the guest has arrived, they are history.
 func (s *screen) notices() section {
-	urgent := s.b.State == marketplace.StateRequested || s.b.HasChange ||
+	urgent := s.b.State == core.StateRequested || s.b.HasChange ||
 		slices.ContainsFunc(s.b.notices, func(n notice.Notice) bool { return n.Call != "" })
 	if !s.hasNotices() || !urgent && !s.b.ArrivedOn.IsZero() {
 		return section{}

@@ -10,7 +10,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // latestMessages is how many are shown. Earlier ones are folded, unless they are new.
@@ -30,7 +33,7 @@ func (s *screen) thread() fyne.CanvasObject {
 		readers = "Only the people who manage this booking can read its messages."
 	}
 	card := []fyne.CanvasObject{parts.Head("Messages", readers)}
-	if !s.can(marketplace.ActAccept) { // or else it is with the terms
+	if !s.can(core.ActAccept) { // or else it is with the terms
 		card = append(card, parts.List(parts.Fact{Label: "Note with the request", Value: s.b.Note}))
 	}
 	card = append(card, s.conversation()...)
@@ -38,7 +41,7 @@ func (s *screen) thread() fyne.CanvasObject {
 		card = append(card, xwidget.NewInsetText(s.b.UnreadableMessages))
 	}
 	if s.b.AwaitsGuest {
-		card = append(card, xwidget.NewInsetText(marketplace.WaitingForGuest))
+		card = append(card, xwidget.NewInsetText(command.WaitingForGuest))
 	}
 	box := xwidget.TopRow(look.Space8, xwidget.Grow(s.message), xwidget.NewButton(xwidget.Secondary, "Send", s.write))
 	return parts.Card(append(card, xwidget.VBox(look.Space4, box, s.whoHears()))...)
@@ -47,7 +50,7 @@ func (s *screen) thread() fyne.CanvasObject {
 func (s *screen) whoHears() fyne.CanvasObject {
 	c, urgent := s.b.conversation, ""
 	if s.b.Clearance.Stopped && !s.isHost() {
-		return xwidget.NewText(xwidget.Strong, "This host is not available. "+marketplace.AskBeforeContact)
+		return xwidget.NewText(xwidget.Strong, "This host is not available. "+command.AskBeforeContact)
 	}
 	if c.WithoutSettle {
 		return xwidget.NewText(xwidget.Strong, c.Advice()+" Other leads can still read what you write here.")
@@ -61,7 +64,7 @@ func (s *screen) whoHears() fyne.CanvasObject {
 // showLimit counts the characters that are left, once there is a message.
 func (s *screen) showLimit(string) {
 	if s.message.MaxLength == 0 {
-		s.message.MaxLength = marketplace.MaxLetter
+		s.message.MaxLength = members.MaxLetter
 		s.page.Refresh()
 	}
 }
@@ -80,9 +83,9 @@ func (s *screen) conversation() []fyne.CanvasObject {
 	return slices.Insert(latest, 0, s.folds.New("messages", plural.Of(first, "earlier message"), earlier))
 }
 
-func (s *screen) isNew(l marketplace.Letter) bool { return !l.Mine && !slices.Contains(s.known, l) }
+func (s *screen) isNew(l bookings.Letter) bool { return !l.Mine && !slices.Contains(s.known, l) }
 
-func (s *screen) letters(some []marketplace.Letter) (all []fyne.CanvasObject) {
+func (s *screen) letters(some []bookings.Letter) (all []fyne.CanvasObject) {
 	for _, l := range some {
 		all = append(all, xwidget.Static(s.letter(l)))
 	}
@@ -90,7 +93,7 @@ func (s *screen) letters(some []marketplace.Letter) (all []fyne.CanvasObject) {
 }
 
 // letter is one message: the user's own at the right and tinted, the others' at the left.
-func (s *screen) letter(l marketplace.Letter) fyne.CanvasObject {
+func (s *screen) letter(l bookings.Letter) fyne.CanvasObject {
 	from := l.From
 	if l.Mine {
 		from = "You"
@@ -116,11 +119,11 @@ func (s *screen) letter(l marketplace.Letter) fyne.CanvasObject {
 	return xwidget.Inset(0, right, 0, left, xwidget.Stack(ground, xwidget.Inset(8, 14, 8, 14, xwidget.VBox(0, top, text))))
 }
 
-func (s *screen) askToErase(l marketplace.Letter) {
+func (s *screen) askToErase(l bookings.Letter) {
 	s.desk.Ask(ui.Question{
 		Title: "Erase this message?", Verb: "Erase message", Keep: "Keep message", Destructive: true,
 		Body: "It will be erased from other computers when they next share changes. Someone may already have read it. You cannot undo this.",
-	}, func() { s.desk.Act(marketplace.EraseLetter{Letter: l.Ref}, "Your message has been erased.", nil) })
+	}, func() { s.desk.Act(members.EraseLetter{Letter: l.Ref}, "Your message has been erased.", nil) })
 }
 
 // write sends the message. The text stays in the box until it is stored.
@@ -130,7 +133,7 @@ func (s *screen) write() {
 		return
 	}
 	s.sending = true
-	s.desk.Try(marketplace.WriteLetter{About: s.b.Booking, Text: text}, "Your message has been added to the booking.", func(marketplace.Receipt) {
+	s.desk.Try(bookings.WriteLetter{About: s.b.Booking, Text: text}, "Your message has been added to the booking.", func(command.Receipt) {
 		s.sending = false
 		if s.message.Text() == text {
 			s.message.SetText("")

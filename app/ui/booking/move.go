@@ -16,20 +16,23 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 const moveLabel = "Move guest"
 
 // readMovesFrom finds the booking that the guest will leave for this one.
 func (s *screen) readMovesFrom(ctx context.Context, b *pageData) error {
-	if !b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed) || !s.desk.Me().Speaks(b.GuestOrg) {
+	if !b.State.In(core.StateAccepted, core.StateConfirmed) || !s.desk.Me().Speaks(b.GuestOrg) {
 		return nil
 	}
-	return s.data.WithView(ctx, func(v marketplace.View) (err error) {
-		b.movesFrom, err = b.Fold.MovesFrom(v)
-		if !b.movesFrom.IsZero() && b.Gap.Kind == marketplace.GapDouble { // the page's main button ends it
-			b.Gap = marketplace.Gap{}
+	return s.data.WithView(ctx, func(v command.View) (err error) {
+		b.movesFrom, err = bookings.MovesFrom(&b.Fold, v)
+		if !b.movesFrom.IsZero() && b.Gap.Kind == core.GapDouble { // the page's main button ends it
+			b.Gap = command.Gap{}
 		}
 		return err
 	})
@@ -38,10 +41,10 @@ func (s *screen) readMovesFrom(ctx context.Context, b *pageData) error {
 // move leads from the old booking to the new one, or offers rooms if none has been agreed.
 func (s *screen) move() {
 	b, nights := s.b.BookingDetail, s.remainingStay().Dates
-	read := func(ctx context.Context) ([]marketplace.BookingRow, error) { return s.agreedBookings(ctx, &b) }
-	deskwork.Load(s.desk, &s.moves, read, func(rows []marketplace.BookingRow) {
-		seen := map[marketplace.ID]bool{s.b.Booking: true}
-		rows = slices.DeleteFunc(rows, func(r marketplace.BookingRow) bool {
+	read := func(ctx context.Context) ([]bookings.BookingRow, error) { return s.agreedBookings(ctx, &b) }
+	deskwork.Load(s.desk, &s.moves, read, func(rows []bookings.BookingRow) {
+		seen := map[core.ID]bool{s.b.Booking: true}
+		rows = slices.DeleteFunc(rows, func(r bookings.BookingRow) bool {
 			again := seen[r.Booking]
 			seen[r.Booking] = true
 			return again || s.b.stopped[r.Booking] || !s.b.moveAgreed && !r.Dates.Overlaps(nights)
@@ -57,12 +60,12 @@ func (s *screen) move() {
 	})
 }
 
-func (s *screen) moveTo(next marketplace.BookingRow) {
+func (s *screen) moveTo(next bookings.BookingRow) {
 	s.desk.Go(ui.ToID(ui.PageBooking, next.Booking).Set("do", "move").SetID("from", s.id))
 }
 
 // chooseMove is mostly for sharers who are going to different rooms.
-func (s *screen) chooseMove(rows []marketplace.BookingRow) {
+func (s *screen) chooseMove(rows []bookings.BookingRow) {
 	links := xwidget.VBox(look.Space8)
 	for _, r := range rows {
 		label := r.Guest + ": " + r.RoomTitle + ", from " + r.WholeStay().From.Short()
@@ -72,10 +75,10 @@ func (s *screen) chooseMove(rows []marketplace.BookingRow) {
 }
 
 // moveFrom opens the dialog that finishes a move to this booking.
-func (s *screen) moveFrom(old marketplace.ID) {
+func (s *screen) moveFrom(old core.ID) {
 	read := func(ctx context.Context) (f *moveForm, err error) {
 		f = &moveForm{s: s}
-		move := marketplace.MoveBooking{Booking: old, To: s.id, Finish: true}
+		move := bookings.MoveBooking{Booking: old, To: s.id, Finish: true}
 		f.warnings = caution.Load(ctx, s.data, move).Warnings().Sentences(caution.Read)
 		f.old, err = s.data.BookingDetail(ctx, old)
 		return f, err
@@ -86,7 +89,7 @@ func (s *screen) moveFrom(old marketplace.ID) {
 // moveForm only ends the old stay when the user says so, because its host will see that.
 type moveForm struct {
 	s        *screen
-	old      marketplace.BookingDetail
+	old      bookings.BookingDetail
 	warnings []string // about the new room
 
 	answer       *xwidget.RadioGroup
@@ -97,7 +100,7 @@ type moveForm struct {
 
 const hasMoved, notYet = "moved", "not yet"
 
-func (f *moveForm) isStaying() bool { return f.old.State == marketplace.StateArrived }
+func (f *moveForm) isStaying() bool { return f.old.State == core.StateArrived }
 
 // mayBeThere includes a guest whose arrival nobody has recorded.
 func (f *moveForm) mayBeThere() bool { return f.isStaying() || f.old.Fold.ArrivalOverdue(f.s.today()) }
@@ -125,7 +128,7 @@ func (f *moveForm) show() {
 	f.update()
 	form := ui.ActForm{
 		Title: "Move " + s.guest(), Verb: "Save", Cancel: "Cancel", Content: []fyne.CanvasObject{f.body}, Fields: []*xwidget.Field{f.on},
-		Done: func(marketplace.Receipt) { s.desk.Toast(f.outcome(), nil) },
+		Done: func(command.Receipt) { s.desk.Toast(f.outcome(), nil) },
 	}
 	form.Command = f.command
 	if s.lacks().Address && s.b.room.Mine {
@@ -135,7 +138,7 @@ func (f *moveForm) show() {
 }
 
 // placeOf names a room as a lead would say it.
-func placeOf(b *marketplace.BookingRow) string {
+func placeOf(b *bookings.BookingRow) string {
 	if b.HostName == "" {
 		return "“" + b.RoomTitle + "”"
 	}
@@ -164,7 +167,7 @@ func (f *moveForm) update() {
 		}
 		recordsArrival := next.ArrivedOn.IsZero() && f.answer.Value() != notYet
 		if recordsArrival && next.Dates.From <= moved && moved < next.Dates.To { // the rent starts when they move in
-			stay = stay.Corrected(&next, marketplace.Range{From: moved, To: next.Dates.To}, nil)
+			stay = stay.Corrected(&next, core.Range{From: moved, To: next.Dates.To}, nil)
 		}
 	}
 	rows := stay.Rows(f.s.reader())
@@ -179,38 +182,38 @@ func (f *moveForm) update() {
 	f.body.Refresh()
 }
 
-func (f *moveForm) oldStay(moved marketplace.Date) parts.Fact {
-	slept := marketplace.Range{From: f.old.ArrivedOn, To: min(max(moved, f.old.ArrivedOn), f.old.Dates.To)}
-	_, rent := f.old.Fold.SleptBy(slept.To)
+func (f *moveForm) oldStay(moved core.Date) parts.Fact {
+	slept := core.Range{From: f.old.ArrivedOn, To: min(max(moved, f.old.ArrivedOn), f.old.Dates.To)}
+	_, rent := nights.SleptBy(&f.old.Fold, slept.To)
 	return parts.Fact{
 		Label: "Old stay", Value: "Would end on " + slept.To.Short(),
 		Detail: rent.String() + " for " + plural.Of(slept.Nights(), "night"),
 	}
 }
 
-func (f *moveForm) command() marketplace.Command {
+func (f *moveForm) command() command.Command {
 	s := f.s
 	switch {
 	case f.answer.Value() == "":
 		f.question.SetError("Select an answer.")
 		return nil
 	case f.answer.Value() == hasMoved:
-		move := marketplace.MoveBooking{Booking: f.old.Booking, To: s.id, Finish: true}
+		move := bookings.MoveBooking{Booking: f.old.Booking, To: s.id, Finish: true}
 		if f.isStaying() {
 			move.On = dayIn(f.day, f.on)
 		}
 		return caution.Shown(move, f.warnings...)
-	case f.mayBeThere() && s.can(marketplace.ActConfirm):
-		return caution.Shown(marketplace.ConfirmBooking{Booking: s.id, KeepOthers: true}, f.warnings...)
+	case f.mayBeThere() && s.can(core.ActConfirm):
+		return caution.Shown(bookings.ConfirmBooking{Booking: s.id, KeepOthers: true}, f.warnings...)
 	}
-	return marketplace.Batch{} // the new room is already theirs, or is held until the old booking ends
+	return command.Batch{} // the new room is already theirs, or is held until the old booking ends
 }
 
 func (f *moveForm) outcome() string {
 	switch {
 	case f.answer.Value() == hasMoved:
 		return "The move has been recorded."
-	case !f.mayBeThere() && f.s.b.State == marketplace.StateAccepted:
+	case !f.mayBeThere() && f.s.b.State == core.StateAccepted:
 		return "The old booking has not changed. The new room is only held until " + f.s.b.Deadline.String() + "."
 	}
 	return "The new room is booked, and the old booking has not ended. Home will remind you to record the move."

@@ -9,22 +9,24 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // readMoved finds out whether there is a move to record. A guest's former trust cannot arrange one itself.
 func (s *screen) readMoved(ctx context.Context, b *pageData) error {
-	if !slices.Contains(b.Actions, marketplace.ActMove) {
+	if !slices.Contains(b.Actions, core.ActMove) {
 		return nil
 	}
 	formerTrust := len(b.MovedGuests) > 0 && !standing.MayRehouse(&b.BookingDetail, s.desk.Me())
 	rows, err := s.agreedBookings(ctx, &b.BookingDetail)
-	b.moveAgreed = slices.ContainsFunc(rows, func(r marketplace.BookingRow) bool {
+	b.moveAgreed = slices.ContainsFunc(rows, func(r bookings.BookingRow) bool {
 		cutsShort := b.Dates.From < r.Dates.From && r.Dates.From < b.Dates.To
 		return r.Booking != b.Booking && !b.stopped[r.Booking] && (formerTrust || cutsShort)
 	})
 	if formerTrust && !b.moveAgreed {
-		b.Actions = slices.DeleteFunc(b.Actions, func(a marketplace.BookingAction) bool { return a == marketplace.ActMove })
+		b.Actions = slices.DeleteFunc(b.Actions, func(a core.BookingAction) bool { return a == core.ActMove })
 	}
 	return err
 }
@@ -32,16 +34,16 @@ func (s *screen) readMoved(ctx context.Context, b *pageData) error {
 func (s *screen) mayRehouse() bool { return standing.MayRehouse(&s.b.BookingDetail, s.desk.Me()) }
 
 // ownGuest returns the first guest whose record the user manages, or zero.
-func (s *screen) ownGuest() marketplace.ID {
+func (s *screen) ownGuest() core.ID {
 	for _, id := range s.b.Fold.Guests() {
 		if s.manages(id) {
 			return id
 		}
 	}
-	return marketplace.ID{}
+	return core.ID{}
 }
 
-func (s *screen) manages(guest marketplace.ID) bool {
+func (s *screen) manages(guest core.ID) bool {
 	for _, moved := range s.b.MovedGuests {
 		if moved.Arrival == guest {
 			return moved.Mine
@@ -71,9 +73,9 @@ func (s *screen) movedBanners() (all []fyne.CanvasObject) {
 		if len(s.b.Fold.Facts.People) > 1 {
 			who = s.b.Fold.AdultName(slices.Index(s.b.Fold.Facts.People, g.Arrival)+1, s.b.Names)
 		}
-		var ways []marketplace.Way
-		if g.Mine && len(s.guestOrgs()) == 1 && !s.b.Clearance.Stopped && s.b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
-			ways = append(ways, s.b.Fold.TakeOverWay(s.b.Room, s.today()))
+		var ways []command.Way
+		if g.Mine && len(s.guestOrgs()) == 1 && !s.b.Clearance.Stopped && s.b.State.In(core.StateConfirmed, core.StateArrived) {
+			ways = append(ways, bookings.TakeOverWay(&s.b.Fold, s.b.Room, s.today()))
 		}
 		title := who + " has moved to " + s.orgs.Name(g.Org)
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, title, s.whoDoesWhat(), ui.WayButtons(s.desk, ways)...))

@@ -7,15 +7,16 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // movedAway is a booking by RA2 whose guest is now at RTP, with a lead at each trust.
 func movedAway(t *testing.T) (s *stay, former, current *storetest.Computer) {
 	t.Helper()
 	s = byPhone(t).confirmed()
-	former, current = s.Join("Siân Rees", "RA2", m.RoleLead), s.Join("Otto Other", "RTP", m.RoleLead)
-	s.Do(s.Founder, m.MoveArrival{Arrival: s.guest, Org: "RTP"})
+	former, current = s.Join("Siân Rees", "RA2", core.RoleLead), s.Join("Otto Other", "RTP", core.RoleLead)
+	s.Do(s.Founder, arrivals.MoveArrival{Arrival: s.guest, Org: "RTP"})
 	return s, former, current
 }
 

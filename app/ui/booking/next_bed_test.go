@@ -10,19 +10,20 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
-func openChange(s *smallscheme.Scheme, at *storetest.Computer, id m.ID) *uitest.Desk {
+func openChange(s *smallscheme.Scheme, at *storetest.Computer, id core.ID) *uitest.Desk {
 	d := s.Desk(at)
-	d.Put(booking.New(d, at.Store, ui.ChangeDates(id, m.Range{})))
+	d.Put(booking.New(d, at.Store, ui.ChangeDates(id, core.Range{})))
 	return d
 }
 
 func leaveEarly(t *testing.T, d *uitest.Desk) {
 	t.Helper()
 	uitest.Choose(t, d, "The guest has left")
-	uitest.Choose(t, d, m.ReasonPlansChanged.Label())
+	uitest.Choose(t, d, core.ReasonPlansChanged.Label())
 	uitest.Answer(t, d, "Record departure")
 }
 
@@ -35,11 +36,11 @@ func TestAnEarlyDepartureAsksWhereTheGuestWent(t *testing.T) {
 			id := s.MoveIn(room, guest)
 			d := openChange(s, s.Founder, id)
 			leaveEarly(t, d)
-			expect.Equal(t, s.Arrival(guest).BedGap.Kind, m.GapBed)
+			expect.Equal(t, s.Arrival(guest).BedGap.Kind, core.GapBed)
 			if uitest.Answer(t, d, answer); then != "" {
 				uitest.Answer(t, d, then)
 			}
-			expect.Equal(t, s.Arrival(guest).BedGap, m.Gap{})
+			expect.Equal(t, s.Arrival(guest).BedGap, command.Gap{})
 		})
 	}
 }
@@ -58,14 +59,14 @@ func TestAnEarlierLeavingDateAsksWhereTheGuestIsGoing(t *testing.T) {
 
 func TestAHostIsNotAskedWhereAGuestWent(t *testing.T) {
 	s := smallscheme.New(t)
-	room := s.Room(s.Join("Ruth Adams", "RA2", m.RoleHost).Person)
+	room := s.Room(s.Join("Ruth Adams", "RA2", core.RoleHost).Person)
 	id := s.MoveIn(room, s.Guest("Anju", 1))
 	d := openChange(s, s.AnswersFor(room), id)
 	for _, option := range uitest.All[*xwidget.Select](d.LastDialog().Content)[0].Options {
 		expect.Equal(t, option.Label == "Move to another room" || option.Label == "Move to a hotel or family", false)
 	}
 	leaveEarly(t, d)
-	expect.Equal(t, s.Booking(id).State, m.StateEndedEarly)
+	expect.Equal(t, s.Booking(id).State, core.StateEndedEarly)
 	expect.Equal(t, d.LastDialog().Closed, true)
 }
 
@@ -78,11 +79,11 @@ func TestAHotelCanBeRecordedForAGuestWhoIsStaying(t *testing.T) {
 	uitest.Choose(t, d, "Move to another room")
 	uitest.Button(d.Sheets[0].Content, "Record a hotel").OnTapped()
 	uitest.Answer(t, d, "Save")
-	expect.Equal(t, s.Arrival(guest).Arranged[0].Days, m.Range{From: s.Today(), To: s.Today() + 21})
-	expect.Equal(t, s.Booking(id).State, m.StateArrived)
+	expect.Equal(t, s.Arrival(guest).Arranged[0].Days, core.Range{From: s.Today(), To: s.Today() + 21})
+	expect.Equal(t, s.Booking(id).State, core.StateArrived)
 	uitest.Answer(t, d, "They have left")
-	uitest.Choose(t, d, m.ReasonPlansChanged.Label())
+	uitest.Choose(t, d, core.ReasonPlansChanged.Label())
 	uitest.Answer(t, d, "Record departure")
-	expect.Equal(t, s.Booking(id).State, m.StateEndedEarly)
+	expect.Equal(t, s.Booking(id).State, core.StateEndedEarly)
 	expect.Equal(t, d.LastDialog().Closed, true) // she has a bed, so there is nothing to ask
 }

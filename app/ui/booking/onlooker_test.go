@@ -6,12 +6,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui/uitest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestALeadAtAThirdTrustIsNotToldToAct(t *testing.T) {
 	s := byPhone(t).requested()
-	otto := s.Join("Otto Other", "RTP", m.RoleLead)
+	otto := s.Join("Otto Other", "RTP", core.RoleLead)
 	page := s.open(otto).Page()
 	uitest.Wants(t, page, "Quiet double room", "Only the people who manage this booking can read and send messages.")
 	uitest.Lacks(t, page, "Email the host")
@@ -29,11 +30,11 @@ func TestALeadWhoRecordsAnAnswerDidNotAccept(t *testing.T) {
 	page := uitest.Unfold(s.open(s.Founder).Page())
 	uitest.Wants(t, page, "You recorded that Amara Obi accepted by phone or email\n")
 	uitest.Lacks(t, page, "You accepted")
-	colleague := s.Join("Sam Reed", "RA2", m.RoleLead)
+	colleague := s.Join("Sam Reed", "RA2", core.RoleLead)
 	uitest.Wants(t, s.open(colleague).Page(), lead+" recorded that Amara Obi accepted by phone or email.")
 
-	s.Do(s.Founder, m.WithdrawBooking{Booking: s.id})
+	s.Do(s.Founder, bookings.WithdrawBooking{Booking: s.id})
 	s.requested()
-	s.Do(s.Founder, m.AcceptBooking{Booking: s.id})
+	s.Do(s.Founder, bookings.AcceptBooking{Booking: s.id})
 	uitest.Wants(t, s.open(s.Founder).Page(), "You accepted on behalf of Amara Obi in Settle.")
 }

@@ -19,7 +19,10 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -32,14 +35,14 @@ const (
 // remainingStay returns the stay that another room must cover: the remaining nights, near the workplace.
 func (s *screen) remainingStay() listing.Stay {
 	stay := listing.Stay{Arrival: s.b.Arrival, Dates: s.b.Dates, Near: s.b.Fold.Facts.Site, Instead: s.b.Booking}
-	if guests := s.b.plan.Guests; s.b.Gap.Cause == marketplace.CauseMoved && s.b.ArrivedOn.IsZero() && len(guests) == 1 && !guests[0].Lands.IsZero() {
-		from := marketplace.NightOf(guests[0].Lands) // the booked dates are what no longer fits
-		stay.Dates = marketplace.Range{From: from, To: from + marketplace.Date(stay.Dates.Nights())}
+	if theGuests := s.b.plan.Guests; s.b.Gap.Cause == command.CauseMoved && s.b.ArrivedOn.IsZero() && len(theGuests) == 1 && !theGuests[0].Lands.IsZero() {
+		from := guests.NightOf(theGuests[0].Lands) // the booked dates are what no longer fits
+		stay.Dates = core.Range{From: from, To: from + core.Date(stay.Dates.Nights())}
 	}
 	if stay.Dates.From < s.today() {
 		stay.Dates.From = s.today()
 	}
-	if s.b.State == marketplace.StateArrived { // a guest who has stayed on still needs a bed tonight
+	if s.b.State == core.StateArrived { // a guest who has stayed on still needs a bed tonight
 		stay.Dates.To = max(stay.Dates.To, stay.Dates.From+1)
 	}
 	if stay.Near == "" || len(s.b.MovedGuests) > 0 {
@@ -53,11 +56,11 @@ func (s *screen) find() { s.desk.Go(s.remainingStay().On(ui.To(ui.PageFind))) }
 
 // loadOthers reads what else is free, where the booking is in conflict.
 func (s *screen) loadOthers() {
-	if s.b.State != marketplace.StateConflict {
+	if s.b.State != core.StateConflict {
 		return
 	}
-	ui.Load(s.desk.Work(), &s.others, func(ctx context.Context) ([]marketplace.RoomHit, error) { return s.data.Alternatives(ctx, s.id) },
-		func(hits []marketplace.RoomHit, err error) {
+	ui.Load(s.desk.Work(), &s.others, func(ctx context.Context) ([]bookings.RoomHit, error) { return s.data.Alternatives(ctx, s.id) },
+		func(hits []bookings.RoomHit, err error) {
 			s.showOthers(s.conflictRooms(hits, err))
 			if err == nil && len(hits) == 0 && s.remainingStay().Whole() {
 				s.seek(s.showShortNotice)
@@ -66,7 +69,7 @@ func (s *screen) loadOthers() {
 }
 
 // showShortNotice offers rooms whose hosts must be phoned first, if there are no others.
-func (s *screen) showShortNotice(hits []marketplace.RoomHit, err error) {
+func (s *screen) showShortNotice(hits []bookings.RoomHit, err error) {
 	if len(hits) > 0 && hits[0].Findings.Has(fit.TooSoon) {
 		s.showOthers(s.alternatives(hits, err))
 	}
@@ -83,14 +86,14 @@ func (s *screen) conflict() standing.Conflict {
 }
 
 // conflictRooms shows alternative rooms for a booking in conflict, best first, and what to do.
-func (s *screen) conflictRooms(hits []marketplace.RoomHit, err error) fyne.CanvasObject {
+func (s *screen) conflictRooms(hits []bookings.RoomHit, err error) fyne.CanvasObject {
 	c := s.conflict()
 	c.Others = hits
 	guest := c.Guest(s.desk.Me())
 	parts := xwidget.VBox(look.Space16, paragraph(c.Todo(guest)))
 	switch {
 	case err != nil:
-		parts.Add(paragraph(marketplace.Sentence(err)))
+		parts.Add(paragraph(core.Sentence(err)))
 		parts.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Try again", s.loadOthers)))
 	case c.Left(s.today()).Nights() <= 0:
 		parts.Add(paragraph("These dates have passed, so you do not need to find another room."))
@@ -106,7 +109,7 @@ func (s *screen) conflictRooms(hits []marketplace.RoomHit, err error) fyne.Canva
 }
 
 // otherBeds follows a list of rooms.
-func (s *screen) otherBeds(hits []marketplace.RoomHit) fyne.CanvasObject {
+func (s *screen) otherBeds(hits []bookings.RoomHit) fyne.CanvasObject {
 	buttons := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Search for more rooms", s.find))
 	if len(hits) == 0 && s.mayRecordHotel() {
 		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Record a hotel", s.recordHotel))
@@ -115,28 +118,28 @@ func (s *screen) otherBeds(hits []marketplace.RoomHit) fyne.CanvasObject {
 }
 
 // seek asks for other rooms, the best first.
-func (s *screen) seek(show func([]marketplace.RoomHit, error)) {
+func (s *screen) seek(show func([]bookings.RoomHit, error)) {
 	stay := s.remainingStay()
-	search := marketplace.RoomSearch{
+	search := core.RoomSearch{
 		Dates: stay.Dates, Guests: s.b.NeedsNow.Heads(s.b.People), For: s.b.Fold.Guests(), Suggest: true,
 		WithinKM: otherWithin, Limit: otherRooms + 1, ShortNotice: true,
 	}
 	if place, ok := listing.Place(s.desk.Reference(), stay.Near); ok {
 		search.Near, search.Lat, search.Lon = true, place.Lat, place.Lon
 	}
-	ui.Load(s.desk.Work(), &s.others, func(ctx context.Context) ([]marketplace.RoomHit, error) {
+	ui.Load(s.desk.Work(), &s.others, func(ctx context.Context) ([]bookings.RoomHit, error) {
 		hits, err := s.data.FindRooms(ctx, search)
-		hits = slices.DeleteFunc(hits, func(h marketplace.RoomHit) bool { return h.Room == s.b.Room })
+		hits = slices.DeleteFunc(hits, func(h bookings.RoomHit) bool { return h.Room == s.b.Room })
 		return hits[:min(len(hits), otherRooms)], err
 	}, show)
 }
 
 // alternatives lists ranked rooms, each with a request that would replace this booking.
-func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.CanvasObject {
+func (s *screen) alternatives(hits []bookings.RoomHit, err error) fyne.CanvasObject {
 	parts := xwidget.VBox(look.Space16)
 	switch {
 	case err != nil:
-		parts.Add(paragraph(marketplace.Sentence(err)))
+		parts.Add(paragraph(core.Sentence(err)))
 	case len(hits) == 0 && s.b.NeedsNow.Heads(s.b.People) > 1:
 		parts.Add(paragraph(fmt.Sprintf("No other suitable room for %d people within %s is available from %s.",
 			s.b.NeedsNow.Heads(s.b.People), measure.Miles(otherWithin), withNights(s.remainingStay().Dates))))
@@ -156,9 +159,9 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 	return parts
 }
 
-func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObject {
+func (s *screen) alternative(h bookings.RoomHit, guest bool) fyne.CanvasObject {
 	detail := strings.TrimSuffix(listing.Whereabouts(&h)+" · "+h.Household.Company(), " · ")
-	total := marketplace.Rent(h.Week, s.remainingStay().Dates.Nights())
+	total := core.Rent(h.Week, s.remainingStay().Dates.Nights())
 	words := xwidget.VBox(2, xwidget.Row(0, xwidget.NewLink(h.Title, func() { s.desk.Go(s.remainingStay().On(ui.ToID(ui.PageRoom, h.Room))) })),
 		xwidget.NewText(xwidget.Muted, detail), paragraph(h.Week.Week()+", "+total.String()+" in total"))
 	if h.HostName != "" && h.HostName == s.b.HostName {
@@ -178,10 +181,10 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 	return xwidget.Row(look.Space16, parts...)
 }
 
-func isTraceable(h marketplace.RoomHit) bool { return h.Findings.Has(fit.Traceable) }
+func isTraceable(h bookings.RoomHit) bool { return h.Findings.Has(fit.Traceable) }
 
 // askFor requests a replacement room. Only its host can waive their notice.
-func (s *screen) askFor(h marketplace.RoomHit) {
+func (s *screen) askFor(h bookings.RoomHit) {
 	switch {
 	case s.b.People == 1: // the booking dialog would leave sharers behind
 		s.closeRooms()
@@ -197,23 +200,23 @@ func (s *screen) askFor(h marketplace.RoomHit) {
 }
 
 // requestInstead can be undone.
-func (s *screen) requestInstead(h marketplace.RoomHit) {
-	request := marketplace.RequestBooking{Room: h.Room, Arrivals: s.b.Fold.Guests(), Dates: s.remainingStay().Dates, Instead: s.b.Booking}
+func (s *screen) requestInstead(h bookings.RoomHit) {
+	request := bookings.RequestBooking{Room: h.Room, Arrivals: s.b.Fold.Guests(), Dates: s.remainingStay().Dates, Instead: s.b.Booking}
 	request.ShortNotice = h.Findings.Has(fit.TooSoon)
 	s.desk.Act(caution.Shown(request, h.Clearance.Warning()),
-		"You have requested “"+h.Title+"”. "+s.afterRequest(), func(marketplace.Receipt) { s.closeRooms() })
+		"You have requested “"+h.Title+"”. "+s.afterRequest(), func(command.Receipt) { s.closeRooms() })
 }
 
 // agreedBookings returns the bookings that hold nights for a booking's guests. In a shared room, any guest may have one.
-func (s *screen) agreedBookings(ctx context.Context, b *marketplace.BookingDetail) (all []marketplace.BookingRow, _ error) {
-	guests := []marketplace.ID{b.Arrival}
+func (s *screen) agreedBookings(ctx context.Context, b *bookings.BookingDetail) (all []bookings.BookingRow, _ error) {
+	guests := []core.ID{b.Arrival}
 	if sharing := b.Fold.Guests(); len(sharing) > 1 {
 		guests = sharing
 	}
 	for _, guest := range guests {
-		rows, err := s.data.Bookings(ctx, marketplace.BookingFilter{
+		rows, err := s.data.Bookings(ctx, bookings.BookingFilter{
 			Arrival: guest, Limit: 50,
-			States: []marketplace.BookingState{marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived},
+			States: []core.BookingState{core.StateAccepted, core.StateConfirmed, core.StateArrived},
 		})
 		if err != nil {
 			return nil, err
@@ -228,11 +231,11 @@ func (s *screen) offerRooms() {
 	if len(s.b.MovedGuests) > 0 && !s.mayRehouse() { // a task can lead here, and the banner says who finds the room
 		return
 	}
-	s.seek(func(hits []marketplace.RoomHit, err error) {
+	s.seek(func(hits []bookings.RoomHit, err error) {
 		content := xwidget.VBox(look.Space16)
 		switch {
 		case slices.ContainsFunc(hits, isTraceable):
-			content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", marketplace.TraceWarning))
+			content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", bookings.TraceWarning))
 		case !s.b.Clearance.Stopped:
 			content.Add(s.reportFirst())
 		}

@@ -11,7 +11,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // show builds the page again. It reuses the message box and remembers the folds, so they stay as the user left them.
@@ -24,7 +25,7 @@ func (s *screen) show() {
 		main = append(main, s.thread())
 	}
 	main = append(main, s.changeCard(), xwidget.Static(s.stayCard()))
-	if s.b.State == marketplace.StateConflict {
+	if s.b.State == core.StateConflict {
 		main = append(main, s.rooms)
 	}
 	cards, folds := s.sections()
@@ -62,11 +63,11 @@ func (s *screen) warnings() (all []fyne.CanvasObject) {
 			break
 		}
 	}
-	if s.b.AwaitsGuest && s.b.State == marketplace.StateRequested {
+	if s.b.AwaitsGuest && s.b.State == core.StateRequested {
 		warn("Wait for the guest’s details before you accept",
 			"Their name, their needs and any note will appear after their lead’s computer has connected.")
 	}
-	if d := s.b.Fold.Dispute(); d != nil && s.b.Side == marketplace.SideGuest {
+	if d := bookings.BookingDispute(&s.b.Fold); d != nil && s.b.Side == core.SideGuest {
 		warn("The records of this stay disagree", d.Words("Someone"), xwidget.VBox(2, ui.WayButtons(s.desk, d.Ways)...))
 	}
 	if len(s.b.Cautions) > 0 { // needs can change after a booking is confirmed
@@ -87,7 +88,7 @@ func (s *screen) checkedButton() []fyne.CanvasObject {
 		return nil
 	}
 	return []fyne.CanvasObject{ui.CompactButton(xwidget.Secondary, "Mark as checked", func() {
-		s.desk.Act(marketplace.KeepRoom{Booking: s.id, Checked: true}, "You have recorded that the room suits the guest.", nil)
+		s.desk.Act(bookings.KeepRoom{Booking: s.id, Checked: true}, "You have recorded that the room suits the guest.", nil)
 	})}
 }
 
@@ -114,12 +115,12 @@ func (s *screen) sections() (cards, folds []fyne.CanvasObject) {
 }
 
 // opens returns the action of a link to a record.
-func (s *screen) opens(page ui.Page, id marketplace.ID) func() {
+func (s *screen) opens(page ui.Page, id core.ID) func() {
 	return func() { s.desk.Go(ui.ToID(page, id)) }
 }
 
 // day leaves out the year of a date that is close enough to be clear without it.
-func (s *screen) day(d marketplace.Date) string {
+func (s *screen) day(d core.Date) string {
 	const near = 120
 	if d < s.today()-near || d > s.today()+near {
 		return d.Long()

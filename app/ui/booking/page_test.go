@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -42,7 +44,7 @@ func TestARouteOpensTheHostsAnswerOnlyWhileOneIsNeeded(t *testing.T) {
 
 func TestAcceptingShowsTheTermsTheNoteAndWhoGetsTheAddress(t *testing.T) {
 	for notes, shared := range map[string]string{"": "your address and phone number,", doorNotes: "and instructions for getting in"} {
-		s := withHost(t, func(c *m.ListRoom) { c.Contact.DoorNotes = notes }).requested()
+		s := withHost(t, func(c *rooms.ListRoom) { c.Contact.DoorNotes = notes }).requested()
 		d := s.open(s.host)
 		uitest.Press(t, d, "Accept")
 		uitest.Wants(t, d.LastDialog().Content, guest, booked.String(), "£96 a week", "£384", note, "will get your address", shared)
@@ -53,7 +55,7 @@ func TestOnlyMessagesThatHaveBeenReadAreFolded(t *testing.T) {
 	s := withHost(t).staying().withMessages()
 	d, screen := s.show(s.Founder, s.Founder.Store, s.route())
 	for i := range 5 {
-		s.Do(s.host, m.WriteLetter{About: s.id, Text: fmt.Sprint("News ", i)})
+		s.Do(s.host, bookings.WriteLetter{About: s.id, Text: fmt.Sprint("News ", i)})
 	}
 	uitest.Return(screen)
 	uitest.Wants(t, d.Page(), "2 earlier messages", "News 0", "News 4")
@@ -64,13 +66,13 @@ func TestOnlyMessagesThatHaveBeenReadAreFolded(t *testing.T) {
 func TestABookingThatFellThroughPromisesNothing(t *testing.T) {
 	s := withHost(t)
 	for _, c := range []struct {
-		state m.BookingState
+		state core.BookingState
 		end   func()
 	}{
-		{m.StateDeclined, func() { s.Do(s.host, m.DeclineBooking{Booking: s.id}) }},
-		{m.StateWithdrawn, func() { s.Do(s.Founder, m.WithdrawBooking{Booking: s.id}) }},
-		{m.StateExpired, func() { s.until(s.Today() + 4) }},
-		{m.StateNoShow, func() { s.confirmed().until(booked.From+1).Do(s.Founder, m.MarkNoShow{Booking: s.id}) }},
+		{core.StateDeclined, func() { s.Do(s.host, bookings.DeclineBooking{Booking: s.id}) }},
+		{core.StateWithdrawn, func() { s.Do(s.Founder, bookings.WithdrawBooking{Booking: s.id}) }},
+		{core.StateExpired, func() { s.until(s.Today() + 4) }},
+		{core.StateNoShow, func() { s.confirmed().until(booked.From+1).Do(s.Founder, bookings.MarkNoShow{Booking: s.id}) }},
 	} {
 		s.requested()
 		c.end()
@@ -89,7 +91,7 @@ func TestAnOpenIncidentIsNeverFolded(t *testing.T) {
 
 func TestAnUnreadMessageComesFirst(t *testing.T) {
 	s := withHost(t).staying().withMessages()
-	s.Do(s.host, m.WriteLetter{About: s.id, Text: "The boiler has broken"})
+	s.Do(s.host, bookings.WriteLetter{About: s.id, Text: "The boiler has broken"})
 	above, _, _ := strings.Cut(uitest.Said(s.open(s.Founder).Page()), "£96 a week")
 	expect.Contains(t, above, "The boiler has broken")
 	expect.Lacks(t, above, "parking")

@@ -11,7 +11,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -28,7 +29,7 @@ func (s *screen) rows() payment.Rows { return s.stay().Rows(s.reader()) }
 
 func (s *screen) stay() payment.Stay {
 	if s.b.pay.Booking.IsZero() {
-		return payment.Of(marketplace.PaymentFacts{}, &s.b.BookingDetail, nil)
+		return payment.Of(bookings.PaymentFacts{}, &s.b.BookingDetail, nil)
 	}
 	return s.b.pay
 }
@@ -55,7 +56,7 @@ func (s *screen) payerFact(rows payment.Rows, row payment.Row) parts.Fact {
 // payers says who pays and what has been paid, unless the stay will not happen.
 func (s *screen) payers(rows payment.Rows) []fyne.CanvasObject {
 	var payers []payment.Row
-	if s.goesAhead() && s.b.State != marketplace.StateConflict {
+	if s.goesAhead() && s.b.State != core.StateConflict {
 		payers = rows.Payers()
 	}
 	rent := s.b.rent
@@ -95,7 +96,7 @@ func payments(rent rentpaid.Amounts) (facts []parts.Fact) {
 
 // lastPaid is empty unless every payment has a date.
 func lastPaid(rent rentpaid.Amounts) string {
-	var days []marketplace.Date
+	var days []core.Date
 	for _, a := range rent {
 		if a.State == rentpaid.Paid && a.Pence > 0 {
 			days = append(days, a.On)

@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // beside is a screen with the navigation's width taken off at its left, as it stands in the window.
@@ -24,14 +26,14 @@ func (b beside) Content() fyne.CanvasObject {
 
 // withPhoto adds a photo of the room, which every computer has received.
 func (s *stay) withPhoto() *stay {
-	jpeg, err := uitest.Photo(m.BlobID{1})
+	jpeg, err := uitest.Photo(core.BlobID{1})
 	expect.NoError(s.T, err)
-	var photo m.BlobID
+	var photo core.BlobID
 	for _, computer := range s.Online {
 		photo, err = computer.PutPhoto(s.T.Context(), jpeg)
 		expect.NoError(s.T, err)
 	}
-	s.Do(s.host, m.AddPhoto{Room: s.room, Photo: photo, Width: 80, Height: 60, Size: len(jpeg)})
+	s.Do(s.host, rooms.AddPhoto{Room: s.room, Photo: photo, Width: 80, Height: 60, Size: len(jpeg)})
 	return s
 }
 
@@ -47,7 +49,7 @@ func TestPictures(t *testing.T) {
 	s.shoot("booking-answer", s.host)
 	s.accepted().shoot("booking-accepted", s.Founder)
 	s.confirmed().withMessages().shoot("booking", s.Founder)
-	s.Do(s.Founder, m.ProposeChange{Booking: s.id, Dates: m.Range{From: booked.From + 3, To: booked.To + 3}})
+	s.Do(s.Founder, bookings.ProposeChange{Booking: s.id, Dates: core.Range{From: booked.From + 3, To: booked.To + 3}})
 	s.shoot("booking-change", s.host)
 	s.staying().shoot("booking-staying", s.host)
 

@@ -3,8 +3,10 @@ package booking
 import (
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // readPlan reads how the guests arrive, and how messages reach the other side. It must come before the messages are
@@ -19,11 +21,11 @@ func (s *screen) readPlan(ctx context.Context, b *pageData) (err error) {
 
 // isPackSent only decides a button's colour, so it is false if the guest's steps cannot be read.
 func (s *screen) isPackSent(ctx context.Context, b *pageData) bool {
-	if b.State != marketplace.StateConfirmed {
+	if b.State != core.StateConfirmed {
 		return false
 	}
 	journey, err := s.data.Journey(ctx, b.Arrival)
-	step := journey.Step(marketplace.StepPack)
+	step := journey.Step(core.StepPack)
 	return err == nil && step != nil && step.Answered()
 }
 
@@ -35,7 +37,7 @@ func (s *screen) hasPlan() bool {
 // markRead records that the messages have been seen, when the page is opened. One that arrives later stays unread,
 // because nobody may be looking. So does one whose reading cannot be saved.
 func (s *screen) markRead() {
-	s.desk.Try(marketplace.ReadMessages{Booking: s.id}, "", func(marketplace.Receipt) {}, func(error) {})
+	s.desk.Try(bookings.ReadMessages{Booking: s.id}, "", func(command.Receipt) {}, func(error) {})
 }
 
 // phoneToo asks for a phone call only if there is a number.

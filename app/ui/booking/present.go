@@ -9,11 +9,14 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // dayField returns a bounded date field, preset to suggested if that is not zero.
-func (s *screen) dayField(label, hint string, least, most, suggested marketplace.Date) (*xwidget.DateField, *xwidget.Field) {
+func (s *screen) dayField(label, hint string, least, most, suggested core.Date) (*xwidget.DateField, *xwidget.Field) {
 	d := xwidget.NewDateField(nil)
 	d.Now = s.desk.Now
 	if !least.IsZero() {
@@ -25,7 +28,7 @@ func (s *screen) dayField(label, hint string, least, most, suggested marketplace
 }
 
 // dayIn returns a field's date, or zero after setting an error on the field.
-func dayIn(d *xwidget.DateField, f *xwidget.Field) marketplace.Date {
+func dayIn(d *xwidget.DateField, f *xwidget.Field) core.Date {
 	t, err := d.Value()
 	if err == nil && t.IsZero() {
 		err = xwidget.ErrNoDay
@@ -43,18 +46,18 @@ const maxCorrectionDays = 731
 func (s *screen) arrived() {
 	last := s.today()
 	question, hint := "When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter the day before."
-	days := s.b.Fold.Days()
+	days := bookings.Days(&s.b.Fold)
 	if days.MovesIn > days.Paid.From && !days.Undecided {
 		question, hint = "First night to count", "Rent counts from "+days.Paid.From.Long()+". A later date lowers the rent."
 	}
 	d, on := s.dayField(question, hint, last-maxCorrectionDays, last,
-		min(max(s.b.Dates.From, days.Paid.From), marketplace.NightOf(s.now())))
+		min(max(s.b.Dates.From, days.Paid.From), guests.NightOf(s.now())))
 	ui.ActForm{
 		Title: "Record that " + s.guest() + " arrived", Verb: "Record arrival", Cancel: "Not yet",
 		Toast:   "You have recorded that " + s.guest() + " arrived.",
 		Content: []fyne.CanvasObject{paragraph("Their stay will be counted from the date you enter. You can correct the date later."), on},
-		Command: func() marketplace.Command {
-			return marketplace.MarkArrived{Booking: s.b.Booking, On: dayIn(d, on)}
+		Command: func() command.Command {
+			return bookings.MarkArrived{Booking: s.b.Booking, On: dayIn(d, on)}
 		},
 	}.Show(s.desk)
 }
@@ -64,7 +67,7 @@ func (s *screen) left() {
 	due := s.b.Dates.To
 	suggested := min(s.today(), due)
 	choose, why := reasonField("Why did they leave early?", whoSeesReason, leaveReasons)
-	s.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideHost })
+	s.explainSafety(choose, why, func() core.Side { return core.SideHost })
 	d, on := s.dayField("When did they leave?", "Enter the date they left. The night before this date counts as their last night.", s.b.ArrivedOn, s.today(), suggested)
 	early := func(t time.Time) bool { day := ui.DateOf(t); return !day.IsZero() && day < s.b.Dates.To }
 	why.Hidden = !early(suggested.Time())
@@ -79,15 +82,15 @@ func (s *screen) left() {
 		Title: "Record that " + s.guest() + " left", Verb: "Record departure", Cancel: "Not yet",
 		Toast:   "You have recorded that " + s.guest() + " left.",
 		Content: []fyne.CanvasObject{content},
-		Command: func() marketplace.Command {
-			c := marketplace.MarkLeft{Booking: s.b.Booking, On: dayIn(d, on)}
+		Command: func() command.Command {
+			c := bookings.MarkLeft{Booking: s.b.Booking, On: dayIn(d, on)}
 			if !c.On.IsZero() && c.On < s.b.Dates.To {
 				c.Reason = reasonIn(choose, why)
 			}
 			return c
 		},
-		Done: func(marketplace.Receipt) {
-			if choose.Value() != marketplace.ReasonFoundOwnHome.String() {
+		Done: func(command.Receipt) {
+			if choose.Value() != core.ReasonFoundOwnHome.String() {
 				s.askWhereNext(due)
 			}
 		},
@@ -100,6 +103,6 @@ func (s *screen) noShow() {
 			"“%s” will be available again. If the guest is only delayed, propose new dates instead.", s.b.RoomTitle)),
 		Verb: "Record no-show", Keep: "Go back", Destructive: true,
 	}, func() {
-		s.desk.Act(marketplace.MarkNoShow{Booking: s.b.Booking}, "You have recorded that "+s.guest()+" did not arrive.", nil)
+		s.desk.Act(bookings.MarkNoShow{Booking: s.b.Booking}, "You have recorded that "+s.guest()+" did not arrive.", nil)
 	})
 }

@@ -10,20 +10,23 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // rightToRent is a card while a check is due. After the stay it says until when the copies are kept.
 func (s *screen) rightToRent() section {
 	st, b := s.b.State, &s.b.Fold
-	agreed := st == marketplace.StateAccepted || st == marketplace.StateConfirmed || st == marketplace.StateArrived
-	check := s.b.room.RightToRent(b, s.now())
+	agreed := st == core.StateAccepted || st == core.StateConfirmed || st == core.StateArrived
+	check := bookings.RoomRightToRent(&s.b.room.Room, b, s.now())
 	if s.b.room.ID.IsZero() || !agreed && (!check.Seen || b.ArrivedOn.IsZero()) {
 		return section{}
 	}
 	x := section{title: "Right to rent", urgent: check.Due, build: func() fyne.CanvasObject { return s.checks(check) }}
 	switch {
-	case isCheckLate(check, s.today(), st == marketplace.StateArrived):
+	case isCheckLate(check, s.today(), st == core.StateArrived):
 		x.tag = xwidget.NewTag(look.Danger, "Late")
 	case check.Due:
 		x.tag = xwidget.NewTag(look.Warning, "Due")
@@ -31,7 +34,7 @@ func (s *screen) rightToRent() section {
 		x.status = ": checked"
 	case check.Needed:
 		x.status = ": not due yet"
-		x.urgent = slices.ContainsFunc(b.AdultChecks(s.today()), func(c marketplace.AdultCheck) bool {
+		x.urgent = slices.ContainsFunc(bookings.AdultChecks(b, s.today()), func(c bookings.AdultCheck) bool {
 			return !c.On.IsZero() && !c.Counts // the host may think that it is done
 		})
 	default:
@@ -40,13 +43,13 @@ func (s *screen) rightToRent() section {
 	return x
 }
 
-func (s *screen) checks(check marketplace.RightToRent) fyne.CanvasObject {
+func (s *screen) checks(check bookings.RightToRent) fyne.CanvasObject {
 	st, b := s.b.State, &s.b.Fold
-	words := s.b.room.RightToRentNote(b, s.now())
+	words := bookings.RightToRentNote(&s.b.room.Room, b, s.now())
 	if check.Due && !check.Seen && (s.isOnlooker() || s.hasHost() && !s.isOwnRoom()) {
 		words = "The host is responsible for this check, which is needed before the first night (" + check.By.Long() + ")."
 		if s.b.Clearance.Stopped {
-			words += " " + marketplace.AskBeforeContact
+			words += " " + command.AskBeforeContact
 		} else if !s.isOnlooker() {
 			words += " Ask them to do it now. A check by a lead does not count."
 		}
@@ -56,12 +59,12 @@ func (s *screen) checks(check marketplace.RightToRent) fyne.CanvasObject {
 	}
 	parts := xwidget.VBox(12, paragraph(words))
 	if check.Needed {
-		for _, note := range b.AdultNotes(s.b.Names, s.today()) {
+		for _, note := range bookings.AdultNotes(b, s.b.Names, s.today()) {
 			parts.Add(xwidget.NewText(xwidget.Strong, note))
 		}
 	}
 	buttons := xwidget.Flow(look.Space8)
-	if s.can(marketplace.ActRTR) && check.Needed {
+	if s.can(core.ActRTR) && check.Needed {
 		label := "Record a check"
 		if check.Seen {
 			label = "Record another check"
@@ -75,19 +78,19 @@ func (s *screen) checks(check marketplace.RightToRent) fyne.CanvasObject {
 	if len(buttons.Objects) > 0 {
 		parts.Add(buttons)
 	}
-	if st == marketplace.StateAccepted && check.Needed && !s.isOnlooker() {
+	if st == core.StateAccepted && check.Needed && !s.isOnlooker() {
 		parts.Add(paragraph("You can record the check here once the booking is confirmed."))
 	}
 	if check.Needed && !check.Seen {
 		parts.Add(s.folds.New("how to check", "How to do the check", func() fyne.CanvasObject {
-			return paragraph(marketplace.RuleText(s.today(), "right_to_rent_who", "right_to_rent_how"))
+			return paragraph(rooms.RuleText(s.today(), "right_to_rent_who", "right_to_rent_how"))
 		}))
 	}
 	return parts
 }
 
 // isCheckLate allows the first check on the day of arrival, until the guest moves in. A follow-up is due before its day.
-func isCheckLate(check marketplace.RightToRent, today marketplace.Date, movedIn bool) bool {
+func isCheckLate(check bookings.RightToRent, today core.Date, movedIn bool) bool {
 	if today == check.By && check.DueBy == check.By {
 		return check.Due && movedIn
 	}
@@ -106,7 +109,7 @@ func (s *screen) recordCheck() {
 		names = append(names, xwidget.Option{Value: strconv.Itoa(i + 1), Label: b.AdultName(i+1, s.b.Names)})
 	}
 	adult := xwidget.NewSelect("Select a person", names, nil)
-	adult.SetValue(strconv.Itoa(b.NextAdult(s.today())))
+	adult.SetValue(strconv.Itoa(bookings.NextAdult(b, s.today())))
 	who := xwidget.NewRadioGroup([]xwidget.Option{{Value: "host", Label: s.host()}, {Value: "agent", Label: "An agent", Note: "Someone who has agreed in writing to do the check"}}, nil)
 	if s.isHost() {
 		who.SetValue("host")
@@ -131,7 +134,7 @@ func (s *screen) recordCheck() {
 			whose.WithKey("adult"), by.WithKey("by"), xwidget.Columns(2, 200, look.Space16, on, until.WithKey("until")), unlimited,
 			listing.Law("What the host must keep", s.today(), "right_to_rent_copy"),
 		},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			last, err := ends.Value()
 			until.Check(err)
 			if who.Value() == "" {
@@ -139,7 +142,7 @@ func (s *screen) recordCheck() {
 					"to do a new check.")
 			}
 			n, _ := strconv.Atoi(adult.Value()) // zero is the next
-			return marketplace.RecordRightToRent{
+			return bookings.RecordRightToRent{
 				Booking: s.b.Booking, On: dayIn(d, on), Adult: n, ByHost: who.Value() == "host", ByAgent: who.Value() == "agent",
 				Unlimited: len(unlimited.Values()) > 0, Until: ui.DateOf(last),
 			}
@@ -154,15 +157,15 @@ func (s *screen) adults() {
 	f := xwidget.NewField("Number of adults moving in", "Include everyone aged 18 or over, even a partner who is not on "+
 		"the booking. Each adult needs a check.", n)
 	body := []fyne.CanvasObject{f.WithKey("adults")}
-	if s.b.room.Facts.Supply == marketplace.SupplyHome {
+	if s.b.room.Facts.Supply == core.SupplyHome {
 		body = append(body, listing.Law("The law on having several lodgers", s.today(), "hmo"))
 	}
 	ui.ActForm{
 		Title: "Add other adults", Verb: "Save", Cancel: "Go back", Toast: "Saved.", Content: body,
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			adults, err := n.Value()
 			f.Check(err)
-			return marketplace.CountAdults{Booking: s.b.Booking, Adults: adults}
+			return bookings.CountAdults{Booking: s.b.Booking, Adults: adults}
 		},
 	}.Show(s.desk)
 }

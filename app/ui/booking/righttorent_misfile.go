@@ -5,14 +5,15 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
 )
 
 // misfileCheck withdraws a check that nobody made.
 func (s *screen) misfileCheck() {
 	b := &s.b.Fold
 	var checked []xwidget.Option
-	for _, c := range b.AdultChecks(s.today()) {
+	for _, c := range bookings.AdultChecks(b, s.today()) {
 		if !c.On.IsZero() {
 			checked = append(checked, xwidget.Option{Value: strconv.Itoa(c.Adult), Label: b.AdultName(c.Adult, s.b.Names) + ", on " + c.On.Long()})
 		}
@@ -30,9 +31,9 @@ func (s *screen) misfileCheck() {
 	if len(checked) == 1 {
 		adult.SetValue(checked[0].Value)
 	}
-	form.Command = func() marketplace.Command {
+	form.Command = func() command.Command {
 		n, _ := strconv.Atoi(adult.Value()) // zero is refused if there is a choice
-		return marketplace.MisfileRightToRent{Booking: s.b.Booking, Adult: n}
+		return bookings.MisfileRightToRent{Booking: s.b.Booking, Adult: n}
 	}
 	form.Show(s.desk)
 }

@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // roomCard has the room's photo and address. The guest's side sees the address once the booking is confirmed.
@@ -53,7 +55,7 @@ func (s *screen) addressNote() string {
 	confirmed, open := !s.b.Fold.ConfirmedAt.IsZero(), s.b.State.Open()
 	switch {
 	case s.b.AwaitsAddress:
-	case s.b.Address != "" || s.hasWayIn() && s.b.Side == marketplace.SideHost:
+	case s.b.Address != "" || s.hasWayIn() && s.b.Side == core.SideHost:
 		return s.whoHasAddress()
 	case s.isOnlooker():
 		return "You cannot see the address, because you do not manage this booking."
@@ -70,10 +72,10 @@ func (s *screen) addressNote() string {
 func (s *screen) whoHasAddress() string {
 	const sharing = "Accepting shares these details with the guest’s leads and the coordinators."
 	switch {
-	case s.b.Side != marketplace.SideHost:
+	case s.b.Side != core.SideHost:
 		return ""
 	case s.awaitsOwnAnswer():
-	case !s.b.Fold.ConfirmedAt.IsZero(), !s.b.Fold.AcceptedAt.IsZero() && s.b.Fold.Via == marketplace.ViaApp:
+	case !s.b.Fold.ConfirmedAt.IsZero(), !s.b.Fold.AcceptedAt.IsZero() && s.b.Fold.Via == core.ViaApp:
 		return "These details have been shared with the guest’s leads and the coordinators."
 	case !s.b.State.Open():
 		return ""
@@ -88,12 +90,12 @@ func (s *screen) missingAddress() []fyne.CanvasObject {
 	switch confirmed := !s.b.Fold.ConfirmedAt.IsZero(); {
 	case !s.hasWayIn() && s.isOnlooker():
 	case s.b.AwaitsAddress:
-		return []fyne.CanvasObject{xwidget.NewInsetText(marketplace.WaitingForHome)}
+		return []fyne.CanvasObject{xwidget.NewInsetText(command.WaitingForHome)}
 	case s.b.UnreadableAddress != "":
 		return []fyne.CanvasObject{xwidget.NewInsetText(s.b.UnreadableAddress)}
 	case s.b.Address != "" || !s.b.State.Open():
 	case s.lacks().Address && s.b.room.Mine:
-		enter := ui.WayButtons(s.desk, []marketplace.Way{marketplace.AddressWay(s.b.Room)})
+		enter := ui.WayButtons(s.desk, []command.Way{rooms.AddressWay(s.b.Room)})
 		return []fyne.CanvasObject{paragraph("This room has no address yet."), xwidget.Row(0, enter...)}
 	case s.lacks().Address && s.isListedForMe():
 		return []fyne.CanvasObject{paragraph("You can enter your address once you have confirmed that this is your room.")}

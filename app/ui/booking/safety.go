@@ -11,13 +11,14 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // readSafety reads the answers and incidents that the user may know of.
 func (s *screen) readSafety(ctx context.Context, b *pageData) error {
-	return s.data.WithView(ctx, func(v marketplace.View) (err error) {
+	return s.data.WithView(ctx, func(v command.View) (err error) {
 		if b.feedback, err = safety.FeedbackOn(v, s.id); err != nil {
 			return err
 		}
@@ -37,7 +38,7 @@ func (s *screen) isOwnRoom() bool {
 
 // safetyAction is for everyone who can open the booking: its host, leads and the guest's pastoral contact.
 func (s *screen) safetyAction() []fyne.CanvasObject {
-	if s.b.State == marketplace.StateDraft {
+	if s.b.State == core.StateDraft {
 		return nil
 	}
 	report := safetyforms.ReportButton(s.desk, s.data, safety.Report{Booking: s.id}, s.isOwnRoom())
@@ -52,7 +53,7 @@ func isToDealWith(x safety.Incident) bool { return x.Open && !x.ReporterOnly }
 
 // feedback has the 3 questions and the other incidents. A host's depends only on what they entered.
 func (s *screen) feedback() section {
-	if s.b.State == marketplace.StateDraft {
+	if s.b.State == core.StateDraft {
 		return section{}
 	}
 	given, incidents, buttons := s.b.feedback.Given, s.b.incidents, s.questionButtons()
@@ -74,23 +75,23 @@ func (s *screen) feedback() section {
 }
 
 func (s *screen) questionButtons() (all []fyne.CanvasObject) {
-	stayed := !s.b.ArrivedOn.IsZero() || s.b.State == marketplace.StateConfirmed && s.b.DueOn() <= s.today()
-	offer := func(possible bool, label string, from marketplace.Side) {
+	stayed := !s.b.ArrivedOn.IsZero() || s.b.State == core.StateConfirmed && s.b.DueOn() <= s.today()
+	offer := func(possible bool, label string, from core.Side) {
 		if stayed && possible {
 			all = append(all, compact(label, func() {
 				safetyforms.Ask(s.desk, s.data, safety.Answers{Booking: s.id, From: from}, s.guestOptions())
 			}))
 		}
 	}
-	offer(s.isOwnRoom(), "Answer 3 questions", marketplace.SideHost)
-	offer(s.b.feedback.ForGuest, "Record guest’s answers", marketplace.SideGuest)
-	offer(s.b.feedback.ForHost && !s.isOwnRoom() && s.hasHost(), "Record host’s answers", marketplace.SideHost)
+	offer(s.isOwnRoom(), "Answer 3 questions", core.SideHost)
+	offer(s.b.feedback.ForGuest, "Record guest’s answers", core.SideGuest)
+	offer(s.b.feedback.ForHost && !s.isOwnRoom() && s.hasHost(), "Record host’s answers", core.SideHost)
 	return all
 }
 
 // askGuest puts the 3 questions to the guest whom the route names.
 func (s *screen) askGuest() {
-	safetyforms.Ask(s.desk, s.data, safety.Answers{Booking: s.id, From: marketplace.SideGuest, Guest: s.asked}, nil)
+	safetyforms.Ask(s.desk, s.data, safety.Answers{Booking: s.id, From: core.SideGuest, Guest: s.asked}, nil)
 }
 
 func (s *screen) answers(incidents []safety.Incident, buttons []fyne.CanvasObject) fyne.CanvasObject {
@@ -121,9 +122,9 @@ func (s *screen) guestOptions() (all []xwidget.Option) {
 
 func (s *screen) answeredBy(a safety.GivenAnswers) string {
 	switch {
-	case a.From == marketplace.SideHost && s.isOwnRoom():
+	case a.From == core.SideHost && s.isOwnRoom():
 		return "Your answers"
-	case a.From == marketplace.SideHost:
+	case a.From == core.SideHost:
 		return "The host"
 	}
 	for _, guest := range s.guestOptions() {
@@ -136,14 +137,14 @@ func (s *screen) answeredBy(a safety.GivenAnswers) string {
 
 // explainSafety makes a reason's hint say what a safety concern does, while that is the reason. about returns the side
 // that the concern would be about. It returns the function that updates the hint.
-func (s *screen) explainSafety(choose *xwidget.Select, f *xwidget.Field, about func() marketplace.Side) func() {
+func (s *screen) explainSafety(choose *xwidget.Select, f *xwidget.Field, about func() core.Side) func() {
 	usual := f.Hint
 	update := func() {
 		switch {
-		case choose.Value() != marketplace.ReasonSafety.String():
+		case choose.Value() != core.ReasonSafety.String():
 			f.Hint = usual
 		case s.isOwnRoom():
-			f.Hint = safetyforms.ReasonHint(marketplace.SideGuest)
+			f.Hint = safetyforms.ReasonHint(core.SideGuest)
 		default:
 			f.Hint = safetyforms.ReasonHint(about())
 		}

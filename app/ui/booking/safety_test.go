@@ -10,13 +10,15 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 func hostedByALead(t *testing.T) *stay {
 	t.Helper()
-	return withHostAs(t, m.RoleHost|m.RoleLead)
+	return withHostAs(t, core.RoleHost|core.RoleLead)
 }
 
 // unfolded returns the whole page that someone sees.
@@ -30,13 +32,13 @@ func (s *stay) openTo(do string) *uitest.Desk { return s.openAt(s.Founder, s.rou
 func TestAHostWhoIsALeadSeesNothingOfAStop(t *testing.T) {
 	s := hostedByALead(t).staying()
 	s.Do(s.host, safety.Report{Booking: s.id, Kind: safety.KindMoney, Text: "The rent is late."})
-	s.Do(s.host, safety.Answers{Booking: s.id, From: m.SideHost, Safe: m.WishYes, Going: safety.GoingOK})
+	s.Do(s.host, safety.Answers{Booking: s.id, From: core.SideHost, Safe: core.WishYes, Going: safety.GoingOK})
 	before := s.unfolded(s.host)
 	uitest.Wants(t, before, "Report a problem", "Answer 3 questions", "The rent is late.", "Going OK.")
 	uitest.Lacks(t, before, "Record guest’s answers")
 	said := uitest.Said(before)
 
-	s.Do(s.Founder, safety.Answers{Booking: s.id, From: m.SideGuest, Safe: m.WishNo})
+	s.Do(s.Founder, safety.Answers{Booking: s.id, From: core.SideGuest, Safe: core.WishNo})
 	expect.Equal(t, uitest.Said(s.unfolded(s.host)), said)
 	uitest.Wants(t, s.unfolded(s.Founder), guest+" needs to move to another room", "Did not feel safe.", "Safety incident about "+host, "Going OK.")
 }
@@ -48,7 +50,7 @@ func TestAStoppedRoomCannotBeConfirmed(t *testing.T) {
 	s.Do(s.Founder, safety.StopPlacements{Subject: s.room})
 	d := s.openTo("confirm")
 	expect.Len(t, d.Dialogs, 0)
-	uitest.Wants(t, uitest.Unfold(d.Page()), m.NotAvailable, "Find another room")
+	uitest.Wants(t, uitest.Unfold(d.Page()), command.NotAvailable, "Find another room")
 	uitest.Lacks(t, d.Page(), "Confirm booking", "Confirm by", "Ask the guest")
 }
 
@@ -75,7 +77,7 @@ func TestEachStepOfAMoveLeadsToTheNext(t *testing.T) {
 	uitest.Press(t, d, "View new booking")
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, next)})
 
-	s.Do(s.Founder, m.ConfirmBooking{Booking: next})
+	s.Do(s.Founder, bookings.ConfirmBooking{Booking: next})
 	d = s.open(s.Founder)
 	uitest.Press(t, d, "Record move")
 	expect.Equal(t, d.Routes, []ui.Route{moveRoute(s.id, next)})
@@ -86,7 +88,7 @@ func TestASafetyReasonSaysWhatItDoes(t *testing.T) {
 		t.Helper()
 		uitest.Press(t, d, button)
 		uitest.Lacks(t, d.LastDialog().Content, "opens a safety incident")
-		uitest.Choose(t, d, m.ReasonSafety.Label())
+		uitest.Choose(t, d, core.ReasonSafety.Label())
 		uitest.Wants(t, d.LastDialog().Content, "opens a safety incident", "The "+other+" will not see this reason")
 	}
 	s := withHost(t)
@@ -104,7 +106,7 @@ func TestAHostIsAskedForFeedbackOnlyOnceTheGuestHasArrived(t *testing.T) {
 
 func TestAHostIsNotLedToTheGuestsNewRoom(t *testing.T) {
 	s := hostedByALead(t).staying()
-	s.Do(s.Founder, m.MoveBooking{Booking: s.id, To: s.nextRoom(), Finish: true})
+	s.Do(s.Founder, bookings.MoveBooking{Booking: s.id, To: s.nextRoom(), Finish: true})
 	uitest.Lacks(t, s.unfolded(s.host), "View new booking")
 	uitest.Wants(t, s.unfolded(s.Founder), "View new booking")
 }
@@ -122,7 +124,7 @@ func TestOneSafetyActionIsAtTheTop(t *testing.T) {
 
 func TestAnUnhappyHostsAnswersAreNotFolded(t *testing.T) {
 	s := withHost(t).staying()
-	s.Do(s.host, safety.Answers{Booking: s.id, From: m.SideHost, Safe: m.WishYes, Going: safety.GoingBadly})
+	s.Do(s.host, safety.Answers{Booking: s.id, From: core.SideHost, Safe: core.WishYes, Going: safety.GoingBadly})
 	uitest.Wants(t, s.open(s.Founder).Page(), "the stay was going badly.", "Mark as followed up")
 }
 

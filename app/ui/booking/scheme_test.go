@@ -13,7 +13,11 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const (
@@ -27,14 +31,14 @@ const (
 )
 
 // booked is the nights that every stay begins with. The first is 16 days ahead.
-var booked = m.Range{From: m.NewDate(2027, time.January, 21), To: m.NewDate(2027, time.February, 18)}
+var booked = core.Range{From: core.NewDate(2027, time.January, 21), To: core.NewDate(2027, time.February, 18)}
 
 // stay is a scheme with a guest and a room at £96 a week. Its methods take their booking through each stage.
 type stay struct {
 	*smallscheme.Scheme
 	host *storetest.Computer // nil if the host does not use Settle
 
-	room, guest, id m.ID
+	room, guest, id core.ID
 }
 
 // withoutRoom starts at 09:00 on Tuesday 5 January 2027.
@@ -42,35 +46,35 @@ func withoutRoom(t *testing.T) *stay {
 	t.Helper()
 	s := &stay{Scheme: smallscheme.New(t)}
 	s.Now = s.Now.Add(5 * time.Hour)
-	s.guest = s.Do(s.Founder, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Site: "RA201", Group: "nurse", At: m.InstantOf(s.Now.AddDate(0, 0, 16)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: "Ngozi", Family: "Adeyemi"},
+	s.guest = s.Do(s.Founder, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Site: "RA201", Group: "nurse", At: core.InstantOf(s.Now.AddDate(0, 0, 16)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Ngozi", Family: "Adeyemi"},
 	}).Subjects[0]
 	return s
 }
 
 // byPhone has a host who does not use Settle.
-func byPhone(t *testing.T, edit ...func(*m.ListRoom)) *stay {
+func byPhone(t *testing.T, edit ...func(*rooms.ListRoom)) *stay {
 	t.Helper()
 	s := withoutRoom(t)
 	return s.list(s.Member(host), edit)
 }
 
 // withHost has a host with her own computer, which manages the room's calendar.
-func withHost(t *testing.T, edit ...func(*m.ListRoom)) *stay {
+func withHost(t *testing.T, edit ...func(*rooms.ListRoom)) *stay {
 	t.Helper()
-	return withHostAs(t, m.RoleHost, edit...)
+	return withHostAs(t, core.RoleHost, edit...)
 }
 
-func withHostAs(t *testing.T, roles m.Roles, edit ...func(*m.ListRoom)) *stay {
+func withHostAs(t *testing.T, roles core.Roles, edit ...func(*rooms.ListRoom)) *stay {
 	t.Helper()
 	s := withoutRoom(t)
 	s.host = s.Join(host, "RA2", roles)
 	return s.list(s.host.Person, edit)
 }
 
-func (s *stay) list(owner m.ID, edit []func(*m.ListRoom)) *stay {
-	usual := func(c *m.ListRoom) {
+func (s *stay) list(owner core.ID, edit []func(*rooms.ListRoom)) *stay {
+	usual := func(c *rooms.ListRoom) {
 		c.Words.Title, c.Week, c.Contact.DoorNotes = "Quiet double room", 96_00, doorNotes
 	}
 	s.room = s.Room(owner, slices.Insert(edit, 0, usual)...)
@@ -78,25 +82,25 @@ func (s *stay) list(owner m.ID, edit []func(*m.ListRoom)) *stay {
 }
 
 // fromList imports the room, without an address.
-func (s *stay) fromList(c m.ImportRoom) *stay {
+func (s *stay) fromList(c imports.ImportRoom) *stay {
 	c.Facts.HostOrg, c.Facts.Outcode, c.Facts.Area = "RA2", "GU2", "Guildford"
-	c.Facts.Import, c.Week = m.ImportKey(m.AggregateRoom, "RA2", "attic"), 96_00
+	c.Facts.Import, c.Week = core.ImportKey(core.AggregateRoom, "RA2", "attic"), 96_00
 	s.room = s.Do(s.Founder, c).Began[0]
 	return s
 }
 
 // otherRoom lists a room whose host does not use Settle.
-func (s *stay) otherRoom(title string, edit ...func(*m.ListRoom)) m.ID {
-	return s.Room(s.Member("Beth Carver"), append(edit, func(c *m.ListRoom) { c.Words.Title = title })...)
+func (s *stay) otherRoom(title string, edit ...func(*rooms.ListRoom)) core.ID {
+	return s.Room(s.Member("Beth Carver"), append(edit, func(c *rooms.ListRoom) { c.Words.Title = title })...)
 }
 
 func (s *stay) draft() *stay {
-	s.id = s.Do(s.Founder, m.DraftBooking{Room: s.room, Arrivals: []m.ID{s.guest}, Dates: booked}).Began[0]
+	s.id = s.Do(s.Founder, bookings.DraftBooking{Room: s.room, Arrivals: []core.ID{s.guest}, Dates: booked}).Began[0]
 	return s
 }
 
-func (s *stay) requested(sharers ...m.ID) *stay {
-	s.id = s.Do(s.Founder, m.RequestBooking{Room: s.room, Arrivals: slices.Insert(sharers, 0, s.guest), Dates: booked, Note: note}).Began[0]
+func (s *stay) requested(sharers ...core.ID) *stay {
+	s.id = s.Do(s.Founder, bookings.RequestBooking{Room: s.room, Arrivals: slices.Insert(sharers, 0, s.guest), Dates: booked, Note: note}).Began[0]
 	return s
 }
 
@@ -105,28 +109,28 @@ func (s *stay) accepted() *stay {
 		s.requested()
 	}
 	if s.host == nil {
-		s.Do(s.Founder, m.AcceptBooking{Booking: s.id, Via: m.ViaPhone})
+		s.Do(s.Founder, bookings.AcceptBooking{Booking: s.id, Via: core.ViaPhone})
 	} else {
-		s.Do(s.host, m.AcceptBooking{Booking: s.id})
+		s.Do(s.host, bookings.AcceptBooking{Booking: s.id})
 	}
 	return s
 }
 
 func (s *stay) confirmed() *stay {
-	if s.id.IsZero() || s.state() == m.StateRequested {
+	if s.id.IsZero() || s.state() == core.StateRequested {
 		s.accepted()
 	}
-	s.Do(s.Founder, m.ConfirmBooking{Booking: s.id})
+	s.Do(s.Founder, bookings.ConfirmBooking{Booking: s.id})
 	return s
 }
 
 // staying ends on 31 January, 10 days after the guest came.
 func (s *stay) staying() *stay {
-	if s.id.IsZero() || s.state() != m.StateConfirmed {
+	if s.id.IsZero() || s.state() != core.StateConfirmed {
 		s.confirmed()
 	}
 	s.until(booked.From + 10)
-	s.Do(s.Founder, m.MarkArrived{Booking: s.id, On: booked.From})
+	s.Do(s.Founder, bookings.MarkArrived{Booking: s.id, On: booked.From})
 	return s
 }
 
@@ -136,22 +140,22 @@ func (s *stay) inConflict() *stay {
 	s.apart()
 	s.confirmed()
 	s.until(s.Today() + 6)
-	s.Do(s.host, m.ReleaseBooking{Booking: s.id})
+	s.Do(s.host, bookings.ReleaseBooking{Booking: s.id})
 	s.Online = online
 	s.Share()
 	return s
 }
 
 // nextRoom returns an accepted booking for the rest of the stay, in the loft room.
-func (s *stay) nextRoom() m.ID {
-	rest := m.Range{From: max(s.Today(), booked.From), To: booked.To}
-	next := s.Do(s.Founder, m.RequestBooking{Room: s.otherRoom("Loft room"), Arrivals: []m.ID{s.guest}, Dates: rest, Instead: s.id}).Began[0]
-	s.Do(s.Founder, m.AcceptBooking{Booking: next, Via: m.ViaPhone})
+func (s *stay) nextRoom() core.ID {
+	rest := core.Range{From: max(s.Today(), booked.From), To: booked.To}
+	next := s.Do(s.Founder, bookings.RequestBooking{Room: s.otherRoom("Loft room"), Arrivals: []core.ID{s.guest}, Dates: rest, Instead: s.id}).Began[0]
+	s.Do(s.Founder, bookings.AcceptBooking{Booking: next, Via: core.ViaPhone})
 	return next
 }
 
 // until lets the days pass.
-func (s *stay) until(day m.Date) *stay {
+func (s *stay) until(day core.Date) *stay {
 	s.Now = s.Now.AddDate(0, 0, int(day-s.Today()))
 	return s
 }
@@ -159,9 +163,9 @@ func (s *stay) until(day m.Date) *stay {
 // apart stops the computers from sharing.
 func (s *stay) apart() { s.Online = nil }
 
-func (s *stay) detail() m.BookingDetail { return s.Booking(s.id) }
+func (s *stay) detail() bookings.BookingDetail { return s.Booking(s.id) }
 
-func (s *stay) state() m.BookingState { return s.detail().State }
+func (s *stay) state() core.BookingState { return s.detail().State }
 
 func (s *stay) route() ui.Route { return ui.ToID(ui.PageBooking, s.id) }
 
@@ -182,7 +186,7 @@ func (s *stay) show(on *storetest.Computer, data booking.Data, r ui.Route) (*uit
 	return d, screen
 }
 
-func moveRoute(from, to m.ID) ui.Route {
+func moveRoute(from, to core.ID) ui.Route {
 	return ui.ToID(ui.PageBooking, to).Set("do", "move").SetID("from", from)
 }
 

@@ -17,11 +17,15 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -33,18 +37,18 @@ type Data interface {
 	notice.ConversationSource
 	pack.Source
 	thanks.Source
-	Thread(ctx context.Context, about marketplace.ID) ([]marketplace.Letter, error)
-	FindRooms(ctx context.Context, s marketplace.RoomSearch) ([]marketplace.RoomHit, error)
-	Alternatives(ctx context.Context, booking marketplace.ID) ([]marketplace.RoomHit, error)
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+	Thread(ctx context.Context, about core.ID) ([]bookings.Letter, error)
+	FindRooms(ctx context.Context, s core.RoomSearch) ([]bookings.RoomHit, error)
+	Alternatives(ctx context.Context, booking core.ID) ([]bookings.RoomHit, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
 	Agenda(ctx context.Context, q today.Query) (today.Agenda, error)
 }
 
 // pageData is everything that the page shows of a booking.
 type pageData struct {
-	marketplace.BookingDetail
-	room    marketplace.RoomDetail
-	letters []marketplace.Letter
+	bookings.BookingDetail
+	room    rooms.RoomDetail
+	letters []bookings.Letter
 	notices []notice.Notice
 	pay     payment.Stay
 	rent    rentpaid.Amounts
@@ -64,23 +68,23 @@ type pageData struct {
 	warnings    caution.Warnings
 	feedback    safety.Feedback
 	incidents   []safety.Incident
-	stopped     map[marketplace.ID]bool // bookings in stopped rooms
-	nextStep    *marketplace.Task       // from Home, if the way out of a stopped room is not to request another
-	counterpart marketplace.BookingRow  // the booking that the guest is moving to from a stopped room, or from
-	movesFrom   marketplace.ID          // the booking that the guest can now leave for this one
-	moveAgreed  bool                    // the next room is arranged, so the move only needs recording
+	stopped     map[core.ID]bool    // bookings in stopped rooms
+	nextStep    *command.Task       // from Home, if the way out of a stopped room is not to request another
+	counterpart bookings.BookingRow // the booking that the guest is moving to from a stopped room, or from
+	movesFrom   core.ID             // the booking that the guest can now leave for this one
+	moveAgreed  bool                // the next room is arranged, so the move only needs recording
 }
 
 type screen struct {
-	newDates marketplace.Range // for the form that the route opens
+	newDates core.Range // for the form that the route opens
 
 	desk   ui.Desk
 	data   Data
-	id     marketplace.ID
+	id     core.ID
 	b      pageData
 	loaded bool
 	failed bool // an error has replaced the cards
-	orgs   marketplace.OrgNames
+	orgs   members.OrgNames
 	photos *xwidget.Photos
 
 	latest, names, others, moves, steps ui.Latest
@@ -93,13 +97,13 @@ type screen struct {
 	folds   parts.Folds
 	message *xwidget.TextField
 	sending bool
-	known   []marketplace.Letter // others' messages that had been read before the page opened
-	news    bool                 // the page was opened with unread messages, so they come first
+	known   []bookings.Letter // others' messages that had been read before the page opened
+	news    bool              // the page was opened with unread messages, so they come first
 
-	first      string         // what the route asks to open once the booking has loaded; see openIfAsked
-	from       marketplace.ID // the old booking, if that is a move
-	asked      marketplace.ID // the guest, if it is their answers
-	closeRooms func()         // closes the sheet of other rooms
+	first      string  // what the route asks to open once the booking has loaded; see openIfAsked
+	from       core.ID // the old booking, if that is a move
+	asked      core.ID // the guest, if it is their answers
+	closeRooms func()  // closes the sheet of other rooms
 }
 
 var (
@@ -111,12 +115,12 @@ var (
 
 // New makes the page of the booking that the route names.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	arrive, _ := marketplace.ParseDate(r.Get("arrive")) // zero unless the route suggests dates
-	leave, _ := marketplace.ParseDate(r.Get("leave"))
+	arrive, _ := core.ParseDate(r.Get("arrive")) // zero unless the route suggests dates
+	leave, _ := core.ParseDate(r.Get("leave"))
 	return &screen{
 		closeRooms: func() {}, desk: desk, data: data, id: r.ID, first: r.Get("do"), from: r.GetID("from"), asked: r.GetID("guest"),
-		newDates: marketplace.Range{From: arrive, To: leave},
-		orgs:     marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo),
+		newDates: core.Range{From: arrive, To: leave},
+		orgs:     members.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo),
 	}
 }
 
@@ -134,7 +138,7 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload reads the booking again. What is typed stays, and where nothing changed the page is left as it is.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	s.photos.Again()
 	s.load()
 	if s.history != nil {
@@ -155,7 +159,7 @@ func (s *screen) Leave() string {
 
 // loadNames loads the booking after the organisations' names, so that the page is only built once.
 func (s *screen) loadNames() {
-	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []marketplace.OrgRow, _ error) {
+	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []members.OrgRow, _ error) {
 		s.orgs.Recorded = orgs // after an error, codes replace names and loading the booking reports it
 		if s.loaded {
 			s.show()
@@ -170,15 +174,15 @@ func (s *screen) load() {
 		unchanged := s.loaded && !s.failed && reflect.DeepEqual(b, s.b)
 		s.failed = err != nil
 		switch {
-		case marketplace.CodeOf(err) == marketplace.NotFound && err != nil:
-			s.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconBookings, "Booking not found", marketplace.Sentence(err),
+		case core.CodeOf(err) == core.NotFound && err != nil:
+			s.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconBookings, "Booking not found", core.Sentence(err),
 				xwidget.NewButton(xwidget.Secondary, "View bookings", func() { s.desk.Go(ui.To(ui.PageBookings)) }))))
 		case err != nil:
 			s.put(ui.Failure(err, s.load))
 		case unchanged:
 		default:
 			if !s.loaded {
-				s.known = slices.DeleteFunc(slices.Clone(b.letters), func(l marketplace.Letter) bool { return l.Mine })
+				s.known = slices.DeleteFunc(slices.Clone(b.letters), func(l bookings.Letter) bool { return l.Mine })
 				s.known = s.known[:max(0, len(s.known)-b.conversation.Unread)]
 			}
 			if !s.loaded && b.conversation.Unread > 0 {
@@ -199,17 +203,17 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 		return b, err
 	}
 	b.room, err = s.data.RoomDetail(ctx, b.Room) // a pastoral contact cannot see a paused listing, but still needs this page
-	if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotFound && code != marketplace.NotAllowed {
+	if code := core.CodeOf(err); err != nil && code != core.NotFound && code != core.NotAllowed {
 		return b, err
 	}
 	if b.notices, err = s.data.Notices(ctx, s.id); err != nil {
 		return b, err
 	}
-	if b.State == marketplace.StateAccepted {
-		b.beforeConfirming = caution.Load(ctx, s.data, marketplace.ConfirmBooking{Booking: s.id}).Warnings().Sentences(caution.Read)
+	if b.State == core.StateAccepted {
+		b.beforeConfirming = caution.Load(ctx, s.data, bookings.ConfirmBooking{Booking: s.id}).Warnings().Sentences(caution.Read)
 	}
-	if slices.Contains(b.Actions, marketplace.ActAgree) {
-		b.beforeAgreeing = caution.Load(ctx, s.data, marketplace.AnswerChange{Booking: s.id, Agree: true}).Sentences(caution.Read)
+	if slices.Contains(b.Actions, core.ActAgree) {
+		b.beforeAgreeing = caution.Load(ctx, s.data, bookings.AnswerChange{Booking: s.id, Agree: true}).Sentences(caution.Read)
 	}
 	if err = s.readPayment(ctx, &b); err != nil {
 		return b, err
@@ -247,11 +251,11 @@ func (s *screen) put(cards ...fyne.CanvasObject) {
 }
 
 // can reports whether the user may do something now.
-func (s *screen) can(a marketplace.BookingAction) bool { return slices.Contains(s.b.Actions, a) }
+func (s *screen) can(a core.BookingAction) bool { return slices.Contains(s.b.Actions, a) }
 
-func (s *screen) now() marketplace.Instant { return marketplace.InstantOf(s.desk.Now()) }
+func (s *screen) now() core.Instant { return core.InstantOf(s.desk.Now()) }
 
-func (s *screen) today() marketplace.Date { return s.now().Date() }
+func (s *screen) today() core.Date { return s.now().Date() }
 
 // guest returns whom the booking is for.
 func (s *screen) guest() string {
@@ -270,7 +274,7 @@ func (s *screen) host() string { return cmp.Or(s.b.HostName, s.orgs.Name(s.b.Hos
 // hasHost reports whether a resident host answers, even if an import did not name them.
 func (s *screen) hasHost() bool {
 	f := &s.b.room.Facts
-	return !f.Host.IsZero() || f.Supply == marketplace.SupplyHome
+	return !f.Host.IsZero() || f.Supply == core.SupplyHome
 }
 
 // hostPerson returns the host, never their trust, inside a sentence.
@@ -288,7 +292,7 @@ func (s *screen) isHost() bool {
 // sides reports on which sides of the booking the user may act, by the rule of the marketplace.
 func (s *screen) sides() (host, guest bool) {
 	me := s.desk.Me()
-	return s.isHost() || me.Speaks(s.b.HostOrg) || s.b.Side == marketplace.SideHost, me.Speaks(s.b.GuestOrg) || s.b.Side == marketplace.SideGuest
+	return s.isHost() || me.Speaks(s.b.HostOrg) || s.b.Side == core.SideHost, me.Speaks(s.b.GuestOrg) || s.b.Side == core.SideGuest
 }
 
 // isOnlooker reports whether the user can view the booking but has no part in it, like a lead at a third trust.

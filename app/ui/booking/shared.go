@@ -10,7 +10,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // addSharing adds the actions for one guest of a shared booking, and for a room that no longer fits.
@@ -18,16 +21,16 @@ func (s *screen) addSharing(t *toolbar) {
 	b := &s.b.Fold
 	host, guest := s.sides()
 	begun := s.today() >= b.Dates.From || !b.ArrivedOn.IsZero()
-	if !s.b.State.Open() || s.b.State == marketplace.StateDraft || !guest && (!host || !begun) {
+	if !s.b.State.Open() || s.b.State == core.StateDraft || !guest && (!host || !begun) {
 		return
 	}
-	if s.b.Gap.Kind == marketplace.GapMisfit && s.b.State != marketplace.StateRequested {
+	if s.b.Gap.Kind == core.GapMisfit && s.b.State != core.StateRequested {
 		t.add(true, "Keep this room", s.keepRoom)
 	}
 	if len(b.Guests()) > 1 {
 		t.add(false, "Remove one guest", s.removeGuest)
 	}
-	booked := s.b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && s.today() < b.Dates.To && !s.b.Clearance.Stopped
+	booked := s.b.State.In(core.StateConfirmed, core.StateArrived) && s.today() < b.Dates.To && !s.b.Clearance.Stopped
 	if guest && booked && len(b.Guests()) < s.b.room.Facts.Guests {
 		t.add(false, "Add a guest", s.findSharers)
 	}
@@ -37,7 +40,7 @@ func (s *screen) addSharing(t *toolbar) {
 }
 
 // chooseGuest offers the guests who are on the booking, or those who were taken off it.
-func (s *screen) chooseGuest(label string, onBooking bool) (*xwidget.Field, func() marketplace.ID) {
+func (s *screen) chooseGuest(label string, onBooking bool) (*xwidget.Field, func() core.ID) {
 	var options []xwidget.Option
 	for i, id := range s.b.Fold.Facts.People {
 		if s.b.Fold.HasAdult(i+1) == onBooking {
@@ -49,8 +52,8 @@ func (s *screen) chooseGuest(label string, onBooking bool) (*xwidget.Field, func
 		choose.SetValue(options[0].Value)
 	}
 	who := xwidget.NewField(label, "", choose).WithKey("guest")
-	return who, func() marketplace.ID {
-		id, err := marketplace.ParseID(choose.Value())
+	return who, func() core.ID {
+		id, err := core.ParseID(choose.Value())
 		if err != nil {
 			who.SetError("Select a guest.")
 		}
@@ -78,8 +81,8 @@ func (s *screen) removeGuest() {
 		Title: "Remove one guest", Verb: "Remove guest", Cancel: "Go back",
 		Toast:   "The guest has been removed. The booking continues for the others.",
 		Content: []fyne.CanvasObject{content},
-		Command: func() marketplace.Command {
-			c := marketplace.RemoveGuest{Booking: s.b.Booking, Arrival: chosen(), OwnHome: ownHome.Checked}
+		Command: func() command.Command {
+			c := bookings.RemoveGuest{Booking: s.b.Booking, Arrival: chosen(), OwnHome: ownHome.Checked}
 			if arrived && !never.Checked {
 				c.On = dayIn(d, on)
 			}
@@ -93,7 +96,7 @@ func (s *screen) keepRoom() {
 		Title: "Keep this room?", Verb: "Keep this room", Cancel: "Go back",
 		Toast:   "You have kept this room.",
 		Body:    ui.KeepRoomAdvice,
-		Command: func() marketplace.Command { return marketplace.KeepRoom{Booking: s.b.Booking} },
+		Command: func() command.Command { return bookings.KeepRoom{Booking: s.b.Booking} },
 	}.Show(s.desk)
 }
 
@@ -102,17 +105,17 @@ func (s *screen) restoreGuest() {
 	ui.ActForm{
 		Title: "Put a guest back", Verb: "Put guest back", Cancel: "Go back",
 		Toast: "The guest is on the booking again.", Content: []fyne.CanvasObject{who},
-		Command: func() marketplace.Command {
-			return marketplace.RestoreGuest{Booking: s.b.Booking, Arrival: chosen()}
+		Command: func() command.Command {
+			return bookings.RestoreGuest{Booking: s.b.Booking, Arrival: chosen()}
 		},
 	}.Show(s.desk)
 }
 
 func (s *screen) findSharers() {
-	f := marketplace.ArrivalFilter{Org: s.b.GuestOrg, To: s.b.Dates.To, WithoutBed: true, Desc: true}
-	read := func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, f) }
-	ui.Load(s.desk.Work(), new(ui.Latest), read, func(people []marketplace.ArrivalRow, err error) {
-		people = slices.DeleteFunc(people, func(a marketplace.ArrivalRow) bool { return slices.Contains(s.b.Fold.Guests(), a.Arrival) })
+	f := guests.ArrivalFilter{Org: s.b.GuestOrg, To: s.b.Dates.To, WithoutBed: true, Desc: true}
+	read := func(ctx context.Context) ([]guests.ArrivalRow, error) { return s.data.Arrivals(ctx, f) }
+	ui.Load(s.desk.Work(), new(ui.Latest), read, func(people []guests.ArrivalRow, err error) {
+		people = slices.DeleteFunc(people, func(a guests.ArrivalRow) bool { return slices.Contains(s.b.Fold.Guests(), a.Arrival) })
 		if err != nil {
 			s.desk.Fail(err)
 			return
@@ -121,7 +124,7 @@ func (s *screen) findSharers() {
 	})
 }
 
-func (s *screen) addGuest(people []marketplace.ArrivalRow) {
+func (s *screen) addGuest(people []guests.ArrivalRow) {
 	first, last := max(s.b.Dates.From, s.today()), s.b.Dates.To-1
 	day, from := s.dayField("Their first night", "", first, last, first)
 	var options []xwidget.Option
@@ -129,7 +132,7 @@ func (s *screen) addGuest(people []marketplace.ArrivalRow) {
 		options = append(options, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: "arrival date " + a.At.Date().Long()})
 	}
 	choose := xwidget.NewSelect("Select a guest", options, nil)
-	choose.OnChanged = func(xwidget.Option) { day.SetValue(max(first, marketplace.NightOf(people[choose.Selected].At)).Time()) }
+	choose.OnChanged = func(xwidget.Option) { day.SetValue(max(first, guests.NightOf(people[choose.Selected].At)).Time()) }
 	who := xwidget.NewField("Who will share the room?", "Only people at the same trust who need a bed are listed.", choose)
 	newRent := s.b.room.SharingRentWarning(&s.b.Fold)
 	ui.ActForm{
@@ -138,12 +141,12 @@ func (s *screen) addGuest(people []marketplace.ArrivalRow) {
 		Body: "Check that the guests agree to share a bedroom first. If the host accepts, " +
 			"they will share a new booking and its rent until " + s.b.Dates.To.Long() + ". " + newRent,
 		Fields: []*xwidget.Field{who.WithKey("arrivals"), from.WithKey("from")},
-		Command: func() marketplace.Command {
-			id, err := marketplace.ParseID(choose.Value())
+		Command: func() command.Command {
+			id, err := core.ParseID(choose.Value())
 			if err != nil {
 				who.SetError("Select a guest.")
 			}
-			return caution.Shown(marketplace.AddGuest{Booking: s.b.Booking, Arrival: id, From: dayIn(day, from)}, newRent)
+			return caution.Shown(bookings.AddGuest{Booking: s.b.Booking, Arrival: id, From: dayIn(day, from)}, newRent)
 		},
 	}.Show(s.desk)
 }

@@ -6,10 +6,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rooms"
 )
 
-func forTwo(c *m.ListRoom) { c.Facts.Guests = 2 }
+func forTwo(c *rooms.ListRoom) { c.Facts.Guests = 2 }
 
 func TestOneGuestCanBeRemovedAndPutBack(t *testing.T) {
 	s := byPhone(t, forTwo)

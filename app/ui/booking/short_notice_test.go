@@ -6,13 +6,14 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestSharersCanMoveTonightIfTheHostAgrees(t *testing.T) {
 	s := byPhone(t, forTwo)
 	bea := s.Guest("Bea", 16)
-	twin := s.otherRoom("Twin room", forTwo, func(c *m.ListRoom) { c.Facts.NoticeDays = 2 })
+	twin := s.otherRoom("Twin room", forTwo, func(c *rooms.ListRoom) { c.Facts.NoticeDays = 2 })
 	d := s.requested(bea).staying().open(s.Founder)
 	d.SayYes = true
 	uitest.Press(t, d, "Move to another room")
@@ -20,8 +21,8 @@ func TestSharersCanMoveTonightIfTheHostAgrees(t *testing.T) {
 	uitest.Button(d.Sheets[0].Content, "Request room").Tapped(nil)
 	expect.Contains(t, d.Asked[0].Body, "2 days’ notice")
 	request := s.Listing(twin).Bookings[0]
-	expect.Equal(t, request.Guests(), []m.ID{s.guest, bea})
-	expect.Equal(t, request.Dates, m.Range{From: s.Today(), To: booked.To})
+	expect.Equal(t, request.Guests(), []core.ID{s.guest, bea})
+	expect.Equal(t, request.Dates, core.Range{From: s.Today(), To: booked.To})
 }
 
 func TestOtherRoomsSayWhichHaveTheSameHost(t *testing.T) {

@@ -12,7 +12,11 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // state returns the top of the booking's card: whose turn it is, the actions, and what happens next.
@@ -21,7 +25,7 @@ func (s *screen) state() []fyne.CanvasObject {
 		return s.claim()
 	}
 	all := []fyne.CanvasObject{parts.Head(s.heading(), "", s.buttons()...), s.nextStep(), s.waitsFor()}
-	if s.b.State.In(marketplace.StateRequested, marketplace.StateAccepted) {
+	if s.b.State.In(core.StateRequested, core.StateAccepted) {
 		if how := s.howAccepted(); how != "" {
 			all = append(all, xwidget.NewText(xwidget.Muted, how))
 		}
@@ -35,7 +39,7 @@ func (s *screen) nextStep() fyne.CanvasObject {
 	switch next := s.next(); {
 	case s.b.Gap.Moving:
 		return xwidget.NewBanner(xwidget.BannerWarning, s.b.Problem(), next)
-	case s.b.Problem() != "" || s.b.State == marketplace.StateConflict:
+	case s.b.Problem() != "" || s.b.State == core.StateConflict:
 		return xwidget.NewBanner(xwidget.BannerError, s.b.Problem(), next)
 	case next != "":
 		return paragraph(next)
@@ -45,7 +49,7 @@ func (s *screen) nextStep() fyne.CanvasObject {
 
 // waitsFor names the computer or person that holds the booking up. It is nil if it would only repeat the heading.
 func (s *screen) waitsFor() fyne.CanvasObject {
-	plain := marketplace.Turn{For: marketplace.WaitsForHost, HostName: s.b.Turn.HostName}
+	plain := rooms.Turn{For: core.WaitsForHost, HostName: s.b.Turn.HostName}
 	switch words := s.b.Turn.Sentence(s.now()); {
 	case words == "" || words == plain.Sentence(s.now()):
 		return nil
@@ -60,9 +64,9 @@ func (s *screen) waitsFor() fyne.CanvasObject {
 func (s *screen) howAccepted() string {
 	switch f := &s.b.Fold; {
 	case f.AcceptedAt.IsZero() && f.Consent.IsZero():
-	case f.Via == marketplace.ViaPhone:
+	case f.Via == core.ViaPhone:
 		return s.recorder() + " recorded that " + s.hostPerson() + " accepted by phone or email."
-	case f.Via == marketplace.ViaRules && !f.AcceptedAt.IsZero():
+	case f.Via == core.ViaRules && !f.AcceptedAt.IsZero():
 		return "This request was accepted automatically because it met the host’s rules for this room."
 	case !f.AcceptedAt.IsZero() && !s.isHost():
 		return s.recorder() + " accepted" + s.speaksFor() + " in Settle."
@@ -95,33 +99,33 @@ func (s *screen) heading() string {
 		return "Waiting for your answer"
 	}
 	switch s.b.State {
-	case marketplace.StateDraft:
+	case core.StateDraft:
 		return "This request has not been sent"
-	case marketplace.StateRequested:
+	case core.StateRequested:
 		switch {
-		case s.b.Turn.For == marketplace.WaitsForKeeper:
+		case s.b.Turn.For == core.WaitsForKeeper:
 			return "Waiting for the room’s calendar to update"
-		case s.can(marketplace.ActAccept) && s.isHost():
+		case s.can(core.ActAccept) && s.isHost():
 			return "Waiting for your answer"
 		}
 		return "Waiting for the host’s answer"
-	case marketplace.StateAccepted:
+	case core.StateAccepted:
 		if s.b.Clearance.Barred() {
 			return "Accepted, but cannot be confirmed"
 		}
-		if s.can(marketplace.ActConfirm) {
+		if s.can(core.ActConfirm) {
 			return "Waiting for you to confirm"
 		}
 		return "Waiting for the lead to confirm"
-	case marketplace.StateConfirmed:
+	case core.StateConfirmed:
 		switch {
 		case s.b.Clearance.Stopped || s.b.Problem() != "":
 		case s.b.DueOn() < s.today():
-			return marketplace.DidTheyArrive
+			return arrivals.DidTheyArrive
 		default:
 			return s.b.Status() + ", guest arrives " + standing.Day(s.today(), s.b.DueOn())
 		}
-	case marketplace.StateArrived:
+	case core.StateArrived:
 		return s.nightsLeft()
 	default:
 	}
@@ -162,25 +166,25 @@ func (s *screen) who(name string) string {
 // next returns what happens next, and by when.
 func (s *screen) next() string {
 	now, mine := s.desk.Now(), s.b.Side
-	deadline := func(at marketplace.Instant) string {
+	deadline := func(at core.Instant) string {
 		return fmt.Sprintf("%s (%s)", standing.By(now, at), standing.Left(now, at))
 	}
 	switch {
 	case s.b.reinstated:
 		return "This booking ended by mistake, and a new booking has replaced it."
-	case !s.b.LeftOn.IsZero() && s.b.LeftOn == s.b.ArrivedOn && s.b.State != marketplace.StateMoved:
+	case !s.b.LeftOn.IsZero() && s.b.LeftOn == s.b.ArrivedOn && s.b.State != core.StateMoved:
 		return "No nights or rent are counted for this stay."
-	case s.b.Clearance.Stopped && s.b.State == marketplace.StateConfirmed:
+	case s.b.Clearance.Stopped && s.b.State == core.StateConfirmed:
 		return "Do not send the guest to this room."
-	case s.b.Clearance.Stopped && s.b.State < marketplace.StateConfirmed:
+	case s.b.Clearance.Stopped && s.b.State < core.StateConfirmed:
 		return "This booking cannot be confirmed."
 	case s.awaitsOwnAnswer():
 		return "Someone else accepted this request for you, so the nights are being held. Your computer will not share " +
 			"your address until you accept. If you do not agree, cancel the booking."
-	case s.b.Clearance.Barred() && s.b.State == marketplace.StateAccepted:
+	case s.b.Clearance.Barred() && s.b.State == core.StateAccepted:
 		return "The host must be approved before this booking can be confirmed. The nights are being held until " +
 			deadline(s.b.Fold.ConfirmBy) + "."
-	case s.b.Gap.Cause == marketplace.CauseStaying && s.b.State == marketplace.StateRequested: // this request is the remedy
+	case s.b.Gap.Cause == command.CauseStaying && s.b.State == core.StateRequested: // this request is the remedy
 	case len(s.b.misfits) > 0:
 		return strings.Join(s.b.misfits, " ")
 	case s.b.Gap.Kind != 0 && !s.b.HasChange && !s.ownGuest().IsZero():
@@ -189,12 +193,12 @@ func (s *screen) next() string {
 		return "The guest’s lead has been given a task to deal with this."
 	}
 	switch s.b.State {
-	case marketplace.StateDraft:
+	case core.StateDraft:
 		return "The host has not been asked yet, so the nights are not being held." + s.forLead("Send the request or withdraw it.")
-	case marketplace.StateRequested:
+	case core.StateRequested:
 		by := s.b.Fold.Facts.Deadline
 		switch {
-		case s.b.Turn.For == marketplace.WaitsForKeeper && s.b.Fold.Consent.IsZero() && s.b.Fold.Claim.IsZero():
+		case s.b.Turn.For == core.WaitsForKeeper && s.b.Fold.Consent.IsZero() && s.b.Fold.Claim.IsZero():
 			return "This request will be accepted automatically when the computer that manages the room’s calendar " +
 				"connects. The nights will not be held until then."
 		case !s.b.Fold.Claim.IsZero():
@@ -202,24 +206,24 @@ func (s *screen) next() string {
 				"Wait for that computer to connect and check that the nights are still available."
 		case !s.b.Fold.Consent.IsZero():
 			return s.nextOfConsent()
-		case s.b.TurnEnds > marketplace.InstantOf(now):
+		case s.b.TurnEnds > core.InstantOf(now):
 			return "The host’s answer is due by " + deadline(s.b.TurnEnds) + ". After that, another host may also be asked. " +
 				"The nights are not being held yet."
 		case !s.b.TurnEnds.IsZero():
 			return "Other hosts may be asked too. This host can accept until " + deadline(by) + ", as long as the guest still " +
 				"needs a bed."
-		case mine == marketplace.SideHost:
+		case mine == core.SideHost:
 			return "Answer by " + deadline(by) + ", or the request will expire. The nights are not being held yet."
 		}
 		return fmt.Sprintf("%s has until %s to answer. After that, the request will expire. The nights are not being held yet.", s.host(), deadline(by))
-	case marketplace.StateAccepted:
-		if !s.can(marketplace.ActConfirm) {
-			return fmt.Sprintf("The nights are being held. Next, %s needs to confirm the booking by %s.", s.lead(), deadline(s.b.Fold.ConfirmDue()))
+	case core.StateAccepted:
+		if !s.can(core.ActConfirm) {
+			return fmt.Sprintf("The nights are being held. Next, %s needs to confirm the booking by %s.", s.lead(), deadline(bookings.ConfirmDue(&s.b.Fold)))
 		}
-		return "Confirm by " + deadline(s.b.Fold.ConfirmDue()) + ". The nights are being held, but are not booked until you confirm."
-	case marketplace.StateConfirmed, marketplace.StateArrived:
+		return "Confirm by " + deadline(bookings.ConfirmDue(&s.b.Fold)) + ". The nights are being held, but are not booked until you confirm."
+	case core.StateConfirmed, core.StateArrived:
 		return s.nextOfStay()
-	case marketplace.StateConflict:
+	case core.StateConflict:
 		c := s.conflict()
 		return c.Happened() + " " + c.Got()
 	default:
@@ -238,7 +242,7 @@ func (s *screen) depositBack() string {
 // nextOfStay asks for an arrival or departure that is overdue.
 func (s *screen) nextOfStay() string {
 	switch {
-	case s.b.State == marketplace.StateConfirmed && s.b.DueOn() < s.today():
+	case s.b.State == core.StateConfirmed && s.b.DueOn() < s.today():
 		return s.prompt("Record whether the guest arrived. Their stay will not be counted until you do.")
 	case s.b.Dates.To < s.today():
 		return s.prompt("Record when the guest left, so that their stay is counted correctly.")
@@ -249,32 +253,32 @@ func (s *screen) nextOfStay() string {
 // ended describes how a booking ended, and what is left to do.
 func (s *screen) ended() string {
 	f, why := s.b.Fold, ""
-	if f.Reason != marketplace.ReasonOther {
+	if f.Reason != core.ReasonOther {
 		why = " (" + listing.Lower(f.Reason.Label()) + ")"
 	}
 	switch s.b.State {
-	case marketplace.StateCompleted:
+	case core.StateCompleted:
 		return "This stay is included in Settle’s figures."
-	case marketplace.StateEndedEarly:
+	case core.StateEndedEarly:
 		return "The guest left early" + why + ". The remaining nights are no longer held."
-	case marketplace.StateDeclined:
+	case core.StateDeclined:
 		return s.declined(why)
-	case marketplace.StateWithdrawn:
+	case core.StateWithdrawn:
 		return "The request was withdrawn. The nights are not being held."
-	case marketplace.StateCancelled:
+	case core.StateCancelled:
 		by := "The guest or their lead"
-		if f.By == marketplace.SideHost {
+		if f.By == core.SideHost {
 			by = "The host"
 		}
 		return by + " cancelled the booking" + why + ". The nights are no longer held."
-	case marketplace.StateNoShow:
+	case core.StateNoShow:
 		return "The guest did not arrive, so no nights have been counted. The nights are no longer held."
-	case marketplace.StateMoved:
+	case core.StateMoved:
 		return "The guest moved to another room. This room is no longer held for them."
-	case marketplace.StateExpired:
+	case core.StateExpired:
 		return s.expired()
-	case marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed,
-		marketplace.StateArrived, marketplace.StateConflict:
+	case core.StateDraft, core.StateRequested, core.StateAccepted, core.StateConfirmed,
+		core.StateArrived, core.StateConflict:
 	}
 	return "You need a newer version of Settle to see all the details of this booking. Install the latest version."
 }
@@ -284,7 +288,7 @@ func (s *screen) declined(why string) string {
 	switch {
 	case s.b.Fold.Clashed():
 		what = standing.Clashed
-	case s.b.Side == marketplace.SideHost:
+	case s.b.Side == core.SideHost:
 		return "This request was declined" + why + ". If that was a mistake, send a message to ask " + s.lead() + " to reinstate it."
 	}
 	if !s.b.TurnEnds.IsZero() {
@@ -303,11 +307,11 @@ func (s *screen) forLead(advice string) string {
 
 func (s *screen) expired() string {
 	f := s.b.Fold
-	if f.State == marketplace.StateRequested {
+	if f.State == core.StateRequested {
 		return fmt.Sprintf("This request expired because there was no answer by %s. The nights are not being held.", f.Facts.Deadline) +
 			s.forLead("Request this room again, or find another room.")
 	}
-	if s.can(marketplace.ActRelease) {
+	if s.can(core.ActRelease) {
 		return fmt.Sprintf("This booking expired because %s did not confirm it by %s. The nights are still being held. "+
 			"Select “Release nights” to make them available to other guests, or send a message to ask what happened.", s.lead(), f.ConfirmBy)
 	}
@@ -330,12 +334,12 @@ func (s *screen) progress() fyne.CanvasObject {
 	steps := []xwidget.JourneyStep{
 		{Title: "Requested", State: xwidget.StepDone},
 		{Title: "Host to answer", State: xwidget.StepNow},
-		{Title: standing.Word(marketplace.StateAccepted)},
+		{Title: standing.Word(core.StateAccepted)},
 	}
-	if s.b.State == marketplace.StateAccepted {
+	if s.b.State == core.StateAccepted {
 		steps[1] = xwidget.JourneyStep{Title: "Host accepted", State: xwidget.StepDone}
 		steps[2].State = xwidget.StepNow
-	} else if s.b.Turn.For == marketplace.WaitsForKeeper || !s.b.Fold.Consent.IsZero() {
+	} else if s.b.Turn.For == core.WaitsForKeeper || !s.b.Fold.Consent.IsZero() {
 		steps[1].Title = "Calendar to update"
 	}
 	return xwidget.NewJourneyStrip(steps...)

@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -18,7 +20,7 @@ func TestThePageFollowsABookingFromDraftToDeparture(t *testing.T) {
 	s := withHost(t).draft()
 	uitest.Wants(t, s.open(s.Founder).Page(), "This request has not been sent", "the nights are not being held.")
 
-	s.Do(s.Founder, m.RequestBooking{Booking: s.id})
+	s.Do(s.Founder, bookings.RequestBooking{Booking: s.id})
 	uitest.Wants(t, s.open(s.Founder).Page(), "Waiting for the host’s answer", "Amara Obi has until Friday 8 January, 09:00 (3 days left) to answer.")
 	uitest.Wants(t, s.open(s.host).Page(), "Waiting for your answer", "£384 for 28 nights",
 		"Answer by Friday 8 January, 09:00 (3 days left), or the request will expire.")
@@ -32,7 +34,7 @@ func TestThePageFollowsABookingFromDraftToDeparture(t *testing.T) {
 	uitest.Wants(t, s.until(booked.From+2).open(s.Founder).Page(), "Did they arrive?", "Record whether the guest arrived.")
 	uitest.Wants(t, s.staying().open(s.host).Page(), "Staying for 18 more nights", "Arrived 21 January", "Leaves 18 February")
 
-	s.until(booked.To).Do(s.Founder, m.MarkLeft{Booking: s.id})
+	s.until(booked.To).Do(s.Founder, bookings.MarkLeft{Booking: s.id})
 	uitest.Wants(t, s.open(s.Founder).Page(), "for 28 nights", "This stay is included in Settle’s figures.")
 }
 
@@ -46,15 +48,19 @@ func TestThePageSaysHowABookingEnded(t *testing.T) {
 			[]string{"This request expired because there was no answer by 8 January 2027, 09:00."},
 		},
 		"declined": {
-			func(s *stay) { s.Do(s.Founder, m.DeclineBooking{Booking: s.id, Reason: m.ReasonHomeRepairs}) },
+			func(s *stay) { s.Do(s.Founder, bookings.DeclineBooking{Booking: s.id, Reason: core.ReasonHomeRepairs}) },
 			[]string{"The host declined (repairs in the home).", "Find another room"},
 		},
 		"left early": {
-			func(s *stay) { s.staying().Do(s.Founder, m.MarkLeft{Booking: s.id, Reason: m.ReasonFoundOwnHome}) },
+			func(s *stay) {
+				s.staying().Do(s.Founder, bookings.MarkLeft{Booking: s.id, Reason: core.ReasonFoundOwnHome})
+			},
 			[]string{"(found a home of their own)", "Left 31 January planned for 18 February"},
 		},
 		"moved": {
-			func(s *stay) { s.Do(s.Founder, m.MoveBooking{Booking: s.id, To: s.staying().nextRoom(), Finish: true}) },
+			func(s *stay) {
+				s.Do(s.Founder, bookings.MoveBooking{Booking: s.id, To: s.staying().nextRoom(), Finish: true})
+			},
 			[]string{"The guest moved to another room."},
 		},
 	} {
@@ -68,12 +74,12 @@ func TestThePageSaysHowABookingEnded(t *testing.T) {
 
 func TestHostsWhoAreAskedInTurn(t *testing.T) {
 	s := withHost(t)
-	s.Do(s.Founder, m.CallHosts{Arrivals: []m.ID{s.guest}, Nights: booked, Rooms: []m.ID{s.room, s.otherRoom("Loft room")}})
+	s.Do(s.Founder, bookings.CallHosts{Arrivals: []core.ID{s.guest}, Nights: booked, Rooms: []core.ID{s.room, s.otherRoom("Loft room")}})
 	s.id = s.Listing(s.room).Bookings[0].ID
 	uitest.Wants(t, s.open(s.host).Page(), "The host’s answer is due by Thursday 7 January, 09:00")
 	uitest.Wants(t, s.until(s.Today()+3).open(s.host).Page(), "This host can accept until Wednesday 20 January, 18:00", "as long as the guest still needs a bed")
 
-	s.Do(s.host, m.DeclineBooking{Booking: s.id})
+	s.Do(s.host, bookings.DeclineBooking{Booking: s.id})
 	uitest.Wants(t, s.open(s.Founder).Page(), "If there are any reserve rooms left, Settle will automatically request the next one")
 }
 
@@ -83,9 +89,9 @@ type network struct {
 	connected bool
 }
 
-func (n *network) BookingDetail(ctx context.Context, id m.ID) (m.BookingDetail, error) {
+func (n *network) BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error) {
 	b, err := n.Store.BookingDetail(ctx, id)
-	b.Turn = b.Turn.Linked(func(m.DeviceID) bool { return n.connected })
+	b.Turn = b.Turn.Linked(func(core.DeviceID) bool { return n.connected })
 	return b, err
 }
 
@@ -107,14 +113,14 @@ func TestARequestSaysWhenTheHostWasLastConnected(t *testing.T) {
 	screen.(ui.Sharer).Shared(ui.Sharing{})
 	uitest.Wants(t, d.Page(), "Waiting for Amara Obi to answer. Their computer is connected now.")
 
-	s.Do(s.Founder, m.AcceptBooking{Booking: s.id, Via: m.ViaPhone})
+	s.Do(s.Founder, bookings.AcceptBooking{Booking: s.id, Via: core.ViaPhone})
 	uitest.Wants(t, s.open(s.Founder).Page(), "The host has accepted. The nights will be held automatically once their answer reaches "+
 		"Amara Obi’s computer, which manages the room’s calendar.")
 }
 
 func TestAnAcceptanceWaitsForAnAlwaysOnComputer(t *testing.T) {
 	s := withHost(t).requested()
-	s.Do(s.host, m.HandKeeper{Room: s.room, To: s.Founder.Actor.Device})
+	s.Do(s.host, rooms.HandKeeper{Room: s.room, To: s.Founder.Actor.Device})
 	s.disconnect(s.host, s.Founder, true)
 	uitest.Wants(t, s.accepted().open(s.host).Page(), "Waiting for the room’s calendar to update",
 		"Waiting for Royal Surrey NHS Foundation Trust’s always-on computer, last connected a moment ago.")
@@ -122,7 +128,7 @@ func TestAnAcceptanceWaitsForAnAlwaysOnComputer(t *testing.T) {
 
 func TestARequestThatMeetsTheHostsRulesWaitsOnlyForTheirComputer(t *testing.T) {
 	s := withHost(t)
-	s.Do(s.host, m.SetInstantRules{Room: s.room, RoomRules: m.RoomRules{On: true}})
+	s.Do(s.host, rooms.SetInstantRules{Room: s.room, RoomRules: core.RoomRules{On: true}})
 	online := s.Online
 	s.disconnect(s.Founder, s.host, false)
 	s.Now = s.Now.Add(2 * time.Hour)
@@ -136,7 +142,7 @@ func TestARequestThatMeetsTheHostsRulesWaitsOnlyForTheirComputer(t *testing.T) {
 func TestAnEarlierCalendarsAcceptanceWaitsForTheNewOne(t *testing.T) {
 	s := withHost(t).requested()
 	s.apart()
-	s.Do(s.Founder, m.TakeKeeper{Room: s.room})
+	s.Do(s.Founder, rooms.TakeKeeper{Room: s.room})
 	s.accepted().Send(s.Founder, s.host)
 	uitest.Wants(t, s.open(s.host).Page(), "Wait for that computer to connect and check that the nights are still available")
 }

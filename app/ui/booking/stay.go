@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // stayCard has the booking's state and actions, its dates and people, and who pays.
@@ -30,7 +31,7 @@ func (s *screen) stayCard() fyne.CanvasObject {
 	if about := s.aboutGuest(); about != nil {
 		card = append(card, xwidget.NewRule(), about)
 	}
-	if s.b.Note != "" && s.can(marketplace.ActAccept) {
+	if s.b.Note != "" && s.can(core.ActAccept) {
 		card = append(card, xwidget.NewInsetText(standing.LeadsNote+s.b.Note))
 	}
 	card = append(card, s.ownPhoneHint())
@@ -41,7 +42,7 @@ func (s *screen) stayCard() fyne.CanvasObject {
 func (s *screen) goesAhead() bool { return s.b.State.Open() || s.b.Agreed() && !s.b.ArrivedOn.IsZero() }
 
 // arrivalFact gives the day of moving in, with whichever other first day explains the rent.
-func (s *screen) arrivalFact(days marketplace.StayDays) parts.Fact {
+func (s *screen) arrivalFact(days bookings.StayDays) parts.Fact {
 	label, day := days.Arrival("Arrived")
 	if day.IsZero() {
 		label, day = "Arrives", days.MovesIn
@@ -56,7 +57,7 @@ func (s *screen) arrivalFact(days marketplace.StayDays) parts.Fact {
 	return f
 }
 
-func (s *screen) dayFact(label string, day, booked marketplace.Date) parts.Fact {
+func (s *screen) dayFact(label string, day, booked core.Date) parts.Fact {
 	f := parts.Fact{Label: label, Value: s.day(day), Detail: day.Time().Format("Monday")}
 	if day != booked {
 		f.Detail = "planned for " + s.day(booked)

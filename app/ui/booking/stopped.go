@@ -10,7 +10,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -23,8 +25,8 @@ func (s *screen) readRehousing(ctx context.Context, b *pageData) (err error) {
 	if b.stopped, err = safety.ReadAll(ctx, s.data, safetyforms.StoppedBookings); err != nil || len(b.stopped) == 0 {
 		return err
 	}
-	rows, err := s.data.Bookings(ctx, marketplace.BookingFilter{Arrival: b.Arrival, Limit: 50, States: []marketplace.BookingState{
-		marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived,
+	rows, err := s.data.Bookings(ctx, bookings.BookingFilter{Arrival: b.Arrival, Limit: 50, States: []core.BookingState{
+		core.StateRequested, core.StateAccepted, core.StateConfirmed, core.StateArrived,
 	}})
 	for _, r := range rows {
 		sameNights := r.Dates.From <= b.Dates.To && b.Dates.From <= r.Dates.To
@@ -32,8 +34,8 @@ func (s *screen) readRehousing(ctx context.Context, b *pageData) (err error) {
 			b.counterpart = r
 		}
 	}
-	if !b.counterpart.Booking.IsZero() && b.Gap.Kind == marketplace.GapDouble { // a move needs 2 rooms for a while
-		b.Gap = marketplace.Gap{}
+	if !b.counterpart.Booking.IsZero() && b.Gap.Kind == core.GapDouble { // a move needs 2 rooms for a while
+		b.Gap = command.Gap{}
 	}
 	if err == nil && b.Clearance.Stopped && b.counterpart.Booking.IsZero() {
 		b.nextStep, err = s.readNextStep(ctx)
@@ -42,11 +44,11 @@ func (s *screen) readRehousing(ctx context.Context, b *pageData) (err error) {
 }
 
 // readNextStep returns Home's task about this booking if the next bed must be arranged by phone, or has been.
-func (s *screen) readNextStep(ctx context.Context) (*marketplace.Task, error) {
+func (s *screen) readNextStep(ctx context.Context) (*command.Task, error) {
 	agenda, err := s.data.Agenda(ctx, today.Query{Kind: "move_guest", Limit: 100})
 	for _, t := range agenda.Tasks {
 		if ways := t.Ways(); t.About == s.id && len(ways) > 0 {
-			if _, requests := ways[0].Do.(marketplace.RequestBooking); !requests {
+			if _, requests := ways[0].Do.(bookings.RequestBooking); !requests {
 				return &t, err
 			}
 		}
@@ -69,10 +71,10 @@ func (s *screen) clearanceBanner() (fyne.CanvasObject, bool) {
 }
 
 // agreed are the states from which a guest can move.
-var agreed = []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateArrived}
+var agreed = []core.BookingState{core.StateConfirmed, core.StateArrived}
 
 func (s *screen) stoppedBanner() fyne.CanvasObject {
-	if !s.b.feedback.ForGuest && s.b.Side != marketplace.SideGuest {
+	if !s.b.feedback.ForGuest && s.b.Side != core.SideGuest {
 		return safetyforms.Warning(s.b.Clearance)
 	}
 	if t := s.b.nextStep; t != nil {
@@ -84,15 +86,15 @@ func (s *screen) stoppedBanner() fyne.CanvasObject {
 	view := func() { s.desk.Go(ui.ToID(ui.PageBooking, other.Booking)) }
 	switch {
 	case other.Booking.IsZero() && len(s.b.MovedGuests) > 0 && !s.mayRehouse():
-		return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, words+" Ask a lead at their trust to find one.")
+		return xwidget.NewBanner(xwidget.BannerError, command.NotAvailable, words+" Ask a lead at their trust to find one.")
 	case other.Booking.IsZero():
 	case other.State.In(agreed...) && other.Dates.From > max(s.today(), s.b.Dates.From):
 		words = "The guest needs another room until " + other.Dates.From.Long() + ", when their next booking starts."
-	case other.State == marketplace.StateRequested:
+	case other.State == core.StateRequested:
 		words, verb, do = "“"+other.RoomTitle+"” has been requested instead, but there is no answer yet.", "View new booking", view
-	case other.State == marketplace.StateAccepted:
+	case other.State == core.StateAccepted:
 		words, verb, do = "The host of “"+other.RoomTitle+"” has accepted.", "View new booking", view
-	case s.b.State.In(agreed...) && (len(s.b.MovedGuests) == 0 || s.can(marketplace.ActMove)):
+	case s.b.State.In(agreed...) && (len(s.b.MovedGuests) == 0 || s.can(core.ActMove)):
 		words, verb, do = "“"+other.RoomTitle+"” is booked. Record the move once the guest has left.", "Record move", s.move
 	default:
 		words, verb, do = "“"+other.RoomTitle+"” is booked instead.", "View new booking", view
@@ -100,7 +102,7 @@ func (s *screen) stoppedBanner() fyne.CanvasObject {
 	if words += " Settle has not told this host"; !s.b.conversation.WithoutSettle || s.b.conversation.Unclaimed {
 		words += ", but they can see your messages and any change to this booking"
 	}
-	return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, words+".", xwidget.NewButton(xwidget.Primary, verb, do))
+	return xwidget.NewBanner(xwidget.BannerError, command.NotAvailable, words+".", xwidget.NewButton(xwidget.Primary, verb, do))
 }
 
 // rehouse takes the next step of a move, for a route that asks for it.
@@ -113,8 +115,8 @@ func (s *screen) rehouse() {
 }
 
 // allowed returns the actions without a confirmation that would be refused.
-func allowed(d *marketplace.BookingDetail) []marketplace.BookingAction {
-	return slices.DeleteFunc(slices.Clone(d.Actions), func(a marketplace.BookingAction) bool {
-		return a == marketplace.ActConfirm && d.Clearance.Barred() || a == marketplace.ActSend && d.Clearance.Stopped
+func allowed(d *bookings.BookingDetail) []core.BookingAction {
+	return slices.DeleteFunc(slices.Clone(d.Actions), func(a core.BookingAction) bool {
+		return a == core.ActConfirm && d.Clearance.Barred() || a == core.ActSend && d.Clearance.Stopped
 	})
 }

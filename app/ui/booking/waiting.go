@@ -5,13 +5,15 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // waitsForOwnComputer reports whether the booking waits for another computer of the user, who is its host.
 func (s *screen) waitsForOwnComputer() bool {
 	turn := &s.b.Turn
-	return s.isHost() && turn.For == marketplace.WaitsForKeeper && turn.Keeper.Hosts && !turn.Keeper.Here && !turn.Keeper.Revoked
+	return s.isHost() && turn.For == core.WaitsForKeeper && turn.Keeper.Hosts && !turn.Keeper.Here && !turn.Keeper.Revoked
 }
 
 // manageHere offers to move the calendar from a colleague's computer, or from the host's other one.
@@ -23,8 +25,8 @@ func (s *screen) manageHere() []fyne.CanvasObject {
 		return nil
 	}
 	return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Manage on this computer", func() {
-		move := marketplace.HandKeeper{Room: s.b.Room, To: s.desk.Me().Device}
-		s.desk.Try(move, ui.CalendarMovedHere, func(marketplace.Receipt) { s.load() }, s.desk.Fail)
+		move := rooms.HandKeeper{Room: s.b.Room, To: s.desk.Me().Device}
+		s.desk.Try(move, ui.CalendarMovedHere, func(command.Receipt) { s.load() }, s.desk.Fail)
 	})}
 }
 

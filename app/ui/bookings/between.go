@@ -8,14 +8,16 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // turns loads the Turn of each booking that waits for another computer.
-func (s *screen) turns(ctx context.Context, rows []marketplace.BookingRow) (map[marketplace.ID]marketplace.Turn, error) {
-	var ids []marketplace.ID
+func (s *screen) turns(ctx context.Context, rows []bookings.BookingRow) (map[core.ID]rooms.Turn, error) {
+	var ids []core.ID
 	for _, r := range rows {
-		if r.State == marketplace.StateRequested || r.HasChange {
+		if r.State == core.StateRequested || r.HasChange {
 			ids = append(ids, r.Booking)
 		}
 	}
@@ -28,7 +30,7 @@ func (s *screen) turns(ctx context.Context, rows []marketplace.BookingRow) (map[
 // firstConflict returns the user's first conflict with its details, and the number of conflicts.
 func (s *screen) firstConflict(ctx context.Context, c choices) (*standing.Conflict, int, error) {
 	f := choices{whose: c.whose}.filter(s.desk)
-	f.States, f.Sort, f.Limit, f.Mine = []marketplace.BookingState{marketplace.StateConflict}, "dates", 1, true
+	f.States, f.Sort, f.Limit, f.Mine = []core.BookingState{core.StateConflict}, "dates", 1, true
 	n, err := s.data.CountBookings(ctx, f)
 	if n == 0 || err != nil {
 		return nil, 0, err
@@ -38,7 +40,7 @@ func (s *screen) firstConflict(ctx context.Context, c choices) (*standing.Confli
 		return nil, 0, err
 	}
 	clash, err := standing.ReadConflict(ctx, s.data, rows[0].Booking)
-	if marketplace.CodeOf(err) == marketplace.NotFound {
+	if core.CodeOf(err) == core.NotFound {
 		return nil, 0, nil // it was resolved meanwhile
 	}
 	return &clash, n, err

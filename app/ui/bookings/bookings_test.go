@@ -20,7 +20,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	marketplacebookings "settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -160,7 +165,7 @@ type failingStore struct {
 	err error
 }
 
-func (s *failingStore) CountBookings(ctx context.Context, f m.BookingFilter) (int, error) {
+func (s *failingStore) CountBookings(ctx context.Context, f marketplacebookings.BookingFilter) (int, error) {
 	if s.err != nil {
 		return 0, s.err
 	}
@@ -168,7 +173,7 @@ func (s *failingStore) CountBookings(ctx context.Context, f m.BookingFilter) (in
 }
 
 func (w *market) whatCannotBeRead(t *testing.T) {
-	d, store := w.Desk(w.lead), &failingStore{w.lead.Store, m.Errorf(m.Damaged, "The database is damaged.")}
+	d, store := w.Desk(w.lead), &failingStore{w.lead.Store, core.Errorf(core.Damaged, "The database is damaged.")}
 	d.Put(bookings.New(d, store, usual))
 	uitest.Wants(t, d.Page(), "The bookings could not be loaded", "The database is damaged.")
 	store.err = nil
@@ -209,7 +214,7 @@ type watchedStore struct {
 	pages [][2]int // the offset and limit of each
 }
 
-func (s *watchedStore) Bookings(ctx context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
+func (s *watchedStore) Bookings(ctx context.Context, f marketplacebookings.BookingFilter) ([]marketplacebookings.BookingRow, error) {
 	s.pages = append(s.pages, [2]int{f.Offset, f.Limit})
 	return s.Store.Bookings(ctx, f)
 }
@@ -218,23 +223,23 @@ func (s *watchedStore) Bookings(ctx context.Context, f m.BookingFilter) ([]m.Boo
 func newCrowd(t *testing.T) *smallscheme.Scheme {
 	t.Helper()
 	s := smallscheme.New(t)
-	var rooms []m.ID
+	var rooms []core.ID
 	for range 5 {
 		rooms = append(rooms, s.Room(s.Member("Pat Lane")))
 	}
-	var records, requests, answers, confirmations m.Batch
-	for i := range m.Date(201) {
+	var records, requests, answers, confirmations command.Batch
+	for i := range core.Date(201) {
 		record := nurse(s, fmt.Sprintf("Guest %03d", int(i)), "RA2", 1+i)
 		record.Facts.Nights = 1
 		records.Commands = append(records.Commands, record)
 	}
 	for i, guest := range s.Do(s.Founder, records).Began {
 		requests.Commands = append(requests.Commands,
-			m.RequestBooking{Room: rooms[i%len(rooms)], Arrivals: []m.ID{guest}, Dates: nightsFrom(s, m.Date(1+i), 1)})
+			marketplacebookings.RequestBooking{Room: rooms[i%len(rooms)], Arrivals: []core.ID{guest}, Dates: nightsFrom(s, core.Date(1+i), 1)})
 	}
 	for _, booking := range s.Do(s.Founder, requests).Began {
-		answers.Commands = append(answers.Commands, m.AcceptBooking{Booking: booking, Via: m.ViaPhone})
-		confirmations.Commands = append(confirmations.Commands, m.ConfirmBooking{Booking: booking})
+		answers.Commands = append(answers.Commands, marketplacebookings.AcceptBooking{Booking: booking, Via: core.ViaPhone})
+		confirmations.Commands = append(confirmations.Commands, marketplacebookings.ConfirmBooking{Booking: booking})
 	}
 	s.Do(s.Founder, answers)
 	s.Do(s.Founder, confirmations)
@@ -261,7 +266,7 @@ func TestALongListIsReadAPageAtATimeAndCountedInFull(t *testing.T) {
 }
 
 // bookAlone confirms a new guest in a new room.
-func bookAlone(s *smallscheme.Scheme, name string, inDays m.Date) m.ID {
+func bookAlone(s *smallscheme.Scheme, name string, inDays core.Date) core.ID {
 	return s.Book(s.Room(s.Member("Pat Lane")), s.Guest(name, int(inDays)), inDays)
 }
 
@@ -273,7 +278,7 @@ func TestReloadKeepsTheRowAndWhatIsTyped(t *testing.T) {
 	grid := find[*xwidget.Grid](t, d)
 	grid.Select(1)
 	bookAlone(s, "Ada", 3)
-	screen.(ui.Reloader).Reload(m.Change{})
+	screen.(ui.Reloader).Reload(core.Change{})
 	expect.Equal(t, grid.Current(), 2)
 	expect.Equal(t, grid.Cells(2)[0].Text, "Cai Example")
 	expect.Equal(t, find[*xwidget.TextField](t, d).Text(), "example")
@@ -290,23 +295,23 @@ func TestWhoComesTodayPresses(t *testing.T) {
 	expect.Equal(t, subtitle(), nothing, "the day before")
 	s.Now = s.Now.Add(32 * time.Hour)
 	expect.Equal(t, subtitle(), "2 arriving today")
-	s.Do(s.Founder, m.MarkArrived{Booking: joy, On: first})
+	s.Do(s.Founder, marketplacebookings.MarkArrived{Booking: joy, On: first})
 	expect.Equal(t, subtitle(), "1 arriving today")
 	s.Now = s.Now.AddDate(0, 0, 2)
 	expect.Equal(t, subtitle(), "1 arrival overdue")
 	s.Now = s.Now.AddDate(0, 0, 40)
 	expect.Equal(t, subtitle(), "1 arrival overdue", "after the whole stay")
-	s.Do(s.Founder, m.MarkArrived{Booking: kofi, On: first})
+	s.Do(s.Founder, marketplacebookings.MarkArrived{Booking: kofi, On: first})
 	expect.Equal(t, subtitle(), nothing)
 }
 
 func TestTheWayOfTheYesIsSaid(t *testing.T) {
 	s := smallscheme.New(t)
 	bookAlone(s, "Joy", 3)
-	host := s.Join("Hana Host", "RA2", m.RoleHost)
+	host := s.Join("Hana Host", "RA2", core.RoleHost)
 	room := s.Room(host.Person)
 	s.Book(room, s.Guest("Arjun", 3), 3)
-	s.Do(host, m.SetInstantRules{Room: room, RoomRules: m.RoomRules{On: true, For: m.InstantAny}})
+	s.Do(host, rooms.SetInstantRules{Room: room, RoomRules: core.RoomRules{On: true, For: core.InstantAny}})
 	s.Request(room, s.Guest("Kofi", 40), 40)
 	d, _ := show(t, s, s.Founder, asList)
 	d.Pick = filepath.Join(t.TempDir(), "list.xlsx")
@@ -328,7 +333,7 @@ func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
 	uitest.Wants(t, d.Page(), "No bookings yet", "No requests or arrivals are waiting")
 	uitest.Press(t, d, "Find a room")
 	expect.Equal(t, d.Routes, []ui.Route{ui.To(ui.PageFind)})
-	d, _ = show(t, s, s.Join("Hana Host", "RTP", m.RoleHost), usual)
+	d, _ = show(t, s, s.Join("Hana Host", "RTP", core.RoleHost), usual)
 	uitest.Wants(t, d.Page(), "When a recruitment lead requests your room")
 	uitest.Lacks(t, d.Page(), "All organisations", "My bookings", "Find a room")
 }
@@ -337,9 +342,9 @@ func TestTheListGivesTheNightsThatWereStayed(t *testing.T) {
 	s := smallscheme.New(t)
 	ada, bea := bookAlone(s, "Ada", 1), bookAlone(s, "Bea", 1)
 	s.Now = s.Now.AddDate(0, 0, 20)
-	s.Do(s.Founder, m.MarkArrived{Booking: ada, On: m.NewDate(2027, 1, 8)})
-	s.Do(s.Founder, m.MarkLeft{Booking: ada, On: m.NewDate(2027, 1, 21)})
-	s.Do(s.Founder, m.MarkNoShow{Booking: bea})
+	s.Do(s.Founder, marketplacebookings.MarkArrived{Booking: ada, On: core.NewDate(2027, 1, 8)})
+	s.Do(s.Founder, marketplacebookings.MarkLeft{Booking: ada, On: core.NewDate(2027, 1, 21)})
+	s.Do(s.Founder, marketplacebookings.MarkNoShow{Booking: bea})
 	d, _ := show(t, s, s.Founder, asList.Set("state", "any"))
 	uitest.Wants(t, d.Page(), "8 Jan – 21 Jan", "Stayed 13 nights", "Did not stay")
 	uitest.Lacks(t, d.Page(), "28 nights")
@@ -348,13 +353,13 @@ func TestTheListGivesTheNightsThatWereStayed(t *testing.T) {
 func TestOneTrustHasNoFilterForTrusts(t *testing.T) {
 	s := smallscheme.New(t)
 	bookAlone(s, "Ada", 3)
-	lead := s.Join("Jane Mercer", "RA2", m.RoleLead)
+	lead := s.Join("Jane Mercer", "RA2", core.RoleLead)
 	d, screen := show(t, s, lead, asList)
 	uitest.Lacks(t, d.Page(), "All our bookings")
-	s.Do(s.Founder, m.ImportPerson{Name: "Gil Park", Org: "RTP", Roles: m.ImportedRoles})
+	s.Do(s.Founder, imports.ImportPerson{Name: "Gil Park", Org: "RTP", Roles: members.ImportedRoles})
 	me, err := lead.Me(t.Context()) // as the window does after a change
 	expect.NoError(t, err)
 	d.Person = me
-	screen.(ui.Reloader).Reload(m.Change{})
+	screen.(ui.Reloader).Reload(core.Change{})
 	uitest.Wants(t, d.Page(), "All our bookings")
 }

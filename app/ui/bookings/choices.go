@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // The views.
@@ -34,19 +36,19 @@ type choices struct {
 
 	sort  string // a column's key; "" is by the dates
 	desc  bool
-	week  marketplace.Date // the first of the timeline; zero is this week
-	guest marketplace.ID   // who is selected on the timeline
+	week  core.Date // the first of the timeline; zero is this week
+	guest core.ID   // who is selected on the timeline
 }
 
 // stateGroup is a labelled group of states.
 type stateGroup struct {
 	key, label string
-	states     []marketplace.BookingState
+	states     []core.BookingState
 }
 
-var ended = []marketplace.BookingState{
-	marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateMoved, marketplace.StateCancelled, marketplace.StateDeclined,
-	marketplace.StateWithdrawn, marketplace.StateExpired, marketplace.StateNoShow,
+var ended = []core.BookingState{
+	core.StateCompleted, core.StateEndedEarly, core.StateMoved, core.StateCancelled, core.StateDeclined,
+	core.StateWithdrawn, core.StateExpired, core.StateNoShow,
 }
 
 // The options for all states and for open ones, which is the list's default.
@@ -56,20 +58,20 @@ const (
 )
 
 var stateGroups = []stateGroup{
-	{stateOpen, "Open", []marketplace.BookingState{
-		marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed,
-		marketplace.StateArrived, marketplace.StateConflict,
+	{stateOpen, "Open", []core.BookingState{
+		core.StateDraft, core.StateRequested, core.StateAccepted, core.StateConfirmed,
+		core.StateArrived, core.StateConflict,
 	}},
 	{stateAny, "Any status", everyState},
-	{"asked", "Requested or draft", []marketplace.BookingState{marketplace.StateDraft, marketplace.StateRequested}},
-	{"booked", "Confirmed or double booked", []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateConflict}},
+	{"asked", "Requested or draft", []core.BookingState{core.StateDraft, core.StateRequested}},
+	{"booked", "Confirmed or double booked", []core.BookingState{core.StateConfirmed, core.StateConflict}},
 	{"ended", "Ended", ended},
 }
 
 // everyState is the states, in the order of a booking's life.
-var everyState = slices.Concat([]marketplace.BookingState{
-	marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed,
-	marketplace.StateArrived, marketplace.StateConflict,
+var everyState = slices.Concat([]core.BookingState{
+	core.StateDraft, core.StateRequested, core.StateAccepted, core.StateConfirmed,
+	core.StateArrived, core.StateConflict,
 }, ended)
 
 // usualView is the view that the user last chose. At first, only those who place guests get the timeline.
@@ -83,8 +85,8 @@ func usualView(desk ui.Desk) string {
 	return viewList
 }
 
-func placesGuests(me marketplace.Me) bool {
-	return me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+func placesGuests(me command.Me) bool {
+	return me.Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 // choicesOf parses a route and ignores unknown values. A filter or an order implies the list.
@@ -99,7 +101,7 @@ func choicesOf(r ui.Route, view string) choices {
 	if c.view != viewTimeline && c.view != viewForecast {
 		c.view = viewList
 	}
-	c.week, _ = marketplace.ParseDate(r.Get("week")) // zero if malformed
+	c.week, _ = core.ParseDate(r.Get("week")) // zero if malformed
 	c.guest = r.GetID("arrival")
 	if c.whose == "" {
 		c.whose = whoseMine
@@ -125,8 +127,8 @@ func (c choices) on(r ui.Route) ui.Route {
 }
 
 // filter converts the choices to a query.
-func (c choices) filter(desk ui.Desk) marketplace.BookingFilter {
-	f := marketplace.BookingFilter{Text: c.text}
+func (c choices) filter(desk ui.Desk) bookings.BookingFilter {
+	f := bookings.BookingFilter{Text: c.text}
 	switch c.whose {
 	case whoseGuests:
 		f.GuestOrg = desk.Me().Org
@@ -155,32 +157,32 @@ func (c choices) trust() string {
 }
 
 // statesOf returns the states of a choice; nil restricts nothing.
-func statesOf(key string) []marketplace.BookingState {
+func statesOf(key string) []core.BookingState {
 	for _, s := range stateGroups {
 		if s.key == key {
 			return s.states
 		}
 	}
-	if s, err := marketplace.ParseBookingState(key); err == nil {
-		return []marketplace.BookingState{s}
+	if s, err := core.ParseBookingState(key); err == nil {
+		return []core.BookingState{s}
 	}
 	return nil
 }
 
 // monthOf returns the days of a month such as 2026-12.
-func monthOf(s string) (marketplace.Range, bool) {
+func monthOf(s string) (core.Range, bool) {
 	t, err := time.Parse("2006-01", s)
 	if err != nil {
-		return marketplace.Range{}, false
+		return core.Range{}, false
 	}
-	r := marketplace.Range{From: marketplace.NewDate(t.Year(), t.Month(), 1), To: marketplace.NewDate(t.Year(), t.Month()+1, 1)}
+	r := core.Range{From: core.NewDate(t.Year(), t.Month(), 1), To: core.NewDate(t.Year(), t.Month()+1, 1)}
 	return r, r.Valid()
 }
 
 // months returns the months to choose from: half a year back and a year ahead.
 func months(now time.Time) []xwidget.Option {
 	options := []xwidget.Option{{Value: "", Label: "Any month"}}
-	y, m, _ := now.In(marketplace.London).Date()
+	y, m, _ := now.In(core.London).Date()
 	for i := -6; i <= 12; i++ {
 		t := time.Date(y, m+time.Month(i), 1, 0, 0, 0, 0, time.UTC)
 		options = append(options, xwidget.Option{Value: t.Format("2006-01"), Label: t.Format("January 2006")})

@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // filters is the line of choices: what to look for, whose, which state and month, and the view.
@@ -84,7 +85,7 @@ func (f *filters) show(c choices) {
 
 // weekButtons move the timeline.
 func weekButtons(s *screen) *fyne.Container {
-	button := func(label string, weeks marketplace.Date) fyne.CanvasObject {
+	button := func(label string, weeks core.Date) fyne.CanvasObject {
 		b := xwidget.NewButton(xwidget.Quiet, label, func() {
 			c := s.c
 			c.week = 0
@@ -100,7 +101,7 @@ func weekButtons(s *screen) *fyne.Container {
 }
 
 // whoseOptions is whose bookings a person may choose from: those who answer for an organisation see more than their own.
-func whoseOptions(me marketplace.Me) []xwidget.Option {
+func whoseOptions(me command.Me) []xwidget.Option {
 	if !placesGuests(me) {
 		return []xwidget.Option{{Value: whoseMine, Label: "My bookings"}}
 	}

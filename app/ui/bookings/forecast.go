@@ -12,8 +12,9 @@ import (
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -94,14 +95,14 @@ func shortageCell(m shortage.Month) xwidget.Cell {
 	return xwidget.Cell{Text: "None found"}
 }
 
-func shortBy(rooms int) string              { return plural.Number(rooms) + " short" }
-func people(n int) string                   { return plural.Count(n, "person", "people") }
-func monthName(day marketplace.Date) string { return day.Time().Format("January 2006") }
-func dayName(day marketplace.Date) string   { return day.DayAndMonth() }
+func shortBy(rooms int) string       { return plural.Number(rooms) + " short" }
+func people(n int) string            { return plural.Count(n, "person", "people") }
+func monthName(day core.Date) string { return day.Time().Format("January 2006") }
+func dayName(day core.Date) string   { return day.DayAndMonth() }
 
 // uncountedRooms says which listings could ease a shortage.
 func (s *screen) uncountedRooms(ctx context.Context) (string, error) {
-	why, err := marketplace.HiddenRooms(ctx, s.data.Rooms)
+	why, err := bookings.HiddenRooms(ctx, s.data.Rooms)
 	if err != nil {
 		return "", err
 	}

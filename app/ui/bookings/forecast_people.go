@@ -11,24 +11,25 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // peopleButton opens a list of exactly these arrivals.
-func (s *screen) peopleButton(arrivals []marketplace.ID) fyne.CanvasObject {
-	read := func(ctx context.Context) ([]marketplace.ArrivalRow, error) {
-		rows, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{})
-		return slices.DeleteFunc(rows, func(r marketplace.ArrivalRow) bool { return !slices.Contains(arrivals, r.Arrival) }), err
+func (s *screen) peopleButton(arrivals []core.ID) fyne.CanvasObject {
+	read := func(ctx context.Context) ([]guests.ArrivalRow, error) {
+		rows, err := s.data.Arrivals(ctx, guests.ArrivalFilter{})
+		return slices.DeleteFunc(rows, func(r guests.ArrivalRow) bool { return !slices.Contains(arrivals, r.Arrival) }), err
 	}
 	return ui.CompactButton(xwidget.Secondary, "View "+people(len(arrivals)), func() {
-		deskwork.Load(s.desk, &s.listing, read, func(rows []marketplace.ArrivalRow) {
+		deskwork.Load(s.desk, &s.listing, read, func(rows []guests.ArrivalRow) {
 			s.showPeople(arrivals, rows)
 		})
 	})
 }
 
-func (s *screen) showPeople(arrivals []marketplace.ID, rows []marketplace.ArrivalRow) {
-	type person = marketplace.ArrivalRow
+func (s *screen) showPeople(arrivals []core.ID, rows []guests.ArrivalRow) {
+	type person = guests.ArrivalRow
 	grid := xwidget.NewGrid([]xwidget.Column[person]{
 		{Title: "Name", Bold: true, Text: func(p person) string { return p.Name }},
 		{Title: "Works at", Text: func(p person) string { return cmp.Or(s.desk.Reference().SiteName(p.Site), s.trust(p.Org)) }},

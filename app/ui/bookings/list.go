@@ -19,13 +19,15 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // row is a booking with its Turn.
 type row struct {
-	marketplace.BookingRow
-	turn marketplace.Turn
+	bookings.BookingRow
+	turn rooms.Turn
 }
 
 // list is the view as rows.
@@ -89,14 +91,14 @@ func (l *list) show(total int) {
 	next.Reset()
 }
 
-func (l *list) query() marketplace.BookingFilter {
+func (l *list) query() bookings.BookingFilter {
 	f := l.s.c.filter(l.s.desk)
 	f.Sort, f.Desc = cmp.Or(l.s.c.sort, defaultSort), l.s.c.desc
 	return f
 }
 
 // read reads a page of rows.
-func (l *list) read(ctx context.Context, f marketplace.BookingFilter) ([]row, error) {
+func (l *list) read(ctx context.Context, f bookings.BookingFilter) ([]row, error) {
 	found, err := l.s.data.Bookings(ctx, f)
 	if err != nil {
 		return nil, err
@@ -215,13 +217,13 @@ func (l *list) guestCell(r row) xwidget.Cell {
 func next(r row, now time.Time) xwidget.Cell {
 	text, _ := standing.Next(r.BookingRow, now)
 	c := xwidget.Cell{Text: text}
-	switch waits := r.HasChange || r.State == marketplace.StateRequested || r.State == marketplace.StateAccepted; {
+	switch waits := r.HasChange || r.State == core.StateRequested || r.State == core.StateAccepted; {
 	case text == "":
 		c.Text = outcome(r.BookingRow)
-	case r.turn.For == marketplace.WaitsForKeeper && !r.turn.Keeper.Here:
+	case r.turn.For == core.WaitsForKeeper && !r.turn.Keeper.Here:
 		c.Text = "Waiting for " + r.turn.Keeper.Label()
 	case waits && !r.Deadline.IsZero():
-		c.Secondary = "by " + standing.By(now, r.AnswerBy(marketplace.InstantOf(now)))
+		c.Secondary = "by " + standing.By(now, r.AnswerBy(core.InstantOf(now)))
 		if r.HasChange {
 			c.Text = "Change to answer"
 		}
@@ -230,7 +232,7 @@ func next(r row, now time.Time) xwidget.Cell {
 }
 
 // outcome describes the outcome of an ended booking.
-func outcome(r marketplace.BookingRow) string {
+func outcome(r bookings.BookingRow) string {
 	switch slept := stayed.Nights(r); {
 	case slept == 0:
 		return "Did not stay"
@@ -242,10 +244,10 @@ func outcome(r marketplace.BookingRow) string {
 }
 
 // nights formats dates compactly: "7 Dec – 4 Jan 2027". It omits the current year.
-func nights(r marketplace.Range, now time.Time) string {
+func nights(r core.Range, now time.Time) string {
 	from, to := r.From.Time(), r.To.Time()
 	layout := "2 Jan"
-	if y := now.In(marketplace.London).Year(); to.Year() != y || from.Year() != y {
+	if y := now.In(core.London).Year(); to.Year() != y || from.Year() != y {
 		layout = "2 Jan 2006"
 	}
 	first := from.Format("2 Jan")

@@ -10,7 +10,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -23,15 +27,15 @@ const (
 // stayChoices is where, and for whom, a stay can be noted.
 type stayChoices struct {
 	rooms, people []xwidget.Option
-	nights        map[string]marketplace.Range // that each person who has landed needed
+	nights        map[string]core.Range // that each person who has landed needed
 }
 
 // noteStay asks for nights that were slept without a booking.
 func (s *screen) noteStay() {
-	today := marketplace.DateOf(s.desk.Now())
-	own := !s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	today := core.DateOf(s.desk.Now())
+	own := !s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 	deskwork.Load(s.desk, &s.noting, func(ctx context.Context) (c stayChoices, err error) {
-		rooms, err := s.data.Rooms(ctx, marketplace.RoomFilter{Mine: own, Limit: mostChoices})
+		rooms, err := s.data.Rooms(ctx, rooms.RoomFilter{Mine: own, Limit: mostChoices})
 		if err != nil {
 			return c, err
 		}
@@ -42,10 +46,10 @@ func (s *screen) noteStay() {
 			c.people, err = s.ownGuests(ctx)
 			return c, err
 		}
-		people, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{To: today + earlyDays, Closed: true, Desc: true, Limit: mostChoices})
-		away := func(a marketplace.ArrivalRow) marketplace.Date { return max(a.At.Date()-today, today-a.At.Date()) }
-		slices.SortStableFunc(people, func(a, b marketplace.ArrivalRow) int { return int(away(a) - away(b)) })
-		c.nights = map[string]marketplace.Range{}
+		people, err := s.data.Arrivals(ctx, guests.ArrivalFilter{To: today + earlyDays, Closed: true, Desc: true, Limit: mostChoices})
+		away := func(a guests.ArrivalRow) core.Date { return max(a.At.Date()-today, today-a.At.Date()) }
+		slices.SortStableFunc(people, func(a, b guests.ArrivalRow) int { return int(away(a) - away(b)) })
+		c.nights = map[string]core.Range{}
 		for _, a := range people {
 			if needed := listing.For(a).Dates; needed.Valid() && needed.From < today && a.Booking.IsZero() {
 				c.nights[a.Arrival.String()] = needed
@@ -64,7 +68,7 @@ func (s *screen) noteStay() {
 
 // ownGuests lists the people in a host's own bookings, because a host cannot look up other arrivals.
 func (s *screen) ownGuests(ctx context.Context) (guests []xwidget.Option, _ error) {
-	rows, err := s.data.Bookings(ctx, marketplace.BookingFilter{Mine: true, Limit: mostChoices})
+	rows, err := s.data.Bookings(ctx, bookings.BookingFilter{Mine: true, Limit: mostChoices})
 	for _, b := range rows {
 		if id := b.Arrival.String(); !slices.ContainsFunc(guests, func(o xwidget.Option) bool { return o.Value == id }) {
 			guests = append(guests, xwidget.Option{Value: id, Label: b.Guest})
@@ -73,10 +77,10 @@ func (s *screen) ownGuests(ctx context.Context) (guests []xwidget.Option, _ erro
 	return guests, err
 }
 
-func (s *screen) showStayForm(c stayChoices, today marketplace.Date, own bool) {
+func (s *screen) showStayForm(c stayChoices, today core.Date, own bool) {
 	who, person := choice("Who stayed?", "Select who stayed", "If you cannot find the person, ask their lead to record the stay.", c.people)
 	where, room := choice("Which room did they stay in?", "Select a room", "", c.rooms)
-	when, nights := ui.NightsField(s.desk, marketplace.Range{From: today - 1, To: today})
+	when, nights := ui.NightsField(s.desk, core.Range{From: today - 1, To: today})
 	price, rent := s.pastRent(where.Control.(*xwidget.Select), when.Control.(*xwidget.DateRangeField))
 	suggestNights(who.Control.(*xwidget.Select), when.Control.(*xwidget.DateRangeField), c.nights)
 	var dismiss func()
@@ -84,16 +88,16 @@ func (s *screen) showStayForm(c stayChoices, today marketplace.Date, own bool) {
 		Title: "Record a past stay", Verb: "Record stay", Toast: "The stay has been recorded and will count towards the " +
 			"total number of nights.", Fields: []*xwidget.Field{who, where, when, price},
 		Body: "Use this for a stay that began without a booking. If there is already a booking, correct its dates instead.",
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			slept, ok := nights()
 			week, priced := rent()
-			note := marketplace.NoteStay{Room: room(), Arrivals: []marketplace.ID{person()}, Nights: slept, Week: week}
+			note := bookings.NoteStay{Room: room(), Arrivals: []core.ID{person()}, Nights: slept, Week: week}
 			if !ok || !priced || note.Room.IsZero() || note.Arrivals[0].IsZero() {
 				return nil
 			}
 			if slept.To > today && !own { // this form also has the rooms that Find a room leaves out
-				stay := marketplace.BookCurrentStay{Room: note.Room, Arrivals: note.Arrivals, Nights: slept, Week: week}
-				bookcall.BookBegun(s.desk, stay, nil, func(marketplace.Receipt) { dismiss() }, func(err error) { when.SetError(marketplace.Sentence(err)) })
+				stay := bookings.BookCurrentStay{Room: note.Room, Arrivals: note.Arrivals, Nights: slept, Week: week}
+				bookcall.BookBegun(s.desk, stay, nil, func(command.Receipt) { dismiss() }, func(err error) { when.SetError(core.Sentence(err)) })
 				return nil
 			}
 			return note
@@ -103,7 +107,7 @@ func (s *screen) showStayForm(c stayChoices, today marketplace.Date, own bool) {
 }
 
 // suggestNights follows the choice of guest, until the user enters other dates.
-func suggestNights(who *xwidget.Select, dates *xwidget.DateRangeField, needed map[string]marketplace.Range) {
+func suggestNights(who *xwidget.Select, dates *xwidget.DateRangeField, needed map[string]core.Range) {
 	typed := func() string { return dates.Arrive.Text() + dates.Leave.Text() }
 	suggested := typed()
 	who.OnChanged = func(xwidget.Option) {
@@ -117,17 +121,17 @@ func suggestNights(who *xwidget.Select, dates *xwidget.DateRangeField, needed ma
 }
 
 // pastRent shows the rent that the room had on the first night, until the user enters another. read returns zero for that rent.
-func (s *screen) pastRent(room *xwidget.Select, dates *xwidget.DateRangeField) (field *xwidget.Field, read func() (marketplace.Pence, bool)) {
+func (s *screen) pastRent(room *xwidget.Select, dates *xwidget.DateRangeField) (field *xwidget.Field, read func() (core.Pence, bool)) {
 	amount, suggested := xwidget.NewMoneyField("a week"), ""
 	suggest := func() {
-		id, err := marketplace.ParseID(room.Value())
+		id, err := core.ParseID(room.Value())
 		night := ui.DateIn(dates.Arrive)
 		if err != nil || night.IsZero() {
 			return
 		}
-		ui.Load(s.desk.Work(), &s.noting, func(ctx context.Context) (*marketplace.Room, error) {
-			return safety.Read(ctx, s.data, marketplace.View.Room, id)
-		}, func(r *marketplace.Room, err error) {
+		ui.Load(s.desk.Work(), &s.noting, func(ctx context.Context) (*core.Room, error) {
+			return safety.Read(ctx, s.data, command.View.Room, id)
+		}, func(r *core.Room, err error) {
 			if err == nil && amount.Text() == suggested {
 				amount.SetPence(int64(r.RentOn(night)))
 				suggested = amount.Text()
@@ -137,27 +141,27 @@ func (s *screen) pastRent(room *xwidget.Select, dates *xwidget.DateRangeField) (
 	room.OnChanged, dates.OnRange = func(xwidget.Option) { suggest() }, func(time.Time, time.Time) { suggest() }
 	suggest()
 	field = xwidget.NewField("Rent", "Settle suggests the rent that was listed on the first night.", amount)
-	return field, func() (marketplace.Pence, bool) {
+	return field, func() (core.Pence, bool) {
 		if amount.Text() == suggested {
 			return 0, true
 		}
 		pence, err := amount.Pence()
 		if err == nil && pence == 0 {
-			err = marketplace.Errorf(marketplace.Invalid, "Enter a rent of more than £0.")
+			err = core.Errorf(core.Invalid, "Enter a rent of more than £0.")
 		}
-		return marketplace.Pence(pence), field.Check(err)
+		return core.Pence(pence), field.Check(err)
 	}
 }
 
 // choice asks for one id. read returns zero after it has set an error on the field.
-func choice(label, ask, hint string, options []xwidget.Option) (field *xwidget.Field, read func() marketplace.ID) {
+func choice(label, ask, hint string, options []xwidget.Option) (field *xwidget.Field, read func() core.ID) {
 	list := xwidget.NewSelect(ask, options, nil)
 	if len(options) == 1 {
 		list.SetValue(options[0].Value)
 	}
 	field = xwidget.NewField(label, hint, list)
-	return field, func() marketplace.ID {
-		id, err := marketplace.ParseID(list.Value())
+	return field, func() core.ID {
+		id, err := core.ParseID(list.Value())
 		if err != nil {
 			field.SetError(ask)
 		}

@@ -8,25 +8,26 @@ import (
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	marketplacebookings "settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAPastStayThatHasNotEndedBecomesOneBooking(t *testing.T) {
 	s := smallscheme.New(t)
 	s.Room(s.Member("Ruth Adams"))
-	lead := s.Join("Sam Hart", "RA2", m.RoleLead)
+	lead := s.Join("Sam Hart", "RA2", core.RoleLead)
 	s.As(lead).Guest("Maria", -10)
-	nights := m.Range{From: s.Today() - 10, To: s.Today() + 18}
+	nights := core.Range{From: s.Today() - 10, To: s.Today() + 18}
 	d := s.Desk(lead)
 	d.Put(bookings.New(d, lead.Store, asList))
 	uitest.Press(t, d, "Record a past stay")
 	uitest.Choose(t, d, "Maria Example") // which suggests the nights that she needed
 	uitest.Answer(t, d, "Record stay")
 
-	rows, err := lead.Bookings(t.Context(), m.BookingFilter{})
+	rows, err := lead.Bookings(t.Context(), marketplacebookings.BookingFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, rows, 1)
-	expect.Equal(t, rows[0].State, m.StateArrived)
+	expect.Equal(t, rows[0].State, core.StateArrived)
 	expect.Equal(t, stayed.Dates(rows[0]), nights)
 	expect.Equal(t, d.LastDialog().Closed, true)
 }

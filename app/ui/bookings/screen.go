@@ -18,7 +18,10 @@ import (
 	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/shortage"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -31,12 +34,12 @@ type Data interface {
 	roster.Source
 	shortage.Source
 	standing.ConflictData
-	CountBookings(ctx context.Context, f marketplace.BookingFilter) (int, error)
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
+	CountBookings(ctx context.Context, f bookings.BookingFilter) (int, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
+	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)
 	// Turns returns which person or computer each booking waits for.
-	Turns(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]marketplace.Turn, error)
-	ClosedNights(ctx context.Context, rooms []marketplace.ID, period marketplace.Range) (map[marketplace.ID][]marketplace.Range, error)
+	Turns(ctx context.Context, bookings []core.ID) (map[core.ID]rooms.Turn, error)
+	ClosedNights(ctx context.Context, rooms []core.ID, period core.Range) (map[core.ID][]core.Range, error)
 }
 
 type screen struct {
@@ -45,9 +48,9 @@ type screen struct {
 	route  ui.Route
 	c      choices
 	noting ui.Latest
-	orgs   marketplace.OrgNames
+	orgs   members.OrgNames
 
-	stopped map[marketplace.ID]bool // bookings in stopped rooms
+	stopped map[core.ID]bool // bookings in stopped rooms
 
 	bedless []*roster.Person // whom Home counts, the soonest first
 
@@ -72,9 +75,9 @@ var (
 
 // New makes the page for a route. Its route parameters are view, whose, state, month, week, arrival, text, sort and desc.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	s := &screen{desk: desk, data: data, route: r, orgs: marketplace.OrgNames{Reference: desk.Reference()}}
+	s := &screen{desk: desk, data: data, route: r, orgs: members.OrgNames{Reference: desk.Reference()}}
 	s.c = choicesOf(r, usualView(desk))
-	if r.Get("whose") == "" && desk.Me().Roles.Has(marketplace.RoleCoordinator) { // as on Home and Arrivals
+	if r.Get("whose") == "" && desk.Me().Roles.Has(core.RoleCoordinator) { // as on Home and Arrivals
 		s.c.whose = whoseAll
 	}
 	if s.c.view == viewForecast && !visibility.Planning.OpenTo(s.desk.Me().Roles) {
@@ -86,7 +89,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
 	var actions []fyne.CanvasObject
-	if s.desk.Me().Roles.Has(marketplace.RoleHost | marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if s.desk.Me().Roles.Has(core.RoleHost | core.RoleLead | core.RoleCoordinator) {
 		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Record a past stay", s.noteStay))
 	}
 	s.find = xwidget.NewButton(xwidget.Primary, s.findLabel(), s.findBeds)
@@ -121,7 +124,7 @@ func (s *screen) FocusSearch() {
 }
 
 // Reload reads again what is shown. Choices, the current row and how far one has scrolled stay.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	s.load()
 	s.weeks.reloadDialog()
 }
@@ -134,13 +137,13 @@ func (s *screen) Shared(ui.Sharing) {
 }
 
 func (s *screen) loadNames() {
-	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []marketplace.OrgRow, err error) {
+	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []members.OrgRow, err error) {
 		if err != nil {
 			return // codes replace names; loading the bookings reports the error
 		}
 		s.orgs.Recorded = orgs
 		options := whoseOptions(s.desk.Me())
-		if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+		if s.desk.Me().Roles.Has(core.RoleCoordinator) {
 			for _, o := range orgs {
 				options = append(options, xwidget.Option{Value: whoseTrust + o.Code, Label: s.trust(o.Code) + " guests"})
 			}
@@ -162,7 +165,7 @@ type pageData struct {
 	stays         stays
 	outlook       shortage.Outlook
 	hiddenRooms   string
-	stopped       map[marketplace.ID]bool
+	stopped       map[core.ID]bool
 }
 
 // load reads the subtitle and the view's data.
@@ -170,7 +173,7 @@ func (s *screen) load() {
 	c := s.c
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (pageData, error) { return s.read(ctx, c) }, func(got pageData, err error) {
 		if err != nil {
-			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "The bookings could not be loaded", marketplace.Sentence(err),
+			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "The bookings could not be loaded", core.Sentence(err),
 				xwidget.NewButton(xwidget.Secondary, "Try again", s.load))))
 			return
 		}
@@ -197,7 +200,7 @@ func (s *screen) load() {
 }
 
 // mark is standing.Mark, unless the room is stopped.
-func (s *screen) mark(r marketplace.BookingRow) (look.Tone, string) {
+func (s *screen) mark(r bookings.BookingRow) (look.Tone, string) {
 	if s.stopped[r.Booking] {
 		return look.Danger, "Not available"
 	}
@@ -242,15 +245,15 @@ func (s *screen) subtitle(ctx context.Context, c choices, bedless int) (string, 
 	}
 	most := len(words) + 2
 	for _, m := range []struct {
-		state     marketplace.BookingState
+		state     core.BookingState
 		one, many string
 	}{
-		{marketplace.StateConflict, "double booking", "double bookings"},
-		{marketplace.StateAccepted, "to be confirmed", "to be confirmed"},
-		{marketplace.StateRequested, "open request", "open requests"},
+		{core.StateConflict, "double booking", "double bookings"},
+		{core.StateAccepted, "to be confirmed", "to be confirmed"},
+		{core.StateRequested, "open request", "open requests"},
 	} {
 		f := choices{whose: c.whose}.filter(s.desk)
-		f.States = []marketplace.BookingState{m.state}
+		f.States = []core.BookingState{m.state}
 		n, err := s.data.CountBookings(ctx, f)
 		if err != nil {
 			return "", err
@@ -268,18 +271,18 @@ func (s *screen) subtitle(ctx context.Context, c choices, bedless int) (string, 
 
 // dueToday finds who arrives today, and whose arrival is overdue.
 func (s *screen) dueToday(ctx context.Context, c choices) ([]string, error) {
-	today := marketplace.DateOf(s.desk.Now())
-	starting := func(within marketplace.Range) (int, error) {
+	today := core.DateOf(s.desk.Now())
+	starting := func(within core.Range) (int, error) {
 		f := choices{whose: c.whose}.filter(s.desk)
-		f.States, f.Starts = []marketplace.BookingState{marketplace.StateConfirmed}, within
+		f.States, f.Starts = []core.BookingState{core.StateConfirmed}, within
 		return s.data.CountBookings(ctx, f)
 	}
 	var words []string
-	now, err := starting(marketplace.Range{From: today, To: today + 1})
+	now, err := starting(core.Range{From: today, To: today + 1})
 	if err != nil {
 		return nil, err
 	}
-	before, err := starting(marketplace.Range{To: today})
+	before, err := starting(core.Range{To: today})
 	if now > 0 {
 		words = append(words, xwidget.CountOf(now, "arriving today", "arriving today"))
 	}
@@ -333,4 +336,4 @@ func (s *screen) empty(got pageData) fyne.CanvasObject {
 		xwidget.NewButton(xwidget.Secondary, "View my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))
 }
 
-func (s *screen) open(id marketplace.ID) { s.desk.Go(ui.ToID(ui.PageBooking, id)) }
+func (s *screen) open(id core.ID) { s.desk.Go(ui.ToID(ui.PageBooking, id)) }

@@ -12,32 +12,34 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // The timeline shows timelineWeeks, moves by timelineStep and reads up to timelineStays, and as many rooms.
 const timelineWeeks, timelineStep, timelineStays = 10, 4, 10_000
 
 // timelineStates are those of stays that have, or may get, nights in a room.
-var timelineStates = []marketplace.BookingState{
-	marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived,
-	marketplace.StateConflict, marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateMoved,
+var timelineStates = []core.BookingState{
+	core.StateRequested, core.StateAccepted, core.StateConfirmed, core.StateArrived,
+	core.StateConflict, core.StateCompleted, core.StateEndedEarly, core.StateMoved,
 }
 
 // stays is what the timeline has read.
 type stays struct {
-	period marketplace.Range
-	rows   []marketplace.BookingRow // by first night
-	rooms  []marketplace.RoomRow
+	period core.Range
+	rows   []bookings.BookingRow // by first night
+	rooms  []rooms.RoomRow
 	people []*roster.Person // those without a bed who have a row
 	cut    bool             // there are more stays or rooms than were read
-	closed map[marketplace.ID][]marketplace.Range
+	closed map[core.ID][]core.Range
 }
 
 func (s stays) isEmpty() bool { return len(s.rows)+len(s.rooms)+len(s.people) == 0 }
 
 // bar returns a bar without words.
-func (s stays) bar(nights marketplace.Range) xwidget.TimelineBar {
+func (s stays) bar(nights core.Range) xwidget.TimelineBar {
 	return xwidget.TimelineBar{From: int(nights.From - s.period.From), To: int(nights.To - s.period.From)}
 }
 
@@ -49,7 +51,7 @@ type timeline struct {
 
 	got   stays
 	rooms []*roomLanes // in their order when nobody is selected
-	byID  map[marketplace.ID]*roomLanes
+	byID  map[core.ID]*roomLanes
 
 	offer        *offer // nil unless someone is selected
 	offering     ui.Latest
@@ -73,11 +75,11 @@ const (
 	keyNobody   = "nobody"
 )
 
-func keyOf(kind string, id marketplace.ID) string { return kind + " " + id.String() }
+func keyOf(kind string, id core.ID) string { return kind + " " + id.String() }
 
 func (t *timeline) open(key string) {
 	kind, rest, _ := strings.Cut(key, " ")
-	id, _ := marketplace.ParseID(rest) // zero if there is none
+	id, _ := core.ParseID(rest) // zero if there is none
 	switch desk := t.s.desk; kind {
 	case keyBooking:
 		t.s.open(id)
@@ -92,15 +94,15 @@ func (t *timeline) open(key string) {
 	}
 }
 
-func (t *timeline) today() marketplace.Date { return marketplace.DateOf(t.s.desk.Now()) }
+func (t *timeline) today() core.Date { return core.DateOf(t.s.desk.Now()) }
 
-func mondayOf(d marketplace.Date) marketplace.Date {
-	return d - marketplace.Date((d.Time().Weekday()+6)%7)
+func mondayOf(d core.Date) core.Date {
+	return d - core.Date((d.Time().Weekday()+6)%7)
 }
 
-func (t *timeline) period(c choices) marketplace.Range {
+func (t *timeline) period(c choices) core.Range {
 	from := mondayOf(cmp.Or(c.week, t.today()))
-	return marketplace.Range{From: from, To: from + 7*timelineWeeks}
+	return core.Range{From: from, To: from + 7*timelineWeeks}
 }
 
 func (t *timeline) read(ctx context.Context, c choices, bedless []*roster.Person) (got stays, err error) {
@@ -115,7 +117,7 @@ func (t *timeline) read(ctx context.Context, c choices, bedless []*roster.Person
 	}
 	everyStay := got.rows
 	if c.whose != whoseAll || c.text != "" {
-		everyStay, err = t.s.data.Bookings(ctx, marketplace.BookingFilter{States: f.States, From: f.From, To: f.To, Limit: f.Limit})
+		everyStay, err = t.s.data.Bookings(ctx, bookings.BookingFilter{States: f.States, From: f.From, To: f.To, Limit: f.Limit})
 		if err != nil {
 			return got, err
 		}

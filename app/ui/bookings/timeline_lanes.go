@@ -10,12 +10,14 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // roomLanes is a room's rows. Stays that overlap, such as 2 requests, get a lane each.
 type roomLanes struct {
-	id                        marketplace.ID
+	id                        core.ID
 	key, title, host, outcode string
 	unavailable               string   // see [unavailable]
 	household                 []string // while a person is selected
@@ -24,7 +26,7 @@ type roomLanes struct {
 	closed []xwidget.TimelineBar
 }
 
-func (t *timeline) newRoom(r *marketplace.RoomRow) *roomLanes {
+func (t *timeline) newRoom(r *rooms.RoomRow) *roomLanes {
 	room := &roomLanes{
 		id: r.Room, key: keyOf(keyRoom, r.Room), title: r.Title, outcode: r.Outcode,
 		host: cmp.Or(r.HostName, r.ListedHost), lanes: make([][]xwidget.TimelineBar, 1),
@@ -37,8 +39,8 @@ func (t *timeline) newRoom(r *marketplace.RoomRow) *roomLanes {
 
 // layOutRooms puts the rooms in the order of their first stays, then those with none.
 func (t *timeline) layOutRooms() {
-	t.rooms, t.byID = nil, map[marketplace.ID]*roomLanes{}
-	roomOf := func(r *marketplace.RoomRow) *roomLanes {
+	t.rooms, t.byID = nil, map[core.ID]*roomLanes{}
+	roomOf := func(r *rooms.RoomRow) *roomLanes {
 		if t.byID[r.Room] == nil {
 			t.byID[r.Room] = t.newRoom(r)
 			t.rooms = append(t.rooms, t.byID[r.Room])
@@ -47,7 +49,7 @@ func (t *timeline) layOutRooms() {
 	}
 	for _, b := range t.got.rows {
 		if stayed.Nights(b) > 0 && stayed.Dates(b).Overlaps(t.got.period) {
-			room := roomOf(&marketplace.RoomRow{Room: b.Room, Title: b.RoomTitle, Outcode: b.Outcode, HostName: b.HostName, HostOrg: b.HostOrg})
+			room := roomOf(&rooms.RoomRow{Room: b.Room, Title: b.RoomTitle, Outcode: b.Outcode, HostName: b.HostName, HostOrg: b.HostOrg})
 			room.addStay(t.stayBar(b))
 		}
 	}
@@ -59,7 +61,7 @@ func (t *timeline) layOutRooms() {
 	}
 }
 
-func (t *timeline) stayBar(b marketplace.BookingRow) xwidget.TimelineBar {
+func (t *timeline) stayBar(b bookings.BookingRow) xwidget.TimelineBar {
 	nights, guest := stayed.Dates(b), standing.Guest(b)
 	_, state := t.s.mark(b)
 	bar := t.got.bar(nights)
@@ -69,7 +71,7 @@ func (t *timeline) stayBar(b marketplace.BookingRow) xwidget.TimelineBar {
 	if wrong {
 		bar.Tone = look.Danger
 	}
-	if b.State != marketplace.StateConfirmed || wrong { // colour is never the only sign
+	if b.State != core.StateConfirmed || wrong { // colour is never the only sign
 		bar.Text += " · " + state
 	}
 	return bar
@@ -80,7 +82,7 @@ func (t *timeline) closedBars(room *roomLanes) (bars []xwidget.TimelineBar) {
 	period := t.got.period
 	others := period.Without(t.got.closed[room.id]...)
 	for _, stay := range room.lanes[0] {
-		others = append(others, marketplace.Range{From: period.From + marketplace.Date(stay.From), To: period.From + marketplace.Date(stay.To)})
+		others = append(others, core.Range{From: period.From + core.Date(stay.From), To: period.From + core.Date(stay.To)})
 	}
 	for _, nights := range period.Without(others...) {
 		bar := t.got.bar(nights)

@@ -13,14 +13,17 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // offer is the rooms for the selected person.
 type offer struct {
 	roomsearch.Choice
-	guest  marketplace.ArrivalRow
-	search marketplace.RoomSearch
+	guest  guests.ArrivalRow
+	search core.RoomSearch
 }
 
 // stay returns the stay that is drawn in the rooms, which is zero if nobody is selected.
@@ -32,7 +35,7 @@ func (t *timeline) stay() listing.Stay {
 }
 
 // choose selects a person, or nobody for the zero ID. It only reads the rooms again if the filters have to change.
-func (t *timeline) choose(guest marketplace.ID) {
+func (t *timeline) choose(guest core.ID) {
 	c := t.s.c
 	c.guest = guest
 	t.s.remember(c)
@@ -85,7 +88,7 @@ const doubts = fit.Warn &^ fit.UncheckedJourney
 // appendOffer adds the rooms that suit the selected person, those that a lead must check, and then the others.
 func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow {
 	var suitable, toCheck, others []xwidget.TimelineRow
-	found := make(map[marketplace.ID]bool, len(t.offer.Hits))
+	found := make(map[core.ID]bool, len(t.offer.Hits))
 	for i := range t.offer.Hits {
 		hit := &t.offer.Hits[i]
 		found[hit.Room] = true
@@ -120,13 +123,13 @@ func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow
 func (t *timeline) filtersRooms() bool { return t.s.c.text != "" || t.s.c.whose == whoseRooms }
 
 // roomOf returns a copy of a result's rows that says who lives there, or nil if the filters hide the room.
-func (t *timeline) roomOf(hit *marketplace.RoomHit) *roomLanes {
+func (t *timeline) roomOf(hit *bookings.RoomHit) *roomLanes {
 	room := t.byID[hit.Room]
 	if room == nil && t.filtersRooms() {
 		return nil
 	}
 	if room == nil {
-		room = t.newRoom(&marketplace.RoomRow{Room: hit.Room, Title: hit.Title, HostName: hit.HostName, HostOrg: hit.HostOrg})
+		room = t.newRoom(&rooms.RoomRow{Room: hit.Room, Title: hit.Title, HostName: hit.HostName, HostOrg: hit.HostOrg})
 	}
 	room = new(*room)
 	room.household = t.householdOf(hit)
@@ -134,17 +137,17 @@ func (t *timeline) roomOf(hit *marketplace.RoomHit) *roomLanes {
 }
 
 // householdOf starts with the pets, because a row may not have room for the rest.
-func (t *timeline) householdOf(hit *marketplace.RoomHit) (all []string) {
+func (t *timeline) householdOf(hit *bookings.RoomHit) (all []string) {
 	switch {
 	case hit.Household.Pets != "":
 		all = append(all, "Pets: "+hit.Household.Pets)
-	case hit.Features.Has(marketplace.NoPets):
+	case hit.Features.Has(core.NoPets):
 		all = append(all, "No pets")
 	}
-	if hit.Features.Has(marketplace.WomenOnly) && !hit.Findings.Has(fit.WomenOnly) { // or the row's remark says so
+	if hit.Features.Has(core.WomenOnly) && !hit.Findings.Has(fit.WomenOnly) { // or the row's remark says so
 		all = append(all, "Women only")
 	}
-	counted := marketplace.Household{Adults: hit.Adults, Children: hit.Children}
+	counted := core.Household{Adults: hit.Adults, Children: hit.Children}
 	if who := cmp.Or(hit.Household.Residents, listing.Household(counted, t.s.desk.Reference())); who != "" {
 		all = append(all, who)
 	}
@@ -173,7 +176,7 @@ func (t *timeline) offerHeading(hasSuitable, hasToCheck bool) xwidget.TimelineRo
 }
 
 // offerBar returns the person's nights in a room.
-func (t *timeline) offerBar(hit *marketplace.RoomHit) xwidget.TimelineBar {
+func (t *timeline) offerBar(hit *bookings.RoomHit) xwidget.TimelineBar {
 	bar := t.got.bar(t.offer.search.Dates)
 	bar.Key, bar.Dashed, bar.Tone = keyOf(keyOffer, hit.Room), true, look.Success
 	bar.Text = roomsearch.Verb(hit) + " for " + xwidget.FormatPounds(int64(hit.Week)) + " a week"
@@ -195,7 +198,7 @@ func (t *timeline) offerBar(hit *marketplace.RoomHit) xwidget.TimelineBar {
 }
 
 // remarkOn returns the first things to know about an available room.
-func remarkOn(hit marketplace.RoomHit) string {
+func remarkOn(hit bookings.RoomHit) string {
 	var remarks []string
 	if hit.Findings.Has(fit.TooSoon) {
 		remarks = append(remarks, "phone first")
@@ -208,7 +211,7 @@ func remarkOn(hit marketplace.RoomHit) string {
 }
 
 // objectionTo says why Settle would not suggest a room.
-func objectionTo(hit *marketplace.RoomHit) string {
+func objectionTo(hit *bookings.RoomHit) string {
 	tags := fittags.Of(hit.Findings & (fit.NeverSuggest | fit.Unapproved))
 	if len(tags) == 0 {
 		return "may not be suitable"

@@ -9,43 +9,46 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/bookings"
+	uibookings "settle.example/settle/app/ui/bookings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
 // placing has 6 people who need a bed without pets from 14 January, and 5 rooms of which 3 are available to them.
 type placing struct {
 	*smallscheme.Scheme
-	people, rooms map[string]m.ID
-	denHost       m.ID // uses Settle, and is the only host who is not approved
+	people, rooms map[string]core.ID
+	denHost       core.ID // uses Settle, and is the only host who is not approved
 }
 
 func newPlacing(t *testing.T) *placing {
 	t.Helper()
 	s := smallscheme.New(t)
-	p := &placing{Scheme: s, people: map[string]m.ID{}, rooms: map[string]m.ID{}, denHost: s.Join("Dan Reed", "RA2", m.RoleHost).Person}
+	p := &placing{Scheme: s, people: map[string]core.ID{}, rooms: map[string]core.ID{}, denHost: s.Join("Dan Reed", "RA2", core.RoleHost).Person}
 	for i, name := range []string{"Ancy", "Emily", "Gift", "Kofi", "Nia", "Tendai"} {
 		c := nurse(s, name, "RA2", 9)
-		c.Facts.At, c.Facts.Needs = m.InstantOf(time.Date(2027, 1, 14, 6, i, 0, 0, time.UTC)), m.NeedNoPets
+		c.Facts.At, c.Facts.Needs = core.InstantOf(time.Date(2027, 1, 14, 6, i, 0, 0, time.UTC)), core.NeedNoPets
 		p.people[name] = s.Do(s.Founder, c).Subjects[0]
 	}
-	noPets := func(c *m.ListRoom) { c.Facts.Features |= m.NoPets }
-	approved := func(name string) m.ID {
+	noPets := func(c *rooms.ListRoom) { c.Facts.Features |= core.NoPets }
+	approved := func(name string) core.ID {
 		host := s.Member(name)
-		s.Do(s.Founder, safety.Approve{People: []m.ID{host}, Checks: safety.UsualPolicy().Host})
+		s.Do(s.Founder, safety.Approve{People: []core.ID{host}, Checks: safety.UsualPolicy().Host})
 		return host
 	}
 	p.rooms["Attic"] = s.Room(approved("Ann Cole"), titled("Attic"), noPets)
-	p.rooms["Box room"] = s.Room(approved("Bola Ade"), titled("Box room"), func(c *m.ListRoom) { c.Words.Pets = "Two cats" })
-	p.rooms["Cabin"] = s.Room(approved("Cleo Marsh"), titled("Cabin"), noPets, func(c *m.ListRoom) { c.Facts.NoticeDays = 14 })
+	p.rooms["Box room"] = s.Room(approved("Bola Ade"), titled("Box room"), func(c *rooms.ListRoom) { c.Words.Pets = "Two cats" })
+	p.rooms["Cabin"] = s.Room(approved("Cleo Marsh"), titled("Cabin"), noPets, func(c *rooms.ListRoom) { c.Facts.NoticeDays = 14 })
 	p.rooms["Den"] = s.Room(p.denHost, titled("Den"), noPets, costing(11450))
 	p.rooms["En-suite"] = s.Room(approved("Amara Obi"), titled("En-suite"), noPets, costing(10500))
-	s.Do(s.Founder, m.BlockDates{Room: p.rooms["Attic"], Ranges: []m.Range{nightsFrom(s, 1, 11)}})
+	s.Do(s.Founder, rooms.BlockDates{Room: p.rooms["Attic"], Ranges: []core.Range{nightsFrom(s, 1, 11)}})
 	return p
 }
 
@@ -121,8 +124,8 @@ func TestNothingIsOfferedOnceThePersonHasABed(t *testing.T) {
 	data := newPlacing(t)
 	p := openPlacing(t, data, data.selecting("Ancy"))
 	p.press(6)
-	data.Do(data.Founder, m.Arrange{Arrival: data.people["Ancy"], Gap: m.GapBed})
-	p.screen.(ui.Reloader).Reload(m.Change{})
+	data.Do(data.Founder, arrivals.Arrange{Arrival: data.people["Ancy"], Gap: core.GapBed})
+	p.screen.(ui.Reloader).Reload(core.Change{})
 	uitest.Lacks(t, p.Page(), "Ancy", "Book for")
 	expect.Contains(t, p.chart.FocusTarget().(fyne.Accessible).AccessibilityLabel(), "En-suite")
 }
@@ -145,7 +148,7 @@ func TestTheChartSaysWhenABookingCouldBeTraced(t *testing.T) {
 	data := newPlacing(t)
 	stay := data.Book(data.rooms["Den"], data.people["Ancy"], 9)
 	data.Do(data.Founder, safety.StopPlacements{Subject: data.denHost})
-	data.Do(data.Founder, m.CancelBooking{Booking: stay, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+	data.Do(data.Founder, bookings.CancelBooking{Booking: stay, Side: core.SideGuest, Reason: core.ReasonPlansChanged})
 	p := openPlacing(t, data, data.selecting("Ancy"))
 	uitest.Wants(t, p.Page(), "A booking in Settle could be traced")
 }
@@ -153,16 +156,16 @@ func TestTheChartSaysWhenABookingCouldBeTraced(t *testing.T) {
 func TestARoomOnlySuitsSomeoneIfNothingIsLeftToCheck(t *testing.T) {
 	s := smallscheme.New(t)
 	david := s.Member("David Hart")
-	room := s.Room(david, func(c *m.ListRoom) { c.Words.Pets = "Two cats" })
-	s.Do(s.Founder, safety.Approve{People: []m.ID{david}, Checks: safety.UsualPolicy().Host})
-	chart := func(guest m.ID) []xwidget.TimelineRow {
+	room := s.Room(david, func(c *rooms.ListRoom) { c.Words.Pets = "Two cats" })
+	s.Do(s.Founder, safety.Approve{People: []core.ID{david}, Checks: safety.UsualPolicy().Host})
+	chart := func(guest core.ID) []xwidget.TimelineRow {
 		d := s.Desk(s.Founder)
-		d.Put(bookings.New(d, s.Founder.Store, ui.To(ui.PageBookings).SetID("arrival", guest)))
+		d.Put(uibookings.New(d, s.Founder.Store, ui.To(ui.PageBookings).SetID("arrival", guest)))
 		rows := find[*xwidget.Timeline](t, d).Rows()
 		return rows[len(rows)-2:]
 	}
 	const name = "David Hart’s spare room in Guildford"
-	var guest m.ID
+	var guest core.ID
 	for note, heading := range map[string]string{
 		"": "Suits Maria", "Female household please, allergic to cats": "Available for Maria", "Needs to be near a mosque": "Available for Maria",
 	} {
@@ -171,5 +174,5 @@ func TestARoomOnlySuitsSomeoneIfNothingIsLeftToCheck(t *testing.T) {
 		expect.Equal(t, []string{rows[0].Title, rows[1].Title, rows[1].Note}, []string{heading, name, "Pets: Two cats · 2 adults"}, note)
 	}
 	s.Book(room, guest, 9)
-	expect.Equal(t, chart(m.ID{})[1].Title, name)
+	expect.Equal(t, chart(core.ID{})[1].Title, name)
 }

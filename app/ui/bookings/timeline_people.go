@@ -11,18 +11,19 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // mostPeople is how many people have a row, so that a laptop still shows some rooms.
 const mostPeople = 4
 
 // readBedless returns the people whom Home counts, if they match a text. Only the first few and the guest are complete.
-func (s *screen) readBedless(ctx context.Context, guest marketplace.ID, text string) ([]*roster.Person, error) {
+func (s *screen) readBedless(ctx context.Context, guest core.ID, text string) ([]*roster.Person, error) {
 	if !placesGuests(s.desk.Me()) {
 		return nil, nil
 	}
-	list, err := s.data.Roster(ctx, roster.Filter{Group: roster.NoBed, Text: text, First: mostPeople, InView: []marketplace.ID{guest}})
+	list, err := s.data.Roster(ctx, roster.Filter{Group: roster.NoBed, Text: text, First: mostPeople, InView: []core.ID{guest}})
 	if err != nil || list.OtherDates {
 		return nil, err
 	}
@@ -44,7 +45,7 @@ func (t *timeline) readPeople(ctx context.Context, c choices, bedless []*roster.
 	return people, nil
 }
 
-func personIn(people []*roster.Person, arrival marketplace.ID) *roster.Person {
+func personIn(people []*roster.Person, arrival core.ID) *roster.Person {
 	for _, p := range people {
 		if p.Arrival == arrival {
 			return p
@@ -79,7 +80,7 @@ func (t *timeline) personRow(p *roster.Person) xwidget.TimelineRow {
 	bar.Detail = "Needs a bed from " + listing.Dates(nights)
 	work := ref.StaffGroupLabel(p.StaffGroup) + ", " + cmp.Or(ref.SiteName(p.Site), t.s.trust(p.Org))
 	row := xwidget.TimelineRow{Key: bar.Key, Title: p.Name, Note: strings.Trim(work, ", "), Selected: p.Arrival == t.stay().Arrival}
-	if bed := p.Ready[marketplace.WantBed]; bed.State == marketplace.ProvisionToCheck { // another room may not be the answer
+	if bed := p.Ready[arrivals.WantBed]; bed.State == arrivals.ProvisionToCheck { // another room may not be the answer
 		row.Remark, bar.Tone = "check their booking first", look.Warning
 		bar.Detail += " · " + bed.Note
 	}

@@ -9,50 +9,52 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/internal/feature/stayed"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // readRooms returns the rooms that have a row even without a stay. Leads book at every trust, so they start with all rooms.
-func (t *timeline) readRooms(ctx context.Context, c choices) ([]marketplace.RoomRow, error) {
+func (t *timeline) readRooms(ctx context.Context, c choices) ([]rooms.RoomRow, error) {
 	me := t.s.desk.Me()
-	f := marketplace.RoomFilter{Text: c.text, Mine: !placesGuests(me), Limit: timelineStays}
+	f := rooms.RoomFilter{Text: c.text, Mine: !placesGuests(me), Limit: timelineStays}
 	switch c.whose {
 	case whoseGuests, whoseTrust + c.trust():
 		return nil, nil
 	case whoseRooms:
 		f.HostOrg = me.Org
 	}
-	rooms, err := t.s.data.Rooms(ctx, f)
-	for i, r := range rooms {
+	theRooms, err := t.s.data.Rooms(ctx, f)
+	for i, r := range theRooms {
 		if cmp.Or(r.Host, r.Owner) != me.Person { // as its bookings name it
-			rooms[i].Title = marketplace.RoomName(r.Title, r.HostName)
+			theRooms[i].Title = rooms.RoomName(r.Title, r.HostName)
 		}
 	}
-	slices.SortStableFunc(rooms, func(a, b marketplace.RoomRow) int {
+	slices.SortStableFunc(theRooms, func(a, b rooms.RoomRow) int {
 		return cmp.Or(cmp.Compare(a.Outcode, b.Outcode), cmp.Compare(a.Title, b.Title))
 	})
-	return rooms, err
+	return theRooms, err
 }
 
-func hasNoRow(r marketplace.RoomRow) bool {
-	return r.State == marketplace.RoomDraft || r.State == marketplace.RoomRetired || r.CalendarHidden
+func hasNoRow(r rooms.RoomRow) bool {
+	return r.State == core.RoomDraft || r.State == core.RoomRetired || r.CalendarHidden
 }
 
 // readClosed returns the nights that cannot be booked. They include stays that the filters hide, which must not look available.
-func (t *timeline) readClosed(ctx context.Context, got stays, everyStay []marketplace.BookingRow) (map[marketplace.ID][]marketplace.Range, error) {
-	closed := map[marketplace.ID][]marketplace.Range{}
-	rooms, shown := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+func (t *timeline) readClosed(ctx context.Context, got stays, everyStay []bookings.BookingRow) (map[core.ID][]core.Range, error) {
+	closed := map[core.ID][]core.Range{}
+	rooms, shown := map[core.ID]bool{}, map[core.ID]bool{}
 	for _, b := range got.rows {
 		rooms[b.Room], shown[b.Booking] = true, true
 	}
 	for _, r := range got.rooms {
 		rooms[r.Room] = true
 		if unavailable(r) != "" {
-			closed[r.Room] = []marketplace.Range{{From: t.today(), To: marketplace.MaxDate}}
+			closed[r.Room] = []core.Range{{From: t.today(), To: core.MaxDate}}
 		}
 	}
 	for _, b := range everyStay {
-		if !shown[b.Booking] && b.State != marketplace.StateRequested && stayed.Nights(b) > 0 {
+		if !shown[b.Booking] && b.State != core.StateRequested && stayed.Nights(b) > 0 {
 			closed[b.Room] = append(closed[b.Room], stayed.Dates(b))
 		}
 	}
@@ -64,9 +66,9 @@ func (t *timeline) readClosed(ctx context.Context, got stays, everyStay []market
 }
 
 // unavailable says why a room cannot be requested for any night, or nothing if it can.
-func unavailable(r marketplace.RoomRow) string {
+func unavailable(r rooms.RoomRow) string {
 	switch {
-	case r.State != marketplace.RoomLive:
+	case r.State != core.RoomLive:
 		return listing.Lower(standing.Word(r.State))
 	case r.Clearance.Stopped, r.Clearance.Barred() && !r.Clearance.MayRequest:
 		return "not available"

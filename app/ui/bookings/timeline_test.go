@@ -11,21 +11,22 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // requestWeek asks for 7 nights, which are all that the guest needs.
-func requestWeek(s *smallscheme.Scheme, room m.ID, name string, inDays m.Date) m.ID {
+func requestWeek(s *smallscheme.Scheme, room core.ID, name string, inDays core.Date) core.ID {
 	s.T.Helper()
 	guest := nurse(s, name, "RA2", inDays)
 	guest.Facts.Nights = 7
-	return s.Do(s.Founder, m.RequestBooking{Room: room, Arrivals: s.Do(s.Founder, guest).Began, Dates: nightsFrom(s, inDays, 7)}).Began[0]
+	return s.Do(s.Founder, bookings.RequestBooking{Room: room, Arrivals: s.Do(s.Founder, guest).Began, Dates: nightsFrom(s, inDays, 7)}).Began[0]
 }
 
-func confirm(s *smallscheme.Scheme, room, booking m.ID) m.ID {
+func confirm(s *smallscheme.Scheme, room, booking core.ID) core.ID {
 	s.T.Helper()
-	s.Do(s.Founder, m.ConfirmBooking{Booking: accept(s, room, booking)})
+	s.Do(s.Founder, bookings.ConfirmBooking{Booking: accept(s, room, booking)})
 	return booking
 }
 
@@ -36,7 +37,7 @@ func TestTheTimelineKeepsOverlappingStaysApart(t *testing.T) {
 	anas := requestWeek(s, loft, "Ana", 13)
 	requestWeek(s, loft, "Kofi", 16)
 	bens := confirm(s, loft, requestWeek(s, loft, "Ben", 40))
-	s.Do(s.Founder, m.CancelBooking{Booking: bens, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+	s.Do(s.Founder, bookings.CancelBooking{Booking: bens, Side: core.SideGuest, Reason: core.ReasonPlansChanged})
 	d, _ := show(t, s, s.Founder, asTimeline.Set("whose", "guests").Set("text", "loft"))
 	uitest.Wants(t, d.Page(), "4 Jan", "11 Jan")
 	chart := find[*xwidget.Timeline](t, d)
@@ -61,15 +62,15 @@ func TestTheTimelineKeepsOverlappingStaysApart(t *testing.T) {
 
 func TestTheTimelineHasEveryRoomAndShadesWhatCannotBeBooked(t *testing.T) {
 	s := smallscheme.New(t)
-	rooms, hosts := map[string]m.ID{}, map[string]m.ID{}
+	rooms, hosts := map[string]core.ID{}, map[string]core.ID{}
 	for _, title := range []string{"Attic", "Box room", "Cabin", "Den", "En-suite"} {
 		hosts[title] = s.Member("Pat Lane")
 		rooms[title] = s.Room(hosts[title], titled(title))
 	}
 	confirm(s, rooms["Box room"], requestWeek(s, rooms["Box room"], "Joy", 6))
-	s.Do(s.Founder, m.MoveRoom{Room: rooms["Cabin"], To: m.RoomPaused})
-	s.Do(s.Founder, m.MoveRoom{Room: rooms["En-suite"], To: m.RoomRetired})
-	lead := s.Join("Tom Price", "RTP", m.RoleLead) // Joy is not his guest
+	s.Do(s.Founder, bookings.MoveRoom{Room: rooms["Cabin"], To: core.RoomPaused})
+	s.Do(s.Founder, bookings.MoveRoom{Room: rooms["En-suite"], To: core.RoomRetired})
+	lead := s.Join("Tom Price", "RTP", core.RoleLead) // Joy is not his guest
 	s.Do(s.Founder, safety.StopPlacements{Subject: hosts["Den"]})
 	d, _ := show(t, s, lead, asTimeline)
 	rows := find[*xwidget.Timeline](t, d).Rows()

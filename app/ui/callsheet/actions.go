@@ -9,8 +9,11 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // action is a button, and the key that also presses it while the list has the focus.
@@ -52,7 +55,7 @@ func (s *screen) typed(key rune) {
 func (s *screen) rowActions(r *row) (all actions) {
 	open, calls := r.those((*item).canAnswer), r.those((*item).needsCall)
 	calls = slices.DeleteFunc(calls, func(it *item) bool {
-		return it.notice.Introduction.Unreadable && len(it.notice.Told(marketplace.InstantOf(s.desk.Now()))) == 0
+		return it.notice.Introduction.Unreadable && len(it.notice.Told(core.InstantOf(s.desk.Now()))) == 0
 	})
 	if s.isOnlyTopic(r, (*item).canAnswer) {
 		s.addAnswers(&all, xwidget.Primary, open)
@@ -83,7 +86,7 @@ func (s *screen) rowActions(r *row) (all actions) {
 	if slices.ContainsFunc(open, asksDriver) {
 		all.add(xwidget.Quiet, "Yes, with another number", 0, func() { s.acceptWithNumber(open) })
 	}
-	var tries marketplace.Batch
+	var tries command.Batch
 	for _, it := range calls {
 		if it.notice.Tries.Count > 0 {
 			tries.Commands = append(tries.Commands, it.notice.UndoNoAnswer())
@@ -204,7 +207,7 @@ func (s *screen) addBedActions(all *actions, it *item) {
 	}
 	if b.Lacks.Address && b.mayEdit {
 		all.add(xwidget.Secondary, "Enter address", 'e', func() {
-			form := ui.AddressForm(marketplace.GiveAddress{Rooms: []marketplace.ID{b.Room}})
+			form := ui.AddressForm(rooms.GiveAddress{Rooms: []core.ID{b.Room}})
 			form.Title += " of “" + b.RoomTitle + "”"
 			form.Show(s.desk)
 		})
@@ -220,7 +223,7 @@ func (s *screen) addSearchActions(all *actions, search *match.Search) {
 		for _, a := range search.Open {
 			all.add(xwidget.Secondary, "Cancel "+a.Name+"’s help", 0, func() { standing.ReleaseVolunteer(s.desk, *search, a) })
 		}
-	case search.State == marketplace.CallRanOut:
+	case search.State == bookings.CallRanOut:
 		all.add(xwidget.Secondary, "Find other volunteers", 'v', s.goes(ui.FindVolunteer(search.Need)))
 	default:
 		all.addRare("View search", 0, s.goes(ui.FindVolunteer(search.Need)))
@@ -228,13 +231,13 @@ func (s *screen) addSearchActions(all *actions, search *match.Search) {
 }
 
 // stopsOf returns a command for each search that is still running.
-func stopsOf(items []*item) (all []marketplace.Command) {
-	isRunning := func(s marketplace.CallState) bool { return s == marketplace.CallAsking || s == marketplace.CallRanOut }
-	listed := map[marketplace.Command]bool{}
+func stopsOf(items []*item) (all []command.Command) {
+	isRunning := func(s bookings.CallState) bool { return s == bookings.CallAsking || s == bookings.CallRanOut }
+	listed := map[command.Command]bool{}
 	for _, it := range items {
-		var stop marketplace.Command
+		var stop command.Command
 		if it.bed != nil && isRunning(it.bed.State) {
-			stop = marketplace.StopCalls{Arrival: it.bed.Arrival}
+			stop = bookings.StopCalls{Arrival: it.bed.Arrival}
 		} else if it.search != nil && isRunning(it.search.State) {
 			stop = match.StopSearch{Arrival: it.search.Arrival, Kind: it.search.Kind}
 		}
@@ -263,5 +266,5 @@ func (s *screen) stop(items []*item) {
 	s.desk.Ask(ui.Question{
 		Title: title, Verb: "Withdraw requests", Keep: "Keep requests", Destructive: true,
 		Body: "Unanswered requests will be withdrawn and nobody else will be asked. Requests that have already been accepted are not affected.",
-	}, func() { s.desk.Act(marketplace.Batch{Commands: stops}, "The requests have been withdrawn.", nil) })
+	}, func() { s.desk.Act(command.Batch{Commands: stops}, "The requests have been withdrawn.", nil) })
 }

@@ -9,8 +9,10 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // undoTime is how long an answer waits before it is saved. A saved answer cannot be reversed, because it holds nights,
@@ -22,14 +24,14 @@ type answer struct {
 	words    string
 	outcome  standing.Request // RequestWaiting if the items stay as they are
 	items    []*item
-	commands []marketplace.Command // one for each item
-	stop     func()                // the timer
-	forget   func()                // saving when Settle closes
+	commands []command.Command // one for each item
+	stop     func()            // the timer
+	forget   func()            // saving when Settle closes
 	saving   bool
 }
 
 func (s *screen) accept(items []*item) {
-	s.hold(items, " has accepted", standing.RequestSaved, func(n *notice.Notice) marketplace.Command { return n.Answer(true) })
+	s.hold(items, " has accepted", standing.RequestSaved, func(n *notice.Notice) command.Command { return n.Answer(true) })
 }
 
 // acceptWithNumber is for a driver whose pack should show another number, or none.
@@ -37,22 +39,22 @@ func (s *screen) acceptWithNumber(items []*item) {
 	phone := xwidget.NewTextField("")
 	phone.SetText(items[0].notice.Phone)
 	field := xwidget.NewField("Driver’s phone number (optional)", "Leave this empty if the driver does not want a number in the arrival pack.", phone)
-	accept := func(n *notice.Notice) marketplace.Command {
+	accept := func(n *notice.Notice) command.Command {
 		if !n.AsksDriver() {
 			return n.Answer(true)
 		}
-		return marketplace.AcceptPairing{Pairing: n.ID, Phone: phone.Text(), NoPhone: phone.Text() == ""}
+		return volunteers.AcceptPairing{Pairing: n.ID, Phone: phone.Text(), NoPhone: phone.Text() == ""}
 	}
 	ui.ActForm{
 		Title: "Record that " + items[0].notice.Who() + " has accepted?", Verb: "Record as accepted", Fields: []*xwidget.Field{field},
-		Command: func() marketplace.Command {
-			var check marketplace.Preview
+		Command: func() command.Command {
+			var check command.Preview
 			for _, it := range slices.DeleteFunc(slices.Clone(items), func(it *item) bool { return !it.notice.AsksDriver() }) {
-				check.Commands = append(check.Commands, marketplace.GivePhone{Pairing: it.id, Phone: phone.Text()})
+				check.Commands = append(check.Commands, volunteers.GivePhone{Pairing: it.id, Phone: phone.Text()})
 			}
 			return check
 		},
-		Done: func(marketplace.Receipt) {
+		Done: func(command.Receipt) {
 			if len(items) == 1 && items[0].yes.book != nil {
 				s.book(items[0], accept(items[0].notice))
 				return
@@ -63,22 +65,22 @@ func (s *screen) acceptWithNumber(items []*item) {
 }
 
 func (s *screen) decline(items []*item) {
-	s.hold(items, " has declined", standing.RequestDeclined, func(n *notice.Notice) marketplace.Command { return n.Answer(false) })
+	s.hold(items, " has declined", standing.RequestDeclined, func(n *notice.Notice) command.Command { return n.Answer(false) })
 }
 
 func (s *screen) noAnswer(items []*item) {
-	s.hold(items, " did not answer", standing.RequestWaiting, func(n *notice.Notice) marketplace.Command { return n.NoAnswer() })
+	s.hold(items, " did not answer", standing.RequestWaiting, func(n *notice.Notice) command.Command { return n.NoAnswer() })
 }
 
 func (s *screen) contacted(items []*item) {
-	now := marketplace.InstantOf(s.desk.Now())
-	s.hold(items, " has been contacted", standing.RequestContacted, func(n *notice.Notice) marketplace.Command { return n.Told(now) })
+	now := core.InstantOf(s.desk.Now())
+	s.hold(items, " has been contacted", standing.RequestContacted, func(n *notice.Notice) command.Command { return n.Told(now) })
 }
 
 var ownAnswers = map[standing.Request]string{standing.RequestSaved: "You have accepted.", standing.RequestDeclined: "You have declined."}
 
 // hold keeps an answer for undoTime. It is saved sooner if the user leaves the page or closes Settle.
-func (s *screen) hold(items []*item, did string, outcome standing.Request, command func(*notice.Notice) marketplace.Command) {
+func (s *screen) hold(items []*item, did string, outcome standing.Request, command func(*notice.Notice) command.Command) {
 	if items = slices.DeleteFunc(slices.Clone(items), s.isHeld); len(items) == 0 {
 		return
 	}
@@ -176,7 +178,7 @@ func (s *screen) saveFrom(a *answer, i int) {
 		return
 	}
 	it := a.items[i]
-	s.desk.Try(caution.Shown(a.commands[i], it.warnings...), "", func(marketplace.Receipt) {
+	s.desk.Try(caution.Shown(a.commands[i], it.warnings...), "", func(command.Receipt) {
 		if a.outcome != standing.RequestWaiting && (a.outcome != standing.RequestContacted || !it.notice.NeedsAnswer()) {
 			s.finish(it, a.outcome)
 		}
@@ -205,7 +207,7 @@ func (it *item) withStatus(status standing.Request) *item {
 
 // shownItems returns the stored items, with what the user has recorded during this visit.
 func (s *screen) shownItems() (all []*item) {
-	finished := map[marketplace.ID]*item{}
+	finished := map[core.ID]*item{}
 	for _, it := range s.finished {
 		finished[it.id] = it
 	}

@@ -11,26 +11,28 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
 // yes is what accepting a request would mean. Its row shows this beforehand.
 type yes struct {
-	book     marketplace.Command // if one call can both book it and give the details
-	stop     string              // or else why a host's yes only holds the nights
-	wait     string              // see [phonecall.Wait]
+	book     command.Command // if one call can both book it and give the details
+	stop     string          // or else why a host's yes only holds the nights
+	wait     string          // see [phonecall.Wait]
 	cautions caution.List
 }
 
-func readYes(v marketplace.View, n *notice.Notice) (y yes) {
+func readYes(v command.View, n *notice.Notice) (y yes) {
 	command := n.Answer(true)
 	switch {
 	case n.Stage != notice.Asked || !phonecall.IsUsual(n.Agreement, v.Actor().Person):
 	case n.Room.IsZero():
 		y.book = command
 	default:
-		book := marketplace.BookByPhone{Booking: n.ID}
+		book := bookings.BookByPhone{Booking: n.ID}
 		plan, refusal := book.Plan(v) // accepting will report it
 		y.stop = plan.Stop
 		y.wait = phonecall.Wait(plan)
@@ -55,12 +57,12 @@ func (s *screen) addBooking(all *actions, kind xwidget.ButtonKind, it *item) {
 }
 
 // book saves at once and stays on the row, which then has what to tell them.
-func (s *screen) book(it *item, command marketplace.Command) {
+func (s *screen) book(it *item, theCommand command.Command) {
 	if s.booking {
 		return
 	}
 	s.booking = true
-	s.desk.Try(caution.Shown(command, it.warnings...), "", func(marketplace.Receipt) {
+	s.desk.Try(caution.Shown(theCommand, it.warnings...), "", func(command.Receipt) {
 		s.booking = false
 		if !s.closed {
 			s.finish(it, standing.RequestSaved)
@@ -95,6 +97,6 @@ func (s *screen) readResult(it *item) {
 }
 
 func (s *screen) notSaved(it *item, err error) {
-	s.desk.Fail(marketplace.Errorf(marketplace.CodeOf(err), "The answer from %s has not been saved (%s). %s",
-		it.notice.Who(), it.title(), marketplace.Sentence(err)))
+	s.desk.Fail(core.Errorf(core.CodeOf(err), "The answer from %s has not been saved (%s). %s",
+		it.notice.Who(), it.title(), core.Sentence(err)))
 }

@@ -13,8 +13,10 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func (s *screen) confirm(it *item) {
@@ -22,7 +24,7 @@ func (s *screen) confirm(it *item) {
 		Title: "Confirm the booking for " + it.guest + "?", Verb: "Confirm", Keep: "Not yet",
 		Body: strings.Join(slices.Concat(it.lines[:1], it.warnings, notesOf([]*item{it})), "\n\n"),
 	}, func() {
-		s.desk.Act(it.confirmation(), "The booking for "+it.guest+" is confirmed.", func(marketplace.Receipt) {
+		s.desk.Act(it.confirmation(), "The booking for "+it.guest+" is confirmed.", func(command.Receipt) {
 			if s.closed {
 				return
 			}
@@ -35,12 +37,12 @@ func (s *screen) confirm(it *item) {
 	})
 }
 
-func (it *item) confirmation() marketplace.Command {
-	return caution.Shown(marketplace.ConfirmBooking{Booking: it.id}, it.warnings...)
+func (it *item) confirmation() command.Command {
+	return caution.Shown(bookings.ConfirmBooking{Booking: it.id}, it.warnings...)
 }
 
 func (s *screen) confirmed(it *item) {
-	s.housed = slices.Concat(s.housed, []marketplace.ID{it.arrival}, it.bed.With)
+	s.housed = slices.Concat(s.housed, []core.ID{it.arrival}, it.bed.With)
 	s.packsDue = true
 	s.finish(it, standing.RequestConfirmed)
 }
@@ -73,10 +75,10 @@ func (s *screen) takeNextStep() {
 }
 
 // expected returns the guests who have a confirmed booking that is still to start.
-func (s *screen) expected(items []*item) []marketplace.ID {
-	guests, today := slices.Clone(s.housed), marketplace.DateOf(s.desk.Now())
+func (s *screen) expected(items []*item) []core.ID {
+	guests, today := slices.Clone(s.housed), core.DateOf(s.desk.Now())
 	for _, it := range slices.Concat(items, s.items) { // an answered request can be shown instead of its booking
-		if b := it.bed; b != nil && b.State == marketplace.CallBooked && b.Nights.From > today && !slices.Contains(guests, b.Arrival) {
+		if b := it.bed; b != nil && b.State == bookings.CallBooked && b.Nights.From > today && !slices.Contains(guests, b.Arrival) {
 			guests = append(append(guests, b.Arrival), b.With...)
 		}
 	}
@@ -162,18 +164,18 @@ func sharedWarnings(items []*item) (banners []fyne.CanvasObject) {
 }
 
 func (s *screen) confirmAll(items []*item) {
-	var commands []marketplace.Command
+	var commands []command.Command
 	for _, it := range items {
 		commands = append(commands, it.confirmation())
 	}
 	var tally cohort.Tally
 	batch, refused := tally.Batch(commands), make([]bool, len(items))
 	count := batch.Each
-	batch.Each = func(i int, drafts []marketplace.Draft, err error) {
+	batch.Each = func(i int, drafts []core.Draft, err error) {
 		refused[i] = err != nil
 		count(i, drafts, err)
 	}
-	s.desk.Act(batch, "", func(marketplace.Receipt) {
+	s.desk.Act(batch, "", func(command.Receipt) {
 		if s.desk.Toast(tally.Words("booking", "confirmed"), nil); s.closed {
 			return
 		}

@@ -6,22 +6,25 @@ import (
 
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // readHeldUp returns the requests that hosts have accepted, and that are waiting for another computer.
 func readHeldUp(ctx context.Context, data Data) (all []*item, _ error) {
-	requested, err := data.Bookings(ctx, marketplace.BookingFilter{Mine: true, States: []marketplace.BookingState{marketplace.StateRequested}})
+	requested, err := data.Bookings(ctx, bookings.BookingFilter{Mine: true, States: []core.BookingState{core.StateRequested}})
 	if err != nil {
 		return nil, err
 	}
-	err = data.WithView(ctx, func(v marketplace.View) error {
+	err = data.WithView(ctx, func(v command.View) error {
 		for _, b := range requested {
 			if !b.Deadline.IsZero() { // the host has yet to answer
 				continue
 			}
 			it, err := heldUpItem(v, b)
-			if err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
+			if err != nil && core.CodeOf(err) != core.NotFound {
 				return err
 			}
 			if it != nil {
@@ -33,12 +36,12 @@ func readHeldUp(ctx context.Context, data Data) (all []*item, _ error) {
 	return all, err
 }
 
-func heldUpItem(v marketplace.View, b marketplace.BookingRow) (*item, error) {
+func heldUpItem(v command.View, b bookings.BookingRow) (*item, error) {
 	room, err := v.Room(b.Room)
 	if err != nil {
 		return nil, err
 	}
-	cover := room.CoverWay(v)
+	cover := rooms.CoverWay(room, v)
 	cover.Say = cmp.Or(cover.Say, "The computer that manages the calendar must check them first.")
 	host, err := phonecall.Host(v, room, b.Booking)
 	it := &item{
@@ -50,7 +53,7 @@ func heldUpItem(v marketplace.View, b marketplace.BookingRow) (*item, error) {
 	return it, err
 }
 
-func (it *item) offerCover(cover marketplace.Way) {
+func (it *item) offerCover(cover command.Way) {
 	it.cover, it.lines = cover, append(it.lines, cover.Say)
 	if cover.Do != nil {
 		it.status = min(it.status, standing.RequestToFollowUp)

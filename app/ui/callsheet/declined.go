@@ -6,20 +6,23 @@ import (
 
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // declinedFor is how long a declined request is shown, in seconds.
 const declinedFor = 24 * 60 * 60
 
 // readDeclined returns the requests that have just been declined.
-func readDeclined(ctx context.Context, data Data, now marketplace.Instant) (items []*item, _ error) {
+func readDeclined(ctx context.Context, data Data, now core.Instant) (items []*item, _ error) {
 	since := now - declinedFor
-	pairings, err := data.Pairings(ctx, marketplace.PairingFilter{Mine: true, Declined: true, DueAfter: since})
+	pairings, err := data.Pairings(ctx, volunteers.PairingFilter{Mine: true, Declined: true, DueAfter: since})
 	if err != nil {
 		return nil, err
 	}
-	bookings, err := data.Bookings(ctx, marketplace.BookingFilter{Mine: true, States: []marketplace.BookingState{marketplace.StateDeclined}, From: now.Date()})
+	bookings, err := data.Bookings(ctx, bookings.BookingFilter{Mine: true, States: []core.BookingState{core.StateDeclined}, From: now.Date()})
 	if err != nil {
 		return nil, err
 	}
@@ -27,12 +30,12 @@ func readDeclined(ctx context.Context, data Data, now marketplace.Instant) (item
 		if err == nil && it != nil {
 			items = append(items, it)
 		}
-		if marketplace.CodeOf(err) == marketplace.NotFound {
+		if core.CodeOf(err) == core.NotFound {
 			return nil
 		}
 		return err
 	}
-	err = data.WithView(ctx, func(v marketplace.View) error {
+	err = data.WithView(ctx, func(v command.View) error {
 		for i := range pairings {
 			if err := keep(declinedHelp(v, &pairings[i], since)); err != nil {
 				return err
@@ -48,15 +51,15 @@ func readDeclined(ctx context.Context, data Data, now marketplace.Instant) (item
 	return items, err
 }
 
-func declinedHelp(v marketplace.View, p *marketplace.PairingRow, since marketplace.Instant) (*item, error) {
+func declinedHelp(v command.View, p *volunteers.PairingRow, since core.Instant) (*item, error) {
 	offer, err := v.Offer(p.Offer)
-	if err != nil || !slices.ContainsFunc(offer.Pairings, func(x *marketplace.Pairing) bool { return x.ID == p.Pairing && x.AnsweredAt > since }) {
+	if err != nil || !slices.ContainsFunc(offer.Pairings, func(x *core.Pairing) bool { return x.ID == p.Pairing && x.AnsweredAt > since }) {
 		return nil, err
 	}
 	return itemOfPairing(p, standing.RequestDeclined), nil
 }
 
-func declinedRoom(v marketplace.View, b *marketplace.BookingRow, since marketplace.Instant) (*item, error) {
+func declinedRoom(v command.View, b *bookings.BookingRow, since core.Instant) (*item, error) {
 	room, err := v.Room(b.Room)
 	if err != nil {
 		return nil, err

@@ -11,15 +11,16 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
 )
 
 // emails returns the drafts for the people who pass the filter, on any tab.
 func (s *screen) emails() []notice.Draft {
-	return notice.Drafts(callsIn(s.matching()), marketplace.InstantOf(s.desk.Now()))
+	return notice.Drafts(callsIn(s.matching()), core.InstantOf(s.desk.Now()))
 }
 
 func callsIn(items []*item) (calls []notice.Notice) {
@@ -118,7 +119,7 @@ func (s *screen) markSent(emails []notice.Draft, packs []pack.Member) {
 		latest, err = s.readyPacks(ctx, arrivalsOf(packs), phone, now)
 		return err
 	}, func() {
-		var sent marketplace.Batch
+		var sent command.Batch
 		var changed []string
 		for _, saved := range packs {
 			if slices.ContainsFunc(latest, func(p pack.Member) bool { return p.Arrival.Arrival == saved.Arrival.Arrival && p.SamePlans(saved.Pack) }) {
@@ -135,7 +136,7 @@ func (s *screen) markSent(emails []notice.Draft, packs []pack.Member) {
 			s.desk.Act(sent, done, nil)
 		}
 		if len(changed) > 0 {
-			s.desk.Fail(marketplace.Errorf(marketplace.Refused, "The details for %s have changed since you saved their pack. "+
+			s.desk.Fail(core.Errorf(core.Refused, "The details for %s have changed since you saved their pack. "+
 				"It has not been marked as sent. Check their page, and send a new pack.", plural.And(changed)))
 		}
 	})

@@ -11,10 +11,13 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -22,13 +25,13 @@ import (
 type contact struct {
 	key                 contactKey
 	name, number, email string
-	viaLeads            bool           // number only says who can phone them
-	canDial             bool           // number is a number, rather than why there is none
-	person              marketplace.ID // zero unless they are a member
+	viaLeads            bool    // number only says who can phone them
+	canDial             bool    // number is a number, rather than why there is none
+	person              core.ID // zero unless they are a member
 }
 
 type contactKey struct {
-	id     marketplace.ID
+	id     core.ID
 	org    string
 	driver string // who has no record
 }
@@ -36,7 +39,7 @@ type contactKey struct {
 func contactOf(a *notice.Agreement) contact {
 	c := contact{contactKey{id: cmp.Or(a.Person, a.Room, a.ID)}, a.Who(), a.Number(), a.Email, a.OthersPhone(), a.Phone != "", a.Person}
 	if a.OfTrust {
-		c.key, c.number, c.person = contactKey{org: a.Org}, a.Phone, marketplace.ID{}
+		c.key, c.number, c.person = contactKey{org: a.Org}, a.Phone, core.ID{}
 	} else if a.Name == "" {
 		c.name = strings.ToUpper(c.name[:1]) + c.name[1:]
 	}
@@ -46,13 +49,13 @@ func contactOf(a *notice.Agreement) contact {
 // item is one booking, pairing or search in a row.
 type item struct {
 	contact
-	id, arrival marketplace.ID // id is zero for a search
+	id, arrival core.ID // id is zero for a search
 	isRoom      bool
 	guest, what string
 	status      standing.Request
 	why         string // the lead has to contact them, in a few words
 	outing      outing.Key
-	due         marketplace.Instant
+	due         core.Instant
 	lines       []string
 	facts       []payment.Row // if there are any, the pane shows them instead of the first line
 	warnings    []string
@@ -62,12 +65,12 @@ type item struct {
 	unsaved     string // the answer that is waiting to be saved
 	words       string // what a search looks in
 
-	notice   *notice.Notice      // if it needs a call or an answer
-	isOwn    bool                // the user is the host or volunteer who has to answer
-	isNews   bool                // it has been confirmed or changed recently
-	isAgreed bool                // the host or volunteer has accepted
-	cover    marketplace.Way     // if it is waiting for a colleague's computer
-	stillGo  marketplace.Command // if the user can record that the driver agrees to a new landing
+	notice   *notice.Notice  // if it needs a call or an answer
+	isOwn    bool            // the user is the host or volunteer who has to answer
+	isNews   bool            // it has been confirmed or changed recently
+	isAgreed bool            // the host or volunteer has accepted
+	cover    command.Way     // if it is waiting for a colleague's computer
+	stillGo  command.Command // if the user can record that the driver agrees to a new landing
 	bed      *bed
 	search   *match.Search
 }
@@ -93,19 +96,19 @@ func (it *item) canAnswer() bool {
 func (it *item) needsCall() bool { return it.notice != nil && it.notice.Call != "" }
 
 func (it *item) canConfirm() bool {
-	return it.bed != nil && it.bed.State == marketplace.CallAccepted && it.bed.refusal == nil
+	return it.bed != nil && it.bed.State == bookings.CallAccepted && it.bed.refusal == nil
 }
 
 // lister turns records into items, one for each booking or pairing.
 type lister struct {
 	now   time.Time
-	me    marketplace.ID
+	me    core.ID
 	items []*item
-	byID  map[marketplace.ID]*item
+	byID  map[core.ID]*item
 }
 
-func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
-	l := lister{now: now, me: me, byID: map[marketplace.ID]*item{}}
+func itemsOf(r records, me core.ID, now time.Time) []*item {
+	l := lister{now: now, me: me, byID: map[core.ID]*item{}}
 	sheet := notice.CallSheet(r.notices)
 	for i := range sheet {
 		l.addNotice(&sheet[i])
@@ -163,7 +166,7 @@ func itemOf(n *notice.Notice, status standing.Request) *item {
 }
 
 func (l *lister) addNotice(n *notice.Notice) {
-	it, now := l.add(itemOf(n, standing.RequestWaiting)), marketplace.InstantOf(l.now)
+	it, now := l.add(itemOf(n, standing.RequestWaiting)), core.InstantOf(l.now)
 	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now)}
 	it.isOwn = n.NeedsAnswer() && !n.Person.IsZero() && n.Person == l.me
 	switch {
@@ -185,7 +188,7 @@ func (l *lister) addNotice(n *notice.Notice) {
 	}
 }
 
-func noticeWords(n *notice.Notice, now marketplace.Instant) (text string) {
+func noticeWords(n *notice.Notice, now core.Instant) (text string) {
 	if n.Stage == notice.Cancelled && n.Others > 0 { // the summary has just said that the trip goes ahead
 		text = cmp.Or(n.Guest, "One person") + " no longer needs this help. "
 	}
@@ -222,20 +225,20 @@ func (l *lister) addNews(n *notice.Notice) {
 	if c := contactOf(n.Agreement); it.number == "" { // a pairing does not come with the volunteer's details
 		it.number, it.email, it.viaLeads, it.canDial = c.number, c.email, c.viaLeads, c.canDial
 	}
-	it.isNews, it.lines = true, append(it.lines, n.Summary(), noticeWords(n, marketplace.InstantOf(l.now)))
+	it.isNews, it.lines = true, append(it.lines, n.Summary(), noticeWords(n, core.InstantOf(l.now)))
 }
 
-var bedStatuses = map[marketplace.CallState]standing.Request{
-	marketplace.CallRanOut: standing.RequestNeedsRoom, marketplace.CallAsking: standing.RequestWaiting,
-	marketplace.CallAccepted: standing.RequestReady, marketplace.CallBooked: standing.RequestConfirmed,
+var bedStatuses = map[bookings.CallState]standing.Request{
+	bookings.CallRanOut: standing.RequestNeedsRoom, bookings.CallAsking: standing.RequestWaiting,
+	bookings.CallAccepted: standing.RequestReady, bookings.CallBooked: standing.RequestConfirmed,
 }
 
 func (l *lister) addBed(b *bed) {
 	it := l.byID[b.Booking]
 	switch {
-	case b.State == marketplace.CallStopped: // if the guest still needs a bed, the Arrivals page says so
+	case b.State == bookings.CallStopped: // if the guest still needs a bed, the Arrivals page says so
 		return
-	case b.State == marketplace.CallAsking && it != nil:
+	case b.State == bookings.CallAsking && it != nil:
 		it.bed, it.lines, it.warnings = b, append(it.lines, b.Words), append(it.warnings, b.Clearance.Unapproved)
 		return
 	case b.host == nil:
@@ -247,14 +250,14 @@ func (l *lister) addBed(b *bed) {
 		it.facts = []payment.Row{{Label: "Room", Value: b.RoomTitle}, {Label: "Dates", Value: b.Nights.String()}, {Label: "Rent", Value: b.week.Week()}}
 	}
 	it.bed, it.arrival, it.isRoom, it.guest, it.what = b, b.Arrival, true, b.Name, "Room"
-	it.isAgreed = b.State == marketplace.CallAccepted || b.State == marketplace.CallBooked
-	status, due := bedStatuses[b.State], marketplace.InstantOf(b.Nights.From.Time())
+	it.isAgreed = b.State == bookings.CallAccepted || b.State == bookings.CallBooked
+	status, due := bedStatuses[b.State], core.InstantOf(b.Nights.From.Time())
 	switch {
-	case b.State == marketplace.CallAccepted:
+	case b.State == bookings.CallAccepted:
 		it.warnings, due = b.cautions.Warnings().Sentences(caution.Read), b.confirmBy
 		it.notes = b.cautions.Notes()
 		if b.refusal != nil {
-			it.warnings = slices.Insert(it.warnings, 0, marketplace.Sentence(b.refusal))
+			it.warnings = slices.Insert(it.warnings, 0, core.Sentence(b.refusal))
 		}
 		if b.refusal != nil || len(b.cautions.Sentences(caution.Acknowledge)) > 0 {
 			status = standing.RequestToCheck
@@ -262,9 +265,9 @@ func (l *lister) addBed(b *bed) {
 		if !due.IsZero() {
 			it.lines = append(it.lines, "The host has accepted. Confirm the booking by "+due.String()+".")
 		}
-	case b.State == marketplace.CallBooked && b.Clearance.Stopped:
-		status, it.warnings = standing.RequestUnavailable, []string{marketplace.NotAvailable}
-	case b.State == marketplace.CallBooked && b.Lacks.Address:
+	case b.State == bookings.CallBooked && b.Clearance.Stopped:
+		status, it.warnings = standing.RequestUnavailable, []string{command.NotAvailable}
+	case b.State == bookings.CallBooked && b.Lacks.Address:
 		status, it.warnings = standing.RequestToFollowUp, []string{b.Lacks.Warning()}
 		it.why = cmp.Or(it.why, "Address is missing")
 	}
@@ -276,20 +279,20 @@ func (l *lister) addBed(b *bed) {
 	}
 }
 
-func itemOfPairing(p *marketplace.PairingRow, status standing.Request) *item {
+func itemOfPairing(p *volunteers.PairingRow, status standing.Request) *item {
 	return &item{
 		contact: contact{key: contactKey{id: cmp.Or(p.VolunteerID, p.Pairing)}, name: cmp.Or(p.Volunteer, "The volunteer"), person: p.VolunteerID},
 		id:      p.Pairing, arrival: p.Arrival, guest: p.Guest, what: p.Kind.Label(), status: status, outing: outing.KeyOf(p.Kind, p.Offer, p.At),
 	}
 }
 
-func (l *lister) addPairing(p *marketplace.PairingRow) {
+func (l *lister) addPairing(p *volunteers.PairingRow) {
 	it := l.byID[p.Pairing]
 	if it == nil {
 		it = l.add(itemOfPairing(p, standing.RequestOver))
 		it.lines = []string{l.timing(p)}
 	}
-	if p.Kind == marketplace.OfferPickup && p.Flight != "" {
+	if p.Kind == core.OfferPickup && p.Flight != "" {
 		it.lines = append(it.lines, strings.TrimSpace("Flight "+p.Flight+" "+p.Airport)+".")
 	}
 	status := standing.RequestAccepted
@@ -303,14 +306,14 @@ func (l *lister) addPairing(p *marketplace.PairingRow) {
 	case p.Consented:
 		status = standing.RequestUnsettled
 		it.offerCover(p.Cover)
-	case p.State == marketplace.PairingAsked && p.WithoutSettle && it.canAnswer() && !isEmailed(it.notice):
+	case p.State == core.PairingAsked && p.WithoutSettle && it.canAnswer() && !isEmailed(it.notice):
 		status = standing.RequestToAnswer
 	case len(followUps) > 0:
 		status = standing.RequestToFollowUp
-	case p.State == marketplace.PairingAsked:
+	case p.State == core.PairingAsked:
 		status = standing.RequestWaiting
 	}
-	it.warnings, it.isAgreed = append(followUps, p.Clearance.Warning()), p.State == marketplace.PairingAccepted
+	it.warnings, it.isAgreed = append(followUps, p.Clearance.Warning()), p.State == core.PairingAccepted
 	if it.status = min(it.status, status); !standing.HelpIsPast(p, l.now) { // or it would hide a deadline that is still to come
 		it.due = cmp.Or(it.due, min(p.At, cmp.Or(p.Lands, p.At)))
 	}
@@ -319,7 +322,7 @@ func (l *lister) addPairing(p *marketplace.PairingRow) {
 // isEmailed includes an email that is about to be sent. If that takes too long, the notice asks for a call.
 func isEmailed(n *notice.Notice) bool { return n.State == notice.Mailed || n.State == notice.Waiting }
 
-func (l *lister) timing(p *marketplace.PairingRow) string {
+func (l *lister) timing(p *volunteers.PairingRow) string {
 	switch {
 	case !p.Lands.IsZero(): // the warning has the new time
 		return ""
@@ -327,24 +330,24 @@ func (l *lister) timing(p *marketplace.PairingRow) string {
 		return p.Kind.When(p.At) + "."
 	case p.Begins.IsZero():
 		return ""
-	case p.Begins > marketplace.DateOf(l.now):
+	case p.Begins > core.DateOf(l.now):
 		return "Starts on " + p.Begins.Long() + "."
 	}
 	return "Started on " + p.Begins.Long() + "."
 }
 
 // followUps also names the last of them, which matters most.
-func (l *lister) followUps(p *marketplace.PairingRow) (why string, all []string) {
+func (l *lister) followUps(p *volunteers.PairingRow) (why string, all []string) {
 	if standing.HelpIsPast(p, l.now) {
 		why = "Did it take place?"
 		all = append(all, "The time for this help has passed. Select “View details” to record whether it took place.")
 	}
-	if standing.ContactIsDue(p, marketplace.DateOf(l.now)) {
+	if standing.ContactIsDue(p, core.DateOf(l.now)) {
 		why = "No recent contact"
 		all = append(all, "No contact with this buddy has been recorded for a week or more.")
 	}
 	if !p.Lands.IsZero() {
-		lands := marketplace.LandingInFull(p.Lands)
+		lands := core.LandingInFull(p.Lands)
 		if p.Airport != "" {
 			lands += " at " + p.Airport
 		}
@@ -366,7 +369,7 @@ func (l *lister) addSearch(s *match.Search) {
 			it.search, it.lines, listed = s, append(it.lines, s.Words), true
 		}
 	}
-	if listed || status == standing.RequestAccepted || s.State == marketplace.CallStopped {
+	if listed || status == standing.RequestAccepted || s.State == bookings.CallStopped {
 		return
 	}
 	it := l.add(&item{

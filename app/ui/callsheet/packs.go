@@ -8,7 +8,9 @@ import (
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
 )
@@ -29,8 +31,8 @@ func (s *screen) checkPacks() {
 }
 
 // lastToConfirm returns the guests for whom nothing is left but confirmations that are among the emails.
-func lastToConfirm(items []*item, emails []notice.Draft, now marketplace.Instant) (guests []marketplace.ID) {
-	drafted, unsettled := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+func lastToConfirm(items []*item, emails []notice.Draft, now core.Instant) (guests []core.ID) {
+	drafted, unsettled := map[core.ID]bool{}, map[core.ID]bool{}
 	for _, given := range drafts.Sent(emails) {
 		drafted[given.Key.About] = true
 	}
@@ -46,26 +48,26 @@ func lastToConfirm(items []*item, emails []notice.Draft, now marketplace.Instant
 			unsettled[it.arrival] = true
 		}
 	}
-	return slices.DeleteFunc(guests, func(guest marketplace.ID) bool { return unsettled[guest] })
+	return slices.DeleteFunc(guests, func(guest core.ID) bool { return unsettled[guest] })
 }
 
 // readyPacks returns the complete first packs of guests who are still to arrive. Any other pack needs a look on its own page.
-func (s *screen) readyPacks(ctx context.Context, guests []marketplace.ID, phone string, now time.Time) ([]pack.Member, error) {
-	cohort, err := pack.ReadCohort(ctx, s.data, guests, pack.Choices{Language: marketplace.English, Phone: phone}, now)
+func (s *screen) readyPacks(ctx context.Context, guests []core.ID, phone string, now time.Time) ([]pack.Member, error) {
+	cohort, err := pack.ReadCohort(ctx, s.data, guests, pack.Choices{Language: command.English, Phone: phone}, now)
 	if err != nil {
 		return nil, err
 	}
 	return slices.DeleteFunc(cohort.Complete(), func(m pack.Member) bool {
 		sent, _ := m.Sent()
-		step := m.Journey.Step(marketplace.StepPack)
-		isWanted := sent.IsZero() && step != nil && step.Status != marketplace.StatusNotNeeded
-		return !isWanted || m.Arrival.Email == "" || m.Arrival.At.Date() < marketplace.DateOf(now)
+		step := m.Journey.Step(core.StepPack)
+		isWanted := sent.IsZero() && step != nil && step.Status != arrivals.StatusNotNeeded
+		return !isWanted || m.Arrival.Email == "" || m.Arrival.At.Date() < core.DateOf(now)
 	}), nil
 }
 
 func (s *screen) checkReadyPacks() {
 	items, phone, now := s.shownItems(), s.desk.Setting(ui.SettingPhone), s.desk.Now()
-	at := marketplace.InstantOf(now)
+	at := core.InstantOf(now)
 	guests := lastToConfirm(items, notice.Drafts(callsIn(items), at), at)
 	read := func(ctx context.Context) ([]pack.Member, error) { return s.readyPacks(ctx, guests, phone, now) }
 	ui.Load(s.desk.Work(), &s.latestReady, read, func(ready []pack.Member, _ error) { // the packs page reports the error
@@ -77,7 +79,7 @@ func (s *screen) checkReadyPacks() {
 	})
 }
 
-func arrivalsOf(packs []pack.Member) (guests []marketplace.ID) {
+func arrivalsOf(packs []pack.Member) (guests []core.ID) {
 	for _, p := range packs {
 		guests = append(guests, p.Arrival.Arrival)
 	}
@@ -85,7 +87,7 @@ func arrivalsOf(packs []pack.Member) (guests []marketplace.ID) {
 }
 
 // packsWith returns the guests whose packs are saved with the emails.
-func (s *screen) packsWith(emails []notice.Draft) []marketplace.ID {
-	guests := lastToConfirm(s.shownItems(), emails, marketplace.InstantOf(s.desk.Now()))
-	return slices.DeleteFunc(guests, func(guest marketplace.ID) bool { return !slices.Contains(s.packReady, guest) })
+func (s *screen) packsWith(emails []notice.Draft) []core.ID {
+	guests := lastToConfirm(s.shownItems(), emails, core.InstantOf(s.desk.Now()))
+	return slices.DeleteFunc(guests, func(guest core.ID) bool { return !slices.Contains(s.packReady, guest) })
 }

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // paneItems is how many of a person's requests are added to the pane at a time.
@@ -225,7 +225,7 @@ func (s *screen) topicView(r *row, t topic) fyne.CanvasObject {
 // words is what to read out, and then what only the lead needs to know.
 func (s *screen) words(t topic) (all []fyne.CanvasObject) {
 	lines := distinct(t, func(it *item) []string { return it.lines })
-	script := t.script(marketplace.InstantOf(s.desk.Now()))
+	script := t.script(core.InstantOf(s.desk.Now()))
 	if len(lines) > 0 && !script.Whole {
 		all = append(all, xwidget.NewText(xwidget.Body, lines[0]))
 	}

@@ -10,7 +10,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -27,21 +29,21 @@ func TestADriverWhoExpectsAnotherFlightIsPhonedInTime(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := smallscheme.New(t)
 			id := s.Guest("Maria", c.was)
-			meet := m.Batch{Commands: []m.Command{
-				m.Arrange{Arrival: id, Gap: m.GapPickup},
-				m.EditPersonal{Arrival: id, Edit: func(p *m.Personal) { p.SetPickup(m.Personal{MetBy: "Gary Webb", MetByPhone: "07700 900301"}) }},
+			meet := command.Batch{Commands: []command.Command{
+				arrivals.Arrange{Arrival: id, Gap: core.GapPickup},
+				arrivals.EditPersonal{Arrival: id, Edit: func(p *core.Personal) { p.SetPickup(core.Personal{MetBy: "Gary Webb", MetByPhone: "07700 900301"}) }},
 			}}
 			s.Do(s.Founder, meet)
 			guest, err := s.Founder.ArrivalDetail(t.Context(), id)
 			expect.NoError(t, err)
 			facts := guest.Seen().Facts
-			facts.At = m.InstantOf(s.Now.AddDate(0, 0, c.now))
-			s.Do(s.Founder, m.ChangeArrival{Arrival: id, Facts: facts})
+			facts.At = core.InstantOf(s.Now.AddDate(0, 0, c.now))
+			s.Do(s.Founder, arrivals.ChangeArrival{Arrival: id, Facts: facts})
 			s.Now = s.Now.AddDate(0, 0, c.wait)
 
 			agenda, err := s.Founder.Agenda(t.Context(), today.Query{Urgent: true, Limit: 50})
 			expect.NoError(t, err)
-			namesGary := func(task m.Task) bool { return strings.Contains(task.Title, "Gary Webb") }
+			namesGary := func(task command.Task) bool { return strings.Contains(task.Title, "Gary Webb") }
 			expect.Equal(t, slices.ContainsFunc(agenda.Tasks, namesGary), c.urgent)
 			d := s.Desk(s.Founder)
 			d.Put(callsheet.Open(d, s.Founder.Store, page, xwidget.RealTime))

@@ -6,13 +6,13 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestConfirmingSaysWhatToAskTheHostWithoutAnotherTick(t *testing.T) {
 	o := newOffice(t)
 	ada := o.Guest("Ada", 30)
-	o.ChangeGuest(ada, func(f *m.ArrivalFacts) { f.Needs = m.NeedHalalKitchen })
+	o.ChangeGuest(ada, func(f *core.ArrivalFacts) { f.Needs = core.NeedHalalKitchen })
 	o.Do(o.Founder, accept(o.Request(o.Room(o.member("Hana Host")), ada, 30)))
 	o.show(page)
 	o.press("Confirm 1 booking")

@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // row is one person to contact.
@@ -48,7 +49,7 @@ func (it *item) turn() standing.Request {
 }
 
 func compareItems(a, b *item) int {
-	const never = marketplace.Instant(math.MaxInt32)
+	const never = core.Instant(math.MaxInt32)
 	return cmp.Or(a.urgency()-b.urgency(), cmp.Compare(cmp.Or(a.due, never), cmp.Or(b.due, never)), cmp.Compare(a.turn(), b.turn()),
 		cmp.Compare(a.name, b.name))
 }
@@ -99,8 +100,8 @@ func (s *screen) columns() []xwidget.Column[*row] {
 	return []xwidget.Column[*row]{
 		{Title: "Contact", Flex: 6, Cell: (*row).contactCell},
 		{Title: "About", Flex: 5, HideBelow: 540, Cell: (*row).aboutCell},
-		{Title: "Why", Flex: 7.5, Cell: func(r *row) xwidget.Cell { return r.whyCell(marketplace.DateOf(s.desk.Now())) }},
-		{Title: "By", Width: 76, HideBelow: 340, Cell: func(r *row) xwidget.Cell { return r.first().dueCell(marketplace.DateOf(s.desk.Now())) }},
+		{Title: "Why", Flex: 7.5, Cell: func(r *row) xwidget.Cell { return r.whyCell(core.DateOf(s.desk.Now())) }},
+		{Title: "By", Width: 76, HideBelow: 340, Cell: func(r *row) xwidget.Cell { return r.first().dueCell(core.DateOf(s.desk.Now())) }},
 	}
 }
 
@@ -140,7 +141,7 @@ func (r *row) aboutCell() xwidget.Cell {
 }
 
 // whyCell also shows a call about one of the person's other requests, or the last call that they did not answer.
-func (r *row) whyCell(today marketplace.Date) xwidget.Cell {
+func (r *row) whyCell(today core.Date) xwidget.Cell {
 	it := r.first()
 	cell := quiet.Cell(xwidget.TagCell(it.tag()))
 	if it.why != "" && it.is(standing.RequestToPhone, standing.RequestToAnswer, standing.RequestToFollowUp) {
@@ -149,7 +150,7 @@ func (r *row) whyCell(today marketplace.Date) xwidget.Cell {
 	if !it.needsCall() && slices.ContainsFunc(r.items, (*item).needsCall) {
 		cell.Secondary = "Also needs a call"
 	}
-	var tried marketplace.Tries
+	var tried arrivals.Tries
 	for _, call := range r.items {
 		if call.notice != nil && call.notice.Tries.Last > tried.Last {
 			tried = call.notice.Tries
@@ -159,7 +160,7 @@ func (r *row) whyCell(today marketplace.Date) xwidget.Cell {
 	return cell
 }
 
-func (it *item) dueCell(today marketplace.Date) xwidget.Cell {
+func (it *item) dueCell(today core.Date) xwidget.Cell {
 	switch day := it.due.Date(); {
 	case it.status > standing.RequestWaiting:
 		return xwidget.Cell{}

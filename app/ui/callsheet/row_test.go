@@ -14,8 +14,13 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // laptop is the page's part of a window of this width.
@@ -25,13 +30,13 @@ func TestARowHasTheDateAndPlaceOfItsEarliestOpenRequest(t *testing.T) {
 	o := newOffice(t)
 	o.emails("Emeka Nwosu")
 	emeka := o.member("Emeka Nwosu")
-	buddies := o.Offer(emeka, m.OfferBuddy, func(c *m.MakeOffer) { c.Facts.Capacity = 2 })
+	buddies := o.Offer(emeka, core.OfferBuddy, func(c *volunteers.MakeOffer) { c.Facts.Capacity = 2 })
 	ifeoma := o.Guest("Ifeoma", 1)
 	buddy := o.Match(buddies, ifeoma)
-	o.Match(o.Offer(emeka, m.OfferPickup), ifeoma)
+	o.Match(o.Offer(emeka, core.OfferPickup), ifeoma)
 	o.tellEveryone()
 	o.Now = o.Now.AddDate(0, 0, 2) // so the pickup is past
-	o.Do(o.lead, m.NoteWishToMove{Pairing: buddy})
+	o.Do(o.lead, volunteers.NoteWishToMove{Pairing: buddy})
 	o.request("Ann Lee")
 	o.Ask(buddies, o.guest(1))
 
@@ -49,10 +54,12 @@ func TestARowHasTheDateAndPlaceOfItsEarliestOpenRequest(t *testing.T) {
 func TestSomeoneWhoHasJustDeclinedDoesNotLookAccepted(t *testing.T) {
 	o := newOffice(t)
 	abigail := o.member("Abigail Nkosi")
-	o.Match(o.Offer(abigail, m.OfferMentor), o.guest(30))
-	for _, decline := range []func() m.Command{
-		func() m.Command { return m.AnswerPairing{Pairing: o.Ask(o.Offer(abigail, m.OfferPickup), o.guest(30))} },
-		func() m.Command { return m.DeclineBooking{Booking: o.request("Abigail Nkosi")} },
+	o.Match(o.Offer(abigail, core.OfferMentor), o.guest(30))
+	for _, decline := range []func() command.Command{
+		func() command.Command {
+			return volunteers.AnswerPairing{Pairing: o.Ask(o.Offer(abigail, core.OfferPickup), o.guest(30))}
+		},
+		func() command.Command { return bookings.DeclineBooking{Booking: o.request("Abigail Nkosi")} },
 	} {
 		o.Do(o.lead, decline())
 		o.show(page)
@@ -94,7 +101,7 @@ func TestARowShowsACallAboutItsOtherRequests(t *testing.T) {
 
 func TestALeadWithoutTheNumberCannotEndTheCallByASlip(t *testing.T) {
 	o := tomsOffice(t)
-	o.Join("Megan Price", "RXX", m.RoleLead)
+	o.Join("Megan Price", "RXX", core.RoleLead)
 	o.elsewhere("Rita Royal")
 	o.Request(o.Room(o.member("Rita Royal")), o.guest(2), 2)
 	o.show(page)
@@ -124,14 +131,14 @@ func TestALeadIsToldThatARequestIsForThem(t *testing.T) {
 func TestAConfirmedBookingStaysListedUntilItHasAnAddress(t *testing.T) {
 	o := newOffice(t)
 	for title, address := range map[string]string{"Attic": "", "Annexe": "2 Mill Lane, Guildford GU2 7XX"} { // only an import can lack one
-		facts := m.RoomFacts{HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Guests: 1, Import: m.ImportKey(m.AggregateRoom, "RA2", title)}
-		room := m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: title}, Week: 90_00, Owner: o.member("Host of " + title), Address: address}
+		facts := core.RoomFacts{HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Guests: 1, Import: core.ImportKey(core.AggregateRoom, "RA2", title)}
+		room := imports.ImportRoom{Facts: facts, Words: rooms.RoomWords{Title: title}, Week: 90_00, Owner: o.member("Host of " + title), Address: address}
 		o.Do(o.Founder, room)
-		imported, err := o.lead.Rooms(t.Context(), m.RoomFilter{Text: title})
+		imported, err := o.lead.Rooms(t.Context(), rooms.RoomFilter{Text: title})
 		expect.NoError(t, err)
 		booking := o.Request(imported[0].Room, o.guest(30), 30)
 		o.Do(o.Founder, accept(booking))
-		o.Do(o.lead, m.ConfirmBooking{Booking: booking})
+		o.Do(o.lead, bookings.ConfirmBooking{Booking: booking})
 	}
 	o.tellEveryone()
 	o.show(page)
@@ -140,13 +147,13 @@ func TestAConfirmedBookingStaysListedUntilItHasAnAddress(t *testing.T) {
 }
 
 func TestAMovedPickupIsDueAtTheEarlierTimeAndHasTheDriversNumber(t *testing.T) {
-	for days, want := range map[m.Instant][2]string{-2: {"2 Feb", "2 February"}, 2: {"4 Feb", "6 February"}} {
+	for days, want := range map[core.Instant][2]string{-2: {"2 Feb", "2 February"}, 2: {"4 Feb", "6 February"}} {
 		o := newOffice(t)
 		o.emails("Joel Joyce")
 		guest := o.guest(30)
-		o.Match(o.Offer(o.member("Joel Joyce"), m.OfferPickup), guest)
+		o.Match(o.Offer(o.member("Joel Joyce"), core.OfferPickup), guest)
 		o.tellEveryone()
-		o.ChangeGuest(guest, func(f *m.ArrivalFacts) { f.At, f.Airport = f.At+days*24*3600, "LGW" })
+		o.ChangeGuest(guest, func(f *core.ArrivalFacts) { f.At, f.Airport = f.At+days*24*3600, "LGW" })
 		o.show(page)
 		expect.Equal(t, o.grid().Cells(0)[3].Text, want[0])
 		o.wants("07700 900111", "Flight change", "The flight now lands on "+want[1]+" 2027, 16:00 at LGW")
@@ -156,7 +163,7 @@ func TestAMovedPickupIsDueAtTheEarlierTimeAndHasTheDriversNumber(t *testing.T) {
 func TestARequestGivesItsTermsOnceInRows(t *testing.T) {
 	o := newOffice(t)
 	booking := o.request("Hana Host")
-	o.Do(o.lead, payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	o.Do(o.lead, payment.Set{Booking: booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 	o.show(page)
 	o.wants("Arrives", "4 February 2027", "4 March 2027", "£110 a week", "Trust pays\n£440 for 28 nights")
 	o.lacks("Request:")
@@ -164,7 +171,7 @@ func TestARequestGivesItsTermsOnceInRows(t *testing.T) {
 	o.press("View person")
 	expect.Equal(t, o.desk.Routes, []ui.Route{ui.ToID(ui.PagePeople, o.member("Hana Host"))})
 
-	o.ChangeGuest(o.Booking(booking).Arrival, func(f *m.ArrivalFacts) { f.At, f.Airport = f.At+4*3600, "LGW" })
+	o.ChangeGuest(o.Booking(booking).Arrival, func(f *core.ArrivalFacts) { f.At, f.Airport = f.At+4*3600, "LGW" })
 	o.reload()
 	o.wants("now lands on", "Trust pays")
 }
@@ -177,7 +184,7 @@ func TestEachTabCountsItsRowsAndASearchLooksOnAllOfThem(t *testing.T) {
 	o.accepted("Ivy Host")
 	o.emails("Nora Field")
 	o.request("Nora Field")
-	o.Do(o.lead, m.DeclineBooking{Booking: o.searchForRoom(o.Guest("Benedict", 30))})
+	o.Do(o.lead, bookings.DeclineBooking{Booking: o.searchForRoom(o.Guest("Benedict", 30))})
 	o.show(page)
 	expect.Equal(t, o.grid().Cells(0), []xwidget.Cell{
 		{Text: "Ann Lee", Bold: true, Secondary: "Host"},
@@ -204,11 +211,11 @@ func TestEachTabCountsItsRowsAndASearchLooksOnAllOfThem(t *testing.T) {
 
 func TestAnOutingIsOneQuestion(t *testing.T) {
 	o := newOffice(t)
-	tour, at := o.Offer(o.member("Ann Lee"), m.OfferTour, func(c *m.MakeOffer) { c.Facts.Capacity = 3 }), m.InstantOf(o.Now.AddDate(0, 0, 9))
-	var guests []m.ID
+	tour, at := o.Offer(o.member("Ann Lee"), core.OfferTour, func(c *volunteers.MakeOffer) { c.Facts.Capacity = 3 }), core.InstantOf(o.Now.AddDate(0, 0, 9))
+	var guests []core.ID
 	for i := range 3 {
 		guests = append(guests, o.guest(1))
-		o.Do(o.lead, m.AskVolunteer{Offer: tour, Arrival: guests[i], At: at})
+		o.Do(o.lead, volunteers.AskVolunteer{Offer: tour, Arrival: guests[i], At: at})
 	}
 	o.show(page)
 	o.press("Show each guest")
@@ -220,7 +227,7 @@ func TestAnOutingIsOneQuestion(t *testing.T) {
 	o.press("They said yes")
 	o.wait()
 	for _, guest := range guests {
-		expect.Equal(t, o.pairings(guest)[0].State, m.PairingAccepted)
+		expect.Equal(t, o.pairings(guest)[0].State, core.PairingAccepted)
 	}
 }
 

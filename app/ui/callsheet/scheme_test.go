@@ -15,8 +15,15 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var page = ui.To(ui.PageCallSheet)
@@ -28,7 +35,7 @@ type office struct {
 	desk    *uitest.Desk
 	screen  ui.Screen
 	timers  map[*func()]bool
-	members map[string]m.ID
+	members map[string]core.ID
 	guests  int
 }
 
@@ -37,20 +44,20 @@ func newOffice(t *testing.T) *office {
 	t.Helper()
 	s := smallscheme.New(t)
 	s.Now = s.Now.Add(6 * time.Hour)
-	return &office{Scheme: s, lead: s.Founder, timers: map[*func()]bool{}, members: map[string]m.ID{}}
+	return &office{Scheme: s, lead: s.Founder, timers: map[*func()]bool{}, members: map[string]core.ID{}}
 }
 
 // tomsOffice is that of a lead who is not a coordinator, and who also hosts.
 func tomsOffice(t *testing.T) *office {
 	t.Helper()
 	o := newOffice(t)
-	o.lead = o.Join("Tom Price", "RA2", m.RoleLead|m.RoleHost)
+	o.lead = o.Join("Tom Price", "RA2", core.RoleLead|core.RoleHost)
 	o.Scheme = o.As(o.lead)
 	return o
 }
 
 // member adds a host and volunteer who does not use Settle, the first time that they are named.
-func (o *office) member(name string) m.ID {
+func (o *office) member(name string) core.ID {
 	o.T.Helper()
 	if _, ok := o.members[name]; !ok {
 		o.members[name] = o.Member(name)
@@ -61,52 +68,54 @@ func (o *office) member(name string) m.ID {
 // elsewhere adds a member at another trust, whose number Tom cannot read and for whom he cannot answer.
 func (o *office) elsewhere(name string) {
 	o.T.Helper()
-	added := o.Do(o.Founder, m.ImportPerson{Name: name, Org: "RXX", Roles: m.ImportedRoles, Phone: "07700 900222"})
-	o.members[name] = m.PersonOf(added.Refs[0])
+	added := o.Do(o.Founder, imports.ImportPerson{Name: name, Org: "RXX", Roles: members.ImportedRoles, Phone: "07700 900222"})
+	o.members[name] = core.PersonOf(added.Refs[0])
 }
 
 // emails gives a member an address, and their trust a computer that sends emails.
 func (o *office) emails(name string) {
 	o.T.Helper()
-	o.Do(o.Founder, m.NameNode{Device: o.Founder.Store.Device()})
-	o.Do(o.Founder, m.SetContact{Person: o.member(name), Email: new("member@example.org")})
+	o.Do(o.Founder, members.NameNode{Device: o.Founder.Store.Device()})
+	o.Do(o.Founder, amend.SetContact{Person: o.member(name), Email: new("member@example.org")})
 }
 
 // guest records "Guest 1 Example", and so on.
-func (o *office) guest(inDays int) m.ID {
+func (o *office) guest(inDays int) core.ID {
 	o.T.Helper()
 	o.guests++
 	return o.Guest(fmt.Sprint("Guest ", o.guests), inDays)
 }
 
 // request asks a host for a new room for a new guest. Each request is due a minute after the one before.
-func (o *office) request(host string, edit ...func(*m.ListRoom)) m.ID {
+func (o *office) request(host string, edit ...func(*rooms.ListRoom)) core.ID {
 	o.T.Helper()
 	o.Now = o.Now.Add(time.Minute)
 	return o.Request(o.Room(o.member(host), edit...), o.guest(30), 30)
 }
 
 // accepted is a request that its host has accepted by phone.
-func (o *office) accepted(host string, edit ...func(*m.ListRoom)) m.ID {
+func (o *office) accepted(host string, edit ...func(*rooms.ListRoom)) core.ID {
 	o.T.Helper()
 	booking := o.request(host, edit...)
 	o.Do(o.Founder, accept(booking))
 	return booking
 }
 
-func accept(booking m.ID) m.Command { return m.AcceptBooking{Booking: booking, Via: m.ViaPhone} }
+func accept(booking core.ID) command.Command {
+	return bookings.AcceptBooking{Booking: booking, Via: core.ViaPhone}
+}
 
 // tellEveryone records that the lead has made the calls that are due.
 func (o *office) tellEveryone() {
 	o.T.Helper()
-	notices, err := o.lead.Notices(o.T.Context(), m.ID{})
+	notices, err := o.lead.Notices(o.T.Context(), core.ID{})
 	expect.NoError(o.T, err)
 	for _, call := range notice.CallSheet(notices) {
-		o.Do(o.lead, call.Told(m.InstantOf(o.Now)))
+		o.Do(o.lead, call.Told(core.InstantOf(o.Now)))
 	}
 }
 
-func (o *office) states(bookings ...m.ID) string {
+func (o *office) states(bookings ...core.ID) string {
 	o.T.Helper()
 	var all []string
 	for _, id := range bookings {
@@ -134,7 +143,7 @@ func (o *office) wait() {
 	}
 }
 
-func (o *office) reload()             { o.screen.(ui.Reloader).Reload(m.Change{}) }
+func (o *office) reload()             { o.screen.(ui.Reloader).Reload(core.Change{}) }
 func (o *office) grid() *xwidget.Grid { return uitest.All[*xwidget.Grid](o.desk.Page())[0] }
 func (o *office) keys(text string)    { test.Type(o.desk.Window().Canvas().Focused(), text) }
 
@@ -163,7 +172,7 @@ func (o *office) rows() (all []string) {
 }
 
 // pairings returns the help that has been requested for a guest.
-func (o *office) pairings(guest m.ID) []m.PairingRow {
+func (o *office) pairings(guest core.ID) []volunteers.PairingRow {
 	o.T.Helper()
 	return o.Arrival(guest).Pairings
 }

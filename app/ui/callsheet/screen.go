@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/app/ui/replies"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const title = "Requests"
@@ -27,13 +27,13 @@ type screen struct {
 	latest ui.Latest
 	filter filter
 
-	asked    marketplace.ID // the booking or pairing whose call the route opens
-	callee   contactKey     // who that call is to
-	unchosen bool           // that call has gone, so nobody is selected until the user chooses
+	asked    core.ID    // the booking or pairing whose call the route opens
+	callee   contactKey // who that call is to
+	unchosen bool       // that call has gone, so nobody is selected until the user chooses
 
-	items    []*item          // as they are stored
-	finished []*item          // what the user has finished during this visit
-	housed   []marketplace.ID // the guests whose bookings they have confirmed
+	items    []*item   // as they are stored
+	finished []*item   // what the user has finished during this visit
+	housed   []core.ID // the guests whose bookings they have confirmed
 	held     []*answer
 	rows     []*row
 	loaded   bool
@@ -41,8 +41,8 @@ type screen struct {
 	booking  bool // so that a second press books nothing
 	byKey    bool // the latest action was a letter typed in the list
 
-	packsDue                 bool             // a guest with a confirmed bed needs to be sent a pack
-	packReady                []marketplace.ID // the guests whose packs can go with the emails
+	packsDue                 bool      // a guest with a confirmed bed needs to be sent a pack
+	packReady                []core.ID // the guests whose packs can go with the emails
 	latestPacks, latestReady ui.Latest
 
 	header                 *xwidget.PageHeader
@@ -92,7 +92,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.stopButton.Hidden, s.emailsButton.Hidden, s.nextButton.Hidden = true, true, true
 	s.offline = xwidget.VBox(0)
 	actions, parts := []fyne.CanvasObject{s.stopButton}, []fyne.CanvasObject{s.offline}
-	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		s.replies = replies.New(s.desk, s.data, func() { s.page.Refresh() })
 		parts = append(parts, s.replies.Content())
 		actions = append(actions, xwidget.NewButton(xwidget.Quiet, "Import replies", s.replies.Open))
@@ -127,7 +127,7 @@ func (s *screen) filters() fyne.CanvasObject {
 		}
 		s.setFilter(f)
 	})
-	only.On, only.Hidden = true, who != hosts && who != volunteers
+	only.On, only.Hidden = true, who != hosts && who != theVolunteers
 	s.shortList = xwidget.NewChip(look.Icon{}, "", func(bool) {
 		s.setFilter(filter{s.filter.who, s.tabs.Current, s.filter.text})
 		s.focusList()
@@ -160,7 +160,7 @@ func (s *screen) setFilter(f filter) {
 }
 
 // Reload implements [ui.Reloader].
-func (s *screen) Reload(c marketplace.Change) {
+func (s *screen) Reload(c core.Change) {
 	if s.load(); s.replies != nil {
 		s.replies.Reload(c)
 	}
@@ -238,7 +238,7 @@ func (s *screen) focusList() {
 func (s *screen) load() {
 	me, now := s.desk.Me().Person, s.desk.Now()
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) ([]*item, error) {
-		r, err := read(ctx, s.data, marketplace.InstantOf(now))
+		r, err := read(ctx, s.data, core.InstantOf(now))
 		return itemsOf(r, me, now), err
 	}, func(items []*item, err error) {
 		switch isFirst := !s.loaded; {
@@ -301,7 +301,7 @@ func (s *screen) takeAsked(items []*item) *item {
 	if id.IsZero() {
 		return nil
 	}
-	s.asked = marketplace.ID{}
+	s.asked = core.ID{}
 	s.desk.Replace(ui.To(ui.PageCallSheet))
 	found := those(items, func(it *item) bool { return it.id == id && (it.needsCall() || it.canAnswer()) })
 	if s.unchosen = len(found) == 0; s.unchosen {

@@ -12,8 +12,14 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestACallFromHomeNeverMovesOnToSomeoneElse(t *testing.T) {
@@ -34,7 +40,7 @@ func TestACallFromHomeNeverMovesOnToSomeoneElse(t *testing.T) {
 func TestEachPersonIsOneRowAndIsAnsweredByKeyboard(t *testing.T) {
 	o := tomsOffice(t)
 	o.elsewhere("Cy Other")
-	attic := func(c *m.ListRoom) { c.Words.Title = "Attic" }
+	attic := func(c *rooms.ListRoom) { c.Words.Title = "Attic" }
 	first, ann, second, cy := o.request("Nora Field"), o.request("Ann Lee"), o.request("Nora Field", attic), o.request("Cy Other")
 	o.show(page)
 	expect.Equal(t, o.rows(), []string{"Nora Field: Has not been emailed", "Ann Lee: Has not been emailed", "Cy Other: Requested"})
@@ -94,10 +100,10 @@ func TestARefusedAnswerIsReportedAndTheOthersAreSaved(t *testing.T) {
 	first, second := o.request("Ann Lee"), o.request("Ann Lee")
 	o.show(page)
 	o.keys("a")
-	o.Do(o.Founder, m.WithdrawBooking{Booking: first})
+	o.Do(o.Founder, bookings.WithdrawBooking{Booking: first})
 	o.keys("s")
 	expect.Len(t, o.desk.Failed, 1)
-	expect.Contains(t, m.Sentence(o.desk.Failed[0]), "The answer from Ann Lee has not been saved (Room for Guest 1 Example). "+
+	expect.Contains(t, core.Sentence(o.desk.Failed[0]), "The answer from Ann Lee has not been saved (Room for Guest 1 Example). "+
 		"You cannot do this now because the booking’s status is “Withdrawn”.")
 	expect.Equal(t, o.states(first, second), "withdrawn accepted")
 	o.wants("Confirm 1 booking")
@@ -106,7 +112,7 @@ func TestARefusedAnswerIsReportedAndTheOthersAreSaved(t *testing.T) {
 func TestADriverCanGiveAnotherNumber(t *testing.T) {
 	o := newOffice(t)
 	guest := o.guest(30)
-	o.Ask(o.Offer(o.member("Nora Field"), m.OfferPickup), guest)
+	o.Ask(o.Offer(o.member("Nora Field"), core.OfferPickup), guest)
 	o.show(page)
 	o.wants("(LHR)", "printed in the arrival pack")
 	o.press("Yes, with another number")
@@ -114,7 +120,7 @@ func TestADriverCanGiveAnotherNumber(t *testing.T) {
 	uitest.Answer(t, o.desk, "Record as accepted")
 	o.wait()
 	pickup := o.pairings(guest)[0]
-	expect.Equal(t, pickup.State, m.PairingAccepted)
+	expect.Equal(t, pickup.State, core.PairingAccepted)
 	expect.Equal(t, pickup.VolunteerPhone, "")
 }
 
@@ -130,13 +136,13 @@ func TestAnUnansweredCallKeepsTheRowOpen(t *testing.T) {
 	o.lacks("No answer at")
 }
 
-func forWomen(c *m.ListRoom) { c.Facts.Features |= m.WomenOnly }
+func forWomen(c *rooms.ListRoom) { c.Facts.Features |= core.WomenOnly }
 
 func TestTheCountOfBookingsAgreesAndAWarningIsConfirmedHere(t *testing.T) {
 	o := newOffice(t)
 	wendy, ivy, guest := o.accepted("Wendy Women", forWomen), o.accepted("Ivy Host"), o.guest(30)
-	nights := m.Range{From: o.Today() + 30, To: o.Today() + 58}
-	o.Do(o.lead, m.CallHosts{Arrivals: []m.ID{guest}, Nights: nights, Rooms: []m.ID{o.Room(o.member("Hana Host"))}})
+	nights := core.Range{From: o.Today() + 30, To: o.Today() + 58}
+	o.Do(o.lead, bookings.CallHosts{Arrivals: []core.ID{guest}, Nights: nights, Rooms: []core.ID{o.Room(o.member("Hana Host"))}})
 	hana := o.Arrival(guest).Bookings[0].Booking // from a cohort, so that both lists have it
 	o.Do(o.Founder, accept(hana))
 
@@ -153,7 +159,7 @@ func TestTheCountOfBookingsAgreesAndAWarningIsConfirmedHere(t *testing.T) {
 
 func TestABookingToCheckNeedsItsOwnTickAndThePacksComeNext(t *testing.T) {
 	o := newOffice(t)
-	bookings := []m.ID{o.accepted("Wendy Women", forWomen), o.accepted("Hana Host"), o.accepted("Ivy Host")}
+	bookings := []core.ID{o.accepted("Wendy Women", forWomen), o.accepted("Hana Host"), o.accepted("Ivy Host")}
 	o.show(page)
 	o.press("Confirm 2 bookings")
 	uitest.All[*xwidget.CheckBox](o.desk.LastDialog().Content)[0].Tapped(nil)
@@ -182,7 +188,7 @@ func TestTwoHostsForOneGuestAreNeverConfirmedTogether(t *testing.T) {
 	o := newOffice(t)
 	o.accepted("Ivy Host")
 	guest := o.guest(30)
-	both := []m.ID{o.Request(o.Room(o.member("Tia Host")), guest, 30), o.Request(o.Room(o.member("Una Host")), guest, 30)}
+	both := []core.ID{o.Request(o.Room(o.member("Tia Host")), guest, 30), o.Request(o.Room(o.member("Una Host")), guest, 30)}
 	for _, booking := range both {
 		o.Do(o.Founder, accept(booking))
 	}
@@ -192,18 +198,18 @@ func TestTwoHostsForOneGuestAreNeverConfirmedTogether(t *testing.T) {
 }
 
 // searchForRoom asks Hana for a guest, with nobody in reserve, and returns the request.
-func (o *office) searchForRoom(guest m.ID) m.ID {
+func (o *office) searchForRoom(guest core.ID) core.ID {
 	o.T.Helper()
-	nights := m.Range{From: o.Today() + 30, To: o.Today() + 58}
-	o.Do(o.lead, m.CallHosts{Arrivals: []m.ID{guest}, Nights: nights, Rooms: []m.ID{o.Room(o.member("Hana Host"))}, WithinKM: 50})
+	nights := core.Range{From: o.Today() + 30, To: o.Today() + 58}
+	o.Do(o.lead, bookings.CallHosts{Arrivals: []core.ID{guest}, Nights: nights, Rooms: []core.ID{o.Room(o.member("Hana Host"))}, WithinKM: 50})
 	return o.Arrival(guest).Bookings[0].Booking
 }
 
 // searchForBuddy asks Al for a guest, with nobody in reserve.
-func (o *office) searchForBuddy(guest m.ID) {
+func (o *office) searchForBuddy(guest core.ID) {
 	o.T.Helper()
-	need, offer := match.Need{Arrival: guest, Kind: m.OfferBuddy}, o.Offer(o.member("Al Able"), m.OfferBuddy)
-	o.Do(o.lead, match.AskInTurn{Requests: []match.Request{{Need: need, Offers: []m.ID{offer}}}})
+	need, offer := match.Need{Arrival: guest, Kind: core.OfferBuddy}, o.Offer(o.member("Al Able"), core.OfferBuddy)
+	o.Do(o.lead, match.AskInTurn{Requests: []match.Request{{Need: need, Offers: []core.ID{offer}}}})
 }
 
 func TestASearchThatHasEndedIsNotListed(t *testing.T) {
@@ -213,7 +219,7 @@ func TestASearchThatHasEndedIsNotListed(t *testing.T) {
 	o.searchForBuddy(anu)
 	o.show(page)
 	o.press("Stop searches")
-	expect.Equal(t, o.desk.Done[0].(m.Batch).Commands, []m.Command{m.StopCalls{Arrival: anu}, match.StopSearch{Arrival: anu, Kind: m.OfferBuddy}})
+	expect.Equal(t, o.desk.Done[0].(command.Batch).Commands, []command.Command{bookings.StopCalls{Arrival: anu}, match.StopSearch{Arrival: anu, Kind: core.OfferBuddy}})
 	o.show(page)
 	o.wants("You have no open requests")
 }
@@ -221,12 +227,12 @@ func TestASearchThatHasEndedIsNotListed(t *testing.T) {
 func TestASearchThatHasRunOutOffersTheNextBestRoom(t *testing.T) {
 	o := newOffice(t)
 	ben := o.guest(30)
-	o.Do(o.lead, m.DeclineBooking{Booking: o.searchForRoom(ben)})
+	o.Do(o.lead, bookings.DeclineBooking{Booking: o.searchForRoom(ben)})
 	spare := o.Room(o.member("Ivy Host"))
 	o.show(page)
 	o.wants("1 guest needs a room", "Stop searches")
 	o.press("Request next best room")
-	asked := func(b m.BookingRow) bool { return b.Room == spare && b.State == m.StateRequested }
+	asked := func(b bookings.BookingRow) bool { return b.Room == spare && b.State == core.StateRequested }
 	expect.Equal(t, slices.ContainsFunc(o.Arrival(ben).Bookings, asked), true)
 }
 
@@ -235,20 +241,20 @@ func TestOneOfTwoBuddiesIsReleased(t *testing.T) {
 	anu := o.guest(30)
 	o.searchForBuddy(anu)
 	al := o.pairings(anu)[0].Pairing
-	bo := o.Ask(o.Offer(o.member("Bo Baker"), m.OfferBuddy), anu)
-	o.Do(o.Founder, m.AcceptPairing{Pairing: al})
-	o.Do(o.Founder, m.AcceptPairing{Pairing: bo})
+	bo := o.Ask(o.Offer(o.member("Bo Baker"), core.OfferBuddy), anu)
+	o.Do(o.Founder, volunteers.AcceptPairing{Pairing: al})
+	o.Do(o.Founder, volunteers.AcceptPairing{Pairing: bo})
 	o.show(ui.VolunteerRequests().Set("status", "problem"))
 	o.press("Cancel Al Able’s help")
-	expect.Equal(t, o.desk.Done, []m.Command{m.TakeBackPairing{Pairing: al, Reason: m.ReasonPlansChanged}})
+	expect.Equal(t, o.desk.Done, []command.Command{volunteers.TakeBackPairing{Pairing: al, Reason: core.ReasonPlansChanged}})
 	expect.Len(t, o.desk.Failed, 0)
 }
 
 func TestAnAgreedBuddyIsFoundAndTheListHasRoom(t *testing.T) {
 	o := newOffice(t)
-	var buddies []m.ID
+	var buddies []core.ID
 	for i, lands := range []int{20, 0, 20} {
-		buddies = append(buddies, o.Match(o.Offer(o.member("Helper "+string(rune('A'+i))), m.OfferBuddy), o.guest(lands)))
+		buddies = append(buddies, o.Match(o.Offer(o.member("Helper "+string(rune('A'+i))), core.OfferBuddy), o.guest(lands)))
 	}
 	o.tellEveryone()
 	o.Now = o.Now.AddDate(0, 0, 9)
@@ -274,10 +280,10 @@ func TestThePageSaysWhenRequestsHaveNotLeft(t *testing.T) {
 
 func TestPacksAreOfferedForBookingsThatWereConfirmedEarlier(t *testing.T) {
 	o := newOffice(t)
-	confirm := func(guest m.ID) {
+	confirm := func(guest core.ID) {
 		booking := o.searchForRoom(guest)
 		o.Do(o.Founder, accept(booking))
-		o.Do(o.lead, m.ConfirmBooking{Booking: booking})
+		o.Do(o.lead, bookings.ConfirmBooking{Booking: booking})
 	}
 	confirm(o.guest(30))
 	o.Now = o.Now.AddDate(0, 0, 33) // that stay has begun
@@ -285,13 +291,13 @@ func TestPacksAreOfferedForBookingsThatWereConfirmedEarlier(t *testing.T) {
 	confirm(expected)
 	o.show(page)
 	o.press("Create packs")
-	expect.Equal(t, o.desk.Routes[0], ui.PacksFor([]m.ID{expected}).SetFlag("unsent", true))
+	expect.Equal(t, o.desk.Routes[0], ui.PacksFor([]core.ID{expected}).SetFlag("unsent", true))
 }
 
 func TestAVolunteerWhoseEmailIsAboutToGoNeedsNothing(t *testing.T) {
 	o := newOffice(t)
 	o.emails("Nora Field")
-	o.Ask(o.Offer(o.member("Nora Field"), m.OfferBuddy), o.guest(30))
+	o.Ask(o.Offer(o.member("Nora Field"), core.OfferBuddy), o.guest(30))
 	o.show(page)
 	expect.Equal(t, o.rows(), []string{"Nora Field: " + standing.RequestWaiting.Label()})
 }
@@ -299,20 +305,20 @@ func TestAVolunteerWhoseEmailIsAboutToGoNeedsNothing(t *testing.T) {
 func TestALeadHasTheWordsForADriverAndRecordsThatTheyCanStillGo(t *testing.T) {
 	o := newOffice(t)
 	zuri := o.Guest("Zuri", 1)
-	o.Do(o.lead, m.EditPersonal{Arrival: zuri, Edit: func(p *m.Personal) { p.Flight = "ZQ417" }})
-	pickup := o.Match(o.Offer(o.member("Dario Vale"), m.OfferPickup), zuri)
-	o.ChangeGuest(zuri, func(f *m.ArrivalFacts) { f.At += 5 * 3600 })
+	o.Do(o.lead, arrivals.EditPersonal{Arrival: zuri, Edit: func(p *core.Personal) { p.Flight = "ZQ417" }})
+	pickup := o.Match(o.Offer(o.member("Dario Vale"), core.OfferPickup), zuri)
+	o.ChangeGuest(zuri, func(f *core.ArrivalFacts) { f.At += 5 * 3600 })
 	o.show(page)
 	o.wants("Zuri Example", "ZQ417")
 	o.press("Driver can still go")
-	expect.Equal(t, o.desk.Done, []m.Command{m.StillGo{Pairing: pickup, Lands: o.Arrival(zuri).At, Airport: "LHR"}})
+	expect.Equal(t, o.desk.Done, []command.Command{volunteers.StillGo{Pairing: pickup, Lands: o.Arrival(zuri).At, Airport: "LHR"}})
 	expect.Len(t, o.desk.Failed, 0)
 }
 
 func TestEmailsAreSavedAndMarkedTogether(t *testing.T) {
 	o := newOffice(t)
 	for _, name := range []string{"Ann", "Bea", "Cy"} {
-		o.Do(o.Founder, m.SetContact{Person: o.member(name), Email: new(name + "@example.org")})
+		o.Do(o.Founder, amend.SetContact{Person: o.member(name), Email: new(name + "@example.org")})
 		o.request(name)
 	}
 	o.request("Di")
@@ -331,7 +337,7 @@ func TestEmailsAreSavedAndMarkedTogether(t *testing.T) {
 func (o *office) leavesEarly(host string) {
 	o.T.Helper()
 	booking := o.MoveIn(o.Room(o.member(host)), o.guest(1))
-	o.Do(o.lead, m.MarkLeft{Booking: booking})
+	o.Do(o.lead, bookings.MarkLeft{Booking: booking})
 }
 
 func TestNewsOfAnEarlyDepartureIsWarnedOfOnce(t *testing.T) {
@@ -351,8 +357,8 @@ func TestAnEarlyDepartureIsNotToldWithOtherNews(t *testing.T) {
 		o.press(label)
 		o.press("Save now")
 		expect.Len(t, o.desk.Done, i+1)
-		for _, told := range o.desk.Done[i].(m.RecordNotices) {
-			expect.Equal(t, told.Outcome, m.NoticePhoned)
+		for _, told := range o.desk.Done[i].(bookings.RecordNotices) {
+			expect.Equal(t, told.Outcome, core.NoticePhoned)
 			expect.Equal(t, told.Key.About == request, i == 0, label)
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -61,7 +61,7 @@ func (t topic) title() string {
 }
 
 // script is empty if there is nothing to read out. If it is whole, it replaces the first line.
-func (t topic) script(now marketplace.Instant) notice.Script {
+func (t topic) script(now core.Instant) notice.Script {
 	it := t[0]
 	if it.notice == nil {
 		return notice.Script{Rows: it.facts, Whole: len(it.facts) > 0}

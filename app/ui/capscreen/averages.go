@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
@@ -34,7 +34,7 @@ const (
 // averagesPart is the part of the form that changes the average rents.
 type averagesPart struct {
 	f    *form
-	base *marketplace.Cap
+	base *core.Cap
 	box  *fyne.Container
 
 	how           *xwidget.Select
@@ -55,7 +55,7 @@ type enteredAverage struct {
 	rent *xwidget.MoneyField
 }
 
-func newAveragesPart(f *form, base *marketplace.Cap) *averagesPart {
+func newAveragesPart(f *form, base *core.Cap) *averagesPart {
 	a := &averagesPart{f: f, base: base, box: xwidget.VBox(look.Space16), enteredBox: xwidget.Columns(2, 200, look.Space16)}
 	a.how = xwidget.NewSelect("", []xwidget.Option{
 		{Value: keepAverages, Label: "Keep the current averages"},
@@ -71,7 +71,7 @@ func newAveragesPart(f *form, base *marketplace.Cap) *averagesPart {
 	})
 	a.how.SetValue(keepAverages)
 	a.raise, a.source = xwidget.NewTextField(""), xwidget.NewTextField("")
-	a.raise.Suffix, a.raise.Chars, a.raise.MaxLength, a.source.MaxLength = "%", 6, 6, marketplace.MaxLine
+	a.raise.Suffix, a.raise.Chars, a.raise.MaxLength, a.source.MaxLength = "%", 6, 6, core.MaxLine
 	a.raise.OnChanged = func(string) { f.updatePreview() }
 	a.replace = xwidget.NewCheckBox("Also replace averages that a coordinator has entered or raised", func(bool) { f.updatePreview() })
 	area := xwidget.NewLookup("Select an area", a.suggestAreas, nil)

@@ -19,9 +19,11 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -29,12 +31,12 @@ const frozenSource = "Local Housing Allowance, shared accommodation rate (Valuat
 	"30th percentile of the 2020 list of rents: an estimate."
 
 // frozenCap is a version whose averages rest on the frozen allowance.
-func frozenCap(t *testing.T, percent int, from marketplace.Date) marketplace.SetCap {
+func frozenCap(t *testing.T, percent int, from core.Date) rooms.SetCap {
 	t.Helper()
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
-	areas := rents.FirstCap(ref, marketplace.NewDate(2025, time.April, 1)).Areas
-	return marketplace.SetCap{Percent: percent, From: from, Areas: areas, Source: frozenSource}
+	areas := rents.FirstCap(ref, core.NewDate(2025, time.April, 1)).Areas
+	return rooms.SetCap{Percent: percent, From: from, Areas: areas, Source: frozenSource}
 }
 
 // withCaps is a scheme whose cap is 90% today, and 85% from April.
@@ -48,7 +50,7 @@ func withCaps(t *testing.T) *smallscheme.Scheme {
 func setCaps(s *smallscheme.Scheme) {
 	s.T.Helper()
 	s.Do(s.Founder, frozenCap(s.T, 90, s.Today()))
-	s.Do(s.Founder, frozenCap(s.T, 85, marketplace.NewDate(2027, time.April, 1)))
+	s.Do(s.Founder, frozenCap(s.T, 85, core.NewDate(2027, time.April, 1)))
 }
 
 // withRooms is [withCaps] with 4 live rooms. They were listed under a cap of 100%, and one is over today's.
@@ -57,10 +59,10 @@ func withRooms(t *testing.T) *smallscheme.Scheme {
 	s := smallscheme.New(t)
 	s.Do(s.Founder, frozenCap(t, 100, s.Today()))
 	host := s.Member("Hana Host")
-	for _, week := range []marketplace.Pence{90_00, 110_00, 125_00} {
-		s.Room(host, func(c *marketplace.ListRoom) { c.Week = week })
+	for _, week := range []core.Pence{90_00, 110_00, 125_00} {
+		s.Room(host, func(c *rooms.ListRoom) { c.Week = week })
 	}
-	s.Room(host, func(c *marketplace.ListRoom) { c.Facts.Outcode, c.Facts.Area, c.Week = "KT12", "Walton", 130_00 })
+	s.Room(host, func(c *rooms.ListRoom) { c.Facts.Outcode, c.Facts.Area, c.Week = "KT12", "Walton", 130_00 })
 	setCaps(s)
 	return s
 }
@@ -69,17 +71,17 @@ func withRooms(t *testing.T) *smallscheme.Scheme {
 func withoutCap(t *testing.T) *smallscheme.Scheme {
 	t.Helper()
 	w := &storetest.World{T: t, Now: time.Date(2027, 1, 5, 4, 0, 0, 0, time.UTC), Tick: time.Second}
-	f := markettest.Founding(marketplace.DateOf(w.Now))
+	f := markettest.Founding(core.DateOf(w.Now))
 	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs}
 	return &smallscheme.Scheme{World: w, Founder: w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, w.Options()))}
 }
 
 // capOn reads the version that applies on a day.
-func capOn(s *smallscheme.Scheme, day marketplace.Date) marketplace.CapPolicy {
+func capOn(s *smallscheme.Scheme, day core.Date) rooms.CapPolicy {
 	s.T.Helper()
 	all, err := s.Founder.CapPolicies(s.T.Context())
 	expect.NoError(s.T, err)
-	all = slices.DeleteFunc(all, func(p marketplace.CapPolicy) bool { return p.From > day })
+	all = slices.DeleteFunc(all, func(p rooms.CapPolicy) bool { return p.From > day })
 	expect.AtLeast(s.T, len(all), 1)
 	return all[0]
 }
@@ -91,17 +93,17 @@ type watched struct {
 	policiesError, roomsError error
 }
 
-func (w *watched) CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error) {
+func (w *watched) CapPolicies(ctx context.Context) ([]rooms.CapPolicy, error) {
 	if w.policiesError != nil {
 		return nil, w.policiesError
 	}
 	return w.Store.CapPolicies(ctx)
 }
 
-func (w *watched) RoomsOver(ctx context.Context, next marketplace.SetCap) (marketplace.CapPreview, error) {
+func (w *watched) RoomsOver(ctx context.Context, next rooms.SetCap) (rooms.CapPreview, error) {
 	w.previews++
 	if w.roomsError != nil {
-		return marketplace.CapPreview{}, w.roomsError
+		return rooms.CapPreview{}, w.roomsError
 	}
 	return w.Store.RoomsOver(ctx, next)
 }
@@ -177,7 +179,7 @@ func TestAnotherVersionShowsItsAreas(t *testing.T) {
 	d.Put(screen)
 	uitest.Press(t, d, "View areas")
 	uitest.Wants(t, d.Page(), "Rental areas (cap starting 1 April 2027)", "85%")
-	screen.(ui.Reloader).Reload(marketplace.Change{})
+	screen.(ui.Reloader).Reload(core.Change{})
 	uitest.Wants(t, d.Page(), "Rental areas (cap starting 1 April 2027)")
 }
 
@@ -237,7 +239,7 @@ func TestAnAverageIsEnteredByHand(t *testing.T) {
 	uitest.Wants(t, form, "Enter the source")
 	uitest.Find(form, func(f *xwidget.Field) bool { return f.Label == "Source of the figures" }).Control.(*xwidget.TextField).SetText("Survey")
 	reviewAndSave(d)
-	want["Guildford"] = marketplace.CapArea{Area: "Guildford", Average: 120_00}
+	want["Guildford"] = core.CapArea{Area: "Guildford", Average: 120_00}
 	expect.Equal(t, capOn(s, s.Today()).Areas, want)
 }
 
@@ -245,7 +247,7 @@ func TestARefusalStaysInTheForm(t *testing.T) {
 	for want, meanwhile := range map[string]func(*smallscheme.Scheme){
 		"The start date (5 January 2027) is in the past.": func(s *smallscheme.Scheme) { s.Now = s.Now.AddDate(0, 0, 1) },
 		"Only a coordinator can set the rent cap.": func(s *smallscheme.Scheme) {
-			s.Do(s.Founder, marketplace.ChangeRoles{Person: s.Founder.Person, Org: "RA2", Roles: marketplace.RoleRegistrar})
+			s.Do(s.Founder, members.ChangeRoles{Person: s.Founder.Person, Org: "RA2", Roles: core.RoleRegistrar})
 		},
 	} {
 		t.Run(want, func(t *testing.T) {
@@ -262,7 +264,7 @@ func TestARefusalStaysInTheForm(t *testing.T) {
 
 func TestOnlyACoordinatorChangesTheCap(t *testing.T) {
 	s := withoutCap(t)
-	lead := s.Join("Lena Lead", "RA2", marketplace.RoleLead|marketplace.RoleHost)
+	lead := s.Join("Lena Lead", "RA2", core.RoleLead|core.RoleHost)
 	d := openWith(s.Desk(lead), lead.Store, ui.To(ui.PageCap))
 	uitest.Wants(t, d.Page(), "No cap has been set yet", "until a coordinator sets a cap")
 	setCaps(s)
@@ -305,13 +307,13 @@ func TestACoordinatorCapsHomesOnlyAndChangesTheBills(t *testing.T) {
 
 func TestWhatCannotBeRead(t *testing.T) {
 	s := smallscheme.New(t)
-	data := &watched{Store: s.Founder.Store, policiesError: marketplace.Errorf(marketplace.Damaged, "The database is damaged.")}
+	data := &watched{Store: s.Founder.Store, policiesError: core.Errorf(core.Damaged, "The database is damaged.")}
 	d := openWith(s.Desk(s.Founder), data, ui.To(ui.PageCap))
 	uitest.Wants(t, d.Page(), "The database is damaged.")
 	data.policiesError = nil
 	uitest.Press(t, d, "Try again")
 	uitest.Wants(t, d.Page(), "Current")
-	data.roomsError = marketplace.Errorf(marketplace.Unavailable, "The disk does not answer.")
+	data.roomsError = core.Errorf(core.Unavailable, "The disk does not answer.")
 	uitest.Press(t, d, "Change the cap")
 	uitest.Wants(t, d.Dialogs[0].Content, "could not check the listed rooms. The disk does not answer.")
 }
@@ -331,7 +333,7 @@ func TestAprilsRatesArePreviewedBeforeSaving(t *testing.T) {
 	uitest.Choose(t, d, "Import the Local Housing Allowance workbook")
 	uitest.Button(d.Dialogs[0].Content, "Choose a file").OnTapped()
 	reviewAndSave(d)
-	review, april := d.Dialogs[1].Content, marketplace.NewDate(2027, time.April, 1)
+	review, april := d.Dialogs[1].Content, core.NewDate(2027, time.April, 1)
 	uitest.Wants(t, review, "Atlantis")
 	expect.Equal(t, in[*xwidget.Grid](t, review).Cells(0)[2].Text, "£90.43") // April's version is 85%
 	saved := capOn(s, april)
@@ -342,9 +344,9 @@ func TestAprilsRatesArePreviewedBeforeSaving(t *testing.T) {
 
 func TestACoordinatorReviewsRoomsAndRestoresAreas(t *testing.T) {
 	s := withCaps(t)
-	s.Room(s.Member("Hana Host"), func(c *marketplace.ListRoom) { c.Facts.Outcode, c.Facts.Area, c.Week = "LS6", "York", 85_00 })
+	s.Room(s.Member("Hana Host"), func(c *rooms.ListRoom) { c.Facts.Outcode, c.Facts.Area, c.Week = "LS6", "York", 85_00 })
 	bath, withoutBath := capOn(s, s.Today()).Areas["Bath"], frozenCap(t, 90, s.Today())
-	withoutBath.Areas = slices.DeleteFunc(withoutBath.Areas, func(a marketplace.CapArea) bool { return a == bath })
+	withoutBath.Areas = slices.DeleteFunc(withoutBath.Areas, func(a core.CapArea) bool { return a == bath })
 	s.Do(s.Founder, withoutBath)
 	postcodes := ui.To(ui.PageCap).Set("view", "postcodes")
 	d := openWith(s.Desk(s.Founder), s.Founder.Store, postcodes)

@@ -13,8 +13,10 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // form is the change of the cap, while it is filled in.
@@ -46,7 +48,7 @@ func (s *screen) openForm() *form {
 	base, _ := s.inForce()
 	f := &form{s: s, percent: xwidget.NewNumberField(1, 100), preview: xwidget.NewText(xwidget.Body, "")}
 	f.percent.Suffix = "%"
-	f.percent.SetValue(cmp.Or(base.Percent, int(marketplace.RuleOn("cap_percent", s.today()).Number)))
+	f.percent.SetValue(cmp.Or(base.Percent, int(command.RuleOn("cap_percent", s.today()).Number)))
 	f.percent.OnChanged = func(string) {
 		f.percentTyped = true
 		f.updatePreview()
@@ -60,7 +62,7 @@ func (s *screen) openForm() *form {
 	f.bills = xwidget.NewMoneyField("a week")
 	f.bills.OnChanged = func(string) { f.updatePreview() }
 	f.billsField = xwidget.NewField("New amount for bills (optional)", fmt.Sprintf("Currently %s. Settle’s own estimate is %s.",
-		base.Services.Bills, marketplace.PublishedServices(s.today()).Bills), f.bills)
+		base.Services.Bills, rooms.PublishedServices(s.today()).Bills), f.bills)
 	f.homesOnly = xwidget.NewCheckBox("Cap homes only, and allow any rent for university and trust rooms", func(bool) {
 		f.scopeChosen = true
 		f.updatePreview()
@@ -98,7 +100,7 @@ func (s *screen) newer() rents.Newer {
 }
 
 // versions returns the caps, oldest first.
-func (s *screen) versions() (all []marketplace.Cap) {
+func (s *screen) versions() (all []core.Cap) {
 	for _, p := range slices.Backward(s.policies) {
 		all = append(all, p.Cap)
 	}
@@ -107,7 +109,7 @@ func (s *screen) versions() (all []marketplace.Cap) {
 
 // dateChanged shows the percentage and scope that are already planned for that day, unless the user has changed them.
 func (f *form) dateChanged() {
-	i := slices.IndexFunc(f.s.policies, func(p marketplace.CapPolicy) bool { return p.From <= ui.DateIn(f.from) })
+	i := slices.IndexFunc(f.s.policies, func(p rooms.CapPolicy) bool { return p.From <= ui.DateIn(f.from) })
 	if i >= 0 && !f.percentTyped {
 		f.percent.SetValue(f.s.policies[i].Percent)
 		f.percentTyped = false
@@ -119,7 +121,7 @@ func (f *form) dateChanged() {
 }
 
 func incomplete(field, message string) error {
-	return marketplace.Errorf(marketplace.Invalid, "%s", message).On(field)
+	return core.Errorf(core.Invalid, "%s", message).On(field)
 }
 
 // propose works out the new cap from the form.
@@ -140,7 +142,7 @@ func (f *form) propose() (*rents.Proposal, error) {
 		if err != nil {
 			return nil, incomplete("bills", "Enter the amount for bills in pounds, like 17.50.")
 		}
-		change.Bills = new(marketplace.Pence(bills))
+		change.Bills = new(core.Pence(bills))
 	}
 	if err := f.averages.read(&change); err != nil {
 		return nil, err
@@ -168,7 +170,7 @@ func (f *form) review() bool {
 	desk.Dialog("Check the new cap", content, ui.Verb{Text: "Back", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Save the cap", Kind: xwidget.Primary, Do: func() bool {
 			f.busy = true
-			desk.Try(proposal, "The new cap has been saved and applies from "+from+".", func(marketplace.Receipt) { f.close() }, f.refuse)
+			desk.Try(proposal, "The new cap has been saved and applies from "+from+".", func(command.Receipt) { f.close() }, f.refuse)
 			return true
 		}})
 	return false
@@ -186,12 +188,12 @@ func showRefusal(err error, summary *xwidget.ErrorSummary, fields map[string]*xw
 	for _, field := range fields {
 		field.SetError("")
 	}
-	if named, ok := errors.AsType[*marketplace.Error](err); ok && fields[named.Field] != nil {
+	if named, ok := errors.AsType[*core.Error](err); ok && fields[named.Field] != nil {
 		fields[named.Field].SetError(named.Message)
 		summary.Update()
 		return
 	}
-	summary.Update(marketplace.Sentence(err))
+	summary.Update(core.Sentence(err))
 }
 
 // shortfallBanner offers to add the areas that the current cap, or one to come, is missing. It is nil if none are.

@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 )
 
@@ -77,7 +78,7 @@ func (s *screen) review(m region.Mismatch) {
 func (s *screen) moveRooms(m region.Mismatch) {
 	var refusals []refusedMove
 	move := m.Move(func(r region.Room, err error) { refusals = append(refusals, refusedMove{r, err}) })
-	s.desk.Act(move, "", func(marketplace.Receipt) {
+	s.desk.Act(move, "", func(command.Receipt) {
 		if moved := len(m.Rooms) - len(refusals); moved > 0 {
 			s.desk.Toast("Moved "+xwidget.CountOf(moved, "room", "rooms")+" to "+m.Expected.Area+".", nil)
 		}
@@ -95,8 +96,8 @@ type refusedMove struct {
 func (s *screen) showRefusedMoves(refusals []refusedMove) {
 	parts := xwidget.VBox(look.Space16)
 	for _, r := range refusals[:min(len(refusals), shownGroups)] {
-		why, action, page := marketplace.Sentence(r.why), "Change the area and rent", ui.PageListRoom
-		if marketplace.CodeOf(r.why) == marketplace.NotAllowed {
+		why, action, page := core.Sentence(r.why), "Change the area and rent", ui.PageListRoom
+		if core.CodeOf(r.why) == core.NotAllowed {
 			why, action, page = "Only the host can change this room. They will see a reminder to check it on their Home page.", "View or suspend the room", ui.PageRoom
 		}
 		parts.Add(xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.room.Title), xwidget.NewText(xwidget.Body, why),
@@ -140,7 +141,7 @@ func (s *screen) correctPostcode() {
 	ui.ActForm{
 		Title: "Correct a postcode’s rental area", Verb: "Save", Cancel: "Cancel",
 		Fields: []*xwidget.Field{postcodeField.WithKey("outcode"), areaField.WithKey("area")},
-		Run: func(done func(marketplace.Receipt), failed func(error)) {
+		Run: func(done func(command.Receipt), failed func(error)) {
 			if area.Value() == "" {
 				failed(incomplete("area", "Select the rental area."))
 				return

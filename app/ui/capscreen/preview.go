@@ -9,8 +9,9 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // namedAreas is how many areas the preview names.
@@ -22,7 +23,7 @@ func (f *form) updatePreview() {
 	defer f.content.Refresh()
 	proposal, err := f.propose()
 	if err != nil {
-		f.preview.SetContent(marketplace.Sentence(err))
+		f.preview.SetContent(core.Sentence(err))
 		return
 	}
 	f.preview.SetContent("Checking listed rooms…")
@@ -32,15 +33,15 @@ func (f *form) updatePreview() {
 // countRooms says in a text how many rooms would be over the cap, and lays out its box again.
 func (f *form) countRooms(proposal *rents.Proposal, latest *ui.Latest, text *xwidget.Text, box *fyne.Container) {
 	mine := f.generation
-	ui.Load(f.s.desk.Work(), latest, func(ctx context.Context) (marketplace.CapPreview, error) {
+	ui.Load(f.s.desk.Work(), latest, func(ctx context.Context) (rooms.CapPreview, error) {
 		return f.s.data.RoomsOver(ctx, proposal.Cap)
-	}, func(p marketplace.CapPreview, err error) {
+	}, func(p rooms.CapPreview, err error) {
 		if mine != f.generation {
 			return
 		}
 		defer box.Refresh()
 		if err != nil {
-			text.SetContent("Settle could not check the listed rooms. " + marketplace.Sentence(err))
+			text.SetContent("Settle could not check the listed rooms. " + core.Sentence(err))
 			return
 		}
 		text.SetContent(overCapText(p))
@@ -79,7 +80,7 @@ func changesOf(p *rents.Proposal) fyne.CanvasObject {
 }
 
 // overCapText says how many rooms a cap would leave above it, and in which areas.
-func overCapText(p marketplace.CapPreview) string {
+func overCapText(p rooms.CapPreview) string {
 	all := xwidget.CountOf(p.Live, "live room", "live rooms")
 	if p.Live == 0 {
 		return "There are no live rooms to check against this cap."

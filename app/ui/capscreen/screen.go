@@ -12,23 +12,24 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Data is what the page reads.
 type Data interface {
-	CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error)
+	CapPolicies(ctx context.Context) ([]rooms.CapPolicy, error)
 	AreaMismatches(ctx context.Context) ([]region.Mismatch, error)
-	RoomsOver(ctx context.Context, next marketplace.SetCap) (marketplace.CapPreview, error)
+	RoomsOver(ctx context.Context, next rooms.SetCap) (rooms.CapPreview, error)
 }
 
 type screen struct {
 	desk     ui.Desk
 	data     Data
-	policies []marketplace.CapPolicy // the latest to come into force first
-	chosen   marketplace.Ref         // the version whose areas are shown; zero is the one in force
+	policies []rooms.CapPolicy // the latest to come into force first
+	chosen   core.Ref          // the version whose areas are shown; zero is the one in force
 
 	route      ui.Route
 	mismatches []region.Mismatch
@@ -58,7 +59,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Rent cap", "The highest rent a host can charge")
 	s.search, s.searchNote = xwidget.NewSearchField("Area or postcode"), xwidget.NewText(xwidget.Caption, "")
-	s.search.MaxLength = marketplace.MaxName
+	s.search.MaxLength = core.MaxName
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the cap…")))
 	s.tabs = xwidget.NewTabs(nil, "", func(view string) {
 		s.route = s.route.Set("view", view)
@@ -72,11 +73,11 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload reads the policies again.
-func (s *screen) Reload(marketplace.Change) { s.load() }
+func (s *screen) Reload(core.Change) { s.load() }
 
 func (s *screen) load() {
 	type loaded struct {
-		policies   []marketplace.CapPolicy
+		policies   []rooms.CapPolicy
 		mismatches []region.Mismatch
 	}
 	checksRooms := s.mayChange()
@@ -119,9 +120,9 @@ func (s *screen) show() {
 		s.put(s.shortfallBanner(), s.mismatchCard(), s.correctionsCard())
 		return
 	}
-	var caution, services fyne.CanvasObject = nil, xwidget.NewInsetText(p.Services.Note(s.today()))
-	if p.Now && p.Services == (marketplace.Services{}) {
-		services = xwidget.NewBanner(xwidget.BannerInfo, "", p.Services.Note(s.today()))
+	var caution, services fyne.CanvasObject = nil, xwidget.NewInsetText(rooms.Note(p.Services, s.today()))
+	if p.Now && p.Services == (core.Services{}) {
+		services = xwidget.NewBanner(xwidget.BannerInfo, "", rooms.Note(p.Services, s.today()))
 	}
 	var scope fyne.CanvasObject
 	if p.HomesOnly {
@@ -157,21 +158,21 @@ func (s *screen) showActions(postcodes bool) {
 }
 
 // mayChange reports whether the user sets the cap.
-func (s *screen) mayChange() bool { return s.desk.Me().Roles.Has(marketplace.RoleCoordinator) }
+func (s *screen) mayChange() bool { return s.desk.Me().Roles.Has(core.RoleCoordinator) }
 
-func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
+func (s *screen) today() core.Date { return core.DateOf(s.desk.Now()) }
 
 // inForce returns the policy of today.
-func (s *screen) inForce() (marketplace.CapPolicy, bool) {
-	i := slices.IndexFunc(s.policies, func(p marketplace.CapPolicy) bool { return p.Now })
+func (s *screen) inForce() (rooms.CapPolicy, bool) {
+	i := slices.IndexFunc(s.policies, func(p rooms.CapPolicy) bool { return p.Now })
 	if i < 0 {
-		return marketplace.CapPolicy{}, false
+		return rooms.CapPolicy{}, false
 	}
 	return s.policies[i], true
 }
 
 // shown returns the version whose areas are shown: the one that was chosen, or that in force, or the next to come.
-func (s *screen) shown() (marketplace.CapPolicy, bool) {
+func (s *screen) shown() (rooms.CapPolicy, bool) {
 	for _, p := range s.policies {
 		if p.Ref == s.chosen && !s.chosen.IsZero() {
 			return p, true
@@ -181,7 +182,7 @@ func (s *screen) shown() (marketplace.CapPolicy, bool) {
 		return p, true
 	}
 	if len(s.policies) == 0 {
-		return marketplace.CapPolicy{}, false
+		return rooms.CapPolicy{}, false
 	}
 	return s.policies[len(s.policies)-1], true
 }
@@ -201,7 +202,7 @@ func (s *screen) subtitle() string {
 	return line
 }
 
-func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObject {
+func (s *screen) tiles(p rooms.CapPolicy, local []string) fyne.CanvasObject {
 	scope := " local cap"
 	if len(local) == 0 {
 		scope, local = " cap", slices.Sorted(maps.Keys(p.Areas))
@@ -221,11 +222,11 @@ func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObjec
 }
 
 // source builds the card of where the figures come from.
-func (s *screen) source(p marketplace.CapPolicy) fyne.CanvasObject {
+func (s *screen) source(p rooms.CapPolicy) fyne.CanvasObject {
 	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Body, p.Source),
 		xwidget.NewText(xwidget.Body, "If the table shows a base rate, the average is that rate multiplied by the "+
 			"factor. The cap is a percentage of the average, rounded down to the nearest penny."))
-	if age := p.Age(s.today()); age != "" {
+	if age := rooms.Age(&p.Cap, s.today()); age != "" {
 		parts.Add(xwidget.NewText(xwidget.Body, age))
 	}
 	if p.By != "" {

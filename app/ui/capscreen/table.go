@@ -9,8 +9,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -20,11 +21,11 @@ const tableRows = 10
 // areaCap is the cap of one area.
 type areaCap struct {
 	area  string
-	limit marketplace.Pence
+	limit core.Pence
 }
 
 // bounds returns the areas with the lowest and the highest cap.
-func bounds(p marketplace.CapPolicy, areas []string) (lowest, highest areaCap) {
+func bounds(p rooms.CapPolicy, areas []string) (lowest, highest areaCap) {
 	for _, name := range areas {
 		limit, _, _ := p.Limit(name)
 		if lowest.area == "" || limit < lowest.limit {
@@ -40,18 +41,18 @@ func bounds(p marketplace.CapPolicy, areas []string) (lowest, highest areaCap) {
 // areaRow is the figures of one area, as text.
 type areaRow struct{ name, kind, rentsTo, base, sample, factor, average, limit, withBills string }
 
-func areaRows(p marketplace.CapPolicy, areas []string) (rows []areaRow) {
+func areaRows(p rooms.CapPolicy, areas []string) (rows []areaRow) {
 	for _, name := range areas {
 		limit, area, _ := p.Limit(name)
-		withBills, _ := p.LimitWith(name, marketplace.IncludesBills)
+		withBills, _ := p.LimitWith(name, core.IncludesBills)
 		r := areaRow{name: name, average: area.Average.String(), limit: limit.String(), withBills: withBills.String()}
 		r.kind = "Estimated"
 		if area.Measured() {
 			r.kind = "Measured"
-		} else if area.Origin() == "" {
+		} else if rooms.Origin(area) == "" {
 			r.kind = "Entered"
 		}
-		if to := area.RentsTo(); !to.IsZero() {
+		if to := rooms.RentsTo(area); !to.IsZero() {
 			r.rentsTo = to.Time().Format("Jan 2006")
 		}
 		if area.Sample > 0 {
@@ -66,7 +67,7 @@ func areaRows(p marketplace.CapPolicy, areas []string) (rows []areaRow) {
 }
 
 // table builds the card of a policy's areas with the figures behind every cap.
-func (s *screen) table(p marketplace.CapPolicy, areas []string) fyne.CanvasObject {
+func (s *screen) table(p rooms.CapPolicy, areas []string) fyne.CanvasObject {
 	var rows []areaRow
 	columns := []xwidget.Column[areaRow]{
 		{Title: "Area", Flex: 2, Bold: true, Text: func(r areaRow) string { return r.name }},
@@ -110,7 +111,7 @@ func (s *screen) table(p marketplace.CapPolicy, areas []string) fyne.CanvasObjec
 func (s *screen) describeSearch(typed string, found int) string {
 	if outcode, ok := assets.Outcode(typed); ok {
 		if _, warning, err := region.AreaFor(s.desk.Reference(), outcode, ""); err != nil {
-			return marketplace.Sentence(err)
+			return core.Sentence(err)
 		} else if warning != "" {
 			return warning
 		}

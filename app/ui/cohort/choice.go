@@ -15,35 +15,35 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/measure"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
 )
 
 const maxKM = 999
 
 // choiceOf reads what routeOf wrote. It ignores malformed values.
 func choiceOf(r ui.Route) cohort.Choice {
-	date := func(s string) marketplace.Date { d, _ := marketplace.ParseDate(s); return d }
-	id := func(s string) marketplace.ID { id, _ := marketplace.ParseID(s); return id }
+	date := func(s string) core.Date { d, _ := core.ParseDate(s); return d }
+	id := func(s string) core.ID { id, _ := core.ParseID(s); return id }
 	c := cohort.Choice{From: date(r.Get("from")), To: date(r.Get("to")), Org: r.Get("org"), Group: r.Get("group"), WithinKM: cohort.UsualKM}
 	c.Arrivals, c.Counted = r.People(), r.Get("counted") != ""
 	if km, err := strconv.ParseUint(r.Get("within"), 10, 16); err == nil {
 		c.WithinKM = float64(min(km, maxKM))
 	}
 	if pence, err := strconv.ParseUint(r.Get("rent"), 10, 31); err == nil {
-		c.MaxWeek = marketplace.Pence(pence)
+		c.MaxWeek = core.Pence(pence)
 	}
 	if pence, err := strconv.ParseUint(r.Get("extra"), 10, 31); err == nil {
-		c.ExtraRent = marketplace.Pence(pence)
+		c.ExtraRent = core.Pence(pence)
 	}
 	for pin := range strings.FieldsSeq(r.Get("pins")) {
 		if f := strings.Split(pin, "."); len(f) == 4 {
-			c.Pins = append(c.Pins, cohort.Pin{Arrival: id(f[0]), Room: id(f[1]), Nights: marketplace.Range{From: date(f[2]), To: date(f[3])}})
+			c.Pins = append(c.Pins, cohort.Pin{Arrival: id(f[0]), Room: id(f[1]), Nights: core.Range{From: date(f[2]), To: date(f[3])}})
 		}
 	}
 	for pair := range strings.FieldsSeq(r.Get("together")) {
 		first, second, _ := strings.Cut(pair, ".")
-		c.Together = append(c.Together, []marketplace.ID{id(first), id(second)})
+		c.Together = append(c.Together, []core.ID{id(first), id(second)})
 	}
 	return c
 }
@@ -79,7 +79,7 @@ func (s *screen) remember() {
 }
 
 // pinsBut returns a copy, since a search may still be reading the choice.
-func (s *screen) pinsBut(of func(arrival marketplace.ID) bool) []cohort.Pin {
+func (s *screen) pinsBut(of func(arrival core.ID) bool) []cohort.Pin {
 	return slices.DeleteFunc(slices.Clone(s.choice.Pins), func(p cohort.Pin) bool { return of(p.Arrival) })
 }
 
@@ -102,7 +102,7 @@ func (s *screen) read() {
 	check("Arriving from", s.from, err)
 	to, err := s.to.Value()
 	if err == nil && !to.After(from) {
-		err = marketplace.Errorf(marketplace.Invalid, "Enter a date after %s.", xwidget.FormatDay(from))
+		err = core.Errorf(core.Invalid, "Enter a date after %s.", xwidget.FormatDay(from))
 	}
 	check("Arriving before", s.to, err)
 	miles, err := s.miles.Value()
@@ -110,13 +110,13 @@ func (s *screen) read() {
 	pence, err := s.rent.Pence()
 	check("Maximum rent", s.rent, err)
 	if c := &s.choice; s.fault == "" {
-		if c.MaxWeek != marketplace.Pence(pence) {
+		if c.MaxWeek != core.Pence(pence) {
 			c.ExtraRent = 0
 		}
 		if c.WithinKM == 0 || miles != measure.WholeMiles(c.WithinKM) { // rounding must not change an untouched limit
 			c.WithinKM = math.Round(float64(miles) * measure.MileKM)
 		}
-		c.From, c.To, c.MaxWeek = ui.DateOf(from), ui.DateOf(to), marketplace.Pence(pence)
+		c.From, c.To, c.MaxWeek = ui.DateOf(from), ui.DateOf(to), core.Pence(pence)
 	}
 	if s.fault != wasFault || routeOf(s.choice) != was {
 		s.place()
@@ -147,7 +147,7 @@ func (s *screen) filters() fyne.CanvasObject {
 	return xwidget.NewFilterBar(slices.Concat(when, who, s.limits())...)
 }
 
-func (s *screen) day(value marketplace.Date) *xwidget.DateField {
+func (s *screen) day(value core.Date) *xwidget.DateField {
 	f := xwidget.NewDateField(nil)
 	f.Now, f.Placeholder = s.desk.Now, "Any date"
 	f.SetValue(ui.DayOf(value))

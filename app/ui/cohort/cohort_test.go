@@ -12,32 +12,34 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // market has two people for the same nights, and rooms about 1 and 5 miles from their work.
 type market struct {
 	*smallscheme.Scheme
-	people      map[string]m.ID
-	attic, barn m.ID
+	people      map[string]core.ID
+	attic, barn core.ID
 }
 
 func newMarket(t *testing.T) market {
 	t.Helper()
 	s := smallscheme.New(t)
-	person := func(name string) m.ID {
-		facts := m.ArrivalFacts{Site: "RA201", Group: "nurse", At: m.LandingOn(m.NewDate(2027, 3, 1)), Airport: "LHR", Nights: 28}
-		return s.Do(s.Founder, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: name}}).Subjects[0]
+	person := func(name string) core.ID {
+		facts := core.ArrivalFacts{Site: "RA201", Group: "nurse", At: core.LandingOn(core.NewDate(2027, 3, 1)), Airport: "LHR", Nights: 28}
+		return s.Do(s.Founder, arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: name}}).Subjects[0]
 	}
-	room := func(title, host string, north int32, week m.Pence) m.ID {
-		return s.Room(s.Member(host), func(c *m.ListRoom) {
+	room := func(title, host string, north int32, week core.Pence) core.ID {
+		return s.Room(s.Member(host), func(c *rooms.ListRoom) {
 			c.Words.Title, c.Week = title, week
 			c.Facts.Cell.Lat += north
 		})
 	}
-	people := map[string]m.ID{"Anu": person("Anu"), "Ben": person("Ben")}
+	people := map[string]core.ID{"Anu": person("Anu"), "Ben": person("Ben")}
 	return market{s, people, room("Attic", "Pat Lane", 0, 9000), room("Barn", "Ruth Bell", 7, 10200)}
 }
 
@@ -49,7 +51,7 @@ func (s market) desk() *uitest.Desk {
 }
 
 // requested returns the rooms that have been requested for someone.
-func (s market) requested(guest m.ID) (rooms []m.ID) {
+func (s market) requested(guest core.ID) (rooms []core.ID) {
 	for _, b := range s.Arrival(guest).Bookings {
 		rooms = append(rooms, b.Room)
 	}
@@ -85,8 +87,8 @@ func TestWidenChooseComeBackAndAsk(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Pinned by you")
 	expect.Len(t, d.Done, 0)
 	uitest.Press(t, d, "Ask 2 hosts")
-	expect.Equal(t, s.requested(s.people[inBarn]), []m.ID{s.attic})
-	expect.Equal(t, s.requested(s.people[inAttic]), []m.ID{s.barn})
+	expect.Equal(t, s.requested(s.people[inBarn]), []core.ID{s.attic})
+	expect.Equal(t, s.requested(s.people[inAttic]), []core.ID{s.barn})
 }
 
 func TestAWrongDateTakesTheProposalAway(t *testing.T) {

@@ -3,8 +3,8 @@ package cohort
 import (
 	"cmp"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -15,7 +15,7 @@ func countHosts(p *cohort.Proposal) int {
 		for _, stay := range l.Stays {
 			room := stay.Room
 			a := &notice.Agreement{Room: room.ID, Person: cmp.Or(room.Facts.Host, room.Owner), Org: room.Facts.HostOrg}
-			a.OfTrust = a.Person.IsZero() && room.Facts.Supply != marketplace.SupplyHome
+			a.OfTrust = a.Person.IsZero() && room.Facts.Supply != core.SupplyHome
 			requests = append(requests, notice.Notice{Agreement: a})
 		}
 	}

@@ -10,13 +10,13 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAPinOpensItsPerson(t *testing.T) {
 	s := newMarket(t)
 	d := s.desk()
-	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort).WithPeople([]m.ID{s.people["Ben"]})))
+	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort).WithPeople([]core.ID{s.people["Ben"]})))
 	uitest.Press(t, d, "Show map")
 	area := uitest.All[*xwidget.AreaMap](d.Page())[0]
 	area.TypedKey(&fyne.KeyEvent{Name: fyne.KeyDown})
@@ -28,7 +28,7 @@ func TestASelectionOverridesOldFiltersAndIsNotKept(t *testing.T) {
 	s := newMarket(t)
 	d := s.desk()
 	d.Prefs[ui.SettingCohort] = "group=midwife&within=20"
-	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort).WithPeople([]m.ID{s.people["Ben"]})))
+	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort).WithPeople([]core.ID{s.people["Ben"]})))
 	uitest.Wants(t, d.Page(), "the 1 person you selected", "Ask 1 host")
 	expect.Equal(t, d.Noted[0].Get("within"), "20")
 	d.SayYes = true

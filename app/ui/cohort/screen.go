@@ -17,15 +17,17 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/feature/ownroom"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Data is what the page reads.
 type Data interface {
 	appeal.Source
 	Market(ctx context.Context) (*cohort.Market, error)
-	Calls(ctx context.Context) ([]marketplace.CallRow, error)
+	Calls(ctx context.Context) ([]bookings.CallRow, error)
 }
 
 // page is the frame around the proposal.
@@ -80,7 +82,7 @@ func (p *page) layOut(above ...fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func (p *page) failed(err error, again func()) {
-	fill(p.body, xwidget.VBox(0, xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err), button("Try again", again))))
+	fill(p.body, xwidget.VBox(0, xwidget.NewBanner(xwidget.BannerError, "", core.Sentence(err), button("Try again", again))))
 }
 
 func fill(c *fyne.Container, objects ...fyne.CanvasObject) {
@@ -92,7 +94,7 @@ func button(text string, tapped func()) *xwidget.Button {
 	return ui.CompactButton(xwidget.Secondary, text, tapped)
 }
 
-func nights(r marketplace.Range) string {
+func nights(r core.Range) string {
 	return r.From.Short() + ", " + xwidget.CountOf(r.Nights(), "night", "nights")
 }
 
@@ -120,7 +122,7 @@ func whoCell(l *cohort.Line) xwidget.Cell {
 	}
 	span := all[0]
 	for _, r := range all {
-		span = marketplace.Range{From: min(span.From, r.From), To: max(span.To, r.To)}
+		span = core.Range{From: min(span.From, r.From), To: max(span.To, r.To)}
 	}
 	return xwidget.Cell{Text: l.Name(), Bold: true, Secondary: nights(span)}
 }
@@ -159,7 +161,7 @@ func roomCell(l *cohort.Line) xwidget.Cell {
 	if len(l.Stays) == 0 {
 		return xwidget.TagCell(look.Danger, "No bed")
 	}
-	var rooms, terms []string
+	var theRooms, terms []string
 	warning := ""
 	for _, s := range l.Stays {
 		if s.Room.Household.Availability != "" {
@@ -171,17 +173,17 @@ func roomCell(l *cohort.Line) xwidget.Cell {
 		if s.Room.Warning != "" {
 			warning = warnings.Tag
 		}
-		rooms = append(rooms, s.Room.Facts.Outcode)
+		theRooms = append(theRooms, s.Room.Facts.Outcode)
 		terms = append(terms, s.Room.Week.Week())
 	}
 	if first := l.Stays[0]; len(l.Stays) == 1 {
-		if marketplace.RoomWithOutcode(first.Room.Title, rooms[0]) != first.Room.Title {
-			terms[0] = rooms[0] + ", " + terms[0]
+		if rooms.RoomWithOutcode(first.Room.Title, theRooms[0]) != first.Room.Title {
+			terms[0] = theRooms[0] + ", " + terms[0]
 		}
 		return xwidget.Cell{Text: first.Room.Title, Warning: warning, Secondary: terms[0]}
 	}
 	last := l.Stays[len(l.Stays)-1].Nights.From.Time().Format("2 Jan")
-	return xwidget.Cell{Text: strings.Join(rooms, ", then ") + " on " + last, Warning: warning, Secondary: strings.Join(terms, " · ")}
+	return xwidget.Cell{Text: strings.Join(theRooms, ", then ") + " on " + last, Warning: warning, Secondary: strings.Join(terms, " · ")}
 }
 
 // place works out a proposal for the choice. Stop keeps the best so far.
@@ -232,7 +234,7 @@ func (s *screen) show(p *cohort.Proposal) {
 		s.lines = append(s.lines, &p.Lines[i])
 	}
 	slices.SortStableFunc(s.lines, func(a, b *cohort.Line) int { return min(len(b.Without), 1) - min(len(a.Without), 1) })
-	s.choice.Pins = append(s.pinsBut(func(id marketplace.ID) bool { return p.LineOf(id) != nil }), p.Pins()...)
+	s.choice.Pins = append(s.pinsBut(func(id core.ID) bool { return p.LineOf(id) != nil }), p.Pins()...)
 	s.remember()
 	s.ask.SetText("Send requests to hosts")
 	if n := countHosts(p); n > 0 {
@@ -256,7 +258,7 @@ func (s *screen) show(p *cohort.Proposal) {
 
 // unapproved counts the proposed rooms whose hosts are not approved, in a sentence. It is empty if there are none.
 func unapproved(p *cohort.Proposal) string {
-	rooms := map[marketplace.ID]bool{}
+	rooms := map[core.ID]bool{}
 	for _, l := range p.Lines {
 		for _, stay := range l.Stays {
 			if stay.Room.Unapproved != "" {
@@ -298,12 +300,12 @@ func (s *screen) showNotes(warnings ...string) {
 }
 
 // Reload leaves a proposal as it is, so that nobody sends one that they have not seen.
-func (s *screen) Reload(c marketplace.Change) {
+func (s *screen) Reload(c core.Change) {
 	switch {
 	case s.proposal == nil:
 	case len(s.lines) == 0:
 		s.place()
-	case c.Members() || slices.Contains(c.Kinds, marketplace.AggregateRoom) || slices.Contains(c.Kinds, marketplace.AggregateArrival):
+	case c.Members() || slices.Contains(c.Kinds, core.AggregateRoom) || slices.Contains(c.Kinds, core.AggregateArrival):
 		s.showNotes("Some rooms or arrivals have changed since this proposal was made. " +
 			"Settle will check each request again when you send it.")
 	}

@@ -9,8 +9,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/ownroom"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 const howHostsAreAsked = "You will need to phone any hosts who do not use Settle and cannot be emailed. " +
@@ -22,7 +23,7 @@ func (s *screen) askHosts() {
 	if p == nil { // the press itself ended an edit of a limit
 		return
 	}
-	warnings.NotesBefore(s.desk, s.data, &s.aside, marketplace.Batch{Commands: p.Calls()}, func(notes string) {
+	warnings.NotesBefore(s.desk, s.data, &s.aside, command.Batch{Commands: p.Calls()}, func(notes string) {
 		if s.proposal == p {
 			s.planAndAsk(p, notes)
 		}
@@ -88,7 +89,7 @@ func withWarnings(body string, p *cohort.Proposal, plan *ownroom.Plan) string {
 }
 
 func (s *screen) send(p *cohort.Proposal, plan *ownroom.Plan) {
-	s.desk.Act(plan.Command(), "", func(marketplace.Receipt) {
+	s.desk.Act(plan.Command(), "", func(command.Receipt) {
 		words := plan.Outcome("room", "requested")
 		if before := len(plan.Commands) - plan.Done - len(plan.Refused); before > 0 {
 			words += fmt.Sprintf(" Rooms had already been arranged for another %d.", before)
@@ -98,7 +99,7 @@ func (s *screen) send(p *cohort.Proposal, plan *ownroom.Plan) {
 			s.place()
 			return
 		}
-		s.choice.Pins = s.pinsBut(func(id marketplace.ID) bool { return p.LineOf(id) != nil })
+		s.choice.Pins = s.pinsBut(func(id core.ID) bool { return p.LineOf(id) != nil })
 		if s.remember(); len(s.choice.Arrivals) > 0 {
 			s.desk.Back() // to the selection, which may need drivers and buddies next
 			return

@@ -14,8 +14,10 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // closing returns a button of a sheet.
@@ -50,13 +52,13 @@ func (s *screen) open(l *cohort.Line) {
 			verb, pins = "Unpin room", nil
 		}
 		acts.Add(s.closing(verb, func() {
-			s.choice.Pins = append(s.pinsBut(func(id marketplace.ID) bool { return id == who }), pins...)
+			s.choice.Pins = append(s.pinsBut(func(id core.ID) bool { return id == who }), pins...)
 			s.place()
 		}))
 	}
 	acts.Add(s.closing("View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, who)) }))
 	ui.Load(s.desk.Work(), &s.aside, func(context.Context) ([]cohort.Alternative, error) {
-		return p.Alternatives(l, marketplace.MaxAlternatives), nil
+		return p.Alternatives(l, bookings.MaxAlternatives), nil
 	}, func(all []cohort.Alternative, _ error) {
 		if s.proposal != p {
 			return
@@ -99,12 +101,12 @@ func (s *screen) sharing(l *cohort.Line) fyne.CanvasObject {
 		}
 	}
 	with := xwidget.NewSelect("Nobody", options, func(o xwidget.Option) {
-		other, _ := marketplace.ParseID(o.Value) // zero for nobody
-		either := func(id marketplace.ID) bool { return id == first.Arrival || id == other }
+		other, _ := core.ParseID(o.Value) // zero for nobody
+		either := func(id core.ID) bool { return id == first.Arrival || id == other }
 		s.choice.Pins = s.pinsBut(either)
-		s.choice.Together = slices.DeleteFunc(slices.Clone(s.choice.Together), func(pair []marketplace.ID) bool { return slices.ContainsFunc(pair, either) })
+		s.choice.Together = slices.DeleteFunc(slices.Clone(s.choice.Together), func(pair []core.ID) bool { return slices.ContainsFunc(pair, either) })
 		if !other.IsZero() {
-			s.choice.Together = append(s.choice.Together, []marketplace.ID{first.Arrival, other})
+			s.choice.Together = append(s.choice.Together, []core.ID{first.Arrival, other})
 		}
 		s.closeSheet()
 		s.place()
@@ -115,7 +117,7 @@ func (s *screen) sharing(l *cohort.Line) fyne.CanvasObject {
 	return xwidget.NewField("Shares a room with", "Select a partner or friend who has also been recruited.", with)
 }
 
-func (s *screen) near(who marketplace.ID) fyne.CanvasObject {
+func (s *screen) near(who core.ID) fyne.CanvasObject {
 	ref := s.desk.Reference()
 	option := func(p assets.Place) xwidget.Option { return xwidget.Option{Value: p.Code, Label: listing.PlaceName(p)} }
 	place := xwidget.NewLookup("A town or postcode", func(typed string) (all []xwidget.Option) {
@@ -124,7 +126,7 @@ func (s *screen) near(who marketplace.ID) fyne.CanvasObject {
 		}
 		return all
 	}, func(o xwidget.Option) {
-		near := map[marketplace.ID]assets.Place{}
+		near := map[core.ID]assets.Place{}
 		maps.Copy(near, s.choice.Near)
 		near[who], _ = listing.Place(ref, o.Value)
 		s.choice.Near = near
@@ -164,10 +166,10 @@ func (s *screen) wouldHelp() {
 }
 
 // dormantRow lists the paused and lapsed rooms that would suit.
-func (s *screen) dormantRow(rooms []*cohort.Room) fyne.CanvasObject {
+func (s *screen) dormantRow(theRooms []*cohort.Room) fyne.CanvasObject {
 	row := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, "Ask whether these rooms are available again"))
-	for _, r := range rooms {
-		name := r.Title + " · " + r.StateAt(marketplace.InstantOf(s.desk.Now())).Label()
+	for _, r := range theRooms {
+		name := r.Title + " · " + rooms.StateAt(r.Room, core.InstantOf(s.desk.Now())).Label()
 		row.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Body, name)),
 			s.closing("View room", func() { s.desk.Go(ui.ToID(ui.PageRoom, r.ID)) })))
 	}
@@ -185,7 +187,7 @@ func (s *screen) helpRow(h cohort.Help) fyne.CanvasObject {
 			s.choice.WithinKM, s.choice.MaxWeek = h.Choice.WithinKM, h.Choice.MaxWeek
 			s.showLimits()
 			s.choice.ExtraRent = h.Choice.ExtraRent
-			s.choice.Pins = append(s.pinsBut(func(id marketplace.ID) bool {
+			s.choice.Pins = append(s.pinsBut(func(id core.ID) bool {
 				return slices.ContainsFunc(h.Choice.Pins, func(p cohort.Pin) bool { return p.Arrival == id })
 			}), h.Choice.Pins...)
 			s.place()

@@ -14,7 +14,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -29,22 +30,22 @@ type page struct {
 	timer  func()
 }
 
-func (p *page) LastShared(context.Context) marketplace.Ref {
-	return marketplace.Ref{Device: p.Device(), Seq: p.shared}
+func (p *page) LastShared(context.Context) core.Ref {
+	return core.Ref{Device: p.Device(), Seq: p.shared}
 }
 
 func openPage(t *testing.T, show string) *page {
 	p := &page{t: t, desk: uitest.New(t)}
-	f := markettest.Founding(marketplace.DateOf(p.desk.Time))
+	f := markettest.Founding(core.DateOf(p.desk.Time))
 	var err error
 	p.Store, err = sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
-		System: f.System, Person: "Gail Frost", Org: f.Org, Roles: f.Roles | marketplace.RoleGuardian, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap,
+		System: f.System, Person: "Gail Frost", Org: f.Org, Roles: f.Roles | core.RoleGuardian, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap,
 	}, sqlite.Options{Now: p.desk.Now})
 	expect.NoError(t, err)
 	t.Cleanup(func() { expect.NoError(t, p.Close()) })
 	p.desk.Person, err = p.Me(t.Context())
 	expect.NoError(t, err)
-	p.desk.Do = func(c marketplace.Command) (marketplace.Receipt, error) { return p.Do(t.Context(), c) }
+	p.desk.Do = func(c command.Command) (command.Receipt, error) { return p.Do(t.Context(), c) }
 	p.screen = concerns.New(p.desk, p, ui.To(ui.PageSpeakUp).Set("show", show), func(_ time.Duration, f func()) func() {
 		p.timer = f
 		return func() { p.timer = nil }
@@ -67,7 +68,7 @@ func (p *page) startReading() {
 	uitest.All[*xwidget.TextField](form.Content)[0].SetText("01632 960555")
 	uitest.All[*xwidget.CheckBox](form.Content)[1].Tapped(nil)
 	form.Verbs[1].Do()
-	p.screen.(ui.Reloader).Reload(marketplace.Change{})
+	p.screen.(ui.Reloader).Reload(core.Change{})
 }
 
 func TestAConcernIsAnsweredAndLeavesNoTrace(t *testing.T) {
@@ -78,7 +79,7 @@ func TestAConcernIsAnsweredAndLeavesNoTrace(t *testing.T) {
 	start, toasts := uitest.Said(p.desk.Page()), len(p.desk.Toasts)
 	p.press("Write to a guardian", "not anonymous", "since 21 November 2026")
 	p.box().SetText("We get no breaks.")
-	p.screen.(ui.Reloader).Reload(marketplace.Change{})
+	p.screen.(ui.Reloader).Reload(core.Change{})
 	p.press("Send concern", "may not have been sent yet", "by 27 November 2026, phone Gail Frost on 01632 960555")
 	code := regexp.MustCompile(`([A-Z]{4}-){4}[A-Z]{4}`).FindString(uitest.Said(p.desk.Page()))
 	p.shared = 1000
@@ -123,7 +124,7 @@ func TestAGuardianCanBeLeftOut(t *testing.T) {
 	p.press("Write to a guardian")
 	p.box().SetText("It is about the guardian.")
 	uitest.All[*xwidget.CheckBox](p.desk.Page())[0].Tapped(nil)
-	p.screen.(ui.Reloader).Reload(marketplace.Change{})
+	p.screen.(ui.Reloader).Reload(core.Change{})
 	p.press("Send concern", "no guardian is selected")
 }
 

@@ -11,7 +11,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 )
 
@@ -19,14 +20,14 @@ import (
 type conversation struct {
 	s  *screen
 	in *speakup.Inbox
-	id marketplace.ID
+	id core.ID
 
 	banners, messages, handOver *fyne.Container
 	about                       *xwidget.Text
 	box                         *xwidget.TextField
 	reply                       *xwidget.Field
 	closeButton                 *xwidget.Button
-	addable                     []marketplace.Guardian // what handOver offers
+	addable                     []members.Guardian // what handOver offers
 }
 
 func (s *screen) showConcern(in *speakup.Inbox, first speakup.Concern) {
@@ -136,11 +137,11 @@ func (c *conversation) statusBanners(concern speakup.Concern) []fyne.CanvasObjec
 	return append(info(speakup.IfNoReply(concern.ReplyDue, concern.Readers)), c.s.deliveryBanner(concern.LastFromWriter()))
 }
 
-func (c *conversation) isMe(g marketplace.Guardian) bool {
+func (c *conversation) isMe(g members.Guardian) bool {
 	return !c.in.IsWriter() && g.Person == c.s.desk.Me().Person
 }
 
-func (c *conversation) offerHandOver(addable []marketplace.Guardian) {
+func (c *conversation) offerHandOver(addable []members.Guardian) {
 	if reflect.DeepEqual(addable, c.addable) {
 		return // keeps the selection
 	}
@@ -169,7 +170,7 @@ func (c *conversation) offerHandOver(addable []marketplace.Guardian) {
 	})))))
 }
 
-func (c *conversation) confirmHandOver(field *xwidget.Field, to marketplace.Guardian) {
+func (c *conversation) confirmHandOver(field *xwidget.Field, to members.Guardian) {
 	q := ui.Question{
 		Title: "Share this concern?", Verb: "Share concern", Keep: "Cancel",
 		Body: labelOf(to) + "\n" + speakup.ReadsSince(to) + "\n\nEvery message in this concern will be shared. You cannot undo this.",

@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/speakup"
 )
 
@@ -23,7 +23,7 @@ func (s *screen) showList() {
 		var warnings []string
 		ui.Load(s.desk.Work(), &v.latest, func(ctx context.Context) (all []speakup.Concern, err error) {
 			if all, err = s.inbox.Concerns(ctx); err == nil {
-				details, err = speakup.DetailsOf(ctx, s.data, marketplace.ID{})
+				details, err = speakup.DetailsOf(ctx, s.data, core.ID{})
 			}
 			if err == nil {
 				warnings, err = s.inbox.Warnings(ctx, all)
@@ -74,7 +74,7 @@ func (s *screen) concernRow(c speakup.Concern) fyne.CanvasObject {
 	start := xwidget.NewText(xwidget.Strong, strings.Join(strings.Fields(c.Messages[0].Text), " "))
 	start.MaxLines = 1
 	lines := xwidget.VBox(2, start, xwidget.NewText(xwidget.Muted, "Written on "+c.Written.Long()+". "+c.NextStep()+"."))
-	row, today := xwidget.Row(look.Space16, xwidget.Grow(lines)), marketplace.DateOf(s.desk.Now())
+	row, today := xwidget.Row(look.Space16, xwidget.Grow(lines)), core.DateOf(s.desk.Now())
 	if c.ReplyDue != 0 && c.ReplyDue < today {
 		row.Add(xwidget.NewTag(look.Warning, "Reply overdue"))
 	}

@@ -14,16 +14,19 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 )
 
 // Data is what the page reads and writes.
 type Data interface {
 	speakup.Source
-	Words(ctx context.Context, org string) (marketplace.Words, error)
+	Words(ctx context.Context, org string) (command.Words, error)
 	// LastShared returns the last local entry that another computer has confirmed.
-	LastShared(ctx context.Context) marketplace.Ref
+	LastShared(ctx context.Context) core.Ref
 }
 
 const clearAfter = 10 * time.Minute
@@ -38,9 +41,9 @@ type screen struct {
 	first     func() // shows the first view; nil once the guardians are loaded
 	view      *view
 
-	guardians []marketplace.Guardian
-	visa      []marketplace.Paragraph // the trust's own promise
-	shared    marketplace.Ref
+	guardians []members.Guardian
+	visa      []command.Paragraph // the trust's own promise
+	shared    core.Ref
 	inbox     *speakup.Inbox // the guardian's; a writer's belongs to its view
 }
 
@@ -81,8 +84,8 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload implements [ui.Reloader].
-func (s *screen) Reload(c marketplace.Change) {
-	if c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) || slices.Contains(c.Kinds, marketplace.AggregateLetter) {
+func (s *screen) Reload(c core.Change) {
+	if c.Members() || slices.Contains(c.Kinds, core.AggregateStatement) || slices.Contains(c.Kinds, core.AggregateLetter) {
 		s.load()
 	}
 }
@@ -117,23 +120,23 @@ func (s *screen) emptyClipboard() {
 }
 
 func (s *screen) load() {
-	var words marketplace.Words
-	var shared marketplace.Ref
+	var words command.Words
+	var shared core.Ref
 	org := s.desk.Me().Org
-	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (_ []marketplace.Guardian, err error) {
+	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (_ []members.Guardian, err error) {
 		if words, err = s.data.Words(ctx, org); err != nil {
 			return nil, err
 		}
 		shared = s.data.LastShared(ctx)
 		return s.data.Guardians(ctx)
-	}, func(guardians []marketplace.Guardian, err error) {
+	}, func(guardians []members.Guardian, err error) {
 		if err != nil {
 			if s.first != nil { // later, typed text and a code must stay
 				s.showView(&view{}, xwidget.NewPageHeader("Speak up", ""), emergency(), ui.Failure(err, s.load))
 			}
 			return
 		}
-		s.guardians, s.shared, s.visa = guardians, shared, words.For(org, marketplace.TopicVisa, marketplace.English)
+		s.guardians, s.shared, s.visa = guardians, shared, words.For(org, arrivals.TopicVisa, command.English)
 		if first := s.first; first != nil {
 			s.first = nil
 			first()
@@ -202,7 +205,7 @@ func (s *screen) submit(field *xwidget.Field, job func(context.Context) error, d
 			switch v.busy = false; {
 			case s.view != v:
 			case err != nil:
-				field.SetError(marketplace.Sentence(err))
+				field.SetError(core.Sentence(err))
 				s.root.Refresh()
 				field.Focus()
 			default:
@@ -214,8 +217,8 @@ func (s *screen) submit(field *xwidget.Field, job func(context.Context) error, d
 
 // messageBox returns a box that never cuts a pasted text short, and the view that asks before its text is lost.
 func (s *screen) messageBox(lines int) (*xwidget.TextField, *view) {
-	box := xwidget.NewTextArea(lines, 10*marketplace.MaxLetter)
-	box.SoftLimit, box.OnChanged = marketplace.MaxLetter, func(string) { s.restartTimer() }
+	box := xwidget.NewTextArea(lines, 10*members.MaxLetter)
+	box.SoftLimit, box.OnChanged = members.MaxLetter, func(string) { s.restartTimer() }
 	return box, &view{private: true, unsaved: func() string {
 		if box.Text() == "" {
 			return ""

@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 )
 
@@ -19,7 +21,7 @@ func (s *screen) showStart() {
 	body := column()
 	s.showView(&view{update: func() {
 		var actions []fyne.CanvasObject
-		if s.desk.Me().Roles.Has(marketplace.RoleGuardian) {
+		if s.desk.Me().Roles.Has(core.RoleGuardian) {
 			actions = append(actions, xwidget.NewIconButton(xwidget.Primary, look.IconLock, "View concerns sent to you", s.showList))
 		}
 		header.SetActions(actions...)
@@ -41,15 +43,15 @@ func (s *screen) guardianCards() fyne.CanvasObject {
 	actions := xwidget.Flow(look.Space8)
 	if local == nil {
 		local = append(local, paragraph(speakup.NoGuardian))
-		if s.desk.Me().Roles.Has(marketplace.RoleRegistrar) {
+		if s.desk.Me().Roles.Has(core.RoleRegistrar) {
 			actions.Add(xwidget.NewButton(xwidget.Secondary, "Invite your guardian", func() {
-				s.desk.Go(ui.To(ui.PagePeople).Set("add", marketplace.RoleGuardian.String()))
+				s.desk.Go(ui.To(ui.PagePeople).Set("add", core.RoleGuardian.String()))
 			}))
 		}
 	}
 	if len(speakup.Reading(s.guardians)) > 0 {
 		kind := xwidget.Primary
-		if s.desk.Me().Roles.Has(marketplace.RoleGuardian) {
+		if s.desk.Me().Roles.Has(core.RoleGuardian) {
 			kind = xwidget.Secondary
 		}
 		actions.Add(xwidget.NewButton(kind, "Write to a guardian", s.showForm))
@@ -57,7 +59,7 @@ func (s *screen) guardianCards() fyne.CanvasObject {
 	actions.Add(xwidget.NewButton(xwidget.Secondary, "Enter your code to read replies", func() { s.showCodeEntry("") }))
 	cards := column(xwidget.NewTitledCard("Your Freedom to Speak Up guardian", column(
 		paragraph("A guardian will listen to you and support you. You do not need proof or your manager’s permission."), xwidget.Ruled(local...), actions)))
-	if s.desk.Me().Roles.Has(marketplace.RoleGuardian) {
+	if s.desk.Me().Roles.Has(core.RoleGuardian) {
 		cards.Add(xwidget.NewTitledCard("Your settings as a guardian", s.markBox(s.setMark)))
 	}
 	if others != nil {
@@ -79,14 +81,14 @@ func (s *screen) setMark(on bool) {
 }
 
 // labelOf names a guardian, with their organisation unless it is the user's.
-func labelOf(g marketplace.Guardian) string {
+func labelOf(g members.Guardian) string {
 	if g.Local {
 		return g.Label()
 	}
 	return g.Label() + ", " + g.OrgName
 }
 
-func (s *screen) guardianRow(g marketplace.Guardian) fyne.CanvasObject {
+func (s *screen) guardianRow(g members.Guardian) fyne.CanvasObject {
 	row := xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2,
 		xwidget.NewText(xwidget.Strong, labelOf(g)), paragraph(g.Contact()), xwidget.NewText(xwidget.Muted, speakup.ReadsSince(g)))))
 	if speakup.MayEdit(s.desk.Me(), g) {
@@ -97,17 +99,17 @@ func (s *screen) guardianRow(g marketplace.Guardian) fyne.CanvasObject {
 }
 
 func (s *screen) adviceCard() fyne.CanvasObject {
-	today := marketplace.DateOf(s.desk.Now())
+	today := core.DateOf(s.desk.Now())
 	advice := column(paragraph("Settle does not tell your manager, your recruitment lead or the Home Office that you have spoken up."))
 	for _, promise := range s.visa {
 		advice.Add(xwidget.NewInsetText(promise.Text))
 	}
-	advice.Add(paragraph(marketplace.RuleOn("speak_up_rights", today).String()))
-	advice.Add(paragraph(marketplace.RuleOn("speak_up_advice", today).String()))
+	advice.Add(paragraph(command.RuleOn("speak_up_rights", today).String()))
+	advice.Add(paragraph(command.RuleOn("speak_up_advice", today).String()))
 	return column(xwidget.NewTitledCard("Your job and your visa", advice))
 }
 
-func (s *screen) editDetails(person marketplace.ID) {
+func (s *screen) editDetails(person core.ID) {
 	deskwork.Load(s.desk, new(ui.Latest), func(ctx context.Context) (speakup.Details, error) {
 		return speakup.DetailsOf(ctx, s.data, person)
 	}, func(d speakup.Details) {
@@ -129,14 +131,14 @@ func (s *screen) editDetails(person marketplace.ID) {
 		}
 		ui.ActForm{
 			Title: "Guardian’s details", Body: "All staff can see these details. They also appear in arrival packs.",
-			Toast: "The guardian’s details have been saved.", Verb: "Save details", Fields: fields, Command: func() marketplace.Command {
+			Toast: "The guardian’s details have been saved.", Verb: "Save details", Fields: fields, Command: func() command.Command {
 				d.Phone, d.Hours, d.Deputy, d.ReadsHere = phone.Text(), hours.Text(), deputy.Checked, reads.Checked
 				return d
 			},
-			Done: func(marketplace.Receipt) {
+			Done: func(command.Receipt) {
 				if mark.Checked != hadMark {
 					s.setMark(mark.Checked)
-					s.Reload(marketplace.Change{})
+					s.Reload(core.Change{})
 				}
 			},
 		}.Show(s.desk)

@@ -10,7 +10,8 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
 )
 
@@ -22,20 +23,20 @@ const (
 // readerChoice is the list of guardians that a writer selects from.
 type readerChoice struct {
 	list     *fyne.Container
-	offered  []marketplace.Guardian
-	selected []marketplace.Guardian // as they were when selected, so that nobody is added while the writer types
+	offered  []members.Guardian
+	selected []members.Guardian // as they were when selected, so that nobody is added while the writer types
 }
 
-func (r *readerChoice) offer(all []marketplace.Guardian) {
+func (r *readerChoice) offer(all []members.Guardian) {
 	if len(r.list.Objects) > 0 && reflect.DeepEqual(all, r.offered) {
 		return
 	}
 	r.offered, r.list.Objects = all, nil
-	r.selected = slices.DeleteFunc(r.selected, func(g marketplace.Guardian) bool { return !slices.ContainsFunc(all, samePerson(g)) })
+	r.selected = slices.DeleteFunc(r.selected, func(g members.Guardian) bool { return !slices.ContainsFunc(all, samePerson(g)) })
 	if len(speakup.Local(all)) == 0 {
 		r.list.Add(paragraph("You cannot use Settle to write to a guardian at your own organisation."))
 	}
-	others := slices.DeleteFunc(slices.Clone(all), func(g marketplace.Guardian) bool { return g.Local })
+	others := slices.DeleteFunc(slices.Clone(all), func(g members.Guardian) bool { return g.Local })
 	org := ""
 	for _, g := range append(speakup.Local(all), others...) {
 		if !g.Local && g.Org != org { // a heading can wrap, unlike the label of a box
@@ -52,8 +53,8 @@ func (r *readerChoice) offer(all []marketplace.Guardian) {
 	}
 }
 
-func samePerson(g marketplace.Guardian) func(marketplace.Guardian) bool {
-	return func(other marketplace.Guardian) bool { return other.Person == g.Person }
+func samePerson(g members.Guardian) func(members.Guardian) bool {
+	return func(other members.Guardian) bool { return other.Person == g.Person }
 }
 
 func (s *screen) showForm() {
@@ -86,7 +87,7 @@ func (s *screen) showForm() {
 			xwidget.NewCard(column(field, named, xwidget.ButtonRow(send)))))
 }
 
-func (s *screen) deliveryBanner(entry marketplace.Ref) fyne.CanvasObject {
+func (s *screen) deliveryBanner(entry core.Ref) fyne.CanvasObject {
 	left, sentence := speakup.Delivery(entry, s.shared)
 	if !left {
 		return xwidget.NewBanner(xwidget.BannerOffline, "", cmp.Or(s.desk.Sharing().Route.UnsentConcern(), sentence))
@@ -94,8 +95,8 @@ func (s *screen) deliveryBanner(entry marketplace.Ref) fyne.CanvasObject {
 	return xwidget.NewBanner(xwidget.BannerSuccess, "", sentence)
 }
 
-func (s *screen) showCode(raised speakup.Raised, to []marketplace.Guardian) {
-	delivery, due := column(), marketplace.GuardianReplyDue(marketplace.DateOf(s.desk.Now()))
+func (s *screen) showCode(raised speakup.Raised, to []members.Guardian) {
+	delivery, due := column(), members.GuardianReplyDue(core.DateOf(s.desk.Now()))
 	s.showView(&view{
 		private: true,
 		update:  func() { delivery.Objects = []fyne.CanvasObject{s.deliveryBanner(raised.Entry)} },
@@ -120,7 +121,7 @@ func (s *screen) showCodeEntry(known string) {
 		typed := code.Text()
 		s.submit(field, func(ctx context.Context) (err error) {
 			if in, err = speakup.ForCode(s.data, typed); err == nil {
-				c, err = in.Concern(ctx, marketplace.ID{})
+				c, err = in.Concern(ctx, core.ID{})
 			}
 			return err
 		}, func() { s.showConcern(in, c) })

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/intake"
 )
@@ -80,7 +80,7 @@ func (s *screen) eraseRemoved() {
 // Dropped imports a spreadsheet.
 func (s *screen) Dropped(files []fyne.URI) {
 	if !s.mayEdit() {
-		s.desk.Fail(marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can import entries."))
+		s.desk.Fail(core.Errorf(core.NotAllowed, "Only a lead or a coordinator can import entries."))
 	} else if len(files) > 0 {
 		s.importFile(files[0].Path())
 	}

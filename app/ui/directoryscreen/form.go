@@ -6,7 +6,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 )
 
@@ -28,7 +29,7 @@ func (f *form) field(name, label string, input xwidget.Input) *xwidget.Field {
 
 func (f *form) text(name, label string, detail *string) *xwidget.Field {
 	input := xwidget.NewTextField("")
-	if input.MaxLength = marketplace.MaxLine; detail == &f.item.Description {
+	if input.MaxLength = core.MaxLine; detail == &f.item.Description {
 		input = xwidget.NewTextArea(2, directory.MaxDescription)
 	}
 	input.SetText(*detail)
@@ -92,7 +93,7 @@ func (s *screen) edit(it directory.Item) {
 	}
 	ui.ActForm{
 		Title: title, Verb: "Save entry", Cancel: "Cancel", Content: []fyne.CanvasObject{f.content},
-		Run: func(done func(marketplace.Receipt), failed func(error)) {
+		Run: func(done func(command.Receipt), failed func(error)) {
 			if !f.read() {
 				failed(nil)
 				return

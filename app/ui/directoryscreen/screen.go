@@ -14,15 +14,16 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
 )
 
 // Data is what the page reads.
 type Data interface {
 	pack.SupportSource
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
 }
 
 type screen struct {
@@ -33,7 +34,7 @@ type screen struct {
 	latest ui.Latest
 
 	directory *directory.Directory
-	orgs      marketplace.OrgNames
+	orgs      members.OrgNames
 	rows      []directory.Item
 
 	header      *xwidget.PageHeader
@@ -59,9 +60,9 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	return &screen{desk: desk, data: data, route: r, org: r.Owner(desk.Me())}
 }
 
-func (s *screen) mayEdit() bool           { return s.desk.Me().Speaks(s.org) }
-func (s *screen) coordinates() bool       { return s.desk.Me().Roles.Has(marketplace.RoleCoordinator) }
-func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
+func (s *screen) mayEdit() bool     { return s.desk.Me().Speaks(s.org) }
+func (s *screen) coordinates() bool { return s.desk.Me().Roles.Has(core.RoleCoordinator) }
+func (s *screen) today() core.Date  { return core.DateOf(s.desk.Now()) }
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
@@ -130,13 +131,13 @@ func (s *screen) columns() []xwidget.Column[directory.Item] {
 }
 
 // Reload reads the directory again, and keeps the search.
-func (s *screen) Reload(marketplace.Change) { s.load() }
+func (s *screen) Reload(core.Change) { s.load() }
 
 // FocusSearch implements [ui.Searcher].
 func (s *screen) FocusSearch() { s.desk.Window().Canvas().Focus(s.search.FocusTarget()) }
 
 func (s *screen) load() {
-	var orgs []marketplace.OrgRow
+	var orgs []members.OrgRow
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (_ *directory.Directory, err error) {
 		if orgs, err = s.data.Organisations(ctx); err != nil {
 			return nil, err

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 )
 
@@ -21,7 +21,7 @@ func field(in fyne.CanvasObject, n int) *xwidget.TextField {
 
 func TestAVolunteerSearchesWithoutLeavingATrace(t *testing.T) {
 	s := smallscheme.New(t)
-	volunteer := s.Join("Vik Volunteer", "RA2", m.RoleVolunteer)
+	volunteer := s.Join("Vik Volunteer", "RA2", core.RoleVolunteer)
 	d := s.Desk(volunteer)
 	d.Put(directoryscreen.New(d, volunteer.Store, ui.To(ui.PageDirectory)))
 	uitest.Lacks(t, d.Page(), "Add an entry")

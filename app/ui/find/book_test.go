@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -24,8 +25,8 @@ func (w window) actions() map[string]string {
 
 func TestALeadBooksFromAResult(t *testing.T) {
 	s := smallscheme.New(t)
-	host := s.Join("Hana Host", "RA2", m.RoleHost)
-	s.Room(s.Member("Ruth Adams"), offer("Attic", 90_00, 0), func(c *m.ListRoom) { c.Facts.NoticeDays = 2 })
+	host := s.Join("Hana Host", "RA2", core.RoleHost)
+	s.Room(s.Member("Ruth Adams"), offer("Attic", 90_00, 0), func(c *rooms.ListRoom) { c.Facts.NoticeDays = 2 })
 	s.Room(s.Member("Nora Field"), offer("Cabin", 95_00, 0))
 	boxRoom := s.Room(host.Person, offer("Box room", 100_00, 0))
 	guest := s.Guest("Ancy", 1)

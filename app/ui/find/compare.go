@@ -15,15 +15,17 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // CompareData is what the comparison reads.
 type CompareData interface {
 	caution.Source
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+	RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error)
+	ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error)
+	Photo(ctx context.Context, id core.BlobID) ([]byte, error)
 }
 
 // comparison lays two or three rooms side by side: what differs first.
@@ -32,7 +34,7 @@ type comparison struct {
 	data   CompareData
 	route  ui.Route
 	stay   listing.Stay
-	picked []marketplace.ID
+	picked []core.ID
 	whom   string
 	photos *xwidget.Photos
 
@@ -58,16 +60,16 @@ func (c *comparison) Content() fyne.CanvasObject {
 }
 
 // Reload reads the rooms again.
-func (c *comparison) Reload(marketplace.Change) {
+func (c *comparison) Reload(core.Change) {
 	c.photos.Again()
 	c.load()
 }
 
 func (c *comparison) load() {
 	if !c.stay.Arrival.IsZero() {
-		ui.Load(c.desk.Work(), &c.one, func(ctx context.Context) (marketplace.ArrivalDetail, error) {
+		ui.Load(c.desk.Work(), &c.one, func(ctx context.Context) (arrivals.ArrivalDetail, error) {
 			return c.data.ArrivalDetail(ctx, c.stay.Arrival)
-		}, func(a marketplace.ArrivalDetail, err error) {
+		}, func(a arrivals.ArrivalDetail, err error) {
 			if err == nil {
 				c.whom = a.Name
 				c.header.SetTitle("Compare rooms", c.subtitle())
@@ -79,16 +81,16 @@ func (c *comparison) load() {
 
 // candidates is the rooms to compare, with the warnings and notes about those that have any.
 type candidates struct {
-	rooms    []marketplace.RoomDetail
-	warnings map[marketplace.ID]string
+	rooms    []rooms.RoomDetail
+	warnings map[core.ID]string
 }
 
 // read reads the rooms that are here.
 func (c *comparison) read(ctx context.Context) (candidates, error) {
-	all := candidates{warnings: map[marketplace.ID]string{}}
+	all := candidates{warnings: map[core.ID]string{}}
 	for _, id := range c.picked {
 		d, err := c.data.RoomDetail(ctx, id)
-		if marketplace.CodeOf(err) == marketplace.NotFound {
+		if core.CodeOf(err) == core.NotFound {
 			continue
 		}
 		if err != nil {
@@ -109,7 +111,7 @@ func (c *comparison) read(ctx context.Context) (candidates, error) {
 func (c *comparison) show(all candidates, err error) {
 	switch rooms := all.rooms; {
 	case err != nil:
-		c.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconError, "The rooms could not be loaded", marketplace.Sentence(err),
+		c.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconError, "The rooms could not be loaded", core.Sentence(err),
 			xwidget.NewButton(xwidget.Secondary, "Try again", c.load))))
 	case len(rooms) < 2:
 		c.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconRooms, "Select 2 or 3 rooms to compare",
@@ -141,10 +143,10 @@ func (c *comparison) subtitle() string {
 }
 
 // heads returns a column for each room with its photo, its rent and what to do.
-func (c *comparison) heads(rooms []marketplace.RoomDetail) fyne.CanvasObject {
-	heads := []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, c.cheapest(rooms))}
-	bare := !slices.ContainsFunc(rooms, func(d marketplace.RoomDetail) bool { return len(d.Photos) > 0 })
-	for _, d := range rooms {
+func (c *comparison) heads(theRooms []rooms.RoomDetail) fyne.CanvasObject {
+	heads := []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, c.cheapest(theRooms))}
+	bare := !slices.ContainsFunc(theRooms, func(d rooms.RoomDetail) bool { return len(d.Photos) > 0 })
+	for _, d := range theRooms {
 		key := ""
 		if len(d.Photos) > 0 {
 			key = listing.PhotoKey(d.Photos[0].Blob)
@@ -158,39 +160,39 @@ func (c *comparison) heads(rooms []marketplace.RoomDetail) fyne.CanvasObject {
 		}
 		price := xwidget.NewText(xwidget.Caption, note)
 		price.Color = tone.Figure()
-		title := xwidget.NewText(xwidget.Strong, marketplace.RoomName(d.Title, d.HostName))
+		title := xwidget.NewText(xwidget.Strong, rooms.RoomName(d.Title, d.HostName))
 		title.MaxLines = 3
 		heads = append(heads, xwidget.VBox(look.Space8, picture, xwidget.VBox(0, xwidget.NewText(xwidget.Heading, d.Week.Week()), price), title,
-			xwidget.Flow(look.Space8, c.openButton(d), c.dropButton(d, len(rooms)))))
+			xwidget.Flow(look.Space8, c.openButton(d), c.dropButton(d, len(theRooms)))))
 	}
 	return xwidget.NewCard(columnsOf(heads))
 }
 
 // cheapest says which room costs least, and how much less than the dearest.
-func (c *comparison) cheapest(rooms []marketplace.RoomDetail) string {
-	byWeek := func(a, b marketplace.RoomDetail) int { return cmp.Compare(a.Week, b.Week) }
-	least, most := slices.MinFunc(rooms, byWeek), slices.MaxFunc(rooms, byWeek)
+func (c *comparison) cheapest(theRooms []rooms.RoomDetail) string {
+	byWeek := func(a, b rooms.RoomDetail) int { return cmp.Compare(a.Week, b.Week) }
+	least, most := slices.MinFunc(theRooms, byWeek), slices.MaxFunc(theRooms, byWeek)
 	if least.Week == most.Week {
 		return "These rooms all cost the same."
 	}
 	saved := (most.Week - least.Week).Week()
 	if c.stay.Whole() {
 		n := c.stay.Dates.Nights()
-		saved = (marketplace.Rent(most.Week, n) - marketplace.Rent(least.Week, n)).String() + " over the whole stay"
+		saved = (core.Rent(most.Week, n) - core.Rent(least.Week, n)).String() + " over the whole stay"
 	}
 	return "“" + least.Title + "” is the cheapest. Choosing it instead of the most expensive room would save " + saved + "."
 }
 
-func (c *comparison) openButton(d marketplace.RoomDetail) fyne.CanvasObject {
+func (c *comparison) openButton(d rooms.RoomDetail) fyne.CanvasObject {
 	return ui.CompactButton(xwidget.Secondary, "View room", func() { c.desk.Go(c.stay.On(ui.ToID(ui.PageRoom, d.ID))) })
 }
 
-func (c *comparison) dropButton(d marketplace.RoomDetail, rooms int) fyne.CanvasObject {
+func (c *comparison) dropButton(d rooms.RoomDetail, rooms int) fyne.CanvasObject {
 	if rooms < 3 {
 		return container.NewStack()
 	}
 	return ui.CompactButton(xwidget.Quiet, "Remove", func() {
-		c.picked = slices.DeleteFunc(c.picked, func(id marketplace.ID) bool { return id == d.ID })
+		c.picked = slices.DeleteFunc(c.picked, func(id core.ID) bool { return id == d.ID })
 		c.route = withPicks(c.route, c.picked)
 		c.desk.Replace(c.route)
 		c.load()

@@ -9,11 +9,11 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // withRooms is a route to the comparison of rooms.
-func withRooms(r ui.Route, rooms ...m.ID) ui.Route {
+func withRooms(r ui.Route, rooms ...core.ID) ui.Route {
 	r.Page = ui.PageCompare
 	var names []string
 	for _, id := range rooms {
@@ -58,7 +58,7 @@ func TestCompareLeadsOn(t *testing.T) {
 func TestCompareWithoutEnoughRooms(t *testing.T) {
 	k := newMarket(t)
 	for name, r := range map[string]ui.Route{
-		"none named": ui.To(ui.PageCompare), "one": withRooms(stay, k.quiet), "one of two is not here": withRooms(stay, k.quiet, m.ID{77}),
+		"none named": ui.To(ui.PageCompare), "one": withRooms(stay, k.quiet), "one of two is not here": withRooms(stay, k.quiet, core.ID{77}),
 		"not ids": ui.To(ui.PageCompare).Set("rooms", "x,y,z"), "the same twice": withRooms(stay, k.quiet, k.quiet),
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -73,13 +73,13 @@ func TestCompareWithoutEnoughRooms(t *testing.T) {
 func TestCompareThatCannotBeRead(t *testing.T) {
 	const why = "The data on this computer is damaged. Restore a backup."
 	k := newMarket(t)
-	d, store := k.Desk(k.Founder), &unreadable{k.Founder.Store, m.Errorf(m.Damaged, why)}
+	d, store := k.Desk(k.Founder), &unreadable{k.Founder.Store, core.Errorf(core.Damaged, why)}
 	w := show(d, find.NewCompare(d, store, withRooms(stay, k.quiet, k.garden)))
 	uitest.Wants(t, w.Page(), why)
 	store.err = nil
 	tap(t, w.Page(), "Try again")
 	uitest.Wants(t, w.Page(), "Differences")
-	k.block(k.quiet, m.Range{From: on(2, 2), To: on(2, 3)})
+	k.block(k.quiet, core.Range{From: on(2, 2), To: on(2, 3)})
 	w.reload()
 	uitest.Wants(t, w.Page(), "Availability Not available Available")
 }

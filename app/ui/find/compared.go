@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // line is one thing that is compared, with its value in each room.
@@ -65,16 +67,16 @@ func (v value) object() fyne.CanvasObject {
 }
 
 // compared returns what differs between rooms, and what is the same in all.
-func compared(desk ui.Desk, stay listing.Stay, rooms []marketplace.RoomDetail, warnings map[marketplace.ID]string) (differ, same []line) {
-	var features marketplace.Features
-	for _, d := range rooms {
+func compared(desk ui.Desk, stay listing.Stay, theRooms []rooms.RoomDetail, warnings map[core.ID]string) (differ, same []line) {
+	var features core.Features
+	for _, d := range theRooms {
 		features |= d.Facts.Features
 	}
-	add := func(label string, of func(*marketplace.RoomDetail) value) {
+	add := func(label string, of func(*rooms.RoomDetail) value) {
 		l := line{label: label}
 		alike := true
-		for i := range rooms {
-			l.values = append(l.values, of(&rooms[i]))
+		for i := range theRooms {
+			l.values = append(l.values, of(&theRooms[i]))
 			alike = alike && l.values[i] == l.values[0]
 		}
 		if alike {
@@ -84,14 +86,14 @@ func compared(desk ui.Desk, stay listing.Stay, rooms []marketplace.RoomDetail, w
 		}
 	}
 	if len(warnings) > 0 {
-		add("Warnings and notes", func(d *marketplace.RoomDetail) value { return textValue(cmp.Or(warnings[d.ID], "None shown")) })
+		add("Warnings and notes", func(d *rooms.RoomDetail) value { return textValue(cmp.Or(warnings[d.ID], "None shown")) })
 	}
 	addStay(add, desk, stay)
-	add("Bed", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Bed.Label()) })
-	add("Bathroom", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Bathroom.Label()) })
-	for _, f := range marketplace.AllFeatures() {
+	add("Bed", func(d *rooms.RoomDetail) value { return textValue(d.Facts.Bed.Label()) })
+	add("Bathroom", func(d *rooms.RoomDetail) value { return textValue(d.Facts.Bathroom.Label()) })
+	for _, f := range core.AllFeatures() {
 		if features.Has(f) {
-			add(listing.FeatureLabel(f), func(d *marketplace.RoomDetail) value {
+			add(listing.FeatureLabel(f), func(d *rooms.RoomDetail) value {
 				if !d.Facts.Features.Has(f) {
 					return textValue("Ask the host")
 				}
@@ -99,39 +101,39 @@ func compared(desk ui.Desk, stay listing.Stay, rooms []marketplace.RoomDetail, w
 			})
 		}
 	}
-	addHome(add, desk, rooms)
+	addHome(add, desk, theRooms)
 	return differ, same
 }
 
-type adder func(label string, of func(*marketplace.RoomDetail) value)
+type adder func(label string, of func(*rooms.RoomDetail) value)
 
 // addStay compares what the stay costs, whether the room is free and how far it is.
 func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 	if stay.Whole() {
-		add("Availability", func(d *marketplace.RoomDetail) value {
+		add("Availability", func(d *rooms.RoomDetail) value {
 			if d.CalendarHidden {
 				return textValue("Not shown")
 			}
-			p := d.Placement(stay.Dates, marketplace.InstantOf(desk.Now()))
-			if d.StateNow == marketplace.RoomLive && !d.Reprice && p.Check(fit.Refuse&^(fit.Listing|fit.Untold)) == 0 {
+			p := bookings.RoomDetailPlacement(d, stay.Dates, core.InstantOf(desk.Now()))
+			if d.StateNow == core.RoomLive && !d.Reprice && p.Check(fit.Refuse&^(fit.Listing|fit.Untold)) == 0 {
 				return value{text: "Available", tone: look.Success}
 			}
 			return value{text: "Not available", tone: look.Danger}
 		})
-		add("Total rent", func(d *marketplace.RoomDetail) value {
-			return textValue(marketplace.Rent(d.Week, stay.Dates.Nights()).String())
+		add("Total rent", func(d *rooms.RoomDetail) value {
+			return textValue(core.Rent(d.Week, stay.Dates.Nights()).String())
 		})
 	}
 	if place, ok := listing.Place(desk.Reference(), stay.Near); ok {
-		add("Distance", func(d *marketplace.RoomDetail) value {
-			trip := d.TripTo(place)
+		add("Distance", func(d *rooms.RoomDetail) value {
+			trip := rooms.TripTo(&d.Room, place)
 			return textValue(trip.From.Away(trip.KM))
 		})
 		if _, isSite := desk.Reference().Site(place.Code); isSite {
-			add("Getting to work", func(d *marketplace.RoomDetail) value { return textValue(d.CommuteTo(place.Code).Label()) })
+			add("Getting to work", func(d *rooms.RoomDetail) value { return textValue(rooms.CommuteTo(&d.Room, place.Code).Label()) })
 		}
 	}
-	add("Postcode area", func(d *marketplace.RoomDetail) value {
+	add("Postcode area", func(d *rooms.RoomDetail) value {
 		if town, ok := desk.Reference().OutcodeTown(d.Facts.Outcode); ok {
 			return textValue(d.Facts.Outcode + ", " + town)
 		}
@@ -140,28 +142,28 @@ func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 }
 
 // addHome compares the home, its terms and whose it is.
-func addHome(add adder, desk ui.Desk, rooms []marketplace.RoomDetail) {
-	add("The rent includes", func(d *marketplace.RoomDetail) value {
+func addHome(add adder, desk ui.Desk, theRooms []rooms.RoomDetail) {
+	add("The rent includes", func(d *rooms.RoomDetail) value {
 		return textValue(strings.Join(listing.IncludedLabels(d.Facts.Included), ", "))
 	})
-	add("Household", func(d *marketplace.RoomDetail) value {
+	add("Household", func(d *rooms.RoomDetail) value {
 		return textValue(listing.Household(d.Facts.Household, desk.Reference()))
 	})
-	add("People and pets", func(d *marketplace.RoomDetail) value { return textValue(d.Household.Company()) })
-	add("Shared space", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Shared.Label()) })
-	add("Booking terms", func(d *marketplace.RoomDetail) value {
+	add("People and pets", func(d *rooms.RoomDetail) value { return textValue(d.Household.Company()) })
+	add("Shared space", func(d *rooms.RoomDetail) value { return textValue(d.Facts.Shared.Label()) })
+	add("Booking terms", func(d *rooms.RoomDetail) value {
 		return textValue(strings.Join(listing.Terms(d.Facts), ". ") + ".")
 	})
-	add("House rules", func(d *marketplace.RoomDetail) value { return textValue(d.Rules) })
-	add("Type of room", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Supply.Label()) })
-	add("Host", func(d *marketplace.RoomDetail) value {
+	add("House rules", func(d *rooms.RoomDetail) value { return textValue(d.Rules) })
+	add("Type of room", func(d *rooms.RoomDetail) value { return textValue(d.Facts.Supply.Label()) })
+	add("Host", func(d *rooms.RoomDetail) value {
 		if d.HostName == "" {
 			return textValue(d.HostOrgName)
 		}
 		return textValue(d.HostName + ", " + d.HostOrgName)
 	})
-	if slices.ContainsFunc(rooms, func(d marketplace.RoomDetail) bool { return d.Clearance.Warning() != "" }) {
-		add("Approval", func(d *marketplace.RoomDetail) value { return textValue(cmp.Or(d.Clearance.Warning(), "No warnings")) })
+	if slices.ContainsFunc(theRooms, func(d rooms.RoomDetail) bool { return d.Clearance.Warning() != "" }) {
+		add("Approval", func(d *rooms.RoomDetail) value { return textValue(cmp.Or(d.Clearance.Warning(), "No warnings")) })
 	}
-	add("Incomplete listing", func(d *marketplace.RoomDetail) value { return yes(d.Facts.Pending) })
+	add("Incomplete listing", func(d *rooms.RoomDetail) value { return yes(d.Facts.Pending) })
 }

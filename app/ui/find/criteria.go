@@ -8,16 +8,17 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/roomsearch"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // criteria are what the person asks for. Zero fields match everything.
 type criteria struct {
 	listing.Stay
 	within   int // kilometres from the place
-	maxWeek  marketplace.Pence
-	features marketplace.Features
-	bathroom marketplace.Bathroom
+	maxWeek  core.Pence
+	features core.Features
+	bathroom core.Bathroom
 	sleeps   int // at least so many; zero for one
 }
 
@@ -34,16 +35,16 @@ func criteriaOf(r ui.Route) criteria {
 		c.within = n
 	}
 	if n, err := strconv.ParseInt(r.Get("rent"), 10, 32); err == nil && n > 0 {
-		c.maxWeek = marketplace.Pence(n)
+		c.maxWeek = core.Pence(n)
 	}
-	if f, err := marketplace.ParseFeatures(r.Get("with")); err == nil {
+	if f, err := core.ParseFeatures(r.Get("with")); err == nil {
 		c.features = f
 	}
-	if n, err := strconv.Atoi(r.Get("sleeps")); err == nil && n <= marketplace.MaxFamily {
+	if n, err := strconv.Atoi(r.Get("sleeps")); err == nil && n <= core.MaxFamily {
 		c = c.sleeping(n)
 	}
-	if r.Get("bathroom") == marketplace.BathroomPrivate.String() {
-		c.bathroom = marketplace.BathroomPrivate
+	if r.Get("bathroom") == core.BathroomPrivate.String() {
+		c.bathroom = core.BathroomPrivate
 	}
 	return c
 }
@@ -55,7 +56,7 @@ func (c criteria) on(r ui.Route) ui.Route {
 	if names, err := c.features.MarshalText(); err == nil && c.features != 0 {
 		with = string(names)
 	}
-	if c.bathroom == marketplace.BathroomPrivate {
+	if c.bathroom == core.BathroomPrivate {
 		bathroom = c.bathroom.String()
 	}
 	sleeps := ""
@@ -84,13 +85,13 @@ func numberOr(n int64) string {
 func noted(r ui.Route) bool { return r.Get("within") != "" }
 
 // presetFrom returns the criteria for an arrival. The route's stay overrides the arrival's.
-func (c criteria) presetFrom(a marketplace.ArrivalRow, r ui.Route, now time.Time) criteria {
+func (c criteria) presetFrom(a guests.ArrivalRow, r ui.Route, now time.Time) criteria {
 	c.Arrival = a.Arrival
 	if noted(r) {
 		return c
 	}
 	need := listing.StillNeeded(a, now)
-	if said := listing.StayOf(r).Dates; said == (marketplace.Range{}) && need.Dates.Valid() {
+	if said := listing.StayOf(r).Dates; said == (core.Range{}) && need.Dates.Valid() {
 		c.Dates = need.Dates
 	}
 	if r.Get("near") == "" && need.Near != "" {
@@ -98,15 +99,15 @@ func (c criteria) presetFrom(a marketplace.ArrivalRow, r ui.Route, now time.Time
 	}
 	c.maxWeek = a.Budget
 	// Needs are not filters, because a listing that does not mention one may still meet it.
-	c.features, c.bathroom = 0, marketplace.BathroomUnknown
+	c.features, c.bathroom = 0, core.BathroomUnknown
 	return c.sleeping(a.Needs.Heads(1))
 }
 
 // search builds the query. Without both dates it matches any offered room.
-func (c criteria) search(ref *assets.Reference, limit int) marketplace.RoomSearch {
-	s := marketplace.RoomSearch{MaxWeek: c.maxWeek, Features: c.features, Bathroom: c.bathroom, Guests: c.sleeps, Limit: limit}
+func (c criteria) search(ref *assets.Reference, limit int) core.RoomSearch {
+	s := core.RoomSearch{MaxWeek: c.maxWeek, Features: c.features, Bathroom: c.bathroom, Guests: c.sleeps, Limit: limit}
 	if !c.Arrival.IsZero() {
-		s.For = []marketplace.ID{c.Arrival}
+		s.For = []core.ID{c.Arrival}
 	}
 	if c.Whole() {
 		s.Dates, s.ShortNotice = c.Dates, true
@@ -119,7 +120,7 @@ func (c criteria) search(ref *assets.Reference, limit int) marketplace.RoomSearc
 }
 
 // changed returns the criteria as a search has changed them.
-func (c criteria) changed(s marketplace.RoomSearch) criteria {
+func (c criteria) changed(s core.RoomSearch) criteria {
 	if c.Whole() {
 		c.Dates = s.Dates
 	}

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // filters is the line of search criteria. It reports every change at once.
@@ -26,11 +26,11 @@ type filters struct {
 	sleeps        *xwidget.Select
 	rent          *xwidget.MoneyField
 	bathroom      *xwidget.Chip
-	chips         map[marketplace.Features]*xwidget.Chip
+	chips         map[core.Features]*xwidget.Chip
 }
 
 // commonFeatures come before the others.
-var commonFeatures = []marketplace.Features{marketplace.Desk, marketplace.Lock}
+var commonFeatures = []core.Features{core.Desk, core.Lock}
 
 // distances have kilometres as their values, as routes do.
 var distances = []xwidget.Option{
@@ -42,7 +42,7 @@ var distances = []xwidget.Option{
 }
 
 func newFilters(s *screen) *filters {
-	f := &filters{s: s, chips: map[marketplace.Features]*xwidget.Chip{}}
+	f := &filters{s: s, chips: map[core.Features]*xwidget.Chip{}}
 	f.arrive, f.leave = xwidget.NewDateField(f.arriveOn), xwidget.NewDateField(f.leaveOn)
 	f.arrive.Now, f.leave.Now = s.desk.Now, s.desk.Now
 	f.arrive.Chars, f.leave.Chars = 0, 0 // as wide as their columns
@@ -66,13 +66,13 @@ func newFilters(s *screen) *filters {
 	f.rent.OnChanged = f.rentTyped
 	f.bathroom = xwidget.NewChip(look.IconBath, "Own bathroom", func(on bool) {
 		c := s.c
-		c.bathroom = marketplace.BathroomUnknown
+		c.bathroom = core.BathroomUnknown
 		if on {
-			c.bathroom = marketplace.BathroomPrivate
+			c.bathroom = core.BathroomPrivate
 		}
 		s.changed(c)
 	})
-	for _, feature := range marketplace.AllFeatures() {
+	for _, feature := range core.AllFeatures() {
 		f.chips[feature] = xwidget.NewChip(listing.FeatureIcon(feature), listing.FeatureLabel(feature), func(on bool) {
 			c := s.c
 			c.features &^= feature
@@ -110,7 +110,7 @@ func (f *filters) show(c criteria) {
 		f.rent.SetPence(int64(c.maxWeek))
 	}
 	f.rent.SetInvalid(false)
-	f.bathroom.SetOn(c.bathroom == marketplace.BathroomPrivate)
+	f.bathroom.SetOn(c.bathroom == core.BathroomPrivate)
 	for feature, chip := range f.chips {
 		chip.SetOn(c.features.Has(feature))
 	}
@@ -124,7 +124,7 @@ func (f *filters) inOrder() []fyne.CanvasObject {
 		xwidget.Sized(290, xwidget.NewField("Near", "", f.near)), xwidget.Sized(166, f.within),
 		xwidget.Sized(206, f.rent), xwidget.Sized(146, f.sleeps), f.bathroom,
 	}
-	for _, feature := range slices.Concat(commonFeatures, marketplace.AllFeatures()) {
+	for _, feature := range slices.Concat(commonFeatures, core.AllFeatures()) {
 		if chip := fyne.CanvasObject(f.chips[feature]); !slices.Contains(all, chip) {
 			all = append(all, chip)
 		}
@@ -133,8 +133,8 @@ func (f *filters) inOrder() []fyne.CanvasObject {
 }
 
 // bound keeps the day of leaving after that of arriving, and says how many nights lie between.
-func (f *filters) bound(dates marketplace.Range) {
-	f.leave.Min = (marketplace.DateOf(f.s.desk.Now()) + 1).Time()
+func (f *filters) bound(dates core.Range) {
+	f.leave.Min = (core.DateOf(f.s.desk.Now()) + 1).Time()
 	if !dates.From.IsZero() {
 		f.leave.Min = dates.From.Time().AddDate(0, 0, 1)
 	}
@@ -151,7 +151,7 @@ func (f *filters) arriveOn(t time.Time) {
 	was := c.Dates
 	c.Dates.From = ui.DateOf(t)
 	if was.Valid() && !t.IsZero() && c.Dates.From >= was.To {
-		c.Dates.To = c.Dates.From + marketplace.Date(was.Nights())
+		c.Dates.To = c.Dates.From + core.Date(was.Nights())
 		f.leave.SetValue(c.Dates.To.Time())
 	}
 	f.bound(c.Dates)
@@ -169,7 +169,7 @@ func (f *filters) rentTyped(text string) {
 	pence, err := f.rent.Pence()
 	f.rent.SetInvalid(err != nil && text != "")
 	c := f.s.c
-	c.maxWeek = marketplace.Pence(pence)
+	c.maxWeek = core.Pence(pence)
 	if err != nil {
 		c.maxWeek = 0
 	}

@@ -12,18 +12,19 @@ import (
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAPastArrivalDateFindsARoomForTheWholeStay(t *testing.T) {
 	s := smallscheme.New(t)
 	s.Room(s.Member("Ruth Adams"))
 	maria := s.Guest("Maria", -12)
-	nights := m.Range{From: s.Today() - 10, To: s.Today() + 20}
+	nights := core.Range{From: s.Today() - 10, To: s.Today() + 20}
 	d := s.Desk(s.Founder)
 	d.Put(find.New(d, s.Founder.Store, ui.To(ui.PageFind).SetID("arrival", maria)))
 	fields, canvas := uitest.All[*xwidget.DateField](d.Page()), d.Window().Canvas()
-	for i, day := range []m.Date{nights.From, nights.To} {
+	for i, day := range []core.Date{nights.From, nights.To} {
 		canvas.Focus(fields[i].FocusTarget())
 		fields[i].SetText("")
 		typeIn(canvas, day.Long())
@@ -36,7 +37,7 @@ func TestAPastArrivalDateFindsARoomForTheWholeStay(t *testing.T) {
 	}
 	expect.Len(t, d.Dialogs, 1)
 	uitest.Answer(t, d, "Book this stay")
-	rows, err := s.Founder.Bookings(t.Context(), m.BookingFilter{})
+	rows, err := s.Founder.Bookings(t.Context(), bookings.BookingFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, rows, 1)
 	expect.Equal(t, stayed.Dates(rows[0]), nights)

@@ -17,13 +17,16 @@ import (
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 func TestRoomsThatAreFree(t *testing.T) {
 	k := newMarket(t)
-	colleague := k.As(k.Join("Tom Price", "RTP", m.RoleLead))
+	colleague := k.As(k.Join("Tom Price", "RTP", core.RoleLead))
 	colleague.Request(k.garden, colleague.Guest("Jun", 27), 27)
 	page := k.open(stay).Page()
 	uitest.Wants(t, page, "5 rooms available for 28 nights, nearest first", "Quiet double room near the hospital", "About 1 mile away in GU2 · Guildford",
@@ -47,7 +50,7 @@ func TestUncheckedTravelIsSaidOnce(t *testing.T) {
 	uitest.Wants(t, page, "Check travel to work if no time is shown", "About 1 mile away")
 	uitest.Lacks(t, page, commute.NotChecked)
 
-	s.Do(s.Founder, m.StateCommute{Room: room, Commute: m.Commute{Site: "RA201", By: commute.Bus, Minutes: 20}})
+	s.Do(s.Founder, rooms.StateCommute{Room: room, Commute: core.Commute{Site: "RA201", By: commute.Bus, Minutes: 20}})
 	page = openAt(s, s.Founder, stay).Page()
 	uitest.Wants(t, page, "20 minutes by bus")
 	uitest.Lacks(t, page, "Check travel to work")
@@ -136,12 +139,12 @@ func TestForAnArrival(t *testing.T) {
 func TestAFamilyIsSearchedForBySize(t *testing.T) {
 	s := smallscheme.New(t)
 	s.Room(s.Member("Ruth Adams"), offer("Single room", 90_00, 0))
-	s.Room(s.Member("Nora Field"), offer("Family room", 100_00, 0), func(c *m.ListRoom) { c.Facts.Guests = 3 })
-	family := addNgozi(s, func(f *m.ArrivalFacts) { f.Needs, f.Nights = m.NeedCouple|m.NeedChildren, 0 })
+	s.Room(s.Member("Nora Field"), offer("Family room", 100_00, 0), func(c *rooms.ListRoom) { c.Facts.Guests = 3 })
+	family := addNgozi(s, func(f *core.ArrivalFacts) { f.Needs, f.Nights = core.NeedCouple|core.NeedChildren, 0 })
 	w := openAt(s, s.Founder, searchFor(family))
 	uitest.Wants(t, w.Page(), "For 3 people", "1 room available", "Family room")
 	expect.Equal(t, w.back().Get("with"), "any")
-	expect.Equal(t, listing.StayOf(w.back()).Dates.Nights(), m.UsualNights)
+	expect.Equal(t, listing.StayOf(w.back()).Dates.Nights(), core.UsualNights)
 }
 
 func TestSomeoneWhoHasLandedIsSoughtARoomFromTonight(t *testing.T) {
@@ -149,7 +152,7 @@ func TestSomeoneWhoHasLandedIsSoughtARoomFromTonight(t *testing.T) {
 	ngozi := addNgozi(s)
 	for _, hour := range []time.Duration{1, 15} {
 		s.Now = tonight.Time().Add(hour * time.Hour)
-		expect.Equal(t, listing.StayOf(openAt(s, s.Founder, searchFor(ngozi)).back()).Dates, m.Range{From: tonight, To: february.To})
+		expect.Equal(t, listing.StayOf(openAt(s, s.Founder, searchFor(ngozi)).back()).Dates, core.Range{From: tonight, To: february.To})
 	}
 }
 
@@ -170,7 +173,7 @@ func TestAnArrivalIsChosenFromTheList(t *testing.T) {
 	const nobodyChosen = "2 colleagues need a bed. Choose who the room is for."
 	s := smallscheme.New(t)
 	s.Guest("Jun", 10)
-	addNgozi(s, func(f *m.ArrivalFacts) { f.Nights = 42 })
+	addNgozi(s, func(f *core.ArrivalFacts) { f.Nights = 42 })
 	page := openAt(s, s.Founder, ui.To(ui.PageFind)).Page()
 	uitest.Wants(t, page, nobodyChosen)
 	whom := first[*xwidget.Select](page)
@@ -190,20 +193,20 @@ func TestNoRoomOffersWhatWouldHelp(t *testing.T) {
 
 func TestWhatIsOfferedFindsRooms(t *testing.T) {
 	k, ctx := newMarket(t), t.Context()
-	for i, room := range []m.ID{k.quiet, k.garden, k.college, k.loft, k.common} {
-		k.block(room, m.Range{From: on(2, 5+6*i), To: on(3, 5+3*i)})
+	for i, room := range []core.ID{k.quiet, k.garden, k.college, k.loft, k.common} {
+		k.block(room, core.Range{From: on(2, 5+6*i), To: on(3, 5+3*i)})
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		var features m.Features
-		for _, f := range m.AllFeatures() {
+		var features core.Features
+		for _, f := range core.AllFeatures() {
 			if rapid.IntRange(0, 9).Draw(t, "wanted") == 0 {
 				features |= f
 			}
 		}
 		from := on(1, rapid.IntRange(10, 60).Draw(t, "from"))
 		c := find.Criteria{
-			MaxWeek: m.Pence(rapid.IntRange(80, 140).Draw(t, "rent") * 100), Features: features, Within: 5, Near: "RA201",
-			Dates: m.Range{From: from, To: from + 28},
+			MaxWeek: core.Pence(rapid.IntRange(80, 140).Draw(t, "rent") * 100), Features: features, Within: 5, Near: "RA201",
+			Dates: core.Range{From: from, To: from + 28},
 		}
 		ways, err := find.Ways(ctx, c, k.Founder.FindRooms)
 		expect.NoError(t, err)
@@ -220,8 +223,8 @@ func TestARouteKeepsWhatWasAskedFor(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := find.Criteria{
 			Near: rapid.SampledFrom([]string{"", "RA201", "GU2", "Guildford (GU)"}).Draw(t, "near"), Within: rapid.IntRange(0, 1000).Draw(t, "within"),
-			MaxWeek: m.Pence(rapid.IntRange(0, 100_000).Draw(t, "rent")), Features: m.Features(rapid.Uint32Range(0, 1<<22-1).Draw(t, "features")),
-			Dates: m.Range{From: on(1, rapid.IntRange(1, 31).Draw(t, "from")), To: on(2, 20)},
+			MaxWeek: core.Pence(rapid.IntRange(0, 100_000).Draw(t, "rent")), Features: core.Features(rapid.Uint32Range(0, 1<<22-1).Draw(t, "features")),
+			Dates: core.Range{From: on(1, rapid.IntRange(1, 31).Draw(t, "from")), To: on(2, 20)},
 		}
 		own := rapid.Bool().Draw(t, "own bathroom")
 		back, ownBack := find.Noted(c, own)
@@ -241,7 +244,7 @@ func TestNothingIsListedYet(t *testing.T) {
 func TestWhatCannotBeRead(t *testing.T) {
 	const why = "The disk is full. Free some space and try again."
 	k := newMarket(t)
-	d, store := k.Desk(k.Founder), &unreadable{k.Founder.Store, m.Errorf(m.Unavailable, why)}
+	d, store := k.Desk(k.Founder), &unreadable{k.Founder.Store, core.Errorf(core.Unavailable, why)}
 	d.Put(find.New(d, store, stay))
 	uitest.Wants(t, d.Page(), "The rooms could not be loaded", why)
 	store.err = nil
@@ -250,10 +253,10 @@ func TestWhatCannotBeRead(t *testing.T) {
 }
 
 func TestAnArrivalThatIsNotHere(t *testing.T) {
-	w := newMarket(t).open(stay.SetID("arrival", m.ID{99}))
+	w := newMarket(t).open(stay.SetID("arrival", core.ID{99}))
 	uitest.Wants(t, w.Page(), "5 rooms available for 28 nights")
 	expect.Len(t, w.Failed, 1)
-	expect.Equal(t, m.CodeOf(w.Failed[0]), m.NotFound)
+	expect.Equal(t, core.CodeOf(w.Failed[0]), core.NotFound)
 }
 
 func TestTicksLeadToTheComparison(t *testing.T) {
@@ -295,8 +298,8 @@ func scrollTo(t *testing.T, list *xwidget.RowList, row int) {
 func TestRoomsThatComeAndGoDoNotMoveTheList(t *testing.T) {
 	k := newMarket(t)
 	k.addLofts(16)
-	pause := func(room m.ID) m.Command { return m.MoveRoom{Room: room, To: m.RoomPaused} }
-	publish := func(room m.ID) m.Command { return m.MoveRoom{Room: room, To: m.RoomLive} }
+	pause := func(room core.ID) command.Command { return bookings.MoveRoom{Room: room, To: core.RoomPaused} }
+	publish := func(room core.ID) command.Command { return bookings.MoveRoom{Room: room, To: core.RoomLive} }
 	k.Do(k.Founder, pause(k.quiet))
 	far := k.Room(k.Member("Tom Hale"), at("GU4", 5126, -45))
 	k.Do(k.Founder, pause(far))
@@ -307,14 +310,14 @@ func TestRoomsThatComeAndGoDoNotMoveTheList(t *testing.T) {
 	seen := uitest.Painted(list)
 	for _, c := range []struct {
 		name    string
-		changes []m.Command
+		changes []command.Command
 		current int
 	}{
-		{"one comes above", []m.Command{publish(k.quiet)}, 3},
-		{"two go above", []m.Command{pause(k.quiet), pause(k.garden)}, 1},
-		{"one comes below", []m.Command{publish(far)}, 1},
+		{"one comes above", []command.Command{publish(k.quiet)}, 3},
+		{"two go above", []command.Command{pause(k.quiet), pause(k.garden)}, 1},
+		{"one comes below", []command.Command{publish(far)}, 1},
 	} {
-		k.Do(k.Founder, m.Batch{Commands: c.changes})
+		k.Do(k.Founder, command.Batch{Commands: c.changes})
 		w.reload()
 		expect.Equal(t, uitest.Painted(list), seen, c.name)
 		expect.Equal(t, list.Current(), c.current, c.name)
@@ -323,7 +326,7 @@ func TestRoomsThatComeAndGoDoNotMoveTheList(t *testing.T) {
 
 func TestPhotosOfAnotherComputerComeByThemselves(t *testing.T) {
 	s := smallscheme.New(t)
-	photo := s.Photo(s.Room(s.Join("Hana Host", "RA2", m.RoleHost).Person), 1, "")
+	photo := s.Photo(s.Room(s.Join("Hana Host", "RA2", core.RoleHost).Person), 1, "")
 	w := openAt(s, s.Founder, stay)
 	uitest.Wants(t, w.Page(), "No photo yet")
 	_, err := s.Founder.PutPhoto(t.Context(), photo)
@@ -338,7 +341,7 @@ type watched struct {
 	limits []int
 }
 
-func (s *watched) FindRooms(ctx context.Context, search m.RoomSearch) ([]m.RoomHit, error) {
+func (s *watched) FindRooms(ctx context.Context, search core.RoomSearch) ([]bookings.RoomHit, error) {
 	s.limits = append(s.limits, search.Limit)
 	return s.Store.FindRooms(ctx, search)
 }
@@ -398,8 +401,8 @@ func TestHelpAndNames(t *testing.T) {
 
 func TestARoomThatSaidNoIsMarked(t *testing.T) {
 	k := newMarket(t)
-	ngozi := addNgozi(k.Scheme, func(f *m.ArrivalFacts) { f.Needs = 0 })
-	k.Do(k.Founder, m.DeclineBooking{Booking: k.Request(k.quiet, ngozi, 27), Reason: m.ReasonNotSuitable})
+	ngozi := addNgozi(k.Scheme, func(f *core.ArrivalFacts) { f.Needs = 0 })
+	k.Do(k.Founder, bookings.DeclineBooking{Booking: k.Request(k.quiet, ngozi, 27), Reason: core.ReasonNotSuitable})
 	uitest.Wants(t, k.open(stay.SetID("arrival", ngozi)).Page(), "Previously declined", "best match first")
 }
 

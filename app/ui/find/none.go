@@ -13,7 +13,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // showNone says why there is no room, and offers the smallest changes with which there would be some.
@@ -27,9 +28,9 @@ func (s *screen) showNone() {
 	}
 	c := s.c
 	ui.Load(s.desk.Work(), &s.ways, func(ctx context.Context) (n noRooms, err error) {
-		n.ways, err = marketplace.WaysToRooms(ctx, c.search(s.desk.Reference(), firstRooms), s.data.FindRooms)
+		n.ways, err = bookings.WaysToRooms(ctx, c.search(s.desk.Reference(), firstRooms), s.data.FindRooms)
 		if err == nil {
-			n.hidden, err = marketplace.HiddenRooms(ctx, s.data.Rooms)
+			n.hidden, err = bookings.HiddenRooms(ctx, s.data.Rooms)
 		}
 		return n, err
 	},
@@ -46,7 +47,7 @@ func (s *screen) showNone() {
 
 // noRooms is what can be done about an empty result.
 type noRooms struct {
-	ways   []marketplace.SearchWay
+	ways   []bookings.SearchWay
 	hidden string
 }
 
@@ -59,7 +60,7 @@ func (s *screen) begin() fyne.CanvasObject {
 
 // unrestricted reports whether the criteria restrict nothing.
 func (c criteria) unrestricted() bool {
-	return c.Dates == (marketplace.Range{}) && c.Near == "" && c.maxWeek == 0 && c.sleeps == 0 && c.features == 0 && c.bathroom == marketplace.BathroomUnknown
+	return c.Dates == (core.Range{}) && c.Near == "" && c.maxWeek == 0 && c.sleeps == 0 && c.features == 0 && c.bathroom == core.BathroomUnknown
 }
 
 // why says what was asked for and not found.
@@ -80,7 +81,7 @@ func (s *screen) why() string {
 	for _, label := range s.c.features.Labels() {
 		with = append(with, "“"+label+"”")
 	}
-	if s.c.bathroom != marketplace.BathroomUnknown {
+	if s.c.bathroom != core.BathroomUnknown {
 		with = append(with, "“Own bathroom”")
 	}
 	if len(with) > 0 {
@@ -103,7 +104,7 @@ func (n noRooms) advice() string {
 }
 
 // putWays explains an empty result and shows a button for each suggestion.
-func (s *screen) putWays(ways []marketplace.SearchWay, advice string) {
+func (s *screen) putWays(ways []bookings.SearchWay, advice string) {
 	column := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Heading, "No rooms match your search"), xwidget.NewText(xwidget.Body, s.why()))
 	if advice != "" {
 		column.Add(xwidget.NewText(xwidget.Body, advice))

@@ -5,14 +5,14 @@ import (
 	"strings"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // picksOf reads the rooms that a route names, each once.
-func picksOf(r ui.Route) []marketplace.ID {
-	var picked []marketplace.ID
+func picksOf(r ui.Route) []core.ID {
+	var picked []core.ID
 	for part := range strings.SplitSeq(r.Get("rooms"), ",") {
-		id, err := marketplace.ParseID(part)
+		id, err := core.ParseID(part)
 		if err == nil && !slices.Contains(picked, id) && len(picked) < maxCompared {
 			picked = append(picked, id)
 		}
@@ -21,7 +21,7 @@ func picksOf(r ui.Route) []marketplace.ID {
 }
 
 // withPicks returns the route with rooms named in it.
-func withPicks(r ui.Route, picked []marketplace.ID) ui.Route {
+func withPicks(r ui.Route, picked []core.ID) ui.Route {
 	names := make([]string, len(picked))
 	for i, id := range picked {
 		names[i] = id.String()

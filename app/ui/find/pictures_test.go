@@ -11,12 +11,12 @@ import (
 	"settle.example/settle/app/ui/find"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestPictures(t *testing.T) {
 	k := newMarket(t)
-	for n, room := range []m.ID{k.quiet, k.garden, k.college} {
+	for n, room := range []core.ID{k.quiet, k.garden, k.college} {
 		k.Photo(room, byte(n), "")
 	}
 	ngozi, store, d := addNgozi(k.Scheme), k.Founder.Store, k.Desk(k.Founder)

@@ -15,7 +15,8 @@ import (
 	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -33,8 +34,8 @@ func (s *screen) refreshHits() { s.ask(max(firstRooms, s.asked), false) }
 
 func (s *screen) ask(limit int, fromTop bool) {
 	search := s.c.search(s.desk.Reference(), limit)
-	ui.Load(s.desk.Work(), &s.rooms, func(ctx context.Context) ([]marketplace.RoomHit, error) { return s.data.FindRooms(ctx, search) },
-		func(hits []marketplace.RoomHit, err error) {
+	ui.Load(s.desk.Work(), &s.rooms, func(ctx context.Context) ([]bookings.RoomHit, error) { return s.data.FindRooms(ctx, search) },
+		func(hits []bookings.RoomHit, err error) {
 			if err != nil {
 				s.showFailure(err)
 				return
@@ -49,14 +50,14 @@ func (s *screen) ask(limit int, fromTop bool) {
 }
 
 // showHits shows rooms. The row that was current stays so, if it is still there.
-func (s *screen) showHits(hits []marketplace.RoomHit, limit int, fromTop bool) {
+func (s *screen) showHits(hits []bookings.RoomHit, limit int, fromTop bool) {
 	at := s.route.GetID("at")
 	if i := s.list.Current(); s.loaded && i >= 0 && i < len(s.hits) {
 		at = s.hits[i].Room
 	}
 	first := !s.loaded
 	top := s.list.First()
-	var seen marketplace.ID // the first room in view
+	var seen core.ID // the first room in view
 	if s.loaded && top < len(s.hits) {
 		seen = s.hits[top].Room
 	}
@@ -68,7 +69,7 @@ func (s *screen) showHits(hits []marketplace.RoomHit, limit int, fromTop bool) {
 		return
 	}
 	s.put(s.list)
-	s.list.NoPhotos = !slices.ContainsFunc(hits, func(h marketplace.RoomHit) bool { return listing.PhotoKey(h.Photo) != "" })
+	s.list.NoPhotos = !slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return listing.PhotoKey(h.Photo) != "" })
 	s.list.Reload()
 	current, above := -1, 0
 	for i, h := range hits {
@@ -104,7 +105,7 @@ func (s *screen) showFailure(err error) {
 	s.count.Content, s.hint.Hidden = "", true
 	s.warnAboutTravel()
 	s.showMap()
-	s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "The rooms could not be loaded", marketplace.Sentence(err),
+	s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "The rooms could not be loaded", core.Sentence(err),
 		xwidget.NewButton(xwidget.Secondary, "Try again", s.search))))
 }
 
@@ -124,7 +125,7 @@ func (s *screen) showCount() {
 		words += " listed"
 	}
 	switch _, near := s.place(); {
-	case s.byFit, n > 1 && near && slices.ContainsFunc(s.hits, func(h marketplace.RoomHit) bool { return h.Trip.By != "" }):
+	case s.byFit, n > 1 && near && slices.ContainsFunc(s.hits, func(h bookings.RoomHit) bool { return h.Trip.By != "" }):
 		words += ", best match first"
 	case n > 1 && near:
 		words += ", nearest first"
@@ -203,7 +204,7 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 }
 
 // where says how far the room is.
-func (s *screen) where(h *marketplace.RoomHit) string {
+func (s *screen) where(h *bookings.RoomHit) string {
 	town, _ := s.desk.Reference().OutcodeTown(h.Outcode)
 	room := *h
 	if travelUnchecked(h) {
@@ -212,17 +213,17 @@ func (s *screen) where(h *marketplace.RoomHit) string {
 	return joined(listing.Whereabouts(&room), town)
 }
 
-func travelUnchecked(h *marketplace.RoomHit) bool { return h.Trip.To != "" && h.Trip.By == "" }
+func travelUnchecked(h *bookings.RoomHit) bool { return h.Trip.To != "" && h.Trip.By == "" }
 
 // warnAboutTravel says once what would otherwise be on most rows.
 func (s *screen) warnAboutTravel() {
-	s.unchecked.Hidden = !slices.ContainsFunc(s.hits, func(h marketplace.RoomHit) bool { return travelUnchecked(&h) })
+	s.unchecked.Hidden = !slices.ContainsFunc(s.hits, func(h bookings.RoomHit) bool { return travelUnchecked(&h) })
 }
 
 // what describes the room's bed, host and features. Warnings share the line, so each replaces a feature.
-func (s *screen) what(h *marketplace.RoomHit, warnings int) string {
+func (s *screen) what(h *bookings.RoomHit, warnings int) string {
 	bed, whose := "Sleeps "+strconv.Itoa(max(h.Sleeps, 1)), h.HostName
-	if h.Sleeps <= 1 && h.Bed != marketplace.BedUnknown {
+	if h.Sleeps <= 1 && h.Bed != core.BedUnknown {
 		bed = h.Bed.Label()
 	}
 	if whose == "" {
@@ -231,7 +232,7 @@ func (s *screen) what(h *marketplace.RoomHit, warnings int) string {
 		whose = ""
 	}
 	features := mostFeatures - warnings
-	if h.Supply != marketplace.SupplyHome {
+	if h.Supply != core.SupplyHome {
 		whose = strings.TrimSuffix(h.Supply.Label()+", "+whose, ", ")
 		features -= 2 // for the length of that
 	}
@@ -241,10 +242,10 @@ func (s *screen) what(h *marketplace.RoomHit, warnings int) string {
 const mostFeatures = 3
 
 // highlights names a few features, starting with those that not every room has.
-func highlights(h *marketplace.RoomHit, most int) string {
-	const usual = marketplace.Lock | marketplace.Wifi | marketplace.Kitchen | marketplace.Washer | marketplace.Linen
+func highlights(h *bookings.RoomHit, most int) string {
+	const usual = core.Lock | core.Wifi | core.Kitchen | core.Washer | core.Linen
 	var has []string
-	if h.Bathroom == marketplace.BathroomPrivate {
+	if h.Bathroom == core.BathroomPrivate {
 		has = append(has, "Own bathroom")
 	}
 	has = slices.Concat(has, (h.Features &^ usual).Labels(), (h.Features & usual).Labels())

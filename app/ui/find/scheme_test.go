@@ -16,97 +16,103 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // on is a day of 2027. The scheme begins on 5 January.
-func on(month time.Month, day int) m.Date { return m.NewDate(2027, month, day) }
+func on(month time.Month, day int) core.Date { return core.NewDate(2027, month, day) }
 
 var (
-	february = m.Range{From: on(2, 1), To: on(3, 1)}
+	february = core.Range{From: on(2, 1), To: on(3, 1)}
 	anywhere = ui.To(ui.PageFind).Set("arrive", "2027-02-01").Set("leave", "2027-03-01")
 	stay     = anywhere.Set("near", "RA201")
 )
 
-func searchFor(guest m.ID) ui.Route { return ui.To(ui.PageFind).SetID("arrival", guest) }
+func searchFor(guest core.ID) ui.Route { return ui.To(ui.PageFind).SetID("arrival", guest) }
 
 // market is 6 rooms around Guildford and one in Redhill, with approved hosts.
 // The family house is blocked from the last night of February.
 type market struct {
 	*smallscheme.Scheme
-	quiet, garden, college, family, loft, common, redhill m.ID
+	quiet, garden, college, family, loft, common, redhill core.ID
 }
 
 func newMarket(t *testing.T) *market {
 	t.Helper()
 	k := &market{Scheme: smallscheme.New(t)}
-	k.Do(k.Founder, m.RecordOrganisation{Code: "UNIS", Name: "University of Surrey", Type: m.OrgUniversity})
+	k.Do(k.Founder, members.RecordOrganisation{Code: "UNIS", Name: "University of Surrey", Type: core.OrgUniversity})
 	approve := safety.Approve{Checks: safety.UsualPolicy().Host}
-	host := func(name string) m.ID {
+	host := func(name string) core.ID {
 		person := k.Member(name)
 		approve.People = append(approve.People, person)
 		return person
 	}
-	k.quiet = k.Room(host("Siân Rees"), offer("Quiet double room near the hospital", 96_00, m.Desk|m.Lock), func(c *m.ListRoom) {
-		c.Facts.Included, c.Facts.MinNights, c.Facts.NoticeDays = m.IncludesBills|m.IncludesInternet, 7, 3
-		c.Facts.Household = m.Household{Adults: 2, Children: 1, Languages: []string{"en", "ml"}}
+	k.quiet = k.Room(host("Siân Rees"), offer("Quiet double room near the hospital", 96_00, core.Desk|core.Lock), func(c *rooms.ListRoom) {
+		c.Facts.Included, c.Facts.MinNights, c.Facts.NoticeDays = core.IncludesBills|core.IncludesInternet, 7, 3
+		c.Facts.Household = core.Household{Adults: 2, Children: 1, Languages: []string{"en", "ml"}}
 	})
-	k.garden = k.Room(host("Amara Obi"), offer("Garden room with its own bathroom", 115_00, m.Desk|m.Parking|m.Garden), at("GU2", 5125, -62),
-		func(c *m.ListRoom) { c.Facts.Bathroom = m.BathroomPrivate })
-	k.college = k.Room(k.Founder.Person, offer("Single room, Stag Hill Court", 102_00, m.Desk|m.Lock|m.Bicycle), at("GU2", 5124, -59), func(c *m.ListRoom) {
-		c.Facts.Supply, c.Facts.HostOrg, c.Facts.Home, c.Facts.Bed = m.SupplyUniversity, "UNIS", m.ID{}, m.BedSingle
+	k.garden = k.Room(host("Amara Obi"), offer("Garden room with its own bathroom", 115_00, core.Desk|core.Parking|core.Garden), at("GU2", 5125, -62),
+		func(c *rooms.ListRoom) { c.Facts.Bathroom = core.BathroomPrivate })
+	k.college = k.Room(k.Founder.Person, offer("Single room, Stag Hill Court", 102_00, core.Desk|core.Lock|core.Bicycle), at("GU2", 5124, -59), func(c *rooms.ListRoom) {
+		c.Facts.Supply, c.Facts.HostOrg, c.Facts.Home, c.Facts.Bed = core.SupplyUniversity, "UNIS", core.ID{}, core.BedSingle
 	})
-	k.family = k.Room(host("Ruth Adams"), offer("Room in a family house", 88_00, m.HalalKitchen|m.ChildrenWelcome), at("GU1", 5124, -56), func(c *m.ListRoom) {
-		c.Facts.Pending, c.Facts.Import, c.Safety = true, m.ImportKey(m.AggregateRoom, "list", "R1"), m.RoomSafety{}
+	k.family = k.Room(host("Ruth Adams"), offer("Room in a family house", 88_00, core.HalalKitchen|core.ChildrenWelcome), at("GU1", 5124, -56), func(c *rooms.ListRoom) {
+		c.Facts.Pending, c.Facts.Import, c.Safety = true, core.ImportKey(core.AggregateRoom, "list", "R1"), rooms.RoomSafety{}
 	})
-	k.loft = k.Room(host("Nora Field"), offer("Loft room with a desk", 99_00, m.Desk|m.BusNearby), at("GU4", 5126, -52))
-	k.common = k.Room(host("Ben Cole"), offer("Double room by the common", 117_00, m.Parking|m.TrainNearby), at("GU7", 5119, -61))
-	k.redhill = k.Room(host("Farah Khan"), offer("Halal household near East Surrey Hospital", 105_00, m.HalalKitchen), at("RH1", 5124, -17),
-		func(c *m.ListRoom) { c.Facts.Area = "Crawley and Reigate" })
+	k.loft = k.Room(host("Nora Field"), offer("Loft room with a desk", 99_00, core.Desk|core.BusNearby), at("GU4", 5126, -52))
+	k.common = k.Room(host("Ben Cole"), offer("Double room by the common", 117_00, core.Parking|core.TrainNearby), at("GU7", 5119, -61))
+	k.redhill = k.Room(host("Farah Khan"), offer("Halal household near East Surrey Hospital", 105_00, core.HalalKitchen), at("RH1", 5124, -17),
+		func(c *rooms.ListRoom) { c.Facts.Area = "Crawley and Reigate" })
 	k.Do(k.Founder, approve)
-	k.block(k.family, m.Range{From: on(2, 28), To: on(3, 17)})
+	k.block(k.family, core.Range{From: on(2, 28), To: on(3, 17)})
 	return k
 }
 
-func offer(title string, week m.Pence, features m.Features) func(*m.ListRoom) {
-	return func(c *m.ListRoom) {
-		c.Words.Title, c.Week, c.Facts.Features = title, week, features|m.Wifi|m.Kitchen|m.Washer|m.NoSmoking
+func offer(title string, week core.Pence, features core.Features) func(*rooms.ListRoom) {
+	return func(c *rooms.ListRoom) {
+		c.Words.Title, c.Week, c.Facts.Features = title, week, features|core.Wifi|core.Kitchen|core.Washer|core.NoSmoking
 	}
 }
 
-func at(outcode string, lat, lon int32) func(*m.ListRoom) {
-	return func(c *m.ListRoom) { c.Facts.Outcode, c.Facts.Cell = outcode, m.Cell{Lat: lat, Lon: lon} }
+func at(outcode string, lat, lon int32) func(*rooms.ListRoom) {
+	return func(c *rooms.ListRoom) { c.Facts.Outcode, c.Facts.Cell = outcode, core.Cell{Lat: lat, Lon: lon} }
 }
 
-func (k *market) block(room m.ID, nights m.Range) {
-	k.Do(k.Founder, m.BlockDates{Room: room, Ranges: []m.Range{nights}})
+func (k *market) block(room core.ID, nights core.Range) {
+	k.Do(k.Founder, rooms.BlockDates{Room: room, Ranges: []core.Range{nights}})
 }
 
 // addLofts imports rooms that are further from the hospital than the market's nearest 4.
 func (k *market) addLofts(n int) {
-	var list m.Batch
+	var list command.Batch
 	for i := range n {
 		title := fmt.Sprintf("Loft %d", i)
-		list.Commands = append(list.Commands, m.ImportRoom{
-			Facts: m.RoomFacts{Outcode: "GU4", Cell: m.Cell{Lat: 5126, Lon: -50}, Area: "Guildford", Import: m.ImportKey(m.AggregateRoom, "list", title)},
-			Words: m.RoomWords{Title: title}, Week: 100_00 + m.Pence(i),
+		list.Commands = append(list.Commands, imports.ImportRoom{
+			Facts: core.RoomFacts{Outcode: "GU4", Cell: core.Cell{Lat: 5126, Lon: -50}, Area: "Guildford", Import: core.ImportKey(core.AggregateRoom, "list", title)},
+			Words: rooms.RoomWords{Title: title}, Week: 100_00 + core.Pence(i),
 		})
 	}
 	k.Do(k.Founder, list)
 }
 
 // addNgozi records a nurse who needs a room for February.
-func addNgozi(s *smallscheme.Scheme, edit ...func(*m.ArrivalFacts)) m.ID {
-	facts := m.ArrivalFacts{
-		Site: "RA201", Group: "nurse", At: m.InstantOf(time.Date(2027, 2, 1, 6, 5, 0, 0, time.UTC)), Airport: "LHR", Nights: 28,
-		Needs: m.NeedHalalKitchen | m.NeedQuiet, Budget: 116_00,
+func addNgozi(s *smallscheme.Scheme, edit ...func(*core.ArrivalFacts)) core.ID {
+	facts := core.ArrivalFacts{
+		Site: "RA201", Group: "nurse", At: core.InstantOf(time.Date(2027, 2, 1, 6, 5, 0, 0, time.UTC)), Airport: "LHR", Nights: 28,
+		Needs: core.NeedHalalKitchen | core.NeedQuiet, Budget: 116_00,
 	}
 	for _, f := range edit {
 		f(&facts)
 	}
-	return s.Do(s.Founder, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Ngozi", Family: "Adeyemi"}}).Subjects[0]
+	return s.Do(s.Founder, arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Ngozi", Family: "Adeyemi"}}).Subjects[0]
 }
 
 // window shows a search or a comparison.
@@ -128,7 +134,7 @@ func openAt(s *smallscheme.Scheme, user *storetest.Computer, r ui.Route) window 
 // open searches as the founder, who is a lead and coordinator.
 func (k *market) open(r ui.Route) window { return openAt(k.Scheme, k.Founder, r) }
 
-func (w window) reload()                { w.screen.(ui.Reloader).Reload(m.Change{}) }
+func (w window) reload()                { w.screen.(ui.Reloader).Reload(core.Change{}) }
 func (w window) list() *xwidget.RowList { return first[*xwidget.RowList](w.Page()) }
 
 // back is the route to which Back would return.
@@ -181,12 +187,12 @@ type unreadable struct {
 	err error
 }
 
-func (s *unreadable) FindRooms(ctx context.Context, search m.RoomSearch) ([]m.RoomHit, error) {
+func (s *unreadable) FindRooms(ctx context.Context, search core.RoomSearch) ([]bookings.RoomHit, error) {
 	hits, err := s.Store.FindRooms(ctx, search)
 	return hits, cmp.Or(s.err, err)
 }
 
-func (s *unreadable) RoomDetail(ctx context.Context, id m.ID) (m.RoomDetail, error) {
+func (s *unreadable) RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error) {
 	detail, err := s.Store.RoomDetail(ctx, id)
 	return detail, cmp.Or(s.err, err)
 }

@@ -14,17 +14,21 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Data is what the page reads.
 type Data interface {
 	bookcall.Data
 	roster.Source
-	FindRooms(ctx context.Context, s marketplace.RoomSearch) ([]marketplace.RoomHit, error)
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
+	FindRooms(ctx context.Context, s core.RoomSearch) ([]bookings.RoomHit, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
+	Photo(ctx context.Context, id core.BlobID) ([]byte, error)
+	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)
 }
 
 // collapseBelow is the window width below which the filters collapse.
@@ -39,18 +43,18 @@ type screen struct {
 	route ui.Route
 	c     criteria
 
-	hits    []marketplace.RoomHit
+	hits    []bookings.RoomHit
 	asked   int // the limit that hits was asked with
 	loaded  bool
 	byFit   bool // sorting changed the order of hits
-	picked  []marketplace.ID
-	orgs    marketplace.OrgNames
-	arrival *marketplace.ArrivalRow
-	waiting []marketplace.ArrivalRow // without a bed, soonest first
-	bedless int                      // how many people Arrivals shows as needing a bed
+	picked  []core.ID
+	orgs    members.OrgNames
+	arrival *guests.ArrivalRow
+	waiting []guests.ArrivalRow // without a bed, soonest first
+	bedless int                 // how many people Arrivals shows as needing a bed
 
-	saved        marketplace.ID // the last booking that was made during this search
-	reloadDialog func()         // nil until one has been opened
+	saved        core.ID // the last booking that was made during this search
+	reloadDialog func()  // nil until one has been opened
 
 	rooms, whom, overview, one, bed, names, ways ui.Latest
 	wantsFocus                                   bool // see focusResults
@@ -75,7 +79,7 @@ type screen struct {
 // New makes the page for a route. Its route parameters are arrival, arrive, leave, near, within, rent, sleeps, with and
 // bathroom; rooms holds those that are ticked, and at the one that was opened last.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	s := &screen{desk: desk, data: data, route: r, c: criteriaOf(r), orgs: marketplace.OrgNames{Reference: desk.Reference()}, picked: picksOf(r)}
+	s := &screen{desk: desk, data: data, route: r, c: criteriaOf(r), orgs: members.OrgNames{Reference: desk.Reference()}, picked: picksOf(r)}
 	return s
 }
 
@@ -137,7 +141,7 @@ func (s *screen) FocusSearch() {
 }
 
 // Reload reads again what is shown. What is typed and ticked, and the current row, stay.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	s.photos.Again()
 	s.loadNames()
 	s.loadWhom()
@@ -160,7 +164,7 @@ func (s *screen) load() {
 }
 
 func (s *screen) loadNames() {
-	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []marketplace.OrgRow, err error) {
+	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []members.OrgRow, err error) {
 		if err == nil {
 			s.orgs.Recorded = orgs
 			s.list.Reload()
@@ -199,7 +203,7 @@ func (s *screen) openRoom(row int) {
 }
 
 func (s *screen) mayBook() bool {
-	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	return s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 // book opens the dialog for a result.
@@ -211,7 +215,7 @@ func (s *screen) book(row int) {
 }
 
 // showSaved leads to a new booking, because its room may leave the results.
-func (s *screen) showSaved(booking marketplace.ID) {
+func (s *screen) showSaved(booking core.ID) {
 	s.saved = booking
 	s.showHeader()
 }

@@ -10,7 +10,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // anyone is the option for a search that is for nobody yet.
@@ -22,12 +24,12 @@ func (s *screen) loadWhom() {
 	if !s.mayBook() {
 		return
 	}
-	f := marketplace.ArrivalFilter{NeedsBed: true, Limit: 500}
-	if !me.Roles.Has(marketplace.RoleCoordinator) {
+	f := guests.ArrivalFilter{NeedsBed: true, Limit: 500}
+	if !me.Roles.Has(core.RoleCoordinator) {
 		f.Org = me.Org
 	}
-	ui.Load(s.desk.Work(), &s.whom, func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, f) },
-		func(rows []marketplace.ArrivalRow, err error) {
+	ui.Load(s.desk.Work(), &s.whom, func(ctx context.Context) ([]guests.ArrivalRow, error) { return s.data.Arrivals(ctx, f) },
+		func(rows []guests.ArrivalRow, err error) {
 			if err != nil {
 				return // the rooms can be searched all the same
 			}
@@ -52,8 +54,8 @@ func (s *screen) countBedless() {
 func (s *screen) showWhom() {
 	options := []xwidget.Option{anyone}
 	rows := s.waiting
-	if s.arrival != nil && !slices.ContainsFunc(rows, func(a marketplace.ArrivalRow) bool { return a.Arrival == s.arrival.Arrival }) {
-		rows = append([]marketplace.ArrivalRow{*s.arrival}, rows...)
+	if s.arrival != nil && !slices.ContainsFunc(rows, func(a guests.ArrivalRow) bool { return a.Arrival == s.arrival.Arrival }) {
+		rows = append([]guests.ArrivalRow{*s.arrival}, rows...)
 	}
 	for _, a := range rows {
 		options = append(options, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: a.At.Date().Short()})
@@ -66,12 +68,12 @@ func (s *screen) showWhom() {
 }
 
 // loadArrival reads for whom the room is, and presets what the route leaves open.
-func (s *screen) loadArrival(id marketplace.ID, r ui.Route) {
-	ui.Load(s.desk.Work(), &s.one, func(ctx context.Context) (marketplace.ArrivalDetail, error) { return s.data.ArrivalDetail(ctx, id) },
-		func(a marketplace.ArrivalDetail, err error) {
+func (s *screen) loadArrival(id core.ID, r ui.Route) {
+	ui.Load(s.desk.Work(), &s.one, func(ctx context.Context) (arrivals.ArrivalDetail, error) { return s.data.ArrivalDetail(ctx, id) },
+		func(a arrivals.ArrivalDetail, err error) {
 			if err != nil {
 				s.desk.Fail(err)
-				s.c.Arrival = marketplace.ID{}
+				s.c.Arrival = core.ID{}
 				s.search()
 				return
 			}
@@ -89,8 +91,8 @@ func (s *screen) reloadBed() {
 		return
 	}
 	id := shown.Arrival
-	read := func(ctx context.Context) (marketplace.ArrivalDetail, error) { return s.data.ArrivalDetail(ctx, id) }
-	ui.Load(s.desk.Work(), &s.bed, read, func(a marketplace.ArrivalDetail, err error) {
+	read := func(ctx context.Context) (arrivals.ArrivalDetail, error) { return s.data.ArrivalDetail(ctx, id) }
+	ui.Load(s.desk.Work(), &s.bed, read, func(a arrivals.ArrivalDetail, err error) {
 		if err != nil || s.arrival != shown {
 			return
 		}
@@ -104,11 +106,11 @@ func (s *screen) reloadBed() {
 
 // chooseWhom turns the search to another arrival, or to nobody in particular.
 func (s *screen) chooseWhom(value string) {
-	s.saved = marketplace.ID{}
-	id, err := marketplace.ParseID(value)
+	s.saved = core.ID{}
+	id, err := core.ParseID(value)
 	if err != nil {
 		s.arrival = nil
-		s.c.Arrival = marketplace.ID{}
+		s.c.Arrival = core.ID{}
 		s.changed(s.c)
 		s.showHeader()
 		return
@@ -128,12 +130,12 @@ func (s *screen) subtitle() string {
 }
 
 // describe says who an arrival is, when they land and what they need. The search starts from their workplace.
-func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
+func describe(desk ui.Desk, a guests.ArrivalRow) string {
 	s := a.Name
 	if g, ok := desk.Reference().StaffGroup(a.Group); ok {
 		s += " (" + listing.Lower(g.Label) + ")"
 	}
-	s += " arrives on " + marketplace.LandingInFull(a.At) + "."
+	s += " arrives on " + core.LandingInFull(a.At) + "."
 	if needs := a.Needs.Labels(); len(needs) > 0 {
 		for i := range needs {
 			needs[i] = listing.Lower(needs[i])
@@ -143,7 +145,7 @@ func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 	if notes := a.Personal.Notes(); notes != nil {
 		s += " Their note says: “" + strings.Join(notes, "; ") + "”."
 	}
-	if !a.Booking.IsZero() && a.BedState == marketplace.StateRequested {
+	if !a.Booking.IsZero() && a.BedState == core.StateRequested {
 		s += " You have already requested “" + a.BedTitle + "”."
 	}
 	return s

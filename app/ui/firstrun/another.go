@@ -7,14 +7,14 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // another helps a member to ask for the invitation that makes this computer theirs.
 func (p *page) another() {
 	name, lost := xwidget.NewTextField(""), xwidget.NewCheckBox("It is lost or stolen", nil)
 	gone := xwidget.NewCheckBox("My other computer is broken or replaced", nil)
-	name.MaxLength = marketplace.MaxName
+	name.MaxLength = core.MaxName
 	field := xwidget.NewField("Your name", "Enter it as it appears in Settle", name)
 	copied := xwidget.NewText(xwidget.Strong, "")
 	copied.Hidden = true

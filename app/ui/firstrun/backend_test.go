@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui/firstrun"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -24,7 +24,7 @@ type backend struct {
 	settings  map[string]string
 
 	founded []firstrun.Founding
-	demos   []marketplace.Roles
+	demos   []core.Roles
 	tried   []string // passphrases
 	link    *url.URL
 
@@ -37,7 +37,7 @@ func (b *backend) Found(_ context.Context, f firstrun.Founding) error {
 	return b.err
 }
 
-func (b *backend) DemoAs(_ context.Context, role marketplace.Roles, progress func(done, total int)) error {
+func (b *backend) DemoAs(_ context.Context, role core.Roles, progress func(done, total int)) error {
 	b.demos = append(b.demos, role)
 	progress(1, 2)
 	return b.err

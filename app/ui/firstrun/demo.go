@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // chooseDemoRole asks who to open the demo as.
@@ -19,7 +19,7 @@ func (p *page) chooseDemoRole() {
 	if p.backend.HasDemo() {
 		intro.Add(afresh)
 	}
-	as := func(icon look.Icon, role marketplace.Roles, title, name, sentence string) fyne.CanvasObject {
+	as := func(icon look.Icon, role core.Roles, title, name, sentence string) fyne.CanvasObject {
 		return roleCard(icon, title, sentence, xwidget.NewButton(xwidget.Secondary, "Open as a "+name, func() {
 			discard := afresh.Checked
 			p.run("Preparing the demo", nil, func(ctx context.Context, progress func(done, total int)) (string, error) {
@@ -34,13 +34,13 @@ func (p *page) chooseDemoRole() {
 	}
 	p.put(1040, intro,
 		xwidget.Columns(3, 300, look.PageGap,
-			as(look.IconRooms, marketplace.RoleHost, "Host", "host", "You have a guest in your spare room, and a new request to answer."),
-			as(look.IconWelcome, marketplace.RoleVolunteer, "Volunteer", "volunteer", "You meet new colleagues at Heathrow and drive them to their rooms."),
-			as(look.IconArrivals, marketplace.RoleLead, "Recruitment lead", "lead",
+			as(look.IconRooms, core.RoleHost, "Host", "host", "You have a guest in your spare room, and a new request to answer."),
+			as(look.IconWelcome, core.RoleVolunteer, "Volunteer", "volunteer", "You meet new colleagues at Heathrow and drive them to their rooms."),
+			as(look.IconArrivals, core.RoleLead, "Recruitment lead", "lead",
 				"You find rooms for your trust’s new nurses. Open Bookings to book one in a phone call."),
-			as(look.IconReports, marketplace.RoleCoordinator, "Coordinator", "coordinator",
+			as(look.IconReports, core.RoleCoordinator, "Coordinator", "coordinator",
 				"You run the scheme for several trusts. The board paper is in Reports, under Progress."),
-			as(look.IconLock, marketplace.RoleGuardian, "Guardian", "guardian", "You reply in confidence to colleagues who speak up.")),
+			as(look.IconLock, core.RoleGuardian, "Guardian", "guardian", "You reply in confidence to colleagues who speak up.")),
 		xwidget.Row(0, xwidget.NewIconButton(xwidget.Quiet, look.IconArrowLeft, "Back", p.start)))
 }
 

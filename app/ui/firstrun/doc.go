@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Backend does what a person chooses here. Its methods are called in the background, Unlock, Open and Folder on the UI
@@ -18,7 +18,7 @@ type Backend interface {
 	// Found founds a system in the folder.
 	Found(ctx context.Context, f Founding) error
 	// DemoAs prepares the demo for one role, in a folder of its own, which Open then shows. It is kept between visits.
-	DemoAs(ctx context.Context, role marketplace.Roles, progress func(done, total int)) error
+	DemoAs(ctx context.Context, role core.Roles, progress func(done, total int)) error
 	HasDemo() bool
 	DiscardDemo(ctx context.Context) error
 	// Restore restores a backup and returns a notice for the user.
@@ -57,7 +57,7 @@ type Backend interface {
 // Founding is what a person gives to found a system.
 type Founding struct {
 	System, Person, Org string
-	Roles               marketplace.Roles
+	Roles               core.Roles
 	Rehearsal           bool
 	Passphrase          string
 

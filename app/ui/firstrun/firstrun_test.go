@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // window is a test window on which files can be dropped, which Fyne's own is not.
@@ -72,7 +72,7 @@ func TestTheThreeWaysToBeginAreThere(t *testing.T) {
 	w := start(t, b)
 	uitest.Keep(t, w, "firstrun")
 	openDemo(t, w)
-	expect.Equal(t, b.demos, []marketplace.Roles{marketplace.RoleHost})
+	expect.Equal(t, b.demos, []core.Roles{core.RoleHost})
 	expect.Equal(t, b.opened, 1)
 }
 
@@ -105,7 +105,7 @@ func TestAFullFormFounds(t *testing.T) {
 	org.SetChosen(org.Suggest("royal surrey")[0])
 	org.OnChosen(org.Chosen)
 	press(t, w, "Set up the system")
-	want := firstrun.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Board: "S9B9J", Roles: marketplace.RoleLead}
+	want := firstrun.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Board: "S9B9J", Roles: core.RoleLead}
 	want.RequireApproval = true
 	expect.Len(t, b.founded, 1)
 	expect.Equal(t, b.founded[0], want)
@@ -113,7 +113,7 @@ func TestAFullFormFounds(t *testing.T) {
 }
 
 func TestAFailureIsASentenceAndLeadsBack(t *testing.T) {
-	b := &backend{err: marketplace.Errorf(marketplace.Unavailable, "The disk is full. Free some room and try again.")}
+	b := &backend{err: core.Errorf(core.Unavailable, "The disk is full. Free some room and try again.")}
 	w := start(t, b)
 	openDemo(t, w)
 	uitest.Keep(t, w, "failed")
@@ -135,7 +135,7 @@ func TestALockedFolderAsksForItsPassphrase(t *testing.T) {
 	w := start(t, b)
 	work := ui.InlineWork()
 	t.Cleanup(work.Close)
-	firstrun.Lock(w, work, marketplace.Errorf(marketplace.Locked, "That passphrase does not open it.").On("passphrase"), b)
+	firstrun.Lock(w, work, core.Errorf(core.Locked, "That passphrase does not open it.").On("passphrase"), b)
 	uitest.Keep(t, w, "locked")
 	field := uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == "Passphrase" })
 	if field.Error != "That passphrase does not open it." {
@@ -162,7 +162,7 @@ func TestALockedFolderAsksForItsPassphrase(t *testing.T) {
 }
 
 func TestARestoreThatNeedsThePassphraseAsksAndGoesOn(t *testing.T) {
-	b := &backend{err: marketplace.Errorf(marketplace.Locked, "This Settle is locked with a passphrase.")}
+	b := &backend{err: core.Errorf(core.Locked, "This Settle is locked with a passphrase.")}
 	w := start(t, b)
 	press(t, w, "Restore a backup")
 	uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == "Backup file" }).Control.(*xwidget.TextField).SetText("/b")
@@ -177,7 +177,7 @@ func TestARestoreThatNeedsThePassphraseAsksAndGoesOn(t *testing.T) {
 }
 
 func TestARestoreThatFailsKeepsItsForm(t *testing.T) {
-	b := &backend{err: marketplace.Errorf(marketplace.Invalid, "Check line 3 for a typing mistake.")}
+	b := &backend{err: core.Errorf(core.Invalid, "Check line 3 for a typing mistake.")}
 	w := start(t, b)
 	backup := func() *xwidget.TextField {
 		return uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == "Backup file" }).Control.(*xwidget.TextField)
@@ -209,7 +209,7 @@ func TestTroubleSaysWhatAndWhereTheDataIs(t *testing.T) {
 }
 
 func TestANewPassphraseIsTypedTwiceAndTheJobGoesOn(t *testing.T) {
-	b := &backend{err: marketplace.Errorf(marketplace.Locked, "Set a passphrase.").On(marketplace.FieldNewPassphrase)}
+	b := &backend{err: core.Errorf(core.Locked, "Set a passphrase.").On(core.FieldNewPassphrase)}
 	w := start(t, b)
 	openDemo(t, w)
 	choose := func(first, second string) {

@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // foundForm is the form that founds a system.
@@ -94,7 +94,7 @@ func (f *foundForm) read(summary *xwidget.ErrorSummary) (Founding, bool) {
 	if !summary.Update() {
 		return Founding{}, false
 	}
-	roles, err := marketplace.ParseRoles(strings.Join(f.roles.Values(), ","))
+	roles, err := core.ParseRoles(strings.Join(f.roles.Values(), ","))
 	if err != nil {
 		return Founding{}, false
 	}

@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // profileWarning is nil unless the data would be lost at log-off.
@@ -33,7 +33,7 @@ func (p *page) goBack(err error) fyne.CanvasObject {
 			})
 	}
 	return xwidget.NewTitledCard("Restore your data from before the update", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Settle saved a copy of your data on "+marketplace.DateOf(made).Long()+
+		xwidget.NewText(xwidget.Body, "Settle saved a copy of your data on "+core.DateOf(made).Long()+
 			". If you restore it, any changes you have shared since then will be downloaded from other computers. "+
 			"You will need to enter any other changes again."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Restore this copy", restore))))

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Invitation is the displayed part of an invitation. Only a file has names; a code has none.
@@ -90,7 +90,7 @@ func (p *page) open(get func(context.Context) (Invitation, error), then func(Inv
 	p.showsInvitation = true
 	ui.Load(p.work, &p.reading, get, func(i Invitation, err error) {
 		if err != nil {
-			wrong(marketplace.Sentence(err))
+			wrong(core.Sentence(err))
 			return
 		}
 		then(i)
@@ -126,7 +126,7 @@ func (p *page) invited(i Invitation) {
 	}
 	until := "At any time"
 	if !i.Until.IsZero() {
-		until = "Until " + marketplace.DateOf(i.Until).Long()
+		until = "Until " + core.DateOf(i.Until).Long()
 	}
 	rows = append(rows, fact("When you can use this invitation", until))
 	parts := []fyne.CanvasObject{

@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func field(w fyne.Window, label string) *xwidget.Field {
@@ -33,7 +33,7 @@ func TestACodeIsTypedShownAndUsed(t *testing.T) {
 		t.Fatal("an empty code was taken")
 	}
 	code.Control.(*xwidget.TextField).SetText("SETTLE1 0VVVV")
-	b.err = marketplace.Errorf(marketplace.Invalid, "This is not a whole Settle invitation. Check line 1 of the code for a typing mistake.")
+	b.err = core.Errorf(core.Invalid, "This is not a whole Settle invitation. Check line 1 of the code for a typing mistake.")
 	press(t, w, "Continue")
 	code = field(w, "Type or paste the code")
 	if !strings.Contains(code.Error, "line 1") || code.Control.(*xwidget.TextField).Text() != "SETTLE1 0VVVV" {
@@ -58,7 +58,7 @@ func TestWhatIsWrongWithAFileStandsThere(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(home, "Invitation.txt"), []byte("x"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	b := &backend{err: marketplace.Errorf(marketplace.Invalid, "This is not a whole Settle invitation because the end is missing.")}
+	b := &backend{err: core.Errorf(core.Invalid, "This is not a whole Settle invitation because the end is missing.")}
 	w := start(t, b)
 	press(t, w, "Join")
 	press(t, w, "Select file")
@@ -119,7 +119,7 @@ func TestItSaysHowFarJoiningHasCome(t *testing.T) {
 }
 
 func TestAnAddressCanBeAddedWhileJoining(t *testing.T) {
-	b := &backend{err: marketplace.Errorf(marketplace.Invalid, "“x” is not an address.")}
+	b := &backend{err: core.Errorf(core.Invalid, "“x” is not an address.")}
 	w, page := waiting(t, b)
 	address := field(w, "Another network address").Control.(*xwidget.TextField)
 	press(t, w, "Add address")

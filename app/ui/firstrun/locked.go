@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Lock asks for the folder's passphrase. It sets the window's content itself, because only a shown field can take the
@@ -24,8 +24,8 @@ func Lock(window fyne.Window, work *ui.Work, err error, b Backend) {
 
 // locked asks for the passphrase and goes on. task is the heading of the work that is waiting, if any.
 func (p *page) locked(err error, task string, goOn func()) {
-	own, ok := errors.AsType[*marketplace.Error](err)
-	if ok && own.Field == marketplace.FieldNewPassphrase {
+	own, ok := errors.AsType[*core.Error](err)
+	if ok && own.Field == core.FieldNewPassphrase {
 		p.newPassphrase(task != "", goOn)
 		return
 	}

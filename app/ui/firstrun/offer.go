@@ -8,7 +8,8 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/written"
 )
@@ -40,7 +41,7 @@ func (p *page) offerInstead() fyne.CanvasObject {
 	return xwidget.NewButton(xwidget.Secondary, "Offer a room or help without an invitation", o.introduce)
 }
 
-func (o *offer) today() marketplace.Date { return marketplace.DateOf(o.outside.Now()) }
+func (o *offer) today() core.Date { return core.DateOf(o.outside.Now()) }
 
 // put shows a page from its top. A dropped invitation must not replace it.
 func (o *offer) put(width float32, parts ...fyne.CanvasObject) {
@@ -66,9 +67,9 @@ func (o *offer) introduce() {
 		case err == nil:
 			result.Objects = estimateParts(e)
 		case isPostcode:
-			result.Add(xwidget.NewText(xwidget.Body, marketplace.Sentence(err)))
+			result.Add(xwidget.NewText(xwidget.Body, core.Sentence(err)))
 		case finished:
-			field.SetError(marketplace.Sentence(err))
+			field.SetError(core.Sentence(err))
 		}
 		o.p.scroll.Refresh()
 	}
@@ -113,7 +114,7 @@ func (o *offer) hosting() fyne.CanvasObject {
 	for _, need := range needs {
 		box.Add(xwidget.Row(look.Space8, xwidget.NewGlyph(look.IconCheck, look.ColorLink, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, need))))
 	}
-	box.Add(xwidget.NewDetails("Council tax and benefits", xwidget.NewText(xwidget.Body, marketplace.RuleText(o.today(), "council_tax", "benefits"))))
+	box.Add(xwidget.NewDetails("Council tax and benefits", xwidget.NewText(xwidget.Body, rooms.RuleText(o.today(), "council_tax", "benefits"))))
 	return box
 }
 

@@ -9,14 +9,14 @@ import (
 	"settle.example/settle/app/internal/roomform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/signup"
 )
 
 const offersRoom = "room"
 
 // usualHelp is the help that the form lists. A member can offer the other types.
-var usualHelp = []marketplace.OfferKind{marketplace.OfferPickup, marketplace.OfferBuddy, marketplace.OfferMentor, marketplace.OfferTour}
+var usualHelp = []core.OfferKind{core.OfferPickup, core.OfferBuddy, core.OfferMentor, core.OfferTour}
 
 // offerForm is the questions that become the email.
 type offerForm struct {
@@ -121,7 +121,7 @@ func (o *offer) read() (signup.Offer, bool) {
 	given := signup.Offer{
 		Name: f.name.Text(), Email: f.email.Text(), Phone: f.phone.Text(), Trust: f.trust.Chosen.Label,
 		Postcode: f.postcode.Text(), Room: f.hasRoom(),
-		Help: slices.DeleteFunc(slices.Clone(usualHelp), func(k marketplace.OfferKind) bool { return !slices.Contains(f.help.Values(), k.String()) }),
+		Help: slices.DeleteFunc(slices.Clone(usualHelp), func(k core.OfferKind) bool { return !slices.Contains(f.help.Values(), k.String()) }),
 	}
 	for _, field := range f.room.Fields() {
 		field.SetError("")

@@ -8,14 +8,16 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/signup"
 )
 
 // MemberData is what a member's offer reads.
 type MemberData interface {
 	ui.ContactSource
-	Words(ctx context.Context, org string) (marketplace.Words, error)
+	Words(ctx context.Context, org string) (command.Words, error)
 }
 
 // memberOffer lets a member who is not a host offer a room. Importing their email gives them the role.
@@ -38,11 +40,11 @@ func NewMemberOffer(desk ui.Desk, data MemberData, outside Offering) ui.Screen {
 func (s *memberOffer) Content() fyne.CanvasObject {
 	me, p := s.desk.Me(), s.offer.p
 	frame := p.scrolling(xwidget.Inset(look.Space48, look.Space24, look.Space48, look.Space24, p.column))
-	if me.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
+	if me.Roles.Has(core.RoleRegistrar | core.RoleCoordinator) {
 		return xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "You are not a host yet",
 			"You need the host role to offer a room in your home. You can add the role yourself, because you manage access.",
 			xwidget.NewButton(xwidget.Primary, "Become a host", func() {
-				s.desk.Act(marketplace.ChangeRoles{Person: me.Person, Org: me.Org, Roles: me.Roles | marketplace.RoleHost}, "", nil)
+				s.desk.Act(members.ChangeRoles{Person: me.Person, Org: me.Org, Roles: me.Roles | core.RoleHost}, "", nil)
 			})))
 	}
 	form := s.offer.newForm()
@@ -51,10 +53,10 @@ func (s *memberOffer) Content() fyne.CanvasObject {
 	form.help.SetValues(offersRoom)
 	s.offer.form = form
 	s.offer.introduce()
-	ui.Load(s.desk.Work(), &s.loading, func(ctx context.Context) (marketplace.ContactDetails, error) {
+	ui.Load(s.desk.Work(), &s.loading, func(ctx context.Context) (members.ContactDetails, error) {
 		return s.data.Contact(ctx, me.Person)
 	},
-		func(known marketplace.ContactDetails, _ error) { // without them, the form asks
+		func(known members.ContactDetails, _ error) { // without them, the form asks
 			form.email.SetText(known.Email)
 			form.phone.SetText(known.Phone)
 		})
@@ -68,15 +70,15 @@ func (s *memberOffer) findMailbox() {
 		return
 	}
 	org := s.desk.Me().Org
-	ui.Load(s.desk.Work(), &s.addressing, func(ctx context.Context) (marketplace.Words, error) { return s.data.Words(ctx, org) },
-		func(words marketplace.Words, _ error) { // without an address, the page says where to look
-			s.offer.scheme.Email, _ = marketplace.CheckEmail(words.Current(org, "mailbox", marketplace.English).Text)
+	ui.Load(s.desk.Work(), &s.addressing, func(ctx context.Context) (command.Words, error) { return s.data.Words(ctx, org) },
+		func(words command.Words, _ error) { // without an address, the page says where to look
+			s.offer.scheme.Email, _ = command.CheckEmail(words.Current(org, "mailbox", command.English).Text)
 		})
 }
 
 // Reload moves on to the host's own form once the user has the role.
-func (s *memberOffer) Reload(marketplace.Change) {
-	if s.desk.Me().Roles.Has(marketplace.RoleHost) {
+func (s *memberOffer) Reload(core.Change) {
+	if s.desk.Me().Roles.Has(core.RoleHost) {
 		s.desk.Replace(ui.To(ui.PageListRoom))
 		s.desk.Go(ui.To(ui.PageListRoom))
 	}

@@ -8,14 +8,16 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAVolunteerOffersARoomWithoutEnteringHerDetailsAgain(t *testing.T) {
 	s := smallscheme.New(t)
-	vera := s.Join("Vera Volunteer", "RA2", marketplace.RoleVolunteer)
-	s.Do(vera, marketplace.SetContact{Email: new("vera@example.org")})
-	s.Do(s.Founder, marketplace.SetWords{Org: "RA2", Topic: "mailbox", Text: "rooms@example.org"})
+	vera := s.Join("Vera Volunteer", "RA2", core.RoleVolunteer)
+	s.Do(vera, amend.SetContact{Email: new("vera@example.org")})
+	s.Do(s.Founder, command.SetWords{Org: "RA2", Topic: "mailbox", Text: "rooms@example.org"})
 	desk, b := s.Desk(vera), &backend{}
 	desk.Put(firstrun.NewMemberOffer(desk, vera.Store, b))
 	postcode := uitest.All[*xwidget.TextField](desk.Window().Content())[0]

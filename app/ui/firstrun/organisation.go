@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/written"
 )
@@ -28,7 +28,7 @@ type organisationPart struct {
 // newOrganisationPart calls rearranged after it shows or hides fields.
 func newOrganisationPart(ref *assets.Reference, rearranged func()) *organisationPart {
 	o := &organisationPart{ref: ref, name: xwidget.NewTextField(""), postcode: xwidget.NewTextField("")}
-	o.name.MaxLength, o.postcode.MaxLength = marketplace.MaxName, 10
+	o.name.MaxLength, o.postcode.MaxLength = core.MaxName, 10
 	var boards []xwidget.Option
 	for _, b := range ref.Boards() {
 		boards = append(boards, xwidget.Option{Value: b.Code, Label: b.Name})
@@ -85,7 +85,7 @@ func (o *organisationPart) read(given *Founding) {
 		given.Org, given.OrgName, given.Postcode = "", strings.TrimSpace(o.name.Text()), strings.TrimSpace(o.postcode.Text())
 		problems["postcode"] = needed(given.Postcode, "Enter the postcode of your organisation")
 		_, err := region.NewEmployer(o.ref, region.Employer{Name: given.OrgName, Postcode: given.Postcode})
-		if problem, ok := errors.AsType[*marketplace.Error](err); ok {
+		if problem, ok := errors.AsType[*core.Error](err); ok {
 			problems[problem.Field] = problem.Message
 		}
 	}

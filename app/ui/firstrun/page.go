@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // page is the first run: one column that holds the ways to begin, or the form of the one that was chosen.
@@ -125,7 +125,7 @@ func (p *page) runOr(failed func(error), title string, report func(sentence stri
 			switch {
 			case err != nil && cancelled:
 				p.start()
-			case errors.Is(err, marketplace.ErrLocked):
+			case errors.Is(err, core.ErrLocked):
 				p.locked(err, title, func() { p.runOr(failed, title, report, do) })
 			case err != nil:
 				failed(err)
@@ -161,7 +161,7 @@ func (p *page) showNotice(heading, sentence string, acts ...fyne.CanvasObject) {
 }
 
 func (p *page) failed(err error) {
-	p.end("Back to the start", p.again, xwidget.NewTitle("There is a problem"), xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
+	p.end("Back to the start", p.again, xwidget.NewTitle("There is a problem"), xwidget.NewBanner(xwidget.BannerError, "", core.Sentence(err)))
 }
 
 // end shows parts above a focused button that continues.

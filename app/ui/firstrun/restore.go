@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // restore shows the form that brings a backup back.
@@ -24,7 +24,7 @@ func (p *page) restore() {
 	back := p.start
 	showAgain := func(err error) { // a mistyped key must not cost them the whole form
 		back = p.again
-		p.put(look.ReadableWidth, xwidget.NewBanner(xwidget.BannerError, "The backup was not restored", marketplace.Sentence(err)), form)
+		p.put(look.ReadableWidth, xwidget.NewBanner(xwidget.BannerError, "The backup was not restored", core.Sentence(err)), form)
 		p.window.Canvas().Focus(recovery.FocusTarget())
 	}
 	submit := func() {
@@ -80,13 +80,13 @@ func (p *page) trouble(err error) {
 	acts := p.withStartAgain(keyLost,
 		xwidget.NewButton(xwidget.Primary, "Try again", p.backend.Open),
 		xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore))
-	if p.joinable = !keyLost && errors.Is(err, marketplace.ErrDamaged); p.joinable {
+	if p.joinable = !keyLost && errors.Is(err, core.ErrDamaged); p.joinable {
 		p.window.SetOnDropped(p.dropped)
 		acts = append(acts, xwidget.NewButton(xwidget.Secondary, newInvitationLabel, p.joinAgain))
 	}
 	parts := []fyne.CanvasObject{
 		xwidget.NewTitle("Settle cannot open your data"),
-		xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)),
+		xwidget.NewBanner(xwidget.BannerError, "", core.Sentence(err)),
 		xwidget.NewText(xwidget.Body, "Nothing has been changed. Your data folder is "+p.backend.Folder()+"."),
 		xwidget.Flow(look.Space16, acts...),
 	}

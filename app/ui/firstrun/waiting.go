@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Joining is the progress of joining.
@@ -176,7 +176,7 @@ func (w *Waiting) long(title string, do func(context.Context, func(int, int)) (s
 			case err == nil:
 				w.result.Add(xwidget.NewText(xwidget.Strong, sentence))
 			case !cancelled:
-				w.result.Add(xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
+				w.result.Add(xwidget.NewBanner(xwidget.BannerError, "", core.Sentence(err)))
 			}
 			w.result.Hidden = len(w.result.Objects) == 0
 			w.p.column.Refresh()
@@ -194,7 +194,7 @@ func (w *Waiting) add(address *xwidget.TextField, field *xwidget.Field) {
 		func(_ struct{}, err error) {
 			field.SetError("")
 			if err != nil {
-				field.SetError(marketplace.Sentence(err))
+				field.SetError(core.Sentence(err))
 				return
 			}
 			address.SetText("")

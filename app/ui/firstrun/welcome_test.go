@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const inThePicture = "Book for £120 a week"
@@ -78,7 +78,7 @@ type busyDemo struct {
 	shown  map[int]bool
 }
 
-func (b *busyDemo) DemoAs(_ context.Context, _ marketplace.Roles, progress func(done, total int)) error {
+func (b *busyDemo) DemoAs(_ context.Context, _ core.Roles, progress func(done, total int)) error {
 	for done := range 1001 {
 		progress(done, 1000)
 		b.shown[uitest.All[*xwidget.ProgressPanel](b.window.Content())[0].Done] = true

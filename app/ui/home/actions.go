@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // actions returns the header's buttons: the main job of the user's role last, and a way for anyone to offer.
@@ -20,17 +20,17 @@ func (s *screen) actions() []fyne.CanvasObject {
 	offer := xwidget.NewButton(xwidget.Quiet, "Offer a room or help", s.chooseOffer)
 	reminders := to("Reminders", ui.Reminders())
 	switch roles := s.desk.Me().Roles; {
-	case roles.Has(marketplace.RoleLead):
+	case roles.Has(core.RoleLead):
 		return []fyne.CanvasObject{reminders, to("Offer help", ui.To(ui.PageOffer)), to("Add a room", ui.AddRoom()), mainJob("Find a room", ui.To(ui.PageFind))}
-	case roles.Has(marketplace.RoleGuardian): // the same whether or not there are any
+	case roles.Has(core.RoleGuardian): // the same whether or not there are any
 		concerns := mainJob("Check for concerns", ui.To(ui.PageSpeakUp).Set("show", "concerns"))
-		if roles.Has(marketplace.RoleCoordinator) {
+		if roles.Has(core.RoleCoordinator) {
 			return []fyne.CanvasObject{reminders, offer, concerns}
 		}
 		return []fyne.CanvasObject{offer, concerns}
-	case roles.Has(marketplace.RoleCoordinator):
+	case roles.Has(core.RoleCoordinator):
 		return []fyne.CanvasObject{reminders, offer, mainJob("View approvals", ui.To(ui.PagePeople).Set("view", "approvals"))}
-	case roles.Has(marketplace.RoleRegistrar) && !roles.Has(marketplace.RoleHost):
+	case roles.Has(core.RoleRegistrar) && !roles.Has(core.RoleHost):
 		return []fyne.CanvasObject{offer, mainJob("View people", ui.To(ui.PagePeople))}
 	}
 	return []fyne.CanvasObject{to("Offer help", ui.To(ui.PageOffer)), to("Offer a room", ui.OfferOwnRoom())}

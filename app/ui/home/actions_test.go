@@ -8,16 +8,17 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 func TestEveryMemberCanStartAnOfferFromHome(t *testing.T) {
 	s := smallscheme.New(t)
-	member := s.Join("Siân Rees", "RA2", m.RoleHost)
-	for roles, chooses := range map[m.Roles]bool{
-		0: false, m.RoleHost: false, m.RoleVolunteer: false, m.RoleCoordinator: true, m.RoleRegistrar: true, m.RoleGuardian: true,
+	member := s.Join("Siân Rees", "RA2", core.RoleHost)
+	for roles, chooses := range map[core.Roles]bool{
+		0: false, core.RoleHost: false, core.RoleVolunteer: false, core.RoleCoordinator: true, core.RoleRegistrar: true, core.RoleGuardian: true,
 	} {
-		s.Do(s.Founder, m.ChangeRoles{Person: member.Person, Org: "RA2", Roles: roles})
+		s.Do(s.Founder, members.ChangeRoles{Person: member.Person, Org: "RA2", Roles: roles})
 		w := open(s, member)
 		for _, label := range []string{"Offer a room", "Offer help"} {
 			if chooses {
@@ -39,7 +40,7 @@ func TestALeadAddsARoomOrOffersHelpFromHome(t *testing.T) {
 
 func TestTheGreenButtonIsTheNextStepOfSettingUp(t *testing.T) {
 	s := smallscheme.New(t)
-	w := open(s, s.Join("Tom Price", "RA2", m.RoleLead))
+	w := open(s, s.Join("Tom Price", "RA2", core.RoleLead))
 	steps := []string{"Enter scheme details", "Add a host and room", "Add an arrival"}
 	for i, want := range append(steps, "Find a room") {
 		var green []string

@@ -8,7 +8,9 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -29,11 +31,11 @@ func TestACallThatIsDueTodayIsUnderToday(t *testing.T) {
 		expect.Contains(t, underToday(s), task)
 	}
 
-	s.Do(s.Founder, m.MarkArrived{Booking: booking, On: s.Today()})
+	s.Do(s.Founder, bookings.MarkArrived{Booking: booking, On: s.Today()})
 	j, err := s.Founder.Journey(t.Context(), kwame)
 	expect.NoError(t, err)
-	s.Do(s.Founder, j.Tick("checkin_1", m.StepDone, 0))
-	s.Do(s.Founder, m.PlanNextHome{Arrival: kwame, Home: m.NextHome{State: m.HomeNotNeeded}})
+	s.Do(s.Founder, j.Tick("checkin_1", core.StepDone, 0))
+	s.Do(s.Founder, arrivals.PlanNextHome{Arrival: kwame, Home: core.NextHome{State: core.HomeNotNeeded}})
 	s.Now = s.Now.AddDate(0, 0, 26)
 	expect.Lacks(t, underToday(s), "after 4 weeks")
 	s.Now = s.Now.AddDate(0, 0, 1)
@@ -50,7 +52,7 @@ func TestACallsTaskShowsTheLastTryUntilSomeoneAnswers(t *testing.T) {
 	s := smallscheme.New(t)
 	s.Request(s.Room(s.Member("Imran Shah")), s.Guest("Maria", 20), 20)
 	call := func() *notice.Notice {
-		sheet, err := s.Founder.Notices(t.Context(), m.ID{})
+		sheet, err := s.Founder.Notices(t.Context(), core.ID{})
 		expect.NoError(t, err)
 		return &sheet[0]
 	}
@@ -59,6 +61,6 @@ func TestACallsTaskShowsTheLastTryUntilSomeoneAnswers(t *testing.T) {
 		s.Do(s.Founder, call().NoAnswer())
 		open(s, s.Founder).wants("No answer at " + clock)
 	}
-	s.Do(s.Founder, call().Told(m.InstantOf(s.Now)))
+	s.Do(s.Founder, call().Told(core.InstantOf(s.Now)))
 	open(s, s.Founder).lacks("No answer")
 }

@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -31,7 +31,7 @@ func (s *screen) comingRows(d pageData) (rows []fyne.CanvasObject) {
 }
 
 // planOf returns the plan behind a task, if the page has it.
-func (d *pageData) planOf(t marketplace.Task) (today.Coming, bool) {
+func (d *pageData) planOf(t command.Task) (today.Coming, bool) {
 	if i := slices.IndexFunc(d.Coming, func(c today.Coming) bool { return c.Is(t) }); i >= 0 {
 		return d.Coming[i], true
 	}

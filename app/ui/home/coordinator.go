@@ -10,11 +10,11 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
-func (s *screen) coordinates() bool { return s.desk.Me().Roles.Has(marketplace.RoleCoordinator) }
+func (s *screen) coordinates() bool { return s.desk.Me().Roles.Has(core.RoleCoordinator) }
 
 // schemePage is a coordinator's summary: the figures for every trust, with their own tasks.
 func (s *screen) schemePage(d pageData, banners, rest []fyne.CanvasObject) fyne.CanvasObject {

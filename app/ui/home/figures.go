@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
@@ -41,14 +41,14 @@ func (s *screen) schemeTiles(d pageData) fyne.CanvasObject {
 // figures returns the tiles at the side of anyone else's page.
 func (s *screen) figures(d pageData) *fyne.Container {
 	roles, tiles := s.desk.Me().Roles, xwidget.VBox(look.Space16)
-	leads := roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	leads := roles.Has(core.RoleLead | core.RoleCoordinator)
 	where, whose := "at your organisation", " you support"
 	if s.coordinates() {
 		where, whose = "in the scheme", " in the scheme"
 	}
 	if d.counted {
 		tiles.Add(s.stayingTile(d, guests(d.Staying)+whose))
-	} else if d.StayingNow > 0 || leads || roles.Has(marketplace.RoleHost) {
+	} else if d.StayingNow > 0 || leads || roles.Has(core.RoleHost) {
 		tiles.Add(s.tile("Staying now", d.StayingNow, guests(d.StayingNow)+" in your bookings", ui.To(ui.PageBookings).Set("state", "arrived").Set("whose", "mine")))
 	}
 	if leads {
@@ -78,7 +78,7 @@ func guests(n int) string {
 }
 
 func (s *screen) roomsTile(d pageData) *xwidget.StatTile {
-	nights := today.NightsCounted(marketplace.DateOf(s.desk.Now()))
+	nights := today.NightsCounted(core.DateOf(s.desk.Now()))
 	stay := "for " + plural.Of(nights.Nights(), "night") + nights.From.Time().Format(" from 2 Jan")
 	if d.RoomsToBook >= today.MostRoomsCounted {
 		stay = nights.From.Time().Format("or more, from 2 Jan")
@@ -87,8 +87,8 @@ func (s *screen) roomsTile(d pageData) *xwidget.StatTile {
 }
 
 func (s *screen) nightsTile(d pageData, note string) *xwidget.StatTile {
-	year, month, _ := marketplace.DateOf(s.desk.Now()).Time().Date()
-	from, to := marketplace.NewDate(year, month, 1), marketplace.NewDate(year, month+1, 1)
+	year, month, _ := core.DateOf(s.desk.Now()).Time().Date()
+	from, to := core.NewDate(year, month, 1), core.NewDate(year, month+1, 1)
 	tile := s.tile("Nights this month", d.NightsMonth, note, ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String()))
 	tile.Aside = report.NotRecordedYet(d.UnrecordedNights)
 	return tile

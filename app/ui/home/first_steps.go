@@ -8,13 +8,13 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
-var stepRoutes = map[marketplace.TaskKind]ui.Route{
+var stepRoutes = map[core.TaskKind]ui.Route{
 	today.StepCap:      ui.To(ui.PageCap),
-	today.StepInvite:   ui.To(ui.PagePeople).Set("add", marketplace.RoleLead.String()),
+	today.StepInvite:   ui.To(ui.PagePeople).Set("add", core.RoleLead.String()),
 	today.StepRooms:    ui.To(ui.PageImport).Set("what", "rooms"),
 	today.StepArrivals: ui.To(ui.PageImport).Set("what", "arrivals"),
 	today.StepBook:     ui.To(ui.PageCohort),
@@ -31,7 +31,7 @@ var stepRoutes = map[marketplace.TaskKind]ui.Route{
 }
 
 // byHand has the form for one record, for the steps that can also import a list.
-var byHand = map[marketplace.TaskKind]struct {
+var byHand = map[core.TaskKind]struct {
 	label string
 	to    ui.Route
 }{
@@ -43,9 +43,9 @@ var byHand = map[marketplace.TaskKind]struct {
 const stepsShown = 4
 
 // hideButton hides a first step or a suggestion on this computer.
-func (s *screen) hideButton(label string, kind marketplace.TaskKind) fyne.CanvasObject {
+func (s *screen) hideButton(label string, kind core.TaskKind) fyne.CanvasObject {
 	return ui.CompactButton(xwidget.Quiet, label, func() {
-		s.desk.SetSetting(today.DismissSetting(kind, marketplace.DateOf(s.desk.Now())), "skipped")
+		s.desk.SetSetting(today.DismissSetting(kind, core.DateOf(s.desk.Now())), "skipped")
 		s.load()
 	})
 }

@@ -13,7 +13,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -46,7 +47,7 @@ func (d *damaged) Home(ctx context.Context, q today.Query) (roster.Home, error) 
 	return h, cmp.Or(d.tasks, err)
 }
 
-func (d *damaged) BookingDetail(ctx context.Context, id m.ID) (m.BookingDetail, error) {
+func (d *damaged) BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error) {
 	b, err := d.Store.BookingDetail(ctx, id)
 	return b, cmp.Or(d.booking, err)
 }
@@ -55,7 +56,7 @@ func TestAFailureIsASentenceWithAWayOn(t *testing.T) {
 	s, tom := withLead(t)
 	w := open(s, tom)
 	s.Guest("Ada", 10)
-	store := &damaged{noFolder: w.store, tasks: m.Errorf(m.Damaged, "The database is damaged.")}
+	store := &damaged{noFolder: w.store, tasks: core.Errorf(core.Damaged, "The database is damaged.")}
 	w.Put(home.New(w.Desk, store, homePage))
 	w.wants("The database is damaged.")
 	store.tasks = nil
@@ -64,15 +65,15 @@ func TestAFailureIsASentenceWithAWayOn(t *testing.T) {
 }
 
 // doubleBook has Tom confirm Amara's room in time but offline, while the founder gives its nights to Farah.
-func doubleBook(s *smallscheme.Scheme, tom *storetest.Computer) (lost m.ID) {
+func doubleBook(s *smallscheme.Scheme, tom *storetest.Computer) (lost core.ID) {
 	s.T.Helper()
 	room := s.Room(s.Member("Hana Host"))
 	lost = s.Request(room, s.Guest("Amara", 30), 30)
-	s.Do(s.Founder, m.AcceptBooking{Booking: lost, Via: m.ViaPhone})
+	s.Do(s.Founder, bookings.AcceptBooking{Booking: lost, Via: core.ViaPhone})
 	s.Online = nil
-	s.Do(tom, m.ConfirmBooking{Booking: lost})
+	s.Do(tom, bookings.ConfirmBooking{Booking: lost})
 	s.Now = s.Now.AddDate(0, 0, 7)
-	s.Do(s.Founder, m.ReleaseBooking{Booking: lost})
+	s.Do(s.Founder, bookings.ReleaseBooking{Booking: lost})
 	other := s.As(s.Founder)
 	other.Book(room, other.Guest("Farah", 23), 23)
 	s.Online = []*storetest.Computer{s.Founder, tom}
@@ -92,13 +93,13 @@ func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
 	expect.Equal(t, w.leadsTo("Fix booking"), ui.ToID(ui.PageBooking, lost))
 
 	unreadable := open(s, tom)
-	unreadable.Put(home.New(unreadable.Desk, &damaged{noFolder: w.store, booking: m.Errorf(m.NotFound, "Booking not found.")}, homePage))
+	unreadable.Put(home.New(unreadable.Desk, &damaged{noFolder: w.store, booking: core.Errorf(core.NotFound, "Booking not found.")}, homePage))
 	unreadable.wants("Find another room")
 	unreadable.lacks("Nobody is at fault", "Booking not found.")
 
 	w.press("Request room")
-	request := w.Done[0].(m.RequestBooking)
-	expect.Equal(t, []m.ID{request.Room, request.Instead}, []m.ID{spare, lost})
+	request := w.Done[0].(bookings.RequestBooking)
+	expect.Equal(t, []core.ID{request.Room, request.Instead}, []core.ID{spare, lost})
 	expect.Len(t, w.Failed, 0)
 }
 
@@ -109,10 +110,10 @@ func TestHomeIsConfidentialWhileItShowsAConcern(t *testing.T) {
 		},
 		"an unhappy guest": func(s *smallscheme.Scheme) {
 			stay := s.MoveIn(s.Room(s.Member("Ivy Host")), s.Guest("Bola", 1))
-			s.Do(s.Founder, safety.Answers{Booking: stay, From: m.SideGuest, Safe: m.WishYes, Going: safety.GoingBadly})
+			s.Do(s.Founder, safety.Answers{Booking: stay, From: core.SideGuest, Safe: core.WishYes, Going: safety.GoingBadly})
 		},
 		"a lead's own guest": func(s *smallscheme.Scheme) {
-			host := s.Join("Lena Lead", "RA2", m.RoleLead|m.RoleHost)
+			host := s.Join("Lena Lead", "RA2", core.RoleLead|core.RoleHost)
 			s.Do(s.Founder, diary.Add{About: host.Person, Text: "Her last guest complained."})
 			s.As(host).Book(s.Room(host.Person), s.Guest("Bola", 30), 30)
 		},
@@ -128,8 +129,8 @@ func TestHomeIsConfidentialWhileItShowsAConcern(t *testing.T) {
 func TestAnUnhappyGuestWhoIsNamedBelowTodayIsConfidential(t *testing.T) {
 	s := smallscheme.New(t)
 	stay := s.MoveIn(s.Room(s.Member("Ivy Host")), s.Guest("Bola", 1))
-	s.Do(s.Founder, safety.Answers{Booking: stay, From: m.SideGuest, Safe: m.WishYes, Going: safety.GoingBadly})
-	coordinator := s.Join("Cora Lane", "RA2", m.RoleCoordinator)
+	s.Do(s.Founder, safety.Answers{Booking: stay, From: core.SideGuest, Safe: core.WishYes, Going: safety.GoingBadly})
+	coordinator := s.Join("Cora Lane", "RA2", core.RoleCoordinator)
 	guests(s, 4, 0) // who fill Today
 	w := open(s, coordinator)
 	w.wantsInOrder("Your tasks", "Talk to Bola Example about their stay")

@@ -16,7 +16,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -33,7 +35,7 @@ const tasksAPage = 20
 
 func listRoute(which string) ui.Route { return ui.To(ui.PageHome).Set("tasks", which) }
 
-var matchDrivers = ui.To(ui.PageMatch).Set("kind", marketplace.OfferPickup.String())
+var matchDrivers = ui.To(ui.PageMatch).Set("kind", core.OfferPickup.String())
 
 func queryOf(r ui.Route) today.Query {
 	from, _ := strconv.ParseUint(r.Get("from"), 10, 30)
@@ -46,10 +48,10 @@ func queryOf(r ui.Route) today.Query {
 		q.Arriving = true
 	case which == listUnheard:
 		q.Unheard = true
-	case slices.Contains(today.Kinds(), marketplace.TaskKind(which)):
-		q.Kind = marketplace.TaskKind(which)
-	case quietLists[marketplace.Quiet(which)].title != "":
-		q.Quiet = marketplace.Quiet(which)
+	case slices.Contains(today.Kinds(), core.TaskKind(which)):
+		q.Kind = core.TaskKind(which)
+	case quietLists[command.Quiet(which)].title != "":
+		q.Quiet = command.Quiet(which)
 	case which != listAll:
 		return today.Query{Summary: true, Journeys: true, Brief: true, Current: true, NoScripts: true}
 	}
@@ -57,7 +59,7 @@ func queryOf(r ui.Route) today.Query {
 }
 
 // placingButtons act on everyone in the list of people who need a bed.
-func (s *screen) placingButtons(p today.Placing, counted []marketplace.ID) (all []fyne.CanvasObject) {
+func (s *screen) placingButtons(p today.Placing, counted []core.ID) (all []fyne.CanvasObject) {
 	if !p.Before.IsZero() {
 		to := ui.To(ui.PageCohort).Set("to", p.Before.String()).Set("counted", "yes").WithPeople(counted)
 		all = append(all, ui.CompactButton(xwidget.Primary, "Find beds", func() { s.desk.Go(to) }))
@@ -94,17 +96,17 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 	if buttons := s.placingButtons(d.Placing, counted); len(buttons) > 0 {
 		rows = append([]fyne.CanvasObject{xwidget.Row(look.Space8, buttons...)}, rows...)
 	}
-	if s.query.Kind == marketplace.TaskMeetArrival && len(d.Tasks) > 0 {
+	if s.query.Kind == command.TaskMeetArrival && len(d.Tasks) > 0 {
 		all := ui.CompactButton(xwidget.Primary, "Find drivers for everyone", func() { s.desk.Go(matchDrivers.WithPeople(counted)) })
 		rows = append([]fyne.CanvasObject{xwidget.Row(look.Space8, all, s.buttonTo("View requests", ui.VolunteerRequests()))}, rows...)
 	}
-	several := d.TotalTasks > 1 && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
-	if several && s.query.Kind == marketplace.TaskRightToRent {
+	several := d.TotalTasks > 1 && s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator)
+	if several && s.query.Kind == command.TaskRightToRent {
 		open := func() { plannedform.Open(s.desk, s.data, asplanned.Check, counted...) }
 		all := ui.CompactButton(xwidget.Primary, plannedform.Label(asplanned.Check), open)
 		rows = append([]fyne.CanvasObject{xwidget.Row(0, all)}, rows...)
 	}
-	aboutSteps := s.query.Kind == marketplace.TaskJourneySteps || s.query.Kind == marketplace.TaskNoContact
+	aboutSteps := s.query.Kind == arrivals.TaskJourneySteps || s.query.Kind == arrivals.TaskNoContact
 	if aboutSteps && several {
 		rows = slices.Insert(rows, 0, s.linkTo("Update several people in Arrivals", inNeedAt(cmp.Or(s.query.Trust, roster.Supported))))
 	}

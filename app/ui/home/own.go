@@ -12,13 +12,14 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // readSections shows a section's failure on the page, so that it hides no task.
-func (s *screen) readSections(ctx context.Context, me marketplace.Me) (all []func(*ownpage.Page)) {
+func (s *screen) readSections(ctx context.Context, me command.Me) (all []func(*ownpage.Page)) {
 	for _, section := range s.sections {
 		add, err := section.Read(ctx, me)
 		if err != nil {
@@ -32,7 +33,7 @@ func (s *screen) readSections(ctx context.Context, me marketplace.Me) (all []fun
 // loadRepayments warns a lead who also hosts. It follows their tasks, so that it does not delay them.
 func (s *screen) loadRepayments() {
 	me := s.desk.Me()
-	if !me.Roles.Has(marketplace.RoleHost) {
+	if !me.Roles.Has(core.RoleHost) {
 		return
 	}
 	read := func(ctx context.Context) (rentpaid.Amounts, error) { return s.data.HostRent(ctx, me.Person) }
@@ -60,13 +61,13 @@ func (s *screen) ownPage(d pageData) fyne.CanvasObject {
 		p.Tasks = append(p.Tasks, s.noRequests(len(p.Offers) > 0))
 	}
 	p.Rest = slices.Concat(p.Rest, s.quietCard(d), s.pastoralCard(d))
-	if d.StayingNow > 0 && !s.desk.Me().Roles.Has(marketplace.RoleHost) || visibility.Figures.OpenTo(s.desk.Me().Roles) {
+	if d.StayingNow > 0 && !s.desk.Me().Roles.Has(core.RoleHost) || visibility.Figures.OpenTo(s.desk.Me().Roles) {
 		p.Offers = append(p.Offers, s.figures(d))
 	}
 	return p.Content()
 }
 
-func (d *pageData) leaveOut(covered func(marketplace.Task) bool) {
+func (d *pageData) leaveOut(covered func(command.Task) bool) {
 	all := len(d.First)
 	d.First = slices.DeleteFunc(slices.Clone(d.First), covered)
 	if len(d.First) < all { // the rest of today's tasks have a card or a row too
@@ -77,7 +78,7 @@ func (d *pageData) leaveOut(covered func(marketplace.Task) bool) {
 		if l.Only != nil {
 			return covered(*l.Only)
 		}
-		return !slices.ContainsFunc(d.Counted[l.Kind], func(id marketplace.ID) bool { return !covered(marketplace.Task{Kind: l.Kind, About: id}) })
+		return !slices.ContainsFunc(d.Counted[l.Kind], func(id core.ID) bool { return !covered(command.Task{Kind: l.Kind, About: id}) })
 	})
 	d.FirstSteps = slices.DeleteFunc(slices.Clone(d.FirstSteps), covered)
 	d.Coming = slices.DeleteFunc(slices.Clone(d.Coming), func(c today.Coming) bool { return covered(c.Task) })
@@ -86,7 +87,7 @@ func (d *pageData) leaveOut(covered func(marketplace.Task) bool) {
 // noRequests invites someone who has offered nothing to do so.
 func (s *screen) noRequests(hasOffered bool) fyne.CanvasObject {
 	switch {
-	case s.desk.Me().Roles.Has(marketplace.RoleGuardian | marketplace.RoleRegistrar):
+	case s.desk.Me().Roles.Has(core.RoleGuardian | core.RoleRegistrar):
 		return s.noTasks()
 	case hasOffered:
 		return parts.Card(parts.Head("You have no tasks today", "New requests will appear here."))
@@ -99,7 +100,7 @@ func (s *screen) noRequests(hasOffered bool) fyne.CanvasObject {
 func (s *screen) ownHelp() []ui.HelpSection {
 	all := []ui.HelpSection{{Heading: "Your Home page", Body: "Your tasks, requests, guests and offers are all on this page. " +
 		"The number beside Home in the menu counts what is urgent, or due by midday on the next weekday."}}
-	if s.desk.Me().Roles.Has(marketplace.RoleGuardian) {
+	if s.desk.Me().Roles.Has(core.RoleGuardian) {
 		all = append(all, ui.HelpSection{Heading: "Concerns", Body: concernsAreElsewhere})
 	}
 	for _, section := range s.sections {

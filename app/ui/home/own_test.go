@@ -11,23 +11,27 @@ import (
 	"settle.example/settle/app/ui/welcome"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 )
 
 // failing is a section that cannot be read.
 type failing struct{ ownpage.Section }
 
-func (failing) Read(context.Context, m.Me) (func(*ownpage.Page), error) {
-	return nil, m.Errorf(m.Damaged, "It is damaged.")
+func (failing) Read(context.Context, command.Me) (func(*ownpage.Page), error) {
+	return nil, core.Errorf(core.Damaged, "It is damaged.")
 }
 
 func TestEachTaskIsShownOnceAsACardOrARow(t *testing.T) {
 	const card, row, uncovered = "Buddy for Ada Example", "Can you support Ada Example as their buddy?", "changed your contact details"
 	s := smallscheme.New(t)
-	tomasz := s.Join("Tomasz Nowak", "RXX", m.RoleVolunteer)
-	s.Ask(s.Offer(tomasz.Person, m.OfferBuddy), s.Guest("Ada", 30))
-	s.Do(s.Founder, m.SetContact{Person: tomasz.Person, Phone: new("07700 900123")})
+	tomasz := s.Join("Tomasz Nowak", "RXX", core.RoleVolunteer)
+	s.Ask(s.Offer(tomasz.Person, core.OfferBuddy), s.Guest("Ada", 30))
+	s.Do(s.Founder, amend.SetContact{Person: tomasz.Person, Phone: new("07700 900123")})
 	showsOnce := func(w *window, texts ...string) {
 		t.Helper()
 		for _, text := range texts {
@@ -42,7 +46,7 @@ func TestEachTaskIsShownOnceAsACardOrARow(t *testing.T) {
 	showsOnce(w, "It is damaged.", row, uncovered)
 	w.lacks(card)
 
-	s.Do(s.Founder, m.ChangeRoles{Person: tomasz.Person, Org: "RXX", Roles: m.RoleVolunteer | m.RoleLead})
+	s.Do(s.Founder, members.ChangeRoles{Person: tomasz.Person, Org: "RXX", Roles: core.RoleVolunteer | core.RoleLead})
 	w = open(s, tomasz)
 	showsOnce(w, row)
 	w.lacks(card)
@@ -50,20 +54,20 @@ func TestEachTaskIsShownOnceAsACardOrARow(t *testing.T) {
 
 func TestALeadWhoHostsIsWarnedUntilTheyRepay(t *testing.T) {
 	s := smallscheme.New(t)
-	host := s.Join("Lena Lead", "RA2", m.RoleLead|m.RoleHost)
+	host := s.Join("Lena Lead", "RA2", core.RoleLead|core.RoleHost)
 	first := s.Today() + 1
 	stay := s.MoveIn(s.Room(host.Person), s.Guest("Ada", 1))
-	s.Do(s.Founder, payment.Set{Booking: stay, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	s.Do(s.Founder, payment.Set{Booking: stay, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 	s.Now = s.Now.AddDate(0, 0, 22)
-	s.Do(s.Founder, m.MarkLeft{Booking: stay})
+	s.Do(s.Founder, bookings.MarkLeft{Booking: stay})
 	books, err := s.Founder.PaymentBooks(t.Context(), "RA2")
 	expect.NoError(t, err)
 	s.Do(s.Founder, books.List(first))
-	s.Do(s.Founder, m.CorrectBooking{Booking: stay, Week: 75_00, Agreed: true})
+	s.Do(s.Founder, bookings.CorrectBooking{Booking: stay, Week: 75_00, Agreed: true})
 
 	w := open(s, host)
 	w.wants("You may need to repay £")
-	s.Do(s.Founder, m.CorrectBooking{Booking: stay, Week: 110_00, Agreed: true})
-	w.screen.(ui.Reloader).Reload(m.Change{})
+	s.Do(s.Founder, bookings.CorrectBooking{Booking: stay, Week: 110_00, Agreed: true})
+	w.screen.(ui.Reloader).Reload(core.Change{})
 	w.lacks("to repay")
 }

@@ -12,30 +12,33 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 )
 
 // quietLists words the lists of tasks that are left off Home.
-var quietLists = map[marketplace.Quiet]struct{ title, about string }{
-	marketplace.QuietNotYet: {"Coming up", "You do not need to do these yet. They will appear on the Home page when you do."},
-	marketplace.QuietOld:    {"Not recorded", "These are over 2 weeks old. Reports count them as not done until you record them."},
+var quietLists = map[command.Quiet]struct{ title, about string }{
+	query.QuietNotYet: {"Coming up", "You do not need to do these yet. They will appear on the Home page when you do."},
+	query.QuietOld:    {"Not recorded", "These are over 2 weeks old. Reports count them as not done until you record them."},
 }
 
-func quietTitle(reason marketplace.Quiet, tasks int) string {
+func quietTitle(reason command.Quiet, tasks int) string {
 	return quietLists[reason].title + " (" + plural.Number(tasks) + ")"
 }
 
 // quietCard returns one card of links, or none if both lists are empty.
 func (s *screen) quietCard(d pageData) []fyne.CanvasObject {
 	var links []fyne.CanvasObject
-	add := func(reason marketplace.Quiet, tasks int) {
+	add := func(reason command.Quiet, tasks int) {
 		if tasks > 0 {
 			to := listRoute(string(reason)).Set("own", "yes")
 			links = append(links, xwidget.NewLink(quietTitle(reason, tasks), func() { s.desk.Go(to) }))
 		}
 	}
-	add(marketplace.QuietNotYet, d.NotYet)
-	add(marketplace.QuietOld, d.Old)
+	add(query.QuietNotYet, d.NotYet)
+	add(query.QuietOld, d.Old)
 	if len(links) == 0 {
 		return nil
 	}
@@ -45,23 +48,23 @@ func (s *screen) quietCard(d pageData) []fyne.CanvasObject {
 // quietHead explains a list, and lets a lead answer many old tasks at once.
 func (s *screen) quietHead(d pageData) fyne.CanvasObject {
 	about := xwidget.NewText(xwidget.Body, quietLists[s.query.Quiet].about)
-	if s.query.Quiet != marketplace.QuietOld || !s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if s.query.Quiet != query.QuietOld || !s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		return about
 	}
 	buttons := xwidget.Flow(look.Space8)
-	record := func(label string, kind asplanned.Kind, only []marketplace.ID) {
+	record := func(label string, kind asplanned.Kind, only []core.ID) {
 		if len(only) > 0 {
 			buttons.Add(ui.CompactButton(xwidget.Secondary, label, func() { plannedform.Open(s.desk, s.data, kind, only...) }))
 		}
 	}
-	record("Record arrivals and pickups", asplanned.Arrival, slices.Concat(d.Counted[marketplace.TaskMarkArrived], d.Counted[marketplace.TaskFinishPairing]))
-	record(plannedform.Label(asplanned.Check), asplanned.Check, d.Counted[marketplace.TaskRightToRent])
-	record("Record departures", asplanned.Departure, d.Counted[marketplace.TaskMarkLeft])
-	if people := slices.Concat(d.Counted[marketplace.TaskJourneySteps], d.Counted[taskNoNextHome]); len(people) > 0 {
+	record("Record arrivals and pickups", asplanned.Arrival, slices.Concat(d.Counted[command.TaskMarkArrived], d.Counted[command.TaskFinishPairing]))
+	record(plannedform.Label(asplanned.Check), asplanned.Check, d.Counted[command.TaskRightToRent])
+	record("Record departures", asplanned.Departure, d.Counted[command.TaskMarkLeft])
+	if people := slices.Concat(d.Counted[arrivals.TaskJourneySteps], d.Counted[taskNoNextHome]); len(people) > 0 {
 		buttons.Add(s.buttonTo("Mark steps as done", inNeedAt(roster.Supported).WithPeople(people).Set("do", "steps")))
 	}
 	return xwidget.VBox(look.Space8, about, buttons)
 }
 
 // taskNoNextHome is the code of the task about a stay that ends with no next home.
-const taskNoNextHome marketplace.TaskKind = "no_next_home"
+const taskNoNextHome core.TaskKind = "no_next_home"

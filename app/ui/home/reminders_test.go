@@ -6,12 +6,12 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestHomeLeadsToTheOpenReminders(t *testing.T) {
 	s := smallscheme.New(t)
-	ann := s.Join("Ann Price", "RA2", m.RoleCoordinator)
+	ann := s.Join("Ann Price", "RA2", core.RoleCoordinator)
 	s.Do(ann, diary.Add{About: diary.Nobody, Text: "Order SIM cards", Due: s.Today() + 30})
 
 	w := open(s, ann)

@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -108,13 +108,13 @@ func skipFirstSteps(t *testing.T, on *storetest.Computer) {
 func withLead(t *testing.T) (*smallscheme.Scheme, *storetest.Computer) {
 	t.Helper()
 	s := smallscheme.New(t)
-	tom := s.Join("Tom Price", "RA2", m.RoleLead)
+	tom := s.Join("Tom Price", "RA2", core.RoleLead)
 	skipFirstSteps(t, tom)
 	return s.As(tom), tom
 }
 
 // guests records so many people, who land in so many days.
-func guests(s *smallscheme.Scheme, count, inDays int) (all []m.ID) {
+func guests(s *smallscheme.Scheme, count, inDays int) (all []core.ID) {
 	s.T.Helper()
 	for i := range count {
 		all = append(all, s.Guest(fmt.Sprintf("Guest %d-%02d", inDays, i+1), inDays))
@@ -126,5 +126,5 @@ func guests(s *smallscheme.Scheme, count, inDays int) (all []m.ID) {
 func offerRoom(s *smallscheme.Scheme) {
 	s.T.Helper()
 	offer := roomoffer.Offer{Street: "1 Mill Lane", Postcode: "GU2 7XX", Area: "Guildford", Week: 100_00, Adults: 2, Phone: new("07700 900123")}
-	s.Do(s.Join("Hana Host", "RA2", m.RoleHost), offer)
+	s.Do(s.Join("Hana Host", "RA2", core.RoleHost), offer)
 }

@@ -22,7 +22,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/travel"
 	"settle.example/settle/marketplace/visibility"
@@ -45,12 +46,12 @@ type Data interface {
 type pageData struct {
 	roster.Home
 	counted   bool // Home has more than its Agenda
-	conflicts map[marketplace.ID]standing.Conflict
+	conflicts map[core.ID]standing.Conflict
 	sections  []func(*ownpage.Page)
 }
 
 // worded returns the tasks that the page may write out.
-func (d *pageData) worded() []marketplace.Task {
+func (d *pageData) worded() []command.Task {
 	all := slices.Concat(d.First, d.Tasks)
 	for _, l := range d.Lines {
 		if l.Only != nil {
@@ -118,7 +119,7 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload reloads the tasks.
-func (s *screen) Reload(marketplace.Change) { s.load() }
+func (s *screen) Reload(core.Change) { s.load() }
 
 // Confidential keeps the page off the clipboard while it says who an incident is about.
 func (s *screen) Confidential() bool { return s.incident }
@@ -131,11 +132,11 @@ func (s *screen) load() {
 		return d, err
 	}
 	ui.Load(s.desk.Work(), &s.latest, read, func(d pageData, err error) {
-		s.incident = slices.ContainsFunc(d.worded(), func(t marketplace.Task) bool { return today.KindOf(t.Kind).Confidential })
+		s.incident = slices.ContainsFunc(d.worded(), func(t command.Task) bool { return today.KindOf(t.Kind).Confidential })
 		for _, kind := range today.Dismissible() {
-			if s.desk.Setting(today.DismissSetting(kind, marketplace.DateOf(now))) != "" { // the store may not have saved it yet
+			if s.desk.Setting(today.DismissSetting(kind, core.DateOf(now))) != "" { // the store may not have saved it yet
 				d.Lines = slices.DeleteFunc(d.Lines, func(l today.Line) bool { return l.Kind == kind })
-				d.Tasks = slices.DeleteFunc(d.Tasks, func(t marketplace.Task) bool { return t.Kind == kind })
+				d.Tasks = slices.DeleteFunc(d.Tasks, func(t command.Task) bool { return t.Kind == kind })
 			}
 		}
 		switch {
@@ -155,7 +156,7 @@ func (s *screen) load() {
 
 // read loads the tasks and the details of the first conflicts. A conflict whose details fail to load is shown as a
 // plain task.
-func (s *screen) read(ctx context.Context, now time.Time, me marketplace.Me) (d pageData, err error) {
+func (s *screen) read(ctx context.Context, now time.Time, me command.Me) (d pageData, err error) {
 	d.counted = s.query.Summary && visibility.Arrivals.OpenTo(me.Roles)
 	if d.counted {
 		d.Home, err = s.data.Home(ctx, s.query)
@@ -168,9 +169,9 @@ func (s *screen) read(ctx context.Context, now time.Time, me marketplace.Me) (d 
 	if err := cmp.Or(travel.AddTo(ctx, s.data, d.First, now), travel.AddTo(ctx, s.data, d.Tasks, now)); err != nil {
 		return d, err
 	}
-	d.conflicts = map[marketplace.ID]standing.Conflict{}
+	d.conflicts = map[core.ID]standing.Conflict{}
 	for _, t := range slices.Concat(d.First, d.Tasks) {
-		if t.Kind != marketplace.TaskConflict || len(d.conflicts) >= conflictsShown {
+		if t.Kind != command.TaskConflict || len(d.conflicts) >= conflictsShown {
 			continue
 		}
 		if c, err := standing.ReadConflict(ctx, s.data, t.About); err == nil {
@@ -182,12 +183,12 @@ func (s *screen) read(ctx context.Context, now time.Time, me marketplace.Me) (d 
 
 // date is today in everyday form: Saturday 21 November 2026.
 func (s *screen) date() string {
-	return s.desk.Now().In(marketplace.London).Format("Monday 2 January 2006")
+	return s.desk.Now().In(core.London).Format("Monday 2 January 2006")
 }
 
 func greeting(now time.Time, name string) string {
 	hello := "Good evening"
-	switch h := now.In(marketplace.London).Hour(); {
+	switch h := now.In(core.London).Hour(); {
 	case h >= 4 && h < 12:
 		hello = "Good morning"
 	case h >= 12 && h < 18:
@@ -214,29 +215,29 @@ func (s *screen) Help() []ui.HelpSection {
 	if len(s.sections) > 0 {
 		return s.ownHelp()
 	}
-	const leads = marketplace.RoleLead | marketplace.RoleCoordinator
+	const leads = core.RoleLead | core.RoleCoordinator
 	sections := []ui.HelpSection{
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
 			"Each guest is usually only listed once. The number beside Home in the menu only counts these tasks."},
 		{Heading: "Your other tasks", Body: "The most pressing come first. More than 3 of the same type share a row. Select its button to see the full list. " +
 			"Late tasks have a red icon. Select “More” for a task’s other actions."},
 	}
-	add := func(roles marketplace.Roles, heading, body string) {
+	add := func(roles core.Roles, heading, body string) {
 		if s.desk.Me().Roles.Has(roles) {
 			sections = append(sections, ui.HelpSection{Heading: heading, Body: body})
 		}
 	}
-	add(marketplace.RoleGuardian, "Concerns", concernsAreElsewhere)
-	add(leads|marketplace.RoleHost|marketplace.RoleVolunteer, "Coming up", "Your next guests and pickups are listed here, "+
+	add(core.RoleGuardian, "Concerns", concernsAreElsewhere)
+	add(leads|core.RoleHost|core.RoleVolunteer, "Coming up", "Your next guests and pickups are listed here, "+
 		"with anything that has changed since you agreed. They move to Today on the day before.")
-	add(leads|marketplace.RoleHost, "Double bookings", rolehelp.DoubleBookings)
-	add(leads|marketplace.RoleHost, "Late answers", "A request expires if nobody answers it. "+
+	add(leads|core.RoleHost, "Double bookings", rolehelp.DoubleBookings)
+	add(leads|core.RoleHost, "Late answers", "A request expires if nobody answers it. "+
 		"Once the host accepts, the lead has up to 3 working days to confirm. After that, the nights can go to someone else.")
 	add(leads, "Tasks that are not shown", "Select “Coming up” for tasks that you cannot do yet. Select “Not recorded” for "+
 		"routine tasks that are over 2 weeks late. Bad news always stays on this page.")
 	add(leads, "Incidents", "A safety incident appears in red at the top of each coordinator’s Home page until "+
 		"someone takes it. It returns after 7 days without a note.")
-	add(marketplace.RoleCoordinator, "Other leads’ work", "If there are several trusts, a table lists them, starting with the one that needs a bed soonest. "+
+	add(core.RoleCoordinator, "Other leads’ work", "If there are several trusts, a table lists them, starting with the one that needs a bed soonest. "+
 		"Select a trust’s name to see its leads’ routine work. Your own tasks still include "+
 		"safety, anything due today and anyone without a bed in the next 7 days.")
 	add(leads, "Figures", "Select a figure to see the details. “Nights this month” only counts nights that guests "+

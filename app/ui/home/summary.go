@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -19,7 +21,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 		subtitle += " · " + plural.Of(d.Separate, "thing") + " to do"
 	}
 	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), subtitle)
-	leadsOnlyTrust := len(d.ByTrust) == 1 && s.desk.Me().Roles.Has(marketplace.RoleLead)
+	leadsOnlyTrust := len(d.ByTrust) == 1 && s.desk.Me().Roles.Has(core.RoleLead)
 	s.wide = len(d.ByTrust) > 0 && !leadsOnlyTrust && (d.inUse() || d.NoBed > 0 || len(d.FirstSteps) == 0)
 	banners := s.banners(d)
 	var cards []fyne.CanvasObject
@@ -32,7 +34,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 		add("Today", s.todayRows(d))
 	}
 	// A lead's own guest is a small part of their day.
-	leads := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	leads := s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 	comingFirst := !leads && slices.ContainsFunc(d.Coming, func(c today.Coming) bool { return c.Close }) || len(d.Lines) == 0
 	if comingFirst {
 		add("Coming up", s.comingRows(d))
@@ -43,7 +45,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	}
 	hasTable := s.wide && len(d.ByTrust) > 1
 	switch {
-	case hasTable && len(d.First) > 0 && !s.desk.Me().Roles.Has(marketplace.RoleLead):
+	case hasTable && len(d.First) > 0 && !s.desk.Me().Roles.Has(core.RoleLead):
 		cards = append(cards, s.otherTasks(d)...)
 	case leads && !s.wide:
 		cards = append(cards, s.weekCards(d)...)
@@ -108,7 +110,7 @@ func (s *screen) pastoralCard(d pageData) []fyne.CanvasObject {
 
 // isStarting reports whether setting up comes before the everyday tasks.
 func (d *pageData) isStarting() bool {
-	toBook := slices.ContainsFunc(d.FirstSteps, func(t marketplace.Task) bool { return t.Kind == today.StepBook })
+	toBook := slices.ContainsFunc(d.FirstSteps, func(t command.Task) bool { return t.Kind == today.StepBook })
 	return (!d.inUse() || toBook) && !slices.ContainsFunc(d.Lines, func(l today.Line) bool { return l.NoBed })
 }
 
@@ -130,7 +132,7 @@ func (s *screen) linkToUrgent(d pageData) []fyne.CanvasObject {
 }
 
 func (s *screen) urgentRows(d pageData) []fyne.CanvasObject {
-	tasks := func(all []marketplace.Task) []fyne.CanvasObject {
+	tasks := func(all []command.Task) []fyne.CanvasObject {
 		return s.taskRows(d, slices.DeleteFunc(slices.Clone(all), isIncident))
 	}
 	above := len(d.First) - d.BelowBeds
@@ -199,7 +201,7 @@ func (s *screen) lineRow(d pageData, l today.Line) fyne.CanvasObject {
 		return s.task(*l.Only)
 	}
 	if record := s.recordButton(l.Kind, d.Counted[l.Kind]...); record != nil {
-		return taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, record)
+		return taskRow(command.Task{Kind: l.Kind, Title: l.Title}, record)
 	}
 	title, to := s.listOf(l)
 	if to.Page == ui.PageHome && len(d.Trusts) > 0 {
@@ -208,8 +210,8 @@ func (s *screen) lineRow(d pageData, l today.Line) fyne.CanvasObject {
 	if l.People > 0 && l.Named { // one person may have several of the tasks
 		title += " (including anyone named above)"
 	}
-	row := marketplace.Task{Kind: l.Kind, Title: title}
-	if l.Kind == marketplace.TaskPlaceArrival && (len(d.ByTrust) > 1 || len(d.Trusts) > 0) {
+	row := command.Task{Kind: l.Kind, Title: title}
+	if l.Kind == command.TaskPlaceArrival && (len(d.ByTrust) > 1 || len(d.Trusts) > 0) {
 		row.Detail = "Other leads’ arrivals are only included from a week before they need a bed."
 	}
 	return taskRow(row, s.buttonTo(l.Button, to))
@@ -222,22 +224,22 @@ func (s *screen) listOf(l today.Line) (title string, to ui.Route) {
 		return l.Title, listRoute(listUnheard)
 	case l.People == 0:
 		return l.Title, s.routeOfKind(l.Kind)
-	case l.Kind == marketplace.TaskAnswerRequest:
+	case l.Kind == command.TaskAnswerRequest:
 		return plural.Count(l.People, "host has", "hosts have") + " not answered yet", ui.HostsAnswers().Set("status", "waiting")
-	case l.Kind == marketplace.TaskAnswerPairing:
+	case l.Kind == command.TaskAnswerPairing:
 		return plural.Count(l.People, "volunteer has", "volunteers have") + " not answered yet", ui.VolunteerRequests().Set("status", "waiting")
 	}
 	return plural.Count(l.People, "person", "people") + " to phone", ui.To(ui.PageCallSheet).Set("status", "phone")
 }
 
 // routeOfKind sends volunteers to their own page.
-func (s *screen) routeOfKind(kind marketplace.TaskKind) ui.Route {
-	leads := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	if (kind == marketplace.TaskAnswerPairing || kind == marketplace.TaskFinishPairing) && !leads {
+func (s *screen) routeOfKind(kind core.TaskKind) ui.Route {
+	leads := s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
+	if (kind == command.TaskAnswerPairing || kind == command.TaskFinishPairing) && !leads {
 		return ui.To(ui.PageWelcome).Set("view", "mine")
 	}
 	if today.KindOf(kind).Topic == today.TopicApprovals {
-		return taskRoute(marketplace.Task{Kind: kind})
+		return taskRoute(command.Task{Kind: kind})
 	}
 	return listRoute(string(kind))
 }
@@ -255,7 +257,7 @@ func (s *screen) trustRows(trusts []today.Trust) (rows []fyne.CanvasObject) {
 		if t.Steps {
 			buttons = append(buttons, s.buttonTo("View arrivals", inNeedAt(t.Org)))
 		}
-		row := marketplace.Task{Kind: marketplace.TaskLateSteps, Title: t.Name, Detail: t.Detail}
+		row := command.Task{Kind: arrivals.TaskLateSteps, Title: t.Name, Detail: t.Detail}
 		rows = append(rows, taskRow(row, xwidget.Row(look.Space8, buttons...)))
 	}
 	return rows
@@ -265,15 +267,15 @@ func (s *screen) trustRows(trusts []today.Trust) (rows []fyne.CanvasObject) {
 func (s *screen) noTasks() fyne.CanvasObject {
 	sentence, label, to := "Requests for your room will appear here.", "View my rooms", ui.PageMyRooms
 	switch roles := s.desk.Me().Roles; {
-	case roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator):
+	case roles.Has(core.RoleLead | core.RoleCoordinator):
 		sentence, label, to = "Anyone arriving in the next 3 weeks without a bed will appear here.", "View arrivals", ui.PageArrivals
-	case roles.Has(marketplace.RoleHost):
-	case roles.Has(marketplace.RoleRegistrar):
+	case roles.Has(core.RoleHost):
+	case roles.Has(core.RoleRegistrar):
 		sentence, label, to = "Problems with invitations or computers will appear here.", "View people", ui.PagePeople
 	default:
 		sentence, label, to = "Requests for your help will appear here.", "View offers", ui.PageWelcome
 	}
-	if s.desk.Me().Roles.Has(marketplace.RoleGuardian) { // or "no tasks" would read as "no concerns"
+	if s.desk.Me().Roles.Has(core.RoleGuardian) { // or "no tasks" would read as "no concerns"
 		open := xwidget.NewButton(xwidget.Primary, "Open Speak up", func() { s.desk.Go(ui.To(ui.PageSpeakUp)) })
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconLock, "Check Speak up for concerns", concernsAreElsewhere, open))
 	}

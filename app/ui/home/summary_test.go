@@ -14,10 +14,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestALineLeadsToTheLastTaskOfItsKind(t *testing.T) {
@@ -34,7 +36,7 @@ func TestALineLeadsToTheLastTaskOfItsKind(t *testing.T) {
 
 func TestArrivalsAndDeparturesAreRecordedInADialog(t *testing.T) {
 	s := smallscheme.New(t)
-	theirs := s.As(s.Join("Megan Price", "RXX", m.RoleLead)) // a guest's own lead records the arrival in a call
+	theirs := s.As(s.Join("Megan Price", "RXX", core.RoleLead)) // a guest's own lead records the arrival in a call
 	booking := theirs.Book(s.Room(s.Member("Hana Host")), theirs.Guest("Ada", 1), 1)
 	for _, step := range []struct {
 		daysLater int
@@ -45,7 +47,7 @@ func TestArrivalsAndDeparturesAreRecordedInADialog(t *testing.T) {
 		w.show(homePage.Set("tasks", "all"))
 		w.press(step.label)
 		expect.Equal(t, w.LastDialog().Title, step.label)
-		s.Do(s.Founder, m.MarkArrived{Booking: booking, On: s.Booking(booking).Dates.From})
+		s.Do(s.Founder, bookings.MarkArrived{Booking: booking, On: s.Booking(booking).Dates.From})
 	}
 }
 
@@ -57,7 +59,7 @@ func TestFirstStepsReplaceTheZerosUntilDoneOrSkipped(t *testing.T) {
 	expect.Equal(t, w.leadsTo("View rent cap"), ui.To(ui.PageCap))
 	w.press(today.KindOf(today.StepFolder).Button)
 	expect.Equal(t, w.LastDialog().Title, folderform.Label)
-	w.screen.(ui.Reloader).Reload(m.Change{})
+	w.screen.(ui.Reloader).Reload(core.Change{})
 	w.lacks("Check the rent cap")
 	for range today.FirstSteps() {
 		if skip := uitest.Button(w.Page(), "Skip"); skip != nil {
@@ -76,7 +78,7 @@ func TestArrivalsThatDoNotFitAreCounted(t *testing.T) {
 
 func TestHostsAndVolunteersDoNotSeeALeadsFigures(t *testing.T) {
 	s := smallscheme.New(t)
-	hana := s.Join("Hana Host", "RA2", m.RoleHost|m.RoleVolunteer)
+	hana := s.Join("Hana Host", "RA2", core.RoleHost|core.RoleVolunteer)
 	s.MoveIn(s.Room(hana.Person), s.Guest("Ada", 1))
 	w := open(s, hana)
 	w.wants("Ada Example")
@@ -85,7 +87,7 @@ func TestHostsAndVolunteersDoNotSeeALeadsFigures(t *testing.T) {
 
 func TestAGuardianIsNeverToldThatThereIsNothingToDo(t *testing.T) {
 	s := smallscheme.New(t)
-	guardian := s.Join("Gail Guard", "RA2", m.RoleGuardian)
+	guardian := s.Join("Gail Guard", "RA2", core.RoleGuardian)
 	skipFirstSteps(t, guardian)
 	w := open(s, guardian)
 	w.wants("Check Speak up for concerns", "Concerns that colleagues raise never appear on the Home page")
@@ -95,13 +97,13 @@ func TestAGuardianIsNeverToldThatThereIsNothingToDo(t *testing.T) {
 
 func TestACoordinatorWhoIsAGuardianHasReminders(t *testing.T) {
 	s := smallscheme.New(t)
-	open(s, s.Join("Gail Guard", "RA2", m.RoleGuardian|m.RoleCoordinator)).wants("Reminders", "Check for concerns")
+	open(s, s.Join("Gail Guard", "RA2", core.RoleGuardian|core.RoleCoordinator)).wants("Reminders", "Check for concerns")
 }
 
 func TestAVolunteerWhoseCardsFailIsLedToTheirOwnPage(t *testing.T) {
 	s := smallscheme.New(t)
-	tomasz := s.Join("Tomasz Nowak", "RA2", m.RoleVolunteer)
-	offer := s.Offer(tomasz.Person, m.OfferMentor, func(c *m.MakeOffer) { c.Facts.Capacity = 4 })
+	tomasz := s.Join("Tomasz Nowak", "RA2", core.RoleVolunteer)
+	offer := s.Offer(tomasz.Person, core.OfferMentor, func(c *volunteers.MakeOffer) { c.Facts.Capacity = 4 })
 	for _, guest := range guests(s, 4, 30) {
 		s.Ask(offer, guest)
 	}
@@ -161,14 +163,14 @@ func TestALineWithATaskForTodayIsNotUnderThisWeek(t *testing.T) {
 }
 
 func TestHelpCoversOnlyTheReadersJob(t *testing.T) {
-	for roles, want := range map[m.Roles][]string{
-		m.RoleGuardian:  {"Today", "Your other tasks", "Concerns", "Keyboard"},
-		m.RoleVolunteer: {"Today", "Your other tasks", "Coming up", "Keyboard"},
-		m.RoleHost:      {"Today", "Your other tasks", "Coming up", "Double bookings", "Late answers", "Keyboard"},
+	for roles, want := range map[core.Roles][]string{
+		core.RoleGuardian:  {"Today", "Your other tasks", "Concerns", "Keyboard"},
+		core.RoleVolunteer: {"Today", "Your other tasks", "Coming up", "Keyboard"},
+		core.RoleHost:      {"Today", "Your other tasks", "Coming up", "Double bookings", "Late answers", "Keyboard"},
 	} {
 		s := smallscheme.New(t)
 		w := open(s, s.Join("Siân Rees", "RA2", roles))
-		expect.Equal(t, strings.Contains(fmt.Sprint(w.screen.(ui.Helper).Help()), "Check the Speak up page"), roles == m.RoleGuardian, roles)
+		expect.Equal(t, strings.Contains(fmt.Sprint(w.screen.(ui.Helper).Help()), "Check the Speak up page"), roles == core.RoleGuardian, roles)
 		w.show(homePage.Set("tasks", "all"))
 		var headings []string
 		for _, section := range w.screen.(ui.Helper).Help() {
@@ -180,7 +182,7 @@ func TestHelpCoversOnlyTheReadersJob(t *testing.T) {
 
 func TestATrustsLineOpensWhatItCounts(t *testing.T) {
 	s := smallscheme.New(t)
-	cora := s.Join("Cora Lane", "RA2", m.RoleCoordinator)
+	cora := s.Join("Cora Lane", "RA2", core.RoleCoordinator)
 	s.MoveIn(s.Room(s.Member("Hana Host")), s.Guest("Ada", 1))
 	s.Now = s.Now.AddDate(0, 0, 16) // so Ada's stay is about to end
 	s.Request(s.Room(s.Member("Ivy Host")), s.Guest("Bola", 15), 15)

@@ -15,7 +15,9 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/today"
 )
@@ -69,9 +71,9 @@ var topics = map[today.Topic]struct {
 }
 
 // taskRenewApproval is the code of the task about an approval that expires.
-const taskRenewApproval marketplace.TaskKind = "renew_approval"
+const taskRenewApproval core.TaskKind = "renew_approval"
 
-func taskRoute(t marketplace.Task) ui.Route {
+func taskRoute(t command.Task) ui.Route {
 	topic := topics[today.KindOf(t.Kind).Topic]
 	switch {
 	case t.Kind == today.TaskMemberReminder:
@@ -88,9 +90,9 @@ func taskRoute(t marketplace.Task) ui.Route {
 	return ui.ToID(topic.record, t.About)
 }
 
-func (s *screen) taskRows(d pageData, tasks []marketplace.Task) (rows []fyne.CanvasObject) {
+func (s *screen) taskRows(d pageData, tasks []command.Task) (rows []fyne.CanvasObject) {
 	for _, t := range tasks {
-		if c, ok := d.conflicts[t.About]; ok && t.Kind == marketplace.TaskConflict {
+		if c, ok := d.conflicts[t.About]; ok && t.Kind == command.TaskConflict {
 			rows = append(rows, s.conflict(t, c))
 		} else if plan, ok := d.planOf(t); ok {
 			rows = append(rows, s.plan(plan))
@@ -102,7 +104,7 @@ func (s *screen) taskRows(d pageData, tasks []marketplace.Task) (rows []fyne.Can
 }
 
 // task shows a task with its ways, best first, or else a button to its page.
-func (s *screen) task(t marketplace.Task) fyne.CanvasObject {
+func (s *screen) task(t command.Task) fyne.CanvasObject {
 	if !s.leads() {
 		return taskRow(s.withNearDates(t), s.taskButtons(t)...)
 	}
@@ -111,17 +113,17 @@ func (s *screen) task(t marketplace.Task) fyne.CanvasObject {
 }
 
 func (s *screen) leads() bool {
-	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	return s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
-func (s *screen) withNearDates(t marketplace.Task) marketplace.Task {
+func (s *screen) withNearDates(t command.Task) command.Task {
 	for _, text := range []*string{&t.Title, &t.Detail, &t.Also} {
 		*text = standing.WithNearDates(s.desk.Now(), *text)
 	}
 	return t
 }
 
-func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
+func (s *screen) taskButtons(t command.Task) []fyne.CanvasObject {
 	if record := s.recordButton(t.Kind, t.About); record != nil {
 		return []fyne.CanvasObject{record}
 	}
@@ -148,7 +150,7 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 	case t.Kind == today.TaskUnhappyHost, t.Kind == today.TaskUnhappyGuest: // to read before deciding
 		return append([]fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}, buttons...)
 	case kind.Topic == today.TopicPayments,
-		kind.Topic == today.TopicAccess && s.desk.Me().Roles.Has(marketplace.RoleRegistrar|marketplace.RoleCoordinator),
+		kind.Topic == today.TopicAccess && s.desk.Me().Roles.Has(core.RoleRegistrar|core.RoleCoordinator),
 		kind.Topic == today.TopicIncident, kind.Topic == today.TopicStops:
 		return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) }))
 	}
@@ -156,7 +158,7 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 }
 
 // callButtons replaces a task's ways, because the call's form has them all.
-func (s *screen) callButtons(call marketplace.TickStep) []fyne.CanvasObject {
+func (s *screen) callButtons(call arrivals.TickStep) []fyne.CanvasObject {
 	view := ui.CompactButton(xwidget.Quiet, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, call.Arrival)) })
 	open := func() { callform.Open(s.desk, s.data, call.Arrival, call.Step) }
 	return []fyne.CanvasObject{ui.CompactButton(xwidget.Secondary, catchup.Label(call.Step), open), view}
@@ -182,35 +184,35 @@ func taskList(rows []fyne.CanvasObject) fyne.CanvasObject {
 	return xwidget.VBox(look.Space4, xwidget.Ruled(rows...).Objects...)
 }
 
-var plannedKinds = map[marketplace.TaskKind]asplanned.Kind{
-	marketplace.TaskMarkArrived: asplanned.Arrival, marketplace.TaskMarkLeft: asplanned.Departure,
+var plannedKinds = map[core.TaskKind]asplanned.Kind{
+	command.TaskMarkArrived: asplanned.Arrival, command.TaskMarkLeft: asplanned.Departure,
 }
 
 // recordButton lets a lead record arrivals or departures without opening each booking. It is nil for other tasks.
-func (s *screen) recordButton(task marketplace.TaskKind, only ...marketplace.ID) fyne.CanvasObject {
+func (s *screen) recordButton(task core.TaskKind, only ...core.ID) fyne.CanvasObject {
 	kind, ok := plannedKinds[task]
-	if !ok || !s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if !ok || !s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		return nil
 	}
 	return ui.CompactButton(xwidget.Secondary, plannedform.Label(kind), func() { plannedform.Open(s.desk, s.data, kind, only...) })
 }
 
-func isIncident(t marketplace.Task) bool { return today.KindOf(t.Kind).Topic == today.TopicIncident }
+func isIncident(t command.Task) bool { return today.KindOf(t.Kind).Topic == today.TopicIncident }
 
 // incidentBanner shows an urgent incident above every other task.
-func (s *screen) incidentBanner(t marketplace.Task) fyne.CanvasObject {
+func (s *screen) incidentBanner(t command.Task) fyne.CanvasObject {
 	t = s.withNearDates(t)
 	return xwidget.NewBanner(xwidget.BannerError, t.Title, strings.TrimSpace(t.Detail+" "+t.Also), xwidget.Row(2, oneButton(s.taskButtons(t))...))
 }
 
-func taskRow(t marketplace.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject {
+func taskRow(t command.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject {
 	words := []fyne.CanvasObject{xwidget.NewText(xwidget.Strong, t.Title)}
 	if t.Detail+t.Also != "" {
 		words = append(words, xwidget.NewText(xwidget.Muted, strings.TrimSpace(t.Detail+" "+t.Also)))
 	}
 	words = append(words, ui.TaskWhy(t))
 	color := look.ColorSecondary
-	if t.Overdue || t.Kind == marketplace.TaskConflict || isIncident(t) {
+	if t.Overdue || t.Kind == command.TaskConflict || isIncident(t) {
 		color = look.ColorError
 	}
 	icon := xwidget.NewGlyph(topics[today.KindOf(t.Kind).Topic].icon, color, 24)
@@ -226,7 +228,7 @@ func (s *screen) buttonTo(label string, to ui.Route) fyne.CanvasObject {
 }
 
 // conflict returns a conflict's task with what happened, who has the nights and what else is free.
-func (s *screen) conflict(t marketplace.Task, c standing.Conflict) fyne.CanvasObject {
+func (s *screen) conflict(t command.Task, c standing.Conflict) fyne.CanvasObject {
 	t.Detail = c.Happened() + " " + c.Got() + " " + c.Todo(c.Guest(s.desk.Me()))
 	rows := c.Rooms(s.desk, roomsShown)
 	if len(rows) == 0 {

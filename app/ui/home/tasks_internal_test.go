@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -22,11 +23,11 @@ func rowsFor(s *smallscheme.Scheme, on *storetest.Computer) (*screen, *uitest.De
 
 func TestOnlyALeadsTaskIsShortAndHasOneButton(t *testing.T) {
 	s := smallscheme.New(t)
-	task := m.Task{Kind: m.TaskPlaceArrival, Title: "A long title", Detail: "Long words", Short: m.Short{Title: "Brief", Detail: "Few"}}
-	task.MendedBy([]m.Way{{Label: "First way"}, {Label: "Second way"}})
+	task := command.Task{Kind: command.TaskPlaceArrival, Title: "A long title", Detail: "Long words", Short: command.Short{Title: "Brief", Detail: "Few"}}
+	task.MendedBy([]command.Way{{Label: "First way"}, {Label: "Second way"}})
 	for on, want := range map[*storetest.Computer]string{
-		s.Founder:                              "Brief Few First way More",
-		s.Join("Hana Host", "RA2", m.RoleHost): "A long title Long words First way Second way",
+		s.Founder: "Brief Few First way More",
+		s.Join("Hana Host", "RA2", core.RoleHost): "A long title Long words First way Second way",
 	} {
 		rows, desk := rowsFor(s, on)
 		desk.Window().SetContent(rows.task(task))
@@ -44,7 +45,7 @@ func TestEveryKindHasAButtonThatLeadsSomewhere(t *testing.T) {
 			continue
 		}
 		desk.Routes = nil
-		uitest.Button(rows.task(m.Task{Kind: kind, Title: "A task"}), today.KindOf(kind).Button).Tapped(nil)
+		uitest.Button(rows.task(command.Task{Kind: kind, Title: "A task"}), today.KindOf(kind).Button).Tapped(nil)
 		expect.NotEqual(t, desk.Routes[0].Page, "", kind)
 	}
 	for _, step := range today.FirstSteps() {
@@ -54,9 +55,9 @@ func TestEveryKindHasAButtonThatLeadsSomewhere(t *testing.T) {
 }
 
 func TestSafetyTasksOpenTheirTabs(t *testing.T) {
-	for kind, want := range map[m.TaskKind]string{
+	for kind, want := range map[core.TaskKind]string{
 		"renew_approval": "people?show=expiring&view=approvals", "approve": "people?show=waiting&view=approvals", "review_stop": "people?view=stops",
 	} {
-		expect.Equal(t, taskRoute(m.Task{Kind: kind, About: m.ID{7}}).String(), want)
+		expect.Equal(t, taskRoute(command.Task{Kind: kind, About: core.ID{7}}).String(), want)
 	}
 }

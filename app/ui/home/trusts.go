@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -46,7 +46,7 @@ func (s *screen) trustTable(d pageData) fyne.CanvasObject {
 
 // silenceWarning covers every trust, because a silent one may look too untroubled to be among the worst.
 func silenceWarning(trusts []roster.Trust) string {
-	silent := map[string]marketplace.Date{}
+	silent := map[string]core.Date{}
 	for _, t := range trusts {
 		if !t.SilentSince.IsZero() {
 			silent[orgname.Short(t.Name)] = t.SilentSince
@@ -108,7 +108,7 @@ func plainCell(text string) *fyne.Container {
 }
 
 func (s *screen) firstBedTag(t roster.Trust) fyne.CanvasObject {
-	days, people := int(t.FirstBed-marketplace.DateOf(s.desk.Now())), plural.Number(t.FirstBeds)
+	days, people := int(t.FirstBed-core.DateOf(s.desk.Now())), plural.Number(t.FirstBeds)
 	if days <= 0 {
 		return xwidget.NewTag(look.Danger, people+" tonight")
 	}
@@ -116,7 +116,7 @@ func (s *screen) firstBedTag(t roster.Trust) fyne.CanvasObject {
 }
 
 func (s *screen) rentHeading() string {
-	day := marketplace.DateOf(s.desk.Now()).Time()
+	day := core.DateOf(s.desk.Now()).Time()
 	return "Rent unpaid to " + day.AddDate(0, 0, -day.Day()).Format("2 Jan")
 }
 

@@ -11,27 +11,30 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // withTrusts adds a coordinator and more trusts. Each trust has more people without a bed tonight than the one before.
 func withTrusts(t *testing.T, trusts int) (*smallscheme.Scheme, *storetest.Computer) {
 	t.Helper()
 	s := smallscheme.New(t)
-	cora := s.Join("Cora Lane", "RA2", m.RoleCoordinator)
+	cora := s.Join("Cora Lane", "RA2", core.RoleCoordinator)
 	skipFirstSteps(t, cora)
-	var all m.Batch
+	var all command.Batch
 	for i := range trusts {
 		org := fmt.Sprint("RT", i)
-		s.Do(s.Founder, m.RecordOrganisation{Code: org, Name: fmt.Sprintf("Vale %c NHS Trust", 'A'+i), Type: m.OrgTrust})
+		s.Do(s.Founder, members.RecordOrganisation{Code: org, Name: fmt.Sprintf("Vale %c NHS Trust", 'A'+i), Type: core.OrgTrust})
 		for j := range i + 1 {
-			lands := m.InstantOf(s.Now.Add(6 * time.Hour))
+			lands := core.InstantOf(s.Now.Add(6 * time.Hour))
 			if j == 0 {
 				lands += 9 * 24 * 3600
 			}
-			all.Commands = append(all.Commands, m.RecordArrival{
-				Facts:    m.ArrivalFacts{Org: org, Group: "nurse", At: lands, Airport: "LHR", Nights: 28},
-				Personal: m.Personal{Given: fmt.Sprintf("Guest %d-%d", i, j), Family: "Example"},
+			all.Commands = append(all.Commands, arrivals.RecordArrival{
+				Facts:    core.ArrivalFacts{Org: org, Group: "nurse", At: lands, Airport: "LHR", Nights: 28},
+				Personal: core.Personal{Given: fmt.Sprintf("Guest %d-%d", i, j), Family: "Example"},
 			})
 		}
 	}

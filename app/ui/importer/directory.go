@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/directory"
 )
 
@@ -21,6 +21,6 @@ var directoryKind = kind{
 	},
 }
 
-func ofItem(text func(directory.Item) string) func(*screen, marketplace.Command) string {
-	return func(_ *screen, c marketplace.Command) string { return text(c.(directory.Save).Item) }
+func ofItem(text func(directory.Item) string) func(*screen, command.Command) string {
+	return func(_ *screen, c command.Command) string { return text(c.(directory.Save).Item) }
 }

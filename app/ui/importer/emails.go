@@ -15,8 +15,9 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/reply"
 )
 
@@ -48,12 +49,12 @@ func (s *screen) readEmails(paths []string) {
 		var mail reply.Mail
 		for _, path := range paths {
 			if _, err := intake.ReadListFile(path, "", intake.PeopleColumns); err != nil {
-				return nil, marketplace.Errorf(marketplace.Invalid, "Try again without %s. %s", filepath.Base(path), marketplace.Sentence(err))
+				return nil, core.Errorf(core.Invalid, "Try again without %s. %s", filepath.Base(path), core.Sentence(err))
 			}
 			mail.AddFile(path)
 		}
 		if len(mail.Problems) > 0 {
-			return nil, marketplace.Errorf(marketplace.Invalid, "%s", mail.Problems[0])
+			return nil, core.Errorf(core.Invalid, "%s", mail.Problems[0])
 		}
 		var text []byte
 		for _, m := range mail.Messages {
@@ -85,11 +86,11 @@ func (s *screen) photoCard() fyne.CanvasObject {
 }
 
 func (s *screen) photoTiles() (tiles []fyne.CanvasObject) {
-	files := map[marketplace.BlobID][]byte{}
+	files := map[core.BlobID][]byte{}
 	for _, p := range s.photos.Photos {
 		files[p.Photo] = p.JPEG
 	}
-	pictures := listing.Photos(s.desk.Work(), len(files), func(_ context.Context, id marketplace.BlobID) ([]byte, error) {
+	pictures := listing.Photos(s.desk.Work(), len(files), func(_ context.Context, id core.BlobID) ([]byte, error) {
 		return files[id], nil
 	})
 	for _, p := range s.photos.Photos {
@@ -105,8 +106,8 @@ func (s *screen) photoTiles() (tiles []fyne.CanvasObject) {
 // thank drafts replies to the people whose offers have been imported.
 func (s *screen) thank() {
 	plan := s.plan
-	read := func(ctx context.Context) ([]marketplace.KnownMember, error) { return plan.Members(ctx, s.store) }
-	deskwork.Load(s.desk, new(ui.Latest), read, func(people []marketplace.KnownMember) {
+	read := func(ctx context.Context) ([]members.KnownMember, error) { return plan.Members(ctx, s.store) }
+	deskwork.Load(s.desk, new(ui.Latest), read, func(people []members.KnownMember) {
 		var all []goodnews.Email
 		for _, m := range people {
 			all = append(all, goodnews.Email{To: m.ID, Name: m.Name, Draft: thanks.Offered})

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const cohort = `ref,first name,surname,profession,trust,arrival date and time,airport,nights,need
@@ -58,7 +58,7 @@ func (s *slow) Long(_ string, run func(context.Context, func(done, total int)) e
 
 func TestAnImportUnderWayIsNotBegunAgain(t *testing.T) {
 	scheme := smallscheme.New(t)
-	lead := scheme.Join("Siân Rees", "RA2", marketplace.RoleLead)
+	lead := scheme.Join("Siân Rees", "RA2", core.RoleLead)
 	desk := &slow{Desk: scheme.Desk(lead)}
 	s := importer.New(desk, inviting{lead.Store}, importOf("arrivals"))
 	desk.Put(s)
@@ -179,7 +179,7 @@ func TestAHallGetsOnePostcodeAndItsRentPeriod(t *testing.T) {
 	expect.Lacks(t, uitest.Said(desk.Page()), "Set the rent cap")
 	fieldLabelled(t, desk, "Rent period").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "month"})
 	uitest.Press(t, desk, "Import 1 room")
-	room := rooms(t, scheme)[0]
+	room := theRooms(t, scheme)[0]
 	expect.Equal(t, room.Outcode, "GU2")
 	expect.Equal(t, room.Week, 90_00)
 	s.(ui.Paster).Pasted("Room,Rent\nC1,390\n") // perhaps another hall
@@ -209,14 +209,14 @@ func TestANamedListKeepsASecondHallSeparate(t *testing.T) {
 	chooseType(t, desk, "trust")
 	uitest.Wants(t, desk.Page(), "2 new")
 	uitest.Press(t, desk, "Import 2 rooms")
-	expect.Len(t, rooms(t, scheme), 4)
+	expect.Len(t, theRooms(t, scheme), 4)
 }
 
 func TestOnlyThoseWhoCanAddPeopleAreOfferedThatImport(t *testing.T) {
 	scheme := smallscheme.New(t)
-	desk, _ := putOn(t, scheme, scheme.Join("Siân Rees", "RA2", marketplace.RoleLead), "arrivals")
+	desk, _ := putOn(t, scheme, scheme.Join("Siân Rees", "RA2", core.RoleLead), "arrivals")
 	uitest.Lacks(t, desk.Page(), "hosts and volunteers")
-	desk, _ = putOn(t, scheme, scheme.Join("Tom Price", "RA2", marketplace.RoleLead|marketplace.RoleRegistrar), "arrivals")
+	desk, _ = putOn(t, scheme, scheme.Join("Tom Price", "RA2", core.RoleLead|core.RoleRegistrar), "arrivals")
 	uitest.Wants(t, desk.Page(), "hosts and volunteers")
 }
 

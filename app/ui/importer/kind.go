@@ -7,7 +7,9 @@ import (
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	marketplaceimports "settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -29,7 +31,7 @@ type previewColumn struct {
 	title  string
 	fields []string
 	flex   float32
-	text   func(s *screen, c marketplace.Command) string
+	text   func(s *screen, c command.Command) string
 }
 
 // input is an import's input: the table, its mapping, the defaults for all rows, and optionally the rooms'
@@ -47,45 +49,45 @@ var kinds = []kind{
 		Kind: imports.Arrivals, title: "Import arrivals", line: "Use your recruitment spreadsheet, with one row for each person",
 		one: "person", many: "people", link: "arrivals", done: ui.PageArrivals, see: "View arrivals",
 		preview: []previewColumn{
-			{"Name", []string{"name", "given_name", "family_name"}, 1.4, func(_ *screen, c marketplace.Command) string {
-				p := c.(marketplace.ImportArrival).Personal
+			{"Name", []string{"name", "given_name", "family_name"}, 1.4, func(_ *screen, c command.Command) string {
+				p := c.(marketplaceimports.ImportArrival).Personal
 				return strings.TrimSpace(p.Given + " " + p.Family)
 			}},
-			{"Arrival", []string{"arrival_local"}, 1.4, func(_ *screen, c marketplace.Command) string {
-				a := c.(marketplace.ImportArrival)
+			{"Arrival", []string{"arrival_local"}, 1.4, func(_ *screen, c command.Command) string {
+				a := c.(marketplaceimports.ImportArrival)
 				if a.DayOnly {
 					return a.Facts.At.Date().Long()
 				}
-				return a.Facts.At.Time().In(marketplace.London).Format("2 January 2006, 15:04")
+				return a.Facts.At.Time().In(core.London).Format("2 January 2006, 15:04")
 			}},
-			{"Airport", []string{"arrival_airport"}, .6, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportArrival).Facts.Airport }},
-			{"Profession", []string{"profession"}, 1, func(s *screen, c marketplace.Command) string {
-				g, _ := s.desk.Reference().StaffGroup(c.(marketplace.ImportArrival).Facts.Group)
+			{"Airport", []string{"arrival_airport"}, .6, func(_ *screen, c command.Command) string { return c.(marketplaceimports.ImportArrival).Facts.Airport }},
+			{"Profession", []string{"profession"}, 1, func(s *screen, c command.Command) string {
+				g, _ := s.desk.Reference().StaffGroup(c.(marketplaceimports.ImportArrival).Facts.Group)
 				return g.Label
 			}},
-			{"Workplace", []string{"work_site_postcode", "trust_ods"}, 1.4, func(s *screen, c marketplace.Command) string {
-				f := c.(marketplace.ImportArrival).Facts
+			{"Workplace", []string{"work_site_postcode", "trust_ods"}, 1.4, func(s *screen, c command.Command) string {
+				f := c.(marketplaceimports.ImportArrival).Facts
 				if site, ok := s.desk.Reference().Workplace(f.Site); ok {
 					return site.Name
 				}
 				return s.desk.Reference().OrganisationName(f.Org)
 			}},
-			{"Phone", []string{"phone"}, 1, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportArrival).Personal.Phone }},
+			{"Phone", []string{"phone"}, 1, func(_ *screen, c command.Command) string { return c.(marketplaceimports.ImportArrival).Personal.Phone }},
 		},
 	},
 	{
 		Kind: imports.Rooms, title: "Import rooms", line: "Use one row for each room. Rooms within the rent cap are listed",
 		one: "room", many: "rooms", done: ui.PageMyRooms, see: "View rooms",
 		preview: []previewColumn{
-			{"Room", []string{"title"}, 2, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportRoom).Title() }},
-			{"Address", nil, 2, func(_ *screen, c marketplace.Command) string {
-				return cmp.Or(c.(marketplace.ImportRoom).Address, "None")
+			{"Room", []string{"title"}, 2, func(_ *screen, c command.Command) string { return c.(marketplaceimports.ImportRoom).Title() }},
+			{"Address", nil, 2, func(_ *screen, c command.Command) string {
+				return cmp.Or(c.(marketplaceimports.ImportRoom).Address, "None")
 			}},
-			{"Postcode", []string{"outcode"}, 1, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportRoom).Facts.Outcode }},
+			{"Postcode", []string{"outcode"}, 1, func(_ *screen, c command.Command) string { return c.(marketplaceimports.ImportRoom).Facts.Outcode }},
 			{"Rent", []string{"rent_week"}, 1, rentOf},
-			{"Rental area", []string{"rental_area"}, 1, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportRoom).Facts.Area }},
-			{"Trust", []string{"host_org"}, 1.4, func(s *screen, c marketplace.Command) string {
-				return s.desk.Reference().OrganisationName(c.(marketplace.ImportRoom).Facts.HostOrg)
+			{"Rental area", []string{"rental_area"}, 1, func(_ *screen, c command.Command) string { return c.(marketplaceimports.ImportRoom).Facts.Area }},
+			{"Trust", []string{"host_org"}, 1.4, func(s *screen, c command.Command) string {
+				return s.desk.Reference().OrganisationName(c.(marketplaceimports.ImportRoom).Facts.HostOrg)
 			}},
 		},
 	},
@@ -94,23 +96,23 @@ var kinds = []kind{
 			"If the volunteers are not in Settle yet, select “hosts and volunteers” instead",
 		one: "offer", many: "offers", done: ui.PageWelcome, see: "View offers",
 		preview: []previewColumn{
-			{"Offer", []string{"kind"}, 1, func(_ *screen, c marketplace.Command) string {
-				offer := c.(marketplace.ImportOffer)
+			{"Offer", []string{"kind"}, 1, func(_ *screen, c command.Command) string {
+				offer := c.(marketplaceimports.ImportOffer)
 				if offer.Close {
 					return offer.Facts.Kind.Label() + " (to be closed)"
 				}
 				return offer.Facts.Kind.Label()
 			}},
-			{"Title", []string{"title"}, 1.4, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportOffer).Title }},
-			{"Where", []string{"outcodes", "airports"}, 1, func(_ *screen, c marketplace.Command) string {
-				f := c.(marketplace.ImportOffer).Facts
+			{"Title", []string{"title"}, 1.4, func(_ *screen, c command.Command) string { return c.(marketplaceimports.ImportOffer).Title }},
+			{"Where", []string{"outcodes", "airports"}, 1, func(_ *screen, c command.Command) string {
+				f := c.(marketplaceimports.ImportOffer).Facts
 				return strings.Join(append(append([]string{}, f.Outcodes...), f.Airports...), ", ")
 			}},
-			{"Maximum people", []string{"capacity"}, 1, func(_ *screen, c marketplace.Command) string {
-				return xwidget.FormatCount(max(1, c.(marketplace.ImportOffer).Facts.Capacity))
+			{"Maximum people", []string{"capacity"}, 1, func(_ *screen, c command.Command) string {
+				return xwidget.FormatCount(max(1, c.(marketplaceimports.ImportOffer).Facts.Capacity))
 			}},
-			{"Trust", []string{"trust_ods"}, 1.4, func(s *screen, c marketplace.Command) string {
-				return s.desk.Reference().OrganisationName(c.(marketplace.ImportOffer).Facts.Org)
+			{"Trust", []string{"trust_ods"}, 1.4, func(s *screen, c command.Command) string {
+				return s.desk.Reference().OrganisationName(c.(marketplaceimports.ImportOffer).Facts.Org)
 			}},
 		},
 	},
@@ -128,8 +130,8 @@ func kindOf(r ui.Route) kind {
 	return kinds[0]
 }
 
-func rentOf(_ *screen, c marketplace.Command) string {
-	if week := c.(marketplace.ImportRoom).Week; week > 0 {
+func rentOf(_ *screen, c command.Command) string {
+	if week := c.(marketplaceimports.ImportRoom).Week; week > 0 {
 		return week.Week()
 	}
 	return "To be agreed"

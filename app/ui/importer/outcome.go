@@ -12,7 +12,10 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	marketplaceimports "settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/written"
 )
@@ -48,7 +51,7 @@ func with(sentence, verb string, do func()) fyne.CanvasObject {
 }
 
 // page returns where one thing of this kind is shown.
-func (k kind) page(id marketplace.ID) ui.Route {
+func (k kind) page(id core.ID) ui.Route {
 	if k.done == ui.PageNights { // a finished stay has no page
 		return ui.To(ui.PageNights)
 	}
@@ -75,7 +78,7 @@ func (s *screen) duplicates() fyne.CanvasObject {
 	return messageCard("Possible duplicates", plan.Alike, func(a intake.Alike) fyne.CanvasObject {
 		if s.result != nil && !a.Arrival.IsZero() {
 			return with(a.String(), "Merge records", func() {
-				s.desk.Act(marketplace.SamePerson{Arrival: a.Arrival, Other: a.Known.Arrival}, "The records for "+a.Name+" have been merged.", func(marketplace.Receipt) {
+				s.desk.Act(amend.SamePerson{Arrival: a.Arrival, Other: a.Known.Arrival}, "The records for "+a.Name+" have been merged.", func(command.Receipt) {
 					plan.Alike = slices.DeleteFunc(plan.Alike, func(b intake.Alike) bool { return b.Arrival == a.Arrival })
 					if s.plan == plan {
 						s.show(nil)
@@ -194,9 +197,9 @@ func (s *screen) nextStep() (label string, to ui.Route) {
 	case s.result.Accepted == 1:
 		return "Find a room", ui.To(ui.PageFind).SetID("arrival", s.changed[0])
 	}
-	var landings []marketplace.Date
+	var landings []core.Date
 	for _, c := range s.plan.Commands {
-		if arrival, ok := c.(marketplace.ImportArrival); ok {
+		if arrival, ok := c.(marketplaceimports.ImportArrival); ok {
 			landings = append(landings, arrival.Facts.At.Date())
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -48,8 +48,8 @@ func (s *screen) source() fyne.CanvasObject {
 	return xwidget.NewTitledCard(title, parts)
 }
 
-func mayAddPeople(roles marketplace.Roles) bool {
-	return roles.Has(marketplace.RoleCoordinator) || roles.Has(marketplace.RoleLead) && roles.Has(marketplace.RoleRegistrar)
+func mayAddPeople(roles core.Roles) bool {
+	return roles.Has(core.RoleCoordinator) || roles.Has(core.RoleLead) && roles.Has(core.RoleRegistrar)
 }
 
 // datesButton adds the file of dates on which the rooms are not free, or names the one that is added.
@@ -65,7 +65,7 @@ func (s *screen) datesButton() fyne.CanvasObject {
 func (s *screen) show(err error) {
 	parts := []fyne.CanvasObject{}
 	if err != nil {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "", core.Sentence(err)))
 	}
 	if s.result == nil && s.plan != nil && s.plan.CheckBuilding {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "Is this the same building?",
@@ -266,7 +266,7 @@ func (s *screen) valueForAll(column intake.Column) fyne.CanvasObject {
 
 func (s *screen) textForAll(field, label, hint string) fyne.CanvasObject {
 	value := xwidget.NewTextField("")
-	value.MaxLength = marketplace.MaxLine
+	value.MaxLength = core.MaxLine
 	value.SetText(s.b.answers.All[field])
 	value.OnChanged = func(text string) {
 		if field == "address" {
@@ -391,7 +391,7 @@ func (s *screen) forAll() fyne.CanvasObject {
 
 func (s *screen) trusts() []xwidget.Option {
 	options := []xwidget.Option{}
-	if s.kind.done == ui.PageDirectory && s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if s.kind.done == ui.PageDirectory && s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		options = append(options, xwidget.Option{Value: "system", Label: "All organisations"})
 	}
 	for _, o := range s.desk.Reference().LocalOrganisations() {

@@ -14,7 +14,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	marketplaceimports "settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/safety"
 )
@@ -24,17 +26,17 @@ var peopleKind = kind{
 		"form, or paste offer emails. People’s rooms and offers are imported too",
 	one: "person", many: "people", link: "hosts and volunteers", done: ui.PagePeople, see: "View people",
 	preview: []previewColumn{
-		{"Name", []string{"name", "given_name", "family_name"}, 1.2, ofPerson(func(c marketplace.ImportPerson) string { return c.Name })},
-		{"Email", []string{"email"}, 1.6, ofPerson(func(c marketplace.ImportPerson) string { return c.Email })},
-		{"Phone", []string{"phone"}, 1, ofPerson(func(c marketplace.ImportPerson) string { return c.Phone })},
-		{"Trust", []string{"trust_ods"}, 1.4, func(s *screen, c marketplace.Command) string {
-			return s.desk.Reference().OrganisationName(c.(marketplace.ImportPerson).Org)
+		{"Name", []string{"name", "given_name", "family_name"}, 1.2, ofPerson(func(c marketplaceimports.ImportPerson) string { return c.Name })},
+		{"Email", []string{"email"}, 1.6, ofPerson(func(c marketplaceimports.ImportPerson) string { return c.Email })},
+		{"Phone", []string{"phone"}, 1, ofPerson(func(c marketplaceimports.ImportPerson) string { return c.Phone })},
+		{"Trust", []string{"trust_ods"}, 1.4, func(s *screen, c command.Command) string {
+			return s.desk.Reference().OrganisationName(c.(marketplaceimports.ImportPerson).Org)
 		}},
 	},
 }
 
-func ofPerson(text func(marketplace.ImportPerson) string) func(*screen, marketplace.Command) string {
-	return func(_ *screen, c marketplace.Command) string { return text(c.(marketplace.ImportPerson)) }
+func ofPerson(text func(marketplaceimports.ImportPerson) string) func(*screen, command.Command) string {
+	return func(_ *screen, c command.Command) string { return text(c.(marketplaceimports.ImportPerson)) }
 }
 
 // planned is a list's plan. A list of people also has those of its rooms and offers.
@@ -96,7 +98,7 @@ func (s *screen) partCards() (cards []fyne.CanvasObject) {
 	}
 	if err := s.signUps.RoomsProblem; err != nil {
 		cards = append(cards, xwidget.NewBanner(xwidget.BannerWarning, "The rooms in this list cannot be imported",
-			marketplace.Sentence(err)+" Import the people now, then import this file again from the Our rooms page."))
+			core.Sentence(err)+" Import the people now, then import this file again from the Our rooms page."))
 	}
 	for _, part := range s.parts() {
 		heading := xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Heading, "Their "+part.kind.many)))
@@ -131,7 +133,7 @@ func (p planned) awaitedPeople() string {
 	if p.signUps == nil {
 		return ""
 	}
-	var commands []marketplace.Command
+	var commands []command.Command
 	for _, part := range []*intake.Plan{p.signUps.Rooms, p.signUps.Offers} {
 		if part != nil {
 			commands = append(commands, part.Commands...)
@@ -139,9 +141,9 @@ func (p planned) awaitedPeople() string {
 	}
 	var names []string
 	for _, c := range commands {
-		if room, ok := c.(marketplace.ImportRoom); ok && room.HostName != "" {
+		if room, ok := c.(marketplaceimports.ImportRoom); ok && room.HostName != "" {
 			names = append(names, room.HostName)
-		} else if offer, ok := c.(marketplace.ImportOffer); ok && offer.Awaited.Name != "" {
+		} else if offer, ok := c.(marketplaceimports.ImportOffer); ok && offer.Awaited.Name != "" {
 			names = append(names, offer.Awaited.Name)
 		}
 	}
@@ -183,7 +185,7 @@ func (s *screen) askToInvite() {
 }
 
 func (s *screen) invite(path string) {
-	plan, now := s.plan, marketplace.InstantOf(s.desk.Now())
+	plan, now := s.plan, core.InstantOf(s.desk.Now())
 	var summary string
 	s.desk.Long("Saving the invitations", func(ctx context.Context, progress func(int, int)) error {
 		people, err := plan.Members(ctx, s.store)

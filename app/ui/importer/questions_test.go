@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestThePreviewAsksBeforeItGuesses(t *testing.T) {
@@ -23,7 +23,7 @@ func TestThePreviewAsksBeforeItGuesses(t *testing.T) {
 	paste("90", "What type of rooms are these?", "trust")
 	paste("95", "", "")
 	paste("90", "Go back to the earlier rent for “Attic” (line 2)?", "yes")
-	listed := rooms(t, scheme)
+	listed := theRooms(t, scheme)
 	expect.Len(t, listed, 1)
-	expect.Equal(t, []any{listed[0].Supply, listed[0].Week}, []any{m.SupplyTrust, m.Pence(9000)})
+	expect.Equal(t, []any{listed[0].Supply, listed[0].Week}, []any{core.SupplyTrust, core.Pence(9000)})
 }

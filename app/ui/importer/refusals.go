@@ -11,8 +11,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const (
@@ -41,8 +42,8 @@ func (s *screen) refused() fyne.CanvasObject {
 	}
 	if s.plan.NeedsHomesOnly {
 		allow := listing.HomesOnlyButton(s.desk, s.makePlan)
-		allow.Hidden = !s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
-		rows = append(rows, xwidget.NewInsetText(marketplace.HomesOnlyAdvice), xwidget.Row(0, allow))
+		allow.Hidden = !s.desk.Me().Roles.Has(core.RoleCoordinator)
+		rows = append(rows, xwidget.NewInsetText(rooms.HomesOnlyAdvice), xwidget.Row(0, allow))
 	}
 	return xwidget.NewTitledCard("Rejected: "+s.kind.count(len(s.plan.Rejected)), xwidget.VBox(look.Space8, rows...),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save the rejected rows", s.saveRejects))
@@ -65,7 +66,7 @@ func (s *screen) reason(c intake.Cause) fyne.CanvasObject {
 	if !c.Same {
 		text = "For example: " + text
 	}
-	if s.plan.NoCap && c.Code == marketplace.Refused {
+	if s.plan.NoCap && c.Code == core.Refused {
 		return with(text, "Set the rent cap", func() { s.desk.Go(ui.To(ui.PageCap)) })
 	}
 	if len(c.Text) <= shortReason {

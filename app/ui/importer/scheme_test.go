@@ -11,15 +11,18 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // inviting is a real store that saves invitations as the window does, but without this computer's addresses.
 type inviting struct{ *sqlite.Store }
 
-func (s inviting) InviteMany(ctx context.Context, people []m.KnownMember, path string, now m.Instant, progress func(int, int)) (string, error) {
-	job := mailmerge.Job{People: people, Path: path, Until: m.InstantOf(now.Time().AddDate(0, 0, mailmerge.Days)), Progress: progress}
+func (s inviting) InviteMany(ctx context.Context, people []members.KnownMember, path string, now core.Instant, progress func(int, int)) (string, error) {
+	job := mailmerge.Job{People: people, Path: path, Until: core.InstantOf(now.Time().AddDate(0, 0, mailmerge.Days)), Progress: progress}
 	n, err := job.Run(ctx, s.Store)
 	return job.Summary(n), err
 }
@@ -44,16 +47,16 @@ func putOn(t *testing.T, scheme *smallscheme.Scheme, on *storetest.Computer, wha
 }
 
 // expected returns the arrivals whose records are open.
-func expected(t *testing.T, scheme *smallscheme.Scheme) []m.ArrivalRow {
+func expected(t *testing.T, scheme *smallscheme.Scheme) []guests.ArrivalRow {
 	t.Helper()
-	arrivals, err := scheme.Founder.Arrivals(t.Context(), m.ArrivalFilter{})
+	arrivals, err := scheme.Founder.Arrivals(t.Context(), guests.ArrivalFilter{})
 	expect.NoError(t, err)
 	return arrivals
 }
 
-func rooms(t *testing.T, scheme *smallscheme.Scheme) []m.RoomRow {
+func theRooms(t *testing.T, scheme *smallscheme.Scheme) []rooms.RoomRow {
 	t.Helper()
-	all, err := scheme.Founder.Rooms(t.Context(), m.RoomFilter{})
+	all, err := scheme.Founder.Rooms(t.Context(), rooms.RoomFilter{})
 	expect.NoError(t, err)
 	return all
 }

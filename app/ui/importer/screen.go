@@ -17,9 +17,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -28,7 +30,7 @@ type Store interface {
 	offerphotos.Store
 	thanks.Source
 	// InviteMany saves invitations for a mail merge in a new file, and returns what to tell the user.
-	InviteMany(ctx context.Context, people []marketplace.KnownMember, path string, now marketplace.Instant,
+	InviteMany(ctx context.Context, people []members.KnownMember, path string, now core.Instant,
 		progress func(done, all int)) (string, error)
 }
 
@@ -49,11 +51,11 @@ type screen struct {
 
 	typedName, typedAddress string // in their fields; the plan may not have used them yet
 
-	importing bool             // the plan is being imported
-	ended     error            // why it stopped before its end
-	result    *intake.Result   // once it is done
-	changed   []marketplace.ID // the records that it added or changed
-	last      *intake.Last     // the import that can be undone, or nil
+	importing bool           // the plan is being imported
+	ended     error          // why it stopped before its end
+	result    *intake.Result // once it is done
+	changed   []core.ID      // the records that it added or changed
+	last      *intake.Last   // the import that can be undone, or nil
 
 	earlier []intake.Last  // of this kind
 	stays   []intake.Stays // what the undo kept
@@ -267,11 +269,11 @@ func (s *screen) pickDates() {
 // recordingStore wraps the store and notes which records are imported.
 type recordingStore struct {
 	Store
-	changed []marketplace.ID
+	changed []core.ID
 }
 
 // Do implements [intake.Store].
-func (n *recordingStore) Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error) {
+func (n *recordingStore) Do(ctx context.Context, c command.Command) (command.Receipt, error) {
 	r, err := n.Store.Do(ctx, c)
 	n.changed = append(n.changed, r.Subjects...)
 	return r, err
@@ -389,7 +391,7 @@ func (s *screen) action() []fyne.CanvasObject {
 }
 
 func (s *screen) trouble(err error) {
-	s.put(xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)), s.source())
+	s.put(xwidget.NewBanner(xwidget.BannerError, "", core.Sentence(err)), s.source())
 }
 
 // choose shows the page before there is any input.

@@ -6,25 +6,26 @@ import (
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	marketplaceimports "settle.example/settle/marketplace/imports"
 )
 
 var staysKind = kind{
 	Kind: imports.Stays, title: "Import stays", line: "Use one row for each stay, with the guest, host, dates and rent",
 	one: "stay", many: "stays", done: ui.PageNights, see: "View nights",
 	preview: []previewColumn{
-		{"Guest", []string{"name", "given_name", "family_name"}, 1.3, ofStay(func(c marketplace.ImportStay) string {
+		{"Guest", []string{"name", "given_name", "family_name"}, 1.3, ofStay(func(c marketplaceimports.ImportStay) string {
 			var names []string
 			for _, g := range c.Guests {
 				names = append(names, strings.TrimSpace(g.Given+" "+g.Family))
 			}
 			return strings.Join(names, " & ")
 		})},
-		{"Host or room", nil, 1.3, ofStay(func(c marketplace.ImportStay) string { return c.Place })},
-		{"First night", []string{"from"}, 1.2, ofStay(func(c marketplace.ImportStay) string { return c.Stay.Nights.From.Long() })},
-		{"Leaving date", nil, 1.2, ofStay(func(c marketplace.ImportStay) string { return c.Stay.Nights.To.Long() })},
-		{"Nights", nil, .5, ofStay(func(c marketplace.ImportStay) string { return xwidget.FormatCount(c.Stay.Nights.Nights()) })},
-		{"Rent", []string{"rent_week", "rent_total"}, 1, ofStay(func(c marketplace.ImportStay) string {
+		{"Host or room", nil, 1.3, ofStay(func(c marketplaceimports.ImportStay) string { return c.Place })},
+		{"First night", []string{"from"}, 1.2, ofStay(func(c marketplaceimports.ImportStay) string { return c.Stay.Nights.From.Long() })},
+		{"Leaving date", nil, 1.2, ofStay(func(c marketplaceimports.ImportStay) string { return c.Stay.Nights.To.Long() })},
+		{"Nights", nil, .5, ofStay(func(c marketplaceimports.ImportStay) string { return xwidget.FormatCount(c.Stay.Nights.Nights()) })},
+		{"Rent", []string{"rent_week", "rent_total"}, 1, ofStay(func(c marketplaceimports.ImportStay) string {
 			if c.Stay.Nights.Nights() == 0 {
 				return "To be cancelled"
 			}
@@ -36,6 +37,6 @@ var staysKind = kind{
 	},
 }
 
-func ofStay(text func(marketplace.ImportStay) string) func(*screen, marketplace.Command) string {
-	return func(_ *screen, c marketplace.Command) string { return text(c.(marketplace.ImportStay)) }
+func ofStay(text func(marketplaceimports.ImportStay) string) func(*screen, command.Command) string {
+	return func(_ *screen, c command.Command) string { return text(c.(marketplaceimports.ImportStay)) }
 }

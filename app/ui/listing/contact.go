@@ -6,15 +6,19 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
 )
 
 // OwnContact reads the user's contact details.
-func OwnContact(ctx context.Context, data ui.ContactSource, me marketplace.Me) (marketplace.ContactDetails, error) {
+func OwnContact(ctx context.Context, data ui.ContactSource, me command.Me) (members.ContactDetails, error) {
 	if !me.Person.IsZero() {
 		return data.Contact(ctx, me.Person)
 	}
-	return marketplace.ContactDetails{}, nil
+	return members.ContactDetails{}, nil
 }
 
 // ContactFields shows the user's phone number and email address in a form, so that they only enter them once.
@@ -22,20 +26,20 @@ type ContactFields struct {
 	Phone, Email *xwidget.Field
 
 	phone, email *xwidget.TextField
-	saved        marketplace.ContactDetails
+	saved        members.ContactDetails
 }
 
 // NewContactFields returns empty fields. phoneHint says who gets the number.
 func NewContactFields(phoneHint string) *ContactFields {
 	c := &ContactFields{phone: xwidget.NewTextField(""), email: xwidget.NewTextField("")}
-	c.phone.MaxLength, c.email.MaxLength = marketplace.MaxName, marketplace.MaxName
+	c.phone.MaxLength, c.email.MaxLength = core.MaxName, core.MaxName
 	c.Phone = xwidget.NewField("Phone", phoneHint, c.phone)
 	c.Email = xwidget.NewField("Email", "Your trust uses this to tell you about requests.", c.email)
 	return c
 }
 
 // Fill shows the saved details.
-func (c *ContactFields) Fill(saved marketplace.ContactDetails) {
+func (c *ContactFields) Fill(saved members.ContactDetails) {
 	const unreadable = "Your trust already has this. Leave it blank unless it has changed."
 	c.saved = saved
 	c.phone.SetText(saved.Phone)
@@ -49,7 +53,7 @@ func (c *ContactFields) Fill(saved marketplace.ContactDetails) {
 }
 
 // Change returns the command that saves what was edited. It is zero if nothing was.
-func (c *ContactFields) Change() (change marketplace.SetContact) {
+func (c *ContactFields) Change() (change amend.SetContact) {
 	if phone := strings.TrimSpace(c.phone.Text()); phone != c.saved.Phone {
 		change.Phone = &phone
 	}
@@ -60,16 +64,16 @@ func (c *ContactFields) Change() (change marketplace.SetContact) {
 }
 
 // Of returns a new member with these details.
-func (c *ContactFields) Of(name, org string) marketplace.ImportPerson {
-	return marketplace.ImportPerson{
-		Name: strings.TrimSpace(name), Org: org, Phone: strings.TrimSpace(c.phone.Text()), Email: marketplace.BareEmail(c.email.Text()),
+func (c *ContactFields) Of(name, org string) imports.ImportPerson {
+	return imports.ImportPerson{
+		Name: strings.TrimSpace(name), Org: org, Phone: strings.TrimSpace(c.phone.Text()), Email: command.BareEmail(c.email.Text()),
 	}
 }
 
 // Check shows an error at an email address that is not valid.
 func (c *ContactFields) Check() {
 	c.Email.SetError("")
-	if _, err := marketplace.CheckEmail(c.email.Text()); err != nil {
-		c.Email.SetError(marketplace.Sentence(err))
+	if _, err := command.CheckEmail(c.email.Text()); err != nil {
+		c.Email.SetError(core.Sentence(err))
 	}
 }

@@ -4,11 +4,11 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Days writes a set of weekdays: "Any day", "Weekdays", "Weekends" or "Mon, Wed".
-func Days(d marketplace.Weekdays) string {
+func Days(d core.Weekdays) string {
 	const mondayToFriday, weekend = 0x1f, 0x60
 	switch d {
 	case 0, mondayToFriday | weekend:

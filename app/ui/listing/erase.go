@@ -6,12 +6,14 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Erasures returns the buttons that erase a room's and its home's personal details, for the host's side and
 // coordinators. done runs after an erasure.
-func Erasures(desk ui.Desk, d *marketplace.RoomDetail, done func()) fyne.CanvasObject {
+func Erasures(desk ui.Desk, d *rooms.RoomDetail, done func()) fyne.CanvasObject {
 	ask := func(e ui.Erasing) func() {
 		e.Note = ui.OwnWords(desk.Me())
 		return func() { e.Ask(desk, done) }
@@ -23,9 +25,9 @@ func Erasures(desk ui.Desk, d *marketplace.RoomDetail, done func()) fyne.CanvasO
 	return acts
 }
 
-func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
+func eraseRoom(d *rooms.RoomDetail) ui.Erasing {
 	e := ui.Erasing{
-		Title: "Erase the details of “" + marketplace.RoomName(d.Title, d.HostName) + "”?", Verb: "Erase details",
+		Title: "Erase the details of “" + rooms.RoomName(d.Title, d.HostName) + "”?", Verb: "Erase details",
 		Goes: []string{
 			"the room’s title, description, house rules and photo captions", "the host’s phone number, email address and " +
 				"instructions for getting in, and who vouched for them",
@@ -35,9 +37,9 @@ func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 			"the dates, rents and number of nights stayed, because other people agreed to them", "the first part of the postcode, the room’s features, and " +
 				"the household’s size and languages",
 		},
-		Command: marketplace.EraseSubject{Subject: d.ID},
+		Command: amend.EraseSubject{Subject: d.ID},
 	}
-	if d.State == marketplace.RoomRetired {
+	if d.State == core.RoomRetired {
 		e.Goes = append(e.Goes, "the photos")
 	} else {
 		e.Stays = append(e.Stays, "the photos and the listing itself, without its text (to erase the photos too, select “Stop offering room” first)")
@@ -48,7 +50,7 @@ func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 	return e
 }
 
-func eraseHome(home marketplace.ID) ui.Erasing {
+func eraseHome(home core.ID) ui.Erasing {
 	return ui.Erasing{
 		Title: "Erase the address?", Verb: "Erase address",
 		Goes: []string{"the address of the home, for all of its rooms"},
@@ -57,6 +59,6 @@ func eraseHome(home marketplace.ID) ui.Erasing {
 			"the rooms and their listing details", "the dates, rents and number of nights stayed, because other people " +
 				"agreed to them",
 		},
-		Command: marketplace.EraseSubject{Subject: home},
+		Command: amend.EraseSubject{Subject: home},
 	}
 }

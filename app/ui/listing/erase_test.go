@@ -8,7 +8,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // erasing is the dialog that one of a room's buttons has opened.
@@ -17,7 +18,7 @@ type erasing struct {
 	done int
 }
 
-func askToErase(t *testing.T, s *smallscheme.Scheme, at *storetest.Computer, room m.ID, button string) *erasing {
+func askToErase(t *testing.T, s *smallscheme.Scheme, at *storetest.Computer, room core.ID, button string) *erasing {
 	t.Helper()
 	e := &erasing{Desk: s.Desk(at)}
 	e.Window().SetContent(listing.Erasures(e.Desk, new(readRoom(t, at, room)), func() { e.done++ }))
@@ -34,7 +35,7 @@ func (e *erasing) confirm(t *testing.T) {
 	expect.Equal(t, e.done, 1)
 }
 
-func readRoom(t *testing.T, at *storetest.Computer, room m.ID) m.RoomDetail {
+func readRoom(t *testing.T, at *storetest.Computer, room core.ID) rooms.RoomDetail {
 	t.Helper()
 	detail, err := at.RoomDetail(t.Context(), room)
 	expect.NoError(t, err)
@@ -43,7 +44,7 @@ func readRoom(t *testing.T, at *storetest.Computer, room m.ID) m.RoomDetail {
 
 func TestAHostErasesARoomsDetailsAndItsAddressSeparately(t *testing.T) {
 	s := smallscheme.New(t)
-	host := s.Join("Siân Rees", "RA2", m.RoleHost)
+	host := s.Join("Siân Rees", "RA2", core.RoleHost)
 	room := s.Room(host.Person)
 
 	e := askToErase(t, s, host, room, "Erase listing details")
@@ -62,7 +63,7 @@ func TestACoordinatorErasesAnAddressThatALeadCannot(t *testing.T) {
 	s := smallscheme.New(t)
 	room := s.Room(s.Member("Ruth Adams"))
 
-	e := askToErase(t, s, s.Join("Sam Hart", "RA2", m.RoleLead), room, "Erase address")
+	e := askToErase(t, s, s.Join("Sam Hart", "RA2", core.RoleLead), room, "Erase address")
 	uitest.Answer(t, e.Desk, "Erase address")
 	uitest.Wants(t, e.LastDialog().Content, "Someone else entered these details.")
 	expect.Equal(t, e.LastDialog().Closed, false)
@@ -78,7 +79,7 @@ func TestACoordinatorErasesAnAddressThatALeadCannot(t *testing.T) {
 
 func TestARoomThatIsInNoHomeHasNoAddressToErase(t *testing.T) {
 	s := smallscheme.New(t)
-	room := s.Room(s.Founder.Person, func(c *m.ListRoom) { c.Facts.Supply, c.Facts.Home = m.SupplyTrust, m.ID{} })
+	room := s.Room(s.Founder.Person, func(c *rooms.ListRoom) { c.Facts.Supply, c.Facts.Home = core.SupplyTrust, core.ID{} })
 	buttons := listing.Erasures(s.Desk(s.Founder), new(s.Listing(room)), nil)
 	uitest.Wants(t, buttons, "Erase listing details")
 	uitest.Lacks(t, buttons, "Erase address")

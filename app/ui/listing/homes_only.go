@@ -4,7 +4,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/rents"
 )
 
@@ -19,7 +19,7 @@ func HomesOnlyButton(desk ui.Desk, done func()) *xwidget.Button {
 	const action = "Cap homes only"
 	return xwidget.NewButton(xwidget.Secondary, action, func() {
 		desk.Ask(ui.Question{Title: "Cap only the rooms in people’s homes?", Body: rents.HomesOnlyNote, Verb: action}, func() {
-			desk.Act(rents.CapHomesOnly{}, "University and trust rooms are no longer capped.", func(marketplace.Receipt) { done() })
+			desk.Act(rents.CapHomesOnly{}, "University and trust rooms are no longer capped.", func(command.Receipt) { done() })
 		})
 	})
 }

@@ -8,15 +8,18 @@ import (
 	"settle.example/settle/app/internal/statement"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
 )
 
 // HostSource lists the members, with the details that tell namesakes apart.
 type HostSource interface {
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-	Contacts(ctx context.Context) (map[marketplace.ID]marketplace.ContactDetails, error)
+	Members(ctx context.Context) ([]query.MemberRow, error)
+	Contacts(ctx context.Context) (map[core.ID]members.ContactDetails, error)
 }
 
 // Host is a colleague whose room a lead may manage.
@@ -26,8 +29,8 @@ type Host struct {
 }
 
 // ManagedHosts returns the other hosts whom the user may act for.
-func ManagedHosts(ctx context.Context, data HostSource, me marketplace.Me) (hosts []Host, err error) {
-	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+func ManagedHosts(ctx context.Context, data HostSource, me command.Me) (hosts []Host, err error) {
+	if !me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil, nil
 	}
 	members, err := data.Members(ctx)
@@ -36,7 +39,7 @@ func ManagedHosts(ctx context.Context, data HostSource, me marketplace.Me) (host
 	}
 	contacts, err := data.Contacts(ctx)
 	for _, m := range members {
-		if p := m.Person; !m.This && p.Roles.Has(marketplace.RoleHost) && me.Speaks(p.Org) {
+		if p := m.Person; !m.This && p.Roles.Has(core.RoleHost) && me.Speaks(p.Org) {
 			hosts = append(hosts, Host{xwidget.Option{Value: p.ID.String(), Label: m.Name, Note: contacts[p.ID].Email}, p.Org})
 		}
 	}
@@ -54,10 +57,10 @@ func HostOptions(hosts []Host, org string) (options []xwidget.Option) {
 }
 
 // SaveTaxStatement asks where to save a host's statement of income, and writes it. A zero host is the user.
-func SaveTaxStatement(desk ui.Desk, source statement.Source, host marketplace.ID) {
+func SaveTaxStatement(desk ui.Desk, source statement.Source, host core.ID) {
 	me, now, export := desk.Me(), desk.Now(), accesslog.About(accesslog.Income, host, desk.Me().Person)
 	file := deskwork.File{
-		Title: "Save the income statement", Name: "income-statement-" + marketplace.DateOf(now).String() + ".pdf",
+		Title: "Save the income statement", Name: "income-statement-" + core.DateOf(now).String() + ".pdf",
 		What: "The statement", Advice: "Keep it private.",
 	}
 	file.Save(desk, func(ctx context.Context, path string) error {

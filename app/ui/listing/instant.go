@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Instant holds the fields of a room's rules for automatic acceptance.
@@ -65,7 +65,7 @@ func (v *Instant) Named(field string) *xwidget.Field {
 }
 
 // Write fills the fields.
-func (v *Instant) Write(r marketplace.RoomRules) {
+func (v *Instant) Write(r core.RoomRules) {
 	put := func(n *xwidget.NumberField, value int) {
 		n.SetText("")
 		if value > 0 {
@@ -77,7 +77,7 @@ func (v *Instant) Write(r marketplace.RoomRules) {
 	put(v.notice, r.NoticeDays)
 	put(v.gap, r.GapDays)
 	v.who.SetValue(instantOwn)
-	if r.For == marketplace.InstantAny {
+	if r.For == core.InstantAny {
 		v.who.SetValue(instantAny)
 	}
 	v.on.SetChecked(r.On)
@@ -85,9 +85,9 @@ func (v *Instant) Write(r marketplace.RoomRules) {
 }
 
 // Read returns the rules in the fields. If they are off, the other fields are ignored.
-func (v *Instant) Read() marketplace.RoomRules {
+func (v *Instant) Read() core.RoomRules {
 	if !v.on.Checked {
-		return marketplace.RoomRules{}
+		return core.RoomRules{}
 	}
 	number := func(n *xwidget.NumberField) int {
 		if value, err := n.Value(); err == nil {
@@ -95,9 +95,9 @@ func (v *Instant) Read() marketplace.RoomRules {
 		}
 		return 0
 	}
-	r := marketplace.RoomRules{On: true, MinNights: number(v.least), MaxNights: number(v.most), NoticeDays: number(v.notice), GapDays: number(v.gap)}
+	r := core.RoomRules{On: true, MinNights: number(v.least), MaxNights: number(v.most), NoticeDays: number(v.notice), GapDays: number(v.gap)}
 	if v.who.Value() == instantAny {
-		r.For = marketplace.InstantAny
+		r.For = core.InstantAny
 	}
 	return r
 }

@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestWhatARoomAcceptsByItselfIsWrittenAndRead(t *testing.T) {
@@ -17,18 +17,18 @@ func TestWhatARoomAcceptsByItselfIsWrittenAndRead(t *testing.T) {
 	grew := 0
 	v := listing.NewInstant(func() { grew++ })
 	d.Window().SetContent(v.Content())
-	expect.Equal(t, v.Read(), marketplace.RoomRules{})
+	expect.Equal(t, v.Read(), core.RoomRules{})
 	expect.Equal(t, v.Check(), true)
-	for name, rules := range map[string]marketplace.RoomRules{
+	for name, rules := range map[string]core.RoomRules{
 		"off":        {},
 		"on":         {On: true},
-		"everything": {On: true, For: marketplace.InstantAny, MinNights: 7, MaxNights: 28, NoticeDays: 14, GapDays: 1},
+		"everything": {On: true, For: core.InstantAny, MinNights: 7, MaxNights: 28, NoticeDays: 14, GapDays: 1},
 	} {
 		v.Write(rules)
 		expect.Equal(t, v.Read(), rules, name)
 		expect.Equal(t, v.Check(), true, name)
 	}
-	v.Write(marketplace.RoomRules{On: true, MinNights: 28, MaxNights: 7})
+	v.Write(core.RoomRules{On: true, MinNights: 28, MaxNights: 7})
 	if v.Check() {
 		t.Error("more nights at least than at most pass")
 	}

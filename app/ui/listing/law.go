@@ -5,11 +5,12 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Notes shows what the law says, each note under its heading.
-func Notes(notes ...marketplace.LawNote) *fyne.Container {
+func Notes(notes ...rooms.LawNote) *fyne.Container {
 	box := xwidget.VBox(look.Space16)
 	for _, n := range notes {
 		box.Add(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, n.Title), xwidget.NewText(xwidget.Body, n.Text)))
@@ -18,21 +19,21 @@ func Notes(notes ...marketplace.LawNote) *fyne.Container {
 }
 
 // Declining returns what a host reads before saying no to a guest.
-func Declining(guest string, today marketplace.Date) fyne.CanvasObject {
+func Declining(guest string, today core.Date) fyne.CanvasObject {
 	return xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "You can decline this request. "+
 		"The lead will look for another room for "+guest+"."),
 		Law("The law on discrimination", today, "discrimination"))
 }
 
 // Law folds rules of law away under a summary, for a form.
-func Law(summary string, today marketplace.Date, rules ...string) fyne.CanvasObject {
-	text := xwidget.NewText(xwidget.Body, marketplace.RuleText(today, rules...))
+func Law(summary string, today core.Date, rules ...string) fyne.CanvasObject {
+	text := xwidget.NewText(xwidget.Body, rooms.RuleText(today, rules...))
 	return xwidget.NewDetails(summary, Dated(xwidget.VBox(look.Space8, text), today))
 }
 
 // Dated adds a warning under a page's legal information once it may be out of date.
-func Dated(law *fyne.Container, today marketplace.Date) *fyne.Container {
-	if note := marketplace.StaleNote(today); note != "" {
+func Dated(law *fyne.Container, today core.Date) *fyne.Container {
+	if note := rooms.StaleNote(today); note != "" {
 		law.Add(xwidget.NewText(xwidget.Muted, note))
 	}
 	return law

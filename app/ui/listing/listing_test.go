@@ -19,7 +19,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 func TestAStayTravelsInARoute(t *testing.T) {
@@ -27,7 +28,7 @@ func TestAStayTravelsInARoute(t *testing.T) {
 		s := listing.Stay{Near: rapid.SampledFrom([]string{"", "RA201", "GU2", "Guildford (GU)"}).Draw(t, "near")}
 		copy(s.Arrival[:], rapid.SliceOfN(rapid.Byte(), 0, 16).Draw(t, "arrival"))
 		from := rapid.Int32Range(20000, 30000).Draw(t, "from")
-		s.Dates = marketplace.Range{From: marketplace.Date(from), To: marketplace.Date(from + rapid.Int32Range(0, 400).Draw(t, "nights"))}
+		s.Dates = core.Range{From: core.Date(from), To: core.Date(from + rapid.Int32Range(0, 400).Draw(t, "nights"))}
 		r := s.On(ui.To(ui.PageRoom))
 		expect.Equal(t, listing.StayOf(r), s)
 	})
@@ -41,7 +42,7 @@ func TestAStayThatIsNotWellFormedIsNotSaid(t *testing.T) {
 func TestPriceNote(t *testing.T) {
 	for _, tc := range []struct {
 		name          string
-		week, average marketplace.Pence
+		week, average core.Pence
 		want          string
 		tone          look.Tone
 	}{
@@ -66,14 +67,14 @@ func TestHousehold(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, tc := range []struct {
-		h    marketplace.Household
+		h    core.Household
 		want string
 	}{
-		{marketplace.Household{}, ""},
-		{marketplace.Household{Adults: 1}, "1 adult"},
-		{marketplace.Household{Adults: 2, Children: 1, Languages: []string{"en", "ml", "xx"}}, "2 adults and 1 child, who speak English and Malayalam"},
-		{marketplace.Household{Adults: 1, Languages: []string{"pl"}}, "1 adult, who speaks Polish"},
-		{marketplace.Household{Languages: []string{"pl"}}, "Speaks Polish"},
+		{core.Household{}, ""},
+		{core.Household{Adults: 1}, "1 adult"},
+		{core.Household{Adults: 2, Children: 1, Languages: []string{"en", "ml", "xx"}}, "2 adults and 1 child, who speak English and Malayalam"},
+		{core.Household{Adults: 1, Languages: []string{"pl"}}, "1 adult, who speaks Polish"},
+		{core.Household{Languages: []string{"pl"}}, "Speaks Polish"},
 	} {
 		expect.Equal(t, listing.Household(tc.h, ref), tc.want, tc.h)
 	}
@@ -88,11 +89,11 @@ func TestWords(t *testing.T) {
 			t.Errorf("%q inside a sentence is %q", label, got)
 		}
 	}
-	terms := listing.Terms(marketplace.RoomFacts{MinNights: 7, MaxNights: 90, NoticeDays: 1, GapDays: 2, Guests: 2})
+	terms := listing.Terms(core.RoomFacts{MinNights: 7, MaxNights: 90, NoticeDays: 1, GapDays: 2, Guests: 2})
 	if len(terms) != 4 || terms[0] != "Stays of 7 to 90 nights" || terms[1] != "Must be requested at least 1 day in advance" {
 		t.Errorf("terms %q", terms)
 	}
-	if got := listing.IncludedLabels(marketplace.IncludesBills | marketplace.IncludesLaundry); len(got) != 2 || got[1] != "Laundry" {
+	if got := listing.IncludedLabels(core.IncludesBills | core.IncludesLaundry); len(got) != 2 || got[1] != "Laundry" {
 		t.Errorf("included %q", got)
 	}
 }
@@ -142,7 +143,7 @@ func TestDecodeRefusesWhatIsNoPhoto(t *testing.T) {
 		"nothing": nil, "letters": []byte("hello"), "a PNG": asPNG.Bytes(), "too wide": stored(t, 5000, 2), "cut short": stored(t, 64, 64)[:200], "too long": make([]byte, 9<<20),
 	} {
 		t.Run(name, func(t *testing.T) {
-			if _, err := listing.Decode(b, 100); !errors.Is(err, marketplace.ErrDamaged) {
+			if _, err := listing.Decode(b, 100); !errors.Is(err, core.ErrDamaged) {
 				t.Errorf("got %v", err)
 			}
 		})
@@ -164,37 +165,37 @@ func TestPhotosComeByTheirKey(t *testing.T) {
 	uitest.Theme(look.Light)
 	w := ui.InlineWork()
 	defer w.Close()
-	id := marketplace.BlobID{7}
-	photos := listing.Photos(w, 4, func(_ context.Context, asked marketplace.BlobID) ([]byte, error) {
+	id := core.BlobID{7}
+	photos := listing.Photos(w, 4, func(_ context.Context, asked core.BlobID) ([]byte, error) {
 		if asked != id {
-			return nil, marketplace.Errorf(marketplace.NotFound, "This photo is not here.")
+			return nil, core.Errorf(core.NotFound, "This photo is not here.")
 		}
 		return stored(t, 40, 30), nil
 	})
 	if img := photos.Get(listing.PhotoKey(id), 20); img == nil || img.Bounds().Dx() != 20 {
 		t.Errorf("got %v", img)
 	}
-	if away := listing.PhotoKey(marketplace.BlobID{8}); photos.Get(away, 20) != nil || !photos.Away(away, 20) {
+	if away := listing.PhotoKey(core.BlobID{8}); photos.Get(away, 20) != nil || !photos.Away(away, 20) {
 		t.Error("a photo of another computer is not said to be there")
 	}
 	if photos.Get("letters", 20) != nil || photos.Away("letters", 20) {
 		t.Error("what is no photo is waited for")
 	}
-	for _, key := range []string{"letters", listing.PhotoKey(marketplace.BlobID{8})} {
+	for _, key := range []string{"letters", listing.PhotoKey(core.BlobID{8})} {
 		if img := photos.Get(key, 20); img != nil || !photos.Failed(key, 20) {
 			t.Errorf("%q brought %v", key, img)
 		}
 	}
-	if listing.PhotoKey(marketplace.BlobID{}) != "" {
+	if listing.PhotoKey(core.BlobID{}) != "" {
 		t.Error("no photo has a key")
 	}
 }
 
 func TestAnEarlyLandingKeepsItsLastNight(t *testing.T) {
-	day := marketplace.NewDate(2026, 12, 7)
-	for hour, want := range map[int]marketplace.Range{3: {From: day - 1, To: day + 27}, 5: {From: day - 1, To: day + 28}, 6: {From: day, To: day + 28}} {
-		lands := marketplace.InstantOf(time.Date(2026, 12, 7, hour, 45, 0, 0, time.UTC))
-		expect.Equal(t, listing.For(marketplace.ArrivalRow{At: lands, Nights: 28}).Dates, want, hour)
+	day := core.NewDate(2026, 12, 7)
+	for hour, want := range map[int]core.Range{3: {From: day - 1, To: day + 27}, 5: {From: day - 1, To: day + 28}, 6: {From: day, To: day + 28}} {
+		lands := core.InstantOf(time.Date(2026, 12, 7, hour, 45, 0, 0, time.UTC))
+		expect.Equal(t, listing.For(guests.ArrivalRow{At: lands, Nights: 28}).Dates, want, hour)
 	}
 }
 

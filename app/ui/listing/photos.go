@@ -13,7 +13,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Bounds of a stored photo. A listing's own are at most 1,600 pixels on a side; the bytes may come from any peer.
@@ -23,7 +23,7 @@ const (
 )
 
 // GetPhoto reads a photo's stored bytes, as marketplace.Queries does.
-type GetPhoto func(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+type GetPhoto func(ctx context.Context, id core.BlobID) ([]byte, error)
 
 // Photos loads photos for a screen's widgets in the background, and keeps those used last.
 func Photos(w *ui.Work, capacity int, get GetPhoto) *xwidget.Photos {
@@ -33,7 +33,7 @@ func Photos(w *ui.Work, capacity int, get GetPhoto) *xwidget.Photos {
 			return nil, err
 		}
 		stored, err := get(context.Background(), id)
-		if marketplace.CodeOf(err) == marketplace.NotFound {
+		if core.CodeOf(err) == core.NotFound {
 			err = errors.Join(xwidget.ErrPhotoAway, err)
 		}
 		if err != nil {
@@ -45,28 +45,28 @@ func Photos(w *ui.Work, capacity int, get GetPhoto) *xwidget.Photos {
 }
 
 // PhotoKey returns the key of a photo for [Photos]; "" where there is none.
-func PhotoKey(id marketplace.BlobID) string {
+func PhotoKey(id core.BlobID) string {
 	if id.IsZero() {
 		return ""
 	}
 	return id.String()
 }
 
-func photoID(key string) (marketplace.BlobID, error) {
-	var id marketplace.BlobID
+func photoID(key string) (core.BlobID, error) {
+	var id core.BlobID
 	b, err := hex.DecodeString(key)
 	if err != nil || len(b) != len(id) {
-		return id, marketplace.Errorf(marketplace.Invalid, "This photo ID is not valid.")
+		return id, core.Errorf(core.Invalid, "This photo ID is not valid.")
 	}
 	copy(id[:], b)
 	return id, nil
 }
 
-// Decode reads a stored photo and makes it no larger than largest pixels on a side. It returns [marketplace.ErrDamaged]
+// Decode reads a stored photo and makes it no larger than largest pixels on a side. It returns [core.ErrDamaged]
 // for bytes that are no photo of Settle's: JPEG, and not too large.
 func Decode(stored []byte, largest int) (image.Image, error) {
 	damaged := func(err error) error {
-		return &marketplace.Error{Code: marketplace.Damaged, Message: "This photo is damaged and cannot be shown.", Err: err}
+		return &core.Error{Code: core.Damaged, Message: "This photo is damaged and cannot be shown.", Err: err}
 	}
 	if len(stored) > maxPhotoBytes {
 		return nil, damaged(fmt.Errorf("%d bytes", len(stored)))

@@ -9,12 +9,13 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // MapRoom is a room on a [RoomMap].
 type MapRoom struct {
-	Cell  marketplace.Cell
+	Cell  core.Cell
 	Label string
 }
 
@@ -55,7 +56,7 @@ func NewRoomMap(ref *assets.Reference, chosen func(rooms []int)) *RoomMap {
 // Show puts rooms around a place.
 func (m *RoomMap) Show(centre assets.Place, rooms []MapRoom) {
 	var pins []xwidget.MapPin
-	var cells []marketplace.Cell
+	var cells []core.Cell
 	var furthest float64
 	m.pinned = make([]int, len(rooms))
 	for i, room := range rooms {
@@ -93,7 +94,7 @@ func (m *RoomMap) Select(room int) {
 
 // offset treats the ground as flat, which is close enough within a county.
 func offset(centre assets.Place, lat, lon float64, label string) xwidget.MapPoint {
-	const kmADegree = marketplace.EarthRadiusKM * math.Pi / 180
+	const kmADegree = bookings.EarthRadiusKM * math.Pi / 180
 	east := (lon - centre.Lon) * kmADegree * math.Cos((lat+centre.Lat)/2*math.Pi/180)
 	return xwidget.MapPoint{East: east, North: (lat - centre.Lat) * kmADegree, Label: label}
 }

@@ -5,25 +5,27 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // Stay is the nights, place and optional arrival of a search. Screens pass it in their routes. Zero fields are unset.
 type Stay struct {
-	Arrival marketplace.ID
-	Dates   marketplace.Range
-	Near    string         // the Code of an assets.Place
-	Instead marketplace.ID // the booking that a request would replace
+	Arrival core.ID
+	Dates   core.Range
+	Near    string  // the Code of an assets.Place
+	Instead core.ID // the booking that a request would replace
 }
 
 // StayOf reads a stay from a route and ignores malformed values.
 func StayOf(r ui.Route) Stay {
 	s := Stay{Arrival: r.GetID("arrival"), Near: r.Get("near"), Instead: r.GetID("instead")}
-	from, err := marketplace.ParseDate(r.Get("arrive"))
+	from, err := core.ParseDate(r.Get("arrive"))
 	if err == nil {
 		s.Dates.From = from
 	}
-	to, err := marketplace.ParseDate(r.Get("leave"))
+	to, err := core.ParseDate(r.Get("leave"))
 	if err == nil {
 		s.Dates.To = to
 	}
@@ -41,22 +43,22 @@ func (s Stay) Whole() bool { return s.Dates.Valid() }
 
 // For returns the stay that an arrival needs: from the day on which they land for as many nights as they want, near
 // where they will work, or else near where they land.
-func For(a marketplace.ArrivalRow) Stay {
+func For(a guests.ArrivalRow) Stay {
 	s := Stay{Arrival: a.Arrival, Near: a.Site}
 	if s.Near == "" {
 		s.Near = a.Airport
 	}
 	if !a.At.IsZero() {
-		s.Dates = marketplace.NightsToSearch(a.At, a.Nights)
+		s.Dates = guests.NightsToSearch(a.At, a.Nights)
 	}
 	return s
 }
 
 // StillNeeded is [For] without the nights that have passed.
-func StillNeeded(a marketplace.ArrivalRow, now time.Time) Stay {
+func StillNeeded(a guests.ArrivalRow, now time.Time) Stay {
 	s := For(a)
 	if s.Whole() {
-		s.Dates = (&marketplace.Gap{Nights: s.Dates}).Ahead(marketplace.DateOf(now))
+		s.Dates = (&command.Gap{Nights: s.Dates}).Ahead(core.DateOf(now))
 	}
 	return s
 }

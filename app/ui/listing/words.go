@@ -9,12 +9,14 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // PriceNote compares a weekly rent with the area average, to the nearest pound. It returns "" if the average is
 // unknown.
-func PriceNote(week, average marketplace.Pence) (string, look.Tone) {
+func PriceNote(week, average core.Pence) (string, look.Tone) {
 	if week <= 0 || average <= 0 {
 		return "", look.Neutral
 	}
@@ -30,7 +32,7 @@ func PriceNote(week, average marketplace.Pence) (string, look.Tone) {
 }
 
 // Whereabouts gives a found room's journey to work. If nobody has checked that, it adds the distance.
-func Whereabouts(h *marketplace.RoomHit) string {
+func Whereabouts(h *bookings.RoomHit) string {
 	where := h.Outcode
 	if h.DistanceKM >= 0 && h.Trip.By == "" {
 		where = commute.Origin{Outcode: h.Outcode, Lat: h.Cell.Lat, Lon: h.Cell.Lon}.Away(h.DistanceKM)
@@ -42,7 +44,7 @@ func Whereabouts(h *marketplace.RoomHit) string {
 }
 
 // Household says who lives in the home, in counts and languages; empty if neither is said.
-func Household(h marketplace.Household, ref *assets.Reference) string {
+func Household(h core.Household, ref *assets.Reference) string {
 	var who []string
 	if h.Adults > 0 {
 		who = append(who, xwidget.CountOf(h.Adults, "adult", "adults"))
@@ -69,7 +71,7 @@ func Household(h marketplace.Household, ref *assets.Reference) string {
 }
 
 // Terms says for how many nights, with how much notice and at what distance from other guests the host lets the room.
-func Terms(f marketplace.RoomFacts) []string {
+func Terms(f core.RoomFacts) []string {
 	var all []string
 	nights := func(n int) string { return xwidget.CountOf(n, "night", "nights") }
 	switch {
@@ -106,14 +108,14 @@ func Lower(label string) string {
 }
 
 // Dates returns a stay's dates with its length: "7 December 2026 to 4 January 2027, 28 nights".
-func Dates(r marketplace.Range) string {
+func Dates(r core.Range) string {
 	return r.String() + ", " + xwidget.CountOf(r.Nights(), "night", "nights")
 }
 
 // CapNote explains a room's cap. source is the policy's, and applies to an average without a base rate.
-func CapNote(basis string, area marketplace.CapArea, source string, today marketplace.Date) string {
+func CapNote(basis string, area core.CapArea, source string, today core.Date) string {
 	if area.Base > 0 {
-		source = fmt.Sprintf("%d%% of rents in the area were below %s at that time. %s", area.Percentile, area.Base.Week(), marketplace.StaleNote(today, "average_age"))
+		source = fmt.Sprintf("%d%% of rents in the area were below %s at that time. %s", area.Percentile, area.Base.Week(), rooms.StaleNote(today, "average_age"))
 	}
 	return strings.TrimSpace("The cap is " + basis + ". " + source)
 }

@@ -8,14 +8,15 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestALeadListsARoomForAColleague(t *testing.T) {
 	s := smallscheme.New(t)
 	nora := s.Member("Nora Field")
-	lead := member{s, s.Join("Tom Price", "RA2", m.RoleLead)}
+	lead := member{s, s.Join("Tom Price", "RA2", core.RoleLead)}
 	d, _ := lead.open(ui.To(ui.PageListRoom).SetID("for", nora))
 
 	fillOffer(t, d)
@@ -27,9 +28,9 @@ func TestALeadListsARoomForAColleague(t *testing.T) {
 	expect.Len(t, d.Routes, 1, uitest.Said(d.Page()))
 	room, home := lead.saved(d.Routes[0].ID), lead.homes()[0]
 	expect.Equal(t, room.Facts.Home, home.Home)
-	expect.Equal(t, []m.ID{room.Owner, home.Owner, room.Facts.Host}, []m.ID{nora, nora, {}})
+	expect.Equal(t, []core.ID{room.Owner, home.Owner, room.Facts.Host}, []core.ID{nora, nora, {}})
 	expect.Equal(t, room.Instant.On, true)
-	expect.Equal(t, room.Facts.Guards, m.AllGuards)
+	expect.Equal(t, room.Facts.Guards, core.AllGuards)
 }
 
 func TestACoordinatorAddsAHostAndRoomInOneForm(t *testing.T) {
@@ -47,8 +48,8 @@ func TestACoordinatorAddsAHostAndRoomInOneForm(t *testing.T) {
 	d := add("Nora Field", "nora@example.org")
 	expect.Len(t, d.Routes, 1, uitest.Said(d.Page()))
 	room := coordinator.saved(d.Routes[0].ID)
-	expect.Equal(t, room.State, m.RoomLive)
-	expect.Equal(t, room.Facts.Lacks(), m.RoomLacks{SafetyDates: true})
+	expect.Equal(t, room.State, core.RoomLive)
+	expect.Equal(t, room.Facts.Lacks(), core.RoomLacks{SafetyDates: true})
 	approval, err := safety.Read(t.Context(), coordinator.at.Store, safety.ApprovalOf, room.Owner)
 	expect.NoError(t, err)
 	expect.Equal(t, approval.State, safety.Approved)
@@ -61,7 +62,7 @@ func TestACoordinatorAddsAHostAndRoomInOneForm(t *testing.T) {
 
 func TestAnOrganisationsRoomTakesNoneOfTheUsersOwnDetails(t *testing.T) {
 	coordinator := newCoordinator(t)
-	coordinator.Do(coordinator.at, m.SetContact{Phone: new("07700 900555")})
+	coordinator.Do(coordinator.at, amend.SetContact{Phone: new("07700 900555")})
 	d := coordinator.newForm()
 	fillOffer(t, d)
 	fill(t, d, "Whose room", "university")
@@ -69,7 +70,7 @@ func TestAnOrganisationsRoomTakesNoneOfTheUsersOwnDetails(t *testing.T) {
 	fill(t, d, "Title", "Larch House, room 12")
 	uitest.Press(t, d, "Add room")
 	facts := coordinator.saved(d.Routes[0].ID).Facts
-	expect.Equal(t, facts.Supply, m.SupplyUniversity)
+	expect.Equal(t, facts.Supply, core.SupplyUniversity)
 	expect.Equal(t, facts.Household.Adults, 0)
 }
 

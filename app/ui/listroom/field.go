@@ -2,13 +2,13 @@ package listroom
 
 import (
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // line returns a field of one line.
 func line() *xwidget.TextField {
 	f := xwidget.NewTextField("")
-	f.MaxLength = marketplace.MaxName
+	f.MaxLength = core.MaxName
 	return f
 }
 

@@ -5,20 +5,20 @@ import (
 
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // forWomen is the features that are asked as one question, because they are easy to confuse as separate boxes.
-const forWomen = marketplace.WomenGuests | marketplace.WomenOnly
+const forWomen = core.WomenGuests | core.WomenOnly
 
 // whoCanStay has the answers, from the widest to the narrowest.
 var whoCanStay = []struct {
 	xwidget.Option
-	feature marketplace.Features
+	feature core.Features
 }{
 	{xwidget.Option{Value: "anyone", Label: "Women or men"}, 0},
-	{xwidget.Option{Value: "women-guests", Label: listing.FeatureLabel(marketplace.WomenGuests), Note: "Men may live in the home"}, marketplace.WomenGuests},
-	{xwidget.Option{Value: "women-only", Label: listing.FeatureLabel(marketplace.WomenOnly), Note: "No men live or stay in the home"}, marketplace.WomenOnly},
+	{xwidget.Option{Value: "women-guests", Label: listing.FeatureLabel(core.WomenGuests), Note: "Men may live in the home"}, core.WomenGuests},
+	{xwidget.Option{Value: "women-only", Label: listing.FeatureLabel(core.WomenOnly), Note: "No men live or stay in the home"}, core.WomenOnly},
 }
 
 // guestQuestions decide who is proposed for the room, so they are never folded away from a new offer.
@@ -56,7 +56,7 @@ func (g *guestQuestions) read(a *answers) {
 	}
 }
 
-func narrowestIn(has marketplace.Features) (value string) {
+func narrowestIn(has core.Features) (value string) {
 	for _, answer := range whoCanStay {
 		if has.Has(answer.feature) {
 			value = answer.Value

@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // aside says what happens next, and who can see the answers.
@@ -21,7 +21,7 @@ func (s *screen) aside() fyne.CanvasObject {
 		all.Add(xwidget.NewTitledCard("What your trust does", xwidget.NewText(xwidget.Body, strings.TrimSpace(p.Sent+" "+p.Next))))
 	}
 	privacy := xwidget.VBox(look.Space8,
-		xwidget.NewText(xwidget.Caption, marketplace.ListingShown), xwidget.NewText(xwidget.Caption, marketplace.ListingStored))
+		xwidget.NewText(xwidget.Caption, rooms.ListingShown), xwidget.NewText(xwidget.Caption, rooms.ListingStored))
 	later := xwidget.NewDetails("What you will need later", bullets(roomoffer.Needed()))
 	later.Hidden = s.room != nil || s.leads()
 	all.Add(parts.Card(

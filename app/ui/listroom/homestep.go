@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/written"
@@ -25,9 +25,9 @@ type homeStep struct {
 	q      *roomform.Questions
 	guests *guestQuestions
 
-	chosen           marketplace.ID // the home
-	address          string         // its address as it is stored
-	street, postcode string         // and as it is shown
+	chosen           core.ID // the home
+	address          string  // its address as it is stored
+	street, postcode string  // and as it is shown
 
 	home, areas  *xwidget.Select
 	fHome, fArea *xwidget.Field
@@ -39,9 +39,9 @@ type homeStep struct {
 func newHomeStep(s *screen) *homeStep {
 	h := &homeStep{s: s, guests: newGuestQuestions(s.arrange), estimate: xwidget.NewText(xwidget.Body, "")}
 	h.earnings = xwidget.NewDetails("What you could earn", h.estimate)
-	h.q = roomform.New(s.desk.Now, marketplace.MaxLine, h.suggestArea, s.arrange)
+	h.q = roomform.New(s.desk.Now, core.MaxLine, h.suggestArea, s.arrange)
 	h.home = xwidget.NewSelect("Select", nil, func(o xwidget.Option) {
-		id, _ := marketplace.ParseID(o.Value) // zero for another home
+		id, _ := core.ParseID(o.Value) // zero for another home
 		h.choose(id)
 	})
 	areas := listing.AreaOptions(s.desk.Reference(), &s.policy.Cap)
@@ -104,8 +104,8 @@ func (h *homeStep) read(a *answers) {
 	if o.Street != "" && !h.isUntouched(o) {
 		a.Address = o.Address()
 	}
-	a.Included = a.Included&^marketplace.IncludesBills | o.Included
-	if a.Adults, a.Children = o.Adults, o.Children; h.s.room == nil && a.Supply != marketplace.SupplyHome {
+	a.Included = a.Included&^core.IncludesBills | o.Included
+	if a.Adults, a.Children = o.Adults, o.Children; h.s.room == nil && a.Supply != core.SupplyHome {
 		a.Adults, a.Children = 0, 0
 	}
 	h.guests.read(a)
@@ -122,8 +122,8 @@ func (h *homeStep) check(a *answers, how validation) {
 	switch {
 	case a.Outcode != "" && h.isUntouched(o):
 		h.q.Postcode.SetError("")
-	case known && marketplace.CodeOf(err) == marketplace.Refused:
-		h.q.Postcode.SetError(marketplace.Sentence(err))
+	case known && core.CodeOf(err) == core.Refused:
+		h.q.Postcode.SetError(core.Sentence(err))
 	case known && o.Street == "" && h.q.Address.Error == "": // the rest would only be kept with an address
 		h.q.Postcode.SetError("")
 	}
@@ -138,8 +138,8 @@ func (h *homeStep) check(a *answers, how validation) {
 }
 
 // capFacts returns the facts that decide the room's cap.
-func (h *homeStep) capFacts(a *answers) *marketplace.RoomFacts {
-	facts := &marketplace.RoomFacts{Area: a.Area, Included: a.Included, Supply: a.Supply}
+func (h *homeStep) capFacts(a *answers) *core.RoomFacts {
+	facts := &core.RoomFacts{Area: a.Area, Included: a.Included, Supply: a.Supply}
 	if h.s.room != nil {
 		facts.Host = h.s.room.Facts.Host
 	}
@@ -147,10 +147,10 @@ func (h *homeStep) capFacts(a *answers) *marketplace.RoomFacts {
 }
 
 func (h *homeStep) checkCap(a *answers) {
-	facts, coordinates := h.capFacts(a), h.s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
+	facts, coordinates := h.capFacts(a), h.s.desk.Me().Roles.Has(core.RoleCoordinator)
 	over := h.s.policy.Forbids(a.Week, facts)
 	h.homesOnly.Hidden = !over || !coordinates || !facts.OfOrganisation()
-	withBills, _ := h.s.policy.LimitWith(a.Area, a.Included|marketplace.IncludesBills)
+	withBills, _ := h.s.policy.LimitWith(a.Area, a.Included|core.IncludesBills)
 	advice := ""
 	if a.Week <= withBills {
 		advice = " Or select “Rent includes bills”, if it does."
@@ -173,7 +173,7 @@ func (h *homeStep) checkCap(a *answers) {
 
 func (h *homeStep) arrange(a *answers) {
 	ref, isNew := h.s.desk.Reference(), h.s.room == nil
-	h.q.Ask(a.Supply == marketplace.SupplyHome, isNew)
+	h.q.Ask(a.Supply == core.SupplyHome, isNew)
 	home, listed := homeIn(h.s.homes, a.Home)
 	h.q.Address.Hidden = !a.Home.IsZero() && (isNew || !listed)
 	h.q.Postcode.Hidden = isNew && home.Outcode != ""
@@ -185,7 +185,7 @@ func (h *homeStep) arrange(a *answers) {
 	_, guessDoubt, _ := region.AreaFor(ref, a.Outcode, "")
 	_, _, known := ref.OutcodePosition(a.Outcode)
 	h.fArea.Hint = cmp.Or(doubt, guessDoubt)
-	h.fArea.Hidden = isNew && (!known || marketplace.CodeOf(err) == marketplace.Refused || h.fArea.Hint == "" && a.Area != "")
+	h.fArea.Hidden = isNew && (!known || core.CodeOf(err) == core.Refused || h.fArea.Hint == "" && a.Area != "")
 
 	h.showCap(a)
 	h.checkCap(a)
@@ -196,7 +196,7 @@ func (h *homeStep) showCap(a *answers) {
 	policy, text := &h.s.policy.Cap, h.q.Cap
 	limit, _ := policy.LimitWith(a.Area, a.Included)
 	text.Content, text.Hidden = "Up to "+limit.Week(), limit <= 0
-	if withBills, _ := policy.LimitWith(a.Area, a.Included|marketplace.IncludesBills); withBills > limit {
+	if withBills, _ := policy.LimitWith(a.Area, a.Included|core.IncludesBills); withBills > limit {
 		text.Content += ", or " + withBills.String() + " with bills"
 	}
 	inFull := roomoffer.CapWords(policy, a.Area, a.Included)
@@ -218,11 +218,11 @@ func (h *homeStep) suggestArea() {
 }
 
 // usualHome returns the owner's first home, so that a second room needs no address.
-func (h *homeStep) usualHome(a *answers) marketplace.ID {
+func (h *homeStep) usualHome(a *answers) core.ID {
 	if homes := h.s.homesFor(a); len(homes) > 0 {
 		return homes[0].Home
 	}
-	return marketplace.ID{}
+	return core.ID{}
 }
 
 func (h *homeStep) ownerChosen() {
@@ -232,7 +232,7 @@ func (h *homeStep) ownerChosen() {
 }
 
 // choose fills the fields from a home. What was typed stays while no home is chosen.
-func (h *homeStep) choose(home marketplace.ID) {
+func (h *homeStep) choose(home core.ID) {
 	a := h.s.gather()
 	if home != h.chosen {
 		a.Home, a.Outcode, a.Area = home, "", ""

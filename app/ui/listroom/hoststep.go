@@ -12,10 +12,12 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
-// newHost answers "Whose room is it?". So does the ID of a host, or the name of a [marketplace.Supply].
+// newHost answers "Whose room is it?". So does the ID of a host, or the name of a [core.Supply].
 const newHost = "new"
 
 // hostStep asks whose room it is and how to reach them. It can add a host who has no computer.
@@ -34,7 +36,7 @@ func newHostStep(s *screen) *hostStep {
 	h := &hostStep{s: s, name: line(), phone: line(), email: line()}
 	chosen := func(xwidget.Option) { s.steps[stepHome].(*homeStep).ownerChosen() }
 	whoseChosen := func(o xwidget.Option) {
-		if o.Value == marketplace.SupplyHome.String() && !s.desk.Me().Roles.Has(marketplace.RoleHost) {
+		if o.Value == core.SupplyHome.String() && !s.desk.Me().Roles.Has(core.RoleHost) {
 			h.whose.SetValue(newHost)
 			defer s.desk.Go(ui.OfferOwnRoom()) // which says how to become a host
 		}
@@ -55,7 +57,7 @@ func newHostStep(s *screen) *hostStep {
 }
 
 func (s *screen) mayAddHost() bool {
-	return s.leads() && s.desk.Me().Roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar)
+	return s.leads() && s.desk.Me().Roles.Has(core.RoleCoordinator|core.RoleRegistrar)
 }
 
 // whoAddsHosts starts a sentence.
@@ -74,7 +76,7 @@ func (s *screen) whoAddsHosts() string {
 func coordinatorsIn(ctx context.Context, data Data) (names []string, _ error) {
 	members, err := data.Members(ctx)
 	for _, m := range members {
-		if m.Person.Roles.Has(marketplace.RoleCoordinator) && !m.AlwaysOn && len(m.Devices) > 0 {
+		if m.Person.Roles.Has(core.RoleCoordinator) && !m.AlwaysOn && len(m.Devices) > 0 {
 			names = append(names, m.Name)
 		}
 	}
@@ -88,12 +90,12 @@ func (h *hostStep) options() (all []xwidget.Option) {
 			all = append(all, xwidget.Option{Value: value, Label: label})
 		}
 	}
-	ownFirst := h.s.desk.Me().Roles.Has(marketplace.RoleHost) && (h.s.route.Get("whose") == "" || !h.s.leads())
-	add(ownFirst, marketplace.SupplyHome.String(), "My own")
+	ownFirst := h.s.desk.Me().Roles.Has(core.RoleHost) && (h.s.route.Get("whose") == "" || !h.s.leads())
+	add(ownFirst, core.SupplyHome.String(), "My own")
 	add(h.s.leads(), newHost, "A new host")
-	add(!ownFirst, marketplace.SupplyHome.String(), "My own")
-	add(h.s.leads(), marketplace.SupplyTrust.String(), "A trust or other employer")
-	add(h.s.leads(), marketplace.SupplyUniversity.String(), "A university")
+	add(!ownFirst, core.SupplyHome.String(), "My own")
+	add(h.s.leads(), core.SupplyTrust.String(), "A trust or other employer")
+	add(h.s.leads(), core.SupplyUniversity.String(), "A university")
 	return append(all, listing.HostOptions(h.s.hosts, "")...)
 }
 
@@ -132,7 +134,7 @@ func (h *hostStep) ownerChanged(was, is *answers) {
 	if was.inOwnHome() == is.inOwnHome() {
 		return
 	}
-	var own marketplace.ContactDetails
+	var own members.ContactDetails
 	if is.inOwnHome() {
 		own = h.s.contact
 	}
@@ -141,17 +143,17 @@ func (h *hostStep) ownerChanged(was, is *answers) {
 }
 
 func (h *hostStep) read(a *answers) {
-	a.Phone, a.Email = strings.TrimSpace(h.phone.Text()), marketplace.BareEmail(h.email.Text())
+	a.Phone, a.Email = strings.TrimSpace(h.phone.Text()), command.BareEmail(h.email.Text())
 	if h.s.room != nil {
 		return
 	}
-	a.Supply, a.Managed, a.Org = marketplace.SupplyHome, true, ""
-	for _, supply := range []marketplace.Supply{marketplace.SupplyHome, marketplace.SupplyTrust, marketplace.SupplyUniversity} {
+	a.Supply, a.Managed, a.Org = core.SupplyHome, true, ""
+	for _, supply := range []core.Supply{core.SupplyHome, core.SupplyTrust, core.SupplyUniversity} {
 		if h.whose.Value() == supply.String() {
 			a.Supply, a.Managed = supply, false
 		}
 	}
-	a.For, _ = marketplace.ParseID(h.whose.Value()) // zero unless a host is chosen
+	a.For, _ = core.ParseID(h.whose.Value()) // zero unless a host is chosen
 	if !a.inOwnHome() && a.For.IsZero() {
 		a.Org = h.org.Value()
 	}
@@ -161,7 +163,7 @@ func (h *hostStep) read(a *answers) {
 func (h *hostStep) arrange(a *answers) {
 	isNew := h.s.room == nil
 	h.fWhose.Hidden = !isNew || !h.s.leads()
-	h.fOrg.Hidden = !isNew || a.Org == "" || len(h.s.orgs) < 2 || !h.s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
+	h.fOrg.Hidden = !isNew || a.Org == "" || len(h.s.orgs) < 2 || !h.s.desk.Me().Roles.Has(core.RoleCoordinator)
 	h.fName.Hidden = h.whose.Value() != newHost
 	h.fPhone.Hidden, h.fEmail.Hidden = isNew && !a.For.IsZero(), !a.For.IsZero() // they are among the host's contact details
 	h.fChecked.Hidden = !isNew || !a.Managed || !h.s.approval.Required || h.s.awaitsHost(a)
@@ -175,19 +177,19 @@ func (h *hostStep) check(a *answers, _ validation) {
 	unreadable := saved.Phone+saved.Email == "" && (!saved.PhoneIn.IsZero() || !saved.EmailIn.IsZero())
 	needed := h.s.room == nil && (a.Managed || a.inOwnHome() && !unreadable)
 	setError(h.fPhone, needed && a.Phone+a.Email == "", "Enter a phone number or an email address.")
-	if _, err := marketplace.CheckEmail(a.Email); err != nil && a.Email != h.s.was.Email {
-		h.fEmail.SetError(marketplace.Sentence(err))
+	if _, err := command.CheckEmail(a.Email); err != nil && a.Email != h.s.was.Email {
+		h.fEmail.SetError(core.Sentence(err))
 	}
 }
 
 // added selects the new host, so that trying again after a refused room does not add them twice.
-func (h *hostStep) added(person marketplace.ID, name string) {
+func (h *hostStep) added(person core.ID, name string) {
 	h.whose.SetOptions(append(h.options(), xwidget.Option{Value: person.String(), Label: name}))
 	h.whose.SetValue(person.String())
 	h.s.arrange()
 }
 
-func orgOptions(orgs []marketplace.OrgRow) []xwidget.Option {
+func orgOptions(orgs []members.OrgRow) []xwidget.Option {
 	var all []xwidget.Option
 	for _, o := range orgs {
 		all = append(all, xwidget.Option{Value: o.Code, Label: o.NameText})

@@ -11,8 +11,10 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -20,54 +22,54 @@ import (
 type house struct {
 	storetest.World
 	host               *storetest.Computer
-	front, back, other m.ID
-	checked            m.Date
+	front, back, other core.ID
+	checked            core.Date
 }
 
 func newHouse(t *testing.T) *house {
 	h := &house{World: storetest.World{T: t, Now: time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC), Tick: time.Second}}
-	f := markettest.Founding(m.DateOf(h.Now))
-	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | m.RoleHost, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
-	h.host, h.checked = h.Add(sqlite.Found(t.Context(), t.TempDir(), founding, h.Options())), m.NewDate(2026, 6, 1)
-	list := func(title string, home m.ID) m.ID {
-		return h.Do(h.host, m.ListRoom{
-			Facts: m.RoomFacts{
-				Home: home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: m.BedDouble,
-				Bathroom: m.BathroomShared, Shared: m.SharedYes, Guests: 1, Guards: m.Furnished,
+	f := markettest.Founding(core.DateOf(h.Now))
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | core.RoleHost, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
+	h.host, h.checked = h.Add(sqlite.Found(t.Context(), t.TempDir(), founding, h.Options())), core.NewDate(2026, 6, 1)
+	list := func(title string, home core.ID) core.ID {
+		return h.Do(h.host, rooms.ListRoom{
+			Facts: core.RoomFacts{
+				Home: home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: core.BedDouble,
+				Bathroom: core.BathroomShared, Shared: core.SharedYes, Guests: 1, Guards: core.Furnished,
 			},
-			Words: m.RoomWords{Title: title}, Contact: m.RoomContact{Phone: "01632 960100", DoorNotes: "By the green gate"}, Week: 9000, Live: true,
-			Safety:   m.RoomSafety{VouchedBy: "HR", Gas: h.checked, SmokeAlarm: h.checked, COAlarm: h.checked},
-			Declared: m.Declaration{Premises: m.MainHome, Consents: true},
+			Words: rooms.RoomWords{Title: title}, Contact: rooms.RoomContact{Phone: "01632 960100", DoorNotes: "By the green gate"}, Week: 9000, Live: true,
+			Safety:   rooms.RoomSafety{VouchedBy: "HR", Gas: h.checked, SmokeAlarm: h.checked, COAlarm: h.checked},
+			Declared: core.Declaration{Premises: core.MainHome, Consents: true},
 		}).Began[0]
 	}
-	home := h.Do(h.host, m.AddHome{LodgerLimit: 2, Address: "14 Acacia Avenue, GU2 7XX"}).Began[0]
+	home := h.Do(h.host, rooms.AddHome{LodgerLimit: 2, Address: "14 Acacia Avenue, GU2 7XX"}).Began[0]
 	h.front, h.back = list("Front", home), list("Back", home)
-	h.other = list("Loft", h.Do(h.host, m.AddHome{LodgerLimit: 1, Address: "3 Mill Lane, GU2 4AB"}).Began[0])
+	h.other = list("Loft", h.Do(h.host, rooms.AddHome{LodgerLimit: 1, Address: "3 Mill Lane, GU2 4AB"}).Began[0])
 	return h
 }
 
-func (h *house) edit(t *testing.T, room m.ID) *uitest.Desk {
+func (h *house) edit(t *testing.T, room core.ID) *uitest.Desk {
 	d := uitest.New(t)
 	me, err := h.host.Me(t.Context())
 	expect.NoError(t, err)
 	d.Person, d.Time = me, h.Now
-	d.Do = func(c m.Command) (m.Receipt, error) { return h.host.Store.Do(t.Context(), c) }
+	d.Do = func(c command.Command) (command.Receipt, error) { return h.host.Store.Do(t.Context(), c) }
 	d.Put(listroom.New(d, h.host.Store, ui.ToID(ui.PageListRoom, room)))
 	unfold(d)
 	return d
 }
 
-func (h *house) room(t *testing.T, id m.ID) *m.RoomDetail {
+func (h *house) room(t *testing.T, id core.ID) *rooms.RoomDetail {
 	d, err := h.host.RoomDetail(t.Context(), id)
 	expect.NoError(t, err)
 	return &d
 }
 
-func enterGasCheck(t *testing.T, d *uitest.Desk) m.Date {
-	return enterGasDate(t, d, m.NewDate(2026, 11, 20))
+func enterGasCheck(t *testing.T, d *uitest.Desk) core.Date {
+	return enterGasDate(t, d, core.NewDate(2026, 11, 20))
 }
 
-func enterGasDate(t *testing.T, d *uitest.Desk, on m.Date) m.Date {
+func enterGasDate(t *testing.T, d *uitest.Desk, on core.Date) core.Date {
 	date := field(t, d, "Last gas check").Control.(*xwidget.DateField)
 	date.SetValue(on.Time())
 	date.OnDate(on.Time())
@@ -90,7 +92,7 @@ func TestANewCheckIsOfferedForTheOtherRoomInTheHouse(t *testing.T) {
 		uitest.Press(t, d, "Save changes")
 		expect.Equal(t, h.room(t, h.front).SafetyAnswers().Gas, on)
 		expect.Equal(t, h.room(t, h.back).SafetyAnswers().Gas == on, shared)
-		expect.Equal(t, h.room(t, h.back).StateNow, m.RoomLive)
+		expect.Equal(t, h.room(t, h.back).StateNow, core.RoomLive)
 		expect.Equal(t, h.room(t, h.other).SafetyAnswers().Gas, h.checked)
 	}
 }
@@ -124,9 +126,9 @@ func TestEveryWayOfMovingKeepsOnlyTheNewDates(t *testing.T) {
 			on := enterGasCheck(t, d)
 			uitest.Press(t, d, "Save changes")
 			moved := h.room(t, h.front)
-			expect.Equal(t, moved.SafetyAnswers(), m.RoomSafety{VouchedBy: "HR", Gas: on}, uitest.Said(d.Page()))
+			expect.Equal(t, moved.SafetyAnswers(), rooms.RoomSafety{VouchedBy: "HR", Gas: on}, uitest.Said(d.Page()))
 			expect.Equal(t, moved.Facts.Lacks().SafetyDates, true)
-			expect.Equal(t, moved.StateNow, m.RoomPaused)
+			expect.Equal(t, moved.StateNow, core.RoomPaused)
 			expect.Equal(t, moved.DoorNotes, "")
 			expect.Equal(t, moved.Declared().Consents, false)
 		})

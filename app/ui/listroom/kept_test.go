@@ -7,12 +7,13 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestAKeptListingDoesNotPutAnOldCheckBack(t *testing.T) {
 	host := newHost(t)
-	room := host.quietRoom(m.Wifi)
+	room := host.quietRoom(core.Wifi)
 	d, s := host.open(ui.ToID(ui.PageListRoom, room))
 	unfold(d)
 	fill(t, d, "Last smoke alarm test", "1 11 2026")
@@ -22,16 +23,16 @@ func TestAKeptListingDoesNotPutAnOldCheckBack(t *testing.T) {
 	expect.Len(t, d.Toasts, 0)
 
 	was := host.saved(room)
-	meanwhile := m.ChangeRoom{Room: room, Facts: was.Facts, Words: &m.RoomWords{Title: "Garden room"}, Safety: new(was.SafetyAnswers())}
-	meanwhile.Facts.Features, meanwhile.Safety.Gas = m.Wifi|m.Parking, m.NewDate(2026, 11, 2)
+	meanwhile := rooms.ChangeRoom{Room: room, Facts: was.Facts, Words: &rooms.RoomWords{Title: "Garden room"}, Safety: new(was.SafetyAnswers())}
+	meanwhile.Facts.Features, meanwhile.Safety.Gas = core.Wifi|core.Parking, core.NewDate(2026, 11, 2)
 	host.Do(host.at, meanwhile)
 	uitest.Return(s)
 	expect.Len(t, d.Toasts, 1)
 	uitest.Press(t, d, "Save changes")
 	expect.Len(t, d.Done, 1)
 	saved := host.saved(room)
-	expect.Equal(t, saved.SafetyAnswers().Gas, m.NewDate(2026, 11, 2))
-	expect.Equal(t, saved.SafetyAnswers().SmokeAlarm, m.NewDate(2026, 11, 1))
-	expect.Equal(t, saved.Facts.Features, m.Parking)
+	expect.Equal(t, saved.SafetyAnswers().Gas, core.NewDate(2026, 11, 2))
+	expect.Equal(t, saved.SafetyAnswers().SmokeAlarm, core.NewDate(2026, 11, 1))
+	expect.Equal(t, saved.Facts.Features, core.Parking)
 	expect.Equal(t, saved.Title, "Garden room")
 }

@@ -19,8 +19,10 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -110,9 +112,9 @@ func TestOptionalDetailsAreSavedWithTheOffer(t *testing.T) {
 	byItself(t, d)
 	uitest.Press(t, d, "Add a photo")
 	room := host.saved(sendOffer(t, d))
-	expect.Equal(t, room.Facts.Features, m.Lock|m.Wifi)
-	expect.Equal(t, room.Facts.Included, m.IncludesBills)
-	expect.Equal(t, room.Blocks[0].To, m.NewDate(2027, 2, 7))
+	expect.Equal(t, room.Facts.Features, core.Lock|core.Wifi)
+	expect.Equal(t, room.Facts.Included, core.IncludesBills)
+	expect.Equal(t, room.Blocks[0].To, core.NewDate(2027, 2, 7))
 	expect.Equal(t, room.Instant.On, true)
 	expect.Len(t, room.Photos, 1)
 	photo, err := host.at.Photo(t.Context(), room.Photos[0].Blob)
@@ -131,7 +133,7 @@ func TestWhatIsMissingIsSaidAtItsField(t *testing.T) {
 
 func TestASecondRoomNeedsNoAddress(t *testing.T) {
 	host := newHost(t)
-	host.quietRoom(m.Wifi)
+	host.quietRoom(core.Wifi)
 	d := host.newForm()
 	uitest.Wants(t, d.Page(), "Up to £117.71")
 	uitest.Lacks(t, d.Page(), "House number")
@@ -142,11 +144,11 @@ func TestASecondRoomNeedsNoAddress(t *testing.T) {
 
 func TestACorrectedPostcodeReplacesTheOneInTheAddress(t *testing.T) {
 	host := newHost(t)
-	room := host.quietRoom(m.Wifi)
+	room := host.quietRoom(core.Wifi)
 	d := host.edit(room, "home")
 	store := d.Do
-	d.Do = func(c m.Command) (m.Receipt, error) { // the shell asks whether the host has moved, and they have not
-		return store(m.SayIfMoved{Command: c, IfUnsure: true})
+	d.Do = func(c command.Command) (command.Receipt, error) { // the shell asks whether the host has moved, and they have not
+		return store(rooms.SayIfMoved{Command: c, IfUnsure: true})
 	}
 	fill(t, d, "Postcode", "GU2 7XY")
 	uitest.Press(t, d, "Save changes")
@@ -165,8 +167,8 @@ func byItself(t *testing.T, d *uitest.Desk) {
 
 func TestWhatARoomAcceptsByItselfIsChanged(t *testing.T) {
 	host := newHost(t)
-	room := host.quietRoom(m.Wifi)
-	host.Do(host.at, m.SetInstantRules{Room: room, RoomRules: m.RoomRules{On: true, NoticeDays: 14}})
+	room := host.quietRoom(core.Wifi)
+	host.Do(host.at, rooms.SetInstantRules{Room: room, RoomRules: core.RoomRules{On: true, NoticeDays: 14}})
 	d := host.edit(room, "rules")
 	fill(t, d, "Shortest stay", "40")
 	fill(t, d, "Longest stay", "7")
@@ -177,18 +179,18 @@ func TestWhatARoomAcceptsByItselfIsChanged(t *testing.T) {
 	fill(t, d, "Longest stay", "40")
 	uitest.Press(t, d, "Save changes")
 	expect.Len(t, d.Done, 1)
-	expect.Equal(t, host.saved(room).Instant.RoomRules, m.RoomRules{On: true, NoticeDays: 14, MinNights: 7, MaxNights: 40})
+	expect.Equal(t, host.saved(room).Instant.RoomRules, core.RoomRules{On: true, NoticeDays: 14, MinNights: 7, MaxNights: 40})
 
 	d = host.edit(room, "rules")
 	byItself(t, d)
 	uitest.Press(t, d, "Save changes")
 	expect.Len(t, d.Done, 1)
-	expect.Equal(t, host.saved(room).Instant.RoomRules, m.RoomRules{})
+	expect.Equal(t, host.saved(room).Instant.RoomRules, core.RoomRules{})
 }
 
 func TestNothingChangedIsNothingDone(t *testing.T) {
 	host := newHost(t)
-	d, s := host.open(ui.ToID(ui.PageListRoom, host.quietRoom(m.Wifi)))
+	d, s := host.open(ui.ToID(ui.PageListRoom, host.quietRoom(core.Wifi)))
 	if q := s.(ui.Leaver).Leave(); q != "" {
 		t.Errorf("an untouched form asks %q", q)
 	}
@@ -200,8 +202,8 @@ func TestNothingChangedIsNothingDone(t *testing.T) {
 
 func TestAChangeSendsOnlyWhatChanged(t *testing.T) {
 	host := newHost(t)
-	room := host.quietRoom(m.Wifi)
-	change := func(step, label, value string) m.Command {
+	room := host.quietRoom(core.Wifi)
+	change := func(step, label, value string) command.Command {
 		t.Helper()
 		d, s := host.open(ui.ToID(ui.PageListRoom, room).Set("step", step))
 		fill(t, d, label, value)
@@ -211,24 +213,24 @@ func TestAChangeSendsOnlyWhatChanged(t *testing.T) {
 		expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageMyRooms, room)}, label)
 		return d.Done[0]
 	}
-	expect.Equal[m.Command](t, change("price", "Weekly rent", "100"), m.PriceRoom{Room: room, Week: 100_00})
+	expect.Equal[command.Command](t, change("price", "Weekly rent", "100"), rooms.PriceRoom{Room: room, Week: 100_00})
 
-	title := change("room", "Title", "Sunny room").(m.ChangeRoom)
+	title := change("room", "Title", "Sunny room").(rooms.ChangeRoom)
 	expect.Equal(t, title.Contact, nil)
 	expect.Equal(t, title.Safety, nil)
-	expect.Equal(t, change("safety", "Last smoke alarm", "20 November 2026").(m.ChangeRoom).Contact, nil)
+	expect.Equal(t, change("safety", "Last smoke alarm", "20 November 2026").(rooms.ChangeRoom).Contact, nil)
 	change("safety", "Maximum number", "3")
 
 	saved, home := host.saved(room), host.homes()[0].Facts
-	expect.Equal(t, []any{saved.Week, saved.Title, saved.Description}, []any{m.Pence(100_00), "Sunny room", "Up the stairs."})
-	expect.Equal(t, saved.SafetyAnswers().SmokeAlarm, m.NewDate(2026, 11, 20))
+	expect.Equal(t, []any{saved.Week, saved.Title, saved.Description}, []any{core.Pence(100_00), "Sunny room", "Up the stairs."})
+	expect.Equal(t, saved.SafetyAnswers().SmokeAlarm, core.NewDate(2026, 11, 20))
 	expect.Equal(t, saved.SafetyAnswers().VouchedBy, "Ward manager")
 	expect.Equal(t, home.LodgerLimit, 3)
-	expect.Equal(t, home.Allowance, m.AllowanceShared)
+	expect.Equal(t, home.Allowance, core.AllowanceShared)
 }
 
 // roomWithPhotos has 3 photos, the second without a caption.
-func (u member) roomWithPhotos() m.ID {
+func (u member) roomWithPhotos() core.ID {
 	room := u.Room(u.at.Person)
 	for n, caption := range []string{"The bed", "", "The window"} {
 		u.Photo(room, byte(n), caption)
@@ -236,7 +238,7 @@ func (u member) roomWithPhotos() m.ID {
 	return room
 }
 
-func blobsOf(room *m.RoomDetail) (blobs []m.BlobID) {
+func blobsOf(room *rooms.RoomDetail) (blobs []core.BlobID) {
 	for _, photo := range room.Photos {
 		blobs = append(blobs, photo.Blob)
 	}
@@ -251,7 +253,7 @@ func TestPhotosAreReordered(t *testing.T) {
 	uitest.Find(d.Page(), func(b *xwidget.Button) bool { return b.Hint == "Move photo 3 earlier in the list" }).Tapped(nil)
 	uitest.Find(d.Page(), func(b *xwidget.Button) bool { return b.Hint == "Remove photo 1" }).Tapped(nil)
 	uitest.Press(t, d, "Save changes")
-	expect.Equal(t, blobsOf(host.saved(room)), []m.BlobID{was[2], was[1]})
+	expect.Equal(t, blobsOf(host.saved(room)), []core.BlobID{was[2], was[1]})
 	expect.Equal(t, host.saved(room).Captions, []string{"The window", ""})
 }
 
@@ -268,7 +270,7 @@ func TestACaptionIsWrittenOverWithoutAnotherPhoto(t *testing.T) {
 
 func TestARefusalStandsAtItsField(t *testing.T) {
 	host := newHost(t)
-	room := host.quietRoom(m.Wifi)
+	room := host.quietRoom(core.Wifi)
 	d := host.edit(room, "price")
 	fill(t, d, "Weekly rent", "115")
 	host.LowerCap()
@@ -281,13 +283,13 @@ func TestARefusalStandsAtItsField(t *testing.T) {
 // damaged cannot read homes.
 type damaged struct{ *sqlite.Store }
 
-func (damaged) Homes(context.Context) ([]m.HomeRow, error) {
-	return nil, m.Errorf(m.Damaged, "The database is damaged.")
+func (damaged) Homes(context.Context) ([]rooms.HomeRow, error) {
+	return nil, core.Errorf(core.Damaged, "The database is damaged.")
 }
 
 func TestWhoCannotListIsTold(t *testing.T) {
 	host := newHost(t)
-	volunteer := member{host.Scheme, host.Join("Val Moss", "RA2", m.RoleVolunteer)}
+	volunteer := member{host.Scheme, host.Join("Val Moss", "RA2", core.RoleVolunteer)}
 	uitest.Wants(t, volunteer.newForm().Page(), "You do not have the host role yet")
 	uitest.Wants(t, host.edit(host.Room(host.Member("Ruth Adams")), "").Page(), "You cannot edit this listing")
 

@@ -10,12 +10,13 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // livingStep asks what helps a lead to choose the right guest. Every answer is optional.
 type livingStep struct {
-	room            *marketplace.Room
+	room            *core.Room
 	journey         *commuteform.Question
 	residents, when *xwidget.TextField
 	box             *fyne.Container
@@ -24,7 +25,7 @@ type livingStep struct {
 }
 
 func newLivingStep(s *screen) *livingStep {
-	l := &livingStep{room: &marketplace.Room{}, residents: line(), when: line()}
+	l := &livingStep{room: &core.Room{}, residents: line(), when: line()}
 	if s.room != nil {
 		l.room = &s.room.Room
 	}
@@ -58,8 +59,8 @@ func (l *livingStep) write(a *answers) {
 func (l *livingStep) read(a *answers) {
 	a.Household.Residents, a.Household.Availability = strings.TrimSpace(l.residents.Text()), strings.TrimSpace(l.when.Text())
 	a.Commute = l.journey.Read()
-	if commute.Answer(a.Commute) == l.room.CommuteTo(a.Commute.Site) {
-		a.Commute = marketplace.Commute{}
+	if commute.Answer(a.Commute) == rooms.CommuteTo(l.room, a.Commute.Site) {
+		a.Commute = core.Commute{}
 	}
 }
 

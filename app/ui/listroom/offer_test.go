@@ -9,8 +9,11 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func check(t *testing.T, d *uitest.Desk, label string) {
@@ -18,7 +21,7 @@ func check(t *testing.T, d *uitest.Desk, label string) {
 	field(t, d, label).Control.(*xwidget.CheckBox).SetChecked(true)
 }
 
-func sendOffer(t *testing.T, d *uitest.Desk) m.ID {
+func sendOffer(t *testing.T, d *uitest.Desk) core.ID {
 	t.Helper()
 	fillOffer(t, d)
 	fill(t, d, "Phone", "07700 900101")
@@ -29,7 +32,7 @@ func sendOffer(t *testing.T, d *uitest.Desk) m.ID {
 
 func TestAHostGoesFromAShortOfferToAPublishedRoom(t *testing.T) {
 	host := newHost(t)
-	host.Do(host.at, m.SetContact{Email: new("sian@example.org")})
+	host.Do(host.at, amend.SetContact{Email: new("sian@example.org")})
 	d, s := host.open(ui.To(ui.PageListRoom))
 	fields := 0
 	uitest.Find(d.Page(), func(*xwidget.Field) bool { fields++; return false })
@@ -39,8 +42,8 @@ func TestAHostGoesFromAShortOfferToAPublishedRoom(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Step 1 of 2")
 	fill(t, d, "Postcode", "GU2")
 	uitest.Wants(t, d.Page(), "Up to £117.71 a week", "but not the address")
-	uitest.Lacks(t, d.Page(), "This is an estimate", m.ListingStored, "House rules")
-	uitest.Wants(t, uitest.Unfold(d.Page()), "This is an estimate", m.ListingShown, m.ListingStored, "House rules")
+	uitest.Lacks(t, d.Page(), "This is an estimate", rooms.ListingStored, "House rules")
+	uitest.Wants(t, uitest.Unfold(d.Page()), "This is an estimate", rooms.ListingShown, rooms.ListingStored, "House rules")
 	fill(t, d, "Weekly rent", "120")
 	uitest.Press(t, d, "Send offer to my trust")
 	uitest.Wants(t, d.Page(), "Enter the full postcode", "Enter £117.71 or less")
@@ -55,7 +58,7 @@ func TestAHostGoesFromAShortOfferToAPublishedRoom(t *testing.T) {
 	fillSafety(t, d)
 	fill(t, d, "Who at work", "Ruth Vale")
 	uitest.Press(t, d, "Publish listing")
-	expect.Equal(t, host.saved(room).State, m.RoomLive)
+	expect.Equal(t, host.saved(room).State, core.RoomLive)
 	expect.Equal(t, host.saved(room).Facts.Household.Children, 1)
 	saved, err := host.at.Contact(t.Context(), host.at.Person)
 	expect.NoError(t, err)
@@ -82,13 +85,13 @@ func TestAMissingGasCheckWaitsWithoutLosingTheOtherAnswers(t *testing.T) {
 	d = host.edit(room, "")
 	fill(t, d, "Last gas check", "2 November 2026")
 	uitest.Press(t, d, "Publish listing")
-	expect.Equal(t, host.saved(room).State, m.RoomLive)
+	expect.Equal(t, host.saved(room).State, core.RoomLive)
 }
 
 func TestAHostFinishesAnImportedRoomWithoutClaimingIt(t *testing.T) {
 	host := newHost(t)
-	made := host.Do(host.Founder, m.ImportRoom{
-		Facts: m.RoomFacts{Supply: m.SupplyHome, Outcode: "GU2", Area: "Guildford", Import: [16]byte{1}},
+	made := host.Do(host.Founder, imports.ImportRoom{
+		Facts: core.RoomFacts{Supply: core.SupplyHome, Outcode: "GU2", Area: "Guildford", Import: [16]byte{1}},
 		Week:  100_00, Owner: host.at.Person, Address: "4 Invented Lane",
 	})
 	room := made.Began[2] // after the home and its owner
@@ -116,7 +119,7 @@ func TestAnAddressIsPointedOutBeforeSaving(t *testing.T) {
 }
 
 func TestWhoSheWouldTakeIsAskedWithoutOpeningAFold(t *testing.T) {
-	for answer, want := range map[string]m.Features{"anyone": 0, "women-guests": m.WomenGuests, "women-only": m.WomenOnly} {
+	for answer, want := range map[string]core.Features{"anyone": 0, "women-guests": core.WomenGuests, "women-only": core.WomenOnly} {
 		host := newHost(t)
 		d := host.newForm()
 		fill(t, d, "Who can stay", answer)
@@ -124,14 +127,14 @@ func TestWhoSheWouldTakeIsAskedWithoutOpeningAFold(t *testing.T) {
 		unfold(d)
 		fill(t, d, "Features", "wifi")
 		uitest.Lacks(t, field(t, d, "Features"), "Women")
-		expect.Equal(t, host.saved(sendOffer(t, d)).Facts.Features, want|m.NoPets|m.Wifi)
+		expect.Equal(t, host.saved(sendOffer(t, d)).Facts.Features, want|core.NoPets|core.Wifi)
 	}
 }
 
 func TestAListingKeepsWhoCanStay(t *testing.T) {
 	host := newHost(t)
-	for _, has := range []m.Features{m.WomenGuests, m.WomenOnly, m.WomenGuests | m.WomenOnly} {
-		d, s := host.open(ui.ToID(ui.PageListRoom, host.quietRoom(m.Wifi|has)))
+	for _, has := range []core.Features{core.WomenGuests, core.WomenOnly, core.WomenGuests | core.WomenOnly} {
+		d, s := host.open(ui.ToID(ui.PageListRoom, host.quietRoom(core.Wifi|has)))
 		expect.Equal(t, s.(ui.Leaver).Leave(), "")
 		unfold(d)
 		fill(t, d, "Who can stay", "anyone")

@@ -17,7 +17,7 @@ import (
 	"settle.example/settle/app/photo"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 var photoExtensions = []string{".jpg", ".jpeg", ".jfif", ".png", ".webp", ".heic"}
@@ -31,7 +31,7 @@ type photosStep struct {
 	shows    *xwidget.Photos
 
 	mu    sync.Mutex
-	bytes map[marketplace.BlobID][]byte // photos that are not stored yet
+	bytes map[core.BlobID][]byte // photos that are not stored yet
 
 	add   *xwidget.Button
 	count *xwidget.Text
@@ -40,8 +40,8 @@ type photosStep struct {
 }
 
 func newPhotosStep(s *screen) *photosStep {
-	p := &photosStep{s: s, bytes: map[marketplace.BlobID][]byte{}, count: xwidget.NewText(xwidget.Muted, ""), list: xwidget.VBox(look.Space16)}
-	p.shows = listing.Photos(s.desk.Work(), 4*marketplace.MaxPhotos, p.get)
+	p := &photosStep{s: s, bytes: map[core.BlobID][]byte{}, count: xwidget.NewText(xwidget.Muted, ""), list: xwidget.VBox(look.Space16)}
+	p.shows = listing.Photos(s.desk.Work(), 4*core.MaxPhotos, p.get)
 	p.add = xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Add a photo", func() {
 		s.desk.Open("Select a photo of the room", photoExtensions, func(path string) { p.take([]string{path}) })
 	})
@@ -59,7 +59,7 @@ func (p *photosStep) keepUnsaved(earlier *photosStep) {
 }
 
 // get returns a photo's bytes, from the unsaved ones or else the store.
-func (p *photosStep) get(ctx context.Context, id marketplace.BlobID) ([]byte, error) {
+func (p *photosStep) get(ctx context.Context, id core.BlobID) ([]byte, error) {
 	p.mu.Lock()
 	jpeg, ok := p.bytes[id]
 	p.mu.Unlock()
@@ -70,7 +70,7 @@ func (p *photosStep) get(ctx context.Context, id marketplace.BlobID) ([]byte, er
 }
 
 // Reload looks for photos that were on another computer only. What is being written stays.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	s.reloadCap()
 	if len(s.steps) > stepPhotos {
 		s.steps[stepPhotos].(*photosStep).shows.Again()
@@ -104,13 +104,13 @@ func (p *photosStep) write(a *answers) {
 
 // take prepares chosen files in the background and adds those that are photos.
 func (p *photosStep) take(paths []string) {
-	room := marketplace.MaxPhotos - len(p.pictures)
+	room := core.MaxPhotos - len(p.pictures)
 	if p.busy || len(paths) == 0 {
 		return
 	}
 	p.troubles = nil
 	if len(paths) > room {
-		p.troubles = append(p.troubles, "You can add up to "+strconv.Itoa(marketplace.MaxPhotos)+" photos. Remove a photo "+
+		p.troubles = append(p.troubles, "You can add up to "+strconv.Itoa(core.MaxPhotos)+" photos. Remove a photo "+
 			"before you add another.")
 		paths = paths[:max(0, room)]
 	}
@@ -129,7 +129,7 @@ func (p *photosStep) take(paths []string) {
 			progress(i, len(paths))
 			one, err := p.prepare(path)
 			if err != nil {
-				troubles = append(troubles, filepath.Base(path)+": "+marketplace.Sentence(err))
+				troubles = append(troubles, filepath.Base(path)+": "+core.Sentence(err))
 				continue
 			}
 			added = append(added, one)
@@ -153,7 +153,7 @@ func (p *photosStep) take(paths []string) {
 func (p *photosStep) prepare(path string) (picture, error) {
 	f, err := os.Open(path) //nolint:gosec // the person chose this file
 	if err != nil {
-		return picture{}, &marketplace.Error{Code: marketplace.Invalid, Message: "The file could not be opened. " +
+		return picture{}, &core.Error{Code: core.Invalid, Message: "The file could not be opened. " +
 			"Check that it has not been moved or deleted.", Err: err}
 	}
 	defer func() { _ = f.Close() }() // it was only read
@@ -161,7 +161,7 @@ func (p *photosStep) prepare(path string) (picture, error) {
 	if err != nil {
 		return picture{}, err
 	}
-	id := marketplace.BlobID(sha256.Sum256(jpeg)) // as the store names it
+	id := core.BlobID(sha256.Sum256(jpeg)) // as the store names it
 	p.mu.Lock()
 	p.bytes[id] = jpeg
 	p.mu.Unlock()
@@ -178,7 +178,7 @@ func (p *photosStep) show() {
 	for i := range p.pictures {
 		tiles = append(tiles, p.tile(i))
 	}
-	p.count.Content = xwidget.CountOf(len(p.pictures), "photo", "photos") + " added (maximum " + strconv.Itoa(marketplace.MaxPhotos) + ")"
+	p.count.Content = xwidget.CountOf(len(p.pictures), "photo", "photos") + " added (maximum " + strconv.Itoa(core.MaxPhotos) + ")"
 	if len(tiles) > 0 {
 		p.list.Add(xwidget.Columns(3, 170, look.Space16, tiles...))
 		p.list.Add(xwidget.NewText(xwidget.Caption, "The first photo appears in lists of rooms. "+
@@ -187,7 +187,7 @@ func (p *photosStep) show() {
 	} else {
 		p.count.Content = "No photos yet. You can add them later."
 	}
-	if len(p.pictures) >= marketplace.MaxPhotos {
+	if len(p.pictures) >= core.MaxPhotos {
 		p.add.Disable()
 	} else {
 		p.add.Enable()
@@ -225,7 +225,7 @@ func (p *photosStep) tile(i int) fyne.CanvasObject {
 		})
 	})
 	caption := xwidget.NewTextField("Optional")
-	caption.MaxLength = marketplace.MaxName
+	caption.MaxLength = core.MaxName
 	caption.SetText(p.pictures[i].Caption)
 	caption.OnChanged = func(s string) { p.pictures[i].Caption = strings.TrimSpace(s) }
 	return xwidget.VBox(look.Space8, image, xwidget.NewField("Caption for photo "+n, "", caption), xwidget.Row(0, earlier, later, xwidget.Grow(xwidget.NewText(xwidget.Caption, "")), remove))

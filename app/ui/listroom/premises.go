@@ -8,14 +8,15 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // premisesPart asks what the law depends on: what the room is part of, and who else lives or earns there.
 type premisesPart struct {
 	s       *screen
-	stored  marketplace.Declaration
-	offered []marketplace.Premises
+	stored  core.Declaration
+	offered []core.Premises
 
 	which   *xwidget.Select
 	since   *xwidget.DateField
@@ -34,10 +35,10 @@ func newPremisesPart(s *screen) *premisesPart {
 		p.stored = s.room.Declared()
 	}
 	p.shared = xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: marketplace.SharedYes.String(), Label: "The guest shares a kitchen, bathroom or living room"},
-		{Value: marketplace.SharedNo.String(), Label: "Nothing is shared"},
+		{Value: core.SharedYes.String(), Label: "The guest shares a kitchen, bathroom or living room"},
+		{Value: core.SharedNo.String(), Label: "Nothing is shared"},
 	}, changed)
-	p.lodgers = xwidget.NewNumberField(1, marketplace.NoLodgerLimit-1)
+	p.lodgers = xwidget.NewNumberField(1, core.NoLodgerLimit-1)
 	p.lodgers.OnChanged = func(string) { s.arrange() }
 	p.halved = xwidget.NewCheckBox("Someone else also gets rent from this home", nil)
 	p.fWhich = xwidget.NewField("Type of home", "This affects whether the guest is a lodger or a tenant.", p.which)
@@ -49,11 +50,11 @@ func newPremisesPart(s *screen) *premisesPart {
 	return p
 }
 
-func (p *premisesPart) chosen() marketplace.Premises {
-	return marketplace.ParsePremises(p.which.Value())
+func (p *premisesPart) chosen() core.Premises {
+	return rooms.ParsePremises(p.which.Value())
 }
 
-func (p *premisesPart) offer(supply marketplace.Supply) {
+func (p *premisesPart) offer(supply core.Supply) {
 	if offered := supply.Premises(); !slices.Equal(offered, p.offered) {
 		p.offered = offered
 		options := make([]xwidget.Option, len(offered))
@@ -65,23 +66,23 @@ func (p *premisesPart) offer(supply marketplace.Supply) {
 }
 
 func (p *premisesPart) hasChanged() bool {
-	return p.stored.Premises != marketplace.PremisesUnknown && p.chosen() != p.stored.Premises
+	return p.stored.Premises != core.PremisesUnknown && p.chosen() != p.stored.Premises
 }
 
 func (p *premisesPart) arrange(a *answers) {
 	p.offer(a.Supply)
-	if p.fShared.Hint = ""; a.Supply == marketplace.SupplyHome {
+	if p.fShared.Hint = ""; a.Supply == core.SupplyHome {
 		p.fShared.Hint = "Only count space that " + a.whose() + " household also uses."
 	}
 	home, listed := homeIn(p.s.homes, a.Home)
 	p.fSince.Hidden = !p.hasChanged()
 	p.fLodgers.Hidden = p.s.room == nil || !listed || p.s.unfinished() && home.RoomCount < 2 && a.Guests < 2
-	p.fHalved.Hidden = p.fLodgers.Hidden || a.Supply != marketplace.SupplyHome
-	showLaw(p.law, a.lawFacts().Cautions(p.chosen(), a.Lodgers, p.s.today()))
+	p.fHalved.Hidden = p.fLodgers.Hidden || a.Supply != core.SupplyHome
+	showLaw(p.law, rooms.Cautions(a.lawFacts(), p.chosen(), a.Lodgers, p.s.today()))
 }
 
 // showLaw shows the legal notes that an answer triggers. Without any, the box takes no space.
-func showLaw(box *fyne.Container, notes []marketplace.LawNote) {
+func showLaw(box *fyne.Container, notes []rooms.LawNote) {
 	box.Objects, box.Hidden = nil, len(notes) == 0
 	for _, n := range notes {
 		box.Add(xwidget.NewInsetText(n.Text))
@@ -100,25 +101,25 @@ func (p *premisesPart) write(a *answers) {
 
 func (p *premisesPart) writeHome(a *answers) {
 	writeNumber(p.lodgers, a.Lodgers)
-	p.halved.SetChecked(a.Allowance == marketplace.AllowanceShared)
+	p.halved.SetChecked(a.Allowance == core.AllowanceShared)
 }
 
 func (p *premisesPart) read(a *answers) {
 	if a.Declared.Premises, a.Declared.Since = p.chosen(), p.stored.Since; p.hasChanged() {
 		a.Declared.Since = ui.DateIn(p.since)
 	}
-	for _, v := range []marketplace.Shared{marketplace.SharedYes, marketplace.SharedNo} {
+	for _, v := range []core.Shared{core.SharedYes, core.SharedNo} {
 		if v.String() == p.shared.Value() {
 			a.Shared = v
 		}
 	}
-	if a.Lodgers, a.Allowance = number(p.lodgers), marketplace.AllowanceFull; p.halved.Checked {
-		a.Allowance = marketplace.AllowanceShared
+	if a.Lodgers, a.Allowance = number(p.lodgers), core.AllowanceFull; p.halved.Checked {
+		a.Allowance = core.AllowanceShared
 	}
 }
 
 func (p *premisesPart) check(needed bool) {
-	setError(p.fWhich, needed && p.chosen() == marketplace.PremisesUnknown, "Select the type of home.")
+	setError(p.fWhich, needed && p.chosen() == core.PremisesUnknown, "Select the type of home.")
 	setError(p.fShared, needed && p.shared.Value() == "", "Select whether any space is shared.")
 	checkNumber(p.fLodgers, p.lodgers)
 	_, err := p.since.Value()

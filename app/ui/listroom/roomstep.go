@@ -11,8 +11,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // roomStep describes the room. Only an organisation's room needs any of it: a title.
@@ -31,13 +32,13 @@ type roomStep struct {
 }
 
 func newRoomStep(s *screen) *roomStep {
-	r := &roomStep{s: s, title: line(), description: xwidget.NewTextArea(4, marketplace.MaxProse)}
-	r.bed = xwidget.NewSelect("Select", []xwidget.Option{choice(marketplace.BedSingle), choice(marketplace.BedDouble), choice(marketplace.BedTwin), choice(marketplace.BedSofa)}, r.sleeps)
-	r.bathroom = xwidget.NewSelect("Select", []xwidget.Option{choice(marketplace.BathroomShared), choice(marketplace.BathroomPrivate)}, nil)
+	r := &roomStep{s: s, title: line(), description: xwidget.NewTextArea(4, core.MaxProse)}
+	r.bed = xwidget.NewSelect("Select", []xwidget.Option{choice(core.BedSingle), choice(core.BedDouble), choice(core.BedTwin), choice(core.BedSofa)}, r.sleeps)
+	r.bathroom = xwidget.NewSelect("Select", []xwidget.Option{choice(core.BathroomShared), choice(core.BathroomPrivate)}, nil)
 	changed := func([]string) { s.arrange() }
 	r.features = xwidget.NewCheckGroup(featureOptions(), true, changed)
 	r.included = xwidget.NewCheckGroup(includedOptions(), true, changed)
-	r.guests, r.door = xwidget.NewNumberField(1, 20), xwidget.NewTextArea(2, marketplace.MaxProse)
+	r.guests, r.door = xwidget.NewNumberField(1, 20), xwidget.NewTextArea(2, core.MaxProse)
 	r.guests.OnChanged = func(string) { s.arrange() }
 	r.language = xwidget.NewLookup("Add a language", r.suggest, r.add)
 	r.spoken = xwidget.Flow(look.Space8)
@@ -66,7 +67,7 @@ func choice(v coded) xwidget.Option { return xwidget.Option{Value: v.String(), L
 
 func featureOptions() []xwidget.Option {
 	var all []xwidget.Option
-	for _, f := range marketplace.AllFeatures() {
+	for _, f := range core.AllFeatures() {
 		if !f.ExcludesMen() {
 			all = append(all, xwidget.Option{Value: strings.Join(f.Names(), ","), Label: listing.FeatureLabel(f)})
 		}
@@ -77,8 +78,8 @@ func featureOptions() []xwidget.Option {
 // includedOptions have the bit as their value. Bills are asked about beside the rent.
 func includedOptions() []xwidget.Option {
 	var all []xwidget.Option
-	for i, label := range listing.IncludedLabels(^marketplace.Included(0)) {
-		if 1<<i != marketplace.IncludesBills {
+	for i, label := range listing.IncludedLabels(^core.Included(0)) {
+		if 1<<i != core.IncludesBills {
 			all = append(all, xwidget.Option{Value: strconv.Itoa(i), Label: label})
 		}
 	}
@@ -97,7 +98,7 @@ func (r *roomStep) named(field string) *xwidget.Field {
 
 // sleeps proposes how many may share the room by the bed that the host chooses.
 func (r *roomStep) sleeps(o xwidget.Option) {
-	for _, b := range []marketplace.Bed{marketplace.BedSingle, marketplace.BedDouble, marketplace.BedTwin, marketplace.BedSofa} {
+	for _, b := range []core.Bed{core.BedSingle, core.BedDouble, core.BedTwin, core.BedSofa} {
 		if b.String() == o.Value {
 			r.guests.SetValue(b.Sleeps())
 			r.s.arrange()
@@ -126,25 +127,25 @@ func (r *roomStep) write(a *answers) {
 
 func (r *roomStep) read(a *answers) {
 	a.Title, a.Description = strings.TrimSpace(r.title.Text()), strings.TrimSpace(r.description.Text())
-	if a.Title == "" && a.Supply == marketplace.SupplyHome {
+	if a.Title == "" && a.Supply == core.SupplyHome {
 		a.Title = roomoffer.Offer{Postcode: a.Outcode}.Title(r.s.desk.Reference())
 	}
-	a.Bed, a.Bathroom = marketplace.BedUnknown, marketplace.BathroomUnknown
-	for _, b := range []marketplace.Bed{marketplace.BedSingle, marketplace.BedDouble, marketplace.BedTwin, marketplace.BedSofa} {
+	a.Bed, a.Bathroom = core.BedUnknown, core.BathroomUnknown
+	for _, b := range []core.Bed{core.BedSingle, core.BedDouble, core.BedTwin, core.BedSofa} {
 		if b.String() == r.bed.Value() {
 			a.Bed = b
 		}
 	}
-	for _, b := range []marketplace.Bathroom{marketplace.BathroomShared, marketplace.BathroomPrivate} {
+	for _, b := range []core.Bathroom{core.BathroomShared, core.BathroomPrivate} {
 		if b.String() == r.bathroom.Value() {
 			a.Bathroom = b
 		}
 	}
-	known, err := marketplace.ParseFeatures(strings.Join(r.features.Values(), ","))
+	known, err := core.ParseFeatures(strings.Join(r.features.Values(), ","))
 	if err == nil {
 		a.Features = known | a.Features&forWomen
 	}
-	a.Included &^= (2<<len(includedOptions()) - 1) &^ marketplace.IncludesBills // keeps bits that only a newer version knows
+	a.Included &^= (2<<len(includedOptions()) - 1) &^ core.IncludesBills // keeps bits that only a newer version knows
 	for _, v := range r.included.Values() {
 		if bit, err := strconv.Atoi(v); err == nil {
 			a.Included |= 1 << bit
@@ -160,8 +161,8 @@ func (r *roomStep) check(a *answers, _ validation) {
 }
 
 func (r *roomStep) arrange(a *answers) {
-	showLaw(r.law, a.lawFacts().Cautions(a.Declared.Premises, a.Lodgers, r.s.today()))
-	r.fLanguage.Hidden = a.Supply != marketplace.SupplyHome
+	showLaw(r.law, rooms.Cautions(a.lawFacts(), a.Declared.Premises, a.Lodgers, r.s.today()))
+	r.fLanguage.Hidden = a.Supply != core.SupplyHome
 	r.spoken.Hidden = r.fLanguage.Hidden
 	if r.s.room == nil && a.Title == "" {
 		r.s.openStep(stepRoom)

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // rulesStep asks for how long, with how much notice and under which rules the room is let.
@@ -24,7 +24,7 @@ func newRulesStep(s *screen) *rulesStep {
 	r := &rulesStep{}
 	r.least, r.most = xwidget.NewNumberField(1, 1200), xwidget.NewNumberField(1, 1200)
 	r.notice, r.gap = xwidget.NewNumberField(0, 366), xwidget.NewNumberField(0, 366)
-	r.rules = xwidget.NewTextArea(4, marketplace.MaxProse)
+	r.rules = xwidget.NewTextArea(4, core.MaxProse)
 	r.fLeast = xwidget.NewField("Minimum nights (optional)", "", r.least)
 	r.fMost = xwidget.NewField("Maximum nights (optional)", "", r.most)
 	r.fNotice = xwidget.NewField("Notice needed, in days (optional)", "Enter how many days’ notice is needed before a guest arrives.", r.notice)

@@ -11,8 +11,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // safetyStep asks all that a room needs before its first guest. A sign-up form has the same questions.
@@ -101,7 +103,7 @@ func (f *safetyStep) write(a *answers) {
 
 // asksColleague reports whether nobody at the trust has to check who the host is.
 func (f *safetyStep) asksColleague(a *answers) bool {
-	if a.Supply != marketplace.SupplyHome || f.s.approval.Required {
+	if a.Supply != core.SupplyHome || f.s.approval.Required {
 		return false
 	}
 	return f.s.room == nil && !a.Managed || f.s.room != nil && f.s.room.Owner.IsZero()
@@ -109,16 +111,16 @@ func (f *safetyStep) asksColleague(a *answers) bool {
 
 // trustVouches waits for the type of home and the permission, so that a listing stays incomplete until it has them.
 func (f *safetyStep) trustVouches(a *answers) bool {
-	declared := a.Declared.Consents && a.Declared.Premises != marketplace.PremisesUnknown
-	vouched := f.s.room != nil && f.s.room.Facts.Guards&marketplace.Vouched != 0
-	return a.Supply == marketplace.SupplyHome && !f.asksColleague(a) && (declared || vouched || a.inOwnHome() && f.s.room == nil)
+	declared := a.Declared.Consents && a.Declared.Premises != core.PremisesUnknown
+	vouched := f.s.room != nil && f.s.room.Facts.Guards&core.Vouched != 0
+	return a.Supply == core.SupplyHome && !f.asksColleague(a) && (declared || vouched || a.inOwnHome() && f.s.room == nil)
 }
 
 func (f *safetyStep) read(a *answers) {
 	f.premises.read(a)
 	a.NoGas, a.NoBurner, a.Furnished, a.Declared.Consents = f.noGas.Checked, f.noBurner.Checked, f.furnished.Checked, f.consents.Checked
 	if a.VouchedBy = strings.TrimSpace(f.vouched.Text()); f.trustVouches(a) {
-		a.VouchedBy = cmp.Or(a.VouchedBy, marketplace.VouchedByTrust)
+		a.VouchedBy = cmp.Or(a.VouchedBy, rooms.VouchedByTrust)
 	}
 	a.Gas, a.Smoke, a.CO, a.Wiring = ui.DateIn(f.gas), ui.DateIn(f.smoke), ui.DateIn(f.co), ui.DateIn(f.wiring)
 	if a.NoGas {
@@ -131,12 +133,12 @@ func (f *safetyStep) read(a *answers) {
 
 func (f *safetyStep) arrange(a *answers) {
 	f.premises.arrange(a)
-	inHome := a.Supply == marketplace.SupplyHome
+	inHome := a.Supply == core.SupplyHome
 	f.fVouched.Label = "Who at work can confirm " + a.whose() + " identity?"
 	f.fVouched.Hidden = !f.asksColleague(a)
 	f.fGas.Hidden, f.fCO.Hidden, f.fConsents.Hidden = a.NoGas, a.NoBurner, !inHome
 	f.fWiring.Hidden = a.Wiring.IsZero() && !a.needsReport()
-	if f.fWiring.Hint = "Enter the date on the electrician’s report."; inHome && a.Shared == marketplace.SharedUnknown {
+	if f.fWiring.Hint = "Enter the date on the electrician’s report."; inHome && a.Shared == core.SharedUnknown {
 		f.fWiring.Hint = "This is not usually needed if the guest shares living space."
 	}
 	_, titles := f.otherRooms(a)
@@ -145,7 +147,7 @@ func (f *safetyStep) arrange(a *answers) {
 }
 
 // otherRooms returns the changes that would give newly entered dates to the other rooms in the house, and their titles.
-func (f *safetyStep) otherRooms(a *answers) (changes []marketplace.Command, titles []string) {
+func (f *safetyStep) otherRooms(a *answers) (changes []command.Command, titles []string) {
 	was := &f.s.was
 	if a.safety() == was.safety() || a.Home != was.Home || a.Address != was.Address {
 		return nil, nil
@@ -175,6 +177,6 @@ func (f *safetyStep) check(a *answers, how validation) {
 		}
 	}
 	if err := a.safety().CheckAge(a.needsReport(), f.s.today()); err != nil && how != forDraft {
-		f.named(fieldOf(err)).SetError(marketplace.Sentence(err))
+		f.named(fieldOf(err)).SetError(core.Sentence(err))
 	}
 }

@@ -8,7 +8,9 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/safety"
 )
@@ -46,7 +48,7 @@ func (s *screen) publishes() bool {
 	if s.room == nil {
 		return !s.a.inOwnHome()
 	}
-	return s.room.StateNow != marketplace.RoomLive && s.room.StateNow != marketplace.RoomSuspended && !s.room.WaitsForHost()
+	return s.room.StateNow != core.RoomLive && s.room.StateNow != core.RoomSuspended && !s.room.WaitsForHost()
 }
 
 // save stores the listing, live or in its current state.
@@ -107,9 +109,9 @@ func (s *screen) store(live bool) {
 		default:
 			all := append(a.contactChange(&s.was, s.desk.Me()), a.changes(s.desk.Reference(), s.room, &s.was, s.homes, live)...)
 			if s.listedForMe() {
-				all = slices.Insert(all, 0, marketplace.Command(roomoffer.Claim{Room: s.room.ID}))
+				all = slices.Insert(all, 0, command.Command(roomoffer.Claim{Room: s.room.ID}))
 			}
-			var shared []marketplace.Command
+			var shared []command.Command
 			s.sharedWith = nil
 			if checks := s.steps[stepSafety].(*safetyStep); checks.share.Checked {
 				shared, s.sharedWith = checks.otherRooms(&a)
@@ -121,10 +123,10 @@ func (s *screen) store(live bool) {
 
 // addHost adds the host and then their room. A command cannot see a member whom its own batch adds.
 func (s *screen) addHost(a answers, live bool) {
-	person := marketplace.ImportPerson{
-		Name: a.HostName, Org: cmp.Or(a.Org, s.desk.Me().Org), Roles: marketplace.RoleHost, Email: a.Email, Phone: a.Phone,
+	person := imports.ImportPerson{
+		Name: a.HostName, Org: cmp.Or(a.Org, s.desk.Me().Org), Roles: core.RoleHost, Email: a.Email, Phone: a.Phone,
 	}
-	s.desk.Try(addHost{person, &a.For}, "", func(marketplace.Receipt) {
+	s.desk.Try(addHost{person, &a.For}, "", func(command.Receipt) {
 		s.steps[stepHost].(*hostStep).added(a.For, a.HostName)
 		s.list(a, live)
 	}, s.refused)
@@ -136,7 +138,7 @@ func (s *screen) list(a answers, live bool) {
 	c.contact = a.contactChange(&answers{Phone: s.contact.Phone, Email: s.contact.Email}, s.desk.Me())
 	toast := "The room has been saved as a draft. It does not appear in searches yet."
 	if s.awaitsHost(&a) {
-		c.awaited = &marketplace.ImportPerson{Name: a.HostName, Org: s.desk.Me().Org, Email: a.Email, Phone: a.Phone}
+		c.awaited = &imports.ImportPerson{Name: a.HostName, Org: s.desk.Me().Org, Email: a.Email, Phone: a.Phone}
 		toast = s.desk.Sharing().WithDelay("The room has been saved as a draft. " + s.whoAddsHosts() + " will get a task to add " + a.HostName + ".")
 	} else if live {
 		toast = s.desk.Sharing().WithDelay("The room has been added. Recruitment leads can now request it.")
@@ -149,15 +151,15 @@ func (s *screen) list(a answers, live bool) {
 			c.room.Contact.Phone = ""
 		}
 	}
-	s.desk.Try(c, toast, func(r marketplace.Receipt) {
+	s.desk.Try(c, toast, func(r command.Receipt) {
 		room := c.roomOf(r)
-		leave := func(marketplace.Receipt) { s.afterSaving(room) }
+		leave := func(command.Receipt) { s.afterSaving(room) }
 		switch s.saved = true; {
 		case c.send:
 			s.open(room)
 			s.load()
 		case a.Checked:
-			s.desk.Try(safety.Approve{People: []marketplace.ID{a.For}, Checks: s.checks, Room: room}, "", leave, func(err error) {
+			s.desk.Try(safety.Approve{People: []core.ID{a.For}, Checks: s.checks, Room: room}, "", leave, func(err error) {
 				leave(r)
 				s.desk.Fail(err)
 			})
@@ -168,7 +170,7 @@ func (s *screen) list(a answers, live bool) {
 }
 
 // afterSaving shows the page that comes next.
-func (s *screen) afterSaving(room marketplace.ID) {
+func (s *screen) afterSaving(room core.ID) {
 	switch {
 	case s.nextForm != ui.Route{}:
 		s.route = s.nextForm
@@ -183,7 +185,7 @@ func (s *screen) afterSaving(room marketplace.ID) {
 }
 
 // change runs the commands one after another, because each sees what those before it did.
-func (s *screen) change(all []marketplace.Command, a answers, live bool) {
+func (s *screen) change(all []command.Command, a answers, live bool) {
 	if len(all) == 0 {
 		s.saving = false
 		s.desk.Toast("There are no changes to save.", nil)
@@ -202,7 +204,7 @@ func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 			toast += " The dates have also been saved for " + listing.And(s.sharedWith) + "."
 		}
 	}
-	s.desk.Try(all[0], toast, func(marketplace.Receipt) {
+	s.desk.Try(all[0], toast, func(command.Receipt) {
 		if len(all) > 1 {
 			s.change(all[1:], a, live)
 			return
@@ -232,7 +234,7 @@ func (s *screen) reloadAfterFailure(err error) {
 
 // fieldOf returns the field that a refusal is about, or "".
 func fieldOf(err error) string {
-	if e, ok := errors.AsType[*marketplace.Error](err); ok {
+	if e, ok := errors.AsType[*core.Error](err); ok {
 		return e.Field
 	}
 	return ""

@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // phonedOffer fills in the little that a host says on the phone.
@@ -25,9 +27,9 @@ func phonedOffer(t *testing.T, s *smallscheme.Scheme, by *storetest.Computer) *u
 	return d
 }
 
-func onlyRoom(t *testing.T, c *storetest.Computer) m.RoomDetail {
+func onlyRoom(t *testing.T, c *storetest.Computer) rooms.RoomDetail {
 	t.Helper()
-	rooms, err := c.Rooms(t.Context(), m.RoomFilter{Mine: true})
+	rooms, err := c.Rooms(t.Context(), rooms.RoomFilter{Mine: true})
 	expect.NoError(t, err)
 	expect.Len(t, rooms, 1)
 	room, err := c.RoomDetail(t.Context(), rooms[0].Room)
@@ -37,7 +39,7 @@ func onlyRoom(t *testing.T, c *storetest.Computer) m.RoomDetail {
 
 func TestAPhonedOfferStaysADraftUntilItHasTheRest(t *testing.T) {
 	s := smallscheme.New(t)
-	lead := s.Join("Megan Price", "RXX", m.RoleLead)
+	lead := s.Join("Megan Price", "RXX", core.RoleLead)
 	d := phonedOffer(t, s, lead)
 	fill(t, d, "Weekly rent", "110")
 	uitest.Press(t, d, "Save host and room")
@@ -45,12 +47,12 @@ func TestAPhonedOfferStaysADraftUntilItHasTheRest(t *testing.T) {
 	d.Put(myrooms.New(d, lead.Store, ui.To(ui.PageMyRooms)))
 	uitest.Wants(t, d.Page(), "Pat Lane")
 
-	s.Do(s.Founder, m.AddAwaitedHost{Room: room.ID})
-	expect.Equal(t, onlyRoom(t, lead).State, m.RoomDraft)
+	s.Do(s.Founder, imports.AddAwaitedHost{Room: room.ID})
+	expect.Equal(t, onlyRoom(t, lead).State, core.RoomDraft)
 	d.Put(listroom.New(d, lead.Store, ui.ToID(ui.PageListRoom, room.ID)))
 	uitest.Press(t, d, "Publish listing")
 	uitest.Wants(t, d.Page(), "Enter how many adults live in the home.")
-	expect.Equal(t, onlyRoom(t, lead).State, m.RoomDraft)
+	expect.Equal(t, onlyRoom(t, lead).State, core.RoomDraft)
 }
 
 func TestACoordinatorSavesAPhonedOfferAsADraft(t *testing.T) {
@@ -58,7 +60,7 @@ func TestACoordinatorSavesAPhonedOfferAsADraft(t *testing.T) {
 	d := phonedOffer(t, s, s.Founder)
 	uitest.Press(t, d, "Save as a draft")
 	room := onlyRoom(t, s.Founder)
-	expect.Equal(t, []any{room.HostName, room.State}, []any{"Pat Lane", m.RoomDraft})
+	expect.Equal(t, []any{room.HostName, room.State}, []any{"Pat Lane", core.RoomDraft})
 }
 
 func TestSafetyDatesAreSavedWithoutTheOtherAnswers(t *testing.T) {
@@ -67,7 +69,7 @@ func TestSafetyDatesAreSavedWithoutTheOtherAnswers(t *testing.T) {
 	fillOffer(t, d)
 	uitest.Press(t, d, "Add host and room")
 	page := ui.ToID(ui.PageListRoom, onlyRoom(t, s.Founder).ID).Set("step", "safety")
-	save := func(answer func()) m.RoomDetail {
+	save := func(answer func()) rooms.RoomDetail {
 		d.Put(listroom.New(d, s.Founder.Store, page))
 		answer()
 		uitest.Press(t, d, "Save changes")
@@ -81,7 +83,7 @@ func TestSafetyDatesAreSavedWithoutTheOtherAnswers(t *testing.T) {
 		uitest.Find(d.Page(), func(c *xwidget.CheckBox) bool { return c.Label == "There is no gas in the home" }).Tapped(nil)
 		check(t, d, "Room is furnished")
 	})
-	expect.Equal(t, room.SafetyAnswers().SmokeAlarm, m.NewDate(2026, 11, 1))
+	expect.Equal(t, room.SafetyAnswers().SmokeAlarm, core.NewDate(2026, 11, 1))
 
 	room = save(func() { fill(t, d, "Shared space", "shared") })
 	expect.Equal(t, []bool{room.Facts.Lacks().SafetyDates, room.Facts.Pending}, []bool{false, true})

@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -23,7 +25,7 @@ type member struct {
 func newHost(t *testing.T) member {
 	t.Helper()
 	s := smallscheme.New(t)
-	return member{s, s.Join("Siân Rees", "RA2", m.RoleHost)}
+	return member{s, s.Join("Siân Rees", "RA2", core.RoleHost)}
 }
 
 // newCoordinator is the founder of a scheme in which hosts must be approved.
@@ -34,7 +36,7 @@ func newCoordinator(t *testing.T) member {
 	return member{s, s.Founder}
 }
 
-func requireApproval() m.Command {
+func requireApproval() command.Command {
 	policy := safety.UsualPolicy()
 	policy.Required = true
 	return policy
@@ -54,35 +56,35 @@ func (u member) newForm() *uitest.Desk {
 }
 
 // edit opens a room's form at one step.
-func (u member) edit(room m.ID, step string) *uitest.Desk {
+func (u member) edit(room core.ID, step string) *uitest.Desk {
 	d, _ := u.open(ui.ToID(ui.PageListRoom, room).Set("step", step))
 	return d
 }
 
 // quietRoom publishes a complete listing in the member's own home.
-func (u member) quietRoom(features m.Features) m.ID {
-	home := u.Do(u.at, m.AddHome{LodgerLimit: 2, Allowance: m.AllowanceShared, Address: "4 Invented Lane, GU2 7XX"}).Began[0]
-	checked := m.NewDate(2026, 10, 1)
-	return u.Do(u.at, m.ListRoom{
-		Facts: m.RoomFacts{
-			Home: home, Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Bed: m.BedSingle, Bathroom: m.BathroomShared,
-			Shared: m.SharedYes, Guards: m.Furnished, Features: features, Household: m.Household{Adults: 2, Languages: []string{"en"}},
+func (u member) quietRoom(features core.Features) core.ID {
+	home := u.Do(u.at, rooms.AddHome{LodgerLimit: 2, Allowance: core.AllowanceShared, Address: "4 Invented Lane, GU2 7XX"}).Began[0]
+	checked := core.NewDate(2026, 10, 1)
+	return u.Do(u.at, rooms.ListRoom{
+		Facts: core.RoomFacts{
+			Home: home, Outcode: "GU2", Area: "Guildford", Cell: core.Cell{Lat: 5124, Lon: -60}, Bed: core.BedSingle, Bathroom: core.BathroomShared,
+			Shared: core.SharedYes, Guards: core.Furnished, Features: features, Household: core.Household{Adults: 2, Languages: []string{"en"}},
 		},
-		Words: m.RoomWords{Title: "Quiet room", Description: "Up the stairs."}, Contact: m.RoomContact{Phone: "01632 960001"}, Week: 110_00, Live: true,
-		Safety:   m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked},
-		Declared: m.Declaration{Premises: m.MainHome, Consents: true},
+		Words: rooms.RoomWords{Title: "Quiet room", Description: "Up the stairs."}, Contact: rooms.RoomContact{Phone: "01632 960001"}, Week: 110_00, Live: true,
+		Safety:   rooms.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked},
+		Declared: core.Declaration{Premises: core.MainHome, Consents: true},
 	}).Began[0]
 }
 
 // saved reads a room on the member's computer, which has its private details.
-func (u member) saved(room m.ID) *m.RoomDetail {
+func (u member) saved(room core.ID) *rooms.RoomDetail {
 	u.T.Helper()
 	detail, err := u.at.RoomDetail(u.T.Context(), room)
 	expect.NoError(u.T, err)
 	return &detail
 }
 
-func (u member) homes() []m.HomeRow {
+func (u member) homes() []rooms.HomeRow {
 	u.T.Helper()
 	homes, err := u.at.Homes(u.T.Context())
 	expect.NoError(u.T, err)

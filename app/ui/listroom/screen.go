@@ -11,8 +11,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -21,13 +23,13 @@ type Data interface {
 	listing.HostSource
 	roomoffer.Rooms
 	ui.ContactSource
-	Homes(ctx context.Context) ([]marketplace.HomeRow, error)
-	CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error)
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+	Homes(ctx context.Context) ([]rooms.HomeRow, error)
+	CapPolicies(ctx context.Context) ([]rooms.CapPolicy, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
+	Photo(ctx context.Context, id core.BlobID) ([]byte, error)
 	// PutPhoto stores a photo's bytes, already re-encoded and without metadata.
-	PutPhoto(ctx context.Context, jpeg []byte) (marketplace.BlobID, error)
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
+	PutPhoto(ctx context.Context, jpeg []byte) (core.BlobID, error)
+	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)
 }
 
 type screen struct {
@@ -95,16 +97,16 @@ func (s *screen) Content() fyne.CanvasObject {
 
 // pageData is all that the page reads before it begins.
 type pageData struct {
-	room   *marketplace.RoomDetail  // nil for a new one
-	others []marketplace.RoomDetail // in the same house
-	homes  []marketplace.HomeRow
-	orgs   []marketplace.OrgRow
+	room   *rooms.RoomDetail  // nil for a new one
+	others []rooms.RoomDetail // in the same house
+	homes  []rooms.HomeRow
+	orgs   []members.OrgRow
 	hosts  []listing.Host
-	policy *marketplace.CapPolicy
+	policy *rooms.CapPolicy
 
-	contact  marketplace.ContactDetails // the user's own
-	approval roomoffer.Approval         // likewise
-	checks   safety.Checks              // that a host needs
+	contact  members.ContactDetails // the user's own
+	approval roomoffer.Approval     // likewise
+	checks   safety.Checks          // that a host needs
 
 	coordinators []string // if the user needs one to add a host
 }
@@ -112,7 +114,7 @@ type pageData struct {
 func (s *screen) load() {
 	ui.Load(s.desk.Work(), &s.read, s.get, func(k pageData, err error) {
 		if err != nil {
-			s.fail(marketplace.Sentence(err), xwidget.NewButton(xwidget.Secondary, "Try again", s.load))
+			s.fail(core.Sentence(err), xwidget.NewButton(xwidget.Secondary, "Try again", s.load))
 			return
 		}
 		s.begin(k)
@@ -124,7 +126,7 @@ func (s *screen) reloadCap() {
 	if len(s.steps) == 0 {
 		return
 	}
-	ui.Load(s.desk.Work(), &s.capRead, s.data.CapPolicies, func(policies []marketplace.CapPolicy, _ error) { // saving checks it again
+	ui.Load(s.desk.Work(), &s.capRead, s.data.CapPolicies, func(policies []rooms.CapPolicy, _ error) { // saving checks it again
 		for i, p := range policies {
 			if p.Now && s.policy != nil && (p.Ref != s.policy.Ref || p.Ceiling != s.policy.Ceiling) {
 				s.policy = &policies[i]
@@ -197,7 +199,7 @@ func (s *screen) begin(k pageData) {
 		s.refuse("You cannot edit this listing", "If something needs changing, contact the host or a recruitment lead at "+
 			"their organisation.")
 		return
-	case s.room == nil && !s.leads() && !s.desk.Me().Roles.Has(marketplace.RoleHost):
+	case s.room == nil && !s.leads() && !s.desk.Me().Roles.Has(core.RoleHost):
 		s.refuse("You do not have the host role yet", "Ask your Settle registrar (who manages access) to give you this "+
 			"role. You can then offer a room in your home.")
 		return
@@ -229,7 +231,7 @@ func (s *screen) begin(k pageData) {
 func (s *screen) storedAnswers() answers {
 	a := answersOf(s.room, s.homes)
 	if s.listedForMe() {
-		a.Managed, a.For = false, marketplace.ID{}
+		a.Managed, a.For = false, core.ID{}
 	}
 	return a
 }
@@ -237,12 +239,12 @@ func (s *screen) storedAnswers() answers {
 func (s *screen) listedForMe() bool { return roomoffer.ListedFor(&s.room.Room, s.desk.Me().Actor) }
 
 func (s *screen) leads() bool {
-	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	return s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 // homesFor returns the homes that a room can be in: the user's own, the colleague's, or the organisation's buildings.
-func (s *screen) homesFor(a *answers) []marketplace.HomeRow {
-	var all []marketplace.HomeRow
+func (s *screen) homesFor(a *answers) []rooms.HomeRow {
+	var all []rooms.HomeRow
 	for _, h := range s.homes {
 		fits := h.Facts.Host.IsZero() && h.Owner.IsZero() && !h.Private && h.Facts.Org == cmp.Or(a.Org, s.desk.Me().Org)
 		switch {
@@ -262,7 +264,7 @@ func (s *screen) title() string {
 	if s.unfinished() {
 		return "Before your first guest"
 	}
-	return "Edit “" + marketplace.RoomName(s.room.Title, s.room.HostName) + "”"
+	return "Edit “" + rooms.RoomName(s.room.Title, s.room.HostName) + "”"
 }
 
 // headNewRoom follows whose room it is, because only a host's own offer has a second step.
@@ -289,9 +291,9 @@ func (s *screen) subtitle() string {
 		return "Step 2 of 2. " + d.Title + ". " + roomoffer.Availability(&d.Room, s.today())
 	case d.Facts.Pending:
 		return "Complete the safety checks and permission before a guest travels."
-	case d.StateNow == marketplace.RoomLive:
+	case d.StateNow == core.RoomLive:
 		return "This listing is live, so changes appear as soon as you save them. The rent for agreed bookings does not change."
-	case d.StateNow == marketplace.RoomDraft:
+	case d.StateNow == core.RoomDraft:
 		return "This listing is a draft. It does not appear in searches yet."
 	}
 	return "This listing’s status is “" + d.StateNow.Label() + "”. Nobody can request the room at the moment."
@@ -325,7 +327,7 @@ func (s *screen) Leave() string {
 	return "You have not saved your answers about this room."
 }
 
-func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
+func (s *screen) today() core.Date { return core.DateOf(s.desk.Now()) }
 
 // rule returns what the law says today.
-func (s *screen) rule(keys ...string) string { return marketplace.RuleText(s.today(), keys...) }
+func (s *screen) rule(keys ...string) string { return rooms.RuleText(s.today(), keys...) }

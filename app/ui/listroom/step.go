@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // The steps in their order.
@@ -96,10 +96,10 @@ func (s *screen) stepsToOpen() []int {
 	if d == nil {
 		return []int{stepHost}
 	}
-	inHome := d.Facts.Supply == marketplace.SupplyHome
-	checked := d.Facts.Guards == marketplace.AllGuards && !d.ChecksOver(s.today()) && len(d.Undeclared()) == 0
+	inHome := d.Facts.Supply == core.SupplyHome
+	checked := d.Facts.Guards == core.AllGuards && !d.ChecksOver(s.today()) && len(d.Undeclared()) == 0
 	switch {
-	case checked && d.State != marketplace.RoomDraft:
+	case checked && d.State != core.RoomDraft:
 		return []int{stepHome}
 	case d.Reprice, d.Week == 0, d.Facts.Home.IsZero(), inHome && d.Facts.Household.Adults == 0:
 		return []int{stepHome, stepSafety}
@@ -195,10 +195,10 @@ func (s *screen) refused(err error) {
 	s.saving = false
 	for _, st := range s.steps {
 		if f := st.named(fieldOf(err)); f != nil && !f.Hidden {
-			f.SetError(marketplace.Sentence(err))
+			f.SetError(core.Sentence(err))
 			s.showProblems()
 			return
 		}
 	}
-	s.showProblems(marketplace.Sentence(err))
+	s.showProblems(core.Sentence(err))
 }

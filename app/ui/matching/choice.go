@@ -11,19 +11,19 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
 // choiceOf reads what routeOf wrote, apart from what helpFields read. It ignores malformed values.
 func choiceOf(r ui.Route) match.Choice {
-	c := match.Choice{Org: r.Get("org"), Arrivals: r.People(), Order: map[marketplace.ID][]marketplace.ID{}}
-	c.From, _ = marketplace.ParseDate(r.Get("from"))
-	c.To, _ = marketplace.ParseDate(r.Get("to"))
+	c := match.Choice{Org: r.Get("org"), Arrivals: r.People(), Order: map[core.ID][]core.ID{}}
+	c.From, _ = core.ParseDate(r.Get("from"))
+	c.To, _ = core.ParseDate(r.Get("to"))
 	for order := range strings.FieldsSeq(r.Get("order")) {
-		var ids []marketplace.ID
+		var ids []core.ID
 		for text := range strings.SplitSeq(order, ".") {
-			if id, err := marketplace.ParseID(text); err == nil {
+			if id, err := core.ParseID(text); err == nil {
 				ids = append(ids, id)
 			}
 		}
@@ -96,8 +96,8 @@ func (s *cohort) readFields() {
 }
 
 // setOrder copies the orders, since a proposal may still be reading them. No offers restores the suggested order.
-func (s *cohort) setOrder(arrival marketplace.ID, offers []marketplace.ID) {
-	order := map[marketplace.ID][]marketplace.ID{}
+func (s *cohort) setOrder(arrival core.ID, offers []core.ID) {
+	order := map[core.ID][]core.ID{}
 	maps.Copy(order, s.choice.Order)
 	if order[arrival] = offers; len(offers) == 0 {
 		delete(order, arrival)

@@ -14,7 +14,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
@@ -65,8 +66,8 @@ func (s *cohort) Content() fyne.CanvasObject {
 
 func whoCell(l match.Line) xwidget.Cell {
 	when := l.When()
-	if l.Kind == marketplace.OfferPickup {
-		when = marketplace.LandingWords(l.Lands, "2 Jan 2006") + " " + l.Airport
+	if l.Kind == core.OfferPickup {
+		when = core.LandingWords(l.Lands, "2 Jan 2006") + " " + l.Airport
 	}
 	return xwidget.Cell{Text: l.Name, Bold: true, Secondary: when}
 }
@@ -132,7 +133,7 @@ func (s *cohort) propose() {
 
 // search runs a long query for the current choice, with its progress in box. After Cancel, show gets context.Canceled.
 func search[A any](s *cohort, title string, box *fyne.Container, latest *ui.Latest,
-	until func(context.Context, func(done float64)) func(marketplace.View, match.Choice) (A, error), show func(A, error),
+	until func(context.Context, func(done float64)) func(command.View, match.Choice) (A, error), show func(A, error),
 ) {
 	choice, work := s.choice, s.desk.Work()
 	running, stop := context.WithCancel(context.Background())
@@ -161,7 +162,7 @@ func (s *cohort) show(p *match.Proposal) {
 	if len(s.lines) == 0 {
 		why := "This list only shows people who asked for this type of help in their questionnaire. " +
 			"To find a volunteer for anyone else, open their record on the Arrivals page."
-		if kind := s.choice.Kind; kind == marketplace.OfferPickup || kind == marketplace.OfferBuddy {
+		if kind := s.choice.Kind; kind == core.OfferPickup || kind == core.OfferBuddy {
 			why = "This list does not include people who already have a volunteer or are waiting for one to answer. " +
 				"Try other dates or another type of help."
 		}
@@ -190,12 +191,12 @@ func (s *cohort) showLines() {
 	if s.lines = p.Unmatched; !s.leftOver.On {
 		s.lines = slices.Concat(p.Matched, p.Unmatched)
 	}
-	s.lines = soonestFirst(s.lines, marketplace.DateOf(s.desk.Now()))
+	s.lines = soonestFirst(s.lines, core.DateOf(s.desk.Now()))
 	s.grid.Reload()
 }
 
 // soonestFirst orders people by their landing, whether or not they are matched. Those who have landed come last.
-func soonestFirst(lines []match.Line, today marketplace.Date) []match.Line {
+func soonestFirst(lines []match.Line, today core.Date) []match.Line {
 	byLanding := slices.SortedStableFunc(slices.Values(lines), func(a, b match.Line) int { return cmp.Compare(a.Lands, b.Lands) })
 	landed := max(0, slices.IndexFunc(byLanding, func(l match.Line) bool { return l.Lands.Date() >= today }))
 	return slices.Concat(byLanding[landed:], byLanding[:landed])
@@ -207,12 +208,12 @@ func (s *cohort) summarise(words string, buttons ...fyne.CanvasObject) {
 }
 
 // Reload leaves a proposal as it is, so that nobody sends one that they have not seen.
-func (s *cohort) Reload(c marketplace.Change) {
+func (s *cohort) Reload(c core.Change) {
 	switch {
 	case s.proposal == nil:
 	case len(s.proposal.Matched) == 0:
 		read(s.page, match.Propose, s.choice, s.show)
-	case c.Members() || slices.Contains(c.Kinds, marketplace.AggregateOffer) || slices.Contains(c.Kinds, marketplace.AggregateArrival):
+	case c.Members() || slices.Contains(c.Kinds, core.AggregateOffer) || slices.Contains(c.Kinds, core.AggregateArrival):
 		s.summarise(s.proposal.Summary()+" Some offers or arrivals have changed since these matches were suggested.", button("Match again", s.propose))
 		s.root.Refresh()
 	}
@@ -238,7 +239,7 @@ func (s *cohort) confirm() {
 
 // unapprovedWords counts reserves too, because Settle asks them automatically.
 func unapprovedWords(p *match.Proposal) string {
-	unapproved := map[marketplace.ID]bool{}
+	unapproved := map[core.ID]bool{}
 	for _, l := range p.Matched {
 		for _, c := range l.Volunteers {
 			if c.Unapproved != "" {
@@ -257,11 +258,11 @@ func (s *cohort) send(p *match.Proposal) {
 	refusals := map[int]error{}
 	s.proposal = nil
 	s.ask.Disable()
-	s.desk.Try(p.Ask(refusals), "", func(marketplace.Receipt) {
+	s.desk.Try(p.Ask(refusals), "", func(command.Receipt) {
 		var refused []fyne.CanvasObject
 		for i, line := range p.Matched {
 			if err := refusals[i]; err != nil {
-				refused = append(refused, titled(line.Name, marketplace.Sentence(err)))
+				refused = append(refused, titled(line.Name, core.Sentence(err)))
 			}
 		}
 		if saved := len(p.Matched) - len(refused); saved > 0 {

@@ -11,7 +11,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
@@ -46,7 +47,7 @@ func (s *cohort) open(line match.Line) {
 		if line.Why != "" {
 			content.Add(xwidget.NewText(xwidget.Body, line.Why+"."))
 		}
-		if line.Kind == marketplace.OfferPickup {
+		if line.Kind == core.OfferPickup {
 			ways.Add(closing("Mark as arranged", func() { s.arrangePickup(line.Arrival, s.propose) }))
 		}
 		if s.choice.Order[line.Arrival] != nil {
@@ -75,9 +76,9 @@ func (s *cohort) open(line match.Line) {
 const recruitTitle = "Volunteers to recruit"
 
 // shortagesUntil covers every kind of help that can be matched without a time, and the chosen kind if it has one.
-func shortagesUntil(ctx context.Context, progress func(done float64)) func(marketplace.View, match.Choice) ([]match.Shortage, error) {
-	return func(v marketplace.View, chosen match.Choice) (all []match.Shortage, _ error) {
-		kinds := slices.DeleteFunc(match.Kinds(), func(kind marketplace.OfferKind) bool {
+func shortagesUntil(ctx context.Context, progress func(done float64)) func(command.View, match.Choice) ([]match.Shortage, error) {
+	return func(v command.View, chosen match.Choice) (all []match.Shortage, _ error) {
+		kinds := slices.DeleteFunc(match.Kinds(), func(kind core.OfferKind) bool {
 			return needsTime(kind) && (kind != chosen.Kind || chosen.At.IsZero())
 		})
 		for i, kind := range kinds {
@@ -100,7 +101,7 @@ func (s *cohort) hideCounting() {
 
 func (s *cohort) showRecruits() {
 	c, scope := s.choice, "all trusts"
-	if me := s.desk.Me(); c.Org != "" || !me.Roles.Has(marketplace.RoleCoordinator) {
+	if me := s.desk.Me(); c.Org != "" || !me.Roles.Has(core.RoleCoordinator) {
 		scope = s.desk.Reference().OrganisationName(cmp.Or(c.Org, me.Org))
 	}
 	if !c.From.IsZero() || !c.To.IsZero() {

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/written"
 )
@@ -42,12 +42,12 @@ func (s *colleagues) Content() fyne.CanvasObject {
 	s.grid.OnActivated = func(row int) { s.open(s.shown[row]) }
 	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Nobody matches your search.")
 	s.root = xwidget.NewTablePage(s.header, standing.WelcomeTabs(s.desk, "colleagues"), s.body, xwidget.NewFilterBar(xwidget.Sized(350, s.search)))
-	s.Reload(marketplace.Change{})
+	s.Reload(core.Change{})
 	return s.root
 }
 
 // Reload implements [ui.Reloader].
-func (s *colleagues) Reload(marketplace.Change) {
+func (s *colleagues) Reload(core.Change) {
 	read(s.page, match.Colleagues, "", func(all []match.Colleague) {
 		if s.all = all; len(all) == 0 {
 			fill(s.body, emptyCard("No colleagues have been added", "Add someone who would like a mentor or a career coach, however long ago they arrived.", nil))
@@ -88,8 +88,8 @@ func (s *colleagues) open(c match.Colleague) {
 			do()
 		}))
 	}
-	add(button, "Find a mentor", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferMentor})))
-	add(button, "Find a career coach", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferCoach})))
+	add(button, "Find a mentor", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: core.OfferMentor})))
+	add(button, "Find a career coach", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: core.OfferCoach})))
 	add(quietButton, "Edit details", func() { colleagueform.Form{Record: c.RecordColleague, Title: c.Name}.Open(s.desk) })
 	add(quietButton, "Save a copy of their data", func() { ui.SaveHeld(s.desk, s.data, c.Colleague) })
 	add(quietButton, "Remove", func() { s.remove(c) })

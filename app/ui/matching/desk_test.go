@@ -14,8 +14,11 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // office is a lead's window on a small scheme.
@@ -24,14 +27,14 @@ type office struct {
 	t      *testing.T
 	scheme *smallscheme.Scheme
 	lead   *storetest.Computer
-	offers map[string]marketplace.ID
+	offers map[string]core.ID
 	screen ui.Screen
 }
 
 func newOffice(t *testing.T) *office {
 	t.Helper()
 	s := smallscheme.New(t)
-	o := &office{t: t, scheme: s, lead: s.Join("Tom Price", "RA2", marketplace.RoleLead), offers: map[string]marketplace.ID{}}
+	o := &office{t: t, scheme: s, lead: s.Join("Tom Price", "RA2", core.RoleLead), offers: map[string]core.ID{}}
 	o.Desk = s.Desk(o.lead)
 	o.SayYes = true
 	t.Cleanup(func() { expect.Len(t, o.Failed, 0) })
@@ -39,39 +42,39 @@ func newOffice(t *testing.T) *office {
 }
 
 // do runs a command on the lead's computer, without the page.
-func (o *office) do(c marketplace.Command) marketplace.Receipt {
+func (o *office) do(c command.Command) command.Receipt {
 	o.t.Helper()
 	return o.scheme.Do(o.lead, c)
 }
 
-func (o *office) makeOffer(volunteer marketplace.ID, kind marketplace.OfferKind, capacity int) marketplace.ID {
-	return o.scheme.Offer(volunteer, kind, func(c *marketplace.MakeOffer) {
+func (o *office) makeOffer(volunteer core.ID, kind core.OfferKind, capacity int) core.ID {
+	return o.scheme.Offer(volunteer, kind, func(c *volunteers.MakeOffer) {
 		c.Facts.Capacity = capacity
-		if kind == marketplace.OfferPickup {
+		if kind == core.OfferPickup {
 			c.Facts.Airports = []string{"LHR"}
 		}
 	})
 }
 
 // offer adds volunteers who do not use Settle.
-func (o *office) offer(kind marketplace.OfferKind, capacity int, names ...string) {
+func (o *office) offer(kind core.OfferKind, capacity int, names ...string) {
 	for _, name := range names {
 		o.offers[name] = o.makeOffer(o.scheme.Member(name), kind, capacity)
 	}
 }
 
 // offerInSettle adds a volunteer who answers on their own computer.
-func (o *office) offerInSettle(org string, kind marketplace.OfferKind, name string) {
-	o.offers[name] = o.makeOffer(o.scheme.Join(name, org, marketplace.RoleVolunteer).Person, kind, 1)
+func (o *office) offerInSettle(org string, kind core.OfferKind, name string) {
+	o.offers[name] = o.makeOffer(o.scheme.Join(name, org, core.RoleVolunteer).Person, kind, 1)
 }
 
 // arrival records a nurse who lands in 5 weeks.
-func (o *office) arrival(name, airport string, edit ...func(*marketplace.RecordArrival)) marketplace.ID {
+func (o *office) arrival(name, airport string, edit ...func(*arrivals.RecordArrival)) core.ID {
 	o.t.Helper()
-	lands := marketplace.InstantOf(time.Date(2027, 2, 9, 6, 5, 0, 0, time.UTC))
-	c := marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Group: "nurse", Route: marketplace.RouteInternational, At: lands, Airport: airport, Nights: 28},
-		Personal: marketplace.Personal{Given: name, Flight: "BA 76"},
+	lands := core.InstantOf(time.Date(2027, 2, 9, 6, 5, 0, 0, time.UTC))
+	c := arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Group: "nurse", Route: core.RouteInternational, At: lands, Airport: airport, Nights: 28},
+		Personal: core.Personal{Given: name, Flight: "BA 76"},
 	}
 	for _, f := range edit {
 		f(&c)
@@ -79,7 +82,7 @@ func (o *office) arrival(name, airport string, edit ...func(*marketplace.RecordA
 	return o.do(c).Began[0]
 }
 
-func (o *office) ask(arrival marketplace.ID, kind marketplace.OfferKind, names ...string) {
+func (o *office) ask(arrival core.ID, kind core.OfferKind, names ...string) {
 	o.t.Helper()
 	request := match.Request{Need: match.Need{Arrival: arrival, Kind: kind}}
 	for _, name := range names {
@@ -89,9 +92,9 @@ func (o *office) ask(arrival marketplace.ID, kind marketplace.OfferKind, names .
 }
 
 // requestTo returns the first request that a volunteer was sent.
-func (o *office) requestTo(name string) *marketplace.Pairing {
+func (o *office) requestTo(name string) *core.Pairing {
 	o.t.Helper()
-	offer, err := match.Read(o.t.Context(), o.lead.Store, marketplace.View.Offer, o.offers[name])
+	offer, err := match.Read(o.t.Context(), o.lead.Store, command.View.Offer, o.offers[name])
 	expect.NoError(o.t, err)
 	expect.AtLeast(o.t, len(offer.Pairings), 1, name)
 	return offer.Pairings[0]
@@ -103,7 +106,7 @@ func (o *office) open(r ui.Route) {
 }
 
 // reload does what the desktop does after a change.
-func (o *office) reload() { o.screen.(ui.Reloader).Reload(marketplace.Change{}) }
+func (o *office) reload() { o.screen.(ui.Reloader).Reload(core.Change{}) }
 
 func (o *office) pressIn(in fyne.CanvasObject, texts ...string) {
 	o.t.Helper()

@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
@@ -31,14 +31,14 @@ func (p *page) newHelpFields(changed func()) *helpFields {
 		f.showTime()
 		changed()
 	})
-	kind, _ := marketplace.ParseOfferKind(p.route.Get("kind"))
+	kind, _ := core.ParseOfferKind(p.route.Get("kind"))
 	if !slices.Contains(match.Kinds(), kind) {
-		kind = marketplace.OfferBuddy
+		kind = core.OfferBuddy
 	}
 	f.kinds.SetValue(kind.String())
 	if at, err := time.Parse(time.RFC3339, p.route.Get("at")); err == nil && f.needsTime() {
-		f.day.SetValue(marketplace.DateOf(at).Time())
-		f.clock.SetText(at.In(marketplace.London).Format("15:04"))
+		f.day.SetValue(core.DateOf(at).Time())
+		f.clock.SetText(at.In(core.London).Format("15:04"))
 	}
 	f.clock.OnChanged = func(string) { changed() }
 	f.boxes = []fyne.CanvasObject{sized(250, "Type of help", f.kinds), sized(199, "Date needed", f.day), sized(110, "UK time", f.clock)}
@@ -46,13 +46,13 @@ func (p *page) newHelpFields(changed func()) *helpFields {
 	return f
 }
 
-func (f *helpFields) kind() marketplace.OfferKind {
-	kind, _ := marketplace.ParseOfferKind(f.kinds.Value()) // every option is one
+func (f *helpFields) kind() core.OfferKind {
+	kind, _ := core.ParseOfferKind(f.kinds.Value()) // every option is one
 	return kind
 }
 
-func needsTime(kind marketplace.OfferKind) bool {
-	return kind.OneOff() && kind != marketplace.OfferPickup
+func needsTime(kind core.OfferKind) bool {
+	return kind.OneOff() && kind != core.OfferPickup
 }
 
 func (f *helpFields) needsTime() bool { return needsTime(f.kind()) }
@@ -70,17 +70,17 @@ func (f *helpFields) showTime() {
 const enterTime = "Enter the date and time when this help is needed, for example 7 12 2026 and 14:30."
 
 // at is zero unless a time is needed and both fields are valid.
-func (f *helpFields) at() marketplace.Instant {
+func (f *helpFields) at() core.Instant {
 	day := ui.DateIn(f.day)
 	hour, minute, err := f.clock.Value()
 	if !f.needsTime() || day.IsZero() || err != nil {
 		return 0
 	}
 	y, m, d := day.Time().Date()
-	return marketplace.InstantOf(time.Date(y, m, d, hour, minute, 0, 0, marketplace.London))
+	return core.InstantOf(time.Date(y, m, d, hour, minute, 0, 0, core.London))
 }
 
-func (p *page) newDayField(value marketplace.Date, changed func()) *xwidget.DateField {
+func (p *page) newDayField(value core.Date, changed func()) *xwidget.DateField {
 	f := xwidget.NewDateField(nil)
 	f.Now = p.desk.Now
 	f.SetValue(ui.DayOf(value))

@@ -11,13 +11,16 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const (
-	buddy  = marketplace.OfferBuddy
-	pickup = marketplace.OfferPickup
+	buddy  = core.OfferBuddy
+	pickup = core.OfferPickup
 )
 
 func TestTheLeadsOrderSurvivesAReloadAndIsAsked(t *testing.T) {
@@ -31,10 +34,10 @@ func TestTheLeadsOrderSurvivesAReloadAndIsAsked(t *testing.T) {
 	o.wants("Find a volunteer for Anu", "5. "+best[4].Name, "Helping 0 now (limit 1)")
 	o.press("Show more volunteers (5)", "Add", "Add", "Add", "Add", "Move "+best[1].Name+" up", "Remove "+best[2].Name+" from the list")
 	enter(o.Page(), "Note", "Works nights")
-	o.do(marketplace.AskVolunteer{Offer: best[3].Offer, Arrival: o.arrival("Ben", "LHR")})
+	o.do(volunteers.AskVolunteer{Offer: best[3].Offer, Arrival: o.arrival("Ben", "LHR")})
 	o.reload()
 	o.press("Ask by phone")
-	want := []marketplace.ID{best[1].Offer, best[0].Offer, best[4].Offer, best[5].Offer, best[6].Offer, best[7].Offer}
+	want := []core.ID{best[1].Offer, best[0].Offer, best[4].Offer, best[5].Offer, best[6].Offer, best[7].Offer}
 	expect.Equal(t, o.lastRequests(), []match.Request{{Need: need, Offers: want, Note: "Works nights"}})
 	o.wants(best[1].Name+" has until", best[0].Name+" will be asked next")
 }
@@ -43,7 +46,7 @@ func TestOnlyChosenVolunteersAreAskedForSomeoneWithAWish(t *testing.T) {
 	o := newOffice(t)
 	o.offerInSettle("RA2", buddy, "Al")
 	o.offerInSettle("RA2", buddy, "Bo")
-	amina := o.arrival("Amina", "LHR", func(c *marketplace.RecordArrival) { c.Personal.Wish = "A woman, please" })
+	amina := o.arrival("Amina", "LHR", func(c *arrivals.RecordArrival) { c.Personal.Wish = "A woman, please" })
 	o.open(ui.FindVolunteer(match.Need{Arrival: amina, Kind: buddy}))
 	o.press("Send request")
 	o.wants("A woman, please", "Add at least one volunteer")
@@ -53,8 +56,8 @@ func TestOnlyChosenVolunteersAreAskedForSomeoneWithAWish(t *testing.T) {
 
 func TestOneOffHelpNeedsATimeAndSomeoneToAsk(t *testing.T) {
 	o := newOffice(t)
-	o.offerInSettle("RA2", marketplace.OfferBank, "Al")
-	o.open(ui.FindVolunteer(match.Need{Arrival: o.arrival("Anu", "LHR"), Kind: marketplace.OfferBank}))
+	o.offerInSettle("RA2", core.OfferBank, "Al")
+	o.open(ui.FindVolunteer(match.Need{Arrival: o.arrival("Anu", "LHR"), Kind: core.OfferBank}))
 	o.press("Send request")
 	o.wants("Enter the date and time")
 	enter(o.Page(), "UK time", "14:30")
@@ -64,14 +67,14 @@ func TestOneOffHelpNeedsATimeAndSomeoneToAsk(t *testing.T) {
 	o.wants("Add at least one volunteer")
 	expect.Len(t, o.Done, 0)
 	o.press("Add", "Send request")
-	expect.Equal(t, o.lastRequests()[0].At, marketplace.InstantOf(time.Date(2027, 4, 6, 13, 30, 0, 0, time.UTC)))
+	expect.Equal(t, o.lastRequests()[0].At, core.InstantOf(time.Date(2027, 4, 6, 13, 30, 0, 0, time.UTC)))
 }
 
 func TestAMissingPickupLeadsToTheReason(t *testing.T) {
 	o := newOffice(t)
 	o.offer(pickup, 3, "Al")
-	way := marketplace.Way{Label: "Ask", Do: marketplace.AskVolunteer{Arrival: o.arrival("Anu", "LGW"), Wanted: pickup}, Open: true}
-	o.pressIn(ui.WayButtons(o.Desk, []marketplace.Way{way})[0], "Ask")
+	way := command.Way{Label: "Ask", Do: volunteers.AskVolunteer{Arrival: o.arrival("Anu", "LGW"), Wanted: pickup}, Open: true}
+	o.pressIn(ui.WayButtons(o.Desk, []command.Way{way})[0], "Ask")
 	o.open(last(o.Routes))
 	o.wants("Nobody is offering pickups from Gatwick")
 	o.press("Mark as arranged")
@@ -101,7 +104,7 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	before.SetText("")
 	before.OnBlur()
 
-	o.do(marketplace.CloseArrival{Arrival: anu})
+	o.do(arrivals.CloseArrival{Arrival: anu})
 	o.reload()
 	o.press("Request help for 2 people")
 	expect.Contains(t, last(o.Asked).Body, "1 volunteer who may be asked is not approved.")
@@ -120,7 +123,7 @@ func TestSomeoneLeftOutDoesNotComeBackAsAReserve(t *testing.T) {
 	o.open(last(o.Noted))
 	o.wants("Chosen by you")
 	o.press("Request help for 1 person")
-	expect.Equal(t, o.lastRequests()[0].Offers, []marketplace.ID{o.offers["Bo"]})
+	expect.Equal(t, o.lastRequests()[0].Offers, []core.ID{o.offers["Bo"]})
 	expect.Equal(t, o.Routes, []ui.Route{ui.VolunteerRequests()})
 }
 
@@ -138,7 +141,7 @@ func TestAnswersGivenByPhone(t *testing.T) {
 	o.press("Record that Bo accepted")
 	enter(last(o.Dialogs).Content, "Driver’s phone", "07700 900123")
 	o.confirmDialog()
-	expect.Equal(t, last(o.Done).(marketplace.AcceptPairing).Phone, "07700 900123")
+	expect.Equal(t, last(o.Done).(volunteers.AcceptPairing).Phone, "07700 900123")
 	o.reload()
 	o.wants("Bo has accepted")
 	uitest.Lacks(t, o.Page(), "Bo accepted", "Cy accepted")
@@ -146,7 +149,7 @@ func TestAnswersGivenByPhone(t *testing.T) {
 
 func TestAColleagueIsAddedChangedAndRemoved(t *testing.T) {
 	o := newOffice(t)
-	o.offer(marketplace.OfferMentor, 1, "Joan Mensah", "Sunil Rao")
+	o.offer(core.OfferMentor, 1, "Joan Mensah", "Sunil Rao")
 	list := ui.To(ui.PageMatch).Set("view", "colleagues")
 	o.open(list)
 	o.press("Add a colleague")
@@ -177,7 +180,7 @@ func TestWhoeverLandsSoonestIsFirstEvenWithoutAVolunteer(t *testing.T) {
 	o := newOffice(t)
 	o.offer(pickup, 1, "Al")
 	o.arrival("Anu", "LHR")
-	o.arrival("Ben", "LGW", func(c *marketplace.RecordArrival) { c.Facts.At = marketplace.InstantOf(o.Now().AddDate(0, 0, 4)) })
+	o.arrival("Ben", "LGW", func(c *arrivals.RecordArrival) { c.Facts.At = core.InstantOf(o.Now().AddDate(0, 0, 4)) })
 	o.open(ui.FindVolunteer(match.Need{Kind: pickup}))
 	grid := uitest.All[*xwidget.Grid](o.Page())[0]
 	expect.Contains(t, grid.Cells(0)[0].Secondary, "LGW")

@@ -13,7 +13,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/pack"
@@ -56,7 +57,7 @@ type page struct {
 }
 
 // read runs a query in the background and shows its answer, or its error with a button to try again.
-func read[Q, A any](p *page, query func(marketplace.View, Q) (A, error), q Q, show func(A)) {
+func read[Q, A any](p *page, query func(command.View, Q) (A, error), q Q, show func(A)) {
 	load(p, func(ctx context.Context) (A, error) { return match.Read(ctx, p.data, query, q) }, show)
 }
 
@@ -113,14 +114,14 @@ func dotted(parts ...string) string {
 func people(n int) string { return xwidget.CountOf(n, "person", "people") }
 
 // landing is empty for a colleague who already lives here.
-func (p *page) landing(at marketplace.Instant) string {
+func (p *page) landing(at core.Instant) string {
 	switch {
 	case at.IsZero():
 		return ""
-	case marketplace.LandedBy(at).Time().Before(p.desk.Now()):
+	case core.LandedBy(at).Time().Before(p.desk.Now()):
 		return "Arrived " + at.Date().Long()
 	}
-	return "Arrives " + marketplace.LandingInFull(at)
+	return "Arrives " + core.LandingInFull(at)
 }
 
 const howTurnsWork = "If a volunteer declines or does not answer in time, Settle automatically asks the next one."

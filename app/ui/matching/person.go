@@ -13,7 +13,10 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
@@ -29,22 +32,22 @@ type person struct {
 	back  *xwidget.Button
 	ask   *xwidget.Button
 
-	toReplace marketplace.ID // the match that the route asks to end
-	replacing bool           // the page says that a request will end it
+	toReplace core.ID // the match that the route asks to end
+	replacing bool    // the page says that a request will end it
 }
 
 // prospects is what is known about one need.
 type prospects struct {
 	match.Ranking
-	lands     marketplace.Instant // zero for a colleague
+	lands     core.Instant // zero for a colleague
 	airport   string
 	searches  []match.Search
-	byPhone   map[marketplace.ID]bool
+	byPhone   map[core.ID]bool
 	replacing bool
 	anyOffers bool // of this kind
 }
 
-func (s *person) readProspects(v marketplace.View, n match.Need) (p prospects, err error) {
+func (s *person) readProspects(v command.View, n match.Need) (p prospects, err error) {
 	after := &withoutMatch{View: v, pairing: s.toReplace, kind: n.Kind}
 	if p.Ranking, err = match.Rank(after, n); err != nil {
 		return p, err
@@ -61,7 +64,7 @@ func (s *person) readProspects(v marketplace.View, n match.Need) (p prospects, e
 		return p, err
 	}
 	p.replacing, p.anyOffers = after.found, len(offers) > 0
-	all, err := match.Searches(v, []marketplace.ID{n.Arrival})
+	all, err := match.Searches(v, []core.ID{n.Arrival})
 	if err != nil {
 		return p, err
 	}
@@ -72,7 +75,7 @@ func (s *person) readProspects(v marketplace.View, n match.Need) (p prospects, e
 
 // Content implements [ui.Screen].
 func (s *person) Content() fyne.CanvasObject {
-	s.help, s.note, s.wrong = s.newHelpFields(s.readFields), xwidget.NewTextArea(4, marketplace.MaxProse), xwidget.NewErrorSummary()
+	s.help, s.note, s.wrong = s.newHelpFields(s.readFields), xwidget.NewTextArea(4, core.MaxProse), xwidget.NewErrorSummary()
 	s.back, s.ask = xwidget.NewButton(xwidget.Secondary, "Back", s.desk.Back), xwidget.NewButton(xwidget.Primary, sendRequest, s.send)
 	s.header = xwidget.NewPageHeader("Find a volunteer", "", s.back, s.ask)
 	s.notes = xwidget.VBox(0)
@@ -98,7 +101,7 @@ func (s *person) readFields() {
 }
 
 // Reload implements [ui.Reloader].
-func (s *person) Reload(marketplace.Change) { s.load() }
+func (s *person) Reload(core.Change) { s.load() }
 
 func (s *person) load() { read(s.page, s.readProspects, s.need, s.show) }
 
@@ -119,7 +122,7 @@ func (s *person) show(p prospects) {
 	}
 	for _, search := range p.searches {
 		cards.Add(xwidget.NewCard(s.searchRow(search, xwidget.NewText(xwidget.Strong, helpWords(search.Need)), p.byPhone)))
-		underWay = search.State == marketplace.CallAsking || search.State == marketplace.CallAccepted && len(search.Open) > 0
+		underWay = search.State == bookings.CallAsking || search.State == bookings.CallAccepted && len(search.Open) > 0
 	}
 	if s.list.update(p.Candidates); p.Caution == "" && len(p.Candidates) > 0 {
 		s.ask.Enable()
@@ -156,18 +159,18 @@ func (s *person) otherWays(p prospects) []fyne.CanvasObject {
 	if !p.anyOffers { // that list would be empty too
 		ways[0] = button("Add a volunteer", s.goes(ui.To(ui.PageOffer).Set("volunteer", "new").Set("kind", s.need.Kind.String())))
 	}
-	if slices.Contains(marketplace.NamedKinds, s.need.Kind) {
+	if slices.Contains(arrivals.NamedKinds, s.need.Kind) {
 		note := namedhelp.Note{Guest: s.need.Arrival, Kind: s.need.Kind}
-		enter := func() { helperform.Open(s.desk, note, func(marketplace.Receipt) { s.back.OnTapped() }) }
+		enter := func() { helperform.Open(s.desk, note, func(command.Receipt) { s.back.OnTapped() }) }
 		ways = slices.Insert(ways, 0, fyne.CanvasObject(button("Name a "+s.need.Kind.String(), enter)))
 	}
-	if s.need.Kind == marketplace.OfferPickup {
+	if s.need.Kind == core.OfferPickup {
 		ways = append(ways, button("Mark as arranged", func() { s.arrangePickup(s.need.Arrival, s.load) }))
 	}
 	return ways
 }
 
-func (p *page) arrangePickup(arrival marketplace.ID, done func()) {
+func (p *page) arrangePickup(arrival core.ID, done func()) {
 	pickupform.Dialog{Arrival: arrival, Saved: done}.Open(p.desk, p.data)
 }
 
@@ -185,22 +188,22 @@ func (s *person) send() {
 		return
 	}
 	s.wrong.Update()
-	var ask marketplace.Command = match.AskInTurn{Requests: []match.Request{request}}
+	var ask command.Command = match.AskInTurn{Requests: []match.Request{request}}
 	if s.replacing { // in one step, so that the match only ends if the request is saved
-		ask = caution.Like(ask, marketplace.Batch{Commands: []marketplace.Command{
+		ask = caution.Like(ask, command.Batch{Commands: []command.Command{
 			waiting.Replace{Pairing: s.toReplace}, afterMatch{ask, s.toReplace, s.need.Kind},
 		}})
 	}
 	s.ask.Disable()
 	s.desk.Try(ask, "",
-		func(r marketplace.Receipt) {
+		func(r command.Receipt) {
 			s.phoneFirst(r)
 			s.list = newShortlist(s.desk)
 			s.note.SetText("")
 			s.load()
 		}, func(err error) {
 			if err != nil {
-				s.wrong.Update(marketplace.Sentence(err))
+				s.wrong.Update(core.Sentence(err))
 			}
 			s.load()
 		})

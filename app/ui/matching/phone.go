@@ -10,20 +10,21 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
 // phone opens the call about a request, or shows a message if it needs none.
-func (p *page) phone(pairing marketplace.ID, otherwise string) {
+func (p *page) phone(pairing core.ID, otherwise string) {
 	bookcall.Volunteer(p.desk, p.data, pairing, func() { p.desk.Toast(otherwise, nil) })
 }
 
 // phoneFirst follows a new search with the call to the volunteer whom it asked.
-func (s *person) phoneFirst(r marketplace.Receipt) {
+func (s *person) phoneFirst(r command.Receipt) {
 	guest := s.need.Arrival
 	deskwork.Load(s.desk, new(ui.Latest), func(ctx context.Context) ([]match.Search, error) {
-		return match.Read(ctx, s.data, match.Searches, []marketplace.ID{guest})
+		return match.Read(ctx, s.data, match.Searches, []core.ID{guest})
 	}, func(searches []match.Search) {
 		for _, search := range searches {
 			for _, a := range search.Open {
@@ -36,8 +37,8 @@ func (s *person) phoneFirst(r marketplace.Receipt) {
 }
 
 // answeredByPhone marks the open requests whose volunteers do not use Settle.
-func answeredByPhone(v marketplace.View, searches []match.Search) (map[marketplace.ID]bool, error) {
-	all := map[marketplace.ID]bool{}
+func answeredByPhone(v command.View, searches []match.Search) (map[core.ID]bool, error) {
+	all := map[core.ID]bool{}
 	for _, search := range searches {
 		for _, a := range search.Open {
 			offer, err := v.OfferOfPairing(a.Pairing)
@@ -61,14 +62,14 @@ type beforeAsking struct {
 // followList shows the notes about everyone who may be asked, and names the call if the first of them needs one.
 func (s *person) followList() {
 	var first match.Candidate
-	people := []marketplace.ID{s.need.Arrival}
+	people := []core.ID{s.need.Arrival}
 	for i, c := range s.list.chosen {
 		people = append(people, c.Person)
 		if i == 0 {
 			first = c
 		}
 	}
-	query := func(v marketplace.View, about caution.Subject) (beforeAsking, error) {
+	query := func(v command.View, about caution.Subject) (beforeAsking, error) {
 		return readBeforeAsking(v, about, first)
 	}
 	deskwork.Load(s.desk, &s.aside, func(ctx context.Context) (beforeAsking, error) {
@@ -83,7 +84,7 @@ func (s *person) followList() {
 
 const sendRequest = "Send request"
 
-func readBeforeAsking(v marketplace.View, about caution.Subject, first match.Candidate) (b beforeAsking, _ error) {
+func readBeforeAsking(v command.View, about caution.Subject, first match.Candidate) (b beforeAsking, _ error) {
 	w, err := caution.About(v, about)
 	if err != nil {
 		return b, err

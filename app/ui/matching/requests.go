@@ -7,8 +7,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func helpWords(n match.Need) string {
@@ -19,11 +22,11 @@ func helpWords(n match.Need) string {
 }
 
 func isRunning(s match.Search) bool {
-	return s.State == marketplace.CallAsking || s.State == marketplace.CallRanOut
+	return s.State == bookings.CallAsking || s.State == bookings.CallRanOut
 }
 
 // searchRow shows how far a search has got, and what the lead can do about it.
-func (p *page) searchRow(s match.Search, title fyne.CanvasObject, byPhone map[marketplace.ID]bool) fyne.CanvasObject {
+func (p *page) searchRow(s match.Search, title fyne.CanvasObject, byPhone map[core.ID]bool) fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	for _, a := range s.Open {
 		switch {
@@ -50,8 +53,8 @@ func (p *page) searchRow(s match.Search, title fyne.CanvasObject, byPhone map[ma
 // accept records an answer given by phone. That call is also the moment to ask a driver for their number.
 func (p *page) accept(s match.Search, a match.Answer) {
 	toast := "You have recorded that " + a.Name + " accepted."
-	if s.Kind != marketplace.OfferPickup {
-		p.desk.Act(marketplace.AcceptPairing{Pairing: a.Pairing}, toast, nil)
+	if s.Kind != core.OfferPickup {
+		p.desk.Act(volunteers.AcceptPairing{Pairing: a.Pairing}, toast, nil)
 		return
 	}
 	phone := xwidget.NewTextField("")
@@ -59,12 +62,12 @@ func (p *page) accept(s match.Search, a match.Answer) {
 		Title: a.Name + " will meet " + s.Name, Body: helpWords(s.Need) + ".", Verb: "Record as accepted", Toast: toast,
 		Fields: []*xwidget.Field{xwidget.NewField("Driver’s phone number (optional)", "This number will appear in the arrival pack. "+
 			"Leave it empty to use the number in their contact details.", phone)},
-		Command: func() marketplace.Command { return marketplace.AcceptPairing{Pairing: a.Pairing, Phone: phone.Text()} },
+		Command: func() command.Command { return volunteers.AcceptPairing{Pairing: a.Pairing, Phone: phone.Text()} },
 	}.Show(p.desk)
 }
 
 func (p *page) decline(a match.Answer) {
-	p.desk.Act(marketplace.AnswerPairing{Pairing: a.Pairing}, "You have recorded that "+a.Name+" declined.", nil)
+	p.desk.Act(volunteers.AnswerPairing{Pairing: a.Pairing}, "You have recorded that "+a.Name+" declined.", nil)
 }
 
 func (p *page) stop(s match.Search) {

@@ -12,8 +12,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // shownAtFirst is how many volunteers a list starts with, and how many each "Show more" adds below it.
@@ -86,7 +87,7 @@ func (l *shortlist) update(all []match.Candidate) {
 	l.show()
 }
 
-func (l *shortlist) offers() (ids []marketplace.ID) {
+func (l *shortlist) offers() (ids []core.ID) {
 	for _, c := range l.chosen {
 		ids = append(ids, c.Offer)
 	}
@@ -113,10 +114,10 @@ func (l *shortlist) otherRows() (rows []fyne.CanvasObject) {
 	for i, c := range rest[:min(len(rest), l.others)] {
 		if i == 0 {
 			rows = append(rows, xwidget.VBox(2, xwidget.NewText(xwidget.Heading, "Other volunteers"),
-				xwidget.NewText(xwidget.Caption, fmt.Sprintf("You can have up to %d volunteers on the list.", marketplace.MaxCallList))))
+				xwidget.NewText(xwidget.Caption, fmt.Sprintf("You can have up to %d volunteers on the list.", volunteers.MaxCallList))))
 		}
 		add := l.editing(button("Add", nil), fmt.Sprint("add", i), func() { l.chosen = append(l.chosen, c) })
-		if len(l.chosen) >= marketplace.MaxCallList {
+		if len(l.chosen) >= volunteers.MaxCallList {
 			add.Disable()
 		}
 		rows = append(rows, xwidget.Row(look.Space8, xwidget.Grow(describe(c.Name, c)), add))

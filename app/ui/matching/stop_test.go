@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -19,7 +20,7 @@ type slowSource struct {
 	meanwhile func()
 }
 
-func (s *slowSource) WithView(ctx context.Context, read func(marketplace.View) error) error {
+func (s *slowSource) WithView(ctx context.Context, read func(command.View) error) error {
 	if act := s.meanwhile; act != nil {
 		s.meanwhile = nil
 		act()
@@ -34,7 +35,7 @@ func TestMatchingCanBeStoppedAndStartedAgain(t *testing.T) {
 	source := &slowSource{Store: o.lead.Store}
 	screen := matching.New(o.Desk, source, ui.Route{}.Set("kind", "pickup"))
 	o.Put(screen)
-	screen.(ui.Reloader).Reload(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateOffer}})
+	screen.(ui.Reloader).Reload(core.Change{Kinds: []core.AggregateKind{core.AggregateOffer}})
 
 	source.meanwhile = func() { o.press("Cancel") }
 	o.press("Match again")

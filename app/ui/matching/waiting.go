@@ -14,7 +14,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/written"
 )
@@ -53,12 +54,12 @@ func (s *waitingList) Content() fyne.CanvasObject {
 		filters = append(filters, quietButton("Show everyone who is waiting", s.goes(ui.WaitingForHelp())))
 	}
 	s.root = xwidget.NewTablePage(s.header, standing.WelcomeTabs(s.desk, "waiting"), s.body, xwidget.NewFilterBar(filters...), s.doubt)
-	s.Reload(marketplace.Change{})
+	s.Reload(core.Change{})
 	return s.root
 }
 
 // Reload implements [ui.Reloader].
-func (s *waitingList) Reload(marketplace.Change) {
+func (s *waitingList) Reload(core.Change) {
 	load(s.page, func(ctx context.Context) (waiting.List, error) { return s.data.WaitingForHelp(ctx, s.filter) }, s.show)
 }
 
@@ -96,7 +97,7 @@ func awaitedWords(p waiting.Person) string {
 	words := make([]string, len(p.Awaited))
 	for i, h := range p.Awaited {
 		words[i] = h.Label()
-		if h.State != marketplace.HelpNeeded {
+		if h.State != arrivals.HelpNeeded {
 			words[i] += " (" + strings.ToLower(waiting.Status(h)) + ")"
 		}
 	}
@@ -113,9 +114,9 @@ func dueCell(p waiting.Person) xwidget.Cell {
 
 // findVolunteers matches everyone who needs the first kind of help on the list for which nobody is being asked.
 func (s *waitingList) findVolunteers() {
-	need := match.Need{Kind: marketplace.OfferBuddy}
+	need := match.Need{Kind: core.OfferBuddy}
 	for _, p := range s.shown {
-		if i := slices.IndexFunc(p.Awaited, func(h marketplace.WantedHelp) bool { return h.State == marketplace.HelpNeeded }); i >= 0 {
+		if i := slices.IndexFunc(p.Awaited, func(h arrivals.WantedHelp) bool { return h.State == arrivals.HelpNeeded }); i >= 0 {
 			need.Kind = p.Awaited[i].Kind
 			break
 		}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui/uitest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -12,7 +12,7 @@ func TestAHostSeesTheirOwnProgress(t *testing.T) {
 	h := newHosted(t)
 	after := func(checks safety.Checks, want string) {
 		t.Helper()
-		h.Do(h.Founder, safety.Approve{People: []m.ID{h.host.Person}, Checks: checks})
+		h.Do(h.Founder, safety.Approve{People: []core.ID{h.host.Person}, Checks: checks})
 		uitest.Wants(t, h.open(all).Page(), want)
 	}
 	after(safety.CheckIdentity|safety.CheckHousehold|safety.CheckReference, "Waiting for your home visit")

@@ -13,7 +13,9 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // calendar is the card in which a host blocks nights and opens them again: chosen by drag, by two clicks or with the
@@ -22,8 +24,8 @@ type calendar struct {
 	s        *roomPage
 	card     *xwidget.Card
 	days     *xwidget.OccupancyCalendar
-	busy     []marketplace.Busy
-	chosen   marketplace.Range
+	busy     []core.Busy
+	chosen   core.Range
 	words    *xwidget.Text
 	block    *xwidget.Button
 	open     *xwidget.Button
@@ -35,21 +37,21 @@ type calendar struct {
 
 func newCalendar(s *roomPage) *calendar {
 	c := &calendar{s: s, words: xwidget.NewText(xwidget.Body, ""), elsewise: xwidget.NewText(xwidget.Caption, "")}
-	c.days = xwidget.NewOccupancyCalendar(2, marketplace.DateOf(s.desk.Now()).Time(), c.state)
+	c.days = xwidget.NewOccupancyCalendar(2, core.DateOf(s.desk.Now()).Time(), c.state)
 	c.days.AnyNight = true
 	c.days.Note = c.note
 	c.days.OnRange = func(from, to time.Time) {
-		c.chosen = marketplace.Range{}
+		c.chosen = core.Range{}
 		if !from.IsZero() {
-			c.chosen = marketplace.Range{From: marketplace.NewDate(from.Date()), To: marketplace.NewDate(to.Date())}
+			c.chosen = core.Range{From: core.NewDate(from.Date()), To: core.NewDate(to.Date())}
 		}
 		c.offer()
 	}
 	c.block = xwidget.NewButton(xwidget.Secondary, "Block these nights", func() {
-		c.act(marketplace.BlockDates{Room: s.d.ID, Ranges: []marketplace.Range{c.chosen}}, "Nights blocked")
+		c.act(rooms.BlockDates{Room: s.d.ID, Ranges: []core.Range{c.chosen}}, "Nights blocked")
 	})
 	c.open = xwidget.NewButton(xwidget.Secondary, "Unblock these nights", func() {
-		c.act(marketplace.OpenDates{Room: s.d.ID, Ranges: []marketplace.Range{c.chosen}}, "Nights unblocked")
+		c.act(rooms.OpenDates{Room: s.d.ID, Ranges: []core.Range{c.chosen}}, "Nights unblocked")
 	})
 	c.clear = xwidget.NewButton(xwidget.Quiet, "Clear selection", c.clearSelection)
 	c.acts = xwidget.Flow(look.Space8, c.block, c.open, c.clear)
@@ -60,17 +62,17 @@ func newCalendar(s *roomPage) *calendar {
 }
 
 // otherRooms returns the host's other live rooms in the area. A host who is away must block each of them.
-func otherRooms(ctx context.Context, data Data, d *marketplace.RoomDetail) ([]marketplace.RoomRow, error) {
+func otherRooms(ctx context.Context, data Data, d *rooms.RoomDetail) ([]rooms.RoomRow, error) {
 	host := d.HostPerson()
 	if host.IsZero() {
 		return nil, nil
 	}
-	rooms, err := data.Rooms(ctx, marketplace.RoomFilter{Mine: true, Text: d.Facts.Outcode, State: new(marketplace.RoomLive)})
-	return slices.DeleteFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == d.ID || cmp.Or(r.Host, r.Owner) != host }), err
+	theRooms, err := data.Rooms(ctx, rooms.RoomFilter{Mine: true, Text: d.Facts.Outcode, State: new(core.RoomLive)})
+	return slices.DeleteFunc(theRooms, func(r rooms.RoomRow) bool { return r.Room == d.ID || cmp.Or(r.Host, r.Owner) != host }), err
 }
 
 // show updates the busy nights.
-func (c *calendar) show(d *marketplace.RoomDetail, others []marketplace.RoomRow) {
+func (c *calendar) show(d *rooms.RoomDetail, others []rooms.RoomRow) {
 	c.busy = d.Busy
 	c.others.Objects, c.others.Hidden = nil, len(others) == 0
 	c.others.Add(xwidget.NewText(xwidget.Body, "Blocking nights here does not block them in:"))
@@ -120,14 +122,14 @@ func (c *calendar) offer() {
 	}
 }
 
-func (c *calendar) act(command marketplace.Command, done string) {
+func (c *calendar) act(theCommand command.Command, done string) {
 	nights := dayRange(c.s.desk.Now(), c.chosen)
 	toast := done + ": " + nights + "."
 	if !c.s.d.KeptHere {
 		toast = "Your change has been saved for " + nights + ". It will take effect when the computer that manages " +
 			"this calendar receives it."
 	}
-	c.s.desk.Act(command, toast, func(marketplace.Receipt) {
+	c.s.desk.Act(theCommand, toast, func(command.Receipt) {
 		c.clearSelection()
 		c.s.desk.Window().Canvas().Focus(c.days) // the focused button is gone
 		c.s.load()
@@ -136,14 +138,14 @@ func (c *calendar) act(command marketplace.Command, done string) {
 
 // clearSelection clears the selection.
 func (c *calendar) clearSelection() {
-	c.chosen = marketplace.Range{}
+	c.chosen = core.Range{}
 	c.days.SetRange(time.Time{}, time.Time{})
 	c.offer()
 }
 
 // at returns a night's calendar entry. A hold takes precedence over a request.
-func (c *calendar) at(night time.Time) (found marketplace.Busy, ok bool) {
-	date := marketplace.NewDate(night.Date())
+func (c *calendar) at(night time.Time) (found core.Busy, ok bool) {
+	date := core.NewDate(night.Date())
 	for _, b := range c.busy {
 		if date >= b.From && date < b.To && (!ok || rank(b) > rank(found)) {
 			found, ok = b, true
@@ -153,21 +155,21 @@ func (c *calendar) at(night time.Time) (found marketplace.Busy, ok bool) {
 }
 
 // rank orders the entries of a night, with a request last.
-func rank(b marketplace.Busy) xwidget.NightState {
-	if b.State == marketplace.StateRequested {
+func rank(b core.Busy) xwidget.NightState {
+	if b.State == core.StateRequested {
 		return xwidget.NightFree
 	}
 	return stateOf(b)
 }
 
 // stateOf returns a range's state as its host sees it.
-func stateOf(b marketplace.Busy) xwidget.NightState {
+func stateOf(b core.Busy) xwidget.NightState {
 	switch {
 	case b.Booking.IsZero():
 		return xwidget.NightBlocked
-	case b.State == marketplace.StateRequested:
+	case b.State == core.StateRequested:
 		return xwidget.NightRequested
-	case b.State == marketplace.StateAccepted:
+	case b.State == core.StateAccepted:
 		return xwidget.NightHeld
 	}
 	return xwidget.NightBooked
@@ -186,7 +188,7 @@ func (c *calendar) note(night time.Time) string {
 	if !ok || b.Booking.IsZero() {
 		return ""
 	}
-	if b.State == marketplace.StateRequested {
+	if b.State == core.StateRequested {
 		return "Requested for " + cmp.Or(b.Who, "a colleague")
 	}
 	return cmp.Or(b.Who, "A colleague") + ", " + listing.Lower(standing.Word(b.State))

@@ -7,14 +7,15 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func calendarOf(d *uitest.Desk) *xwidget.OccupancyCalendar {
 	return first[*xwidget.OccupancyCalendar](d.Page())
 }
 
-func selectNights(d *uitest.Desk, nights m.Range) {
+func selectNights(d *uitest.Desk, nights core.Range) {
 	c := calendarOf(d)
 	c.SetRange(nights.From.Time(), nights.To.Time())
 	c.OnRange(nights.From.Time(), nights.To.Time())
@@ -23,7 +24,7 @@ func selectNights(d *uitest.Desk, nights m.Range) {
 func TestNightsAreOnlyHeldOnceTheHostHasAccepted(t *testing.T) {
 	h := newHosted(t)
 	h.Request(h.room, h.Guest("Amara", 16), 16)
-	h.Do(h.host, m.AcceptBooking{Booking: h.Request(h.room, h.Guest("Jaya", 30), 30)})
+	h.Do(h.host, bookings.AcceptBooking{Booking: h.Request(h.room, h.Guest("Jaya", 30), 30)})
 	c := calendarOf(h.open(pageOf(h.room)))
 	expect.Equal(t, c.State((h.Today() + 17).Time()).String(), "requested")
 	expect.Equal(t, c.State((h.Today() + 31).Time()).String(), "held", "although these nights are also requested")
@@ -46,7 +47,7 @@ func TestTheCalendarNamesTheHostsOtherRoom(t *testing.T) {
 
 func TestNightsAreBlockedAndOpened(t *testing.T) {
 	const block, unblock = "Block these nights", "Unblock these nights"
-	h, nights := newHosted(t), m.Range{From: on(1, 11), To: on(1, 14)}
+	h, nights := newHosted(t), core.Range{From: on(1, 11), To: on(1, 14)}
 	d := h.open(pageOf(h.room))
 	press := func(button, not string) {
 		t.Helper()
@@ -70,7 +71,7 @@ func TestNightsOfAGuestOfferNothing(t *testing.T) {
 	h := newHosted(t)
 	h.MoveIn(h.room, h.Guest("Jaya", 1))
 	d := h.open(pageOf(h.room))
-	selectNights(d, m.Range{From: h.Today() - 1, To: h.Today() + 3})
+	selectNights(d, core.Range{From: h.Today() - 1, To: h.Today() + 3})
 	uitest.Wants(t, d.Page(), "All of these nights are already booked or requested.")
 	uitest.Lacks(t, d.Page(), "Block these nights")
 }

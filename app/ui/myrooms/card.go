@@ -16,14 +16,16 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // listingTasks say what a room lacks, so that its card need not.
-var listingTasks = []marketplace.TaskKind{marketplace.TaskCompleteRoom, marketplace.TaskReprice, marketplace.TaskReconfirm, "finish_offer"}
+var listingTasks = []core.TaskKind{command.TaskCompleteRoom, command.TaskReprice, command.TaskReconfirm, "finish_offer"}
 
 // roomCard shows a room's photo, rent and state, and what it lacks.
-func (s *hosting) roomCard(p *ownpage.Page, r marketplace.RoomRow, note string, only bool) fyne.CanvasObject {
+func (s *hosting) roomCard(p *ownpage.Page, r rooms.RoomRow, note string, only bool) fyne.CanvasObject {
 	price := "Rent not set"
 	if r.Week > 0 {
 		price = r.Week.Week()
@@ -52,21 +54,21 @@ func (s *hosting) roomCard(p *ownpage.Page, r marketplace.RoomRow, note string, 
 }
 
 // readRoomNotes says, for each of the user's own rooms, who can stay and when the host is next away or has blocked it.
-func (s *hosting) readRoomNotes(ctx context.Context, rooms []marketplace.RoomRow, host marketplace.ID) (map[marketplace.ID]string, error) {
-	notes := map[marketplace.ID]string{}
+func (s *hosting) readRoomNotes(ctx context.Context, rooms []rooms.RoomRow, host core.ID) (map[core.ID]string, error) {
+	notes := map[core.ID]string{}
 	for _, r := range rooms {
-		if r.Host != host || r.State == marketplace.RoomRetired {
+		if r.Host != host || r.State == core.RoomRetired {
 			continue
 		}
 		d, err := s.data.RoomDetail(ctx, r.Room)
 		if err != nil {
 			return nil, err
 		}
-		words := (d.Facts.Features & (marketplace.WomenOnly | marketplace.WomenGuests)).Labels()
+		words := (d.Facts.Features & (core.WomenOnly | core.WomenGuests)).Labels()
 		if len(d.DaysAway) > 0 {
 			words = append(words, "Away "+dayRange(s.desk.Now(), d.DaysAway[0]))
 		}
-		isNext := func(b marketplace.Busy) bool { return b.Booking.IsZero() && b.To > marketplace.DateOf(s.desk.Now()) }
+		isNext := func(b core.Busy) bool { return b.Booking.IsZero() && b.To > core.DateOf(s.desk.Now()) }
 		if i := slices.IndexFunc(d.Busy, isNext); i >= 0 && !slices.Contains(d.DaysAway, d.Busy[i].Range) {
 			words = append(words, "Blocked "+dayRange(s.desk.Now(), d.Busy[i].Range))
 		}
@@ -76,7 +78,7 @@ func (s *hosting) readRoomNotes(ctx context.Context, rooms []marketplace.RoomRow
 }
 
 // dayRange gives the first and last of some days as briefly as it can: "3 to 11 April".
-func dayRange(now time.Time, days marketplace.Range) string {
+func dayRange(now time.Time, days core.Range) string {
 	first, last := ownpage.Day(now, days.From), ownpage.Day(now, days.To-1)
 	if days.Nights() == 1 {
 		return last
@@ -88,7 +90,7 @@ func dayRange(now time.Time, days marketplace.Range) string {
 }
 
 // picture is nil for a room without a photo, and lower for one of several rooms.
-func (s *hosting) picture(r marketplace.RoomRow, only bool) fyne.CanvasObject {
+func (s *hosting) picture(r rooms.RoomRow, only bool) fyne.CanvasObject {
 	key := listing.PhotoKey(r.Photo)
 	if key == "" {
 		return nil
@@ -104,7 +106,7 @@ func (s *hosting) picture(r marketplace.RoomRow, only bool) fyne.CanvasObject {
 	return picture
 }
 
-func tags(r marketplace.RoomRow) []fyne.CanvasObject {
+func tags(r rooms.RoomRow) []fyne.CanvasObject {
 	all := []fyne.CanvasObject{xwidget.NewTag(standing.Tag(r.State))}
 	if r.Reprice {
 		all = append(all, xwidget.NewTag(look.Danger, "Over the cap"))
@@ -118,7 +120,7 @@ func tags(r marketplace.RoomRow) []fyne.CanvasObject {
 	return all
 }
 
-func (s *hosting) whereAndWhose(r marketplace.RoomRow) string {
+func (s *hosting) whereAndWhose(r rooms.RoomRow) string {
 	where := r.Outcode
 	if town, ok := s.desk.Reference().OutcodeTown(r.Outcode); ok {
 		where += ", " + town
@@ -130,30 +132,30 @@ func (s *hosting) whereAndWhose(r marketplace.RoomRow) string {
 }
 
 // verb returns what this room most needs its host to do.
-func (s *hosting) verb(r marketplace.RoomRow) (string, func()) {
+func (s *hosting) verb(r rooms.RoomRow) (string, func()) {
 	to := func(step string) func() {
 		return func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room).Set("step", step)) }
 	}
 	switch {
-	case r.State == marketplace.RoomRetired:
+	case r.State == core.RoomRetired:
 	case r.Reprice:
 		return "Change rent", to("price")
-	case r.State == marketplace.RoomLapsed:
+	case r.State == core.RoomLapsed:
 		return "Confirm it is available", func() {
-			s.desk.Act(marketplace.ReconfirmRoom{Room: r.Room}, "“"+r.Title+"” will appear in searches for the next 6 months.", nil)
+			s.desk.Act(rooms.ReconfirmRoom{Room: r.Room}, "“"+r.Title+"” will appear in searches for the next 6 months.", nil)
 		}
-	case s.isOwn(r) && (r.State == marketplace.RoomDraft || r.Pending && r.State == marketplace.RoomLive):
+	case s.isOwn(r) && (r.State == core.RoomDraft || r.Pending && r.State == core.RoomLive):
 		return "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
 	case r.Pending:
 		return "Complete listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
-	case r.State == marketplace.RoomDraft:
+	case r.State == core.RoomDraft:
 		return "Finish listing", to("check")
 	}
 	return "", nil
 }
 
 // next says who comes next.
-func next(r marketplace.RoomRow) string {
+func next(r rooms.RoomRow) string {
 	switch {
 	case !r.NextFrom.IsZero():
 		return "The next booking starts on " + r.NextFrom.Long() + "."
@@ -164,21 +166,21 @@ func next(r marketplace.RoomRow) string {
 }
 
 // lacks says why a room cannot be asked for, or what it should still say.
-func lacks(r marketplace.RoomRow) string {
+func lacks(r rooms.RoomRow) string {
 	switch {
-	case r.State == marketplace.RoomRetired:
+	case r.State == core.RoomRetired:
 	case r.Clearance.Stopped:
-		return marketplace.NotAvailable
-	case r.Reprice && r.State != marketplace.RoomLive:
+		return command.NotAvailable
+	case r.Reprice && r.State != core.RoomLive:
 		return "The rent is over the current cap of " + r.CapWeek.Week() + "."
 	case r.Reprice:
 		return "The rent cap is now " + r.CapWeek.Week() + ". Lower the rent so that the room appears in searches again. " +
 			"Agreed bookings are not affected."
-	case r.State == marketplace.RoomLapsed:
+	case r.State == core.RoomLapsed:
 		return "This room is hidden from searches until it is confirmed as available, and its safety checks are in date."
-	case r.State == marketplace.RoomDraft:
+	case r.State == core.RoomDraft:
 		return "This room will not appear in searches until you publish it."
-	case r.Pending && r.State != marketplace.RoomLive:
+	case r.Pending && r.State != core.RoomLive:
 		return "This listing is incomplete."
 	case r.Pending:
 		return "Recruitment leads can request this room, but its listing is incomplete."

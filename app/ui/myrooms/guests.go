@@ -19,9 +19,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -32,39 +35,39 @@ const (
 )
 
 var (
-	comingStates = []marketplace.BookingState{
-		marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived, marketplace.StateConflict,
+	comingStates = []core.BookingState{
+		core.StateAccepted, core.StateConfirmed, core.StateArrived, core.StateConflict,
 	}
-	pastStates = []marketplace.BookingState{marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateMoved}
+	pastStates = []core.BookingState{core.StateCompleted, core.StateEndedEarly, core.StateMoved}
 )
 
 // stay is a guest who is coming or staying.
 type stay struct {
-	marketplace.BookingRow
+	bookings.BookingRow
 	plan  coming.Plan
 	pay   payment.Stay
 	terms payment.Rows
-	fold  marketplace.Booking // only read while a change is proposed
+	fold  core.Booking // only read while a change is proposed
 }
 
 // ownRooms returns filters for the bookings in the user's own rooms. A lead's "mine" would include their guests'.
-func ownRooms(me marketplace.Me, rooms []marketplace.RoomRow) (all []marketplace.BookingFilter) {
+func ownRooms(me command.Me, rooms []rooms.RoomRow) (all []bookings.BookingFilter) {
 	if ownpage.IsHome(me) {
-		return []marketplace.BookingFilter{{Mine: true}}
+		return []bookings.BookingFilter{{Mine: true}}
 	}
 	for _, r := range rooms {
 		if !r.Host.IsZero() && r.Host == me.Person {
-			all = append(all, marketplace.BookingFilter{Room: r.Room})
+			all = append(all, bookings.BookingFilter{Room: r.Room})
 		}
 	}
 	return all
 }
 
 // readGuests reads the stays to come with the soonest first, and the latest past ones.
-func (m *listData) readGuests(ctx context.Context, data Data, me marketplace.Me, today marketplace.Date) error {
-	var open, past []marketplace.BookingRow
+func (m *listData) readGuests(ctx context.Context, data Data, me command.Me, today core.Date) error {
+	var open, past []bookings.BookingRow
 	for _, f := range ownRooms(me, m.rooms) {
-		elsewhere := func(b marketplace.BookingRow) bool { return f.Mine && b.Side != marketplace.SideHost }
+		elsewhere := func(b bookings.BookingRow) bool { return f.Mine && b.Side != core.SideHost }
 		f.States, f.Limit = pastStates, pastShown
 		before, err := data.Bookings(ctx, f)
 		if err != nil {
@@ -83,8 +86,8 @@ func (m *listData) readGuests(ctx context.Context, data Data, me marketplace.Me,
 		return err
 	}
 	open = append(open, stillBooked...)
-	slices.SortStableFunc(open, func(a, b marketplace.BookingRow) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
-	slices.SortStableFunc(past, func(a, b marketplace.BookingRow) int { return cmp.Compare(b.Dates.From, a.Dates.From) })
+	slices.SortStableFunc(open, func(a, b bookings.BookingRow) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
+	slices.SortStableFunc(past, func(a, b bookings.BookingRow) int { return cmp.Compare(b.Dates.From, a.Dates.From) })
 	m.past = past[:min(len(past), pastShown)]
 	for _, b := range open[:min(len(open), comingShown)] {
 		one, err := readStay(ctx, data, b)
@@ -98,8 +101,8 @@ func (m *listData) readGuests(ctx context.Context, data Data, me marketplace.Me,
 
 // withholdDepartures takes out the past stays whose early end no lead has told the host of. Each keeps its card until its
 // booked leaving date.
-func withholdDepartures(ctx context.Context, data Data, ended []marketplace.BookingRow, today marketplace.Date) (
-	past, stillBooked []marketplace.BookingRow, err error,
+func withholdDepartures(ctx context.Context, data Data, ended []bookings.BookingRow, today core.Date) (
+	past, stillBooked []bookings.BookingRow, err error,
 ) {
 	for _, b := range ended {
 		var plan coming.Plan
@@ -112,14 +115,14 @@ func withholdDepartures(ctx context.Context, data Data, ended []marketplace.Book
 		case plan.Untold == nil:
 			past = append(past, b)
 		case b.Dates.To >= today:
-			b.State, b.LeftOn = marketplace.StateArrived, 0
+			b.State, b.LeftOn = core.StateArrived, 0
 			stillBooked = append(stillBooked, b)
 		}
 	}
 	return past, stillBooked, nil
 }
 
-func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay, err error) {
+func readStay(ctx context.Context, data Data, b bookings.BookingRow) (s stay, err error) {
 	s.BookingRow = b
 	if s.plan, err = data.Plan(ctx, b.Booking); err != nil {
 		return s, err
@@ -146,7 +149,7 @@ func termRows(terms payment.Rows) fyne.CanvasObject {
 
 func (s *hosting) addStays(p *ownpage.Page, m listData) {
 	for _, b := range m.stays {
-		if p.HasTask(b.Booking, marketplace.TaskConflict) {
+		if p.HasTask(b.Booking, command.TaskConflict) {
 			continue
 		}
 		p.Cover(ownpage.Plan, b.Booking)
@@ -154,7 +157,7 @@ func (s *hosting) addStays(p *ownpage.Page, m listData) {
 		if m.money.wasPaidBy(b.GuestOrg) {
 			b.plan.ToDo = slices.DeleteFunc(slices.Clone(b.plan.ToDo), coming.Line.AsksForBankDetails)
 		}
-		switch card, now := s.stayCard(p, b, m.rooms), marketplace.InstantOf(s.desk.Now()); {
+		switch card, now := s.stayCard(p, b, m.rooms), core.InstantOf(s.desk.Now()); {
 		case b.plan.IsClose(now):
 			p.Soon = append(p.Soon, card)
 		case len(b.plan.Changes()) > 0:
@@ -165,24 +168,24 @@ func (s *hosting) addStays(p *ownpage.Page, m listData) {
 	}
 }
 
-func (s *hosting) stayCard(p *ownpage.Page, b stay, rooms []marketplace.RoomRow) fyne.CanvasObject {
+func (s *hosting) stayCard(p *ownpage.Page, b stay, theRooms []rooms.RoomRow) fyne.CanvasObject {
 	report := xwidget.NewButton(xwidget.Quiet, "Report a problem", func() {
 		safetyforms.Report(s.desk, s.data, safety.Report{Booking: b.Booking}, nil)
 	})
 	var notes []string
-	if len(rooms) > 1 {
+	if len(theRooms) > 1 {
 		notes = append(notes, b.RoomTitle)
 	}
-	if b.State == marketplace.StateAccepted {
+	if b.State == core.StateAccepted {
 		notes = append(notes, "Waiting for the lead to confirm")
 	}
-	if b.Dates.To < marketplace.DateOf(s.desk.Now()) {
+	if b.Dates.To < core.DateOf(s.desk.Now()) {
 		notes = append(notes, "Was due to leave on "+ownpage.Day(s.desk.Now(), b.terms.Nights.To))
 	}
-	if b.HasChange && !p.HasTask(b.Booking, marketplace.TaskAnswerChange) {
+	if b.HasChange && !p.HasTask(b.Booking, command.TaskAnswerChange) {
 		notes = append(notes, "A change has been proposed")
 	}
-	suspended := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room && r.State == marketplace.RoomSuspended })
+	suspended := slices.ContainsFunc(theRooms, func(r rooms.RoomRow) bool { return r.Room == b.Room && r.State == core.RoomSuspended })
 	view := buttonTo(s.desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
 	return parts.Card(parts.Head(b.title(s.desk.Now(), suspended), strings.Join(notes, " · "), report, view),
 		ownpage.Warning(b.plan.Changes()...), termRows(b.terms), parts.Sentences(ownpage.Facts(b.details()...)...))
@@ -190,17 +193,17 @@ func (s *hosting) stayCard(p *ownpage.Page, b stay, rooms []marketplace.RoomRow)
 
 // title only says that someone is coming or staying while nothing puts that in doubt.
 func (b *stay) title(now time.Time, suspended bool) string {
-	who, is, day := cmp.Or(b.Sharers, standing.Guest(b.BookingRow)), " is", marketplace.DateOf(now)
+	who, is, day := cmp.Or(b.Sharers, standing.Guest(b.BookingRow)), " is", core.DateOf(now)
 	if b.People > 1 {
 		is = " are"
 	}
 	switch {
-	case b.State == marketplace.StateConflict:
+	case b.State == core.StateConflict:
 		return "Double booking for " + who
-	case b.State == marketplace.StateArrived && b.Dates.To >= day:
+	case b.State == core.StateArrived && b.Dates.To >= day:
 		return who + is + " staying"
-	case b.State != marketplace.StateConfirmed || suspended || b.plan.InDoubt():
-	case b.plan.IsClose(marketplace.InstantOf(now)):
+	case b.State != core.StateConfirmed || suspended || b.plan.InDoubt():
+	case b.plan.IsClose(core.InstantOf(now)):
 		if first := b.plan.FirstToCome(); len(first.Guests) == 1 && b.People > 1 {
 			who, is = first.Names(), " is"
 		}
@@ -215,13 +218,13 @@ func (b *stay) details() []coming.Line {
 	switch {
 	case b.plan.ID.IsZero():
 		return nil
-	case b.State == marketplace.StateArrived: // a guest's number goes when they leave, which would show an untold departure
+	case b.State == core.StateArrived: // a guest's number goes when they leave, which would show an untold departure
 		return slices.Concat(b.plan.CorrectedNames(), []coming.Line{b.plan.LeadLine()}, b.plan.ToDo)
 	}
 	return slices.Concat(b.plan.Travel(), b.plan.Contacts(), b.plan.ToDo)
 }
 
-func (s *hosting) pastGuests(bookings []marketplace.BookingRow) fyne.CanvasObject {
+func (s *hosting) pastGuests(bookings []bookings.BookingRow) fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space8)
 	for _, b := range bookings {
 		name := xwidget.NewLink(standing.Guest(b), func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })

@@ -3,15 +3,17 @@ package myrooms
 import (
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Help says what the page is for.
 func (s *hosting) Help() []ui.HelpSection {
-	if s.onHome && !s.desk.Me().Roles.Has(marketplace.RoleHost) {
+	if s.onHome && !s.desk.Me().Roles.Has(core.RoleHost) {
 		return nil
 	}
-	today := marketplace.DateOf(s.desk.Now())
+	today := core.DateOf(s.desk.Now())
 	return []ui.HelpSection{
 		{Heading: "Requests for your room", Body: "A recruitment lead can request your room for a colleague who is arriving soon. " +
 			"If you accept, the nights are held while the lead confirms the booking. They have up to 3 working days to do this. " +
@@ -26,10 +28,10 @@ func (s *hosting) Help() []ui.HelpSection {
 			"searches until you lower the rent. Agreed bookings are not affected."},
 		{Heading: "Imported rooms", Body: "If someone added your room before you joined Settle, it appears on " +
 			"this page. If you cannot see it, search for it under “Is a room missing?”."},
-		{Heading: "Who to tell about a lodger", Body: marketplace.RuleText(today, "consents", "council_tax", "benefits")},
-		{Heading: "More than one lodger", Body: marketplace.RuleText(today, "hmo", "capital_gains")},
-		{Heading: "Deposit and fees", Body: marketplace.RuleText(today, "fees")},
-		{Heading: "Criminal record checks", Body: marketplace.RuleText(today, "dbs_for_hosts")},
+		{Heading: "Who to tell about a lodger", Body: rooms.RuleText(today, "consents", "council_tax", "benefits")},
+		{Heading: "More than one lodger", Body: rooms.RuleText(today, "hmo", "capital_gains")},
+		{Heading: "Deposit and fees", Body: rooms.RuleText(today, "fees")},
+		{Heading: "Criminal record checks", Body: rooms.RuleText(today, "dbs_for_hosts")},
 	}
 }
 
@@ -59,12 +61,12 @@ func (s *tax) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Earned and expected income", Body: "Earned income is the rent for nights that guests have already " +
 			"stayed. Expected income also includes the rent for future nights in bookings you have accepted."},
-		{Heading: "The Rent a Room limit", Body: "The limit is " + marketplace.RentARoomLimit(false, s.today()).String() +
-			" for each tax year. It drops to " + marketplace.RentARoomLimit(true, s.today()).String() + " in any year when " +
+		{Heading: "The Rent a Room limit", Body: "The limit is " + nights.RentARoomLimit(false, s.today()).String() +
+			" for each tax year. It drops to " + nights.RentARoomLimit(true, s.today()).String() + " in any year when " +
 			"someone else also gets rent from your home. To record this, select the tax year when they started getting " +
 			"rent. Then select “Record that someone else gets rent from your home”."},
 		{Heading: "Going over the limit", Body: "You are allowed to go over the limit. " +
-			marketplace.RuleText(s.today(), "rent_a_room_methods") + " If you go over, this page shows the deadline for " +
+			rooms.RuleText(s.today(), "rent_a_room_methods") + " If you go over, this page shows the deadline for " +
 			"choosing how your tax is worked out."},
 		{Heading: "This is not tax advice", Body: "The Rent a Room scheme is based on how much you were paid and when. " +
 			"Check your own records for payments near the start or end of a tax year. " +

@@ -11,7 +11,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // hostCard shows where a room is and, if leads manage it, whose it is.
@@ -21,7 +25,7 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 	button := func(label string, do func()) {
 		acts.Add(ui.CompactButton(xwidget.Secondary, label, do))
 	}
-	managed := d.Facts.Host.IsZero() && d.Facts.Supply == marketplace.SupplyHome
+	managed := d.Facts.Host.IsZero() && d.Facts.Supply == core.SupplyHome
 	if managed && d.AwaitedName != "" {
 		lines.Add(xwidget.NewText(xwidget.Strong, d.AwaitedName+" (not added as a host yet)"))
 	} else if managed {
@@ -30,7 +34,7 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 	address := d.Address
 	if d.Facts.Lacks().Address {
 		address = "No address has been entered."
-		button("Enter address", func() { ui.AddressForm(marketplace.GiveAddress{Rooms: []marketplace.ID{d.ID}}).Show(s.desk) })
+		button("Enter address", func() { ui.AddressForm(rooms.GiveAddress{Rooms: []core.ID{d.ID}}).Show(s.desk) })
 	} else {
 		button("Change address", func() { s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "home")) })
 	}
@@ -53,7 +57,7 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 		button("View host", func() { s.desk.Go(ui.ToID(ui.PagePeople, d.Owner)) })
 		button("Change host", s.nameHost)
 	}
-	if !d.HostPerson().IsZero() && d.State == marketplace.RoomLive {
+	if !d.HostPerson().IsZero() && d.State == core.RoomLive {
 		button("Join with a duplicate", s.findDuplicates)
 	}
 	return xwidget.NewTitledCard("Address and contact", xwidget.VBox(look.Space16, lines, acts))
@@ -71,20 +75,20 @@ func (s *roomPage) nameHost() {
 			Title: "Whose room is this?", Verb: "Save host", Toast: "The host has been saved.", Fields: []*xwidget.Field{field},
 			Body: "The host’s name will appear on bookings, arrival packs and agreements. " +
 				"Nobody else will be able to claim the room.",
-			Command: func() marketplace.Command {
-				person, err := marketplace.ParseID(choose.Value())
+			Command: func() command.Command {
+				person, err := core.ParseID(choose.Value())
 				if err != nil {
 					field.SetError("Select the host.")
 					return nil
 				}
-				return marketplace.NameOwner{Room: s.d.ID, Person: person}
+				return rooms.NameOwner{Room: s.d.ID, Person: person}
 			},
 		}.Show(s.desk)
 	})
 }
 
 // contactDetails lets the user give their own details. It asks a host whether their leads may answer for them.
-func (s *hosting) contactDetails(d marketplace.ContactDetails, hosts bool) fyne.CanvasObject {
+func (s *hosting) contactDetails(d members.ContactDetails, hosts bool) fyne.CanvasObject {
 	change := ui.CompactButton(xwidget.Secondary, "Edit contact details", func() { ui.EditContact(s.desk, s.data, d.Person, "") })
 	text := "Add your email address or phone number so that we can tell you about requests when you are not using Settle."
 	if contact := cmp.Or(d.Email, d.Phone); contact != "" {
@@ -100,15 +104,15 @@ func (s *hosting) contactDetails(d marketplace.ContactDetails, hosts bool) fyne.
 	case d.OwnChoice:
 		lines.Add(xwidget.NewText(xwidget.Body, "Only you can answer your requests and share your address."))
 	default:
-		answer := func(label string, to marketplace.Switch) fyne.CanvasObject {
+		answer := func(label string, to core.Switch) fyne.CanvasObject {
 			return xwidget.NewButton(xwidget.Secondary, label, func() {
-				s.desk.Act(marketplace.SetContact{LeadsAnswer: to}, "Your choice has been saved.", nil)
+				s.desk.Act(amend.SetContact{LeadsAnswer: to}, "Your choice has been saved.", nil)
 			})
 		}
 		lines.Add(xwidget.NewText(xwidget.Strong, "Do you want your recruitment leads to answer requests for you?"))
 		lines.Add(xwidget.NewText(xwidget.Body, "If you do, you can give them your answer by email or phone. "+
 			"They will be able to see your address. If you do not, only you can accept a request and share your address."))
-		lines.Add(xwidget.Flow(look.Space8, answer("Yes, let them answer", marketplace.SwitchOn), answer("No, I will answer in Settle", marketplace.SwitchOff)))
+		lines.Add(xwidget.Flow(look.Space8, answer("Yes, let them answer", core.SwitchOn), answer("No, I will answer in Settle", core.SwitchOff)))
 	}
 	return lines
 }

@@ -9,7 +9,11 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
 )
 
 func editContact(t *testing.T, s *smallscheme.Scheme, host *storetest.Computer) *uitest.Desk {
@@ -22,8 +26,8 @@ func editContact(t *testing.T, s *smallscheme.Scheme, host *storetest.Computer) 
 
 func TestAHostWithoutARoomOpensTheirContactDetails(t *testing.T) {
 	s := smallscheme.New(t)
-	host := s.Join("Nora Field", "RA2", m.RoleHost)
-	s.Do(host, m.SetContact{Email: new("nora@example.org")})
+	host := s.Join("Nora Field", "RA2", core.RoleHost)
+	s.Do(host, amend.SetContact{Email: new("nora@example.org")})
 	d := editContact(t, s, host)
 	expect.Equal(t, first[*xwidget.TextField](d.LastDialog().Content).Text(), "nora@example.org")
 }
@@ -47,8 +51,8 @@ func TestSavingContactDetailsChoosesWhoAnswersOnlyIfAsked(t *testing.T) {
 
 func TestAHostIsNotAskedToListTheirRoomAgain(t *testing.T) {
 	s := smallscheme.New(t)
-	host := s.Join("Nora Field", "RA2", m.RoleHost)
-	importRoom(s, "Loft", "GU2", m.ImportRoom{Owner: host.Person})
+	host := s.Join("Nora Field", "RA2", core.RoleHost)
+	importRoom(s, "Loft", "GU2", imports.ImportRoom{Owner: host.Person})
 	page := open(s, host, all).Page()
 	uitest.Wants(t, page, "Your trust added this room", "Check listing")
 	uitest.Lacks(t, page, "You have not offered a room yet")
@@ -58,9 +62,9 @@ func TestAHostReachesTheirGuestsAndTaxFromMyRooms(t *testing.T) {
 	h := newHosted(t)
 	past := h.Book(h.room, h.Guest("Ravi", 1), 1)
 	h.goTo(on(1, 7))
-	h.Do(h.Founder, m.MarkArrived{Booking: past, On: h.Today()})
+	h.Do(h.Founder, bookings.MarkArrived{Booking: past, On: h.Today()})
 	h.goTo(on(2, 9))
-	h.Do(h.host, m.MarkLeft{Booking: past, On: h.Today()})
+	h.Do(h.host, bookings.MarkLeft{Booking: past, On: h.Today()})
 	coming := h.Book(h.room, h.Guest("Jaya", 16), 16)
 
 	d := h.open(all)
@@ -88,8 +92,8 @@ func TestALeadIsToldWhoseRoomTheyHaveChanged(t *testing.T) {
 func TestAHostIsAskedAboutAChoiceThatWasMadeForThem(t *testing.T) {
 	s := smallscheme.New(t)
 	nora := s.Member("Nora Field")
-	s.Do(s.Founder, m.SetContact{Person: nora, LeadsAnswer: m.SwitchOn})
-	host := s.Invite(s.Founder, m.InvitePerson{Person: nora})
+	s.Do(s.Founder, amend.SetContact{Person: nora, LeadsAnswer: core.SwitchOn})
+	host := s.Invite(s.Founder, members.InvitePerson{Person: nora})
 	s.Room(nora)
 	uitest.Wants(t, open(s, host, all).Page(), "They will be able to see your address", "No, I will answer in Settle")
 }

@@ -12,7 +12,11 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -24,12 +28,12 @@ type hosting struct {
 
 	folds    parts.Folds
 	photos   *xwidget.Photos
-	pictures map[marketplace.ID]*xwidget.Picture // by room; photos keeps every picture that is made
-	claim    *claimSearch                        // nil until its fold is opened
+	pictures map[core.ID]*xwidget.Picture // by room; photos keeps every picture that is made
+	claim    *claimSearch                 // nil until its fold is opened
 }
 
 func newHosting(desk ui.Desk, data Data) *hosting {
-	return &hosting{desk: desk, data: data, photos: listing.Photos(desk.Work(), 64, data.Photo), pictures: map[marketplace.ID]*xwidget.Picture{}}
+	return &hosting{desk: desk, data: data, photos: listing.Photos(desk.Work(), 64, data.Photo), pictures: map[core.ID]*xwidget.Picture{}}
 }
 
 // Section returns the cards of My rooms, for Home.
@@ -40,7 +44,7 @@ func Section(desk ui.Desk, data Data) ownpage.Section {
 }
 
 // Read implements [ownpage.Section].
-func (s *hosting) Read(ctx context.Context, me marketplace.Me) (func(*ownpage.Page), error) {
+func (s *hosting) Read(ctx context.Context, me command.Me) (func(*ownpage.Page), error) {
 	m, err := s.get(ctx, me)
 	return func(p *ownpage.Page) {
 		s.photos.Again()
@@ -50,28 +54,28 @@ func (s *hosting) Read(ctx context.Context, me marketplace.Me) (func(*ownpage.Pa
 
 // listData is all that the cards show.
 type listData struct {
-	rooms, unclaimed []marketplace.RoomRow
+	rooms, unclaimed []rooms.RoomRow
 	counts           [len(subsets)]int
-	orgs             marketplace.OrgNames
+	orgs             members.OrgNames
 	requests         []request
 
 	// The rest is the user's own.
-	contact  marketplace.ContactDetails
+	contact  members.ContactDetails
 	approval safety.Approval
 	stays    []stay
-	past     []marketplace.BookingRow
+	past     []bookings.BookingRow
 	money    money
-	notes    map[marketplace.ID]string // by room
+	notes    map[core.ID]string // by room
 }
 
-func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err error) {
-	hosts := me.Roles.Has(marketplace.RoleHost)
+func (s *hosting) get(ctx context.Context, me command.Me) (m listData, err error) {
+	hosts := me.Roles.Has(core.RoleHost)
 	if hosts || s.onHome {
 		if m.contact, err = s.data.Contact(ctx, me.Person); err != nil {
 			return m, err
 		}
 	}
-	if m.rooms, err = s.data.Rooms(ctx, marketplace.RoomFilter{Mine: true, Limit: mostCards}); err != nil || !hosts && len(m.rooms) == 0 {
+	if m.rooms, err = s.data.Rooms(ctx, rooms.RoomFilter{Mine: true, Limit: mostCards}); err != nil || !hosts && len(m.rooms) == 0 {
 		return m, err
 	}
 	for i, subset := range subsets {
@@ -85,13 +89,13 @@ func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err e
 	if m.approval, err = safety.ReadAll(ctx, s.data, safetyforms.OwnApproval); err != nil {
 		return m, err
 	}
-	if m.requests, err = readRequests(ctx, s.data, marketplace.ID{}, marketplace.DateOf(s.desk.Now())); err != nil {
+	if m.requests, err = readRequests(ctx, s.data, core.ID{}, core.DateOf(s.desk.Now())); err != nil {
 		return m, err
 	}
 	if m.orgs.Recorded, err = s.data.Organisations(ctx); err != nil {
 		return m, err
 	}
-	if err = m.readGuests(ctx, s.data, me, marketplace.DateOf(s.desk.Now())); err != nil {
+	if err = m.readGuests(ctx, s.data, me, core.DateOf(s.desk.Now())); err != nil {
 		return m, err
 	}
 	if !hosts && !ownpage.IsHome(me) {
@@ -128,7 +132,7 @@ func (s *hosting) addTo(p *ownpage.Page, m listData) {
 }
 
 // addContact is a fold, unless someone else has chosen that leads may answer for this host and see their address.
-func (s *hosting) addContact(p *ownpage.Page, d marketplace.ContactDetails, hosts bool) {
+func (s *hosting) addContact(p *ownpage.Page, d members.ContactDetails, hosts bool) {
 	const title = "How we contact you"
 	details := func() fyne.CanvasObject { return s.contactDetails(d, hosts) }
 	switch {
@@ -142,6 +146,6 @@ func (s *hosting) addContact(p *ownpage.Page, d marketplace.ContactDetails, host
 	}
 }
 
-func (s *hosting) isOwn(r marketplace.RoomRow) bool {
+func (s *hosting) isOwn(r rooms.RoomRow) bool {
 	return !r.Host.IsZero() && r.Host == s.desk.Me().Person
 }

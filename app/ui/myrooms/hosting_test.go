@@ -8,14 +8,19 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // paidStay has a guest from 6 January at £10 a night, whose trust pays. It is 2 February, and finance has January's list.
 type paidStay struct {
 	hosted
-	booking m.ID
+	booking core.ID
 }
 
 func newPaidStay(t *testing.T) paidStay {
@@ -36,7 +41,7 @@ func (p paidStay) january() *payment.Month {
 }
 
 // markHost records the day on which the host's balance was settled. A zero day means that the payment came back.
-func (p paidStay) markHost(day m.Date) {
+func (p paidStay) markHost(day core.Date) {
 	p.T.Helper()
 	month := p.january()
 	host, err := month.FindPayee(p.host.Person.String())
@@ -49,7 +54,7 @@ func newOverpaidStay(t *testing.T) paidStay {
 	t.Helper()
 	p := newPaidStay(t)
 	p.markHost(p.Today())
-	p.Do(p.Founder, m.MarkLeft{Booking: p.booking, On: on(1, 25)})
+	p.Do(p.Founder, bookings.MarkLeft{Booking: p.booking, On: on(1, 25)})
 	p.Request(p.room, p.Guest("Amara", 16), 16)
 	return p
 }
@@ -90,11 +95,11 @@ func TestHomeAsksForBankDetailsUntilTheGuestsTrustHasPaid(t *testing.T) {
 	uitest.Wants(t, p.cards(), "Jaya Example is staying", "Paid by the trust\n£260")
 	uitest.Lacks(t, p.cards(), asks)
 
-	otherTrust := p.As(p.Join("Tom Price", "RTP", m.RoleLead))
+	otherTrust := p.As(p.Join("Tom Price", "RTP", core.RoleLead))
 	next := otherTrust.Book(p.room, otherTrust.Guest("Amara", 16), 16)
 	p.Do(p.Founder, trustPays(next))
 	uitest.Wants(t, p.cards(), asks)
-	p.Do(p.Founder, m.CancelBooking{Booking: next, Side: m.SideGuest, Reason: m.ReasonArrivalCancelled})
+	p.Do(p.Founder, bookings.CancelBooking{Booking: next, Side: core.SideGuest, Reason: core.ReasonArrivalCancelled})
 	uitest.Lacks(t, p.cards(), asks)
 
 	p.markHost(0)
@@ -107,18 +112,18 @@ func TestACardLeavesToATaskWhatTheTaskSays(t *testing.T) {
 	h.LowerCap()
 	said := []string{"would like to stay", "The rent cap is now"}
 	uitest.Wants(t, h.cards(), said...)
-	uitest.Lacks(t, h.home(map[m.TaskKind][]m.ID{"request_overtaken": {request}, m.TaskReprice: {h.room}}).Content(), said...)
+	uitest.Lacks(t, h.home(map[core.TaskKind][]core.ID{"request_overtaken": {request}, command.TaskReprice: {h.room}}).Content(), said...)
 }
 
 func TestAGuestIsOnlyComingWhileNothingPutsThatInDoubt(t *testing.T) {
 	h := newHosted(t)
-	guest := h.Do(h.Founder, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Group: "nurse", At: m.InstantOf(h.Now.AddDate(0, 0, 16).Add(6 * time.Hour)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: "Amara", Family: "Osei", Phone: "07700 900123"},
+	guest := h.Do(h.Founder, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Group: "nurse", At: core.InstantOf(h.Now.AddDate(0, 0, 16).Add(6 * time.Hour)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Amara", Family: "Osei", Phone: "07700 900123"},
 	}).Subjects[0]
 	h.Book(h.room, guest, 16)
 	uitest.Wants(t, h.cards(), "Amara Osei is coming to stay", "07700 900123")
-	h.Do(h.Founder, m.CloseArrival{Arrival: guest, Reason: m.ReasonArrivalCancelled})
+	h.Do(h.Founder, arrivals.CloseArrival{Arrival: guest, Reason: core.ReasonArrivalCancelled})
 	uitest.Wants(t, h.cards(), "Booking for Amara Osei", "may no longer be coming")
 }
 
@@ -126,15 +131,15 @@ func TestAChangesCardSaysWhoWouldPayBeforeSheAnswers(t *testing.T) {
 	h := newHosted(t)
 	booking := h.Book(h.room, h.Guest("Amara", 27), 27)
 	h.Do(h.Founder, trustPays(booking))
-	longer := m.ProposeChange{Booking: booking, Dates: m.Range{From: on(2, 1), To: on(3, 8)}}
+	longer := bookings.ProposeChange{Booking: booking, Dates: core.Range{From: on(2, 1), To: on(3, 8)}}
 	h.Do(h.Founder, longer)
-	tasks := map[m.TaskKind][]m.ID{m.TaskAnswerChange: {booking}}
+	tasks := map[core.TaskKind][]core.ID{command.TaskAnswerChange: {booking}}
 	page := h.home(tasks)
 	uitest.Wants(t, page.Content(), "Can Amara Example stay 7 more nights?", "Monday 8 March 2027\n(was Monday 1 March 2027)",
 		"Extra rent\n£110\nfrom the guest, who pays you directly", "Trust pays\n£440")
-	expect.Equal(t, page.Covers(m.Task{Kind: m.TaskAnswerChange, About: booking}), true)
+	expect.Equal(t, page.Covers(command.Task{Kind: command.TaskAnswerChange, About: booking}), true)
 
-	h.Do(h.host, m.AnswerChange{Booking: booking})
+	h.Do(h.host, bookings.AnswerChange{Booking: booking})
 	longer.Week = 100_00
 	h.Do(h.Founder, longer)
 	uitest.Wants(t, h.home(tasks).Content(), "Can the rent change for Amara Example?", "New rent\n£100 a week")
@@ -143,12 +148,12 @@ func TestAChangesCardSaysWhoWouldPayBeforeSheAnswers(t *testing.T) {
 // newUntoldDeparture has 2 guests who were booked from 6 January to 3 February, and left after 3 nights.
 func newUntoldDeparture(t *testing.T) hosted {
 	t.Helper()
-	h := newHosted(t, costing(70_00), func(c *m.ListRoom) { c.Facts.Guests = 2 })
-	h.Do(h.Founder, payment.SetDefault{Org: "RA2", From: h.Today(), Terms: m.PaymentTerms{Payer: m.PayerTrust}})
-	booking := h.book(m.Range{From: on(1, 6), To: on(2, 3)}, h.Guest("Amara", 1), h.Guest("Bola", 1))
+	h := newHosted(t, costing(70_00), func(c *rooms.ListRoom) { c.Facts.Guests = 2 })
+	h.Do(h.Founder, payment.SetDefault{Org: "RA2", From: h.Today(), Terms: core.PaymentTerms{Payer: core.PayerTrust}})
+	booking := h.book(core.Range{From: on(1, 6), To: on(2, 3)}, h.Guest("Amara", 1), h.Guest("Bola", 1))
 	h.goTo(on(1, 10))
-	h.Do(h.Founder, m.MarkArrived{Booking: booking, On: on(1, 6)})
-	h.Do(h.Founder, m.MarkLeft{Booking: booking, On: on(1, 9)})
+	h.Do(h.Founder, bookings.MarkArrived{Booking: booking, On: on(1, 6)})
+	h.Do(h.Founder, bookings.MarkLeft{Booking: booking, On: on(1, 9)})
 	return h
 }
 
@@ -171,13 +176,13 @@ func TestIncomeNamesEachGuestWithoutShowingAnUntoldDeparture(t *testing.T) {
 }
 
 func TestARoomsCardSaysWhoCanStayAndWhenItsHostIsAway(t *testing.T) {
-	h := newHosted(t, func(c *m.ListRoom) { c.Facts.Features = m.WomenGuests | m.Wifi })
-	for want, away := range map[string]m.Range{
+	h := newHosted(t, func(c *rooms.ListRoom) { c.Facts.Features = core.WomenGuests | core.Wifi })
+	for want, away := range map[string]core.Range{
 		"3 to 11 March":          {From: on(3, 3), To: on(3, 12)},
 		"27 February to 2 March": {From: on(2, 27), To: on(3, 3)},
 		"3 March":                {From: on(3, 3), To: on(3, 4)},
 	} {
-		h.Do(h.host, m.DescribeVolunteer{Profile: m.VolunteerProfile{Away: []m.Range{away}}})
+		h.Do(h.host, volunteers.DescribeVolunteer{Profile: volunteers.VolunteerProfile{Away: []core.Range{away}}})
 		uitest.Wants(t, h.cards(), "Women guests only · Away "+want)
 	}
 }

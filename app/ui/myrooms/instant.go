@@ -7,7 +7,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // instant builds the card of the rules for automatic acceptance.
@@ -34,7 +35,7 @@ func (s *roomPage) askInstant() {
 			"the computer that manages this room’s calendar is connected. " +
 			"Your address, phone number and instructions for getting in are then shared with the guest’s recruitment " +
 			"leads and the coordinators. These rules also apply to requests that you have not answered yet.",
-		Run: func(done func(marketplace.Receipt), failed func(error)) {
+		Run: func(done func(command.Receipt), failed func(error)) {
 			if !v.Check() {
 				failed(nil)
 				return
@@ -43,7 +44,7 @@ func (s *roomPage) askInstant() {
 			if rules.On {
 				toast = "Your rules have been saved. Requests that meet them will be accepted automatically."
 			}
-			s.desk.Try(marketplace.SetInstantRules{Room: s.d.ID, RoomRules: rules}, toast, done, failed)
+			s.desk.Try(rooms.SetInstantRules{Room: s.d.ID, RoomRules: rules}, toast, done, failed)
 		},
 	}.Show(s.desk)
 }

@@ -9,12 +9,15 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // keeper builds the card that shows and changes the room's keeper.
 func (s *roomPage) keeper() fyne.CanvasObject {
-	k, now := s.d.KeptBy, marketplace.InstantOf(s.desk.Now())
+	k, now := s.d.KeptBy, core.InstantOf(s.desk.Now())
 	content := xwidget.VBox(look.Space16, xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Body, standing.KeptBy(k, now)),
 		xwidget.NewText(xwidget.Caption, "To prevent double bookings, only the computer that manages the calendar can "+
 			"confirm which nights are booked.")))
@@ -46,8 +49,8 @@ func (s *roomPage) keeper() fyne.CanvasObject {
 }
 
 // successors returns the possible new keepers: the user's other computers and the nodes of the host's organisation.
-func (s *roomPage) successors() []marketplace.ComputerRow {
-	var all []marketplace.ComputerRow
+func (s *roomPage) successors() []query.ComputerRow {
+	var all []query.ComputerRow
 	for _, c := range s.computers {
 		if c.Device == s.d.Keeper || c.Revoked || c.Person.IsZero() {
 			continue
@@ -61,7 +64,7 @@ func (s *roomPage) successors() []marketplace.ComputerRow {
 
 // handOn asks to which computer the calendar goes.
 func (s *roomPage) handOn() {
-	now := marketplace.InstantOf(s.desk.Now())
+	now := core.InstantOf(s.desk.Now())
 	var options []xwidget.Option
 	for _, c := range s.successors() {
 		o := xwidget.Option{Value: c.Device.String(), Label: "Your other computer", Note: c.SeenAt(now) + " · Joined on " + c.Joined.Date().Long()}
@@ -80,10 +83,10 @@ func (s *roomPage) handOn() {
 		Body: "Select a computer that is usually switched on, because it can only deal with requests while it is on. " +
 			"Existing bookings are not affected. You will still decide which requests to accept.",
 		Toast: "The calendar has been transferred. The computer you selected will take over the next time it receives changes.",
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			for _, c := range s.successors() {
 				if c.Device.String() == choose.Value() {
-					return marketplace.HandKeeper{Room: s.d.ID, To: c.Device}
+					return rooms.HandKeeper{Room: s.d.ID, To: c.Device}
 				}
 			}
 			to.SetError("Select a computer.")
@@ -93,9 +96,9 @@ func (s *roomPage) handOn() {
 }
 
 // owners returns the members by id.
-func owners(ctx context.Context, data Data) (map[marketplace.ID]marketplace.Person, error) {
+func owners(ctx context.Context, data Data) (map[core.ID]core.Person, error) {
 	rows, err := data.Members(ctx)
-	all := map[marketplace.ID]marketplace.Person{}
+	all := map[core.ID]core.Person{}
 	for _, r := range rows {
 		all[r.Person.ID] = r.Person
 	}

@@ -11,7 +11,11 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -36,7 +40,7 @@ func addressOf(c *storetest.Computer, alwaysOn bool) sqlite.Address {
 
 func remove(s *smallscheme.Scheme, c *storetest.Computer) {
 	disconnect(s, c)
-	s.Do(s.Founder, m.RevokeDevice{Device: c.Actor.Device, Reason: m.ReasonOther})
+	s.Do(s.Founder, members.RevokeDevice{Device: c.Actor.Device, Reason: core.ReasonOther})
 }
 
 func disconnect(s *smallscheme.Scheme, c *storetest.Computer) {
@@ -46,11 +50,11 @@ func disconnect(s *smallscheme.Scheme, c *storetest.Computer) {
 func TestTheCalendarIsHandedOn(t *testing.T) {
 	s := smallscheme.New(t)
 	room := s.Room(s.Founder.Person)
-	remove(s, s.Invite(s.Founder, m.InvitePerson{Person: s.Founder.Person}))
-	s.Join("Sam Hart", "RA2", m.RoleLead)
-	otherTrusts := s.Join("Redhill office", "RTP", m.RoleVolunteer)
-	laptop := s.Invite(s.Founder, m.InvitePerson{Person: s.Founder.Person})
-	node := s.Join("Guildford office", "RA2", m.RoleVolunteer)
+	remove(s, s.Invite(s.Founder, members.InvitePerson{Person: s.Founder.Person}))
+	s.Join("Sam Hart", "RA2", core.RoleLead)
+	otherTrusts := s.Join("Redhill office", "RTP", core.RoleVolunteer)
+	laptop := s.Invite(s.Founder, members.InvitePerson{Person: s.Founder.Person})
+	node := s.Join("Guildford office", "RA2", core.RoleVolunteer)
 	lastMet(s, addressOf(otherTrusts, true), addressOf(laptop, false), addressOf(node, true))
 
 	d := open(s, s.Founder, pageOf(room))
@@ -82,8 +86,8 @@ func TestTheCalendarIsHandedOn(t *testing.T) {
 
 // handToNode gives the room's calendar to an always-on computer, which then goes offline.
 func (h hosted) handToNode() *storetest.Computer {
-	node := h.Join("Guildford office", "RA2", m.RoleVolunteer)
-	h.Do(h.host, m.HandKeeper{Room: h.room, To: node.Actor.Device})
+	node := h.Join("Guildford office", "RA2", core.RoleVolunteer)
+	h.Do(h.host, rooms.HandKeeper{Room: h.room, To: node.Actor.Device})
 	disconnect(h.Scheme, node)
 	lastMet(h.Scheme, addressOf(node, true))
 	return node
@@ -101,7 +105,7 @@ func TestACalendarElsewhereSaysWhereAndWhatToDo(t *testing.T) {
 	uitest.Wants(t, page, "Ask your Settle registrar (who manages access) to transfer the calendar to another computer.")
 	uitest.Lacks(t, page, "Take over calendar")
 
-	h.Do(h.Founder, m.ChangeRoles{Person: h.host.Person, Org: "RA2", Roles: m.RoleHost | m.RoleRegistrar})
+	h.Do(h.Founder, members.ChangeRoles{Person: h.host.Person, Org: "RA2", Roles: core.RoleHost | core.RoleRegistrar})
 	d := h.open(pageOf(h.room))
 	uitest.Press(t, d, "Take over calendar")
 	expect.Contains(t, d.Asked[0].Body, "the host and the lead will see a double booking")
@@ -112,7 +116,7 @@ func TestARequestThatTheHostAnsweredWaitsForTheCalendar(t *testing.T) {
 	h := newHosted(t)
 	h.handToNode()
 	request := h.Request(h.room, h.Guest("Amara", 16), 16)
-	h.Do(h.host, m.AcceptBooking{Booking: request})
+	h.Do(h.host, bookings.AcceptBooking{Booking: request})
 	for _, r := range []ui.Route{all, pageOf(h.room)} {
 		d := h.open(r)
 		uitest.Wants(t, d.Page(), "Waiting for "+trustsComputer+", last connected 2 hours ago. You do not need to do anything else.")
@@ -140,14 +144,14 @@ func TestWhatTheRoomAcceptsByItselfIsSet(t *testing.T) {
 	expect.Len(t, d.Done, 0)
 
 	store := d.Do
-	d.Do = func(m.Command) (m.Receipt, error) {
-		return m.Receipt{}, m.Errorf(m.Invalid, "Notice is from 0 to 366 days.").On("notice")
+	d.Do = func(command.Command) (command.Receipt, error) {
+		return command.Receipt{}, core.Errorf(core.Invalid, "Notice is from 0 to 366 days.").On("notice")
 	}
 	save("7", "28", "14")
 	expect.Equal(t, fieldIn(form, notice).Error, "Notice is from 0 to 366 days.")
 	d.Do = store
 	save("7", "28", "14")
-	expect.Equal(t, h.Listing(h.room).Instant.RoomRules, m.RoomRules{On: true, MinNights: 7, MaxNights: 28, NoticeDays: 14})
+	expect.Equal(t, h.Listing(h.room).Instant.RoomRules, core.RoomRules{On: true, MinNights: 7, MaxNights: 28, NoticeDays: 14})
 	expect.Equal(t, d.LastDialog().Closed, true)
 
 	d = h.open(pageOf(h.room))
@@ -155,13 +159,13 @@ func TestWhatTheRoomAcceptsByItselfIsSet(t *testing.T) {
 	uitest.Press(t, d, "Change rules")
 	first[*xwidget.CheckBox](d.LastDialog().Content).Tapped(nil)
 	uitest.Answer(t, d, "Save rules")
-	expect.Equal(t, h.Listing(h.room).Instant.RoomRules, m.RoomRules{})
+	expect.Equal(t, h.Listing(h.room).Instant.RoomRules, core.RoomRules{})
 	expect.Equal(t, d.Toasts, []string{"Automatic acceptance is off. You will need to answer each request."})
 }
 
 func TestPicturesOfTheCalendarAndTheRules(t *testing.T) {
 	h := newHosted(t)
-	h.Invite(h.Founder, m.InvitePerson{Person: h.host.Person})
+	h.Invite(h.Founder, members.InvitePerson{Person: h.host.Person})
 	d := h.open(pageOf(h.room))
 	uitest.Picture(t, d, "my-room-kept")
 	uitest.Press(t, d, "Set acceptance rules")

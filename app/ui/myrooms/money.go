@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -23,7 +23,7 @@ type money struct {
 	rent rentpaid.Amounts
 }
 
-func readMoney(ctx context.Context, data Data, host marketplace.ID) (m money, err error) {
+func readMoney(ctx context.Context, data Data, host core.ID) (m money, err error) {
 	if m.year, err = data.OwnYear(ctx); err != nil {
 		return m, err
 	}
@@ -47,8 +47,8 @@ func (m money) wasPaidBy(org string) (paid bool) {
 
 // lastPayment says when a trust last paid the host, and how much. It is empty if none has.
 func (m money) lastPayment(now time.Time) string {
-	var on marketplace.Date
-	var sum marketplace.Pence
+	var on core.Date
+	var sum core.Pence
 	for _, a := range m.rent {
 		switch {
 		case a.State != rentpaid.Paid || a.Recovery || a.On.IsZero():
@@ -67,7 +67,7 @@ func (m money) lastPayment(now time.Time) string {
 func (s *hosting) moneyCard(m money) fyne.CanvasObject {
 	y := m.year
 	facts := []parts.Fact{{Label: "Earned", Value: payment.Pounds(y.Earned())}}
-	add := func(label string, sum marketplace.Pence, detail string) {
+	add := func(label string, sum core.Pence, detail string) {
 		if sum != 0 {
 			facts = append(facts, parts.Fact{Label: label, Value: payment.Pounds(sum), Detail: detail})
 		}

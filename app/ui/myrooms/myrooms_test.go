@@ -15,7 +15,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -28,7 +33,7 @@ func TestALeadSeesRoomsAndWhatTheyLack(t *testing.T) {
 	booked := s.Room(s.Member("Tom Hale"), titled("Quiet room"), costing(100_00))
 	s.Book(booked, s.Guest("Amara", 16), 16)
 	dear := s.Room(nora, titled("Attic with a view"))
-	s.Room(nora, titled("Garden room"), func(c *m.ListRoom) { c.Week, c.Live = 0, false })
+	s.Room(nora, titled("Garden room"), func(c *rooms.ListRoom) { c.Week, c.Live = 0, false })
 	s.LowerCap()
 
 	d := open(s, s.Founder, all)
@@ -40,13 +45,13 @@ func TestALeadSeesRoomsAndWhatTheyLack(t *testing.T) {
 	uitest.Button(cardWith(d, "Quiet room"), "View room and calendar").Tapped(nil)
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageListRoom, dear).Set("step", "price"), pageOf(booked)})
 	uitest.Press(t, d, "Confirm it is available")
-	expect.Equal(t, s.Listing(lapsed).StateNow, m.RoomLive)
+	expect.Equal(t, s.Listing(lapsed).StateNow, core.RoomLive)
 }
 
 // A route without a step opens every step that lacks an answer. An emailed offer also lacks its address.
 func TestCompletingAListingIsNotLimitedToSafetyChecks(t *testing.T) {
 	s := smallscheme.New(t)
-	room := importRoom(s, "Loft", "GU2", m.ImportRoom{})
+	room := importRoom(s, "Loft", "GU2", imports.ImportRoom{})
 	d := open(s, s.Founder, all)
 	uitest.Press(t, d, "Complete listing")
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageListRoom, room)})
@@ -54,7 +59,7 @@ func TestCompletingAListingIsNotLimitedToSafetyChecks(t *testing.T) {
 
 func TestARequestOpensTheDialogsOfItsBooking(t *testing.T) {
 	h := newHosted(t)
-	otherTrust := h.As(h.Join("Tom Price", "RTP", m.RoleLead))
+	otherTrust := h.As(h.Join("Tom Price", "RTP", core.RoleLead))
 	page := ui.ToID(ui.PageBooking, otherTrust.Request(h.room, otherTrust.Guest("Amara", 27), 27))
 	for _, r := range []ui.Route{all, pageOf(h.room)} {
 		d := h.open(r)
@@ -76,9 +81,9 @@ func TestRequestsOfTheOtherSideAreNotAnsweredHere(t *testing.T) {
 
 func TestARoomOfTheOrganisationIsClaimed(t *testing.T) {
 	h := newHosted(t)
-	importRoom(h.Scheme, "Double room, Stoughton", "GU2", m.ImportRoom{})
-	mine := importRoom(h.Scheme, "Single room, Godalming", "GU7", m.ImportRoom{})
-	importRoom(h.Scheme, "Somebody else’s", "GU7", m.ImportRoom{Owner: h.Member("Tom Hale")})
+	importRoom(h.Scheme, "Double room, Stoughton", "GU2", imports.ImportRoom{})
+	mine := importRoom(h.Scheme, "Single room, Godalming", "GU7", imports.ImportRoom{})
+	importRoom(h.Scheme, "Somebody else’s", "GU7", imports.ImportRoom{Owner: h.Member("Tom Hale")})
 	d := h.open(all)
 	uitest.Wants(t, uitest.Unfold(d.Page()), "Is a room missing?", "Double room, Stoughton")
 	uitest.Lacks(t, d.Page(), "Somebody else’s")
@@ -92,9 +97,9 @@ func TestARoomOfTheOrganisationIsClaimed(t *testing.T) {
 func TestManyRoomsAreOneSearchableTableWithTrueCounts(t *testing.T) {
 	s := smallscheme.New(t)
 	s.Room(s.Member("Nora Field"))
-	var imported []m.ID
+	var imported []core.ID
 	for n := range 7 {
-		row := m.ImportRoom{Reference: fmt.Sprintf("R%04d", n)}
+		row := imports.ImportRoom{Reference: fmt.Sprintf("R%04d", n)}
 		if n >= 3 {
 			row.Address = fmt.Sprintf("%d Invented Lane", n)
 		}
@@ -116,11 +121,11 @@ func TestManyRoomsAreOneSearchableTableWithTrueCounts(t *testing.T) {
 
 func TestAStoppedRoomIsNotCalledAvailable(t *testing.T) {
 	s := smallscheme.New(t)
-	room := importRoom(s, "Loft", "GU2", m.ImportRoom{Owner: s.Member("Nora Field")})
+	room := importRoom(s, "Loft", "GU2", imports.ImportRoom{Owner: s.Member("Nora Field")})
 	uitest.Wants(t, open(s, s.Founder, all).Page(), "can request")
 	s.Do(s.Founder, safety.StopPlacements{Subject: room})
 	page := open(s, s.Founder, all).Page()
-	uitest.Wants(t, page, m.NotAvailable)
+	uitest.Wants(t, page, command.NotAvailable)
 	uitest.Lacks(t, page, "can request")
 }
 
@@ -128,7 +133,7 @@ func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
 	s := smallscheme.New(t)
 	uitest.Wants(t, open(s, s.Founder, all).Page(), "You do not manage any rooms yet")
 
-	host := s.Join("Siân Rees", "RA2", m.RoleHost)
+	host := s.Join("Siân Rees", "RA2", core.RoleHost)
 	d := open(s, host, all)
 	uitest.Wants(t, d.Page(), "You have not offered a room yet")
 	uitest.Press(t, d, "Offer a room")
@@ -143,12 +148,12 @@ type damaged struct {
 	err error
 }
 
-func (s *damaged) Rooms(ctx context.Context, f m.RoomFilter) ([]m.RoomRow, error) {
+func (s *damaged) Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error) {
 	rooms, err := s.Store.Rooms(ctx, f)
 	return rooms, cmp.Or(s.err, err)
 }
 
-func (s *damaged) HostYears(ctx context.Context, person m.ID) ([]m.HostYear, error) {
+func (s *damaged) HostYears(ctx context.Context, person core.ID) ([]nights.HostYear, error) {
 	years, err := s.Store.HostYears(ctx, person)
 	return years, cmp.Or(s.err, err)
 }
@@ -156,7 +161,7 @@ func (s *damaged) HostYears(ctx context.Context, person m.ID) ([]m.HostYear, err
 func TestAFailureHasAWayOn(t *testing.T) {
 	h := newHosted(t)
 	for _, r := range []ui.Route{all, pageOf(h.room), taxes} {
-		d, store := h.Desk(h.host), &damaged{h.host.Store, m.Errorf(m.Damaged, "The database is damaged.")}
+		d, store := h.Desk(h.host), &damaged{h.host.Store, core.Errorf(core.Damaged, "The database is damaged.")}
 		d.Put(myrooms.New(d, store, r))
 		uitest.Wants(t, d.Page(), "The database is damaged.")
 		store.err = nil
@@ -170,10 +175,10 @@ func TestAChoiceOutlivesAReload(t *testing.T) {
 	d := h.Desk(h.host)
 	screen := myrooms.New(d, h.host.Store, pageOf(h.room))
 	d.Put(screen)
-	selectNights(d, m.Range{From: on(1, 11), To: on(1, 14)})
+	selectNights(d, core.Range{From: on(1, 11), To: on(1, 14)})
 	first[*xwidget.MoneyField](d.Page()).SetText("115")
 	h.Request(h.room, h.Guest("Amara", 16), 16)
-	screen.(ui.Reloader).Reload(m.Change{})
+	screen.(ui.Reloader).Reload(core.Change{})
 	uitest.Wants(t, d.Page(), "Amara Example would like to stay", "Block these nights")
 	expect.Equal(t, first[*xwidget.MoneyField](d.Page()).Text(), "115")
 	expect.Equal(t, screen.(ui.Leaver).Leave(), "You have not saved the new rent.")
@@ -197,16 +202,16 @@ func TestThePriceIsSetUnderTheCap(t *testing.T) {
 func TestAListingIsMoved(t *testing.T) {
 	h := newHosted(t)
 	h.Now = h.Now.AddDate(0, 7, 0)
-	expect.Equal(t, h.Listing(h.room).StateNow, m.RoomLapsed)
+	expect.Equal(t, h.Listing(h.room).StateNow, core.RoomLapsed)
 	for _, step := range []struct {
 		press string
-		want  m.RoomState
+		want  core.RoomState
 	}{
-		{"Confirm it is available", m.RoomLive},
-		{"Pause listing", m.RoomPaused},
-		{"Publish listing", m.RoomLive},
-		{"Stop offering room", m.RoomRetired},
-		{"Offer room again", m.RoomLive},
+		{"Confirm it is available", core.RoomLive},
+		{"Pause listing", core.RoomPaused},
+		{"Publish listing", core.RoomLive},
+		{"Stop offering room", core.RoomRetired},
+		{"Offer room again", core.RoomLive},
 	} {
 		uitest.Press(t, h.open(pageOf(h.room)), step.press)
 		expect.Equal(t, h.Listing(h.room).StateNow, step.want, step.press)
@@ -219,18 +224,18 @@ func TestSomebodyElsesRoomIsNotChangedHere(t *testing.T) {
 }
 
 // newLongStay has £210 in the tax year 2026-27. In the next, the limit is halved and a stay of £4,200 has earned £2,520.
-func newLongStay(t *testing.T) (h hosted, booking m.ID) {
+func newLongStay(t *testing.T) (h hosted, booking core.ID) {
 	t.Helper()
 	h = newHosted(t, costing(105_00))
-	short := h.book(m.Range{From: on(1, 6), To: on(1, 20)}, h.Guest("Ravi", 1))
+	short := h.book(core.Range{From: on(1, 6), To: on(1, 20)}, h.Guest("Ravi", 1))
 	h.goTo(on(1, 20))
-	h.Do(h.host, m.MarkArrived{Booking: short, On: on(1, 6)})
-	h.Do(h.host, m.MarkLeft{Booking: short})
+	h.Do(h.host, bookings.MarkArrived{Booking: short, On: on(1, 6)})
+	h.Do(h.host, bookings.MarkLeft{Booking: short})
 	start := on(4, 6)
-	booking = h.book(m.Range{From: start, To: start + 280}, h.Guest("Jaya", int(start-h.Today())))
+	booking = h.book(core.Range{From: start, To: start + 280}, h.Guest("Jaya", int(start-h.Today())))
 	h.goTo(start)
-	h.Do(h.host, m.MarkArrived{Booking: booking, On: start})
-	h.Do(h.host, m.ShareHome{Home: h.Listing(h.room).Facts.Home, Shared: true})
+	h.Do(h.host, bookings.MarkArrived{Booking: booking, On: start})
+	h.Do(h.host, rooms.ShareHome{Home: h.Listing(h.room).Facts.Home, Shared: true})
 	h.goTo(start + 168)
 	return h, booking
 }
@@ -263,7 +268,7 @@ func (b beside) Content() fyne.CanvasObject {
 
 func TestPictures(t *testing.T) {
 	h, _ := newLongStay(t)
-	h.Do(h.host, m.ReconfirmRoom{Room: h.room})
+	h.Do(h.host, rooms.ReconfirmRoom{Room: h.room})
 	h.Photo(h.room, 1, "")
 	h.Request(h.Room(h.host.Person, titled("Attic with a view")), h.Guest("Amara", 16), 16)
 	for name, r := range map[string]ui.Route{"myrooms": all, "myroom": pageOf(h.room), "mytax": taxes} {

@@ -7,7 +7,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // price is the card in which a host sets the rent under the cap in force.
@@ -20,7 +22,7 @@ type price struct {
 	set    *xwidget.Button
 	atCap  *xwidget.Button
 	effect *xwidget.Text
-	was    marketplace.Pence // as the field was last filled from what is stored
+	was    core.Pence // as the field was last filled from what is stored
 }
 
 func newPrice(s *roomPage) *price {
@@ -43,7 +45,7 @@ func newPrice(s *roomPage) *price {
 func (p *price) touched() bool { return ui.PenceIn(p.week) != p.was }
 
 // show shows the stored price, unless the user is typing another.
-func (p *price) show(d *marketplace.RoomDetail) {
+func (p *price) show(d *rooms.RoomDetail) {
 	if !p.touched() || p.was != d.Week && ui.PenceIn(p.week) == d.Week {
 		p.week.SetText("")
 		if d.Week > 0 {
@@ -84,13 +86,13 @@ func (p *price) save() {
 		return
 	}
 	week := ui.PenceIn(p.week)
-	set := marketplace.PriceRoom{Room: p.s.d.ID, Week: week, Publish: p.s.d.AwaitsRent()}
-	p.s.desk.Try(set, "The rent is now "+week.Week()+".", func(marketplace.Receipt) {
+	set := rooms.PriceRoom{Room: p.s.d.ID, Week: week, Publish: p.s.d.AwaitsRent()}
+	p.s.desk.Try(set, "The rent is now "+week.Week()+".", func(command.Receipt) {
 		p.field.SetError("")
 		p.was = week
 		p.s.load()
 	}, func(err error) {
-		p.field.SetError(marketplace.Sentence(err))
+		p.field.SetError(core.Sentence(err))
 		p.s.page.Refresh()
 	})
 }

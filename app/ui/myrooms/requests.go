@@ -15,31 +15,35 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // requestsShown is how many requests are answered from here; the page Bookings has them all.
 const requestsShown = 50
 
 // taskOvertaken is the code of the task that says why a request cannot be accepted.
-const taskOvertaken marketplace.TaskKind = "request_overtaken"
+const taskOvertaken core.TaskKind = "request_overtaken"
 
 // request is a request for a room, with what the host should read first.
 type request struct {
-	marketplace.BookingRow
-	turn          marketplace.Turn
+	bookings.BookingRow
+	turn          rooms.Turn
 	terms         payment.Rows
 	note, tenancy string
 }
 
 // readRequests reads the requests that wait for this host, for one room or all. The first to expire comes first.
-func readRequests(ctx context.Context, data Data, room marketplace.ID, today marketplace.Date) ([]request, error) {
-	rows, err := data.Bookings(ctx, marketplace.BookingFilter{Mine: true, Room: room, States: []marketplace.BookingState{marketplace.StateRequested}, Limit: requestsShown})
+func readRequests(ctx context.Context, data Data, room core.ID, today core.Date) ([]request, error) {
+	rows, err := data.Bookings(ctx, bookings.BookingFilter{Mine: true, Room: room, States: []core.BookingState{core.StateRequested}, Limit: requestsShown})
 	var all []request
-	var ids []marketplace.ID
+	var ids []core.ID
 	for _, b := range rows {
-		if b.Side == marketplace.SideHost {
+		if b.Side == core.SideHost {
 			all, ids = append(all, request{BookingRow: b}), append(ids, b.Booking)
 		}
 	}
@@ -62,12 +66,12 @@ func readRequests(ctx context.Context, data Data, room marketplace.ID, today mar
 	return all, nil
 }
 
-func (b *request) readNotes(ctx context.Context, data Data, today marketplace.Date) error {
+func (b *request) readNotes(ctx context.Context, data Data, today core.Date) error {
 	room, err := data.RoomDetail(ctx, b.Room)
 	if err != nil {
 		return err
 	}
-	b.tenancy = room.TenancyWarning(today)
+	b.tenancy = rooms.TenancyWarning(&room.Room, today)
 	pay, err := data.WhoPays(ctx, b.Booking)
 	if b.terms = pay.Rows(payment.ToHost); err != nil {
 		return err
@@ -78,7 +82,7 @@ func (b *request) readNotes(ctx context.Context, data Data, today marketplace.Da
 }
 
 // answered reports whether a request waits for the room's calendar and no longer for a person.
-func (b *request) answered() bool { return b.turn.For == marketplace.WaitsForKeeper }
+func (b *request) answered() bool { return b.turn.For == core.WaitsForKeeper }
 
 // waiting counts the requests that wait for a person.
 func waiting(requests []request) (n int) {
@@ -91,7 +95,7 @@ func waiting(requests []request) (n int) {
 }
 
 // addRequests adds a card for each request. named says which room each is for.
-func addRequests(desk ui.Desk, p *ownpage.Page, requests []request, orgs marketplace.OrgNames, named bool) {
+func addRequests(desk ui.Desk, p *ownpage.Page, requests []request, orgs members.OrgNames, named bool) {
 	for _, b := range requests {
 		if p.HasTask(b.Booking, taskOvertaken) {
 			continue
@@ -101,7 +105,7 @@ func addRequests(desk ui.Desk, p *ownpage.Page, requests []request, orgs marketp
 		if named {
 			about = strings.TrimSpace(about + "\nFor “" + b.RoomTitle + "”")
 		}
-		p.Cover(marketplace.TaskAnswerRequest, b.Booking)
+		p.Cover(command.TaskAnswerRequest, b.Booking)
 		if b.answered() {
 			p.People = append(p.People, b.answeredCard(desk, about))
 		} else {
@@ -112,7 +116,7 @@ func addRequests(desk ui.Desk, p *ownpage.Page, requests []request, orgs marketp
 
 // card leads to the booking's own dialogs, which have all the terms.
 func (b *request) card(desk ui.Desk, about string, accept xwidget.ButtonKind) fyne.CanvasObject {
-	now, page := marketplace.InstantOf(desk.Now()), ui.ToID(ui.PageBooking, b.Booking)
+	now, page := core.InstantOf(desk.Now()), ui.ToID(ui.PageBooking, b.Booking)
 	var deadline fyne.CanvasObject
 	if by := b.AnswerBy(now); !by.IsZero() {
 		deadline = xwidget.NewTag(look.Warning, "Answer by "+standing.By(desk.Now(), by))
@@ -132,7 +136,7 @@ func (b *request) card(desk ui.Desk, about string, accept xwidget.ButtonKind) fy
 }
 
 func (b *request) answeredCard(desk ui.Desk, about string) fyne.CanvasObject {
-	waits := cmp.Or(b.turn.Sentence(marketplace.InstantOf(desk.Now())), "Settle will hold the nights for this guest shortly.")
+	waits := cmp.Or(b.turn.Sentence(core.InstantOf(desk.Now())), "Settle will hold the nights for this guest shortly.")
 	if !b.turn.Keeper.Revoked {
 		waits += " You do not need to do anything else."
 	}

@@ -16,8 +16,12 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // roomPage is the page of one room: its requests, calendar, price and state.
@@ -56,7 +60,7 @@ func (s *roomPage) Content() fyne.CanvasObject {
 }
 
 // Reload reads the room again. Chosen nights, the month and a price that is being typed stay.
-func (s *roomPage) Reload(marketplace.Change) { s.load() }
+func (s *roomPage) Reload(core.Change) { s.load() }
 
 // Shared reads again: a computer that keeps the calendar, or could, may have connected or disconnected.
 func (s *roomPage) Shared(ui.Sharing) { s.load() }
@@ -71,12 +75,12 @@ func (s *roomPage) Leave() string {
 
 // roomData is all that the page shows.
 type roomData struct {
-	d         marketplace.RoomDetail
-	others    []marketplace.RoomRow // of the same host
+	d         rooms.RoomDetail
+	others    []rooms.RoomRow // of the same host
 	requests  []request
-	orgs      marketplace.OrgNames
-	computers []marketplace.ComputerRow
-	owners    map[marketplace.ID]marketplace.Person
+	orgs      members.OrgNames
+	computers []query.ComputerRow
+	owners    map[core.ID]core.Person
 }
 
 func (s *roomPage) load() {
@@ -87,7 +91,7 @@ func (s *roomPage) load() {
 		if k.others, err = otherRooms(ctx, s.data, &k.d); err != nil {
 			return k, err
 		}
-		if k.requests, err = readRequests(ctx, s.data, s.route.ID, marketplace.DateOf(s.desk.Now())); err != nil {
+		if k.requests, err = readRequests(ctx, s.data, s.route.ID, core.DateOf(s.desk.Now())); err != nil {
 			return k, err
 		}
 		if k.computers, err = s.data.Computers(ctx); err != nil {
@@ -132,8 +136,8 @@ func (s *roomPage) show() {
 	if c := s.guests(); c != nil {
 		main.Add(c)
 	}
-	if notes := s.d.Cautions(marketplace.DateOf(s.desk.Now())); len(notes) > 0 {
-		main.Add(xwidget.NewTitledCard("Legal information about this room", listing.Dated(listing.Notes(notes...), marketplace.DateOf(s.desk.Now()))))
+	if notes := s.d.Cautions(core.DateOf(s.desk.Now())); len(notes) > 0 {
+		main.Add(xwidget.NewTitledCard("Legal information about this room", listing.Dated(listing.Notes(notes...), core.DateOf(s.desk.Now()))))
 	}
 	aside := xwidget.VBox(look.PageGap, s.state(), s.price.card, s.instant(), s.keeper(), s.personal())
 	if s.d.AwaitsRent() {
@@ -151,12 +155,12 @@ func (s *roomPage) subtitle() string {
 		return xwidget.CountOf(waiting(s.requests), "request is", "requests are") + " waiting for your answer."
 	case d.Reprice:
 		return "This room is over the rent cap. It is hidden from searches until you lower the rent."
-	case d.StateNow == marketplace.RoomLapsed && d.ChecksOver(marketplace.DateOf(s.desk.Now())):
+	case d.StateNow == core.RoomLapsed && d.ChecksOver(core.DateOf(s.desk.Now())):
 		return "This room is hidden from searches because a safety check expired on " + d.CheckedUntil.Long() + "."
-	case d.StateNow == marketplace.RoomLapsed:
+	case d.StateNow == core.RoomLapsed:
 		return "This room is hidden from searches because nobody has confirmed it is available in the last 6 months."
 	}
-	if from, ok := d.FreeFrom(marketplace.DateOf(s.desk.Now()), 1); ok && d.StateNow == marketplace.RoomLive {
+	if from, ok := d.FreeFrom(core.DateOf(s.desk.Now()), 1); ok && d.StateNow == core.RoomLive {
 		return "This listing is live. The room is available from " + from.Long() + "."
 	}
 	return d.StateNow.Label() + "."
@@ -173,21 +177,21 @@ func (s *roomPage) state() fyne.CanvasObject {
 	content := xwidget.VBox(look.Space16, xwidget.Row(0, xwidget.NewTag(standing.Tag(d.StateNow))), xwidget.NewText(xwidget.Body, s.explain()))
 	guards := d.Facts.Guards
 	if !roomoffer.NeedsColleague(&d.Room) {
-		guards |= marketplace.Vouched
+		guards |= core.Vouched
 	}
 	missing := append(guards.Missing(), d.Undeclared()...)
-	if d.Facts.Supply == marketplace.SupplyHome && d.Facts.Household.Adults == 0 {
+	if d.Facts.Supply == core.SupplyHome && d.Facts.Household.Adults == 0 {
 		missing = append(missing, "How many adults and children live there")
 	}
 	if d.Week <= 0 {
 		missing = append(missing, "The rent")
 	}
-	if len(missing) > 0 && d.StateNow != marketplace.RoomRetired {
+	if len(missing) > 0 && d.StateNow != core.RoomRetired {
 		lines := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Details you still need to add"))
 		for _, m := range missing {
 			lines.Add(parts.Point(look.IconMinus, m))
 		}
-		if d.StateNow != marketplace.RoomDraft || d.WaitsForHost() { // a draft is finished as a whole
+		if d.StateNow != core.RoomDraft || d.WaitsForHost() { // a draft is finished as a whole
 			lines.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Complete listing", s.complete)))
 		}
 		content.Add(lines)
@@ -209,7 +213,7 @@ func (s *roomPage) personal() fyne.CanvasObject {
 func (s *roomPage) explain() string {
 	d := &s.d
 	switch d.StateNow {
-	case marketplace.RoomDraft:
+	case core.RoomDraft:
 		if d.WaitsForHost() {
 			return "This room is a draft until a coordinator adds its host, from the task on their Home page."
 		}
@@ -221,72 +225,72 @@ func (s *roomPage) explain() string {
 		}
 		return "This room does not appear in searches yet. The draft is already stored on every member’s computer, " +
 			"but Settle does not show it to other members."
-	case marketplace.RoomLive:
+	case core.RoomLive:
 		if d.Reprice {
 			return "Nobody can request this room while its rent is over the cap."
 		}
 		return "Recruitment leads can find and request this room. To keep the listing live, confirm by " +
-			d.ConfirmedUntil().Long() + " that the room is still available."
-	case marketplace.RoomPaused:
+			rooms.ConfirmedUntil(&d.Room).Long() + " that the room is still available."
+	case core.RoomPaused:
 		return "Nobody can request this room. Agreed bookings are not affected."
-	case marketplace.RoomSuspended:
+	case core.RoomSuspended:
 		return "A coordinator has suspended this listing. The reason given is “" + listing.Lower(d.Reason.Label()) +
 			"”. Contact the coordinator to ask them to end the suspension."
-	case marketplace.RoomLapsed:
+	case core.RoomLapsed:
 		return "Confirm that the room is still available. It will then appear in searches for another 6 months."
-	case marketplace.RoomRetired:
+	case core.RoomRetired:
 	}
 	return "This room is no longer offered."
 }
 
-func (s *roomPage) name() string { return marketplace.RoomName(s.d.Title, s.d.HostName) }
+func (s *roomPage) name() string { return rooms.RoomName(s.d.Title, s.d.HostName) }
 
 // moves returns the buttons for what can be done with the listing now.
 func (s *roomPage) moves() []fyne.CanvasObject {
 	d := &s.d
 	title := "“" + s.name() + "”"
 	publish := func() {
-		s.move(marketplace.RoomLive, "The listing for "+title+" is live. Recruitment leads can now request the room.")
+		s.move(core.RoomLive, "The listing for "+title+" is live. Recruitment leads can now request the room.")
 	}
 	reconfirm := xwidget.NewButton(xwidget.Secondary, "Confirm it is available", func() {
-		s.desk.Act(marketplace.ReconfirmRoom{Room: d.ID}, title+" will appear in searches for the next 6 months.", nil)
+		s.desk.Act(rooms.ReconfirmRoom{Room: d.ID}, title+" will appear in searches for the next 6 months.", nil)
 	})
-	retire := xwidget.NewButton(xwidget.Quiet, "Stop offering room", func() { s.withdraw(marketplace.RoomRetired) })
-	pause := xwidget.NewButton(xwidget.Secondary, "Pause listing", func() { s.withdraw(marketplace.RoomPaused) })
+	retire := xwidget.NewButton(xwidget.Quiet, "Stop offering room", func() { s.withdraw(core.RoomRetired) })
+	pause := xwidget.NewButton(xwidget.Secondary, "Pause listing", func() { s.withdraw(core.RoomPaused) })
 	switch d.StateNow {
-	case marketplace.RoomDraft:
+	case core.RoomDraft:
 		if d.WaitsForHost() {
 			return []fyne.CanvasObject{retire}
 		}
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "check")) }), retire}
-	case marketplace.RoomLive:
+	case core.RoomLive:
 		return []fyne.CanvasObject{pause, reconfirm, retire}
-	case marketplace.RoomLapsed:
+	case core.RoomLapsed:
 		return []fyne.CanvasObject{reconfirm, pause, retire}
-	case marketplace.RoomPaused:
+	case core.RoomPaused:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Publish listing", publish), retire}
-	case marketplace.RoomRetired:
-		if d.Week <= 0 || !d.Facts.Pending && d.Facts.Guards != marketplace.AllGuards { // withdrawn before it was finished
+	case core.RoomRetired:
+		if d.Week <= 0 || !d.Facts.Pending && d.Facts.Guards != core.AllGuards { // withdrawn before it was finished
 			return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Offer room again", func() {
 				s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "check"))
 			})}
 		}
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Offer room again", publish)}
-	case marketplace.RoomSuspended:
+	case core.RoomSuspended:
 	}
 	return nil
 }
 
-func (s *roomPage) move(to marketplace.RoomState, toast string) {
-	s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: to}, s.desk.Sharing().WithDelay(toast), nil)
+func (s *roomPage) move(to core.RoomState, toast string) {
+	s.desk.Act(bookings.MoveRoom{Room: s.d.ID, To: to}, s.desk.Sharing().WithDelay(toast), nil)
 }
 
 // guests lists who stays and who comes, or nothing where nobody does.
 func (s *roomPage) guests() fyne.CanvasObject {
-	today := marketplace.DateOf(s.desk.Now())
+	today := core.DateOf(s.desk.Now())
 	rows := xwidget.VBox(look.Space16)
 	for _, b := range s.d.Busy {
-		if b.Booking.IsZero() || b.To < today || b.State == marketplace.StateRequested {
+		if b.Booking.IsZero() || b.To < today || b.State == core.StateRequested {
 			continue
 		}
 		who := cmp.Or(b.Who, "A colleague")

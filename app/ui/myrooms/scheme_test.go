@@ -16,8 +16,12 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -26,22 +30,22 @@ var (
 	taxes = all.Set("view", "tax")
 )
 
-func pageOf(room m.ID) ui.Route { return ui.ToID(ui.PageMyRooms, room) }
+func pageOf(room core.ID) ui.Route { return ui.ToID(ui.PageMyRooms, room) }
 
 // on is a day of 2027. The scheme begins on 5 January.
-func on(month time.Month, day int) m.Date { return m.NewDate(2027, month, day) }
+func on(month time.Month, day int) core.Date { return core.NewDate(2027, month, day) }
 
 // hosted is a scheme with one room, whose host has a computer.
 type hosted struct {
 	*smallscheme.Scheme
 	host *storetest.Computer
-	room m.ID
+	room core.ID
 }
 
-func newHosted(t *testing.T, edit ...func(*m.ListRoom)) hosted {
+func newHosted(t *testing.T, edit ...func(*rooms.ListRoom)) hosted {
 	t.Helper()
 	s := smallscheme.New(t)
-	host := s.Join("Siân Rees", "RA2", m.RoleHost)
+	host := s.Join("Siân Rees", "RA2", core.RoleHost)
 	return hosted{s, host, s.Room(host.Person, edit...)}
 }
 
@@ -55,7 +59,7 @@ func open(s *smallscheme.Scheme, at *storetest.Computer, r ui.Route) *uitest.Des
 }
 
 // home returns the host's cards on Home, beside some tasks.
-func (h hosted) home(tasks map[m.TaskKind][]m.ID) *ownpage.Page {
+func (h hosted) home(tasks map[core.TaskKind][]core.ID) *ownpage.Page {
 	h.T.Helper()
 	desk := h.Desk(h.host)
 	add, err := myrooms.Section(desk, h.host.Store).Read(h.T.Context(), desk.Me())
@@ -68,13 +72,13 @@ func (h hosted) home(tasks map[m.TaskKind][]m.ID) *ownpage.Page {
 func (h hosted) cards() fyne.CanvasObject { return h.home(nil).Content() }
 
 // goTo lets time pass until a day.
-func (h hosted) goTo(day m.Date) { h.Now = h.Now.AddDate(0, 0, int(day-h.Today())) }
+func (h hosted) goTo(day core.Date) { h.Now = h.Now.AddDate(0, 0, int(day-h.Today())) }
 
 // book confirms a stay in the room.
-func (h hosted) book(nights m.Range, guests ...m.ID) m.ID {
-	booking := h.Do(h.Founder, m.RequestBooking{Room: h.room, Arrivals: guests, Dates: nights}).Began[0]
-	h.Do(h.host, m.AcceptBooking{Booking: booking})
-	h.Do(h.Founder, m.ConfirmBooking{Booking: booking})
+func (h hosted) book(nights core.Range, guests ...core.ID) core.ID {
+	booking := h.Do(h.Founder, bookings.RequestBooking{Room: h.room, Arrivals: guests, Dates: nights}).Began[0]
+	h.Do(h.host, bookings.AcceptBooking{Booking: booking})
+	h.Do(h.Founder, bookings.ConfirmBooking{Booking: booking})
 	return booking
 }
 
@@ -83,32 +87,32 @@ func (h hosted) tellOfDeparture() {
 	h.T.Helper()
 	agenda, err := h.Founder.Today(h.T.Context())
 	expect.NoError(h.T, err)
-	i := slices.IndexFunc(agenda.Tasks, func(task m.Task) bool {
+	i := slices.IndexFunc(agenda.Tasks, func(task command.Task) bool {
 		return strings.Contains(task.Title+task.Detail, "Check that it is safe to tell them")
 	})
 	expect.AtLeast(h.T, i, 0, agenda.Tasks)
 	h.Do(h.Founder, agenda.Tasks[i].Ways()[0].Do)
 }
 
-func trustPays(booking m.ID) m.Command {
-	return payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}}
+func trustPays(booking core.ID) command.Command {
+	return payment.Set{Booking: booking, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 28}}
 }
 
-func titled(title string) func(*m.ListRoom) {
-	return func(c *m.ListRoom) { c.Words.Title = title }
+func titled(title string) func(*rooms.ListRoom) {
+	return func(c *rooms.ListRoom) { c.Words.Title = title }
 }
 
-func costing(week m.Pence) func(*m.ListRoom) {
-	return func(c *m.ListRoom) { c.Week = week }
+func costing(week core.Pence) func(*rooms.ListRoom) {
+	return func(c *rooms.ListRoom) { c.Week = week }
 }
 
 // importRoom adds a room from the trust's list, which has no safety dates.
-func importRoom(s *smallscheme.Scheme, title, outcode string, c m.ImportRoom) m.ID {
+func importRoom(s *smallscheme.Scheme, title, outcode string, c imports.ImportRoom) core.ID {
 	s.T.Helper()
-	c.Facts = m.RoomFacts{Outcode: outcode, Area: "Guildford", Import: m.ImportKey(m.AggregateRoom, "list", title)}
+	c.Facts = core.RoomFacts{Outcode: outcode, Area: "Guildford", Import: core.ImportKey(core.AggregateRoom, "list", title)}
 	c.Words.Title, c.Week = title, 100_00
 	s.Do(s.Founder, c)
-	rooms, err := s.Founder.Rooms(s.T.Context(), m.RoomFilter{Text: title})
+	rooms, err := s.Founder.Rooms(s.T.Context(), rooms.RoomFilter{Text: title})
 	expect.NoError(s.T, err)
 	expect.Len(s.T, rooms, 1)
 	return rooms[0].Room

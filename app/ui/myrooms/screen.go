@@ -14,8 +14,12 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -27,16 +31,16 @@ type Data interface {
 	safety.Source
 	statement.Source
 	ui.ContactSource
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-	CountRooms(ctx context.Context, f marketplace.RoomFilter) (int, error)
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
-	Computers(ctx context.Context) ([]marketplace.ComputerRow, error)
+	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)
+	CountRooms(ctx context.Context, f rooms.RoomFilter) (int, error)
+	RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error)
+	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
+	Bookings(ctx context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
+	Photo(ctx context.Context, id core.BlobID) ([]byte, error)
+	Computers(ctx context.Context) ([]query.ComputerRow, error)
 	// Turns returns which person or computer each booking waits for.
-	Turns(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]marketplace.Turn, error)
+	Turns(ctx context.Context, bookings []core.ID) (map[core.ID]rooms.Turn, error)
 }
 
 // New makes the page of all rooms, with an id that of one room, and with the parameter view=tax that of the income.
@@ -79,7 +83,7 @@ var (
 // Content builds the page and begins to load it.
 func (s *list) Content() fyne.CanvasObject {
 	var actions []fyne.CanvasObject
-	if s.desk.Me().Roles.Has(marketplace.RoleHost) {
+	if s.desk.Me().Roles.Has(core.RoleHost) {
 		actions = append(actions, buttonTo(s.desk, xwidget.Secondary, "Income and tax", taxRoute))
 	}
 	if !ownpage.IsHome(s.desk.Me()) {
@@ -99,7 +103,7 @@ func (s *list) Content() fyne.CanvasObject {
 
 // manages reports whether the user looks after their trust's rooms, as well as any of their own.
 func manages(desk ui.Desk) bool {
-	return desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	return desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 func (s *list) title() string {
@@ -117,7 +121,7 @@ func (s *list) FocusSearch() {
 }
 
 // Reload reads again, and keeps what is typed.
-func (s *list) Reload(marketplace.Change) {
+func (s *list) Reload(core.Change) {
 	s.photos.Again()
 	s.load()
 }

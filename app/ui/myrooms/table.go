@@ -14,18 +14,19 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // subsets are the parts of the table that can be shown, by their values in the route.
 var subsets = [...]struct {
 	value, label string
-	filter       marketplace.RoomFilter
+	filter       rooms.RoomFilter
 }{
-	{"", "All", marketplace.RoomFilter{Mine: true}},
-	{"incomplete", "Incomplete", marketplace.RoomFilter{Mine: true, Pending: true}},
-	{"no-address", "No address", marketplace.RoomFilter{Mine: true, NoAddress: true}},
-	{"over-cap", "Over the cap", marketplace.RoomFilter{Mine: true, Reprice: true}},
+	{"", "All", rooms.RoomFilter{Mine: true}},
+	{"incomplete", "Incomplete", rooms.RoomFilter{Mine: true, Pending: true}},
+	{"no-address", "No address", rooms.RoomFilter{Mine: true, NoAddress: true}},
+	{"over-cap", "Over the cap", rooms.RoomFilter{Mine: true, Reprice: true}},
 }
 
 // allRooms is a position in subsets.
@@ -42,12 +43,12 @@ type table struct {
 	none     fyne.CanvasObject
 	root     fyne.CanvasObject
 
-	pages, pending *ui.Pages[marketplace.RoomRow] // pending replaces pages once its first rows are here
+	pages, pending *ui.Pages[rooms.RoomRow] // pending replaces pages once its first rows are here
 }
 
 func newTable(s *list) *table {
 	t := &table{s: s, notices: xwidget.VBox(look.Space8), search: xwidget.NewSearchField("Reference, host, title or postcode")}
-	t.search.MaxLength = marketplace.MaxName
+	t.search.MaxLength = core.MaxName
 	t.search.SetText(s.route.Get("text"))
 	t.search.OnChanged = func(text string) { t.choose(s.route.Set("text", text)) }
 	filters := xwidget.Flow(look.Space8, container.NewGridWrap(fyne.NewSize(320, look.InputHeight), t.search))
@@ -70,18 +71,18 @@ func newTable(s *list) *table {
 	return t
 }
 
-var columns = []xwidget.Column[marketplace.RoomRow]{
-	{Title: "Room", Flex: 2.2, Cell: func(r marketplace.RoomRow) xwidget.Cell {
+var columns = []xwidget.Column[rooms.RoomRow]{
+	{Title: "Room", Flex: 2.2, Cell: func(r rooms.RoomRow) xwidget.Cell {
 		return xwidget.Cell{Text: r.Title, Secondary: strings.TrimPrefix(r.Ref+" · "+r.Outcode, " · "), Bold: true}
 	}},
-	{Title: "Host", Flex: 1.3, HideBelow: 560, Text: func(r marketplace.RoomRow) string {
-		if r.Supply != marketplace.SupplyHome {
+	{Title: "Host", Flex: 1.3, HideBelow: 560, Text: func(r rooms.RoomRow) string {
+		if r.Supply != core.SupplyHome {
 			return r.Supply.Label()
 		}
 		return cmp.Or(r.HostName, r.ListedHost, "No host added")
 	}},
-	{Title: "Weekly rent", Width: 120, Right: true, HideBelow: 700, Text: func(r marketplace.RoomRow) string { return r.Week.String() }},
-	{Title: "Status", Width: 140, Cell: func(r marketplace.RoomRow) xwidget.Cell {
+	{Title: "Weekly rent", Width: 120, Right: true, HideBelow: 700, Text: func(r rooms.RoomRow) string { return r.Week.String() }},
+	{Title: "Status", Width: 140, Cell: func(r rooms.RoomRow) xwidget.Cell {
 		if r.Reprice {
 			return xwidget.TagCell(look.Danger, "Over the cap")
 		}
@@ -90,7 +91,7 @@ var columns = []xwidget.Column[marketplace.RoomRow]{
 	{Title: "Missing", Flex: 1.4, HideBelow: 820, Text: missing},
 }
 
-func missing(r marketplace.RoomRow) string {
+func missing(r rooms.RoomRow) string {
 	switch {
 	case r.Lacks.Address && r.Lacks.SafetyDates:
 		return "Address, safety dates"
@@ -113,9 +114,9 @@ func (t *table) Len() int {
 }
 
 // At implements xwidget.Rows.
-func (t *table) At(i int) (marketplace.RoomRow, bool) {
+func (t *table) At(i int) (rooms.RoomRow, bool) {
 	if t.pages == nil {
-		return marketplace.RoomRow{}, false
+		return rooms.RoomRow{}, false
 	}
 	return t.pages.At(i)
 }
@@ -152,7 +153,7 @@ func (t *table) load() {
 	}
 	f.Text = t.search.Text()
 	next := ui.NewPages(t.s.desk.Work(), func(ctx context.Context) (int, error) { return t.s.data.CountRooms(ctx, f) },
-		func(ctx context.Context, offset, limit int) ([]marketplace.RoomRow, error) {
+		func(ctx context.Context, offset, limit int) ([]rooms.RoomRow, error) {
 			page := f
 			page.Offset, page.Limit = offset, limit
 			return t.s.data.Rooms(ctx, page)

@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // tax is a host's income by tax year against the Rent a Room limit.
@@ -40,7 +42,7 @@ var (
 func (s *tax) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Income and tax", "See how your rental income compares with the tax-free Rent a Room "+
 		"limit. Only you can see this page.")
-	s.header.SetActions(xwidget.NewButton(xwidget.Secondary, "Save statement", func() { listing.SaveTaxStatement(s.desk, s.data, marketplace.ID{}) }))
+	s.header.SetActions(xwidget.NewButton(xwidget.Secondary, "Save statement", func() { listing.SaveTaxStatement(s.desk, s.data, core.ID{}) }))
 	s.year = xwidget.Named("Tax year", xwidget.NewSelect("Tax year", nil, func(o xwidget.Option) {
 		s.route = s.route.Set("year", o.Value)
 		s.desk.Replace(s.route)
@@ -53,7 +55,7 @@ func (s *tax) Content() fyne.CanvasObject {
 }
 
 // Reload reloads the figures and keeps the year.
-func (s *tax) Reload(marketplace.Change) { s.load() }
+func (s *tax) Reload(core.Change) { s.load() }
 
 func (s *tax) load() {
 	host := s.desk.Me().Person
@@ -71,24 +73,24 @@ func (s *tax) load() {
 
 // income is a host's tax years, and who stayed on each of their bookings.
 type income struct {
-	years  []marketplace.HostYear
-	guests map[marketplace.ID]guestStay
+	years  []nights.HostYear
+	guests map[core.ID]guestStay
 	money  money
 }
 
 type guestStay struct {
 	names string
-	dates marketplace.Range
+	dates core.Range
 }
 
-func readIncome(ctx context.Context, data Data, host marketplace.ID) (got income, err error) {
+func readIncome(ctx context.Context, data Data, host core.ID) (got income, err error) {
 	if got.money, err = readMoney(ctx, data, host); err != nil {
 		return got, err
 	}
-	if got.years, err = data.HostYears(ctx, marketplace.ID{}); err != nil {
+	if got.years, err = data.HostYears(ctx, core.ID{}); err != nil {
 		return got, err
 	}
-	got.guests = map[marketplace.ID]guestStay{}
+	got.guests = map[core.ID]guestStay{}
 	for _, y := range got.years {
 		for _, r := range y.PerBooking {
 			if got.guests[r.Booking], err = readGuestStay(ctx, data, r.Booking); err != nil {
@@ -100,7 +102,7 @@ func readIncome(ctx context.Context, data Data, host marketplace.ID) (got income
 }
 
 // readGuestStay gives the names and leaving date as booked, until a lead has told the host of an early departure.
-func readGuestStay(ctx context.Context, data Data, booking marketplace.ID) (guestStay, error) {
+func readGuestStay(ctx context.Context, data Data, booking core.ID) (guestStay, error) {
 	if booking.IsZero() {
 		return guestStay{}, nil
 	}
@@ -155,7 +157,7 @@ func (s *tax) show() {
 	s.page.Refresh()
 }
 
-func (s *tax) tiles(y marketplace.HostYear) fyne.CanvasObject {
+func (s *tax) tiles(y nights.HostYear) fyne.CanvasObject {
 	left, tone, note := y.Limit-y.Expected, look.Success, "based on current bookings"
 	label := "Tax-free amount left"
 	if left < 0 {
@@ -168,7 +170,7 @@ func (s *tax) tiles(y marketplace.HostYear) fyne.CanvasObject {
 }
 
 // limit shows how far the year has come, and when the limit will be passed.
-func (s *tax) limit(y marketplace.HostYear) fyne.CanvasObject {
+func (s *tax) limit(y nights.HostYear) fyne.CanvasObject {
 	bar := xwidget.NewLimitBar(int64(y.Earned), int64(y.Expected), int64(y.Limit))
 	words := "Based on current bookings, you will stay within your limit of " + y.Limit.String() + "."
 	if !y.CrossesOn.IsZero() {
@@ -184,17 +186,17 @@ func (s *tax) limit(y marketplace.HostYear) fyne.CanvasObject {
 	if !y.Home.IsZero() && y.From <= s.today() {
 		parts.Add(xwidget.Row(0, s.share(y)))
 	}
-	parts.Add(xwidget.NewText(xwidget.Caption, marketplace.RuleSource(s.today(), "rent_a_room_limit")))
+	parts.Add(xwidget.NewText(xwidget.Caption, rooms.RuleSource(s.today(), "rent_a_room_limit")))
 	return xwidget.NewTitledCard("Rent a Room limit, "+y.From.Long()+" to "+(y.To-1).Long(), parts)
 }
 
 // share returns the button that halves the limit from this year on, or makes it whole again.
-func (s *tax) share(y marketplace.HostYear) fyne.CanvasObject {
+func (s *tax) share(y nights.HostYear) fyne.CanvasObject {
 	label := "Record that someone else gets rent from your home"
 	if y.Shared {
 		label = "Record that nobody else gets rent from your home"
 	}
-	limit := marketplace.RentARoomLimit(!y.Shared, y.From).String()
+	limit := nights.RentARoomLimit(!y.Shared, y.From).String()
 	q := ui.Question{
 		Title: "Change your limit from " + y.Year + " onwards?", Verb: "Change the limit", Keep: "Cancel",
 		Body: "The limit is halved in any tax year when someone else, such as a joint owner, also gets rent from your " +
@@ -202,7 +204,7 @@ func (s *tax) share(y marketplace.HostYear) fyne.CanvasObject {
 	}
 	return xwidget.NewButton(xwidget.Secondary, label, func() {
 		s.desk.Ask(q, func() {
-			s.desk.Act(marketplace.ShareHome{Home: y.Home, Shared: !y.Shared, Since: y.From}, "Your limit is "+limit+" from "+y.Year+" onwards.", nil)
+			s.desk.Act(rooms.ShareHome{Home: y.Home, Shared: !y.Shared, Since: y.From}, "Your limit is "+limit+" from "+y.Year+" onwards.", nil)
 		})
 	})
 }
@@ -210,29 +212,29 @@ func (s *tax) share(y marketplace.HostYear) fyne.CanvasObject {
 // rules returns what holds in every year.
 func (s *tax) rules() fyne.CanvasObject {
 	parts := xwidget.VBox(look.Space16)
-	for _, note := range marketplace.TaxNotes(s.today()) {
+	for _, note := range nights.TaxNotes(s.today()) {
 		parts.Add(xwidget.NewText(xwidget.Body, note))
 	}
 	return xwidget.NewTitledCard("Good to know", parts)
 }
 
 // table lists what each booking adds to the year.
-func (s *tax) table(y marketplace.HostYear) fyne.CanvasObject {
-	grid := xwidget.NewGrid([]xwidget.Column[marketplace.HostIncome]{
-		{Title: "Guest", Flex: 2, Text: func(r marketplace.HostIncome) string { return cmp.Or(s.guests[r.Booking].names, "Imported stay") }},
-		{Title: "Dates", Width: 240, Text: func(r marketplace.HostIncome) string {
+func (s *tax) table(y nights.HostYear) fyne.CanvasObject {
+	grid := xwidget.NewGrid([]xwidget.Column[nights.HostIncome]{
+		{Title: "Guest", Flex: 2, Text: func(r nights.HostIncome) string { return cmp.Or(s.guests[r.Booking].names, "Imported stay") }},
+		{Title: "Dates", Width: 240, Text: func(r nights.HostIncome) string {
 			dates := cmp.Or(s.guests[r.Booking].dates, r.Dates)
 			return dates.From.Short() + " to " + dates.To.Short()
 		}},
-		{Title: "Room", Flex: 2, Cell: func(r marketplace.HostIncome) xwidget.Cell {
+		{Title: "Room", Flex: 2, Cell: func(r nights.HostIncome) xwidget.Cell {
 			if r.Other {
 				return xwidget.Cell{Text: "Not covered by Rent a Room: " + r.Title}
 			}
 			return xwidget.Cell{Text: r.Title, Bold: true}
 		}},
-		{Title: "Nights", Width: 90, Right: true, Text: func(r marketplace.HostIncome) string { return xwidget.FormatCount(r.Nights) }},
-		{Title: "Earned", Width: 120, Right: true, Text: func(r marketplace.HostIncome) string { return r.Earned.String() }},
-		{Title: "Expected", Width: 120, Right: true, Text: func(r marketplace.HostIncome) string { return r.Amount.String() }},
+		{Title: "Nights", Width: 90, Right: true, Text: func(r nights.HostIncome) string { return xwidget.FormatCount(r.Nights) }},
+		{Title: "Earned", Width: 120, Right: true, Text: func(r nights.HostIncome) string { return r.Earned.String() }},
+		{Title: "Expected", Width: 120, Right: true, Text: func(r nights.HostIncome) string { return r.Amount.String() }},
 	}, xwidget.RowsOf(&y.PerBooking))
 	grid.OnActivated = func(i int) {
 		if id := y.PerBooking[i].Booking; !id.IsZero() {
@@ -243,4 +245,4 @@ func (s *tax) table(y marketplace.HostYear) fyne.CanvasObject {
 		grid.Tall(2, 12)))
 }
 
-func (s *tax) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
+func (s *tax) today() core.Date { return core.DateOf(s.desk.Now()) }

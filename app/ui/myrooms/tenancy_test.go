@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui/uitest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestARequestWarnsOfAProbableTenancy(t *testing.T) {
@@ -13,7 +14,7 @@ func TestARequestWarnsOfAProbableTenancy(t *testing.T) {
 	h.Request(h.room, h.Guest("Amara", 16), 16)
 	uitest.Lacks(t, h.open(all).Page(), warning)
 
-	h.Do(h.host, m.ChangeRoom{Room: h.room, Facts: h.Listing(h.room).Facts, Declared: &m.Declaration{Premises: m.Annexe}})
+	h.Do(h.host, rooms.ChangeRoom{Room: h.room, Facts: h.Listing(h.room).Facts, Declared: &core.Declaration{Premises: core.Annexe}})
 	uitest.Wants(t, h.open(all).Page(), warning)
 	uitest.Wants(t, h.open(pageOf(h.room)).Page(), warning)
 }

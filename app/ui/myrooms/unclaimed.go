@@ -12,23 +12,25 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
 )
 
 // findUnclaimed returns the rooms of the person's organisation that an import brought and that nobody has claimed.
-func findUnclaimed(ctx context.Context, data Data, me marketplace.Me, text string) ([]marketplace.RoomRow, error) {
-	if !me.Roles.Has(marketplace.RoleHost) {
+func findUnclaimed(ctx context.Context, data Data, me command.Me, text string) ([]rooms.RoomRow, error) {
+	if !me.Roles.Has(core.RoleHost) {
 		return nil, nil
 	}
-	rows, err := data.Rooms(ctx, marketplace.RoomFilter{HostOrg: me.Org, ClaimableBy: me.Person, Text: text, Limit: unclaimedRead})
-	rank := func(r marketplace.RoomRow) int { // a room that is listed for this person comes first
+	rows, err := data.Rooms(ctx, rooms.RoomFilter{HostOrg: me.Org, ClaimableBy: me.Person, Text: text, Limit: unclaimedRead})
+	rank := func(r rooms.RoomRow) int { // a room that is listed for this person comes first
 		if r.Owner == me.Person {
 			return 0
 		}
 		return 1
 	}
-	slices.SortStableFunc(rows, func(a, b marketplace.RoomRow) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(rows, func(a, b rooms.RoomRow) int { return rank(a) - rank(b) })
 	return rows[:min(len(rows), unclaimedShown)], err
 }
 
@@ -37,13 +39,13 @@ const unclaimedRead = 500
 // addUnclaimed adds a card for each room that is listed in the user's name, and a fold for the others.
 func (s *hosting) addUnclaimed(p *ownpage.Page, m listData) {
 	for _, r := range m.unclaimed {
-		managed := slices.ContainsFunc(m.rooms, func(room marketplace.RoomRow) bool { return room.Room == r.Room })
+		managed := slices.ContainsFunc(m.rooms, func(room rooms.RoomRow) bool { return room.Room == r.Room })
 		if !r.Owner.IsZero() && !managed && !p.HasTask(r.Room, listingTasks...) {
 			p.People = append(p.People, s.listedForMe(r))
-			p.Cover(today.StepClaim, marketplace.ID{})
+			p.Cover(today.StepClaim, core.ID{})
 		}
 	}
-	if slices.ContainsFunc(m.unclaimed, func(r marketplace.RoomRow) bool { return r.Owner.IsZero() || len(m.rooms) > 0 }) {
+	if slices.ContainsFunc(m.unclaimed, func(r rooms.RoomRow) bool { return r.Owner.IsZero() || len(m.rooms) > 0 }) {
 		p.Folds = append(p.Folds, s.folds.New("claim", "Is a room missing?", s.claimFold))
 	}
 }
@@ -67,8 +69,8 @@ func (s *hosting) claimFold() fyne.CanvasObject {
 
 func (s *hosting) searchUnclaimed(text string) {
 	me, found := s.desk.Me(), s.claim.found
-	read := func(ctx context.Context) ([]marketplace.RoomRow, error) { return findUnclaimed(ctx, s.data, me, text) }
-	deskwork.Load(s.desk, &s.claim.latest, read, func(rows []marketplace.RoomRow) {
+	read := func(ctx context.Context) ([]rooms.RoomRow, error) { return findUnclaimed(ctx, s.data, me, text) }
+	deskwork.Load(s.desk, &s.claim.latest, read, func(rows []rooms.RoomRow) {
 		found.Objects = nil
 		if len(rows) == 0 {
 			found.Add(xwidget.NewText(xwidget.Muted, "No unclaimed rooms match your search."))
@@ -80,7 +82,7 @@ func (s *hosting) searchUnclaimed(text string) {
 	})
 }
 
-func (s *hosting) unclaimedRow(r marketplace.RoomRow) fyne.CanvasObject {
+func (s *hosting) unclaimedRow(r rooms.RoomRow) fyne.CanvasObject {
 	price := "rent not set"
 	if r.Week > 0 {
 		price = r.Week.Week()
@@ -93,7 +95,7 @@ func (s *hosting) unclaimedRow(r marketplace.RoomRow) fyne.CanvasObject {
 }
 
 // listedForMe shows a room that leads listed in the user's name.
-func (s *hosting) listedForMe(r marketplace.RoomRow) fyne.CanvasObject {
+func (s *hosting) listedForMe(r rooms.RoomRow) fyne.CanvasObject {
 	return xwidget.NewTitledCard(r.Title, xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Your trust added this room using the details that you gave. "+
 			"Once you change it or answer a request, you manage it yourself."),
@@ -101,7 +103,7 @@ func (s *hosting) listedForMe(r marketplace.RoomRow) fyne.CanvasObject {
 }
 
 // askClaim makes the person the host of a room, after a question. A room in their name needs none.
-func (s *hosting) askClaim(r marketplace.RoomRow) {
+func (s *hosting) askClaim(r rooms.RoomRow) {
 	if !r.Owner.IsZero() {
 		s.desk.Go(ui.ToID(ui.PageListRoom, r.Room))
 		return
@@ -111,7 +113,7 @@ func (s *hosting) askClaim(r marketplace.RoomRow) {
 			"listing. You will be asked to enter your address and safety check dates.",
 		Verb: "Claim this room", Keep: "Cancel",
 	}, func() {
-		s.desk.Act(marketplace.ClaimRoom{Room: r.Room}, "You have claimed “"+r.Title+"”. You can now complete the listing.", func(marketplace.Receipt) {
+		s.desk.Act(rooms.ClaimRoom{Room: r.Room}, "You have claimed “"+r.Title+"”. You can now complete the listing.", func(command.Receipt) {
 			s.desk.Go(ui.ToID(ui.PageListRoom, r.Room))
 		})
 	})

@@ -13,7 +13,9 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // stopIfAsked follows "Stop offering room" on the listing's page.
@@ -21,13 +23,13 @@ func (s *roomPage) stopIfAsked() {
 	if s.route.Get("do") == "stop" {
 		s.route = ui.ToID(ui.PageMyRooms, s.d.ID)
 		s.desk.Replace(s.route) // so that Back does not ask again
-		s.withdraw(marketplace.RoomRetired)
+		s.withdraw(core.RoomRetired)
 	}
 }
 
 // withdraw pauses or retires the listing, after asking about everyone who counts on the room.
-func (s *roomPage) withdraw(to marketplace.RoomState) {
-	busy, today := s.d.Busy, marketplace.DateOf(s.desk.Now())
+func (s *roomPage) withdraw(to core.RoomState) {
+	busy, today := s.d.Busy, core.DateOf(s.desk.Now())
 	read := func(ctx context.Context) (guests []*guestQuestion, _ error) {
 		for _, nights := range busy {
 			asked := slices.ContainsFunc(guests, func(q *guestQuestion) bool { return q.Booking == nights.Booking })
@@ -46,7 +48,7 @@ func (s *roomPage) withdraw(to marketplace.RoomState) {
 		switch {
 		case len(guests) > 0:
 			s.askAboutGuests(to, guests)
-		case to == marketplace.RoomPaused:
+		case to == core.RoomPaused:
 			s.move(to, s.paused())
 		default:
 			s.desk.Ask(ui.Question{
@@ -65,12 +67,12 @@ func (s *roomPage) paused() string {
 }
 
 // askAboutGuests saves the answers with a pause. It then retires the listing, if that was asked for and nobody is left.
-func (s *roomPage) askAboutGuests(to marketplace.RoomState, guests []*guestQuestion) {
+func (s *roomPage) askAboutGuests(to core.RoomState, guests []*guestQuestion) {
 	form := ui.ActForm{
 		Title: "Stop offering “" + s.name() + "”?", Verb: "Stop offering room", Cancel: "Go back", Destructive: true,
 		Body: "Nobody else will be able to request the room. While it still has a guest, its listing will only be paused.",
 	}
-	if to == marketplace.RoomPaused {
+	if to == core.RoomPaused {
 		form.Title, form.Verb, form.Body = "Pause “"+s.name()+"”?", "Pause listing", "Nobody else will be able to request the room."
 	}
 	host := cmp.Or(s.d.HostName, "the host")
@@ -79,24 +81,24 @@ func (s *roomPage) askAboutGuests(to marketplace.RoomState, guests []*guestQuest
 	}
 	for _, q := range guests {
 		form.Content = append(form.Content, q.build(s.desk, host))
-		if to == marketplace.RoomPaused {
+		if to == core.RoomPaused {
 			q.answer.SetValue(keepsGuest)
 		}
 	}
-	form.Command = func() marketplace.Command {
-		var all marketplace.Batch
+	form.Command = func() command.Command {
+		var all command.Batch
 		for _, q := range guests {
 			all.Commands = append(all.Commands, q.commands()...)
 		}
-		if s.d.State == marketplace.RoomLive {
-			all.Commands = append(all.Commands, marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomPaused})
+		if s.d.State == core.RoomLive {
+			all.Commands = append(all.Commands, bookings.MoveRoom{Room: s.d.ID, To: core.RoomPaused})
 		}
 		return all
 	}
-	form.Done = func(marketplace.Receipt) {
-		if to == marketplace.RoomRetired && !slices.ContainsFunc(guests, (*guestQuestion).remains) {
+	form.Done = func(command.Receipt) {
+		if to == core.RoomRetired && !slices.ContainsFunc(guests, (*guestQuestion).remains) {
 			// Its message has no Undo, which would not bring the bookings back.
-			s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: to}, "", func(marketplace.Receipt) { s.desk.Toast(s.retired(), nil) })
+			s.desk.Act(bookings.MoveRoom{Room: s.d.ID, To: to}, "", func(command.Receipt) { s.desk.Toast(s.retired(), nil) })
 		} else {
 			s.desk.Toast(s.paused(), nil)
 		}
@@ -120,9 +122,9 @@ const keepsGuest, shortensStay, endsBooking = "keep", "shorten", "end"
 
 // guestQuestion asks whether a host who is withdrawing can keep one booking or request.
 type guestQuestion struct {
-	marketplace.BookingDetail
-	today marketplace.Date
-	lost  marketplace.Range // the nights that a no takes away
+	bookings.BookingDetail
+	today core.Date
+	lost  core.Range // the nights that a no takes away
 
 	answer          *xwidget.RadioGroup
 	day             *xwidget.DateField
@@ -134,9 +136,9 @@ func (q *guestQuestion) remains() bool { return q.answer.Value() != endsBooking 
 func (q *guestQuestion) options() []xwidget.Option {
 	yes, shorter := xwidget.Option{Value: keepsGuest, Label: "Yes"}, xwidget.Option{Value: shortensStay, Label: "No, they need to leave earlier"}
 	switch {
-	case q.State == marketplace.StateRequested:
+	case q.State == core.StateRequested:
 		return []xwidget.Option{yes, {Value: endsBooking, Label: "No, decline the request"}}
-	case q.State == marketplace.StateArrived:
+	case q.State == core.StateArrived:
 		return []xwidget.Option{yes, shorter}
 	case q.Fold.ArrivalOverdue(q.today):
 		return []xwidget.Option{yes, shorter, {Value: endsBooking, Label: "No, and they never moved in"}}
@@ -154,7 +156,7 @@ func (q *guestQuestion) build(desk ui.Desk, host string) fyne.CanvasObject {
 	q.day = xwidget.NewDateField(nil)
 	q.day.Now, q.day.Min, q.day.Max = desk.Now, q.today.Time(), (q.Dates.To - 1).Time()
 	q.leave = xwidget.NewField("New leaving date", "", q.day)
-	if q.Side != marketplace.SideGuest {
+	if q.Side != core.SideGuest {
 		q.leave.Hint = "Their lead will be asked to agree."
 	}
 	q.leave.Hide()
@@ -163,9 +165,9 @@ func (q *guestQuestion) build(desk ui.Desk, host string) fyne.CanvasObject {
 }
 
 // commands sets an error on a field that has no answer.
-func (q *guestQuestion) commands() []marketplace.Command {
-	q.lost = marketplace.Range{From: max(q.Dates.From, q.today), To: q.Dates.To}
-	const why = marketplace.ReasonDatesNoLongerFree
+func (q *guestQuestion) commands() []command.Command {
+	q.lost = core.Range{From: max(q.Dates.From, q.today), To: q.Dates.To}
+	const why = core.ReasonDatesNoLongerFree
 	switch answer := q.answer.Value(); {
 	case answer == "":
 		q.question.SetError("Select an answer.")
@@ -176,10 +178,10 @@ func (q *guestQuestion) commands() []marketplace.Command {
 		if q.lost.From = ui.DateIn(q.day); q.lost.From.IsZero() {
 			q.leave.SetError("Enter a date from today, and before " + q.Dates.To.Long() + ".")
 		}
-		shorter := marketplace.Range{To: q.lost.From}
-		return []marketplace.Command{marketplace.CorrectBooking{Booking: q.Booking, Dates: shorter, Agreed: q.Side == marketplace.SideGuest}}
-	case q.State == marketplace.StateRequested:
-		return []marketplace.Command{marketplace.DeclineBooking{Booking: q.Booking, Reason: why}}
+		shorter := core.Range{To: q.lost.From}
+		return []command.Command{bookings.CorrectBooking{Booking: q.Booking, Dates: shorter, Agreed: q.Side == core.SideGuest}}
+	case q.State == core.StateRequested:
+		return []command.Command{bookings.DeclineBooking{Booking: q.Booking, Reason: why}}
 	}
-	return []marketplace.Command{marketplace.CancelBooking{Booking: q.Booking, Side: marketplace.SideHost, Reason: why}}
+	return []command.Command{bookings.CancelBooking{Booking: q.Booking, Side: core.SideHost, Reason: why}}
 }

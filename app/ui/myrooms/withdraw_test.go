@@ -10,20 +10,20 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const stopOffering = "Stop offering room"
 
-func ruthsRoom(t *testing.T, hasComputer bool) (*smallscheme.Scheme, m.ID) {
+func ruthsRoom(t *testing.T, hasComputer bool) (*smallscheme.Scheme, core.ID) {
 	s := smallscheme.New(t)
 	if hasComputer {
-		return s, s.Room(s.Join("Ruth Adams", "RA2", m.RoleHost).Person)
+		return s, s.Room(s.Join("Ruth Adams", "RA2", core.RoleHost).Person)
 	}
 	return s, s.Room(s.Member("Ruth Adams"))
 }
 
-func askToStop(s *smallscheme.Scheme, at *storetest.Computer, room m.ID) *uitest.Desk {
+func askToStop(s *smallscheme.Scheme, at *storetest.Computer, room core.ID) *uitest.Desk {
 	d := s.Desk(at)
 	d.Put(myrooms.New(d, at.Store, ui.ToID(ui.PageMyRooms, room).Set("do", "stop")))
 	return d
@@ -42,9 +42,9 @@ func TestWithdrawingAsksAboutEachGuest(t *testing.T) {
 
 	uitest.Choose(t, d, "No, decline the request")
 	uitest.Answer(t, d, stopOffering)
-	expect.Equal(t, s.Booking(booked).State, m.StateCancelled)
-	expect.Equal(t, s.Booking(requested).State, m.StateDeclined)
-	expect.Equal(t, s.Listing(room).State, m.RoomRetired)
+	expect.Equal(t, s.Booking(booked).State, core.StateCancelled)
+	expect.Equal(t, s.Booking(requested).State, core.StateDeclined)
+	expect.Equal(t, s.Listing(room).State, core.RoomRetired)
 	expect.Len(t, d.Routes, 1)
 	expect.Equal(t, d.Routes[0].Page, ui.PageFind)
 	expect.Equal(t, d.Routes[0].GetID("arrival"), maria)
@@ -56,8 +56,8 @@ func TestAHostWhoKeepsAGuestOnlyPauses(t *testing.T) {
 	d := askToStop(s, s.AnswersFor(room), room)
 	uitest.Choose(t, d, "Yes")
 	uitest.Answer(t, d, stopOffering)
-	expect.Equal(t, s.Booking(booking).State, m.StateConfirmed)
-	expect.Equal(t, s.Listing(room).State, m.RoomPaused)
+	expect.Equal(t, s.Booking(booking).State, core.StateConfirmed)
+	expect.Equal(t, s.Listing(room).State, core.RoomPaused)
 }
 
 func TestPausingKeepsGuestsUnlessToldOtherwise(t *testing.T) {
@@ -68,25 +68,25 @@ func TestPausingKeepsGuestsUnlessToldOtherwise(t *testing.T) {
 	uitest.Press(t, d, "Pause listing")
 	uitest.Wants(t, d.LastDialog().Content, "still have Maria Example?")
 	uitest.Answer(t, d, "Pause listing")
-	expect.Equal(t, s.Booking(booking).State, m.StateConfirmed)
-	expect.Equal(t, s.Listing(room).State, m.RoomPaused)
+	expect.Equal(t, s.Booking(booking).State, core.StateConfirmed)
+	expect.Equal(t, s.Listing(room).State, core.RoomPaused)
 }
 
 func TestOnlyTheGuestsLeadIsOfferedAnotherRoom(t *testing.T) {
 	for name, hostHasComputer := range map[string]bool{"the host": true, "a lead at the host's trust": false} {
 		t.Run(name, func(t *testing.T) {
 			s, room := ruthsRoom(t, hostHasComputer)
-			other := s.As(s.Join("Tom Price", "RTP", m.RoleLead))
+			other := s.As(s.Join("Tom Price", "RTP", core.RoleLead))
 			user := s.AnswersFor(room)
 			if !hostHasComputer { // the founder is a coordinator, who acts for every trust
-				user = s.Join("Sam Hart", "RA2", m.RoleLead)
+				user = s.Join("Sam Hart", "RA2", core.RoleLead)
 			}
 			booking := other.Book(room, other.Guest("Maria", 10), 10)
 			d := askToStop(s, user, room)
 			uitest.Choose(t, d, "No, cancel the booking")
 			uitest.Answer(t, d, stopOffering)
-			expect.Equal(t, s.Booking(booking).State, m.StateCancelled)
-			expect.Equal(t, s.Listing(room).State, m.RoomRetired)
+			expect.Equal(t, s.Booking(booking).State, core.StateCancelled)
+			expect.Equal(t, s.Listing(room).State, core.RoomRetired)
 			expect.Len(t, d.Routes, 0)
 		})
 	}
@@ -102,10 +102,10 @@ func TestAGuestWhoLivesThereGetsANewLeavingDate(t *testing.T) {
 			uitest.All[*xwidget.DateField](d.LastDialog().Content)[0].SetValue((s.Today() + 3).Time())
 			uitest.Answer(t, d, stopOffering)
 			b := s.Booking(booking)
-			expect.Equal(t, b.State, m.StateArrived)
+			expect.Equal(t, b.State, core.StateArrived)
 			expect.Equal(t, b.HasChange, hostHasComputer)
 			expect.Equal(t, b.Dates.To == s.Today()+3, !hostHasComputer)
-			expect.Equal(t, s.Listing(room).State, m.RoomPaused)
+			expect.Equal(t, s.Listing(room).State, core.RoomPaused)
 		})
 	}
 }

@@ -13,56 +13,57 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
 // openRow shows the stays behind a group.
-func (s *screen) openRow(r marketplace.NightsRow) {
+func (s *screen) openRow(r nights.NightsRow) {
 	f := s.f
 	switch s.by {
-	case marketplace.ByHostOrg:
+	case nights.ByHostOrg:
 		f.HostOrg = r.HostOrg
-	case marketplace.ByGuestOrg:
+	case nights.ByGuestOrg:
 		f.GuestOrg = r.GuestOrg
-	case marketplace.ByArea:
+	case nights.ByArea:
 		f.Area = r.Area
-	case marketplace.ByGroup:
+	case nights.ByGroup:
 		f.Group = r.Group
-	case marketplace.BySupply:
+	case nights.BySupply:
 		f.Supply = r.Supply
 	default:
 		f.WithMonth = r.Month
 	}
-	s.open(s.keyOf(r), f, func(*marketplace.Stay) {})
+	s.open(s.keyOf(r), f, func(*bookings.Stay) {})
 }
 
 // open shows the stays that match a filter. trim removes the nights that the figure does not count.
-func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marketplace.Stay)) {
+func (s *screen) open(title string, f nights.NightsFilter, trim func(*bookings.Stay)) {
 	f.By = 0
-	var whole []marketplace.NightsRow
-	deskwork.Load(s.desk, &s.staysLoad, func(ctx context.Context) (_ []marketplace.Stay, err error) {
+	var whole []nights.NightsRow
+	deskwork.Load(s.desk, &s.staysLoad, func(ctx context.Context) (_ []bookings.Stay, err error) {
 		if whole, err = s.data.Nights(ctx, f); err != nil {
 			return nil, err
 		}
 		return s.data.Stays(ctx, f)
-	}, func(stays []marketplace.Stay) {
+	}, func(stays []bookings.Stay) {
 		for i := range stays {
 			trim(&stays[i])
 		}
-		stays = slices.DeleteFunc(stays, func(st marketplace.Stay) bool { return st.Paid.Nights()+st.Planned.Nights() == 0 })
-		grid := xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.Stay]{
+		stays = slices.DeleteFunc(stays, func(st bookings.Stay) bool { return st.Paid.Nights()+st.Planned.Nights() == 0 })
+		grid := xwidget.NewTwoLineGrid([]xwidget.Column[bookings.Stay]{
 			{Title: "Guest", Cell: s.guestCell},
-			{Title: "Room", Flex: 1.4, Cell: func(r marketplace.Stay) xwidget.Cell { return xwidget.Cell{Text: r.Title, Secondary: r.Area} }},
-			{Title: "Provided", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.SleptIn(r.Paid)) }},
-			{Title: "Planned", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Planned.Nights()) }},
-			{Title: "Rent", Width: 130, Right: true, Cell: func(r marketplace.Stay) xwidget.Cell {
+			{Title: "Room", Flex: 1.4, Cell: func(r bookings.Stay) xwidget.Cell { return xwidget.Cell{Text: r.Title, Secondary: r.Area} }},
+			{Title: "Provided", Width: 90, Right: true, Text: func(r bookings.Stay) string { return strconv.Itoa(r.SleptIn(r.Paid)) }},
+			{Title: "Planned", Width: 90, Right: true, Text: func(r bookings.Stay) string { return strconv.Itoa(r.Planned.Nights()) }},
+			{Title: "Rent", Width: 130, Right: true, Cell: func(r bookings.Stay) xwidget.Cell {
 				return xwidget.Cell{Text: r.Rent().String(), Secondary: weekly(r, r.Week.Week())}
 			}},
 			{Title: "Saved", Width: 140, Right: true, Cell: savedCell},
 		}, xwidget.RowsOf(&stays))
 		summary := []string{sumOf(stays)}
-		if len(whole) > 0 && slices.ContainsFunc(stays, func(st marketplace.Stay) bool { return st.Paid.Nights() > 0 }) {
+		if len(whole) > 0 && slices.ContainsFunc(stays, func(st bookings.Stay) bool { return st.Paid.Nights() > 0 }) {
 			summary = append(summary, report.SavingNotes(whole[0], true)...)
 		}
 		closeSheet := s.desk.Sheet(title, xwidget.Wide(xwidget.Frame(xwidget.Edges{
@@ -80,14 +81,14 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 }
 
 // weekly leaves out a weekly figure that does not apply to the whole stay.
-func weekly(s marketplace.Stay, figure string) string {
+func weekly(s bookings.Stay, figure string) string {
 	if len(s.Earlier) > 0 {
 		return ""
 	}
 	return figure
 }
 
-func savedCell(s marketplace.Stay) xwidget.Cell {
+func savedCell(s bookings.Stay) xwidget.Cell {
 	switch {
 	case s.NotCapped && s.Saving() == 0:
 		return xwidget.Cell{Text: "Not capped"}
@@ -98,8 +99,8 @@ func savedCell(s marketplace.Stay) xwidget.Cell {
 }
 
 // sumOf says what the stays add up to.
-func sumOf(stays []marketplace.Stay) string {
-	var sum marketplace.NightsRow
+func sumOf(stays []bookings.Stay) string {
+	var sum nights.NightsRow
 	for i := range stays {
 		s := &stays[i]
 		sum.Nights, sum.Planned = sum.Nights+s.SleptIn(s.Paid), sum.Planned+s.Planned.Nights()
@@ -124,7 +125,7 @@ func sumOf(stays []marketplace.Stay) string {
 }
 
 // guestCell shows who stayed, and when.
-func (s *screen) guestCell(st marketplace.Stay) xwidget.Cell {
+func (s *screen) guestCell(st bookings.Stay) xwidget.Cell {
 	when := cmp.Or(st.Occupied(), st.Paid)
 	if when.Nights() <= 0 {
 		when = st.Planned

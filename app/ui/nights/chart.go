@@ -4,14 +4,15 @@ import (
 	"maps"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 // drawChart has a bar for each month of the period. It includes nights that are not recorded yet.
 func (s *screen) drawChart() {
-	unrecorded, months := s.got.caveats.ByMonth, map[marketplace.Date]marketplace.NightsRow{}
+	unrecorded, months := s.got.caveats.ByMonth, map[core.Date]nights.NightsRow{}
 	for first := range unrecorded {
-		months[first] = marketplace.NightsRow{}
+		months[first] = nights.NightsRow{}
 	}
 	for _, m := range s.got.months {
 		months[m.Month] = m

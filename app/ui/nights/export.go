@@ -12,8 +12,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -58,7 +59,7 @@ func (s *screen) export() {
 	if s.isCoordinator() {
 		parts = append(parts, internal)
 	}
-	if s.by == marketplace.ByMonth {
+	if s.by == nights.ByMonth {
 		parts = append(parts, monthly)
 	}
 	title, hidden := "Export nights", "To help protect people’s privacy, figures that cover fewer than 8 people or only one "+
@@ -68,7 +69,7 @@ func (s *screen) export() {
 		title, hidden = "Export volunteer figures", report.HelpSuppressed
 	}
 	parts = append(parts, stars, xwidget.NewInsetText(hidden+" "+report.CompareNote))
-	if !stars.Hidden && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if !stars.Hidden && s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		parts = append(parts, xwidget.NewText(xwidget.Body, "For a board meeting, go to the Progress page and select "+
 			"“Create board paper”. Settle chooses the dates for the paper so that fewer figures are hidden."))
 	}
@@ -134,7 +135,7 @@ func (s *screen) warn(c exportChoice) {
 	s.desk.Dialog("All the figures will be hidden", xwidget.NewText(xwidget.Body, words), verbs...)
 }
 
-func (s *screen) isCoordinator() bool { return s.desk.Me().Roles.Has(marketplace.RoleCoordinator) }
+func (s *screen) isCoordinator() bool { return s.desk.Me().Roles.Has(core.RoleCoordinator) }
 
 func (s *screen) save(c exportChoice) {
 	f, internal := c.format, c.internal

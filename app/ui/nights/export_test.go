@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const chooseFile = "Choose where to save"
@@ -35,7 +35,7 @@ func TestAnExportSaysWhatItCovers(t *testing.T) {
 
 func TestAReportOfStarsAloneIsSaidFirst(t *testing.T) {
 	s := oneStay(t)
-	d := s.open(s.Join("Tom Price", "RA2", m.RoleLead), page)
+	d := s.open(s.Join("Tom Price", "RA2", core.RoleLead), page)
 	startExport(t, d, "xlsx")
 	uitest.Answer(t, d, chooseFile)
 	expect.Len(t, d.Offered, 0, "nothing is saved yet")
@@ -63,5 +63,5 @@ func TestAFolderThatCannotBeWrittenIsOneSentence(t *testing.T) {
 	d.Pick = filepath.Join(t.TempDir(), "missing", "out.csv")
 	uitest.Answer(t, d, chooseFile)
 	expect.Len(t, d.Failed, 1)
-	expect.Equal(t, m.CodeOf(d.Failed[0]), m.Unavailable)
+	expect.Equal(t, core.CodeOf(d.Failed[0]), core.Unavailable)
 }

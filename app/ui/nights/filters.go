@@ -10,23 +10,25 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/period"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 )
 
 // grouping is one way to group the table.
 type grouping struct {
 	name  string
-	by    marketplace.NightsBy
+	by    nights.NightsBy
 	label string
 }
 
 var groupings = []grouping{
-	{"month", marketplace.ByMonth, "Month"},
-	{"host_org", marketplace.ByHostOrg, "Host’s organisation"},
-	{"guest_org", marketplace.ByGuestOrg, "Guest’s organisation"},
-	{"area", marketplace.ByArea, "Rental area"},
-	{"staff_group", marketplace.ByGroup, "Staff group"},
-	{"supply", marketplace.BySupply, "Type of room"},
+	{"month", nights.ByMonth, "Month"},
+	{"host_org", nights.ByHostOrg, "Host’s organisation"},
+	{"guest_org", nights.ByGuestOrg, "Guest’s organisation"},
+	{"area", nights.ByArea, "Rental area"},
+	{"staff_group", nights.ByGroup, "Staff group"},
+	{"supply", nights.BySupply, "Type of room"},
 }
 
 // groupingNamed returns the grouping of a name; by month for one that is not known.
@@ -40,7 +42,7 @@ func groupingNamed(name string) grouping {
 }
 
 // groupingOf returns the grouping of a set with one member.
-func groupingOf(by marketplace.NightsBy) grouping {
+func groupingOf(by nights.NightsBy) grouping {
 	for _, w := range groupings {
 		if w.by == by {
 			return w
@@ -50,12 +52,12 @@ func groupingOf(by marketplace.NightsBy) grouping {
 }
 
 // filterOf reads a route's parameters. It ignores malformed values.
-func filterOf(r ui.Route) (marketplace.NightsFilter, marketplace.NightsBy) {
-	f := marketplace.NightsFilter{HostOrg: r.Get("host"), GuestOrg: r.Get("guest"), Follow: r.Get("follow") == "yes"}
-	if d, err := marketplace.ParseDate(r.Get("from")); err == nil {
+func filterOf(r ui.Route) (nights.NightsFilter, nights.NightsBy) {
+	f := nights.NightsFilter{HostOrg: r.Get("host"), GuestOrg: r.Get("guest"), Follow: r.Get("follow") == "yes"}
+	if d, err := core.ParseDate(r.Get("from")); err == nil {
 		f.From = d
 	}
-	if d, err := marketplace.ParseDate(r.Get("to")); err == nil {
+	if d, err := core.ParseDate(r.Get("to")); err == nil {
 		f.To = d
 	}
 	return f, groupingNamed(r.Get("by")).by
@@ -102,7 +104,7 @@ func newFilters(s *screen) *filters {
 			f.follow)
 	}
 	bar := xwidget.NewFilterBar(fields...)
-	if bar.Always = 3; s.desk.Me().Roles.Has(marketplace.RoleLead) {
+	if bar.Always = 3; s.desk.Me().Roles.Has(core.RoleLead) {
 		bar.Always++ // whose guests
 	}
 	f.root = bar
@@ -126,15 +128,15 @@ func (f *filters) showPeriod() {
 	}
 }
 
-func (f *filters) setOrgs(orgs []marketplace.OrgRow) {
+func (f *filters) setOrgs(orgs []members.OrgRow) {
 	fillOrgs(f.host, f.provider()+"s from ", orgs, f.s.f.HostOrg)
 	fillOrgs(f.guest, "Guests from ", orgs, f.s.f.GuestOrg)
 }
 
 // fillOrgs always includes the chosen organisation, because the bar would hide a filter that looks empty.
-func fillOrgs(choice *xwidget.Select, prefix string, orgs []marketplace.OrgRow, chosen string) {
+func fillOrgs(choice *xwidget.Select, prefix string, orgs []members.OrgRow, chosen string) {
 	options := []xwidget.Option{{Label: prefix + "all organisations"}}
-	if chosen != "" && !slices.ContainsFunc(orgs, func(o marketplace.OrgRow) bool { return o.Code == chosen }) {
+	if chosen != "" && !slices.ContainsFunc(orgs, func(o members.OrgRow) bool { return o.Code == chosen }) {
 		options = append(options, xwidget.Option{Value: chosen, Label: prefix + chosen})
 	}
 	for _, o := range orgs {
@@ -153,10 +155,10 @@ func (f *filters) any() bool {
 func (f *filters) clear() {
 	f.host.SetValue("")
 	f.guest.SetValue("")
-	f.period(marketplace.Range{})
+	f.period(core.Range{})
 }
 
-func (f *filters) period(r marketplace.Range) {
+func (f *filters) period(r core.Range) {
 	f.from.SetValue(ui.DayOf(r.From))
 	if r.To.IsZero() {
 		f.to.SetValue(time.Time{})
@@ -190,4 +192,4 @@ func (s *screen) saveRoute() {
 	s.desk.Replace(s.route)
 }
 
-func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
+func (s *screen) today() core.Date { return core.DateOf(s.desk.Now()) }

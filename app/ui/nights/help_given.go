@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -29,7 +29,7 @@ func (s *screen) tabs() fyne.CanvasObject {
 		func(show string) { s.desk.Go(s.route.Set("show", show)) })
 }
 
-func (s *screen) countHelp(ctx context.Context, f marketplace.NightsFilter, by marketplace.NightsBy) (helpcount.Counts, error) {
+func (s *screen) countHelp(ctx context.Context, f nights.NightsFilter, by nights.NightsBy) (helpcount.Counts, error) {
 	f.By = by
 	return helpcount.Read(ctx, s.data, f)
 }
@@ -40,7 +40,7 @@ func (s *screen) helpReport(internal bool) report.Help {
 
 // exportedHelp gives totals unless months were asked for, because nearly every month's figure would be a star.
 func exportedHelp(h report.Help, monthly bool) report.Help {
-	if monthly || h.Scope.By != marketplace.ByMonth {
+	if monthly || h.Scope.By != nights.ByMonth {
 		return h
 	}
 	h.Scope.By = 0

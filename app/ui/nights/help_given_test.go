@@ -6,21 +6,22 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestHelpIsExactOnScreenAndRoundedInExports(t *testing.T) {
 	s := scheme{smallscheme.New(t)}
-	var pairings []m.ID
+	var pairings []core.ID
 	for _, name := range []string{"Pat Lane", "Ruth Adams", "Omar Shah"} {
-		offer := s.Offer(s.Member(name), m.OfferBuddy, func(c *m.MakeOffer) { c.Facts.Capacity = 3 })
+		offer := s.Offer(s.Member(name), core.OfferBuddy, func(c *volunteers.MakeOffer) { c.Facts.Capacity = 3 })
 		for range 3 {
 			pairings = append(pairings, s.Match(offer, s.Guest("Maria", 7)))
 		}
 	}
 	s.Now = may
 	for i, pairing := range pairings { // 4 in January and 5 in February
-		s.Do(s.Founder, m.LogContact{Pairing: pairing, On: february - 4 + m.Date(i)})
+		s.Do(s.Founder, volunteers.LogContact{Pairing: pairing, On: february - 4 + core.Date(i)})
 	}
 	d := s.open(s.Founder, page.Set("show", "help"))
 	uitest.Wants(t, d.Page(), "for 9 people")

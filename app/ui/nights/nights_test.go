@@ -13,7 +13,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	marketplacenights "settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -43,8 +45,8 @@ func TestAFigureOpensToItsStaysAndAStayToItsBooking(t *testing.T) {
 
 func TestTheChoicesGoIntoTheQuestionAndTheRoute(t *testing.T) {
 	s := oneStay(t)
-	room, april := s.Room(s.Member("Ruth Adams")), m.NewDate(2027, time.April, 1)
-	s.Do(s.Founder, m.NoteStay{Room: room, Arrivals: []m.ID{s.guest("RA2", april-2)}, Nights: m.Range{From: april - 2, To: april + 3}, Week: 110_00})
+	room, april := s.Room(s.Member("Ruth Adams")), core.NewDate(2027, time.April, 1)
+	s.Do(s.Founder, bookings.NoteStay{Room: room, Arrivals: []core.ID{s.guest("RA2", april-2)}, Nights: core.Range{From: april - 2, To: april + 3}, Week: 110_00})
 	d := s.open(s.Founder, page)
 	uitest.Wants(t, d.Page(), "12 nights of accommodation provided for 2 people")
 	choosePeriod(d, "This financial year")
@@ -60,7 +62,7 @@ type unreadable struct {
 	err error
 }
 
-func (u *unreadable) Nights(ctx context.Context, f m.NightsFilter) ([]m.NightsRow, error) {
+func (u *unreadable) Nights(ctx context.Context, f marketplacenights.NightsFilter) ([]marketplacenights.NightsRow, error) {
 	if u.err != nil {
 		return nil, u.err
 	}
@@ -69,7 +71,7 @@ func (u *unreadable) Nights(ctx context.Context, f m.NightsFilter) ([]m.NightsRo
 
 func TestNoNightsYetSaysWhatIsCounted(t *testing.T) {
 	s := smallscheme.New(t)
-	d, data := s.Desk(s.Founder), &unreadable{Store: s.Founder.Store, err: m.Errorf(m.Damaged, "The database is damaged.")}
+	d, data := s.Desk(s.Founder), &unreadable{Store: s.Founder.Store, err: core.Errorf(core.Damaged, "The database is damaged.")}
 	d.Put(nights.New(d, data, page))
 	uitest.Wants(t, d.Page(), "The database is damaged.")
 	data.err = nil
@@ -79,7 +81,7 @@ func TestNoNightsYetSaysWhatIsCounted(t *testing.T) {
 
 func TestAHostSeesOnlyTheFiguresOfASharedReport(t *testing.T) {
 	s, _ := busyFebruary(t)
-	host := s.Join("Joan Ede", "RA2", m.RoleHost)
+	host := s.Join("Joan Ede", "RA2", core.RoleHost)
 	for org, want := range map[string]string{"RA2": "56", "RTP": "*"} {
 		d := s.open(host, page.Set("guest", org))
 		uitest.Wants(t, d.Page(), "Only recruitment leads and coordinators")

@@ -13,11 +13,14 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 )
 
 var (
-	february = m.NewDate(2027, time.February, 1)
+	february = core.NewDate(2027, time.February, 1)
 	may      = time.Date(2027, time.May, 10, 9, 0, 0, 0, time.UTC)
 	page     = ui.To(ui.PageNights)
 )
@@ -26,14 +29,14 @@ var (
 type scheme struct{ *smallscheme.Scheme }
 
 // guest records a trust's nurse who lands on a day.
-func (s scheme) guest(org string, lands m.Date) m.ID {
-	facts := m.ArrivalFacts{Org: org, Group: "nurse", At: m.InstantOf(lands.Time().Add(10 * time.Hour)), Airport: "LHR", Nights: 28}
-	return s.Do(s.Founder, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Amara", Family: "Osei"}}).Subjects[0]
+func (s scheme) guest(org string, lands core.Date) core.ID {
+	facts := core.ArrivalFacts{Org: org, Group: "nurse", At: core.InstantOf(lands.Time().Add(10 * time.Hour)), Airport: "LHR", Nights: 28}
+	return s.Do(s.Founder, arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Amara", Family: "Osei"}}).Subjects[0]
 }
 
 // stayed records a new guest's past stay, and returns its booking.
-func (s scheme) stayed(room m.ID, org string, from, nights m.Date) m.ID {
-	stay := m.NoteStay{Room: room, Arrivals: []m.ID{s.guest(org, from)}, Nights: m.Range{From: from, To: from + nights}}
+func (s scheme) stayed(room core.ID, org string, from, nights core.Date) core.ID {
+	stay := bookings.NoteStay{Room: room, Arrivals: []core.ID{s.guest(org, from)}, Nights: core.Range{From: from, To: from + nights}}
 	return s.Do(s.Founder, stay).Began[0]
 }
 
@@ -49,15 +52,15 @@ func oneStay(t *testing.T) scheme {
 
 // busyFebruary is on 10 May 2027, and has just enough guests for a shared report. In February, 8 from RA2 stayed for a
 // week each in 2 homes. One from RTP stayed for 28 nights in that trust's room, which is the booking returned.
-func busyFebruary(t *testing.T) (scheme, m.ID) {
+func busyFebruary(t *testing.T) (scheme, core.ID) {
 	t.Helper()
 	s := scheme{smallscheme.New(t)}
-	homes := []m.ID{s.Room(s.Member("Pat Lane")), s.Room(s.Member("Ruth Adams"))}
-	facts := m.RoomFacts{HostOrg: "RTP", Supply: m.SupplyTrust, Outcode: "GU2", Area: "Guildford", Import: m.ImportKey(m.AggregateRoom, "RTP", "A1")}
-	trustRoom := s.Do(s.Founder, m.ImportRoom{Facts: facts, Week: 110_00}).Began[0]
+	homes := []core.ID{s.Room(s.Member("Pat Lane")), s.Room(s.Member("Ruth Adams"))}
+	facts := core.RoomFacts{HostOrg: "RTP", Supply: core.SupplyTrust, Outcode: "GU2", Area: "Guildford", Import: core.ImportKey(core.AggregateRoom, "RTP", "A1")}
+	trustRoom := s.Do(s.Founder, imports.ImportRoom{Facts: facts, Week: 110_00}).Began[0]
 	s.Now = may
 	for _, home := range homes {
-		for week := range m.Date(4) {
+		for week := range core.Date(4) {
 			s.stayed(home, "RA2", february+7*week, 7)
 		}
 	}

@@ -16,8 +16,11 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -26,20 +29,20 @@ type Data interface {
 	asplanned.Source
 	helpcount.Source
 	probable.NightsSource
-	Nights(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.NightsRow, error)
-	Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error)
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+	Nights(ctx context.Context, f nights.NightsFilter) ([]nights.NightsRow, error)
+	Stays(ctx context.Context, f nights.NightsFilter) ([]bookings.Stay, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
 }
 
 type screen struct {
 	desk  ui.Desk
 	data  Data
 	route ui.Route
-	f     marketplace.NightsFilter
-	by    marketplace.NightsBy
+	f     nights.NightsFilter
+	by    nights.NightsBy
 	got   figures
 	help  helpcount.Counts
-	orgs  marketplace.OrgNames
+	orgs  members.OrgNames
 
 	latest, names, staysLoad ui.Latest
 
@@ -58,18 +61,18 @@ var (
 
 // figures is everything that the page shows for one choice of filters.
 type figures struct {
-	total   marketplace.NightsRow
-	months  []marketplace.NightsRow
-	rows    []marketplace.NightsRow
-	supply  []marketplace.NightsRow
+	total   nights.NightsRow
+	months  []nights.NightsRow
+	rows    []nights.NightsRow
+	supply  []nights.NightsRow
 	caveats probable.Nights
-	orgs    marketplace.OrgNames // for the caveats and subtitle, which may be shown before the page has its own
+	orgs    members.OrgNames // for the caveats and subtitle, which may be shown before the page has its own
 }
 
 // New makes the page for a route. Its route parameters are from, to, by, host, guest, follow and show.
 // Without any, a lead starts with their own trust's guests.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	if me := desk.Me(); r.With == "" && me.Roles.Has(marketplace.RoleLead) && !me.Roles.Has(marketplace.RoleCoordinator) && !me.OneTrust {
+	if me := desk.Me(); r.With == "" && me.Roles.Has(core.RoleLead) && !me.Roles.Has(core.RoleCoordinator) && !me.OneTrust {
 		r = r.Set("guest", me.Org)
 	}
 	s := &screen{desk: desk, data: data, route: r}
@@ -78,7 +81,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 		s.by = groupingNamed(desk.Setting(ui.SettingNightsBy)).by
 	}
 	if !s.mayGroup(s.by) {
-		s.by = marketplace.ByMonth
+		s.by = nights.ByMonth
 	}
 	return s
 }
@@ -88,7 +91,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	importStays := xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import stays", func() {
 		s.desk.Go(ui.To(ui.PageImport).Set("what", "stays"))
 	})
-	importStays.Hidden = s.showsHelp() || !s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+	importStays.Hidden = s.showsHelp() || !s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator)
 	s.header = xwidget.NewPageHeader("Nights", "How many nights colleagues have stayed in rooms booked through Settle", importStays,
 		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Export", s.export))
 	if s.showsHelp() {
@@ -105,10 +108,10 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload reloads the figures and keeps the filters.
-func (s *screen) Reload(marketplace.Change) { s.load() }
+func (s *screen) Reload(core.Change) { s.load() }
 
 func (s *screen) loadNames() {
-	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []marketplace.OrgRow, err error) {
+	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []members.OrgRow, err error) {
 		if err != nil {
 			return // codes replace names; loading the figures reports the error
 		}
@@ -142,7 +145,7 @@ func (s *screen) load() {
 }
 
 // addUp loads the total, the months and the groups.
-func (s *screen) addUp(ctx context.Context, f marketplace.NightsFilter, by marketplace.NightsBy) (figures, error) {
+func (s *screen) addUp(ctx context.Context, f nights.NightsFilter, by nights.NightsBy) (figures, error) {
 	var got figures
 	whole, err := s.data.Nights(ctx, f)
 	if err != nil {
@@ -159,15 +162,15 @@ func (s *screen) addUp(ctx context.Context, f marketplace.NightsFilter, by marke
 			return got, err
 		}
 	}
-	f.By = marketplace.BySupply
+	f.By = nights.BySupply
 	if got.supply, err = s.data.Nights(ctx, f); err != nil {
 		return got, err
 	}
-	f.By = marketplace.ByMonth
+	f.By = nights.ByMonth
 	if got.months, err = s.data.Nights(ctx, f); err != nil {
 		return got, err
 	}
-	if by == marketplace.ByMonth {
+	if by == nights.ByMonth {
 		got.rows = slices.Clone(got.months)
 		return got, nil
 	}
@@ -182,7 +185,7 @@ func (s *screen) show(got figures) {
 	s.tiles.set(got.total, got.caveats.Unrecorded.Nights)
 	s.drawChart()
 	s.table.reload()
-	notes := append(report.SavingNotes(got.total, true), marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
+	notes := append(report.SavingNotes(got.total, true), nights.NotedLaterWords(got.total.NotedLater, s.f.To))
 	about := xwidget.NewText(xwidget.Muted, strings.TrimSpace(strings.Join(notes, " ")))
 	about.Hidden = about.Content == ""
 	page := xwidget.VBox(look.PageGap, about)
@@ -215,7 +218,7 @@ func (s *screen) put(o fyne.CanvasObject, top ...fyne.CanvasObject) {
 func (s *screen) uncounted() string {
 	nights, me := s.got.caveats, s.desk.Me()
 	words := nights.Uncounted(s.exact())
-	if me.Roles.Has(marketplace.RoleLead) && nights.ByTrust[me.Org] == nights.Unrecorded.Nights {
+	if me.Roles.Has(core.RoleLead) && nights.ByTrust[me.Org] == nights.Unrecorded.Nights {
 		return words
 	}
 	return strings.TrimSpace(words + " " + nights.Whose(s.got.orgs.Name))

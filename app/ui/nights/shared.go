@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -16,11 +16,11 @@ const starsExplained = "A star (*) replaces a figure that could identify someone
 // exact reports whether the user may see small figures. Other members see what a shared report would show.
 func (s *screen) exact() bool { return visibility.Figures.OpenTo(s.desk.Me().Roles) }
 
-func (s *screen) mayGroup(by marketplace.NightsBy) bool {
-	if by == marketplace.BySupply {
+func (s *screen) mayGroup(by nights.NightsBy) bool {
+	if by == nights.BySupply {
 		return !s.showsHelp()
 	}
-	return by != marketplace.ByArea || visibility.Areas.OpenTo(s.desk.Me().Roles)
+	return by != nights.ByArea || visibility.Areas.OpenTo(s.desk.Me().Roles)
 }
 
 // showShared shows the table of a shared report, which does not lead to any stays.

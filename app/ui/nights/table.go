@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -29,7 +29,7 @@ func newTable(s *screen) *table {
 		if !s.mayGroup(w.by) {
 			continue
 		}
-		if w.by == marketplace.ByHostOrg && s.showsHelp() {
+		if w.by == nights.ByHostOrg && s.showsHelp() {
 			w.label = "Volunteer’s organisation"
 		}
 		options = append(options, xwidget.Option{Value: w.name, Label: w.label})
@@ -59,13 +59,13 @@ func (t *table) build() {
 		t.hold.Objects = []fyne.CanvasObject{reportGrid(report.Nights(t.s.ledger(false)).Sections[0].Table).Tall(2, tableRows)}
 		return
 	}
-	t.grid = xwidget.NewGrid([]xwidget.Column[marketplace.NightsRow]{
+	t.grid = xwidget.NewGrid([]xwidget.Column[nights.NightsRow]{
 		{Title: groupingOf(t.s.by).label, Flex: 2, Bold: true, Text: t.s.keyOf},
-		{Title: "Provided", Width: 100, Right: true, Text: func(r marketplace.NightsRow) string { return xwidget.FormatCount(r.Nights) }},
-		{Title: "Planned", Width: 100, Right: true, Text: func(r marketplace.NightsRow) string { return xwidget.FormatCount(r.Planned) }},
-		{Title: "People", Width: 90, Right: true, HideBelow: 700, Text: func(r marketplace.NightsRow) string { return xwidget.FormatCount(r.People) }},
-		{Title: "Rent agreed", Width: 130, Right: true, HideBelow: 620, Text: func(r marketplace.NightsRow) string { return r.Rent.String() }},
-		{Title: "Saved", Width: 130, Right: true, Text: func(r marketplace.NightsRow) string { return saved(r.Saving, r.SavingUnknown()) }},
+		{Title: "Provided", Width: 100, Right: true, Text: func(r nights.NightsRow) string { return xwidget.FormatCount(r.Nights) }},
+		{Title: "Planned", Width: 100, Right: true, Text: func(r nights.NightsRow) string { return xwidget.FormatCount(r.Planned) }},
+		{Title: "People", Width: 90, Right: true, HideBelow: 700, Text: func(r nights.NightsRow) string { return xwidget.FormatCount(r.People) }},
+		{Title: "Rent agreed", Width: 130, Right: true, HideBelow: 620, Text: func(r nights.NightsRow) string { return r.Rent.String() }},
+		{Title: "Saved", Width: 130, Right: true, Text: func(r nights.NightsRow) string { return saved(r.Saving, r.SavingUnknown()) }},
 	}, xwidget.RowsOf(&t.s.got.rows))
 	t.grid.OnActivated = func(i int) {
 		if i < len(t.s.got.rows) {
@@ -81,17 +81,17 @@ func (t *table) reload() {
 }
 
 // keyOf names a group.
-func (s *screen) keyOf(r marketplace.NightsRow) string {
+func (s *screen) keyOf(r nights.NightsRow) string {
 	switch s.by {
-	case marketplace.ByHostOrg:
+	case nights.ByHostOrg:
 		return s.orgs.Name(r.HostOrg)
-	case marketplace.ByGuestOrg:
+	case nights.ByGuestOrg:
 		return s.orgs.Name(r.GuestOrg)
-	case marketplace.ByArea:
+	case nights.ByArea:
 		return r.Area
-	case marketplace.ByGroup:
+	case nights.ByGroup:
 		return s.desk.Reference().StaffGroupLabel(r.Group)
-	case marketplace.BySupply:
+	case nights.BySupply:
 		return report.SupplyLabel(r.Supply)
 	}
 	return r.Month.Time().Format("January 2006")

@@ -7,7 +7,9 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -19,10 +21,10 @@ type tiles struct {
 
 func newTiles(s *screen) *tiles {
 	slept := func() {
-		s.open("Nights provided", s.f, func(st *marketplace.Stay) { st.Planned = marketplace.Range{} })
+		s.open("Nights provided", s.f, func(st *bookings.Stay) { st.Planned = core.Range{} })
 	}
 	planned := func() {
-		s.open("Nights planned", s.f, func(st *marketplace.Stay) { st.Paid = marketplace.Range{} })
+		s.open("Nights planned", s.f, func(st *bookings.Stay) { st.Paid = core.Range{} })
 	}
 	t := &tiles{
 		slept:   xwidget.NewStatTile(look.Info, "Nights provided", "–", "", slept),
@@ -34,7 +36,7 @@ func newTiles(s *screen) *tiles {
 	return t
 }
 
-func (t *tiles) set(whole marketplace.NightsRow, unrecorded int) {
+func (t *tiles) set(whole nights.NightsRow, unrecorded int) {
 	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), cmp.Or(report.NotRecordedYet(unrecorded), "for "+people(whole.People)))
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for guests’ stays so far")
@@ -45,7 +47,7 @@ func (t *tiles) set(whole marketplace.NightsRow, unrecorded int) {
 	t.saving.Set(look.Success, report.Estimate(int64(whole.Saving)).String(), "estimated from average rent")
 }
 
-func saved(amount marketplace.Pence, unknown bool) string {
+func saved(amount core.Pence, unknown bool) string {
 	if unknown {
 		return report.NotKnown
 	}

@@ -16,8 +16,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // recentDays is how many days after landing an arrival is still offered for asking.
@@ -26,7 +29,7 @@ const recentDays = 120
 // requestDialog is the dialog in which a lead asks for an arrival.
 type requestDialog struct {
 	s       *screen
-	rows    map[string]marketplace.ArrivalRow
+	rows    map[string]guests.ArrivalRow
 	who     *xwidget.Select
 	on      *xwidget.DateField
 	at      *xwidget.ClockField
@@ -47,22 +50,22 @@ type requestDialog struct {
 
 // ask reads who may be asked for, then opens the dialog.
 func (s *screen) ask() {
-	f := marketplace.ArrivalFilter{From: marketplace.DateOf(s.desk.Now()) - recentDays, Limit: 1000}
-	if s.detail.Facts.Kind == marketplace.OfferPickup {
-		f.From = marketplace.DateOf(s.desk.Now())
+	f := guests.ArrivalFilter{From: core.DateOf(s.desk.Now()) - recentDays, Limit: 1000}
+	if s.detail.Facts.Kind == core.OfferPickup {
+		f.From = core.DateOf(s.desk.Now())
 	}
-	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if !s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		f.Org = s.desk.Me().Org
 	}
-	read := func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, f) }
+	read := func(ctx context.Context) ([]guests.ArrivalRow, error) { return s.data.Arrivals(ctx, f) }
 	deskwork.Load(s.desk, &s.coming, read, s.askAmong)
 }
 
-func (s *screen) askAmong(rows []marketplace.ArrivalRow) {
-	a := &requestDialog{s: s, rows: map[string]marketplace.ArrivalRow{}}
+func (s *screen) askAmong(rows []guests.ArrivalRow) {
+	a := &requestDialog{s: s, rows: map[string]guests.ArrivalRow{}}
 	options := []xwidget.Option{}
 	if s.arrival != nil {
-		rows = append([]marketplace.ArrivalRow{s.arrival.ArrivalRow}, rows...)
+		rows = append([]guests.ArrivalRow{s.arrival.ArrivalRow}, rows...)
 	}
 	for _, r := range rows {
 		key := r.Arrival.String()
@@ -99,10 +102,10 @@ func (s *screen) askAmong(rows []marketplace.ArrivalRow) {
 // drivesTo reports whether the volunteer serves an airport. It matters only for a pickup.
 func (s *screen) drivesTo(airport string) bool {
 	f := s.detail.Facts
-	return f.Kind != marketplace.OfferPickup || len(f.Airports) == 0 || airport == "" || slices.Contains(f.Airports, airport)
+	return f.Kind != core.OfferPickup || len(f.Airports) == 0 || airport == "" || slices.Contains(f.Airports, airport)
 }
 
-func name(r marketplace.ArrivalRow) string {
+func name(r guests.ArrivalRow) string {
 	if r.Name != "" {
 		return r.Name
 	}
@@ -112,14 +115,14 @@ func name(r marketplace.ArrivalRow) string {
 func (a *requestDialog) build(options []xwidget.Option) {
 	a.who = xwidget.NewSelect("Select a person", options, func(xwidget.Option) { a.chosen() })
 	a.on = xwidget.NewDateField(nil)
-	a.on.Ahead = a.s.detail.Facts.Kind == marketplace.OfferPickup
+	a.on.Ahead = a.s.detail.Facts.Kind == core.OfferPickup
 	a.on.Now = a.s.desk.Now
 	a.at = xwidget.NewClockField()
-	a.note = xwidget.NewTextArea(3, marketplace.MaxProse)
+	a.note = xwidget.NewTextArea(3, core.MaxProse)
 	a.fWho = xwidget.NewField("Who needs this help?", "", a.who)
 	a.fOn = xwidget.NewField("Date", "Use a past date if they have already had this help", a.on)
 	a.fAt = xwidget.NewField("Time", "Enter the UK time, for example 14:30", a.at)
-	if a.s.detail.Facts.Kind == marketplace.OfferPickup {
+	if a.s.detail.Facts.Kind == core.OfferPickup {
 		a.fOn.Hint, a.fAt.Hint = "Enter the date when the flight lands", "UK time. Leave this blank if the landing time is not known"
 	}
 	a.summary = xwidget.NewErrorSummary(a.fWho, a.fOn, a.fAt)
@@ -136,13 +139,13 @@ func (a *requestDialog) chosen() {
 	if !ok {
 		return
 	}
-	if a.s.detail.Facts.Kind == marketplace.OfferPickup {
+	if a.s.detail.Facts.Kind == core.OfferPickup {
 		a.on.SetValue(r.At.Date().Time())
-		if a.at.SetText(""); !marketplace.MayLackTime(r.At) {
-			a.at.SetText(r.At.Time().In(marketplace.London).Format("15:04"))
+		if a.at.SetText(""); !core.MayLackTime(r.At) {
+			a.at.SetText(r.At.Time().In(core.London).Format("15:04"))
 		}
 	}
-	a.check(marketplace.AskVolunteer{Offer: a.s.detail.Offer, Arrival: r.Arrival}, func(advice, bool) {})
+	a.check(volunteers.AskVolunteer{Offer: a.s.detail.Offer, Arrival: r.Arrival}, func(advice, bool) {})
 }
 
 // send asks, or says in the dialog what is wrong.
@@ -153,14 +156,14 @@ func (a *requestDialog) send() {
 	if !known {
 		a.fWho.SetError("Select who needs this help")
 	}
-	var at marketplace.Instant
+	var at core.Instant
 	if s.detail.Facts.Kind.OneOff() {
 		at = a.instant()
 	}
 	if !a.summary.Update() {
 		return
 	}
-	request := marketplace.AskVolunteer{Offer: s.detail.Offer, Arrival: r.Arrival, At: at, Note: a.note.Text()}
+	request := volunteers.AskVolunteer{Offer: s.detail.Offer, Arrival: r.Arrival, At: at, Note: a.note.Text()}
 	a.check(request, func(found advice, seen bool) {
 		switch {
 		case found.askedEnough:
@@ -169,7 +172,7 @@ func (a *requestDialog) send() {
 		case len(found.cautions) == 0 || seen:
 			a.sending = true
 			shown := caution.Shown(request, found.cautions...)
-			s.desk.Try(shown, s.sentWords(name(r), at), func(saved marketplace.Receipt) {
+			s.desk.Try(shown, s.sentWords(name(r), at), func(saved command.Receipt) {
 				a.close()
 				s.load()
 				if len(saved.Began) > 0 {
@@ -177,14 +180,14 @@ func (a *requestDialog) send() {
 				}
 			}, func(err error) {
 				a.sending = false
-				a.summary.Update(marketplace.Sentence(err))
+				a.summary.Update(core.Sentence(err))
 			})
 		}
 	})
 }
 
-func (s *screen) sentWords(guest string, at marketplace.Instant) string {
-	isPast := !at.IsZero() && s.detail.Facts.Kind.Latest(at) <= marketplace.InstantOf(s.desk.Now())
+func (s *screen) sentWords(guest string, at core.Instant) string {
+	isPast := !at.IsZero() && s.detail.Facts.Kind.Latest(at) <= core.InstantOf(s.desk.Now())
 	if isPast {
 		return "You have added " + guest + " to the help on " + at.Date().Long() + "."
 	}
@@ -199,19 +202,19 @@ type advice struct {
 }
 
 // adviceFor ignores a refusal, because the form may not be complete yet.
-func adviceFor(v marketplace.View, request marketplace.AskVolunteer) (advice, error) {
+func adviceFor(v command.View, request volunteers.AskVolunteer) (advice, error) {
 	all, _ := caution.Before(v, request)
 	limit, err := match.CautionFor(v, request)
 	return advice{all.Warnings().Sentences(caution.Read), all.Notes(), limit.AskedEnough}, err
 }
 
 // check shows the advice. seen reports whether it was already on the screen.
-func (a *requestDialog) check(request marketplace.AskVolunteer, then func(found advice, seen bool)) {
+func (a *requestDialog) check(request volunteers.AskVolunteer, then func(found advice, seen bool)) {
 	ui.Load(a.s.desk.Work(), &a.checking, func(ctx context.Context) (advice, error) {
 		return match.Read(ctx, a.s.data, adviceFor, request)
 	}, func(found advice, err error) {
 		if err != nil {
-			a.summary.Update(marketplace.Sentence(err))
+			a.summary.Update(core.Sentence(err))
 			return
 		}
 		words := strings.Join(found.cautions, "\n")
@@ -225,13 +228,13 @@ func (a *requestDialog) check(request marketplace.AskVolunteer, then func(found 
 }
 
 // instant returns the time of a one-off pairing, or sets errors on its fields.
-func (a *requestDialog) instant() marketplace.Instant {
+func (a *requestDialog) instant() core.Instant {
 	on, errOn := a.on.Value()
 	hour, minute, errAt := a.at.Value()
 	a.fOn.SetError("")
 	a.fAt.SetError("")
-	pickup := a.s.detail.Facts.Kind == marketplace.OfferPickup
-	if lands := a.rows[a.who.Value()].At; pickup && a.at.Text() == "" && errOn == nil && lands == marketplace.LandingOn(ui.DateOf(on)) {
+	pickup := a.s.detail.Facts.Kind == core.OfferPickup
+	if lands := a.rows[a.who.Value()].At; pickup && a.at.Text() == "" && errOn == nil && lands == core.LandingOn(ui.DateOf(on)) {
 		return lands
 	}
 	if errOn != nil || on.IsZero() {
@@ -243,9 +246,9 @@ func (a *requestDialog) instant() marketplace.Instant {
 	if errOn != nil || errAt != nil || on.IsZero() {
 		return 0
 	}
-	at := time.Date(on.Year(), on.Month(), on.Day(), hour, minute, 0, 0, marketplace.London)
+	at := time.Date(on.Year(), on.Month(), on.Day(), hour, minute, 0, 0, core.London)
 	if pickup {
-		return marketplace.LandingAt(at)
+		return core.LandingAt(at)
 	}
-	return marketplace.InstantOf(at)
+	return core.InstantOf(at)
 }

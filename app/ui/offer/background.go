@@ -5,8 +5,10 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // backgroundChoice asks whether the user also came from abroad. The answer belongs to their profile, but it is the
@@ -44,11 +46,11 @@ func (c *backgroundChoice) showFor(own bool) {
 }
 
 // before returns a command that saves a changed answer, then the offer.
-func (c *backgroundChoice) before(offer marketplace.Command, me marketplace.ID) marketplace.Command {
+func (c *backgroundChoice) before(offer command.Command, me core.ID) command.Command {
 	answer := c.tick.Checked
 	if c.field.Hidden || answer == c.stored {
 		return offer
 	}
-	edit := match.EditProfile{Person: me, Edit: func(p *marketplace.VolunteerProfile) { p.FromAbroad = answer }}
-	return marketplace.Batch{Commands: []marketplace.Command{edit, offer}}
+	edit := match.EditProfile{Person: me, Edit: func(p *volunteers.VolunteerProfile) { p.FromAbroad = answer }}
+	return command.Batch{Commands: []command.Command{edit, offer}}
 }

@@ -8,18 +8,20 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestADirectRequestWarnsOfAManagerAndStopsAtTheFourth(t *testing.T) {
 	s := smallscheme.New(t)
-	buddy := s.Offer(s.Member("Joan Mensah"), marketplace.OfferBuddy, func(c *marketplace.MakeOffer) { c.Facts.Capacity = 9 })
+	buddy := s.Offer(s.Member("Joan Mensah"), core.OfferBuddy, func(c *volunteers.MakeOffer) { c.Facts.Capacity = 9 })
 	anu := s.Guest("Anu", 35)
 	desk, _ := open(s, s.Founder, ui.ToID(ui.PageOffer, buddy).SetID("arrival", anu))
 	uitest.Find(desk.Page(), func(b *xwidget.Button) bool { return b.Kind == xwidget.Primary }).OnTapped()
 	dialog := desk.Dialogs[0]
 
-	s.Do(s.Founder, marketplace.NameTeam{Arrival: anu, Role: marketplace.TeamManager, Name: "Joan Mensah"})
+	s.Do(s.Founder, arrivals.NameTeam{Arrival: anu, Role: core.TeamManager, Name: "Joan Mensah"})
 	dialog.Verbs[0].Do()
 	uitest.Wants(t, dialog.Content, "may be this person’s manager")
 	expect.Len(t, desk.Done, 0)

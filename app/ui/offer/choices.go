@@ -7,40 +7,40 @@ import (
 
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // choice is the description of a kind of offer.
 type choice struct {
-	kind marketplace.OfferKind
+	kind core.OfferKind
 	what string
 }
 
 // choices lists the kinds in the order in which arrivals need them.
 var choices = []choice{
-	{marketplace.OfferPickup, "Meet someone at the airport and take them to their new home."},
-	{marketplace.OfferBuddy, "Get in touch with someone once a week for their first 12 weeks, in a way " +
+	{core.OfferPickup, "Meet someone at the airport and take them to their new home."},
+	{core.OfferBuddy, "Get in touch with someone once a week for their first 12 weeks, in a way " +
 		"that suits you both."},
-	{marketplace.OfferKeys, "Meet someone at their new home, hand over the keys and help on their first evening."},
-	{marketplace.OfferKit, "Bring essentials for the first few days, such as bedding and food."},
-	{marketplace.OfferShopping, "Go with someone on their first shopping trip."},
-	{marketplace.OfferTour, "Show one person or a group around town, or run a welcome event."},
-	{marketplace.OfferTransport, "Explain local buses and trains, and practise travelling to work together."},
-	{marketplace.OfferSIM, "Help someone choose a UK SIM card and phone plan."},
-	{marketplace.OfferBank, "Help someone gather their documents and open a bank account."},
-	{marketplace.OfferGP, "Help someone register with a GP surgery."},
-	{marketplace.OfferNI, "Help someone apply for a National Insurance number."},
-	{marketplace.OfferSchool, "Help a family apply for a school place."},
-	{marketplace.OfferFamily, "Keep in touch with a family while they settle in."},
-	{marketplace.OfferDialect, "Meet regularly to help someone practise local expressions and the " +
+	{core.OfferKeys, "Meet someone at their new home, hand over the keys and help on their first evening."},
+	{core.OfferKit, "Bring essentials for the first few days, such as bedding and food."},
+	{core.OfferShopping, "Go with someone on their first shopping trip."},
+	{core.OfferTour, "Show one person or a group around town, or run a welcome event."},
+	{core.OfferTransport, "Explain local buses and trains, and practise travelling to work together."},
+	{core.OfferSIM, "Help someone choose a UK SIM card and phone plan."},
+	{core.OfferBank, "Help someone gather their documents and open a bank account."},
+	{core.OfferGP, "Help someone register with a GP surgery."},
+	{core.OfferNI, "Help someone apply for a National Insurance number."},
+	{core.OfferSchool, "Help a family apply for a school place."},
+	{core.OfferFamily, "Keep in touch with a family while they settle in."},
+	{core.OfferDialect, "Meet regularly to help someone practise local expressions and the " +
 		"words staff use on the ward."},
-	{marketplace.OfferExam, "Meet regularly to help someone prepare for a professional or English language exam."},
-	{marketplace.OfferHousing, "Help someone look for a home to rent, and go to viewings with them."},
-	{marketplace.OfferMentor, "Meet every few weeks to share your experience of working in the NHS."},
-	{marketplace.OfferCoach, "Meet regularly to help someone plan the next step in their career."},
-	{marketplace.OfferWorship, "Show someone the way to a place of worship. " +
+	{core.OfferExam, "Meet regularly to help someone prepare for a professional or English language exam."},
+	{core.OfferHousing, "Help someone look for a home to rent, and go to viewings with them."},
+	{core.OfferMentor, "Meet every few weeks to share your experience of working in the NHS."},
+	{core.OfferCoach, "Meet regularly to help someone plan the next step in their career."},
+	{core.OfferWorship, "Show someone the way to a place of worship. " +
 		"Recruitment leads and coordinators can see that you are giving this help."},
-	{marketplace.OfferOther, "Offer another type of ongoing help. Describe it in the “Title” box below."},
+	{core.OfferOther, "Offer another type of ongoing help. Describe it in the “Title” box below."},
 }
 
 const directoryNote = "Places of worship, psychological support and wellbeing coaching are listed in the Directory, so " +
@@ -48,9 +48,9 @@ const directoryNote = "Places of worship, psychological support and wellbeing co
 	"If you offer it, ask a recruitment lead to add you to the Directory."
 
 // errands share one box until it is ticked. Their own boxes then appear, so that any of them can be left out.
-var errands = []marketplace.OfferKind{
-	marketplace.OfferShopping, marketplace.OfferTransport, marketplace.OfferSIM,
-	marketplace.OfferBank, marketplace.OfferGP, marketplace.OfferNI,
+var errands = []core.OfferKind{
+	core.OfferShopping, core.OfferTransport, core.OfferSIM,
+	core.OfferBank, core.OfferGP, core.OfferNI,
 }
 
 // kindBoxes returns the kinds to choose from.
@@ -72,7 +72,7 @@ func (f *form) kindBoxes() fyne.CanvasObject {
 			f.touch()
 			f.pick(c.kind, on)
 		})
-		box.Hidden = c.kind == marketplace.OfferWorship && f.s.route.Get("kind") != c.kind.String() // see directoryNote
+		box.Hidden = c.kind == core.OfferWorship && f.s.route.Get("kind") != c.kind.String() // see directoryNote
 		f.kinds = append(f.kinds, box)
 		if slices.Contains(errands, c.kind) {
 			f.errands.Add(box)
@@ -83,8 +83,8 @@ func (f *form) kindBoxes() fyne.CanvasObject {
 	return xwidget.VBox(0, all, f.errands)
 }
 
-func titleHint(kind marketplace.OfferKind) string {
-	if kind == marketplace.OfferPickup {
+func titleHint(kind core.OfferKind) string {
+	if kind == core.OfferPickup {
 		return "For example, “A lift from Heathrow, with room for 2 suitcases”"
 	}
 	return "Recruitment leads see this when they choose a volunteer"

@@ -2,7 +2,7 @@ package offer
 
 import (
 	"settle.example/settle/app/ui"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
 )
 
 // erase confirms the erasure of an offer's personal details.
@@ -16,6 +16,6 @@ func (s *screen) erase() {
 			"the record of who was helped and when", "the type of help, areas and languages",
 			"the offer itself, which will still be available unless you close it",
 		},
-		Command: marketplace.EraseSubject{Subject: d.Offer},
+		Command: amend.EraseSubject{Subject: d.Offer},
 	}.Ask(s.desk, s.load)
 }

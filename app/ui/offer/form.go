@@ -13,20 +13,23 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // form makes an offer for each kind of help that is ticked, or changes one offer.
 type form struct {
 	s       *screen
-	was     *marketplace.OfferDetail // nil for a new one
+	was     *volunteers.OfferDetail // nil for a new one
 	touched bool
-	inputs  refill.Inputs           // of an offer that is being changed
-	saving  bool                    // so that a second press does not make the offer twice
-	picked  []marketplace.OfferKind // in the order of choices
+	inputs  refill.Inputs    // of an offer that is being changed
+	saving  bool             // so that a second press does not make the offer twice
+	picked  []core.OfferKind // in the order of choices
 
 	volunteer *volunteerChoice
-	newcomer  marketplace.ImportPerson // as last read
+	newcomer  imports.ImportPerson // as last read
 	abroad    *backgroundChoice
 	kinds     []*xwidget.CheckBox
 	errands   *fyne.Container
@@ -54,7 +57,7 @@ type form struct {
 }
 
 // edit shows the form, for a new offer or with what one says.
-func (s *screen) edit(d *marketplace.OfferDetail) {
+func (s *screen) edit(d *volunteers.OfferDetail) {
 	f := &form{s: s, was: d}
 	if s.form != nil {
 		f.inputs = s.form.inputs.Next()
@@ -148,7 +151,7 @@ func (f *form) build() {
 	f.language = xwidget.NewLookup("Add a language", f.suggest, f.add)
 	f.spoken = xwidget.Flow(look.Space8)
 
-	f.fTitle = xwidget.NewField("Title (optional)", titleHint(marketplace.OfferOther), f.title)
+	f.fTitle = xwidget.NewField("Title (optional)", titleHint(core.OfferOther), f.title)
 	f.fPlaces = xwidget.NewField("Postcode areas (optional)", "Enter the first part of each postcode, for example LS1, LS2. "+
 		"Leave this blank if you can go anywhere.", f.places)
 	f.fCapacity = xwidget.NewField("Maximum number of people at a time", "This limit applies to each type of help", f.capacity)
@@ -169,7 +172,7 @@ func (f *form) fill() {
 	f.languages = []string{"en"}
 	if d := f.was; d != nil {
 		o := d.Facts
-		f.picked = []marketplace.OfferKind{o.Kind}
+		f.picked = []core.OfferKind{o.Kind}
 		if d.Title != o.Kind.Label() {
 			f.title.SetText(d.Title)
 		}
@@ -181,7 +184,7 @@ func (f *form) fill() {
 		}
 		f.capacity.SetValue(o.Capacity)
 		f.seats.SetValue(o.Capacity)
-		for field, date := range map[*xwidget.DateField]marketplace.Date{f.from: o.From, f.until: o.Until} {
+		for field, date := range map[*xwidget.DateField]core.Date{f.from: o.From, f.until: o.Until} {
 			if !date.IsZero() {
 				field.SetValue(date.Time())
 			}
@@ -192,7 +195,7 @@ func (f *form) fill() {
 		} {
 			f.inputs.Text(field)
 		}
-	} else if k, err := marketplace.ParseOfferKind(f.s.route.Get("kind")); err == nil {
+	} else if k, err := core.ParseOfferKind(f.s.route.Get("kind")); err == nil {
 		f.pick(k, true)
 	}
 	f.askWhatIsNeeded()
@@ -229,7 +232,7 @@ func (f *form) save() {
 	s := f.s
 	failed := func(err error) {
 		f.saving = false
-		f.summary.Update(marketplace.Sentence(err))
+		f.summary.Update(core.Sentence(err))
 	}
 	title, note := strings.TrimSpace(f.title.Text()), strings.TrimSpace(f.note.Text())
 	if f.was == nil {
@@ -244,15 +247,15 @@ func (f *form) save() {
 	if title == "" {
 		title = f.was.Facts.Kind.Label() // an empty title would keep the stored one
 	}
-	s.desk.Try(marketplace.ChangeOffer{Offer: f.was.Offer, Facts: f.factsFor(f.was.Facts.Kind, facts), Title: title, Note: &note, Was: &f.was.OfferRow}, "Your changes have been saved.", func(marketplace.Receipt) {
+	s.desk.Try(volunteers.ChangeOffer{Offer: f.was.Offer, Facts: f.factsFor(f.was.Facts.Kind, facts), Title: title, Note: &note, Was: &f.was.OfferRow}, "Your changes have been saved.", func(command.Receipt) {
 		s.form = nil
 		s.load()
 	}, failed)
 }
 
 // read returns the values that all kinds share, and whether the whole form is valid.
-func (f *form) read() (marketplace.OfferFacts, bool) {
-	facts := marketplace.OfferFacts{Languages: f.languages}
+func (f *form) read() (core.OfferFacts, bool) {
+	facts := core.OfferFacts{Languages: f.languages}
 	if f.was != nil {
 		facts.Volunteer, facts.Org = f.was.Facts.Volunteer, f.was.Facts.Org
 	} else {
@@ -273,7 +276,7 @@ func (f *form) read() (marketplace.OfferFacts, bool) {
 	}
 	facts.From, facts.Until = dateIn(f.from, f.fFrom), dateIn(f.until, f.fUntil)
 	if f.fUntil.Error == "" {
-		f.fUntil.SetError(sentence(!facts.Until.IsZero() && facts.Until < max(facts.From, marketplace.DateOf(f.s.desk.Now())),
+		f.fUntil.SetError(sentence(!facts.Until.IsZero() && facts.Until < max(facts.From, core.DateOf(f.s.desk.Now())),
 			"The last day must be today or later, and cannot be before the first day"))
 	}
 	wrong := ""
@@ -295,7 +298,7 @@ func sentence(wrong bool, s string) string {
 }
 
 // dateIn returns the day in a field, zero where it is empty; what is wrong shows at the field.
-func dateIn(d *xwidget.DateField, field *xwidget.Field) marketplace.Date {
+func dateIn(d *xwidget.DateField, field *xwidget.Field) core.Date {
 	if strings.TrimSpace(d.Text()) == "" {
 		field.SetError("")
 		return 0
@@ -304,7 +307,7 @@ func dateIn(d *xwidget.DateField, field *xwidget.Field) marketplace.Date {
 	if !field.Check(err) || t.IsZero() {
 		return 0
 	}
-	return marketplace.NewDate(t.Year(), t.Month(), t.Day())
+	return core.NewDate(t.Year(), t.Month(), t.Day())
 }
 
 // wholePostcode captures the first part of a postcode.

@@ -8,17 +8,18 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestSeveralKindsOfHelpAreOfferedInOneForm(t *testing.T) {
 	s := smallscheme.New(t)
-	anju := s.Join("Anju Thomas", "RA2", m.RoleVolunteer)
-	s.Do(anju, m.SetContact{Email: new("anju@example.org")})
+	anju := s.Join("Anju Thomas", "RA2", core.RoleVolunteer)
+	s.Do(anju, amend.SetContact{Email: new("anju@example.org")})
 	desk, _ := open(s, anju, ui.To(ui.PageOffer))
 	expect.Equal(t, field[*xwidget.TextField](t, desk.Page(), "Email").Text(), "anju@example.org")
 
-	for _, kind := range []m.OfferKind{m.OfferBuddy, m.OfferTour, m.OfferMentor, m.OfferTour} { // the tour is ticked by mistake
+	for _, kind := range []core.OfferKind{core.OfferBuddy, core.OfferTour, core.OfferMentor, core.OfferTour} { // the tour is ticked by mistake
 		tick(t, desk, kind.Label())
 	}
 	uitest.Lacks(t, desk.Page(), "Number of passenger seats", "Airports", "Title")
@@ -30,13 +31,13 @@ func TestSeveralKindsOfHelpAreOfferedInOneForm(t *testing.T) {
 	uitest.Picture(t, desk, "offer-form-several")
 	uitest.Press(t, desk, "Save offer")
 
-	places := map[m.OfferKind]int{}
+	places := map[core.OfferKind]int{}
 	for _, made := range offersOn(t, anju) {
 		facts := made.Facts
 		places[facts.Kind] = facts.Capacity
-		expect.Equal(t, len(facts.Airports) > 0, facts.Kind == m.OfferPickup)
+		expect.Equal(t, len(facts.Airports) > 0, facts.Kind == core.OfferPickup)
 	}
-	expect.Equal(t, places, map[m.OfferKind]int{m.OfferPickup: 3, m.OfferBuddy: 2, m.OfferMentor: 2})
+	expect.Equal(t, places, map[core.OfferKind]int{core.OfferPickup: 3, core.OfferBuddy: 2, core.OfferMentor: 2})
 	saved, err := anju.Contact(t.Context(), anju.Person)
 	expect.NoError(t, err)
 	expect.Equal(t, saved.Phone+" "+saved.Email, "07700 900123 anju@example.org")

@@ -8,14 +8,15 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestTheOfferSaysWhatItIsAndWhomItLooksAfter(t *testing.T) {
 	l := newLift(t)
 	agreed := l.Match(l.offer, l.Guest("Dhruv", saturday))
 	declined := l.Ask(l.offer, l.Guest("Leila", sunday))
-	l.Do(l.tomasz, marketplace.AnswerPairing{Pairing: declined, Reason: marketplace.ReasonTooBusy})
+	l.Do(l.tomasz, volunteers.AnswerPairing{Pairing: declined, Reason: core.ReasonTooBusy})
 	asked := l.Ask(l.offer, l.Guest("Amara", nextSaturday))
 
 	desk, _ := l.show(l.Founder)
@@ -34,13 +35,13 @@ func TestAnOfferIsPausedClosedAndOpened(t *testing.T) {
 	for _, step := range []struct {
 		daysLater   int
 		says, press string
-		want        marketplace.OfferState
+		want        core.OfferState
 	}{
-		{0, "Your offer", "Pause offer", marketplace.OfferPaused},
-		{0, "This offer is paused", "Reopen offer", marketplace.OfferOpen},
-		{0, "Your offer", "Close offer", marketplace.OfferClosed},
-		{0, "This offer is closed", "Reopen offer", marketplace.OfferOpen},
-		{91, "90 days", "Confirm offer", marketplace.OfferOpen},
+		{0, "Your offer", "Pause offer", core.OfferPaused},
+		{0, "This offer is paused", "Reopen offer", core.OfferOpen},
+		{0, "Your offer", "Close offer", core.OfferClosed},
+		{0, "This offer is closed", "Reopen offer", core.OfferOpen},
+		{91, "90 days", "Confirm offer", core.OfferOpen},
 	} {
 		l.Now = l.Now.AddDate(0, 0, step.daysLater)
 		desk, _ := l.show(l.tomasz)
@@ -48,13 +49,13 @@ func TestAnOfferIsPausedClosedAndOpened(t *testing.T) {
 		uitest.Wants(t, desk.Page(), step.says)
 		uitest.Press(t, desk, step.press)
 		expect.Equal(t, l.stored().State, step.want, step.press)
-		expect.Equal(t, desk.Undos[0] != nil, step.want != marketplace.OfferOpen, "undo", step.press)
+		expect.Equal(t, desk.Undos[0] != nil, step.want != core.OfferOpen, "undo", step.press)
 	}
 }
 
 func TestOnlyThoseWhoMayChangeAnOfferDo(t *testing.T) {
 	l := newLift(t)
-	desk, _ := l.show(l.Join("Anju Thomas", "RA2", marketplace.RoleVolunteer))
+	desk, _ := l.show(l.Join("Anju Thomas", "RA2", core.RoleVolunteer))
 	uitest.Wants(t, desk.Page(), "A lift from Heathrow")
 	uitest.Lacks(t, desk.Page(), "Pause offer", "Close offer", "Edit offer", "Request help")
 }
@@ -77,7 +78,7 @@ func TestALeadAsksForAnArrival(t *testing.T) {
 
 func TestWhatIsWrongWithAQuestionStaysInTheDialog(t *testing.T) {
 	l := newLift(t)
-	l.offer = l.Offer(l.tomasz.Person, marketplace.OfferTour, func(c *marketplace.MakeOffer) { c.Facts.Days = 0x60 })
+	l.offer = l.Offer(l.tomasz.Person, core.OfferTour, func(c *volunteers.MakeOffer) { c.Facts.Days = 0x60 })
 	guest := l.Guest("Ada", 1)
 	desk, _ := l.show(l.Founder)
 	uitest.Press(t, desk, "Request help")
@@ -87,7 +88,7 @@ func TestWhatIsWrongWithAQuestionStaysInTheDialog(t *testing.T) {
 		expect.NotEqual(t, uitest.Find(form, func(f *xwidget.Field) bool { return f.Error == want }), nil, want)
 	}
 	field[*xwidget.Select](t, form, "Who needs this help").SetValue(guest.String())
-	field[*xwidget.DateField](t, form, "Date").SetValue(marketplace.NewDate(2027, 1, 12).Time())
+	field[*xwidget.DateField](t, form, "Date").SetValue(core.NewDate(2027, 1, 12).Time())
 	field[*xwidget.ClockField](t, form, "Time").SetText("14:00")
 	uitest.Answer(t, desk, "Send request")
 	uitest.Wants(t, form, "Before you send this request")
@@ -99,7 +100,7 @@ func TestWhatIsWrongWithAQuestionStaysInTheDialog(t *testing.T) {
 
 func TestAPickupIsAskedOnlyForWhomItDrivesTo(t *testing.T) {
 	l := newLift(t)
-	l.ChangeGuest(l.Guest("Ikhidie", saturday), func(f *marketplace.ArrivalFacts) { f.Airport = "LGW" })
+	l.ChangeGuest(l.Guest("Ikhidie", saturday), func(f *core.ArrivalFacts) { f.Airport = "LGW" })
 	desk, _ := l.show(l.Founder)
 	uitest.Press(t, desk, "Request help")
 	expect.Len(t, desk.Dialogs, 0)
@@ -125,15 +126,15 @@ func TestAnOfferIsMadeInAMinute(t *testing.T) {
 	uitest.Press(t, desk, "Save offer")
 	uitest.Wants(t, desk.Page(), "“4” is not the first part of a postcode")
 	field[*xwidget.TextField](t, page, "Postcode areas").SetText("gu1, GU2")
-	field[*xwidget.DateField](t, page, "Last day").SetValue(marketplace.NewDate(2027, 3, 31).Time())
+	field[*xwidget.DateField](t, page, "Last day").SetValue(core.NewDate(2027, 3, 31).Time())
 	field[*xwidget.NumberField](t, page, "Number of passenger seats").SetValue(2)
 	uitest.Picture(t, desk, "offer-form-filled")
 	uitest.Press(t, desk, "Save offer")
 	made := offersOn(t, anju)
 	expect.Len(t, made, 1)
-	expect.Equal(t, made[0].Facts, marketplace.OfferFacts{
-		Kind: marketplace.OfferPickup, Volunteer: anju.Person, Org: "RA2", Languages: []string{"en"}, Outcodes: []string{"GU1", "GU2"},
-		Airports: []string{"LHR"}, Days: 1 << 5, Capacity: 2, Until: marketplace.NewDate(2027, 3, 31),
+	expect.Equal(t, made[0].Facts, core.OfferFacts{
+		Kind: core.OfferPickup, Volunteer: anju.Person, Org: "RA2", Languages: []string{"en"}, Outcodes: []string{"GU1", "GU2"},
+		Airports: []string{"LHR"}, Days: 1 << 5, Capacity: 2, Until: core.NewDate(2027, 3, 31),
 	})
 	expect.Equal(t, desk.Noted, []ui.Route{ui.ToID(ui.PageOffer, made[0].Offer)})
 	expect.Len(t, desk.Routes, 0)
@@ -145,7 +146,7 @@ func TestAFormSaysWhatIsMissing(t *testing.T) {
 	page := desk.Window().Content()
 	field[*xwidget.NumberField](t, page, "Maximum number of people").SetText("0")
 	uitest.Unfold(page)
-	field[*xwidget.DateField](t, page, "Last day").SetValue(marketplace.NewDate(2026, 11, 20).Time())
+	field[*xwidget.DateField](t, page, "Last day").SetValue(core.NewDate(2026, 11, 20).Time())
 	uitest.Press(t, desk, "Save offer")
 	uitest.Wants(t, desk.Page(), "Select the type of help you would like to offer", "Enter how many people you can help, from 1 to 100", "The last day must be today or later, and cannot be before the first day")
 	expect.Len(t, desk.Done, 0)
@@ -178,7 +179,7 @@ func TestChangingAnOfferKeepsWhatIsNotChanged(t *testing.T) {
 	l := newLift(t)
 	want := l.stored().OfferRow
 	desk, screen := l.edit()
-	screen.(ui.Reloader).Reload(marketplace.Change{})
+	screen.(ui.Reloader).Reload(core.Change{})
 	uitest.Press(t, desk, "Save changes")
 	want.Facts.Capacity, want.Facts.Languages = 3, []string{"en"}
 	expect.Equal(t, l.stored().OfferRow, want)
@@ -206,7 +207,7 @@ func TestARefusalStaysInTheForm(t *testing.T) {
 func TestAFailureIsASentenceWithAWayOn(t *testing.T) {
 	l := newLift(t)
 	l.Online = []*storetest.Computer{l.tomasz}
-	l.offer = l.Offer(l.tomasz.Person, marketplace.OfferBuddy)
+	l.offer = l.Offer(l.tomasz.Person, core.OfferBuddy)
 	desk, _ := l.show(l.Founder)
 	uitest.Wants(t, desk.Page(), "Settle cannot find this offer")
 	l.Send(l.tomasz, l.Founder)
@@ -224,7 +225,7 @@ func TestOnlyTheVolunteerAndCoordinatorsEraseAnOffer(t *testing.T) {
 		expect.Equal(t, l.stored().Note, "", name)
 	}
 	l := newLift(t)
-	desk, _ := l.show(l.Join("Megan Price", "RA2", marketplace.RoleLead))
+	desk, _ := l.show(l.Join("Megan Price", "RA2", core.RoleLead))
 	uitest.Wants(t, desk.Page(), "Offer details")
 	uitest.Lacks(t, desk.Page(), erase)
 }
@@ -234,7 +235,7 @@ func TestAKeptOfferShowsWhatChangedMeanwhile(t *testing.T) {
 	desk, screen := l.edit()
 	facts := l.stored().Facts
 	facts.Languages, facts.Days = []string{"en", "pl", "fr"}, 0x20
-	l.Do(l.Founder, marketplace.ChangeOffer{Offer: l.offer, Facts: facts, Note: new("One suitcase only.")})
+	l.Do(l.Founder, volunteers.ChangeOffer{Offer: l.offer, Facts: facts, Note: new("One suitcase only.")})
 	uitest.Return(screen)
 	expect.Contains(t, screen.(ui.Leaver).Leave(), "not saved")
 	uitest.Press(t, desk, "Save changes")

@@ -13,15 +13,16 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // pairings lists the offer's pairings and requests, ended ones last.
-func (s *screen) pairings(d marketplace.OfferDetail) fyne.CanvasObject {
+func (s *screen) pairings(d volunteers.OfferDetail) fyne.CanvasObject {
 	var now, over []fyne.CanvasObject
 	for _, p := range d.Pairings {
-		if p.State == marketplace.PairingAsked || p.State == marketplace.PairingAccepted {
+		if p.State == core.PairingAsked || p.State == core.PairingAccepted {
 			now = append(now, s.pairing(p))
 		} else {
 			over = append(over, s.pairing(p))
@@ -45,7 +46,7 @@ func (s *screen) pairings(d marketplace.OfferDetail) fyne.CanvasObject {
 }
 
 // pairing builds one row, with a button for its participants.
-func (s *screen) pairing(p marketplace.PairingRow) fyne.CanvasObject {
+func (s *screen) pairing(p volunteers.PairingRow) fyne.CanvasObject {
 	line := []string{}
 	if !p.At.IsZero() {
 		line = append(line, p.Kind.When(p.At))
@@ -54,9 +55,9 @@ func (s *screen) pairing(p marketplace.PairingRow) fyne.CanvasObject {
 	switch {
 	case p.Consented:
 		line = append(line, "accepted, waiting for Settle to confirm")
-	case p.State == marketplace.PairingAsked:
+	case p.State == core.PairingAsked:
 		line = append(line, "answer due by "+standing.By(s.desk.Now(), cmp.Or(p.AnswerBy, p.Deadline)))
-	case p.State == marketplace.PairingDeclined && p.Reason != marketplace.ReasonOther:
+	case p.State == core.PairingDeclined && p.Reason != core.ReasonOther:
 		line = append(line, p.Reason.Label())
 	}
 	if n := len(p.Contacts); n > 0 {
@@ -75,22 +76,22 @@ func (s *screen) pairing(p marketplace.PairingRow) fyne.CanvasObject {
 }
 
 // nextStep returns the button of a pairing, if the user is a participant. Problems are often reported after the end.
-func nextStep(p marketplace.PairingRow) (label string, to ui.Route) {
+func nextStep(p volunteers.PairingRow) (label string, to ui.Route) {
 	to = ui.ToID(ui.PageWelcome, p.Pairing)
-	unanswered := p.State == marketplace.PairingAsked && !p.Consented
+	unanswered := p.State == core.PairingAsked && !p.Consented
 	switch {
-	case p.Side == marketplace.SideNone:
-	case unanswered && p.MayAnswer && (p.Side == marketplace.SideHost || p.WithoutSettle):
+	case p.Side == core.SideNone:
+	case unanswered && p.MayAnswer && (p.Side == core.SideHost || p.WithoutSettle):
 		return "Answer request", to
-	case p.State == marketplace.PairingAsked, p.State == marketplace.PairingAccepted,
-		p.State == marketplace.PairingDone, p.State == marketplace.PairingNotDone, p.State == marketplace.PairingEnded:
+	case p.State == core.PairingAsked, p.State == core.PairingAccepted,
+		p.State == core.PairingDone, p.State == core.PairingNotDone, p.State == core.PairingEnded:
 		return "View details", to
 	}
 	return "", to
 }
 
 // details builds the card of the offer's details.
-func (s *screen) details(d marketplace.OfferDetail) fyne.CanvasObject {
+func (s *screen) details(d volunteers.OfferDetail) fyne.CanvasObject {
 	f := d.Facts
 	facts := [][2]string{{"Type of help", f.Kind.Label()}, {"Volunteer", d.Volunteer}, {"Organisation", d.OrgName}}
 	if len(f.Airports) > 0 {
@@ -122,12 +123,12 @@ func (s *screen) details(d marketplace.OfferDetail) fyne.CanvasObject {
 	for _, fact := range facts {
 		parts = append(parts, xwidget.VBox(0, xwidget.NewText(xwidget.Caption, fact[0]), xwidget.NewText(xwidget.Body, fact[1])))
 	}
-	if s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) && !s.isMine(d) && !d.Clearance.Stopped {
+	if s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator) && !s.isMine(d) && !d.Clearance.Stopped {
 		parts = append(parts, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Stop placements", func() {
 			safetyforms.Stop(s.desk, f.Volunteer, cmp.Or(d.Volunteer, "this volunteer"), s.load)
 		})))
 	}
-	if s.isMine(d) || s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if s.isMine(d) || s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		parts = append(parts, xwidget.Row(0, xwidget.NewButton(xwidget.Quiet, "Erase personal details", s.erase)))
 	}
 	return xwidget.NewTitledCard("Offer details", xwidget.VBox(look.Space16, parts...))

@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -15,7 +15,7 @@ func TestAStoppedVolunteerCannotBeAsked(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "has not been approved yet", "Request help")
 	uitest.Press(t, desk, "Stop placements")
 	desk.LastDialog().Verbs[1].Do()
-	expect.Equal(t, desk.Done, []marketplace.Command{safety.StopPlacements{Subject: l.tomasz.Person}})
-	uitest.Wants(t, desk.Page(), marketplace.NotAvailable)
+	expect.Equal(t, desk.Done, []command.Command{safety.StopPlacements{Subject: l.tomasz.Person}})
+	uitest.Wants(t, desk.Page(), command.NotAvailable)
 	uitest.Lacks(t, desk.Page(), "Request help", "Stop placements")
 }

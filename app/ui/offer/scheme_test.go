@@ -13,14 +13,15 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // lift is Tomasz's offer of a lift from Heathrow at weekends.
 type lift struct {
 	*smallscheme.Scheme
 	tomasz *storetest.Computer
-	offer  marketplace.ID
+	offer  core.ID
 }
 
 // The days from the scheme's start to the first weekends.
@@ -29,11 +30,11 @@ const saturday, sunday, nextSaturday = 4, 5, 11
 func newLift(t *testing.T) *lift {
 	t.Helper()
 	s := smallscheme.New(t)
-	l := &lift{Scheme: s, tomasz: s.Join("Tomasz Nowak", "RA2", marketplace.RoleVolunteer)}
-	l.offer = s.Offer(l.tomasz.Person, marketplace.OfferPickup, func(c *marketplace.MakeOffer) {
+	l := &lift{Scheme: s, tomasz: s.Join("Tomasz Nowak", "RA2", core.RoleVolunteer)}
+	l.offer = s.Offer(l.tomasz.Person, core.OfferPickup, func(c *volunteers.MakeOffer) {
 		c.Title, c.Note = "A lift from Heathrow", "Room for two large suitcases."
 		c.Facts.Languages, c.Facts.Outcodes, c.Facts.Airports = []string{"en", "pl"}, []string{"GU1", "GU2"}, []string{"LHR"}
-		c.Facts.Days, c.Facts.Capacity, c.Facts.Until = 0x60, 2, marketplace.NewDate(2027, 6, 30)
+		c.Facts.Days, c.Facts.Capacity, c.Facts.Until = 0x60, 2, core.NewDate(2027, 6, 30)
 	})
 	return l
 }
@@ -46,7 +47,7 @@ func (l *lift) show(on *storetest.Computer) (*uitest.Desk, ui.Screen) {
 	return open(l.Scheme, on, l.route())
 }
 
-func (l *lift) stored() marketplace.OfferDetail {
+func (l *lift) stored() volunteers.OfferDetail {
 	l.T.Helper()
 	detail, err := l.tomasz.OfferDetail(l.T.Context(), l.offer)
 	expect.NoError(l.T, err)
@@ -67,14 +68,14 @@ func open(s *smallscheme.Scheme, on *storetest.Computer, r ui.Route) (*uitest.De
 func volunteerForm(t *testing.T) (*uitest.Desk, ui.Screen, *storetest.Computer) {
 	t.Helper()
 	s := smallscheme.New(t)
-	anju := s.Join("Anju Thomas", "RA2", marketplace.RoleVolunteer)
+	anju := s.Join("Anju Thomas", "RA2", core.RoleVolunteer)
 	desk, screen := open(s, anju, ui.To(ui.PageOffer))
 	return desk, screen, anju
 }
 
-func offersOn(t *testing.T, on *storetest.Computer) []marketplace.OfferRow {
+func offersOn(t *testing.T, on *storetest.Computer) []volunteers.OfferRow {
 	t.Helper()
-	all, err := on.Offers(t.Context(), marketplace.OfferFilter{})
+	all, err := on.Offers(t.Context(), volunteers.OfferFilter{})
 	expect.NoError(t, err)
 	return all
 }

@@ -17,14 +17,18 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Data is what the page reads.
 type Data interface {
 	bookcall.Data
-	OfferDetail(ctx context.Context, id marketplace.ID) (marketplace.OfferDetail, error)
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	OfferDetail(ctx context.Context, id core.ID) (volunteers.OfferDetail, error)
+	Members(ctx context.Context) ([]query.MemberRow, error)
 }
 
 type screen struct {
@@ -33,8 +37,8 @@ type screen struct {
 	route ui.Route
 
 	latest, coming ui.Latest
-	detail         marketplace.OfferDetail
-	arrival        *marketplace.ArrivalDetail // for whom the route asks
+	detail         volunteers.OfferDetail
+	arrival        *arrivals.ArrivalDetail // for whom the route asks
 	warnings       caution.Warnings
 	form           *form // while the offer is being made or changed
 
@@ -44,8 +48,8 @@ type screen struct {
 // pageData is what the page reads in one go.
 type pageData struct {
 	warnings caution.Warnings
-	offer    marketplace.OfferDetail
-	arrival  *marketplace.ArrivalDetail
+	offer    volunteers.OfferDetail
+	arrival  *arrivals.ArrivalDetail
 }
 
 var (
@@ -74,7 +78,7 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload reloads the page, unless the form is open.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	if s.form == nil {
 		s.load()
 	}
@@ -158,12 +162,12 @@ func (s *screen) show() {
 }
 
 // isMine reports whether the offer is the user's.
-func (s *screen) isMine(d marketplace.OfferDetail) bool {
+func (s *screen) isMine(d volunteers.OfferDetail) bool {
 	return d.Facts.Volunteer == s.desk.Me().Person
 }
 
 // subtitle returns who offers it and how much of it is left.
-func (s *screen) subtitle(d marketplace.OfferDetail) string {
+func (s *screen) subtitle(d volunteers.OfferDetail) string {
 	who := d.Volunteer + ", " + d.OrgName
 	if s.isMine(d) {
 		who = "Your offer"
@@ -172,17 +176,17 @@ func (s *screen) subtitle(d marketplace.OfferDetail) string {
 }
 
 // stateNotice says what keeps leads from asking, and what to do about it.
-func (s *screen) stateNotice(d marketplace.OfferDetail) string {
+func (s *screen) stateNotice(d volunteers.OfferDetail) string {
 	switch d.State {
-	case marketplace.OfferPaused:
+	case core.OfferPaused:
 		return choose(d.Mine, "This offer is paused. Reopen it to get requests again.", "This offer is paused. Ask another volunteer or check again later.")
-	case marketplace.OfferClosed:
+	case core.OfferClosed:
 		return choose(d.Mine, "This offer is closed. Reopen it to get requests again. "+
 			"If its last day has passed, select “Edit offer” and change that date first.", "This offer is closed. Ask another volunteer.")
-	case marketplace.OfferLapsed:
+	case core.OfferLapsed:
 		return "This offer has not been used or confirmed in the last 90 days. " +
 			"Leads can still send requests, but Settle suggests other volunteers first."
-	case marketplace.OfferOpen, marketplace.OfferFull:
+	case core.OfferOpen, core.OfferFull:
 	}
 	return ""
 }
@@ -195,33 +199,33 @@ func choose(first bool, a, b string) string {
 }
 
 // actions returns the header's buttons. The primary one is the next step.
-func (s *screen) actions(d marketplace.OfferDetail) []fyne.CanvasObject {
+func (s *screen) actions(d volunteers.OfferDetail) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{}
 	open := func(kind xwidget.ButtonKind, verb string) fyne.CanvasObject {
-		return xwidget.NewButton(kind, verb, func() { s.move(marketplace.OfferOpen, "The offer is now available.") })
+		return xwidget.NewButton(kind, verb, func() { s.move(core.OfferOpen, "The offer is now available.") })
 	}
 	if d.Mine {
-		if d.State != marketplace.OfferClosed {
+		if d.State != core.OfferClosed {
 			out = append(out, xwidget.NewButton(xwidget.Secondary, "Close offer", s.closeOffer))
 		}
 		if d.State.IsOffered() {
-			out = append(out, xwidget.NewButton(xwidget.Secondary, "Pause offer", func() { s.move(marketplace.OfferPaused, "The offer is paused.") }))
+			out = append(out, xwidget.NewButton(xwidget.Secondary, "Pause offer", func() { s.move(core.OfferPaused, "The offer is paused.") }))
 		}
 		out = append(out, xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit offer", func() { s.edit(&d) }))
 		switch d.State {
-		case marketplace.OfferPaused, marketplace.OfferClosed:
+		case core.OfferPaused, core.OfferClosed:
 			return append(out, open(xwidget.Primary, "Reopen offer"))
-		case marketplace.OfferLapsed:
+		case core.OfferLapsed:
 			out = append(out, open(xwidget.Secondary, "Confirm offer"))
-		case marketplace.OfferOpen, marketplace.OfferFull:
+		case core.OfferOpen, core.OfferFull:
 		}
 	}
 	if d.Clearance.Barred() {
 		return out
 	}
-	later := d.State == marketplace.OfferFull && d.Facts.Kind == marketplace.OfferBuddy // may have a free slot by the landing
-	available := d.State == marketplace.OfferOpen || d.State == marketplace.OfferLapsed || later
-	if available && s.desk.Me().Roles&(marketplace.RoleLead|marketplace.RoleCoordinator) != 0 && (!s.isMine(d) || s.arrival != nil) {
+	later := d.State == core.OfferFull && d.Facts.Kind == core.OfferBuddy // may have a free slot by the landing
+	available := d.State == core.OfferOpen || d.State == core.OfferLapsed || later
+	if available && s.desk.Me().Roles&(core.RoleLead|core.RoleCoordinator) != 0 && (!s.isMine(d) || s.arrival != nil) {
 		verb := "Request help"
 		if s.arrival != nil {
 			verb = "Request help for " + s.arrival.Name
@@ -232,13 +236,13 @@ func (s *screen) actions(d marketplace.OfferDetail) []fyne.CanvasObject {
 }
 
 // move opens, pauses or closes the offer; what was open can be opened again from the toast.
-func (s *screen) move(to marketplace.OfferState, said string) {
+func (s *screen) move(to core.OfferState, said string) {
 	id, was := s.detail.Offer, s.detail.State
-	s.desk.Act(marketplace.MoveOffer{Offer: id, To: to}, "", func(marketplace.Receipt) {
+	s.desk.Act(volunteers.MoveOffer{Offer: id, To: to}, "", func(command.Receipt) {
 		var undo func()
-		if to != marketplace.OfferOpen && was.IsOffered() {
+		if to != core.OfferOpen && was.IsOffered() {
 			undo = func() {
-				s.desk.Act(marketplace.MoveOffer{Offer: id, To: marketplace.OfferOpen}, "The offer has been reopened.", nil)
+				s.desk.Act(volunteers.MoveOffer{Offer: id, To: core.OfferOpen}, "The offer has been reopened.", nil)
 			}
 		}
 		s.desk.Toast(said, undo)
@@ -249,7 +253,7 @@ func (s *screen) move(to marketplace.OfferState, said string) {
 func (s *screen) closeOffer() {
 	const body = "Leads will not be able to send new requests. Any help that has already been agreed will continue."
 	s.desk.Ask(ui.Question{Title: "Close this offer?", Body: body, Verb: "Close offer", Keep: "Go back"}, func() {
-		s.move(marketplace.OfferClosed, "The offer is closed.")
+		s.move(core.OfferClosed, "The offer is closed.")
 	})
 }
 

@@ -8,11 +8,16 @@ import (
 	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // pick ticks or unticks a kind of help.
-func (f *form) pick(kind marketplace.OfferKind, on bool) {
+func (f *form) pick(kind core.OfferKind, on bool) {
 	was := f.picked
 	f.picked = nil
 	for i, c := range choices {
@@ -37,7 +42,7 @@ func (f *form) askWhatIsNeeded() {
 	}
 	f.what.Hidden = len(what) == 0
 	f.what.SetContent(strings.Join(what, "\n"))
-	pickup := slices.Contains(f.picked, marketplace.OfferPickup)
+	pickup := slices.Contains(f.picked, core.OfferPickup)
 	f.airports.box.Hidden, f.fSeats.Hidden, f.fCapacity.Hidden = !pickup, !pickup, pickup && len(f.picked) == 1
 	titled, ok := f.titled()
 	f.fTitle.Hidden, f.fTitle.Hint = !ok, titleHint(titled)
@@ -48,17 +53,17 @@ func (f *form) askWhatIsNeeded() {
 }
 
 // titled returns the kind that the title is for. Among several, only other help needs describing.
-func (f *form) titled() (marketplace.OfferKind, bool) {
+func (f *form) titled() (core.OfferKind, bool) {
 	if len(f.picked) == 1 {
 		return f.picked[0], true
 	}
-	return marketplace.OfferOther, slices.Contains(f.picked, marketplace.OfferOther)
+	return core.OfferOther, slices.Contains(f.picked, core.OfferOther)
 }
 
 // factsFor adds the answers that depend on the kind of help to those that all kinds share.
-func (f *form) factsFor(kind marketplace.OfferKind, facts marketplace.OfferFacts) marketplace.OfferFacts {
+func (f *form) factsFor(kind core.OfferKind, facts core.OfferFacts) core.OfferFacts {
 	places := f.capacity
-	if facts.Kind = kind; kind == marketplace.OfferPickup {
+	if facts.Kind = kind; kind == core.OfferPickup {
 		places, facts.Airports = f.seats, f.airports.ticks.Values()
 	}
 	facts.Capacity, _ = places.Value() // read has checked it
@@ -66,38 +71,38 @@ func (f *form) factsFor(kind marketplace.OfferKind, facts marketplace.OfferFacts
 }
 
 // offers returns the command that saves any new contact details, then an offer for each kind.
-func (f *form) offers(shared marketplace.OfferFacts, title, note string) marketplace.Command {
-	var all []marketplace.Command
-	if change := f.contact.Change(); !f.contactBox.Hidden && change != (marketplace.SetContact{}) {
+func (f *form) offers(shared core.OfferFacts, title, note string) command.Command {
+	var all []command.Command
+	if change := f.contact.Change(); !f.contactBox.Hidden && change != (amend.SetContact{}) {
 		all = append(all, change)
 	}
-	var offers []marketplace.MakeOffer
+	var offers []volunteers.MakeOffer
 	for _, kind := range f.picked {
-		offer := marketplace.MakeOffer{Facts: f.factsFor(kind, shared), Note: note}
+		offer := volunteers.MakeOffer{Facts: f.factsFor(kind, shared), Note: note}
 		if titled, ok := f.titled(); ok && titled == kind {
 			offer.Title = title
 		}
 		all, offers = append(all, offer), append(offers, offer)
 	}
 	if f.volunteer.isNew {
-		return marketplace.AddVolunteer{Who: f.newcomer, Offers: offers}
+		return imports.AddVolunteer{Who: f.newcomer, Offers: offers}
 	}
 	if len(all) == 1 {
 		return all[0]
 	}
-	return marketplace.Batch{Commands: all}
+	return command.Batch{Commands: all}
 }
 
 // loadContact shows the user's contact details. The offer can be saved without them.
 func (f *form) loadContact() {
 	s := f.s
 	me := s.desk.Me()
-	read := func(ctx context.Context) (marketplace.ContactDetails, error) {
+	read := func(ctx context.Context) (members.ContactDetails, error) {
 		return listing.OwnContact(ctx, s.data, me)
 	}
-	ui.Load(s.desk.Work(), new(ui.Latest), read, func(saved marketplace.ContactDetails, err error) {
+	ui.Load(s.desk.Work(), new(ui.Latest), read, func(saved members.ContactDetails, err error) {
 		f.contactLoaded = err == nil && !saved.Person.IsZero()
-		if me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		if me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 			f.contact.Phone.Hint = "A number that you enter here is also your number as a lead. Your arrivals and their hosts and drivers will see it."
 		}
 		f.contact.Fill(saved)
@@ -106,11 +111,11 @@ func (f *form) loadContact() {
 }
 
 func (f *form) awaitsCoordinator() bool {
-	return f.volunteer.isNew && !f.s.desk.Me().Roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar)
+	return f.volunteer.isNew && !f.s.desk.Me().Roles.Has(core.RoleCoordinator|core.RoleRegistrar)
 }
 
 // showSaved leaves the form for the new offer, or for all of the volunteer's if there are several.
-func (f *form) showSaved(r marketplace.Receipt) {
+func (f *form) showSaved(r command.Receipt) {
 	s := f.s
 	s.form = nil
 	if f.awaitsCoordinator() || f.volunteer.isNew && len(f.picked) > 1 {

@@ -12,7 +12,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/query"
 )
 
 // newVolunteer is the choice of someone who is not a member yet.
@@ -20,8 +23,8 @@ const newVolunteer = "new"
 
 // volunteerChoice lets a lead choose someone who does not use Settle.
 type volunteerChoice struct {
-	chosen  marketplace.ID // zero is the user
-	members []marketplace.MemberRow
+	chosen  core.ID // zero is the user
+	members []query.MemberRow
 	latest  ui.Latest
 	list    *xwidget.Select
 	field   *xwidget.Field
@@ -49,7 +52,7 @@ func newVolunteerChoice(value string, changed func()) *volunteerChoice {
 }
 
 func (c *volunteerChoice) set(value string) {
-	c.chosen, _ = marketplace.ParseID(value) // zero unless it is a member
+	c.chosen, _ = core.ParseID(value) // zero unless it is a member
 	c.isNew = value == newVolunteer
 	c.newFields.Hidden = !c.isNew
 }
@@ -57,7 +60,7 @@ func (c *volunteerChoice) set(value string) {
 func (c *volunteerChoice) isMe() bool { return c.chosen.IsZero() && !c.isNew }
 
 // newcomer returns what was entered about a new volunteer, and sets an error on any field that is not ready.
-func (c *volunteerChoice) newcomer(org string) marketplace.ImportPerson {
+func (c *volunteerChoice) newcomer(org string) imports.ImportPerson {
 	who := c.contact.Of(c.name.Text(), org)
 	c.contact.Check()
 	c.fName.SetError(sentence(c.isNew && who.Name == "", "Enter their name"))
@@ -66,15 +69,15 @@ func (c *volunteerChoice) newcomer(org string) marketplace.ImportPerson {
 }
 
 func (c *volunteerChoice) load(desk ui.Desk, data Data, loaded func()) {
-	if !desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if !desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return
 	}
 	c.field.Show()
 	chosen := c.chosen
-	read := func(ctx context.Context) ([]marketplace.MemberRow, error) {
+	read := func(ctx context.Context) ([]query.MemberRow, error) {
 		return membersToOfferFor(ctx, data, chosen)
 	}
-	deskwork.Load(desk, &c.latest, read, func(members []marketplace.MemberRow) {
+	deskwork.Load(desk, &c.latest, read, func(members []query.MemberRow) {
 		options := []xwidget.Option{{Label: "Me"}, {Value: newVolunteer, Label: "A new volunteer"}}
 		for _, m := range members {
 			options = append(options, xwidget.Option{Value: m.Person.ID.String(), Label: m.Name, Note: desk.Reference().OrganisationName(m.Person.Org)})
@@ -87,30 +90,30 @@ func (c *volunteerChoice) load(desk ui.Desk, data Data, loaded func()) {
 }
 
 // membersToOfferFor lists the members the user may act for. Those who use Settle are left out, except for one.
-func membersToOfferFor(ctx context.Context, source Data, except marketplace.ID) ([]marketplace.MemberRow, error) {
+func membersToOfferFor(ctx context.Context, source Data, except core.ID) ([]query.MemberRow, error) {
 	members, err := source.Members(ctx)
 	if err != nil {
 		return nil, err
 	}
-	err = source.WithView(ctx, func(v marketplace.View) error {
-		sys, today := v.System(), marketplace.DateOf(v.Now())
-		members = slices.DeleteFunc(members, func(m marketplace.MemberRow) bool {
+	err = source.WithView(ctx, func(v command.View) error {
+		sys, today := v.System(), core.DateOf(v.Now())
+		members = slices.DeleteFunc(members, func(m query.MemberRow) bool {
 			id := m.Person.ID
-			theirs := marketplace.Offer{Facts: marketplace.OfferFacts{Volunteer: id, Org: m.Person.Org}}
+			theirs := core.Offer{Facts: core.OfferFacts{Volunteer: id, Org: m.Person.Org}}
 			return m.AlwaysOn || sys.Reachable(id) && id != except || sys.HasLeft(id, 0) || !theirs.MayChange(sys, v.Actor(), today)
 		})
 		return nil
 	})
-	slices.SortFunc(members, func(a, b marketplace.MemberRow) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(members, func(a, b query.MemberRow) int { return strings.Compare(a.Name, b.Name) })
 	return members, err
 }
 
 // read returns the volunteer and their organisation, or zero values for the user. It may set an error on the field.
-func (c *volunteerChoice) read() (marketplace.ID, string) {
-	i := slices.IndexFunc(c.members, func(m marketplace.MemberRow) bool { return m.Person.ID == c.chosen })
+func (c *volunteerChoice) read() (core.ID, string) {
+	i := slices.IndexFunc(c.members, func(m query.MemberRow) bool { return m.Person.ID == c.chosen })
 	c.field.SetError(sentence(i < 0 && !c.chosen.IsZero(), "Select who is offering this help"))
 	if i < 0 {
-		return marketplace.ID{}, ""
+		return core.ID{}, ""
 	}
 	return c.chosen, c.members[i].Person.Org
 }

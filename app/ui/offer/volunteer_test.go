@@ -10,16 +10,18 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestALeadOffersForAMemberWithoutSettle(t *testing.T) {
 	s := smallscheme.New(t)
-	lead := s.Join("Megan Price", "RXX", m.RoleLead)
-	s.Join("Tomasz Nowak", "RXX", m.RoleVolunteer)
+	lead := s.Join("Megan Price", "RXX", core.RoleLead)
+	s.Join("Tomasz Nowak", "RXX", core.RoleVolunteer)
 	s.Member("Joy Mensah") // at another trust
-	mair := m.PersonOf(s.Do(s.Founder, m.ImportPerson{Name: "Mair Jones", Org: "RXX", Roles: m.RoleVolunteer}).Refs[0])
+	mair := core.PersonOf(s.Do(s.Founder, imports.ImportPerson{Name: "Mair Jones", Org: "RXX", Roles: core.RoleVolunteer}).Refs[0])
 	desk, _ := open(s, lead, ui.To(ui.PageOffer))
 	who := field[*xwidget.Select](t, desk.Page(), "Who is offering")
 	expect.Len(t, who.Options, 3)
@@ -29,15 +31,15 @@ func TestALeadOffersForAMemberWithoutSettle(t *testing.T) {
 	uitest.Press(t, desk, "Save offer")
 	made := offersOn(t, lead)[0].Facts
 	expect.Equal(t, made.Volunteer, mair)
-	expect.Equal(t, made.Kind, m.OfferExam)
+	expect.Equal(t, made.Kind, core.OfferExam)
 }
 
 func TestTheFormHasEveryKindButWorship(t *testing.T) {
 	desk, _, _ := volunteerForm(t)
 	tick(t, desk, "First-week errands")
-	for _, kind := range m.OfferKinds() {
+	for _, kind := range core.OfferKinds() {
 		found := uitest.Find(desk.Page(), func(c *xwidget.CheckBox) bool { return c.Label == kind.Label() })
-		expect.Equal(t, found != nil, kind != m.OfferWorship)
+		expect.Equal(t, found != nil, kind != core.OfferWorship)
 	}
 	tick(t, desk, "Airport pickup")
 	uitest.Wants(t, uitest.Unfold(desk.Page()), "Number of passenger seats", "are listed in the Directory")
@@ -46,8 +48,8 @@ func TestTheFormHasEveryKindButWorship(t *testing.T) {
 
 func TestABuddyGivesTheirBackgroundAndWholePostcodes(t *testing.T) {
 	s := smallscheme.New(t)
-	anju := s.Join("Anju Thomas", "RA2", m.RoleVolunteer)
-	s.Do(anju, m.DescribeVolunteer{Profile: m.VolunteerProfile{Limit: 2}})
+	anju := s.Join("Anju Thomas", "RA2", core.RoleVolunteer)
+	s.Do(anju, volunteers.DescribeVolunteer{Profile: volunteers.VolunteerProfile{Limit: 2}})
 	desk, _ := open(s, anju, ui.To(ui.PageOffer))
 	tick(t, desk, "Buddy")
 	uitest.Lacks(t, desk.Page(), "A lift from")
@@ -57,7 +59,7 @@ func TestABuddyGivesTheirBackgroundAndWholePostcodes(t *testing.T) {
 	expect.Equal(t, offersOn(t, anju)[0].Facts.Outcodes, []string{"GU2", "GU1", "W1A", "E1"})
 	saved, err := match.Read(t.Context(), anju, match.WorkloadOf, anju.Person)
 	expect.NoError(t, err)
-	expect.Equal(t, saved.VolunteerProfile, m.VolunteerProfile{Limit: 2, FromAbroad: true})
+	expect.Equal(t, saved.VolunteerProfile, volunteers.VolunteerProfile{Limit: 2, FromAbroad: true})
 	desk, _ = open(s, anju, ui.To(ui.PageOffer))
 	expect.Equal(t, field[*xwidget.CheckBox](t, uitest.Unfold(desk.Page()), "Background").Checked, true)
 }
@@ -80,7 +82,7 @@ func TestOneBoxOffersEveryErrand(t *testing.T) {
 
 func TestANewVolunteerIsAddedWithTheirOfferOrWaitsForACoordinator(t *testing.T) {
 	s := smallscheme.New(t)
-	lead := s.Join("Megan Price", "RXX", m.RoleLead)
+	lead := s.Join("Megan Price", "RXX", core.RoleLead)
 	var desk *uitest.Desk
 	save := func(by *storetest.Computer, name, email string) {
 		desk = s.Desk(by)
@@ -96,8 +98,8 @@ func TestANewVolunteerIsAddedWithTheirOfferOrWaitsForACoordinator(t *testing.T) 
 	uitest.Wants(t, desk.Page(), "may already have a record")
 
 	save(lead, "Mair Jones", "mair@example.org")
-	s.Do(s.Founder, m.AddAwaitedVolunteer{Email: "mair@example.org"})
-	offers, err := lead.Offers(t.Context(), m.OfferFilter{})
+	s.Do(s.Founder, imports.AddAwaitedVolunteer{Email: "mair@example.org"})
+	offers, err := lead.Offers(t.Context(), volunteers.OfferFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, offers, 2)
 }

@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -75,7 +76,7 @@ func (c *choices) showSavedPhone(packs ...*pack.Pack) {
 func (c *choices) checkPhone() bool {
 	c.phoneError = ""
 	if err := pack.CheckPhone(c.phone.Text()); err != nil {
-		c.phoneError = marketplace.Sentence(err)
+		c.phoneError = core.Sentence(err)
 	}
 	c.phone.SetInvalid(c.phoneError != "")
 	if c.phoneField != nil {
@@ -95,14 +96,14 @@ func (c *choices) keepPhone() bool {
 }
 
 // offer lists the languages in which there is some pack text.
-func (c *choices) offer(words marketplace.Words) {
+func (c *choices) offer(words command.Words) {
 	var languages []xwidget.Option
 	for _, code := range words.Languages() {
 		languages = append(languages, xwidget.Option{Value: code, Label: c.desk.Reference().LanguageNames(code)})
 	}
 	c.language.SetOptions(languages)
 	if c.language.Value() == "" {
-		c.language.SetValue(marketplace.English)
+		c.language.SetValue(command.English)
 	}
 }
 

@@ -13,14 +13,16 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/pack"
 )
 
 // CohortData is what the page of many packs reads.
 type CohortData interface {
 	Data
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
+	Arrivals(ctx context.Context, f guests.ArrivalFilter) ([]guests.ArrivalRow, error)
 }
 
 type cohortScreen struct {
@@ -29,9 +31,9 @@ type cohortScreen struct {
 	route  ui.Route
 	latest ui.Latest
 	cohort *pack.Cohort
-	sent   map[marketplace.ID]bool // who is left out; nil until the first reading
+	sent   map[core.ID]bool // who is left out; nil until the first reading
 
-	leftOut []marketplace.ArrivalRow // those whom the Requests page did not pass on, because they have no bed
+	leftOut []guests.ArrivalRow // those whom the Requests page did not pass on, because they have no bed
 
 	outbox deskwork.Outbox // where saved are
 	saved  []pack.Saved
@@ -71,20 +73,20 @@ func (s *cohortScreen) Content() fyne.CanvasObject {
 }
 
 // Reload reads the packs again.
-func (s *cohortScreen) Reload(marketplace.Change) { s.load() }
+func (s *cohortScreen) Reload(core.Change) { s.load() }
 
 func (s *cohortScreen) load() {
 	now, org, chosen := s.desk.Now(), s.desk.Me().Org, s.choices.chosen()
-	var leftOut []marketplace.ArrivalRow
+	var leftOut []guests.ArrivalRow
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (*pack.Cohort, error) {
-		var arrivals []marketplace.ID
+		var arrivals []core.ID
 		for text := range strings.SplitSeq(s.route.Get("arrivals"), ",") {
-			if id, err := marketplace.ParseID(text); err == nil {
+			if id, err := core.ParseID(text); err == nil {
 				arrivals = append(arrivals, id)
 			}
 		}
 		if s.route.Get("arrivals") == "" {
-			rows, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{Org: org, From: marketplace.DateOf(now)})
+			rows, err := s.data.Arrivals(ctx, guests.ArrivalFilter{Org: org, From: core.DateOf(now)})
 			if err != nil {
 				return nil, err
 			}
@@ -93,11 +95,11 @@ func (s *cohortScreen) load() {
 			}
 		}
 		if s.route.Get("unsent") == "yes" {
-			rows, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{Org: org, From: marketplace.DateOf(now), WithoutBed: true})
+			rows, err := s.data.Arrivals(ctx, guests.ArrivalFilter{Org: org, From: core.DateOf(now), WithoutBed: true})
 			if err != nil {
 				return nil, err
 			}
-			leftOut = slices.DeleteFunc(rows, func(r marketplace.ArrivalRow) bool { return slices.Contains(arrivals, r.Arrival) })
+			leftOut = slices.DeleteFunc(rows, func(r guests.ArrivalRow) bool { return slices.Contains(arrivals, r.Arrival) })
 		}
 		return pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
 	}, func(c *pack.Cohort, err error) {
@@ -122,7 +124,7 @@ func (s *cohortScreen) load() {
 
 func (s *cohortScreen) leaveOutSent() {
 	if s.sent == nil && s.route.Get("unsent") == "yes" {
-		s.sent = map[marketplace.ID]bool{}
+		s.sent = map[core.ID]bool{}
 		for _, m := range s.cohort.Members {
 			on, changed := m.Sent()
 			s.sent[m.Arrival.Arrival] = !on.IsZero() && changed == ""
@@ -218,7 +220,7 @@ func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you saved the packs",
 			"The plans for "+changed.Arrival.Name+" have changed. Save the packs again.")
 	}
-	var sent marketplace.Batch
+	var sent command.Batch
 	message := strings.TrimSpace(s.outbox.Advice()+" "+s.cohort.EmailWarning()) + "\n" + pack.SecureAdvice
 	for _, saved := range s.saved {
 		if !saved.Arrival.Closed {
@@ -229,7 +231,7 @@ func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 	return xwidget.NewBanner(xwidget.BannerSuccess, plural.Of(len(s.saved), "pack")+" saved", message,
 		compact("Open folder", func() { ui.OpenSaved(s.desk, s.outbox.Folder) }),
 		ui.CompactButton(xwidget.Primary, "Mark as sent", func() {
-			s.desk.Act(sent, plural.Of(len(sent.Commands), "pack")+" marked as sent.", func(marketplace.Receipt) {
+			s.desk.Act(sent, plural.Of(len(sent.Commands), "pack")+" marked as sent.", func(command.Receipt) {
 				deskwork.DiscardEmails(s.desk, packsTopic)
 				s.saved = nil
 				s.show()
@@ -269,7 +271,7 @@ func (s *cohortScreen) save() {
 		s.desk.Window().Canvas().Focus(s.choices.phone.FocusTarget())
 		return
 	}
-	var arrivals []marketplace.ID
+	var arrivals []core.ID
 	for _, m := range s.toSave() {
 		arrivals = append(arrivals, m.Arrival.Arrival)
 	}

@@ -8,14 +8,14 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
 func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
 	s := smallscheme.New(t)
-	anjali, kofi, elsewhere := arrive(s, "RA2", anjaliMenon), arrive(s, "RA2", kofiAnsah), arrive(s, "RTP", m.Personal{Given: "Maria"})
-	d := openPacks(s, s.Join("Ada Price", "RA2", m.RoleLead), ui.PacksFor([]m.ID{anjali, kofi, elsewhere, anjali}))
+	anjali, kofi, elsewhere := arrive(s, "RA2", anjaliMenon), arrive(s, "RA2", kofiAnsah), arrive(s, "RTP", core.Personal{Given: "Maria"})
+	d := openPacks(s, s.Join("Ada Price", "RA2", core.RoleLead), ui.PacksFor([]core.ID{anjali, kofi, elsewhere, anjali}))
 	uitest.Wants(t, d.Page(), "2 people · 0 complete", "Kofi Ansah", "First working day", "1 pack cannot be created")
 	uitest.Press(t, d, "Email 2 packs")
 	uitest.Wants(t, d.Page(), "1 with no email address", "1 person has no email address")
@@ -41,7 +41,7 @@ func TestWithoutASelectionEveryoneDueIsListed(t *testing.T) {
 
 func TestWhatManyPacksLackIsAddedForThemAll(t *testing.T) {
 	s := smallscheme.New(t)
-	both := []m.ID{arrive(s, "RA2", anjaliMenon), arrive(s, "RA2", kofiAnsah)}
+	both := []core.ID{arrive(s, "RA2", anjaliMenon), arrive(s, "RA2", kofiAnsah)}
 	d := openPacks(s, s.Founder, ui.PacksFor(both))
 	uitest.Wants(t, d.Page(), "2 packs have no first working day")
 	uitest.Find(d.Page(), func(l *xwidget.Link) bool { return l.Text == "View in Arrivals" }).Tapped(nil)
@@ -52,7 +52,7 @@ func TestWhatManyPacksLackIsAddedForThemAll(t *testing.T) {
 func TestPacksThatHaveBeenSentAreLeftOutUnlessPlansHaveChanged(t *testing.T) {
 	s := smallscheme.New(t)
 	anjali := arrive(s, "RA2", anjaliMenon)
-	unsent := ui.PacksFor([]m.ID{anjali}).SetFlag("unsent", true)
+	unsent := ui.PacksFor([]core.ID{anjali}).SetFlag("unsent", true)
 	s.Do(s.Founder, readPack(s, anjali).MarkSent())
 	uitest.Wants(t, openPacks(s, s.Founder, unsent).Page(), "have all been sent")
 	s.ChangeGuest(anjali, landLater)
@@ -62,6 +62,6 @@ func TestPacksThatHaveBeenSentAreLeftOutUnlessPlansHaveChanged(t *testing.T) {
 func TestPacksFromRequestsSayWhoIsLeftOut(t *testing.T) {
 	s := smallscheme.New(t)
 	arrive(s, "RA2", anjaliMenon)
-	d := openPacks(s, s.Founder, ui.PacksFor([]m.ID{arrive(s, "RA2", kofiAnsah)}).SetFlag("unsent", true))
+	d := openPacks(s, s.Founder, ui.PacksFor([]core.ID{arrive(s, "RA2", kofiAnsah)}).SetFlag("unsent", true))
 	uitest.Wants(t, d.Page(), "1 future arrival is not listed because they do not have a bed yet.")
 }

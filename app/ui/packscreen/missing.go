@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -34,7 +35,7 @@ func (s *screen) missingCard() fyne.CanvasObject {
 		rows.Add(ownPhoneLine(s.desk, s.data, "This pack does"))
 	} else if lacks {
 		row := warningLine("This pack has no phone number for the recruitment lead. " + addLeadPhone)
-		row.Add(xwidget.NewLink("Add number", func() { s.desk.Go(guest.Set("do", marketplace.TeamLead.String())) }))
+		row.Add(xwidget.NewLink("Add number", func() { s.desk.Go(guest.Set("do", core.TeamLead.String())) }))
 		rows.Add(row)
 	}
 	if len(rows.Objects) == 0 {
@@ -55,7 +56,7 @@ func ownPhoneLine(desk ui.Desk, data ui.ContactSource, packsDo string) fyne.Canv
 // leadPhoneFixes says which packs have no number for their lead, and how to add it.
 func (s *cohortScreen) leadPhoneFixes() (lines []fyne.CanvasObject) {
 	var mine int
-	var others []marketplace.ArrivalRow
+	var others []guests.ArrivalRow
 	for _, m := range s.cohort.Members {
 		if lacks, own := m.LacksLeadPhone(); own {
 			mine++
@@ -97,7 +98,7 @@ func (s *cohortScreen) sharedFixes() (lines []fyne.CanvasObject) {
 			counts = append(counts, plural.Count(n, "pack has", "packs have")+" no "+x[1])
 		}
 	}
-	var people []marketplace.ArrivalRow
+	var people []guests.ArrivalRow
 	for _, m := range s.lacking("bed", "pickup", "start") {
 		people = append(people, m.Arrival.ArrivalRow)
 	}
@@ -111,9 +112,9 @@ func (s *cohortScreen) sharedFixes() (lines []fyne.CanvasObject) {
 	return lines
 }
 
-func gapsOf(people []marketplace.ArrivalRow) ui.Route {
-	var arrivals []marketplace.ID
-	var landings []marketplace.Date
+func gapsOf(people []guests.ArrivalRow) ui.Route {
+	var arrivals []core.ID
+	var landings []core.Date
 	for _, p := range people {
 		arrivals, landings = append(arrivals, p.Arrival), append(landings, p.At.Date())
 	}

@@ -8,7 +8,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 )
 
 func TestOnlyATrustThatPromisesIsAskedToSpeakOfVisas(t *testing.T) {
@@ -25,7 +26,7 @@ func TestOnlyATrustThatPromisesIsAskedToSpeakOfVisas(t *testing.T) {
 		{s.Founder.Org, promise, plain + ", and explain your trust’s promise about their visa"},
 		{s.Founder.Org, "", plain},
 	} {
-		s.Do(s.Founder, m.SetWords{Org: c.org, Topic: m.TopicVisa, Text: c.text})
+		s.Do(s.Founder, command.SetWords{Org: c.org, Topic: arrivals.TopicVisa, Text: c.text})
 		j, err := s.Founder.Journey(t.Context(), anju)
 		expect.NoError(t, err)
 		expect.Equal(t, j.Step("guardian_met").Title, c.title)

@@ -11,7 +11,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -32,7 +33,7 @@ type screen struct {
 
 	folds   parts.Folds
 	choices *choices
-	typed   map[marketplace.ID]*xwidget.TextField // addresses, by booking
+	typed   map[core.ID]*xwidget.TextField // addresses, by booking
 
 	header                            *xwidget.PageHeader
 	notices, addresses, preview, page *fyne.Container
@@ -54,14 +55,14 @@ func (s *screen) Content() fyne.CanvasObject {
 	choices := s.choices.card(xwidget.Row(0, xwidget.NewLink("Edit your trust’s pack text", s.editWords)))
 	s.header = xwidget.NewPageHeader("Arrival pack", "")
 	s.notices, s.preview = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Loading…")), xwidget.VBox(look.PageGap)
-	s.addresses, s.typed = xwidget.VBox(look.Space16), map[marketplace.ID]*xwidget.TextField{}
+	s.addresses, s.typed = xwidget.VBox(look.Space16), map[core.ID]*xwidget.TextField{}
 	s.page = xwidget.NewPage(s.header, xwidget.VBox(look.PageGap, s.notices, s.addresses, xwidget.MainAside(440, 300, look.PageGap, s.preview, xwidget.VBox(0, choices))))
 	s.load()
 	return s.page
 }
 
 // Reload reads the pack again.
-func (s *screen) Reload(marketplace.Change) { s.load() }
+func (s *screen) Reload(core.Change) { s.load() }
 
 func (s *screen) load() {
 	now := s.desk.Now()
@@ -89,7 +90,7 @@ func (s *screen) askAddresses() {
 		input := s.typed[b.Booking]
 		if input == nil {
 			input = xwidget.NewTextField("")
-			input.MaxLength, s.typed[b.Booking] = marketplace.MaxLine, input
+			input.MaxLength, s.typed[b.Booking] = core.MaxLine, input
 			input.OnBlur = func() {
 				if s.pack != nil && s.pack.Addresses[b.Booking] != input.Text() {
 					s.show()
@@ -115,7 +116,7 @@ func (s *screen) show() {
 	}
 	chosen := s.choices.chosen()
 	p.Language, p.Large, p.Phone = chosen.Language, chosen.Large, chosen.Phone
-	p.Addresses = map[marketplace.ID]string{}
+	p.Addresses = map[core.ID]string{}
 	for booking, input := range s.typed {
 		p.Addresses[booking] = input.Text()
 	}
@@ -153,7 +154,7 @@ func saveKind(toSend bool) xwidget.ButtonKind {
 
 func (s *screen) markSent(kind xwidget.ButtonKind) fyne.CanvasObject {
 	return ui.CompactButton(kind, "Mark as sent", func() {
-		s.desk.Act(s.pack.MarkSent(), "The pack has been marked as sent.", func(marketplace.Receipt) {
+		s.desk.Act(s.pack.MarkSent(), "The pack has been marked as sent.", func(command.Receipt) {
 			s.saved = nil
 			s.show()
 		})
@@ -191,7 +192,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 }
 
 func hasEmail(p *pack.Pack) bool {
-	address, _ := marketplace.CheckEmail(p.Arrival.Email) // empty unless it is one address
+	address, _ := command.CheckEmail(p.Arrival.Email) // empty unless it is one address
 	return address != ""
 }
 
@@ -214,7 +215,7 @@ func (s *screen) save() {
 		deskwork.Emails(s.desk, p.Arrival.Arrival.String(), write, show)
 		return
 	}
-	s.desk.Save("Save in a new folder", p.FileName()+s.desk.Now().In(marketplace.London).Format("-1504"), func(folder string) {
+	s.desk.Save("Save in a new folder", p.FileName()+s.desk.Now().In(core.London).Format("-1504"), func(folder string) {
 		run := func(ctx context.Context, progress func(int, int)) error { return write(ctx, folder, progress) }
 		deskwork.Long(s.desk, "Saving the pack", run, func() { show(deskwork.Outbox{Folder: folder}) })
 	})

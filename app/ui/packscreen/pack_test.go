@@ -10,14 +10,14 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/pack"
 )
 
 func TestOnePressWritesThePageAndTheCalendar(t *testing.T) {
 	s := smallscheme.New(t)
 	kofi := arrive(s, "RA2", kofiAnsah)
-	s.Do(s.Founder, m.SetWords{Org: "RA2", Topic: "welcome", Language: "ta", Text: "வணக்கம்"})
+	s.Do(s.Founder, command.SetWords{Org: "RA2", Topic: "welcome", Language: "ta", Text: "வணக்கம்"})
 	s.Do(s.Founder, readPack(s, kofi).MarkSent())
 	s.ChangeGuest(kofi, landLater)
 	d := s.Desk(s.Founder)
@@ -58,8 +58,8 @@ func TestACoordinatorWritesForTheWholeSystem(t *testing.T) {
 
 func TestPackTextHasTheSafetyContactsAndMarksOneWithoutANumber(t *testing.T) {
 	s := smallscheme.New(t)
-	s.Do(s.Founder, m.SetWords{Topic: "out_of_hours", Text: "Ask for bleep 1234."})
-	uitest.Wants(t, openWords(s, m.English).Page(), "Out-of-hours number", "No phone number", "Packs will not use this text", "Safeguarding contact")
+	s.Do(s.Founder, command.SetWords{Topic: "out_of_hours", Text: "Ask for bleep 1234."})
+	uitest.Wants(t, openWords(s, command.English).Page(), "Out-of-hours number", "No phone number", "Packs will not use this text", "Safeguarding contact")
 }
 
 func TestOnePackIsADraftWithItsFilesAttached(t *testing.T) {

@@ -11,7 +11,10 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -20,23 +23,23 @@ type leading struct {
 	*smallscheme.Scheme
 	ada *storetest.Computer
 
-	own, alsoOwn m.ID
-	withContact  m.ID // hers too, but with another number entered for its lead
-	colleagues   m.ID // whose lead has no number
+	own, alsoOwn core.ID
+	withContact  core.ID // hers too, but with another number entered for its lead
+	colleagues   core.ID // whose lead has no number
 }
 
 // newLeading has a lead who saved her number while she had the given roles.
-func newLeading(t *testing.T, roles m.Roles) *leading {
+func newLeading(t *testing.T, roles core.Roles) *leading {
 	t.Helper()
 	s := &leading{Scheme: smallscheme.New(t)}
 	s.ada = s.Join("Ada Price", "RA2", roles)
-	s.Do(s.ada, m.SetContact{Phone: new("07700 900111")})
-	if roles != m.RoleLead {
-		s.Do(s.Founder, m.ChangeRoles{Person: s.ada.Person, Org: "RA2", Roles: m.RoleLead})
+	s.Do(s.ada, amend.SetContact{Phone: new("07700 900111")})
+	if roles != core.RoleLead {
+		s.Do(s.Founder, members.ChangeRoles{Person: s.ada.Person, Org: "RA2", Roles: core.RoleLead})
 	}
-	ledBy := func(name string, lead *storetest.Computer, contact string) m.ID {
+	ledBy := func(name string, lead *storetest.Computer, contact string) core.ID {
 		guest := s.Guest(name, 15)
-		s.Do(s.Founder, m.NameTeam{Arrival: guest, Role: m.TeamLead, Person: lead.Person, Contact: contact})
+		s.Do(s.Founder, arrivals.NameTeam{Arrival: guest, Role: core.TeamLead, Person: lead.Person, Contact: contact})
 		return guest
 	}
 	s.own, s.alsoOwn = ledBy("Anjali", s.ada, ""), ledBy("Kofi", s.ada, "")
@@ -47,14 +50,14 @@ func newLeading(t *testing.T, roles m.Roles) *leading {
 func phoneBox(d *uitest.Desk) *xwidget.TextField { return uitest.All[*xwidget.TextField](d.Page())[0] }
 
 func TestTheSavedNumberIsOnlyShownIfEveryPackGivesIt(t *testing.T) {
-	s := newLeading(t, m.RoleLead)
+	s := newLeading(t, core.RoleLead)
 	d := openPack(s.Scheme, s.ada, s.own)
 	uitest.Wants(t, d.Page(), "Ada Price: 07700 900111")
 	uitest.Lacks(t, d.Page(), "not have your phone number")
 	expect.Equal(t, phoneBox(d).Placeholder, "Using 07700 900111")
 
-	unknown := m.ID{1} // so that there are no packs
-	for want, lists := range map[string][][]m.ID{
+	unknown := core.ID{1} // so that there are no packs
+	for want, lists := range map[string][][]core.ID{
 		"Using 07700 900111": {{s.own, s.alsoOwn}},
 		"Start with +44":     {{s.own, s.withContact}, {s.withContact, s.own}, {s.own, s.colleagues}, {unknown}},
 	} {
@@ -68,8 +71,10 @@ func TestTextThatIsNotAPhoneNumberIsNotSavedOrRemembered(t *testing.T) {
 	s := smallscheme.New(t)
 	kofi := arrive(s, "RA2", kofiAnsah)
 	for save, page := range map[string]func(ui.Desk) ui.Screen{
-		"Save pack":    func(d ui.Desk) ui.Screen { return packscreen.New(d, s.Founder.Store, ui.ToID(ui.PagePack, kofi)) },
-		"Email 1 pack": func(d ui.Desk) ui.Screen { return packscreen.NewCohort(d, s.Founder.Store, ui.PacksFor([]m.ID{kofi})) },
+		"Save pack": func(d ui.Desk) ui.Screen { return packscreen.New(d, s.Founder.Store, ui.ToID(ui.PagePack, kofi)) },
+		"Email 1 pack": func(d ui.Desk) ui.Screen {
+			return packscreen.NewCohort(d, s.Founder.Store, ui.PacksFor([]core.ID{kofi}))
+		},
 	} {
 		const refusal, number = "Enter a full phone number", "+44 1483 571122 ext 4321"
 		d := s.Desk(s.Founder)
@@ -92,8 +97,8 @@ func TestTextThatIsNotAPhoneNumberIsNotSavedOrRemembered(t *testing.T) {
 }
 
 func TestPacksWithoutTheirLeadsNumberSayHowToAddIt(t *testing.T) {
-	s := newLeading(t, m.RoleHost)
-	d := openPacks(s.Scheme, s.ada, ui.PacksFor([]m.ID{s.own, s.withContact, s.colleagues, s.alsoOwn}))
+	s := newLeading(t, core.RoleHost)
+	d := openPacks(s.Scheme, s.ada, ui.PacksFor([]core.ID{s.own, s.withContact, s.colleagues, s.alsoOwn}))
 	uitest.Wants(t, d.Page(), "2 packs do not have your phone number", "1 pack has no phone number for the recruitment lead")
 	uitest.Wants(t, openPack(s.Scheme, s.ada, s.colleagues).Page(), "This pack has no phone number for the recruitment lead")
 	d = openPack(s.Scheme, s.ada, s.own)

@@ -11,22 +11,23 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
 
 // arrive records someone who lands on 20 January 2027, and has no bed.
-func arrive(s *smallscheme.Scheme, org string, who m.Personal) m.ID {
-	facts := m.ArrivalFacts{Org: org, Group: "nurse", At: m.InstantOf(time.Date(2027, time.January, 20, 10, 0, 0, 0, time.UTC)), Airport: "LHR", Nights: 28}
-	return s.Do(s.Founder, m.RecordArrival{Facts: facts, Personal: who}).Subjects[0]
+func arrive(s *smallscheme.Scheme, org string, who core.Personal) core.ID {
+	facts := core.ArrivalFacts{Org: org, Group: "nurse", At: core.InstantOf(time.Date(2027, time.January, 20, 10, 0, 0, 0, time.UTC)), Airport: "LHR", Nights: 28}
+	return s.Do(s.Founder, arrivals.RecordArrival{Facts: facts, Personal: who}).Subjects[0]
 }
 
 var (
-	anjaliMenon = m.Personal{Given: "Anjali", Family: "Menon", Email: "anjali@example.org"}
-	kofiAnsah   = m.Personal{Given: "Kofi", Family: "Ansah"}
+	anjaliMenon = core.Personal{Given: "Anjali", Family: "Menon", Email: "anjali@example.org"}
+	kofiAnsah   = core.Personal{Given: "Kofi", Family: "Ansah"}
 )
 
-func openPack(s *smallscheme.Scheme, on *storetest.Computer, guest m.ID) *uitest.Desk {
+func openPack(s *smallscheme.Scheme, on *storetest.Computer, guest core.ID) *uitest.Desk {
 	d := s.Desk(on)
 	d.Put(packscreen.New(d, on.Store, ui.ToID(ui.PagePack, guest)))
 	return d
@@ -38,7 +39,7 @@ func openPacks(s *smallscheme.Scheme, on *storetest.Computer, r ui.Route) *uites
 	return d
 }
 
-func readPack(s *smallscheme.Scheme, guest m.ID) *pack.Pack {
+func readPack(s *smallscheme.Scheme, guest core.ID) *pack.Pack {
 	s.T.Helper()
 	p, err := pack.Read(s.T.Context(), s.Founder.Store, guest, s.Now)
 	expect.NoError(s.T, err)
@@ -46,14 +47,14 @@ func readPack(s *smallscheme.Scheme, guest m.ID) *pack.Pack {
 }
 
 // wantSent checks that a guest's pack was sent today, and is up to date.
-func wantSent(s *smallscheme.Scheme, guest m.ID) {
+func wantSent(s *smallscheme.Scheme, guest core.ID) {
 	s.T.Helper()
 	on, changed := readPack(s, guest).Sent()
 	expect.Equal(s.T, on, s.Today())
 	expect.Equal(s.T, changed, "")
 }
 
-func landLater(f *m.ArrivalFacts) { f.At += 3 * m.Instant(time.Hour/time.Second) }
+func landLater(f *core.ArrivalFacts) { f.At += 3 * core.Instant(time.Hour/time.Second) }
 
 func contentOf(t *testing.T, path string) string {
 	t.Helper()

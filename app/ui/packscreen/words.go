@@ -11,14 +11,16 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
 )
 
 // WordsData is what the page of paragraphs reads.
 type WordsData interface {
-	Words(ctx context.Context, org string) (marketplace.Words, error)
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+	Words(ctx context.Context, org string) (command.Words, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
 }
 
 type wordsScreen struct {
@@ -27,13 +29,13 @@ type wordsScreen struct {
 	route         ui.Route
 	org, language string
 	latest        ui.Latest
-	words         marketplace.Words
+	words         command.Words
 	body, page    *fyne.Container
 }
 
 // NewWords makes the page of a trust's paragraphs. The route's choices are org and language.
 func NewWords(desk ui.Desk, data WordsData, r ui.Route) ui.Screen {
-	return &wordsScreen{desk: desk, data: data, route: r, org: r.Owner(desk.Me()), language: cmp.Or(r.Get("language"), marketplace.English)}
+	return &wordsScreen{desk: desk, data: data, route: r, org: r.Owner(desk.Me()), language: cmp.Or(r.Get("language"), command.English)}
 }
 
 // Content builds the page and begins to load it.
@@ -46,20 +48,20 @@ func (s *wordsScreen) Content() fyne.CanvasObject {
 }
 
 // Reload reads the paragraphs again if any may have changed.
-func (s *wordsScreen) Reload(c marketplace.Change) {
-	if c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) {
+func (s *wordsScreen) Reload(c core.Change) {
+	if c.Members() || slices.Contains(c.Kinds, core.AggregateStatement) {
 		s.load()
 	}
 }
 
 func (s *wordsScreen) load() {
-	var orgs []marketplace.OrgRow
-	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (_ marketplace.Words, err error) {
+	var orgs []members.OrgRow
+	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (_ command.Words, err error) {
 		if orgs, err = s.data.Organisations(ctx); err != nil {
 			return nil, err
 		}
 		return s.data.Words(ctx, s.org)
-	}, func(words marketplace.Words, err error) {
+	}, func(words command.Words, err error) {
 		defer s.page.Refresh()
 		if err != nil {
 			s.body.Objects = []fyne.CanvasObject{ui.Failure(err, s.load)}
@@ -97,7 +99,7 @@ func (s *wordsScreen) reads(t pack.Topic, language string) string {
 	if found := s.words.For(s.org, t.Key, language); found != nil {
 		return found[0].Text
 	}
-	return t.Default(marketplace.DateOf(s.desk.Now()))
+	return t.Default(core.DateOf(s.desk.Now()))
 }
 
 func (s *wordsScreen) row(t pack.Topic) fyne.CanvasObject {
@@ -111,7 +113,7 @@ func (s *wordsScreen) row(t pack.Topic) fyne.CanvasObject {
 		text, tone, tag = xwidget.NewText(xwidget.Body, text.Content+"\n"+t.Warning(text.Content)), look.Warning, "No phone number"
 	case len(found) > 1:
 		tone, tag = look.Warning, "Translation out of date"
-	case s.language != marketplace.English && (found == nil || found[0].Language != s.language):
+	case s.language != command.English && (found == nil || found[0].Language != s.language):
 		tag = "Not translated"
 	case found == nil:
 	case found[0].Org != s.org:
@@ -124,12 +126,12 @@ func (s *wordsScreen) row(t pack.Topic) fyne.CanvasObject {
 }
 
 func (s *wordsScreen) edit(t pack.Topic) {
-	current, english := s.words.Current(s.org, t.Key, s.language), s.reads(t, marketplace.English)
-	area := xwidget.NewTextArea(6, marketplace.MaxProse)
+	current, english := s.words.Current(s.org, t.Key, s.language), s.reads(t, command.English)
+	area := xwidget.NewTextArea(6, core.MaxProse)
 	area.SetText(current.Text)
 	field := xwidget.NewField("In "+s.desk.Reference().LanguageNames(s.language), t.Hint+" All staff can read this text.", area).WithKey("text")
 	content := xwidget.VBox(look.Space16, field)
-	if s.language == marketplace.English {
+	if s.language == command.English {
 		area.SetText(english)
 	} else if english != "" {
 		content.Add(xwidget.NewInsetText(english))
@@ -145,9 +147,9 @@ func (s *wordsScreen) edit(t pack.Topic) {
 	}
 	ui.ActForm{
 		Title: t.Heading, Verb: "Save text", Cancel: "Cancel", Content: []fyne.CanvasObject{content},
-		Run: func(done func(marketplace.Receipt), failed func(error)) {
+		Run: func(done func(command.Receipt), failed func(error)) {
 			saved := cmp.Or(t.Warning(strings.TrimSpace(area.Text())), "Saved. Settle will use this text from now on.")
-			s.desk.Try(marketplace.SetWords{Org: s.org, Topic: t.Key, Language: s.language, Text: area.Text()}, saved, done, failed)
+			s.desk.Try(command.SetWords{Org: s.org, Topic: t.Key, Language: s.language, Text: area.Text()}, saved, done, failed)
 		},
 	}.Show(s.desk)
 }

@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -19,7 +19,7 @@ const monthsAhead, monthsBack = 3, 24
 const everyMonth = "all"
 
 func (s *screen) choices() fyne.CanvasObject {
-	today := marketplace.DateOf(s.desk.Now())
+	today := core.DateOf(s.desk.Now())
 	var months, orgs []xwidget.Option
 	chosen := s.got.month.Days.From.Time().Format(monthLayout)
 	if s.hasEndedMonth() {

@@ -15,7 +15,10 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -46,18 +49,18 @@ func (s *screen) readQuestions(then func(questions)) {
 type stayCheck struct {
 	*screen
 	questions
-	chosen  map[marketplace.ID]bool // the ticks that the user has changed
+	chosen  map[core.ID]bool // the ticks that the user has changed
 	dismiss func()
 
-	asBooked []marketplace.PaidAsBooked // the answers so far
-	problem  string                     // shown once
+	asBooked []core.PaidAsBooked // the answers so far
+	problem  string              // shown once
 
 	total, deducted, toRecover *xwidget.Text
 	deduction, recovery, list  *fyne.Container
 }
 
 func (s *screen) askAboutStays(q questions) {
-	c := &stayCheck{screen: s, chosen: map[marketplace.ID]bool{}, list: xwidget.VBox(0)}
+	c := &stayCheck{screen: s, chosen: map[core.ID]bool{}, list: xwidget.VBox(0)}
 	c.show(q)
 	s.recheck = func() { s.readQuestions(c.show) }
 	format := xwidget.NewSelect("", formats, nil)
@@ -75,7 +78,7 @@ func (s *screen) askAboutStays(q questions) {
 }
 
 func (c *stayCheck) exportIfAnswered(format string) bool {
-	var chosen []marketplace.PaidAsBooked
+	var chosen []core.PaidAsBooked
 	for _, stay := range c.absent {
 		if c.awaitsAnswer(stay) {
 			c.problem = "Before you export, select “" + stay.Way.Label + "” or “Pay as booked” for " + stay.Guest + "."
@@ -140,7 +143,7 @@ func (c *stayCheck) show(q questions) {
 }
 
 func staysToPay(m *payment.Month) int {
-	var bookings []marketplace.ID
+	var bookings []core.ID
 	for _, s := range m.Stays() {
 		if s.ToPay > 0 && !slices.Contains(bookings, s.Booking) {
 			bookings = append(bookings, s.Booking)
@@ -182,12 +185,12 @@ func (c *stayCheck) addAbsent(stay asplanned.Absent) {
 	c.addRow(xwidget.Row(look.Space16, xwidget.Grow(words), buttons, xwidget.NewLine(xwidget.Body, stay.Owed.String())))
 }
 
-func (c *stayCheck) follow(way marketplace.Way) {
+func (c *stayCheck) follow(way command.Way) {
 	switch command := way.Do.(type) {
-	case marketplace.TickStep:
+	case arrivals.TickStep:
 		callform.Open(c.desk, c.data, command.Arrival, command.Step)
 		return
-	case marketplace.CorrectBooking, rentpaid.ViewBooking: // these open the booking's page
+	case bookings.CorrectBooking, rentpaid.ViewBooking: // these open the booking's page
 		c.dismiss()
 	}
 	ui.WayButton(c.desk, way).OnTapped()
@@ -230,7 +233,7 @@ func (c *stayCheck) isTicked(stay asplanned.Rent) bool {
 	return stay.Doubt == ""
 }
 
-func (c *stayCheck) ticked() (bookings []marketplace.ID, owed marketplace.Pence) {
+func (c *stayCheck) ticked() (bookings []core.ID, owed core.Pence) {
 	for _, stay := range c.unrecorded {
 		if c.isTicked(stay) {
 			bookings = append(bookings, stay.Booking)

@@ -7,23 +7,25 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // unrecorded adds 2 stays at £10 a night whose arrivals nobody has recorded. The second has a change that is waiting.
-func unrecorded(t *testing.T) (s *scheme, likely, doubtful m.ID) {
+func unrecorded(t *testing.T) (s *scheme, likely, doubtful core.ID) {
 	t.Helper()
 	s = booked(t).trustPays(0)
 	_, likely = s.book("Ruth Adams", "Maria", 70_00)
 	_, doubtful = s.book("Omar Shah", "Blessing", 70_00)
 	s.completed()
-	s.Do(s.Founder, m.ProposeChange{Booking: doubtful, Dates: m.Range{From: s.Today(), To: s.Today() + 10}})
+	s.Do(s.Founder, bookings.ProposeChange{Booking: doubtful, Dates: core.Range{From: s.Today(), To: s.Today() + 10}})
 	return s, likely, doubtful
 }
 
 // foundHome records that the first guest has had her own home since a night of her stay.
-func (s *scheme) foundHome(from m.Date) {
-	s.Do(s.Founder, m.PlanNextHome{Arrival: s.guest, Home: m.NextHome{State: m.HomeFound, From: from}})
+func (s *scheme) foundHome(from core.Date) {
+	s.Do(s.Founder, arrivals.PlanNextHome{Arrival: s.guest, Home: core.NextHome{State: core.HomeFound, From: from}})
 }
 
 func TestExportingAsksOnceAboutUnrecordedStays(t *testing.T) {
@@ -42,7 +44,7 @@ func TestExportingAsksOnceAboutUnrecordedStays(t *testing.T) {
 
 	for _, d.Pick = range []string{"", filepath.Join(t.TempDir(), "missing", "rent.csv")} {
 		export()
-		expect.Equal(t, s.Booking(likely).State, m.StateConfirmed, "the save was cancelled, or failed")
+		expect.Equal(t, s.Booking(likely).State, core.StateConfirmed, "the save was cancelled, or failed")
 		expect.Equal(t, s.month(nights.From).Progress().NotSent, 142_86)
 	}
 	d.Pick = filepath.Join(t.TempDir(), "rent.csv")
@@ -52,7 +54,7 @@ func TestExportingAsksOnceAboutUnrecordedStays(t *testing.T) {
 	expect.Contains(t, file, "Guildford,10,100.00")
 	expect.Contains(t, file, "Guildford,0,0.00,0.00,100.00", "the doubtful stay is only shown as booked")
 	expect.Equal(t, s.Booking(likely).ArrivedOn, nights.From)
-	expect.Equal(t, s.Booking(doubtful).State, m.StateConfirmed)
+	expect.Equal(t, s.Booking(doubtful).State, core.StateConfirmed)
 	sent, err := s.month(nights.From).Copy()
 	expect.NoError(t, err)
 	expect.Equal(t, sent.List.Total(), 242_86)

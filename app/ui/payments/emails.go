@@ -14,13 +14,13 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 // readEmails reads the month again, because it may just have been exported or corrected.
-func (s *screen) readEmails(ctx context.Context, shown *payment.Month, today marketplace.Date) ([]thanks.RentEmail, error) {
+func (s *screen) readEmails(ctx context.Context, shown *payment.Month, today core.Date) ([]thanks.RentEmail, error) {
 	m, err := payment.ReadMonth(ctx, s.data, shown.Org, shown.Days.From, today)
 	if err != nil {
 		return nil, err
@@ -30,7 +30,7 @@ func (s *screen) readEmails(ctx context.Context, shown *payment.Month, today mar
 
 // offerEmails is the last step of an export, and can be repeated. exported is nil unless the list has just been saved.
 func (s *screen) offerEmails(m *payment.Month, exported *listFile) {
-	today := marketplace.DateOf(s.desk.Now())
+	today := core.DateOf(s.desk.Now())
 	read := func(ctx context.Context) ([]thanks.RentEmail, error) {
 		all, err := s.readEmails(ctx, m, today)
 		if err != nil && exported != nil {

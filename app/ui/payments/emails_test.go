@@ -10,29 +10,34 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
 // hostedForAWeek returns a scheme whose trust owes £70 to each of 3 hosts. Hazel has no email address.
-func hostedForAWeek(t *testing.T) (s *scheme, hosts map[string]m.ID) {
+func hostedForAWeek(t *testing.T) (s *scheme, hosts map[string]core.ID) {
 	t.Helper()
-	s, hosts = &scheme{Scheme: smallscheme.New(t)}, map[string]m.ID{}
+	s, hosts = &scheme{Scheme: smallscheme.New(t)}, map[string]core.ID{}
 	s.Now = s.Now.Add(5 * time.Hour)
 	lead, today := s.Founder, s.Today()
 	s.trustPays(0)
 	for name, email := range map[string]string{"Priya": "priya@example.org", "Omar": "omar@example.org", "Hazel": ""} {
-		hosts[name] = m.PersonOf(s.Do(lead, m.ImportPerson{Name: name, Org: lead.Org, Roles: m.RoleHost}).Refs[0])
-		s.Do(lead, m.SetContact{Person: hosts[name], Email: &email, Phone: new("07700 900111")})
-		facts := m.RoomFacts{HostOrg: lead.Org, Outcode: "GU2", Area: "Guildford", Guests: 1, Import: m.ImportKey(m.AggregateRoom, lead.Org, name)}
-		room := s.Do(lead, m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: "Attic"}, Week: 7000, Owner: hosts[name]}).Began[0]
-		guest := s.Do(lead, m.RecordArrival{
-			Facts: m.ArrivalFacts{Org: lead.Org, Group: "nurse", At: m.InstantOf(s.Now), Nights: 7}, Personal: m.Personal{Given: "Ada", Family: name},
+		hosts[name] = core.PersonOf(s.Do(lead, imports.ImportPerson{Name: name, Org: lead.Org, Roles: core.RoleHost}).Refs[0])
+		s.Do(lead, amend.SetContact{Person: hosts[name], Email: &email, Phone: new("07700 900111")})
+		facts := core.RoomFacts{HostOrg: lead.Org, Outcode: "GU2", Area: "Guildford", Guests: 1, Import: core.ImportKey(core.AggregateRoom, lead.Org, name)}
+		room := s.Do(lead, imports.ImportRoom{Facts: facts, Words: rooms.RoomWords{Title: "Attic"}, Week: 7000, Owner: hosts[name]}).Began[0]
+		guest := s.Do(lead, arrivals.RecordArrival{
+			Facts: core.ArrivalFacts{Org: lead.Org, Group: "nurse", At: core.InstantOf(s.Now), Nights: 7}, Personal: core.Personal{Given: "Ada", Family: name},
 		}).Began[0]
-		booking := s.Do(lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: today, To: today + 7}}).Began[0]
-		s.Do(lead, m.AcceptBooking{Booking: booking, Via: m.ViaPhone})
-		s.Do(lead, m.ConfirmBooking{Booking: booking})
-		s.Do(lead, m.MarkArrived{Booking: booking, On: today})
+		booking := s.Do(lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: core.Range{From: today, To: today + 7}}).Began[0]
+		s.Do(lead, bookings.AcceptBooking{Booking: booking, Via: core.ViaPhone})
+		s.Do(lead, bookings.ConfirmBooking{Booking: booking})
+		s.Do(lead, bookings.MarkArrived{Booking: booking, On: today})
 	}
 	s.Now = s.Now.AddDate(0, 1, 0)
 	return s, hosts
@@ -63,7 +68,7 @@ func TestAnExportEndsByOfferingTheRentEmails(t *testing.T) {
 	expect.Contains(t, finance, "To pay: =C2=A3210")
 	expect.Contains(t, finance, "2027-01.xlsx")
 
-	page.(ui.Reloader).Reload(m.Change{})
+	page.(ui.Reloader).Reload(core.Change{})
 	uitest.Button(d.Page(), "Rent emails").OnTapped()
 	uitest.Wants(t, d.Dialogs[2].Content, "Left out", "have been stopped")
 	uitest.Button(d.Dialogs[2].Content, "Email finance").OnTapped()
@@ -75,10 +80,10 @@ func TestEveryPaidHostIsEmailedFromOneFolder(t *testing.T) {
 	d, page := s.open(january.Set("do", "export"))
 	d.Pick = filepath.Join(t.TempDir(), "rent.xlsx")
 	d.Dialogs[0].Verbs[1].Do()
-	page.(ui.Reloader).Reload(m.Change{})
+	page.(ui.Reloader).Reload(core.Change{})
 	uitest.Press(t, d, "Mark as paid")
 	d.Dialogs[2].Verbs[1].Do()
-	page.(ui.Reloader).Reload(m.Change{})
+	page.(ui.Reloader).Reload(core.Change{})
 	uitest.Press(t, d, "Email paid hosts")
 	expect.Len(t, d.Drafts("priya*.eml"), 1)
 	expect.Len(t, d.Drafts("omar*.eml"), 1)

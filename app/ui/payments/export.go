@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -91,7 +91,7 @@ func (s *screen) exportWarnings(m *payment.Month, isCopy bool, undecided string)
 }
 
 // save only does record once the file is on the disk. That saves the list's rows, so that later changes become adjustments.
-func (s *screen) save(m *payment.Month, record marketplace.Command, name, choice string, isCopy bool) {
+func (s *screen) save(m *payment.Month, record command.Command, name, choice string, isCopy bool) {
 	format := choice
 	if choice == byStay {
 		format = "csv"

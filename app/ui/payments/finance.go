@@ -14,8 +14,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/eml"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
@@ -33,7 +33,7 @@ func (s *screen) financeRow(m *payment.Month, file *listFile) fyne.CanvasObject 
 	if file == nil {
 		var err error
 		if m, err = m.Copy(); err != nil {
-			return xwidget.NewText(xwidget.Body, marketplace.Sentence(err))
+			return xwidget.NewText(xwidget.Body, core.Sentence(err))
 		}
 		file = &listFile{fileName(m) + "-copy.xlsx", m.ClerksWriter("xlsx", false, s.desk.Me().System, s.desk.Now())}
 		about, request = "You can send a copy of the list to your finance team.", "This is a copy. If you already have the list, do not pay it again."

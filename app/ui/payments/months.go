@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 var monthColumns = []xwidget.Column[rentpaid.Month]{
@@ -26,7 +27,7 @@ var monthColumns = []xwidget.Column[rentpaid.Month]{
 	{Title: "Paid", Width: 110, Right: true, HideBelow: 620, Text: func(m rentpaid.Month) string { return unlessZero(m.Paid) }},
 }
 
-func unlessZero(amount marketplace.Pence) string {
+func unlessZero(amount core.Pence) string {
 	if amount == 0 {
 		return ""
 	}
@@ -84,7 +85,7 @@ func (s *screen) warnOfUncheckedMonths() {
 	var actions []fyne.CanvasObject
 	if next := m.Estimate.Next; !next.IsZero() && (s.allMonths() || next != m.Days.From) {
 		export := rentpaid.CheckAndExport{Org: m.Org, Month: next}
-		actions = append(actions, ui.WayButton(s.desk, marketplace.Way{Label: "Check and export " + next.Time().Format("January"), Do: export}))
+		actions = append(actions, ui.WayButton(s.desk, command.Way{Label: "Check and export " + next.Time().Format("January"), Do: export}))
 	}
 	actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Record arrivals", func() { plannedform.Open(s.desk, s.data, asplanned.Arrival) }))
 	s.above.Add(xwidget.NewBanner(xwidget.BannerWarning, "", words, actions...))

@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // monthActions returns what can be done with one month, with the next step last. A list that has not changed cannot be
@@ -68,16 +69,16 @@ func changeCanWait(m rentpaid.Month) bool {
 // answers is the options of a question, each with its command.
 type answers struct {
 	options  []xwidget.Option
-	commands map[string]func(on marketplace.Date) marketplace.Command
+	commands map[string]func(on core.Date) command.Command
 }
 
-func (a *answers) add(label string, command func(on marketplace.Date) marketplace.Command) {
+func (a *answers) add(label string, theCommand func(on core.Date) command.Command) {
 	if a.commands == nil {
-		a.commands = map[string]func(marketplace.Date) marketplace.Command{}
+		a.commands = map[string]func(core.Date) command.Command{}
 	}
 	value := strconv.Itoa(len(a.options))
 	a.options = append(a.options, xwidget.Option{Value: value, Label: label})
-	a.commands[value] = command
+	a.commands[value] = theCommand
 }
 
 // nameOf adds the reference if 2 hosts have the same name.
@@ -96,7 +97,7 @@ func (s *screen) askUnpaid(hosts rentpaid.Balances) {
 			only := host
 			only.Payments = rentpaid.Amounts{paid}
 			label := nameOf(host, hosts) + ": " + max(paid.Pence, -paid.Pence).String() + " " + paid.Status()
-			whose.add(label, func(on marketplace.Date) marketplace.Command { return m.MarkPayee(only, on) })
+			whose.add(label, func(on core.Date) command.Command { return m.MarkPayee(only, on) })
 		}
 	}
 	whose.add("The latest payment of the whole list", m.MarkPaid)
@@ -111,7 +112,7 @@ func (s *screen) askRecovered(hosts rentpaid.Balances) {
 	var who answers
 	for _, host := range hosts.Where(func(b rentpaid.Balance) bool { return b.ToRecover > 0 }) {
 		label := nameOf(host, hosts) + " (" + host.ToRecover.String() + ")"
-		who.add(label, func(on marketplace.Date) marketplace.Command { return m.MarkPayee(host, on) })
+		who.add(label, func(on core.Date) command.Command { return m.MarkPayee(host, on) })
 	}
 	s.askToMark(marking{
 		title: "Mark rent as recovered", as: "recovered", question: "Which host?", when: "When was it recovered?",
@@ -125,8 +126,8 @@ func (s *screen) askPaid(hosts rentpaid.Balances) {
 	wholeList := progress.Unmarked || progress.Twice
 	earlier := xwidget.NewCheckBox("Also mark "+months.Names()+" as paid ("+months.Sent().String()+"), without a date", nil)
 	earlier.Hidden = len(months) == 0 || !wholeList
-	allExcept := func(except ...rentpaid.Payee) func(marketplace.Date) marketplace.Command {
-		return func(on marketplace.Date) marketplace.Command {
+	allExcept := func(except ...rentpaid.Payee) func(core.Date) command.Command {
+		return func(on core.Date) command.Command {
 			if earlier.Checked {
 				return m.MarkPaidExcept(on, months, except...)
 			}
@@ -146,7 +147,7 @@ func (s *screen) askPaid(hosts rentpaid.Balances) {
 	forWholeList := len(who.options)
 	for _, host := range unpaid {
 		label := "Only " + nameOf(host, hosts) + " (" + host.ToPay.String() + ")"
-		who.add(label, func(on marketplace.Date) marketplace.Command { return m.MarkPayee(host, on) })
+		who.add(label, func(on core.Date) command.Command { return m.MarkPayee(host, on) })
 	}
 	about := "The list from " + m.List.Before.Long() + " has " + hosts.Total().ToPay.String() + " to pay."
 	if progress.Twice {
@@ -184,7 +185,7 @@ func (s *screen) askToMark(m marking, more ...fyne.CanvasObject) {
 	question := xwidget.NewField(m.question, "", choice)
 	form, last := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, m.about), question}, question
 	if m.when != "" {
-		date.Max = ui.DayOf(marketplace.DateOf(s.desk.Now()))
+		date.Max = ui.DayOf(core.DateOf(s.desk.Now()))
 		date.SetValue(date.Max)
 		last = xwidget.NewField(m.when, "Hosts who use Settle will see this date.", date)
 		form = append(form, last)
@@ -192,7 +193,7 @@ func (s *screen) askToMark(m marking, more ...fyne.CanvasObject) {
 	ui.ActForm{
 		Title: m.title, Verb: "Mark as " + m.as, Cancel: "Cancel", Toast: "The rent has been marked as " + m.as + ".",
 		Content: append(form, more...),
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			command, on := m.commands[choice.Value()], ui.DateIn(date)
 			switch {
 			case command == nil:

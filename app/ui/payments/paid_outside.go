@@ -6,7 +6,8 @@ import (
 
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -14,7 +15,7 @@ const paidOutsideAdvice = "If a host has already been paid for this month, selec
 
 // askPaidOutside offers the hosts of the month on show or, in the list of months, of the latest that was never sent.
 func (s *screen) askPaidOutside() {
-	m, today := s.got.month, marketplace.DateOf(s.desk.Now())
+	m, today := s.got.month, core.DateOf(s.desk.Now())
 	if m.Progress().NewToFinance() {
 		s.askWhatWasPaid(m)
 		return
@@ -28,7 +29,7 @@ func (s *screen) askPaidOutside() {
 func (s *screen) askWhatWasPaid(m *payment.Month) {
 	var which answers
 	offer := func(label string, months rentpaid.Months) {
-		which.add("Every host, for "+label+" ("+months.NotSent().String()+")", func(marketplace.Date) marketplace.Command {
+		which.add("Every host, for "+label+" ("+months.NotSent().String()+")", func(core.Date) command.Command {
 			return m.PaidOutside(months[0].First, months[len(months)-1].First)
 		})
 	}
@@ -42,7 +43,7 @@ func (s *screen) askWhatWasPaid(m *payment.Month) {
 	hosts := m.Balances().Where(func(b rentpaid.Balance) bool { return b.ToPay > 0 })
 	for _, host := range hosts {
 		label := "Only " + nameOf(host, hosts) + ", for " + m.Name() + " (" + host.ToPay.String() + ")"
-		which.add(label, func(marketplace.Date) marketplace.Command { return m.HostPaidOutside(host.Payee) })
+		which.add(label, func(core.Date) command.Command { return m.HostPaidOutside(host.Payee) })
 	}
 	s.askToMark(marking{
 		title: "Paid outside Settle", as: "paid", question: "What has been paid?", answers: which,

@@ -12,13 +12,13 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 // row is a stay in the month, or an adjustment to an earlier list.
 type row struct {
-	booking             marketplace.ID
+	booking             core.ID
 	host, stay, details xwidget.Cell
 	rentpaid.Sums
 }
@@ -53,7 +53,7 @@ func rowsOf(m *payment.Month) (rows []row) {
 			rentpaid.Sums{},
 		})
 	}
-	lines, toPay := map[marketplace.ID]payment.Line{}, map[rentpaid.Payee]marketplace.Pence{}
+	lines, toPay := map[core.ID]payment.Line{}, map[rentpaid.Payee]core.Pence{}
 	for _, h := range m.Hosts {
 		for _, l := range h.Lines {
 			lines[l.Booking] = l
@@ -115,10 +115,10 @@ func describe(s rentpaid.Stay, l payment.Line, period string) xwidget.Cell {
 }
 
 // period gives the nights of a stay that the month's list pays for, and their rent: "1 to 28 December, £126 a week".
-func period(m *payment.Month, booking marketplace.ID) string {
-	first, last := marketplace.MaxDate, marketplace.MinDate
+func period(m *payment.Month, booking core.ID) string {
+	first, last := core.MaxDate, core.MinDate
 	var rents []string
-	rows := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r marketplace.RentRow) bool { return r.Booking != booking })
+	rows := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r core.RentRow) bool { return r.Booking != booking })
 	for night := m.Days.From; night < m.Days.To; night++ {
 		week := rentOn(rows, night)
 		if week <= 0 {
@@ -186,13 +186,13 @@ func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
 }
 
 // rentOn returns the weekly rent at which a night is paid, after any rows that take it back.
-func rentOn(rows []marketplace.RentRow, night marketplace.Date) marketplace.Pence {
-	paid := map[marketplace.Pence]int{}
+func rentOn(rows []core.RentRow, night core.Date) core.Pence {
+	paid := map[core.Pence]int{}
 	for _, r := range rows {
-		if r.From <= night && night < r.From+marketplace.Date(max(r.Nights, -r.Nights)) {
+		if r.From <= night && night < r.From+core.Date(max(r.Nights, -r.Nights)) {
 			paid[r.Week] += cmp.Compare(r.Nights, 0)
 		}
 	}
-	maps.DeleteFunc(paid, func(_ marketplace.Pence, times int) bool { return times <= 0 })
+	maps.DeleteFunc(paid, func(_ core.Pence, times int) bool { return times <= 0 })
 	return slices.Max(append(slices.Collect(maps.Keys(paid)), 0))
 }

@@ -6,20 +6,20 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 func TestAPeriodLeavesOutNightsAndRentsThatWereTakenBack(t *testing.T) {
-	first := m.NewDate(2036, 12, 1)
-	month := &payment.Month{Days: m.Range{From: first, To: first + 31}}
-	month.List.Rows = []m.RentRow{
+	first := core.NewDate(2036, 12, 1)
+	month := &payment.Month{Days: core.Range{From: first, To: first + 31}}
+	month.List.Rows = []core.RentRow{
 		{From: first + 2, Nights: 29, Week: 110_00},
 		{From: first + 2, Nights: -29, Week: 110_00},
 		{From: first + 2, Nights: 29, Week: 95_00},
 		{From: first + 20, Nights: -11, Week: 95_00},
 	}
-	expect.Equal(t, period(month, m.ID{}), "3 to 20 December, £95 a week")
+	expect.Equal(t, period(month, core.ID{}), "3 to 20 December, £95 a week")
 }
 
 func TestRowsExplainADeduction(t *testing.T) {

@@ -17,8 +17,10 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 )
@@ -31,16 +33,16 @@ type Data interface {
 	payment.MonthSource
 	thanks.RentSource
 	wholefile.Locker
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
 	Delivery(ctx context.Context) (delivery.Standing, error)
 }
 
 type pageData struct {
 	behind   string // a warning
 	unbooked string // a warning
-	facts    marketplace.PaymentFacts
+	facts    bookings.PaymentFacts
 	month    *payment.Month
-	orgs     []marketplace.OrgRow
+	orgs     []members.OrgRow
 }
 
 type screen struct {
@@ -98,13 +100,13 @@ func (s *screen) Content() fyne.CanvasObject {
 func (s *screen) onlyDefault() bool { return s.route.Get("show") == "default" }
 
 // Reload implements [ui.Reloader].
-func (s *screen) Reload(marketplace.Change) { s.load() }
+func (s *screen) Reload(core.Change) { s.load() }
 
 func (s *screen) load() {
-	org, today := cmp.Or(s.route.Get("org"), s.desk.Me().Org), marketplace.DateOf(s.desk.Now())
-	var day marketplace.Date
-	if month, err := time.Parse(monthLayout, s.route.Get("month")); err == nil && marketplace.DateOf(month).Valid() {
-		day = marketplace.DateOf(month)
+	org, today := cmp.Or(s.route.Get("org"), s.desk.Me().Org), core.DateOf(s.desk.Now())
+	var day core.Date
+	if month, err := time.Parse(monthLayout, s.route.Get("month")); err == nil && core.DateOf(month).Valid() {
+		day = core.DateOf(month)
 	}
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (d pageData, err error) {
 		if d.orgs, err = s.data.Organisations(ctx); err != nil {

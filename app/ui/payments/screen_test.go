@@ -13,7 +13,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/sync/oplog"
 )
@@ -24,18 +25,18 @@ func TestALeadSetsTheDefault(t *testing.T) {
 	uitest.Wants(t, d.Page(), "1 stay is not included", "Anju Example")
 	uitest.Press(t, d, "Set who usually pays")
 	d.LastDialog().Verbs[1].Do()
-	expect.Equal(t, payment.DefaultOn(s.facts(), nights.From).Terms, m.PaymentTerms{Payer: m.PayerTrust, Nights: 28})
+	expect.Equal(t, payment.DefaultOn(s.facts(), nights.From).Terms, core.PaymentTerms{Payer: core.PayerTrust, Nights: 28})
 }
 
 func TestReplacingALaterDefaultIsWarnedOfBeforeSaving(t *testing.T) {
 	s := &scheme{Scheme: smallscheme.New(t)}
-	april := m.NewDate(2027, time.April, 1)
-	s.Do(s.Founder, payment.SetDefault{Org: "RA2", From: april, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	april := core.NewDate(2027, time.April, 1)
+	s.Do(s.Founder, payment.SetDefault{Org: "RA2", From: april, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	d, _ := s.open(allMonths.Set("show", "default"))
 	uitest.Press(t, d, "Change who usually pays")
 	uitest.Wants(t, d.LastDialog().Content, "This will replace your defaults from 1 April 2027")
 	d.LastDialog().Verbs[1].Do()
-	expect.Equal(t, payment.DefaultOn(s.facts(), april).Terms.Payer, m.PayerTrust)
+	expect.Equal(t, payment.DefaultOn(s.facts(), april).Terms.Payer, core.PayerTrust)
 }
 
 func TestAMonthIsExported(t *testing.T) {
@@ -92,7 +93,7 @@ func TestASentMonthIsCopiedOrMarkedAsPaid(t *testing.T) {
 
 // fallBehind lets the founder's computer learn of a colleague's changes that it does not have.
 func (s *scheme) fallBehind() {
-	colleague := s.Join("Siân Rees", "RA2", m.RoleLead)
+	colleague := s.Join("Siân Rees", "RA2", core.RoleLead)
 	s.Online = []*storetest.Computer{s.Founder}
 	s.As(colleague).Guest("Kofi", 30)
 	theirs, err := colleague.Vector(s.T.Context())
@@ -105,7 +106,7 @@ func TestAPaidMonthOnlyAsksForItsDifference(t *testing.T) {
 	s := booked(t).trustPays(7).completed()
 	s.export(nights.From)
 	s.Do(s.Founder, s.month(nights.From).MarkPaid(s.Today()))
-	s.Do(s.Founder, payment.Set{Booking: s.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	s.Do(s.Founder, payment.Set{Booking: s.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 	s.fallBehind()
 	d, _ := s.open(january)
 	uitest.Wants(t, d.Page(), "To pay: £42.86. Already paid: £100.00.", "next month’s list")
@@ -119,12 +120,12 @@ func TestAPaidMonthOnlyAsksForItsDifference(t *testing.T) {
 func TestASentListIsShownWithoutAnEarlierMonthsLaterChange(t *testing.T) {
 	s := booked(t).trustPays(7).completed()
 	s.export(nights.From)
-	february := m.Range{From: s.Today(), To: s.Today() + 7}
+	february := core.Range{From: s.Today(), To: s.Today() + 7}
 	room, guest := s.Room(s.Member("Omar Shah")), s.Guest("Maria", 0)
 	s.Now = s.Now.AddDate(0, 1, 0)
-	s.Do(s.Founder, m.NoteStay{Room: room, Arrivals: []m.ID{guest}, Nights: february})
+	s.Do(s.Founder, bookings.NoteStay{Room: room, Arrivals: []core.ID{guest}, Nights: february})
 	s.export(february.From)
-	s.Do(s.Founder, payment.Set{Booking: s.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	s.Do(s.Founder, payment.Set{Booking: s.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
 	expect.Equal(t, s.month(february.From).Balances().Total().ToPay, 152_86, "a new list")
 	d, _ := s.open(allMonths.Set("month", "2027-02"))
 	uitest.Wants(t, d.Page(), "To pay: £110.00.")

@@ -12,8 +12,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -52,7 +52,7 @@ func newAccessLog(s *screen) *accessLog {
 	t.filters = xwidget.Stack(xwidget.NewFilterBar(fields...))
 	t.grid = xwidget.NewTwoLineGrid([]xwidget.Column[accesslog.Event]{
 		{Title: "When", Width: 170, Cell: func(e accesslog.Event) xwidget.Cell {
-			return xwidget.Cell{Text: e.At.Date().Long(), Secondary: e.At.Time().In(marketplace.London).Format("15:04")}
+			return xwidget.Cell{Text: e.At.Date().Long(), Secondary: e.At.Time().In(core.London).Format("15:04")}
 		}},
 		{Title: "What happened", Flex: 3, Cell: func(e accesslog.Event) xwidget.Cell {
 			return xwidget.Cell{Text: e.What, Secondary: "By " + e.By}
@@ -92,7 +92,7 @@ func (t *accessLog) offerChoices() {
 	for _, e := range t.all {
 		people[e.ByID.String()], people[e.AboutID.String()], orgs[e.Org] = e.By, e.About, e.OrgName
 	}
-	delete(people, marketplace.ID{}.String())
+	delete(people, core.ID{}.String())
 	delete(orgs, "")
 	options := func(all string, labels map[string]string) (list []xwidget.Option) {
 		for value, label := range labels {
@@ -108,13 +108,13 @@ func (t *accessLog) offerChoices() {
 }
 
 func (t *accessLog) filter() accesslog.Filter {
-	date := func(f *xwidget.DateField) marketplace.Date {
+	date := func(f *xwidget.DateField) core.Date {
 		if day, err := f.Value(); err == nil && !day.IsZero() {
-			return marketplace.DateOf(day)
+			return core.DateOf(day)
 		}
 		return 0
 	}
-	person, _ := marketplace.ParseID(t.person.Value()) // zero is everyone
+	person, _ := core.ParseID(t.person.Value()) // zero is everyone
 	return accesslog.Filter{Kind: accesslog.Kind(t.kind.Value()), Person: person, Org: t.org.Value(), From: date(t.from), To: date(t.to)}
 }
 

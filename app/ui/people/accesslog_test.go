@@ -9,12 +9,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAccessLog(t *testing.T) {
 	s := smallscheme.New(t)
-	add(s, "Hana Holt", "RA2", m.RoleHost)
+	add(s, "Hana Holt", "RA2", core.RoleHost)
 	d := open(s, s.Founder, tabNamed("log"))
 	uitest.Wants(t, d.Page(), "2 events", "Hana Holt", "Set up the system")
 	kind := uitest.Find(d.Page(), func(s *xwidget.Select) bool { return s.Placeholder == "All types" })
@@ -31,6 +31,6 @@ func TestAccessLog(t *testing.T) {
 	expect.Lacks(t, string(file), "Set up the system")
 	expect.Len(t, d.Exports, 1)
 
-	lead := s.Join("Lena Lead", "RA2", m.RoleLead)
+	lead := s.Join("Lena Lead", "RA2", core.RoleLead)
 	uitest.Lacks(t, open(s, lead, tabNamed("log")).Page(), "Access log", "Set up the system")
 }

@@ -6,12 +6,12 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAddingANamesakeOffersAnotherComputerInstead(t *testing.T) {
 	s := smallscheme.New(t)
-	s.Join("Farah Khan", "RTP", m.RoleHost)
+	s.Join("Farah Khan", "RTP", core.RoleHost)
 	d := open(s, s.Founder, tabNamed("people"))
 	uitest.Press(t, d, "Add a person")
 	at[*xwidget.TextField](t, d, "Name").SetText("Farah Khan")

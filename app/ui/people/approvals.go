@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -40,18 +40,18 @@ func standingOptions() []xwidget.Option {
 type approvals struct {
 	s      *screen
 	rows   []safety.Approval
-	ticked map[marketplace.ID]bool // only those who are shown count as selected
+	ticked map[core.ID]bool // only those who are shown count as selected
 	grid   *xwidget.Grid
 	all    *xwidget.CheckBox
 	record *xwidget.Button
 	tell   *xwidget.Button
 	card   *xwidget.Card
 
-	wasWaiting map[marketplace.ID]bool // since the page was opened
+	wasWaiting map[core.ID]bool // since the page was opened
 }
 
 func newApprovals(s *screen) *approvals {
-	t := &approvals{s: s, ticked: map[marketplace.ID]bool{}, wasWaiting: map[marketplace.ID]bool{}}
+	t := &approvals{s: s, ticked: map[core.ID]bool{}, wasWaiting: map[core.ID]bool{}}
 	t.grid = xwidget.NewTwoLineGrid([]xwidget.Column[safety.Approval]{
 		{Title: "Name", Flex: 2, Cell: t.nameCell},
 		{Title: "Status", Width: 140, Cell: func(a safety.Approval) xwidget.Cell { return statusCells[s.safety.statuses[a.Person]] }},

@@ -9,7 +9,8 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -76,9 +77,9 @@ func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done f
 		Content: slices.Concat([]fyne.CanvasObject{which}, homeFields, []fyne.CanvasObject{dayField.WithKey("on")}),
 	}
 	if done != nil {
-		f.Done = func(marketplace.Receipt) { done() }
+		f.Done = func(command.Receipt) { done() }
 	}
-	f.Command = func() marketplace.Command {
+	f.Command = func() command.Command {
 		on, err := day.Value()
 		if err == nil && on.IsZero() {
 			err = xwidget.ErrNoDay
@@ -96,18 +97,18 @@ func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done f
 
 // approveEach gives each of several people only the checks that they need. Otherwise a volunteer who was selected
 // with some hosts would have a home visit on record when they later list a room.
-func approveEach(c safety.Approve, people []safety.Approval) marketplace.Command {
+func approveEach(c safety.Approve, people []safety.Approval) command.Command {
 	if len(people) == 1 || c.Checks == 0 {
-		c.People = []marketplace.ID{people[0].Person}
+		c.People = []core.ID{people[0].Person}
 		return c
 	}
-	groups := map[safety.Checks][]marketplace.ID{}
+	groups := map[safety.Checks][]core.ID{}
 	for _, a := range people {
 		if checks := c.Checks & a.Needed; checks != 0 {
 			groups[checks] = append(groups[checks], a.Person)
 		}
 	}
-	var batch marketplace.Batch
+	var batch command.Batch
 	for _, checks := range slices.Sorted(maps.Keys(groups)) {
 		batch.Commands = append(batch.Commands, safety.Approve{People: groups[checks], Checks: checks, On: c.On})
 	}
@@ -115,9 +116,9 @@ func approveEach(c safety.Approve, people []safety.Approval) marketplace.Command
 }
 
 // homeChoice asks which of several homes a visit was to. read returns false after it has set an error on the field.
-func homeChoice(question string, homes []safety.Home, checks *xwidget.CheckGroup) (read func() (marketplace.ID, bool), _ []fyne.CanvasObject) {
+func homeChoice(question string, homes []safety.Home, checks *xwidget.CheckGroup) (read func() (core.ID, bool), _ []fyne.CanvasObject) {
 	if len(homes) < 2 {
-		return func() (marketplace.ID, bool) { return marketplace.ID{}, true }, nil
+		return func() (core.ID, bool) { return core.ID{}, true }, nil
 	}
 	var options []xwidget.Option
 	for _, h := range homes {
@@ -125,7 +126,7 @@ func homeChoice(question string, homes []safety.Home, checks *xwidget.CheckGroup
 	}
 	choice := xwidget.NewSelect("Select a home", append(options, xwidget.Option{Label: "All of their homes"}), nil)
 	f := xwidget.NewField(question, "Each home needs its own visit.", choice)
-	return func() (room marketplace.ID, ok bool) {
+	return func() (room core.ID, ok bool) {
 		switch {
 		case checksIn(checks)&safety.CheckHome == 0:
 		case choice.Selected < 0:
@@ -156,9 +157,9 @@ func (s *screen) removeChecks(p standing) {
 		Toast:   "The checks have been removed.",
 		Body:    "If you remove a check that they need, they will no longer be approved.",
 		Content: slices.Concat([]fyne.CanvasObject{which}, homeFields, []fyne.CanvasObject{advice}),
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			id, _ := room()
-			return safety.Approve{People: []marketplace.ID{p.approval.Person}, Checks: checksIn(checks), Room: id, Withdraw: true}
+			return safety.Approve{People: []core.ID{p.approval.Person}, Checks: checksIn(checks), Room: id, Withdraw: true}
 		},
 	}.Show(s.desk)
 }

@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -18,17 +20,17 @@ const peopleSuggested = 30
 
 // reportable is who a new incident can be about, apart from members.
 type reportable struct {
-	arrivals []marketplace.ArrivalRow
-	stays    []marketplace.BookingRow
+	arrivals []guests.ArrivalRow
+	stays    []bookings.BookingRow
 }
 
 func (s *screen) readReportable(ctx context.Context, org string) (r reportable, err error) {
-	r.arrivals, err = s.data.Arrivals(ctx, marketplace.ArrivalFilter{Org: org})
+	r.arrivals, err = s.data.Arrivals(ctx, guests.ArrivalFilter{Org: org})
 	if err != nil {
 		return r, err
 	}
-	open := []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateArrived}
-	r.stays, err = s.data.Bookings(ctx, marketplace.BookingFilter{GuestOrg: org, States: open})
+	open := []core.BookingState{core.StateConfirmed, core.StateArrived}
+	r.stays, err = s.data.Bookings(ctx, bookings.BookingFilter{GuestOrg: org, States: open})
 	return r, err
 }
 
@@ -41,7 +43,7 @@ func (s *screen) chooseReported() {
 	}
 	read := func(ctx context.Context) (reportable, error) { return s.readReportable(ctx, org) }
 	deskwork.Load(s.desk, &s.opening, read, func(r reportable) {
-		options, isStay, hasStay := s.otherMembers(), map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+		options, isStay, hasStay := s.otherMembers(), map[core.ID]bool{}, map[core.ID]bool{}
 		for _, b := range r.stays {
 			isStay[b.Booking], hasStay[b.Arrival] = true, true
 			home := cmp.Or(b.HostName, b.RoomTitle) + ", from " + b.Dates.From.Short()
@@ -53,7 +55,7 @@ func (s *screen) chooseReported() {
 			}
 		}
 		const hint = "If a guest does not feel safe in their room, select the guest. For a problem with a volunteer’s help, use that match instead."
-		s.choosePerson("Report a problem", "Who is it about?", hint, options, func(id marketplace.ID, _ string) {
+		s.choosePerson("Report a problem", "Who is it about?", hint, options, func(id core.ID, _ string) {
 			if isStay[id] {
 				s.report(safety.Report{Booking: id})
 			} else {
@@ -66,11 +68,11 @@ func (s *screen) chooseReported() {
 func (s *screen) chooseStopped() {
 	s.choosePerson("Stop placements", "Which host or volunteer?", "To stop placements in a room that has no private "+
 		"host, open the room’s page.",
-		s.otherMembers(), func(id marketplace.ID, name string) { safetyforms.Stop(s.desk, id, name, nil) })
+		s.otherMembers(), func(id core.ID, name string) { safetyforms.Stop(s.desk, id, name, nil) })
 }
 
 // choosePerson asks for one of many people, and closes before it calls then.
-func (s *screen) choosePerson(title, question, hint string, options []xwidget.Option, then func(id marketplace.ID, name string)) {
+func (s *screen) choosePerson(title, question, hint string, options []xwidget.Option, then func(id core.ID, name string)) {
 	person := xwidget.NewLookup("Search by name", func(typed string) (found []xwidget.Option) {
 		for _, o := range options {
 			if len(found) < peopleSuggested && matches(typed, o.Label) {
@@ -83,7 +85,7 @@ func (s *screen) choosePerson(title, question, hint string, options []xwidget.Op
 	var dismiss func()
 	dismiss = s.desk.Dialog(title, xwidget.VBox(look.Space16, f), ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Continue", Kind: xwidget.Primary, Do: func() bool {
-			id, err := marketplace.ParseID(person.Chosen.Value)
+			id, err := core.ParseID(person.Chosen.Value)
 			if err != nil || id.IsZero() {
 				f.SetError("Select a person.")
 				return false

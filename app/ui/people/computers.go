@@ -9,7 +9,11 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // removals is why a computer is removed.
@@ -19,8 +23,8 @@ var removals = []xwidget.Option{
 }
 
 // remove revokes a computer, after confirmation.
-func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
-	var kept []marketplace.RoomRow
+func (s *screen) remove(r query.MemberRow, c query.ComputerRow) {
+	var kept []rooms.RoomRow
 	why := xwidget.NewRadioGroup(removals, nil)
 	why.SetValue("gone")
 	reason := xwidget.NewField("Why are you removing this computer?", "", why).WithKey("why")
@@ -49,19 +53,19 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 		Body:    s.withFolderAccess(means),
 		Content: []fyne.CanvasObject{reason, day.WithKey("last_good"), calendars},
 	}
-	f.Command = func() marketplace.Command {
+	f.Command = func() command.Command {
 		from, err := since.Value()
 		if !day.Check(err) {
 			return nil
 		}
-		revoke := marketplace.RevokeDevice{Device: c.Device}
+		revoke := members.RevokeDevice{Device: c.Device}
 		if why.Value() == "lost" {
-			revoke.Reason = marketplace.ReasonLost
+			revoke.Reason = core.ReasonLost
 		}
 		if why.Value() == "lost" && !from.IsZero() {
 			last, err := s.lastBefore(c.Device, from)
 			if err != nil {
-				day.SetError(marketplace.Sentence(err))
+				day.SetError(core.Sentence(err))
 				return nil
 			}
 			revoke.LastGood, revoke.Since = &last, startOf(from)
@@ -69,11 +73,11 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 		if !over.Checked || calendars.Hidden {
 			return revoke
 		}
-		all := []marketplace.Command{revoke}
+		all := []command.Command{revoke}
 		for _, room := range kept {
-			all = append(all, marketplace.TakeKeeper{Room: room.Room})
+			all = append(all, rooms.TakeKeeper{Room: room.Room})
 		}
-		return marketplace.Batch{Commands: all}
+		return command.Batch{Commands: all}
 	}
 	var closing func()
 	if r.AlwaysOn {
@@ -82,15 +86,15 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 		box.Add(advice)
 	}
 	closing = f.ShowClosable(s.desk)
-	ui.Load(s.desk.Work(), &s.kept, func(ctx context.Context) ([]marketplace.RoomRow, error) { return s.data.KeptRooms(ctx, c.Device) },
-		func(rows []marketplace.RoomRow, err error) {
+	ui.Load(s.desk.Work(), &s.kept, func(ctx context.Context) ([]rooms.RoomRow, error) { return s.data.KeptRooms(ctx, c.Device) },
+		func(rows []rooms.RoomRow, err error) {
 			if err != nil || len(rows) == 0 {
 				return
 			}
 			kept = rows
 			calendars.Hidden = false
 			n := xwidget.CountOf(len(rows), "room", "rooms")
-			if !s.desk.Me().Roles.Has(marketplace.RoleRegistrar) {
+			if !s.desk.Me().Roles.Has(core.RoleRegistrar) {
 				over.Checked = false
 				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages bookings for "+n+
 					". New bookings cannot be accepted until another computer takes over. "+
@@ -107,7 +111,7 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 }
 
 // date changes the date from which a computer is revoked.
-func (s *screen) date(c marketplace.ComputerRow) {
+func (s *screen) date(c query.ComputerRow) {
 	since := xwidget.NewDateField(nil)
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
@@ -116,8 +120,8 @@ func (s *screen) date(c marketplace.ComputerRow) {
 	ui.ActForm{
 		Title: "Enter the date the computer was lost", Verb: "Save", Cancel: "Cancel", Toast: "The date has been saved.",
 		Fields: []*xwidget.Field{day.WithKey("last_good")},
-		Command: func() marketplace.Command {
-			revoke := marketplace.RevokeDevice{Device: c.Device, Reason: marketplace.ReasonLost}
+		Command: func() command.Command {
+			revoke := members.RevokeDevice{Device: c.Device, Reason: core.ReasonLost}
 			from, err := since.Value()
 			if err == nil && !from.IsZero() {
 				var last uint64
@@ -131,12 +135,12 @@ func (s *screen) date(c marketplace.ComputerRow) {
 }
 
 // lastBefore returns a computer's last entry received before a day. It is one index lookup.
-func (s *screen) lastBefore(device marketplace.DeviceID, day time.Time) (uint64, error) {
+func (s *screen) lastBefore(device core.DeviceID, day time.Time) (uint64, error) {
 	return s.data.WrittenBefore(context.Background(), device, startOf(day))
 }
 
 // startOf returns when a day begins.
-func startOf(day time.Time) marketplace.Instant {
+func startOf(day time.Time) core.Instant {
 	y, m, d := day.Date()
-	return marketplace.InstantOf(time.Date(y, m, d, 0, 0, 0, 0, marketplace.London))
+	return core.InstantOf(time.Date(y, m, d, 0, 0, 0, 0, core.London))
 }

@@ -12,17 +12,20 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
 
 // computer reads a computer's row on the founder's.
-func computer(s *smallscheme.Scheme, id m.DeviceID) m.ComputerRow {
+func computer(s *smallscheme.Scheme, id core.DeviceID) query.ComputerRow {
 	s.T.Helper()
 	all, err := s.Founder.Computers(s.T.Context())
 	expect.NoError(s.T, err)
-	all = slices.DeleteFunc(all, func(c m.ComputerRow) bool { return c.Device != id })
+	all = slices.DeleteFunc(all, func(c query.ComputerRow) bool { return c.Device != id })
 	expect.Len(s.T, all, 1)
 	return all[0]
 }
@@ -35,7 +38,7 @@ func removable(o fyne.CanvasObject) int {
 func TestAPersonsComputersSayWhenTheyWereSeen(t *testing.T) {
 	s := smallscheme.New(t)
 	s.Now = s.Now.AddDate(0, 0, 1)
-	second := s.Invite(s.Founder, m.InvitePerson{Person: s.Founder.Person})
+	second := s.Invite(s.Founder, members.InvitePerson{Person: s.Founder.Person})
 	connected := sqlite.Address{Device: oplog.DeviceID(second.Store.Device()), AlwaysOn: true, At: s.Now}
 	expect.NoError(t, s.Founder.SaveAddresses(t.Context(), []sqlite.Address{connected}))
 	s.Now = s.Now.Add(150 * time.Minute)
@@ -43,7 +46,7 @@ func TestAPersonsComputersSayWhenTheyWereSeen(t *testing.T) {
 	uitest.Wants(t, mine, "This computer", "Joined on 5 January 2027", "Last connected 2 hours ago", "Joined on 6 January 2027. Always-on computer")
 	expect.Equal(t, removable(mine), 1)
 
-	s.Do(s.Founder, m.RevokeDevice{Device: second.Store.Device()})
+	s.Do(s.Founder, members.RevokeDevice{Device: second.Store.Device()})
 	mine = sheetOf(s, s.Founder, s.Founder.Person)
 	uitest.Wants(t, mine, "Removed", "Joined on 6 January 2027")
 	expect.Equal(t, removable(mine), 0)
@@ -51,8 +54,8 @@ func TestAPersonsComputersSayWhenTheyWereSeen(t *testing.T) {
 
 func TestALeadOnlyRemovesHerOwnComputers(t *testing.T) {
 	s := smallscheme.New(t)
-	lead := s.Join("Lena Lead", "RA2", m.RoleLead)
-	s.Invite(s.Founder, m.InvitePerson{Person: lead.Person})
+	lead := s.Join("Lena Lead", "RA2", core.RoleLead)
+	s.Invite(s.Founder, members.InvitePerson{Person: lead.Person})
 	own := sheetOf(s, lead, lead.Person)
 	expect.Equal(t, removable(own), 1)
 	uitest.Wants(t, own, "To change your roles or add another computer, ask", "Erase personal details")
@@ -61,7 +64,7 @@ func TestALeadOnlyRemovesHerOwnComputers(t *testing.T) {
 
 func TestAComputerIsRemovedWithWhatThatMeans(t *testing.T) {
 	s := smallscheme.New(t)
-	amara := s.Join("Amara Obi", "RA2", m.RoleHost)
+	amara := s.Join("Amara Obi", "RA2", core.RoleHost)
 	d, sheet := openSheet(s, s.Founder, amara.Person)
 	press(t, sheet, "Remove")
 	expect.Equal(t, d.Sheets[0].Closed, true)
@@ -79,10 +82,10 @@ var lostOn = time.Date(2027, 1, 7, 0, 0, 0, 0, time.UTC)
 
 // stolen returns a computer on which its owner added a home before [lostOn], and a thief added one afterwards.
 func stolen(s *smallscheme.Scheme) *storetest.Computer {
-	amara := s.Join("Amara Obi", "RA2", m.RoleHost)
-	s.Do(amara, m.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU2 7XX"})
+	amara := s.Join("Amara Obi", "RA2", core.RoleHost)
+	s.Do(amara, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU2 7XX"})
 	s.Now = lostOn.AddDate(0, 0, 1)
-	s.Do(amara, m.AddHome{LodgerLimit: 2, Address: "2 Mill Lane, Guildford GU2 7XX"})
+	s.Do(amara, rooms.AddHome{LodgerLimit: 2, Address: "2 Mill Lane, Guildford GU2 7XX"})
 	s.Now = lostOn.AddDate(0, 0, 2)
 	return amara
 }
@@ -92,13 +95,13 @@ func wantOnlyTheThiefsHomeRejected(s *smallscheme.Scheme) {
 	s.T.Helper()
 	rows, err := s.Founder.Audit(s.T.Context())
 	expect.NoError(s.T, err)
-	var homes []m.Date
+	var homes []core.Date
 	for _, r := range rows {
-		if r.Outcome == m.Void && r.Kind == (m.HomeAdded{}).Kind() {
+		if r.Outcome == core.Void && r.Kind == (core.HomeAdded{}).Kind() {
 			homes = append(homes, r.At.Date())
 		}
 	}
-	expect.Equal(s.T, homes, []m.Date{m.DateOf(lostOn) + 1}, rows)
+	expect.Equal(s.T, homes, []core.Date{core.DateOf(lostOn) + 1}, rows)
 }
 
 func TestWhatAStolenComputerWroteDoesNotCount(t *testing.T) {
@@ -121,7 +124,7 @@ func TestWhatAStolenComputerWroteDoesNotCount(t *testing.T) {
 func TestARemovalIsDatedLater(t *testing.T) {
 	s := smallscheme.New(t)
 	amara := stolen(s)
-	s.Do(s.Founder, m.RevokeDevice{Device: amara.Store.Device()})
+	s.Do(s.Founder, members.RevokeDevice{Device: amara.Store.Device()})
 	d, sheet := openSheet(s, s.Founder, amara.Person)
 	press(t, sheet, "Enter the date it was lost")
 	at[*xwidget.DateField](t, d, "When was the computer lost?").SetValue(lostOn)
@@ -131,8 +134,8 @@ func TestARemovalIsDatedLater(t *testing.T) {
 
 func TestTheCalendarsOfALostComputerAreTakenOver(t *testing.T) {
 	s := smallscheme.New(t)
-	amara := s.Join("Amara Obi", "RA2", m.RoleHost)
-	rooms := []m.ID{s.Room(amara.Person), s.Room(amara.Person)}
+	amara := s.Join("Amara Obi", "RA2", core.RoleHost)
+	rooms := []core.ID{s.Room(amara.Person), s.Room(amara.Person)}
 	d, sheet := openSheet(s, s.Founder, amara.Person)
 	press(t, sheet, "Remove")
 	uitest.Wants(t, d.LastDialog().Content, "The computer you are removing manages the calendar for 2 rooms.",
@@ -146,9 +149,9 @@ func TestTheCalendarsOfALostComputerAreTakenOver(t *testing.T) {
 
 func TestACoordinatorLeavesTheCalendarsToARegistrar(t *testing.T) {
 	s := smallscheme.New(t)
-	amara := s.Join("Amara Obi", "RA2", m.RoleHost)
+	amara := s.Join("Amara Obi", "RA2", core.RoleHost)
 	room := s.Room(amara.Person)
-	d, sheet := openSheet(s, s.Join("Cleo Coordinator", "RA2", m.RoleCoordinator), amara.Person)
+	d, sheet := openSheet(s, s.Join("Cleo Coordinator", "RA2", core.RoleCoordinator), amara.Person)
 	press(t, sheet, "Remove")
 	uitest.Wants(t, d.LastDialog().Content, "until another computer takes over. Ask your Settle registrar")
 	submit(d)

@@ -10,10 +10,13 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
-func (m *members) contactCell(r marketplace.MemberRow) xwidget.Cell {
+func (m *theMembers) contactCell(r query.MemberRow) xwidget.Cell {
 	d := m.s.all.contacts[r.Person.ID]
 	if d.Email == "" {
 		return xwidget.Cell{Text: d.Phone}
@@ -23,7 +26,7 @@ func (m *members) contactCell(r marketplace.MemberRow) xwidget.Cell {
 
 // contact shows how to reach a member, and what their lead can do for them. A registrar can only correct their name. It is
 // nil for anyone else.
-func (m *members) contact(r marketplace.MemberRow, sheet *drawer) fyne.CanvasObject {
+func (m *theMembers) contact(r query.MemberRow, sheet *drawer) fyne.CanvasObject {
 	desk, id := m.s.desk, r.Person.ID
 	if !r.This && !desk.Me().Speaks(r.Person.Org) {
 		if m.s.manages() {
@@ -35,7 +38,7 @@ func (m *members) contact(r marketplace.MemberRow, sheet *drawer) fyne.CanvasObj
 	email, phone := cmp.Or(d.Email, "No email address"), cmp.Or(d.Phone, "No phone number")
 	hidden := "Not available on this computer"
 	if d.Waiting && r.This {
-		hidden = marketplace.WaitingForContact
+		hidden = command.WaitingForContact
 	}
 	if !d.EmailIn.IsZero() {
 		email = cmp.Or(d.Email, "Email address: "+hidden)
@@ -49,12 +52,12 @@ func (m *members) contact(r marketplace.MemberRow, sheet *drawer) fyne.CanvasObj
 	acts := xwidget.Flow(look.Space8)
 	sheet.add(acts, xwidget.Secondary, "Edit contact details", func() { ui.EditContact(desk, m.s.data, id, nameOf(r)) })
 	button := func(label string, do func()) { sheet.addRare(acts, xwidget.Secondary, label, do) }
-	if !slices.ContainsFunc(r.Devices, func(d marketplace.Device) bool { return !d.Revoked }) {
-		if r.Person.Roles.Has(marketplace.RoleHost) {
+	if !slices.ContainsFunc(r.Devices, func(d core.Device) bool { return !d.Revoked }) {
+		if r.Person.Roles.Has(core.RoleHost) {
 			button("Offer their room", func() { desk.Go(ui.To(ui.PageListRoom).Set("for", id.String())) })
 			button("Save income statement", func() { listing.SaveTaxStatement(desk, m.s.data, id) })
 		}
-		if r.Person.Roles.Has(marketplace.RoleVolunteer) {
+		if r.Person.Roles.Has(core.RoleVolunteer) {
 			button("Add their offer of help", func() { desk.Go(ui.To(ui.PageOffer).Set("volunteer", id.String())) })
 		}
 	}
@@ -62,13 +65,13 @@ func (m *members) contact(r marketplace.MemberRow, sheet *drawer) fyne.CanvasObj
 		xwidget.NewText(xwidget.Body, email), xwidget.NewText(xwidget.Body, phone)), acts)
 }
 
-func (m *members) rename(r marketplace.MemberRow) {
+func (m *theMembers) rename(r query.MemberRow) {
 	name, nameField := ui.NameField(r.Name)
 	ui.ActForm{
 		Title: "Edit the name of " + nameOf(r), Verb: "Save name", Cancel: "Cancel", Toast: "The name has been saved.",
 		Fields: []*xwidget.Field{nameField.WithKey("name")},
-		Command: func() marketplace.Command {
-			return marketplace.RenameMember{Person: r.Person.ID, Name: name.Text()}
+		Command: func() command.Command {
+			return members.RenameMember{Person: r.Person.ID, Name: name.Text()}
 		},
 	}.Show(m.s.desk)
 }
@@ -76,11 +79,11 @@ func (m *members) rename(r marketplace.MemberRow) {
 // openAsked opens the person whom the route names, once.
 func (s *screen) openAsked() {
 	id := s.route.GetID("person")
-	if s.manages() && slices.ContainsFunc(s.all.alwaysOn, func(r marketplace.MemberRow) bool { return r.Person.ID == id }) {
+	if s.manages() && slices.ContainsFunc(s.all.alwaysOn, func(r query.MemberRow) bool { return r.Person.ID == id }) {
 		s.route = s.route.Set("person", "")
 		s.show(viewNode)
 	}
-	if i := slices.IndexFunc(s.members.rows, func(r marketplace.MemberRow) bool { return r.Person.ID == id }); i >= 0 {
+	if i := slices.IndexFunc(s.members.rows, func(r query.MemberRow) bool { return r.Person.ID == id }); i >= 0 {
 		s.route = s.route.Set("person", "")
 		s.desk.Replace(s.route)
 		s.members.open(i)

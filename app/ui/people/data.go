@@ -9,8 +9,14 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Data is what the page reads, and how it invites.
@@ -22,20 +28,20 @@ type Data interface {
 	statement.Source
 	thanks.Source
 	ui.ContactSource
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	Invitations(ctx context.Context) ([]marketplace.InvitationRow, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
+	Invitations(ctx context.Context) ([]query.InvitationRow, error)
 	// KeptRooms is the rooms whose calendar a computer keeps; WrittenBefore how many of its entries had come here by a moment.
-	KeptRooms(ctx context.Context, device marketplace.DeviceID) ([]marketplace.RoomRow, error)
-	WrittenBefore(ctx context.Context, device marketplace.DeviceID, at marketplace.Instant) (uint64, error)
+	KeptRooms(ctx context.Context, device core.DeviceID) ([]rooms.RoomRow, error)
+	WrittenBefore(ctx context.Context, device core.DeviceID, at core.Instant) (uint64, error)
 	// Reachable is where somebody who joins can reach the system, such as "node.trust.example:7946", best first.
 	Reachable(ctx context.Context) ([]string, error)
 	// Invitation creates an invitation and generates the command's key. at lists the addresses for the joiner.
-	Invitation(ctx context.Context, c marketplace.InvitePerson, at []string) (Invitation, error)
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
-	Words(ctx context.Context, org string) (marketplace.Words, error)
+	Invitation(ctx context.Context, c members.InvitePerson, at []string) (Invitation, error)
+	Arrivals(ctx context.Context, f guests.ArrivalFilter) ([]guests.ArrivalRow, error)
+	Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunteers.OfferRow, error)
+	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)
+	RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error)
+	Words(ctx context.Context, org string) (command.Words, error)
 	// Listens reports whether other computers can connect to this one.
 	Listens() bool
 	// AddAddress connects to another computer.

@@ -8,7 +8,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 )
 
@@ -32,7 +33,7 @@ func (s *screen) addEmployer() {
 	slices.SortFunc(others, func(a, b xwidget.Option) int { return strings.Compare(a.Label, b.Label) })
 	listed := xwidget.NewSelect("Select a trust or board", others, nil)
 	kind := xwidget.NewSelect("Select a type", append([]xwidget.Option{{Value: fromList, Label: "NHS trust or board from the national list"}}, typeOptions()...), nil)
-	name, postcode, code := textField("", marketplace.MaxName), textField("", maxPostcode), textField("", 12)
+	name, postcode, code := textField("", core.MaxName), textField("", maxPostcode), textField("", 12)
 	listedField := xwidget.NewField("Trust or board", "Start typing to search. The organisation’s hospitals will also be added.", listed)
 	byName := []*xwidget.Field{
 		xwidget.NewField("Name", "", name).WithKey("name"),
@@ -50,14 +51,14 @@ func (s *screen) addEmployer() {
 		}
 		f.Box.Refresh()
 	}
-	f.Run = deskwork.Checked(s.desk, "The employer has been added.", func() (marketplace.Command, error) {
+	f.Run = deskwork.Checked(s.desk, "The employer has been added.", func() (command.Command, error) {
 		switch {
 		case kind.Value() == "":
-			return nil, marketplace.Errorf(marketplace.Invalid, "Select the type of employer.").On("type")
+			return nil, core.Errorf(core.Invalid, "Select the type of employer.").On("type")
 		case kind.Value() != fromList:
 			return region.NewEmployer(ref, region.Employer{Name: name.Text(), Code: code.Text(), Type: region.TypeNamed(kind.Value()), Postcode: postcode.Text()})
 		case listed.Value() == "":
-			return nil, marketplace.Errorf(marketplace.Invalid, "Select a trust or board.").On(fromList)
+			return nil, core.Errorf(core.Invalid, "Select a trust or board.").On(fromList)
 		}
 		return region.NewEmployer(ref, region.Employer{Name: listed.Value()})
 	})

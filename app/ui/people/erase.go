@@ -6,11 +6,11 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/query"
 )
 
 // rights returns the buttons that answer a member's request for their data, as far as the user may.
-func (s *screen) rights(r marketplace.MemberRow, d *drawer) *fyne.Container {
+func (s *screen) rights(r query.MemberRow, d *drawer) *fyne.Container {
 	acts := xwidget.Flow(look.Space8)
 	if r.This || s.desk.Me().Speaks(r.Person.Org) {
 		label := "Save a copy of their data"

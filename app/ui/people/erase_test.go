@@ -7,18 +7,19 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestWhoIsOfferedACopyOfAMembersData(t *testing.T) {
 	s := smallscheme.New(t)
-	host := s.Join("Amara Obi", "RA2", m.RoleHost)
+	host := s.Join("Amara Obi", "RA2", core.RoleHost)
 	for label, on := range map[string]*storetest.Computer{"Save a copy of their data": s.Founder, "Save a copy of my data": host} {
 		d, sheet := openSheet(s, on, host.Person)
 		press(t, sheet, label)
 		expect.Equal(t, d.Offered, []string{"Your data in Settle.html"})
 	}
-	uitest.Lacks(t, sheetOf(s, s.Join("Owen Price", "RA2", m.RoleRegistrar), host.Person), "Save a copy")
+	uitest.Lacks(t, sheetOf(s, s.Join("Owen Price", "RA2", core.RoleRegistrar), host.Person), "Save a copy")
 }
 
 func TestDetailsAreErased(t *testing.T) {
@@ -32,7 +33,7 @@ func TestDetailsAreErased(t *testing.T) {
 		"Amara Obi’s name, address, phone number and email address", "hidden until its deletion date")
 	submit(d)
 	uitest.Wants(t, question, "You cannot erase these details yet")
-	s.Do(s.Founder, m.CancelBooking{Booking: booking, Side: m.SideGuest})
+	s.Do(s.Founder, bookings.CancelBooking{Booking: booking, Side: core.SideGuest})
 	submit(d)
 	expect.Equal(t, names(t, d), []string{"Maya Okafor (you)"})
 

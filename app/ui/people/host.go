@@ -18,7 +18,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/hostpage"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // hostRecord is what the page of a host or volunteer shows.
@@ -31,7 +31,7 @@ type hostRecord struct {
 type hostScreen struct {
 	desk   ui.Desk
 	data   Data
-	person marketplace.ID
+	person core.ID
 	shown  hostRecord
 	latest ui.Latest
 
@@ -54,7 +54,7 @@ func (s *hostScreen) Content() fyne.CanvasObject {
 }
 
 // Reload reads the page again.
-func (s *hostScreen) Reload(marketplace.Change) {
+func (s *hostScreen) Reload(core.Change) {
 	s.photos.Again()
 	s.load()
 }

@@ -15,18 +15,19 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
-func (s *hostScreen) opens(page ui.Page, id marketplace.ID) func() {
+func (s *hostScreen) opens(page ui.Page, id core.ID) func() {
 	return func() { s.desk.Go(ui.ToID(page, id)) }
 }
 
-func (s *hostScreen) booking(id marketplace.ID) marketplace.BookingRow {
-	if i := slices.IndexFunc(s.shown.Bookings, func(b marketplace.BookingRow) bool { return b.Booking == id }); i >= 0 {
+func (s *hostScreen) booking(id core.ID) bookings.BookingRow {
+	if i := slices.IndexFunc(s.shown.Bookings, func(b bookings.BookingRow) bool { return b.Booking == id }); i >= 0 {
 		return s.shown.Bookings[i]
 	}
-	return marketplace.BookingRow{}
+	return bookings.BookingRow{}
 }
 
 // cells puts a row's parts side by side, or under one another in a narrow card.
@@ -34,7 +35,7 @@ func cells(all ...fyne.CanvasObject) fyne.CanvasObject {
 	return xwidget.Columns(len(all), 150, look.Space4, all...)
 }
 
-func (s *hostScreen) guestRow(b marketplace.BookingRow, more string) fyne.CanvasObject {
+func (s *hostScreen) guestRow(b bookings.BookingRow, more string) fyne.CanvasObject {
 	dates := stayed.Dates(b)
 	row := xwidget.VBox(0, cells(xwidget.NewLink(b.AllGuests(), s.opens(ui.PageBooking, b.Booking)),
 		xwidget.NewText(xwidget.Body, dates.From.Short()+" to "+dates.To.Short()), xwidget.NewText(xwidget.Body, b.Words())))
@@ -56,7 +57,7 @@ func (s *hostScreen) guests() fyne.CanvasObject {
 }
 
 func (s *hostScreen) pastGuests() fyne.CanvasObject {
-	past := slices.DeleteFunc(slices.Clone(s.shown.Bookings), func(b marketplace.BookingRow) bool { return b.State.Open() || b.ArrivedOn.IsZero() })
+	past := slices.DeleteFunc(slices.Clone(s.shown.Bookings), func(b bookings.BookingRow) bool { return b.State.Open() || b.ArrivedOn.IsZero() })
 	if len(past) == 0 {
 		return nil
 	}
@@ -93,7 +94,7 @@ func (s *hostScreen) rooms() (cards []fyne.CanvasObject) {
 // rent lists what is still owed, and folds what has been paid.
 func (s *hostScreen) rent() fyne.CanvasObject {
 	title, rent := "Rent that your trust owes", s.shown.Rent
-	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		title = "Rent that trusts owe"
 	}
 	view := xwidget.NewButton(xwidget.Secondary, "View rent owed", func() { s.desk.Go(ui.To(ui.PagePayments)) })
@@ -124,7 +125,7 @@ func (s *hostScreen) rentRows(paid bool) fyne.CanvasObject {
 	return rows
 }
 
-func withAmount(about fyne.CanvasObject, style xwidget.TextStyle, pence marketplace.Pence) fyne.CanvasObject {
+func withAmount(about fyne.CanvasObject, style xwidget.TextStyle, pence core.Pence) fyne.CanvasObject {
 	amount := xwidget.NewText(style, pence.String())
 	amount.Align = fyne.TextAlignTrailing
 	return xwidget.TopRow(look.Space8, xwidget.Grow(about), xwidget.Sized(96, amount))

@@ -8,12 +8,12 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAHostsNameOpensTheirPage(t *testing.T) {
 	s := smallscheme.New(t)
-	hana := s.Join("Hana Host", "RA2", m.RoleHost)
+	hana := s.Join("Hana Host", "RA2", core.RoleHost)
 	s.Do(s.Founder, diary.Add{About: hana.Person, Text: "Phoned about the rent"})
 	d := open(s, s.Founder, tabNamed("people"))
 	activate(t, d, "Hana Host")

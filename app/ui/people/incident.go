@@ -12,22 +12,24 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )
 
 // IncidentData is what an incident's page reads.
 type IncidentData interface {
 	safety.Source
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+	Members(ctx context.Context) ([]query.MemberRow, error)
+	Bookings(ctx context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error)
 }
 
 // incidentPage shows one incident. It is not a [ui.Titler], so that the palette does not list it among recent pages.
 type incidentPage struct {
 	desk           ui.Desk
 	data           IncidentData
-	id             marketplace.ID
+	id             core.ID
 	x              safety.Incident
 	latest, asking ui.Latest
 
@@ -52,7 +54,7 @@ func NewIncident(desk ui.Desk, data IncidentData, r ui.Route) ui.Screen {
 // Content builds the page and begins to load it.
 func (p *incidentPage) Content() fyne.CanvasObject {
 	label, back := "Home", ui.To(ui.PageHome) // a host or volunteer has no list of incidents
-	if p.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if p.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		label, back = "All incidents", ui.To(ui.PagePeople).Set("view", viewIncidents)
 	}
 	p.header = xwidget.NewPageHeader("Incident", "", xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, label, func() { p.desk.Go(back) }))
@@ -65,7 +67,7 @@ func (p *incidentPage) Content() fyne.CanvasObject {
 }
 
 // Reload reads the incident again, and keeps a note that is being typed.
-func (p *incidentPage) Reload(marketplace.Change) { p.load() }
+func (p *incidentPage) Reload(core.Change) { p.load() }
 
 // Leave warns about a note that has not been saved.
 func (p *incidentPage) Leave() string {
@@ -125,7 +127,7 @@ func (p *incidentPage) stopBanner() fyne.CanvasObject {
 	if x.Stopped == x.Person {
 		message = notTold(x.About) + " " + message
 	}
-	if !p.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if !p.desk.Me().Roles.Has(core.RoleCoordinator) {
 		return xwidget.NewBanner(xwidget.BannerWarning, title, message+" Only a coordinator can resume them.")
 	}
 	return xwidget.NewBanner(xwidget.BannerWarning, title, message,
@@ -158,7 +160,7 @@ func (p *incidentPage) statusCard() fyne.CanvasObject {
 		}
 		button(xwidget.Secondary, "Close incident", p.close)
 	}
-	if !x.ReporterOnly && !x.Misfiled && p.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if !x.ReporterOnly && !x.Misfiled && p.desk.Me().Roles.Has(core.RoleCoordinator) {
 		button(xwidget.Secondary, "Correct who it is about", p.loadSubjects)
 	}
 	card := xwidget.VBox(look.Space16,
@@ -172,8 +174,8 @@ func (p *incidentPage) statusCard() fyne.CanvasObject {
 	return xwidget.NewCard(card)
 }
 
-func historyRow(what string, at marketplace.Instant, text string) fyne.CanvasObject {
-	when := at.Time().In(marketplace.London).Format("2 January 2006 at 15:04")
+func historyRow(what string, at core.Instant, text string) fyne.CanvasObject {
+	when := at.Time().In(core.London).Format("2 January 2006 at 15:04")
 	row := xwidget.VBox(2, xwidget.NewText(xwidget.Caption, what+" on "+when))
 	if text != "" {
 		row.Add(xwidget.NewText(xwidget.Body, text))
@@ -212,7 +214,7 @@ func (p *incidentPage) detailsCard() fyne.CanvasObject {
 		}
 	}
 	card.Add(labelled("Will be deleted after", x.KeptUntil.Long()))
-	link := func(label string, id marketplace.ID, to ui.Route) {
+	link := func(label string, id core.ID, to ui.Route) {
 		if !id.IsZero() {
 			card.Add(xwidget.Row(0, xwidget.NewLink(label, func() { p.desk.Go(to) })))
 		}

@@ -3,7 +3,8 @@ package people
 import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -28,8 +29,8 @@ func (p *incidentPage) pass() {
 		Title: "Pass this incident to someone else", Verb: "Pass incident", Cancel: "Cancel", Toast: "The incident has a new owner.",
 		Body:   "They will get a task on their Home page. Phone them too if it is urgent.",
 		Fields: []*xwidget.Field{owner.WithKey("owner")},
-		Command: func() marketplace.Command {
-			id, err := marketplace.ParseID(choice.Value())
+		Command: func() command.Command {
+			id, err := core.ParseID(choice.Value())
 			if err != nil || id.IsZero() {
 				owner.SetError("Select a person.")
 				return nil
@@ -60,12 +61,12 @@ func (p *incidentPage) saveNote() {
 		p.noteField.SetError(problem)
 		p.page.Refresh()
 	}
-	p.desk.Try(safety.AddNote{Incident: p.id, Text: text}, "Your note has been saved.", func(marketplace.Receipt) {
+	p.desk.Try(safety.AddNote{Incident: p.id, Text: text}, "Your note has been saved.", func(command.Receipt) {
 		if p.note.Text() == text {
 			p.note.SetText("")
 		}
 		finish("")
-	}, func(err error) { finish(marketplace.Sentence(err)) })
+	}, func(err error) { finish(core.Sentence(err)) })
 }
 
 func (p *incidentPage) close() {
@@ -73,7 +74,7 @@ func (p *incidentPage) close() {
 	f := ui.ActForm{
 		Title: "Close this incident", Verb: "Close incident", Cancel: "Cancel", Toast: "The incident has been closed.",
 		Fields: []*xwidget.Field{xwidget.NewField("Outcome", "Describe what was found and what was done.", outcome).WithKey("text")},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			return safety.CloseIncident{Incident: p.id, Outcome: outcome.Text()}
 		},
 	}
@@ -90,7 +91,7 @@ func (p *incidentPage) reopen() {
 		Title: "Reopen this incident", Verb: "Reopen incident", Cancel: "Cancel", Toast: "The incident has been reopened.",
 		Body:   "You will become its owner.",
 		Fields: []*xwidget.Field{xwidget.NewField("Why are you reopening it?", "", why).WithKey("text")},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			return safety.ReopenIncident{Incident: p.id, Text: why.Text()}
 		},
 	}.Show(p.desk)

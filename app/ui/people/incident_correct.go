@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -31,8 +33,8 @@ func (s *subjects) add(label string, c safety.CorrectIncident) {
 
 func readSubjects(ctx context.Context, data IncidentData) (all subjects, _ error) {
 	all.add("Not known, or already recorded separately", safety.CorrectIncident{})
-	stays, err := data.Bookings(ctx, marketplace.BookingFilter{Limit: maxSubjectStays, States: []marketplace.BookingState{
-		marketplace.StateConfirmed, marketplace.StateArrived, marketplace.StateCompleted, marketplace.StateEndedEarly,
+	stays, err := data.Bookings(ctx, bookings.BookingFilter{Limit: maxSubjectStays, States: []core.BookingState{
+		core.StateConfirmed, core.StateArrived, core.StateCompleted, core.StateEndedEarly,
 	}})
 	if err != nil {
 		return all, err
@@ -45,7 +47,7 @@ func readSubjects(ctx context.Context, data IncidentData) (all subjects, _ error
 	members, err := data.Members(ctx)
 	for _, m := range members {
 		if !m.This && !m.AlwaysOn && m.Name != "" {
-			all.add(m.Name+", "+marketplace.OrgLabel(m.Person.Org), safety.CorrectIncident{Person: m.Person.ID})
+			all.add(m.Name+", "+command.OrgLabel(m.Person.Org), safety.CorrectIncident{Person: m.Person.ID})
 		}
 	}
 	return all, err
@@ -71,7 +73,7 @@ func (p *incidentPage) correct(all subjects) {
 			xwidget.NewText(xwidget.Muted, "Anyone who could read this report may still see it. "+
 				"The person who reported it will see that it is closed, so tell them what happens next."),
 		},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			i, err := strconv.Atoi(choice.Value())
 			if err != nil {
 				subject.SetError("Select who the incident is about.")

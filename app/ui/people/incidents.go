@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -82,7 +82,7 @@ func (t *incidents) show(text string) fyne.CanvasObject {
 
 // report records an incident about a member, an arrival or a stay, and opens it.
 func (s *screen) report(about safety.Report) {
-	safetyforms.Report(s.desk, s.data, about, func(id marketplace.ID) {
+	safetyforms.Report(s.desk, s.data, about, func(id core.ID) {
 		s.desk.Go(ui.ToID(ui.PageIncident, id))
 	})
 }

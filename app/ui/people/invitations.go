@@ -9,27 +9,30 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // invitations is the view of invitations that are unused, reused, or used after withdrawal.
 type invitations struct {
 	s    *screen
-	rows []marketplace.InvitationRow
+	rows []query.InvitationRow
 	grid *xwidget.Grid
 	card *xwidget.Card
 }
 
 func newInvitations(s *screen) *invitations {
 	v := &invitations{s: s}
-	v.grid = xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.InvitationRow]{
-		{Title: "Name", Flex: 2, Cell: func(r marketplace.InvitationRow) xwidget.Cell {
+	v.grid = xwidget.NewTwoLineGrid([]xwidget.Column[query.InvitationRow]{
+		{Title: "Name", Flex: 2, Cell: func(r query.InvitationRow) xwidget.Cell {
 			return xwidget.Cell{Text: invitee(r), Secondary: s.all.orgs.Name(r.Org), Bold: true}
 		}},
-		{Title: "Invited by", Flex: 1.8, HideBelow: 640, Cell: func(r marketplace.InvitationRow) xwidget.Cell {
+		{Title: "Invited by", Flex: 1.8, HideBelow: 640, Cell: func(r query.InvitationRow) xwidget.Cell {
 			return xwidget.Cell{Text: r.ByName, Secondary: "on " + r.At.Date().Long()}
 		}},
-		{Title: "Status", Width: 150, Cell: func(r marketplace.InvitationRow) xwidget.Cell {
+		{Title: "Status", Width: 150, Cell: func(r query.InvitationRow) xwidget.Cell {
 			text, tone := stateOf(r.State)
 			return xwidget.TagCell(tone, text)
 		}},
@@ -41,12 +44,12 @@ func newInvitations(s *screen) *invitations {
 }
 
 // subtitle returns the line under the title.
-func (v *invitations) subtitle(all []marketplace.InvitationRow) string {
-	count := map[marketplace.InvitationState]int{}
+func (v *invitations) subtitle(all []query.InvitationRow) string {
+	count := map[core.InvitationState]int{}
 	for _, i := range all {
 		count[i.State]++
 	}
-	twice, gone, again := count[marketplace.InvitationUsedTwice], count[marketplace.InvitationWithdrawn], count[marketplace.InvitationUsed]
+	twice, gone, again := count[core.InvitationUsedTwice], count[core.InvitationWithdrawn], count[core.InvitationUsed]
 	switch unused := len(all) - twice - gone - again; {
 	case twice > 0:
 		return xwidget.CountOf(twice, "invitation was", "invitations were") + " used on 2 computers. Select which computer can join."
@@ -69,7 +72,7 @@ func (v *invitations) show(all pageData, text string) fyne.CanvasObject {
 			v.rows = append(v.rows, i)
 		}
 	}
-	slices.SortStableFunc(v.rows, func(a, b marketplace.InvitationRow) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(v.rows, func(a, b query.InvitationRow) int { return rank(a) - rank(b) })
 	switch {
 	case len(all.invited) == 0:
 		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No unused invitations", "To invite someone new, select "+
@@ -85,53 +88,53 @@ func (v *invitations) show(all pageData, text string) fyne.CanvasObject {
 	return v.card
 }
 
-func rank(i marketplace.InvitationRow) int {
+func rank(i query.InvitationRow) int {
 	switch i.State {
-	case marketplace.InvitationUsedTwice:
+	case core.InvitationUsedTwice:
 		return 0
-	case marketplace.InvitationWithdrawn:
+	case core.InvitationWithdrawn:
 		return 1
-	case marketplace.InvitationUsed:
+	case core.InvitationUsed:
 		return 2
-	case marketplace.InvitationOpen:
+	case core.InvitationOpen:
 		return 3
-	case marketplace.InvitationRunOut:
+	case core.InvitationRunOut:
 	}
 	return 4
 }
 
 // needsAttention reports whether an invitation is unused, was misused, or was tried again.
-func needsAttention(i marketplace.InvitationRow) bool {
-	return (i.State != marketplace.InvitationUsed || len(i.Again) > 0) && (i.State != marketplace.InvitationWithdrawn || len(i.Uses) > 0)
+func needsAttention(i query.InvitationRow) bool {
+	return (i.State != core.InvitationUsed || len(i.Again) > 0) && (i.State != core.InvitationWithdrawn || len(i.Uses) > 0)
 }
 
-func invitee(r marketplace.InvitationRow) string { return cmp.Or(r.Name, "Someone") }
+func invitee(r query.InvitationRow) string { return cmp.Or(r.Name, "Someone") }
 
-func stateOf(s marketplace.InvitationState) (string, look.Tone) {
+func stateOf(s core.InvitationState) (string, look.Tone) {
 	switch s {
-	case marketplace.InvitationOpen:
+	case core.InvitationOpen:
 		return "Not used yet", look.Info
-	case marketplace.InvitationUsedTwice:
+	case core.InvitationUsedTwice:
 		return "Used twice", look.Danger
-	case marketplace.InvitationUsed:
+	case core.InvitationUsed:
 		return "Used", look.Success
-	case marketplace.InvitationWithdrawn:
+	case core.InvitationWithdrawn:
 		return "Withdrawn", look.Neutral
-	case marketplace.InvitationRunOut:
+	case core.InvitationRunOut:
 	}
 	return "Expired", look.Neutral
 }
 
 // todo returns what can be done about an invitation, in a few words.
-func (v *invitations) todo(r marketplace.InvitationRow) string {
+func (v *invitations) todo(r query.InvitationRow) string {
 	switch {
-	case r.State == marketplace.InvitationUsedTwice:
+	case r.State == core.InvitationUsedTwice:
 		return "Select the correct computer"
-	case r.State == marketplace.InvitationWithdrawn:
+	case r.State == core.InvitationWithdrawn:
 		return "Check who used it"
-	case r.State == marketplace.InvitationUsed:
+	case r.State == core.InvitationUsed:
 		return "Check who tried to reuse it"
-	case r.State == marketplace.InvitationRunOut:
+	case r.State == core.InvitationRunOut:
 		return "Invite again"
 	case r.Until.IsZero():
 		return "Does not expire"
@@ -160,26 +163,26 @@ func (v *invitations) open(at int) {
 	}
 	parts := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, about))
 	switch r.State {
-	case marketplace.InvitationUsedTwice:
+	case core.InvitationUsedTwice:
 		parts.Add(xwidget.NewText(xwidget.Body, "This invitation was used on 2 computers, so neither has joined. Ask "+
 			invitee(r)+" for the computer ID shown on their screen, then select that computer. "+
 			"The other computer will be blocked."))
 		parts.Add(v.candidates(r, func() { closing() }))
 		parts.Add(xwidget.NewText(xwidget.Caption, "If neither computer is theirs, withdraw the invitation and invite them again."))
 		parts.Add(xwidget.Row(0, withdraw))
-	case marketplace.InvitationWithdrawn:
+	case core.InvitationWithdrawn:
 		parts.Add(xwidget.NewText(xwidget.Body, "A computer used this invitation after it was withdrawn, so that computer "+
 			"has not joined. Ask "+invitee(r)+" whether the computer is theirs. If it is, you can allow it to join."))
 		parts.Add(v.candidates(r, func() { closing() }))
 		parts.Add(xwidget.Row(0, again))
-	case marketplace.InvitationUsed:
+	case core.InvitationUsed:
 		parts.Add(xwidget.NewText(xwidget.Body, triedAgain(r)+" Ask "+invitee(r)+" whether they tried to join again. "+
 			"If they did, send them a new invitation for that computer. "+
 			"If they did not, someone else has the invitation but cannot use it. "+
 			"Also check that they own the computer that has already joined. "+
 			"If they do not, remove that computer and invite them again."))
 		parts.Add(xwidget.Row(0, again))
-	case marketplace.InvitationRunOut:
+	case core.InvitationRunOut:
 		parts.Add(xwidget.NewText(xwidget.Body, "This invitation expired on "+r.Until.Date().Long()+" and was never used."))
 		parts.Add(xwidget.Row(0, again))
 	default:
@@ -195,7 +198,7 @@ func (v *invitations) open(at int) {
 }
 
 // triedAgain says who tried to use an invitation that had been used, as far as that is known here.
-func triedAgain(r marketplace.InvitationRow) string {
+func triedAgain(r query.InvitationRow) string {
 	last := r.Again[0]
 	from := ""
 	if last.From != "" {
@@ -210,17 +213,17 @@ func triedAgain(r marketplace.InvitationRow) string {
 }
 
 // member returns the person that an invitation is for.
-func (v *invitations) member(r marketplace.InvitationRow) *marketplace.MemberRow {
+func (v *invitations) member(r query.InvitationRow) *query.MemberRow {
 	for i := range v.s.all.members {
 		if m := &v.s.all.members[i]; m.Person.ID == r.Person {
 			return m
 		}
 	}
-	return &marketplace.MemberRow{Person: marketplace.Person{ID: r.Person, Org: r.Org, Roles: r.Roles}, Name: r.Name}
+	return &query.MemberRow{Person: core.Person{ID: r.Person, Org: r.Org, Roles: r.Roles}, Name: r.Name}
 }
 
 // withdraw withdraws an invitation, after confirmation.
-func (v *invitations) withdraw(r marketplace.InvitationRow) {
+func (v *invitations) withdraw(r query.InvitationRow) {
 	title := "Withdraw this invitation?"
 	if r.Name != "" {
 		title = "Withdraw the invitation for " + r.Name + "?"
@@ -233,12 +236,12 @@ func (v *invitations) withdraw(r marketplace.InvitationRow) {
 			"computers know that you have withdrawn "+
 			"it. If so, their computer will appear on the Invitations tab, and you can choose whether "+
 			"it can join.")},
-		Command: func() marketplace.Command { return marketplace.WithdrawInvitation{Invitation: r.Ref} },
+		Command: func() command.Command { return members.WithdrawInvitation{Invitation: r.Ref} },
 	}.Show(v.s.desk)
 }
 
 // candidates returns the computers that used an invitation.
-func (v *invitations) candidates(r marketplace.InvitationRow, closing func()) fyne.CanvasObject {
+func (v *invitations) candidates(r query.InvitationRow, closing func()) fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, id := range r.Uses {
 		rows = append(rows, v.candidate(r, id, closing))
@@ -247,9 +250,9 @@ func (v *invitations) candidates(r marketplace.InvitationRow, closing func()) fy
 }
 
 // candidate is one of the computers that used an invitation.
-func (v *invitations) candidate(r marketplace.InvitationRow, id marketplace.DeviceID, closing func()) fyne.CanvasObject {
-	c := marketplace.ComputerRow{Device: id}
-	if i := slices.IndexFunc(v.s.all.computers, func(c marketplace.ComputerRow) bool { return c.Device == id }); i >= 0 {
+func (v *invitations) candidate(r query.InvitationRow, id core.DeviceID, closing func()) fyne.CanvasObject {
+	c := query.ComputerRow{Device: id}
+	if i := slices.IndexFunc(v.s.all.computers, func(c query.ComputerRow) bool { return c.Device == id }); i >= 0 {
 		c = v.s.all.computers[i]
 	}
 	title := "Joining date not available yet"
@@ -262,7 +265,7 @@ func (v *invitations) candidate(r marketplace.InvitationRow, id marketplace.Devi
 	}
 	choose := ui.CompactButton(xwidget.Secondary, verb, func() {
 		closing()
-		v.s.desk.Act(marketplace.ChooseInvitee{Device: id}, toast, nil)
+		v.s.desk.Act(members.ChooseInvitee{Device: id}, toast, nil)
 	})
 	return xwidget.Row(12, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Body, title), xwidget.NewText(xwidget.Caption, c.SeenAt(v.s.now())),
 		xwidget.NewText(xwidget.Strong, "ID starts with "+id.String()[:4]))), choose)

@@ -16,7 +16,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -79,21 +82,21 @@ func nobodyCanCall() fyne.CanvasObject {
 }
 
 // read returns the expiry and addresses, or false after setting an error on a field.
-func (v *invitation) read() (until marketplace.Instant, at []string, ok bool) {
+func (v *invitation) read() (until core.Instant, at []string, ok bool) {
 	day, err := v.until.Value()
 	if !v.untilF.Check(err) {
 		return 0, nil, false
 	}
 	if !day.IsZero() { // to the end of that day
 		y, m, d := day.Date()
-		until = marketplace.InstantOf(time.Date(y, m, d, 23, 59, 0, 0, marketplace.London))
+		until = core.InstantOf(time.Date(y, m, d, 23, 59, 0, 0, core.London))
 	}
 	return until, strings.Fields(v.addresses.Text()), true
 }
 
 // send invites in the background and shows what to hand over.
-func (s *screen) send(c marketplace.InvitePerson, name string, roles marketplace.Roles, at []string,
-	done func(marketplace.Receipt), failed func(error),
+func (s *screen) send(c members.InvitePerson, name string, roles core.Roles, at []string,
+	done func(command.Receipt), failed func(error),
 ) {
 	ui.Load(s.desk.Work(), &s.inviting, func(ctx context.Context) (Invitation, error) { return s.data.Invitation(ctx, c, at) },
 		func(i Invitation, err error) {
@@ -101,13 +104,13 @@ func (s *screen) send(c marketplace.InvitePerson, name string, roles marketplace
 				failed(err)
 				return
 			}
-			done(marketplace.Receipt{})
-			s.showInvitation(i, name, c.Until, marketplace.AccessAdvice(s.desk.Me().Roles, roles))
+			done(command.Receipt{})
+			s.showInvitation(i, name, c.Until, command.AccessAdvice(s.desk.Me().Roles, roles))
 		})
 }
 
 // invite invites another computer of a member.
-func (s *screen) invite(r *marketplace.MemberRow) {
+func (s *screen) invite(r *query.MemberRow) {
 	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (copies.Notice, error) {
 		return safety.Read(ctx, s.data, copies.ForMember, r.Person.ID)
 	}, func(n copies.Notice) {
@@ -115,7 +118,7 @@ func (s *screen) invite(r *marketplace.MemberRow) {
 	})
 }
 
-func (s *screen) askToInvite(r *marketplace.MemberRow, n copies.Notice) {
+func (s *screen) askToInvite(r *query.MemberRow, n copies.Notice) {
 	v := s.newInvitation()
 	title := "Add a computer for " + nameOf(*r)
 	if r.This {
@@ -131,7 +134,7 @@ func (s *screen) askToInvite(r *marketplace.MemberRow, n copies.Notice) {
 	}
 	found := xwidget.NewCheckBox("The lost computer has been found, and nobody else has had access to it", nil)
 	content := []fyne.CanvasObject{v.more, v.warning}
-	if slices.ContainsFunc(s.all.computers, func(c marketplace.ComputerRow) bool { return c.Lost && c.Person == r.Person.ID }) {
+	if slices.ContainsFunc(s.all.computers, func(c query.ComputerRow) bool { return c.Lost && c.Person == r.Person.ID }) {
 		content = append(content, found, xwidget.NewText(xwidget.Caption, "If you select this, the computer’s unshared work "+
 			"will be accepted when it joins again with this invitation."))
 	}
@@ -139,25 +142,25 @@ func (s *screen) askToInvite(r *marketplace.MemberRow, n copies.Notice) {
 		Content: content, Box: v.box, Fields: v.fields(),
 		Title: title, Verb: "Invite", Cancel: "Cancel", Body: "This creates an invitation for " + nameOf(*r) + " to use on the computer. " +
 			"Their roles will stay the same. The invitation will work even if your computer is switched off.",
-		Run: func(done func(marketplace.Receipt), failed func(error)) {
+		Run: func(done func(command.Receipt), failed func(error)) {
 			until, at, ok := v.read()
 			if !ok {
 				failed(nil)
 				return
 			}
-			c := marketplace.InvitePerson{Person: r.Person.ID, Until: until, Found: found.Checked}
+			c := members.InvitePerson{Person: r.Person.ID, Until: until, Found: found.Checked}
 			s.send(c, nameOf(*r), r.Person.Roles, at, done, failed)
 		},
 	}.Show(s.desk)
 }
 
 // add opens the form for a new person.
-func (m *members) add() { m.addAs(marketplace.InvitePerson{}) }
+func (m *theMembers) add() { m.addAs(members.InvitePerson{}) }
 
 // addAs is add with what is known of them filled in.
-func (m *members) addAs(known marketplace.InvitePerson) {
+func (m *theMembers) addAs(known members.InvitePerson) {
 	name := xwidget.NewTextField("The name that colleagues know them by")
-	name.MaxLength = marketplace.MaxName
+	name.MaxLength = core.MaxName
 	org, held := m.orgs(""), newRoleGroup(known.Roles)
 	name.SetText(known.Name)
 	org.SetValue(cmp.Or(known.Org, m.s.desk.Me().Org))
@@ -168,8 +171,8 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 	contact.Phone.Label, contact.Email.Label, contact.Email.Hint = "Phone (optional)", "Email (optional)", ""
 	reach := xwidget.Columns(2, 160, look.Space16, contact.Phone.WithKey("phone"), contact.Email.WithKey("email"))
 	how, notice := v.askHow(name, held, func(way string) {
-		leads := m.s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) // only they keep contact details
-		reach.Hidden = way != withoutOne || !leads || rolesIn(held)&^marketplace.ImportedRoles != 0
+		leads := m.s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator) // only they keep contact details
+		reach.Hidden = way != withoutOne || !leads || rolesIn(held)&^members.ImportedRoles != 0
 	})
 	way := xwidget.NewField("How will they take part?", "", how)
 	left := xwidget.VBox(look.Space8, named.WithKey("name"), at.WithKey("org"), as.WithKey("roles"))
@@ -182,7 +185,7 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 	warned, namesakes := "", xwidget.VBox(look.Space16)
 	namesakes.Hide()
 	v.box.Add(namesakes)
-	f.Run = func(done func(marketplace.Receipt), failed func(error)) {
+	f.Run = func(done func(command.Receipt), failed func(error)) {
 		if found := m.s.namesakes(name.Text()); len(found) > 0 && warned != name.Text() {
 			warned, namesakes.Objects, namesakes.Hidden = name.Text(), m.s.offerNamesakes(found, closing), false
 			v.box.Refresh()
@@ -200,13 +203,13 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 		require(at, org.Value() == "", "Select the organisation they work for.")
 		require(as, rolesIn(held) == 0, "Select at least one role.")
 		require(way, how.Value() == "" && copies.IsChoice(rolesIn(held)), "Select how they will take part.")
-		c := marketplace.InvitePerson{Name: name.Text(), Org: org.Value(), Roles: rolesIn(held)}
+		c := members.InvitePerson{Name: name.Text(), Org: org.Value(), Roles: rolesIn(held)}
 		if !fine {
 			failed(nil)
 			return
 		}
 		if how.Value() == withoutOne {
-			var add marketplace.Command = c
+			var add command.Command = c
 			if who := contact.Of(c.Name, c.Org); !reach.Hidden && who.Phone+who.Email != "" {
 				who.Roles = c.Roles
 				add = who
@@ -256,25 +259,25 @@ func (v *invitation) askHow(name *xwidget.TextField, roles *xwidget.CheckGroup, 
 
 // addAsked opens the form for the person whom the route names, once.
 func (s *screen) addAsked() {
-	roles, err := marketplace.ParseRoles(s.route.Get("add"))
+	roles, err := core.ParseRoles(s.route.Get("add"))
 	if err != nil || roles == 0 || !s.manages() {
 		return
 	}
-	known := marketplace.InvitePerson{Name: s.route.Get("name"), Org: s.route.Get("org"), Roles: roles}
+	known := members.InvitePerson{Name: s.route.Get("name"), Org: s.route.Get("org"), Roles: roles}
 	s.route = s.route.Set("add", "").Set("name", "").Set("org", "")
 	s.desk.Replace(s.route)
 	s.members.addAs(known)
 }
 
 // orgs returns a select of the current organisations, plus the person's own.
-func (m *members) orgs(was string) *xwidget.Select {
+func (m *theMembers) orgs(was string) *xwidget.Select {
 	org := xwidget.NewSelect("Select an organisation", m.s.currentOrgs(was), nil)
 	org.SetValue(was)
 	return org
 }
 
 // showInvitation shows an invitation to hand over as one file.
-func (s *screen) showInvitation(i Invitation, name string, until marketplace.Instant, advice string) {
+func (s *screen) showInvitation(i Invitation, name string, until core.Instant, advice string) {
 	once := "The invitation can only be used once."
 	if !until.IsZero() {
 		once = "The invitation can only be used once, and is valid until " + until.Date().Long() + "."
@@ -339,7 +342,7 @@ func (s *screen) saveFile(title string, say func(string), write func(context.Con
 		case errors.Is(err, context.Canceled):
 			said = "No file was saved."
 		case err != nil:
-			said = marketplace.Sentence(err)
+			said = core.Sentence(err)
 		}
 		say(said)
 	})

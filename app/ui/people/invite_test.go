@@ -15,22 +15,25 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
 
 // invite invites a new lead at another trust. A zero until never expires.
-func invite(s *smallscheme.Scheme, name string, until m.Instant) identity.Invitation {
+func invite(s *smallscheme.Scheme, name string, until core.Instant) identity.Invitation {
 	s.T.Helper()
 	s.Now = s.Now.Add(s.Tick)
-	invitation, err := s.Founder.Invite(s.T.Context(), m.InvitePerson{Name: name, Org: "RTP", Roles: m.RoleLead, Until: until})
+	invitation, err := s.Founder.Invite(s.T.Context(), members.InvitePerson{Name: name, Org: "RTP", Roles: core.RoleLead, Until: until})
 	expect.NoError(s.T, err)
 	return invitation
 }
 
 // invitations reads the founder's invitations, the latest first.
-func invitations(s *smallscheme.Scheme) []m.InvitationRow {
+func invitations(s *smallscheme.Scheme) []query.InvitationRow {
 	s.T.Helper()
 	all, err := s.Founder.Invitations(s.T.Context())
 	expect.NoError(s.T, err)
@@ -85,9 +88,9 @@ func TestSomebodyIsInvitedWithOneFile(t *testing.T) {
 	addresses.SetText("node.invented.example:7946\n10.0.0.7:7946")
 	submit(d)
 
-	all, until := invitations(s), m.InstantOf(time.Date(2027, 1, 19, 23, 59, 0, 0, m.London))
+	all, until := invitations(s), core.InstantOf(time.Date(2027, 1, 19, 23, 59, 0, 0, core.London))
 	expect.Len(t, all, 1)
-	expect.Equal(t, []any{all[0].Name, all[0].Org, all[0].Roles, all[0].Until}, []any{"Grace Okoro", "RA2", m.RoleLead, until})
+	expect.Equal(t, []any{all[0].Name, all[0].Org, all[0].Roles, all[0].Until}, []any{"Grace Okoro", "RA2", core.RoleLead, until})
 	expect.Len(t, data.invitation.Addresses, 2)
 	expect.Equal(t, d.Dialogs[0].Closed, true)
 	expect.Equal(t, d.LastDialog().Title, "Invitation for Grace Okoro")
@@ -122,7 +125,7 @@ func TestAnInvitationCanBeACodeWithATransferFile(t *testing.T) {
 	const refusal = "You do not have permission to save in that folder."
 	d.Pick = filepath.Join(t.TempDir(), "Grace.settle")
 	for _, button := range []string{"Save the invitation", "Save a transfer file"} {
-		data.saveError = m.Errorf(m.Refused, refusal)
+		data.saveError = core.Errorf(core.Refused, refusal)
 		press(t, shown, button)
 		uitest.Wants(t, shown, refusal)
 		data.saveError = nil
@@ -153,9 +156,9 @@ func TestAnotherComputerOfSomebodyIsInvited(t *testing.T) {
 func TestInvitationsSayWhatToDo(t *testing.T) {
 	s := smallscheme.New(t)
 	uitest.Wants(t, open(s, s.Founder, tabNamed("invitations")).Page(), "No unused invitations")
-	lead := s.Join("Jane Mercer", "RTP", m.RoleLead)
-	invite(s, "Amara Obi", m.InstantOf(s.Now.AddDate(0, 0, 1)))
-	invite(s, "Farah Khan", m.InstantOf(s.Now.AddDate(0, 0, 5)))
+	lead := s.Join("Jane Mercer", "RTP", core.RoleLead)
+	invite(s, "Amara Obi", core.InstantOf(s.Now.AddDate(0, 0, 1)))
+	invite(s, "Farah Khan", core.InstantOf(s.Now.AddDate(0, 0, 5)))
 	invite(s, "Zoe Cole", 0)
 	s.Now = time.Date(2027, 1, 7, 9, 0, 0, 0, time.UTC)
 	useTwice(s, invite(s, "Nadia Iqbal", 0))
@@ -178,7 +181,7 @@ func TestInvitationsSayWhatToDo(t *testing.T) {
 	submit(d)
 	latest := invitations(s)[0]
 	expect.Equal(t, latest.Person, member(s, "Amara Obi").Person.ID)
-	expect.Equal(t, latest.State, m.InvitationOpen)
+	expect.Equal(t, latest.State, core.InvitationOpen)
 }
 
 func TestAnInvitationIsWithdrawn(t *testing.T) {
@@ -202,7 +205,7 @@ func TestAnInvitationIsWithdrawn(t *testing.T) {
 	useTwice(s, invite(s, "Nadia Iqbal", 0))
 	withdraw("Nadia Iqbal", "Withdraw the invitation for Nadia Iqbal?")
 	invite(s, "Zoe Cole", 0)
-	s.Do(s.Founder, m.ErasePerson{Person: member(s, "Zoe Cole").Person.ID})
+	s.Do(s.Founder, amend.ErasePerson{Person: member(s, "Zoe Cole").Person.ID})
 	withdraw("Someone", "Withdraw this invitation?")
 
 	usedMeanwhile := invite(s, "Jane Mercer", 0)
@@ -218,7 +221,7 @@ func TestAWithdrawnInvitationThatSomebodyUsedIsListed(t *testing.T) {
 	invitation := invite(s, "Grace Okoro", 0)
 	invite(s, "Zoe Cole", 0)
 	for _, i := range invitations(s) {
-		s.Do(s.Founder, m.WithdrawInvitation{Invitation: i.Ref})
+		s.Do(s.Founder, members.WithdrawInvitation{Invitation: i.Ref})
 	}
 	late := use(s, invitation)
 	s.Send(late, s.Founder)
@@ -279,7 +282,7 @@ func TestAHostOnlyGetsACopyByChoice(t *testing.T) {
 		expect.Equal(t, len(invitations(s))+len(d.Done), 0)
 		uitest.Choose(t, d, way)
 		submit(d)
-		expect.Equal(t, member(s, "Hana Host").Person.Roles, m.RoleHost)
+		expect.Equal(t, member(s, "Hana Host").Person.Roles, core.RoleHost)
 		expect.Len(t, invitations(s), invited)
 	}
 }
@@ -288,9 +291,9 @@ func TestPeopleListsWhoHoldsACopy(t *testing.T) {
 	s, route := smallscheme.New(t), tabNamed("people").Set("role", "copy")
 	farah := s.Member("Farah Khan")
 	expect.Equal(t, names(t, open(s, s.Founder, route)), []string{"Maya Okafor (you)"})
-	_, err := s.Founder.Invite(t.Context(), m.InvitePerson{Person: farah})
+	_, err := s.Founder.Invite(t.Context(), members.InvitePerson{Person: farah})
 	expect.NoError(t, err)
-	s.Do(s.Founder, m.WithdrawInvitation{Invitation: invitations(s)[0].Ref})
+	s.Do(s.Founder, members.WithdrawInvitation{Invitation: invitations(s)[0].Ref})
 	uitest.Wants(t, open(s, s.Founder, route).Page(), "Farah Khan", "1 unused invitation")
 }
 

@@ -13,20 +13,22 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )
 
 const leftLabel = "This person has left"
 
 // mayRecordLeaving reports whether to offer the action for a member. Nobody removes themselves.
-func (s *screen) mayRecordLeaving(r marketplace.MemberRow) bool {
+func (s *screen) mayRecordLeaving(r query.MemberRow) bool {
 	return s.manages() && s.data != nil && !r.This
 }
 
 // left asks who takes over, if there is anything to take over, and then shows what will happen.
-func (s *screen) left(r marketplace.MemberRow) {
+func (s *screen) left(r query.MemberRow) {
 	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (leaver.Choices, error) {
 		return safety.Read(ctx, s.data, leaver.ChoicesFor, r.Person.ID)
 	}, func(c leaver.Choices) {
@@ -41,7 +43,7 @@ func (s *screen) left(r marketplace.MemberRow) {
 	})
 }
 
-func (s *screen) askSuccessor(r marketplace.MemberRow, c leaver.Choices) {
+func (s *screen) askSuccessor(r query.MemberRow, c leaver.Choices) {
 	var own, others []xwidget.Option
 	for _, m := range s.all.members {
 		if !slices.Contains(c.Successors, m.Person.ID) {
@@ -66,10 +68,10 @@ func (s *screen) askSuccessor(r marketplace.MemberRow, c leaver.Choices) {
 			xwidget.NewField("That colleague’s work phone number (optional)", "All members can see this number, and it goes in "+
 				"emails to hosts and volunteers. If you leave it empty, packs use the number in their contact details.", phone).WithKey("phone"),
 		},
-		Run: func(done func(marketplace.Receipt), failed func(error)) {
-			successor, _ := marketplace.ParseID(who.Value()) // zero if nobody is selected
+		Run: func(done func(command.Receipt), failed func(error)) {
+			successor, _ := core.ParseID(who.Value()) // zero if nobody is selected
 			leave := leaver.Leave{Person: r.Person.ID, Successor: successor, Phone: strings.TrimSpace(phone.Text())}
-			s.planLeaving(leave, func() { done(marketplace.Receipt{}) }, failed)
+			s.planLeaving(leave, func() { done(command.Receipt{}) }, failed)
 		},
 	}.Show(s.desk)
 }
@@ -104,7 +106,7 @@ func (s *screen) confirmLeaving(c leaver.Leave, p leaver.Plan) {
 		Title: "Record that " + p.Name + " has left?", Verb: "Remove their access", Cancel: "Cancel", Destructive: true,
 		Toast:   "Their access has been removed. Other computers will block them as soon as they receive this change.",
 		Content: []fyne.CanvasObject{xwidget.VBox(look.Space8, append(points(look.IconCheck, p.Steps), points(look.IconWarning, p.Warnings)...)...)},
-		Command: func() marketplace.Command { return c },
+		Command: func() command.Command { return c },
 	}.Show(s.desk)
 }
 
@@ -116,8 +118,8 @@ func points(icon look.Icon, sentences []string) (rows []fyne.CanvasObject) {
 }
 
 // leavingAdvice is for the removal of someone's last computer. It is nil for any other.
-func (s *screen) leavingAdvice(r marketplace.MemberRow, closing func()) fyne.CanvasObject {
-	active := slices.DeleteFunc(slices.Clone(r.Devices), func(d marketplace.Device) bool { return d.Revoked })
+func (s *screen) leavingAdvice(r query.MemberRow, closing func()) fyne.CanvasObject {
+	active := slices.DeleteFunc(slices.Clone(r.Devices), func(d core.Device) bool { return d.Revoked })
 	if !s.mayRecordLeaving(r) || len(active) > 1 {
 		return nil
 	}

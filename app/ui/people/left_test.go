@@ -7,14 +7,15 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestALeadsWorkIsHandedOverFromTheirSheet(t *testing.T) {
 	s := smallscheme.New(t)
-	bob, sue := add(s, "Bob Okafor", "RA2", m.RoleLead), add(s, "Sue Marsh", "RA2", m.RoleLead)
+	bob, sue := add(s, "Bob Okafor", "RA2", core.RoleLead), add(s, "Sue Marsh", "RA2", core.RoleLead)
 	guest := s.Guest("Anju", 30)
-	s.Do(s.Founder, m.NameTeam{Arrival: guest, Person: bob})
+	s.Do(s.Founder, arrivals.NameTeam{Arrival: guest, Person: bob})
 	d := open(s, s.Founder, tabNamed("people"))
 
 	press(t, sheetNamed(t, d, "Bob Okafor"), "This person has left")
@@ -26,5 +27,5 @@ func TestALeadsWorkIsHandedOverFromTheirSheet(t *testing.T) {
 	submit(d)
 	journey, err := s.Founder.Journey(t.Context(), guest)
 	expect.NoError(t, err)
-	expect.Equal(t, journey.Team[m.TeamLead].Person, sue)
+	expect.Equal(t, journey.Team[core.TeamLead].Person, sue)
 }

@@ -11,25 +11,26 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 )
 
-// members is the view of people.
-type members struct {
+// theMembers is the view of people.
+type theMembers struct {
 	s    *screen
-	rows []marketplace.MemberRow
+	rows []query.MemberRow
 	grid *xwidget.Grid
 	card *xwidget.Card
 }
 
-func newMembers(s *screen) *members {
-	m := &members{s: s}
-	last := xwidget.Column[marketplace.MemberRow]{Title: "Computers", Width: 190, HideBelow: 640, Cell: m.computersCell}
+func newMembers(s *screen) *theMembers {
+	m := &theMembers{s: s}
+	last := xwidget.Column[query.MemberRow]{Title: "Computers", Width: 190, HideBelow: 640, Cell: m.computersCell}
 	if s.safeguards() {
 		last.Title, last.Cell = "Status", m.statusCell
 	}
-	m.grid = xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.MemberRow]{
-		{Title: "Name", Flex: 2, Cell: func(r marketplace.MemberRow) xwidget.Cell {
+	m.grid = xwidget.NewTwoLineGrid([]xwidget.Column[query.MemberRow]{
+		{Title: "Name", Flex: 2, Cell: func(r query.MemberRow) xwidget.Cell {
 			name := nameOf(r)
 			if r.This {
 				name += " (you)"
@@ -46,16 +47,16 @@ func newMembers(s *screen) *members {
 }
 
 // show returns the people that match, or why there are none. The current row stays with its person.
-func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
-	var was marketplace.ID
+func (m *theMembers) show(all pageData, text, role string) fyne.CanvasObject {
+	var was core.ID
 	if i := m.grid.Current(); i >= 0 && i < len(m.rows) {
 		was = m.rows[i].Person.ID
 	}
-	held, _ := marketplace.ParseRoles(role)
+	held, _ := core.ParseRoles(role)
 	m.rows = nil
 	listed := all.members
 	if role == holdsCopy {
-		listed = slices.DeleteFunc(slices.Concat(all.members, all.alwaysOn), func(r marketplace.MemberRow) bool {
+		listed = slices.DeleteFunc(slices.Concat(all.members, all.alwaysOn), func(r query.MemberRow) bool {
 			return all.copies[r.Person.ID] == copies.Held{}
 		})
 	}
@@ -73,16 +74,16 @@ func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
 			xwidget.NewButton(xwidget.Secondary, "Show everyone", m.s.clearFilters)))
 	}
 	m.grid.Reload()
-	if i := slices.IndexFunc(m.rows, func(r marketplace.MemberRow) bool { return r.Person.ID == was }); !was.IsZero() && i != m.grid.Current() {
+	if i := slices.IndexFunc(m.rows, func(r query.MemberRow) bool { return r.Person.ID == was }); !was.IsZero() && i != m.grid.Current() {
 		m.grid.Select(i)
 	}
 	return m.card
 }
 
-func nameOf(r marketplace.MemberRow) string { return cmp.Or(r.Name, "Someone") }
+func nameOf(r query.MemberRow) string { return cmp.Or(r.Name, "Someone") }
 
 // statusCell shows computers to someone who has asked who holds a copy, and for members who need no approval and have none.
-func (m *members) statusCell(r marketplace.MemberRow) xwidget.Cell {
+func (m *theMembers) statusCell(r query.MemberRow) xwidget.Cell {
 	standing := m.s.safety.statuses[r.Person.ID]
 	if m.s.role.Value() == holdsCopy || standing == 0 && len(r.Devices) == 0 {
 		return m.computersCell(r)
@@ -90,7 +91,7 @@ func (m *members) statusCell(r marketplace.MemberRow) xwidget.Cell {
 	return statusCells[standing]
 }
 
-func (m *members) computersCell(r marketplace.MemberRow) xwidget.Cell {
+func (m *theMembers) computersCell(r query.MemberRow) xwidget.Cell {
 	if m.s.role.Value() != holdsCopy {
 		return xwidget.Cell{Text: m.computersText(r)}
 	}
@@ -103,15 +104,15 @@ func (m *members) computersCell(r marketplace.MemberRow) xwidget.Cell {
 }
 
 // computersText counts a person's active computers. Only users who may invite see invitations.
-func (m *members) computersText(r marketplace.MemberRow) string {
+func (m *theMembers) computersText(r query.MemberRow) string {
 	n := 0
 	for _, d := range r.Devices {
 		if !d.Revoked {
 			n++
 		}
 	}
-	invited := slices.ContainsFunc(m.s.all.invited, func(i marketplace.InvitationRow) bool {
-		return i.Person == r.Person.ID && i.State == marketplace.InvitationOpen
+	invited := slices.ContainsFunc(m.s.all.invited, func(i query.InvitationRow) bool {
+		return i.Person == r.Person.ID && i.State == core.InvitationOpen
 	})
 	switch {
 	case n > 0:
@@ -125,12 +126,12 @@ func (m *members) computersText(r marketplace.MemberRow) string {
 }
 
 // hasLeft reports whether someone has no computer, and either has no role or had a computer removed because they left.
-func hasLeft(r marketplace.MemberRow) bool {
-	return !slices.ContainsFunc(r.Devices, func(d marketplace.Device) bool { return !d.Revoked }) &&
-		(r.Person.Roles == 0 || slices.ContainsFunc(r.Devices, func(d marketplace.Device) bool { return d.Left }))
+func hasLeft(r query.MemberRow) bool {
+	return !slices.ContainsFunc(r.Devices, func(d core.Device) bool { return !d.Revoked }) &&
+		(r.Person.Roles == 0 || slices.ContainsFunc(r.Devices, func(d core.Device) bool { return d.Left }))
 }
 
-func rolesOrLeft(r marketplace.MemberRow) string {
+func rolesOrLeft(r query.MemberRow) string {
 	if hasLeft(r) {
 		return "Has left"
 	}

@@ -13,16 +13,19 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )
 
 // duplicates returns the part of a host's or volunteer's sheet that merges and separates records. It is nil for a user
 // who may do neither.
-func (m *members) duplicates(r marketplace.MemberRow, d *drawer) fyne.CanvasObject {
+func (m *theMembers) duplicates(r query.MemberRow, d *drawer) fyne.CanvasObject {
 	if r.This || !m.s.safeguards() || !m.s.desk.Me().Speaks(r.Person.Org) ||
-		!r.Person.Roles.Has(marketplace.ImportedRoles) && len(r.Duplicates) == 0 {
+		!r.Person.Roles.Has(members.ImportedRoles) && len(r.Duplicates) == 0 {
 		return nil
 	}
 	part := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Caption, "Duplicate records"))
@@ -33,7 +36,7 @@ func (m *members) duplicates(r marketplace.MemberRow, d *drawer) fyne.CanvasObje
 	}
 	acts := xwidget.Flow(look.Space8)
 	d.addRare(acts, xwidget.Secondary, "Merge with a duplicate", func() { m.chooseDuplicate(r) })
-	if r.Person.Roles.Has(marketplace.RoleHost) {
+	if r.Person.Roles.Has(core.RoleHost) {
 		d.addRare(acts, xwidget.Secondary, "Check for rooms listed twice", func() { m.checkBeds(r.Person.ID, true) })
 	}
 	part.Add(acts)
@@ -42,16 +45,16 @@ func (m *members) duplicates(r marketplace.MemberRow, d *drawer) fyne.CanvasObje
 }
 
 // recordWords adds the contact details that tell two records with one name apart.
-func (m *members) recordWords(person marketplace.ID, name string) string {
+func (m *theMembers) recordWords(person core.ID, name string) string {
 	contact := m.s.all.contacts[person]
 	return strings.Join(slices.DeleteFunc([]string{name, contact.Email, contact.Phone}, func(s string) bool { return s == "" }), ", ")
 }
 
-func (m *members) chooseDuplicate(r marketplace.MemberRow) {
+func (m *theMembers) chooseDuplicate(r query.MemberRow) {
 	s := m.s
-	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (map[marketplace.ID]membermerge.Merge, error) {
+	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (map[core.ID]membermerge.Merge, error) {
 		return safety.Read(ctx, s.data, membermerge.Possible, r.Person.ID)
-	}, func(possible map[marketplace.ID]membermerge.Merge) {
+	}, func(possible map[core.ID]membermerge.Merge) {
 		m.offerDuplicates(r, possible)
 	})
 }
@@ -59,9 +62,9 @@ func (m *members) chooseDuplicate(r marketplace.MemberRow) {
 const mergeRules = "Both records must be at the same organisation. The duplicate must not have a computer or an " +
 	"unused invitation. If the duplicate has a role, the record you keep must have it too."
 
-func (m *members) offerDuplicates(r marketplace.MemberRow, possible map[marketplace.ID]membermerge.Merge) {
+func (m *theMembers) offerDuplicates(r query.MemberRow, possible map[core.ID]membermerge.Merge) {
 	var options []xwidget.Option
-	rows := map[marketplace.ID]marketplace.MemberRow{r.Person.ID: r}
+	rows := map[core.ID]query.MemberRow{r.Person.ID: r}
 	for _, other := range m.s.all.members {
 		if id := other.Person.ID; !possible[id].Keep.IsZero() {
 			rows[id] = other
@@ -74,12 +77,12 @@ func (m *members) offerDuplicates(r marketplace.MemberRow, possible map[marketpl
 		return
 	}
 	m.s.choosePerson("Merge "+nameOf(r)+" with a duplicate", "Which record is for the same person?", mergeRules, options,
-		func(id marketplace.ID, _ string) {
+		func(id core.ID, _ string) {
 			m.confirmMerge(rows[possible[id].Keep], rows[possible[id].Duplicate])
 		})
 }
 
-func (m *members) confirmMerge(keep, duplicate marketplace.MemberRow) {
+func (m *theMembers) confirmMerge(keep, duplicate query.MemberRow) {
 	contact := "Settle will add any missing contact details from the duplicate, and show you any that are different."
 	if len(keep.Devices) > 0 {
 		contact = "This person uses Settle, so their contact details will not change. They will see the duplicate’s rooms and " +
@@ -94,14 +97,14 @@ func (m *members) confirmMerge(keep, duplicate marketplace.MemberRow) {
 				"So will any incident or stop on placements. You can undo the merge later."),
 			xwidget.NewText(xwidget.Body, contact),
 		},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			return membermerge.Merge{Keep: keep.Person.ID, Duplicate: duplicate.Person.ID}
 		},
-		Done: func(marketplace.Receipt) { m.checkBeds(keep.Person.ID, false) },
+		Done: func(command.Receipt) { m.checkBeds(keep.Person.ID, false) },
 	}.Show(m.s.desk)
 }
 
-func (m *members) separate(duplicate marketplace.ID, name string) {
+func (m *theMembers) separate(duplicate core.ID, name string) {
 	ui.ActForm{
 		Title: "Make " + name + " a separate record again?", Verb: "Undo merge", Cancel: "Cancel", Toast: "The records are separate again.",
 		Body: "This record will get back the rooms, offers, contact details and checks that it had. Anything added since the merge " +
@@ -110,12 +113,12 @@ func (m *members) separate(duplicate marketplace.ID, name string) {
 			"other will still not be offered. You can offer it again from the Our rooms "+
 			"page. Any nights that were blocked in the listing you kept "+
 			"stay blocked.")},
-		Command: func() marketplace.Command { return membermerge.Undo{Duplicate: duplicate} },
+		Command: func() command.Command { return membermerge.Undo{Duplicate: duplicate} },
 	}.Show(m.s.desk)
 }
 
 // checkBeds shows the listings that may be for the same bed. A user who asked sees every pair, or is told that there is none.
-func (m *members) checkBeds(person marketplace.ID, asked bool) {
+func (m *theMembers) checkBeds(person core.ID, asked bool) {
 	s := m.s
 	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) ([]membermerge.Pair, error) {
 		if asked {
@@ -134,7 +137,7 @@ func (m *members) checkBeds(person marketplace.ID, asked bool) {
 }
 
 // listingOption says which record a listing came from and when, because 2 listings for one bed are often identical.
-func (m *members) listingOption(person marketplace.ID, l, other membermerge.Listing) xwidget.Option {
+func (m *theMembers) listingOption(person core.ID, l, other membermerge.Listing) xwidget.Option {
 	record := ", from the duplicate"
 	switch l.ListedFor {
 	case other.ListedFor:
@@ -148,7 +151,7 @@ func (m *members) listingOption(person marketplace.ID, l, other membermerge.List
 	}
 }
 
-func (m *members) showBeds(person marketplace.ID, pairs []membermerge.Pair) {
+func (m *theMembers) showBeds(person core.ID, pairs []membermerge.Pair) {
 	var chosen membermerge.KeepListing
 	var groups []*xwidget.RadioGroup
 	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "If 2 listings are for one bed, keep only one so that it "+
@@ -171,12 +174,12 @@ func (m *members) showBeds(person marketplace.ID, pairs []membermerge.Pair) {
 	}
 	ui.ActForm{
 		Title: "Is the same bed listed twice?", Verb: "Keep only this one", Cancel: "Keep all listings", Content: []fyne.CanvasObject{content},
-		Run: deskwork.Checked(m.s.desk, "The other listing is no longer offered.", func() (marketplace.Command, error) {
+		Run: deskwork.Checked(m.s.desk, "The other listing is no longer offered.", func() (command.Command, error) {
 			if chosen.Keep.IsZero() {
-				return nil, marketplace.Errorf(marketplace.Invalid, "Select the listing to keep, or select “Keep all listings”.")
+				return nil, core.Errorf(core.Invalid, "Select the listing to keep, or select “Keep all listings”.")
 			}
 			return chosen, nil
 		}),
-		Done: func(marketplace.Receipt) { m.checkBeds(person, false) },
+		Done: func(command.Receipt) { m.checkBeds(person, false) },
 	}.Show(m.s.desk)
 }

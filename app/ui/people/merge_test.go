@@ -6,22 +6,22 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/membermerge"
 )
 
 func TestOnlyTheirOwnLeadsAreOfferedAMerge(t *testing.T) {
 	s := smallscheme.New(t)
 	vik := s.Member("Vik Volunteer")
-	uitest.Wants(t, sheetOf(s, s.Join("Lena Lead", "RA2", m.RoleLead), vik), "Merge with a duplicate")
-	uitest.Lacks(t, sheetOf(s, s.Join("Omar Other", "RTP", m.RoleLead), vik), "Merge with a duplicate")
-	uitest.Lacks(t, sheetOf(s, s.Join("Abel Away", "RTP", m.RoleHost), vik), "Merge with a duplicate")
+	uitest.Wants(t, sheetOf(s, s.Join("Lena Lead", "RA2", core.RoleLead), vik), "Merge with a duplicate")
+	uitest.Lacks(t, sheetOf(s, s.Join("Omar Other", "RTP", core.RoleLead), vik), "Merge with a duplicate")
+	uitest.Lacks(t, sheetOf(s, s.Join("Abel Away", "RTP", core.RoleHost), vik), "Merge with a duplicate")
 }
 
 func TestAMergeIsUndoneFromThePersonsSheet(t *testing.T) {
 	s := smallscheme.New(t)
-	lead := s.Join("Lena Lead", "RA2", m.RoleLead)
-	vik, victor := add(s, "Vik Volunteer", "RA2", m.RoleVolunteer), add(s, "Victor V", "RA2", m.RoleVolunteer)
+	lead := s.Join("Lena Lead", "RA2", core.RoleLead)
+	vik, victor := add(s, "Vik Volunteer", "RA2", core.RoleVolunteer), add(s, "Victor V", "RA2", core.RoleVolunteer)
 	s.Do(lead, membermerge.Merge{Keep: vik, Duplicate: victor})
 	d, sheet := openSheet(s, lead, vik)
 	uitest.Wants(t, sheet, "Merged with Victor V")
@@ -34,8 +34,8 @@ func TestAMergeIsUndoneFromThePersonsSheet(t *testing.T) {
 
 func TestMembersWhoCannotBeMergedAreNotOffered(t *testing.T) {
 	s := smallscheme.New(t)
-	add(s, "Abel Away", "RTP", m.RoleVolunteer)
-	d, sheet := openSheet(s, s.Join("Lena Lead", "RA2", m.RoleLead), s.Member("Vik Volunteer"))
+	add(s, "Abel Away", "RTP", core.RoleVolunteer)
+	d, sheet := openSheet(s, s.Join("Lena Lead", "RA2", core.RoleLead), s.Member("Vik Volunteer"))
 	press(t, sheet, "Merge with a duplicate")
 	expect.Equal(t, d.LastDialog().Title, "There are no records that you can merge with this one")
 }

@@ -5,13 +5,15 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // nodeButton lets a registrar name an always-on computer as its trust's node, or stop using it. It may be nil.
-func (m *members) nodeButton(c marketplace.ComputerRow, then func(func()) func()) fyne.CanvasObject {
+func (m *theMembers) nodeButton(c query.ComputerRow, then func(func()) func()) fyne.CanvasObject {
 	desk := m.s.desk
-	if !desk.Me().Roles.Has(marketplace.RoleRegistrar) || !c.Named && (!c.AlwaysOn || c.Revoked) {
+	if !desk.Me().Roles.Has(core.RoleRegistrar) || !c.Named && (!c.AlwaysOn || c.Revoked) {
 		return nil
 	}
 	q := ui.Question{
@@ -27,7 +29,7 @@ func (m *members) nodeButton(c marketplace.ComputerRow, then func(func()) func()
 	}
 	b := xwidget.NewButton(xwidget.Secondary, q.Verb, then(func() {
 		desk.Ask(q, func() {
-			desk.Act(marketplace.NameNode{Device: c.Device, Stop: c.Named}, "Your choice has been saved.", nil)
+			desk.Act(members.NameNode{Device: c.Device, Stop: c.Named}, "Your choice has been saved.", nil)
 		})
 	}))
 	b.Compact = true

@@ -13,7 +13,10 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // noteValidDays is longer than a colleague's invitation lasts, because a server takes time to order.
@@ -35,7 +38,7 @@ func (s *screen) nodeBody() fyne.CanvasObject {
 	}
 	list := s.node.computers
 	list.Objects = nil
-	owners := map[marketplace.ID]marketplace.MemberRow{}
+	owners := map[core.ID]query.MemberRow{}
 	for _, member := range slices.Concat(s.all.alwaysOn, s.all.members) {
 		owners[member.Person.ID] = member
 	}
@@ -64,11 +67,11 @@ func (s *screen) noteStep() fyne.CanvasObject {
 }
 
 func (s *screen) saveNote(path string, say func(string)) {
-	me, until := s.desk.Me(), marketplace.InstantOf(s.desk.Now().AddDate(0, 0, noteValidDays))
-	invite := marketplace.InvitePerson{Name: marketplace.AlwaysOnName, Org: me.Org, Roles: marketplace.RoleVolunteer, Until: until}
+	me, until := s.desk.Me(), core.InstantOf(s.desk.Now().AddDate(0, 0, noteValidDays))
+	invite := members.InvitePerson{Name: core.AlwaysOnName, Org: me.Org, Roles: core.RoleVolunteer, Until: until}
 	for _, member := range s.all.alwaysOn {
 		if member.Person.Org == me.Org && !hasLeft(member) {
-			invite = marketplace.InvitePerson{Person: member.Person.ID, Until: until}
+			invite = members.InvitePerson{Person: member.Person.ID, Until: until}
 		}
 	}
 	s.saveFile("Saving the note", say, func(ctx context.Context, progress func(done, total int)) (string, error) {
@@ -90,15 +93,15 @@ func (s *screen) saveNote(path string, say func(string)) {
 // plainAddress only matches what is safe to paste into a command.
 var plainAddress = regexp.MustCompile(`(?:^|\s)(\w[\w.+-]*@[\w.-]*\w)`)
 
-func mailboxIn(words marketplace.Words, org string) string {
-	if found := plainAddress.FindStringSubmatch(words.Current(org, "mailbox", marketplace.English).Text); found != nil {
+func mailboxIn(words command.Words, org string) string {
+	if found := plainAddress.FindStringSubmatch(words.Current(org, "mailbox", command.English).Text); found != nil {
 		return found[1]
 	}
 	return "TEAM-MAILBOX"
 }
 
 func (s *screen) addressStep() fyne.CanvasObject {
-	address := textField("", marketplace.MaxName)
+	address := textField("", core.MaxName)
 	field := xwidget.NewField("Address of the computer", "Copy this from your IT team’s reply. "+
 		"Colleagues who have already joined may need to add it on their Sharing page.", address)
 	connect := func() {
@@ -111,7 +114,7 @@ func (s *screen) addressStep() fyne.CanvasObject {
 			return struct{}{}, s.data.AddAddress(ctx, typed)
 		}, func(_ struct{}, err error) {
 			if err != nil {
-				field.SetError(marketplace.Sentence(err))
+				field.SetError(core.Sentence(err))
 				return
 			}
 			field.SetError("")

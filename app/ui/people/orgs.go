@@ -10,11 +10,14 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/region"
 )
 
-func typeOf(k marketplace.OrgType) region.EmployerType {
+func typeOf(k core.OrgType) region.EmployerType {
 	for _, t := range region.EmployerTypes() {
 		if t.Type == k {
 			return t
@@ -26,7 +29,7 @@ func typeOf(k marketplace.OrgType) region.EmployerType {
 // orgs is the view of organisations.
 type orgs struct {
 	s     *screen
-	rows  []marketplace.OrgRow
+	rows  []members.OrgRow
 	count map[string]int // people of each
 	grid  *xwidget.Grid
 	card  *xwidget.Card
@@ -34,19 +37,19 @@ type orgs struct {
 
 func newOrgs(s *screen) *orgs {
 	o := &orgs{s: s}
-	o.grid = xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.OrgRow]{
-		{Title: "Organisation", Flex: 2.6, Cell: func(r marketplace.OrgRow) xwidget.Cell {
+	o.grid = xwidget.NewTwoLineGrid([]xwidget.Column[members.OrgRow]{
+		{Title: "Organisation", Flex: 2.6, Cell: func(r members.OrgRow) xwidget.Cell {
 			return xwidget.Cell{Text: nameOfOrg(r), Bold: true}
 		}},
-		{Title: "Type", Flex: 1.3, HideBelow: 800, Text: func(r marketplace.OrgRow) string { return typeOf(r.Type).Label }},
-		{Title: "Status", Flex: 2.1, HideBelow: 480, Cell: func(r marketplace.OrgRow) xwidget.Cell {
+		{Title: "Type", Flex: 1.3, HideBelow: 800, Text: func(r members.OrgRow) string { return typeOf(r.Type).Label }},
+		{Title: "Status", Flex: 2.1, HideBelow: 480, Cell: func(r members.OrgRow) xwidget.Cell {
 			stands, successors := o.validity(r)
 			if successors == "" {
 				return xwidget.Cell{Text: stands}
 			}
 			return xwidget.Cell{Text: stands, Secondary: "Replaced by " + successors}
 		}},
-		{Title: "People", Width: 84, Right: true, Text: func(r marketplace.OrgRow) string { return xwidget.FormatCount(o.count[r.Code]) }},
+		{Title: "People", Width: 84, Right: true, Text: func(r members.OrgRow) string { return xwidget.FormatCount(o.count[r.Code]) }},
 	}, xwidget.RowsOf(&o.rows))
 	o.grid.OnActivated = func(i int) {
 		if i >= 0 && i < len(o.rows) {
@@ -80,16 +83,16 @@ func (o *orgs) show(all pageData, text string) fyne.CanvasObject {
 			})))
 	}
 	o.grid.Reload()
-	if i := slices.IndexFunc(o.rows, func(r marketplace.OrgRow) bool { return r.Code == was }); was != "" && i != o.grid.Current() {
+	if i := slices.IndexFunc(o.rows, func(r members.OrgRow) bool { return r.Code == was }); was != "" && i != o.grid.Current() {
 		o.grid.Select(i)
 	}
 	return o.card
 }
 
-func nameOfOrg(r marketplace.OrgRow) string { return cmp.Or(r.NameText, r.Code) }
+func nameOfOrg(r members.OrgRow) string { return cmp.Or(r.NameText, r.Code) }
 
 // validity says from when to when an organisation exists, and who followed it.
-func (o *orgs) validity(r marketplace.OrgRow) (stands, successors string) {
+func (o *orgs) validity(r members.OrgRow) (stands, successors string) {
 	switch today := o.s.today(); {
 	case !r.ValidTo.IsZero() && today > r.ValidTo:
 		stands = "Closed on " + r.ValidTo.Long()
@@ -113,7 +116,7 @@ func (o *orgs) validity(r marketplace.OrgRow) (stands, successors string) {
 }
 
 // open shows an organisation: to amend it, or only to read where the user may not.
-func (o *orgs) open(r marketplace.OrgRow) {
+func (o *orgs) open(r members.OrgRow) {
 	if o.s.coordinates() {
 		o.edit(&r)
 		return
@@ -130,8 +133,8 @@ func (o *orgs) open(r marketplace.OrgRow) {
 }
 
 // edit opens an organisation's form.
-func (o *orgs) edit(r *marketplace.OrgRow) {
-	code, name := textField(r.Code, 12), textField(r.NameText, marketplace.MaxLine)
+func (o *orgs) edit(r *members.OrgRow) {
+	code, name := textField(r.Code, 12), textField(r.NameText, core.MaxLine)
 	code.Disable()
 	kind := xwidget.NewSelect("Select a type", typeOptions(), nil)
 	kind.SetValue(typeOf(r.Type).Name)
@@ -139,7 +142,7 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 	from.Now, until.Now = o.s.desk.Now, o.s.desk.Now
 	from.SetValue(ui.DayOf(r.ValidFrom))
 	until.SetValue(ui.DayOf(r.ValidTo))
-	next := textField(strings.Join(r.Successors, ", "), marketplace.MaxLine)
+	next := textField(strings.Join(r.Successors, ", "), core.MaxLine)
 	f := ui.ActForm{Title: nameOfOrg(*r), Verb: "Save", Cancel: "Cancel", Toast: "The organisation has been saved."}
 	fromField, untilField := xwidget.NewField("Opening date", "Leave this empty if you do not know the date.", from), xwidget.NewField("Closing date", "Leave this empty if the organisation is still open.", until)
 	f.Fields = []*xwidget.Field{
@@ -151,7 +154,7 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 		xwidget.NewField("Replaced by", "If the organisation has closed, enter the codes of the "+
 			"organisations that replaced it. Put the main one first.", next).WithKey("successors"),
 	}
-	kept := xwidget.NewNumberField(marketplace.MinRetention, marketplace.MaxRetention)
+	kept := xwidget.NewNumberField(core.MinRetention, core.MaxRetention)
 	keptField := xwidget.NewField("How many days to keep arrivals’ details", "This is counted from the end of the "+
 		"person’s planned stay. The deletion dates of existing records will not change.", kept)
 	keeps := r.KeptDays > 0
@@ -159,18 +162,18 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 		kept.SetValue(r.KeptDays)
 		f.Fields = append(f.Fields, keptField.WithKey("days"))
 	}
-	f.Command = func() marketplace.Command {
+	f.Command = func() command.Command {
 		first, err := from.Value()
 		fromField.Check(err)
 		last, err := until.Value()
 		untilField.Check(err)
-		c := marketplace.RecordOrganisation{Code: code.Text(), Name: name.Text(), ValidFrom: ui.DateOf(first), ValidTo: ui.DateOf(last), Successors: codes(next.Text())}
+		c := members.RecordOrganisation{Code: code.Text(), Name: name.Text(), ValidFrom: ui.DateOf(first), ValidTo: ui.DateOf(last), Successors: codes(next.Text())}
 		if c.Type = r.Type; kind.Value() != "" {
 			c.Type = region.TypeNamed(kind.Value())
 		}
 		if days, err := kept.Value(); keeps && days != r.KeptDays {
 			keptField.Check(err)
-			return marketplace.Batch{Commands: []marketplace.Command{c, marketplace.SetRetention{Org: r.Code, Days: days}}}
+			return command.Batch{Commands: []command.Command{c, amend.SetRetention{Org: r.Code, Days: days}}}
 		}
 		return c
 	}

@@ -16,7 +16,10 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -26,9 +29,9 @@ const sussexTrust = "Surrey and Sussex Healthcare NHS Trust"
 func withMembers(t *testing.T) *smallscheme.Scheme {
 	t.Helper()
 	s := smallscheme.New(t)
-	add(s, "Amara Obi", "RA2", m.RoleHost|m.RoleVolunteer)
-	add(s, "Farah Khan", "RTP", m.RoleHost)
-	add(s, "Jane Mercer", "RTP", m.RoleLead|m.RoleHost)
+	add(s, "Amara Obi", "RA2", core.RoleHost|core.RoleVolunteer)
+	add(s, "Farah Khan", "RTP", core.RoleHost)
+	add(s, "Jane Mercer", "RTP", core.RoleLead|core.RoleHost)
 	return s
 }
 
@@ -48,7 +51,7 @@ func (o onDialog) Content() fyne.CanvasObject {
 
 func TestPictures(t *testing.T) {
 	s := withMembers(t)
-	nadia := s.Join("Nadia Iqbal", "RA2", m.RoleGuardian)
+	nadia := s.Join("Nadia Iqbal", "RA2", core.RoleGuardian)
 	useTwice(s, invite(s, "Owen Price", 0))
 	for name, view := range map[string]string{"people": "people", "organisations": "organisations", "people-invited": "invitations"} {
 		d := s.Desk(s.Founder)
@@ -73,9 +76,9 @@ func TestPictures(t *testing.T) {
 
 func TestPeopleStandWithTheirRolesAndComputers(t *testing.T) {
 	s := withMembers(t)
-	s.Do(s.Founder, m.ErasePerson{Person: add(s, "Nadia Iqbal", "RXX", m.RoleGuardian)})
-	s.Invite(s.Founder, m.InvitePerson{Person: s.Founder.Person})
-	d := open(s, s.Join("Owen Price", "RA2", m.RoleRegistrar), tabNamed("people"))
+	s.Do(s.Founder, amend.ErasePerson{Person: add(s, "Nadia Iqbal", "RXX", core.RoleGuardian)})
+	s.Invite(s.Founder, members.InvitePerson{Person: s.Founder.Person})
+	d := open(s, s.Join("Owen Price", "RA2", core.RoleRegistrar), tabNamed("people"))
 	expect.Equal(t, names(t, d), []string{"Someone", "Amara Obi", "Farah Khan", "Jane Mercer", "Maya Okafor", "Owen Price (you)"})
 	uitest.Wants(t, d.Page(), "6 members from 3 organisations", "Host, recruitment lead", "No computer of their own", "2 computers", sussexTrust)
 }
@@ -99,7 +102,7 @@ type busy struct {
 	readings  int
 }
 
-func (b *busy) Members(ctx context.Context) ([]m.MemberRow, error) {
+func (b *busy) Members(ctx context.Context) ([]query.MemberRow, error) {
 	b.readings++
 	rows, err := b.source.Members(ctx)
 	if f := b.meanwhile; f != nil {
@@ -116,7 +119,7 @@ func TestChangesDuringAReadingCauseOneMore(t *testing.T) {
 	b.meanwhile = func() {
 		s.Member("Amara Obi")
 		for range 10 {
-			screen.(ui.Reloader).Reload(m.Change{})
+			screen.(ui.Reloader).Reload(core.Change{})
 			screen.(ui.Sharer).Shared(ui.Sharing{Linked: 1})
 		}
 	}
@@ -154,7 +157,7 @@ func TestPeopleAreFoundByNameOrganisationAndRole(t *testing.T) {
 
 // addFutureUniversity records an organisation that has not opened yet.
 func addFutureUniversity(s *smallscheme.Scheme) {
-	s.Do(s.Founder, m.RecordOrganisation{Code: "UNIS", Name: "University of Surrey", Type: m.OrgUniversity, ValidFrom: m.NewDate(2027, time.March, 1)})
+	s.Do(s.Founder, members.RecordOrganisation{Code: "UNIS", Name: "University of Surrey", Type: core.OrgUniversity, ValidFrom: core.NewDate(2027, time.March, 1)})
 }
 
 func TestAPersonWithoutAComputerIsAdded(t *testing.T) {
@@ -178,7 +181,7 @@ func TestAPersonWithoutAComputerIsAdded(t *testing.T) {
 	submit(d)
 	grace := member(s, "Grace Okoro").Person
 	expect.Equal(t, grace.Org, "RTP")
-	expect.Equal(t, grace.Roles, m.RoleHost|m.RoleLead)
+	expect.Equal(t, grace.Roles, core.RoleHost|core.RoleLead)
 	expect.Len(t, invitations(s), 0)
 	expect.Equal(t, d.LastDialog().Closed, true)
 	expect.Len(t, d.Toasts, 1)
@@ -195,26 +198,26 @@ func TestRolesAreChangedAndARefusalIsToldThere(t *testing.T) {
 	uitest.Wants(t, d.LastDialog().Content, "This person is the only Settle registrar")
 	roles.SetValues("host", "registrar")
 	submit(d)
-	expect.Equal(t, member(s, "Maya Okafor").Person.Roles, m.RoleHost|m.RoleRegistrar)
+	expect.Equal(t, member(s, "Maya Okafor").Person.Roles, core.RoleHost|core.RoleRegistrar)
 }
 
 func TestSomebodyOfAnOrganisationThatEndedKeepsIt(t *testing.T) {
 	s := smallscheme.New(t)
-	nadia := add(s, "Nadia Iqbal", "RTP", m.RoleVolunteer)
-	s.Do(s.Founder, m.RecordOrganisation{Code: "RTP", Name: sussexTrust, Type: m.OrgTrust, ValidTo: s.Today() - 1})
+	nadia := add(s, "Nadia Iqbal", "RTP", core.RoleVolunteer)
+	s.Do(s.Founder, members.RecordOrganisation{Code: "RTP", Name: sussexTrust, Type: core.OrgTrust, ValidTo: s.Today() - 1})
 	d, sheet := openSheet(s, s.Founder, nadia)
 	press(t, sheet, "Change roles")
 	at[*xwidget.CheckGroup](t, d, "Roles").SetValues("host")
 	submit(d)
 	saved := member(s, "Nadia Iqbal").Person
 	expect.Equal(t, saved.Org, "RTP")
-	expect.Equal(t, saved.Roles, m.RoleHost)
+	expect.Equal(t, saved.Roles, core.RoleHost)
 }
 
 func TestWhoMayNotChangeReads(t *testing.T) {
 	s := smallscheme.New(t)
-	add(s, "Nadia Iqbal", "RA2", m.RoleGuardian)
-	lead := s.Join("Lena Lead", "RA2", m.RoleLead)
+	add(s, "Nadia Iqbal", "RA2", core.RoleGuardian)
+	lead := s.Join("Lena Lead", "RA2", core.RoleLead)
 	for view, row := range map[string]string{"people": "Nadia Iqbal", "organisations": sussexTrust} {
 		d := open(s, lead, tabNamed(view))
 		uitest.Lacks(t, d.Page(), "Add a person", "Add an employer")
@@ -225,7 +228,7 @@ func TestWhoMayNotChangeReads(t *testing.T) {
 
 func TestARegistrarChangesPeopleButNoOrganisations(t *testing.T) {
 	s := smallscheme.New(t)
-	registrar := s.Join("Owen Price", "RA2", m.RoleRegistrar)
+	registrar := s.Join("Owen Price", "RA2", core.RoleRegistrar)
 	uitest.Wants(t, open(s, registrar, tabNamed("people")).Page(), "Add a person")
 	uitest.Lacks(t, open(s, registrar, tabNamed("organisations")).Page(), "Add an employer", "Add a person")
 }
@@ -233,7 +236,7 @@ func TestARegistrarChangesPeopleButNoOrganisations(t *testing.T) {
 func TestOrganisationsStandWithThoseThatFollowedThem(t *testing.T) {
 	s := smallscheme.New(t)
 	addFutureUniversity(s)
-	s.Do(s.Founder, m.RecordOrganisation{Code: "RTP", Name: sussexTrust, Type: m.OrgTrust, ValidTo: m.NewDate(2027, time.March, 31)})
+	s.Do(s.Founder, members.RecordOrganisation{Code: "RTP", Name: sussexTrust, Type: core.OrgTrust, ValidTo: core.NewDate(2027, time.March, 31)})
 	d := open(s, s.Founder, tabNamed("organisations"))
 	uitest.Wants(t, d.Page(), "6 organisations in this system", "Closed on 31 March 2026", "Replaced by NHS Surrey and Sussex Integrated Care Board",
 		"Open since 1 April 2026", "Closes on 31 March 2027", "Opens on 1 March 2027", "Integrated care board", "University")
@@ -244,11 +247,11 @@ func TestOrganisationsStandWithThoseThatFollowedThem(t *testing.T) {
 	uitest.Wants(t, d.Page(), "University of Surrey")
 }
 
-func organisation(s *smallscheme.Scheme, name string) m.OrgRow {
+func organisation(s *smallscheme.Scheme, name string) members.OrgRow {
 	s.T.Helper()
 	all, err := s.Founder.Organisations(s.T.Context())
 	expect.NoError(s.T, err)
-	all = slices.DeleteFunc(all, func(r m.OrgRow) bool { return r.NameText != name })
+	all = slices.DeleteFunc(all, func(r members.OrgRow) bool { return r.NameText != name })
 	expect.Len(s.T, all, 1, name)
 	return all[0]
 }
@@ -279,13 +282,13 @@ func TestAnEmployerIsAdded(t *testing.T) {
 	at[*xwidget.TextField](t, d, "Postcode (optional)").SetText("ls61aa")
 	submit(d)
 	added := organisation(s, "Oakwell Hospice")
-	expect.Equal(t, added.Type, m.OrgHospice)
+	expect.Equal(t, added.Type, core.OrgHospice)
 	expect.Equal(t, workplace(s, "Oakwell Hospice")[1:], []string{added.Code, "LS6 1AA"})
 }
 
 func TestAnOrganisationIsAmended(t *testing.T) {
-	s, closes := smallscheme.New(t), m.NewDate(2027, time.March, 31)
-	s.Do(s.Founder, m.RecordOrganisation{Code: "RTP", Name: sussexTrust, Type: m.OrgTrust, ValidTo: closes})
+	s, closes := smallscheme.New(t), core.NewDate(2027, time.March, 31)
+	s.Do(s.Founder, members.RecordOrganisation{Code: "RTP", Name: sussexTrust, Type: core.OrgTrust, ValidTo: closes})
 	d := open(s, s.Founder, tabNamed("organisations"))
 	activate(t, d, sussexTrust)
 	expect.Equal(t, at[*xwidget.TextField](t, d, "ODS code").Disabled(), true)
@@ -296,7 +299,7 @@ func TestAnOrganisationIsAmended(t *testing.T) {
 	at[*xwidget.TextField](t, d, "Replaced by").SetText("s9b9j, ra2")
 	submit(d)
 	saved := organisation(s, sussexTrust)
-	expect.Equal(t, []any{saved.Code, saved.Type, saved.ValidFrom, saved.ValidTo}, []any{"RTP", m.OrgTrust, m.Date(0), closes})
+	expect.Equal(t, []any{saved.Code, saved.Type, saved.ValidFrom, saved.ValidTo}, []any{"RTP", core.OrgTrust, core.Date(0), closes})
 	expect.Equal(t, saved.Successors, []string{"S9B9J", "RA2"})
 }
 
@@ -307,8 +310,8 @@ func TestReloadKeepsTheRow(t *testing.T) {
 	d.Put(screen)
 	grid := find[*xwidget.Grid](t, d.Page())
 	grid.Select(2)
-	s.Do(s.Founder, m.ChangeRoles{Person: s.Member("Aaliyah Khan"), Org: "RA2"})
-	screen.(ui.Reloader).Reload(m.Change{})
+	s.Do(s.Founder, members.ChangeRoles{Person: s.Member("Aaliyah Khan"), Org: "RA2"})
+	screen.(ui.Reloader).Reload(core.Change{})
 	expect.Equal(t, grid.Cells(grid.Current())[0].Text, "Jane Mercer")
 	uitest.Wants(t, d.Page(), "Has left", "4 members")
 }
@@ -319,7 +322,7 @@ type damaged struct {
 	err error
 }
 
-func (d *damaged) Members(ctx context.Context) ([]m.MemberRow, error) {
+func (d *damaged) Members(ctx context.Context) ([]query.MemberRow, error) {
 	if d.err != nil {
 		return nil, d.err
 	}
@@ -328,7 +331,7 @@ func (d *damaged) Members(ctx context.Context) ([]m.MemberRow, error) {
 
 func TestWhatCannotBeRead(t *testing.T) {
 	s := smallscheme.New(t)
-	d, data := s.Desk(s.Founder), &damaged{sourceOf(s.Founder), m.Errorf(m.Damaged, "The database is damaged.")}
+	d, data := s.Desk(s.Founder), &damaged{sourceOf(s.Founder), core.Errorf(core.Damaged, "The database is damaged.")}
 	screen := people.New(d, data, tabNamed("people"))
 	d.Put(screen)
 	uitest.Wants(t, d.Page(), "Settle could not load the members", "The database is damaged.")

@@ -7,11 +7,13 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/hostpage"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // activate opens the page of a host or volunteer, or anyone else's sheet.
-func (m *members) activate(i int) {
+func (m *theMembers) activate(i int) {
 	if i >= 0 && i < len(m.rows) && hostpage.Has(&m.rows[i], m.s.desk.Me().Roles) {
 		m.s.desk.Go(ui.ToID(ui.PagePeople, m.rows[i].Person.ID))
 		return
@@ -20,7 +22,7 @@ func (m *members) activate(i int) {
 }
 
 // open shows a person's roles, computers and actions in a sheet.
-func (m *members) open(i int) {
+func (m *theMembers) open(i int) {
 	if i < 0 || i >= len(m.rows) {
 		return
 	}
@@ -32,7 +34,7 @@ func (m *members) open(i int) {
 	m.s.withStanding(r.Person.ID, func(p standing) { m.sheet(r, p) })
 }
 
-func (m *members) sheet(r marketplace.MemberRow, p standing) {
+func (m *theMembers) sheet(r query.MemberRow, p standing) {
 	d := &drawer{hasMore: m.s.safeguards() && hostpage.Has(&r, m.s.desk.Me().Roles)}
 	parts := xwidget.VBox(look.Space24, m.about(r))
 	if contact := m.contact(r, d); contact != nil {
@@ -80,12 +82,12 @@ func (m *members) sheet(r marketplace.MemberRow, p standing) {
 }
 
 // about shows a person's organisation and roles.
-func (m *members) about(r marketplace.MemberRow) fyne.CanvasObject {
+func (m *theMembers) about(r query.MemberRow) fyne.CanvasObject {
 	return xwidget.VBox(12, labelled("Organisation", m.s.all.orgs.Name(r.Person.Org)), labelled("Roles", rolesOrLeft(r)))
 }
 
 // computers returns the computers of a person, each with the way to remove it.
-func (m *members) computers(r marketplace.MemberRow, then func(func()) func()) fyne.CanvasObject {
+func (m *theMembers) computers(r query.MemberRow, then func(func()) func()) fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, c := range m.s.all.computers {
 		if c.Person == r.Person.ID {
@@ -99,7 +101,7 @@ func (m *members) computers(r marketplace.MemberRow, then func(func()) func()) f
 }
 
 // computer is one computer of a person: since when, when it was last heard of, and the way to remove it.
-func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, then func(func()) func()) fyne.CanvasObject {
+func (m *theMembers) computer(r query.MemberRow, c query.ComputerRow, then func(func()) func()) fyne.CanvasObject {
 	title, note := c.SeenAt(m.s.now()), "Joined on "+c.Joined.Date().Long()
 	if c.AlwaysOn {
 		note += ". Always-on computer"
@@ -129,10 +131,10 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 }
 
 // change asks for new roles or another organisation.
-func (m *members) change(r marketplace.MemberRow) {
+func (m *theMembers) change(r query.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
 	atOnce := xwidget.NewCheckBox("Apply this change immediately", nil)
-	var change marketplace.ChangeRoles
+	var change members.ChangeRoles
 	ui.ActForm{
 		Title: nameOf(r), Verb: "Save", Cancel: "Cancel", Toast: nameOf(r) + "’s roles have been saved.",
 		Body: "Changing their roles will not affect the work they have already done.",
@@ -143,11 +145,11 @@ func (m *members) change(r marketplace.MemberRow) {
 				xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this person. "+
 					"Settle may reject any of their work that has not reached this computer yet.")),
 		)},
-		Command: func() marketplace.Command {
-			change = marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}
+		Command: func() command.Command {
+			change = members.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}
 			return change
 		},
-		Done: func(marketplace.Receipt) {
+		Done: func(command.Receipt) {
 			if advice := change.AccessAdvice(m.s.desk.Me().Roles, r.Person); advice != "" {
 				m.s.desk.Dialog("Access to earlier records", xwidget.NewText(xwidget.Body, advice), ui.Verb{Text: "Done", Kind: xwidget.Secondary})
 			}

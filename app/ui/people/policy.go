@@ -8,7 +8,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -42,7 +43,7 @@ func (s *screen) changePolicy() {
 			return safety.Read(ctx, s.data, safety.UnapprovedUnder, p)
 		}, func(n int, err error) {
 			if err != nil {
-				effect.Set(xwidget.BannerError, "", marketplace.Sentence(err))
+				effect.Set(xwidget.BannerError, "", core.Sentence(err))
 			} else {
 				effect.Set(policyEffect(p, n))
 			}
@@ -58,7 +59,7 @@ func (s *screen) changePolicy() {
 	ui.ActForm{
 		Title: "Approval rules for all trusts", Verb: "Save rules", Cancel: "Cancel", Toast: "The approval rules have been saved.",
 		Box: box, Content: []fyne.CanvasObject{required, columns, effect},
-		Command: func() marketplace.Command { return chosen() },
+		Command: func() command.Command { return chosen() },
 	}.Show(s.desk)
 	count()
 }

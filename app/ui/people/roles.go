@@ -4,26 +4,26 @@ import (
 	"strings"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // role is a role with its words.
 type role struct {
-	role        marketplace.Roles
+	role        core.Roles
 	label, does string
 }
 
 var roles = []role{
-	{marketplace.RoleHost, "Host", "offers rooms in their home"},
-	{marketplace.RoleVolunteer, "Volunteer", "offers help, such as an airport pickup, a tour or support as a buddy"},
-	{marketplace.RoleLead, "Recruitment lead", "books beds for colleagues joining their organisation from overseas"},
-	{marketplace.RoleCoordinator, "Coordinator", "is responsible for the whole system and sets the rent cap"},
-	{marketplace.RoleRegistrar, "Registrar", "manages access to Settle by adding people and changing roles"},
-	{marketplace.RoleGuardian, "Guardian", "is a Freedom to Speak Up guardian, who reads and answers concerns"},
+	{core.RoleHost, "Host", "offers rooms in their home"},
+	{core.RoleVolunteer, "Volunteer", "offers help, such as an airport pickup, a tour or support as a buddy"},
+	{core.RoleLead, "Recruitment lead", "books beds for colleagues joining their organisation from overseas"},
+	{core.RoleCoordinator, "Coordinator", "is responsible for the whole system and sets the rent cap"},
+	{core.RoleRegistrar, "Registrar", "manages access to Settle by adding people and changing roles"},
+	{core.RoleGuardian, "Guardian", "is a Freedom to Speak Up guardian, who reads and answers concerns"},
 }
 
 // rolesText is roles in everyday form: "Host, recruitment lead".
-func rolesText(held marketplace.Roles) string {
+func rolesText(held core.Roles) string {
 	var words []string
 	for _, r := range roles {
 		if held.Has(r.role) {
@@ -53,7 +53,7 @@ func roleOptions() []xwidget.Option {
 }
 
 // newRoleGroup is boxes for all roles, those ticked that are held.
-func newRoleGroup(held marketplace.Roles) *xwidget.CheckGroup {
+func newRoleGroup(held core.Roles) *xwidget.CheckGroup {
 	var options []xwidget.Option
 	for _, r := range roles {
 		options = append(options, xwidget.Option{Value: r.role.String(), Label: r.label, Note: r.does})
@@ -64,8 +64,8 @@ func newRoleGroup(held marketplace.Roles) *xwidget.CheckGroup {
 }
 
 // rolesIn returns the roles that are ticked.
-func rolesIn(g *xwidget.CheckGroup) marketplace.Roles {
-	held, err := marketplace.ParseRoles(strings.Join(g.Values(), ","))
+func rolesIn(g *xwidget.CheckGroup) core.Roles {
+	held, err := core.ParseRoles(strings.Join(g.Values(), ","))
 	if err != nil {
 		return 0 // none is ticked
 	}

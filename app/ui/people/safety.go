@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -20,7 +21,7 @@ type safetyData struct {
 
 	approvals []safety.Approval
 	policy    safety.Policy
-	statuses  map[marketplace.ID]status
+	statuses  map[core.ID]status
 
 	incidents []safety.Incident
 
@@ -35,7 +36,7 @@ func isSafetyView(view string) bool {
 
 // safeguards reports whether the user has the safety tabs.
 func (s *screen) safeguards() bool {
-	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	return s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 // loadSafety reads the tab that is shown, and no other.
@@ -60,7 +61,7 @@ func (s *screen) loadSafety() {
 	})
 }
 
-func readSafety(v marketplace.View, view string) (safetyData, error) {
+func readSafety(v command.View, view string) (safetyData, error) {
 	got := safetyData{view: view}
 	var errs [5]error
 	got.stops, errs[0] = safety.Stops(v)
@@ -104,7 +105,7 @@ func (s *screen) safetyHead() (subtitle string, actions []fyne.CanvasObject) {
 	case s.coordinates():
 		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconSettings, "Approval rules", s.changePolicy))
 	}
-	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconPaste, "Paste an offer", s.pasteOffer))
 	}
 	return s.approvals.subtitle(), actions

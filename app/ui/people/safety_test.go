@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -18,16 +19,16 @@ import (
 type scheme struct {
 	*smallscheme.Scheme
 	lead                             *storetest.Computer
-	host, otherHost, volunteer, room m.ID
+	host, otherHost, volunteer, room core.ID
 }
 
 func newScheme(t *testing.T) *scheme {
 	t.Helper()
 	s := smallscheme.New(t)
-	w := &scheme{lead: s.Join("Lena Lead", "RA2", m.RoleLead)}
+	w := &scheme{lead: s.Join("Lena Lead", "RA2", core.RoleLead)}
 	w.Scheme = s.As(w.lead)
-	w.host, w.otherHost = add(s, "Hana Host", "RA2", m.RoleHost), add(s, "Abel Away", "RTP", m.RoleHost)
-	w.volunteer = add(s, "Vik Volunteer", "RA2", m.RoleVolunteer)
+	w.host, w.otherHost = add(s, "Hana Host", "RA2", core.RoleHost), add(s, "Abel Away", "RTP", core.RoleHost)
+	w.volunteer = add(s, "Vik Volunteer", "RA2", core.RoleVolunteer)
 	w.room = s.Room(w.host)
 	return w
 }
@@ -40,11 +41,11 @@ func (w *scheme) at(on *storetest.Computer, r ui.Route) *uitest.Desk {
 // hostAlsoLeads gives Hana Host a computer and the role of a lead.
 func (w *scheme) hostAlsoLeads() *storetest.Computer {
 	w.T.Helper()
-	w.Do(w.Founder, m.ChangeRoles{Person: w.host, Org: "RA2", Roles: m.RoleHost | m.RoleLead})
-	return w.Invite(w.Founder, m.InvitePerson{Person: w.host})
+	w.Do(w.Founder, members.ChangeRoles{Person: w.host, Org: "RA2", Roles: core.RoleHost | core.RoleLead})
+	return w.Invite(w.Founder, members.InvitePerson{Person: w.host})
 }
 
-func (w *scheme) approval(of m.ID) safety.Approval {
+func (w *scheme) approval(of core.ID) safety.Approval {
 	w.T.Helper()
 	a, err := safety.Read(w.T.Context(), w.Founder, safety.ApprovalOf, of)
 	expect.NoError(w.T, err)
@@ -60,16 +61,16 @@ func TestOnlyLeadsAndCoordinatorsHaveTheSafetyTabs(t *testing.T) {
 	w := newScheme(t)
 	uitest.Wants(t, w.at(w.lead, tabNamed("people")).Page(), "Approvals")
 	uitest.Wants(t, w.at(w.lead, tabNamed("incidents")).Page(), "Incidents", "Stopped placements")
-	registrar := w.Join("Rex Registrar", "RA2", m.RoleRegistrar)
+	registrar := w.Join("Rex Registrar", "RA2", core.RoleRegistrar)
 	uitest.Lacks(t, w.at(registrar, tabNamed("incidents")).Page(), "Approvals", "Incidents", "Stopped placements")
 }
 
 func TestApprovalsListProblemsFirstAndFilter(t *testing.T) {
 	w, approvals := newScheme(t), tabNamed("approvals")
-	w.Do(w.lead, safety.Approve{People: []m.ID{w.host}, Checks: safety.UsualPolicy().Host, On: w.Today() - 700})
-	w.Do(w.lead, safety.Approve{People: []m.ID{w.volunteer}, Checks: safety.CheckIdentity})
+	w.Do(w.lead, safety.Approve{People: []core.ID{w.host}, Checks: safety.UsualPolicy().Host, On: w.Today() - 700})
+	w.Do(w.lead, safety.Approve{People: []core.ID{w.volunteer}, Checks: safety.CheckIdentity})
 	expect.Equal(t, names(t, w.at(w.lead, approvals)), []string{"Maya Okafor", "Abel Away", "Hana Host", "Vik Volunteer"})
-	expect.Equal(t, names(t, w.at(w.Join("Omar Other", "RTP", m.RoleLead), approvals))[0], "Abel Away")
+	expect.Equal(t, names(t, w.at(w.Join("Omar Other", "RTP", core.RoleLead), approvals))[0], "Abel Away")
 	expect.Equal(t, names(t, w.at(w.lead, approvals.Set("show", "expiring"))), []string{"Hana Host"})
 	expect.Equal(t, names(t, w.at(w.lead, approvals.Set("show", "approved").Set("text", "vik"))), []string{"Vik Volunteer"})
 	expect.Equal(t, names(t, w.at(w.lead, approvals.Set("show", "waiting"))), []string{"Maya Okafor", "Abel Away"})
@@ -79,8 +80,8 @@ func TestNobodyIsWaitingOnceEveryoneIsApproved(t *testing.T) {
 	w := newScheme(t)
 	waiting := tabNamed("approvals").Set("show", "waiting")
 	uitest.Lacks(t, w.at(w.lead, waiting).Page(), "Nobody is waiting")
-	w.Do(w.lead, safety.Approve{People: []m.ID{w.Founder.Person, w.host, w.volunteer}, Checks: safety.UsualPolicy().Host})
-	w.Do(w.Founder, safety.Approve{People: []m.ID{w.otherHost}, Checks: safety.UsualPolicy().Host})
+	w.Do(w.lead, safety.Approve{People: []core.ID{w.Founder.Person, w.host, w.volunteer}, Checks: safety.UsualPolicy().Host})
+	w.Do(w.Founder, safety.Approve{People: []core.ID{w.otherHost}, Checks: safety.UsualPolicy().Host})
 	uitest.Wants(t, w.at(w.lead, waiting).Page(), "Nobody is waiting for approval")
 	uitest.Wants(t, w.at(w.lead, waiting.Set("text", "vik")).Page(), "No people found")
 }
@@ -129,7 +130,7 @@ func TestAVisitIsRecordedForOneHomeAndCanBeRemoved(t *testing.T) {
 
 func TestACoordinatorIsToldTheEffectOfTheRules(t *testing.T) {
 	w := newScheme(t)
-	w.Do(w.lead, safety.Approve{People: []m.ID{w.volunteer}, Checks: safety.CheckIdentity})
+	w.Do(w.lead, safety.Approve{People: []core.ID{w.volunteer}, Checks: safety.CheckIdentity})
 	uitest.Lacks(t, w.at(w.lead, tabNamed("approvals")).Page(), "Approval rules")
 	d := w.at(w.Founder, tabNamed("approvals"))
 	uitest.Press(t, d, "Approval rules")
@@ -207,7 +208,7 @@ func TestAnIncidentIsRecordedAboutAnArrival(t *testing.T) {
 	submit(d)
 	x, err := safety.Read(t.Context(), w.lead, safety.IncidentByID, d.Routes[0].ID)
 	expect.NoError(t, err)
-	expect.Equal(t, x.Guests, []m.ID{guest})
+	expect.Equal(t, x.Guests, []core.ID{guest})
 }
 
 func TestChoosingAFrightenedGuestStopsHerHost(t *testing.T) {
@@ -247,7 +248,7 @@ func TestAHostWhoIsALeadSeesNothingAboutHerself(t *testing.T) {
 
 func TestALeadStopsPlacementsAndACoordinatorResumesThem(t *testing.T) {
 	w := newScheme(t)
-	otherLead := w.Join("Omar Other", "RTP", m.RoleLead)
+	otherLead := w.Join("Omar Other", "RTP", core.RoleLead)
 	w.Book(w.room, w.Guest("Grace", 3), 3)
 	d, sheet := openSheet(w.Scheme, w.lead, w.host)
 	press(t, sheet, "Stop placements")
@@ -270,7 +271,7 @@ func TestALeadStopsPlacementsAndACoordinatorResumesThem(t *testing.T) {
 
 func TestAHostLeavesAnIncidentForHome(t *testing.T) {
 	w := newScheme(t)
-	d := w.at(w.Invite(w.Founder, m.InvitePerson{Person: w.otherHost}), w.incident(safety.KindMoney))
+	d := w.at(w.Invite(w.Founder, members.InvitePerson{Person: w.otherHost}), w.incident(safety.KindMoney))
 	uitest.Press(t, d, "Home")
 	expect.Equal(t, d.Routes, []ui.Route{ui.To(ui.PageHome)})
 }

@@ -14,20 +14,22 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 // listActions returns the buttons that act on everyone who is listed.
-func (m *members) listActions() fyne.CanvasObject {
+func (m *theMembers) listActions() fyne.CanvasObject {
 	save := savelist.Button(m.s.desk, listfile.People, m.capture)
 	emails := xwidget.NewButton(xwidget.Secondary, "Copy email addresses", m.copyEmails)
 	save.Compact, emails.Compact = true, true
-	emails.Hidden = !m.s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	emails.Hidden = !m.s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 	return xwidget.Inset(look.Space4, 0, 0, 0, xwidget.Row(look.Space8, save, emails))
 }
 
-func (m *members) capture() savelist.Reader {
+func (m *theMembers) capture() savelist.Reader {
 	list := listfile.List{
 		Filters:  savelist.Filters(m.s.text.Text(), m.s.role),
 		Headings: []string{"Name", "Organisation", "Email address", "Phone number", "Roles", "Computers"},
@@ -41,7 +43,7 @@ func (m *members) capture() savelist.Reader {
 }
 
 // recipients returns each address once, and a line for each reason why people are left out.
-func recipients(rows []marketplace.MemberRow, contacts map[marketplace.ID]marketplace.ContactDetails) (addresses, leftOut []string) {
+func recipients(rows []query.MemberRow, contacts map[core.ID]members.ContactDetails) (addresses, leftOut []string) {
 	names, seen := map[string][]string{}, map[string]bool{}
 	for _, r := range rows {
 		contact := contacts[r.Person.ID]
@@ -63,7 +65,7 @@ func recipients(rows []marketplace.MemberRow, contacts map[marketplace.ID]market
 	return addresses, leftOut
 }
 
-func whyNotEmailed(r marketplace.MemberRow, contact marketplace.ContactDetails) string {
+func whyNotEmailed(r query.MemberRow, contact members.ContactDetails) string {
 	switch {
 	case hasLeft(r):
 		return "No longer a member"
@@ -78,7 +80,7 @@ func whyNotEmailed(r marketplace.MemberRow, contact marketplace.ContactDetails) 
 }
 
 // copyEmails fills the clipboard only once the access log has recorded it.
-func (m *members) copyEmails() {
+func (m *theMembers) copyEmails() {
 	desk := m.s.desk
 	addresses, leftOut := recipients(m.rows, m.s.all.contacts)
 	deskwork.Long(desk, "Copying email addresses", func(ctx context.Context, _ func(int, int)) error {

@@ -4,23 +4,25 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 func TestCopyingEmailAddressesSaysWhoIsLeftOut(t *testing.T) {
-	var rows []marketplace.MemberRow
-	contacts := map[marketplace.ID]marketplace.ContactDetails{}
-	add := func(name string, roles marketplace.Roles, contact marketplace.ContactDetails) {
-		id := marketplace.ID{name[0]}
-		rows = append(rows, marketplace.MemberRow{Name: name, Person: marketplace.Person{ID: id, Roles: roles}})
+	var rows []query.MemberRow
+	contacts := map[core.ID]members.ContactDetails{}
+	add := func(name string, roles core.Roles, contact members.ContactDetails) {
+		id := core.ID{name[0]}
+		rows = append(rows, query.MemberRow{Name: name, Person: core.Person{ID: id, Roles: roles}})
 		contacts[id] = contact
 	}
-	add("Ann", marketplace.RoleHost, marketplace.ContactDetails{Email: "home@example.org"})
-	add("Ben", marketplace.RoleHost, marketplace.ContactDetails{Email: "Home@example.org"})
-	add("Cy", marketplace.RoleHost, marketplace.ContactDetails{})
-	add("Di", marketplace.RoleHost, marketplace.ContactDetails{Email: "di@example.org", MailOff: true})
-	add("Ed", marketplace.RoleHost, marketplace.ContactDetails{EmailIn: marketplace.Ref{Seq: 1}})
-	add("Flo", 0, marketplace.ContactDetails{Email: "flo@example.org"})
+	add("Ann", core.RoleHost, members.ContactDetails{Email: "home@example.org"})
+	add("Ben", core.RoleHost, members.ContactDetails{Email: "Home@example.org"})
+	add("Cy", core.RoleHost, members.ContactDetails{})
+	add("Di", core.RoleHost, members.ContactDetails{Email: "di@example.org", MailOff: true})
+	add("Ed", core.RoleHost, members.ContactDetails{EmailIn: core.Ref{Seq: 1}})
+	add("Flo", 0, members.ContactDetails{Email: "flo@example.org"})
 	addresses, leftOut := recipients(rows, contacts)
 	expect.Equal(t, addresses, []string{"home@example.org"})
 	expect.Equal(t, leftOut, []string{

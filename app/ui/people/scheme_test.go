@@ -16,7 +16,10 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -58,7 +61,7 @@ func (s *source) StopFolder(context.Context) error {
 	return nil
 }
 
-func (s *source) Invitation(ctx context.Context, c m.InvitePerson, at []string) (_ people.Invitation, err error) {
+func (s *source) Invitation(ctx context.Context, c members.InvitePerson, at []string) (_ people.Invitation, err error) {
 	var addresses []identity.Address
 	for _, hostPort := range at {
 		addresses = append(addresses, identity.Address{HostPort: hostPort, Device: oplog.DeviceID(s.Device())})
@@ -85,8 +88,8 @@ func (s *source) bundle(_ context.Context, path string, _ func(int, int)) (strin
 func show(t *testing.T, d *uitest.Desk, screen ui.Screen) {
 	t.Helper()
 	do := d.Do
-	d.Do = func(c m.Command) (m.Receipt, error) {
-		defer screen.(ui.Reloader).Reload(m.Change{})
+	d.Do = func(c command.Command) (command.Receipt, error) {
+		defer screen.(ui.Reloader).Reload(core.Change{})
 		return do(c)
 	}
 	t.Cleanup(func() { expect.Len(t, d.Failed, 0) })
@@ -111,14 +114,14 @@ func openWith(s *smallscheme.Scheme, on *storetest.Computer, data *source, r ui.
 }
 
 // openSheet shows a member's sheet, as “Details and checks” on their page does.
-func openSheet(s *smallscheme.Scheme, on *storetest.Computer, person m.ID) (*uitest.Desk, fyne.CanvasObject) {
+func openSheet(s *smallscheme.Scheme, on *storetest.Computer, person core.ID) (*uitest.Desk, fyne.CanvasObject) {
 	s.T.Helper()
 	d := open(s, on, ui.To(ui.PagePeople).SetID("person", person))
 	expect.Len(s.T, d.Sheets, 1)
 	return d, d.Sheets[0].Content
 }
 
-func sheetOf(s *smallscheme.Scheme, on *storetest.Computer, person m.ID) fyne.CanvasObject {
+func sheetOf(s *smallscheme.Scheme, on *storetest.Computer, person core.ID) fyne.CanvasObject {
 	s.T.Helper()
 	_, sheet := openSheet(s, on, person)
 	return sheet
@@ -127,17 +130,17 @@ func sheetOf(s *smallscheme.Scheme, on *storetest.Computer, person m.ID) fyne.Ca
 func tabNamed(view string) ui.Route { return ui.To(ui.PagePeople).Set("view", view) }
 
 // add adds a member who has no computer.
-func add(s *smallscheme.Scheme, name, org string, roles m.Roles) m.ID {
+func add(s *smallscheme.Scheme, name, org string, roles core.Roles) core.ID {
 	s.T.Helper()
-	return m.PersonOf(s.Do(s.Founder, m.InvitePerson{Name: name, Org: org, Roles: roles}).Refs[0])
+	return core.PersonOf(s.Do(s.Founder, members.InvitePerson{Name: name, Org: org, Roles: roles}).Refs[0])
 }
 
 // member reads a member on the founder's computer.
-func member(s *smallscheme.Scheme, name string) m.MemberRow {
+func member(s *smallscheme.Scheme, name string) query.MemberRow {
 	s.T.Helper()
 	all, err := s.Founder.Members(s.T.Context())
 	expect.NoError(s.T, err)
-	all = slices.DeleteFunc(all, func(r m.MemberRow) bool { return r.Name != name })
+	all = slices.DeleteFunc(all, func(r query.MemberRow) bool { return r.Name != name })
 	expect.Len(s.T, all, 1, name)
 	return all[0]
 }

@@ -13,7 +13,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -53,13 +55,13 @@ func tabsBeside(view string) []tab {
 
 // pageData is all that the page shows.
 type pageData struct {
-	members   []marketplace.MemberRow
-	alwaysOn  []marketplace.MemberRow // not in members
-	orgs      marketplace.OrgNames
-	computers []marketplace.ComputerRow
-	contacts  map[marketplace.ID]marketplace.ContactDetails
-	invited   []marketplace.InvitationRow // those that need attention
-	copies    map[marketplace.ID]copies.Held
+	members   []query.MemberRow
+	alwaysOn  []query.MemberRow // not in members
+	orgs      members.OrgNames
+	computers []query.ComputerRow
+	contacts  map[core.ID]members.ContactDetails
+	invited   []query.InvitationRow // those that need attention
+	copies    map[core.ID]copies.Held
 }
 
 type screen struct {
@@ -83,7 +85,7 @@ type screen struct {
 	tabs           *xwidget.Tabs
 	body           *fyne.Container
 	root           *xwidget.Scroll
-	members        *members
+	members        *theMembers
 	invitations    *invitations
 	orgs           *orgs
 	workplaces     *workplaces
@@ -127,7 +129,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.tabs = xwidget.NewTabs(nil, s.view, s.show)
 	s.header = xwidget.NewPageHeader("People", "")
 	s.text = xwidget.NewSearchField("Search")
-	s.text.MaxLength = marketplace.MaxName
+	s.text.MaxLength = core.MaxName
 	s.text.SetText(s.route.Get("text"))
 	s.text.OnChanged = func(string) { s.chose() }
 	s.role = xwidget.Named("Role", xwidget.NewSelect("All roles", roleOptions(), func(xwidget.Option) { s.chose() }))
@@ -158,7 +160,7 @@ func (s *screen) FocusSearch() {
 }
 
 // Reload reloads the members and keeps the search, selection and scroll position.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	s.load()
 	s.loadSafety()
 	s.log.load()
@@ -179,9 +181,9 @@ func (s *screen) load() {
 		if got.members, err = s.data.Members(ctx); err != nil {
 			return got, err
 		}
-		got.alwaysOn = slices.DeleteFunc(slices.Clone(got.members), func(m marketplace.MemberRow) bool { return !m.AlwaysOn })
+		got.alwaysOn = slices.DeleteFunc(slices.Clone(got.members), func(m query.MemberRow) bool { return !m.AlwaysOn })
 		// Someone whose import was undone has no name, role or computer.
-		got.members = slices.DeleteFunc(slices.Clone(got.members), func(m marketplace.MemberRow) bool {
+		got.members = slices.DeleteFunc(slices.Clone(got.members), func(m query.MemberRow) bool {
 			return m.AlwaysOn || m.Name == "" && m.Person.Roles == 0 && len(m.Devices) == 0
 		})
 		if got.contacts, err = s.data.Contacts(ctx); err != nil {
@@ -193,7 +195,7 @@ func (s *screen) load() {
 		if got.computers, err = s.data.Computers(ctx); err != nil {
 			return got, err
 		}
-		var all []marketplace.InvitationRow
+		var all []query.InvitationRow
 		if s.manages() || s.safeguards() {
 			all, err = s.data.Invitations(ctx)
 		}
@@ -201,7 +203,7 @@ func (s *screen) load() {
 		if !s.manages() {
 			return got, err
 		}
-		got.invited = slices.DeleteFunc(slices.Clone(all), func(i marketplace.InvitationRow) bool { return !needsAttention(i) })
+		got.invited = slices.DeleteFunc(slices.Clone(all), func(i query.InvitationRow) bool { return !needsAttention(i) })
 		return got, err
 	}, func(got pageData, err error) {
 		s.loading = false
@@ -209,7 +211,7 @@ func (s *screen) load() {
 			defer s.load()
 		}
 		if err != nil {
-			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "Settle could not load the members", marketplace.Sentence(err),
+			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "Settle could not load the members", core.Sentence(err),
 				xwidget.NewButton(xwidget.Secondary, "Try again", s.load))))
 			return
 		}
@@ -346,14 +348,14 @@ func (s *screen) homes() map[string]bool {
 
 // manages reports whether the user adds people and changes roles; coordinates, whether they record organisations.
 func (s *screen) manages() bool {
-	return s.desk.Me().Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator)
+	return s.desk.Me().Roles.Has(core.RoleRegistrar | core.RoleCoordinator)
 }
 
-func (s *screen) coordinates() bool { return s.desk.Me().Roles.Has(marketplace.RoleCoordinator) }
+func (s *screen) coordinates() bool { return s.desk.Me().Roles.Has(core.RoleCoordinator) }
 
-func (s *screen) now() marketplace.Instant { return marketplace.InstantOf(s.desk.Now()) }
+func (s *screen) now() core.Instant { return core.InstantOf(s.desk.Now()) }
 
-func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
+func (s *screen) today() core.Date { return core.DateOf(s.desk.Now()) }
 
 // currentOrgs returns options for the current organisations, plus the person's own.
 func (s *screen) currentOrgs(was string) []xwidget.Option {

@@ -14,7 +14,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -27,9 +28,9 @@ type standing struct {
 }
 
 // withStanding loads a member's standing and passes it to show.
-func (s *screen) withStanding(person marketplace.ID, show func(standing)) {
+func (s *screen) withStanding(person core.ID, show func(standing)) {
 	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (standing, error) {
-		return safety.ReadAll(ctx, s.data, func(v marketplace.View) (standing, error) {
+		return safety.ReadAll(ctx, s.data, func(v command.View) (standing, error) {
 			approval, approvalErr := safety.ApprovalOf(v, person)
 			homes, homesErr := safety.HomesOf(v, person)
 			stops, stopsErr := safety.Stops(v)
@@ -58,7 +59,7 @@ func (s *screen) showChecks(a safety.Approval, o offered) {
 }
 
 // standingParts returns the parts of a person's sheet that are about safety.
-func (s *screen) standingParts(person marketplace.ID, name string, p standing, d *drawer) (parts []fyne.CanvasObject) {
+func (s *screen) standingParts(person core.ID, name string, p standing, d *drawer) (parts []fyne.CanvasObject) {
 	if p.stop != nil {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", stoppedBy(p.stop)+" "+notTold(name)))
 	}

@@ -5,7 +5,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -30,8 +31,8 @@ var statusCells = map[status]xwidget.Cell{
 	statusStopped:  xwidget.TagCell(look.Danger, "Stopped"),
 }
 
-func readStatuses(v marketplace.View, approvals []safety.Approval, stops []safety.Stop) (map[marketplace.ID]status, error) {
-	all := map[marketplace.ID]status{}
+func readStatuses(v command.View, approvals []safety.Approval, stops []safety.Stop) (map[core.ID]status, error) {
+	all := map[core.ID]status{}
 	for _, a := range approvals {
 		switch known, err := caution.About(v, caution.InList(a.Person)); {
 		case err != nil:
@@ -44,7 +45,7 @@ func readStatuses(v marketplace.View, approvals []safety.Approval, stops []safet
 			all[a.Person] = statusExpired
 		case a.State == safety.Waiting:
 			all[a.Person] = statusWaiting
-		case isExpiring(a, marketplace.DateOf(v.Now())):
+		case isExpiring(a, core.DateOf(v.Now())):
 			all[a.Person] = statusExpiring
 		default:
 			all[a.Person] = statusApproved
@@ -53,6 +54,6 @@ func readStatuses(v marketplace.View, approvals []safety.Approval, stops []safet
 	return all, nil
 }
 
-func isExpiring(a safety.Approval, today marketplace.Date) bool {
+func isExpiring(a safety.Approval, today core.Date) bool {
 	return a.State != safety.Waiting && a.Until-today <= expiringDays
 }

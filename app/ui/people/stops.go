@@ -10,11 +10,12 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
-func stopOn(stops []safety.Stop, subject marketplace.ID) *safety.Stop {
+func stopOn(stops []safety.Stop, subject core.ID) *safety.Stop {
 	if i := slices.IndexFunc(stops, func(s safety.Stop) bool { return s.Subject() == subject }); i >= 0 {
 		return &stops[i]
 	}
@@ -65,7 +66,7 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 		detail += " " + notTold(stop.Name)
 	}
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, stop.Name), xwidget.NewText(xwidget.Muted, detail))
-	var guests []marketplace.ID
+	var guests []core.ID
 	for _, x := range s.safety.displaced {
 		for _, guest := range x.Guests {
 			if x.Subject == subject && !slices.Contains(guests, guest) {
@@ -80,7 +81,7 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 	if !stop.MayResume {
 		return words
 	}
-	var ways []marketplace.Way
+	var ways []command.Way
 	for _, x := range s.safety.attention.Invited {
 		if x.Remove.Do == (safety.RemoveComputers{Subject: subject}) {
 			ways = append(ways, x.Remove)
@@ -98,7 +99,7 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 }
 
 // askResume asks a coordinator why placements can resume.
-func askResume(desk ui.Desk, source safety.Source, subject marketplace.ID, name string) {
+func askResume(desk ui.Desk, source safety.Source, subject core.ID, name string) {
 	deskwork.Load(desk, new(ui.Latest), func(ctx context.Context) (string, error) {
 		return safety.Read(ctx, source, safety.ResumeWarning, subject)
 	}, func(warning string) {
@@ -106,14 +107,14 @@ func askResume(desk ui.Desk, source safety.Source, subject marketplace.ID, name 
 	})
 }
 
-func resumeForm(desk ui.Desk, subject marketplace.ID, name, warning string) {
+func resumeForm(desk ui.Desk, subject core.ID, name, warning string) {
 	note := proseField(3)
 	ui.ActForm{
 		Title: "Resume placements with " + name + "?", Verb: "Resume placements", Cancel: "Cancel", Toast: "Placements with " + name + " have resumed.",
 		Body: "Leads at every trust will be able to place people with them again. " +
 			"This does not close any incident, or lift a room’s suspension. " + warning,
 		Fields: []*xwidget.Field{xwidget.NewField("Why can placements resume?", "Only coordinators can read this note.", note).WithKey("text")},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			return safety.ResumePlacements{Subject: subject, Note: note.Text()}
 		},
 	}.Show(desk)

@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 )
 
@@ -50,7 +51,7 @@ func (w *workplaces) show(search string) fyne.CanvasObject {
 // edit opens the form for a workplace. One without a code is new.
 func (w *workplaces) edit(site assets.Site) {
 	desk := w.s.desk
-	name, postcode := textField(site.Name, marketplace.MaxName), textField(site.Postcode, maxPostcode)
+	name, postcode := textField(site.Name, core.MaxName), textField(site.Postcode, maxPostcode)
 	employer := xwidget.NewSelect("Select an employer", w.s.currentOrgs(""), nil)
 	employer.SetValue(cmp.Or(site.Operator, desk.Me().Org))
 	ui.ActForm{
@@ -60,7 +61,7 @@ func (w *workplaces) edit(site assets.Site) {
 			xwidget.NewField("Employer", "", employer).WithKey("org"),
 			xwidget.NewField("Postcode", "Settle uses the postcode to find rooms nearby", postcode).WithKey("postcode"),
 		},
-		Run: deskwork.Checked(desk, "The workplace has been saved.", func() (marketplace.Command, error) {
+		Run: deskwork.Checked(desk, "The workplace has been saved.", func() (command.Command, error) {
 			return region.NewWorkplace(desk.Reference(), assets.Site{Code: site.Code, Name: name.Text(), Operator: employer.Value(), Postcode: postcode.Text()})
 		}),
 	}.Show(w.s.desk)

@@ -8,12 +8,13 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
-var ratingTones = map[marketplace.Rating]look.Tone{
-	marketplace.RatingRed: look.Danger, marketplace.RatingAmber: look.Warning, marketplace.RatingGreen: look.Success,
+var ratingTones = map[core.Rating]look.Tone{
+	core.RatingRed: look.Danger, core.RatingAmber: look.Warning, core.RatingGreen: look.Success,
 }
 
 func (s *screen) assessmentParts() []fyne.CanvasObject {
@@ -62,7 +63,7 @@ func (s *screen) figuresBeside(item assess.Item, separator string) string {
 
 func (s *screen) editAnswers(list assess.List) {
 	var choices []assess.Choice
-	for _, r := range []marketplace.Rating{marketplace.RatingGreen, marketplace.RatingAmber, marketplace.RatingRed, 0} {
+	for _, r := range []core.Rating{core.RatingGreen, core.RatingAmber, core.RatingRed, 0} {
 		choices = append(choices, assess.Choice{Key: list.Code(r), Label: list.Word(r)})
 	}
 	rows := []fyne.CanvasObject{muted(strings.TrimSpace(list.Scale + " Your evidence will appear in the board paper. " +
@@ -83,7 +84,7 @@ func (s *screen) editAnswers(list assess.List) {
 	ui.ActForm{
 		Title: list.Label, Verb: "Save answers", Cancel: "Cancel", Content: []fyne.CanvasObject{xwidget.Ruled(rows...)},
 		Toast: "Your answers have been saved.",
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			save := assess.SaveAnswers{Org: s.org}
 			for _, read := range readers {
 				save.Answers = append(save.Answers, read())

@@ -10,8 +10,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/command"
 )
 
 const yearHint = "Enter the year in which the 12-month period ended, like 2026 or 2025/26."
@@ -39,7 +39,7 @@ func (s *screen) editFigures(was assess.Year) {
 	}
 	ui.ActForm{
 		Title: title, Verb: "Save figures", Cancel: "Cancel", Content: []fyne.CanvasObject{xwidget.Ruled(append(rows, f.surveyRows()...)...)},
-		Run: deskwork.Checked(s.desk, "The figures have been saved.", func() (marketplace.Command, error) {
+		Run: deskwork.Checked(s.desk, "The figures have been saved.", func() (command.Command, error) {
 			number, err := assess.ParseYear(year.Text())
 			y := assess.NewYear(number)
 			for i := 0; i < len(f.setters) && err == nil; i++ {

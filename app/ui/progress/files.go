@@ -11,8 +11,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -39,7 +40,7 @@ func (s *screen) importFigures(path string, year int) {
 		save.Years, notes, err = intake.ReadFigures(path, "", year)
 		return err
 	}, func(err error) {
-		if refusal, ok := errors.AsType[*marketplace.Error](err); ok && refusal.Field == "year" {
+		if refusal, ok := errors.AsType[*core.Error](err); ok && refusal.Field == "year" {
 			s.askForYear(path)
 			return
 		}
@@ -59,7 +60,7 @@ func (s *screen) confirmImport(save assess.SaveFigures, notes []string) {
 	}
 	var closeSheet func()
 	confirm := xwidget.NewButton(xwidget.Primary, "Save figures", func() {
-		s.desk.Act(save, "The figures have been saved.", func(marketplace.Receipt) { closeSheet() })
+		s.desk.Act(save, "The figures have been saved.", func(command.Receipt) { closeSheet() })
 	})
 	// The button comes first, because one year's figures can fill the window.
 	content := xwidget.VBox(look.Space16, xwidget.Row(look.Space16,

@@ -10,9 +10,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/period"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -27,7 +27,7 @@ func (s *screen) askForPaper() {
 		{Value: "xlsx", Label: "Excel workbook", Note: "also has the checklists and evidence"},
 	}, nil)
 	format.SetValue("pdf")
-	today := marketplace.DateOf(s.desk.Now())
+	today := core.DateOf(s.desk.Now())
 	dates := selectOf("Let Settle choose", periodChoices(today), s.route.Get("period"))
 	internal := xwidget.NewCheckBox("Internal paper with exact figures (for managers, not hosts)", nil)
 	content := xwidget.VBox(look.Space16,
@@ -37,7 +37,7 @@ func (s *screen) askForPaper() {
 			"If the paper mentions an incident, keep it to a private meeting. A host could work out who was reported. "+
 			"Before you share the paper, read the evidence and pledges."),
 		xwidget.NewField("Format", "", format), xwidget.NewField("Period", "The paper covers whole months that have ended.", dates))
-	isCoordinator := s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
+	isCoordinator := s.desk.Me().Roles.Has(core.RoleCoordinator)
 	if isCoordinator {
 		content.Add(internal)
 	}
@@ -87,7 +87,7 @@ func (s *screen) offerInternal(format string, months assess.PaperPeriod) {
 }
 
 // paperPeriod returns the whole months for one of [periodChoices].
-func paperPeriod(key string, today marketplace.Date) assess.PaperPeriod {
+func paperPeriod(key string, today core.Date) assess.PaperPeriod {
 	switch days := period.Days(key, today); key {
 	case period.All:
 		return assess.PaperPeriod{SinceStart: true}
@@ -104,7 +104,7 @@ func paperPeriod(key string, today marketplace.Date) assess.PaperPeriod {
 
 func (s *screen) savePaper(format string, months assess.PaperPeriod) {
 	now := s.desk.Now()
-	name := "board-paper-" + marketplace.DateOf(now).String() + "." + format
+	name := "board-paper-" + core.DateOf(now).String() + "." + format
 	if months.Internal {
 		name = "internal-" + name
 	}

@@ -13,8 +13,9 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAPaperOfStarsOffersTheInternalOne(t *testing.T) {
@@ -22,8 +23,8 @@ func TestAPaperOfStarsOffersTheInternalOne(t *testing.T) {
 	for verb := range 3 {
 		d, show := openPage(t)
 		show("plan")
-		facts := m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(d.Time.AddDate(0, 0, 1)), Airport: "LHR"}
-		_, err := d.Do(m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"}})
+		facts := core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(d.Time.AddDate(0, 0, 1)), Airport: "LHR"}
+		_, err := d.Do(arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"}})
 		expect.NoError(t, err)
 		d.Time, d.Pick = d.Time.AddDate(0, 4, 0), filepath.Join(t.TempDir(), "paper.html")
 		uitest.Press(t, d, "Create board paper")
@@ -46,7 +47,7 @@ func TestAPaperOfStarsOffersTheInternalOne(t *testing.T) {
 
 func TestOnlyACoordinatorIsOfferedAnInternalPaper(t *testing.T) {
 	s := smallscheme.New(t)
-	for on, ticks := range map[*storetest.Computer]int{s.Founder: 1, s.Join("Tom Price", "RA2", m.RoleLead): 0} {
+	for on, ticks := range map[*storetest.Computer]int{s.Founder: 1, s.Join("Tom Price", "RA2", core.RoleLead): 0} {
 		d := s.Desk(on)
 		d.Put(progress.New(d, on.Store, ui.To(ui.PageProgress).Set("view", "plan")))
 		uitest.Press(t, d, "Create board paper")

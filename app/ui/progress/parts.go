@@ -6,8 +6,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -111,5 +111,5 @@ func wrappingTable(t *report.Table) fyne.CanvasObject {
 var cellTones = map[report.Tone]look.Tone{report.Red: look.Danger, report.Amber: look.Warning, report.Green: look.Success}
 
 func refusalOn(field, sentence string) error {
-	return marketplace.Errorf(marketplace.Invalid, "%s", sentence).On(field)
+	return core.Errorf(core.Invalid, "%s", sentence).On(field)
 }

@@ -11,8 +11,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -41,7 +42,7 @@ type peopleList struct {
 type named struct {
 	arrived
 	progress *assess.Progress
-	names    map[marketplace.ID]string
+	names    map[core.ID]string
 }
 
 // Content builds the page and begins to load it.
@@ -68,7 +69,7 @@ func (l *peopleList) Content() fyne.CanvasObject {
 	l.grid.OnActivated = func(row int) { l.desk.Go(ui.ToID(ui.PageArrival, l.shown[row].Arrival)) }
 	l.card, l.body = xwidget.NewPlainCard(l.grid), xwidget.Stack(muted("Loading…"))
 	l.root = xwidget.NewTablePage(l.header, nil, l.body, filters...)
-	l.Reload(marketplace.Change{})
+	l.Reload(core.Change{})
 	return l.root
 }
 
@@ -102,7 +103,7 @@ func (l *peopleList) choice(question, key string) *xwidget.Select {
 }
 
 // Reload reads the people again.
-func (l *peopleList) Reload(marketplace.Change) {
+func (l *peopleList) Reload(core.Change) {
 	now, route, roles := l.desk.Now(), l.route, l.desk.Me().Roles
 	ui.Load(l.desk.Work(), &l.latest, func(ctx context.Context) (n named, err error) {
 		if !visibility.Figures.OpenTo(roles) {
@@ -114,19 +115,19 @@ func (l *peopleList) Reload(marketplace.Change) {
 		if n.arrived, err = readArrived(ctx, l.data, n.progress, route); err != nil {
 			return n, err
 		}
-		filter := marketplace.ArrivalFilter{Closed: true}
+		filter := guests.ArrivalFilter{Closed: true}
 		if route.Get("who") != listWorkers {
 			filter.From, filter.To = n.cover.Landed.From, n.cover.Landed.To
 		}
 		rows, err := l.data.Arrivals(ctx, filter)
-		n.names = map[marketplace.ID]string{}
+		n.names = map[core.ID]string{}
 		for i := range rows {
 			n.names[rows[i].Arrival] = cmp.Or(rows[i].Name, "Name not available")
 		}
 		return n, err
 	}, func(n named, err error) {
 		if err != nil {
-			l.body.Objects[0] = xwidget.VBox(0, ui.Failure(err, func() { l.Reload(marketplace.Change{}) }))
+			l.body.Objects[0] = xwidget.VBox(0, ui.Failure(err, func() { l.Reload(core.Change{}) }))
 			l.root.Refresh()
 			return
 		}

@@ -7,8 +7,10 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 )
 
 // usualDays is how far ahead a new pledge is due, unless the date is changed.
@@ -42,8 +44,8 @@ func (s *screen) planParts() []fyne.CanvasObject {
 	return parts
 }
 
-func (s *screen) pledgeRow(p marketplace.Pledge) fyne.CanvasObject {
-	tone := map[marketplace.PledgeState]look.Tone{marketplace.PledgeOpen: look.Warning, marketplace.PledgeDone: look.Success}[p.State]
+func (s *screen) pledgeRow(p query.Pledge) fyne.CanvasObject {
+	tone := map[core.PledgeState]look.Tone{core.PledgeOpen: look.Warning, core.PledgeDone: look.Success}[p.State]
 	if p.Overdue(s.progress.Today) {
 		tone = look.Danger
 	}
@@ -52,34 +54,34 @@ func (s *screen) pledgeRow(p marketplace.Pledge) fyne.CanvasObject {
 	if !p.MayChange(s.progress.System, s.desk.Me().Actor, s.progress.Today) {
 		return words
 	}
-	move := func(to marketplace.PledgeState, toast string) func() {
+	move := func(to core.PledgeState, toast string) func() {
 		return func() { s.desk.Act(assess.ChangePledge{Pledge: p.ID, State: to}, toast, nil) }
 	}
-	buttons := []fyne.CanvasObject{ui.CompactButton(xwidget.Quiet, "Reopen", move(marketplace.PledgeOpen, "The pledge has been reopened."))}
-	if p.State == marketplace.PledgeOpen {
+	buttons := []fyne.CanvasObject{ui.CompactButton(xwidget.Quiet, "Reopen", move(core.PledgeOpen, "The pledge has been reopened."))}
+	if p.State == core.PledgeOpen {
 		buttons = []fyne.CanvasObject{
-			ui.CompactButton(xwidget.Secondary, "Mark as done", move(marketplace.PledgeDone, "The pledge has been marked as done.")),
+			ui.CompactButton(xwidget.Secondary, "Mark as done", move(core.PledgeDone, "The pledge has been marked as done.")),
 			ui.CompactButton(xwidget.Quiet, "Edit", func() { s.editPledge("Edit pledge", p) }),
-			ui.CompactButton(xwidget.Quiet, "Drop", move(marketplace.PledgeDropped, "The pledge has been dropped.")),
+			ui.CompactButton(xwidget.Quiet, "Drop", move(core.PledgeDropped, "The pledge has been dropped.")),
 		}
 	}
 	return xwidget.MainAside(280, 300, look.Space16, words, xwidget.Flow(look.Space8, buttons...))
 }
 
 func (s *screen) addPledge(item assess.Item) {
-	made := marketplace.PledgeMade{Owner: s.desk.Me().Person, Due: s.progress.Today + usualDays, Item: item.Key}
-	s.editPledge("Make a pledge", marketplace.Pledge{PledgeMade: made, Text: item.Pledge})
+	made := core.PledgeMade{Owner: s.desk.Me().Person, Due: s.progress.Today + usualDays, Item: item.Key}
+	s.editPledge("Make a pledge", query.Pledge{PledgeMade: made, Text: item.Pledge})
 }
 
 // editPledge changes a pledge, or makes one that has no ID yet.
-func (s *screen) editPledge(title string, p marketplace.Pledge) {
+func (s *screen) editPledge(title string, p query.Pledge) {
 	var owners []assess.Choice
 	for _, m := range s.members {
 		if id := m.Person.ID; id == p.Owner || !m.AlwaysOn && s.progress.Leads(s.org) && s.progress.System.MayOwnPledge(id, s.org, s.progress.Today) {
 			owners = append(owners, assess.Choice{Key: id.String(), Label: m.Name})
 		}
 	}
-	text, owner, due := xwidget.NewTextArea(3, marketplace.MaxLine), selectOf("", owners, p.Owner.String()), xwidget.NewDateField(nil)
+	text, owner, due := xwidget.NewTextArea(3, core.MaxLine), selectOf("", owners, p.Owner.String()), xwidget.NewDateField(nil)
 	due.Ahead = true
 	text.SetText(p.Text)
 	due.Now = s.desk.Now
@@ -89,14 +91,14 @@ func (s *screen) editPledge(title string, p marketplace.Pledge) {
 		xwidget.NewField("Owner", "", owner).WithKey("owner"), xwidget.NewField("Due date", "", due).WithKey("due"))
 	ui.ActForm{
 		Title: title, Verb: "Save pledge", Cancel: "Cancel", Content: []fyne.CanvasObject{content},
-		Run: deskwork.Checked(s.desk, "The pledge has been saved.", func() (marketplace.Command, error) {
+		Run: deskwork.Checked(s.desk, "The pledge has been saved.", func() (command.Command, error) {
 			if _, err := due.Value(); err != nil {
 				return nil, refusalOn("due", err.Error())
 			}
 			if text.Text() == "" {
 				return nil, refusalOn("text", "Enter the pledge.")
 			}
-			person, _ := marketplace.ParseID(owner.Value()) // zero keeps the owner
+			person, _ := core.ParseID(owner.Value()) // zero keeps the owner
 			if p.ID.IsZero() {
 				return assess.MakePledge{Org: s.org, Item: p.Item, Text: text.Text(), Owner: person, Due: ui.DateIn(due)}, nil
 			}

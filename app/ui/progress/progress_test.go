@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -20,18 +21,18 @@ import (
 // openPage founds a system, and returns a function that shows one view of the page.
 func openPage(t *testing.T) (*uitest.Desk, func(view string)) {
 	d := uitest.New(t)
-	founding := markettest.Founding(marketplace.DateOf(d.Time))
+	founding := markettest.Founding(core.DateOf(d.Time))
 	store, err := sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
 		System: "Trial", Person: "Ada Price", Org: "RA2", Orgs: founding.Orgs, Cap: founding.Cap,
-		Roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar,
+		Roles: core.RoleCoordinator | core.RoleRegistrar,
 	}, sqlite.Options{Now: d.Now})
 	expect.NoError(t, err)
 	t.Cleanup(func() { expect.NoError(t, store.Close()) })
 	d.Person, err = store.Me(t.Context())
 	expect.NoError(t, err)
 	var screen ui.Screen
-	d.Do = func(c marketplace.Command) (marketplace.Receipt, error) {
-		defer screen.(ui.Reloader).Reload(marketplace.Change{})
+	d.Do = func(c command.Command) (command.Receipt, error) {
+		defer screen.(ui.Reloader).Reload(core.Change{})
 		return store.Do(t.Context(), c)
 	}
 	return d, func(view string) {

@@ -15,8 +15,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/support"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 )
 
 // Data is what the page reads.
@@ -24,7 +25,7 @@ type Data interface {
 	assess.Source
 	guarantees.Source
 	support.Source
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	Members(ctx context.Context) ([]query.MemberRow, error)
 }
 
 const (
@@ -59,7 +60,7 @@ type loaded struct {
 	progress *assess.Progress
 	org      string
 	arrived
-	members []marketplace.MemberRow
+	members []query.MemberRow
 
 	guarantees []guarantees.Guarantee
 }
@@ -91,7 +92,7 @@ func (s *screen) Content() fyne.CanvasObject {
 		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Create board paper", s.askForPaper))
 	var options []xwidget.Option
 	for _, v := range views {
-		if v.Key != viewGuarantees || s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		if v.Key != viewGuarantees || s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 			options = append(options, xwidget.Option{Value: v.Key, Label: v.Label})
 		}
 	}
@@ -110,8 +111,8 @@ func (s *screen) goWith(key, value string) {
 func (s *screen) needsCover() bool { return s.view == viewCover || s.view == viewAssessment }
 
 // Reload reads the page again if its figures may have changed.
-func (s *screen) Reload(c marketplace.Change) {
-	if s.needsCover() || s.view == viewGuarantees || c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) {
+func (s *screen) Reload(c core.Change) {
+	if s.needsCover() || s.view == viewGuarantees || c.Members() || slices.Contains(c.Kinds, core.AggregateStatement) {
 		s.load()
 	}
 }

@@ -17,8 +17,9 @@ import (
 	"settle.example/settle/internal/feature/period"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 )
 
 // arrived is the people behind the Support page. Its counts and its lists both come from here.
@@ -43,7 +44,7 @@ func readArrived(ctx context.Context, data Data, p *assess.Progress, r ui.Route)
 	if a.wishes, err = data.Arrived(ctx, support.Filter{Landed: a.cover.Landed, Detail: support.Wishes}); err != nil {
 		return a, err
 	}
-	a.own, err = data.Arrived(ctx, support.Filter{Landed: marketplace.Range{To: p.Today + 1}, Detail: support.Registration})
+	a.own, err = data.Arrived(ctx, support.Filter{Landed: core.Range{To: p.Today + 1}, Detail: support.Registration})
 	return a, err
 }
 
@@ -93,7 +94,7 @@ func (a arrived) worstGap(orgs ...string) (worst gap) {
 }
 
 // periodChoices returns the periods of Nights, then other numbers of months.
-func periodChoices(today marketplace.Date) (all []assess.Choice) {
+func periodChoices(today core.Date) (all []assess.Choice) {
 	for _, p := range period.On(today) {
 		all = append(all, assess.Choice{Key: p.Key, Label: p.Label})
 	}
@@ -124,7 +125,7 @@ func (s *screen) supportParts() []fyne.CanvasObject {
 	}))
 }
 
-func arrivedWords(landed marketplace.Range) string {
+func arrivedWords(landed core.Range) string {
 	if landed.From.IsZero() {
 		return period.Words(landed)
 	}
@@ -162,7 +163,7 @@ func (s *screen) opener(list, org string) func() {
 // supportWorkerCards is empty unless the reader leads a trust that has medical support workers, or may have.
 func (s *screen) supportWorkerCards() []fyne.CanvasObject {
 	workers := s.supportWorkers()
-	registered := workers.Where(func(p *support.Person) bool { return p.Stage == marketplace.StageRegistered })
+	registered := workers.Where(func(p *support.Person) bool { return p.Stage == arrivals.StageRegistered })
 	unreadable := s.own.Where(func(p *support.Person) bool { return p.Unreadable })
 	if len(workers)+len(unreadable) == 0 {
 		return nil

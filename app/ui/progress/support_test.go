@@ -14,34 +14,36 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	d, w := uitest.New(t), &storetest.World{T: t, Now: time.Date(2027, time.February, 1, 9, 0, 0, 0, time.UTC), Tick: time.Second}
-	founding := markettest.Founding(m.DateOf(w.Now))
+	founding := markettest.Founding(core.DateOf(w.Now))
 	coordinator := w.Add(sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
-		System: "Trial", Person: "Ada Price", Org: "RA2", Orgs: founding.Orgs, Cap: founding.Cap, Roles: m.RoleCoordinator | m.RoleRegistrar,
+		System: "Trial", Person: "Ada Price", Org: "RA2", Orgs: founding.Orgs, Cap: founding.Cap, Roles: core.RoleCoordinator | core.RoleRegistrar,
 	}, w.Options()))
-	lead := w.Invite(coordinator, m.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: m.RoleLead})
-	host := w.Invite(coordinator, m.InvitePerson{Name: "Joan Ede", Org: "RA2", Roles: m.RoleHost})
-	var first, last m.ID
+	lead := w.Invite(coordinator, members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead})
+	host := w.Invite(coordinator, members.InvitePerson{Name: "Joan Ede", Org: "RA2", Roles: core.RoleHost})
+	var first, last core.ID
 	for i := range 10 {
-		facts := m.ArrivalFacts{Org: "RA2", Group: "msw", At: m.InstantOf(w.Now.AddDate(0, 0, 1+i)), Airport: "LHR"}
-		last = w.Do(lead, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"}}).Began[0]
+		facts := core.ArrivalFacts{Org: "RA2", Group: "msw", At: core.InstantOf(w.Now.AddDate(0, 0, 1+i)), Airport: "LHR"}
+		last = w.Do(lead, arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"}}).Began[0]
 		first = cmp.Or(first, last)
 		for _, step := range assess.CoverSteps {
 			if i < 3 || step.Key != "welcome_call" {
-				w.Do(lead, m.TickStep{Arrival: last, Step: step.Key, State: m.StepDone})
+				w.Do(lead, arrivals.TickStep{Arrival: last, Step: step.Key, State: core.StepDone})
 			}
 		}
 	}
-	w.Do(lead, m.RecordAnswers{Arrival: last, Texts: map[m.Field]string{m.FieldHelp: "mentor"}})
+	w.Do(lead, arrivals.RecordAnswers{Arrival: last, Texts: map[core.Field]string{core.FieldHelp: "mentor"}})
 	w.Now = w.Now.AddDate(0, 3, 0)
-	w.Do(lead, m.RecordLeaving{Arrival: last})
+	w.Do(lead, arrivals.RecordLeaving{Arrival: last})
 	open := func(as *storetest.Computer, r ui.Route) {
 		me, err := as.Me(t.Context())
 		expect.NoError(t, err)
@@ -70,7 +72,7 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	expect.Equal(t, d.Routes[len(d.Routes)-1], ui.ToID(ui.PageArrival, last))
 
 	doctors := ui.To(ui.PageProgress).Set("view", "assessment").Set("list", "doctors")
-	w.Do(lead, m.TickStep{Arrival: first, Step: "img_welcome", State: m.StepDone})
+	w.Do(lead, arrivals.TickStep{Arrival: first, Step: "img_welcome", State: core.StepDone})
 	open(coordinator, doctors)
 	uitest.Wants(t, d.Page(), "Recorded as done: 1 of 10", "For managers, not hosts")
 	open(host, doctors)

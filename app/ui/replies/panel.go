@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/reply"
 )
 
@@ -90,7 +90,7 @@ func (p *Panel) Dropped(files []fyne.URI) {
 func (p *Panel) addFile(path string) { p.add(func(m *reply.Mail) { m.AddFile(path) }) }
 
 // Reload implements [ui.Reloader].
-func (p *Panel) Reload(marketplace.Change) {
+func (p *Panel) Reload(core.Change) {
 	if p.plan != nil {
 		p.add(func(*reply.Mail) {})
 	}
@@ -161,7 +161,7 @@ func (p *Panel) save() {
 			p.plan = result
 			p.show()
 		}
-		p.Reload(marketplace.Change{})
+		p.Reload(core.Change{})
 	})
 }
 

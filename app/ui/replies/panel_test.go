@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/sqlite"
@@ -33,7 +34,7 @@ func newAsked(t *testing.T) *asked {
 	return &asked{s, notices[0]}
 }
 
-func (s *asked) state() m.BookingState { return s.Booking(s.request.ID).State }
+func (s *asked) state() core.BookingState { return s.Booking(s.request.ID).State }
 
 func (s *asked) row(from string) string {
 	return fmt.Sprintf("From\tSubject\n%s\tAccept (%.10s) [%s]\n", from, s.request.ID.String(), s.request.Check())
@@ -65,9 +66,9 @@ func TestRepliesArePreviewedThenSaved(t *testing.T) {
 		panel.Pasted(s.row("Nora Field"))
 	}
 	uitest.Wants(t, desk.Page(), "1 reply ready to save.", "Accepts", "Outlook .msg file")
-	expect.Equal(t, s.state(), m.StateRequested)
+	expect.Equal(t, s.state(), core.StateRequested)
 	uitest.Press(t, desk, "Save 1 reply")
-	expect.Equal(t, s.state(), m.StateAccepted)
+	expect.Equal(t, s.state(), core.StateAccepted)
 	uitest.Wants(t, desk.Page(), "1 reply saved.", "Accepted by email")
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
 }
@@ -78,7 +79,7 @@ func TestTheLeadDecidesADoubtfulReply(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "For you to decide", "name does not match Nora Field", "for Anu Example. The flight lands on", "(LHR)")
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
 	uitest.Press(t, desk, "Record as accepted")
-	expect.Equal(t, s.state(), m.StateAccepted)
+	expect.Equal(t, s.state(), core.StateAccepted)
 	uitest.Wants(t, desk.Page(), "1 reply saved.")
 	uitest.Lacks(t, desk.Page(), "Check that the answer")
 }
@@ -97,7 +98,7 @@ type watchedStore struct {
 	onDo func()
 }
 
-func (s *watchedStore) Do(ctx context.Context, c m.Command) (m.Receipt, error) {
+func (s *watchedStore) Do(ctx context.Context, c command.Command) (command.Receipt, error) {
 	defer s.onDo()
 	return s.Store.Do(ctx, c)
 }
@@ -109,7 +110,7 @@ func TestNoHalfSavedPreviewIsShown(t *testing.T) {
 	panel.Pasted(s.row("Nora Field"))
 	during := ""
 	store.onDo = func() {
-		panel.Reload(m.Change{})
+		panel.Reload(core.Change{})
 		during = uitest.Said(desk.Page())
 	}
 	uitest.Press(t, desk, "Save 1 reply")
@@ -122,7 +123,7 @@ func TestRepliesWithUnclearSignaturesAreSavedTogether(t *testing.T) {
 	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Accept (%.10s) [%s]\n\nNora Field\nWard 5\nCardiology", s.request.ID.String(), s.request.Check()))
 	uitest.Wants(t, desk.Page(), "Check these words: “Cardiology”", "Accepts")
 	uitest.Press(t, desk, "Save down to here (1 reply)")
-	expect.Equal(t, s.state(), m.StateAccepted)
+	expect.Equal(t, s.state(), core.StateAccepted)
 }
 
 func TestADeclineIsMarkedAmongTheClearAnswers(t *testing.T) {
@@ -149,5 +150,5 @@ func TestAnAnswerThatIsLeftOutIsNotSaved(t *testing.T) {
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
 	uitest.Find(desk.Page(), func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
 	uitest.Press(t, desk, "Save down to here (0 replies)")
-	expect.Equal(t, s.state(), m.StateRequested)
+	expect.Equal(t, s.state(), core.StateRequested)
 }

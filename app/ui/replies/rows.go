@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/reply"
 )
 
@@ -22,7 +23,7 @@ const pageRows = 20
 // rowKey identifies a reply from one preview to the next.
 type rowKey struct {
 	source, subject string
-	about           marketplace.ID
+	about           core.ID
 	body, reason    string
 }
 
@@ -223,8 +224,8 @@ func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
 }
 
 func (p *Panel) actions(it *reply.Item, decided bool, all ...fyne.CanvasObject) []fyne.CanvasObject {
-	done := func(status string) func(marketplace.Receipt) {
-		return func(marketplace.Receipt) {
+	done := func(status string) func(command.Receipt) {
+		return func(command.Receipt) {
 			for _, other := range p.plan.Rows().Items { // the answer settles their other emails about this request too
 				if other.About == it.About && other.Outcome == reply.ToDecide {
 					delete(p.ticked, tickOf(&other))
@@ -245,9 +246,9 @@ func (p *Panel) actions(it *reply.Item, decided bool, all ...fyne.CanvasObject) 
 			ui.CompactButton(kind, "Record as accepted", func() { standing.RecordAccepted(p.desk, n, done("Accepted by email")) }),
 			ui.CompactButton(kind, "Record as declined", func() { standing.RecordDeclined(p.desk, n, done("Declined by email")) }))
 	}
-	if command := it.SaveAnyway(); command != nil {
+	if theCommand := it.SaveAnyway(); theCommand != nil {
 		all = append(all, ui.CompactButton(xwidget.Secondary, "Save as a task", func() {
-			p.desk.Act(command, "", func(marketplace.Receipt) {
+			p.desk.Act(theCommand, "", func(command.Receipt) {
 				p.dealt[keyOf(it)] = dealt{*it, "Saved as a task"}
 				p.show()
 			})

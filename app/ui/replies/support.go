@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/reply"
 )
@@ -25,7 +26,7 @@ func (p *Panel) supportButton(it *reply.Item) fyne.CanvasObject {
 			p.desk.Toast("Save the replies first, then find a volunteer.", nil)
 			return
 		}
-		p.desk.Act(request, "", func(marketplace.Receipt) { p.findVolunteer(request) })
+		p.desk.Act(request, "", func(command.Receipt) { p.findVolunteer(request) })
 	})
 }
 
@@ -36,11 +37,11 @@ func (p *Panel) addColleague(it reply.Item) {
 		form.Body += " They wrote: “" + words + "”"
 	}
 	form.Body += " " + waiting.AnswerThem
-	form.Command = func(details marketplace.RecordColleague) marketplace.Command {
+	form.Command = func(details arrivals.RecordColleague) command.Command {
 		request.Details = details
 		return request
 	}
-	form.Done = func(r marketplace.Receipt) {
+	form.Done = func(r command.Receipt) {
 		request.Person = r.Subjects[0]
 		it.Support = &request
 		p.dealt[keyOf(&it)] = dealt{it, "Added as a colleague"}

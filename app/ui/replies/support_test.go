@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 )
 
@@ -36,8 +36,8 @@ func TestASupportRequestFillsInTheFormAndLeadsToAVolunteer(t *testing.T) {
 	email.SetText("remi@example.org")
 	save()
 	remi := onlyColleague(t, s)
-	expect.Equal(t, remi.Personal, m.Personal{Given: "Remi", Family: "Cole", Email: "remi@example.org"})
-	expect.Equal(t, desk.Routes, []ui.Route{ui.FindVolunteer(match.Need{Arrival: remi.Colleague, Kind: m.OfferMentor})})
+	expect.Equal(t, remi.Personal, core.Personal{Given: "Remi", Family: "Cole", Email: "remi@example.org"})
+	expect.Equal(t, desk.Routes, []ui.Route{ui.FindVolunteer(match.Need{Arrival: remi.Colleague, Kind: core.OfferMentor})})
 }
 
 func TestAddingAColleagueLosesNoOtherReply(t *testing.T) {
@@ -46,11 +46,11 @@ func TestAddingAColleagueLosesNoOtherReply(t *testing.T) {
 	panel.Pasted(s.row("Nora Field"))
 	uitest.Press(t, desk, "Add as a colleague")
 	desk.Dialogs[0].Verbs[1].Do()
-	panel.Reload(m.Change{})
+	panel.Reload(core.Change{})
 	uitest.Wants(t, desk.Page(), "Added as a colleague")
 	uitest.Press(t, desk, "Find a mentor")
 	expect.Len(t, desk.Routes, 0)
 	uitest.Press(t, desk, "Save 1 reply")
 	uitest.Press(t, desk, "Find a mentor")
-	expect.Equal(t, desk.Routes, []ui.Route{ui.FindVolunteer(match.Need{Arrival: onlyColleague(t, s).Colleague, Kind: m.OfferMentor})})
+	expect.Equal(t, desk.Routes, []ui.Route{ui.FindVolunteer(match.Need{Arrival: onlyColleague(t, s).Colleague, Kind: core.OfferMentor})})
 }

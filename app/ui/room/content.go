@@ -10,8 +10,10 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // show fills the page. It reuses the gallery, calendar and header buttons, so that focus and scroll position stay.
@@ -61,7 +63,7 @@ func (s *screen) showHeader() {
 		s.ask.SetText("Request this room")
 	}
 	s.manage.Hidden, s.change.Hidden = !d.Mine, !d.Mine
-	s.stop.Hidden = !d.Mine || d.State != marketplace.RoomLive && d.State != marketplace.RoomPaused
+	s.stop.Hidden = !d.Mine || d.State != core.RoomLive && d.State != core.RoomPaused
 	s.header.Title, s.header.Subtitle = s.name(), s.subtitle()
 	if s.sent == nil {
 		s.header.SetActions(s.stop, s.manage, s.change, s.ask)
@@ -79,10 +81,10 @@ func (s *screen) subtitle() string {
 		words = "Rent not set"
 	} else if s.stay.Whole() {
 		n := s.stay.Dates.Nights()
-		words += ", " + marketplace.Rent(d.Week, n).String() + " for " + xwidget.CountOf(n, "night", "nights")
+		words += ", " + core.Rent(d.Week, n).String() + " for " + xwidget.CountOf(n, "night", "nights")
 	}
 	if site := s.workplace(); site != "" {
-		words += ". To " + s.desk.Reference().SiteName(site) + ": " + listing.Lower(d.CommuteTo(site).Label())
+		words += ". To " + s.desk.Reference().SiteName(site) + ": " + listing.Lower(rooms.CommuteTo(&d.Room, site).Label())
 	}
 	if s.arrival != nil {
 		words = "For " + s.arrival.Name + ": " + words
@@ -113,20 +115,20 @@ func (s *screen) area() string {
 func (s *screen) closed() string {
 	d := &s.d
 	if d.Clearance.Stopped {
-		return marketplace.NotAvailable
+		return command.NotAvailable
 	}
 	switch d.StateNow {
-	case marketplace.RoomLive:
-	case marketplace.RoomDraft:
+	case core.RoomLive:
+	case core.RoomDraft:
 		return "This room is not published yet. The host will publish it when the listing is complete."
-	case marketplace.RoomPaused:
+	case core.RoomPaused:
 		return "The host has paused this listing. You can request the room once the listing is live again."
-	case marketplace.RoomSuspended:
-		if d.Reason == marketplace.ReasonOther {
+	case core.RoomSuspended:
+		if d.Reason == core.ReasonOther {
 			return "A coordinator has suspended this room."
 		}
 		return "A coordinator has suspended this room. Reason: " + listing.Lower(d.Reason.Label()) + "."
-	case marketplace.RoomLapsed:
+	case core.RoomLapsed:
 		return "It is more than 6 months since the host confirmed that this room is available. " +
 			"You can request the room once they confirm it again."
 	default:
@@ -166,13 +168,13 @@ func (s *screen) about() fyne.CanvasObject {
 		content.Add(xwidget.NewText(xwidget.Body, d.Description))
 	}
 	has := []fyne.CanvasObject{}
-	if d.Facts.Bed != marketplace.BedUnknown {
+	if d.Facts.Bed != core.BedUnknown {
 		has = append(has, iconLine(look.IconBed, d.Facts.Bed.Label()))
 	}
-	if d.Facts.Bathroom != marketplace.BathroomUnknown {
+	if d.Facts.Bathroom != core.BathroomUnknown {
 		has = append(has, iconLine(look.IconBath, d.Facts.Bathroom.Label()))
 	}
-	for _, f := range marketplace.AllFeatures() {
+	for _, f := range core.AllFeatures() {
 		if d.Facts.Features.Has(f) {
 			has = append(has, iconLine(listing.FeatureIcon(f), listing.FeatureLabel(f)))
 		}
@@ -195,4 +197,4 @@ func fact(label, words string) fyne.CanvasObject {
 	return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Body, words))
 }
 
-func (s *screen) name() string { return marketplace.RoomName(s.d.Title, s.d.HostName) }
+func (s *screen) name() string { return rooms.RoomName(s.d.Title, s.d.HostName) }

@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // home says who lives there, what is shared, what the rent includes and what the host asks.
@@ -19,7 +21,7 @@ func (s *screen) home() fyne.CanvasObject {
 		return cmp.Or(words, "Not provided")
 	}
 	facts := []fyne.CanvasObject{}
-	if f.Supply == marketplace.SupplyHome {
+	if f.Supply == core.SupplyHome {
 		facts = append(facts, fact("Household", notSaid(listing.Household(f.Household, s.desk.Reference()))), fact("Shared space", f.Shared.Label()))
 	} else {
 		facts = append(facts, fact("Type of room", f.Supply.Label()))
@@ -40,14 +42,14 @@ func (s *screen) home() fyne.CanvasObject {
 		content.Add(fact("House rules", s.d.Rules))
 	}
 	title := "About the home"
-	if f.Supply != marketplace.SupplyHome {
+	if f.Supply != core.SupplyHome {
 		title = "About the property"
 	}
 	return xwidget.NewTitledCard(title, content)
 }
 
 // included lists what the rent includes, as one phrase.
-func included(v marketplace.Included) string {
+func included(v core.Included) string {
 	labels := listing.IncludedLabels(v)
 	for i := range labels {
 		if i > 0 {
@@ -59,22 +61,22 @@ func included(v marketplace.Included) string {
 
 // lodger says which rules apply to whoever lives there.
 func (s *screen) lodger() fyne.CanvasObject {
-	today := marketplace.DateOf(s.desk.Now())
-	notes := append(s.d.LawNotes(today), marketplace.LawNote{Title: "Right to rent", Text: s.rightToRent(today)})
+	today := core.DateOf(s.desk.Now())
+	notes := append(s.d.LawNotes(today), rooms.LawNote{Title: "Right to rent", Text: s.rightToRent(today)})
 	return xwidget.NewTitledCard("What the lodger needs to know", listing.Dated(listing.Notes(notes...), today))
 }
 
 // rightToRent says who checks the right to rent and when, or why nobody has to.
-func (s *screen) rightToRent(today marketplace.Date) string {
-	stay := &marketplace.Booking{Dates: s.stay.Dates, Facts: marketplace.BookingFacts{GuestOrg: s.desk.Me().Org}}
-	now := marketplace.InstantOf(s.desk.Now())
+func (s *screen) rightToRent(today core.Date) string {
+	stay := &core.Booking{Dates: s.stay.Dates, Facts: core.BookingFacts{GuestOrg: s.desk.Me().Org}}
+	now := core.InstantOf(s.desk.Now())
 	switch {
-	case !s.d.RightToRent(stay, now).Needed:
-		return s.d.RightToRentNote(stay, now)
+	case !bookings.RoomRightToRent(&s.d.Room, stay, now).Needed:
+		return bookings.RightToRentNote(&s.d.Room, stay, now)
 	case s.stay.Whole():
-		return s.d.RightToRentNote(stay, now) + " " + marketplace.RuleText(today, "right_to_rent_who")
+		return bookings.RightToRentNote(&s.d.Room, stay, now) + " " + rooms.RuleText(today, "right_to_rent_who")
 	}
-	return marketplace.RuleText(today, "right_to_rent_who", "right_to_rent_when")
+	return rooms.RuleText(today, "right_to_rent_who", "right_to_rent_when")
 }
 
 // host says whose room it is. The address is for those who have booked.
@@ -85,7 +87,7 @@ func (s *screen) host() fyne.CanvasObject {
 	switch {
 	case d.HostName != "":
 		content.Add(xwidget.NewText(xwidget.Muted, d.HostOrgName))
-	case d.Facts.Supply == marketplace.SupplyHome:
+	case d.Facts.Supply == core.SupplyHome:
 		content.Add(xwidget.NewText(xwidget.Muted, "No host has been added for this room. "+
 			"Requests go to the recruitment leads at the organisation that offers it."))
 	default:

@@ -6,19 +6,21 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestWhoKeepsTheCalendar(t *testing.T) {
 	const kept = "This room’s calendar is managed by the host’s computer. Has not connected yet."
 	q := newQuietRoom(t)
 	uitest.Wants(t, open(q.Scheme, q.host, q.route()).Page(), "managed by this computer.")
-	uitest.Lacks(t, open(q.Scheme, q.Join("Lea Lead", "RA2", m.RoleLead), q.route()).Page(), "calendar is managed by")
+	uitest.Lacks(t, open(q.Scheme, q.Join("Lea Lead", "RA2", core.RoleLead), q.route()).Page(), "calendar is managed by")
 
 	registrar := q.open(q.route())
 	uitest.Wants(t, registrar.Page(), kept, "Take over calendar")
 	q.Online = []*storetest.Computer{q.Founder}
-	q.Do(q.Founder, m.RevokeDevice{Device: q.host.Actor.Device, Reason: m.ReasonOther})
+	q.Do(q.Founder, members.RevokeDevice{Device: q.host.Actor.Device, Reason: core.ReasonOther})
 	registrar.reload()
 	uitest.Wants(t, registrar.Page(), "Requests cannot be accepted until another computer takes over")
 
@@ -34,7 +36,7 @@ func TestWhoKeepsTheCalendar(t *testing.T) {
 func TestThePageSaysWhatTheRoomAcceptsByItself(t *testing.T) {
 	q := newQuietRoom(t)
 	uitest.Lacks(t, q.open(q.route()).Page(), "Automatic acceptance")
-	q.Do(q.host, m.SetInstantRules{Room: q.id, RoomRules: m.RoomRules{On: true, For: m.InstantAny, MaxNights: 28}})
+	q.Do(q.host, rooms.SetInstantRules{Room: q.id, RoomRules: core.RoomRules{On: true, For: core.InstantAny, MaxNights: 28}})
 	uitest.Wants(t, q.open(q.route()).Page(), "Automatic acceptance",
 		"Requests are accepted automatically for guests from any organisation, for stays of up to 28 nights.")
 }

@@ -6,7 +6,8 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // nights is the card with the calendar: two months, or the whole year.
@@ -15,7 +16,7 @@ type nights struct {
 	card       *xwidget.Card
 	calendar   *xwidget.OccupancyCalendar
 	year       *xwidget.Button
-	busy       []marketplace.Busy
+	busy       []core.Busy
 	positioned bool // the month of the stay was shown
 }
 
@@ -29,9 +30,9 @@ func newNights(s *screen) *nights {
 	n.calendar = xwidget.NewOccupancyCalendar(fewMonths, s.today().Time(), n.state)
 	n.calendar.Note = n.note
 	n.calendar.OnRange = func(from, to time.Time) {
-		dates := marketplace.Range{}
+		dates := core.Range{}
 		if !from.IsZero() {
-			dates = marketplace.Range{From: marketplace.NewDate(from.Date()), To: marketplace.NewDate(to.Date())}
+			dates = core.Range{From: core.NewDate(from.Date()), To: core.NewDate(to.Date())}
 		}
 		s.chooseNights(dates)
 	}
@@ -54,7 +55,7 @@ func (n *nights) toggleYear() {
 }
 
 // show updates the busy nights. The first call opens the stay's month, and selects the stay if it is free.
-func (n *nights) show(d *marketplace.RoomDetail, dates marketplace.Range) {
+func (n *nights) show(d *rooms.RoomDetail, dates core.Range) {
 	n.busy = d.Busy
 	if !n.positioned && dates.Valid() {
 		n.calendar.ShowMonth(dates.From.Time())
@@ -67,8 +68,8 @@ func (n *nights) show(d *marketplace.RoomDetail, dates marketplace.Range) {
 }
 
 // at returns a night's calendar entry. A hold takes precedence over a request.
-func (n *nights) at(night time.Time) (found marketplace.Busy, ok bool) {
-	date := marketplace.NewDate(night.Date())
+func (n *nights) at(night time.Time) (found core.Busy, ok bool) {
+	date := core.NewDate(night.Date())
 	for _, b := range n.busy {
 		if date >= b.From && date < b.To && (!ok || n.stateOf(b) > n.stateOf(found)) {
 			found, ok = b, true
@@ -78,13 +79,13 @@ func (n *nights) at(night time.Time) (found marketplace.Busy, ok bool) {
 }
 
 // stateOf returns a range's state. Requested nights stay free, because others may request them too.
-func (n *nights) stateOf(b marketplace.Busy) xwidget.NightState {
+func (n *nights) stateOf(b core.Busy) xwidget.NightState {
 	switch {
 	case b.Booking.IsZero():
 		return xwidget.NightBlocked
-	case b.State == marketplace.StateRequested, b.State == marketplace.StateConflict:
+	case b.State == core.StateRequested, b.State == core.StateConflict:
 		return xwidget.NightFree
-	case b.State == marketplace.StateAccepted:
+	case b.State == core.StateAccepted:
 		return xwidget.NightHeld
 	}
 	return xwidget.NightBooked
@@ -104,9 +105,9 @@ func (n *nights) note(night time.Time) string {
 	switch {
 	case !ok || b.Booking.IsZero():
 		return ""
-	case b.State == marketplace.StateRequested && b.Who != "":
+	case b.State == core.StateRequested && b.Who != "":
 		return "Requested for " + b.Who
-	case b.State == marketplace.StateRequested:
+	case b.State == core.StateRequested:
 		return "Another lead has requested this night. The host has not answered yet."
 	case b.Who != "":
 		return b.Who + ", " + listing.Lower(standing.Word(b.State))

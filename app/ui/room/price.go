@@ -9,13 +9,15 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // price is the card of the rent by week, by night and for the stay, compared with the area average and the cap.
 type price struct {
 	card   *xwidget.Card
-	agreed []marketplace.Range // see [marketplace.ArrivalDetail.BedsToBook]
+	agreed []core.Range // see [arrivals.ArrivalDetail.BedsToBook]
 
 	week, night, dates, total *xwidget.Text
 	free                      *xwidget.Tag
@@ -38,7 +40,7 @@ func newPrice() *price {
 }
 
 // show writes the figures for a room and the chosen nights.
-func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, now marketplace.Instant, offered bool) {
+func (p *price) show(d rooms.RoomDetail, dates core.Range, now core.Instant, offered bool) {
 	today := now.Date()
 	p.week.Content, p.night.Content = d.Week.Week(), "or "+d.Week.Night().String()+" a night"
 	if d.Week == 0 {
@@ -54,7 +56,7 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, now mark
 		p.dates.Content = "Only the host, recruitment leads and coordinators can see when this room is available."
 	} else if dates.Valid() {
 		p.dates.Content = dates.String()
-		p.total.Content = marketplace.Rent(d.Week, dates.Nights()).String() + " for " + xwidget.CountOf(dates.Nights(), "night", "nights")
+		p.total.Content = core.Rent(d.Week, dates.Nights()).String() + " for " + xwidget.CountOf(dates.Nights(), "night", "nights")
 		p.showFree(&d, dates, now)
 		if !offered {
 			p.free.Set(look.Neutral, "Not currently offered")
@@ -68,13 +70,13 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, now mark
 }
 
 // showFree shows whether the nights can be requested, or which of the host's terms prevents it.
-func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now marketplace.Instant) {
-	placement := d.Placement(dates, now)
+func (p *price) showFree(d *rooms.RoomDetail, dates core.Range, now core.Instant) {
+	placement := bookings.RoomDetailPlacement(d, dates, now)
 	found, trouble := placement.Check(fit.Refuse&^fit.Listing|fit.HostAway|fit.DaysAway), ""
 	found &^= fit.Waivable.If(slices.ContainsFunc(p.agreed, dates.Overlaps))
 	found &^= fit.TooSoon.If(found.Has(fit.Refuse &^ fit.TooSoon)) // a phone call would not help
 	if found.Has(fit.Refuse) {
-		trouble = marketplace.Sentence(placement.Refusal(found))
+		trouble = core.Sentence(placement.Refusal(found))
 	}
 	switch found.First() {
 	case 0:
@@ -103,10 +105,10 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now
 }
 
 // asked says who asks for some of the nights. A request holds nothing: the host chooses.
-func asked(d *marketplace.RoomDetail, dates marketplace.Range) string {
+func asked(d *rooms.RoomDetail, dates core.Range) string {
 	words := ""
 	for _, b := range d.Busy {
-		if b.Booking.IsZero() || b.State != marketplace.StateRequested || !b.Overlaps(dates) {
+		if b.Booking.IsZero() || b.State != core.StateRequested || !b.Overlaps(dates) {
 			continue
 		}
 		if b.Who != "" {
@@ -118,7 +120,7 @@ func asked(d *marketplace.RoomDetail, dates marketplace.Range) string {
 }
 
 // sourceOf says where the cap and the average come from.
-func sourceOf(d *marketplace.RoomDetail, today marketplace.Date) string {
+func sourceOf(d *rooms.RoomDetail, today core.Date) string {
 	if d.CapWeek == 0 {
 		return "There is no rent cap for this area yet. A coordinator can add one on the Rent cap page."
 	}

@@ -15,7 +15,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -41,28 +46,28 @@ func TestRoomsThatCannotBeAskedFor(t *testing.T) {
 		uitest.Wants(t, page, why, "Not currently offered")
 		uitest.Lacks(t, page, "Request this room", "Book this room", "Available on these nights")
 	}
-	draft := q.Room(q.Member("Ruth Adams"), func(c *m.ListRoom) { c.Live = false })
+	draft := q.Room(q.Member("Ruth Adams"), func(c *rooms.ListRoom) { c.Live = false })
 	closed(searched(draft), "not published yet")
 
-	q.Do(q.host, m.PriceRoom{Room: q.id, Week: 115_00})
+	q.Do(q.host, rooms.PriceRoom{Room: q.id, Week: 115_00})
 	q.LowerCap()
 	closed(q.route(), "£115.00 a week is over the current cap of £104.63 a week.")
-	q.Do(q.host, m.PriceRoom{Room: q.id, Week: 96_00})
+	q.Do(q.host, rooms.PriceRoom{Room: q.id, Week: 96_00})
 
 	q.Now = q.Now.AddDate(0, 7, 0)
 	autumn := q.route().Set("arrive", "2027-09-01").Set("leave", "2027-09-15")
 	closed(autumn, "more than 6 months since the host confirmed that this room is available")
-	q.Do(q.Founder, m.MoveRoom{Room: q.id, To: m.RoomSuspended, Reason: m.ReasonHomeRepairs})
+	q.Do(q.Founder, bookings.MoveRoom{Room: q.id, To: core.RoomSuspended, Reason: core.ReasonHomeRepairs})
 	closed(autumn, "A coordinator has suspended this room. Reason: repairs in the home.")
-	q.Do(q.Founder, m.MoveRoom{Room: q.id, To: m.RoomPaused})
+	q.Do(q.Founder, bookings.MoveRoom{Room: q.id, To: core.RoomPaused})
 	closed(autumn, "The host has paused this listing.")
-	q.Do(q.host, m.MoveRoom{Room: q.id, To: m.RoomRetired})
+	q.Do(q.host, bookings.MoveRoom{Room: q.id, To: core.RoomRetired})
 	closed(autumn, "no longer offered")
 }
 
 func TestNightsThatDoNotSuit(t *testing.T) {
 	q := newQuietRoom(t)
-	q.block(m.Range{From: on(2, 20), To: on(2, 25)})
+	q.block(core.Range{From: on(2, 20), To: on(2, 25)})
 	for _, tc := range []struct {
 		name, arrive, leave string
 		want                []string
@@ -105,7 +110,7 @@ func TestTheCalendarNamesOnlyGuestsWhomTheUserMayKnow(t *testing.T) {
 	q := newQuietRoom(t)
 	w := open(q.Scheme, q.fillCalendar(), q.route())
 	uitest.Wants(t, w.Page(), "Available on these nights", "Someone else has requested some of these nights")
-	for night, want := range map[m.Date]struct {
+	for night, want := range map[core.Date]struct {
 		state xwidget.NightState
 		note  string
 	}{
@@ -142,10 +147,10 @@ func TestAskingForAnArrival(t *testing.T) {
 	expect.Equal(t, w.LastDialog().Verbs[1].Do(), false, "the dialog must not close before the request is saved")
 
 	b := q.request()
-	expect.Equal(t, b.Fold.Facts.People, []m.ID{q.ngozi})
+	expect.Equal(t, b.Fold.Facts.People, []core.ID{q.ngozi})
 	expect.Equal(t, b.Dates, fortnight)
 	expect.Equal(t, b.Note, "Works nights at first.")
-	expect.Equal(t, w.Done[0].(m.RequestBooking).Instead, earlier)
+	expect.Equal(t, w.Done[0].(bookings.RequestBooking).Instead, earlier)
 	expect.Equal(t, w.LastDialog().Closed, true)
 	expect.Equal(t, w.Toasts, []string{"You have requested “" + quietTitle + "” for Ngozi Adeyemi."})
 	uitest.Wants(t, w.Page(), "You have requested this room for Ngozi Adeyemi from 1 February 2027 to 15 February 2027, 14 nights",
@@ -162,10 +167,10 @@ func TestTheOpenFormFollowsTheRoom(t *testing.T) {
 	form := w.requestForm(t)
 	note := uitest.All[*xwidget.TextField](form)[0]
 	note.SetText("Works nights")
-	q.Do(q.host, m.PriceRoom{Room: q.id, Week: 98_00})
+	q.Do(q.host, rooms.PriceRoom{Room: q.id, Week: 98_00})
 	w.reload()
 	uitest.Wants(t, form, "The total rent is £196.00 (£98.00 a week).")
-	q.block(m.Range{From: on(2, 4), To: on(2, 5)})
+	q.block(core.Range{From: on(2, 4), To: on(2, 5)})
 	w.reload()
 	uitest.Wants(t, form, "Some of these nights are not available. Select different dates.")
 	expect.Equal(t, note.Text(), "Works nights")
@@ -182,20 +187,20 @@ func TestWhatIsMissingStandsAtItsField(t *testing.T) {
 	uitest.Choose(t, w.Desk, "Mei Example")
 	uitest.Wants(t, form, "3 February 2027", "3 March 2027") // as this arrival needs them
 	w.send(t)
-	expect.Equal(t, q.request().Fold.Facts.People, []m.ID{mei})
+	expect.Equal(t, q.request().Fold.Facts.People, []core.ID{mei})
 }
 
 func TestARefusalIsASentenceInTheForm(t *testing.T) {
 	q := newQuietRoom(t)
-	for name, refusal := range map[string]*m.Error{
-		"of the nights": m.Errorf(m.NotFree, "The room is not free for all nights. It is free from 25 February 2027.").On("dates"),
-		"of the people": m.Errorf(m.Refused, "Ngozi Adeyemi has a room on some of these nights already.").On("arrivals"),
-		"of the note":   m.Errorf(m.Invalid, "The note is too long.").On("note"),
-		"of the rent":   m.Errorf(m.OverCap, "The rent of this room is over the cap now in force."),
+	for name, refusal := range map[string]*core.Error{
+		"of the nights": core.Errorf(core.NotFree, "The room is not free for all nights. It is free from 25 February 2027.").On("dates"),
+		"of the people": core.Errorf(core.Refused, "Ngozi Adeyemi has a room on some of these nights already.").On("arrivals"),
+		"of the note":   core.Errorf(core.Invalid, "The note is too long.").On("note"),
+		"of the rent":   core.Errorf(core.OverCap, "The rent of this room is over the cap now in force."),
 	} {
 		w := q.open(q.forNgozi())
 		store, form := w.Do, w.requestForm(t)
-		w.Do = func(m.Command) (m.Receipt, error) { return m.Receipt{}, refusal }
+		w.Do = func(command.Command) (command.Receipt, error) { return command.Receipt{}, refusal }
 		expect.Equal(t, w.LastDialog().Verbs[1].Do() || w.LastDialog().Closed, false, name)
 		uitest.Wants(t, form, refusal.Message)
 
@@ -203,24 +208,24 @@ func TestARefusalIsASentenceInTheForm(t *testing.T) {
 		w.send(t)
 		uitest.Lacks(t, form, refusal.Message)
 		expect.Equal(t, w.LastDialog().Closed, true, name)
-		q.Do(q.Founder, m.WithdrawBooking{Booking: q.request().Booking})
+		q.Do(q.Founder, bookings.WithdrawBooking{Booking: q.request().Booking})
 	}
 }
 
 func TestTwoMayShare(t *testing.T) {
-	q := newQuietRoom(t, func(c *m.ListRoom) { c.Facts.Guests = 2 })
+	q := newQuietRoom(t, func(c *rooms.ListRoom) { c.Facts.Guests = 2 })
 	mei := q.Guest("Mei", 27)
 	w := q.open(q.forNgozi())
 	form := w.requestForm(t)
 	uitest.Wants(t, form, "Who will share the room?", "Nobody else")
 	uitest.All[*xwidget.Select](form)[1].SetValue(mei.String())
 	w.send(t)
-	expect.Equal(t, q.request().Fold.Facts.People, []m.ID{q.ngozi, mei})
+	expect.Equal(t, q.request().Fold.Facts.People, []core.ID{q.ngozi, mei})
 }
 
 func TestALeadAsksOnlyForTheirOwnArrivalsWhoNeedABed(t *testing.T) {
 	q := newQuietRoom(t)
-	lead := q.Join("Tom Price", "RTP", m.RoleLead)
+	lead := q.Join("Tom Price", "RTP", core.RoleLead)
 	other := q.As(lead)
 	other.Book(q.Room(q.Member("Ruth Adams")), other.Guest("Jun", 27), 27)
 	w := open(q.Scheme, lead, q.route())
@@ -252,7 +257,7 @@ func (o *outbox) OpenURL(u *url.URL) error {
 
 func TestTheLetterToTheHost(t *testing.T) {
 	q := newQuietRoom(t)
-	q.Do(q.host, m.SetContact{Email: new("host@example.org")})
+	q.Do(q.host, amend.SetContact{Email: new("host@example.org")})
 	w := q.sendRequest()
 	before := fyne.CurrentApp()
 	mail := &outbox{App: before}
@@ -275,16 +280,16 @@ func TestTheLetterToTheHost(t *testing.T) {
 	}
 	expect.Lacks(t, text, "Ngozi")
 
-	mail.err = m.Errorf(m.Unavailable, "no mail")
+	mail.err = core.Errorf(core.Unavailable, "no mail")
 	expect.Equal(t, verbs[1].Do(), false)
-	expect.Contains(t, m.Sentence(w.Failed[0]), "Copy the text")
+	expect.Contains(t, core.Sentence(w.Failed[0]), "Copy the text")
 }
 
 func TestARequestThatWasTakenBack(t *testing.T) {
 	q := newQuietRoom(t)
 	w := q.sendRequest()
 	uitest.Wants(t, w.Page(), "You have requested this room")
-	q.Do(q.Founder, m.WithdrawBooking{Booking: q.request().Booking})
+	q.Do(q.Founder, bookings.WithdrawBooking{Booking: q.request().Booking})
 	w.reload()
 	uitest.Lacks(t, w.Page(), "You have requested this room")
 }
@@ -295,30 +300,30 @@ func TestSuspending(t *testing.T) {
 	w.press(t, "Suspend this room")
 	uitest.Answer(t, w.Desk, "Suspend room")
 	uitest.Wants(t, w.LastDialog().Content, "Error: Select a reason.", "Stop placements")
-	uitest.Lacks(t, w.LastDialog().Content, m.ReasonSafety.Label())
-	uitest.Choose(t, w.Desk, m.ReasonHomeRepairs.Label())
+	uitest.Lacks(t, w.LastDialog().Content, core.ReasonSafety.Label())
+	uitest.Choose(t, w.Desk, core.ReasonHomeRepairs.Label())
 	uitest.Answer(t, w.Desk, "Suspend room")
 	expect.Equal(t, w.LastDialog().Closed, true)
 	w.reload()
 	uitest.Wants(t, w.Page(), "A coordinator has suspended this room. Reason: repairs in the home.")
 	w.press(t, "Lift suspension")
-	expect.Equal(t, q.Listing(q.id).StateNow, m.RoomLive)
+	expect.Equal(t, q.Listing(q.id).StateNow, core.RoomLive)
 }
 
 func TestARefusedSuspension(t *testing.T) {
 	q := newQuietRoom(t)
 	w := q.open(q.route())
 	w.press(t, "Suspend this room")
-	q.Do(q.Founder, m.MoveRoom{Room: q.id, To: m.RoomSuspended, Reason: m.ReasonOther})
-	uitest.Choose(t, w.Desk, m.ReasonPrice.Label())
+	q.Do(q.Founder, bookings.MoveRoom{Room: q.id, To: core.RoomSuspended, Reason: core.ReasonOther})
+	uitest.Choose(t, w.Desk, core.ReasonPrice.Label())
 	uitest.Answer(t, w.Desk, "Suspend room")
 	uitest.Wants(t, w.LastDialog().Content, "This listing’s status is already “Suspended”.")
 	expect.Equal(t, w.LastDialog().Closed, false)
 }
 
 // incomplete makes a room one that was imported without its safety dates.
-func incomplete(c *m.ListRoom) {
-	c.Facts.Pending, c.Facts.Import, c.Safety = true, m.ImportKey(m.AggregateRoom, "list", "R1"), m.RoomSafety{}
+func incomplete(c *rooms.ListRoom) {
+	c.Facts.Pending, c.Facts.Import, c.Safety = true, core.ImportKey(core.AggregateRoom, "list", "R1"), rooms.RoomSafety{}
 }
 
 func TestALeadChangesAListingThatTheyManage(t *testing.T) {
@@ -340,9 +345,9 @@ func TestTheHostChangesTheListing(t *testing.T) {
 
 func TestResidencesHaveNoLodgers(t *testing.T) {
 	s := smallscheme.New(t)
-	s.Do(s.Founder, m.RecordOrganisation{Code: "UNIS", Name: "University of Surrey", Type: m.OrgUniversity})
-	id := s.Room(s.Founder.Person, func(c *m.ListRoom) {
-		c.Facts.Supply, c.Facts.HostOrg, c.Facts.Home = m.SupplyUniversity, "UNIS", m.ID{}
+	s.Do(s.Founder, members.RecordOrganisation{Code: "UNIS", Name: "University of Surrey", Type: core.OrgUniversity})
+	id := s.Room(s.Founder.Person, func(c *rooms.ListRoom) {
+		c.Facts.Supply, c.Facts.HostOrg, c.Facts.Home = core.SupplyUniversity, "UNIS", core.ID{}
 	})
 	page := open(s, s.Founder, searched(id)).Page()
 	uitest.Wants(t, page, "No right to rent check is needed", "University of Surrey", "University residence", "About the property")
@@ -355,16 +360,16 @@ type unreadable struct {
 	err error
 }
 
-func (s *unreadable) RoomDetail(ctx context.Context, id m.ID) (m.RoomDetail, error) {
+func (s *unreadable) RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error) {
 	detail, err := s.Store.RoomDetail(ctx, id)
 	return detail, cmp.Or(s.err, err)
 }
 
 func TestARoomThatCannotBeShown(t *testing.T) {
 	q := newQuietRoom(t)
-	uitest.Wants(t, q.open(ui.ToID(ui.PageRoom, m.ID{9})).Page(), "Room not found", "Check the list again.")
+	uitest.Wants(t, q.open(ui.ToID(ui.PageRoom, core.ID{9})).Page(), "Room not found", "Check the list again.")
 
-	d, store := q.Desk(q.Founder), &unreadable{q.Founder.Store, m.Errorf(m.Unavailable, "The disk cannot be read. Try again.")}
+	d, store := q.Desk(q.Founder), &unreadable{q.Founder.Store, core.Errorf(core.Unavailable, "The disk cannot be read. Try again.")}
 	d.Put(room.New(d, store, q.route()))
 	uitest.Wants(t, d.Page(), "The room could not be loaded", "The disk cannot be read. Try again.")
 	store.err = nil
@@ -377,7 +382,7 @@ func TestReloadKeepsTheChosenNights(t *testing.T) {
 	w := q.open(q.route())
 	calendar := w.calendar()
 	calendar.OnRange(on(2, 1).Time(), on(2, 9).Time())
-	q.Do(q.host, m.PriceRoom{Room: q.id, Week: 90_00})
+	q.Do(q.host, rooms.PriceRoom{Room: q.id, Week: 90_00})
 	w.reload()
 	uitest.Wants(t, w.Page(), "£102.86 for 8 nights", "£90.00 a week")
 	expect.Equal(t, w.calendar() == calendar, true, "the calendar must be reused")
@@ -397,7 +402,7 @@ func TestARouteOpensTheRequestFormOnce(t *testing.T) {
 func TestNightsThatTheHostGaveUpAreNotShownAsAvailable(t *testing.T) {
 	q := newQuietRoom(t)
 	booking := q.Book(q.id, q.ngozi, fortnight.From-q.Today())
-	q.Do(q.host, m.CancelBooking{Booking: booking, Reason: m.ReasonHostUnavailable})
+	q.Do(q.host, bookings.CancelBooking{Booking: booking, Reason: core.ReasonHostUnavailable})
 	page := q.open(q.route()).Page()
 	uitest.Wants(t, page, "Host may be unavailable")
 	uitest.Lacks(t, page, "Available on these nights")
@@ -405,7 +410,7 @@ func TestNightsThatTheHostGaveUpAreNotShownAsAvailable(t *testing.T) {
 
 func TestAWarningAboutTracingDoesNotBlameTheRoom(t *testing.T) {
 	q := newQuietRoom(t)
-	stopped := q.Join("Hana Host", "RA2", m.RoleHost).Person
+	stopped := q.Join("Hana Host", "RA2", core.RoleHost).Person
 	q.Book(q.Room(stopped), q.ngozi, fortnight.From-q.Today())
 	q.Do(q.Founder, safety.StopPlacements{Subject: stopped})
 	w := q.open(q.forNgozi())

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -43,7 +43,7 @@ func (s *screen) safetyCard() fyne.CanvasObject {
 	}
 	card, older := xwidget.VBox(12), xwidget.VBox(12)
 	for i, a := range s.said {
-		if row := safetyforms.AnswersRow("A guest", a); i < answersShown || a.Safe == marketplace.WishNo {
+		if row := safetyforms.AnswersRow("A guest", a); i < answersShown || a.Safe == core.WishNo {
 			card.Add(row)
 		} else {
 			older.Add(row)

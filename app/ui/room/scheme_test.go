@@ -12,45 +12,48 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const quietTitle = "Quiet double room near the hospital"
 
 // on is a day of 2027. The scheme begins on 5 January.
-func on(month time.Month, day int) m.Date { return m.NewDate(2027, month, day) }
+func on(month time.Month, day int) core.Date { return core.NewDate(2027, month, day) }
 
 // fortnight is the stay that the lead is looking for.
-var fortnight = m.Range{From: on(2, 1), To: on(2, 15)}
+var fortnight = core.Range{From: on(2, 1), To: on(2, 15)}
 
 // quietRoom is a room in Guildford whose host has a computer, and a guest who needs it for the fortnight.
 type quietRoom struct {
 	*smallscheme.Scheme
 	host      *storetest.Computer
-	id, ngozi m.ID
+	id, ngozi core.ID
 }
 
-func newQuietRoom(t *testing.T, edit ...func(*m.ListRoom)) *quietRoom {
+func newQuietRoom(t *testing.T, edit ...func(*rooms.ListRoom)) *quietRoom {
 	t.Helper()
 	q := &quietRoom{Scheme: smallscheme.New(t)}
-	q.host = q.Join("Amara Obi", "RA2", m.RoleHost)
+	q.host = q.Join("Amara Obi", "RA2", core.RoleHost)
 	q.id = q.Room(q.host.Person, append(edit, describe)...)
-	q.ngozi = q.Do(q.Founder, m.RecordArrival{
-		Facts: m.ArrivalFacts{
-			Site: "RA201", Group: "nurse", At: m.InstantOf(fortnight.From.Time().Add(10 * time.Hour)), Airport: "LHR", Nights: 14, Needs: m.NeedQuiet,
+	q.ngozi = q.Do(q.Founder, arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{
+			Site: "RA201", Group: "nurse", At: core.InstantOf(fortnight.From.Time().Add(10 * time.Hour)), Airport: "LHR", Nights: 14, Needs: core.NeedQuiet,
 		},
-		Personal: m.Personal{Given: "Ngozi", Family: "Adeyemi"},
+		Personal: core.Personal{Given: "Ngozi", Family: "Adeyemi"},
 	}).Subjects[0]
 	return q
 }
 
-func describe(c *m.ListRoom) {
-	c.Week, c.Declared = 96_00, m.Declaration{Premises: m.MainHome, Consents: true}
-	c.Facts.Features = m.Lock | m.Wifi | m.Kitchen | m.Desk | m.Washer | m.Linen | m.NoSmoking | m.BusNearby
-	c.Facts.Included = m.IncludesBills | m.IncludesCouncilTax | m.IncludesInternet
+func describe(c *rooms.ListRoom) {
+	c.Week, c.Declared = 96_00, core.Declaration{Premises: core.MainHome, Consents: true}
+	c.Facts.Features = core.Lock | core.Wifi | core.Kitchen | core.Desk | core.Washer | core.Linen | core.NoSmoking | core.BusNearby
+	c.Facts.Included = core.IncludesBills | core.IncludesCouncilTax | core.IncludesInternet
 	c.Facts.Household.Languages = []string{"en", "ml"}
 	c.Facts.MinNights, c.Facts.MaxNights, c.Facts.NoticeDays = 7, 90, 3
-	c.Words = m.RoomWords{
+	c.Words = rooms.RoomWords{
 		Title:       quietTitle,
 		Description: "A calm, light room at the back of the house, ten minutes on foot from the Royal Surrey. You have a desk, a lock on your door and your own shelf in the fridge.",
 		HouseRules:  "No smoking in the house. Please be quiet after 22:00. Guests by arrangement.",
@@ -59,20 +62,20 @@ func describe(c *m.ListRoom) {
 
 // fillCalendar adds another trust's request, blocked nights and a confirmed stay. It returns the lead who booked that stay.
 func (q *quietRoom) fillCalendar() *storetest.Computer {
-	mei := q.Do(q.Founder, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RTP", Group: "ahp", At: m.InstantOf(on(2, 8).Time().Add(10 * time.Hour)), Nights: 7},
-		Personal: m.Personal{Given: "Mei", Family: "Lin"},
+	mei := q.Do(q.Founder, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RTP", Group: "ahp", At: core.InstantOf(on(2, 8).Time().Add(10 * time.Hour)), Nights: 7},
+		Personal: core.Personal{Given: "Mei", Family: "Lin"},
 	}).Subjects[0]
-	q.Do(q.Founder, m.RequestBooking{Room: q.id, Arrivals: []m.ID{mei}, Dates: m.Range{From: on(2, 8), To: on(2, 15)}})
-	q.block(m.Range{From: on(2, 20), To: on(2, 25)})
+	q.Do(q.Founder, bookings.RequestBooking{Room: q.id, Arrivals: []core.ID{mei}, Dates: core.Range{From: on(2, 8), To: on(2, 15)}})
+	q.block(core.Range{From: on(2, 20), To: on(2, 25)})
 	april := on(4, 5) - q.Today()
-	lead := q.Join("Lea Lead", "RXX", m.RoleLead)
+	lead := q.Join("Lea Lead", "RXX", core.RoleLead)
 	q.As(lead).Book(q.id, q.As(lead).Guest("Jun", int(april)), april)
 	return lead
 }
 
-func (q *quietRoom) block(nights m.Range) {
-	q.Do(q.host, m.BlockDates{Room: q.id, Ranges: []m.Range{nights}})
+func (q *quietRoom) block(nights core.Range) {
+	q.Do(q.host, rooms.BlockDates{Room: q.id, Ranges: []core.Range{nights}})
 }
 
 func (q *quietRoom) addPhotos() {
@@ -82,7 +85,7 @@ func (q *quietRoom) addPhotos() {
 }
 
 // searched is the route that a search for the fortnight gives to a room.
-func searched(id m.ID) ui.Route {
+func searched(id core.ID) ui.Route {
 	return ui.ToID(ui.PageRoom, id).Set("near", "RA201").Set("arrive", "2027-02-01").Set("leave", "2027-02-15")
 }
 
@@ -106,7 +109,7 @@ func open(s *smallscheme.Scheme, at *storetest.Computer, r ui.Route) window {
 // open shows the page to the founder, who is a lead and coordinator.
 func (q *quietRoom) open(r ui.Route) window { return open(q.Scheme, q.Founder, r) }
 
-func (w window) reload() { w.screen.(ui.Reloader).Reload(m.Change{}) }
+func (w window) reload() { w.screen.(ui.Reloader).Reload(core.Change{}) }
 
 func (w window) press(t *testing.T, button string) {
 	t.Helper()
@@ -138,9 +141,9 @@ func (q *quietRoom) sendRequest() window {
 }
 
 // request returns the only request for the room.
-func (q *quietRoom) request() m.BookingDetail {
+func (q *quietRoom) request() bookings.BookingDetail {
 	q.T.Helper()
-	rows, err := q.Founder.Bookings(q.T.Context(), m.BookingFilter{Room: q.id, States: []m.BookingState{m.StateRequested}})
+	rows, err := q.Founder.Bookings(q.T.Context(), bookings.BookingFilter{Room: q.id, States: []core.BookingState{core.StateRequested}})
 	expect.NoError(q.T, err)
 	expect.Len(q.T, rows, 1)
 	return q.Booking(rows[0].Booking)

@@ -13,15 +13,18 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
 // Data is what the page reads.
 type Data interface {
 	bookcall.Data
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+	Photo(ctx context.Context, id core.BlobID) ([]byte, error)
 }
 
 type screen struct {
@@ -30,14 +33,14 @@ type screen struct {
 	route ui.Route
 	stay  listing.Stay
 
-	d            marketplace.RoomDetail
+	d            rooms.RoomDetail
 	said         []safety.GivenAnswers // by earlier guests
 	warnings     caution.Warnings
 	byPhone      bool // the user books it in a call to its host
 	loaded       bool
-	arrival      *marketplace.ArrivalRow // for whom the page was opened
-	sent         *sentRequest            // the request that was sent from here
-	reloadDialog func()                  // of the dialog that was opened last
+	arrival      *guests.ArrivalRow // for whom the page was opened
+	sent         *sentRequest       // the request that was sent from here
+	reloadDialog func()             // of the dialog that was opened last
 
 	room, one, request, answers ui.Latest
 
@@ -83,7 +86,7 @@ func (s *screen) Content() fyne.CanvasObject {
 func (s *screen) Shared(ui.Sharing) { s.load() }
 
 // Reload reads the room again. The scroll position, the chosen nights and an open form stay.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	s.photos.Again()
 	s.load()
 	s.loadWhom()
@@ -97,7 +100,7 @@ func (s *screen) load() {
 	var warned caution.Warnings
 	var byPhone bool
 	me, mayAsk := s.desk.Me().Person, s.mayAsk()
-	read := func(ctx context.Context) (d marketplace.RoomDetail, err error) {
+	read := func(ctx context.Context) (d rooms.RoomDetail, err error) {
 		if warned, err = warnings.Read(ctx, s.data, caution.OfRoom(s.route.ID)); err != nil {
 			return d, err
 		}
@@ -108,7 +111,7 @@ func (s *screen) load() {
 		return d, err
 	}
 	ui.Load(s.desk.Work(), &s.room, read,
-		func(d marketplace.RoomDetail, err error) {
+		func(d rooms.RoomDetail, err error) {
 			if err != nil {
 				s.showFailure(err)
 				return
@@ -129,7 +132,7 @@ func (s *screen) load() {
 
 // mayAsk reports whether the user asks for rooms at all.
 func (s *screen) mayAsk() bool {
-	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	return s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 // loadWhom reads for whom a room can be asked, where the user may.
@@ -137,10 +140,10 @@ func (s *screen) loadWhom() {
 	if !s.mayAsk() || s.stay.Arrival.IsZero() {
 		return
 	}
-	ui.Load(s.desk.Work(), &s.one, func(ctx context.Context) (marketplace.ArrivalDetail, error) {
+	ui.Load(s.desk.Work(), &s.one, func(ctx context.Context) (arrivals.ArrivalDetail, error) {
 		return s.data.ArrivalDetail(ctx, s.stay.Arrival)
 	},
-		func(a marketplace.ArrivalDetail, err error) {
+		func(a arrivals.ArrivalDetail, err error) {
 			if err == nil {
 				s.arrival, s.price.agreed = &a.ArrivalRow, a.BedsToBook
 				if s.loaded {
@@ -175,7 +178,7 @@ func (s *screen) isOwnRoom() bool {
 }
 
 // chooseNights takes over nights that were chosen in the calendar.
-func (s *screen) chooseNights(dates marketplace.Range) {
+func (s *screen) chooseNights(dates core.Range) {
 	s.stay.Dates = dates
 	s.route = s.stay.On(s.route)
 	s.desk.Replace(s.route)
@@ -187,27 +190,27 @@ func (s *screen) showPrice() {
 	expected, known := s.desk.Reference().MappedArea(s.d.Facts.Outcode)
 	s.price.area.Hidden = !known || expected.Area == s.d.Facts.Area
 	s.price.area.Content = region.Mismatch{Outcode: s.d.Facts.Outcode, Area: s.d.Facts.Area, Expected: expected}.Reason()
-	s.price.show(s.d, s.stay.Dates, marketplace.InstantOf(s.desk.Now()), s.closed() == "")
-	if s.sent != nil && s.sent.Dates == s.stay.Dates && s.sent.State != marketplace.StateRequested { // it was the user who took these nights
+	s.price.show(s.d, s.stay.Dates, core.InstantOf(s.desk.Now()), s.closed() == "")
+	if s.sent != nil && s.sent.Dates == s.stay.Dates && s.sent.State != core.StateRequested { // it was the user who took these nights
 		s.price.free.Hidden, s.price.trouble.Hidden = true, true
 		s.price.card.Refresh()
 	}
 }
 
-func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
+func (s *screen) today() core.Date { return core.DateOf(s.desk.Now()) }
 
 func (s *screen) showFailure(err error) {
 	s.loaded = false
 	title := "The room could not be loaded"
-	if marketplace.CodeOf(err) == marketplace.NotFound {
+	if core.CodeOf(err) == core.NotFound {
 		title = "Room not found"
 	}
 	s.header.SetTitle("Room", "")
 	s.ask.Hide()
 	s.change.Hide()
-	s.body.Objects = []fyne.CanvasObject{xwidget.NewCard(xwidget.NewEmptyState(look.IconError, title, marketplace.Sentence(err),
+	s.body.Objects = []fyne.CanvasObject{xwidget.NewCard(xwidget.NewEmptyState(look.IconError, title, core.Sentence(err),
 		xwidget.NewButton(xwidget.Secondary, "Try again", s.load)))}
-	if marketplace.CodeOf(err) == marketplace.NotAllowed {
+	if core.CodeOf(err) == core.NotAllowed {
 		s.body.Objects[0] = ui.Failure(err, s.load)
 	}
 	s.page.Refresh()

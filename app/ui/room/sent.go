@@ -13,19 +13,20 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/ownroom"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
 
 // sentRequest is a booking, with who pays in words for the host.
 type sentRequest struct {
-	marketplace.BookingDetail
+	bookings.BookingDetail
 	pays    string
 	notices []notice.Notice
 }
 
-func (s *screen) readSent(ctx context.Context, id marketplace.ID) (b sentRequest, err error) {
+func (s *screen) readSent(ctx context.Context, id core.ID) (b sentRequest, err error) {
 	if b.BookingDetail, err = s.data.BookingDetail(ctx, id); err != nil {
 		return b, err
 	}
@@ -39,7 +40,7 @@ func (s *screen) readSent(ctx context.Context, id marketplace.ID) (b sentRequest
 }
 
 // loadSent reads the request that was sent from here, to say what happens next.
-func (s *screen) loadSent(id marketplace.ID) {
+func (s *screen) loadSent(id core.ID) {
 	c := s.desk.Window().Canvas()
 	if c.Focused() == s.ask { // or Enter would open the same request again
 		c.Unfocus()
@@ -70,15 +71,15 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		return nil
 	}
 	stay := b.Guest + " from " + listing.Dates(b.WholeStay())
-	if b.State == marketplace.StateConfirmed {
+	if b.State == core.StateConfirmed {
 		return xwidget.NewBanner(xwidget.BannerSuccess, "This room is booked for "+stay, "")
 	}
-	if b.State == marketplace.StateRequested && !b.Fold.Consent.IsZero() {
+	if b.State == core.StateRequested && !b.Fold.Consent.IsZero() {
 		return xwidget.NewBanner(xwidget.BannerWarning, "This room is not booked yet for "+stay, ownroom.Waits)
 	}
 	title := "You have requested this room for " + stay
 	next := "The host has until " + b.Deadline.String() + " to answer. You can check for their answer on the Requests page."
-	if b.State != marketplace.StateRequested {
+	if b.State != core.StateRequested {
 		return xwidget.NewBanner(xwidget.BannerSuccess, title, "Booking status: "+listing.Lower(standing.Word(b.State))+".")
 	}
 	call := slices.IndexFunc(b.notices, func(n notice.Notice) bool { return n.Current && n.Call != "" })
@@ -95,9 +96,9 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 			return xwidget.NewBanner(xwidget.BannerSuccess, title, next)
 		}
 	}
-	letter := b.MailToHost(s.desk.Me(), s.desk.Reference(), marketplace.InstantOf(s.desk.Now()))
+	letter := b.MailToHost(s.desk.Me(), s.desk.Reference(), core.InstantOf(s.desk.Now()))
 	letter.Pays = b.pays
-	link, text := notice.MailToHost(b.notices, letter, marketplace.InstantOf(s.desk.Now()))
+	link, text := notice.MailToHost(b.notices, letter, core.InstantOf(s.desk.Now()))
 	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Email the host", func() { standing.WriteEmail(s.desk, "Email the host", link, text) })
 	write.Compact = true
 	return xwidget.VBox(look.Space8, xwidget.NewBanner(xwidget.BannerSuccess, title, next), xwidget.Flow(look.Space8, write))

@@ -7,18 +7,20 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // suspendReasons are those for which a coordinator suspends a room.
-var suspendReasons = []marketplace.Reason{
-	marketplace.ReasonNotSuitable, marketplace.ReasonHomeRepairs, marketplace.ReasonPrice,
-	marketplace.ReasonNotRecognised, marketplace.ReasonAddedByMistake, marketplace.ReasonOther,
+var suspendReasons = []core.Reason{
+	core.ReasonNotSuitable, core.ReasonHomeRepairs, core.ReasonPrice,
+	core.ReasonNotRecognised, core.ReasonAddedByMistake, core.ReasonOther,
 }
 
 // coordination builds the card for coordinators; nil for everybody else.
 func (s *screen) coordination() fyne.CanvasObject {
-	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if !s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		return nil
 	}
 	card := xwidget.VBox(look.Space16)
@@ -27,9 +29,9 @@ func (s *screen) coordination() fyne.CanvasObject {
 		card.Add(xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, verb, do)))
 	}
 	switch s.d.StateNow {
-	case marketplace.RoomSuspended:
+	case core.RoomSuspended:
 		add("This room is suspended. You can lift the suspension once the problem has been resolved.", "Lift suspension", s.liftSuspension)
-	case marketplace.RoomRetired, marketplace.RoomDraft:
+	case core.RoomRetired, core.RoomDraft:
 	default:
 		add("Suspend this room if it should not be offered at the moment. "+
 			"If guests are already booked, their leads will be asked to find them another bed.", "Suspend this room", s.openSuspend)
@@ -51,18 +53,18 @@ func (s *screen) openSuspend() {
 	ui.ActForm{
 		Title: "Suspend “" + s.name() + "”?", Verb: "Suspend room", Cancel: "Cancel", Destructive: true,
 		Toast: "The room has been suspended.", Content: []fyne.CanvasObject{advice, field},
-		Command: func() marketplace.Command {
-			why, err := marketplace.ParseReason(reason.Value())
+		Command: func() command.Command {
+			why, err := core.ParseReason(reason.Value())
 			if err != nil {
 				field.SetError("Select a reason.")
 			}
-			return marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomSuspended, Reason: why}
+			return bookings.MoveRoom{Room: s.d.ID, To: core.RoomSuspended, Reason: why}
 		},
 	}.Show(s.desk)
 }
 
 // liftSuspension offers the room again.
 func (s *screen) liftSuspension() {
-	s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomLive}, "The suspension has been lifted. "+
+	s.desk.Act(bookings.MoveRoom{Room: s.d.ID, To: core.RoomLive}, "The suspension has been lifted. "+
 		"The listing is live again.", nil)
 }

@@ -8,7 +8,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -17,8 +18,8 @@ import (
 func Ask(desk ui.Desk, src safety.Source, c safety.Answers, guests []xwidget.Option) {
 	loadBriefings(desk, src, safety.Report{Booking: c.Booking}, func(b briefings) {
 		f := answersForm(&c, b, guests)
-		f.Done = func(marketplace.Receipt) {
-			if c.Safe == marketplace.WishNo {
+		f.Done = func(command.Receipt) {
+			if c.Safe == core.WishNo {
 				explainUnsafe(desk, src, c, b)
 			} else {
 				desk.Toast("The answers have been saved.", nil)
@@ -32,7 +33,7 @@ func answersForm(c *safety.Answers, b briefings, guests []xwidget.Option) ui.Act
 	f := ui.ActForm{Title: "Record the guest’s answers", Verb: "Save answers", Cancel: "Cancel"}
 	intro, feelSafe := "Ask the guest in private about "+cmp.Or(b.host.About, "their stay")+". The host never sees the answers.", "Do you feel safe there?"
 	unsafe := "“No” opens a safety incident and stops placements with the host."
-	if c.From == marketplace.SideHost {
+	if c.From == core.SideHost {
 		f.Title, intro = "Record the host’s answers", "Ask the host in private. The guest never sees the answers."
 		feelSafe, unsafe = "Do you feel safe with your guest?", "“No” opens a safety incident."
 	}
@@ -41,7 +42,7 @@ func answersForm(c *safety.Answers, b briefings, guests []xwidget.Option) ui.Act
 		unsafe = "“No” is reported to the coordinators as a safety problem."
 	}
 	yesNo := []xwidget.Option{{Value: "yes", Label: "Yes"}, {Value: "no", Label: "No"}}
-	wishes := map[string]marketplace.Wish{"yes": marketplace.WishYes, "no": marketplace.WishNo}
+	wishes := map[string]core.Wish{"yes": core.WishYes, "no": core.WishNo}
 	var ways []xwidget.Option
 	for _, g := range []safety.Going{safety.GoingWell, safety.GoingOK, safety.GoingBadly} {
 		ways = append(ways, xwidget.Option{Value: string(g), Label: g.Label()})
@@ -50,18 +51,18 @@ func answersForm(c *safety.Answers, b briefings, guests []xwidget.Option) ui.Act
 	who := xwidget.NewSelect("Select a guest", guests, nil)
 	whoField := xwidget.NewField("Which guest is answering?", "", who).WithKey("guest")
 	f.Content = []fyne.CanvasObject{paragraph(intro + " Only the coordinators and the leads at the guest’s trust can read them.")}
-	chooses := len(guests) > 1 && c.From == marketplace.SideGuest
+	chooses := len(guests) > 1 && c.From == core.SideGuest
 	if chooses {
 		f.Content = append(f.Content, whoField)
 	}
 	f.Content = append(f.Content, xwidget.NewField(feelSafe, unsafe, safe).WithKey("safe"), xwidget.Columns(2, 200, look.Space16,
 		xwidget.NewField("How is it going?", "Optional", going).WithKey("going"),
 		xwidget.NewField("Would you do it again?", "Optional", again).WithKey("again")))
-	f.Command = func() marketplace.Command {
+	f.Command = func() command.Command {
 		c.Safe, c.Going, c.Again = wishes[safe.Value()], safety.Going(going.Value()), wishes[again.Value()]
 		if chooses {
 			var err error
-			if c.Guest, err = marketplace.ParseID(who.Value()); err != nil {
+			if c.Guest, err = core.ParseID(who.Value()); err != nil {
 				whoField.SetError("Select the guest who is answering.")
 			}
 		}
@@ -85,7 +86,7 @@ func explainUnsafe(desk ui.Desk, src safety.Source, c safety.Answers, b briefing
 			"that you do not feel safe. Your guest has not been told, and the booking has not been cancelled."
 		next = "Phone a recruitment lead now, because they may not open Settle today. " +
 			"You can add details with “Report a problem”."
-	case c.From == marketplace.SideGuest:
+	case c.From == core.SideGuest:
 		briefing, happened = b.host, "Placements with "+b.host.About+" have been stopped. Settle does not tell the host, "+
 			"and the booking has not been cancelled."
 		next = "Ask the guest whether they need somewhere else to sleep tonight, and find them another room. " +
@@ -107,7 +108,7 @@ func explainUnsafe(desk ui.Desk, src safety.Source, c safety.Answers, b briefing
 				break
 			}
 		}
-		if c.From == marketplace.SideGuest {
+		if c.From == core.SideGuest {
 			goes(xwidget.Primary, "Find another room", ui.ToID(ui.PageBooking, c.Booking).Set("do", "rehouse"))
 		}
 		desk.Dialog(title, content, verbs...)

@@ -12,7 +12,11 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -21,13 +25,13 @@ type stay struct {
 	*uitest.Desk
 	scheme              *smallscheme.Scheme
 	lead                *storetest.Computer
-	host, room, booking m.ID
+	host, room, booking core.ID
 }
 
 func newStay(t *testing.T) *stay {
 	t.Helper()
 	scheme := smallscheme.New(t)
-	s := &stay{lead: scheme.Join("Lea Lead", "RA2", m.RoleLead), host: scheme.Member("Hana Host")}
+	s := &stay{lead: scheme.Join("Lea Lead", "RA2", core.RoleLead), host: scheme.Member("Hana Host")}
 	s.scheme, s.room = scheme.As(s.lead), scheme.Room(s.host)
 	s.booking = s.scheme.Book(s.room, s.scheme.Guest("Ada", 35), 35)
 	s.Desk = scheme.Desk(s.lead)
@@ -41,7 +45,7 @@ func (s *stay) submit() { s.dialog().Verbs[len(s.dialog().Verbs)-1].Do() }
 
 func input[W fyne.CanvasObject](s *stay, n int) W { return uitest.All[W](s.dialog().Content)[n] }
 
-func read[A any](t *testing.T, on *storetest.Computer, query func(m.View) (A, error)) A {
+func read[A any](t *testing.T, on *storetest.Computer, query func(command.View) (A, error)) A {
 	t.Helper()
 	answer, err := safety.ReadAll(t.Context(), on, query)
 	expect.NoError(t, err)
@@ -50,8 +54,8 @@ func read[A any](t *testing.T, on *storetest.Computer, query func(m.View) (A, er
 
 func TestARefusedIncidentKeepsItsText(t *testing.T) {
 	s := newStay(t)
-	var saved m.ID
-	safetyforms.Report(s, s.lead, safety.Report{Booking: s.booking}, func(id m.ID) { saved = id })
+	var saved core.ID
+	safetyforms.Report(s, s.lead, safety.Report{Booking: s.booking}, func(id core.ID) { saved = id })
 	uitest.Wants(t, s.dialog().Content, "call 999", "Only the coordinators", "stops all placements with Hana Host")
 	expect.Len(t, uitest.Unlabelled(s.dialog().Content), 0)
 	long := strings.Repeat("Locked out. ", safety.MaxText/12+1)
@@ -84,7 +88,7 @@ func TestAnIncidentAboutTheGuestStopsNobody(t *testing.T) {
 
 func TestAHostReportsAProblem(t *testing.T) {
 	s := newStay(t)
-	host := s.scheme.Invite(s.scheme.Founder, m.InvitePerson{Person: s.host})
+	host := s.scheme.Invite(s.scheme.Founder, members.InvitePerson{Person: s.host})
 	s.Desk = s.scheme.Desk(host)
 	safetyforms.Report(s, host, safety.Report{Booking: s.booking}, nil)
 	expect.Equal(t, s.dialog().Title, "Report a problem")
@@ -102,12 +106,12 @@ func TestAStopNeedsNoReason(t *testing.T) {
 	input[*xwidget.TextField](s, 0).SetText(" \n")
 	s.submit()
 	expect.Len(t, read(t, s.lead, safety.Incidents), 0)
-	expect.Equal(t, read(t, s.lead, safetyforms.StoppedBookings), map[m.ID]bool{s.booking: true})
+	expect.Equal(t, read(t, s.lead, safetyforms.StoppedBookings), map[core.ID]bool{s.booking: true})
 }
 
 func TestNotFeelingSafeSaysWhatHappensNext(t *testing.T) {
 	s := newStay(t)
-	safetyforms.Ask(s, s.lead, safety.Answers{Booking: s.booking, From: m.SideGuest}, nil)
+	safetyforms.Ask(s, s.lead, safety.Answers{Booking: s.booking, From: core.SideGuest}, nil)
 	s.submit()
 	uitest.Wants(t, s.dialog().Content, "the question about feeling safe")
 	input[*xwidget.RadioGroup](s, 0).SetValue("no")
@@ -122,22 +126,22 @@ func TestNotFeelingSafeSaysWhatHappensNext(t *testing.T) {
 func TestASharedRoomAsksWhichGuest(t *testing.T) {
 	s := newStay(t)
 	scheme := s.scheme
-	twin := scheme.Room(scheme.Member("Tess Host"), func(c *m.ListRoom) { c.Facts.Guests, c.Facts.Bed = 2, m.BedTwin })
+	twin := scheme.Room(scheme.Member("Tess Host"), func(c *rooms.ListRoom) { c.Facts.Guests, c.Facts.Bed = 2, core.BedTwin })
 	first, second := scheme.Guest("Bola", 35), scheme.Guest("Chi", 35)
-	nights := m.Range{From: scheme.Today() + 35, To: scheme.Today() + 63}
-	shared := scheme.Do(s.lead, m.RequestBooking{Room: twin, Arrivals: []m.ID{first, second}, Dates: nights}).Began[0]
-	scheme.Do(scheme.Founder, m.AcceptBooking{Booking: shared, Via: m.ViaPhone})
-	scheme.Do(s.lead, m.ConfirmBooking{Booking: shared})
+	nights := core.Range{From: scheme.Today() + 35, To: scheme.Today() + 63}
+	shared := scheme.Do(s.lead, bookings.RequestBooking{Room: twin, Arrivals: []core.ID{first, second}, Dates: nights}).Began[0]
+	scheme.Do(scheme.Founder, bookings.AcceptBooking{Booking: shared, Via: core.ViaPhone})
+	scheme.Do(s.lead, bookings.ConfirmBooking{Booking: shared})
 
 	guests := []xwidget.Option{{Value: first.String(), Label: "Bola"}, {Value: second.String(), Label: "Chi"}}
-	safetyforms.Ask(s, s.lead, safety.Answers{Booking: shared, From: m.SideGuest}, guests)
+	safetyforms.Ask(s, s.lead, safety.Answers{Booking: shared, From: core.SideGuest}, guests)
 	input[*xwidget.RadioGroup](s, 0).SetValue("yes")
 	s.submit()
 	uitest.Wants(t, s.dialog().Content, "Select the guest who is answering.")
 	expect.Len(t, s.Done, 0)
 	uitest.Choose(t, s.Desk, "Chi")
 	s.submit()
-	expect.Equal(t, s.Done, []m.Command{safety.Answers{Booking: shared, From: m.SideGuest, Guest: second, Safe: m.WishYes}})
+	expect.Equal(t, s.Done, []command.Command{safety.Answers{Booking: shared, From: core.SideGuest, Guest: second, Safe: core.WishYes}})
 	expect.Equal(t, s.Toasts, []string{"The answers have been saved."})
 }
 

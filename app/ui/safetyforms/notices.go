@@ -9,14 +9,15 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // StoppedBookings returns the open bookings whose rooms the user knows to be stopped.
-func StoppedBookings(v marketplace.View) (map[marketplace.ID]bool, error) {
+func StoppedBookings(v command.View) (map[core.ID]bool, error) {
 	displaced, err := safety.DisplacedGuests(v)
-	stopped := map[marketplace.ID]bool{}
+	stopped := map[core.ID]bool{}
 	for _, x := range displaced {
 		if x.Booking != nil {
 			stopped[x.Booking.ID] = true
@@ -26,8 +27,8 @@ func StoppedBookings(v marketplace.View) (map[marketplace.ID]bool, error) {
 }
 
 // OwnApproval returns where the user stands as a host or volunteer.
-func OwnApproval(v marketplace.View) (safety.Approval, error) {
-	return safety.ApprovalOf(v, marketplace.ID{})
+func OwnApproval(v command.View) (safety.Approval, error) {
+	return safety.ApprovalOf(v, core.ID{})
 }
 
 // Progress tells hosts and volunteers whether they have been approved. A stop never changes it.
@@ -40,16 +41,16 @@ func Progress(a safety.Approval) fyne.CanvasObject {
 }
 
 // Warning shows a clearance that has a warning.
-func Warning(c marketplace.Clearance, actions ...fyne.CanvasObject) *xwidget.Banner {
+func Warning(c command.Clearance, actions ...fyne.CanvasObject) *xwidget.Banner {
 	if c.Stopped {
-		return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, "", actions...)
+		return xwidget.NewBanner(xwidget.BannerError, command.NotAvailable, "", actions...)
 	}
 	return xwidget.NewBanner(xwidget.BannerWarning, "", c.Warning(), actions...)
 }
 
 // ReasonHint says what giving a safety concern as the reason does. about is the side that the concern is about.
-func ReasonHint(about marketplace.Side) string {
-	if about == marketplace.SideHost {
+func ReasonHint(about core.Side) string {
+	if about == core.SideHost {
 		return "This opens a safety incident and stops placements with the host. The host will not see this reason."
 	}
 	return "This opens a safety incident, which only the coordinators and the guest’s recruitment leads can read. " +
@@ -94,7 +95,7 @@ func reportStart(desk ui.Desk, text string) fyne.CanvasObject {
 // AnswersRow shows one set of answers. who gave them.
 func AnswersRow(who string, a safety.GivenAnswers) fyne.CanvasObject {
 	words := paragraph(a.Words())
-	if a.Safe == marketplace.WishNo && !a.Misfiled {
+	if a.Safe == core.WishNo && !a.Misfiled {
 		words.Style, words.Color = xwidget.Strong, look.Danger.Figure()
 	}
 	return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, who+", "+a.At.Date().Long()), words)
@@ -102,7 +103,7 @@ func AnswersRow(who string, a safety.GivenAnswers) fyne.CanvasObject {
 
 // CorrectableAnswers is [AnswersRow] for a lead, who can mark a guest's answers as a mistake.
 func CorrectableAnswers(desk ui.Desk, who string, a safety.GivenAnswers) fyne.CanvasObject {
-	if a.From != marketplace.SideGuest || a.Misfiled {
+	if a.From != core.SideGuest || a.Misfiled {
 		return AnswersRow(who, a)
 	}
 	question := ui.Question{

@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -20,7 +20,7 @@ func prose(lines int) *xwidget.TextField {
 func paragraph(text string) *xwidget.Text { return xwidget.NewText(xwidget.Body, text) }
 
 // load runs a query in the background, and shows any error instead of calling open.
-func load[A any](desk ui.Desk, src safety.Source, query func(marketplace.View) (A, error), open func(A)) {
+func load[A any](desk ui.Desk, src safety.Source, query func(command.View) (A, error), open func(A)) {
 	get := func(ctx context.Context) (A, error) { return safety.ReadAll(ctx, src, query) }
 	deskwork.Load(desk, new(ui.Latest), get, open)
 }

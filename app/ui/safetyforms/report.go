@@ -6,7 +6,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -18,7 +19,7 @@ func (b briefings) own() bool { return b.host == b.guest }
 
 // records reports whether the user deals with incidents. Everyone else sends a report to those who do.
 func records(desk ui.Desk) bool {
-	return desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	return desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 // ReportButton is the safety action at the top of a page. It is the same for every role, so the last argument is ignored.
@@ -27,7 +28,7 @@ func ReportButton(desk ui.Desk, src safety.Source, c safety.Report, _ bool) fyne
 }
 
 func loadBriefings(desk ui.Desk, src safety.Source, c safety.Report, open func(briefings)) {
-	load(desk, src, func(v marketplace.View) (b briefings, err error) {
+	load(desk, src, func(v command.View) (b briefings, err error) {
 		c.AboutGuest = false
 		if b.host, err = safety.BriefingFor(v, c); err != nil {
 			return b, err
@@ -40,10 +41,10 @@ func loadBriefings(desk ui.Desk, src safety.Source, c safety.Report, open func(b
 
 // Report opens the form that reports a problem with the booking, match or person that c names. done gets the new
 // incident, and may be nil.
-func Report(desk ui.Desk, src safety.Source, c safety.Report, done func(incident marketplace.ID)) {
+func Report(desk ui.Desk, src safety.Source, c safety.Report, done func(incident core.ID)) {
 	loadBriefings(desk, src, c, func(b briefings) {
 		f := reportForm(c, b, records(desk))
-		f.Done = func(r marketplace.Receipt) {
+		f.Done = func(r command.Receipt) {
 			if done != nil && len(r.Began) > 0 {
 				done(r.Began[0])
 			}
@@ -81,7 +82,7 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 	atRiskField := xwidget.NewField("Is "+b.host.About+" the person at risk?",
 		"Unless you select Yes, Settle warns leads before they place this guest.", atRisk)
 	aboutStranger := false
-	f.Command = func() marketplace.Command {
+	f.Command = func() command.Command {
 		if aboutStranger {
 			return safety.Report{Person: b.guest.Guest, AtRisk: true, Kind: safety.Kind(kind.Value()), Text: text.Text()}
 		}
@@ -99,7 +100,7 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 		f.Title += " involving " + b.host.About
 	} else if !b.own() {
 		f.Content = append(f.Content, aboutField(c, b, func(about string) {
-			c.AboutGuest, aboutStranger = about != marketplace.SideHost.String(), about == someoneElse
+			c.AboutGuest, aboutStranger = about != core.SideHost.String(), about == someoneElse
 			brief()
 			content.Refresh()
 		}))
@@ -115,7 +116,7 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 const someoneElse = "other"
 
 func aboutField(c safety.Report, b briefings, changed func(about string)) *xwidget.Field {
-	host, guest := marketplace.SideHost.String(), marketplace.SideGuest.String()
+	host, guest := core.SideHost.String(), core.SideGuest.String()
 	role := "The host or room: "
 	if !c.Pairing.IsZero() {
 		role = "The volunteer: "

@@ -7,21 +7,22 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // Stop opens the dialog that stops placements with a member or a room. name is the member's, the room's private host's
 // or else the room's. done may be nil.
-func Stop(desk ui.Desk, subject marketplace.ID, name string, done func()) {
+func Stop(desk ui.Desk, subject core.ID, name string, done func()) {
 	why := prose(3)
 	f := ui.ActForm{
 		Title: "Stop placements with " + name + "?", Verb: "Stop placements", Cancel: "Cancel", Destructive: true,
 		Toast: "Placements with " + name + " have been stopped.",
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			return safety.StopPlacements{Subject: subject, Why: strings.TrimSpace(why.Text())}
 		},
-		Done: func(marketplace.Receipt) {
+		Done: func(command.Receipt) {
 			if done != nil {
 				done()
 			}

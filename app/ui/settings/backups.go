@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Backups makes backups automatically. Its methods are called in the background.
@@ -68,7 +68,7 @@ func (c *backupCard) load() {
 		return now, err
 	}, func(now backupState, err error) {
 		if err != nil {
-			c.status.SetContent(marketplace.Sentence(err))
+			c.status.SetContent(core.Sentence(err))
 			return
 		}
 		c.folder, c.suggestedFolder = now.Folder, now.suggested

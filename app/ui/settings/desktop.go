@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Desktop starts Settle at log-on, and keeps a log. Its methods are called in the background.
@@ -55,7 +55,7 @@ func (s *screen) logOn() fyne.CanvasObject {
 // problems builds the card for the log.
 func (s *screen) problems() fyne.CanvasObject {
 	save := func() {
-		file := deskwork.File{Title: "Save the log", Name: "settle-log-" + marketplace.DateOf(s.desk.Now()).String() + ".txt", What: "The log"}
+		file := deskwork.File{Title: "Save the log", Name: "settle-log-" + core.DateOf(s.desk.Now()).String() + ".txt", What: "The log"}
 		file.Save(s.desk, func(ctx context.Context, path string) error {
 			return ui.WriteWhole(ctx, path, file.What, s.machine.WriteLog)
 		})

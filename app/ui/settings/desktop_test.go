@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func (m *machine) StartsAtLogOn() (on, hasTray bool) { return m.startsAtLogOn, m.hasTray }
@@ -35,7 +35,7 @@ func TestTheBoxShowsWhatReallyStartsAtLogOn(t *testing.T) {
 	expect.Equal(t, d.startsAtLogOn, true)
 	uitest.Wants(t, desk.Page(), "keeps running after you close its window")
 
-	d.err, d.hasTray = marketplace.Errorf(marketplace.Unavailable, "Not allowed."), false
+	d.err, d.hasTray = core.Errorf(core.Unavailable, "Not allowed."), false
 	box.Tapped(nil)
 	expect.Equal(t, box.Checked, true)
 	uitest.Wants(t, desk.Page(), "cannot notify you")

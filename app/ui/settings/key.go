@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 )
 
 // KeyKept is how this computer's key is kept on disk.
@@ -66,7 +66,7 @@ func (s *screen) setPassphrase() {
 		Title: "Lock Settle with a passphrase", Verb: "Set passphrase", Cancel: "Cancel",
 		Body:   "If you forget your passphrase, nobody can reset it. You will need your recovery file and a backup to get your data back.",
 		Fields: []*xwidget.Field{passField.WithKey("passphrase"), againField},
-		Run: func(done func(marketplace.Receipt), failed func(error)) {
+		Run: func(done func(command.Receipt), failed func(error)) {
 			switch {
 			case pass.Text() == "":
 				passField.SetError("Enter a passphrase")
@@ -75,7 +75,7 @@ func (s *screen) setPassphrase() {
 				againField.SetError("Enter the same passphrase in both boxes")
 				failed(nil)
 			default:
-				s.protect(pass.Text(), "Settle will ask for the passphrase when it starts", func() { done(marketplace.Receipt{}) }, failed)
+				s.protect(pass.Text(), "Settle will ask for the passphrase when it starts", func() { done(command.Receipt{}) }, failed)
 			}
 		},
 	}.Show(s.desk)

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestThePageSaysHonestlyHowTheKeyIsKept(t *testing.T) {
@@ -48,7 +48,7 @@ func TestAPassphraseIsSetOnceItIsTypedTwice(t *testing.T) {
 	if len(m.set) != 0 {
 		t.Fatalf("it was set to %q", m.set)
 	}
-	m.err = marketplace.Errorf(marketplace.Invalid, "A passphrase needs 12 characters.").On("passphrase")
+	m.err = core.Errorf(core.Invalid, "A passphrase needs 12 characters.").On("passphrase")
 	if d := fill(t, desk, "short", "short"); d.Closed {
 		t.Fatal("a refusal closes the form")
 	}
@@ -75,7 +75,7 @@ func TestANewKeyIsMadeOnlyWhenOneSaysSo(t *testing.T) {
 	if m.renewed != 1 || len(desk.Toasts) != 1 {
 		t.Fatalf("renewed %d, toasts %q", m.renewed, desk.Toasts)
 	}
-	m.err = marketplace.Errorf(marketplace.Unavailable, "The disk is full.")
+	m.err = core.Errorf(core.Unavailable, "The disk is full.")
 	uitest.Press(t, desk, "Create a new key")
 	if len(desk.Failed) != 1 {
 		t.Fatal("a failure is not told")

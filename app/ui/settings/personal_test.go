@@ -8,13 +8,14 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestAHostCanCopyAndEraseHerOwnDetails(t *testing.T) {
 	s := smallscheme.New(t)
-	host := s.Join("Hana Host", "RA2", marketplace.RoleHost)
-	s.Do(host, marketplace.SetContact{Email: new("hana@example.org")})
+	host := s.Join("Hana Host", "RA2", core.RoleHost)
+	s.Do(host, amend.SetContact{Email: new("hana@example.org")})
 	desk := show(s, host, &machine{})
 	uitest.Lacks(t, desk.Page(), "Export all records")
 	desk.Pick = filepath.Join(t.TempDir(), "copy.html")

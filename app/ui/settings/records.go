@@ -10,19 +10,19 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // records returns the card for exporting the scheme's records, or nil if that is not the user's job.
 func (s *screen) records() fyne.CanvasObject {
-	if me := s.desk.Me(); me.Removed || !me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if me := s.desk.Me(); me.Removed || !me.Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		return nil
 	}
 	const title = "Export all records"
 	notes := xwidget.VBox(look.Space8)
 	save := func(folder string) {
 		var saved records.Saved
-		o := records.Options{All: true, Today: marketplace.DateOf(s.desk.Now()), Reference: s.desk.Reference()}
+		o := records.Options{All: true, Today: core.DateOf(s.desk.Now()), Reference: s.desk.Reference()}
 		deskwork.Long(s.desk, "Exporting the records", func(ctx context.Context, _ func(int, int)) (err error) {
 			saved, err = records.Save(ctx, s.data, folder, o)
 			return err

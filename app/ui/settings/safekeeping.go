@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // RecoveryFile looks after the recovery file until it leaves this computer. Its methods are called in the background.
@@ -62,7 +62,7 @@ func (s *safekeeping) Content() fyne.CanvasObject {
 	s.end = xwidget.NewButton(xwidget.Secondary, "Continue", s.leave)
 	s.body = xwidget.VBox(look.PageGap, s.backups.content("Where backups go"), s.recoveryCard(), xwidget.Row(0, s.end))
 	s.show()
-	s.Reload(marketplace.Change{})
+	s.Reload(core.Change{})
 	return xwidget.NewPage(xwidget.NewPageHeader("Keep your records safe",
 		"To replace a lost computer, you need a backup and your scheme’s recovery file"), s.body)
 }
@@ -93,7 +93,7 @@ func (s *safekeeping) recoveryCard() fyne.CanvasObject {
 }
 
 // Reload looks at both again.
-func (s *safekeeping) Reload(marketplace.Change) {
+func (s *safekeeping) Reload(core.Change) {
 	s.backups.load()
 	ui.Load(s.desk.Work(), &s.latest, func(context.Context) (backupplan.Recovery, error) {
 		return s.machine.Recovery(), nil
@@ -178,12 +178,12 @@ func (s *safekeeping) change(do func(context.Context) error, done func()) {
 		return struct{}{}, do(ctx)
 	}, func(_ struct{}, err error) {
 		if err != nil {
-			s.problem.Update(marketplace.Sentence(err))
+			s.problem.Update(core.Sentence(err))
 		} else {
 			s.problem.Update()
 			done()
 		}
-		s.Reload(marketplace.Change{})
+		s.Reload(core.Change{})
 	})
 }
 

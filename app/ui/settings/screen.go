@@ -15,8 +15,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/query"
 )
 
 // Machine is what the page asks of this computer.
@@ -109,7 +110,7 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload counts again what waits.
-func (s *screen) Reload(marketplace.Change) { s.load() }
+func (s *screen) Reload(core.Change) { s.load() }
 
 func (s *screen) load() {
 	if s.backups != nil {
@@ -124,9 +125,9 @@ func (s *screen) load() {
 		s.warn(now.Recovery)
 		s.showKey(now)
 	})
-	ui.Load(s.desk.Work(), &s.audit, s.data.Audit, func(rows []marketplace.AuditRow, err error) {
+	ui.Load(s.desk.Work(), &s.audit, s.data.Audit, func(rows []query.AuditRow, err error) {
 		if err != nil {
-			s.auditText.SetContent(marketplace.Sentence(err))
+			s.auditText.SetContent(core.Sentence(err))
 			return
 		}
 		s.auditText.SetContent(setAside(rows))
@@ -145,8 +146,8 @@ func (s *screen) warn(recovery backupplan.Recovery) {
 }
 
 // setAside says how many entries are not in effect, and why.
-func setAside(rows []marketplace.AuditRow) string {
-	count := map[marketplace.Outcome]int{}
+func setAside(rows []query.AuditRow) string {
+	count := map[core.Outcome]int{}
 	for _, r := range rows {
 		count[r.Outcome]++
 	}
@@ -155,12 +156,12 @@ func setAside(rows []marketplace.AuditRow) string {
 	}
 	said := []string{}
 	for _, of := range []struct {
-		outcome marketplace.Outcome
+		outcome core.Outcome
 		words   string
 	}{
-		{marketplace.Waiting, "waiting for information from another computer"},
-		{marketplace.Void, "recorded as rejected"},
-		{marketplace.Unreadable, "waiting for a newer version of Settle"},
+		{core.Waiting, "waiting for information from another computer"},
+		{core.Void, "recorded as rejected"},
+		{core.Unreadable, "waiting for a newer version of Settle"},
 	} {
 		if n := count[of.outcome]; n > 0 {
 			said = append(said, fmt.Sprintf("%s %s", xwidget.CountOf(n, "change is", "changes are"), of.words))
@@ -193,12 +194,12 @@ func (s *screen) about() fyne.CanvasObject {
 		xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "View sources", func() {
 			s.desk.Sheet("Sources", xwidget.NewScroll(sources(assets.Sources())))
 		}), xwidget.NewButton(xwidget.Secondary, "View legal and tax rules", func() {
-			s.desk.Sheet("Legal and tax rules", xwidget.NewScroll(rules(marketplace.DateOf(s.desk.Now()))))
+			s.desk.Sheet("Legal and tax rules", xwidget.NewScroll(rules(core.DateOf(s.desk.Now()))))
 		}))))
 }
 
 func (s *screen) backup() {
-	name := "settle-backup-" + marketplace.DateOf(s.desk.Now()).String() + ".backup"
+	name := "settle-backup-" + core.DateOf(s.desk.Now()).String() + ".backup"
 	s.desk.Save("Save the backup", name, func(path string) {
 		deskwork.Long(s.desk, "Backing up to "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
 			return s.machine.Backup(ctx, path, progress)

@@ -7,16 +7,17 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // rules shows each rule that Settle applies, with its source.
-func rules(today marketplace.Date) fyne.CanvasObject {
+func rules(today core.Date) fyne.CanvasObject {
 	box := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "These rules apply in England. "+
 		"This is not legal or tax advice."))
-	for _, r := range marketplace.RulesInForce(today) {
+	for _, r := range rooms.RulesInForce(today) {
 		box.Add(xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.About), xwidget.NewText(xwidget.Body, r.String()),
-			xwidget.NewText(xwidget.Caption, marketplace.RuleSource(today, r.Key))))
+			xwidget.NewText(xwidget.Caption, rooms.RuleSource(today, r.Key))))
 	}
 	return box
 }

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // The ports that a person may choose.
@@ -110,7 +110,7 @@ func (s *screen) set(c Connection) {
 func (s *screen) usePort() {
 	n, err := s.port.Value()
 	if err != nil {
-		s.desk.Fail(marketplace.Errorf(marketplace.Invalid, "Enter a port number from %d to %d.", leastPort, mostPort))
+		s.desk.Fail(core.Errorf(core.Invalid, "Enter a port number from %d to %d.", leastPort, mostPort))
 		return
 	}
 	c := s.shown.Connection
@@ -130,7 +130,7 @@ func (s *screen) add() {
 		return struct{}{}, s.network.AddAddress(ctx, address)
 	}, func(_ struct{}, err error) {
 		if err != nil {
-			s.addressField.SetError(marketplace.Sentence(err))
+			s.addressField.SetError(core.Sentence(err))
 			return
 		}
 		s.addressField.SetError("")

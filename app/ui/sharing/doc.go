@@ -8,7 +8,8 @@ import (
 	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/query"
 )
 
 // Network is the page's backend. All methods except Set are called in the background.
@@ -32,8 +33,8 @@ type Network interface {
 // Data is what the page reads of the marketplace.
 type Data interface {
 	folderform.Source
-	Audit(ctx context.Context) ([]marketplace.AuditRow, error)
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+	Audit(ctx context.Context) ([]query.AuditRow, error)
+	Bookings(ctx context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error)
 }
 
 // State is this computer's sync status.

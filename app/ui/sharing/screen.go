@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 type screen struct {
@@ -64,7 +65,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.setAside, s.conflicts = xwidget.VBox(look.Space8), xwidget.VBox(look.Space8)
 	s.troubles.Hide()
 	var manage []fyne.CanvasObject
-	if s.desk.Me().Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
+	if s.desk.Me().Roles.Has(core.RoleRegistrar | core.RoleCoordinator) {
 		manage = append(manage, xwidget.NewLink("Always-on computer", func() { s.desk.Go(ui.AlwaysOnComputer()) }))
 	}
 	main := xwidget.VBox(look.PageGap,
@@ -78,7 +79,7 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload reloads, because members or void entries may have changed.
-func (s *screen) Reload(marketplace.Change) {
+func (s *screen) Reload(core.Change) {
 	s.load()
 	s.loadWaiting()
 }
@@ -130,7 +131,7 @@ func (s State) waits() string {
 		return xwidget.CountOf(s.Waits, "change was", "changes were") + " not shared. Other computers no longer accept changes from this one. " +
 			"Your work is kept, and will be shared if you join again."
 	case s.Photos > 0:
-		return marketplace.OnlyHere(s.Waits, s.Photos) + ". Settle is waiting for another computer to confirm that it has a " +
+		return members.OnlyHere(s.Waits, s.Photos) + ". Settle is waiting for another computer to confirm that it has a " +
 			"copy. You will not lose anything if you close Settle."
 	case s.Waits > 0 && s.Coming > 0:
 		return xwidget.CountOf(s.Waits, "change is", "changes are") + " waiting to be shared. Settle is receiving " +
@@ -142,7 +143,7 @@ func (s State) waits() string {
 		return xwidget.FormatCount(s.Waits) + " changes will be shared when Settle connects to another computer. " +
 			"They are saved here and will not be lost if you close Settle."
 	case s.ForNode > 0:
-		return marketplace.PhotosOnTheirWay(s.ForNode) + ". Keep Settle open and connected, so that other people can see every photo."
+		return members.PhotosOnTheirWay(s.ForNode) + ". Keep Settle open and connected, so that other people can see every photo."
 	case s.Coming > 0:
 		return "Settle is receiving " + xwidget.CountOf(s.Coming, "change", "changes") + " from other computers."
 	}

@@ -16,7 +16,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -41,7 +43,7 @@ func (n *network) Set(c sharing.Connection) {
 
 func (n *network) AddAddress(_ context.Context, a string) error {
 	if !strings.Contains(a, ":") {
-		return marketplace.Errorf(marketplace.Invalid, "“%s” is not an address.", a)
+		return core.Errorf(core.Invalid, "“%s” is not an address.", a)
 	}
 	n.added = append(n.added, a)
 	return nil
@@ -74,7 +76,7 @@ type source struct {
 	auditError error
 }
 
-func (s *source) Audit(ctx context.Context) ([]marketplace.AuditRow, error) {
+func (s *source) Audit(ctx context.Context) ([]query.AuditRow, error) {
 	if s.auditError != nil {
 		return nil, s.auditError
 	}
@@ -125,8 +127,8 @@ func TestWhatARemovedComputerWroteIsNotSaidToWait(t *testing.T) {
 	n.state.Sharing = ui.Sharing{Trouble: true, Removed: true, Waits: 2}
 	n.state.Troubles = []sharing.Trouble{sharing.Removed}
 	s := smallscheme.New(t)
-	removed := s.Join("Ann Lee", "RA2", marketplace.RoleHost)
-	s.Do(s.Founder, marketplace.RevokeDevice{Device: removed.Store.Device()})
+	removed := s.Join("Ann Lee", "RA2", core.RoleHost)
+	s.Do(s.Founder, members.RevokeDevice{Device: removed.Store.Device()})
 	desk, _ := putOn(s.Desk(removed), &source{Store: removed.Store}, n)
 	uitest.Wants(t, desk.Page(), "This computer has been removed. Find out more.", "2 changes were not shared", "Other computers are not shown")
 	uitest.Lacks(t, desk.Page(), "will be shared when Settle connects", "Try again")
@@ -219,7 +221,7 @@ func TestABusyComputerIsExplained(t *testing.T) {
 
 func TestAnErrorCanBeTriedAgain(t *testing.T) {
 	s, n := smallscheme.New(t), three()
-	n.err = marketplace.Errorf(marketplace.Unavailable, "The disk does not answer.")
+	n.err = core.Errorf(core.Unavailable, "The disk does not answer.")
 	data := &source{Store: s.Founder.Store, auditError: n.err}
 	desk, _ := putOn(s.Desk(s.Founder), data, n)
 	uitest.Wants(t, desk.Page(), "Settle cannot check sharing at the moment.", "The disk does not answer.")
@@ -243,7 +245,7 @@ func TestTheConnectionIsChanged(t *testing.T) {
 	field := uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Address of another computer" })
 	typed := field.Control.(*xwidget.TextField)
 	typed.SetText("nonsense")
-	s.(ui.Reloader).Reload(marketplace.Change{})
+	s.(ui.Reloader).Reload(core.Change{})
 	s.(ui.Sharer).Shared(ui.Sharing{})
 	if typed.Text() != "nonsense" {
 		t.Error("looking again took away what was typed")
@@ -275,7 +277,7 @@ func TestBundlesGoAndCome(t *testing.T) {
 	if len(n.files) != 3 || n.files[2] != "/media/stick/other.bundle" {
 		t.Errorf("files %q", n.files)
 	}
-	n.err = marketplace.Errorf(marketplace.Refused, "This bundle belongs to another Settle system.")
+	n.err = core.Errorf(core.Refused, "This bundle belongs to another Settle system.")
 	uitest.Press(t, desk, "Import a transfer file")
 	if len(desk.Failed) != 1 {
 		t.Errorf("failed %v", desk.Failed)

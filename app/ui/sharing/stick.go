@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // stick builds the card on bundles.
@@ -81,7 +81,7 @@ func (s *screen) export() {
 // fileName says who saved a transfer file and when, so that files in one inbox can be told apart.
 func fileName(sender string, at time.Time) string {
 	words := strings.FieldsFunc(strings.ToLower("settle "+sender), func(r rune) bool { return !unicode.IsLetter(r) })
-	return fmt.Sprintf("%.40s-%s%s", strings.Join(words, "-"), at.In(marketplace.London).Format("2006-01-02-150405"), ui.FileExtension)
+	return fmt.Sprintf("%.40s-%s%s", strings.Join(words, "-"), at.In(core.London).Format("2006-01-02-150405"), ui.FileExtension)
 }
 
 // extensions are those of transfer files. Version 0.1.0 saved them as .bundle.
@@ -125,5 +125,5 @@ func (s *screen) Dropped(files []fyne.URI) {
 		s.read(files[0].Path())
 		return
 	}
-	s.desk.Fail(marketplace.Errorf(marketplace.Invalid, "Drag and drop one transfer file at a time."))
+	s.desk.Fail(core.Errorf(core.Invalid, "Drag and drop one transfer file at a time."))
 }

@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -20,15 +22,15 @@ const maxConflicts = 10
 
 // pending is what the page reads of the marketplace.
 type pending struct {
-	audit     []marketplace.AuditRow
-	conflicts []marketplace.BookingRow
+	audit     []query.AuditRow
+	conflicts []bookings.BookingRow
 }
 
 func (s *screen) loadWaiting() {
 	ui.Load(s.desk.Work(), &s.waiting, func(ctx context.Context) (p pending, err error) {
 		if p.audit, err = s.data.Audit(ctx); err == nil {
-			p.conflicts, err = s.data.Bookings(ctx, marketplace.BookingFilter{
-				States: []marketplace.BookingState{marketplace.StateConflict}, Mine: !s.desk.Me().Roles.Has(marketplace.RoleCoordinator), Limit: maxConflicts,
+			p.conflicts, err = s.data.Bookings(ctx, bookings.BookingFilter{
+				States: []core.BookingState{core.StateConflict}, Mine: !s.desk.Me().Roles.Has(core.RoleCoordinator), Limit: maxConflicts,
 			})
 		}
 		return p, err
@@ -43,7 +45,7 @@ func (s *screen) loadWaiting() {
 	})
 }
 
-func (s *screen) showConflicts(rows []marketplace.BookingRow) {
+func (s *screen) showConflicts(rows []bookings.BookingRow) {
 	s.conflicts.Objects = nil
 	if len(rows) > 0 {
 		s.conflicts.Add(xwidget.NewText(xwidget.Strong, "The same nights have been booked on 2 computers"))
@@ -59,17 +61,17 @@ func (s *screen) showConflicts(rows []marketplace.BookingRow) {
 
 // groups are the outcomes that set an entry aside, in plain words.
 var groups = []struct {
-	outcome        marketplace.Outcome
+	outcome        core.Outcome
 	title, meaning string
 }{
-	{marketplace.Waiting, "Waiting to be applied", "You do not need to do anything. Settle will apply the changes " +
+	{core.Waiting, "Waiting to be applied", "You do not need to do anything. Settle will apply the changes " +
 		"automatically when the missing information arrives."},
-	{marketplace.Unreadable, "Update needed", "Another computer has a newer version of Settle. Install the latest version on this computer. Nothing will be lost."},
-	{marketplace.Void, "Rejected", "A change is rejected if the person who made it did not have permission, or if it " +
+	{core.Unreadable, "Update needed", "Another computer has a newer version of Settle. Install the latest version on this computer. Nothing will be lost."},
+	{core.Void, "Rejected", "A change is rejected if the person who made it did not have permission, or if it " +
 		"clashes with an earlier change. Settle keeps a record of it."},
 }
 
-func (s *screen) showSetAside(rows []marketplace.AuditRow) {
+func (s *screen) showSetAside(rows []query.AuditRow) {
 	s.setAside.Objects = nil
 	if len(rows) == 0 {
 		s.setAside.Add(xwidget.NewText(xwidget.Muted, "All the changes received have been applied."))
@@ -78,7 +80,7 @@ func (s *screen) showSetAside(rows []marketplace.AuditRow) {
 	}
 	s.setAside.Add(xwidget.NewText(xwidget.Strong, "Changes not applied"))
 	for _, g := range groups {
-		of := []marketplace.AuditRow{}
+		of := []query.AuditRow{}
 		for _, r := range rows {
 			if r.Outcome == g.outcome {
 				of = append(of, r)
@@ -103,7 +105,7 @@ func them(n int) string {
 // maxSetAside is how many changes the sheet lists.
 const maxSetAside = 100
 
-func (s *screen) sheet(title string, rows []marketplace.AuditRow) {
+func (s *screen) sheet(title string, rows []query.AuditRow) {
 	lines := make([]fyne.CanvasObject, 0, len(rows))
 	for _, r := range rows[:min(len(rows), maxSetAside)] {
 		who := cmp.Or(r.By, "Unknown computer")
@@ -134,14 +136,14 @@ func aboutKind(kind string) string {
 }
 
 // why says why an entry is set aside.
-func why(v marketplace.Verdict) string {
+func why(v core.Verdict) string {
 	switch {
-	case v.Outcome == marketplace.Unreadable:
+	case v.Outcome == core.Unreadable:
 		return "Install the latest version of Settle to apply it"
 	case v.Why == "ahead":
 		return "It is dated in the future, because a computer’s clock is wrong. " +
 			"Settle will apply the change automatically when that time comes"
-	case v.Outcome == marketplace.Waiting:
+	case v.Outcome == core.Waiting:
 		return "Settle will apply it automatically when the missing information arrives from another computer"
 	case v.Why == "revoked":
 		return "It was made on a computer that had been removed"

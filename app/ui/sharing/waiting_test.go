@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -57,7 +58,7 @@ func sendNewerChange(s *smallscheme.Scheme, from *storetest.Computer) {
 func TestItSaysWhichChangesAreNotApplied(t *testing.T) {
 	s := smallscheme.New(t)
 	s.RejectChanges("Ann Lee")
-	tom, host := s.Join("Tom Okafor", "RA2", m.RoleLead), s.Join("Hana Host", "RA2", m.RoleHost)
+	tom, host := s.Join("Tom Okafor", "RA2", core.RoleLead), s.Join("Hana Host", "RA2", core.RoleHost)
 	guest := s.As(tom).Guest("Adaeze", 35)
 	s.Online = []*storetest.Computer{tom, host}
 	s.As(tom).Request(s.Room(host.Person), guest, 35)
@@ -74,10 +75,10 @@ func TestItSaysWhichChangesAreNotApplied(t *testing.T) {
 
 func TestConflictsAreThoseOfThePerson(t *testing.T) {
 	s := smallscheme.New(t)
-	host, lead := s.Join("Hana Host", "RA2", m.RoleHost), s.Join("Jane Mercer", "RTP", m.RoleLead)
+	host, lead := s.Join("Hana Host", "RA2", core.RoleHost), s.Join("Jane Mercer", "RTP", core.RoleLead)
 	room := s.Room(host.Person)
 	lost, kept := s.As(lead).Request(room, s.As(lead).Guest("Adaeze", 35), 35), s.Request(room, s.Guest("Farah", 35), 35)
-	s.Unshared(host, m.AcceptBooking{Booking: lost})
+	s.Unshared(host, bookings.AcceptBooking{Booking: lost})
 	s.DoubleBook(room, kept)
 
 	for _, on := range []*storetest.Computer{host, lead, s.Founder} {
@@ -86,5 +87,5 @@ func TestConflictsAreThoseOfThePerson(t *testing.T) {
 		uitest.Press(t, desk, "View double booking")
 		expect.Equal(t, desk.Routes, []ui.Route{ui.ToID(ui.PageBooking, lost)})
 	}
-	uitest.Lacks(t, openOn(s, s.Join("Omar Other", "RXX", m.RoleLead)).Page(), "View double booking")
+	uitest.Lacks(t, openOn(s, s.Join("Omar Other", "RXX", core.RoleLead)).Page(), "View double booking")
 }

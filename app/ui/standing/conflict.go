@@ -14,30 +14,34 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // ConflictData is what is read to explain a conflict.
 type ConflictData interface {
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
+	RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error)
 	// Alternatives is other rooms for a booking's nights, the best first.
-	Alternatives(ctx context.Context, booking marketplace.ID) ([]marketplace.RoomHit, error)
+	Alternatives(ctx context.Context, booking core.ID) ([]bookings.RoomHit, error)
 }
 
 // Conflict is a booking whose nights another guest has, with the rooms that could take its guests instead.
 type Conflict struct {
-	Booking marketplace.BookingDetail
-	Room    marketplace.RoomDetail
-	Others  []marketplace.RoomHit // the best first
+	Booking bookings.BookingDetail
+	Room    rooms.RoomDetail
+	Others  []bookings.RoomHit // the best first
 }
 
 // ReadConflict reads a conflict with all that explains it. A room that is not here yet leaves its part empty.
-func ReadConflict(ctx context.Context, data ConflictData, booking marketplace.ID) (c Conflict, err error) {
+func ReadConflict(ctx context.Context, data ConflictData, booking core.ID) (c Conflict, err error) {
 	if c.Booking, err = data.BookingDetail(ctx, booking); err != nil {
 		return c, err
 	}
-	if c.Room, err = data.RoomDetail(ctx, c.Booking.Room); err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
+	if c.Room, err = data.RoomDetail(ctx, c.Booking.Room); err != nil && core.CodeOf(err) != core.NotFound {
 		return c, err
 	}
 	c.Others, err = data.Alternatives(ctx, booking)
@@ -65,12 +69,12 @@ func (c Conflict) Got() string {
 		switch {
 		case b.Booking.IsZero():
 			free = false
-		case b.State == marketplace.StateAccepted || b.State == marketplace.StateConfirmed || b.State == marketplace.StateArrived:
+		case b.State == core.StateAccepted || b.State == core.StateConfirmed || b.State == core.StateArrived:
 			who := cmp.Or(b.Who, "another guest")
 			return fmt.Sprintf("The room is reserved for %s from %s (%s).", who, b.Range, xwidget.CountOf(b.Range.Nights(), "night", "nights"))
 		}
 	}
-	if free && c.Room.StateNow == marketplace.RoomLive {
+	if free && c.Room.StateNow == core.RoomLive {
 		return "These nights are now available, so the same room can be requested again."
 	}
 	return "The room is not available for these nights."
@@ -93,22 +97,22 @@ func (c Conflict) Todo(guest bool) string {
 }
 
 // Guest reports whether the user may request another room for the guests.
-func (c Conflict) Guest(me marketplace.Me) bool { return MayRehouse(&c.Booking, me) }
+func (c Conflict) Guest(me command.Me) bool { return MayRehouse(&c.Booking, me) }
 
 // MayRehouse reports whether the user may request another room for all of a booking's guests. They must be at one trust,
 // which is not the booking's if they have moved.
-func MayRehouse(b *marketplace.BookingDetail, me marketplace.Me) bool {
+func MayRehouse(b *bookings.BookingDetail, me command.Me) bool {
 	moved := b.MovedGuests
 	if len(moved) == 0 {
-		return b.Side == marketplace.SideGuest || me.Speaks(b.GuestOrg)
+		return b.Side == core.SideGuest || me.Speaks(b.GuestOrg)
 	}
-	elsewhere := func(g marketplace.MovedGuest) bool { return g.Org != moved[0].Org }
+	elsewhere := func(g guests.MovedGuest) bool { return g.Org != moved[0].Org }
 	return moved[0].Mine && len(moved) == len(b.Fold.Guests()) && !slices.ContainsFunc(moved, elsewhere)
 }
 
 // Left returns the nights that another room would have to take: those that are still to come.
-func (c Conflict) Left(today marketplace.Date) marketplace.Range {
-	return marketplace.Range{From: max(c.Booking.Dates.From, today), To: c.Booking.Dates.To}
+func (c Conflict) Left(today core.Date) core.Range {
+	return core.Range{From: max(c.Booking.Dates.From, today), To: c.Booking.Dates.To}
 }
 
 // Rooms shows the best few alternatives, each with a replacement request if the user may make one. It is empty if no
@@ -121,8 +125,8 @@ func (c Conflict) Rooms(desk ui.Desk, most int) []fyne.CanvasObject {
 	return rows
 }
 
-func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.CanvasObject {
-	left := c.Left(marketplace.DateOf(desk.Now()))
+func (c Conflict) room(desk ui.Desk, h bookings.RoomHit, best bool) fyne.CanvasObject {
+	left := c.Left(core.DateOf(desk.Now()))
 	stay := listing.Stay{Arrival: c.Booking.Arrival, Dates: left, Near: c.Booking.Fold.Facts.Site, Instead: c.Booking.Booking}
 	title := []fyne.CanvasObject{xwidget.NewLink(h.Title, func() { desk.Go(stay.On(ui.ToID(ui.PageRoom, h.Room))) })}
 	if best {
@@ -130,7 +134,7 @@ func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.Canv
 	}
 	words := xwidget.VBox(2, xwidget.Flow(look.Space8, title...),
 		xwidget.NewText(xwidget.Muted, h.Trip.Label()+" · "+h.Outcode),
-		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+marketplace.Rent(h.Week, left.Nights()).String()+" in total. "+c.costs(h)))
+		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+core.Rent(h.Week, left.Nights()).String()+" in total. "+c.costs(h)))
 	fittags.AddTo(words, h.Findings)
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
 	if c.Guest(desk.Me()) && !h.Findings.Has(fit.Traceable) { // the room's own page explains that risk first
@@ -141,13 +145,13 @@ func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.Canv
 }
 
 // Ask requests a replacement room. It can be undone.
-func (c Conflict) Ask(desk ui.Desk, h marketplace.RoomHit) {
-	desk.Act(marketplace.RequestBooking{Room: h.Room, Arrivals: c.Booking.Fold.Guests(), Dates: c.Left(marketplace.DateOf(desk.Now())), Instead: c.Booking.Booking},
+func (c Conflict) Ask(desk ui.Desk, h bookings.RoomHit) {
+	desk.Act(bookings.RequestBooking{Room: h.Room, Arrivals: c.Booking.Fold.Guests(), Dates: c.Left(core.DateOf(desk.Now())), Instead: c.Booking.Booking},
 		"You have requested “"+h.Title+"”. When the host accepts, move the guest to that room.", nil)
 }
 
 // costs compares the rent with that of the booking.
-func (c Conflict) costs(h marketplace.RoomHit) string {
+func (c Conflict) costs(h bookings.RoomHit) string {
 	switch more := h.Week - c.Booking.Week; {
 	case more > 0:
 		return "This room costs " + more.String() + " a week more."

@@ -11,7 +11,10 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -19,18 +22,18 @@ import (
 type clash struct {
 	*smallscheme.Scheme
 	host, lead         *storetest.Computer
-	room, ngozi, farah m.ID
+	room, ngozi, farah core.ID
 }
 
 // newClash makes Jane Mercer, at an organisation, Ngozi's lead. Farah's is the founder.
 func newClash(t *testing.T, org string) *clash {
 	t.Helper()
 	s := smallscheme.New(t)
-	c := &clash{Scheme: s, host: s.Join("Hana Host", "RA2", m.RoleHost), lead: s.Join("Jane Mercer", org, m.RoleLead)}
-	c.room = s.Room(c.host.Person, func(r *m.ListRoom) { r.Week = 96_00 })
+	c := &clash{Scheme: s, host: s.Join("Hana Host", "RA2", core.RoleHost), lead: s.Join("Jane Mercer", org, core.RoleLead)}
+	c.room = s.Room(c.host.Person, func(r *rooms.ListRoom) { r.Week = 96_00 })
 	c.ngozi = s.As(c.lead).Request(c.room, s.As(c.lead).Guest("Ngozi", 35), 35)
 	c.farah = s.Request(c.room, s.Guest("Farah", 38), 38)
-	s.Unshared(c.host, m.AcceptBooking{Booking: c.ngozi})
+	s.Unshared(c.host, bookings.AcceptBooking{Booking: c.ngozi})
 	return c
 }
 
@@ -38,32 +41,32 @@ func (c *clash) read(on *storetest.Computer) standing.Conflict {
 	c.T.Helper()
 	got, err := standing.ReadConflict(c.T.Context(), on.Store, c.ngozi)
 	expect.NoError(c.T, err)
-	expect.Equal(c.T, got.Booking.State, m.StateConflict)
+	expect.Equal(c.T, got.Booking.State, core.StateConflict)
 	return got
 }
 
 // damaged cannot read a room.
 type damaged struct{ *sqlite.Store }
 
-func (damaged) RoomDetail(context.Context, m.ID) (m.RoomDetail, error) {
-	return m.RoomDetail{}, m.Errorf(m.Damaged, "The database is damaged.")
+func (damaged) RoomDetail(context.Context, core.ID) (rooms.RoomDetail, error) {
+	return rooms.RoomDetail{}, core.Errorf(core.Damaged, "The database is damaged.")
 }
 
 func TestAConflictSaysWhatHappenedAndWhoGotTheNights(t *testing.T) {
 	c := newClash(t, "RA2")
 	c.Send(c.host, c.lead)
-	c.Unshared(c.lead, m.ConfirmBooking{Booking: c.ngozi})
+	c.Unshared(c.lead, bookings.ConfirmBooking{Booking: c.ngozi})
 	c.DoubleBook(c.room, c.farah)
 	expect.Contains(t, c.read(c.lead).Happened(), "Jane Mercer confirmed the booking in time")
 	expect.Equal(t, c.read(c.lead).Got(), "The room is reserved for Farah Example from 12 February 2027 to 12 March 2027 (28 nights).")
 
-	c.Do(c.Founder, m.WithdrawBooking{Booking: c.farah})
+	c.Do(c.Founder, bookings.WithdrawBooking{Booking: c.farah})
 	expect.Equal(t, c.read(c.lead).Got(), "These nights are now available, so the same room can be requested again.")
-	c.Do(c.host, m.BlockDates{Room: c.room, Ranges: []m.Range{c.Booking(c.ngozi).Dates}})
+	c.Do(c.host, rooms.BlockDates{Room: c.room, Ranges: []core.Range{c.Booking(c.ngozi).Dates}})
 	expect.Equal(t, c.read(c.lead).Got(), "The room is not available for these nights.")
 
 	_, err := standing.ReadConflict(t.Context(), damaged{c.lead.Store}, c.ngozi)
-	expect.Equal(t, m.CodeOf(err), m.Damaged)
+	expect.Equal(t, core.CodeOf(err), core.Damaged)
 }
 
 func TestAConflictDoesNotNameAnotherTrustsGuest(t *testing.T) {
@@ -77,8 +80,8 @@ func TestAConflictDoesNotNameAnotherTrustsGuest(t *testing.T) {
 func TestOtherRoomsAreAskedForInstead(t *testing.T) {
 	c := newClash(t, "RA2")
 	c.DoubleBook(c.room, c.farah)
-	otherRoom := func(host string, week m.Pence, further int32) m.ID {
-		return c.Room(c.Member(host), func(r *m.ListRoom) { r.Week, r.Facts.Cell.Lat = week, r.Facts.Cell.Lat+further })
+	otherRoom := func(host string, week core.Pence, further int32) core.ID {
+		return c.Room(c.Member(host), func(r *rooms.ListRoom) { r.Week, r.Facts.Cell.Lat = week, r.Facts.Cell.Lat+further })
 	}
 	nearest := otherRoom("Gail Garden", 115_00, 1)
 	otherRoom("Leo Loft", 96_00, 10)
@@ -102,5 +105,5 @@ func TestOtherRoomsAreAskedForInstead(t *testing.T) {
 	uitest.Button(rows[0], "Request room").Tapped(nil)
 	expect.Len(t, d.Failed, 0)
 	lost := conflict.Booking
-	expect.Equal(t, d.Done, []m.Command{m.RequestBooking{Room: nearest, Arrivals: []m.ID{lost.Arrival}, Dates: lost.Dates, Instead: c.ngozi}})
+	expect.Equal(t, d.Done, []command.Command{bookings.RequestBooking{Room: nearest, Arrivals: []core.ID{lost.Arrival}, Dates: lost.Dates, Instead: c.ngozi}})
 }

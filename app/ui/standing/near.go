@@ -4,14 +4,14 @@ import (
 	"regexp"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // nearDays is how far from today, either way, the weekday says more than the year.
 const nearDays = 60
 
-func isNear(now time.Time, d marketplace.Date) bool {
-	away := d - marketplace.DateOf(now)
+func isNear(now time.Time, d core.Date) bool {
+	away := d - core.DateOf(now)
 	return max(away, -away) <= nearDays
 }
 
@@ -25,7 +25,7 @@ var longDates = regexp.MustCompile(`“[^”]*”|\b(?:[A-Z][a-z]+day )?([1-9]\d
 func WithNearDates(now time.Time, text string) string {
 	return longDates.ReplaceAllStringFunc(text, func(match string) string {
 		day, err := time.Parse("2 January 2006", longDates.FindStringSubmatch(match)[1])
-		if err != nil || !isNear(now, marketplace.NewDate(day.Date())) {
+		if err != nil || !isNear(now, core.NewDate(day.Date())) {
 			return match
 		}
 		return day.Format(nearLayout)

@@ -3,60 +3,63 @@ package standing
 import (
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 var (
-	arrangedOutside = marketplace.Provided{State: marketplace.ProvisionDone, Label: "Arranged", Note: "Outside Settle"}
-	ownHome         = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Not needed", Note: "Own home"}
-	closedArrival   = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Closed"}
+	arrangedOutside = arrivals.Provided{State: arrivals.ProvisionDone, Label: "Arranged", Note: "Outside Settle"}
+	ownHome         = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "Not needed", Note: "Own home"}
+	closedArrival   = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "Closed"}
 )
 
 // BedOf returns the state of an arrival's bed, in the words that Gaps uses.
-func BedOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
-	today, booked := marketplace.DateOf(now), !r.Booking.IsZero() && r.BedState != marketplace.StateDraft
-	isStillToFly := r.At.Date() >= today && (r.Airport != "" || !marketplace.MayLackTime(r.At)) // a first working day has neither
+func BedOf(r *guests.ArrivalRow, now time.Time) arrivals.Provided {
+	today, booked := core.DateOf(now), !r.Booking.IsZero() && r.BedState != core.StateDraft
+	isStillToFly := r.At.Date() >= today && (r.Airport != "" || !core.MayLackTime(r.At)) // a first working day has neither
 	switch g := r.BedGap; {
-	case g.Kind != 0 && (g.Kind != marketplace.GapBed || r.BedState != marketplace.StateRequested):
-		return g.Provided()
+	case g.Kind != 0 && (g.Kind != core.GapBed || r.BedState != core.StateRequested):
+		return arrivals.GapProvided(g)
 	case r.Closed:
 		return closedArrival
-	case booked && r.BedState == marketplace.StateConfirmed && !r.BedFrom.IsZero() && r.BedFrom < today && !isStillToFly:
-		return marketplace.Provided{State: marketplace.ProvisionDone, Label: marketplace.DidTheyArrive}
-	case booked && r.BedState.In(marketplace.StateRequested, marketplace.StateAccepted):
-		return marketplace.Provided{State: marketplace.ProvisionAsked, Label: Word(r.BedState)}
+	case booked && r.BedState == core.StateConfirmed && !r.BedFrom.IsZero() && r.BedFrom < today && !isStillToFly:
+		return arrivals.Provided{State: arrivals.ProvisionDone, Label: arrivals.DidTheyArrive}
+	case booked && r.BedState.In(core.StateRequested, core.StateAccepted):
+		return arrivals.Provided{State: arrivals.ProvisionAsked, Label: Word(r.BedState)}
 	case booked:
-		return marketplace.Provided{State: marketplace.ProvisionDone, Label: Word(r.BedState)}
+		return arrivals.Provided{State: arrivals.ProvisionDone, Label: Word(r.BedState)}
 	case r.OwnHome:
 		return ownHome
 	case r.BedArranged:
 		return arrangedOutside
 	case r.At.Date() < today:
-		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
+		return arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "None recorded"}
 	}
-	return marketplace.Gap{Kind: marketplace.GapBed, All: true}.Provided()
+	return arrivals.GapProvided(command.Gap{Kind: core.GapBed, All: true})
 }
 
 // PickupOf returns the state of an arrival's pickup, in the words that Gaps uses.
-func PickupOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
-	livesHere := r.Route == marketplace.RouteDomestic || r.Airport == "" && r.Route > marketplace.RouteInternational
+func PickupOf(r *guests.ArrivalRow, now time.Time) arrivals.Provided {
+	livesHere := r.Route == core.RouteDomestic || r.Airport == "" && r.Route > core.RouteInternational
 	switch {
 	case r.PickupGap.Kind != 0:
-		return r.PickupGap.Provided()
+		return arrivals.GapProvided(r.PickupGap)
 	case r.Closed:
 		return closedArrival
-	case r.HasPickup && r.Pickup != marketplace.PairingAsked:
-		return marketplace.Provided{State: marketplace.ProvisionDone, Label: Word(r.Pickup)}
+	case r.HasPickup && r.Pickup != core.PairingAsked:
+		return arrivals.Provided{State: arrivals.ProvisionDone, Label: Word(r.Pickup)}
 	case r.PickupArranged:
 		return arrangedOutside
-	case marketplace.LandedBy(r.At) < marketplace.InstantOf(now) && !livesHere:
-		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
+	case core.LandedBy(r.At) < core.InstantOf(now) && !livesHere:
+		return arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "None recorded"}
 	case r.HasPickup:
-		return marketplace.Provided{State: marketplace.ProvisionAsked, Label: Word(r.Pickup)}
+		return arrivals.Provided{State: arrivals.ProvisionAsked, Label: Word(r.Pickup)}
 	case livesHere:
-		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Not needed"}
+		return arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "Not needed"}
 	case r.Airport == "":
-		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "No airport"}
+		return arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "No airport"}
 	}
-	return marketplace.Gap{Kind: marketplace.GapPickup}.Provided()
+	return arrivals.GapProvided(command.Gap{Kind: core.GapPickup})
 }

@@ -7,12 +7,13 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 )
 
 // NoticeTag shows whether somebody has been told.
-func NoticeTag(n *notice.Notice, now marketplace.Instant) fyne.CanvasObject {
+func NoticeTag(n *notice.Notice, now core.Instant) fyne.CanvasObject {
 	tone := look.Neutral
 	if n.NeedsCall() {
 		tone = look.Warning
@@ -23,11 +24,11 @@ func NoticeTag(n *notice.Notice, now marketplace.Instant) fyne.CanvasObject {
 }
 
 // CallButtons returns what a lead can do about a call that is needed, short of recording an answer.
-func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt)) []fyne.CanvasObject {
+func CallButtons(desk ui.Desk, n *notice.Notice, told func(command.Receipt)) []fyne.CanvasObject {
 	if n.Call == "" {
 		return nil
 	}
-	now := marketplace.InstantOf(desk.Now())
+	now := core.InstantOf(desk.Now())
 	mark := xwidget.NewButton(xwidget.Quiet, "Mark as contacted", func() { desk.Act(n.Told(now), "You have recorded that you contacted "+n.Who()+".", told) })
 	write := xwidget.NewButton(xwidget.Quiet, "Write email", func() { EmailNotice(desk, n, told) })
 	missed := xwidget.NewButton(xwidget.Quiet, "No answer", func() { desk.Act(n.NoAnswer(), "You have recorded that nobody answered.", nil) })
@@ -56,12 +57,12 @@ func DatesCall(desk ui.Desk, n *notice.Notice) func() {
 	if n == nil || !n.NeedsNewDates() || !desk.Me().Speaks(n.GuestOrg) {
 		return nil
 	}
-	return func() { ui.CallAboutDates(desk, n.ID, func() { desk.Go(ui.ChangeDates(n.ID, marketplace.Range{})) }) }
+	return func() { ui.CallAboutDates(desk, n.ID, func() { desk.Go(ui.ChangeDates(n.ID, core.Range{})) }) }
 }
 
 // EmailNotice shows a notice as an email, and stays open so that the user can mark it as sent.
-func EmailNotice(desk ui.Desk, n *notice.Notice, sent func(marketplace.Receipt)) {
-	now := marketplace.InstantOf(desk.Now())
+func EmailNotice(desk ui.Desk, n *notice.Notice, sent func(command.Receipt)) {
+	now := core.InstantOf(desk.Now())
 	d := n.Draft(now)
 	link, _ := n.Mailto(now)
 	send := xwidget.Flow(look.Space8,
@@ -99,7 +100,7 @@ func copyText(desk ui.Desk, text, toast string) {
 
 func openEmail(desk ui.Desk, link, text string) (opened bool) {
 	if launch.Link(link) != nil {
-		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "Your email program could not be opened. Copy the text instead."))
+		desk.Fail(core.Errorf(core.Unavailable, "Your email program could not be opened. Copy the text instead."))
 		return false
 	}
 	if notice.NeedsPasting(link) {

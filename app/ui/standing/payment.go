@@ -8,7 +8,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -31,8 +33,8 @@ type termsForm struct {
 	warning         fyne.CanvasObject // follows the fields
 }
 
-func newTermsForm(t marketplace.PaymentTerms, unset string, withUntil bool) *termsForm {
-	f := &termsForm{nights: xwidget.NewNumberField(1, marketplace.MaxPaidNights), until: xwidget.NewDateField(nil)}
+func newTermsForm(t core.PaymentTerms, unset string, withUntil bool) *termsForm {
+	f := &termsForm{nights: xwidget.NewNumberField(1, core.MaxPaidNights), until: xwidget.NewDateField(nil)}
 	f.warning = &fyne.Container{Hidden: true}
 	payers := []xwidget.Option{{Value: payGuest, Label: "The guest"}, {Value: payNights, Label: "The trust for a set number of nights, then the guest"}}
 	if withUntil {
@@ -57,14 +59,14 @@ func newTermsForm(t marketplace.PaymentTerms, unset string, withUntil bool) *ter
 	return f
 }
 
-func (f *termsForm) fill(t marketplace.PaymentTerms) {
+func (f *termsForm) fill(t core.PaymentTerms) {
 	f.to.SetValue(map[bool]string{false: "host", true: "trust"}[t.ViaTrust])
 	f.when.SetValue(payment.Frequencies[t.When].Code)
 	f.until.SetValue(ui.DayOf(t.Until))
 	switch {
-	case t.Payer == marketplace.PayerUnset:
+	case t.Payer == core.PayerUnset:
 		f.payer.SetValue(payUnset)
-	case t.Payer == marketplace.PayerGuest:
+	case t.Payer == core.PayerGuest:
 		f.payer.SetValue(payGuest)
 	case t.Nights > 0:
 		f.payer.SetValue(payNights)
@@ -85,16 +87,16 @@ func (f *termsForm) showParts() {
 }
 
 // terms returns false after marking a field that needs correcting.
-func (f *termsForm) terms() (t marketplace.PaymentTerms, ok bool) {
+func (f *termsForm) terms() (t core.PaymentTerms, ok bool) {
 	f.clearErrors()
-	t = marketplace.PaymentTerms{Payer: marketplace.PayerTrust, ViaTrust: f.to.Value() == "trust", When: payment.FrequencyOf(f.when.Value())}
+	t = core.PaymentTerms{Payer: core.PayerTrust, ViaTrust: f.to.Value() == "trust", When: payment.FrequencyOf(f.when.Value())}
 	switch f.payer.Value() {
 	case payUnset:
-		return marketplace.PaymentTerms{}, true
+		return core.PaymentTerms{}, true
 	case payAll:
-		return marketplace.PaymentTerms{Payer: marketplace.PayerTrust}, true
+		return core.PaymentTerms{Payer: core.PayerTrust}, true
 	case payGuest:
-		t.Payer = marketplace.PayerGuest
+		t.Payer = core.PayerGuest
 	case payNights:
 		var err error
 		if t.Nights, err = f.nights.Value(); err != nil {
@@ -111,15 +113,15 @@ func (f *termsForm) terms() (t marketplace.PaymentTerms, ok bool) {
 }
 
 // ask shows the form with one more field. command returns nil after marking that field.
-func (f *termsForm) ask(desk ui.Desk, title, name string, field *xwidget.Field, command func(marketplace.PaymentTerms) marketplace.Command) {
+func (f *termsForm) ask(desk ui.Desk, title, name string, field *xwidget.Field, theCommand func(core.PaymentTerms) command.Command) {
 	advice := xwidget.NewText(xwidget.Muted, "If you have already sent an arrival pack or agreement, send a new one after "+
 		"you save this change.")
 	ui.ActForm{
 		Title: title, Verb: "Save", Cancel: "Cancel", Toast: "Your changes have been saved.",
 		Content: []fyne.CanvasObject{f.box, field.WithKey(name), f.warning, advice},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			if terms, ok := f.terms(); ok {
-				return command(terms)
+				return theCommand(terms)
 			}
 			return nil
 		},
@@ -129,14 +131,14 @@ func (f *termsForm) ask(desk ui.Desk, title, name string, field *xwidget.Field, 
 func newStayForm(stay payment.Stay) *termsForm {
 	terms := stay.Terms
 	if !stay.Own {
-		terms = marketplace.PaymentTerms{ViaTrust: terms.ViaTrust, When: terms.When} // kept if only the payer is changed
+		terms = core.PaymentTerms{ViaTrust: terms.ViaTrust, When: terms.When} // kept if only the payer is changed
 	}
 	return newTermsForm(terms, "Use the trust’s default", true)
 }
 
 // WhoPaysQuestions returns the questions about who pays for one stay, for another form. read returns nil if an answer is
 // missing, and with mark it says so at the field.
-func WhoPaysQuestions(stay payment.Stay, changed func()) (questions fyne.CanvasObject, read func(mark bool) marketplace.Command) {
+func WhoPaysQuestions(stay payment.Stay, changed func()) (questions fyne.CanvasObject, read func(mark bool) command.Command) {
 	f := newStayForm(stay)
 	for _, choice := range []*xwidget.Select{f.payer, f.to, f.when} {
 		choice.OnChanged = func(xwidget.Option) {
@@ -145,7 +147,7 @@ func WhoPaysQuestions(stay payment.Stay, changed func()) (questions fyne.CanvasO
 		}
 	}
 	f.nights.OnChanged, f.until.OnDate = func(string) { changed() }, func(time.Time) { changed() }
-	return f.box, func(mark bool) marketplace.Command {
+	return f.box, func(mark bool) command.Command {
 		terms, ok := f.terms()
 		if ok {
 			return stay.Change(terms, stay.Deposit)
@@ -170,7 +172,7 @@ func EditWhoPays(desk ui.Desk, stay payment.Stay) {
 		deposit.SetPence(int64(stay.Deposit))
 	}
 	field := xwidget.NewField("Deposit (optional)", "Only enter a deposit if the host has asked the guest for one.", deposit)
-	newStayForm(stay).ask(desk, "Who pays for this stay", "deposit", field, func(t marketplace.PaymentTerms) marketplace.Command {
+	newStayForm(stay).ask(desk, "Who pays for this stay", "deposit", field, func(t core.PaymentTerms) command.Command {
 		if _, err := deposit.Pence(); err != nil && deposit.Text() != "" {
 			field.Check(err)
 			return nil
@@ -181,23 +183,23 @@ func EditWhoPays(desk ui.Desk, stay payment.Stay) {
 
 // FirstPaymentTerms returns the questions for a trust that has not said who usually pays. terms returns false after marking
 // a field.
-func FirstPaymentTerms() (questions fyne.CanvasObject, terms func() (marketplace.PaymentTerms, bool)) {
-	f := newTermsForm(marketplace.PaymentTerms{When: marketplace.WeeklyInAdvance}, "Not decided yet", false)
+func FirstPaymentTerms() (questions fyne.CanvasObject, terms func() (core.PaymentTerms, bool)) {
+	f := newTermsForm(core.PaymentTerms{When: core.WeeklyInAdvance}, "Not decided yet", false)
 	return f.box, f.terms
 }
 
 // EditPaymentDefault asks who usually pays at a trust.
-func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
+func EditPaymentDefault(desk ui.Desk, facts bookings.PaymentFacts) {
 	const usualNights = 28
-	terms := payment.DefaultOn(facts, marketplace.DateOf(desk.Now())).Terms
-	if terms.Payer == marketplace.PayerUnset {
-		terms = marketplace.PaymentTerms{Payer: marketplace.PayerTrust, Nights: usualNights}
+	terms := payment.DefaultOn(facts, core.DateOf(desk.Now())).Terms
+	if terms.Payer == core.PayerUnset {
+		terms = core.PaymentTerms{Payer: core.PayerTrust, Nights: usualNights}
 	}
 	from := xwidget.NewDateField(nil)
 	hint := "These payment terms will be the default for anyone whose first night is on or after this date. " +
 		"This includes guests who are already booked."
-	start := payment.UsualStart(facts, marketplace.DateOf(desk.Now()))
-	isFirst := start == marketplace.MinDate
+	start := payment.UsualStart(facts, core.DateOf(desk.Now()))
+	isFirst := start == core.MinDate
 	if isFirst {
 		hint = "Leave this empty to cover all your guests, including those who have already moved in."
 	} else {
@@ -215,7 +217,7 @@ func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 		replaces.SetContent(words)
 	}
 	from.OnDate(time.Time{})
-	form.ask(desk, "Who usually pays the rent", "from", field, func(t marketplace.PaymentTerms) marketplace.Command {
+	form.ask(desk, "Who usually pays the rent", "from", field, func(t core.PaymentTerms) command.Command {
 		if ui.DateIn(from).IsZero() && (!isFirst || from.Text() != "") {
 			field.SetError("Enter a date, like 1 February 2027.")
 			return nil

@@ -6,17 +6,19 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // How describes how an agreed booking was accepted: "Accepted by phone or email".
-func How(b marketplace.BookingRow) string {
+func How(b bookings.BookingRow) string {
 	switch {
 	case !b.Agreed():
 		return ""
-	case b.Via == marketplace.ViaPhone:
+	case b.Via == core.ViaPhone:
 		return "Accepted by phone or email"
-	case b.Via == marketplace.ViaRules:
+	case b.Via == core.ViaRules:
 		return "Auto-accepted"
 	}
 	return "Accepted in Settle"
@@ -25,17 +27,17 @@ func How(b marketplace.BookingRow) string {
 // Next returns what happens next with a booking in as few words as a tag holds, such as "Answer: 2 days" or "Arrives in
 // 16 days", and its tone: red where it is late or less than a day is left, yellow where the user has to act or it is
 // close, grey otherwise. It says nothing of a booking that has ended.
-func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
-	today := marketplace.DateOf(now)
+func Next(b bookings.BookingRow, now time.Time) (string, look.Tone) {
+	today := core.DateOf(now)
 	if b.HasChange {
 		return remains(now, b.Deadline) + " to accept the change", deadlineTone(b, now, true)
 	}
-	mine := b.Side == marketplace.SideHost
+	mine := b.Side == core.SideHost
 	switch b.State {
-	case marketplace.StateDraft:
+	case core.StateDraft:
 		return "Not sent yet", look.Neutral
-	case marketplace.StateRequested:
-		b.Deadline = b.AnswerBy(marketplace.InstantOf(now))
+	case core.StateRequested:
+		b.Deadline = b.AnswerBy(core.InstantOf(now))
 		switch {
 		case b.Deadline.IsZero(): // the host accepted on a computer that is not the keeper
 			return "Waiting for another computer", look.Neutral
@@ -43,22 +45,22 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 			return remains(now, b.Deadline) + " to answer", deadlineTone(b, now, true)
 		}
 		return "Host has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
-	case marketplace.StateAccepted:
-		if b.Side == marketplace.SideGuest {
+	case core.StateAccepted:
+		if b.Side == core.SideGuest {
 			return remains(now, b.Deadline) + " to confirm", deadlineTone(b, now, true)
 		}
 		return "Lead has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
-	case marketplace.StateConfirmed:
+	case core.StateConfirmed:
 		if b.DueOn() < today {
-			return marketplace.DidTheyArrive, look.Danger
+			return arrivals.DidTheyArrive, look.Danger
 		}
 		return "Arrives " + Day(today, b.DueOn()), dateTone(b.DueOn() - today)
-	case marketplace.StateArrived:
+	case core.StateArrived:
 		if b.Dates.To < today {
 			return "Did they leave?", look.Danger
 		}
 		return "Leaves " + Day(today, b.Dates.To), dateTone(b.Dates.To - today)
-	case marketplace.StateConflict:
+	case core.StateConflict:
 		return "Find another room", look.Danger
 	default:
 		return "", look.Neutral
@@ -66,7 +68,7 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 }
 
 // deadlineTone returns the colour of a deadline.
-func deadlineTone(b marketplace.BookingRow, now time.Time, mine bool) look.Tone {
+func deadlineTone(b bookings.BookingRow, now time.Time, mine bool) look.Tone {
 	switch left := b.Deadline.Time().Sub(now); {
 	case left < 24*time.Hour:
 		return look.Danger
@@ -76,7 +78,7 @@ func deadlineTone(b marketplace.BookingRow, now time.Time, mine bool) look.Tone 
 	return look.Neutral
 }
 
-func dateTone(days marketplace.Date) look.Tone {
+func dateTone(days core.Date) look.Tone {
 	if days <= 1 {
 		return look.Warning
 	}
@@ -84,7 +86,7 @@ func dateTone(days marketplace.Date) look.Tone {
 }
 
 // Mark returns a booking's tag: its state, or why the guest cannot count on it.
-func Mark(b marketplace.BookingRow) (look.Tone, string) {
+func Mark(b bookings.BookingRow) (look.Tone, string) {
 	switch {
 	case b.Gap.Moving:
 		return look.Warning, b.Words()
@@ -95,7 +97,7 @@ func Mark(b marketplace.BookingRow) (look.Tone, string) {
 }
 
 // Guest names a booking's guest, if the name can be read here, and counts their companions.
-func Guest(b marketplace.BookingRow) string {
+func Guest(b bookings.BookingRow) string {
 	name := cmp.Or(b.Guest, "A colleague")
 	if b.People > 1 {
 		name += " and " + xwidget.CountOf(b.People-1, "other", "others")
@@ -103,7 +105,7 @@ func Guest(b marketplace.BookingRow) string {
 	return name
 }
 
-// Clashed explains a booking that is [marketplace.Booking.Clashed].
+// Clashed explains a booking that is [core.Booking.Clashed].
 const Clashed = "This request was accepted, but the nights had already been taken on the computer that manages the room’s calendar."
 
 // LeadsNote introduces the note that came with a request.

@@ -3,7 +3,8 @@ package standing
 import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // State is the state of a booking, a room, an offer, a pairing or a [Request]. An arrival shows those of its bed and its
@@ -19,56 +20,56 @@ type status struct {
 
 // The statuses that several types of record share.
 var (
-	draft       = status{marketplace.StateDraft.Label(), look.Neutral}
-	requested   = status{marketplace.StateRequested.Label(), look.Warning}
-	toConfirm   = status{marketplace.StateAccepted.Label(), look.Purple}
-	confirmed   = status{marketplace.StateConfirmed.Label(), look.Success}
+	draft       = status{core.StateDraft.Label(), look.Neutral}
+	requested   = status{core.StateRequested.Label(), look.Warning}
+	toConfirm   = status{core.StateAccepted.Label(), look.Purple}
+	confirmed   = status{core.StateConfirmed.Label(), look.Success}
 	accepted    = status{"Accepted", look.Success}
-	declined    = status{marketplace.StateDeclined.Label(), look.Neutral}
-	withdrawn   = status{marketplace.StateWithdrawn.Label(), look.Neutral}
-	expired     = status{marketplace.StateExpired.Label(), look.Neutral}
+	declined    = status{core.StateDeclined.Label(), look.Neutral}
+	withdrawn   = status{core.StateWithdrawn.Label(), look.Neutral}
+	expired     = status{core.StateExpired.Label(), look.Neutral}
 	paused      = status{"Paused", look.Neutral}
 	toReconfirm = status{"Needs reconfirming", look.Warning}
 )
 
 // statuses holds the one word and colour of each state.
 var statuses = map[State]status{
-	marketplace.StateDraft:      draft,
-	marketplace.StateRequested:  requested,
-	marketplace.StateAccepted:   toConfirm,
-	marketplace.StateConfirmed:  confirmed,
-	marketplace.StateArrived:    {marketplace.StateArrived.Label(), look.Info},
-	marketplace.StateCompleted:  {marketplace.StateCompleted.Label(), look.Neutral},
-	marketplace.StateWithdrawn:  withdrawn,
-	marketplace.StateDeclined:   declined,
-	marketplace.StateExpired:    expired,
-	marketplace.StateCancelled:  {marketplace.StateCancelled.Label(), look.Neutral},
-	marketplace.StateNoShow:     {marketplace.StateNoShow.Label(), look.Danger},
-	marketplace.StateEndedEarly: {marketplace.StateEndedEarly.Label(), look.Neutral},
-	marketplace.StateMoved:      {marketplace.StateMoved.Label(), look.Neutral},
-	marketplace.StateConflict:   {marketplace.StateConflict.Label(), look.Danger},
+	core.StateDraft:      draft,
+	core.StateRequested:  requested,
+	core.StateAccepted:   toConfirm,
+	core.StateConfirmed:  confirmed,
+	core.StateArrived:    {core.StateArrived.Label(), look.Info},
+	core.StateCompleted:  {core.StateCompleted.Label(), look.Neutral},
+	core.StateWithdrawn:  withdrawn,
+	core.StateDeclined:   declined,
+	core.StateExpired:    expired,
+	core.StateCancelled:  {core.StateCancelled.Label(), look.Neutral},
+	core.StateNoShow:     {core.StateNoShow.Label(), look.Danger},
+	core.StateEndedEarly: {core.StateEndedEarly.Label(), look.Neutral},
+	core.StateMoved:      {core.StateMoved.Label(), look.Neutral},
+	core.StateConflict:   {core.StateConflict.Label(), look.Danger},
 
-	marketplace.RoomDraft:     draft,
-	marketplace.RoomLive:      {"Live", look.Success},
-	marketplace.RoomPaused:    paused,
-	marketplace.RoomSuspended: {"Suspended", look.Danger},
-	marketplace.RoomRetired:   {"No longer offered", look.Neutral},
-	marketplace.RoomLapsed:    toReconfirm,
+	core.RoomDraft:     draft,
+	core.RoomLive:      {"Live", look.Success},
+	core.RoomPaused:    paused,
+	core.RoomSuspended: {"Suspended", look.Danger},
+	core.RoomRetired:   {"No longer offered", look.Neutral},
+	core.RoomLapsed:    toReconfirm,
 
-	marketplace.OfferOpen:   {"Available", look.Success}, // an open incident is not good
-	marketplace.OfferPaused: paused,
-	marketplace.OfferClosed: {"Closed", look.Neutral},
-	marketplace.OfferFull:   {"Full", look.Info},
-	marketplace.OfferLapsed: toReconfirm,
+	core.OfferOpen:   {"Available", look.Success}, // an open incident is not good
+	core.OfferPaused: paused,
+	core.OfferClosed: {"Closed", look.Neutral},
+	core.OfferFull:   {"Full", look.Info},
+	core.OfferLapsed: toReconfirm,
 
-	marketplace.PairingAsked:     requested,
-	marketplace.PairingAccepted:  accepted,
-	marketplace.PairingDeclined:  declined,
-	marketplace.PairingWithdrawn: withdrawn,
-	marketplace.PairingExpired:   expired,
-	marketplace.PairingDone:      {"Done", look.Success},
-	marketplace.PairingNotDone:   {"Did not happen", look.Danger},
-	marketplace.PairingEnded:     {"Ended", look.Neutral},
+	core.PairingAsked:     requested,
+	core.PairingAccepted:  accepted,
+	core.PairingDeclined:  declined,
+	core.PairingWithdrawn: withdrawn,
+	core.PairingExpired:   expired,
+	core.PairingDone:      {"Done", look.Success},
+	core.PairingNotDone:   {"Did not happen", look.Danger},
+	core.PairingEnded:     {"Ended", look.Neutral},
 
 	rentpaid.NotSent: {"Not sent", look.Warning},
 	rentpaid.Sent:    {"With finance", look.Info},
@@ -114,19 +115,19 @@ func Word(s State) string {
 func Tag(s State) (look.Tone, string) { return Tone(s), Word(s) }
 
 // NeedTag returns the colour and word of one of an arrival's needs. The colour does not depend on how soon they land.
-func NeedTag(want marketplace.Want, need marketplace.Provided) (look.Tone, string) {
+func NeedTag(want arrivals.Want, need arrivals.Provided) (look.Tone, string) {
 	for _, s := range statuses {
 		if s.word == need.Label { // the word of a booking or match keeps its colour
 			return s.tone, s.word
 		}
 	}
 	switch {
-	case need.State == marketplace.ProvisionMissing && (want == marketplace.WantBed || want == marketplace.WantPickup),
-		need.Label == marketplace.DidTheyArrive:
+	case need.State == arrivals.ProvisionMissing && (want == arrivals.WantBed || want == arrivals.WantPickup),
+		need.Label == arrivals.DidTheyArrive:
 		return look.Danger, need.Label
-	case need.State == marketplace.ProvisionDone:
+	case need.State == arrivals.ProvisionDone:
 		return look.Success, need.Label
-	case need.State == marketplace.ProvisionNotNeeded:
+	case need.State == arrivals.ProvisionNotNeeded:
 		return look.Neutral, need.Label
 	}
 	return look.Warning, need.Label

@@ -9,7 +9,8 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // statesOf returns each value of a type that has a label of its own. Unknown values all have the same label.
@@ -30,8 +31,8 @@ func TestEveryStateHasARow(t *testing.T) {
 	}
 	rows := 0
 	for _, states := range [][]State{
-		statesOf[marketplace.BookingState](), statesOf[marketplace.RoomState](), statesOf[marketplace.OfferState](),
-		statesOf[marketplace.PairingState](), requests,
+		statesOf[core.BookingState](), statesOf[core.RoomState](), statesOf[core.OfferState](),
+		statesOf[core.PairingState](), requests,
 		{rentpaid.NotSent, rentpaid.Sent, rentpaid.Changed, rentpaid.NoPayer, rentpaid.Paid},
 	} {
 		for _, s := range states {
@@ -55,7 +56,7 @@ func TestOnlyWhatIsSettledAndGoodIsGreen(t *testing.T) {
 }
 
 func TestARequestLooksTheSameEverywhere(t *testing.T) {
-	for _, s := range []State{marketplace.StateRequested, marketplace.PairingAsked, RequestWaiting} {
+	for _, s := range []State{core.StateRequested, core.PairingAsked, RequestWaiting} {
 		if tone, word := Tag(s); tone != look.Warning || word != "Requested" {
 			t.Errorf("%T: %v %q", s, tone, word)
 		}
@@ -64,21 +65,21 @@ func TestARequestLooksTheSameEverywhere(t *testing.T) {
 
 func TestANeedHasTheColourOfItsWord(t *testing.T) {
 	for _, c := range []struct {
-		want  marketplace.Want
-		state marketplace.Provision
+		want  arrivals.Want
+		state arrivals.Provision
 		word  string
 		tone  look.Tone
 	}{
-		{marketplace.WantBed, marketplace.ProvisionMissing, "No bed", look.Danger},
-		{marketplace.WantBed, marketplace.ProvisionAsked, "Requested", Tone(marketplace.StateRequested)},
-		{marketplace.WantBed, marketplace.ProvisionToCheck, "Lead to confirm", Tone(marketplace.StateAccepted)},
-		{marketplace.WantBed, marketplace.ProvisionDone, "Staying", Tone(marketplace.StateArrived)},
-		{marketplace.WantPickup, marketplace.ProvisionMissing, "No pickup", look.Danger},
-		{marketplace.WantBuddy, marketplace.ProvisionMissing, "No buddy", look.Warning},
-		{marketplace.WantPack, marketplace.ProvisionDone, "Sent", look.Success},
-		{marketplace.WantBuddy, marketplace.ProvisionNotNeeded, "Not needed", look.Neutral},
+		{arrivals.WantBed, arrivals.ProvisionMissing, "No bed", look.Danger},
+		{arrivals.WantBed, arrivals.ProvisionAsked, "Requested", Tone(core.StateRequested)},
+		{arrivals.WantBed, arrivals.ProvisionToCheck, "Lead to confirm", Tone(core.StateAccepted)},
+		{arrivals.WantBed, arrivals.ProvisionDone, "Staying", Tone(core.StateArrived)},
+		{arrivals.WantPickup, arrivals.ProvisionMissing, "No pickup", look.Danger},
+		{arrivals.WantBuddy, arrivals.ProvisionMissing, "No buddy", look.Warning},
+		{arrivals.WantPack, arrivals.ProvisionDone, "Sent", look.Success},
+		{arrivals.WantBuddy, arrivals.ProvisionNotNeeded, "Not needed", look.Neutral},
 	} {
-		if tone, word := NeedTag(c.want, marketplace.Provided{State: c.state, Label: c.word}); tone != c.tone || word != c.word {
+		if tone, word := NeedTag(c.want, arrivals.Provided{State: c.state, Label: c.word}); tone != c.tone || word != c.word {
 			t.Errorf("%q is shown as %v %q, want %v", c.word, tone, word, c.tone)
 		}
 	}

@@ -5,14 +5,14 @@ import (
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // By returns a deadline in everyday form: "today, 18:00", "tomorrow, 18:00" or "Wednesday 6 January, 18:00". One at the
 // end of its day has no time.
-func By(now time.Time, at marketplace.Instant) string {
+func By(now time.Time, at core.Instant) string {
 	day := at.Date().Long()
-	if today := marketplace.DateOf(now); at.Date() == today || at.Date() == today+1 {
+	if today := core.DateOf(now); at.Date() == today || at.Date() == today+1 {
 		day = Day(today, at.Date())
 	} else if isNear(now, at.Date()) {
 		day = at.Date().Time().Format(nearLayout)
@@ -20,12 +20,12 @@ func By(now time.Time, at marketplace.Instant) string {
 	if (at + 60).Date() > at.Date() {
 		return day
 	}
-	return day + at.Time().In(marketplace.London).Format(", 15:04")
+	return day + at.Time().In(core.London).Format(", 15:04")
 }
 
 // Left returns how much time there is until a deadline: "2 days left", "5 hours left", "less than an hour left";
 // nothing once it has passed.
-func Left(now time.Time, at marketplace.Instant) string {
+func Left(now time.Time, at core.Instant) string {
 	switch left := at.Time().Sub(now); {
 	case left <= 0:
 		return ""
@@ -36,7 +36,7 @@ func Left(now time.Time, at marketplace.Instant) string {
 }
 
 // remains is the time until a deadline, short enough for a tag.
-func remains(now time.Time, at marketplace.Instant) string {
+func remains(now time.Time, at core.Instant) string {
 	switch left := at.Time().Sub(now); {
 	case left <= 0:
 		return "no time"
@@ -50,7 +50,7 @@ func remains(now time.Time, at marketplace.Instant) string {
 }
 
 // Day returns how far a date is: "today", "tomorrow", "yesterday", "in 5 days", "5 days ago".
-func Day(today, d marketplace.Date) string {
+func Day(today, d core.Date) string {
 	switch n := int(d - today); {
 	case n == 0:
 		return "today"

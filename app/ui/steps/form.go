@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 var labels = map[string]string{
@@ -30,7 +32,7 @@ var labels = map[string]string{
 }
 
 // label returns an owner, phase or condition as people read it.
-func label(word string) string { return cmp.Or(labels[word], marketplace.Phase(word).Label()) }
+func label(word string) string { return cmp.Or(labels[word], core.Phase(word).Label()) }
 
 // sideLabel is not label, which takes "before" for the phase.
 func sideLabel(side string) string {
@@ -53,7 +55,7 @@ func choice[S ~string](none string, words []S, chosen S, label func(string) stri
 
 // form edits one step.
 type form struct {
-	step                               marketplace.JourneyStep
+	step                               arrivals.JourneyStep
 	title                              *xwidget.TextField
 	days                               *xwidget.NumberField
 	side, from, who, phase, condition  *xwidget.Select
@@ -61,8 +63,8 @@ type form struct {
 	included, optional, private, floor *xwidget.CheckBox
 }
 
-func (s *screen) newForm(step marketplace.JourneyStep) *form {
-	anchors, side := slices.Clone(marketplace.StepAnchors), "after"
+func (s *screen) newForm(step arrivals.JourneyStep) *form {
+	anchors, side := slices.Clone(arrivals.StepAnchors), "after"
 	for _, other := range s.draft {
 		if !other.Off && other.Key != step.Key {
 			anchors = append(anchors, other.Key)
@@ -75,17 +77,17 @@ func (s *screen) newForm(step marketplace.JourneyStep) *form {
 	for _, g := range s.desk.Reference().StaffGroupsByLabel() {
 		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
-	groups = append(groups, xwidget.Option{Value: marketplace.RouteRefugee.String(), Label: marketplace.RouteRefugee.Label()})
+	groups = append(groups, xwidget.Option{Value: core.RouteRefugee.String(), Label: core.RouteRefugee.Label()})
 	f := &form{
-		step: step, title: xwidget.NewTextField(""), days: xwidget.NewNumberField(0, marketplace.JourneyLasts),
+		step: step, title: xwidget.NewTextField(""), days: xwidget.NewNumberField(0, guests.JourneyLasts),
 		side: choice("", []string{"before", "after"}, side, sideLabel), from: choice("", anchors, step.From, s.draft.AnchorLabel),
-		who: choice("", marketplace.StepOwners, step.Who, label), phase: choice("Based on the due date", marketplace.Phases, step.Phase, label),
-		condition: choice("Always", marketplace.StepConditions, step.If, label), groups: xwidget.NewCheckGroup(groups, true, nil),
+		who: choice("", arrivals.StepOwners, step.Who, label), phase: choice("Based on the due date", arrivals.Phases, step.Phase, label),
+		condition: choice("Always", arrivals.StepConditions, step.If, label), groups: xwidget.NewCheckGroup(groups, true, nil),
 		included: xwidget.NewCheckBox("Include this step", nil), private: xwidget.NewCheckBox("Private", nil), floor: xwidget.NewCheckBox("Required", nil),
 	}
 	f.optional = xwidget.NewCheckBox("Optional", nil)
 	f.optional.SetChecked(step.Optional)
-	f.title.MaxLength = marketplace.MaxLine
+	f.title.MaxLength = core.MaxLine
 	f.title.SetText(step.Title)
 	f.days.SetValue(max(step.Days, -step.Days))
 	f.groups.SetValues(step.Groups...)
@@ -95,7 +97,7 @@ func (s *screen) newForm(step marketplace.JourneyStep) *form {
 	return f
 }
 
-func (f *form) read() (step marketplace.JourneyStep, err error) {
+func (f *form) read() (step arrivals.JourneyStep, err error) {
 	step = f.step
 	step.Title, step.From, step.Who, step.If, step.Groups = f.title.Text(), f.from.Value(), f.who.Value(), f.condition.Value(), f.groups.Values()
 	step.Off, step.Private, step.Floor = !f.included.Checked, f.private.Checked, f.floor.Checked
@@ -103,12 +105,12 @@ func (f *form) read() (step marketplace.JourneyStep, err error) {
 	if step.Days, err = f.days.Value(); f.side.Value() == "before" {
 		step.Days = -step.Days
 	}
-	step.Phase = cmp.Or(marketplace.Phase(f.phase.Value()), step.LikelyPhase())
+	step.Phase = cmp.Or(core.Phase(f.phase.Value()), step.LikelyPhase())
 	return step, err
 }
 
 // edit changes a step of the draft, or adds one that has no key. It offers only what the base lets a trust change.
-func (s *screen) edit(step marketplace.JourneyStep) {
+func (s *screen) edit(step arrivals.JourneyStep) {
 	f, base := s.newForm(step), s.saved.Base.Step(step.Key)
 	title, days := xwidget.NewField("What needs to be done?", step.Why, f.title), xwidget.NewField("Number of days", "", f.days)
 	f.included.Hidden, f.private.Hidden, f.floor.Hidden = base.Floor, base.Floor || base.Private, base.Floor || s.saved.Org != ""

@@ -15,14 +15,17 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/members"
 )
 
 // Data is what the page reads.
 type Data interface {
-	Steps(ctx context.Context, org string) (marketplace.Steps, error)
-	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+	Steps(ctx context.Context, org string) (arrivals.Steps, error)
+	Organisations(ctx context.Context) ([]members.OrgRow, error)
 }
 
 type screen struct {
@@ -31,10 +34,10 @@ type screen struct {
 	route  ui.Route
 	latest ui.Latest
 
-	saved marketplace.Steps
-	draft marketplace.Template
+	saved arrivals.Steps
+	draft arrivals.Template
 	notes []string // of the last import
-	rows  []marketplace.JourneyStep
+	rows  []arrivals.JourneyStep
 
 	header         *xwidget.PageHeader
 	search         *xwidget.TextField
@@ -75,7 +78,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.owner, s.pending = xwidget.Stack(), xwidget.Stack()
 	s.length = xwidget.NewSelect("", []xwidget.Option{{Value: "true", Label: "Short list"}, {Value: "false", Label: "Full list"}}, s.chooseList)
 	fields := []fyne.CanvasObject{s.owner, xwidget.NewField("Find a step", "", s.search)}
-	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	if s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		fields = append(fields, xwidget.NewField("Steps that all trusts track", "", s.length))
 	}
 	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.pending,
@@ -85,13 +88,13 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 func (s *screen) chooseList(o xwidget.Option) {
-	s.desk.Act(marketplace.ChooseSteps{Short: o.Value == "true"}, "All trusts now use the "+strings.ToLower(o.Label)+".", nil)
+	s.desk.Act(arrivals.ChooseSteps{Short: o.Value == "true"}, "All trusts now use the "+strings.ToLower(o.Label)+".", nil)
 }
 
-func (s *screen) tomorrow() marketplace.Date { return marketplace.DateOf(s.desk.Now()) + 1 }
+func (s *screen) tomorrow() core.Date { return core.DateOf(s.desk.Now()) + 1 }
 
-func (s *screen) columns() []xwidget.Column[marketplace.JourneyStep] {
-	type step = marketplace.JourneyStep
+func (s *screen) columns() []xwidget.Column[arrivals.JourneyStep] {
+	type step = arrivals.JourneyStep
 	return []xwidget.Column[step]{
 		{Title: "Step", Flex: 5, Text: func(r step) string { return r.Title }},
 		{Title: "Due", Flex: 3, Text: func(r step) string { return s.draft.When(r) }},
@@ -115,8 +118,8 @@ func (s *screen) columns() []xwidget.Column[marketplace.JourneyStep] {
 }
 
 // Reload reads the steps again if any may have changed.
-func (s *screen) Reload(c marketplace.Change) {
-	if c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) {
+func (s *screen) Reload(c core.Change) {
+	if c.Members() || slices.Contains(c.Kinds, core.AggregateStatement) {
 		s.load()
 	}
 }
@@ -130,14 +133,14 @@ func (s *screen) Leave() string {
 }
 
 func (s *screen) load() {
-	var orgs []marketplace.OrgRow
+	var orgs []members.OrgRow
 	org := s.route.Owner(s.desk.Me())
-	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (steps marketplace.Steps, err error) {
+	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (steps arrivals.Steps, err error) {
 		if orgs, err = s.data.Organisations(ctx); err != nil {
 			return steps, err
 		}
 		return s.data.Steps(ctx, org)
-	}, func(steps marketplace.Steps, err error) {
+	}, func(steps arrivals.Steps, err error) {
 		if err != nil {
 			s.notice(ui.Failure(err, s.load))
 			return
@@ -150,14 +153,14 @@ func (s *screen) load() {
 		s.header.SetActions(
 			xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Export", s.export),
 			xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import", func() { s.desk.Open("Import steps", []string{"csv", "xlsx"}, s.read) }),
-			xwidget.NewIconButton(xwidget.Secondary, look.IconPlus, "Add a step", func() { s.edit(marketplace.JourneyStep{Who: "lead", From: "arrival"}) }))
+			xwidget.NewIconButton(xwidget.Secondary, look.IconPlus, "Add a step", func() { s.edit(arrivals.JourneyStep{Who: "lead", From: "arrival"}) }))
 		s.show()
 	})
 }
 
 // editsOn repeats the unsaved edits on a newer template, so that saving keeps what a colleague changed meanwhile.
-func (s *screen) editsOn(newer marketplace.Template) marketplace.Template {
-	next := slices.DeleteFunc(slices.Clone(newer), func(step marketplace.JourneyStep) bool {
+func (s *screen) editsOn(newer arrivals.Template) arrivals.Template {
+	next := slices.DeleteFunc(slices.Clone(newer), func(step arrivals.JourneyStep) bool {
 		return s.saved.Template.Index(step.Key) >= 0 && s.draft.Index(step.Key) < 0
 	})
 	for _, step := range s.draft {
@@ -197,19 +200,19 @@ func (s *screen) show() {
 
 // list fills the grid in the order of a journey, with what is left out last.
 func (s *screen) list() {
-	s.rows = slices.DeleteFunc(slices.Clone(s.draft), func(r marketplace.JourneyStep) bool {
+	s.rows = slices.DeleteFunc(slices.Clone(s.draft), func(r arrivals.JourneyStep) bool {
 		return !strings.Contains(strings.ToLower(r.Title), strings.ToLower(strings.TrimSpace(s.search.Text())))
 	})
-	order := func(r marketplace.JourneyStep) int {
+	order := func(r arrivals.JourneyStep) int {
 		if r.Off {
-			return len(marketplace.Phases) + 1
+			return len(arrivals.Phases) + 1
 		}
 		if r.Optional {
-			return len(marketplace.Phases)
+			return len(arrivals.Phases)
 		}
-		return slices.Index(marketplace.Phases, r.Phase)
+		return slices.Index(arrivals.Phases, r.Phase)
 	}
-	slices.SortStableFunc(s.rows, func(a, b marketplace.JourneyStep) int {
+	slices.SortStableFunc(s.rows, func(a, b arrivals.JourneyStep) int {
 		return cmp.Or(order(a)-order(b), cmp.Compare(a.From, b.From), a.Days-b.Days)
 	})
 	s.grid.Reload()
@@ -219,9 +222,9 @@ func (s *screen) save() {
 	if _, err := s.from.Value(); !s.fromField.Check(err) {
 		return
 	}
-	c := marketplace.SetJourney{Org: s.saved.Org, From: ui.DateIn(s.from), Steps: s.draft}
-	s.desk.Try(c, "The steps have been saved. They apply to people who arrive on or after "+c.From.Long()+".", func(marketplace.Receipt) { s.notes = nil },
-		func(err error) { s.fromField.SetError(marketplace.Sentence(err)) })
+	c := arrivals.SetJourney{Org: s.saved.Org, From: ui.DateIn(s.from), Steps: s.draft}
+	s.desk.Try(c, "The steps have been saved. They apply to people who arrive on or after "+c.From.Long()+".", func(command.Receipt) { s.notes = nil },
+		func(err error) { s.fromField.SetError(core.Sentence(err)) })
 }
 
 func (s *screen) export() {
@@ -241,7 +244,7 @@ func (s *screen) Dropped(files []fyne.URI) {
 
 // read makes a spreadsheet the draft.
 func (s *screen) read(path string) {
-	var steps marketplace.Template
+	var steps arrivals.Template
 	var notes []string
 	saved, ref := s.saved, s.desk.Reference()
 	deskwork.Long(s.desk, "Reading "+filepath.Base(path), func(context.Context, func(int, int)) (err error) {

@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // open shows the page to the founder.
@@ -25,7 +26,7 @@ func open(t *testing.T) (*smallscheme.Scheme, *uitest.Desk, ui.Screen) {
 	return s, d, screen
 }
 
-func saved(s *smallscheme.Scheme) m.Steps {
+func saved(s *smallscheme.Scheme) arrivals.Steps {
 	s.T.Helper()
 	got, err := s.Founder.Steps(s.T.Context(), s.Founder.Org)
 	expect.NoError(s.T, err)
@@ -43,8 +44,8 @@ func TestSavingKeepsWhatAColleagueChangedMeanwhile(t *testing.T) {
 
 	theirs := slices.Clone(before)
 	theirs[theirs.Index("bank")].Days = 3
-	s.Do(s.Join("Siân Rees", "RA2", m.RoleLead), m.SetJourney{Org: "RA2", From: s.Today() + 1, Steps: theirs})
-	screen.(ui.Reloader).Reload(m.Change{Kinds: []m.AggregateKind{m.AggregateStatement}})
+	s.Do(s.Join("Siân Rees", "RA2", core.RoleLead), arrivals.SetJourney{Org: "RA2", From: s.Today() + 1, Steps: theirs})
+	screen.(ui.Reloader).Reload(core.Change{Kinds: []core.AggregateKind{core.AggregateStatement}})
 	uitest.Press(t, d, "Save steps")
 	expect.Equal(t, saved(s).From, s.Today()+1)
 	expect.Equal(t, before.ChangesTo(saved(s).Template),

@@ -16,8 +16,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 var _ ui.Desk = (*Desk)(nil)
@@ -25,16 +26,16 @@ var _ ui.Desk = (*Desk)(nil)
 // Desk is a [ui.Desk] that records. Its fields may be changed before and between calls.
 type Desk struct {
 	Status  ui.Sharing
-	Person  marketplace.Me
+	Person  command.Me
 	Time    time.Time
-	Do      func(marketplace.Command) (marketplace.Receipt, error) // what Act and Try answer; nil accepts all
-	Pick    string                                                 // what Open and Save choose; "" is nothing
-	SayYes  bool                                                   // whether Ask is answered with the verb
-	Offers  bool                                                   // whether the user has offered help
+	Do      func(command.Command) (command.Receipt, error) // what Act and Try answer; nil accepts all
+	Pick    string                                         // what Open and Save choose; "" is nothing
+	SayYes  bool                                           // whether Ask is answered with the verb
+	Offers  bool                                           // whether the user has offered help
 	Routes  []ui.Route
 	Noted   []ui.Route
 	Backs   int
-	Done    []marketplace.Command
+	Done    []command.Command
 	Toasts  []string
 	Undos   []func()
 	Failed  []error
@@ -78,9 +79,9 @@ func NewFor(t testing.TB) *Desk {
 		t.Fatal(err)
 	}
 	d := &Desk{
-		Person: marketplace.Me{
-			Actor: marketplace.Actor{Person: marketplace.ID{1}, Org: "RA2", Roles: marketplace.RoleHost | marketplace.RoleVolunteer |
-				marketplace.RoleLead | marketplace.RoleCoordinator | marketplace.RoleRegistrar},
+		Person: command.Me{
+			Actor: core.Actor{Person: core.ID{1}, Org: "RA2", Roles: core.RoleHost | core.RoleVolunteer |
+				core.RoleLead | core.RoleCoordinator | core.RoleRegistrar},
 			Name: "Siân Rees", OrgName: "Royal Surrey NHS Foundation Trust", System: "Surrey rehearsal", Rehearsal: true,
 		},
 		Time: time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC), Prefs: map[string]string{}, Data: t.TempDir(),
@@ -110,7 +111,7 @@ func (d *Desk) Put(s ui.Screen) {
 func (d *Desk) Go(r ui.Route)                { d.Routes = append(d.Routes, r) }
 func (d *Desk) Back()                        { d.Backs++ }
 func (d *Desk) Replace(r ui.Route)           { d.Noted = append(d.Noted, r) }
-func (d *Desk) Me() marketplace.Me           { return d.Person }
+func (d *Desk) Me() command.Me               { return d.Person }
 func (d *Desk) Now() time.Time               { return d.Time }
 func (d *Desk) Reference() *assets.Reference { return d.reference }
 func (d *Desk) Window() fyne.Window          { return d.window }
@@ -118,15 +119,15 @@ func (d *Desk) DataFolder() string           { return d.Data }
 func (d *Desk) Work() *ui.Work               { return d.work }
 
 // Act records the command and runs done, or records the failure.
-func (d *Desk) Act(c marketplace.Command, toast string, done func(marketplace.Receipt)) {
+func (d *Desk) Act(c command.Command, toast string, done func(command.Receipt)) {
 	d.Try(c, toast, done, d.Fail)
 }
 
 // Try is Act whose failure goes to the screen.
-func (d *Desk) Try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
+func (d *Desk) Try(c command.Command, toast string, done func(command.Receipt), failed func(error)) {
 	c = caution.Plain(c)
 	d.Done = append(d.Done, c)
-	var receipt marketplace.Receipt
+	var receipt command.Receipt
 	if d.Do != nil {
 		var err error
 		if receipt, err = d.Do(c); err != nil {
@@ -168,7 +169,7 @@ func Return(s ui.Screen) {
 	if resumer, ok := s.(ui.Resumer); ok {
 		resumer.Resumed()
 	}
-	s.(ui.Reloader).Reload(marketplace.Change{})
+	s.(ui.Reloader).Reload(core.Change{})
 }
 
 // Dialog records a dialog.

@@ -7,11 +7,11 @@ import (
 	"image/draw"
 	"image/jpeg"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Photo returns a JPEG of an invented room, coloured by id. It is small, since every test of a page decodes it.
-func Photo(id marketplace.BlobID) ([]byte, error) {
+func Photo(id core.BlobID) ([]byte, error) {
 	img := image.NewRGBA(image.Rect(0, 0, 80, 60))
 	fill := func(area image.Rectangle, r, g, b uint8) {
 		draw.Draw(img, area, image.NewUniform(color.RGBA{r, g, b, 255}), image.Point{}, draw.Src)

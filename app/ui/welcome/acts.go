@@ -11,14 +11,16 @@ import (
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var contactLabels = [...]string{
-	marketplace.ContactInPerson: "We met",
-	marketplace.ContactCall:     "We spoke",
-	marketplace.ContactMessage:  "We messaged",
-	marketplace.ContactMissed:   "I tried but got no reply",
+	core.ContactInPerson: "We met",
+	core.ContactCall:     "We spoke",
+	core.ContactMessage:  "We messaged",
+	core.ContactMissed:   "I tried but got no reply",
 }
 
 type buttonRow []fyne.CanvasObject
@@ -30,7 +32,7 @@ func (r *buttonRow) add(kind xwidget.ButtonKind, label string, pressed func()) {
 // volunteerButtons returns what a volunteer can do, or a lead on their behalf.
 func (s *screen) volunteerButtons(g group, accept xwidget.ButtonKind) (row buttonRow) {
 	for _, p := range g {
-		if p.State != marketplace.PairingAccepted || p.Lands.IsZero() || marketplace.LandedBy(p.Lands) <= marketplace.InstantOf(s.desk.Now()) {
+		if p.State != core.PairingAccepted || p.Lands.IsZero() || core.LandedBy(p.Lands) <= core.InstantOf(s.desk.Now()) {
 			continue
 		}
 		label := "I can still go"
@@ -41,7 +43,7 @@ func (s *screen) volunteerButtons(g group, accept xwidget.ButtonKind) (row butto
 			label += " for " + p.Guest
 		}
 		row.add(xwidget.Secondary, label, func() {
-			s.act(marketplace.StillGo{Pairing: p.Pairing, Lands: p.Lands, Airport: p.Airport}, "The pickup has been moved to the new landing.")
+			s.act(volunteers.StillGo{Pairing: p.Pairing, Lands: p.Lands, Airport: p.Airport}, "The pickup has been moved to the new landing.")
 		})
 	}
 	row = append(row, s.coverButton(g[0])...)
@@ -53,13 +55,13 @@ func (s *screen) volunteerButtons(g group, accept xwidget.ButtonKind) (row butto
 		row.add(xwidget.Secondary, "Decline", func() { s.decline(g) })
 	case s.isPast(p):
 		row.add(xwidget.Secondary, "Record what happened", func() { s.recordOutcome(g) })
-	case p.Kind != marketplace.OfferPickup && !p.Consented && len(g) == 1:
+	case p.Kind != core.OfferPickup && !p.Consented && len(g) == 1:
 		row = s.supportButtons(p)
 	default:
 		switch {
-		case p.Kind == marketplace.OfferPickup && g.driverPhone() == "":
+		case p.Kind == core.OfferPickup && g.driverPhone() == "":
 			row.add(xwidget.Secondary, "Add phone number", func() { s.givePhone(g) })
-		case p.Kind == marketplace.OfferPickup:
+		case p.Kind == core.OfferPickup:
 			row.add(xwidget.Quiet, "Change phone number", func() { s.givePhone(g) })
 		}
 		row.add(xwidget.Quiet, "Stop helping", func() { s.stop(g) })
@@ -80,29 +82,29 @@ func (s *screen) separateButton(g group) (row buttonRow) {
 }
 
 // coverButton lets a lead confirm a match that is waiting for a colleague's computer.
-func (s *screen) coverButton(p marketplace.PairingRow) buttonRow {
+func (s *screen) coverButton(p volunteers.PairingRow) buttonRow {
 	if p.Cover.Do == nil {
 		return nil
 	}
-	return ui.WayButtons(s.desk, []marketplace.Way{p.Cover})
+	return ui.WayButtons(s.desk, []command.Way{p.Cover})
 }
 
-func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
+func (s *screen) supportButtons(p volunteers.PairingRow) (row buttonRow) {
 	var other *xwidget.Button
 	if !p.Kind.OneOff() {
 		// The button names the way they were last in touch, so that one press records nothing unseen.
 		last, _ := lastContact(p)
 		if last.On.IsZero() {
-			last.How = marketplace.ContactCall
+			last.How = core.ContactCall
 		}
 		if last.On != s.today() {
 			row.add(xwidget.Secondary, contactLabels[last.How]+" today", func() {
-				s.act(marketplace.LogContact{Pairing: p.Pairing, How: last.How}, "The contact has been recorded.")
+				s.act(volunteers.LogContact{Pairing: p.Pairing, How: last.How}, "The contact has been recorded.")
 			})
 		}
 		if s.isContactDue(p) {
 			row.add(xwidget.Quiet, "I had no reply", func() {
-				s.act(marketplace.LogContact{Pairing: p.Pairing, How: marketplace.ContactMissed}, "You have recorded that you had no reply.")
+				s.act(volunteers.LogContact{Pairing: p.Pairing, How: core.ContactMissed}, "You have recorded that you had no reply.")
 			})
 		}
 		other = xwidget.NewButton(xwidget.Quiet, "Record other contact", func() { s.logContact(p) })
@@ -110,12 +112,12 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 	move := xwidget.NewButton(xwidget.Quiet, "Request a room move", func() { s.noteWishToMove(p) })
 	if !p.WantsToMove.IsZero() {
 		move = xwidget.NewButton(xwidget.Quiet, "Withdraw move request", func() {
-			s.act(marketplace.NoteWishToMove{Pairing: p.Pairing, Settled: true}, "You have recorded that they no longer want to move.")
+			s.act(volunteers.NoteWishToMove{Pairing: p.Pairing, Settled: true}, "You have recorded that they no longer want to move.")
 		})
 	}
 	var finish *xwidget.Button
 	// A buddy who ends early is replaced, which is what Stop says.
-	if n := p.Week(s.today()); n > buddyWeeks || n > 0 && p.Kind != marketplace.OfferBuddy {
+	if n := p.Week(s.today()); n > buddyWeeks || n > 0 && p.Kind != core.OfferBuddy {
 		finish = xwidget.NewButton(xwidget.Quiet, "Mark as finished", func() { s.finish(p) })
 	}
 	row.add(xwidget.Quiet, "Stop helping", func() { s.stop(group{p}) })
@@ -134,10 +136,10 @@ func (s *screen) leadButtons(g group) (row buttonRow) {
 		}))
 	}
 	switch {
-	case p.Side == marketplace.SideGuest && p.State == marketplace.PairingDone && len(g) == 1:
+	case p.Side == core.SideGuest && p.State == core.PairingDone && len(g) == 1:
 		row.add(xwidget.Secondary, "It did not take place", func() { s.correctOutcome(p) })
-	case p.Side != marketplace.SideGuest || !isOpen(p):
-	case p.State == marketplace.PairingAsked:
+	case p.Side != core.SideGuest || !isOpen(p):
+	case p.State == core.PairingAsked:
 		row.add(xwidget.Secondary, "Withdraw request", func() { s.withdraw(g, "Withdraw this request?", "Withdraw request") })
 	case s.isPast(p):
 		row.add(xwidget.Secondary, "Record what happened", func() { s.recordOutcome(g) })
@@ -150,14 +152,14 @@ func (s *screen) leadButtons(g group) (row buttonRow) {
 		}
 		row.add(xwidget.Secondary, "Cancel help", func() { s.withdraw(g, "Cancel this help?", "Cancel help") })
 	}
-	if p.Side == marketplace.SideGuest && outing.Is(p.Kind) && isOpen(p) && !s.isPast(p) {
+	if p.Side == core.SideGuest && outing.Is(p.Kind) && isOpen(p) && !s.isPast(p) {
 		row.add(xwidget.Secondary, "Change time", func() { s.changeTime(g) })
 	}
 	row = append(row, s.separateButton(g)...)
 	if p.MayAnswer && isOpen(p) {
 		row.add(xwidget.Secondary, "Act on their behalf", func() { s.desk.Go(ui.ToID(ui.PageWelcome, p.Pairing).Set("view", viewMine)) })
 	}
-	if p.Side == marketplace.SideGuest && len(g) == 1 {
+	if p.Side == core.SideGuest && len(g) == 1 {
 		row.add(xwidget.Quiet, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, p.Arrival)) })
 	}
 	row.add(xwidget.Quiet, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, p.Offer)) })
@@ -169,34 +171,34 @@ func (s *screen) stop(g group) {
 		Title: "Stop helping " + g.names() + "?", Verb: "Stop helping", Keep: "Go back", Destructive: true,
 		Body: "You do not need to give a reason. Settle will look for another volunteer if one is still needed.",
 	}, func() {
-		s.act(g.command(func(id marketplace.ID) marketplace.Command { return marketplace.StopHelping{Pairing: id} }),
+		s.act(g.command(func(id core.ID) command.Command { return volunteers.StopHelping{Pairing: id} }),
 			"You have stopped helping. Thank you for letting us know.")
 	})
 }
 
-func (s *screen) noteWishToMove(p marketplace.PairingRow) {
+func (s *screen) noteWishToMove(p volunteers.PairingRow) {
 	s.desk.Ask(ui.Question{
 		Title: "Does " + p.Guest + " want to move to another room?", Verb: "Tell their lead", Keep: "Go back",
 		Body: "Their recruitment lead will see this in Settle. Their host will not be told, and no reason is recorded. " +
 			"If it is urgent, phone their lead as well.",
 	}, func() {
-		s.act(marketplace.NoteWishToMove{Pairing: p.Pairing}, "Their recruitment lead will see that they want to move. "+
+		s.act(volunteers.NoteWishToMove{Pairing: p.Pairing}, "Their recruitment lead will see that they want to move. "+
 			"Their host will not be told.")
 	})
 }
 
 // reasonLabel rewords the reason whose usual label is about a room.
-func reasonLabel(r marketplace.Reason) string {
-	if r == marketplace.ReasonNotSuitable {
+func reasonLabel(r core.Reason) string {
+	if r == core.ReasonNotSuitable {
 		return "Not the right match, so another volunteer is needed"
 	}
 	return r.Label()
 }
 
 func (s *screen) withdraw(g group, title, verb string) {
-	reasons := []marketplace.Reason{
-		marketplace.ReasonPlansChanged, marketplace.ReasonArrivalDelayed, marketplace.ReasonArrivalCancelled,
-		marketplace.ReasonNotSuitable, marketplace.ReasonAddedByMistake, marketplace.ReasonOther,
+	reasons := []core.Reason{
+		core.ReasonPlansChanged, core.ReasonArrivalDelayed, core.ReasonArrivalCancelled,
+		core.ReasonNotSuitable, core.ReasonAddedByMistake, core.ReasonOther,
 	}
 	var labels []string
 	for _, r := range reasons {
@@ -210,19 +212,19 @@ func (s *screen) withdraw(g group, title, verb string) {
 	ui.ActForm{
 		Title: title, Body: body, Verb: verb,
 		Toast: "This help has been cancelled. Check Home in case you need to tell the volunteer.", Fields: []*xwidget.Field{xwidget.NewField("Reason", "", reason)},
-		Command: func() marketplace.Command {
-			return g.command(func(id marketplace.ID) marketplace.Command {
-				if reasons[reason.Selected] == marketplace.ReasonNotSuitable {
+		Command: func() command.Command {
+			return g.command(func(id core.ID) command.Command {
+				if reasons[reason.Selected] == core.ReasonNotSuitable {
 					return waiting.Replace{Pairing: id, Unsuited: true}
 				}
-				return marketplace.TakeBackPairing{Pairing: id, Reason: reasons[reason.Selected]}
+				return volunteers.TakeBackPairing{Pairing: id, Reason: reasons[reason.Selected]}
 			})
 		},
 	}.Show(s.desk)
 }
 
 func (s *screen) recordOutcome(g group) {
-	outcomes := []marketplace.PairingState{marketplace.PairingDone, marketplace.PairingNotDone}
+	outcomes := []core.PairingState{core.PairingDone, core.PairingNotDone}
 	outcome := radioButtons("Yes", "No")
 	fields := []*xwidget.Field{xwidget.NewField("Did the help take place?", "", outcome)}
 	who, came := g.attendance()
@@ -232,56 +234,56 @@ func (s *screen) recordOutcome(g group) {
 	s.showWithDate(ui.ActForm{
 		Title: "Record what happened", Body: g.title() + ".", Verb: "Save", Toast: "Thank you. This has been saved.",
 		Fields: fields,
-	}, g[0].At.Date(), func(on marketplace.Date) marketplace.Command {
-		return g.command(func(id marketplace.ID) marketplace.Command {
+	}, g[0].At.Date(), func(on core.Date) command.Command {
+		return g.command(func(id core.ID) command.Command {
 			if !came(id) {
-				return marketplace.FinishPairing{Pairing: id, To: marketplace.PairingNotDone, On: on}
+				return volunteers.FinishPairing{Pairing: id, To: core.PairingNotDone, On: on}
 			}
-			return marketplace.FinishPairing{Pairing: id, To: outcomes[outcome.Selected], On: on}
+			return volunteers.FinishPairing{Pairing: id, To: outcomes[outcome.Selected], On: on}
 		})
 	})
 }
 
-func (s *screen) correctOutcome(p marketplace.PairingRow) {
+func (s *screen) correctOutcome(p volunteers.PairingRow) {
 	s.desk.Ask(ui.Question{
 		Title: "Record that this help did not take place?", Verb: "Save correction", Keep: "Go back", Destructive: true,
 		Body: group{p}.title() + ". Reports will no longer count this help. You cannot undo this.",
 	}, func() {
 		on := min(p.At.Date(), s.today())
-		s.act(marketplace.FinishPairing{Pairing: p.Pairing, To: marketplace.PairingNotDone, On: on}, "The correction has been saved.")
+		s.act(volunteers.FinishPairing{Pairing: p.Pairing, To: core.PairingNotDone, On: on}, "The correction has been saved.")
 	})
 }
 
-func (s *screen) finish(p marketplace.PairingRow) {
+func (s *screen) finish(p volunteers.PairingRow) {
 	s.showWithDate(ui.ActForm{
 		Title: "Mark this help as finished?", Verb: "Mark as finished", Toast: "Thank you. This has been marked as finished.",
 		Body: "Only continue if " + p.Guest + " no longer needs this help. Settle will not look for another volunteer.",
-	}, s.today(), func(on marketplace.Date) marketplace.Command {
-		return marketplace.FinishPairing{Pairing: p.Pairing, To: marketplace.PairingEnded, On: on}
+	}, s.today(), func(on core.Date) command.Command {
+		return volunteers.FinishPairing{Pairing: p.Pairing, To: core.PairingEnded, On: on}
 	})
 }
 
-func (s *screen) logContact(p marketplace.PairingRow) {
+func (s *screen) logContact(p volunteers.PairingRow) {
 	how := radioButtons(contactLabels[:]...)
 	s.showWithDate(ui.ActForm{
 		Title: "Record contact with " + p.Guest, Verb: "Record contact", Toast: "The contact has been recorded.",
 		Body:   "Settle never records what you talked about.",
 		Fields: []*xwidget.Field{xwidget.NewField("How were you in touch?", "", how)},
-	}, s.today(), func(on marketplace.Date) marketplace.Command {
-		return marketplace.LogContact{Pairing: p.Pairing, On: on, How: marketplace.ContactKind(how.Selected)}
+	}, s.today(), func(on core.Date) command.Command {
+		return volunteers.LogContact{Pairing: p.Pairing, On: on, How: core.ContactKind(how.Selected)}
 	})
 }
 
 // showWithDate shows a form that ends with a date no later than today.
-func (s *screen) showWithDate(form ui.ActForm, proposed marketplace.Date, command func(marketplace.Date) marketplace.Command) {
+func (s *screen) showWithDate(form ui.ActForm, proposed core.Date, theCommand func(core.Date) command.Command) {
 	date := xwidget.NewDateField(nil)
 	date.Max, date.Now = s.today().Time(), s.desk.Now
 	date.SetValue(proposed.Time())
 	field := xwidget.NewField("Date", "Enter today’s date or an earlier date", date)
 	form.Fields = append(form.Fields, field)
-	form.Command = func() marketplace.Command {
+	form.Command = func() command.Command {
 		if on, err := date.Value(); field.Check(err) {
-			return command(ui.DateOf(on))
+			return theCommand(ui.DateOf(on))
 		}
 		return nil
 	}
@@ -296,6 +298,6 @@ func radioButtons(labels ...string) *xwidget.RadioGroup {
 }
 
 // act runs a command and reloads.
-func (s *screen) act(c marketplace.Command, toast string) {
-	s.desk.Act(c, toast, func(marketplace.Receipt) { s.reload() })
+func (s *screen) act(c command.Command, toast string) {
+	s.desk.Act(c, toast, func(command.Receipt) { s.reload() })
 }

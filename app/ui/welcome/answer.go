@@ -8,12 +8,14 @@ import (
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // accept accepts a request. A driver is first asked for a phone number.
 func (s *screen) accept(g group) {
-	if g[0].Kind != marketplace.OfferPickup {
+	if g[0].Kind != core.OfferPickup {
 		s.acceptEach(g, 0, "", func() {}, s.desk.Fail)
 		return
 	}
@@ -21,8 +23,8 @@ func (s *screen) accept(g group) {
 	ui.ActForm{
 		Title: "Accept this pickup?", Verb: "Accept pickup", Body: g.title() + ".",
 		Content: []fyne.CanvasObject{parts.Facts(append([]parts.Fact{s.timing(g[0])}, s.flight(g)...)...), field},
-		Run: func(done func(marketplace.Receipt), failed func(error)) {
-			s.acceptEach(g, 0, phone.Text(), func() { done(marketplace.Receipt{}) }, failed)
+		Run: func(done func(command.Receipt), failed func(error)) {
+			s.acceptEach(g, 0, phone.Text(), func() { done(command.Receipt{}) }, failed)
 		},
 	}.Show(s.desk)
 }
@@ -36,21 +38,21 @@ func (s *screen) acceptEach(g group, next int, phone string, saved func(), refus
 		s.reload()
 		return
 	}
-	leftOut := phone == "" && g[next].Kind == marketplace.OfferPickup
-	accept := marketplace.AcceptPairing{Pairing: g[next].Pairing, Phone: phone, NoPhone: leftOut}
+	leftOut := phone == "" && g[next].Kind == core.OfferPickup
+	accept := volunteers.AcceptPairing{Pairing: g[next].Pairing, Phone: phone, NoPhone: leftOut}
 	if p := g[next]; !p.Lands.IsZero() && isOwn(s.desk.Me(), p) { // a lead may be recording an answer to the old time
 		accept.Lands, accept.Airport = p.Lands, p.Airport
 	}
 	s.desk.Try(accept, "",
-		func(marketplace.Receipt) { s.acceptEach(g, next+1, phone, saved, refused) },
+		func(command.Receipt) { s.acceptEach(g, next+1, phone, saved, refused) },
 		func(err error) {
 			if next == 0 {
 				refused(err)
 				return
 			}
 			saved()
-			s.desk.Fail(marketplace.Errorf(marketplace.CodeOf(err), "You have accepted the request for %s, but not for %s. %s",
-				g[:next].names(), g[next:].names(), marketplace.Sentence(err)))
+			s.desk.Fail(core.Errorf(core.CodeOf(err), "You have accepted the request for %s, but not for %s. %s",
+				g[:next].names(), g[next:].names(), core.Sentence(err)))
 			s.reload()
 		})
 }
@@ -73,9 +75,9 @@ func (s *screen) givePhone(g group) {
 	ui.ActForm{
 		Title: "Phone number for the arrival pack", Body: g.title() + ".", Verb: "Save", Toast: "Your change has been saved.",
 		Fields: []*xwidget.Field{field},
-		Command: func() marketplace.Command {
-			return g.command(func(id marketplace.ID) marketplace.Command {
-				return marketplace.GivePhone{Pairing: id, Phone: phone.Text()}
+		Command: func() command.Command {
+			return g.command(func(id core.ID) command.Command {
+				return volunteers.GivePhone{Pairing: id, Phone: phone.Text()}
 			})
 		},
 	}.Show(s.desk)
@@ -85,7 +87,7 @@ func (s *screen) decline(g group) {
 	s.desk.Ask(ui.Question{
 		Title: "Decline this request?", Body: g.title() + ". You do not need to give a reason.", Verb: "Decline request", Keep: "Go back",
 	}, func() {
-		s.act(g.command(func(id marketplace.ID) marketplace.Command { return marketplace.AnswerPairing{Pairing: id} }),
+		s.act(g.command(func(id core.ID) command.Command { return volunteers.AnswerPairing{Pairing: id} }),
 			"The request has been declined. Thank you for answering.")
 	})
 }

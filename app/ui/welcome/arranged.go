@@ -5,11 +5,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // showArranged shows a lead the pairing that the route names, with their other guests on its outing.
-func (s *screen) showArranged(p marketplace.PairingRow) {
+func (s *screen) showArranged(p volunteers.PairingRow) {
 	s.header.SetTitle("Arranged help", "Volunteer: "+p.Volunteer)
 	s.header.SetActions(xwidget.NewButton(xwidget.Secondary, "View all requests", func() { s.desk.Go(ui.VolunteerRequests()) }))
 	view := xwidget.VBox(look.Space16)

@@ -14,8 +14,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/reach"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // groupFacts shows what a group shares, then each person. A plan's lines replace the facts of the same name.
@@ -45,7 +46,7 @@ func (s *screen) groupFacts(g group, plan []coming.Line) []fyne.CanvasObject {
 }
 
 // timing returns the time of one-off help, or the week of ongoing help. A pickup follows the landing, as its flight does.
-func (s *screen) timing(p marketplace.PairingRow) parts.Fact {
+func (s *screen) timing(p volunteers.PairingRow) parts.Fact {
 	switch n, at := p.Week(s.today()), cmp.Or(p.Lands, p.At); {
 	case p.Kind.OneOff():
 		return parts.Fact{Label: "When", Value: p.Kind.When(at), Detail: at.Date().Time().Format("Monday, ") + standing.Day(s.today(), at.Date())}
@@ -53,7 +54,7 @@ func (s *screen) timing(p marketplace.PairingRow) parts.Fact {
 		return parts.Fact{Label: "Starts", Value: p.Begins.Long()}
 	case n == 0:
 		return parts.Fact{}
-	case p.Kind == marketplace.OfferBuddy && n <= buddyWeeks:
+	case p.Kind == core.OfferBuddy && n <= buddyWeeks:
 		return parts.Fact{Label: "Week", Value: fmt.Sprintf("%d of %d", n, buddyWeeks)}
 	default:
 		return parts.Fact{Label: "Week", Value: plural.Number(n)}
@@ -62,7 +63,7 @@ func (s *screen) timing(p marketplace.PairingRow) parts.Fact {
 
 func (s *screen) flight(g group) []parts.Fact {
 	p := g[0]
-	if p.Kind != marketplace.OfferPickup || !isOpen(p) {
+	if p.Kind != core.OfferPickup || !isOpen(p) {
 		return nil
 	}
 	if airport, ok := s.desk.Reference().Airport(p.Airport); ok {
@@ -85,11 +86,11 @@ func (s *screen) flight(g group) []parts.Fact {
 	}
 }
 
-func personFacts(p marketplace.PairingRow) []parts.Fact {
+func personFacts(p volunteers.PairingRow) []parts.Fact {
 	place := parts.Fact{Label: "Staying in", Value: p.Destination}
-	if p.Kind == marketplace.OfferPickup && isOpen(p) {
+	if p.Kind == core.OfferPickup && isOpen(p) {
 		place = parts.Fact{Label: "Going to", Value: cmp.Or(p.Destination, "Ask their lead")}
-		if p.Destination != "" && p.State == marketplace.PairingAccepted {
+		if p.Destination != "" && p.State == core.PairingAccepted {
 			place.Detail = "The address is in their arrival pack"
 		}
 	}
@@ -103,8 +104,8 @@ func personFacts(p marketplace.PairingRow) []parts.Fact {
 	return facts
 }
 
-func (s *screen) contact(p marketplace.PairingRow) parts.Fact {
-	if p.Kind.OneOff() || p.State != marketplace.PairingAccepted && p.State != marketplace.PairingEnded {
+func (s *screen) contact(p volunteers.PairingRow) parts.Fact {
+	if p.Kind.OneOff() || p.State != core.PairingAccepted && p.State != core.PairingEnded {
 		return parts.Fact{}
 	}
 	last, tried := lastContact(p)

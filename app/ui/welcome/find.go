@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // finder is a lead's view: who offers what, for an arrival or for nobody in particular yet.
@@ -19,10 +21,10 @@ type finder struct {
 	s       *screen
 	latest  ui.Latest
 	one     ui.Latest
-	rows    []marketplace.OfferRow
+	rows    []volunteers.OfferRow
 	loaded  bool
-	f       marketplace.OfferFilter
-	arrival *marketplace.ArrivalDetail
+	f       volunteers.OfferFilter
+	arrival *arrivals.ArrivalDetail
 
 	kind     *xwidget.Select
 	language *xwidget.Select
@@ -42,12 +44,12 @@ func newFinder(s *screen) *finder {
 }
 
 // filterOf reads a route's parameters. It ignores malformed values.
-func filterOf(r ui.Route) marketplace.OfferFilter {
-	f := marketplace.OfferFilter{Language: r.Get("language"), Outcode: r.Get("near"), OpenOnly: r.Get("full") != "yes", Limit: maxRows}
-	if k, err := marketplace.ParseOfferKind(r.Get("kind")); err == nil {
+func filterOf(r ui.Route) volunteers.OfferFilter {
+	f := volunteers.OfferFilter{Language: r.Get("language"), Outcode: r.Get("near"), OpenOnly: r.Get("full") != "yes", Limit: maxRows}
+	if k, err := core.ParseOfferKind(r.Get("kind")); err == nil {
 		f.Kind = &k
 	}
-	if d, err := marketplace.ParseDate(r.Get("on")); err == nil {
+	if d, err := core.ParseDate(r.Get("on")); err == nil {
 		f.On = d
 	}
 	return f
@@ -68,7 +70,7 @@ func (f *finder) page() fyne.CanvasObject {
 
 func (f *finder) build() {
 	kinds := []xwidget.Option{{Value: "", Label: "Any type"}}
-	for _, k := range marketplace.OfferKinds() {
+	for _, k := range core.OfferKinds() {
 		kinds = append(kinds, xwidget.Option{Value: k.String(), Label: k.Label()})
 	}
 	f.kind = xwidget.Named("Type of help", xwidget.NewSelect("Any type", kinds, func(xwidget.Option) { f.changed() }))
@@ -113,7 +115,7 @@ func (f *finder) fill() {
 // changed stores the filters in the route, so that Back returns to them, and reloads.
 func (f *finder) changed() {
 	f.f.Kind = nil
-	if k, err := marketplace.ParseOfferKind(f.kind.Value()); err == nil {
+	if k, err := core.ParseOfferKind(f.kind.Value()); err == nil {
 		f.f.Kind = &k
 	}
 	f.f.Language, f.f.Outcode, f.f.OpenOnly = f.language.Value(), strings.TrimSpace(f.near.Text()), !f.full.On
@@ -141,8 +143,8 @@ func (f *finder) load() {
 		f.search()
 		return
 	}
-	ui.Load(f.s.desk.Work(), &f.one, func(ctx context.Context) (marketplace.ArrivalDetail, error) { return f.s.data.ArrivalDetail(ctx, id) },
-		func(a marketplace.ArrivalDetail, err error) {
+	ui.Load(f.s.desk.Work(), &f.one, func(ctx context.Context) (arrivals.ArrivalDetail, error) { return f.s.data.ArrivalDetail(ctx, id) },
+		func(a arrivals.ArrivalDetail, err error) {
 			if err != nil {
 				f.fail(err)
 				return
@@ -159,16 +161,16 @@ func (f *finder) load() {
 
 func (f *finder) lacksPickup() bool {
 	a := f.arrival
-	return a != nil && (!a.HasPickup || a.PickupGap.Kind == marketplace.GapPickup) && !a.PickupArranged && a.Airport != "" && marketplace.LandedBy(a.At).Time().After(f.s.desk.Now())
+	return a != nil && (!a.HasPickup || a.PickupGap.Kind == core.GapPickup) && !a.PickupArranged && a.Airport != "" && core.LandedBy(a.At).Time().After(f.s.desk.Now())
 }
 
 // preset chooses what the arrival lacks first: somebody at the airport, then a buddy.
 func (f *finder) preset() {
 	a := f.arrival
-	kind := marketplace.OfferBuddy
+	kind := core.OfferBuddy
 	switch {
 	case f.lacksPickup():
-		kind, f.f.On = marketplace.OfferPickup, a.At.Date()
+		kind, f.f.On = core.OfferPickup, a.At.Date()
 	case a.HasBuddy:
 		return
 	}
@@ -183,11 +185,11 @@ func (f *finder) search() {
 	if f.arrival != nil {
 		asked.Begins = f.arrival.At.Date()
 	}
-	if f.arrival != nil && asked.Kind != nil && *asked.Kind == marketplace.OfferPickup {
+	if f.arrival != nil && asked.Kind != nil && *asked.Kind == core.OfferPickup {
 		asked.Airport = f.arrival.Airport
 	}
-	ui.Load(f.s.desk.Work(), &f.latest, func(ctx context.Context) ([]marketplace.OfferRow, error) { return f.s.data.Offers(ctx, asked) },
-		func(rows []marketplace.OfferRow, err error) {
+	ui.Load(f.s.desk.Work(), &f.latest, func(ctx context.Context) ([]volunteers.OfferRow, error) { return f.s.data.Offers(ctx, asked) },
+		func(rows []volunteers.OfferRow, err error) {
 			if err != nil {
 				f.fail(err)
 				return
@@ -234,10 +236,10 @@ func (f *finder) title() (title, line string) {
 		verb := "Lands "
 		if a.Airport == "" {
 			verb = "Arrival on "
-		} else if marketplace.LandedBy(a.At).Time().Before(f.s.desk.Now()) {
+		} else if core.LandedBy(a.At).Time().Before(f.s.desk.Now()) {
 			verb = "Landed "
 		}
-		line = verb + marketplace.LandingInFull(a.At) + " " + a.Airport + " · " + lower(line)
+		line = verb + core.LandingInFull(a.At) + " " + a.Airport + " · " + lower(line)
 		if wish := a.Personal.VolunteerWish(); wish != "" {
 			line += " · Their wish: “" + wish + "”"
 		}

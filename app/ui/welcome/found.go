@@ -15,20 +15,21 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/orgname"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // showWhom says what the arrival has already, and what was asked for.
 func (f *finder) showWhom() {
 	a := f.arrival
 	tags := []fyne.CanvasObject{}
-	has := func(k marketplace.OfferKind) bool {
-		return slices.ContainsFunc(a.Pairings, func(p marketplace.PairingRow) bool {
-			return p.Kind == k && (p.State == marketplace.PairingAsked || p.State == marketplace.PairingAccepted || p.State == marketplace.PairingDone)
+	has := func(k core.OfferKind) bool {
+		return slices.ContainsFunc(a.Pairings, func(p volunteers.PairingRow) bool {
+			return p.Kind == k && (p.State == core.PairingAsked || p.State == core.PairingAccepted || p.State == core.PairingDone)
 		})
 	}
-	for _, k := range []marketplace.OfferKind{marketplace.OfferPickup, marketplace.OfferBuddy} {
-		if !has(k) && (k != marketplace.OfferPickup || f.lacksPickup()) {
+	for _, k := range []core.OfferKind{core.OfferPickup, core.OfferBuddy} {
+		if !has(k) && (k != core.OfferPickup || f.lacksPickup()) {
 			tags = append(tags, xwidget.NewTag(look.Warning, k.Label()+": no volunteer yet"))
 		}
 	}
@@ -56,7 +57,7 @@ func (f *finder) none() fyne.CanvasObject {
 			"Ask colleagues to volunteer as drivers, buddies or guides, or add an offer of your own.",
 			xwidget.NewButton(xwidget.Secondary, "Offer help", f.s.offer)))
 	}
-	if f.lacksPickup() && f.f.Kind != nil && *f.f.Kind == marketplace.OfferPickup {
+	if f.lacksPickup() && f.f.Kind != nil && *f.f.Kind == core.OfferPickup {
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "No volunteers found",
 			"Try clearing the date or language filter. If you arrange a taxi or a lift yourself, record it here.",
 			xwidget.NewButton(xwidget.Secondary, "Mark as arranged", func() {
@@ -69,13 +70,13 @@ func (f *finder) none() fyne.CanvasObject {
 }
 
 func (f *finder) clear() {
-	f.f = marketplace.OfferFilter{OpenOnly: true, Limit: maxRows}
+	f.f = volunteers.OfferFilter{OpenOnly: true, Limit: maxRows}
 	f.fill()
 	f.changed()
 }
 
 // offerRoute leads to an offer, with the arrival to ask for.
-func (f *finder) offerRoute(o marketplace.OfferRow) ui.Route {
+func (f *finder) offerRoute(o volunteers.OfferRow) ui.Route {
 	r := ui.ToID(ui.PageOffer, o.Offer)
 	if f.arrival != nil {
 		r = r.Set("arrival", f.arrival.Arrival.String())
@@ -83,8 +84,8 @@ func (f *finder) offerRoute(o marketplace.OfferRow) ui.Route {
 	return r
 }
 
-func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
-	type row = marketplace.OfferRow
+func (f *finder) columns() []xwidget.Column[volunteers.OfferRow] {
+	type row = volunteers.OfferRow
 	return []xwidget.Column[row]{
 		{Title: "Offer", Flex: 2.9, Cell: func(o row) xwidget.Cell {
 			c := xwidget.Cell{Text: o.Facts.Kind.Label(), Bold: true}
@@ -112,7 +113,7 @@ func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
 			if o.Clearance.Stopped {
 				return xwidget.TagCell(look.Danger, "Not available")
 			}
-			if o.State != marketplace.OfferOpen {
+			if o.State != core.OfferOpen {
 				return quiet.Cell(xwidget.TagCell(standing.Tag(o.State)))
 			}
 			if o.Facts.Kind.OneOff() { // Taken adds up all their trips, and each trip has its own places

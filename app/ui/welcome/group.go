@@ -7,14 +7,16 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // group is the pairings that are shown and answered together: the people in one car or on one outing, or else one person.
-type group []marketplace.PairingRow
+type group []volunteers.PairingRow
 
 // groupsOf returns the groups, soonest first, with ongoing help last.
-func groupsOf(rows []marketplace.PairingRow, separate map[marketplace.ID]bool) (groups []group) {
+func groupsOf(rows []volunteers.PairingRow, separate map[core.ID]bool) (groups []group) {
 	for _, p := range rows {
 		i := slices.IndexFunc(groups, func(g group) bool {
 			return (sharesCar(&g[0], &p) || outing.Together(&g[0], &p)) && !separate[g[0].Pairing]
@@ -34,10 +36,10 @@ func groupsOf(rows []marketplace.PairingRow, separate map[marketplace.ID]bool) (
 	return groups
 }
 
-func sharesCar(a, b *marketplace.PairingRow) bool {
-	return a.Kind == marketplace.OfferPickup && a.Offer == b.Offer && a.State == b.State && a.Consented == b.Consented &&
+func sharesCar(a, b *volunteers.PairingRow) bool {
+	return a.Kind == core.OfferPickup && a.Offer == b.Offer && a.State == b.State && a.Consented == b.Consented &&
 		a.At == b.At && a.Lands == b.Lands && a.Airport == b.Airport && a.Flight == b.Flight &&
-		(a.Flight != "" || !marketplace.MayLackTime(a.At))
+		(a.Flight != "" || !core.MayLackTime(a.At))
 }
 
 func (g group) names() string {
@@ -52,7 +54,7 @@ func (g group) names() string {
 func (g group) leads() string {
 	var names []string
 	for _, p := range g {
-		if p.Lead != "" && p.Side == marketplace.SideHost && !slices.Contains(names, p.Lead) {
+		if p.Lead != "" && p.Side == core.SideHost && !slices.Contains(names, p.Lead) {
 			names = append(names, p.Lead)
 		}
 	}
@@ -66,12 +68,12 @@ func (g group) title() string {
 	return g[0].Kind.Label() + " for " + g.names()
 }
 
-func (g group) has(pairing marketplace.ID) bool {
-	return slices.ContainsFunc(g, func(p marketplace.PairingRow) bool { return p.Pairing == pairing })
+func (g group) has(pairing core.ID) bool {
+	return slices.ContainsFunc(g, func(p volunteers.PairingRow) bool { return p.Pairing == pairing })
 }
 
 // deadlines returns when others may be asked too, and when the request expires.
-func (g group) deadlines() (answerBy, expires marketplace.Instant) {
+func (g group) deadlines() (answerBy, expires core.Instant) {
 	answerBy, expires = g[0].Deadline, g[0].Deadline
 	for _, p := range g {
 		expires = min(expires, p.Deadline)
@@ -82,37 +84,37 @@ func (g group) deadlines() (answerBy, expires marketplace.Instant) {
 
 // driverPhone returns the number that is in everyone's pack, if there is one.
 func (g group) driverPhone() string {
-	if slices.ContainsFunc(g, func(p marketplace.PairingRow) bool { return p.VolunteerPhone != g[0].VolunteerPhone }) {
+	if slices.ContainsFunc(g, func(p volunteers.PairingRow) bool { return p.VolunteerPhone != g[0].VolunteerPhone }) {
 		return ""
 	}
 	return g[0].VolunteerPhone
 }
 
 // command returns one command for the whole group.
-func (g group) command(each func(pairing marketplace.ID) marketplace.Command) marketplace.Command {
-	var all []marketplace.Command
+func (g group) command(each func(pairing core.ID) command.Command) command.Command {
+	var all []command.Command
 	for _, p := range g {
 		all = append(all, each(p.Pairing))
 	}
 	if len(all) == 1 {
 		return all[0]
 	}
-	return marketplace.Batch{Commands: all}
+	return command.Batch{Commands: all}
 }
 
-func isOpen(p marketplace.PairingRow) bool {
-	return p.State == marketplace.PairingAsked || p.State == marketplace.PairingAccepted
+func isOpen(p volunteers.PairingRow) bool {
+	return p.State == core.PairingAsked || p.State == core.PairingAccepted
 }
 
-func needsAnswer(p marketplace.PairingRow) bool {
-	return p.State == marketplace.PairingAsked && !p.Consented
+func needsAnswer(p volunteers.PairingRow) bool {
+	return p.State == core.PairingAsked && !p.Consented
 }
 
-func needsLeadsAnswer(p marketplace.PairingRow) bool {
+func needsLeadsAnswer(p volunteers.PairingRow) bool {
 	return needsAnswer(p) && p.WithoutSettle && p.MayAnswer
 }
 
-func countRows(rows []marketplace.PairingRow, counts func(marketplace.PairingRow) bool) (n int) {
+func countRows(rows []volunteers.PairingRow, counts func(volunteers.PairingRow) bool) (n int) {
 	for _, p := range rows {
 		if counts(p) {
 			n++

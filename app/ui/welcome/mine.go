@@ -12,27 +12,30 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // The codes of tasks that a card can cover.
 const (
-	taskAway      marketplace.TaskKind = "away_for_help"
-	taskGivePhone marketplace.TaskKind = "give_phone"
-	taskOverLimit marketplace.TaskKind = "over_limit"
+	taskAway      core.TaskKind = "away_for_help"
+	taskGivePhone core.TaskKind = "give_phone"
+	taskOverLimit core.TaskKind = "over_limit"
 )
 
 // Section returns the cards of My volunteering, for Home.
 func Section(desk ui.Desk, data Data) ownpage.Section {
-	return section{&screen{desk: desk, data: data, view: viewMine, separate: map[marketplace.ID]bool{}}}
+	return section{&screen{desk: desk, data: data, view: viewMine, separate: map[core.ID]bool{}}}
 }
 
 type section struct{ s *screen }
 
 // Read implements [ownpage.Section].
-func (c section) Read(ctx context.Context, me marketplace.Me) (func(*ownpage.Page), error) {
+func (c section) Read(ctx context.Context, me command.Me) (func(*ownpage.Page), error) {
 	got, err := readWithSafety(ctx, c.s.data, me, ui.Route{})
 	return func(p *ownpage.Page) {
 		c.s.got, c.s.reload = got, p.Reload
@@ -52,7 +55,7 @@ func (c section) Help() []ui.HelpSection {
 
 // volunteers includes any member who has offered help, which needs no role.
 func (c section) volunteers() bool {
-	return len(c.s.got.offers) > 0 || c.s.desk.Me().Roles.Has(marketplace.RoleVolunteer)
+	return len(c.s.got.offers) > 0 || c.s.desk.Me().Roles.Has(core.RoleVolunteer)
 }
 
 func (s *screen) volunteerPage() fyne.CanvasObject {
@@ -74,7 +77,7 @@ func (s *screen) addTo(p *ownpage.Page) {
 	p.Warnings = append(p.Warnings, s.banners()...)
 	s.addPairings(p)
 	if w := s.got.workload; w != nil {
-		p.Cover(taskOverLimit, marketplace.ID{})
+		p.Cover(taskOverLimit, core.ID{})
 		p.Folds = append(p.Folds, s.profileFolds(w)...)
 	}
 	s.addOffers(p)
@@ -131,14 +134,14 @@ func (s *screen) addPairings(p *ownpage.Page) {
 }
 
 // coverTasks names the tasks that a pairing's card shows in full.
-func (s *screen) coverTasks(p *ownpage.Page, row marketplace.PairingRow) {
-	for kind, shown := range map[marketplace.TaskKind]bool{
-		ownpage.Plan:                  true,
-		marketplace.TaskAnswerPairing: needsAnswer(row),
-		marketplace.TaskFinishPairing: s.isPast(row),
-		marketplace.TaskKeepInTouch:   s.isContactDue(row),
-		taskGivePhone:                 !s.isPast(row),
-		taskAway:                      s.awayWarning(row) != "",
+func (s *screen) coverTasks(p *ownpage.Page, row volunteers.PairingRow) {
+	for kind, shown := range map[core.TaskKind]bool{
+		ownpage.Plan:              true,
+		command.TaskAnswerPairing: needsAnswer(row),
+		command.TaskFinishPairing: s.isPast(row),
+		arrivals.TaskKeepInTouch:  s.isContactDue(row),
+		taskGivePhone:             !s.isPast(row),
+		taskAway:                  s.awayWarning(row) != "",
 	} {
 		if shown {
 			p.Cover(kind, row.Pairing)
@@ -174,9 +177,9 @@ func newsOf(agenda *today.Agenda, g group) (n news) {
 }
 
 func (s *screen) addOffers(p *ownpage.Page) {
-	var current, closed []marketplace.OfferRow
+	var current, closed []volunteers.OfferRow
 	for _, o := range s.got.offers {
-		if o.State == marketplace.OfferClosed {
+		if o.State == core.OfferClosed {
 			closed = append(closed, o)
 		} else {
 			current = append(current, o)
@@ -190,7 +193,7 @@ func (s *screen) addOffers(p *ownpage.Page) {
 	}
 }
 
-func (s *screen) offerRows(offers []marketplace.OfferRow) fyne.CanvasObject {
+func (s *screen) offerRows(offers []volunteers.OfferRow) fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, o := range offers {
 		rows = append(rows, s.offerRow(o))
@@ -198,20 +201,20 @@ func (s *screen) offerRows(offers []marketplace.OfferRow) fyne.CanvasObject {
 	return xwidget.Ruled(rows...)
 }
 
-func (s *screen) offerRow(o marketplace.OfferRow) fyne.CanvasObject {
+func (s *screen) offerRow(o volunteers.OfferRow) fyne.CanvasObject {
 	facts := joinFacts(standing.OfferPlaces(o), when(o.Facts), where(o.Facts))
 	if o.Title != o.Facts.Kind.Label() {
 		facts = joinFacts(o.Facts.Kind.Label(), facts)
 	}
 	var buttons buttonRow
 	switch o.State {
-	case marketplace.OfferOpen, marketplace.OfferFull:
-		buttons.add(xwidget.Secondary, "Pause offer", func() { s.move(o, marketplace.OfferPaused, "The offer is paused until you reopen it.") })
-	case marketplace.OfferPaused:
-		buttons.add(xwidget.Secondary, "Reopen offer", func() { s.move(o, marketplace.OfferOpen, "The offer has been reopened.") })
-	case marketplace.OfferLapsed:
-		buttons.add(xwidget.Secondary, "Confirm offer", func() { s.move(o, marketplace.OfferOpen, "Thank you. The offer has been confirmed.") })
-	case marketplace.OfferClosed:
+	case core.OfferOpen, core.OfferFull:
+		buttons.add(xwidget.Secondary, "Pause offer", func() { s.move(o, core.OfferPaused, "The offer is paused until you reopen it.") })
+	case core.OfferPaused:
+		buttons.add(xwidget.Secondary, "Reopen offer", func() { s.move(o, core.OfferOpen, "The offer has been reopened.") })
+	case core.OfferLapsed:
+		buttons.add(xwidget.Secondary, "Confirm offer", func() { s.move(o, core.OfferOpen, "Thank you. The offer has been confirmed.") })
+	case core.OfferClosed:
 	}
 	buttons.add(xwidget.Quiet, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, o.Offer)) })
 	title := xwidget.TopRow(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, o.Title)), xwidget.NewTag(standing.Tag(o.State)))
@@ -219,12 +222,12 @@ func (s *screen) offerRow(o marketplace.OfferRow) fyne.CanvasObject {
 }
 
 // move opens or pauses an offer; what was open can be opened again from the toast.
-func (s *screen) move(o marketplace.OfferRow, to marketplace.OfferState, said string) {
-	s.desk.Act(marketplace.MoveOffer{Offer: o.Offer, To: to}, "", func(marketplace.Receipt) {
+func (s *screen) move(o volunteers.OfferRow, to core.OfferState, said string) {
+	s.desk.Act(volunteers.MoveOffer{Offer: o.Offer, To: to}, "", func(command.Receipt) {
 		var undo func()
-		if to == marketplace.OfferPaused {
+		if to == core.OfferPaused {
 			undo = func() {
-				s.desk.Act(marketplace.MoveOffer{Offer: o.Offer, To: marketplace.OfferOpen}, "The offer has been reopened.", nil)
+				s.desk.Act(volunteers.MoveOffer{Offer: o.Offer, To: core.OfferOpen}, "The offer has been reopened.", nil)
 			}
 		}
 		s.desk.Toast(said, undo)
@@ -233,14 +236,14 @@ func (s *screen) move(o marketplace.OfferRow, to marketplace.OfferState, said st
 }
 
 func (s *screen) volunteerSubtitle() string {
-	requests, people := 0, map[marketplace.ID]bool{}
+	requests, people := 0, map[core.ID]bool{}
 	for _, g := range groupsOf(s.got.pairings, s.separate) {
 		if needsAnswer(g[0]) {
 			requests++
 		}
 	}
 	for _, p := range s.got.pairings {
-		if p.State == marketplace.PairingAccepted {
+		if p.State == core.PairingAccepted {
 			people[p.Arrival] = true
 		}
 	}

@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // isOuting reports whether the group is several people on one outing.
@@ -31,7 +33,7 @@ func (s *screen) outingFacts(g group, people []fyne.CanvasObject) []fyne.CanvasO
 }
 
 // attendance asks who came, and starts with everyone ticked.
-func (g group) attendance() (*xwidget.Field, func(pairing marketplace.ID) bool) {
+func (g group) attendance() (*xwidget.Field, func(pairing core.ID) bool) {
 	var people []xwidget.Option
 	var everyone []string
 	for _, p := range g {
@@ -39,7 +41,7 @@ func (g group) attendance() (*xwidget.Field, func(pairing marketplace.ID) bool) 
 	}
 	ticks := xwidget.NewCheckGroup(people, true, nil)
 	ticks.SetValues(everyone...)
-	came := func(pairing marketplace.ID) bool { return slices.Contains(ticks.Values(), pairing.String()) }
+	came := func(pairing core.ID) bool { return slices.Contains(ticks.Values(), pairing.String()) }
 	return xwidget.NewField("If it took place, who came?", "Untick anyone who did not come", ticks), came
 }
 
@@ -53,20 +55,20 @@ func (s *screen) changeTime(g group) {
 		Title: "Change the date or time", Verb: "Send request", Toast: "The volunteer has been asked about the new time.",
 		Body:   g.title() + ". This cancels the old time, and asks " + g[0].Volunteer + " about the new one.",
 		Fields: []*xwidget.Field{dayField, clockField},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			on, dayErr := day.Value()
 			hour, minute, clockErr := clock.Value()
 			if !dayField.Check(dayErr) || !clockField.Check(clockErr) {
 				return nil
 			}
-			at := marketplace.InstantOf(time.Date(on.Year(), on.Month(), on.Day(), hour, minute, 0, 0, marketplace.London))
-			var all marketplace.Batch
+			at := core.InstantOf(time.Date(on.Year(), on.Month(), on.Day(), hour, minute, 0, 0, core.London))
+			var all command.Batch
 			for _, p := range g {
-				all.Commands = append(all.Commands, marketplace.AskVolunteer{Arrival: p.Arrival, Instead: p.Pairing, At: at})
+				all.Commands = append(all.Commands, volunteers.AskVolunteer{Arrival: p.Arrival, Instead: p.Pairing, At: at})
 			}
 			return all
 		},
-		Done: func(r marketplace.Receipt) {
+		Done: func(r command.Receipt) {
 			s.desk.Go(ui.ToID(ui.PageWelcome, r.Began[len(r.Began)-1]).Set("view", viewAsked))
 		},
 	}.Show(s.desk)

@@ -14,13 +14,14 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const (
 	week       = 7 // days
-	buddyWeeks = marketplace.BuddyDays / week
+	buddyWeeks = volunteers.BuddyDays / week
 )
 
 // groupCard shows a request or arranged help, with buttons below it.
@@ -58,7 +59,7 @@ func isMenu(o fyne.CanvasObject) bool {
 }
 
 // isPast reports whether the time of accepted one-off help has passed.
-func (s *screen) isPast(p marketplace.PairingRow) bool {
+func (s *screen) isPast(p volunteers.PairingRow) bool {
 	p.At = max(p.At, p.Lands) // a delayed flight is still to come
 	return standing.HelpIsPast(&p, s.desk.Now())
 }
@@ -72,19 +73,19 @@ func (s *screen) nextStep(g group) string {
 	case p.Consented:
 		return "This request has been accepted but is not confirmed yet. " +
 			"If there is still a place, it will be confirmed automatically when the computer that manages this offer connects."
-	case p.State == marketplace.PairingAsked:
+	case p.State == core.PairingAsked:
 		by, deadline := g.deadlines()
 		if by == deadline || !p.At.IsZero() && by >= p.At {
 			return ""
 		}
 		others := "If you have not answered in time, others may be asked too."
-		if by < marketplace.InstantOf(now) {
+		if by < core.InstantOf(now) {
 			others = "Other volunteers may also have been asked."
 		}
 		return others + " You can still answer until " + standing.By(now, deadline) + ", unless someone else accepts first."
-	case p.State == marketplace.PairingDeclined && p.Reason != marketplace.ReasonOther:
+	case p.State == core.PairingDeclined && p.Reason != core.ReasonOther:
 		return "Reason: " + lower(reasonLabel(p.Reason))
-	case p.State == marketplace.PairingAccepted && p.Kind == marketplace.OfferPickup && !s.isPast(p):
+	case p.State == core.PairingAccepted && p.Kind == core.OfferPickup && !s.isPast(p):
 		if g.driverPhone() == "" {
 			return s.askForPhone(p)
 		}
@@ -92,33 +93,33 @@ func (s *screen) nextStep(g group) string {
 	case !p.WantsToMove.IsZero():
 		return "This person wants to move. This was reported to their recruitment lead in Settle on " + p.WantsToMove.Long() +
 			". Their host will not be told."
-	case p.State == marketplace.PairingAccepted && len(p.Contacts) == 0 && isOwn(s.desk.Me(), p):
+	case p.State == core.PairingAccepted && len(p.Contacts) == 0 && isOwn(s.desk.Me(), p):
 		return waiting.MakeContact(p.Kind)
 	}
 	return ""
 }
 
-func (s *screen) askForPhone(p marketplace.PairingRow) string {
+func (s *screen) askForPhone(p volunteers.PairingRow) string {
 	if isOwn(s.desk.Me(), p) {
 		return "Add your phone number to their arrival pack, so that they can find you at the airport."
 	}
 	return "The driver has not given a phone number for the arrival pack."
 }
 
-func (s *screen) flightWarning(p marketplace.PairingRow) string {
+func (s *screen) flightWarning(p volunteers.PairingRow) string {
 	switch {
 	case p.Lands.IsZero() || !isOpen(p):
 		return ""
-	case p.State == marketplace.PairingAccepted && isOwn(s.desk.Me(), p):
+	case p.State == core.PairingAccepted && isOwn(s.desk.Me(), p):
 		return coming.AdviceForDriver(p.At)
 	case isOwn(s.desk.Me(), p):
 		return coming.FlightChanged(p.Lands, p.Airport)
 	}
-	return "The flight now lands on " + marketplace.LandingInFull(p.Lands) + ". This pickup was requested for " +
+	return "The flight now lands on " + core.LandingInFull(p.Lands) + ". This pickup was requested for " +
 		p.Kind.When(p.At) + ", so the recruitment lead needs to rearrange it."
 }
 
-func (s *screen) awayWarning(p marketplace.PairingRow) string {
+func (s *screen) awayWarning(p volunteers.PairingRow) string {
 	day := p.Begins
 	if p.Kind.OneOff() {
 		day = cmp.Or(p.Lands, p.At).Date()
@@ -130,9 +131,9 @@ func (s *screen) awayWarning(p marketplace.PairingRow) string {
 }
 
 // lastContact returns the latest contact, and the day of the latest attempt that had no reply.
-func lastContact(p marketplace.PairingRow) (last marketplace.ContactLogged, tried marketplace.Date) {
+func lastContact(p volunteers.PairingRow) (last core.ContactLogged, tried core.Date) {
 	for _, c := range p.Contacts {
-		if c.How == marketplace.ContactMissed {
+		if c.How == core.ContactMissed {
 			tried = max(tried, c.On)
 		} else if c.On >= last.On {
 			last = c
@@ -141,7 +142,7 @@ func lastContact(p marketplace.PairingRow) (last marketplace.ContactLogged, trie
 	return last, tried
 }
 
-func (s *screen) isContactDue(p marketplace.PairingRow) bool {
+func (s *screen) isContactDue(p volunteers.PairingRow) bool {
 	w := s.got.workload
 	return standing.ContactIsDue(&p, s.today()) && (w == nil || !w.AwayOn(s.today()))
 }
@@ -155,7 +156,7 @@ func (s *screen) tag(g group) (look.Tone, string) {
 		return look.Danger, "Not available"
 	case p.Consented:
 		return look.Neutral, "Not confirmed yet"
-	case needsAnswer(p) && (by < marketplace.InstantOf(now) || !p.At.IsZero() && by >= p.At):
+	case needsAnswer(p) && (by < core.InstantOf(now) || !p.At.IsZero() && by >= p.At):
 		return look.Warning, "Answer as soon as you can"
 	case needsAnswer(p):
 		return look.Warning, "Answer by " + standing.By(now, by)

@@ -6,13 +6,13 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestPlacesLeftIsNeverNegative(t *testing.T) {
 	s := smallscheme.New(t)
 	later := s.Guest("Chi", 220)
-	for kind, want := range map[m.OfferKind]string{m.OfferPickup: "1", m.OfferBuddy: "0"} {
+	for kind, want := range map[core.OfferKind]string{core.OfferPickup: "1", core.OfferBuddy: "0"} {
 		offer := s.Offer(s.Member("Volunteer for "+kind.String()), kind)
 		s.Match(offer, s.Guest("Ada", 10))
 		s.Match(offer, s.Guest("Bola", 110)) // once Ada needs no more help

@@ -9,8 +9,10 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func (s *screen) profileFolds(w *match.Workload) []fyne.CanvasObject {
@@ -48,8 +50,8 @@ func (s *screen) daysAway(w *match.Workload) (rows []fyne.CanvasObject) {
 		}
 		row := buttonRow{xwidget.Grow(xwidget.NewText(xwidget.Body, dates))}
 		row.add(xwidget.Quiet, "Remove", func() {
-			s.act(match.EditProfile{Person: w.Person, Edit: func(p *marketplace.VolunteerProfile) {
-				p.Away = slices.DeleteFunc(p.Away, func(r marketplace.Range) bool { return r == away })
+			s.act(match.EditProfile{Person: w.Person, Edit: func(p *volunteers.VolunteerProfile) {
+				p.Away = slices.DeleteFunc(p.Away, func(r core.Range) bool { return r == away })
 			}}, removed)
 		})
 		rows = append(rows, xwidget.Row(look.Space8, row...))
@@ -89,19 +91,19 @@ func (s *screen) changeLimit(w *match.Workload) {
 		Title: "Change limit", Verb: "Save", Toast: "The limit has been saved.", Fields: []*xwidget.Field{field},
 		Body: "This limit covers all offers, including pickups. Lowering the limit will not cancel any help that has " +
 			"already been agreed.",
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			limit, err := number.Value()
 			if strings.TrimSpace(number.Text()) != "" && !field.Check(err) {
 				return nil
 			}
-			return match.EditProfile{Person: w.Person, Edit: func(p *marketplace.VolunteerProfile) { p.Limit = limit }}
+			return match.EditProfile{Person: w.Person, Edit: func(p *volunteers.VolunteerProfile) { p.Limit = limit }}
 		},
 	}.Show(s.desk)
 }
 
 // mayBlockRooms is false for a lead if the host manages a room themselves.
 func (s *screen) mayBlockRooms() bool {
-	managedByHost := slices.ContainsFunc(s.got.rooms, func(r *marketplace.Room) bool { return !r.Facts.Host.IsZero() })
+	managedByHost := slices.ContainsFunc(s.got.rooms, func(r *core.Room) bool { return !r.Facts.Host.IsZero() })
 	return len(s.got.rooms) > 0 && s.actsForOther() != managedByHost
 }
 
@@ -123,22 +125,22 @@ func (s *screen) addDaysAway(w *match.Workload) {
 		Title: "Add days away", Verb: "Save", Toast: "These dates have been saved.", Fields: []*xwidget.Field{firstField, lastField, blockField},
 		Body: "Recruitment leads cannot request help that starts on these dates. Settle shows the dates to leads " +
 			"and coordinators. They are also stored without encryption on every member’s computer.",
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			from, firstErr := first.Value()
 			to, lastErr := last.Value()
 			if to.IsZero() {
 				to = from
 			}
-			switch away := (marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to) + 1}); {
+			switch away := (core.Range{From: ui.DateOf(from), To: ui.DateOf(to) + 1}); {
 			case !firstField.Check(firstErr) || !lastField.Check(lastErr):
 			case from.IsZero():
 				firstField.SetError("Enter the first day away")
 			case away.To <= max(away.From, s.today()):
 				lastField.SetError("The last day away must be today or later, and cannot be before the first day")
 			default:
-				edit := match.EditProfile{Person: w.Person, Edit: func(p *marketplace.VolunteerProfile) { p.Away = append(p.Away, away) }}
+				edit := match.EditProfile{Person: w.Person, Edit: func(p *volunteers.VolunteerProfile) { p.Away = append(p.Away, away) }}
 				if block.Checked {
-					edit.Block = []marketplace.Range{away}
+					edit.Block = []core.Range{away}
 				}
 				return edit
 			}
@@ -152,7 +154,7 @@ func (s *screen) changeDetails(w *match.Workload) {
 	ref := s.desk.Reference()
 	groups, sites := []xwidget.Option{{Label: notGiven}}, []xwidget.Option{{Label: notGiven}}
 	for _, g := range ref.StaffGroupsByLabel() {
-		if marketplace.PlainGroup(g.Code) == g.Code { // the others are too sensitive to store unencrypted
+		if core.PlainGroup(g.Code) == g.Code { // the others are too sensitive to store unencrypted
 			groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 		}
 	}
@@ -178,9 +180,9 @@ func (s *screen) changeDetails(w *match.Workload) {
 			xwidget.NewField("Background (optional)", "Some new colleagues ask for a volunteer who also moved to the UK "+
 				"from overseas", abroad),
 		},
-		Command: func() marketplace.Command {
+		Command: func() command.Command {
 			groupCode, siteCode, fromAbroad := staffGroup.Value(), site.Value(), abroad.Checked
-			return match.EditProfile{Person: w.Person, Edit: func(p *marketplace.VolunteerProfile) {
+			return match.EditProfile{Person: w.Person, Edit: func(p *volunteers.VolunteerProfile) {
 				p.Group, p.Site, p.FromAbroad = groupCode, siteCode, fromAbroad
 			}}
 		},

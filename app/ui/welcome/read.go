@@ -8,30 +8,32 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // pageData is what a volunteer's page or a lead's page of one pairing shows.
 type pageData struct {
 	view     string
-	pairings []marketplace.PairingRow // the open ones
-	focus    *marketplace.PairingRow  // the one that the route names
+	pairings []volunteers.PairingRow // the open ones
+	focus    *volunteers.PairingRow  // the one that the route names
 
-	warnings  map[marketplace.ID]caution.Warnings // by volunteer
+	warnings  map[core.ID]caution.Warnings // by volunteer
 	incidents []safety.Incident
 	approval  safety.Approval // the user's own
 
-	volunteer marketplace.ID
+	volunteer core.ID
 	name      string
-	offers    []marketplace.OfferRow
-	workload  *match.Workload     // nil unless Data is also a match.Source
-	rooms     []*marketplace.Room // that the volunteer hosts
-	forOthers int                 // requests that this lead needs to answer for volunteers without Settle
+	offers    []volunteers.OfferRow
+	workload  *match.Workload // nil unless Data is also a match.Source
+	rooms     []*core.Room    // that the volunteer hosts
+	forOthers int             // requests that this lead needs to answer for volunteers without Settle
 }
 
-func readPage(ctx context.Context, data Data, me marketplace.Me, r ui.Route) (got pageData, err error) {
+func readPage(ctx context.Context, data Data, me command.Me, r ui.Route) (got pageData, err error) {
 	got = pageData{view: viewOf(me, r), volunteer: me.Person}
 	if isLead(me) {
 		got.volunteer = cmp.Or(r.GetID("volunteer"), me.Person)
@@ -42,16 +44,16 @@ func readPage(ctx context.Context, data Data, me marketplace.Me, r ui.Route) (go
 		}
 	}
 	if got.view == viewMine && got.volunteer != me.Person {
-		err = got.readVolunteer(ctx, data, marketplace.OfferFilter{Volunteer: got.volunteer})
+		err = got.readVolunteer(ctx, data, volunteers.OfferFilter{Volunteer: got.volunteer})
 		return got, err
 	}
-	got.pairings, err = data.Pairings(ctx, marketplace.PairingFilter{Mine: true, Open: true})
+	got.pairings, err = data.Pairings(ctx, volunteers.PairingFilter{Mine: true, Open: true})
 	if err != nil {
 		return got, err
 	}
 	got.forOthers = countRows(got.pairings, needsLeadsAnswer)
-	got.pairings = slices.DeleteFunc(got.pairings, func(p marketplace.PairingRow) bool { return !isOwn(me, p) })
-	err = cmp.Or(got.readLeads(ctx, data), got.readVolunteer(ctx, data, marketplace.OfferFilter{Mine: true}))
+	got.pairings = slices.DeleteFunc(got.pairings, func(p volunteers.PairingRow) bool { return !isOwn(me, p) })
+	err = cmp.Or(got.readLeads(ctx, data), got.readVolunteer(ctx, data, volunteers.OfferFilter{Mine: true}))
 	return got, err
 }
 
@@ -62,7 +64,7 @@ func (d *pageData) readLeads(ctx context.Context, data Data) error {
 			continue
 		}
 		plan, err := data.Plan(ctx, p.Pairing)
-		if err != nil && marketplace.CodeOf(err) != marketplace.NotFound { // it may have just ended
+		if err != nil && core.CodeOf(err) != core.NotFound { // it may have just ended
 			return err
 		}
 		if plan.LeadName != "" {
@@ -73,15 +75,15 @@ func (d *pageData) readLeads(ctx context.Context, data Data) error {
 }
 
 // isOwn reports whether the user is the volunteer. Other implementations of Data may give only the side.
-func isOwn(me marketplace.Me, p marketplace.PairingRow) bool {
-	return p.Side == marketplace.SideHost && cmp.Or(p.VolunteerID, me.Person) == me.Person
+func isOwn(me command.Me, p volunteers.PairingRow) bool {
+	return p.Side == core.SideHost && cmp.Or(p.VolunteerID, me.Person) == me.Person
 }
 
 // readFocus finds the route's pairing, and the view in which the user can deal with it.
-func (d *pageData) readFocus(ctx context.Context, data Data, me marketplace.Me, r ui.Route) error {
+func (d *pageData) readFocus(ctx context.Context, data Data, me command.Me, r ui.Route) error {
 	d.view = viewMine
-	rows, err := data.Pairings(ctx, marketplace.PairingFilter{IDPrefix: r.ID.String()})
-	i := slices.IndexFunc(rows, func(p marketplace.PairingRow) bool { return p.Pairing == r.ID && p.Side != marketplace.SideNone })
+	rows, err := data.Pairings(ctx, volunteers.PairingFilter{IDPrefix: r.ID.String()})
+	i := slices.IndexFunc(rows, func(p volunteers.PairingRow) bool { return p.Pairing == r.ID && p.Side != core.SideNone })
 	if i < 0 {
 		return err
 	}
@@ -89,19 +91,19 @@ func (d *pageData) readFocus(ctx context.Context, data Data, me marketplace.Me, 
 	switch p := rows[i]; {
 	case isOwn(me, p):
 		d.volunteer = me.Person
-	case p.MayAnswer && (r.Get("view") == viewMine || p.Side == marketplace.SideHost), needsLeadsAnswer(p) && r.Get("view") == "":
+	case p.MayAnswer && (r.Get("view") == viewMine || p.Side == core.SideHost), needsLeadsAnswer(p) && r.Get("view") == "":
 		d.volunteer = p.VolunteerID
 	default:
 		d.view = viewAsked
 		if outing.Is(p.Kind) {
-			rows, err = data.Pairings(ctx, marketplace.PairingFilter{Offer: p.Offer})
-			d.pairings = slices.DeleteFunc(rows, func(other marketplace.PairingRow) bool { return other.Side != p.Side })
+			rows, err = data.Pairings(ctx, volunteers.PairingFilter{Offer: p.Offer})
+			d.pairings = slices.DeleteFunc(rows, func(other volunteers.PairingRow) bool { return other.Side != p.Side })
 		}
 	}
 	return err
 }
 
-func (d *pageData) readVolunteer(ctx context.Context, data Data, whose marketplace.OfferFilter) (err error) {
+func (d *pageData) readVolunteer(ctx context.Context, data Data, whose volunteers.OfferFilter) (err error) {
 	if d.offers, err = data.Offers(ctx, whose); err != nil {
 		return err
 	}
@@ -109,12 +111,12 @@ func (d *pageData) readVolunteer(ctx context.Context, data Data, whose marketpla
 		if whose.Mine { // the user's pairings have been read
 			break
 		}
-		rows, err := data.Pairings(ctx, marketplace.PairingFilter{Offer: o.Offer, Open: true})
+		rows, err := data.Pairings(ctx, volunteers.PairingFilter{Offer: o.Offer, Open: true})
 		if err != nil {
 			return err
 		}
 		d.name = o.Volunteer
-		d.pairings = append(d.pairings, slices.DeleteFunc(rows, func(p marketplace.PairingRow) bool { return !p.MayAnswer })...)
+		d.pairings = append(d.pairings, slices.DeleteFunc(rows, func(p volunteers.PairingRow) bool { return !p.MayAnswer })...)
 	}
 	workload, err := match.Read(ctx, data, match.WorkloadOf, d.volunteer)
 	if err != nil {

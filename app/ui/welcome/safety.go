@@ -10,11 +10,13 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
-func readWithSafety(ctx context.Context, data Data, me marketplace.Me, r ui.Route) (d pageData, err error) {
+func readWithSafety(ctx context.Context, data Data, me command.Me, r ui.Route) (d pageData, err error) {
 	if d, err = readPage(ctx, data, me, r); err != nil {
 		return d, err
 	}
@@ -28,8 +30,8 @@ func readWithSafety(ctx context.Context, data Data, me marketplace.Me, r ui.Rout
 	return d, err
 }
 
-func (d *pageData) readWarnings(v marketplace.View) (_ map[marketplace.ID]caution.Warnings, err error) {
-	all := map[marketplace.ID]caution.Warnings{}
+func (d *pageData) readWarnings(v command.View) (_ map[core.ID]caution.Warnings, err error) {
+	all := map[core.ID]caution.Warnings{}
 	shown := d.pairings
 	if d.focus != nil {
 		shown = append(slices.Clip(shown), *d.focus)
@@ -61,7 +63,7 @@ func (s *screen) reportButton(g group) (row buttonRow) {
 
 // report first asks who is involved, if several people share a car or an outing.
 func (s *screen) report(g group) {
-	open := func(p marketplace.PairingRow) {
+	open := func(p volunteers.PairingRow) {
 		safetyforms.Report(s.desk, s.data, safety.Report{Pairing: p.Pairing}, nil)
 	}
 	if len(g) == 1 {

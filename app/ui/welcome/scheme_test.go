@@ -14,7 +14,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 var minePage = ui.To(ui.PageWelcome).Set("view", "mine")
@@ -28,32 +29,32 @@ type helper struct {
 func newHelper(t *testing.T) *helper {
 	t.Helper()
 	s := smallscheme.New(t)
-	return &helper{s, s.Join("Tomasz Nowak", "RA2", m.RoleVolunteer)}
+	return &helper{s, s.Join("Tomasz Nowak", "RA2", core.RoleVolunteer)}
 }
 
-func (h *helper) offers(kind m.OfferKind, places int) m.ID {
+func (h *helper) offers(kind core.OfferKind, places int) core.ID {
 	h.T.Helper()
-	return h.Offer(h.tomasz.Person, kind, func(c *m.MakeOffer) { c.Facts.Capacity = places })
+	return h.Offer(h.tomasz.Person, kind, func(c *volunteers.MakeOffer) { c.Facts.Capacity = places })
 }
 
 // askFor requests one-off help at 10:30, in so many days.
-func (h *helper) askFor(offer, guest m.ID, inDays m.Date) m.ID {
+func (h *helper) askFor(offer, guest core.ID, inDays core.Date) core.ID {
 	h.T.Helper()
-	at := m.InstantOf((h.Today() + inDays).Time().Add(10*time.Hour + 30*time.Minute))
-	return h.Do(h.Founder, m.AskVolunteer{Offer: offer, Arrival: guest, At: at}).Began[0]
+	at := core.InstantOf((h.Today() + inDays).Time().Add(10*time.Hour + 30*time.Minute))
+	return h.Do(h.Founder, volunteers.AskVolunteer{Offer: offer, Arrival: guest, At: at}).Began[0]
 }
 
 // supports matches Tomasz with Amara, who lands today.
-func (h *helper) supports(kind m.OfferKind) m.ID {
+func (h *helper) supports(kind core.OfferKind) core.ID {
 	h.T.Helper()
 	return h.Match(h.offers(kind, 1), h.Guest("Amara", 0))
 }
 
 func (h *helper) wait(days int) { h.Now = h.Now.AddDate(0, 0, days) }
 
-func (h *helper) delay(guest m.ID, by time.Duration) {
+func (h *helper) delay(guest core.ID, by time.Duration) {
 	h.T.Helper()
-	h.ChangeGuest(guest, func(f *m.ArrivalFacts) { f.At = m.InstantOf(f.At.Time().Add(by)) })
+	h.ChangeGuest(guest, func(f *core.ArrivalFacts) { f.At = core.InstantOf(f.At.Time().Add(by)) })
 }
 
 // mine opens Tomasz's own page.
@@ -89,15 +90,15 @@ func open(s *smallscheme.Scheme, on *storetest.Computer, r ui.Route) *uitest.Des
 }
 
 // pairing reads a pairing on the founder's computer.
-func pairing(s *smallscheme.Scheme, id m.ID) m.PairingRow {
+func pairing(s *smallscheme.Scheme, id core.ID) volunteers.PairingRow {
 	s.T.Helper()
-	rows, err := s.Founder.Pairings(s.T.Context(), m.PairingFilter{IDPrefix: id.String()})
+	rows, err := s.Founder.Pairings(s.T.Context(), volunteers.PairingFilter{IDPrefix: id.String()})
 	expect.NoError(s.T, err)
 	expect.Len(s.T, rows, 1)
 	return rows[0]
 }
 
-func (h *helper) states(pairings ...m.ID) string {
+func (h *helper) states(pairings ...core.ID) string {
 	h.T.Helper()
 	var all []string
 	for _, id := range pairings {

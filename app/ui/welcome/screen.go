@@ -11,9 +11,12 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Data is what the page reads.
@@ -21,9 +24,9 @@ type Data interface {
 	coming.Source
 	match.Source
 	ui.ContactSource
-	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
-	Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error)
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
+	Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunteers.OfferRow, error)
+	Pairings(ctx context.Context, f volunteers.PairingFilter) ([]volunteers.PairingRow, error)
+	ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error)
 }
 
 // The views of the page, as the route names them.
@@ -44,7 +47,7 @@ type screen struct {
 
 	latest   ui.Latest
 	got      pageData
-	separate map[marketplace.ID]bool // pairings that the user has taken out of their car's group
+	separate map[core.ID]bool // pairings that the user has taken out of their car's group
 	finder   *finder
 	folds    parts.Folds
 	reload   func() // of the page that shows the cards
@@ -64,12 +67,12 @@ var (
 // New makes the page for a route. Its ID is a pairing. Its parameters are view; volunteer, for whom a lead acts;
 // and arrival, kind, language, on, near and full, which filter offers.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	s := &screen{desk: desk, data: data, route: r, view: viewOf(desk.Me(), r), separate: map[marketplace.ID]bool{}}
+	s := &screen{desk: desk, data: data, route: r, view: viewOf(desk.Me(), r), separate: map[core.ID]bool{}}
 	s.finder, s.reload = newFinder(s), s.load
 	return s
 }
 
-func viewOf(me marketplace.Me, r ui.Route) string {
+func viewOf(me command.Me, r ui.Route) string {
 	switch view := r.Get("view"); {
 	case !isLead(me), !r.ID.IsZero() && view != viewFind, !r.GetID("volunteer").IsZero():
 		return viewMine
@@ -79,8 +82,8 @@ func viewOf(me marketplace.Me, r ui.Route) string {
 	return viewFind
 }
 
-func isLead(me marketplace.Me) bool {
-	return me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+func isLead(me command.Me) bool {
+	return me.Roles.Has(core.RoleLead | core.RoleCoordinator)
 }
 
 // title is the page's name in the user's menu.
@@ -91,7 +94,7 @@ func (s *screen) title() string {
 	return "My volunteering"
 }
 
-func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
+func (s *screen) today() core.Date { return core.DateOf(s.desk.Now()) }
 
 // actsForOther reports whether a lead is looking at another volunteer's page.
 func (s *screen) actsForOther() bool {
@@ -138,7 +141,7 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 // Reload reads again, and keeps the filters and the selected row.
-func (s *screen) Reload(marketplace.Change) { s.load() }
+func (s *screen) Reload(core.Change) { s.load() }
 
 func (s *screen) load() {
 	if s.view == viewFind {

@@ -11,29 +11,30 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestOffersArePausedOpenedAndConfirmed(t *testing.T) {
 	h := newHelper(t)
-	offer := h.offers(m.OfferTour, 1)
-	state := func() m.OfferState {
+	offer := h.offers(core.OfferTour, 1)
+	state := func() core.OfferState {
 		detail, err := h.Founder.OfferDetail(t.Context(), offer)
 		expect.NoError(t, err)
 		return detail.State
 	}
 	desk := h.mine()
 	uitest.Press(t, desk, "Pause offer")
-	expect.Equal(t, state(), m.OfferPaused)
+	expect.Equal(t, state(), core.OfferPaused)
 	desk.Undos[0]()
-	expect.Equal(t, state(), m.OfferOpen)
+	expect.Equal(t, state(), core.OfferOpen)
 
 	h.wait(91)
-	expect.Equal(t, state(), m.OfferLapsed)
+	expect.Equal(t, state(), core.OfferLapsed)
 	desk = h.mine()
 	uitest.Press(t, desk, "Confirm offer")
-	expect.Equal(t, state(), m.OfferOpen)
+	expect.Equal(t, state(), core.OfferOpen)
 	uitest.Press(t, desk, "View offer")
 	uitest.Press(t, desk, "Offer help")
 	expect.Equal(t, desk.Routes, []ui.Route{ui.ToID(ui.PageOffer, offer), ui.To(ui.PageOffer)})
@@ -51,14 +52,14 @@ func volunteersListed(desk *uitest.Desk) (names []string) {
 func TestALeadLooksForAWelcomeForAnArrival(t *testing.T) {
 	s := smallscheme.New(t)
 	amara := s.Guest("Amara", 10)
-	lift := s.Offer(s.Member("Tomasz Nowak"), m.OfferPickup, func(c *m.MakeOffer) {
+	lift := s.Offer(s.Member("Tomasz Nowak"), core.OfferPickup, func(c *volunteers.MakeOffer) {
 		c.Title, c.Facts.Airports, c.Facts.Capacity = "A lift from Heathrow", []string{"LHR"}, 2
 	})
 	s.Match(lift, s.Guest("Bola", 12))
-	s.Offer(s.Member("Gita Gatwick"), m.OfferPickup, func(c *m.MakeOffer) { c.Facts.Airports = []string{"LGW"} })
-	s.Offer(s.Member("Wendy Weekends"), m.OfferPickup, func(c *m.MakeOffer) { c.Facts.Days = 0x60 })
-	s.Do(s.Founder, m.MoveOffer{Offer: s.Offer(s.Member("Paul Paused"), m.OfferPickup), To: m.OfferPaused})
-	s.Match(s.Offer(s.Member("Grace Hill"), m.OfferBuddy, func(c *m.MakeOffer) { c.Facts.Capacity = 2 }), amara)
+	s.Offer(s.Member("Gita Gatwick"), core.OfferPickup, func(c *volunteers.MakeOffer) { c.Facts.Airports = []string{"LGW"} })
+	s.Offer(s.Member("Wendy Weekends"), core.OfferPickup, func(c *volunteers.MakeOffer) { c.Facts.Days = 0x60 })
+	s.Do(s.Founder, volunteers.MoveOffer{Offer: s.Offer(s.Member("Paul Paused"), core.OfferPickup), To: core.OfferPaused})
+	s.Match(s.Offer(s.Member("Grace Hill"), core.OfferBuddy, func(c *volunteers.MakeOffer) { c.Facts.Capacity = 2 }), amara)
 
 	desk := open(s, s.Founder, ui.To(ui.PageWelcome).SetID("arrival", amara))
 	uitest.Picture(t, desk, "welcome-find")
@@ -74,18 +75,18 @@ func TestALeadLooksForAWelcomeForAnArrival(t *testing.T) {
 
 func TestChoicesGoIntoTheQuestionAndTheRoute(t *testing.T) {
 	s := smallscheme.New(t)
-	buddy := func(name string, differs func(*m.OfferFacts)) m.ID {
-		return s.Offer(s.Member(name), m.OfferBuddy, func(c *m.MakeOffer) {
+	buddy := func(name string, differs func(*core.OfferFacts)) core.ID {
+		return s.Offer(s.Member(name), core.OfferBuddy, func(c *volunteers.MakeOffer) {
 			c.Facts.Languages, c.Facts.Outcodes = []string{"pl"}, []string{"GU2"}
 			differs(&c.Facts)
 		})
 	}
-	buddy("Ann Fits", func(*m.OfferFacts) {})
-	s.Match(buddy("Fay Full", func(*m.OfferFacts) {}), s.Guest("Ada", 0))
-	buddy("Mo Mentor", func(f *m.OfferFacts) { f.Kind = m.OfferMentor })
-	buddy("Fran French", func(f *m.OfferFacts) { f.Languages = []string{"fr"} })
-	buddy("Reg Redhill", func(f *m.OfferFacts) { f.Outcodes = []string{"RH1"} })
-	buddy("Len Later", func(f *m.OfferFacts) { f.From = s.Today() + 60 })
+	buddy("Ann Fits", func(*core.OfferFacts) {})
+	s.Match(buddy("Fay Full", func(*core.OfferFacts) {}), s.Guest("Ada", 0))
+	buddy("Mo Mentor", func(f *core.OfferFacts) { f.Kind = core.OfferMentor })
+	buddy("Fran French", func(f *core.OfferFacts) { f.Languages = []string{"fr"} })
+	buddy("Reg Redhill", func(f *core.OfferFacts) { f.Outcodes = []string{"RH1"} })
+	buddy("Len Later", func(f *core.OfferFacts) { f.From = s.Today() + 60 })
 
 	desk := open(s, s.Founder, ui.To(ui.PageWelcome).Set("kind", "buddy").Set("language", "pl").Set("on", "2027-01-11").Set("near", "GU2"))
 	uitest.Picture(t, desk, "welcome-offers")
@@ -111,7 +112,7 @@ type damaged struct {
 	err error
 }
 
-func (d *damaged) Offers(ctx context.Context, f m.OfferFilter) ([]m.OfferRow, error) {
+func (d *damaged) Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunteers.OfferRow, error) {
 	if d.err != nil {
 		return nil, d.err
 	}
@@ -120,9 +121,9 @@ func (d *damaged) Offers(ctx context.Context, f m.OfferFilter) ([]m.OfferRow, er
 
 func TestAFailureIsASentenceWithAWayOn(t *testing.T) {
 	s := smallscheme.New(t)
-	s.Offer(s.Founder.Person, m.OfferBuddy, func(c *m.MakeOffer) { c.Title = "Coffee on Fridays" })
+	s.Offer(s.Founder.Person, core.OfferBuddy, func(c *volunteers.MakeOffer) { c.Title = "Coffee on Fridays" })
 	for _, view := range []string{"mine", "offers"} {
-		desk, store := s.Desk(s.Founder), &damaged{s.Founder.Store, m.Errorf(m.Damaged, "The database is damaged.")}
+		desk, store := s.Desk(s.Founder), &damaged{s.Founder.Store, core.Errorf(core.Damaged, "The database is damaged.")}
 		desk.Put(welcome.New(desk, store, ui.To(ui.PageWelcome).Set("view", view)))
 		uitest.Wants(t, desk.Page(), "The database is damaged.")
 		store.err = nil
@@ -135,7 +136,7 @@ func TestAFailureIsASentenceWithAWayOn(t *testing.T) {
 func TestReloadKeepsTheViewAndTheChoices(t *testing.T) {
 	s := smallscheme.New(t)
 	for name, area := range map[string]string{"Ann Clarke": "GU1", "Reg Redhill": "RH1"} {
-		s.Offer(s.Member(name), m.OfferBuddy, func(c *m.MakeOffer) { c.Facts.Outcodes = []string{area} })
+		s.Offer(s.Member(name), core.OfferBuddy, func(c *volunteers.MakeOffer) { c.Facts.Outcodes = []string{area} })
 	}
 	desk := s.Desk(s.Founder)
 	screen := welcome.New(desk, s.Founder.Store, ui.To(ui.PageWelcome))
@@ -143,7 +144,7 @@ func TestReloadKeepsTheViewAndTheChoices(t *testing.T) {
 	near := uitest.Find(desk.Page(), func(f *xwidget.TextField) bool { return f.Prefix == "Postcode area" })
 	near.SetText("GU1")
 	near.OnChanged("GU1")
-	screen.(ui.Reloader).Reload(m.Change{})
+	screen.(ui.Reloader).Reload(core.Change{})
 	expect.Equal(t, near.Text(), "GU1")
 	expect.Equal(t, volunteersListed(desk), []string{"Ann Clarke"})
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // joinFacts puts the facts that are not empty on one line.
@@ -15,7 +15,7 @@ func joinFacts(facts ...string) string {
 }
 
 // when says on which days and until when.
-func when(f marketplace.OfferFacts) string {
+func when(f core.OfferFacts) string {
 	words := listing.Days(f.Days)
 	if !f.From.IsZero() {
 		words += " from " + f.From.Short()
@@ -27,9 +27,9 @@ func when(f marketplace.OfferFacts) string {
 }
 
 // where says the places of an offer by their codes; nothing for anywhere.
-func where(f marketplace.OfferFacts) string {
+func where(f core.OfferFacts) string {
 	places := f.Outcodes
-	if f.Kind == marketplace.OfferPickup && len(f.Airports) > 0 {
+	if f.Kind == core.OfferPickup && len(f.Airports) > 0 {
 		places = f.Airports
 	}
 	if len(places) > 4 {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // The endings of backups' names.
@@ -19,12 +19,12 @@ const (
 )
 
 // NewName returns a name for a backup that no other file has.
-func NewName(key marketplace.DeviceID, now time.Time, damaged bool) string {
+func NewName(key core.DeviceID, now time.Time, damaged bool) string {
 	ending := soundEnding
 	if damaged {
 		ending = damagedEnding
 	}
-	return fmt.Sprintf("settle-backup-%s-%.8s-%.6s%s", now.In(marketplace.London).Format("2006-01-02-1504"), key, rand.Text(), ending)
+	return fmt.Sprintf("settle-backup-%s-%.8s-%.6s%s", now.In(core.London).Format("2006-01-02-1504"), key, rand.Text(), ending)
 }
 
 func isDamaged(file string) bool     { return strings.HasSuffix(file, damagedEnding) }

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // FileName is the plan's name in the data folder.
@@ -113,5 +113,5 @@ func (p Plan) usualSentence() string {
 		often = "every hour"
 	}
 	return fmt.Sprintf("Settle saves a backup in %s %s while your records change, and when it closes. "+
-		"It keeps one a day, up to %d. The last one was made on %s.", p.Folder, often, Keep, marketplace.InstantOf(p.Made))
+		"It keeps one a day, up to %d. The last one was made on %s.", p.Folder, often, Keep, core.InstantOf(p.Made))
 }

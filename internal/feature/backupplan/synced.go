@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // OneDrive counts a deleted backup against its storage for binDays. With syncedDaily bytes a day, backups take 1 GB.
@@ -17,7 +17,7 @@ func (p Plan) dailyCopies() int { return int(max(1, syncedDaily/max(1, p.Size)))
 
 // CopiesOn returns how many backups have been made so far on the day of now.
 func (p Plan) CopiesOn(now time.Time) int {
-	if marketplace.DateOf(now) != marketplace.DateOf(p.Made) {
+	if core.DateOf(now) != core.DateOf(p.Made) {
 		return 0
 	}
 	return p.Copies
@@ -46,5 +46,5 @@ func (p Plan) syncedSentence() string {
 		"The last one was made on %s. This folder is synced, so Settle makes fewer backups to save space. "+
 		"If this computer is lost, you could lose your last working day’s changes, unless you have shared them. "+
 		"Allow %.1f GB, because deleted backups can stay in the online recycle bin for %d days. Settle cannot tell if your storage is full.",
-		p.Folder, often, Keep, marketplace.InstantOf(p.Made), gigabytes, binDays)
+		p.Folder, often, Keep, core.InstantOf(p.Made), gigabytes, binDays)
 }

@@ -5,7 +5,10 @@ package catchup
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // The steps that are calls.
@@ -32,9 +35,9 @@ func StepQuestion(step string) string {
 }
 
 // Latest returns the last call among some steps, or nil. It asks whatever an earlier call would have asked.
-func Latest(steps []*marketplace.PlannedStep) *marketplace.PlannedStep {
+func Latest(steps []*arrivals.PlannedStep) *arrivals.PlannedStep {
 	for _, key := range slices.Backward(calls) {
-		if i := slices.IndexFunc(steps, func(s *marketplace.PlannedStep) bool { return s.Key == key }); i >= 0 {
+		if i := slices.IndexFunc(steps, func(s *arrivals.PlannedStep) bool { return s.Key == key }); i >= 0 {
 			return steps[i]
 		}
 	}
@@ -42,31 +45,31 @@ func Latest(steps []*marketplace.PlannedStep) *marketplace.PlannedStep {
 }
 
 // Next returns the step that a call would record now. If no call is due, it records contact.
-func Next(j *marketplace.Journey) string {
+func Next(j *arrivals.Journey) string {
 	if s := Latest(j.Late(0)); s != nil {
 		return s.Key
 	}
-	return marketplace.DayHeard
+	return core.DayHeard
 }
 
 // Call is what is still open for a guest, and that the caller may record.
 type Call struct {
-	Journey *marketplace.Journey
+	Journey *arrivals.Journey
 	Step    string
 
 	// Homes is set instead of Stay if the guest could be in more than one place. It has the call as it would be in each
 	// home, starting with the latest recorded arrival, and then as it would be somewhere else.
 	Homes []*Call
 
-	Stay          marketplace.JourneyBed // zero if there is no host to ask about
-	FirstNight    marketplace.Date       // the recorded one, or else the probable one
-	Planned       marketplace.FirstNight
+	Stay          arrivals.JourneyBed // zero if there is no host to ask about
+	FirstNight    core.Date           // the recorded one, or else the probable one
+	Planned       bookings.FirstNight
 	MovingIn      bool
 	RightToRent   bool
 	Leaving       bool
-	StillThere    bool                       // ask whether they still live there
-	TellLead      bool                       // the caller should ask that, but cannot record the answer
-	Pickup, Buddy marketplace.JourneyPairing // zero if not asked about
+	StillThere    bool                    // ask whether they still live there
+	TellLead      bool                    // the caller should ask that, but cannot record the answer
+	Pickup, Buddy arrivals.JourneyPairing // zero if not asked about
 	Steps         []string
 	NextHome      bool
 
@@ -77,7 +80,7 @@ type Call struct {
 }
 
 // Of reads only the journey, so that Home can ask it about everyone.
-func Of(j *marketplace.Journey, step string, caller marketplace.ID) *Call {
+func Of(j *arrivals.Journey, step string, caller core.ID) *Call {
 	c := &Call{Journey: j, Step: step}
 	c.findSteps(caller)
 	if j.Leads {
@@ -90,7 +93,7 @@ func Of(j *marketplace.Journey, step string, caller marketplace.ID) *Call {
 	return c
 }
 
-func (c *Call) findSteps(caller marketplace.ID) {
+func (c *Call) findSteps(caller core.ID) {
 	j := c.Journey
 	if c.Step == First { // one that is made late may be the only call before the stay ends
 		c.NextHome = j.MustMoveOn && j.Today > j.Lands.Date()+week
@@ -113,8 +116,8 @@ func (c *Call) findHelp() {
 	j := c.Journey
 	for _, p := range j.Pairings() {
 		switch {
-		case p.State != marketplace.PairingAccepted || p.Stopped:
-		case p.Kind == marketplace.OfferPickup:
+		case p.State != core.PairingAccepted || p.Stopped:
+		case p.Kind == core.OfferPickup:
 			c.Pickup = p
 		case p.Pairing == j.Contact.Pairing && c.Step != First && c.buddyIsUnheard(p):
 			c.Buddy = p
@@ -126,21 +129,21 @@ func (c *Call) findHelp() {
 const week = 7
 
 // buddyIsUnheard asks after the buddy's 12 weeks only if nobody has ever recorded anything.
-func (c *Call) buddyIsUnheard(p marketplace.JourneyPairing) bool {
+func (c *Call) buddyIsUnheard(p arrivals.JourneyPairing) bool {
 	j := c.Journey
 	return p.Logged.IsZero() || j.Today <= j.Contact.Until && p.Logged+week <= j.Today
 }
 
 // Answers reports whether the call asks what a task about a booking or match asks.
-func (c *Call) Answers(kind marketplace.TaskKind, about marketplace.ID) bool {
+func (c *Call) Answers(kind core.TaskKind, about core.ID) bool {
 	switch kind {
-	case marketplace.TaskMarkArrived:
+	case command.TaskMarkArrived:
 		return c.MovingIn && about == c.Stay.Booking
-	case marketplace.TaskMarkLeft:
+	case command.TaskMarkLeft:
 		return c.Leaving && about == c.Stay.Booking
-	case marketplace.TaskRightToRent:
+	case command.TaskRightToRent:
 		return c.RightToRent && about == c.Stay.Booking
-	case marketplace.TaskFinishPairing:
+	case command.TaskFinishPairing:
 		return about == c.Pickup.Pairing
 	}
 	return false

@@ -5,14 +5,17 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // findHomes never guesses where the guest is, because "not safe" stops the host that it is saved against.
-func (c *Call) findHomes(caller marketplace.ID) {
+func (c *Call) findHomes(caller core.ID) {
 	stays := c.Journey.Stays()
 	open := c.openHomes(stays)
-	own := slices.IndexFunc(open, func(b marketplace.JourneyBed) bool { return b.Host == caller && c.coversTonight(b) })
+	own := slices.IndexFunc(open, func(b arrivals.JourneyBed) bool { return b.Host == caller && c.coversTonight(b) })
 	isOutside := c.Journey.HasBedOutside()
 	switch {
 	case own >= 0: // the question would show a host that the guest in their house has somewhere else to go
@@ -34,14 +37,14 @@ func (c *Call) findHomes(caller marketplace.ID) {
 	}
 }
 
-func isOpen(b marketplace.JourneyBed) bool {
-	return b.State.In(marketplace.StateConfirmed, marketplace.StateArrived)
+func isOpen(b arrivals.JourneyBed) bool {
+	return b.State.In(core.StateConfirmed, core.StateArrived)
 }
 
 // openHomes returns one open booking for each home: the last to begin, or else the first to come.
-func (c *Call) openHomes(stays []marketplace.JourneyBed) (homes []marketplace.JourneyBed) {
+func (c *Call) openHomes(stays []arrivals.JourneyBed) (homes []arrivals.JourneyBed) {
 	for _, b := range stays {
-		same := slices.IndexFunc(homes, func(h marketplace.JourneyBed) bool { return cmp.Or(h.Home, h.Room) == cmp.Or(b.Home, b.Room) })
+		same := slices.IndexFunc(homes, func(h arrivals.JourneyBed) bool { return cmp.Or(h.Home, h.Room) == cmp.Or(b.Home, b.Room) })
 		switch {
 		case !isOpen(b):
 		case same < 0:
@@ -50,30 +53,30 @@ func (c *Call) openHomes(stays []marketplace.JourneyBed) (homes []marketplace.Jo
 			homes[same] = b
 		}
 	}
-	slices.SortStableFunc(homes, func(x, y marketplace.JourneyBed) int { return cmp.Compare(y.ArrivedOn, x.ArrivedOn) })
+	slices.SortStableFunc(homes, func(x, y arrivals.JourneyBed) int { return cmp.Compare(y.ArrivedOn, x.ArrivedOn) })
 	return homes
 }
 
-func (c *Call) hasBegun(b marketplace.JourneyBed) bool {
-	return !b.ArrivedOn.IsZero() || b.Dates.From <= c.Journey.Today && b.Dates.To > marketplace.NightOf(c.Journey.Lands)
+func (c *Call) hasBegun(b arrivals.JourneyBed) bool {
+	return !b.ArrivedOn.IsZero() || b.Dates.From <= c.Journey.Today && b.Dates.To > guests.NightOf(c.Journey.Lands)
 }
 
-func (c *Call) coversTonight(b marketplace.JourneyBed) bool {
+func (c *Call) coversTonight(b arrivals.JourneyBed) bool {
 	return c.hasBegun(b) && b.Dates.To > c.Journey.Today
 }
 
 // mayHaveLeft reports whether a later call should ask if a stay is still under way.
-func (c *Call) mayHaveLeft(b marketplace.JourneyBed) bool {
+func (c *Call) mayHaveLeft(b arrivals.JourneyBed) bool {
 	return c.Step != First && isOpen(b) && c.coversTonight(b)
 }
 
-func (c *Call) askAbout(stay marketplace.JourneyBed) {
-	c.Stay, c.Planned = stay, marketplace.FirstNightFor(stay.Dates, c.Journey)
+func (c *Call) askAbout(stay arrivals.JourneyBed) {
+	c.Stay, c.Planned = stay, arrivals.FirstNightFor(stay.Dates, c.Journey)
 	c.FirstNight = cmp.Or(c.Stay.ArrivedOn, c.Planned.On)
 	if !isOpen(stay) || !c.hasBegun(stay) {
 		return
 	}
-	staysOn := slices.ContainsFunc(c.Journey.Beds(), func(next marketplace.JourneyBed) bool {
+	staysOn := slices.ContainsFunc(c.Journey.Beds(), func(next arrivals.JourneyBed) bool {
 		return next.Room == stay.Room && next.Dates.From == stay.Dates.To
 	})
 	c.MovingIn = stay.ArrivedOn.IsZero()
@@ -83,17 +86,17 @@ func (c *Call) askAbout(stay marketplace.JourneyBed) {
 }
 
 // Bookings finds a booking's row, which is zero if there is none.
-type Bookings func(marketplace.ID) marketplace.BookingRow
+type Bookings func(core.ID) bookings.BookingRow
 
 // BookingsOf looks among one guest's bookings.
-func BookingsOf(guest *marketplace.ArrivalDetail) Bookings {
-	return func(id marketplace.ID) marketplace.BookingRow {
+func BookingsOf(guest *arrivals.ArrivalDetail) Bookings {
+	return func(id core.ID) bookings.BookingRow {
 		for _, b := range guest.Bookings {
 			if b.Booking == id {
 				return b
 			}
 		}
-		return marketplace.BookingRow{}
+		return bookings.BookingRow{}
 	}
 }
 
@@ -101,7 +104,7 @@ func BookingsOf(guest *marketplace.ArrivalDetail) Bookings {
 func (c *Call) Where(booking Bookings) string { return Where(booking(c.Stay.Booking)) }
 
 // Where is [Call.Where] for any stay.
-func Where(row marketplace.BookingRow) string {
+func Where(row bookings.BookingRow) string {
 	if row.HostName == "" {
 		return "in “" + row.RoomTitle + "”"
 	}

@@ -5,12 +5,16 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Complete adds what takes the booking's whole history to know.
-func (c *Call) Complete(v marketplace.View) error {
+func (c *Call) Complete(v command.View) error {
 	for _, home := range c.Homes {
 		if err := home.Complete(v); err != nil {
 			return err
@@ -34,11 +38,11 @@ func (c *Call) Complete(v marketplace.View) error {
 	c.Unchecked = nil
 	booking, ok := room.BookingByID(c.Stay.Booking)
 	if ok && c.MovingIn && c.Stay.Shared { // a sharer may have landed first
-		c.Planned = booking.FirstNight(v)
+		c.Planned = bookings.BookingFirstNight(booking, v)
 		c.FirstNight = c.Planned.On
 	}
 	if ok && c.RightToRent {
-		for _, check := range booking.AdultChecks(c.Journey.Today) {
+		for _, check := range bookings.AdultChecks(booking, c.Journey.Today) {
 			if check.On.IsZero() {
 				c.Unchecked = append(c.Unchecked, check.Adult)
 			}
@@ -50,33 +54,33 @@ func (c *Call) Complete(v marketplace.View) error {
 	}
 	lastDay := min(c.Journey.Today, cmp.Or(c.Stay.LeftOn, c.Stay.Dates.To))
 	c.Feelings = said.ForGuest && !slices.ContainsFunc(said.Given, func(a safety.GivenAnswers) bool {
-		isTheirs := a.From == marketplace.SideGuest && a.Guest == c.Journey.Arrival && !a.Misfiled
+		isTheirs := a.From == core.SideGuest && a.Guest == c.Journey.Arrival && !a.Misfiled
 		return isTheirs && a.At >= c.Journey.AnswersFrom && a.At.Date() > max(lastDay-week, c.Stay.Dates.From-1)
 	})
 	return nil
 }
 
 // AtDoor returns the day on which the guest reached the room, or was due to.
-func (c *Call) AtDoor() marketplace.Date {
+func (c *Call) AtDoor() core.Date {
 	return min(c.Planned.DayAtDoor(c.FirstNight, c.Journey.Lands), c.Journey.Today)
 }
 
 // BlankAnswers returns the 3 questions, unanswered.
 func (c *Call) BlankAnswers() safety.Answers {
-	return safety.Answers{Booking: c.Stay.Booking, From: marketplace.SideGuest, Guest: c.Journey.Arrival}
+	return safety.Answers{Booking: c.Stay.Booking, From: core.SideGuest, Guest: c.Journey.Arrival}
 }
 
 // Checks records that the host checked each adult's right to rent.
-func (c *Call) Checks(on marketplace.Date) (all []marketplace.Command) {
+func (c *Call) Checks(on core.Date) (all []command.Command) {
 	for _, adult := range c.Unchecked {
-		all = append(all, marketplace.RecordRightToRent{Booking: c.Stay.Booking, On: on, ByHost: true, Adult: adult})
+		all = append(all, bookings.RecordRightToRent{Booking: c.Stay.Booking, On: on, ByHost: true, Adult: adult})
 	}
 	return all
 }
 
 // PickupEnded records whether the driver came.
-func (c *Call) PickupEnded(as marketplace.PairingState) marketplace.FinishPairing {
-	return marketplace.FinishPairing{Pairing: c.Pickup.Pairing, To: as, On: min(c.Journey.Lands.Date(), c.Journey.Today)}
+func (c *Call) PickupEnded(as core.PairingState) volunteers.FinishPairing {
+	return volunteers.FinishPairing{Pairing: c.Pickup.Pairing, To: as, On: min(c.Journey.Lands.Date(), c.Journey.Today)}
 }
 
 // Label is for the button that opens a call's form.
@@ -88,13 +92,13 @@ func Label(step string) string {
 }
 
 // Ways returns a way to record the call for each place where the guest may be, and what to ask about.
-func (c *Call) Ways(booking Bookings) (ways []marketplace.Way, topics []string) {
+func (c *Call) Ways(booking Bookings) (ways []command.Way, topics []string) {
 	way, topics := c.way()
 	if c.StillThere { // no command follows from a yes
 		topics = append(topics, "whether they are still living "+c.Where(booking))
 	}
 	if len(c.Homes) == 0 {
-		return []marketplace.Way{way}, topics
+		return []command.Way{way}, topics
 	}
 	for i, name := range c.HomeNames(booking) {
 		way, _ = c.Homes[i].way()
@@ -106,9 +110,9 @@ func (c *Call) Ways(booking Bookings) (ways []marketplace.Way, topics []string) 
 
 // way returns the commands for a completed call in which everything went as planned, and names what they are about.
 // Safety comes first, a check comes before the departure that would refuse it, and the call itself comes last.
-func (c *Call) way() (way marketplace.Way, topics []string) {
-	var all marketplace.Batch
-	ask := func(open bool, topic string, commands ...marketplace.Command) {
+func (c *Call) way() (way command.Way, topics []string) {
+	var all command.Batch
+	ask := func(open bool, topic string, commands ...command.Command) {
 		if open {
 			topics = append(topics, topic)
 			all.Commands = append(all.Commands, commands...)
@@ -116,21 +120,21 @@ func (c *Call) way() (way marketplace.Way, topics []string) {
 	}
 	j, stay := c.Journey, c.Stay
 	ask(c.Feelings, "their stay", c.BlankAnswers())
-	ask(c.MovingIn, "moving in", marketplace.MarkArrived{Booking: stay.Booking, On: c.FirstNight})
-	ask(!c.Pickup.Pairing.IsZero(), "the pickup", c.PickupEnded(marketplace.PairingDone))
+	ask(c.MovingIn, "moving in", bookings.MarkArrived{Booking: stay.Booking, On: c.FirstNight})
+	ask(!c.Pickup.Pairing.IsZero(), "the pickup", c.PickupEnded(core.PairingDone))
 	ask(len(c.Unchecked) > 0, "the right to rent check", c.Checks(c.AtDoor())...)
-	ask(!c.Buddy.Pairing.IsZero(), "their buddy", marketplace.LogContact{Pairing: c.Buddy.Pairing, How: marketplace.ContactCall})
+	ask(!c.Buddy.Pairing.IsZero(), "their buddy", volunteers.LogContact{Pairing: c.Buddy.Pairing, How: core.ContactCall})
 	for _, step := range c.Steps {
-		ask(true, "starting work", j.Tick(step, marketplace.StepDone, 0))
+		ask(true, "starting work", j.Tick(step, core.StepDone, 0))
 	}
-	ask(c.NextHome, "their next home", marketplace.PlanNextHome{Arrival: j.Arrival})
-	ask(c.Leaving, "moving out", marketplace.MarkLeft{Booking: stay.Booking, On: stay.Dates.To})
-	all.Commands = append(all.Commands, j.Tick(c.Step, marketplace.StepDone, 0))
-	return marketplace.Way{Label: Label(c.Step), Do: all, Open: true}, slices.Compact(topics)
+	ask(c.NextHome, "their next home", arrivals.PlanNextHome{Arrival: j.Arrival})
+	ask(c.Leaving, "moving out", bookings.MarkLeft{Booking: stay.Booking, On: stay.Dates.To})
+	all.Commands = append(all.Commands, j.Tick(c.Step, core.StepDone, 0))
+	return command.Way{Label: Label(c.Step), Do: all, Open: true}, slices.Compact(topics)
 }
 
 // In returns the call that a task offers first, if it offers one.
-func In(t *marketplace.Task) (tick marketplace.TickStep, ok bool) {
+func In(t *command.Task) (tick arrivals.TickStep, ok bool) {
 	if len(t.Ways()) == 0 {
 		return tick, false
 	}
@@ -138,11 +142,11 @@ func In(t *marketplace.Task) (tick marketplace.TickStep, ok bool) {
 }
 
 // RecordedBy returns the call that a way records, if it is one of [Call.Ways].
-func RecordedBy(way marketplace.Way) (tick marketplace.TickStep, ok bool) {
-	all, _ := way.Do.(marketplace.Batch)
+func RecordedBy(way command.Way) (tick arrivals.TickStep, ok bool) {
+	all, _ := way.Do.(command.Batch)
 	if len(all.Commands) == 0 {
 		return tick, false
 	}
-	tick, _ = all.Commands[len(all.Commands)-1].(marketplace.TickStep)
+	tick, _ = all.Commands[len(all.Commands)-1].(arrivals.TickStep)
 	return tick, IsCall(tick.Step)
 }

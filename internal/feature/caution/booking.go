@@ -4,33 +4,36 @@ import (
 	"errors"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
-func (c *checker) booking(id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
+func (c *checker) booking(id core.ID) (*core.Room, *core.Booking, error) {
 	r, err := c.RoomOfBooking(id)
 	if err != nil {
 		return nil, nil, err
 	}
 	b, ok := r.BookingByID(id)
 	if !ok {
-		return nil, nil, marketplace.ErrNotFound
+		return nil, nil, core.ErrNotFound
 	}
 	return r, b, nil
 }
 
 // drafted returns the first draft with a kind of fact. The fact is nil if there is none.
-func drafted[F marketplace.Fact](drafts []marketplace.Draft) (none F, _ marketplace.Draft) {
+func drafted[F core.Fact](drafts []core.Draft) (none F, _ core.Draft) {
 	for _, d := range drafts {
 		if fact, ok := d.Fact.(F); ok {
 			return fact, d
 		}
 	}
-	return none, marketplace.Draft{}
+	return none, core.Draft{}
 }
 
-func (c *checker) requesting(drafts []marketplace.Draft) error {
-	request, d := drafted[*marketplace.BookingRequested](drafts)
+func (c *checker) requesting(drafts []core.Draft) error {
+	request, d := drafted[*core.BookingRequested](drafts)
 	if request == nil {
 		return c.requestTerms(drafts)
 	}
@@ -38,13 +41,13 @@ func (c *checker) requesting(drafts []marketplace.Draft) error {
 	if err != nil {
 		return err
 	}
-	unsent := &marketplace.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
-	doubts, err := r.CautionsAbout(c, unsent, fit.NeverSuggest|fit.Warn)
+	unsent := &core.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
+	doubts, err := bookings.CautionsAbout(r, c, unsent, fit.NeverSuggest|fit.Warn)
 	c.add(Read, doubts...)
 	return errors.Join(err, c.requestTerms(drafts), c.bookedInLookalike(r, unsent), c.warnAbout(request.Facts.People, r.ID), c.letting(r, false))
 }
 
-func (c *checker) addingGuest(booking marketplace.ID, drafts []marketplace.Draft) error {
+func (c *checker) addingGuest(booking core.ID, drafts []core.Draft) error {
 	r, b, err := c.booking(booking)
 	if err != nil {
 		return err
@@ -54,7 +57,7 @@ func (c *checker) addingGuest(booking marketplace.ID, drafts []marketplace.Draft
 }
 
 // accepting shows the warnings about a host to the lead who answers for them. The lead who asked may not be able to read those.
-func (c *checker) accepting(booking marketplace.ID) error {
+func (c *checker) accepting(booking core.ID) error {
 	r, b, err := c.booking(booking)
 	if err != nil || r.HostPerson() == c.Actor().Person || b.Facts.Lead == c.Actor().Person {
 		return err
@@ -63,7 +66,7 @@ func (c *checker) accepting(booking marketplace.ID) error {
 }
 
 // moving warns about the next host if the move also confirms their booking.
-func (c *checker) moving(move marketplace.MoveBooking, drafts []marketplace.Draft) error {
+func (c *checker) moving(move bookings.MoveBooking, drafts []core.Draft) error {
 	r, b, err := c.booking(move.To)
 	if err != nil || !b.ConfirmedAt.IsZero() {
 		return err
@@ -76,17 +79,17 @@ func (c *checker) moving(move marketplace.MoveBooking, drafts []marketplace.Draf
 
 // letting adds the host's approval and the kind of tenancy. A host who is also a lead is not told about their own
 // approval, and a refusal already says if it is required.
-func (c *checker) letting(r *marketplace.Room, refused bool) error {
-	clearance, err := r.Clearance(c)
+func (c *checker) letting(r *core.Room, refused bool) error {
+	clearance, err := command.RoomClearance(r, c)
 	if r.HostPerson() != c.Actor().Person && !(refused && clearance.Barred()) {
 		c.add(Read, clearance.Warning())
 	}
-	c.add(Read, r.TenancyWarning(c.today()))
+	c.add(Read, rooms.TenancyWarning(r, c.today()))
 	return err
 }
 
-func (c *checker) proposing(drafts []marketplace.Draft) error {
-	change, _ := drafted[*marketplace.ChangeProposed](drafts)
+func (c *checker) proposing(drafts []core.Draft) error {
+	change, _ := drafted[*core.ChangeProposed](drafts)
 	if change == nil {
 		return nil
 	}
@@ -97,7 +100,7 @@ func (c *checker) proposing(drafts []marketplace.Draft) error {
 	return c.newDates(r, b, change.Dates)
 }
 
-func (c *checker) answering(answer marketplace.AnswerChange) error {
+func (c *checker) answering(answer bookings.AnswerChange) error {
 	r, b, err := c.booking(answer.Booking)
 	if err != nil {
 		return err
@@ -108,14 +111,14 @@ func (c *checker) answering(answer marketplace.AnswerChange) error {
 	return nil
 }
 
-func (c *checker) isAskedByOthers(r *marketplace.Room, b *marketplace.Booking, nights marketplace.Range) bool {
-	placement := marketplace.Placement{Room: r, Party: marketplace.Party{Arrivals: b.Guests()}, Nights: nights, Now: c.now()}
+func (c *checker) isAskedByOthers(r *core.Room, b *core.Booking, nights core.Range) bool {
+	placement := bookings.Placement{Room: r, Party: bookings.Party{Arrivals: b.Guests()}, Nights: nights, Now: c.now()}
 	return placement.Check(fit.AskedByOthers) != 0
 }
 
 // newDates is read by hosts as well as leads.
-func (c *checker) newDates(r *marketplace.Room, b *marketplace.Booking, dates marketplace.Range) error {
-	booked := marketplace.BookingDetail{BookingRow: marketplace.BookingRow{Dates: b.Dates}, CheckedUntil: r.CheckedUntil}
+func (c *checker) newDates(r *core.Room, b *core.Booking, dates core.Range) error {
+	booked := bookings.BookingDetail{BookingRow: bookings.BookingRow{Dates: b.Dates}, CheckedUntil: r.CheckedUntil}
 	c.add(Read, booked.ExtensionWarning(dates, c.today()))
 	for _, added := range dates.Without(b.Dates) {
 		if c.isAskedByOthers(r, b, added) {

@@ -13,88 +13,95 @@ import (
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // rule adds a command's cautions, given what it would write. There are no drafts if it would be refused.
-type rule func(*checker, []marketplace.Draft) error
+type rule func(*checker, []core.Draft) error
 
 // ruleFor returns nil for a command that never has cautions.
-func ruleFor(command marketplace.Command) rule {
+func ruleFor(command command.Command) rule {
 	switch command := command.(type) {
-	case marketplace.ConfirmBooking:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.confirming(command.Booking, drafts) }
-	case marketplace.RequestBooking, marketplace.NoteStay:
+	case bookings.ConfirmBooking:
+		return func(c *checker, drafts []core.Draft) error { return c.confirming(command.Booking, drafts) }
+	case bookings.RequestBooking, bookings.NoteStay:
 		return (*checker).requesting
-	case marketplace.AddGuest:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.addingGuest(command.Booking, drafts) }
-	case marketplace.AcceptBooking:
-		return func(c *checker, _ []marketplace.Draft) error { return c.accepting(command.Booking) }
-	case marketplace.MoveBooking:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.moving(command, drafts) }
+	case bookings.AddGuest:
+		return func(c *checker, drafts []core.Draft) error { return c.addingGuest(command.Booking, drafts) }
+	case bookings.AcceptBooking:
+		return func(c *checker, _ []core.Draft) error { return c.accepting(command.Booking) }
+	case bookings.MoveBooking:
+		return func(c *checker, drafts []core.Draft) error { return c.moving(command, drafts) }
 	case payment.Set:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.changingPayer(command, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.changingPayer(command, drafts) }
 	case payment.SetDefault:
 		return (*checker).changingDefault
-	case marketplace.AskVolunteer:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.askingVolunteer(command, drafts) }
+	case volunteers.AskVolunteer:
+		return func(c *checker, drafts []core.Draft) error { return c.askingVolunteer(command, drafts) }
 	case match.AskInTurn:
-		return func(c *checker, _ []marketplace.Draft) error { return c.askingInTurn(command) }
-	case match.EditProfile, marketplace.DescribeVolunteer:
+		return func(c *checker, _ []core.Draft) error { return c.askingInTurn(command) }
+	case match.EditProfile, volunteers.DescribeVolunteer:
 		return (*checker).goingAway
-	case marketplace.RecordAnswers:
-		return func(c *checker, _ []marketplace.Draft) error { return c.removingWishes(command) }
-	case marketplace.CallHosts:
-		return func(c *checker, _ []marketplace.Draft) error { return c.callingHosts(command) }
-	case marketplace.NameTeam:
-		if command.Role == marketplace.TeamLead {
-			return func(c *checker, _ []marketplace.Draft) error { return c.handingOver(command) }
+	case arrivals.RecordAnswers:
+		return func(c *checker, _ []core.Draft) error { return c.removingWishes(command) }
+	case bookings.CallHosts:
+		return func(c *checker, _ []core.Draft) error { return c.callingHosts(command) }
+	case arrivals.NameTeam:
+		if command.Role == core.TeamLead {
+			return func(c *checker, _ []core.Draft) error { return c.handingOver(command) }
 		}
-	case marketplace.BookOwnRoom, marketplace.BookCurrentStay:
+	case bookings.BookOwnRoom, bookings.BookCurrentStay:
 		return (*checker).bookingAtOnce
-	case marketplace.BookByPhone:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.bookingByPhone(command, drafts) }
-	case marketplace.ProposeChange:
+	case bookings.BookByPhone:
+		return func(c *checker, drafts []core.Draft) error { return c.bookingByPhone(command, drafts) }
+	case bookings.ProposeChange:
 		return (*checker).proposing
-	case marketplace.AcceptPairing:
-		return func(c *checker, drafts []marketplace.Draft) error {
+	case volunteers.AcceptPairing:
+		return func(c *checker, drafts []core.Draft) error {
 			c.acceptingPickup(command.Pairing, drafts)
 			return c.acceptingHelp(command.Pairing)
 		}
-	case marketplace.CorrectBooking:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.correcting(command, drafts) }
-	case marketplace.ChangeArrival, marketplace.EditPersonal, namedhelp.Note:
+	case bookings.CorrectBooking:
+		return func(c *checker, drafts []core.Draft) error { return c.correcting(command, drafts) }
+	case arrivals.ChangeArrival, arrivals.EditPersonal, namedhelp.Note:
 		return (*checker).editingGuest
 	case namedhelp.Add:
-		return func(c *checker, _ []marketplace.Draft) error { return c.takingOn(command.Guest, command.Kind) }
+		return func(c *checker, _ []core.Draft) error { return c.takingOn(command.Guest, command.Kind) }
 	case namedhelp.Match:
-		return func(c *checker, _ []marketplace.Draft) error { return c.takingOn(command.Guest, command.Kind) }
-	case marketplace.AnswerChange:
-		return func(c *checker, _ []marketplace.Draft) error { return c.answering(command) }
-	case marketplace.ListRoom:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.listingAgain(command, drafts) }
+		return func(c *checker, _ []core.Draft) error { return c.takingOn(command.Guest, command.Kind) }
+	case bookings.AnswerChange:
+		return func(c *checker, _ []core.Draft) error { return c.answering(command) }
+	case rooms.ListRoom:
+		return func(c *checker, drafts []core.Draft) error { return c.listingAgain(command, drafts) }
 	case NewListing:
 		return ruleFor(command.Listing())
 	case giveaway.Remove:
 		return (*checker).redacting
-	case marketplace.MakeOffer, marketplace.ChangeOffer, marketplace.AddVolunteer:
+	case volunteers.MakeOffer, volunteers.ChangeOffer, imports.AddVolunteer:
 		return (*checker).offering
-	case marketplace.AddAwaitedHost:
-		return func(c *checker, _ []marketplace.Draft) error { return c.admitting(nil, command.Room) }
+	case imports.AddAwaitedHost:
+		return func(c *checker, _ []core.Draft) error { return c.admitting(nil, command.Room) }
 	case safety.Approve:
 		if !command.Withdraw {
-			return func(c *checker, _ []marketplace.Draft) error { return c.admitting(command.People) }
+			return func(c *checker, _ []core.Draft) error { return c.admitting(command.People) }
 		}
-	case marketplace.ErasePerson:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.erasing(command, drafts) }
+	case amend.ErasePerson:
+		return func(c *checker, drafts []core.Draft) error { return c.erasing(command, drafts) }
 	case membermerge.Merge:
-		return func(c *checker, _ []marketplace.Draft) error { return c.mergingHosts(command) }
+		return func(c *checker, _ []core.Draft) error { return c.mergingHosts(command) }
 	case rentpaid.Marking:
-		return func(c *checker, _ []marketplace.Draft) error {
+		return func(c *checker, _ []core.Draft) error {
 			c.add(Read, command.Surprises()...)
 			return nil
 		}
@@ -106,12 +113,12 @@ const unchecked = "Settle could not check for warnings, such as whether a room m
 
 // Before returns what the view's actor has still to read before a command, and its refusal if it would be refused.
 // A failure to read is itself a caution, so that it neither blocks the command nor passes for "nothing to check".
-func Before(v marketplace.View, command marketplace.Command) (_ List, refusal error) {
-	switch command := command.(type) {
+func Before(v command.View, theCommand command.Command) (_ List, refusal error) {
+	switch command := theCommand.(type) {
 	case shown:
 		all, refusal := Before(v, command.like)
 		return slices.DeleteFunc(all, func(c Caution) bool { return slices.Contains(command.sentences, c.Text) }), refusal
-	case marketplace.Batch:
+	case command.Batch:
 		var all List
 		for _, each := range command.Commands {
 			if more, refusal := Before(v, each); refusal == nil {
@@ -120,13 +127,13 @@ func Before(v marketplace.View, command marketplace.Command) (_ List, refusal er
 		}
 		return all, nil
 	}
-	check := ruleFor(command)
+	check := ruleFor(theCommand)
 	if check == nil {
 		return nil, nil
 	}
 	c := newChecker(v)
-	drafts, err := draftsOf(c, command)
-	if _, refused := errors.AsType[*marketplace.Error](err); refused {
+	drafts, err := draftsOf(c, theCommand)
+	if _, refused := errors.AsType[*core.Error](err); refused {
 		refusal, err = err, nil
 	}
 	if err != nil || check(c, drafts) != nil {
@@ -137,9 +144,9 @@ func Before(v marketplace.View, command marketplace.Command) (_ List, refusal er
 }
 
 // draftsOf does not decide a search or an acceptance. Their rules need no drafts, and a cohort's would take twice as long.
-func draftsOf(v marketplace.View, command marketplace.Command) ([]marketplace.Draft, error) {
+func draftsOf(v command.View, command command.Command) ([]core.Draft, error) {
 	switch command.(type) {
-	case marketplace.CallHosts, match.AskInTurn, marketplace.AcceptBooking:
+	case bookings.CallHosts, match.AskInTurn, bookings.AcceptBooking:
 		return nil, nil
 	}
 	return command.Decide(v)
@@ -147,16 +154,16 @@ func draftsOf(v marketplace.View, command marketplace.Command) ([]marketplace.Dr
 
 // Source is a store.
 type Source interface {
-	WithView(ctx context.Context, read func(marketplace.View) error) error
+	WithView(ctx context.Context, read func(command.View) error) error
 }
 
 // Load is [Before] for a command that is about to run. A command that will fail has no cautions, because its error matters more.
-func Load(ctx context.Context, source Source, command marketplace.Command) (all List) {
-	if !Covers(command) {
+func Load(ctx context.Context, source Source, theCommand command.Command) (all List) {
+	if !Covers(theCommand) {
 		return nil
 	}
-	err := source.WithView(ctx, func(v marketplace.View) (refusal error) {
-		all, refusal = Before(v, command)
+	err := source.WithView(ctx, func(v command.View) (refusal error) {
+		all, refusal = Before(v, theCommand)
 		return refusal
 	})
 	if err != nil {
@@ -166,50 +173,50 @@ func Load(ctx context.Context, source Source, command marketplace.Command) (all 
 }
 
 // Covers reports whether a command can have cautions, without reading the store.
-func Covers(command marketplace.Command) bool {
-	switch command := command.(type) {
+func Covers(theCommand command.Command) bool {
+	switch command := theCommand.(type) {
 	case shown:
 		return Covers(command.like)
-	case marketplace.Batch:
+	case command.Batch:
 		return slices.ContainsFunc(command.Commands, Covers)
 	}
-	return ruleFor(command) != nil
+	return ruleFor(theCommand) != nil
 }
 
 type shown struct {
-	marketplace.Command
-	like      marketplace.Command // whose cautions it has
+	command.Command
+	like      command.Command // whose cautions it has
 	sentences []string
 }
 
 // Shown marks a command with what a page displayed, so that nobody is asked twice. A caution that has arisen or changed
 // since then is still asked about.
-func Shown(command marketplace.Command, sentences ...string) marketplace.Command {
+func Shown(command command.Command, sentences ...string) command.Command {
 	return shown{command, command, sentences}
 }
 
 // Instead replaces a command, and keeps what was shown with it.
-func Instead(was, command marketplace.Command) marketplace.Command {
+func Instead(was, command command.Command) command.Command {
 	marked, _ := was.(shown)
 	return Shown(command, marked.sentences...)
 }
 
 // Like gives a command the cautions of another that it wraps.
-func Like(wrapped, command marketplace.Command) marketplace.Command {
+func Like(wrapped, command command.Command) command.Command {
 	return shown{command, wrapped, nil}
 }
 
 // Plain removes the marks of [Shown], which would hide a command's type from the store and from Undo.
-func Plain(command marketplace.Command) marketplace.Command {
-	switch command := command.(type) {
+func Plain(theCommand command.Command) command.Command {
+	switch command := theCommand.(type) {
 	case shown:
 		return Plain(command.Command)
-	case marketplace.Batch:
+	case command.Batch:
 		command.Commands = slices.Clone(command.Commands)
 		for i, each := range command.Commands {
 			command.Commands[i] = Plain(each)
 		}
 		return command
 	}
-	return command
+	return theCommand
 }

@@ -8,52 +8,57 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // scene is a request that an unapproved host has accepted, for a guest with needs that the listing does not mention.
 type scene struct {
 	*markettest.World
 	lead, host  *markettest.Device
-	guest, room m.ID
-	confirm     m.ConfirmBooking
+	guest, room core.ID
+	confirm     bookings.ConfirmBooking
 }
 
-func newScene(t *testing.T, hostRoles m.Roles) *scene {
+func newScene(t *testing.T, hostRoles core.Roles) *scene {
 	s := &scene{World: markettest.NewWorld(t)}
-	s.lead, s.host = s.Join("Lea Lead", "RA2", m.RoleLead), s.Join("Hana Host", "RA2", hostRoles)
-	s.guest = s.lead.Arrival(func(c *m.RecordArrival) { c.Facts.Needs = m.NeedStepFree | m.NeedHalalKitchen })
+	s.lead, s.host = s.Join("Lea Lead", "RA2", core.RoleLead), s.Join("Hana Host", "RA2", hostRoles)
+	s.guest = s.lead.Arrival(func(c *arrivals.RecordArrival) { c.Facts.Needs = core.NeedStepFree | core.NeedHalalKitchen })
 	s.room = s.host.Room()
 	s.confirm.Booking = s.lead.Request(s.room, s.guest, s.Stay(35, 28))
-	s.host.Do(m.AcceptBooking{Booking: s.confirm.Booking})
+	s.host.Do(bookings.AcceptBooking{Booking: s.confirm.Booking})
 	return s
 }
 
-func read(v m.View, c m.Command, least caution.Level) string {
+func read(v command.View, c command.Command, least caution.Level) string {
 	all, _ := caution.Before(v, c)
 	return strings.Join(all.Sentences(least), " ")
 }
 
 func TestOnlySomeCautionsHoldABookingBack(t *testing.T) {
-	s := newScene(t, m.RoleHost)
-	expect.Equal(t, read(s.lead.View(), s.confirm, caution.CheckFirst), m.StepFreeCaution)
+	s := newScene(t, core.RoleHost)
+	expect.Equal(t, read(s.lead.View(), s.confirm, caution.CheckFirst), bookings.StepFreeCaution)
 	expect.Contains(t, read(s.lead.View(), s.confirm, caution.Read), "Ask the host first about: halal kitchen.")
 	expect.Contains(t, read(s.lead.View(), s.confirm, caution.Read), "has not been approved")
 }
 
 func TestAGuestWithTheirOwnHomeMayNotNeedTheRoom(t *testing.T) {
-	s := newScene(t, m.RoleHost)
-	s.lead.Do(m.RecordOwnHome{Arrival: s.guest})
+	s := newScene(t, core.RoleHost)
+	s.lead.Do(arrivals.RecordOwnHome{Arrival: s.guest})
 	expect.Contains(t, read(s.lead.View(), s.confirm, caution.Acknowledge), "has their own home")
 }
 
 func TestAHostNeverGetsALeadsCautions(t *testing.T) {
-	s := newScene(t, m.RoleHost)
+	s := newScene(t, core.RoleHost)
 	expect.Equal(t, read(s.host.View(), s.confirm, caution.Read), "")
 
-	s = newScene(t, m.RoleHost|m.RoleLead)
+	s = newScene(t, core.RoleHost|core.RoleLead)
 	before := read(s.host.View(), s.confirm, caution.Read)
 	s.lead.Do(safety.Report{Person: s.guest, Kind: safety.KindSafety, Text: "Threats"})
 	expect.Contains(t, read(s.lead.View(), s.confirm, caution.Read), "Speak to a coordinator")
@@ -62,77 +67,79 @@ func TestAHostNeverGetsALeadsCautions(t *testing.T) {
 }
 
 func TestOnlyWhatAroseAfterThePageWasShownIsLeftToAsk(t *testing.T) {
-	s := newScene(t, m.RoleHost)
+	s := newScene(t, core.RoleHost)
 	shown := caution.Shown(s.confirm, caution.Load(t.Context(), s.lead, s.confirm).Sentences(caution.Read)...)
-	batch := m.Batch{Commands: []m.Command{shown}}
-	expect.Equal(t, caution.Plain(batch).(m.Batch).Commands, []m.Command{s.confirm})
+	batch := command.Batch{Commands: []command.Command{shown}}
+	expect.Equal(t, caution.Plain(batch).(command.Batch).Commands, []command.Command{s.confirm})
 	expect.Len(t, caution.Load(t.Context(), s.lead, batch), 0)
 	s.lead.Do(safety.Report{Person: s.guest, Kind: safety.KindSafety, Text: "Threats"})
 	expect.Len(t, caution.Load(t.Context(), s.lead, batch), 1)
 }
 
 func TestARefusalIsNotPrecededByAQuestion(t *testing.T) {
-	s := newScene(t, m.RoleHost)
+	s := newScene(t, core.RoleHost)
 	s.lead.Do(safety.StopPlacements{Subject: s.room})
 	expect.Len(t, caution.Load(t.Context(), s.lead, s.confirm), 0)
-	expect.Len(t, caution.Load(t.Context(), s.lead, m.Batch{Commands: []m.Command{s.confirm}}), 0)
+	expect.Len(t, caution.Load(t.Context(), s.lead, command.Batch{Commands: []command.Command{s.confirm}}), 0)
 }
 
 func TestARequiredApprovalIsOnlyInTheRefusal(t *testing.T) {
-	s := newScene(t, m.RoleHost)
+	s := newScene(t, core.RoleHost)
 	policy := safety.UsualPolicy()
 	policy.Required = true
 	s.Founder.Do(policy)
 	all, refusal := caution.Before(s.lead.View(), s.confirm)
-	expect.Contains(t, m.Sentence(refusal), "has not been approved")
+	expect.Contains(t, core.Sentence(refusal), "has not been approved")
 	expect.Len(t, all, 2, "her needs")
 }
 
 func TestASearchThatHasBeenOvertakenIsCheckedFirst(t *testing.T) {
-	s := newScene(t, m.RoleHost)
-	attic := func(c *m.ListRoom) { c.Words.Title = "Attic" }
-	guest, rooms := s.lead.Arrival(), []m.ID{s.host.Room(), s.host.Room(attic)}
-	s.lead.Do(m.CallHosts{Arrivals: []m.ID{guest}, Nights: s.Stay(35, 28), Rooms: rooms})
+	s := newScene(t, core.RoleHost)
+	attic := func(c *rooms.ListRoom) { c.Words.Title = "Attic" }
+	guest, rooms := s.lead.Arrival(), []core.ID{s.host.Room(), s.host.Room(attic)}
+	s.lead.Do(bookings.CallHosts{Arrivals: []core.ID{guest}, Nights: s.Stay(35, 28), Rooms: rooms})
 	a, err := s.lead.View().Arrival(guest)
 	expect.NoError(t, err)
-	calls, err := a.CallsAt(s.lead.View())
+	calls, err := bookings.CallsAt(a, s.lead.View())
 	expect.NoError(t, err)
 	s.Advance(calls[0].TurnEnds.Time().Sub(s.Now()))
-	s.lead.Do(m.AdvanceCalls{Arrival: guest, Again: new(m.Instant)})
+	s.lead.Do(bookings.AdvanceCalls{Arrival: guest, Again: new(core.Instant)})
 	a, err = s.lead.View().Arrival(guest)
 	expect.NoError(t, err)
 	for _, ask := range a.Calls[0].Asks {
 		s.confirm.Booking = ask.Request
-		s.host.Do(m.AcceptBooking{Booking: ask.Request})
+		s.host.Do(bookings.AcceptBooking{Booking: ask.Request})
 	}
 	expect.Equal(t, read(s.lead.View(), s.confirm, caution.Acknowledge),
 		"2 hosts have accepted. When you confirm one booking, the other will be cancelled.")
 
 	later := a.Facts
 	later.At += 3 * 24 * 60 * 60
-	s.lead.Do(m.ChangeArrival{Arrival: guest, Facts: later})
+	s.lead.Do(arrivals.ChangeArrival{Arrival: guest, Facts: later})
 	expect.Contains(t, read(s.lead.View(), s.confirm, caution.CheckFirst), "accepted different dates")
 }
 
 func TestOnlyALeadHearsWhatNewDatesDoToThePlan(t *testing.T) {
-	s := newScene(t, m.RoleHost)
+	s := newScene(t, core.RoleHost)
 	s.lead.Do(s.confirm)
-	shorten := m.ProposeChange{Booking: s.confirm.Booking, Dates: s.Stay(35, 15)}
+	shorten := bookings.ProposeChange{Booking: s.confirm.Booking, Dates: s.Stay(35, 15)}
 	expect.Contains(t, read(s.lead.View(), shorten, caution.Read), "no bed from "+s.Stay(50, 13).String())
 	expect.Equal(t, read(s.host.View(), shorten, caution.Read), "")
 
-	s.lead.Do(m.PlanNextHome{Arrival: s.guest, Home: m.NextHome{State: m.HomeFound, From: shorten.Dates.To}})
+	s.lead.Do(arrivals.PlanNextHome{Arrival: s.guest, Home: core.NextHome{State: core.HomeFound, From: shorten.Dates.To}})
 	expect.Equal(t, read(s.lead.View(), shorten, caution.Read), "")
-	extend := m.ProposeChange{Booking: s.confirm.Booking, Dates: s.Stay(35, 40)}
+	extend := bookings.ProposeChange{Booking: s.confirm.Booking, Dates: s.Stay(35, 40)}
 	expect.Contains(t, read(s.lead.View(), extend, caution.Read), "their own home")
 }
 
-type unreadable struct{ m.View }
+type unreadable struct{ command.View }
 
-func (unreadable) Opened(m.Ref) (map[m.Field]string, error) { return nil, errors.New("disk error") }
+func (unreadable) Opened(core.Ref) (map[core.Field]string, error) {
+	return nil, errors.New("disk error")
+}
 
 func TestAFailureToCheckIsACaution(t *testing.T) {
-	s := newScene(t, m.RoleHost)
+	s := newScene(t, core.RoleHost)
 	expect.Contains(t, read(unreadable{s.lead.View()}, s.confirm, caution.CheckFirst), "could not check")
 }
 
@@ -142,18 +149,18 @@ func TestASharedCautionIsSaidOnceWithItsGuests(t *testing.T) {
 }
 
 func TestAnOfferWithPrivateDetailsIsQuestioned(t *testing.T) {
-	s := newScene(t, m.RoleHost|m.RoleVolunteer)
-	offer := m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}, Title: "Tea", Note: "Meet at the station"}
+	s := newScene(t, core.RoleHost|core.RoleVolunteer)
+	offer := volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}, Title: "Tea", Note: "Meet at the station"}
 	expect.Equal(t, read(s.host.View(), offer, caution.Read), "")
-	change := m.ChangeOffer{Offer: s.host.Do(offer).Began[0], Facts: offer.Facts, Note: new("Come to 9 Invented Lane")}
+	change := volunteers.ChangeOffer{Offer: s.host.Do(offer).Began[0], Facts: offer.Facts, Note: new("Come to 9 Invented Lane")}
 	expect.Contains(t, read(s.host.View(), change, caution.Read), "“9 Invented Lane”")
 	offer.Title = "Tea at 4 Invented Road"
 	expect.Contains(t, read(s.host.View(), offer, caution.Read), "“4 Invented Road”")
 }
 
 func TestACoordinatorWhoCannotRedactIsToldWhatTheyCanDo(t *testing.T) {
-	s := newScene(t, m.RoleHost)
-	room := s.host.Room(func(c *m.ListRoom) { c.Words.HouseRules = "The alarm is 4821" })
+	s := newScene(t, core.RoleHost)
+	room := s.host.Room(func(c *rooms.ListRoom) { c.Words.HouseRules = "The alarm is 4821" })
 	_, refusal := caution.Before(s.Founder.View(), giveaway.Remove{Room: room})
-	expect.Contains(t, m.Sentence(refusal), "you can suspend the listing")
+	expect.Contains(t, core.Sentence(refusal), "you can suspend the listing")
 }

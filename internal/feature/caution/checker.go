@@ -3,24 +3,25 @@ package caution
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // checker collects the cautions of one command. It is a view that folds each record once, because several rules read it.
 type checker struct {
-	marketplace.View
+	command.View
 	found  List
 	guests string // their names, once a rule has read them
 
-	arrivals map[marketplace.ID]*marketplace.Arrival
-	rooms    map[marketplace.ID]*marketplace.Room // by booking
-	offers   map[marketplace.ID]*marketplace.Offer
+	arrivals map[core.ID]*core.Arrival
+	rooms    map[core.ID]*core.Room // by booking
+	offers   map[core.ID]*core.Offer
 }
 
-func newChecker(v marketplace.View) *checker {
+func newChecker(v command.View) *checker {
 	return &checker{
-		View: v, arrivals: map[marketplace.ID]*marketplace.Arrival{}, rooms: map[marketplace.ID]*marketplace.Room{},
-		offers: map[marketplace.ID]*marketplace.Offer{},
+		View: v, arrivals: map[core.ID]*core.Arrival{}, rooms: map[core.ID]*core.Room{},
+		offers: map[core.ID]*core.Offer{},
 	}
 }
 
@@ -33,25 +34,25 @@ func (c *checker) add(level Level, sentences ...string) {
 	}
 }
 
-func (c *checker) now() marketplace.Instant { return marketplace.InstantOf(c.Now()) }
-func (c *checker) today() marketplace.Date  { return marketplace.DateOf(c.Now()) }
-func (c *checker) Unwrap() marketplace.View { return c.View }
+func (c *checker) now() core.Instant    { return core.InstantOf(c.Now()) }
+func (c *checker) today() core.Date     { return core.DateOf(c.Now()) }
+func (c *checker) Unwrap() command.View { return c.View }
 
-func (c *checker) Arrival(id marketplace.ID) (_ *marketplace.Arrival, err error) {
+func (c *checker) Arrival(id core.ID) (_ *core.Arrival, err error) {
 	if c.arrivals[id] == nil {
 		c.arrivals[id], err = c.View.Arrival(id)
 	}
 	return c.arrivals[id], err
 }
 
-func (c *checker) RoomOfBooking(id marketplace.ID) (_ *marketplace.Room, err error) {
+func (c *checker) RoomOfBooking(id core.ID) (_ *core.Room, err error) {
 	if c.rooms[id] == nil {
 		c.rooms[id], err = c.View.RoomOfBooking(id)
 	}
 	return c.rooms[id], err
 }
 
-func (c *checker) Offer(id marketplace.ID) (_ *marketplace.Offer, err error) {
+func (c *checker) Offer(id core.ID) (_ *core.Offer, err error) {
 	if c.offers[id] == nil {
 		c.offers[id], err = c.View.Offer(id)
 	}

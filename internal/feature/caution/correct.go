@@ -4,10 +4,12 @@ import (
 	"errors"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
-func (c *checker) correcting(command marketplace.CorrectBooking, drafts []marketplace.Draft) error {
+func (c *checker) correcting(command bookings.CorrectBooking, drafts []core.Draft) error {
 	if len(drafts) == 0 {
 		return nil
 	}
@@ -22,20 +24,20 @@ func (c *checker) correcting(command marketplace.CorrectBooking, drafts []market
 	if command.Mistake && len(was.Guests()) > 1 {
 		c.add(Read, "This removes the stay for everyone who shares it. To take off only one person, remove that guest instead.")
 	}
-	if command.Mistake && was.State == marketplace.StateArrived {
+	if command.Mistake && was.State == core.StateArrived {
 		c.add(Read, "This guest is recorded as staying now. Their room will become available for other guests.")
 	}
 	if b.ID == was.ID || !b.State.Open() {
-		onlyRent := command.Week != 0 && command.Dates == marketplace.Range{} && command.Pays == nil
+		onlyRent := command.Week != 0 && command.Dates == core.Range{} && command.Pays == nil
 		return errors.Join(c.otherParts(r, was, onlyRent), c.proposing(drafts))
 	}
 	// The booking's own refusal or cancellation is the slip, so it is no reason to doubt the room.
-	doubts, err := r.CautionsAbout(c.View, b, (fit.NeverSuggest|fit.Warn)&^(fit.Refusals|fit.Clearance))
+	doubts, err := bookings.CautionsAbout(r, c.View, b, (fit.NeverSuggest|fit.Warn)&^(fit.Refusals|fit.Clearance))
 	c.add(Read, doubts...)
 	return errors.Join(err, c.warnAbout(b.Guests(), r.ID), c.letting(r, false))
 }
 
-func (c *checker) editingGuest(drafts []marketplace.Draft) error {
+func (c *checker) editingGuest(drafts []core.Draft) error {
 	if len(drafts) == 0 || len(drafts[0].Private.Seal) == 0 {
 		return nil
 	}
@@ -45,6 +47,6 @@ func (c *checker) editingGuest(drafts []marketplace.Draft) error {
 	}
 	is := drafts[0].Private.Seal[0].Fields
 	was, err := guest.Opened(c.Opened)
-	c.add(Read, guest.PackWarning(was[marketplace.FieldEmail], is[marketplace.FieldEmail], c.today()))
-	return errors.Join(err, c.naming(marketplace.PersonalOf(was), marketplace.PersonalOf(is)))
+	c.add(Read, guest.PackWarning(was[core.FieldEmail], is[core.FieldEmail], c.today()))
+	return errors.Join(err, c.naming(guests.PersonalOf(was), guests.PersonalOf(is)))
 }

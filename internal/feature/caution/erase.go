@@ -4,13 +4,15 @@ import (
 	"cmp"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 // erasing gives the reference for rent that finance has been sent, because later copies of the list will have no name.
-func (c *checker) erasing(command marketplace.ErasePerson, drafts []marketplace.Draft) error {
-	view, ok := marketplace.ViewAs[payment.View](c)
+func (c *checker) erasing(theCommand amend.ErasePerson, drafts []core.Draft) error {
+	view, ok := command.ViewAs[payment.View](c)
 	if !ok || drafts == nil {
 		return nil
 	}
@@ -18,7 +20,7 @@ func (c *checker) erasing(command marketplace.ErasePerson, drafts []marketplace.
 	if err != nil {
 		return err
 	}
-	host := merges.Kept(cmp.Or(command.Person, c.Actor().Person))
+	host := merges.Kept(cmp.Or(theCommand.Person, c.Actor().Person))
 	rent, err := view.HostRent(host)
 	unpaid := rent.Total(rentpaid.Sent) + rent.ToRecover()
 	person := c.System().Persons[host]
@@ -26,7 +28,7 @@ func (c *checker) erasing(command marketplace.ErasePerson, drafts []marketplace.
 		return err
 	}
 	text, err := c.Text(person.Name)
-	whose, their := cmp.Or(text[marketplace.FieldName], "this host")+"’s", "their"
+	whose, their := cmp.Or(text[core.FieldName], "this host")+"’s", "their"
 	if host == c.Actor().Person {
 		whose, their = "your", "your"
 	}

@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/safety"
 )
 
 // handingOver names the incidents and reminders about a guest that stay with her last lead.
-func (c *checker) handingOver(team marketplace.NameTeam) error {
+func (c *checker) handingOver(team arrivals.NameTeam) error {
 	a, err := c.Arrival(team.Arrival)
 	if err != nil || a.Lead().IsZero() || a.Lead() == team.Person {
 		return err

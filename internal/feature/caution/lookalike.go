@@ -3,18 +3,19 @@ package caution
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
 // NewListing is a command that lists a room along with other things, such as its photos.
-type NewListing interface{ Listing() marketplace.ListRoom }
+type NewListing interface{ Listing() rooms.ListRoom }
 
 const howToJoin = "To join 2 listings, whoever manages them can select “Join with a duplicate” in Our rooms, or run settlectl member same-bed."
 
 // lookalikes returns a private host's other listings with the same title and postcode area.
-func (c *checker) lookalikes(r *marketplace.Room, title string) (all []*marketplace.Room, _ error) {
-	if r.HostPerson().IsZero() || r.Facts.Supply != marketplace.SupplyHome {
+func (c *checker) lookalikes(r *core.Room, title string) (all []*core.Room, _ error) {
+	if r.HostPerson().IsZero() || r.Facts.Supply != core.SupplyHome {
 		return nil, nil
 	}
 	ids, err := c.Index().RoomsOf(r.HostPerson())
@@ -30,21 +31,21 @@ func (c *checker) lookalikes(r *marketplace.Room, title string) (all []*marketpl
 		if err != nil {
 			return nil, err
 		}
-		if other.Facts.Outcode == r.Facts.Outcode && written.Fold(words[marketplace.FieldTitle]) == written.Fold(title) {
+		if other.Facts.Outcode == r.Facts.Outcode && written.Fold(words[core.FieldTitle]) == written.Fold(title) {
 			all = append(all, other)
 		}
 	}
 	return all, err
 }
 
-func (c *checker) listingAgain(command marketplace.ListRoom, drafts []marketplace.Draft) error {
-	listed, d := drafted[*marketplace.RoomListed](drafts)
+func (c *checker) listingAgain(command rooms.ListRoom, drafts []core.Draft) error {
+	listed, d := drafted[*core.RoomListed](drafts)
 	if listed == nil {
 		return nil
 	}
-	title := d.Private.Text[marketplace.FieldTitle]
-	others, err := c.lookalikes(&marketplace.Room{Facts: listed.Facts, Owner: command.For}, title)
-	if slices.ContainsFunc(others, func(r *marketplace.Room) bool { return r.State != marketplace.RoomRetired }) {
+	title := d.Private.Text[core.FieldTitle]
+	others, err := c.lookalikes(&core.Room{Facts: listed.Facts, Owner: command.For}, title)
+	if slices.ContainsFunc(others, func(r *core.Room) bool { return r.State != core.RoomRetired }) {
 		c.add(Read, "There is already a listing for “"+title+"” with the same host. "+
 			"A bed that is listed twice can be booked twice. If this is another room, give it a different title. "+howToJoin)
 	}
@@ -52,12 +53,12 @@ func (c *checker) listingAgain(command marketplace.ListRoom, drafts []marketplac
 }
 
 // bookedInLookalike only warns, because the host may have 2 rooms.
-func (c *checker) bookedInLookalike(r *marketplace.Room, b *marketplace.Booking) error {
+func (c *checker) bookedInLookalike(r *core.Room, b *core.Booking) error {
 	words, err := r.Words(c.Text)
 	if err != nil {
 		return err
 	}
-	others, err := c.lookalikes(r, words[marketplace.FieldTitle])
+	others, err := c.lookalikes(r, words[core.FieldTitle])
 	for _, other := range others {
 		// Listings from merged records have their own warning.
 		if !r.MayShareBedWith(other) && slices.ContainsFunc(other.BookedFrom(c.now()), b.Dates.Overlaps) {

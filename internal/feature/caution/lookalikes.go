@@ -2,19 +2,19 @@ package caution
 
 import (
 	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // admitting warns whoever adds or approves someone who may be a stopped person under another name.
-func (c *checker) admitting(people []marketplace.ID, rooms ...marketplace.ID) error {
+func (c *checker) admitting(people []core.ID, rooms ...core.ID) error {
 	found, err := safety.CheckLookalikes(c, people, rooms)
 	c.add(CheckFirst, found.Alike...)
 	return err
 }
 
 // naming warns of a newly named driver, buddy or mentor who may be someone who is stopped.
-func (c *checker) naming(was, is marketplace.Personal) error {
+func (c *checker) naming(was, is core.Personal) error {
 	before := namedIn(was)
 	for i, who := range namedIn(is) {
 		if who.name == "" || who == before[i] {
@@ -33,18 +33,18 @@ func (c *checker) naming(was, is marketplace.Personal) error {
 
 type nameAndNumber struct{ name, phone string }
 
-func namedIn(p marketplace.Personal) []nameAndNumber {
+func namedIn(p core.Personal) []nameAndNumber {
 	driver, phone := p.Meeter()
 	return []nameAndNumber{{driver, phone}, {p.Buddy, p.BuddyPhone}, {p.Mentor, p.MentorPhone}}
 }
 
 // takingOn warns whoever adds or matches a named helper.
-func (c *checker) takingOn(guest marketplace.ID, kind marketplace.OfferKind) error {
+func (c *checker) takingOn(guest core.ID, kind core.OfferKind) error {
 	h, err := namedhelp.One(c, guest, kind)
 	if err != nil || h.Member.IsZero() {
 		c.add(CheckFirst, h.Alike...)
 		return err
 	}
 	c.add(Read, h.Clearance.Warning())
-	return c.warnAbout([]marketplace.ID{guest, h.Member})
+	return c.warnAbout([]core.ID{guest, h.Member})
 }

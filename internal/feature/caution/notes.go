@@ -6,14 +6,16 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // notesQuoted is how many of a person's notes fit in a question.
 const notesQuoted = 5
 
 // openNotes quotes the notes that are not done, because any of them may say "do not book yet".
-func openNotes(v marketplace.View, people []marketplace.ID) (quoted []string, _ error) {
+func openNotes(v command.View, people []core.ID) (quoted []string, _ error) {
 	for _, person := range people {
 		all, err := diary.About(v, person)
 		if err != nil {
@@ -41,7 +43,7 @@ func (l List) Warnings() List {
 }
 
 // callingHosts includes the hosts in reserve, because the search will ask them automatically.
-func (c *checker) callingHosts(call marketplace.CallHosts) error {
-	request := marketplace.BookingFacts{People: call.Arrivals, Dates: call.Nights}
-	return errors.Join(c.keptTerms(&request, marketplace.ID{}), c.warnAbout(call.Arrivals, call.Rooms...))
+func (c *checker) callingHosts(call bookings.CallHosts) error {
+	request := core.BookingFacts{People: call.Arrivals, Dates: call.Nights}
+	return errors.Join(c.keptTerms(&request, core.ID{}), c.warnAbout(call.Arrivals, call.Rooms...))
 }

@@ -2,27 +2,28 @@ package caution
 
 import (
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/payment"
 )
 
 // mergingHosts warns that a merge would combine 2 amounts that finance has been sent separately.
-func (c *checker) mergingHosts(command membermerge.Merge) error {
-	view, ok := marketplace.ViewAs[payment.View](c)
+func (c *checker) mergingHosts(theCommand membermerge.Merge) error {
+	view, ok := command.ViewAs[payment.View](c)
 	if !ok {
 		return nil
 	}
 	var lists []rentpaid.List
-	open := map[rentpaid.List]*[2]marketplace.Pence{}
-	for i, host := range []marketplace.ID{command.Keep, command.Duplicate} {
+	open := map[rentpaid.List]*[2]core.Pence{}
+	for i, host := range []core.ID{theCommand.Keep, theCommand.Duplicate} {
 		rent, err := view.HostRent(host)
 		if err != nil {
 			return err
 		}
 		for _, a := range rent {
 			if open[a.List] == nil {
-				open[a.List] = &[2]marketplace.Pence{}
+				open[a.List] = &[2]core.Pence{}
 				lists = append(lists, a.List)
 			}
 			if a.State == rentpaid.Sent {

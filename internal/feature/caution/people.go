@@ -6,54 +6,57 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // Subject is whom a page or a command is about.
 type Subject struct {
-	record        marketplace.ID   // see [safety.WarningsAbout]
-	people, rooms []marketplace.ID // a room stands for its host
-	notes         bool             // they only matter while someone is being chosen, and a person's own page has them all
+	record        core.ID   // see [safety.WarningsAbout]
+	people, rooms []core.ID // a room stands for its host
+	notes         bool      // they only matter while someone is being chosen, and a person's own page has them all
 }
 
 // InList is a room or member among many.
-func InList(id marketplace.ID) Subject { return Subject{people: []marketplace.ID{id}} }
+func InList(id core.ID) Subject { return Subject{people: []core.ID{id}} }
 
 // OfRoom is a room that a lead may request.
-func OfRoom(room marketplace.ID) Subject { return Subject{rooms: []marketplace.ID{room}, notes: true} }
+func OfRoom(room core.ID) Subject { return Subject{rooms: []core.ID{room}, notes: true} }
 
 // OfVolunteer is someone whom a lead may ask.
-func OfVolunteer(person marketplace.ID) Subject {
-	return Subject{people: []marketplace.ID{person}, notes: true}
+func OfVolunteer(person core.ID) Subject {
+	return Subject{people: []core.ID{person}, notes: true}
 }
 
 // OfChoice is some people and rooms that a lead may bring together.
-func OfChoice(people []marketplace.ID, rooms ...marketplace.ID) Subject {
+func OfChoice(people []core.ID, rooms ...core.ID) Subject {
 	return Subject{people: people, rooms: rooms, notes: true}
 }
 
 // OfMember is the record of a host or volunteer.
-func OfMember(person marketplace.ID, rooms ...marketplace.ID) Subject {
-	return Subject{record: person, people: []marketplace.ID{person}, rooms: rooms}
+func OfMember(person core.ID, rooms ...core.ID) Subject {
+	return Subject{record: person, people: []core.ID{person}, rooms: rooms}
 }
 
 // OfBooking is a booking and, until it ends, its host and guests.
-func OfBooking(b *marketplace.BookingDetail) Subject {
+func OfBooking(b *bookings.BookingDetail) Subject {
 	if !b.State.Open() {
 		return Subject{record: b.Booking}
 	}
-	return Subject{record: b.Booking, people: b.Fold.Guests(), rooms: []marketplace.ID{b.Room}, notes: b.State < marketplace.StateConfirmed}
+	return Subject{record: b.Booking, people: b.Fold.Guests(), rooms: []core.ID{b.Room}, notes: b.State < core.StateConfirmed}
 }
 
 // OfRequest is a booking with its room, or a match with its volunteer.
-func OfRequest(id, guest, room, volunteer marketplace.ID, undecided bool) Subject {
-	people := slices.DeleteFunc([]marketplace.ID{guest, volunteer}, marketplace.ID.IsZero)
-	return Subject{record: id, people: people, rooms: []marketplace.ID{room}, notes: undecided}
+func OfRequest(id, guest, room, volunteer core.ID, undecided bool) Subject {
+	people := slices.DeleteFunc([]core.ID{guest, volunteer}, core.ID.IsZero)
+	return Subject{record: id, people: people, rooms: []core.ID{room}, notes: undecided}
 }
 
 // OfGuest is a guest, with the hosts and volunteers whom they rely on or are waiting for.
-func OfGuest(a *marketplace.ArrivalDetail) Subject {
+func OfGuest(a *arrivals.ArrivalDetail) Subject {
 	s := Subject{record: a.Arrival}
 	for _, b := range a.Bookings {
 		if b.State.Open() {
@@ -61,21 +64,21 @@ func OfGuest(a *marketplace.ArrivalDetail) Subject {
 		}
 	}
 	for _, p := range a.Pairings {
-		if p.State == marketplace.PairingAsked || p.State == marketplace.PairingAccepted {
+		if p.State == core.PairingAsked || p.State == core.PairingAccepted {
 			s.people = append(s.people, p.VolunteerID)
 		}
 	}
 	return s
 }
 
-// Warnings is what the user may know about some people, beyond their [marketplace.Clearance].
+// Warnings is what the user may know about some people, beyond their [command.Clearance].
 type Warnings struct {
 	Open  []safety.Warning
 	Notes []string
 }
 
 // About returns the warnings that every page, list and command gives about a subject.
-func About(v marketplace.View, s Subject) (w Warnings, err error) {
+func About(v command.View, s Subject) (w Warnings, err error) {
 	w.Open, err = safety.WarningsAbout(v, s.record, slices.Concat(s.people, s.rooms)...)
 	if err != nil || !s.notes {
 		return w, err
@@ -113,12 +116,12 @@ func (w Warnings) Titles() string {
 // WouldNotHostAgain reports whether a lead should talk to the host before Settle proposes their room.
 func (w Warnings) WouldNotHostAgain() bool {
 	return slices.ContainsFunc(w.Open, func(x safety.Warning) bool {
-		return x.Answers.From == marketplace.SideHost && x.Answers.Again == marketplace.WishNo
+		return x.Answers.From == core.SideHost && x.Answers.Again == core.WishNo
 	})
 }
 
 // warnAbout adds the warnings about the people and rooms that a command brings together.
-func (c *checker) warnAbout(people []marketplace.ID, rooms ...marketplace.ID) error {
+func (c *checker) warnAbout(people []core.ID, rooms ...core.ID) error {
 	w, err := About(c, OfChoice(people, rooms...))
 	c.add(Acknowledge, Warnings{Open: w.Open}.Sentences()...)
 	c.found = append(c.found, Warnings{Notes: w.Notes}.List()...)

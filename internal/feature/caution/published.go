@@ -4,10 +4,10 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
-func (c *checker) redacting(drafts []marketplace.Draft) error {
+func (c *checker) redacting(drafts []core.Draft) error {
 	if len(drafts) > 0 {
 		c.add(Read, giveaway.CopiesRemain)
 	}
@@ -15,10 +15,10 @@ func (c *checker) redacting(drafts []marketplace.Draft) error {
 }
 
 // offering only warns, because an address may be a place to meet.
-func (c *checker) offering(drafts []marketplace.Draft) error {
+func (c *checker) offering(drafts []core.Draft) error {
 	for _, d := range drafts {
 		text := d.Private.Text
-		if _, found := giveaway.Hide(text[marketplace.FieldTitle]+"\n"+text[marketplace.FieldOffers], true); found != nil {
+		if _, found := giveaway.Hide(text[core.FieldTitle]+"\n"+text[core.FieldOffers], true); found != nil {
 			c.add(Read, "The offer includes “"+strings.Join(found, "” and “")+"”. Every member can read an offer, "+
 				"so it should not give a home address or a door code. A public meeting place is fine.")
 		}

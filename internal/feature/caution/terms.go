@@ -3,32 +3,34 @@ package caution
 import (
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 const checkPayer = " If that is wrong, select “More”, then “Change who pays” on the new booking."
 
 // requestTerms says who pays for the request among some drafts, unless it is the trust's default as usual.
-func (c *checker) requestTerms(drafts []marketplace.Draft) error {
-	var instead marketplace.ID
-	if move, _ := drafted[*marketplace.MovePlanned](drafts); move != nil {
+func (c *checker) requestTerms(drafts []core.Draft) error {
+	var instead core.ID
+	if move, _ := drafted[*core.MovePlanned](drafts); move != nil {
 		instead = move.Instead
 	}
-	if request, _ := drafted[*marketplace.BookingRequested](drafts); request != nil {
+	if request, _ := drafted[*core.BookingRequested](drafts); request != nil {
 		return c.keptTerms(&request.Facts, instead)
 	}
-	if past, _ := drafted[*marketplace.StayNoted](drafts); past != nil && c.Actor().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if past, _ := drafted[*core.StayNoted](drafts); past != nil && c.Actor().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		return c.keptTerms(&past.Facts, instead)
 	}
 	return nil
 }
 
 // keptTerms says nothing about the terms of a booking that the lead chose to replace, because those are not in doubt.
-func (c *checker) keptTerms(request *marketplace.BookingFacts, instead marketplace.ID) error {
-	var ofRoom marketplace.PaymentTerms
+func (c *checker) keptTerms(request *core.BookingFacts, instead core.ID) error {
+	var ofRoom core.PaymentTerms
 	for i, guest := range request.People {
-		next, err := marketplace.ContinuationOf(c, request, guest, instead)
+		next, err := bookings.ContinuationOf(c, request, guest, instead)
 		if err != nil {
 			return err
 		}
@@ -36,12 +38,12 @@ func (c *checker) keptTerms(request *marketplace.BookingFacts, instead marketpla
 			ofRoom = next.Left
 		}
 		var words string
-		switch hadOwn := next.Agreed.Terms.Payer != marketplace.PayerUnset; {
+		switch hadOwn := next.Agreed.Terms.Payer != core.PayerUnset; {
 		case hadOwn && !next.Keeps:
 			words = " has another booking on which " + next.Agreed.Terms.PayerWords() + ". That will not apply to this one."
 		case hadOwn && next.Agreed.Booking != instead:
 			words = " keeps the terms of their other booking, so " + next.Left.PayerWords() + " here."
-		case next.Agreed.Booking.IsZero() && ofRoom.Payer != marketplace.PayerUnset:
+		case next.Agreed.Booking.IsZero() && ofRoom.Payer != core.PayerUnset:
 			words = " will have the same terms as the first guest, so " + ofRoom.PayerWords() + "."
 		default:
 			continue
@@ -55,20 +57,20 @@ func (c *checker) keptTerms(request *marketplace.BookingFacts, instead marketpla
 	return nil
 }
 
-func (c *checker) nameOf(guest marketplace.ID) (string, error) {
+func (c *checker) nameOf(guest core.ID) (string, error) {
 	a, err := c.Arrival(guest)
 	if err != nil {
 		return "", err
 	}
 	opened, err := a.Opened(c.Opened)
-	if name := strings.TrimSpace(opened[marketplace.FieldGivenName] + " " + opened[marketplace.FieldFamilyName]); name != "" {
+	if name := strings.TrimSpace(opened[core.FieldGivenName] + " " + opened[core.FieldFamilyName]); name != "" {
 		return name, err
 	}
 	return "This guest", err
 }
 
 // changingPayer says who may have paid and names the other parts of the stay, unless only the deposit changes.
-func (c *checker) changingPayer(set payment.Set, drafts []marketplace.Draft) error {
+func (c *checker) changingPayer(set payment.Set, drafts []core.Draft) error {
 	if len(drafts) == 0 || set.Booking.IsZero() || set.DepositOnly {
 		return nil
 	}
@@ -82,8 +84,8 @@ func (c *checker) changingPayer(set payment.Set, drafts []marketplace.Draft) err
 	return c.otherParts(r, b, false)
 }
 
-func (c *checker) changingDefault(drafts []marketplace.Draft) error {
-	set, _ := drafted[*marketplace.PaymentDefaultSet](drafts)
+func (c *checker) changingDefault(drafts []core.Draft) error {
+	set, _ := drafted[*core.PaymentDefaultSet](drafts)
 	if set == nil {
 		return nil
 	}
@@ -91,8 +93,8 @@ func (c *checker) changingDefault(drafts []marketplace.Draft) error {
 }
 
 // paidAlready warns if terms that apply from a night give past nights another payer.
-func (c *checker) paidAlready(org string, from marketplace.Date, terms marketplace.Fact) error {
-	view, ok := marketplace.ViewAs[payment.View](c)
+func (c *checker) paidAlready(org string, from core.Date, terms core.Fact) error {
+	view, ok := command.ViewAs[payment.View](c)
 	if !ok || from >= c.today() {
 		return nil
 	}
@@ -100,8 +102,8 @@ func (c *checker) paidAlready(org string, from marketplace.Date, terms marketpla
 	if err != nil {
 		return err
 	}
-	now := marketplace.Clock(c.Now().UnixMilli()) << 16
-	c.add(Read, books.PaidAlready(&marketplace.Entry{Clock: now, Fact: terms}))
+	now := core.Clock(c.Now().UnixMilli()) << 16
+	c.add(Read, books.PaidAlready(&core.Entry{Clock: now, Fact: terms}))
 	return nil
 }
 
@@ -109,12 +111,12 @@ func (c *checker) paidAlready(org string, from marketplace.Date, terms marketpla
 const nearby = 14
 
 // otherParts names the bookings that continue a stay or lead up to it. A host only hears of those in the same room.
-func (c *checker) otherParts(r *marketplace.Room, b *marketplace.Booking, sameRoom bool) error {
+func (c *checker) otherParts(r *core.Room, b *core.Booking, sameRoom bool) error {
 	_, leads := r.Sides(c.System(), b, c.Actor(), c.today())
-	around, _ := b.Counted(c.now())
+	around, _ := bookings.Counted(b, c.now())
 	around.From, around.To = around.From-nearby, around.To+nearby
-	var others []marketplace.ID
-	err := c.eachPlan(b, func(_ *marketplace.Arrival, beds []marketplace.PlannedBed) {
+	var others []core.ID
+	err := c.eachPlan(b, func(_ *core.Arrival, beds []command.PlannedBed) {
 		for _, bed := range beds {
 			if bed.Booking != b.ID && (bed.Room == r.ID || leads && !sameRoom) {
 				others = append(others, bed.Booking)
@@ -130,7 +132,7 @@ func (c *checker) otherParts(r *marketplace.Room, b *marketplace.Booking, sameRo
 		if room.ID == r.ID {
 			where = "this room"
 		}
-		if nights, _ := other.Counted(c.now()); nights.Overlaps(around) {
+		if nights, _ := bookings.Counted(other, c.now()); nights.Overlaps(around) {
 			c.add(Read, "This stay has another booking in "+where+", from "+nights.String()+", at "+other.Week.Week()+". "+
 				"Check whether it needs correcting too.")
 		}

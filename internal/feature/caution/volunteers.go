@@ -4,13 +4,15 @@ import (
 	"errors"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // askingVolunteer only warns of what asking in turn would refuse, because released scripts rely on it.
-func (c *checker) askingVolunteer(ask marketplace.AskVolunteer, drafts []marketplace.Draft) error {
-	if request, d := drafted[*marketplace.PairingAskedFor](drafts); request != nil { // asking again names no offer
+func (c *checker) askingVolunteer(ask volunteers.AskVolunteer, drafts []core.Draft) error {
+	if request, d := drafted[*core.PairingAskedFor](drafts); request != nil { // asking again names no offer
 		ask.Offer = d.Subject
 	}
 	if ask.Offer.IsZero() {
@@ -26,7 +28,7 @@ func (c *checker) askingInTurn(search match.AskInTurn) error {
 	for _, request := range search.Requests {
 		if len(request.Offers) == 0 { // the command chooses them, and reports its own refusal
 			drafts, _ := match.AskInTurn{Requests: []match.Request{request}}.Decide(c.View)
-			if call, _ := drafted[*marketplace.ArrivalCall](drafts); call != nil {
+			if call, _ := drafted[*core.ArrivalCall](drafts); call != nil {
 				request.Offers = call.List
 			}
 		}
@@ -37,8 +39,8 @@ func (c *checker) askingInTurn(search match.AskInTurn) error {
 	return nil
 }
 
-func (c *checker) warnAboutHelp(guest marketplace.ID, offers ...marketplace.ID) error {
-	people := []marketplace.ID{guest}
+func (c *checker) warnAboutHelp(guest core.ID, offers ...core.ID) error {
+	people := []core.ID{guest}
 	for _, id := range offers {
 		offer, err := c.Offer(id)
 		if err != nil {
@@ -50,7 +52,7 @@ func (c *checker) warnAboutHelp(guest marketplace.ID, offers ...marketplace.ID) 
 }
 
 // acceptingHelp is the last chance to warn a lead, because a match has no confirmation.
-func (c *checker) acceptingHelp(pairing marketplace.ID) error {
+func (c *checker) acceptingHelp(pairing core.ID) error {
 	offer, err := c.OfferOfPairing(pairing)
 	if err != nil {
 		return err
@@ -61,18 +63,18 @@ func (c *checker) acceptingHelp(pairing marketplace.ID) error {
 }
 
 // goingAway warns of each guest who would reach a host's home during new days away.
-func (c *checker) goingAway(drafts []marketplace.Draft) error {
-	profile, _ := drafted[*marketplace.VolunteerDescribed](drafts)
+func (c *checker) goingAway(drafts []core.Draft) error {
+	profile, _ := drafted[*core.VolunteerDescribed](drafts)
 	if profile == nil {
 		return nil
 	}
-	before, errDays := marketplace.DaysAwayOf(c, profile.Person)
+	before, errDays := volunteers.DaysAwayOf(c, profile.Person)
 	rooms, errRooms := match.RoomsOf(c, profile.Person)
 	for _, r := range rooms {
 		for _, b := range r.Bookings {
-			isComing := b.StateAt(c.now()).In(marketplace.StateAccepted, marketplace.StateConfirmed) && b.Dates.From >= c.today()
-			was := marketplace.Placement{Room: r, Nights: b.Dates, DaysAway: before}
-			now := marketplace.Placement{Room: r, Nights: b.Dates, DaysAway: profile.Away}
+			isComing := b.StateAt(c.now()).In(core.StateAccepted, core.StateConfirmed) && b.Dates.From >= c.today()
+			was := bookings.Placement{Room: r, Nights: b.Dates, DaysAway: before}
+			now := bookings.Placement{Room: r, Nights: b.Dates, DaysAway: profile.Away}
 			if isComing && now.Check(fit.DaysAway) != 0 && was.Check(fit.DaysAway) == 0 {
 				c.add(Read, "A guest is due to arrive on "+b.Dates.From.Long()+", during these days away. "+
 					"The booking continues, and its lead will be warned. Agree who will let the guest in.")

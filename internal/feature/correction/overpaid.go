@@ -4,12 +4,14 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 // noteRepayments says what a correction does to rent that has been sent to finance, or that a guest may have paid.
-func (p *Preview) noteRepayments(v marketplace.View, r *marketplace.Room, c marketplace.CorrectBooking, after payment.Stay) error {
+func (p *Preview) noteRepayments(v command.View, r *core.Room, c bookings.CorrectBooking, after payment.Stay) error {
 	if p.Before.Rent == p.After.Rent && p.Before.Trust == p.After.Trust {
 		return nil
 	}
@@ -18,7 +20,7 @@ func (p *Preview) noteRepayments(v marketplace.View, r *marketplace.Room, c mark
 		return err
 	}
 	wasSent := slices.ContainsFunc(rent, func(a rentpaid.Amount) bool { return a.State != rentpaid.NotSent })
-	over := p.Before.pay.Overpaid(after, rent, marketplace.DateOf(v.Now()))
+	over := p.Before.pay.Overpaid(after, rent, core.DateOf(v.Now()))
 	switch {
 	case over.ByFinance > 0:
 		p.note("Finance has already been asked to pay " + over.ByFinance.String() + " too much. The next list of rent owed will correct this.")
@@ -44,13 +46,13 @@ func (p *Preview) noteRepayments(v marketplace.View, r *marketplace.Room, c mark
 }
 
 // rentOf reads the books of the trust that pays, because a host's rent leaves out organisations' rooms.
-func rentOf(v marketplace.View, r *marketplace.Room, booking marketplace.ID) (rentpaid.Amounts, error) {
-	store, ok := marketplace.ViewAs[payment.View](v)
+func rentOf(v command.View, r *core.Room, booking core.ID) (rentpaid.Amounts, error) {
+	store, ok := command.ViewAs[payment.View](v)
 	if !ok {
 		return nil, nil
 	}
 	b, _ := r.BookingByID(booking)
-	books, err := store.PaymentBooks(v.System().OrgOn(b.Facts.GuestOrg, marketplace.DateOf(v.Now())))
+	books, err := store.PaymentBooks(v.System().OrgOn(b.Facts.GuestOrg, core.DateOf(v.Now())))
 	if err != nil {
 		return nil, err
 	}
@@ -58,5 +60,5 @@ func rentOf(v marketplace.View, r *marketplace.Room, booking marketplace.ID) (re
 	if err != nil {
 		return nil, err
 	}
-	return books.HostRent(r.ID, []*marketplace.Room{r}, merges).Of(booking), nil
+	return books.HostRent(r.ID, []*core.Room{r}, merges).Of(booking), nil
 }

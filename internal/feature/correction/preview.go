@@ -8,20 +8,23 @@ import (
 	"strconv"
 
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 )
 
 // Totals are a booking's nights and money.
 type Totals struct {
-	Nights int               `json:"nights"`
-	Rent   marketplace.Pence `json:"rent_pence"`
-	Trust  marketplace.Pence `json:"trust_pence"` // this and Guest are zero if nobody has said who pays
-	Guest  marketplace.Pence `json:"guest_pence"`
+	Nights int        `json:"nights"`
+	Rent   core.Pence `json:"rent_pence"`
+	Trust  core.Pence `json:"trust_pence"` // this and Guest are zero if nobody has said who pays
+	Guest  core.Pence `json:"guest_pence"`
 
-	dates   marketplace.Range
+	dates   core.Range
 	weekly  string
-	deposit marketplace.Pence
+	deposit core.Pence
 	pay     payment.Stay
 }
 
@@ -37,8 +40,8 @@ type Preview struct {
 }
 
 // Load previews a correction, or returns its refusal. pay is who pays for the booking now.
-func Load(ctx context.Context, source caution.Source, c marketplace.CorrectBooking, pay payment.Stay) (p Preview, err error) {
-	err = source.WithView(ctx, func(v marketplace.View) error {
+func Load(ctx context.Context, source caution.Source, c bookings.CorrectBooking, pay payment.Stay) (p Preview, err error) {
+	err = source.WithView(ctx, func(v command.View) error {
 		p, err = preview(v, c, pay)
 		return err
 	})
@@ -46,17 +49,17 @@ func Load(ctx context.Context, source caution.Source, c marketplace.CorrectBooki
 }
 
 // LoadAssumingArrival is [Load] for a form that also asks whether the guest moved in, and so will record that first.
-func LoadAssumingArrival(ctx context.Context, source caution.Source, c marketplace.CorrectBooking, pay payment.Stay) (Preview, error) {
+func LoadAssumingArrival(ctx context.Context, source caution.Source, c bookings.CorrectBooking, pay payment.Stay) (Preview, error) {
 	p, err := Load(ctx, source, c, pay)
-	way := marketplace.WayIn(err)
+	way := command.WayIn(err)
 	if way == nil {
 		return p, err
 	}
-	arrival, awaitsArrival := way.Do.(marketplace.MarkArrived)
+	arrival, awaitsArrival := way.Do.(bookings.MarkArrived)
 	if !awaitsArrival {
 		return p, err
 	}
-	err = source.WithView(ctx, func(v marketplace.View) error {
+	err = source.WithView(ctx, func(v command.View) error {
 		p, err = preview(v, c, pay, arrival)
 		return err
 	})
@@ -64,7 +67,7 @@ func LoadAssumingArrival(ctx context.Context, source caution.Source, c marketpla
 	return p, err
 }
 
-func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay, first ...marketplace.Command) (Preview, error) {
+func preview(v command.View, c bookings.CorrectBooking, pay payment.Stay, first ...command.Command) (Preview, error) {
 	after, drafts, err := c.PreviewAfter(v, first...)
 	if err != nil {
 		return Preview{}, err
@@ -74,9 +77,9 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay,
 		return Preview{}, err
 	}
 	b, _ := r.BookingByID(c.Booking)
-	now := marketplace.InstantOf(v.Now())
+	now := core.InstantOf(v.Now())
 	if len(drafts) > 0 && after.Dates.From == b.Dates.From { // no change at all prices the kept dates
-		b, after = b.Landed(v), after.Landed(v)
+		b, after = bookings.Landed(b, v), bookings.Landed(after, v)
 	}
 	p := Preview{Before: totals(b, pay, nil, now), After: totals(after, pay, drafts, now)}
 	p.Changes = len(drafts) > 0
@@ -85,7 +88,7 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay,
 	}
 	cautions, _ := caution.Before(v, c)
 	p.Cautions = cautions.Sentences(caution.Read)
-	byLead := r.SideOf(v.System(), b, v.Actor(), now.Date()) == marketplace.SideGuest
+	byLead := r.SideOf(v.System(), b, v.Actor(), now.Date()) == core.SideGuest
 	p.Waits = slices.ContainsFunc(drafts, asks) && (!c.Agreed || !byLead)
 	p.whoAnswers(c.Agreed, byLead, after, now)
 	if b.IsCalledOff() && c.Reinstate && p.After.dates.From < now.Date() {
@@ -100,7 +103,7 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay,
 	if c.Week != 0 && c.Week != r.Week {
 		p.note("The room’s listing still shows " + r.Week.Week() + ".")
 	}
-	if _, rent := b.SleptBy(now.Date()); byLead && rent > 0 {
+	if _, rent := nights.SleptBy(b, now.Date()); byLead && rent > 0 {
 		err = p.noteRepayments(v, r, c, pay.Corrected(after, p.After.dates, drafts))
 	}
 	return p, err
@@ -114,9 +117,9 @@ func (p Preview) AskGuestFirst() string {
 	return "The guest’s share rises from " + payment.Pounds(p.Before.Guest) + " to " + payment.Pounds(p.After.Guest) + ". Ask them first."
 }
 
-func asks(d marketplace.Draft) bool {
+func asks(d core.Draft) bool {
 	switch d.Fact.(type) {
-	case *marketplace.BookingRequested, *marketplace.ChangeProposed, *marketplace.BookingRepriced:
+	case *core.BookingRequested, *core.ChangeProposed, *core.BookingRepriced:
 		return true
 	}
 	return false
@@ -124,25 +127,25 @@ func asks(d marketplace.Draft) bool {
 
 func (p *Preview) note(sentence string) { p.Notes = append(p.Notes, sentence) }
 
-func (p *Preview) whoAnswers(agreed, byLead bool, after *marketplace.Booking, now marketplace.Instant) {
+func (p *Preview) whoAnswers(agreed, byLead bool, after *core.Booking, now core.Instant) {
 	switch {
 	case p.Waits && byLead:
 		p.note("The host needs to agree before this takes effect.")
 	case p.Waits:
 		p.note("The guest’s lead needs to agree before this takes effect.")
-	case agreed && after.State == marketplace.StateRequested:
+	case agreed && after.State == core.StateRequested:
 		p.note("The nights will be held when the computer that manages this room’s calendar connects.")
-	case byLead && after.State == marketplace.StateAccepted:
+	case byLead && after.State == core.StateAccepted:
 		p.note("You will still need to confirm the booking.")
 	case !agreed && after.Corrected.NightsAt == now:
 		p.note("Settle will tell the host, or give you a task to contact them.")
 	}
 }
 
-func totals(b *marketplace.Booking, pay payment.Stay, drafts []marketplace.Draft, now marketplace.Instant) (t Totals) {
-	t.dates, t.Rent = b.Counted(now)
-	if b.Days().Undecided {
-		t.dates, t.Rent = b.Expected()
+func totals(b *core.Booking, pay payment.Stay, drafts []core.Draft, now core.Instant) (t Totals) {
+	t.dates, t.Rent = bookings.Counted(b, now)
+	if bookings.Days(b).Undecided {
+		t.dates, t.Rent = bookings.Expected(b)
 	}
 	t.Nights = t.dates.Nights()
 	if t.Nights == 0 {

@@ -5,10 +5,11 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
-var friday = marketplace.InstantOf(time.Date(2027, time.January, 15, 10, 42, 0, 0, marketplace.London))
+var friday = core.InstantOf(time.Date(2027, time.January, 15, 10, 42, 0, 0, core.London))
 
 func standing(folder string, others ...Computer) Standing {
 	s := Standing{Folder: folder, Others: others, Latest: 5, Since: friday - day, Now: friday}
@@ -28,7 +29,7 @@ func TestOnlyANewerFileLowersAReceipt(t *testing.T) {
 }
 
 func TestNewsIsStaleAfterAWorkingDay(t *testing.T) {
-	for heard, stale := range map[marketplace.Instant]marketplace.Instant{
+	for heard, stale := range map[core.Instant]core.Instant{
 		friday - day: friday, friday: friday + 3*day, friday + day: friday + 3*day + 6*hour + 18*minute,
 	} {
 		s := standing("", Computer{Route: Hand, Heard: heard})
@@ -46,7 +47,7 @@ func TestProgress(t *testing.T) {
 	for name, c := range map[string]struct {
 		folder      string
 		other, host Computer
-		age         marketplace.Instant
+		age         core.Instant
 		want        Progress
 	}{
 		"through a node":             {other: node, want: Assumed},
@@ -80,10 +81,10 @@ func TestTheFolderStatusCountsReceipts(t *testing.T) {
 }
 
 func TestReinstatingForTheHostCountsAsConfirming(t *testing.T) {
-	expect.Equal(t, NeedsWarning(marketplace.CorrectBooking{Reinstate: true, Agreed: true}), true)
-	expect.Equal(t, NeedsWarning(marketplace.CorrectBooking{Week: 100}), false)
-	expect.Equal(t, NeedsWarning(marketplace.RequestBooking{}), true)
-	expect.Equal(t, NeedsWarning(marketplace.CallHosts{}), true)
+	expect.Equal(t, NeedsWarning(bookings.CorrectBooking{Reinstate: true, Agreed: true}), true)
+	expect.Equal(t, NeedsWarning(bookings.CorrectBooking{Week: 100}), false)
+	expect.Equal(t, NeedsWarning(bookings.RequestBooking{}), true)
+	expect.Equal(t, NeedsWarning(bookings.CallHosts{}), true)
 }
 
 func TestNewsIsMissingForSomeoneWhoseComputersAreAllCutOff(t *testing.T) {

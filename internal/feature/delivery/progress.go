@@ -3,7 +3,7 @@ package delivery
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Progress is how far a change has got towards one person.
@@ -22,7 +22,7 @@ const (
 
 // Change is one or more entries that someone needs.
 type Change struct {
-	At   marketplace.Instant
+	At   core.Instant
 	Own  uint64 // the last of them that this computer wrote, if any
 	Held bool   // one of the person's computers is known to hold them all
 }
@@ -57,12 +57,12 @@ func (s Standing) ProgressOf(c Change, theirs []Computer) Progress {
 const unnoticedFor = 7 * day
 
 // areCutOff reports whether a change at that time can reach none of someone's computers.
-func areCutOff(theirs []Computer, at marketplace.Instant) bool {
+func areCutOff(theirs []Computer, at core.Instant) bool {
 	return len(theirs) > 0 && !slices.ContainsFunc(theirs, func(c Computer) bool { return !c.IsCutOff() || at < c.CutOff-unnoticedFor })
 }
 
 // Tracks reports whether a change at that time is worth looking up. In a connected system, few are.
-func (s Standing) Tracks(at marketplace.Instant, theirs []Computer) bool {
+func (s Standing) Tracks(at core.Instant, theirs []Computer) bool {
 	worst := Change{At: at}
 	if at >= s.linked-day {
 		worst.Own = s.Latest
@@ -90,7 +90,7 @@ const (
 )
 
 // IsMissing reports whether the person counts as not having a change. due is when they must know it, or zero.
-func (p Progress) IsMissing(made, due, now marketplace.Instant) bool {
+func (p Progress) IsMissing(made, due, now core.Instant) bool {
 	switch p {
 	case Offline:
 		return now >= made+linkTakes
@@ -102,7 +102,7 @@ func (p Progress) IsMissing(made, due, now marketplace.Instant) bool {
 }
 
 // IsOverdue reports whether it is time to stop waiting, and phone.
-func (p Progress) IsOverdue(made, due, now marketplace.Instant) bool {
+func (p Progress) IsOverdue(made, due, now core.Instant) bool {
 	pressing := !due.IsZero() && now >= min(max(made+receiptTakes, due-nearlyDue), due-4*hour)
 	switch p {
 	case InFolder, Offline:

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // SilentDays is how long all of a trust's leads can go unheard before its figures get a warning. It allows for a holiday.
@@ -14,11 +14,11 @@ const SilentDays = 16
 
 // SilenceSource is the store. It gives the day of the last news from each silent trust.
 type SilenceSource interface {
-	SilentTrusts(context.Context) (map[string]marketplace.Date, error)
+	SilentTrusts(context.Context) (map[string]core.Date, error)
 }
 
 // SilenceWarning takes silent trusts by name. It is empty if there are none.
-func SilenceWarning(silent map[string]marketplace.Date) string {
+func SilenceWarning(silent map[string]core.Date) string {
 	if len(silent) == 0 {
 		return ""
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 const (
@@ -15,17 +15,17 @@ const (
 
 // Computer is another member's current computer, or another of the user's.
 type Computer struct {
-	Device   marketplace.DeviceID
-	Person   marketplace.ID
+	Device   core.DeviceID
+	Person   core.ID
 	AlwaysOn bool
-	Route    Route               // empty if it has never shared directly with this one
-	Heard    marketplace.Instant // zero if never, or if the user may not know
-	Linked   marketplace.Instant // the same, over the network
-	Saved    marketplace.Instant // its newest entry here; only known if it has a Route
-	Holds    uint64              // how much of this computer's log it is known to hold
-	HasAll   bool                // that covers [Standing.Latest]
-	Ahead    bool                // its last file showed changes that this computer still lacks
-	CutOff   marketplace.Instant // when it was found to have an earlier version; zero if it has not, or has been upgraded
+	Route    Route        // empty if it has never shared directly with this one
+	Heard    core.Instant // zero if never, or if the user may not know
+	Linked   core.Instant // the same, over the network
+	Saved    core.Instant // its newest entry here; only known if it has a Route
+	Holds    uint64       // how much of this computer's log it is known to hold
+	HasAll   bool         // that covers [Standing.Latest]
+	Ahead    bool         // its last file showed changes that this computer still lacks
+	CutOff   core.Instant // when it was found to have an earlier version; zero if it has not, or has been upgraded
 }
 
 // IsCutOff reports whether the computer gets no changes until it is upgraded.
@@ -33,22 +33,22 @@ func (c Computer) IsCutOff() bool { return !c.CutOff.IsZero() }
 
 // Standing is how this computer shares, and how far its changes have got.
 type Standing struct {
-	Route     Route               // empty until it has shared, and in the demo
-	Networked bool                // it uses the network, perhaps as well as a folder
-	Since     marketplace.Instant // its first receipt; earlier versions kept none
-	News      marketplace.Instant // when a current computer was last heard, by any route
-	Latest    uint64              // its last entry, leaving out letters, which may be concerns
-	Shared    uint64              // its last entry that any other computer holds
-	Relayed   uint64              // and that one on the network holds
+	Route     Route        // empty until it has shared, and in the demo
+	Networked bool         // it uses the network, perhaps as well as a folder
+	Since     core.Instant // its first receipt; earlier versions kept none
+	News      core.Instant // when a current computer was last heard, by any route
+	Latest    uint64       // its last entry, leaving out letters, which may be concerns
+	Shared    uint64       // its last entry that any other computer holds
+	Relayed   uint64       // and that one on the network holds
 	Others    []Computer
 
 	Unreceived bool // see [Standing.IsPassedOver]
 
 	Folder, FolderProblem, FolderAsked string // the settings
 
-	Now marketplace.Instant // by the store's clock
+	Now core.Instant // by the store's clock
 
-	linked  marketplace.Instant
+	linked  core.Instant
 	hasNode bool
 }
 
@@ -110,20 +110,20 @@ func (s Standing) IsBehind() bool {
 
 // IsPassedOver reports whether work that nobody holds should have arrived, because a colleague wrote to the folder at least
 // a day after it was saved. A colleague who has not opened Settle proves nothing.
-func (s Standing) IsPassedOver(saved marketplace.Instant) bool {
+func (s Standing) IsPassedOver(saved core.Instant) bool {
 	return !saved.IsZero() && slices.ContainsFunc(s.Others, func(c Computer) bool { return c.Route == Folder && c.Heard >= saved+day })
 }
 
 // IsStale reports whether a working day has passed without news from any other computer.
-func (s Standing) IsStale(now marketplace.Instant) bool {
+func (s Standing) IsStale(now core.Instant) bool {
 	return len(s.Others) > 0 && !s.Since.IsZero() && now >= WorkingDayAfter(s.lastNews())
 }
 
 // IsLongSilent reports whether there has been no news for 8 days, which is too long even for colleagues who share weekly.
-func (s Standing) IsLongSilent(now marketplace.Instant) bool { return now >= s.lastNews()+8*day }
+func (s Standing) IsLongSilent(now core.Instant) bool { return now >= s.lastNews()+8*day }
 
 // lastNews falls back on the first receipt if every computer that was heard has been removed.
-func (s Standing) lastNews() marketplace.Instant {
+func (s Standing) lastNews() core.Instant {
 	if s.News.IsZero() {
 		return s.Since
 	}
@@ -131,7 +131,7 @@ func (s Standing) lastNews() marketplace.Instant {
 }
 
 // WorkingDayAfter returns the same time on the next working day. From a day off, it is the end of that working day.
-func WorkingDayAfter(at marketplace.Instant) marketplace.Instant {
+func WorkingDayAfter(at core.Instant) core.Instant {
 	next := at + day
 	for !next.Date().IsWorkingDay() {
 		next += day
@@ -140,5 +140,5 @@ func WorkingDayAfter(at marketplace.Instant) marketplace.Instant {
 		return next
 	}
 	y, m, d := next.Date().Time().Date()
-	return marketplace.InstantOf(time.Date(y, m, d, 17, 0, 0, 0, marketplace.London))
+	return core.InstantOf(time.Date(y, m, d, 17, 0, 0, 0, core.London))
 }

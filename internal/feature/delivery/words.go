@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Label says how another computer shares with this one.
@@ -136,14 +138,14 @@ func (s Standing) Fault() string {
 }
 
 // NeedsWarning reports whether a command requests or confirms a booking.
-func NeedsWarning(c marketplace.Command) bool {
+func NeedsWarning(c command.Command) bool {
 	switch c := c.(type) {
-	case marketplace.Batch:
+	case command.Batch:
 		return slices.ContainsFunc(c.Commands, NeedsWarning)
-	case marketplace.ConfirmBooking, marketplace.BookOwnRoom, marketplace.RequestBooking, marketplace.CallHosts, marketplace.AddGuest,
-		marketplace.BookByPhone:
+	case bookings.ConfirmBooking, bookings.BookOwnRoom, bookings.RequestBooking, bookings.CallHosts, bookings.AddGuest,
+		bookings.BookByPhone:
 		return true
-	case marketplace.CorrectBooking:
+	case bookings.CorrectBooking:
 		return c.Reinstate
 	}
 	return false
@@ -152,7 +154,7 @@ func NeedsWarning(c marketplace.Command) bool {
 // Reached is the status of a computer that shares by folder or by hand. It is empty for any other, or if it is alone.
 func (s Standing) Reached() string {
 	var reached, all int
-	var heard marketplace.Instant
+	var heard core.Instant
 	for _, c := range s.Others {
 		if s.Networked && c.Route == "" { // its receipts go to an always-on computer
 			continue
@@ -173,7 +175,7 @@ func (s Standing) Reached() string {
 	if heard.Date() != s.Now.Date() {
 		layout = "on 2 January."
 	}
-	return said + " Last heard from a colleague " + heard.Time().In(marketplace.London).Format(layout)
+	return said + " Last heard from a colleague " + heard.Time().In(core.London).Format(layout)
 }
 
 // UntilFileReturns explains why saving a transfer file does not lower the count of unshared changes.

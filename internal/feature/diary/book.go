@@ -10,54 +10,55 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
-// The sealed fields of a [marketplace.RecordNoted].
+// The sealed fields of a [core.RecordNoted].
 const (
-	fieldAbout                     = marketplace.FieldLetterAbout
-	fieldText                      = marketplace.FieldLetterText
-	fieldTurn                      = marketplace.FieldReference // of a change: one more than any that its writer had seen
-	fieldQuotes                    = marketplace.FieldName      // see Quote
-	fieldUndated                   = marketplace.FieldNote      // see Email
-	fieldListed                    = marketplace.FieldTitle     // see FromList
-	fieldNote    marketplace.Field = 228                        // the note that a change is about
-	fieldDue     marketplace.Field = 229
-	fieldOwner   marketplace.Field = 230
-	fieldDone    marketplace.Field = 231 // "true" or "false"
-	fieldBarred  marketplace.Field = 232 // Exclusion.Barred, as its writer knew it
-	fieldStops   marketplace.Field = 233 // Exclusion.Stops, in the same way
+	fieldAbout              = core.FieldLetterAbout
+	fieldText               = core.FieldLetterText
+	fieldTurn               = core.FieldReference // of a change: one more than any that its writer had seen
+	fieldQuotes             = core.FieldName      // see Quote
+	fieldUndated            = core.FieldNote      // see Email
+	fieldListed             = core.FieldTitle     // see FromList
+	fieldNote    core.Field = 228                 // the note that a change is about
+	fieldDue     core.Field = 229
+	fieldOwner   core.Field = 230
+	fieldDone    core.Field = 231 // "true" or "false"
+	fieldBarred  core.Field = 232 // Exclusion.Barred, as its writer knew it
+	fieldStops   core.Field = 233 // Exclusion.Stops, in the same way
 
-	fieldDigest, fieldBooking, fieldPairing marketplace.Field = 234, 235, 236 // see Email
+	fieldDigest, fieldBooking, fieldPairing core.Field = 234, 235, 236 // see Email
 
-	fieldBookings marketplace.Field = 270 // see Email
-	fieldLeft     marketplace.Field = 271 // see HasLeft
+	fieldBookings core.Field = 270 // see Email
+	fieldLeft     core.Field = 271 // see HasLeft
 )
 
-type fields = map[marketplace.Field]string
+type fields = map[core.Field]string
 
 // Line is a note or a change.
-type Line marketplace.DiaryLine
+type Line command.DiaryLine
 
 // id is zero for a field that is missing or malformed.
-func (l *Line) id(field marketplace.Field) marketplace.ID {
+func (l *Line) id(field core.Field) core.ID {
 	if l.Fields[field] == "" {
-		return marketplace.ID{}
+		return core.ID{}
 	}
-	id, _ := marketplace.ParseID(l.Fields[field])
+	id, _ := core.ParseID(l.Fields[field])
 	return id
 }
 
-func (l *Line) ids(field marketplace.Field) (all []marketplace.ID) {
+func (l *Line) ids(field core.Field) (all []core.ID) {
 	for word := range strings.FieldsSeq(l.Fields[field]) {
-		if id, err := marketplace.ParseID(word); err == nil {
+		if id, err := core.ParseID(word); err == nil {
 			all = append(all, id)
 		}
 	}
 	return all
 }
 
-func joinIDs(ids []marketplace.ID) string {
+func joinIDs(ids []core.ID) string {
 	words := make([]string, len(ids))
 	for i, id := range ids {
 		words[i] = id.String()
@@ -65,8 +66,8 @@ func joinIDs(ids []marketplace.ID) string {
 	return strings.Join(words, " ")
 }
 
-func (l *Line) dueDay() marketplace.Date {
-	day, _ := marketplace.ParseDate(l.Fields[fieldDue])
+func (l *Line) dueDay() core.Date {
+	day, _ := core.ParseDate(l.Fields[fieldDue])
 	return day
 }
 
@@ -80,8 +81,8 @@ func (l *Line) turn() int {
 type thread struct {
 	*Line
 	changes      []*Line
-	about, owner marketplace.ID
-	due          marketplace.Date
+	about, owner core.ID
+	due          core.Date
 	done         bool
 	lastTurn     int
 }
@@ -99,14 +100,14 @@ func (t *thread) apply(l *Line) {
 type Book struct {
 	Lines []*Line // oldest first
 
-	byID      map[marketplace.ID]*thread
-	byRecord  map[marketplace.ID][]*thread
+	byID      map[core.ID]*thread
+	byRecord  map[core.ID][]*thread
 	reminders []*thread // that are not done, by due day
 	hasQuotes bool
 }
 
 // bookOf arranges a diary's lines only once, because the store gives every query the same diary until a note changes.
-func bookOf(notes *marketplace.Diary) *Book {
+func bookOf(notes *command.Diary) *Book {
 	if book, arranged := notes.Book.Load().(*Book); arranged {
 		return book
 	}
@@ -122,7 +123,7 @@ func bookOf(notes *marketplace.Diary) *Book {
 // NewBook sorts the lines. It ignores a change whose note is missing or belongs to another trust.
 func NewBook(lines []*Line) *Book {
 	slices.SortFunc(lines, oldestFirst)
-	b := &Book{Lines: lines, byID: map[marketplace.ID]*thread{}, byRecord: map[marketplace.ID][]*thread{}}
+	b := &Book{Lines: lines, byID: map[core.ID]*thread{}, byRecord: map[core.ID][]*thread{}}
 	inTurn := slices.Clone(lines)
 	slices.SortStableFunc(inTurn, func(x, y *Line) int { return cmp.Compare(x.turn(), y.turn()) })
 	for _, l := range inTurn {
@@ -162,7 +163,7 @@ func oldestFirst(x, y *Line) int {
 }
 
 // about returns the threads on some records, newest first.
-func (b *Book) about(records []marketplace.ID) (all []*thread) {
+func (b *Book) about(records []core.ID) (all []*thread) {
 	for _, id := range records {
 		all = append(all, b.byRecord[id]...)
 	}

@@ -5,13 +5,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestChangesMadeOfflineAllCount(t *testing.T) {
-	note, owner := marketplace.ID{1}, marketplace.ID{9}
+	note, owner := core.ID{1}, core.ID{9}
 	line := func(n byte, org string, content fields) *Line {
-		return &Line{Entry: &marketplace.Entry{Subject: marketplace.ID{n}, Clock: marketplace.Clock(n)}, Org: org, Fields: content}
+		return &Line{Entry: &core.Entry{Subject: core.ID{n}, Clock: core.Clock(n)}, Org: org, Fields: content}
 	}
 	book := NewBook([]*Line{
 		line(4, "RTK", fields{fieldNote: note.String(), fieldDone: "true"}),
@@ -28,7 +28,7 @@ func TestChangesMadeOfflineAllCount(t *testing.T) {
 
 func TestTextIsBounded(t *testing.T) {
 	for _, text := range []string{"", strings.Repeat("é", MaxText+1), "a\x1b[2J", "\xff"} {
-		expect.Equal(t, marketplace.CodeOf(checkText(text)), marketplace.Invalid)
+		expect.Equal(t, core.CodeOf(checkText(text)), core.Invalid)
 	}
 	expect.NoError(t, checkText(strings.Repeat("é\n", MaxText/2)))
 }
@@ -37,15 +37,15 @@ func TestCopiesOfAnEmailAreDoneAndReopenedTogether(t *testing.T) {
 	var lines []*Line
 	write := func(content fields) []*thread {
 		n := byte(len(lines) + 1)
-		lines = append(lines, &Line{Entry: &marketplace.Entry{Subject: marketplace.ID{n}, Clock: marketplace.Clock(n)}, Fields: content})
+		lines = append(lines, &Line{Entry: &core.Entry{Subject: core.ID{n}, Clock: core.Clock(n)}, Fields: content})
 		return NewBook(lines).reminders
 	}
 	email := func(digest string) fields {
 		return fields{fieldText: "The boiler", fieldDue: "2037-03-05", fieldDigest: digest}
 	}
 	write(email("a"))
-	write(fields{fieldNote: marketplace.ID{1}.String(), fieldDone: "true", fieldTurn: "1"})
+	write(fields{fieldNote: core.ID{1}.String(), fieldDone: "true", fieldTurn: "1"})
 	expect.Len(t, write(email("a")), 0)
 	expect.Len(t, write(email("b")), 1)
-	expect.Len(t, write(fields{fieldNote: marketplace.ID{3}.String(), fieldDone: "false", fieldTurn: "2"}), 3)
+	expect.Len(t, write(fields{fieldNote: core.ID{3}.String(), fieldDone: "false", fieldTurn: "2"}), 3)
 }

@@ -4,28 +4,30 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
-const staffRoles = marketplace.RoleLead | marketplace.RoleCoordinator
+const staffRoles = core.RoleLead | core.RoleCoordinator
 
 // desk answers one query or command. It keeps the first failure to read, which then replaces the answer.
 type desk struct {
-	view  marketplace.View
-	index marketplace.Index
-	sys   *marketplace.System
-	me    marketplace.Actor
-	today marketplace.Date
+	view  command.View
+	index command.Index
+	sys   *core.System
+	me    core.Actor
+	today core.Date
 	err   error
 
-	subjects map[marketplace.ID]*subject
-	staff    map[string][]marketplace.Actor // see staffAt
+	subjects map[core.ID]*subject
+	staff    map[string][]core.Actor // see staffAt
 }
 
-func withDesk[T any](v marketplace.View, f func(*desk) T) (none T, _ error) {
+func withDesk[T any](v command.View, f func(*desk) T) (none T, _ error) {
 	d := &desk{
-		view: v, index: v.Index(), sys: v.System(), me: v.Actor(), today: marketplace.DateOf(v.Now()),
-		subjects: map[marketplace.ID]*subject{}, staff: map[string][]marketplace.Actor{},
+		view: v, index: v.Index(), sys: v.System(), me: v.Actor(), today: core.DateOf(v.Now()),
+		subjects: map[core.ID]*subject{}, staff: map[string][]core.Actor{},
 	}
 	answer := f(d)
 	if d.err != nil {
@@ -36,7 +38,7 @@ func withDesk[T any](v marketplace.View, f func(*desk) T) (none T, _ error) {
 
 // found keeps a failure for later. A record that has not arrived is not one.
 func (d *desk) found(err error) bool {
-	if err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
+	if err != nil && core.CodeOf(err) != core.NotFound {
 		d.err = cmp.Or(d.err, err)
 	}
 	return err == nil
@@ -53,7 +55,7 @@ func (d *desk) book() *Book {
 	return bookOf(notes)
 }
 
-func (d *desk) memberName(id marketplace.ID) string {
+func (d *desk) memberName(id core.ID) string {
 	const unknown = "a former member"
 	p := d.sys.Persons[id]
 	if p == nil {
@@ -61,33 +63,33 @@ func (d *desk) memberName(id marketplace.ID) string {
 	}
 	text, err := d.view.Text(p.Name)
 	d.found(err)
-	return cmp.Or(text[marketplace.FieldName], unknown)
+	return cmp.Or(text[core.FieldName], unknown)
 }
 
-func (d *desk) writerOf(l *Line) marketplace.ID {
+func (d *desk) writerOf(l *Line) core.ID {
 	_, author := d.sys.StandingOf(l.Ref)
 	return author.Person
 }
 
 // Nobody is the subject of a general reminder. It is not zero, so that a missing ID never widens a note's readers.
-var Nobody = marketplace.ID{0xff}
+var Nobody = core.ID{0xff}
 
 // subject is the person whom a note is about.
 type subject struct {
-	records []marketplace.ID     // the one that stays comes first; none if this computer does not know the person
-	guest   *marketplace.Arrival // nil for a member
+	records []core.ID     // the one that stays comes first; none if this computer does not know the person
+	guest   *core.Arrival // nil for a member
 	org     string
 	erased  bool
 	isRoom  bool // it stands for a host who is waiting to be added
 
-	exclusion *marketplace.Exclusion // see desk.exclusion
+	exclusion *command.Exclusion // see desk.exclusion
 }
 
-func (d *desk) subject(id marketplace.ID) *subject {
+func (d *desk) subject(id core.ID) *subject {
 	switch {
 	case d.subjects[id] != nil:
 	case id == Nobody:
-		d.subjects[id] = &subject{records: []marketplace.ID{Nobody}, org: d.me.Org}
+		d.subjects[id] = &subject{records: []core.ID{Nobody}, org: d.me.Org}
 	case d.sys.Persons[id] != nil:
 		d.subjects[id] = d.member(id)
 	default:
@@ -96,19 +98,19 @@ func (d *desk) subject(id marketplace.ID) *subject {
 	return d.subjects[id]
 }
 
-func (d *desk) member(id marketplace.ID) *subject {
+func (d *desk) member(id core.ID) *subject {
 	merges, err := d.view.Index().Merges()
 	d.found(err)
 	s := &subject{records: merges.Records(id), org: d.sys.Persons[merges.Kept(id)].Org}
-	s.erased = slices.ContainsFunc(s.records, func(record marketplace.ID) bool {
+	s.erased = slices.ContainsFunc(s.records, func(record core.ID) bool {
 		marks, err := d.index.Erasures(record)
 		return d.found(err) && len(marks) > 0
 	})
 	return s
 }
 
-func (d *desk) guest(id marketplace.ID) *subject {
-	records, err := marketplace.RecordsOf(d.view, id)
+func (d *desk) guest(id core.ID) *subject {
+	records, err := guests.RecordsOf(d.view, id)
 	if !d.found(err) {
 		return d.hostOf(id)
 	}

@@ -3,12 +3,14 @@ package diary
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // HasLeft returns a reminder that a guest no longer lives in the room of a booking. where is such as "with Priya Nair".
 // It ends automatically when their departure is recorded.
-func HasLeft(guest, booking marketplace.ID, where string, today marketplace.Date) Add {
+func HasLeft(guest, booking core.ID, where string, today core.Date) Add {
 	return Add{About: guest, Text: "They said in a call that they no longer live " + where + ".", Due: today, left: booking}
 }
 
@@ -32,39 +34,39 @@ func (d *desk) isRecorded(t *thread) bool {
 		return false
 	}
 	said := t.Clock.Instant().Date()
-	hadGone := func(g marketplace.GuestLeft) bool {
+	hadGone := func(g core.GuestLeft) bool {
 		return g.On <= said && slices.Contains(d.subject(t.about).records, g.Arrival)
 	}
-	isOpen := b.State.In(marketplace.StateConfirmed, marketplace.StateArrived)
+	isOpen := b.State.In(core.StateConfirmed, core.StateArrived)
 	return !isOpen && b.LeftOn <= said || slices.ContainsFunc(b.GuestsLeft, hadGone)
 }
 
 // Stay is a booking whose guest is said to have left.
 type Stay struct {
-	Booking                   marketplace.ID
+	Booking                   core.ID
 	UnderWay, Shared, Stopped bool
 }
 
 // StayOf returns a booking as a [Stay].
-func StayOf(b *marketplace.Booking, host marketplace.Clearance) Stay {
-	return Stay{b.ID, b.State == marketplace.StateArrived, len(b.Guests()) > 1, host.Stopped}
+func StayOf(b *core.Booking, host command.Clearance) Stay {
+	return Stay{b.ID, b.State == core.StateArrived, len(b.Guests()) > 1, host.Stopped}
 }
 
 // LeftWay records the departure, if it may be offered. A shared room is left to its booking's page, and a host who is stopped
 // must not hear of a departure too soon. It proposes no date, because a wrong one changes the rent.
-func (s Stay) LeftWay() (_ marketplace.Way, isOffered bool) {
-	way := marketplace.Way{Label: "They have left", Do: marketplace.MarkLeft{Booking: s.Booking}, Open: true}
+func (s Stay) LeftWay() (_ command.Way, isOffered bool) {
+	way := command.Way{Label: "They have left", Do: bookings.MarkLeft{Booking: s.Booking}, Open: true}
 	return way, s.UnderWay && !s.Shared && !s.Stopped
 }
 
 // stay is zero if the booking cannot be read.
-func (d *desk) stay(booking marketplace.ID) Stay {
+func (d *desk) stay(booking core.ID) Stay {
 	room, err := d.view.RoomOfBooking(booking)
 	if !d.found(err) {
 		return Stay{}
 	}
 	b, ok := room.BookingByID(booking)
-	clearance, err := room.Clearance(d.view)
+	clearance, err := command.RoomClearance(room, d.view)
 	if !ok || !d.found(err) {
 		return Stay{}
 	}

@@ -4,12 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // FromList returns a reminder that a list says a guest will not land on a day. It ends when their record is closed.
 // Every import of that news, on any computer, gives the same reason and day.
-func FromList(guest marketplace.ID, why marketplace.Reason, lands marketplace.Date, text string, today marketplace.Date) Add {
+func FromList(guest core.ID, why core.Reason, lands core.Date, text string, today core.Date) Add {
 	return Add{About: guest, Text: text, Due: today, listed: why.String() + " " + lands.String()}
 }
 
@@ -17,11 +19,11 @@ func FromList(guest marketplace.ID, why marketplace.Reason, lands marketplace.Da
 func (n *Note) IsFromList() bool { return n.listed != "" }
 
 // listedWays makes the reader say which is true, because the stay is no longer in doubt once the reminder is done.
-func (n *Note) listedWays() []marketplace.Way {
+func (n *Note) listedWays() []command.Way {
 	code, _, _ := strings.Cut(n.listed, " ")
-	why, _ := marketplace.ParseReason(code) // FromList wrote it
-	return []marketplace.Way{
-		{Label: "Close their record", Do: marketplace.CloseArrival{Arrival: n.About, Reason: why}, Open: true},
+	why, _ := core.ParseReason(code) // FromList wrote it
+	return []command.Way{
+		{Label: "Close their record", Do: arrivals.CloseArrival{Arrival: n.About, Reason: why}, Open: true},
 		{Label: "They are still coming", Do: MarkDone{Note: n.ID}},
 	}
 }

@@ -4,25 +4,26 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Note is a note that the user may read.
 type Note struct {
-	ID, About  marketplace.ID
+	ID, About  core.ID
 	AboutName  string
 	OnMember   bool
-	At         marketplace.Instant
-	Writer     marketplace.ID
+	At         core.Instant
+	Writer     core.ID
 	WriterName string
 	Text       string
-	KeptUntil  marketplace.Date
+	KeptUntil  core.Date
 	MayErase   bool
 	Email      Email
-	Left       marketplace.ID // the booking, if it says that the guest has left
+	Left       core.ID // the booking, if it says that the guest has left
 
-	Due       marketplace.Date // zero unless it is a reminder
-	Owner     marketplace.ID
+	Due       core.Date // zero unless it is a reminder
+	Owner     core.ID
 	OwnerName string
 	Done      bool
 	Changes   []Change // oldest first
@@ -36,8 +37,8 @@ type Note struct {
 
 // Change is something that was done to a reminder.
 type Change struct {
-	At     marketplace.Instant
-	By     marketplace.ID
+	At     core.Instant
+	By     core.ID
 	ByName string
 	Words  string // the rest of a sentence that begins with ByName
 }
@@ -130,24 +131,24 @@ func excerpt(whole string) string {
 }
 
 // Ways returns what any reader can do with the note.
-func (n *Note) Ways() []marketplace.Way {
+func (n *Note) Ways() []command.Way {
 	if n.isRecorded { // reopening it would change nothing
 		return nil
 	}
 	if n.Done {
-		return []marketplace.Way{{Label: "Reopen", Do: MarkDone{Note: n.ID, Reopen: true}}}
+		return []command.Way{{Label: "Reopen", Do: MarkDone{Note: n.ID, Reopen: true}}}
 	}
-	ways := []marketplace.Way{{Label: "Mark as done", Do: MarkDone{Note: n.ID}}}
+	ways := []command.Way{{Label: "Mark as done", Do: MarkDone{Note: n.ID}}}
 	if n.IsFromList() {
 		ways = n.listedWays()
 	} else if way, isOffered := n.stay.LeftWay(); isOffered {
 		ways = slices.Insert(ways, 0, way)
 	}
 	if !n.Due.IsZero() {
-		ways = append(ways, marketplace.Way{Label: "Change date", Do: PutOff{Note: n.ID}, Open: true})
+		ways = append(ways, command.Way{Label: "Change date", Do: PutOff{Note: n.ID}, Open: true})
 	}
 	if len(n.others) > 0 {
-		ways = append(ways, marketplace.Way{Label: "Hand over", Do: HandOver{Note: n.ID, Choices: n.others}, Open: true})
+		ways = append(ways, command.Way{Label: "Hand over", Do: HandOver{Note: n.ID, Choices: n.others}, Open: true})
 	}
 	return ways
 }

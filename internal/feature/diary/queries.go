@@ -4,12 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
 // About returns the notes about a guest or member that the user may read, newest first.
-func About(v marketplace.View, person marketplace.ID) ([]Note, error) {
+func About(v command.View, person core.ID) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		book := d.book()
 		if len(book.Lines) == 0 {
@@ -26,30 +27,30 @@ func About(v marketplace.View, person marketplace.ID) ([]Note, error) {
 
 // HostsToCheck returns the hosts of some rooms, or none if there are no notes to look for. It folds no room, because a
 // cohort lists thousands.
-func HostsToCheck(v marketplace.View, rooms []marketplace.ID) ([]marketplace.ID, error) {
-	return withDesk(v, func(d *desk) []marketplace.ID {
+func HostsToCheck(v command.View, rooms []core.ID) ([]core.ID, error) {
+	return withDesk(v, func(d *desk) []core.ID {
 		book := d.book()
 		if len(book.Lines) == 0 {
 			return nil
 		}
 		hosts, err := d.index.HostsOf(rooms)
 		d.found(err)
-		return slices.DeleteFunc(hosts, func(id marketplace.ID) bool { return d.sys.Persons[id] == nil && book.byRecord[id] == nil })
+		return slices.DeleteFunc(hosts, func(id core.ID) bool { return d.sys.Persons[id] == nil && book.byRecord[id] == nil })
 	})
 }
 
 // Search returns the newest notes that contain some words. No words find every note, and a limit of 0 is no limit.
-func Search(v marketplace.View, words string, limit int) ([]Note, error) {
+func Search(v command.View, words string, limit int) ([]Note, error) {
 	return newest(v, limit, func(t *thread) bool { return written.Holds(written.Fold(t.Fields[fieldText]), words) })
 }
 
 // WithID returns the notes whose IDs start with some digits.
-func WithID(v marketplace.View, prefix string) ([]Note, error) {
+func WithID(v command.View, prefix string) ([]Note, error) {
 	return newest(v, 0, func(t *thread) bool { return strings.HasPrefix(t.Subject.String(), prefix) })
 }
 
 // JustAdded is [WithID] for a note that this computer has just written. It does not decrypt the earlier ones.
-func JustAdded(v marketplace.View, id marketplace.ID) ([]Note, error) {
+func JustAdded(v command.View, id core.ID) ([]Note, error) {
 	return withDesk(v, func(d *desk) []Note {
 		notes, err := d.index.DiaryFrom(id)
 		if !d.found(err) {
@@ -63,7 +64,7 @@ func JustAdded(v marketplace.View, id marketplace.ID) ([]Note, error) {
 	})
 }
 
-func newest(v marketplace.View, limit int, wanted func(*thread) bool) ([]Note, error) {
+func newest(v command.View, limit int, wanted func(*thread) bool) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		book := d.book()
 		for _, l := range slices.Backward(book.Lines) {
@@ -81,9 +82,9 @@ func newest(v marketplace.View, limit int, wanted func(*thread) bool) ([]Note, e
 }
 
 // Latest returns the start of each person's newest note that is not done.
-func Latest(v marketplace.View, people []marketplace.ID) (map[marketplace.ID]string, error) {
-	return withDesk(v, func(d *desk) map[marketplace.ID]string {
-		book, latest := d.book(), map[marketplace.ID]string{}
+func Latest(v command.View, people []core.ID) (map[core.ID]string, error) {
+	return withDesk(v, func(d *desk) map[core.ID]string {
+		book, latest := d.book(), map[core.ID]string{}
 		if len(book.Lines) == 0 {
 			return nil
 		}
@@ -98,7 +99,7 @@ func Latest(v marketplace.View, people []marketplace.ID) (map[marketplace.ID]str
 }
 
 // Reminders returns everyone's open reminders that the user may read, soonest first.
-func Reminders(v marketplace.View, limit int) ([]Note, error) {
+func Reminders(v command.View, limit int) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		for _, t := range d.book().reminders {
 			if len(all) < limit && d.shows(t) && !d.isRecorded(t) {
@@ -113,7 +114,7 @@ func Reminders(v marketplace.View, limit int) ([]Note, error) {
 const daysForOwner = 3
 
 // Due returns the reminders for the user's Home: their own, their trust's emails, and those that their owner has left or may not see.
-func Due(v marketplace.View) ([]Note, error) {
+func Due(v command.View) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		for _, t := range d.book().reminders {
 			if t.due > d.today {
@@ -136,7 +137,7 @@ type Form struct {
 }
 
 // FormFor looks the same to someone who is kept from the person as it did before.
-func FormFor(v marketplace.View, person marketplace.ID) (Form, error) {
+func FormFor(v command.View, person core.ID) (Form, error) {
 	return withDesk(v, func(d *desk) Form {
 		s := d.subject(person)
 		org, refusal := d.trustFor(s)
@@ -149,7 +150,7 @@ func FormFor(v marketplace.View, person marketplace.ID) (Form, error) {
 
 func advice(s *subject, org string) string {
 	const onRequest = " The person can ask for a copy of it."
-	readers := "Leads at " + marketplace.OrgLabel(org) + " and coordinators can read this "
+	readers := "Leads at " + command.OrgLabel(org) + " and coordinators can read this "
 	switch {
 	case s.records[0] == Nobody:
 		return readers + "reminder, even if they are also hosts. Put anything about a person in a note on their record instead."

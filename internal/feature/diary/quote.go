@@ -3,13 +3,13 @@ package diary
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
 // Quote returns the notes that keep the words sent with someone's offer. They add nothing that is there already.
 // about is a member, or the room of a host who is not one yet.
-func Quote(about marketplace.ID, name, words string) (all []Add) {
+func Quote(about core.ID, name, words string) (all []Add) {
 	const start = "Sent with their offer: "
 	for part := range slices.Chunk([]rune(words), MaxText-len(start)) {
 		all = append(all, Add{About: about, Text: start + string(part), quotes: name})
@@ -18,7 +18,7 @@ func Quote(about marketplace.ID, name, words string) (all []Add) {
 }
 
 // hostOf returns the subject of a note on a room. If the room is retired before it has a host, the note goes too.
-func (d *desk) hostOf(id marketplace.ID) *subject {
+func (d *desk) hostOf(id core.ID) *subject {
 	room, err := d.view.Room(id)
 	if !d.found(err) {
 		return &subject{}
@@ -26,7 +26,7 @@ func (d *desk) hostOf(id marketplace.ID) *subject {
 	if host := room.HostPerson(); d.sys.Persons[host] != nil {
 		return d.subject(host)
 	}
-	return &subject{records: []marketplace.ID{id}, org: room.Facts.HostOrg, isRoom: true, erased: room.State == marketplace.RoomRetired}
+	return &subject{records: []core.ID{id}, org: room.Facts.HostOrg, isRoom: true, erased: room.State == core.RoomRetired}
 }
 
 // threadsAbout includes the notes from before a host was a member.
@@ -70,5 +70,5 @@ func (d *desk) isUndone(l *Line, s *subject) bool {
 		return false
 	}
 	text, err := d.view.Text(p.Name)
-	return d.found(err) && text[marketplace.FieldName] == ""
+	return d.found(err) && text[core.FieldName] == ""
 }

@@ -6,7 +6,10 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Why is the reason to remove them.
@@ -16,10 +19,10 @@ const Why = "Every member can read a listing, so it should not give an address, 
 const CopiesRemain = "Earlier text stays on every member’s computer, so any code or password in it should be changed."
 
 // Check returns the words without such details, and sentences that name each one. They are empty if there is none.
-func Check(w marketplace.RoomWords, supply marketplace.Supply, known ...Known) (safe marketplace.RoomWords, found string) {
+func Check(w rooms.RoomWords, supply core.Supply, known ...Known) (safe rooms.RoomWords, found string) {
 	var sentences []string
 	check := func(text *string, start string) {
-		rest, details := Hide(*text, supply == marketplace.SupplyHome, known...)
+		rest, details := Hide(*text, supply == core.SupplyHome, known...)
 		for i := range details {
 			details[i] = "“" + details[i] + "”"
 		}
@@ -37,7 +40,7 @@ func Check(w marketplace.RoomWords, supply marketplace.Supply, known ...Known) (
 }
 
 // CheckRoom is [Check] for a saved listing.
-func CheckRoom(v marketplace.View, room *marketplace.Room) (safe marketplace.RoomWords, found string, _ error) {
+func CheckRoom(v command.View, room *core.Room) (safe rooms.RoomWords, found string, _ error) {
 	text, err := room.Words(v.Text)
 	if err != nil {
 		return safe, "", err
@@ -46,18 +49,18 @@ func CheckRoom(v marketplace.View, room *marketplace.Room) (safe marketplace.Roo
 	if err != nil {
 		return safe, "", err
 	}
-	safe, found = Check(marketplace.RoomWords{
-		Title: text[marketplace.FieldTitle], Description: text[marketplace.FieldDescription], HouseRules: text[marketplace.FieldHouseRules],
-		Notes: marketplace.HouseholdIn(text[marketplace.FieldHousehold], room.Facts.Features),
+	safe, found = Check(rooms.RoomWords{
+		Title: text[core.FieldTitle], Description: text[core.FieldDescription], HouseRules: text[core.FieldHouseRules],
+		Notes: rooms.HouseholdIn(text[core.FieldHousehold], room.Facts.Features),
 	}, room.Facts.Supply, known)
 	return safe, found, nil
 }
 
 // Remove takes the details out of a saved listing. The log keeps its earlier words.
-type Remove struct{ Room marketplace.ID }
+type Remove struct{ Room core.ID }
 
-// Decide implements [marketplace.Command].
-func (c Remove) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Remove) Decide(v command.View) ([]core.Draft, error) {
 	room, err := v.Room(c.Room)
 	if err != nil {
 		return nil, err
@@ -66,11 +69,11 @@ func (c Remove) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil || found == "" {
 		return nil, err
 	}
-	if me := v.Actor(); me.Roles.Has(marketplace.RoleCoordinator) && !room.MayChange(v.System(), me, marketplace.DateOf(v.Now())) {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the host can remove these details. "+
+	if me := v.Actor(); me.Roles.Has(core.RoleCoordinator) && !room.MayChange(v.System(), me, core.DateOf(v.Now())) {
+		return nil, core.Errorf(core.NotAllowed, "Only the host can remove these details. "+
 			"If you cannot reach them, you can suspend the listing. %s", CopiesRemain)
 	}
-	change := marketplace.ChangeRoom{Room: c.Room, Facts: room.Facts, Words: &safe}
+	change := rooms.ChangeRoom{Room: c.Room, Facts: room.Facts, Words: &safe}
 	if err := keepImportedTitle(v, room, &change); err != nil {
 		return nil, err
 	}
@@ -78,12 +81,12 @@ func (c Remove) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 }
 
 // keepImportedTitle encrypts a title that the change would cut, because lists still name the room by it.
-func keepImportedTitle(v marketplace.View, room *marketplace.Room, change *marketplace.ChangeRoom) error {
+func keepImportedTitle(v command.View, room *core.Room, change *rooms.ChangeRoom) error {
 	text, err := room.Words(v.Text)
 	if err != nil {
 		return err
 	}
-	title := text[marketplace.FieldTitle]
+	title := text[core.FieldTitle]
 	if room.Facts.Import == [16]byte{} || change.Words.Title == title {
 		return nil
 	}
@@ -91,9 +94,9 @@ func keepImportedTitle(v marketplace.View, room *marketplace.Room, change *marke
 	if err != nil {
 		return err
 	}
-	change.Words.Title = marketplace.ImportRoom{Facts: room.Facts}.Title()
-	change.Contact = &marketplace.ContactChange{PrivateTitle: &title}
-	if opened[marketplace.FieldReference] == "" {
+	change.Words.Title = imports.ImportRoom{Facts: room.Facts}.Title()
+	change.Contact = &rooms.ContactChange{PrivateTitle: &title}
+	if opened[core.FieldReference] == "" {
 		change.Contact.Reference = &title
 	}
 	return nil

@@ -6,7 +6,9 @@ import (
 	"strings"
 	"unicode"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -14,14 +16,14 @@ import (
 type Known struct{ Address, DoorNotes string }
 
 // KnownOf returns as much as this computer can decrypt.
-func KnownOf(v marketplace.View, room *marketplace.Room) (Known, error) {
+func KnownOf(v command.View, room *core.Room) (Known, error) {
 	listed, err := room.Opened(v.Opened)
 	if err != nil {
 		return Known{}, err
 	}
-	known := Known{DoorNotes: listed[marketplace.FieldDoorNotes]}
+	known := Known{DoorNotes: listed[core.FieldDoorNotes]}
 	home, err := v.Home(room.Facts.Home)
-	if marketplace.CodeOf(err) == marketplace.NotFound {
+	if core.CodeOf(err) == core.NotFound {
 		return known, nil
 	}
 	if err != nil {
@@ -31,7 +33,7 @@ func KnownOf(v marketplace.View, room *marketplace.Room) (Known, error) {
 	if err != nil {
 		return Known{}, err
 	}
-	known.Address = opened[marketplace.FieldAddress]
+	known.Address = opened[core.FieldAddress]
 	return known, nil
 }
 
@@ -141,7 +143,7 @@ func MayNumberHouse(text string) bool {
 }
 
 // InReference reports whether a room's sealed reference is its private title, and so gives away the home.
-func InReference(sealed map[marketplace.Field]string) bool {
-	reference := sealed[marketplace.FieldReference]
-	return reference != "" && reference == sealed[marketplace.FieldPrivateTitle]
+func InReference(sealed map[core.Field]string) bool {
+	reference := sealed[core.FieldReference]
+	return reference != "" && reference == sealed[rooms.FieldPrivateTitle]
 }

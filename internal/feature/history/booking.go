@@ -6,23 +6,25 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 // OfBooking returns a booking's steps, changes of payer and deposit, and payments, oldest first.
-func OfBooking(ctx context.Context, src Source, booking marketplace.ID) ([]Line, error) {
+func OfBooking(ctx context.Context, src Source, booking core.ID) ([]Line, error) {
 	return read(ctx, src, func(r *reader) {
-		r.addBookings(booking, func(*marketplace.BookingDetail) string { return "" })
+		r.addBookings(booking, func(*bookings.BookingDetail) string { return "" })
 	})
 }
 
 // Steps words a booking's steps. An answer or cancellation by phone names the host and whoever took it, which the fold's step does not.
-func Steps(d *marketplace.BookingDetail) (lines []Line) {
+func Steps(d *bookings.BookingDetail) (lines []Line) {
 	b, answered := &d.Fold, false
 	for i, step := range d.Steps {
-		line := Line{At: step.At, Who: step.Who, What: marketplace.StepWords(step.What)}
-		if b.Via == marketplace.ViaPhone && i < len(b.Trail) && (b.Trail[i].Ref == b.Consent || b.Trail[i].Ref == b.Accepted) {
+		line := Line{At: step.At, Who: step.Who, What: core.StepWords(step.What)}
+		if b.Via == core.ViaPhone && i < len(b.Trail) && (b.Trail[i].Ref == b.Consent || b.Trail[i].Ref == b.Accepted) {
 			if answered { // the calendar's computer only carried it out
 				continue
 			}
@@ -40,11 +42,11 @@ func Steps(d *marketplace.BookingDetail) (lines []Line) {
 	return lines
 }
 
-func isHostsCancellation(b *marketplace.Booking, step marketplace.Step) bool {
-	return b.State == marketplace.StateCancelled && b.By == marketplace.SideHost && step.Ref == b.Ending().Ref
+func isHostsCancellation(b *core.Booking, step core.Step) bool {
+	return b.State == core.StateCancelled && b.By == core.SideHost && step.Ref == b.Ending().Ref
 }
 
-func (r *reader) addBookings(of marketplace.ID, name func(*marketplace.BookingDetail) string) {
+func (r *reader) addBookings(of core.ID, name func(*bookings.BookingDetail) string) {
 	for _, d := range ask(r, r.shown.ShownBookings, of) {
 		about := name(&d)
 		for _, line := range Steps(&d) {
@@ -59,8 +61,8 @@ func (r *reader) addBookings(of marketplace.ID, name func(*marketplace.BookingDe
 }
 
 // addRent has a line for each month in each list. It leaves out a payment that was undone.
-func (r *reader) addRent(d *marketplace.BookingDetail, about string) {
-	store, isQuery := marketplace.ViewAs[payment.View](r.view)
+func (r *reader) addRent(d *bookings.BookingDetail, about string) {
+	store, isQuery := command.ViewAs[payment.View](r.view)
 	if _, known := r.rent[d.Room]; isQuery && !known {
 		r.rent[d.Room] = ask(r, store.HostRent, d.Room)
 	}
@@ -68,7 +70,7 @@ func (r *reader) addRent(d *marketplace.BookingDetail, about string) {
 	say := func(step rentpaid.Step, what string) {
 		if !step.Ref.IsZero() && said[what] != step {
 			said[what] = step
-			r.add(&marketplace.Entry{Ref: step.Ref, Clock: step.Clock}, what, about)
+			r.add(&core.Entry{Ref: step.Ref, Clock: step.Clock}, what, about)
 		}
 	}
 	for _, a := range r.rent[d.Room].Of(d.Booking) {
@@ -81,18 +83,18 @@ func (r *reader) addRent(d *marketplace.BookingDetail, about string) {
 	}
 }
 
-func (r *reader) termsOf(org string) []*marketplace.Entry {
+func (r *reader) termsOf(org string) []*core.Entry {
 	if _, known := r.terms[org]; !known {
 		r.terms[org] = ask(r, r.shown.ShownTerms, org)
 	}
 	return r.terms[org]
 }
 
-func (r *reader) addTerms(d *marketplace.BookingDetail, about string) {
-	var was marketplace.PaymentSet
+func (r *reader) addTerms(d *bookings.BookingDetail, about string) {
+	var was core.PaymentSet
 	for _, e := range r.termsOf(d.GuestOrg) {
 		switch f := e.Fact.(type) {
-		case *marketplace.PaymentSet:
+		case *core.PaymentSet:
 			if f.Booking != d.Booking {
 				continue
 			}
@@ -101,15 +103,15 @@ func (r *reader) addTerms(d *marketplace.BookingDetail, about string) {
 			}
 			r.add(e, changed("deposit", pounds(was.Deposit), pounds(f.Deposit)), about)
 			was = *f
-		case *marketplace.PaymentDefaultSet:
-			if d.Agreed() && was.Terms.Payer == marketplace.PayerUnset && f.From <= d.WholeStay().From && e.Clock.Instant() > d.Fold.RequestedAt {
+		case *core.PaymentDefaultSet:
+			if d.Agreed() && was.Terms.Payer == core.PayerUnset && f.From <= d.WholeStay().From && e.Clock.Instant() > d.Fold.RequestedAt {
 				r.add(e, "changed the trust’s default for who pays. "+payment.DescribeDefault(*f), about)
 			}
 		}
 	}
 }
 
-func payerWords(t marketplace.PaymentTerms) string {
+func payerWords(t core.PaymentTerms) string {
 	guest := "the guest pays the host"
 	if t.ViaTrust {
 		guest = "the guest pays the trust"
@@ -118,9 +120,9 @@ func payerWords(t marketplace.PaymentTerms) string {
 		guest += " " + when
 	}
 	switch {
-	case t.Payer == marketplace.PayerUnset:
+	case t.Payer == core.PayerUnset:
 		return "changed who pays back to the trust’s default"
-	case t.Payer == marketplace.PayerGuest:
+	case t.Payer == core.PayerGuest:
 		return "recorded that " + guest
 	case t.Nights > 0:
 		return "recorded that the trust pays for " + plural.Of(t.Nights, "night") + ", then " + guest

@@ -11,13 +11,15 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 )
 
 // Line is one change.
 type Line struct {
-	At    marketplace.Instant
+	At    core.Instant
 	Who   string
 	What  string // the rest of a sentence that begins with Who
 	About string // the booking, room or match, in a person's history
@@ -26,24 +28,24 @@ type Line struct {
 // Source is the store.
 type Source interface {
 	accesslog.Source
-	WithShown(ctx context.Context, read func(marketplace.View, marketplace.Shown) error) error
+	WithShown(ctx context.Context, read func(command.View, query.Shown) error) error
 }
 
 // reader gathers lines. It keeps its first failure in err.
 type reader struct {
-	view  marketplace.View
-	index marketplace.Index
-	shown marketplace.Shown
-	terms map[string][]*marketplace.Entry     // by organisation
-	rent  map[marketplace.ID]rentpaid.Amounts // by room
+	view  command.View
+	index command.Index
+	shown query.Shown
+	terms map[string][]*core.Entry     // by organisation
+	rent  map[core.ID]rentpaid.Amounts // by room
 	lines []Line
 	err   error
 }
 
 // read returns the gathered lines, oldest first.
 func read(ctx context.Context, src Source, gather func(*reader)) ([]Line, error) {
-	r := reader{terms: map[string][]*marketplace.Entry{}, rent: map[marketplace.ID]rentpaid.Amounts{}}
-	err := src.WithShown(ctx, func(v marketplace.View, shown marketplace.Shown) error {
+	r := reader{terms: map[string][]*core.Entry{}, rent: map[core.ID]rentpaid.Amounts{}}
+	err := src.WithShown(ctx, func(v command.View, shown query.Shown) error {
 		r.view, r.index, r.shown = v, v.Index(), shown
 		gather(&r)
 		return r.err
@@ -62,13 +64,13 @@ func ask[K, V any](r *reader, query func(K) (V, error), key K) V {
 }
 
 // add credits an entry's author, unless there is nothing to say.
-func (r *reader) add(e *marketplace.Entry, what, about string) {
+func (r *reader) add(e *core.Entry, what, about string) {
 	if what != "" {
 		r.lines = append(r.lines, Line{e.Clock.Instant(), r.name(r.author(e.Ref)), what, about})
 	}
 }
 
-func (r *reader) addNotes(person marketplace.ID) {
+func (r *reader) addNotes(person core.ID) {
 	notes, err := diary.About(r.view, person)
 	r.err = cmp.Or(r.err, err)
 	for _, n := range slices.Backward(notes) {
@@ -79,12 +81,12 @@ func (r *reader) addNotes(person marketplace.ID) {
 	}
 }
 
-func (r *reader) author(ref marketplace.Ref) marketplace.ID {
+func (r *reader) author(ref core.Ref) core.ID {
 	_, author := r.view.System().StandingOf(ref)
 	return author.Person
 }
 
-func (r *reader) name(person marketplace.ID) string {
+func (r *reader) name(person core.ID) string {
 	name := ask(r, r.index.MemberName, person)
 	if r.view.System().IsAlwaysOn(person, name) {
 		return "Settle"
@@ -105,7 +107,7 @@ func changed(thing, was, is string) string {
 	return "changed the " + thing + " from " + was + " to " + is
 }
 
-func pounds(p marketplace.Pence) string {
+func pounds(p core.Pence) string {
 	if p == 0 {
 		return ""
 	}

@@ -5,16 +5,17 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // OfMember returns the changes to a member's details, rooms, bookings and matches, with their notes, oldest
 // first. It is empty for anyone but leads and coordinators.
-func OfMember(ctx context.Context, src Source, person marketplace.ID) ([]Line, error) {
+func OfMember(ctx context.Context, src Source, person core.ID) ([]Line, error) {
 	access, err := accesslog.Read(ctx, src)
-	if err != nil && marketplace.CodeOf(err) != marketplace.NotAllowed {
+	if err != nil && core.CodeOf(err) != core.NotAllowed {
 		return nil, err
 	}
 	return read(ctx, src, func(r *reader) {
@@ -28,7 +29,7 @@ func OfMember(ctx context.Context, src Source, person marketplace.ID) ([]Line, e
 			}
 		}
 		if len(access) == 0 && p.Renamed != 0 { // everyone can see names
-			r.add(&marketplace.Entry{Ref: p.Name, Clock: p.Renamed}, "changed this person’s name", "")
+			r.add(&core.Entry{Ref: p.Name, Clock: p.Renamed}, "changed this person’s name", "")
 		}
 		if r.view.Actor().Speaks(p.Org) {
 			r.addContact(person)
@@ -40,14 +41,14 @@ func OfMember(ctx context.Context, src Source, person marketplace.ID) ([]Line, e
 }
 
 // addContact never quotes a number or address, which may have been replaced because it was wrong or private.
-func (r *reader) addContact(person marketplace.ID) {
+func (r *reader) addContact(person core.ID) {
 	for _, e := range ask(r, r.index.Contacts, person) {
-		f, ok := e.Fact.(*marketplace.MemberContact)
+		f, ok := e.Fact.(*core.MemberContact)
 		if !ok {
 			continue
 		}
-		say := func(s marketplace.Switch, on, off string) {
-			r.add(e, [...]string{marketplace.SwitchOn: on, marketplace.SwitchOff: off}[s], "")
+		say := func(s core.Switch, on, off string) {
+			r.add(e, [...]string{core.SwitchOn: on, core.SwitchOff: off}[s], "")
 		}
 		say(f.Email, "saved an email address", "removed the email address")
 		say(f.Phone, "saved a phone number", "removed the phone number")
@@ -56,20 +57,20 @@ func (r *reader) addContact(person marketplace.ID) {
 	}
 }
 
-func (r *reader) addListing(id marketplace.ID, name string) {
-	var rent marketplace.Pence
+func (r *reader) addListing(id core.ID, name string) {
+	var rent core.Pence
 	for _, e := range ask(r, r.shown.ShownEntries, id) {
 		switch f := e.Fact.(type) {
-		case *marketplace.RoomListed:
+		case *core.RoomListed:
 			r.add(e, "added the room", name)
 			rent = f.Week
-		case *marketplace.RoomPriced:
+		case *core.RoomPriced:
 			r.add(e, changed("weekly rent", pounds(rent), pounds(f.Week)), name)
 			rent = f.Week
-		case *marketplace.RoomChanged:
+		case *core.RoomChanged:
 			r.add(e, "edited the listing", name)
-		case *marketplace.RoomMoved:
-			if f.To != marketplace.RoomSuspended { // that can be about safety
+		case *core.RoomMoved:
+			if f.To != core.RoomSuspended { // that can be about safety
 				r.add(e, "changed the status to “"+f.To.Label()+"”", name)
 			}
 		}
@@ -77,13 +78,13 @@ func (r *reader) addListing(id marketplace.ID, name string) {
 }
 
 // OfRoom stands in for [OfMember] if a room's host is not a member.
-func OfRoom(ctx context.Context, src Source, room marketplace.ID) ([]Line, error) {
+func OfRoom(ctx context.Context, src Source, room core.ID) ([]Line, error) {
 	return read(ctx, src, func(r *reader) { r.addHosting(room) })
 }
 
-func (r *reader) addHosting(hostOrRoom marketplace.ID) {
+func (r *reader) addHosting(hostOrRoom core.ID) {
 	for _, room := range ask(r, r.shown.ShownRooms, hostOrRoom) {
 		r.addListing(room.Room, room.Title)
 	}
-	r.addBookings(hostOrRoom, func(d *marketplace.BookingDetail) string { return "Booking for " + d.AllGuests() })
+	r.addBookings(hostOrRoom, func(d *bookings.BookingDetail) string { return "Booking for " + d.AllGuests() })
 }

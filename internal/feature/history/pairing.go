@@ -1,11 +1,14 @@
 package history
 
-import "settle.example/settle/marketplace"
+import (
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
+)
 
 const accepted, declined = "accepted the request", "declined the request"
 
-func (r *reader) addPairings(of marketplace.ID) {
-	entries, offers := map[marketplace.ID][]*marketplace.Entry{}, map[marketplace.ID]*marketplace.Offer{}
+func (r *reader) addPairings(of core.ID) {
+	entries, offers := map[core.ID][]*core.Entry{}, map[core.ID]*core.Offer{}
 	for _, row := range ask(r, r.shown.ShownPairings, of) {
 		if offers[row.Offer] == nil {
 			entries[row.Offer], offers[row.Offer] = ask(r, r.shown.ShownEntries, row.Offer), ask(r, r.view.Offer, row.Offer)
@@ -19,7 +22,7 @@ func (r *reader) addPairings(of marketplace.ID) {
 	}
 }
 
-func (r *reader) addPairing(row *marketplace.PairingRow, p *marketplace.Pairing, entries []*marketplace.Entry) {
+func (r *reader) addPairing(row *volunteers.PairingRow, p *core.Pairing, entries []*core.Entry) {
 	volunteer, last := r.name(row.VolunteerID), ""
 	for _, e := range entries {
 		id, what := pairingStep(e, p)
@@ -34,26 +37,26 @@ func (r *reader) addPairing(row *marketplace.PairingRow, p *marketplace.Pairing,
 	}
 }
 
-func pairingStep(e *marketplace.Entry, p *marketplace.Pairing) (pairing marketplace.ID, what string) {
+func pairingStep(e *core.Entry, p *core.Pairing) (pairing core.ID, what string) {
 	switch f := e.Fact.(type) {
-	case *marketplace.PairingAskedFor:
-		return marketplace.SubjectOf(e.Ref), "asked a volunteer"
-	case *marketplace.PairingNoted:
+	case *core.PairingAskedFor:
+		return core.SubjectOf(e.Ref), "asked a volunteer"
+	case *core.PairingNoted:
 		if e.Clock.Instant() == p.ConsentAt {
 			return f.Pairing, accepted
 		}
-	case *marketplace.PairingAnswered:
+	case *core.PairingAnswered:
 		if f.Accept {
 			return f.Pairing, accepted
 		}
 		return f.Pairing, declined
-	case *marketplace.PairingRetimed:
-		return f.Pairing, "changed the time to " + marketplace.LandingInFull(f.At)
-	case *marketplace.PairingTakenBack:
+	case *core.PairingRetimed:
+		return f.Pairing, "changed the time to " + core.LandingInFull(f.At)
+	case *core.PairingTakenBack:
 		return f.Pairing, "cancelled the match"
-	case *marketplace.PairingFinished:
+	case *core.PairingFinished:
 		return f.Pairing, "marked the match as “" + f.To.Label() + "”"
-	case *marketplace.PairingReopened:
+	case *core.PairingReopened:
 		return f.Pairing, "reopened the match"
 	}
 	return pairing, ""

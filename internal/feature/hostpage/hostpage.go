@@ -11,7 +11,12 @@ import (
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/stayed"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -24,17 +29,17 @@ type Source interface {
 
 // Item is a booking or room in words.
 type Item struct {
-	ID            marketplace.ID
+	ID            core.ID
 	Title, Detail string
 	Brief         string // a few words
 	Lands         string // also the end of Detail
 	Managed       bool   // the reader can change this room and block its nights
-	Photo         marketplace.BlobID
+	Photo         core.BlobID
 }
 
 // Page is about one host or volunteer.
 type Page struct {
-	marketplace.ContactDetails
+	members.ContactDetails
 	Name, Org string
 	Payee     string // their reference in the lists for finance
 	Hosts     bool
@@ -46,8 +51,8 @@ type Page struct {
 	Approval string // empty if they need none
 	Approved bool
 
-	Bookings      []marketplace.BookingRow // all but drafts, by their first night
-	Guests, Rooms []Item                   // present and next guests, by their first night
+	Bookings      []bookings.BookingRow // all but drafts, by their first night
+	Guests, Rooms []Item                // present and next guests, by their first night
 	Rent          rentpaid.Amounts
 	History       []history.Line
 }
@@ -56,14 +61,14 @@ type Page struct {
 const RentCovers = "This leaves out rent that guests pay directly. Leads only see their own trust’s rent."
 
 // Has reports whether a member's name leads someone with these roles to this page. Someone who has left may still be owed rent.
-func Has(m *marketplace.MemberRow, reader marketplace.Roles) bool {
-	helps := m.Person.Roles == 0 || m.Person.Roles.Has(marketplace.RoleHost|marketplace.RoleVolunteer)
+func Has(m *query.MemberRow, reader core.Roles) bool {
+	helps := m.Person.Roles == 0 || m.Person.Roles.Has(core.RoleHost|core.RoleVolunteer)
 	return helps && !m.This && !m.AlwaysOn && visibility.Planning.OpenTo(reader)
 }
 
 // Read returns the page of a member, or of a room's host. Only leads and coordinators may ask.
-func Read(ctx context.Context, src Source, person marketplace.ID) (p Page, err error) {
-	err = src.WithShown(ctx, func(v marketplace.View, shown marketplace.Shown) error { return p.read(v, shown, person) })
+func Read(ctx context.Context, src Source, person core.ID) (p Page, err error) {
+	err = src.WithShown(ctx, func(v command.View, shown query.Shown) error { return p.read(v, shown, person) })
 	if err != nil {
 		return p, err
 	}
@@ -78,7 +83,7 @@ func Read(ctx context.Context, src Source, person marketplace.ID) (p Page, err e
 	return p, err
 }
 
-func (p *Page) read(v marketplace.View, shown marketplace.Shown, person marketplace.ID) error {
+func (p *Page) read(v command.View, shown query.Shown, person core.ID) error {
 	if !visibility.Planning.OpenTo(v.Actor().Roles) {
 		return visibility.Planning.Refusal()
 	}
@@ -90,9 +95,9 @@ func (p *Page) read(v marketplace.View, shown marketplace.Shown, person marketpl
 	merges, err := v.Index().Merges()
 	member := v.System().Persons[merges.Kept(person)]
 	if member == nil || err != nil {
-		return cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this person. Check the list of members."))
+		return cmp.Or[error](err, core.Errorf(core.NotFound, "Settle cannot find this person. Check the list of members."))
 	}
-	if p.ContactDetails, err = marketplace.ContactOf(v, member.ID); err != nil {
+	if p.ContactDetails, err = members.ContactOf(v, member.ID); err != nil {
 		return err
 	}
 	name, nameErr := v.Index().MemberName(member.ID)
@@ -100,8 +105,8 @@ func (p *Page) read(v marketplace.View, shown marketplace.Shown, person marketpl
 	p.Name, p.Org = cmp.Or(name, "Someone"), member.Org
 	p.Stopped = slices.ContainsFunc(stops, func(s safety.Stop) bool { return s.Subject() == member.ID })
 	p.Payee = rentpaid.Reference(member.ID)
-	p.Hosts = member.Roles.Has(marketplace.RoleHost)
-	leads := v.Actor().Speaks(member.Org) || v.System().IsLeadAt(v.Actor(), member.Org, marketplace.DateOf(v.Now()))
+	p.Hosts = member.Roles.Has(core.RoleHost)
+	leads := v.Actor().Speaks(member.Org) || v.System().IsLeadAt(v.Actor(), member.Org, core.DateOf(v.Now()))
 	p.Statement = leads && !v.System().Reachable(member.ID)
 	approval, approvalErr := safety.ApprovalOf(v, member.ID)
 	if !approval.Person.IsZero() {
@@ -111,46 +116,46 @@ func (p *Page) read(v marketplace.View, shown marketplace.Shown, person marketpl
 }
 
 // readListed takes the details that were imported with a room.
-func (p *Page) readListed(v marketplace.View, room *marketplace.Room) error {
+func (p *Page) readListed(v command.View, room *core.Room) error {
 	listed, err := room.Opened(v.Opened)
 	p.Person, p.NotMember, p.Org = room.ID, true, room.Facts.HostOrg
-	p.Name = cmp.Or(listed[marketplace.FieldName], "Host")
-	p.Phone, p.Email = listed[marketplace.FieldPhone], listed[marketplace.FieldEmail]
+	p.Name = cmp.Or(listed[core.FieldName], "Host")
+	p.Phone, p.Email = listed[core.FieldPhone], listed[core.FieldEmail]
 	p.Payee = rentpaid.Reference(cmp.Or(room.Facts.Home, room.ID))
-	clearance, clearanceErr := room.Clearance(v)
+	clearance, clearanceErr := command.RoomClearance(room, v)
 	p.Stopped = clearance.Stopped
 	return cmp.Or(err, clearanceErr)
 }
 
-func (p *Page) readHosting(v marketplace.View, shown marketplace.Shown) error {
-	rooms, roomsErr := shown.ShownRooms(p.Person)
-	var roomIDs []marketplace.ID
-	for _, r := range rooms {
+func (p *Page) readHosting(v command.View, shown query.Shown) error {
+	theRooms, roomsErr := shown.ShownRooms(p.Person)
+	var roomIDs []core.ID
+	for _, r := range theRooms {
 		roomIDs = append(roomIDs, r.Room)
 		p.Hosts = true
-		if r.State != marketplace.RoomRetired {
+		if r.State != core.RoomRetired {
 			room, err := v.Room(r.Room)
 			if err != nil {
 				return err
 			}
 			p.Rooms = append(p.Rooms, Item{
 				ID: r.Room, Title: r.Title, Detail: r.Clearance.Warning(), Brief: r.State.Label() + " · " + r.Week.Week(),
-				Photo: r.Photo, Managed: room.MayChange(v.System(), v.Actor(), marketplace.DateOf(v.Now())),
+				Photo: r.Photo, Managed: room.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())),
 			})
 		}
 	}
 	bookings, err := shown.ShownBookings(p.Person)
 	for _, b := range bookings {
-		if b.State != marketplace.StateDraft {
+		if b.State != core.StateDraft {
 			p.Bookings = append(p.Bookings, b.BookingRow)
 		}
-		if !b.State.Open() || b.State == marketplace.StateDraft {
+		if !b.State.Open() || b.State == core.StateDraft {
 			continue
 		}
 		guest := Item{ID: b.Booking, Title: b.AllGuests(), Lands: landing(v, &b.BookingRow)}
 		guest.Detail = strings.TrimSuffix(b.Words()+" · "+stayed.Dates(b.BookingRow).String()+" · "+guest.Lands, " · ")
-		if i := slices.IndexFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room }); i >= 0 && len(rooms) > 1 {
-			guest.Brief = rooms[i].Title
+		if i := slices.IndexFunc(theRooms, func(r rooms.RoomRow) bool { return r.Room == b.Room }); i >= 0 && len(theRooms) > 1 {
+			guest.Brief = theRooms[i].Title
 		}
 		p.Guests = append(p.Guests, guest)
 	}
@@ -160,13 +165,13 @@ func (p *Page) readHosting(v marketplace.View, shown marketplace.Shown) error {
 }
 
 // landing says when a guest lands, if that is still to come and they have the room to themselves.
-func landing(v marketplace.View, b *marketplace.BookingRow) string {
+func landing(v command.View, b *bookings.BookingRow) string {
 	guest, err := v.Arrival(b.Arrival)
-	if err != nil || b.People > 1 || !b.ArrivedOn.IsZero() || guest.Facts.At.Date() < marketplace.DateOf(v.Now()) {
+	if err != nil || b.People > 1 || !b.ArrivedOn.IsZero() || guest.Facts.At.Date() < core.DateOf(v.Now()) {
 		return ""
 	}
 	if guest.InUK() {
 		return ""
 	}
-	return "Lands " + marketplace.LandingWords(guest.Facts.At, "2 January")
+	return "Lands " + core.LandingWords(guest.Facts.At, "2 January")
 }

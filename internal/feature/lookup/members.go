@@ -4,22 +4,24 @@ import (
 	"context"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // Source is the store.
 type Source interface {
-	WithView(ctx context.Context, read func(marketplace.View) error) error
+	WithView(ctx context.Context, read func(command.View) error) error
 }
 
 // Members returns the members whose payee reference, or present phone number or email address, matches a search.
-func Members(ctx context.Context, src Source, text string) (map[marketplace.ID]bool, error) {
-	contact, found := Parse(text), map[marketplace.ID]bool{}
+func Members(ctx context.Context, src Source, text string) (map[core.ID]bool, error) {
+	contact, found := Parse(text), map[core.ID]bool{}
 	payee := rentpaid.ParseReference(text)
 	if contact.IsZero() && payee == "" {
 		return found, nil
 	}
-	return found, src.WithView(ctx, func(v marketplace.View) error {
+	return found, src.WithView(ctx, func(v command.View) error {
 		merges, err := v.Index().Merges()
 		if err != nil {
 			return err
@@ -34,7 +36,7 @@ func Members(ctx context.Context, src Source, text string) (map[marketplace.ID]b
 		}
 		people, err := v.Index().EverReachedBy(contact.Matches)
 		for _, person := range people {
-			now, err := marketplace.ContactOf(v, person)
+			now, err := members.ContactOf(v, person)
 			if err != nil {
 				return err
 			}

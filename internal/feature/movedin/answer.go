@@ -3,34 +3,37 @@ package movedin
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
 // Answer is what someone said to a question. With neither Came nor No, they do not know.
 type Answer struct {
 	Question
-	Came marketplace.Date // the first night
-	Left marketplace.Date // see [Question.NeedsLeavingDate]
+	Came core.Date // the first night
+	Left core.Date // see [Question.NeedsLeavingDate]
 	No   bool
 }
 
 // Plan is what to save, in order. Each part has to see the one before, so they cannot share a batch.
 type Plan struct {
-	First   []marketplace.Command // the arrivals, which are true even if the command is then refused
-	Instead marketplace.Command   // replaces the command, if it is not nil
-	Dropped bool                  // the command must not run
-	Last    []marketplace.Command // once the command has succeeded
+	First   []command.Command // the arrivals, which are true even if the command is then refused
+	Instead command.Command   // replaces the command, if it is not nil
+	Dropped bool              // the command must not run
+	Last    []command.Command // once the command has succeeded
 }
 
 // PlanFor applies answers to a command. It refuses an answer that contradicts the command.
-func PlanFor(command marketplace.Command, answers []Answer) (Plan, error) {
+func PlanFor(theCommand command.Command, answers []Answer) (Plan, error) {
 	var p Plan
-	_, isBatch := command.(marketplace.Batch) // it reports its own refusals
+	_, isBatch := theCommand.(command.Batch) // it reports its own refusals
 	for _, a := range answers {
 		switch {
 		case !a.Came.IsZero():
-			if err := p.movedIn(command, a); err != nil {
+			if err := p.movedIn(theCommand, a); err != nil {
 				return Plan{}, err
 			}
 		case a.effect == blocked:
@@ -46,26 +49,26 @@ func PlanFor(command marketplace.Command, answers []Answer) (Plan, error) {
 	return p, nil
 }
 
-func (p *Plan) movedIn(command marketplace.Command, a Answer) error {
+func (p *Plan) movedIn(command command.Command, a Answer) error {
 	if a.effect == postponing {
-		return marketplace.Errorf(marketplace.Invalid, "You cannot change the first night if the guest has moved in. Only change the leaving date.")
+		return core.Errorf(core.Invalid, "You cannot change the first night if the guest has moved in. Only change the leaving date.")
 	}
 	if a.NeedsLeavingDate() && a.Left < a.Came {
-		return marketplace.Errorf(marketplace.Invalid, "The leaving date cannot be before the first night (%s).", a.Came.Long())
+		return core.Errorf(core.Invalid, "The leaving date cannot be before the first night (%s).", a.Came.Long())
 	}
-	p.First = append(p.First, marketplace.MarkArrived{Booking: a.Booking, On: a.Came})
+	p.First = append(p.First, bookings.MarkArrived{Booking: a.Booking, On: a.Came})
 	switch c := command.(type) {
-	case marketplace.CancelBooking:
+	case bookings.CancelBooking:
 		p.Dropped = true
 		p.First = append(p.First, insteadOfCancelling(c, a.forHost)...)
-	case marketplace.CloseArrival:
-		if c.Reason == marketplace.ReasonArrivalCancelled && !a.isShared {
-			return marketplace.Errorf(marketplace.Invalid, "The reason cannot be “%s” if the guest has moved in. Select another reason.", c.Reason.Label())
+	case arrivals.CloseArrival:
+		if c.Reason == core.ReasonArrivalCancelled && !a.isShared {
+			return core.Errorf(core.Invalid, "The reason cannot be “%s” if the guest has moved in. Select another reason.", c.Reason.Label())
 		}
-	case marketplace.MoveBooking:
+	case bookings.MoveBooking:
 		c.On = a.Left
 		p.Instead = c
-	case marketplace.RemoveGuest:
+	case bookings.RemoveGuest:
 		c.On = a.Left
 		p.Instead = c
 	}
@@ -73,11 +76,11 @@ func (p *Plan) movedIn(command marketplace.Command, a Answer) error {
 }
 
 // insteadOfCancelling passes on the bad news that a cancellation would have carried.
-func insteadOfCancelling(c marketplace.CancelBooking, byHost bool) []marketplace.Command {
+func insteadOfCancelling(c bookings.CancelBooking, byHost bool) []command.Command {
 	switch {
-	case c.Reason == marketplace.ReasonSafety:
-		return []marketplace.Command{safety.Report{
-			Booking: c.Booking, AboutGuest: c.Side == marketplace.SideHost, Kind: safety.KindSafety,
+	case c.Reason == core.ReasonSafety:
+		return []command.Command{safety.Report{
+			Booking: c.Booking, AboutGuest: c.Side == core.SideHost, Kind: safety.KindSafety,
 			Text: "A safety concern was given as the reason for ending this stay. The guest may still be living there.",
 		}}
 	case !byHost:
@@ -87,55 +90,55 @@ func insteadOfCancelling(c marketplace.CancelBooking, byHost bool) []marketplace
 	if c.Reason != 0 {
 		text += " Reason: " + c.Reason.Label() + "."
 	}
-	return []marketplace.Command{marketplace.WriteLetter{About: c.Booking, Text: text}}
+	return []command.Command{bookings.WriteLetter{About: c.Booking, Text: text}}
 }
 
 // Stayed records the nights that a guest slept under a booking that has ended without an arrival.
 type Stayed struct {
-	Booking marketplace.ID
-	Nights  marketplace.Range
+	Booking core.ID
+	Nights  core.Range
 }
 
-// Decide implements [marketplace.Command].
-func (c Stayed) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Stayed) Decide(v command.View) ([]core.Draft, error) {
 	_, b, err := bookingOf(v, c.Booking)
 	if err != nil {
 		return nil, err
 	}
 	if !c.Nights.Valid() {
-		return nil, marketplace.Errorf(marketplace.Invalid, "Enter the first night, and a leaving date that is after it.").On("on")
+		return nil, core.Errorf(core.Invalid, "Enter the first night, and a leaving date that is after it.").On("on")
 	}
-	arrival, err := marketplace.MarkArrived{Booking: b.ID, On: c.Nights.From}.Decide(v)
+	arrival, err := bookings.MarkArrived{Booking: b.ID, On: c.Nights.From}.Decide(v)
 	if err != nil {
 		return nil, err
 	}
 	switch {
 	case !b.ArrivedOn.IsZero():
 		return nil, errRecorded(b)
-	case b.StateAt(marketplace.InstantOf(v.Now())).Open():
-		return nil, marketplace.Errorf(marketplace.Refused, "This booking has not ended. Record the arrival, then the departure once the guest has left.")
+	case b.StateAt(core.InstantOf(v.Now())).Open():
+		return nil, core.Errorf(core.Refused, "This booking has not ended. Record the arrival, then the departure once the guest has left.")
 	}
-	departure, err := marketplace.MarkLeft{Booking: b.ID, On: c.Nights.To}.Decide(arrived{v, c.Nights.From})
+	departure, err := bookings.MarkLeft{Booking: b.ID, On: c.Nights.To}.Decide(arrived{v, c.Nights.From})
 	if err != nil {
 		return nil, err
 	}
 	return append(arrival, departure...), nil
 }
 
-func errRecorded(b *marketplace.Booking) error {
-	return marketplace.Errorf(marketplace.Refused, "The guest is already recorded as arriving on %s. If that is wrong, correct the booking.",
+func errRecorded(b *core.Booking) error {
+	return core.Errorf(core.Refused, "The guest is already recorded as arriving on %s. If that is wrong, correct the booking.",
 		b.ArrivedOn.Long())
 }
 
 // arrived shows a booking with an arrival that is not saved yet.
 type arrived struct {
-	marketplace.View
-	on marketplace.Date
+	command.View
+	on core.Date
 }
 
-func (v arrived) Unwrap() marketplace.View { return v.View }
+func (v arrived) Unwrap() command.View { return v.View }
 
-func (v arrived) RoomOfBooking(id marketplace.ID) (*marketplace.Room, error) {
+func (v arrived) RoomOfBooking(id core.ID) (*core.Room, error) {
 	saved, b, err := bookingOf(v.View, id)
 	if err != nil {
 		return nil, err
@@ -149,28 +152,28 @@ func (v arrived) RoomOfBooking(id marketplace.ID) (*marketplace.Room, error) {
 
 // Never records that a guest slept none of a booking's uncounted nights. It changes no figure.
 type Never struct {
-	Booking marketplace.ID
+	Booking core.ID
 	Cancel  bool // also cancels the booking, because the guest has another room
 }
 
-// Decide implements [marketplace.Command].
-func (c Never) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Never) Decide(v command.View) ([]core.Draft, error) {
 	room, b, err := bookingOf(v, c.Booking)
 	if err != nil {
 		return nil, err
 	}
-	today := marketplace.DateOf(v.Now())
+	today := core.DateOf(v.Now())
 	if _, leads := room.Sides(v.System(), b, v.Actor(), today); !leads {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the guest’s lead or a coordinator can record this. Send them a message from the booking.")
+		return nil, core.Errorf(core.NotAllowed, "Only the guest’s lead or a coordinator can record this. Send them a message from the booking.")
 	}
 	if !b.ArrivedOn.IsZero() && postponed(b, 0).Nights() <= 0 {
 		return nil, errRecorded(b)
 	}
-	drafts := []marketplace.Draft{{Fact: &marketplace.NotMovedIn{Org: b.Facts.GuestOrg, Booking: b.ID}}}
+	drafts := []core.Draft{{Fact: &core.NotMovedIn{Org: b.Facts.GuestOrg, Booking: b.ID}}}
 	if !c.Cancel {
 		return drafts, nil
 	}
-	cancellation, err := marketplace.CancelBooking{Booking: b.ID, Side: marketplace.SideGuest}.Decide(v)
+	cancellation, err := bookings.CancelBooking{Booking: b.ID, Side: core.SideGuest}.Decide(v)
 	if err != nil {
 		return nil, err
 	}

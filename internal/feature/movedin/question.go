@@ -11,7 +11,11 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // effect is what a command does to a stay that may have begun.
@@ -32,7 +36,7 @@ type Question struct {
 	Uncounted
 	Guests, Room string
 	Host         string // empty if there is none, or they are the one who is asked
-	AsAgreed     string // see [marketplace.FirstNight.AsAgreed]
+	AsAgreed     string // see [bookings.FirstNight.AsAgreed]
 
 	effect  effect
 	forLead bool  // a host's "no" is not recorded, so the lead still checks
@@ -42,13 +46,13 @@ type Question struct {
 }
 
 // Covers reports whether a command can raise a question, without reading the store.
-func Covers(command marketplace.Command) bool {
-	switch c := command.(type) {
-	case marketplace.Batch:
+func Covers(theCommand command.Command) bool {
+	switch c := theCommand.(type) {
+	case command.Batch:
 		return slices.ContainsFunc(c.Commands, Covers)
-	case marketplace.CancelBooking, marketplace.MoveBooking, marketplace.ProposeChange, marketplace.CorrectBooking,
-		marketplace.ConfirmBooking, marketplace.BookOwnRoom, marketplace.AddGuest, marketplace.RemoveGuest,
-		marketplace.CloseArrival, marketplace.RecordLeaving:
+	case bookings.CancelBooking, bookings.MoveBooking, bookings.ProposeChange, bookings.CorrectBooking,
+		bookings.ConfirmBooking, bookings.BookOwnRoom, bookings.AddGuest, bookings.RemoveGuest,
+		arrivals.CloseArrival, arrivals.RecordLeaving:
 		return true
 	}
 	return false
@@ -56,34 +60,34 @@ func Covers(command marketplace.Command) bool {
 
 // Source is a store.
 type Source interface {
-	WithView(ctx context.Context, read func(marketplace.View) error) error
+	WithView(ctx context.Context, read func(command.View) error) error
 }
 
 // Questions returns what to ask before a command. There is nothing if it would be refused for another reason.
-func Questions(ctx context.Context, source Source, command marketplace.Command) ([]Question, error) {
-	if !Covers(command) {
+func Questions(ctx context.Context, source Source, theCommand command.Command) ([]Question, error) {
+	if !Covers(theCommand) {
 		return nil, nil
 	}
 	var f finder
-	err := source.WithView(ctx, func(v marketplace.View) error {
-		f = finder{view: v, today: marketplace.DateOf(v.Now())}
-		return f.examine(command)
+	err := source.WithView(ctx, func(v command.View) error {
+		f = finder{view: v, today: core.DateOf(v.Now())}
+		return f.examine(theCommand)
 	})
 	return f.found, err
 }
 
 // finder reads what a command would write, so that it need not repeat the command's rules.
 type finder struct {
-	view  marketplace.View
-	today marketplace.Date
+	view  command.View
+	today core.Date
 	found []Question
 }
 
-func (f *finder) examine(command marketplace.Command) error {
-	if !Covers(command) {
+func (f *finder) examine(theCommand command.Command) error {
+	if !Covers(theCommand) {
 		return nil
 	}
-	if batch, ok := command.(marketplace.Batch); ok {
+	if batch, ok := theCommand.(command.Batch); ok {
 		for _, each := range batch.Commands {
 			if err := f.examine(each); err != nil {
 				return err
@@ -91,52 +95,52 @@ func (f *finder) examine(command marketplace.Command) error {
 		}
 		return nil
 	}
-	drafts, err := command.Decide(f.view)
-	if refusal, refused := errors.AsType[*marketplace.Error](err); refused {
+	drafts, err := theCommand.Decide(f.view)
+	if refusal, refused := errors.AsType[*core.Error](err); refused {
 		return f.examineRefusal(refusal)
 	}
 	if err != nil {
 		return err
 	}
 	for _, d := range drafts {
-		if err := f.examineFact(command, d.Fact); err != nil {
+		if err := f.examineFact(theCommand, d.Fact); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (f *finder) examineRefusal(refusal *marketplace.Error) error {
-	way := marketplace.WayIn(refusal)
+func (f *finder) examineRefusal(refusal *core.Error) error {
+	way := command.WayIn(refusal)
 	if way == nil {
 		return nil
 	}
-	if arrival, ok := way.Do.(marketplace.MarkArrived); ok {
+	if arrival, ok := way.Do.(bookings.MarkArrived); ok {
 		return f.ask(arrival.Booking, Question{effect: blocked, refusal: refusal})
 	}
 	return nil
 }
 
-func (f *finder) examineFact(command marketplace.Command, fact marketplace.Fact) error {
+func (f *finder) examineFact(command command.Command, fact core.Fact) error {
 	switch fact := fact.(type) {
-	case *marketplace.BookingCancelled:
-		if fact.Reason != marketplace.ReasonAddedByMistake {
+	case *core.BookingCancelled:
+		if fact.Reason != core.ReasonAddedByMistake {
 			return f.ask(fact.Booking, Question{effect: unlessClosing(command, cancelling)})
 		}
-	case *marketplace.BookingMovedTo:
+	case *core.BookingMovedTo:
 		return f.ask(fact.Booking, Question{effect: moving})
-	case *marketplace.GuestLeft:
+	case *core.GuestLeft:
 		return f.ask(fact.Booking, Question{effect: unlessClosing(command, removing)})
-	case *marketplace.ChangeProposed:
+	case *core.ChangeProposed:
 		if fact.Dates.From >= f.today {
 			return f.ask(fact.Booking, Question{effect: postponing})
 		}
-	case *marketplace.BookingRequested:
-		if _, confirms := command.(marketplace.BookOwnRoom); confirms {
-			return f.askAboutOtherRooms(fact.Facts.People, fact.Facts.Dates, marketplace.ConfirmBooking{})
+	case *core.BookingRequested:
+		if _, confirms := command.(bookings.BookOwnRoom); confirms {
+			return f.askAboutOtherRooms(fact.Facts.People, fact.Facts.Dates, bookings.ConfirmBooking{})
 		}
-	case *marketplace.BookingConfirmed:
-		if confirm, isSaved := command.(marketplace.ConfirmBooking); isSaved {
+	case *core.BookingConfirmed:
+		if confirm, isSaved := command.(bookings.ConfirmBooking); isSaved {
 			_, b, err := bookingOf(f.view, fact.Booking)
 			if err != nil {
 				return err
@@ -147,15 +151,15 @@ func (f *finder) examineFact(command marketplace.Command, fact marketplace.Fact)
 	return nil
 }
 
-func unlessClosing(command marketplace.Command, otherwise effect) effect {
+func unlessClosing(command command.Command, otherwise effect) effect {
 	switch command.(type) {
-	case marketplace.CloseArrival, marketplace.RecordLeaving:
+	case arrivals.CloseArrival, arrivals.RecordLeaving:
 		return closing
 	}
 	return otherwise
 }
 
-func (f *finder) askAboutOtherRooms(guests []marketplace.ID, nights marketplace.Range, c marketplace.ConfirmBooking) error {
+func (f *finder) askAboutOtherRooms(guests []core.ID, nights core.Range, c bookings.ConfirmBooking) error {
 	for _, guest := range guests {
 		other, err := f.view.BookedElsewhere(guest, nights, c.Booking)
 		if err != nil {
@@ -172,7 +176,7 @@ func (f *finder) askAboutOtherRooms(guests []marketplace.ID, nights marketplace.
 }
 
 // ask completes a question and adds it, if the booking's arrival is overdue and the actor may record it.
-func (f *finder) ask(booking marketplace.ID, q Question) error {
+func (f *finder) ask(booking core.ID, q Question) error {
 	room, b, err := bookingOf(f.view, booking)
 	if err != nil {
 		return err
@@ -182,11 +186,11 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 	if asked || !b.ArrivalOverdue(f.today) || !hosts && !leads {
 		return nil
 	}
-	clearance, err := room.Clearance(f.view)
+	clearance, err := command.RoomClearance(room, f.view)
 	if err != nil || q.keeps && clearance.Stopped { // its host must see nothing until the guest is out
 		return err
 	}
-	past := marketplace.Range{From: b.Dates.From, To: min(b.Dates.To, f.today)}
+	past := core.Range{From: b.Dates.From, To: min(b.Dates.To, f.today)}
 	nights := past
 	if room.HostPerson() != f.view.Actor().Person { // a host may be kept from the guest's new plans
 		nights.From = max(past.From, earliestNight(f.view, b))
@@ -207,11 +211,11 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 	}
 	q.Uncounted, q.forLead = uncounted(b, nights), leads
 	q.forHost = !leads || room.HostPerson() == f.view.Actor().Person
-	if first := b.FirstNight(f.view); !q.forHost && first.On == nights.From {
+	if first := bookings.BookingFirstNight(b, f.view); !q.forHost && first.On == nights.From {
 		q.AsAgreed = first.AsAgreed()
 	}
 	q.Guests, q.Room = cmp.Or(plural.And(names), "the guest"), "this room"
-	if title := words[marketplace.FieldTitle]; title != "" {
+	if title := words[core.FieldTitle]; title != "" {
 		q.Room = "“" + title + "”"
 	}
 	if host := f.view.System().Persons[room.HostPerson()]; host != nil && !q.forHost { // rooms often have the same title
@@ -219,29 +223,29 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 		if err != nil {
 			return err
 		}
-		q.Host = name[marketplace.FieldName]
+		q.Host = name[core.FieldName]
 	}
 	f.found = append(f.found, q)
 	return nil
 }
 
 // earliestNight returns the first night that can count. Kept nights only do once the guest has had the chance to come.
-func earliestNight(v marketplace.View, b *marketplace.Booking) marketplace.Date {
-	first, landed := b.FirstNight(v), marketplace.NightOf(b.FirstLanding(v))
-	if first.BeforeWork || first.Kept && landed < cmp.Or(b.EndedAt, marketplace.InstantOf(v.Now())).Date() {
+func earliestNight(v command.View, b *core.Booking) core.Date {
+	first, landed := bookings.BookingFirstNight(b, v), guests.NightOf(bookings.FirstLanding(b, v))
+	if first.BeforeWork || first.Kept && landed < cmp.Or(b.EndedAt, core.InstantOf(v.Now())).Date() {
 		return min(first.On, landed)
 	}
 	return landed
 }
 
-func bookingOf(v marketplace.View, id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
+func bookingOf(v command.View, id core.ID) (*core.Room, *core.Booking, error) {
 	room, err := v.RoomOfBooking(id)
 	if err != nil {
 		return nil, nil, err
 	}
 	b, ok := room.BookingByID(id)
 	if !ok {
-		return nil, nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this booking. Check the list of bookings.")
+		return nil, nil, core.Errorf(core.NotFound, "Settle cannot find this booking. Check the list of bookings.")
 	}
 	return room, b, nil
 }

@@ -5,20 +5,22 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Uncounted is nights that a guest may have slept, but that are in no report or list of rent.
 type Uncounted struct {
-	Booking marketplace.ID
-	Nights  marketplace.Range
-	Rent    marketplace.Pence
+	Booking core.ID
+	Nights  core.Range
+	Rent    core.Pence
 
 	isShared bool
 }
 
-func uncounted(b *marketplace.Booking, nights marketplace.Range) Uncounted {
-	stay := marketplace.Stay{Week: b.Week, Earlier: b.Earlier, Paid: nights}
+func uncounted(b *core.Booking, nights core.Range) Uncounted {
+	stay := bookings.Stay{Week: b.Week, Earlier: b.Earlier, Paid: nights}
 	return Uncounted{Booking: b.ID, Nights: nights, Rent: stay.Rent(), isShared: len(b.Guests()) > 1}
 }
 
@@ -29,40 +31,40 @@ func (u Uncounted) Stake() string {
 
 // Candidate is a booking that may have been ended, postponed or replaced after its first night.
 type Candidate struct {
-	Booking  marketplace.ID
-	NextRoom marketplace.Date // the first night of the guest's next room; may be zero
-	Denied   marketplace.Date // the last day on which a lead said that they had not moved in; may be zero
+	Booking  core.ID
+	NextRoom core.Date // the first night of the guest's next room; may be zero
+	Denied   core.Date // the last day on which a lead said that they had not moved in; may be zero
 }
 
 // Doubt is uncounted nights that a lead has to decide about.
 type Doubt struct {
 	Uncounted
-	Guest   marketplace.ID
+	Guest   core.ID
 	Why     string
-	Yes, No marketplace.Command
+	Yes, No command.Command
 }
 
 // DoubtAbout returns nil if a candidate has no nights to ask about.
-func DoubtAbout(v marketplace.View, c Candidate) (*Doubt, error) {
+func DoubtAbout(v command.View, c Candidate) (*Doubt, error) {
 	_, b, err := bookingOf(v, c.Booking)
 	if err != nil {
 		return nil, err
 	}
-	today := marketplace.DateOf(v.Now())
+	today := core.DateOf(v.Now())
 	earliest := max(earliestNight(v, b), c.Denied)
 	dropped := postponed(b, earliest)
-	nights := marketplace.Range{From: cmp.Or(dropped.From, max(b.Dates.From, earliest)), To: min(b.Dates.To, today)}
+	nights := core.Range{From: cmp.Or(dropped.From, max(b.Dates.From, earliest)), To: min(b.Dates.To, today)}
 	isReplaced := !c.NextRoom.IsZero() && c.NextRoom < b.Dates.To
 	if c.NextRoom > nights.From {
 		nights.To = min(nights.To, c.NextRoom)
 	}
-	d := &Doubt{Guest: b.Guests()[0], Yes: marketplace.MarkArrived{Booking: b.ID, On: nights.From}, No: Never{Booking: b.ID}}
+	d := &Doubt{Guest: b.Guests()[0], Yes: bookings.MarkArrived{Booking: b.ID, On: nights.From}, No: Never{Booking: b.ID}}
 	switch {
-	case b.State.In(marketplace.StateCancelled, marketplace.StateMoved) && b.ArrivedOn.IsZero():
+	case b.State.In(core.StateCancelled, core.StateMoved) && b.ArrivedOn.IsZero():
 		nights.To = min(nights.To, b.EndedAt.Date())
 		d.Why, d.Yes = "The booking ended on "+b.EndedAt.Date().Long()+".", Stayed{Booking: b.ID, Nights: nights}
 	case dropped.Nights() > 0:
-		nights = marketplace.Range{From: dropped.From, To: min(b.Dates.From, today)} // an earlier arrival counts them all
+		nights = core.Range{From: dropped.From, To: min(b.Dates.From, today)} // an earlier arrival counts them all
 		d.Why = "The first night was changed to " + b.Dates.From.Long() + " after it had passed."
 	case b.ArrivalOverdue(today) && isReplaced:
 		d.Why = "They have another room from " + c.NextRoom.Long() + "."
@@ -79,18 +81,18 @@ func DoubtAbout(v marketplace.View, c Candidate) (*Doubt, error) {
 
 // postponed returns the first nights, from earliest on, that had already passed when a change took them off the
 // booking. It is zero if there are none, or if the recorded arrival shows that someone has decided about them.
-func postponed(b *marketplace.Booking, earliest marketplace.Date) marketplace.Range {
+func postponed(b *core.Booking, earliest core.Date) core.Range {
 	first := b.Facts.Dates.From
 	for _, change := range b.Changes {
-		i := slices.IndexFunc(b.Trail, func(s marketplace.Step) bool { return marketplace.SubjectOf(s.Ref) == change.ID })
-		if i < 0 || change.State != marketplace.ChangeInEffect || !change.RentFrom.IsZero() {
+		i := slices.IndexFunc(b.Trail, func(s core.Step) bool { return core.SubjectOf(s.Ref) == change.ID })
+		if i < 0 || change.State != core.ChangeInEffect || !change.RentFrom.IsZero() {
 			continue
 		}
-		dropped := marketplace.Range{From: max(first, earliest), To: min(change.Facts.Dates.From, b.Trail[i].At.Date())}
+		dropped := core.Range{From: max(first, earliest), To: min(change.Facts.Dates.From, b.Trail[i].At.Date())}
 		first = change.Facts.Dates.From
 		if dropped.Nights() > 0 && (b.ArrivedOn.IsZero() || b.ArrivedOn >= first) {
 			return dropped
 		}
 	}
-	return marketplace.Range{}
+	return core.Range{}
 }

@@ -6,36 +6,39 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/safety"
 )
 
 // Helper is someone who has been named for a guest, and is not matched with them yet.
 type Helper struct {
-	Guest       marketplace.ID
+	Guest       core.ID
 	Org         string // the guest's
-	Kind        marketplace.OfferKind
+	Kind        core.OfferKind
 	Name, Phone string
 
-	Member    marketplace.ID // zero until they are added
-	Clearance marketplace.Clearance
+	Member    core.ID // zero until they are added
+	Clearance command.Clearance
 	Approval  safety.Approval
 	Alike     []string // see [safety.Guards.Resembles]
 
-	offer marketplace.ID // an open one of this kind, if they have made one
+	offer core.ID // an open one of this kind, if they have made one
 }
 
 // Waiting returns the helpers of all the guests whom the actor acts for.
-func Waiting(v marketplace.View, marks []marketplace.Statement) (all []Helper, _ error) {
-	seen, since := map[marketplace.ID]bool{}, marketplace.DateOf(v.Now())-marketplace.JourneyLasts
+func Waiting(v command.View, marks []command.Statement) (all []Helper, _ error) {
+	seen, since := map[core.ID]bool{}, core.DateOf(v.Now())-guests.JourneyLasts
 	for _, s := range marks {
-		mark, ok := s.Fact.(*marketplace.HostAwaited)
+		mark, ok := s.Fact.(*core.HostAwaited)
 		if !ok || mark.Guest.IsZero() || seen[mark.Guest] || s.Clock.Instant().Date() < since {
 			continue
 		}
 		seen[mark.Guest] = true
 		found, err := Of(v, mark.Guest)
-		if err != nil && marketplace.CodeOf(err) != marketplace.NotFound { // the guest's record may still be on its way
+		if err != nil && core.CodeOf(err) != core.NotFound { // the guest's record may still be on its way
 			return nil, err
 		}
 		all = append(all, found...)
@@ -44,14 +47,14 @@ func Waiting(v marketplace.View, marks []marketplace.Statement) (all []Helper, _
 }
 
 // Of returns one guest's helpers, if the actor acts for the guest.
-func Of(v marketplace.View, guest marketplace.ID) (all []Helper, _ error) {
+func Of(v command.View, guest core.ID) (all []Helper, _ error) {
 	a, err := v.Arrival(guest)
-	if err != nil || a.Closed || !v.Actor().Speaks(a.Facts.Org) && !v.System().IsLeadAt(v.Actor(), a.Facts.Org, marketplace.DateOf(v.Now())) {
+	if err != nil || a.Closed || !v.Actor().Speaks(a.Facts.Org) && !v.System().IsLeadAt(v.Actor(), a.Facts.Org, core.DateOf(v.Now())) {
 		return nil, err
 	}
 	opened, err := a.Opened(v.Opened)
-	personal := marketplace.PersonalOf(opened)
-	for _, kind := range marketplace.NamedKinds {
+	personal := guests.PersonalOf(opened)
+	for _, kind := range arrivals.NamedKinds {
 		h := Helper{Guest: guest, Org: a.Facts.Org, Kind: kind}
 		if h.Name, h.Phone = personal.Helper(kind); h.Name == "" {
 			continue
@@ -66,28 +69,28 @@ func Of(v marketplace.View, guest marketplace.ID) (all []Helper, _ error) {
 }
 
 // identify fills in what is known of them as a member, and reports whether they have been asked to help this guest.
-func (h *Helper) identify(v marketplace.View) (matched bool, err error) {
+func (h *Helper) identify(v command.View) (matched bool, err error) {
 	if h.Alike, err = (safety.Guards{}).Resembles(v, h.Name, h.Phone); err != nil {
 		return false, err
 	}
-	member, err := marketplace.MemberKnownAs(v, h.Name, h.Phone)
-	if err != nil || member.IsZero() || !v.System().Persons[member].Roles.Has(marketplace.RoleVolunteer) {
+	member, err := arrivals.MemberKnownAs(v, h.Name, h.Phone)
+	if err != nil || member.IsZero() || !v.System().Persons[member].Roles.Has(core.RoleVolunteer) {
 		return false, err
 	}
 	h.Member = member
 	if h.Approval, err = safety.ApprovalOf(v, member); err != nil {
 		return false, err
 	}
-	theirs := marketplace.Offer{Facts: marketplace.OfferFacts{Volunteer: member, Kind: h.Kind}}
-	if h.Clearance, err = theirs.Clearance(v); err != nil {
+	theirs := core.Offer{Facts: core.OfferFacts{Volunteer: member, Kind: h.Kind}}
+	if h.Clearance, err = command.OfferClearance(&theirs, v); err != nil {
 		return false, err
 	}
 	return h.readOffers(v)
 }
 
-var matchedStates = []marketplace.PairingState{marketplace.PairingAsked, marketplace.PairingAccepted, marketplace.PairingEnded}
+var matchedStates = []core.PairingState{core.PairingAsked, core.PairingAccepted, core.PairingEnded}
 
-func (h *Helper) readOffers(v marketplace.View) (matched bool, _ error) {
+func (h *Helper) readOffers(v command.View) (matched bool, _ error) {
 	offers, err := v.Index().OffersBy(h.Member)
 	for _, id := range offers {
 		o, err := v.Offer(id)
@@ -97,10 +100,10 @@ func (h *Helper) readOffers(v marketplace.View) (matched bool, _ error) {
 		if o.Facts.Kind != h.Kind {
 			continue
 		}
-		if o.State == marketplace.OfferOpen {
+		if o.State == core.OfferOpen {
 			h.offer = id
 		}
-		matched = matched || slices.ContainsFunc(o.Pairings, func(p *marketplace.Pairing) bool {
+		matched = matched || slices.ContainsFunc(o.Pairings, func(p *core.Pairing) bool {
 			return p.Facts.Arrival == h.Guest && slices.Contains(matchedStates, p.State)
 		})
 	}
@@ -118,24 +121,24 @@ func (h Helper) IsDoubtful() bool { return h.Clearance.Stopped || len(h.Alike) >
 
 // Next says what has to happen next, and how the user can do it. It does not mention a stop, because other people can see
 // a page over a shoulder.
-func (h Helper) Next(me marketplace.Actor) (title string, ways []marketplace.Way) {
-	var next marketplace.Way
+func (h Helper) Next(me core.Actor) (title string, ways []command.Way) {
+	var next command.Way
 	switch {
-	case h.Member.IsZero() && me.Roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar):
-		title, next = "Add "+h.Name+" as a volunteer", marketplace.Way{Label: "Add volunteer", Do: Add{h.Guest, h.Kind}}
+	case h.Member.IsZero() && me.Roles.Has(core.RoleCoordinator|core.RoleRegistrar):
+		title, next = "Add "+h.Name+" as a volunteer", command.Way{Label: "Add volunteer", Do: Add{h.Guest, h.Kind}}
 	case h.Member.IsZero():
 		title = h.Name + " is waiting for a coordinator to add them as a volunteer"
 	case h.Clearance.Stopped:
 	case h.Clearance.Barred() || h.IsDoubtful():
 		title, next = h.Name+" is waiting for approval", h.approve()
 	default:
-		title, next = "Confirm "+h.Name+" as the "+h.Role(), marketplace.Way{Label: "Confirm " + h.Role(), Do: Match{h.Guest, h.Kind}}
+		title, next = "Confirm "+h.Name+" as the "+h.Role(), command.Way{Label: "Confirm " + h.Role(), Do: Match{h.Guest, h.Kind}}
 	}
-	ways = []marketplace.Way{{Label: "Remove name", Do: Note{Guest: h.Guest, Kind: h.Kind}}}
+	ways = []command.Way{{Label: "Remove name", Do: Note{Guest: h.Guest, Kind: h.Kind}}}
 	switch {
 	case h.IsDoubtful():
 		title = h.Name + " may not be available"
-		if next.Do != nil && me.Roles.Has(marketplace.RoleCoordinator) { // they can check whether it is someone else
+		if next.Do != nil && me.Roles.Has(core.RoleCoordinator) { // they can check whether it is someone else
 			ways = append(ways, next)
 		}
 	case next.Do != nil:
@@ -144,13 +147,13 @@ func (h Helper) Next(me marketplace.Actor) (title string, ways []marketplace.Way
 	return title, ways
 }
 
-func (h Helper) approve() marketplace.Way {
+func (h Helper) approve() command.Way {
 	checks := h.Approval.Missing &^ (safety.CheckHome | safety.CheckHousehold | safety.CheckDriving)
 	if !h.Approval.MayRecord || checks == 0 {
-		return marketplace.Way{}
+		return command.Way{}
 	}
-	return marketplace.Way{
-		Label: "Record checks", Do: safety.Approve{People: []marketplace.ID{h.Member}, Checks: checks},
+	return command.Way{
+		Label: "Record checks", Do: safety.Approve{People: []core.ID{h.Member}, Checks: checks},
 		Say: "Only continue if you have completed the " + checks.Words() + " for " + h.Name + ". Settle will record today’s date.",
 	}
 }

@@ -3,7 +3,7 @@ package news
 import (
 	"slices"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // CheckSafe is what a lead reads before giving any news that shows an early departure.
@@ -15,19 +15,19 @@ const DepartureDays = 42
 
 // Departure is a guest leaving before the booked day. It may be for their safety, so only a lead may announce it.
 type Departure struct {
-	On     m.Date
-	Sharer bool      // the booking continues for other guests
-	At     m.Instant // when that day was recorded
+	On     core.Date
+	Sharer bool         // the booking continues for other guests
+	At     core.Instant // when that day was recorded
 	// Upgraded is when this computer stopped using a version that asked nobody to tell the host.
-	Upgraded m.Instant
+	Upgraded core.Instant
 }
 
 // EndsStay reports whether everyone has left.
 func (d Departure) EndsStay() bool { return !d.On.IsZero() && !d.Sharer }
 
 // Others returns the sharers who were taken off the booking at another time.
-func (d Departure) Others(left []m.GuestLeft) []m.GuestLeft {
-	return slices.DeleteFunc(slices.Clone(left), func(g m.GuestLeft) bool { return d.Sharer && g.On == d.On })
+func (d Departure) Others(left []core.GuestLeft) []core.GuestLeft {
+	return slices.DeleteFunc(slices.Clone(left), func(g core.GuestLeft) bool { return d.Sharer && g.On == d.On })
 }
 
 // IsSinceUpgrade reports whether a lead was asked to tell the host.
@@ -35,7 +35,7 @@ func (d Departure) IsSinceUpgrade() bool { return d.At >= d.Upgraded }
 
 // Records returns the latest unbroken run of a room's entries that give the departure's day. Undoing it, or giving
 // another day, breaks a run.
-func (d Departure) Records(booking m.ID, entries []*m.Entry) (run []*m.Entry) {
+func (d Departure) Records(booking core.ID, entries []*core.Entry) (run []*core.Entry) {
 	broken := false
 	for _, e := range entries {
 		about, day := d.dayIn(e.Fact)
@@ -44,7 +44,7 @@ func (d Departure) Records(booking m.ID, entries []*m.Entry) (run []*m.Entry) {
 		case day != d.On:
 			broken = true
 		case broken, d.Sharer: // each sharer is separate news
-			run, broken = []*m.Entry{e}, false
+			run, broken = []*core.Entry{e}, false
 		default:
 			run = append(run, e)
 		}
@@ -53,22 +53,22 @@ func (d Departure) Records(booking m.ID, entries []*m.Entry) (run []*m.Entry) {
 }
 
 // dayIn returns a zero booking for a fact that is not about leaving, and a zero day for an undoing.
-func (d Departure) dayIn(fact m.Fact) (booking m.ID, day m.Date) {
+func (d Departure) dayIn(fact core.Fact) (booking core.ID, day core.Date) {
 	switch f := fact.(type) {
-	case *m.BookingLeftOn:
+	case *core.BookingLeftOn:
 		return f.Booking, f.On
-	case *m.BookingMovedTo:
+	case *core.BookingMovedTo:
 		return f.Booking, f.On
-	case *m.StayUndone:
+	case *core.StayUndone:
 		return f.Booking, 0
-	case *m.StayNoted:
+	case *core.StayNoted:
 		if !f.Left.IsZero() {
 			return f.Booking, f.Left
 		}
-	case *m.GuestLeft:
+	case *core.GuestLeft:
 		if d.Sharer {
 			return f.Booking, f.On
 		}
 	}
-	return m.ID{}, 0
+	return core.ID{}, 0
 }

@@ -2,7 +2,7 @@
 // they must hear, or a silence with a reason. Package notice words the news, and finds whether they have had it.
 package news
 
-import m "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // Kind is what someone is told.
 type Kind uint8
@@ -56,36 +56,36 @@ func (v Verdict) IsEnding() bool { return v.Kind == Cancellation || v.Kind == Wi
 type row [2]Verdict
 
 var table = map[any]row{
-	m.StateDraft:      {{Silence: NeverKnew}, {Silence: NeverKnew}},
-	m.StateRequested:  {{Kind: Question}, {Silence: TheirOwn}},
-	m.StateAccepted:   {{Kind: Updates}, {Kind: Updates}},
-	m.StateConfirmed:  {{Kind: Confirmation}, {Kind: Confirmation}},
-	m.StateArrived:    {{Silence: TheySawIt}, {Silence: TheySawIt}},
-	m.StateCompleted:  {{Silence: TheySawIt}, {Silence: TheySawIt}},
-	m.StateWithdrawn:  {{Kind: Withdrawal}, {Kind: Cancellation}},
-	m.StateDeclined:   {{Silence: TheirOwn}, {Kind: Cancellation}},
-	m.StateExpired:    {{Kind: Withdrawal, Cause: Expired}, {Kind: Cancellation, Cause: Expired}},
-	m.StateCancelled:  {{Silence: NeverKnew}, {Kind: Cancellation}},
-	m.StateNoShow:     {{Silence: NeverKnew}, {Kind: Cancellation, Cause: NoShow}},
-	m.StateEndedEarly: {{Kind: EarlyEnd}, {Kind: EarlyEnd}},
-	m.StateMoved:      {{Kind: EarlyEnd}, {Kind: EarlyEnd}},
-	m.StateConflict:   {{Silence: Undecided}, {Silence: Undecided}},
+	core.StateDraft:      {{Silence: NeverKnew}, {Silence: NeverKnew}},
+	core.StateRequested:  {{Kind: Question}, {Silence: TheirOwn}},
+	core.StateAccepted:   {{Kind: Updates}, {Kind: Updates}},
+	core.StateConfirmed:  {{Kind: Confirmation}, {Kind: Confirmation}},
+	core.StateArrived:    {{Silence: TheySawIt}, {Silence: TheySawIt}},
+	core.StateCompleted:  {{Silence: TheySawIt}, {Silence: TheySawIt}},
+	core.StateWithdrawn:  {{Kind: Withdrawal}, {Kind: Cancellation}},
+	core.StateDeclined:   {{Silence: TheirOwn}, {Kind: Cancellation}},
+	core.StateExpired:    {{Kind: Withdrawal, Cause: Expired}, {Kind: Cancellation, Cause: Expired}},
+	core.StateCancelled:  {{Silence: NeverKnew}, {Kind: Cancellation}},
+	core.StateNoShow:     {{Silence: NeverKnew}, {Kind: Cancellation, Cause: NoShow}},
+	core.StateEndedEarly: {{Kind: EarlyEnd}, {Kind: EarlyEnd}},
+	core.StateMoved:      {{Kind: EarlyEnd}, {Kind: EarlyEnd}},
+	core.StateConflict:   {{Silence: Undecided}, {Silence: Undecided}},
 
-	m.ChangeOpen:     {{Kind: Question}, {Silence: TheirOwn}},
-	m.ChangeAgreed:   {{Silence: Undecided}, {Silence: Undecided}},
-	m.ChangeInEffect: {{Silence: TheirOwn}, {Kind: ChangeMade}},
-	m.ChangeRefused:  {{Kind: ChangeOff}, {Kind: ChangeOff}},
-	m.ChangeLapsed:   {{Kind: ChangeOff, Cause: Expired}, {Kind: ChangeOff, Cause: Expired}},
-	m.ChangeNotFree:  {{Kind: ChangeOff, Cause: NightsTaken}, {Kind: ChangeOff, Cause: NightsTaken}},
+	core.ChangeOpen:     {{Kind: Question}, {Silence: TheirOwn}},
+	core.ChangeAgreed:   {{Silence: Undecided}, {Silence: Undecided}},
+	core.ChangeInEffect: {{Silence: TheirOwn}, {Kind: ChangeMade}},
+	core.ChangeRefused:  {{Kind: ChangeOff}, {Kind: ChangeOff}},
+	core.ChangeLapsed:   {{Kind: ChangeOff, Cause: Expired}, {Kind: ChangeOff, Cause: Expired}},
+	core.ChangeNotFree:  {{Kind: ChangeOff, Cause: NightsTaken}, {Kind: ChangeOff, Cause: NightsTaken}},
 
-	m.PairingAsked:     {{Kind: Question}, {Silence: TheirOwn}},
-	m.PairingAccepted:  {{Kind: Confirmation}, {Kind: Confirmation}},
-	m.PairingDeclined:  {{Silence: TheirOwn}, {Kind: Cancellation}},
-	m.PairingWithdrawn: {{Kind: Withdrawal}, {Kind: Cancellation}},
-	m.PairingExpired:   {{Kind: Withdrawal, Cause: Expired}, {Kind: Cancellation, Cause: Expired}},
-	m.PairingDone:      {{Silence: TheySawIt}, {Silence: TheySawIt}},
-	m.PairingNotDone:   {{Silence: TheySawIt}, {Silence: TheySawIt}},
-	m.PairingEnded:     {{Silence: AlreadyOver}, {Kind: Cancellation}},
+	core.PairingAsked:     {{Kind: Question}, {Silence: TheirOwn}},
+	core.PairingAccepted:  {{Kind: Confirmation}, {Kind: Confirmation}},
+	core.PairingDeclined:  {{Silence: TheirOwn}, {Kind: Cancellation}},
+	core.PairingWithdrawn: {{Kind: Withdrawal}, {Kind: Cancellation}},
+	core.PairingExpired:   {{Kind: Withdrawal, Cause: Expired}, {Kind: Cancellation, Cause: Expired}},
+	core.PairingDone:      {{Silence: TheySawIt}, {Silence: TheySawIt}},
+	core.PairingNotDone:   {{Silence: TheySawIt}, {Silence: TheySawIt}},
+	core.PairingEnded:     {{Silence: AlreadyOver}, {Kind: Cancellation}},
 }
 
 // Facts are what matters besides the state.
@@ -97,7 +97,7 @@ type Facts struct {
 }
 
 // Of returns the verdict for a state, which must allow for any deadline that has passed.
-func Of[S m.BookingState | m.ChangeState | m.PairingState](state S, f Facts) Verdict {
+func Of[S core.BookingState | core.ChangeState | core.PairingState](state S, f Facts) Verdict {
 	v := table[state][0]
 	if f.Agreed {
 		v = table[state][1]
@@ -117,6 +117,6 @@ func Of[S m.BookingState | m.ChangeState | m.PairingState](state S, f Facts) Ver
 type Change struct {
 	Verdict
 	Facts
-	ID m.ID
-	At m.Instant // when it was answered or expired
+	ID core.ID
+	At core.Instant // when it was answered or expired
 }

@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // checkStates counts the constants in the source, so that a new state fails here until it has a row.
-func checkStates[S m.BookingState | m.ChangeState | m.PairingState](t *testing.T, file, name string) {
+func checkStates[S core.BookingState | core.ChangeState | core.PairingState](t *testing.T, file, name string) {
 	t.Helper()
 	source, err := os.ReadFile("../../../marketplace/" + file)
 	expect.NoError(t, err)
@@ -27,7 +27,7 @@ func checkStates[S m.BookingState | m.ChangeState | m.PairingState](t *testing.T
 }
 
 func TestEveryStateHasNewsOrASilence(t *testing.T) {
-	checkStates[m.BookingState](t, "core_codes.go", "BookingState")
-	checkStates[m.ChangeState](t, "core_booking.go", "ChangeState")
-	checkStates[m.PairingState](t, "core_codes.go", "PairingState")
+	checkStates[core.BookingState](t, "core_codes.go", "BookingState")
+	checkStates[core.ChangeState](t, "core_booking.go", "ChangeState")
+	checkStates[core.PairingState](t, "core_codes.go", "PairingState")
 }

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"hash/crc32"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 )
 
 // Task is the kind of a lead's task to tell a guest about an outing.
-const Task marketplace.TaskKind = "tell_outing"
+const Task core.TaskKind = "tell_outing"
 
 // NoticePrefix starts the kind of a notice that records telling a guest. The start of the offer's or event's ID follows.
 const NoticePrefix = "outing_"
@@ -23,10 +23,10 @@ const (
 
 // Plan is what a guest needs to know about a volunteer's outing, or an event in the directory.
 type Plan struct {
-	Of, Volunteer marketplace.ID // Of is the offer or event
+	Of, Volunteer core.ID // Of is the offer or event
 	Title         string
-	At            marketplace.Instant // of a volunteer's outing
-	Day, LastDay  marketplace.Date    // of an event
+	At            core.Instant // of a volunteer's outing
+	Day, LastDay  core.Date    // of an event
 	Times         string
 	Place         string // an event's address, or an offer's note
 	Off           bool
@@ -41,7 +41,7 @@ func (p Plan) When() string {
 	if p.At.IsZero() {
 		return directory.Details{Date: p.Day, LastDay: p.LastDay, Times: p.Times}.When()
 	}
-	return p.At.Time().In(marketplace.London).Format("Monday 2 January 2006, 15:04")
+	return p.At.Time().In(core.London).Format("Monday 2 January 2006, 15:04")
 }
 
 // Version changes whenever a guest must be told again, and is never zero. It is stored, so its form must not change.
@@ -55,14 +55,14 @@ func (p Plan) Version() int64 {
 // News is a plan, with what one guest knows of it.
 type News struct {
 	Plan
-	Arrival, Pairing marketplace.ID
-	Lands            marketplace.Date
+	Arrival, Pairing core.ID
+	Lands            core.Date
 	Org              string // the guest's
 	Heard            int64  // the version that she last had, or zero
 }
 
 // Events returns the events that are still to come, each with what the guest's pack said about it.
-func Events(guest *marketplace.Arrival, inPack, listed []directory.Item, today marketplace.Date) (all []News) {
+func Events(guest *core.Arrival, inPack, listed []directory.Item, today core.Date) (all []News) {
 	lands := guest.Facts.At.Date()
 	for _, it := range listed {
 		if it.Date.IsZero() || it.Past(today) {
@@ -81,7 +81,7 @@ func Events(guest *marketplace.Arrival, inPack, listed []directory.Item, today m
 
 // IsDue reports whether the guest has to be told. A volunteer's cancelled outing is always news, because the volunteer
 // may have been in touch.
-func (n News) IsDue(today marketplace.Date) bool {
+func (n News) IsDue(today core.Date) bool {
 	switch {
 	case n.Heard == n.Version():
 		return false
@@ -94,7 +94,7 @@ func (n News) IsDue(today marketplace.Date) bool {
 }
 
 // Told returns the record that the guest has been told. It is about her, so that no version takes it for a call to the volunteer.
-func (n News) Told() marketplace.NoticeGiven {
-	key := marketplace.NoticeKey{Kind: marketplace.TaskKind(NoticePrefix + n.Of.String()[:10]), About: n.Arrival, Cause: n.Version()}
-	return marketplace.NoticeGiven{Key: key, Outcome: marketplace.NoticePhoned}
+func (n News) Told() core.NoticeGiven {
+	key := core.NoticeKey{Kind: core.TaskKind(NoticePrefix + n.Of.String()[:10]), About: n.Arrival, Cause: n.Version()}
+	return core.NoticeGiven{Key: key, Outcome: core.NoticePhoned}
 }

@@ -8,8 +8,10 @@ import (
 
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Waits explains why a room is not booked straight away.
@@ -23,7 +25,7 @@ const Changes = "This room belongs to the trust, so nobody else needs to agree. 
 // Plan is the commands that carry out a proposal, one for each of its calls.
 type Plan struct {
 	cohort.Tally
-	Commands []marketplace.Command
+	Commands []command.Command
 	Own      int // how many of them book a room
 
 	toCheck, booked, waiting int
@@ -46,10 +48,10 @@ func Among(p *cohort.Proposal) (positions []int) {
 // PlanFor books each own room, unless a lead who confirms many bookings would have to choose that one separately.
 func PlanFor(ctx context.Context, source caution.Source, p *cohort.Proposal) (*Plan, error) {
 	plan := &Plan{Commands: p.Calls()}
-	return plan, source.WithView(ctx, func(v marketplace.View) error {
+	return plan, source.WithView(ctx, func(v command.View) error {
 		for _, i := range Among(p) {
-			call := plan.Commands[i].(marketplace.CallHosts)
-			book := marketplace.BookOwnRoom{Room: call.Rooms[0], Request: call}
+			call := plan.Commands[i].(bookings.CallHosts)
+			book := bookings.BookOwnRoom{Room: call.Rooms[0], Request: call}
 			cautions, refusal := caution.Before(v, book)
 			if refusal != nil || len(cautions.Sentences(caution.Acknowledge)) > 0 {
 				plan.toCheck++
@@ -63,25 +65,25 @@ func PlanFor(ctx context.Context, source caution.Source, p *cohort.Proposal) (*P
 }
 
 // Command returns the plan as one batch, which counts what it does.
-func (p *Plan) Command() marketplace.Batch {
+func (p *Plan) Command() command.Batch {
 	batch := p.Batch(p.Commands)
 	tally := batch.Each
-	batch.Each = func(i int, drafts []marketplace.Draft, err error) {
+	batch.Each = func(i int, drafts []core.Draft, err error) {
 		tally(i, drafts, err)
 		if i == 0 { // a transaction may be tried again
 			p.booked, p.waiting = 0, 0
 		}
 		switch {
-		case slices.ContainsFunc(drafts, is[*marketplace.BookingConfirmed]):
+		case slices.ContainsFunc(drafts, is[*core.BookingConfirmed]):
 			p.booked++
-		case slices.ContainsFunc(drafts, is[*marketplace.BookingConsented]):
+		case slices.ContainsFunc(drafts, is[*core.BookingConsented]):
 			p.waiting++
 		}
 	}
 	return batch
 }
 
-func is[F marketplace.Fact](d marketplace.Draft) bool {
+func is[F core.Fact](d core.Draft) bool {
 	_, ok := d.Fact.(F)
 	return ok
 }

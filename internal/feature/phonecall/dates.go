@@ -7,15 +7,19 @@ import (
 
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // BookingSource is the store.
 type BookingSource interface {
 	Source
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
+	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
 }
 
 // Dates is the call to a host whose guest's landing no longer fits the booking.
@@ -25,41 +29,41 @@ type Dates struct {
 	Choices   []Choice // whose nights are free, the likeliest first
 	Driver    string   // who has yet to hear of the landing
 
-	Outdated *marketplace.BookingChange // is set alone, because it must be withdrawn first
+	Outdated *core.BookingChange // is set alone, because it must be withdrawn first
 
-	firstNight marketplace.Date // that the guests need
+	firstNight core.Date // that the guests need
 }
 
 // Choice is one way to settle the dates.
 type Choice struct {
 	Label, Summary string
-	Nights         marketplace.Range
+	Nights         core.Range
 	Keeps          bool // the booked dates
 	Script         notice.Script
-	Warnings       []string            // for the lead
-	Yes, Ask       marketplace.Command // with and without the host's answer
+	Warnings       []string        // for the lead
+	Yes, Ask       command.Command // with and without the host's answer
 }
 
 // AskDates returns nil if the dates fit, or the user cannot settle them with the host.
-func AskDates(ctx context.Context, from BookingSource, booking marketplace.ID, now marketplace.Instant) (d *Dates, _ error) {
+func AskDates(ctx context.Context, from BookingSource, booking core.ID, now core.Instant) (d *Dates, _ error) {
 	b, err := from.BookingDetail(ctx, booking)
 	if err != nil {
 		return nil, err
 	}
-	if b.HasChange && b.Side == marketplace.SideGuest && !b.Clearance.Stopped {
-		err = from.WithView(ctx, func(v marketplace.View) error {
-			if change := b.Fold.OutdatedChange(b.Fold.FirstLanding(v), now); change != nil {
+	if b.HasChange && b.Side == core.SideGuest && !b.Clearance.Stopped {
+		err = from.WithView(ctx, func(v command.View) error {
+			if change := b.Fold.OutdatedChange(bookings.FirstLanding(&b.Fold, v), now); change != nil {
 				d = &Dates{Outdated: change}
 			}
 			return nil
 		})
 		return d, err
 	}
-	isUndecided := b.Gap.Cause == marketplace.CauseMoved && b.ArrivedOn.IsZero() && !b.Fold.AwaitsCalendar()
-	if !isUndecided || b.Side != marketplace.SideGuest || b.Clearance.Stopped {
+	isUndecided := b.Gap.Cause == command.CauseMoved && b.ArrivedOn.IsZero() && !b.Fold.AwaitsCalendar()
+	if !isUndecided || b.Side != core.SideGuest || b.Clearance.Stopped {
 		return nil, nil
 	}
-	err = from.WithView(ctx, func(v marketplace.View) (err error) {
+	err = from.WithView(ctx, func(v command.View) (err error) {
 		d, err = datesCall(v, &b)
 		return err
 	})
@@ -80,7 +84,7 @@ func AskDates(ctx context.Context, from BookingSource, booking marketplace.ID, n
 	return d, err
 }
 
-func datesCall(v marketplace.View, b *marketplace.BookingDetail) (*Dates, error) {
+func datesCall(v command.View, b *bookings.BookingDetail) (*Dates, error) {
 	room, err := v.Room(b.Room)
 	if err != nil {
 		return nil, err
@@ -90,7 +94,7 @@ func datesCall(v marketplace.View, b *marketplace.BookingDetail) (*Dates, error)
 		return nil, err
 	}
 	host, user := request.Agreement, v.Actor().Person
-	host.Stage, host.Sharers, host.FirstNight = notice.Confirmed, nil, b.Fold.FirstNight(v)
+	host.Stage, host.Sharers, host.FirstNight = notice.Confirmed, nil, bookings.BookingFirstNight(&b.Fold, v)
 	host.Guest = cmp.Or(plural.And(b.GuestNames()), b.Guest)
 	d := &Dates{Host: host, MayAnswer: MayAnswer(host, user)}
 	for _, id := range b.Fold.Guests() {
@@ -105,17 +109,17 @@ func datesCall(v marketplace.View, b *marketplace.BookingDetail) (*Dates, error)
 		d.firstNight, host.Lands, host.Airport = night, guest.Facts.At, guest.Facts.Airport
 		host.Sharers = append(host.Sharers, notice.Landing{Guest: id, At: host.Lands, Airport: host.Airport})
 	}
-	hasLanded := d.firstNight < marketplace.DateOf(v.Now())
+	hasLanded := d.firstNight < core.DateOf(v.Now())
 	if host.OfTrust || host.Person == user || host.FirstNight.BeforeWork || hasLanded || d.firstNight == b.Dates.From {
 		return nil, nil
 	}
 	return d, nil
 }
 
-func (d *Dates) candidates(gap marketplace.Gap) []Choice {
+func (d *Dates) candidates(gap command.Gap) []Choice {
 	booked, from := d.Host.Dates, d.firstNight
-	whole := Choice{Label: "Move the whole stay", Nights: marketplace.Range{From: from, To: from + marketplace.Date(booked.Nights())}}
-	start := Choice{Label: "Start later, and leave as booked", Nights: marketplace.Range{From: from, To: booked.To}}
+	whole := Choice{Label: "Move the whole stay", Nights: core.Range{From: from, To: from + core.Date(booked.Nights())}}
+	start := Choice{Label: "Start later, and leave as booked", Nights: core.Range{From: from, To: booked.To}}
 	keep := Choice{Label: "Keep these dates", Nights: booked, Keeps: true}
 	switch {
 	case from < booked.From:
@@ -123,32 +127,32 @@ func (d *Dates) candidates(gap marketplace.Gap) []Choice {
 		return []Choice{start, whole}
 	case from >= booked.To:
 		return []Choice{whole}
-	case gap.Kind == marketplace.GapAstray: // they need no later nights
+	case gap.Kind == core.GapAstray: // they need no later nights
 		return []Choice{start, whole, keep}
 	}
 	return []Choice{whole, start, keep}
 }
 
 // offer adds a choice, unless the change would be refused.
-func (d *Dates) offer(ctx context.Context, from Source, b *marketplace.BookingDetail, c Choice, now marketplace.Instant) error {
-	change := marketplace.CorrectBooking{Booking: b.Booking, Dates: c.Nights, Agreed: d.MayAnswer}
+func (d *Dates) offer(ctx context.Context, from Source, b *bookings.BookingDetail, c Choice, now core.Instant) error {
+	change := bookings.CorrectBooking{Booking: b.Booking, Dates: c.Nights, Agreed: d.MayAnswer}
 	preview, err := correction.Load(ctx, from, change, *d.Host.Stay)
 	if err != nil {
-		if slices.Contains([]marketplace.Code{marketplace.NotFree, marketplace.Refused, marketplace.Invalid}, marketplace.CodeOf(err)) {
+		if slices.Contains([]core.Code{core.NotFree, core.Refused, core.Invalid}, core.CodeOf(err)) {
 			return nil
 		}
 		return err
 	}
-	c.Yes, c.Ask = change, marketplace.CorrectBooking{Booking: b.Booking, Dates: c.Nights}
+	c.Yes, c.Ask = change, bookings.CorrectBooking{Booking: b.Booking, Dates: c.Nights}
 	c.Script, c.Warnings = d.Host.DatesScript(c.Nights, now), preview.Cautions
 	c.Summary = c.Nights.From.DayAndMonth() + " to " + c.Nights.To.DayAndMonth()
 	if words := preview.AskGuestFirst(); words != "" {
 		c.Warnings = append(c.Warnings, words)
 	}
 	if c.Keeps {
-		var keep marketplace.Batch
+		var keep command.Batch
 		for _, guest := range b.Fold.Guests() {
-			keep.Commands = append(keep.Commands, marketplace.Arrange{Arrival: guest, Gap: marketplace.GapAstray})
+			keep.Commands = append(keep.Commands, arrivals.Arrange{Arrival: guest, Gap: core.GapAstray})
 		}
 		c.Yes, c.Ask, c.Summary = keep, keep, "Nights and rent still count from "+c.Nights.From.DayAndMonth()
 		if preview.After.Guest > 0 { // even if the trust pays for those nights, they use up its limit
@@ -160,8 +164,8 @@ func (d *Dates) offer(ctx context.Context, from Source, b *marketplace.BookingDe
 	return nil
 }
 
-func untoldDriver(ctx context.Context, from Source, guest marketplace.ID) (string, error) {
-	rows, err := from.Pairings(ctx, marketplace.PairingFilter{Arrival: guest, Open: true})
+func untoldDriver(ctx context.Context, from Source, guest core.ID) (string, error) {
+	rows, err := from.Pairings(ctx, volunteers.PairingFilter{Arrival: guest, Open: true})
 	if err != nil {
 		return "", err
 	}
@@ -170,7 +174,7 @@ func untoldDriver(ctx context.Context, from Source, guest marketplace.ID) (strin
 		if err != nil {
 			return "", err
 		}
-		if n != nil && n.Help == marketplace.OfferPickup && n.NeedsCall() {
+		if n != nil && n.Help == core.OfferPickup && n.NeedsCall() {
 			return n.Who(), nil
 		}
 	}
@@ -178,7 +182,7 @@ func untoldDriver(ctx context.Context, from Source, guest marketplace.ID) (strin
 }
 
 // ToldTerms returns the record that a host has just heard a booking's dates and money, and a landing if that is not zero.
-func ToldTerms(ctx context.Context, from notice.Source, booking marketplace.ID, lands, now marketplace.Instant) (marketplace.RecordNotices, error) {
+func ToldTerms(ctx context.Context, from notice.Source, booking core.ID, lands, now core.Instant) (bookings.RecordNotices, error) {
 	all, err := from.Notices(ctx, booking)
 	if err != nil || len(all) == 0 {
 		return nil, err

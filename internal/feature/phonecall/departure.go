@@ -4,32 +4,34 @@ import (
 	"context"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Departure is the news of an early departure, which a host has to hear before being asked for the same nights.
 type Departure struct {
 	Say  string
-	Told marketplace.RecordNotices // for [marketplace.RequestBooking]; empty if there is no news that the user can give
+	Told bookings.RecordNotices // for [bookings.RequestBooking]; empty if there is no news that the user can give
 }
 
 // DepartureBefore returns the news that has to come before a request.
-func DepartureBefore(ctx context.Context, from Source, request marketplace.RequestBooking) (d Departure, err error) {
-	var bookings []marketplace.ID
-	var now marketplace.Instant
-	err = from.WithView(ctx, func(v marketplace.View) error {
+func DepartureBefore(ctx context.Context, from Source, request bookings.RequestBooking) (d Departure, err error) {
+	var theBookings []core.ID
+	var now core.Instant
+	err = from.WithView(ctx, func(v command.View) error {
 		room, err := v.Room(request.Room)
 		if err != nil {
 			return err
 		}
-		now = marketplace.InstantOf(v.Now())
-		bookings, err = room.Reveals(v, request.Dates)
+		now = core.InstantOf(v.Now())
+		theBookings, err = bookings.Reveals(room, v, request.Dates)
 		return err
 	})
 	if err != nil {
 		return d, err
 	}
-	for _, id := range bookings {
+	for _, id := range theBookings {
 		n, err := Open(ctx, from, id)
 		if err != nil {
 			return d, err

@@ -1,5 +1,5 @@
 // Package phonecall says who is booked in one phone call, and what became of the call. The window and settlectl share it.
-// [marketplace.BookByPhone] decides how far a host's yes takes a booking.
+// [bookings.BookByPhone] decides how far a host's yes takes a booking.
 package phonecall
 
 import (
@@ -7,9 +7,12 @@ import (
 
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/ownroom"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Source is the store.
@@ -17,28 +20,28 @@ type Source interface {
 	caution.Source
 	notice.Source
 	payment.Source
-	Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error)
+	Pairings(ctx context.Context, f volunteers.PairingFilter) ([]volunteers.PairingRow, error)
 }
 
 // MayAnswer reports whether the user can phone a host or volunteer and record their answer.
-func MayAnswer(a *notice.Agreement, user marketplace.ID) bool {
+func MayAnswer(a *notice.Agreement, user core.ID) bool {
 	return a.MayRecordAnswer() && !a.OfTrust && !a.Stopped && a.Person != user
 }
 
 // IsUsual reports whether that is how they answer, because they do not use Settle.
-func IsUsual(a *notice.Agreement, user marketplace.ID) bool {
+func IsUsual(a *notice.Agreement, user core.ID) bool {
 	return MayAnswer(a, user) && !a.UsesSettle
 }
 
 // Host describes a room's host. The booking may be zero.
-func Host(v marketplace.View, room *marketplace.Room, booking marketplace.ID) (*notice.Agreement, error) {
+func Host(v command.View, room *core.Room, booking core.ID) (*notice.Agreement, error) {
 	host := &notice.Agreement{ID: booking, Room: room.ID, Person: room.HostPerson(), Org: room.Facts.HostOrg}
-	host.OfTrust = host.Person.IsZero() && room.Facts.Supply != marketplace.SupplyHome
+	host.OfTrust = host.Person.IsZero() && room.Facts.Supply != core.SupplyHome
 	return host, describe(v, host)
 }
 
 // PhonesVolunteer is [IsUsual] for the person who made an offer.
-func PhonesVolunteer(v marketplace.View, offer marketplace.ID) (bool, error) {
+func PhonesVolunteer(v command.View, offer core.ID) (bool, error) {
 	o, err := v.Offer(offer)
 	if err != nil {
 		return false, err
@@ -50,9 +53,9 @@ func PhonesVolunteer(v marketplace.View, offer marketplace.ID) (bool, error) {
 	return IsUsual(volunteer, v.Actor().Person), nil
 }
 
-func describe(v marketplace.View, a *notice.Agreement) (err error) {
+func describe(v command.View, a *notice.Agreement) (err error) {
 	a.UsesSettle = v.System().Reachable(a.Person)
-	if a.Contact, err = marketplace.ContactChoicesOf(v, a.Person); err != nil {
+	if a.Contact, err = members.ContactChoicesOf(v, a.Person); err != nil {
 		return err
 	}
 	return a.Describe(v)
@@ -82,26 +85,26 @@ const (
 )
 
 // AfterHost reads what became of a host's yes. stop is why it was not to be confirmed, if that is known.
-func AfterHost(ctx context.Context, from Source, booking marketplace.ID, stop string) (Result, error) {
-	var state marketplace.BookingState
-	err := from.WithView(ctx, func(v marketplace.View) error {
+func AfterHost(ctx context.Context, from Source, booking core.ID, stop string) (Result, error) {
+	var state core.BookingState
+	err := from.WithView(ctx, func(v command.View) error {
 		room, err := v.RoomOfBooking(booking)
 		if err != nil {
 			return err
 		}
 		if b, ok := room.BookingByID(booking); ok {
-			state = b.StateAt(marketplace.InstantOf(v.Now()))
+			state = b.StateAt(core.InstantOf(v.Now()))
 		}
 		return nil
 	})
 	switch {
 	case err != nil:
 		return Result{}, err
-	case state.In(marketplace.StateConfirmed, marketplace.StateArrived):
+	case state.In(core.StateConfirmed, core.StateArrived):
 		return booked(ctx, from, booking)
-	case state == marketplace.StateAccepted:
+	case state == core.StateAccepted:
 		return Result{State: Held, Words: saved + " and the nights are held, but the booking is not confirmed. " + stop}, nil
-	case state != marketplace.StateRequested:
+	case state != core.StateRequested:
 		return Result{Words: noLongerOpen}, nil
 	case stop != "":
 		return Result{State: Waiting, Words: saved + ". The nights are not held until the computer that manages the calendar has checked them. " + stop}, nil
@@ -110,9 +113,9 @@ func AfterHost(ctx context.Context, from Source, booking marketplace.ID, stop st
 }
 
 // AfterVolunteer reads what became of a volunteer's yes.
-func AfterVolunteer(ctx context.Context, from Source, pairing marketplace.ID) (Result, error) {
-	var state marketplace.PairingState
-	err := from.WithView(ctx, func(v marketplace.View) error {
+func AfterVolunteer(ctx context.Context, from Source, pairing core.ID) (Result, error) {
+	var state core.PairingState
+	err := from.WithView(ctx, func(v command.View) error {
 		offer, err := v.OfferOfPairing(pairing)
 		if err != nil {
 			return err
@@ -125,16 +128,16 @@ func AfterVolunteer(ctx context.Context, from Source, pairing marketplace.ID) (R
 	switch {
 	case err != nil:
 		return Result{}, err
-	case state == marketplace.PairingAccepted:
+	case state == core.PairingAccepted:
 		return booked(ctx, from, pairing)
-	case state != marketplace.PairingAsked:
+	case state != core.PairingAsked:
 		return Result{Words: noLongerOpen}, nil
 	}
 	return Result{State: Waiting, Words: saved + ", but the help is not confirmed yet. " +
 		"Another computer manages this offer, and must check that they still have a place."}, nil
 }
 
-func booked(ctx context.Context, from Source, id marketplace.ID) (Result, error) {
+func booked(ctx context.Context, from Source, id core.ID) (Result, error) {
 	n, err := Open(ctx, from, id)
 	if err != nil {
 		return Result{}, err
@@ -146,7 +149,7 @@ func booked(ctx context.Context, from Source, id marketplace.ID) (Result, error)
 }
 
 // Open returns the call or question that a booking or match is waiting for, or nil.
-func Open(ctx context.Context, from notice.Source, id marketplace.ID) (*notice.Notice, error) {
+func Open(ctx context.Context, from notice.Source, id core.ID) (*notice.Notice, error) {
 	all, err := from.Notices(ctx, id)
 	if err != nil {
 		return nil, err
@@ -162,6 +165,6 @@ const NothingToTell = "There are no details for you to give now. If they need a 
 
 // NotRecorded says what is still saved when recording the end of the call fails.
 func NotRecorded(err error) error {
-	return marketplace.Errorf(marketplace.CodeOf(err), "%s, and it is confirmed. Settle could not record that you gave them the details, "+
-		"so they are still on the Requests page. %s", saved, marketplace.Sentence(err))
+	return core.Errorf(core.CodeOf(err), "%s, and it is confirmed. Settle could not record that you gave them the details, "+
+		"so they are still on the Requests page. %s", saved, core.Sentence(err))
 }

@@ -5,25 +5,29 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Question is what a lead needs in order to phone a host or volunteer.
 type Question struct {
 	Notice   notice.Notice
 	Cautions caution.List
-	Stop     string // see [marketplace.PhonePlan]
+	Stop     string // see [bookings.PhonePlan]
 	Wait     string // see [Wait]
 	First    Departure
 }
 
 // Wait says that a host's yes will wait for another computer. It is empty if this one holds the nights.
-func Wait(plan marketplace.PhonePlan) string {
+func Wait(plan bookings.PhonePlan) string {
 	for _, d := range plan.Drafts {
-		if _, waits := d.Fact.(*marketplace.BookingConsented); waits {
+		if _, waits := d.Fact.(*core.BookingConsented); waits {
 			return "Another computer manages this room’s calendar. If the host says yes, the booking will wait until that computer has checked the nights."
 		}
 	}
@@ -31,14 +35,14 @@ func Wait(plan marketplace.PhonePlan) string {
 }
 
 // Ask tries a request and its host's yes without saving them. It returns any refusal.
-func Ask(ctx context.Context, from Source, request marketplace.RequestBooking) (q Question, err error) {
+func Ask(ctx context.Context, from Source, request bookings.RequestBooking) (q Question, err error) {
 	if q.First, err = DepartureBefore(ctx, from, request); err != nil {
 		return Question{}, err
 	}
 	request.Told = q.First.Told
-	yes := marketplace.BookByPhone{Request: &request}
-	var plan marketplace.PhonePlan
-	err = from.WithView(ctx, func(v marketplace.View) (err error) {
+	yes := bookings.BookByPhone{Request: &request}
+	var plan bookings.PhonePlan
+	err = from.WithView(ctx, func(v command.View) (err error) {
 		if plan, err = yes.Plan(v); err != nil {
 			return err
 		}
@@ -58,13 +62,13 @@ func Ask(ctx context.Context, from Source, request marketplace.RequestBooking) (
 }
 
 // AskVolunteer returns nil unless a request for help is waiting for its answer.
-func AskVolunteer(ctx context.Context, from Source, pairing marketplace.ID) (*Question, error) {
+func AskVolunteer(ctx context.Context, from Source, pairing core.ID) (*Question, error) {
 	n, err := Open(ctx, from, pairing)
 	if err != nil || n == nil || !n.NeedsAnswer() {
 		return nil, err
 	}
 	q := &Question{Notice: *n, Cautions: caution.Load(ctx, from, n.Answer(true))}
-	rows, err := from.Pairings(ctx, marketplace.PairingFilter{IDPrefix: pairing.String()})
+	rows, err := from.Pairings(ctx, volunteers.PairingFilter{IDPrefix: pairing.String()})
 	if err != nil {
 		return nil, err
 	}
@@ -81,25 +85,25 @@ func AskVolunteer(ctx context.Context, from Source, pairing marketplace.ID) (*Qu
 
 // withRoom is a view in which a room has a request that has not been saved.
 type withRoom struct {
-	marketplace.View
-	room *marketplace.Room
+	command.View
+	room *core.Room
 }
 
-func (v withRoom) Unwrap() marketplace.View { return v.View }
+func (v withRoom) Unwrap() command.View { return v.View }
 
-func (v withRoom) Room(id marketplace.ID) (*marketplace.Room, error) {
+func (v withRoom) Room(id core.ID) (*core.Room, error) {
 	if id == v.room.ID {
 		return v.room, nil
 	}
 	return v.View.Room(id)
 }
 
-func unsentRequest(v withRoom, b *marketplace.Booking) (none notice.Notice, _ error) {
+func unsentRequest(v withRoom, b *core.Booking) (none notice.Notice, _ error) {
 	a, err := Host(v, v.room, b.ID)
 	if err != nil {
 		return none, err
 	}
-	if a.Needs, err = b.NeedsNow(v); err != nil {
+	if a.Needs, err = guests.BookingNeedsNow(b, v); err != nil {
 		return none, err
 	}
 	a.Dates, a.Week = b.Dates, b.Week
@@ -118,7 +122,7 @@ func unsentRequest(v withRoom, b *marketplace.Booking) (none notice.Notice, _ er
 }
 
 // whoWouldPay counts the guests' other stays, and any terms that they would keep from those.
-func whoWouldPay(ctx context.Context, from Source, plan marketplace.PhonePlan) (*payment.Stay, error) {
+func whoWouldPay(ctx context.Context, from Source, plan bookings.PhonePlan) (*payment.Stay, error) {
 	b := plan.Booking
 	facts, err := from.PaymentFacts(ctx, b.Facts.GuestOrg)
 	if err != nil {
@@ -126,27 +130,27 @@ func whoWouldPay(ctx context.Context, from Source, plan marketplace.PhonePlan) (
 	}
 	facts.Entries = slices.Clone(facts.Entries)
 	for _, d := range plan.Drafts {
-		facts.Entries = append(facts.Entries, &marketplace.Entry{Fact: d.Fact})
+		facts.Entries = append(facts.Entries, &core.Entry{Fact: d.Fact})
 	}
 	others, err := staysOf(ctx, from, b.Facts.People)
 	if err != nil {
 		return nil, err
 	}
-	row := marketplace.BookingRow{Booking: b.ID, Arrival: b.Facts.People[0], GuestOrg: b.Facts.GuestOrg, Dates: b.Dates, Week: b.Week}
-	return new(payment.OfGuests(facts, &marketplace.BookingDetail{BookingRow: row, Fold: *b}, others)), nil
+	row := bookings.BookingRow{Booking: b.ID, Arrival: b.Facts.People[0], GuestOrg: b.Facts.GuestOrg, Dates: b.Dates, Week: b.Week}
+	return new(payment.OfGuests(facts, &bookings.BookingDetail{BookingRow: row, Fold: *b}, others)), nil
 }
 
-func staysOf(ctx context.Context, from Source, guests []marketplace.ID) (all []payment.Booking, err error) {
+func staysOf(ctx context.Context, from Source, guests []core.ID) (all []payment.Booking, err error) {
 	for _, guest := range guests {
-		rows, err := from.Bookings(ctx, marketplace.BookingFilter{Arrival: guest})
+		rows, err := from.Bookings(ctx, bookings.BookingFilter{Arrival: guest})
 		if err != nil {
 			return nil, err
 		}
 		for _, row := range rows {
-			all = append(all, payment.Booking{BookingRow: row, Everyone: []marketplace.ID{guest}})
+			all = append(all, payment.Booking{BookingRow: row, Everyone: []core.ID{guest}})
 		}
 	}
-	err = from.WithView(ctx, func(v marketplace.View) error {
+	err = from.WithView(ctx, func(v command.View) error {
 		for i := range all {
 			room, err := v.Room(all[i].Room)
 			if err != nil {

@@ -6,57 +6,61 @@ import (
 
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // Absence is a sign that a guest was not in their room, although their arrival is recorded.
 type Absence struct {
-	Doubt string            // empty if there is no sign
-	Way   marketplace.Way   // to put the record right, or to find out. It only opens a form
-	Empty marketplace.Range // the first to the last of the nights when Settle knows that nobody was there
+	Doubt string      // empty if there is no sign
+	Way   command.Way // to put the record right, or to find out. It only opens a form
+	Empty core.Range  // the first to the last of the nights when Settle knows that nobody was there
 }
 
 // Absence returns what is known of some nights, or else any sign. See also [Stay.Word].
-func (s *Stay) Absence(nights marketplace.Range) Absence {
+func (s *Stay) Absence(nights core.Range) Absence {
 	return cmp.Or(s.Empty(nights), s.Sign(nights))
 }
 
 // Sign looks for a reason to check, which does not show that anything is wrong. A shared room's must apply to every guest.
-func (s *Stay) Sign(nights marketplace.Range) Absence {
+func (s *Stay) Sign(nights core.Range) Absence {
 	switch all := s.allGuests; {
 	case s.isOwn():
-	case all(func(j *marketplace.Journey) bool { return j.Closed && (j.Left.IsZero() || j.Left > s.Dates.From) }):
+	case all(func(j *arrivals.Journey) bool { return j.Closed && (j.Left.IsZero() || j.Left > s.Dates.From) }):
 		return Absence{Doubt: closedRecord, Way: s.leftWay(min(cmp.Or(s.Journeys[0].Left, s.Dates.To), s.Now.Date()))}
-	case all(func(j *marketplace.Journey) bool { return j.Heard < nights.To && silence(j) != "" }):
+	case all(func(j *arrivals.Journey) bool { return j.Heard < nights.To && silence(j) != "" }):
 		j := s.Journeys[0]
-		return Absence{Doubt: silence(j), Way: marketplace.Way{Label: "Record call", Do: j.Tick(catchup.Next(j), marketplace.StepDone, 0), Open: true}}
+		return Absence{Doubt: silence(j), Way: command.Way{Label: "Record call", Do: j.Tick(catchup.Next(j), core.StepDone, 0), Open: true}}
 	}
 	return Absence{}
 }
 
-func (s *Stay) allGuests(are func(*marketplace.Journey) bool) bool {
-	return len(s.Journeys) >= max(1, s.Guests) && !slices.ContainsFunc(s.Journeys, func(j *marketplace.Journey) bool { return !are(j) })
+func (s *Stay) allGuests(are func(*arrivals.Journey) bool) bool {
+	return len(s.Journeys) >= max(1, s.Guests) && !slices.ContainsFunc(s.Journeys, func(j *arrivals.Journey) bool { return !are(j) })
 }
 
-func (s *Stay) leftWay(on marketplace.Date) marketplace.Way {
-	return marketplace.Way{Label: "They have left", Do: marketplace.MarkLeft{Booking: s.Booking, On: on}, Open: true}
+func (s *Stay) leftWay(on core.Date) command.Way {
+	return command.Way{Label: "They have left", Do: bookings.MarkLeft{Booking: s.Booking, On: on}, Open: true}
 }
 
 // spell is some nights that a guest did not spend in the room.
 type spell struct {
-	nights marketplace.Range // From is MinDate if nobody has said when it began
+	nights core.Range // From is MinDate if nobody has said when it began
 	doubt  string
 	isLate bool // they had not landed
 }
 
 // Empty finds the nights when every guest was elsewhere. It takes some runs of nights in order, and gives the first reason.
-func (s *Stay) Empty(runs ...marketplace.Range) (a Absence) {
+func (s *Stay) Empty(runs ...core.Range) (a Absence) {
 	if s.isOwn() || len(runs) == 0 {
 		return a
 	}
 	var spells [][]spell // of each guest
-	isEverAway := func(j *marketplace.Journey) bool {
-		spells = append(spells, s.spells(j, marketplace.Range{From: runs[0].From, To: runs[len(runs)-1].To}))
+	isEverAway := func(j *arrivals.Journey) bool {
+		spells = append(spells, s.spells(j, core.Range{From: runs[0].From, To: runs[len(runs)-1].To}))
 		return len(spells[len(spells)-1]) > 0
 	}
 	if !s.allGuests(isEverAway) {
@@ -69,7 +73,7 @@ func (s *Stay) Empty(runs ...marketplace.Range) (a Absence) {
 				continue
 			}
 			if a.Doubt == "" {
-				a = Absence{last.doubt, s.wayFor(last, night), marketplace.Range{From: night}}
+				a = Absence{last.doubt, s.wayFor(last, night), core.Range{From: night}}
 			}
 			a.Empty.To = night + 1
 		}
@@ -78,10 +82,10 @@ func (s *Stay) Empty(runs ...marketplace.Range) (a Absence) {
 }
 
 // wayFor proposes no leaving date before the nights in question, because those may have been paid for.
-func (s *Stay) wayFor(away spell, first marketplace.Date) marketplace.Way {
+func (s *Stay) wayFor(away spell, first core.Date) command.Way {
 	switch {
 	case away.isLate:
-		return marketplace.Way{Label: "Correct this booking", Do: marketplace.CorrectBooking{Booking: s.Booking}, Open: true}
+		return command.Way{Label: "Correct this booking", Do: bookings.CorrectBooking{Booking: s.Booking}, Open: true}
 	case away.nights.From < first:
 		return s.leftWay(0)
 	}
@@ -89,7 +93,7 @@ func (s *Stay) wayFor(away spell, first marketplace.Date) marketplace.Way {
 }
 
 // lastToGo returns the latest of the guests' spells on a night, if they each have one.
-func lastToGo(spells [][]spell, night marketplace.Date) (last spell, allAway bool) {
+func lastToGo(spells [][]spell, night core.Date) (last spell, allAway bool) {
 	for _, own := range spells {
 		i := slices.IndexFunc(own, func(x spell) bool { return x.nights.From <= night && night < x.nights.To })
 		if i < 0 {
@@ -103,15 +107,15 @@ func lastToGo(spells [][]spell, night marketplace.Date) (last spell, allAway boo
 }
 
 // spells returns at least those that a guest has in some nights.
-func (s *Stay) spells(j *marketplace.Journey, nights marketplace.Range) (all []spell) {
+func (s *Stay) spells(j *arrivals.Journey, nights core.Range) (all []spell) {
 	stay := s.Dates
 	for _, bed := range j.Beds() {
 		if bed.Booking == s.Booking {
 			stay.From = cmp.Or(bed.ArrivedOn, stay.From)
 		}
 	}
-	if marketplace.FirstNightFor(stay, j).Undecided {
-		abroad := marketplace.Range{From: marketplace.MinDate, To: marketplace.NightOf(j.Lands)}
+	if arrivals.FirstNightFor(stay, j).Undecided {
+		abroad := core.Range{From: core.MinDate, To: guests.NightOf(j.Lands)}
 		all = append(all, spell{abroad, "Their arrival date is now " + j.Lands.Date().Long() + ".", true})
 	}
 	for nights.Nights() > 0 {
@@ -125,7 +129,7 @@ func (s *Stay) spells(j *marketplace.Journey, nights marketplace.Range) (all []s
 		return !n.Left.IsZero() && n.Left == s.Booking && (n.About == j.Arrival || len(s.Journeys) == 1)
 	}
 	if slices.ContainsFunc(s.Reminders, hasSaid) {
-		all = append(all, spell{nights: marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}, doubt: saidLeft})
+		all = append(all, spell{nights: core.Range{From: core.MinDate, To: core.MaxDate}, doubt: saidLeft})
 	}
 	return all
 }

@@ -5,27 +5,30 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
-func bedOutside(from, to m.Date) m.Arrangement {
-	return m.Arrangement{Gap: m.GapBed, Days: m.Range{From: nights.From + from, To: nights.From + to}}
+func bedOutside(from, to core.Date) core.Arrangement {
+	return core.Arrangement{Gap: core.GapBed, Days: core.Range{From: theNights.From + from, To: theNights.From + to}}
 }
 
 func TestTheNightsThatSettleKnowsWereEmpty(t *testing.T) {
-	hotels := func(all ...m.Arrangement) edit { return func(k *known) { k.guest.Arranged = all } }
-	sharersHotel := func(k *known) { k.sharer.Arranged = []m.Arrangement{bedOutside(12, 20)} }
-	kept := func(k *known) { k.guest.Arranged = []m.Arrangement{{Gap: m.GapAstray, Days: nights}} }
+	hotels := func(all ...core.Arrangement) edit { return func(k *known) { k.guest.Arranged = all } }
+	sharersHotel := func(k *known) { k.sharer.Arranged = []core.Arrangement{bedOutside(12, 20)} }
+	kept := func(k *known) { k.guest.Arranged = []core.Arrangement{{Gap: core.GapAstray, Days: theNights}} }
 	said := reminder(diary.Note{About: guest, Left: booking})
 	for name, c := range map[string]struct {
 		edit     edit
-		from, to m.Date // counted from the first night
+		from, to core.Date // counted from the first night
 	}{
 		"as booked":                     {all(), 0, 0},
 		"a hotel":                       {hotel, 9, 28},
 		"2 hotels":                      {hotels(bedOutside(3, 5), bedOutside(10, 12)), 3, 12},
 		"a hotel before moving in":      {hotels(bedOutside(-3, 2)), 0, 0},
-		"a next home":                   {home(m.HomeFound, nights.From+20), 20, 28},
+		"a next home":                   {home(core.HomeFound, theNights.From+20), 20, 28},
 		"a later landing":               {slips(10), 0, 10},
 		"kept dates":                    {all(slips(10), kept), 0, 0},
 		"said in a call":                {said, 0, 28},
@@ -36,23 +39,23 @@ func TestTheNightsThatSettleKnowsWereEmpty(t *testing.T) {
 		"sharers, for different causes": {all(shared, said, sharersHotel), 12, 20},
 		"an unanswered call":            {tries(3), 0, 0},
 		"a closed record":               {closed, 0, 0},
-		"an email":                      {email(m.ArrivalMessage{Words: "I have moved out"}), 0, 0},
+		"an email":                      {email(arrivals.ArrivalMessage{Words: "I have moved out"}), 0, 0},
 		"the host is reading":           {all(readByTheHost, hotel, said), 0, 0},
 	} {
 		k := asBooked()
-		k.beds[0].State, k.beds[0].ArrivedOn = m.StateArrived, nights.From
+		k.beds[0].State, k.beds[0].ArrivedOn = core.StateArrived, theNights.From
 		c.edit(k)
-		var want m.Range
+		var want core.Range
 		if c.to > 0 {
-			want = m.Range{From: nights.From + c.from, To: nights.From + c.to}
+			want = core.Range{From: theNights.From + c.from, To: theNights.From + c.to}
 		}
-		expect.Equal(t, k.stay(t).Empty(nights).Empty, want, name)
+		expect.Equal(t, k.stay(t).Empty(theNights).Empty, want, name)
 	}
 }
 
 func TestNoLeavingDateIsProposedBeforeTheNightsInQuestion(t *testing.T) {
 	k := asBooked()
 	hotel(k)
-	april := m.Range{From: nights.From + 22, To: nights.To}
-	expect.Equal[m.Command](t, k.stay(t).Empty(april).Way.Do, m.MarkLeft{Booking: booking})
+	april := core.Range{From: theNights.From + 22, To: theNights.To}
+	expect.Equal[command.Command](t, k.stay(t).Empty(april).Way.Do, bookings.MarkLeft{Booking: booking})
 }

@@ -8,7 +8,8 @@ import (
 
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -16,8 +17,8 @@ import (
 // the figures reveal no doubt. Small numbers are not hidden.
 type Nights struct {
 	report.Caveats
-	ByMonth map[marketplace.Date]int // by its first day
-	ByTrust map[string]int           // by the present code of the guest's organisation
+	ByMonth map[core.Date]int // by its first day
+	ByTrust map[string]int    // by the present code of the guest's organisation
 }
 
 // Whose names the trusts with the most nights to record. It is empty if there are none.
@@ -41,5 +42,5 @@ func (n Nights) Whose(name func(org string) string) string {
 
 // NightsSource is the store.
 type NightsSource interface {
-	UnrecordedNights(ctx context.Context, f marketplace.NightsFilter) (Nights, error)
+	UnrecordedNights(ctx context.Context, f nights.NightsFilter) (Nights, error)
 }

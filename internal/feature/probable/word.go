@@ -4,13 +4,15 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Settle does not try to understand an email. Any open one puts its stay in doubt, as does a guest's word that they have left.
 
 // WordAbout returns the open reminder that puts a booking in doubt, or nil. It prefers the newest.
-func (n *News) WordAbout(booking marketplace.ID) (word *diary.Note) {
+func (n *News) WordAbout(booking core.ID) (word *diary.Note) {
 	for i, note := range n.Reminders {
 		if (note.Left == booking || note.Email.IsAbout(booking)) && (word == nil || note.At > word.At) {
 			word = &n.Reminders[i]
@@ -20,7 +22,7 @@ func (n *News) WordAbout(booking marketplace.ID) (word *diary.Note) {
 }
 
 // WordFrom returns an open email from someone, or nil. It could be about any of their stays, whichever one it quotes.
-func (n *News) WordFrom(person marketplace.ID) *diary.Note {
+func (n *News) WordFrom(person core.ID) *diary.Note {
 	i := slices.IndexFunc(n.Reminders, func(note diary.Note) bool {
 		return note.Email.Digest != "" && note.About == person && !person.IsZero()
 	})
@@ -31,9 +33,9 @@ func (n *News) WordFrom(person marketplace.ID) *diary.Note {
 }
 
 // InDoubt returns the bookings that have a [News.WordAbout].
-func (n *News) InDoubt() (bookings []marketplace.ID) {
+func (n *News) InDoubt() (bookings []core.ID) {
 	for _, note := range n.Reminders {
-		for _, id := range append([]marketplace.ID{note.Left, note.Email.Booking}, note.Email.Bookings...) {
+		for _, id := range append([]core.ID{note.Left, note.Email.Booking}, note.Email.Bookings...) {
 			if !id.IsZero() && !slices.Contains(bookings, id) {
 				bookings = append(bookings, id)
 			}
@@ -46,8 +48,8 @@ func (n *News) InDoubt() (bookings []marketplace.ID) {
 type Word struct {
 	Doubt   string // empty if there is none
 	Excerpt string
-	At      marketplace.Instant
-	Done    marketplace.Way // ends the doubt
+	At      core.Instant
+	Done    command.Way // ends the doubt
 }
 
 const (
@@ -69,8 +71,8 @@ func (s *Stay) Word() Word {
 	}
 	for _, j := range s.Journeys {
 		if i := slices.IndexFunc(j.Messages, mayChangeStay); i >= 0 {
-			done := marketplace.FollowUpMessage{Arrival: j.Arrival, Key: j.Messages[i].Key}
-			return Word{Doubt: fromGuest, At: s.Now, Done: marketplace.Way{Label: "Mark as followed up", Do: done}}
+			done := arrivals.FollowUpMessage{Arrival: j.Arrival, Key: j.Messages[i].Key}
+			return Word{Doubt: fromGuest, At: s.Now, Done: command.Way{Label: "Mark as followed up", Do: done}}
 		}
 		if note := s.WordFrom(j.Arrival); note != nil {
 			return wordOf(note, fromGuest)
@@ -80,7 +82,7 @@ func (s *Stay) Word() Word {
 }
 
 func wordOf(note *diary.Note, doubt string) Word {
-	return Word{doubt, note.Excerpt(), note.At, marketplace.Way{Label: "Mark as done", Do: diary.MarkDone{Note: note.ID}}}
+	return Word{doubt, note.Excerpt(), note.At, command.Way{Label: "Mark as done", Do: diary.MarkDone{Note: note.ID}}}
 }
 
 // LeftDoubt is empty unless the guest has said that they left, and their departure is not recorded.

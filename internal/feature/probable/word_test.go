@@ -5,11 +5,12 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestEveryOpenEmailFromAHostOrGuestPutsTheStayInDoubt(t *testing.T) {
-	from := func(sender, quoted m.ID) edit {
+	from := func(sender, quoted core.ID) edit {
 		return reminder(diary.Note{About: sender, Email: diary.Email{Digest: "1", Booking: quoted}})
 	}
 	for name, c := range map[string]struct {
@@ -17,12 +18,12 @@ func TestEveryOpenEmailFromAHostOrGuestPutsTheStayInDoubt(t *testing.T) {
 		want string
 	}{
 		"a reply":                {from(host, booking), "An email about this booking needs following up."},
-		"a new email":            {from(host, m.ID{}), "An email from the host needs following up."},
+		"a new email":            {from(host, core.ID{}), "An email from the host needs following up."},
 		"a reply to an old one":  {from(host, other), "An email from the host needs following up."},
-		"the guest's":            {email(m.ArrivalMessage{Words: "I have moved out"}), fromGuest},
-		"one that is dealt with": {email(m.ArrivalMessage{Words: "Hello", FollowedUp: true}), ""},
-		"another host's":         {from(other, m.ID{}), ""},
-		"read by the host":       {all(readByTheHost, email(m.ArrivalMessage{Words: "I am unhappy"})), ""},
+		"the guest's":            {email(arrivals.ArrivalMessage{Words: "I have moved out"}), fromGuest},
+		"one that is dealt with": {email(arrivals.ArrivalMessage{Words: "Hello", FollowedUp: true}), ""},
+		"another host's":         {from(other, core.ID{}), ""},
+		"read by the host":       {all(readByTheHost, email(arrivals.ArrivalMessage{Words: "I am unhappy"})), ""},
 	} {
 		k := asBooked()
 		c.edit(k)

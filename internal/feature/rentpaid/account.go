@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Account is one payee's held rent and debts across a trust's lists. It is only shown. No list deducts another's debt,
@@ -13,7 +15,7 @@ type Account struct {
 	Payee
 	Held, Overpaid Months // each with only this payee's balance
 
-	ToPay, ToRecover, Lowered marketplace.Pence // in those months
+	ToPay, ToRecover, Lowered core.Pence // in those months
 }
 
 // Accounts returns the account of each payee who has held rent or a debt.
@@ -30,7 +32,7 @@ func (all Months) Accounts() map[Payee]Account {
 }
 
 // With returns the account with one more month's balance.
-func (a Account) With(first marketplace.Date, b Balance) Account {
+func (a Account) With(first core.Date, b Balance) Account {
 	month := Months{{First: first, Balances: Balances{b}}}
 	a.Payee = b.Payee
 	switch {
@@ -61,7 +63,7 @@ func (a Account) Split() bool { return len(a.Held) > 0 && len(a.Overpaid) > 0 }
 func (a Account) Net() string { return Leaves(a.ToPay - a.ToRecover) }
 
 // Leaves words an amount that may be owed either way.
-func Leaves(net marketplace.Pence) string {
+func Leaves(net core.Pence) string {
 	switch {
 	case net < 0:
 		return (-net).String() + " to recover"
@@ -76,39 +78,39 @@ type MarkNet struct {
 	Account
 	Org  string
 	Name string // the payee's
-	On   marketplace.Date
+	On   core.Date
 }
 
-// Decide implements [marketplace.Command].
-func (c MarkNet) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+// Decide implements [command.Command].
+func (c MarkNet) Decide(v command.View) (drafts []core.Draft, _ error) {
 	if err := c.check(v); err != nil {
 		return nil, err
 	}
 	for _, m := range c.Months() {
 		for _, fact := range m.Balances[0].Open {
 			fact.Org, fact.On = c.Org, c.On
-			drafts = append(drafts, marketplace.Draft{Fact: &fact})
+			drafts = append(drafts, core.Draft{Fact: &fact})
 		}
 	}
 	return drafts, nil
 }
 
-func (c MarkNet) check(v marketplace.View) error {
-	var sent marketplace.Date
+func (c MarkNet) check(v command.View) error {
+	var sent core.Date
 	for _, m := range c.Held {
 		sent = max(sent, m.Balances[0].LastSent)
 	}
-	switch today := marketplace.DateOf(v.Now()); {
-	case !marketplace.PaymentFactsOf(v.System(), v.Actor(), nil, c.Org, today).MayChange:
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can mark rent as paid. "+
-			"Ask one of them.", marketplace.OrgLabel(c.Org))
+	switch today := core.DateOf(v.Now()); {
+	case !bookings.PaymentFactsOf(v.System(), v.Actor(), nil, c.Org, today).MayChange:
+		return core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can mark rent as paid. "+
+			"Ask one of them.", command.OrgLabel(c.Org))
 	case !c.Split():
-		return marketplace.Errorf(marketplace.Refused, "%s does not have both a missed payment and money to recover. "+
+		return core.Errorf(core.Refused, "%s does not have both a missed payment and money to recover. "+
 			"Mark each month separately.", c.Name)
 	case c.Lowered > 0:
-		return marketplace.Errorf(marketplace.Refused, "%s’s unpaid rent has gone down. Export %s again first.", c.Name, c.Held.Names())
+		return core.Errorf(core.Refused, "%s’s unpaid rent has gone down. Export %s again first.", c.Name, c.Held.Names())
 	case c.On < sent || c.On > today:
-		return marketplace.Errorf(marketplace.Invalid, "Enter a date between %s and today.", sent.Long()).On("paid")
+		return core.Errorf(core.Invalid, "Enter a date between %s and today.", sent.Long()).On("paid")
 	}
 	return nil
 }

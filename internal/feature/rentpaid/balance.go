@@ -4,13 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Payee is who receives some rent. It tells hosts apart, even if they have the same name or none.
 type Payee struct {
-	ID  marketplace.ID // a member, or else the home or room of a host who is not one
-	Org string         // instead, for an organisation's room
+	ID  core.ID // a member, or else the home or room of a host who is not one
+	Org string  // instead, for an organisation's room
 }
 
 // Reference identifies the payee to finance. An organisation's is its code.
@@ -24,7 +25,7 @@ func (p Payee) Reference() string {
 const referencePrefix, referenceDigits = "H-", 10
 
 // Reference returns what identifies a host in the lists for finance. The letter stops a spreadsheet reading it as a number.
-func Reference(host marketplace.ID) string { return referencePrefix + host.String()[:referenceDigits] }
+func Reference(host core.ID) string { return referencePrefix + host.String()[:referenceDigits] }
 
 // ParseReference returns a typed payee reference as [Reference] writes it, or "" for any other text.
 func ParseReference(text string) string {
@@ -40,7 +41,7 @@ const HowRecovered = "We will deduct this from later rent, or ask you to repay i
 
 // Sums says what is left of some rent. Owed less Paid always equals ToPay less ToRecover, and those are never negative.
 type Sums struct {
-	Owed, Paid, ToPay, ToRecover marketplace.Pence
+	Owed, Paid, ToPay, ToRecover core.Pence
 }
 
 // Add adds other sums to these.
@@ -67,14 +68,14 @@ func (s Sums) Headline() string {
 type Balance struct {
 	Payee
 	Sums
-	Name     string            // empty in a [Month]
-	Missed   marketplace.Pence // the part of ToPay that was returned, or left out of a payment
-	Payments Amounts           // oldest first
-	LastSent marketplace.Date  // when finance got the newest row that is open
+	Name     string     // empty in a [Month]
+	Missed   core.Pence // the part of ToPay that was returned, or left out of a payment
+	Payments Amounts    // oldest first
+	LastSent core.Date  // when finance got the newest row that is open
 
 	// Only a [Month] has these.
-	Lowered marketplace.Pence       // how much missed rent has gone down since it was exported
-	Open    []marketplace.PayeePaid // the open rows, if it is unsettled
+	Lowered core.Pence       // how much missed rent has gone down since it was exported
+	Open    []core.PayeePaid // the open rows, if it is unsettled
 }
 
 // Unsettled reports whether the payee needs more than the list's own payment.
@@ -110,8 +111,8 @@ func (all Balances) Where(wanted func(Balance) bool) Balances {
 type Stay struct {
 	Payee
 	Sums
-	Booking           marketplace.ID
-	Month             marketplace.Date
+	Booking           core.ID
+	Month             core.Date
 	Nights            int
 	Host, Guest, Room string
 	Calculation       string
@@ -119,6 +120,6 @@ type Stay struct {
 
 // Marking is a command that records a payment. Package caution asks what it leaves out.
 type Marking interface {
-	marketplace.Command
+	command.Command
 	Surprises() []string
 }

@@ -6,24 +6,24 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Month says how far a trust's list for one month has got.
 type Month struct {
-	First   marketplace.Date
+	First   core.Date
 	State   State
-	On      marketplace.Date  // as in [Amount], for the latest rows of its list
-	NotSent marketplace.Pence // for the month's own nights
-	Sent    marketplace.Pence // in its list, and not marked as paid
-	Paid    marketplace.Pence
-	PaidOn  marketplace.Date // of the latest payment, even if something is left over
+	On      core.Date  // as in [Amount], for the latest rows of its list
+	NotSent core.Pence // for the month's own nights
+	Sent    core.Pence // in its list, and not marked as paid
+	Paid    core.Pence
+	PaidOn  core.Date // of the latest payment, even if something is left over
 	Ended   bool
 	Due     bool // it has ended, and some of its nights have never been sent
 	Twice   bool // 2 computers exported the same total, and nobody has marked it as paid since seeing both lists
 
-	Repeated  marketplace.Pence // that total
-	PaidTwice bool              // both lists are marked as paid
+	Repeated  core.Pence // that total
+	PaidTwice bool       // both lists are marked as paid
 
 	Balances  Balances // of its recorded list
 	Unmarked  bool     // that list has rows about whose payment nothing is recorded
@@ -60,7 +60,7 @@ func (m Month) Missed() Balances {
 }
 
 // Waiting returns what finance has been asked to pay, apart from missed payments.
-func (m Month) Waiting() (sum marketplace.Pence) {
+func (m Month) Waiting() (sum core.Pence) {
 	for _, b := range m.Balances {
 		sum += b.ToPay - b.Missed
 	}
@@ -124,7 +124,7 @@ func (all Months) Due() Months { return all.Where(func(m Month) bool { return m.
 func (all Months) NeverSent() Months { return all.Where(Month.NeverSent) }
 
 // NotSent adds up what finance has not been sent.
-func (all Months) NotSent() (sum marketplace.Pence) {
+func (all Months) NotSent() (sum core.Pence) {
 	for _, m := range all {
 		sum += m.NotSent
 	}
@@ -132,7 +132,7 @@ func (all Months) NotSent() (sum marketplace.Pence) {
 }
 
 // Sent adds up what each month has [Month.Waiting].
-func (all Months) Sent() (sum marketplace.Pence) {
+func (all Months) Sent() (sum core.Pence) {
 	for _, m := range all {
 		sum += m.Waiting()
 	}
@@ -140,7 +140,7 @@ func (all Months) Sent() (sum marketplace.Pence) {
 }
 
 // Unpaid adds up what hosts are still owed for the months that have ended, whether or not finance has been asked.
-func (all Months) Unpaid() (sum marketplace.Pence) {
+func (all Months) Unpaid() (sum core.Pence) {
 	for _, m := range all {
 		if m.Ended {
 			sum += max(0, m.NotSent+m.Balances.Total().ToPay)

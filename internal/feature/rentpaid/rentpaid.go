@@ -8,7 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // State is how far some rent has got. Scripts read these codes.
@@ -25,12 +26,12 @@ const (
 
 // Amount is rent for one stay in one month. It is negative if it corrects an amount that was too high.
 type Amount struct {
-	Booking marketplace.ID
-	Month   marketplace.Date  // the first day of the month of its nights
-	Nights  marketplace.Range `json:"-"` // empty if it only corrects rounding
-	Pence   marketplace.Pence
+	Booking core.ID
+	Month   core.Date  // the first day of the month of its nights
+	Nights  core.Range `json:"-"` // empty if it only corrects rounding
+	Pence   core.Pence
 	State   State
-	On      marketplace.Date // when it was sent or paid; zero if that is not recorded
+	On      core.Date // when it was sent or paid; zero if that is not recorded
 
 	Missed   bool // it was sent, but its payment was returned or left out
 	Recovery bool // its payee's total is negative, so the money goes back to the trust
@@ -43,13 +44,13 @@ type Amount struct {
 // List is a trust's list for a month.
 type List struct {
 	Org   string
-	Month marketplace.Date
+	Month core.Date
 }
 
 // Step is the entry that moved some rent on.
 type Step struct {
-	Ref   marketplace.Ref
-	Clock marketplace.Clock
+	Ref   core.Ref
+	Clock core.Clock
 }
 
 // Status returns words such as "paid on 5 February 2027".
@@ -81,11 +82,11 @@ type Amounts []Amount
 // Source is the store.
 type Source interface {
 	// HostRent returns the rent that trusts owe or have paid to a host, or for one room, as far as the user may see it.
-	HostRent(ctx context.Context, host marketplace.ID) (Amounts, error)
+	HostRent(ctx context.Context, host core.ID) (Amounts, error)
 }
 
 // OfStay returns the rent of one booking, for its host or a lead.
-func OfStay(ctx context.Context, from Source, b *marketplace.BookingRow) (Amounts, error) {
+func OfStay(ctx context.Context, from Source, b *bookings.BookingRow) (Amounts, error) {
 	if b.ArrivedOn.IsZero() && b.State.Open() {
 		return nil, nil
 	}
@@ -94,7 +95,7 @@ func OfStay(ctx context.Context, from Source, b *marketplace.BookingRow) (Amount
 }
 
 // Of returns the amounts of one stay.
-func (all Amounts) Of(booking marketplace.ID) Amounts {
+func (all Amounts) Of(booking core.ID) Amounts {
 	return slices.DeleteFunc(slices.Clone(all), func(a Amount) bool { return a.Booking != booking })
 }
 
@@ -104,7 +105,7 @@ func (all Amounts) Told() Amounts {
 }
 
 // Total adds up the amounts in one state.
-func (all Amounts) Total(state State) (sum marketplace.Pence) {
+func (all Amounts) Total(state State) (sum core.Pence) {
 	for _, a := range all {
 		if a.State == state {
 			sum += a.Pence
@@ -114,7 +115,7 @@ func (all Amounts) Total(state State) (sum marketplace.Pence) {
 }
 
 // ToRecover returns what the host has to give back. The total that is [Sent] has it taken off.
-func (all Amounts) ToRecover() (sum marketplace.Pence) {
+func (all Amounts) ToRecover() (sum core.Pence) {
 	for _, a := range all {
 		if a.State == Sent && a.Recovery {
 			sum -= a.Pence
@@ -156,7 +157,7 @@ func (all Amounts) Lines() (lines []string) {
 // Summary gives the total in each state. It is empty if there is no rent.
 func (all Amounts) Summary() string {
 	var sentences []string
-	add := func(sum marketplace.Pence, words string) {
+	add := func(sum core.Pence, words string) {
 		if sum > 0 {
 			sentences = append(sentences, sum.String()+words)
 		} else if sum < 0 {
@@ -172,12 +173,12 @@ func (all Amounts) Summary() string {
 
 // Check is a reason to look at a stay before paying its rent.
 type Check struct {
-	Booking     marketplace.ID
+	Booking     core.ID
 	Label, Text string
 }
 
 // FirstUnsent returns the first month in which a stay has rent that no list has had, or zero. The amounts are in date order.
-func (all Amounts) FirstUnsent() marketplace.Date {
+func (all Amounts) FirstUnsent() core.Date {
 	for _, a := range all {
 		ofMonth := slices.DeleteFunc(all.Of(a.Booking), func(other Amount) bool { return other.Month != a.Month })
 		if ofMonth.Total(NotSent) > 0 {

@@ -6,15 +6,16 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 )
 
-var march, april, may = m.NewDate(2026, 3, 1), m.NewDate(2026, 4, 1), m.NewDate(2026, 5, 1)
+var march, april, may = core.NewDate(2026, 3, 1), core.NewDate(2026, 4, 1), core.NewDate(2026, 5, 1)
 
 // tenNights is some rent for the first 10 nights of a month.
-func tenNights(month m.Date, pence m.Pence, state rentpaid.State) rentpaid.Amount {
-	return rentpaid.Amount{Month: month, Nights: m.Range{From: month, To: month + 10}, Pence: pence, State: state}
+func tenNights(month core.Date, pence core.Pence, state rentpaid.State) rentpaid.Amount {
+	return rentpaid.Amount{Month: month, Nights: core.Range{From: month, To: month + 10}, Pence: pence, State: state}
 }
 
 func TestWhereATaxYearsRentIs(t *testing.T) {
@@ -46,7 +47,7 @@ func TestWhereATaxYearsRentIs(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got year
-			got.Add(m.Range{From: april + 5, To: april + 370}, c.earnings, c.rent)
+			got.Add(core.Range{From: april + 5, To: april + 370}, c.earnings, c.rent)
 			expect.Equal(t, got, c.want)
 			expect.Equal(t, got.Earned(), c.earnings.Total)
 		})
@@ -55,15 +56,15 @@ func TestWhereATaxYearsRentIs(t *testing.T) {
 
 func TestWhatAHostReadsOfTheirRent(t *testing.T) {
 	rent := rentpaid.Amounts{
-		{Booking: m.ID{1}, Month: april, Pence: 10000, State: rentpaid.Paid, On: may},
-		{Booking: m.ID{2}, Month: april, Pence: 2000, State: rentpaid.Paid, On: may},
+		{Booking: core.ID{1}, Month: april, Pence: 10000, State: rentpaid.Paid, On: may},
+		{Booking: core.ID{2}, Month: april, Pence: 2000, State: rentpaid.Paid, On: may},
 		{Month: march, Pence: -500, State: rentpaid.Paid, On: may},
 		{Month: april, Pence: -3000, State: rentpaid.Sent, Recovery: true},
 		{Month: may, Pence: 4000, State: rentpaid.Sent, Missed: true},
 		{Month: may, Pence: 1000, State: rentpaid.Sent, On: may + 31},
 		{Month: may, Pence: -700, State: rentpaid.NotSent},
 	}
-	expect.Equal(t, rent.Of(m.ID{2}), rent[1:2])
+	expect.Equal(t, rent.Of(core.ID{2}), rent[1:2])
 	expect.Equal(t, rent.Lines(), []string{
 		"March 2026: a reduction of £5.00, deducted on 1 May 2026.",
 		"April 2026: £120.00 paid on 1 May 2026.",
@@ -78,10 +79,10 @@ func TestWhatAHostReadsOfTheirRent(t *testing.T) {
 }
 
 var (
-	sam, uma = rentpaid.Payee{ID: m.ID{1}}, rentpaid.Payee{ID: m.ID{2}}
+	sam, uma = rentpaid.Payee{ID: core.ID{1}}, rentpaid.Payee{ID: core.ID{2}}
 
-	held     = rentpaid.Balance{Payee: sam, Sums: rentpaid.Sums{Owed: 10000, ToPay: 10000}, Missed: 10000, LastSent: may, Open: []m.PayeePaid{{Rows: []uint{0}}}}
-	overpaid = rentpaid.Balance{Payee: sam, Sums: rentpaid.Sums{Owed: 5000, Paid: 8000, ToRecover: 3000}, Open: []m.PayeePaid{{Rows: []uint{1}}}}
+	held     = rentpaid.Balance{Payee: sam, Sums: rentpaid.Sums{Owed: 10000, ToPay: 10000}, Missed: 10000, LastSent: may, Open: []core.PayeePaid{{Rows: []uint{0}}}}
+	overpaid = rentpaid.Balance{Payee: sam, Sums: rentpaid.Sums{Owed: 5000, Paid: 8000, ToRecover: 3000}, Open: []core.PayeePaid{{Rows: []uint{1}}}}
 	waiting  = rentpaid.Balance{Payee: uma, Sums: rentpaid.Sums{Owed: 2000, ToPay: 2000}}
 
 	months = rentpaid.Months{
@@ -92,7 +93,7 @@ var (
 )
 
 func TestADebtNeverLowersWhatIsStillToPay(t *testing.T) {
-	expect.Equal(t, []m.Pence{months.NotSent(), months.Sent(), months.Unpaid()}, []m.Pence{1300, 2000, 12400})
+	expect.Equal(t, []core.Pence{months.NotSent(), months.Sent(), months.Unpaid()}, []core.Pence{1300, 2000, 12400})
 	expect.Equal(t, rentpaid.Balances{overpaid, waiting}.Total().Headline(), "To pay: £20.00. Already paid: £80.00. To recover: £30.00.")
 	expect.Equal(t, months[1].Balances.Total().Owed, 12000)
 	expect.Equal(t, months[1].Balances.Of(sam), held)
@@ -115,28 +116,28 @@ func TestSettlingTheDifferenceOfAnAccount(t *testing.T) {
 	expect.Equal(t, []string{rentpaid.Leaves(-100), rentpaid.Leaves(0)}, []string{"£1.00 to recover", "nothing to pay"})
 	lowered := held
 	lowered.Lowered = 1
-	lead, outsider := w.Join("Ruth Vale", "RA2", m.RoleLead), w.Join("Tom Price", "RXX", m.RoleLead)
+	lead, outsider := w.Join("Ruth Vale", "RA2", core.RoleLead), w.Join("Tom Price", "RXX", core.RoleLead)
 	for name, c := range map[string]struct {
 		by      *markettest.Device
 		account rentpaid.Account
-		on      m.Date
-		want    m.Code
+		on      core.Date
+		want    core.Code
 	}{
-		"another trust's lead": {outsider, account, may, m.NotAllowed},
-		"only a debt":          {lead, months[:1].Accounts()[sam], may, m.Refused},
-		"only held rent":       {lead, months[1:].Accounts()[sam], may, m.Refused},
-		"rent has gone down":   {lead, account.With(may, lowered), may, m.Refused},
-		"before it was sent":   {lead, account, may - 1, m.Invalid},
-		"tomorrow":             {lead, account, w.Today() + 1, m.Invalid},
+		"another trust's lead": {outsider, account, may, core.NotAllowed},
+		"only a debt":          {lead, months[:1].Accounts()[sam], may, core.Refused},
+		"only held rent":       {lead, months[1:].Accounts()[sam], may, core.Refused},
+		"rent has gone down":   {lead, account.With(may, lowered), may, core.Refused},
+		"before it was sent":   {lead, account, may - 1, core.Invalid},
+		"tomorrow":             {lead, account, w.Today() + 1, core.Invalid},
 	} {
 		_, err := c.by.Try(rentpaid.MarkNet{Account: c.account, Org: "RA2", On: c.on})
-		expect.Equal(t, m.CodeOf(err), c.want, name)
+		expect.Equal(t, core.CodeOf(err), c.want, name)
 	}
-	for _, on := range []m.Date{may, w.Today()} {
+	for _, on := range []core.Date{may, w.Today()} {
 		drafts, err := rentpaid.MarkNet{Account: account, Org: "RA2", On: on}.Decide(lead.View())
 		expect.NoError(t, err)
-		expect.Equal(t, drafts, []m.Draft{
-			{Fact: &m.PayeePaid{Org: "RA2", Rows: []uint{1}, On: on}}, {Fact: &m.PayeePaid{Org: "RA2", Rows: []uint{0}, On: on}},
+		expect.Equal(t, drafts, []core.Draft{
+			{Fact: &core.PayeePaid{Org: "RA2", Rows: []uint{1}, On: on}}, {Fact: &core.PayeePaid{Org: "RA2", Rows: []uint{0}, On: on}},
 		})
 	}
 }
@@ -149,18 +150,18 @@ func TestOnlyAWholeReferenceFindsAPayee(t *testing.T) {
 
 type hostRent rentpaid.Amounts
 
-func (all hostRent) HostRent(context.Context, m.ID) (rentpaid.Amounts, error) {
+func (all hostRent) HostRent(context.Context, core.ID) (rentpaid.Amounts, error) {
 	return rentpaid.Amounts(all), nil
 }
 
 func TestAStayHasRentOnceItHasBegunOrEnded(t *testing.T) {
 	for name, c := range map[string]struct {
-		booking m.BookingRow
+		booking bookings.BookingRow
 		amounts int
 	}{
-		"still to come":             {m.BookingRow{State: m.StateConfirmed}, 0},
-		"under way":                 {m.BookingRow{State: m.StateArrived, ArrivedOn: march}, 1},
-		"cancelled after an export": {m.BookingRow{State: m.StateCancelled}, 1},
+		"still to come":             {bookings.BookingRow{State: core.StateConfirmed}, 0},
+		"under way":                 {bookings.BookingRow{State: core.StateArrived, ArrivedOn: march}, 1},
+		"cancelled after an export": {bookings.BookingRow{State: core.StateCancelled}, 1},
 	} {
 		got, err := rentpaid.OfStay(t.Context(), hostRent{tenNights(march, 100_00, rentpaid.Sent)}, &c.booking)
 		expect.NoError(t, err)

@@ -1,11 +1,11 @@
 package rentpaid
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // Statement is one host's part of an exported list.
 type Statement struct {
 	Balance
-	Month    marketplace.Date
+	Month    core.Date
 	WhenPaid string // in the trust's words; may be empty
 	Stays    []StatedStay
 
@@ -15,7 +15,7 @@ type Statement struct {
 
 // StatedStay is what a [Statement] has for one booking.
 type StatedStay struct {
-	Booking     marketplace.ID
+	Booking     core.ID
 	Guest       string
 	Nights      StatedNights // in the list's own month
 	Adjustments []StatedNights
@@ -23,16 +23,16 @@ type StatedStay struct {
 	GuestPaysRest bool // the stay has later nights in that month, which the list does not pay for
 
 	// These are as the host last heard them. Package thanks adds them.
-	Leaves  marketplace.Date // zero if the guest never came, or stays on under another booking
+	Leaves  core.Date // zero if the guest never came, or stays on under another booking
 	HasLeft bool
 	IsPast  bool // the leaving date has passed, whether or not that is recorded
-	Deposit marketplace.Pence
+	Deposit core.Pence
 }
 
 // StatedNights is some nights in one month. An adjustment's count and sum may be negative.
 type StatedNights struct {
-	Month marketplace.Date
+	Month core.Date
 	Count int
-	Span  marketplace.Range
-	Owed  marketplace.Pence
+	Span  core.Range
+	Owed  core.Pence
 }

@@ -4,17 +4,17 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Year divides the rent for a host's nights in one tax year by where the money is.
 type Year struct {
-	Paid, Sent, NotSent marketplace.Pence // by or through a trust
-	Reductions          marketplace.Pence // negative: paid or sent, but no longer owed
-	FromGuests, NoPayer marketplace.Pence
-	Other               marketplace.Pence // imported stays, and rent that went to a room's previous host
+	Paid, Sent, NotSent core.Pence // by or through a trust
+	Reductions          core.Pence // negative: paid or sent, but no longer owed
+	FromGuests, NoPayer core.Pence
+	Other               core.Pence // imported stays, and rent that went to a room's previous host
 
-	Earlier marketplace.Pence // not part of this year: what trusts have still to pay for earlier ones
+	Earlier core.Pence // not part of this year: what trusts have still to pay for earlier ones
 }
 
 // YearSource is the store.
@@ -24,19 +24,19 @@ type YearSource interface {
 }
 
 // Earned is the sum of the year's parts.
-func (y Year) Earned() marketplace.Pence {
+func (y Year) Earned() core.Pence {
 	return y.Paid + y.Sent + y.NotSent + y.Reductions + y.FromGuests + y.NoPayer + y.Other
 }
 
 // Earnings is the rent for one booking's nights in a tax year.
 type Earnings struct {
-	Total, FromGuests, NoPayer marketplace.Pence
+	Total, FromGuests, NoPayer core.Pence
 
 	Untold bool // it ended early and no lead has told the host, so its rent is divided as it was booked
 }
 
 // Add counts a booking, given all its rent from trusts.
-func (y *Year) Add(year marketplace.Range, e Earnings, rent Amounts) {
+func (y *Year) Add(year core.Range, e Earnings, rent Amounts) {
 	rent = rent.Told()
 	inYear, rest := rent.within(year, e.Total-e.FromGuests-e.NoPayer)
 	sent, notSent := inYear.Total(Sent), inYear.Total(NotSent)
@@ -54,14 +54,14 @@ func (y *Year) Add(year marketplace.Range, e Earnings, rent Amounts) {
 }
 
 // within keeps each amount's part for the nights of a tax year. rest is how far they fall short of what the year owes.
-func (all Amounts) within(year marketplace.Range, owed marketplace.Pence) (parts Amounts, rest marketplace.Pence) {
+func (all Amounts) within(year core.Range, owed core.Pence) (parts Amounts, rest core.Pence) {
 	rest = owed
 	for _, a := range all {
 		if a.Nights.From < year.From {
 			if a.Nights.To <= year.From {
 				continue
 			}
-			a.Pence = a.Pence * marketplace.Pence(a.Nights.To-year.From) / marketplace.Pence(a.Nights.Nights())
+			a.Pence = a.Pence * core.Pence(a.Nights.To-year.From) / core.Pence(a.Nights.Nights())
 		}
 		parts, rest = append(parts, a), rest-a.Pence
 	}

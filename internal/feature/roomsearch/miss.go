@@ -4,20 +4,20 @@ import (
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Miss is a live room that a search left out.
 type Miss struct {
 	Findings             fit.Findings
-	Taken                marketplace.Range // for fit.Taken, including the days that the host wants between guests
+	Taken                core.Range // for fit.Taken, including the days that the host wants between guests
 	MinNights, MaxNights int
-	Week                 marketplace.Pence
+	Week                 core.Pence
 	KM                   float64 // from the search's place, if it has one
 }
 
 // WhyNot says in a few words why a search from [For] left a room out.
-func (c Choice) WhyNot(room marketplace.ID, s *marketplace.RoomSearch) string {
+func (c Choice) WhyNot(room core.ID, s *core.RoomSearch) string {
 	switch miss, isLive := c.Misses[room]; {
 	case miss.Findings.Has(fit.Taken):
 		return whenTaken(miss.Taken, s.Dates)
@@ -41,7 +41,7 @@ func (c Choice) WhyNot(room marketplace.ID, s *marketplace.RoomSearch) string {
 	return "not available"
 }
 
-func whenTaken(taken, wanted marketplace.Range) string {
+func whenTaken(taken, wanted core.Range) string {
 	switch {
 	case taken.From > wanted.From:
 		return "taken from " + taken.From.Time().Format("2 Jan")

@@ -10,7 +10,9 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 const (
@@ -22,17 +24,17 @@ const (
 
 // Source explains a search. The store is one.
 type Source interface {
-	RoomChoice(ctx context.Context, s marketplace.RoomSearch) (Choice, error)
+	RoomChoice(ctx context.Context, s core.RoomSearch) (Choice, error)
 }
 
 // Choice is the rooms that a search found, and the live rooms that it did not.
 type Choice struct {
-	Hits   []marketplace.RoomHit
-	Misses map[marketplace.ID]Miss
+	Hits   []bookings.RoomHit
+	Misses map[core.ID]Miss
 }
 
 // Site returns the guest's workplace or, if their import named only the trust, its first site.
-func Site(ref *assets.Reference, guest *marketplace.ArrivalRow) string {
+func Site(ref *assets.Reference, guest *guests.ArrivalRow) string {
 	if sites := ref.SitesOf(guest.Org); guest.Site == "" && len(sites) > 0 {
 		return sites[0].Code
 	}
@@ -40,9 +42,9 @@ func Site(ref *assets.Reference, guest *marketplace.ArrivalRow) string {
 }
 
 // For returns the search that Find a room starts with for a guest.
-func For(ref *assets.Reference, guest *marketplace.ArrivalRow, nights marketplace.Range) marketplace.RoomSearch {
-	s := marketplace.RoomSearch{
-		For: []marketplace.ID{guest.Arrival}, Dates: nights, Guests: guest.Needs.Heads(1), MaxWeek: guest.Budget,
+func For(ref *assets.Reference, guest *guests.ArrivalRow, nights core.Range) core.RoomSearch {
+	s := core.RoomSearch{
+		For: []core.ID{guest.Arrival}, Dates: nights, Guests: guest.Needs.Heads(1), MaxWeek: guest.Budget,
 		ShortNotice: true, Limit: MostRooms,
 	}
 	near := cmp.Or(Site(ref, guest), guest.Airport)
@@ -54,11 +56,11 @@ func For(ref *assets.Reference, guest *marketplace.ArrivalRow, nights marketplac
 }
 
 // Sort puts first the rooms that are most likely to suit someone with these needs. It reports whether any moved.
-func Sort(hits []marketplace.RoomHit, needs marketplace.Needs) (moved bool) {
-	doubt := func(h *marketplace.RoomHit) int {
+func Sort(hits []bookings.RoomHit, needs core.Needs) (moved bool) {
+	doubt := func(h *bookings.RoomHit) int {
 		return h.Findings.Doubt() + bits.OnesCount16(uint16(needs.Unsaid(h.Facts())))
 	}
-	compare := func(a, b marketplace.RoomHit) int {
+	compare := func(a, b bookings.RoomHit) int {
 		return cmp.Or(tier(a.Findings)-tier(b.Findings), doubt(&a)-doubt(&b))
 	}
 	if slices.IsSortedFunc(hits, compare) {
@@ -82,7 +84,7 @@ func tier(found fit.Findings) int {
 }
 
 // Verb names what the user can do with a room.
-func Verb(h *marketplace.RoomHit) string {
+func Verb(h *bookings.RoomHit) string {
 	if h.LeadAnswers {
 		return "Book"
 	}

@@ -7,14 +7,15 @@ import (
 	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestApprovedHostsComeFirstAndShortNoticeLastOfThoseThatSuit(t *testing.T) {
 	want := []fit.Findings{0, fit.AskPets, fit.Unapproved, fit.Unapproved | fit.Barred, fit.TooSoon, fit.TooSoon | fit.Unapproved, fit.Avoided}
-	var hits []m.RoomHit
+	var hits []bookings.RoomHit
 	for _, found := range slices.Backward(want) {
-		hits = append(hits, m.RoomHit{Findings: found})
+		hits = append(hits, bookings.RoomHit{Findings: found})
 	}
 	expect.Equal(t, roomsearch.Sort(hits, 0), true)
 	for i, h := range hits {
@@ -24,12 +25,12 @@ func TestApprovedHostsComeFirstAndShortNoticeLastOfThoseThatSuit(t *testing.T) {
 }
 
 func TestWhyARoomWasLeftOut(t *testing.T) {
-	day := m.NewDate(2027, 1, 10)
-	search := m.RoomSearch{Dates: m.Range{From: day, To: day + 14}, Near: true, WithinKM: 20, MaxWeek: 10000, Limit: 2}
+	day := core.NewDate(2027, 1, 10)
+	search := core.RoomSearch{Dates: core.Range{From: day, To: day + 14}, Near: true, WithinKM: 20, MaxWeek: 10000, Limit: 2}
 	for want, miss := range map[string]roomsearch.Miss{
-		"taken until 12 Jan":         {Findings: fit.Taken, Taken: m.Range{From: day - 5, To: day + 2}},
-		"taken from 12 Jan":          {Findings: fit.Taken, Taken: m.Range{From: day + 2, To: day + 30}},
-		"taken on these nights":      {Findings: fit.Taken, Taken: m.Range{From: day, To: m.MaxDate}},
+		"taken until 12 Jan":         {Findings: fit.Taken, Taken: core.Range{From: day - 5, To: day + 2}},
+		"taken from 12 Jan":          {Findings: fit.Taken, Taken: core.Range{From: day + 2, To: day + 30}},
+		"taken on these nights":      {Findings: fit.Taken, Taken: core.Range{From: day, To: core.MaxDate}},
 		"too small":                  {Findings: fit.FamilyTooLarge},
 		"the home is full":           {Findings: fit.HomeFull},
 		"minimum 28 nights":          {Findings: fit.TooShort, MinNights: 28},
@@ -37,8 +38,8 @@ func TestWhyARoomWasLeftOut(t *testing.T) {
 		"over their budget":          {Week: 10001},
 		"not in the first 2 results": {Week: 10000},
 	} {
-		choice := roomsearch.Choice{Hits: make([]m.RoomHit, 2), Misses: map[m.ID]roomsearch.Miss{{1}: miss}}
-		expect.Equal(t, choice.WhyNot(m.ID{1}, &search), want)
-		expect.Equal(t, choice.WhyNot(m.ID{2}, &search), "not available")
+		choice := roomsearch.Choice{Hits: make([]bookings.RoomHit, 2), Misses: map[core.ID]roomsearch.Miss{{1}: miss}}
+		expect.Equal(t, choice.WhyNot(core.ID{1}, &search), want)
+		expect.Equal(t, choice.WhyNot(core.ID{2}, &search), "not available")
 	}
 }

@@ -6,7 +6,9 @@ import (
 	"cmp"
 	"context"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -23,7 +25,7 @@ const (
 	Due      Group = ""         // anyone who lacks something, and the others whom Filter.Days chooses
 	InNeed   Group = "now"      // only those who lack something
 	Landing  Group = "landing"  // those who land on Filter.Dates
-	ThisWeek Group = "week"     // see [marketplace.ArrivalFilter.Within7]
+	ThisWeek Group = "week"     // see [guests.ArrivalFilter.Within7]
 	Arriving Group = "arriving" // those who land on the days of [Soon]
 	Staying  Group = "staying"  // each guest once, whether they share a booking or have 2
 	NoBed    Group = "nobed"    // see [BedNeeded], up to the end of [Soon]; the soonest first
@@ -35,11 +37,11 @@ const Supported = "mine"
 // Filter chooses people, and how much is read about them.
 type Filter struct {
 	Group Group
-	Days  int               // until the last landing. Zero is everyone who is expected, is staying or [IsLookedAfter]
-	Dates marketplace.Range // a zero date leaves that end open
+	Days  int        // until the last landing. Zero is everyone who is expected, is staying or [IsLookedAfter]
+	Dates core.Range // a zero date leaves that end open
 
 	Org        string // empty for every trust
-	Lead       marketplace.ID
+	Lead       core.ID
 	Text       string
 	OrManager  bool // Text also finds people by their manager, which is slow
 	WithoutBed bool
@@ -52,7 +54,7 @@ type Filter struct {
 
 	// Details are slow to decrypt, so only the first few people and these others are [Person.Complete].
 	First            int
-	InView, Selected []marketplace.ID
+	InView, Selected []core.ID
 }
 
 // List is the people whom a filter chooses.
@@ -62,15 +64,15 @@ type List struct {
 	OtherDates bool // nobody in the group matches the search, so People is everyone who does
 	Closed     int  // how many closed records were left out
 
-	Months []marketplace.Date // the first day of each in which anyone at Filter.Org lands, by [NextFirst]
+	Months []core.Date // the first day of each in which anyone at Filter.Org lands, by [NextFirst]
 }
 
 // Person is one row. Until it is Complete, only Arrival, Lands and BedFrom can be relied on. Act is only set for someone
 // who is selected alone.
 type Person struct {
 	today.Person
-	BedFrom  marketplace.Date // see [BedNeeded]; zero if they need none
-	BedUntil marketplace.Date // the end of those nights; zero if they are the whole stay
+	BedFrom  core.Date // see [BedNeeded]; zero if they need none
+	BedUntil core.Date // the end of those nights; zero if they are the whole stay
 
 	Complete, Closed bool
 	StaffGroup, Site string
@@ -80,42 +82,42 @@ type Person struct {
 
 // Private is only for the screen. A saved list may go to a manager, who may be a former host.
 type Private struct {
-	Names map[marketplace.Want]string // of the host, driver and buddy; see [marketplace.Providers]
-	Notes []string                    // in the person's record, such as an imported comment
+	Names map[arrivals.Want]string // of the host, driver and buddy; see [arrivals.Providers]
+	Notes []string                 // in the person's record, such as an imported comment
 }
 
 // PrivateOf takes names from the members, or else from the person's record.
-func PrivateOf(who marketplace.Providers, members map[marketplace.ID]string, record marketplace.Personal) Private {
+func PrivateOf(who arrivals.Providers, members map[core.ID]string, record core.Personal) Private {
 	driver := members[who.Driver]
 	if meeter, _ := record.Meeter(); who.ArrangedPickup {
 		driver = cmp.Or(meeter, record.Taxi)
 	}
-	return Private{Notes: record.Notes(), Names: map[marketplace.Want]string{
-		marketplace.WantBed: members[who.Host], marketplace.WantPickup: driver, marketplace.WantBuddy: cmp.Or(members[who.Buddy], record.Buddy),
+	return Private{Notes: record.Notes(), Names: map[arrivals.Want]string{
+		arrivals.WantBed: members[who.Host], arrivals.WantPickup: driver, arrivals.WantBuddy: cmp.Or(members[who.Buddy], record.Buddy),
 	}}
 }
 
 // Qualify corrects the needs of a past or closed record, which a journey words as if it were under way.
-func (p *Person) Qualify(day marketplace.Date) {
-	isOver := day > p.Lands.Date()+marketplace.JourneyLasts
+func (p *Person) Qualify(day core.Date) {
+	isOver := day > p.Lands.Date()+guests.JourneyLasts
 	for want, need := range p.Ready {
-		isBed := want == marketplace.WantBed
-		unexplained := need.State == marketplace.ProvisionNotNeeded && need.Note == ""
-		missing := need.State == marketplace.ProvisionMissing && !isBed
+		isBed := want == arrivals.WantBed
+		unexplained := need.State == arrivals.ProvisionNotNeeded && need.Note == ""
+		missing := need.State == arrivals.ProvisionMissing && !isBed
 		switch {
 		case p.Closed && (missing || unexplained):
-			p.Ready[want] = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Closed"}
+			p.Ready[want] = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "Closed"}
 		case isBed && unexplained && p.Lands.Date() < day:
-			p.Ready[want] = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
+			p.Ready[want] = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "None recorded"}
 		case missing && isOver:
-			p.Ready[want] = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: need.Label}
+			p.Ready[want] = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: need.Label}
 		}
 	}
 }
 
 // IDs returns the people's arrivals.
-func IDs(people []*Person) []marketplace.ID {
-	ids := make([]marketplace.ID, len(people))
+func IDs(people []*Person) []core.ID {
+	ids := make([]core.ID, len(people))
 	for i, p := range people {
 		ids[i] = p.Arrival
 	}

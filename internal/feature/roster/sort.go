@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
-// The orders, beside those by a [marketplace.Want]. Routes contain the values.
+// The orders, beside those by a [arrivals.Want]. Routes contain the values.
 const (
 	ByLanding    = "at"
 	ByName       = "name"
@@ -25,7 +26,7 @@ func Sort(people []*Person, order string, descending bool) {
 	if order == "" {
 		return
 	}
-	want, texts := marketplace.Want(order), map[*Person]string{}
+	want, texts := arrivals.Want(order), map[*Person]string{}
 	for _, p := range people {
 		switch order {
 		case ByName:
@@ -43,7 +44,7 @@ func Sort(people []*Person, order string, descending bool) {
 }
 
 // NextFirst compares days so that today and those to come are first, and then the most recent.
-func NextFirst(a, b, today marketplace.Date) int {
+func NextFirst(a, b, today core.Date) int {
 	if min(a, b) >= today {
 		return cmp.Compare(a, b)
 	}
@@ -51,7 +52,7 @@ func NextFirst(a, b, today marketplace.Date) int {
 }
 
 // BedsFirst moves up the people who need a bed within a week. Otherwise every older loose end would come before them.
-func BedsFirst(people []*Person, day marketplace.Date) {
+func BedsFirst(people []*Person, day core.Date) {
 	rank := func(p *Person) int {
 		if !p.BedFrom.IsZero() && p.BedFrom <= day+7 {
 			return 0

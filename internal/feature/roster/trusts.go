@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -31,12 +31,12 @@ type Trust struct {
 	Org, Name                         string
 	Staying, Arriving, NoBed, Waiting int
 
-	FirstBed   marketplace.Date // the first night on which someone has no bed
-	FirstBeds  int              // how many have none from that night
-	Overdue    int              // of those who are Waiting
-	Unreadable int              // people who may be waiting too, because their answers cannot be opened here
+	FirstBed   core.Date // the first night on which someone has no bed
+	FirstBeds  int       // how many have none from that night
+	Overdue    int       // of those who are Waiting
+	Unreadable int       // people who may be waiting too, because their answers cannot be opened here
 
-	SilentSince marketplace.Date // the last news from its leads, if that was so long ago that these counts may be wrong
+	SilentSince core.Date // the last news from its leads, if that was so long ago that these counts may be wrong
 
 	Rent      rentpaid.Months
 	NoPayer   bool // some past stays are not in Rent, because nobody has recorded who pays
@@ -44,7 +44,7 @@ type Trust struct {
 }
 
 // AddNoBed counts someone who needs a bed from a night.
-func (t *Trust) AddNoBed(from marketplace.Date) {
+func (t *Trust) AddNoBed(from core.Date) {
 	if t.NoBed == 0 || from < t.FirstBed {
 		t.FirstBed, t.FirstBeds = from, 0
 	}
@@ -58,7 +58,7 @@ func (t *Trust) AddNoBed(from marketplace.Date) {
 func SortTrusts(all []Trust) {
 	slices.SortFunc(all, func(a, b Trust) int {
 		return cmp.Or(
-			cmp.Compare(cmp.Or(a.FirstBed, marketplace.MaxDate), cmp.Or(b.FirstBed, marketplace.MaxDate)),
+			cmp.Compare(cmp.Or(a.FirstBed, core.MaxDate), cmp.Or(b.FirstBed, core.MaxDate)),
 			b.FirstBeds-a.FirstBeds, b.NoBed-a.NoBed,
 			b.Overdue-a.Overdue, b.Waiting-a.Waiting,
 			cmp.Compare(b.Rent.Unpaid(), a.Rent.Unpaid()), cmp.Compare(a.Name, b.Name))

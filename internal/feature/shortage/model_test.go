@@ -9,8 +9,9 @@ import (
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 const hospitals = "ABCDE"
@@ -25,7 +26,7 @@ func (u unplaced) total() (n int) {
 	return n
 }
 
-func countOn(night m.Date, runs ...m.Range) (n int) {
+func countOn(night core.Date, runs ...core.Range) (n int) {
 	for _, run := range runs {
 		if run.From <= night && night < run.To {
 			n++
@@ -35,7 +36,7 @@ func countOn(night m.Date, runs ...m.Range) (n int) {
 }
 
 // bestArrangements tries every home, and none, for every person.
-func bestArrangements(night m.Date, needs []shortage.Need, homes []shortage.Home) (best map[unplaced]bool, fewest int) {
+func bestArrangements(night core.Date, needs []shortage.Need, homes []shortage.Home) (best map[unplaced]bool, fewest int) {
 	best, fewest = map[unplaced]bool{}, len(needs)
 	needs = slices.DeleteFunc(slices.Clone(needs), func(n shortage.Need) bool { return countOn(night, n.Nights) == 0 })
 	used := make([]int, len(homes))
@@ -48,7 +49,7 @@ func bestArrangements(night m.Date, needs []shortage.Need, homes []shortage.Home
 		work := rest[0].Work
 		for i, home := range homes {
 			full := used[i] == countOn(night, home.Free...) || home.Limit > 0 && used[i]+countOn(night, home.Lodgers...) >= home.Limit
-			if !full && home.Cell.DistanceKM(work.Lat, work.Lon) <= cohort.UsualKM {
+			if !full && rooms.DistanceKM(home.Cell, work.Lat, work.Lon) <= cohort.UsualKM {
 				used[i]++
 				try(rest[1:], left)
 				used[i]--
@@ -95,16 +96,16 @@ func groupsOf(best map[unplaced]bool) map[string]int {
 
 // randomRegion has nights up to 1 February, so that January and February each have one.
 func randomRegion(r *rand.Rand) (needs []shortage.Need, homes []shortage.Home) {
-	runs := func(n int) (all []m.Range) {
+	runs := func(n int) (all []core.Range) {
 		for range n {
-			all = append(all, []m.Range{nights(-3, 2), nights(0, 2), nights(0, 1), nights(1, 2)}[r.IntN(4)])
+			all = append(all, []core.Range{nights(-3, 2), nights(0, 2), nights(0, 1), nights(1, 2)}[r.IntN(4)])
 		}
 		return all
 	}
 	steps := r.Perm(11)
 	for i, run := range runs(r.IntN(10)) {
 		h := r.IntN(len(hospitals))
-		needs = append(needs, shortage.Need{Arrival: m.ID{byte(i)}, Work: hospital(hospitals[h:h+1], steps[h]), Nights: run})
+		needs = append(needs, shortage.Need{Arrival: core.ID{byte(i)}, Work: hospital(hospitals[h:h+1], steps[h]), Nights: run})
 	}
 	for range r.IntN(7) {
 		homes = append(homes, shortage.Home{Cell: cell(r.IntN(11)), Free: runs(1 + r.IntN(3)), Limit: r.IntN(3), Lodgers: runs(r.IntN(3))})

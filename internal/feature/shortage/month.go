@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
-func (r *region) month(period marketplace.Range) Month {
+func (r *region) month(period core.Range) Month {
 	var nights []*matching
 	rivals := newPartition(len(r.sites))
 	for date := period.From; date < period.To; date++ {
@@ -72,7 +72,7 @@ func (r *region) group(sites []int, nights []*matching) (g Group) {
 
 // tidy sorts both lists, and removes repeats.
 func (p *People) tidy() {
-	slices.SortFunc(p.Arrivals, func(a, b marketplace.ID) int { return slices.Compare(a[:], b[:]) })
+	slices.SortFunc(p.Arrivals, func(a, b core.ID) int { return slices.Compare(a[:], b[:]) })
 	slices.Sort(p.Orgs)
 	p.Arrivals, p.Orgs = slices.Compact(p.Arrivals), slices.Compact(p.Orgs)
 }

@@ -1,6 +1,6 @@
 package shortage
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // matching is a maximum flow from sites to pools, for one night.
 type matching struct {
@@ -12,7 +12,7 @@ type matching struct {
 	visited []int  // the sites that the present search has marked as tight
 }
 
-func (r *region) match(date marketplace.Date) *matching {
+func (r *region) match(date core.Date) *matching {
 	m := &matching{
 		Night: Night{Date: date}, region: r,
 		waiting: make([]int, len(r.sites)), spare: make([]int, len(r.pools)), tight: make([]bool, len(r.sites)),

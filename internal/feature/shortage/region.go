@@ -5,14 +5,15 @@ import (
 	"math"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // region counts people by workplace, and rooms by the workplaces that they serve. So the cost of matching depends on the
 // map, and not on how many people and rooms there are.
 type region struct {
-	period marketplace.Range
+	period core.Range
 	sites  []site
 	pools  []pool
 }
@@ -40,7 +41,7 @@ type link struct {
 	placed     int // people, on the night that is being matched
 }
 
-func newRegion(period marketplace.Range, needs []Need, homes []Home) *region {
+func newRegion(period core.Range, needs []Need, homes []Home) *region {
 	r := &region{period: period}
 	r.addNeeds(needs)
 	r.addHomes(homes)
@@ -50,7 +51,7 @@ func newRegion(period marketplace.Range, needs []Need, homes []Home) *region {
 func (r *region) perNight() []int { return make([]int, r.period.Nights()) }
 
 // count adds one to each night of each run.
-func (r *region) count(counts []int, runs ...marketplace.Range) {
+func (r *region) count(counts []int, runs ...core.Range) {
 	for _, run := range runs {
 		for d := max(run.From, r.period.From); d < min(run.To, r.period.To); d++ {
 			counts[d-r.period.From]++
@@ -77,7 +78,7 @@ func (r *region) addNeeds(needs []Need) {
 }
 
 func (r *region) addHomes(homes []Home) {
-	byCell, byReach := map[marketplace.Cell]int{}, map[string]int{}
+	byCell, byReach := map[core.Cell]int{}, map[string]int{}
 	rooms, lodgers := r.perNight(), r.perNight()
 	for _, home := range homes {
 		if _, known := byCell[home.Cell]; !known {
@@ -99,15 +100,15 @@ func (r *region) addHomes(homes []Home) {
 }
 
 // sitesNear has the same reach as Find beds.
-func (r *region) sitesNear(cell marketplace.Cell) (near []int) {
+func (r *region) sitesNear(cell core.Cell) (near []int) {
 	const leastKMADegree = 110 // of latitude, which rules out most of a large region cheaply
-	if cell == (marketplace.Cell{}) {
+	if cell == (core.Cell{}) {
 		return nil
 	}
 	for i := unlocated + 1; i < len(r.sites); i++ {
 		s := &r.sites[i]
 		northKM := math.Abs(float64(cell.Lat)/100-s.Lat) * leastKMADegree
-		if northKM <= cohort.UsualKM && cell.DistanceKM(s.Lat, s.Lon) <= cohort.UsualKM {
+		if northKM <= cohort.UsualKM && rooms.DistanceKM(cell, s.Lat, s.Lon) <= cohort.UsualKM {
 			near = append(near, i)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Months is how many months an [Outlook] covers, including the present one.
@@ -30,14 +30,14 @@ type Outlook struct {
 
 // Month is a calendar month, from today on.
 type Month struct {
-	Nights  marketplace.Range
+	Nights  core.Range
 	Hardest Night
 	Groups  []Group // that are short on any night, in order of name. No hospital is in two
 }
 
 // Night is the figures for one night.
 type Night struct {
-	Date   marketplace.Date
+	Date   core.Date
 	Needed int // people with no agreed bed
 	Short  int // those of them for whom there is no room
 	Free   int // rooms, wherever they are
@@ -46,14 +46,14 @@ type Night struct {
 // Group is hospitals that compete for the same rooms, so that rearranging could move a shortage between them.
 type Group struct {
 	Hospitals []string // names, in order. Empty for people with no known workplace, if too few rooms are left anywhere
-	Worst     marketplace.Date
+	Worst     core.Date
 	Short     int // on that night
 	People        // Arrivals is for that night, and Orgs for every night that is short
 }
 
 // People is some people who need a bed.
 type People struct {
-	Arrivals []marketplace.ID
+	Arrivals []core.ID
 	Orgs     []string // their employers' codes, in order
 }
 
@@ -80,28 +80,28 @@ func (o *Outlook) Public() Outlook {
 
 // Need is nights for which someone has no agreed bed.
 type Need struct {
-	Arrival marketplace.ID
+	Arrival core.ID
 	Org     string
 	Work    assets.Place // zero if it is not known
-	Nights  marketplace.Range
+	Nights  core.Range
 }
 
 // Home is rooms in one place that share a limit on lodgers.
 type Home struct {
-	Cell    marketplace.Cell    // zero if it is not known, which is within nobody's reach
-	Free    []marketplace.Range // each vacancy of each room
-	Limit   int                 // zero for none
-	Lodgers []marketplace.Range // one for each person who is booked
+	Cell    core.Cell    // zero if it is not known, which is within nobody's reach
+	Free    []core.Range // each vacancy of each room
+	Limit   int          // zero for none
+	Lodgers []core.Range // one for each person who is booked
 }
 
 // Period returns the nights that an [Outlook] covers.
-func Period(today marketplace.Date) marketplace.Range {
+func Period(today core.Date) core.Range {
 	year, month, _ := today.Time().Date()
-	return marketplace.Range{From: today, To: marketplace.NewDate(year, month+Months, 1)}
+	return core.Range{From: today, To: core.NewDate(year, month+Months, 1)}
 }
 
 // Find works out the outlook. It is pure.
-func Find(today marketplace.Date, needs []Need, homes []Home) Outlook {
+func Find(today core.Date, needs []Need, homes []Home) Outlook {
 	r := newRegion(Period(today), needs, homes)
 	var o Outlook
 	for _, need := range r.sites[unlocated].needs {
@@ -111,8 +111,8 @@ func Find(today marketplace.Date, needs []Need, homes []Home) Outlook {
 	o.Unlocated.tidy()
 	for from := today; from < r.period.To; {
 		year, month, _ := from.Time().Date()
-		to := marketplace.NewDate(year, month+1, 1)
-		o.Months = append(o.Months, r.month(marketplace.Range{From: from, To: to}))
+		to := core.NewDate(year, month+1, 1)
+		o.Months = append(o.Months, r.month(core.Range{From: from, To: to}))
 		from = to
 	}
 	return o

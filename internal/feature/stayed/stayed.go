@@ -4,20 +4,21 @@ package stayed
 import (
 	"cmp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // Dates runs from the guest's arrival to their departure, with the booked date for either until it is recorded. A booking
 // in which nobody stayed keeps its booked dates, so show its status beside them.
-func Dates(b marketplace.BookingRow) marketplace.Range {
+func Dates(b bookings.BookingRow) core.Range {
 	if !began(b) {
 		return b.Dates
 	}
-	return marketplace.Range{From: b.ArrivedOn, To: cmp.Or(b.LeftOn, max(b.Dates.To, b.ArrivedOn+1))}
+	return core.Range{From: b.ArrivedOn, To: cmp.Or(b.LeftOn, max(b.Dates.To, b.ArrivedOn+1))}
 }
 
 // Nights is how many nights the guest has had or is still due. It is zero if the booking ended without a stay.
-func Nights(b marketplace.BookingRow) int {
+func Nights(b bookings.BookingRow) int {
 	if !began(b) && !b.State.Open() {
 		return 0
 	}
@@ -25,6 +26,6 @@ func Nights(b marketplace.BookingRow) int {
 }
 
 // began is false for a guest who left on the day that they came, which is also how a stay is removed.
-func began(b marketplace.BookingRow) bool {
+func began(b bookings.BookingRow) bool {
 	return !b.ArrivedOn.IsZero() && (b.LeftOn.IsZero() || b.LeftOn > b.ArrivedOn)
 }

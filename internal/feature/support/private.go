@@ -3,7 +3,8 @@ package support
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // Mentor is the key of a mentor for those who asked for one. It is not a step of any journey.
@@ -11,14 +12,14 @@ const Mentor = "mentor"
 
 // wishes counts a mentor for someone who asked for one.
 func (r *Record) wishes() (p Person, _ error) {
-	plan := marketplace.PlanOf(r.beforeClosing())
+	plan := arrivals.PlanOf(r.beforeClosing())
 	help, err := plan.WantedHelp(r.Template, r.Open)
-	i := slices.IndexFunc(help, func(h marketplace.WantedHelp) bool {
-		return h.Kind == marketplace.OfferMentor && h.State != marketplace.HelpSilent
+	i := slices.IndexFunc(help, func(h arrivals.WantedHelp) bool {
+		return h.Kind == core.OfferMentor && h.State != arrivals.HelpSilent
 	})
 	switch {
 	case i < 0:
-	case help[i].State == marketplace.HelpArranged:
+	case help[i].State == arrivals.HelpArranged:
 		p.Steps = []Step{{Mentor, Received}}
 	case help[i].Due < r.until():
 		p.Steps = []Step{{Mentor, Missed}}
@@ -33,10 +34,10 @@ func (r *Record) registration() (p Person, _ error) {
 		return p, err
 	}
 	facts := r.Arrival.Facts.Unsealed(fields)
-	if facts.Group != "msw" && facts.Route != marketplace.RouteMSW {
-		_, readable := fields[marketplace.FieldGivenName]
+	if facts.Group != "msw" && facts.Route != core.RouteMSW {
+		_, readable := fields[core.FieldGivenName]
 		return Person{Unreadable: !readable && facts.Group == "doctor"}, nil // a doctor's route is encrypted
 	}
-	j, err := marketplace.JourneyOf(r.JourneyInput)
+	j, err := arrivals.JourneyOf(r.JourneyInput)
 	return Person{SupportWorker: j.HasStages(), Stage: j.Stage, Unreadable: !j.HasStages()}, err
 }

@@ -4,17 +4,19 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // Record is an arrival as the store holds it.
 type Record struct {
-	marketplace.JourneyInput
-	OpenDetails func(marketplace.Ref) (map[marketplace.Field]string, error) // for who met them
+	arrivals.JourneyInput
+	OpenDetails func(core.Ref) (map[core.Field]string, error) // for who met them
 
 	// The rest is only for a closed record.
-	AddedOn, ClosedOn marketplace.Date
-	CalledOff         map[marketplace.ID]marketplace.Date // when each accepted pairing was withdrawn
+	AddedOn, ClosedOn core.Date
+	CalledOff         map[core.ID]core.Date // when each accepted pairing was withdrawn
 }
 
 // Came reports whether the person counts in reports. Closing a record must not take away someone who was let down.
@@ -23,48 +25,48 @@ func (r *Record) Came() bool {
 	switch {
 	case !a.Closed:
 		return true
-	case !a.JoinedTo.IsZero(), a.Reason == marketplace.ReasonAddedByMistake:
+	case !a.JoinedTo.IsZero(), a.Reason == core.ReasonAddedByMistake:
 		return false
-	case slices.ContainsFunc(r.Beds, func(b marketplace.JourneyBed) bool { return !b.ArrivedOn.IsZero() && !b.Shared }):
+	case slices.ContainsFunc(r.Beds, func(b arrivals.JourneyBed) bool { return !b.ArrivedOn.IsZero() && !b.Shared }):
 		return true
 	case r.ClosedOn < a.Facts.At.Date():
 		return false
-	case a.Reason == marketplace.ReasonOther: // a list of past stays closes each record at once, and says nothing of support
+	case a.Reason == core.ReasonOther: // a list of past stays closes each record at once, and says nothing of support
 		return a.JourneyBegun() || r.AddedOn < r.ClosedOn
 	}
-	return a.Reason == marketplace.ReasonLeft || r.foundHome()
+	return a.Reason == core.ReasonLeft || r.foundHome()
 }
 
-func isStay(b marketplace.JourneyBed) bool {
-	return b.State == marketplace.StateConfirmed || !b.ArrivedOn.IsZero()
+func isStay(b arrivals.JourneyBed) bool {
+	return b.State == core.StateConfirmed || !b.ArrivedOn.IsZero()
 }
 
 // IsNoShow reports whether someone did not come to their only stay, and nothing since shows that they are here.
 func (r *Record) IsNoShow() (bool, error) {
 	a, landed := r.Arrival, r.Arrival.Facts.At.Date()
-	missed := func(b marketplace.JourneyBed) bool { // not for a flight that has since been moved
-		return b.State == marketplace.StateNoShow && b.Ended.Date() >= landed
+	missed := func(b arrivals.JourneyBed) bool { // not for a flight that has since been moved
+		return b.State == core.StateNoShow && b.Ended.Date() >= landed
 	}
-	if !slices.ContainsFunc(r.Beds, missed) || a.Closed && a.Reason != marketplace.ReasonOther {
+	if !slices.ContainsFunc(r.Beds, missed) || a.Closed && a.Reason != core.ReasonOther {
 		return false, nil
 	}
 	in := r.JourneyInput
 	in.Open = nil
-	j, err := marketplace.JourneyOf(in)
-	hasBed := slices.ContainsFunc(r.Beds, isStay) || len(r.Imported) > 0 || a.ArrangedFor(marketplace.GapBed)
-	wasMet := slices.ContainsFunc(r.Pairings, func(h marketplace.JourneyPairing) bool { return h.State == marketplace.PairingDone })
-	wasHelped := slices.ContainsFunc(j.Steps, func(s marketplace.PlannedStep) bool {
-		return s.Status == marketplace.StatusDone && min(s.On, s.Due) > landed
+	j, err := arrivals.JourneyOf(in)
+	hasBed := slices.ContainsFunc(r.Beds, isStay) || len(r.Imported) > 0 || a.ArrangedFor(core.GapBed)
+	wasMet := slices.ContainsFunc(r.Pairings, func(h arrivals.JourneyPairing) bool { return h.State == core.PairingDone })
+	wasHelped := slices.ContainsFunc(j.Steps, func(s arrivals.PlannedStep) bool {
+		return s.Status == arrivals.StatusDone && min(s.On, s.Due) > landed
 	})
 	return !hasBed && !wasMet && !wasHelped && j.Heard.IsZero(), err
 }
 
 func (r *Record) foundHome() bool {
-	return r.Arrival.Reason == marketplace.ReasonFoundOwnHome || r.Arrival.Reason == marketplace.ReasonAlreadyPlaced
+	return r.Arrival.Reason == core.ReasonFoundOwnHome || r.Arrival.Reason == core.ReasonAlreadyPlaced
 }
 
 // until returns the day on which their support ended, or today.
-func (r *Record) until() marketplace.Date {
+func (r *Record) until() core.Date {
 	return cmp.Or(r.Arrival.LeftOn(), r.ClosedOn, r.Now.Date())
 }
 
@@ -82,7 +84,7 @@ func (r *Record) Person(detail Detail) (p Person, err error) {
 	}
 	p.Arrival, p.Closed = a.ID, a.Closed
 	p.Org, p.Landed = r.System.OrgOn(a.Facts.Org, r.Now.Date()), a.Facts.At.Date()
-	if a.Closed && a.Reason == marketplace.ReasonLeft {
+	if a.Closed && a.Reason == core.ReasonLeft {
 		p.Left = r.until()
 	}
 	return p, err
@@ -92,7 +94,7 @@ func (r *Record) Person(detail Detail) (p Person, err error) {
 func (r *Record) steps() (Person, error) {
 	in := r.beforeClosing()
 	in.Open = nil
-	j, err := marketplace.JourneyOf(in)
+	j, err := arrivals.JourneyOf(in)
 	if err != nil {
 		return Person{}, err
 	}
@@ -101,7 +103,7 @@ func (r *Record) steps() (Person, error) {
 		p.Unhoused = 0
 	}
 	if in, stopped := withoutStops(in); stopped {
-		if j, err = marketplace.JourneyOf(in); err != nil {
+		if j, err = arrivals.JourneyOf(in); err != nil {
 			return Person{}, err
 		}
 		p.Steps = slices.Concat(slices.DeleteFunc(p.Steps, func(s Step) bool { return s.Key != StepBed }),
@@ -121,7 +123,7 @@ const stepPickup = "pickup_arranged"
 // its figures must not show that someone was stopped.
 const StepBed = "bed_confirmed"
 
-func withoutStops(in marketplace.JourneyInput) (_ marketplace.JourneyInput, stopped bool) {
+func withoutStops(in arrivals.JourneyInput) (_ arrivals.JourneyInput, stopped bool) {
 	in.Beds, in.Pairings = slices.Clone(in.Beds), slices.Clone(in.Pairings)
 	for i, b := range in.Beds {
 		stopped = stopped || b.Stopped
@@ -136,39 +138,39 @@ func withoutStops(in marketplace.JourneyInput) (_ marketplace.JourneyInput, stop
 
 // outsidePickup says whether a colleague or taxi was there for someone who has landed. Their journey has that as not needed,
 // like making their own way.
-func (r *Record) outsidePickup(step *marketplace.PlannedStep) (Outcome, error) {
+func (r *Record) outsidePickup(step *arrivals.PlannedStep) (Outcome, error) {
 	a := r.Arrival
-	isOutside := step != nil && !step.Optional && step.Status == marketplace.StatusNotNeeded && a.ArrangedFor(marketplace.GapPickup)
-	if !isOutside || marketplace.LandedBy(a.Facts.At) > r.Now {
+	isOutside := step != nil && !step.Optional && step.Status == arrivals.StatusNotNeeded && a.ArrangedFor(core.GapPickup)
+	if !isOutside || core.LandedBy(a.Facts.At) > r.Now {
 		return NotDue, nil
 	}
 	fields, err := a.Opened(r.OpenDetails)
-	personal := marketplace.PersonalOf(fields)
+	personal := guests.PersonalOf(fields)
 	if colleague, _ := personal.Meeter(); colleague != "" || personal.TaxiWords() != "" {
 		return Received, err
 	}
 	isGone := a.Erased || a.Facts.ExpiredBy(r.System, r.Now.Date()) // for every reader alike
-	if _, readable := fields[marketplace.FieldGivenName]; !readable && !isGone && a.Facts.Airport != "" {
+	if _, readable := fields[core.FieldGivenName]; !readable && !isGone && a.Facts.Airport != "" {
 		return Unknown, err
 	}
 	return NotDue, err
 }
 
 // beforeClosing restores the beds and help that were only cancelled because the person had gone.
-func (r *Record) beforeClosing() marketplace.JourneyInput {
+func (r *Record) beforeClosing() arrivals.JourneyInput {
 	in := r.JourneyInput
 	if !r.Arrival.Closed {
 		return in
 	}
 	in.Beds, in.Pairings = slices.Clone(in.Beds), slices.Clone(in.Pairings)
 	for i, b := range in.Beds {
-		if b.State == marketplace.StateCancelled && b.By == marketplace.SideGuest && b.Ended.Date() >= r.until() {
-			in.Beds[i].State = marketplace.StateConfirmed
+		if b.State == core.StateCancelled && b.By == core.SideGuest && b.Ended.Date() >= r.until() {
+			in.Beds[i].State = core.StateConfirmed
 		}
 	}
 	for i, h := range in.Pairings {
 		if r.CalledOff[h.Pairing] >= r.until() {
-			in.Pairings[i].State, in.Pairings[i].Gone = marketplace.PairingAccepted, false
+			in.Pairings[i].State, in.Pairings[i].Gone = core.PairingAccepted, false
 		}
 	}
 	return in

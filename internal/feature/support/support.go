@@ -7,7 +7,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/catchup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 )
 
 // Source is the store.
@@ -18,7 +19,7 @@ type Source interface {
 
 // Filter chooses people, and how much is worked out about them.
 type Filter struct {
-	Landed marketplace.Range
+	Landed core.Range
 	Detail Detail
 }
 
@@ -35,20 +36,20 @@ const (
 
 // Person is someone who arrived.
 type Person struct {
-	Arrival      marketplace.ID // zero for a reader who may not see arrivals
-	Org          string         // after any merger
-	Landed, Left marketplace.Date
+	Arrival      core.ID // zero for a reader who may not see arrivals
+	Org          string  // after any merger
+	Landed, Left core.Date
 	Closed       bool
 	Steps        []Step // without those that are not needed or not due
 
-	Guest    bool             // they had a bed through Settle
-	NoBed    bool             // is recorded for the night that they landed
-	Unhoused marketplace.Date // when their stay ended, if no next home is recorded
+	Guest    bool      // they had a bed through Settle
+	NoBed    bool      // is recorded for the night that they landed
+	Unhoused core.Date // when their stay ended, if no next home is recorded
 
 	PhonedLate bool // their first call was made, but over a week after it was due
 
 	SupportWorker bool // a medical support worker
-	Stage         marketplace.RegistrationStage
+	Stage         arrivals.RegistrationStage
 	Unreadable    bool // they may be one, but the reader cannot open their route or stage
 }
 
@@ -81,7 +82,7 @@ func (p *Person) Outcome(key string) Outcome {
 }
 
 // Of counts the steps of a journey that were done, or were due before a day: today, or the day that support ended.
-func Of(j *marketplace.Journey, until marketplace.Date) Person {
+func Of(j *arrivals.Journey, until core.Date) Person {
 	p := Person{Steps: make([]Step, 0, len(j.Steps))}
 	for i := range j.Steps {
 		if outcome := outcomeOf(&j.Steps[i], until); outcome != NotDue {
@@ -100,11 +101,11 @@ func Of(j *marketplace.Journey, until marketplace.Date) Person {
 	return p
 }
 
-func outcomeOf(step *marketplace.PlannedStep, until marketplace.Date) Outcome {
+func outcomeOf(step *arrivals.PlannedStep, until core.Date) Outcome {
 	switch {
 	case step.Optional && step.Key != "bed_booked": // Settle sees bookings for itself
 		return Untracked
-	case step.Status == marketplace.StatusDone:
+	case step.Status == arrivals.StatusDone:
 		return Received
 	case step.Answered(), step.Due.IsZero(), step.Due >= until:
 		return NotDue
@@ -113,22 +114,22 @@ func outcomeOf(step *marketplace.PlannedStep, until marketplace.Date) Outcome {
 }
 
 // wasPhonedLate goes by the calls that were made, because a later one can stand in for the first.
-func wasPhonedLate(j *marketplace.Journey) bool {
+func wasPhonedLate(j *arrivals.Journey) bool {
 	const graceDays = 7
 	first := j.Step(catchup.First)
-	if first == nil || first.Status != marketplace.StatusDone {
+	if first == nil || first.Status != arrivals.StatusDone {
 		return false
 	}
 	lastDay := max(first.Due, j.Lands.Date()+1) + graceDays
-	return !slices.ContainsFunc(j.Steps, func(s marketplace.PlannedStep) bool {
-		return s.IsCheckIn() && s.Status == marketplace.StatusDone && !s.On.IsZero() && s.On <= lastDay
+	return !slices.ContainsFunc(j.Steps, func(s arrivals.PlannedStep) bool {
+		return s.IsCheckIn() && s.Status == arrivals.StatusDone && !s.On.IsZero() && s.On <= lastDay
 	})
 }
 
 // bedCameLate is needed because any booking answers the step, even one that began weeks after the landing.
-func bedCameLate(j *marketplace.Journey) bool {
+func bedCameLate(j *arrivals.Journey) bool {
 	runs := j.Plan().Runs()
-	first := slices.IndexFunc(runs, marketplace.Run.HasBed)
+	first := slices.IndexFunc(runs, arrivals.Run.HasBed)
 	if first < 0 {
 		return false
 	}

@@ -10,9 +10,14 @@ import (
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -25,22 +30,22 @@ type scheme struct {
 
 func newScheme(t *testing.T) scheme {
 	w := &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}
-	founding := markettest.Founding(m.DateOf(w.Now))
+	founding := markettest.Founding(core.DateOf(w.Now))
 	return scheme{w, w.Add(sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
-		System: "Trial", Person: "Ada Price", Org: "RA2", Orgs: founding.Orgs, Cap: founding.Cap, Roles: m.RoleCoordinator | m.RoleRegistrar,
+		System: "Trial", Person: "Ada Price", Org: "RA2", Orgs: founding.Orgs, Cap: founding.Cap, Roles: core.RoleCoordinator | core.RoleRegistrar,
 	}, w.Options()))}
 }
 
 func (s scheme) wait(days int) { s.Now = s.Now.AddDate(0, 0, days) }
 
 // add records someone who lands in 10 days.
-func (s scheme) add(by *storetest.Computer, facts m.ArrivalFacts) m.ID {
-	facts.At, facts.Airport, facts.Nights = m.InstantOf(s.Now.AddDate(0, 0, 10)), "LHR", 28
-	return s.Do(by, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"}}).Began[0]
+func (s scheme) add(by *storetest.Computer, facts core.ArrivalFacts) core.ID {
+	facts.At, facts.Airport, facts.Nights = core.InstantOf(s.Now.AddDate(0, 0, 10)), "LHR", 28
+	return s.Do(by, arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"}}).Began[0]
 }
 
 func (s scheme) people(on *storetest.Computer, detail support.Detail) support.People {
-	all, err := on.Arrived(s.T.Context(), support.Filter{Landed: m.Range{To: m.DateOf(s.Now) + 1}, Detail: detail})
+	all, err := on.Arrived(s.T.Context(), support.Filter{Landed: core.Range{To: core.DateOf(s.Now) + 1}, Detail: detail})
 	expect.NoError(s.T, err)
 	return all
 }
@@ -59,26 +64,26 @@ func (s scheme) named(org string) bool {
 	})
 }
 
-var nurse = m.ArrivalFacts{Org: "RA2", Group: "nurse"}
+var nurse = core.ArrivalFacts{Org: "RA2", Group: "nurse"}
 
 func TestWhoCountsOnceTheirRecordIsClosed(t *testing.T) {
 	for name, c := range map[string]struct {
 		day                         int // from the landing
-		why                         m.Reason
+		why                         core.Reason
 		arrived, left, missedAGPToo int
 	}{
-		"left":                        {30, m.ReasonLeft, 1, 1, 1},
-		"left before a step was due":  {3, m.ReasonLeft, 1, 1, 0},
-		"resigned before the flight":  {-3, m.ReasonLeft, 0, 0, 0},
-		"found a home":                {30, m.ReasonFoundOwnHome, 1, 0, 1},
-		"tidied away":                 {30, m.ReasonOther, 1, 0, 1},
-		"never came, and closed late": {30, m.ReasonArrivalCancelled, 0, 0, 0},
-		"a mistake":                   {30, m.ReasonAddedByMistake, 0, 0, 0},
+		"left":                        {30, core.ReasonLeft, 1, 1, 1},
+		"left before a step was due":  {3, core.ReasonLeft, 1, 1, 0},
+		"resigned before the flight":  {-3, core.ReasonLeft, 0, 0, 0},
+		"found a home":                {30, core.ReasonFoundOwnHome, 1, 0, 1},
+		"tidied away":                 {30, core.ReasonOther, 1, 0, 1},
+		"never came, and closed late": {30, core.ReasonArrivalCancelled, 0, 0, 0},
+		"a mistake":                   {30, core.ReasonAddedByMistake, 0, 0, 0},
 	} {
 		s := newScheme(t)
 		id := s.add(s.coordinator, nurse)
 		s.wait(10 + c.day)
-		s.Do(s.coordinator, m.CloseArrival{Arrival: id, Reason: c.why})
+		s.Do(s.coordinator, arrivals.CloseArrival{Arrival: id, Reason: c.why})
 		s.wait(60)
 		all := s.people(s.coordinator, support.Steps)
 		expect.Equal(t, all.Count("welcome_call"), support.Count{Due: c.arrived}, name)
@@ -97,10 +102,10 @@ func TestBadNewsNeverImprovesSupport(t *testing.T) {
 			for _, org := range orgs {
 				care := 0.6 + random.Float64()/2
 				for range 7 + random.IntN(10) {
-					id, ticks := s.add(s.coordinator, m.ArrivalFacts{Org: org, Group: "nurse"}), m.Batch{}
+					id, ticks := s.add(s.coordinator, core.ArrivalFacts{Org: org, Group: "nurse"}), command.Batch{}
 					for _, step := range assess.CoverSteps {
 						if random.Float64() < care {
-							ticks.Commands = append(ticks.Commands, m.TickStep{Arrival: id, Step: step.Key, State: m.StepDone})
+							ticks.Commands = append(ticks.Commands, arrivals.TickStep{Arrival: id, Step: step.Key, State: core.StepDone})
 						}
 					}
 					s.Do(s.coordinator, ticks)
@@ -114,12 +119,12 @@ func TestBadNewsNeverImprovesSupport(t *testing.T) {
 				wasNamed, want := s.named(who.Org), before.At(who.Org).Count(step)
 				switch {
 				case who.Closed:
-					s.Do(s.coordinator, m.ReopenArrival{Arrival: who.Arrival})
+					s.Do(s.coordinator, guests.ReopenArrival{Arrival: who.Arrival})
 				case who.Outcome(step) == support.Received && random.IntN(3) > 0:
-					s.Do(s.coordinator, m.TickStep{Arrival: who.Arrival, Step: step, State: m.StepOpen})
+					s.Do(s.coordinator, arrivals.TickStep{Arrival: who.Arrival, Step: step, State: core.StepOpen})
 					want.Received--
 				default:
-					s.Do(s.coordinator, m.RecordLeaving{Arrival: who.Arrival, On: m.DateOf(s.Now) - m.Date(random.IntN(30))})
+					s.Do(s.coordinator, arrivals.RecordLeaving{Arrival: who.Arrival, On: core.DateOf(s.Now) - core.Date(random.IntN(30))})
 				}
 				expect.Equal(t, s.people(s.coordinator, support.Steps).At(who.Org).Count(step), want, step)
 				if wasNamed || want.Due >= 8 && want.Low() {
@@ -132,15 +137,15 @@ func TestBadNewsNeverImprovesSupport(t *testing.T) {
 
 func TestWhoCanCountWishesAndRegistration(t *testing.T) {
 	s := newScheme(t)
-	lead := s.Invite(s.coordinator, m.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: m.RoleLead})
-	other := s.Invite(s.coordinator, m.InvitePerson{Name: "Joan Ede", Org: "RXX", Roles: m.RoleLead})
-	worker := m.ArrivalFacts{Org: "RA2", Group: "msw"}
+	lead := s.Invite(s.coordinator, members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead})
+	other := s.Invite(s.coordinator, members.InvitePerson{Name: "Joan Ede", Org: "RXX", Roles: core.RoleLead})
+	worker := core.ArrivalFacts{Org: "RA2", Group: "msw"}
 	s.add(lead, worker)
-	s.Do(lead, m.EraseSubject{Subject: s.add(lead, worker)})
-	j, err := lead.Journey(t.Context(), s.add(lead, m.ArrivalFacts{Org: "RA2", Group: "doctor", Route: m.RouteMSW}))
+	s.Do(lead, amend.EraseSubject{Subject: s.add(lead, worker)})
+	j, err := lead.Journey(t.Context(), s.add(lead, core.ArrivalFacts{Org: "RA2", Group: "doctor", Route: core.RouteMSW}))
 	expect.NoError(t, err)
-	s.Do(lead, j.SetStage(m.StageRegistered))
-	s.Do(lead, m.RecordAnswers{Arrival: s.add(lead, nurse), Texts: map[m.Field]string{m.FieldHelp: "worship,mentor"}})
+	s.Do(lead, j.SetStage(arrivals.StageRegistered))
+	s.Do(lead, arrivals.RecordAnswers{Arrival: s.add(lead, nurse), Texts: map[core.Field]string{core.FieldHelp: "worship,mentor"}})
 	s.wait(38)
 	expect.Equal(t, s.people(lead, support.Wishes).Count(support.Mentor), support.Count{})
 	s.wait(1)
@@ -149,7 +154,7 @@ func TestWhoCanCountWishesAndRegistration(t *testing.T) {
 	}
 	own := s.people(lead, support.Registration)
 	expect.Len(t, own.Where(func(p *support.Person) bool { return p.SupportWorker }), 2)
-	expect.Len(t, own.Where(func(p *support.Person) bool { return p.Stage == m.StageRegistered }), 1)
+	expect.Len(t, own.Where(func(p *support.Person) bool { return p.Stage == arrivals.StageRegistered }), 1)
 	expect.Len(t, own.Where(func(p *support.Person) bool { return p.Unreadable }), 1)
 	expect.Len(t, s.people(other, support.Registration), 0)
 	expect.Len(t, s.people(s.coordinator, support.Registration), 0)
@@ -157,18 +162,18 @@ func TestWhoCanCountWishesAndRegistration(t *testing.T) {
 
 func TestAPickupOutsideSettleCountsOnceItHasHappened(t *testing.T) {
 	for name, c := range map[string]struct {
-		pickup m.Personal
+		pickup core.Personal
 		want   support.Outcome
 	}{
-		"a colleague":   {m.Personal{MetBy: "Nora Field"}, support.Received},
-		"a taxi":        {m.Personal{Taxi: "Wey Cars"}, support.Received},
-		"their own way": {m.Personal{MetBy: m.MetByNobody}, support.NotDue},
+		"a colleague":   {core.Personal{MetBy: "Nora Field"}, support.Received},
+		"a taxi":        {core.Personal{Taxi: "Wey Cars"}, support.Received},
+		"their own way": {core.Personal{MetBy: core.MetByNobody}, support.NotDue},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScheme(t)
-			guest := s.add(s.coordinator, m.ArrivalFacts{Org: "RA2", Group: "nurse"})
-			s.Do(s.coordinator, m.Arrange{Arrival: guest, Gap: m.GapPickup})
-			s.Do(s.coordinator, m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.SetPickup(c.pickup) }})
+			guest := s.add(s.coordinator, core.ArrivalFacts{Org: "RA2", Group: "nurse"})
+			s.Do(s.coordinator, arrivals.Arrange{Arrival: guest, Gap: core.GapPickup})
+			s.Do(s.coordinator, arrivals.EditPersonal{Arrival: guest, Edit: func(p *core.Personal) { p.SetPickup(c.pickup) }})
 			s.Now = s.Now.AddDate(0, 0, 10).Add(-time.Hour)
 			expect.Equal(t, s.people(s.coordinator, support.Steps)[0].Outcome("pickup_arranged"), support.NotDue)
 			s.wait(1)
@@ -179,11 +184,11 @@ func TestAPickupOutsideSettleCountsOnceItHasHappened(t *testing.T) {
 
 func TestPickupsThatTheReaderCannotOpenGiveNoShare(t *testing.T) {
 	s := newScheme(t)
-	other := s.Invite(s.coordinator, m.InvitePerson{Name: "Joan Ede", Org: "RXX", Roles: m.RoleLead})
+	other := s.Invite(s.coordinator, members.InvitePerson{Name: "Joan Ede", Org: "RXX", Roles: core.RoleLead})
 	for i := range 16 {
 		if guest := s.add(s.coordinator, nurse); i%2 == 0 {
-			s.Do(s.coordinator, m.Arrange{Arrival: guest, Gap: m.GapPickup})
-			s.Do(s.coordinator, m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.Taxi = "Wey Cars" }})
+			s.Do(s.coordinator, arrivals.Arrange{Arrival: guest, Gap: core.GapPickup})
+			s.Do(s.coordinator, arrivals.EditPersonal{Arrival: guest, Edit: func(p *core.Personal) { p.Taxi = "Wey Cars" }})
 		}
 	}
 	s.wait(20)

@@ -7,9 +7,15 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -18,20 +24,20 @@ type Source interface {
 	safety.Source
 	rentpaid.Source
 	notice.Source
-	WithShown(ctx context.Context, read func(marketplace.View, marketplace.Shown) error) error
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-	WhoPays(ctx context.Context, booking marketplace.ID) (payment.Stay, error)
+	WithShown(ctx context.Context, read func(command.View, query.Shown) error) error
+	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
+	WhoPays(ctx context.Context, booking core.ID) (payment.Stay, error)
 	// Requests returns the notices of each booking, followed by its [notice.Agreement.Request].
-	Requests(context.Context, []marketplace.ID) (map[marketplace.ID][]notice.Notice, error)
+	Requests(context.Context, []core.ID) (map[core.ID][]notice.Notice, error)
 }
 
 // Hosted reports whether a guest has stayed in someone's room and left.
-func Hosted(room *marketplace.Room, b *marketplace.BookingDetail) bool {
+func Hosted(room *core.Room, b *bookings.BookingDetail) bool {
 	return !room.Facts.OfOrganisation() && !b.ArrivedOn.IsZero() && b.LeftOn > b.ArrivedOn && !b.StaysOn
 }
 
 // Host drafts the thanks for a finished stay.
-func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err error) {
+func Host(ctx context.Context, src Source, booking core.ID) (e Email, err error) {
 	b, err := src.BookingDetail(ctx, booking)
 	if err != nil {
 		return e, err
@@ -40,7 +46,7 @@ func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err
 	if err != nil {
 		return e, err
 	}
-	err = src.WithShown(ctx, func(v marketplace.View, shown marketplace.Shown) (err error) {
+	err = src.WithShown(ctx, func(v command.View, shown query.Shown) (err error) {
 		e, err = forHost(v, shown, &b, pay)
 		return err
 	})
@@ -57,7 +63,7 @@ func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err
 	return e, nil
 }
 
-func forHost(v marketplace.View, shown marketplace.Shown, b *marketplace.BookingDetail, pay payment.Stay) (Email, error) {
+func forHost(v command.View, shown query.Shown, b *bookings.BookingDetail, pay payment.Stay) (Email, error) {
 	room, err := v.Room(b.Room)
 	if err != nil {
 		return Email{}, err
@@ -67,10 +73,10 @@ func forHost(v marketplace.View, shown marketplace.Shown, b *marketplace.Booking
 		return Email{}, err
 	}
 	if room.Facts.OfOrganisation() {
-		return Email{}, marketplace.Errorf(marketplace.Refused, "This room belongs to an organisation, so there is no host to thank.")
+		return Email{}, core.Errorf(core.Refused, "This room belongs to an organisation, so there is no host to thank.")
 	}
 	if !Hosted(room, b) {
-		return Email{}, marketplace.Errorf(marketplace.Refused, "You can thank the host once the guest has stayed and their departure is recorded.")
+		return Email{}, core.Errorf(core.Refused, "You can thank the host once the guest has stayed and their departure is recorded.")
 	}
 	warnings, err := hostConcerns(v, a, room)
 	if err != nil {
@@ -87,8 +93,8 @@ func forHost(v marketplace.View, shown marketplace.Shown, b *marketplace.Booking
 	return write(v, a, "Thank you for hosting", text, "Would you like to host again?", warnings), err
 }
 
-func hostConcerns(v marketplace.View, a *notice.Agreement, room *marketplace.Room) ([]string, error) {
-	clearance, err := room.Clearance(v)
+func hostConcerns(v command.View, a *notice.Agreement, room *core.Room) ([]string, error) {
+	clearance, err := command.RoomClearance(room, v)
 	if err != nil {
 		return nil, err
 	}
@@ -96,30 +102,30 @@ func hostConcerns(v marketplace.View, a *notice.Agreement, room *marketplace.Roo
 	if err != nil {
 		return nil, err
 	}
-	if room.State == marketplace.RoomSuspended {
+	if room.State == core.RoomSuspended {
 		all = append(all, "Their room has been suspended, so this email does not ask them to host again.")
 	}
-	if room.State == marketplace.RoomRetired {
+	if room.State == core.RoomRetired {
 		all = append(all, "Their room is no longer offered, so this email does not ask them to host again.")
 	}
 	said, err := safety.FeedbackOn(v, a.ID)
-	if said.HostsLatest().Again == marketplace.WishNo {
+	if said.HostsLatest().Again == core.WishNo {
 		all = append(all, "They said that they would not host again, so this email does not ask them to.")
 	}
 	return all, err
 }
 
 // nightsHosted counts the nights slept with a host, or in a room whose host is not a member. It includes imported stays.
-func nightsHosted(v marketplace.View, shown marketplace.Shown, host marketplace.ID) (total int, _ error) {
+func nightsHosted(v command.View, shown query.Shown, host core.ID) (total int, _ error) {
 	bookings, bookingsErr := shown.ShownBookings(host)
 	for i := range bookings {
-		nights, _ := bookings[i].Fold.SleptBy(marketplace.DateOf(v.Now()))
+		nights, _ := nights.SleptBy(&bookings[i].Fold, core.DateOf(v.Now()))
 		total += nights
 	}
-	rooms, roomsErr := shown.ShownRooms(host)
-	imported, err := v.Statements(marketplace.StayImported{}.Kind())
-	for _, s := range marketplace.CountedStays(v.System(), imported) {
-		inTheirRoom := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == s.Room })
+	theRooms, roomsErr := shown.ShownRooms(host)
+	imported, err := v.Statements(core.StayImported{}.Kind())
+	for _, s := range imports.CountedStays(v.System(), imported) {
+		inTheirRoom := slices.ContainsFunc(theRooms, func(r rooms.RoomRow) bool { return r.Room == s.Room })
 		if s.HostID == host || s.HostID.IsZero() && inTheirRoom {
 			total += s.Paid.Nights()
 		}

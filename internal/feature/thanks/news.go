@@ -6,7 +6,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 )
@@ -14,7 +15,7 @@ import (
 const weWillAsk = "We will contact you when a colleague needs you. You can accept or decline each request."
 
 // Offered drafts the reply to a member whose offer has been added.
-func Offered(ctx context.Context, src Source, person marketplace.ID) (Email, error) {
+func Offered(ctx context.Context, src Source, person core.ID) (Email, error) {
 	return news(ctx, src, person, "Thank you for your offer", func(a safety.Approval) (string, error) {
 		const text = "Thank you for offering to help colleagues from overseas. We have received your offer.\n\n"
 		if a.Missing != 0 {
@@ -25,17 +26,17 @@ func Offered(ctx context.Context, src Source, person marketplace.ID) (Email, err
 }
 
 // Approved drafts the news that a member's checks are complete.
-func Approved(ctx context.Context, src Source, person marketplace.ID) (Email, error) {
+func Approved(ctx context.Context, src Source, person core.ID) (Email, error) {
 	return news(ctx, src, person, "Your checks are complete", func(a safety.Approval) (string, error) {
 		if a.State != safety.Approved || a.Until.IsZero() {
-			return "", marketplace.Errorf(marketplace.Refused, "This person is not approved. Record their checks first.")
+			return "", core.Errorf(core.Refused, "This person is not approved. Record their checks first.")
 		}
 		return "Your checks are complete, and you are approved until " + a.Until.Long() + ". Thank you for your time.\n\n" + weWillAsk, nil
 	})
 }
 
 // Paid drafts the news of a member's latest rent up to a day, from every trust that the user can see.
-func Paid(ctx context.Context, src Source, person marketplace.ID, by marketplace.Date) (Email, error) {
+func Paid(ctx context.Context, src Source, person core.ID, by core.Date) (Email, error) {
 	rent, err := src.HostRent(ctx, person)
 	if err != nil {
 		return Email{}, err
@@ -63,8 +64,8 @@ func Paid(ctx context.Context, src Source, person marketplace.ID, by marketplace
 }
 
 // hasUntoldDeparture covers a departure before an export, which lowers the rent without an adjustment.
-func hasUntoldDeparture(ctx context.Context, src Source, host marketplace.ID, rent rentpaid.Amounts) (bool, error) {
-	var bookings []marketplace.ID
+func hasUntoldDeparture(ctx context.Context, src Source, host core.ID, rent rentpaid.Amounts) (bool, error) {
+	var bookings []core.ID
 	for _, amount := range rent {
 		if !slices.Contains(bookings, amount.Booking) {
 			bookings = append(bookings, amount.Booking)
@@ -93,7 +94,7 @@ func toRecoverWords(rent rentpaid.Amounts) string {
 
 func paidWords(rent rentpaid.Amounts) (string, error) {
 	rent = slices.DeleteFunc(rent.ByMonth(), func(a rentpaid.Amount) bool { return a.State != rentpaid.Paid || a.On.IsZero() })
-	var latest marketplace.Date
+	var latest core.Date
 	for _, a := range rent {
 		if !a.Recovery { // one on the day of a payment was deducted from it
 			latest = max(latest, a.On)
@@ -102,7 +103,7 @@ func paidWords(rent rentpaid.Amounts) (string, error) {
 	rent = slices.DeleteFunc(rent, func(a rentpaid.Amount) bool { return a.On != latest })
 	total := rent.Total(rentpaid.Paid)
 	if total <= 0 {
-		return "", marketplace.Errorf(marketplace.Refused, "Settle has no dated payment for this host. Mark their rent as paid first.")
+		return "", core.Errorf(core.Refused, "Settle has no dated payment for this host. Mark their rent as paid first.")
 	}
 	lines := rent.Lines()
 	if len(lines) > 1 {
@@ -113,11 +114,11 @@ func paidWords(rent rentpaid.Amounts) (string, error) {
 
 const afterPayment = "\n\nThis does not include any rent that a guest pays you directly. Please reply if the money does not reach you."
 
-func news(ctx context.Context, src Source, person marketplace.ID, subject string, words func(safety.Approval) (string, error)) (Email, error) {
-	return safety.Read(ctx, src, func(v marketplace.View, person marketplace.ID) (Email, error) {
+func news(ctx context.Context, src Source, person core.ID, subject string, words func(safety.Approval) (string, error)) (Email, error) {
+	return safety.Read(ctx, src, func(v command.View, person core.ID) (Email, error) {
 		member := v.System().Persons[person]
 		if member == nil {
-			return Email{}, marketplace.Errorf(marketplace.NotFound, "Settle can only draft this email to a member. A coordinator can add a host as a member.")
+			return Email{}, core.Errorf(core.NotFound, "Settle can only draft this email to a member. A coordinator can add a host as a member.")
 		}
 		a := &notice.Agreement{ID: person, Person: person, Org: member.Org, GuestOrg: v.Actor().Org}
 		if err := address(v, a); err != nil {
@@ -136,7 +137,7 @@ func news(ctx context.Context, src Source, person marketplace.ID, subject string
 			return Email{}, err
 		}
 		stopped := slices.ContainsFunc(stops, func(s safety.Stop) bool { return s.Subject() == a.Person })
-		warnings, err := concerns(v, a, marketplace.Clearance{Stopped: stopped})
+		warnings, err := concerns(v, a, command.Clearance{Stopped: stopped})
 		return write(v, a, subject, text, "", warnings), err
 	}, person)
 }

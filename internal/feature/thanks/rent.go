@@ -8,7 +8,9 @@ import (
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
@@ -53,8 +55,8 @@ func Drafts(all []RentEmail) (drafts []notice.Draft) {
 
 // AfterExport explains a failure to save the emails, so that nobody thinks that the list was lost too.
 func AfterExport(err error, list string) error {
-	return &marketplace.Error{Code: marketplace.CodeOf(err), Err: err, Message: "The rent emails have not been saved. " +
-		marketplace.Sentence(err) + " This only affects the emails. " + list + " has been saved and recorded, so send it to finance."}
+	return &core.Error{Code: core.CodeOf(err), Err: err, Message: "The rent emails have not been saved. " +
+		core.Sentence(err) + " This only affects the emails. " + list + " has been saved and recorded, so send it to finance."}
 }
 
 // Rent drafts an email to each host on a month's exported list, so that they can say if it is wrong.
@@ -63,7 +65,7 @@ func Rent(ctx context.Context, src RentSource, m *payment.Month) ([]RentEmail, e
 	if err != nil || len(statements) == 0 {
 		return nil, err
 	}
-	var bookings []marketplace.ID
+	var bookings []core.ID
 	for _, s := range statements {
 		for _, stay := range s.Stays {
 			bookings = append(bookings, stay.Booking)
@@ -82,7 +84,7 @@ func Rent(ctx context.Context, src RentSource, m *payment.Month) ([]RentEmail, e
 			return nil, err
 		}
 	}
-	return all, src.WithView(ctx, func(v marketplace.View) error {
+	return all, src.WithView(ctx, func(v command.View) error {
 		if err := r.readObstacles(v); err != nil {
 			return err
 		}
@@ -96,13 +98,13 @@ func Rent(ctx context.Context, src RentSource, m *payment.Month) ([]RentEmail, e
 }
 
 // agreementsOf returns those of some bookings, and of any other whose host has not been told of a departure.
-func agreementsOf(ctx context.Context, src Source, bookings []marketplace.ID) (map[marketplace.ID]*notice.Agreement, error) {
-	current, err := src.Notices(ctx, marketplace.ID{})
+func agreementsOf(ctx context.Context, src Source, bookings []core.ID) (map[core.ID]*notice.Agreement, error) {
+	current, err := src.Notices(ctx, core.ID{})
 	if err != nil {
 		return nil, err
 	}
 	requests, err := src.Requests(ctx, bookings)
-	all := map[marketplace.ID]*notice.Agreement{}
+	all := map[core.ID]*notice.Agreement{}
 	for _, n := range current {
 		if n.LeftEarly {
 			all[n.ID] = n.Agreement
@@ -118,9 +120,9 @@ func agreementsOf(ctx context.Context, src Source, bookings []marketplace.ID) (m
 func isUntold(a *notice.Agreement) bool { return a.LeftEarly && a.Departure.IsSinceUpgrade() && !a.Own }
 
 type rentReader struct {
-	agreements map[marketplace.ID]*notice.Agreement
+	agreements map[core.ID]*notice.Agreement
 	news       *probable.News
-	obstacles  map[marketplace.ID]string // by each ID that can stand for a host
+	obstacles  map[core.ID]string // by each ID that can stand for a host
 }
 
 // asHeard adds each stay's leaving date and deposit.
@@ -138,7 +140,7 @@ func (r *rentReader) asHeard(ctx context.Context, src Source, s rentpaid.Stateme
 		if a.Stay != nil {
 			stay.Deposit = a.Stay.Deposit
 		}
-		if stay.HasLeft = b.State.In(marketplace.StateCancelled, marketplace.StateNoShow); !stay.HasLeft && !b.StaysOn {
+		if stay.HasLeft = b.State.In(core.StateCancelled, core.StateNoShow); !stay.HasLeft && !b.StaysOn {
 			stay.Leaves = cmp.Or(a.Heard.Nights.To, b.Dates.To)
 			if stay.HasLeft = !b.LeftOn.IsZero(); stay.HasLeft {
 				stay.Leaves = b.LeftOn
@@ -150,12 +152,12 @@ func (r *rentReader) asHeard(ctx context.Context, src Source, s rentpaid.Stateme
 }
 
 // readObstacles covers all a host's stays, whether or not they are on the list.
-func (r *rentReader) readObstacles(v marketplace.View) error {
+func (r *rentReader) readObstacles(v command.View) error {
 	merges, err := v.Index().Merges()
 	if err != nil {
 		return err
 	}
-	reasons := map[marketplace.ID]string{}
+	reasons := map[core.ID]string{}
 	for _, booking := range r.news.InDoubt() {
 		reasons[booking] = "An email about one of their stays needs following up."
 		if !r.news.WordAbout(booking).Left.IsZero() {
@@ -167,28 +169,28 @@ func (r *rentReader) readObstacles(v marketplace.View) error {
 			reasons[booking] = "They have not been told that a guest has left."
 		}
 	}
-	r.obstacles = map[marketplace.ID]string{}
+	r.obstacles = map[core.ID]string{}
 	for booking, reason := range reasons {
 		room, err := v.RoomOfBooking(booking)
-		if marketplace.CodeOf(err) == marketplace.NotFound {
+		if core.CodeOf(err) == core.NotFound {
 			continue
 		} else if err != nil {
 			return err
 		}
-		for _, id := range []marketplace.ID{merges.Kept(room.HostPerson()), room.Facts.Home, room.ID} {
+		for _, id := range []core.ID{merges.Kept(room.HostPerson()), room.Facts.Home, room.ID} {
 			r.obstacles[id] = max(r.obstacles[id], reason) // always the same one of several
 		}
 	}
 	return nil
 }
 
-func (r *rentReader) whyLeftOut(v marketplace.View, s *rentpaid.Statement) (string, error) {
+func (r *rentReader) whyLeftOut(v command.View, s *rentpaid.Statement) (string, error) {
 	for _, stay := range s.Stays {
 		room, err := v.RoomOfBooking(stay.Booking)
 		if err != nil {
 			return "", err
 		}
-		clearance, err := room.Clearance(v)
+		clearance, err := command.RoomClearance(room, v)
 		if err != nil {
 			return "", err
 		}
@@ -212,13 +214,13 @@ func (r *rentReader) whyLeftOut(v marketplace.View, s *rentpaid.Statement) (stri
 	return "", nil
 }
 
-func (r *rentReader) draft(v marketplace.View, e *RentEmail) (err error) {
+func (r *rentReader) draft(v command.View, e *RentEmail) (err error) {
 	if e.LeftOut, err = r.whyLeftOut(v, &e.Statement); err != nil || e.LeftOut != "" {
 		return err
 	}
 	a := *r.agreements[e.Stays[0].Booking]
 	if me := v.Actor().Person; a.Lead != me { // the writer signs it
-		contact, err := marketplace.ContactOf(v, me)
+		contact, err := members.ContactOf(v, me)
 		if err != nil {
 			return err
 		}

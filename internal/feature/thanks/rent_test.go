@@ -5,17 +5,17 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestThePaymentIsAllThatWasPaidOnOneDay(t *testing.T) {
-	january, february := m.NewDate(2027, 1, 1), m.NewDate(2027, 2, 1)
+	january, february := core.NewDate(2027, 1, 1), core.NewDate(2027, 2, 1)
 	rent := rentpaid.Amounts{
 		{Month: february, Pence: 900_00, State: rentpaid.Sent, On: february + 40},
 		{Month: january, Pence: 120_00, State: rentpaid.Paid, On: february},
 		{Month: january, Pence: -20_00, State: rentpaid.Paid, On: february + 30},
 		{Month: february, Pence: 200_00, State: rentpaid.Paid, On: february + 30},
-		{Month: february, Pence: 220_00, State: rentpaid.Paid, On: february + 30, Booking: m.ID{1}},
+		{Month: february, Pence: 220_00, State: rentpaid.Paid, On: february + 30, Booking: core.ID{1}},
 	}
 	text, err := paidWords(rent)
 	expect.NoError(t, err)
@@ -24,7 +24,7 @@ func TestThePaymentIsAllThatWasPaidOnOneDay(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Contains(t, text, "come to £316.00")
 	_, err = paidWords(rent[:1])
-	expect.Equal(t, m.CodeOf(err), m.Refused)
+	expect.Equal(t, core.CodeOf(err), core.Refused)
 }
 
 func TestTheDraftSaysWhatIsToRecover(t *testing.T) {

@@ -6,7 +6,9 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 )
@@ -18,23 +20,23 @@ type Email struct {
 }
 
 // address reads the name and email address of the person to thank.
-func address(v marketplace.View, a *notice.Agreement) error {
-	me, today := v.Actor(), marketplace.DateOf(v.Now())
+func address(v command.View, a *notice.Agreement) error {
+	me, today := v.Actor(), core.DateOf(v.Now())
 	involved := v.System().IsLeadAt(me, a.Org, today) || v.System().IsLeadAt(me, a.GuestOrg, today)
-	if !involved && !me.Roles.Has(marketplace.RoleCoordinator) {
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator, or a lead at one of the trusts involved, can write this email.")
+	if !involved && !me.Roles.Has(core.RoleCoordinator) {
+		return core.Errorf(core.NotAllowed, "Only a coordinator, or a lead at one of the trusts involved, can write this email.")
 	}
 	merges, err := v.Index().Merges()
 	if err != nil {
 		return err
 	}
 	a.Person, a.Lead, a.GuestOrg = merges.Kept(a.Person), me.Person, me.Org // the writer signs it
-	a.Contact, err = marketplace.ContactChoicesOf(v, a.Person)
+	a.Contact, err = members.ContactChoicesOf(v, a.Person)
 	return cmp.Or(err, a.Describe(v))
 }
 
 // concerns returns what the user may know against inviting the person back.
-func concerns(v marketplace.View, a *notice.Agreement, c marketplace.Clearance) (all []string, _ error) {
+func concerns(v command.View, a *notice.Agreement, c command.Clearance) (all []string, _ error) {
 	if c.Stopped {
 		all = append(all, "Placements with them have been stopped. Ask a coordinator who is not involved before you contact them.")
 	}
@@ -50,7 +52,7 @@ func involves(x *safety.Incident, a *notice.Agreement) bool {
 }
 
 // write only invites someone back if they are still a member, and there is no warning about them.
-func write(v marketplace.View, a *notice.Agreement, subject, text, invitation string, warnings []string) Email {
+func write(v command.View, a *notice.Agreement, subject, text, invitation string, warnings []string) Email {
 	if invitation != "" && len(warnings) == 0 && !v.System().HasLeft(a.Person, 0) {
 		text += "\n\n" + invitation + " Just reply and tell us when."
 	}

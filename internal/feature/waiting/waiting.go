@@ -1,5 +1,5 @@
 // Package waiting lists the people who are waiting for a volunteer, and says what a lead can do about each wish.
-// [marketplace.Journey.AwaitedHelp] decides who is waiting.
+// [arrivals.Journey.AwaitedHelp] decides who is waiting.
 package waiting
 
 import (
@@ -8,7 +8,9 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // recentDays is how long something stays on Home after it falls due, so that an upgrade does not flood it.
@@ -47,8 +49,8 @@ func (l List) Doubt() string {
 const AnswerThem = "Reply to say that you are looking for a volunteer, who will contact them."
 
 // MakeContact asks a volunteer to keep that promise. It is empty for a buddy, who has a weekly task, and for other help.
-func MakeContact(kind marketplace.OfferKind) string {
-	if kind == marketplace.OfferMentor || kind == marketplace.OfferCoach || kind == marketplace.OfferHousing {
+func MakeContact(kind core.OfferKind) string {
+	if kind == core.OfferMentor || kind == core.OfferCoach || kind == core.OfferHousing {
 		return "Your colleague will expect you to get in touch and arrange your first meeting."
 	}
 	return ""
@@ -56,56 +58,56 @@ func MakeContact(kind marketplace.OfferKind) string {
 
 // Person is someone who is waiting. Queries share the Journey, so it must not be changed.
 type Person struct {
-	*marketplace.Journey
+	*arrivals.Journey
 	Name    string
-	Awaited []marketplace.WantedHelp // see [For]
+	Awaited []arrivals.WantedHelp // see [For]
 }
 
 // For returns the help that is among someone's gaps, with any pickup and emailed wishes. The earliest comes first.
-func For(j *marketplace.Journey, gaps []marketplace.Gap, now marketplace.Instant) (all []marketplace.WantedHelp) {
-	if marketplace.LandedBy(j.Lands) < now { // saves wording what most people lack
+func For(j *arrivals.Journey, gaps []command.Gap, now core.Instant) (all []arrivals.WantedHelp) {
+	if core.LandedBy(j.Lands) < now { // saves wording what most people lack
 		all = j.AwaitedHelp()
 	} else {
 		all = beforeLanding(j, gaps, now)
 	}
 	for _, m := range j.Messages {
 		kind, asks := m.Topic.Help()
-		listed := slices.ContainsFunc(all, func(h marketplace.WantedHelp) bool { return h.Kind == kind })
+		listed := slices.ContainsFunc(all, func(h arrivals.WantedHelp) bool { return h.Kind == kind })
 		if asks && !listed && !m.FollowedUp && !m.Matched {
-			all = append(all, marketplace.WantedHelp{Kind: kind, Due: m.On})
+			all = append(all, arrivals.WantedHelp{Kind: kind, Due: m.On})
 		}
 	}
-	slices.SortStableFunc(all, func(x, y marketplace.WantedHelp) int { return cmp.Compare(x.Due, y.Due) })
+	slices.SortStableFunc(all, func(x, y arrivals.WantedHelp) int { return cmp.Compare(x.Due, y.Due) })
 	return all
 }
 
-func beforeLanding(j *marketplace.Journey, gaps []marketplace.Gap, now marketplace.Instant) (all []marketplace.WantedHelp) {
-	gaps = slices.DeleteFunc(slices.Clone(gaps), func(g marketplace.Gap) bool { return !g.OfPickup() })
+func beforeLanding(j *arrivals.Journey, gaps []command.Gap, now core.Instant) (all []arrivals.WantedHelp) {
+	gaps = slices.DeleteFunc(slices.Clone(gaps), func(g command.Gap) bool { return !g.OfPickup() })
 	row := j.Lacks(gaps, now, 0)
-	if wants := row.Missing(); slices.Contains(wants, marketplace.WantBuddy) || slices.Contains(wants, marketplace.WantHelp) {
+	if wants := row.Missing(); slices.Contains(wants, arrivals.WantBuddy) || slices.Contains(wants, arrivals.WantHelp) {
 		all = j.AwaitedHelp()
 	}
-	i := slices.IndexFunc(row.Lacks, func(l marketplace.Lack) bool { return l.Want == marketplace.WantPickup })
+	i := slices.IndexFunc(row.Lacks, func(l arrivals.Lack) bool { return l.Want == arrivals.WantPickup })
 	if i < 0 {
 		return all
 	}
-	pickup := marketplace.WantedHelp{Kind: marketplace.OfferPickup, Due: j.Lands.Date()}
+	pickup := arrivals.WantedHelp{Kind: core.OfferPickup, Due: j.Lands.Date()}
 	if row.Lacks[i].Gap == nil {
-		pickup.State = marketplace.HelpRequested
+		pickup.State = arrivals.HelpRequested
 	}
 	return append(all, pickup)
 }
 
 // Recent returns the help in one state that fell due, or lost its volunteer, in the last 4 weeks. A buddy counts for as
 // long as the step to find one is due.
-func Recent(j *marketplace.Journey, state marketplace.HelpState) []marketplace.WantedHelp {
-	return slices.DeleteFunc(j.AwaitedHelp(), func(h marketplace.WantedHelp) bool {
+func Recent(j *arrivals.Journey, state arrivals.HelpState) []arrivals.WantedHelp {
+	return slices.DeleteFunc(j.AwaitedHelp(), func(h arrivals.WantedHelp) bool {
 		since := max(h.Due, h.Reopened)
 		if !j.Leads || h.State != state || since > j.Today {
 			return true
 		}
 		step := j.Step("buddy_named")
-		isChased := h.Kind == marketplace.OfferBuddy && step != nil && !step.Chased.IsZero()
+		isChased := h.Kind == core.OfferBuddy && step != nil && !step.Chased.IsZero()
 		return since+recentDays <= j.Today && !isChased
 	})
 }
@@ -116,13 +118,13 @@ func RecentHeadline(people int) string {
 }
 
 // Status returns the state of some awaited help in a few words.
-func Status(h marketplace.WantedHelp) string {
-	return [...]string{marketplace.HelpNeeded: "No volunteer", marketplace.HelpRequested: "Requested", marketplace.HelpSilent: "No contact"}[h.State]
+func Status(h arrivals.WantedHelp) string {
+	return [...]string{arrivals.HelpNeeded: "No volunteer", arrivals.HelpRequested: "Requested", arrivals.HelpSilent: "No contact"}[h.State]
 }
 
 // Detail says when some help is due, or asks about its silent volunteer.
-func Detail(h marketplace.WantedHelp) string {
-	if h.State == marketplace.HelpSilent {
+func Detail(h arrivals.WantedHelp) string {
+	if h.State == arrivals.HelpSilent {
 		return "No contact has been recorded. Have they met?"
 	}
 	return "Due " + h.Due.Long()

@@ -4,39 +4,42 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Ways returns what the user can do about some awaited help, the best first.
-func Ways(j *marketplace.Journey, h marketplace.WantedHelp) []marketplace.Way {
-	ask := marketplace.AskVolunteer{Arrival: j.Arrival, Wanted: h.Kind}
-	find := marketplace.Way{Label: "Find a volunteer", Do: ask, Open: true}
+func Ways(j *arrivals.Journey, h arrivals.WantedHelp) []command.Way {
+	ask := volunteers.AskVolunteer{Arrival: j.Arrival, Wanted: h.Kind}
+	find := command.Way{Label: "Find a volunteer", Do: ask, Open: true}
 	switch {
 	case !j.Leads:
 		return nil
-	case h.State == marketplace.HelpSilent:
-		return []marketplace.Way{
-			{Label: "Yes, they have met", Do: marketplace.LogContact{Pairing: h.Pairing}, Open: true},
-			{Label: "Not yet", Do: marketplace.LogContact{Pairing: h.Pairing, How: marketplace.ContactMissed}},
+	case h.State == arrivals.HelpSilent:
+		return []command.Way{
+			{Label: "Yes, they have met", Do: volunteers.LogContact{Pairing: h.Pairing}, Open: true},
+			{Label: "Not yet", Do: volunteers.LogContact{Pairing: h.Pairing, How: core.ContactMissed}},
 			{Label: "Find someone else", Do: Replace{Pairing: h.Pairing, Next: ask}},
 		}
-	case h.State == marketplace.HelpRequested:
+	case h.State == arrivals.HelpRequested:
 		find.Label = "View request"
 	case !h.OrCoach && slices.Contains(j.Help, h): // the questionnaire has it
-		return []marketplace.Way{find, {Label: "No longer needed", Do: Withdraw{Arrival: j.Arrival, Kind: h.Kind, Pairing: h.Pairing}}}
+		return []command.Way{find, {Label: "No longer needed", Do: Withdraw{Arrival: j.Arrival, Kind: h.Kind, Pairing: h.Pairing}}}
 	}
-	return []marketplace.Way{find}
+	return []command.Way{find}
 }
 
 // Want adds one wish to someone's answers, so that they are listed until a volunteer accepts.
 type Want struct {
-	Arrival marketplace.ID
-	Kind    marketplace.OfferKind
+	Arrival core.ID
+	Kind    core.OfferKind
 }
 
-// Decide implements [marketplace.Command].
-func (c Want) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	change, err := setWish(v, c.Arrival, c.Kind, marketplace.WishYes)
+// Decide implements [command.Command].
+func (c Want) Decide(v command.View) ([]core.Draft, error) {
+	change, err := setWish(v, c.Arrival, c.Kind, core.WishYes)
 	if err != nil {
 		return nil, err
 	}
@@ -45,19 +48,19 @@ func (c Want) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 
 // Withdraw removes one wish from someone's answers. Those are encrypted, whereas a tick would name the help.
 type Withdraw struct {
-	Arrival marketplace.ID
-	Kind    marketplace.OfferKind
-	Pairing marketplace.ID // to end as well, if its volunteer has left
+	Arrival core.ID
+	Kind    core.OfferKind
+	Pairing core.ID // to end as well, if its volunteer has left
 }
 
-// Decide implements [marketplace.Command].
-func (c Withdraw) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	change, err := setWish(v, c.Arrival, c.Kind, marketplace.WishNo)
+// Decide implements [command.Command].
+func (c Withdraw) Decide(v command.View) ([]core.Draft, error) {
+	change, err := setWish(v, c.Arrival, c.Kind, core.WishNo)
 	if err != nil {
 		return nil, err
 	}
 	if !c.Pairing.IsZero() {
-		change = marketplace.Batch{Commands: []marketplace.Command{change, marketplace.FinishPairing{Pairing: c.Pairing, To: marketplace.PairingEnded}}}
+		change = command.Batch{Commands: []command.Command{change, volunteers.FinishPairing{Pairing: c.Pairing, To: core.PairingEnded}}}
 	}
 	return change.Decide(v)
 }
@@ -65,57 +68,57 @@ func (c Withdraw) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 // Replace frees a volunteer's place. It also records the wish, so that the person is listed until someone else
 // accepts.
 type Replace struct {
-	Pairing  marketplace.ID
-	Next     marketplace.AskVolunteer // for the window to open first
-	Unsuited bool                     // so the volunteer is never suggested to this person again
+	Pairing  core.ID
+	Next     volunteers.AskVolunteer // for the window to open first
+	Unsuited bool                    // so the volunteer is never suggested to this person again
 }
 
-// Decide implements [marketplace.Command].
-func (c Replace) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Replace) Decide(v command.View) ([]core.Draft, error) {
 	o, err := v.OfferOfPairing(c.Pairing)
 	if err != nil {
 		return nil, err
 	}
 	p, found := o.PairingByID(c.Pairing)
-	if !found || !c.Unsuited && (o.Facts.Kind.OneOff() || o.Facts.Kind == marketplace.OfferOther) {
-		return nil, marketplace.Errorf(marketplace.Refused, "You can only replace a volunteer for ongoing help, such as mentoring. Cancel this help instead.")
+	if !found || !c.Unsuited && (o.Facts.Kind.OneOff() || o.Facts.Kind == core.OfferOther) {
+		return nil, core.Errorf(core.Refused, "You can only replace a volunteer for ongoing help, such as mentoring. Cancel this help instead.")
 	}
-	cancel := marketplace.TakeBackPairing{Pairing: c.Pairing, Reason: marketplace.ReasonPlansChanged}
+	cancel := volunteers.TakeBackPairing{Pairing: c.Pairing, Reason: core.ReasonPlansChanged}
 	if c.Unsuited {
-		cancel.Reason = marketplace.ReasonNotSuitable
+		cancel.Reason = core.ReasonNotSuitable
 	}
-	words, err := o.Words(v.Text)
+	words, err := volunteers.Words(o, v.Text)
 	if err != nil {
 		return nil, err
 	}
-	if !o.Facts.Kind.IsFollowedUp() || marketplace.IsConfidentialHelp(words[marketplace.FieldTitle]) {
+	if !o.Facts.Kind.IsFollowedUp() || volunteers.IsConfidentialHelp(words[core.FieldTitle]) {
 		return cancel.Decide(v)
 	}
-	wish, err := setWish(v, p.Facts.Arrival, o.Facts.Kind, marketplace.WishYes)
+	wish, err := setWish(v, p.Facts.Arrival, o.Facts.Kind, core.WishYes)
 	if err != nil {
 		return nil, err
 	}
-	return marketplace.Batch{Commands: []marketplace.Command{cancel, wish}}.Decide(v)
+	return command.Batch{Commands: []command.Command{cancel, wish}}.Decide(v)
 }
 
-func setWish(v marketplace.View, arrival marketplace.ID, kind marketplace.OfferKind, wish marketplace.Wish) (marketplace.Command, error) {
-	if kind == marketplace.OfferBuddy {
-		return marketplace.RecordAnswers{Arrival: arrival, Buddy: wish}, nil
+func setWish(v command.View, arrival core.ID, kind core.OfferKind, wish core.Wish) (command.Command, error) {
+	if kind == core.OfferBuddy {
+		return arrivals.RecordAnswers{Arrival: arrival, Buddy: wish}, nil
 	}
 	a, err := v.Arrival(arrival)
 	if err != nil {
 		return nil, err
 	}
-	known, err := a.MatchFacts(v.Opened)
+	known, err := volunteers.ArrivalMatchFacts(a, v.Opened)
 	if err != nil {
 		return nil, err
 	}
 	if !known.Readable { // their other wishes would be lost
-		return nil, marketplace.Errorf(marketplace.Refused, "This computer cannot read this person’s answers. Ask one of their recruitment leads to do this.")
+		return nil, core.Errorf(core.Refused, "This computer cannot read this person’s answers. Ask one of their recruitment leads to do this.")
 	}
 	kinds := slices.DeleteFunc(known.Answers.Help(), func(name string) bool { return name == kind.String() })
-	if wish == marketplace.WishYes {
+	if wish == core.WishYes {
 		kinds = append(kinds, kind.String())
 	}
-	return marketplace.RecordAnswers{Arrival: arrival, Texts: map[marketplace.Field]string{marketplace.FieldHelp: strings.Join(kinds, ",")}}, nil
+	return arrivals.RecordAnswers{Arrival: arrival, Texts: map[core.Field]string{core.FieldHelp: strings.Join(kinds, ",")}}, nil
 }

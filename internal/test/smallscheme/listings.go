@@ -3,20 +3,21 @@ package smallscheme
 import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Photo adds a photo to a room, and returns the JPEG. Only the computer that answers for the room has it.
 // Each colour gives a different photo.
-func (s *Scheme) Photo(room m.ID, colour byte, caption string) []byte {
+func (s *Scheme) Photo(room core.ID, colour byte, caption string) []byte {
 	s.T.Helper()
-	jpeg, err := uitest.Photo(m.BlobID{colour})
+	jpeg, err := uitest.Photo(core.BlobID{colour})
 	expect.NoError(s.T, err)
 	on := s.AnswersFor(room)
 	blob, err := on.PutPhoto(s.T.Context(), jpeg)
 	expect.NoError(s.T, err)
-	s.Do(on, m.AddPhoto{Room: room, Photo: blob, Width: 80, Height: 60, Size: len(jpeg), Caption: caption})
+	s.Do(on, rooms.AddPhoto{Room: room, Photo: blob, Width: 80, Height: 60, Size: len(jpeg), Caption: caption})
 	return jpeg
 }
 

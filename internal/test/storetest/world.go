@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -22,7 +24,7 @@ type World struct {
 // Computer is a store and its user.
 type Computer struct {
 	*sqlite.Store
-	marketplace.Actor
+	core.Actor
 }
 
 // Options gives a store the world's clock.
@@ -45,7 +47,7 @@ func (w *World) Add(s *sqlite.Store, err error) *Computer {
 }
 
 // Invite returns the invited person's computer.
-func (w *World) Invite(by *Computer, c marketplace.InvitePerson) *Computer {
+func (w *World) Invite(by *Computer, c members.InvitePerson) *Computer {
 	w.T.Helper()
 	w.Now = w.Now.Add(w.Tick)
 	invitation, err := by.Invite(w.T.Context(), c)
@@ -55,7 +57,7 @@ func (w *World) Invite(by *Computer, c marketplace.InvitePerson) *Computer {
 }
 
 // Do runs a command and shares it.
-func (w *World) Do(on *Computer, c marketplace.Command) marketplace.Receipt {
+func (w *World) Do(on *Computer, c command.Command) command.Receipt {
 	w.T.Helper()
 	w.Now = w.Now.Add(w.Tick)
 	receipt, err := on.Do(w.T.Context(), c)

@@ -1,14 +1,14 @@
 // Package accessrows says which entries belong in the access log. The store and package accesslog share it.
 package accessrows
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // IsMembership reports whether an entry of the system changes who has access, or their name.
-func IsMembership(e *marketplace.Entry) bool {
+func IsMembership(e *core.Entry) bool {
 	switch e.Fact.(type) {
-	case *marketplace.SystemFounded, *marketplace.MemberInvited, *marketplace.MemberUninvited, *marketplace.MemberJoined,
-		*marketplace.MemberUpheld, *marketplace.MemberRevoked, *marketplace.MemberRevokedV2, *marketplace.MemberDated,
-		*marketplace.MemberRoles, *marketplace.NodeNamed, *marketplace.MemberRenamed:
+	case *core.SystemFounded, *core.MemberInvited, *core.MemberUninvited, *core.MemberJoined,
+		*core.MemberUpheld, *core.MemberRevoked, *core.MemberRevokedV2, *core.MemberDated,
+		*core.MemberRoles, *core.NodeNamed, *core.MemberRenamed:
 		return true
 	}
 	return false
@@ -16,16 +16,16 @@ func IsMembership(e *marketplace.Entry) bool {
 
 // IsAboutArrival reports whether an entry erases or merges an arrival of org, asks to move them, or is an outsider's choice
 // of a member as their lead or pastoral contact. The trust's own leads make such choices every day.
-func IsAboutArrival(sys *marketplace.System, e *marketplace.Entry, org string) bool {
+func IsAboutArrival(sys *core.System, e *core.Entry, org string) bool {
 	switch f := e.Fact.(type) {
-	case *marketplace.ArrivalErased:
+	case *core.ArrivalErased:
 		return len(f.Lifts) == 0
-	case *marketplace.ArrivalJoined:
+	case *core.ArrivalJoined:
 		return f.Kept
-	case *marketplace.ArrivalMoveAsked:
+	case *core.ArrivalMoveAsked:
 		return f.Org != ""
-	case *marketplace.TeamNamed:
-		if f.Person.IsZero() || f.Role > marketplace.TeamPastoral {
+	case *core.TeamNamed:
+		if f.Person.IsZero() || f.Role > core.TeamPastoral {
 			return false
 		}
 		_, author := sys.StandingOf(e.Ref)

@@ -14,7 +14,9 @@ import (
 	"testing/cryptotest"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/today"
@@ -166,7 +168,7 @@ func (w *world) play(r row) []outcome {
 			outcomes[i].inPack, outcomes[i].resend = w.readPack(s)
 		}
 	}
-	w.listen(r, func(who person, about m.ID, kind m.TaskKind) {
+	w.listen(r, func(who person, about core.ID, kind core.TaskKind) {
 		// Something that names no stage counts for all of them. The guest's lead needs to know which guest is affected.
 		general := who != lead && !slices.ContainsFunc(w.stages, func(s stage) bool { return s.involves(about) })
 		for i, s := range w.stages {
@@ -178,12 +180,14 @@ func (w *world) play(r row) []outcome {
 	return outcomes
 }
 
-func (s stage) involves(id m.ID) bool { return id == s.guest || id == s.listing || id == s.agreement }
+func (s stage) involves(id core.ID) bool {
+	return id == s.guest || id == s.listing || id == s.agreement
+}
 
 var timeOfDay = regexp.MustCompile(`\d\d:\d\d`)
 
 // listen reports every task and notice. A lead's task to phone the host is how the host hears.
-func (w *world) listen(r row, hear func(who person, about m.ID, kind m.TaskKind)) {
+func (w *world) listen(r row, hear func(who person, about core.ID, kind core.TaskKind)) {
 	for who := lead; who < people; who++ {
 		if !slices.Contains(w.Online, w.on[who]) || who != lead && r.leavesOpen(who) {
 			continue
@@ -192,36 +196,36 @@ func (w *world) listen(r row, hear func(who person, about m.ID, kind m.TaskKind)
 			switch task.Kind {
 			case notice.TaskTelephone:
 				hear(host, task.About, task.Kind)
-			case m.TaskPlaceArrival, m.TaskConfirmBooking: // she has one until she confirms, so different advice is news
-				hear(who, task.About, task.Kind+m.TaskKind(": "+timeOfDay.ReplaceAllString(task.Detail, "")))
-			case m.TaskJourneySteps: // routine, apart from sending the pack again
+			case command.TaskPlaceArrival, command.TaskConfirmBooking: // she has one until she confirms, so different advice is news
+				hear(who, task.About, task.Kind+core.TaskKind(": "+timeOfDay.ReplaceAllString(task.Detail, "")))
+			case arrivals.TaskJourneySteps: // routine, apart from sending the pack again
 			default:
 				hear(who, task.About, task.Kind)
 			}
 		}
 	}
-	for _, n := range must(w.on[lead].Notices(w.T.Context(), m.ID{})) {
+	for _, n := range must(w.on[lead].Notices(w.T.Context(), core.ID{})) {
 		if n.Current {
 			hear(host, n.Key.About, "notice:"+n.Key.Kind)
 		}
 	}
 }
 
-func (w *world) tasks(who person) []m.Task {
+func (w *world) tasks(who person) []command.Task {
 	return must(w.on[who].Agenda(w.T.Context(), today.Query{Every: true, Limit: 500})).Tasks
 }
 
 func (w *world) stateOf(s stage) (state string, open bool) {
-	expect.NoError(w.T, w.on[lead].WithView(w.T.Context(), func(v m.View) error {
+	expect.NoError(w.T, w.on[lead].WithView(w.T.Context(), func(v command.View) error {
 		state = "void"
 		if s.isBed() {
 			if b, ok := must(v.Room(s.listing)).BookingByID(s.agreement); ok {
-				is := b.StateAt(m.InstantOf(w.Now))
+				is := b.StateAt(core.InstantOf(w.Now))
 				state, open = is.Label(), is.Open()
 			}
 		} else if p, ok := must(v.Offer(s.listing)).PairingByID(s.agreement); ok {
-			is := p.StateAt(m.InstantOf(w.Now))
-			state, open = is.Label(), is == m.PairingAsked || is == m.PairingAccepted
+			is := p.StateAt(core.InstantOf(w.Now))
+			state, open = is.Label(), is == core.PairingAsked || is == core.PairingAccepted
 		}
 		return nil
 	}))
@@ -234,7 +238,7 @@ func (w *world) readPack(s stage) (named, outOfDate bool) {
 	}
 	p, err := pack.Read(w.T.Context(), w.on[lead].Store, s.guest, w.Now)
 	if err != nil {
-		expect.NotEqual(w.T, m.CodeOf(err), "internal", err)
+		expect.NotEqual(w.T, core.CodeOf(err), "internal", err)
 		return false, false
 	}
 	wanted := strings.Fields(memberName)[0]

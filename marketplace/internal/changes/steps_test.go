@@ -6,10 +6,17 @@ import (
 	"reflect"
 	"time"
 
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // step is part of a change. It is given the stages that the row applies to.
@@ -20,9 +27,9 @@ type step struct {
 }
 
 // each runs a command once for each record that the stages have.
-func each[C m.Command](who person, record func(scene) m.ID, command func(scene) C) step {
+func each[C command.Command](who person, record func(scene) core.ID, command func(scene) C) step {
 	return step{reflect.TypeFor[C]().String(), who, func(w *world, stages []stage) {
-		done := map[m.ID]bool{{}: true}
+		done := map[core.ID]bool{{}: true}
 		for _, at := range stages {
 			s := scene{w, at}
 			if id := record(s); !done[id] {
@@ -33,27 +40,27 @@ func each[C m.Command](who person, record func(scene) m.ID, command func(scene) 
 	}}
 }
 
-func by[C m.Command](who person, command func(scene) C) step {
-	return each(who, func(s scene) m.ID { return s.member }, command)
+func by[C command.Command](who person, command func(scene) C) step {
+	return each(who, func(s scene) core.ID { return s.member }, command)
 }
 
-func eachGuest[C m.Command](who person, command func(scene) C) step {
-	return each(who, func(s scene) m.ID { return s.guest }, command)
+func eachGuest[C command.Command](who person, command func(scene) C) step {
+	return each(who, func(s scene) core.ID { return s.guest }, command)
 }
 
-func eachRoom[C m.Command](who person, command func(scene) C) step {
-	return each(who, func(s scene) m.ID { return s.listingIf(s.isBed()) }, command)
+func eachRoom[C command.Command](who person, command func(scene) C) step {
+	return each(who, func(s scene) core.ID { return s.listingIf(s.isBed()) }, command)
 }
 
-func eachOffer[C m.Command](who person, command func(scene) C) step {
-	return each(who, func(s scene) m.ID { return s.listingIf(!s.isBed()) }, command)
+func eachOffer[C command.Command](who person, command func(scene) C) step {
+	return each(who, func(s scene) core.ID { return s.listingIf(!s.isBed()) }, command)
 }
 
-func (s stage) listingIf(wanted bool) m.ID {
+func (s stage) listingIf(wanted bool) core.ID {
 	if wanted {
 		return s.listing
 	}
-	return m.ID{}
+	return core.ID{}
 }
 
 func wait(days int) step {
@@ -66,17 +73,17 @@ var (
 	merge = by(coordinator, func(s scene) membermerge.Merge {
 		return membermerge.Merge{Keep: s.member, Duplicate: s.duplicate}
 	})
-	loseComputer = by(coordinator, func(s scene) m.RevokeDevice {
-		return m.RevokeDevice{Device: s.on[host].Store.Device(), Reason: m.ReasonLost}
+	loseComputer = by(coordinator, func(s scene) members.RevokeDevice {
+		return members.RevokeDevice{Device: s.on[host].Store.Device(), Reason: core.ReasonLost}
 	})
 	withdrawApproval = by(theirLead, func(s scene) safety.Approve {
-		return safety.Approve{People: []m.ID{s.member}, Checks: usualChecks, Withdraw: true}
+		return safety.Approve{People: []core.ID{s.member}, Checks: usualChecks, Withdraw: true}
 	})
-	closeRecord = eachGuest(lead, func(s scene) m.CloseArrival {
-		return m.CloseArrival{Arrival: s.guest, Reason: m.ReasonArrivalCancelled}
+	closeRecord = eachGuest(lead, func(s scene) arrivals.CloseArrival {
+		return arrivals.CloseArrival{Arrival: s.guest, Reason: core.ReasonArrivalCancelled}
 	})
-	arrangeTwice = eachGuest(lead, func(s scene) m.Arrange {
-		c := m.Arrange{Arrival: s.guest, Gap: s.need()}
+	arrangeTwice = eachGuest(lead, func(s scene) arrivals.Arrange {
+		c := arrivals.Arrange{Arrival: s.guest, Gap: s.need()}
 		if s.progress == underWay {
 			c.Nights.From = s.today() + 1
 		}
@@ -86,16 +93,16 @@ var (
 	rebookTaxis = step{run: func(w *world, stages []stage) {
 		w.Now = w.Now.Add(time.Minute)
 		for _, s := range stages {
-			if s.help != m.OfferPickup {
-				must(w.on[lead].Do(w.T.Context(), m.Arrange{Arrival: s.guest, Gap: m.GapPickup}))
+			if s.help != core.OfferPickup {
+				must(w.on[lead].Do(w.T.Context(), arrivals.Arrange{Arrival: s.guest, Gap: core.GapPickup}))
 			}
 		}
 	}}
 )
 
-func approve(daysFromNow m.Date) step {
+func approve(daysFromNow core.Date) step {
 	return by(theirLead, func(s scene) safety.Approve {
-		return safety.Approve{People: []m.ID{s.member}, Checks: usualChecks, On: s.today() + daysFromNow}
+		return safety.Approve{People: []core.ID{s.member}, Checks: usualChecks, On: s.today() + daysFromNow}
 	})
 }
 
@@ -107,58 +114,62 @@ func policy(edit func(*safety.Policy)) step {
 	})
 }
 
-func roles(org string, roles m.Roles) step {
-	return by(coordinator, func(s scene) m.ChangeRoles { return m.ChangeRoles{Person: s.member, Org: org, Roles: roles} })
-}
-
-func lodgerLimit(n int) step {
-	return by(host, func(s scene) m.ChangeHome { return m.ChangeHome{Home: s.home, LodgerLimit: n} })
-}
-
-func editRoom(edit func(*m.RoomFacts)) step {
-	return eachRoom(host, func(s scene) m.ChangeRoom {
-		facts := s.roomFacts()
-		edit(&facts)
-		return m.ChangeRoom{Room: s.listing, Facts: facts}
+func roles(org string, roles core.Roles) step {
+	return by(coordinator, func(s scene) members.ChangeRoles {
+		return members.ChangeRoles{Person: s.member, Org: org, Roles: roles}
 	})
 }
 
-func importRoom(edit func(*m.ImportRoom)) step {
-	return eachRoom(theirLead, func(s scene) m.ImportRoom {
+func lodgerLimit(n int) step {
+	return by(host, func(s scene) rooms.ChangeHome { return rooms.ChangeHome{Home: s.home, LodgerLimit: n} })
+}
+
+func editRoom(edit func(*core.RoomFacts)) step {
+	return eachRoom(host, func(s scene) rooms.ChangeRoom {
+		facts := s.roomFacts()
+		edit(&facts)
+		return rooms.ChangeRoom{Room: s.listing, Facts: facts}
+	})
+}
+
+func importRoom(edit func(*imports.ImportRoom)) step {
+	return eachRoom(theirLead, func(s scene) imports.ImportRoom {
 		c := s.importedRoom()
 		edit(&c)
 		return c
 	})
 }
 
-func moveRoom(who person, to m.RoomState) step {
-	return eachRoom(who, func(s scene) m.MoveRoom { return m.MoveRoom{Room: s.listing, To: to, Reason: m.ReasonOther} })
+func moveRoom(who person, to core.RoomState) step {
+	return eachRoom(who, func(s scene) bookings.MoveRoom {
+		return bookings.MoveRoom{Room: s.listing, To: to, Reason: core.ReasonOther}
+	})
 }
 
-func block(from m.Date) step {
-	return eachRoom(host, func(s scene) m.BlockDates { return m.BlockDates{Room: s.listing, Ranges: s.days(from, from+2)} })
+func block(from core.Date) step {
+	return eachRoom(host, func(s scene) rooms.BlockDates { return rooms.BlockDates{Room: s.listing, Ranges: s.days(from, from+2)} })
 }
 
-func editOffer(edit func(scene, *m.OfferFacts)) step {
-	return eachOffer(host, func(s scene) m.ChangeOffer {
+func editOffer(edit func(scene, *core.OfferFacts)) step {
+	return eachOffer(host, func(s scene) volunteers.ChangeOffer {
 		facts := s.offerFacts()
 		edit(s, &facts)
-		return m.ChangeOffer{Offer: s.listing, Facts: facts}
+		return volunteers.ChangeOffer{Offer: s.listing, Facts: facts}
 	})
 }
 
-func moveOffer(to m.OfferState) step {
-	return eachOffer(host, func(s scene) m.MoveOffer { return m.MoveOffer{Offer: s.listing, To: to} })
+func moveOffer(to core.OfferState) step {
+	return eachOffer(host, func(s scene) volunteers.MoveOffer { return volunteers.MoveOffer{Offer: s.listing, To: to} })
 }
 
-func editGuest(edit func(*m.ArrivalFacts)) step {
-	return eachGuest(lead, func(s scene) m.ChangeArrival {
+func editGuest(edit func(*core.ArrivalFacts)) step {
+	return eachGuest(lead, func(s scene) arrivals.ChangeArrival {
 		facts := s.guestFacts()
 		edit(&facts)
-		return m.ChangeArrival{Arrival: s.guest, Facts: facts}
+		return arrivals.ChangeArrival{Arrival: s.guest, Facts: facts}
 	})
 }
 
-func editPersonal(edit func(*m.Personal)) step {
-	return eachGuest(lead, func(s scene) m.EditPersonal { return m.EditPersonal{Arrival: s.guest, Edit: edit} })
+func editPersonal(edit func(*core.Personal)) step {
+	return eachGuest(lead, func(s scene) arrivals.EditPersonal { return arrivals.EditPersonal{Arrival: s.guest, Edit: edit} })
 }

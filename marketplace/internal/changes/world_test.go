@@ -10,11 +10,19 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const (
@@ -23,7 +31,7 @@ const (
 	address               = "14 Invented Road, Guildford GU2 7XX"
 	otherAddress          = "9 Madeup Lane, Guildford GU2 9ZZ"
 
-	helps       = m.RoleHost | m.RoleVolunteer
+	helps       = core.RoleHost | core.RoleVolunteer
 	usualChecks = safety.AllChecks &^ safety.CheckDBS
 	lodgers     = 4
 	nights      = 56
@@ -57,12 +65,12 @@ const (
 // stage is a column of the table. Each has its own guest, whose other needs are met outside Settle.
 type stage struct {
 	name     string
-	help     m.OfferKind // zero for a bed
+	help     core.OfferKind // zero for a bed
 	progress progress
 	given    string
 	landsIn  int // days
 
-	guest, listing, agreement m.ID
+	guest, listing, agreement core.ID
 }
 
 var columns = []stage{
@@ -70,11 +78,11 @@ var columns = []stage{
 	{name: "accepted bed", progress: accepted, given: "Bola", landsIn: 10},
 	{name: "confirmed bed", progress: confirmed, given: "Chipo", landsIn: 10},
 	{name: "stay under way", progress: underWay, given: "Divya", landsIn: -3},
-	{name: "requested pickup", help: m.OfferPickup, progress: requested, given: "Esi", landsIn: 10},
-	{name: "accepted pickup", help: m.OfferPickup, progress: accepted, given: "Femi", landsIn: 11},
-	{name: "requested buddy", help: m.OfferBuddy, progress: requested, given: "Gita", landsIn: 10},
-	{name: "accepted buddy", help: m.OfferBuddy, progress: accepted, given: "Imani", landsIn: 10},
-	{name: "buddy under way", help: m.OfferBuddy, progress: underWay, given: "Joy", landsIn: -3},
+	{name: "requested pickup", help: core.OfferPickup, progress: requested, given: "Esi", landsIn: 10},
+	{name: "accepted pickup", help: core.OfferPickup, progress: accepted, given: "Femi", landsIn: 11},
+	{name: "requested buddy", help: core.OfferBuddy, progress: requested, given: "Gita", landsIn: 10},
+	{name: "accepted buddy", help: core.OfferBuddy, progress: accepted, given: "Imani", landsIn: 10},
+	{name: "buddy under way", help: core.OfferBuddy, progress: underWay, given: "Joy", landsIn: -3},
 }
 
 func (s stage) isBed() bool { return s.help == 0 }
@@ -84,11 +92,11 @@ func (s stage) isAgreed() bool {
 	return s.progress >= confirmed || s.progress == accepted && !s.isBed()
 }
 
-func (s stage) need() m.GapKind {
+func (s stage) need() core.GapKind {
 	if s.isBed() {
-		return m.GapBed
+		return core.GapBed
 	}
-	return m.GapPickup
+	return core.GapPickup
 }
 
 // setting is how a world differs from the usual one.
@@ -112,7 +120,7 @@ type world struct {
 	on     [people]*storetest.Computer
 	writer person // who ran the last command
 
-	member, duplicate, home m.ID
+	member, duplicate, home core.ID
 	stages                  []stage
 }
 
@@ -129,7 +137,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-func founding(on m.Date) sqlite.Founding {
+func founding(on core.Date) sqlite.Founding {
 	f := markettest.Founding(on)
 	return sqlite.Founding{
 		System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap,
@@ -152,7 +160,7 @@ func build(t *testing.T, in setting) *world {
 	w.addPeople()
 	w.addRooms()
 	if in.lapsing {
-		w.Now = monday.AddDate(0, 0, -m.OfferLasts)
+		w.Now = monday.AddDate(0, 0, -core.OfferLasts)
 	}
 	w.addOffers()
 	w.do(coordinator, approvalRequired())
@@ -199,7 +207,7 @@ func (w *world) switchOn(who person) {
 }
 
 // do runs a command, and returns the ID of any record that it began. A lead acts for a member with no computer.
-func (w *world) do(who person, c m.Command) m.ID {
+func (w *world) do(who person, c command.Command) core.ID {
 	w.T.Helper()
 	if who == host && w.noComputer {
 		who = theirLead
@@ -234,13 +242,13 @@ func (w *world) roomManager() person {
 	return host
 }
 
-func (w *world) today() m.Date { return m.DateOf(w.Now) }
+func (w *world) today() core.Date { return core.DateOf(w.Now) }
 
-func (w *world) days(from, to m.Date) []m.Range {
-	return []m.Range{{From: w.today() + from, To: w.today() + to}}
+func (w *world) days(from, to core.Date) []core.Range {
+	return []core.Range{{From: w.today() + from, To: w.today() + to}}
 }
 
-func (w *world) rooms() (rooms []m.ID) {
+func (w *world) rooms() (rooms []core.ID) {
 	for _, s := range w.stages {
 		if s.isBed() {
 			rooms = append(rooms, s.listing)
@@ -255,19 +263,19 @@ func (w *world) addPeople() {
 		w.dirs[who] = w.T.TempDir()
 	}
 	w.on[coordinator] = w.Add(sqlite.Found(ctx, w.dirs[coordinator], founding(w.today()), w.Options()))
-	join := func(who person, name, org string, roles m.Roles) {
-		invitation := must(w.on[coordinator].Invite(ctx, m.InvitePerson{Name: name, Org: org, Roles: roles}))
+	join := func(who person, name, org string, roles core.Roles) {
+		invitation := must(w.on[coordinator].Invite(ctx, members.InvitePerson{Name: name, Org: org, Roles: roles}))
 		w.on[who] = w.Add(sqlite.Join(ctx, w.dirs[who], invitation, w.Options()))
 	}
-	add := func(name string) m.ID {
-		return m.PersonOf(w.Do(w.on[coordinator], m.ImportPerson{Name: name, Org: hostTrust, Roles: helps}).Refs[0])
+	add := func(name string) core.ID {
+		return core.PersonOf(w.Do(w.on[coordinator], imports.ImportPerson{Name: name, Org: hostTrust, Roles: helps}).Refs[0])
 	}
-	join(lead, "Lea Okafor", guestTrust, m.RoleLead)
+	join(lead, "Lea Okafor", guestTrust, core.RoleLead)
 	if w.crossed {
-		invitation := must(w.on[coordinator].Invite(ctx, m.InvitePerson{Person: w.on[lead].Actor.Person}))
+		invitation := must(w.on[coordinator].Invite(ctx, members.InvitePerson{Person: w.on[lead].Actor.Person}))
 		w.on[laptop] = w.Add(sqlite.Join(ctx, w.dirs[laptop], invitation, w.Options()))
 	}
-	join(theirLead, "Ned Shaw", hostTrust, m.RoleLead)
+	join(theirLead, "Ned Shaw", hostTrust, core.RoleLead)
 	if w.noComputer {
 		w.member = add(memberName)
 	} else {
@@ -275,12 +283,12 @@ func (w *world) addPeople() {
 		w.member = w.on[host].Actor.Person
 	}
 	w.duplicate = add("Johanna Price")
-	w.do(host, m.SetContact{Person: w.member, Phone: new("07700 900100")})
+	w.do(host, amend.SetContact{Person: w.member, Phone: new("07700 900100")})
 }
 
 func (w *world) addRooms() {
 	if !w.fromList {
-		w.home = w.do(host, m.AddHome{LodgerLimit: lodgers, Address: address})
+		w.home = w.do(host, rooms.AddHome{LodgerLimit: lodgers, Address: address})
 	}
 	for i, at := range w.stages {
 		switch s := (scene{w, at}); {
@@ -289,21 +297,21 @@ func (w *world) addRooms() {
 			written := w.Do(w.on[theirLead], s.importedRoom()).Subjects
 			w.stages[i].listing = written[len(written)-1]
 		case s.isBed():
-			w.stages[i].listing = w.do(host, m.ListRoom{
-				Facts: s.roomFacts(), Words: m.RoomWords{Title: s.name}, Week: rent, Live: true, Safety: s.safetyChecks(),
+			w.stages[i].listing = w.do(host, rooms.ListRoom{
+				Facts: s.roomFacts(), Words: rooms.RoomWords{Title: s.name}, Week: rent, Live: true, Safety: s.safetyChecks(),
 			})
 		}
 	}
 }
 
 func (w *world) addOffers() {
-	offers := map[m.OfferKind]m.ID{}
+	offers := map[core.OfferKind]core.ID{}
 	for i, at := range w.stages {
 		if at.isBed() {
 			continue
 		}
 		if offers[at.help].IsZero() {
-			offers[at.help] = w.do(host, m.MakeOffer{Facts: scene{w, at}.offerFacts()})
+			offers[at.help] = w.do(host, volunteers.MakeOffer{Facts: scene{w, at}.offerFacts()})
 		}
 		w.stages[i].listing = offers[at.help]
 	}
@@ -325,13 +333,13 @@ func (w *world) arrange(chosen func(stage) bool) {
 	}
 }
 
-func (w *world) addGuest(s stage) m.ID {
-	guest := w.do(lead, m.RecordArrival{Facts: s.guestFacts(), Personal: s.personal()})
-	if s.help != m.OfferPickup {
-		w.do(lead, m.Arrange{Arrival: guest, Gap: m.GapPickup})
+func (w *world) addGuest(s stage) core.ID {
+	guest := w.do(lead, arrivals.RecordArrival{Facts: s.guestFacts(), Personal: s.personal()})
+	if s.help != core.OfferPickup {
+		w.do(lead, arrivals.Arrange{Arrival: guest, Gap: core.GapPickup})
 	}
 	if !s.isBed() {
-		w.do(lead, m.Arrange{Arrival: guest, Gap: m.GapBed, Address: "Station Hotel"})
+		w.do(lead, arrivals.Arrange{Arrival: guest, Gap: core.GapBed, Address: "Station Hotel"})
 	}
 	return guest
 }
@@ -341,16 +349,16 @@ func (w *world) advance(desk person, s *stage, to progress) {
 	switch {
 	case to == requested && s.isBed():
 		first := s.guestFacts().At.Date()
-		dates := m.Range{From: first, To: first + nights}
-		s.agreement = w.do(desk, m.RequestBooking{Room: s.listing, Arrivals: []m.ID{s.guest}, Dates: dates})
+		dates := core.Range{From: first, To: first + nights}
+		s.agreement = w.do(desk, bookings.RequestBooking{Room: s.listing, Arrivals: []core.ID{s.guest}, Dates: dates})
 	case to == requested:
-		s.agreement = w.do(desk, m.AskVolunteer{Offer: s.listing, Arrival: s.guest})
+		s.agreement = w.do(desk, volunteers.AskVolunteer{Offer: s.listing, Arrival: s.guest})
 	case to == accepted && s.isBed():
-		w.do(w.roomManager(), m.AcceptBooking{Booking: s.agreement})
+		w.do(w.roomManager(), bookings.AcceptBooking{Booking: s.agreement})
 	case to == accepted:
-		w.do(host, m.AcceptPairing{Pairing: s.agreement, Phone: "07700 900100"})
+		w.do(host, volunteers.AcceptPairing{Pairing: s.agreement, Phone: "07700 900100"})
 	case s.isBed():
-		w.do(desk, m.ConfirmBooking{Booking: s.agreement})
+		w.do(desk, bookings.ConfirmBooking{Booking: s.agreement})
 	}
 }
 
@@ -359,10 +367,10 @@ func (w *world) begin() {
 	for _, s := range w.stages {
 		switch {
 		case s.progress == underWay && s.isBed():
-			w.do(lead, m.MarkArrived{Booking: s.agreement, On: s.guestFacts().At.Date()})
-			w.do(w.roomManager(), m.RecordRightToRent{Booking: s.agreement, ByHost: true, On: w.today() - 4, Unlimited: true})
+			w.do(lead, bookings.MarkArrived{Booking: s.agreement, On: s.guestFacts().At.Date()})
+			w.do(w.roomManager(), bookings.RecordRightToRent{Booking: s.agreement, ByHost: true, On: w.today() - 4, Unlimited: true})
 		case s.progress == underWay:
-			w.do(host, m.LogContact{Pairing: s.agreement})
+			w.do(host, volunteers.LogContact{Pairing: s.agreement})
 		}
 	}
 }
@@ -377,47 +385,47 @@ func (w *world) tellEveryone(desk person) {
 	}
 	for _, task := range w.tasks(desk) {
 		for _, way := range task.Ways() {
-			if told, ok := way.Do.(m.RecordNotices); ok {
+			if told, ok := way.Do.(bookings.RecordNotices); ok {
 				w.do(desk, told)
 			}
 		}
 	}
 }
 
-func (s stage) guestFacts() m.ArrivalFacts {
-	return m.ArrivalFacts{
-		Org: guestTrust, Site: "RA201", Group: "nurse", Route: m.RouteInternational, Airport: "LHR", Nights: nights,
-		At: m.InstantOf(monday.AddDate(0, 0, s.landsIn)), Needs: m.NeedStepFree | m.NeedOwnBathroom,
+func (s stage) guestFacts() core.ArrivalFacts {
+	return core.ArrivalFacts{
+		Org: guestTrust, Site: "RA201", Group: "nurse", Route: core.RouteInternational, Airport: "LHR", Nights: nights,
+		At: core.InstantOf(monday.AddDate(0, 0, s.landsIn)), Needs: core.NeedStepFree | core.NeedOwnBathroom,
 	}
 }
 
-func (s stage) personal() m.Personal {
-	return m.Personal{Given: s.given, Family: "Invented", Phone: "07700 900200", Flight: "VS101"}
+func (s stage) personal() core.Personal {
+	return core.Personal{Given: s.given, Family: "Invented", Phone: "07700 900200", Flight: "VS101"}
 }
 
-func (w *world) roomFacts() m.RoomFacts {
-	return m.RoomFacts{
-		Home: w.home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: m.BedDouble, Guests: 1,
-		Bathroom: m.BathroomPrivate, Shared: m.SharedYes, Features: m.StepFree, Guards: m.Furnished,
+func (w *world) roomFacts() core.RoomFacts {
+	return core.RoomFacts{
+		Home: w.home, Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: core.BedDouble, Guests: 1,
+		Bathroom: core.BathroomPrivate, Shared: core.SharedYes, Features: core.StepFree, Guards: core.Furnished,
 	}
 }
 
-func (w *world) safetyChecks() m.RoomSafety {
-	return m.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: w.today(), COAlarm: w.today(), Electrical: w.today()}
+func (w *world) safetyChecks() rooms.RoomSafety {
+	return rooms.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: w.today(), COAlarm: w.today(), Electrical: w.today()}
 }
 
-func (s scene) importedRoom() m.ImportRoom {
+func (s scene) importedRoom() imports.ImportRoom {
 	facts := s.roomFacts()
-	facts.HostOrg, facts.Import = hostTrust, m.ImportKey(m.AggregateRoom, hostTrust, s.name)
-	return m.ImportRoom{
-		Facts: facts, Known: m.StepFree, Words: m.RoomWords{Title: s.name}, Week: rent, Owner: s.member, Address: address,
+	facts.HostOrg, facts.Import = hostTrust, core.ImportKey(core.AggregateRoom, hostTrust, s.name)
+	return imports.ImportRoom{
+		Facts: facts, Known: core.StepFree, Words: rooms.RoomWords{Title: s.name}, Week: rent, Owner: s.member, Address: address,
 		Checks: s.safetyChecks(),
 	}
 }
 
-func (s scene) offerFacts() m.OfferFacts {
-	facts := m.OfferFacts{Kind: s.help, Volunteer: s.member, Org: hostTrust, Capacity: 3}
-	if s.help == m.OfferPickup {
+func (s scene) offerFacts() core.OfferFacts {
+	facts := core.OfferFacts{Kind: s.help, Volunteer: s.member, Org: hostTrust, Capacity: 3}
+	if s.help == core.OfferPickup {
 		facts.Airports, facts.Capacity = []string{"LHR"}, 2
 	}
 	return facts

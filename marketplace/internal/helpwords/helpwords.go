@@ -4,7 +4,7 @@ package helpwords
 import (
 	"cmp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // tasks are keyed by the type's code.
@@ -18,4 +18,4 @@ var tasks = map[string]string{
 }
 
 // Task completes "They have been asked to".
-func Task(kind marketplace.OfferKind) string { return cmp.Or(tasks[kind.String()], "help") }
+func Task(kind core.OfferKind) string { return cmp.Or(tasks[kind.String()], "help") }

@@ -4,13 +4,13 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 func TestEveryNamedTypeOfHelpHasItsOwnWords(t *testing.T) {
-	const unknown = marketplace.OfferKind(255)
+	const unknown = core.OfferKind(255)
 	seen := map[string]bool{Task(unknown): true}
-	for kind := marketplace.OfferPickup; kind.Label() != unknown.Label(); kind++ {
+	for kind := core.OfferPickup; kind.Label() != unknown.Label(); kind++ {
 		expect.Equal(t, seen[Task(kind)], false, kind)
 		seen[Task(kind)] = true
 	}

@@ -5,13 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Limit is what the rule means for one draft. The zero value changes nothing.
 type Limit struct {
-	Without []marketplace.DeviceID // these computers must not be able to open it
-	Stops   []marketplace.ID       // the stops that require that
+	Without []core.DeviceID // these computers must not be able to open it
+	Stops   []core.ID       // the stops that require that
 
 	ForThem bool // it is addressed to someone who is kept away
 	ByThem  bool // its author is kept from the guest, and it is not about their own agreement
@@ -21,8 +23,8 @@ type Limit struct {
 //
 // A draft is about a guest if it holds her ID, or that of one of her bookings or pairings. So a new kind of entry is
 // covered without being listed here.
-func (r *Rule) Limits(v marketplace.View, index marketplace.TieIndex, drafts []marketplace.Draft) ([]Limit, error) {
-	limits, about := make([]Limit, len(drafts)), map[marketplace.ID][]marketplace.Tie{}
+func (r *Rule) Limits(v command.View, index command.TieIndex, drafts []core.Draft) ([]Limit, error) {
+	limits, about := make([]Limit, len(drafts)), map[core.ID][]command.Tie{}
 	guests := slices.Collect(maps.Keys(r.Orders))
 	ties, err := index.Ties(guests)
 	if err != nil {
@@ -32,11 +34,11 @@ func (r *Rule) Limits(v marketplace.View, index marketplace.TieIndex, drafts []m
 		about[t.Agreement] = append(about[t.Agreement], t)
 	}
 	for _, guest := range guests {
-		about[guest] = []marketplace.Tie{{Guest: guest}}
+		about[guest] = []command.Tie{{Guest: guest}}
 	}
-	delete(about, marketplace.ID{})
+	delete(about, core.ID{})
 	for _, d := range drafts {
-		if f, ok := d.Fact.(*marketplace.ArrivalJoined); ok && len(about[f.Other]) > 0 { // a merge copies her details
+		if f, ok := d.Fact.(*core.ArrivalJoined); ok && len(about[f.Other]) > 0 { // a merge copies her details
 			about[f.Arrival] = slices.Concat(about[f.Arrival], about[f.Other])
 		}
 	}
@@ -46,7 +48,7 @@ func (r *Rule) Limits(v marketplace.View, index marketplace.TieIndex, drafts []m
 			return nil, err
 		}
 		if len(mentioned) > 0 { // it may begin a booking that a later draft accepts
-			about[marketplace.SubjectOf(v.Next(i))] = mentioned
+			about[core.SubjectOf(v.Next(i))] = mentioned
 		}
 		orders, err := hostsKeptFrom(d, index)
 		if err != nil {
@@ -68,32 +70,32 @@ func (r *Rule) Limits(v marketplace.View, index marketplace.TieIndex, drafts []m
 	return limits, nil
 }
 
-func (l *Limit) add(v marketplace.View, d marketplace.Draft, o Order) {
-	l.Without = append(l.Without, computersOf(v.System(), func(a marketplace.Actor) bool {
+func (l *Limit) add(v command.View, d core.Draft, o Order) {
+	l.Without = append(l.Without, computersOf(v.System(), func(a core.Actor) bool {
 		return o.Keeps(a) && a.Device != v.Actor().Device
 	})...)
 	if !o.Stop.IsZero() && !slices.Contains(l.Stops, o.Stop) {
 		l.Stops = append(l.Stops, o.Stop)
 	}
-	_, forLeads := d.Fact.(*marketplace.LeadsNoted)
+	_, forLeads := d.Fact.(*core.LeadsNoted)
 	if seals := d.Private.Seal; !forLeads && len(seals) > 0 && len(seals[0].To) > 0 {
 		l.ForThem = l.ForThem || slices.Contains(o.People, seals[0].To[0].Person)
 	}
 }
 
 // mentions returns the ties whose IDs are in a draft's subject, fact or sealed fields.
-func mentions(d marketplace.Draft, index marketplace.TieIndex, about map[marketplace.ID][]marketplace.Tie) (found []marketplace.Tie, _ error) {
-	if note, ok := d.Fact.(*marketplace.LeadsNoted); len(about) == 0 || ok && note.Topic == marketplace.NoteStop {
+func mentions(d core.Draft, index command.TieIndex, about map[core.ID][]command.Tie) (found []command.Tie, _ error) {
+	if note, ok := d.Fact.(*core.LeadsNoted); len(about) == 0 || ok && note.Topic == core.NoteStop {
 		return nil, nil // a lead who missed a stop might place a guest with that person
 	}
 	body, err := index.Encode(d.Fact)
-	for body = append(body, d.Subject[:]...); len(body) >= len(marketplace.ID{}); body = body[1:] {
-		found = append(found, about[marketplace.ID(body)]...)
+	for body = append(body, d.Subject[:]...); len(body) >= len(core.ID{}); body = body[1:] {
+		found = append(found, about[core.ID(body)]...)
 	}
 	for _, seal := range d.Private.Seal {
 		for _, value := range seal.Fields {
 			for line := range strings.SplitSeq(value, "\n") {
-				if id, err := marketplace.ParseID(line); err == nil {
+				if id, err := core.ParseID(line); err == nil {
 					found = append(found, about[id]...)
 				}
 			}
@@ -103,11 +105,11 @@ func mentions(d marketplace.Draft, index marketplace.TieIndex, about map[marketp
 }
 
 // hostsKeptFrom returns an order against a guest's past and present hosts, if the draft is something that she confides.
-func hostsKeptFrom(d marketplace.Draft, index marketplace.TieIndex) ([]Order, error) {
-	if len(d.Private.Seal) == 0 || !marketplace.IsKeptFromHosts(d.Private.Seal[0].Fields) {
+func hostsKeptFrom(d core.Draft, index command.TieIndex) ([]Order, error) {
+	if len(d.Private.Seal) == 0 || !arrivals.IsKeptFromHosts(d.Private.Seal[0].Fields) {
 		return nil, nil
 	}
-	ties, err := index.Ties([]marketplace.ID{marketplace.RecordOf(d.Subject, d.Fact)})
+	ties, err := index.Ties([]core.ID{core.RecordOf(d.Subject, d.Fact)})
 	var hosts Order
 	for _, t := range ties {
 		if t.Hosted && !t.Person.IsZero() {
@@ -118,26 +120,26 @@ func hostsKeptFrom(d marketplace.Draft, index marketplace.TieIndex) ([]Order, er
 }
 
 // Skips reports whether a duty must wait until the stop has ended.
-func (l *Limit) Skips(duty marketplace.Draft) bool {
+func (l *Limit) Skips(duty core.Draft) bool {
 	switch duty.Fact.(type) {
-	case *marketplace.KeeperAccepted, *marketplace.LeadsNoted: // no other computer may be able to write these
+	case *core.KeeperAccepted, *core.LeadsNoted: // no other computer may be able to write these
 		return false
 	}
 	return len(duty.Private.Seal) > 0 && (l.ForThem || l.ByThem)
 }
 
 // Refusal returns an error if a person's command must not write the draft. It gives no reason.
-func (l *Limit) Refusal(d marketplace.Draft) error {
+func (l *Limit) Refusal(d core.Draft) error {
 	switch d.Fact.(type) {
-	case *marketplace.LeadsNoted, *marketplace.StepTicked, *marketplace.AnswersGiven, *marketplace.DetailsSaved:
+	case *core.LeadsNoted, *core.StepTicked, *core.AnswersGiven, *core.DetailsSaved:
 		return nil // they change no plan
-	case *marketplace.PartyBriefed:
+	case *core.PartyBriefed:
 		if l.ForThem {
-			return marketplace.Errorf(marketplace.Refused, "%s", marketplace.NotAvailable)
+			return core.Errorf(core.Refused, "%s", command.NotAvailable)
 		}
 	}
 	if l.ByThem {
-		return marketplace.Errorf(marketplace.Changed, "%s", NotNow)
+		return core.Errorf(core.Changed, "%s", NotNow)
 	}
 	return nil
 }

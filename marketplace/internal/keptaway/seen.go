@@ -6,20 +6,20 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Seen is a position in each computer's log, by the start of its key. Unlike a time, it cannot be upset by a slow clock
 // or by a lead who was offline.
 type Seen map[string]uint64
 
-func logOf(ref marketplace.Ref) string { return hex.EncodeToString(ref.Device[:8]) }
+func logOf(ref core.Ref) string { return hex.EncodeToString(ref.Device[:8]) }
 
 // Add moves a position on to include an entry.
-func (s Seen) Add(ref marketplace.Ref) { s[logOf(ref)] = max(s[logOf(ref)], ref.Seq) }
+func (s Seen) Add(ref core.Ref) { s[logOf(ref)] = max(s[logOf(ref)], ref.Seq) }
 
 // Has reports whether an entry is included.
-func (s Seen) Has(ref marketplace.Ref) bool { return ref.Seq <= s[logOf(ref)] }
+func (s Seen) Has(ref core.Ref) bool { return ref.Seq <= s[logOf(ref)] }
 
 // String returns the stored form, which [ParseSeen] reads.
 func (s Seen) String() string {

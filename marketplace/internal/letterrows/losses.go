@@ -4,7 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Cause is why a letter has gone.
@@ -20,18 +20,18 @@ const (
 // Loss is what a guardian's computer remembers of a letter that has gone: never its text or its author. Every lost
 // letter has one of the same size, so the size of the record does not show which were concerns.
 type Loss struct {
-	Letter   marketplace.ID
-	Concern  marketplace.ID // zero if the letter was not a concern for this guardian
-	Position int32          // in its concern; 0 raised it
-	Written  marketplace.Date
-	Noticed  marketplace.Date
+	Letter   core.ID
+	Concern  core.ID // zero if the letter was not a concern for this guardian
+	Position int32   // in its concern; 0 raised it
+	Written  core.Date
+	Noticed  core.Date
 	Cause    Cause
 }
 
 // ConcernID returns the id of the concern that a code's public key signs.
-func ConcernID(writer []byte) marketplace.ID {
+func ConcernID(writer []byte) core.ID {
 	sum := sha256.Sum256(writer)
-	return marketplace.ID(sum[:])
+	return core.ID(sum[:])
 }
 
 // Identify sets Concern and Position from the header that package speakup gives a letter. It ignores a bad header.

@@ -1,10 +1,10 @@
 package letterrows
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // Place names a letter in one data file. The id alone is not enough, because another entry can claim it.
 type Place struct {
-	Letter marketplace.ID
+	Letter core.ID
 	Entry  int64
 }
 

@@ -4,7 +4,8 @@ package outofhours
 import (
 	"regexp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -15,11 +16,11 @@ const Topic = "out_of_hours"
 var Dialable = regexp.MustCompile(`\+(?:[\p{Zs}\p{Pd}().]{0,3}\d){10,}|\(?\b0(?:[\p{Zs}\p{Pd}().]{0,3}\d){9,}`)
 
 // Text returns the trust's English text, else the system's, if it has a phone number. Every member can read it.
-func Text(v marketplace.View, org string) (string, error) {
-	all, err := v.Statements(marketplace.WordsSet{}.Kind())
-	words := marketplace.WordsOf(v.System(), all, org, marketplace.DateOf(v.Now()))
+func Text(v command.View, org string) (string, error) {
+	all, err := v.Statements(core.WordsSet{}.Kind())
+	words := command.WordsOf(v.System(), all, org, core.DateOf(v.Now()))
 	for _, owner := range []string{org, ""} {
-		if text := written.WithoutMistyped(words.Current(owner, Topic, marketplace.English).Text); Dialable.MatchString(text) {
+		if text := written.WithoutMistyped(words.Current(owner, Topic, command.English).Text); Dialable.MatchString(text) {
 			return text, err
 		}
 	}

@@ -6,21 +6,24 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports"
 )
 
 type arrivalCells struct {
-	marketplace.ArrivalFacts
-	marketplace.Personal
+	core.ArrivalFacts
+	core.Personal
 }
 
-func arrivalCellsOf(f marketplace.ArrivalFacts, opened map[marketplace.Field]string) *arrivalCells {
-	return &arrivalCells{f.Unsealed(opened), marketplace.PersonalOf(opened)}
+func arrivalCellsOf(f core.ArrivalFacts, opened map[core.Field]string) *arrivalCells {
+	return &arrivalCells{f.Unsealed(opened), guests.PersonalOf(opened)}
 }
 
 // Arrival removes the old values from a row about an arrival, and returns the person's name.
-func (r *Row) Arrival(id marketplace.ID, c *marketplace.ImportArrival) (name string, _ error) {
-	records, err := marketplace.RecordsOf(r.v, id)
+func (r *Row) Arrival(id core.ID, c *imports.ImportArrival) (name string, _ error) {
+	records, err := guests.RecordsOf(r.v, id)
 	if err != nil || records[0].Erased {
 		return "", err
 	}
@@ -70,7 +73,7 @@ func (r *Row) Arrival(id marketplace.ID, c *marketplace.ImportArrival) (name str
 
 // arrivalHistory returns the history of the record that was kept. If the row is about a duplicate that was merged into
 // it, the duplicate's details come just before the merge, because those are what the row's list said.
-func (r *Row) arrivalHistory(kept, id marketplace.ID) ([]*marketplace.Entry, error) {
+func (r *Row) arrivalHistory(kept, id core.ID) ([]*core.Entry, error) {
 	history, err := r.history(kept)
 	if history = standing(r.m, history, refOf); err != nil || kept == id || len(history) == 0 {
 		return history, err
@@ -80,34 +83,34 @@ func (r *Row) arrivalHistory(kept, id marketplace.ID) ([]*marketplace.Entry, err
 		return history, err
 	}
 	merged := duplicate[len(duplicate)-1]
-	at := slices.IndexFunc(history, func(e *marketplace.Entry) bool { return merged.Before(e) })
+	at := slices.IndexFunc(history, func(e *core.Entry) bool { return merged.Before(e) })
 	if at < 0 {
 		at = len(history)
 	}
-	before := slices.DeleteFunc(slices.Clone(history[:at]), func(e *marketplace.Entry) bool { return !describesArrival(e) })
+	before := slices.DeleteFunc(slices.Clone(history[:at]), func(e *core.Entry) bool { return !describesArrival(e) })
 	return slices.Concat(history[:at], standing(r.m, duplicate, refOf), before[max(0, len(before)-1):], history[at:]), nil
 }
 
 // ListedLanding returns the day of landing that an import last gave an arrival, or zero.
-func (r *Row) ListedLanding(id marketplace.ID) (day marketplace.Date, _ error) {
+func (r *Row) ListedLanding(id core.ID) (day core.Date, _ error) {
 	history, err := r.history(id)
 	for _, e := range history {
 		if r.m.runOf(e.Ref) == nil {
 			continue
 		}
 		switch f := e.Fact.(type) {
-		case *marketplace.ArrivalRecorded:
+		case *core.ArrivalRecorded:
 			day = f.Facts.At.Date()
-		case *marketplace.ArrivalChanged:
+		case *core.ArrivalChanged:
 			day = f.Facts.At.Date()
 		}
 	}
 	return day, err
 }
 
-func describesArrival(e *marketplace.Entry) bool {
+func describesArrival(e *core.Entry) bool {
 	switch e.Fact.(type) {
-	case *marketplace.ArrivalRecorded, *marketplace.ArrivalChanged:
+	case *core.ArrivalRecorded, *core.ArrivalChanged:
 		return true
 	}
 	return false
@@ -120,42 +123,42 @@ const (
 	cellInUK  = "in the UK"
 )
 
-func teamCell(role marketplace.TeamRole) string { return fmt.Sprint("team ", int(role)) }
-func answerCell(f marketplace.Field) string     { return fmt.Sprint("answer ", uint(f)) }
+func teamCell(role core.TeamRole) string { return fmt.Sprint("team ", int(role)) }
+func answerCell(f core.Field) string     { return fmt.Sprint("answer ", uint(f)) }
 
 // answerValue ignores the order of an answer's choices.
-func answerValue(f marketplace.Field, text string) string {
-	if f != marketplace.FieldHelp && f != marketplace.FieldMatchBy {
+func answerValue(f core.Field, text string) string {
+	if f != core.FieldHelp && f != core.FieldMatchBy {
 		return plain(text)
 	}
 	return strings.Join(slices.Compact(slices.Sorted(strings.SplitSeq(text, ","))), ",")
 }
 
 // readArrival adds an entry to the trail. It returns the record as the entry has it, or nil for any other entry.
-func (r *Row) readArrival(t trail, e *marketplace.Entry) (cells *arrivalCells, _ error) {
+func (r *Row) readArrival(t trail, e *core.Entry) (cells *arrivalCells, _ error) {
 	opened, err := r.v.Opened(e.Ref)
 	switch f := e.Fact.(type) {
-	case *marketplace.ArrivalRecorded:
+	case *core.ArrivalRecorded:
 		cells = arrivalCellsOf(f.Facts, opened)
-	case *marketplace.ArrivalChanged:
+	case *core.ArrivalChanged:
 		cells = arrivalCellsOf(f.Facts, opened)
-	case *marketplace.TeamNamed:
-		t.set(e.Ref, teamCell(f.Role), f.Person.String()+plain(opened[marketplace.FieldName]))
-		t.set(e.Ref, teamCell(f.Role)+" contact", plain(opened[marketplace.FieldPhone]))
-	case *marketplace.AnswersGiven:
-		if f.Buddy != marketplace.WishUnsaid {
+	case *core.TeamNamed:
+		t.set(e.Ref, teamCell(f.Role), f.Person.String()+plain(opened[core.FieldName]))
+		t.set(e.Ref, teamCell(f.Role)+" contact", plain(opened[core.FieldPhone]))
+	case *core.AnswersGiven:
+		if f.Buddy != core.WishUnsaid {
 			t.set(e.Ref, cellBuddy, fmt.Sprint(f.Buddy))
 		}
 		for field, text := range opened {
 			t.set(e.Ref, answerCell(field), answerValue(field, text))
 		}
-	case *marketplace.StepTicked:
-		if f.Step == marketplace.StepInUK {
+	case *core.StepTicked:
+		if f.Step == core.StepInUK {
 			t.set(e.Ref, cellInUK, fmt.Sprint(f.State))
 		}
-		if f.Step == marketplace.DayStart && f.State == marketplace.StepOpen {
+		if f.Step == core.DayStart && f.State == core.StepOpen {
 			t.set(e.Ref, cellStart, "")
-		} else if f.Step == marketplace.DayStart {
+		} else if f.Step == core.DayStart {
 			t.set(e.Ref, cellStart, f.On.String())
 		}
 	}
@@ -166,23 +169,23 @@ func (r *Row) readArrival(t trail, e *marketplace.Entry) (cells *arrivalCells, _
 }
 
 // journey returns j with its old values emptied.
-func (r *Row) journey(t trail, j marketplace.ImportedJourney) *marketplace.ImportedJourney {
+func (r *Row) journey(t trail, j arrivals.ImportedJourney) *arrivals.ImportedJourney {
 	old := func(cell, value, label string) bool { return r.keeps(t[cell], value, t.last(cell), label) }
 	for role, m := range j.Team {
-		cell, who := teamCell(marketplace.TeamRole(role)), m.Person.String()+plain(m.Name)
+		cell, who := teamCell(core.TeamRole(role)), m.Person.String()+plain(m.Name)
 		if m.Named && (old(cell, who, "team") || who == t.last(cell) && old(cell+" contact", plain(m.Contact), "team")) {
-			j.Team[role] = marketplace.TeamMember{}
+			j.Team[role] = core.TeamMember{}
 		}
 	}
-	if j.Answers.Buddy != marketplace.WishUnsaid && old(cellBuddy, fmt.Sprint(j.Answers.Buddy), "answer about a buddy") {
-		j.Answers.Buddy = marketplace.WishUnsaid
+	if j.Answers.Buddy != core.WishUnsaid && old(cellBuddy, fmt.Sprint(j.Answers.Buddy), "answer about a buddy") {
+		j.Answers.Buddy = core.WishUnsaid
 	}
-	texts := map[marketplace.Field]string{}
+	texts := map[core.Field]string{}
 	for field, text := range j.Answers.Texts {
 		if old(answerCell(field), answerValue(field, text), "questionnaire answers") {
 			continue
 		}
-		if field == marketplace.FieldHelp {
+		if field == core.FieldHelp {
 			text = r.withoutRemovedWishes(t[answerCell(field)], text)
 		}
 		texts[field] = text

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -56,20 +56,20 @@ func plain(text string) string { return strings.Join(strings.Fields(text), " ") 
 // step is a value that a cell had, and the entry that set it.
 type step struct {
 	value string
-	entry marketplace.Ref
+	entry core.Ref
 }
 
 // trail holds the values of each cell of a record, oldest first.
 type trail map[string][]step
 
-func (t trail) set(entry marketplace.Ref, cell, value string) {
+func (t trail) set(entry core.Ref, cell, value string) {
 	if len(t[cell]) == 0 || t.last(cell) != value {
 		t[cell] = append(t[cell], step{value, entry})
 	}
 }
 
 // add notes the values of the struct that p points to.
-func (t trail) add(entry marketplace.Ref, p any) {
+func (t trail) add(entry core.Ref, p any) {
 	for name, v := range fieldsOf(p) {
 		t.set(entry, name, valueOf(name, v))
 	}
@@ -88,7 +88,7 @@ func (r *Row) isOld(steps []step, value string) bool {
 }
 
 // replacedBy reports whether some writer has changed a cell since it last had a value.
-func replacedBy(steps []step, value string, wrote func(marketplace.Ref) bool) bool {
+func replacedBy(steps []step, value string, wrote func(core.Ref) bool) bool {
 	for _, s := range slices.Backward(steps) {
 		if s.value == value {
 			break
@@ -124,8 +124,8 @@ func (r *Row) goesBack(steps []step, value, label string) bool {
 	if !slices.Contains(r.InDoubt, label) {
 		r.InDoubt = append(r.InDoubt, label)
 	}
-	if r.GoBack != marketplace.SwitchKept {
-		return r.GoBack == marketplace.SwitchOn
+	if r.GoBack != core.SwitchKept {
+		return r.GoBack == core.SwitchOn
 	}
 	r.NeedsAnswer = r.NeedsAnswer || mayBeLatest
 	return mayBeLatest

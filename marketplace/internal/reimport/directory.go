@@ -1,7 +1,7 @@
 package reimport
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 )
 
@@ -9,7 +9,7 @@ import (
 // the entry. A row with the entry's ID is an edit of Settle's own export, so it may replace typed words.
 func (r *Row) Item(versions []directory.Version, row *directory.Details, current directory.Details, hasID bool) (staysRemoved bool) {
 	t := trail{}
-	versions = standing(r.m, append([]directory.Version{{}}, versions...), func(v directory.Version) marketplace.Ref { return v.Ref })
+	versions = standing(r.m, append([]directory.Version{{}}, versions...), func(v directory.Version) core.Ref { return v.Ref })
 	for _, v := range versions[1:] {
 		t.add(v.Ref, &v.Details)
 		staysRemoved = v.Removed

@@ -1,7 +1,7 @@
 // Package reimport stops a list that is imported again from bringing back values that have since been changed.
 //
 // Nothing from a list is stored twice. A record's history already has every value that it has had, and a
-// [marketplace.ListImported] statement says which of its entries an import wrote. A cell is out of date if the record
+// [core.ListImported] statement says which of its entries an import wrote. A cell is out of date if the record
 // has had its value at any time since this list last changed that cell. If the list has never changed it, or an earlier
 // version of Settle did the import, the whole history counts. Any other return to an earlier value needs the user's answer.
 package reimport
@@ -11,7 +11,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 )
 
 // Offers is [List.What] for offers of help.
@@ -30,48 +32,48 @@ func ListOf(what, file string, headings []string) List {
 }
 
 // Statement drafts what must follow the entries that one transaction of an import writes.
-func (l List) Statement(v marketplace.View, entries int, answers []marketplace.FormAnswer) []marketplace.Draft {
-	if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+func (l List) Statement(v command.View, entries int, answers []core.FormAnswer) []core.Draft {
+	if !v.Actor().Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		answers = nil
 	}
 	if entries+len(answers) == 0 {
 		return nil
 	}
-	return []marketplace.Draft{{Fact: &marketplace.ListImported{Entries: entries, What: l.What, Name: l.name, Layout: l.layout, Answers: answers}}}
+	return []core.Draft{{Fact: &core.ListImported{Entries: entries, What: l.What, Name: l.name, Layout: l.layout, Answers: answers}}}
 }
 
 // Undo wraps the command that undoes a transaction of an import, so that the list's values count as new again.
 type Undo struct {
-	marketplace.Command
-	Last marketplace.Ref // of that transaction
+	command.Command
+	Last core.Ref // of that transaction
 }
 
-// Decide implements [marketplace.Command].
-func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+// Decide implements [command.Command].
+func (c Undo) Decide(v command.View) ([]core.Draft, error) {
 	memory, err := Read(v, List{})
 	if err != nil {
 		return nil, err
 	}
-	if past, ok := marketplace.ViewAs[marketplace.PastView](v); ok {
+	if past, ok := command.ViewAs[command.PastView](v); ok {
 		v = withoutUndone{past, memory, c.Last}
 	}
 	drafts, err := c.Command.Decide(v)
 	if err != nil || len(drafts) == 0 {
 		return nil, err
 	}
-	return append(drafts, marketplace.Draft{Fact: &marketplace.ListImported{Entries: len(drafts), What: "undo", Undoes: c.Last}}), nil
+	return append(drafts, core.Draft{Fact: &core.ListImported{Entries: len(drafts), What: "undo", Undoes: c.Last}}), nil
 }
 
 // withoutUndone hides the later imports that have been undone, so that they do not count as changes to a record.
 type withoutUndone struct {
-	marketplace.PastView
+	command.PastView
 	memory *Memory
-	after  marketplace.Ref
+	after  core.Ref
 }
 
-func (v withoutUndone) Unwrap() marketplace.View { return v.PastView }
+func (v withoutUndone) Unwrap() command.View { return v.PastView }
 
-func (v withoutUndone) History(id marketplace.ID) ([]*marketplace.Entry, error) {
+func (v withoutUndone) History(id core.ID) ([]*core.Entry, error) {
 	all, err := v.PastView.History(id)
 	for i, e := range slices.Backward(all) {
 		if e.Ref.Device == v.after.Device && e.Ref.Seq <= v.after.Seq {
@@ -83,8 +85,8 @@ func (v withoutUndone) History(id marketplace.ID) ([]*marketplace.Entry, error) 
 
 // run is one transaction of an import or an undo.
 type run struct {
-	*marketplace.ListImported
-	ref marketplace.Ref // of the statement
+	*core.ListImported
+	ref core.Ref // of the statement
 }
 
 func (r *run) isUndo() bool { return r != nil && !r.Undoes.IsZero() }
@@ -92,19 +94,19 @@ func (r *run) isUndo() bool { return r != nil && !r.Undoes.IsZero() }
 // Memory is what all computers know of earlier imports, as it concerns one list.
 type Memory struct {
 	list     List
-	runs     map[marketplace.DeviceID][]run // in the order of each log
-	answered map[marketplace.ID]marketplace.Instant
-	seen     bool              // a file with this name has been imported
-	began    marketplace.Clock // of the first statement; earlier imports left none
+	runs     map[core.DeviceID][]run // in the order of each log
+	answered map[core.ID]core.Instant
+	seen     bool       // a file with this name has been imported
+	began    core.Clock // of the first statement; earlier imports left none
 }
 
 // Read returns the memory for a list.
-func Read(v marketplace.View, list List) (*Memory, error) {
-	m := &Memory{list: list, runs: map[marketplace.DeviceID][]run{}, answered: map[marketplace.ID]marketplace.Instant{}}
-	all, err := v.Statements(marketplace.ListImported{}.Kind())
-	undone := map[marketplace.Ref]bool{}
+func Read(v command.View, list List) (*Memory, error) {
+	m := &Memory{list: list, runs: map[core.DeviceID][]run{}, answered: map[core.ID]core.Instant{}}
+	all, err := v.Statements(core.ListImported{}.Kind())
+	undone := map[core.Ref]bool{}
 	for _, s := range slices.Backward(all) {
-		f, ok := s.Fact.(*marketplace.ListImported)
+		f, ok := s.Fact.(*core.ListImported)
 		if !ok {
 			continue
 		}
@@ -130,13 +132,13 @@ func Read(v marketplace.View, list List) (*Memory, error) {
 }
 
 // Answered returns the time of the latest answer that has been imported about a record or member, or zero.
-func (m *Memory) Answered(about marketplace.ID) marketplace.Instant { return m.answered[about] }
+func (m *Memory) Answered(about core.ID) core.Instant { return m.answered[about] }
 
 // Seen reports whether a file with the list's name has been imported.
 func (m *Memory) Seen() bool { return m.seen }
 
 // KindOf returns the [List.What] of the import that wrote an entry, or "".
-func (m *Memory) KindOf(entry marketplace.Ref) string {
+func (m *Memory) KindOf(entry core.Ref) string {
 	if r := m.runOf(entry); r != nil {
 		return r.What
 	}
@@ -144,9 +146,9 @@ func (m *Memory) KindOf(entry marketplace.Ref) string {
 }
 
 // runOf returns the transaction that wrote an entry, or nil if it was not an import or an undo.
-func (m *Memory) runOf(entry marketplace.Ref) *run {
+func (m *Memory) runOf(entry core.Ref) *run {
 	runs := m.runs[entry.Device]
-	i, _ := slices.BinarySearchFunc(runs, entry, func(r run, entry marketplace.Ref) int { return r.ref.Compare(entry) })
+	i, _ := slices.BinarySearchFunc(runs, entry, func(r run, entry core.Ref) int { return r.ref.Compare(entry) })
 	if i == len(runs) || runs[i].ref.Seq-entry.Seq > uint64(runs[i].Entries) {
 		return nil
 	}
@@ -154,8 +156,8 @@ func (m *Memory) runOf(entry marketplace.Ref) *run {
 }
 
 // standing removes from a history each undo, with the changes that it undid. The first entry always stays.
-func standing[E any](m *Memory, history []E, ref func(E) marketplace.Ref) (kept []E) {
-	undone := map[marketplace.Ref]bool{}
+func standing[E any](m *Memory, history []E, ref func(E) core.Ref) (kept []E) {
+	undone := map[core.Ref]bool{}
 	for _, e := range history {
 		if r := m.runOf(ref(e)); r.isUndo() {
 			undone[r.Undoes], undone[r.ref] = true, true
@@ -169,20 +171,20 @@ func standing[E any](m *Memory, history []E, ref func(E) marketplace.Ref) (kept 
 	return kept
 }
 
-func refOf(e *marketplace.Entry) marketplace.Ref { return e.Ref }
+func refOf(e *core.Entry) core.Ref { return e.Ref }
 
 // Row compares one row of the list with the history of its record.
 type Row struct {
 	m *Memory
-	v marketplace.View
+	v command.View
 
-	answered marketplace.Instant // zero unless the row is a later answer to a form than any that has been imported
+	answered core.Instant // zero unless the row is a later answer to a form than any that has been imported
 
 	// CorrectsImports lets the row replace what any list of its kind wrote, as if that were its own list.
 	CorrectsImports bool
 
 	// GoBack is the user's answer about InDoubt, the details whose listed values another copy of the list has replaced.
-	GoBack  marketplace.Switch
+	GoBack  core.Switch
 	InDoubt []string
 	// NeedsAnswer means that the row still has such values, and must not be saved yet.
 	NeedsAnswer bool
@@ -192,13 +194,13 @@ type Row struct {
 	// Unsure means that the list may have changed: nothing shows what it said about one of those details before.
 	Unsure bool
 	// OthersNeeds stay although the row leaves them out, because its list did not add them.
-	OthersNeeds marketplace.Needs
+	OthersNeeds core.Needs
 	// NoteIsFull means that the row's note did not fit after the arrival's own.
 	NoteIsFull bool
 }
 
 // Row starts the comparison of a row about a record or member. answered is the row's timestamp, or zero.
-func (m *Memory) Row(v marketplace.View, about marketplace.ID, answered marketplace.Instant) *Row {
+func (m *Memory) Row(v command.View, about core.ID, answered core.Instant) *Row {
 	r := &Row{m: m, v: v}
 	if before := m.answered[about]; !before.IsZero() && answered > before {
 		r.answered = answered
@@ -208,23 +210,23 @@ func (m *Memory) Row(v marketplace.View, about marketplace.ID, answered marketpl
 
 // Wrote reports whether the row's list, or an earlier copy of it, wrote an entry. A file with a new name continues those
 // with the same headings. One whose name is known may be an old copy, so it only continues itself.
-func (r *Row) Wrote(entry marketplace.Ref) bool {
+func (r *Row) Wrote(entry core.Ref) bool {
 	run, list := r.m.runOf(entry), r.m.list
 	return run != nil && run.What == list.What &&
 		(r.CorrectsImports || run.Name == list.name || run.Layout == list.layout && (!r.m.seen || !r.answered.IsZero()))
 }
 
 // sharesHeadings reports whether a file with the row's headings wrote an entry, whatever it was called.
-func (r *Row) sharesHeadings(entry marketplace.Ref) bool {
+func (r *Row) sharesHeadings(entry core.Ref) bool {
 	run := r.m.runOf(entry)
 	return run != nil && run.What == r.m.list.What && run.Layout == r.m.list.layout
 }
 
-func (r *Row) history(id marketplace.ID) ([]*marketplace.Entry, error) {
-	past, ok := marketplace.ViewAs[marketplace.PastView](r.v)
+func (r *Row) history(id core.ID) ([]*core.Entry, error) {
+	past, ok := command.ViewAs[command.PastView](r.v)
 	if !ok {
 		return nil, nil
 	}
 	all, err := past.History(id)
-	return marketplace.WithoutAgreedRents(all), err
+	return imports.WithoutAgreedRents(all), err
 }

@@ -3,7 +3,7 @@ package reimport
 import (
 	"unicode/utf8"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/internal/notelines"
 )
 
@@ -11,8 +11,8 @@ import (
 // must not replace them.
 type pooled struct {
 	notes    []string
-	needs    marketplace.Needs // as they last were
-	fromList marketplace.Needs // those of them that the row's list added
+	needs    core.Needs // as they last were
+	fromList core.Needs // those of them that the row's list added
 }
 
 func (p *pooled) add(cells *arrivalCells, byList bool) {
@@ -38,7 +38,7 @@ func (r *Row) pool(past *pooled, row, current *arrivalCells) {
 	if row.Note != lacking {
 		r.note("note")
 	}
-	if current.Note != "" && utf8.RuneCountInString(notelines.Add(current.Note, row.Note)) > marketplace.MaxProse {
+	if current.Note != "" && utf8.RuneCountInString(notelines.Add(current.Note, row.Note)) > core.MaxProse {
 		row.Note, r.NoteIsFull = "", true // or the row would be refused, with any new flight
 	}
 }

@@ -5,58 +5,62 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/reimport"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestAnOldListDoesNotMoveALandingOrReplaceAManager(t *testing.T) {
 	s := newSheet(t)
-	row := func() m.ImportArrival {
+	row := func() imports.ImportArrival {
 		c := s.arrivalRow("")
-		c.Journey = &m.ImportedJourney{Start: c.Facts.At.Date() + 7}
-		c.Journey.Team[m.TeamManager] = m.TeamMember{Named: true, Name: "Olive Hart"}
+		c.Journey = &arrivals.ImportedJourney{Start: c.Facts.At.Date() + 7}
+		c.Journey.Team[core.TeamManager] = core.TeamMember{Named: true, Name: "Olive Hart"}
 		return c
 	}
 	s.save(s.open("arrival", "jan", 0), row())
 	s.id = only(s.ArrivalIDs())
 	delayed := s.Arrival(s.id).Facts
 	delayed.At += 48 * 3600
-	s.Founder.Do(m.ChangeArrival{Arrival: s.id, Facts: delayed})
-	s.Founder.Do(m.NameTeam{Arrival: s.id, Role: m.TeamManager, Name: "Nia Marsh"})
-	s.Founder.Do(m.TickStep{Arrival: s.id, Step: m.DayStart, State: m.StepPlanned, On: delayed.At.Date() + 7})
+	s.Founder.Do(arrivals.ChangeArrival{Arrival: s.id, Facts: delayed})
+	s.Founder.Do(arrivals.NameTeam{Arrival: s.id, Role: core.TeamManager, Name: "Nia Marsh"})
+	s.Founder.Do(arrivals.TickStep{Arrival: s.id, Step: core.DayStart, State: core.StepPlanned, On: delayed.At.Date() + 7})
 
 	again := row()
-	again.Facts.At, again.DayOnly = m.LandingOn(again.Facts.At.Date()), true
+	again.Facts.At, again.DayOnly = core.LandingOn(again.Facts.At.Date()), true
 	s.open("arrival", "jan", 0)
 	_, err := s.row.Arrival(s.id, &again)
 	expect.NoError(t, err)
 	expect.Equal(t, again.Facts.At, delayed.At)
-	expect.Equal(t, []any{again.Journey.Team[m.TeamManager].Named, again.Journey.Start}, []any{false, m.Date(0)})
+	expect.Equal(t, []any{again.Journey.Team[core.TeamManager].Named, again.Journey.Start}, []any{false, core.Date(0)})
 	expect.Len(t, s.row.Kept, 3)
 }
 
 func TestAnOldListDoesNotBringBackAFeatureOrBlockNightsAgain(t *testing.T) {
 	s := newSheet(t)
 	taken := s.Stay(10, 10)
-	row := func() m.ImportRoom {
+	row := func() imports.ImportRoom {
 		c := s.roomRow(9000)
-		c.Facts.Features, c.Known, c.Unavailable = m.NoPets, m.NoPets|m.Wifi, []m.Range{taken}
+		c.Facts.Features, c.Known, c.Unavailable = core.NoPets, core.NoPets|core.Wifi, []core.Range{taken}
 		return c
 	}
 	s.save(s.open("room", "hall", 0), row())
 	s.id = only(s.RoomIDs())
 	withCat := s.Room(s.id).Facts
 	withCat.Features = 0
-	s.Founder.Do(m.ChangeRoom{Room: s.id, Facts: withCat})
-	s.Founder.Do(m.OpenDates{Room: s.id, Ranges: []m.Range{s.Stay(15, 5)}})
+	s.Founder.Do(rooms.ChangeRoom{Room: s.id, Facts: withCat})
+	s.Founder.Do(rooms.OpenDates{Room: s.id, Ranges: []core.Range{s.Stay(15, 5)}})
 
 	again, list := row(), s.open("room", "hall", 0)
-	again.Facts.Features |= m.Wifi
+	again.Facts.Features |= core.Wifi
 	_, err := s.row.Room(s.id, &again, false)
 	expect.NoError(t, err)
 	s.save(list, again)
-	expect.Equal(t, s.Room(s.id).Facts.Features, m.Wifi)
+	expect.Equal(t, s.Room(s.id).Facts.Features, core.Wifi)
 	expect.Equal(t, only(s.Room(s.id).Blocks).Range, s.Stay(10, 5))
 	expect.Len(t, s.row.Kept, 2)
 }
@@ -65,13 +69,13 @@ func TestAClosedOfferStaysClosedUntilTheVolunteerAnswersAgain(t *testing.T) {
 	s := newSheet(t)
 	first := s.Instant()
 	list := s.open(reimport.Offers, "form", first)
-	s.save(list, s.offerRow("Buddy"), m.FormAnswer{About: m.SubjectOf(s.Founder.View().Next(0)), At: first})
+	s.save(list, s.offerRow("Buddy"), core.FormAnswer{About: core.SubjectOf(s.Founder.View().Next(0)), At: first})
 	s.id = only(s.OfferIDs())
 	s.Advance(2 * time.Hour)
-	s.Founder.Do(m.MoveOffer{Offer: s.id, To: m.OfferClosed})
+	s.Founder.Do(volunteers.MoveOffer{Offer: s.id, To: core.OfferClosed})
 	closed := s.Instant()
 	for name, c := range map[string]struct {
-		answered m.Instant
+		answered core.Instant
 		reopens  bool
 	}{
 		"the same answer":             {first, false},
@@ -91,7 +95,7 @@ func TestAFormOnlyClosesTheOffersThatCameFromIt(t *testing.T) {
 	s := newSheet(t)
 	s.save(s.open(reimport.Offers, "form", 0), s.offerRow("Buddy"))
 	imported, own := only(s.OfferIDs()), s.Founder.Offer()
-	unticked := func(offer m.ID) reimport.Unticked {
+	unticked := func(offer core.ID) reimport.Unticked {
 		s.open(reimport.Offers, "form", 0)
 		what, err := s.row.Unticked(s.Offer(offer))
 		expect.NoError(t, err)
@@ -99,8 +103,8 @@ func TestAFormOnlyClosesTheOffersThatCameFromIt(t *testing.T) {
 	}
 	expect.Equal(t, unticked(own), reimport.Leave)
 	expect.Equal(t, unticked(imported), reimport.Close)
-	s.save(s.open(reimport.Offers, "form", 0), m.MoveOffer{Offer: imported, To: m.OfferClosed})
-	s.Founder.Do(m.MoveOffer{Offer: imported, To: m.OfferOpen})
+	s.save(s.open(reimport.Offers, "form", 0), volunteers.MoveOffer{Offer: imported, To: core.OfferClosed})
+	s.Founder.Do(volunteers.MoveOffer{Offer: imported, To: core.OfferOpen})
 	expect.Equal(t, unticked(imported), reimport.Ask, "someone has reopened it")
 }
 

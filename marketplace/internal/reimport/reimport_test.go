@@ -6,24 +6,28 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/reimport"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // sheet is a list with one row, and the record that it makes.
 type sheet struct {
 	*markettest.World
 	t    *testing.T
-	id   m.ID          // zero until the first import
+	id   core.ID       // zero until the first import
 	row  *reimport.Row // of the last import
-	last []m.Ref       // what that wrote
+	last []core.Ref    // what that wrote
 }
 
 func newSheet(t *testing.T) *sheet { return &sheet{World: markettest.NewWorld(t), t: t} }
 
 // open starts to import a file. All the files have the same headings.
-func (s *sheet) open(what, file string, answered m.Instant) reimport.List {
+func (s *sheet) open(what, file string, answered core.Instant) reimport.List {
 	s.Later()
 	list := reimport.ListOf(what, file, []string{"Name", "Phone"})
 	memory, err := reimport.Read(s.Founder.View(), list)
@@ -33,7 +37,7 @@ func (s *sheet) open(what, file string, answered m.Instant) reimport.List {
 }
 
 // save runs an import's command, followed by its statement.
-func (s *sheet) save(list reimport.List, c m.Command, answers ...m.FormAnswer) {
+func (s *sheet) save(list reimport.List, c command.Command, answers ...core.FormAnswer) {
 	drafts, err := c.Decide(s.Founder.View())
 	expect.NoError(s.t, err)
 	s.last = s.Founder.Write(append(drafts, list.Statement(s.Founder.View(), len(drafts), answers)...)...)
@@ -41,7 +45,7 @@ func (s *sheet) save(list reimport.List, c m.Command, answers ...m.FormAnswer) {
 
 func (s *sheet) undo() {
 	first, last := s.last[0], s.last[len(s.last)-1]
-	s.Founder.Do(reimport.Undo{Command: m.TakeBack{Device: first.Device, From: first.Seq, To: last.Seq}, Last: last})
+	s.Founder.Do(reimport.Undo{Command: imports.TakeBack{Device: first.Device, From: first.Seq, To: last.Seq}, Last: last})
 }
 
 func only[T any](all []T) (one T) {
@@ -51,41 +55,41 @@ func only[T any](all []T) (one T) {
 	return one
 }
 
-func (s *sheet) arrivalRow(phone string) m.ImportArrival {
-	facts := m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(markettest.Start.AddDate(0, 1, 0)), Airport: "LHR", Nights: 28}
-	return m.ImportArrival{Arrival: s.id, Facts: facts, Personal: m.Personal{Given: "Anju", Family: "Kurian", Phone: phone}}
+func (s *sheet) arrivalRow(phone string) imports.ImportArrival {
+	facts := core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(markettest.Start.AddDate(0, 1, 0)), Airport: "LHR", Nights: 28}
+	return imports.ImportArrival{Arrival: s.id, Facts: facts, Personal: core.Personal{Given: "Anju", Family: "Kurian", Phone: phone}}
 }
 
-func (s *sheet) roomRow(week m.Pence) m.ImportRoom {
-	facts := m.RoomFacts{HostOrg: "RA2", Supply: m.SupplyTrust, Outcode: "GU2", Area: "Guildford", Guests: 1, Import: [16]byte{1}}
-	return m.ImportRoom{Room: s.id, Facts: facts, Week: week}
+func (s *sheet) roomRow(week core.Pence) imports.ImportRoom {
+	facts := core.RoomFacts{HostOrg: "RA2", Supply: core.SupplyTrust, Outcode: "GU2", Area: "Guildford", Guests: 1, Import: [16]byte{1}}
+	return imports.ImportRoom{Room: s.id, Facts: facts, Week: week}
 }
 
-func (s *sheet) offerRow(title string) m.ImportOffer {
-	return m.ImportOffer{Offer: s.id, Title: title, Facts: m.OfferFacts{Kind: m.OfferBuddy, Org: "RA2", Volunteer: s.Founder.Person, Capacity: 1}}
+func (s *sheet) offerRow(title string) imports.ImportOffer {
+	return imports.ImportOffer{Offer: s.id, Title: title, Facts: core.OfferFacts{Kind: core.OfferBuddy, Org: "RA2", Volunteer: s.Founder.Person, Capacity: 1}}
 }
 
 // cell is one column of a list. Its values are numbered.
 type cell struct {
 	// command returns the row's command. With compare, it is without the values that are out of date.
-	command func(s *sheet, value int, compare bool) m.Command
+	command func(s *sheet, value int, compare bool) command.Command
 	// stored finds the record, and returns the cell's text there. That ends in the value's number.
 	stored func(s *sheet) string
 }
 
-func compared[C m.Command](s *sheet, c C, compare bool, dropOld func(*C) error) m.Command {
+func compared[C command.Command](s *sheet, c C, compare bool, dropOld func(*C) error) command.Command {
 	if compare {
 		expect.NoError(s.t, dropOld(&c))
 	}
 	return c
 }
 
-func roomCell(set func(c *m.ImportRoom, value int), stored func(*sheet, *m.Room) string) cell {
+func roomCell(set func(c *imports.ImportRoom, value int), stored func(*sheet, *core.Room) string) cell {
 	return cell{
-		func(s *sheet, value int, compare bool) m.Command {
+		func(s *sheet, value int, compare bool) command.Command {
 			row := s.roomRow(9000)
 			set(&row, value)
-			return compared(s, row, compare, func(c *m.ImportRoom) error { _, err := s.row.Room(s.id, c, false); return err })
+			return compared(s, row, compare, func(c *imports.ImportRoom) error { _, err := s.row.Room(s.id, c, false); return err })
 		},
 		func(s *sheet) string { s.id = only(s.RoomIDs()); return stored(s, s.Room(s.id)) },
 	}
@@ -95,18 +99,18 @@ func phone(value int) string { return fmt.Sprint("07700 90012", value) }
 
 var cells = map[string]cell{
 	"an arrival's phone": {
-		func(s *sheet, value int, compare bool) m.Command {
-			return compared(s, s.arrivalRow(phone(value)), compare, func(c *m.ImportArrival) error { _, err := s.row.Arrival(s.id, c); return err })
+		func(s *sheet, value int, compare bool) command.Command {
+			return compared(s, s.arrivalRow(phone(value)), compare, func(c *imports.ImportArrival) error { _, err := s.row.Arrival(s.id, c); return err })
 		},
 		func(s *sheet) string {
 			s.id = only(s.ArrivalIDs())
 			opened, _ := s.Arrival(s.id).Opened(s.Founder.View().Opened) // a world never fails to open
-			return opened[m.FieldPhone]
+			return opened[core.FieldPhone]
 		},
 	},
 	"a member's phone": {
-		func(s *sheet, value int, compare bool) m.Command {
-			return compared(s, m.ImportPerson{Person: s.id, Name: "Sam Reed", Org: "RA2", Roles: m.RoleHost, Phone: phone(value)}, compare, s.row.Person)
+		func(s *sheet, value int, compare bool) command.Command {
+			return compared(s, imports.ImportPerson{Person: s.id, Name: "Sam Reed", Org: "RA2", Roles: core.RoleHost, Phone: phone(value)}, compare, s.row.Person)
 		},
 		func(s *sheet) string {
 			for id := range s.System().Persons {
@@ -114,28 +118,28 @@ var cells = map[string]cell{
 					s.id = id
 				}
 			}
-			contact, _ := m.ContactOf(s.Founder.View(), s.id)
+			contact, _ := members.ContactOf(s.Founder.View(), s.id)
 			return contact.Phone
 		},
 	},
 	"an offer's title": {
-		func(s *sheet, value int, compare bool) m.Command {
-			return compared(s, s.offerRow(fmt.Sprint("Buddy ", value)), compare, func(c *m.ImportOffer) error { _, err := s.row.Offer(s.id, c); return err })
+		func(s *sheet, value int, compare bool) command.Command {
+			return compared(s, s.offerRow(fmt.Sprint("Buddy ", value)), compare, func(c *imports.ImportOffer) error { _, err := s.row.Offer(s.id, c); return err })
 		},
 		func(s *sheet) string {
 			s.id = only(s.OfferIDs())
-			words, _ := s.Offer(s.id).Words(s.Founder.View().Text)
-			return words[m.FieldTitle]
+			words, _ := volunteers.Words(s.Offer(s.id), s.Founder.View().Text)
+			return words[core.FieldTitle]
 		},
 	},
 	"a room's rent": roomCell(
-		func(c *m.ImportRoom, value int) { c.Week += m.Pence(value) },
-		func(_ *sheet, r *m.Room) string { return r.Week.String() }),
+		func(c *imports.ImportRoom, value int) { c.Week += core.Pence(value) },
+		func(_ *sheet, r *core.Room) string { return r.Week.String() }),
 	"a room's address": roomCell(
-		func(c *m.ImportRoom, value int) { c.Address = fmt.Sprint("Elm House, flat ", value) },
-		func(s *sheet, r *m.Room) string {
+		func(c *imports.ImportRoom, value int) { c.Address = fmt.Sprint("Elm House, flat ", value) },
+		func(s *sheet, r *core.Room) string {
 			opened, _ := s.Founder.View().Opened(s.Home(r.Facts.Home).Last)
-			return opened[m.FieldAddress]
+			return opened[core.FieldAddress]
 		}),
 }
 

@@ -8,9 +8,12 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/internal/notelines"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -27,9 +30,9 @@ const (
 // roomFacts are the facts that a list can give, apart from the sets of features and services.
 type roomFacts struct {
 	Outcode, Area                string
-	Cell                         marketplace.Cell
-	Bed                          marketplace.Bed
-	Bathroom                     marketplace.Bathroom
+	Cell                         core.Cell
+	Bed                          core.Bed
+	Bathroom                     core.Bathroom
 	Guests, MinNights, MaxNights int
 	Household                    household
 }
@@ -37,23 +40,23 @@ type roomFacts struct {
 // household is one cell, because no children is only a value beside a number of adults.
 type household struct{ adults, children int }
 
-func roomFactsOf(f *marketplace.RoomFacts) *roomFacts {
+func roomFactsOf(f *core.RoomFacts) *roomFacts {
 	return &roomFacts{
 		f.Outcode, f.Area, f.Cell, f.Bed, f.Bathroom, f.Guests, f.MinNights, cmp.Or(f.MaxNights, noMaximum),
 		household{f.Household.Adults, f.Household.Children},
 	}
 }
 
-func roomWordsOf(text map[marketplace.Field]string, f *marketplace.RoomFacts) *marketplace.RoomWords {
-	return &marketplace.RoomWords{
-		Title: text[marketplace.FieldTitle], Description: text[marketplace.FieldDescription], HouseRules: text[marketplace.FieldHouseRules],
-		Notes: marketplace.HouseholdIn(text[marketplace.FieldHousehold], f.Features),
+func roomWordsOf(text map[core.Field]string, f *core.RoomFacts) *rooms.RoomWords {
+	return &rooms.RoomWords{
+		Title: text[core.FieldTitle], Description: text[core.FieldDescription], HouseRules: text[core.FieldHouseRules],
+		Notes: rooms.HouseholdIn(text[core.FieldHousehold], f.Features),
 	}
 }
 
 type (
 	roomContact struct{ Email, Phone string }
-	roomRent    struct{ Week marketplace.Pence }
+	roomRent    struct{ Week core.Pence }
 	roomAddress struct{ Address string }
 )
 
@@ -62,10 +65,10 @@ type StoredRoom struct{ Title, Address string }
 
 // Room removes the old values from a row about a room, and fills its empty cells from the room. hasMaximum tells a
 // maximum stay of zero from an empty cell.
-func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool) (stored StoredRoom, _ error) {
+func (r *Row) Room(id core.ID, c *imports.ImportRoom, hasMaximum bool) (stored StoredRoom, _ error) {
 	room, err := r.v.Room(id)
 	if err != nil || !room.Facts.Host.IsZero() { // the command leaves a claimed room alone
-		c.Corrected = marketplace.RoomSafety{}
+		c.Corrected = rooms.RoomSafety{}
 		return stored, err
 	}
 	text, err := room.Words(r.v.Text)
@@ -77,7 +80,7 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 		return stored, err
 	}
 	history, t, words := standing(r.m, history, refOf), trail{}, roomWordsOf(text, &room.Facts)
-	var moved marketplace.Clock
+	var moved core.Clock
 	if stored.Address, moved, err = r.readAddresses(t, history); err != nil {
 		return stored, err
 	}
@@ -107,12 +110,12 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	}
 	c.DoubtsBathroom = c.DoubtsBathroom && r.madePrivate(t["Bathroom"], &room.Facts)
 	c.Words.Title = cmp.Or(c.Words.Title, words.Title)
-	c.Words.Description = r.prose(t["Description"], c.Words.Description, words.Description, "description", marketplace.MaxProse)
-	c.Words.HouseRules = r.prose(t["HouseRules"], c.Words.HouseRules, words.HouseRules, "house rules", marketplace.MaxProse)
+	c.Words.Description = r.prose(t["Description"], c.Words.Description, words.Description, "description", core.MaxProse)
+	c.Words.HouseRules = r.prose(t["HouseRules"], c.Words.HouseRules, words.HouseRules, "house rules", core.MaxProse)
 	c.Words.Pets, c.Words.Residents = cmp.Or(c.Words.Pets, words.Pets), cmp.Or(c.Words.Residents, words.Residents)
 	c.Words.Availability = cmp.Or(c.Words.Availability, words.Availability)
-	c.Commutes = slices.DeleteFunc(slices.Clone(c.Commutes), func(row marketplace.Commute) bool {
-		return r.keeps(t[cellJourney+row.Site], fmt.Sprint(row), fmt.Sprint(room.CommuteTo(row.Site)), cellJourney)
+	c.Commutes = slices.DeleteFunc(slices.Clone(c.Commutes), func(row core.Commute) bool {
+		return r.keeps(t[cellJourney+row.Site], fmt.Sprint(row), fmt.Sprint(rooms.CommuteTo(room, row.Site)), cellJourney)
 	})
 	c.Unavailable = r.withoutReopened(c.Unavailable, room, history)
 	if c.Email+c.Phone == "" {
@@ -120,16 +123,16 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	}
 	opened, err := room.Opened(r.v.Opened)
 	contact := roomContact{c.Email, c.Phone}
-	r.keep(t, &contact, &roomContact{opened[marketplace.FieldEmail], opened[marketplace.FieldPhone]})
+	r.keep(t, &contact, &roomContact{opened[core.FieldEmail], opened[core.FieldPhone]})
 	c.Email, c.Phone = contact.Email, contact.Phone
 	return stored, err
 }
 
 // dropOldChecks removes the dates that the room had before it moved house, because a list goes on repeating them.
-func (r *Row) dropOldChecks(s *marketplace.RoomSafety, history []*marketplace.Entry, moved marketplace.Clock) error {
-	dates := map[marketplace.Field]*marketplace.Date{
-		marketplace.FieldGasSafety: &s.Gas, marketplace.FieldElectrical: &s.Electrical,
-		marketplace.FieldSmokeAlarm: &s.SmokeAlarm, marketplace.FieldCOAlarm: &s.COAlarm,
+func (r *Row) dropOldChecks(s *rooms.RoomSafety, history []*core.Entry, moved core.Clock) error {
+	dates := map[core.Field]*core.Date{
+		core.FieldGasSafety: &s.Gas, core.FieldElectrical: &s.Electrical,
+		core.FieldSmokeAlarm: &s.SmokeAlarm, core.FieldCOAlarm: &s.COAlarm,
 	}
 	for _, e := range history {
 		if e.Clock >= moved || listedFacts(e) == nil {
@@ -150,8 +153,8 @@ func (r *Row) dropOldChecks(s *marketplace.RoomSafety, history []*marketplace.En
 
 // keepCorrections keeps the dates that are earlier than those which an import gave the room. A date that the room has had
 // before is only out of date, and one that someone typed is never replaced.
-func (r *Row) keepCorrections(s *marketplace.RoomSafety, history []*marketplace.Entry) error {
-	dates := map[marketplace.Field]*marketplace.Date{marketplace.FieldGasSafety: &s.Gas, marketplace.FieldElectrical: &s.Electrical}
+func (r *Row) keepCorrections(s *rooms.RoomSafety, history []*core.Entry) error {
+	dates := map[core.Field]*core.Date{core.FieldGasSafety: &s.Gas, core.FieldElectrical: &s.Electrical}
 	for field, date := range dates {
 		corrects, isOld := false, false
 		for _, e := range history {
@@ -163,7 +166,7 @@ func (r *Row) keepCorrections(s *marketplace.RoomSafety, history []*marketplace.
 				return err
 			}
 			if text, changed := opened[field]; changed {
-				saved, _ := marketplace.ParseDate(text) // zero if it was removed
+				saved, _ := core.ParseDate(text) // zero if it was removed
 				corrects, isOld = *date < saved && r.m.runOf(e.Ref) != nil, isOld || saved == *date
 			}
 		}
@@ -175,8 +178,8 @@ func (r *Row) keepCorrections(s *marketplace.RoomSafety, history []*marketplace.
 }
 
 // madePrivate reports whether a room's bathroom is private only because the row's list was read that way.
-func (r *Row) madePrivate(steps []step, f *marketplace.RoomFacts) bool {
-	if f.Bathroom != marketplace.BathroomPrivate || len(steps) == 0 {
+func (r *Row) madePrivate(steps []step, f *core.RoomFacts) bool {
+	if f.Bathroom != core.BathroomPrivate || len(steps) == 0 {
 		return false
 	}
 	last := steps[len(steps)-1].entry
@@ -203,7 +206,7 @@ func (r *Row) prose(steps []step, row, current, label string, limit int) string 
 	return both
 }
 
-func (r *Row) keepRoomFacts(t trail, f, stored *marketplace.RoomFacts, areaSuggested, hasMaximum bool) {
+func (r *Row) keepRoomFacts(t trail, f, stored *core.RoomFacts, areaSuggested, hasMaximum bool) {
 	row, current := roomFactsOf(f), roomFactsOf(stored)
 	if !hasMaximum {
 		row.MaxNights = current.MaxNights
@@ -222,24 +225,24 @@ func (r *Row) keepRoomFacts(t trail, f, stored *marketplace.RoomFacts, areaSugge
 	}
 }
 
-func listedFacts(e *marketplace.Entry) *marketplace.RoomFacts {
+func listedFacts(e *core.Entry) *core.RoomFacts {
 	switch f := e.Fact.(type) {
-	case *marketplace.RoomListed:
+	case *core.RoomListed:
 		return &f.Facts
-	case *marketplace.RoomChanged:
+	case *core.RoomChanged:
 		return &f.Facts
 	}
 	return nil
 }
 
-func (r *Row) readRoom(t trail, e *marketplace.Entry, withContact bool) error {
-	if f, ok := e.Fact.(*marketplace.RoomPriced); ok {
+func (r *Row) readRoom(t trail, e *core.Entry, withContact bool) error {
+	if f, ok := e.Fact.(*core.RoomPriced); ok {
 		t.add(e.Ref, &roomRent{f.Week})
 	}
-	if f, ok := e.Fact.(*marketplace.RoomListed); ok {
+	if f, ok := e.Fact.(*core.RoomListed); ok {
 		t.add(e.Ref, &roomRent{f.Week})
 	}
-	if f, ok := e.Fact.(*marketplace.CommuteStated); ok {
+	if f, ok := e.Fact.(*core.CommuteStated); ok {
 		t.set(e.Ref, cellJourney+f.Commute.Site, fmt.Sprint(f.Commute))
 	}
 	facts := listedFacts(e)
@@ -254,10 +257,10 @@ func (r *Row) readRoom(t trail, e *marketplace.Entry, withContact bool) error {
 		return err
 	}
 	opened, err := r.v.Opened(e.Ref) // only the fields that the entry changed
-	if email, ok := opened[marketplace.FieldEmail]; ok {
+	if email, ok := opened[core.FieldEmail]; ok {
 		t.add(e.Ref, &struct{ Email string }{email})
 	}
-	if phone, ok := opened[marketplace.FieldPhone]; ok {
+	if phone, ok := opened[core.FieldPhone]; ok {
 		t.add(e.Ref, &struct{ Phone string }{phone})
 	}
 	return err
@@ -285,8 +288,8 @@ func keepBits[S ~uint16 | ~uint32](r *Row, t trail, cell string, known, row, cur
 
 // readAddresses adds a room's addresses to the trail, and returns the last, and when it last moved house. A room gets a new
 // address by moving to another home, or when that of its home is changed.
-func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address string, moved marketplace.Clock, _ error) {
-	all, homes := slices.Clone(history), map[marketplace.ID]string{}
+func (r *Row) readAddresses(t trail, history []*core.Entry) (address string, moved core.Clock, _ error) {
+	all, homes := slices.Clone(history), map[core.ID]string{}
 	for _, e := range history {
 		f := listedFacts(e)
 		if f == nil || f.Home.IsZero() {
@@ -300,8 +303,8 @@ func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address stri
 			all, homes[f.Home] = append(all, standing(r.m, more, refOf)...), ""
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *marketplace.Entry) int { return cmp.Or(cmp.Compare(a.Clock, b.Clock), a.Ref.Compare(b.Ref)) })
-	var home marketplace.ID
+	slices.SortStableFunc(all, func(a, b *core.Entry) int { return cmp.Or(cmp.Compare(a.Clock, b.Clock), a.Ref.Compare(b.Ref)) })
+	var home core.ID
 	for _, e := range all {
 		if f := listedFacts(e); f != nil {
 			home = f.Home
@@ -310,7 +313,7 @@ func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address stri
 			if err != nil {
 				return "", 0, err
 			}
-			homes[e.Subject] = cmp.Or(opened[marketplace.FieldAddress], homes[e.Subject])
+			homes[e.Subject] = cmp.Or(opened[core.FieldAddress], homes[e.Subject])
 		}
 		if address != homes[home] {
 			if !house.IsSame(address, homes[home]) {
@@ -324,15 +327,15 @@ func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address stri
 }
 
 // withoutReopened returns the ranges without the nights that were blocked and that someone has made available again.
-func (r *Row) withoutReopened(ranges []marketplace.Range, room *marketplace.Room, history []*marketplace.Entry) (kept []marketplace.Range) {
-	var opened []marketplace.Range
+func (r *Row) withoutReopened(ranges []core.Range, room *core.Room, history []*core.Entry) (kept []core.Range) {
+	var opened []core.Range
 	for _, e := range history {
 		switch f := e.Fact.(type) {
-		case *marketplace.KeeperOpened:
+		case *core.KeeperOpened:
 			if !r.m.runOf(f.Asked).isUndo() {
 				opened = append(opened, f.Ranges...)
 			}
-		case *marketplace.RoomBlockAsked:
+		case *core.RoomBlockAsked:
 			if f.Open {
 				opened = append(opened, f.Ranges...)
 			}
@@ -348,12 +351,12 @@ func (r *Row) withoutReopened(ranges []marketplace.Range, room *marketplace.Room
 				blocked = blocked || b.From <= night && night < b.To
 			}
 			switch last := len(kept) - 1; {
-			case !blocked && slices.ContainsFunc(opened, func(o marketplace.Range) bool { return o.From <= night && night < o.To }):
+			case !blocked && slices.ContainsFunc(opened, func(o core.Range) bool { return o.From <= night && night < o.To }):
 				r.note("available nights")
 			case last >= 0 && kept[last].To == night:
 				kept[last].To++
 			default:
-				kept = append(kept, marketplace.Range{From: night, To: night + 1})
+				kept = append(kept, core.Range{From: night, To: night + 1})
 			}
 		}
 	}
@@ -361,12 +364,12 @@ func (r *Row) withoutReopened(ranges []marketplace.Range, room *marketplace.Room
 }
 
 // WasListedAs reports whether a room has ever had an outcode together with a title. An empty title matches any.
-func WasListedAs(v marketplace.View, room marketplace.ID, outcode, title string) (bool, error) {
+func WasListedAs(v command.View, room core.ID, outcode, title string) (bool, error) {
 	history, err := (&Row{v: v}).history(room)
 	for _, e := range history {
 		if f := listedFacts(e); f != nil && f.Outcode == outcode {
 			text, err := v.Text(e.Ref)
-			if err != nil || title == "" || written.Fold(text[marketplace.FieldTitle]) == written.Fold(title) {
+			if err != nil || title == "" || written.Fold(text[core.FieldTitle]) == written.Fold(title) {
 				return err == nil, err
 			}
 		}
@@ -375,7 +378,7 @@ func WasListedAs(v marketplace.View, room marketplace.ID, outcode, title string)
 }
 
 // Titles returns every title that a room has had.
-func Titles(v marketplace.View, room marketplace.ID) (all []string, _ error) {
+func Titles(v command.View, room core.ID) (all []string, _ error) {
 	history, err := (&Row{v: v}).history(room)
 	if err != nil {
 		return nil, err
@@ -388,7 +391,7 @@ func Titles(v marketplace.View, room marketplace.ID) (all []string, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, text[marketplace.FieldTitle])
+		all = append(all, text[core.FieldTitle])
 	}
 	return all, nil
 }

@@ -3,13 +3,16 @@ package reimport
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 type memberCells struct{ Phone string }
 
 // Person removes an old phone number from a row about a member, including one of a record that was merged into theirs.
-func (r *Row) Person(c *marketplace.ImportPerson) error {
+func (r *Row) Person(c *imports.ImportPerson) error {
 	if c.Phone == "" {
 		return nil
 	}
@@ -34,24 +37,24 @@ func (r *Row) Person(c *marketplace.ImportPerson) error {
 	return nil
 }
 
-func (r *Row) keepPhone(history []*marketplace.Entry, person marketplace.ID, row *memberCells) error {
+func (r *Row) keepPhone(history []*core.Entry, person core.ID, row *memberCells) error {
 	t := trail{}
-	for _, e := range standing(r.m, slices.Insert(history, 0, &marketplace.Entry{}), refOf) { // a member begins with none
-		if f, ok := e.Fact.(*marketplace.MemberContact); ok && f.Phone != marketplace.SwitchKept {
+	for _, e := range standing(r.m, slices.Insert(history, 0, &core.Entry{}), refOf) { // a member begins with none
+		if f, ok := e.Fact.(*core.MemberContact); ok && f.Phone != core.SwitchKept {
 			opened, err := r.v.Opened(e.Ref)
 			if err != nil {
 				return err
 			}
-			t.add(e.Ref, &memberCells{opened[marketplace.FieldPhone]})
+			t.add(e.Ref, &memberCells{opened[core.FieldPhone]})
 		}
 	}
-	current, err := marketplace.ContactOf(r.v, person)
+	current, err := members.ContactOf(r.v, person)
 	r.keep(t, row, &memberCells{current.Phone})
 	return err
 }
 
 type offerCells struct {
-	marketplace.OfferFacts
+	core.OfferFacts
 	Title, Note string
 }
 
@@ -63,26 +66,26 @@ const (
 )
 
 // offerTrail also returns the last entry that opened, paused or closed the offer, or else its first.
-func (r *Row) offerTrail(id marketplace.ID) (t trail, moved *marketplace.Entry, _ error) {
+func (r *Row) offerTrail(id core.ID) (t trail, moved *core.Entry, _ error) {
 	history, err := r.history(id)
-	t, moved = trail{}, &marketplace.Entry{}
+	t, moved = trail{}, &core.Entry{}
 	for i, e := range history {
-		if _, ok := e.Fact.(*marketplace.OfferMoved); ok || i == 0 {
+		if _, ok := e.Fact.(*core.OfferMoved); ok || i == 0 {
 			moved = e
 		}
 	}
 	for i, e := range standing(r.m, history, refOf) {
-		var facts *marketplace.OfferFacts
+		var facts *core.OfferFacts
 		state := offered
 		switch f := e.Fact.(type) {
-		case *marketplace.OfferMade:
+		case *core.OfferMade:
 			facts = &f.Facts
-		case *marketplace.OfferMadeV2:
+		case *core.OfferMadeV2:
 			facts = &f.Facts
-		case *marketplace.OfferChanged:
+		case *core.OfferChanged:
 			facts = &f.Facts
-		case *marketplace.OfferMoved:
-			if f.To == marketplace.OfferClosed {
+		case *core.OfferMoved:
+			if f.To == core.OfferClosed {
 				state = closed
 			}
 			t.set(e.Ref, cellState, state)
@@ -95,7 +98,7 @@ func (r *Row) offerTrail(id marketplace.ID) (t trail, moved *marketplace.Entry, 
 			if err != nil {
 				return nil, nil, err
 			}
-			t.add(e.Ref, &offerCells{*facts, text[marketplace.FieldTitle], text[marketplace.FieldOffers]})
+			t.add(e.Ref, &offerCells{*facts, text[core.FieldTitle], text[core.FieldOffers]})
 		}
 	}
 	return t, moved, err
@@ -103,12 +106,12 @@ func (r *Row) offerTrail(id marketplace.ID) (t trail, moved *marketplace.Entry, 
 
 // Offer removes the old values from a row about an offer. It reopens a closed offer only if its import was undone, or the
 // volunteer has offered the help again. staysClosed reports that it has not.
-func (r *Row) Offer(id marketplace.ID, c *marketplace.ImportOffer) (staysClosed bool, _ error) {
+func (r *Row) Offer(id core.ID, c *imports.ImportOffer) (staysClosed bool, _ error) {
 	o, err := r.v.Offer(id)
 	if err != nil || o.Facts.Kind != c.Facts.Kind { // the command refuses that
 		return false, err
 	}
-	text, err := o.Words(r.v.Text)
+	text, err := volunteers.Words(o, r.v.Text)
 	if err != nil {
 		return false, err
 	}
@@ -116,14 +119,14 @@ func (r *Row) Offer(id marketplace.ID, c *marketplace.ImportOffer) (staysClosed 
 	if err != nil {
 		return false, err
 	}
-	row, current := offerCells{c.Facts, c.Title, c.Note}, offerCells{o.Facts, text[marketplace.FieldTitle], text[marketplace.FieldOffers]}
+	row, current := offerCells{c.Facts, c.Title, c.Note}, offerCells{o.Facts, text[core.FieldTitle], text[core.FieldOffers]}
 	current.Capacity = o.Means
 	r.keep(t, &row, &current)
 	c.Facts, c.Title = row.OfferFacts, row.Title
-	c.Note = r.prose(t["Note"], row.Note, current.Note, "description", marketplace.MaxProse)
-	now := marketplace.InstantOf(r.v.Now())
-	if o.State != marketplace.OfferClosed {
-		c.Renew = r.answered <= now && r.answered.Date() > max(o.HeardOn(), now.Date()-marketplace.OfferLasts)
+	c.Note = r.prose(t["Note"], row.Note, current.Note, "description", core.MaxProse)
+	now := core.InstantOf(r.v.Now())
+	if o.State != core.OfferClosed {
+		c.Renew = r.answered <= now && r.answered.Date() > max(o.HeardOn(), now.Date()-core.OfferLasts)
 		return false, nil
 	}
 	answeredSince := r.answered > moved.Clock.Instant() && r.answered <= now
@@ -142,7 +145,7 @@ const (
 )
 
 // Unticked decides about an offer that the row does not tick.
-func (r *Row) Unticked(o *marketplace.Offer) (Unticked, error) {
+func (r *Row) Unticked(o *core.Offer) (Unticked, error) {
 	t, _, err := r.offerTrail(o.ID)
 	steps := t[cellState]
 	if err != nil || len(steps) == 0 {

@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // The actions of hosts and volunteers. Emails that have been sent contain them, so they never change.
@@ -24,7 +24,7 @@ const (
 type Tag struct{ Reference, Check string }
 
 // TagOf returns the tag for a record and its terms, if it has any.
-func TagOf(id marketplace.ID, terms ...any) Tag {
+func TagOf(id core.ID, terms ...any) Tag {
 	tag := Tag{Reference: id.String()[:10]}
 	if len(terms) > 0 {
 		tag.Check = fmt.Sprintf("%.2x", sha256.Sum256(fmt.Appendln([]byte(id.String()), terms...)))
@@ -33,10 +33,10 @@ func TagOf(id marketplace.ID, terms ...any) Tag {
 }
 
 // OfChange returns the tag for a proposed change, whose terms are fixed once it is proposed.
-func OfChange(booking, change marketplace.ID) Tag { return TagOf(booking, change.String()) }
+func OfChange(booking, change core.ID) Tag { return TagOf(booking, change.String()) }
 
 // OfOuting returns the tag for the requests from first to last, so that an answer never covers someone who was added later.
-func OfOuting(first, last marketplace.ID, at marketplace.Instant) Tag {
+func OfOuting(first, last core.ID, at core.Instant) Tag {
 	tag := TagOf(first, int64(at), last.String())
 	for salt := 0; tag == TagOf(first, int64(at)); salt++ { // that is the tag of the first request alone
 		tag = TagOf(first, int64(at), last.String(), salt)

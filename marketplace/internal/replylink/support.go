@@ -3,7 +3,7 @@ package replylink
 import (
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 )
 
 // The questions in a request from the support page. Pages that have been published contain them, so they never change.
@@ -20,7 +20,7 @@ var OneQuestionALine = strings.NewReplacer(AskName, "\n"+AskName, askJob, "\n"+a
 
 // SupportLinks is the links on the support page. They have no tag, because anyone may use them.
 var SupportLinks = []GuestLink{
-	{marketplace.MessageMentor, "I would like a mentor (support page)", supportPrompts},
-	{marketplace.MessageCoach, "I would like a coach (support page)", supportPrompts},
-	{marketplace.MessageBuddy, "I would like a buddy (support page)", supportPrompts},
+	{arrivals.MessageMentor, "I would like a mentor (support page)", supportPrompts},
+	{arrivals.MessageCoach, "I would like a coach (support page)", supportPrompts},
+	{arrivals.MessageBuddy, "I would like a buddy (support page)", supportPrompts},
 }

@@ -1,6 +1,6 @@
 package safetyrows
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // Privacy is what the copies of stopped people mean for their guests.
 type Privacy struct {
@@ -10,7 +10,7 @@ type Privacy struct {
 }
 
 // Unbooked returns the nights of the beds that have no booking yet.
-func (p Privacy) Unbooked() (all []marketplace.Range) {
+func (p Privacy) Unbooked() (all []core.Range) {
 	for _, bed := range p.Beds {
 		if bed.Booking == nil {
 			all = append(all, bed.Days)
@@ -21,28 +21,28 @@ func (p Privacy) Unbooked() (all []marketplace.Range) {
 
 // Exposed is a guest whose room may be on the computer of someone who is kept from her.
 type Exposed struct {
-	Guest  marketplace.ID
+	Guest  core.ID
 	People []string // by name
 	Urgent bool
 }
 
 // LateBed is a bed that was arranged outside Settle to keep it private, and can now be booked.
 type LateBed struct {
-	marketplace.Arrangement
-	Guest    marketplace.ID
+	core.Arrangement
+	Guest    core.ID
 	Org      string
-	Booking  *marketplace.Booking // for those nights, once there is one
-	Recorded bool                 // its first night counts towards a stay already
-	Refused  bool                 // a host has declined or cancelled those nights
+	Booking  *core.Booking // for those nights, once there is one
+	Recorded bool          // its first night counts towards a stay already
+	Refused  bool          // a host has declined or cancelled those nights
 }
 
 // Doubt is something about a protected guest's nights that only her lead can check.
 type Doubt struct {
 	Kind    DoubtKind
-	Guest   marketplace.ID
+	Guest   core.ID
 	Org     string
-	Booking *marketplace.Booking
-	Bed     marketplace.Arrangement
+	Booking *core.Booking
+	Bed     core.Arrangement
 	Name    string
 }
 

@@ -4,41 +4,42 @@ package safetyrows
 import (
 	"cmp"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // The lists.
 const (
-	Stops     = marketplace.SafetyList(marketplace.NoteStop)
-	Incidents = marketplace.SafetyList(marketplace.NoteIncident)
-	Answers   = marketplace.SafetyList(marketplace.NoteAnswers)
+	Stops     = command.SafetyList(core.NoteStop)
+	Incidents = command.SafetyList(core.NoteIncident)
+	Answers   = command.SafetyList(core.NoteAnswers)
 
-	Approvals marketplace.SafetyList = 100
-	Policies  marketplace.SafetyList = 101
-	Updates   marketplace.SafetyList = 102
-	Merges    marketplace.SafetyList = 103 // of members
+	Approvals command.SafetyList = 100
+	Policies  command.SafetyList = 101
+	Updates   command.SafetyList = 102
+	Merges    command.SafetyList = 103 // of members
 )
 
 // KeyOf returns where an entry is listed, if it is one of package safety's.
-func KeyOf(e *marketplace.Entry) (marketplace.SafetyKey, bool) {
+func KeyOf(e *core.Entry) (command.SafetyKey, bool) {
 	switch f := e.Fact.(type) {
-	case *marketplace.LeadsNoted:
-		return marketplace.SafetyKey{List: marketplace.SafetyList(f.Topic), About: cmp.Or(f.Thread, e.Subject)}, true
-	case *marketplace.MemberChecked:
-		return marketplace.SafetyKey{List: Approvals, About: f.Person}, true
-	case *marketplace.MemberMerged:
-		return marketplace.SafetyKey{List: Merges, About: f.Person}, true
-	case *marketplace.ChecksSet:
-		return marketplace.SafetyKey{List: Policies}, true
-	case *marketplace.DeviceUpdated, *marketplace.DeviceReads:
-		return marketplace.SafetyKey{List: Updates, About: marketplace.ID(e.Ref.Device[:])}, true
+	case *core.LeadsNoted:
+		return command.SafetyKey{List: command.SafetyList(f.Topic), About: cmp.Or(f.Thread, e.Subject)}, true
+	case *core.MemberChecked:
+		return command.SafetyKey{List: Approvals, About: f.Person}, true
+	case *core.MemberMerged:
+		return command.SafetyKey{List: Merges, About: f.Person}, true
+	case *core.ChecksSet:
+		return command.SafetyKey{List: Policies}, true
+	case *core.DeviceUpdated, *core.DeviceReads:
+		return command.SafetyKey{List: Updates, About: core.ID(e.Ref.Device[:])}, true
 	}
-	return marketplace.SafetyKey{}, false
+	return command.SafetyKey{}, false
 }
 
 // RoomOf returns the row of a folded room.
-func RoomOf(r *marketplace.Room) marketplace.RoomPlace {
-	return marketplace.RoomPlace{
+func RoomOf(r *core.Room) command.RoomPlace {
+	return command.RoomPlace{
 		ID: r.ID, Home: r.Facts.Home, Host: r.HostPerson(), Outcode: r.Facts.Outcode, Supply: r.Facts.Supply, State: r.State,
 	}
 }
@@ -48,26 +49,26 @@ type Changes struct {
 	Acted        bool // the user has saved something
 	NewRoles     bool // this computer has just joined, or its user's roles have changed
 	Members      bool
-	Lists        []marketplace.SafetyKey
-	Answered     []marketplace.ID // bookings, which Lists leaves out
-	Rooms, Homes []marketplace.ID
+	Lists        []command.SafetyKey
+	Answered     []core.ID // bookings, which Lists leaves out
+	Rooms, Homes []core.ID
 	Labelled     bool // an entry has arrived that a stop kept from a lead
 	PlainConcern bool // a room has a booking whose plain reason is a safety concern
 }
 
 // NoteRoom records that a room was folded.
-func (c *Changes) NoteRoom(r *marketplace.Room) {
+func (c *Changes) NoteRoom(r *core.Room) {
 	c.Rooms = append(c.Rooms, r.ID)
 	for _, b := range r.Bookings {
-		c.PlainConcern = c.PlainConcern || b.Reason == marketplace.ReasonSafety
+		c.PlainConcern = c.PlainConcern || b.Reason == core.ReasonSafety
 	}
 }
 
 // OwnStop is a stop that the user made recently.
 type OwnStop struct {
-	Subject    marketplace.ID
+	Subject    core.ID
 	Name       string
-	Since      marketplace.Instant
-	Entries    []marketplace.Ref
-	HiddenFrom []marketplace.ID
+	Since      core.Instant
+	Entries    []core.Ref
+	HiddenFrom []core.ID
 }

@@ -8,15 +8,21 @@ import (
 	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -24,9 +30,9 @@ import (
 type Rows struct {
 	Reminders []diary.Note // that are due
 
-	Frozen []marketplace.ID // agreements that the person sees as they were at a stop, and cannot act on
+	Frozen []core.ID // agreements that the person sees as they were at a stop, and cannot act on
 
-	OtherLeads map[string][]marketplace.ID // by trust: those to whom a coordinator's routine work can be left
+	OtherLeads map[string][]core.ID // by trust: those to whom a coordinator's routine work can be left
 
 	CapShortfall   rents.Shortfall
 	NewerRents     rents.Newer
@@ -35,7 +41,7 @@ type Rows struct {
 
 	Bookings     []Booking // the latest news first
 	Twins        []Twin
-	MaybeTwins   []Twin // see [marketplace.Room.MayShareBedWith]
+	MaybeTwins   []Twin // see [core.Room.MayShareBedWith]
 	Pairings     []Pairing
 	Listings     []Listings
 	Checks       []Check
@@ -45,25 +51,25 @@ type Rows struct {
 	WrongClaims  []WrongClaim
 	AwaitedHosts []AwaitedHost
 	Named        []namedhelp.Helper
-	AwaitedHelp  []marketplace.AwaitedVolunteer
-	Pledges      []marketplace.Pledge
+	AwaitedHelp  []imports.AwaitedVolunteer
+	Pledges      []query.Pledge
 
-	Uncounted  []movedin.Doubt                             // nights that the person's guests may have slept
-	NotMovedIn map[marketplace.NotMovedIn]marketplace.Date // when a lead last said so
+	Uncounted  []movedin.Doubt               // nights that the person's guests may have slept
+	NotMovedIn map[core.NotMovedIn]core.Date // when a lead last said so
 
-	ClosedGuests []Journey        // of people whose record is closed, but who still have a booking or may have written
-	CallsFrom    marketplace.Date // see [marketplace.JourneyInput.Upgraded]
-	AskedFrom    marketplace.Date // when this computer stopped using a version that never asked about a stay after the first call
+	ClosedGuests []Journey // of people whose record is closed, but who still have a booking or may have written
+	CallsFrom    core.Date // see [arrivals.JourneyInput.Upgraded]
+	AskedFrom    core.Date // when this computer stopped using a version that never asked about a stay after the first call
 
 	// Idle means that nobody is staying, or lands within a week. It is only read while news from other computers is stale.
 	Idle bool
 
-	Unfinished []*marketplace.Room   // the person's drafts, and their imported rooms that are incomplete
-	Unclaimed  []marketplace.ID      // unanswered requests for rooms that were listed for the person, who has not claimed them
-	Offered    []marketplace.RoomRow // that hosts have lately sent to the person's trusts
+	Unfinished []*core.Room    // the person's drafts, and their imported rooms that are incomplete
+	Unclaimed  []core.ID       // unanswered requests for rooms that were listed for the person, who has not claimed them
+	Offered    []rooms.RoomRow // that hosts have lately sent to the person's trusts
 
-	Giveaways      []marketplace.ID      // the user's listings whose words have private details
-	ImportedDrafts []marketplace.RoomRow // that those trusts saved without a rent
+	Giveaways      []core.ID       // the user's listings whose words have private details
+	ImportedDrafts []rooms.RoomRow // that those trusts saved without a rent
 
 	Gaps     []Gap     // that need attention now, grouped by arrival
 	Landings []Landing // today and tonight
@@ -72,8 +78,8 @@ type Rows struct {
 	Journeys []Journey // by landing
 	Overview Overview
 
-	Moved         []marketplace.ID    // arrivals who have just changed trust, or are waiting to
-	ExpectedTwice [][2]marketplace.ID // arrivals who may be one person
+	Moved         []core.ID    // arrivals who have just changed trust, or are waiting to
+	ExpectedTwice [][2]core.ID // arrivals who may be one person
 
 	Searches     []match.Search // for volunteers, where a lead may be needed
 	WishesToMove []WishToMove
@@ -81,8 +87,8 @@ type Rows struct {
 	Workload     match.Workload // the person's own, if they have a profile
 	SilentOffers []SilentOffer
 
-	News   map[marketplace.ID][]notice.Notice // by booking or pairing: what the person hears as its host or volunteer
-	Untold []marketplace.ID                   // their bookings with an early departure that no lead has told them of
+	News   map[core.ID][]notice.Notice // by booking or pairing: what the person hears as its host or volunteer
+	Untold []core.ID                   // their bookings with an early departure that no lead has told them of
 
 	CallSheet  []notice.Notice
 	Expired    []Expired
@@ -90,17 +96,17 @@ type Rows struct {
 	Outings    []outing.News // that guests have yet to hear
 
 	Plans    []coming.Plan // the person's own, the soonest first
-	Messages []marketplace.UnreadMessage
+	Messages []command.UnreadMessage
 
 	BusyVolunteers []match.Workload // those whom the person answers for, if they may have taken on too much
 	OutdatedHelp   []OutdatedHelp
 
 	Safety    safety.Attention
-	Stopped   []marketplace.ID                       // the open bookings and pairings, of any trust, with someone who is stopped
-	Replaced  []marketplace.ID                       // those of the pairings whose guest has other help
-	Rehousing map[marketplace.ID]Rehousing           // by displaced booking
-	Unhoused  map[marketplace.ID][]marketplace.Range // by arrival: nights with a bed only in a stopped room
-	Requested map[marketplace.ID][]marketplace.Range // by arrival: nights that hosts are being asked for; nil if not a lead
+	Stopped   []core.ID                // the open bookings and pairings, of any trust, with someone who is stopped
+	Replaced  []core.ID                // those of the pairings whose guest has other help
+	Rehousing map[core.ID]Rehousing    // by displaced booking
+	Unhoused  map[core.ID][]core.Range // by arrival: nights with a bed only in a stopped room
+	Requested map[core.ID][]core.Range // by arrival: nights that hosts are being asked for; nil if not a lead
 
 	Access []accesslog.Alert
 
@@ -123,102 +129,102 @@ type Rows struct {
 
 // Booking is a booking that is open, about to start or recently changed.
 type Booking struct {
-	ID, Arrival, Host   marketplace.ID
-	Room, Owner         marketplace.ID
+	ID, Arrival, Host   core.ID
+	Room, Owner         core.ID
 	HostOrg, GuestOrg   string
-	State               marketplace.BookingState // as stored, never expired
-	Dates               marketplace.Range
-	ArrivedOn, LeftOn   marketplace.Date
-	Deadline            marketplace.Instant
-	NewsAt              marketplace.Instant
-	PendingAt           marketplace.Instant // see [marketplace.Booking.PendingDates]
+	State               core.BookingState // as stored, never expired
+	Dates               core.Range
+	ArrivedOn, LeftOn   core.Date
+	Deadline            core.Instant
+	NewsAt              core.Instant
+	PendingAt           core.Instant // see [core.Booking.PendingDates]
 	Held, InCall        bool
 	Shared              bool
 	Overtaken           bool // it asks for nights that are held or confirmed for someone else
-	Disputed            bool // see [marketplace.Booking.Dispute]
+	Disputed            bool // see [bookings.BookingDispute]
 	GuestClosed         bool // someone who is staying has a closed record
 	Suspended, HostLeft bool
-	HasHome             bool              // which has the address
-	NeedsCheck          bool              // of the right to rent
-	OldestCheck         marketplace.Date  // zero while an adult has none
-	Dues                []marketplace.Due // nil unless a guest may land after the first night
-	Changes             []Change          // open ones, the earliest deadline first
+	HasHome             bool       // which has the address
+	NeedsCheck          bool       // of the right to rent
+	OldestCheck         core.Date  // zero while an adult has none
+	Dues                []core.Due // nil unless a guest may land after the first night
+	Changes             []Change   // open ones, the earliest deadline first
 }
 
 // Rehousing is how far the guests of a stopped room are from having another.
 type Rehousing struct {
-	Warning          string                // if the person who is stopped knows the other room
-	Guests           []marketplace.ID      // those of the booking whom this is for
-	Confirmed, Asked marketplace.ID        // another booking that covers the first night that they need
-	Rooms            []marketplace.RoomHit // otherwise; the best first
+	Warning          string             // if the person who is stopped knows the other room
+	Guests           []core.ID          // those of the booking whom this is for
+	Confirmed, Asked core.ID            // another booking that covers the first night that they need
+	Rooms            []bookings.RoomHit // otherwise; the best first
 }
 
 // Change is a proposal of other dates or another rent.
 type Change struct {
-	By       marketplace.Side
-	Dates    marketplace.Range
-	Week     marketplace.Pence
-	RentFrom marketplace.Date // of a corrected rent
-	Deadline marketplace.Instant
+	By       core.Side
+	Dates    core.Range
+	Week     core.Pence
+	RentFrom core.Date // of a corrected rent
+	Deadline core.Instant
 }
 
 // Twin is two overlapping bookings whose rooms, or whose guests, have the same import key.
 type Twin struct {
-	Booking, Other marketplace.ID
+	Booking, Other core.ID
 	SameGuest      bool
 	SameBed        bool // a lead has said that the two listings are one bed
 }
 
 // Pairing is a request to a volunteer whom the person is, or acts for.
 type Pairing struct {
-	Offer                   marketplace.ID
-	ID, Arrival, Volunteer  marketplace.ID
-	Kind                    marketplace.OfferKind
-	State                   marketplace.PairingState
-	At, Deadline, CalledOff marketplace.Instant
+	Offer                   core.ID
+	ID, Arrival, Volunteer  core.ID
+	Kind                    core.OfferKind
+	State                   core.PairingState
+	At, Deadline, CalledOff core.Instant
 	VolunteerLeft           bool
 	AcceptedAgain           bool // for a new time, after it was called off
-	Asked                   marketplace.Instant
-	Reason                  marketplace.Reason
+	Asked                   core.Instant
+	Reason                  core.Reason
 	Consented, Noted        bool
 	TurnHours               int // if volunteers are being asked in turn
 }
 
 // WaitingMatch is a request that a volunteer has accepted, and that waits for the offer's keeper.
 type WaitingMatch struct {
-	ID, Arrival     marketplace.ID
-	Since, Deadline marketplace.Instant
+	ID, Arrival     core.ID
+	Since, Deadline core.Instant
 }
 
 // Expired is a request that a host or volunteer did not answer.
 type Expired struct {
-	ID, Arrival, Person marketplace.ID
-	Deadline            marketplace.Instant
+	ID, Arrival, Person core.ID
+	Deadline            core.Instant
 	IsPairing           bool
 }
 
 // WishToMove is a guest who wants another room, and has not been followed up.
 type WishToMove struct {
-	Pairing, Arrival, Volunteer marketplace.ID
+	Pairing, Arrival, Volunteer core.ID
 	Org                         string
-	On                          marketplace.Date
+	On                          core.Date
 }
 
 // OutdatedHelp is accepted help for someone who lands after it, or whose record is closed.
 type OutdatedHelp struct {
-	Pairing, Arrival, Volunteer marketplace.ID
+	Pairing, Arrival, Volunteer core.ID
 	Org                         string
-	Kind                        marketplace.OfferKind
-	At, Lands                   marketplace.Instant
+	Kind                        core.OfferKind
+	At, Lands                   core.Instant
 	Closed                      bool
 }
 
 // SilentOffer is the person's own offer that needs confirming, or one at their trust after a year of silence.
 type SilentOffer struct {
-	ID        marketplace.ID
-	Kind      marketplace.OfferKind
-	Volunteer marketplace.ID
-	Heard     marketplace.Date
+	ID        core.ID
+	Kind      core.OfferKind
+	Volunteer core.ID
+	Heard     core.Date
 }
 
 // Problem is what is wrong with a live listing.
@@ -240,65 +246,65 @@ type Listings struct {
 
 // Listing is a live room.
 type Listing struct {
-	ID       marketplace.ID
+	ID       core.ID
 	HostOrg  string
 	Area     string
-	Included marketplace.Included
-	Week     marketplace.Pence
-	Lapses   marketplace.Date
+	Included core.Included
+	Week     core.Pence
+	Lapses   core.Date
 }
 
 // Check is a room whose safety check has expired or soon will.
 type Check struct {
-	Room, Host marketplace.ID
+	Room, Host core.ID
 	HostOrg    string
-	Until      marketplace.Date
+	Until      core.Date
 	Occupied   bool
 }
 
 // UnreadyRoom is a booked room that lacks its address or safety dates, with its next guest.
 type UnreadyRoom struct {
-	Room, Host, Booking, Arrival marketplace.ID
+	Room, Host, Booking, Arrival core.ID
 	HostOrg                      string
-	From                         marketplace.Date
-	marketplace.RoomLacks
+	From                         core.Date
+	core.RoomLacks
 }
 
 // AwaitedHost is someone whose room a lead has listed, and who is not yet a member.
 type AwaitedHost struct {
 	Phone       string
-	Room        marketplace.ID
+	Room        core.ID
 	Name, Email string
 }
 
 // WrongClaim is a room that someone other than its owner has claimed, which version 0.1.0 allows.
 type WrongClaim struct {
-	Room, Host, Owner marketplace.ID
+	Room, Host, Owner core.ID
 }
 
 // Home is a home with its rooms.
 type Home struct {
-	ID    marketplace.ID
-	Rooms []marketplace.ID
+	ID    core.ID
+	Rooms []core.ID
 }
 
 // Edit is a change by the person that a concurrent one replaced. One of Arrival, Room and Offer is set.
 type Edit struct {
-	Arrival, Room, Offer, By marketplace.ID
+	Arrival, Room, Offer, By core.ID
 	Title, Fields            string
-	At                       marketplace.Instant
+	At                       core.Instant
 	LostNeeds                []string // what the user wrote of a guest's needs, and the record no longer says
 }
 
 // Landing is when an arrival lands.
 type Landing struct {
-	Arrival marketplace.ID
-	At      marketplace.Instant
+	Arrival core.ID
+	At      core.Instant
 }
 
 // Gap is a gap with its arrival.
 type Gap struct {
-	marketplace.Gap
+	command.Gap
 	Landing
 	Org      string
 	AgreedBy string // the organisation that made the booking or pairing in About
@@ -306,7 +312,7 @@ type Gap struct {
 
 // Lodger is a guest who is staying with a host, or is going to.
 type Lodger struct {
-	Arrival, Host, Lead, Pastoral marketplace.ID
+	Arrival, Host, Lead, Pastoral core.ID
 	Org                           string
 }
 
@@ -314,15 +320,15 @@ type Lodger struct {
 type Unled struct {
 	Org      string
 	Arrivals int
-	First    marketplace.Instant
+	First    core.Instant
 }
 
 // Journey is a brief journey that is under way.
 type Journey struct {
-	*marketplace.Journey
+	*arrivals.Journey
 	Row    int64 // of the arrival, in the store
 	InCare bool  // of the person, or of the organisation that was asked for
-	Gaps   []marketplace.Gap
+	Gaps   []command.Gap
 }
 
 // Setup is how far a new system or member has got.
@@ -353,29 +359,29 @@ const MismatchesCounted = 500
 
 // UnheardStop is a stop that the user made, with the leads who are not known to have received it.
 type UnheardStop struct {
-	Subject marketplace.ID
+	Subject core.ID
 	Name    string
-	Leads   []marketplace.ID
+	Leads   []core.ID
 }
 
 // Cancellation is a bed or help that was called off on this computer, and how far that has got towards the guest's lead.
 type Cancellation struct {
 	coming.Plan
-	At       marketplace.Instant
+	At       core.Instant
 	Progress delivery.Progress
 }
 
 // NewNumber is a host's or volunteer's phone number that their guest has yet to be given.
 type NewNumber struct {
-	About, Arrival, Person marketplace.ID
+	About, Arrival, Person core.ID
 	IsStay                 bool
 	Phone                  string
-	Since                  marketplace.Instant
+	Since                  core.Instant
 }
 
 // Overview adapts an overview to a page that only shows some of it.
 type Overview struct {
-	Everyone bool           // list every journey, because the store has chosen them
-	Unworded bool           // leave out names and actions, which are slow
-	Except   marketplace.ID // who is worded all the same
+	Everyone bool    // list every journey, because the store has chosen them
+	Unworded bool    // leave out names and actions, which are slow
+	Except   core.ID // who is worded all the same
 }

@@ -5,29 +5,29 @@ package undone
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Booking is what a computer shows of a booking. It has no personal details.
 type Booking struct {
-	ID, Room, Arrival, Host, Lead marketplace.ID
+	ID, Room, Arrival, Host, Lead core.ID
 	GuestOrg, HostOrg             string
-	Dates                         marketplace.Range
-	State                         marketplace.BookingState
-	AskedAt                       marketplace.Instant
+	Dates                         core.Range
+	State                         core.BookingState
+	AskedAt                       core.Instant
 }
 
 // Loss is a booking that is no longer as people were told.
 type Loss struct {
 	Was, Is Booking // Is is zero if the booking has gone
-	At      marketplace.Instant
+	At      core.Instant
 }
 
 // Find compares the bookings before and after a fork.
-func Find(before, after []Booking, now marketplace.Instant) []Loss {
+func Find(before, after []Booking, now core.Instant) []Loss {
 	var all []Loss
 	for _, b := range before {
-		if b.State > marketplace.StateRequested {
+		if b.State > core.StateRequested {
 			all = append(all, Loss{Was: b, At: now})
 		}
 	}
@@ -36,7 +36,7 @@ func Find(before, after []Booking, now marketplace.Instant) []Loss {
 
 // Remaining returns the losses that have not been put right, given the current bookings.
 func Remaining(losses []Loss, current []Booking) (left []Loss) {
-	byID := make(map[marketplace.ID]Booking, len(current))
+	byID := make(map[core.ID]Booking, len(current))
 	for _, b := range current {
 		byID[b.ID] = b
 	}
@@ -63,7 +63,7 @@ func (b Booking) reissuedAs(o Booking) bool {
 
 // Open reports whether someone is expected, or may be.
 func (b Booking) Open() bool {
-	return b.State >= marketplace.StateRequested && b.State <= marketplace.StateArrived
+	return b.State >= core.StateRequested && b.State <= core.StateArrived
 }
 
 // restored reports whether the booking has got as far as it had, or someone has knowingly ended it since.
@@ -75,12 +75,12 @@ func (l Loss) restored() bool {
 		return l.Is.State >= l.Was.State && l.Is.Dates == l.Was.Dates
 	}
 	// A computer can decline or find a conflict without anyone knowing.
-	return !l.Is.State.In(marketplace.StateDraft, marketplace.StateDeclined, marketplace.StateConflict)
+	return !l.Is.State.In(core.StateDraft, core.StateDeclined, core.StateConflict)
 }
 
 // replacedBy reports whether the guest has another bed for the first night that they lost.
 func (l Loss) replacedBy(o Booking) bool {
 	night := max(l.Was.Dates.From, l.At.Date())
 	return l.Was.Open() && o.ID != l.Is.ID && o.Arrival == l.Was.Arrival && o.Dates.From <= night && night < o.Dates.To &&
-		o.State.In(marketplace.StateConfirmed, marketplace.StateArrived)
+		o.State.In(core.StateConfirmed, core.StateArrived)
 }

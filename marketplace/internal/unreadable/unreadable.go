@@ -6,7 +6,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // Cause is why an entry's sealed details cannot be read. Zero means that they can, or that there are none.
@@ -91,7 +92,7 @@ func (g Granters) Messages(count map[Cause]int, perhaps bool) string {
 }
 
 // Any reports whether any of the entries has sealed details, not erased, that cannot be read.
-func Any(v marketplace.View, entries ...marketplace.Ref) (bool, error) {
+func Any(v command.View, entries ...core.Ref) (bool, error) {
 	for _, ref := range entries {
 		if ref.IsZero() {
 			continue

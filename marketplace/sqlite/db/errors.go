@@ -9,7 +9,7 @@ import (
 
 	"github.com/mattn/go-sqlite3"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Explain converts a disk or database error into an error with a message for the user. Errors that have such a message,
@@ -18,7 +18,7 @@ func Explain(err error) error {
 	if err == nil || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 		return err
 	}
-	if own := (*marketplace.Error)(nil); errors.As(err, &own) {
+	if own := (*core.Error)(nil); errors.As(err, &own) {
 		return own
 	}
 	if e := Fault(err); e != nil {
@@ -44,12 +44,12 @@ const (
 		"Check the disk, make a backup somewhere else and try again."
 )
 
-func sentenceOf(err error) (marketplace.Code, string) {
+func sentenceOf(err error) (core.Code, string) {
 	switch {
 	case isAny(err, diskFull):
-		return marketplace.Unavailable, msgFull
+		return core.Unavailable, msgFull
 	case errors.Is(err, fs.ErrPermission), isAny(err, readOnly):
-		return marketplace.Unavailable, msgReadOnly
+		return core.Unavailable, msgReadOnly
 	}
 	e := sqlite3.Error{}
 	if !errors.As(err, &e) {
@@ -57,18 +57,18 @@ func sentenceOf(err error) (marketplace.Code, string) {
 	}
 	switch e.Code {
 	case sqlite3.ErrFull:
-		return marketplace.Unavailable, msgFull
+		return core.Unavailable, msgFull
 	case sqlite3.ErrReadonly, sqlite3.ErrPerm, sqlite3.ErrCantOpen, sqlite3.ErrAuth:
-		return marketplace.Unavailable, msgReadOnly
+		return core.Unavailable, msgReadOnly
 	case sqlite3.ErrBusy, sqlite3.ErrLocked:
-		return marketplace.Unavailable, msgLocked
+		return core.Unavailable, msgLocked
 	case sqlite3.ErrCorrupt, sqlite3.ErrNotADB, sqlite3.ErrFormat:
-		return marketplace.Damaged, msgDamaged
+		return core.Damaged, msgDamaged
 	case sqlite3.ErrIoErr:
 		if slices.Contains(diskFull, e.SystemErrno) {
-			return marketplace.Unavailable, msgFull
+			return core.Unavailable, msgFull
 		}
-		return marketplace.Unavailable, msgDisk
+		return core.Unavailable, msgDisk
 	}
 	return "", ""
 }
@@ -85,28 +85,28 @@ func IsBusy(err error) bool {
 
 // IsFull reports whether an error comes from a disk that is full.
 func IsFull(err error) bool {
-	own := (*marketplace.Error)(nil)
+	own := (*core.Error)(nil)
 	return errors.As(Explain(err), &own) && own.Message == msgFull
 }
 
 // ErrFull reports a full disk.
-func ErrFull() error { return marketplace.Errorf(marketplace.Unavailable, "%s", msgFull) }
+func ErrFull() error { return core.Errorf(core.Unavailable, "%s", msgFull) }
 
 // ErrClosed reports a file that is being closed.
 func ErrClosed() error {
-	return marketplace.Errorf(marketplace.Unavailable, "Settle is closing. Open it again to continue.")
+	return core.Errorf(core.Unavailable, "Settle is closing. Open it again to continue.")
 }
 
 // ErrDamaged reports a file whose pages or rows are inconsistent.
-var ErrDamaged = marketplace.Errorf(marketplace.Damaged, msgDamaged)
+var ErrDamaged = core.Errorf(core.Damaged, msgDamaged)
 
 // Fault returns the message for an error of the disk or of SQLite, and nil for any other error.
-func Fault(err error) *marketplace.Error {
+func Fault(err error) *core.Error {
 	code, sentence := sentenceOf(err)
 	if sentence == "" {
 		return nil
 	}
-	e := marketplace.Errorf(code, "%s", sentence)
+	e := core.Errorf(code, "%s", sentence)
 	e.Err = err
 	return e
 }

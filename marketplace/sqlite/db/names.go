@@ -6,35 +6,36 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
 
 // sets holds the numbers that SQL may name. States have the names that settlectl prints.
 var sets = map[string]map[string]int{
-	"booking": named[marketplace.BookingState](),
-	"supply":  named[marketplace.Supply](),
-	"room":    named[marketplace.RoomState](),
-	"offer":   named[marketplace.OfferState](),
-	"pairing": named[marketplace.PairingState](),
-	"help":    named[marketplace.OfferKind](),
-	"side":    named[marketplace.Side](),
+	"booking": named[core.BookingState](),
+	"supply":  named[core.Supply](),
+	"room":    named[core.RoomState](),
+	"offer":   named[core.OfferState](),
+	"pairing": named[core.PairingState](),
+	"help":    named[core.OfferKind](),
+	"side":    named[core.Side](),
 
-	"change":    {"open": int(marketplace.ChangeOpen), "in_effect": int(marketplace.ChangeInEffect)},
-	"aggregate": {"system": int(marketplace.AggregateSystem), "letter": int(marketplace.AggregateLetter)},
-	"outcome":   {"applied": int(marketplace.Applied), "waiting": int(marketplace.Waiting)},
+	"change":    {"open": int(core.ChangeOpen), "in_effect": int(core.ChangeInEffect)},
+	"aggregate": {"system": int(core.AggregateSystem), "letter": int(core.AggregateLetter)},
+	"outcome":   {"applied": int(core.Applied), "waiting": int(core.Waiting)},
 	"part":      {"owed": int(oplog.Owed), "expired": int(oplog.PastDate), "present": int(oplog.Present)},
-	"gap":       {"bed": int(marketplace.GapBed), "pickup": int(marketplace.GapPickup)},
-	"notice":    {"mailed": int(marketplace.NoticeMailed), "phoned": int(marketplace.NoticePhoned), "refused": int(marketplace.NoticeRefused)},
+	"gap":       {"bed": int(core.GapBed), "pickup": int(core.GapPickup)},
+	"notice":    {"mailed": int(core.NoticeMailed), "phoned": int(core.NoticePhoned), "refused": int(core.NoticeRefused)},
 	"reason": {
-		"host_unwell": int(marketplace.ReasonHostUnwell), "home_repairs": int(marketplace.ReasonHomeRepairs),
-		"host_unavailable": int(marketplace.ReasonHostUnavailable), "safety": int(marketplace.ReasonSafety),
-		"added_by_mistake": int(marketplace.ReasonAddedByMistake), "dates_no_longer_free": int(marketplace.ReasonDatesNoLongerFree),
+		"host_unwell": int(core.ReasonHostUnwell), "home_repairs": int(core.ReasonHomeRepairs),
+		"host_unavailable": int(core.ReasonHostUnavailable), "safety": int(core.ReasonSafety),
+		"added_by_mistake": int(core.ReasonAddedByMistake), "dates_no_longer_free": int(core.ReasonDatesNoLongerFree),
 	},
-	"cause": {"none": int(marketplace.CauseNone), "arranged": int(marketplace.CauseArranged)},
+	"cause": {"none": int(command.CauseNone), "arranged": int(command.CauseArranged)},
 	"field": {
-		"title": int(marketplace.FieldTitle), "name": int(marketplace.FieldName),
-		"alias": int(marketplace.FieldAlias), "offers": int(marketplace.FieldOffers), "household": int(marketplace.FieldHousehold),
+		"title": int(core.FieldTitle), "name": int(core.FieldName),
+		"alias": int(core.FieldAlias), "offers": int(core.FieldOffers), "household": int(core.FieldHousehold),
 	},
 }
 

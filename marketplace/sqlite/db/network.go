@@ -5,19 +5,19 @@ import (
 	"path/filepath"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // RefuseNetwork refuses a folder on a network drive, where neither file locks nor fsync are reliable. It also refuses a
 // path that is a file.
 func RefuseNetwork(dir string) error {
 	if strings.HasPrefix(dir, `\\`) || strings.HasPrefix(dir, "//") || onNetwork(Existing(dir)) {
-		return marketplace.Errorf(marketplace.Unavailable,
+		return core.Errorf(core.Unavailable,
 			"%s is on a network drive, which could damage Settle's data. Choose a folder on this computer's own disk.", dir)
 	}
 	at := Existing(dir)
 	if info, err := os.Stat(at); err == nil && !info.IsDir() {
-		return marketplace.Errorf(marketplace.Unavailable, "%s is a file, so Settle cannot store its data there. Choose a folder.", at)
+		return core.Errorf(core.Unavailable, "%s is a file, so Settle cannot store its data there. Choose a folder.", at)
 	}
 	return nil
 }

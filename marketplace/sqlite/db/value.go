@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"reflect"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // Value converts an argument to a driver value. Named integers, strings and byte arrays become their underlying types;
@@ -21,7 +21,7 @@ func Value(a any) (driver.Value, error) {
 		return a, nil // returning v would allocate again
 	case int:
 		return int64(v), nil
-	case marketplace.ID:
+	case core.ID:
 		return v[:], nil
 	}
 	v := reflect.ValueOf(a)
@@ -76,9 +76,9 @@ func assign(dest any, v driver.Value) error {
 		}
 		*d = b
 		return nil
-	case *marketplace.ID:
+	case *core.ID:
 		if b, _ := v.([]byte); len(b) == len(d) {
-			*d = marketplace.ID(b)
+			*d = core.ID(b)
 			return nil
 		}
 	case *string:

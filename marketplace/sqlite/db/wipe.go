@@ -10,7 +10,7 @@ import (
 	"os"
 	"sync"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // wiping is the name of the SQLite VFS that zeroes the remains of deleted data: see wipe.c.
@@ -38,7 +38,7 @@ func wipeOnce(c *Conn) error {
 	if err := c.Row("PRAGMA auto_vacuum", &autoVacuum); err != nil || autoVacuum != 0 {
 		return err // wipe.c leaves such a file alone, so it must not be marked as wiped
 	}
-	if err := wipeAll(c); err != nil && marketplace.CodeOf(Explain(err)) != marketplace.Unavailable {
+	if err := wipeAll(c); err != nil && core.CodeOf(Explain(err)) != core.Unavailable {
 		return err
 	}
 	return nil

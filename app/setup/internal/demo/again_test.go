@@ -11,8 +11,10 @@ import (
 
 	"settle.example/settle/app/setup/internal/demo"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // story is what a person sees of a system, without ids.
@@ -20,21 +22,21 @@ func story(t *testing.T, s *sqlite.Store) []string {
 	t.Helper()
 	ctx := context.Background()
 	var all []string
-	bookings, err := s.Bookings(ctx, marketplace.BookingFilter{Limit: 500})
+	bookings, err := s.Bookings(ctx, bookings.BookingFilter{Limit: 500})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, b := range bookings {
 		all = append(all, fmt.Sprint(b.RoomTitle, b.Guest, b.State, b.Dates, b.Week, b.HostName, b.ArrivedOn, b.LeftOn))
 	}
-	rooms, err := s.Rooms(ctx, marketplace.RoomFilter{Limit: 500})
+	rooms, err := s.Rooms(ctx, rooms.RoomFilter{Limit: 500})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, r := range rooms {
 		all = append(all, fmt.Sprint(r.Title, r.Outcode, r.Week, r.State, r.HostName, r.Photo, r.Open))
 	}
-	pairings, err := s.Pairings(ctx, marketplace.PairingFilter{Limit: 500})
+	pairings, err := s.Pairings(ctx, volunteers.PairingFilter{Limit: 500})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -66,7 +66,7 @@ func TestDemoKeepsWhatElseIsInTheFolder(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(dir, "keys"), 0o700); err != nil { // the rest of a system whose data file is lost
 		t.Fatal(err)
 	}
-	if err := build(t, dir, demoNow); marketplace.CodeOf(err) != marketplace.Damaged {
+	if err := build(t, dir, demoNow); core.CodeOf(err) != core.Damaged {
 		t.Errorf("got %v", err)
 	}
 }

@@ -2,18 +2,20 @@ package demo
 
 import (
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // commutes states the journey to work from the rooms nearest to each main hospital. The others are left to be checked.
 func (s *stage) commutes() {
 	const royalSurrey, eastSurrey, stPeters = "RA201", "RTP04", "RTK01"
 	s.on(-20, 12, func() error {
-		var all []marketplace.Command
-		state := func(site, by string, minutes int, rooms ...string) {
-			journey := marketplace.Commute{Site: site, By: by, Minutes: minutes}
-			for _, key := range rooms {
-				all = append(all, marketplace.StateCommute{Room: s.rooms[key].id, Commute: journey})
+		var all []command.Command
+		state := func(site, by string, minutes int, theRooms ...string) {
+			journey := core.Commute{Site: site, By: by, Minutes: minutes}
+			for _, key := range theRooms {
+				all = append(all, rooms.StateCommute{Room: s.rooms[key].id, Commute: journey})
 			}
 		}
 		state(royalSurrey, commute.Walk, 5, "tannery", "tannery2", "gardenview", "gardenview2", "gardenview3")

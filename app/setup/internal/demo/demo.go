@@ -15,7 +15,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/sqlite"
@@ -85,16 +85,16 @@ func vacantFolder(ctx context.Context, dir string, now time.Time) error {
 	switch {
 	case err == nil:
 		return errors.Join(store.Close(), systemThere(dir))
-	case errors.Is(err, marketplace.ErrNotAMember):
+	case errors.Is(err, core.ErrNotAMember):
 		return nil
-	case errors.Is(err, marketplace.ErrLocked):
+	case errors.Is(err, core.ErrLocked):
 		return systemThere(dir)
 	}
 	return err
 }
 
 func systemThere(dir string) error {
-	return marketplace.Errorf(marketplace.Refused, "There is already a Settle system in %s. Choose another folder for the demo.", dir)
+	return core.Errorf(core.Refused, "There is already a Settle system in %s. Choose another folder for the demo.", dir)
 }
 
 // flushAll waits for the disk once, instead of after each of the year's commands.
@@ -131,8 +131,8 @@ func moveInto(dir, from string) error {
 // foundDemo founds the system a year before now.
 func foundDemo(ctx context.Context, scene string, ref *assets.Reference, now time.Time) (*stage, error) {
 	s := &stage{
-		ctx: ctx, ref: ref, today: marketplace.DateOf(now), dir: scene, players: map[string]*player{}, persons: map[string]marketplace.ID{},
-		rooms: map[string]*demoRoom{}, arrivals: map[string]marketplace.ID{}, orgs: map[string]string{}, booked: map[string]*bookingScript{},
+		ctx: ctx, ref: ref, today: core.DateOf(now), dir: scene, players: map[string]*player{}, persons: map[string]core.ID{},
+		rooms: map[string]*demoRoom{}, arrivals: map[string]core.ID{}, orgs: map[string]string{}, booked: map[string]*bookingScript{},
 	}
 	s.end, s.clock = now, s.time(firstDay, 9)
 	limit := rents.FirstCap(ref, s.date(firstDay))
@@ -141,8 +141,8 @@ func foundDemo(ctx context.Context, scene string, ref *assets.Reference, now tim
 	store, err := sqlite.Found(ctx, dir, sqlite.Founding{
 		System: demoSystem, Person: founderName, Org: founderOrg, Rehearsal: true, Cap: limit,
 		Orgs: region.Records(ref.SystemOf(assets.SurreyBoard)...),
-		Roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar | marketplace.RoleLead | marketplace.RoleHost | marketplace.RoleVolunteer |
-			marketplace.RoleGuardian,
+		Roles: core.RoleCoordinator | core.RoleRegistrar | core.RoleLead | core.RoleHost | core.RoleVolunteer |
+			core.RoleGuardian,
 	}, sqlite.Options{Now: s.now})
 	if err != nil {
 		return nil, err

@@ -11,8 +11,14 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestDemoIsALivedInSystem(t *testing.T) {
@@ -24,15 +30,15 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	me, err := s.Me(ctx)
 	expect.NoError(t, err)
 	expect.Equal(t, me.Rehearsal, true)
-	expect.Equal(t, me.Roles.Has(marketplace.RoleCoordinator), true)
-	nights, err := s.Nights(ctx, marketplace.NightsFilter{})
+	expect.Equal(t, me.Roles.Has(core.RoleCoordinator), true)
+	nights, err := s.Nights(ctx, nights.NightsFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, nights, 1)
 	expect.AtLeast(t, nights[0].Nights, 112)
 	expect.NotEqual(t, nights[0].Planned, 0)
 	expect.AtLeast(t, nights[0].Saving, 1)
-	t.Run("bookings", func(t *testing.T) { bookings(t, s) })
-	t.Run("rooms", func(t *testing.T) { rooms(t, s) })
+	t.Run("bookings", func(t *testing.T) { theBookings(t, s) })
+	t.Run("rooms", func(t *testing.T) { theRooms(t, s) })
 	t.Run("progress", func(t *testing.T) { fourTrustsWithoutStars(t, s) })
 	t.Run("story", func(t *testing.T) { believableStory(t, s) })
 	t.Run("printed paper", func(t *testing.T) { shortPaper(t, s) })
@@ -41,7 +47,7 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	t.Run("matching", func(t *testing.T) { matching(t, s) })
 	t.Run("approvals", func(t *testing.T) { approvals(t, s) })
 	t.Run("incidents", func(t *testing.T) { incidents(t, s) })
-	if n, err := s.CountArrivals(ctx, marketplace.ArrivalFilter{Closed: true}); err != nil || n < 60 {
+	if n, err := s.CountArrivals(ctx, guests.ArrivalFilter{Closed: true}); err != nil || n < 60 {
 		t.Errorf("%d arrivals, %v", n, err)
 	}
 	today, err := s.Today(ctx)
@@ -51,7 +57,7 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	expect.NotEqual(t, today.ArrivingIn7, 0)
 	waits, err := s.Audit(ctx)
 	expect.NoError(t, err)
-	expect.Equal(t, slices.ContainsFunc(waits, func(r marketplace.AuditRow) bool { return r.Outcome == marketplace.Waiting }), false)
+	expect.Equal(t, slices.ContainsFunc(waits, func(r query.AuditRow) bool { return r.Outcome == core.Waiting }), false)
 	report, err := s.Verify(ctx, nil)
 	expect.NoError(t, err)
 	expect.Len(t, report.Problems, 0)
@@ -61,7 +67,7 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := build(t, dir, demoNow); marketplace.CodeOf(err) != marketplace.Refused {
+		if err := build(t, dir, demoNow); core.CodeOf(err) != core.Refused {
 			t.Errorf("got %v", err)
 		}
 		if after, err := s.Digest(ctx); err != nil || after != before {
@@ -71,12 +77,12 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	t.Run("each role sees what the others do", func(t *testing.T) { rolesShare(t, dir) })
 }
 
-func bookings(t *testing.T, s *sqlite.Store) {
-	rows, err := s.Bookings(context.Background(), marketplace.BookingFilter{Limit: 500})
+func theBookings(t *testing.T, s *sqlite.Store) {
+	rows, err := s.Bookings(context.Background(), bookings.BookingFilter{Limit: 500})
 	if err != nil {
 		t.Fatal(err)
 	}
-	states := map[marketplace.BookingState]int{}
+	states := map[core.BookingState]int{}
 	letters, changes := 0, 0
 	for _, b := range rows {
 		states[b.State]++
@@ -92,7 +98,7 @@ func bookings(t *testing.T, s *sqlite.Store) {
 			t.Errorf("a guest is called %q", b.Guest)
 		}
 	}
-	for state := marketplace.StateDraft; state <= marketplace.StateConflict; state++ {
+	for state := core.StateDraft; state <= core.StateConflict; state++ {
 		if states[state] == 0 {
 			t.Errorf("no booking stands at: %s", state.Label())
 		}
@@ -102,12 +108,12 @@ func bookings(t *testing.T, s *sqlite.Store) {
 	}
 }
 
-func rooms(t *testing.T, s *sqlite.Store) {
-	rows, err := s.Rooms(context.Background(), marketplace.RoomFilter{Limit: 500})
+func theRooms(t *testing.T, s *sqlite.Store) {
+	rows, err := s.Rooms(context.Background(), rooms.RoomFilter{Limit: 500})
 	if err != nil || len(rows) < 40 {
 		t.Fatalf("%d rooms, %v", len(rows), err)
 	}
-	states, reprice, pending := map[marketplace.RoomState]int{}, 0, 0
+	states, reprice, pending := map[core.RoomState]int{}, 0, 0
 	orgs := map[string]bool{}
 	for _, r := range rows {
 		states[r.State]++
@@ -126,7 +132,7 @@ func rooms(t *testing.T, s *sqlite.Store) {
 			t.Errorf("the photo of %s: %v", r.Title, err)
 		}
 	}
-	for state := marketplace.RoomDraft; state <= marketplace.RoomLapsed; state++ {
+	for state := core.RoomDraft; state <= core.RoomLapsed; state++ {
 		if states[state] == 0 {
 			t.Errorf("no room stands at: %s", state.Label())
 		}
@@ -137,29 +143,29 @@ func rooms(t *testing.T, s *sqlite.Store) {
 }
 
 func welcome(t *testing.T, s *sqlite.Store) {
-	offers, err := s.Offers(context.Background(), marketplace.OfferFilter{})
+	offers, err := s.Offers(context.Background(), volunteers.OfferFilter{})
 	if err != nil || len(offers) < 12 {
 		t.Fatalf("%d offers, %v", len(offers), err)
 	}
-	open := map[marketplace.OfferState]int{}
+	open := map[core.OfferState]int{}
 	for _, o := range offers {
 		open[o.State]++
 	}
-	pairings, err := s.Pairings(context.Background(), marketplace.PairingFilter{Limit: 100})
+	pairings, err := s.Pairings(context.Background(), volunteers.PairingFilter{Limit: 100})
 	if err != nil {
 		t.Fatal(err)
 	}
-	states, contacts := map[marketplace.PairingState]int{}, 0
+	states, contacts := map[core.PairingState]int{}, 0
 	for _, p := range pairings {
 		states[p.State]++
 		contacts += len(p.Contacts)
 	}
-	for state := marketplace.PairingAsked; state <= marketplace.PairingEnded; state++ {
+	for state := core.PairingAsked; state <= core.PairingEnded; state++ {
 		if states[state] == 0 {
 			t.Errorf("no pairing stands at: %s", state.Label())
 		}
 	}
-	if contacts < 8 || open[marketplace.OfferOpen] < 8 || open[marketplace.OfferFull] == 0 || open[marketplace.OfferPaused] == 0 || open[marketplace.OfferLapsed] == 0 {
+	if contacts < 8 || open[core.OfferOpen] < 8 || open[core.OfferFull] == 0 || open[core.OfferPaused] == 0 || open[core.OfferLapsed] == 0 {
 		t.Errorf("%d contacts; offers: %v", contacts, open)
 	}
 }

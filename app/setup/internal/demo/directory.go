@@ -1,7 +1,7 @@
 package demo
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/directory"
 )
 
@@ -30,7 +30,7 @@ func (s *stage) listInDirectory(org string, all []directory.Details) {
 		if err != nil {
 			return err
 		}
-		var batch marketplace.Batch
+		var batch command.Batch
 		for _, details := range all {
 			batch.Commands = append(batch.Commands, d.Save(directory.Item{Details: details}))
 		}

@@ -12,9 +12,13 @@ import (
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -24,18 +28,18 @@ func TestWhatEachRoleTriesFirstWorksToTheEnd(t *testing.T) {
 	const founder = 0
 	for _, c := range []struct {
 		name string
-		role marketplace.Roles
+		role core.Roles
 		try  func(*testing.T, *sqlite.Store)
 	}{
 		{"most hosts have only a phone", founder, hostsHaveOnlyAPhone},
-		{"the lead books the first room by phone", marketplace.RoleLead, bookByPhone},
-		{"the lead books the trust's own room", marketplace.RoleLead, bookOwnRoom},
-		{"the lead has no calls about guests who have left", marketplace.RoleLead, noOldCalls},
-		{"the lead extends a stay with a host who has a computer", marketplace.RoleLead, extend("Samuel Addo")},
-		{"the coordinator extends a stay in the lead's calendar", marketplace.RoleCoordinator, extend("Priscilla Asante")},
+		{"the lead books the first room by phone", core.RoleLead, bookByPhone},
+		{"the lead books the trust's own room", core.RoleLead, bookOwnRoom},
+		{"the lead has no calls about guests who have left", core.RoleLead, noOldCalls},
+		{"the lead extends a stay with a host who has a computer", core.RoleLead, extend("Samuel Addo")},
+		{"the coordinator extends a stay in the lead's calendar", core.RoleCoordinator, extend("Priscilla Asante")},
 		{"so does the founder", founder, extend("Priscilla Asante")},
-		{"the host accepts", marketplace.RoleHost, acceptRequest},
-		{"the coordinator opens the board paper", marketplace.RoleCoordinator, openBoardPaper},
+		{"the host accepts", core.RoleHost, acceptRequest},
+		{"the coordinator opens the board paper", core.RoleCoordinator, openBoardPaper},
 		{"every calendar is on a computer that answers", founder, calendarsAreHere},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -46,23 +50,23 @@ func TestWhatEachRoleTriesFirstWorksToTheEnd(t *testing.T) {
 	}
 }
 
-func hostOf(t *testing.T, s *sqlite.Store, room marketplace.ID) (host *notice.Agreement) {
+func hostOf(t *testing.T, s *sqlite.Store, room core.ID) (host *notice.Agreement) {
 	t.Helper()
-	expect.NoError(t, s.WithView(t.Context(), func(v marketplace.View) error {
+	expect.NoError(t, s.WithView(t.Context(), func(v command.View) error {
 		r, err := v.Room(room)
 		if err != nil {
 			return err
 		}
-		host, err = phonecall.Host(v, r, marketplace.ID{})
+		host, err = phonecall.Host(v, r, core.ID{})
 		return err
 	}))
 	return host
 }
 
 func hostsHaveOnlyAPhone(t *testing.T, s *sqlite.Store) {
-	rooms, err := s.Rooms(t.Context(), marketplace.RoomFilter{Limit: 500})
+	rooms, err := s.Rooms(t.Context(), rooms.RoomFilter{Limit: 500})
 	expect.NoError(t, err)
-	hosts, byPhone := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+	hosts, byPhone := map[core.ID]bool{}, map[core.ID]bool{}
 	for _, r := range rooms {
 		if host := hostOf(t, s, r.Room); !host.Person.IsZero() {
 			hosts[host.Person] = true
@@ -76,19 +80,19 @@ func hostsHaveOnlyAPhone(t *testing.T, s *sqlite.Store) {
 }
 
 // chartFor returns the rooms that the chart offers a guest, in its order, and a request that lacks only the room.
-func chartFor(t *testing.T, s *sqlite.Store, name string) ([]marketplace.RoomHit, marketplace.RequestBooking) {
+func chartFor(t *testing.T, s *sqlite.Store, name string) ([]bookings.RoomHit, bookings.RequestBooking) {
 	t.Helper()
-	guests, err := s.Arrivals(t.Context(), marketplace.ArrivalFilter{Text: name, WithoutBed: true})
+	guests, err := s.Arrivals(t.Context(), guests.ArrivalFilter{Text: name, WithoutBed: true})
 	expect.NoError(t, err)
 	expect.Len(t, guests, 1)
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	guest := &guests[0]
-	nights := marketplace.Range{From: guest.At.Date(), To: guest.At.Date() + marketplace.Date(guest.Nights)}
+	nights := core.Range{From: guest.At.Date(), To: guest.At.Date() + core.Date(guest.Nights)}
 	choice, err := s.RoomChoice(t.Context(), roomsearch.For(ref, guest, nights))
 	expect.NoError(t, err)
 	roomsearch.Sort(choice.Hits, guest.Needs)
-	return choice.Hits, marketplace.RequestBooking{Arrivals: []marketplace.ID{guest.Arrival}, Dates: nights}
+	return choice.Hits, bookings.RequestBooking{Arrivals: []core.ID{guest.Arrival}, Dates: nights}
 }
 
 func bookByPhone(t *testing.T, s *sqlite.Store) {
@@ -103,7 +107,7 @@ func bookByPhone(t *testing.T, s *sqlite.Store) {
 	expect.Equal(t, room.Clearance.Warning(), "")
 	expect.Equal(t, room.Facts.Lacks().Warning(), "")
 
-	receipt, err := s.Do(t.Context(), marketplace.BookByPhone{Request: &request, Answer: marketplace.PhoneBook})
+	receipt, err := s.Do(t.Context(), bookings.BookByPhone{Request: &request, Answer: bookings.PhoneBook})
 	expect.NoError(t, err)
 	result, err := phonecall.AfterHost(t.Context(), s, receipt.Began[0], "")
 	expect.NoError(t, err)
@@ -118,7 +122,7 @@ func bookOwnRoom(t *testing.T, s *sqlite.Store) {
 	hits, request := chartFor(t, s, "Sana Malik")
 	expect.Contains(t, hits[1].Title, "Abbey Lodge")
 	request.Room = hits[1].Room
-	receipt, err := s.Do(t.Context(), marketplace.BookOwnRoom{Room: request.Room, Request: request})
+	receipt, err := s.Do(t.Context(), bookings.BookOwnRoom{Room: request.Room, Request: request})
 	expect.NoError(t, err)
 	result, err := phonecall.AfterHost(t.Context(), s, receipt.Began[0], "")
 	expect.NoError(t, err)
@@ -138,35 +142,35 @@ func noOldCalls(t *testing.T, s *sqlite.Store) {
 func extend(guest string) func(*testing.T, *sqlite.Store) {
 	return func(t *testing.T, s *sqlite.Store) {
 		ctx := t.Context()
-		stays, err := s.Bookings(ctx, marketplace.BookingFilter{Text: guest})
+		stays, err := s.Bookings(ctx, bookings.BookingFilter{Text: guest})
 		expect.NoError(t, err)
 		expect.Len(t, stays, 1)
 		id, longer := stays[0].Booking, stays[0].Dates
 		longer.To += 3
-		_, err = s.Do(ctx, marketplace.ProposeChange{Booking: id, Side: marketplace.SideGuest, Dates: longer})
+		_, err = s.Do(ctx, bookings.ProposeChange{Booking: id, Side: core.SideGuest, Dates: longer})
 		expect.NoError(t, err)
-		_, err = s.Do(ctx, marketplace.AnswerChange{Booking: id, Agree: true})
+		_, err = s.Do(ctx, bookings.AnswerChange{Booking: id, Agree: true})
 		expect.NoError(t, err)
 		expect.NoError(t, setup.ShareDemo(ctx, s, sqlite.Options{Now: func() time.Time { return demoNow }}))
 
 		stay, err := s.BookingDetail(ctx, id)
 		expect.NoError(t, err)
 		expect.Equal(t, stay.Dates, longer)
-		turns, err := s.Turns(ctx, []marketplace.ID{id})
+		turns, err := s.Turns(ctx, []core.ID{id})
 		expect.NoError(t, err)
-		expect.Equal(t, turns[id].For, marketplace.WaitsForNobody)
+		expect.Equal(t, turns[id].For, core.WaitsForNobody)
 	}
 }
 
 func acceptRequest(t *testing.T, s *sqlite.Store) {
-	asked, err := s.Bookings(t.Context(), marketplace.BookingFilter{States: []marketplace.BookingState{marketplace.StateRequested}})
+	asked, err := s.Bookings(t.Context(), bookings.BookingFilter{States: []core.BookingState{core.StateRequested}})
 	expect.NoError(t, err)
 	expect.Len(t, asked, 1)
-	_, err = s.Do(t.Context(), marketplace.AcceptBooking{Booking: asked[0].Booking})
+	_, err = s.Do(t.Context(), bookings.AcceptBooking{Booking: asked[0].Booking})
 	expect.NoError(t, err)
 	booking, err := s.BookingDetail(t.Context(), asked[0].Booking)
 	expect.NoError(t, err)
-	expect.Equal(t, booking.State, marketplace.StateAccepted)
+	expect.Equal(t, booking.State, core.StateAccepted)
 }
 
 func openBoardPaper(t *testing.T, s *sqlite.Store) {
@@ -179,9 +183,9 @@ func openBoardPaper(t *testing.T, s *sqlite.Store) {
 }
 
 func calendarsAreHere(t *testing.T, s *sqlite.Store) {
-	lead := open(t, setup.DemoFolder(s.Dir(), marketplace.RoleLead), demoNow).Device()
-	host := open(t, setup.DemoFolder(s.Dir(), marketplace.RoleHost), demoNow).Device()
-	rooms, err := s.Rooms(t.Context(), marketplace.RoomFilter{Limit: 500})
+	lead := open(t, setup.DemoFolder(s.Dir(), core.RoleLead), demoNow).Device()
+	host := open(t, setup.DemoFolder(s.Dir(), core.RoleHost), demoNow).Device()
+	rooms, err := s.Rooms(t.Context(), rooms.RoomFilter{Limit: 500})
 	expect.NoError(t, err)
 	for _, r := range rooms {
 		want := s.Device()

@@ -3,7 +3,9 @@ package demo
 import (
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // leadPhones is the number that each lead gives to guests.
@@ -14,64 +16,64 @@ func (s *stage) journeys() {
 	for _, c := range demoCohorts() {
 		for _, person := range c.people {
 			if name := nameIn(person); c.day >= -60 && c.day <= 53 {
-				s.act(-6, 10, leadOf(c.org), func() marketplace.Command { return s.welcomeCall(name, c) }, nil)
-				s.act(-1, 20, leadOf(c.org), func() marketplace.Command { return s.ticksOf(name, c) }, nil)
+				s.act(-6, 10, leadOf(c.org), func() command.Command { return s.welcomeCall(name, c) }, nil)
+				s.act(-1, 20, leadOf(c.org), func() command.Command { return s.ticksOf(name, c) }, nil)
 			}
 		}
 	}
 }
 
-func (s *stage) welcomeCall(name string, c cohort) marketplace.Command {
-	id, buddy, matchBy := s.arrivals[name], marketplace.WishNo, ""
+func (s *stage) welcomeCall(name string, c cohort) command.Command {
+	id, buddy, matchBy := s.arrivals[name], core.WishNo, ""
 	if c.day == 18 || c.day == 53 || slices.Contains([]string{"Asha Varghese", "Kareena Joseph", "Ifeoma Okeke", "Liezl Garcia", "Cherry Bautista", "Meera Krishnan", "Rosalie Tan"}, name) {
-		buddy, matchBy = marketplace.WishYes, byLanguageAndOrigin
+		buddy, matchBy = core.WishYes, byLanguageAndOrigin
 	}
 	lead := leadOf(c.org)
 	if c.org == "RTP" {
 		lead = otherLead
 	}
-	all := []marketplace.Command{
-		marketplace.RecordAnswers{Arrival: id, Buddy: buddy, Texts: map[marketplace.Field]string{
-			marketplace.FieldContactBy: "Please text first, then call after 6pm", marketplace.FieldHelp: "bank,gp",
-			marketplace.FieldMatchBy: matchBy,
-			marketplace.FieldMotives: "To train in critical care and be closer to family in Leeds.", marketplace.FieldWorries: "Having enough money " +
+	all := []command.Command{
+		arrivals.RecordAnswers{Arrival: id, Buddy: buddy, Texts: map[core.Field]string{
+			core.FieldContactBy: "Please text first, then call after 6pm", core.FieldHelp: "bank,gp",
+			core.FieldMatchBy: matchBy,
+			core.FieldMotives: "To train in critical care and be closer to family in Leeds.", core.FieldWorries: "Having enough money " +
 				"until the first payday, and the cold weather.",
 		}},
-		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamLead, Person: s.persons[lead], Contact: leadPhones[lead]},
-		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamManager, Name: "Claire Denholm", Contact: "07700 900801"},
-		marketplace.TickStep{Arrival: id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: s.date(c.day + 6)},
+		arrivals.NameTeam{Arrival: id, Role: core.TeamLead, Person: s.persons[lead], Contact: leadPhones[lead]},
+		arrivals.NameTeam{Arrival: id, Role: core.TeamManager, Name: "Claire Denholm", Contact: "07700 900801"},
+		arrivals.TickStep{Arrival: id, Step: core.DayStart, State: core.StepPlanned, On: s.date(c.day + 6)},
 	}
 	if name == "Ngozi Umeh" { // her buddy has finished, and she wants no other
-		all = append(all, marketplace.TickStep{Arrival: id, Step: "buddy_named", State: marketplace.StepDone})
+		all = append(all, arrivals.TickStep{Arrival: id, Step: "buddy_named", State: core.StepDone})
 	}
 	if name != "Kofi Ansah" && name != "Elena Petrova" {
 		pastoral := map[string]string{"RA2": "Frances Doyle", "RTP": "Ruth Hanley", "RTK": "Beth Carver"}[c.org]
-		all = append(all, marketplace.NameTeam{Arrival: id, Role: marketplace.TeamPastoral, Person: s.persons[pastoral], Contact: "07700 900802"})
+		all = append(all, arrivals.NameTeam{Arrival: id, Role: core.TeamPastoral, Person: s.persons[pastoral], Contact: "07700 900802"})
 	}
 	if c.day < 0 {
-		home := marketplace.NextHome{State: marketplace.HomeFound, From: s.date(s.booked[name].leaves()), Guarantor: marketplace.GuarantorAgreed, Org: c.org}
+		home := core.NextHome{State: core.HomeFound, From: s.date(s.booked[name].leaves()), Guarantor: core.GuarantorAgreed, Org: c.org}
 		if name == "Harpreet Sandhu" {
-			home = marketplace.NextHome{State: marketplace.HomeLooking, Guarantor: marketplace.GuarantorAsked, Org: c.org}
-			hotel := marketplace.Range{From: s.date(c.day), To: s.date(-1)}
-			all = append(all, marketplace.Arrange{Arrival: id, Gap: marketplace.GapBed, Nights: hotel, Address: "Example Hotel, Guildford"})
+			home = core.NextHome{State: core.HomeLooking, Guarantor: core.GuarantorAsked, Org: c.org}
+			hotel := core.Range{From: s.date(c.day), To: s.date(-1)}
+			all = append(all, arrivals.Arrange{Arrival: id, Gap: core.GapBed, Nights: hotel, Address: "Example Hotel, Guildford"})
 		}
-		all = append(all, marketplace.PlanNextHome{Arrival: id, Home: home})
+		all = append(all, arrivals.PlanNextHome{Arrival: id, Home: home})
 	}
-	return marketplace.Batch{Commands: all}
+	return command.Batch{Commands: all}
 }
 
 // ticksOf ticks what was due by today.
-func (s *stage) ticksOf(name string, c cohort) marketplace.Command {
+func (s *stage) ticksOf(name string, c cohort) command.Command {
 	j, err := s.players[leadOf(c.org)].store.Journey(s.ctx, s.arrivals[name])
 	if err != nil {
 		return failed{err}
 	}
-	var all marketplace.Batch
+	var all command.Batch
 	for _, step := range j.Steps {
-		_, byHand := j.WayTo(step.Key).Do.(marketplace.TickStep)
+		_, byHand := j.WayTo(step.Key).Do.(arrivals.TickStep)
 		left := name == "Rosalie Tan" && step.Days > -22
 		if byHand && !left && !step.Answered() && !step.Due.IsZero() && step.Due <= s.today {
-			all.Commands = append(all.Commands, j.Tick(step.Key, marketplace.StepDone, min(step.Due, j.Today)))
+			all.Commands = append(all.Commands, j.Tick(step.Key, core.StepDone, min(step.Due, j.Today)))
 		}
 	}
 	return all
@@ -80,4 +82,4 @@ func (s *stage) ticksOf(name string, c cohort) marketplace.Command {
 // failed is a command that could not be made.
 type failed struct{ err error }
 
-func (f failed) Decide(marketplace.View) ([]marketplace.Draft, error) { return nil, f.err }
+func (f failed) Decide(command.View) ([]core.Draft, error) { return nil, f.err }

@@ -2,7 +2,8 @@ package demo
 
 import (
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
 )
 
 // letter is a message between the two sides of a booking of the demo.
@@ -31,7 +32,7 @@ func demoLetters() []letter {
 // reminder plans one that is due today, for the lead as whom the demo opens.
 func (s *stage) reminder() {
 	const guest = "Samuel Addo"
-	s.act(-2, 15, leadOf(s.orgs[guest]), func() marketplace.Command {
+	s.act(-2, 15, leadOf(s.orgs[guest]), func() command.Command {
 		return diary.Add{About: s.arrivals[guest], Text: "Ask whether he has had his first payslip.", Due: s.today}
 	}, nil)
 }
@@ -48,7 +49,7 @@ func (s *stage) letters() {
 		if l.host {
 			writer, reader = reader, writer
 		}
-		s.act(allRead, 8, reader, func() marketplace.Command { return marketplace.ReadMessages{Booking: p.booking} }, nil)
-		s.act(l.day, 20, writer, func() marketplace.Command { return marketplace.WriteLetter{About: p.booking, Text: l.text} }, nil)
+		s.act(allRead, 8, reader, func() command.Command { return bookings.ReadMessages{Booking: p.booking} }, nil)
+		s.act(l.day, 20, writer, func() command.Command { return bookings.WriteLetter{About: p.booking, Text: l.text} }, nil)
 	}
 }

@@ -2,7 +2,7 @@ package demo
 
 import (
 	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -10,7 +10,7 @@ import (
 func (s *stage) payments() {
 	for _, org := range []string{"RA2", "RTK", "RTP", "RXX"} {
 		s.on(firstDay+1, 13, func() error {
-			terms := marketplace.PaymentTerms{Payer: marketplace.PayerTrust, Nights: 28, When: marketplace.WeeklyInAdvance}
+			terms := core.PaymentTerms{Payer: core.PayerTrust, Nights: 28, When: core.WeeklyInAdvance}
 			_, err := s.founder.store.Do(s.ctx, payment.SetDefault{Org: org, Terms: terms})
 			return err
 		})
@@ -20,12 +20,12 @@ func (s *stage) payments() {
 
 // payHosts leaves last month to be sent. The latest month before it is exported and paid, and the rest were paid outside Settle.
 func (s *stage) payHosts(org string) error {
-	store, today := s.founder.store, marketplace.DateOf(s.clock)
+	store, today := s.founder.store, core.DateOf(s.clock)
 	books, err := store.PaymentBooks(s.ctx, org)
 	if err != nil {
 		return err
 	}
-	lastMonth := marketplace.DateOf(s.today.Time().AddDate(0, -1, 1-s.today.Time().Day()))
+	lastMonth := core.DateOf(s.today.Time().AddDate(0, -1, 1-s.today.Time().Day()))
 	months, _ := books.Review()
 	months = months.Where(func(m rentpaid.Month) bool { return m.First < lastMonth })
 	if len(months) == 0 {
@@ -42,6 +42,6 @@ func (s *stage) payHosts(org string) error {
 	if _, err := store.Do(s.ctx, month.MarkPaid(month.Days.To+9)); err != nil || len(months) == 1 {
 		return err
 	}
-	_, err = store.Do(s.ctx, month.PaidOutside(marketplace.MinDate, latest))
+	_, err = store.Do(s.ctx, month.PaidOutside(core.MinDate, latest))
 	return err
 }

@@ -4,8 +4,11 @@ import (
 	"errors"
 	"fmt"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // otherLead has a computer, or his trust would count as having no lead. It manages no calendar and is not kept, and the
@@ -15,16 +18,16 @@ const otherLead = "Tom Okafor"
 // people schedules the joining of leads and hosts, and the recording of homes.
 func (s *stage) people() {
 	s.on(firstDay, 10, func() error {
-		if err := errorOnly(s.founder.do(s.ctx, marketplace.RecordOrganisation{
-			Code: residences, Name: "Guildford Student Residences", Type: marketplace.OrgUniversity,
+		if err := errorOnly(s.founder.do(s.ctx, members.RecordOrganisation{
+			Code: residences, Name: "Guildford Student Residences", Type: core.OrgUniversity,
 		})); err != nil {
 			return err
 		}
 		return errors.Join(
-			s.join(shownLead, shownLeadOrg, marketplace.RoleLead),
-			s.join(shownHost, shownLeadOrg, marketplace.RoleHost),
-			s.join(otherLead, "RTP", marketplace.RoleLead|marketplace.RoleVolunteer),
-			s.join(shownCoordinator, founderOrg, marketplace.RoleCoordinator),
+			s.join(shownLead, shownLeadOrg, core.RoleLead),
+			s.join(shownHost, shownLeadOrg, core.RoleHost),
+			s.join(otherLead, "RTP", core.RoleLead|core.RoleVolunteer),
+			s.join(shownCoordinator, founderOrg, core.RoleCoordinator),
 			s.houses(),
 		)
 	})
@@ -33,28 +36,28 @@ func (s *stage) people() {
 	}
 	for _, r := range s.order {
 		if r.host == "" {
-			s.act(firstDay+1, 11, hostOf(r), func() marketplace.Command { return s.listWithoutHost(r) }, func(id marketplace.ID) { r.id = id })
+			s.act(firstDay+1, 11, hostOf(r), func() command.Command { return s.listWithoutHost(r) }, func(id core.ID) { r.id = id })
 		}
 	}
 	// A listing lasts six months, so owners reconfirm twice.
 	for _, day := range []int{-190, -25} {
 		for _, r := range s.order {
 			if r.key != "m4" { // whose host has not been heard of
-				s.act(day, 17, hostOf(r), func() marketplace.Command { return marketplace.ReconfirmRoom{Room: r.id} }, nil)
+				s.act(day, 17, hostOf(r), func() command.Command { return rooms.ReconfirmRoom{Room: r.id} }, nil)
 			}
 		}
 	}
 	// Gas is checked every year, where a first check was entered.
 	for _, r := range s.order {
-		if r.key != "m4" && (r.host != "" || r.supply != marketplace.SupplyHome) {
-			s.act(-100, 17, hostOf(r), func() marketplace.Command {
+		if r.key != "m4" && (r.host != "" || r.supply != core.SupplyHome) {
+			s.act(-100, 17, hostOf(r), func() command.Command {
 				safety := s.safety("Ward manager")
-				return marketplace.ChangeRoom{Room: r.id, Facts: r.listed, Safety: &safety}
+				return rooms.ChangeRoom{Room: r.id, Facts: r.listed, Safety: &safety}
 			}, nil)
 		}
 	}
 	// The cap drops to the default. One house stays over it.
-	s.founderActs(-60, 9, func() marketplace.Command { return rents.FirstCap(s.ref, s.date(-60)) }, nil)
+	s.founderActs(-60, 9, func() command.Command { return rents.FirstCap(s.ref, s.date(-60)) }, nil)
 }
 
 // houses records the houses that organisations offer.
@@ -66,9 +69,9 @@ func (s *stage) houses() error {
 		{"RTK", "Abbey Lodge, Chertsey"},
 		{"RXX", "Staff flats, Farnham Road, Guildford"},
 	}
-	var commands []marketplace.Command
+	var commands []command.Command
 	for _, h := range homes {
-		commands = append(commands, marketplace.AddHome{OfOrganisation: true, Org: h.org, LodgerLimit: 20, Address: h.address})
+		commands = append(commands, rooms.AddHome{OfOrganisation: true, Org: h.org, LodgerLimit: 20, Address: h.address})
 	}
 	began, err := s.founder.do(s.ctx, commands...)
 	if err != nil {
@@ -76,7 +79,7 @@ func (s *stage) houses() error {
 	}
 	for _, r := range s.order {
 		for i, h := range homes {
-			if r.supply != marketplace.SupplyHome && r.org == h.org {
+			if r.supply != core.SupplyHome && r.org == h.org {
 				r.home = began[i]
 			}
 		}
@@ -86,28 +89,28 @@ func (s *stage) houses() error {
 
 // host schedules a host's home and rooms. A lead records them for a host who has only a phone.
 func (s *stage) host(h demoHost, phone string) {
-	rooms := s.roomsOf(h.name)
-	by, allowance := hostOf(rooms[0]), marketplace.AllowanceFull
+	theRooms := s.roomsOf(h.name)
+	by, allowance := hostOf(theRooms[0]), core.AllowanceFull
 	if h.shared {
-		allowance = marketplace.AllowanceShared
+		allowance = core.AllowanceShared
 	}
-	var home marketplace.ID
-	s.on(firstDay+1, 9, func() error { return s.member(h.name, h.org, marketplace.RoleHost|marketplace.RoleVolunteer) })
-	s.act(firstDay+1, 10, by, func() marketplace.Command {
-		return marketplace.AddHome{For: s.persons[h.name], LodgerLimit: h.lodgers, Allowance: allowance, Address: h.address}
-	}, func(id marketplace.ID) { home = id })
-	for _, r := range rooms {
-		s.act(firstDay+1, 11, by, func() marketplace.Command {
+	var home core.ID
+	s.on(firstDay+1, 9, func() error { return s.member(h.name, h.org, core.RoleHost|core.RoleVolunteer) })
+	s.act(firstDay+1, 10, by, func() command.Command {
+		return rooms.AddHome{For: s.persons[h.name], LodgerLimit: h.lodgers, Allowance: allowance, Address: h.address}
+	}, func(id core.ID) { home = id })
+	for _, r := range theRooms {
+		s.act(firstDay+1, 11, by, func() command.Command {
 			r.home = home
 			r.listed = s.facts(r)
-			r.listed.Household = marketplace.Household{Adults: h.adults, Children: h.children, Languages: h.languages}
-			return marketplace.ListRoom{
-				For: s.persons[h.name], Facts: r.listed, Words: marketplace.RoomWords{Title: r.title, Description: r.about, HouseRules: h.rules},
-				Contact: marketplace.RoomContact{Phone: phone, DoorNotes: h.door},
+			r.listed.Household = core.Household{Adults: h.adults, Children: h.children, Languages: h.languages}
+			return rooms.ListRoom{
+				For: s.persons[h.name], Facts: r.listed, Words: rooms.RoomWords{Title: r.title, Description: r.about, HouseRules: h.rules},
+				Contact: rooms.RoomContact{Phone: phone, DoorNotes: h.door},
 				Safety:  s.safety("Ward manager"), Week: s.rent(r.listed.Area, r.share), Live: !r.draft,
-				Declared: marketplace.Declaration{Premises: marketplace.MainHome, Consents: true},
+				Declared: core.Declaration{Premises: core.MainHome, Consents: true},
 			}
-		}, func(id marketplace.ID) { r.id = id })
+		}, func(id core.ID) { r.id = id })
 	}
 }
 

@@ -4,7 +4,8 @@ import (
 	"embed"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // photoFiles holds drawings of invented rooms, which several rooms share.
@@ -37,17 +38,17 @@ func (s *stage) photosOf(r *demoRoom) []photo {
 // photos schedules the adding of photos late in the year, because every change to a room reads its whole history.
 func (s *stage) photos() {
 	const day, hour = -25, 17
-	added := map[photo]marketplace.AddPhoto{}
+	added := map[photo]rooms.AddPhoto{}
 	s.on(day, hour, func() error {
 		return s.eachPhoto(s.order, func(p photo, jpeg []byte) error {
 			id, err := s.founder.store.PutPhoto(s.ctx, jpeg)
-			added[p] = marketplace.AddPhoto{Photo: id, Width: photoWidth, Height: photoHeight, Size: len(jpeg), Caption: p.caption}
+			added[p] = rooms.AddPhoto{Photo: id, Width: photoWidth, Height: photoHeight, Size: len(jpeg), Caption: p.caption}
 			return err
 		})
 	})
 	for _, r := range s.order {
 		for _, p := range s.photosOf(r) {
-			s.act(day, hour, hostOf(r), func() marketplace.Command {
+			s.act(day, hour, hostOf(r), func() command.Command {
 				add := added[p]
 				add.Room = r.id
 				return add

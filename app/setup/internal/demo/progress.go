@@ -5,8 +5,11 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/catchup"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // largerCohorts give every trust at least 8 guests in each half of the year, so that reports show figures, not stars.
@@ -54,18 +57,18 @@ var demoEvidence = map[string][3]string{
 
 // progress schedules what the Progress page and the board paper show.
 func (s *stage) progress() {
-	founder := func(day int, command func() marketplace.Command) { // not in a batch, which cannot read statements
+	founder := func(day int, command func() command.Command) { // not in a batch, which cannot read statements
 		s.on(day, 22, func() error {
 			_, err := s.founder.store.Do(s.ctx, command())
 			return err
 		})
 	}
 	for _, t := range demoTrusts {
-		founder(-190, func() marketplace.Command { return demoAnswers(t.org, t.before) })
-		founder(-1, func() marketplace.Command { return demoAnswers(t.org, t.now) })
-		founder(-1, func() marketplace.Command { return s.workforceOf(t) })
-		founder(-1, func() marketplace.Command { return s.earlierSupport(t) })
-		founder(-25, func() marketplace.Command {
+		founder(-190, func() command.Command { return demoAnswers(t.org, t.before) })
+		founder(-1, func() command.Command { return demoAnswers(t.org, t.now) })
+		founder(-1, func() command.Command { return s.workforceOf(t) })
+		founder(-1, func() command.Command { return s.earlierSupport(t) })
+		founder(-25, func() command.Command {
 			_, item, err := assess.FindItem(t.pledgeItem)
 			if err != nil {
 				return failed{err}
@@ -73,38 +76,38 @@ func (s *stage) progress() {
 			return assess.MakePledge{Org: t.org, Item: item.Key, Text: item.Pledge, Owner: s.persons[leadOf(t.org)], Due: s.date(t.pledgeDueDay)}
 		})
 	}
-	var kept marketplace.ID
-	s.founderActs(-190, 22, func() marketplace.Command {
+	var kept core.ID
+	s.founderActs(-190, 22, func() command.Command {
 		return assess.MakePledge{Org: founderOrg, Item: "contact", Text: "I will book a welcome call whenever we make a job offer.", Due: s.date(-90)}
-	}, func(id marketplace.ID) { kept = id })
-	founder(-100, func() marketplace.Command { return assess.ChangePledge{Pledge: kept, State: marketplace.PledgeDone} })
+	}, func(id core.ID) { kept = id })
+	founder(-100, func() command.Command { return assess.ChangePledge{Pledge: kept, State: core.PledgeDone} })
 	for _, c := range largerCohorts() {
 		if c.day > firstDay/2 { // pastHelp covers the first half of the year
-			s.earlierHelp(c, marketplace.OfferPickup, "A minibus from Heathrow", c.people)
-			s.earlierHelp(c, marketplace.OfferBuddy, "A buddy for your first weeks", c.people[:5])
-			s.earlierHelp(c, marketplace.OfferMentor, "A mentor for new nurses", c.people[2:5])
-			s.earlierHelp(c, marketplace.OfferSIM, "Help setting up your phone", c.people[2:5])
+			s.earlierHelp(c, core.OfferPickup, "A minibus from Heathrow", c.people)
+			s.earlierHelp(c, core.OfferBuddy, "A buddy for your first weeks", c.people[:5])
+			s.earlierHelp(c, core.OfferMentor, "A mentor for new nurses", c.people[2:5])
+			s.earlierHelp(c, core.OfferSIM, "Help setting up your phone", c.people[2:5])
 		}
 	}
 }
 
-func demoAnswers(org, letters string) marketplace.Command {
+func demoAnswers(org, letters string) command.Command {
 	save := assess.SaveAnswers{Org: org}
 	items := slices.Concat(assess.Lists[0].Items, assess.Lists[1].Items, assess.Lists[2].Items)
 	for i, letter := range letters {
 		key, level := items[i].Key, strings.IndexRune("rag", letter)
-		save.Answers = append(save.Answers, assess.Answer{Item: key, Rating: marketplace.Rating(level + 1), Evidence: demoEvidence[key][level]})
+		save.Answers = append(save.Answers, assess.Answer{Item: key, Rating: core.Rating(level + 1), Evidence: demoEvidence[key][level]})
 	}
 	return save
 }
 
-func (s *stage) workforceOf(t demoTrust) marketplace.Command {
+func (s *stage) workforceOf(t demoTrust) command.Command {
 	save := assess.SaveFigures{Org: t.org}
 	for i, leave := range t.leaveOf100 {
 		y := assess.NewYear(s.date(-100).Time().Year() - 2 + i)
 		put := func(group string, headcount, leavers, promoted int, reason string) {
 			counts := map[string]int{assess.Headcount: headcount, assess.Leavers: leavers, assess.Promoted: promoted}
-			y.Groups[group] = marketplace.GroupFigures{Counts: counts, Reason: reason}
+			y.Groups[group] = core.GroupFigures{Counts: counts, Reason: reason}
 		}
 		overseas := t.staff * (18 + 2*i) / 100
 		uk := t.staff - overseas
@@ -138,8 +141,8 @@ func (s *stage) workforceOf(t demoTrust) marketplace.Command {
 }
 
 // earlierSupport ticks the steps of people who landed more than 60 days ago. It comes last, so no other store copies it.
-func (s *stage) earlierSupport(t demoTrust) marketplace.Command {
-	var all marketplace.Batch
+func (s *stage) earlierSupport(t demoTrust) command.Command {
+	var all command.Batch
 	n := 0
 	for _, c := range demoCohorts() {
 		if c.org != t.org || c.day >= -60 {
@@ -157,11 +160,11 @@ func (s *stage) earlierSupport(t demoTrust) marketplace.Command {
 			}
 			all.Commands = append(all.Commands, s.earlierTicks(t, &j, n, slices.Contains(s.hadBuddy, name))...)
 			if name != "Rahim Safi" { // whose lead has a task to find out
-				home := marketplace.NextHome{State: marketplace.HomeFound, From: s.date(c.day + c.nights), Guarantor: marketplace.GuarantorNotNeeded}
+				home := core.NextHome{State: core.HomeFound, From: s.date(c.day + c.nights), Guarantor: core.GuarantorNotNeeded}
 				if p := s.booked[name]; p != nil {
 					home.From = s.date(p.leaves())
 				}
-				all.Commands = append(all.Commands, marketplace.PlanNextHome{Arrival: s.arrivals[name], Home: home})
+				all.Commands = append(all.Commands, arrivals.PlanNextHome{Arrival: s.arrivals[name], Home: home})
 			}
 		}
 	}
@@ -169,15 +172,15 @@ func (s *stage) earlierSupport(t demoTrust) marketplace.Command {
 }
 
 // earlierTicks ticks the trust's usual share of steps for its nth guest.
-func (s *stage) earlierTicks(t demoTrust, j *marketplace.Journey, n int, hadBuddy bool) (ticks []marketplace.Command) {
+func (s *stage) earlierTicks(t demoTrust, j *arrivals.Journey, n int, hadBuddy bool) (ticks []command.Command) {
 	for _, step := range j.Steps {
 		i := slices.IndexFunc(assess.CoverSteps, func(c assess.Choice) bool { return c.Key == step.Key })
-		given, state := i >= 0 && (3*n+i)%10 < t.ticked+i%3/2, marketplace.StepDone
+		given, state := i >= 0 && (3*n+i)%10 < t.ticked+i%3/2, core.StepDone
 		if step.Key == "buddy_named" { // only one trust left people without a buddy who wanted one
 			given = hadBuddy || t.pledgeItem != "belonging"
 		}
 		if strings.HasPrefix(step.Key, "buddy_") && !hadBuddy {
-			state = marketplace.StepNotNeeded
+			state = core.StepNotNeeded
 		}
 		recent := step.Due >= s.date(-30) && step.Due <= s.today // would be a task on Home
 		expected := recent || step.Key == catchup.First          // so would the first call, however late
@@ -189,33 +192,33 @@ func (s *stage) earlierTicks(t demoTrust, j *marketplace.Journey, n int, hadBudd
 }
 
 // earlierHelp has one volunteer help several people of a cohort, and then close the offer.
-func (s *stage) earlierHelp(c cohort, kind marketplace.OfferKind, title string, people []string) {
+func (s *stage) earlierHelp(c cohort, kind core.OfferKind, title string, people []string) {
 	volunteer := map[string]string{"RTK": "Colin Ashby", "RTP": "Nora Quinlan", "RXX": "Dev Malhotra"}[c.org]
-	var offer marketplace.ID
+	var offer core.ID
 	s.on(c.day-7, 8, func() error { return s.volunteer(volunteer, c.org) })
-	s.founderActs(c.day-7, 9, func() marketplace.Command {
-		facts := marketplace.OfferFacts{Kind: kind, Volunteer: s.persons[volunteer], Org: c.org, Capacity: len(people)}
-		return marketplace.MakeOffer{Facts: facts, Title: title}
-	}, func(id marketplace.ID) { offer = id })
+	s.founderActs(c.day-7, 9, func() command.Command {
+		facts := core.OfferFacts{Kind: kind, Volunteer: s.persons[volunteer], Org: c.org, Capacity: len(people)}
+		return volunteers.MakeOffer{Facts: facts, Title: title}
+	}, func(id core.ID) { offer = id })
 	for _, person := range people {
-		if kind == marketplace.OfferBuddy {
+		if kind == core.OfferBuddy {
 			s.hadBuddy = append(s.hadBuddy, nameIn(person))
 		}
-		var pairing marketplace.ID
-		s.founderActs(c.day-7, 10, func() marketplace.Command {
-			ask := marketplace.AskVolunteer{Offer: offer, Arrival: s.arrivals[nameIn(person)]}
-			if kind == marketplace.OfferSIM {
-				ask.At = marketplace.InstantOf(s.time(c.day+1, 14))
+		var pairing core.ID
+		s.founderActs(c.day-7, 10, func() command.Command {
+			ask := volunteers.AskVolunteer{Offer: offer, Arrival: s.arrivals[nameIn(person)]}
+			if kind == core.OfferSIM {
+				ask.At = core.InstantOf(s.time(c.day+1, 14))
 			}
 			return ask
-		}, func(id marketplace.ID) { pairing = id })
-		s.founderActs(c.day-7, 11, func() marketplace.Command { return marketplace.AnswerPairing{Pairing: pairing, Accept: true} }, nil)
+		}, func(id core.ID) { pairing = id })
+		s.founderActs(c.day-7, 11, func() command.Command { return volunteers.AnswerPairing{Pairing: pairing, Accept: true} }, nil)
 		if !kind.OneOff() {
-			s.founderActs(c.day, 18, func() marketplace.Command { return marketplace.LogContact{Pairing: pairing} }, nil)
+			s.founderActs(c.day, 18, func() command.Command { return volunteers.LogContact{Pairing: pairing} }, nil)
 		}
-		s.founderActs(c.day+c.nights, 8, func() marketplace.Command {
-			return marketplace.FinishPairing{Pairing: pairing, To: kind.Endings()[0]}
+		s.founderActs(c.day+c.nights, 8, func() command.Command {
+			return volunteers.FinishPairing{Pairing: pairing, To: kind.Endings()[0]}
 		}, nil)
 	}
-	s.founderActs(c.day+c.nights, 9, func() marketplace.Command { return marketplace.MoveOffer{Offer: offer, To: marketplace.OfferClosed} }, nil)
+	s.founderActs(c.day+c.nights, 9, func() command.Command { return volunteers.MoveOffer{Offer: offer, To: core.OfferClosed} }, nil)
 }

@@ -11,10 +11,13 @@ import (
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/pdftest"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func fourTrustsWithoutStars(t *testing.T, s *sqlite.Store) {
@@ -41,25 +44,25 @@ func fourTrustsWithoutStars(t *testing.T, s *sqlite.Store) {
 }
 
 func believableStory(t *testing.T, s *sqlite.Store) {
-	ctx, budgets := t.Context(), map[marketplace.ID]marketplace.Pence{}
-	arrivals, err := s.Arrivals(ctx, marketplace.ArrivalFilter{Limit: 500})
+	ctx, budgets := t.Context(), map[core.ID]core.Pence{}
+	arrivals, err := s.Arrivals(ctx, guests.ArrivalFilter{Limit: 500})
 	expect.NoError(t, err)
 	for _, a := range arrivals {
 		budgets[a.Arrival] = a.Budget
 	}
-	stays, err := s.Stays(ctx, marketplace.NightsFilter{})
+	stays, err := s.Stays(ctx, nights.NightsFilter{})
 	expect.NoError(t, err)
 	for _, stay := range stays {
 		expect.AtMost(t, stay.Week, budgets[stay.Persons[0]], stay.Guest)
-		expect.Equal(t, stay.HostID.IsZero(), stay.Supply != marketplace.SupplyHome, stay.Title)
+		expect.Equal(t, stay.HostID.IsZero(), stay.Supply != core.SupplyHome, stay.Title)
 	}
-	people, err := s.Arrived(ctx, support.Filter{Landed: marketplace.Range{To: marketplace.DateOf(demoNow)}, Detail: support.Steps})
+	people, err := s.Arrived(ctx, support.Filter{Landed: core.Range{To: core.DateOf(demoNow)}, Detail: support.Steps})
 	expect.NoError(t, err)
 	expect.Len(t, people.Where(func(p *support.Person) bool { return !p.Unhoused.IsZero() }), 1)
 	for _, p := range people.With("buddy_named", support.Received) {
-		help, err := s.Pairings(ctx, marketplace.PairingFilter{Arrival: p.Arrival})
+		help, err := s.Pairings(ctx, volunteers.PairingFilter{Arrival: p.Arrival})
 		expect.NoError(t, err)
-		expect.Equal(t, slices.ContainsFunc(help, func(h marketplace.PairingRow) bool { return h.Kind == marketplace.OfferBuddy }), true, p.Landed)
+		expect.Equal(t, slices.ContainsFunc(help, func(h volunteers.PairingRow) bool { return h.Kind == core.OfferBuddy }), true, p.Landed)
 	}
 }
 

@@ -8,7 +8,10 @@ import (
 	"sync"
 
 	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -29,21 +32,21 @@ const handoverDay = -90
 
 // demoRole is a person whose computer is a folder inside the founder's.
 type demoRole struct {
-	role         marketplace.Roles
+	role         core.Roles
 	name, folder string
 }
 
 var demoRoles = []demoRole{
-	{marketplace.RoleHost, shownHost, "as-host"},
-	{marketplace.RoleVolunteer, shownVolunteer, "as-volunteer"},
-	{marketplace.RoleLead, shownLead, "as-lead"},
-	{marketplace.RoleCoordinator, shownCoordinator, "as-coordinator"},
-	{marketplace.RoleGuardian, demoGuardian, "as-guardian"},
+	{core.RoleHost, shownHost, "as-host"},
+	{core.RoleVolunteer, shownVolunteer, "as-volunteer"},
+	{core.RoleLead, shownLead, "as-lead"},
+	{core.RoleCoordinator, shownCoordinator, "as-coordinator"},
+	{core.RoleGuardian, demoGuardian, "as-guardian"},
 }
 
 // Folder returns the data folder of the host, volunteer, lead, coordinator or guardian of the demo in dir.
 // For any other role it returns dir.
-func Folder(dir string, role marketplace.Roles) string {
+func Folder(dir string, role core.Roles) string {
 	for _, r := range demoRoles {
 		if r.role == role {
 			return filepath.Join(dir, r.folder)
@@ -62,8 +65,8 @@ func IsRole(dir string) bool {
 func (s *stage) handOver() {
 	for _, r := range s.order {
 		if hostOf(r) == shownLead {
-			s.founderActs(handoverDay, 0, func() marketplace.Command {
-				return marketplace.HandKeeper{Room: r.id, To: s.players[shownLead].store.Device()}
+			s.founderActs(handoverDay, 0, func() command.Command {
+				return rooms.HandKeeper{Room: r.id, To: s.players[shownLead].store.Device()}
 			}, nil)
 		}
 	}
@@ -73,7 +76,7 @@ func (s *stage) handOver() {
 func (s *stage) ownContacts() {
 	for i, r := range demoRoles {
 		email, phone := emailOf(r.name), fmt.Sprint("07700 90070", i)
-		s.act(-36, 8, r.name, func() marketplace.Command { return marketplace.SetContact{Email: &email, Phone: &phone} }, nil)
+		s.act(-36, 8, r.name, func() command.Command { return amend.SetContact{Email: &email, Phone: &phone} }, nil)
 	}
 }
 
@@ -83,7 +86,7 @@ func (s *stage) prepareRoles() error {
 	for _, r := range demoRoles {
 		p := s.players[r.name]
 		err = errors.Join(err, s.syncStores(p), p.store.SetSetting(s.ctx, offlineSetting, "yes"))
-		if !r.role.Has(marketplace.RoleVolunteer | marketplace.RoleGuardian) {
+		if !r.role.Has(core.RoleVolunteer | core.RoleGuardian) {
 			err = errors.Join(err, s.copyPhotos(p))
 		}
 	}

@@ -4,7 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -22,7 +23,7 @@ func (s *stage) approvals() {
 	usual := safety.UsualPolicy()
 	all := usual.Host | usual.Driver
 	approve := func(day int, by string, checks safety.Checks, on int, names ...string) {
-		s.act(day, 14, by, func() marketplace.Command {
+		s.act(day, 14, by, func() command.Command {
 			c := safety.Approve{Checks: checks, On: s.date(on)}
 			for _, name := range names {
 				c.People = append(c.People, s.persons[name])
@@ -52,14 +53,14 @@ func (s *stage) approvals() {
 
 	// Still waiting: a driver for his licence, a new host for her home visit, and a new volunteer for everything.
 	approve(-35, founderName, usual.Volunteer, -36, "Emeka Nwosu")
-	s.on(-9, 9, func() error { return s.member("Alison Reeve", founderOrg, marketplace.RoleHost) })
+	s.on(-9, 9, func() error { return s.member("Alison Reeve", founderOrg, core.RoleHost) })
 	approve(-5, founderName, usual.Host&^safety.CheckHome, -5, "Alison Reeve")
 	s.on(-3, 9, func() error { return s.volunteer("Owen Pritchard", founderOrg) })
 }
 
 // answers schedules what guests and hosts say a week into each stay. The founder asks them by phone.
 func (s *stage) answers() {
-	const yes, no = marketplace.WishYes, marketplace.WishNo
+	const yes, no = core.WishYes, core.WishNo
 	for i, guest := range slices.Sorted(maps.Keys(s.booked)) {
 		p := s.booked[guest]
 		day, host := p.from+7, s.rooms[p.room].host
@@ -67,53 +68,53 @@ func (s *stage) answers() {
 		if !stayed || day >= 0 || guest == unsafeGuest {
 			continue
 		}
-		say := func(from marketplace.Side, going safety.Going, again marketplace.Wish) {
-			s.founderActs(day, 16, func() marketplace.Command {
+		say := func(from core.Side, going safety.Going, again core.Wish) {
+			s.founderActs(day, 16, func() command.Command {
 				return safety.Answers{Booking: p.booking, From: from, Safe: yes, Going: going, Again: again}
 			}, nil)
 		}
 		switch {
 		case host == founderName:
-		case p.then == marketplace.ReasonTooFar:
-			say(marketplace.SideGuest, safety.GoingOK, no)
+		case p.then == core.ReasonTooFar:
+			say(core.SideGuest, safety.GoingOK, no)
 		case i%5 == 0:
-			say(marketplace.SideGuest, safety.GoingOK, yes)
+			say(core.SideGuest, safety.GoingOK, yes)
 		default:
-			say(marketplace.SideGuest, safety.GoingWell, yes)
+			say(core.SideGuest, safety.GoingWell, yes)
 		}
 		if host != "" && day > firstDay/4 {
-			say(marketplace.SideHost, safety.GoingWell, yes)
+			say(core.SideHost, safety.GoingWell, yes)
 		}
 	}
-	s.founderActs(-1, 16, func() marketplace.Command {
+	s.founderActs(-1, 16, func() command.Command {
 		return safety.RecordChoice{Booking: s.booked["Adaeze Obi"].booking, Agreed: true}
 	}, nil)
 }
 
 // incidents schedules a closed incident, an open one with an owner, and a safety incident that nobody has taken.
 func (s *stage) incidents() {
-	report := func(day int, by, guest string, kind safety.Kind, text string) *marketplace.ID {
-		var id marketplace.ID
-		s.act(day, 11, by, func() marketplace.Command {
+	report := func(day int, by, guest string, kind safety.Kind, text string) *core.ID {
+		var id core.ID
+		s.act(day, 11, by, func() command.Command {
 			return safety.Report{Booking: s.booked[guest].booking, Kind: kind, Text: text}
-		}, func(began marketplace.ID) { id = began })
+		}, func(began core.ID) { id = began })
 		return &id
 	}
-	note := func(day int, incident *marketplace.ID, text string) {
-		s.founderActs(day, 15, func() marketplace.Command { return safety.AddNote{Incident: *incident, Text: text} }, nil)
+	note := func(day int, incident *core.ID, text string) {
+		s.founderActs(day, 15, func() command.Command { return safety.AddNote{Incident: *incident, Text: text} }, nil)
 	}
 
 	boiler := report(-46, founderName, "Ngozi Umeh", safety.KindHome,
 		"Ngozi says that there has been no heating or hot water for 3 days. She did not want to trouble Joan about it.")
 	note(-45, boiler, "I phoned Joan. An engineer is coming in 2 days. She has put an electric heater in the room.")
 	note(-42, boiler, "The boiler has been repaired. Joan has sent me the engineer’s gas safety record.")
-	s.founderActs(-40, 15, func() marketplace.Command {
+	s.founderActs(-40, 15, func() command.Command {
 		return safety.CloseIncident{Incident: *boiler, Outcome: "The heating and hot water are working again. Ngozi is happy to stay."}
 	}, nil)
 
 	bills := report(-4, founderName, "Samuel Addo", safety.KindMoney,
 		"Samuel has been asked for an extra £15 a week for electricity. His booking says that bills are included.")
-	s.founderActs(-4, 12, func() marketplace.Command {
+	s.founderActs(-4, 12, func() command.Command {
 		return safety.TakeIncident{Incident: *bills, Owner: s.persons[shownLead]}
 	}, nil)
 	note(-2, bills, "I have told Samuel that he does not need to pay this. Helen will go through the agreement with Imran.")
@@ -122,10 +123,10 @@ func (s *stage) incidents() {
 	report(-1, founderName, unsafeGuest, safety.KindSafety,
 		"Miriam says that a visitor to the house has twice let himself into her room with a spare key. "+
 			"She is not hurt, but she is frightened and wants to move. She has asked us not to tell her host until she has left.")
-	s.founderActs(-1, 12, func() marketplace.Command {
+	s.founderActs(-1, 12, func() command.Command {
 		return safety.Answers{
-			Booking: s.booked[unsafeGuest].booking, From: marketplace.SideGuest,
-			Safe: marketplace.WishNo, Going: safety.GoingBadly, Again: marketplace.WishNo,
+			Booking: s.booked[unsafeGuest].booking, From: core.SideGuest,
+			Safe: core.WishNo, Going: safety.GoingBadly, Again: core.WishNo,
 		}
 	}, nil)
 }

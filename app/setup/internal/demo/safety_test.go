@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -16,7 +16,7 @@ func approvals(t *testing.T, s *sqlite.Store) {
 	expect.NoError(t, err)
 	exceptions := map[string]string{}
 	for _, a := range all {
-		if a.State != safety.Approved || a.Until < marketplace.DateOf(demoNow)+60 {
+		if a.State != safety.Approved || a.Until < core.DateOf(demoNow)+60 {
 			exceptions[a.Name] = a.Progress()
 		}
 	}

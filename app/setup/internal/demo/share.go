@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -46,7 +46,7 @@ func (s *stage) askCalendars(here *player, open opener) error {
 	if err != nil || entries == answered {
 		return err
 	}
-	for _, role := range []marketplace.Roles{marketplace.RoleLead, marketplace.RoleHost} {
+	for _, role := range []core.Roles{core.RoleLead, core.RoleHost} {
 		dir := Folder(s.founder.store.Dir(), role)
 		if dir == filepath.Clean(here.store.Dir()) || !sqlite.Exists(dir) {
 			continue

@@ -1,7 +1,7 @@
 package demo
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/speakup"
 )
 
@@ -10,7 +10,7 @@ const demoGuardian = "Ruth Calloway"
 
 // speakUp schedules the guardians, and a closed, an open and a new concern.
 func (s *stage) speakUp() {
-	s.on(firstDay, 11, func() error { return s.join(demoGuardian, founderOrg, marketplace.RoleGuardian) })
+	s.on(firstDay, 11, func() error { return s.join(demoGuardian, founderOrg, core.RoleGuardian) })
 	s.guardianDetails(demoGuardian, "01632 960140", "Monday to Friday, 8am to 6pm")
 	s.guardianDetails(founderName, "01632 960141", "Tuesday and Thursday, 9am to 5pm")
 	s.on(firstDay, 12, func() error { return s.guardianByPhone("Idris Penhale", "RTP", "01632 960142") })
@@ -28,7 +28,7 @@ func (s *stage) guardianDetails(name, phone, hours string) {
 	s.on(firstDay, 12, func() error {
 		p := s.players[name]
 		return s.with(p, func() error {
-			d, err := speakup.DetailsOf(s.ctx, p.store, marketplace.ID{})
+			d, err := speakup.DetailsOf(s.ctx, p.store, core.ID{})
 			if err != nil {
 				return err
 			}
@@ -40,7 +40,7 @@ func (s *stage) guardianDetails(name, phone, hours string) {
 
 // guardianByPhone records a guardian who does not use Settle.
 func (s *stage) guardianByPhone(name, org, phone string) error {
-	if err := s.member(name, org, marketplace.RoleGuardian); err != nil {
+	if err := s.member(name, org, core.RoleGuardian); err != nil {
 		return err
 	}
 	d, err := speakup.DetailsOf(s.ctx, s.founder.store, s.persons[name])

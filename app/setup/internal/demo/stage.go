@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -18,19 +20,19 @@ import (
 type stage struct {
 	ctx   context.Context
 	ref   *assets.Reference
-	today marketplace.Date
+	today core.Date
 	clock time.Time // the current time of every store
 	end   time.Time // the real now, where the year ends
 	dir   string    // the folder of all stores
 
 	founder *player
 	players map[string]*player // by name
-	persons map[string]marketplace.ID
+	persons map[string]core.ID
 
 	rooms    map[string]*demoRoom // by key
 	order    []*demoRoom
 	orgs     map[string]string // each guest's organisation
-	arrivals map[string]marketplace.ID
+	arrivals map[string]core.ID
 	booked   map[string]*bookingScript // each guest's last booking
 	hadBuddy []string                  // of the earlier guests
 	scripts  []*bookingScript
@@ -47,8 +49,8 @@ type player struct {
 type event struct {
 	day, hour int    // the day counted from today; negative is past
 	who       string // the actor; empty for a function
-	command   func() marketplace.Command
-	began     func(marketplace.ID) // receives the id that the command created; may be nil
+	command   func() command.Command
+	began     func(core.ID) // receives the id that the command created; may be nil
 	do        func() error
 }
 
@@ -58,7 +60,7 @@ func (s *stage) on(day, hour int, do func() error) {
 }
 
 // act schedules a command, which is built when it is due. began, if not nil, receives the id that it created.
-func (s *stage) act(day, hour int, who string, command func() marketplace.Command, began func(marketplace.ID)) {
+func (s *stage) act(day, hour int, who string, command func() command.Command, began func(core.ID)) {
 	if who == shownLead && day < handoverDay {
 		who = founderName
 	}
@@ -101,7 +103,7 @@ func (s *stage) play(progress func(done, total int)) error {
 // runBatch runs one person's commands as a batch.
 func (s *stage) runBatch(p *player, acts []event) error {
 	return s.with(p, func() error {
-		commands := make([]marketplace.Command, len(acts))
+		commands := make([]command.Command, len(acts))
 		for i, m := range acts {
 			commands[i] = m.command()
 		}
@@ -118,23 +120,23 @@ func (s *stage) runBatch(p *player, acts []event) error {
 // time returns an hour of a day in the United Kingdom.
 func (s *stage) time(day, hour int) time.Time {
 	y, m, d := s.date(day).Time().Date()
-	return time.Date(y, m, d, hour, 0, 0, 0, marketplace.London)
+	return time.Date(y, m, d, hour, 0, 0, 0, core.London)
 }
 
 // date returns a day counted from today.
-func (s *stage) date(day int) marketplace.Date { return s.today + marketplace.Date(day) }
+func (s *stage) date(day int) core.Date { return s.today + core.Date(day) }
 
 // created is the id that one command of a batch created, or zero.
-type created []marketplace.ID
+type created []core.ID
 
 // do runs commands as a batch and returns the id that each created.
-func (p *player) do(ctx context.Context, commands ...marketplace.Command) (created, error) {
+func (p *player) do(ctx context.Context, commands ...command.Command) (created, error) {
 	if len(commands) == 0 {
 		return nil, nil
 	}
 	counts := make([]int, len(commands))
 	var refused error
-	receipt, err := p.store.Do(ctx, marketplace.Batch{Commands: commands, Each: func(i int, drafts []marketplace.Draft, err error) {
+	receipt, err := p.store.Do(ctx, command.Batch{Commands: commands, Each: func(i int, drafts []core.Draft, err error) {
 		counts[i] = len(drafts)
 		refused = cmp.Or(refused, err)
 	}})
@@ -152,8 +154,8 @@ func (p *player) do(ctx context.Context, commands ...marketplace.Command) (creat
 }
 
 // join invites a person and lets them join with a computer of their own.
-func (s *stage) join(name, org string, roles marketplace.Roles) error {
-	i, err := s.founder.store.Invite(s.ctx, marketplace.InvitePerson{Name: name, Org: org, Roles: roles})
+func (s *stage) join(name, org string, roles core.Roles) error {
+	i, err := s.founder.store.Invite(s.ctx, members.InvitePerson{Name: name, Org: org, Roles: roles})
 	if err != nil {
 		return err
 	}
@@ -162,7 +164,7 @@ func (s *stage) join(name, org string, roles marketplace.Roles) error {
 		return err
 	}
 	p := &player{name, store}
-	s.players[name], s.persons[name] = p, marketplace.PersonOf(marketplace.Ref{Device: marketplace.DeviceID(i.Inviter), Seq: i.Seq})
+	s.players[name], s.persons[name] = p, core.PersonOf(core.Ref{Device: core.DeviceID(i.Inviter), Seq: i.Seq})
 	return errors.Join(store.SkipFlushes(s.ctx), s.syncStores(p))
 }
 

@@ -1,7 +1,10 @@
 package demo
 
 import (
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
 )
 
 // bookingScript is the script of one demo booking.
@@ -10,13 +13,13 @@ type bookingScript struct {
 	from, nights int // the first night, counted from today
 	asked        int // the day of the request; zero is 30 days before the first night
 	until        int // the last step, one of the constants below
-	then         marketplace.Reason
+	then         core.Reason
 	late         int // days early at leaving
 	extend       int // nights more that are agreed on the way
 
 	instead *bookingScript // the stay that it replaces
 
-	booking marketplace.ID
+	booking core.ID
 }
 
 // How far a booking goes.
@@ -43,18 +46,18 @@ const (
 func (s *stage) bookingScripts() []*bookingScript {
 	return []*bookingScript{
 		// Before the bed that they got in the end.
-		{guest: "Reena Kurup", room: "orchard", from: -338, nights: 42, until: declined, then: marketplace.ReasonDatesNoLongerFree},
+		{guest: "Reena Kurup", room: "orchard", from: -338, nights: 42, until: declined, then: core.ReasonDatesNoLongerFree},
 		{guest: "Jocelyn Ramos", room: "m5", from: -310, nights: 35, until: askOnly},
 		{guest: "Farida Yusuf", room: "crouch", from: -283, nights: 42, until: withdrawn},
-		{guest: "Gaurav Shah", room: "m1", from: -231, nights: 35, until: hostCancels, then: marketplace.ReasonHomeRepairs},
-		{guest: "Rowena Santos", room: "tannery", from: -174, nights: 42, until: declined, then: marketplace.ReasonNotSuitable},
+		{guest: "Gaurav Shah", room: "m1", from: -231, nights: 35, until: hostCancels, then: core.ReasonHomeRepairs},
+		{guest: "Rowena Santos", room: "tannery", from: -174, nights: 42, until: declined, then: core.ReasonNotSuitable},
 		{guest: "Amina Diallo", room: "colliers", from: -118, nights: 42, asked: -152, until: released},
 
-		{guest: "Marisol Dizon", room: "m1", from: -338, nights: 42, asked: -360, until: leavesEarly, late: 12, then: marketplace.ReasonFoundOwnHome},
-		{guest: "Hina Qureshi", room: "heath", from: -199, nights: 56, until: guestCancels, then: marketplace.ReasonArrivalCancelled},
+		{guest: "Marisol Dizon", room: "m1", from: -338, nights: 42, asked: -360, until: leavesEarly, late: 12, then: core.ReasonFoundOwnHome},
+		{guest: "Hina Qureshi", room: "heath", from: -199, nights: 56, until: guestCancels, then: core.ReasonArrivalCancelled},
 		{guest: "Marta Kowal", room: "crouch2", from: -140, nights: 28, until: noShow},
-		{guest: "Grace Phiri", room: "colliers2", from: -118, nights: 42, until: leavesEarly, late: 9, then: marketplace.ReasonFoundOwnHome},
-		{guest: "Maricel Cruz", room: "gravel", from: -76, nights: 35, until: leavesEarly, late: 5, then: marketplace.ReasonTooFar},
+		{guest: "Grace Phiri", room: "colliers2", from: -118, nights: 42, until: leavesEarly, late: 9, then: core.ReasonFoundOwnHome},
+		{guest: "Maricel Cruz", room: "gravel", from: -76, nights: 35, until: leavesEarly, late: 5, then: core.ReasonTooFar},
 
 		// Under way.
 		{guest: "Asha Varghese", room: "lark", from: -55, nights: 42, until: toTheEnd},
@@ -89,7 +92,7 @@ func (s *stage) bookingScripts() []*bookingScript {
 func (s *stage) stays() {
 	plots := s.bookingScripts()
 	placed := map[string]bool{"Kavya Reddy": true} // see moves
-	taken := map[string][]marketplace.Range{
+	taken := map[string][]core.Range{
 		"m1": {{From: s.date(-231), To: s.date(-196)}}, "stag4": {{From: s.date(-217), To: s.date(-196)}}, "m3": {{From: s.date(-55), To: s.date(0)}},
 	}
 	for _, p := range plots {
@@ -118,10 +121,10 @@ func (s *stage) stays() {
 		s.booked[p.guest] = p
 	}
 	s.moves()
-	s.act(-1, 16, leadOf("RTK"), func() marketplace.Command { // the other side has yet to answer
+	s.act(-1, 16, leadOf("RTK"), func() command.Command { // the other side has yet to answer
 		p := s.booked["Sindhu Nair"]
-		dates := marketplace.Range{From: s.date(p.from + 2), To: s.date(p.from + p.nights)}
-		return marketplace.ProposeChange{Booking: p.booking, Side: marketplace.SideGuest, Dates: dates}
+		dates := core.Range{From: s.date(p.from + 2), To: s.date(p.from + p.nights)}
+		return bookings.ProposeChange{Booking: p.booking, Side: core.SideGuest, Dates: dates}
 	}, nil)
 }
 
@@ -131,18 +134,18 @@ func (s *stage) moves() {
 	then := &bookingScript{guest: "Kavya Reddy", room: "stag4", from: -217, nights: 21, asked: -222, instead: first}
 	s.plan(first)
 	s.plan(then)
-	s.act(-217, 9, founderName, func() marketplace.Command { return marketplace.MoveBooking{Booking: first.booking, To: then.booking} }, nil)
+	s.act(-217, 9, founderName, func() command.Command { return bookings.MoveBooking{Booking: first.booking, To: then.booking} }, nil)
 }
 
-func (p *bookingScript) dates(s *stage) marketplace.Range {
-	return marketplace.Range{From: s.date(p.from), To: s.date(p.from + p.nights)}
+func (p *bookingScript) dates(s *stage) core.Range {
+	return core.Range{From: s.date(p.from), To: s.date(p.from + p.nights)}
 }
 
 // leaves returns the day on which the guest moves out.
 func (p *bookingScript) leaves() int { return p.from + p.nights + p.extend - p.late }
 
 // vacant returns the first room near a trust that nobody has for the dates.
-func (s *stage) vacant(org string, dates marketplace.Range, taken map[string][]marketplace.Range) string {
+func (s *stage) vacant(org string, dates core.Range, taken map[string][]core.Range) string {
 	for _, key := range demoNear[org] {
 		free := true
 		for _, t := range taken[key] {
@@ -167,60 +170,60 @@ func (s *stage) plan(p *bookingScript) {
 	if asked == 0 {
 		asked = max(p.from-30, firstDay+6)
 	}
-	step := func(day, hour int, who string, c func() marketplace.Command) { s.act(day, hour, who, c, nil) }
-	s.act(asked, 10, lead, func() marketplace.Command { return s.request(p) }, func(id marketplace.ID) { p.booking = id })
+	step := func(day, hour int, who string, c func() command.Command) { s.act(day, hour, who, c, nil) }
+	s.act(asked, 10, lead, func() command.Command { return s.request(p) }, func(id core.ID) { p.booking = id })
 	switch p.until {
 	case draftOnly, askOnly:
 		return
 	case declined:
-		step(asked+2, 13, host, func() marketplace.Command { return marketplace.DeclineBooking{Booking: p.booking, Reason: p.then} })
+		step(asked+2, 13, host, func() command.Command { return bookings.DeclineBooking{Booking: p.booking, Reason: p.then} })
 		return
 	case withdrawn:
-		step(asked+1, 13, lead, func() marketplace.Command { return marketplace.WithdrawBooking{Booking: p.booking} })
+		step(asked+1, 13, lead, func() command.Command { return bookings.WithdrawBooking{Booking: p.booking} })
 		return
 	}
-	step(asked+1, 12, host, func() marketplace.Command {
+	step(asked+1, 12, host, func() command.Command {
 		if host != r.host {
-			return marketplace.AcceptBooking{Booking: p.booking, Via: marketplace.ViaPhone}
+			return bookings.AcceptBooking{Booking: p.booking, Via: core.ViaPhone}
 		}
-		return marketplace.AcceptBooking{Booking: p.booking}
+		return bookings.AcceptBooking{Booking: p.booking}
 	})
 	switch p.until {
 	case acceptOnly:
 		return
 	case released:
-		step(asked+lapsedAfter, 9, host, func() marketplace.Command { return marketplace.ReleaseBooking{Booking: p.booking} })
+		step(asked+lapsedAfter, 9, host, func() command.Command { return bookings.ReleaseBooking{Booking: p.booking} })
 		return
 	case inConflict:
 		s.conflict(p, asked)
 		return
 	}
-	step(asked+2, 15, lead, func() marketplace.Command { return marketplace.ConfirmBooking{Booking: p.booking} })
+	step(asked+2, 15, lead, func() command.Command { return bookings.ConfirmBooking{Booking: p.booking} })
 	switch p.until {
 	case guestCancels:
-		step(p.from-10, 11, lead, func() marketplace.Command {
-			return marketplace.CancelBooking{Booking: p.booking, Side: marketplace.SideGuest, Reason: p.then}
+		step(p.from-10, 11, lead, func() command.Command {
+			return bookings.CancelBooking{Booking: p.booking, Side: core.SideGuest, Reason: p.then}
 		})
-		step(p.from-10, 12, lead, func() marketplace.Command {
-			return marketplace.CloseArrival{Arrival: s.arrivals[p.guest], Reason: p.then}
+		step(p.from-10, 12, lead, func() command.Command {
+			return arrivals.CloseArrival{Arrival: s.arrivals[p.guest], Reason: p.then}
 		})
 		return
 	case hostCancels:
-		step(p.from-26, 11, host, func() marketplace.Command {
-			return marketplace.CancelBooking{Booking: p.booking, Side: marketplace.SideHost, Reason: p.then}
+		step(p.from-26, 11, host, func() command.Command {
+			return bookings.CancelBooking{Booking: p.booking, Side: core.SideHost, Reason: p.then}
 		})
 		return
 	}
 	if p.from < 7 { // nobody has seen the check yet of those who come later
-		step(min(p.from, -2), arrivalHour, founderName, func() marketplace.Command { return marketplace.RecordRightToRent{Booking: p.booking, ByHost: true} })
+		step(min(p.from, -2), arrivalHour, founderName, func() command.Command { return bookings.RecordRightToRent{Booking: p.booking, ByHost: true} })
 	}
 	switch p.until {
 	case confirmOnly:
 		return
 	case noShow:
-		step(p.from+1, 11, lead, func() marketplace.Command { return marketplace.MarkNoShow{Booking: p.booking} })
-		step(p.from+1, 12, lead, func() marketplace.Command {
-			return marketplace.CloseArrival{Arrival: s.arrivals[p.guest], Reason: marketplace.ReasonArrivalCancelled}
+		step(p.from+1, 11, lead, func() command.Command { return bookings.MarkNoShow{Booking: p.booking} })
+		step(p.from+1, 12, lead, func() command.Command {
+			return arrivals.CloseArrival{Arrival: s.arrivals[p.guest], Reason: core.ReasonArrivalCancelled}
 		})
 		return
 	}
@@ -228,12 +231,12 @@ func (s *stage) plan(p *bookingScript) {
 }
 
 // request returns a request, or the draft of one.
-func (s *stage) request(p *bookingScript) marketplace.Command {
-	room, who := s.rooms[p.room].id, []marketplace.ID{s.arrivals[p.guest]}
+func (s *stage) request(p *bookingScript) command.Command {
+	room, who := s.rooms[p.room].id, []core.ID{s.arrivals[p.guest]}
 	if p.until == draftOnly {
-		return marketplace.DraftBooking{Room: room, Arrivals: who, Dates: p.dates(s)}
+		return bookings.DraftBooking{Room: room, Arrivals: who, Dates: p.dates(s)}
 	}
-	c := marketplace.RequestBooking{Room: room, Arrivals: who, Dates: p.dates(s)}
+	c := bookings.RequestBooking{Room: room, Arrivals: who, Dates: p.dates(s)}
 	if p.instead != nil {
 		c.Instead = p.instead.booking
 	}
@@ -242,14 +245,14 @@ func (s *stage) request(p *bookingScript) marketplace.Command {
 
 // stay plans the arrival, a longer stay and the leaving.
 func (s *stage) stay(p *bookingScript, lead, host string) {
-	s.act(p.from, arrivalHour, founderName, func() marketplace.Command { return marketplace.MarkArrived{Booking: p.booking} }, nil)
+	s.act(p.from, arrivalHour, founderName, func() command.Command { return bookings.MarkArrived{Booking: p.booking} }, nil)
 	leave := p.from + p.nights
 	if p.extend > 0 {
-		s.act(leave-12, 10, lead, func() marketplace.Command {
-			dates := marketplace.Range{From: s.date(p.from), To: s.date(leave + p.extend)}
-			return marketplace.ProposeChange{Booking: p.booking, Side: marketplace.SideGuest, Dates: dates}
+		s.act(leave-12, 10, lead, func() command.Command {
+			dates := core.Range{From: s.date(p.from), To: s.date(leave + p.extend)}
+			return bookings.ProposeChange{Booking: p.booking, Side: core.SideGuest, Dates: dates}
 		}, nil)
-		s.act(leave-11, 10, host, func() marketplace.Command { return marketplace.AnswerChange{Booking: p.booking, Agree: true} }, nil)
+		s.act(leave-11, 10, host, func() command.Command { return bookings.AnswerChange{Booking: p.booking, Agree: true} }, nil)
 	}
 	if p.until == leavesEarly {
 		leave -= p.late
@@ -257,7 +260,7 @@ func (s *stage) stay(p *bookingScript, lead, host string) {
 	if p.until == arriveOnly || p.until == movesOn || leave >= 0 {
 		return
 	}
-	s.act(leave, 8, founderName, func() marketplace.Command { return marketplace.MarkLeft{Booking: p.booking, Reason: p.then} }, nil)
+	s.act(leave, 8, founderName, func() command.Command { return bookings.MarkLeft{Booking: p.booking, Reason: p.then} }, nil)
 }
 
 // arrivalHour is when a guest's right to rent and arrival are recorded, in one batch.
@@ -270,8 +273,8 @@ const lapsedAfter = 9
 func (s *stage) conflict(p *bookingScript, asked int) {
 	offline := func() *player { return s.players[shownCoordinator] }
 	s.on(asked+2, 11, func() error { return s.copyEntries(s.founder, offline()) })
-	s.on(asked+3, 11, func() error { return errorOnly(offline().do(s.ctx, marketplace.ConfirmBooking{Booking: p.booking})) })
-	s.act(asked+lapsedAfter, 10, founderName, func() marketplace.Command { return marketplace.ReleaseBooking{Booking: p.booking} }, nil)
+	s.on(asked+3, 11, func() error { return errorOnly(offline().do(s.ctx, bookings.ConfirmBooking{Booking: p.booking})) })
+	s.act(asked+lapsedAfter, 10, founderName, func() command.Command { return bookings.ReleaseBooking{Booking: p.booking} }, nil)
 	s.on(asked+lapsedAfter+1, 9, func() error { return s.copyEntries(offline(), s.founder) })
 }
 

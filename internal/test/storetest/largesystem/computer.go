@@ -8,7 +8,9 @@ import (
 	"slices"
 	"strconv"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -19,10 +21,10 @@ type runs = []*oplog.Run
 type computer struct {
 	*sqlite.Store
 	ctx    context.Context
-	person marketplace.ID
+	person core.ID
 }
 
-func (b *builder) track(s *sqlite.Store, person marketplace.ID) *computer {
+func (b *builder) track(s *sqlite.Store, person core.ID) *computer {
 	c := &computer{s, b.ctx, person}
 	b.open[c] = true
 	b.summary.Computers++
@@ -30,26 +32,26 @@ func (b *builder) track(s *sqlite.Store, person marketplace.ID) *computer {
 }
 
 // addMember invites a new person, whose computer joins. An empty folder means one that is not kept.
-func (b *builder) addMember(by *computer, folder, org string, roles marketplace.Roles) *computer {
+func (b *builder) addMember(by *computer, folder, org string, roles core.Roles) *computer {
 	b.summary.Members++
-	return b.join(by, folder, marketplace.InvitePerson{Name: Name(b.summary.Members), Org: org, Roles: roles})
+	return b.join(by, folder, members.InvitePerson{Name: Name(b.summary.Members), Org: org, Roles: roles})
 }
 
-func (b *builder) join(by *computer, folder string, c marketplace.InvitePerson) *computer {
+func (b *builder) join(by *computer, folder string, c members.InvitePerson) *computer {
 	dir := filepath.Join(b.dir, folder)
 	if folder == "" {
 		dir = filepath.Join(b.scratch, strconv.Itoa(b.summary.Computers))
 	}
 	invitation, person := must(by.Invite(b.ctx, c)), c.Person
 	if person.IsZero() {
-		person = marketplace.PersonOf(marketplace.Ref{Device: by.Device(), Seq: invitation.Seq})
+		person = core.PersonOf(core.Ref{Device: by.Device(), Seq: invitation.Seq})
 	}
 	return b.track(must(sqlite.Join(b.ctx, dir, invitation, b.options())), person)
 }
 
-func (b *builder) removal(c *computer, why marketplace.Reason) marketplace.Command {
+func (b *builder) removal(c *computer, why core.Reason) command.Command {
 	b.summary.Removed++
-	return marketplace.RevokeDevice{Device: c.Device(), Reason: why}
+	return members.RevokeDevice{Device: c.Device(), Reason: why}
 }
 
 // keepKey saves a computer's key, so that a load test can connect as it.
@@ -67,15 +69,15 @@ func (b *builder) discard(c *computer) {
 }
 
 // do runs commands in one transaction, and returns the record that each began.
-func (c *computer) do(commands ...marketplace.Command) []marketplace.ID {
+func (c *computer) do(commands ...command.Command) []core.ID {
 	var first []int
 	var refusals error
 	drafted := 0
-	receipt := must(c.Do(c.ctx, marketplace.Batch{Commands: commands, Each: func(_ int, drafts []marketplace.Draft, err error) {
+	receipt := must(c.Do(c.ctx, command.Batch{Commands: commands, Each: func(_ int, drafts []core.Draft, err error) {
 		first, drafted, refusals = append(first, drafted), drafted+len(drafts), errors.Join(refusals, err)
 	}}))
 	check(refusals)
-	ids := make([]marketplace.ID, len(commands))
+	ids := make([]core.ID, len(commands))
 	for i, at := range first {
 		if at < len(receipt.Began) {
 			ids[i] = receipt.Began[at]

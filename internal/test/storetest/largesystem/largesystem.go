@@ -16,7 +16,11 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -119,7 +123,7 @@ type builder struct {
 	founder, host          *computer
 	leads, nodes, inviters []*computer
 
-	rooms, expected []marketplace.ID // expected are the arrivals who have not landed
+	rooms, expected []core.ID // expected are the arrivals who have not landed
 	photos          [][]byte
 	founding        runs // all that a new computer is given, besides its inviter's log
 	unshared        runs // for the founder, who takes them in together
@@ -138,27 +142,27 @@ func (b *builder) found() {
 			b.orgs = append(b.orgs, o.Code)
 		}
 	}
-	limit := setup.FirstCap(b.reference, marketplace.DateOf(b.end))
-	limit.From = marketplace.DateOf(b.now)
+	limit := setup.FirstCap(b.reference, core.DateOf(b.end))
+	limit.From = core.DateOf(b.now)
 	founding := sqlite.Founding{
 		System: "Invented system", Person: "Reg Invented", Org: Org, Orgs: all, Cap: limit,
-		Roles: marketplace.RoleRegistrar | marketplace.RoleCoordinator,
+		Roles: core.RoleRegistrar | core.RoleCoordinator,
 	}
-	b.founder = b.track(must(sqlite.Found(b.ctx, filepath.Join(b.dir, Registrar), founding, b.options())), marketplace.ID{})
+	b.founder = b.track(must(sqlite.Found(b.ctx, filepath.Join(b.dir, Registrar), founding, b.options())), core.ID{})
 	b.summary.Members++
-	var naming []marketplace.Command
+	var naming []command.Command
 	for _, org := range b.orgs {
 		leadFolder, nodeFolder := "", ""
 		if org == Org {
 			leadFolder, nodeFolder = Lead, Node
 		}
-		lead, node := b.addMember(b.founder, leadFolder, org, marketplace.RoleLead), b.addMember(b.founder, nodeFolder, org, marketplace.RoleHost)
+		lead, node := b.addMember(b.founder, leadFolder, org, core.RoleLead), b.addMember(b.founder, nodeFolder, org, core.RoleHost)
 		b.leads, b.nodes = append(b.leads, lead), append(b.nodes, node)
 		b.founder.take(lead.written(), node.written())
-		naming = append(naming, marketplace.NameNode{Device: node.Device()})
+		naming = append(naming, members.NameNode{Device: node.Device()})
 	}
 	for i := range max(1, b.size/100) {
-		inviter := b.addMember(b.founder, "", b.orgs[i%len(b.orgs)], marketplace.RoleRegistrar)
+		inviter := b.addMember(b.founder, "", b.orgs[i%len(b.orgs)], core.RoleRegistrar)
 		b.inviters = append(b.inviters, inviter)
 		b.founder.take(inviter.written())
 	}
@@ -188,17 +192,17 @@ func (b *builder) recordArrivals() {
 	}
 }
 
-func (b *builder) recordCohort(lead *computer, org string, people int) []marketplace.ID {
-	var all []marketplace.Command
+func (b *builder) recordCohort(lead *computer, org string, people int) []core.ID {
+	var all []command.Command
 	for i := range people {
 		b.summary.Arrivals++
 		n := b.summary.Arrivals
-		all = append(all, marketplace.RecordArrival{
-			Facts: marketplace.ArrivalFacts{
-				Org: org, Group: "nurse", Route: marketplace.RouteInternational, Airport: "LHR", Nights: 28, Languages: []string{"ml"},
-				At: marketplace.InstantOf(b.now.AddDate(0, 0, 70+i%60)),
+		all = append(all, arrivals.RecordArrival{
+			Facts: core.ArrivalFacts{
+				Org: org, Group: "nurse", Route: core.RouteInternational, Airport: "LHR", Nights: 28, Languages: []string{"ml"},
+				At: core.InstantOf(b.now.AddDate(0, 0, 70+i%60)),
 			},
-			Personal: marketplace.Personal{Given: "Guest", Family: surname(n), Email: fmt.Sprintf("guest%d@example.org", n), Reference: fmt.Sprint(n)},
+			Personal: core.Personal{Given: "Guest", Family: surname(n), Email: fmt.Sprintf("guest%d@example.org", n), Reference: fmt.Sprint(n)},
 		})
 	}
 	return lead.do(all...)
@@ -208,12 +212,12 @@ func (b *builder) recordCohort(lead *computer, org string, people int) []marketp
 func (b *builder) addLeads() {
 	b.now = b.end.AddDate(0, 0, -35)
 	leavers := b.size * 45 / 2000
-	var removals []marketplace.Command
+	var removals []command.Command
 	var joins runs
 	for i := range leavers + max(1, b.size*60/2000-len(b.orgs)) {
-		lead := b.addMember(b.founder, "", b.orgs[i%len(b.orgs)], marketplace.RoleLead)
+		lead := b.addMember(b.founder, "", b.orgs[i%len(b.orgs)], core.RoleLead)
 		if joins = append(joins, lead.written()...); i < leavers {
-			removals = append(removals, b.removal(lead, marketplace.ReasonLeft))
+			removals = append(removals, b.removal(lead, core.ReasonLeft))
 		}
 		b.discard(lead)
 	}
@@ -226,11 +230,11 @@ func (b *builder) addLeads() {
 // requestRooms asks for a room for every other person who is still to land.
 func (b *builder) requestRooms() {
 	b.now = b.end
-	from := marketplace.DateOf(b.end) + 30
-	var requests []marketplace.Command
+	from := core.DateOf(b.end) + 30
+	var requests []command.Command
 	for i := 1; i < min(len(b.expected), len(b.rooms)); i += 2 {
-		requests = append(requests, marketplace.RequestBooking{
-			Room: b.rooms[i], Arrivals: b.expected[i : i+1], Dates: marketplace.Range{From: from, To: from + 90},
+		requests = append(requests, bookings.RequestBooking{
+			Room: b.rooms[i], Arrivals: b.expected[i : i+1], Dates: core.Range{From: from, To: from + 90},
 		})
 	}
 	b.founder.do(requests...)

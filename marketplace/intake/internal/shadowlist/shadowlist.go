@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/written"
 )
@@ -62,10 +62,10 @@ type area struct {
 	pence []int32 // the rents of rooms
 }
 
-func (a *area) median() marketplace.Pence {
+func (a *area) median() core.Pence {
 	slices.Sort(a.pence)
 	n := len(a.pence)
-	return marketplace.Pence(a.pence[(n-1)/2]+a.pence[n/2]+1) / 2
+	return core.Pence(a.pence[(n-1)/2]+a.pence[n/2]+1) / 2
 }
 
 // leftOut counts the rows with one problem.
@@ -124,7 +124,7 @@ func (l *list) addRoom(line int, cells []string) {
 // Read returns a row for each area that has rooms, with the number of rents behind its median.
 func Read(name string, r io.Reader) (*rents.File, error) {
 	refuse := func(problem string) error {
-		return marketplace.Errorf(marketplace.Invalid, "%s %s. Download the Shadow List of Rents again from GOV.UK.", name, problem)
+		return core.Errorf(core.Invalid, "%s %s. Download the Shadow List of Rents again from GOV.UK.", name, problem)
 	}
 	lines := bufio.NewScanner(r)
 	lines.Buffer(nil, MaxLine)

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/intake/internal/shadowlist"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/written"
@@ -43,7 +43,7 @@ func TestOnlyWeeklyRoomRentsCount(t *testing.T) {
 func TestADamagedListIsRefused(t *testing.T) {
 	for _, end := range []string{"112,Week,Yo", "112,Week,York,Cat", strings.Repeat("x", shadowlist.MaxLine+1)} {
 		_, err := shadowlist.Read("list.csv", strings.NewReader(list+end))
-		expect.Contains(t, marketplace.Sentence(err), "damaged or incomplete")
+		expect.Contains(t, core.Sentence(err), "damaged or incomplete")
 	}
 }
 
@@ -52,7 +52,7 @@ func FuzzRead(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		file, err := shadowlist.Read("list.csv", strings.NewReader(text))
 		if err != nil {
-			expect.Equal(t, marketplace.CodeOf(err), marketplace.Invalid)
+			expect.Equal(t, core.CodeOf(err), core.Invalid)
 			return
 		}
 		for _, row := range file.Rows {

@@ -2,7 +2,7 @@
 // the columns mean. Every part of a file is read within a limit, and a refusal says what to do with the file.
 package spreadsheet
 
-import "settle.example/settle/marketplace"
+import "settle.example/settle/marketplace/core"
 
 // Bounds on a file.
 const (
@@ -13,8 +13,8 @@ const (
 	MaxHeading = 200  // longer headings are truncated
 )
 
-func invalid(format string, args ...any) *marketplace.Error {
-	return marketplace.Errorf(marketplace.Invalid, format, args...)
+func invalid(format string, args ...any) *core.Error {
+	return core.Errorf(core.Invalid, format, args...)
 }
 
 // Clip returns the first n characters.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/core"
 )
 
 // SheetNames returns the names of all sheets, hidden or not.
@@ -73,7 +73,7 @@ func (w *Workbook) checkFormat(name string) error {
 
 // notAWorkbook explains why reading failed, unless the cause already does.
 func notAWorkbook(name string, cause error) error {
-	if _, explained := errors.AsType[*marketplace.Error](cause); explained {
+	if _, explained := errors.AsType[*core.Error](cause); explained {
 		return cause
 	}
 	if errors.Is(cause, errTooMuchData) {

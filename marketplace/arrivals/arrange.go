@@ -1,0 +1,169 @@
+package arrivals
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
+)
+
+// Arrange says that something which an arrival lacks is taken care of outside Settle.
+type Arrange struct {
+	Arrival core.ID
+	Gap     core.GapKind // GapBed, GapPickup or GapAstray
+	Nights  core.Range   // for a bed; a zero end defaults to that of the nights wanted
+
+	Address string // of a bed, with any phone number. It is sealed to the arrival's leads; empty keeps the present one
+}
+
+// Decide implements [command.Command].
+func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
+	a, err := guests.ArrivalToChange(v, c.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	step, days := core.GapSteps[c.Gap], a.DaysOf(c.Gap)
+	if step == "" {
+		return nil, core.Errorf(core.Invalid, "Choose what you want to mark as arranged. You can choose the bed, the pickup or the dates.")
+	}
+	if c.Gap == core.GapBed {
+		if n := needOf(a, nil); days.To <= n.LostFrom && n.LostFrom < n.Wanted.To {
+			days = core.Range{n.LostFrom, n.Wanted.To}
+		}
+		if days, err = afterStoppedStay(a, v, days); err != nil {
+			return nil, err
+		}
+		days = core.Range{cmp.Or(c.Nights.From, days.From), cmp.Or(c.Nights.To, days.To)}
+	}
+	if err := rooms.CheckDates(days); err != nil {
+		return nil, err
+	}
+	fields, err := command.TidyAll(command.FieldText{"address", c.Address, core.MaxProse, core.FieldAddress})
+	same := slices.IndexFunc(a.Arranged, func(x core.Arrangement) bool { return x.Gap == c.Gap && x.Days == days })
+	again := c.Gap == core.GapPickup && a.OutdatesTaxi()
+	if err != nil || same >= 0 && len(fields) == 0 && !again {
+		return nil, err
+	}
+	drafts, err := SealAnew(a, v, &core.ArrivalStep{Arrival: a.ID, Step: step, State: core.StepNotNeeded, Days: days}, fields)
+	for i, x := range a.Arranged {
+		if i == same || c.Gap == core.GapPickup && x.Gap == core.GapPickup { // a guest is only met once
+			drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
+		}
+	}
+	if err == nil && c.Gap == core.GapPickup {
+		drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Step: core.TaxiFor + a.Facts.LandingKey()}})
+	}
+	return drafts, err
+}
+
+// afterStoppedStay starts the nights tonight for a guest who lives in a stopped room. An earlier start would look like a
+// bed that they left for that room.
+func afterStoppedStay(a *core.Arrival, v command.View, nights core.Range) (core.Range, error) {
+	today := core.DateOf(v.Now())
+	id, err := v.BookedElsewhere(a.ID, core.Range{today, today + 1}, core.ID{})
+	if id.IsZero() {
+		return nights, err
+	}
+	r, b, err := bookings.BookingOf(v, id)
+	if err != nil || b.State != core.StateArrived {
+		return nights, command.UnlessMissing(err)
+	}
+	clearance, err := command.RoomClearance(r, v)
+	if clearance.Stopped {
+		nights = core.Range{today, max(nights.To, b.Dates.To)}
+	}
+	return nights, err
+}
+
+// ArrangedWords is [core.Arrangement.Label] with the address, if there is one.
+func (d *ArrivalDetail) ArrangedWords(a core.Arrangement) string {
+	if address := d.Addresses[a.Said]; address != "" {
+		return a.Label() + " (" + address + ")"
+	}
+	if a.Gap == core.GapAstray && d.Airport == "" {
+		return "The booking dates are correct for their arrival on " + a.Days.From.Long()
+	}
+	if d.OwnHome && a.Gap == core.GapBed {
+		return "They have somewhere to live, so they do not need a bed from " + a.Days.From.Long()
+	}
+	return a.Label()
+}
+
+// AddressesFor seals those addresses again, for the trust that the arrival is moving to.
+func AddressesFor(a *core.Arrival, v command.View, org string) ([]core.Draft, error) {
+	return sealAddresses(a, v, org, func(core.Arrangement) bool { return true })
+}
+
+func sealAddresses(a *core.Arrival, v command.View, org string, chosen func(core.Arrangement) bool) (drafts []core.Draft, _ error) {
+	addresses, err := a.ArrangedAddresses(v.Opened)
+	moved, today := *a, core.DateOf(v.Now())
+	moved.Facts.Org = org
+	for _, x := range a.Arranged {
+		if address := addresses[x.Said]; address != "" && x.Days.To >= today && chosen(x) {
+			again := &core.ArrivalStep{Arrival: a.ID, Step: core.GapSteps[x.Gap], State: core.StepNotNeeded, Days: x.Days}
+			drafts = append(drafts, journeyDraft(&moved, v.System(), today, again, map[core.Field]string{core.FieldAddress: address}),
+				core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
+		}
+	}
+	return drafts, err
+}
+
+// Undo implements [command.Undoable].
+func (c Arrange) Undo(r command.Receipt) (command.Command, bool) {
+	return Unarrange{Arrival: c.Arrival, Gap: c.Gap, Said: r.Refs[0]}, true
+}
+
+// Unarrange undoes [Arrange].
+type Unarrange struct {
+	Arrival core.ID
+	Gap     core.GapKind
+	Said    core.Ref // zero is all of that kind
+}
+
+// Decide implements [command.Command].
+func (c Unarrange) Decide(v command.View) ([]core.Draft, error) {
+	a, err := guests.ArrivalToChange(v, c.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	var drafts []core.Draft
+	for _, x := range a.Arranged {
+		if x.Gap == c.Gap && (c.Said.IsZero() || x.Said == c.Said) {
+			drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
+		}
+	}
+	if home := a.Journey.Home; c.Gap == core.GapBed && c.Said.IsZero() && home.State == core.HomeNotNeeded && !home.From.IsZero() {
+		home.From = 0 // this undoes [RecordOwnHome] too
+		drafts = append(drafts, core.Draft{Fact: &core.NextHomePlanned{Arrival: a.ID, Home: home}})
+	}
+	return drafts, nil
+}
+
+// ArrivalDetail is an arrival's page.
+type ArrivalDetail struct {
+	guests.ArrivalRow
+	Given, Family string
+	Email, Phone  string
+	Flight        string
+	Terminal      string
+	Note          string
+	Languages     []string
+	Bookings      []bookings.BookingRow
+	Pairings      []volunteers.PairingRow
+	Mine          bool
+	Erased        bool
+	Tasks         []command.Task // one for each gap that shows now
+	Arranged      []core.Arrangement
+	Home          core.NextHome
+
+	MovingTo  string // the organisation of a move that is waiting for a coordinator's computer
+	MovedAway bool   // from the user's organisation
+
+	Addresses  map[core.Ref]string // of the beds in Arranged, where they were entered and can be read
+	BedsToBook []core.Range        // those that a stop delayed, which can now be booked without notice
+}

@@ -1,0 +1,52 @@
+package arrivals
+
+import (
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/written"
+)
+
+// NamedKinds are the kinds of help for which a lead can name someone who need not be a member. See package namedhelp.
+var NamedKinds = []core.OfferKind{core.OfferBuddy, core.OfferMentor}
+
+// awaitHelpers marks a guest who has a newly named helper, so that Home need not decrypt every guest to find them.
+func awaitHelpers(p *core.Personal, was core.Personal, guest core.ID, org string) []core.Draft {
+	if (p.Buddy == "" || p.Buddy == was.Buddy) && (p.Mentor == "" || p.Mentor == was.Mentor) {
+		return nil
+	}
+	return []core.Draft{{Fact: &core.HostAwaited{Org: org, Guest: guest}}}
+}
+
+// MemberKnownAs returns the member who has a name and phone number or, failing that, the name and no number. It is zero
+// if there are several, or if they have left.
+func MemberKnownAs(v command.View, name, phone string) (core.ID, error) {
+	merges, err := v.Index().Merges()
+	if err != nil {
+		return core.ID{}, err
+	}
+	byNumber := map[string][]core.ID{}
+	for id, p := range v.System().Persons {
+		text, err := v.Text(p.Name)
+		if err != nil {
+			return core.ID{}, err
+		}
+		if written.Fold(text[core.FieldName]) != written.Fold(name) || merges.Kept(id) != id {
+			continue
+		}
+		contact, err := members.ContactOf(v, id)
+		if err != nil {
+			return core.ID{}, err
+		}
+		number := written.SameTelephone(contact.Phone)
+		byNumber[number] = append(byNumber[number], id)
+	}
+	found := byNumber[written.SameTelephone(phone)]
+	if found == nil {
+		found = byNumber[""]
+	}
+	if len(found) != 1 || v.System().HasLeft(found[0], 0) {
+		return core.ID{}, nil
+	}
+	return found[0], nil
+}

@@ -1,0 +1,545 @@
+package bookings
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
+)
+
+// BookingOf returns a booking with its room.
+func BookingOf(v command.View, id core.ID) (*core.Room, *core.Booking, error) {
+	r, err := v.RoomOfBooking(id)
+	if err != nil {
+		return nil, nil, err
+	}
+	b, ok := r.BookingByID(id)
+	if !ok {
+		return nil, nil, core.Errorf(core.NotFound, "Settle cannot find this booking. This computer may not be up to date. "+
+			"Check the list of bookings.")
+	}
+	return r, b, nil
+}
+
+// OnSide returns a booking if the actor may act for that side of it. SideNone means either side.
+func OnSide(v command.View, id core.ID, side core.Side) (*core.Room, *core.Booking, error) {
+	r, b, err := BookingOf(v, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	host, guest := r.Sides(v.System(), b, v.Actor(), core.DateOf(v.Now()))
+	if !guest && (side == core.SideGuest || side == core.SideNone && !host) {
+		if err := refuseNewTrust(b, v, r.ID); err != nil {
+			return nil, nil, err
+		}
+	}
+	switch {
+	case side == core.SideHost && !host:
+		return nil, nil, core.Errorf(core.NotAllowed, "Only the host, or a lead at %s acting for them, can do this. Ask %s.",
+			command.OrgLabel(r.Facts.HostOrg), rooms.LeadsToAsk(v, r.Facts.HostOrg))
+	case side == core.SideGuest && !guest:
+		return nil, nil, core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can do this.", command.OrgLabel(b.Facts.GuestOrg))
+	case !host && !guest:
+		return nil, nil, core.Errorf(core.NotAllowed, "Only the host, the guest’s lead or someone acting for them can do this.")
+	}
+	return r, b, nil
+}
+
+// refuse returns stateError with a suggestion of what to do instead.
+func refuse(b *core.Booking, v command.View, r *core.Room) *core.Error {
+	now := core.InstantOf(v.Now())
+	e := stateError(b, now)
+	_, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
+	ahead := core.Range{max(b.Dates.From, now.Date()), b.Dates.To}
+	switch state := b.StateAt(now); {
+	case state == core.StateDraft:
+		return command.Instead(e, v, command.Way{Label: "Send request", Say: "Send the request first.", Do: RequestBooking{Booking: b.ID}})
+	case state == core.StateRequested && b.Answered():
+		if cover := rooms.CoverWay(r, v); cover.Do != nil || cover.Open {
+			cover.Say = strings.TrimSpace("The host has agreed, but the nights are not held yet. " + cover.Say)
+			return command.Instead(e, v, cover)
+		}
+		return command.Instead(e, v, command.Way{Say: "The host has agreed. Wait for the computer that manages the room’s calendar to connect.", Open: true})
+	case state == core.StateRequested:
+		return command.Instead(e, v, command.Way{Say: "The host needs to answer first.", Open: true})
+	case state.Open() || state == core.StateCompleted || state == core.StateMoved && guest || ahead.Nights() <= 0:
+		return e
+	case !guest:
+		return command.Instead(e, v, command.Way{Say: "The guest’s lead can request the room again.", Open: true})
+	}
+	another := FindRoom("Find another room", b.Guests(), ahead)
+	another.Say = "Request another room."
+	again := command.Way{Label: "Request again", Say: "Request the room again.", Do: RequestBooking{Room: r.ID, Arrivals: b.Guests(), Dates: ahead}}
+	if b.IsCalledOff() { // a plain request would lose its terms
+		again = command.Way{Label: "Correct this booking", Say: "If that was a mistake, reinstate it.", Do: CorrectBooking{Booking: b.ID, Reinstate: true}}
+	}
+	return command.Instead(e, v, again, another)
+}
+
+// endings returns the ways to end a booking. Its state decides which of them is allowed.
+func endings(b *core.Booking, why core.Reason) []command.Way {
+	return []command.Way{
+		{Label: "Cancel booking", Say: "Cancel the booking instead.", Do: CancelBooking{Booking: b.ID, Reason: why}},
+		{Label: "Withdraw request", Say: "Withdraw the request instead.", Do: WithdrawBooking{Booking: b.ID}},
+		{Label: "Decline request", Say: "Decline the request instead.", Do: DeclineBooking{Booking: b.ID, Reason: why}},
+	}
+}
+
+// RefuseEnd returns a refusal that suggests the allowed way to end the booking.
+func RefuseEnd(b *core.Booking, v command.View, why core.Reason) *core.Error {
+	if b.ArrivedOn.IsZero() || !b.LeftOn.IsZero() || b.State == core.StateConflict {
+		return command.Instead(stateError(b, core.InstantOf(v.Now())), v, endings(b, why)...)
+	}
+	// The arrival may only have been assumed, and a departure would keep its rent.
+	refusal := core.Errorf(core.Refused, "The guest is recorded as arriving on %s. If they never came, use “Change” to "+
+		"undo the arrival, then try again.", b.ArrivedOn.Long())
+	if NeverCame(why) {
+		return command.Offering(refusal, v, CorrectionWay(b.ID))
+	}
+	return command.Instead(refusal, v, command.Way{Label: "Record departure", Say: "Otherwise, record the date they leave.", Do: MarkLeft{Booking: b.ID}})
+}
+
+// stateError returns the refusal for a command that the booking's state does not allow.
+func stateError(b *core.Booking, now core.Instant) *core.Error {
+	switch state := b.StateAt(now); {
+	case state == core.StateExpired && b.State == core.StateRequested:
+		return core.Errorf(core.Refused, "The host did not answer by %s, so the request has expired.", b.Facts.Deadline)
+	case state == core.StateExpired && b.State == core.StateAccepted:
+		return core.Errorf(core.Refused, "The booking was not confirmed by %s, so it has expired.", b.ConfirmBy)
+	case state == core.StateDraft:
+		return core.Errorf(core.Refused, "This request has not been sent yet.")
+	default: // the host may be the one who reads it
+		return core.Errorf(core.Refused, "You cannot do this now because the booking’s status is “%s”.", state.ForHost(b.Dates, b.LeftOn).Label())
+	}
+}
+
+// WithdrawBooking withdraws a draft or request, even if it is accepted but not yet confirmed.
+type WithdrawBooking struct {
+	Booking core.ID
+}
+
+// Decide implements [command.Command].
+func (c WithdrawBooking) Decide(v command.View) ([]core.Draft, error) {
+	r, b, err := OnSide(v, c.Booking, core.SideGuest)
+	if err != nil {
+		return nil, err
+	}
+	now := core.InstantOf(v.Now())
+	if b.StateAt(now).In(core.StateDraft, core.StateRequested, core.StateAccepted) {
+		withdrawn := core.Draft{Subject: r.ID, Fact: &core.BookingWithdrawn{Booking: b.ID}}
+		return slices.Concat([]core.Draft{withdrawn}, answerWith(r, b, false, now), keepPastNights(b, r.ID, now.Date())), nil
+	}
+	return nil, RefuseEnd(b, v, core.ReasonOther)
+}
+
+// DeclineBooking declines a request for the host.
+type DeclineBooking struct {
+	Booking core.ID
+	Reason  core.Reason
+}
+
+// Decide implements [command.Command].
+func (c DeclineBooking) Decide(v command.View) ([]core.Draft, error) {
+	r, b, err := OnSide(v, c.Booking, core.SideHost)
+	if err != nil {
+		return nil, err
+	}
+	now := core.InstantOf(v.Now())
+	if b.StateAt(now) != core.StateRequested {
+		return nil, RefuseEnd(b, v, c.Reason)
+	}
+	if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
+		return nil, err
+	}
+	declined := core.Draft{Subject: r.ID, Fact: &core.BookingDeclined{Booking: b.ID, Reason: c.Reason}}
+	drafts := slices.Concat([]core.Draft{declined}, answerWith(r, b, false, now), keepPastNights(b, r.ID, now.Date()))
+	if c.Reason == core.ReasonDatesNoLongerFree && r.MayChange(v.System(), v.Actor(), now.Date()) {
+		drafts = append(drafts, rooms.CalendarDrafts(r, v, r.NightsToBlock(b, now), false)...)
+	}
+	return drafts, nil
+}
+
+// AcceptBooking accepts a request for the host. On the keeper it holds the nights; on another device it writes a
+// consent for the keeper. It also seals address, telephone number and door notes to the guest's leads.
+type AcceptBooking struct {
+	Booking core.ID
+	Via     core.Via // ViaPhone where the host told the person who records it
+	// OnlyIfRead refuses while the host cannot read the guest's details. See [command.AwaitsBriefing].
+	OnlyIfRead bool
+}
+
+// Decide implements [command.Command].
+func (c AcceptBooking) Decide(v command.View) ([]core.Draft, error) {
+	r, b, err := OnSide(v, c.Booking, core.SideHost)
+	if err != nil {
+		return nil, err
+	}
+	if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
+		return nil, err
+	}
+	awaited, err := AwaitsOwnAnswer(r, v, b)
+	if err != nil {
+		return nil, err
+	}
+	now, actor := core.InstantOf(v.Now()), v.Actor()
+	switch {
+	case awaited && actor.Person == r.Facts.Host:
+		return acceptInPerson(r, v, b)
+	case b.StateAt(now) != core.StateRequested:
+		return nil, refuse(b, v, r)
+	case !b.Consent.IsZero():
+		return nil, command.Offering(core.Errorf(core.Refused, "This request has already been accepted. The nights will be held when the computer "+
+			"that manages this room’s calendar connects."), v, rooms.KeeperWays(r, v)...)
+	case b.Waits:
+		return nil, core.Errorf(core.Refused, "This request has already been accepted, but this computer is not up to date. "+
+			"Connect to the other computers, then check again.")
+	case r.NeedsNewer:
+		return nil, core.Errorf(core.Refused, "This room’s details were changed using a newer version of Settle. "+
+			"Install the latest version, then accept the request.")
+	}
+	if err := command.RefuseUnread(r, v, b); c.OnlyIfRead && err != nil {
+		return nil, err
+	}
+	by := actor.Person
+	if !r.Facts.Host.IsZero() && r.Facts.Host != actor.Person {
+		c.Via, by = core.ViaPhone, r.Facts.Host
+	}
+	if old, err := takenOver(r, v, b); err != nil {
+		return nil, err
+	} else if old != nil && old.Promised() && old.Dates.Overlaps(b.Dates) {
+		return acceptTakeOver(r, v, old, b, c.Via)
+	}
+	lost, err := checkFreed(r, v, b)
+	if err != nil {
+		return nil, err
+	}
+	if err := Placing(r, b, b.Facts.Dates).refuse(v, fit.Accepting); err != nil {
+		return nil, err
+	}
+	private, err := rooms.WayIn(r, v, b.Facts.GuestOrg)
+	if err != nil {
+		return nil, err
+	}
+	d := core.Draft{Subject: r.ID, Private: private, DeleteAfter: min(b.Facts.Dates.To+command.BookingKept, core.MaxDate)}
+	if !rooms.KeptBy(r, actor.Device) {
+		d.Fact = &core.BookingConsented{Booking: b.ID, Via: c.Via}
+		return rooms.KeptAlive(r, v, []core.Draft{d}), nil
+	}
+	d.Fact = &core.KeeperAccepted{Booking: b.ID, By: by, Via: c.Via, Deadline: command.AnswerBy(now, neededBy(b)), Dates: b.Facts.Dates}
+	return rooms.KeptAlive(r, v, append(rooms.ReleaseLost(r, lost, []core.Range{b.Facts.Dates}), d)), nil
+}
+
+// ConfirmBooking is the lead's confirmation of an accepted booking, after which the address is shown. It works offline.
+type ConfirmBooking struct {
+	Booking core.ID
+	// KeepOthers leaves the guest's bookings in unavailable rooms as they are, so that their hosts see nothing yet.
+	KeepOthers bool
+}
+
+// Decide implements [command.Command].
+func (c ConfirmBooking) Decide(v command.View) ([]core.Draft, error) {
+	r, b, err := OnSide(v, c.Booking, core.SideGuest)
+	if err != nil {
+		return nil, err
+	}
+	now := core.InstantOf(v.Now())
+	if b.StateAt(now) != core.StateAccepted {
+		return nil, refuse(b, v, r)
+	}
+	if err := checkSendGuests(r, v, b); err != nil {
+		return nil, err
+	}
+	drafts := []core.Draft{guests.Confirmation(r, v, b)}
+	if continues(r, b) { // the guest is already there
+		drafts = append(drafts, core.Draft{Subject: r.ID, Fact: &core.BookingArrivedOn{Booking: b.ID, On: b.Dates.From}})
+	}
+	for i, person := range b.Guests() {
+		elsewhere, void, err := bedElsewhere(v, person, b.Dates, b.ID)
+		if err != nil {
+			return nil, err
+		}
+		if elsewhere != nil && elsewhere.ArrivalOverdue(now.Date()) {
+			return nil, command.Offering(core.Errorf(core.Refused, "This guest has another room from %s, but their arrival there has not been recorded. "+
+				"If they moved in, record that arrival first. If not, record their move on that booking.", elsewhere.Dates), v, arrivalWay(elsewhere, v))
+		}
+		if elsewhere != nil && elsewhere.State == core.StateConfirmed && IsSharedBy(elsewhere, person) {
+			return nil, command.Offering(core.Errorf(core.Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
+				elsewhere.WholeStay()), v, command.Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
+		}
+		if elsewhere != nil && elsewhere.State == core.StateConfirmed {
+			if old, _ := replaced(b, v); old != nil && old.ID == elsewhere.ID {
+				return nil, command.Offering(core.Errorf(core.Refused, "The booking that this one replaces is still confirmed from %s. End or shorten it first.",
+					old.Dates), v, WaysToMove(old, v, b)...)
+			}
+			return nil, core.Errorf(core.Refused, "This guest already has a confirmed booking for another room from %s. "+
+				"Cancel one of the bookings.", elsewhere.WholeStay())
+		}
+		// Cancel the guest's bookings in unavailable rooms, unless they may have moved in.
+		for _, old := range void {
+			occupied, err := mayBeOccupiedBy(old, v, person)
+			if err != nil {
+				return nil, err
+			}
+			if occupied || c.KeepOthers {
+				continue
+			}
+			ended, err := CancelBooking{Booking: old.ID, Side: core.SideGuest, Reason: core.ReasonAlreadyPlaced}.Decide(command.DryRun{v})
+			if err == nil && i == 0 && slices.Equal(old.Guests(), b.Guests()) {
+				drafts = append(drafts, ended...)
+			}
+		}
+	}
+	checks, err := carryChecks(r, v, b)
+	return append(drafts, checks...), err
+}
+
+// mayBeOccupiedBy reports whether cancelling a confirmed booking could lose nights that a guest has slept, or alert a
+// stopped host while the guest is in their home.
+func mayBeOccupiedBy(b *core.Booking, v command.View, guest core.ID) (bool, error) {
+	now := core.InstantOf(v.Now())
+	if b.State != core.StateConfirmed || !b.HasBegun(now.Date()) {
+		return false, nil
+	}
+	a, err := v.Arrival(guest)
+	if err != nil {
+		return true, command.UnlessMissing(err)
+	}
+	if b.ArrivalOverdue(now.Date()) && guests.NightOf(a.Facts.At) < now.Date() {
+		return true, nil
+	}
+	r, err := v.RoomOfBooking(b.ID)
+	if err != nil {
+		return false, err
+	}
+	clearance, err := command.RoomClearance(r, v)
+	if err != nil {
+		return false, err
+	}
+	return clearance.Stopped && a.Facts.At.Date() <= now.Date(), nil
+}
+
+// arrivalWay records that the guests came when they probably did.
+func arrivalWay(b *core.Booking, v command.View) command.Way {
+	return command.Way{Label: "Record arrival", Do: MarkArrived{Booking: b.ID, On: BookingProbableFirstNight(b, v)}}
+}
+
+// checkSendGuests checks the room of a booking that is being confirmed, or that guests are moving to. A booking that is
+// already confirmed no longer needs an approved host.
+func checkSendGuests(r *core.Room, v command.View, b *core.Booking) error {
+	if guests.BedOf(r, v.System(), b).Out != command.CauseNone {
+		return command.Instead(core.Errorf(core.Refused, "This room is not available because it has been suspended or its host has left."), v, FindRoom("Find another room", b.Guests(), b.Dates))
+	}
+	return Placing(r, b, b.Dates).refuse(v, fit.MovingIn|fit.Confirming.If(b.State == core.StateAccepted))
+}
+
+// ReleaseBooking lets the host free the nights of an acceptance that was not confirmed in time. If a timely
+// confirmation arrives later, the booking becomes a conflict.
+type ReleaseBooking struct {
+	Booking core.ID
+}
+
+// Decide implements [command.Command].
+func (c ReleaseBooking) Decide(v command.View) ([]core.Draft, error) {
+	r, b, err := OnSide(v, c.Booking, core.SideHost)
+	if err != nil {
+		return nil, err
+	}
+	now := core.InstantOf(v.Now())
+	if b.State == core.StateAccepted && b.StateAt(now) == core.StateAccepted {
+		return nil, core.Errorf(core.Refused, "The lead has until %s to confirm the booking. "+
+			"If you want to cancel the booking before then, you must give a reason.", b.ConfirmBy)
+	}
+	if b.State != core.StateAccepted || b.Held.Nights() <= 0 {
+		return nil, refuse(b, v, r)
+	}
+	d := core.Draft{Subject: r.ID, Fact: &core.KeeperReleased{Booking: b.ID}}
+	if r.Keeper != v.Actor().Device || !r.Kept.Begun {
+		d.Fact = &core.BookingCancelled{Booking: b.ID, Side: core.SideHost, Notice: notice(b, now), Unconfirmed: true}
+	}
+	return []core.Draft{d}, nil
+}
+
+// CancelBooking ends a booking before the arrival. The keeper then frees its nights, or blocks them: see [blockDue].
+type CancelBooking struct {
+	Booking core.ID
+	Side    core.Side // SideNone means the actor's side
+	Reason  core.Reason
+}
+
+// Decide implements [command.Command].
+func (c CancelBooking) Decide(v command.View) ([]core.Draft, error) {
+	r, b, err := OnSide(v, c.Booking, c.Side)
+	if err != nil {
+		return nil, err
+	}
+	now := core.InstantOf(v.Now())
+	if c.Side == core.SideNone {
+		c.Side = r.SideOf(v.System(), b, v.Actor(), now.Date())
+		host, _ := r.Sides(v.System(), b, v.Actor(), now.Date())
+		if host && (c.Reason.IsHosts() || c.Reason == core.ReasonDatesNoLongerFree) {
+			c.Side = core.SideHost // a lead who acts for both sides is passing on the host's message
+		}
+	}
+	switch b.StateAt(now) {
+	case core.StateAccepted, core.StateConfirmed, core.StateConflict:
+	default:
+		return nil, RefuseEnd(b, v, c.Reason)
+	}
+	return []core.Draft{{Subject: r.ID, Fact: &core.BookingCancelled{Booking: b.ID, Side: c.Side, Reason: c.Reason, Notice: notice(b, now)}}}, nil
+}
+
+// notice returns the days left before the first night.
+func notice(b *core.Booking, now core.Instant) int { return max(0, int(b.Dates.From-now.Date())) }
+
+// MarkNoShow says that the guest did not come.
+type MarkNoShow struct {
+	Booking core.ID
+}
+
+// Decide implements [command.Command].
+func (c MarkNoShow) Decide(v command.View) ([]core.Draft, error) {
+	r, b, err := OnSide(v, c.Booking, core.SideNone)
+	if err != nil {
+		return nil, err
+	}
+	now := core.InstantOf(v.Now())
+	switch {
+	case b.StateAt(now) == core.StateArrived:
+		return nil, RefuseEnd(b, v, core.ReasonArrivalCancelled)
+	case b.StateAt(now) != core.StateConfirmed:
+		return nil, refuse(b, v, r)
+	case now.Date() < b.Dates.From:
+		return nil, core.Errorf(core.Refused, "It is too early to record that the guest did not arrive. "+
+			"Wait until the first night (%s), or cancel the booking now.", b.Dates.From.Long())
+	}
+	return []core.Draft{{Subject: r.ID, Fact: &core.BookingNoShowed{Booking: b.ID}}}, nil
+}
+
+// MoveBooking records that the guest moves to another booking. The room is free from that day, unless other guests
+// stay in it.
+type MoveBooking struct {
+	Booking core.ID
+	To      core.ID   // the booking that replaces it
+	On      core.Date // zero is today, or the first night of the other booking before the arrival or if that was entered late
+	// Finish also confirms the other booking, and records the arrival there of a guest who was staying. It leaves both to
+	// the guest's new trust if they have one.
+	Finish bool
+}
+
+// Decide implements [command.Command].
+func (c MoveBooking) Decide(v command.View) ([]core.Draft, error) {
+	if c.Finish {
+		return c.finish(v)
+	}
+	r, b, err := OnSide(v, c.Booking, core.SideNone)
+	if err != nil {
+		return nil, err
+	}
+	other, to, err := BookingOf(v, c.To)
+	if err != nil {
+		return nil, err
+	}
+	now := core.InstantOf(v.Now())
+	switch to.StateAt(now) {
+	case core.StateArrived:
+	case core.StateAccepted, core.StateConfirmed:
+		if err := checkSendGuests(other, v, to); err != nil {
+			return nil, err
+		}
+	case core.StateRequested:
+		return nil, core.Errorf(core.Refused, "The host has not accepted the request for the new room yet. Wait for them to accept it.")
+	default:
+		return nil, refuse(to, v, other)
+	}
+	movers := slices.DeleteFunc(slices.Clone(b.Guests()), func(id core.ID) bool { return !slices.Contains(to.Guests(), id) })
+	switch {
+	case to.ID == b.ID || len(movers) == 0:
+		return nil, core.Errorf(core.Invalid, "Choose the booking that the guest is moving to. "+
+			"It must be a different booking for the same guest.").On("to")
+	case len(movers) < len(b.Guests()):
+		return moveSome(b, v, movers, c.On)
+	case b.State == core.StateArrived:
+		if c.On.IsZero() {
+			c.On = min(now.Date(), b.Dates.To)
+			if BeganEarlier(to) && to.ArrivedOn >= b.ArrivedOn {
+				c.On = min(c.On, to.ArrivedOn)
+			}
+		}
+		if c.On > now.Date() || c.On < b.ArrivedOn || c.On > b.Dates.To {
+			return nil, core.Errorf(core.Invalid, "Enter the date the guest moved. It must be between %s and today.", b.ArrivedOn.Long()).On("on")
+		}
+	case b.State == core.StateConfirmed || b.State == core.StateConflict:
+		if c.On.IsZero() {
+			c.On = to.Dates.From
+		}
+	default:
+		return nil, refuse(b, v, r)
+	}
+	return []core.Draft{{Subject: r.ID, Fact: &core.BookingMovedTo{Booking: b.ID, To: to.ID, On: c.On}}}, nil
+}
+
+// NeverCame reports whether a record closed for this reason had no help, whatever was agreed.
+func NeverCame(r core.Reason) bool {
+	return r == core.ReasonArrivalCancelled || r == core.ReasonAddedByMistake
+}
+
+func FindRoom(label string, people []core.ID, dates core.Range) command.Way {
+	return command.Way{Label: label, Do: RequestBooking{Arrivals: people, Dates: dates}, Open: true}
+}
+
+// BookingProbableFirstNight returns the date of [BookingFirstNight].
+func BookingProbableFirstNight(b *core.Booking, v command.View) core.Date {
+	return BookingFirstNight(b, v).On
+}
+
+// LostDue releases lost requests whose nights are wanted: by a request to open them, or by a consent or claim for
+// another guest.
+func LostDue(r *core.Room, v command.View) []core.Draft {
+	if len(r.Unasked) == 0 || r.NeedsNewer {
+		return nil
+	}
+	v = &rooms.LostCache{View: v, RoomInner: r}
+	var nights []core.Range
+	for _, a := range r.Asks {
+		if a.Open {
+			nights = append(nights, a.Ranges...)
+		}
+	}
+	for _, b := range r.Bookings {
+		if b.State == core.StateRequested && (!b.Claim.IsZero() || !b.Consent.IsZero() && b.AcceptedAt.IsZero()) && !b.Waits {
+			if _, err := checkFreed(r, v, b); err != nil {
+				continue
+			}
+			nights = append(nights, b.Facts.Dates)
+		}
+	}
+	lost, _ := rooms.LostIn(r, v, nights)
+	return rooms.ReleaseLost(r, lost, nights)
+}
+
+// checkFreed refuses a request whose nights are taken, unless they are held for lost requests. It returns those.
+func checkFreed(r *core.Room, v command.View, request *core.Booking) (lost []core.Unasked, err error) {
+	dates := request.Facts.Dates
+	if r.FreeBut(dates, request.ID) || len(r.Unasked) == 0 {
+		return nil, Placing(r, request, dates).refuse(v, fit.Taken|fit.NoGap)
+	}
+	lost, late := rooms.LostIn(r, v, []core.Range{dates})
+	if late.Nights() > 0 {
+		return nil, rooms.ErrLate(late)
+	}
+	var held []core.Range
+	for _, u := range lost {
+		held = append(held, u.Nights)
+	}
+	without := *r
+	without.Blocks = nil
+	for _, b := range core.SubtractRanges(rooms.Blocked(r), core.JoinRanges(held)) {
+		without.Blocks = append(without.Blocks, core.Block{b})
+	}
+	return lost, Placing(&without, request, dates).refuse(v, fit.Taken|fit.NoGap)
+}

@@ -1,0 +1,328 @@
+package bookings
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/household"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
+)
+
+// Party is the guests who need one room.
+type Party struct {
+	Arrivals []core.ID // empty if nobody has been chosen yet
+	People   int       // on the booking, so without their families
+	Needs    core.Needs
+	// Workplaces are where they have to get to. See [Party.Locate].
+	Workplaces []assets.Place
+
+	mayHaveMen bool // someone is not known to be able to have a room for women
+	hasMen     bool // someone is known not to be
+	traceable  bool
+	reported   bool
+	otherNeeds bool // see [guests.OtherNeeds]
+	notes      []string
+	jobs       []job
+}
+
+type job struct{ employer, site string }
+
+// PartyOf returns the party of some arrivals.
+func PartyOf(theGuests ...*guests.ArrivalRow) (p Party) {
+	for _, g := range theGuests {
+		p.add(g.Arrival, g.Needs, g.Personal.WomensRoom)
+		p.traceable = p.traceable || g.Traceable
+		p.reported = p.reported || g.Reported
+		p.otherNeeds = p.otherNeeds || len(guests.OtherNeeds(g.Personal)) > 0
+		p.notes = append(p.notes, g.Personal.Notes()...)
+		p.jobs = append(p.jobs, job{g.Org, g.Site})
+	}
+	return p
+}
+
+func (p *Party) add(arrival core.ID, needs core.Needs, womensRoom string) {
+	p.Arrivals, p.People, p.Needs = append(p.Arrivals, arrival), p.People+1, p.Needs|needs
+	p.hasMen = p.hasMen || womensRoom == rooms.WomensRoomNo
+	loneWoman := womensRoom == rooms.WomensRoomYes && needs.Heads(1) == 1 // the answer says nothing about her family
+	p.mayHaveMen = p.mayHaveMen || p.hasMen || needs&core.NeedWomenOnly == 0 && !loneWoman
+}
+
+func (p *Party) includesAny(arrivals []core.ID) bool {
+	return slices.ContainsFunc(arrivals, func(id core.ID) bool { return slices.Contains(p.Arrivals, id) })
+}
+
+// Placement is the question "can these guests have this room on these nights?", with all that the answer depends on.
+// It contains only what the person asking may know, so its findings can be shown to them.
+type Placement struct {
+	Room   *core.Room
+	Party  Party
+	Nights core.Range
+	Now    core.Instant
+	System *core.System // only needed for the findings in fit.Listing
+
+	Household   household.Notes
+	Clearance   command.Clearance
+	Avoided     []core.ID    // arrivals who reported the host, or had a safety incident with them
+	AwayUntil   core.Date    // the latest [core.Room.HostAwayUntil] of the host's rooms
+	DaysAway    []core.Range // see [volunteers.DaysAwayOf]
+	MaybeTaken  []core.Range // see [core.Room.MayShareBedWith]
+	Untold      []command.UntoldNights
+	LodgerLimit int // of the home; zero for none
+	Lodgers     int // the most that the home already has on one of the nights
+
+	booking core.ID   // the party's own, whose nights do not count against it
+	sent    []core.ID // the requests of the call that is asking
+
+	twinNights []core.Range // taken in other listings of the same bed
+}
+
+// Check returns which of the asked findings apply. It is pure, and is the only place that decides whether a room will do.
+func (p *Placement) Check(asked fit.Findings) fit.Findings {
+	found := p.checkHost() | p.checkSizeAndLength()
+	if asked.Has(fit.Past | fit.TooSoon) {
+		ahead, notice := int(p.Nights.From-p.Now.Date()), p.Room.Facts.NoticeDays
+		found |= fit.Past.If(ahead < 0) | fit.TooSoon.If(notice > 0 && ahead < notice)
+	}
+	if asked.Has(fit.Listing) {
+		found |= p.checkListing()
+	}
+	if asked.Has(fit.Calendar) {
+		found |= fit.Taken.If(!p.Room.FreeBut(p.Nights, p.booking)) | fit.NoGap.If(p.tooClose() != nil) |
+			fit.Reopening.If(p.reopening() != core.Range{}) | fit.SameBed.If(core.OverlapsAny(p.twinNights, p.Nights))
+	}
+	if asked.Has(fit.TurnedDown | fit.Refusals | fit.Requests) {
+		found |= p.checkHistory(asked)
+	}
+	if asked.Has(fit.NotLeft) {
+		found |= fit.NotLeft.If(p.mayBeOccupied())
+	}
+	if asked.Has(fit.Journey) {
+		found |= rooms.CheckJourney(p.Trip())
+	}
+	if asked.Has(fit.Questions | fit.ToRead) {
+		found |= p.checkQuestions()
+	}
+	return found & asked
+}
+
+func (p *Placement) checkHost() fit.Findings {
+	f, unapproved := &p.Room.Facts, p.Clearance.Unapproved != ""
+	return fit.Stopped.If(p.Clearance.Stopped) |
+		fit.Barred.If(unapproved && p.Clearance.Required) |
+		fit.Unapproved.If(unapproved) |
+		fit.Traceable.If(p.Party.traceable) |
+		fit.Reported.If(p.Party.reported) |
+		fit.Avoided.If(p.Party.includesAny(p.Avoided)) |
+		fit.HostAway.If(p.Nights.From < p.AwayUntil) |
+		fit.DaysAway.If(p.awayOnFirstNight() != core.Range{}) |
+		fit.MaybeSameBed.If(slices.ContainsFunc(p.MaybeTaken, p.Nights.Overlaps)) |
+		fit.Untold.If(p.Reveals() != nil) |
+		fit.WomenOnly.If(p.Party.mayHaveMen && f.Features.ExcludesMen()) |
+		fit.HasPets.If(p.Party.Needs&core.NeedNoPets != 0 && p.Household.Pets != "") |
+		fit.SharedBathroom.If(p.Party.Needs&core.NeedOwnBathroom != 0 && f.Bathroom == core.BathroomShared)
+}
+
+// awayOnFirstNight returns the host's days away that include the first night, or the zero range.
+func (p *Placement) awayOnFirstNight() core.Range {
+	for _, away := range p.DaysAway {
+		if away.From <= p.Nights.From && p.Nights.From < away.To {
+			return away
+		}
+	}
+	return core.Range{}
+}
+
+func (p *Placement) checkSizeAndLength() fit.Findings {
+	f, people, nights := &p.Room.Facts, max(p.Party.People, 1), p.Nights.Nights()
+	return fit.TooMany.If(people > f.Capacity()) |
+		fit.FamilyTooLarge.If(p.Party.Needs.Heads(people) > f.Capacity()) |
+		fit.HomeTooSmall.If(p.LodgerLimit > 0 && people > p.LodgerLimit) |
+		fit.HomeFull.If(p.LodgerLimit > 0 && p.Lodgers > 0 && p.Lodgers+people > p.LodgerLimit) |
+		fit.TooShort.If(nights < f.MinNights) |
+		fit.TooLong.If(f.MaxNights > 0 && nights > f.MaxNights)
+}
+
+func (p *Placement) checkListing() fit.Findings {
+	return fit.NotLive.If(rooms.StateAt(p.Room, p.Now) != core.RoomLive) |
+		fit.HostLeft.If(p.System.HasLeft(p.Room.HostPerson(), core.RoleHost)) |
+		fit.OverCap.If(p.Room.Reprice(p.System, p.Now.Date()))
+}
+
+// tooClose returns a booking within the days that the host wants between two guests.
+func (p *Placement) tooClose() *core.Booking {
+	if p.Room.Facts.GapDays == 0 {
+		return nil
+	}
+	for _, b := range p.Room.Bookings {
+		staysOn := !p.booking.IsZero() && p.Party.includesAny(b.Facts.People)
+		if b.ID != p.booking && !staysOn && b.Held.Nights() > 0 && b.Held.Overlaps(p.Room.WithGap(p.Nights)) {
+			return b
+		}
+	}
+	return nil
+}
+
+// reopening returns nights that another guest's undoing is waiting for. The calendar shows them as free, but that guest
+// is probably still in the room. The same guests may book them, which even an older keeper can accept.
+func (p *Placement) reopening() core.Range {
+	for _, b := range p.Room.Bookings {
+		nights, until := b.Reopening()
+		if p.Now <= until && p.Room.WithGap(nights).Overlaps(p.Nights) && !slices.Equal(b.Guests(), p.Party.Arrivals) {
+			return nights
+		}
+	}
+	return core.Range{}
+}
+
+// mayBeOccupied reports whether the last guest to move in should have gone, but is not recorded as having left.
+func (p *Placement) mayBeOccupied() bool {
+	var last *core.Booking
+	for _, b := range p.Room.Bookings {
+		if !b.ArrivedOn.IsZero() && (last == nil || b.ArrivedOn > last.ArrivedOn) {
+			last = b
+		}
+	}
+	if last == nil || p.Party.includesAny(last.Facts.People) {
+		return false
+	}
+	return last.State == core.StateArrived && last.Dates.To < p.Now.Date() && p.Now.Date() <= p.Nights.From
+}
+
+// refusalRespected is for how many days a host who has declined some nights is not suggested for them.
+const refusalRespected = 14
+
+func (p *Placement) checkHistory(asked fit.Findings) (found fit.Findings) {
+	for _, b := range p.Room.Bookings {
+		theirs := p.Party.includesAny(b.Facts.People)
+		found |= fit.TurnedDown.If(theirs && rulesOut(b, p.Nights))
+		if b.State == core.StateDeclined && !b.Clashed() && !theirs && p.booking.IsZero() && b.Dates.Overlaps(p.Nights) {
+			lately := p.Now.Date() <= b.EndedAt.Date()+refusalRespected
+			found |= fit.JustDeclined.If(lately) | fit.Declined.If(!lately)
+		}
+		switch {
+		case b.State != core.StateRequested, !p.Room.WithGap(b.Dates).Overlaps(p.Nights), slices.Contains(p.sent, b.ID):
+		case theirs:
+			found |= fit.AskedAlready.If(b.StateAt(p.Now) == core.StateRequested)
+		case asked.Has(fit.AskedByOthers):
+			found |= fit.AskedByOthers.If(b.AwaitsAnswer(p.Now))
+		}
+	}
+	return found &^ fit.Declined.If(found.Has(fit.JustDeclined))
+}
+
+// rulesOut reports whether the host refused some of the nights, or the guests gave up the room because of the room itself.
+func rulesOut(b *core.Booking, nights core.Range) bool {
+	refused := b.State == core.StateDeclined || b.By == core.SideHost && b.State != core.StateExpired || b.State == core.StateEndedEarly
+	rejected := b.Reason == core.ReasonNotSuitable || b.Reason == core.ReasonSafety || b.Reason == core.ReasonTooFar || b.Reason == core.ReasonPrice
+	return rejected || b.Dates.Overlaps(nights) && (refused || b.Reason.IsHosts())
+}
+
+// checkQuestions never rules a room out, because a listing cannot tell "no" from "not answered".
+func (p *Placement) checkQuestions() fit.Findings {
+	f := &p.Room.Facts
+	open := p.Party.Needs.Unsaid(f) &^ core.NeedsOfSize
+	if p.Household.Pets != "" { // there is nothing to ask
+		open &^= core.NeedNoPets
+	}
+	found := fit.Noted.If(p.Party.otherNeeds) | fit.Remarked.If(len(p.Party.notes) > 0 && !p.Party.otherNeeds) |
+		fit.SometimesFree.If(p.Household.Availability != "") |
+		fit.AskKitchen.If(open&(core.NeedVegetarianKitchen|core.NeedHalalKitchen) != 0 && !f.Features.Has(core.Kitchen))
+	for _, c := range guests.NeedCautions {
+		found |= c.Code.If(open&c.Need != 0)
+		open &^= c.Need
+	}
+	return found | fit.AskOther.If(open != 0)
+}
+
+// Locate looks up the guests' workplaces. Until then, a placement finds nothing about their journeys.
+func (p *Party) Locate(ref *assets.Reference) {
+	p.Workplaces = nil
+	for _, job := range p.jobs {
+		p.Workplaces = append(p.Workplaces, commute.Workplace(ref, job.site, job.employer))
+	}
+}
+
+// Trip returns the hardest of the guests' journeys to work.
+func (p *Placement) Trip() (hardest commute.Trip) {
+	for _, work := range p.Party.Workplaces {
+		trip := rooms.TripTo(p.Room, work)
+		if trip.To != "" && (hardest.To == "" || trip.Compare(hardest) > 0) {
+			hardest = trip
+		}
+	}
+	return hardest
+}
+
+// newJourneys objects to each hard journey that is not the one for which the lead chose the room.
+func (p *Placement) newJourneys(v command.View, b *core.Booking) (all []command.Objection, _ error) {
+	if b.State == core.StateRequested { // confirming warns of it
+		return nil, nil
+	}
+	ref, err := v.Index().Reference()
+	if err != nil {
+		return nil, err
+	}
+	then := core.Room{Commutes: b.Fit.Commutes}
+	chosen := rooms.CommuteTo(&then, commute.Workplace(ref, b.Facts.Site, b.Facts.GuestOrg).Code)
+	for _, job := range p.Party.jobs {
+		trip := rooms.TripTo(p.Room, commute.Workplace(ref, job.site, job.employer))
+		if rooms.CheckJourney(trip) != 0 && trip.Answer != chosen {
+			key := fmt.Sprintf("journey %s %s %d", trip.Site, trip.By, trip.Minutes)
+			all = append(all, command.Objection{Cause: command.CauseChanged, Words: trip.Warning(), Key: key})
+		}
+	}
+	return all, nil
+}
+
+// refuseUnreleased explains a room that only seems to be taken, because its keeper has not heard that a booking ended.
+// It is nil if the nights would still be unavailable.
+func (p *Placement) refuseUnreleased(v command.View) error {
+	room, freed := *p.Room, *p
+	room.Bookings = slices.Clone(room.Bookings)
+	for i, b := range room.Bookings {
+		if nights := b.Unreleased(); nights.Nights() > 0 {
+			shortened := *b
+			shortened.Held = core.Some(core.Range{b.Held.From, nights.From})
+			room.Bookings[i] = &shortened
+		}
+	}
+	freed.Room = &room
+	if freed.Check(fit.Calendar) != 0 {
+		return nil
+	}
+	ways := []command.Way{{Say: "Try again when the computer that manages it has connected.", Open: true}}
+	if cover := rooms.CoverWay(p.Room, v); cover.Say != "" {
+		ways = slices.Insert(ways, 0, cover)
+	}
+	return command.Instead(core.Errorf(core.NotFree, "The booking for these nights has ended, but the room’s calendar has not been updated yet.").
+		On("dates"), v, ways...)
+}
+
+// newCompany objects if the listing's people or pets have changed since the lead chose the room.
+func (p *Placement) newCompany(v command.View, b *core.Booking) ([]command.Objection, error) {
+	r := p.Room
+	if b.Fit.Household == r.HouseholdEdit || !b.State.In(core.StateAccepted, core.StateConfirmed) {
+		return nil, nil
+	}
+	now, err := rooms.ReadHousehold(r, v)
+	if err != nil {
+		return nil, err
+	}
+	text, err := v.Text(b.Fit.Household)
+	then := rooms.HouseholdIn(text[core.FieldHousehold], b.Fit.Features)
+	if (now.Pets == "" || now.Pets == then.Pets) && (now.Residents == "" || now.Residents == then.Residents) {
+		return nil, err
+	}
+	words := "The listing has changed. " + now.Company() + " Check that the guest is happy with this."
+	if notes := p.Party.notes; notes != nil {
+		words += " Their note says: “" + strings.Join(notes, "; ") + "”."
+	}
+	return []command.Objection{{Cause: command.CauseChanged, Words: words, Key: "household " + core.SubjectOf(r.HouseholdEdit).String()}}, err
+}

@@ -1,0 +1,140 @@
+package bookings
+
+import (
+	"testing"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+)
+
+func TestPlacementFindings(t *testing.T) {
+	today, ada, bea := core.NewDate(2027, 3, 1), core.ID{1}, core.ID{2}
+	now, nights := core.StartOf(today), core.Range{today + 10, today + 38}
+	type edit = func(*Placement)
+	needs := func(n core.Needs, has core.Features, bathroom core.Bathroom) edit {
+		return func(p *Placement) {
+			p.Party, p.Room.Facts.Features, p.Room.Facts.Bathroom = PartyOf(&guests.ArrivalRow{Arrival: ada, Needs: n}), has, bathroom
+		}
+	}
+	booked := func(guest core.ID, b core.Booking, more ...edit) edit {
+		return func(p *Placement) {
+			b.ID, b.Dates, b.Facts = core.ID{9}, nights, core.BookingFacts{People: []core.ID{guest}, Deadline: now + 1}
+			p.Room.Bookings = []*core.Booking{&b}
+			for _, change := range more {
+				change(p)
+			}
+		}
+	}
+	later := func(p *Placement) { p.Nights = core.Range{nights.To + 1, nights.To + 8} }
+	ended := func(p *Placement) { p.Room.Bookings[0].Dates = core.Range{today - 9, today - 1} }
+	gap := func(days int) edit { return func(p *Placement) { p.Room.Facts.GapDays = days } }
+	held, requested := core.Booking{State: core.StateConfirmed, Held: nights}, core.Booking{State: core.StateRequested, RequestedAt: now}
+	var undone core.Booking
+	undone.Undo.Ask, undone.Undo.Step.At = core.ID{8}, now
+	unapproved := func(required bool) edit {
+		return func(p *Placement) { p.Clearance = command.Clearance{Unapproved: "Not approved.", Required: required} }
+	}
+	works := func(north float64, stated ...core.Commute) edit {
+		return func(p *Placement) {
+			p.Room.Facts.Cell.Lat, p.Room.Commutes = 5100, stated
+			p.Party.Workplaces = []assets.Place{{Code: "H", Name: "the hospital", Lat: 51 + north}}
+		}
+	}
+
+	var seen fit.Findings
+	for _, c := range []struct {
+		name string
+		edit edit
+		want fit.Findings
+	}{
+		{"tonight", func(p *Placement) { p.Nights.From = today }, 0},
+		{"last night", func(p *Placement) { p.Nights.From = today - 1 }, fit.Past},
+		{"nights that a guest left early", func(p *Placement) { p.Untold = []command.UntoldNights{{Nights: core.Range{today, nights.From + 1}}} }, fit.Untold},
+		{"the nights after those", func(p *Placement) { p.Untold = []command.UntoldNights{{Nights: core.Range{today, nights.From}}} }, 0},
+		{"stopped", func(p *Placement) { p.Clearance.Stopped = true }, fit.Stopped},
+		{"approval is optional", unapproved(false), fit.Unapproved},
+		{"approval is required", unapproved(true), fit.Unapproved | fit.Barred},
+		{"paused", func(p *Placement) { p.Room.State = core.RoomPaused }, fit.NotLive},
+		{"lapsed", func(p *Placement) { p.Room.ConfirmedOn = today - 200 }, fit.NotLive},
+		{"just within the terms", func(p *Placement) { p.Room.Facts = core.RoomFacts{MinNights: 28, MaxNights: 28, NoticeDays: 10} }, 0},
+		{"too short", func(p *Placement) { p.Room.Facts.MinNights = 29 }, fit.TooShort},
+		{"too long", func(p *Placement) { p.Room.Facts.MaxNights = 27 }, fit.TooLong},
+		{"too soon", func(p *Placement) { p.Room.Facts.NoticeDays = 11 }, fit.TooSoon},
+		{"two in a single", func(p *Placement) { p.Party.add(bea, 0, "") }, fit.TooMany | fit.FamilyTooLarge},
+		{"taken", booked(bea, held), fit.Taken},
+		{"booked in what may be the same bed", func(p *Placement) { p.MaybeTaken = []core.Range{nights} }, fit.MaybeSameBed},
+		{"taken in its other listing", func(p *Placement) { p.twinNights = []core.Range{nights} }, fit.SameBed},
+		{"her own nights", booked(ada, held, func(p *Placement) { p.booking = core.ID{9} }), 0},
+		{"enough days between", booked(bea, held, later, gap(1)), 0},
+		{"too few days between", booked(bea, held, later, gap(2)), fit.NoGap},
+		{"another guest's undoing", booked(bea, undone), fit.Reopening},
+		{"her own undoing", booked(ada, undone), 0},
+		{"the last lodger", func(p *Placement) { p.LodgerLimit, p.Lodgers = 2, 1 }, 0},
+		{"a full home", func(p *Placement) { p.LodgerLimit, p.Lodgers = 2, 2 }, fit.HomeFull},
+		{"a small home", func(p *Placement) { p.LodgerLimit, p.Room.Facts.Guests, p.Party.People = 1, 2, 2 }, fit.HomeTooSmall},
+		{"traceable", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Traceable: true}) }, fit.Traceable},
+		{"reported", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Reported: true}) }, fit.Reported},
+		{"her incident", func(p *Placement) { p.Avoided = []core.ID{ada} }, fit.Avoided},
+		{"another guest's incident", func(p *Placement) { p.Avoided = []core.ID{bea} }, 0},
+		{"declined", booked(ada, core.Booking{State: core.StateDeclined}), fit.TurnedDown},
+		{"declined for other nights", booked(ada, core.Booking{State: core.StateDeclined}, later), 0},
+		{"declined for another guest", booked(bea, core.Booking{State: core.StateDeclined}), fit.Declined},
+		{"declined for another guest's nights", booked(bea, core.Booking{State: core.StateDeclined}, later), 0},
+		{"asked again since", booked(bea, core.Booking{State: core.StateDeclined}, func(p *Placement) { p.booking = core.ID{7} }), 0},
+		{"given up", booked(ada, core.Booking{State: core.StateCancelled, Reason: core.ReasonTooFar}, later), fit.TurnedDown},
+		{"host away", func(p *Placement) { p.AwayUntil = nights.From + 1 }, fit.HostAway},
+		{"days away on the first night", func(p *Placement) { p.DaysAway = []core.Range{{nights.From, nights.From + 1}} }, fit.DaysAway},
+		{"days away around it", func(p *Placement) {
+			p.DaysAway = []core.Range{{nights.From - 3, nights.From}, {nights.From + 1, nights.To}}
+		}, 0},
+		{"host back", func(p *Placement) { p.AwayUntil = nights.From }, 0},
+		{"her request", booked(ada, requested), fit.AskedAlready},
+		{"her call's request", booked(ada, requested, func(p *Placement) { p.sent = []core.ID{{9}} }), 0},
+		{"another request", booked(bea, requested), fit.AskedByOthers},
+		{"a partner", needs(core.NeedCouple, core.CouplesWelcome, 0), fit.FamilyTooLarge},
+		{"women only", needs(0, core.WomenOnly, 0), fit.WomenOnly},
+		{"women only, as she asked", needs(core.NeedWomenOnly, core.WomenOnly, 0), 0},
+		{"a shared bathroom", needs(core.NeedOwnBathroom, 0, core.BathroomShared), fit.SharedBathroom | fit.AskOther},
+		{"no answer about the bathroom", needs(core.NeedOwnBathroom, 0, 0), fit.AskOther},
+		{"no answer about a kitchen", needs(core.NeedHalalKitchen, 0, 0), fit.AskKitchen | fit.AskOther},
+		{"some kitchen", needs(core.NeedHalalKitchen, core.Kitchen, 0), fit.AskOther},
+		{"a halal kitchen", needs(core.NeedHalalKitchen, core.HalalKitchen, 0), 0},
+		{"no answer about the household", needs(guests.NeedsOfHealth|core.NeedWomenOnly, 0, 0), fit.Health | fit.AskWomenOnly},
+		{"any other note", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Personal: core.Personal{Note: "Likes tea"}}) }, fit.Remarked},
+		{"just declined for another guest", booked(bea, core.Booking{State: core.StateDeclined, EndedAt: now}), fit.JustDeclined},
+		{"a dog", func(p *Placement) { p.Party.Needs, p.Household.Pets = core.NeedNoPets, "Dog" }, fit.HasPets},
+		{"no departure recorded", booked(bea, core.Booking{State: core.StateArrived, ArrivedOn: today - 9}, ended), fit.NotLeft},
+		{"her own last stay", booked(ada, core.Booking{State: core.StateArrived, ArrivedOn: today - 9}, ended), 0},
+		{"term time", func(p *Placement) { p.Household.Availability = "Term time" }, fit.SometimesFree},
+		{"work is close", works(0.04), 0},
+		{"work is far", works(0.05), fit.UncheckedJourney},
+		{"an hour to work", works(0.05, core.Commute{"H", "bus", 60}), 0},
+		{"over an hour to work", works(0.01, core.Commute{"H", "bus", 65}), fit.LongJourney},
+		{"a journey to another hospital", works(0.05, core.Commute{"X", "bus", 10}), fit.UncheckedJourney},
+		{"a note", func(p *Placement) {
+			p.Party = PartyOf(&guests.ArrivalRow{Personal: core.Personal{Note: "Needs: a cot"}})
+		}, fit.Noted},
+	} {
+		p := &Placement{
+			Room: &core.Room{State: core.RoomLive, ConfirmedOn: today}, Party: PartyOf(&guests.ArrivalRow{Arrival: ada}),
+			Nights: nights, Now: now, System: &core.System{},
+		}
+		c.edit(p)
+		expect.Equal(t, p.Check(fit.All), c.want, c.name)
+		for code := range fit.All.Each() {
+			expect.Equal(t, p.Refusal(p.Check(code)) != nil, c.want.Has(code), c.name)
+		}
+		seen |= c.want
+	}
+	expect.Equal(t, fit.All&^seen, fit.HostLeft|fit.OverCap, "only these need a system, and the commands' tests have them")
+}
+
+func TestCautionsForAListing(t *testing.T) {
+	p := Placement{Room: &core.Room{}, Party: PartyOf(&guests.ArrivalRow{Needs: core.NeedCouple | core.NeedStepFree | core.NeedHalalKitchen})}
+	expect.Equal(t, p.Cautions(p.Check(fit.Mismatch|fit.Questions)),
+		[]string{"This room sleeps 1, but 2 people are coming.", StepFreeCaution})
+}

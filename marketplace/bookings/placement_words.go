@@ -1,0 +1,186 @@
+package bookings
+
+import (
+	"fmt"
+	"strings"
+
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
+)
+
+// Refusal words the first of the findings as an error. It is nil if there are none.
+func (p *Placement) Refusal(found fit.Findings) error {
+	switch code := found.First(); {
+	case code == 0:
+		return nil
+	case code == fit.Barred && p.isConfirmed():
+		return core.Errorf(core.Refused, "%s You cannot add nights or guests until a lead at their trust records the checks. "+
+			"To do this, go to Approvals on the People page.", p.Clearance.Unapproved)
+	case code.Has(fit.Stopped | fit.Barred):
+		return p.Clearance.Refusal()
+	case code.Has(fit.Listing):
+		return p.refuseListing(code)
+	case code.Has(fit.Past | fit.Terms):
+		return p.refuseTerms(code)
+	case code.Has(fit.Calendar):
+		return p.refuseNights(code).On("dates")
+	case code == fit.HomeTooSmall:
+		return core.Errorf(core.Refused, "This home can only take %s at a time. Choose another room, or ask the host to raise the limit.",
+			core.Count(p.LodgerLimit, "lodger")).On("arrivals")
+	case code == fit.HomeFull:
+		return core.Errorf(core.Refused, "This home can only take %s at a time, and %s already booked on some of these nights. "+
+			"Choose other dates or another room.", core.Count(p.LodgerLimit, "lodger"), plural.Count(p.Lodgers, "is", "are")).On("dates")
+	case code == fit.Untold:
+		return errUntold()
+	case code == fit.FamilyTooLarge:
+		return core.Errorf(core.Changed, "This room is now too small for the number of people coming. Choose another room.")
+	case code.Has(fit.Requests):
+		return core.Errorf(core.Changed, "This room has already been requested. Choose another room.")
+	}
+	return core.Errorf(core.Changed, "This room may no longer be suitable. Search again, or choose another room.")
+}
+
+func (p *Placement) isConfirmed() bool {
+	b, ok := p.Room.BookingByID(p.booking)
+	return ok && !b.ConfirmedAt.IsZero()
+}
+
+func (p *Placement) refuseListing(code fit.Findings) error {
+	r := p.Room
+	switch state := rooms.StateAt(r, p.Now); {
+	case code == fit.HostLeft:
+		return core.Errorf(core.Refused, "This room’s host no longer uses Settle. Choose another room.")
+	case code == fit.OverCap:
+		return core.Errorf(core.OverCap, "The rent for this room (%s) is over the current rent cap. The host needs to lower it first.", r.Week.Week())
+	case state == core.RoomLapsed && r.ChecksOver(p.Now.Date()):
+		return core.Errorf(core.Refused, "This room’s gas check or electrician’s report expired on %s. "+
+			"Ask the host to renew it, or choose another room.", r.CheckedUntil.Long())
+	case state == core.RoomLapsed:
+		return core.Errorf(core.Refused, "The host has not confirmed in the last 6 months that this room is available. "+
+			"Ask them to confirm it, or choose another room.")
+	case state == core.RoomDraft:
+		return core.Errorf(core.Refused, "This room has not been published yet. Choose another room.")
+	case state == core.RoomPaused:
+		return core.Errorf(core.Refused, "The host has paused this listing. Choose another room.")
+	case state == core.RoomSuspended:
+		return core.Errorf(core.Refused, "A coordinator has suspended this listing. Choose another room.")
+	}
+	return core.Errorf(core.Refused, "This room is no longer available. Choose another room.")
+}
+
+func (p *Placement) refuseTerms(code fit.Findings) error {
+	f, nights := &p.Room.Facts, core.Count(p.Nights.Nights(), "night")
+	switch code {
+	case fit.Past:
+		return core.Errorf(core.Invalid, "The first night (%s) is in the past. Choose today or a later date.", p.Nights.From.Long()).On("dates")
+	case fit.TooMany:
+		return core.Errorf(core.Refused, "This room sleeps %s, but your request is for %s. Choose another room.",
+			core.Count(f.Capacity(), "guest"), core.Count(p.Party.People, "guest")).On("arrivals")
+	case fit.TooShort:
+		return core.Errorf(core.Refused, "The minimum stay in this room is %s, but your request is for %s. "+
+			"Add more nights or choose another room.", core.Count(f.MinNights, "night"), nights).On("dates")
+	case fit.TooLong:
+		return core.Errorf(core.Refused, "The maximum stay in this room is %s, but your request is for %s. "+
+			"Request fewer nights or choose another room.", core.Count(f.MaxNights, "night"), nights).On("dates")
+	default:
+		return core.Errorf(core.Refused, "The host needs to be told at least %s before a stay starts. The first night must be %s or later.",
+			core.Count(f.NoticeDays, "day"), (p.Now.Date() + core.Date(f.NoticeDays)).Long()).On("dates")
+	}
+}
+
+func (p *Placement) refuseNights(code fit.Findings) *core.Error {
+	switch code {
+	case fit.SameBed:
+		return core.Errorf(core.NotFree, "This bed has 2 listings, and the other one is booked or blocked on some of these nights. Choose other dates.")
+	case fit.NoGap:
+		return core.Errorf(core.NotFree, "The host needs a gap of %s between guests, and another guest is booked from %s. "+
+			"Choose other dates.", core.Count(p.Room.Facts.GapDays, "day"), p.tooClose().Held)
+	case fit.Reopening:
+		return core.Errorf(core.NotFree, "Another guest may still need this room from %s. Their booking was ended by mistake and is "+
+			"waiting to reopen. Choose other dates or another room, or check with that guest’s lead.", p.reopening())
+	default:
+		advice := "Choose other dates or another room."
+		if from, ok := spaced(p.Room, p.booking).FreeFrom(max(p.Nights.From, p.Now.Date()), p.Nights.Nights()); ok {
+			advice = "It is available for the same length of stay from " + from.Long() + "."
+		}
+		return core.Errorf(core.NotFree, "The room is not available on some or all of the nights from %s. %s", p.Nights, advice)
+	}
+}
+
+// Cautions words the findings that a lead must check before booking. [command.Clearance.Warning] and [guests.Question] word the rest.
+func (p *Placement) Cautions(found fit.Findings) []string { return p.cautions(found, false) }
+
+func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) {
+	for code := range found.Each() {
+		if words := p.caution(code); words != "" {
+			all = append(all, words)
+		}
+	}
+	for _, c := range guests.NeedCautions {
+		switch {
+		case !found.Has(c.Code):
+		case confirmed:
+			all = append(all, c.Doubt+" Check with the host, and find another room if this one is not suitable.")
+		case c.Code == fit.AskSteps:
+			all = append(all, StepFreeCaution)
+		default:
+			all = append(all, c.Doubt+" Ask the host first.")
+		}
+	}
+	notes := "“" + strings.Join(p.Party.notes, "; ") + "”. " + p.Household.Company()
+	if found.Has(fit.Noted) {
+		all = append(all, strings.TrimSpace("Check that the host can meet this need: "+notes))
+	} else if found.Has(fit.Remarked) {
+		all = append(all, strings.TrimSpace("The note about the guest says: "+notes))
+	}
+	return all
+}
+
+func (p *Placement) caution(code fit.Findings) string {
+	switch {
+	case code == fit.FamilyTooLarge:
+		return fmt.Sprintf("This room sleeps %d, but %s are coming.", p.Room.Facts.Capacity(),
+			plural.Count(p.Party.Needs.Heads(p.Party.People), "person", "people"))
+	case code == fit.WomenOnly && p.Party.hasMen:
+		return "This home is for women only, but a guest’s record says that they cannot have a room for women."
+	case code == fit.HasPets:
+		return "The guest needs a home without pets, but this home has pets: “" + p.Household.Pets + "”."
+	case code == fit.DaysAway:
+		dates := ""
+		if away := p.awayOnFirstNight(); away.Valid() { // a search result does not have them
+			dates = " (" + core.Range{away.From, away.To - 1}.String() + ")"
+		}
+		return "The host will be away on the first night" + dates + ". Ask them who will let the guest in."
+	case code == fit.SometimesFree:
+		return p.Household.When()
+	case code.Has(fit.Journey):
+		return p.Trip().Warning()
+	case code.Has(fit.Refusals):
+		return fixedCautions[fit.Declined]
+	}
+	return fixedCautions[code]
+}
+
+// TraceWarning is for a lead who is about to book a room for a guest whom a stop protects.
+const TraceWarning = "Someone who must be kept away has Settle or an invitation to join. If you book in Settle, " +
+	"they could trace the room. To keep the address private, arrange a bed by phone and " +
+	"record it as arranged elsewhere."
+
+// fixedCautions give no reasons, because other people can see a screen over a shoulder.
+var fixedCautions = map[fit.Findings]string{
+	fit.Untold:         tellHostFirst,
+	fit.Traceable:      TraceWarning,
+	fit.Reported:       "Speak to a coordinator about placing this guest. You can still book a room. Do not mention this to the host.",
+	fit.Avoided:        "Ask a coordinator before you place this guest with this host again.",
+	fit.TurnedDown:     "An earlier request or booking for this guest in this room was declined or ended.",
+	fit.HostAway:       "The host recently said that they are not available.",
+	fit.NotLeft:        "Nobody has recorded that the last guest left. Check that the room is empty.",
+	fit.Declined:       "The host declined another request for some of these nights.",
+	fit.WomenOnly:      "This home is for women only. Check that everyone in the booking is a woman.",
+	fit.SharedBathroom: "The guest needs their own bathroom, but this room’s bathroom is shared.",
+	fit.MaybeSameBed: "This host has another listing that may be the same bed, and it is booked on some of these nights. " +
+		"Ask the host whether they have 2 beds.",
+}

@@ -1,0 +1,147 @@
+package bookings_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/markettest/fixture"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
+)
+
+// objections returns the gravest cause against the room, and against the driver.
+func objections(p *fixture.Planned, t *testing.T) [2]command.GapCause {
+	t.Helper()
+	room, _, err := bookings.MisfitOf(p.Room(p.RoomIDs()[0]), p.Lead.View(), p.Booking(p.BookingInner))
+	expect.NoError(t, err)
+	help, err := bookings.OfferMisfitOf(p.Offer(p.OfferIDs()[0]), p.Lead.View(), p.Pairing(p.PairingInner))
+	expect.NoError(t, err)
+	return [2]command.GapCause{room.Cause, help.Cause}
+}
+
+func keepBoth(p *fixture.Planned) {
+	p.Later()
+	p.Lead.Do(bookings.KeepRoom{Booking: p.BookingInner})
+	p.Lead.Do(bookings.KeepVolunteer{Pairing: p.PairingInner})
+}
+
+func TestAnObjectionLastsUntilTheLeadAcceptsIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		change     func(*fixture.Planned)
+		room, help command.GapCause
+	}{
+		"they were never approved, as the lead knew": {change: func(*fixture.Planned) {}},
+		"approval becomes required":                  {(*fixture.Planned).RequireApproval, command.CauseUnapproved, command.CauseUnapproved},
+		"an optional approval is withdrawn": {func(p *fixture.Planned) {
+			p.SetApproved(true, p.Host, p.Driver)
+			p.SetApproved(false, p.Host, p.Driver)
+		}, command.CauseChanged, command.CauseChanged},
+		"they take no new requests": {change: func(p *fixture.Planned) {
+			p.Host.Do(bookings.MoveRoom{Room: p.RoomIDs()[0], To: core.RoomPaused})
+			p.Driver.Do(volunteers.MoveOffer{Offer: p.OfferIDs()[0], To: core.OfferPaused})
+		}},
+		"the home becomes women-only": {room: command.CauseChanged, change: func(p *fixture.Planned) {
+			facts := p.Room(p.RoomIDs()[0]).Facts
+			facts.Features |= core.WomenOnly
+			p.Host.Do(rooms.ChangeRoom{Room: p.RoomIDs()[0], Facts: facts})
+		}},
+		"the host moves to another town": {room: command.CauseChanged, change: func(p *fixture.Planned) {
+			p.Host.Do(rooms.GiveAddress{Rooms: p.RoomIDs(), Address: "77 New Street, Farnham GU9 7XX"})
+		}},
+		"more adults move in": {room: command.CauseChanged, change: func(p *fixture.Planned) {
+			facts := p.Room(p.RoomIDs()[0]).Facts
+			facts.Household.Adults += 2
+			p.Host.Do(rooms.ChangeRoom{Room: p.RoomIDs()[0], Facts: facts})
+		}},
+		"the driver changes airports": {help: command.CauseChanged, change: func(p *fixture.Planned) {
+			facts := p.Offer(p.OfferIDs()[0]).Facts
+			facts.Airports = []string{"MAN"}
+			p.Driver.Do(volunteers.ChangeOffer{Offer: p.OfferIDs()[0], Facts: facts})
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := fixture.NewPlanned(t)
+			c.change(p)
+			expect.Equal(t, objections(p, t), [2]command.GapCause{c.room, c.help})
+			keepBoth(p)
+			expect.Equal(t, objections(p, t), [2]command.GapCause{})
+			expect.Equal(t, p.Booking(p.BookingInner).State, core.StateConfirmed)
+		})
+	}
+}
+
+func TestAStopIsNotAnObjectionThatALeadCanAccept(t *testing.T) {
+	p := fixture.NewPlanned(t)
+	p.RequireApproval()
+	p.Lead.Do(safety.StopPlacements{Subject: p.Host.Person})
+	p.Lead.Do(safety.StopPlacements{Subject: p.Driver.Person})
+	expect.Equal(t, objections(p, t), [2]command.GapCause{})
+	_, err := p.Lead.Try(bookings.KeepRoom{Booking: p.BookingInner})
+	expect.Equal(t, core.CodeOf(err), core.Refused)
+}
+
+func TestASecondWithdrawalIsANewObjection(t *testing.T) {
+	p := fixture.NewPlanned(t)
+	p.RequireApproval()
+	for range 2 {
+		p.SetApproved(true, p.Host, p.Driver)
+		expect.Equal(t, objections(p, t), [2]command.GapCause{})
+		p.SetApproved(false, p.Host, p.Driver)
+		expect.Equal(t, objections(p, t), [2]command.GapCause{command.CauseUnapproved, command.CauseUnapproved})
+		objections, err := bookings.Objections(p.Room(p.RoomIDs()[0]), p.Lead.View(), p.Booking(p.BookingInner))
+		expect.NoError(t, err)
+		expect.Equal(t, objections[0].Words, "The host’s approval has ended.")
+		keepBoth(p)
+	}
+}
+
+func TestOnlyTheGuestsLeadsAcceptAnObjection(t *testing.T) {
+	p := fixture.NewPlanned(t)
+	p.RequireApproval()
+	other := p.Join("Ned Lead", "RTP", core.RoleLead)
+	_, err := other.Try(bookings.KeepRoom{Booking: p.BookingInner})
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
+
+	drafts, err := bookings.KeepRoom{Booking: p.BookingInner}.Decide(p.Lead.View())
+	expect.NoError(t, err)
+	drafts[0].Fact.(*core.ObjectionsAccepted).Org = "RTP"
+	other.Write(drafts[0])
+	expect.Equal(t, objections(p, t)[0], command.CauseUnapproved)
+}
+
+func TestAnotherHouseHasNoneOfTheOldOnesChecks(t *testing.T) {
+	for _, sameRecord := range []bool{true, false} {
+		p := fixture.NewPlanned(t)
+		room := p.Room(p.RoomIDs()[0])
+		p.Host.Do(rooms.ChangeRoom{Room: room.ID, Facts: room.Facts, Contact: &rooms.ContactChange{DoorNotes: new("Key safe 1111")}})
+		move := rooms.GiveAddress{Rooms: []core.ID{room.ID}, Address: "77 New Street, Farnham GU9 7XX", Phone: "07700 900111"}
+		if sameRecord {
+			move.Home = room.Facts.Home
+		}
+		p.Later()
+		p.Host.Do(move)
+
+		room = p.Room(room.ID)
+		listed, err := room.Opened(p.Host.View().Opened)
+		expect.NoError(t, err)
+		expect.Equal(t, listed[core.FieldDoorNotes]+listed[core.FieldGasSafety], "")
+		expect.Equal(t, room.Facts.Lacks(), core.RoomLacks{SafetyDates: true})
+		expect.Equal(t, room.State, core.RoomPaused)
+		expect.Equal(t, p.Booking(p.BookingInner).State, core.StateConfirmed)
+	}
+}
+
+func TestAChangeThatWaitsForTheHostsComputer(t *testing.T) {
+	p := fixture.NewPlanned(t)
+	p.Lead.Do(bookings.ProposeChange{Booking: p.BookingInner, Side: core.SideGuest, Dates: core.Range{From: p.Dates.From, To: p.Dates.To + 7}})
+	b := p.Booking(p.BookingInner)
+	expect.Equal(t, b.UnansweredExtension(), p.Dates.To+7)
+	expect.Equal(t, b.AwaitsCalendar(), false)
+	b.Changes[0].State = core.ChangeAgreed
+	expect.Equal(t, b.UnansweredExtension(), 0)
+	expect.Equal(t, b.AwaitsCalendar(), true)
+}

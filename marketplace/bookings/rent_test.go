@@ -1,0 +1,95 @@
+package bookings_test
+
+import (
+	"testing"
+
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/markettest/fixture"
+	"settle.example/settle/marketplace/nights"
+)
+
+func TestARentHoldsFromTheDayOnWhichItIsAgreed(t *testing.T) {
+	type change struct {
+		proposed, agreed core.Date // days after the first of five nights at £110
+		week             core.Pence
+	}
+	for name, c := range map[string]struct {
+		changes []change
+		want    core.Pence
+	}{
+		"before the stay":         {[]change{{-3, -3, 7000}}, 5000},
+		"on the first day":        {[]change{{0, 0, 7000}}, 5000},
+		"after two nights":        {[]change{{2, 2, 7000}}, 3143 + 3000},
+		"answered two days later": {[]change{{1, 3, 7000}}, 4714 + 2000},
+		"twice on one day":        {[]change{{2, 2, 7000}, {2, 2, 3500}}, 3143 + 1500},
+		"down and up again":       {[]change{{1, 1, 7000}, {4, 4, 11000}}, 1571 + 3000 + 1571},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := fixture.NewLodging(t)
+			for _, change := range c.changes {
+				l.AdvanceTo(l.From + change.proposed)
+				l.Host.Do(bookings.ProposeChange{Booking: l.BookingInner, Week: change.week})
+				l.AdvanceTo(l.From + change.agreed)
+				b := l.Booking(l.BookingInner)
+				promised := bookings.TotalIf(b, b.Dates, change.week, l.Today())
+				l.Lead.Do(bookings.AnswerChange{Booking: l.BookingInner, Agree: true})
+				if got := bookings.Total(l.Booking(l.BookingInner)); got != promised {
+					t.Errorf("the proposal said %s, the booking says %s", promised, got)
+				}
+			}
+			l.AdvanceTo(l.From + 5)
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From})
+			var byNight core.Pence
+			for d := l.From; d < l.From+5; d++ {
+				byNight += nights.SelectStays(l.Stays(), nights.NightsFilter{From: d, To: d + 1}, nil)[0].Rent()
+			}
+			_, slept := nights.SleptBy(l.Booking(l.BookingInner), l.Today())
+			for where, got := range map[string]core.Pence{
+				"booking": bookings.Total(l.Booking(l.BookingInner)), "slept": slept, "night by night": byNight,
+				"report":   markettest.GroupNights(l.Stays(), nights.NightsFilter{}, nil)[0].Rent,
+				"tax year": fixture.HostYears(l.Stays(), 0, l.Today())[0].Earned,
+			} {
+				if got != c.want {
+					t.Errorf("%s: %s, want %s", where, got, c.want)
+				}
+			}
+			l.CheckRefold(1, 4)
+		})
+	}
+}
+
+func TestOnlyNightsThatCameLaterAreNotedLater(t *testing.T) {
+	type mark struct {
+		day, on core.Date // days after the first night booked; the period ends before day 3
+		left    bool
+	}
+	for name, c := range map[string]struct {
+		marks []mark
+		want  int
+	}{
+		"marked in time":                {[]mark{{0, 0, false}}, 0},
+		"marked late within the period": {[]mark{{2, 0, false}}, 0},
+		"marked after the period":       {[]mark{{3, 0, false}}, 3},
+		"stayed on after the period":    {[]mark{{0, 0, false}, {9, 7, true}}, 0},
+		"had come a day early":          {[]mark{{0, 0, false}, {9, -1, false}}, 1},
+		"left later than first said":    {[]mark{{0, 0, false}, {1, 1, true}, {9, 4, true}}, 2},
+		"noted late and taken back":     {[]mark{{0, 0, false}, {8, -2, false}, {9, 0, false}}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := fixture.NewLodging(t)
+			for _, m := range c.marks {
+				if l.AdvanceTo(l.From + m.day); m.left {
+					l.Host.Do(bookings.MarkLeft{Booking: l.BookingInner, On: l.From + m.on})
+				} else {
+					l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From + m.on})
+				}
+			}
+			l.AdvanceTo(l.From + 20)
+			if got := markettest.GroupNights(l.Stays(), nights.NightsFilter{To: l.From + 3}, nil)[0].NotedLater; got != c.want {
+				t.Errorf("%d nights were noted later, want %d", got, c.want)
+			}
+		})
+	}
+}

@@ -1,0 +1,104 @@
+package bookings
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+)
+
+// StayDays has a stay's 3 first days: the night that is booked, the night from which rent counts and the day of moving in.
+// Every page, email and document takes them from here.
+type StayDays struct {
+	Booked  core.Range
+	Paid    core.Range // as the exports will count it, if nobody decides anything else
+	MovesIn core.Date  // after Paid.From if the room is paid for while it is empty
+
+	Recorded  bool // someone has recorded the arrival
+	Undecided bool // they land late, so rent starts when they come
+	OnlyRent  bool // the landing is not known, so the recorded night may be one that was kept empty
+}
+
+// DaysOf returns the days of a booking whose guests are due at some times. Without those, it is as recorded or booked.
+func DaysOf(b *BookingRow, guests []core.Due) StayDays {
+	paid := core.Range{cmp.Or(b.ArrivedOn, b.Dates.From), cmp.Or(b.LeftOn, b.Dates.To)}
+	d := StayDays{Booked: b.Dates, Paid: paid, MovesIn: paid.From, Recorded: !b.ArrivedOn.IsZero()}
+	if len(guests) == 0 {
+		d.OnlyRent = d.Recorded && b.ArrivedOn == b.Dates.From
+		return d
+	}
+	switch first := MarketplaceFirstNightOf(b.Dates, guests); {
+	case !d.Recorded && b.State.In(core.StateRequested, core.StateAccepted, core.StateConfirmed):
+		d.Paid.From, d.MovesIn, d.Undecided = first.On, first.AtDoor, first.Undecided
+		if first.Undecided { // even if that is after the last night
+			d.MovesIn = firstToLand(guests).Date()
+		}
+	case b.ArrivedOn == first.On && first.AtDoor <= paid.To: // any other recorded night wins
+		d.MovesIn = first.AtDoor
+	}
+	return d
+}
+
+// EmptyUntil returns the first night that a late guest can sleep in a room, if its rent starts earlier. Otherwise it is zero.
+// Unlike MovesIn, it is the night before for someone who lands after midnight. arrived is zero if it has not been recorded.
+func EmptyUntil(booked core.Range, arrived core.Date, theGuests []core.Due) core.Date {
+	first, night := MarketplaceFirstNightOf(booked, theGuests), guests.NightOf(firstToLand(theGuests))
+	recordWins := !arrived.IsZero() && (arrived != first.On || first.AtDoor == first.On)
+	if recordWins || first.BeforeWork || night <= cmp.Or(arrived, booked.From) {
+		return 0
+	}
+	return night
+}
+
+// Arrival returns the recorded day of moving in, or zero. It replaces a label such as "Arrived" if that may be untrue.
+func (d StayDays) Arrival(label string) (string, core.Date) {
+	switch {
+	case !d.Recorded:
+		return label, 0
+	case d.OnlyRent:
+		return "Rent counted from", d.Paid.From
+	}
+	return label, d.MovesIn
+}
+
+// Landed is [core.Booking.WithDues] for a command. It adds nothing if a guest's record cannot be read.
+func Landed(b *core.Booking, v command.View) *core.Booking { return b.WithDues(readDues(b, v)) }
+
+// Days follows the landing in each booking that the store shows, and in one from [Landed].
+func Days(b *core.Booking) StayDays {
+	return DaysOf(&BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, b.Dues)
+}
+
+// DaysFor returns one guest's days. A sharer who lands later moves in then, but the room's rent does not wait for her.
+func DaysFor(b *core.Booking, guest core.ID) StayDays {
+	d := Days(b)
+	i := slices.IndexFunc(b.Dues, func(due core.Due) bool { return due.Guest == guest })
+	if i >= 0 && len(b.Dues) > 1 && !b.Dues[i].ForWork {
+		d.MovesIn = max(d.MovesIn, b.Dues[i].At.Date())
+	}
+	return d
+}
+
+// FirstToCome names those who move in on the first day, given the names of all whom the room was requested for.
+func FirstToCome(b *core.Booking, names []string) (first []string) {
+	if len(names) != len(b.Facts.People) {
+		return nil
+	}
+	for i, guest := range b.Facts.People {
+		if slices.Contains(b.Guests(), guest) && DaysFor(b, guest).MovesIn == Days(b).MovesIn {
+			first = append(first, names[i])
+		}
+	}
+	return first
+}
+
+// Expected returns the nights from the one on which rent starts until the guests left or are due to, and their rent.
+func Expected(b *core.Booking) (core.Range, core.Pence) {
+	nights := Days(b).Paid
+	return nights, TotalIf(b, nights, b.Week, 0)
+}
+
+// DueOn returns the day on which the first guest of a confirmed booking moves in.
+func (b BookingRow) DueOn() core.Date { return max(b.Dates.From, b.MovesIn) }

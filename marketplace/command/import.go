@@ -1,0 +1,336 @@
+package command
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+
+	"settle.example/settle/marketplace/core"
+)
+
+// Batch runs several commands in one transaction. A command sees the records that earlier ones created, so a new room
+// can be blocked. It does not see their changes to records that existed before the batch.
+type Batch struct {
+	Commands []Command
+	// Each, if set, receives each command's result, and refused commands are skipped. If it is nil, one refusal fails the
+	// whole batch. It must only record the results.
+	Each func(i int, drafts []core.Draft, err error)
+}
+
+// Decide implements [Command].
+func (c Batch) Decide(v View) ([]core.Draft, error) {
+	b := NewBatchView(v)
+	store, refuses := ViewAs[RefusingView](v) // it checks again when it writes
+	for i, command := range c.Commands {
+		drafts, err := command.Decide(b)
+		if err == nil && c.Each != nil && refuses && len(drafts) > 0 {
+			err = store.RefusalOf(b, drafts)
+		}
+		switch {
+		case err != nil && (c.Each == nil || !IsRefusal(err)):
+			return nil, err
+		case err != nil:
+			drafts = nil
+		}
+		if c.Each != nil {
+			c.Each(i, drafts, err)
+		}
+		b.Take(drafts)
+	}
+	return b.Drafts, nil
+}
+
+// IsRefusal reports whether err is a refusal by a rule rather than a machine failure.
+func IsRefusal(err error) bool {
+	switch core.CodeOf(err) {
+	case core.Invalid, core.NotFound, core.Refused, core.NotAllowed, core.NotFree, core.OverCap, core.Changed:
+		return true
+	}
+	return false
+}
+
+// Preview is a dry run of a [Batch].
+type Preview Batch
+
+// Decide implements [Command]. It returns no drafts.
+func (c Preview) Decide(v View) ([]core.Draft, error) {
+	_, err := Batch(c).Decide(v)
+	return nil, err
+}
+
+// BatchView overlays the records that a batch has created on a view.
+type BatchView struct {
+	View
+	Drafts    []core.Draft
+	born      map[core.ID][]*core.Entry // entries of aggregates that the batch began
+	imports   map[[16]byte]core.ID
+	followed  core.ID // see follow
+	Cancelled core.ID // a stored booking that the batch has cancelled to make way for a new one
+
+	NewHomes, StoredHomes map[string][]core.ID // by addressKey
+}
+
+func NewBatchView(v View) *BatchView {
+	return &BatchView{View: v, born: map[core.ID][]*core.Entry{}, imports: map[[16]byte]core.ID{}, NewHomes: map[string][]core.ID{}}
+}
+
+// Decide adds a command to the batch.
+func (b *BatchView) Decide(c Command) error {
+	drafts, err := c.Decide(b)
+	if err == nil {
+		b.Take(drafts)
+	}
+	return err
+}
+
+func (b *BatchView) Take(drafts []core.Draft) {
+	for _, d := range drafts {
+		ref := b.View.Next(len(b.Drafts))
+		e := &core.Entry{
+			Ref: ref, Clock: core.Clock(b.Now().UnixMilli())<<16 + core.Clock(len(b.Drafts)),
+			Subject: d.Subject, Kind: d.Fact.Kind(), Version: d.Fact.Version(), Fact: d.Fact,
+		}
+		if _, attached := d.Fact.(core.Attached); attached {
+			e.Subject = core.RecordOf(e.Subject, d.Fact)
+		} else if e.Subject.IsZero() {
+			e.Subject = core.SubjectOf(ref)
+			b.born[e.Subject] = nil
+		}
+		if entries, ok := b.born[e.Subject]; ok {
+			b.born[e.Subject] = append(entries, e)
+		}
+		if key := importKeyOf(d.Fact); key != [16]byte{} {
+			b.imports[key] = e.Subject
+		}
+		if _, home := d.Fact.(*core.HomeAdded); home && len(d.Private.Seal) > 0 {
+			key := AddressKey(d.Private.Seal[0].Fields[core.FieldAddress])
+			b.NewHomes[key] = append(b.NewHomes[key], e.Subject)
+		}
+		b.Drafts = append(b.Drafts, d)
+	}
+}
+
+func importKeyOf(f core.Fact) [16]byte {
+	switch f := f.(type) {
+	case *core.RoomListed:
+		return f.Facts.Import
+	case *core.ArrivalRecorded:
+		return f.Facts.Import
+	case *core.OfferMade, *core.OfferMadeV2:
+		return core.OfferBirth(f).Facts.Import
+	}
+	return [16]byte{}
+}
+
+// Next implements [View], counting the drafts of earlier commands.
+func (b *BatchView) Next(n int) core.Ref { return b.View.Next(len(b.Drafts) + n) }
+
+// Head implements [View].
+func (b *BatchView) Head(id core.DeviceID) uint64 {
+	head := b.View.Head(id)
+	if id == b.Actor().Device {
+		head += uint64(len(b.Drafts))
+	}
+	return head
+}
+
+// Imported implements [View].
+func (b *BatchView) Imported(key [16]byte) (core.ID, error) {
+	if id, ok := b.imports[key]; ok {
+		return id, nil
+	}
+	return b.View.Imported(key)
+}
+
+// Home implements [View].
+func (b *BatchView) Home(id core.ID) (*core.Home, error) {
+	return begun(b, id, core.FoldHome, b.View.Home)
+}
+
+// Room implements [View].
+func (b *BatchView) Room(id core.ID) (*core.Room, error) {
+	return begun(b, id, core.FoldRoom, b.View.Room)
+}
+
+// Follow makes the batch see its own changes to a room or offer that existed before it.
+func (b *BatchView) Follow(id core.ID) error {
+	past, err := PastOf(b.View)
+	if err != nil {
+		return err
+	}
+	history, err := past.History(id)
+	b.followed, b.born[id] = id, slices.Clip(history)
+	return err
+}
+
+// RoomOfBooking implements [View].
+func (b *BatchView) RoomOfBooking(id core.ID) (*core.Room, error) {
+	if slices.ContainsFunc(b.born[b.followed], func(e *core.Entry) bool { return core.SubjectOf(e.Ref) == id }) {
+		return b.Room(b.followed)
+	}
+	return b.View.RoomOfBooking(id)
+}
+
+// BookedElsewhere implements [View].
+func (b *BatchView) BookedElsewhere(person core.ID, dates core.Range, except core.ID) (core.ID, error) {
+	id, err := b.View.BookedElsewhere(person, dates, except)
+	if id.IsZero() || id != b.Cancelled {
+		return id, err
+	}
+	return b.View.BookedElsewhere(person, dates, b.Cancelled)
+}
+
+// Arrival implements [View].
+func (b *BatchView) Arrival(id core.ID) (*core.Arrival, error) {
+	return begun(b, id, core.FoldArrival, b.View.Arrival)
+}
+
+// Offer implements [View].
+func (b *BatchView) Offer(id core.ID) (*core.Offer, error) {
+	return begun(b, id, core.FoldOffer, b.View.Offer)
+}
+
+// begun folds a record that the batch created. Other ids go to the underlying view.
+func begun[T any](b *BatchView, id core.ID, fold func(*core.System, []*core.Entry) (*T, []core.Verdict), beneath func(core.ID) (*T, error)) (*T, error) {
+	entries, ok := b.born[id]
+	if !ok {
+		return beneath(id)
+	}
+	if t, _ := fold(b.System(), entries); t != nil {
+		return t, nil
+	}
+	return nil, core.Errorf(core.NotFound, "Settle could not add this record. Check its details and import it again.")
+}
+
+// Opened implements [View]. The batch can read the fields that it seals.
+func (b *BatchView) Opened(ref core.Ref) (map[core.Field]string, error) {
+	d, ok := b.draft(ref)
+	if !ok {
+		return b.View.Opened(ref)
+	}
+	all := map[core.Field]string{}
+	for _, s := range d.Private.Seal {
+		maps.Copy(all, s.Fields)
+	}
+	return all, nil
+}
+
+// Text implements [View].
+func (b *BatchView) Text(ref core.Ref) (map[core.Field]string, error) {
+	if d, ok := b.draft(ref); ok {
+		return d.Private.Text, nil
+	}
+	return b.View.Text(ref)
+}
+
+func (b *BatchView) draft(ref core.Ref) (core.Draft, bool) {
+	first := b.View.Next(0)
+	if ref.Device != first.Device || ref.Seq < first.Seq || ref.Seq-first.Seq >= uint64(len(b.Drafts)) {
+		return core.Draft{}, false
+	}
+	return b.Drafts[ref.Seq-first.Seq], true
+}
+
+// MayHaveOneHost tells neighbours apart, whose emailed offers get the same key and title. It compares names, because
+// each computer may have added the host as a member.
+func MayHaveOneHost(v View, rooms ...*core.Room) (bool, error) {
+	var names []string
+	for _, r := range rooms {
+		fields, err := r.Opened(v.Opened)
+		if host := v.System().Persons[r.HostPerson()]; host != nil {
+			fields, err = v.Text(host.Name)
+		}
+		if err != nil {
+			return false, err
+		}
+		if name := fields[core.FieldName]; name != "" {
+			names = append(names, name)
+		}
+	}
+	return len(slices.CompactFunc(names, strings.EqualFold)) <= 1, nil
+}
+
+func SameTitle(v View, a, b core.Ref) (bool, error) {
+	one, err := v.Text(a)
+	if err != nil {
+		return false, err
+	}
+	two, err := v.Text(b)
+	return err == nil && one[core.FieldTitle] == two[core.FieldTitle], err
+}
+
+// OfferOfPairing implements [View].
+func (b *BatchView) OfferOfPairing(id core.ID) (*core.Offer, error) {
+	for offer, entries := range b.born {
+		if slices.ContainsFunc(entries, func(e *core.Entry) bool { return core.SubjectOf(e.Ref) == id }) {
+			return b.Offer(offer)
+		}
+	}
+	return b.View.OfferOfPairing(id)
+}
+
+// Command is a user's action. Decide checks it against the view and returns the entries to write, or an [core.Error] that
+// explains the refusal. It has no side effects.
+type Command interface {
+	Decide(v View) ([]core.Draft, error)
+}
+
+// Receipt describes the entries that a command wrote. They are already durable.
+type Receipt struct {
+	Refs     []core.Ref
+	Subjects []core.ID // for each ref, the aggregate it belongs to
+	Began    []core.ID // for each ref, SubjectOf it: the id of the room, booking, pairing … that it began
+
+	Broke []BrokenPlan // the plans that the command broke
+}
+
+// RoomsToFollow returns the rooms that go wherever a home does. An organisation's stay in their building.
+func (b *BatchView) RoomsToFollow(h *core.Home, host core.ID) (all []*core.Room, _ error) {
+	rooms, err := b.roomsAt(h.ID, host)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range rooms {
+		r, err := b.Room(id)
+		if err != nil {
+			return nil, err
+		}
+		staysPut := host.IsZero() && r.Facts.OfOrganisation()
+		if r.Facts.Home == h.ID && r.State != core.RoomRetired && !staysPut {
+			all = append(all, r)
+		}
+	}
+	return all, nil
+}
+
+// roomsAt returns at least the rooms in a home, whose host may not be known.
+func (b *BatchView) roomsAt(home, host core.ID) ([]core.ID, error) {
+	if host.IsZero() {
+		return b.Index().RoomsIn(home)
+	}
+	return b.Index().RoomsOf(host)
+}
+
+// AddressKey ignores case, punctuation and spacing, but keeps "1, 12 High Street" and "11, 2 High Street" apart.
+func AddressKey(address string) string {
+	words := strings.FieldsFunc(strings.ToLower(address), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	return strings.Join(words, " ")
+}
+
+// Undoable is a command that another command can undo.
+type Undoable interface {
+	Command
+	// Undo returns the command that undoes this one, given its receipt, or false if there is none.
+	Undo(r Receipt) (c Command, ok bool)
+}
+
+// Undo returns the command that undoes c, given its receipt, or false if there is none. It is an ordinary command: it
+// writes new entries, and may be refused if the state has changed.
+func Undo(c Command, r Receipt) (Command, bool) {
+	u, ok := c.(Undoable)
+	if !ok || len(r.Refs) == 0 || len(r.Began) != len(r.Refs) {
+		return nil, false
+	}
+	return u.Undo(r)
+}

@@ -1,0 +1,345 @@
+package command_test
+
+import (
+	"time"
+
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/markettest/fixture"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
+)
+
+func accepted(s *fixture.Refusal) core.ID {
+	id := s.Requested()
+	s.Do(s.Host, bookings.AcceptBooking{Booking: id})
+	return id
+}
+
+func arrived(s *fixture.Refusal) *fixture.Refusal {
+	s.AdvanceTo(s.Dates.From + 5)
+	return s.Do(s.Lead, bookings.MarkArrived{Booking: s.BookingInner, On: s.Dates.From})
+}
+
+func anotherRoom(s *fixture.Refusal) *fixture.Refusal {
+	c := s.Command.(bookings.RequestBooking)
+	c.Room = s.Founder.Room(func(l *rooms.ListRoom) { l.Facts.Guests = 2 })
+	return s.May(s.Who, c)
+}
+
+func changing(s *fixture.Refusal, edit func(*core.RoomFacts)) rooms.ChangeRoom {
+	facts := s.Room(s.RoomInner).Facts
+	edit(&facts)
+	return rooms.ChangeRoom{Room: s.RoomInner, Facts: facts}
+}
+
+func terms(s *fixture.Refusal, edit func(*core.RoomFacts)) *fixture.Refusal {
+	return s.Do(s.Host, changing(s, edit))
+}
+
+func draftRoom(s *fixture.Refusal) *fixture.Refusal {
+	s.RoomInner = s.Host.Room(func(l *rooms.ListRoom) { l.Live, l.Week = false, 0 })
+	return s
+}
+
+func newChecks(s *fixture.Refusal) rooms.ChangeRoom {
+	on := s.Today()
+	return rooms.ChangeRoom{Room: s.RoomInner, Facts: s.Room(s.RoomInner).Facts, Safety: &rooms.RoomSafety{VouchedBy: "Ann", Gas: on, SmokeAlarm: on, COAlarm: on, Electrical: on}}
+}
+
+func couple(s *fixture.Refusal) bookings.RequestBooking {
+	c := s.Request(5, 7)
+	c.Arrivals = append(c.Arrivals, s.Lead.Arrival())
+	return c
+}
+
+func capOf(s *fixture.Refusal, percent int, areas ...core.CapArea) rooms.SetCap {
+	return rooms.SetCap{Percent: percent, From: s.Today(), Areas: append(markettest.Areas(), areas...), Source: "A survey"}
+}
+
+var arrivalRefusals = fixture.Refusals{
+	"record is already closed": func(s *fixture.Refusal) {
+		c := arrivals.CloseArrival{Arrival: s.Other}
+		s.Do(s.Lead, c).No(s.Lead, c).Final()
+	},
+	"is already open": func(s *fixture.Refusal) { s.No(s.Lead, guests.ReopenArrival{Arrival: s.Other}).Final() },
+	"Reopen it first": func(s *fixture.Refusal) {
+		way(s.Do(s.Lead, arrivals.CloseArrival{Arrival: s.Other}).No(s.Lead, s.Request(5, 7))).Again()
+	},
+	"can change this arrival’s record": func(s *fixture.Refusal) { s.No(s.Host, arrivals.CloseArrival{Arrival: s.Other}).By(s.Lead, s.Founder) },
+	"can add arrivals": func(s *fixture.Refusal) {
+		s.No(s.Host, arrivals.RecordArrival{Facts: s.Arrival(s.Other).Facts}).By(s.Lead, s.Founder)
+	},
+	"Ask one of those leads to make": func(s *fixture.Refusal) {
+		s.No(s.Founder, arrivals.ChangeArrival{Arrival: s.Other, Facts: s.Arrival(s.Other).Facts}).By(s.Lead)
+	},
+	"Ask a lead at Surrey and Borders Partnership NHS Foundation Trust to merge": func(s *fixture.Refusal) {
+		s.No(s.Founder, amend.SamePerson{Arrival: s.ArrivalInner, Other: s.Other}).By(s.Lead)
+	},
+	"Both records have a booking": func(s *fixture.Refusal) {
+		b := accepted(s)
+		s.No(s.Lead, amend.SamePerson{Arrival: s.ArrivalInner, Other: s.Other}).Do(s.Lead, bookings.CancelBooking{Booking: b}).Again()
+	},
+	"private answers or steps that you cannot see": func(s *fixture.Refusal) {
+		facts := s.Arrival(s.Other).Facts
+		join := amend.SamePerson{Arrival: s.Founder.Do(arrivals.RecordArrival{Facts: facts}).Began[0], Other: s.Founder.Do(arrivals.RecordArrival{Facts: facts}).Began[0]}
+		s.Later()
+		for _, id := range []core.ID{join.Arrival, join.Other} {
+			s.Do(s.Lead, arrivals.RecordAnswers{Arrival: id, Texts: map[core.Field]string{core.FieldWorries: "the exam"}})
+		}
+		s.No(s.Founder, join).By(s.Lead)
+	},
+	"merged into another record": func(s *fixture.Refusal) {
+		third := s.Lead.Arrival()
+		s.Do(s.Lead, amend.SamePerson{Arrival: s.ArrivalInner, Other: s.Other})
+		s.No(s.Lead, amend.SamePerson{Arrival: third, Other: s.Other}).May(s.Lead, amend.SamePerson{Arrival: third, Other: s.ArrivalInner})
+	},
+}
+
+var requestRefusals = fixture.Refusals{
+	"Ask the host to renew it": func(s *fixture.Refusal) {
+		s.AdvanceTo(s.Today() + 320)
+		anotherRoom(s.No(s.Lead, s.Request(5, 7))).Do(s.Host, newChecks(s)).Again()
+	},
+	"in the last 6 months": func(s *fixture.Refusal) {
+		s.AdvanceTo(s.Today() + 200)
+		anotherRoom(s.No(s.Lead, s.Request(5, 7))).Do(s.Host, rooms.ReconfirmRoom{Room: s.RoomInner}).Again()
+	},
+	"not been published yet": func(s *fixture.Refusal) { anotherRoom(draftRoom(s).No(s.Lead, s.Request(5, 7))) },
+	"has paused": func(s *fixture.Refusal) {
+		anotherRoom(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomPaused}).No(s.Lead, s.Request(5, 7)))
+	},
+	"really lives there now": func(s *fixture.Refusal) {
+		way(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomPaused}).No(s.Lead, s.Request(-3, 7)))
+	},
+	"has suspended": func(s *fixture.Refusal) {
+		s.Other = s.ArrivalInner // who is booked there
+		anotherRoom(s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomSuspended}).No(s.Lead, s.Request(40, 28)))
+	},
+	"room is no longer available": func(s *fixture.Refusal) {
+		s.RoomInner = s.Host.Room()
+		anotherRoom(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomRetired}).No(s.Lead, s.Request(5, 7)))
+	},
+	"host no longer uses Settle": func(s *fixture.Refusal) {
+		s.Other = s.ArrivalInner
+		anotherRoom(s.Do(s.Founder, members.RevokeDevice{Device: s.Host.ID, Reason: core.ReasonLeft}).No(s.Lead, s.Request(40, 28)))
+	},
+	"needs to lower it": func(s *fixture.Refusal) {
+		s.Do(s.Founder, capOf(s, 50)).No(s.Lead, s.Request(5, 7)).Do(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 5000}).Again()
+	},
+	"sleeps 1 guest": func(s *fixture.Refusal) { anotherRoom(s.No(s.Lead, couple(s))) },
+	"Add more nights": func(s *fixture.Refusal) {
+		anotherRoom(terms(s, func(f *core.RoomFacts) { f.MinNights = 14 }).No(s.Lead, s.Request(5, 7))).May(s.Lead, s.Request(5, 14))
+	},
+	"Request fewer nights": func(s *fixture.Refusal) {
+		anotherRoom(terms(s, func(f *core.RoomFacts) { f.MaxNights = 3 }).No(s.Lead, s.Request(5, 7))).May(s.Lead, s.Request(5, 3))
+	},
+	"must be 11 November": func(s *fixture.Refusal) {
+		terms(s, func(f *core.RoomFacts) { f.NoticeDays = 9 }).No(s.Lead, s.Request(5, 7)).May(s.Lead, s.Request(9, 7))
+	},
+	"same length of stay from 11 January": func(s *fixture.Refusal) {
+		terms(s, func(f *core.RoomFacts) { f.GapDays = 2 }).No(s.Lead, s.Request(45, 7)).May(s.Lead, s.Request(70, 7))
+	},
+	"December 2026. Choose other dates or another room": func(s *fixture.Refusal) {
+		anotherRoom(s.Do(s.Host, rooms.BlockDates{Room: s.RoomInner, Ranges: []core.Range{s.Stay(68, 1000)}}).No(s.Lead, s.Request(45, 7))).May(s.Lead, s.Request(5, 7))
+	},
+	"2 days between guests": func(s *fixture.Refusal) {
+		terms(s, func(f *core.RoomFacts) { f.GapDays = 2 }).No(s.Lead, s.Request(68, 7)).May(s.Lead, s.Request(70, 7))
+	},
+	"1 is already booked": func(s *fixture.Refusal) {
+		home := s.Room(s.RoomInner).Facts.Home
+		s.RoomInner = s.Host.Room(func(l *rooms.ListRoom) { l.Facts.Home = home })
+		anotherRoom(s.Do(s.Host, rooms.ChangeHome{Home: home, LodgerLimit: 1}).No(s.Lead, s.Request(45, 7))).May(s.Lead, s.Request(5, 7))
+	},
+	"raise the limit": func(s *fixture.Refusal) {
+		home := s.Room(s.RoomInner).Facts.Home
+		terms(s, func(f *core.RoomFacts) { f.Guests = 2 }).Do(s.Host, rooms.ChangeHome{Home: home, LodgerLimit: 1})
+		anotherRoom(s.No(s.Lead, couple(s))).Do(s.Host, rooms.ChangeHome{Home: home, LodgerLimit: 2}).Again()
+	},
+	"Wait for the answer or withdraw the request.": func(s *fixture.Refusal) { s.Requested(); way(s.No(s.Lead, s.Request(6, 7))).Again() },
+	"Cancel or shorten": func(s *fixture.Refusal) {
+		s.Other, s.RoomInner = s.ArrivalInner, s.Founder.Room()
+		s.No(s.Lead, s.Request(60, 14)).May(s.Lead, bookings.CancelBooking{Booking: s.BookingInner})
+		s.Do(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(40, 20)}).Do(s.Host, bookings.AnswerChange{Booking: s.BookingInner, Agree: true}).Again()
+	},
+	"cannot request this room": func(s *fixture.Refusal) {
+		draftRoom(s)
+		s.No(s.Lead, bookings.DraftBooking{Room: s.RoomInner, Arrivals: []core.ID{s.Other}, Dates: s.Dates}).Do(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 9000}).Again()
+	},
+	"has already been sent": func(s *fixture.Refusal) { s.No(s.Lead, bookings.RequestBooking{Booking: s.BookingInner}).Final() },
+	"a separate room for each": func(s *fixture.Refusal) {
+		c := s.Request(5, 7)
+		c.Arrivals = append(c.Arrivals, s.Founder.Arrival())
+		s.No(s.Founder, c).May(s.Founder, s.Request(5, 7))
+	},
+	"cannot record nights": func(s *fixture.Refusal) {
+		draftRoom(s)
+		s.No(s.Lead, s.Request(-1, 1)).Do(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 9000}).Again()
+	},
+	"already been recorded for this guest": func(s *fixture.Refusal) { s.Do(s.Host, s.Request(-1, 1)).No(s.Lead, s.Request(-1, 1)).Final() },
+	"the other guest’s dates": func(s *fixture.Refusal) {
+		arrived(s).Host.Offline() // the keeper
+		s.No(s.Lead, s.Request(-1, 1)).May(s.Lead, s.Request(-6, 1)).Do(s.Lead, bookings.MarkLeft{Booking: s.BookingInner, On: s.Today() - 1}).Again()
+	},
+}
+
+var bookingRefusals = fixture.Refusals{
+	"suspended or its host has left": func(s *fixture.Refusal) {
+		b := accepted(s)
+		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomSuspended})
+		s.Command = command.WayIn(s.No(s.Lead, bookings.ConfirmBooking{Booking: b}).Err).Do
+		anotherRoom(s)
+	},
+	"undo the arrival, then try again": func(s *fixture.Refusal) {
+		way(arrived(s).No(s.Lead, arrivals.CloseArrival{Arrival: s.ArrivalInner, Reason: core.ReasonArrivalCancelled})).Again()
+	},
+	"Only the host, or a lead": func(s *fixture.Refusal) {
+		s.No(s.Lead, bookings.AcceptBooking{Booking: s.Requested()}).By(s.Host, s.HostsLead())
+	},
+	"a coordinator can do this": func(s *fixture.Refusal) {
+		s.No(s.Host, bookings.ConfirmBooking{Booking: accepted(s)}).By(s.Lead, s.Founder)
+	},
+	"Only the host, the guest’s lead": func(s *fixture.Refusal) {
+		s.No(s.Driver, bookings.CancelBooking{Booking: s.BookingInner}).By(s.Lead, s.Host)
+	},
+	"request has expired. The guest’s lead can": func(s *fixture.Refusal) {
+		b := s.Requested()
+		s.Advance(96 * time.Hour)
+		s.No(s.Host, bookings.AcceptBooking{Booking: b}).May(s.Lead, s.Request(1, 7))
+	},
+	"it has expired. Request the room again": func(s *fixture.Refusal) {
+		b := accepted(s)
+		s.Advance(96 * time.Hour)
+		again := s.Lead.Do(command.WayIn(s.No(s.Lead, bookings.ConfirmBooking{Booking: b}).Err).Do).Began[0]
+		s.May(s.Host, bookings.AcceptBooking{Booking: again})
+	},
+	"Send the request first": func(s *fixture.Refusal) {
+		b := s.Lead.Do(bookings.DraftBooking{Room: s.RoomInner, Arrivals: []core.ID{s.Other}, Dates: s.Stay(5, 7)}).Began[0]
+		way(s.No(s.Lead, bookings.ConfirmBooking{Booking: b}))
+	},
+	"Cancel the booking instead":   func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.WithdrawBooking{Booking: s.BookingInner})) },
+	"Withdraw the request instead": func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.CancelBooking{Booking: s.Requested()})) },
+	"Decline the request instead":  func(s *fixture.Refusal) { way(s.No(s.Host, bookings.CancelBooking{Booking: s.Requested()})) },
+	"The host needs to answer first": func(s *fixture.Refusal) {
+		b := s.Requested()
+		s.No(s.Lead, bookings.ConfirmBooking{Booking: b}).Do(s.Host, bookings.AcceptBooking{Booking: b}).Again()
+	},
+	"Withdraw the request and send a new one": func(s *fixture.Refusal) {
+		b := s.Requested()
+		s.No(s.Lead, bookings.ProposeChange{Booking: b, Dates: s.Stay(6, 7)}).Do(s.Lead, bookings.WithdrawBooking{Booking: b}).May(s.Lead, s.Request(6, 7))
+	},
+	"send the lead a message with the dates that suit you": func(s *fixture.Refusal) {
+		b := s.Requested()
+		s.No(s.Host, bookings.ProposeChange{Booking: b, Dates: s.Stay(6, 7)}).May(s.Host, bookings.DeclineBooking{Booking: b})
+	},
+	"The host has agreed. Wait for the computer": func(s *fixture.Refusal) {
+		laptop, b := s.Host.Second(), s.Requested()
+		s.Host.Offline()
+		s.Do(laptop, bookings.AcceptBooking{Booking: b}).No(s.Lead, bookings.ConfirmBooking{Booking: b})
+		s.Host.Online()
+		s.Again()
+	},
+	"“Cancelled”. If that was a mistake, reinstate it": func(s *fixture.Refusal) {
+		way(s.Do(s.Lead, bookings.CancelBooking{Booking: s.BookingInner}).No(s.Lead, bookings.ConfirmBooking{Booking: s.BookingInner}))
+	},
+	"The nights will be held when": func(s *fixture.Refusal) {
+		laptop, yes := s.Host.Second(), bookings.AcceptBooking{Booking: s.Requested()}
+		s.Host.Offline()
+		holds(way(s.Do(laptop, yes).No(laptop, yes)), s.Booking(yes.Booking).State == core.StateAccepted)
+	},
+	"accepted, but this computer is not up to date": func(s *fixture.Refusal) {
+		laptop, b := s.Host.Second(), s.Requested()
+		laptop.Offline()
+		consent := laptop.Do(bookings.AcceptBooking{Booking: b}).Refs[0]
+		s.Later()
+		s.Host.Write(core.Draft{Subject: s.RoomInner, Fact: &core.KeeperAccepted{Booking: b, By: s.Host.Person, Consent: consent, Deadline: s.Instant() + 3600, Dates: s.Stay(5, 7)}})
+		s.No(s.Host, bookings.AcceptBooking{Booking: b})
+		laptop.Online()
+		holds(s, s.Booking(b).State == core.StateAccepted)
+	},
+	"does not have the details yet": func(s *fixture.Refusal) {
+		s.Lead.Offline()
+		b := s.Requested()
+		s.Later()
+		s.Host.Write(core.Draft{Subject: s.RoomInner, Fact: &core.KeeperAccepted{Booking: b, By: s.Host.Person, Deadline: s.Instant() + 3600, Dates: s.Stay(5, 7)}})
+		s.No(s.Host, rooms.OpenDates{Room: s.RoomInner, Ranges: []core.Range{s.Stay(5, 7)}}).Lead.Online()
+		holds(s, s.Booking(b).State == core.StateAccepted)
+	},
+	"Install the latest version": func(s *fixture.Refusal) {
+		b := s.Requested()
+		s.Room(s.RoomInner).NeedsNewer = true // until the room is folded by a version that reads all of it
+		s.No(s.Host, bookings.AcceptBooking{Booking: b}).Do(s.Host, rooms.ReconfirmRoom{Room: s.RoomInner}).Again()
+	},
+	"their arrival there has not been recorded": func(s *fixture.Refusal) {
+		s.AdvanceTo(s.Dates.From + 2)
+		nights := core.Range{From: s.Dates.From + 3, To: s.Dates.To}
+		next := s.Lead.Do(bookings.RequestBooking{Room: s.Founder.Room(), Arrivals: s.Booking(s.BookingInner).Guests(), Dates: nights, Instead: s.BookingInner}).Began[0]
+		s.Do(s.Founder, bookings.AcceptBooking{Booking: next})
+		way(s.No(s.Lead, bookings.ConfirmBooking{Booking: next})).Again()
+	},
+	"Cancel one of the bookings": func(s *fixture.Refusal) {
+		second := s.Lead.Request(s.Founder.Room(), s.Other, s.Stay(5, 7))
+		first := accepted(s)
+		s.Do(s.Founder, bookings.AcceptBooking{Booking: second}).Do(s.Lead, bookings.ConfirmBooking{Booking: first})
+		s.No(s.Lead, bookings.ConfirmBooking{Booking: second}).May(s.Lead, bookings.CancelBooking{Booking: second}).Do(s.Lead, bookings.CancelBooking{Booking: first}).Again()
+	},
+	"cancel the booking before then": func(s *fixture.Refusal) {
+		b := accepted(s)
+		s.No(s.Host, bookings.ReleaseBooking{Booking: b}).May(s.Host, bookings.CancelBooking{Booking: b})
+	},
+	"the date they leave": func(s *fixture.Refusal) { way(arrived(s).No(s.Lead, bookings.CancelBooking{Booking: s.BookingInner})) },
+	"Record their arrival first": func(s *fixture.Refusal) {
+		s.AdvanceTo(s.Dates.From + 2)
+		way(s.No(s.Lead, bookings.MarkLeft{Booking: s.BookingInner})).Again()
+	},
+	"recorded. Cancel the booking": func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.MarkLeft{Booking: s.BookingInner})) },
+	"Confirm the booking first":    func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.MarkArrived{Booking: accepted(s)})).Again() },
+	"Wait until the first night": func(s *fixture.Refusal) {
+		s.No(s.Lead, bookings.MarkNoShow{Booking: s.BookingInner}).May(s.Lead, bookings.CancelBooking{Booking: s.BookingInner}).AdvanceTo(s.Dates.From)
+		s.Again()
+	},
+	"Wait for them to accept": func(s *fixture.Refusal) {
+		to := s.Lead.Do(bookings.RequestBooking{Room: s.Founder.Room(), Arrivals: []core.ID{s.ArrivalInner}, Dates: s.Dates, Instead: s.BookingInner}).Began[0]
+		s.No(s.Lead, bookings.MoveBooking{Booking: s.BookingInner, To: to}).Do(s.Founder, bookings.AcceptBooking{Booking: to}).Again()
+	},
+	"Answer or withdraw": func(s *fixture.Refusal) {
+		c := bookings.ProposeChange{Booking: s.BookingInner, Week: 9000}
+		s.Do(s.Lead, c).No(s.Lead, c).Do(s.Lead, bookings.AnswerChange{Booking: s.BookingInner}).Again()
+	},
+	"a change that you proposed": func(s *fixture.Refusal) {
+		s.Do(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Week: 9000})
+		s.No(s.Lead, bookings.AnswerChange{Booking: s.BookingInner, Agree: true}).May(s.Lead, bookings.AnswerChange{Booking: s.BookingInner}).By(s.Host)
+	},
+	"would leave them with no nights": func(s *fixture.Refusal) {
+		arrived(s).Do(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(-5, 5)})
+		s.Do(s.Lead, bookings.CorrectBooking{Booking: s.BookingInner, Dates: core.Range{From: s.Today()}})
+		s.No(s.Host, bookings.AnswerChange{Booking: s.BookingInner, Agree: true}).May(s.Host, bookings.AnswerChange{Booking: s.BookingInner})
+	},
+	"can change the leaving date": func(s *fixture.Refusal) {
+		arrived(s).No(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(0, 30)}).May(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(-5, 35)})
+	},
+	"record their departure instead": func(s *fixture.Refusal) {
+		way(arrived(s).No(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(-5, 2)}))
+	},
+	"the listing to £115.00": func(s *fixture.Refusal) {
+		s.No(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Week: 11500}).Do(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 11500}).Again()
+	},
+	"how long details are kept": func(s *fixture.Refusal) {
+		c := amend.SetRetention{Org: "RA2", Days: 90}
+		s.No(s.Host, c).May(s.Founder, c)
+	},
+	"nothing to mark as a mistake": func(s *fixture.Refusal) { s.No(s.Host, bookings.MisfileRightToRent{Booking: s.BookingInner}).Final() },
+	"already has 20 recorded checks": func(s *fixture.Refusal) {
+		c := bookings.RecordRightToRent{Booking: s.BookingInner}
+		s.AdvanceTo(s.Dates.From)
+		for range 20 {
+			s.Do(s.Host, c)
+		}
+		s.No(s.Host, c).Final()
+	},
+}

@@ -1,0 +1,263 @@
+package core_test
+
+import (
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/markettest/fixture"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
+)
+
+func TestSystemEntriesNeedAuthority(t *testing.T) {
+	cap90 := &core.CapSet{Percent: 90, From: markettest.Founding(20000).Cap.From, Areas: markettest.Areas()}
+	cases := []struct {
+		name  string
+		roles core.Roles
+		fact  core.Fact
+		want  string
+	}{
+		{"a lead invites", core.RoleLead, &core.MemberInvited{Org: "RA2", Roles: core.RoleHost}, "not_allowed"},
+		{"a registrar invites", core.RoleRegistrar, &core.MemberInvited{Org: "RA2", Roles: core.RoleHost}, ""},
+		{"a coordinator invites", core.RoleCoordinator, &core.MemberInvited{Org: "RA2", Roles: core.RoleHost}, ""},
+		{"an invitation to nowhere", core.RoleRegistrar, &core.MemberInvited{Org: "r a"}, "invalid"},
+		{"a host sets a cap", core.RoleHost, cap90, "not_allowed"},
+		{"a registrar sets a cap", core.RoleRegistrar, cap90, "not_allowed"},
+		{"a coordinator sets a cap", core.RoleCoordinator, cap90, ""},
+		{"a cap of 140 %", core.RoleCoordinator, &core.CapSet{Percent: 140, From: cap90.From, Areas: cap90.Areas}, "invalid"},
+		{"a cap without areas", core.RoleCoordinator, &core.CapSet{Percent: 90, From: cap90.From}, "invalid"},
+		{"a lead records an organisation", core.RoleLead, &core.OrgRecorded{Code: "RDU"}, "not_allowed"},
+		{"a coordinator records one", core.RoleCoordinator, &core.OrgRecorded{Code: "RDU"}, ""},
+		{"an organisation without a code", core.RoleCoordinator, &core.OrgRecorded{}, "invalid"},
+		{"a second founding", core.RoleCoordinator, &core.SystemFounded{Org: "RA2", Roles: 255}, "founded_already"},
+		{"a lead makes the leads' ring", core.RoleLead, &core.RingMade{For: core.Audience{Ring: core.RingLeads, Org: "RXX"}, Recipient: [32]byte{1}}, "not_allowed"},
+		{"a guardian makes the guardian's", core.RoleGuardian, &core.RingMade{For: core.Audience{Ring: core.RingGuardian, Org: "RXX"}, Recipient: [32]byte{1}}, ""},
+		{"a guardian makes another trust's", core.RoleGuardian, &core.RingMade{For: core.Audience{Ring: core.RingGuardian, Org: "RA2"}, Recipient: [32]byte{1}}, "not_allowed"},
+		{"a ring without a key", core.RoleRegistrar, &core.RingMade{For: core.Audience{Ring: core.RingLeads, Org: "RXX"}}, "invalid"},
+		{"a ring of an unknown kind", core.RoleRegistrar, &core.RingMade{For: core.Audience{Ring: 77}, Recipient: [32]byte{1}}, "not_allowed"},
+		{"a grant of no ring", core.RoleRegistrar, &core.RingGranted{Ring: core.ID{9}}, "ring"},
+		{"roles for nobody", core.RoleRegistrar, &core.MemberRoles{Person: core.ID{9}, Org: "RA2"}, "person"},
+	}
+	for _, c := range cases {
+		t.Run(c.name, func(t *testing.T) {
+			w := markettest.NewWorld(t)
+			d := w.Join("Tom Price", "RXX", c.roles)
+			ref := d.Write(core.Draft{Subject: w.System().ID, Fact: c.fact})[0]
+			if got := fixture.SystemVerdict(w, w.System().ID, ref); got != c.want {
+				t.Errorf("the verdict is %q, not %q", got, c.want)
+			}
+			w.CheckRefold(1, 2)
+		})
+	}
+}
+
+func TestPersonRingIsTheirOwn(t *testing.T) {
+	w := markettest.NewWorld(t)
+	host, other := w.Join("Siân Rees", "RA2", core.RoleHost), w.Join("Tom Price", "RA2", core.RoleHost)
+	audience := core.Audience{Ring: core.RingPerson, Person: host.Person}
+	made := func(d *markettest.Device, key byte, replaces core.ID) core.Ref {
+		return d.Write(core.Draft{Subject: w.System().ID, Fact: &core.RingMade{For: audience, Recipient: [32]byte{key}, Replaces: replaces}})[0]
+	}
+	first := made(host, 1, core.ID{})
+	if got := fixture.SystemVerdict(w, w.System().ID, made(other, 2, core.ID{})); got != "not_allowed" {
+		t.Errorf("another person made the ring: %q", got)
+	}
+	made(host.Second(), 3, core.SubjectOf(first))
+	made(host, 4, core.ID{})
+	got, _ := w.System().RingFor(audience) // the newer ring counts
+	expect.Equal(t, got.Recipient, [32]byte{4})
+	made(host, 3, core.SubjectOf(first))
+	ring, ok := w.System().RingFor(audience)
+	expect.Equal(t, ok, true)
+	expect.Equal(t, ring.Recipient, [32]byte{3})
+}
+
+func TestRevocation(t *testing.T) {
+	w := markettest.NewWorld(t)
+	lost := w.Join("Ann Lee", "RXX", core.RoleRegistrar)
+	invite := members.InvitePerson{Name: "Tom Price", Org: "RXX", Roles: core.RoleHost}
+	good := lost.Do(invite).Refs[0]
+	w.Later()
+	bad := lost.Do(invite).Refs[0]
+	thief := w.Founder.Second() // stands for any device: revoked below by the lost one
+	theft := lost.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: thief.ID}})[0]
+	if standing, _ := w.System().StandingOf(core.Ref{Device: thief.ID, Seq: 1}); standing != core.StandingRevoked {
+		t.Fatalf("the device is not revoked: %v", standing)
+	}
+	w.Later()
+	revoke := func(lastGood uint64) {
+		w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: lost.ID, LastGood: lastGood}})
+	}
+	revoke(good.Seq)
+	revoke(good.Seq + 1) // the lowest wins
+	sys := w.System()
+	if sys.Persons[core.PersonOf(good)] == nil || sys.Persons[core.PersonOf(bad)] != nil {
+		t.Errorf("what the device wrote up to its last good entry should stand, and nothing later")
+	}
+	if got := fixture.SystemVerdict(w, sys.ID, theft); got != "revoked" {
+		t.Errorf("the revocation by the lost device is %q", got)
+	}
+	if standing, _ := sys.StandingOf(core.Ref{Device: thief.ID, Seq: 1}); standing != core.StandingMember {
+		t.Errorf("the device that the lost one revoked is not back: %v", standing)
+	}
+	w.CheckRefold(1, 10)
+}
+
+// TestRevokedDeviceHasNoSuccessor: whoever holds a stolen laptop cannot make another member with its key.
+func TestRevokedDeviceHasNoSuccessor(t *testing.T) {
+	w := markettest.NewWorld(t)
+	old := w.Join("Ann Lee", "RXX", core.RoleLead)
+	next := old.Second()
+	w.Later()
+	w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: old.ID, LastGood: 1}})
+	w.Later()
+	thief := w.Stranger(&core.MemberJoined{Proof: core.ProofSuccessor, Of: old.ID})
+	if _, ok := w.System().ActorOf(next.ID); !ok {
+		t.Error("the device that took over in time is no member any more")
+	}
+	if _, ok := w.System().ActorOf(thief.ID); ok {
+		t.Error("the key of a revoked device made a member")
+	}
+	w.CheckRefold(1, 5)
+}
+
+func TestRootAdmits(t *testing.T) {
+	w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.Founding) { f.Roots = [][32]byte{{7}} }})
+	d := w.Stranger(&core.MemberJoined{Proof: core.ProofRoot, Person: w.Founder.Person})
+	a, ok := w.System().ActorOf(d.ID) // admitted by a root key
+	expect.Equal(t, ok, true)
+	expect.Equal(t, a.Person, w.Founder.Person)
+	nobody := w.Stranger(&core.MemberJoined{Proof: core.ProofRoot, Person: core.ID{1}})
+	if standing, _ := w.System().StandingOf(core.Ref{Device: nobody.ID, Seq: 1}); standing != core.StandingUnknown {
+		t.Errorf("a device of nobody stands at %v", standing)
+	}
+}
+
+func TestInvitationIsForOne(t *testing.T) {
+	w := markettest.NewWorld(t)
+	inv := w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberInvited{
+		Org: "RXX", Roles: core.RoleLead, Key: [32]byte{1}, Until: w.Instant() + 3600,
+	}})[0]
+	use := func() *markettest.Device {
+		return w.Stranger(&core.MemberJoined{Proof: core.ProofInvitation, Invitation: inv})
+	}
+	member := func(d *markettest.Device) bool { _, ok := w.System().ActorOf(d.ID); return ok }
+
+	first := use()
+	if !member(first) {
+		t.Fatal("the first use did not make a member")
+	}
+	second := use()
+	if member(first) || member(second) {
+		t.Error("two used one invitation and one of them is a member")
+	}
+	w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: second.ID}})
+	if !member(first) || member(second) {
+		t.Error("the registrar chose, and it is not so")
+	}
+	w.Advance(2 * 3600e9)
+	if late := use(); member(late) || !member(first) {
+		t.Error("an invitation that has run out was used")
+	}
+	w.CheckRefold(1, 10)
+}
+
+func TestJoinerWithASlowClock(t *testing.T) {
+	w := markettest.NewWorld(t)
+	inv := w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberInvited{Org: "RXX", Roles: core.RoleLead, Key: [32]byte{1}}})[0]
+	d := w.StrangerAt(w.Now().Add(-3600e9), &core.MemberJoined{Proof: core.ProofInvitation, Invitation: inv})
+	a, ok := w.System().ActorOf(d.ID) // its clock is an hour slow
+	expect.Equal(t, ok, true)
+	expect.Equal(t, a.Roles.Has(core.RoleLead), true)
+	w.CheckRefold(1, 5)
+}
+
+func TestChangeRolesKeepsHistory(t *testing.T) {
+	w := markettest.NewWorld(t)
+	was := w.Join("Ann Lee", "RXX", core.RoleRegistrar)
+	first := was.Do(members.InvitePerson{Name: "Tom Price", Org: "RXX", Roles: core.RoleHost}).Refs[0]
+	w.Founder.Do(members.ChangeRoles{Person: was.Person, Org: "RA2", Roles: core.RoleHost})
+	if _, err := was.Try(members.InvitePerson{Name: "Tom Price", Org: "RXX", Roles: core.RoleHost}); core.CodeOf(err) != core.NotAllowed {
+		t.Errorf("a registrar no longer may still invite: %v", err)
+	}
+	if w.System().Persons[core.PersonOf(first)] == nil {
+		t.Error("the invitation from before the change has lost its effect")
+	}
+	_, a := w.System().StandingOf(first)
+	expect.Equal(t, a.Org, "RXX")
+	expect.Equal(t, a.Roles.Has(core.RoleRegistrar), true)
+	w.CheckRefold(1, 5)
+}
+
+func TestGivingUpRolesIsInEffect(t *testing.T) {
+	w := markettest.NewWorld(t)
+	w.Join("Ann Lee", "RXX", core.RoleRegistrar|core.RoleCoordinator)
+	w.Founder.Do(members.ChangeRoles{Person: w.Founder.Person, Org: "RA2", Roles: core.RoleHost})
+	a, _ := w.System().ActorOf(w.Founder.ID)
+	expect.Equal(t, a.Roles, core.RoleHost)
+	if len(w.System().Orgs) == 0 {
+		t.Error("what the founder recorded has lost its effect")
+	}
+}
+
+// TestMutualRevocation: three registrars revoke each other in a cycle, so the rounds do not converge. The fold must
+// end, with the same result on every replica.
+func TestMutualRevocation(t *testing.T) {
+	w := markettest.NewWorld(t)
+	ring := fixture.Registrars(w)
+	fixture.RevokeEachOther(w, ring)
+	w.CheckRefold(1, 20)
+	for _, d := range ring {
+		if standing, _ := w.System().StandingOf(core.Ref{Device: d.ID, Seq: 2}); standing != core.StandingRevoked {
+			t.Errorf("in a ring of revocations one device is still in")
+		}
+	}
+}
+
+// TestSystemFoldsAlike writes random, often unauthorised entries from several devices, some of them offline, and folds
+// them in many orders.
+func TestSystemFoldsAlike(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		w := markettest.NewWorld(t)
+		devices := []*markettest.Device{w.Founder}
+		for _, roles := range []core.Roles{core.RoleRegistrar, core.RoleCoordinator, core.RoleRegistrar, core.RoleLead} {
+			devices = append(devices, w.Join("Someone", "RXX", roles))
+		}
+		pick := func(what string) *markettest.Device { return rapid.SampledFrom(devices).Draw(t, what) }
+		for range rapid.IntRange(1, 25).Draw(t, "steps") {
+			d, other := pick("by"), pick("about")
+			w.Later()
+			var fact core.Fact
+			switch rapid.IntRange(0, 6).Draw(t, "what") {
+			case 0:
+				d.Offline()
+				continue
+			case 1:
+				d.Online()
+				continue
+			case 2:
+				fact = &core.MemberRevoked{Device: other.ID, LastGood: rapid.Uint64Range(0, 6).Draw(t, "good")}
+			case 3:
+				fact = &core.MemberRoles{
+					Person: other.Person, Org: "RA2", Roles: core.Roles(rapid.Byte().Draw(t, "roles")),
+					Until: []core.Ref{{Device: other.ID, Seq: rapid.Uint64Range(0, 6).Draw(t, "until")}},
+				}
+			case 4:
+				fact = &core.MemberInvited{Org: "RA2", Roles: core.RoleRegistrar, Key: [32]byte{1}}
+			case 5:
+				fact = &core.RingMade{For: core.Audience{Ring: core.RingPerson, Person: other.Person}, Recipient: [32]byte{1}}
+			case 6:
+				fact = &core.CapSet{Percent: rapid.IntRange(0, 101).Draw(t, "percent"), From: w.Today(), Areas: markettest.Areas()}
+			}
+			d.Write(core.Draft{Subject: w.System().ID, Fact: fact})
+		}
+		for _, d := range devices {
+			d.Online()
+		}
+		w.CheckRefold(rapid.Uint64().Draw(t, "seed"), 4)
+	})
+}

@@ -1,0 +1,56 @@
+package guests
+
+import (
+	"cmp"
+
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/written"
+)
+
+// WithoutMistyped returns the details without any number that cannot be right.
+func WithoutMistyped(p core.Personal) core.Personal {
+	p.Phone = written.WithoutMistypedAbroad(p.Phone)
+	p.TaxiPhone, p.MetByPhone = written.WithoutMistyped(p.TaxiPhone), written.WithoutMistyped(p.MetByPhone)
+	p.BuddyPhone, p.MentorPhone = written.WithoutMistyped(p.BuddyPhone), written.WithoutMistyped(p.MentorPhone)
+	return p
+}
+
+func CheckNumbers(p core.Personal, saved core.Personal) error {
+	if written.WithoutMistypedAbroad(p.Phone) == p.Phone {
+		saved.Phone = p.Phone
+	}
+	return cmp.Or(command.CheckNumbers("phone", p.Phone, saved.Phone), command.CheckNumbers("taxi_phone", p.TaxiPhone, saved.TaxiPhone),
+		command.CheckNumbers("met_by_phone", p.MetByPhone, saved.MetByPhone),
+		command.CheckNumbers("helper_phone", p.BuddyPhone, saved.BuddyPhone), command.CheckNumbers("helper_phone", p.MentorPhone, saved.MentorPhone))
+}
+
+// MeeterHasLeft reports whether the colleague who is to meet them has left, or may be someone who is stopped. Only a name
+// is recorded, so nobody has left while any member has that name.
+func MeeterHasLeft(a *core.Arrival, v command.View) (left bool, _ error) {
+	if !a.ArrangedFor(core.GapPickup) || core.LandedBy(a.Facts.At) < core.InstantOf(v.Now()) {
+		return false, nil
+	}
+	opened, err := a.Opened(v.Opened)
+	personal := PersonalOf(opened)
+	name, phone := personal.Meeter()
+	if err != nil || name == "" {
+		return false, err
+	}
+	if alike, err := v.Index().Safeguards().Resembles(v, name, phone); err != nil || len(alike) > 0 {
+		return err == nil, err
+	}
+	for _, p := range v.System().Persons {
+		text, err := v.Text(p.Name)
+		if err != nil {
+			return false, err
+		}
+		if written.Fold(text[core.FieldName]) != written.Fold(name) {
+			continue
+		}
+		if left = v.System().HasLeft(p.ID, 0); !left {
+			break
+		}
+	}
+	return left, nil
+}

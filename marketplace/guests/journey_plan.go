@@ -1,0 +1,8 @@
+package guests
+
+import "settle.example/settle/marketplace/core"
+
+// JourneyLasts is how many days after the landing a journey stops.
+const JourneyLasts = 366
+
+func OpenNothing(core.Ref) (map[core.Field]string, error) { return nil, nil }

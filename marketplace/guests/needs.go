@@ -1,0 +1,64 @@
+package guests
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/written"
+)
+
+// NeedsOfHealth are the needs that make a room unusable if they are not met.
+const NeedsOfHealth = core.NeedStepFree | core.NeedNoPets | core.NeedNoSmoking
+
+// needInNote finds folded words that suggest a need.
+var needInNote = regexp.MustCompile(`allerg|asthma|wheelchair|stairs|step free|ground floor|mobility|disab|pregnan|smok|(women|female) only|` +
+	`\b(pets?|cats?|dogs?|wife|husband|partner|spouse|child|children|kids|baby|family of|dependants?)\b`)
+
+// OtherNeeds returns the lines of the note that placing cannot take into account: needs that an import did not
+// understand, and anything else that reads like one. They keep a booking from being confirmed with a whole cohort.
+// To show a lead the note, use [core.Personal.Notes].
+func OtherNeeds(p core.Personal) (all []string) {
+	for line := range strings.Lines(p.Note) {
+		label, need, _ := strings.Cut(line, ":")
+		switch written.Fold(label) {
+		case "needs", "need":
+		case "also recorded as", "known as", "name in the list":
+			continue
+		default:
+			if need = line; !needInNote.MatchString(written.Fold(line)) {
+				continue
+			}
+		}
+		if need = strings.Trim(need, " .\r\n"); need != "" && !slices.Contains(all, need) {
+			all = append(all, need)
+		}
+	}
+	return all
+}
+
+// Question returns what to ask a host before confirming: the needs that the listing does not mention, apart from those in
+// [bookings.Placement.Cautions]. It may be empty. A need can reveal a religion, so this must never go into an email.
+func Question(n core.Needs, f *core.RoomFacts) string {
+	n = n.Unsaid(f) &^ core.NeedsOfSize
+	for _, c := range NeedCautions {
+		n &^= c.Need
+	}
+	if n == 0 {
+		return ""
+	}
+	return "Ask the host first about: " + strings.ToLower(strings.Join(n.Labels(), ", ")) + ". Emails to hosts do not mention needs."
+}
+
+var NeedCautions = []struct {
+	Need  core.Needs
+	Code  fit.Findings
+	Doubt string
+}{
+	{core.NeedStepFree, fit.AskSteps, "The guest needs a step-free home, but this home may have steps."},
+	{core.NeedNoPets, fit.AskPets, "The guest needs a home without pets, but this home has pets or the host has not said."},
+	{core.NeedNoSmoking, fit.AskSmoking, "The guest needs a smoke-free home, but someone in this home may smoke."},
+	{core.NeedWomenOnly, fit.AskWomenOnly, "The guest asked for a women-only home, but men may live in this home."},
+}

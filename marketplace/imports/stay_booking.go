@@ -1,0 +1,156 @@
+package imports
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+)
+
+// agreement returns the [core.StayAgreed] of a booking that is waiting to be confirmed, or nil.
+func agreement(b *core.Booking, v command.View) (*core.StayAgreed, error) {
+	if b.Consent.IsZero() || !b.State.In(core.StateRequested, core.StateAccepted) {
+		return nil, nil
+	}
+	return importedAgreement(b, v)
+}
+
+func importedAgreement(b *core.Booking, v command.View) (*core.StayAgreed, error) {
+	links, err := v.Index().Links(core.StayAgreed{}.Kind(), b.ID)
+	for _, e := range links {
+		if f := e.Fact.(*core.StayAgreed); f.Booking == b.ID && f.Org == b.Facts.GuestOrg {
+			return f, nil
+		}
+	}
+	return nil, err
+}
+
+// HoldAgreed lets the keeper's acceptance of an imported stay last until it ends, because the lead may be offline for days.
+func HoldAgreed(r *core.Room, v command.View, due []core.Draft) error {
+	accepted, ok := due[0].Fact.(*core.KeeperAccepted)
+	if !ok {
+		return nil
+	}
+	b, _ := r.BookingByID(accepted.Booking)
+	agreed, err := agreement(b, v)
+	if agreed != nil {
+		accepted.Deadline = core.StartOf(b.Dates.To)
+	}
+	return err
+}
+
+// AgreedDue confirms a stay that this computer imported, now that the keeper holds its nights.
+func AgreedDue(r *core.Room, v command.View) ([]core.Draft, error) {
+	for _, b := range r.Bookings {
+		if b.Consent.Device != v.Actor().Device || b.StateAt(core.InstantOf(v.Now())) != core.StateAccepted {
+			continue
+		}
+		agreed, err := agreement(b, v)
+		if err != nil {
+			return nil, err
+		}
+		if agreed == nil {
+			continue
+		}
+		due, err := bookings.ConfirmStay(command.DryRun{v}, b.ID, agreed.From)
+		if !command.IsRefusal(err) { // or else the lead's task says why
+			return due, err
+		}
+	}
+	return nil, nil
+}
+
+// SleptDue records the past nights of a stay that this computer imported, if the keeper gave its other nights to
+// somebody else first.
+func SleptDue(r *core.Room, v command.View) ([]core.Draft, error) {
+	for _, b := range r.Bookings {
+		if b.Consent.Device != v.Actor().Device || b.State != core.StateDeclined || b.Reason != core.ReasonDatesNoLongerFree {
+			continue
+		}
+		agreed, err := importedAgreement(b, v)
+		if err != nil {
+			return nil, err
+		}
+		if agreed == nil {
+			continue
+		}
+		if bookings.BeganEarlier(b) { // they were noted with the request, so the stay only has to end
+			if due, err := (bookings.MarkLeft{Booking: b.ID, On: b.Facts.Dates.From}).Decide(command.DryRun{v}); !command.IsRefusal(err) {
+				return due, err
+			}
+		}
+		past := core.Range{agreed.From, b.Facts.Dates.From}
+		isNoted := func(o *core.Booking) bool {
+			return o.Facts.Dates == past && slices.Equal(o.Facts.People, b.Facts.People)
+		}
+		if past.Nights() <= 0 || !b.ArrivedOn.IsZero() || slices.ContainsFunc(r.Bookings, isNoted) { // even if somebody has taken them back since
+			continue
+		}
+		due, err := bookings.NoteStay{Room: r.ID, Arrivals: b.Facts.People, Nights: past}.DecideInner(v)
+		if err == nil {
+			due[0].Fact.(*core.StayNoted).Facts.Week = b.Facts.Week
+		}
+		if !command.IsRefusal(err) {
+			return due, err
+		}
+	}
+	return nil, nil
+}
+
+// correct makes a booking agree with its row.
+func (c ImportStay) correct(v command.View) ([]core.Draft, error) {
+	r, b, err := bookings.OnSide(v, c.Booking, core.SideGuest)
+	if err != nil {
+		return nil, err
+	}
+	f, batch := c.Stay, command.NewBatchView(v)
+	if err := batch.Follow(r.ID); err != nil {
+		return nil, err
+	}
+	switch {
+	case f.Nights == core.Range{}:
+		return bookings.TakeBack(b, v, r.ID, core.ReasonPlansChanged)
+	case b.State == core.StateRequested && f.Room == r.ID && f.Nights == b.Dates && cmp.Or(f.Week, b.Week) == b.Week && !c.Unconfirmed:
+		return bookings.Agree(&f, v, b.ID, nil)
+	case b.State == core.StateRequested, f.Room != r.ID && !c.Unconfirmed:
+		ended, refusal := bookings.TakeBack(b, v, r.ID, core.ReasonAddedByMistake)
+		if refusal != nil {
+			return nil, refusal
+		}
+		batch.Take(ended)
+		batch.Cancelled = b.ID
+		c.Booking = core.ID{}
+		again, err := c.stayDrafts(batch)
+		return append(batch.Drafts, again...), err
+	case b.State == core.StateArrived && f.Nights.From == b.ArrivedOn && f.Nights.To <= core.DateOf(v.Now()):
+		return bookings.MarkLeft{Booking: b.ID, On: f.Nights.To}.Decide(v)
+	case c.Unconfirmed:
+		return nil, core.Errorf(core.Invalid, "The list does not say that the host has agreed to this change. Enter “Confirmed” under “Status”.")
+	default:
+		change := bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: f.Nights, Week: f.Week}
+		err = cmp.Or(batch.Decide(change), batch.Decide(bookings.AnswerChange{Booking: b.ID, Agree: true}))
+	}
+	if err != nil {
+		return nil, err
+	}
+	return batch.Drafts, nil
+}
+
+// WithoutAgreedRents leaves out the pairs of prices that [ImportStay] writes before a request.
+// They leave the listing as it was.
+func WithoutAgreedRents(all []*core.Entry) (kept []*core.Entry) {
+	for _, e := range all {
+		if asked, ok := e.Fact.(*core.BookingRequested); ok && len(kept) >= 2 {
+			pair := kept[len(kept)-2:]
+			lower, priced := pair[0].Fact.(*core.RoomPriced)
+			_, back := pair[1].Fact.(*core.RoomPriced)
+			if priced && back && lower.Week == asked.Facts.Week && pair[0].Ref == (core.Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - 2}) {
+				kept = kept[:len(kept)-2]
+			}
+		}
+		kept = append(kept, e)
+	}
+	return kept
+}

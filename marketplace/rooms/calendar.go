@@ -1,0 +1,163 @@
+package rooms
+
+import (
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+)
+
+// BlockDates blocks nights of a room's calendar. On the device that keeps the calendar it takes effect at once;
+// elsewhere it asks that device. Nights that are blocked already are left as they are.
+type BlockDates struct {
+	Room   core.ID
+	Ranges []core.Range
+}
+
+// Decide implements [command.Command].
+func (c BlockDates) Decide(v command.View) ([]core.Draft, error) {
+	r, err := RoomToChange(v, c.Room)
+	if core.CodeOf(err) == core.NotAllowed && answersForHostOf(v, c.Room) {
+		return nil, core.Errorf(core.NotAllowed, "Only the host can block these dates. Ask them to do this on their computer. "+
+			"Until then, add a note on the host’s page, which your trust’s leads will see before they request the room. "+
+			"A coordinator can also suspend the listing.")
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := checkRanges(c.Ranges); err != nil {
+		return nil, err
+	}
+	ranges := core.SubtractRanges(core.JoinRanges(c.Ranges), Blocked(r))
+	for _, b := range r.Bookings {
+		if b.Held.Nights() > 0 && core.OverlapsAny(ranges, b.Held) {
+			return nil, core.Errorf(core.NotFree, "A guest has a booking from %s. Choose other dates, or end that booking first.", b.Held).On("dates")
+		}
+	}
+	return CalendarDrafts(r, v, ranges, false), nil
+}
+
+// answersForHostOf reports whether the actor takes calls from a room's host, who has a computer of their own.
+func answersForHostOf(v command.View, room core.ID) bool {
+	r, err := v.Room(room)
+	return err == nil && v.System().Reachable(r.Facts.Host) && r.MayAnswer(v.System(), v.Actor(), core.DateOf(v.Now()))
+}
+
+// OpenDates opens blocked nights. It frees the nights of a lost request, but never those of a booking.
+type OpenDates struct {
+	Room   core.ID
+	Ranges []core.Range
+}
+
+// Decide implements [command.Command].
+func (c OpenDates) Decide(v command.View) ([]core.Draft, error) {
+	r, err := RoomToChange(v, c.Room)
+	if err != nil {
+		return nil, err
+	}
+	if err := checkRanges(c.Ranges); err != nil {
+		return nil, err
+	}
+	asked := core.JoinRanges(c.Ranges)
+	ranges := core.SubtractRanges(asked, core.SubtractRanges(asked, Blocked(r)))
+	lost, late := LostIn(r, v, ranges)
+	if late.Nights() > 0 {
+		return nil, ErrLate(late)
+	}
+	drafts := CalendarDrafts(r, v, ranges, true)
+	if KeptBy(r, v.Actor().Device) {
+		drafts = append(ReleaseLost(r, lost, ranges), drafts...)
+	}
+	return drafts, nil
+}
+
+// undoDates undoes what BlockDates or OpenDates did to the calendar, as long as it was the last thing done to it.
+type undoDates struct {
+	room core.ID
+	act  core.Ref
+}
+
+// Decide implements [command.Command].
+func (c undoDates) Decide(v command.View) ([]core.Draft, error) {
+	r, err := RoomToChange(v, c.room)
+	if err != nil {
+		return nil, err
+	}
+	if last := r.LastAct; last.Ref == c.act || last.Asked == c.act {
+		return CalendarDrafts(r, v, last.Ranges, !last.Open), nil
+	}
+	for _, a := range r.Asks {
+		if a.Ref == c.act {
+			return CalendarDrafts(r, v, a.Ranges, !a.Open), nil
+		}
+	}
+	return nil, core.Errorf(core.Changed, "You cannot undo this because the calendar has changed since then. "+
+		"Correct the dates in the calendar yourself.")
+}
+
+// CalendarDrafts drafts the entry that blocks or opens nights, or asks the keeper to. It returns nil for no nights.
+func CalendarDrafts(r *core.Room, v command.View, ranges []core.Range, open bool) []core.Draft {
+	if len(ranges) == 0 {
+		return nil
+	}
+	ranges = core.SplitRanges(ranges)
+	d := core.Draft{Subject: r.ID}
+	switch {
+	case !KeptBy(r, v.Actor().Device):
+		d.Fact = &core.RoomBlockAsked{Ranges: ranges, Open: open}
+	case open:
+		d.Fact = &core.KeeperOpened{Ranges: ranges}
+	default:
+		d.Fact = &core.KeeperBlocked{Ranges: ranges}
+	}
+	return []core.Draft{d}
+}
+
+// KeptBy reports whether the device decides on the room's nights now.
+func KeptBy(r *core.Room, device core.DeviceID) bool { return device == r.Keeper && r.Kept.Begun }
+
+// Blocked returns the nights blocked by the keeper.
+func Blocked(r *core.Room) []core.Range {
+	blocked := make([]core.Range, len(r.Blocks))
+	for i, b := range r.Blocks {
+		blocked[i] = b.Range
+	}
+	return blocked
+}
+
+func checkRanges(ranges []core.Range) error {
+	if len(ranges) == 0 {
+		return core.Errorf(core.Invalid, "Select the nights first.").On("dates")
+	}
+	if len(ranges) > core.MaxRanges {
+		return core.Errorf(core.Invalid, "You can only change 2,000 date ranges at a time, and you entered %s. "+
+			"Split them into smaller groups.", core.Thousands(len(ranges))).On("dates")
+	}
+	for _, r := range ranges {
+		if err := CheckDates(r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// CheckDates says what is wrong with a first and last date.
+func CheckDates(r core.Range) error {
+	switch {
+	case !r.From.Valid() || !r.To.Valid():
+		return core.Errorf(core.Invalid, "Enter the first night and the leaving date.").On("dates")
+	case r.To <= r.From:
+		return core.Errorf(core.Invalid, "The leaving date (%s) must be after the first night (%s).", r.To.Long(), r.From.Long()).On("dates")
+	case !r.Valid():
+		return core.Errorf(core.Invalid, "You can choose up to 1,200 nights at a time. The dates you entered (%s) cover %s nights.", r, core.Thousands(r.Nights())).On("dates")
+	}
+	return nil
+}
+
+// Undo implements [command.Undoable].
+func (c BlockDates) Undo(r command.Receipt) (command.Command, bool) {
+	return undoDates{c.Room, r.Refs[0]}, true
+}
+
+// Undo implements [command.Undoable].
+func (c OpenDates) Undo(r command.Receipt) (command.Command, bool) {
+	return undoDates{c.Room, r.Refs[len(r.Refs)-1]}, true
+}

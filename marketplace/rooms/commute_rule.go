@@ -1,0 +1,93 @@
+package rooms
+
+import (
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/measure"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+)
+
+// StateCommute records, corrects or withdraws how a guest would get from a room to a workplace.
+type StateCommute struct {
+	Room core.ID
+	core.Commute
+}
+
+// Decide implements [command.Command].
+func (c StateCommute) Decide(v command.View) ([]core.Draft, error) {
+	r, err := v.Room(c.Room)
+	if err != nil {
+		return nil, err
+	}
+	if !r.MayStateCommute(v.Actor()) {
+		return nil, core.Errorf(core.NotAllowed, "Only the host, a lead or a coordinator can record a room’s travel time to work. Ask one of them.")
+	}
+	ref, err := v.Index().Reference()
+	if err != nil {
+		return nil, err
+	}
+	site, known := ref.Workplace(c.Site)
+	switch {
+	case !known:
+		return nil, core.Errorf(core.Invalid, "Choose the hospital or other workplace that this travel time is for.").On("workplace")
+	case c.By == "", c.By == commute.NoWay:
+	case commute.WayOf(c.By).Code == "", c.Minutes < 1, c.Minutes > commute.MaxMinutes:
+		return nil, core.Errorf(core.Invalid, "Enter how they would travel and how many minutes it takes, from 1 to %d.", commute.MaxMinutes).On("minutes")
+	}
+	c.Site = site.Code
+	return CommuteDrafts(r, r.Facts.Outcode, c.Commute), nil
+}
+
+// CommuteDrafts drafts the answers that are news. outcode is the room's after the command's other drafts.
+func CommuteDrafts(r *core.Room, outcode string, all ...core.Commute) (drafts []core.Draft) {
+	for _, c := range all {
+		answer := commute.Answer(c).Rounded()
+		if answer != CommuteTo(r, c.Site) || outcode != r.Facts.Outcode {
+			drafts = append(drafts, core.Draft{Fact: &core.CommuteStated{Room: r.ID, Outcode: outcode, Commute: core.Commute(answer)}})
+		}
+	}
+	return drafts
+}
+
+// RestoreCommutes drafts what gives the room the answers of another state of it.
+func RestoreCommutes(r *core.Room, other *core.Room) (drafts []core.Draft) {
+	for _, c := range r.Commutes {
+		if CommuteTo(other, c.Site).By == "" {
+			drafts = append(drafts, CommuteDrafts(r, other.Facts.Outcode, core.Commute{Site: c.Site})...)
+		}
+	}
+	return append(drafts, CommuteDrafts(r, other.Facts.Outcode, other.Commutes...)...)
+}
+
+// CommuteTo returns the room's answer for a workplace.
+func CommuteTo(r *core.Room, site string) commute.Answer {
+	for _, c := range r.Commutes {
+		if c.Site == site {
+			return commute.Answer(c)
+		}
+	}
+	return commute.Answer{Site: site}
+}
+
+// TripTo returns what is known about getting from the room to a place.
+func TripTo(r *core.Room, work assets.Place) commute.Trip {
+	f := &r.Facts
+	if work.Code == "" || f.Cell == (core.Cell{}) {
+		return commute.Trip{}
+	}
+	return commute.Trip{
+		Answer: CommuteTo(r, work.Code), From: commute.Origin{Outcode: f.Outcode, Lat: f.Cell.Lat, Lon: f.Cell.Lon},
+		To: work.Name, KM: DistanceKM(f.Cell, work.Lat, work.Lon),
+	}
+}
+
+func CheckJourney(trip commute.Trip) fit.Findings {
+	return fit.LongJourney.If(trip.IsLong()) | fit.UncheckedJourney.If(trip.NeedsChecking())
+}
+
+// DistanceKM returns the great-circle distance from a place to the middle of the cell.
+func DistanceKM(c core.Cell, lat, lon float64) float64 {
+	return measure.Kilometres(lat, lon, float64(c.Lat)/100, float64(c.Lon)/100)
+}

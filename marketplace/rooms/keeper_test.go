@@ -1,0 +1,241 @@
+package rooms_test
+
+import (
+	"slices"
+	"testing"
+
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/markettest/fixture"
+	"settle.example/settle/marketplace/rooms"
+)
+
+// TestKeeperIsHandedOn has a host's second computer keep the calendar, and the first ask it.
+func TestKeeperIsHandedOn(t *testing.T) {
+	m := fixture.NewMarket(t)
+	laptop := m.Host.Second()
+	kept := m.Booked()
+	m.Later()
+	m.Host.Do(rooms.HandKeeper{Room: m.RoomInner, To: laptop.ID})
+	r := m.Room(m.RoomInner)
+	if r.Keeper != laptop.ID || r.Epoch != 2 || !r.Kept.Begun {
+		t.Fatalf("handed on, the calendar is kept by %v in epoch %d, begun: %v", r.Keeper, r.Epoch, r.Kept.Begun)
+	}
+	if b := m.Booking(kept); b.State != core.StateConfirmed || b.Held != m.Dates {
+		t.Errorf("what the first keeper promised is %v and holds %v", b.State, b.Held)
+	}
+	id := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(100, 10))
+	m.Later()
+	laptop.Offline()
+	m.Host.Do(bookings.AcceptBooking{Booking: id})
+	if b := m.Booking(id); b.State != core.StateRequested || b.Consent.IsZero() {
+		t.Errorf("with the keeper away the host's yes makes it %v, consent %v", b.State, b.Consent)
+	}
+	laptop.Online()
+	if b := m.Booking(id); b.State != core.StateAccepted || b.Held != m.Stay(100, 10) {
+		t.Errorf("once the keeper is back it is %v and holds %v", b.State, b.Held)
+	}
+	m.CheckRefold(1, 10)
+}
+
+func TestWhoHandsTheCalendarOn(t *testing.T) {
+	m := fixture.NewMarket(t)
+	laptop, node := m.Host.Second(), m.Join("RXX's node", "RXX", core.RoleLead)
+	_, err := m.Lead.Try(rooms.HandKeeper{Room: m.RoomInner, To: m.Lead.ID})
+	fixture.Sentence(t, err, core.NotAllowed, "calendar is managed on someone else’s computer")
+	_, err = m.Host.Try(rooms.HandKeeper{Room: m.RoomInner, To: m.Lead.ID})
+	fixture.Sentence(t, err, core.Refused, "an always-on computer at Surrey and Borders Partnership NHS Foundation Trust")
+	_, err = m.Host.Try(rooms.HandKeeper{Room: m.RoomInner, To: m.Host.ID})
+	fixture.Sentence(t, err, core.Refused, "already manages this room’s calendar")
+	_, err = m.Host.Try(rooms.HandKeeper{Room: m.RoomInner, To: core.DeviceID{9}})
+	fixture.Sentence(t, err, core.NotFound, "has not joined, or has been removed")
+	_, err = m.Host.Try(rooms.TakeKeeper{Room: m.RoomInner})
+	fixture.Sentence(t, err, core.NotAllowed, "Only a Settle registrar")
+	laptop.Do(rooms.HandKeeper{Room: m.RoomInner, To: node.ID}) // the same person's, though not the keeper
+	if r := m.Room(m.RoomInner); r.Keeper != node.ID {
+		t.Errorf("the keeper is %v", r.Keeper)
+	}
+	opened := m.Room(m.RoomInner).Kept.Opened
+	m.Join("Eve", "RA2", core.RoleHost).Write(
+		core.Draft{Subject: m.RoomInner, Fact: &core.KeeperHanded{To: m.Lead.ID, Ends: opened}},
+		core.Draft{Subject: m.RoomInner, Fact: &core.KeeperTaken{To: m.Lead.ID, Ends: opened}},
+	)
+	if r := m.Room(m.RoomInner); r.Keeper != node.ID {
+		t.Errorf("a stranger made %v the keeper", r.Keeper)
+	}
+	m.CheckRefold(1, 10)
+}
+
+// TestTakenOver loses a keeper with acceptances that nobody has seen; it turns up again later.
+func TestTakenOver(t *testing.T) {
+	for _, c := range []struct {
+		name      string
+		meanwhile func(*fixture.Market)
+		confirm   bool
+		want      core.BookingState
+	}{
+		{"the nights are still free", func(*fixture.Market) {}, false, core.StateAccepted},
+		{"confirmed, and still free", func(*fixture.Market) {}, true, core.StateConfirmed},
+		{"another guest has them", anotherGuest, false, core.StateConflict},
+		{"confirmed, and another guest has them", anotherGuest, true, core.StateConflict},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			m := fixture.NewMarket(t)
+			lead2 := m.Lead.Second()
+			seen := m.Booked()
+			unseen := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(100, 10))
+			m.Later()
+			m.Host.Offline()
+			m.Host.Do(bookings.AcceptBooking{Booking: unseen})
+			m.Host.Do(rooms.BlockDates{Room: m.RoomInner, Ranges: []core.Range{m.Stay(200, 5)}})
+			m.Later()
+			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner})
+			r := m.Room(m.RoomInner)
+			if r.Keeper != m.Founder.ID || r.Epoch != 2 {
+				t.Fatalf("taken over, the keeper is %v", r.Keeper)
+			}
+			if b := m.Booking(seen); b.Held != m.Dates {
+				t.Errorf("what was seen holds %v", b.Held)
+			}
+			m.Later()
+			c.meanwhile(m)
+			m.Later()
+			if c.confirm { // on a device that has received the lost keeper's acceptance
+				lead2.Offline()
+				lead2.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConfirmed{Booking: unseen}})
+			}
+			m.Later()
+			m.Host.Online()
+			lead2.Online()
+			b := m.Booking(unseen)
+			if b.State != c.want {
+				t.Errorf("the lost keeper's guest is %v, want %v (%s)", b.State, c.want, fixture.Trail(b))
+			}
+			if holds := b.Held == m.Stay(100, 10); holds != (c.want != core.StateConflict) {
+				t.Errorf("it holds %v", b.Held)
+			}
+			if r := m.Room(m.RoomInner); r.Free(m.Stay(200, 5)) {
+				t.Error("the nights that the host blocked are open")
+			}
+			if b := m.Booking(unseen); c.want == core.StateConflict && len(b.Actions(m.Instant(), core.SideGuest)) == 0 {
+				t.Error("there is nothing that the lead can do")
+			}
+			m.CheckRefold(1, 20)
+		})
+	}
+}
+
+func anotherGuest(m *fixture.Market) {
+	other := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(105, 10))
+	m.Later()
+	m.Founder.Do(bookings.AcceptBooking{Booking: other})
+}
+
+// TestTakeOverBeatsHandOver has both end the same epoch, the take-over later. The loser's acceptances become claims.
+func TestTakeOverBeatsHandOver(t *testing.T) {
+	m := fixture.NewMarket(t)
+	laptop := m.Host.Second()
+	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	m.Later()
+	m.Founder.Offline()
+	m.Host.Do(rooms.HandKeeper{Room: m.RoomInner, To: laptop.ID})
+	m.Later()
+	laptop.Do(bookings.AcceptBooking{Booking: id})
+	m.Later()
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner})
+	m.Lead.Do(bookings.ConfirmBooking{Booking: id})
+	m.Founder.Online()
+	r := m.Room(m.RoomInner)
+	if r.Keeper != m.Founder.ID || r.Epoch != 2 {
+		t.Fatalf("the keeper is %v", r.Keeper)
+	}
+	if b := m.Booking(id); b.State != core.StateConfirmed || b.Held != m.Dates {
+		t.Errorf("what the one who was beaten promised is %v and holds %v (%s)", b.State, b.Held, fixture.Trail(b))
+	}
+	why := func(kind string) string {
+		for _, w := range m.Written() {
+			if w.Entry.Kind != kind {
+				continue
+			}
+			for _, v := range m.Verdicts(m.RoomInner) {
+				if v.Ref == w.Entry.Ref {
+					return v.Why
+				}
+			}
+		}
+		return ""
+	}
+	if got := why("keeper.handed"); got != "superseded" {
+		t.Errorf("the hand-over is %q", got)
+	}
+	m.CheckRefold(1, 20)
+}
+
+// TestFirstOfTwoHandOversCounts lets a host hand the calendar to two computers, each unaware of the other.
+func TestFirstOfTwoHandOversCounts(t *testing.T) {
+	m := fixture.NewMarket(t)
+	laptop, tablet := m.Host.Second(), m.Host.Second()
+	m.Later()
+	laptop.Offline()
+	m.Host.Do(rooms.HandKeeper{Room: m.RoomInner, To: tablet.ID})
+	m.Later()
+	laptop.Do(rooms.HandKeeper{Room: m.RoomInner, To: laptop.ID})
+	laptop.Online()
+	if r := m.Room(m.RoomInner); r.Keeper != tablet.ID || r.Epoch != 2 {
+		t.Errorf("the keeper is %v in epoch %d", r.Keeper, r.Epoch)
+	}
+	m.CheckRefold(1, 20)
+}
+
+// TestRevokedRegistrarsTakeOverStands revokes the registrar who took a calendar over, from before that: the node that
+// took it up in good standing has promised nights, and keeps them.
+func TestRevokedRegistrarsTakeOverStands(t *testing.T) {
+	m := fixture.NewMarket(t)
+	registrar := m.Join("Reg Marsh", "RXX", core.RoleRegistrar)
+	node := m.Join("RXX's node", "RXX", core.RoleLead)
+	before := registrar.View().Head(registrar.ID)
+	registrar.Do(rooms.TakeKeeper{Room: m.RoomInner, To: node.ID})
+	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	m.Later()
+	node.Do(bookings.AcceptBooking{Booking: id, Via: core.ViaPhone})
+	revoke := func(d *markettest.Device, last uint64) {
+		m.Founder.Write(core.Draft{Subject: m.System().ID, Fact: &core.MemberRevoked{Device: d.ID, LastGood: last}})
+	}
+	revoke(registrar, before)
+	if b := m.Booking(id); b.Held != m.Dates || m.Room(m.RoomInner).Keeper != node.ID {
+		t.Errorf("the guest holds %v and the keeper is %v", b.Held, m.Room(m.RoomInner).Keeper)
+	}
+	m.Later()
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner})
+	if b := m.Booking(id); b.Held != m.Dates || m.Room(m.RoomInner).Keeper != m.Founder.ID {
+		t.Errorf("taken over once more the guest holds %v", b.Held)
+	}
+	registrar.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperTaken{To: registrar.ID, Ends: m.Room(m.RoomInner).Kept.Opened}})
+	if r := m.Room(m.RoomInner); r.Keeper != m.Founder.ID {
+		t.Error("a revoked registrar takes calendars over")
+	}
+	m.CheckRefold(1, 20)
+}
+
+func TestOnlyTheKeeperOfTheEpochAccepts(t *testing.T) {
+	m := fixture.NewMarket(t)
+	laptop := m.Host.Second()
+	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	m.Later()
+	early := laptop.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+		Booking: id, By: m.Host.Person, Deadline: m.Instant() + 3600, Dates: m.Dates,
+	}})[0]
+	if b := m.Booking(id); b.State != core.StateRequested || b.Held.Nights() > 0 {
+		t.Errorf("accepted by a device that keeps nothing it is %v and holds %v", b.State, b.Held)
+	}
+	m.Later()
+	m.Host.Do(rooms.HandKeeper{Room: m.RoomInner, To: laptop.ID})
+	if b := m.Booking(id); b.State != core.StateRequested {
+		t.Errorf("an acceptance from before the epoch counts: %v", b.State)
+	}
+	if !slices.ContainsFunc(m.Verdicts(m.RoomInner), func(v core.Verdict) bool { return v.Ref == early && v.Why == "not_keeper" }) {
+		t.Errorf("the verdicts are %v", m.Verdicts(m.RoomInner))
+	}
+	m.CheckRefold(1, 20)
+}

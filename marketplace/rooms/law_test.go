@@ -1,0 +1,112 @@
+package rooms_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/markettest/fixture"
+	"settle.example/settle/marketplace/rooms"
+)
+
+func TestATextOlderThanItsTaxYearSaysSo(t *testing.T) {
+	checked := core.DateOf(command.RuleOn("hmo", fixture.Day(12, 1)).Checked)
+	next := core.NewDate(checked.Time().Year(), 4, 6)
+	if next <= checked {
+		next = core.NewDate(checked.Time().Year()+1, 4, 6)
+	}
+	for on, stale := range map[core.Date]bool{checked - 400: false, next - 1: false, next: true} {
+		if text := rooms.StaleNote(on, "hmo"); strings.Contains(text, "may be out of date") != stale {
+			t.Errorf("on %s: %s", on, text)
+		}
+	}
+}
+
+func TestTenureDependsOnWhichHomeItIs(t *testing.T) {
+	const fixed, open = "lasts until the agreed end date", "have had no end date"
+	for _, c := range []struct {
+		supply           core.Supply
+		premises         core.Premises
+		occupier, notice string
+	}{
+		{core.SupplyHome, core.MainHome, "Excluded occupier", fixed},
+		{core.SupplyHome, core.PremisesUnknown, "Excluded occupier, if it is the host’s main home", fixed},
+		{core.SupplyHome, core.ConvertedFlat, "Occupier with basic protection", fixed},
+		{core.SupplyHome, core.Annexe, "Probably a tenant", open},
+		{core.SupplyHome, core.SecondHome, "Probably a tenant", open},
+		{core.SupplyTrust, core.PremisesUnknown, "Staff housing", open},
+		{core.SupplyTrust, core.LetOnLicence, "Covered by the organisation’s own agreement", fixed},
+	} {
+		r := core.Room{Facts: core.RoomFacts{Supply: c.supply, Shared: core.SharedYes}, Declarations: []core.Declaration{{Premises: c.premises}}}
+		if occupier, notice := rooms.Tenure(&r, fixture.Day(12, 1)); occupier.Title != c.occupier || !strings.Contains(notice.Text, c.notice) {
+			t.Errorf("%s, %s: %s. %s", c.supply, c.premises, occupier.Title, notice.Text)
+		}
+		_, notice := rooms.Tenure(&r, fixture.Day(12, 1))
+		expect.Equal(t, strings.Contains(notice.Text, "must give 2 months of notice"), c.notice == open, c.occupier)
+		expect.Equal(t, strings.Contains(rooms.TenancyWarning(&r, fixture.Day(12, 1)), "written statement"), c.notice == open, c.occupier)
+	}
+}
+
+func TestAHostMovesOut(t *testing.T) {
+	m := fixture.NewMarket(t, func(c *rooms.ListRoom) { c.Declared.Premises = core.MainHome })
+	moved := rooms.ChangeRoom{Room: m.RoomInner, Facts: m.Room(m.RoomInner).Facts}
+	moved.Declared = &core.Declaration{Premises: core.SecondHome, Since: m.Today()}
+	_, err := m.Lead.Try(moved)
+	fixture.Sentence(t, err, core.NotAllowed, "Only the host")
+	m.Host.Do(moved)
+	r := m.Room(m.RoomInner)
+	expect.Equal(t, r.PremisesOn(m.Today()-1), core.MainHome)
+	expect.Equal(t, r.PremisesOn(m.Today()), core.SecondHome)
+	moved.Declared.Premises = core.StudentHall
+	_, err = m.Host.Try(moved)
+	fixture.Sentence(t, err, core.Invalid, "cannot be used for this type of room")
+}
+
+func TestSafetyChecksAreAskedOnlyWhereTheyAreNeeded(t *testing.T) {
+	m := fixture.NewMarket(t, func(c *rooms.ListRoom) { c.Safety.Electrical = 0 })
+	on, facts := m.Today(), m.Room(m.RoomInner).Facts
+	facts.Shared = core.SharedNo
+	_, err := m.Host.Try(rooms.ChangeRoom{Room: m.RoomInner, Facts: facts})
+	fixture.Sentence(t, err, core.Refused, "must meet all the listing conditions")
+	for _, c := range []struct {
+		name   string
+		shared core.Shared
+		safety rooms.RoomSafety
+		live   bool
+	}{
+		{"all electric", core.SharedYes, rooms.RoomSafety{NoGas: true}, true},
+		{"a wood stove", core.SharedYes, rooms.RoomSafety{NoGas: true, Burner: true}, false},
+		{"a gas boiler", core.SharedYes, rooms.RoomSafety{Gas: on}, false},
+		{"a gas cooker alone", core.SharedYes, rooms.RoomSafety{Gas: on, NoBurner: true}, true},
+		{"nothing shared", core.SharedNo, rooms.RoomSafety{NoGas: true}, false},
+		{"a report of six years", core.SharedNo, rooms.RoomSafety{NoGas: true, Electrical: on - 6*365}, false},
+		{"a report of four years", core.SharedNo, rooms.RoomSafety{NoGas: true, Electrical: on - 4*365}, true},
+	} {
+		facts.Shared, c.safety.VouchedBy, c.safety.SmokeAlarm = c.shared, "Ward manager", on
+		listing := rooms.ListRoom{Facts: facts, Words: rooms.RoomWords{Title: "Garden room"}, Safety: c.safety, Week: 9000, Live: true}
+		if _, err := m.Host.Try(listing); (err == nil) != c.live {
+			t.Errorf("%s: %v", c.name, err)
+		}
+	}
+}
+
+func TestCautions(t *testing.T) {
+	for _, c := range []struct {
+		facts   core.RoomFacts
+		lodgers int
+		want    string
+	}{
+		{core.RoomFacts{Guests: 2, Shared: core.SharedYes, Features: core.WomenOnly}, 2, ""},
+		{core.RoomFacts{}, 3, "House in multiple occupation"},
+		{core.RoomFacts{Supply: core.SupplyTrust, Guests: 3}, 20, "Overcrowding"},
+		{core.RoomFacts{Supply: core.SupplyTrust, Features: core.WomenOnly}, 20, "Women only"},
+	} {
+		var titles []string
+		for _, n := range rooms.Cautions(&c.facts, core.PremisesUnknown, c.lodgers, fixture.Day(12, 1)) {
+			titles = append(titles, n.Title)
+		}
+		expect.Equal(t, strings.Join(titles, ", "), c.want, c.facts, c.lodgers)
+	}
+}

@@ -1,0 +1,318 @@
+package volunteers
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+)
+
+// Commitment is the time that one pairing takes from its volunteer.
+type Commitment struct {
+	Pairing, Offer, Arrival core.ID
+	Kind                    core.OfferKind
+	Span                    core.Span
+	Airport, Flight         string // of a pickup, if known here
+	Seats                   int    // of the offer's capacity: a pickup counts the family too
+	Accepted                bool
+
+	changed core.Instant // when Span last moved
+}
+
+// continuedDays is how long a contact after the twelfth week keeps a buddy's place taken.
+const continuedDays = 14
+
+// CommitmentFor returns what a request would ask of a volunteer. at is the time of one-off help.
+func CommitmentFor(a *core.Arrival, kind core.OfferKind, at, asked core.Instant) Commitment {
+	c := Commitment{Arrival: a.ID, Kind: kind, Seats: 1, changed: max(a.LandsSince, a.AirportSince)}
+	switch begins := max(a.Facts.At, asked).Date(); {
+	case kind == core.OfferPickup && core.MayLackTime(at): // the driver has to keep the whole day free
+		c.Span = core.Span{core.LandsFrom(at), core.StartOf(at.Date() + 1)}
+	case kind.OneOff():
+		c.Span = core.Span{at, at + guests.Clash}
+	case kind == core.OfferBuddy, kind == core.OfferHousing: // these end without anyone saying so
+		c.Span = core.Span{core.StartOf(begins), core.StartOf(begins + BuddyDays)}
+	default:
+		c.Span = core.Span{core.StartOf(begins), command.EndOfTime}
+	}
+	if kind == core.OfferPickup {
+		c.Airport = a.Facts.Airport
+	}
+	return c
+}
+
+// IsOver reports whether ongoing help has passed the end of its [Commitment], although nobody has ended it.
+func IsOver(o *core.Offer, v command.View, p *core.Pairing) bool {
+	if p.State != core.PairingAccepted || o.Facts.Kind.OneOff() {
+		return false
+	}
+	c, err := commitmentOf(o, v, p)
+	return err == nil && c.Span.Until <= core.InstantOf(v.Now())
+}
+
+// extend continues a commitment for as long as they keep in touch after its planned end.
+func (c *Commitment) extend(contacts []core.ContactLogged) {
+	planned := c.Span.Until
+	for _, contact := range contacts {
+		if on := core.StartOf(contact.On); on >= planned {
+			c.Span.Until, c.changed = max(c.Span.Until, core.StartOf(contact.On+continuedDays)), command.EndOfTime
+		}
+	}
+}
+
+func commitmentOf(o *core.Offer, v command.View, p *core.Pairing) (Commitment, error) {
+	a, err := v.Arrival(p.Facts.Arrival)
+	if core.CodeOf(err) == core.NotFound {
+		a, err = &core.Arrival{ID: p.Facts.Arrival}, nil
+	}
+	if err != nil {
+		return Commitment{}, err
+	}
+	c := CommitmentFor(a, o.Facts.Kind, p.Facts.At, p.AskedAt)
+	c.Pairing, c.Offer, c.Accepted = p.ID, o.ID, p.State == core.PairingAccepted
+	c.extend(p.Contacts)
+	if c.Kind == core.OfferPickup && c.Span.Until > core.InstantOf(v.Now()) {
+		var details PairingDetails
+		details, err = ReadPairingDetails(v.Opened, p.DetailsIn())
+		c.Seats, c.Flight = details.Party, details.flight
+	}
+	return c, err
+}
+
+// Clash is why a volunteer cannot take on something more.
+type Clash uint8
+
+// The clashes.
+const (
+	NoClash        Clash = iota
+	ClashElsewhere       // they would have to be in two places
+	ClashFull            // the offer has no place left
+	ClashLimit           // their limit across all offers
+)
+
+// ClashWith checks a commitment for one of the volunteer's offers against others that they hold.
+func (w *Volunteer) ClashWith(o *core.Offer, next *Commitment, held []Commitment) Clash {
+	for i := range held {
+		h := &held[i]
+		if !h.Span.Overlaps(next.Span) {
+			continue
+		}
+		if h.isElsewhere(o, next) {
+			return ClashElsewhere
+		}
+		// The load is highest when some commitment starts.
+		moment, seats := max(h.Span.From, next.Span.From), next.Seats
+		for k := range held {
+			if held[k].Offer == o.ID && held[k].Span.Has(moment) {
+				seats += held[k].Seats
+			}
+		}
+		switch {
+		case seats > max(o.Means, next.Seats): // whether one family fits is the driver's decision
+			return ClashFull
+		case w.Limit > 0 && peopleAt(held, moment, next.Arrival) >= w.Limit:
+			return ClashLimit
+		}
+	}
+	return NoClash
+}
+
+func (c *Commitment) isElsewhere(o *core.Offer, next *Commitment) bool {
+	if c.Kind != core.OfferPickup && next.Kind != core.OfferPickup || !c.Kind.OneOff() || !next.Kind.OneOff() || c.Arrival == next.Arrival {
+		return false
+	}
+	return c.Offer != o.ID || c.Airport != next.Airport && c.Airport != "" && next.Airport != ""
+}
+
+// peopleAt counts each person once, however many kinds of help they get.
+func peopleAt(held []Commitment, moment core.Instant, except core.ID) (n int) {
+	for i := range held {
+		same := func(c Commitment) bool { return c.Arrival == held[i].Arrival && c.Span.Has(moment) }
+		if held[i].Span.Has(moment) && held[i].Arrival != except && !slices.ContainsFunc(held[:i], same) {
+			n++
+		}
+	}
+	return n
+}
+
+// MostPeople returns the most people that commitments cover at one time during a span.
+func MostPeople(held []Commitment, during core.Span) (most int) {
+	for i := range held {
+		if held[i].Span.Overlaps(during) {
+			most = max(most, peopleAt(held, max(held[i].Span.From, during.From), core.ID{}))
+		}
+	}
+	return most
+}
+
+// Accepted returns the accepted commitments, leaving out one pairing.
+func (w *Volunteer) Accepted(except core.ID) []Commitment {
+	return slices.DeleteFunc(slices.Clone(w.Commitments), func(c Commitment) bool { return !c.Accepted || c.Pairing == except })
+}
+
+// clashOf checks a pairing against all that its volunteer has accepted.
+func clashOf(o *core.Offer, v command.View, p *core.Pairing) (Clash, *Volunteer, error) {
+	w, err := volunteer(o, v)
+	if err != nil {
+		return NoClash, nil, err
+	}
+	next, err := commitmentOf(o, v, p)
+	return w.ClashWith(o, &next, w.Accepted(p.ID)), w, err
+}
+
+// checkRoomFor returns why the volunteer cannot accept a request.
+func checkRoomFor(o *core.Offer, v command.View, p *core.Pairing) error {
+	filled, err := placeFilled(o, v, p)
+	if err != nil || filled {
+		return cmp.Or(err, error(core.Errorf(core.Refused, "A volunteer has already accepted this request. Thank you for offering to help.")))
+	}
+	switch clash, w, err := clashOf(o, v, p); {
+	case err != nil || clash == NoClash:
+		return err
+	case clash == ClashElsewhere:
+		return core.Errorf(core.Refused, "You have already agreed to help someone else at about that time. Decline this request.")
+	case clash == ClashLimit:
+		return core.Errorf(core.Refused, "Your limit for the number of people you help at a time is %d. "+
+			"Increase your limit or decline this request.", w.Limit)
+	}
+	return core.Errorf(core.Refused, "If you accept, you will be helping more people than your offer allows (%d at a time). "+
+		"Change your offer or decline this request.", o.Means)
+}
+
+// placeFilled reports whether a request was sent in turn, and another request of its call has been accepted.
+func placeFilled(o *core.Offer, v command.View, p *core.Pairing) (bool, error) {
+	a, err := v.Arrival(p.Facts.Arrival)
+	if err != nil {
+		return false, command.UnlessMissing(err)
+	}
+	for _, call := range a.HelpCalls {
+		if !slices.ContainsFunc(call.Asks, func(x core.CallAsk) bool { return x.Request == p.ID }) {
+			continue
+		}
+		for _, ask := range call.Asks {
+			other, rival, err := PairingOf(v, ask.Request)
+			if command.UnlessMissing(err) != nil {
+				return false, err
+			}
+			if err == nil && rival.State == core.PairingAccepted && rival.Facts.At == p.Facts.At && !v.System().HasLeft(other.Facts.Volunteer, 0) {
+				return true, nil
+			}
+		}
+	}
+	return false, nil
+}
+
+// Duties returns what this device must write for the volunteer: answers to consents, and withdrawals over their limit.
+func (w *Volunteer) Duties(v command.View) (due []core.Draft, err error) {
+	if due = w.withdrawExcess(v); len(due) > 0 {
+		return due, nil
+	}
+	held := w.Accepted(core.ID{})
+	for _, o := range w.Offers {
+		if o.Keeper != v.Actor().Device || !o.Kept.Begun || o.NeedsNewer {
+			due = append(due, w.declineForNode(v, o, held)...)
+			continue
+		}
+		if leaving, _ := NodeDue(o, v); len(leaving) > 0 { // the offer's own duties report an error
+			continue // the next keeper answers
+		}
+		answers, err := w.answerConsents(v, o, &held)
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, answers...)
+	}
+	return due, nil
+}
+
+// answerConsents turns what was accepted on other computers into the keeper's answers, and adds to held.
+func (w *Volunteer) answerConsents(v command.View, o *core.Offer, held *[]Commitment) (answers []core.Draft, err error) {
+	freed, accepted := FreeEnded(o), 0
+	for _, c := range w.Commitments {
+		p := o.Pairing(c.Pairing)
+		if p == nil || c.Accepted || p.ConsentAt.IsZero() || !p.Claim.IsZero() {
+			continue
+		}
+		if w.ClashWith(o, &c, *held) != NoClash {
+			answers = append(answers, core.Draft{Subject: o.ID, Fact: &core.PairingAnswered{Pairing: p.ID, Reason: core.ReasonTooBusy}})
+			continue
+		}
+		*held, accepted = append(*held, c), accepted+1
+		answers = append(answers, core.Draft{Subject: o.ID, Fact: &core.PairingAnswered{Pairing: p.ID, Accept: true}})
+	}
+	switch {
+	case !o.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())): // such a keeper can only fill free slots
+		answers = slices.DeleteFunc(answers, func(d core.Draft) bool { return !d.Fact.(*core.PairingAnswered).Accept })
+		return answers[:min(accepted, max(o.Facts.Capacity-o.Holds, 0))], nil
+	case accepted == 0:
+		return answers, nil
+	}
+	raised, err := Raise(o, v, len(freed)-accepted+1)
+	if command.IsRefusal(err) {
+		return nil, nil
+	}
+	return slices.Concat(freed, raised, answers), err
+}
+
+// withdrawExcess undoes an acceptance that was made without knowing of an earlier one, or of the limit. Each offer has
+// its own keeper, so that can happen offline or on an older version. Help that has begun, or is about to, is left alone.
+func (w *Volunteer) withdrawExcess(v command.View) (due []core.Draft) {
+	me, now := v.Actor(), core.InstantOf(v.Now())
+	keeps := slices.ContainsFunc(w.Offers, func(o *core.Offer) bool { return o.Keeper == me.Device })
+	if w.Limit == 0 || !keeps && me.Device != w.described.Ref.Device {
+		return nil
+	}
+	pairing := func(c Commitment) *core.Pairing { return w.offer(c.Offer).Pairing(c.Pairing) }
+	accepted := w.Accepted(core.ID{})
+	slices.SortStableFunc(accepted, func(x, y Commitment) int { return cmp.Compare(pairing(x).Accepted, pairing(y).Accepted) })
+	var held []Commitment
+	for _, c := range accepted {
+		o, p := w.offer(c.Offer), pairing(c)
+		movedSince := func(h Commitment) bool { return h.changed >= p.AnsweredAt }
+		imminent := c.Kind.OneOff() && c.Span.From < now+command.CallUrgent*24*command.CallHour
+		if p.Accepted < w.described.Clock || imminent || len(p.Contacts) > 0 || movedSince(c) || !o.MayChange(v.System(), me, now.Date()) ||
+			w.ClashWith(o, &c, slices.DeleteFunc(slices.Clone(held), movedSince)) != ClashLimit {
+			held = append(held, c)
+			continue
+		}
+		due = append(due, core.Draft{Subject: o.ID, Fact: &core.PairingTakenBack{Pairing: p.ID, Reason: core.ReasonTooBusy}}, note(o, p, core.NoteOverLimit))
+	}
+	return due
+}
+
+func NodeDue(o *core.Offer, v command.View) (due []core.Draft, err error) {
+	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
+	hand := func(to core.DeviceID) core.Draft {
+		return core.Draft{Subject: o.ID, Fact: &core.OfferHanded{To: to, Ends: o.Kept.Opened, Last: o.Kept.Last}}
+	}
+	keeps, mayFree := o.Keeper == me.Device && o.Kept.Begun, o.MayChange(sys, me, today)
+	usedUp := o.Holds >= members.SlotsBeforeFreeing && len(FreeEnded(o)) > core.MaxCapacity-members.SlotsBeforeFreeing
+	if usedUp && keeps && !mayFree {
+		if other, member := sys.ActorOf(o.ConsentedOn); member && o.MayChange(sys, other, today) {
+			return []core.Draft{hand(other.Device)}, nil
+		}
+	}
+	to, ok := members.NodeToHandTo(&o.Kept, v, o.Facts.Org, usedUp && mayFree)
+	if !ok || o.NeedsNewer || o.State == core.OfferClosed || !slices.Contains(sys.Ready, to) {
+		return nil, nil
+	}
+	if keeps && mayFree {
+		if due, err = openAllSlots(o, v); command.IsRefusal(err) {
+			return nil, nil
+		}
+	}
+	return append(due, hand(to)), err
+}
+
+func openAllSlots(o *core.Offer, v command.View) ([]core.Draft, error) {
+	if o.Facts.Capacity == core.MaxCapacity {
+		return FreeEnded(o), nil
+	}
+	facts := o.Facts.Clone()
+	facts.Capacity = core.MaxCapacity
+	raised, err := ChangeOffer{Offer: o.ID, Facts: facts}.Decide(v)
+	return slices.Concat(FreeEnded(o), raised, []core.Draft{{Fact: &core.OfferLimited{Offer: o.ID}}}), err
+}

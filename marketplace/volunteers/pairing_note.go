@@ -1,0 +1,336 @@
+package volunteers
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/written"
+)
+
+func note(o *core.Offer, p *core.Pairing, event uint8) core.Draft {
+	return core.Draft{Fact: &core.PairingNoted{Offer: o.ID, Pairing: p.ID, Arrival: p.Facts.Arrival, Event: event}}
+}
+
+func sealedNote(o *core.Offer, v command.View, p *core.Pairing, field core.Field, text string) core.Draft {
+	d := note(o, p, core.NoteDetails)
+	d.Private = members.Sealed(o, p.Facts.GuestOrg, map[core.Field]string{field: fmt.Sprintf("%-*s", core.NoteWidth, text)})
+	if a, err := v.Arrival(p.Facts.Arrival); err == nil && a.Facts.Org != p.Facts.GuestOrg && field == core.FieldVolunteerPhone {
+		d.Private.Seal[0].To = append(d.Private.Seal[0].To, core.Audience{Ring: core.RingLeads, Org: a.Facts.Org}) // they make her pack now
+	}
+	d.DeleteAfter = core.DateOf(v.Now()) + PairingKept
+	return d
+}
+
+// MovedNumbersDue passes a driver's number to the trust that the guest has moved to since it was given.
+func MovedNumbersDue(o *core.Offer, v command.View) (due []core.Draft, _ error) {
+	for _, p := range o.Pairings {
+		if o.Facts.Kind != core.OfferPickup || p.State != core.PairingAccepted || p.NotedAt.IsZero() || !members.Leads(v, p.Facts.GuestOrg) {
+			continue
+		}
+		a, err := v.Arrival(p.Facts.Arrival)
+		if command.UnlessMissing(err) != nil {
+			return nil, err
+		}
+		if err != nil || a.OrgSince <= p.NotedAt || a.OrgSince > core.InstantOf(v.Now()) {
+			continue
+		}
+		told, err := ReadPairingDetails(v.Opened, p.DetailsIn())
+		if err != nil {
+			return nil, err
+		}
+		if told.VolunteerPhone != "" {
+			due = append(due, sealedNote(o, v, p, core.FieldVolunteerPhone, told.VolunteerPhone))
+		}
+	}
+	return due, nil
+}
+
+// PairingDetails is what the two sides of a pairing have told each other, as far as it can be read here.
+type PairingDetails struct {
+	Party          int       // the guest and their family. Children count as one, since their number is not recorded
+	ContactBy      string    // how the guest likes to be contacted
+	VolunteerPhone string    // for the pack
+	WantsToMove    core.Date // when the guest said so, until a lead has followed it up
+
+	flight string
+}
+
+// ReadPairingDetails merges entries, so that a briefing from an older version loses nothing.
+func ReadPairingDetails(open func(core.Ref) (map[core.Field]string, error), refs []core.Ref) (d PairingDetails, err error) {
+	all := map[core.Field]string{}
+	for _, ref := range refs {
+		fields, err := open(ref)
+		if err != nil {
+			return d, err
+		}
+		maps.Copy(all, fields)
+	}
+	text := func(f core.Field) string { return strings.TrimSpace(all[f]) }
+	d = PairingDetails{Party: 1, ContactBy: text(core.FieldContactBy), flight: all[core.FieldFlight]}
+	d.VolunteerPhone = written.WithoutMistyped(text(core.FieldVolunteerPhone))
+	if n, err := strconv.Atoi(text(core.FieldParty)); err == nil && n > 1 && n <= core.MaxCapacity {
+		d.Party = n
+	}
+	if n, err := strconv.ParseInt(text(core.FieldWantsMove), 10, 32); err == nil && core.Date(n).Valid() {
+		d.WantsToMove = core.Date(n)
+	}
+	return d, nil
+}
+
+// AddVolunteerDetails adds the party and the way of contact to what a volunteer reads. shared is what they had before.
+func AddVolunteerDetails(a *core.Arrival, v command.View, kind core.OfferKind, fields, shared map[core.Field]string) error {
+	opened, err := a.Opened(v.Opened)
+	if err != nil {
+		return err
+	}
+	if party := a.Facts.Unsealed(opened).Needs.Heads(1); kind == core.OfferPickup && (party > 1 || shared[core.FieldParty] != "") {
+		fields[core.FieldParty] = strconv.Itoa(party)
+	}
+	answers, err := guests.ReadAnswers(&a.Journey, v.Opened)
+	if how := answers.Texts[core.FieldContactBy]; how != "" {
+		fields[core.FieldContactBy] = how
+	}
+	return err
+}
+
+// ContactNotesDue tells volunteers when a guest has said, since the request, how they like to be contacted.
+func ContactNotesDue(o *core.Offer, v command.View) (due []core.Draft, err error) {
+	for _, p := range o.Pairings {
+		if p.State != core.PairingAccepted || o.Facts.Kind.OneOff() || !v.System().ActsFor(v.Actor(), p.Facts.GuestOrg, core.DateOf(v.Now())) {
+			continue
+		}
+		a, err := v.Arrival(p.Facts.Arrival)
+		if command.UnlessMissing(err) != nil {
+			return nil, err
+		}
+		if err != nil || len(a.Journey.Answers) <= p.AnswersSeen {
+			continue
+		}
+		answers, err := guests.ReadAnswers(&a.Journey, v.Opened)
+		if err != nil {
+			return nil, err
+		}
+		told, err := ReadPairingDetails(v.Opened, p.DetailsIn())
+		if err != nil {
+			return nil, err
+		}
+		if how, given := answers.Texts[core.FieldContactBy]; given && how != told.ContactBy && members.Leads(v, p.Facts.GuestOrg) {
+			d := sealedNote(o, v, p, core.FieldContactBy, how)
+			d.Fact.(*core.PairingNoted).Answers = len(a.Journey.Answers)
+			due = append(due, d)
+		}
+	}
+	return due, nil
+}
+
+// AcceptPairing accepts a request on any computer of the volunteer or their leads. If another computer keeps the offer,
+// the answer waits for that one, which alone knows whether a place is left.
+type AcceptPairing struct {
+	Pairing core.ID
+	Phone   string // see [GivePhone]. For a pickup, the default is the number in the driver's contact details
+	NoPhone bool   // do not use that default
+
+	Lands   core.Instant // with Airport, the [NewLanding] that the driver was shown, if any
+	Airport string
+}
+
+// Decide implements [command.Command].
+func (c AcceptPairing) Decide(v command.View) ([]core.Draft, error) {
+	drafts, err := AnswerPairing{Pairing: c.Pairing, Accept: true}.decide(v, true)
+	if err == nil && !c.Lands.IsZero() {
+		drafts, err = c.withNewLanding(v, drafts)
+	}
+	if err == nil && strings.TrimSpace(c.Phone) == "" && !c.NoPhone {
+		c.Phone, err = usualPhone(v, c.Pairing)
+	}
+	if err != nil || strings.TrimSpace(c.Phone) == "" {
+		return drafts, err
+	}
+	phone, err := GivePhone{Pairing: c.Pairing, Phone: c.Phone}.Decide(v)
+	return append(drafts, phone...), err
+}
+
+// usualPhone returns a driver's own number, unless the pickup has a number already or theirs does not fit in a pack.
+func usualPhone(v command.View, pairing core.ID) (string, error) {
+	o, p, err := PartyTo(v, pairing)
+	if err != nil || o.Facts.Kind != core.OfferPickup {
+		return "", err
+	}
+	if given, err := ReadPairingDetails(v.Opened, p.DetailsIn()); err != nil || given.VolunteerPhone != "" {
+		return "", err
+	}
+	merges, err := v.Index().Merges()
+	if err != nil {
+		return "", err
+	}
+	contact, err := members.ContactOf(v, merges.Kept(o.Facts.Volunteer))
+	if !fitsPack(contact.Phone) {
+		return "", err
+	}
+	return contact.Phone, err
+}
+
+func fitsPack(phone string) bool {
+	digits := strings.NewReplacer(" ", "", "-", "", "(", "", ")", "", ".", "").Replace(strings.TrimPrefix(phone, "+"))
+	return len(phone) <= core.NoteWidth && len(digits) >= 10 && len(digits) <= 15 && strings.Trim(digits, "0123456789") == "" &&
+		written.WithoutMistyped(phone) == phone
+}
+
+// GivePhone records the volunteer's number for the guest's pack. Only the volunteer and the guest's leads can read it.
+type GivePhone struct {
+	Pairing core.ID
+	Phone   string // empty removes it
+}
+
+// Decide implements [command.Command].
+func (c GivePhone) Decide(v command.View) ([]core.Draft, error) {
+	o, p, err := PartyTo(v, c.Pairing)
+	if err != nil {
+		return nil, err
+	}
+	phone := strings.Join(strings.Fields(c.Phone), " ")
+	if phone != "" && !fitsPack(phone) {
+		return nil, core.Errorf(core.Invalid, "Enter a whole phone number, like 07700 900123.").On("phone")
+	}
+	if was, err := ReadPairingDetails(v.Opened, p.DetailsIn()); err != nil || was.VolunteerPhone == phone {
+		return nil, err
+	}
+	return []core.Draft{sealedNote(o, v, p, core.FieldVolunteerPhone, phone)}, nil
+}
+
+// StopHelping ends a volunteer's part without a reason, and starts the search for a replacement.
+type StopHelping struct{ Pairing core.ID }
+
+// Decide implements [command.Command].
+func (c StopHelping) Decide(v command.View) ([]core.Draft, error) {
+	o, p, err := PartyTo(v, c.Pairing)
+	if err != nil {
+		return nil, err
+	}
+	if p.State == core.PairingAsked && p.ConsentAt.IsZero() {
+		return AnswerPairing{Pairing: p.ID}.Decide(v)
+	}
+	commitment, err := commitmentOf(o, v, p)
+	if err != nil {
+		return nil, err
+	}
+	var end command.Command = TakeBackPairing{Pairing: p.ID}
+	if commitment.Accepted && !o.Facts.Kind.OneOff() && commitment.Span.From <= core.InstantOf(v.Now()) {
+		end = FinishPairing{Pairing: p.ID, To: core.PairingEnded} // so the help already given still counts
+	}
+	drafts, err := end.Decide(v)
+	return append(drafts, note(o, p, core.NoteStopped)), err
+}
+
+// NoteWishToMove tells a guest's leads that the guest wants another room. It is never sealed to the guest's host, even
+// one who is also a lead.
+type NoteWishToMove struct {
+	Pairing core.ID
+	Settled bool // it has been followed up, or was a mistake
+}
+
+// Decide implements [command.Command].
+func (c NoteWishToMove) Decide(v command.View) ([]core.Draft, error) {
+	o, p, err := PartyTo(v, c.Pairing)
+	if err != nil {
+		return nil, err
+	}
+	said := core.DateOf(v.Now())
+	if c.Settled {
+		said = 0
+	} else if p.Accepted == 0 || o.Facts.Kind == core.OfferPickup {
+		return nil, core.Errorf(core.Refused, "You can only record this for someone you are supporting. "+
+			"Contact your colleague’s recruitment lead instead.")
+	}
+	hosts, err := HostsOf(v, p.Facts.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	to := leadsExcept(v.System(), hosts, p.Facts.GuestOrg, core.DateOf(v.Now()))
+	if len(to) == 0 {
+		return nil, core.Errorf(core.Refused, "This has not been saved. The only lead who could read it is also your colleague’s "+
+			"host. Speak to your colleague’s manager or HR team instead.")
+	}
+	if !slices.Contains(hosts, o.Facts.Volunteer) && v.System().Reachable(o.Facts.Volunteer) {
+		to = append(to, core.Audience{Ring: core.RingPerson, Person: o.Facts.Volunteer})
+	}
+	d := sealedNote(o, v, p, core.FieldWantsMove, strconv.Itoa(int(said)))
+	d.Private.Seal[0].To = to
+	return []core.Draft{d}, nil
+}
+
+// Undo implements [command.Undoable].
+func (c NoteWishToMove) Undo(command.Receipt) (command.Command, bool) {
+	return NoteWishToMove{Pairing: c.Pairing, Settled: !c.Settled}, true
+}
+
+// leadsExcept returns an organisation's leads without some people, or else the coordinators without them.
+func leadsExcept(s *core.System, people []core.ID, org string, on core.Date) []core.Audience {
+	var leads, coordinators []core.Audience
+	for _, id := range slices.SortedFunc(maps.Keys(s.Persons), func(a, b core.ID) int { return slices.Compare(a[:], b[:]) }) {
+		switch to := (core.Audience{Ring: core.RingPerson, Person: id}); {
+		case slices.Contains(people, id) || !s.Reachable(id) || !CanLead(s, id, org, on):
+		case s.StatesFor(s.Persons[id].Org, org, on):
+			leads = append(leads, to)
+		default:
+			coordinators = append(coordinators, to)
+		}
+	}
+	switch {
+	case len(leads) == 0:
+		return coordinators
+	case slices.ContainsFunc(people, func(id core.ID) bool { return CanLead(s, id, org, on) }):
+		return leads
+	}
+	return []core.Audience{{Ring: core.RingLeads, Org: org}}
+}
+
+// RoomOf returns the room where an arrival sleeps on a night or, failing that, in the year after it. It may be nil.
+func RoomOf(v command.View, arrival core.ID, night core.Date) (*core.Room, error) {
+	for _, nights := range []core.Date{1, 2, guests.JourneyLasts} {
+		booking, err := v.BookedElsewhere(arrival, core.Range{night, night + nights}, core.ID{})
+		if err != nil {
+			return nil, err
+		}
+		if !booking.IsZero() {
+			return v.RoomOfBooking(booking)
+		}
+	}
+	return nil, nil
+}
+
+// HostsOf returns the members with whom an arrival may be staying, or is going to stay. A guest can stay on after their
+// dates, and has two bookings for a while when they move.
+func HostsOf(v command.View, arrival core.ID) (hosts []core.ID, _ error) {
+	today := core.DateOf(v.Now())
+	for _, nights := range []core.Range{{today - core.UsualNights, today}, {today - 1, today}, {today, today + 1}, {today, today + guests.JourneyLasts}} {
+		var booking core.ID
+		for range 2 {
+			var err error
+			if booking, err = v.BookedElsewhere(arrival, nights, booking); err != nil {
+				return nil, err
+			}
+			if booking.IsZero() {
+				break
+			}
+			room, err := v.RoomOfBooking(booking)
+			if err != nil {
+				return nil, err
+			}
+			hosts = append(hosts, room.HostPerson())
+		}
+	}
+	return hosts, nil
+}
+
+func CanLead(s *core.System, person core.ID, org string, on core.Date) bool {
+	p := s.Persons[person]
+	return p != nil && !s.HasLeft(person, 0) && s.ActsFor(core.Actor{Person: person, Org: p.Org, Roles: p.Roles}, org, on)
+}

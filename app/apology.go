@@ -5,8 +5,8 @@ import (
 	"log/slog"
 	"regexp"
 
-	"settle.example/settle/app/internal/fault"
-	"settle.example/settle/app/internal/logfile"
+	"settle.example/settle/app/desktop"
+	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 )
@@ -50,7 +50,7 @@ func (a *App) showApology(title, body string) {
 	a.apology = xwidget.NewDialog(title, xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, body),
 		xwidget.NewText(xwidget.Body, "If this happens again, send this log file to your IT team:"),
-		xwidget.NewText(xwidget.Strong, logfile.Path(cmp.Or(a.o.logFolder, a.o.Data)))),
+		xwidget.NewText(xwidget.Strong, desktop.Path(cmp.Or(a.o.logFolder, a.o.Data)))),
 		xwidget.Verb{Text: "Continue", Kind: xwidget.Primary})
 	a.apology.ShowIn(a.window.Canvas())
 }

@@ -10,7 +10,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -21,7 +21,7 @@ import (
 func slip() { panic("a slip") }
 
 // recovering returns a desktop that handles panics as the real one does. Its Nights page cannot be built.
-func recovering(t *testing.T) *desktop {
+func recovering(t *testing.T) *theDesktop {
 	d := newDesktop(t)
 	d.work = ui.NewWork(t.Context(), xwidget.Enter)
 	t.Cleanup(fault.Handle(d.panicked))

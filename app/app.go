@@ -18,15 +18,14 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 
-	"settle.example/settle/app/internal/autobackup"
-	"settle.example/settle/app/internal/bookcall"
-	"settle.example/settle/app/internal/fault"
-	"settle.example/settle/app/internal/handover"
-	"settle.example/settle/app/internal/tray"
+	"settle.example/settle/app/backup"
+	"settle.example/settle/app/desktop"
+	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/firstrun"
+	"settle.example/settle/app/ui/bookcall"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
@@ -59,9 +58,9 @@ type Options struct {
 	// WatchInput connects a screen reader on Linux, or returns false if the window has not been shown yet. It may be nil.
 	WatchInput func(fyne.Window, InputWatcher) bool
 
-	inbox     *handover.Inbox // set by Launch; nil if another window has it
-	logFolder string          // set by Launch
-	crashed   bool            // the last time that Settle ran; set by Launch
+	inbox     *desktop.Inbox // set by Launch; nil if another window has it
+	logFolder string         // set by Launch
+	crashed   bool           // the last time that Settle ran; set by Launch
 }
 
 // App is one running desktop: a window over one data folder.
@@ -83,7 +82,7 @@ type App struct {
 
 	opening   bool            // the folder is being opened
 	startPage *firstrun.Start // in the window while the folder has no system, or a damaged one
-	files     []handover.File // opened with Settle, and waiting for a page that can use them
+	files     []desktop.File  // opened with Settle, and waiting for a page that can use them
 
 	appearance appearance
 	background background
@@ -105,7 +104,7 @@ type App struct {
 func New(f fyne.App, o Options) *App {
 	o.Size = openingSize(o)
 	a := &App{o: o, fyne: f, dir: o.Data}
-	a.background = background{icon: &tray.System{}, hidden: o.Background, noIcon: o.inbox == nil && !o.Background}
+	a.background = background{icon: &desktop.System{}, hidden: o.Background, noIcon: o.inbox == nil && !o.Background}
 	a.window = f.NewWindow("Settle")
 	a.window.SetPadded(false)
 	a.window.SetMaster()
@@ -119,7 +118,7 @@ func New(f fyne.App, o Options) *App {
 func (a *App) Run() {
 	defer fault.Handle(a.panicked)()
 	if a.o.File != "" {
-		a.files = append(a.files, handover.Identify(a.o.File))
+		a.files = append(a.files, desktop.Identify(a.o.File))
 	}
 	stopWatching := a.watchInbox()
 	running, stop := context.WithCancel(context.Background())
@@ -408,7 +407,7 @@ func (a *App) close() {
 	}
 	if a.store != nil {
 		machine{a}.EndPrinting()
-		autobackup.BeforeClosing(a.store, time.Now()) // for a shutdown, or changes that came after backUpThen
+		backup.BeforeClosing(a.store, time.Now()) // for a shutdown, or changes that came after backUpThen
 		if err := a.store.Close(); err != nil {
 			ui.LogFailure(a.close, err)
 		}

@@ -7,8 +7,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"settle.example/settle/app/internal/autostart"
-	"settle.example/settle/app/internal/tray"
+	"settle.example/settle/app/desktop"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -18,7 +17,7 @@ const (
 	trayWait         = 30 * time.Second // at log-on, Settle may start before the taskbar
 )
 
-// trayIcon is a [tray.System].
+// trayIcon is a [desktop.System].
 type trayIcon interface {
 	Available() bool
 	Show(open, quit func())
@@ -36,7 +35,7 @@ type background struct {
 	noIcon    bool // this is a second window, and the first has the icon
 	inFront   bool
 	tasks     int
-	reminder  tray.Reminder
+	reminder  desktop.Reminder
 	recounted time.Time
 }
 
@@ -67,7 +66,7 @@ func (a *App) startBackground(ctx context.Context) {
 		a.rememberSize() // logging off gives no other chance
 	})
 	go func() { // not in Work, which would then always be busy
-		if a.o.Background || autostart.Enabled(a.logOnCommand()) {
+		if a.o.Background || desktop.Enabled(a.logOnCommand()) {
 			available := a.awaitTray(ctx)
 			a.work.Deliver(func() { a.setBackground(true, available) })
 		}
@@ -165,12 +164,12 @@ func (a *App) remind(now time.Time) {
 
 // StartsAtLogOn reads the setting, which the operating system keeps.
 func (m machine) StartsAtLogOn() (on, hasTray bool) {
-	return autostart.Enabled(m.a.logOnCommand()), m.a.background.icon.Available()
+	return desktop.Enabled(m.a.logOnCommand()), m.a.background.icon.Available()
 }
 
 // SetStartAtLogOn changes the setting.
 func (m machine) SetStartAtLogOn(on bool) error {
-	if err := autostart.Set(m.a.logOnCommand(), on); err != nil {
+	if err := desktop.Set(m.a.logOnCommand(), on); err != nil {
 		e := core.Errorf(core.Unavailable, "Settle could not change whether it starts when you log on. "+
 			"Ask your IT team for help.")
 		e.Err = err

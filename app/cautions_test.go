@@ -16,22 +16,22 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // placing is one data folder, open in the window and in settlectl, with a guest and two hosts.
 type placing struct {
-	*desktop
+	*theDesktop
 	program                       string
 	guest, first, second, booking core.ID
 	offer                         core.ID
@@ -50,7 +50,7 @@ Loft,Nora Field,nora@example.org,4 Invented Road,GU1 1AA,100,1,,,,
 
 func newPlacing(t *testing.T, program string) *placing {
 	dir := t.TempDir()
-	p := &placing{desktop: newDesktop(t), program: program}
+	p := &placing{theDesktop: newDesktop(t), program: program}
 	expect.NoError(t, p.store.Close())
 	p.dir, p.o.Now = dir, placingNow
 	p.settlectl("found", "--system=Trial", "--org=RA2", "--person=Lea Lead", "--rehearsal", "--no-require-approval")

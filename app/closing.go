@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
-	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/app/backup"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/marketplace/computer"
 )
 
 // backUpThen makes the day's last backup while the window can still say that it failed.
@@ -15,7 +15,7 @@ func (a *App) backUpThen(end func()) {
 	shell, store := a.shell, a.store
 	var problem string
 	shell.Long("Closing Settle", func(ctx context.Context, _ func(done, total int)) error {
-		problem = autobackup.MakeIfDue(ctx, store, backupplan.OpenOrClose, time.Now())
+		problem = backup.MakeIfDue(ctx, store, computer.OpenOrClose, time.Now())
 		return ctx.Err()
 	}, func(err error) {
 		switch {
@@ -34,5 +34,5 @@ func (a *App) backUpThen(end func()) {
 // backUpUnseen makes a backup after the window has been hidden. Any problem becomes a task on Home.
 func (a *App) backUpUnseen() {
 	store := a.store
-	a.work.Start(func(ctx context.Context) { autobackup.MakeIfDue(ctx, store, backupplan.OpenOrClose, time.Now()) })
+	a.work.Start(func(ctx context.Context) { backup.MakeIfDue(ctx, store, computer.OpenOrClose, time.Now()) })
 }

@@ -9,12 +9,12 @@ import (
 	"sync"
 	"time"
 
-	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/app/backup"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/screen/sharing"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/sharing"
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
@@ -58,7 +58,7 @@ func connect(store *sqlite.Store, org string, settings map[string]string, heard 
 	ctx, end := context.WithCancel(context.Background())
 	c.end = end
 	c.begin()
-	c.ended.Go(func() { autobackup.Run(ctx, store, time.Now, slog.Default()) })
+	c.ended.Go(func() { backup.Run(ctx, store, time.Now, slog.Default()) })
 	c.ended.Go(func() { c.run(ctx) })
 	c.ended.Go(func() { speakup.WriteCover(ctx, store) })
 	return c
@@ -195,8 +195,8 @@ func (c *connection) sharing(ctx context.Context, st replication.Status) (ui.Sha
 	if err != nil {
 		return now, err
 	}
-	if standing.Route == delivery.Hand && now.Linked > 0 { // the link's first receipt is not saved yet
-		standing.Route = delivery.Network
+	if standing.Route == computer.Hand && now.Linked > 0 { // the link's first receipt is not saved yet
+		standing.Route = computer.Network
 	}
 	now.Route, now.FolderProblem = standing.Route, standing.FolderProblem
 	now.Reached, now.Stale = standing.Reached(), standing.Warning()

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"sync"
 
+	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )

@@ -17,7 +17,7 @@ import (
 var demoFiles fstest.MapFS
 
 // putDemo copies the demo into the desktop's folder, and sets the time to the demo's.
-func (d *desktop) putDemo() {
+func (d *theDesktop) putDemo() {
 	d.t.Helper()
 	d.o.Now = demoTime
 	buildDemo(d.t)

@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-func (d *desktop) untilItSays(words string) {
+func (d *theDesktop) untilItSays(words string) {
 	d.t.Helper()
 	d.until(words, func() bool { return !d.work.Busy() && strings.Contains(d.says(), words) })
 }

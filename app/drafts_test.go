@@ -3,8 +3,8 @@ package app
 import (
 	"testing"
 
+	"settle.example/settle/app/screen/packscreen"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/packscreen"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"

@@ -4,19 +4,19 @@ import (
 	"cmp"
 	"os"
 
-	"settle.example/settle/app/internal/invitefile"
+	"settle.example/settle/app/invite"
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/filekind"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 )
 
 // isInvitation reports whether a file holds an invitation, even one that has expired.
 func isInvitation(path string) bool {
-	if about, err := os.Stat(path); err != nil || !filekind.IsOrdinary(about.Mode()) {
+	if about, err := os.Stat(path); err != nil || !disk.IsOrdinary(about.Mode()) {
 		return false
 	}
-	text, _, err := invitefile.Read(path)
+	text, _, err := invite.Read(path)
 	if err == nil {
 		_, err = identity.ParseInvitation(text)
 	}

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/app/internal/invitefile"
+	"settle.example/settle/app/invite"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 )
@@ -38,7 +38,7 @@ func TestAnInvitationOnTheWindowOfAMember(t *testing.T) {
 		{"that ran out", write("late.inv", "Kent", time.Date(2026, 1, 5, 12, 0, 0, 0, time.UTC)), "This invitation expired on 5 January 2026. The date on this computer is " + core.DateOf(time.Now()).Long() + ". If that date is correct, ask for a new invitation."},
 		{"a spreadsheet", other("rooms.csv", "title,outcode\n"), ""},
 		{"half an invitation", other("half.inv", "settle invitation 1\nSETTLE1"), ""},
-		{"a large file", other("large.bundle", strings.Repeat("x", invitefile.MaxText+1)), ""},
+		{"a large file", other("large.bundle", strings.Repeat("x", invite.MaxText+1)), ""},
 		{"a folder", dir, ""},
 		{"nothing", filepath.Join(dir, "nothing"), ""},
 	} {

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/setup"
-	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"

@@ -5,22 +5,22 @@ import (
 	"context"
 	"errors"
 
-	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/app/ui/forms"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 )
 
 // SharedFolder implements folderform.Source.
-func (d data) SharedFolder(ctx context.Context) (_ folderform.State, failed error) {
+func (d data) SharedFolder(ctx context.Context) (_ forms.State, failed error) {
 	read := func(key string) string {
 		value, err := d.Setting(ctx, key)
 		failed = errors.Join(failed, err)
 		return value
 	}
-	now := folderform.State{
-		Path: read(delivery.SettingFolder), Asked: read(delivery.SettingFolderAsked), Problem: read(delivery.SettingFolderProblem),
+	now := forms.State{
+		Path: read(computer.SettingFolder), Asked: read(computer.SettingFolderAsked), Problem: read(computer.SettingFolderProblem),
 	}
 	return now, failed
 }
@@ -42,10 +42,10 @@ func (d data) StopFolder(ctx context.Context) error {
 }
 
 // askFolder asks someone who has just joined for the folder that their invitation names.
-func askFolder(desk ui.Desk, source folderform.Source) {
-	ui.Load(desk.Work(), new(ui.Latest), source.SharedFolder, func(now folderform.State, err error) {
+func askFolder(desk ui.Desk, source forms.FolderformSource) {
+	ui.Load(desk.Work(), new(ui.Latest), source.SharedFolder, func(now forms.State, err error) {
 		if err == nil && now.Asked != "" {
-			folderform.Open(desk, source, func() {})
+			forms.FolderformOpen(desk, source, func() {})
 		}
 	})
 }

@@ -3,8 +3,8 @@ package app
 import (
 	"context"
 
-	"settle.example/settle/app/internal/location"
-	"settle.example/settle/app/mailmerge"
+	"settle.example/settle/app/invite"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 )
@@ -13,15 +13,15 @@ import (
 func (p peopleData) InviteMany(ctx context.Context, people []members.KnownMember, path string, today core.Instant,
 	progress func(done, all int),
 ) (string, error) {
-	if err := location.RefuseInvitation(ctx, p.Store, path); err != nil {
+	if err := savefile.RefuseInvitation(ctx, p.Store, path); err != nil {
 		return "", err
 	}
 	addresses, err := p.reachable(ctx)
 	if err != nil {
 		return "", err
 	}
-	until := core.InstantOf(today.Time().AddDate(0, 0, mailmerge.Days))
-	job := mailmerge.Job{People: people, Path: path, Until: until, Addresses: addresses, Progress: progress}
+	until := core.InstantOf(today.Time().AddDate(0, 0, invite.Days))
+	job := invite.Job{People: people, Path: path, Until: until, Addresses: addresses, Progress: progress}
 	n, err := job.Run(ctx, p.Store)
 	if err != nil && n == 0 {
 		return "", err

@@ -13,7 +13,6 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/storetest"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -22,8 +21,9 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -261,7 +261,7 @@ func TestAHostIsAskedToReturnTheDepositOnceTheStayHasEnded(t *testing.T) {
 	const words = "£150 deposit, please return it"
 	page := func() fyne.CanvasObject { return h.workingDesk(h.hana).open(ui.ToID(ui.PageBooking, h.booking)) }
 	h.world.Share()
-	h.world.Do(h.hana, roomoffer.Claim{Room: h.first})
+	h.world.Do(h.hana, offering.Claim{Room: h.first})
 	h.world.Do(h.cora, payment.Set{Booking: h.booking, Deposit: 150_00})
 	h.world.Now = placingNow.AddDate(0, 0, 12)
 	h.world.Do(h.cora, bookings.MarkArrived{Booking: h.booking, On: placingNights.From})

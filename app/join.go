@@ -7,18 +7,18 @@ import (
 	"sync/atomic"
 	"time"
 
-	"settle.example/settle/app/internal/handover"
+	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
 
 // ReadInvitation reads an invitation's file.
 func (f *firstRun) ReadInvitation(_ context.Context, path string) (firstrun.Invitation, error) {
-	if handover.Identify(path).Transfer {
+	if desktop.Identify(path).Transfer {
 		return firstrun.Invitation{}, core.Errorf(core.Invalid,
 			"This is a transfer file, which you can import after you join. Open your invitation first.")
 	}

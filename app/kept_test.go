@@ -3,7 +3,7 @@ package app
 import (
 	"testing"
 
-	"settle.example/settle/app/internal/scheme"
+	"settle.example/settle/app/screen/scheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"

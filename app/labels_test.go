@@ -12,7 +12,7 @@ import (
 )
 
 // wantLabels checks the page and whatever is open over it.
-func (d *desktop) wantLabels(screen string) {
+func (d *theDesktop) wantLabels(screen string) {
 	d.t.Helper()
 	d.until(screen+" has loaded", func() bool { return !d.work.Busy() })
 	for _, layer := range append([]fyne.CanvasObject{d.window.Content()}, d.window.Canvas().Overlays().List()...) {
@@ -24,7 +24,7 @@ func (d *desktop) wantLabels(screen string) {
 }
 
 // wantDescribed checks that screen readers get all the page's text, and a name for each control.
-func (d *desktop) wantDescribed(screen string) {
+func (d *theDesktop) wantDescribed(screen string) {
 	d.t.Helper()
 	var all strings.Builder
 	for n := range d.describe().All() {

@@ -10,8 +10,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"

@@ -7,8 +7,7 @@ import (
 	"runtime"
 	"time"
 
-	"settle.example/settle/app/internal/handover"
-	"settle.example/settle/app/internal/logfile"
+	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 )
@@ -33,13 +32,13 @@ func Launch(o *Options) bool {
 		}
 	}
 	o.logFolder = dir
-	logfile.Start(dir, os.Stderr)
+	desktop.Start(dir, os.Stderr)
 	if !o.claimOrHandOver(dir) {
 		return false
 	}
 	if o.inbox != nil { // only one process can record its crash
-		o.crashed = logfile.Crashed(dir)
-		ui.LogFailure(logfile.CatchCrashes, logfile.CatchCrashes(dir))
+		o.crashed = desktop.Crashed(dir)
+		ui.LogFailure(desktop.CatchCrashes, desktop.CatchCrashes(dir))
 	}
 	slog.Info("Settle started", slog.String("version", setup.Version), slog.String("system", runtime.GOOS))
 	return true
@@ -48,7 +47,7 @@ func Launch(o *Options) bool {
 // claimOrHandOver reports whether this process opens a window.
 func (o *Options) claimOrHandOver(dir string) bool {
 	var err error
-	if o.inbox, err = handover.Claim(dir); err != nil {
+	if o.inbox, err = desktop.Claim(dir); err != nil {
 		slog.Warn("files opened from outside Settle cannot be passed to this window", slog.Any("error", err))
 	}
 	if o.inbox != nil || err != nil || o.wantsOwnWindow() {
@@ -58,10 +57,10 @@ func (o *Options) claimOrHandOver(dir string) bool {
 		return false // it is running already
 	}
 	yieldForeground()
-	if handover.Send(dir, o.File, handoverTime) {
+	if desktop.Send(dir, o.File, handoverTime) {
 		return false
 	}
-	o.inbox, _ = handover.Claim(dir) // the other window may have been closing
+	o.inbox, _ = desktop.Claim(dir) // the other window may have been closing
 	return true
 }
 

@@ -22,7 +22,7 @@ import (
 
 // rowsInView returns the height of the page's rows that is inside the window, without headings, and how many whole
 // rows that is.
-func (d *desktop) rowsInView() (height float32, rows int) {
+func (d *theDesktop) rowsInView() (height float32, rows int) {
 	uitest.Walk(d.window.Content(), func(o fyne.CanvasObject) {
 		switch o.(type) {
 		case *xwidget.Grid, *xwidget.RowList, *xwidget.Timeline:

@@ -24,8 +24,8 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// desktop is the window over a store that another process writes to as well.
-type desktop struct {
+// theDesktop is the window over a store that another process writes to as well.
+type theDesktop struct {
 	*App
 	t       *testing.T
 	queue   chan func()
@@ -54,7 +54,7 @@ func (d queuedDriver) DoFromGoroutine(f func(), wait bool) {
 	d.queue <- f
 }
 
-func newDesktop(t *testing.T) *desktop {
+func newDesktop(t *testing.T) *theDesktop {
 	t.Helper()
 	ref, err := assets.Builtin()
 	if err != nil {
@@ -74,7 +74,7 @@ func newDesktop(t *testing.T) *desktop {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := &desktop{t: t, queue: make(chan func(), 10_000), outside: outside}
+	d := &theDesktop{t: t, queue: make(chan func(), 10_000), outside: outside}
 	f := test.NewTempApp(t)
 	fyne.SetCurrentApp(queuedApp{f, queuedDriver{f.Driver(), d.queue}})
 	window := test.NewWindow(nil)
@@ -95,13 +95,13 @@ func newDesktop(t *testing.T) *desktop {
 }
 
 // stopBackground ends the window's goroutines.
-func (d *desktop) stopBackground() {
+func (d *theDesktop) stopBackground() {
 	d.disconnect()
 	d.work.Close()
 }
 
 // open shows a page at a size, and waits until it stands.
-func (d *desktop) open(route ui.Route, size fyne.Size) {
+func (d *theDesktop) open(route ui.Route, size fyne.Size) {
 	d.t.Helper()
 	start, err := d.begin(d.t.Context())
 	if err != nil {
@@ -115,7 +115,7 @@ func (d *desktop) open(route ui.Route, size fyne.Size) {
 }
 
 // until does what was delivered until it holds.
-func (d *desktop) until(what string, holds func() bool) {
+func (d *theDesktop) until(what string, holds func() bool) {
 	d.t.Helper()
 	limit := time.NewTimer(time.Minute)
 	defer limit.Stop()
@@ -132,7 +132,7 @@ func (d *desktop) until(what string, holds func() bool) {
 	}
 }
 
-func (d *desktop) says() string {
+func (d *theDesktop) says() string {
 	var all []string
 	uitest.Walk(d.window.Content(), func(o fyne.CanvasObject) {
 		switch v := o.(type) {
@@ -147,7 +147,7 @@ func (d *desktop) says() string {
 	return strings.Join(all, " | ")
 }
 
-func (d *desktop) do(c command.Command) command.Receipt {
+func (d *theDesktop) do(c command.Command) command.Receipt {
 	d.t.Helper()
 	r, err := d.outside.Do(d.t.Context(), c)
 	expect.NoError(d.t, err, c)
@@ -155,7 +155,7 @@ func (d *desktop) do(c command.Command) command.Receipt {
 }
 
 // list lists a live room.
-func (d *desktop) list(title string) core.ID {
+func (d *theDesktop) list(title string) core.ID {
 	d.t.Helper()
 	home := d.do(rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 	return d.do(liveRoom(home, title)).Began[0]
@@ -176,7 +176,7 @@ func liveRoom(home core.ID, title string) rooms.ListRoom {
 }
 
 // expect records an arrival so many days from now.
-func (d *desktop) expect(family string, days int) core.ID {
+func (d *theDesktop) expect(family string, days int) core.ID {
 	d.t.Helper()
 	return d.do(arrivals.RecordArrival{
 		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(time.Now().AddDate(0, 0, days)), Airport: "LHR", Nights: 28},
@@ -192,27 +192,27 @@ func TestRaceWhatOthersChangeShowsAndMovesNothing(t *testing.T) {
 		page   string
 		route  ui.Route
 		typed  string // into the page's first field, where it has one
-		before func(*desktop)
-		change func(*desktop)
+		before func(*theDesktop)
+		change func(*theDesktop)
 		shows  string
 	}{
-		{page: "home", route: ui.To(ui.PageHome), change: func(d *desktop) { d.expect("Nwosu", 5) }, shows: "Nwosu"},
+		{page: "home", route: ui.To(ui.PageHome), change: func(d *theDesktop) { d.expect("Nwosu", 5) }, shows: "Nwosu"},
 		{
-			page: "arrivals", route: ui.To(ui.PageArrivals).Set("show", "all"), typed: "Adaeze", before: func(d *desktop) { d.expect("Obi", 30) },
-			change: func(d *desktop) { d.expect("Nwosu", 35) }, shows: "Nwosu",
+			page: "arrivals", route: ui.To(ui.PageArrivals).Set("show", "all"), typed: "Adaeze", before: func(d *theDesktop) { d.expect("Obi", 30) },
+			change: func(d *theDesktop) { d.expect("Nwosu", 35) }, shows: "Nwosu",
 		},
 		{
-			page: "find", route: ui.To(ui.PageFind).Set("arrive", day(30)).Set("leave", day(58)).Set("near", "RA201"), before: func(d *desktop) { d.list("Quiet double room") },
-			change: func(d *desktop) { d.list("Loft room with a desk") }, shows: "Loft room with a desk",
+			page: "find", route: ui.To(ui.PageFind).Set("arrive", day(30)).Set("leave", day(58)).Set("near", "RA201"), before: func(d *theDesktop) { d.list("Quiet double room") },
+			change: func(d *theDesktop) { d.list("Loft room with a desk") }, shows: "Loft room with a desk",
 		},
 		{
-			page: "bookings", route: ui.To(ui.PageBookings), typed: "Adaeze", change: func(d *desktop) {
+			page: "bookings", route: ui.To(ui.PageBookings), typed: "Adaeze", change: func(d *theDesktop) {
 				room, arrival := d.list("Quiet double room"), d.expect("Nwosu", 35)
 				from := core.DateOf(time.Now()) + 36
 				d.do(bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival}, Dates: core.Range{From: from, To: from + 28}})
 			}, shows: "Nwosu",
 		},
-		{page: "nights", route: ui.To(ui.PageNights), change: func(d *desktop) { d.expect("Nwosu", 5) }},
+		{page: "nights", route: ui.To(ui.PageNights), change: func(d *theDesktop) { d.expect("Nwosu", 5) }},
 	} {
 		t.Run(c.page, func(t *testing.T) {
 			d := newDesktop(t)

@@ -8,12 +8,12 @@ import (
 	"path/filepath"
 	"time"
 
-	"settle.example/settle/app/internal/autobackup"
-	"settle.example/settle/app/internal/location"
-	"settle.example/settle/app/internal/logfile"
+	"settle.example/settle/app/backup"
+	"settle.example/settle/app/desktop"
+	"settle.example/settle/app/savefile"
+	"settle.example/settle/app/screen/settings"
 	"settle.example/settle/app/setup"
-	"settle.example/settle/app/ui/settings"
-	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/sync/identity"
 )
 
@@ -24,7 +24,7 @@ var _ settings.Machine = machine{}
 
 // WriteLog writes the log, which the demo shares with the data folder.
 func (m machine) WriteLog(w io.Writer) error {
-	return logfile.Export(cmp.Or(m.a.dirAfterDemo, m.a.dir), w)
+	return desktop.Export(cmp.Or(m.a.dirAfterDemo, m.a.dir), w)
 }
 
 // Folder returns where the data is.
@@ -78,23 +78,23 @@ func (m machine) Backup(ctx context.Context, file string, progress func(done, to
 }
 
 // BackupPlan returns the state of automatic backups.
-func (m machine) BackupPlan(ctx context.Context) (backupplan.Plan, error) {
-	return autobackup.Plan(ctx, m.a.store)
+func (m machine) BackupPlan(ctx context.Context) (computer.Plan, error) {
+	return backup.Plan(ctx, m.a.store)
 }
 
 // SuggestBackupFolder returns a folder that is likely to suit.
 func (m machine) SuggestBackupFolder() (folder string, local bool) {
-	folder = location.ForBackups()
-	return folder, location.OnThisComputer(folder)
+	folder = savefile.ForBackups()
+	return folder, savefile.OnThisComputer(folder)
 }
 
 // UseBackupFolder turns automatic backups on.
 func (m machine) UseBackupFolder(ctx context.Context, folder string) error {
-	return autobackup.Use(ctx, m.a.store, folder, time.Now())
+	return backup.Use(ctx, m.a.store, folder, time.Now())
 }
 
 // StopBackups turns automatic backups off.
-func (m machine) StopBackups(ctx context.Context) error { return autobackup.Stop(ctx, m.a.store) }
+func (m machine) StopBackups(ctx context.Context) error { return backup.Stop(ctx, m.a.store) }
 
 // Check verifies the log.
 func (m machine) Check(ctx context.Context, progress func(done, total int)) (int, []string, error) {

@@ -11,13 +11,13 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
-	"settle.example/settle/app/internal/quiet"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/today"
 )
@@ -96,12 +96,12 @@ func checkNeeds(t *testing.T, desk tour, org string) {
 func agreesWith(page fyne.CanvasObject, cell xwidget.Cell) bool {
 	hasName := cell.Tag == "" && strings.Contains(uitest.Said(page), strings.TrimPrefix(cell.Text, "With "))
 	return slices.ContainsFunc(uitest.All[*xwidget.Tag](page), func(tag *xwidget.Tag) bool {
-		status := quiet.Cell(xwidget.TagCell(tag.Tone, tag.Text))
+		status := parts.QuietCell(xwidget.TagCell(tag.Tone, tag.Text))
 		return status == cell || hasName && (status.Tag == "") == (cell.Warning == "")
 	})
 }
 
-func checkStatusesFit(t *testing.T, d *desktop) {
+func checkStatusesFit(t *testing.T, d *theDesktop) {
 	for _, width := range []float32{911, 1024, 1100, 1280, 1366} {
 		d.window.Resize(fyne.NewSize(width, 768))
 		for _, show := range []string{"gaps", "all"} {

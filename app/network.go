@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/screen/sharing"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/sharing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // network is the backend of the sharing page.
@@ -201,7 +201,7 @@ func (n network) Export(ctx context.Context, file string, what sharing.Bundle, p
 		o.Since = &theirs
 	}
 	c, err := replication.Export(ctx, n.a.store, file, o)
-	return exportSummary(c, file) + " " + delivery.UntilFileReturns, err
+	return exportSummary(c, file) + " " + computer.UntilFileReturns, err
 }
 
 // exportSummary summarises an exported bundle.
@@ -243,10 +243,10 @@ func importSummary(done replication.Imported) string {
 		said = "Some earlier changes are missing. Ask the sender for a new transfer file that includes everything."
 	}
 	if done.Removed {
-		said += " " + delivery.FromRemoved
+		said += " " + computer.FromRemoved
 	}
 	if done.IsOutdated() {
-		said += " " + delivery.FromOutdated
+		said += " " + computer.FromOutdated
 	}
 	if done.Faults > 0 {
 		said += " Some changes were not imported because they are not valid."

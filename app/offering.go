@@ -4,9 +4,9 @@ import (
 	"net/url"
 	"time"
 
-	"settle.example/settle/app/internal/launch"
+	"settle.example/settle/app/desktop/launch"
+	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/setup"
-	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/marketplace/signup"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-func (d *desktop) enterText(label, text string) {
+func (d *theDesktop) enterText(label, text string) {
 	d.t.Helper()
 	var field *xwidget.Field
 	d.until("a field "+label, func() bool {

@@ -8,7 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/handover"
+	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
@@ -20,7 +20,7 @@ import (
 )
 
 // inviteByFile saves an invitation and its transfer file, under names that do not tell which is which.
-func (d *desktop) inviteByFile() (invitation, transfer handover.File) {
+func (d *theDesktop) inviteByFile() (invitation, transfer desktop.File) {
 	d.t.Helper()
 	p := peopleData{data{Store: d.outside, status: func() replication.Status { return replication.Status{} }}}
 	i, err := p.Invitation(d.t.Context(), members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}, nil)
@@ -29,11 +29,11 @@ func (d *desktop) inviteByFile() (invitation, transfer handover.File) {
 	expect.NoError(d.t, i.Save(d.t.Context(), first, "", nil))
 	_, err = i.Bundle(d.t.Context(), second, nil)
 	expect.NoError(d.t, err)
-	return handover.Identify(first), handover.Identify(second)
+	return desktop.Identify(first), desktop.Identify(second)
 }
 
 // press presses a button on the page, or in the dialog over it.
-func (d *desktop) press(text string) {
+func (d *theDesktop) press(text string) {
 	d.t.Helper()
 	var button *xwidget.Button
 	d.until("a button "+text, func() bool {
@@ -48,7 +48,7 @@ func (d *desktop) press(text string) {
 }
 
 // emptyFolder turns the desktop into that of a new colleague.
-func (d *desktop) emptyFolder() *firstRun {
+func (d *theDesktop) emptyFolder() *firstRun {
 	d.t.Helper()
 	d.t.Setenv("SETTLE_KEYRING", "off")
 	first := &firstRun{a: d.App}

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"settle.example/settle/app/internal/handover"
+	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
@@ -138,7 +138,7 @@ func (u *randomUser) loseAccess() {
 	u.round++
 	u.explore(ui.To(ui.PageSharing), func() bool { return !u.t.Failed() })
 	if !u.demo {
-		u.receive(handover.Identify(filepath.Join(u.home, "invitation.settle")))
+		u.receive(desktop.Identify(filepath.Join(u.home, "invitation.settle")))
 		u.useFor(50)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	device "fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/storage"
 
-	"settle.example/settle/app/internal/handover"
+	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -302,7 +302,7 @@ func (u *randomUser) fromTheDesktop() {
 		u.shell.Share(ui.Sharing{Linked: 1, Clock: query.ClockOff{Ahead: 48 * time.Hour}}, u.now())
 	case n == 1 && !u.demo:
 		u.trail.add("open %s", filepath.Base(file))
-		u.event(func() { u.receive(handover.Identify(file)) })
+		u.event(func() { u.receive(desktop.Identify(file)) })
 	default:
 		u.trail.add("drop %s", filepath.Base(file))
 		u.event(func() { u.window.(*randomWindow).dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(file)}) })

@@ -13,21 +13,21 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
-	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // situations prepare what a dialog needs and the demo lacks. Each returns the record that it is about, if any.
@@ -168,7 +168,7 @@ var prompts = map[string]func(*randomUser){
 	},
 	"departure": func(u *randomUser) { u.suggest(bookings.MarkLeft{Booking: u.subject}) },
 	"moved-in":  func(u *randomUser) { u.suggest(bookings.MarkArrived{Booking: u.subject}) },
-	"stayed":    func(u *randomUser) { u.suggest(movedin.Stayed{Booking: u.subject, Nights: u.stay()}) },
+	"stayed":    func(u *randomUser) { u.suggest(probable.Stayed{Booking: u.subject, Nights: u.stay()}) },
 	"meeting":   func(u *randomUser) { u.suggest(volunteers.LogContact{Pairing: u.subject}) },
 	"merge":     func(u *randomUser) { u.shell.Act(amend.SamePerson{Arrival: u.subject, Other: u.addArrival()}, "", nil) },
 	"put-off":   func(u *randomUser) { u.suggest(diary.PutOff{Note: u.addReminder()}) },
@@ -176,7 +176,7 @@ var prompts = map[string]func(*randomUser){
 		me := u.shell.Me()
 		u.suggest(diary.HandOver{Note: u.addReminder(), Choices: []diary.Reader{{Person: me.Person, Name: me.Name}}})
 	},
-	"settled": func(u *randomUser) { u.suggest(rentpaid.MarkNet{Org: u.shell.Me().Org, Name: "Sam Reed"}) },
+	"settled": func(u *randomUser) { u.suggest(payment.MarkNet{Org: u.shell.Me().Org, Name: "Sam Reed"}) },
 	"new-dates": func(u *randomUser) {
 		u.suggest(bookings.ProposeChange{Booking: u.subject, Dates: core.Range{From: u.stay().From + 1, To: u.stay().To}})
 	},
@@ -222,7 +222,7 @@ func (u *randomUser) addMember(roles core.Roles) core.ID {
 }
 
 func (u *randomUser) merge(keep, duplicate core.ID) core.ID {
-	u.act(membermerge.Merge{Keep: keep, Duplicate: duplicate})
+	u.act(merge.Merge{Keep: keep, Duplicate: duplicate})
 	return keep
 }
 

@@ -19,7 +19,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"settle.example/settle/app/internal/handover"
+	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
@@ -41,7 +41,7 @@ const arrivalsFile = "Given name,Family name,Staff group,Arrival date,Airport\nA
 
 // randomUser uses a window at random. The desktop's outside store is another computer.
 type randomUser struct {
-	*desktop
+	*theDesktop
 	*rand.Rand
 	seat
 	trail   trail
@@ -89,7 +89,7 @@ func (u *randomUser) prepare(t *testing.T) {
 
 // sitDown makes both computers and opens the window.
 func (u *randomUser) sitDown(t *testing.T) {
-	u.desktop = &desktop{t: t, queue: make(chan func(), 100_000)}
+	u.theDesktop = &theDesktop{t: t, queue: make(chan func(), 100_000)}
 	f := test.NewTempApp(t)
 	u.App = New(f, Options{Size: fyne.NewSize(1280, 800), Theme: "light"})
 	window := u.window
@@ -192,7 +192,7 @@ func (u *randomUser) returnToStart() {
 	u.expireCaches()
 	if u.round++; u.round%4 == 0 {
 		u.trail.add("open invitation.settle")
-		u.receive(handover.Identify(filepath.Join(u.home, "invitation.settle")))
+		u.receive(desktop.Identify(filepath.Join(u.home, "invitation.settle")))
 		u.settle()
 		u.key(fyne.KeyReturn)
 	}

@@ -21,7 +21,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"

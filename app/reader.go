@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2"
 	fynedesktop "fyne.io/fyne/v2/driver/desktop"
 
-	"settle.example/settle/app/internal/access"
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/access"
+	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/xwidget"
 )

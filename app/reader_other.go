@@ -6,8 +6,8 @@ import (
 	"context"
 	"log/slog"
 
-	"settle.example/settle/app/internal/access"
-	"settle.example/settle/app/internal/access/atspi"
+	"settle.example/settle/app/desktop/access"
+	"settle.example/settle/app/desktop/access/atspi"
 	"settle.example/settle/app/xwidget"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"fyne.io/fyne/v2/driver"
 
-	"settle.example/settle/app/internal/access"
-	"settle.example/settle/app/internal/access/uia"
+	"settle.example/settle/app/desktop/access"
+	"settle.example/settle/app/desktop/access/uia"
 	"settle.example/settle/app/xwidget"
 )
 

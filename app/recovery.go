@@ -3,13 +3,13 @@ package app
 import (
 	"context"
 
-	"settle.example/settle/app/internal/autobackup"
-	"settle.example/settle/app/internal/launch"
-	"settle.example/settle/app/internal/location"
+	"settle.example/settle/app/backup"
+	"settle.example/settle/app/desktop/launch"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/internal/synced"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -31,18 +31,18 @@ func (a *App) mustAskAboutRecovery(ctx context.Context, me command.Me) (bool, er
 }
 
 // Recovery returns the state of the recovery file.
-func (m machine) Recovery() backupplan.Recovery { return m.a.store.Recovery() }
+func (m machine) Recovery() computer.Recovery { return m.a.store.Recovery() }
 
 // MoveRecovery also refuses every synced folder, and this computer's own. A script may name those.
 func (m machine) MoveRecovery(ctx context.Context, folder string) (string, error) {
-	risk := synced.RecoveryRisk(folder)
-	if location.OnThisComputer(folder) {
+	risk := disk.RecoveryRisk(folder)
+	if savefile.OnThisComputer(folder) {
 		risk = "This folder is on this computer, so the recovery file would be lost with it."
 	}
 	if risk != "" {
 		return "", core.Errorf(core.Refused, "%s Print the file instead, or choose a USB stick.", risk)
 	}
-	return autobackup.MoveRecovery(ctx, m.a.store, folder)
+	return backup.MoveRecovery(ctx, m.a.store, folder)
 }
 
 // PrintRecovery opens the usual file in another program.

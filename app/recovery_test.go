@@ -7,19 +7,19 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
 
 const ownPassphrase = "four words that last"
 
-func (d *desktop) chooseFolder(button, folder string) {
+func (d *theDesktop) chooseFolder(button, folder string) {
 	d.t.Helper()
 	d.press(button)
 	search := uitest.All[*xwidget.TextField](d.window.Canvas().Overlays().Top())[0]
@@ -30,7 +30,7 @@ func (d *desktop) chooseFolder(button, folder string) {
 }
 
 // firstPage returns where the window would start now.
-func (d *desktop) firstPage() ui.Route {
+func (d *theDesktop) firstPage() ui.Route {
 	start, err := d.begin(d.t.Context())
 	expect.NoError(d.t, err)
 	d.o.Route = ""
@@ -57,7 +57,7 @@ func TestSettingUpEndsWithABackupAndTheRecoveryFileSafe(t *testing.T) {
 	d.press("Continue")
 	d.untilItSays("Who guests can call")
 
-	backups, err := filepath.Glob(filepath.Join(oneDrive, backupplan.Subfolder, "*"))
+	backups, err := filepath.Glob(filepath.Join(oneDrive, computer.Subfolder, "*"))
 	expect.NoError(t, err)
 	restored, done, err := sqlite.Restore(t.Context(), backups[0], t.TempDir(), sqlite.Restoring{Recovery: filepath.Join(stick, sqlite.RecoveryName)})
 	expect.NoError(t, err)
@@ -103,7 +103,7 @@ func TestPrintingGivesTheUsualFileAndDeletesItOnlyWhenTold(t *testing.T) {
 	d.press("I have printed it")
 	d.press("Delete the file")
 	d.untilItSays("Keep the printout in a safe")
-	expect.Equal(t, d.store.Recovery(), backupplan.Recovery{})
+	expect.Equal(t, d.store.Recovery(), computer.Recovery{})
 }
 
 func TestTheRecoveryFileStaysOutOfSyncedAndHomeFolders(t *testing.T) {

@@ -115,13 +115,13 @@ func TestEveryReleasedRouteOpensItsContent(t *testing.T) {
 }
 
 // page leaves out the menu, which also names pages.
-func (d *desktop) page() fyne.CanvasObject {
+func (d *theDesktop) page() fyne.CanvasObject {
 	frame := d.window.Content().(*fyne.Container).Objects[0]
 	return frame.(*fyne.Container).Objects[0]
 }
 
 // firstRecords replaces {room} and the like with the ID of the first one.
-func (d *desktop) firstRecords() *strings.Replacer {
+func (d *theDesktop) firstRecords() *strings.Replacer {
 	t, ctx := d.t, d.t.Context()
 	return strings.NewReplacer(
 		"{room}", firstOf[rooms.RoomRow](t)(d.store.Rooms(ctx, rooms.RoomFilter{})).Room.String(),

@@ -3,35 +3,35 @@ package app
 import (
 	"time"
 
-	"settle.example/settle/app/internal/scheme"
+	"settle.example/settle/app/screen/arrival"
+	"settle.example/settle/app/screen/arrivallist"
+	"settle.example/settle/app/screen/assessments"
+	"settle.example/settle/app/screen/booking"
+	"settle.example/settle/app/screen/bookinglist"
+	"settle.example/settle/app/screen/callsheet"
+	"settle.example/settle/app/screen/capscreen"
+	"settle.example/settle/app/screen/concerns"
+	"settle.example/settle/app/screen/directoryscreen"
+	"settle.example/settle/app/screen/find"
+	"settle.example/settle/app/screen/firstrun"
+	"settle.example/settle/app/screen/home"
+	"settle.example/settle/app/screen/importer"
+	"settle.example/settle/app/screen/listroom"
+	"settle.example/settle/app/screen/matching"
+	"settle.example/settle/app/screen/myrooms"
+	"settle.example/settle/app/screen/nightsreport"
+	"settle.example/settle/app/screen/offer"
+	"settle.example/settle/app/screen/packscreen"
+	"settle.example/settle/app/screen/payments"
+	"settle.example/settle/app/screen/people"
+	"settle.example/settle/app/screen/placeall"
+	"settle.example/settle/app/screen/room"
+	"settle.example/settle/app/screen/scheme"
+	"settle.example/settle/app/screen/settings"
+	"settle.example/settle/app/screen/sharing"
+	"settle.example/settle/app/screen/steps"
+	"settle.example/settle/app/screen/welcome"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrival"
-	"settle.example/settle/app/ui/arrivals"
-	"settle.example/settle/app/ui/booking"
-	"settle.example/settle/app/ui/bookings"
-	"settle.example/settle/app/ui/callsheet"
-	"settle.example/settle/app/ui/capscreen"
-	"settle.example/settle/app/ui/cohort"
-	"settle.example/settle/app/ui/concerns"
-	"settle.example/settle/app/ui/directoryscreen"
-	"settle.example/settle/app/ui/find"
-	"settle.example/settle/app/ui/firstrun"
-	"settle.example/settle/app/ui/home"
-	"settle.example/settle/app/ui/importer"
-	"settle.example/settle/app/ui/listroom"
-	"settle.example/settle/app/ui/matching"
-	"settle.example/settle/app/ui/myrooms"
-	"settle.example/settle/app/ui/nights"
-	"settle.example/settle/app/ui/offer"
-	"settle.example/settle/app/ui/packscreen"
-	"settle.example/settle/app/ui/payments"
-	"settle.example/settle/app/ui/people"
-	"settle.example/settle/app/ui/progress"
-	"settle.example/settle/app/ui/room"
-	"settle.example/settle/app/ui/settings"
-	"settle.example/settle/app/ui/sharing"
-	"settle.example/settle/app/ui/steps"
-	"settle.example/settle/app/ui/welcome"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
 )
@@ -51,21 +51,21 @@ func (a *App) screens() map[ui.Page]ui.Maker {
 		ui.PageRoom:     func(d ui.Desk, r ui.Route) ui.Screen { return room.New(d, seen, r) },
 		ui.PageListRoom: func(d ui.Desk, r ui.Route) ui.Screen { return a.listRoom(d, seen, r) },
 		ui.PageMyRooms:  func(d ui.Desk, r ui.Route) ui.Screen { return myrooms.New(d, seen, r) },
-		ui.PageBookings: func(d ui.Desk, r ui.Route) ui.Screen { return bookings.New(d, seen, r) },
+		ui.PageBookings: func(d ui.Desk, r ui.Route) ui.Screen { return bookinglist.New(d, seen, r) },
 		ui.PageWelcome:  func(d ui.Desk, r ui.Route) ui.Screen { return welcome.New(d, seen, r) },
 		ui.PageMatch:    func(d ui.Desk, r ui.Route) ui.Screen { return matching.New(d, seen, r) },
 		ui.PageOffer:    func(d ui.Desk, r ui.Route) ui.Screen { return offer.New(d, seen, r) },
 		ui.PageBooking:  func(d ui.Desk, r ui.Route) ui.Screen { return booking.New(d, seen, r) },
-		ui.PageArrivals: func(d ui.Desk, r ui.Route) ui.Screen { return arrivals.Open(d, seen, r) },
+		ui.PageArrivals: func(d ui.Desk, r ui.Route) ui.Screen { return arrivallist.Open(d, seen, r) },
 		ui.PageArrival:  func(d ui.Desk, r ui.Route) ui.Screen { return arrival.New(d, seen, r) },
 		ui.PagePack:     func(d ui.Desk, r ui.Route) ui.Screen { return packscreen.New(d, seen, r) },
 		ui.PagePacks:    func(d ui.Desk, r ui.Route) ui.Screen { return packscreen.NewCohort(d, seen, r) },
 		ui.PageWords:    func(d ui.Desk, r ui.Route) ui.Screen { return packscreen.NewWords(d, seen, r) },
 		ui.PageSteps:    func(d ui.Desk, r ui.Route) ui.Screen { return steps.New(d, seen, r) },
-		ui.PageCohort:   func(d ui.Desk, r ui.Route) ui.Screen { return cohort.New(d, a.store, r) },
+		ui.PageCohort:   func(d ui.Desk, r ui.Route) ui.Screen { return placeall.New(d, a.store, r) },
 		ui.PageImport:   func(d ui.Desk, r ui.Route) ui.Screen { return importer.New(d, peopleData{seen}, r) },
-		ui.PageNights:   func(d ui.Desk, r ui.Route) ui.Screen { return nights.New(d, seen, r) },
-		ui.PageProgress: func(d ui.Desk, r ui.Route) ui.Screen { return progress.New(d, a.store, r) },
+		ui.PageNights:   func(d ui.Desk, r ui.Route) ui.Screen { return nightsreport.New(d, seen, r) },
+		ui.PageProgress: func(d ui.Desk, r ui.Route) ui.Screen { return assessments.New(d, a.store, r) },
 		ui.PagePeople: func(d ui.Desk, r ui.Route) ui.Screen {
 			return people.New(d, peoplePage{peopleData{seen}, network{a}}, r)
 		},

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/app/internal/handover"
-	"settle.example/settle/app/internal/scheme"
+	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/screen/arrival"
+	"settle.example/settle/app/screen/people"
+	"settle.example/settle/app/screen/scheme"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrival"
-	"settle.example/settle/app/ui/people"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -98,7 +98,7 @@ func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Lacks(t, string(note), "take part")
 	expect.Contains(t, string(note), "SchemeEmail=team@example.org")
-	expect.Equal(t, isInvitation(d.Pick) && !handover.Identify(d.Pick).Transfer, true)
+	expect.Equal(t, isInvitation(d.Pick) && !desktop.Identify(d.Pick).Transfer, true)
 
 	for _, view := range []string{"people", "approvals"} {
 		show(ui.To(ui.PagePeople).Set("view", view))

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/travel"
+	"settle.example/settle/marketplace/arrivals/travel"
 )
 
 // tour opens pages of the demo on a desk that loads them at once.

@@ -9,24 +9,24 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/storetest"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // hosting is separate computers. Hana is a host, a buddy and a lead. Ada is booked with her, Bea has been accepted, and Cai
@@ -171,7 +171,7 @@ func TestEveryWarningReachesItsReadersAndNobodyElse(t *testing.T) {
 	} {
 		check := func(open bool) {
 			for place, said := range h.everything(h.lea) {
-				shown := strings.Contains(said, c.words) || strings.HasPrefix(place, "tag") && strings.Contains(said, warnings.Tag)
+				shown := strings.Contains(said, c.words) || strings.HasPrefix(place, "tag") && strings.Contains(said, standing.WarningsTag)
 				wanted := open && slices.ContainsFunc(c.on, func(prefix string) bool { return strings.HasPrefix(place, prefix) })
 				if shown != wanted && !strings.Contains(said, c.words+" (filed by mistake)") {
 					t.Errorf("%q on %s: shown is %t, and open is %t\n%s", c.words, place, shown, open, said)

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/screen/sharing"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/sharing"
 	"settle.example/settle/internal/test/expect"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 var (

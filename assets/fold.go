@@ -3,7 +3,7 @@ package assets
 import (
 	"strings"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // maxQuery is the longest text, in bytes, that a search looks at.

@@ -3,7 +3,7 @@ package assets
 import (
 	"strings"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 var outcodeColumns = []string{"outcode", "lat", "lon", "town"}

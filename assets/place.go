@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/measure"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // PlaceKind says what a Place is.

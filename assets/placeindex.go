@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/measure"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // Bounds of one search: how many words of the query count, and how many places

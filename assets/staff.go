@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 var staffColumns = []string{"code", "label", "words"}

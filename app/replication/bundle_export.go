@@ -11,7 +11,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -57,7 +57,7 @@ func Export(ctx context.Context, store *sqlite.Store, file string, o Exporting) 
 		err = unreadable(shut, full)
 	}
 	if err == nil {
-		err = unreadable(rename.RetryOrCopy(part, file), full)
+		err = unreadable(disk.RetryOrCopy(part, file), full)
 	}
 	if err != nil {
 		err = errors.Join(err, ignoreMissing(os.Remove(part)))

@@ -9,8 +9,8 @@ import (
 	"log/slog"
 	"time"
 
-	"settle.example/settle/app/internal/folder"
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/app/replication/folder"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -103,5 +103,5 @@ func (t transfer) Import(ctx context.Context, file []byte, from func(oplog.Devic
 }
 
 func (t transfer) Receipt(ctx context.Context, h folder.Header) error {
-	return recordHolder(ctx, t.store, (*Contents)(&h), delivery.Folder)
+	return recordHolder(ctx, t.store, (*Contents)(&h), computer.Folder)
 }

@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
@@ -73,7 +73,7 @@ func bundleHolders(ctx context.Context, store *sqlite.Store, self oplog.DeviceID
 }
 
 // recordHolder records a bundle's heads as a receipt, and that of the local log as a confirmation, if the hashes match.
-func recordHolder(ctx context.Context, store *sqlite.Store, c *Contents, route delivery.Route) error {
+func recordHolder(ctx context.Context, store *sqlite.Store, c *Contents, route computer.Route) error {
 	if len(c.Held) == 0 {
 		return nil
 	}

@@ -11,10 +11,9 @@ import (
 	"strings"
 	"unicode"
 
-	"settle.example/settle/app/internal/invitefile"
-	"settle.example/settle/app/internal/location"
-	"settle.example/settle/app/internal/wholefile"
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/app/invite"
+	"settle.example/settle/app/savefile"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -32,7 +31,7 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 	if err != nil {
 		return err
 	}
-	if err := location.RefuseInvitation(ctx, store, path); err != nil {
+	if err := savefile.RefuseInvitation(ctx, store, path); err != nil {
 		return err
 	}
 	at, err := SharedFolder(store, nil).Path(ctx)
@@ -43,7 +42,7 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 		text = bytes.Replace(text, []byte("\n\n* "), []byte("\n\n"+folderLabel+": "+folderName(at)+"\n\n* "), 1)
 	}
 	text = append([]byte(f.Note), text...)
-	return wholefile.Write(ctx, path, "The invitation", func(w io.Writer) error {
+	return savefile.Write(ctx, path, "The invitation", func(w io.Writer) error {
 		if !f.Records {
 			_, err := w.Write(text)
 			return err
@@ -53,7 +52,7 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 		if err != nil {
 			return err
 		}
-		return invitefile.Write(w, text, func(w io.Writer) error {
+		return invite.Write(w, text, func(w io.Writer) error {
 			_, err := exportTo(ctx, store, w, to, o)
 			return err
 		})
@@ -76,7 +75,7 @@ func (i Invitation) askForFolder(ctx context.Context, store *sqlite.Store) error
 	if chosen, err := SharedFolder(store, nil).Path(ctx); err != nil || chosen != "" || name == "" {
 		return err
 	}
-	return store.SetSetting(ctx, delivery.SettingFolderAsked, name)
+	return store.SetSetting(ctx, computer.SettingFolderAsked, name)
 }
 
 // HasRecords reports whether the invitation's file holds the system's entries, which [Join] then imports.

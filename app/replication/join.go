@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"time"
 
-	"settle.example/settle/app/internal/invitefile"
+	"settle.example/settle/app/invite"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -49,12 +49,12 @@ func expired(until, now time.Time) error {
 
 // ReadInvitation reads an invitation's file; it fails as ParseInvitation does, or where the file cannot be read.
 func ReadInvitation(path string) (Invitation, error) {
-	text, hasRecords, err := invitefile.Read(path)
+	text, hasRecords, err := invite.Read(path)
 	if err != nil {
 		return Invitation{}, wrong(err, "The file cannot be read. Choose the file that your Settle registrar (who manages "+
 			"access) gave you.")
 	}
-	if len(text) > invitefile.MaxText {
+	if len(text) > invite.MaxText {
 		return Invitation{}, wrong(err, "This file is not an invitation. Choose the small text file that your Settle "+
 			"registrar (who manages access) gave you.")
 	}

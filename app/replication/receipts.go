@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -61,7 +61,7 @@ func (s *Service) saveReceipts(ctx context.Context) {
 		return
 	}
 	// The store passes over a computer that it does not know yet, so they also wait until this one has caught up.
-	if s.store.NoteReceipts(ctx, delivery.Network, s.now(), held) == nil && s.caughtUp.Load() {
+	if s.store.NoteReceipts(ctx, computer.Network, s.now(), held) == nil && s.caughtUp.Load() {
 		maps.Copy(r.saved, r.waiting)
 		clear(r.waiting)
 	}
@@ -75,8 +75,8 @@ func (s *Service) flushReceipts(ctx context.Context) {
 
 // Unlinked returns the computers to list by what the store knows: those that share through a folder or by hand, and
 // those that are cut off.
-func (s Status) Unlinked(standing delivery.Standing) []delivery.Computer {
-	return slices.DeleteFunc(slices.Clone(standing.Others), func(c delivery.Computer) bool {
+func (s Status) Unlinked(standing computer.Standing) []computer.Computer {
+	return slices.DeleteFunc(slices.Clone(standing.Others), func(c computer.Computer) bool {
 		if c.IsCutOff() {
 			return false
 		}
@@ -104,5 +104,5 @@ func AdoptReceipts(ctx context.Context, store *sqlite.Store) error {
 		}
 		held[h.Device] = []oplog.Held{{Device: self, Seq: h.Seq, Hash: hash}}
 	}
-	return store.NoteReceipts(ctx, delivery.Hand, time.Unix(0, 0), held)
+	return store.NoteReceipts(ctx, computer.Hand, time.Unix(0, 0), held)
 }

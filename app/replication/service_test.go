@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/sync/oplog"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -160,7 +160,7 @@ func save(dir string, s Status) {
 	}
 	path := filepath.Join(dir, statusName)
 	if os.WriteFile(path+".new", text, 0o600) == nil && identity.Belong(path+".new") == nil {
-		_ = rename.Retry(path+".new", path)
+		_ = disk.Retry(path+".new", path)
 	}
 }
 

@@ -1,8 +1,8 @@
 package main
 
 import (
-	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"

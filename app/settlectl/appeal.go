@@ -3,9 +3,9 @@ package main
 import (
 	"cmp"
 
-	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -23,7 +23,7 @@ func (c *appealCmd) Run(e *env) error {
 		return err
 	}
 	return e.with(func(s *sqlite.Store, me command.Me) error {
-		a, err := appeal.Read(e.ctx, s, ref, me)
+		a, err := signup.AppealRead(e.ctx, s, ref, me)
 		if err != nil {
 			return err
 		}

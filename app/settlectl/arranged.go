@@ -4,11 +4,11 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers/named"
 )
 
 // arrangedCmd records an arrangement made outside Settle.
@@ -62,11 +62,11 @@ func (c *arrangedCmd) runForHelper(e *env, kind core.OfferKind) error {
 		return usageError{errors.New("for a buddy or mentor, use only one of --name (with --phone), --add, --confirm and --undo")}
 	}
 	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
-		var command command.Command = namedhelp.Note{Guest: id, Kind: kind, Name: c.Name, Phone: c.Phone}
+		var command command.Command = named.Note{Guest: id, Kind: kind, Name: c.Name, Phone: c.Phone}
 		if c.Add {
-			command = namedhelp.Add{Guest: id, Kind: kind}
+			command = named.Add{Guest: id, Kind: kind}
 		} else if c.Confirm {
-			command = namedhelp.Match{Guest: id, Kind: kind}
+			command = named.Match{Guest: id, Kind: kind}
 		}
 		if _, err := e.do(s, command); err != nil {
 			return err

@@ -5,17 +5,16 @@ import (
 	"fmt"
 	"strings"
 
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/internal/feature/history"
-	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/travel"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/history"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/travel"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // arrivalsCmd lists arrivals.
@@ -224,7 +223,7 @@ func (c *arrivalCmd) Run(e *env) error {
 			}
 		}
 		if !c.AlreadyInUK.IsZero() {
-			if _, err = e.do(s, resident.Start{Arrival: id, FirstDay: c.AlreadyInUK, InUK: true}); err != nil {
+			if _, err = e.do(s, arrivals.Start{Arrival: id, FirstDay: c.AlreadyInUK, InUK: true}); err != nil {
 				return err
 			}
 		}
@@ -266,7 +265,7 @@ func (e *env) showArrival(s *sqlite.Store, id core.ID) error {
 	}
 	comes, when := "Lands", core.LandingInFull(d.At)
 	if starters[id].InUK {
-		comes, when = resident.Label, "Expected on "+d.At.Date().Long()
+		comes, when = arrivals.Label, "Expected on "+d.At.Date().Long()
 	}
 	out := arrivalDetailOut{
 		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,

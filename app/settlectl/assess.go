@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/progress"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -45,7 +45,7 @@ type ratingOut struct {
 	On       core.Date `json:"on,omitzero"`
 }
 
-func ratingOutOf(l assess.List, a assess.Answer) ratingOut {
+func ratingOutOf(l progress.List, a progress.Answer) ratingOut {
 	out := ratingOut{Evidence: a.Evidence, On: a.On}
 	if a.Rating != 0 {
 		out.Answer = new(l.Code(a.Rating))
@@ -55,20 +55,20 @@ func ratingOutOf(l assess.List, a assess.Answer) ratingOut {
 
 // Run records any answers, then shows the list.
 func (c *assessCmd) Run(e *env) error {
-	return e.withProgress(c.Org, func(s *sqlite.Store, p *assess.Progress, org string) error {
+	return e.withProgress(c.Org, func(s *sqlite.Store, p *progress.Progress, org string) error {
 		answers, shown, err := c.readAnswers(p, org)
 		if err != nil {
 			return err
 		}
 		if len(answers) > 0 {
-			if _, err := e.do(s, assess.SaveAnswers{Org: org, Answers: answers}); err != nil {
+			if _, err := e.do(s, progress.SaveAnswers{Org: org, Answers: answers}); err != nil {
 				return err
 			}
-			if p, err = assess.Read(e.ctx, s, e.time()); err != nil {
+			if p, err = progress.Read(e.ctx, s, e.time()); err != nil {
 				return err
 			}
 		}
-		for _, l := range assess.Lists {
+		for _, l := range progress.Lists {
 			if c.List != nil && l.Key == *c.List {
 				shown = l
 			}
@@ -78,18 +78,18 @@ func (c *assessCmd) Run(e *env) error {
 }
 
 // readAnswers applies the flags to the current answers. Evidence for a different rating is not carried over.
-func (c *assessCmd) readAnswers(p *assess.Progress, org string) (answers []assess.Answer, l assess.List, err error) {
-	l = assess.Lists[0]
+func (c *assessCmd) readAnswers(p *progress.Progress, org string) (answers []progress.Answer, l progress.List, err error) {
+	l = progress.Lists[0]
 	for n, pair := range slices.Concat(c.Answer, c.Evidence) {
 		key, value, ok := strings.Cut(pair, "=")
 		if !ok {
 			return nil, l, usageError{fmt.Errorf("%q is not in the right format. Use ITEM=VALUE, like welcome=amber", clip(pair))}
 		}
-		var item assess.Item
-		if l, item, err = assess.FindItem(key); err != nil {
+		var item progress.Item
+		if l, item, err = progress.FindItem(key); err != nil {
 			return nil, l, usageError{err}
 		}
-		i := slices.IndexFunc(answers, func(a assess.Answer) bool { return a.Item == item.Key })
+		i := slices.IndexFunc(answers, func(a progress.Answer) bool { return a.Item == item.Key })
 		if i < 0 {
 			i, answers = len(answers), append(answers, p.StandingOn(org, l, item).Now)
 		}
@@ -104,14 +104,14 @@ func (c *assessCmd) readAnswers(p *assess.Progress, org string) (answers []asses
 	return answers, l, nil
 }
 
-func (e *env) showAssessment(progress *assess.Progress, org string, l assess.List) error {
-	cover, err := progress.Cover(e.ctx, assess.CoverMonths)
+func (e *env) showAssessment(theProgress *progress.Progress, org string, l progress.List) error {
+	cover, err := theProgress.Cover(e.ctx, progress.CoverMonths)
 	if err != nil {
 		return err
 	}
-	out, standings := assessmentOut{Org: org, List: l.Key}, progress.Assessment(org, l)
+	out, standings := assessmentOut{Org: org, List: l.Key}, theProgress.Assessment(org, l)
 	for _, s := range standings {
-		figures := list(progress.FiguresBeside(org, s.Item, cover))
+		figures := list(theProgress.FiguresBeside(org, s.Item, cover))
 		item := assessedItemOut{s.Key, s.Question, ratingOutOf(l, s.Now), s.Change, figures, s.Suggestion, []ratingOut{}}
 		for _, a := range s.History {
 			item.History = append(item.History, ratingOutOf(l, a))
@@ -119,7 +119,7 @@ func (e *env) showAssessment(progress *assess.Progress, org string, l assess.Lis
 		out.Items = append(out.Items, item)
 	}
 	return e.answer(out, func(p *paper) {
-		p.f("%s: %s\n", l.Label, line(progress.Name(org)))
+		p.f("%s: %s\n", l.Label, line(theProgress.Name(org)))
 		for i, s := range standings {
 			p.f("\n%s: %s\n", s.Key, s.Question)
 			pairs := []string{"  Answer", l.Word(s.Now.Rating), "  Evidence", s.Now.Evidence, "  Change", s.Change}

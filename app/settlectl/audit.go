@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/leaver"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )

@@ -3,12 +3,12 @@ package main
 import (
 	"path/filepath"
 
-	"settle.example/settle/app/internal/autobackup"
-	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/internal/synced"
-	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/app/backup"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -23,14 +23,14 @@ type backupsOut struct {
 
 const moveRecoveryLine = "settlectl backup --move-recovery FOLDER"
 
-func backupsOf(p backupplan.Plan) backupsOut {
+func backupsOf(p computer.Plan) backupsOut {
 	if p.Folder == "" {
 		return backupsOut{}
 	}
 	return backupsOut{Folder: p.Folder, MadeAt: instant(core.InstantOf(p.Made)), Problem: p.Problem}
 }
 
-func showBackups(p *paper, plan backupplan.Plan) {
+func showBackups(p *paper, plan computer.Plan) {
 	for _, sentence := range []string{plan.Sentence(), plan.Problem} {
 		if sentence != "" {
 			p.f("%s\n", line(sentence))
@@ -41,11 +41,11 @@ func showBackups(p *paper, plan backupplan.Plan) {
 // setUp chooses the backup folder, moves the recovery file, or both.
 func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 	if c.Folder != "" {
-		if err := autobackup.Use(e.ctx, s, c.Folder, e.time()); err != nil {
+		if err := backup.Use(e.ctx, s, c.Folder, e.time()); err != nil {
 			return err
 		}
 	}
-	plan, err := autobackup.Plan(e.ctx, s)
+	plan, err := backup.Plan(e.ctx, s)
 	if err != nil {
 		return err
 	}
@@ -54,13 +54,13 @@ func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 		out.File = plan.Files[n-1]
 	}
 	if c.MoveRecovery != "" {
-		if out.Recovery, err = autobackup.MoveRecovery(e.ctx, s, c.MoveRecovery); err != nil {
+		if out.Recovery, err = backup.MoveRecovery(e.ctx, s, c.MoveRecovery); err != nil {
 			e.warn(plan.Sentence())
 			return err
 		}
 		e.warnOfSyncedRecovery(out.Recovery)
 		if plan.Folder != "" {
-			e.warn(autobackup.RecoveryWarning(plan.Folder))
+			e.warn(backup.RecoveryWarning(plan.Folder))
 		}
 	}
 	err = e.answer(out, func(p *paper) {
@@ -106,19 +106,19 @@ func (e *env) lockRecovery() {
 	e.sayRecoveryIsLocked(e.store.Recovery())
 }
 
-func (e *env) sayRecoveryIsLocked(r backupplan.Recovery) {
+func (e *env) sayRecoveryIsLocked(r computer.Recovery) {
 	e.say("The recovery file is now locked in the data folder, and a copy of it will not work. %s "+
 		"To move it to a USB stick, run %s.", r.Risk(), moveRecoveryLine)
 }
 
 func (e *env) warnOfSyncedRecovery(file string) {
-	if risk := synced.RecoveryRisk(filepath.Dir(file)); risk != "" {
+	if risk := disk.RecoveryRisk(filepath.Dir(file)); risk != "" {
 		e.warn(risk + " Print the file or move it to a USB stick. Then delete it from this folder and its recycle bin.")
 	}
 }
 
 func (e *env) stopBackups(s *sqlite.Store) error {
-	if err := autobackup.Stop(e.ctx, s); err != nil {
+	if err := backup.Stop(e.ctx, s); err != nil {
 		return err
 	}
 	return e.answer(backupsOut{}, func(p *paper) { p.f("Automatic backups are off. Your existing backups have been kept.\n") })
@@ -127,8 +127,8 @@ func (e *env) stopBackups(s *sqlite.Store) error {
 // backUpIfDue ends every command, and never changes its result.
 func (e *env) backUpIfDue() {
 	if e.ctx.Err() != nil { // a running node or sync has been stopped
-		e.warn(autobackup.BeforeClosing(e.store, e.time()))
+		e.warn(backup.BeforeClosing(e.store, e.time()))
 	} else {
-		e.warn(autobackup.MakeIfDue(e.ctx, e.store, backupplan.Routine, e.time()))
+		e.warn(backup.MakeIfDue(e.ctx, e.store, computer.Routine, e.time()))
 	}
 }

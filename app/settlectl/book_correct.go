@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
@@ -41,7 +41,7 @@ func (c *bookCorrectCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		preview, err := correction.Load(e.ctx, s, command, pay)
+		preview, err := phonecall.Load(e.ctx, s, command, pay)
 		if err != nil {
 			return err
 		}
@@ -89,15 +89,15 @@ func (e *env) correct(s *sqlite.Store, c bookings.CorrectBooking) (bookings.Book
 	return d, err
 }
 
-func (c *bookCorrectCmd) print(e *env, d *bookings.BookingDetail, preview correction.Preview) error {
+func (c *bookCorrectCmd) print(e *env, d *bookings.BookingDetail, preview phonecall.Preview) error {
 	saved := preview.Changes && !c.DryRun
 	return e.answer(struct {
-		Booking string            `json:"booking"`
-		State   string            `json:"state"`
-		Saved   bool              `json:"saved"`
-		Waits   bool              `json:"awaits_answer"`
-		Before  correction.Totals `json:"before"`
-		After   correction.Totals `json:"after"`
+		Booking string           `json:"booking"`
+		State   string           `json:"state"`
+		Saved   bool             `json:"saved"`
+		Waits   bool             `json:"awaits_answer"`
+		Before  phonecall.Totals `json:"before"`
+		After   phonecall.Totals `json:"after"`
 	}{d.Booking.String(), d.State.String(), saved, preview.Waits, preview.Before, preview.After}, func(p *paper) {
 		p.f("%s  %s: %s\n", short(d.Booking), d.Words(), line(d.RoomTitle))
 		for _, row := range preview.Rows() {

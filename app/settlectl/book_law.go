@@ -4,12 +4,12 @@ import (
 	"errors"
 	"io"
 
-	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
@@ -164,7 +164,7 @@ func (c *bookAgreementCmd) Run(e *env) error {
 			return err
 		}
 		if len(notices) > 0 && notices[0].LeftEarly {
-			e.say("%s", news.CheckSafe)
+			e.say("%s", notice.CheckSafe)
 		}
 		export := accesslog.OfAgreement(&d.Fold.Facts)
 		if err := e.exportFile(export, c.Out, func(w io.Writer) error { return write(w, agreement) }); err != nil {

@@ -6,10 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/internal/feature/ownroom"
-	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
@@ -116,7 +114,7 @@ func (c *bookRequestCmd) tellHost(e *env, s *sqlite.Store, request bookings.Requ
 		return nil, err
 	}
 	if !c.Told {
-		e.say("%s\n%s\nOnce you have told the host, run settlectl book request again with --told.", news.CheckSafe, first.Say)
+		e.say("%s\n%s\nOnce you have told the host, run settlectl book request again with --told.", notice.CheckSafe, first.Say)
 		return nil, nil
 	}
 	e.say("%s", first.Say)
@@ -129,7 +127,7 @@ func (e *env) printOwnBooking(s *sqlite.Store, id core.ID) error {
 		return err
 	}
 	if d.State == core.StateRequested {
-		e.say("This room is not booked yet. %s", ownroom.Waits)
+		e.say("This room is not booked yet. %s", phonecall.Waits)
 	}
 	e.warned = append(e.warned, d.Cautions...) // they were said before booking, in other words
 	return e.printBooking(&d, "")

@@ -3,7 +3,7 @@ package main
 import (
 	"errors"
 
-	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
@@ -23,16 +23,16 @@ func (c *bookStayedCmd) Run(e *env) error {
 	nights := core.Range{From: c.Arrive, To: c.Leave}
 	switch {
 	case c.No && nights == core.Range{}:
-		return c.simply(e, func(id core.ID) command.Command { return movedin.Never{Booking: id, Cancel: c.Cancel} })
+		return c.simply(e, func(id core.ID) command.Command { return probable.Never{Booking: id, Cancel: c.Cancel} })
 	case c.No || c.Cancel || c.Arrive.IsZero() || c.Leave.IsZero():
 		return usageError{errors.New("enter --arrive and --leave if the guest stayed, or --no if they did not")}
 	}
-	return c.simply(e, func(id core.ID) command.Command { return movedin.Stayed{Booking: id, Nights: nights} })
+	return c.simply(e, func(id core.ID) command.Command { return probable.Stayed{Booking: id, Nights: nights} })
 }
 
 // doUnasked runs a command, and warns of each stay that the window would have asked about.
 func (e *env) doUnasked(s *sqlite.Store, c command.Command) (command.Receipt, error) {
-	questions, _ := movedin.Questions(e.ctx, s, c) // advice must not get in the way of the command
+	questions, _ := probable.Questions(e.ctx, s, c) // advice must not get in the way of the command
 	receipt, err := e.doExplained(s, c)
 	if err != nil {
 		return receipt, err

@@ -7,13 +7,12 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/history"
-	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/history"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
@@ -134,7 +133,7 @@ func showBookings(p *paper, rows []bookings.BookingRow) {
 
 func bookingCells(rows []bookings.BookingRow) (cells [][]string) {
 	for _, r := range rows {
-		dates := stayed.Dates(r)
+		dates := bookings.Dates(r)
 		cells = append(cells, []string{short(r.Booking), r.Words(), dates.From.Short(), dates.To.Short(), r.AllGuests(), r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
 	}
 	return cells

@@ -2,9 +2,9 @@ package main
 
 import (
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -104,10 +104,10 @@ func (c *bundleImportCmd) Run(e *env) error {
 			}
 		}
 		if done.Removed {
-			e.say("%s", delivery.FromRemoved)
+			e.say("%s", computer.FromRemoved)
 		}
 		if done.IsOutdated() {
-			e.say("%s", delivery.FromOutdated)
+			e.say("%s", computer.FromOutdated)
 		}
 		if out.Copied > 0 {
 			e.say("The transfer file shows that the data folder on %s has been copied. "+

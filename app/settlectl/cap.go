@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -60,9 +60,9 @@ func (c *capShowCmd) Run(e *env) error {
 			}
 			today := core.DateOf(e.time())
 			p.f("The cap is %d%% of the average rent. It has applied since %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), line(policy.Source),
-				cmp.Or(rents.CautionFor(&policy.Cap), rooms.Age(&policy.Cap, today)), rooms.Note(policy.Services, today))
+				cmp.Or(rentcap.CautionFor(&policy.Cap), rooms.Age(&policy.Cap, today)), rooms.Note(policy.Services, today))
 			if policy.HomesOnly {
-				p.f("%s\n\n", rents.HomesOnlyNote)
+				p.f("%s\n\n", rentcap.HomesOnlyNote)
 			}
 			var cells [][]string
 			areas, _ := ref.AreasLocalFirst(sortedKeys(policy.Areas))

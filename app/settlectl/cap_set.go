@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
-	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -34,8 +34,8 @@ type capSetCmd struct {
 	DryRun         bool              `help:"Show the old and new caps without saving anything."`
 }
 
-func (c *capSetCmd) change(today core.Date) (change rents.Change, err error) {
-	change = rents.Change{AllAreas: c.AllAreas, BuiltIn: c.BuiltIn, Newer: c.Newer, Raise: c.Raise, HomesOnly: c.HomesOnly}
+func (c *capSetCmd) change(today core.Date) (change rentcap.Change, err error) {
+	change = rentcap.Change{AllAreas: c.AllAreas, BuiltIn: c.BuiltIn, Newer: c.Newer, Raise: c.Raise, HomesOnly: c.HomesOnly}
 	if c.Bills != "" {
 		bills, err := parsePence(c.Bills)
 		if err != nil {
@@ -54,7 +54,7 @@ func (c *capSetCmd) change(today core.Date) (change rents.Change, err error) {
 			if err != nil {
 				return change, usageError{fmt.Errorf("%s: %w", line(clip(area)), err)}
 			}
-			change.Averages = append(change.Averages, rents.Average{Area: area, Week: week, New: i == 1})
+			change.Averages = append(change.Averages, rentcap.Average{Area: area, Week: week, New: i == 1})
 		}
 	}
 	if path := cmp.Or(c.Rates, c.Averages); path != "" {
@@ -81,7 +81,7 @@ func (c *capSetCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		proposal, err := rents.Propose(ref, versions, change)
+		proposal, err := rentcap.Propose(ref, versions, change)
 		if err != nil {
 			return err
 		}
@@ -108,7 +108,7 @@ type capChangeOut struct {
 	New  core.Pence `json:"new_cap_week_pence"`
 }
 
-func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rents.Proposal) error {
+func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rentcap.Proposal) error {
 	policy := proposal.Policy()
 	rooms, err := s.RoomsOver(e.ctx, proposal.Cap)
 	if err != nil {
@@ -137,6 +137,6 @@ func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rents.Proposal) er
 		}
 		p.f("%s %d%% of the average rent from %s.\nAreas with a new cap: %d. Live rooms over the cap: %d of %d.\n",
 			cmp.Or(known(c.DryRun, "Nothing has been saved. The cap would be"), "The cap is"), policy.Percent, policy.From.Long(), len(changes), rooms.Over, rooms.Live)
-		lines(p, "Note:", rents.CautionFor(&policy.Cap), "Warning:", proposal.Older)
+		lines(p, "Note:", rentcap.CautionFor(&policy.Cap), "Warning:", proposal.Older)
 	})
 }

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -40,7 +40,7 @@ func (c *closeCmd) Run(e *env) error {
 			return err
 		}
 		if c.Reason == core.ReasonAddedByMistake {
-			for _, stay := range correction.StaysOf(&d) {
+			for _, stay := range phonecall.StaysOf(&d) {
 				e.say("Their stay in %s still counts in reports and rent owed. If it never happened, run:\n    %s",
 					line(stay.Words), commandLine(stay.Remove))
 			}

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // colleagueCmd keeps the international colleagues who have no flight or stay in Settle.

@@ -6,9 +6,9 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )

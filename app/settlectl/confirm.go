@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/term"
 
-	"settle.example/settle/app/internal/location"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -45,11 +45,11 @@ func (e *env) isAttended() bool {
 // checkPrivate warns before personal details are saved in the shared folder, which syncs at once. A person at a terminal
 // is asked first. A script continues, so that a nightly backup does not stop.
 func (e *env) checkPrivate(path string) error {
-	if path == "" || e.warnedOfShared || !location.IsShared(e.ctx, e.store, path) {
+	if path == "" || e.warnedOfShared || !savefile.IsShared(e.ctx, e.store, path) {
 		return nil
 	}
 	e.warnedOfShared = true
-	e.say("%s is in your scheme’s shared folder. %s Keep personal details somewhere private.", line(path), location.WhoCanOpen)
+	e.say("%s is in your scheme’s shared folder. %s Keep personal details somewhere private.", line(path), savefile.WhoCanOpen)
 	if !e.isAttended() {
 		return nil
 	}

@@ -3,10 +3,9 @@ package main
 import (
 	"maps"
 
-	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/directory"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -21,12 +20,12 @@ func (c *importDirectoryCmd) Run(e *env) error {
 	if c.Source != "" {
 		e.say("You do not need --source for the directory, so Settle has ignored it. Entries are matched by their ID or name.")
 	}
-	c.prepare = func(l *imports.List) error {
-		l.Answers.All = map[string]string{imports.Directory.OrgField: c.Org}
+	c.prepare = func(l *intake.List) error {
+		l.Answers.All = map[string]string{intake.Directory.OrgField: c.Org}
 		maps.Copy(l.Answers.All, c.All)
 		return nil
 	}
-	return c.run(e, imports.Directory)
+	return c.run(e, intake.Directory)
 }
 
 type directoryExportCmd struct {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
@@ -195,5 +195,5 @@ func (e *env) reference() (*assets.Reference, error) {
 
 // writeFile writes a file atomically.
 func (e *env) writeFile(path string, write func(io.Writer) error) error {
-	return wholefile.Write(e.ctx, path, path, write)
+	return savefile.Write(e.ctx, path, path, write)
 }

@@ -3,11 +3,11 @@ package main
 import (
 	"slices"
 
-	"settle.example/settle/app/internal/cell"
-	"settle.example/settle/app/internal/records"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/export"
+	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -28,7 +28,7 @@ func (c *exportCmd) Run(e *env) error {
 		if err := e.checkPrivate(c.Folder); err != nil {
 			return err
 		}
-		saved, err := records.Save(e.ctx, s, c.Folder, records.Options{All: c.All, Today: core.DateOf(e.time()), Reference: ref})
+		saved, err := export.Save(e.ctx, s, c.Folder, export.Options{All: c.All, Today: core.DateOf(e.time()), Reference: ref})
 		if err != nil {
 			return err
 		}
@@ -72,4 +72,4 @@ func (c *exportCmd) Run(e *env) error {
 }
 
 // Short names, because most commands use them.
-var known, orNothing, pounds, yesNo = cell.If, cell.Number, cell.Pounds, cell.YesNo
+var known, orNothing, pounds, yesNo = report.If, report.Number, report.Pounds, report.YesNo

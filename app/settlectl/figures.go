@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/progress"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -25,7 +25,7 @@ type figuresYear int
 
 // UnmarshalText reads 2026 or 2025/26.
 func (y *figuresYear) UnmarshalText(text []byte) error {
-	year, err := assess.ParseYear(string(text))
+	year, err := progress.ParseYear(string(text))
 	*y = figuresYear(year)
 	return err
 }
@@ -41,14 +41,14 @@ type workforceOut struct {
 	ByGroup map[string]map[string]float64 `json:"survey_percent_by_group"`
 }
 
-func workforceOutOf(y assess.Year) workforceOut {
+func workforceOutOf(y progress.Year) workforceOut {
 	out := workforceOut{y.Org, y.Year, map[string]map[string]any{}, map[string]float64{}, y.Source, map[string]map[string]float64{}}
 	for group, figures := range y.Groups {
 		values := map[string]any{}
 		for measure := range figures.Counts {
 			values[measure] = number(y.Count(group, measure))
 		}
-		for name, measure := range map[string]string{"turnover_percent": assess.Leavers, "progression_percent": assess.Promoted} {
+		for name, measure := range map[string]string{"turnover_percent": progress.Leavers, "progression_percent": progress.Promoted} {
 			if percent, ok := y.Rate(group, measure); ok {
 				values[name] = percent
 			}
@@ -58,9 +58,9 @@ func workforceOutOf(y assess.Year) workforceOut {
 		}
 		out.Groups[group] = values
 	}
-	for _, g := range assess.SurveyGroups {
+	for _, g := range progress.SurveyGroups {
 		results := map[string]float64{}
-		for _, q := range assess.SurveyQuestions {
+		for _, q := range progress.SurveyQuestions {
 			if tenths, given := y.Result(g.Key, q.Key); given {
 				results[q.Key] = float64(tenths) / 10
 				out.ByGroup[cmp.Or(g.Key, "not_recorded")] = results
@@ -68,11 +68,11 @@ func workforceOutOf(y assess.Year) workforceOut {
 		}
 	}
 	maps.Copy(out.Survey, out.ByGroup["not_recorded"])
-	maps.Copy(out.Survey, out.ByGroup[assess.AllStaff])
+	maps.Copy(out.Survey, out.ByGroup[progress.AllStaff])
 	return out
 }
 
-func (e *env) showFigures(name string, years []assess.Year) error {
+func (e *env) showFigures(name string, years []progress.Year) error {
 	out := []workforceOut{}
 	for _, y := range years {
 		out = append(out, workforceOutOf(y))
@@ -92,13 +92,13 @@ func (e *env) showFigures(name string, years []assess.Year) error {
 				p.f("%s\n", line(text))
 			}
 		}
-		p.f("%s\n", assess.FiguresNote)
+		p.f("%s\n", progress.FiguresNote)
 	})
 }
 
-func (e *env) saveFigures(chosen organisation, years []assess.Year, dryRun bool) error {
-	return e.withProgress(chosen, func(s *sqlite.Store, p *assess.Progress, org string) error {
-		save := assess.SaveFigures{Org: org, Years: years}
+func (e *env) saveFigures(chosen organisation, years []progress.Year, dryRun bool) error {
+	return e.withProgress(chosen, func(s *sqlite.Store, p *progress.Progress, org string) error {
+		save := progress.SaveFigures{Org: org, Years: years}
 		stored, err := p.Preview(save)
 		if err != nil {
 			return err
@@ -116,7 +116,7 @@ type figuresShowCmd struct{ ownOrgFlag }
 
 // Run shows the figures.
 func (c *figuresShowCmd) Run(e *env) error {
-	return e.withProgress(c.Org, func(_ *sqlite.Store, p *assess.Progress, org string) error {
+	return e.withProgress(c.Org, func(_ *sqlite.Store, p *progress.Progress, org string) error {
 		return e.showFigures(p.Name(org), p.Years(org))
 	})
 }
@@ -138,11 +138,11 @@ type figuresSetCmd struct {
 
 // Run saves the figures, and keeps the others of that year.
 func (c *figuresSetCmd) Run(e *env) error {
-	y := assess.NewYear(int(c.Year))
+	y := progress.NewYear(int(c.Year))
 	y.Source = c.Source
-	group, err := assess.ParseGroup(c.Group)
-	if err := cmp.Or(err, y.SetCount(group, assess.Headcount, c.Headcount), y.SetCount(group, assess.Leavers, c.Leavers),
-		y.SetCount(group, assess.Promoted, c.Promoted), y.SetReason(group, c.Reason), y.SetSurvey(group, "harassment", c.Harassment),
+	group, err := progress.ParseGroup(c.Group)
+	if err := cmp.Or(err, y.SetCount(group, progress.Headcount, c.Headcount), y.SetCount(group, progress.Leavers, c.Leavers),
+		y.SetCount(group, progress.Promoted, c.Promoted), y.SetReason(group, c.Reason), y.SetSurvey(group, "harassment", c.Harassment),
 		y.SetSurvey(group, "discrimination", c.Discrimination), y.SetSurvey(group, "progression", c.Progression),
 		y.SetSurvey(group, "speak_up", c.SpeakUp)); err != nil {
 		return usageError{err}
@@ -150,7 +150,7 @@ func (c *figuresSetCmd) Run(e *env) error {
 	if y.Empty() && y.Source == "" {
 		return usageError{errors.New("enter at least one figure, like --headcount 420")}
 	}
-	return e.saveFigures(c.Org, []assess.Year{y}, false)
+	return e.saveFigures(c.Org, []progress.Year{y}, false)
 }
 
 type figuresImportCmd struct {
@@ -195,13 +195,13 @@ type figuresRemoveCmd struct {
 
 // Run removes the year.
 func (c *figuresRemoveCmd) Run(e *env) error {
-	return e.withProgress(c.Org, func(s *sqlite.Store, p *assess.Progress, org string) error {
+	return e.withProgress(c.Org, func(s *sqlite.Store, p *progress.Progress, org string) error {
 		year := int(c.Year)
-		if !slices.ContainsFunc(p.Years(org), func(y assess.Year) bool { return y.Year == year }) {
+		if !slices.ContainsFunc(p.Years(org), func(y progress.Year) bool { return y.Year == year }) {
 			return core.Errorf(core.NotFound, "There are no figures for %d. Run settlectl figures to see "+
 				"which years have figures.", year)
 		}
-		if _, err := e.do(s, assess.SaveFigures{Org: org, Years: []assess.Year{assess.NewYear(year)}, Replace: true}); err != nil {
+		if _, err := e.do(s, progress.SaveFigures{Org: org, Years: []progress.Year{progress.NewYear(year)}, Replace: true}); err != nil {
 			return err
 		}
 		return e.answer(map[string]int{"removed": year}, func(p *paper) { p.f("Removed the figures for %d.\n", year) })

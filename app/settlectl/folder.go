@@ -5,11 +5,11 @@ import (
 	"errors"
 	"time"
 
-	"settle.example/settle/app/internal/folder"
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/app/replication/folder"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -36,7 +36,7 @@ func folderOutOf(r folder.Report) folderOut {
 func (c *folderUseCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, _ command.Me) error {
 		report, err := replication.SharedFolder(s, nil).Use(e.ctx, c.Path, c.New)
-		if errors.Is(err, delivery.ErrUnfamiliarFolder) {
+		if errors.Is(err, computer.ErrUnfamiliarFolder) {
 			return core.Errorf(core.Refused, "%s To use it anyway, add --new.", line(core.Sentence(err)))
 		}
 		if err != nil {
@@ -83,7 +83,7 @@ func (e *env) sayProblems(r folder.Report) error {
 
 // askForFolder tells someone who has just joined about the folder in their invitation.
 func (e *env) askForFolder(s *sqlite.Store) error {
-	name, err := s.Setting(e.ctx, delivery.SettingFolderAsked)
+	name, err := s.Setting(e.ctx, computer.SettingFolderAsked)
 	if name != "" {
 		e.say("Your colleagues share changes through a folder called “%s”. To use it, run settlectl folder use PATH.", line(name))
 	}
@@ -161,7 +161,7 @@ func (e *env) printPass(s *sqlite.Store, report folder.Report, out syncOut, befo
 
 // remindOfFolder follows a removal.
 func (e *env) remindOfFolder(s *sqlite.Store, advice string) {
-	if path, _ := s.Setting(e.ctx, delivery.SettingFolder); path != "" { // the removal itself has been saved
+	if path, _ := s.Setting(e.ctx, computer.SettingFolder); path != "" { // the removal itself has been saved
 		e.warn(advice)
 	}
 }

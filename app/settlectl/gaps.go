@@ -5,12 +5,12 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // gapsCmd lists what is missing for whom.

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"strings"
 
-	"settle.example/settle/app/internal/guarantees"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -35,10 +35,10 @@ func (c *guaranteesCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		all, err := guarantees.Read(e.ctx, s)
-		r := guarantees.Report(all, ref, e.time()).MadeBy(me)
+		all, err := payment.GuaranteesRead(e.ctx, s)
+		r := payment.Report(all, ref, e.time()).MadeBy(me)
 		if err == nil && c.Out != "" {
-			err = e.exportFile(accesslog.Of(accesslog.Guarantees, len(all)), c.Out, guarantees.Writer(r, c.Out))
+			err = e.exportFile(accesslog.Of(accesslog.Guarantees, len(all)), c.Out, payment.Writer(r, c.Out))
 		}
 		if err != nil {
 			return err

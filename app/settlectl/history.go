@@ -1,8 +1,8 @@
 package main
 
 import (
-	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/history"
 	"settle.example/settle/marketplace/sqlite"
 )
 

@@ -5,9 +5,8 @@ import (
 	"os"
 	"slices"
 
-	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -103,7 +102,7 @@ func (c *importPeopleCmd) importEmails(e *env, s *sqlite.Store, t *intake.Table,
 
 // applyWithPhotos saves the offers, unless this is a dry run. Its notes say what has become of their attachments.
 func (c *importPeopleCmd) applyWithPhotos(e *env, s *sqlite.Store, t *intake.Table, all *intake.SignUps) (_ []photoOut, notes []string, _ error) {
-	set, err := offerphotos.Read(e.ctx, t, c.paths, c.pasted)
+	set, err := intake.Read(e.ctx, t, c.paths, c.pasted)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -4,14 +4,12 @@ import (
 	"os"
 	"path/filepath"
 
-	"settle.example/settle/app/internal/copies"
-	"settle.example/settle/app/internal/imports"
-	"settle.example/settle/app/internal/location"
-	"settle.example/settle/app/mailmerge"
+	"settle.example/settle/app/invite"
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/cannotsave"
+	"settle.example/settle/app/savefile"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -29,27 +27,27 @@ func (c *importPeopleCmd) Run(e *env) error {
 		if err := e.openStore(); err != nil {
 			return err
 		}
-		if err := location.RefuseInvitation(e.ctx, e.store, c.Invite); err != nil {
+		if err := savefile.RefuseInvitation(e.ctx, e.store, c.Invite); err != nil {
 			return err
 		}
 		if err := os.MkdirAll(c.Invite, 0o700); err != nil {
-			return core.Errorf(core.Invalid, "%s", line(cannotsave.Folder(c.Invite, err)))
+			return core.Errorf(core.Invalid, "%s", line(disk.Folder(c.Invite, err)))
 		}
 		c.afterwards = func(s *sqlite.Store, p *intake.Plan, a *importAnswer) error { return c.invite(e, s, p, a) }
 	}
 	c.emails = c.importEmails
-	return c.run(e, imports.People)
+	return c.run(e, intake.People)
 }
 
 func (c *importPeopleCmd) invite(e *env, s *sqlite.Store, p *intake.Plan, a *importAnswer) (err error) {
-	job := mailmerge.Job{Path: filepath.Join(c.Invite, mailmerge.FileName), Until: core.InstantOf(e.time().AddDate(0, 0, mailmerge.Days))}
+	job := invite.Job{Path: filepath.Join(c.Invite, invite.FileName), Until: core.InstantOf(e.time().AddDate(0, 0, invite.Days))}
 	if job.People, err = p.Members(e.ctx, s); err != nil {
 		return err
 	}
 	if job.Addresses, err = replication.Nodes(e.ctx, s, e.time()); err != nil {
 		return err
 	}
-	notice, err := safety.Read(e.ctx, s, copies.ForList, job.People)
+	notice, err := safety.Read(e.ctx, s, safety.ForList, job.People)
 	if err != nil {
 		return err
 	}

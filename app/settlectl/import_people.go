@@ -1,10 +1,10 @@
 package main
 
 import (
-	"settle.example/settle/internal/differ"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -14,7 +14,7 @@ func (e *env) join(s *sqlite.Store, id core.ID, other string) (core.ID, error) {
 	if err != nil {
 		return id, err
 	}
-	var choices differ.Choices
+	var choices written.Choices
 	r, err := s.Do(e.ctx, amend.SamePerson{Arrival: id, Other: twin, Choices: &choices})
 	if err != nil {
 		return id, err
@@ -24,7 +24,7 @@ func (e *env) join(s *sqlite.Store, id core.ID, other string) (core.ID, error) {
 }
 
 // nameDropped reports the values that a merge has not kept.
-func (e *env) nameDropped(choices *differ.Choices) {
+func (e *env) nameDropped(choices *written.Choices) {
 	for _, d := range choices.Found {
 		e.warn(d.Sentence())
 	}

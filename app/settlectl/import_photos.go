@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/intake"
 )
 
 // photoFlags choose among the photos in offer emails.
@@ -21,7 +21,7 @@ type photoOut struct {
 }
 
 // choose marks the photos to keep, and lists them all.
-func (f photoFlags) choose(e *env, set offerphotos.Set) (out []photoOut, _ error) {
+func (f photoFlags) choose(e *env, set intake.Set) (out []photoOut, _ error) {
 	known := []string{"all"}
 	for i, p := range set.Photos {
 		names := []string{"all", strconv.Itoa(i + 1), p.Name}
@@ -36,7 +36,7 @@ func (f photoFlags) choose(e *env, set offerphotos.Set) (out []photoOut, _ error
 		}
 	}
 	if len(out) > 0 && len(f.Photos) == 0 {
-		e.say("To keep photos, add --photos with their numbers, or --photos all. %s", offerphotos.Warning)
+		e.say("To keep photos, add --photos with their numbers, or --photos all. %s", intake.Warning)
 	}
 	return out, nil
 }

@@ -9,15 +9,14 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/app/internal/imports"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
-	"settle.example/settle/marketplace/match"
-	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/notice/reply"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // importRepliesCmd imports the answers that came by email.
@@ -176,7 +175,7 @@ func (c *importRepliesCmd) importOffers(e *env, mail reply.Mail) error {
 	if plan.Offers() == "" {
 		return core.Errorf(core.Invalid, "Settle cannot read an offer in these emails. Leave out --offers to list them.")
 	}
-	t, err := intake.ReadList("The emails", []byte(plan.Offers()), "", imports.People.Columns)
+	t, err := intake.ReadList("The emails", []byte(plan.Offers()), "", intake.People.Columns)
 	if err != nil {
 		return err
 	}
@@ -184,7 +183,7 @@ func (c *importRepliesCmd) importOffers(e *env, mail reply.Mail) error {
 		DryRun: c.DryRun, Rejects: c.Rejects, All: c.All, paths: plan.OfferFiles(), pasted: c.pasted.Bytes(),
 	}}
 	people.emails = people.importEmails
-	return people.importTable(e, imports.People, t)
+	return people.importTable(e, intake.People, t)
 }
 
 // sayUnreadOffers names the files and offers that an import of offers leaves out.

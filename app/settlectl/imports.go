@@ -5,11 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/app/internal/imports"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -27,7 +26,7 @@ type importFlags struct {
 	paths  []string // the files that were read
 	pasted []byte   // standard input, if it was read
 
-	prepare    func(*imports.List) error                                      // adds what the command's other flags say
+	prepare    func(*intake.List) error                                       // adds what the command's other flags say
 	afterwards func(*sqlite.Store, *intake.Plan, *importAnswer) error         // runs once the rows are stored
 	emails     func(*env, *sqlite.Store, *intake.Table, intake.Answers) error // imports offer emails instead, if it is set
 }
@@ -40,13 +39,13 @@ type importRoomsCmd struct {
 
 // Run imports them.
 func (c *importRoomsCmd) Run(e *env) error {
-	c.prepare = func(l *imports.List) (err error) {
+	c.prepare = func(l *intake.List) (err error) {
 		if c.Unavailable != "" {
 			l.Unavailable, err = intake.ReadListFile(c.Unavailable, "", intake.UnavailableColumns)
 		}
 		return err
 	}
-	return c.run(e, imports.Rooms)
+	return c.run(e, intake.Rooms)
 }
 
 // importArrivalsCmd imports arrivals.
@@ -54,7 +53,7 @@ type importArrivalsCmd struct{ importFlags }
 
 // Run imports them.
 func (c *importArrivalsCmd) Run(e *env) error {
-	return c.run(e, imports.Arrivals)
+	return c.run(e, intake.Arrivals)
 }
 
 // importOffersCmd imports what volunteers offer.
@@ -62,7 +61,7 @@ type importOffersCmd struct{ importFlags }
 
 // Run imports them.
 func (c *importOffersCmd) Run(e *env) error {
-	return c.run(e, imports.Offers)
+	return c.run(e, intake.Offers)
 }
 
 // importStaysCmd imports stays.
@@ -70,11 +69,11 @@ type importStaysCmd struct{ importFlags }
 
 // Run imports them.
 func (c *importStaysCmd) Run(e *env) error {
-	return c.run(e, imports.Stays)
+	return c.run(e, intake.Stays)
 }
 
 // run reads the file, plans the import, applies it unless it is a dry run, and prints the result.
-func (c *importFlags) run(e *env, kind imports.Kind) error {
+func (c *importFlags) run(e *env, kind intake.Kind) error {
 	t, err := c.table(e, kind.Columns)
 	if err != nil {
 		return err
@@ -82,7 +81,7 @@ func (c *importFlags) run(e *env, kind imports.Kind) error {
 	return c.importTable(e, kind, t)
 }
 
-func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) error {
+func (c *importFlags) importTable(e *env, kind intake.Kind, t *intake.Table) error {
 	if err := c.check(t, kind.Columns); err != nil {
 		return err
 	}
@@ -95,7 +94,7 @@ func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) er
 		if t.FromEmail() && c.emails != nil {
 			return c.emails(e, s, t, answers)
 		}
-		p, err := c.plan(e, s, kind, imports.List{Table: t, Answers: answers, Source: c.Source})
+		p, err := c.plan(e, s, kind, intake.List{Table: t, Answers: answers, Source: c.Source})
 		if core.CodeOf(err) == core.Invalid {
 			return c.explainRefusal(e, t, kind.Columns, answers, err)
 		}
@@ -118,7 +117,7 @@ func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) er
 		}
 		c.printProblems(e, p)
 		answer := c.answerFor(t, p, result)
-		if kind.Name == imports.Stays.Name {
+		if kind.Name == intake.Stays.Name {
 			answer.Requested = &result.Requested
 		}
 		if c.afterwards != nil {
@@ -153,7 +152,7 @@ func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) er
 	})
 }
 
-func (c *importFlags) plan(e *env, s *sqlite.Store, kind imports.Kind, l imports.List) (*intake.Plan, error) {
+func (c *importFlags) plan(e *env, s *sqlite.Store, kind intake.Kind, l intake.List) (*intake.Plan, error) {
 	if c.prepare != nil {
 		if err := c.prepare(&l); err != nil {
 			return nil, err

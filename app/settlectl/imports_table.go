@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 )
 
 // importAnswer is an import's result.

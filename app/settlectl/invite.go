@@ -9,9 +9,8 @@ import (
 
 	qrcode "github.com/skip2/go-qrcode"
 
-	"settle.example/settle/app/internal/copies"
-	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -89,7 +88,7 @@ func (c *inviteCmd) Run(e *env) error {
 		if err := e.warnOfAccess(s, me, command, person); err != nil {
 			return err
 		}
-		notice, err := safety.Read(e.ctx, s, copies.ForMember, person)
+		notice, err := safety.Read(e.ctx, s, safety.ForMember, person)
 		if err != nil {
 			return err
 		}
@@ -124,7 +123,7 @@ func (c *inviteCmd) allowForFolder(e *env, s *sqlite.Store) error {
 	if path, err := shared.Path(e.ctx); err != nil || path == "" {
 		return err
 	}
-	if err := location.RefuseInvitation(e.ctx, s, c.Out); err != nil || len(c.Address) > 0 {
+	if err := savefile.RefuseInvitation(e.ctx, s, c.Out); err != nil || len(c.Address) > 0 {
 		return err
 	}
 	c.Records = true

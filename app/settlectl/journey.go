@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -190,7 +189,7 @@ func (c *tickArgs) tick(e *env, state core.StepState) error {
 				"To change the date, first run: %s", words("journey undo", short(j.Arrival), c.Step))
 		}
 		if c.Step == core.DayStart && (state == core.StepDone || state == core.StepPlanned && !on.IsZero()) {
-			return []command.Command{resident.Start{Arrival: j.Arrival, FirstDay: cmp.Or(on, j.Today)}}, nil
+			return []command.Command{arrivals.Start{Arrival: j.Arrival, FirstDay: cmp.Or(on, j.Today)}}, nil
 		}
 		tick := j.Tick(c.Step, state, on)
 		if c.Step == core.StepPack && state == core.StepDone && j.Leads {

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"io"
 
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/app/backup"
 	"settle.example/settle/app/mail"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
@@ -203,7 +203,7 @@ func (c *statusCmd) Run(e *env) error {
 		if !shared.SharedAt.IsZero() {
 			sharedAt = instant(core.InstantOf(shared.SharedAt))
 		}
-		backups, err := autobackup.Plan(e.ctx, s)
+		backups, err := backup.Plan(e.ctx, s)
 		if err != nil {
 			return err
 		}
@@ -238,7 +238,7 @@ func (c *statusCmd) Run(e *env) error {
 
 			Mail mail.Status `json:"mail,omitzero"`
 
-			Route         delivery.Route `json:"shares_by,omitempty"`
+			Route         computer.Route `json:"shares_by,omitempty"`
 			NoNews        bool           `json:"no_news,omitempty"`
 			Behind        bool           `json:"behind,omitempty"`
 			NotSending    bool           `json:"changes_not_received,omitempty"`
@@ -279,13 +279,13 @@ func (c *statusCmd) Run(e *env) error {
 }
 
 // deliveryWords says how far this computer's changes have got. Some sentences may be empty.
-func deliveryWords(s replication.Status, standing delivery.Standing) (said []string) {
-	if standing.Route != delivery.Folder || s.Waits() > 0 {
+func deliveryWords(s replication.Status, standing computer.Standing) (said []string) {
+	if standing.Route != computer.Folder || s.Waits() > 0 {
 		said = append(said, sharedWords(s))
 	}
 	said = append(said, standing.Reached(), line(standing.FolderProblem))
-	if standing.Route == delivery.Hand && s.Waits() > 0 {
-		said = append(said, delivery.UntilFileReturns)
+	if standing.Route == computer.Hand && s.Waits() > 0 {
+		said = append(said, computer.UntilFileReturns)
 	}
 	return append(said, standing.Advice())
 }

@@ -5,9 +5,8 @@ import (
 	"errors"
 	"strings"
 
-	"settle.example/settle/app/internal/listfile"
-	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/internal/feature/stayed"
+	"settle.example/settle/app/savefile"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -21,7 +20,7 @@ type listFlag struct {
 }
 
 // saveList takes headings as [table] does. It does nothing without the flag.
-func (f listFlag) saveList(e *env, kind listfile.Kind, headings string, rows [][]report.Cell) error {
+func (f listFlag) saveList(e *env, kind savefile.Kind, headings string, rows [][]report.Cell) error {
 	if f.Out == "" {
 		return nil
 	}
@@ -29,7 +28,7 @@ func (f listFlag) saveList(e *env, kind listfile.Kind, headings string, rows [][
 	if err != nil {
 		return err
 	}
-	file := listfile.List{Kind: kind, Headings: strings.Split(headings, "|"), Rows: rows}
+	file := savefile.List{Kind: kind, Headings: strings.Split(headings, "|"), Rows: rows}
 	write := file.Writer(report.FormatOf(f.Out), me, e.time())
 	if write == nil {
 		return usageError{errors.New("the file name for --out must end in .xlsx or .pdf")}
@@ -48,36 +47,36 @@ func (f listFlag) saveMembers(e *env, members []query.MemberRow) error {
 	var rows [][]report.Cell
 	for _, m := range members {
 		contact := contacts[m.Person.ID]
-		rows = append(rows, listfile.Texts(m.Name, m.Person.Org, contact.Email, contact.Phone, strings.Join(m.Person.Roles.Names(), ", ")))
+		rows = append(rows, savefile.Texts(m.Name, m.Person.Org, contact.Email, contact.Phone, strings.Join(m.Person.Roles.Names(), ", ")))
 	}
-	return f.saveList(e, listfile.People, "NAME|ORGANISATION|EMAIL|PHONE|ROLES", rows)
+	return f.saveList(e, savefile.People, "NAME|ORGANISATION|EMAIL|PHONE|ROLES", rows)
 }
 
-func (f listFlag) saveBookings(e *env, bookings []bookings.BookingRow) error {
+func (f listFlag) saveBookings(e *env, theBookings []bookings.BookingRow) error {
 	if f.Out == "" {
 		return nil
 	}
 	const status, firstNight, leaves, rent = 1, 2, 3, 7 // in bookingHeadings
 	var rows [][]report.Cell
-	for i, printed := range bookingCells(bookings) {
-		b, row := &bookings[i], listfile.Texts(printed...)
+	for i, printed := range bookingCells(theBookings) {
+		b, row := &theBookings[i], savefile.Texts(printed...)
 		row[status] = savedStatus(cmp.Or(b.Gap.Words(), b.Status()))
-		row[firstNight] = listfile.Day(stayed.Dates(*b).From)
-		row[leaves] = listfile.Day(stayed.Dates(*b).To)
+		row[firstNight] = savefile.Day(bookings.Dates(*b).From)
+		row[leaves] = savefile.Day(bookings.Dates(*b).To)
 		row[rent] = report.Pence(int64(b.Week))
 		rows = append(rows, row)
 	}
-	return f.saveList(e, listfile.Bookings, bookingHeadings, rows)
+	return f.saveList(e, savefile.Bookings, bookingHeadings, rows)
 }
 
 // saveArrivals adds columns that would not fit in a terminal.
-func (f listFlag) saveArrivals(e *env, arrivals []guests.ArrivalRow, printed [][]string) error {
+func (f listFlag) saveArrivals(e *env, theArrivals []guests.ArrivalRow, printed [][]string) error {
 	if f.Out == "" {
 		return nil
 	}
-	people := make([]core.ID, len(arrivals))
-	for i := range arrivals {
-		people[i] = arrivals[i].Arrival
+	people := make([]core.ID, len(theArrivals))
+	for i := range theArrivals {
+		people[i] = theArrivals[i].Arrival
 	}
 	starters, err := e.store.Starters(e.ctx, people)
 	if err != nil {
@@ -89,22 +88,22 @@ func (f listFlag) saveArrivals(e *env, arrivals []guests.ArrivalRow, printed [][
 	}
 	const lands, airport, nights, bed = 4, 5, 6, 7 // in arrivalHeadings
 	var rows [][]report.Cell
-	for i := range arrivals {
-		a, row := &arrivals[i], listfile.Texts(printed[i]...)
-		row[lands] = listfile.Day(a.At.Date())
+	for i := range theArrivals {
+		a, row := &theArrivals[i], savefile.Texts(printed[i]...)
+		row[lands] = savefile.Day(a.At.Date())
 		if !core.MayLackTime(a.At) { // so that a day's landings sort by time
 			row[lands] = report.Date(a.At.Time().In(core.London))
 		}
 		row[bed] = savedStatus(printed[i][bed])
 		row[nights] = report.Int(int64(a.Nights))
-		clock := listfile.LandingTime(a.At)
+		clock := savefile.LandingTime(a.At)
 		if starters[a.Arrival].InUK {
-			clock, row[airport] = report.Text(""), report.Text(resident.Label)
+			clock, row[airport] = report.Text(""), report.Text(arrivals.Label)
 		}
-		row = append(append(row, clock), listfile.StarterCells(starters[a.Arrival])...)
+		row = append(append(row, clock), savefile.StarterCells(starters[a.Arrival])...)
 		rows = append(rows, append(row, report.Text(ref.StaffGroupLabel(core.PlainGroup(a.Group)))))
 	}
-	return f.saveList(e, listfile.Arrivals, arrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY|JOB", rows)
+	return f.saveList(e, savefile.Arrivals, arrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY|JOB", rows)
 }
 
 // savedStatus keeps the released word, which people's spreadsheets filter by.

@@ -4,15 +4,14 @@ import (
 	"cmp"
 	"math"
 
-	"settle.example/settle/internal/household"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
-	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/written"
 )
 
 // listingCmd is what a host does with their rooms.
@@ -138,7 +137,7 @@ func (c *listingAddCmd) Run(e *env) error {
 		}
 		receipt, err := e.do(s, rooms.ListRoom{
 			Facts: facts, Words: c.checked(e, rooms.RoomWords{
-				Title: c.Title, Description: c.Description, HouseRules: c.Rules, Notes: c.livingFlags.over(household.Notes{}),
+				Title: c.Title, Description: c.Description, HouseRules: c.Rules, Notes: c.livingFlags.over(rooms.Notes{}),
 			}, facts.Supply, known),
 			Contact: rooms.RoomContact{Phone: c.Phone, Email: c.Email, DoorNotes: c.DoorNotes},
 			Safety:  c.safetyFlags.over(rooms.RoomSafety{}), Declared: c.declareFlags.over(core.Declaration{}),
@@ -353,7 +352,7 @@ func (c *listingClaimCmd) Run(e *env) error {
 		}
 		var claim command.Command = rooms.ClaimRoom{Room: id, Home: home}
 		if home.IsZero() {
-			claim = roomoffer.Claim{Room: id}
+			claim = offering.Claim{Room: id}
 		}
 		if err := c.do(e, s, claim); err != nil {
 			return err

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"strings"
 
-	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -102,10 +102,10 @@ func (c *listingDeclareCmd) correctOtherRooms(e *env, s *sqlite.Store, id core.I
 	if err != nil {
 		return nil, nil, err
 	}
-	others, err := roomoffer.SameHouse(e.ctx, s, &d)
+	others, err := offering.SameHouse(e.ctx, s, &d)
 	for _, other := range others {
 		was := other.SafetyAnswers()
-		if is := roomoffer.CorrectChecks(d.SafetyAnswers(), c.safetyFlags.over(d.SafetyAnswers()), was); is != was {
+		if is := offering.CorrectChecks(d.SafetyAnswers(), c.safetyFlags.over(d.SafetyAnswers()), was); is != was {
 			all = append(all, rooms.ChangeRoom{Room: other.ID, Facts: other.Facts, Safety: &is, Was: &other})
 			titles = append(titles, "“"+line(other.Title)+"”")
 		}
@@ -119,12 +119,12 @@ func (c *listingDeclareCmd) nameOtherRooms(e *env, s *sqlite.Store, d *rooms.Roo
 	if given == (rooms.RoomSafety{}) {
 		return
 	}
-	others, err := roomoffer.SameHouse(e.ctx, s, d)
+	others, err := offering.SameHouse(e.ctx, s, d)
 	if err != nil { // the change has been saved
 		e.warn("Settle could not check for other rooms at this address. " + core.Sentence(err))
 	}
 	for i, other := range others {
-		if _, behind := roomoffer.ShareChecks(rooms.RoomSafety{}, given, &others[i]); behind {
+		if _, behind := offering.ShareChecks(rooms.RoomSafety{}, given, &others[i]); behind {
 			e.say("“%s” is at the same address, and does not have these dates. To add them, use the same options with: settlectl listing declare %s",
 				line(other.Title), short(other.ID))
 		}

@@ -4,8 +4,6 @@ import (
 	"cmp"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
@@ -20,7 +18,7 @@ type listingJourneyCmd struct {
 }
 
 // Help gives the question.
-func (*listingJourneyCmd) Help() string { return commute.Question }
+func (*listingJourneyCmd) Help() string { return rooms.Question }
 
 // Run records it.
 func (c *listingJourneyCmd) Run(e *env) error {
@@ -29,7 +27,7 @@ func (c *listingJourneyCmd) Run(e *env) error {
 		return err
 	}
 	return e.withID(e.room, c.Room, func(s *sqlite.Store, id core.ID) error {
-		answer := core.Commute{Site: work.Code, By: commute.WayOf(c.By).Code, Minutes: c.Minutes}
+		answer := core.Commute{Site: work.Code, By: rooms.WayOf(c.By).Code, Minutes: c.Minutes}
 		if _, err := e.do(s, rooms.StateCommute{Room: id, Commute: answer}); err != nil {
 			return err
 		}
@@ -45,7 +43,7 @@ type commuteOut struct {
 }
 
 // commuteOf is nil if the journey has not been checked.
-func commuteOf(a commute.Answer) *commuteOut {
+func commuteOf(a rooms.Answer) *commuteOut {
 	if a.By == "" {
 		return nil
 	}
@@ -55,14 +53,14 @@ func commuteOf(a commute.Answer) *commuteOut {
 func showCommutes(p *paper, ref *assets.Reference, all []core.Commute) {
 	p.f("\nGetting to work for 7am without a car, including on Sundays\n")
 	for _, c := range all {
-		p.f("  %s: %s\n", line(ref.SiteName(c.Site)), commute.Answer(c).Label())
+		p.f("  %s: %s\n", line(ref.SiteName(c.Site)), rooms.Answer(c).Label())
 	}
 	if len(all) == 0 {
-		p.f("  %s\n", commute.NotChecked)
+		p.f("  %s\n", rooms.NotChecked)
 	}
 }
 
-// livingOut is [household.Notes] in JSON.
+// livingOut is [rooms.Notes] in JSON.
 type livingOut struct {
 	Pets         string `json:"pets,omitempty"`
 	Residents    string `json:"who_lives_there,omitempty"`
@@ -77,8 +75,8 @@ type livingFlags struct {
 }
 
 // over applies the flags to the stored answers.
-func (f livingFlags) over(n household.Notes) household.Notes {
-	return household.Notes{
+func (f livingFlags) over(n rooms.Notes) rooms.Notes {
+	return rooms.Notes{
 		Pets: *cmp.Or(f.Pets, &n.Pets), Residents: *cmp.Or(f.WhoLivesThere, &n.Residents), Availability: *cmp.Or(f.WhenFree, &n.Availability),
 	}
 }

@@ -1,15 +1,15 @@
 package main
 
 import (
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/region"
-	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/written"
 )
 
 // listingOfferCmd sends a short offer of a room to the host's trust.
@@ -40,7 +40,7 @@ func (c *listingOfferCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	offer := roomoffer.Offer{
+	offer := offering.Offer{
 		Street: c.Address, Postcode: c.Postcode, Area: c.Area, Week: c.Rent, Included: included, From: c.From, Until: c.Until,
 		Phone: c.Phone, Email: c.Email, Adults: int(c.Adults), Children: int(c.Children),
 	}
@@ -57,7 +57,7 @@ func (c *listingOfferCmd) Run(e *env) error {
 		outcode, _, _ := written.Postcode(c.Postcode)
 		_, warning, _ := region.AreaFor(ref, outcode, c.Area) // the offer has passed the same check
 		e.warn(warning)
-		e.say("%s\n\n%s", roomoffer.Earnings(c.Rent, core.DateOf(e.time())), listingPrivacy)
+		e.say("%s\n\n%s", offering.Earnings(c.Rent, core.DateOf(e.time())), listingPrivacy)
 		return e.printChecklist(s, receipt.Began[0])
 	})
 }
@@ -85,10 +85,10 @@ func (c *listingChecklistCmd) Run(e *env) error {
 }
 
 type checklistItemOut struct {
-	Step    roomoffer.Step `json:"step"`
-	Title   string         `json:"title"`
-	Done    bool           `json:"done"`
-	Command string         `json:"command,omitempty"`
+	Step    offering.Step `json:"step"`
+	Title   string        `json:"title"`
+	Done    bool          `json:"done"`
+	Command string        `json:"command,omitempty"`
 }
 
 func (e *env) printChecklist(s *sqlite.Store, id core.ID) error {
@@ -96,19 +96,19 @@ func (e *env) printChecklist(s *sqlite.Store, id core.ID) error {
 	if err != nil {
 		return err
 	}
-	own, err := safety.ReadAll(e.ctx, s, roomoffer.OwnApproval)
+	own, err := safety.ReadAll(e.ctx, s, offering.OwnApproval)
 	if err != nil {
 		return err
 	}
 	var items []checklistItemOut
-	for _, item := range roomoffer.ChecklistOf(&d.Room, d.Reprice, core.DateOf(e.time())) {
+	for _, item := range offering.ChecklistOf(&d.Room, d.Reprice, core.DateOf(e.time())) {
 		out := checklistItemOut{Step: item.Step, Title: item.Title, Done: item.Done}
 		if !item.Done && !item.Waiting {
 			out.Command = stepLine(item.Step, &d.Room)
 		}
 		items = append(items, out)
 	}
-	trust := roomoffer.ProgressOf(&d, own)
+	trust := offering.ProgressOf(&d, own)
 	return e.answer(struct {
 		Room     string             `json:"room"`
 		State    string             `json:"state"`
@@ -127,25 +127,25 @@ func (e *env) printChecklist(s *sqlite.Store, id core.ID) error {
 	})
 }
 
-func stepLine(step roomoffer.Step, r *core.Room) string {
+func stepLine(step offering.Step, r *core.Room) string {
 	room := short(r.ID)
-	return map[roomoffer.Step]string{
-		roomoffer.StepAddress:    words("listing address --room", room, "--address ADDRESS"),
-		roomoffer.StepRent:       words("listing price", room, "--rent AMOUNT"),
-		roomoffer.StepHome:       words("listing declare", room, "--premises TYPE --shared-space shared|not_shared --furnished --adults N --children N"),
-		roomoffer.StepSafety:     words("listing declare", room, "--smoke-alarm DATE --gas DATE --co-alarm DATE (or --no-gas)"),
-		roomoffer.StepPermission: words("listing declare", room, known(roomoffer.NeedsColleague(r), "--vouched-by NAME ")+"--consents"),
-		roomoffer.StepPublish:    words("listing live", room),
+	return map[offering.Step]string{
+		offering.StepAddress:    words("listing address --room", room, "--address ADDRESS"),
+		offering.StepRent:       words("listing price", room, "--rent AMOUNT"),
+		offering.StepHome:       words("listing declare", room, "--premises TYPE --shared-space shared|not_shared --furnished --adults N --children N"),
+		offering.StepSafety:     words("listing declare", room, "--smoke-alarm DATE --gas DATE --co-alarm DATE (or --no-gas)"),
+		offering.StepPermission: words("listing declare", room, known(offering.NeedsColleague(r), "--vouched-by NAME ")+"--consents"),
+		offering.StepPublish:    words("listing live", room),
 	}[step]
 }
 
 // takeOver claims a room that leads listed for the user, who is about to change it or answer for it.
 func (e *env) takeOver(s *sqlite.Store, d *rooms.RoomDetail) error {
 	me, err := s.Me(e.ctx)
-	if err != nil || d.Mine || !roomoffer.ListedFor(&d.Room, me.Actor) {
+	if err != nil || d.Mine || !offering.ListedFor(&d.Room, me.Actor) {
 		return err
 	}
-	if _, err = e.do(s, roomoffer.Claim{Room: d.ID}); err == nil {
+	if _, err = e.do(s, offering.Claim{Room: d.ID}); err == nil {
 		e.say("You now manage this room, and answer its requests yourself.")
 	}
 	return err

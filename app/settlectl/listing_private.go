@@ -1,10 +1,10 @@
 package main
 
 import (
-	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/sqlite"
 )
 

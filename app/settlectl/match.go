@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // helpFlags say which help is needed.

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -54,7 +54,7 @@ func (c *memberLeftCmd) Run(e *env) error {
 			if _, err := s.Do(e.ctx, leave); err != nil {
 				return err
 			}
-			e.remindOfFolder(s, delivery.RemoveFolderAccess)
+			e.remindOfFolder(s, computer.RemoveFolderAccess)
 		}
 		out := leftOut{leave.Person.String(), plan.Name, idText(leave.Successor), list(plan.Steps), list(plan.Warnings), c.DryRun}
 		return e.answer(out, out.show)

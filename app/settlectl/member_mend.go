@@ -2,11 +2,11 @@ package main
 
 import (
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/written"
 )
 
 // memberTakeOverCmd takes over all that a computer keeps.

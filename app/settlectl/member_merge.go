@@ -1,10 +1,10 @@
 package main
 
 import (
-	"settle.example/settle/internal/differ"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -27,8 +27,8 @@ func (c *memberMergeCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		var choices differ.Choices
-		if _, err := e.do(s, membermerge.Merge{Keep: keep, Duplicate: duplicate, Choices: &choices}); err != nil {
+		var choices written.Choices
+		if _, err := e.do(s, merge.Merge{Keep: keep, Duplicate: duplicate, Choices: &choices}); err != nil {
 			return err
 		}
 		e.nameDropped(&choices)
@@ -64,7 +64,7 @@ type sameBedOut struct {
 }
 
 func (e *env) showSameBeds(s *sqlite.Store, person core.ID, first func(*paper)) error {
-	pairs, err := safety.Read(e.ctx, s, membermerge.SameBeds, person)
+	pairs, err := safety.Read(e.ctx, s, merge.SameBeds, person)
 	if err != nil {
 		return err
 	}
@@ -92,7 +92,7 @@ type memberSeparateCmd struct {
 // Run undoes it.
 func (c *memberSeparateCmd) Run(e *env) error {
 	return e.withID(e.anyRecord, c.Duplicate, func(s *sqlite.Store, id core.ID) error {
-		if _, err := e.do(s, membermerge.Undo{Duplicate: id}); err != nil {
+		if _, err := e.do(s, merge.Undo{Duplicate: id}); err != nil {
 			return err
 		}
 		return e.answer(struct {
@@ -121,8 +121,8 @@ func (c *memberSameBedCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		var choices differ.Choices
-		if _, err := e.do(s, membermerge.KeepListing{Keep: keep, Other: other, Choices: &choices}); err != nil {
+		var choices written.Choices
+		if _, err := e.do(s, merge.KeepListing{Keep: keep, Other: other, Choices: &choices}); err != nil {
 			return err
 		}
 		e.nameDropped(&choices)

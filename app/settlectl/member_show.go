@@ -3,10 +3,10 @@ package main
 import (
 	"strings"
 
-	"settle.example/settle/internal/feature/hostpage"
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members/profile"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -46,17 +46,17 @@ func (c *memberShowCmd) Run(e *env) error {
 				return err
 			}
 		}
-		m, err := hostpage.Read(e.ctx, s, id)
+		m, err := profile.Read(e.ctx, s, id)
 		if err != nil {
 			return err
 		}
 		out := memberPageOut{
 			Person: m.Person.String(), Name: m.Name, Phone: m.Phone, Email: m.Email, Stopped: m.Stopped, Records: []memberRecordOut{},
-			NotSent: m.Rent.Total(rentpaid.NotSent), Sent: m.Rent.Total(rentpaid.Sent), Paid: m.Rent.Total(rentpaid.Paid), History: historyOf(m.History),
+			NotSent: m.Rent.Total(payment.NotSent), Sent: m.Rent.Total(payment.Sent), Paid: m.Rent.Total(payment.Paid), History: historyOf(m.History),
 		}
 		out.Warnings = m.Warnings.Sentences()
 		var rows [][]string
-		add := func(kind string, items []hostpage.Item) {
+		add := func(kind string, items []profile.Item) {
 			for _, item := range items {
 				item.Detail = strings.Trim(item.Brief+" · "+item.Detail, " ·")
 				out.Records = append(out.Records, memberRecordOut{kind, item.ID.String(), item.Title, item.Detail})
@@ -73,7 +73,7 @@ func (c *memberShowCmd) Run(e *env) error {
 			for _, month := range m.Rent.Lines() {
 				p.f("%s\n", month)
 			}
-			p.f("%s\n", known(m.Hosts, hostpage.RentCovers+"\n"))
+			p.f("%s\n", known(m.Hosts, profile.RentCovers+"\n"))
 			if len(rows) > 0 {
 				table(p, "TYPE|ID|NAME|DETAILS", rows)
 			}

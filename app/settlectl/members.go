@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/app/internal/copies"
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/lookup"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/profile"
 	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/written"
 )
 
 // membersCmd lists the members.
@@ -80,7 +80,7 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	reached, err := lookup.Members(e.ctx, s, c.Text)
+	reached, err := profile.Members(e.ctx, s, c.Text)
 	if err != nil {
 		return err
 	}
@@ -97,9 +97,9 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	held := copies.Holders(rows, invitations)
+	held := safety.Holders(rows, invitations)
 	if c.Copies {
-		rows = slices.DeleteFunc(rows, func(r query.MemberRow) bool { return held[r.Person.ID] == copies.Held{} })
+		rows = slices.DeleteFunc(rows, func(r query.MemberRow) bool { return held[r.Person.ID] == safety.Held{} })
 	}
 	if err := c.saveMembers(e, rows); err != nil {
 		return err
@@ -141,7 +141,7 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	return e.answer(out, func(p *paper) { showMembers(p, out, rows, invitations, seen) })
 }
 
-func showCopies(p *paper, members []query.MemberRow, held map[core.ID]copies.Held) {
+func showCopies(p *paper, members []query.MemberRow, held map[core.ID]safety.Held) {
 	var rows [][]string
 	for _, m := range members {
 		h := held[m.Person.ID]
@@ -290,7 +290,7 @@ func (c *revokeCmd) Run(e *env) error {
 		if _, err := e.do(s, revoke); err != nil {
 			return err
 		}
-		e.remindOfFolder(s, delivery.RemoveFolderAccess)
+		e.remindOfFolder(s, computer.RemoveFolderAccess)
 		rows, err := s.Members(e.ctx)
 		if err != nil {
 			return err

@@ -54,7 +54,7 @@ type sample struct {
 	gossip.Metrics
 }
 
-func measure(name, help string, kind prometheus.ValueType, of func(*sample) float64) gauge {
+func theMeasure(name, help string, kind prometheus.ValueType, of func(*sample) float64) gauge {
 	return gauge{prometheus.NewDesc("settle_"+name, help, nil, nil), kind, of}
 }
 
@@ -64,34 +64,34 @@ const (
 )
 
 var gauges = []gauge{
-	measure("entries", "Total changes stored on this computer, including those made on other computers.", level, func(s *sample) float64 { return float64(s.entries) }),
-	measure("links", "Other computers that are currently connected.", level, func(s *sample) float64 { return float64(s.status.Linked()) }),
-	measure("links_in_step", "Connected computers that have exactly the same changes as this one.", level, func(s *sample) float64 { return float64(s.status.InStep) }),
-	measure("places", "How many computers can be connected at once. Other trusts' always-on computers do not count.", level, func(s *sample) float64 { return float64(s.Places) }),
-	measure("places_taken", "Connected computers that count towards settle_places.", level, func(s *sample) float64 { return float64(s.PlacesTaken) }),
-	measure("computers_waiting", "Computers that are waiting for a turn, because all places are taken.", level, func(s *sample) float64 { return float64(s.Waiting) }),
-	measure("pool_members", "Computers in this computer's pool (a group of computers that can all connect to each other), "+
+	theMeasure("entries", "Total changes stored on this computer, including those made on other computers.", level, func(s *sample) float64 { return float64(s.entries) }),
+	theMeasure("links", "Other computers that are currently connected.", level, func(s *sample) float64 { return float64(s.status.Linked()) }),
+	theMeasure("links_in_step", "Connected computers that have exactly the same changes as this one.", level, func(s *sample) float64 { return float64(s.status.InStep) }),
+	theMeasure("places", "How many computers can be connected at once. Other trusts' always-on computers do not count.", level, func(s *sample) float64 { return float64(s.Places) }),
+	theMeasure("places_taken", "Connected computers that count towards settle_places.", level, func(s *sample) float64 { return float64(s.PlacesTaken) }),
+	theMeasure("computers_waiting", "Computers that are waiting for a turn, because all places are taken.", level, func(s *sample) float64 { return float64(s.Waiting) }),
+	theMeasure("pool_members", "Computers in this computer's pool (a group of computers that can all connect to each other), "+
 		"including this one.", level, func(s *sample) float64 { return float64(s.status.Pool) }),
-	measure("waits_to_be_shared", "Changes and photos from this computer that no other computer has confirmed receiving yet.", level, func(s *sample) float64 { return float64(s.status.Waits()) }),
-	measure("photos_to_be_shared", "Photos that are waiting to be shared.", level, func(s *sample) float64 { return float64(s.status.Photos) }),
-	measure("clock_ahead_seconds", "How many seconds this computer's clock is ahead of the other computers. "+
+	theMeasure("waits_to_be_shared", "Changes and photos from this computer that no other computer has confirmed receiving yet.", level, func(s *sample) float64 { return float64(s.status.Waits()) }),
+	theMeasure("photos_to_be_shared", "Photos that are waiting to be shared.", level, func(s *sample) float64 { return float64(s.status.Photos) }),
+	theMeasure("clock_ahead_seconds", "How many seconds this computer's clock is ahead of the other computers. "+
 		"Shows 0 if the difference is 5 minutes or less.", level, func(s *sample) float64 { return s.status.Clock.Ahead.Seconds() }),
-	measure("connections_accepted_total", "Connections that completed the handshake.", counts, func(s *sample) float64 { return float64(s.Accepted) }),
-	measure("handshakes_failed_total", "Connections that failed to authenticate with a computer's key.", counts, func(s *sample) float64 { return float64(s.HandshakesFailed) }),
-	measure("connections_turned_away_total", "Connections refused because a limit was reached.", counts, func(s *sample) float64 { return float64(s.TurnedAway) }),
-	measure("dials_total", "Outgoing connection attempts.", counts, func(s *sample) float64 { return float64(s.Dials) }),
-	measure("dials_failed_total", "Outgoing connection attempts that failed.", counts, func(s *sample) float64 { return float64(s.DialsFailed) }),
-	measure("frames_received_total", "Frames received while sharing changes.", counts, func(s *sample) float64 { return float64(s.FramesIn) }),
-	measure("frames_sent_total", "Frames sent while sharing changes.", counts, func(s *sample) float64 { return float64(s.FramesOut) }),
-	measure("bytes_received_total", "Bytes received while sharing changes.", counts, func(s *sample) float64 { return float64(s.BytesIn) }),
-	measure("bytes_sent_total", "Bytes sent while sharing changes.", counts, func(s *sample) float64 { return float64(s.BytesOut) }),
-	measure("links_refused_total", "Connections closed because of a problem with the data received.", counts, func(s *sample) float64 { return float64(s.LinksRefused) }),
-	measure("runs_refused_total", "Batches of changes that failed verification.", counts, func(s *sample) float64 { return float64(s.RunsRefused) }),
-	measure("twins_total", "Connections with another computer that is using the same key as this one.", counts, func(s *sample) float64 { return float64(s.Twins) }),
-	measure("packets_dropped_total", "Dropped packets from other computers in the pool.", counts, func(s *sample) float64 { return float64(s.PacketsDropped) }),
-	measure("mail_sent_total", "Emails accepted by the mail server.", counts, func(s *sample) float64 { return float64(s.mail.Sent.Load()) }),
-	measure("mail_failures_total", "Failed attempts to send an email.", counts, func(s *sample) float64 { return float64(s.mail.Failures.Load()) }),
-	measure("disk_errors_total", "Disk read or write errors.", counts, func(s *sample) float64 { return float64(s.DiskErrors) }),
+	theMeasure("connections_accepted_total", "Connections that completed the handshake.", counts, func(s *sample) float64 { return float64(s.Accepted) }),
+	theMeasure("handshakes_failed_total", "Connections that failed to authenticate with a computer's key.", counts, func(s *sample) float64 { return float64(s.HandshakesFailed) }),
+	theMeasure("connections_turned_away_total", "Connections refused because a limit was reached.", counts, func(s *sample) float64 { return float64(s.TurnedAway) }),
+	theMeasure("dials_total", "Outgoing connection attempts.", counts, func(s *sample) float64 { return float64(s.Dials) }),
+	theMeasure("dials_failed_total", "Outgoing connection attempts that failed.", counts, func(s *sample) float64 { return float64(s.DialsFailed) }),
+	theMeasure("frames_received_total", "Frames received while sharing changes.", counts, func(s *sample) float64 { return float64(s.FramesIn) }),
+	theMeasure("frames_sent_total", "Frames sent while sharing changes.", counts, func(s *sample) float64 { return float64(s.FramesOut) }),
+	theMeasure("bytes_received_total", "Bytes received while sharing changes.", counts, func(s *sample) float64 { return float64(s.BytesIn) }),
+	theMeasure("bytes_sent_total", "Bytes sent while sharing changes.", counts, func(s *sample) float64 { return float64(s.BytesOut) }),
+	theMeasure("links_refused_total", "Connections closed because of a problem with the data received.", counts, func(s *sample) float64 { return float64(s.LinksRefused) }),
+	theMeasure("runs_refused_total", "Batches of changes that failed verification.", counts, func(s *sample) float64 { return float64(s.RunsRefused) }),
+	theMeasure("twins_total", "Connections with another computer that is using the same key as this one.", counts, func(s *sample) float64 { return float64(s.Twins) }),
+	theMeasure("packets_dropped_total", "Dropped packets from other computers in the pool.", counts, func(s *sample) float64 { return float64(s.PacketsDropped) }),
+	theMeasure("mail_sent_total", "Emails accepted by the mail server.", counts, func(s *sample) float64 { return float64(s.mail.Sent.Load()) }),
+	theMeasure("mail_failures_total", "Failed attempts to send an email.", counts, func(s *sample) float64 { return float64(s.mail.Failures.Load()) }),
+	theMeasure("disk_errors_total", "Disk read or write errors.", counts, func(s *sample) float64 { return float64(s.DiskErrors) }),
 }
 
 // Describe implements prometheus.Collector.

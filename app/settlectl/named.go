@@ -11,9 +11,9 @@ import (
 	"github.com/alecthomas/kong"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/imports/intake"
 )
 
 // placeNamed returns the place that people mean: a site by code or name, a postcode or its first half, an airport or a town.

@@ -4,7 +4,7 @@ import (
 	"io"
 	"strings"
 
-	"settle.example/settle/internal/feature/probable"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"

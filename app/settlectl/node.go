@@ -12,7 +12,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/app/backup"
 	"settle.example/settle/app/mail"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace/command"
@@ -72,7 +72,7 @@ func (c *nodeCmd) Run(e *env) error {
 		ctx, stopBackground := context.WithCancel(e.ctx)
 		defer stopBackground()
 		background.Go(func() { speakup.WriteCover(ctx, s) })
-		background.Go(func() { autobackup.Run(ctx, s, e.time, n.log) })
+		background.Go(func() { backup.Run(ctx, s, e.time, n.log) })
 		if relay != nil {
 			e.warn(relay.Warning())
 			n.mail.Send = relay.Send

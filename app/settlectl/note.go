@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
+	"settle.example/settle/marketplace/history"
 	"settle.example/settle/marketplace/sqlite"
 )
 

@@ -7,14 +7,14 @@ import (
 	"path/filepath"
 	"strings"
 
-	"settle.example/settle/app/internal/drafts"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -87,16 +87,16 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, notices []notice.Notice)
 	all, done := notice.Drafts(notices, core.InstantOf(e.time())), "saved"
 	if c.Sent != "" {
 		if c.About == "" { // otherwise the other emails may still be waiting
-			for _, warning := range drafts.Outdated(c.Sent, all) {
+			for _, warning := range savefile.Outdated(c.Sent, all) {
 				e.say("%s", line(warning))
 			}
 		}
-		all, done = drafts.In(c.Sent, all), "marked as sent"
+		all, done = savefile.In(c.Sent, all), "marked as sent"
 		if len(all) == 0 {
 			return core.Errorf(core.NotFound, "None of the waiting emails is in %s. Check the folder. "+
 				"If the plans have changed, save the emails again.", c.Sent)
 		}
-		_, err = e.do(s, drafts.Sent(all))
+		_, err = e.do(s, savefile.Sent(all))
 	} else if len(all) > 0 {
 		err = c.saveDrafts(e, s, notices)
 	}
@@ -105,7 +105,7 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, notices []notice.Notice)
 	}
 	out := make([]draftOut, len(all))
 	for i, d := range all {
-		out[i] = draftOut{d.To, filepath.Join(c.Drafts+c.Sent, drafts.FileName(d)), d.Outside}
+		out[i] = draftOut{d.To, filepath.Join(c.Drafts+c.Sent, savefile.FileName(d)), d.Outside}
 		if d.Outside && c.Drafts != "" {
 			e.warn(d.Caution())
 		}
@@ -113,20 +113,20 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, notices []notice.Notice)
 	return e.answer(out, func(p *paper) {
 		p.f("%s %s. To see who is still waiting, run settlectl notices --phone.\n", plural.Of(len(all), "email"), done)
 		if c.Drafts != "" && len(all) > 0 {
-			p.f("%s\nBefore you delete them, run %s.\n", drafts.Advice, words("notices --sent", `"`+c.Drafts+`"`))
+			p.f("%s\nBefore you delete them, run %s.\n", savefile.Advice, words("notices --sent", `"`+c.Drafts+`"`))
 		}
 	})
 }
 
 func (c *noticesCmd) saveDrafts(e *env, s *sqlite.Store, notices []notice.Notice) error {
-	all, agreements, err := drafts.WithAgreements(e.ctx, s, notices, e.time())
+	all, agreements, err := savefile.WithAgreements(e.ctx, s, notices, e.time())
 	if err != nil {
 		return err
 	}
 	if err := accesslog.Of(accesslog.DraftEmails, len(all)).Record(e.ctx, s); err != nil {
 		return err
 	}
-	return drafts.Save(e.ctx, c.Drafts, all, agreements...)
+	return savefile.Save(e.ctx, c.Drafts, all, agreements...)
 }
 
 func (e *env) noticesAbout(s *sqlite.Store, typed string) ([]notice.Notice, error) {

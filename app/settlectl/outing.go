@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -14,6 +13,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // outingArg is a pairing, or the whole outing that it is part of.
@@ -64,11 +64,11 @@ func (e *env) party(s *sqlite.Store, typed string) ([]volunteers.PairingRow, err
 	if err != nil {
 		return nil, err
 	}
-	if !outing.Is(first.Kind) {
+	if !waiting.Is(first.Kind) {
 		return nil, core.Errorf(core.Invalid, "This help is not an outing, such as a tour. Run the command without --all.")
 	}
 	rows, err := s.Pairings(e.ctx, volunteers.PairingFilter{Offer: first.Offer, Open: true})
-	return outing.Party(first, rows), err
+	return waiting.Party(first, rows), err
 }
 
 // tellOfOuting ends the tasks to tell some guests about an outing.
@@ -77,7 +77,7 @@ func (c *toldCmd) tellOfOuting(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	agenda, err := s.Agenda(e.ctx, today.Query{Kind: outing.Task, Every: true, Limit: math.MaxInt32})
+	agenda, err := s.Agenda(e.ctx, today.Query{Kind: waiting.Task, Every: true, Limit: math.MaxInt32})
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (c *toldCmd) tellOfOuting(e *env, s *sqlite.Store) error {
 	var out []noticeOut
 	for _, task := range agenda.Tasks {
 		record := task.Ways()[0].Do.(bookings.RecordNotices)[0]
-		named := len(c.About) >= 6 && strings.HasPrefix(string(record.Key.Kind), outing.NoticePrefix+c.About[:min(len(c.About), 10)])
+		named := len(c.About) >= 6 && strings.HasPrefix(string(record.Key.Kind), waiting.NoticePrefix+c.About[:min(len(c.About), 10)])
 		if named && slices.Contains(guests, task.About) {
 			told = append(told, record)
 			out = append(out, noticeOut{About: task.About, Kind: task.Kind, State: notice.Telephoned, At: instant(core.InstantOf(e.time()))})
@@ -93,7 +93,7 @@ func (c *toldCmd) tellOfOuting(e *env, s *sqlite.Store) error {
 	}
 	if told == nil {
 		return core.Errorf(core.Refused, "These guests do not need to be told about this outing. "+
-			"To see who does, run settlectl today --kind %s.", outing.Task)
+			"To see who does, run settlectl today --kind %s.", waiting.Task)
 	}
 	if _, err := e.do(s, told); err != nil {
 		return err

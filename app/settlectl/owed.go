@@ -9,14 +9,12 @@ import (
 	"strconv"
 	"time"
 
-	"settle.example/settle/app/internal/drafts"
-	"settle.example/settle/app/internal/wholefile"
-	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -109,7 +107,7 @@ func (c *owedCmd) Run(e *env) error {
 
 func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me command.Me, m *payment.Month) (err error) {
 	if c.Drafts != "" { // a refusal after the export would leave the user unsure whether it was recorded
-		if err := cmp.Or(drafts.CheckFolder(c.Drafts), e.checkPrivate(c.Drafts)); err != nil {
+		if err := cmp.Or(savefile.CheckFolder(c.Drafts), e.checkPrivate(c.Drafts)); err != nil {
 			return err
 		}
 	}
@@ -135,7 +133,7 @@ func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me command.Me, m *paym
 	}
 	e.warn(append(m.Warnings(), m.ListNotes()...)...)
 	if len(m.Additions) > 0 && !c.AsPlanned {
-		e.say("To include the stays that went as booked, run: %s", commandLine(rentpaid.CheckAndExport{Org: m.Org, Month: m.Days.From}))
+		e.say("To include the stays that went as booked, run: %s", commandLine(payment.CheckAndExport{Org: m.Org, Month: m.Days.From}))
 	}
 	if err := printOwed(e, m, found); err != nil || emailsErr == nil {
 		return err
@@ -199,7 +197,7 @@ func (c *owedCmd) export(e *env, s *sqlite.Store, me command.Me, m *payment.Mont
 		return err
 	}
 	logged := accesslog.Of(accesslog.RentOwed, m.People()).Recording(e.ctx, s, write)
-	return wholefile.WriteThen(e.ctx, s, c.Out, c.Out, logged, func(ctx context.Context) error {
+	return savefile.WriteThen(e.ctx, s, c.Out, c.Out, logged, func(ctx context.Context) error {
 		_, err := s.Do(ctx, record)
 		return err
 	})
@@ -270,7 +268,7 @@ func printOwed(e *env, m *payment.Month, found exportChecks) error {
 	}{
 		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
 		adjustmentsOf(m), m.List.Total(), checks, m.List.Refusal() != nil, toPayOf(balances.Total()), payeesOf(balances),
-		rentpaid.Added(m.Additions), found,
+		payment.Added(m.Additions), found,
 	}, func(p *paper) {
 		p.f("%s, %s\n", line(m.Trust), m.Name())
 		if len(balances) > 0 && m.List.Refusal() == nil {

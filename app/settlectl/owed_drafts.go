@@ -1,12 +1,12 @@
 package main
 
 import (
-	"settle.example/settle/app/internal/drafts"
-	"settle.example/settle/internal/feature/thanks"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -36,16 +36,16 @@ func (c *owedCmd) saveDrafts(e *env, s *sqlite.Store, shown *payment.Month) ([]r
 		if err := accesslog.Of(accesslog.DraftEmails, len(all)).Record(e.ctx, s); err != nil {
 			return nil, err
 		}
-		if err := drafts.Save(e.ctx, c.Drafts, all); err != nil {
+		if err := savefile.Save(e.ctx, c.Drafts, all); err != nil {
 			return nil, err
 		}
-		e.say("Saved %s in %s. %s", plural.Of(len(all), "rent email"), c.Drafts, drafts.Advice)
+		e.say("Saved %s in %s. %s", plural.Of(len(all), "rent email"), c.Drafts, savefile.Advice)
 	}
 	out := []rentEmailOut{}
 	for _, email := range emails {
 		row := rentEmailOut{Host: email.Name, Reference: email.Reference(), To: email.Draft.To, LeftOut: email.LeftOut}
 		if row.To != "" {
-			row.File = drafts.FileName(email.Draft)
+			row.File = savefile.FileName(email.Draft)
 		} else if row.LeftOut == "" {
 			row.LeftOut = "Settle cannot email them. Phone them to check: " + email.Summary() + "."
 			if email.Phone != "" {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
@@ -25,7 +24,7 @@ func (c *owedCmd) mark(e *env, s *sqlite.Store, m *payment.Month) error {
 
 // payment returns the command that the flags ask for.
 func (c *owedCmd) payment(m *payment.Month) (command.Command, error) {
-	var earlier rentpaid.Months
+	var earlier payment.Months
 	switch {
 	case c.PaidOutside && c.Host != nil:
 		host, err := m.FindHost(*c.Host)
@@ -36,14 +35,14 @@ func (c *owedCmd) payment(m *payment.Month) (command.Command, error) {
 		return m.PaidOutside(m.Days.From, m.Days.From), nil
 	case c.Net:
 		host, err := m.FindPayee(*c.Host)
-		return rentpaid.MarkNet{Account: m.Months.Accounts()[host.Payee], Org: m.Org, Name: host.Name, On: c.Paid}, err
+		return payment.MarkNet{Account: m.Months.Accounts()[host.Payee], Org: m.Org, Name: host.Name, On: c.Paid}, err
 	case c.Host != nil:
 		host, err := m.FindPayee(*c.Host)
 		return m.MarkPayee(host, c.Paid), err
 	case c.AndEarlier:
 		earlier = m.EarlierUnpaid()
 	}
-	var except []rentpaid.Payee
+	var except []payment.Payee
 	for _, typed := range c.Except {
 		host, err := m.FindPayee(typed)
 		if err != nil {
@@ -60,7 +59,7 @@ type toPayOut struct {
 	ToRecover core.Pence `json:"to_recover_pence"`
 }
 
-func toPayOf(s rentpaid.Sums) toPayOut { return toPayOut{s.Paid, s.ToPay, s.ToRecover} }
+func toPayOf(s payment.Sums) toPayOut { return toPayOut{s.Paid, s.ToPay, s.ToRecover} }
 
 type payeeOut struct {
 	Host      string `json:"host"`
@@ -68,16 +67,16 @@ type payeeOut struct {
 	toPayOut
 }
 
-func payeesOf(balances rentpaid.Balances) (all []payeeOut) {
+func payeesOf(balances payment.Balances) (all []payeeOut) {
 	for _, b := range balances {
 		all = append(all, payeeOut{b.Name, b.Reference(), toPayOf(b.Sums)})
 	}
 	return list(all)
 }
 
-func printToPay(p *paper, balances rentpaid.Balances) {
+func printToPay(p *paper, balances payment.Balances) {
 	var rows [][]string
-	for _, b := range append(balances, rentpaid.Balance{Name: "All hosts", Sums: balances.Total()}) {
+	for _, b := range append(balances, payment.Balance{Name: "All hosts", Sums: balances.Total()}) {
 		rows = append(rows, []string{b.Name, b.Reference(), b.ToPay.String(), b.Paid.String(), b.ToRecover.String()})
 	}
 	table(p, "HOST|PAYEE REFERENCE|TO PAY|ALREADY PAID|TO RECOVER", rows)
@@ -85,11 +84,11 @@ func printToPay(p *paper, balances rentpaid.Balances) {
 }
 
 type owedMonthOut struct {
-	Month   string         `json:"month"`
-	State   rentpaid.State `json:"state"`
-	On      core.Date      `json:"on,omitzero"`
-	NotSent core.Pence     `json:"not_sent_pence"`
-	Sent    core.Pence     `json:"sent_pence"`
+	Month   string        `json:"month"`
+	State   payment.State `json:"state"`
+	On      core.Date     `json:"on,omitzero"`
+	NotSent core.Pence    `json:"not_sent_pence"`
+	Sent    core.Pence    `json:"sent_pence"`
 	toPayOut
 	Twice   bool   `json:"exported_twice,omitempty"`
 	NoPayer int    `json:"stays_without_payer,omitempty"`
@@ -109,7 +108,7 @@ func printMonths(e *env, m *payment.Month) error {
 		sum := each.Balances.Total()
 		state, on := each.State, each.On
 		if each.OnlyToRecover() { // or a script would mark it as paid again
-			state, on = rentpaid.Paid, each.PaidOn
+			state, on = payment.Paid, each.PaidOn
 		}
 		months = append(months, owedMonthOut{
 			each.First.Time().Format("2006-01"), state, on, each.NotSent, sum.ToPay, toPayOf(sum),

@@ -1,8 +1,8 @@
 package main
 
 import (
-	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/arrivals/asplanned"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"

@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )

@@ -6,13 +6,13 @@ import (
 	"path/filepath"
 	"strings"
 
-	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -127,7 +127,7 @@ func (c *packsCmd) save(e *env, cohort *pack.Cohort) (map[core.ID]pack.Saved, er
 	if err := accesslog.Of(accesslog.Packs, len(members)).Record(e.ctx, e.store); err != nil {
 		return nil, err
 	}
-	saved, err := pack.Folder{Path: c.Out, Web: c.Format == "html", Drafts: c.Drafts, Write: wholefile.Write}.Save(e.ctx, members)
+	saved, err := pack.Folder{Path: c.Out, Web: c.Format == "html", Drafts: c.Drafts, Write: savefile.Write}.Save(e.ctx, members)
 	byArrival := map[core.ID]pack.Saved{}
 	for _, s := range saved {
 		byArrival[s.Arrival.Arrival] = s

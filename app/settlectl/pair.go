@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"strings"
 
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // pairingsCmd lists arrivals with their volunteers.

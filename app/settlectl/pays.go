@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -168,7 +167,7 @@ func (c *bookPaysCmd) Run(e *env) error {
 				return err
 			}
 		}
-		rent, err := rentpaid.OfStay(e.ctx, s, &b.BookingRow)
+		rent, err := payment.OfStay(e.ctx, s, &b.BookingRow)
 		if err != nil {
 			return err
 		}
@@ -176,7 +175,7 @@ func (c *bookPaysCmd) Run(e *env) error {
 	})
 }
 
-func printWhoPays(e *env, stay payment.Stay, rent rentpaid.Amounts) error {
+func printWhoPays(e *env, stay payment.Stay, rent payment.RentpaidAmounts) error {
 	trust, guest := stay.Parts()
 	return e.answer(struct {
 		Booking string `json:"booking"`

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
@@ -30,7 +30,7 @@ type peerOut struct {
 	Lacks    uint64 `json:"lacks"`
 	Owes     uint64 `json:"owes"`
 
-	Route  delivery.Route `json:"shares_by,omitempty"`
+	Route  computer.Route `json:"shares_by,omitempty"`
 	HasAll *bool          `json:"has_your_changes,omitempty"` // not for a computer that shares over the network
 	CutOff bool           `json:"needs_upgrade,omitempty"`
 }
@@ -70,7 +70,7 @@ func (c *peersCmd) Run(e *env) error {
 		}
 		unlinked := status.Unlinked(standing)
 		for _, p := range status.Peers {
-			if slices.ContainsFunc(unlinked, func(c delivery.Computer) bool { return c.Device == core.DeviceID(p.Device) }) {
+			if slices.ContainsFunc(unlinked, func(c computer.Computer) bool { return c.Device == core.DeviceID(p.Device) }) {
 				continue
 			}
 			m := whose[core.DeviceID(p.Device)]
@@ -106,7 +106,7 @@ func (c *peersCmd) Run(e *env) error {
 				p.f("%s\n", line(standing.FolderProblem))
 			}
 			if cutOff := standing.CutOff(); len(cutOff) > 0 {
-				p.f("%s. %s\n", delivery.NeedUpgrading(len(cutOff)), delivery.UntilUpgraded)
+				p.f("%s. %s\n", computer.NeedUpgrading(len(cutOff)), computer.UntilUpgraded)
 			}
 			if reached := standing.Reached(); reached != "" {
 				p.f("%s\n", reached)
@@ -120,7 +120,7 @@ func (c *peersCmd) Run(e *env) error {
 }
 
 // unlinkedPeer describes a computer that shares through a folder or by hand, or is cut off.
-func unlinkedPeer(c delivery.Computer, owner query.MemberRow) (peerOut, []string) {
+func unlinkedPeer(c computer.Computer, owner query.MemberRow) (peerOut, []string) {
 	o := peerOut{
 		Device: c.Device.String(), Name: owner.Name, Org: owner.Person.Org, AlwaysOn: c.AlwaysOn,
 		Seen: instant(c.Heard), Route: c.Route, HasAll: &c.HasAll, CutOff: c.IsCutOff(),

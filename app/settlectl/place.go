@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
+	"settle.example/settle/marketplace/bookings/phonecall"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -154,9 +154,9 @@ func (c *placeCmd) Run(e *env) error {
 
 // askHosts sends a proposal's requests. As in the window, one that is refused does not stop the others.
 func (c *placeCmd) askHosts(e *env, s *sqlite.Store, p *cohort.Proposal) (err error) {
-	plan := &ownroom.Plan{Commands: p.Calls()}
+	plan := &phonecall.Plan{Commands: p.Calls()}
 	if c.OwnRooms {
-		if plan, err = ownroom.PlanFor(e.ctx, s, p); err != nil {
+		if plan, err = phonecall.PlanFor(e.ctx, s, p); err != nil {
 			return err
 		}
 	}

@@ -3,8 +3,8 @@ package main
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -290,7 +290,7 @@ func (*placementsRemoveCmd) remove(e *env, s *sqlite.Store, c safety.RemoveCompu
 	if _, err := e.do(s, c); err != nil {
 		return err
 	}
-	e.remindOfFolder(s, delivery.RemoveFolderAccessNow)
+	e.remindOfFolder(s, computer.RemoveFolderAccessNow)
 	return nil
 }
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/progress"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -33,12 +33,12 @@ type pledgeOut struct {
 	Overdue   bool             `json:"overdue"`
 }
 
-func pledgesOut(p *assess.Progress, pledges []query.Pledge) ([]pledgeOut, func(*paper)) {
+func pledgesOut(p *progress.Progress, pledges []query.Pledge) ([]pledgeOut, func(*paper)) {
 	out := []pledgeOut{}
 	var rows [][]string
 	for _, x := range pledges {
 		out = append(out, pledgeOut{x.ID, x.Org, x.Text, x.Item, x.Owner, x.OwnerName, x.Due, x.State, x.Overdue(p.Today)})
-		rows = append(rows, []string{short(x.ID), x.Org, p.Status(x), x.Due.Short(), assess.OwnerOf(x), x.Text})
+		rows = append(rows, []string{short(x.ID), x.Org, p.Status(x), x.Due.Short(), progress.OwnerOf(x), x.Text})
 	}
 	return out, func(p *paper) { table(p, "ID|ORG|STATUS|DUE|OWNER|PLEDGE", rows) }
 }
@@ -50,7 +50,7 @@ type pledgeListCmd struct {
 
 // Run lists the pledges.
 func (c *pledgeListCmd) Run(e *env) error {
-	return e.withProgress(c.Org, func(_ *sqlite.Store, progress *assess.Progress, org string) error {
+	return e.withProgress(c.Org, func(_ *sqlite.Store, progress *progress.Progress, org string) error {
 		if c.All {
 			return e.answer(pledgesOut(progress, progress.Pledges))
 		}
@@ -79,18 +79,18 @@ type pledgeAddCmd struct {
 // Run adds the pledge.
 func (c *pledgeAddCmd) Run(e *env) error {
 	if c.Text == "" && c.Item != "" {
-		_, item, err := assess.FindItem(c.Item)
+		_, item, err := progress.FindItem(c.Item)
 		if err != nil {
 			return usageError{err}
 		}
 		c.Text = item.Pledge
 	}
-	return e.withProgress(c.Org, func(s *sqlite.Store, _ *assess.Progress, org string) error {
+	return e.withProgress(c.Org, func(s *sqlite.Store, _ *progress.Progress, org string) error {
 		owner, err := e.colleague(s, c.Owner)
 		if err != nil {
 			return err
 		}
-		receipt, err := e.do(s, assess.MakePledge{Org: org, Text: c.Text, Item: c.Item, Owner: owner, Due: c.Due})
+		receipt, err := e.do(s, progress.MakePledge{Org: org, Text: c.Text, Item: c.Item, Owner: owner, Due: c.Due})
 		if err != nil {
 			return err
 		}
@@ -110,7 +110,7 @@ func (c *pledgeChangeCmd) Run(e *env) error {
 	if *c == (pledgeChangeCmd{Pledge: c.Pledge}) {
 		return usageError{errors.New("use --text, --due or --owner to choose what to change")}
 	}
-	return e.changePledge(c.Pledge, c.Owner, assess.ChangePledge{Text: c.Text, Due: c.Due})
+	return e.changePledge(c.Pledge, c.Owner, progress.ChangePledge{Text: c.Text, Due: c.Due})
 }
 
 type pledgeStateCmd struct {
@@ -122,11 +122,11 @@ func (c *pledgeStateCmd) Run(e *env, parsed *kong.Context) error {
 	states := map[string]core.PledgeState{
 		"done": core.PledgeDone, "drop": core.PledgeDropped, "reopen": core.PledgeOpen,
 	}
-	return e.changePledge(c.Pledge, "", assess.ChangePledge{State: states[parsed.Selected().Name]})
+	return e.changePledge(c.Pledge, "", progress.ChangePledge{State: states[parsed.Selected().Name]})
 }
 
-func (e *env) changePledge(typed, owner string, change assess.ChangePledge) error {
-	return e.withProgress("", func(s *sqlite.Store, p *assess.Progress, _ string) (err error) {
+func (e *env) changePledge(typed, owner string, change progress.ChangePledge) error {
+	return e.withProgress("", func(s *sqlite.Store, p *progress.Progress, _ string) (err error) {
 		change.Pledge, err = pick("a pledge", typed, func(offset int) ([]core.ID, error) {
 			page := p.Pledges[offset:min(offset+pageRows, len(p.Pledges))]
 			return ids(page, nil, func(x query.Pledge) core.ID { return x.ID })
@@ -145,7 +145,7 @@ func (e *env) changePledge(typed, owner string, change assess.ChangePledge) erro
 }
 
 func (e *env) showPledge(s *sqlite.Store, id core.ID) error {
-	p, err := assess.Read(e.ctx, s, e.time())
+	p, err := progress.Read(e.ctx, s, e.time())
 	if err != nil {
 		return err
 	}

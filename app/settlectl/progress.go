@@ -5,10 +5,10 @@ import (
 	"io"
 	"slices"
 
-	"settle.example/settle/internal/feature/period"
-	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/progress"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -18,9 +18,9 @@ type ownOrgFlag struct {
 }
 
 // withProgress reads the progress of all organisations, and the code of the chosen one.
-func (e *env) withProgress(chosen organisation, f func(s *sqlite.Store, p *assess.Progress, org string) error) error {
+func (e *env) withProgress(chosen organisation, f func(s *sqlite.Store, p *progress.Progress, org string) error) error {
 	return e.with(func(s *sqlite.Store, _ command.Me) error {
-		p, err := assess.Read(e.ctx, s, e.time())
+		p, err := progress.Read(e.ctx, s, e.time())
 		if err != nil {
 			return err
 		}
@@ -61,10 +61,10 @@ type coverCmd struct {
 
 // coverOut is the comparison in JSON. A figure that is not shown is null.
 type coverOut struct {
-	From  core.Date     `json:"from"`
-	To    core.Date     `json:"to"`
-	Orgs  []orgCoverOut `json:"organisations"`
-	Loans []assess.Loan `json:"could_lend"`
+	From  core.Date       `json:"from"`
+	To    core.Date       `json:"to"`
+	Orgs  []orgCoverOut   `json:"organisations"`
+	Loans []progress.Loan `json:"could_lend"`
 }
 
 type orgCoverOut struct {
@@ -87,7 +87,7 @@ type shareOut struct {
 
 // Run compares the organisations.
 func (c *coverCmd) Run(e *env) error {
-	return e.withProgress("", func(_ *sqlite.Store, p *assess.Progress, _ string) error {
+	return e.withProgress("", func(_ *sqlite.Store, p *progress.Progress, _ string) error {
 		cover, err := p.Cover(e.ctx, c.Months)
 		if err != nil {
 			return err
@@ -100,14 +100,14 @@ func (c *coverCmd) Run(e *env) error {
 	})
 }
 
-func orgCoverOf(cover *assess.Cover, org, name string) orgCoverOut {
+func orgCoverOf(cover *progress.Cover, org, name string) orgCoverOut {
 	out := orgCoverOut{
 		org, name, number(cover.Arrivals(org)),
 		map[string]shareOut{},
 		map[string]int{},
 		number(cover.LeftWithin(org, 6)), number(cover.LeftWithin(org, 12)),
 	}
-	for _, step := range assess.CoverSteps {
+	for _, step := range progress.CoverSteps {
 		share := cover.Share(org, step.Key)
 		o := shareOut{Text: share.Cell().String(), DueAbout: share.FewOf()}
 		if percent, orMore, shown := share.Percent(); shown {
@@ -152,15 +152,15 @@ type boardSectionOut struct {
 
 // Run writes the board paper.
 func (c *boardCmd) Run(e *env) error {
-	return e.withProgress("", func(_ *sqlite.Store, p *assess.Progress, _ string) error {
+	return e.withProgress("", func(_ *sqlite.Store, p *progress.Progress, _ string) error {
 		if c.LastQuarter {
-			c.Months, c.To = 3, period.Days(period.LastQuarter, p.Today).To
+			c.Months, c.To = 3, nights.Days(nights.LastQuarter, p.Today).To
 		}
 		paper := p.BoardPaper
 		if c.isFormat("pdf") || c.isFormat("html") {
 			paper = p.PrintedPaper
 		}
-		r, err := paper(e.ctx, assess.PaperPeriod{
+		r, err := paper(e.ctx, progress.PaperPeriod{
 			Months: c.Months, Before: c.To, Year: c.Year.days.From, SinceStart: c.SinceStart, Internal: c.Internal,
 		})
 		if err != nil {

@@ -7,13 +7,12 @@ import (
 	"io"
 	"os"
 
-	"settle.example/settle/internal/filekind"
-	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/helpcount"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -73,7 +72,7 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 		if err != nil {
 			return err
 		}
-		counts, err := helpcount.Read(e.ctx, s, c.filter())
+		counts, err := nights.Read(e.ctx, s, c.filter())
 		if err != nil {
 			return err
 		}
@@ -140,7 +139,7 @@ func isFile(w io.Writer) bool {
 		return false
 	}
 	info, err := f.Stat()
-	return err == nil && filekind.IsOrdinary(info.Mode())
+	return err == nil && disk.IsOrdinary(info.Mode())
 }
 
 func (c *reportFlags) chooseFormat(e *env) error {

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io"
 
-	"settle.example/settle/marketplace/helpcount"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
@@ -66,8 +65,8 @@ type helpFiguresOut struct {
 
 func helpFigures(c report.HelpCells) helpFiguresOut {
 	return helpFiguresOut{
-		Pickups: number(c[helpcount.Pickups]), Buddies: number(c[helpcount.Buddies]), Mentoring: number(c[helpcount.Mentoring]),
-		Coaching: number(c[helpcount.Coaching]), Practical: number(c[helpcount.Practical]),
+		Pickups: number(c[nights.Pickups]), Buddies: number(c[nights.Buddies]), Mentoring: number(c[nights.Mentoring]),
+		Coaching: number(c[nights.Coaching]), Practical: number(c[nights.Practical]),
 	}
 }
 

@@ -3,14 +3,14 @@ package main
 import (
 	"cmp"
 
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/privacy/accesslog"
+	"settle.example/settle/marketplace/privacy/held"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )

@@ -4,16 +4,16 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/written"
 )
 
 // dataSubject finds an arrival, colleague or member by ID, or by a full name that only one of them has.

@@ -7,19 +7,17 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/fit"
-	units "settle.example/settle/internal/measure"
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // paging holds the flags that all lists share.
@@ -398,14 +396,14 @@ func hitCautions(h *bookings.RoomHit, guest *guests.ArrivalRow) []string {
 	if guest != nil {
 		p.Party = bookings.PartyOf(guest)
 	}
-	all := p.Cautions(h.Findings &^ fit.Journey)
+	all := p.Cautions(h.Findings &^ rooms.Journey)
 	if h.Warning != "" {
 		all = slices.Insert(all, 0, h.Warning)
 	}
-	if h.Findings.Has(fit.Journey) {
+	if h.Findings.Has(rooms.Journey) {
 		all = append(all, h.Trip.Warning())
 	}
-	if h.Findings.Has(fit.AskOther) {
+	if h.Findings.Has(rooms.AskOther) {
 		all = append(all, guests.Question(p.Party.Needs, h.Facts()))
 	}
 	if guest == nil && h.Features.Has(core.WomenOnly) {
@@ -428,7 +426,7 @@ func showWaysToRooms(p *paper, ways []bookings.SearchWay, hidden string) {
 }
 
 func showHits(p *paper, hits []bookings.RoomHit, near bool, guest *guests.ArrivalRow) {
-	const inAnyRoom = fit.Traceable | fit.Reported
+	const inAnyRoom = rooms.Traceable | rooms.Reported
 	for _, caution := range new(bookings.Placement).Cautions(hits[0].Findings & inAnyRoom) {
 		p.f("%s\n\n", caution)
 	}
@@ -436,11 +434,11 @@ func showHits(p *paper, hits []bookings.RoomHit, near bool, guest *guests.Arriva
 	for _, h := range hits {
 		far := ""
 		if near {
-			far = fmt.Sprint(units.WholeMiles(h.DistanceKM))
+			far = fmt.Sprint(measure.WholeMiles(h.DistanceKM))
 		}
 		h.Findings &^= inAnyRoom // said once, above
 		check := strings.TrimSpace(h.Clearance.Warning() + " " + strings.Join(hitCautions(&h, guest), " "))
-		if !h.Findings.Has(fit.Noted | fit.Remarked) { // which say it already
+		if !h.Findings.Has(rooms.Noted | rooms.Remarked) { // which say it already
 			check = strings.TrimSpace(check + " " + h.Household.Company())
 		}
 		cells = append(cells, []string{
@@ -450,6 +448,6 @@ func showHits(p *paper, hits []bookings.RoomHit, near bool, guest *guests.Arriva
 	}
 	table(p, "ROOM|POSTCODE|MILES|WEEKLY RENT|CAP|ORGANISATION|TITLE|SLEEPS|JOURNEY|CHECK", cells)
 	if near {
-		p.f("\n%s\n", commute.Basis)
+		p.f("\n%s\n", rooms.CommuteBasis)
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
-	"settle.example/settle/internal/filekind"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -207,7 +207,7 @@ func (c *joinCmd) Run(e *env) error {
 
 // invitationOf reads a file of that name, or a code.
 func invitationOf(text string) (replication.Invitation, error) {
-	if info, err := os.Stat(text); err == nil && filekind.IsOrdinary(info.Mode()) {
+	if info, err := os.Stat(text); err == nil && disk.IsOrdinary(info.Mode()) {
 		return replication.ReadInvitation(text)
 	}
 	if !strings.HasPrefix(strings.ToUpper(strings.TrimSpace(text)), "SETTLE") {

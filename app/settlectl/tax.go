@@ -6,11 +6,11 @@ import (
 	"io"
 	"strings"
 
-	"settle.example/settle/app/internal/statement"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
@@ -95,7 +95,7 @@ func (c *taxCmd) saveStatement(e *env, s *sqlite.Store, host core.ID, me command
 	if !ok {
 		return usageError{errors.New("the file name for --out must end in .pdf or .html")}
 	}
-	income, err := statement.Read(e.ctx, s, host, me, e.time())
+	income, err := payment.StatementRead(e.ctx, s, host, me, e.time())
 	if err != nil {
 		return err
 	}

@@ -1,9 +1,9 @@
 package main
 
 import (
-	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/sqlite"
 )
 

@@ -8,7 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/marketplace/arrivals/catchup"
+	"settle.example/settle/marketplace/arrivals/travel"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -17,7 +18,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/travel"
 )
 
 // todayCmd lists the user's tasks.

@@ -10,10 +10,9 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"settle.example/settle/internal/yearless"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
-	"settle.example/settle/marketplace/written"
 )
 
 // mappers read the domain's values from the command line, with the domain's own sentences for what is wrong.
@@ -59,9 +58,9 @@ func (e *env) dateIn(s, year string) (_ core.Date, err error) {
 	var at time.Time
 	switch now := e.time().In(core.London); year {
 	case "past":
-		at, err = yearless.Field{Max: now}.Read(s, written.Open, now)
+		at, err = written.Field{Max: now}.Read(s, written.Open, now)
 	case "nearest":
-		at, err = yearless.Field{}.Read(s, written.Open, now)
+		at, err = written.Field{}.Read(s, written.Open, now)
 	default:
 		at, _, err = written.Moment(s, written.Open, now)
 	}

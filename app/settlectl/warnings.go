@@ -1,7 +1,7 @@
 package main
 
 import (
-	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/safety"
 )
 

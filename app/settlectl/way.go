@@ -7,31 +7,30 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/accesslog"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // wayOut is a command that resolves a task.
@@ -47,7 +46,7 @@ func (e *env) do(s *sqlite.Store, c command.Command) (command.Receipt, error) {
 
 // doWith is do for a command whose cautions have just been read.
 func (e *env) doWith(s *sqlite.Store, c command.Command, cautions caution.List) (command.Receipt, error) {
-	if delivery.NeedsWarning(c) {
+	if computer.NeedsWarning(c) {
 		standing, _ := s.Delivery(e.ctx) // advice must not get in the way of the command
 		e.warnOnce(standing.Warning())
 	}
@@ -111,13 +110,13 @@ func commandLine(c command.Command) string {
 	case bookings.BookCurrentStay:
 		request := requestLine(bookings.RequestBooking{Room: c.Room, Arrivals: c.Arrivals, Dates: c.Nights, PastWeek: c.Week})
 		return request + " --lives-there"
-	case rentpaid.CheckAndExport:
+	case payment.CheckAndExport:
 		return words("owed --org", c.Org, "--month", c.Month.Time().Format("2006-01"), "--out FILE --as-planned")
-	case rentpaid.ViewBooking:
+	case payment.ViewBooking:
 		return words("booking", short(c.Booking))
-	case rentpaid.MarkNet:
+	case payment.MarkNet:
 		return words("owed --org", c.Org, "--month", c.Held[0].First.Time().Format("2006-01"), "--paid DATE --net --host", c.Reference())
-	case rents.Shortfall:
+	case rentcap.Shortfall:
 		return words("cap set --all-areas", flag("from", c.From))
 	case bookings.CallHosts:
 		return placeLine(c)
@@ -147,9 +146,9 @@ func commandLine(c command.Command) string {
 		return words("book arrived", short(c.Booking), flag("on", c.On))
 	case bookings.MarkLeft:
 		return words("book left", short(c.Booking), flag("on", c.On))
-	case movedin.Stayed:
+	case probable.Stayed:
 		return words("book stayed", short(c.Booking), flag("arrive", c.Nights.From), flag("leave", c.Nights.To))
-	case movedin.Never:
+	case probable.Never:
 		return words("book stayed", short(c.Booking), "--no", known(c.Cancel, "--cancel"))
 	case amend.SamePerson:
 		return words("arrival", short(c.Arrival), "--same-as", short(c.Other))
@@ -254,11 +253,11 @@ func commandLine(c command.Command) string {
 	case safety.Approve:
 		room := known(!c.Room.IsZero(), "--room "+short(c.Room))
 		return words("approve", short(c.People[0]), "--checks", strings.Join(c.Checks.Codes(), ","), room, flag("on", c.On))
-	case namedhelp.Note:
+	case named.Note:
 		return words("arranged", short(c.Guest), c.Kind.String(), "--undo")
-	case namedhelp.Add:
+	case named.Add:
 		return words("arranged", short(c.Guest), c.Kind.String(), "--add")
-	case namedhelp.Match:
+	case named.Match:
 		return words("arranged", short(c.Guest), c.Kind.String(), "--confirm")
 	case safety.ConfirmComputers:
 		return words("placements confirm-computer", short(c.Person))
@@ -320,7 +319,7 @@ func commandLine(c command.Command) string {
 			about = append(about, short(told.Key.About))
 		}
 		about = slices.Compact(about)
-		if id, ok := strings.CutPrefix(string(c[0].Key.Kind), outing.NoticePrefix); ok {
+		if id, ok := strings.CutPrefix(string(c[0].Key.Kind), waiting.NoticePrefix); ok {
 			return words("told", id, "--outing-guests", strings.Join(about, ","))
 		}
 		if c[0].Key.Kind == notice.TaskGiveNumber {

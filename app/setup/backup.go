@@ -5,9 +5,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"settle.example/settle/app/internal/location"
-	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -30,7 +30,7 @@ func Backup(ctx context.Context, s *sqlite.Store, file string, progress sqlite.P
 	if recorded {
 		_ = s.SetSetting(ctx, today.HideSetting(today.StepBackup), "done")
 	}
-	if !location.Within(file, s.Dir()) && !location.OnThisComputer(filepath.Dir(file)) {
+	if !savefile.Within(file, s.Dir()) && !savefile.OnThisComputer(filepath.Dir(file)) {
 		_ = s.NoteBackup(ctx, last)
 	}
 	return recorded, nil

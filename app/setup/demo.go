@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"settle.example/settle/app/setup/internal/demo"
+	"settle.example/settle/app/demo"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"

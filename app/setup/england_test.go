@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -51,7 +51,7 @@ func importRooms(t *testing.T, s *sqlite.Store, rows ...string) (*intake.Plan, [
 	expect.NoError(t, err)
 	options := intake.RoomsBy(viewOf(t, s))
 	options.All = map[string]string{intake.AskSupply: "home"}
-	plan, err := intake.Rooms(t.Context(), s, table, options)
+	plan, err := intake.IntakeRooms(t.Context(), s, table, options)
 	expect.NoError(t, err)
 	_, err = plan.Apply(t.Context(), s, nil)
 	expect.NoError(t, err)

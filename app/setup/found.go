@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/region"
-	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -120,5 +120,5 @@ func Organisations(ref *assets.Reference) []members.RecordOrganisation {
 
 // FirstCap returns the cap policy that a system begins with, from the averages in force on a day.
 func FirstCap(ref *assets.Reference, on core.Date) rooms.SetCap {
-	return rents.FirstCap(ref, on)
+	return rentcap.FirstCap(ref, on)
 }

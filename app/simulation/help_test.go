@@ -14,8 +14,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // helpCommands returns what a person could try about volunteers, journeys and the directory.

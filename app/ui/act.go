@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/marketplace/bookings/probable"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -23,7 +23,7 @@ func (s *Shell) Act(c command.Command, toast string, done func(command.Receipt))
 // that matters, and about any warnings that the page has not shown.
 // The toast offers Undo if the command has an inverse. Undo runs a new command; saving is never delayed.
 func (s *Shell) Try(c command.Command, toast string, done func(command.Receipt), failed func(error)) {
-	s.withQuestions(c, func(questions []movedin.Question) {
+	s.withQuestions(c, func(questions []probable.Question) {
 		if len(questions) > 0 {
 			s.askIfMovedIn(pendingAct{c, toast, done, failed}, questions)
 			return
@@ -52,7 +52,7 @@ func (s *Shell) tryWithCautions(c command.Command, toast string, done func(comma
 // askFirst puts a command's cautions and the risks of this computer into one question, if there are any.
 func (s *Shell) askFirst(c command.Command, risks []string, run func(), failed func(error)) {
 	title, remedy := "Do you want to continue?", ""
-	if delivery.NeedsWarning(c) && s.sharing.Stale != "" {
+	if computer.NeedsWarning(c) && s.sharing.Stale != "" {
 		title, remedy = "Continue without your colleagues’ latest changes?", s.sharing.Route.CatchUp()
 		risks = slices.Insert(risks, 0, s.sharing.Stale)
 	}

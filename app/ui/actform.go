@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -56,7 +56,7 @@ func (f ActForm) ShowClosable(desk Desk) (dismiss func()) {
 	}
 	d.dismiss = desk.Dialog(f.Title, d.Box, Verb{Text: cmp.Or(f.Cancel, "Not now"), Kind: xwidget.Secondary}, verb)
 	if d.movedIn != nil && f.Example != nil {
-		d.movedIn.shell.withQuestions(f.Example, func(questions []movedin.Question) { d.ask(questions) })
+		d.movedIn.shell.withQuestions(f.Example, func(questions []probable.Question) { d.ask(questions) })
 	}
 	return d.dismiss
 }
@@ -124,7 +124,7 @@ func (d *actDialog) try(c command.Command) {
 		return
 	}
 	shell := d.movedIn.shell
-	shell.withQuestions(c, func(questions []movedin.Question) {
+	shell.withQuestions(c, func(questions []probable.Question) {
 		if d.ask(questions) {
 			d.busy = false
 			return
@@ -139,7 +139,7 @@ func (d *actDialog) try(c command.Command) {
 }
 
 // ask reports whether it has added a question to the dialog.
-func (d *actDialog) ask(questions []movedin.Question) bool {
+func (d *actDialog) ask(questions []probable.Question) bool {
 	added := d.movedIn.show(questions)
 	if added == nil {
 		return false

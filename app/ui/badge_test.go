@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"

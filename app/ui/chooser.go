@@ -13,7 +13,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/filekind"
+	"settle.example/settle/internal/disk"
 )
 
 // chooser is the file and folder dialog. It reads folders in the background, because network drives can be slow. It
@@ -200,7 +200,7 @@ func (c *chooser) enter() {
 		return
 	}
 	Load(c.work, &c.latest, func(context.Context) (os.FileInfo, error) { return os.Stat(path) }, func(info os.FileInfo, err error) {
-		if err == nil && filekind.IsOrdinary(info.Mode()) && !c.folders {
+		if err == nil && disk.IsOrdinary(info.Mode()) && !c.folders {
 			c.finish(filepath.Dir(path), path)
 			return
 		}

@@ -3,8 +3,8 @@ package ui
 import (
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"

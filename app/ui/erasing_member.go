@@ -1,9 +1,9 @@
 package ui
 
 import (
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 )
 
 // EraseMember confirms the erasure of a member's personal details. own means that the member is the user.

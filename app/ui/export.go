@@ -4,7 +4,7 @@ import (
 	"context"
 	"io"
 
-	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/privacy/accesslog"
 )
 
 // RecordExport adds an export to the access log.

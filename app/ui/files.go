@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/xwidget"
 )
 
@@ -83,7 +83,7 @@ func (v *saveDialog) save() bool {
 		folder := isFolder(filepath.Dir(path))
 		done := func() { v.done(path) }
 		// A transfer file is encrypted, and an invitation there is refused.
-		if v.suffix != FileExtension && location.IsShared(ctx, s.o.Store, path) {
+		if v.suffix != FileExtension && savefile.IsShared(ctx, s.o.Store, path) {
 			done = func() { v.confirmShared(path) }
 		}
 		s.o.Work.Deliver(func() {
@@ -109,7 +109,7 @@ func (v *saveDialog) save() bool {
 func (v *saveDialog) confirmShared(path string) {
 	v.shell.Ask(Question{
 		Title: "Save in the shared folder?",
-		Body:  "You have chosen your scheme’s shared folder. " + location.WhoCanOpen + " Save personal details somewhere private instead.",
+		Body:  "You have chosen your scheme’s shared folder. " + savefile.WhoCanOpen + " Save personal details somewhere private instead.",
 		Verb:  "Save there anyway", Keep: "Go back", Destructive: true,
 	}, func() { v.done(path) })
 }

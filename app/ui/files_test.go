@@ -13,8 +13,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/computer"
 )
 
 // wholeTexts returns a dialog's texts before they are wrapped, since a temporary folder's path can have any length.
@@ -318,7 +318,7 @@ func TestSaveGoesToAnotherFolder(t *testing.T) {
 func TestSavingInTheSharedFolderAsksFirst(t *testing.T) {
 	for name, asks := range map[string]bool{"arrivals.csv": true, "packs": true, "changes.settle": false} {
 		b, folder := filesBench(t)
-		b.SetSetting(delivery.SettingFolder, folder)
+		b.SetSetting(computer.SettingFolder, folder)
 		saved := false
 		b.Save("Save", name, func(string) { saved = true })
 		b.press(fyne.KeyReturn)

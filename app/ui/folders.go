@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/internal/filekind"
+	"settle.example/settle/internal/disk"
 )
 
 // fileEntry is a file or folder that the chooser offers.
@@ -50,7 +50,7 @@ func readFolder(folder string, extensions []string, foldersOnly bool) ([]fileEnt
 			continue
 		}
 		e := fileEntry{name: name, path: path, folder: info.IsDir(), size: info.Size(), changed: info.ModTime()}
-		if e.folder || filekind.IsOrdinary(info.Mode()) && !foldersOnly && hasExtension(extensions, name) {
+		if e.folder || disk.IsOrdinary(info.Mode()) && !foldersOnly && hasExtension(extensions, name) {
 			all = append(all, e)
 		}
 	}

@@ -8,20 +8,18 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/hostpage"
-	"settle.example/settle/internal/feature/lookup"
-	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/internal/feature/stayed"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/members/profile"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/marketplace/volunteers"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // The palette's maximum results for each kind, and its minimum query length.
@@ -64,7 +62,7 @@ func findAll(ctx context.Context, in Store, text string, roles core.Roles) ([]se
 	rooms, err := in.Rooms(ctx, rooms.RoomFilter{Text: text, Limit: maxResults})
 	for _, r := range rooms {
 		title := strings.TrimPrefix(r.Ref+" · "+r.Title, " · ")
-		byHost := written.Holds(written.Fold(r.ListedHost), text) || !lookup.Parse(text).IsZero() || rentpaid.ParseReference(text) != ""
+		byHost := written.Holds(written.Fold(r.ListedHost), text) || !profile.Parse(text).IsZero() || payment.ParseReference(text) != ""
 		if byHost && r.Supply == core.SupplyHome && cmp.Or(r.Host, r.Owner).IsZero() {
 			all = append(all, searchResult{cmp.Or(r.ListedHost, "Host") + " · " + title, "Host", look.IconPeople, ToID(PagePeople, r.Room)})
 		}
@@ -82,7 +80,7 @@ func findAll(ctx context.Context, in Store, text string, roles core.Roles) ([]se
 func findColleagues(v command.View, text string) (found []searchResult, err error) {
 	colleagues, err := match.Colleagues(v, "")
 	for _, c := range colleagues {
-		if written.Holds(written.Fold(c.Name), text) || lookup.Parse(text).Matches(c.Personal.Phone, c.Personal.Email) {
+		if written.Holds(written.Fold(c.Name), text) || profile.Parse(text).Matches(c.Personal.Phone, c.Personal.Email) {
 			route := To(PageMatch).Set("view", "colleagues").Set("text", c.Name)
 			found = append(found, searchResult{c.Name, "Colleague", look.IconWelcome, route})
 		}
@@ -91,7 +89,7 @@ func findColleagues(v command.View, text string) (found []searchResult, err erro
 }
 
 func findMembers(ctx context.Context, in Store, text string, roles core.Roles) (found []searchResult, err error) {
-	reached, err := lookup.Members(ctx, in, text)
+	reached, err := profile.Members(ctx, in, text)
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +99,7 @@ func findMembers(ctx context.Context, in Store, text string, roles core.Roles) (
 			continue
 		}
 		route := To(PagePeople).Set("text", m.Name)
-		if hostpage.Has(&m, roles) {
+		if profile.Has(&m, roles) {
 			route = ToID(PagePeople, m.Person.ID)
 		}
 		found = append(found, searchResult{m.Name, "Member", look.IconPeople, route})
@@ -118,16 +116,16 @@ func findOwn(ctx context.Context, in Store, text string) (all []searchResult, er
 	if err != nil {
 		return all, err
 	}
-	bookings, err := in.Bookings(ctx, bookings.BookingFilter{Text: text, Limit: maxResults})
+	theBookings, err := in.Bookings(ctx, bookings.BookingFilter{Text: text, Limit: maxResults})
 	if err != nil {
 		return nil, err
 	}
-	for _, b := range bookings {
-		all = append(all, searchResult{b.Guest, "Booking from " + stayed.Dates(b).From.Long(), look.IconBookings, ToID(PageBooking, b.Booking)})
+	for _, b := range theBookings {
+		all = append(all, searchResult{b.Guest, "Booking from " + bookings.Dates(b).From.Long(), look.IconBookings, ToID(PageBooking, b.Booking)})
 	}
 	pairings, err := in.Pairings(ctx, volunteers.PairingFilter{Open: true})
 	for _, p := range pairings {
-		if written.Holds(written.Fold(p.Guest), text) || lookup.Parse(text).Matches(p.Phone, p.Email) {
+		if written.Holds(written.Fold(p.Guest), text) || profile.Parse(text).Matches(p.Phone, p.Email) {
 			all = append(all, searchResult{p.Guest, p.Kind.Label(), look.IconWelcome, ToID(PageWelcome, p.Pairing)})
 		}
 	}

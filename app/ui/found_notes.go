@@ -2,8 +2,8 @@ package ui
 
 import (
 	"settle.example/settle/app/look"
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/diary"
 )
 
 // findNotes returns the people whose notes contain the text.

@@ -7,11 +7,11 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/storetest"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 func TestSearchFindsPeopleWhoAreNotMembersForTheirOwnTrust(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/privacy/accesslog"
+	"settle.example/settle/marketplace/privacy/held"
 )
 
 // SaveHeld saves everything that Settle holds about an arrival or colleague, for a subject access request.

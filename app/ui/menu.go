@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // menuItem is one item of the menu at the left. The search box offers them all, including those that the menu leaves out.

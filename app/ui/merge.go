@@ -6,24 +6,24 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/differ"
-	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/members/merge"
 )
 
 // withChoices returns nil for a command that does not merge records.
-func withChoices(c command.Command, choices *differ.Choices) command.Command {
+func withChoices(c command.Command, choices *written.Choices) command.Command {
 	switch c := c.(type) {
 	case amend.SamePerson:
 		c.Choices = choices
 		return c
-	case membermerge.Merge:
+	case merge.Merge:
 		c.Choices = choices
 		return c
-	case membermerge.KeepListing:
+	case merge.KeepListing:
 		c.Choices = choices
 		return c
 	}
@@ -40,10 +40,10 @@ type merging struct {
 }
 
 // compare runs the merge once all its differences have been shown. A colleague may change a record while they are.
-func (m merging) compare(shown []differ.Difference, keep map[string]string) {
+func (m merging) compare(shown []written.Difference, keep map[string]string) {
 	work := m.shell.o.Work
 	work.Start(func(ctx context.Context) {
-		var trial differ.Choices
+		var trial written.Choices
 		err := m.source.WithView(ctx, func(v command.View) error {
 			_, err := withChoices(m.command, &trial).Decide(v)
 			return err
@@ -53,7 +53,7 @@ func (m merging) compare(shown []differ.Difference, keep map[string]string) {
 			case err != nil:
 				m.failed(err)
 			case len(trial.Found) == 0 || slices.Equal(trial.Found, shown):
-				m.run(withChoices(m.command, &differ.Choices{Keep: keep}))
+				m.run(withChoices(m.command, &written.Choices{Keep: keep}))
 			default:
 				m.ask(trial.Found)
 			}
@@ -61,7 +61,7 @@ func (m merging) compare(shown []differ.Difference, keep map[string]string) {
 	})
 }
 
-func (m merging) ask(all []differ.Difference) {
+func (m merging) ask(all []written.Difference) {
 	title, keep := "Check the details that are different", map[string]string{}
 	content := xwidget.VBox(look.Space16)
 	for _, d := range all {

@@ -9,9 +9,9 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -25,26 +25,26 @@ type pendingAct struct {
 }
 
 // withQuestions reads which stays a command would change although nobody has recorded whether they began.
-func (s *Shell) withQuestions(c command.Command, next func([]movedin.Question)) {
+func (s *Shell) withQuestions(c command.Command, next func([]probable.Question)) {
 	plain := caution.Plain(c)
-	if !movedin.Covers(plain) {
+	if !probable.Covers(plain) {
 		next(nil)
 		return
 	}
 	s.o.Work.Start(func(ctx context.Context) {
-		questions, err := movedin.Questions(ctx, s.o.Store, plain)
+		questions, err := probable.Questions(ctx, s.o.Store, plain)
 		LogFailure(plain, err) // the command goes ahead, and a task asks instead
 		s.o.Work.Deliver(func() { next(questions) })
 	})
 }
 
 // askIfMovedIn is for a command that has no form in which to ask.
-func (s *Shell) askIfMovedIn(a pendingAct, questions []movedin.Question) {
+func (s *Shell) askIfMovedIn(a pendingAct, questions []probable.Question) {
 	part := newMovedInPart(s)
 	part.show(questions)
 	answered := false
 	proceed := func() bool {
-		var plan movedin.Plan
+		var plan probable.Plan
 		if plan, answered = part.plan(a.command); answered {
 			s.carryOut(a, plan)
 		}
@@ -61,7 +61,7 @@ func (s *Shell) askIfMovedIn(a pendingAct, questions []movedin.Question) {
 }
 
 // carryOut saves the answers around the command.
-func (s *Shell) carryOut(a pendingAct, plan movedin.Plan) {
+func (s *Shell) carryOut(a pendingAct, plan probable.Plan) {
 	const recorded = "The arrival has been recorded."
 	if plan.Instead != nil {
 		a.command = caution.Instead(a.command, plan.Instead)
@@ -102,7 +102,7 @@ func newMovedInPart(s *Shell) *movedInPart {
 }
 
 // show keeps the answers to any questions that are already shown. It returns the first new row, or nil.
-func (p *movedInPart) show(questions []movedin.Question) (added *movedInRow) {
+func (p *movedInPart) show(questions []probable.Question) (added *movedInRow) {
 	p.optional = len(questions) == 0
 	if p.optional {
 		return nil
@@ -125,19 +125,19 @@ func (p *movedInPart) show(questions []movedin.Question) (added *movedInRow) {
 }
 
 // plan returns false after it has set an error on a field.
-func (p *movedInPart) plan(c command.Command) (movedin.Plan, bool) {
-	var answers []movedin.Answer
+func (p *movedInPart) plan(c command.Command) (probable.Plan, bool) {
+	var answers []probable.Answer
 	for _, row := range p.rows {
 		if p.optional && !row.isYes() {
 			continue
 		}
 		answer, ok := row.read()
 		if !ok {
-			return movedin.Plan{}, false
+			return probable.Plan{}, false
 		}
 		answers = append(answers, answer)
 	}
-	plan, err := movedin.PlanFor(caution.Plain(c), answers)
+	plan, err := probable.PlanFor(caution.Plain(c), answers)
 	if err != nil {
 		showError(p.rows[0].field, core.Sentence(err))
 	}
@@ -157,7 +157,7 @@ const (
 )
 
 type movedInRow struct {
-	question   movedin.Question
+	question   probable.Question
 	box        *fyne.Container
 	choice     *xwidget.RadioGroup
 	field      *xwidget.Field
@@ -165,7 +165,7 @@ type movedInRow struct {
 	outcome    *xwidget.Text
 }
 
-func newMovedInRow(desk Desk, q movedin.Question) *movedInRow {
+func newMovedInRow(desk Desk, q probable.Question) *movedInRow {
 	options := []xwidget.Option{
 		{Value: cameAsBooked, Label: "Yes, on " + q.Nights.From.Long()},
 		{Value: cameAnotherDay, Label: "Yes, on another day"},
@@ -210,8 +210,8 @@ func (r *movedInRow) update() {
 	r.box.Refresh()
 }
 
-func (r *movedInRow) read() (_ movedin.Answer, ok bool) {
-	a := movedin.Answer{Question: r.question}
+func (r *movedInRow) read() (_ probable.Answer, ok bool) {
+	a := probable.Answer{Question: r.question}
 	ok = true
 	r.field.SetError("")
 	switch r.choice.Value() {
@@ -252,7 +252,7 @@ func (d pastDay) read() (core.Date, bool) {
 	return DateOf(day), d.field.Check(err)
 }
 
-func stayedForm(desk Desk, c movedin.Stayed) ActForm {
+func stayedForm(desk Desk, c probable.Stayed) ActForm {
 	came := newPastDay(desk, "First night", "", c.Nights.From)
 	left := newPastDay(desk, "When did they leave?", "The night before this date counts as their last night.", c.Nights.To)
 	return ActForm{

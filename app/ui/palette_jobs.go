@@ -3,8 +3,8 @@ package ui
 import (
 	"slices"
 
-	"settle.example/settle/app/internal/jobs"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui/jobs"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
 )

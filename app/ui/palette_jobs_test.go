@@ -6,8 +6,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/jobs"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/jobs"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"

@@ -6,7 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/launch"
+	"settle.example/settle/app/desktop/launch"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
 )

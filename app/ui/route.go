@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // Page names a page of the desktop.

@@ -1,7 +1,7 @@
 package ui
 
 import (
-	"settle.example/settle/app/internal/launch"
+	"settle.example/settle/app/desktop/launch"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
 )

@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/query"
@@ -27,11 +27,11 @@ type Sharing struct {
 	At      time.Time
 	Clock   query.ClockOff
 
-	Route         delivery.Route
+	Route         computer.Route
 	Reached       string // the status, if this computer shares by folder or by hand
 	FolderProblem string
 	Stale         string // the warning before confirming a booking, if changes may be missing
-	Fault, Advice string // see [delivery.Standing]
+	Fault, Advice string // see [computer.Standing]
 }
 
 // Line returns the status text, its icon, and whether it is urgent. The icon's shape carries the meaning without
@@ -52,7 +52,7 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 		return look.IconWarning, s.Reached, false
 	case s.Reached != "":
 		return look.IconRefresh, s.Reached, false
-	case s.Alone || s.Route == delivery.Folder && s.Linked == 0:
+	case s.Alone || s.Route == computer.Folder && s.Linked == 0:
 		return look.IconCheck, "Saved on this computer.", false
 	case s.Busy:
 		return look.IconRefresh, "Your work is saved. The other computer is busy, so Settle is waiting to share.", false

@@ -7,26 +7,25 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // WayButtons returns a button for each way, best first. A button runs its command, after confirmation if there is no
@@ -92,7 +91,7 @@ func follow(desk Desk, w command.Way) {
 	}
 	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), nil) }
 	if q, ok := question(w); ok {
-		if advice := folderAdvice(w.Do); advice != "" && desk.Sharing().Route == delivery.Folder {
+		if advice := folderAdvice(w.Do); advice != "" && desk.Sharing().Route == computer.Folder {
 			q.Body += " " + advice
 		}
 		desk.Ask(q, act)
@@ -104,9 +103,9 @@ func follow(desk Desk, w command.Way) {
 func folderAdvice(c command.Command) string {
 	switch c.(type) {
 	case safety.RemoveComputers:
-		return delivery.RemoveFolderAccessNow
+		return computer.RemoveFolderAccessNow
 	case members.RevokeDevice:
-		return delivery.RemoveFolderAccess
+		return computer.RemoveFolderAccess
 	}
 	return ""
 }
@@ -151,9 +150,9 @@ func completionRoute(c command.Command) (Route, bool) {
 		return ToID(PageBooking, c.Booking).Set("do", "correct"), true
 	case bookings.MoveBooking:
 		return ToID(PageBooking, c.Booking).Set("do", "rehouse"), true
-	case rentpaid.ViewBooking:
+	case payment.ViewBooking:
 		return ToID(PageBooking, c.Booking), true
-	case rentpaid.CheckAndExport:
+	case payment.CheckAndExport:
 		return To(PagePayments).Set("org", c.Org).Set("month", c.Month.Time().Format("2006-01")).Set("do", "export"), true
 	case rooms.ChangeRoom:
 		return ToID(PageListRoom, c.Room).Set("step", "safety"), true
@@ -176,10 +175,10 @@ func question(w command.Way) (Question, bool) {
 	switch c := w.Do.(type) {
 	case bookings.RecordNotices:
 		q.Body, q.Destructive = "Only continue if each of these guests has been told. Settle does not contact them.", false
-		return q, len(c) > 1 && strings.HasPrefix(string(c[0].Key.Kind), outing.NoticePrefix)
+		return q, len(c) > 1 && strings.HasPrefix(string(c[0].Key.Kind), waiting.NoticePrefix)
 	case bookings.CancelBooking:
 		q.Body = "The booking will be cancelled and the host will be told."
-	case movedin.Never:
+	case probable.Never:
 		q.Title, q.Verb = "Record that the guest did not stay?", "They did not stay"
 		q.Body, q.Destructive = "These nights will not count, and no rent will be owed for them.", c.Cancel
 		if c.Cancel {
@@ -202,7 +201,7 @@ func question(w command.Way) (Question, bool) {
 	case safety.Approve:
 		q.Body, q.Destructive = w.Say, false
 		return q, w.Say != ""
-	case namedhelp.Note:
+	case named.Note:
 		q.Body = "Settle will remove their name and number from this guest’s record. It will not tell them."
 	case diary.Erase:
 		q.Body = "The note will be erased from every computer. You cannot undo this."
@@ -290,9 +289,9 @@ func doneToast(c command.Command) string {
 			return "The offer has been discarded."
 		}
 		return "The volunteer has been added with their offers. A lead can now record their checks."
-	case namedhelp.Add:
+	case named.Add:
 		return "The volunteer has been added."
-	case namedhelp.Match:
+	case named.Match:
 		return "The match has been saved."
 	case giveaway.Remove:
 		return "The details have been removed from the listing."
@@ -302,7 +301,7 @@ func doneToast(c command.Command) string {
 		return "The wish has been removed."
 	case waiting.Replace:
 		return "The match has been cancelled."
-	case volunteers.LogContact, movedin.Never:
+	case volunteers.LogContact, probable.Never:
 		return "Your answer has been recorded."
 	case safety.FollowUpHost, safety.FollowUpGuest:
 		return "You have marked the answers as followed up."

@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -40,9 +40,9 @@ func formFor(desk Desk, w command.Way) (ActForm, bool) {
 		if c.Gap == core.GapBed {
 			return arrangeForm(desk, c), true
 		}
-	case movedin.Stayed:
+	case probable.Stayed:
 		return stayedForm(desk, c), true
-	case rentpaid.MarkNet:
+	case payment.MarkNet:
 		return netForm(desk, c), true
 	case diary.PutOff:
 		return putOffForm(desk, c), true
@@ -144,7 +144,7 @@ func departureForm(desk Desk, c bookings.MarkLeft) ActForm {
 	})
 }
 
-func netForm(desk Desk, c rentpaid.MarkNet) ActForm {
+func netForm(desk Desk, c payment.MarkNet) ActForm {
 	return ActForm{
 		Title: "Mark " + c.Name + "’s rent as settled", Verb: "Mark as settled", Toast: "The rent has been marked as settled.",
 		Body: "Together, the lists for " + c.Months().Names() + " leave " + c.Net() + ". Only continue once your finance team has dealt with this.",

@@ -2,9 +2,9 @@ package ui
 
 import (
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 )
 
 func putOffForm(desk Desk, c diary.PutOff) ActForm {

@@ -7,10 +7,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
@@ -77,10 +77,10 @@ func TestWaysThatTheHostWillNoticeAskFirst(t *testing.T) {
 
 func TestRemovingComputersWarnsFirstAndMentionsASharedFolder(t *testing.T) {
 	d := uitest.New(t)
-	d.Status.Route = delivery.Folder
+	d.Status.Route = computer.Folder
 	way := command.Way{Label: "Remove their computers", Say: "Hana will notice.", Do: safety.RemoveComputers{}}
 	ui.WayButtons(d, []command.Way{way})[0].(*xwidget.Button).Tapped(nil)
-	expect.Equal(t, d.Asked[0].Body, way.Say+" "+delivery.RemoveFolderAccessNow)
+	expect.Equal(t, d.Asked[0].Body, way.Say+" "+computer.RemoveFolderAccessNow)
 }
 
 func TestAnExplanationIsAClickAway(t *testing.T) {

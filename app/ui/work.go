@@ -5,7 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/fault"
 )
 
 // Work runs queries, commands and imports in the background. It owns its goroutines; Close ends them.

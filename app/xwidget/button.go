@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // ButtonKind is a button's emphasis.

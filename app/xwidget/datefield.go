@@ -8,8 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/internal/yearless"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 var (
@@ -69,7 +68,7 @@ func (f *DateField) parse(earliest time.Time) (time.Time, error) {
 	if f.Ahead && earliest.IsZero() {
 		earliest = f.today()
 	}
-	return dayOrError(yearless.Field{Min: earliest, Max: f.Max, Soonest: f.Ahead}.Read(f.Text(), written.DayFirst, f.today()))
+	return dayOrError(written.Field{Min: earliest, Max: f.Max, Soonest: f.Ahead}.Read(f.Text(), written.DayFirst, f.today()))
 }
 
 // Value returns the date, the zero time for an empty field, or an error to show in the form.

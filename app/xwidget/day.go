@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // The years that a date field takes.

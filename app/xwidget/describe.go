@@ -7,7 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/access"
+	"settle.example/settle/app/desktop/access"
 	"settle.example/settle/app/look"
 )
 

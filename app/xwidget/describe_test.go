@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"settle.example/settle/app/internal/access"
+	"settle.example/settle/app/desktop/access"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 )

@@ -10,7 +10,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/access"
+	"settle.example/settle/app/desktop/access"
 )
 
 // focusable starts the node for a control.

@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/fault"
 )
 
 // uiGate guards calls onto the UI goroutine. A process has only one.

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/widget"
 
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/fault"
 )
 
 // entry extends Fyne's entry. It reports focus and unhandled keys to its owner, and forwards the shell's shortcuts.

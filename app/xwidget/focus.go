@@ -7,7 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/fault"
 )
 
 // A tabStop is a control that Tab reaches.

@@ -4,7 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/fault"
 )
 
 var _ fyne.Widget = (*Form)(nil)

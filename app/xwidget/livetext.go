@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/fault"
 )
 
 // NewLiveText returns a paragraph that nobody should miss, such as a total. Screen readers speak it when it appears or

@@ -8,7 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // WidthAware is a widget whose height depends on the width it is given.

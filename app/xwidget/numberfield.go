@@ -8,7 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 var (

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // Option is one of several things to choose from.

@@ -3,7 +3,7 @@ package xwidget
 import (
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/fault"
 )
 
 // PageHolder surrounds whichever page is open, and gives its widgets what only the shell knows.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // rank scores a command against a query; 0 is no match. Every word of the query must match.

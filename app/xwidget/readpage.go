@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/widget"
 
-	"settle.example/settle/app/internal/access"
-	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/desktop/access"
+	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/look"
 )
 

@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // objects is the base of every renderer here. It holds the canvas objects in painting order.

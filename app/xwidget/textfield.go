@@ -10,7 +10,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 var (

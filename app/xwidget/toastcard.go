@@ -4,7 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
-	"settle.example/settle/app/internal/access"
+	"settle.example/settle/app/desktop/access"
 	"settle.example/settle/app/look"
 )
 

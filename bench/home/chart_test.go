@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/screen/bookinglist"
 	"settle.example/settle/app/ui"
-	uibookings "settle.example/settle/app/ui/bookings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/bookings"
@@ -41,7 +41,7 @@ func BenchmarkChart(b *testing.B) {
 	s := newChartSystem(b, cmp.Or(os.Getenv("SETTLE_BENCH_CHART"), b.TempDir()))
 	desk := uitest.NewFor(b)
 	desk.Person, desk.Time = must(s.Me(b.Context())), now
-	screen := uibookings.New(desk, s.Store, ui.To(ui.PageBookings))
+	screen := bookinglist.New(desk, s.Store, ui.To(ui.PageBookings))
 	desk.Put(screen)
 	uitest.Wants(b, desk.Page(), "240 people need a bed", "5,000 rooms")
 	chart := uitest.All[*xwidget.Timeline](desk.Page())[0]

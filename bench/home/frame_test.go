@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"settle.example/settle/app/screen/bookinglist"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/bookings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/painter"
 )
@@ -25,7 +25,7 @@ func BenchmarkFrame(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			desk := uitest.NewFor(b)
 			desk.Person, desk.Time = must(s.Me(b.Context())), now
-			desk.Put(bookings.New(desk, s.Store, route))
+			desk.Put(bookinglist.New(desk, s.Store, route))
 			desk.Window().Resize(fyne.NewSize(width, height))
 			window := desk.Window().Canvas()
 			p := painter.New(window, func(c fyne.Canvas) image.Image { return c.Capture() })

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/screen/arrivallist"
+	"settle.example/settle/app/screen/home"
 	"settle.example/settle/app/ui"
-	uiarrivals "settle.example/settle/app/ui/arrivals"
-	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
@@ -181,7 +181,7 @@ func measureCommands(b *testing.B, systems map[string]*system) {
 func measureReload(b *testing.B, s *system, route ui.Route) {
 	desk := uitest.NewFor(b)
 	desk.Person, desk.Time = must(s.Me(b.Context())), now
-	screen := uiarrivals.Open(desk, s.Store, route)
+	screen := arrivallist.Open(desk, s.Store, route)
 	if route.Page == ui.PageHome {
 		screen = home.New(desk, homeData{Store: s.Store}, route)
 	}

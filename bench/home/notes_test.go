@@ -5,13 +5,13 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/screen/home"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 )
 
 // BenchmarkNotes updates Home with 10,000 reminders that are not due, and with none, in turn.

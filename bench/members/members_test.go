@@ -19,7 +19,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/test/storetest/largesystem"
+	"settle.example/settle/bench/largesystem"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/test/storetest/largesystem"
+	"settle.example/settle/bench/largesystem"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"

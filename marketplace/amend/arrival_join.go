@@ -5,14 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/differ"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/written"
 )
 
 // JoinsDue moves pairings to the record that their guest's record was joined to. As a duty it also covers a request
@@ -44,7 +43,7 @@ func handOver(o *core.Offer, p *core.Pairing, to core.ID) core.Draft {
 // chose otherwise. The other arrival is closed and linked to it, and its requests for rooms are withdrawn.
 type SamePerson struct {
 	Arrival, Other core.ID
-	Choices        *differ.Choices // optional
+	Choices        *written.Choices // optional
 }
 
 // Decide implements [command.Command].
@@ -95,7 +94,7 @@ func (c SamePerson) Decide(v command.View) ([]core.Draft, error) {
 }
 
 // compareTerms names the terms that stay behind with the other record.
-func (t twin) compareTerms(v command.View, gone twin, choices *differ.Choices) error {
+func (t twin) compareTerms(v command.View, gone twin, choices *written.Choices) error {
 	if gone.bookings == nil {
 		return nil
 	}
@@ -118,7 +117,7 @@ func (t twin) ownTerms(facts bookings.PaymentFacts) string {
 }
 
 // adoptPayer keeps what a list said of the other record, unless a host may already have been told who pays.
-func (t twin) adoptPayer(v command.View, gone twin, choices *differ.Choices) ([]core.Draft, error) {
+func (t twin) adoptPayer(v command.View, gone twin, choices *written.Choices) ([]core.Draft, error) {
 	if t.Facts.Org != gone.Facts.Org {
 		return nil, nil
 	}
@@ -142,7 +141,7 @@ func (t twin) adoptPayer(v command.View, gone twin, choices *differ.Choices) ([]
 		}
 		return nil, err
 	}
-	payer := differ.Pick(choices, label, last, first, words)
+	payer := written.Pick(choices, label, last, first, words)
 	if payer == own {
 		return nil, err
 	}
@@ -160,7 +159,7 @@ func includesName(p core.Personal, of core.Personal) bool {
 }
 
 // adoptPlan moves the other record's journey, outside arrangements and volunteers to this one.
-func (t twin) adoptPlan(v command.View, gone twin, choices *differ.Choices) ([]core.Draft, error) {
+func (t twin) adoptPlan(v command.View, gone twin, choices *written.Choices) ([]core.Draft, error) {
 	if hidden, err := arrivals.HidesConfidences(&gone.Journey, v); err != nil || hidden {
 		return nil, cmp.Or(err, error(core.Errorf(core.Refused,
 			"You cannot merge these records, because one has private answers or steps that you cannot see. "+

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/differ"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -18,18 +18,18 @@ type journeyMerge struct {
 	v       command.View
 	kept    *core.Arrival
 	other   *core.JourneyLog
-	choices *differ.Choices
+	choices *written.Choices
 	drafts  []core.Draft
 	err     error // the first
 }
 
 // adoptJourney keeps what this record says, unless the user chose otherwise.
-func adoptJourney(a *core.Arrival, v command.View, other *core.JourneyLog, choices *differ.Choices) ([]core.Draft, error) {
+func adoptJourney(a *core.Arrival, v command.View, other *core.JourneyLog, choices *written.Choices) ([]core.Draft, error) {
 	m := journeyMerge{v: v, kept: a, other: other, choices: choices}
 	m.team()
 	m.answers()
 	m.ticks()
-	if home := differ.Pick(choices, "Next home", a.Journey.Home, other.Home, inShort); home != a.Journey.Home {
+	if home := written.Pick(choices, "Next home", a.Journey.Home, other.Home, inShort); home != a.Journey.Home {
 		m.drafts = append(m.drafts, core.Draft{Fact: &core.NextHomePlanned{Arrival: a.ID, Home: home}})
 	}
 	return m.drafts, m.err
@@ -85,11 +85,11 @@ func (m *journeyMerge) answers() {
 			_, text := arrivals.Describe(field, value)
 			return text
 		}
-		if text := own.Texts[field]; differ.Pick(m.choices, arrivals.GuestFieldLabels[field], text, other.Texts[field], words) == text {
+		if text := own.Texts[field]; written.Pick(m.choices, arrivals.GuestFieldLabels[field], text, other.Texts[field], words) == text {
 			staying = append(staying, field)
 		}
 	}
-	buddy := differ.Pick(m.choices, "Would like a buddy", own.Buddy, other.Buddy, core.Wish.Label)
+	buddy := written.Pick(m.choices, "Would like a buddy", own.Buddy, other.Buddy, core.Wish.Label)
 	for _, o := range m.other.Answers {
 		m.again(o, &core.AnswersGiven{Arrival: m.kept.ID, Buddy: buddy}, staying...)
 	}
@@ -109,7 +109,7 @@ func (m *journeyMerge) ticks() {
 		if arrivals.CountingTick([]core.Signed[core.StepTicked]{ours, theirs}, core.Told{}).Ref == ours.Ref {
 			usual, second = second, usual
 		}
-		keepsOurs := differ.Pick(m.choices, arrivals.DayLabel(day), usual, second, core.Date.Long) == ours.Fact.On
+		keepsOurs := written.Pick(m.choices, arrivals.DayLabel(day), usual, second, core.Date.Long) == ours.Fact.On
 		for _, t := range other[day] {
 			leftOut[t.Ref] = keepsOurs
 		}

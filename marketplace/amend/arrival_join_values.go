@@ -7,15 +7,15 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/differ"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/notelines"
+	"settle.example/settle/marketplace/members"
 )
 
 // mergedWith returns the change that gives t the values of both records.
-func (t twin) mergedWith(gone twin, ref *assets.Reference, choices *differ.Choices) arrivals.ChangeArrival {
+func (t twin) mergedWith(gone twin, ref *assets.Reference, choices *written.Choices) arrivals.ChangeArrival {
 	last, first := t, gone
 	if first.written > last.written {
 		last, first = first, last
@@ -32,7 +32,7 @@ func (t twin) mergedWith(gone twin, ref *assets.Reference, choices *differ.Choic
 	p := personalMergedWith(guests.WithoutMistyped(last.Personal), guests.WithoutMistyped(first.Personal), choices)
 	p.Given, p.Family, p.Flight, p.Terminal = name.Given, name.Family, landing.flight, landing.terminal
 	if otherName != "" {
-		p.Note = notelines.Add(p.Note, "Also recorded as: "+otherName)
+		p.Note = members.Add(p.Note, "Also recorded as: "+otherName)
 	}
 	p.Reference = cmp.Or(t.Personal.Reference, gone.Personal.Reference) // it belongs with the record's import key
 	choices.Drop("Reference", p.Reference, gone.Personal.Reference)
@@ -50,26 +50,26 @@ func aliasAfterMerge(facts core.ArrivalFacts, records ...twin) string {
 	return facts.Alias()
 }
 
-func mergedWith(f core.ArrivalFacts, other core.ArrivalFacts, ref *assets.Reference, choices *differ.Choices) core.ArrivalFacts {
-	f.Group = differ.Pick(choices, "Staff group", f.Group, other.Group, func(group string) string {
+func mergedWith(f core.ArrivalFacts, other core.ArrivalFacts, ref *assets.Reference, choices *written.Choices) core.ArrivalFacts {
+	f.Group = written.Pick(choices, "Staff group", f.Group, other.Group, func(group string) string {
 		if group == core.GroupOther { // which is what a list without professions gives
 			return ""
 		}
 		return ref.StaffGroupLabel(group)
 	})
-	f.Site = differ.Pick(choices, "Workplace", f.Site, other.Site, func(code string) string {
+	f.Site = written.Pick(choices, "Workplace", f.Site, other.Site, func(code string) string {
 		site, _ := ref.Workplace(code)
 		return JoinKnown(cmp.Or(site.Name, code), site.Postcode)
 	})
-	f.Route = differ.Pick(choices, "Recruitment route", f.Route, other.Route, core.Route.Label)
-	f.Nights = differ.Pick(choices, "Nights needed", f.Nights, other.Nights, strconv.Itoa)
-	f.Budget = differ.Pick(choices, "Budget", f.Budget, other.Budget, core.Pence.Week)
+	f.Route = written.Pick(choices, "Recruitment route", f.Route, other.Route, core.Route.Label)
+	f.Nights = written.Pick(choices, "Nights needed", f.Nights, other.Nights, strconv.Itoa)
+	f.Budget = written.Pick(choices, "Budget", f.Budget, other.Budget, core.Pence.Week)
 	f.Needs |= other.Needs
 	f.Languages = JoinLanguages(f.Languages, other.Languages, choices)
 	return f
 }
 
-func JoinLanguages(own, other []string, choices *differ.Choices) []string {
+func JoinLanguages(own, other []string, choices *written.Choices) []string {
 	all := slices.Clone(own)
 	for _, language := range other {
 		if !slices.Contains(all, language) {
@@ -81,7 +81,7 @@ func JoinLanguages(own, other []string, choices *differ.Choices) []string {
 	return all[:n]
 }
 
-func personalMergedWith(p core.Personal, other core.Personal, choices *differ.Choices) core.Personal {
+func personalMergedWith(p core.Personal, other core.Personal, choices *written.Choices) core.Personal {
 	p.Email = choices.Text("Email", p.Email, other.Email)
 	p.Phone = choices.Text("Phone", p.Phone, other.Phone)
 	if p.MeeterWords()+other.MeeterWords() != "" {
@@ -89,7 +89,7 @@ func personalMergedWith(p core.Personal, other core.Personal, choices *differ.Ch
 		other.SetPickup(p)
 	}
 	if conflict(p.Taxi, other.Taxi) { // one firm must not get the other's number
-		taxi := differ.Pick(choices, "Taxi", &p, &other, (*core.Personal).TaxiWords)
+		taxi := written.Pick(choices, "Taxi", &p, &other, (*core.Personal).TaxiWords)
 		p.Taxi, p.TaxiPhone = taxi.Taxi, taxi.TaxiPhone
 	} else {
 		p.Taxi = cmp.Or(p.Taxi, other.Taxi)
@@ -101,7 +101,7 @@ func personalMergedWith(p core.Personal, other core.Personal, choices *differ.Ch
 		if words(&p) == "" {
 			kept = &other
 		} else if conflict(words(&p), words(&other)) {
-			kept = differ.Pick(choices, "Named "+kind.String(), &p, &other, words)
+			kept = written.Pick(choices, "Named "+kind.String(), &p, &other, words)
 		}
 		name, phone := kept.Helper(kind)
 		p.SetHelper(kind, name, phone)
@@ -109,16 +109,16 @@ func personalMergedWith(p core.Personal, other core.Personal, choices *differ.Ch
 	p.TaxiFare = choices.Text("Who pays for the taxi", p.TaxiFare, other.TaxiFare)
 	p.Wish = choices.Text("Wish about a volunteer", p.Wish, other.Wish)
 	p.WomensRoom = choices.Text("Can have a room for women", p.WomensRoom, other.WomensRoom)
-	p.Note = notelines.Add(other.Note, p.Note)
+	p.Note = members.Add(other.Note, p.Note)
 	return p
 }
 
 // pickupWith returns the record whose pickup stays, so that a colleague never gets someone else's number.
-func pickupWith(p core.Personal, other core.Personal, choices *differ.Choices) core.Personal {
+func pickupWith(p core.Personal, other core.Personal, choices *written.Choices) core.Personal {
 	words := func(p *core.Personal) string { return cmp.Or(p.TaxiWords(), p.MeeterWords()) }
 	switch {
 	case conflict(words(&p), words(&other)):
-		return *differ.Pick(choices, "Who will meet them", &p, &other, words)
+		return *written.Pick(choices, "Who will meet them", &p, &other, words)
 	case words(&p) == "":
 		return other
 	}
@@ -127,14 +127,14 @@ func pickupWith(p core.Personal, other core.Personal, choices *differ.Choices) c
 
 // nameWith returns the record whose name stays, and the other name unless it is only a shorter form. A record usually
 // keeps the name that its list uses, so that a later import recognises both.
-func nameWith(p core.Personal, other core.Personal, choices *differ.Choices) (kept core.Personal, dropped string) {
+func nameWith(p core.Personal, other core.Personal, choices *written.Choices) (kept core.Personal, dropped string) {
 	whole := func(p core.Personal) string { return strings.TrimSpace(p.Given + " " + p.Family) }
 	switch {
 	case includesName(p, other):
 		return p, ""
 	case includesName(other, p):
 		return other, ""
-	case differ.Pick(choices, "Name", p, other, whole) == other:
+	case written.Pick(choices, "Name", p, other, whole) == other:
 		return other, whole(p)
 	}
 	return p, whole(other)
@@ -147,13 +147,13 @@ type flightPlan struct {
 }
 
 // landingWith prefers the landing that was recorded last, whatever else has been saved since.
-func (t twin) landingWith(gone twin, choices *differ.Choices) flightPlan {
+func (t twin) landingWith(gone twin, choices *written.Choices) flightPlan {
 	newer := flightPlan{t.Facts.At, t.Facts.Airport, t.Personal.Terminal, t.Personal.Flight}
 	older := flightPlan{gone.Facts.At, gone.Facts.Airport, gone.Personal.Terminal, gone.Personal.Flight}
 	if gone.landingSet > t.landingSet {
 		newer, older = older, newer
 	}
-	return differ.Pick(choices, "Arrival", newer.filledFrom(older), older.filledFrom(newer), flightPlan.words)
+	return written.Pick(choices, "Arrival", newer.filledFrom(older), older.filledFrom(newer), flightPlan.words)
 }
 
 func (p flightPlan) filledFrom(other flightPlan) flightPlan {
@@ -179,7 +179,7 @@ func (p flightPlan) words() string {
 }
 
 // conflict reports whether two texts are both known and differ.
-func conflict(a, b string) bool { return a != "" && b != "" && !differ.Same(a, b) }
+func conflict(a, b string) bool { return a != "" && b != "" && !written.Same(a, b) }
 
 func JoinKnown(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(s string) bool { return s == "" }), ", ")

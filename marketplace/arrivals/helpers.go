@@ -1,10 +1,10 @@
 package arrivals
 
 import (
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/written"
 )
 
 // NamedKinds are the kinds of help for which a lead can name someone who need not be a member. See package namedhelp.

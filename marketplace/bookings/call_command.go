@@ -6,16 +6,16 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
 
 // unsuggested is what keeps Settle from requesting a room.
-const unsuggested = fit.Refuse | fit.NeverSuggest
+const unsuggested = rooms.Refuse | rooms.NeverSuggest
 
 // CallHosts requests the first available room of a list, and keeps the others in reserve. It writes nothing while a
 // call for these nights is open.
@@ -58,7 +58,7 @@ func (c CallHosts) Decide(v command.View) ([]core.Draft, error) {
 	var first error
 	for i, room := range c.Rooms {
 		// The lead may have pinned the first room, knowing that its host is back.
-		known := fit.HostAway | fit.JustDeclined | fit.WomenOnly.If(c.AllWomen)
+		known := rooms.HostAway | rooms.JustDeclined | rooms.WomenOnly.If(c.AllWomen)
 		drafts, err := s.ask(v, room, unsuggested&^known.If(i == 0), []core.Draft{{Fact: &call.Facts}})
 		if !command.IsRefusal(err) {
 			return drafts, err
@@ -334,7 +334,7 @@ func (s *CallStatus) judgeRequests(v command.View) error {
 		case twice:
 			x.drop = core.TurnSpare
 		default:
-			switch err := Placing(r, b, b.Dates).refuse(v, fit.Listing|fit.Calendar|fit.Lodgers); {
+			switch err := Placing(r, b, b.Dates).refuse(v, rooms.Listing|rooms.Calendar|rooms.Lodgers); {
 			case err == nil:
 				s.TurnEnds = max(s.TurnEnds, s.TurnEnd(b.RequestedAt))
 			case command.IsRefusal(err):
@@ -368,7 +368,7 @@ func (s *CallStatus) findNext(v command.View) error {
 		}
 		r, err := v.Room(id)
 		if err == nil {
-			err = s.check(v, r, unsuggested|fit.Traceable) // only a lead may take that risk
+			err = s.check(v, r, unsuggested|rooms.Traceable) // only a lead may take that risk
 		}
 		if !command.IsRefusal(err) {
 			s.Next = r
@@ -392,7 +392,7 @@ func (s *CallStatus) standbyEnds(v command.View, a *core.Arrival) core.Instant {
 }
 
 // check returns why the call cannot request the room.
-func (s *CallStatus) check(v command.View, r *core.Room, asked fit.Findings) error {
+func (s *CallStatus) check(v command.View, r *core.Room, asked rooms.Findings) error {
 	p := Placement{Room: r, Party: s.party, Nights: s.Nights}
 	for _, x := range s.Asks {
 		p.sent = append(p.sent, x.Request)
@@ -404,7 +404,7 @@ func (s *CallStatus) check(v command.View, r *core.Room, asked fit.Findings) err
 		return core.Errorf(core.Changed, "The rent for this room has changed to %s. Choose another room.", r.Week.Week())
 	}
 	batch, inBatch := command.ViewAs[*command.BatchView](v) // its requests have not been folded yet
-	return p.Refusal(fit.AskedByOthers.If(inBatch && slices.ContainsFunc(batch.Drafts, func(d core.Draft) bool {
+	return p.Refusal(rooms.AskedByOthers.If(inBatch && slices.ContainsFunc(batch.Drafts, func(d core.Draft) bool {
 		f, ok := d.Fact.(*core.BookingRequested)
 		return ok && d.Subject == r.ID && r.WithGap(f.Facts.Dates).Overlaps(s.Nights)
 	})))
@@ -412,7 +412,7 @@ func (s *CallStatus) check(v command.View, r *core.Room, asked fit.Findings) err
 
 // ask appends a request for the room to the command's drafts. Its deadline is the last moment at which a yes helps, so
 // that a late yes counts. The note tells the host the end of the turn.
-func (s *CallStatus) ask(v command.View, room core.ID, asked fit.Findings, drafts []core.Draft) ([]core.Draft, error) {
+func (s *CallStatus) ask(v command.View, room core.ID, asked rooms.Findings, drafts []core.Draft) ([]core.Draft, error) {
 	r, err := v.Room(room)
 	if err != nil {
 		return nil, err

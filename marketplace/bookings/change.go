@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -139,8 +138,8 @@ func refuseAnother(c *core.BookingChange) error {
 
 // checkNewDates lets a stay with a stopped or unapproved host be shortened, but not extended.
 func checkNewDates(r *core.Room, v command.View, b *core.Booking, dates core.Range) error {
-	asked := fit.Shortening | fit.Extending.If(len(dates.Without(b.Dates)) > 0)
-	return Placing(r, b, dates).refuse(v, asked&^fit.Barred.If(b.State == core.StateAccepted)) // confirming checks that
+	asked := rooms.Shortening | rooms.Extending.If(len(dates.Without(b.Dates)) > 0)
+	return Placing(r, b, dates).refuse(v, asked&^rooms.Barred.If(b.State == core.StateAccepted)) // confirming checks that
 }
 
 // ExtensionWarning says if new dates add nights that the home's safety checks do not cover. It is only a warning,

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -218,7 +217,7 @@ func (c AcceptBooking) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := Placing(r, b, b.Facts.Dates).refuse(v, fit.Accepting); err != nil {
+	if err := Placing(r, b, b.Facts.Dates).refuse(v, rooms.Accepting); err != nil {
 		return nil, err
 	}
 	private, err := rooms.WayIn(r, v, b.Facts.GuestOrg)
@@ -334,7 +333,7 @@ func checkSendGuests(r *core.Room, v command.View, b *core.Booking) error {
 	if guests.BedOf(r, v.System(), b).Out != command.CauseNone {
 		return command.Instead(core.Errorf(core.Refused, "This room is not available because it has been suspended or its host has left."), v, FindRoom("Find another room", b.Guests(), b.Dates))
 	}
-	return Placing(r, b, b.Dates).refuse(v, fit.MovingIn|fit.Confirming.If(b.State == core.StateAccepted))
+	return Placing(r, b, b.Dates).refuse(v, rooms.MovingIn|rooms.Confirming.If(b.State == core.StateAccepted))
 }
 
 // ReleaseBooking lets the host free the nights of an acceptance that was not confirmed in time. If a timely
@@ -526,7 +525,7 @@ func LostDue(r *core.Room, v command.View) []core.Draft {
 func checkFreed(r *core.Room, v command.View, request *core.Booking) (lost []core.Unasked, err error) {
 	dates := request.Facts.Dates
 	if r.FreeBut(dates, request.ID) || len(r.Unasked) == 0 {
-		return nil, Placing(r, request, dates).refuse(v, fit.Taken|fit.NoGap)
+		return nil, Placing(r, request, dates).refuse(v, rooms.Taken|rooms.NoGap)
 	}
 	lost, late := rooms.LostIn(r, v, []core.Range{dates})
 	if late.Nights() > 0 {
@@ -541,5 +540,5 @@ func checkFreed(r *core.Room, v command.View, request *core.Booking) (lost []cor
 	for _, b := range core.SubtractRanges(rooms.Blocked(r), core.JoinRanges(held)) {
 		without.Blocks = append(without.Blocks, core.Block{b})
 	}
-	return lost, Placing(&without, request, dates).refuse(v, fit.Taken|fit.NoGap)
+	return lost, Placing(&without, request, dates).refuse(v, rooms.Taken|rooms.NoGap)
 }

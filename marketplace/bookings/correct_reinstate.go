@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -65,9 +64,9 @@ func (x *correcting) requestAgain(v command.View, r *core.Room, old *core.Bookin
 	} else if !command.IsRefusal(err) {
 		return nil, err
 	}
-	waived := fit.Waivable | fit.Untold
+	waived := rooms.Waivable | rooms.Untold
 	if !old.AcceptedAt.IsZero() {
-		waived |= fit.TooLong | fit.NotLive.If(r.State == core.RoomPaused || r.State == core.RoomLive)
+		waived |= rooms.TooLong | rooms.NotLive.If(r.State == core.RoomPaused || r.State == core.RoomLive)
 	}
 	drafts, err := RequestBooking{Room: r.ID, Arrivals: old.Guests(), Dates: nights, Note: opened[core.FieldNote]}.decide(v, waived)
 	for _, d := range drafts {
@@ -90,7 +89,7 @@ func (x *correcting) agreeAgain(v command.View, id core.ID, nights core.Range) e
 		return err
 	}
 	begun := nights.From < b.Dates.From
-	if err := Placing(r, b, b.Dates).refuse(v, fit.Barred.If(begun)); err != nil {
+	if err := Placing(r, b, b.Dates).refuse(v, rooms.Barred.If(begun)); err != nil {
 		return err
 	}
 	doubt := checkWarnings((&core.StayImported{Nights: nights}), v, r, b)

@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // A stay that has begun is one booking. It asks for the nights from today, and a note gives its true first night.
 
 // livingThere would stop a booking, but not a guest who has moved in. Only a recorded guest gets help to move.
-const livingThere = fit.Stopped | fit.Barred | fit.NotLive | fit.HostLeft | fit.TooLong
+const livingThere = rooms.Stopped | rooms.Barred | rooms.NotLive | rooms.HostLeft | rooms.TooLong
 
 // BookCurrentStay books a room that its guests have already moved into, as an import does. The host is only asked if
 // the user cannot answer for them. A stay that has ended is noted instead.
@@ -64,7 +64,7 @@ func (c BookCurrentStay) ask(v command.View, r *core.Room) error {
 	switch placement.Check(livingThere) {
 	case 0:
 		return nil
-	case fit.Barred:
+	case rooms.Barred:
 		reason = placement.Clearance.Unapproved
 	}
 	c.LivesThere = true

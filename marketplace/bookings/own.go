@@ -3,7 +3,6 @@ package bookings
 import (
 	"slices"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -63,7 +62,7 @@ func (c BookOwnRoom) agree(batch *command.BatchView, booking core.ID) error {
 
 // confirmOnceHeld leaves it to a lead if confirming would cancel another booking, because that can alert a stopped host.
 func confirmOnceHeld(r *core.Room, batch *command.BatchView, b *core.Booking) error {
-	if err := Placing(r, b, b.Dates).refuse(batch, fit.MovingIn|fit.Confirming); err != nil {
+	if err := Placing(r, b, b.Dates).refuse(batch, rooms.MovingIn|rooms.Confirming); err != nil {
 		return err
 	}
 	_, unusable, err := bedElsewhere(batch, b.Facts.People[0], b.Dates, b.ID)

@@ -6,9 +6,6 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/fit"
-	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -67,7 +64,7 @@ type Placement struct {
 	Now    core.Instant
 	System *core.System // only needed for the findings in fit.Listing
 
-	Household   household.Notes
+	Household   rooms.Notes
 	Clearance   command.Clearance
 	Avoided     []core.ID    // arrivals who reported the host, or had a safety incident with them
 	AwayUntil   core.Date    // the latest [core.Room.HostAwayUntil] of the host's rooms
@@ -84,49 +81,49 @@ type Placement struct {
 }
 
 // Check returns which of the asked findings apply. It is pure, and is the only place that decides whether a room will do.
-func (p *Placement) Check(asked fit.Findings) fit.Findings {
+func (p *Placement) Check(asked rooms.Findings) rooms.Findings {
 	found := p.checkHost() | p.checkSizeAndLength()
-	if asked.Has(fit.Past | fit.TooSoon) {
+	if asked.Has(rooms.Past | rooms.TooSoon) {
 		ahead, notice := int(p.Nights.From-p.Now.Date()), p.Room.Facts.NoticeDays
-		found |= fit.Past.If(ahead < 0) | fit.TooSoon.If(notice > 0 && ahead < notice)
+		found |= rooms.Past.If(ahead < 0) | rooms.TooSoon.If(notice > 0 && ahead < notice)
 	}
-	if asked.Has(fit.Listing) {
+	if asked.Has(rooms.Listing) {
 		found |= p.checkListing()
 	}
-	if asked.Has(fit.Calendar) {
-		found |= fit.Taken.If(!p.Room.FreeBut(p.Nights, p.booking)) | fit.NoGap.If(p.tooClose() != nil) |
-			fit.Reopening.If(p.reopening() != core.Range{}) | fit.SameBed.If(core.OverlapsAny(p.twinNights, p.Nights))
+	if asked.Has(rooms.Calendar) {
+		found |= rooms.Taken.If(!p.Room.FreeBut(p.Nights, p.booking)) | rooms.NoGap.If(p.tooClose() != nil) |
+			rooms.Reopening.If(p.reopening() != core.Range{}) | rooms.SameBed.If(core.OverlapsAny(p.twinNights, p.Nights))
 	}
-	if asked.Has(fit.TurnedDown | fit.Refusals | fit.Requests) {
+	if asked.Has(rooms.TurnedDown | rooms.Refusals | rooms.Requests) {
 		found |= p.checkHistory(asked)
 	}
-	if asked.Has(fit.NotLeft) {
-		found |= fit.NotLeft.If(p.mayBeOccupied())
+	if asked.Has(rooms.NotLeft) {
+		found |= rooms.NotLeft.If(p.mayBeOccupied())
 	}
-	if asked.Has(fit.Journey) {
+	if asked.Has(rooms.Journey) {
 		found |= rooms.CheckJourney(p.Trip())
 	}
-	if asked.Has(fit.Questions | fit.ToRead) {
+	if asked.Has(rooms.Questions | rooms.ToRead) {
 		found |= p.checkQuestions()
 	}
 	return found & asked
 }
 
-func (p *Placement) checkHost() fit.Findings {
+func (p *Placement) checkHost() rooms.Findings {
 	f, unapproved := &p.Room.Facts, p.Clearance.Unapproved != ""
-	return fit.Stopped.If(p.Clearance.Stopped) |
-		fit.Barred.If(unapproved && p.Clearance.Required) |
-		fit.Unapproved.If(unapproved) |
-		fit.Traceable.If(p.Party.traceable) |
-		fit.Reported.If(p.Party.reported) |
-		fit.Avoided.If(p.Party.includesAny(p.Avoided)) |
-		fit.HostAway.If(p.Nights.From < p.AwayUntil) |
-		fit.DaysAway.If(p.awayOnFirstNight() != core.Range{}) |
-		fit.MaybeSameBed.If(slices.ContainsFunc(p.MaybeTaken, p.Nights.Overlaps)) |
-		fit.Untold.If(p.Reveals() != nil) |
-		fit.WomenOnly.If(p.Party.mayHaveMen && f.Features.ExcludesMen()) |
-		fit.HasPets.If(p.Party.Needs&core.NeedNoPets != 0 && p.Household.Pets != "") |
-		fit.SharedBathroom.If(p.Party.Needs&core.NeedOwnBathroom != 0 && f.Bathroom == core.BathroomShared)
+	return rooms.Stopped.If(p.Clearance.Stopped) |
+		rooms.Barred.If(unapproved && p.Clearance.Required) |
+		rooms.Unapproved.If(unapproved) |
+		rooms.Traceable.If(p.Party.traceable) |
+		rooms.Reported.If(p.Party.reported) |
+		rooms.Avoided.If(p.Party.includesAny(p.Avoided)) |
+		rooms.HostAway.If(p.Nights.From < p.AwayUntil) |
+		rooms.DaysAway.If(p.awayOnFirstNight() != core.Range{}) |
+		rooms.MaybeSameBed.If(slices.ContainsFunc(p.MaybeTaken, p.Nights.Overlaps)) |
+		rooms.Untold.If(p.Reveals() != nil) |
+		rooms.WomenOnly.If(p.Party.mayHaveMen && f.Features.ExcludesMen()) |
+		rooms.HasPets.If(p.Party.Needs&core.NeedNoPets != 0 && p.Household.Pets != "") |
+		rooms.SharedBathroom.If(p.Party.Needs&core.NeedOwnBathroom != 0 && f.Bathroom == core.BathroomShared)
 }
 
 // awayOnFirstNight returns the host's days away that include the first night, or the zero range.
@@ -139,20 +136,20 @@ func (p *Placement) awayOnFirstNight() core.Range {
 	return core.Range{}
 }
 
-func (p *Placement) checkSizeAndLength() fit.Findings {
+func (p *Placement) checkSizeAndLength() rooms.Findings {
 	f, people, nights := &p.Room.Facts, max(p.Party.People, 1), p.Nights.Nights()
-	return fit.TooMany.If(people > f.Capacity()) |
-		fit.FamilyTooLarge.If(p.Party.Needs.Heads(people) > f.Capacity()) |
-		fit.HomeTooSmall.If(p.LodgerLimit > 0 && people > p.LodgerLimit) |
-		fit.HomeFull.If(p.LodgerLimit > 0 && p.Lodgers > 0 && p.Lodgers+people > p.LodgerLimit) |
-		fit.TooShort.If(nights < f.MinNights) |
-		fit.TooLong.If(f.MaxNights > 0 && nights > f.MaxNights)
+	return rooms.TooMany.If(people > f.Capacity()) |
+		rooms.FamilyTooLarge.If(p.Party.Needs.Heads(people) > f.Capacity()) |
+		rooms.HomeTooSmall.If(p.LodgerLimit > 0 && people > p.LodgerLimit) |
+		rooms.HomeFull.If(p.LodgerLimit > 0 && p.Lodgers > 0 && p.Lodgers+people > p.LodgerLimit) |
+		rooms.TooShort.If(nights < f.MinNights) |
+		rooms.TooLong.If(f.MaxNights > 0 && nights > f.MaxNights)
 }
 
-func (p *Placement) checkListing() fit.Findings {
-	return fit.NotLive.If(rooms.StateAt(p.Room, p.Now) != core.RoomLive) |
-		fit.HostLeft.If(p.System.HasLeft(p.Room.HostPerson(), core.RoleHost)) |
-		fit.OverCap.If(p.Room.Reprice(p.System, p.Now.Date()))
+func (p *Placement) checkListing() rooms.Findings {
+	return rooms.NotLive.If(rooms.StateAt(p.Room, p.Now) != core.RoomLive) |
+		rooms.HostLeft.If(p.System.HasLeft(p.Room.HostPerson(), core.RoleHost)) |
+		rooms.OverCap.If(p.Room.Reprice(p.System, p.Now.Date()))
 }
 
 // tooClose returns a booking within the days that the host wants between two guests.
@@ -198,23 +195,23 @@ func (p *Placement) mayBeOccupied() bool {
 // refusalRespected is for how many days a host who has declined some nights is not suggested for them.
 const refusalRespected = 14
 
-func (p *Placement) checkHistory(asked fit.Findings) (found fit.Findings) {
+func (p *Placement) checkHistory(asked rooms.Findings) (found rooms.Findings) {
 	for _, b := range p.Room.Bookings {
 		theirs := p.Party.includesAny(b.Facts.People)
-		found |= fit.TurnedDown.If(theirs && rulesOut(b, p.Nights))
+		found |= rooms.TurnedDown.If(theirs && rulesOut(b, p.Nights))
 		if b.State == core.StateDeclined && !b.Clashed() && !theirs && p.booking.IsZero() && b.Dates.Overlaps(p.Nights) {
 			lately := p.Now.Date() <= b.EndedAt.Date()+refusalRespected
-			found |= fit.JustDeclined.If(lately) | fit.Declined.If(!lately)
+			found |= rooms.JustDeclined.If(lately) | rooms.Declined.If(!lately)
 		}
 		switch {
 		case b.State != core.StateRequested, !p.Room.WithGap(b.Dates).Overlaps(p.Nights), slices.Contains(p.sent, b.ID):
 		case theirs:
-			found |= fit.AskedAlready.If(b.StateAt(p.Now) == core.StateRequested)
-		case asked.Has(fit.AskedByOthers):
-			found |= fit.AskedByOthers.If(b.AwaitsAnswer(p.Now))
+			found |= rooms.AskedAlready.If(b.StateAt(p.Now) == core.StateRequested)
+		case asked.Has(rooms.AskedByOthers):
+			found |= rooms.AskedByOthers.If(b.AwaitsAnswer(p.Now))
 		}
 	}
-	return found &^ fit.Declined.If(found.Has(fit.JustDeclined))
+	return found &^ rooms.Declined.If(found.Has(rooms.JustDeclined))
 }
 
 // rulesOut reports whether the host refused some of the nights, or the guests gave up the room because of the room itself.
@@ -225,32 +222,32 @@ func rulesOut(b *core.Booking, nights core.Range) bool {
 }
 
 // checkQuestions never rules a room out, because a listing cannot tell "no" from "not answered".
-func (p *Placement) checkQuestions() fit.Findings {
+func (p *Placement) checkQuestions() rooms.Findings {
 	f := &p.Room.Facts
 	open := p.Party.Needs.Unsaid(f) &^ core.NeedsOfSize
 	if p.Household.Pets != "" { // there is nothing to ask
 		open &^= core.NeedNoPets
 	}
-	found := fit.Noted.If(p.Party.otherNeeds) | fit.Remarked.If(len(p.Party.notes) > 0 && !p.Party.otherNeeds) |
-		fit.SometimesFree.If(p.Household.Availability != "") |
-		fit.AskKitchen.If(open&(core.NeedVegetarianKitchen|core.NeedHalalKitchen) != 0 && !f.Features.Has(core.Kitchen))
+	found := rooms.Noted.If(p.Party.otherNeeds) | rooms.Remarked.If(len(p.Party.notes) > 0 && !p.Party.otherNeeds) |
+		rooms.SometimesFree.If(p.Household.Availability != "") |
+		rooms.AskKitchen.If(open&(core.NeedVegetarianKitchen|core.NeedHalalKitchen) != 0 && !f.Features.Has(core.Kitchen))
 	for _, c := range guests.NeedCautions {
 		found |= c.Code.If(open&c.Need != 0)
 		open &^= c.Need
 	}
-	return found | fit.AskOther.If(open != 0)
+	return found | rooms.AskOther.If(open != 0)
 }
 
 // Locate looks up the guests' workplaces. Until then, a placement finds nothing about their journeys.
 func (p *Party) Locate(ref *assets.Reference) {
 	p.Workplaces = nil
 	for _, job := range p.jobs {
-		p.Workplaces = append(p.Workplaces, commute.Workplace(ref, job.site, job.employer))
+		p.Workplaces = append(p.Workplaces, rooms.Workplace(ref, job.site, job.employer))
 	}
 }
 
 // Trip returns the hardest of the guests' journeys to work.
-func (p *Placement) Trip() (hardest commute.Trip) {
+func (p *Placement) Trip() (hardest rooms.Trip) {
 	for _, work := range p.Party.Workplaces {
 		trip := rooms.TripTo(p.Room, work)
 		if trip.To != "" && (hardest.To == "" || trip.Compare(hardest) > 0) {
@@ -270,9 +267,9 @@ func (p *Placement) newJourneys(v command.View, b *core.Booking) (all []command.
 		return nil, err
 	}
 	then := core.Room{Commutes: b.Fit.Commutes}
-	chosen := rooms.CommuteTo(&then, commute.Workplace(ref, b.Facts.Site, b.Facts.GuestOrg).Code)
+	chosen := rooms.CommuteTo(&then, rooms.Workplace(ref, b.Facts.Site, b.Facts.GuestOrg).Code)
 	for _, job := range p.Party.jobs {
-		trip := rooms.TripTo(p.Room, commute.Workplace(ref, job.site, job.employer))
+		trip := rooms.TripTo(p.Room, rooms.Workplace(ref, job.site, job.employer))
 		if rooms.CheckJourney(trip) != 0 && trip.Answer != chosen {
 			key := fmt.Sprintf("journey %s %s %d", trip.Site, trip.By, trip.Minutes)
 			all = append(all, command.Objection{Cause: command.CauseChanged, Words: trip.Warning(), Key: key})
@@ -294,7 +291,7 @@ func (p *Placement) refuseUnreleased(v command.View) error {
 		}
 	}
 	freed.Room = &room
-	if freed.Check(fit.Calendar) != 0 {
+	if freed.Check(rooms.Calendar) != 0 {
 		return nil
 	}
 	ways := []command.Way{{Say: "Try again when the computer that manages it has connected.", Open: true}}

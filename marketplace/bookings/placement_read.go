@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -48,51 +47,51 @@ func Placing(r *core.Room, b *core.Booking, nights core.Range) *Placement {
 }
 
 // refuse returns an error for the first of the asked findings that applies.
-func (p *Placement) refuse(v command.View, asked fit.Findings) error {
+func (p *Placement) refuse(v command.View, asked rooms.Findings) error {
 	if err := p.Read(v, asked); err != nil {
 		return err
 	}
 	found := p.Check(asked)
-	if found.First().Has(fit.Calendar) {
+	if found.First().Has(rooms.Calendar) {
 		return cmp.Or(p.refuseUnreleased(v), p.Refusal(found))
 	}
 	return p.Refusal(found)
 }
 
 // Read adds what the asked findings depend on, apart from the room, party and nights.
-func (p *Placement) Read(v command.View, asked fit.Findings) (err error) {
+func (p *Placement) Read(v command.View, asked rooms.Findings) (err error) {
 	p.Now, p.System = core.InstantOf(v.Now()), v.System()
 	if p.Room.HostPerson() == v.Actor().Person { // the next host is never told, and can be a lead
 		p.Party.reported = false
 	}
-	if asked.Has(fit.Clearance) {
+	if asked.Has(rooms.Clearance) {
 		p.Clearance, err = command.RoomClearance(p.Room, v)
 	}
-	if err == nil && (asked.Has(fit.Questions|fit.ToRead) || asked.Has(fit.HasPets) && p.Party.Needs&core.NeedNoPets != 0) {
+	if err == nil && (asked.Has(rooms.Questions|rooms.ToRead) || asked.Has(rooms.HasPets) && p.Party.Needs&core.NeedNoPets != 0) {
 		p.Household, err = rooms.ReadHousehold(p.Room, v)
 	}
-	if err == nil && asked.Has(fit.Journey) {
+	if err == nil && asked.Has(rooms.Journey) {
 		err = p.readWorkplaces(v)
 	}
-	if err == nil && asked.Has(fit.Avoided) {
+	if err == nil && asked.Has(rooms.Avoided) {
 		p.Avoided, err = avoidedBy(p.Room, v)
 	}
-	if err == nil && asked.Has(fit.HostAway) {
+	if err == nil && asked.Has(rooms.HostAway) {
 		p.AwayUntil, err = v.Index().HostAwayUntil(p.Room)
 	}
-	if err == nil && asked.Has(fit.DaysAway) {
+	if err == nil && asked.Has(rooms.DaysAway) {
 		p.DaysAway, err = volunteers.DaysAwayOf(v, p.Room.HostPerson())
 	}
-	if err == nil && asked.Has(fit.MaybeSameBed) {
+	if err == nil && asked.Has(rooms.MaybeSameBed) {
 		p.MaybeTaken, err = v.Index().MaybeTaken(p.Room.ID, p.Room.HostPerson())
 	}
-	if err == nil && asked.Has(fit.Untold) {
+	if err == nil && asked.Has(rooms.Untold) {
 		p.Untold, err = v.Index().Untold(p.Room)
 	}
-	if err == nil && asked.Has(fit.SameBed) {
+	if err == nil && asked.Has(rooms.SameBed) {
 		err = p.readTwins(v)
 	}
-	if err == nil && asked.Has(fit.Lodgers) {
+	if err == nil && asked.Has(rooms.Lodgers) {
 		err = p.readLodgers(v)
 	}
 	return err

@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestPlacementFindings(t *testing.T) {
@@ -45,96 +45,96 @@ func TestPlacementFindings(t *testing.T) {
 		}
 	}
 
-	var seen fit.Findings
+	var seen rooms.Findings
 	for _, c := range []struct {
 		name string
 		edit edit
-		want fit.Findings
+		want rooms.Findings
 	}{
 		{"tonight", func(p *Placement) { p.Nights.From = today }, 0},
-		{"last night", func(p *Placement) { p.Nights.From = today - 1 }, fit.Past},
-		{"nights that a guest left early", func(p *Placement) { p.Untold = []command.UntoldNights{{Nights: core.Range{today, nights.From + 1}}} }, fit.Untold},
+		{"last night", func(p *Placement) { p.Nights.From = today - 1 }, rooms.Past},
+		{"nights that a guest left early", func(p *Placement) { p.Untold = []command.UntoldNights{{Nights: core.Range{today, nights.From + 1}}} }, rooms.Untold},
 		{"the nights after those", func(p *Placement) { p.Untold = []command.UntoldNights{{Nights: core.Range{today, nights.From}}} }, 0},
-		{"stopped", func(p *Placement) { p.Clearance.Stopped = true }, fit.Stopped},
-		{"approval is optional", unapproved(false), fit.Unapproved},
-		{"approval is required", unapproved(true), fit.Unapproved | fit.Barred},
-		{"paused", func(p *Placement) { p.Room.State = core.RoomPaused }, fit.NotLive},
-		{"lapsed", func(p *Placement) { p.Room.ConfirmedOn = today - 200 }, fit.NotLive},
+		{"stopped", func(p *Placement) { p.Clearance.Stopped = true }, rooms.Stopped},
+		{"approval is optional", unapproved(false), rooms.Unapproved},
+		{"approval is required", unapproved(true), rooms.Unapproved | rooms.Barred},
+		{"paused", func(p *Placement) { p.Room.State = core.RoomPaused }, rooms.NotLive},
+		{"lapsed", func(p *Placement) { p.Room.ConfirmedOn = today - 200 }, rooms.NotLive},
 		{"just within the terms", func(p *Placement) { p.Room.Facts = core.RoomFacts{MinNights: 28, MaxNights: 28, NoticeDays: 10} }, 0},
-		{"too short", func(p *Placement) { p.Room.Facts.MinNights = 29 }, fit.TooShort},
-		{"too long", func(p *Placement) { p.Room.Facts.MaxNights = 27 }, fit.TooLong},
-		{"too soon", func(p *Placement) { p.Room.Facts.NoticeDays = 11 }, fit.TooSoon},
-		{"two in a single", func(p *Placement) { p.Party.add(bea, 0, "") }, fit.TooMany | fit.FamilyTooLarge},
-		{"taken", booked(bea, held), fit.Taken},
-		{"booked in what may be the same bed", func(p *Placement) { p.MaybeTaken = []core.Range{nights} }, fit.MaybeSameBed},
-		{"taken in its other listing", func(p *Placement) { p.twinNights = []core.Range{nights} }, fit.SameBed},
+		{"too short", func(p *Placement) { p.Room.Facts.MinNights = 29 }, rooms.TooShort},
+		{"too long", func(p *Placement) { p.Room.Facts.MaxNights = 27 }, rooms.TooLong},
+		{"too soon", func(p *Placement) { p.Room.Facts.NoticeDays = 11 }, rooms.TooSoon},
+		{"two in a single", func(p *Placement) { p.Party.add(bea, 0, "") }, rooms.TooMany | rooms.FamilyTooLarge},
+		{"taken", booked(bea, held), rooms.Taken},
+		{"booked in what may be the same bed", func(p *Placement) { p.MaybeTaken = []core.Range{nights} }, rooms.MaybeSameBed},
+		{"taken in its other listing", func(p *Placement) { p.twinNights = []core.Range{nights} }, rooms.SameBed},
 		{"her own nights", booked(ada, held, func(p *Placement) { p.booking = core.ID{9} }), 0},
 		{"enough days between", booked(bea, held, later, gap(1)), 0},
-		{"too few days between", booked(bea, held, later, gap(2)), fit.NoGap},
-		{"another guest's undoing", booked(bea, undone), fit.Reopening},
+		{"too few days between", booked(bea, held, later, gap(2)), rooms.NoGap},
+		{"another guest's undoing", booked(bea, undone), rooms.Reopening},
 		{"her own undoing", booked(ada, undone), 0},
 		{"the last lodger", func(p *Placement) { p.LodgerLimit, p.Lodgers = 2, 1 }, 0},
-		{"a full home", func(p *Placement) { p.LodgerLimit, p.Lodgers = 2, 2 }, fit.HomeFull},
-		{"a small home", func(p *Placement) { p.LodgerLimit, p.Room.Facts.Guests, p.Party.People = 1, 2, 2 }, fit.HomeTooSmall},
-		{"traceable", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Traceable: true}) }, fit.Traceable},
-		{"reported", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Reported: true}) }, fit.Reported},
-		{"her incident", func(p *Placement) { p.Avoided = []core.ID{ada} }, fit.Avoided},
+		{"a full home", func(p *Placement) { p.LodgerLimit, p.Lodgers = 2, 2 }, rooms.HomeFull},
+		{"a small home", func(p *Placement) { p.LodgerLimit, p.Room.Facts.Guests, p.Party.People = 1, 2, 2 }, rooms.HomeTooSmall},
+		{"traceable", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Traceable: true}) }, rooms.Traceable},
+		{"reported", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Reported: true}) }, rooms.Reported},
+		{"her incident", func(p *Placement) { p.Avoided = []core.ID{ada} }, rooms.Avoided},
 		{"another guest's incident", func(p *Placement) { p.Avoided = []core.ID{bea} }, 0},
-		{"declined", booked(ada, core.Booking{State: core.StateDeclined}), fit.TurnedDown},
+		{"declined", booked(ada, core.Booking{State: core.StateDeclined}), rooms.TurnedDown},
 		{"declined for other nights", booked(ada, core.Booking{State: core.StateDeclined}, later), 0},
-		{"declined for another guest", booked(bea, core.Booking{State: core.StateDeclined}), fit.Declined},
+		{"declined for another guest", booked(bea, core.Booking{State: core.StateDeclined}), rooms.Declined},
 		{"declined for another guest's nights", booked(bea, core.Booking{State: core.StateDeclined}, later), 0},
 		{"asked again since", booked(bea, core.Booking{State: core.StateDeclined}, func(p *Placement) { p.booking = core.ID{7} }), 0},
-		{"given up", booked(ada, core.Booking{State: core.StateCancelled, Reason: core.ReasonTooFar}, later), fit.TurnedDown},
-		{"host away", func(p *Placement) { p.AwayUntil = nights.From + 1 }, fit.HostAway},
-		{"days away on the first night", func(p *Placement) { p.DaysAway = []core.Range{{nights.From, nights.From + 1}} }, fit.DaysAway},
+		{"given up", booked(ada, core.Booking{State: core.StateCancelled, Reason: core.ReasonTooFar}, later), rooms.TurnedDown},
+		{"host away", func(p *Placement) { p.AwayUntil = nights.From + 1 }, rooms.HostAway},
+		{"days away on the first night", func(p *Placement) { p.DaysAway = []core.Range{{nights.From, nights.From + 1}} }, rooms.DaysAway},
 		{"days away around it", func(p *Placement) {
 			p.DaysAway = []core.Range{{nights.From - 3, nights.From}, {nights.From + 1, nights.To}}
 		}, 0},
 		{"host back", func(p *Placement) { p.AwayUntil = nights.From }, 0},
-		{"her request", booked(ada, requested), fit.AskedAlready},
+		{"her request", booked(ada, requested), rooms.AskedAlready},
 		{"her call's request", booked(ada, requested, func(p *Placement) { p.sent = []core.ID{{9}} }), 0},
-		{"another request", booked(bea, requested), fit.AskedByOthers},
-		{"a partner", needs(core.NeedCouple, core.CouplesWelcome, 0), fit.FamilyTooLarge},
-		{"women only", needs(0, core.WomenOnly, 0), fit.WomenOnly},
+		{"another request", booked(bea, requested), rooms.AskedByOthers},
+		{"a partner", needs(core.NeedCouple, core.CouplesWelcome, 0), rooms.FamilyTooLarge},
+		{"women only", needs(0, core.WomenOnly, 0), rooms.WomenOnly},
 		{"women only, as she asked", needs(core.NeedWomenOnly, core.WomenOnly, 0), 0},
-		{"a shared bathroom", needs(core.NeedOwnBathroom, 0, core.BathroomShared), fit.SharedBathroom | fit.AskOther},
-		{"no answer about the bathroom", needs(core.NeedOwnBathroom, 0, 0), fit.AskOther},
-		{"no answer about a kitchen", needs(core.NeedHalalKitchen, 0, 0), fit.AskKitchen | fit.AskOther},
-		{"some kitchen", needs(core.NeedHalalKitchen, core.Kitchen, 0), fit.AskOther},
+		{"a shared bathroom", needs(core.NeedOwnBathroom, 0, core.BathroomShared), rooms.SharedBathroom | rooms.AskOther},
+		{"no answer about the bathroom", needs(core.NeedOwnBathroom, 0, 0), rooms.AskOther},
+		{"no answer about a kitchen", needs(core.NeedHalalKitchen, 0, 0), rooms.AskKitchen | rooms.AskOther},
+		{"some kitchen", needs(core.NeedHalalKitchen, core.Kitchen, 0), rooms.AskOther},
 		{"a halal kitchen", needs(core.NeedHalalKitchen, core.HalalKitchen, 0), 0},
-		{"no answer about the household", needs(guests.NeedsOfHealth|core.NeedWomenOnly, 0, 0), fit.Health | fit.AskWomenOnly},
-		{"any other note", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Personal: core.Personal{Note: "Likes tea"}}) }, fit.Remarked},
-		{"just declined for another guest", booked(bea, core.Booking{State: core.StateDeclined, EndedAt: now}), fit.JustDeclined},
-		{"a dog", func(p *Placement) { p.Party.Needs, p.Household.Pets = core.NeedNoPets, "Dog" }, fit.HasPets},
-		{"no departure recorded", booked(bea, core.Booking{State: core.StateArrived, ArrivedOn: today - 9}, ended), fit.NotLeft},
+		{"no answer about the household", needs(guests.NeedsOfHealth|core.NeedWomenOnly, 0, 0), rooms.Health | rooms.AskWomenOnly},
+		{"any other note", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Personal: core.Personal{Note: "Likes tea"}}) }, rooms.Remarked},
+		{"just declined for another guest", booked(bea, core.Booking{State: core.StateDeclined, EndedAt: now}), rooms.JustDeclined},
+		{"a dog", func(p *Placement) { p.Party.Needs, p.Household.Pets = core.NeedNoPets, "Dog" }, rooms.HasPets},
+		{"no departure recorded", booked(bea, core.Booking{State: core.StateArrived, ArrivedOn: today - 9}, ended), rooms.NotLeft},
 		{"her own last stay", booked(ada, core.Booking{State: core.StateArrived, ArrivedOn: today - 9}, ended), 0},
-		{"term time", func(p *Placement) { p.Household.Availability = "Term time" }, fit.SometimesFree},
+		{"term time", func(p *Placement) { p.Household.Availability = "Term time" }, rooms.SometimesFree},
 		{"work is close", works(0.04), 0},
-		{"work is far", works(0.05), fit.UncheckedJourney},
+		{"work is far", works(0.05), rooms.UncheckedJourney},
 		{"an hour to work", works(0.05, core.Commute{"H", "bus", 60}), 0},
-		{"over an hour to work", works(0.01, core.Commute{"H", "bus", 65}), fit.LongJourney},
-		{"a journey to another hospital", works(0.05, core.Commute{"X", "bus", 10}), fit.UncheckedJourney},
+		{"over an hour to work", works(0.01, core.Commute{"H", "bus", 65}), rooms.LongJourney},
+		{"a journey to another hospital", works(0.05, core.Commute{"X", "bus", 10}), rooms.UncheckedJourney},
 		{"a note", func(p *Placement) {
 			p.Party = PartyOf(&guests.ArrivalRow{Personal: core.Personal{Note: "Needs: a cot"}})
-		}, fit.Noted},
+		}, rooms.Noted},
 	} {
 		p := &Placement{
 			Room: &core.Room{State: core.RoomLive, ConfirmedOn: today}, Party: PartyOf(&guests.ArrivalRow{Arrival: ada}),
 			Nights: nights, Now: now, System: &core.System{},
 		}
 		c.edit(p)
-		expect.Equal(t, p.Check(fit.All), c.want, c.name)
-		for code := range fit.All.Each() {
+		expect.Equal(t, p.Check(rooms.All), c.want, c.name)
+		for code := range rooms.All.Each() {
 			expect.Equal(t, p.Refusal(p.Check(code)) != nil, c.want.Has(code), c.name)
 		}
 		seen |= c.want
 	}
-	expect.Equal(t, fit.All&^seen, fit.HostLeft|fit.OverCap, "only these need a system, and the commands' tests have them")
+	expect.Equal(t, rooms.All&^seen, rooms.HostLeft|rooms.OverCap, "only these need a system, and the commands' tests have them")
 }
 
 func TestCautionsForAListing(t *testing.T) {
 	p := Placement{Room: &core.Room{}, Party: PartyOf(&guests.ArrivalRow{Needs: core.NeedCouple | core.NeedStepFree | core.NeedHalalKitchen})}
-	expect.Equal(t, p.Cautions(p.Check(fit.Mismatch|fit.Questions)),
+	expect.Equal(t, p.Cautions(p.Check(rooms.Mismatch|rooms.Questions)),
 		[]string{"This room sleeps 1, but 2 people are coming.", StepFreeCaution})
 }

@@ -3,9 +3,9 @@ package bookings
 import (
 	"slices"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Reveals returns the bookings whose early end the host would learn of from a request.
@@ -25,7 +25,7 @@ func Reveals(r *core.Room, v command.View, nights core.Range) ([]core.ID, error)
 		return nil, nil
 	}
 	p := Placement{Room: r, Nights: nights}
-	err := p.Read(v, fit.Untold)
+	err := p.Read(v, rooms.Untold)
 	return p.Reveals(), err
 }
 

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -12,32 +11,32 @@ import (
 )
 
 // Refusal words the first of the findings as an error. It is nil if there are none.
-func (p *Placement) Refusal(found fit.Findings) error {
+func (p *Placement) Refusal(found rooms.Findings) error {
 	switch code := found.First(); {
 	case code == 0:
 		return nil
-	case code == fit.Barred && p.isConfirmed():
+	case code == rooms.Barred && p.isConfirmed():
 		return core.Errorf(core.Refused, "%s You cannot add nights or guests until a lead at their trust records the checks. "+
 			"To do this, go to Approvals on the People page.", p.Clearance.Unapproved)
-	case code.Has(fit.Stopped | fit.Barred):
+	case code.Has(rooms.Stopped | rooms.Barred):
 		return p.Clearance.Refusal()
-	case code.Has(fit.Listing):
+	case code.Has(rooms.Listing):
 		return p.refuseListing(code)
-	case code.Has(fit.Past | fit.Terms):
+	case code.Has(rooms.Past | rooms.Terms):
 		return p.refuseTerms(code)
-	case code.Has(fit.Calendar):
+	case code.Has(rooms.Calendar):
 		return p.refuseNights(code).On("dates")
-	case code == fit.HomeTooSmall:
+	case code == rooms.HomeTooSmall:
 		return core.Errorf(core.Refused, "This home can only take %s at a time. Choose another room, or ask the host to raise the limit.",
 			core.Count(p.LodgerLimit, "lodger")).On("arrivals")
-	case code == fit.HomeFull:
+	case code == rooms.HomeFull:
 		return core.Errorf(core.Refused, "This home can only take %s at a time, and %s already booked on some of these nights. "+
 			"Choose other dates or another room.", core.Count(p.LodgerLimit, "lodger"), plural.Count(p.Lodgers, "is", "are")).On("dates")
-	case code == fit.Untold:
+	case code == rooms.Untold:
 		return errUntold()
-	case code == fit.FamilyTooLarge:
+	case code == rooms.FamilyTooLarge:
 		return core.Errorf(core.Changed, "This room is now too small for the number of people coming. Choose another room.")
-	case code.Has(fit.Requests):
+	case code.Has(rooms.Requests):
 		return core.Errorf(core.Changed, "This room has already been requested. Choose another room.")
 	}
 	return core.Errorf(core.Changed, "This room may no longer be suitable. Search again, or choose another room.")
@@ -48,12 +47,12 @@ func (p *Placement) isConfirmed() bool {
 	return ok && !b.ConfirmedAt.IsZero()
 }
 
-func (p *Placement) refuseListing(code fit.Findings) error {
+func (p *Placement) refuseListing(code rooms.Findings) error {
 	r := p.Room
 	switch state := rooms.StateAt(r, p.Now); {
-	case code == fit.HostLeft:
+	case code == rooms.HostLeft:
 		return core.Errorf(core.Refused, "This room’s host no longer uses Settle. Choose another room.")
-	case code == fit.OverCap:
+	case code == rooms.OverCap:
 		return core.Errorf(core.OverCap, "The rent for this room (%s) is over the current rent cap. The host needs to lower it first.", r.Week.Week())
 	case state == core.RoomLapsed && r.ChecksOver(p.Now.Date()):
 		return core.Errorf(core.Refused, "This room’s gas check or electrician’s report expired on %s. "+
@@ -71,18 +70,18 @@ func (p *Placement) refuseListing(code fit.Findings) error {
 	return core.Errorf(core.Refused, "This room is no longer available. Choose another room.")
 }
 
-func (p *Placement) refuseTerms(code fit.Findings) error {
+func (p *Placement) refuseTerms(code rooms.Findings) error {
 	f, nights := &p.Room.Facts, core.Count(p.Nights.Nights(), "night")
 	switch code {
-	case fit.Past:
+	case rooms.Past:
 		return core.Errorf(core.Invalid, "The first night (%s) is in the past. Choose today or a later date.", p.Nights.From.Long()).On("dates")
-	case fit.TooMany:
+	case rooms.TooMany:
 		return core.Errorf(core.Refused, "This room sleeps %s, but your request is for %s. Choose another room.",
 			core.Count(f.Capacity(), "guest"), core.Count(p.Party.People, "guest")).On("arrivals")
-	case fit.TooShort:
+	case rooms.TooShort:
 		return core.Errorf(core.Refused, "The minimum stay in this room is %s, but your request is for %s. "+
 			"Add more nights or choose another room.", core.Count(f.MinNights, "night"), nights).On("dates")
-	case fit.TooLong:
+	case rooms.TooLong:
 		return core.Errorf(core.Refused, "The maximum stay in this room is %s, but your request is for %s. "+
 			"Request fewer nights or choose another room.", core.Count(f.MaxNights, "night"), nights).On("dates")
 	default:
@@ -91,14 +90,14 @@ func (p *Placement) refuseTerms(code fit.Findings) error {
 	}
 }
 
-func (p *Placement) refuseNights(code fit.Findings) *core.Error {
+func (p *Placement) refuseNights(code rooms.Findings) *core.Error {
 	switch code {
-	case fit.SameBed:
+	case rooms.SameBed:
 		return core.Errorf(core.NotFree, "This bed has 2 listings, and the other one is booked or blocked on some of these nights. Choose other dates.")
-	case fit.NoGap:
+	case rooms.NoGap:
 		return core.Errorf(core.NotFree, "The host needs a gap of %s between guests, and another guest is booked from %s. "+
 			"Choose other dates.", core.Count(p.Room.Facts.GapDays, "day"), p.tooClose().Held)
-	case fit.Reopening:
+	case rooms.Reopening:
 		return core.Errorf(core.NotFree, "Another guest may still need this room from %s. Their booking was ended by mistake and is "+
 			"waiting to reopen. Choose other dates or another room, or check with that guest’s lead.", p.reopening())
 	default:
@@ -111,9 +110,9 @@ func (p *Placement) refuseNights(code fit.Findings) *core.Error {
 }
 
 // Cautions words the findings that a lead must check before booking. [command.Clearance.Warning] and [guests.Question] word the rest.
-func (p *Placement) Cautions(found fit.Findings) []string { return p.cautions(found, false) }
+func (p *Placement) Cautions(found rooms.Findings) []string { return p.cautions(found, false) }
 
-func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) {
+func (p *Placement) cautions(found rooms.Findings, confirmed bool) (all []string) {
 	for code := range found.Each() {
 		if words := p.caution(code); words != "" {
 			all = append(all, words)
@@ -124,42 +123,42 @@ func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) 
 		case !found.Has(c.Code):
 		case confirmed:
 			all = append(all, c.Doubt+" Check with the host, and find another room if this one is not suitable.")
-		case c.Code == fit.AskSteps:
+		case c.Code == rooms.AskSteps:
 			all = append(all, StepFreeCaution)
 		default:
 			all = append(all, c.Doubt+" Ask the host first.")
 		}
 	}
 	notes := "“" + strings.Join(p.Party.notes, "; ") + "”. " + p.Household.Company()
-	if found.Has(fit.Noted) {
+	if found.Has(rooms.Noted) {
 		all = append(all, strings.TrimSpace("Check that the host can meet this need: "+notes))
-	} else if found.Has(fit.Remarked) {
+	} else if found.Has(rooms.Remarked) {
 		all = append(all, strings.TrimSpace("The note about the guest says: "+notes))
 	}
 	return all
 }
 
-func (p *Placement) caution(code fit.Findings) string {
+func (p *Placement) caution(code rooms.Findings) string {
 	switch {
-	case code == fit.FamilyTooLarge:
+	case code == rooms.FamilyTooLarge:
 		return fmt.Sprintf("This room sleeps %d, but %s are coming.", p.Room.Facts.Capacity(),
 			plural.Count(p.Party.Needs.Heads(p.Party.People), "person", "people"))
-	case code == fit.WomenOnly && p.Party.hasMen:
+	case code == rooms.WomenOnly && p.Party.hasMen:
 		return "This home is for women only, but a guest’s record says that they cannot have a room for women."
-	case code == fit.HasPets:
+	case code == rooms.HasPets:
 		return "The guest needs a home without pets, but this home has pets: “" + p.Household.Pets + "”."
-	case code == fit.DaysAway:
+	case code == rooms.DaysAway:
 		dates := ""
 		if away := p.awayOnFirstNight(); away.Valid() { // a search result does not have them
 			dates = " (" + core.Range{away.From, away.To - 1}.String() + ")"
 		}
 		return "The host will be away on the first night" + dates + ". Ask them who will let the guest in."
-	case code == fit.SometimesFree:
+	case code == rooms.SometimesFree:
 		return p.Household.When()
-	case code.Has(fit.Journey):
+	case code.Has(rooms.Journey):
 		return p.Trip().Warning()
-	case code.Has(fit.Refusals):
-		return fixedCautions[fit.Declined]
+	case code.Has(rooms.Refusals):
+		return fixedCautions[rooms.Declined]
 	}
 	return fixedCautions[code]
 }
@@ -170,17 +169,17 @@ const TraceWarning = "Someone who must be kept away has Settle or an invitation 
 	"record it as arranged elsewhere."
 
 // fixedCautions give no reasons, because other people can see a screen over a shoulder.
-var fixedCautions = map[fit.Findings]string{
-	fit.Untold:         tellHostFirst,
-	fit.Traceable:      TraceWarning,
-	fit.Reported:       "Speak to a coordinator about placing this guest. You can still book a room. Do not mention this to the host.",
-	fit.Avoided:        "Ask a coordinator before you place this guest with this host again.",
-	fit.TurnedDown:     "An earlier request or booking for this guest in this room was declined or ended.",
-	fit.HostAway:       "The host recently said that they are not available.",
-	fit.NotLeft:        "Nobody has recorded that the last guest left. Check that the room is empty.",
-	fit.Declined:       "The host declined another request for some of these nights.",
-	fit.WomenOnly:      "This home is for women only. Check that everyone in the booking is a woman.",
-	fit.SharedBathroom: "The guest needs their own bathroom, but this room’s bathroom is shared.",
-	fit.MaybeSameBed: "This host has another listing that may be the same bed, and it is booked on some of these nights. " +
+var fixedCautions = map[rooms.Findings]string{
+	rooms.Untold:         tellHostFirst,
+	rooms.Traceable:      TraceWarning,
+	rooms.Reported:       "Speak to a coordinator about placing this guest. You can still book a room. Do not mention this to the host.",
+	rooms.Avoided:        "Ask a coordinator before you place this guest with this host again.",
+	rooms.TurnedDown:     "An earlier request or booking for this guest in this room was declined or ended.",
+	rooms.HostAway:       "The host recently said that they are not available.",
+	rooms.NotLeft:        "Nobody has recorded that the last guest left. Check that the room is empty.",
+	rooms.Declined:       "The host declined another request for some of these nights.",
+	rooms.WomenOnly:      "This home is for women only. Check that everyone in the booking is a woman.",
+	rooms.SharedBathroom: "The guest needs their own bathroom, but this room’s bathroom is shared.",
+	rooms.MaybeSameBed: "This host has another listing that may be the same bed, and it is booked on some of these nights. " +
 		"Ask the host whether they have 2 beds.",
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -169,7 +168,7 @@ func acceptTakeOver(r *core.Room, v command.View, old, request *core.Booking, vi
 	}
 	placement := Placing(r, request, dates)
 	placement.booking = old.ID
-	if err := placement.refuse(v, fit.Lodgers.If(old.IsJoinedBy(&request.Facts))); err != nil {
+	if err := placement.refuse(v, rooms.Lodgers.If(old.IsJoinedBy(&request.Facts))); err != nil {
 		return nil, err
 	}
 	private, err := rooms.WayIn(r, v, request.Facts.GuestOrg)

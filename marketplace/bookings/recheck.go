@@ -6,11 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/helpfit"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -26,7 +24,7 @@ func Objections(r *core.Room, v command.View, b *core.Booking) (all []command.Ob
 	}
 	nights := core.Range{max(b.Dates.From, core.DateOf(v.Now())), b.Dates.To}
 	p := Placement{Room: r, Party: party, Nights: nights, booking: b.ID}
-	if err := p.Read(v, fit.Rechecking); err != nil || p.Clearance.Stopped {
+	if err := p.Read(v, rooms.Rechecking); err != nil || p.Clearance.Stopped {
 		return nil, err
 	}
 	incident, err := lastIncident(v, b.Guests())
@@ -38,8 +36,8 @@ func Objections(r *core.Room, v command.View, b *core.Booking) (all []command.Ob
 		return nil, err
 	}
 	// Losing nights to another guest has its own task.
-	asked := toRecheck(r, b) &^ seen &^ fit.Taken.If(nights.Nights() <= 0 || !core.OverlapsAny(rooms.Blocked(r), nights))
-	asked &^= fit.DaysAway.If(nights.From != b.Dates.From) // the first night has gone
+	asked := toRecheck(r, b) &^ seen &^ rooms.Taken.If(nights.Nights() <= 0 || !core.OverlapsAny(rooms.Blocked(r), nights))
+	asked &^= rooms.DaysAway.If(nights.From != b.Dates.From) // the first night has gone
 	for code := range p.Check(asked).Each() {
 		all = append(all, p.objection(v, b, code, incident))
 	}
@@ -87,31 +85,31 @@ func resignation(b *core.Booking, v command.View) []command.Objection {
 	return []command.Objection{{Cause: command.CauseLeaving, Words: words, Key: "resigned " + a.LeftOn().String()}}
 }
 
-func toRecheck(r *core.Room, b *core.Booking) fit.Findings {
-	asked := fit.Rechecking &^ fit.NotLive.If(r.State != core.RoomRetired) // any other state only stops new requests
+func toRecheck(r *core.Room, b *core.Booking) rooms.Findings {
+	asked := rooms.Rechecking &^ rooms.NotLive.If(r.State != core.RoomRetired) // any other state only stops new requests
 	switch b.State {
 	case core.StateRequested:
 		listed := r.State != core.RoomRetired && r.State != core.RoomSuspended
-		return fit.Waiting &^ fit.NotLive.If(listed)
+		return rooms.Waiting &^ rooms.NotLive.If(listed)
 	case core.StateAccepted:
-		return asked &^ fit.WarnedOfAtConfirming
+		return asked &^ rooms.WarnedOfAtConfirming
 	case core.StateArrived:
-		return asked &^ fit.AboutMovingIn
+		return asked &^ rooms.AboutMovingIn
 	default:
 		return asked
 	}
 }
 
 // seenBefore returns the findings that already applied when the lead chose or confirmed the room.
-func (p *Placement) seenBefore(v command.View, b *core.Booking, incident core.Instant) (fit.Findings, error) {
+func (p *Placement) seenBefore(v command.View, b *core.Booking, incident core.Instant) (rooms.Findings, error) {
 	sent, err := v.Opened(b.NamesIn())
 	then := Placement{Room: &core.Room{Facts: *b.ListingThen()}, Party: p.Party}
 	if p.Party.People == 1 && core.NeedsOf(sent)&core.NeedWomenOnly != 0 || p.Party.hasMen {
 		then.Party.mayHaveMen = false
 	}
-	return then.Check(fit.WomenOnly) | fit.WomenOnly.If(len(sent) == 0) |
-		fit.Unapproved.If(p.Clearance.ApprovedUntil < b.ConfirmedAt) |
-		(fit.Avoided | fit.Reported).If(incident < b.ConfirmedAt), err
+	return then.Check(rooms.WomenOnly) | rooms.WomenOnly.If(len(sent) == 0) |
+		rooms.Unapproved.If(p.Clearance.ApprovedUntil < b.ConfirmedAt) |
+		(rooms.Avoided | rooms.Reported).If(incident < b.ConfirmedAt), err
 }
 
 func lastIncident(v command.View, guests []core.ID) (last core.Instant, _ error) {
@@ -122,29 +120,29 @@ func lastIncident(v command.View, guests []core.ID) (last core.Instant, _ error)
 	return last, err
 }
 
-func (p *Placement) objection(v command.View, b *core.Booking, code fit.Findings, incident core.Instant) command.Objection {
+func (p *Placement) objection(v command.View, b *core.Booking, code rooms.Findings, incident core.Instant) command.Objection {
 	o := command.Objection{Cause: command.CauseChanged, Words: cmp.Or(p.cautions(code, true)...), Key: unnamedKey}
 	switch {
-	case code.Has(fit.Clearance):
+	case code.Has(rooms.Clearance):
 		o = p.Clearance.Objection("host")
 		o.Key += " " + p.Room.Facts.Outcode + " " + rooms.House(p.Room, v).String()
 		if p.Clearance.ApprovedUntil > p.Now {
 			o.Words = "The host’s approval was for another home or trust."
 		}
-	case code.Has(fit.Lodgers):
+	case code.Has(rooms.Lodgers):
 		o.Words = "The home now takes no more than " + core.Count(p.LodgerLimit, "lodger") + " at a time, and more are booked."
 		o.Key = fmt.Sprint("lodgers ", p.LodgerLimit)
-	case code == fit.NotLive:
+	case code == rooms.NotLive:
 		o.Words, o.Key = "The room is no longer listed.", "retired"
-	case code == fit.HostLeft:
+	case code == rooms.HostLeft:
 		o.Words = "Its host has left the scheme."
-	case code == fit.Taken:
+	case code == rooms.Taken:
 		o = blockedDuring(p.Room, b)
-	case code == fit.HostAway:
+	case code == rooms.HostAway:
 		o.Key = "away " + p.AwayUntil.String()
-	case code == fit.DaysAway:
+	case code == rooms.DaysAway:
 		o.Key = "days away " + b.Dates.From.String()
-	case code == fit.WomenOnly:
+	case code == rooms.WomenOnly:
 		o.Key = "women_only"
 	default:
 		o.Arose = incident
@@ -192,38 +190,38 @@ func OfferObjections(o *core.Offer, v command.View, p *core.Pairing) (all []comm
 	return unaccepted(v, p.ID, p.Facts.GuestOrg, []core.ID{a.ID}, slices.Compact(all))
 }
 
-func offerToRecheck(o *core.Offer, p *core.Pairing, a *core.Arrival, today core.Date) helpfit.Findings {
+func offerToRecheck(o *core.Offer, p *core.Pairing, a *core.Arrival, today core.Date) volunteers.Findings {
 	pickup := o.Facts.Kind == core.OfferPickup
-	asked := helpfit.Rechecking &^ helpfit.NotOffered.If(o.State != core.OfferClosed)
+	asked := volunteers.Rechecking &^ volunteers.NotOffered.If(o.State != core.OfferClosed)
 	switch {
 	case pickup && volunteers.Outdates(a, p): // the driver has yet to answer about the new flight
-		return asked &^ helpfit.OfTheDay
+		return asked &^ volunteers.OfTheDay
 	case !o.Facts.Kind.OneOff() && max(a.Facts.At, p.AskedAt).Date() < today: // it has begun
-		return asked &^ helpfit.OfTheDay
+		return asked &^ volunteers.OfTheDay
 	case p.Retimed != nil: // they agreed to this flight, whatever their offer says
-		return asked &^ (helpfit.OfTheDay &^ helpfit.Away)
+		return asked &^ (volunteers.OfTheDay &^ volunteers.Away)
 	}
 	return asked
 }
 
-func objection(h *volunteers.Helping, code helpfit.Findings) command.Objection {
+func objection(h *volunteers.Helping, code volunteers.Findings) command.Objection {
 	day := h.Day.String()
 	switch code {
-	case helpfit.Barred:
+	case volunteers.Barred:
 		return h.Clearance.Objection("volunteer")
-	case helpfit.Away:
+	case volunteers.Away:
 		o := command.Objection{Cause: command.CauseChanged, Words: "They will be away on " + h.Day.Long() + ".", Key: "away " + day}
 		if h.Offer.Facts.Kind.OneOff() {
 			o.Cause = command.CauseAway
 		}
 		return o
-	case helpfit.Left:
+	case volunteers.Left:
 		return command.Objection{Cause: command.CauseGone, Words: "They are no longer a member.", Key: "left"}
-	case helpfit.NotOffered:
+	case volunteers.NotOffered:
 		return command.Objection{Cause: command.CauseChanged, Words: "Their offer of help has been closed.", Key: "closed"}
-	case helpfit.WrongAirport:
+	case volunteers.WrongAirport:
 		return command.Objection{Cause: command.CauseChanged, Words: "They no longer offer pickups from this airport.", Key: "airport " + day}
-	case helpfit.WrongDay, helpfit.OutsideDates:
+	case volunteers.WrongDay, volunteers.OutsideDates:
 		return command.Objection{Cause: command.CauseChanged, Words: "Their offer no longer covers " + h.Day.Long() + ".", Key: "day " + day}
 	}
 	return command.Objection{Cause: command.CauseChanged, Key: unnamedKey}

@@ -1,15 +1,15 @@
 package bookings
 
 import (
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
-// ToCheck returns what a lead would accept by marking a booking's [fit.Checkable] cautions as checked. It is empty if
+// ToCheck returns what a lead would accept by marking a booking's [rooms.Checkable] cautions as checked. It is empty if
 // there are none, or they have been checked since the guests' details and the listing's household last changed.
 func ToCheck(r *core.Room, v command.View, b *core.Booking) (all []command.Objection, _ error) {
-	cautions, err := CautionsAbout(r, v, b, fit.Checkable)
+	cautions, err := CautionsAbout(r, v, b, rooms.Checkable)
 	if err != nil || len(cautions) == 0 {
 		return nil, err
 	}
@@ -26,14 +26,14 @@ func ToCheck(r *core.Room, v command.View, b *core.Booking) (all []command.Objec
 
 // uncheckedCautions leaves out the cautions that a lead has checked.
 func uncheckedCautions(r *core.Room, v command.View, b *core.Booking) ([]string, error) {
-	all, err := CautionsAbout(r, v, b, fit.Cautioning)
+	all, err := CautionsAbout(r, v, b, rooms.Cautioning)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
 	if left, err := ToCheck(r, v, b); err != nil || len(left) > 0 {
 		return all, err
 	}
-	return CautionsAbout(r, v, b, fit.Cautioning&^fit.Checkable)
+	return CautionsAbout(r, v, b, rooms.Cautioning&^rooms.Checkable)
 }
 
 func markChecked(r *core.Room, v command.View, b *core.Booking) ([]core.Draft, error) {
@@ -45,13 +45,13 @@ func markChecked(r *core.Room, v command.View, b *core.Booking) ([]core.Draft, e
 }
 
 // CautionsAbout words the asked findings for a booking, or for a request that is about to be sent.
-func CautionsAbout(r *core.Room, v command.View, b *core.Booking, asked fit.Findings) ([]string, error) {
+func CautionsAbout(r *core.Room, v command.View, b *core.Booking, asked rooms.Findings) ([]string, error) {
 	party, err := ReadParty(v, b.Guests())
 	if err != nil {
 		return nil, err
 	}
 	p, confirmed := Placement{Room: r, Party: party, Nights: b.Dates}, b.State.In(core.StateConfirmed, core.StateArrived)
-	asked &^= (fit.Traceable | fit.WarnedOfAtConfirming | fit.SharedBathroom).If(confirmed)
+	asked &^= (rooms.Traceable | rooms.WarnedOfAtConfirming | rooms.SharedBathroom).If(confirmed)
 	if err := p.Read(v, asked); err != nil {
 		return nil, err
 	}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -70,7 +69,7 @@ func (c RequestBooking) Decide(v command.View) ([]core.Draft, error) {
 	if err := c.askIfBegun(v); err != nil {
 		return nil, err
 	}
-	drafts, err := c.decide(v, fit.TooSoon.If(c.ShortNotice))
+	drafts, err := c.decide(v, rooms.TooSoon.If(c.ShortNotice))
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +81,7 @@ func (c RequestBooking) Decide(v command.View) ([]core.Draft, error) {
 }
 
 // decide leaves it to the caller to add the guests' terms.
-func (c RequestBooking) decide(v command.View, waived fit.Findings) ([]core.Draft, error) {
+func (c RequestBooking) decide(v command.View, waived rooms.Findings) ([]core.Draft, error) {
 	r, err := c.fill(v)
 	if err != nil {
 		return nil, err
@@ -98,7 +97,7 @@ func (c RequestBooking) decide(v command.View, waived fit.Findings) ([]core.Draf
 	if err := rooms.CheckDates(c.Dates); err != nil {
 		return nil, err
 	}
-	c.Dates, p.waived = ahead, waived|(fit.Waivable|fit.Untold).If(over.Nights() > 0)
+	c.Dates, p.waived = ahead, waived|(rooms.Waivable|rooms.Untold).If(over.Nights() > 0)
 	drafts, err := p.request(v, r, c) // it goes first, because callers use the first id
 	if err != nil || over.Nights() == 0 {
 		return drafts, err
@@ -179,7 +178,7 @@ type party struct {
 	facts core.BookingFacts
 	names []string
 
-	waived fit.Findings // because the stay was arranged outside Settle
+	waived rooms.Findings // because the stay was arranged outside Settle
 }
 
 // newParty loads the arrivals of a request. They must be distinct, open, and of one organisation that the actor acts for.
@@ -278,20 +277,20 @@ func (p *party) checkRequest(v command.View, r *core.Room, c RequestBooking) err
 	if err != nil {
 		return err
 	}
-	asked := fit.Refuse &^ (p.waived | fit.Waivable.If(late))
+	asked := rooms.Refuse &^ (p.waived | rooms.Waivable.If(late))
 	if old := p.takesOver(r, c, core.DateOf(v.Now())); old != nil { // the host has already agreed to the terms
-		placement.booking, asked = old.ID, fit.TakingOver
+		placement.booking, asked = old.ID, rooms.TakingOver
 	}
 	if old := p.joins(r, c); old != nil {
-		placement.booking, asked = old.ID, fit.Joining
+		placement.booking, asked = old.ID, rooms.Joining
 	}
-	if err := placement.refuse(v, asked&^fit.Untold); err != nil {
+	if err := placement.refuse(v, asked&^rooms.Untold); err != nil {
 		if refusal, ok := errors.AsType[*core.Error](err); ok && refusal.Code == core.NotFree {
 			return p.offerFreeBed(v, r, c.Dates, refusal)
 		}
 		return err
 	}
-	if asked.Has(fit.Untold) {
+	if asked.Has(rooms.Untold) {
 		if err := refuseUntold(r, v, c.Dates, c.Told); err != nil {
 			return err
 		}

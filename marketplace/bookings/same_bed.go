@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/written"
 )
 
 // Two listings of one bed keep their own bookings, because a booking cannot change rooms. They act as one calendar: each

@@ -6,9 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/fit"
-	"settle.example/settle/internal/household"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -41,9 +38,9 @@ type RoomHit struct {
 	Sleeps     int
 	HostAway   bool // see [core.Room.HostAwayUntil]
 	Clearance  command.Clearance
-	Findings   fit.Findings // see [Placement.Check]
-	Trip       commute.Trip
-	Household  household.Notes
+	Findings   rooms.Findings // see [Placement.Check]
+	Trip       rooms.Trip
+	Household  rooms.Notes
 	Adults     int // who live in the home
 	Children   int
 
@@ -262,7 +259,7 @@ const EarthRadiusKM = measure.EarthRadiusKM
 // Vacancies returns the runs of nights within which the room can be requested and nobody else is asking. The length of
 // the stay, the number of guests and the home's limit remain to be checked.
 func Vacancies(r *core.Room, sys *core.System, now core.Instant) []core.Range {
-	if p := (Placement{Room: r, System: sys, Now: now}); p.Check(fit.Listing) != 0 {
+	if p := (Placement{Room: r, System: sys, Now: now}); p.Check(rooms.Listing) != 0 {
 		return nil
 	}
 	var taken []core.Range

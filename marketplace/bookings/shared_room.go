@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // RemoveGuest takes one person off a shared booking. The room, dates and rent stay as they are for the others. It can be
@@ -94,7 +94,7 @@ func (c RestoreGuest) Decide(v command.View) ([]core.Draft, error) {
 		}
 		placement := Placing(r, b, ahead)
 		placement.Party.People++
-		if err := cmp.Or(err, placement.refuse(v, fit.Rejoining)); err != nil {
+		if err := cmp.Or(err, placement.refuse(v, rooms.Rejoining)); err != nil {
 			return nil, err
 		}
 	}

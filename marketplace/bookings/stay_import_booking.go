@@ -3,14 +3,13 @@ package bookings
 import (
 	"slices"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 )
 
 // checkFirst leaves a future stay as a request, for the lead to look at.
-const checkFirst = fit.Stopped | fit.Traceable | fit.NeverSuggest&^(fit.Requests|fit.TurnedDown|fit.JustDeclined|fit.WomenOnly)
+const checkFirst = rooms.Stopped | rooms.Traceable | rooms.NeverSuggest&^(rooms.Requests|rooms.TurnedDown|rooms.JustDeclined|rooms.WomenOnly)
 
 // Book drafts the booking of a current or future stay.
 func Book(f *core.StayImported, b *command.BatchView, confirmed bool) ([]core.Draft, error) {
@@ -23,7 +22,7 @@ func Book(f *core.StayImported, b *command.BatchView, confirmed bool) ([]core.Dr
 		return nil, err
 	}
 	begun := f.Nights.From < core.DateOf(b.Now())
-	request, err := RequestBooking{Room: r.ID, Arrivals: f.People, Dates: f.Nights}.decide(b, fit.Waivable|livingThere.If(begun))
+	request, err := RequestBooking{Room: r.ID, Arrivals: f.People, Dates: f.Nights}.decide(b, rooms.Waivable|livingThere.If(begun))
 	if err != nil {
 		return nil, err
 	}

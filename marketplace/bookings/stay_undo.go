@@ -3,10 +3,10 @@ package bookings
 import (
 	"cmp"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // UndoDeparture reopens a booking whose departure, move or no-show was recorded by mistake. If the nights were released,
@@ -86,7 +86,7 @@ func checkGuestsReturn(r *core.Room, v command.View, b *core.Booking, nights cor
 	if ahead.Nights() <= 0 {
 		return nil
 	}
-	return Placing(r, b, ahead).refuse(v, fit.Resuming)
+	return Placing(r, b, ahead).refuse(v, rooms.Resuming)
 }
 
 // UndoArrival makes a booking confirmed again, after an arrival was recorded by mistake. Its nights stay held.

@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/markettest/fixture"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -81,7 +81,7 @@ var moveRefusals = fixture.Refusals{
 	},
 	"This bed has 2 listings": func(s *fixture.Refusal) {
 		kept, longer := s.Host.Room(), core.Range{From: s.Dates.From, To: s.Dates.To + 7}
-		s.Do(s.Host, membermerge.KeepListing{Keep: kept, Other: s.RoomInner})
+		s.Do(s.Host, merge.KeepListing{Keep: kept, Other: s.RoomInner})
 		s.Lead.Booked(s.Host, kept, s.Other, core.Range{From: longer.To, To: longer.To + 28})
 		s.No(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: core.Range{From: longer.From, To: longer.To + 1}}).
 			May(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: longer})

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // Statement is a statement in effect, with its text. The text is empty while it has not arrived.
@@ -144,8 +144,8 @@ func (c SetWords) Decide(v View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Invalid, "Say when hosts are paid in one sentence, of %d characters or fewer.", MaxWhenPaid)
 	}
 	if c.Topic == "mailbox" { // the buttons in a pack write to it
-		text = mailto.Plain(text)
-		if _, err := CheckEmail(cmp.Or(mailto.Address(text), text)); err != nil {
+		text = email.Plain(text)
+		if _, err := CheckEmail(cmp.Or(email.Address(text), text)); err != nil {
 			return nil, err
 		}
 	}

@@ -6,10 +6,10 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 func TestWhatAnOwnerIsToldOfTheClock(t *testing.T) {

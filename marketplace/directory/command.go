@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/written"
 )
 
 // Save is the command that adds, changes, removes or restores an item. [Directory.Save] makes it.

@@ -1,7 +1,6 @@
 package duty
 
 import (
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -107,11 +106,11 @@ func instantDue(r *core.Room, v command.View) ([]core.Draft, error) {
 			continue
 		}
 		placement := bookings.Placing(r, b, b.Facts.Dates)
-		if err := placement.Read(v, fit.Lodgers|fit.SameBed); err != nil {
+		if err := placement.Read(v, rooms.Lodgers|rooms.SameBed); err != nil {
 			return nil, err
 		}
 		// A stop is ignored, because the host would notice that their rules no longer work.
-		if placement.Lodgers += people; placement.Check(fit.Refuse&^fit.Stopped) != 0 {
+		if placement.Lodgers += people; placement.Check(rooms.Refuse&^rooms.Stopped) != 0 {
 			continue
 		}
 		private, err := rooms.WayIn(r, v, b.Facts.GuestOrg)

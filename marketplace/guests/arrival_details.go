@@ -3,9 +3,9 @@ package guests
 import (
 	"cmp"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/written"
 )
 
 // WithoutMistyped returns the details without any number that cannot be right.

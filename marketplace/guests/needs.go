@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // NeedsOfHealth are the needs that make a room unusable if they are not met.
@@ -54,11 +54,11 @@ func Question(n core.Needs, f *core.RoomFacts) string {
 
 var NeedCautions = []struct {
 	Need  core.Needs
-	Code  fit.Findings
+	Code  rooms.Findings
 	Doubt string
 }{
-	{core.NeedStepFree, fit.AskSteps, "The guest needs a step-free home, but this home may have steps."},
-	{core.NeedNoPets, fit.AskPets, "The guest needs a home without pets, but this home has pets or the host has not said."},
-	{core.NeedNoSmoking, fit.AskSmoking, "The guest needs a smoke-free home, but someone in this home may smoke."},
-	{core.NeedWomenOnly, fit.AskWomenOnly, "The guest asked for a women-only home, but men may live in this home."},
+	{core.NeedStepFree, rooms.AskSteps, "The guest needs a step-free home, but this home may have steps."},
+	{core.NeedNoPets, rooms.AskPets, "The guest needs a home without pets, but this home has pets or the host has not said."},
+	{core.NeedNoSmoking, rooms.AskSmoking, "The guest needs a smoke-free home, but someone in this home may smoke."},
+	{core.NeedWomenOnly, rooms.AskWomenOnly, "The guest asked for a women-only home, but men may live in this home."},
 }

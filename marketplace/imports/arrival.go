@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/notelines"
+	"settle.example/settle/marketplace/members"
 )
 
 // ImportArrival creates or updates an arrival from a row of a list. Empty cells keep the current values, and a note is
@@ -64,9 +64,9 @@ func (c ImportArrival) record(v command.View, id core.ID) ([]core.Draft, error) 
 	facts, personal := over(c.Facts, a.Facts.Unsealed(opened)), c.Personal.Over(guests.PersonalOf(opened))
 	note := opened[core.FieldNote]
 	if facts.Site != a.Facts.Site {
-		note = notelines.WithoutWorkplace(note)
+		note = members.WithoutWorkplace(note)
 	}
-	personal.Note = notelines.Add(note, c.Personal.Note)
+	personal.Note = members.Add(note, c.Personal.Note)
 	if facts.Org != a.Facts.Org && c.Facts.Site == "" {
 		facts.Site = "" // it was the old organisation's
 	}

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
-	"settle.example/settle/marketplace/written"
 )
 
 // A new volunteer has no room to keep their details. So each of their offers waits in a [core.HostAwaited], with its own seal.

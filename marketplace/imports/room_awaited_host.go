@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/written"
 )
 
 // A lead cannot add members. So the room of an emailed offer keeps its host's details, sealed with its own, and a

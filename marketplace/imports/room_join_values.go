@@ -4,19 +4,17 @@ import (
 	"cmp"
 	"strconv"
 
-	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/differ"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/written"
 )
 
 // TakeDetails drafts the change that gives a room the details of another listing for the same bed. If the room cannot
 // be changed, as when its host manages it, the choices only name what the other listing says.
-func TakeDetails(r *core.Room, v command.View, other *core.Room, choices *differ.Choices) ([]core.Draft, error) {
+func TakeDetails(r *core.Room, v command.View, other *core.Room, choices *written.Choices) ([]core.Draft, error) {
 	_, refusal := takeDetails(r, v, other, nil)
 	if !command.IsRefusal(refusal) {
 		return takeDetails(r, v, other, choices)
@@ -28,9 +26,9 @@ func TakeDetails(r *core.Room, v command.View, other *core.Room, choices *differ
 	return nil, nil
 }
 
-func takeDetails(r *core.Room, v command.View, other *core.Room, choices *differ.Choices) ([]core.Draft, error) {
+func takeDetails(r *core.Room, v command.View, other *core.Room, choices *written.Choices) ([]core.Draft, error) {
 	change := rooms.ChangeRoom{Room: r.ID, Facts: r.Facts.Clone()}
-	if week := differ.Pick(choices, "Rent", r.Week, other.Week, core.Pence.Week); week != r.Week {
+	if week := written.Pick(choices, "Rent", r.Week, other.Week, core.Pence.Week); week != r.Week {
 		change.Week = week
 	}
 	if err := takeSealed(&change, v, r, other, choices); err != nil {
@@ -51,16 +49,18 @@ func takeDetails(r *core.Room, v command.View, other *core.Room, choices *differ
 	return append(drafts, journeys...), err
 }
 
-func take(f *core.RoomFacts, other *core.RoomFacts, choices *differ.Choices) {
+func take(f *core.RoomFacts, other *core.RoomFacts, choices *written.Choices) {
 	choices.Drop("Postcode", f.Outcode, other.Outcode)
 	if f.Outcode == other.Outcode {
 		f.Home = cmp.Or(f.Home, other.Home)
 	}
-	f.Included = differ.Pick(choices, "The rent includes", f.Included, other.Included, func(i core.Included) string { return amend.JoinKnown(i.Labels()...) })
-	f.Bed = differ.Pick(choices, "Bed", f.Bed, other.Bed, core.Bed.Label)
-	f.Bathroom = differ.Pick(choices, "Bathroom", f.Bathroom, other.Bathroom, core.Bathroom.Label)
-	f.Shared = differ.Pick(choices, "Shared space", f.Shared, other.Shared, core.Shared.Label)
-	number := func(label string, own *int, other int) { *own = differ.Pick(choices, label, *own, other, strconv.Itoa) }
+	f.Included = written.Pick(choices, "The rent includes", f.Included, other.Included, func(i core.Included) string { return amend.JoinKnown(i.Labels()...) })
+	f.Bed = written.Pick(choices, "Bed", f.Bed, other.Bed, core.Bed.Label)
+	f.Bathroom = written.Pick(choices, "Bathroom", f.Bathroom, other.Bathroom, core.Bathroom.Label)
+	f.Shared = written.Pick(choices, "Shared space", f.Shared, other.Shared, core.Shared.Label)
+	number := func(label string, own *int, other int) {
+		*own = written.Pick(choices, label, *own, other, strconv.Itoa)
+	}
 	number("Maximum guests", &f.Guests, other.Guests)
 	number("Minimum nights", &f.MinNights, other.MinNights)
 	number("Maximum nights", &f.MaxNights, other.MaxNights)
@@ -73,11 +73,11 @@ func take(f *core.RoomFacts, other *core.RoomFacts, choices *differ.Choices) {
 	// In a listing with any features, one that is not ticked may mean no. A host's limit on guests is always kept.
 	words := func(all core.Features) string { return amend.JoinKnown(all.Labels()...) }
 	const apart = core.NoPets | core.WomenGuests
-	f.Features |= differ.Pick(choices, "Features", f.Features&^apart, (f.Features|other.Features)&^apart, words)
-	f.Features |= differ.Pick(choices, "Guests", f.Features&core.WomenGuests, other.Features&core.WomenGuests, words)
+	f.Features |= written.Pick(choices, "Features", f.Features&^apart, (f.Features|other.Features)&^apart, words)
+	f.Features |= written.Pick(choices, "Guests", f.Features&core.WomenGuests, other.Features&core.WomenGuests, words)
 }
 
-func takeWords(c *rooms.ChangeRoom, v command.View, r, other *core.Room, choices *differ.Choices) error {
+func takeWords(c *rooms.ChangeRoom, v command.View, r, other *core.Room, choices *written.Choices) error {
 	own, ownErr := givenWords(r, v)
 	theirs, err := givenWords(other, v)
 	if theirs.Title != title(&other.Facts, "") {
@@ -103,7 +103,7 @@ func givenWords(r *core.Room, v command.View) (rooms.RoomWords, error) {
 }
 
 // takeSealed merges the contact details and safety checks. The later date of each check counts.
-func takeSealed(c *rooms.ChangeRoom, v command.View, r, other *core.Room, choices *differ.Choices) error {
+func takeSealed(c *rooms.ChangeRoom, v command.View, r, other *core.Room, choices *written.Choices) error {
 	own, ownErr := r.Opened(v.Opened)
 	theirs, otherErr := other.Opened(v.Opened)
 	was := rooms.RoomContact{Phone: own[core.FieldPhone], Email: own[core.FieldEmail], DoorNotes: own[core.FieldDoorNotes]}
@@ -114,23 +114,23 @@ func takeSealed(c *rooms.ChangeRoom, v command.View, r, other *core.Room, choice
 	}.Changed(was)
 	answers := ImportRoom{Facts: other.Facts, Checks: rooms.SafetyIn(&other.Facts, theirs), Declared: other.Declared(), Renew: true}
 	err := answers.fillAnswers(v, r, c)
-	c.Declared.Premises = differ.Pick(choices, "Type of home", r.Declared().Premises, other.Declared().Premises, core.Premises.Label)
+	c.Declared.Premises = written.Pick(choices, "Type of home", r.Declared().Premises, other.Declared().Premises, core.Premises.Label)
 	return cmp.Or(ownErr, otherErr, err)
 }
 
-func takeCommutes(r *core.Room, v command.View, other *core.Room, choices *differ.Choices) (drafts []core.Draft, _ error) {
+func takeCommutes(r *core.Room, v command.View, other *core.Room, choices *written.Choices) (drafts []core.Draft, _ error) {
 	ref, err := v.Index().Reference()
 	if err != nil || r.Facts.Outcode != other.Facts.Outcode {
 		return nil, err
 	}
-	words := func(a commute.Answer) string {
+	words := func(a rooms.Answer) string {
 		if a.By == "" {
 			return ""
 		}
 		return a.Label()
 	}
 	for _, c := range other.Commutes {
-		answer := differ.Pick(choices, "Journey to "+ref.SiteName(c.Site), rooms.CommuteTo(r, c.Site), commute.Answer(c), words)
+		answer := written.Pick(choices, "Journey to "+ref.SiteName(c.Site), rooms.CommuteTo(r, c.Site), rooms.Answer(c), words)
 		drafts = append(drafts, rooms.CommuteDrafts(r, r.Facts.Outcode, core.Commute(answer))...)
 	}
 	return drafts, nil

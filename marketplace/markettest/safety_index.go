@@ -7,8 +7,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/accessrows"
-	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -21,10 +20,10 @@ func (d *Device) DoSafetyDuties() {
 	const rounds = 8
 	for range rounds {
 		r := d.replica()
-		changes := &safetyrows.Changes{Acted: true, Members: true}
+		changes := &safety.Changes{Acted: true, Members: true}
 		for _, entries := range r.safety {
 			for _, e := range entries {
-				key, _ := safetyrows.KeyOf(e)
+				key, _ := safety.KeyOf(e)
 				changes.Lists = append(changes.Lists, key)
 			}
 		}
@@ -43,7 +42,7 @@ func (d *Device) DoSafetyDuties() {
 
 // indexSafety lists a statement of package safety while it is in effect.
 func (r *replica) indexSafety(e *core.Entry, inEffect bool) {
-	key, ok := safetyrows.KeyOf(e)
+	key, ok := safety.KeyOf(e)
 	if !ok {
 		return
 	}
@@ -75,7 +74,7 @@ func (x helpIndex) ListedSince(list command.SafetyList, since core.Instant) ([]*
 
 func (x helpIndex) Listed(wanted command.SafetyKey) ([]*core.Entry, error) {
 	return slices.DeleteFunc(slices.Clone(x.r.safety[wanted.List]), func(e *core.Entry) bool {
-		key, _ := safetyrows.KeyOf(e)
+		key, _ := safety.KeyOf(e)
 		return !wanted.About.IsZero() && key != wanted
 	}), nil
 }
@@ -87,7 +86,7 @@ func (x helpIndex) Rooms(f command.RoomSet) (all []command.RoomPlace, _ error) {
 	})
 	slices.SortStableFunc(ids, func(a, b core.ID) int { return cmp.Compare(x.r.entries[a][0].Clock, x.r.entries[b][0].Clock) })
 	for _, id := range ids {
-		all = append(all, safetyrows.RoomOf(x.r.rooms[id]))
+		all = append(all, safety.RoomOf(x.r.rooms[id]))
 	}
 	return all, nil
 }
@@ -134,7 +133,7 @@ func (x helpIndex) EndedForSafety() (all []core.ID, _ error) {
 
 func (x helpIndex) Membership() (all []command.AccessRow, _ error) {
 	for _, e := range x.r.system {
-		if accessrows.IsMembership(e) {
+		if members.IsMembership(e) {
 			all = append(all, command.AccessRow{Entry: e})
 		}
 	}

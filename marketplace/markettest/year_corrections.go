@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
@@ -175,12 +174,12 @@ func (y *year) markPaid(c *colleague, org string, day core.Date) {
 
 // returnPayment has a bank return one host's payment, which finance then makes again.
 func (y *year) returnPayment(c *colleague, month *payment.Month) {
-	paid := month.Progress().Balances.Where(func(b rentpaid.Balance) bool { return len(b.Payments) == 1 && b.Paid > 0 && b.Paid == b.Owed })
+	paid := month.Progress().Balances.Where(func(b payment.Balance) bool { return len(b.Payments) == 1 && b.Paid > 0 && b.Paid == b.Owed })
 	if len(paid) == 0 || !y.try(c, month.MarkPayee(paid[0], 0)) {
 		return
 	}
 	month = y.rentMonth(c, month.Org, month.Days.From)
-	missed := month.Progress().Missed().Where(func(b rentpaid.Balance) bool { return b.Payee == paid[0].Payee })
+	missed := month.Progress().Missed().Where(func(b payment.Balance) bool { return b.Payee == paid[0].Payee })
 	if missed.Total().ToPay != paid[0].Paid {
 		y.breaks("money", "a returned payment of %s for %s is not left to pay", paid[0].Paid, month.Name())
 		return

@@ -13,9 +13,9 @@ import (
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/duty"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 const oneDay core.Instant = 24 * 60 * 60

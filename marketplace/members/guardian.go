@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/written"
 )
 
 // Guardian is what all staff may know about a present or former Freedom to Speak Up guardian of one organisation.

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"unicode"
 
+	"settle.example/settle/internal/email"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/mailto"
-	"settle.example/settle/marketplace/written"
 )
 
 // MaxLetter is the length of a message in characters.
@@ -70,12 +70,12 @@ func WithArticle(label string) string {
 // MailtoRequest returns a mailto link (RFC 6068) with a ready message that asks the host to answer a request.
 func MailtoRequest(m MailRequest) string {
 	subject := fmt.Sprintf("Can you host a guest from %s?", m.Dates.From.Long())
-	return mailto.Link(m.To, subject, m.Text())
+	return email.Link(m.To, subject, m.Text())
 }
 
 // Text returns the body of the message, for copying.
 func (m MailRequest) Text() string {
-	return written.InOrder(mailto.Plain(strings.Join(m.lines(), "\n")))
+	return written.InOrder(email.Plain(strings.Join(m.lines(), "\n")))
 }
 
 func (m MailRequest) lines() []string {

@@ -9,18 +9,16 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/internal/feature/news"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/volunteers"
-	"settle.example/settle/marketplace/written"
 )
 
 // Source is the store.
@@ -63,13 +61,13 @@ type Agreement struct {
 	Week    core.Pence
 	People  int
 	Changes []Change
-	Closed  []news.Change // oldest first
+	Closed  []NewsChange // oldest first
 
-	Cause     news.Cause     // of an ending that nobody chose
-	GuestCame bool           // an arrival is recorded, whatever the stage
-	LeftEarly bool           // a guest has gone, perhaps for their safety, and no lead has told the host
-	Departure news.Departure // zero unless it is news to the host
-	Upgraded  core.Instant   // when this computer stopped using a version that gave less news
+	Cause     Cause        // of an ending that nobody chose
+	GuestCame bool         // an arrival is recorded, whatever the stage
+	LeftEarly bool         // a guest has gone, perhaps for their safety, and no lead has told the host
+	Departure Departure    // zero unless it is news to the host
+	Upgraded  core.Instant // when this computer stopped using a version that gave less news
 
 	HeardCancelled core.Instant // when they were told of a cancellation that had already been undone
 	CorrectedAt    core.Instant // when a lead corrected the nights slept, if that was recently
@@ -125,7 +123,7 @@ type Agreement struct {
 
 	AskedAt, AcceptedAt core.Instant
 	// Delivery is how far the change at each of these times has got. It is nil if they cannot read about it in Settle.
-	Delivery map[core.Instant]delivery.Progress
+	Delivery map[core.Instant]computer.Progress
 
 	Reach
 	BeforeNode bool // it reached its stage before the trust named a node
@@ -242,7 +240,7 @@ func (a *Agreement) Describe(v command.View) (err error) {
 	}
 	contact, err := members.ContactOf(v, a.Person)
 	if err == nil && a.MayAnswer && contact.Phone == "" {
-		a.PhoneUnreadable, err = unreadable.Any(v, contact.PhoneIn)
+		a.PhoneUnreadable, err = Any(v, contact.PhoneIn)
 	}
 	if a.Phone, a.Email = written.WithoutMistyped(contact.Phone), contact.Email; err != nil || names.err != nil || a.Room.IsZero() {
 		return cmp.Or(err, names.err)
@@ -289,7 +287,7 @@ func (a *Agreement) Describe(v command.View) (err error) {
 		a.Phone, a.Email = cmp.Or(a.Phone, written.WithoutMistyped(listed.Phone)), cmp.Or(a.Email, listed.Email)
 	}
 	if err == nil && a.MayAnswer && !a.PhoneUnreadable && len(sealed) == 0 && room.Facts.Host.IsZero() {
-		a.PhoneUnreadable, err = unreadable.Any(v, room.Sealed...)
+		a.PhoneUnreadable, err = Any(v, room.Sealed...)
 	}
 	return err
 }

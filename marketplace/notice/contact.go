@@ -9,7 +9,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/members"
 )
 
@@ -45,11 +44,11 @@ func ContactEmails(v command.View, person core.ID, began core.Instant, sent func
 			return nil, err
 		}
 		names := nameReader{View: v}
-		email.content.above = layout.Email{
+		email.content.above = LayoutEmail{
 			{Text: greeting(names.ofPerson(person))},
 			{Heading: email.Subject},
 			{Text: fmt.Sprintf("%s changed your details in Settle on %s.", typed(cmp.Or(names.ofPerson(author.Person), "A colleague")), at)},
-			{Terms: []layout.Row{{Label: "Changed", Value: strings.Join(changed, ", ")}}},
+			{Terms: []Row{{Label: "Changed", Value: strings.Join(changed, ", ")}}},
 			{Text: "If you asked for this, you do not need to do anything. If you did not, reply to this email or tell your trust's " +
 				"data protection officer."},
 		}

@@ -1,23 +1,23 @@
 package notice
 
 import (
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 )
 
 const notReceived = "Their computer has not confirmed that it has received this."
 
 // delivery is how far news has got towards their computer. A question is chased until it is answered, wherever it is.
-func (n *Notice) delivery() delivery.Progress {
+func (n *Notice) delivery() computer.Progress {
 	knows := n.isTold() || n.Key.Kind == kindCancelled && n.ByThem
 	if knows || n.NeedsAnswer() {
-		return delivery.Assumed
+		return computer.Assumed
 	}
 	return n.Delivery[n.arose]
 }
 
 // isReceived reports whether it has reached their computer, and in no other way.
-func (n *Notice) isReceived() bool { return !n.isTold() && n.Delivery[n.arose] == delivery.Held }
+func (n *Notice) isReceived() bool { return !n.isTold() && n.Delivery[n.arose] == computer.Held }
 
 // isOverdue reports whether neither their computer nor an email can be relied on any longer.
 func (n *Notice) isOverdue(now core.Instant) bool {
@@ -27,9 +27,9 @@ func (n *Notice) isOverdue(now core.Instant) bool {
 
 func (n *Notice) reasonNotReceived() string {
 	switch n.delivery() {
-	case delivery.NeedsFile:
+	case computer.NeedsFile:
 		return notReceived + " Phone them, or send them a transfer file and import one back."
-	case delivery.NeedsUpgrade:
+	case computer.NeedsUpgrade:
 		return notReceived + " Phone them, and ask them to install the latest version of Settle."
 	}
 	return notReceived
@@ -58,10 +58,10 @@ func (n *Notice) chaseFrom() core.Instant {
 // leftUntil returns until when someone can answer on their own computer without being phoned. It may be zero.
 func (n *Notice) leftUntil() core.Instant {
 	progress := n.Delivery[n.arose]
-	if !n.NeedsAnswer() || !n.UsesSettle || n.Contact.LeadsAnswer || progress != delivery.Held && progress != delivery.InFolder {
+	if !n.NeedsAnswer() || !n.UsesSettle || n.Contact.LeadsAnswer || progress != computer.Held && progress != computer.InFolder {
 		return 0
 	}
-	until := min(delivery.WorkingDayAfter(n.arose), n.chaseFrom())
+	until := min(computer.WorkingDayAfter(n.arose), n.chaseFrom())
 	if starts := n.starts(); !starts.IsZero() {
 		until = min(until, starts-soon)
 	}

@@ -1,11 +1,8 @@
 package notice
 
-import (
-	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/marketplace/core"
-)
+import "settle.example/settle/marketplace/core"
 
-// kindLeft is the news of a [news.Departure]. Until a lead records giving it, no news of its booking reaches the host
+// kindLeft is the news of a [Departure]. Until a lead records giving it, no news of its booking reaches the host
 // in any other way.
 const kindLeft = "left_early"
 
@@ -44,14 +41,14 @@ func (g Given) NeedsAnotherLead() bool { return g.Key.Kind == kindLeft }
 func (n *Notice) reasonAfterDeparture(now core.Instant) string {
 	needed := !n.isTold() && !n.NeedsAnswer() && n.arose >= n.Departure.Upgraded
 	if n.Key.Kind == kindLeft {
-		needed = needed && now.Date() < max(n.arose.Date(), n.Dates.To)+news.DepartureDays
+		needed = needed && now.Date() < max(n.arose.Date(), n.Dates.To)+DepartureDays
 	} else {
 		needed = needed || n.reasonToCall(now) != ""
 	}
 	if !needed {
 		return ""
 	}
-	return news.CheckSafe
+	return CheckSafe
 }
 
 // departureWords never say why or where the guest went.

@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/news"
+	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
-	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // Draft is an email for a lead to send from their own mailbox.
@@ -64,14 +62,14 @@ func (n *Notice) Draft(now core.Instant) Draft {
 			all = append(all, other)
 		}
 	}
-	body, sections := layout.Paragraphs(greeting(n.Name)), sectionsOf(all)
+	body, sections := Paragraphs(greeting(n.Name)), sectionsOf(all)
 	for _, s := range sections {
 		s.phone = n.LeadsOwnNumber
 		body = append(body, s.compose("", now)...)
 	}
-	body = append(body, layout.Part{Text: n.howToReach})
+	body = append(body, Part{Text: n.howToReach})
 	if len(n.Introduction.Guests) > 0 {
-		body = append(body, layout.Part{Small: keepPrivate})
+		body = append(body, Part{Small: keepPrivate})
 	}
 	d.Subject, body = practice(n.practice, sections[0].main.subject(), body)
 	d.Body, d.HTML = body.Text(), body.HTML()
@@ -91,7 +89,7 @@ func (a *Agreement) secured(d Draft) Draft {
 func (d Draft) Caution() string {
 	if d.leftEarly {
 		d.leftEarly = false
-		return news.CheckSafe + " " + d.Caution()
+		return CheckSafe + " " + d.Caution()
 	}
 	if d.Outside {
 		return "The email to " + d.To + " has details about the guest, and that address is not at a listed work domain. " +
@@ -113,7 +111,7 @@ func (n *Notice) Mailto(now core.Instant) (link, text string) {
 
 // Link opens the draft, as in [Notice.Mailto].
 func (d Draft) Link() string {
-	return mailto.Link(d.To, mailto.Plain(d.Subject), mailto.Plain(d.Body)+"\n")
+	return email.Link(d.To, email.Plain(d.Subject), email.Plain(d.Body)+"\n")
 }
 
 // Letter addresses some text to the host or volunteer, from the lead. It is not a notice, so it has nothing to record.
@@ -121,11 +119,11 @@ func (d Draft) Link() string {
 func (a *Agreement) Letter(subject, text string) Draft {
 	d := Draft{Who: a.Who()}
 	d.To, _ = command.CheckEmail(a.Email) // empty if it is not one address
-	body := layout.Paragraphs(greeting(a.Name), text, typed(a.LeadName)+"\n"+typed(a.LeadOrgName))
+	body := Paragraphs(greeting(a.Name), text, typed(a.LeadName)+"\n"+typed(a.LeadOrgName))
 	d.Subject, body = practice(a.practice, subject, body)
 	d.Body = body.Text()
 	return d
 }
 
 // NeedsPasting reports whether a link from [Notice.Mailto] is without its text.
-func NeedsPasting(link string) bool { return mailto.NeedsPasting(link) }
+func NeedsPasting(link string) bool { return email.NeedsPasting(link) }

@@ -3,11 +3,10 @@ package notice
 import (
 	"fmt"
 
-	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 const askForContact = " Ask the recruitment lead to put you in touch."
@@ -39,7 +38,7 @@ func (n *Notice) duties() (text string) {
 		return text + numberForDriver
 	case named && n.Room.IsZero() && !n.Help.OneOff():
 		return text + " We do not email contact details, so the recruitment lead will phone to put you in touch."
-	case named && n.Room.IsZero() && outing.Is(n.Help):
+	case named && n.Room.IsZero() && waiting.Is(n.Help):
 		return text + " Please check that the recruitment lead knows where to meet you. They will pass on the time and place."
 	case named && n.Room.IsZero():
 		return text + askForContact

@@ -4,10 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
@@ -22,8 +21,8 @@ const (
 func (a *Agreement) ending(now core.Instant) (n Notice, needed bool) {
 	n = Notice{arose: a.Since, Key: core.NoticeKey{Kind: kindWithdrawn}}
 	awaited := a.Delivery[a.Since].IsAwaited()
-	missedOnHome := a.Own && a.Cause == news.Expired && !a.Room.IsZero() // they may still want to host
-	knew := a.wasTold() || missedOnHome || a.Delivery[a.AskedAt] == delivery.Held && awaited
+	missedOnHome := a.Own && a.Cause == Expired && !a.Room.IsZero() // they may still want to host
+	knew := a.wasTold() || missedOnHome || a.Delivery[a.AskedAt] == computer.Held && awaited
 	if a.Stage == Cancelled {
 		n.Key.Kind, n.Key.Cause, knew = kindCancelled, a.lastRestored(), !a.ImportUndone || a.wasTold()
 	}
@@ -87,12 +86,12 @@ func (a *Agreement) closedChange(now core.Instant) (n Notice, needed bool) {
 	for _, c := range slices.Backward(a.Closed) {
 		refusal := bookings.HostRefusalKey(a.ID, c.ID)
 		refused = refused || c.ByThem || a.wasGiven(refusal.Kind, refusal.Cause)
-		knew := c.Agreed || c.Cause == news.NightsTaken || a.wasGiven(command.TaskAnswerChange, fingerprint(c.ID))
-		if c.ByThem || c.Kind == news.ChangeOff && (refused || !knew) {
+		knew := c.Agreed || c.Cause == NightsTaken || a.wasGiven(command.TaskAnswerChange, fingerprint(c.ID))
+		if c.ByThem || c.Kind == ChangeOff && (refused || !knew) {
 			continue
 		}
 		n = Notice{arose: c.At, closed: c, Key: core.NoticeKey{Kind: kindChangeOff, Cause: fingerprint(c.ID)}}
-		if c.Kind == news.ChangeMade {
+		if c.Kind == ChangeMade {
 			n.Key.Kind = kindChangeMade
 		}
 		isNews := c.Kind != 0 && c.At >= max(now-NewsDays*day, a.Upgraded)
@@ -112,7 +111,7 @@ func (a *Agreement) receipt(now core.Instant) (n Notice, needed bool) {
 	return n, n.isReceipt() && c.At >= max(now-NewsDays*day, a.PromisedFrom, a.Node.Since.Instant())
 }
 
-func (n *Notice) isReceipt() bool { return n.closed.Silence == news.TheirOwn && !n.closed.ByThem }
+func (n *Notice) isReceipt() bool { return n.closed.Silence == TheirOwn && !n.closed.ByThem }
 
 func (a *Agreement) wasGiven(kind core.TaskKind, cause int64) bool {
 	return slices.ContainsFunc(a.Given, func(g Given) bool {
@@ -140,7 +139,7 @@ func (n *Notice) endingWords() wording {
 		return wording{"Your booking has changed", thanksForAgreeing}
 	case n.Key.Kind == kindChangeMade:
 		return wording{"Your booking has changed", "We have agreed to the change that you asked for."}
-	case n.Key.Kind == kindChangeOff && slices.ContainsFunc(n.Closed, func(c news.Change) bool { return c.Kind == news.ChangeMade }):
+	case n.Key.Kind == kindChangeOff && slices.ContainsFunc(n.Closed, func(c NewsChange) bool { return c.Kind == ChangeMade }):
 		return wording{"The latest change is not going ahead", n.whyUnchanged() +
 			" The dates and weekly rent stay as they were after your earlier change, which we agreed to."}
 	case n.Key.Kind == kindChangeOff:
@@ -149,7 +148,7 @@ func (n *Notice) endingWords() wording {
 		return wording{"Your booking is going ahead", "Your booking is confirmed. We told you by mistake that this booking was off. We are sorry."}
 	case (cancels || n.Key.Kind == kindWithdrawn) && n.HasAnother && !n.Replaced && !n.Clashed:
 		return wording{"One request is not going ahead", "This request will not go ahead. Your other booking for the same guest is not affected."}
-	case n.Key.Kind == kindWithdrawn && n.Cause == news.Expired:
+	case n.Key.Kind == kindWithdrawn && n.Cause == Expired:
 		return wording{"Our request has closed", "We did not record an answer in time, so this request has closed. " +
 			"If you have already said yes, or can still help, please tell us."}
 	case n.Key.Kind == kindWithdrawn && n.Replaced:
@@ -159,10 +158,10 @@ func (n *Notice) endingWords() wording {
 			"We have made a new request for the same guest, which is not confirmed yet."}
 	case cancels && n.Replaced && !n.Room.IsZero():
 		return wording{"We have replaced a booking", "A new booking for the same guest replaces this one. Please use the new dates and rent."}
-	case cancels && n.Cause == news.Expired && !n.Room.IsZero():
+	case cancels && n.Cause == Expired && !n.Room.IsZero():
 		return wording{"Your booking is not going ahead", "We did not confirm this booking in time, so it has been cancelled. " +
 			"The guest will not be staying with you."}
-	case cancels && n.Cause == news.NoShow:
+	case cancels && n.Cause == NoShow:
 		return wording{"Your guest is not coming", "The guest did not arrive, so this booking has ended. You do not need to keep the room free."}
 	}
 	return wording{}
@@ -170,11 +169,11 @@ func (n *Notice) endingWords() wording {
 
 func (n *Notice) whyUnchanged() string {
 	switch {
-	case n.closed.Cause == news.NightsTaken:
+	case n.closed.Cause == NightsTaken:
 		return "We could not change the dates, because some of the nights were already taken."
 	case n.closed.Agreed:
 		return "We are sorry, but we have not agreed to the change that you asked for."
-	case n.closed.Cause == news.Expired:
+	case n.closed.Cause == Expired:
 		return "We did not record an answer in time, so the change that we proposed has expired."
 	}
 	return "The change that we proposed is not going ahead, so you do not need to answer."

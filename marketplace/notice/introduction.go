@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // kindIntroduction tells a confirmed host or volunteer who their guest is. Unlike news, it stays due until it is given.
@@ -159,7 +159,7 @@ func (g Given) IsBounce() bool {
 	return mustArrive(g.Key) && g.Outcome == core.NoticeRefused
 }
 
-func (a *Agreement) who() reach.Who { return reach.For(!a.Room.IsZero()) }
+func (a *Agreement) who() guests.Who { return guests.For(!a.Room.IsZero()) }
 
 func (a *Agreement) nameLabel() string { return string(a.who()) + "’s name" }
 

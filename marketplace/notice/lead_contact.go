@@ -5,10 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/outofhours"
-	"settle.example/settle/marketplace/written"
 )
 
 // leadAt is a lead, and the trust of the guest who they are responsible for.
@@ -53,7 +52,7 @@ func (l leadAt) howToReach(v command.View, workPhone string) (string, error) {
 	if workPhone = written.WithoutMistyped(workPhone); workPhone != "" {
 		text = "You can phone " + name + " on " + typed(workPhone) + "."
 	}
-	urgent, err := outofhours.Text(v, l.org)
+	urgent, err := Text(v, l.org)
 	if urgent != "" {
 		text += " Urgent or out of hours: " + typed(urgent)
 	}

@@ -4,36 +4,34 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
-	"settle.example/settle/marketplace/internal/mailto"
-	"settle.example/settle/marketplace/internal/replylink"
 )
 
 // Check returns the short check of a question's terms, which a reply must repeat. It is empty for other notices.
 func (n *Notice) Check() string { return n.tag().Check }
 
 // tag uses only numbers and codes, so that every computer and version works out the same check.
-func (n *Notice) tag() replylink.Tag {
+func (n *Notice) tag() Tag {
 	if n.StillGo() != nil {
-		return replylink.TagOf(n.ID, replylink.StillGo, int64(n.Lands), n.Airport)
+		return TagOf(n.ID, StillGo, int64(n.Lands), n.Airport)
 	}
 	switch n.Key.Kind {
 	case command.TaskAnswerChange:
-		return replylink.OfChange(n.ID, n.change.ID)
+		return OfChange(n.ID, n.change.ID)
 	case command.TaskAnswerRequest:
-		return replylink.TagOf(n.ID, int64(n.Dates.From), int64(n.Dates.To), int64(n.Week), n.People)
+		return TagOf(n.ID, int64(n.Dates.From), int64(n.Dates.To), int64(n.Week), n.People)
 	case command.TaskAnswerPairing:
 		if n.joined != nil {
-			return replylink.OfOuting(n.ID, n.joined[len(n.joined)-1].ID, n.Meeting)
+			return OfOuting(n.ID, n.joined[len(n.joined)-1].ID, n.Meeting)
 		}
 		if n.Help == core.OfferPickup {
-			return replylink.TagOf(n.ID, int64(n.Meeting), int64(n.Lands), n.Airport)
+			return TagOf(n.ID, int64(n.Meeting), int64(n.Lands), n.Airport)
 		}
-		return replylink.TagOf(n.ID, int64(n.Meeting))
+		return TagOf(n.ID, int64(n.Meeting))
 	}
-	return replylink.TagOf(n.ID)
+	return TagOf(n.ID)
 }
 
 // AsksDriver reports whether accepting the request puts the volunteer's phone number in an arrival pack.
@@ -51,32 +49,32 @@ const (
 func (s section) hasButtons() bool { return s.asks() && !s.main.InPerson }
 
 // answer gives one way to answer the section's question, if it has one.
-func (s *section) answer(replyTo string, now core.Instant) layout.Email {
+func (s *section) answer(replyTo string, now core.Instant) LayoutEmail {
 	n := &s.main
-	button := func(action string) layout.Button {
-		return layout.Button{Label: action, Link: mailto.Link(replyTo, n.tag().Subject(action), "")}
+	button := func(action string) Button {
+		return Button{Label: action, Link: email.Link(replyTo, n.tag().Subject(action), "")}
 	}
 	switch linked := replyTo != "" && s.hasButtons(); {
 	case linked && n.NeedsAnswer():
-		return layout.Email{{Buttons: []layout.Button{button(replylink.Accept), button(replylink.Decline)}}, {Text: n.howToAnswer(linksAdvice, now)}}
+		return LayoutEmail{{Buttons: []Button{button(Accept), button(Decline)}}, {Text: n.howToAnswer(linksAdvice, now)}}
 	case linked:
-		return layout.Email{{Buttons: []layout.Button{button(replylink.StillGo)}}, {Text: stillGoAdvice}}
+		return LayoutEmail{{Buttons: []Button{button(StillGo)}}, {Text: stillGoAdvice}}
 	case !n.NeedsAnswer():
 		return nil
 	case n.UsesSettle && !n.Contact.LeadsAnswer:
-		return layout.Paragraphs(n.howToAnswer(openSettle, now))
+		return Paragraphs(n.howToAnswer(openSettle, now))
 	}
-	return layout.Paragraphs(n.howToAnswer("", now))
+	return Paragraphs(n.howToAnswer("", now))
 }
 
 // content is an email until it is known where the answers go.
 type content struct {
-	above, below layout.Email
+	above, below LayoutEmail
 	sections     []section
 	now          core.Instant
 }
 
-func (c content) compose(replyTo string) layout.Email {
+func (c content) compose(replyTo string) LayoutEmail {
 	all := slices.Clone(c.above)
 	for _, s := range c.sections {
 		all = append(all, s.compose(replyTo, c.now)...)
@@ -93,7 +91,7 @@ func (e *Email) Parts(replyTo string) (text, page string) {
 		return e.Body, ""
 	}
 	linked := e.content.compose(replyTo)
-	whole := slices.Concat(layout.Paragraphs(strings.TrimSpace(before)), linked, layout.Paragraphs(strings.TrimSpace(after)))
+	whole := slices.Concat(Paragraphs(strings.TrimSpace(before)), linked, Paragraphs(strings.TrimSpace(after)))
 	return before + linked.Text() + after, whole.HTML()
 }
 

@@ -6,11 +6,10 @@ import (
 	"hash/fnv"
 	"slices"
 
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 )
@@ -74,7 +73,7 @@ type Notice struct {
 	byLead  bool // see [Given]
 	arose   core.Instant
 	change  Change
-	closed  news.Change
+	closed  NewsChange
 	earlier *Notice // other news that the same call has to give. It cannot be worded until it has its details
 
 	withConfirmation bool // the same call has to say that it is confirmed
@@ -250,7 +249,7 @@ func (n *Notice) urgency() core.Instant { return cmp.Or(n.Due, noDeadline) }
 func (n *Notice) OwedFrom(today core.Date) core.Instant {
 	switch kind := n.Key.Kind; {
 	case n.Room.IsZero() || n.LeftEarly || n.Dates.To <= today:
-	case kind == kindCancelled && n.Cause != news.NoShow && !n.GuestCame:
+	case kind == kindCancelled && n.Cause != NoShow && !n.GuestCame:
 		return n.starts()
 	case kind == kindMoved, kind == kindGuests && !n.Staying, kind == kindTerms:
 		return n.Due
@@ -341,7 +340,7 @@ const shortNotice = "The plans changed at short notice."
 
 func (n *Notice) reasonToCall(now core.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
-		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.closed.Agreed || n.closed.Cause == news.NightsTaken
+		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.closed.Agreed || n.closed.Cause == NightsTaken
 	late := n.chaseFrom()
 	switch {
 	case n.OfTrust, n.isReceipt():
@@ -359,11 +358,11 @@ func (n *Notice) reasonToCall(now core.Instant) string {
 		return "They were told that this booking was cancelled, but it is going ahead."
 	case n.missesNote():
 		return "The note to the host has not been emailed."
-	case upsets && n.Cause != news.NoShow && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(core.LandsFrom(n.Lands), n.Due))-nearLanding:
+	case upsets && n.Cause != NoShow && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(core.LandsFrom(n.Lands), n.Due))-nearLanding:
 		return shortNotice
 	case n.isOverdue(now):
 		return n.reasonNotReceived()
-	case n.delivery() == delivery.Held || n.delivery() == delivery.InFolder:
+	case n.delivery() == computer.Held || n.delivery() == computer.InFolder:
 		return ""
 	case !n.NeedsAnswer() && !upsets && (n.UsesSettle || n.ByThem && n.Key.Kind != kindLead || n.Person.IsZero() && len(n.Given) == 0):
 		return ""
@@ -383,7 +382,7 @@ func (n *Notice) obstacle() string {
 	case n.State != Off:
 		return ""
 	case n.LeftEarly:
-		return news.CheckSafe
+		return CheckSafe
 	case n.HasLeft:
 		return "Settle does not email former members."
 	case n.Contact.MailOff:

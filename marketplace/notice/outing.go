@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // byOuting joins the notices that say the same thing about one outing, so that its volunteer reads and answers it once.
@@ -32,12 +32,12 @@ func (n *Notice) WithOuting(all []Notice) *Notice {
 
 // isAboutOuting is false if there is news that only concerns this guest.
 func (n *Notice) isAboutOuting() bool {
-	return outing.Is(n.Help) && n.Others == 0 && max(n.NameAt, n.NumberAt, n.LeadChanged, n.LeadNumberAt).IsZero()
+	return waiting.Is(n.Help) && n.Others == 0 && max(n.NameAt, n.NumberAt, n.LeadChanged, n.LeadNumberAt).IsZero()
 }
 
 // repeats keeps each trust's guests separate once they are named, because trusts have their own rules for email.
 func (n *Notice) repeats(other Notice) bool {
-	sameOuting := outing.KeyOf(n.Help, n.Offer, n.Meeting).Same(outing.KeyOf(other.Help, other.Offer, other.Meeting))
+	sameOuting := waiting.KeyOf(n.Help, n.Offer, n.Meeting).Same(waiting.KeyOf(other.Help, other.Offer, other.Meeting))
 	sameNews := n.Key.Kind == other.Key.Kind && n.Key.Reminder == other.Key.Reminder && n.Replaced == other.Replaced
 	sameSender := n.Lead == other.Lead && (n.NeedsAnswer() || n.GuestOrg == other.GuestOrg)
 	return sameOuting && sameNews && sameSender && other.isAboutOuting()
@@ -49,7 +49,7 @@ func (n *Notice) SharesCall(other *Notice) bool {
 		n.GuestOrg == other.GuestOrg && n.ForCoordinator == other.ForCoordinator
 }
 
-// jointNotice orders its parts as [outing.AskedFrom] does.
+// jointNotice orders its parts as [waiting.AskedFrom] does.
 func jointNotice(parts []Notice) Notice {
 	slices.SortFunc(parts, func(a, b Notice) int {
 		return cmp.Or(cmp.Compare(a.AskedAt, b.AskedAt), slices.Compare(a.ID[:], b.ID[:]))

@@ -5,12 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/orgname"
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
+	"settle.example/settle/marketplace/notice/coming"
 )
 
 const (
@@ -72,7 +71,7 @@ func Reminder(p *coming.Plan, now core.Instant) Prompt {
 	return Prompt{
 		Key: key, about: p.ID, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg},
 		subject: subject + ", " + p.Day().DayAndMonth() + " (" + reference(p.ID) + ")", opening: opening, advice: p.FirstNight.ForHost(),
-		who: strings.Join(landings, "\n"), stay: termsOf(p), contact: strings.Join(signOff(p.ID, p.LeadName, orgname.Short(p.LeadOrgName)), "\n"),
+		who: strings.Join(landings, "\n"), stay: termsOf(p), contact: strings.Join(signOff(p.ID, p.LeadName, assets.Short(p.LeadOrgName)), "\n"),
 	}
 }
 
@@ -82,10 +81,10 @@ func termsOf(p *coming.Plan) *Notice {
 	return &Notice{Agreement: a, Key: core.NoticeKey{Kind: kindDayBefore}}
 }
 
-func (p Prompt) compose(usesSettle bool) layout.Email {
+func (p Prompt) compose(usesSettle bool) LayoutEmail {
 	heading, rest := firstSentence(p.opening)
 	lines := func(text string) block { return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' }) }
-	var terms, details layout.Part
+	var terms, details Part
 	if p.stay != nil {
 		terms.Terms = p.stay.termRows(lines(p.who))
 	}
@@ -96,7 +95,7 @@ func (p Prompt) compose(usesSettle bool) layout.Email {
 	default:
 		details.Text = "If you need the guest’s details, ask us to phone you."
 	}
-	return layout.Email{{Heading: heading}, {Text: rest}, terms, {Text: p.advice}, details, {Contact: lines(p.contact)}}
+	return LayoutEmail{{Heading: heading}, {Text: rest}, terms, {Text: p.advice}, details, {Contact: lines(p.contact)}}
 }
 
 // Introducing returns a reminder with the agreement's [Introduction], if the store has added its details.

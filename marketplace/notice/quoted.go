@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/orgname"
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -23,14 +22,14 @@ func (n Notice) Wordings() string {
 		"Accept Decline", askForSafetyDates, askForElectrical, sayIfAbsent, keepPrivate, n.howToReach, stillGoAdvice, "I can still go", closing,
 		checkFlightNumber, askForContact, askForNumber, numberForDriver, latestDetails, agreementIsAttached, thanksForAgreeing,
 		bookings.FirstNight{Undecided: true}.ForHost(), aboutTheDates, payment.NightsStayed, payment.AmendAgreement, "Ask " + howToCheck,
-	}, signOff(n.ID, n.LeadName, orgname.Short(n.LeadOrgName)), n.whoAndWhen(n.Since), n.guestLines(false), n.whoToCall(),
+	}, signOff(n.ID, n.LeadName, assets.Short(n.LeadOrgName)), n.whoAndWhen(n.Since), n.guestLines(false), n.whoToCall(),
 		n.optionalLines())
 	if !n.Room.IsZero() { // it may have been sent before the guest arrived or left, or the check could be made
 		n.Agreement = new(*n.Agreement)
 		n.checkIsOpen = false
 		rows := n.rows()
 		heading, steps := n.stepsForHost()
-		asSent := layout.Email{{Text: heading, Steps: joinAsks(steps)}, {Steps: steps}} // 0.11.0 does not join them
+		asSent := LayoutEmail{{Text: heading, Steps: joinAsks(steps)}, {Steps: steps}} // 0.11.0 does not join them
 		all = append(all, "Arrives: "+rows.Arrives.Value, "Leaves: "+rows.Leaves.Value, asSent.Text(),
 			"1. "+agreementIsAttached, "2. "+agreementIsAttached)
 	}

@@ -4,11 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -24,23 +22,23 @@ const (
 
 // RentLetter tells a host what an exported list has for them, and asks them to check it. It is not a notice, so it has
 // nothing to record. Its references are not in the subject, so that a reply is never read as an answer.
-func (a *Agreement) RentLetter(s rentpaid.Statement) Draft {
+func (a *Agreement) RentLetter(s payment.Statement) Draft {
 	heading, next := rentHeading(s)
-	body := layout.Email{{Text: greeting(a.Name)}, {Heading: heading}}
+	body := LayoutEmail{{Text: greeting(a.Name)}, {Heading: heading}}
 	contact := signOff(s.Stays[0].Booking, a.LeadName, a.LeadsOwnNumber)
 	for i, stay := range s.Stays {
-		body = append(body, layout.Part{Terms: statedRows(stay, len(s.Stays) > 1)})
+		body = append(body, Part{Terms: statedRows(stay, len(s.Stays) > 1)})
 		if i > 0 {
 			contact.add("Reference", reference(stay.Booking))
 		}
 	}
 	ask := sayIfEnded
-	if slices.ContainsFunc(s.Stays, func(stay rentpaid.StatedStay) bool { return !stay.HasLeft && !stay.IsPast }) {
+	if slices.ContainsFunc(s.Stays, func(stay payment.StatedStay) bool { return !stay.HasLeft && !stay.IsPast }) {
 		ask = sayIfWrong
 	}
-	body = append(body, layout.Part{Terms: settledRows(s.Sums)}, layout.Part{Text: ask + " " + noNeedToSay}, layout.Part{Contact: contact})
+	body = append(body, Part{Terms: settledRows(s.Sums)}, Part{Text: ask + " " + noNeedToSay}, Part{Contact: contact})
 	if fits := len(strings.Fields(body.Text()+" "+next)) <= mostRentWords; fits || len(s.Stays) > 1 || s.ToRecover > 0 {
-		body = slices.Insert(body, len(body)-1, layout.Part{Text: next})
+		body = slices.Insert(body, len(body)-1, Part{Text: next})
 	}
 	d := Draft{Who: a.Who(), Private: true}
 	d.To, _ = command.CheckEmail(a.Email) // empty if it is not one address
@@ -50,10 +48,10 @@ func (a *Agreement) RentLetter(s rentpaid.Statement) Draft {
 }
 
 // rentHeading also says what happens next.
-func rentHeading(s rentpaid.Statement) (heading, next string) {
+func rentHeading(s payment.Statement) (heading, next string) {
 	switch {
 	case s.ToRecover > 0:
-		return payment.Pounds(s.ToRecover) + " is due back to the trust.", rentpaid.HowRecovered
+		return payment.Pounds(s.ToRecover) + " is due back to the trust.", payment.HowRecovered
 	case s.ToPay > 0:
 		return "We have asked finance to pay you " + payment.Pounds(s.ToPay) + ".", s.WhenPaid
 	case s.Paid > 0:
@@ -65,20 +63,20 @@ func rentHeading(s rentpaid.Statement) (heading, next string) {
 func monthName(day core.Date) string { return day.Time().Format("January") }
 
 // settledRows explains a heading that is not the sum of the stays.
-func settledRows(s rentpaid.Sums) []layout.Row {
+func settledRows(s payment.Sums) []Row {
 	switch {
 	case s.Paid < 0:
-		return []layout.Row{{Label: "Already repaid", Value: payment.Pounds(-s.Paid)}}
+		return []Row{{Label: "Already repaid", Value: payment.Pounds(-s.Paid)}}
 	case s.Paid > 0 && s.ToPay+s.ToRecover > 0:
-		return []layout.Row{{Label: "Already paid", Value: payment.Pounds(s.Paid)}}
+		return []Row{{Label: "Already paid", Value: payment.Pounds(s.Paid)}}
 	}
 	return nil
 }
 
-func statedRows(stay rentpaid.StatedStay, isOneOfSeveral bool) []layout.Row {
-	rows := []layout.Row{{Label: "Guest", Value: typed(stay.Guest)}}
+func statedRows(stay payment.StatedStay, isOneOfSeveral bool) []Row {
+	rows := []Row{{Label: "Guest", Value: typed(stay.Guest)}}
 	if nights := stay.Nights; nights.Count > 0 {
-		row := layout.Row{Label: "For", Value: plural.Of(nights.Count, "night") + ", " + firstToLast(nights.Span)}
+		row := Row{Label: "For", Value: plural.Of(nights.Count, "night") + ", " + firstToLast(nights.Span)}
 		if stay.GuestPaysRest {
 			row.Label = "Trust pays for"
 		}
@@ -87,7 +85,7 @@ func statedRows(stay rentpaid.StatedStay, isOneOfSeveral bool) []layout.Row {
 		}
 		rows = append(rows, row)
 	} else if len(stay.Adjustments) == 0 {
-		rows = append(rows, layout.Row{Label: "For", Value: "No nights in " + monthName(nights.Month)})
+		rows = append(rows, Row{Label: "For", Value: "No nights in " + monthName(nights.Month)})
 	}
 	for _, change := range stay.Adjustments {
 		rows = append(rows, adjustmentRow(change))
@@ -99,10 +97,10 @@ func statedRows(stay rentpaid.StatedStay, isOneOfSeveral bool) []layout.Row {
 		label, when = "Booked until", "to return to your guest"
 	}
 	if !stay.Leaves.IsZero() {
-		rows = append(rows, layout.Row{Label: label, Value: weekday(stay.Leaves)})
+		rows = append(rows, Row{Label: label, Value: weekday(stay.Leaves)})
 	}
 	if stay.Deposit > 0 {
-		rows = append(rows, layout.Row{Label: "Deposit", Value: payment.Pounds(stay.Deposit) + ",", Detail: when})
+		rows = append(rows, Row{Label: "Deposit", Value: payment.Pounds(stay.Deposit) + ",", Detail: when})
 	}
 	return rows
 }
@@ -115,8 +113,8 @@ func firstToLast(nights core.Range) string {
 	return nights.From.Time().Format("2") + " to " + (nights.To - 1).DayAndMonth()
 }
 
-func adjustmentRow(change rentpaid.StatedNights) layout.Row {
-	row := layout.Row{Label: "Adjustment", Value: payment.Pounds(change.Owed) + " more", Detail: "for " + monthName(change.Month)}
+func adjustmentRow(change payment.StatedNights) Row {
+	row := Row{Label: "Adjustment", Value: payment.Pounds(change.Owed) + " more", Detail: "for " + monthName(change.Month)}
 	if change.Owed < 0 {
 		row.Value, change.Count = payment.Pounds(-change.Owed)+" less", -change.Count
 	}

@@ -7,9 +7,9 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/helpwords"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Script is a phone call as a lead reads it out: the point, and then a row for each fact.
@@ -72,7 +72,7 @@ func (n *Notice) point() string {
 	switch {
 	case !n.NeedsAnswer():
 	case n.Room.IsZero() && !n.isOpenPickup() && !n.asksForGroup():
-		question = "Could you " + helpwords.Task(n.Help) + "?" + n.duties()
+		question = "Could you " + volunteers.Task(n.Help) + "?" + n.duties()
 	default:
 		question = n.wording().opening
 	}

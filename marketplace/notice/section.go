@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/orgname"
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
 )
 
 // section is all that one email says about a booking or match. A lead's draft and the relay both use it.
@@ -48,14 +47,14 @@ func (s *section) notices() []Notice { return append([]Notice{s.main}, s.others.
 func (s *section) asks() bool { return s.main.NeedsAnswer() || s.main.StillGo() != nil }
 
 // compose puts what a reader needs first at the top, for a phone's screen. It only has buttons if replyTo is set.
-func (s *section) compose(replyTo string, now core.Instant) layout.Email {
+func (s *section) compose(replyTo string, now core.Instant) LayoutEmail {
 	n := &s.main
 	var who, first, advice block
-	var steps layout.Part
+	var steps Part
 	for _, part := range s.notices() {
 		who, first, advice = addNew(who, part.whoAndWhen(now)), addNew(first, part.beforeAnswering()), addNew(advice, part.advice())
 		if heading, all := part.steps(); len(all) > 0 {
-			steps = layout.Part{Text: heading, Steps: all}
+			steps = Part{Text: heading, Steps: all}
 		}
 	}
 	heading, opening := s.opening()
@@ -67,12 +66,12 @@ func (s *section) compose(replyTo string, now core.Instant) layout.Email {
 	})
 	steps.Steps = joinAsks(steps.Steps)
 	return slices.Concat(
-		layout.Email{{Heading: heading}, {Text: opening}, {Terms: n.termRows(who)}},
-		layout.Paragraphs(first...),
+		LayoutEmail{{Heading: heading}, {Text: opening}, {Terms: n.termRows(who)}},
+		Paragraphs(first...),
 		s.answer(replyTo, now),
-		layout.Email{steps},
-		layout.Paragraphs(append(advice, n.whatAcceptingShares()...)...),
-		layout.Email{{Contact: s.contact()}})
+		LayoutEmail{steps},
+		Paragraphs(append(advice, n.whatAcceptingShares()...)...),
+		LayoutEmail{{Contact: s.contact()}})
 }
 
 // opening returns the heading, and the rest of the news.
@@ -103,7 +102,7 @@ func (s *section) contact() block {
 	if number, isSame := strings.CutSuffix(n.Introduction.Lead, " ("+n.LeadName+")"); isSame && other != nil {
 		phone, other = number, nil
 	}
-	return append(other, signOff(n.ID, n.LeadName, orgname.Short(n.LeadOrgName), phone)...)
+	return append(other, signOff(n.ID, n.LeadName, assets.Short(n.LeadOrgName), phone)...)
 }
 
 // addNew keeps repeats within the lines, because 2 guests can have the same flight.

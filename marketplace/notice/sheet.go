@@ -6,11 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/helpwords"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -256,7 +254,7 @@ func (n *Notice) ownLabel() string {
 	if n.Key.Kind == kindMoved && !n.flies() {
 		return "New arrival time"
 	}
-	if n.Key.Kind == kindWithdrawn && n.Cause == news.Expired {
+	if n.Key.Kind == kindWithdrawn && n.Cause == Expired {
 		return "Expired request"
 	}
 	if n.Ended && n.Key.Kind == kindCancelled {
@@ -321,13 +319,13 @@ func (n *Notice) Summary() string {
 
 // undatedHelp describes help such as a buddy, which has no date to read out.
 func (n *Notice) undatedHelp() string {
-	task := helpwords.Task(n.Help)
+	task := volunteers.Task(n.Help)
 	switch {
 	case n.Replaced:
 		return "The request to " + task + " has been replaced by a new one"
 	case n.Stage == Asked:
 		return "They have been asked to " + task
-	case n.Stage == Withdrawn && n.Cause == news.Expired:
+	case n.Stage == Withdrawn && n.Cause == Expired:
 		return "The request to " + task + " has expired"
 	case n.Stage == Withdrawn:
 		return "The request to " + task + " has been withdrawn"

@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -29,7 +28,7 @@ func (a *Agreement) folded() *core.Booking {
 }
 
 // termRows puts the lines about who is coming among a host's dates and money.
-func (n *Notice) termRows(who block) []layout.Row {
+func (n *Notice) termRows(who block) []Row {
 	var first block
 	if !n.Room.IsZero() && !n.OnlyRoom {
 		first.add("Room", typed(n.RoomTitle))
@@ -57,7 +56,7 @@ func (n *Notice) termRows(who block) []layout.Row {
 }
 
 // moneyRows gives each sum once. The weekly rent and when the trust pays are only repeated where they may be news.
-func (n *Notice) moneyRows(rows payment.Proposal) []layout.Row {
+func (n *Notice) moneyRows(rows payment.Proposal) []Row {
 	if n.Stay == nil {
 		return append(inLayout(rows.Rent, rows.Total, rows.Extra), n.payers(rows).rows()...)
 	}
@@ -91,7 +90,7 @@ func afterNights(detail string) string {
 	return detail[len(nights):]
 }
 
-func inLayout(rows ...payment.Row) (all []layout.Row) {
+func inLayout(rows ...payment.Row) (all []Row) {
 	for _, row := range rows {
 		if row != (payment.Row{}) {
 			all = append(all, row)

@@ -8,7 +8,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -33,12 +32,12 @@ func (b *block) addRows(rows ...payment.Row) {
 const oldFlight, oldMeeting = "Old details for this person (do not use)", "Old date and time (now replaced)"
 
 // rows takes lines that [block.add] has labelled.
-func (b block) rows() (all []layout.Row) {
+func (b block) rows() (all []Row) {
 	for _, line := range b {
 		label, value, _ := strings.Cut(line, ": ")
-		row := layout.Row{Label: label, Value: value}
+		row := Row{Label: label, Value: value}
 		if label == oldFlight || label == oldMeeting {
-			row = layout.Row{Label: label, Detail: value}
+			row = Row{Label: label, Detail: value}
 		}
 		all = append(all, row)
 	}

@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 )
@@ -20,7 +19,7 @@ import (
 // An email is not sealed, so this file uses only what every member's computer can read, and an
 // [Introduction]. A lead's own email also has their note. Subjects have no typed text.
 
-func typed(text string) string { return layout.Typed(text) }
+func typed(text string) string { return Typed(text) }
 
 var (
 	twoNames = regexp.MustCompile(`^(\p{Lu}\p{Ll}[\p{L}'’-]*) \S+$`)
@@ -52,11 +51,11 @@ const nightsTaken = "Some of the nights were already taken, so this request will
 const practiceLine = "This is from a practice system, and is not real."
 
 // practice labels an email from a practice system.
-func practice(isPractice bool, subject string, body layout.Email) (labelledSubject string, labelledBody layout.Email) {
+func practice(isPractice bool, subject string, body LayoutEmail) (labelledSubject string, labelledBody LayoutEmail) {
 	if !isPractice {
 		return subject, body
 	}
-	return "[Practice] " + subject, append(layout.Email{{Small: practiceLine}}, body...)
+	return "[Practice] " + subject, append(LayoutEmail{{Small: practiceLine}}, body...)
 }
 
 var forHosts = map[core.TaskKind]wording{

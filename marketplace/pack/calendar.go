@@ -5,14 +5,14 @@ import (
 	"fmt"
 	"io"
 
-	"settle.example/settle/internal/ical"
+	"settle.example/settle/marketplace/report"
 )
 
 // WriteCalendar writes an iCalendar file (RFC 5545) without people's names, addresses or numbers. The same entries give the same
 // bytes. Times are in UTC, since programs disagree about named zones. UIDs last and SEQUENCE rises, so that a later file
 // updates the events of an earlier one.
 func (p *Pack) WriteCalendar(w io.Writer) error {
-	const instant, day = ical.Instant, ical.Day
+	const instant, day = report.Instant, report.Day
 	history := p.Facts.History
 	revised := history[len(history)-1].Clock.Time().Format(instant) // the arrival's birth is always there
 	var lines []string
@@ -44,9 +44,9 @@ func (p *Pack) WriteCalendar(w io.Writer) error {
 		if p.me.Rehearsal {
 			note += " " + practiceWarning
 		}
-		lines = append(lines, "SUMMARY:"+ical.Escape(e.title), "DESCRIPTION:"+ical.Escape(note), "STATUS:"+status, "END:VEVENT")
+		lines = append(lines, "SUMMARY:"+report.Escape(e.title), "DESCRIPTION:"+report.Escape(note), "STATUS:"+status, "END:VEVENT")
 	}
-	return ical.Write(w, productID, lines)
+	return report.Write(w, productID, lines)
 }
 
 const productID = "PRODID:-//Settle//Arrival pack//EN"

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/report"
-	"settle.example/settle/marketplace/written"
 )
 
 const pageContacts = "Useful contacts and events"

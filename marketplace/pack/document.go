@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 const greeting = "Welcome"
@@ -262,8 +262,8 @@ func (d *document) people() {
 		if h.Kind == core.OfferBuddy {
 			d.say("Your buddy is a colleague who will keep in touch during your first weeks. Ask them anything about everyday life.")
 		}
-		if outing.Is(h.Kind) && h.State == core.PairingAccepted {
-			d.say("When: "+outing.Plan{At: h.At}.When(), labelled("Their note: ", h.OfferNote))
+		if waiting.Is(h.Kind) && h.State == core.PairingAccepted {
+			d.say("When: "+waiting.Plan{At: h.At}.When(), labelled("Their note: ", h.OfferNote))
 		}
 		if h.VolunteerPhone == "" && d.canContact(d.lead()) {
 			d.say("To contact them, ask your recruitment lead" + labelled(": ", d.leadContact()) + ".")

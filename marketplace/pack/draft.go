@@ -6,8 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"settle.example/settle/internal/eml"
-	"settle.example/settle/internal/webmail"
+	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/command"
 )
 
@@ -22,16 +21,16 @@ const emailsName = "emails-to-send.html"
 
 // writeEmails writes a page with the drafts that have just been saved.
 func writeEmails(w io.Writer, saved []Saved) error {
-	var all []webmail.Email
+	var all []email.Email
 	for _, s := range saved {
-		e := webmail.Email{Who: s.Arrival.Name, Caution: SecureAdvice}
+		e := email.Email{Who: s.Arrival.Name, Caution: SecureAdvice}
 		e.To, _ = command.CheckEmail(s.Arrival.Email) // empty unless it is one address
 		subject, body := s.coveringNote()
 		e.Subject, e.Body = subject, body.Text()
 		e.Files = s.attached()
 		all = append(all, e)
 	}
-	return webmail.Write(w, all)
+	return email.Write(w, all)
 }
 
 // attached names the files to email. A guest who has arrived gets no calendar, which could open as an invitation to land.
@@ -59,13 +58,13 @@ var mediaTypes = map[string]string{
 
 // writeDraft writes an unsent email.
 func (p *Pack) writeDraft(w io.Writer, files ...*attachment) error {
-	var draft eml.Draft
+	var draft email.Draft
 	draft.To, _ = command.CheckEmail(p.Arrival.Email) // empty unless it is one address
 	subject, body := p.coveringNote()
 	draft.Subject, draft.Body, draft.HTML = subject, body.Text()+"\n", body.HTML()
 	for _, f := range files {
 		ext := filepath.Ext(f.name)
-		draft.Files = append(draft.Files, eml.File{Name: p.FileName() + ext, MediaType: mediaTypes[ext], Content: f.content.Bytes()})
+		draft.Files = append(draft.Files, email.File{Name: p.FileName() + ext, MediaType: mediaTypes[ext], Content: f.content.Bytes()})
 	}
 	return draft.Write(w)
 }

@@ -5,29 +5,29 @@ import (
 	"regexp"
 	"slices"
 
-	"settle.example/settle/internal/orgname"
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
 
 // coveringNote is the email that goes with the pack. A reply quotes it into the team's mailbox, so the address and the host's
 // name stay in the attachments.
-func (p *Pack) coveringNote() (subject string, body layout.Email) {
+func (p *Pack) coveringNote() (subject string, body notice.LayoutEmail) {
 	subject, body = p.news()
-	body = slices.Concat(layout.Paragraphs(join(" ", "Hello", p.greetedAs())+","), body, layout.Email{{Contact: p.signOff()}})
+	body = slices.Concat(notice.Paragraphs(join(" ", "Hello", p.greetedAs())+","), body, notice.LayoutEmail{{Contact: p.signOff()}})
 	if p.me.Rehearsal {
-		return practiceTag + subject, append(layout.Email{{Small: practiceWarning}}, body...)
+		return practiceTag + subject, append(notice.LayoutEmail{{Small: practiceWarning}}, body...)
 	}
 	return subject, body
 }
 
-func (p *Pack) news() (subject string, body layout.Email) {
+func (p *Pack) news() (subject string, body notice.LayoutEmail) {
 	const dayAndMonth = "2 January"
 	today := p.Journey.Today.Time().Format(dayAndMonth)
 	if p.Arrival.Closed {
-		return "Your plans with us, updated " + today, layout.Email{
+		return "Your plans with us, updated " + today, notice.LayoutEmail{
 			{Heading: "Your plans with us no longer apply"}, {Text: "Do not use any pack that we sent you before."},
 		}
 	}
@@ -54,8 +54,8 @@ func (p *Pack) news() (subject string, body layout.Email) {
 			}
 		}
 	}
-	body = layout.Email{{Heading: heading}, {Text: opening}, {Terms: p.travelRows()}}
-	return subject, slices.Concat(body, p.bill(), layout.Paragraphs(check, attached))
+	body = notice.LayoutEmail{{Heading: heading}, {Text: opening}, {Terms: p.travelRows()}}
+	return subject, slices.Concat(body, p.bill(), notice.Paragraphs(check, attached))
 }
 
 // expectedOn never takes a first working day for the day of moving in.
@@ -74,11 +74,11 @@ func (p *Pack) paysFrom() (first core.Date) {
 	return first
 }
 
-func (p *Pack) travelRows() []layout.Row {
+func (p *Pack) travelRows() []notice.Row {
 	if p.hasArrived() || !p.flies() {
 		return nil
 	}
-	meets := layout.Row{Label: "Meeting you"}
+	meets := notice.Row{Label: "Meeting you"}
 	meets.Value, meets.Detail = p.meeter()
 	switch driver, own := p.acceptedPickup(), &p.Arrival.Personal; {
 	case driver != nil:
@@ -96,35 +96,35 @@ func (p *Pack) travelRows() []layout.Row {
 	if meets.Detail != "" {
 		meets.Detail = "(" + fromAbroad(meets.Detail) + ")"
 	}
-	lands := layout.Row{Label: "You land", Value: core.LandingWords(p.Arrival.At, "2 January"), Detail: labelled("at ", p.airportName())}
-	return []layout.Row{lands, meets}
+	lands := notice.Row{Label: "You land", Value: core.LandingWords(p.Arrival.At, "2 January"), Detail: labelled("at ", p.airportName())}
+	return []notice.Row{lands, meets}
 }
 
 // bill has the same rows as the host's terms, but only the guest's own part of a shared room's rent.
-func (p *Pack) bill() (all layout.Email) {
+func (p *Pack) bill() (all notice.LayoutEmail) {
 	for _, s := range p.stays {
 		rows := s.pay.Rows(payment.ToGuest)
-		terms := []layout.Row{{Label: "Your room", Value: rows.Nights.String()}}
+		terms := []notice.Row{{Label: "Your room", Value: rows.Nights.String()}}
 		if rows.Guest != (payment.Row{}) {
 			terms = append(terms, rows.Rent)
 		} else if s.pay.Recorded() && !mayPayRent(s) {
 			rows.Trust = payment.Row{Label: "You pay", Value: "No rent"}
 		}
 		terms = append(terms, rows.Payers()...)
-		all = append(all, layout.Part{Terms: terms}, layout.Part{Text: s.openPayment()})
+		all = append(all, notice.Part{Terms: terms}, notice.Part{Text: s.openPayment()})
 		if rows.Days.Undecided {
-			all = append(all, layout.Part{Text: "These dates may change. Your nights count from when you move in."})
+			all = append(all, notice.Part{Text: "These dates may change. Your nights count from when you move in."})
 		}
 	}
-	all = append(all, layout.Paragraphs(p.cost(false)[2:]...)...)
+	all = append(all, notice.Paragraphs(p.cost(false)[2:]...)...)
 	for _, nights := range p.bedless() {
-		all = append(all, layout.Part{Text: "We have not confirmed a bed from " + nights.String() + ". Please contact us."})
+		all = append(all, notice.Part{Text: "We have not confirmed a bed from " + nights.String() + ". Please contact us."})
 	}
 	return all
 }
 
 func (p *Pack) signOff() []string {
-	lines := []string{join(", ", p.me.Name, orgname.Short(p.Facts.OrgName))}
+	lines := []string{join(", ", p.me.Name, assets.Short(p.Facts.OrgName))}
 	team := p.team()
 	if i := slices.IndexFunc(team, contact.hasPhone); i >= 0 {
 		lines = append(lines, "For help, call "+team[i].Who+": "+fromAbroad(team[i].Contact))

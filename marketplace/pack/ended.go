@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -16,7 +16,7 @@ func (p *Pack) readEnded(ctx context.Context, from Source) error {
 	for _, b := range p.Arrival.Bookings {
 		isCurrent := b.LeftOn.IsZero() && p.Journey.CountsOn(b.Booking)
 		continues := b.LeftOn == b.Dates.To && slices.ContainsFunc(p.stays, func(s stay) bool { return s.Room == b.Room && s.Dates.From == b.LeftOn })
-		if b.ArrivedOn.IsZero() || isCurrent || !continues && b.Dates.To+news.DepartureDays < p.Journey.Today {
+		if b.ArrivedOn.IsZero() || isCurrent || !continues && b.Dates.To+notice.DepartureDays < p.Journey.Today {
 			continue
 		}
 		s, err := readStay(ctx, from, b, guest, 0)

@@ -13,9 +13,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/cannotsave"
+	"settle.example/settle/internal/disk"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/written"
 )
 
 // IndexName is the file that says who each pack in a folder is for, with their email address.
@@ -46,7 +46,7 @@ type Saved struct {
 // out-of-date one cannot be sent by mistake.
 func (f Folder) Save(ctx context.Context, members []Member) ([]Saved, error) {
 	if err := os.MkdirAll(f.Path, 0o700); err != nil {
-		e := core.Errorf(core.Unavailable, "%s", cannotsave.Folder(f.Path, err))
+		e := core.Errorf(core.Unavailable, "%s", disk.Folder(f.Path, err))
 		e.Err = err
 		return nil, e
 	}

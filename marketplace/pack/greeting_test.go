@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 func TestAGreetingNeverCutsAName(t *testing.T) {

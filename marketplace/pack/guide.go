@@ -3,11 +3,11 @@ package pack
 import (
 	"slices"
 
+	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/mailto"
-	"settle.example/settle/marketplace/internal/replylink"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -18,7 +18,7 @@ const (
 
 // addressIn returns nothing for an invalid address, because part of it could be somebody else's.
 func addressIn(text string) string {
-	address, _ := command.CheckEmail(mailto.Address(text))
+	address, _ := command.CheckEmail(email.Address(text))
 	return address
 }
 
@@ -60,7 +60,7 @@ func (d *document) askUs() {
 	d.say("Each button below starts an email to your recruitment team. Send it without changing the subject.",
 		"Several people may read it, so do not include anything private. We may not read it the same day. If it is urgent, call us.")
 	d.say("If the buttons do not work, write to " + d.mailbox() + ".")
-	tag := replylink.TagOf(d.Arrival.Arrival)
+	tag := notice.TagOf(d.Arrival.Arrival)
 	for i := range d.stays {
 		if s := &d.stays[i]; d.isToCome(*s) {
 			d.heading = "Your room from " + s.Dates.String()
@@ -90,15 +90,15 @@ func (d *document) askUs() {
 func (d *document) isToCome(s stay) bool { return s.Dates.From >= d.Journey.Today }
 
 func (d *document) roomLinks(s *stay) {
-	d.links(replylink.OfRoom(s.Booking, s.booked, s.Week), arrivals.MessageAgreed, arrivals.MessageMove)
+	d.links(notice.OfRoom(s.Booking, s.booked, s.Week), arrivals.MessageAgreed, arrivals.MessageMove)
 }
 
-func (d *document) links(tag replylink.Tag, topics ...arrivals.MessageTopic) {
+func (d *document) links(tag notice.Tag, topics ...arrivals.MessageTopic) {
 	s := report.Section{}
-	for _, link := range replylink.GuestLinks {
+	for _, link := range notice.GuestLinks {
 		if slices.Contains(topics, link.Topic) {
 			text := link.Prompts + "\n" + d.Arrival.Name + "\n"
-			s.Buttons = append(s.Buttons, report.Button{Text: link.Subject, Mailto: mailto.Link(d.mailbox(), tag.Subject(link.Subject), text)})
+			s.Buttons = append(s.Buttons, report.Button{Text: link.Subject, Mailto: email.Link(d.mailbox(), tag.Subject(link.Subject), text)})
 		}
 	}
 	d.add(s)

@@ -3,8 +3,8 @@ package pack
 import (
 	"slices"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/written"
 )
 
 // A guest may need help because of a host, so a pack only gives a host under their room. It never says why, because the

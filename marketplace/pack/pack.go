@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -24,7 +25,6 @@ import (
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
-	"settle.example/settle/marketplace/written"
 )
 
 // SettingPhone is the key under which a computer keeps [Pack.Phone].

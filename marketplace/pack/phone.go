@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/written"
 )
 
 // CheckPhone refuses a [Pack.Phone] that an arrival could not dial. An empty one is allowed.

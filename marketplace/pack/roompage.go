@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -139,11 +138,11 @@ func (d *document) whereItIs(s *stay) {
 }
 
 func (p *Pack) gettingToWork(s *stay) string {
-	trip := rooms.TripTo(&s.room.Room, commute.Workplace(p.ref, p.Arrival.Site, p.Arrival.Org))
+	trip := rooms.TripTo(&s.room.Room, rooms.Workplace(p.ref, p.Arrival.Site, p.Arrival.Org))
 	switch {
 	case p.Arrival.Site == "" && trip.To != "":
 		return trip.Sentence() + " Ask your recruitment lead whether you will work there."
-	case trip.By == "" || trip.By == commute.NoWay:
+	case trip.By == "" || trip.By == rooms.NoWay:
 		return trip.Sentence() + " Ask your recruitment lead how you will get to work."
 	}
 	return trip.Sentence()

@@ -10,8 +10,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
-	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/volunteers"
@@ -32,7 +32,7 @@ type SupportPage struct {
 	Mailbox string // where requests go; empty if the trust has not entered one
 
 	guide   Pack
-	offered []replylink.GuestLink
+	offered []notice.GuestLink
 }
 
 // ReadSupportPage gathers the page for a lead or a coordinator.
@@ -67,7 +67,7 @@ func (s *SupportPage) readOffered(ctx context.Context, from SupportSource) error
 	isCurrent := func(o volunteers.OfferRow) bool {
 		return o.State.IsOffered() && o.Facts.From <= s.guide.Journey.Today && !o.Clearance.Barred() && !volunteers.IsConfidentialHelp(o.Title)
 	}
-	for _, link := range replylink.SupportLinks {
+	for _, link := range notice.SupportLinks {
 		kind, _ := link.Topic.Help()
 		offers, err := from.Offers(ctx, volunteers.OfferFilter{Kind: &kind})
 		if err != nil {

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/email"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
-	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/signup"
 )
@@ -60,7 +60,7 @@ func (d *supportDocument) askForVolunteer() {
 		kind, _ := link.Topic.Help()
 		name := strings.ToLower(kind.Label())
 		names = append(names, name)
-		buttons = append(buttons, report.Button{Text: "Ask for a " + name, Mailto: mailto.Link(d.page.Mailbox, link.Subject, link.Prompts)})
+		buttons = append(buttons, report.Button{Text: "Ask for a " + name, Mailto: email.Link(d.page.Mailbox, link.Subject, link.Prompts)})
 	}
 	d.card("A "+plural.Or(names), report.Green)
 	d.say("These are colleagues who give their time for free.")

@@ -9,19 +9,19 @@ import (
 	"testing"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/notice/reply"
 	"settle.example/settle/marketplace/pack"
-	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // withOffers is a store whose volunteers are given.

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/directory"
-	"settle.example/settle/marketplace/internal/outofhours"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/report"
-	"settle.example/settle/marketplace/written"
 )
 
-const topicOutOfHours = outofhours.Topic
+const topicOutOfHours = notice.Topic
 
-var phoneNumber = outofhours.Dialable
+var phoneNumber = notice.Dialable
 
 // Warning says why packs will not use a text that was written for this topic. It is empty if they will.
 func (t Topic) Warning(text string) string {

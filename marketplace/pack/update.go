@@ -3,10 +3,10 @@ package pack
 import (
 	"slices"
 
+	"settle.example/settle/internal/email"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // whatChanged opens the email that goes with a newer pack. It also reports whether their own share has changed.
@@ -65,5 +65,5 @@ func (p *Pack) replacedPlans(was, is core.Told) (text string) {
 func (p *Pack) Mailto() (link, text string) {
 	to, _ := command.CheckEmail(p.Arrival.Email) // empty unless it is one address
 	subject, body := p.coveringNote()
-	return mailto.Link(to, mailto.Plain(subject), mailto.Plain(body.Text())), body.Text()
+	return email.Link(to, email.Plain(subject), email.Plain(body.Text())), body.Text()
 }

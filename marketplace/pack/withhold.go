@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 const removed = giveaway.Removed

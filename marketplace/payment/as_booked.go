@@ -32,7 +32,7 @@ func (b *Books) nightsAsBooked(lists []*exported) map[core.ID][]core.Range {
 	return nights
 }
 
-// toDecide is [rentpaid.Ongoing.ToDecide] for one booking's rows. A room is not empty before a sharer's recorded departure.
+// toDecide is [Ongoing.ToDecide] for one booking's rows. A room is not empty before a sharer's recorded departure.
 func (m *Month) toDecide(b *core.Booking, rows []sentRow) (all []core.Range) {
 	var unpaid []core.RentRow
 	for _, r := range rows {

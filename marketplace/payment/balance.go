@@ -4,18 +4,17 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 )
 
 // balance returns what each payee of one month's list is owed, has been paid and is still to be paid. It also gives each
 // row its share. Every screen, task, statement and file takes those figures from here.
-func balance(rows []sentRow) (all rentpaid.Balances) {
-	byPayee := map[rentpaid.Payee][]*sentRow{}
+func balance(rows []sentRow) (all Balances) {
+	byPayee := map[Payee][]*sentRow{}
 	for i, r := range rows {
 		if byPayee[r.payee] == nil {
-			all = append(all, rentpaid.Balance{Payee: r.payee})
+			all = append(all, Balance{Payee: r.payee})
 		}
 		byPayee[r.payee] = append(byPayee[r.payee], &rows[i])
 	}
@@ -42,7 +41,7 @@ func balance(rows []sentRow) (all rentpaid.Balances) {
 func setSums(rows []*sentRow) {
 	var reductions []*sentRow
 	for _, r := range rows {
-		r.sums = rentpaid.Sums{Owed: r.Owed}
+		r.sums = Sums{Owed: r.Owed}
 		switch {
 		case r.paid != nil:
 			r.sums.Paid = r.Owed
@@ -66,25 +65,25 @@ func setSums(rows []*sentRow) {
 	}
 }
 
-func paymentsOf(rows []*sentRow) (all rentpaid.Amounts) {
+func paymentsOf(rows []*sentRow) (all RentpaidAmounts) {
 	for _, r := range rows {
 		if r.paid == nil {
 			continue
 		}
-		i := slices.IndexFunc(all, func(a rentpaid.Amount) bool { return a.Marked == r.paid.step })
+		i := slices.IndexFunc(all, func(a Amount) bool { return a.Marked == r.paid.step })
 		if i < 0 {
 			all = append(all, r.amount())
 		} else {
 			all[i].Pence += r.Owed
 		}
 	}
-	slices.SortStableFunc(all, func(x, y rentpaid.Amount) int { return cmp.Compare(x.On, y.On) })
+	slices.SortStableFunc(all, func(x, y Amount) int { return cmp.Compare(x.On, y.On) })
 	return all
 }
 
 // balanced returns the rows of the month's list, and their payees by name.
-func (m *Month) balanced() ([]sentRow, rentpaid.Balances) {
-	rows, names := m.List.history(), map[rentpaid.Payee]string{}
+func (m *Month) balanced() ([]sentRow, Balances) {
+	rows, names := m.List.history(), map[Payee]string{}
 	for i, r := range rows {
 		host := m.payee(r)
 		rows[i].payee, names[host.key] = host.key, host.Name
@@ -93,21 +92,21 @@ func (m *Month) balanced() ([]sentRow, rentpaid.Balances) {
 	for i := range all {
 		all[i].Name = names[all[i].Payee]
 	}
-	slices.SortStableFunc(all, func(x, y rentpaid.Balance) int { return cmp.Compare(x.Name, y.Name) })
+	slices.SortStableFunc(all, func(x, y Balance) int { return cmp.Compare(x.Name, y.Name) })
 	return rows, all
 }
 
 // Balances says what the month's list asks finance to pay to each host now.
-func (m *Month) Balances() rentpaid.Balances {
+func (m *Month) Balances() Balances {
 	_, all := m.balanced()
 	return all
 }
 
 // Stays divides [Month.Balances] by stay. A correction joins the rent that it corrects, if the list has both.
-func (m *Month) Stays() (all []rentpaid.Stay) {
-	places, owed := map[rentpaid.Stay]int{}, map[rentpaid.Stay][]core.RentRow{}
+func (m *Month) Stays() (all []RentpaidStay) {
+	places, owed := map[RentpaidStay]int{}, map[RentpaidStay][]core.RentRow{}
 	for _, r := range m.tableRows() {
-		key := rentpaid.Stay{Payee: r.host.key, Booking: r.Booking, Month: monthOf(r.From).From}
+		key := RentpaidStay{Payee: r.host.key, Booking: r.Booking, Month: monthOf(r.From).From}
 		if _, known := places[key]; !known {
 			places[key] = len(all)
 			all = append(all, key)

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -20,7 +19,7 @@ type BooksSource interface {
 // View is a query's view, which can also work out rent.
 type View interface {
 	command.View
-	HostRent(host core.ID) (rentpaid.Amounts, error)
+	HostRent(host core.ID) (RentpaidAmounts, error)
 	PaymentBooks(org string) (*Books, error)
 }
 
@@ -121,7 +120,7 @@ type exported struct {
 
 	paid, outside bool // see [core.RentPaid]
 	paidOn        core.Date
-	marked        rentpaid.Step
+	marked        Step
 	markers       []core.DeviceID // every computer that has marked it, because their clocks may disagree
 	exceptions    []exception
 	joined        []core.Ref // see joinPartial
@@ -160,13 +159,13 @@ func (b *Books) unreplaced() (all []*exported) {
 	}
 	for _, e := range b.Paid {
 		if f, ok := e.Fact.(*core.RentPaid); ok && begun[f.List] != nil {
-			begun[f.List].mark(f, rentpaid.Step{Ref: e.Ref, Clock: e.Clock})
+			begun[f.List].mark(f, Step{Ref: e.Ref, Clock: e.Clock})
 		}
 	}
 	for order, e := range b.Payees {
 		if f, ok := e.Fact.(*core.PayeePaid); ok && begun[f.List] != nil {
 			list := begun[f.List]
-			list.exceptions = append(list.exceptions, exception{f, list, order, rentpaid.Step{Ref: e.Ref, Clock: e.Clock}})
+			list.exceptions = append(list.exceptions, exception{f, list, order, Step{Ref: e.Ref, Clock: e.Clock}})
 		}
 	}
 	return joinPartial(beforeUndoing(all))

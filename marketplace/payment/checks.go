@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -20,8 +19,8 @@ type audit struct {
 	elsewhere          map[core.ID][]core.Range
 	paidOnOtherList    map[core.ID]core.Pence
 	paidOutside        []*exported
-	recorded           rentpaid.Balances // of the list that finance has
-	otherMonths        map[rentpaid.Payee]rentpaid.Account
+	recorded           Balances // of the list that finance has
+	otherMonths        map[Payee]Account
 }
 
 func (m *Month) readAudit(v command.View) (err error) {
@@ -67,7 +66,7 @@ func member(v command.View, id core.ID) Host {
 	if p := v.System().Persons[id]; p != nil {
 		text, _ = v.Text(p.Name) // the reference still identifies them
 	}
-	return Host{Name: cmp.Or(text[core.FieldName], "Member "+rentpaid.Reference(id)), key: rentpaid.Payee{ID: id}}
+	return Host{Name: cmp.Or(text[core.FieldName], "Member "+Reference(id)), key: Payee{ID: id}}
 }
 
 // arrangedBy reports whether someone requested or confirmed a booking, or set who pays for it.
@@ -142,7 +141,7 @@ func (m *Month) payee(r sentRow) Host {
 func (h Host) Reference() string { return h.key.Reference() }
 
 // Checks returns the reasons to check some rows of the list before paying them.
-func (m *Month) Checks() (all []rentpaid.Check) {
+func (m *Month) Checks() (all []Check) {
 	rows, _ := m.balanced()
 	for _, r := range rows {
 		all = appendNew(all, m.checksOf(r)...)
@@ -177,10 +176,10 @@ func (b *Books) paidOutside() (all []*exported) {
 }
 
 // checksOf names no guests, because the list by host has none.
-func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
+func (m *Month) checksOf(r sentRow) (all []Check) {
 	host, booking := m.names[r.Booking].host, "booking "+r.Booking.String()[:10]
 	add := func(label, text string) {
-		all = appendNew(all, rentpaid.Check{Booking: r.Booking, Label: label, Text: text})
+		all = appendNew(all, Check{Booking: r.Booking, Label: label, Text: text})
 	}
 	m.checkAccount(r, add)
 	if paid := m.audit.paidOnOtherList[r.Booking]; paid > 0 && m.isCopy && r.sums.ToPay > 0 {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -35,14 +34,14 @@ func TestALongerStayIsOnlyPaidForOnce(t *testing.T) {
 	expect.Contains(t, changes(&o.Books)[0].Detail, "owes £20.00 more")
 	month := payment.Month{List: o.List(january)}
 	expect.Contains(t, month.ListNotes()[0], "This list replaces the one from 10 April 2027")
-	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 9000, ToPay: 9000})
+	expect.Equal(t, month.Balances().Total(), payment.Sums{Owed: 9000, ToPay: 9000})
 
 	o.Paid = []*core.Entry{{Fact: &core.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
 	month.List = o.List(january)
-	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 9000, Paid: 7000, ToPay: 2000})
+	expect.Equal(t, month.Balances().Total(), payment.Sums{Owed: 9000, Paid: 7000, ToPay: 2000})
 	o.stay(0, theNights(january, 5), 7000)
 	month.List = o.List(january)
-	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 5000, Paid: 7000, ToRecover: 2000})
+	expect.Equal(t, month.Balances().Total(), payment.Sums{Owed: 5000, Paid: 7000, ToRecover: 2000})
 }
 
 func TestAMonthWithoutEveryPayerIsNeverPaid(t *testing.T) {
@@ -60,8 +59,8 @@ func TestAMonthWithoutEveryPayerIsNeverPaid(t *testing.T) {
 
 func TestAFinancialYearEndsWithMarch(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, theNights(march-1, 35), 7000)
-	o.export(march)
+	o.stay(0, theNights(theMarch-1, 35), 7000)
+	o.export(theMarch)
 	o.Paid = []*core.Entry{{Fact: &core.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
 	months, _ := o.Review()
 	expect.Equal(t, months.YearTotals(), []string{
@@ -115,7 +114,7 @@ func TestAnEarlierStartCanAdjustAMonthByAPenny(t *testing.T) {
 	o.stay(0, theNights(february, 1), 10000)
 	expect.Equal(t, o.export(february).Total(), 1429)
 	o.stay(0, theNights(february-1, 2), 10000) // 2 nights cost £28.57, of which January's is £14.29
-	expect.Equal(t, o.export(march).Total(), -1)
+	expect.Equal(t, o.export(theMarch).Total(), -1)
 }
 
 // parting is a hall from which Ada leaves early.
@@ -135,7 +134,7 @@ func TestFinanceGetsEachSharersPart(t *testing.T) {
 		leaves       core.Date
 		guests, want string
 	}{
-		"both stay":           {march, "Ada and Bea", "100.00 | Ada £50.00; Bea £50.00"},
+		"both stay":           {theMarch, "Ada and Bea", "100.00 | Ada £50.00; Bea £50.00"},
 		"one leaves":          {february + 4, "Ada and Bea", "100.00 | Ada £20.00; Bea £80.00"},
 		"one left last month": {february - 2, "Bea", "100.00 | Bea £100.00"},
 	} {

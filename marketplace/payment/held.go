@@ -3,7 +3,6 @@ package payment
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -21,7 +20,7 @@ func stayMonthOf(r core.RentRow) stayMonth { return stayMonth{monthOf(r.From).Fr
 // lowering is a reduction of held rent that no list has yet.
 type lowering struct {
 	list     core.Date // the month that holds the rent
-	payee    rentpaid.Payee
+	payee    Payee
 	held, by core.Pence
 }
 
@@ -50,13 +49,13 @@ func (b *Books) lowerings(lists []*exported, unexported []core.RentRow) map[stay
 }
 
 // payeeOf returns who a new row would be for.
-func (b *Books) payeeOf(booking core.ID) rentpaid.Payee {
+func (b *Books) payeeOf(booking core.ID) Payee {
 	return sentRow{}.payeeIn(b.Rooms[booking], b.Merges)
 }
 
 // leftForHeldLists returns the reductions of other lists' held rent that this list could not deduct.
 func (b *Books) leftForHeldLists(l List, month core.Date, lists []*exported, fresh []core.RentRow) map[stayMonth]bool {
-	open, left := map[rentpaid.Payee]core.Pence{}, map[stayMonth]bool{}
+	open, left := map[Payee]core.Pence{}, map[stayMonth]bool{}
 	for _, r := range l.history() {
 		if r.paid == nil {
 			open[r.payeeIn(b.Rooms[r.Booking], b.Merges)] += r.Owed
@@ -72,20 +71,20 @@ func (b *Books) leftForHeldLists(l List, month core.Date, lists []*exported, fre
 }
 
 // markLowered shows that a month needs exporting again.
-func markLowered(m *rentpaid.Month, lowered map[stayMonth]lowering) {
+func markLowered(m *RentpaidMonth, lowered map[stayMonth]lowering) {
 	for _, less := range lowered {
 		for i, b := range m.Balances {
 			if less.list == m.First && less.payee == b.Payee {
 				m.Balances[i].Lowered += less.by
-				m.State = rentpaid.Changed
+				m.State = Changed
 			}
 		}
 	}
 }
 
 // addOpenRows gives each unsettled payee the statements that would settle them.
-func addOpenRows(balances rentpaid.Balances, lists []*exported) {
-	if !slices.ContainsFunc(balances, rentpaid.Balance.Unsettled) {
+func addOpenRows(balances Balances, lists []*exported) {
+	if !slices.ContainsFunc(balances, Balance.Unsettled) {
 		return
 	}
 	for _, list := range lists {
@@ -131,7 +130,7 @@ func (m *Month) checkAccount(r sentRow, add func(label, text string)) {
 }
 
 // splitNote is the same on each of the account's lists.
-func splitNote(host string, a rentpaid.Account) string {
+func splitNote(host string, a Account) string {
 	note := host + " is still owed rent for " + a.Held.Names() + ". Deduct the " + a.ToRecover.String() + " to recover for " +
 		a.Overpaid.Names() + " from that rent before you ask for any money back. "
 	if a.Lowered == 0 {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -12,9 +11,9 @@ import (
 // sentRow is a row with all that has happened to it.
 type sentRow struct {
 	core.RentRow
-	payee   rentpaid.Payee
-	sums    rentpaid.Sums     // see [balance]
-	balance *rentpaid.Balance // its payee's, which is set with sums
+	payee   Payee
+	sums    Sums     // see [balance]
+	balance *Balance // its payee's, which is set with sums
 
 	sent   *exported   // the first list that gave it to finance, or nil
 	marked *exported   // the first that covers it and is marked as paid, or nil
@@ -27,14 +26,14 @@ type exception struct {
 	*core.PayeePaid
 	list  *exported
 	order int
-	step  rentpaid.Step
+	step  Step
 }
 
 // settlement is money that passed between the trust and one payee. All the rows that it covers share it.
 type settlement struct {
 	pence core.Pence // negative if it was recovered
 	on    core.Date
-	step  rentpaid.Step
+	step  Step
 }
 
 // missed reports whether the row is recorded as not paid.
@@ -119,7 +118,7 @@ func (x *exception) apply(rows []*sentRow) {
 // pay settles a paid list's open rows. Finance cannot pay a negative total, so such a payee's rows stay open.
 func (l *exported) pay(rows []*sentRow) {
 	rows = slices.DeleteFunc(rows, func(r *sentRow) bool { return r == nil || r.paid != nil || !r.follows(l) })
-	payments := map[rentpaid.Payee]*settlement{}
+	payments := map[Payee]*settlement{}
 	for _, r := range rows {
 		if payments[r.payee] == nil {
 			payments[r.payee] = &settlement{on: l.paidOn, step: l.marked}
@@ -135,12 +134,12 @@ func (l *exported) pay(rows []*sentRow) {
 }
 
 // payeeIn returns who receives the row's rent. It is zero until the room reaches this computer.
-func (r sentRow) payeeIn(room *core.Room, merges command.Merges) rentpaid.Payee {
+func (r sentRow) payeeIn(room *core.Room, merges command.Merges) Payee {
 	switch {
 	case room == nil:
-		return rentpaid.Payee{}
+		return Payee{}
 	case room.Facts.Supply != core.SupplyHome:
-		return rentpaid.Payee{Org: room.Facts.HostOrg}
+		return Payee{Org: room.Facts.HostOrg}
 	}
-	return rentpaid.Payee{ID: cmp.Or(r.formerHost(room, merges), merges.Kept(room.HostPerson()), room.Facts.Home, room.ID)}
+	return Payee{ID: cmp.Or(r.formerHost(room, merges), merges.Kept(room.HostPerson()), room.Facts.Home, room.ID)}
 }

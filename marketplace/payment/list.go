@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -203,7 +202,7 @@ func changesIn(lists []*exported, unexported []core.RentRow) (all []Change) {
 			effect = "The trust owes " + by.String() + " more."
 		} else if by < 0 {
 			effect = "The trust owes " + (-by).String() + " less."
-			ifRepaid = " " + rentpaid.RepaidAdvice
+			ifRepaid = " " + RepaidAdvice
 		}
 		all = append(all, Change{
 			month.From, "Rent owed for " + monthName(month.From) + " has changed since it was exported",

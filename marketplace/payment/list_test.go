@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-var january, february, march = core.NewDate(2027, 1, 1), core.NewDate(2027, 2, 1), core.NewDate(2027, 3, 1)
+var january, february, theMarch = core.NewDate(2027, 1, 1), core.NewDate(2027, 2, 1), core.NewDate(2027, 3, 1)
 
 // office is a trust's books, and the latest file of each month that its finance team has.
 type office struct {
@@ -24,7 +24,7 @@ type office struct {
 
 func newOffice(t *testing.T, terms core.PaymentTerms) *office {
 	o := &office{view: markettest.NewWorld(t).Founder.View(), files: map[core.Date]payment.List{}}
-	o.Orgs, o.Today, o.Facts.Org = []string{"RA2"}, march+40, "RA2"
+	o.Orgs, o.Today, o.Facts.Org = []string{"RA2"}, theMarch+40, "RA2"
 	o.Facts.Entries = []*core.Entry{{Fact: &core.PaymentDefaultSet{From: january - 100, Terms: terms}}}
 	return o
 }
@@ -88,7 +88,7 @@ func TestAChangeIsAdjustedOnce(t *testing.T) {
 	expect.Len(t, changes(&o.Books), 0)
 	expect.Equal(t, o.export(february).Rows, want)
 	expect.Equal(t, o.export(january).Total(), 15400)
-	expect.Len(t, o.export(march).Rows, 0)
+	expect.Len(t, o.export(theMarch).Rows, 0)
 }
 
 func TestOnlyExportedNightsCanChange(t *testing.T) {
@@ -96,13 +96,13 @@ func TestOnlyExportedNightsCanChange(t *testing.T) {
 	o.Today = february + 9
 	o.stay(0, theNights(january+20, 20), 7000)
 	expect.Equal(t, o.export(february).Total(), 9000, "January was never exported")
-	o.export(march)
+	o.export(theMarch)
 	expect.Len(t, o.Exports, 1, "a future month records nothing")
 
-	o.Today = march + 1
+	o.Today = theMarch + 1
 	o.stay(0, theNights(january+19, 31), 7000)
 	expect.Len(t, changes(&o.Books), 0)
-	expect.Equal(t, []bool{o.List(february).Rows[1].Adjusts, o.List(march).Rows[0].Adjusts}, []bool{false, true})
+	expect.Equal(t, []bool{o.List(february).Rows[1].Adjusts, o.List(theMarch).Rows[0].Adjusts}, []bool{false, true})
 }
 
 func TestTwoComputersExportOneMonth(t *testing.T) {
@@ -153,10 +153,10 @@ func TestAllListsAddUpToWhatIsOwed(t *testing.T) {
 		for range 1 + number(12) {
 			rent := core.EarlierRent{Until: january + core.Date(number(90)), Week: 9999}
 			o.stay(number(len(o.Stays)), theNights(january+core.Date(number(40)), number(45)), core.Pence(8500+number(2)), rent)
-			month := []core.Date{january, february, march}[number(2)]
+			month := []core.Date{january, february, theMarch}[number(2)]
 			unaware, known := o.List(month), o.Exports
 			if number(1) == 0 {
-				o.export([]core.Date{january, february, march}[number(2)])
+				o.export([]core.Date{january, february, theMarch}[number(2)])
 			}
 			o.save(unaware, month, known)
 		}
@@ -165,7 +165,7 @@ func TestAllListsAddUpToWhatIsOwed(t *testing.T) {
 				o.export(month)
 			}
 		}
-		o.export(march)
+		o.export(theMarch)
 		var balance core.Pence
 		for _, list := range o.files {
 			balance += list.Total()

@@ -5,20 +5,19 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/core"
 )
 
 // Review returns every month that has rent, and the [Books.Changes]. A reader with hidden nights gets neither.
-func (b *Books) Review() (rentpaid.Months, []Change) {
+func (b *Books) Review() (Months, []Change) {
 	months, changes, _ := b.ReviewWithEstimate()
 	return months, changes
 }
 
 // ReviewWithEstimate also allows for the stays whose arrival is overdue.
-func (b *Books) ReviewWithEstimate() (rentpaid.Months, []Change, rentpaid.Estimate) {
+func (b *Books) ReviewWithEstimate() (Months, []Change, Estimate) {
 	if b.hidesNightsBefore(core.MaxDate) {
-		return nil, nil, rentpaid.Estimate{}
+		return nil, nil, Estimate{}
 	}
 	lists, index := b.unreplaced(), b.index()
 	unexported, noPayer := b.unexported(lists, everyMonth, index)
@@ -28,19 +27,19 @@ func (b *Books) ReviewWithEstimate() (rentpaid.Months, []Change, rentpaid.Estima
 	months := b.monthsOf(lists, unexported, noPayer)
 	for i, m := range months {
 		markLowered(&months[i], lowered)
-		if m.State != rentpaid.NotSent && slices.ContainsFunc(changes, func(c Change) bool { return c.Month == m.First }) {
-			months[i].State = rentpaid.Changed
+		if m.State != NotSent && slices.ContainsFunc(changes, func(c Change) bool { return c.Month == m.First }) {
+			months[i].State = Changed
 		}
 	}
 	return months, changes, b.estimate(lists, months.Due(), unexported, index)
 }
 
-func (b *Books) monthsOf(lists []*exported, unexported []core.RentRow, noPayer map[account]bool) (all rentpaid.Months) {
-	months, sent := map[core.Date]*rentpaid.Month{}, map[core.Date][]*exported{}
-	monthFor := func(day core.Date) *rentpaid.Month {
+func (b *Books) monthsOf(lists []*exported, unexported []core.RentRow, noPayer map[account]bool) (all Months) {
+	months, sent := map[core.Date]*RentpaidMonth{}, map[core.Date][]*exported{}
+	monthFor := func(day core.Date) *RentpaidMonth {
 		days := monthOf(day)
 		if months[days.From] == nil {
-			months[days.From] = &rentpaid.Month{First: days.From, State: rentpaid.Paid, Ended: days.To <= b.Today}
+			months[days.From] = &RentpaidMonth{First: days.From, State: Paid, Ended: days.To <= b.Today}
 		}
 		return months[days.From]
 	}
@@ -67,16 +66,16 @@ func (b *Books) monthsOf(lists []*exported, unexported []core.RentRow, noPayer m
 		m := monthFor(r.From)
 		m.NotSent += r.Owed
 		m.Due = m.Due || m.Ended && !r.Adjusts
-		m.State = rentpaid.NotSent
+		m.State = NotSent
 		if slices.ContainsFunc(sent[m.First], func(list *exported) bool { return !list.isPartial() }) {
-			m.State = rentpaid.Changed
+			m.State = Changed
 		}
 	}
 	for a := range noPayer {
 		m := monthFor(a.month)
 		m.NoPayer++
-		if m.State == rentpaid.Paid {
-			m.State = rentpaid.NoPayer
+		if m.State == Paid {
+			m.State = NoPayer
 		}
 	}
 	for _, first := range slices.Sorted(maps.Keys(months)) {
@@ -86,14 +85,14 @@ func (b *Books) monthsOf(lists []*exported, unexported []core.RentRow, noPayer m
 }
 
 // markTwice describes some lists that have the same total.
-func markTwice(m *rentpaid.Month, lists []*exported) {
+func markTwice(m *RentpaidMonth, lists []*exported) {
 	m.Twice, m.Repeated = true, total(lists[0].Rows).Owed
 	paid := slices.DeleteFunc(lists, func(l *exported) bool { return !l.paid })
 	m.PaidTwice = len(paid) > 1 && m.Repeated > 0
 }
 
 // setProgress leaves a month paid only if every payee is settled.
-func setProgress(m *rentpaid.Month, rows []sentRow) {
+func setProgress(m *RentpaidMonth, rows []sentRow) {
 	m.Balances = balance(rows)
 	sum := m.Balances.Total()
 	m.Sent, m.Paid = sum.Owed-sum.Paid, sum.Paid
@@ -110,26 +109,26 @@ func setProgress(m *rentpaid.Month, rows []sentRow) {
 	m.PaidOn = cmp.Or(lastPaid, listPaid)
 	switch {
 	case m.Unmarked || sum.ToPay > 0 || sum.ToRecover > 0:
-		m.State, m.On = rentpaid.Sent, sentOn
+		m.State, m.On = Sent, sentOn
 	case m.Staggered:
 		m.On = lastPaid
 	}
 }
 
 // Progress returns the month's own entry in Months. Its State is empty if it has none.
-func (m *Month) Progress() rentpaid.Month {
+func (m *Month) Progress() RentpaidMonth {
 	for _, each := range m.Months {
 		if each.First == m.Days.From {
 			return each
 		}
 	}
-	return rentpaid.Month{}
+	return RentpaidMonth{}
 }
 
 // OtherMonths names the rent that would still not be sent after exporting this list. It is empty if there is none.
 func (m *Month) OtherMonths() string {
-	others := m.Months.Due().Where(func(other rentpaid.Month) bool {
-		return other.First > m.Days.From || other.First < m.Days.From && other.State == rentpaid.NotSent
+	others := m.Months.Due().Where(func(other RentpaidMonth) bool {
+		return other.First > m.Days.From || other.First < m.Days.From && other.State == NotSent
 	})
 	if len(others) == 0 {
 		return ""
@@ -148,9 +147,9 @@ func (m *Month) UncheckedMonths() string {
 			firsts[month.From] = true
 		}
 	}
-	var months rentpaid.Months
+	var months Months
 	for _, first := range slices.Sorted(maps.Keys(firsts)) {
-		months = append(months, rentpaid.Month{First: first})
+		months = append(months, RentpaidMonth{First: first})
 	}
 	if len(months) == 0 {
 		return ""

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -53,7 +52,7 @@ type Host struct {
 	Name, Org string
 	Lines     []Line
 
-	key rentpaid.Payee
+	key Payee
 }
 
 // Month is what one trust owes its hosts for the nights of a calendar month.
@@ -62,12 +61,12 @@ type Month struct {
 	Org, Trust string
 	Days       core.Range
 	Hosts      []Host
-	Unrecorded []Line          // stays for which nobody has said who pays
-	List       List            // what an export holds, which includes adjustments for earlier months
-	Months     rentpaid.Months // all the trust's, as in [Books.Review]
+	Unrecorded []Line // stays for which nobody has said who pays
+	List       List   // what an export holds, which includes adjustments for earlier months
+	Months     Months // all the trust's, as in [Books.Review]
 
-	Additions []rentpaid.Addition // the stays that List leaves out until their arrivals are recorded, by guest
-	Estimate  rentpaid.Estimate   // for all the trust's past months
+	Additions []Addition // the stays that List leaves out until their arrivals are recorded, by guest
+	Estimate  Estimate   // for all the trust's past months
 
 	stays     []monthStay
 	books     *Books
@@ -189,7 +188,7 @@ func (m *Month) compareWith(books *Books) {
 	m.books, m.List = books, books.List(m.Days.From)
 	m.Months, _, m.Estimate = books.ReviewWithEstimate()
 	m.audit.elsewhere, m.audit.recorded = books.nightsInTwoStays(m.List.asBooked), m.Progress().Balances
-	m.audit.otherMonths = m.Months.Where(func(each rentpaid.Month) bool { return each.First != m.Days.From }).Accounts()
+	m.audit.otherMonths = m.Months.Where(func(each RentpaidMonth) bool { return each.First != m.Days.From }).Accounts()
 }
 
 // readNames adds the names for rows that adjust other months.

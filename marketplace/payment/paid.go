@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -13,8 +12,8 @@ import (
 type markPaid struct {
 	month   *Month
 	on      core.Date // zero undoes
-	earlier rentpaid.Months
-	except  []rentpaid.Payee
+	earlier Months
+	except  []Payee
 }
 
 // MarkPaid returns the command that records when finance paid the month's list, or corrects that date. A zero date undoes
@@ -22,12 +21,12 @@ type markPaid struct {
 func (m *Month) MarkPaid(on core.Date) command.Command { return markPaid{month: m, on: on} }
 
 // EarlierUnpaid returns the earlier months that were sent, and are not marked as paid.
-func (m *Month) EarlierUnpaid() rentpaid.Months {
-	return m.Months.Where(func(each rentpaid.Month) bool { return each.First < m.Days.From && each.Unmarked })
+func (m *Month) EarlierUnpaid() Months {
+	return m.Months.Where(func(each RentpaidMonth) bool { return each.First < m.Days.From && each.Unmarked })
 }
 
 // MarkPaidExcept marks the month and any earlier ones, and records that some payees were not paid.
-func (m *Month) MarkPaidExcept(on core.Date, earlier rentpaid.Months, except ...rentpaid.Payee) command.Command {
+func (m *Month) MarkPaidExcept(on core.Date, earlier Months, except ...Payee) command.Command {
 	return markPaid{m, on, earlier, except}
 }
 
@@ -96,7 +95,7 @@ func (c markPaid) mark(list *exported, paid core.RentPaid) []core.Draft {
 	return append(missed, core.Draft{Fact: &paid}) // in this order, no computer shows them as paid meanwhile
 }
 
-// Surprises implements [rentpaid.Marking].
+// Surprises implements [Marking].
 func (c markPaid) Surprises() (all []string) {
 	lists, corrects := c.lists()
 	if c.on.IsZero() || len(lists) == 0 {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
@@ -123,11 +122,11 @@ type Overpayment struct {
 }
 
 // Overpaid returns what has been overpaid before a day, if the stay is corrected.
-func (s Stay) Overpaid(corrected Stay, rent rentpaid.Amounts, today core.Date) Overpayment {
+func (s Stay) Overpaid(corrected Stay, rent RentpaidAmounts, today core.Date) Overpayment {
 	var sent core.Range
 	var byFinance core.Pence
 	for _, a := range rent {
-		if a.State == rentpaid.NotSent {
+		if a.State == NotSent {
 			continue
 		}
 		byFinance += a.Pence

@@ -3,7 +3,6 @@ package payment_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -13,16 +12,16 @@ import (
 // The rent falls from £10 to £8 a night, after 20 nights of 28.
 func TestWhatALowerRentLeavesOverpaid(t *testing.T) {
 	direct, viaTrust := core.PaymentTerms{Payer: core.PayerGuest}, core.PaymentTerms{Payer: core.PayerGuest, ViaTrust: true}
-	sent := func(pence core.Pence) rentpaid.Amounts {
-		return rentpaid.Amounts{
-			{Nights: theNights(first, 18), Pence: pence, State: rentpaid.Sent},
-			{Nights: theNights(first+18, 2), Pence: 20_00, State: rentpaid.NotSent},
+	sent := func(pence core.Pence) payment.RentpaidAmounts {
+		return payment.RentpaidAmounts{
+			{Nights: theNights(first, 18), Pence: pence, State: payment.Sent},
+			{Nights: theNights(first+18, 2), Pence: 20_00, State: payment.NotSent},
 		}
 	}
 	for name, c := range map[string]struct {
 		terms  core.PaymentTerms
 		shared bool // with a guest who has used all the nights that the trust pays for
-		rent   rentpaid.Amounts
+		rent   payment.RentpaidAmounts
 		want   payment.Overpayment
 	}{
 		"nothing sent yet":      {trustPays(0), false, nil, payment.Overpayment{}},

@@ -3,10 +3,10 @@ package payment_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
 )
 
 func TestOnlyTheHostWhoWasPaidOutsideIsLeftOut(t *testing.T) {
@@ -41,11 +41,11 @@ func TestAStayThatIsEnteredAfterItsMonthWasPaidOutsideCanBeMarkedToo(t *testing.
 	x.lead.Do(bookings.BookCurrentStay{Room: x.hosts["Vic"].Room(), Arrivals: []core.ID{x.lead.Arrival()}, Nights: theNights(january+4, 10)})
 	expect.Equal(t, x.month(january).MayBePaidOutside(), true)
 	x.lead.Do(x.month(january).HostPaidOutside(x.payee("Vic")))
-	expect.Equal(t, x.month(january).Progress().State, rentpaid.Paid)
+	expect.Equal(t, x.month(january).Progress().State, payment.Paid)
 }
 
 func TestHostsWhoWereMarkedOnDifferentComputersAreAllPaid(t *testing.T) {
 	x := newTrust(t).owingForJanuary().after(onTwoComputers(steps{paySamOutside}, steps{payUmaOutside}))
-	expect.Equal(t, x.month(january).Balances().Total(), rentpaid.Sums{Owed: 300_00, Paid: 300_00})
+	expect.Equal(t, x.month(january).Balances().Total(), payment.Sums{Owed: 300_00, Paid: 300_00})
 	expect.Len(t, changes(x.books()), 0)
 }

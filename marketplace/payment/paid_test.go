@@ -3,7 +3,6 @@ package payment_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -64,29 +63,29 @@ func onTwoComputers(colleague, own steps) step {
 
 func TestWhatIsLeftToPayAHost(t *testing.T) {
 	type pounds struct{ paid, toPay, missed, toRecover core.Pence }
-	const sent, paid, changed = rentpaid.Sent, rentpaid.Paid, rentpaid.Changed
+	const sent, paid, changed = payment.Sent, payment.Paid, payment.Changed
 	for name, c := range map[string]struct {
 		steps steps
-		state rentpaid.State
+		state payment.State
 		sam   pounds     // on January's next list
 		uma   core.Pence // to pay, in pounds
 	}{
-		"not sent":                       {nil, rentpaid.NotSent, pounds{toPay: 100}, 200},
+		"not sent":                       {nil, payment.NotSent, pounds{toPay: 100}, 200},
 		"sent":                           {steps{export}, sent, pounds{toPay: 100}, 200},
 		"paid":                           {steps{export, pay}, paid, pounds{paid: 100}, 0},
 		"payment undone":                 {steps{export, pay, undo}, sent, pounds{toPay: 100}, 200},
 		"paid outside Settle":            {steps{payOutside}, paid, pounds{paid: 100}, 0},
-		"that undone":                    {steps{payOutside, undo}, rentpaid.NotSent, pounds{toPay: 100}, 200},
-		"only Sam was paid outside":      {steps{paySamOutside}, rentpaid.NotSent, pounds{paid: 100}, 200},
+		"that undone":                    {steps{payOutside, undo}, payment.NotSent, pounds{toPay: 100}, 200},
+		"only Sam was paid outside":      {steps{paySamOutside}, payment.NotSent, pounds{paid: 100}, 200},
 		"and the rest is exported":       {steps{paySamOutside, export}, sent, pounds{paid: 100}, 200},
 		"and then paid":                  {steps{paySamOutside, export, pay}, paid, pounds{paid: 100}, 0},
-		"but February is exported first": {steps{paySamOutside, exportFebruary}, rentpaid.NotSent, pounds{paid: 100}, 200},
+		"but February is exported first": {steps{paySamOutside, exportFebruary}, payment.NotSent, pounds{paid: 100}, 200},
 		"each was paid outside":          {steps{paySamOutside, payUmaOutside}, paid, pounds{paid: 100}, 0},
 		"one, then everyone":             {steps{payUmaOutside, payOutside}, paid, pounds{paid: 100}, 0},
-		"the wrong one was chosen":       {steps{paySamOutside, undo, payUmaOutside}, rentpaid.NotSent, pounds{toPay: 100}, 0},
-		"the second was a mistake":       {steps{paySamOutside, payUmaOutside, undo}, rentpaid.NotSent, pounds{paid: 100}, 200},
+		"the wrong one was chosen":       {steps{paySamOutside, undo, payUmaOutside}, payment.NotSent, pounds{toPay: 100}, 0},
+		"the second was a mistake":       {steps{paySamOutside, payUmaOutside, undo}, payment.NotSent, pounds{paid: 100}, 200},
 		"and Uma's rent is exported":     {steps{paySamOutside, payUmaOutside, undo, export}, sent, pounds{paid: 100}, 200},
-		"both were mistakes":             {steps{paySamOutside, payUmaOutside, undo, undo}, rentpaid.NotSent, pounds{toPay: 100}, 200},
+		"both were mistakes":             {steps{paySamOutside, payUmaOutside, undo, undo}, payment.NotSent, pounds{toPay: 100}, 200},
 		"colleagues marked one each":     {steps{onTwoComputers(steps{paySamOutside}, steps{payUmaOutside}), export}, paid, pounds{paid: 100}, 0},
 		"paid before the others":         {steps{export, settleSam}, sent, pounds{paid: 100}, 200},
 		"left out":                       {steps{export, payAllButSam}, sent, pounds{toPay: 100, missed: 100}, 0},
@@ -195,8 +194,8 @@ func TestPaymentsThatCannotBeRecorded(t *testing.T) {
 		"a late host's date":           {steps{export, payAllButSam}, on(february + 3), "choose that host"},
 		"a host who is not paid":       {steps{export}, func(x *trust) command.Command { return x.markSam(0) }, "Sam is not marked as paid"},
 		"repaid on the day of payment": {steps{export, pay, samLoses30, export}, func(x *trust) command.Command { return x.markSam(february + 4) }, "sent to finance after"},
-		"outside, once exported":       {steps{export}, func(x *trust) command.Command { return x.month(january).PaidOutside(january, march) }, "Choose a month"},
-		"outside, other months":        {nil, func(x *trust) command.Command { return x.month(january).PaidOutside(february, march) }, "Choose a month"},
+		"outside, once exported":       {steps{export}, func(x *trust) command.Command { return x.month(january).PaidOutside(january, theMarch) }, "Choose a month"},
+		"outside, other months":        {nil, func(x *trust) command.Command { return x.month(january).PaidOutside(february, theMarch) }, "Choose a month"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			x := newTrust(t).owingForJanuary().after(c.steps...)
@@ -211,7 +210,7 @@ func TestHeldRentAndADebtOnAnotherListAreSettledTogether(t *testing.T) {
 	x := newTrust(t)
 	second := x.book("Sam", theNights(february, 2), february)
 	x.owingForJanuary().lead.Do(bookings.MarkArrived{Booking: second, On: february})
-	x.AdvanceTo(march)
+	x.AdvanceTo(theMarch)
 	x.after(export, pay, exportFebruary, func(x *trust) {
 		x.lead.Do(x.month(february).MarkPaidExcept(x.Today(), nil, x.payee("Sam")))
 	}, samLoses30, export)
@@ -219,7 +218,7 @@ func TestHeldRentAndADebtOnAnotherListAreSettledTogether(t *testing.T) {
 	expect.Equal(t, []core.Pence{account.ToPay, account.ToRecover}, []core.Pence{2000, 3000})
 	expect.Equal(t, labels(x.month(january)), []string{"Still owed rent"})
 
-	x.lead.Do(rentpaid.MarkNet{Account: account, Org: "RA2", On: x.Today()})
+	x.lead.Do(payment.MarkNet{Account: account, Org: "RA2", On: x.Today()})
 	months := x.month(january).Months
 	expect.Equal(t, []core.Pence{months[0].Paid, months[1].Paid, months.Unpaid()}, []core.Pence{27000, 2000, 0})
 }
@@ -308,7 +307,7 @@ func TestALeadIsWarnedOfWhatMarkingLeavesOut(t *testing.T) {
 		"a returned payment":  {steps{export, settleSam, undoSam}, february + 5, "Sam has rent that is marked as not paid"},
 	} {
 		month := newTrust(t).owingForJanuary().after(c.steps...).month(january)
-		got := month.MarkPaid(c.on).(rentpaid.Marking).Surprises()
+		got := month.MarkPaid(c.on).(payment.Marking).Surprises()
 		expect.Len(t, got, min(len(c.want), 1), name)
 		for _, warning := range got {
 			expect.Contains(t, warning, c.want, name)
@@ -329,7 +328,7 @@ func TestALeadIsWarnedBeforeSettlingOneHost(t *testing.T) {
 		"another host's reduction":     {steps{export, pay, umaLoses}, ""},
 	} {
 		x := newTrust(t).owingForJanuary().after(c.steps...)
-		got := x.markSam(x.Today()).(rentpaid.Marking).Surprises()
+		got := x.markSam(x.Today()).(payment.Marking).Surprises()
 		expect.Len(t, got, min(len(c.want), 1), name)
 		for _, warning := range got {
 			expect.Contains(t, warning, c.want, name)

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -13,16 +12,16 @@ import (
 // markPayee records or undoes one payee's payment.
 type markPayee struct {
 	month  *Month
-	payee  rentpaid.Balance
-	on     core.Date     // zero undoes
-	latest rentpaid.Step // the payment to undo, or whose date to correct
+	payee  Balance
+	on     core.Date // zero undoes
+	latest Step      // the payment to undo, or whose date to correct
 
 	repaidEarly bool // before any list asked for the money
 }
 
 // MarkPayee returns the command that records when one payee of the exported list was paid, or repaid the trust. If they are
 // settled, it corrects the date of the last of their Payments. A zero date undoes that payment.
-func (m *Month) MarkPayee(payee rentpaid.Balance, on core.Date) command.Command {
+func (m *Month) MarkPayee(payee Balance, on core.Date) command.Command {
 	c := markPayee{month: m, payee: payee, on: on}
 	var lastPaid core.Date
 	if n := len(payee.Payments); n > 0 {
@@ -75,7 +74,7 @@ func (c markPayee) covers(list *exported, r sentRow) bool {
 
 // aboutRows returns a statement like the given one for each payee among the wanted rows of a list.
 func aboutRows(like core.PayeePaid, rows []sentRow, wanted func(sentRow) bool) (drafts []core.Draft) {
-	facts := map[rentpaid.Payee]*core.PayeePaid{}
+	facts := map[Payee]*core.PayeePaid{}
 	for i, r := range rows {
 		if !wanted(r) {
 			continue
@@ -92,7 +91,7 @@ func aboutRows(like core.PayeePaid, rows []sentRow, wanted func(sentRow) bool) (
 }
 
 // FindPayee returns the payee of the exported list who has a name, payee reference or ID.
-func (m *Month) FindPayee(typed string) (none rentpaid.Balance, _ error) {
+func (m *Month) FindPayee(typed string) (none Balance, _ error) {
 	recorded, err := m.Copy()
 	if err != nil {
 		return none, cmp.Or(m.List.Refusal(), m.notExported())
@@ -101,14 +100,14 @@ func (m *Month) FindPayee(typed string) (none rentpaid.Balance, _ error) {
 }
 
 // FindHost is like [Month.FindPayee], for a list that need not have been exported.
-func (m *Month) FindHost(typed string) (none rentpaid.Balance, _ error) {
+func (m *Month) FindHost(typed string) (none Balance, _ error) {
 	const fewestDigits = 6
 	typed = strings.TrimSpace(typed)
 	digits := strings.TrimPrefix(strings.ToLower(typed), "h-")
 	isTyped := func(id core.ID) bool {
 		return len(digits) >= fewestDigits && strings.HasPrefix(id.String(), digits)
 	}
-	found := m.Balances().Where(func(b rentpaid.Balance) bool {
+	found := m.Balances().Where(func(b Balance) bool {
 		return strings.EqualFold(b.Name, typed) || strings.EqualFold(b.Reference(), typed) ||
 			slices.ContainsFunc(m.audit.merges.Records(b.ID), isTyped)
 	})

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/orgname"
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -191,7 +191,7 @@ func (s Stay) guestRow(p Part, to Reader) Row {
 	row := p.row("Guest pays")
 	switch via := s.Terms.ViaTrust; {
 	case s.provider != "" && to == ToGuest:
-		row.Label, row.Note = "You pay "+orgname.Short(s.payee(s.provider)), "Ask your recruitment lead how to pay."
+		row.Label, row.Note = "You pay "+assets.Short(s.payee(s.provider)), "Ask your recruitment lead how to pay."
 	case s.provider != "" && to == ToStaff:
 		row.Note = "The guest pays " + s.payee(s.provider) + "."
 	case via && to == ToHost: // when the guest pays says nothing about when the host is paid

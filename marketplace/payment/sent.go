@@ -3,13 +3,12 @@ package payment
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
 
 // mark applies a statement that a list was paid, or undoes one.
-func (l *exported) mark(f *core.RentPaid, step rentpaid.Step) {
+func (l *exported) mark(f *core.RentPaid, step Step) {
 	l.outside = l.outside || f.Outside
 	l.paid = f.Outside || f.Undated || !f.On.IsZero()
 	l.paidOn, l.marked = f.On, step
@@ -49,20 +48,20 @@ func sentRows(lists []*exported) (rows []sentRow) {
 	return rows
 }
 
-func (r sentRow) amount() rentpaid.Amount {
-	a := rentpaid.Amount{Booking: r.Booking, Month: monthOf(r.From).From, Pence: r.Owed, State: rentpaid.NotSent}
+func (r sentRow) amount() Amount {
+	a := Amount{Booking: r.Booking, Month: monthOf(r.From).From, Pence: r.Owed, State: NotSent}
 	a.Nights = core.Range{From: r.From, To: r.From + core.Date(max(r.Nights, -r.Nights))}
 	if r.sent != nil && !r.sent.outside {
-		a.Exported = rentpaid.Step{Ref: r.sent.ref, Clock: r.sent.clock}
+		a.Exported = Step{Ref: r.sent.ref, Clock: r.sent.clock}
 	}
 	switch {
 	case r.paid != nil:
-		a.State, a.On, a.Marked = rentpaid.Paid, r.paid.on, r.paid.step
+		a.State, a.On, a.Marked = Paid, r.paid.on, r.paid.step
 		a.Recovery = r.paid.pence < 0
 	case r.missed():
-		a.State, a.Missed, a.Marked = rentpaid.Sent, true, r.own.step
+		a.State, a.Missed, a.Marked = Sent, true, r.own.step
 	case r.sent != nil:
-		a.State, a.On = rentpaid.Sent, r.sent.on
+		a.State, a.On = Sent, r.sent.on
 	}
 	return a
 }
@@ -81,7 +80,7 @@ func (r sentRow) formerHost(room *core.Room, merges command.Merges) core.ID {
 
 // HostRent returns a host's rent in some rooms. Exported rent stays with whoever was the host then. A room's ID stands for
 // its present host.
-func (b *Books) HostRent(host core.ID, rooms []*core.Room, merges command.Merges) (all rentpaid.Amounts) {
+func (b *Books) HostRent(host core.ID, rooms []*core.Room, merges command.Merges) (all RentpaidAmounts) {
 	roomOf := map[core.ID]*core.Room{}
 	for _, room := range rooms {
 		for _, booking := range room.Bookings {
@@ -114,8 +113,8 @@ func (b *Books) HostRent(host core.ID, rooms []*core.Room, merges command.Merges
 }
 
 // amounts returns some of a list's rows as their host sees them.
-func (l *exported) amounts(wanted func(sentRow) bool) (all rentpaid.Amounts) {
-	rows, owesTrust := l.history(), map[rentpaid.Payee]bool{}
+func (l *exported) amounts(wanted func(sentRow) bool) (all RentpaidAmounts) {
+	rows, owesTrust := l.history(), map[Payee]bool{}
 	for _, b := range balance(rows) {
 		owesTrust[b.Payee] = b.ToRecover > 0
 	}
@@ -124,10 +123,10 @@ func (l *exported) amounts(wanted func(sentRow) bool) (all rentpaid.Amounts) {
 			continue
 		}
 		a := r.amount()
-		a.List = rentpaid.List{Org: l.books.Facts.Org, Month: l.Month}
-		if a.State == rentpaid.Sent && owesTrust[r.payee] {
+		a.List = RentpaidList{Org: l.books.Facts.Org, Month: l.Month}
+		if a.State == Sent && owesTrust[r.payee] {
 			a.Recovery, a.Missed = true, false
-			a.On, a.Marked = 0, rentpaid.Step{}
+			a.On, a.Marked = 0, Step{}
 		}
 		all = append(all, a)
 	}

@@ -3,13 +3,12 @@ package payment
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/core"
 )
 
 // Listed returns what this list pays for a booking. Its nights are those of the trust's other lists, if this one pays for
 // none. It has no names.
-func (m *Month) Listed(booking core.ID) (stay rentpaid.Ongoing, isListed bool) {
+func (m *Month) Listed(booking core.ID) (stay Ongoing, isListed bool) {
 	isOther := func(r core.RentRow) bool { return r.Booking != booking }
 	rows := slices.DeleteFunc(slices.Clone(m.List.Rows), isOther)
 	if spanOf(rows).Nights() <= 0 {
@@ -37,7 +36,7 @@ func spanOf(rows []core.RentRow) (span core.Range) {
 }
 
 // Statements returns each host's part of the list that finance has. It leaves out organisations, and the reader's own rooms.
-func (m *Month) Statements() (all []rentpaid.Statement, _ error) {
+func (m *Month) Statements() (all []Statement, _ error) {
 	if err := m.List.Refusal(); err != nil {
 		return nil, err
 	}
@@ -48,13 +47,13 @@ func (m *Month) Statements() (all []rentpaid.Statement, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	balances, leftOut, rowsOf := recorded.Balances(), m.hostsLeftOut(recorded.List.Rows), map[rentpaid.Payee][]tableRow{}
+	balances, leftOut, rowsOf := recorded.Balances(), m.hostsLeftOut(recorded.List.Rows), map[Payee][]tableRow{}
 	for _, r := range recorded.tableRows() {
 		rowsOf[r.host.key] = append(rowsOf[r.host.key], r)
 	}
 	for _, a := range m.Additions {
 		if host := m.hostNow(a.Booking); balances.Of(host.key).Name == "" {
-			balances = append(balances, rentpaid.Balance{Payee: host.key, Name: host.Name})
+			balances = append(balances, Balance{Payee: host.key, Name: host.Name})
 		}
 	}
 	me := m.audit.merges.Kept(m.audit.preparer.key.ID)
@@ -64,7 +63,7 @@ func (m *Month) Statements() (all []rentpaid.Statement, _ error) {
 		if b.ID.IsZero() || b.ID == me || isMine {
 			continue
 		}
-		all = append(all, rentpaid.Statement{
+		all = append(all, Statement{
 			Balance: b, Month: m.Days.From, WhenPaid: m.books.Facts.WhenPaid, Stays: m.statedStays(own), LacksStay: leftOut[b.Payee],
 			NewHost: slices.ContainsFunc(own, func(r tableRow) bool { return m.hostNow(r.Booking).key != b.Payee }),
 		})
@@ -77,8 +76,8 @@ func (m *Month) hostNow(booking core.ID) Host {
 }
 
 // hostsLeftOut returns those who have a stay that some recorded rows lack.
-func (m *Month) hostsLeftOut(recorded []core.RentRow) map[rentpaid.Payee]bool {
-	hosts := map[rentpaid.Payee]bool{}
+func (m *Month) hostsLeftOut(recorded []core.RentRow) map[Payee]bool {
+	hosts := map[Payee]bool{}
 	for _, a := range m.Additions {
 		hosts[m.hostNow(a.Booking).key] = true
 	}
@@ -94,7 +93,7 @@ func (m *Month) hostsLeftOut(recorded []core.RentRow) map[rentpaid.Payee]bool {
 }
 
 // statedStays joins one host's rows by booking, and then by month.
-func (m *Month) statedStays(rows []tableRow) (all []rentpaid.StatedStay) {
+func (m *Month) statedStays(rows []tableRow) (all []StatedStay) {
 	var bookings []core.ID
 	var months []core.Date
 	byMonth := map[stayMonth][]core.RentRow{}
@@ -104,10 +103,10 @@ func (m *Month) statedStays(rows []tableRow) (all []rentpaid.StatedStay) {
 		byMonth[key] = append(byMonth[key], r.RentRow)
 	}
 	for _, booking := range bookings {
-		stay := rentpaid.StatedStay{Booking: booking, Guest: m.names[booking].guest}
+		stay := StatedStay{Booking: booking, Guest: m.names[booking].guest}
 		for _, month := range months {
 			of := byMonth[stayMonth{month, booking}]
-			part := rentpaid.StatedNights{Month: month, Count: roomNights(of), Span: spanOf(of), Owed: total(of).Owed}
+			part := StatedNights{Month: month, Count: roomNights(of), Span: spanOf(of), Owed: total(of).Owed}
 			if month == m.Days.From {
 				stay.Nights = part
 			} else if part.Owed != 0 {

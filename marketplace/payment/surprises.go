@@ -3,12 +3,11 @@ package payment
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
-// Surprises implements [rentpaid.Marking].
+// Surprises implements [Marking].
 func (c markPayee) Surprises() (all []string) {
 	for _, list := range c.month.List.sent {
 		rows := list.history()
@@ -48,7 +47,7 @@ func (c markPayee) mayMeanRepayment() []string {
 }
 
 // restOfAccount says what settling this month leaves open for a payee.
-func (m *Month) restOfAccount(payee rentpaid.Payee, name string) (all []string) {
+func (m *Month) restOfAccount(payee Payee, name string) (all []string) {
 	own, others := m.audit.recorded.Of(payee), m.audit.otherMonths[payee]
 	if own.Lowered > 0 {
 		all = append(all, "This records that "+name+" was paid the full "+own.ToPay.String()+". Their rent has since gone down by "+
@@ -71,7 +70,7 @@ func (m *Month) whichList(rows []sentRow, covered func(sentRow) bool) []string {
 	var changes []string
 	for _, r := range later {
 		if host := m.payee(r); r.balance.Owed != 0 {
-			changes = appendNew(changes, rentpaid.Leaves(r.balance.Owed)+" for "+host.Name+" ("+host.Reference()+")")
+			changes = appendNew(changes, Leaves(r.balance.Owed)+" for "+host.Name+" ("+host.Reference()+")")
 		}
 	}
 	if len(changes) == 0 {
@@ -84,10 +83,10 @@ func (m *Month) whichList(rows []sentRow, covered func(sentRow) bool) []string {
 // mergedSince warns if rows that are marked together were for separate hosts in the file that finance has.
 func (m *Month) mergedSince(list *exported, covered func(sentRow) bool) (all []string) {
 	rows := slices.DeleteFunc(list.history(), func(r sentRow) bool { return m.names[r.Booking].listing == nil || !covered(r) })
-	byPayee := map[rentpaid.Payee][]sentRow{}
+	byPayee := map[Payee][]sentRow{}
 	for _, r := range rows {
 		now := r.payee
-		r.payee = rentpaid.Payee{ID: m.names[r.Booking].listing.HostAt(list.clock)}
+		r.payee = Payee{ID: m.names[r.Booking].listing.HostAt(list.clock)}
 		if !now.ID.IsZero() && m.audit.merges.Kept(r.payee.ID) == now.ID {
 			byPayee[now] = append(byPayee[now], r)
 		}
@@ -95,7 +94,7 @@ func (m *Month) mergedSince(list *exported, covered func(sentRow) bool) (all []s
 	for _, r := range rows {
 		var amounts []string
 		for _, b := range balance(byPayee[r.payee]) {
-			amounts = append(amounts, rentpaid.Leaves(b.Owed)+" for "+b.Reference())
+			amounts = append(amounts, Leaves(b.Owed)+" for "+b.Reference())
 		}
 		delete(byPayee, r.payee)
 		if len(amounts) > 1 {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
@@ -169,11 +168,11 @@ func (m *Month) toPaySection() report.Section {
 	t := &report.Table{Columns: []report.Column{
 		{Title: "Host"}, {Title: "Payee reference"}, pounds("To pay"), pounds("Already paid"), pounds("To recover"), {Title: "Check before paying"},
 	}}
-	row := func(name, reference string, s rentpaid.Sums, checks string) []report.Cell {
+	row := func(name, reference string, s Sums, checks string) []report.Cell {
 		who := []report.Cell{report.Text(name), report.Text(reference)}
 		return append(append(who, penceCells(s.ToPay, s.Paid, s.ToRecover)...), report.Text(checks))
 	}
-	rowsOf := map[rentpaid.Payee][]tableRow{}
+	rowsOf := map[Payee][]tableRow{}
 	for _, r := range m.tableRows() {
 		rowsOf[r.host.key] = append(rowsOf[r.host.key], r)
 	}
@@ -202,7 +201,7 @@ func (m *Month) financeCells(notes string, rows ...tableRow) []report.Cell {
 	}, penceCells(sum.Paid, sum.ToRecover, sum.ToPay)...)
 }
 
-func sumOf(rows []tableRow) (sum rentpaid.Sums) {
+func sumOf(rows []tableRow) (sum Sums) {
 	for _, r := range rows {
 		sum.Add(r.sums)
 	}

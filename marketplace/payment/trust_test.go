@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
@@ -61,7 +60,7 @@ func (x *trust) month(day core.Date) *payment.Month {
 	return month
 }
 
-func (x *trust) payee(host string) rentpaid.Payee { return rentpaid.Payee{ID: x.hosts[host].Person} }
+func (x *trust) payee(host string) payment.Payee { return payment.Payee{ID: x.hosts[host].Person} }
 
 func (x *trust) books() *payment.Books {
 	b := &payment.Books{Orgs: []string{"RA2"}, Today: x.Today(), Rooms: map[core.ID]*core.Room{}, Landings: map[core.ID]core.Instant{}}

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -31,7 +30,7 @@ func (b *Books) AddOverdue(room *core.Room, booking *core.Booking) {
 // overdue is much smaller than a [bookings.Stay], because Home may read thousands.
 type overdue struct {
 	booking core.ID
-	payee   rentpaid.Payee
+	payee   Payee
 	nights  core.Range // that would count if the guest arrived on the probable first night
 	week    core.Pence
 	earlier []core.EarlierRent
@@ -42,8 +41,8 @@ func (o overdue) stay() bookings.Stay {
 }
 
 // estimate adds the overdue stays to the months that are due. unexported is the rows behind those months.
-func (b *Books) estimate(lists []*exported, due rentpaid.Months, unexported []core.RentRow, index bookingIndex) (e rentpaid.Estimate) {
-	notSent, hosts := map[core.Date]core.Pence{}, map[rentpaid.Payee]bool{}
+func (b *Books) estimate(lists []*exported, due Months, unexported []core.RentRow, index bookingIndex) (e Estimate) {
+	notSent, hosts := map[core.Date]core.Pence{}, map[Payee]bool{}
 	thisMonth := monthOf(b.Today).From
 	for _, o := range b.overdue {
 		row := index.byID[o.booking]
@@ -70,7 +69,7 @@ func (b *Books) estimate(lists []*exported, due rentpaid.Months, unexported []co
 		notSent[m.First] += m.NotSent
 	}
 	for _, first := range slices.Sorted(maps.Keys(notSent)) {
-		e.Months = append(e.Months, rentpaid.Month{First: first, NotSent: notSent[first]})
+		e.Months = append(e.Months, RentpaidMonth{First: first, NotSent: notSent[first]})
 	}
 	b.addUnpaidHosts(hosts, unexported)
 	e.Hosts, e.Next = len(hosts), nextToExport(e.Months, lists)
@@ -78,7 +77,7 @@ func (b *Books) estimate(lists []*exported, due rentpaid.Months, unexported []co
 }
 
 // addUnpaidHosts adds those who have recorded nights in past months that were never exported.
-func (b *Books) addUnpaidHosts(hosts map[rentpaid.Payee]bool, unexported []core.RentRow) {
+func (b *Books) addUnpaidHosts(hosts map[Payee]bool, unexported []core.RentRow) {
 	unpaid, thisMonth := map[core.ID]bool{}, monthOf(b.Today).From
 	for _, r := range unexported {
 		if r.From < thisMonth && !r.Adjusts {
@@ -95,7 +94,7 @@ func (b *Books) addUnpaidHosts(hosts map[rentpaid.Payee]bool, unexported []core.
 }
 
 // nextToExport returns the first month without a list, or else the last. Its list will adjust the months before it.
-func nextToExport(months rentpaid.Months, lists []*exported) core.Date {
+func nextToExport(months Months, lists []*exported) core.Date {
 	for _, m := range months {
 		if !slices.ContainsFunc(lists, func(l *exported) bool { return l.Month == m.First && !l.withdrawn() }) {
 			return m.First
@@ -145,24 +144,24 @@ func (m *Month) readAdditions(ctx context.Context, from MonthSource) error {
 	}
 	for _, o := range m.books.overdue {
 		if who := m.names[o.booking]; owed[o.booking] > 0 && who.booking != nil {
-			m.Additions = append(m.Additions, rentpaid.Addition{
+			m.Additions = append(m.Additions, Addition{
 				Lodging: who.lodging(), Dates: who.booking.Dates, FirstNight: o.nights.From,
 				Owed: owed[o.booking], Earlier: earlier[o.booking],
 			})
 		}
 	}
-	slices.SortFunc(m.Additions, func(x, y rentpaid.Addition) int {
+	slices.SortFunc(m.Additions, func(x, y Addition) int {
 		return cmp.Or(cmp.Compare(x.Guest, y.Guest), cmp.Compare(x.Dates.From, y.Dates.From))
 	})
 	return nil
 }
 
-func (n names) lodging() rentpaid.Lodging {
-	return rentpaid.Lodging{Booking: n.booking.ID, Guest: n.guest, Host: n.host.Name}
+func (n names) lodging() Lodging {
+	return Lodging{Booking: n.booking.ID, Guest: n.guest, Host: n.host.Name}
 }
 
 // Ongoing returns the stays that the list pays for, by guest.
-func (m *Month) Ongoing() (all []rentpaid.Ongoing) {
+func (m *Month) Ongoing() (all []Ongoing) {
 	rowsOf, toPay := map[core.ID][]sentRow{}, map[core.ID]core.Pence{}
 	var bookings []core.ID
 	rows, _ := m.balanced()
@@ -178,7 +177,7 @@ func (m *Month) Ongoing() (all []rentpaid.Ongoing) {
 		if who.booking == nil || toPay[id] <= 0 {
 			continue
 		}
-		stay := rentpaid.Ongoing{
+		stay := Ongoing{
 			Lodging: who.lodging(), Owed: toPay[id], ToDecide: m.toDecide(who.booking, rowsOf[id]),
 			HasLeft: !who.booking.LeftOn.IsZero(), InHome: !who.host.key.ID.IsZero(),
 		}
@@ -192,7 +191,7 @@ func (m *Month) Ongoing() (all []rentpaid.Ongoing) {
 			all = append(all, stay)
 		}
 	}
-	slices.SortStableFunc(all, func(x, y rentpaid.Ongoing) int { return cmp.Compare(x.Guest, y.Guest) })
+	slices.SortStableFunc(all, func(x, y Ongoing) int { return cmp.Compare(x.Guest, y.Guest) })
 	return all
 }
 
@@ -200,7 +199,7 @@ func (m *Month) Ongoing() (all []rentpaid.Ongoing) {
 // Once its file is written, do record instead of its List. That saves the arrivals and the list together, or neither.
 func (m *Month) AsPlanned(theBookings []core.ID) (then *Month, record command.Command) {
 	var batch command.Batch
-	var rest []rentpaid.Addition
+	var rest []Addition
 	arrived := map[core.ID]bool{}
 	for _, a := range m.Additions {
 		if !slices.Contains(theBookings, a.Booking) {
@@ -241,7 +240,7 @@ func (m *Month) uncheckedWarning() string {
 		return ""
 	}
 	words := plural.Count(stays, "stay is", "stays are") + " not counted yet because nobody has recorded that the guest arrived."
-	if sum := rentpaid.Added(m.Additions); sum > 0 {
+	if sum := Added(m.Additions); sum > 0 {
 		words += " This leaves out up to " + sum.String() + " of rent."
 	}
 	return words

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
 )
 
 // withLateGuest adds Vic's guest, who is booked from 20 January and lands on the 25th. Nobody records the arrival.
@@ -29,8 +29,8 @@ func TestAnOverdueStayWouldOweFromItsLandingUntilToday(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			x, id := withLateGuest(t)
-			expect.Equal(t, x.after(c.steps...).month(c.month).Additions, []rentpaid.Addition{{
-				Lodging: rentpaid.Lodging{Booking: id, Guest: "Bea Lodger", Host: "Vic"},
+			expect.Equal(t, x.after(c.steps...).month(c.month).Additions, []payment.Addition{{
+				Lodging: payment.Lodging{Booking: id, Guest: "Bea Lodger", Host: "Vic"},
 				Dates:   theNights(january+19, 28), FirstNight: january + 24, Owed: c.owed, Earlier: c.earlier,
 			}})
 		})
@@ -39,12 +39,12 @@ func TestAnOverdueStayWouldOweFromItsLandingUntilToday(t *testing.T) {
 
 func TestTheEstimateAddsOverdueStaysToPastMonths(t *testing.T) {
 	x, _ := withLateGuest(t)
-	want := rentpaid.Estimate{Months: rentpaid.Months{{First: january, NotSent: 37000}}, Hosts: 3, Stays: 1, Next: january}
+	want := payment.Estimate{Months: payment.Months{{First: january, NotSent: 37000}}, Hosts: 3, Stays: 1, Next: january}
 	expect.Equal(t, x.month(january).Estimate, want)
 	expect.Contains(t, x.month(january).UncheckedMonths(), "for January 2027, because")
 
-	x.after(export).AdvanceTo(march)
-	want.Months = rentpaid.Months{{First: january, NotSent: 7000}, {First: february, NotSent: 16000}}
+	x.after(export).AdvanceTo(theMarch)
+	want.Months = payment.Months{{First: january, NotSent: 7000}, {First: february, NotSent: 16000}}
 	want.Hosts, want.Next = 1, february
 	expect.Equal(t, x.month(january).Estimate, want)
 }
@@ -60,7 +60,7 @@ func TestExportingAsPlannedRecordsTheArrivalWithTheList(t *testing.T) {
 	x.lead.Do(record)
 	expect.Equal(t, x.Booking(id).ArrivedOn, january+24)
 	expect.Equal(t, x.month(january).Progress().Sent, 37000)
-	ongoing := slices.DeleteFunc(x.month(january).Ongoing(), func(s rentpaid.Ongoing) bool { return s.HasLeft })
+	ongoing := slices.DeleteFunc(x.month(january).Ongoing(), func(s payment.Ongoing) bool { return s.HasLeft })
 	expect.Len(t, ongoing, 1)
 	expect.Equal(t, ongoing[0].Nights, theNights(january+24, 7))
 	expect.Equal(t, ongoing[0].Owed, 7000)
@@ -70,6 +70,6 @@ func TestAStayRecordedAfterItsMonthWasPaidOutsideMayBePaid(t *testing.T) {
 	x, id := withLateGuest(t)
 	x.after(payOutside).lead.Do(bookings.MarkArrived{Booking: id, On: january + 24})
 	month := x.month(january)
-	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 37000, Paid: 30000, ToPay: 7000})
+	expect.Equal(t, month.Balances().Total(), payment.Sums{Owed: 37000, Paid: 30000, ToPay: 7000})
 	expect.Equal(t, labels(month), []string{"May already be paid"})
 }

@@ -34,11 +34,11 @@ func TestTheSentencesSayWhoIsPaidHowMuchAndUntilWhen(t *testing.T) {
 
 func TestANewDefaultReplacesThoseThatStartLater(t *testing.T) {
 	var facts bookings.PaymentFacts
-	for i, from := range []core.Date{january, march, february} {
+	for i, from := range []core.Date{january, theMarch, february} {
 		facts.Entries = append(facts.Entries, &core.Entry{Fact: &core.PaymentDefaultSet{From: from, Terms: trustPays(i + 1)}})
 	}
 	expect.Len(t, payment.Defaults(facts), 2)
 	expect.Equal(t, payment.DefaultOn(facts, february-1).Terms, trustPays(1))
-	expect.Equal(t, payment.DefaultOn(facts, march).Terms, trustPays(3))
+	expect.Equal(t, payment.DefaultOn(facts, theMarch).Terms, trustPays(3))
 	expect.Equal(t, payment.Replaced(facts, january), []core.Date{february})
 }

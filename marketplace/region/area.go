@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/written"
 )
 
 const checkAddress = "Check the full postcode at lha-direct.voa.gov.uk."

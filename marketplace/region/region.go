@@ -13,10 +13,10 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/written"
 )
 
 // LocalOf gathers what a system has recorded. The statements are oldest first, and policy is nil without a cap.

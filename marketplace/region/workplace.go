@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/written"
 )
 
 // SaveWorkplace adds or corrects a workplace. [NewWorkplace] makes it.

@@ -4,7 +4,7 @@ import (
 	"io"
 	"slices"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // CSV says how WriteCSV writes.

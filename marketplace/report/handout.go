@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/text/language"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 //go:embed handout.html.tmpl

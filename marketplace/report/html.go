@@ -6,7 +6,7 @@ import (
 	"html/template"
 	"io"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 //go:embed report.html.tmpl

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"settle.example/settle/marketplace/internal/mailto"
+	"settle.example/settle/internal/email"
 )
 
 // run is a part of a paragraph, and where it leads if it is a link.
@@ -62,7 +62,7 @@ func linkTo(text string) string {
 	switch host, _, _ := strings.Cut(lower, "/"); {
 	case host == "http:" || host == "https:":
 	case strings.Contains(host, "@"):
-		return mailto.Link(text, "", "")
+		return email.Link(text, "", "")
 	case host == "gov.uk" || host == "nhs.uk":
 		text = "https://www." + host + text[len(host):]
 	default:

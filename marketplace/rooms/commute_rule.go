@@ -2,8 +2,6 @@ package rooms
 
 import (
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -32,9 +30,9 @@ func (c StateCommute) Decide(v command.View) ([]core.Draft, error) {
 	switch {
 	case !known:
 		return nil, core.Errorf(core.Invalid, "Choose the hospital or other workplace that this travel time is for.").On("workplace")
-	case c.By == "", c.By == commute.NoWay:
-	case commute.WayOf(c.By).Code == "", c.Minutes < 1, c.Minutes > commute.MaxMinutes:
-		return nil, core.Errorf(core.Invalid, "Enter how they would travel and how many minutes it takes, from 1 to %d.", commute.MaxMinutes).On("minutes")
+	case c.By == "", c.By == NoWay:
+	case WayOf(c.By).Code == "", c.Minutes < 1, c.Minutes > MaxMinutes:
+		return nil, core.Errorf(core.Invalid, "Enter how they would travel and how many minutes it takes, from 1 to %d.", MaxMinutes).On("minutes")
 	}
 	c.Site = site.Code
 	return CommuteDrafts(r, r.Facts.Outcode, c.Commute), nil
@@ -43,7 +41,7 @@ func (c StateCommute) Decide(v command.View) ([]core.Draft, error) {
 // CommuteDrafts drafts the answers that are news. outcode is the room's after the command's other drafts.
 func CommuteDrafts(r *core.Room, outcode string, all ...core.Commute) (drafts []core.Draft) {
 	for _, c := range all {
-		answer := commute.Answer(c).Rounded()
+		answer := Answer(c).Rounded()
 		if answer != CommuteTo(r, c.Site) || outcode != r.Facts.Outcode {
 			drafts = append(drafts, core.Draft{Fact: &core.CommuteStated{Room: r.ID, Outcode: outcode, Commute: core.Commute(answer)}})
 		}
@@ -62,29 +60,29 @@ func RestoreCommutes(r *core.Room, other *core.Room) (drafts []core.Draft) {
 }
 
 // CommuteTo returns the room's answer for a workplace.
-func CommuteTo(r *core.Room, site string) commute.Answer {
+func CommuteTo(r *core.Room, site string) Answer {
 	for _, c := range r.Commutes {
 		if c.Site == site {
-			return commute.Answer(c)
+			return Answer(c)
 		}
 	}
-	return commute.Answer{Site: site}
+	return Answer{Site: site}
 }
 
 // TripTo returns what is known about getting from the room to a place.
-func TripTo(r *core.Room, work assets.Place) commute.Trip {
+func TripTo(r *core.Room, work assets.Place) Trip {
 	f := &r.Facts
 	if work.Code == "" || f.Cell == (core.Cell{}) {
-		return commute.Trip{}
+		return Trip{}
 	}
-	return commute.Trip{
-		Answer: CommuteTo(r, work.Code), From: commute.Origin{Outcode: f.Outcode, Lat: f.Cell.Lat, Lon: f.Cell.Lon},
+	return Trip{
+		Answer: CommuteTo(r, work.Code), From: CommuteOrigin{Outcode: f.Outcode, Lat: f.Cell.Lat, Lon: f.Cell.Lon},
 		To: work.Name, KM: DistanceKM(f.Cell, work.Lat, work.Lon),
 	}
 }
 
-func CheckJourney(trip commute.Trip) fit.Findings {
-	return fit.LongJourney.If(trip.IsLong()) | fit.UncheckedJourney.If(trip.NeedsChecking())
+func CheckJourney(trip Trip) Findings {
+	return LongJourney.If(trip.IsLong()) | UncheckedJourney.If(trip.NeedsChecking())
 }
 
 // DistanceKM returns the great-circle distance from a place to the middle of the cell.

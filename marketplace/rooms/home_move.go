@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/house"
 )
 
 // followAddress drafts what a host's new address means: another house needs its own visit, and its rooms are in its town.
@@ -35,7 +34,7 @@ func followAddress(b *command.BatchView, h *core.Home, address string) error {
 	if !host.IsZero() && (unchecked || moved) {
 		b.Take([]core.Draft{{Fact: &core.HomeMoved{Home: h.ID}}})
 	}
-	correctsDistrict := house.Outcode(was) != house.Outcode(address)
+	correctsDistrict := Outcode(was) != Outcode(address)
 	for _, r := range rooms {
 		if !moved && (!correctsDistrict || !leavesDistrict(r, address)) {
 			continue
@@ -158,7 +157,7 @@ func House(r *core.Room, v command.View) core.ID {
 
 // at returns the facts with an address's outcode. The rental area stays, and coordinators are told if it no longer fits.
 func at(f *core.RoomFacts, address string) core.RoomFacts {
-	next, outcode := f.Clone(), house.Outcode(address)
+	next, outcode := f.Clone(), Outcode(address)
 	ref, err := assets.Builtin()
 	if err != nil || outcode == f.Outcode {
 		return next

@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/house"
 )
 
 // AddressQuestion is the cause of a refusal to save an address that may be a correction or a move. [SayIfMoved] answers it.
@@ -53,26 +52,26 @@ func isMove(v command.View, was, is string, rooms ...*core.Room) (bool, error) {
 	if command.AddressKey(was) == command.AddressKey(is) {
 		return false, nil
 	}
-	verdict := house.Compare(was, is)
+	verdict := Compare(was, is)
 	leavesDistrict := slices.ContainsFunc(rooms, func(r *core.Room) bool { return leavesDistrict(r, is) })
 	switch {
 	case was == "" && leavesDistrict:
-		verdict = house.Another
-	case was == "", leavesDistrict && house.Outcode(was) == "": // the listing has a postcode, although the address had none
-		verdict = max(verdict, house.Unsure)
+		verdict = Another
+	case was == "", leavesDistrict && Outcode(was) == "": // the listing has a postcode, although the address had none
+		verdict = max(verdict, Unsure)
 	}
 	answer, answered := command.ViewAs[AnsweredView](v)
-	answered = answered && (!answer.ifUnsure || verdict == house.Unsure)
+	answered = answered && (!answer.ifUnsure || verdict == Unsure)
 	switch {
-	case answered && !answer.Moved && verdict == house.Another:
+	case answered && !answer.Moved && verdict == Another:
 		return false, core.Errorf(core.Refused, "This address has another street or postcode, so it is not a correction. Save it as a move.").On("address")
 	case answered:
 		return answer.Moved, nil
-	case verdict == house.Unsure:
+	case verdict == Unsure:
 		q := &AddressQuestion{Was: was, Is: is}
 		return false, &core.Error{Code: core.Refused, Field: "address", Err: q, Message: q.Error() + " Choose whether this is a correction or a move."}
 	}
-	return verdict == house.Another, nil
+	return verdict == Another, nil
 }
 
 func leavesDistrict(r *core.Room, address string) bool {

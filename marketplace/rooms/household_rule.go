@@ -3,7 +3,6 @@ package rooms
 import (
 	"strings"
 
-	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -15,8 +14,8 @@ const (
 )
 
 // HouseholdIn reads a room's [core.FieldHousehold]. An older version can tick "No pets" without seeing that text.
-func HouseholdIn(text string, has core.Features) household.Notes {
-	notes := household.FromStored(text)
+func HouseholdIn(text string, has core.Features) Notes {
+	notes := FromStored(text)
 	if has.Has(core.NoPets) {
 		notes.Pets = ""
 	}
@@ -24,7 +23,7 @@ func HouseholdIn(text string, has core.Features) household.Notes {
 }
 
 // ReadHousehold returns what the listing says about pets, people and when the room is free.
-func ReadHousehold(r *core.Room, v command.View) (household.Notes, error) {
+func ReadHousehold(r *core.Room, v command.View) (Notes, error) {
 	text, err := v.Text(r.HouseholdEntry())
 	return HouseholdIn(text[core.FieldHousehold], r.Facts.Features), err
 }
@@ -42,7 +41,7 @@ func (w *RoomWords) reconcilePets(f *core.RoomFacts, before string) {
 }
 
 // householdText checks the notes, and returns them as they are stored.
-func householdText(n household.Notes) (_ string, err error) {
+func householdText(n Notes) (_ string, err error) {
 	if n.Pets, err = command.Tidy("answer about pets", n.Pets, core.MaxName); err != nil {
 		return "", err
 	}

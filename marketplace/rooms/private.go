@@ -3,7 +3,6 @@ package rooms
 import (
 	"cmp"
 
-	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -13,7 +12,7 @@ type RoomWords struct {
 	Title       string // needed
 	Description string
 	HouseRules  string
-	household.Notes
+	Notes
 }
 
 func (w RoomWords) text() (map[core.Field]string, error) {

@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/household"
 	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/written"
 )
 
 // reconfirmMonths is how long a listing stays live without being reconfirmed.
@@ -119,7 +118,7 @@ type RoomDetail struct {
 	Title       string
 	Description string
 	Rules       string
-	Household   household.Notes
+	Household   Notes
 	Captions    []string // of Photos, in their order
 	CapWeek     core.Pence
 	AvgWeek     core.Pence

@@ -9,7 +9,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // How long an approval lasts from its oldest check, and how early leads are asked to renew it.
@@ -142,7 +141,7 @@ func (l checkList) result(p *core.Person, policy datedPolicy) *core.MemberChecke
 // readAllApprovals saves a query for each person, and reports whether there are any.
 func (d *desk) readAllApprovals() bool {
 	d.checked = map[core.ID][]*core.Entry{}
-	for _, e := range d.listed(safetyrows.Approvals, core.ID{}) {
+	for _, e := range d.listed(SafetyrowsApprovals, core.ID{}) {
 		person := e.Fact.(*core.MemberChecked).Person
 		d.checked[person] = append(d.checked[person], e)
 	}
@@ -157,7 +156,7 @@ func (d *desk) approvalEntries(person core.ID) []*core.Entry {
 	}
 	entries := slices.Clone(d.checked[person])
 	if d.checked == nil {
-		entries = d.listed(safetyrows.Approvals, person)
+		entries = d.listed(SafetyrowsApprovals, person)
 	}
 	return slices.DeleteFunc(entries, func(e *core.Entry) bool {
 		return d.sys.OrgOn(e.Fact.(*core.MemberChecked).Org, d.today) != d.sys.OrgOn(p.Org, d.today)

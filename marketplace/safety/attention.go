@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Displaced is a guest who is staying with someone who is stopped, or is booked or matched with them.
@@ -155,7 +154,7 @@ type Attention struct {
 	Unconfirmed []core.ID           // see [ConfirmComputers]
 	Invited     []Invited
 	Unheard     map[core.ID]string // by guest; as [Displaced.Warning]
-	Privacy     safetyrows.Privacy
+	Privacy     Privacy
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
@@ -165,8 +164,8 @@ type Attention struct {
 	UnhappyHosts  []GivenAnswers // see [FollowUpHost]
 	UnhappyGuests []GivenAnswers // see [FollowUpGuest]
 
-	OwnStops  []safetyrows.OwnStop
-	Oversight safetyrows.Oversight
+	OwnStops  []OwnStop
+	Oversight Oversight
 }
 
 // IncidentDue is an open incident that needs the actor.
@@ -254,12 +253,12 @@ func (d *desk) stopsToReview() (all []Stop) {
 }
 
 // ownStops returns the user's stops of the last week. A computer that is silent for longer warns its own user.
-func (d *desk) ownStops() (all []safetyrows.OwnStop) {
+func (d *desk) ownStops() (all []OwnStop) {
 	for _, s := range d.stops().all {
 		if s.by != d.me.Person || s.since.Date() < d.today-7 {
 			continue
 		}
-		own := safetyrows.OwnStop{Subject: s.subject(), Name: d.describeStop(s).Name, Since: s.since, HiddenFrom: s.hidden}
+		own := OwnStop{Subject: s.subject(), Name: d.describeStop(s).Name, Since: s.since, HiddenFrom: s.hidden}
 		own.Entries = []core.Ref{s.read[0].entries[0].Ref}
 		all = append(all, own)
 	}
@@ -285,7 +284,7 @@ func (d *desk) needsReview(s *stop) bool {
 
 func (d *desk) approvalsDue(orgs []string) (renewals []Approval, unchecked int, changed []ChangedHome) {
 	required := d.policy().Required
-	anyApproved := cached(d, safetyrows.Approvals, d.readAllApprovals)
+	anyApproved := cached(d, SafetyrowsApprovals, d.readAllApprovals)
 	if !required && !anyApproved {
 		return nil, 0, nil
 	}

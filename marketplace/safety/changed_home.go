@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/house"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // ChangedHome has kept its visit although its address changed, because an earlier version took that for a correction.
@@ -54,7 +54,7 @@ func (d *desk) compareWithVisit(r command.RoomPlace, addresses []*core.Entry, gu
 		address := d.open(e.Ref)[core.FieldAddress]
 		unchecked := i > 0 && guessed(e) && !visit.covers(e)
 		hidden = hidden || unchecked && address == "" && d.authorOf(e).Person == r.Host
-		if home.Was == "" || visit.covers(e) || !unchecked && house.IsSame(home.Was, home.Is) {
+		if home.Was == "" || visit.covers(e) || !unchecked && rooms.IsSame(home.Was, home.Is) {
 			home.Was = cmp.Or(address, home.Was)
 		}
 		home.Is = cmp.Or(address, home.Is)
@@ -62,7 +62,7 @@ func (d *desk) compareWithVisit(r command.RoomPlace, addresses []*core.Entry, gu
 	if home.Visited = visit.on; hidden {
 		home.Was, home.Is = "", ""
 	}
-	return home, !visit.on.IsZero() && (hidden || !house.IsSame(home.Was, home.Is))
+	return home, !visit.on.IsZero() && (hidden || !rooms.IsSame(home.Was, home.Is))
 }
 
 // visit is the latest word on a home's check.

@@ -6,7 +6,6 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Checks is a set of checks. Settle stores only that each was made, never a document or a result.
@@ -109,8 +108,8 @@ type datedPolicy struct {
 }
 
 func (d *desk) policy() datedPolicy {
-	return cached(d, safetyrows.Policies, func() datedPolicy {
-		all := d.listed(safetyrows.Policies, core.ID{})
+	return cached(d, Policies, func() datedPolicy {
+		all := d.listed(Policies, core.ID{})
 		if len(all) == 0 {
 			return datedPolicy{Policy: UsualPolicy()}
 		}

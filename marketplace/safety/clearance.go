@@ -5,7 +5,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Guards applies stops and approvals to the commands and queries of a store.
@@ -15,7 +14,7 @@ var _ command.Safeguards = Guards{}
 
 // RoomClearance implements [command.Safeguards].
 func (g Guards) RoomClearance(v command.View, r *core.Room) (command.Clearance, error) {
-	return g.RowClearance(v, safetyrows.RoomOf(r))
+	return g.RowClearance(v, RoomOf(r))
 }
 
 // RowClearance is RoomClearance for a room that has not been folded.
@@ -109,7 +108,7 @@ func (d *desk) approvalEnds(person core.ID) approvalEnds {
 		return approvalEnds{}
 	}
 	return cached(d, key{person}, func() (ends approvalEnds) {
-		for _, e := range d.listed(safetyrows.Approvals, person) {
+		for _, e := range d.listed(SafetyrowsApprovals, person) {
 			next := func(was core.Instant, until core.Date) core.Instant {
 				if until.IsZero() { // withdrawn, unless it had ended already
 					return min(was, e.Clock.Instant())

@@ -6,7 +6,6 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // doubtDays allows for a stopped person's changes arriving late.
@@ -25,15 +24,15 @@ func (d *desk) isReplaced(bed core.Arrangement, stays []stay) bool {
 
 // doubts finds what a lead must check because Settle does not know whose an arranged bed is, or because a stopped host can
 // still record dates.
-func (d *desk) doubts(a *core.Arrival, stops []*stop, stays []stay) (all []safetyrows.Doubt) {
-	add := func(x safetyrows.Doubt) {
+func (d *desk) doubts(a *core.Arrival, stops []*stop, stays []stay) (all []Doubt) {
+	add := func(x Doubt) {
 		x.Guest, x.Org = a.ID, a.Facts.Org
 		all = append(all, x)
 	}
 	for _, s := range stops {
 		for _, b := range stays {
 			if s.covers(b.room) && d.lengthenedByHost(s, b.Booking) {
-				add(safetyrows.Doubt{Kind: safetyrows.LaterDeparture, Booking: b.Booking})
+				add(Doubt{Kind: LaterDeparture, Booking: b.Booking})
 			}
 		}
 	}
@@ -42,12 +41,12 @@ func (d *desk) doubts(a *core.Arrival, stops []*stop, stays []stay) (all []safet
 			continue
 		}
 		if d.isReplaced(bed, stays) || untilNextBed(a, bed, stays) != bed.Days && d.isRecorded(stays, bed.Days.From) {
-			add(safetyrows.Doubt{Kind: safetyrows.OldBed, Bed: bed})
+			add(Doubt{Kind: OldBed, Bed: bed})
 			continue
 		}
 		for _, later := range d.stops().all {
 			if later.guests[a.ID] == nil && later.since > stops[0].since && d.now < later.since+exposedDays*day {
-				add(safetyrows.Doubt{Kind: safetyrows.AnotherStop, Bed: bed, Name: d.keptName(later.person, later.name)})
+				add(Doubt{Kind: AnotherStop, Bed: bed, Name: d.keptName(later.person, later.name)})
 			}
 		}
 	}

@@ -7,15 +7,14 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // exposedDays is how long an exposed room is a task on Home. After that, it is only on the guest's page.
 const exposedDays = 7
 
 // Privacy returns what the copies of stopped people mean for one guest, if the actor acts for her.
-func (Guards) Privacy(v command.View, guest core.ID) (safetyrows.Privacy, error) {
-	return withDesk(v, func(d *desk) (p safetyrows.Privacy, _ error) {
+func (Guards) Privacy(v command.View, guest core.ID) (Privacy, error) {
+	return withDesk(v, func(d *desk) (p Privacy, _ error) {
 		if !slices.ContainsFunc(d.stops().all, func(s *stop) bool { return s.guests[guest] != nil }) {
 			return p, nil
 		}
@@ -44,7 +43,7 @@ type stay struct {
 	open bool
 }
 
-func (d *desk) privacy(wanted func(*core.Arrival) bool) (p safetyrows.Privacy) {
+func (d *desk) privacy(wanted func(*core.Arrival) bool) (p Privacy) {
 	stops := map[core.ID][]*stop{}
 	for _, s := range d.stops().all {
 		if c := d.copiesOf(s); c.stillReceive() || len(c.ended) > 0 {
@@ -98,7 +97,7 @@ func (d *desk) staysOf(guests []core.ID) map[core.ID][]stay {
 		}
 		_, open := d.stillNeeds(b)
 		open = open && t.Open && slices.Contains(b.Guests(), t.Guest)
-		all[t.Guest] = append(all[t.Guest], stay{b, safetyrows.RoomOf(r), open})
+		all[t.Guest] = append(all[t.Guest], stay{b, RoomOf(r), open})
 	}
 	return all
 }
@@ -109,7 +108,7 @@ func (d *desk) ties(guests []core.ID) []command.Tie {
 	return ties
 }
 
-func (d *desk) exposure(stops []*stop, stays []stay) (x safetyrows.Exposed) {
+func (d *desk) exposure(stops []*stop, stays []stay) (x Exposed) {
 	for _, s := range stops {
 		c := d.copiesOf(s)
 		for _, b := range stays {
@@ -155,13 +154,13 @@ func (d *desk) unsafeToBook(guest core.ID, stops []*stop) (since, until core.Ins
 }
 
 // bedsToBook returns the beds that were only marked as arranged because of a stop, until a booking has replaced them.
-func (d *desk) bedsToBook(a *core.Arrival, stays []stay, since, safeAt core.Instant) (all []safetyrows.LateBed) {
+func (d *desk) bedsToBook(a *core.Arrival, stays []stay, since, safeAt core.Instant) (all []LateBed) {
 	for _, x := range a.Arranged {
 		if x.Gap != core.GapBed || x.Days.To <= since.Date() || d.isReplaced(x, stays) {
 			continue
 		}
 		x.Days = untilNextBed(a, x, stays)
-		bed := safetyrows.LateBed{Guest: a.ID, Org: a.Facts.Org, Arrangement: x, Recorded: d.isRecorded(stays, x.Days.From)}
+		bed := LateBed{Guest: a.ID, Org: a.Facts.Org, Arrangement: x, Recorded: d.isRecorded(stays, x.Days.From)}
 		for _, b := range stays {
 			switch {
 			case !b.Dates.Overlaps(x.Days) || d.stops().covers(b.room):

@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/house"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // cover is what a stop applies to. It only grows: each computer adds the addresses that it alone can read.
@@ -112,11 +112,11 @@ func (d *desk) takeIn(c *cover, r command.RoomPlace) {
 		return
 	}
 	address := d.addressOf(r)
-	if !covered && !slices.ContainsFunc(c.addresses, func(known string) bool { return matches(known, address, house.MayBeSame) }) {
+	if !covered && !slices.ContainsFunc(c.addresses, func(known string) bool { return matches(known, address, rooms.MayBeSame) }) {
 		return
 	}
 	c.homes, c.hidden = with(c.homes, r.Home), with(c.hidden, r.Host)
-	c.addresses, c.outcodes = with(c.addresses, address), with(c.outcodes, r.Outcode, house.Outcode(address))
+	c.addresses, c.outcodes = with(c.addresses, address), with(c.outcodes, r.Outcode, rooms.Outcode(address))
 }
 
 // addressOf returns a room's address as a stop stores it. A lead may have it from the listing or from a host's acceptance.
@@ -165,6 +165,6 @@ func inDistrict(address, outcode string) string {
 func matches(a, b string, test func(a, b string) bool) bool {
 	districtA, a, _ := strings.Cut(a, " ")
 	districtB, b, _ := strings.Cut(b, " ")
-	near := districtA == districtB || strings.EqualFold(cmp.Or(house.Outcode(a), districtA), cmp.Or(house.Outcode(b), districtB))
+	near := districtA == districtB || strings.EqualFold(cmp.Or(rooms.Outcode(a), districtA), cmp.Or(rooms.Outcode(b), districtB))
 	return near && a != "" && b != "" && test(a, b)
 }

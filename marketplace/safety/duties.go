@@ -5,11 +5,10 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Duties returns what a lead's or coordinator's computer writes by itself after some changes.
-func (Guards) Duties(v command.View, changes *safetyrows.Changes) ([]core.Draft, error) {
+func (Guards) Duties(v command.View, changes *Changes) ([]core.Draft, error) {
 	if !isStaff(v.Actor()) {
 		return nil, nil
 	}
@@ -20,14 +19,14 @@ func (Guards) Duties(v command.View, changes *safetyrows.Changes) ([]core.Draft,
 			changed[key.List] = append(changed[key.List], key.About)
 		}
 		d.keepApprovals(changed)
-		d.keepStops(changes, changed[safetyrows.Stops])
-		if len(changed[safetyrows.Merges])+len(changed[safetyrows.Stops]) > 0 {
+		d.keepStops(changes, changed[SafetyrowsStops])
+		if len(changed[Merges])+len(changed[SafetyrowsStops]) > 0 {
 			d.stopOtherRecords()
 		}
-		if changes.Members || len(changed[safetyrows.Stops]) > 0 {
+		if changes.Members || len(changed[SafetyrowsStops]) > 0 {
 			d.stopNamesakes()
 		}
-		if changes.Members || len(changed[safetyrows.Incidents]) > 0 {
+		if changes.Members || len(changed[SafetyrowsIncidents]) > 0 {
 			d.eachUnsharedIncident(d.copyForNewReaders)
 		}
 		answered := changes.Answered
@@ -45,9 +44,9 @@ func (Guards) Duties(v command.View, changes *safetyrows.Changes) ([]core.Draft,
 }
 
 func (d *desk) keepApprovals(changed map[command.SafetyList][]core.ID) {
-	people := changed[safetyrows.Approvals]
-	if len(changed[safetyrows.Policies]) > 0 {
-		for _, e := range d.listed(safetyrows.Approvals, core.ID{}) {
+	people := changed[SafetyrowsApprovals]
+	if len(changed[Policies]) > 0 {
+		for _, e := range d.listed(SafetyrowsApprovals, core.ID{}) {
 			people = append(people, e.Fact.(*core.MemberChecked).Person)
 		}
 	}
@@ -58,7 +57,7 @@ func (d *desk) keepApprovals(changed map[command.SafetyList][]core.ID) {
 }
 
 // keepStops passes the stops on to new leads, widens them to other homes at the same address, and erases ended ones.
-func (d *desk) keepStops(changes *safetyrows.Changes, changed []core.ID) {
+func (d *desk) keepStops(changes *Changes, changed []core.ID) {
 	if !changes.Members && len(changed)+len(changes.Rooms)+len(changes.Homes) == 0 {
 		return
 	}

@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Kind is the type of an incident.
@@ -290,4 +289,4 @@ func (Guards) EndedForSafety(v command.View, booking core.ID) (bool, error) {
 }
 
 // hasThread reports whether an incident exists, whether or not the actor can read it.
-func (d *desk) hasThread(id core.ID) bool { return len(d.listed(safetyrows.Incidents, id)) > 0 }
+func (d *desk) hasThread(id core.ID) bool { return len(d.listed(SafetyrowsIncidents, id)) > 0 }

@@ -13,8 +13,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/keptaway"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // A stop lists the guests whom it protects, as a duty. A computer that cannot read stops, but has to apply one, is sent
@@ -24,10 +22,10 @@ import (
 const guestsInANote = 100
 
 // KeptAway returns who must be kept from which guests, as far as this computer knows.
-func (Guards) KeptAway(v command.View) (*keptaway.Rule, error) {
-	return withDesk(v, func(d *desk) (*keptaway.Rule, error) {
+func (Guards) KeptAway(v command.View) (*Rule, error) {
+	return withDesk(v, func(d *desk) (*Rule, error) {
 		type key struct{}
-		return cached(d, key{}, func() *keptaway.Rule {
+		return cached(d, key{}, func() *Rule {
 			rule := d.ordersReceived()
 			for _, s := range d.stops().all {
 				for guest := range s.guests {
@@ -40,26 +38,26 @@ func (Guards) KeptAway(v command.View) (*keptaway.Rule, error) {
 }
 
 // OrdersReceived is the part of KeptAway that can apply to the actor. It is quicker, because it opens no stops.
-func (Guards) OrdersReceived(v command.View) (*keptaway.Rule, error) {
-	return withDesk(v, func(d *desk) (*keptaway.Rule, error) {
+func (Guards) OrdersReceived(v command.View) (*Rule, error) {
+	return withDesk(v, func(d *desk) (*Rule, error) {
 		type key struct{}
 		return cached(d, key{}, d.ordersReceived), nil
 	})
 }
 
-func (d *desk) orderOf(s *stop, guest core.ID) keptaway.Order {
-	return keptaway.Order{Stop: s.id, People: s.hidden, Computers: d.addedBy(s.hidden), Seen: s.guests[guest], Since: s.since}
+func (d *desk) orderOf(s *stop, guest core.ID) Order {
+	return Order{Stop: s.id, People: s.hidden, Computers: d.addedBy(s.hidden), Seen: s.guests[guest], Since: s.since}
 }
 
-func (d *desk) ordersReceived() *keptaway.Rule {
-	rule := &keptaway.Rule{Orders: map[core.ID][]keptaway.Order{}, Ended: map[core.ID]bool{}}
+func (d *desk) ordersReceived() *Rule {
+	rule := &Rule{Orders: map[core.ID][]Order{}, Ended: map[core.ID]bool{}}
 	for _, t := range d.threads(core.NoteStop, core.ID{}) {
 		rule.Ended[t.id] = d.ended(t, nil)
-		latest := map[core.ID]keptaway.Order{}
+		latest := map[core.ID]Order{}
 		for _, x := range t.events {
 			if len(factOf(x.entries[0]).Readers) == 0 && d.openEvent(x) && x.fields[fieldAct] == actOrder {
-				latest[x.fields.id(fieldGuests)] = keptaway.Order{
-					Stop: t.id, People: x.ids(fieldHidden), Computers: x.devices(fieldComputers), Seen: keptaway.ParseSeen(x.fields[fieldSeen]),
+				latest[x.fields.id(fieldGuests)] = Order{
+					Stop: t.id, People: x.ids(fieldHidden), Computers: x.devices(fieldComputers), Seen: ParseSeen(x.fields[fieldSeen]),
 					Since: t.events[0].entries[0].Clock.Instant(),
 				}
 			}
@@ -151,7 +149,7 @@ func rolesHeld(a *core.Arrival, people []core.ID) (all []arrivals.NameTeam) {
 func (s *stop) readGuests(f fields) {
 	for _, guest := range f.ids(fieldGuests) {
 		if s.guests[guest] == nil {
-			s.guests[guest] = keptaway.ParseSeen(f[fieldSeen])
+			s.guests[guest] = ParseSeen(f[fieldSeen])
 		}
 	}
 	for word := range strings.FieldsSeq(f[fieldSent]) { // an order is lost if its computer's log is rewritten
@@ -164,10 +162,10 @@ func (s *stop) readGuests(f fields) {
 
 // KeptAwayDuties lists each stop's guests and sends its orders. changed holds the guests whose plans have changed.
 func (Guards) KeptAwayDuties(
-	v command.View, index command.TieIndex, changes *safetyrows.Changes, changed map[core.ID]bool,
+	v command.View, index command.TieIndex, changes *Changes, changed map[core.ID]bool,
 ) ([]core.Draft, error) {
 	everyone := changes.Members || slices.ContainsFunc(changes.Lists, func(k command.SafetyKey) bool {
-		return k.List == safetyrows.Stops || k.List == safetyrows.Merges || k.List == safetyrows.Incidents
+		return k.List == SafetyrowsStops || k.List == Merges || k.List == SafetyrowsIncidents
 	})
 	if !isStaff(v.Actor()) || !everyone && len(changed) == 0 {
 		return nil, nil
@@ -228,7 +226,7 @@ func (d *desk) listGuests(index command.TieIndex, s *stop, ties []command.Tie) {
 		}
 	}
 	for some := range slices.Chunk(guests, guestsInANote) {
-		seen := keptaway.Seen{}
+		seen := Seen{}
 		for _, guest := range some {
 			changes, err := index.Changes(guest)
 			d.found(err)

@@ -9,8 +9,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/keptaway"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"
 )
@@ -62,7 +60,7 @@ func (s *scheme) keepAway(d *markettest.Device, others ...command.Tie) {
 	index := ties{all: []command.Tie{{Guest: s.ada, Person: s.hana.Person, Open: true, Hosted: true, MayGrow: true}}}
 	index.all = append(index.all, others...)
 	for range 5 {
-		drafts, err := safety.Guards{}.KeptAwayDuties(d.View(), index, &safetyrows.Changes{Members: true}, nil)
+		drafts, err := safety.Guards{}.KeptAwayDuties(d.View(), index, &safety.Changes{Members: true}, nil)
 		expect.NoError(s.t, err)
 		if len(drafts) == 0 {
 			return
@@ -74,7 +72,7 @@ func (s *scheme) keepAway(d *markettest.Device, others ...command.Tie) {
 
 func TestAStoppedHostIsKeptFromTheirGuestUntilPlacementsResume(t *testing.T) {
 	s := newScheme(t)
-	orders := func(d *markettest.Device) []keptaway.Order {
+	orders := func(d *markettest.Device) []safety.Order {
 		rule, err := safety.Guards{}.KeptAway(keyHolder{d.View(), s})
 		expect.NoError(t, err)
 		return rule.Orders[s.ada]

@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 )
 
 // KeptFromNotes returns who must not read the notes on the records of one guest or member. A note about a member or

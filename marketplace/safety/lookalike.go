@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/written"
 )
 
 // A stop applies to a member, so it misses a host who is waiting to be added, and anyone who signs up under another name.

@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/house"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // What stops, incidents and approvals make of two records of one member. Stops and incidents keep the record that they
@@ -96,7 +96,7 @@ func (c CarryChecks) Decide(v command.View) ([]core.Draft, error) {
 func (d *desk) homesAt(home place, of, other core.ID) (same []place) {
 	for _, seen := range d.roomsOf(of) {
 		for _, r := range d.roomsOf(other) {
-			if d.houseOf(seen) == home && matches(d.addressOf(seen), d.addressOf(r), house.IsSame) {
+			if d.houseOf(seen) == home && matches(d.addressOf(seen), d.addressOf(r), rooms.IsSame) {
 				same = with(same, d.houseOf(r))
 			}
 		}

@@ -6,11 +6,10 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // oversight says who a lead can turn to when "ask a coordinator" could send them to someone whom a stop covers.
-func (d *desk) oversight() (o safetyrows.Oversight) {
+func (d *desk) oversight() (o Oversight) {
 	var covered []core.ID
 	for _, s := range d.stops().all {
 		covered = with(covered, s.hidden...)

@@ -5,7 +5,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/keptaway"
 )
 
 // refuseUnsafe holds the refusals that a dry run must not see, because a missing button would give away a stop or an incident.
@@ -56,7 +55,7 @@ func (d *desk) refuseMoreNights(room core.ID, lengthens func(*core.Booking) bool
 	orders := d.ordersReceived().Orders
 	for _, b := range r.Bookings {
 		for _, guest := range b.Guests() {
-			if lengthens(b) && slices.ContainsFunc(orders[guest], func(o keptaway.Order) bool { return o.Keeps(d.me) }) {
+			if lengthens(b) && slices.ContainsFunc(orders[guest], func(o Order) bool { return o.Keeps(d.me) }) {
 				return core.Errorf(core.NotAllowed, "The guest’s lead needs to make this change. "+
 					"Send them a message from the booking.")
 			}

@@ -6,8 +6,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/keptaway"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // stop is one decision to stop placements.
@@ -20,8 +18,8 @@ type stop struct {
 	since    core.Instant
 	namesake bool // see stopNamesakes
 
-	guests map[core.ID]keptaway.Seen // whom it protects
-	sent   []string                  // see sendOrder
+	guests map[core.ID]Seen // whom it protects
+	sent   []string         // see sendOrder
 }
 
 // subject returns the person whom a stop is about or, for a room without a private host, the room.
@@ -53,7 +51,7 @@ func (d *desk) stops() *stopList {
 	if !isStaff(d.me) {
 		return &stopList{}
 	}
-	return cached(d, safetyrows.Stops, func() *stopList {
+	return cached(d, SafetyrowsStops, func() *stopList {
 		l := &stopList{people: map[core.ID]bool{}, homes: map[core.ID]bool{}, rooms: map[core.ID]bool{}}
 		for _, t := range d.threads(core.NoteStop, core.ID{}) {
 			switch s := d.readStop(t); {
@@ -88,7 +86,7 @@ func (l *stopList) add(s *stop) {
 }
 
 func (d *desk) readStop(t *thread) *stop {
-	s := &stop{thread: t, guests: map[core.ID]keptaway.Seen{}}
+	s := &stop{thread: t, guests: map[core.ID]Seen{}}
 	for _, x := range t.events {
 		if factOf(x.entries[0]).Open != core.SwitchKept || !d.openEvent(x) || x.fields[fieldAct] != actCover {
 			continue
@@ -263,7 +261,7 @@ func Resumptions(v command.View) ([]Resumption, error) {
 		if !d.isCoordinator() {
 			return nil, nil
 		}
-		for _, e := range slices.Backward(d.listed(safetyrows.Stops, core.ID{})) {
+		for _, e := range slices.Backward(d.listed(SafetyrowsStops, core.ID{})) {
 			if factOf(e).Open != core.SwitchOff {
 				continue
 			}

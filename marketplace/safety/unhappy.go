@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // unhappyDays is how long answers can stay a task and a warning. It bounds what has to be decrypted.
@@ -185,7 +184,7 @@ type contented core.Ref
 
 // complainedOf narrows the recent answers to a few bookings, without folding any room.
 func (d *desk) complainedOf() (bookings []core.ID) {
-	entries, err := d.index.ListedSince(safetyrows.Answers, d.now-unhappyDays*day)
+	entries, err := d.index.ListedSince(SafetyrowsAnswers, d.now-unhappyDays*day)
 	if !d.found(err) || len(entries) == 0 {
 		return nil
 	}

@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/members"
 )
 
@@ -66,19 +65,19 @@ func (d *desk) unheardWarning(org string, people []core.ID) string {
 func (d *desk) hasAnnounced(device core.DeviceID) bool {
 	return cached(d, device, func() bool {
 		return slices.ContainsFunc(append(d.sys.EarlierKeys(device), device), func(key core.DeviceID) bool {
-			return len(d.listed(safetyrows.Updates, core.ID(key[:]))) > 0
+			return len(d.listed(Updates, core.ID(key[:]))) > 0
 		})
 	})
 }
 
 // announce is the duty of a lead's or coordinator's computer. It waits for a new role, some work or a stop, so that merely
 // opening Settle leaves nothing to share.
-func (d *desk) announce(changes *safetyrows.Changes) {
+func (d *desk) announce(changes *Changes) {
 	if d.hasAnnounced(d.me.Device) {
 		return
 	}
 	mayBeStop := changes.Members || len(changes.Lists) > 0
-	if changes.Acted || changes.NewRoles || mayBeStop && len(d.listed(safetyrows.Stops, core.ID{})) > 0 {
+	if changes.Acted || changes.NewRoles || mayBeStop && len(d.listed(SafetyrowsStops, core.ID{})) > 0 {
 		d.drafts = append(d.drafts, core.Draft{Fact: &core.DeviceUpdated{}})
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/internal/mailfile"
+	"settle.example/settle/internal/mailfile"
 )
 
 // Attachment is a file that came with an offer.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // The questions that a blank offer leaves for the sender to answer.
@@ -30,7 +30,7 @@ func BlankHelp(to, trust string, kind core.OfferKind) Email {
 }
 
 func blankForm(asked []string, trust string, answered ...string) string {
-	lines := []string{firstLine, askTrust + ": " + plain(mailto.Plain(trust))}
+	lines := []string{firstLine, askTrust + ": " + plain(email.Plain(trust))}
 	for _, q := range asked {
 		lines = append(lines, q+": ")
 	}
@@ -66,6 +66,6 @@ func (r *Row) combine(other Row) bool {
 
 // Mailbox returns the address that a trust has entered for offers, or nothing.
 func Mailbox(words command.Words, org string) string {
-	address, _ := command.CheckEmail(mailto.Address(words.Current(org, "mailbox", command.English).Text))
+	address, _ := command.CheckEmail(email.Address(words.Current(org, "mailbox", command.English).Text))
 	return address
 }

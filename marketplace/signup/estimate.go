@@ -5,13 +5,13 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/region"
-	"settle.example/settle/marketplace/rents"
-	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/rooms/offering"
 )
 
 const enterPostcode = "Enter a postcode, like GU2 7XX, or its first part."
@@ -38,7 +38,7 @@ func EstimateFor(ref *assets.Reference, postcode string, today core.Date) (Estim
 			"homes in England. Ask your trust whether you can host. You can still offer other help.", outcode)
 	}
 	area, doubt, err := region.AreaFor(ref, outcode, "")
-	first := rents.FirstCap(ref, today)
+	first := rentcap.FirstCap(ref, today)
 	policy := core.Cap{Percent: first.Percent, From: first.From, Services: first.Services, Areas: map[string]core.CapArea{}}
 	for _, a := range first.Areas {
 		policy.Areas[a.Area] = a
@@ -92,5 +92,5 @@ func (e Estimate) WarningFor(o Offer) string {
 func Hosting(core.Date) (involves string, needs []string) {
 	return "You let a furnished room to a new colleague from overseas while they look for a home. " +
 			"You choose the dates, and you can accept or decline each request.",
-		roomoffer.Needed()
+		offering.Needed()
 }

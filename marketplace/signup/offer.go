@@ -13,10 +13,10 @@ import (
 	"unicode"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/email"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/mailto"
-	"settle.example/settle/marketplace/written"
 )
 
 // The email's questions are the headings of a sign-up form. Emails outlive versions, so never reword one.
@@ -169,7 +169,7 @@ func day(d core.Date) string {
 
 // Link returns a mailto link (RFC 6068).
 func (e Email) Link() *url.URL {
-	link, _ := url.Parse(mailto.Link(e.To, e.Subject, e.Body)) // every part is escaped
+	link, _ := url.Parse(email.Link(e.To, e.Subject, e.Body)) // every part is escaped
 	return link
 }
 

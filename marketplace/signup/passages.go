@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/internal/mailfile"
+	"settle.example/settle/internal/mailfile"
 )
 
 // form is the questions and answers of one offer, which may be blank.

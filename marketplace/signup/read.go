@@ -7,9 +7,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"settle.example/settle/internal/mailfile"
 	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/mailfile"
 )
 
 // Limits on what is read.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/mailfile"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/mailfile"
-	"settle.example/settle/marketplace/written"
 )
 
 // writer is someone who has made an offer, with the other lines that they wrote.

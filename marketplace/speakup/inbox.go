@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/speakup/letterrows"
 )
 
 // Inbox reads and answers the concerns that a code or a guardian's computer opens. It holds keys, in memory only, so drop

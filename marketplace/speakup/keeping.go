@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/speakup/letterrows"
 )
 
 // Every letter expires after 366 days, but a concern is kept while it is open, and for 366 days after its last letter.

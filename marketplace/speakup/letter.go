@@ -12,8 +12,8 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/speakup/letterrows"
 )
 
 // letterKind is the sealed kind of every letter about a concern.

@@ -10,10 +10,10 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
+	"settle.example/settle/marketplace/speakup/letterrows"
 )
 
 // The people. Each guardian starts with one computer, which has the same number.

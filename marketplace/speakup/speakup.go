@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/speakup/letterrows"
 )
 
 // Source is what this package needs of the store.

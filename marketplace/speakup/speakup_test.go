@@ -12,8 +12,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/speakup/letterrows"
 )
 
 func TestACodeShowsEveryWrongLetter(t *testing.T) {

@@ -5,22 +5,22 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 func TestNightsFreedWhileTheirKeeperIsAwayCanBeBooked(t *testing.T) {
 	c := newCovering(t)
-	request := bookings.RequestBooking{Room: c.room, Arrivals: []core.ID{arrival(t, c.sue, c.clock, "RA2")}, Dates: c.nights(0, 28)}
+	request := bookings.RequestBooking{Room: c.room, Arrivals: []core.ID{theArrival(t, c.sue, c.clock, "RA2")}, Dates: c.nights(0, 28)}
 	booking := do(t, c.sue, request).Began[0]
 	do(t, c.sue, bookings.AcceptBooking{Booking: booking})
 	do(t, c.sue, bookings.ConfirmBooking{Booking: booking})

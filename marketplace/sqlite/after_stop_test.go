@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
@@ -16,8 +15,8 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -83,7 +82,7 @@ func TestALeadCanKeepTheNextBedOffAStoppedHostsDisk(t *testing.T) {
 	k.movesIn()
 	warned := func(s *sqlite.Store) bool {
 		hits := sure(s.FindRooms(t.Context(), core.RoomSearch{For: []core.ID{k.guest}}))
-		return slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return h.Findings.Has(fit.Traceable) })
+		return slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return h.Findings.Has(rooms.Traceable) })
 	}
 	expect.Equal(t, warned(k.lead), false)
 	k.stop()
@@ -124,7 +123,7 @@ func TestAPastoralContactReportsAndTheGuestIsNotErasedMeanwhile(t *testing.T) {
 func TestErasingOneSharerKeepsTheOthersAnswers(t *testing.T) {
 	k := newKeeping(t, core.RoleHost)
 	k.do(k.newHost, rooms.ChangeRoom{Room: k.newRoom, Facts: core.RoomFacts{Guests: 2}, Was: &rooms.RoomDetail{}})
-	bea := arrival(t, k.lead, k.c, "RXX")
+	bea := theArrival(t, k.lead, k.c, "RXX")
 	booking := k.do(k.lead, bookings.RequestBooking{Room: k.newRoom, Arrivals: []core.ID{k.guest, bea}, Dates: k.dates})
 	k.do(k.newHost, bookings.AcceptBooking{Booking: booking})
 	k.do(k.lead, bookings.ConfirmBooking{Booking: booking})
@@ -179,7 +178,7 @@ func TestAReplacedDataFileIsDeletedAfterAnErasureOr30Days(t *testing.T) {
 	do(t, s, safety.StopPlacements{Subject: host})
 	do(t, s, safety.ResumePlacements{Subject: host, Note: "Stopped by mistake."})
 	expect.Equal(t, left(), []string{recent, afterErasure})
-	do(t, s, amend.EraseSubject{Subject: arrival(t, s, c, "RA2")})
+	do(t, s, amend.EraseSubject{Subject: theArrival(t, s, c, "RA2")})
 	expect.Equal(t, left(), []string{afterErasure})
 }
 

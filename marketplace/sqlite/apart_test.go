@@ -23,7 +23,7 @@ func TestTwoComputersOneArrival(t *testing.T) {
 	other := invite(t, founder, c, t.TempDir(), "Ann Lee", "RA2", core.RoleLead)
 	even(t, founder, other)
 	even(t, founder, other)
-	id := arrival(t, founder, c, "RA2")
+	id := theArrival(t, founder, c, "RA2")
 	even(t, founder, other)
 	stood, err := founder.ArrivalDetail(ctx, id)
 	if err != nil {

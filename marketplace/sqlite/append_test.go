@@ -24,8 +24,8 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// history lets people of two trusts, on several devices, some of them offline for a while, do what people do.
-func history(w *markettest.World, random *rand.Rand, acts int) {
+// theHistory lets people of two trusts, on several devices, some of them offline for a while, do what people do.
+func theHistory(w *markettest.World, random *rand.Rand, acts int) {
 	host := w.Join("Siân Rees", "RA2", core.RoleHost)
 	lead := w.Join("Tom Price", "RXX", core.RoleLead)
 	helper := w.Join("Ann Lee", "RXX", core.RoleVolunteer)
@@ -94,7 +94,7 @@ func TestRaceDigestIsTheSameWhateverTheOrder(t *testing.T) {
 		round++
 		seed := rapid.Uint64().Draw(rt, "seed")
 		l := newLogs(rt, filepath.Join(dir, fmt.Sprint(round)), false)
-		history(l.world, rand.New(rand.NewPCG(seed, 1)), rapid.IntRange(1, 60).Draw(rt, "acts"))
+		theHistory(l.world, rand.New(rand.NewPCG(seed, 1)), rapid.IntRange(1, 60).Draw(rt, "acts"))
 		l.take()
 		var digests [3]string
 		for i := range digests {

@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/today"
 )
 
 func hasMoved(a *core.Arrival) bool {
@@ -53,13 +53,13 @@ func (x helpIndex) LandingElsewhere(at []core.Instant) (all []command.OtherLandi
 }
 
 // readMoves reads the arrivals who are waiting to move, and those who have moved to the user's trusts and have no lead.
-func (a *asking) readMoves(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readMoves(ctx context.Context, rows *today.Rows) (err error) {
 	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
 	rows.Moved, err = a.ids(ctx, `SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival
 		WHERE NOT a.closed AND (m.asked_for <> '' OR a.lead IS NULL AND a.org IN `+myTrusts+` AND max(m.at, a.at) > ?3)
-		ORDER BY a.at, a.id`, a.withAffairs(ctx, a.now-taskrows.NewsDays*day)...)
+		ORDER BY a.at, a.id`, a.withAffairs(ctx, a.now-today.NewsDays*day)...)
 	if err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ const namesCompared = 120
 
 // readExpectedTwice finds people with one name and landing time, at two trusts or from two computers. A single
 // computer notices this as it adds them. Only a coordinator can read the names at two trusts.
-func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readExpectedTwice(ctx context.Context, rows *today.Rows) error {
 	type candidate struct {
 		id   core.ID
 		org  string

@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -40,7 +40,7 @@ func (p *move) imports(by *sqlite.Store, ref, org, lands string) *intake.Plan {
 	o.Answers = p.answers()
 	list := "ref,given_name,family_name,arrival_local,nights_wanted,profession,trust_ods\n" +
 		fmt.Sprintf("%s,Bisi,Elsewhere,%s %s,30,Nurse,%s\n", ref, p.dates.From, lands, org)
-	plan := sure(intake.Arrivals(p.t.Context(), by, p.table(list), o))
+	plan := sure(intake.IntakeArrivals(p.t.Context(), by, p.table(list), o))
 	sure(plan.Apply(p.t.Context(), by, nil))
 	return plan
 }

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"runtime"
 
-	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -85,7 +85,7 @@ func saveBackup(file string, pages io.Reader, readers []identity.Recipient) erro
 	}
 	err := writeBackup(part, pages, readers)
 	if err == nil {
-		err = rename.RetryOrCopy(part, file)
+		err = disk.RetryOrCopy(part, file)
 	}
 	if err != nil {
 		return errors.Join(err, removeIfExists(part))

@@ -8,9 +8,9 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // BenchmarkMatch proposes for 240 arrivals on 120 flights. Each of 1,000 volunteers has a profile and both kinds of offer.

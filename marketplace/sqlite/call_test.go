@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -37,7 +37,7 @@ func newCalling(t *testing.T) *calling {
 	for cell := range int32(4) {
 		p.rooms = append(p.rooms, live(t, p.host, p.c, 2+2*cell))
 	}
-	p.guest = arrival(t, p.lead, p.c, "RXX")
+	p.guest = theArrival(t, p.lead, p.c, "RXX")
 	p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Facts.Site = "RA201" })
 	p.dates = core.Range{From: core.DateOf(p.c.now) + 35, To: core.DateOf(p.c.now) + 63}
 	p.sent = p.propose(p.lead, "RXX")
@@ -86,7 +86,7 @@ func (p *calling) share(friendFirst bool) (friend core.ID) {
 	p.do(p.lead, bookings.StopCalls{Arrival: p.guest})
 	home := p.do(p.host, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane"})
 	p.rooms = append(p.rooms, p.do(p.host, room(func(l *rooms.ListRoom) { l.Facts.Home, l.Facts.Guests = home, 2 })))
-	friend = arrival(p.t, p.lead, p.c, "RXX")
+	friend = theArrival(p.t, p.lead, p.c, "RXX")
 	both := []core.ID{p.guest, friend}
 	if friendFirst {
 		slices.Reverse(both)
@@ -194,7 +194,7 @@ var callings = map[string]func(*calling){
 		p.stands(other, "0 declined, 1 requested")
 	},
 	"two trusts ask for one room, cut off from each other": func(p *calling) {
-		arrival(p.t, p.founder, p.c, "RA2")
+		theArrival(p.t, p.founder, p.c, "RA2")
 		rival := p.propose(p.founder, "RA2").Commands[0].(bookings.CallHosts)
 		rival.Rooms = p.rooms[:3]
 		won := do(p.t, p.founder, rival).Began[1]
@@ -204,7 +204,7 @@ var callings = map[string]func(*calling){
 		p.reads(p.lead, "The room requested for Adaeze Nwosu has been taken by someone else")
 	},
 	"a reserve that is asked for somebody else is left to them": func(p *calling) {
-		p.do(p.founder, bookings.RequestBooking{Room: p.rooms[1], Arrivals: []core.ID{arrival(p.t, p.founder, p.c, "RA2")}, Dates: p.dates})
+		p.do(p.founder, bookings.RequestBooking{Room: p.rooms[1], Arrivals: []core.ID{theArrival(p.t, p.founder, p.c, "RA2")}, Dates: p.dates})
 		p.do(p.host, bookings.DeclineBooking{Booking: p.request(0).Booking})
 		p.stands(p.host, "0 declined, 2 requested")
 	},

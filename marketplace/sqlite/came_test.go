@@ -38,11 +38,11 @@ func TestARemovalTakesNothingThatOthersHeld(t *testing.T) {
 			even(t, node, lead)
 			even(t, node, registrar)
 			at.now = at.now.Add(3 * time.Hour)
-			arrival(t, lead, at, "RA2")
-			arrival(t, lead, at, "RA2")
+			theArrival(t, lead, at, "RA2")
+			theArrival(t, lead, at, "RA2")
 			carry(t, lead, node)
 			at.now = at.now.Add(2 * time.Hour)
-			arrival(t, lead, at, "RA2")
+			theArrival(t, lead, at, "RA2")
 			carry(t, lead, node)
 			remove := members.RevokeDevice{Device: lead.Device(), Reason: core.ReasonLost}
 			if c.since > 0 {
@@ -58,7 +58,7 @@ func TestARemovalTakesNothingThatOthersHeld(t *testing.T) {
 			if n := countArrivals(t, node); n != c.want {
 				t.Errorf("of three newcomers %d are there as the removal comes, not %d", n, c.want)
 			}
-			arrival(t, lead, at, "RA2") // by whoever has the laptop
+			theArrival(t, lead, at, "RA2") // by whoever has the laptop
 			carry(t, lead, node)
 			even(t, node, registrar)
 			expect.Equal(t, digest(t, registrar), digest(t, node))

@@ -8,20 +8,20 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/leaver"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/leaver"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/notice"
-	arrivalpack "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -38,18 +38,18 @@ func oneBed(t *testing.T) (p *twice, booking core.ID) {
 	p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonOther})
 	booking = p.book(p.founder, p.sameRoom)
 	p.merge()
-	p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
+	p.do(p.founder, merge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
 	return p, booking
 }
 
 func TestAHostCanKeepTheListingThatWasImportedForThem(t *testing.T) {
 	p := newTwice(t)
 	p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonOther})
-	p.do(p.founder, membermerge.Merge{Keep: sure(p.host.Me(t.Context())).Person, Duplicate: p.again})
+	p.do(p.founder, merge.Merge{Keep: sure(p.host.Me(t.Context())).Person, Duplicate: p.again})
 	laptop := p.anotherLaptop()
 	asked := p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: p.dates})
 	even(t, p.founder, laptop)
-	do(t, laptop, membermerge.KeepListing{Keep: p.sameRoom, Other: p.room})
+	do(t, laptop, merge.KeepListing{Keep: p.sameRoom, Other: p.room})
 	p.do(p.host, bookings.AcceptBooking{Booking: asked}) // before hearing of that
 	even(t, p.founder, laptop)
 	expect.Len(t, p.listing(p.sameRoom).Blocks, 1)
@@ -64,7 +64,7 @@ func TestTwoListingsOfOneBedShareACalendar(t *testing.T) {
 	p.do(p.founder, bookings.AnswerChange{Booking: booking, Agree: true})
 	expect.Equal(t, p.listing(p.ownRoom).Blocks, []core.Block{{Range: longer}})
 
-	next := bookings.RequestBooking{Room: p.ownRoom, Arrivals: []core.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: core.Range{From: longer.To, To: longer.To + 28}}
+	next := bookings.RequestBooking{Room: p.ownRoom, Arrivals: []core.ID{theArrival(t, p.lead, p.c, "RXX")}, Dates: core.Range{From: longer.To, To: longer.To + 28}}
 	p.do(p.founder, bookings.AcceptBooking{Booking: p.do(p.lead, next)})
 	p.refuses(p.lead, bookings.ProposeChange{Booking: booking, Dates: core.Range{From: longer.From, To: longer.To + 1}}, "This bed has 2 listings")
 
@@ -78,7 +78,7 @@ func (p *twice) promiseBedTwice(booking core.ID, local *sqlite.Store) (second co
 	p.do(p.lead, bookings.ProposeChange{Booking: booking, Dates: core.Range{From: p.dates.From, To: extra.To}})
 	even(t, p.founder, local)
 	do(t, local, bookings.AnswerChange{Booking: booking, Agree: true})
-	second = p.do(p.lead, bookings.RequestBooking{Room: p.ownRoom, Arrivals: []core.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: extra})
+	second = p.do(p.lead, bookings.RequestBooking{Room: p.ownRoom, Arrivals: []core.ID{theArrival(t, p.lead, p.c, "RXX")}, Dates: extra})
 	p.do(p.founder, bookings.AcceptBooking{Booking: second})
 	evenAll(t, p.founder, local, p.lead)
 	return second
@@ -98,13 +98,13 @@ func TestTheKeeperRefusesAGuestWhoWasAcceptedOfflineInTheOtherListing(t *testing
 	p := newTwice(t)
 	local := p.localLead()
 	ask := func(room core.ID) core.ID {
-		return p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
+		return p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{theArrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
 	}
 	first, second := ask(p.ownRoom), ask(p.sameRoom)
 	even(t, p.founder, local)
 	do(t, local, bookings.AcceptBooking{Booking: second})
 	p.merge()
-	p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
+	p.do(p.founder, merge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
 	p.do(p.founder, bookings.AcceptBooking{Booking: first})
 	evenAll(t, p.founder, local, p.lead)
 	expect.Equal(t, sure(p.lead.BookingDetail(t.Context(), second)).State, core.StateDeclined)
@@ -124,7 +124,7 @@ func TestLeadsHearOfTwoGuestsInAMergedBed(t *testing.T) {
 func TestListingsThatMayBeOneBedAreNotBothSuggested(t *testing.T) {
 	p := newTwice(t)
 	p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonOther})
-	second := []core.ID{arrival(t, p.lead, p.c, "RXX")}
+	second := []core.ID{theArrival(t, p.lead, p.c, "RXX")}
 	p.merge()
 	isDoubted := func(r cohort.Room) bool { return slices.ContainsFunc(r.MaybeTaken, p.dates.Overlaps) }
 	expect.Equal(t, slices.ContainsFunc(sure(p.lead.Market(t.Context())).Rooms, isDoubted), true)
@@ -292,10 +292,10 @@ func TestPastHelpIsConfirmedOnTheVolunteersComputer(t *testing.T) {
 
 // pack returns the guest's pack, and whether the lead is warned that it shows 2 rooms at once.
 func (p *plan) pack() (page string, twice bool) {
-	made := sure(arrivalpack.Read(p.t.Context(), p.lead, p.guest, p.c.now))
+	made := sure(pack.Read(p.t.Context(), p.lead, p.guest, p.c.now))
 	var text strings.Builder
 	expect.NoError(p.t, made.WriteHTML(&text))
-	return text.String(), slices.ContainsFunc(made.Missing(), func(x arrivalpack.Missing) bool { return x.Label == "2 rooms booked" })
+	return text.String(), slices.ContainsFunc(made.Missing(), func(x pack.Missing) bool { return x.Label == "2 rooms booked" })
 }
 
 func TestAGuestWhoHasMovedIsListedInTheirNewRoom(t *testing.T) {
@@ -333,7 +333,7 @@ func TestAHostHearsOfAChangeToAGuestsOwnTerms(t *testing.T) {
 	trust, guest := core.PaymentTerms{Payer: core.PayerTrust}, core.PaymentTerms{Payer: core.PayerGuest}
 	for name, book := range map[string]func(*plan) core.ID{
 		"from a list": func(p *plan) core.ID {
-			p.guest = arrival(p.t, p.lead, p.c, "RXX")
+			p.guest = theArrival(p.t, p.lead, p.c, "RXX")
 			p.do(p.lead, payment.Set{Arrival: p.guest, Terms: trust})
 			return p.book(p.host, live(p.t, p.host, p.c, 0))
 		},
@@ -394,7 +394,7 @@ func TestNobodyWaitsForNightsThatSomeoneElseHas(t *testing.T) {
 	p := newPlan(t)
 	ask := func() core.ID {
 		nights := core.Range{From: p.dates.To + 7, To: p.dates.To + 35}
-		return p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: nights})
+		return p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{theArrival(t, p.lead, p.c, "RXX")}, Dates: nights})
 	}
 	first, second := ask(), ask()
 	p.reads(p.host, "clash with another request")
@@ -458,10 +458,10 @@ func TestListingsThatAlreadyClashAreStillOneBed(t *testing.T) {
 	p := newTwice(t)
 	p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonOther})
 	p.book(p.founder, p.sameRoom)
-	second := p.do(p.lead, bookings.RequestBooking{Room: p.ownRoom, Arrivals: []core.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
+	second := p.do(p.lead, bookings.RequestBooking{Room: p.ownRoom, Arrivals: []core.ID{theArrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
 	p.do(p.founder, bookings.AcceptBooking{Booking: second})
 	p.merge()
-	p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
+	p.do(p.founder, merge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
 	p.reads(p.lead, "This bed is listed twice")
 	p.refuses(p.lead, bookings.ConfirmBooking{Booking: second}, "This bed has 2 listings")
 	p.do(p.lead, bookings.WithdrawBooking{Booking: second})
@@ -502,7 +502,7 @@ func TestLeadsHearOfGuestsConfirmedBeforeAMergeInWhatMayBeOneBed(t *testing.T) {
 	p := newTwice(t)
 	p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonOther})
 	p.book(p.founder, p.sameRoom)
-	second := p.do(p.lead, bookings.RequestBooking{Room: p.ownRoom, Arrivals: []core.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
+	second := p.do(p.lead, bookings.RequestBooking{Room: p.ownRoom, Arrivals: []core.ID{theArrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
 	p.do(p.founder, bookings.AcceptBooking{Booking: second})
 	p.do(p.lead, bookings.ConfirmBooking{Booking: second})
 	p.merge()
@@ -518,7 +518,7 @@ func TestALeadsFirstWorkAtANewTrustStays(t *testing.T) {
 	p := newPlan(t)
 	do(t, p.founder, members.ChangeRoles{Person: sure(p.lead.Me(t.Context())).Person, Org: "RTP", Roles: core.RoleLead})
 	even(t, p.founder, p.lead)
-	guest := arrival(t, p.lead, p.c, "RTP")
+	guest := theArrival(t, p.lead, p.c, "RTP")
 	p.meet() // by the others' clocks, no time has passed since the change
 	// They look again at what they held whenever anyone's roles change.
 	p.do(p.founder, members.ChangeRoles{Person: sure(p.host.Me(t.Context())).Person, Org: "RA2", Roles: core.RoleHost})

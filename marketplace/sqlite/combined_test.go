@@ -5,17 +5,17 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
@@ -115,7 +115,7 @@ func TestAGuestsPageSaysHowToReachTheComputerWithTheCalendar(t *testing.T) {
 	expect.Contains(t, textIn(p.page(p.lead).Tasks), "Ask Siân Rees to open Settle.")
 
 	held := map[oplog.DeviceID][]sqlite.Held{oplog.DeviceID(p.founder.Device()): nil}
-	expect.NoError(t, p.lead.NoteReceipts(t.Context(), delivery.Hand, p.c.now, held))
+	expect.NoError(t, p.lead.NoteReceipts(t.Context(), computer.Hand, p.c.now, held))
 	expect.Contains(t, textIn(p.page(p.lead).Tasks), "Send Siân Rees a transfer file")
 }
 
@@ -124,7 +124,7 @@ func TestAGuestsOwnPayerOutlastsAMergeAndIsOnlyShownToHerHost(t *testing.T) {
 		p := newPlan(t)
 		p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Side: core.SideGuest, Reason: core.ReasonPlansChanged})
 		p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: core.PaymentTerms{Payer: core.PayerTrust}})
-		records := []core.ID{arrival(t, p.lead, p.c, "RXX"), arrival(t, p.lead, p.c, "RXX")}
+		records := []core.ID{theArrival(t, p.lead, p.c, "RXX"), theArrival(t, p.lead, p.c, "RXX")}
 		p.do(p.lead, payment.Set{Arrival: records[listedFirst], Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 		expect.Len(t, valuesIn[core.GuestPayerSet](sure(p.host.PaymentFacts(t.Context(), "RXX"))), 0)
 
@@ -141,11 +141,11 @@ func TestAGuestsOwnPayerOutlastsAMergeAndIsOnlyShownToHerHost(t *testing.T) {
 func TestADriverWhoseLastComputerLeftTakesHerMergedRecordWithHer(t *testing.T) {
 	for reason, hasDriver := range map[core.Reason]bool{core.ReasonLost: true, core.ReasonLeft: false} {
 		p := newPlan(t)
-		guest := arrival(t, p.lead, p.c, "RXX")
+		guest := theArrival(t, p.lead, p.c, "RXX")
 		listed := core.PersonOf(do(t, p.founder, imports.ImportPerson{Name: "Sian Rees", Org: "RA2", Roles: core.RoleVolunteer}).Refs[0])
 		offer := p.do(p.founder, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Volunteer: listed, Org: "RA2", Capacity: 1}})
 		p.do(p.founder, volunteers.AnswerPairing{Pairing: p.do(p.lead, volunteers.AskVolunteer{Offer: offer, Arrival: guest}), Accept: true})
-		p.do(p.founder, membermerge.Merge{Keep: sure(p.host.Me(t.Context())).Person, Duplicate: listed})
+		p.do(p.founder, merge.Merge{Keep: sure(p.host.Me(t.Context())).Person, Duplicate: listed})
 		do(t, p.founder, members.RevokeDevice{Device: p.host.Device(), Reason: reason})
 		even(t, p.founder, p.lead)
 		expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), guest)).PickupGap.Kind == 0, hasDriver, reason)
@@ -154,7 +154,7 @@ func TestADriverWhoseLastComputerLeftTakesHerMergedRecordWithHer(t *testing.T) {
 
 func TestAListTellsAnOwnHomeFromAHotel(t *testing.T) {
 	s, c := found(t, func(f *sqlite.Founding) { f.Roles |= core.RoleLead })
-	atHome, inHotel := arrival(t, s, c, "RXX"), arrival(t, s, c, "RXX")
+	atHome, inHotel := theArrival(t, s, c, "RXX"), theArrival(t, s, c, "RXX")
 	do(t, s, arrivals.RecordOwnHome{Arrival: atHome})
 	do(t, s, arrivals.Arrange{Arrival: inHotel, Gap: core.GapBed})
 	rows := sure(s.Arrivals(t.Context(), guests.ArrivalFilter{}))

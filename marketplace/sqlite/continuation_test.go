@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/phonecall"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
@@ -99,7 +99,7 @@ func TestCorrectingAMovePreviewsWhatIsThenOwed(t *testing.T) {
 	o.do(bookings.MoveBooking{Booking: o.first, To: next})
 	o.do(bookings.MarkArrived{Booking: next})
 	earlier := bookings.CorrectBooking{Booking: next, Dates: o.after(7)}
-	preview := sure(correction.Load(t.Context(), o.store, earlier, o.pay(next)))
+	preview := sure(phonecall.Load(t.Context(), o.store, earlier, o.pay(next)))
 	expect.Contains(t, strings.Join(preview.Cautions, " "), "another booking in another room")
 	expect.Equal(t, preview.After.Guest, preview.Before.Guest)
 	o.do(earlier)

@@ -75,7 +75,7 @@ func (c *covering) try(s *sqlite.Store, command command.Command) (command.Receip
 }
 
 func (c *covering) book(s *sqlite.Store, dates core.Range) core.ID {
-	asked, ok := c.try(s, bookings.RequestBooking{Room: c.room, Arrivals: []core.ID{arrival(c, s, c.clock, "RA2")}, Dates: dates})
+	asked, ok := c.try(s, bookings.RequestBooking{Room: c.room, Arrivals: []core.ID{theArrival(c, s, c.clock, "RA2")}, Dates: dates})
 	if !ok {
 		return core.ID{}
 	}

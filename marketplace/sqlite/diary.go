@@ -3,11 +3,11 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -215,7 +215,7 @@ func (x helpIndex) HostsOf(rooms []core.ID) ([]core.ID, error) {
 		ORDER BY j.key`, list(rooms))
 }
 
-func (a *asking) readReminders(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readReminders(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Reminders, err = diary.Due(trialView{ctx, a})
 	return err
 }

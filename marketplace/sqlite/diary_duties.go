@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/sync/oplog"
 )
 

@@ -4,15 +4,15 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -100,7 +100,7 @@ func TestDiaryFollowsAMergeAndExpires(t *testing.T) {
 	k.do(k.coordinator, amend.SetRetention{Org: "RXX", Days: core.MinRetention})
 	twin := core.PersonOf(do(t, k.coordinator, members.InvitePerson{Name: "H Host", Org: "RXX", Roles: core.RoleHost}).Refs[0])
 	note := k.do(k.coordinator, diary.Add{About: twin, Text: "Phoned about rent"})
-	k.do(k.coordinator, membermerge.Merge{Keep: hana, Duplicate: twin})
+	k.do(k.coordinator, merge.Merge{Keep: hana, Duplicate: twin})
 	expect.Len(t, notesOn(t, k.hana, twin), 0)
 
 	until := notesOn(t, k.lead, hana)[0].KeptUntil
@@ -120,7 +120,7 @@ func TestDiarySurvivesACopiedFolder(t *testing.T) {
 	even(t, founder, lead)
 	one, two, shared := twins(t, lead, dir, c)
 	for _, s := range []*sqlite.Store{one, two} {
-		note := do(t, s, diary.Add{About: arrival(t, s, c, "RA2"), Text: "Saxophone"}).Began[0]
+		note := do(t, s, diary.Add{About: theArrival(t, s, c, "RA2"), Text: "Saxophone"}).Began[0]
 		do(t, s, diary.MarkDone{Note: note})
 	}
 	everywhere(t, one, two, shared, founder)

@@ -5,14 +5,14 @@ import (
 	"context"
 	"errors"
 
-	"settle.example/settle/internal/outbox"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/sync/identity"
 )
 
@@ -71,7 +71,7 @@ func (s *Store) do(ctx context.Context, c command.Command, last func(*tx, comman
 		return command.Receipt{}, err
 	}
 	if tick, ok := c.(arrivals.TickStep); ok && tick.Step == core.StepPack && tick.State == core.StepDone {
-		outbox.Remove(s.dir, tick.Arrival.String())
+		disk.Remove(s.dir, tick.Arrival.String())
 	}
 	if len(done.broken) > 0 {
 		r.Broke = s.describeBroken(ctx, s.shownPlans(ctx, done.broken))

@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -33,6 +33,6 @@ func TestAGuestInAnUnpublishedRoomHasAPackAndRent(t *testing.T) {
 	}}))
 	evenAll(t, lead, host)
 	expect.Len(t, sure(payment.ReadMonth(ctx, lead, "RA2", today, today)).Hosts, 1)
-	_, err = packs.Read(ctx, lead, guest, clock.now)
+	_, err = pack.Read(ctx, lead, guest, clock.now)
 	expect.NoError(t, err)
 }

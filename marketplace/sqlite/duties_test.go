@@ -4,12 +4,12 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -82,7 +82,7 @@ func TestNobodyElseGetsTheNightsThatAnUndoingWaitsFor(t *testing.T) {
 	expect.Equal(t, offered(), []bool{true, true})
 	w.do(w.lead, bookings.UndoDeparture{Booking: w.booking})
 	expect.Equal(t, offered(), []bool{false, false})
-	other := arrival(t, w.lead, w.c, "RA2")
+	other := theArrival(t, w.lead, w.c, "RA2")
 	refused(request(other))
 	w.do(w.lead, bookings.WithdrawBooking{Booking: w.do(w.lead, request(w.guest))}) // she can ask for her own bed
 
@@ -100,6 +100,6 @@ func TestNobodyElseGetsTheNightsThatAnUndoingWaitsFor(t *testing.T) {
 	refused(bookings.ConfirmBooking{Booking: second})
 
 	room := sure(w.lead.RoomDetail(ctx, w.room))
-	expect.Equal(t, bookings.RoomDetailPlacement(&room, w.released, core.InstantOf(w.c.now)).Check(fit.Reopening), fit.Reopening)
-	expect.Equal(t, bookings.RoomDetailPlacement(&room, w.released, core.InstantOf(w.c.now.Add(15*24*time.Hour))).Check(fit.Reopening), 0)
+	expect.Equal(t, bookings.RoomDetailPlacement(&room, w.released, core.InstantOf(w.c.now)).Check(rooms.Reopening), rooms.Reopening)
+	expect.Equal(t, bookings.RoomDetailPlacement(&room, w.released, core.InstantOf(w.c.now.Add(15*24*time.Hour))).Check(rooms.Reopening), 0)
 }

@@ -3,11 +3,11 @@ package sqlite_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/core"
-	arrivalpack "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/today"
@@ -18,7 +18,7 @@ func (p *mailing) guestPaysInAdvance() {
 }
 
 func (p *mailing) guideText() string {
-	return textIn(sure(arrivalpack.Read(ctx, p.lead, p.guest, p.c.now)).Document())
+	return textIn(sure(pack.Read(ctx, p.lead, p.guest, p.c.now)).Document())
 }
 
 func (p *mailing) callTasks() string { return shown(p.t, p.lead, today.Query{Kind: "telephone"}) }

@@ -70,7 +70,7 @@ func TestErasedByRequest(t *testing.T) {
 	even(t, founder, host)
 	room := live(t, host, c, 0)
 	even(t, founder, host)
-	guest, other := arrival(t, founder, c, "RA2"), arrival(t, founder, c, "RA2")
+	guest, other := theArrival(t, founder, c, "RA2"), theArrival(t, founder, c, "RA2")
 	from := core.DateOf(c.now) + 40
 	booking := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: core.Range{From: from, To: from + 9}}).Began[0]
 	do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{other}, Dates: core.Range{From: from + 20, To: from + 29}})
@@ -211,7 +211,7 @@ func TestWhoMayErase(t *testing.T) {
 	founder, c := found(t)
 	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
-	guest := arrival(t, founder, c, "RA2")
+	guest := theArrival(t, founder, c, "RA2")
 	even(t, founder, host)
 	parts := len(kept(t, founder))
 	var founded core.Ref

@@ -25,12 +25,12 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/notice"
-	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/notice/reply"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
@@ -232,7 +232,7 @@ func (b *postbag) postDraft(step string, n notice.Notice) {
 }
 
 func (b *postbag) postPack(wants ...string) {
-	pack := sure(packs.Read(b.t.Context(), b.lead, b.guest, b.c.now))
+	thePack := sure(pack.Read(b.t.Context(), b.lead, b.guest, b.c.now))
 	var file bytes.Buffer
 	onlyDraft := func(_ context.Context, path, _ string, write func(io.Writer) error) error {
 		if filepath.Ext(path) != ".eml" {
@@ -240,7 +240,7 @@ func (b *postbag) postPack(wants ...string) {
 		}
 		return write(&file)
 	}
-	sure(packs.Folder{Path: b.t.TempDir(), Web: true, Drafts: true, Write: onlyDraft}.Save(b.t.Context(), []packs.Member{pack.WithGaps()}))
+	sure(pack.Folder{Path: b.t.TempDir(), Web: true, Drafts: true, Write: onlyDraft}.Save(b.t.Context(), []pack.Member{thePack.WithGaps()}))
 	draft := sure(mail.CreateReader(&file))
 	part := func() string {
 		return strings.ReplaceAll(string(sure(io.ReadAll(sure(draft.NextPart()).Body))), "\r", "")
@@ -251,7 +251,7 @@ func (b *postbag) postPack(wants ...string) {
 	}
 	expect.Lacks(b.t, e.text, "Priya")
 	b.keep(e)
-	b.do(b.lead, pack.MarkSent())
+	b.do(b.lead, thePack.MarkSent())
 }
 
 var (

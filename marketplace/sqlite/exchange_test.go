@@ -139,7 +139,7 @@ func TestJoinAndExchange(t *testing.T) {
 
 func TestAppendTakesWhatIsGood(t *testing.T) {
 	l := newLogs(t, t.TempDir(), false)
-	history(l.world, rand.New(rand.NewPCG(3, 3)), 40)
+	theHistory(l.world, rand.New(rand.NewPCG(3, 3)), 40)
 	random := rand.New(rand.NewPCG(1, 1))
 	s, ctx := l.follow(t, t.TempDir(), true), context.Background()
 	runs := l.runs(random, true)
@@ -176,7 +176,7 @@ func TestAppendTakesWhatIsGood(t *testing.T) {
 
 func TestTheLastSignatureProvesWhatCameBefore(t *testing.T) {
 	l := newLogs(t, t.TempDir(), false)
-	history(l.world, rand.New(rand.NewPCG(5, 5)), 40)
+	theHistory(l.world, rand.New(rand.NewPCG(5, 5)), 40)
 	l.take()
 	id := oplog.DeviceID(l.world.Founder.ID)
 	var single []*oplog.Run // the founder's log, entry by entry

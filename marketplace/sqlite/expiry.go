@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"settle.example/settle/marketplace/internal/clockjump"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/sync/oplog"
 )
@@ -15,11 +15,11 @@ import (
 // settingDates holds the clockjump.Dates by which private parts were last expired.
 const settingDates = "clock.dates"
 
-func dayOf(at time.Time) clockjump.Day { return clockjump.Day(oplog.DayOf(at)) }
+func dayOf(at time.Time) computer.Day { return computer.Day(oplog.DayOf(at)) }
 
 // readDates returns the stored dates, and what they become now. A file without any starts from its latest entry.
-func readDates(ctx context.Context, q querier, m meta, now time.Time) (stored, current clockjump.Dates, err error) {
-	note, err := readNote[clockjump.Dates](ctx, q, settingDates)
+func readDates(ctx context.Context, q querier, m meta, now time.Time) (stored, current computer.Dates, err error) {
+	note, err := readNote[computer.Dates](ctx, q, settingDates)
 	if stored = note.What; err != nil || stored.Shown == dayOf(now) {
 		return stored, stored, err
 	}

@@ -161,7 +161,7 @@ func writeFolded(t *testing.T) {
 	}
 	_, season := past(t, markettest.HistoryOptions{Seed: 6, Rooms: 8, Days: 120}, revoked)
 	l, random := newLogs(t, t.TempDir(), false), rand.New(rand.NewPCG(5, 5))
-	history(l.world, random, 300)
+	theHistory(l.world, random, 300)
 	offline := l.follow(t, t.TempDir(), true)
 	fill(t, offline, random, l.runs(random, false))
 	for name, s := range map[string]*sqlite.Store{"season": season, "offline": offline, "copies": copiesWithAPast(t)} {
@@ -169,7 +169,7 @@ func writeFolded(t *testing.T) {
 		if err := s.BackUpUnencrypted(t.Context(), file); err != nil {
 			t.Fatal(err)
 		}
-		pack(t, file, foldedLogs+name+".db.gz")
+		thePack(t, file, foldedLogs+name+".db.gz")
 	}
 }
 
@@ -189,7 +189,7 @@ func copiesWithAPast(t *testing.T) *sqlite.Store {
 	dates := core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50}
 	var theBookings, pairings []core.ID
 	for range 2 {
-		guest := arrival(t, founder, c, "RA2")
+		guest := theArrival(t, founder, c, "RA2")
 		theBookings = append(theBookings, do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: dates}).Began[0])
 		pairings = append(pairings, do(t, founder, volunteers.AskVolunteer{Offer: offer, Arrival: guest}).Began[0])
 	}
@@ -213,7 +213,7 @@ func copiesWithAPast(t *testing.T) *sqlite.Store {
 	}
 	do(t, founder, rooms.TakeKeeper{Room: room, To: node.Device()})
 	do(t, founder, members.RevokeDevice{Device: two.Device(), Reason: core.ReasonLost})
-	do(t, founder, amend.EraseSubject{Subject: arrival(t, founder, c, "RA2")})
+	do(t, founder, amend.EraseSubject{Subject: theArrival(t, founder, c, "RA2")})
 	even(t, founder, node)
 	conflicts := 0
 	for _, id := range theBookings {

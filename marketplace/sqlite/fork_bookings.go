@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/internal/undone"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -16,22 +16,22 @@ const settingUndone = "fork.bookings"
 
 const undoneColumns = `b.id, r.id, b.arrival, coalesce(b.host, zeroblob(16)), b.lead, b.guest_org, b.host_org, b.starts, b.ends, b.state, b.asked_at`
 
-func undoneFields(b *undone.Booking) []any {
+func undoneFields(b *bookings.Booking) []any {
 	return []any{&b.ID, &b.Room, &b.Arrival, &b.Host, &b.Lead, &b.GuestOrg, &b.HostOrg, &b.Dates.From, &b.Dates.To, &b.State, &b.AskedAt}
 }
 
 // currentBookings returns the bookings whose dates are not long past.
-func (t *tx) currentBookings(ctx context.Context) ([]undone.Booking, error) {
+func (t *tx) currentBookings(ctx context.Context) ([]bookings.Booking, error) {
 	return collect(ctx, t, `SELECT `+undoneColumns+` FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.ends >= ? ORDER BY b.booking DESC`,
 		[]any{t.longPast()}, undoneFields)
 }
 
 func (t *tx) longPast() core.Date {
-	return core.DateOf(t.certainNow()) - taskrows.NewsDays
+	return core.DateOf(t.certainNow()) - today.NewsDays
 }
 
 // noteUndone records which of the bookings a fork has just changed.
-func (t *tx) noteUndone(ctx context.Context, before []undone.Booking) error {
+func (t *tx) noteUndone(ctx context.Context, before []bookings.Booking) error {
 	after, err := t.currentBookings(ctx)
 	if err != nil {
 		return err
@@ -40,7 +40,7 @@ func (t *tx) noteUndone(ctx context.Context, before []undone.Booking) error {
 	if err != nil {
 		return err
 	}
-	return t.writeUndone(ctx, append(earlier, undone.Find(before, after, core.InstantOf(t.now))...))
+	return t.writeUndone(ctx, append(earlier, bookings.Find(before, after, core.InstantOf(t.now))...))
 }
 
 // forgetPutRight updates the list whenever a room changes, so that a later, ordinary change is not taken for a loss.
@@ -56,14 +56,14 @@ func (t *tx) forgetPutRight(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	losses = slices.DeleteFunc(losses, func(l undone.Loss) bool { return min(l.At.Date(), l.Was.Dates.To) < t.longPast() })
-	return t.writeUndone(ctx, undone.Remaining(losses, current))
+	losses = slices.DeleteFunc(losses, func(l bookings.Loss) bool { return min(l.At.Date(), l.Was.Dates.To) < t.longPast() })
+	return t.writeUndone(ctx, bookings.Remaining(losses, current))
 }
 
-func readUndone(ctx context.Context, q querier) (losses []undone.Loss, err error) {
+func readUndone(ctx context.Context, q querier) (losses []bookings.Loss, err error) {
 	note, err := readNote[[][]byte](ctx, q, settingUndone)
 	for _, encoded := range note.What {
-		var l undone.Loss
+		var l bookings.Loss
 		if oplog.Unmarshal(encoded, &l) == nil {
 			losses = append(losses, l)
 		}
@@ -71,7 +71,7 @@ func readUndone(ctx context.Context, q querier) (losses []undone.Loss, err error
 	return losses, err
 }
 
-func (t *tx) writeUndone(ctx context.Context, losses []undone.Loss) (err error) {
+func (t *tx) writeUndone(ctx context.Context, losses []bookings.Loss) (err error) {
 	encoded := make([][]byte, len(losses))
 	for i := range losses {
 		if encoded[i], err = oplog.Marshal(&losses[i]); err != nil {
@@ -81,7 +81,7 @@ func (t *tx) writeUndone(ctx context.Context, losses []undone.Loss) (err error) 
 	return t.writeNote(ctx, settingUndone, encoded)
 }
 
-func (a *asking) readUndone(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readUndone(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Computer.Undone, err = readUndone(ctx, a)
 	return err
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -25,7 +25,7 @@ func (t *tx) noteOwnFork(ctx context.Context, cut Cut) error {
 }
 
 // missingWork returns the history in that fork which none of the user's computers has saved again.
-func (a *asking) missingWork(ctx context.Context) (missing taskrows.MissingWork, _ error) {
+func (a *asking) missingWork(ctx context.Context) (missing today.MissingWork, _ error) {
 	note, err := readNote[oplog.DeviceID](ctx, a, settingForked)
 	if err != nil || note.What.IsZero() {
 		return missing, err
@@ -57,7 +57,7 @@ func (a *asking) missingWork(ctx context.Context) (missing taskrows.MissingWork,
 		}
 		since := core.InstantOf(first.Clock.Time())
 		if !saved[sha256.Sum256(body)] && (missing.Since.IsZero() || since < missing.Since) {
-			missing = taskrows.MissingWork{Since: since, Noticed: note.at()}
+			missing = today.MissingWork{Since: since, Noticed: note.at()}
 		}
 	}
 	return missing, nil

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/identity"
 )
 
@@ -120,7 +120,7 @@ func (a *asking) lostKeepers(ctx context.Context) (keepers []core.DeviceID, _ er
 }
 
 // rejoined returns what somebody still has to do after this folder's data file was replaced.
-func (a *asking) rejoined(ctx context.Context) (r taskrows.Rejoined, _ error) {
+func (a *asking) rejoined(ctx context.Context) (r today.Rejoined, _ error) {
 	note, err := readNote[[]formerKey](ctx, a, settingFormer)
 	if err != nil || a.me.Person.IsZero() {
 		return r, err

@@ -21,7 +21,7 @@ import (
 // FuzzAppend gives a store arbitrary bytes instead of a run.
 func FuzzAppend(f *testing.F) {
 	l := newLogs(f, f.TempDir(), false)
-	history(l.world, rand.New(rand.NewPCG(1, 1)), 10)
+	theHistory(l.world, rand.New(rand.NewPCG(1, 1)), 10)
 	for _, r := range l.runs(rand.New(rand.NewPCG(1, 1)), false) {
 		b, err := r.MarshalBinary()
 		if err != nil {
@@ -58,7 +58,7 @@ func FuzzAppend(f *testing.F) {
 // written in, and no others.
 func FuzzFacts(f *testing.F) {
 	l := newLogs(f, f.TempDir(), false)
-	history(l.world, rand.New(rand.NewPCG(1, 1)), 120)
+	theHistory(l.world, rand.New(rand.NewPCG(1, 1)), 120)
 	l.take()
 	for _, links := range l.links {
 		for _, link := range links {
@@ -79,7 +79,7 @@ func FuzzFacts(f *testing.F) {
 // FuzzFold reads and folds bodies as they may lie in a file.
 func FuzzFold(f *testing.F) {
 	l := newLogs(f, f.TempDir(), false)
-	history(l.world, rand.New(rand.NewPCG(1, 1)), 20)
+	theHistory(l.world, rand.New(rand.NewPCG(1, 1)), 20)
 	l.take()
 	for _, links := range l.links {
 		for _, link := range links {

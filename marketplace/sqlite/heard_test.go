@@ -28,7 +28,7 @@ func (p *mailing) bookNora() {
 	listed := imports.ImportRoom{Facts: facts, Words: rooms.RoomWords{Title: "Back bedroom"}, Week: 98_00, Owner: nora, Address: "2 Elm Row"}
 	p.do(p.founder, listed)
 	p.room = sure(p.founder.Rooms(p.t.Context(), rooms.RoomFilter{Text: "Back bedroom"}))[0].Room
-	p.guest = arrival(p.t, p.lead, p.c, "RXX")
+	p.guest = theArrival(p.t, p.lead, p.c, "RXX")
 	p.edit(func(a *arrivals.ArrivalSeen) { a.Facts.Airport = "" })
 	p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: p.dates})
 	p.do(p.founder, bookings.AcceptBooking{Booking: p.booking, Via: core.ViaPhone})
@@ -149,7 +149,7 @@ var differences = map[string]func(*mailing){
 	},
 	"a buddy hears of a new day, but not of a new time": func(p *mailing) {
 		nora := sure(p.lead.Notices(p.t.Context(), p.booking))[0].Person
-		p.guest = arrival(p.t, p.lead, p.c, "RXX")
+		p.guest = theArrival(p.t, p.lead, p.c, "RXX")
 		offer := p.do(p.founder, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Volunteer: nora, Org: "RA2", Capacity: 1}})
 		p.booking = p.do(p.lead, volunteers.AskVolunteer{Offer: offer, Arrival: p.guest})
 		p.do(p.founder, volunteers.AcceptPairing{Pairing: p.booking})

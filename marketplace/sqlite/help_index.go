@@ -6,9 +6,9 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // WithView calls read with a snapshot, which it must not keep. Commands can be tried on it but are not written.
@@ -76,7 +76,7 @@ func (x helpIndex) Colleagues() ([]core.ID, error) {
 func (x helpIndex) Searching() ([]core.ID, error) {
 	return x.a.ids(x.ctx, `SELECT arrival FROM help_call WHERE open OR at > ?
 		UNION SELECT arrival FROM pairing WHERE stopped_at > 0 AND stopped_at > ? ORDER BY 1`,
-		x.a.now-taskrows.NewsDays*day, x.a.now-match.ReplacedWithin)
+		x.a.now-today.NewsDays*day, x.a.now-match.ReplacedWithin)
 }
 
 func (x helpIndex) Reference() (*assets.Reference, error) { return x.a.localReference(x.ctx) }

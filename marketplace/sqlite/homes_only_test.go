@@ -11,15 +11,15 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/query"
-	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
-func changeCap(t *testing.T, s *sqlite.Store, c rents.Change) rooms.SetCap {
+func changeCap(t *testing.T, s *sqlite.Store, c rentcap.Change) rooms.SetCap {
 	t.Helper()
 	ref := must[*assets.Reference](t)(assets.Builtin())
-	p := must[*rents.Proposal](t)(rents.Propose(ref, must[[]rooms.CapPolicy](t)(s.CapPolicies(ctx)), c))
+	p := must[*rentcap.Proposal](t)(rentcap.Propose(ref, must[[]rooms.CapPolicy](t)(s.CapPolicies(ctx)), c))
 	do(t, s, p)
 	return p.Cap
 }
@@ -35,7 +35,7 @@ func TestHomesOnlyInRandomHistories(t *testing.T) {
 	posing := lodging(t, s, inHall, func(c *rooms.ListRoom) { c.Facts.Host = host })
 	theRooms := []core.ID{home, hall, posing}
 	weeks := map[core.ID]core.Pence{home: 110_00, hall: 200_00, posing: 110_00}
-	do(t, s, rents.CapHomesOnly{})
+	do(t, s, rentcap.CapHomesOnly{})
 	do(t, s, rooms.PriceRoom{Room: hall, Week: weeks[hall]})
 	guest := do(t, s, nurse(today+10, "Adaeze", "Nwosu")).Began[:1]
 	booking := do(t, s, bookings.RequestBooking{Room: hall, Arrivals: guest, Dates: core.Range{From: today + 10, To: today + 38}}).Began[0]
@@ -47,7 +47,7 @@ func TestHomesOnlyInRandomHistories(t *testing.T) {
 
 	homesOnly := true
 	for range 24 {
-		change := rents.Change{From: today, Percent: 60 + random.IntN(41)}
+		change := rentcap.Change{From: today, Percent: 60 + random.IntN(41)}
 		if random.IntN(2) == 0 {
 			homesOnly = !homesOnly
 			change.HomesOnly = &homesOnly
@@ -84,8 +84,8 @@ func TestHomesOnlyInRandomHistories(t *testing.T) {
 func TestHomesOnlyOutlastsACapThatIsDueToStart(t *testing.T) {
 	s, c := found(t, capForEngland(t))
 	later := core.DateOf(c.now) + 30
-	changeCap(t, s, rents.Change{From: later, Percent: 80})
-	do(t, s, rents.CapHomesOnly{})
+	changeCap(t, s, rentcap.Change{From: later, Percent: 80})
+	do(t, s, rentcap.CapHomesOnly{})
 	hall := do(t, s, room(inHall, func(c *rooms.ListRoom) { c.Week = 200_00 })).Began[0]
 	c.set(later)
 	d := must[rooms.RoomDetail](t)(s.RoomDetail(ctx, hall))

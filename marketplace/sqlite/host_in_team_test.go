@@ -3,12 +3,12 @@ package sqlite_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/diary"
+	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/safety"
 )
 

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -37,14 +36,14 @@ func TestAPaymentSurvivesAColleaguesOfflineExport(t *testing.T) {
 	k.share()
 	rent := sure(k.hana.HostRent(t.Context(), k.person(k.hana)))
 	expect.Equal(t, rent[0].Status(), "paid on "+k.dates.From.Long())
-	expect.Equal(t, rent.Total(rentpaid.Paid), k.rentMonth(k.lead).Owed)
+	expect.Equal(t, rent.Total(payment.Paid), k.rentMonth(k.lead).Owed)
 	expect.Len(t, sure(k.newHost.HostRent(t.Context(), k.person(k.hana))), 0)
 	expect.Len(t, sure(k.newHost.HostRent(t.Context(), sure(k.lead.BookingDetail(t.Context(), k.own)).Room)), 0)
 
 	_, err := k.hana.Do(t.Context(), k.rentMonth(k.lead).MarkPaid(0))
 	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 	k.do(k.coordinator, k.rentMonth(k.coordinator).MarkPaid(0))
-	expect.Equal(t, k.rentMonth(k.lead).Progress().State, rentpaid.Sent)
+	expect.Equal(t, k.rentMonth(k.lead).Progress().State, payment.Sent)
 }
 
 func TestFinanceIsToldOfAPaymentOnAListThatDoesNotCount(t *testing.T) {
@@ -60,7 +59,7 @@ func TestFinanceIsToldOfAPaymentOnAListThatDoesNotCount(t *testing.T) {
 	for range 2 { // before and after exporting again
 		month := k.rentMonth(k.lead)
 		owed := month.List.Total()
-		expect.Equal(t, month.Balances()[0].Sums, rentpaid.Sums{Owed: owed, Paid: paid.Total(), ToRecover: paid.Total() - owed})
+		expect.Equal(t, month.Balances()[0].Sums, payment.Sums{Owed: owed, Paid: paid.Total(), ToRecover: paid.Total() - owed})
 		do(t, k.lead, month.List)
 	}
 }

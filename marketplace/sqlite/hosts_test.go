@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
@@ -48,7 +48,7 @@ func (p *plan) importRooms(text string) intake.Result {
 	defer p.meet()
 	o := intake.RoomsBy(sure(assets.Builtin()))
 	o.Answers = p.answers()
-	return sure(sure(intake.Rooms(p.t.Context(), p.founder, p.table(text), o)).Apply(p.t.Context(), p.founder, nil))
+	return sure(sure(intake.IntakeRooms(p.t.Context(), p.founder, p.table(text), o)).Apply(p.t.Context(), p.founder, nil))
 }
 
 func (p *plan) managed() (all []rooms.RoomDetail) {

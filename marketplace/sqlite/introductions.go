@@ -6,13 +6,13 @@ import (
 	"crypto/sha256"
 	"slices"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/safety"
 )
 
 // expectedGuest is one guest of a booking or pairing.
@@ -269,7 +269,7 @@ func (a *asking) introduceByEmail(ctx context.Context, g *notice.Agreement) erro
 }
 
 func (a *asking) isKeptFromEmails(person, guest core.ID) bool {
-	return slices.ContainsFunc(a.overTLS.Orders[guest], func(o keptaway.Order) bool {
+	return slices.ContainsFunc(a.overTLS.Orders[guest], func(o safety.Order) bool {
 		return o.Keeps(core.Actor{Person: person})
 	})
 }

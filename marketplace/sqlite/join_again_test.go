@@ -19,7 +19,7 @@ func TestRemovedByMistake(t *testing.T) {
 		founder, c := found(t)
 		lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
 		even(t, founder, lead)
-		arrival(t, lead, c, "RA2")
+		theArrival(t, lead, c, "RA2")
 		even(t, founder, lead)
 		me, err := lead.Me(ctx)
 		if err != nil {
@@ -27,7 +27,7 @@ func TestRemovedByMistake(t *testing.T) {
 		}
 		old := lead.Device()
 		c.now = c.now.Add(time.Hour)
-		arrival(t, lead, c, "RA2") // that nobody else has
+		theArrival(t, lead, c, "RA2") // that nobody else has
 		do(t, founder, members.RevokeDevice{Device: old, Reason: reason})
 		c.now = c.now.Add(time.Hour)
 		i, err := founder.Invite(ctx, members.InvitePerson{Person: me.Person})

@@ -198,7 +198,7 @@ var journeys = map[string]func(*plan){
 		p.day(100)
 		p.equal(p.tasksOf(p.lead, arrivals.TaskSeeGaps)+p.tasksOf(p.founder, arrivals.TaskLateSteps), 0)
 		for range 8 {
-			do(p.t, p.founder, arrivals.RecordAnswers{Arrival: arrival(p.t, p.founder, p.c, "RXX"), Buddy: core.WishYes})
+			do(p.t, p.founder, arrivals.RecordAnswers{Arrival: theArrival(p.t, p.founder, p.c, "RXX"), Buddy: core.WishYes})
 		}
 		p.meet()
 		p.equal(p.tasksOf(p.lead, arrivals.TaskJourneySteps), 4)
@@ -296,7 +296,7 @@ var journeys = map[string]func(*plan){
 		p.lacks(p.lead)
 	},
 	"two records of one person keep both journeys": func(p *plan) {
-		twin := arrival(p.t, p.lead, p.c, "RXX")
+		twin := theArrival(p.t, p.lead, p.c, "RXX")
 		p.do(p.lead, arrivals.TickStep{Arrival: twin, Step: "first_money", State: core.StepDone})
 		p.do(p.lead, arrivals.NameTeam{Arrival: twin, Role: core.TeamManager, Name: "Claire Denholm"})
 		p.do(p.lead, amend.SamePerson{Arrival: p.guest, Other: twin})

@@ -15,8 +15,8 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// arrival records somebody of an organisation who arrives in five weeks.
-func arrival(t testing.TB, s *sqlite.Store, c *clock, org string) core.ID {
+// theArrival records somebody of an organisation who arrives in five weeks.
+func theArrival(t testing.TB, s *sqlite.Store, c *clock, org string) core.ID {
 	t.Helper()
 	return do(t, s, arrivals.RecordArrival{
 		Facts:    core.ArrivalFacts{Org: org, Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
@@ -56,8 +56,8 @@ func TestLostKeeperTurnsUpAgain(t *testing.T) {
 	even(t, founder, host)
 	today := core.DateOf(c.now)
 	dates := core.Range{From: today + 40, To: today + 50}
-	first := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
-	second := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+	first := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{theArrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+	second := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{theArrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
 	even(t, founder, host)
 	do(t, host, bookings.AcceptBooking{Booking: first})
 	do(t, founder, rooms.TakeKeeper{Room: room})

@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/safety"
 )
 
 // A booking or pairing that was known before a stop is frozen: it is shown as it was then, because it would be missed.
@@ -107,7 +107,7 @@ func (m *mask) refuseFrozen(agreement core.ID) error {
 	if !m.isFrozen(agreement) {
 		return nil
 	}
-	return core.Errorf(core.NotFound, "%s", keptaway.NotNow)
+	return core.Errorf(core.NotFound, "%s", safety.NotNow)
 }
 
 // alters reports whether an agreement is hidden or frozen. The ledger still has its real nights.

@@ -7,11 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -21,6 +20,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // keeping is a guest who lands tomorrow, and Hana, who is about to be stopped. Each person has their own store.

@@ -7,8 +7,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/keptaway"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -20,7 +18,7 @@ import (
 const settingHeldBack = "duties.held_back"
 
 // limits returns who must be kept from each draft.
-func (w *logWriter) limits(ctx context.Context, drafts []core.Draft) ([]keptaway.Limit, error) {
+func (w *logWriter) limits(ctx context.Context, drafts []core.Draft) ([]safety.Limit, error) {
 	v := &view{ctx: ctx, t: w.t, w: w}
 	rule, err := safety.Guards{}.KeptAway(v)
 	if err != nil {
@@ -70,7 +68,7 @@ func (v *view) RefusalOf(batch command.View, drafts []core.Draft) error {
 }
 
 // allowedDuties drops the duties that must wait for a stop to end, and returns the limits of the rest.
-func (w *logWriter) allowedDuties(ctx context.Context, drafts []core.Draft) (due []core.Draft, limits []keptaway.Limit, _ error) {
+func (w *logWriter) allowedDuties(ctx context.Context, drafts []core.Draft) (due []core.Draft, limits []safety.Limit, _ error) {
 	all, err := w.limits(ctx, drafts)
 	for i, limit := range all {
 		if !limit.Skips(drafts[i]) {
@@ -136,7 +134,7 @@ func (w *logWriter) keptAwayDuties(ctx context.Context) ([]sealedDraft, error) {
 	v, changes := &view{ctx: ctx, t: w.t, w: w}, w.t.safety
 	changes.Members = changes.Members || w.t.membersChanged
 	drafts, err := safety.Guards{}.KeptAwayDuties(v, v.index(), &changes, w.t.plans)
-	stopsChanged := slices.ContainsFunc(changes.Lists, func(k command.SafetyKey) bool { return k.List == safetyrows.Stops })
+	stopsChanged := slices.ContainsFunc(changes.Lists, func(k command.SafetyKey) bool { return k.List == safety.SafetyrowsStops })
 	if changes.Members || stopsChanged {
 		w.t.reviewNotes(ctx, 0)
 	}
@@ -158,7 +156,7 @@ func labelledKeysDue(v *view) (due []core.Draft, _ error) {
 	if err != nil || len(rule.Ended) == 0 { // there has never been a stop
 		return nil, err
 	}
-	entries, err := entriesWhere(v.ctx, v.t, "id IN (SELECT entry FROM text WHERE field = ?) AND outcome = {outcome: applied}", keptaway.FieldLabel)
+	entries, err := entriesWhere(v.ctx, v.t, "id IN (SELECT entry FROM text WHERE field = ?) AND outcome = {outcome: applied}", safety.FieldLabel)
 	lacking := map[*core.Device][]int64{}
 	var devices []*core.Device
 	for _, e := range entries {
@@ -187,7 +185,7 @@ func labelledKeysDue(v *view) (due []core.Draft, _ error) {
 }
 
 // missingReaders returns the computers that a labelled entry is meant for, but was not sealed to.
-func missingReaders(v *view, rule *keptaway.Rule, e storedEntry) (missing []*core.Device, _ error) {
+func missingReaders(v *view, rule *safety.Rule, e storedEntry) (missing []*core.Device, _ error) {
 	fields, err := v.Opened(e.entry.Ref)
 	if err != nil || len(fields) == 0 {
 		return nil, err
@@ -215,8 +213,8 @@ func missingReaders(v *view, rule *keptaway.Rule, e storedEntry) (missing []*cor
 	return missing, nil
 }
 
-func labelOf(p oplog.Private) keptaway.Label {
-	return keptaway.ParseLabel(p.Text[uint(keptaway.FieldLabel)])
+func labelOf(p oplog.Private) safety.Label {
+	return safety.ParseLabel(p.Text[uint(safety.FieldLabel)])
 }
 
-func isLabelled(p oplog.Private) bool { return p.Text[uint(keptaway.FieldLabel)] != "" }
+func isLabelled(p oplog.Private) bool { return p.Text[uint(safety.FieldLabel)] != "" }

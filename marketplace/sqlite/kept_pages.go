@@ -11,7 +11,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -51,11 +50,11 @@ func (a *asking) maskForUser(ctx context.Context) (*mask, error) {
 	return m, err
 }
 
-func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who core.Actor) (*mask, error) {
+func (a *asking) maskFor(ctx context.Context, rule *safety.Rule, who core.Actor) (*mask, error) {
 	m := &mask{later: map[core.Ref]bool{}, oldBookings: oldValues{}, oldSharers: oldValues{}, oldPairings: oldValues{}}
 	hidden, asTheyWere := []core.Ref{}, []*core.Arrival{}
 	for _, guest := range slices.SortedFunc(maps.Keys(rule.Orders), func(x, y core.ID) int { return slices.Compare(x[:], y[:]) }) {
-		orders := slices.DeleteFunc(slices.Clone(rule.Orders[guest]), func(o keptaway.Order) bool { return !o.Keeps(who) })
+		orders := slices.DeleteFunc(slices.Clone(rule.Orders[guest]), func(o safety.Order) bool { return !o.Keeps(who) })
 		if len(orders) == 0 {
 			continue
 		}
@@ -67,7 +66,7 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who core.Acto
 		var changed []command.Tie
 		var shown []*core.Entry
 		for _, c := range changes {
-			switch hides := slices.ContainsFunc(orders, func(o keptaway.Order) bool { return o.Hides(a.sys, c) }); {
+			switch hides := slices.ContainsFunc(orders, func(o safety.Order) bool { return o.Hides(a.sys, c) }); {
 			case hides && c.Kind == core.GuestPayerSet{}.Kind(): // it stays in the tables, as it can decide their own rent
 				m.later[c.Ref] = true
 			case hides && c.Kind == core.PaymentSet{}.Kind():
@@ -85,7 +84,7 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who core.Acto
 		}
 		for _, tie := range slices.Compact(changed) {
 			if err := m.freeze(ctx, a, tie, func(request core.Ref) bool {
-				return !slices.ContainsFunc(orders, func(o keptaway.Order) bool { return o.HidesAgreement(a.sys, request, tie, changes) })
+				return !slices.ContainsFunc(orders, func(o safety.Order) bool { return o.HidesAgreement(a.sys, request, tie, changes) })
 			}); err != nil {
 				return nil, err
 			}

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"sync"
 
-	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -252,7 +252,7 @@ func swap(dir string, self core.DeviceID) error {
 			return err
 		}
 	}
-	return rename.Retry(filepath.Join(dir, nextKeys), filepath.Join(dir, keysName))
+	return disk.Retry(filepath.Join(dir, nextKeys), filepath.Join(dir, keysName))
 }
 
 func moveKey(from, to string) error {
@@ -262,7 +262,7 @@ func moveKey(from, to string) error {
 	if err := identity.Belong(filepath.Dir(to)); err != nil {
 		return err
 	}
-	return rename.Retry(from, to)
+	return disk.Retry(from, to)
 }
 
 // Protection returns how this device's key is protected on disk, or WayPlain if there is no key.

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	arrivalpack "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
@@ -42,7 +42,7 @@ func newLaterWorld(t *testing.T) *laterWorld {
 	w.do(w.first, rooms.GiveAddress{Home: sure(w.first.Homes(t.Context()))[0].Home, Rooms: []core.ID{w.room}, DoorNotes: "The blue door."})
 	w.do(w.first, amend.SetContact{Phone: new("07700 900123")})
 	offer := w.do(w.first, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 2, Airports: []string{"LHR"}}})
-	w.guest = arrival(t, w.lead, c, "RA2")
+	w.guest = theArrival(t, w.lead, c, "RA2")
 	even(t, w.first, w.lead)
 	w.booking, w.pickup = w.request(w.guest, 35), w.do(w.lead, volunteers.AskVolunteer{Offer: offer, Arrival: w.guest})
 	w.do(w.lead, bookings.WriteLetter{About: w.booking, Text: "She has 2 cases."})
@@ -120,7 +120,7 @@ func TestALaterComputerSaysWhatItWaitsForUntilALeadConnects(t *testing.T) {
 func TestALaterComputerAnswersARequest(t *testing.T) {
 	w := newLaterWorld(t)
 	even(t, w.lead, w.next)
-	booking := w.request(arrival(t, w.lead, w.c, "RA2"), 70)
+	booking := w.request(theArrival(t, w.lead, w.c, "RA2"), 70)
 	even(t, w.lead, w.next)
 	w.do(w.next, bookings.AcceptBooking{Booking: booking})
 	w.do(w.next, bookings.WriteLetter{About: booking, Text: "See you then."})
@@ -196,7 +196,7 @@ func TestAHostAndTheLeadSeeTheSameNumber(t *testing.T) {
 	w := newLaterWorld(t)
 	facts := sure(w.first.RoomDetail(t.Context(), w.room)).Facts
 	w.do(w.first, rooms.ChangeRoom{Room: w.room, Facts: facts, Contact: rooms.RoomContact{Phone: "01632 960777"}.Changed(rooms.RoomContact{})})
-	later := w.request(arrival(t, w.lead, w.c, "RA2"), 70)
+	later := w.request(theArrival(t, w.lead, w.c, "RA2"), 70)
 	even(t, w.lead, w.first)
 	w.do(w.first, bookings.AcceptBooking{Booking: later})
 	w.do(w.first, amend.SetContact{Phone: new("07700 900456")})
@@ -214,8 +214,8 @@ func TestAHostAndTheLeadSeeTheSameNumber(t *testing.T) {
 func TestAPackFallsBackOnTheLeadsOwnNumber(t *testing.T) {
 	w := newLaterWorld(t)
 	w.do(w.lead, amend.SetContact{Phone: new("07700 900111")})
-	p := sure(arrivalpack.Read(t.Context(), w.lead, w.guest, w.c.now))
-	expect.Equal(t, slices.ContainsFunc(p.Missing(), func(x arrivalpack.Missing) bool { return x.Code == "phone" }), false)
+	p := sure(pack.Read(t.Context(), w.lead, w.guest, w.c.now))
+	expect.Equal(t, slices.ContainsFunc(p.Missing(), func(x pack.Missing) bool { return x.Code == "phone" }), false)
 	expect.Contains(t, fmt.Sprint(p.Document()), "Tom Price: 07700 900111")
 	expect.Equal(t, p.SavedPhone(), "07700 900111")
 	p.Phone = "01632 960001"

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
@@ -13,7 +12,7 @@ import (
 
 // fillNote adds the lead's note to a request. One that has expired needs it too, because a reply may quote it.
 func (a *asking) fillNote(ctx context.Context, g *notice.Agreement) error {
-	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over && g.Cause != news.Expired && !g.AgreedWithoutLead() {
+	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over && g.Cause != notice.Expired && !g.AgreedWithoutLead() {
 		return nil
 	}
 	_, b, err := a.keptBooking(ctx, g.ID)

@@ -7,9 +7,9 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/today"
 )
 
 func (x helpIndex) Left(person core.ID, since core.Instant) ([]*core.Entry, error) {
@@ -91,7 +91,7 @@ func (t *tx) watchLeaver(person core.ID) {
 	}
 }
 
-func (a *asking) readHandovers(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readHandovers(ctx context.Context, rows *today.Rows) (err error) {
 	if rows.Granters, err = a.granters(ctx); err != nil {
 		return err
 	}

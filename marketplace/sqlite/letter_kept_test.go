@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/speakup"
+	"settle.example/settle/marketplace/speakup/letterrows"
 	"settle.example/settle/marketplace/sqlite"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/speakup/letterrows"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -81,7 +81,7 @@ func setAside(dir string, now time.Time) (kept string, err error) {
 	path := filepath.Join(dir, fileName)
 	to := asideName(path, now)
 	for _, tail := range databaseSuffixes {
-		switch err := rename.Retry(path+tail, to+tail); {
+		switch err := disk.Retry(path+tail, to+tail); {
 		case err == nil && kept == "":
 			kept = to + tail
 		case err != nil && !errors.Is(err, fs.ErrNotExist):

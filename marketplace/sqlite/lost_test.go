@@ -59,7 +59,7 @@ func TestAGuardianReadsConcernsAfterLosingTheirFile(t *testing.T) {
 func TestANewKeyOpensWhatWasSealedToTheFormerOne(t *testing.T) {
 	w, ctx := newLaterWorld(t), t.Context()
 	even(t, w.lead, w.next)
-	booking := w.request(arrival(t, w.lead, w.c, "RA2"), 70)
+	booking := w.request(theArrival(t, w.lead, w.c, "RA2"), 70)
 	even(t, w.lead, w.next)
 	before := sure(w.next.BookingDetail(ctx, booking))
 	expect.Equal(t, before.AwaitsGuest, false)

@@ -5,8 +5,8 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/safety"
 )
 
 // projectContact lists a statement under the member whose contact details it holds; nil removes it.
@@ -24,7 +24,7 @@ func projectContact(ctx context.Context, t *tx, a *aggregate, e *core.Entry) err
 				AND +b.state IN ({booking: accepted, confirmed, arrived})
 			UNION SELECT o.offer FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer = ?1 AND p.state = {pairing: accepted}
 			UNION SELECT o.offer FROM safety s CROSS JOIN entry merged ON merged.id = s.entry CROSS JOIN offer o
-				WHERE s.list = ?2 AND instr(merged.body, ?1) AND instr(merged.body, o.volunteer)`, f.Person, int(safetyrows.Merges))
+				WHERE s.list = ?2 AND instr(merged.body, ?1) AND instr(merged.body, o.volunteer)`, f.Person, int(safety.Merges))
 	}
 	if err != nil {
 		return err

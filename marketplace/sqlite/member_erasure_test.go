@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
@@ -204,7 +204,7 @@ var erasedMembers = map[string]func(*plan){
 		p.equal(p.importRooms("Ref,Address,Postcode,Rent,Supply\nR1,2 Test Row,GU2 7XX,95,home\nR2,3 Test Row,GU2 7XY,95,home\n").Accepted, 1)
 		o := intake.OffersBy(sure(assets.Builtin()), sure(p.founder.Members(p.t.Context())))
 		o.Answers = p.answers()
-		expect.Contains(p.t, fmt.Sprint(sure(intake.Offers(p.t.Context(), p.founder, p.table(offers), o)).LeftOut), "have been erased")
+		expect.Contains(p.t, fmt.Sprint(sure(intake.IntakeOffers(p.t.Context(), p.founder, p.table(offers), o)).LeftOut), "have been erased")
 		p.nobodyHas("Ida Moss", "2 Test Row")
 		p.equal(p.signUp("Name,Mobile\nMoss Ida,\nIda Mosse,07700 900105\n").People.New, 1)
 	},

@@ -8,10 +8,10 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/members/merge"
+	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Merges are cached with the stops, which depend on them.
@@ -20,15 +20,15 @@ func (x helpIndex) Merges() (command.Merges, error) {
 	if err != nil {
 		return command.Merges{}, err
 	}
-	if merges, ok := cache.Load(safetyrows.Merges); ok {
+	if merges, ok := cache.Load(safety.Merges); ok {
 		return merges.(command.Merges), nil
 	}
-	statements, err := x.entries("id IN (SELECT entry FROM safety WHERE list = ?)", int(safetyrows.Merges))
+	statements, err := x.entries("id IN (SELECT entry FROM safety WHERE list = ?)", int(safety.Merges))
 	if err != nil {
 		return command.Merges{}, err
 	}
 	merges := members.MergesIn(x.a.sys, statements)
-	cache.Store(safetyrows.Merges, merges)
+	cache.Store(safety.Merges, merges)
 	return merges, nil
 }
 
@@ -104,5 +104,5 @@ func (t *tx) mergedDuties() mergedDuties {
 // Duties implements dutySource.
 func (d mergedDuties) Duties(v command.View) ([]core.Draft, error) {
 	people := slices.SortedFunc(maps.Keys(d), func(a, b core.ID) int { return bytes.Compare(a[:], b[:]) })
-	return membermerge.RoomsDue(v, people)
+	return merge.RoomsDue(v, people)
 }

@@ -12,9 +12,9 @@ import (
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/held"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
+	"settle.example/settle/marketplace/privacy/held"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
@@ -47,8 +47,8 @@ func newTwice(t *testing.T) *twice {
 	return p
 }
 
-func (p *twice) merge() { p.do(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.again}) }
-func (p *twice) undo()  { p.do(p.founder, membermerge.Undo{Duplicate: p.again}) }
+func (p *twice) merge() { p.do(p.founder, merge.Merge{Keep: p.nora, Duplicate: p.again}) }
+func (p *twice) undo()  { p.do(p.founder, merge.Undo{Duplicate: p.again}) }
 
 func (p *twice) listing(id core.ID) rooms.RoomDetail {
 	return sure(p.founder.RoomDetail(p.t.Context(), id))
@@ -155,7 +155,7 @@ var merges = map[string]func(*twice){
 		lena := p.localLead()
 		do(p.t, lena, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
 		p.nora = p.person(lena)
-		p.refuses(lena, membermerge.Merge{Keep: p.nora, Duplicate: p.again}, "your own records")
+		p.refuses(lena, merge.Merge{Keep: p.nora, Duplicate: p.again}, "your own records")
 		even(p.t, p.founder, lena)
 		p.merge()
 		p.equal(p.clearance(p.sameRoom).Unapproved == "", false)
@@ -163,27 +163,27 @@ var merges = map[string]func(*twice){
 	},
 	"nobody gains a role or takes over a member with a computer": func(p *twice) {
 		sian := p.person(p.host)
-		p.refuses(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: sian}, "has been used on a computer")
-		p.refuses(p.founder, membermerge.Merge{Keep: p.add("Nora F", "RA2", core.RoleHost), Duplicate: p.again}, "does not give anyone a role")
-		p.refuses(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RA2", core.RoleLead)}, "a role other than")
-		p.refuses(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RXX", core.RoleHost)}, "different organisations")
-		p.refuses(p.lead, membermerge.Merge{Keep: p.nora, Duplicate: p.again}, "Only a lead at")
-		p.refuses(p.host, membermerge.Merge{Keep: sian, Duplicate: p.again}, "Only a lead at")
+		p.refuses(p.founder, merge.Merge{Keep: p.nora, Duplicate: sian}, "has been used on a computer")
+		p.refuses(p.founder, merge.Merge{Keep: p.add("Nora F", "RA2", core.RoleHost), Duplicate: p.again}, "does not give anyone a role")
+		p.refuses(p.founder, merge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RA2", core.RoleLead)}, "a role other than")
+		p.refuses(p.founder, merge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RXX", core.RoleHost)}, "different organisations")
+		p.refuses(p.lead, merge.Merge{Keep: p.nora, Duplicate: p.again}, "Only a lead at")
+		p.refuses(p.host, merge.Merge{Keep: sian, Duplicate: p.again}, "Only a lead at")
 		p.do(p.founder, unchecked{Fact: &core.MemberMerged{Person: sian, Into: p.nora, Org: "RA2"}})
 		p.equal(p.listed(sian), true)
 	},
 	"only merges that would succeed are offered": func(p *twice) {
 		elsewhere, sian := p.add("N F", "RXX", core.RoleHost), p.person(p.host)
-		all := sure(safety.Read(p.t.Context(), p.founder, membermerge.Possible, p.nora))
-		p.equal(all[p.again], membermerge.Merge{Keep: p.nora, Duplicate: p.again})
-		p.equal([2]membermerge.Merge{all[elsewhere], all[p.nora]}, [2]membermerge.Merge{})
+		all := sure(safety.Read(p.t.Context(), p.founder, merge.Possible, p.nora))
+		p.equal(all[p.again], merge.Merge{Keep: p.nora, Duplicate: p.again})
+		p.equal([2]merge.Merge{all[elsewhere], all[p.nora]}, [2]merge.Merge{})
 		p.equal(all[sian].Duplicate == sian, false)
-		p.equal(len(sure(safety.Read(p.t.Context(), p.lead, membermerge.Possible, p.nora))), 0)
+		p.equal(len(sure(safety.Read(p.t.Context(), p.lead, merge.Possible, p.nora))), 0)
 	},
 	"two leads merge in opposite directions": func(p *twice) {
 		lena := p.localLead()
 		p.merge()
-		do(p.t, lena, membermerge.Merge{Keep: p.again, Duplicate: p.nora})
+		do(p.t, lena, merge.Merge{Keep: p.again, Duplicate: p.nora})
 		even(p.t, p.founder, lena)
 		p.meet()
 		p.equal([2]bool{p.listed(p.nora), p.listed(p.again)}, [2]bool{true, false})
@@ -192,15 +192,15 @@ var merges = map[string]func(*twice){
 	"one bed under both records is shown and put right": func(p *twice) {
 		p.moveTo(p.sameRoom)
 		p.merge()
-		pairs := sure(safety.Read(p.t.Context(), p.founder, membermerge.SameBeds, p.nora))
+		pairs := sure(safety.Read(p.t.Context(), p.founder, merge.SameBeds, p.nora))
 		expect.Len(p.t, pairs, 1)
 		p.equal([2]core.ID{pairs[0].Own.ListedFor, pairs[0].Other.ListedFor}, [2]core.ID{p.nora, p.again})
 		p.equal(fmt.Sprint(pairs[0].Own.Room, pairs[0].Other.Room, pairs[0].Other.Bookings), fmt.Sprint(p.ownRoom, p.sameRoom, 1))
-		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.host, membermerge.SameBeds, p.nora)), 0)
-		p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
+		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.host, merge.SameBeds, p.nora)), 0)
+		p.do(p.founder, merge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
 		p.equal(fmt.Sprint(p.listing(p.sameRoom).State, p.stay(p.lead).State), fmt.Sprint(core.RoomPaused, core.StateConfirmed))
 		p.equal(p.listing(p.ownRoom).Blocks[0].Range, p.dates)
-		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.founder, membermerge.SameBeds, p.nora)), 0)
+		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.founder, merge.SameBeds, p.nora)), 0)
 	},
 	"leaving closes the offers of both records": func(p *twice) {
 		p.merge()
@@ -224,7 +224,7 @@ var merges = map[string]func(*twice){
 		}
 		p.equal(p.contact(p.again), "|")
 		p.equal(p.signUp(secondSignUp).Accepted(), 0)
-		p.refuses(p.founder, membermerge.Undo{Duplicate: p.again}, "have been erased")
+		p.refuses(p.founder, merge.Undo{Duplicate: p.again}, "have been erased")
 	},
 }
 
@@ -248,16 +248,16 @@ func TestUndoingAMergeGivesBothRoomsTheirOwnAddress(t *testing.T) {
 	t.Parallel()
 	for _, keepsOwn := range []bool{true, false} {
 		p := newTwice(t)
-		listing := membermerge.KeepListing{Keep: p.sameRoom, Other: p.ownRoom}
+		listing := merge.KeepListing{Keep: p.sameRoom, Other: p.ownRoom}
 		if keepsOwn {
 			listing.Keep, listing.Other = listing.Other, listing.Keep
 		}
 		p.moveTo(listing.Other)
 		address := p.stay(p.lead).Address
-		p.do(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.again})
+		p.do(p.founder, merge.Merge{Keep: p.nora, Duplicate: p.again})
 		p.do(p.founder, listing)
 		expect.NotEqual(t, p.stay(p.lead).Address, address)
-		p.do(p.founder, membermerge.Undo{Duplicate: p.again})
+		p.do(p.founder, merge.Undo{Duplicate: p.again})
 		p.equal(p.stay(p.lead).Address, address)
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -43,7 +43,7 @@ func (x helpIndex) UnreadMessages(booking core.ID) ([]command.UnreadMessage, err
 	return x.a.unreadMessages(x.ctx, "m.booking = ?", booking)
 }
 
-func (a *asking) readMessages(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readMessages(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Messages, err = a.unreadMessages(ctx, "?1 IN (b.host, b.lead, v.lead) OR b.guest_org IN "+myTrusts+" OR b.host_org IN "+myTrusts,
 		a.me.Person, list(a.affairs(ctx).Orgs))
 	return err

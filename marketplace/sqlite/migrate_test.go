@@ -100,10 +100,10 @@ func writeOldest(t *testing.T) {
 		}
 	}
 	tamper(t, dir, "DELETE FROM migration WHERE number > 1; UPDATE aggregate SET state = NULL; VACUUM")
-	pack(t, filepath.Join(dir, "settle.db"), oldest)
+	thePack(t, filepath.Join(dir, "settle.db"), oldest)
 }
 
-func pack(t *testing.T, from, to string) {
+func thePack(t *testing.T, from, to string) {
 	t.Helper()
 	b, err := os.ReadFile(from)
 	if err != nil {

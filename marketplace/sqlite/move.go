@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
@@ -55,11 +55,11 @@ func moveFiles(from, to string, names []string) error {
 	if _, err := os.Lstat(target); err == nil {
 		return hasSystem(to)
 	}
-	if err := rename.Retry(source, target); err != nil {
+	if err := disk.Retry(source, target); err != nil {
 		return err
 	}
 	if err := moveFiles(from, to, names[1:]); err != nil {
-		return errors.Join(err, rename.Retry(target, source))
+		return errors.Join(err, disk.Retry(target, source))
 	}
 	return nil
 }

@@ -24,7 +24,7 @@ func TestAHostIsOnlyToldThatTheStayHasEnded(t *testing.T) {
 		loft, day := do(t, second, room(func(c *rooms.ListRoom) { c.Facts.Home = home })).Began[0], core.DateOf(h.c.now)
 		even(t, h.lead, second)
 		if shown == core.StateCancelled {
-			h.guest, day = arrival(t, h.lead, h.c, "RXX"), day+40
+			h.guest, day = theArrival(t, h.lead, h.c, "RXX"), day+40
 			h.booking = do(t, h.lead, bookings.RequestBooking{Room: h.room, Arrivals: []core.ID{h.guest}, Dates: core.Range{From: day, To: day + 26}}).Began[0]
 			h.share()
 			do(t, h.host, bookings.AcceptBooking{Booking: h.booking})

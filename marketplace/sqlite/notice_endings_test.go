@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
-	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
@@ -69,8 +69,8 @@ func (p *mailing) moveTwoIn() {
 	p.do(p.founder, amend.SetContact{Person: p.person(p.host), Email: new("owen@example.org")})
 	home := sure(p.host.RoomDetail(p.t.Context(), liveAt(p.t, p.host, p.c, 1, "9 Ash Road, Guildford"))).Facts.Home
 	p.room = p.do(p.host, room(func(l *rooms.ListRoom) { l.Facts.Home, l.Facts.Guests = home, 2 }))
-	p.guest = arrival(p.t, p.lead, p.c, "RXX")
-	p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest, arrival(p.t, p.lead, p.c, "RXX")}, Dates: p.dates})
+	p.guest = theArrival(p.t, p.lead, p.c, "RXX")
+	p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest, theArrival(p.t, p.lead, p.c, "RXX")}, Dates: p.dates})
 	p.do(p.host, bookings.AcceptBooking{Booking: p.booking})
 	p.do(p.lead, bookings.ConfirmBooking{Booking: p.booking})
 	p.moveInWithPack()
@@ -110,7 +110,7 @@ var failedPlans = map[string]func(*mailing){
 	"a request that expires is news, although its nights were held for someone else": func(p *mailing) {
 		later := core.Range{From: p.dates.To + 7, To: p.dates.To + 21}
 		ask := func() core.ID {
-			return p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{arrival(p.t, p.lead, p.c, "RXX")}, Dates: later})
+			return p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{theArrival(p.t, p.lead, p.c, "RXX")}, Dates: later})
 		}
 		ask()
 		p.sends("14 nights")
@@ -192,7 +192,7 @@ var failedPlans = map[string]func(*mailing){
 		p.do(p.lead, p.guestPays())
 		p.reads(p.lead, "Send an update: who pays has changed")
 		p.equal(p.tasksOf(p.lead, "send_update"), 1)
-		_, email := sure(packs.Read(p.t.Context(), p.lead, p.guest, p.c.now)).Mailto()
+		_, email := sure(pack.Read(p.t.Context(), p.lead, p.guest, p.c.now)).Mailto()
 		expect.Contains(p.t, email, "We have updated what you pay.")
 		expect.Contains(p.t, email, "Rent: £110 a week\nYou pay your host: £440 for 28 nights")
 		p.sendPack()
@@ -249,7 +249,7 @@ var failedPlans = map[string]func(*mailing){
 		p.do(p.lead, volunteers.TakeBackPairing{Pairing: p.lift().Pairing})
 		p.do(p.lead, arrivals.Arrange{Arrival: p.guest, Gap: core.GapPickup})
 		p.reads(p.lead, "Phone them too")
-		_, email := sure(packs.Read(p.t.Context(), p.lead, p.guest, p.c.now)).Mailto()
+		_, email := sure(pack.Read(p.t.Context(), p.lead, p.guest, p.c.now)).Mailto()
 		expect.Contains(p.t, email, "Do not wait for the driver")
 	},
 	"a pack can miss a payer that was changed offline": func(p *mailing) {

@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
@@ -70,7 +69,7 @@ func TestAHostsMoneyAddsUp(t *testing.T) {
 			y, rent := sure(h.store.OwnYear(t.Context())), sure(h.store.HostRent(t.Context(), personAt(t, h.store)))
 			expect.Equal(t, y.Earned(), earnedThisYear(t, h.store, h.today()), seed, y)
 			expect.Equal(t, y.Other, 0, seed, y)
-			expect.Equal(t, y.Sent+y.NotSent+y.Reductions+y.Earlier, rent.Total(rentpaid.Sent)+rent.Total(rentpaid.NotSent), seed, y)
+			expect.Equal(t, y.Sent+y.NotSent+y.Reductions+y.Earlier, rent.Total(payment.Sent)+rent.Total(payment.NotSent), seed, y)
 			for part, sum := range map[string]core.Pence{
 				"paid": y.Paid, "sent": y.Sent, "not sent": y.NotSent, "reductions": -y.Reductions, "guests": y.FromGuests,
 				"no payer": y.NoPayer, "earlier": y.Earlier,

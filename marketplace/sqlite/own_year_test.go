@@ -3,7 +3,6 @@ package sqlite_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -31,11 +30,11 @@ func TestAHostsMoneyHidesAnUntoldDeparture(t *testing.T) {
 		p.do(p.lead, sure(p.lead.PaymentBooks(t.Context(), "RXX")).List(p.dates.From))
 		sent := sure(p.host.OwnYear(t.Context())).Sent
 		p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
-		expect.Equal(t, sure(p.host.OwnYear(t.Context())), rentpaid.Year{Sent: sent})
+		expect.Equal(t, sure(p.host.OwnYear(t.Context())), payment.Year{Sent: sent})
 
 		p.tellHost(p.lead)
 		y := sure(p.host.OwnYear(t.Context()))
-		expect.Equal(t, y, rentpaid.Year{Sent: sent, Reductions: earnedThisYear(t, p.host, core.DateOf(p.c.now)) - sent})
+		expect.Equal(t, y, payment.Year{Sent: sent, Reductions: earnedThisYear(t, p.host, core.DateOf(p.c.now)) - sent})
 	})
 	t.Run("a sharer with another payer", func(t *testing.T) {
 		p := newMailing(t)
@@ -43,10 +42,10 @@ func TestAHostsMoneyHidesAnUntoldDeparture(t *testing.T) {
 		even(t, p.founder, p.host)
 		home := sure(p.host.RoomDetail(t.Context(), liveAt(t, p.host, p.c, 1, "9 Ash Road, Guildford"))).Facts.Home
 		p.room = p.do(p.host, room(func(l *rooms.ListRoom) { l.Facts.Home, l.Facts.Guests = home, 2 }))
-		p.guest = arrival(t, p.lead, p.c, "RXX")
+		p.guest = theArrival(t, p.lead, p.c, "RXX")
 		p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 		p.do(p.lead, payment.Set{Arrival: p.guest, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
-		p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest, arrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
+		p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest, theArrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
 		p.do(p.host, bookings.AcceptBooking{Booking: p.booking})
 		p.do(p.lead, bookings.ConfirmBooking{Booking: p.booking})
 		p.moveInWithPack()

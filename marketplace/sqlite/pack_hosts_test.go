@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	arrivalpack "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -20,7 +20,7 @@ const hostsNumber, leadsNumber = "07700 900101", "07700 900200"
 
 // forHelp returns the pack's email, and its pages apart from the home's own details.
 func (p *plan) forHelp(maker *sqlite.Store, phone string) string {
-	made := sure(arrivalpack.Read(p.t.Context(), maker, p.guest, p.c.now))
+	made := sure(pack.Read(p.t.Context(), maker, p.guest, p.c.now))
 	made.Phone = phone
 	_, email := made.Mailto()
 	all := []string{email[strings.LastIndex(email, "attached"):]}
@@ -82,7 +82,7 @@ func TestNoPackGivesAHostAsThePersonToTurnTo(t *testing.T) {
 func TestTheLeadHearsThatAHostIsLeftOut(t *testing.T) {
 	p := newHostedPlan(t)
 	lacks := func() string {
-		return fmt.Sprint(sure(arrivalpack.Read(t.Context(), p.lead, p.guest, p.c.now)).Missing())
+		return fmt.Sprint(sure(pack.Read(t.Context(), p.lead, p.guest, p.c.now)).Missing())
 	}
 	expect.Lacks(t, lacks(), "one of their hosts")
 	hostsAsHelp["typed name"](p)

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
@@ -44,7 +44,7 @@ func TestEveryoneIsWarnedWhenPastNightsChangePayer(t *testing.T) {
 			expect.Equal(t, startsLater, c.was == trust || c.was == viaTrust, "rent for those nights goes through finance")
 			expect.Equal(t, cautionsFor(t, k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: c.now}), forDefault)
 			pay := sure(k.lead.WhoPays(t.Context(), k.own))
-			preview := sure(correction.Load(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Pays: change}, pay))
+			preview := sure(phonecall.Load(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Pays: change}, pay))
 			expect.Contains(t, fmt.Sprint(preview.Notes), warning)
 
 			k.do(k.lead, change)
@@ -59,7 +59,7 @@ func TestALowerRentSaysWhatHasBeenOverpaid(t *testing.T) {
 	lower := func() (notes, script string) {
 		pay := sure(k.lead.WhoPays(t.Context(), k.own))
 		week := sure(k.lead.BookingDetail(t.Context(), k.own)).Week
-		preview := sure(correction.Load(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Week: week - 14_00, Agreed: true}, pay))
+		preview := sure(phonecall.Load(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Week: week - 14_00, Agreed: true}, pay))
 		return fmt.Sprint(preview.Notes), payment.InSentences(preview.NewShares()...)
 	}
 	notes, script := lower()

@@ -37,7 +37,7 @@ func newPlan(t *testing.T) *plan {
 		p.lead = invite(t, p.founder, p.c, t.TempDir(), "Tom Price", "RXX", core.RoleLead)
 		p.host = invite(t, p.founder, p.c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost|core.RoleVolunteer)
 		p.meet()
-		p.room, p.guest = live(t, p.host, p.c, 0), arrival(t, p.lead, p.c, "RXX")
+		p.room, p.guest = live(t, p.host, p.c, 0), theArrival(t, p.lead, p.c, "RXX")
 		p.offer = p.do(p.host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 1}})
 		p.dates = core.Range{From: core.DateOf(p.c.now) + 35, To: core.DateOf(p.c.now) + 63}
 		p.booking = p.book(p.host, p.room)
@@ -123,7 +123,7 @@ var plans = map[string]func(*plan){
 		p.do(p.host, bookings.MarkArrived{Booking: p.booking})
 		before := core.Range{From: p.dates.From - 2, To: p.dates.From}
 		p.equal(len(sure(p.lead.FindRooms(p.t.Context(), core.RoomSearch{Dates: before, Limit: 9}))), 0)
-		_, err := p.lead.Do(p.t.Context(), bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{arrival(p.t, p.lead, p.c, "RXX")}, Dates: before})
+		_, err := p.lead.Do(p.t.Context(), bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{theArrival(p.t, p.lead, p.c, "RXX")}, Dates: before})
 		p.equal(core.CodeOf(err), core.NotFree)
 	},
 	"an early guest who moves before her first night has left": func(p *plan) {
@@ -190,7 +190,7 @@ var plans = map[string]func(*plan){
 		twin := p.do(p.host, room(func(l *rooms.ListRoom) {
 			l.Facts.Home, l.Facts.Guests = sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home, 2
 		}))
-		sharer := arrival(p.t, p.lead, p.c, "RXX")
+		sharer := theArrival(p.t, p.lead, p.c, "RXX")
 		p.booking = p.do(p.lead, bookings.RequestBooking{Room: twin, Arrivals: []core.ID{p.guest, sharer}, Dates: p.dates})
 		even(p.t, p.founder, colleague)
 		p.do(p.host, bookings.AcceptBooking{Booking: p.booking})
@@ -352,7 +352,7 @@ var plans = map[string]func(*plan){
 		night := core.Range{From: core.DateOf(p.c.now) - 1, To: core.DateOf(p.c.now)}
 		do(p.t, p.host, bookings.NoteStay{Room: p.room, Arrivals: []core.ID{p.guest}, Nights: night})
 		p.c.now = p.c.now.Add(time.Minute)
-		p.do(p.lead, bookings.NoteStay{Room: p.room, Arrivals: []core.ID{arrival(p.t, p.lead, p.c, "RXX")}, Nights: night})
+		p.do(p.lead, bookings.NoteStay{Room: p.room, Arrivals: []core.ID{theArrival(p.t, p.lead, p.c, "RXX")}, Nights: night})
 		p.reads(p.lead, "Adaeze Nwosu: Siân Rees recorded that the guest")
 		p.reads(p.host, "” on 1 November")
 		p.equal(sure(p.founder.Today(p.t.Context())).NightsMonth, 1)
@@ -367,7 +367,7 @@ var plans = map[string]func(*plan){
 	},
 	"a buddy has a place again twelve weeks on": func(p *plan) {
 		offer := p.do(p.host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}})
-		for _, guest := range []core.ID{p.guest, arrival(p.t, p.lead, &clock{p.c.now.AddDate(0, 0, 90)}, "RXX")} {
+		for _, guest := range []core.ID{p.guest, theArrival(p.t, p.lead, &clock{p.c.now.AddDate(0, 0, 90)}, "RXX")} {
 			p.do(p.host, volunteers.AnswerPairing{Pairing: p.do(p.lead, volunteers.AskVolunteer{Offer: offer, Arrival: guest}), Accept: true})
 		}
 		for days, want := range map[core.Date]int{30: 0, 180: 1} {

@@ -76,7 +76,7 @@ func lived(t testing.TB, dir string, change ...func(*sqlite.Founding)) *sqlite.S
 // A writer's own ring is always among those that may read, also where the writer belongs to another of them.
 func TestAWriterReadsWhatTheyWrote(t *testing.T) {
 	s, c := found(t)
-	a, err := s.ArrivalDetail(t.Context(), arrival(t, s, c, "RA2"))
+	a, err := s.ArrivalDetail(t.Context(), theArrival(t, s, c, "RA2"))
 	if err != nil || a.Given == "" {
 		t.Errorf("a lead reads %q of the arrival they recorded: %v", a.Given, err)
 	}

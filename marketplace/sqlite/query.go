@@ -9,16 +9,16 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite/db"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // scanner copies the columns of the current row.
@@ -67,7 +67,7 @@ type asking struct {
 	cachedAffairs *core.Affairs
 	cachedFormer  map[core.ID]bool // see formerUsers
 
-	cachedDelivery  *delivery.Standing
+	cachedDelivery  *computer.Standing
 	cachedTracker   *tracker
 	cachedCallsFrom *callDays
 
@@ -84,7 +84,7 @@ type asking struct {
 	mask      *mask
 
 	mailDomains map[string]members.MailDomains // see releaseFor
-	overTLS     *keptaway.Rule                 // set while writing emails that may name guests
+	overTLS     *safety.Rule                   // set while writing emails that may name guests
 }
 
 // ask runs f on one consistent snapshot of the store. It refuses on a computer that has been removed.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Parts implements marketplace.View.
@@ -70,7 +70,7 @@ func (a *asking) parts(ctx context.Context, about core.ID) ([]*core.Entry, error
 		UNION SELECT entry FROM safety WHERE list = ?2 AND about = ?1
 		UNION SELECT s.entry FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 			CROSS JOIN safety s ON s.list = ?3 AND s.about = b.id WHERE p.arrival = ?1
-		UNION SELECT entry FROM volunteer WHERE person = ?1 ORDER BY 1`, about, int(safetyrows.Approvals), int(safetyrows.Answers)); err != nil {
+		UNION SELECT entry FROM volunteer WHERE person = ?1 ORDER BY 1`, about, int(safety.SafetyrowsApprovals), int(safety.SafetyrowsAnswers)); err != nil {
 		return nil, err
 	}
 	if p := a.sys.Persons[about]; p != nil {

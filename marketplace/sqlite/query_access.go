@@ -5,14 +5,13 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/accessrows"
-	"settle.example/settle/marketplace/internal/keptaway"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite/db"
+	"settle.example/settle/marketplace/today"
 )
 
 // settingUpgraded holds the clock for [helpIndex.Upgraded].
@@ -48,7 +47,7 @@ func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *cor
 		if next := slices.IndexFunc(movedAt, func(at core.Clock) bool { return e.entry.Clock <= at }); next >= 0 {
 			org, isMove = arrival.Former[next].Org, arrival.Former[next].Move == e.entry.Ref
 		}
-		if !isMove && !accessrows.IsAboutArrival(t.sys, e.entry, org) {
+		if !isMove && !members.IsAboutArrival(t.sys, e.entry, org) {
 			continue
 		}
 		if err := t.exec(ctx, "INSERT INTO arrival_access (arrival, entry, org) VALUES (?, ?, ?)", a.id, e.row, org); err != nil {
@@ -62,7 +61,7 @@ func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *cor
 func accessRows(entries []storedEntry, want func(*core.Entry) bool) (rows []command.AccessRow) {
 	for i := range entries {
 		e := &entries[i]
-		if void := e.outcome != core.Applied; e.entry.Fact != nil && (!void || accessrows.OnceInEffect(e.why)) && want(e.entry) {
+		if void := e.outcome != core.Applied; e.entry.Fact != nil && (!void || members.OnceInEffect(e.why)) && want(e.entry) {
 			rows = append(rows, command.AccessRow{Entry: e.entry, Void: void})
 		}
 	}
@@ -75,7 +74,7 @@ func (x helpIndex) Membership() ([]command.AccessRow, error) {
 		return f.accessRows(), nil
 	}
 	entries, err := x.a.s.systemEntries(x.ctx, x.a.querier)
-	return accessRows(entries, accessrows.IsMembership), err
+	return accessRows(entries, members.IsMembership), err
 }
 
 // Stated implements marketplace.Index.
@@ -104,7 +103,7 @@ func (x helpIndex) AboutArrivals(orgs []string) (all []command.AccessRow, _ erro
 	// Someone who is kept from a guest is not asked to question their own replacement.
 	shown := func(e *core.Entry) bool {
 		named, ok := e.Fact.(*core.TeamNamed)
-		return !ok || !slices.ContainsFunc(rule.Orders[named.Arrival], func(o keptaway.Order) bool { return o.Keeps(x.a.me) })
+		return !ok || !slices.ContainsFunc(rule.Orders[named.Arrival], func(o safety.Order) bool { return o.Keeps(x.a.me) })
 	}
 	if orgs == nil {
 		orgs, err = collectColumn[string](x.ctx, x.a, "SELECT DISTINCT org FROM arrival_access", nil)
@@ -161,7 +160,7 @@ func (x helpIndex) Upgraded() (clock core.Clock, err error) {
 	return clock, err
 }
 
-func (a *asking) readAccess(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readAccess(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Access, err = accesslog.Alerts(trialView{ctx, a}, a.affairs(ctx).Orgs)
 	return err
 }

@@ -138,11 +138,11 @@ func (a *asking) arrivalsByName(ctx context.Context, w where, desc bool, limit, 
 		entry int64
 		alias string
 	}
-	var all []named
+	var all []theNamed
 	var lasts []last
 	if err := a.each(ctx, "SELECT a.arrival, a.id, a.last_entry, t.value FROM arrival a LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias}"+w.String(),
 		w.args, func(scan scanner) error {
-			var n named
+			var n theNamed
 			var l last
 			err := scan(&n.row, &n.id, &l.entry, &l.alias)
 			all, lasts = append(all, n), append(lasts, l)

@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // awayMarker returns a function that fills in [bookings.Stay.Away]. No host's figures show it for their own room,

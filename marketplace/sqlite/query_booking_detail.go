@@ -8,11 +8,10 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/house"
-	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -183,7 +182,7 @@ func (a *asking) wayIn(ctx context.Context, b *core.Booking) (map[core.Field]str
 		return nil, err
 	}
 	latest, err := a.s.opened(ctx, a.querier, b.WayIn)
-	if !house.IsSame(all[core.FieldAddress], latest[core.FieldAddress]) {
+	if !rooms.IsSame(all[core.FieldAddress], latest[core.FieldAddress]) {
 		delete(all, core.FieldDoorNotes)
 	}
 	maps.Copy(all, latest)

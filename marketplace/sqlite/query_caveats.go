@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/report"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // Caveats implements [report.CaveatSource]. It uses the filter's dates and organisations.

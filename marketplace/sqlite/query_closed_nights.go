@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // ClosedNights returns the nights in a period that the hosts of some rooms have marked as unavailable.

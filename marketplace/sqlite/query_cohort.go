@@ -6,15 +6,15 @@ import (
 	"math"
 	"slices"
 
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace/assign"
+	"settle.example/settle/internal/assign"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // maxRoomsASite is how many of the rooms nearest to a place of work a proposal considers.

@@ -5,14 +5,14 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -108,7 +108,7 @@ func (a *asking) ownHelp(ctx context.Context, pairing core.ID) (coming.Plan, err
 }
 
 // readPlans reads what the user has agreed to.
-func (a *asking) readPlans(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readPlans(ctx context.Context, rows *today.Rows) error {
 	stays, err := a.stayPlans(ctx, `b.room IN (SELECT room FROM room WHERE host = ?1 UNION ALL SELECT room FROM room WHERE owner = ?1 AND host IS NULL)
 		AND b.ends > ?2 AND b.state IN ({booking: accepted, confirmed}) AND r.state <> {room: suspended}`, a.me.Person, a.today)
 	if err != nil {

@@ -6,15 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/news"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
-	"settle.example/settle/marketplace/written"
 )
 
 // DescribePlan implements [today.Source].
@@ -223,11 +222,11 @@ func (a *asking) termsAround(ctx context.Context, booking core.ID, hasOthers boo
 
 // whoPays also counts the guest's nights in rooms that the user may not see.
 func (a *asking) whoPays(ctx context.Context, booking core.ID) (payment.Stay, error) {
-	return a.whoPaysBefore(ctx, booking, news.Departure{})
+	return a.whoPaysBefore(ctx, booking, notice.Departure{})
 }
 
 // whoPaysBefore takes no account of a departure, if one is given.
-func (a *asking) whoPaysBefore(ctx context.Context, booking core.ID, departure news.Departure) (payment.Stay, error) {
+func (a *asking) whoPaysBefore(ctx context.Context, booking core.ID, departure notice.Departure) (payment.Stay, error) {
 	rows, err := a.bookingsOfSameGuests(ctx, booking)
 	own := slices.IndexFunc(rows, func(b payment.Booking) bool { return b.Booking == booking })
 	if err != nil || own < 0 {

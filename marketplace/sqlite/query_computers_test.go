@@ -119,7 +119,7 @@ func TestKeptRoomsAndTurns(t *testing.T) {
 		t.Errorf("it keeps %d rooms", got)
 	}
 	today := core.DateOf(c.now)
-	booking := do(t, s, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, s, c, "RA2")}, Dates: core.Range{From: today + 40, To: today + 50}}).Began[0]
+	booking := do(t, s, bookings.RequestBooking{Room: room, Arrivals: []core.ID{theArrival(t, s, c, "RA2")}, Dates: core.Range{From: today + 40, To: today + 50}}).Began[0]
 	turns, err := s.Turns(ctx, []core.ID{booking, {9}})
 	if err != nil || len(turns) != 1 || turns[booking].For != core.WaitsForHost {
 		t.Errorf("it stands at %+v (%v)", turns, err)

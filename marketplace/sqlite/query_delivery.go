@@ -4,18 +4,18 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/today"
 )
 
 // tracker looks up who holds which entries, during one query.
 type tracker struct {
-	delivery.Standing
+	computer.Standing
 	a         *asking
-	computers map[core.ID][]delivery.Computer
-	receipts  map[core.DeviceID]delivery.Receipt
+	computers map[core.ID][]computer.Computer
+	receipts  map[core.DeviceID]computer.Receipt
 }
 
 func (a *asking) tracker(ctx context.Context) (*tracker, error) {
@@ -26,7 +26,7 @@ func (a *asking) tracker(ctx context.Context) (*tracker, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &tracker{s, a, map[core.ID][]delivery.Computer{}, map[core.DeviceID]delivery.Receipt{}}
+	t := &tracker{s, a, map[core.ID][]computer.Computer{}, map[core.DeviceID]computer.Receipt{}}
 	me, _ := a.sys.ActorOf(a.self)
 	for _, c := range s.Others {
 		unread := c.AlwaysOn && a.sys.WasNamed(c.Device) // nobody sits at it
@@ -39,9 +39,9 @@ func (a *asking) tracker(ctx context.Context) (*tracker, error) {
 }
 
 func (t *tracker) progress(ctx context.Context, person core.ID, at core.Instant, entries []core.Ref) (
-	delivery.Progress, error,
+	computer.Progress, error,
 ) {
-	change := delivery.Change{At: at}
+	change := computer.Change{At: at}
 	for _, e := range entries {
 		if e.Device == t.a.self {
 			change.Own = max(change.Own, e.Seq)
@@ -126,7 +126,7 @@ func (a *asking) entriesOfNews(ctx context.Context, g *notice.Agreement, at core
 }
 
 // readDelivery must follow readSafety.
-func (a *asking) readDelivery(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readDelivery(ctx context.Context, rows *today.Rows) (err error) {
 	if rows.Delivery, err = a.delivery(ctx); err != nil || len(rows.Safety.OwnStops) == 0 {
 		return err
 	}
@@ -135,7 +135,7 @@ func (a *asking) readDelivery(ctx context.Context, rows *taskrows.Rows) (err err
 		return err
 	}
 	for _, stop := range rows.Safety.OwnStops {
-		unheard := taskrows.UnheardStop{Subject: stop.Subject, Name: stop.Name}
+		unheard := today.UnheardStop{Subject: stop.Subject, Name: stop.Name}
 		for person := range t.computers {
 			places := a.sys.Persons[person].Roles.Has(core.RoleLead | core.RoleCoordinator)
 			if !places || slices.Contains(stop.HiddenFrom, person) {
@@ -150,7 +150,7 @@ func (a *asking) readDelivery(ctx context.Context, rows *taskrows.Rows) (err err
 			}
 		}
 		slices.SortFunc(unheard.Leads, func(x, y core.ID) int { return slices.Compare(x[:], y[:]) })
-		same := func(s taskrows.UnheardStop) bool {
+		same := func(s today.UnheardStop) bool {
 			return s.Subject == stop.Subject && slices.Equal(s.Leads, unheard.Leads)
 		}
 		if len(unheard.Leads) > 0 && !slices.ContainsFunc(rows.UnheardStops, same) {
@@ -161,7 +161,7 @@ func (a *asking) readDelivery(ctx context.Context, rows *taskrows.Rows) (err err
 }
 
 // readIdle follows readDelivery. It looks at the whole system, because a guest of any trust may need the user's room or help.
-func (a *asking) readIdle(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readIdle(ctx context.Context, rows *today.Rows) error {
 	if !rows.Delivery.IsStale(a.now) {
 		return nil
 	}

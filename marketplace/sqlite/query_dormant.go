@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"

@@ -5,16 +5,15 @@ import (
 	"math"
 	"slices"
 
-	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/internal/feature/probable"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/safetyrows"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 )
 
-// KnownStays implements [probable.Source].
+// KnownStays implements [probable.ProbableSource].
 func (s *Store) KnownStays(ctx context.Context, bookings []core.ID) (map[core.ID]*probable.Stay, error) {
 	return get(ctx, s.ask, func(a *asking) (map[core.ID]*probable.Stay, error) {
 		return a.knownStays(ctx, bookings)
@@ -65,7 +64,7 @@ func (a *asking) knownStays(ctx context.Context, bookings []core.ID) (map[core.I
 }
 
 // journeysWhere returns the brief journeys of some arrivals a, whether or not they are under way.
-func (a *asking) journeysWhere(ctx context.Context, w where) ([]taskrows.Journey, error) {
+func (a *asking) journeysWhere(ctx context.Context, w where) ([]today.Journey, error) {
 	people, err := a.travellersWhere(ctx, "1", w.String(), w.args)
 	if err != nil || len(people) == 0 {
 		return nil, err
@@ -73,14 +72,14 @@ func (a *asking) journeysWhere(ctx context.Context, w where) ([]taskrows.Journey
 	return a.briefJourneys(ctx, slices.DeleteFunc(people, func(p traveller) bool { return a.mask.hides(p.id) }), journeyScope{})
 }
 
-// StayNews implements [probable.Source].
+// StayNews implements [probable.ProbableSource].
 func (s *Store) StayNews(ctx context.Context) (*probable.News, error) {
 	return get(ctx, s.ask, func(a *asking) (*probable.News, error) { return a.stayNews(ctx) })
 }
 
 // stayNews reads what raises Home's tasks, whichever lead they are for.
 func (a *asking) stayNews(ctx context.Context) (*probable.News, error) {
-	var rows taskrows.Rows
+	var rows today.Rows
 	if err := a.readMessages(ctx, &rows); err != nil {
 		return nil, err
 	}
@@ -102,7 +101,7 @@ func (a *asking) stayNews(ctx context.Context) (*probable.News, error) {
 	}, err
 }
 
-func (a *asking) readDenials(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readDenials(ctx context.Context, rows *today.Rows) error {
 	denials, err := a.s.statements(ctx, a.querier, core.NotMovedIn{}.Kind())
 	rows.NotMovedIn = map[core.NotMovedIn]core.Date{}
 	for _, s := range denials {
@@ -112,7 +111,7 @@ func (a *asking) readDenials(ctx context.Context, rows *taskrows.Rows) error {
 }
 
 // readClosedGuests reads the people whom journeysUnderWay leaves out, although they may be in their room or have sent an email.
-func (a *asking) readClosedGuests(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readClosedGuests(ctx context.Context, rows *today.Rows) (err error) {
 	upgraded, err := a.upgradedFor(ctx, settingHappenedFrom)
 	if err != nil {
 		return err
@@ -133,7 +132,7 @@ func (a *asking) readClosedGuests(ctx context.Context, rows *taskrows.Rows) (err
 }
 
 // hearAnswers counts a guest's answers about their stay as word from them. It only decrypts those that could matter.
-func (a *asking) hearAnswers(ctx context.Context, journeys []taskrows.Journey) error {
+func (a *asking) hearAnswers(ctx context.Context, journeys []today.Journey) error {
 	unheard := map[core.ID]bool{}
 	for _, j := range journeys {
 		if j.InCare && j.Heard.IsZero() && j.Lands.Date() <= a.today {
@@ -145,7 +144,7 @@ func (a *asking) hearAnswers(ctx context.Context, journeys []taskrows.Journey) e
 	if len(unheard) == 0 {
 		return nil
 	}
-	answered, err := a.ids(ctx, "SELECT DISTINCT about FROM safety WHERE list = ?", int(safetyrows.Answers))
+	answered, err := a.ids(ctx, "SELECT DISTINCT about FROM safety WHERE list = ?", int(safety.SafetyrowsAnswers))
 	if err != nil {
 		return err
 	}

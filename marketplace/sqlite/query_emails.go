@@ -8,11 +8,11 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 )
 
 // DueEmails returns what this device must send now. That is nothing unless it is its trust's named node. began is when
@@ -188,7 +188,7 @@ func (a *asking) unsentChores(ctx context.Context, orgs []string, more []notice.
 		) c CROSS JOIN person p ON p.id = c.person LEFT JOIN text t ON t.entry = c.text_entry AND t.field = {field: title}
 		WHERE p.org IN `+myTrusts+` ORDER BY c.due, c.id, c.kind`,
 		[]any{
-			a.today, list(orgs), taskrows.ReconfirmDays, rooms.CheckAhead, bookings.RightToRentWindow(a.today),
+			a.today, list(orgs), today.ReconfirmDays, rooms.CheckAhead, bookings.RightToRentWindow(a.today),
 			command.TaskReconfirm, command.TaskRenewCheck, command.TaskRightToRent,
 		}, func(c *notice.Chore) []any {
 			return []any{&c.Key.Person, &c.Key.Kind, &c.Key.About, &c.Key.Cause, &c.By, &c.Title}

@@ -8,9 +8,9 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // tally fills in the four figures of the home page.

@@ -6,12 +6,11 @@ import (
 	"math"
 	"slices"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // Bounds of a search.
@@ -93,7 +92,7 @@ func (f *finder) addShortNotice(ctx context.Context) error {
 	}
 	added := f.hits[inTime:]
 	for i := range added {
-		added[i].Findings |= fit.TooSoon
+		added[i].Findings |= rooms.TooSoon
 	}
 	f.rank(added)
 	return nil
@@ -110,7 +109,7 @@ type finder struct {
 	countOnly bool // no hits are loaded
 	found     int
 	hits      []bookings.RoomHit
-	checked   map[int64]fit.Findings // the candidates so far, and whether their home is full
+	checked   map[int64]rooms.Findings // the candidates so far, and whether their home is full
 }
 
 // Where a finder's args have the number of guests, and the days until the first night.
@@ -137,7 +136,7 @@ func newFinder(ctx context.Context, a *asking, search core.RoomSearch) (*finder,
 	if search.Near && (math.Abs(search.Lat) > 90 || math.Abs(search.Lon) > 180 || search.Lat != search.Lat || search.Lon != search.Lon) {
 		return nil, core.Errorf(core.Invalid, "Settle cannot find that place on the map. Choose another place.").On("near")
 	}
-	f := &finder{asking: a, search: search, limit: search.Limit, checked: map[int64]fit.Findings{}}
+	f := &finder{asking: a, search: search, limit: search.Limit, checked: map[int64]rooms.Findings{}}
 	f.party.People = search.Guests
 	if f.limit <= 0 {
 		f.limit = findLimit
@@ -366,7 +365,7 @@ func (f *finder) take(ctx context.Context, batch []candidate) error {
 		var open []candidate
 		for _, c := range batch[:n] {
 			_, seen := f.checked[c.room]
-			f.checked[c.room] = fit.HomeFull.If(full[c.room])
+			f.checked[c.room] = rooms.HomeFull.If(full[c.room])
 			if !seen && !full[c.room] && !stopped[c.room] {
 				open = append(open, c)
 			}
@@ -395,11 +394,11 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 		home  core.ID
 		limit int
 	}
-	rooms := make([]int64, len(batch))
+	theRooms := make([]int64, len(batch))
 	for i, c := range batch {
-		rooms[i] = c.room
+		theRooms[i] = c.room
 	}
-	homes, err := collect(ctx, f, findCrowded, []any{list(rooms)},
+	homes, err := collect(ctx, f, findCrowded, []any{list(theRooms)},
 		func(c *crowded) []any { return []any{&c.room, &c.home, &c.limit} })
 	if err != nil {
 		return nil, err
@@ -411,7 +410,7 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 			return nil, err
 		}
 		p := bookings.Placement{Room: &core.Room{}, Party: f.party, LodgerLimit: c.limit, Lodgers: n}
-		full[c.room] = p.Check(fit.Lodgers) != 0
+		full[c.room] = p.Check(rooms.Lodgers) != 0
 	}
 	return full, nil
 }

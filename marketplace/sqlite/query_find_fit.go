@@ -7,16 +7,13 @@ import (
 	"slices"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/fit"
-	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -100,7 +97,7 @@ func (f *finder) readWorkplaces(ctx context.Context) error {
 	}
 	f.party.Locate(ref)
 	if _, isSite := ref.Site(f.search.Workplace); isSite && len(f.party.Arrivals) == 0 {
-		f.party.Workplaces = []assets.Place{commute.Workplace(ref, f.search.Workplace, "")}
+		f.party.Workplaces = []assets.Place{rooms.Workplace(ref, f.search.Workplace, "")}
 	}
 	return nil
 }
@@ -118,7 +115,7 @@ func (f *finder) rank(hits []bookings.RoomHit) {
 }
 
 // householdOf shows when a room is free only to those who may see its calendar.
-func (a *asking) householdOf(host core.ID, text string, has core.Features) household.Notes {
+func (a *asking) householdOf(host core.ID, text string, has core.Features) rooms.Notes {
 	notes := rooms.HouseholdIn(text, has)
 	if notes.Availability != "" && !a.seesCalendarOf(host) {
 		notes.Availability = ""
@@ -164,7 +161,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 	})
 	for i := 0; i < len(hits) && err == nil; i++ {
 		h := &hits[i]
-		if err = f.check(ctx, h, places[i], commutes[i]); err != nil || f.search.Suggest && h.Findings.Has(fit.NeverSuggest|fit.Untold) {
+		if err = f.check(ctx, h, places[i], commutes[i]); err != nil || f.search.Suggest && h.Findings.Has(rooms.NeverSuggest|rooms.Untold) {
 			continue
 		}
 		h.HostName, err = f.person(ctx, places[i].Host)
@@ -214,8 +211,8 @@ func (f *finder) check(ctx context.Context, h *bookings.RoomHit, row command.Roo
 			return err
 		}
 	}
-	h.Findings = p.Check((fit.Untold | fit.NeverSuggest | fit.Warn) &^ fit.Requests.If(!f.search.Suggest))
-	h.HostAway, h.Trip = h.Findings.Has(fit.HostAway), p.Trip()
+	h.Findings = p.Check((rooms.Untold | rooms.NeverSuggest | rooms.Warn) &^ rooms.Requests.If(!f.search.Suggest))
+	h.HostAway, h.Trip = h.Findings.Has(rooms.HostAway), p.Trip()
 	if len(f.search.For) == 0 { // browsing decrypts no incidents, and the room's page gives its warnings
 		return nil
 	}

@@ -3,16 +3,14 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/roomsearch"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // RoomChoice is [Store.FindRooms], with the reason why each other live room was left out.
-func (s *Store) RoomChoice(ctx context.Context, search core.RoomSearch) (choice roomsearch.Choice, err error) {
+func (s *Store) RoomChoice(ctx context.Context, search core.RoomSearch) (choice bookings.Choice, err error) {
 	err = s.askAbout(ctx, visibility.Planning, func(a *asking) error {
 		f, err := newFinder(ctx, a, search)
 		if err != nil {
@@ -34,14 +32,14 @@ const findMisses = `SELECT s.room, x.subject, s.cell, s.week, s.guests, s.min_ni
 		AND b.starts = (SELECT max(starts) FROM busy WHERE room = s.room AND starts < ?2)`
 
 // misses follows results.
-func (f *finder) misses(ctx context.Context) (map[core.ID]roomsearch.Miss, error) {
-	all, nights := map[core.ID]roomsearch.Miss{}, f.search.Dates
+func (f *finder) misses(ctx context.Context) (map[core.ID]bookings.Miss, error) {
+	all, nights := map[core.ID]bookings.Miss{}, f.search.Dates
 	p := bookings.Placement{Room: &core.Room{}, Party: f.party, Nights: nights}
 	terms := &p.Room.Facts
 	err := f.each(ctx, findMisses, []any{nights.From, nights.To, f.today}, func(scan scanner) error {
 		var row, cell int64
 		var id core.ID
-		var miss roomsearch.Miss
+		var miss bookings.Miss
 		var reopening bool
 		err := scan(&row, &id, &cell, &miss.Week, &terms.Guests, &terms.MinNights, &terms.MaxNights, &miss.Taken.From, &miss.Taken.To, &reopening)
 		if err != nil {
@@ -49,8 +47,8 @@ func (f *finder) misses(ctx context.Context) (map[core.ID]roomsearch.Miss, error
 		}
 		miss.MinNights, miss.MaxNights = terms.MinNights, terms.MaxNights
 		miss.KM = rooms.DistanceKM(cellOfSpot(cell), f.search.Lat, f.search.Lon)
-		miss.Findings = p.Check(fit.FamilyTooLarge|fit.TooShort|fit.TooLong) | f.checked[row]
-		miss.Findings |= fit.Taken.If(miss.Taken.Overlaps(nights)) | fit.Reopening.If(reopening)
+		miss.Findings = p.Check(rooms.FamilyTooLarge|rooms.TooShort|rooms.TooLong) | f.checked[row]
+		miss.Findings |= rooms.Taken.If(miss.Taken.Overlaps(nights)) | rooms.Reopening.If(reopening)
 		all[id] = miss
 		return nil
 	})

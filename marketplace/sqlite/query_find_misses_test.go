@@ -3,10 +3,9 @@ package sqlite_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -32,8 +31,8 @@ func TestARoomThatOnlyFailsOnNoticeIsListedLastIfAskedFor(t *testing.T) {
 	search.ShortNotice = true
 	hits := found()
 	expect.Len(t, hits, 2)
-	expect.Equal(t, hits[0].Findings.Has(fit.TooSoon), false)
-	expect.Equal(t, []any{hits[1].Room, hits[1].NoticeDays, hits[1].Findings.Has(fit.TooSoon)}, []any{wary, 2, true})
+	expect.Equal(t, hits[0].Findings.Has(rooms.TooSoon), false)
+	expect.Equal(t, []any{hits[1].Room, hits[1].NoticeDays, hits[1].Findings.Has(rooms.TooSoon)}, []any{wary, 2, true})
 	search.Limit = 1
 	expect.Equal(t, found()[0].Room, p.room)
 	search.Dates.From, search.Limit = day-1, 0
@@ -43,7 +42,7 @@ func TestARoomThatOnlyFailsOnNoticeIsListedLastIfAskedFor(t *testing.T) {
 func TestAProposalSaysWhenOnlyNoticeIsInTheWay(t *testing.T) {
 	p := newPlan(t)
 	p.roomWith(1, func(f *core.RoomFacts) { f.NoticeDays, f.MinNights = 2, 28 })
-	arrival(t, p.lead, p.c, "RXX")
+	theArrival(t, p.lead, p.c, "RXX")
 	p.c.set(p.dates.From - 1)
 	line := sure(p.lead.Market(t.Context())).Propose(t.Context(), cohort.Choice{}, nil).Lines[0]
 	expect.Len(t, line.Stays, 0)
@@ -54,7 +53,7 @@ func TestASearchSaysWhyItLeftEachRoomOut(t *testing.T) {
 	p := newPlan(t)
 	brief := p.roomWith(1, func(f *core.RoomFacts) { f.MaxNights = 14 })
 	free := p.roomWith(2, func(f *core.RoomFacts) { f.MaxNights = 28 })
-	search := core.RoomSearch{Dates: p.dates, For: []core.ID{arrival(t, p.lead, p.c, "RXX")}}
+	search := core.RoomSearch{Dates: p.dates, For: []core.ID{theArrival(t, p.lead, p.c, "RXX")}}
 	choice := sure(p.lead.RoomChoice(t.Context(), search))
 	expect.Len(t, choice.Hits, 1)
 	expect.Equal(t, choice.Hits[0].Room, free)

@@ -5,16 +5,15 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // lacksBed is [roster.WithoutBed] for stored gaps. Its arguments are the time twice, the time since which a gap must have
@@ -172,7 +171,7 @@ func (a *asking) fillMisfit(ctx context.Context, r *bookings.BookingRow) error {
 // Gaps returns what this person's newcomers lack, the most pressing first.
 func (s *Store) Gaps(ctx context.Context, f arrivals.GapFilter) (all arrivals.GapList, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		var rows taskrows.Rows
+		var rows today.Rows
 		if err := a.readGaps(ctx, &rows); err != nil {
 			return err
 		}
@@ -192,12 +191,12 @@ const openGaps = `gap g CROSS JOIN arrival a ON a.arrival = g.arrival
 	WHERE g.arrival >= (SELECT min(+arrival) FROM main.gap WHERE shown > ?1) AND +g.shown > ?1`
 
 // readGaps reads the gaps that show now, and the nights for which hosts are being asked.
-func (a *asking) readGaps(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readGaps(ctx context.Context, rows *today.Rows) error {
 	return a.readGapsExcept(ctx, rows, nil)
 }
 
 // readGapsExcept saves reading the stored gaps of some arrivals, given by their rows.
-func (a *asking) readGapsExcept(ctx context.Context, rows *taskrows.Rows, known []int64) (err error) {
+func (a *asking) readGapsExcept(ctx context.Context, rows *today.Rows, known []int64) (err error) {
 	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
@@ -207,7 +206,7 @@ func (a *asking) readGapsExcept(ctx context.Context, rows *taskrows.Rows, known 
 		AND g.arrival NOT IN (SELECT value FROM json_each(?4))
 		AND (?2 OR g.about IS NOT NULL OR g.org IN (SELECT value FROM json_each(?3))) ORDER BY g.arrival, g.place`,
 		[]any{a.now, a.me.Roles.Has(core.RoleCoordinator), list(a.affairs(ctx).Orgs), list(known)},
-		func(g *taskrows.Gap) []any {
+		func(g *today.Gap) []any {
 			return append(gapFields(&g.Gap), &g.Arrival, &g.At, &g.Org, &g.AgreedBy)
 		})
 	if err != nil {
@@ -218,7 +217,7 @@ func (a *asking) readGapsExcept(ctx context.Context, rows *taskrows.Rows, known 
 		return err
 	}
 	agreedBy := map[core.ID]string{}
-	rows.Gaps = slices.DeleteFunc(rows.Gaps, func(g taskrows.Gap) bool {
+	rows.Gaps = slices.DeleteFunc(rows.Gaps, func(g today.Gap) bool {
 		agreedBy[g.About] = g.AgreedBy
 		return a.plans.rechecked[g.Arrival] != nil
 	})
@@ -226,8 +225,8 @@ func (a *asking) readGapsExcept(ctx context.Context, rows *taskrows.Rows, known 
 		f := &p.arrival.Facts
 		for _, g := range a.gapsForLeads(f.Org, p.gaps) {
 			if g.Shows.Has(a.now) {
-				landing := taskrows.Landing{Arrival: p.arrival.ID, At: f.At}
-				rows.Gaps = append(rows.Gaps, taskrows.Gap{Gap: g, Landing: landing, Org: f.Org, AgreedBy: agreedBy[g.About]})
+				landing := today.Landing{Arrival: p.arrival.ID, At: f.At}
+				rows.Gaps = append(rows.Gaps, today.Gap{Gap: g, Landing: landing, Org: f.Org, AgreedBy: agreedBy[g.About]})
 			}
 		}
 	}

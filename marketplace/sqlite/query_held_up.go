@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 )
 
 const (
@@ -32,7 +32,7 @@ func (x helpIndex) StopsMayBeAhead() (bool, error) {
 
 // readHeldUp reads the open bookings that a future-dated entry is about, and the requests whose keeper's answer would
 // not count.
-func (a *asking) readHeldUp(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readHeldUp(ctx context.Context, rows *today.Rows) error {
 	faulty, err := a.unrepaired(ctx, devicesAhead+` UNION SELECT device FROM fork`)
 	if err != nil || len(faulty) == 0 {
 		return err
@@ -43,7 +43,7 @@ func (a *asking) readHeldUp(ctx context.Context, rows *taskrows.Rows) error {
 			WHERE d.key = ?1 AND b.state IN ({booking: requested, accepted, confirmed, arrived}) AND b.ends >= ?2
 				AND (r.keeper = d.key AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?3)
 				OR EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = b.room AND e.id >> 40 = d.id AND `+entryAhead+` AND instr(e.body, b.id)))`,
-			[]any{id, a.now.Date(), a.now}, func(h *taskrows.HeldUp) []any { return append(undoneFields(&h.Booking), &h.Device, &h.Forked) })
+			[]any{id, a.now.Date(), a.now}, func(h *today.HeldUp) []any { return append(undoneFields(&h.Booking), &h.Device, &h.Forked) })
 		if err != nil {
 			return err
 		}

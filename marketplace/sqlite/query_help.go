@@ -5,8 +5,8 @@ import (
 	"encoding/binary"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/helpcount"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // A colleague who is mentored need not have an arrival.
@@ -17,8 +17,8 @@ const helpPairings = `SELECT o.kind, o.volunteer, o.org, p.arrival, p.guest_org,
 	LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
 	WHERE p.answered_at != 0 ORDER BY p.id`
 
-// HelpPairings implements [helpcount.Source].
-func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []helpcount.Pairing, err error) {
+// HelpPairings implements [nights.Source].
+func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []nights.Pairing, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		ref, err := a.localReference(ctx)
 		if err != nil {
@@ -30,7 +30,7 @@ func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []helpcount.
 		}
 		numbered := map[core.ID]core.ID{}
 		return a.each(ctx, helpPairings, []any{core.ContactMissed}, func(scan scanner) error {
-			var p helpcount.Pairing
+			var p nights.Pairing
 			var workplace string
 			if err := scan(&p.Kind, &p.Volunteer, &p.HostOrg, &p.Guest, &p.GuestOrg, &p.State, &p.At, &p.AnsweredAt,
 				&p.FinishedOn, &p.FirstContact, &p.Group, &workplace); err != nil {

@@ -6,13 +6,13 @@ import (
 
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // readBusyVolunteers follows readPairings. A lead may answer for hundreds of volunteers, so it reads only those who could
 // have a clash or be over their limit.
-func (a *asking) readBusyVolunteers(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readBusyVolunteers(ctx context.Context, rows *today.Rows) error {
 	var people []core.ID
 	accepted, soon := map[core.ID]int{}, map[core.ID]int{}
 	merges, err := helpIndex{ctx, a}.Merges()
@@ -52,7 +52,7 @@ func (a *asking) readBusyVolunteers(ctx context.Context, rows *taskrows.Rows) er
 }
 
 // readOutdatedHelp finds help that was accepted for someone who will not be here. For a pickup, that is a gap.
-func (a *asking) readOutdatedHelp(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readOutdatedHelp(ctx context.Context, rows *today.Rows) (err error) {
 	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
@@ -61,10 +61,10 @@ func (a *asking) readOutdatedHelp(ctx context.Context, rows *taskrows.Rows) (err
 		WHERE n.at > ?2 AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?1)
 			AND o.kind <> {help: pickup} AND NOT o.volunteer_left
 			AND (p.at = 0 OR p.at > ?1) AND (n.closed OR p.at > 0 AND p.at < n.at AND o.kind <> ?3)`,
-		[]any{a.now, a.now - taskrows.NewsDays*day, core.OfferKit}, func(h *taskrows.OutdatedHelp) []any {
+		[]any{a.now, a.now - today.NewsDays*day, core.OfferKit}, func(h *today.OutdatedHelp) []any {
 			return []any{&h.Pairing, &h.Arrival, &h.Volunteer, &h.Org, &h.Kind, &h.At, &h.Lands, &h.Closed}
 		})
-	rows.OutdatedHelp = slices.DeleteFunc(rows.OutdatedHelp, func(h taskrows.OutdatedHelp) bool {
+	rows.OutdatedHelp = slices.DeleteFunc(rows.OutdatedHelp, func(h today.OutdatedHelp) bool {
 		return !h.Closed && h.At >= core.LandsFrom(h.Lands)
 	})
 	return err

@@ -6,16 +6,15 @@ import (
 	"testing"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/feature/diary"
-	recordhistory "settle.example/settle/internal/feature/history"
-	"settle.example/settle/internal/feature/hostpage"
-	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/history"
+	"settle.example/settle/marketplace/members/profile"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -24,13 +23,13 @@ import (
 // histories returns all that someone reads in the History of the guest, her booking and some members.
 func (h *placement) histories(s *sqlite.Store, members ...*sqlite.Store) string {
 	ctx := h.t.Context()
-	lines, err := recordhistory.OfGuest(ctx, s, sure(assets.Builtin()), h.guest)
+	lines, err := history.OfGuest(ctx, s, sure(assets.Builtin()), h.guest)
 	if core.CodeOf(err) != core.NotAllowed {
 		expect.NoError(h.t, err)
 	}
-	lines = append(lines, sure(recordhistory.OfBooking(ctx, s, h.booking))...)
+	lines = append(lines, sure(history.OfBooking(ctx, s, h.booking))...)
 	for _, member := range members {
-		lines = append(lines, sure(recordhistory.OfMember(ctx, s, personAt(h.t, member)))...)
+		lines = append(lines, sure(history.OfMember(ctx, s, personAt(h.t, member)))...)
 	}
 	var text strings.Builder
 	for _, l := range lines {
@@ -76,7 +75,7 @@ func TestHistoryShowsEachLineOnlyToThoseWhoMayKnow(t *testing.T) {
 				expect.Equal(t, strings.Contains(said, line), strings.Contains(readers, name), roles, name, line, said)
 			}
 		}
-		_, err := hostpage.Read(t.Context(), stranger, personAt(t, h.host))
+		_, err := profile.Read(t.Context(), stranger, personAt(t, h.host))
 		expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 	}
 }
@@ -91,7 +90,7 @@ func TestHistoryTellsSomeoneKeptAwayNothingNew(t *testing.T) {
 	known := request(day + 26)
 	h.share()
 	seen := func() string {
-		next, own := sure(hostpage.Read(ctx, h.host, personAt(t, h.coordinator))), sure(hostpage.Read(ctx, h.host, personAt(t, h.host)))
+		next, own := sure(profile.Read(ctx, h.host, personAt(t, h.coordinator))), sure(profile.Read(ctx, h.host, personAt(t, h.host)))
 		found := sure(h.host.Arrivals(ctx, guests.ArrivalFilter{Text: "07700 900777"}))
 		return fmt.Sprint(h.histories(h.host, h.host, h.coordinator), next.Guests, own.Stopped, own.Rooms, len(found), sure(h.host.WhoPays(ctx, known)).Deposit)
 	}
@@ -112,7 +111,7 @@ func TestHistoryTellsSomeoneKeptAwayNothingNew(t *testing.T) {
 	expect.Contains(t, said, "set the flight to BA200")
 	expect.Contains(t, said, "set the deposit to £50.00")
 	expect.Lacks(t, said, "safe")
-	expect.Equal(t, sure(hostpage.Read(ctx, h.lead, personAt(t, h.host))).Stopped, true)
+	expect.Equal(t, sure(profile.Read(ctx, h.lead, personAt(t, h.host))).Stopped, true)
 }
 
 func TestSearchFindsOnlyPresentDetailsThatTheUserCanRead(t *testing.T) {
@@ -131,7 +130,7 @@ func TestSearchFindsOnlyPresentDetailsThatTheUserCanRead(t *testing.T) {
 		}
 	}
 	for s, want := range map[*sqlite.Store]int{h.coordinator: 1, h.lead: 1, h.other: 0} {
-		expect.Equal(t, len(sure(lookup.Members(ctx, s, "+447700900301"))), want)
-		expect.Equal(t, len(sure(lookup.Members(ctx, s, "07700 900300"))), 0, "a replaced number")
+		expect.Equal(t, len(sure(profile.Members(ctx, s, "+447700900301"))), want)
+		expect.Equal(t, len(sure(profile.Members(ctx, s, "07700 900300"))), 0, "a replaced number")
 	}
 }

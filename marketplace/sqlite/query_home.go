@@ -4,13 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/internal/feature/waiting"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // Home is [Store.Agenda] for the user, with the counts that open lists of arrivals.
@@ -40,7 +39,7 @@ func (s *Store) Home(ctx context.Context, q today.Query) (h roster.Home, err err
 		if !a.coordinates() {
 			return a.countByTrust(ctx, a.staying(), func(_ string, n int) { h.Staying += n })
 		}
-		var journeys []taskrows.Journey
+		var journeys []today.Journey
 		if compares {
 			journeys = rows.Journeys
 			if err := a.countWaiting(ctx, trusts, rows); err != nil {
@@ -119,13 +118,13 @@ func (a *asking) fillRent(ctx context.Context, trusts map[string]*roster.Trust) 
 	for org, t := range trusts {
 		t.Unchecked = slices.ContainsFunc(unchecked, func(code string) bool { return a.sys.OrgOn(code, a.today) == org })
 		rent := src.reviewRent(org)
-		t.Rent = rent.months.Where(func(m rentpaid.Month) bool { return m.Ended })
-		t.NoPayer = rent.noTerms || slices.ContainsFunc(t.Rent, func(m rentpaid.Month) bool { return m.NoPayer > 0 })
+		t.Rent = rent.months.Where(func(m payment.RentpaidMonth) bool { return m.Ended })
+		t.NoPayer = rent.noTerms || slices.ContainsFunc(t.Rent, func(m payment.RentpaidMonth) bool { return m.NoPayer > 0 })
 	}
 	return src.err
 }
 
-func (a *asking) countGroups(ctx context.Context, h *roster.Home, trusts map[string]*roster.Trust, journeys []taskrows.Journey) error {
+func (a *asking) countGroups(ctx context.Context, h *roster.Home, trusts map[string]*roster.Trust, journeys []today.Journey) error {
 	at := func(org string) *roster.Trust { return trusts[a.sys.OrgOn(org, a.today)] }
 	soon := roster.Soon(a.today)
 	arriving := landingOn(soon)
@@ -151,7 +150,7 @@ func (a *asking) countGroups(ctx context.Context, h *roster.Home, trusts map[str
 	return err
 }
 
-func (a *asking) countWaiting(ctx context.Context, trusts map[string]*roster.Trust, rows *taskrows.Rows) error {
+func (a *asking) countWaiting(ctx context.Context, trusts map[string]*roster.Trust, rows *today.Rows) error {
 	all, err := a.waitingForHelp(ctx, rows, waiting.Filter{})
 	for _, p := range all.People {
 		if t := trusts[a.sys.OrgOn(p.Org, a.today)]; t != nil { // a colleague's employer may have no row

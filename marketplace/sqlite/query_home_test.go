@@ -4,16 +4,16 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // checkHomeCounts compares each of a coordinator's counts with its list, and the lists with what their rows say.
@@ -74,7 +74,7 @@ func TestSomeoneWhoIsPartlyBookedHasNoBed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := newPlan(t)
 			lands := p.dates.From
-			p.guest = arrival(t, p.lead, p.c, "RXX")
+			p.guest = theArrival(t, p.lead, p.c, "RXX")
 			p.dates = core.Range{From: lands + c.booked.From, To: lands + c.booked.To}
 			room := live(t, p.host, p.c, 1)
 			p.meet()
@@ -89,8 +89,8 @@ func TestSomeoneWhoIsPartlyBookedHasNoBed(t *testing.T) {
 
 func TestSomeoneWhoseRequestedRoomIsGivenAwayHasNoBed(t *testing.T) {
 	p := newPlan(t)
-	first, room := arrival(t, p.lead, p.c, "RXX"), live(t, p.host, p.c, 1)
-	p.guest = arrival(t, p.lead, p.c, "RXX")
+	first, room := theArrival(t, p.lead, p.c, "RXX"), live(t, p.host, p.c, 1)
+	p.guest = theArrival(t, p.lead, p.c, "RXX")
 	p.c.set(p.dates.From - 10)
 	p.meet()
 	p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{first}, Dates: p.dates})
@@ -109,7 +109,7 @@ func TestHomeCountsGuestsAtEveryTrust(t *testing.T) {
 		expect.Equal(t, sure(p.lead.Home(t.Context(), today.Query{Summary: true})).Staying, h.Staying)
 	}
 	counts(0, 1, 0, 0)
-	sharers := []core.ID{arrival(t, p.lead, p.c, "RXX"), arrival(t, p.lead, p.c, "RXX")}
+	sharers := []core.ID{theArrival(t, p.lead, p.c, "RXX"), theArrival(t, p.lead, p.c, "RXX")}
 	p.c.set(p.dates.From - 10)
 	twin := live(t, p.host, p.c, 1)
 	facts := sure(p.host.RoomDetail(t.Context(), twin)).Facts

@@ -6,13 +6,13 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/payment"
 )
 
-// HostRent implements [rentpaid.Source]. The host and their leads see all of it, and other leads what their own trust owes.
-func (s *Store) HostRent(ctx context.Context, host core.ID) (all rentpaid.Amounts, err error) {
+// HostRent implements [payment.RentpaidSource]. The host and their leads see all of it, and other leads what their own trust owes.
+func (s *Store) HostRent(ctx context.Context, host core.ID) (all payment.RentpaidAmounts, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		all, err = trialView{ctx, a}.HostRent(host)
 		if err != nil {
@@ -23,8 +23,8 @@ func (s *Store) HostRent(ctx context.Context, host core.ID) (all rentpaid.Amount
 	return all, err
 }
 
-// OwnYear implements [rentpaid.YearSource].
-func (s *Store) OwnYear(ctx context.Context) (y rentpaid.Year, err error) {
+// OwnYear implements [payment.YearSource].
+func (s *Store) OwnYear(ctx context.Context) (y payment.Year, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		rent, err := trialView{ctx, a}.HostRent(a.me.Person)
 		if err != nil {
@@ -51,12 +51,12 @@ func (s *Store) OwnYear(ctx context.Context) (y rentpaid.Year, err error) {
 }
 
 // ownEarnings returns the user's rent in this tax year by booking. Imported stays have the zero ID.
-func (a *asking) ownEarnings(ctx context.Context) (map[core.ID]rentpaid.Earnings, error) {
+func (a *asking) ownEarnings(ctx context.Context) (map[core.ID]payment.Earnings, error) {
 	stays, err := a.ledger(ctx, stayScope{host: &a.me.Person})
 	if err != nil {
 		return nil, err
 	}
-	all := map[core.ID]rentpaid.Earnings{}
+	all := map[core.ID]payment.Earnings{}
 	for _, s := range stays {
 		e, nights := all[s.Booking], s.Paid.Clip(nights.TaxYear(a.today))
 		if nights.Nights() <= 0 {
@@ -83,7 +83,7 @@ func (a *asking) ownEarnings(ctx context.Context) (map[core.ID]rentpaid.Earnings
 }
 
 // HostRent is [Store.HostRent] within a query.
-func (v trialView) HostRent(host core.ID) (rentpaid.Amounts, error) {
+func (v trialView) HostRent(host core.ID) (payment.RentpaidAmounts, error) {
 	return v.hostRent(host, false)
 }
 
@@ -93,7 +93,7 @@ func (x helpIndex) UnsentRent(host core.ID) (core.Date, error) {
 	return rent.FirstUnsent(), err
 }
 
-func (v trialView) hostRent(host core.ID, withOverdue bool) (all rentpaid.Amounts, _ error) {
+func (v trialView) hostRent(host core.ID, withOverdue bool) (all payment.RentpaidAmounts, _ error) {
 	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
@@ -126,10 +126,10 @@ func (v trialView) hostRent(host core.ID, withOverdue bool) (all rentpaid.Amount
 		}
 		all = append(all, books.HostRent(host, rooms, merges)...)
 	}
-	slices.SortStableFunc(all, func(a, b rentpaid.Amount) int {
+	slices.SortStableFunc(all, func(a, b payment.Amount) int {
 		return cmp.Or(cmp.Compare(a.Month, b.Month), slices.Compare(a.Booking[:], b.Booking[:]))
 	})
-	return slices.DeleteFunc(all, func(a rentpaid.Amount) bool { return v.a.mask.alters(a.Booking) }), nil
+	return slices.DeleteFunc(all, func(a payment.Amount) bool { return v.a.mask.alters(a.Booking) }), nil
 }
 
 // onceOwnedBy narrows to the booked rooms that were ever put in a member's name. The room's fold says when.

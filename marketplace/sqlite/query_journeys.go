@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -32,7 +32,7 @@ type traveller struct {
 }
 
 // readJourneys reads the journeys of arrivals and of colleagues.
-func (a *asking) readJourneys(ctx context.Context, rows *taskrows.Rows, scope journeyScope) (err error) {
+func (a *asking) readJourneys(ctx context.Context, rows *today.Rows, scope journeyScope) (err error) {
 	if rows.Journeys, err = a.journeysUnderWay(ctx, scope); err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func (a *asking) readJourneys(ctx context.Context, rows *taskrows.Rows, scope jo
 }
 
 // journeysUnderWay works out a brief journey for everyone who may need something, by landing.
-func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]taskrows.Journey, error) {
+func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]today.Journey, error) {
 	people, err := a.travellers(ctx, scope)
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 	return a.briefJourneys(ctx, people, scope)
 }
 
-func (a *asking) briefJourneys(ctx context.Context, people []traveller, scope journeyScope) ([]taskrows.Journey, error) {
+func (a *asking) briefJourneys(ctx context.Context, people []traveller, scope journeyScope) ([]today.Journey, error) {
 	if err := a.prepareJourneys(ctx, people); err != nil {
 		return nil, err
 	}
@@ -69,7 +69,7 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, scope jo
 		return nil, err
 	}
 	basis.onlyStarted = !scope.withGaps && !scope.everyOrg
-	all := make([]taskrows.Journey, 0, len(people))
+	all := make([]today.Journey, 0, len(people))
 	var agreed []int64
 	for _, p := range people {
 		if a.folded[p.id] == nil {
@@ -79,7 +79,7 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, scope jo
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, taskrows.Journey{Journey: j.journey, Row: p.row, InCare: p.inCare})
+		all = append(all, today.Journey{Journey: j.journey, Row: p.row, InCare: p.inCare})
 		if p.booked || p.paired {
 			agreed = append(agreed, p.row)
 		} else if scope.withGaps { // quicker than reading them
@@ -100,7 +100,7 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, scope jo
 }
 
 // fillJourneyGaps keeps the gaps that apply now, as the user knows them.
-func (a *asking) fillJourneyGaps(ctx context.Context, j *taskrows.Journey, stored map[int64][]command.Gap) {
+func (a *asking) fillJourneyGaps(ctx context.Context, j *today.Journey, stored map[int64][]command.Gap) {
 	gaps, isRead := stored[j.Row]
 	if !isRead {
 		gaps = j.Gaps
@@ -147,7 +147,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 			WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early}) AND b.ends >= ?11
 			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= ?13))`
 	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-guests.JourneyLasts), scope.everyOrg, scope.withGaps || scope.everyOrg,
-		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+arrivals.MoveOnAhead,
+		a.now, startOf(near.From), startOf(near.To), near.From, today.NextShown, a.today+arrivals.MoveOnAhead,
 		startOf(a.today-volunteers.BuddyDays), scope.allInCare, callsFrom)
 	return a.travellersWhere(ctx, inCare, `
 		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasOngoingHelp+` OR `+lostBuddy+` OR ?7 AND CASE

@@ -5,12 +5,12 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -36,7 +36,7 @@ func (a *asking) keeper(ctx context.Context, id core.DeviceID, owner core.ID) (c
 	if k.Seen, k.AlwaysOn, err = a.seen(ctx, id); err != nil {
 		return k, err
 	}
-	receipt, err := readNote[delivery.Receipt](ctx, a, settingReceipt+id.String())
+	receipt, err := readNote[computer.Receipt](ctx, a, settingReceipt+id.String())
 	if receipt.What.Route.UsesFiles() { // such a computer is never seen on the network
 		k.Seen = max(k.Seen, min(core.Instant(receipt.What.Heard), a.now))
 	}
@@ -205,12 +205,12 @@ func (a *asking) keptBy(ctx context.Context, devices []core.DeviceID) (all []com
 	return all, err
 }
 
-func (a *asking) readWaitingMatches(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readWaitingMatches(ctx context.Context, rows *today.Rows) (err error) {
 	rows.WaitingMatches, err = collect(ctx, a, `SELECT p.id, p.arrival, p.consent_at, p.deadline
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 		WHERE p.consent_at > 0 AND p.state = {pairing: asked} AND p.deadline >= ?1
 			AND (o.org IN `+myTrusts+` OR p.guest_org IN `+myTrusts+`)`,
-		[]any{a.now, list(a.affairs(ctx).Orgs)}, func(m *taskrows.WaitingMatch) []any {
+		[]any{a.now, list(a.affairs(ctx).Orgs)}, func(m *today.WaitingMatch) []any {
 			return []any{&m.ID, &m.Arrival, &m.Since, &m.Deadline}
 		})
 	return err

@@ -75,7 +75,7 @@ func TestDetailsThatWereRolledBackAreNotRemembered(t *testing.T) {
 func TestAKeptJourneyFollowsItsBedAndAnErasureElsewhere(t *testing.T) {
 	dir, c := t.TempDir(), &clock{markettest.Start}
 	store := foundIn(t, withTables(t, dir), c, func(f *sqlite.Founding) { f.Roles |= core.RoleLead | core.RoleHost })
-	guest, lands := arrival(t, store, c, ""), core.DateOf(c.now)+35
+	guest, lands := theArrival(t, store, c, ""), core.DateOf(c.now)+35
 	bed := lodging(t, store)
 	c.set(lands + 40)
 	page := func(s *sqlite.Store) today.Agenda {

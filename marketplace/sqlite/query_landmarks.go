@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/oplog"
@@ -14,7 +14,7 @@ import (
 const recentRemoval = 60 * day
 
 // Landmarks returns what Settle needs to plan a transfer file.
-func (s *Store) Landmarks(ctx context.Context) (marks delivery.Landmarks, err error) {
+func (s *Store) Landmarks(ctx context.Context) (marks computer.Landmarks, err error) {
 	err = s.askEvenIfRemoved(ctx, func(a *asking) (err error) {
 		if marks.News, err = a.lastNews(ctx); err != nil {
 			return err
@@ -40,7 +40,7 @@ type knownRemovals struct {
 	devices map[oplog.DeviceID]bool
 }
 
-// RecentRemovals returns [delivery.Landmarks.Removals] and the removed computers, unless all the removals are old.
+// RecentRemovals returns [computer.Landmarks.Removals] and the removed computers, unless all the removals are old.
 // The caller must not change either.
 func (s *Store) RecentRemovals(ctx context.Context) (places []Place, removed map[oplog.DeviceID]bool, _ error) {
 	known := s.removals.Load()
@@ -54,7 +54,7 @@ func (s *Store) RecentRemovals(ctx context.Context) (places []Place, removed map
 		if a.sys, err = s.systemAt(ctx, q); err != nil {
 			return err
 		}
-		var marks delivery.Landmarks
+		var marks computer.Landmarks
 		known = &knownRemovals{members: m.members, on: now.Date(), devices: map[oplog.DeviceID]bool{}}
 		if err := a.markRemovals(ctx, &marks); err != nil || !marks.RecentRemoval {
 			return err
@@ -112,7 +112,7 @@ func (a *asking) lastNews(ctx context.Context) (map[core.DeviceID]uint64, error)
 
 // markRemovals includes every earlier entry about membership, because a removal has no effect on a computer that does
 // not know its author's role.
-func (a *asking) markRemovals(ctx context.Context, marks *delivery.Landmarks) error {
+func (a *asking) markRemovals(ctx context.Context, marks *computer.Landmarks) error {
 	marks.Managers = managersOf(a.sys)
 	marks.RemovedAt = map[core.DeviceID]core.Instant{}
 	var last core.Instant

@@ -7,9 +7,8 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/helpfit"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -97,7 +96,7 @@ func (a *asking) misfits(ctx context.Context, arrival core.ID) (gapsByGuest, err
 	if err := a.misfitRooms(ctx, bookings, append(args, a.today), all); err != nil {
 		return nil, err
 	}
-	args = append(args, a.now-taskrows.NewsDays*day, core.LandingOn(a.today))
+	args = append(args, a.now-today.NewsDays*day, core.LandingOn(a.today))
 	args = append(args, a.now-(volunteers.BuddyDays+1)*day, a.today-volunteers.BuddyDays)
 	return all, a.misfitHelp(ctx, pairings+" ORDER BY +p.id", args, all)
 }
@@ -204,7 +203,7 @@ func (c *misfitCandidate) isStillOffered() bool {
 		Offer: &core.Offer{Facts: c.offer}, State: c.state, Volunteer: &volunteers.Volunteer{}, HasLeft: c.left,
 		Wanted: &volunteers.Commitment{Kind: c.offer.Kind, Airport: c.airport}, Day: c.begins.Date(),
 	}
-	return h.Check(helpfit.Rechecking) == 0
+	return h.Check(volunteers.Rechecking) == 0
 }
 
 // hasDaysAway reports whether a host or volunteer has days away that are not over.

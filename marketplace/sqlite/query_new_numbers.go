@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -142,9 +142,9 @@ func isGuestsDetails(e *core.Entry) bool {
 }
 
 // readNewNumbers reads hosts' and volunteers' new numbers, for guests who have landed. Others get a new pack.
-func (a *asking) readNewNumbers(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readNewNumbers(ctx context.Context, rows *today.Rows) error {
 	type edited struct {
-		taskrows.NewNumber
+		today.NewNumber
 		known core.Instant // any earlier number is not news
 	}
 	all, err := collect(ctx, a, `SELECT x.id, x.arrival, x.person, x.is_stay, max(x.agreed, v.at - 86400) AS known FROM (
@@ -177,7 +177,7 @@ func (a *asking) readNewNumbers(ctx context.Context, rows *taskrows.Rows) error 
 	return err
 }
 
-func (a *asking) fillHostsNumber(ctx context.Context, n *taskrows.NewNumber) error {
+func (a *asking) fillHostsNumber(ctx context.Context, n *today.NewNumber) error {
 	room, b, err := a.keptBooking(ctx, n.About)
 	if b == nil {
 		return err
@@ -197,7 +197,7 @@ func (a *asking) fillHostsNumber(ctx context.Context, n *taskrows.NewNumber) err
 }
 
 // fillVolunteersNumber only uses a number that they have given for this guest, and have not removed.
-func (a *asking) fillVolunteersNumber(ctx context.Context, n *taskrows.NewNumber) error {
+func (a *asking) fillVolunteersNumber(ctx context.Context, n *today.NewNumber) error {
 	o, p, err := a.ongoingHelp(ctx, n.About)
 	if p == nil {
 		return err

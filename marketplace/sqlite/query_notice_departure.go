@@ -4,13 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -31,7 +29,7 @@ const (
 // fillDeparture finds when an early departure was recorded, or clears one that is no news to the host.
 func (a *asking) fillDeparture(ctx context.Context, g *notice.Agreement) error {
 	d := g.Departure
-	g.Departure = news.Departure{}
+	g.Departure = notice.Departure{}
 	if d.On.IsZero() || g.OfTrust {
 		return nil
 	}
@@ -48,7 +46,7 @@ func (a *asking) fillDeparture(ctx context.Context, g *notice.Agreement) error {
 	if err != nil {
 		return err
 	}
-	if news.Of(core.StateEndedEarly, news.Facts{ByThem: byHost, AskedAgain: staysOn && !d.Sharer}).Kind != news.EarlyEnd {
+	if notice.NewsOf(core.StateEndedEarly, notice.Facts{ByThem: byHost, AskedAgain: staysOn && !d.Sharer}).Kind != notice.EarlyEnd {
 		return nil
 	}
 	d.At = g.Since
@@ -64,7 +62,7 @@ func (a *asking) fillDeparture(ctx context.Context, g *notice.Agreement) error {
 }
 
 // markUntold marks the reductions of rent that would announce an early departure.
-func (a *asking) markUntold(ctx context.Context, rent rentpaid.Amounts) error {
+func (a *asking) markUntold(ctx context.Context, rent payment.RentpaidAmounts) error {
 	for i, amount := range rent {
 		if amount.Pence >= 0 || amount.Booking.IsZero() {
 			continue
@@ -79,10 +77,10 @@ func (a *asking) markUntold(ctx context.Context, rent rentpaid.Amounts) error {
 }
 
 // untoldDeparture is zero if there is none. It leaves out one from before an upgrade, which has already been shown.
-func (a *asking) untoldDeparture(ctx context.Context, booking core.ID) (news.Departure, error) {
+func (a *asking) untoldDeparture(ctx context.Context, booking core.ID) (notice.Departure, error) {
 	found, err := a.agreements(ctx, a.affairs(ctx).Orgs, booking)
 	if err != nil || len(found) == 0 || !found[0].LeftEarly || !found[0].Departure.IsSinceUpgrade() {
-		return news.Departure{}, err
+		return notice.Departure{}, err
 	}
 	return found[0].Departure, nil
 }

@@ -4,15 +4,14 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/feature/phonecall"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -25,7 +24,7 @@ type vacated struct {
 
 func newVacated(t *testing.T) vacated {
 	p := newPlan(t)
-	next := arrival(t, p.lead, p.c, "RXX")
+	next := theArrival(t, p.lead, p.c, "RXX")
 	p.day(3)
 	p.do(p.lead, bookings.MarkArrived{Booking: p.booking, On: p.dates.From})
 	p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
@@ -62,15 +61,15 @@ func TestNoRequestTellsAHostThatTheirGuestHasGone(t *testing.T) {
 	p.do(p.founder, members.RecordOrganisation{Code: "RTK", Name: "Third Trust", Type: core.OrgTrust, ValidFrom: core.DateOf(p.c.now) - 365})
 	stranger := invite(t, p.founder, p.c, t.TempDir(), "Uma Shah", "RTK", core.RoleLead)
 	evenAll(t, p.founder, stranger)
-	p.refuses(stranger, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{arrival(t, stranger, p.c, "RTK")}, Dates: r.Dates}, tellHostFirst)
+	p.refuses(stranger, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{theArrival(t, stranger, p.c, "RTK")}, Dates: r.Dates}, tellHostFirst)
 	for _, s := range []*sqlite.Store{p.lead, stranger} {
-		p.equal(p.hits(s, false)[0].Findings.Has(fit.Untold), true)
+		p.equal(p.hits(s, false)[0].Findings.Has(rooms.Untold), true)
 		expect.Len(t, p.hits(s, true), 0)
 	}
 	p.equal(p.isProposed(p.lead), false)
 
 	p.do(p.lead, sure(phonecall.Open(t.Context(), p.lead, p.booking)).Told(core.InstantOf(p.c.now)))
-	p.equal(p.hits(p.lead, true)[0].Findings.Has(fit.Untold), false)
+	p.equal(p.hits(p.lead, true)[0].Findings.Has(rooms.Untold), false)
 	p.equal(p.isProposed(p.lead), true)
 	p.do(p.lead, r)
 }
@@ -88,7 +87,7 @@ func TestAnotherListingOfTheSameBedAlsoWaitsUntilTheHostIsTold(t *testing.T) {
 		"with the same title": {func(p *plan) core.ID { return relist(p, "quiet double room") }, true},
 		"that has been joined with it": {func(p *plan) core.ID {
 			room := relist(p, "Back bedroom")
-			p.do(p.host, membermerge.KeepListing{Keep: room, Other: p.room})
+			p.do(p.host, merge.KeepListing{Keep: room, Other: p.room})
 			return room
 		}, true},
 		"but not the host's other room": {func(p *plan) core.ID { return relist(p, "Loft") }, false},
@@ -99,7 +98,7 @@ func TestAnotherListingOfTheSameBedAlsoWaitsUntilTheHostIsTold(t *testing.T) {
 			p.request.Room = p.room
 			isThatRoom := func(h bookings.RoomHit) bool { return h.Room == p.room }
 			hits := p.hits(p.lead, false)
-			p.equal(hits[slices.IndexFunc(hits, isThatRoom)].Findings.Has(fit.Untold), c.waits)
+			p.equal(hits[slices.IndexFunc(hits, isThatRoom)].Findings.Has(rooms.Untold), c.waits)
 			p.equal(slices.ContainsFunc(p.hits(p.lead, true), isThatRoom), !c.waits)
 			p.equal(p.isProposed(p.lead), !c.waits)
 			if c.waits {
@@ -117,7 +116,7 @@ func TestAListingFromAMergedRecordAlsoWaitsUntilTheHostIsTold(t *testing.T) {
 	p.booking = p.book(p.founder, p.sameRoom)
 	p.do(p.founder, rooms.ChangeRoom{Room: p.ownRoom, Facts: p.listing(p.ownRoom).Facts, Words: &rooms.RoomWords{Title: "Another title"}})
 	p.merge()
-	next := arrival(t, p.lead, p.c, "RXX")
+	next := theArrival(t, p.lead, p.c, "RXX")
 	p.day(3)
 	p.do(p.lead, bookings.MarkArrived{Booking: p.booking, On: p.dates.From})
 	p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
@@ -128,7 +127,7 @@ func TestAListingFromAMergedRecordAlsoWaitsUntilTheHostIsTold(t *testing.T) {
 func TestAHostWhoIsALeadIsNotToldWhyTheirRoomIsNotProposed(t *testing.T) {
 	p := newVacated(t)
 	p.do(p.founder, members.ChangeRoles{Person: p.person(p.host), Org: "RXX", Roles: core.RoleHost | core.RoleLead})
-	p.equal(p.hits(p.host, false)[0].Findings.Has(fit.Untold), false)
+	p.equal(p.hits(p.host, false)[0].Findings.Has(rooms.Untold), false)
 	expect.Len(t, sure(p.host.RoomDetail(t.Context(), p.room)).Untold, 0)
 	expect.Len(t, p.hits(p.host, true), 0)
 	p.equal(p.isProposed(p.host), false)

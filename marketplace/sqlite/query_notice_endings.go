@@ -4,15 +4,14 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 )
 
-var stageOf = map[news.Kind]notice.Stage{
-	news.Question: notice.Asked, news.Updates: notice.Accepted, news.Confirmation: notice.Confirmed,
-	news.Cancellation: notice.Cancelled, news.Withdrawal: notice.Withdrawn,
+var stageOf = map[notice.Kind]notice.Stage{
+	notice.Question: notice.Asked, notice.Updates: notice.Accepted, notice.Confirmation: notice.Confirmed,
+	notice.Cancellation: notice.Cancelled, notice.Withdrawal: notice.Withdrawn,
 }
 
 // These find whether a later request for the same guest is under way, and whether its host or volunteer knew of one.
@@ -44,7 +43,7 @@ const (
 )
 
 // stageBooking gathers what package news needs to know about a booking.
-func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state core.BookingState, facts news.Facts) error {
+func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state core.BookingState, facts notice.Facts) error {
 	if !g.Deadline.IsZero() && g.Deadline < a.now {
 		state, g.Since = core.StateExpired, g.Deadline
 	} else if state.In(core.StateExpired, core.StateNoShow) {
@@ -62,14 +61,14 @@ func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state co
 	if state == core.StateDeclined {
 		facts.Agreed, g.ByThem = g.Clashed, !g.Clashed
 	}
-	if news.Of(state, facts).Cause == news.Expired {
+	if notice.NewsOf(state, facts).Cause == notice.Expired {
 		var underWay, known bool
 		if _, err := one(ctx, a, laterBookings, []any{g.ID, a.now}, &underWay, &known); err != nil {
 			return err
 		}
 		facts.AskedAgain = underWay || known
 	}
-	v := news.Of(state, facts)
+	v := notice.NewsOf(state, facts)
 	if v.IsEnding() {
 		if _, err := one(ctx, a, sameHostBookings, []any{g.ID, a.now, a.today}, &g.Replaced, &g.HasAnother); err != nil {
 			return err
@@ -92,7 +91,7 @@ type pairingState struct {
 
 // stagePairing is stageBooking for a pairing.
 func (a *asking) stagePairing(ctx context.Context, g *notice.Agreement, p pairingState) error {
-	facts := news.Facts{Agreed: p.calledOff || p.consented && p.state == core.PairingAsked}
+	facts := notice.Facts{Agreed: p.calledOff || p.consented && p.state == core.PairingAsked}
 	isLate := p.state == core.PairingAsked && g.Deadline < a.now
 	if p.state == core.PairingWithdrawn && !p.calledOff {
 		_, last, err := a.clocksOf(ctx, g.ID)
@@ -108,8 +107,8 @@ func (a *asking) stagePairing(ctx context.Context, g *notice.Agreement, p pairin
 		}
 		p.state, g.Since, facts.AskedAgain = core.PairingExpired, g.Deadline, underWay || known
 	}
-	v := news.Of(p.state, facts)
-	g.Stage, g.Cause, g.ByThem = stageOf[v.Kind], v.Cause, v.Kind == news.Confirmation
+	v := notice.NewsOf(p.state, facts)
+	g.Stage, g.Cause, g.ByThem = stageOf[v.Kind], v.Cause, v.Kind == notice.Confirmation
 	g.Ended = g.Stage == notice.Cancelled && p.reason == core.ReasonLeft && !g.Help.OneOff()
 	return nil
 }
@@ -132,14 +131,14 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 			continue
 		}
 		f, state := c.Facts, c.StateAt(a.now)
-		closed := news.Change{ID: c.ID, At: f.Deadline, Facts: news.Facts{Agreed: f.Side == core.SideHost}}
+		closed := notice.NewsChange{ID: c.ID, At: f.Deadline, Facts: notice.Facts{Agreed: f.Side == core.SideHost}}
 		if state != core.ChangeOpen && state != core.ChangeLapsed {
 			if err := a.fillAnswer(ctx, g, &closed, b.Trail[i].At); err != nil {
 				return err
 			}
 		}
-		closed.Verdict = news.Of(state, closed.Facts)
-		if closed.Kind == news.Question {
+		closed.Verdict = notice.NewsOf(state, closed.Facts)
+		if closed.Kind == notice.Question {
 			g.Changes = append(g.Changes, notice.Change{
 				ID: c.ID, Dates: f.Dates, Week: f.Week, RentFrom: c.RentFrom, Asked: b.Trail[i].At, Deadline: f.Deadline,
 			})
@@ -147,12 +146,12 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 			g.Closed = append(g.Closed, closed)
 		}
 	}
-	slices.SortStableFunc(g.Closed, func(x, y news.Change) int { return int(x.At - y.At) })
+	slices.SortStableFunc(g.Closed, func(x, y notice.NewsChange) int { return int(x.At - y.At) })
 	return nil
 }
 
 // fillAnswer finds when a change was decided, and whether the host refused it in Settle. The fold keeps neither.
-func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *news.Change, proposed core.Instant) error {
+func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *notice.NewsChange, proposed core.Instant) error {
 	entries, err := a.appliedSince(ctx, g.Room, proposed)
 	if err != nil {
 		return err

@@ -6,7 +6,6 @@ import (
 	"math"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
@@ -234,7 +233,7 @@ func (a *asking) leaveOldRent(ctx context.Context, g *notice.Agreement) error {
 		return nil
 	}
 	rent, err := trialView{ctx, a}.HostRent(g.Room)
-	if !slices.ContainsFunc(rent.Of(g.ID), func(x rentpaid.Amount) bool { return x.State != rentpaid.Paid }) {
+	if !slices.ContainsFunc(rent.Of(g.ID), func(x payment.Amount) bool { return x.State != payment.Paid }) {
 		g.Heard = notice.Heard{}
 	}
 	return err

@@ -7,15 +7,14 @@ import (
 	"slices"
 	"strconv"
 
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // Notices implements [notice.Source]. Only the person, the leads of either side and the node see them.
@@ -303,12 +302,12 @@ func (a *asking) bookingAgreements(ctx context.Context, about core.ID, args []an
 	if a.me.Roles.Has(core.RoleCoordinator) { // a trust's only lead may be the host
 		overseen = core.RoleLead | core.RoleCoordinator
 	}
-	args = append(slices.Clip(args), list(changed), core.SupplyHome, a.today-news.DepartureDays, overseen)
+	args = append(slices.Clip(args), list(changed), core.SupplyHome, a.today-notice.DepartureDays, overseen)
 	err = a.each(ctx, agreementBookings, args, func(scan scanner) error {
 		var g notice.Agreement
 		var supply core.Supply
 		var state core.BookingState
-		var facts news.Facts
+		var facts notice.Facts
 		var changing, claimed, hasNews, suspended bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
 			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &g.AcceptedAt, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
@@ -331,7 +330,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about core.ID, args []an
 		}
 		seesGuests := a.sys.Reachable(g.Person) && (claimed || a.sys.Persons[g.Person].Roles.Has(core.RoleLead|core.RoleCoordinator))
 		if seesGuests {
-			g.Delivery = map[core.Instant]delivery.Progress{}
+			g.Delivery = map[core.Instant]computer.Progress{}
 		} else if !suspended {
 			g.NumberAt, g.NameAt = numbers[g.ID].number, numbers[g.ID].name
 			g.Unconfirmed = unconfirmed[g.ID] && g.Departure.On.IsZero() && !a.formerUsers()[g.Person] // who saw it in Settle
@@ -410,7 +409,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		err = cmp.Or(err, a.stagePairing(ctx, &g, p))
 		switch {
 		case a.sys.Reachable(g.Person):
-			g.Delivery = map[core.Instant]delivery.Progress{}
+			g.Delivery = map[core.Instant]computer.Progress{}
 		case g.Stage != notice.Confirmed:
 		case g.Help == core.OfferPickup: // a driver is briefed again for a new name, flight or number
 			g.Introduction = notice.Introduction{Version: strconv.FormatUint(uint64(briefed), 10), Since: briefed.Instant()}

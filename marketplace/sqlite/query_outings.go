@@ -6,21 +6,21 @@ import (
 	"slices"
 	"sort"
 
-	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // wasAgreed is true of a pairing that is accepted, or was cancelled after that.
 const wasAgreed = "(state = {pairing: accepted} OR state = {pairing: withdrawn} AND answered_at > 0)"
 
 // readOutings reads the last plan that each guest had with each offer, if she has yet to hear it.
-func (a *asking) readOutings(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readOutings(ctx context.Context, rows *today.Rows) error {
 	type agreed struct {
-		outing.News
+		waiting.News
 		kind  core.OfferKind
 		lands core.Instant
 	}
@@ -36,7 +36,7 @@ func (a *asking) readOutings(ctx context.Context, rows *taskrows.Rows) error {
 		return []any{&g.Pairing, &g.Arrival, &g.Of, &g.Volunteer, &g.kind, &g.At, &g.lands, &g.Org, &g.Off}
 	})
 	for _, g := range all {
-		if !outing.Is(g.kind) || a.mask.hides(g.Arrival) {
+		if !waiting.Is(g.kind) || a.mask.hides(g.Arrival) {
 			continue
 		}
 		words, err := a.offerWords(ctx, g.Of)
@@ -61,7 +61,7 @@ func (a *asking) offerWords(ctx context.Context, offer core.ID) (map[core.Field]
 }
 
 // addIfUntold counts only the last thing that a guest heard, because plans can change back.
-func (a *asking) addIfUntold(ctx context.Context, rows *taskrows.Rows, n outing.News, since core.Clock) error {
+func (a *asking) addIfUntold(ctx context.Context, rows *today.Rows, n waiting.News, since core.Clock) error {
 	_, err := one(ctx, a, `SELECT n.cause FROM notice n CROSS JOIN entry e ON e.aggregate = n.statement
 		WHERE n.about = ? AND n.kind = ? AND n.outcome = ? AND e.clock > ? ORDER BY e.clock DESC LIMIT 1`,
 		[]any{n.Arrival, string(n.Told().Key.Kind), core.NoticePhoned, since}, &n.Heard)
@@ -72,7 +72,7 @@ func (a *asking) addIfUntold(ctx context.Context, rows *taskrows.Rows, n outing.
 }
 
 // readEvents compares the directory's events with those in each guest's pack. It needs rows.Journeys.
-func (a *asking) readEvents(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readEvents(ctx context.Context, rows *today.Rows) error {
 	changes, err := a.s.statements(ctx, a.querier, core.DirectorySet{}.Kind())
 	if err != nil || len(changes) == 0 {
 		return err
@@ -98,7 +98,7 @@ func (a *asking) readEvents(ctx context.Context, rows *taskrows.Rows) error {
 		if known == len(changes) {
 			continue
 		}
-		for _, n := range outing.Events(guest, eventsIn(edition{j.Org, known}), eventsIn(edition{j.Org, len(changes)}), a.today) {
+		for _, n := range waiting.Events(guest, eventsIn(edition{j.Org, known}), eventsIn(edition{j.Org, len(changes)}), a.today) {
 			if err := a.addIfUntold(ctx, rows, n, sent); err != nil {
 				return err
 			}
@@ -111,7 +111,7 @@ func (a *asking) readEvents(ctx context.Context, rows *taskrows.Rows) error {
 func joinOutings(plans []coming.Plan) (joined []coming.Plan) {
 	for _, p := range plans {
 		i := slices.IndexFunc(joined, func(first coming.Plan) bool {
-			sameOuting := outing.KeyOf(p.Help, p.Offer, p.Meeting).Same(outing.KeyOf(first.Help, first.Offer, first.Meeting))
+			sameOuting := waiting.KeyOf(p.Help, p.Offer, p.Meeting).Same(waiting.KeyOf(first.Help, first.Offer, first.Meeting))
 			return sameOuting && p.Lead == first.Lead && p.GuestOrg == first.GuestOrg && p.InDoubt() == first.InDoubt()
 		})
 		if i < 0 {

@@ -5,14 +5,13 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
 
 // Overview returns the people in the user's care, with the state of each one's bed, pickup, buddy, support and pack.
 func (s *Store) Overview(ctx context.Context, f today.OverviewFilter) (all []today.Person, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		if all, err = a.overview(ctx, f, new(taskrows.Rows)); err != nil {
+		if all, err = a.overview(ctx, f, new(today.Rows)); err != nil {
 			return err
 		}
 		return a.fillFlights(ctx, all)
@@ -21,7 +20,7 @@ func (s *Store) Overview(ctx context.Context, f today.OverviewFilter) (all []tod
 }
 
 // overview leaves what it has read in rows.
-func (a *asking) overview(ctx context.Context, f today.OverviewFilter, rows *taskrows.Rows) (_ []today.Person, err error) {
+func (a *asking) overview(ctx context.Context, f today.OverviewFilter, rows *today.Rows) (_ []today.Person, err error) {
 	if _, err := a.recheckAll(ctx); err != nil {
 		return nil, err
 	}
@@ -30,7 +29,7 @@ func (a *asking) overview(ctx context.Context, f today.OverviewFilter, rows *tas
 	if err := a.readJourneys(ctx, rows, scope); err != nil {
 		return nil, err
 	}
-	rows.Journeys = slices.DeleteFunc(rows.Journeys, func(j taskrows.Journey) bool { return !j.MayTick })
+	rows.Journeys = slices.DeleteFunc(rows.Journeys, func(j today.Journey) bool { return !j.MayTick })
 	if err := a.readGapsExcept(ctx, rows, rowsOfJourneys(rows.Journeys)); err != nil {
 		return nil, err
 	}
@@ -39,7 +38,7 @@ func (a *asking) overview(ctx context.Context, f today.OverviewFilter, rows *tas
 	return all, src.err
 }
 
-func rowsOfJourneys(journeys []taskrows.Journey) []int64 {
+func rowsOfJourneys(journeys []today.Journey) []int64 {
 	rows := make([]int64, len(journeys))
 	for i, j := range journeys {
 		rows[i] = j.Row

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/leaver"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/members/leaver"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // turnHours selects the hours of the open call that pairing p of offer o belongs to, or NULL.
@@ -55,7 +55,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *volunteers.PairingRow) 
 	if err = a.fillJobAndLead(ctx, r); err != nil {
 		return err
 	}
-	if outing.Is(r.Kind) {
+	if waiting.Is(r.Kind) {
 		words, err := a.offerWords(ctx, r.Offer)
 		if err != nil {
 			return err
@@ -165,7 +165,7 @@ func (a *asking) destination(ctx context.Context, arrival core.ID, at core.Insta
 }
 
 // readSearches describes only the searches that may need a lead. Most are simply waiting for a volunteer's turn to end.
-func (a *asking) readSearches(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readSearches(ctx context.Context, rows *today.Rows) error {
 	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
@@ -182,7 +182,7 @@ func (a *asking) readSearches(ctx context.Context, rows *taskrows.Rows) error {
 		var hours int
 		var asked, at core.Instant
 		err := scan(&id, &org, &hours, &asked, &at)
-		waiting := !asked.IsZero() && match.TurnEnd(asked, hours, at) > a.now && (at.IsZero() || at > a.now+taskrows.UnansweredDays*day)
+		waiting := !asked.IsZero() && match.TurnEnd(asked, hours, at) > a.now && (at.IsZero() || at > a.now+today.UnansweredDays*day)
 		if !waiting && a.actsFor(org) && !slices.Contains(people, id) {
 			people = append(people, id)
 		}
@@ -195,10 +195,10 @@ func (a *asking) readSearches(ctx context.Context, rows *taskrows.Rows) error {
 }
 
 // readWishesToMove opens the recent notes that may hold one.
-func (a *asking) readWishesToMove(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readWishesToMove(ctx context.Context, rows *today.Rows) error {
 	noted, err := collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, p.guest_org FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 		WHERE p.noted_at > 0 AND p.noted_at > ? AND o.kind <> {help: pickup}`, []any{a.now - volunteers.BuddyDays*day},
-		func(w *taskrows.WishToMove) []any { return []any{&w.Pairing, &w.Arrival, &w.Volunteer, &w.Org} })
+		func(w *today.WishToMove) []any { return []any{&w.Pairing, &w.Arrival, &w.Volunteer, &w.Org} })
 	for _, w := range noted {
 		if !a.actsFor(w.Org) {
 			continue
@@ -214,7 +214,7 @@ func (a *asking) readWishesToMove(ctx context.Context, rows *taskrows.Rows) erro
 	return err
 }
 
-func (a *asking) readWorkload(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readWorkload(ctx context.Context, rows *today.Rows) error {
 	described, err := one(ctx, a, "SELECT 1 FROM volunteer WHERE person = ?", []any{a.me.Person}, nil)
 	if described {
 		rows.Workload, err = match.WorkloadOf(trialView{ctx, a}, a.me.Person)
@@ -224,8 +224,8 @@ func (a *asking) readWorkload(ctx context.Context, rows *taskrows.Rows) error {
 		rows.SilentOffers, err = collect(ctx, a, `SELECT id, kind, volunteer, lapses - ?4 FROM offer
 			WHERE state = {offer: open} AND (until = 0 OR until >= max(lapses, ?3)) AND volunteer_left = 0
 			AND (volunteer = ?6 AND lapses <= ?3 + ?7 OR org IN `+myTrusts+` AND lapses - ?4 <= ?3 - ?5)`,
-			a.withAffairs(ctx, a.today, core.OfferLasts+1, silentDays, a.me.Person, taskrows.ReconfirmDays),
-			func(o *taskrows.SilentOffer) []any { return []any{&o.ID, &o.Kind, &o.Volunteer, &o.Heard} })
+			a.withAffairs(ctx, a.today, core.OfferLasts+1, silentDays, a.me.Person, today.ReconfirmDays),
+			func(o *today.SilentOffer) []any { return []any{&o.ID, &o.Kind, &o.Volunteer, &o.Heard} })
 	}
 	return err
 }

@@ -3,19 +3,18 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
 
 // PayeeName returns "" if the user cannot read the name.
-func (s *taskSource) PayeeName(payee rentpaid.Payee) string {
+func (s *taskSource) PayeeName(payee payment.Payee) string {
 	name, err := s.a.payeeName(s.ctx, payee)
 	s.keep(err)
 	return name
 }
 
-func (a *asking) payeeName(ctx context.Context, payee rentpaid.Payee) (string, error) {
+func (a *asking) payeeName(ctx context.Context, payee payment.Payee) (string, error) {
 	switch {
 	case payee.Org != "":
 		return a.org(ctx, payee.Org)

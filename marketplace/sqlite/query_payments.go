@@ -5,14 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // PaymentFacts returns what an organisation has stated about who pays.
@@ -60,7 +59,7 @@ func (a *asking) whenPaid(ctx context.Context, org string) (string, error) {
 	if found == nil {
 		return "", err
 	}
-	return strings.TrimRight(layout.Typed(found[0].Text), ".!") + ".", nil
+	return strings.TrimRight(notice.Typed(found[0].Text), ".!") + ".", nil
 }
 
 // PaymentBooks returns an organisation's stays and exported lists. Only its leads and coordinators may ask.
@@ -90,8 +89,8 @@ type rentChangesKey struct {
 type keptRentChanges struct {
 	revision int64 // of the last snapshot in which they were right
 	changes  []payment.Change
-	months   rentpaid.Months
-	estimate rentpaid.Estimate
+	months   payment.Months
+	estimate payment.Estimate
 	noTerms  bool
 }
 
@@ -99,10 +98,10 @@ type keptRentChanges struct {
 func (s *taskSource) RentChanges(org string) []payment.Change { return s.reviewRent(org).changes }
 
 // RentMonths gives Home the months that have not been sent.
-func (s *taskSource) RentMonths(org string) rentpaid.Months { return s.reviewRent(org).months }
+func (s *taskSource) RentMonths(org string) payment.Months { return s.reviewRent(org).months }
 
 // RentEstimate gives Home the rent that is waiting for arrivals to be recorded.
-func (s *taskSource) RentEstimate(org string) rentpaid.Estimate { return s.reviewRent(org).estimate }
+func (s *taskSource) RentEstimate(org string) payment.Estimate { return s.reviewRent(org).estimate }
 
 // LacksPayers reports whether guests stayed before this month, in a system where nobody has ever recorded who pays.
 func (s *taskSource) LacksPayers(org string) bool { return s.reviewRent(org).noTerms }

@@ -10,9 +10,9 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // Me implements marketplace.Queries.

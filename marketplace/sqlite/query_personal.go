@@ -7,14 +7,14 @@ import (
 	"strings"
 	"sync"
 
-	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/members/profile"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -408,7 +408,7 @@ func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]core.ID, err
 	if err != nil {
 		return nil, err
 	}
-	contact := lookup.Parse(text)
+	contact := profile.Parse(text)
 	for i, fields := range opened {
 		if fields != nil && len(fields) == 0 { // sealed for others
 			if fields, err = a.pastoralCopy(ctx, ids[i]); err != nil {
@@ -423,8 +423,8 @@ func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]core.ID, err
 	return named, nil
 }
 
-// named is a row id with the name to sort by.
-type named struct {
+// theNamed is a row id with the name to sort by.
+type theNamed struct {
 	row  int64
 	id   core.ID
 	name string
@@ -432,7 +432,7 @@ type named struct {
 
 // pageByName returns the row ids of a page sorted by name, ignoring case. Names are sealed, so it decrypts each by
 // calling name with its index, and sorts in memory.
-func pageByName(ctx context.Context, all []named, desc bool, limit, offset int, name func(i int) (string, error)) ([]int64, error) {
+func pageByName(ctx context.Context, all []theNamed, desc bool, limit, offset int, name func(i int) (string, error)) ([]int64, error) {
 	for i := range all {
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -443,7 +443,7 @@ func pageByName(ctx context.Context, all []named, desc bool, limit, offset int, 
 		}
 		all[i].name = strings.ToLower(n)
 	}
-	slices.SortFunc(all, func(x, y named) int {
+	slices.SortFunc(all, func(x, y theNamed) int {
 		if desc {
 			x, y = y, x
 		}

@@ -9,9 +9,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/keptaway"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 )
 
 // planCache is what one query has read for guests' plans.
@@ -20,7 +19,7 @@ type planCache struct {
 	rechecked map[core.ID]*recheckedPlan
 	complete  bool
 	displaced []safety.Displaced
-	keptAway  *keptaway.Rule
+	keptAway  *safety.Rule
 	guests    map[core.ID]*core.Arrival // because rechecking and wording a plan read one many times
 	stored    map[int64][]command.Gap   // of a page of arrivals, by row
 
@@ -165,7 +164,7 @@ func (a *asking) guestsWithOtherPlans(ctx context.Context, only core.ID) (all []
 			CROSS JOIN gap g ON g.arrival = v.arrival
 			WHERE `+whose+` AND v.at < ?2 AND v.closed = 0 AND g.kind = {gap: bed} AND g.starts < ?3 ORDER BY 2`,
 		[]any{orNull(only), a.now, a.today, core.StayImported{}.Kind(), mayLackMeeter},
-		func(l *taskrows.Landing) []any { return []any{&l.Arrival, &l.At} })
+		func(l *today.Landing) []any { return []any{&l.Arrival, &l.At} })
 	for i := 0; i < len(found) && err == nil; i++ {
 		var stays []core.Range
 		if !found[i].At.IsZero() {

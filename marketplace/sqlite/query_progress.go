@@ -5,8 +5,8 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/today"
 )
 
 // ProgressFacts returns every organisation's self-assessments, workforce figures and pledges.
@@ -33,7 +33,7 @@ func (a *asking) pledges(ctx context.Context) ([]query.Pledge, error) {
 	return query.PledgesOf(a.sys, read, a.today)
 }
 
-func (a *asking) readPledges(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readPledges(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Pledges, err = a.pledges(ctx)
 	return err
 }

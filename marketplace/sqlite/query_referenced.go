@@ -8,7 +8,7 @@ import (
 
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // Referenced returns the bookings, pairings and arrivals whose IDs start with the reference in an email.

@@ -9,11 +9,11 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/region"
-	"settle.example/settle/marketplace/rents"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/rentcap"
+	"settle.example/settle/marketplace/today"
 )
 
 // localView keeps a view, and so its indexes, for as long as the system records the same things.
@@ -130,8 +130,8 @@ func (a *asking) mismatchesWhere(ctx context.Context, condition string, arg any,
 	return region.Mismatches(ref, policy, rooms, confirmations), nil
 }
 
-func (a *asking) readAreas(ctx context.Context, rows *taskrows.Rows) (err error) {
-	rows.OwnMismatches, err = a.mismatchesWhere(ctx, "r.host = ?", a.me.Person, taskrows.MismatchesCounted)
+func (a *asking) readAreas(ctx context.Context, rows *today.Rows) (err error) {
+	rows.OwnMismatches, err = a.mismatchesWhere(ctx, "r.host = ?", a.me.Person, today.MismatchesCounted)
 	if err != nil || !a.me.Roles.Has(core.RoleCoordinator) {
 		return err
 	}
@@ -139,9 +139,9 @@ func (a *asking) readAreas(ctx context.Context, rows *taskrows.Rows) (err error)
 	if err != nil {
 		return err
 	}
-	rows.CapShortfall = rents.ShortfallOf(ref, a.sys.Caps, a.today)
-	rows.NewerRents = rents.NewerThan(ref, a.sys.Caps, a.today)
-	rows.AreaMismatches, err = a.areaMismatches(ctx, taskrows.MismatchesCounted)
+	rows.CapShortfall = rentcap.ShortfallOf(ref, a.sys.Caps, a.today)
+	rows.NewerRents = rentcap.NewerThan(ref, a.sys.Caps, a.today)
+	rows.AreaMismatches, err = a.areaMismatches(ctx, today.MismatchesCounted)
 	return err
 }
 

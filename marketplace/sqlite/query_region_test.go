@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/region"
-	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -16,7 +16,7 @@ import (
 // capForEngland gives a new system every rental area, so that Home does not ask for the rest.
 func capForEngland(t *testing.T) func(*sqlite.Founding) {
 	return func(f *sqlite.Founding) {
-		f.Cap.Areas = rents.FirstCap(must[*assets.Reference](t)(assets.Builtin()), f.Cap.From).Areas
+		f.Cap.Areas = rentcap.FirstCap(must[*assets.Reference](t)(assets.Builtin()), f.Cap.From).Areas
 	}
 }
 

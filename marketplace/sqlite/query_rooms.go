@@ -7,13 +7,13 @@ import (
 	"maps"
 	"strings"
 
-	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/internal/feature/lookup"
-	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members/profile"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // roomStateAt is a room's state as Room.StateAt has it, with the date as its argument.
@@ -114,8 +114,8 @@ const maxReferencesRead = 5000
 // roomsWithReference returns, as JSON, the rooms that the user manages and whose sealed reference or host's details match.
 // Decrypting takes time, so a search of all rooms for plain words only opens homes whose host is not a member.
 func (a *asking) roomsWithReference(ctx context.Context, f rooms.RoomFilter) (string, error) {
-	found, contact, text := []int64{}, lookup.Parse(f.Text), strings.ToLower(strings.TrimSpace(f.Text))
-	payee := rentpaid.ParseReference(text)
+	found, contact, text := []int64{}, profile.Parse(f.Text), strings.ToLower(strings.TrimSpace(f.Text))
+	payee := payment.ParseReference(text)
 	opensAll := f.Mine || !contact.IsZero() || strings.ContainsAny(text, "0123456789")
 	args := []any{core.SupplyHome, opensAll, list(a.myOrgs()), a.me.Roles.Has(core.RoleCoordinator), maxReferencesRead}
 	err := a.each(ctx, `SELECT room, ifnull(home, id), sealed, owner IS NULL AND supply = ? AS unlinked FROM room
@@ -131,7 +131,7 @@ func (a *asking) roomsWithReference(ctx context.Context, f rooms.RoomFilter) (st
 		fields, err := a.listingFields(ctx, sealed)
 		if opensAll && strings.Contains(strings.ToLower(fields[core.FieldReference]), text) ||
 			unlinked && written.Holds(written.Fold(fields[core.FieldName]), text) ||
-			payee != "" && payee == rentpaid.Reference(home) ||
+			payee != "" && payee == payment.Reference(home) ||
 			contact.Matches(fields[core.FieldPhone], fields[core.FieldEmail]) {
 			found = append(found, room)
 		}

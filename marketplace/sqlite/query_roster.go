@@ -5,13 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/written"
 )
 
 // Roster returns the people on the Arrivals page.
@@ -115,7 +114,7 @@ func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 	if len(codes) == 1 {
 		f.Org = codes[0]
 	}
-	rows := &taskrows.Rows{Overview: q.wording()}
+	rows := &today.Rows{Overview: q.wording()}
 	overview, err := q.overview(ctx, f, rows)
 	if err != nil {
 		return nil, err
@@ -147,7 +146,7 @@ func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 
 // alsoIn returns who is listed after the overview. With no limit of days, that is everyone whom a lead looks after now.
 func (q *rosterQuery) alsoIn(
-	ctx context.Context, period core.Range, underWay []taskrows.Journey, listed map[core.ID]bool,
+	ctx context.Context, period core.Range, underWay []today.Journey, listed map[core.ID]bool,
 ) ([]*roster.Person, error) {
 	isListed := func(p *roster.Person) bool { return listed[p.Arrival] }
 	landing := landingOn(period)

@@ -5,11 +5,10 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -53,8 +52,8 @@ func (q *rosterQuery) complete(ctx context.Context, people []*roster.Person) err
 	return err
 }
 
-func (q *rosterQuery) wording() taskrows.Overview {
-	how := taskrows.Overview{Unworded: true}
+func (q *rosterQuery) wording() today.TaskrowsOverview {
+	how := today.TaskrowsOverview{Unworded: true}
 	if len(q.filter.Selected) == 1 {
 		how.Except = q.filter.Selected[0]
 	}
@@ -72,7 +71,7 @@ func (q *rosterQuery) assess(ctx context.Context, people []*roster.Person) error
 	if err != nil {
 		return err
 	}
-	rows := taskrows.Rows{Overview: q.wording()}
+	rows := today.Rows{Overview: q.wording()}
 	rows.Overview.Everyone, rows.Safety.Displaced = true, q.plans.displaced
 	if rows.Journeys, err = q.briefJourneys(ctx, travellers, journeyScope{withGaps: true}); err != nil {
 		return err

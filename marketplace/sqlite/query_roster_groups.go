@@ -3,10 +3,10 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 )
 
 // These choose the people both for Home's counts and for the lists that they open. Each condition is on the arrival a.
@@ -63,7 +63,7 @@ type bedNeed struct {
 
 // bedsNeeded returns everyone, at any trust, who needs a bed before a date, and some who need one later. It is quicker
 // if given journeys that have their gaps.
-func (a *asking) bedsNeeded(ctx context.Context, end core.Date, known []taskrows.Journey) (map[core.ID]bedNeed, error) {
+func (a *asking) bedsNeeded(ctx context.Context, end core.Date, known []today.Journey) (map[core.ID]bedNeed, error) {
 	plans, err := a.recheckAll(ctx)
 	if err != nil {
 		return nil, err
@@ -90,7 +90,7 @@ func (a *asking) bedsNeeded(ctx context.Context, end core.Date, known []taskrows
 	stored, err := collect(ctx, a, `SELECT a.id, a.org, g.cause, g.starts, g.ends, g.every
 		FROM `+openGaps+` AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND (g.starts < ?2 OR g.shows <= ?1)
 		AND g.arrival NOT IN (SELECT value FROM json_each(?3)) ORDER BY g.arrival, g.place`,
-		[]any{a.now, end, list(rowsOfJourneys(known))}, func(g *taskrows.Gap) []any {
+		[]any{a.now, end, list(rowsOfJourneys(known))}, func(g *today.Gap) []any {
 			return []any{&g.Arrival, &g.Org, &g.Cause, &g.Nights.From, &g.Nights.To, &g.All}
 		})
 	var gaps []command.Gap // of one person

@@ -7,8 +7,8 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -124,7 +124,7 @@ func (a *asking) guardPairing(ctx context.Context, r *volunteers.PairingRow, vol
 	return err
 }
 
-func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readSafety(ctx context.Context, rows *today.Rows) (err error) {
 	if a.mask != nil {
 		rows.Frozen = a.mask.frozen
 	}
@@ -132,7 +132,7 @@ func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error
 		return err
 	}
 	err = a.readDisplaced(ctx, rows)
-	rows.Rehousing = map[core.ID]taskrows.Rehousing{}
+	rows.Rehousing = map[core.ID]today.Rehousing{}
 	for _, x := range rows.Safety.Displaced {
 		if x.Booking != nil && err == nil {
 			rows.Rehousing[x.Booking.ID], err = a.rehousing(ctx, &x, rows.Unhoused)
@@ -142,7 +142,7 @@ func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error
 }
 
 // readDisplaced reads the agreements that stops affect, and the nights that they leave without a bed.
-func (a *asking) readDisplaced(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readDisplaced(ctx context.Context, rows *today.Rows) error {
 	plans, err := a.recheckAll(ctx)
 	rows.Unhoused = map[core.ID][]core.Range{}
 	for _, p := range plans {
@@ -174,7 +174,7 @@ func (a *asking) readDisplaced(ctx context.Context, rows *taskrows.Rows) error {
 // are furthest from having another bed.
 func (a *asking) rehousing(
 	ctx context.Context, x *safety.Displaced, unhoused map[core.ID][]core.Range,
-) (r taskrows.Rehousing, _ error) {
+) (r today.Rehousing, _ error) {
 	var least command.PlannedBed
 	guests := slices.DeleteFunc(slices.Clone(x.Guests), func(id core.ID) bool { return len(unhoused[id]) == 0 })
 	if len(guests) == 0 {

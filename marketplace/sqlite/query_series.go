@@ -3,7 +3,7 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace/internal/series"
+	"settle.example/settle/marketplace/command"
 )
 
 // seriesFolds are the records that a series of queries has folded.
@@ -15,7 +15,7 @@ type seriesFolds struct {
 
 // joinSeries reuses the folds of earlier queries in a series, unless something has been written since.
 func (a *asking) joinSeries(ctx context.Context) {
-	memory := series.Of(ctx)
+	memory := command.Of(ctx)
 	if memory == nil {
 		return
 	}

@@ -3,12 +3,12 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // ownShares changes the bookings that a guest was taken off to how they ended for that guest.
@@ -65,7 +65,7 @@ func (a *asking) fillSameTrip(ctx context.Context, g *notice.Agreement) error {
 			trip = core.Span{From: startOf(day) - 1, Until: startOf(day + 1)}
 		}
 	}
-	if outing.Is(g.Help) { // or one that has moved by an hour would seem to have lost a guest
+	if waiting.Is(g.Help) { // or one that has moved by an hour would seem to have lost a guest
 		trip = core.Span{From: g.Meeting - 1, Until: g.Meeting + 1}
 	}
 	_, err := one(ctx, a, `SELECT count(DISTINCT n.arrival), max(n.at) FROM pairing p CROSS JOIN pairing n ON n.offer = p.offer

@@ -4,16 +4,16 @@ import (
 	"context"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/feature/shortage"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // BedShortages returns the hospitals that will have too few rooms. Only leads and coordinators get people and counts.
-func (s *Store) BedShortages(ctx context.Context) (outlook shortage.Outlook, err error) {
+func (s *Store) BedShortages(ctx context.Context) (outlook cohort.Outlook, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		period := shortage.Period(a.today)
+		period := cohort.Period(a.today)
 		needs, err := a.bedNeeds(ctx, period.To)
 		if err != nil {
 			return err
@@ -22,7 +22,7 @@ func (s *Store) BedShortages(ctx context.Context) (outlook shortage.Outlook, err
 		if err != nil {
 			return err
 		}
-		outlook = shortage.Find(a.today, needs, homes)
+		outlook = cohort.Find(a.today, needs, homes)
 		if !a.seesAll(visibility.Planning) {
 			outlook = outlook.Public()
 		}
@@ -32,7 +32,7 @@ func (s *Store) BedShortages(ctx context.Context) (outlook shortage.Outlook, err
 }
 
 // bedNeeds returns the runs of nights without a bed that start before a day. A request is not yet a bed.
-func (a *asking) bedNeeds(ctx context.Context, before core.Date) ([]shortage.Need, error) {
+func (a *asking) bedNeeds(ctx context.Context, before core.Date) ([]cohort.Need, error) {
 	plans, err := a.recheckAll(ctx)
 	if err != nil {
 		return nil, err
@@ -44,7 +44,7 @@ func (a *asking) bedNeeds(ctx context.Context, before core.Date) ([]shortage.Nee
 		WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND g.starts < ?4 AND a.closed = 0
 			AND a.arrival NOT IN (SELECT value FROM json_each(?3))`,
 		[]any{a.now, core.UsualNights, planRows(plans, nil), before},
-		func(n *shortage.Need) []any {
+		func(n *cohort.Need) []any {
 			return []any{&n.Arrival, &n.Org, &n.Work.Code, &n.Nights.From, &n.Nights.To}
 		})
 	if err != nil {
@@ -57,7 +57,7 @@ func (a *asking) bedNeeds(ctx context.Context, before core.Date) ([]shortage.Nee
 				run.Nights = facts.Stay()
 			}
 			if !run.HasBed() && !p.arrival.Closed && run.Nights.From < before {
-				needs = append(needs, shortage.Need{Arrival: p.arrival.ID, Org: facts.Org, Work: assets.Place{Code: facts.Site}, Nights: run.Nights})
+				needs = append(needs, cohort.Need{Arrival: p.arrival.ID, Org: facts.Org, Work: assets.Place{Code: facts.Site}, Nights: run.Nights})
 			}
 		}
 	}
@@ -65,7 +65,7 @@ func (a *asking) bedNeeds(ctx context.Context, before core.Date) ([]shortage.Nee
 }
 
 // locateNeeds replaces each recorded site with its place, and each employer with the one that has taken it over.
-func (a *asking) locateNeeds(ctx context.Context, needs []shortage.Need) error {
+func (a *asking) locateNeeds(ctx context.Context, needs []cohort.Need) error {
 	ref, err := a.localReference(ctx)
 	if err != nil {
 		return err
@@ -74,7 +74,7 @@ func (a *asking) locateNeeds(ctx context.Context, needs []shortage.Need) error {
 	for i, n := range needs {
 		job := [2]string{n.Work.Code, n.Org}
 		if _, known := places[job]; !known {
-			places[job] = commute.Workplace(ref, n.Work.Code, n.Org)
+			places[job] = rooms.Workplace(ref, n.Work.Code, n.Org)
 		}
 		needs[i].Work, needs[i].Org = places[job], a.sys.OrgOn(n.Org, a.today)
 	}

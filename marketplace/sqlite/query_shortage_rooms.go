@@ -6,8 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/internal/feature/shortage"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -30,7 +29,7 @@ func (r *offeredRoom) close(nights ...core.Range) {
 
 // homesOnOffer is what Find beds could propose, except that a request takes no nights. As in a search, a host's notice
 // rules out no room. Every board paper asks, so it reads the search's index instead of folding each room.
-func (a *asking) homesOnOffer(ctx context.Context, period core.Range) ([]shortage.Home, error) {
+func (a *asking) homesOnOffer(ctx context.Context, period core.Range) ([]cohort.Home, error) {
 	anyRoom, err := newFinder(ctx, a, core.RoomSearch{})
 	if err != nil {
 		return nil, err
@@ -60,7 +59,7 @@ func (a *asking) homesOnOffer(ctx context.Context, period core.Range) ([]shortag
 	homes = slices.Grow(homes, len(byRow))
 	for _, r := range rooms {
 		if byRow[r.row] != nil {
-			homes = append(homes, shortage.Home{Cell: cellOfSpot(r.cell), Free: r.free})
+			homes = append(homes, cohort.Home{Cell: cellOfSpot(r.cell), Free: r.free})
 		}
 	}
 	return homes, err
@@ -168,7 +167,7 @@ func (a *asking) countBedOnce(ctx context.Context, r *offeredRoom, listing comma
 }
 
 // takeSharedHomes removes the rooms that share a limit on lodgers with another, and returns them as homes.
-func (a *asking) takeSharedHomes(ctx context.Context, rooms map[int64]*offeredRoom) (homes []shortage.Home, _ error) {
+func (a *asking) takeSharedHomes(ctx context.Context, rooms map[int64]*offeredRoom) (homes []cohort.Home, _ error) {
 	var last int64
 	err := a.each(ctx, `SELECT h.home, h.lodger_limit, r.room, b.held_from, b.held_to, b.people
 		FROM (SELECT home FROM room WHERE home IS NOT NULL GROUP BY home HAVING count(*) > 1) m
@@ -182,7 +181,7 @@ func (a *asking) takeSharedHomes(ctx context.Context, rooms map[int64]*offeredRo
 			return err
 		}
 		if homeRow != last {
-			homes, last = append(homes, shortage.Home{Limit: limit}), homeRow
+			homes, last = append(homes, cohort.Home{Limit: limit}), homeRow
 		}
 		home := &homes[len(homes)-1]
 		home.Lodgers = append(home.Lodgers, slices.Repeat([]core.Range{held}, people)...)

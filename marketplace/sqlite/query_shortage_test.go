@@ -3,9 +3,9 @@ package sqlite_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
@@ -28,7 +28,7 @@ const farnhamRoad = "Farnham Road Hospital" // in Guildford, as the rooms are
 
 func TestShortageOfRoomsWithinReach(t *testing.T) {
 	h := newPlacement(t, core.RoleHost)
-	arrival(t, h.other, h.c, "RTP")
+	theArrival(t, h.other, h.c, "RTP")
 	h.share()
 	expect.Equal(t, shortages(t, h.coordinator), map[string]int{"East Surrey Hospital": 1})
 	expect.Equal(t, shortages(t, h.lead), map[string]int{"East Surrey Hospital": 1}, "another trust's lead")
@@ -66,13 +66,13 @@ func TestShortageOnlyCountsRoomsThatCanBeBooked(t *testing.T) {
 		"too few nights":    {func(p *plan, room, _ core.ID) { relist(p, room, func(f *core.RoomFacts) { f.MinNights = 70 }) }, 1},
 		"a request is neither a bed nor a room taken": {func(p *plan, room, guest core.ID) {
 			p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: p.dates})
-			arrival(p.t, p.lead, p.c, "RXX")
+			theArrival(p.t, p.lead, p.c, "RXX")
 		}, 1},
 		"a home with 3 rooms takes 2 lodgers": {func(p *plan, room, _ core.ID) {
 			home := sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home
 			relist(p, room, func(f *core.RoomFacts) { f.Home = home })
 			relist(p, live(p.t, p.host, p.c, 2), func(f *core.RoomFacts) { f.Home = home })
-			arrival(p.t, p.lead, p.c, "RXX")
+			theArrival(p.t, p.lead, p.c, "RXX")
 		}, 1},
 		"a required approval also affects the guest who is booked": {func(p *plan, _, _ core.ID) {
 			policy := safety.UsualPolicy()
@@ -82,7 +82,7 @@ func TestShortageOnlyCountsRoomsThatCanBeBooked(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newPlan(t)
-			room, guest := live(t, p.host, p.c, 1), arrival(t, p.lead, p.c, "RXX")
+			room, guest := live(t, p.host, p.c, 1), theArrival(t, p.lead, p.c, "RXX")
 			p.meet()
 			expect.Equal(t, shortages(t, p.lead)[farnhamRoad], 0)
 			c.change(p, room, guest)
@@ -93,7 +93,7 @@ func TestShortageOnlyCountsRoomsThatCanBeBooked(t *testing.T) {
 
 func TestShortageCountsABedThatMayBeListedTwiceOnce(t *testing.T) {
 	p := newTwice(t)
-	free := func() int { return sure(p.lead.BedShortages(t.Context())).Months[shortage.Months-1].Hardest.Free }
+	free := func() int { return sure(p.lead.BedShortages(t.Context())).Months[cohort.Months-1].Hardest.Free }
 	before := free()
 	p.merge()
 	expect.Equal(t, free(), before-1)

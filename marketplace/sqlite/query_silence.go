@@ -5,9 +5,9 @@ import (
 	"context"
 	"maps"
 
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // SilentTrusts returns the trusts whose figures may be out of date here, with the day of the last news from their leads.
@@ -32,7 +32,7 @@ func (a *asking) silentTrusts(ctx context.Context) (map[string]core.Date, error)
 		}
 	}
 	maps.DeleteFunc(heard, func(org string, last core.Date) bool {
-		return last+delivery.SilentDays >= a.today || a.sys.IsLeadAt(a.me, org, a.today)
+		return last+computer.SilentDays >= a.today || a.sys.IsLeadAt(a.me, org, a.today)
 	})
 	return heard, err
 }

@@ -5,10 +5,10 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/clockjump"
-	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/speakup/letterrows"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -135,7 +135,7 @@ func (a *asking) currentLetters(ctx context.Context, q letterrows.Query) (all []
 		return nil, 0, err
 	}
 	forOthers := letterrows.OpenTried(record, q.Secrets)
-	dates, err := readNote[clockjump.Dates](ctx, a.querier, settingDates)
+	dates, err := readNote[computer.Dates](ctx, a.querier, settingDates)
 	if err != nil {
 		return nil, 0, err
 	}

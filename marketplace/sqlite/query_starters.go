@@ -5,10 +5,10 @@ import (
 	"context"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/written"
 )
 
 const amongArrivals = "a.id IN (SELECT unhex(value) FROM json_each(?))"

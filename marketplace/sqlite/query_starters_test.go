@@ -13,7 +13,7 @@ import (
 func TestStartersAreFoundOnlyByThoseWhoLookAfterThem(t *testing.T) {
 	p := newPlan(t)
 	outsider := invite(t, p.founder, p.c, t.TempDir(), "Lena Moss", "RA2", core.RoleLead)
-	arrival(t, p.founder, p.c, "RXX")
+	theArrival(t, p.founder, p.c, "RXX")
 	firstDay, lead := p.dates.From+7, p.person(p.lead)
 	do(t, p.lead, arrivals.TickStep{Arrival: p.guest, Step: core.DayStart, State: core.StepPlanned, On: firstDay})
 	count := func(s *sqlite.Store, f guests.ArrivalFilter) int { return sure(s.CountArrivals(t.Context(), f)) }

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/support"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // landing is an arrival as its row gives it.

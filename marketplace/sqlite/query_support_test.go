@@ -3,8 +3,8 @@ package sqlite_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/support"
 	"settle.example/settle/marketplace/core"
 )
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
@@ -39,7 +38,7 @@ func (s *Store) agenda(ctx context.Context, q today.Query, withFigures bool) (ag
 }
 
 // readAgenda returns the rows that it used. With everyJourney, they include every trust's journeys and their gaps.
-func (a *asking) readAgenda(ctx context.Context, agenda *today.Agenda, q today.Query, everyJourney bool) (*taskrows.Rows, error) {
+func (a *asking) readAgenda(ctx context.Context, agenda *today.Agenda, q today.Query, everyJourney bool) (*today.Rows, error) {
 	if q.Brief && a.me.Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		q.Journeys = false // their tasks and the Arrivals page say the same
 	}
@@ -55,12 +54,12 @@ func (a *asking) readAgenda(ctx context.Context, agenda *today.Agenda, q today.Q
 }
 
 // taskRows reads everything that may give the user a task.
-func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Rows, err error) {
-	rows = &taskrows.Rows{}
+func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *today.Rows, err error) {
+	rows = &today.Rows{}
 	if a.me.Person.IsZero() {
 		return rows, nil
 	}
-	readers := []func(context.Context, *taskrows.Rows) error{
+	readers := []func(context.Context, *today.Rows) error{
 		a.readBookings, a.readTwins, a.readMaybeTwins, a.readLodgers, a.readDenials, a.readUncounted,
 		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
 		a.readSearches, a.readWishesToMove, a.readWorkload, a.readNotices, a.readExpired,

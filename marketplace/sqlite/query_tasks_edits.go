@@ -6,20 +6,20 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/notelines"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/today"
 )
 
 // readEdits reads the user's changes that a concurrent edit overwrote. One of its rooms represents a home.
-func (a *asking) readEdits(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readEdits(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Edits, err = collect(ctx, a, `SELECT a.id, r.id, o.id, t.value, x.writer, x.what, x.at FROM replaced x
 		LEFT JOIN arrival a ON a.arrival = x.record AND a.closed = 0 LEFT JOIN offer o ON o.offer = x.record
 		LEFT JOIN room r ON r.room = ifnull((SELECT min(i.room) FROM home h CROSS JOIN room i ON i.home = h.id WHERE h.home = x.record), x.record)
 		LEFT JOIN text t ON t.entry = ifnull(r.text_entry, o.text_entry) AND t.field = {field: title}
 		WHERE x.whose = ? AND x.at > ? AND coalesce(a.id, r.id, o.id) IS NOT NULL ORDER BY x.record, x.place`,
-		[]any{a.me.Person, a.now - taskrows.NewsDays*day},
-		func(e *taskrows.Edit) []any {
+		[]any{a.me.Person, a.now - today.NewsDays*day},
+		func(e *today.Edit) []any {
 			return []any{&e.Arrival, &e.Room, &e.Offer, &e.Title, &e.By, &e.Fields, &e.At}
 		})
 	for i := range rows.Edits {
@@ -33,7 +33,7 @@ func (a *asking) readEdits(ctx context.Context, rows *taskrows.Rows) (err error)
 }
 
 // lostNeeds returns the needs in the user's replaced change that the guest's record now lacks.
-func (a *asking) lostNeeds(ctx context.Context, e *taskrows.Edit) (lost []string, _ error) {
+func (a *asking) lostNeeds(ctx context.Context, e *today.Edit) (lost []string, _ error) {
 	if e.Arrival.IsZero() || !a.seesAll(visibility.Arrivals) {
 		return nil, nil
 	}
@@ -58,14 +58,14 @@ func (a *asking) lostNeeds(ctx context.Context, e *taskrows.Edit) (lost []string
 		if err != nil {
 			return nil, err
 		}
-		lines := notelines.NotIn(now[core.FieldNote], mine[core.FieldNote])
+		lines := members.NotIn(now[core.FieldNote], mine[core.FieldNote])
 		lost = append(lost, strings.FieldsFunc(lines, func(r rune) bool { return r == '\n' })...)
 	}
 	return lost, nil
 }
 
 // lastWritten opens the user's last change of a guest's field before it was replaced.
-func (a *asking) lastWritten(ctx context.Context, e *taskrows.Edit, field core.Field) (map[core.Field]string, error) {
+func (a *asking) lastWritten(ctx context.Context, e *today.Edit, field core.Field) (map[core.Field]string, error) {
 	entries, err := helpIndex{ctx: ctx, a: a}.ShownEntries(e.Arrival)
 	if err != nil {
 		return nil, err

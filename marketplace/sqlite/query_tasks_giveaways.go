@@ -3,9 +3,9 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/today"
 )
 
 // mostCompared limits the listings that Home always compares with their addresses, because decrypting is slow.
@@ -19,7 +19,7 @@ type listingWords struct {
 }
 
 // readGiveaways reads the listings that the user can edit, and whose words give away the home.
-func (a *asking) readGiveaways(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readGiveaways(ctx context.Context, rows *today.Rows) error {
 	listings, err := a.editableListings(ctx)
 	if err != nil {
 		return err

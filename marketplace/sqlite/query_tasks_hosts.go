@@ -3,32 +3,32 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers/named"
 )
 
 // readUnreadyRooms reads the rooms with a confirmed guest but no address or safety dates, for both sides.
-func (a *asking) readUnreadyRooms(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readUnreadyRooms(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Unready, err = collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.home IS NULL, r.safety_dated = 0, min(b.starts), b.id, b.arrival
 		FROM booking b INDEXED BY booking_state CROSS JOIN room r ON r.room = b.room
 		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends > ?3 AND (r.home IS NULL OR r.safety_dated = 0)
 		AND (b.guest_org IN `+myTrusts+` OR r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`)
-		GROUP BY r.room`, a.withAffairs(ctx, a.today), func(r *taskrows.UnreadyRoom) []any {
+		GROUP BY r.room`, a.withAffairs(ctx, a.today), func(r *today.UnreadyRoom) []any {
 		return []any{&r.Room, &r.Host, &r.HostOrg, &r.Address, &r.SafetyDates, &r.From, &r.Booking, &r.Arrival}
 	})
 	return err
 }
 
-func (a *asking) readWrongClaims(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readWrongClaims(ctx context.Context, rows *today.Rows) (err error) {
 	rows.WrongClaims, err = collect(ctx, a, `SELECT id, host, owner FROM room INDEXED BY room_owner
 		WHERE owner IS NOT NULL AND host <> owner AND state NOT IN (?3, ?4) AND host_org IN `+myTrusts,
-		a.withAffairs(ctx, core.RoomSuspended, core.RoomRetired), func(c *taskrows.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
+		a.withAffairs(ctx, core.RoomSuspended, core.RoomRetired), func(c *today.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
 	return err
 }
 
-func (a *asking) readAwaitedHosts(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readAwaitedHosts(ctx context.Context, rows *today.Rows) error {
 	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil
 	}
@@ -52,14 +52,14 @@ func (a *asking) readAwaitedHosts(ctx context.Context, rows *taskrows.Rows) erro
 		if host, err := imports.AwaitedHost(r, v); err != nil {
 			return err
 		} else if host.HostName != "" {
-			rows.AwaitedHosts = append(rows.AwaitedHosts, taskrows.AwaitedHost{Room: r.ID, Name: host.HostName, Email: host.Email, Phone: host.Phone})
+			rows.AwaitedHosts = append(rows.AwaitedHosts, today.AwaitedHost{Room: r.ID, Name: host.HostName, Email: host.Email, Phone: host.Phone})
 		}
 	}
 	if len(all) > 0 && err == nil {
 		rows.AwaitedHelp, err = imports.AwaitedVolunteers(v)
 	}
 	if err == nil {
-		rows.Named, err = namedhelp.Waiting(v, all)
+		rows.Named, err = named.Waiting(v, all)
 	}
 	return err
 }

@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/today"
 )
 
 // readNotices reads the user's own news, and the calls that a lead has to make. It follows readGaps.
-func (a *asking) readNotices(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readNotices(ctx context.Context, rows *today.Rows) error {
 	orgs := a.affairs(ctx).Orgs
 	all, err := a.agreements(ctx, orgs, core.ID{})
 	if err != nil {
@@ -38,16 +38,16 @@ func (a *asking) readNotices(ctx context.Context, rows *taskrows.Rows) error {
 }
 
 // withholdDeparture also leaves the guest's next bed to another lead, if their trust has one besides the host.
-func (a *asking) withholdDeparture(ctx context.Context, g *notice.Agreement, rows *taskrows.Rows) {
+func (a *asking) withholdDeparture(ctx context.Context, g *notice.Agreement, rows *today.Rows) {
 	rows.Untold = append(rows.Untold, g.ID)
-	rows.Gaps = slices.DeleteFunc(rows.Gaps, func(gap taskrows.Gap) bool {
+	rows.Gaps = slices.DeleteFunc(rows.Gaps, func(gap today.Gap) bool {
 		return gap.About == g.ID && len(a.otherLeads(ctx)[a.sys.OrgOn(gap.Org, a.today)]) > 0
 	})
 }
 
 // readExpired reads the unanswered requests whose need nobody has met or asked about since. Those of an open call are
 // left to that call.
-func (a *asking) readExpired(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readExpired(ctx context.Context, rows *today.Rows) (err error) {
 	const gapOpen = "SELECT 1 FROM gap x WHERE x.arrival = v.arrival AND x.holds <= ?1 AND x.held > ?1"
 	rows.Expired, err = collect(ctx, a, `SELECT b.id, b.arrival, ifnull(b.host, b.owner), b.deadline, 0
 		FROM booking b CROSS JOIN aggregate g ON g.subject = b.arrival CROSS JOIN arrival v ON v.arrival = g.id
@@ -64,7 +64,7 @@ func (a *asking) readExpired(ctx context.Context, rows *taskrows.Rows) (err erro
 			AND (o.kind <> ?5 OR v.arranged = '' OR EXISTS (`+gapOpen+` AND x.kind = {gap: pickup}))
 			AND NOT EXISTS (SELECT 1 FROM pairing n CROSS JOIN offer f ON f.offer = n.offer WHERE n.arrival = p.arrival
 				AND f.kind = o.kind AND ((n.asked_at, n.id) > (p.asked_at, p.id) OR n.state = {pairing: accepted}))`,
-		[]any{a.now, list(a.affairs(ctx).Orgs), a.today, a.now - taskrows.NewsDays*day, core.OfferPickup, core.LandingOn(a.today)},
-		func(e *taskrows.Expired) []any { return []any{&e.ID, &e.Arrival, &e.Person, &e.Deadline, &e.IsPairing} })
+		[]any{a.now, list(a.affairs(ctx).Orgs), a.today, a.now - today.NewsDays*day, core.OfferPickup, core.LandingOn(a.today)},
+		func(e *today.Expired) []any { return []any{&e.ID, &e.Arrival, &e.Person, &e.Deadline, &e.IsPairing} })
 	return err
 }

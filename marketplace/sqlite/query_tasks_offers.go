@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 )
 
 // How long leads are reminded of a room that was offered to their trust, and of how many.
@@ -13,7 +13,7 @@ const (
 	mostOffered = 500
 )
 
-func (a *asking) readUnfinishedRooms(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readUnfinishedRooms(ctx context.Context, rows *today.Rows) error {
 	if !a.me.Roles.Has(core.RoleHost) {
 		return nil
 	}
@@ -36,7 +36,7 @@ func (a *asking) readUnfinishedRooms(ctx context.Context, rows *taskrows.Rows) e
 	return err
 }
 
-func (a *asking) readOfferedRooms(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readOfferedRooms(ctx context.Context, rows *today.Rows) (err error) {
 	orgs := a.affairs(ctx).Orgs
 	if len(orgs) == 0 {
 		return nil

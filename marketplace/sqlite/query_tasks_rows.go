@@ -7,8 +7,8 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/today"
 )
 
 // The people and organisations that the user acts for, in a query whose arguments come from withAffairs.
@@ -32,7 +32,7 @@ const nightsAre = `iif(b.state = {booking: requested}, EXISTS (SELECT 1 FROM boo
 	AND z.starts < b.ends AND z.held_to > b.starts
 	AND NOT EXISTS (SELECT 1 FROM booking_person zp WHERE zp.booking = z.booking AND zp.arrival = b.arrival) AND z.state IN `
 
-func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readBookings(ctx context.Context, rows *today.Rows) (err error) {
 	soon := a.today + max(bookings.RightToRentWindow(a.today), guests.BedAhead)
 	correctable := a.today - 2*365
 	rows.Bookings, err = collect(ctx, a, `SELECT b.id, b.arrival, b.host, b.host_org, b.guest_org, b.state, b.starts, b.ends,
@@ -58,7 +58,7 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 				AND (x.state = {room: suspended} OR y.state = {booking: confirmed}))
 		AND (b.guest_org IN `+myTrusts+` OR b.host IN `+myPeople+` OR b.host IS NULL AND b.host_org IN `+myTrusts+`
 			OR b.calendar_at > 0) ORDER BY b.news_at DESC`,
-		a.withAffairs(ctx, a.now, soon, a.now-taskrows.NewsDays*day, a.me.Person, correctable), func(b *taskrows.Booking) []any {
+		a.withAffairs(ctx, a.now, soon, a.now-today.NewsDays*day, a.me.Person, correctable), func(b *today.Booking) []any {
 			return []any{
 				&b.ID, &b.Arrival, &b.Host, &b.HostOrg, &b.GuestOrg, &b.State, &b.Dates.From, &b.Dates.To,
 				&b.ArrivedOn, &b.LeftOn, &b.Deadline, &b.PendingAt, &b.NewsAt, &b.Held, &b.Suspended, &b.HostLeft,
@@ -73,11 +73,11 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 	if err != nil {
 		return err
 	}
-	changes := map[core.ID][]taskrows.Change{}
+	changes := map[core.ID][]today.Change{}
 	err = a.each(ctx, `SELECT b.id, c.side, c.starts, c.ends, c.week, c.rent_from, c.deadline FROM change c CROSS JOIN booking b ON b.booking = c.booking
 		WHERE c.state = {change: open} AND c.deadline >= ? ORDER BY c.deadline, c.id`, []any{a.now}, func(scan scanner) error {
 		var id core.ID
-		var c taskrows.Change
+		var c today.Change
 		err := scan(&id, &c.By, &c.Dates.From, &c.Dates.To, &c.Week, &c.RentFrom, &c.Deadline)
 		changes[id] = append(changes[id], c)
 		return err
@@ -89,14 +89,14 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 	return err
 }
 
-func (a *asking) readPairings(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readPairings(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Pairings, err = collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, o.kind, p.state, p.at, p.deadline, `+calledOffAt+`,
 			o.volunteer_left, iif(p.called_off > 0, EXISTS (SELECT 1 FROM pairing n WHERE n.offer = p.offer AND n.arrival = p.arrival
 				AND n.id <> p.id AND n.asked_at >= p.called_off AND n.state IN ({pairing: accepted, done})), 0),
 			o.id, p.asked_at, p.reason, p.consent_at > 0, p.noted_at > 0, `+turnHours+`
 		FROM offer o JOIN pairing p ON p.offer = o.offer
 		WHERE o.volunteer IN `+myPeople+` AND (p.state = {pairing: accepted} OR max(p.deadline, p.at, p.called_off, p.finished_on * 86400) > ?3)`,
-		a.withAffairs(ctx, a.now-taskrows.NewsDays*day), func(p *taskrows.Pairing) []any {
+		a.withAffairs(ctx, a.now-today.NewsDays*day), func(p *today.Pairing) []any {
 			return []any{
 				&p.ID, &p.Arrival, &p.Volunteer, &p.Kind, &p.State, &p.At, &p.Deadline, &p.CalledOff, &p.VolunteerLeft, &p.AcceptedAgain,
 				&p.Offer, &p.Asked, &p.Reason, &p.Consented, &p.Noted, &p.TurnHours,
@@ -106,7 +106,7 @@ func (a *asking) readPairings(ctx context.Context, rows *taskrows.Rows) (err err
 }
 
 // listingsWithProblems only counts the rooms of an organisation beyond the first few, unless every one is wanted.
-func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []taskrows.Listings, err error) {
+func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []today.Listings, err error) {
 	policy, err := a.capRow(ctx)
 	if err != nil {
 		return nil, err
@@ -118,26 +118,26 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []ta
 			" OR r.host <> ?3 AND r.host IN " + myPeople + " AND r.host_left = 0) AND "
 		byHost = "room r INDEXED BY room_host"
 	)
-	fields := func(r *taskrows.Listing) []any {
+	fields := func(r *today.Listing) []any {
 		return []any{&r.ID, &r.HostOrg, &r.Area, &r.Included, &r.Week, &r.Lapses}
 	}
-	limit := taskrows.FewListings
+	limit := today.FewListings
 	if every {
 		limit = -1
 	}
 	for _, q := range []struct {
-		problem                         taskrows.Problem
+		problem                         today.Problem
 		ownFrom, managedFrom, condition string
 		arg                             any
 	}{
-		{taskrows.Incomplete, byHost, "room r INDEXED BY room_pending", "r.pending = 1 AND ?4", true},
-		{taskrows.OverCap, roomsOverCap, roomsOverCap, "c.cap = ?4", policy},
+		{today.Incomplete, byHost, "room r INDEXED BY room_pending", "r.pending = 1 AND ?4", true},
+		{today.OverCap, roomsOverCap, roomsOverCap, "c.cap = ?4", policy},
 		{
-			taskrows.Unconfirmed, byHost, "room r INDEXED BY room_lapses",
-			"r.lapses <= ?4 AND r.lapses <> r.checked_until + 1", a.today + taskrows.ReconfirmDays,
+			today.Unconfirmed, byHost, "room r INDEXED BY room_lapses",
+			"r.lapses <= ?4 AND r.lapses <> r.checked_until + 1", a.today + today.ReconfirmDays,
 		},
 	} {
-		l, args, from := taskrows.Listings{Problem: q.problem}, a.withAffairs(ctx, a.me.Person, q.arg), q.managedFrom+managed+q.condition
+		l, args, from := today.Listings{Problem: q.problem}, a.withAffairs(ctx, a.me.Person, q.arg), q.managedFrom+managed+q.condition
 		l.Own, err = collect(ctx, a, columns+q.ownFrom+own+q.condition, args, fields)
 		if err == nil && len(a.affairs(ctx).Orgs) > 0 {
 			l.Managed, err = collect(ctx, a, columns+from+" LIMIT ?5", append(args, limit), fields)
@@ -154,7 +154,7 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []ta
 }
 
 // readChecks reads the user's rooms whose safety checks expire soon, and their guests' rooms whose checks have expired.
-func (a *asking) readChecks(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readChecks(ctx context.Context, rows *today.Rows) (err error) {
 	const booked = `SELECT 1 FROM booking b WHERE b.room = r.room
 		AND (b.state = {booking: arrived} OR b.state IN ({booking: accepted, confirmed}) AND b.ends > ?3)`
 	rows.Checks, err = collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.checked_until,
@@ -163,18 +163,18 @@ func (a *asking) readChecks(ctx context.Context, rows *taskrows.Rows) (err error
 		AND (r.host_left = 0 OR EXISTS (`+booked+` AND b.state = {booking: arrived}))
 		AND (r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`
 			OR r.checked_until < ?3 AND EXISTS (`+booked+` AND b.guest_org IN `+myTrusts+`))`,
-		a.withAffairs(ctx, a.today, rooms.CheckAhead), func(c *taskrows.Check) []any {
+		a.withAffairs(ctx, a.today, rooms.CheckAhead), func(c *today.Check) []any {
 			return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until, &c.Occupied}
 		})
 	return err
 }
 
 // readHomes reads the user's homes in use whose sealed address this device cannot open.
-func (a *asking) readHomes(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readHomes(ctx context.Context, rows *today.Rows) error {
 	return a.each(ctx, `SELECT h.id, h.last_entry FROM home h WHERE h.host = ?
 		AND EXISTS (SELECT 1 FROM room r WHERE r.home = h.id AND r.state IN ({room: live, paused, suspended}))`,
 		[]any{a.me.Person}, func(scan scanner) error {
-			var h taskrows.Home
+			var h today.Home
 			var entry int64
 			if err := scan(&h.ID, &entry); err != nil {
 				return err
@@ -190,7 +190,7 @@ func (a *asking) readHomes(ctx context.Context, rows *taskrows.Rows) error {
 }
 
 // readLodgers reads a coordinator's from every trust, because a trust's only lead may be the host.
-func (a *asking) readLodgers(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readLodgers(ctx context.Context, rows *today.Rows) (err error) {
 	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil
 	}
@@ -199,25 +199,25 @@ func (a *asking) readLodgers(ctx context.Context, rows *taskrows.Rows) (err erro
 		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends >= ?3 AND ifnull(b.host, b.owner) IS NOT NULL
 			AND p.left_on IS NULL AND n.closed = 0 AND (?4 OR n.org IN `+myTrusts+`)`,
 		a.withAffairs(ctx, a.today, a.me.Roles.Has(core.RoleCoordinator)),
-		func(l *taskrows.Lodger) []any { return []any{&l.Arrival, &l.Host, &l.Lead, &l.Pastoral, &l.Org} })
-	rows.Lodgers = slices.DeleteFunc(rows.Lodgers, func(l taskrows.Lodger) bool { return a.mask.hides(l.Arrival) })
+		func(l *today.Lodger) []any { return []any{&l.Arrival, &l.Host, &l.Lead, &l.Pastoral, &l.Org} })
+	rows.Lodgers = slices.DeleteFunc(rows.Lodgers, func(l today.Lodger) bool { return a.mask.hides(l.Arrival) })
 	return err
 }
 
 // readLandings reads who lands from the start of today until 06:00 tomorrow.
-func (a *asking) readLandings(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readLandings(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Landings, err = collect(ctx, a, `SELECT id, at FROM arrival WHERE at >= ?3 AND at < ?4 AND closed = 0
 		AND (org IN `+myTrusts+` OR pastoral = ?5) ORDER BY at, id`,
 		a.withAffairs(ctx, startOf(a.today), startOf(a.today+1)+day/4, a.me.Person),
-		func(l *taskrows.Landing) []any { return []any{&l.Arrival, &l.At} })
+		func(l *today.Landing) []any { return []any{&l.Arrival, &l.At} })
 	return err
 }
 
-func (a *asking) readUnled(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readUnled(ctx context.Context, rows *today.Rows) (err error) {
 	if unled := a.affairs(ctx).Unled; len(unled) > 0 {
 		rows.Unled, err = collect(ctx, a, `SELECT org, count(*), min(at) FROM arrival
 			WHERE closed = 0 AND at >= ? AND (at > ? OR at = ?) AND org IN (SELECT value FROM json_each(?)) GROUP BY org`,
-			[]any{startOf(a.today), a.now, core.LandingOn(a.today), list(unled)}, func(u *taskrows.Unled) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
+			[]any{startOf(a.today), a.now, core.LandingOn(a.today), list(unled)}, func(u *today.Unled) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
 	}
 	return err
 }

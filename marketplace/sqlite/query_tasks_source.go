@@ -3,11 +3,11 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 )
@@ -35,7 +35,7 @@ func (s *taskSource) lookUp(query string, id core.ID, dest ...any) {
 
 func (s *taskSource) View() command.View { return trialView{s.ctx, s.a} }
 
-func (s *taskSource) SharingRoute() delivery.Route {
+func (s *taskSource) SharingRoute() computer.Route {
 	standing, err := s.a.delivery(s.ctx)
 	s.keep(err)
 	return standing.Route

@@ -6,18 +6,17 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/clockjump"
-	"settle.example/settle/marketplace/internal/outofhours"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
 )
 
 // readComputer reads what this device has observed about itself and its peers.
-func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readComputer(ctx context.Context, rows *today.Rows) (err error) {
 	c := &rows.Computer
 	if c.Clock, err = a.clockOff(ctx); err != nil {
 		return err
@@ -26,7 +25,7 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 	if err != nil {
 		return err
 	}
-	again, err := readNote[taskrows.Reissue](ctx, a, settingAgain)
+	again, err := readNote[today.Reissue](ctx, a, settingAgain)
 	if err != nil {
 		return err
 	}
@@ -34,7 +33,7 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 	if c.Rejoined, err = a.rejoined(ctx); err != nil {
 		return err
 	}
-	dates, err := readNote[clockjump.Dates](ctx, a, settingDates)
+	dates, err := readNote[computer.Dates](ctx, a, settingDates)
 	if err != nil {
 		return err
 	}
@@ -50,7 +49,7 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 	}
 	silent, err := readNote[[]oplog.DeviceID](ctx, a, settingSilent)
 	for _, node := range silent.What {
-		s := taskrows.Silence{Device: core.DeviceID(node), Tried: silent.at()}
+		s := today.Silence{Device: core.DeviceID(node), Tried: silent.at()}
 		if s.Heard, _, err = a.lastActive(ctx, s.Device); err != nil {
 			return err
 		}
@@ -60,7 +59,7 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 }
 
 // setAside returns the entries that a fork removed at least a day ago and that nobody has reissued.
-func (a *asking) setAside(ctx context.Context) (all []taskrows.SetAside, err error) {
+func (a *asking) setAside(ctx context.Context) (all []today.SetAside, err error) {
 	devices, err := a.devices(ctx, `SELECT key FROM device WHERE id IN (SELECT device FROM taken WHERE at <= ?) ORDER BY key`, a.now-day)
 	for _, id := range devices {
 		taken, err := takenOf(ctx, a.querier, a.sys, id)
@@ -70,7 +69,7 @@ func (a *asking) setAside(ctx context.Context) (all []taskrows.SetAside, err err
 		if len(taken) == 0 {
 			continue
 		}
-		s := taskrows.SetAside{Device: id, Entries: len(taken), Since: taken[0].entry.Clock.Instant()}
+		s := today.SetAside{Device: id, Entries: len(taken), Since: taken[0].entry.Clock.Instant()}
 		for _, e := range taken {
 			s.About = withTopic(s.About, e.entry.Kind)
 		}
@@ -80,7 +79,7 @@ func (a *asking) setAside(ctx context.Context) (all []taskrows.SetAside, err err
 }
 
 // readMembers reads what removed devices have left behind.
-func (a *asking) readMembers(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readMembers(ctx context.Context, rows *today.Rows) (err error) {
 	if !a.me.Roles.Has(core.RoleRegistrar | core.RoleCoordinator) {
 		return nil
 	}
@@ -129,11 +128,11 @@ func (a *asking) erasedMembers(ctx context.Context) (map[core.ID]core.Instant, e
 
 // voidEntries returns a lost device's recent entries about membership that witnesses held but its remover did not.
 // Membership never depends on a witness, so they are void.
-func (a *asking) voidEntries(ctx context.Context) (all []taskrows.VoidEntry, err error) {
+func (a *asking) voidEntries(ctx context.Context) (all []today.VoidEntry, err error) {
 	void, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT id FROM aggregate WHERE subject = ?)
-		AND outcome <> {outcome: applied} AND why = 'revoked' AND (clock >> 16) / 1000 >= ?`, a.sys.ID, a.now-taskrows.LeftOutDays*day)
+		AND outcome <> {outcome: applied} AND why = 'revoked' AND (clock >> 16) / 1000 >= ?`, a.sys.ID, a.now-today.LeftOutDays*day)
 	for _, e := range void {
-		v := taskrows.VoidEntry{Entry: e.entry}
+		v := today.VoidEntry{Entry: e.entry}
 		switch f := v.Fact.(type) {
 		case *core.MemberInvited:
 			v.Invitee, err = a.invitee(ctx, v.Entry)
@@ -159,10 +158,10 @@ func (a *asking) invitee(ctx context.Context, e *core.Entry) (string, error) {
 
 // outsiders finds devices whose work has no effect, because their inviter was removed or another device was chosen
 // for their invitation.
-func (a *asking) outsiders(ctx context.Context) ([]taskrows.Outsider, error) {
+func (a *asking) outsiders(ctx context.Context) ([]today.Outsider, error) {
 	devices, err := a.devices(ctx, `SELECT key FROM device WHERE (clock >> 16) / 1000 > ? AND (SELECT outcome FROM entry WHERE id = device.id << 40 | 1) <> 0
 		AND EXISTS (SELECT 1 FROM entry CROSS JOIN aggregate ON aggregate.id = entry.aggregate
-			WHERE entry.id BETWEEN device.id << 40 AND (device.id << 40 | device.seq) AND aggregate.kind <> {aggregate: system}) ORDER BY key`, a.now-taskrows.LeftOutDays*day)
+			WHERE entry.id BETWEEN device.id << 40 AND (device.id << 40 | device.seq) AND aggregate.kind <> {aggregate: system}) ORDER BY key`, a.now-today.LeftOutDays*day)
 	if err != nil || len(devices) == 0 {
 		return nil, err
 	}
@@ -170,7 +169,7 @@ func (a *asking) outsiders(ctx context.Context) ([]taskrows.Outsider, error) {
 	if err != nil {
 		return nil, err
 	}
-	var all []taskrows.Outsider
+	var all []today.Outsider
 	for _, id := range devices {
 		invitation, found, err := a.invitationOf(ctx, id)
 		if err != nil {
@@ -184,7 +183,7 @@ func (a *asking) outsiders(ctx context.Context) ([]taskrows.Outsider, error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, taskrows.Outsider{Device: id, Invitee: name})
+		all = append(all, today.Outsider{Device: id, Invitee: name})
 	}
 	return all, nil
 }
@@ -208,7 +207,7 @@ func (a *asking) devices(ctx context.Context, query string, args ...any) ([]core
 }
 
 // readSetup reads how far a new system or member has got.
-func (a *asking) readSetup(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readSetup(ctx context.Context, rows *today.Rows) error {
 	s := &rows.Setup
 	if a.me.Roles.Has(core.RoleGuardian) {
 		guardians, err := a.guardiansAt(ctx, a.me.Org)
@@ -219,7 +218,7 @@ func (a *asking) readSetup(ctx context.Context, rows *taskrows.Rows) error {
 	}
 	if a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		v := trialView{ctx, a}
-		number, err := outofhours.Text(v, a.me.Org)
+		number, err := notice.Text(v, a.me.Org)
 		if err != nil {
 			return err
 		}

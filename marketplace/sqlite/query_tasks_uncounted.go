@@ -3,9 +3,9 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 )
 
 // otherBookings joins the other bookings n of the first guest of booking b.
@@ -24,12 +24,12 @@ const mayBeUncounted = `SELECT booking FROM booking WHERE state IN ({booking: ca
 
 // readUncounted reads the nights of the last year that the user's guests may have slept under such bookings. It follows
 // readDenials.
-func (a *asking) readUncounted(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readUncounted(ctx context.Context, rows *today.Rows) error {
 	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
 	type row struct {
-		movedin.Candidate
+		probable.Candidate
 		guest core.ID
 		org   string
 		ended core.Instant
@@ -51,7 +51,7 @@ func (a *asking) readUncounted(ctx context.Context, rows *taskrows.Rows) error {
 		if isAnswered || a.mask.hides(r.guest) {
 			continue
 		}
-		doubt, err := movedin.DoubtAbout(trialView{ctx, a}, r.Candidate)
+		doubt, err := probable.DoubtAbout(trialView{ctx, a}, r.Candidate)
 		if err != nil {
 			return err
 		}
@@ -65,7 +65,7 @@ func (a *asking) readUncounted(ctx context.Context, rows *taskrows.Rows) error {
 // MayHaveUndecidedStays is a quick test of whether the user could have a task about uncounted or disputed nights.
 func (s *Store) MayHaveUndecidedStays(ctx context.Context) (found bool, _ error) {
 	err := s.ask(ctx, func(a *asking) error {
-		var rows taskrows.Rows
+		var rows today.Rows
 		if err := a.readDenials(ctx, &rows); err != nil {
 			return err
 		}

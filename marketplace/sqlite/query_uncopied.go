@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 
-	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/today"
 )
 
 // settingBackedUp is the last of this computer's entries that a backup holds. That covers its earlier keys too.
@@ -30,12 +30,12 @@ func (s *Store) BackupPlanChanged() {
 }
 
 // readUncopied reads the state of backups, and finds the oldest work that is neither on another computer nor in a backup.
-func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readUncopied(ctx context.Context, rows *today.Rows) error {
 	m, err := readMeta(ctx, a)
 	if err != nil {
 		return err
 	}
-	u, plan := &rows.Uncopied, backupplan.Read(a.s.dir, m.system)
+	u, plan := &rows.Uncopied, computer.Read(a.s.dir, m.system)
 	u.Automatic, u.Problem, u.Damaged = plan.Folder != "", plan.Problem, plan.Problem != "" && plan.IsDamaged()
 	u.Recovery = a.s.Recovery()
 	if u.Automatic && u.Recovery.Path == "" && a.me.Roles.Has(core.RoleRegistrar) {
@@ -107,7 +107,7 @@ func (a *asking) firstWorkAfter(ctx context.Context, log int64, seq uint64) (at 
 	err = a.each(ctx, `SELECT id, hash, body, outcome, why FROM entry WHERE id > ? AND id <= ? ORDER BY id`,
 		[]any{rowID(log, seq), rowID(log, maxSeq)}, func(scan scanner) error {
 			e, err := scanEntry(ctx, a.querier, scan)
-			if err != nil || needsNoReissue(e.entry.Fact) || !backupplan.IsWork(e.entry.Fact) {
+			if err != nil || needsNoReissue(e.entry.Fact) || !computer.IsWork(e.entry.Fact) {
 				return err
 			}
 			at = e.entry.Clock.Instant()

@@ -4,15 +4,15 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/today"
 )
 
 // readCancellations finds the beds and one-off help that were cancelled on this computer for a host or volunteer, and how
 // far that has got towards the guest's lead. The lead's own computer cannot know that it is missing one.
-func (a *asking) readCancellations(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readCancellations(ctx context.Context, rows *today.Rows) error {
 	if s := rows.Delivery; s.Since.IsZero() || !s.HasUnconfirmed() {
 		return nil
 	}
@@ -26,7 +26,7 @@ func (a *asking) readCancellations(ctx context.Context, rows *taskrows.Rows) err
 	return err
 }
 
-func (a *asking) addCancellation(ctx context.Context, g *notice.Agreement, rows *taskrows.Rows) error {
+func (a *asking) addCancellation(ctx context.Context, g *notice.Agreement, rows *today.Rows) error {
 	entries, err := a.entriesOfNews(ctx, g, g.Since)
 	if err != nil || !slices.ContainsFunc(entries, func(e core.Ref) bool { return e.Device == a.self }) {
 		return err
@@ -42,7 +42,7 @@ func (a *asking) addCancellation(ctx context.Context, g *notice.Agreement, rows 
 	if err != nil {
 		return err
 	}
-	c := taskrows.Cancellation{Plan: plans[0], At: g.Since}
+	c := today.Cancellation{Plan: plans[0], At: g.Since}
 	if c.Progress, err = t.progress(ctx, c.Lead, c.At, entries); err != nil || len(t.computers[c.Lead]) == 0 {
 		return err
 	}

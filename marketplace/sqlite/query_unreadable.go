@@ -7,13 +7,13 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/unreadable"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
 // granters returns who can grant a leads' ring that this computer belongs to and lacks.
-func (a *asking) granters(ctx context.Context) (names unreadable.Granters, _ error) {
+func (a *asking) granters(ctx context.Context) (names notice.Granters, _ error) {
 	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil, nil
 	}
@@ -59,7 +59,7 @@ func (a *asking) grantersOf(ctx context.Context, r *core.Ring) (names []string, 
 			continue
 		}
 		if d.Person == a.me.Person {
-			names = append(names, unreadable.OwnComputer)
+			names = append(names, notice.OwnComputer)
 			continue
 		}
 		name, err := a.person(ctx, d.Person)
@@ -71,7 +71,7 @@ func (a *asking) grantersOf(ctx context.Context, r *core.Ring) (names []string, 
 	return names, nil
 }
 
-func (a *asking) whyUnreadable(ctx context.Context, ref core.Ref) (unreadable.Cause, error) {
+func (a *asking) whyUnreadable(ctx context.Context, ref core.Ref) (notice.UnreadableCause, error) {
 	row, err := entryRow(ctx, a.querier, ref)
 	if err != nil || row == 0 {
 		return 0, err
@@ -81,18 +81,18 @@ func (a *asking) whyUnreadable(ctx context.Context, ref core.Ref) (unreadable.Ca
 	}
 	switch state, err := partState(ctx, a.querier, row); {
 	case err != nil || state == oplog.Owed:
-		return unreadable.NotArrived, err
+		return notice.NotArrived, err
 	case state == oplog.PastDate:
-		return unreadable.Expired, nil
+		return notice.UnreadableExpired, nil
 	}
 	if p, _, err := a.s.private(ctx, a.querier, row); err != nil || len(p.Sealed) == 0 {
 		return 0, err
 	}
-	return unreadable.NoKey, nil
+	return notice.NoKey, nil
 }
 
 // whyNoAddress looks at the newest details that were sent, because an older address may be wrong by now.
-func (a *asking) whyNoAddress(ctx context.Context, b *core.Booking) (unreadable.Cause, error) {
+func (a *asking) whyNoAddress(ctx context.Context, b *core.Booking) (notice.UnreadableCause, error) {
 	for _, ref := range []core.Ref{b.WayIn, b.Accepted, b.Consent} {
 		if fields, err := a.s.opened(ctx, a.querier, ref); err != nil || len(fields) > 0 {
 			return 0, err
@@ -116,20 +116,20 @@ func (a *asking) fillUnreadable(ctx context.Context, d *bookings.BookingDetail, 
 		return err
 	}
 	asLead := guest || r.Facts.Host.IsZero()
-	var granters unreadable.Granters
+	var granters notice.Granters
 	switch {
 	case asLead:
 		if granters, err = a.granters(ctx); err != nil {
 			return err
 		}
-	case r.Facts.Host != a.me.Person && count[unreadable.NoKey] > 0:
-		d.UnreadableMessages = unreadable.ForOthers
+	case r.Facts.Host != a.me.Person && count[notice.NoKey] > 0:
+		d.UnreadableMessages = notice.ForOthers
 		return nil
 	case d.AwaitsGuest: // that explains them
-		delete(count, unreadable.NoKey)
+		delete(count, notice.NoKey)
 	}
 	request, err := a.whyUnreadable(ctx, b.Began) // messages within one team are not announced
-	d.UnreadableMessages = granters.Messages(count, request == unreadable.NoKey)
+	d.UnreadableMessages = granters.Messages(count, request == notice.NoKey)
 	ownRoom := r.Facts.Host == a.me.Person || host && r.Facts.Host.IsZero() && d.Address != ""
 	if err != nil || !guest || b.ConfirmedAt.IsZero() || ownRoom {
 		return err
@@ -139,9 +139,9 @@ func (a *asking) fillUnreadable(ctx context.Context, d *bookings.BookingDetail, 
 	return err
 }
 
-func (a *asking) countUnreadable(ctx context.Context, booking, host core.ID) (map[unreadable.Cause]int, error) {
+func (a *asking) countUnreadable(ctx context.Context, booking, host core.ID) (map[notice.UnreadableCause]int, error) {
 	letters, err := collectColumn[int64](ctx, a, "SELECT letter_entry FROM message WHERE booking = ?", []any{booking})
-	count := map[unreadable.Cause]int{}
+	count := map[notice.UnreadableCause]int{}
 	for _, row := range letters {
 		ref, err := refOfRow(ctx, a.querier, row)
 		if err != nil {
@@ -164,11 +164,11 @@ func (a *asking) countUnreadable(ctx context.Context, booking, host core.ID) (ma
 
 func (x helpIndex) IsUnreadable(entry core.Ref) (bool, error) {
 	why, err := x.a.whyUnreadable(x.ctx, entry)
-	return why != 0 && why != unreadable.Expired, err
+	return why != 0 && why != notice.UnreadableExpired, err
 }
 
 // WhyNoAddress implements [today.Source].
-func (s *taskSource) WhyNoAddress(booking core.ID) unreadable.Cause {
+func (s *taskSource) WhyNoAddress(booking core.ID) notice.UnreadableCause {
 	_, b := s.Booking(booking)
 	if b == nil {
 		return 0
@@ -179,7 +179,7 @@ func (s *taskSource) WhyNoAddress(booking core.ID) unreadable.Cause {
 }
 
 // WhyUnreadable implements [today.Source].
-func (s *taskSource) WhyUnreadable(entry core.Ref) unreadable.Cause {
+func (s *taskSource) WhyUnreadable(entry core.Ref) notice.UnreadableCause {
 	why, err := s.a.whyUnreadable(s.ctx, entry)
 	s.keep(err)
 	return why

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // This file says which rows are a member's own. Package visibility says who sees more than those.

@@ -5,16 +5,16 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // WaitingForHelp returns the arrivals and colleagues who are waiting for a volunteer.
 func (s *Store) WaitingForHelp(ctx context.Context, f waiting.Filter) (all waiting.List, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		var rows taskrows.Rows
+		var rows today.Rows
 		if err := a.readJourneys(ctx, &rows, journeyScope{withGaps: true, everyOrg: a.coordinates() && !f.Recent}); err != nil {
 			return err
 		}
@@ -31,7 +31,7 @@ func (s *Store) WaitingForHelp(ctx context.Context, f waiting.Filter) (all waiti
 }
 
 // waitingForHelp takes journeys with their gaps, and leaves out the names.
-func (a *asking) waitingForHelp(ctx context.Context, rows *taskrows.Rows, f waiting.Filter) (all waiting.List, err error) {
+func (a *asking) waitingForHelp(ctx context.Context, rows *today.Rows, f waiting.Filter) (all waiting.List, err error) {
 	all.Unreadable = map[string]int{}
 	hasKey := map[string]bool{} // by trust, to save decrypting every name
 	for _, j := range slices.Concat(rows.Journeys, rows.Colleagues) {
@@ -78,7 +78,7 @@ func (a *asking) withWishes(ctx context.Context, j arrivals.Journey) (*arrivals.
 }
 
 // colleagueJourneys have no steps, because colleagues only need help.
-func (a *asking) colleagueJourneys(ctx context.Context, scope journeyScope) (all []taskrows.Journey, _ error) {
+func (a *asking) colleagueJourneys(ctx context.Context, scope journeyScope) (all []today.Journey, _ error) {
 	people, err := collect(ctx, a, `SELECT g.id, c.id, g.revision, hex(g.state), 1 FROM colleague c
 		CROSS JOIN aggregate g ON g.subject = c.id WHERE ? ORDER BY c.id`, []any{len(a.myOrgs()) > 0},
 		func(t *traveller) []any { return []any{&t.row, &t.id, &t.revision, &t.state, &t.paired} })
@@ -104,7 +104,7 @@ func (a *asking) colleagueJourneys(ctx context.Context, scope journeyScope) (all
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, taskrows.Journey{Journey: &j, Row: p.row, InCare: inCare})
+		all = append(all, today.Journey{Journey: &j, Row: p.row, InCare: inCare})
 	}
 	return all, nil
 }

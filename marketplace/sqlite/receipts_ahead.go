@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"maps"
 
-	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/oplog"
 )
@@ -50,7 +50,7 @@ func (s *Store) NoteAhead(ctx context.Context, from oplog.DeviceID, heads []Held
 
 // markAhead compares those heads with what is here now, however it came. A forked or removed computer's log is left out,
 // because the rest of it may never be sent.
-func (a *asking) markAhead(ctx context.Context, others []delivery.Computer, setting string) error {
+func (a *asking) markAhead(ctx context.Context, others []computer.Computer, setting string) error {
 	var note noted[headsAhead]
 	if json.Unmarshal([]byte(setting), &note) != nil || len(note.What) == 0 {
 		return nil

@@ -64,7 +64,7 @@ func TestWhatARemovalLeftOutIsRead(t *testing.T) {
 	even(t, founder, lead)
 	known := written(t, lead)
 	c.now = c.now.Add(time.Hour)
-	arrival(t, lead, c, "RA2")
+	theArrival(t, lead, c, "RA2")
 	even(t, founder, lead)
 	c.now = c.now.Add(time.Hour)
 	do(t, founder, members.RevokeDevice{Device: lead.Device(), LastGood: &known})
@@ -95,7 +95,7 @@ func TestAFastClockEndsNobodysDeadline(t *testing.T) {
 	even(t, founder, volunteer)
 	do(t, volunteer, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}})
 	even(t, founder, volunteer)
-	arrival(t, founder, c, "RA2")
+	theArrival(t, founder, c, "RA2")
 	own := written(t, founder)
 	err := founder.Runs(t.Context(), oplog.Range{Device: oplog.DeviceID(founder.Device()), From: own, To: own}, func(r *oplog.Run) error {
 		e, err := oplog.DecodeBody(oplog.Position{Device: r.Device, Seq: own}, r.Records[len(r.Records)-1].Body)

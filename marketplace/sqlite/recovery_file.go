@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/internal/rename"
-	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/internal/disk"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -40,14 +40,14 @@ func (s *Store) isKeyProtected() bool {
 }
 
 // Recovery returns the state of the recovery file in the data folder.
-func (s *Store) Recovery() backupplan.Recovery {
+func (s *Store) Recovery() computer.Recovery {
 	switch {
 	case onDisk(s.plainRecoveryPath()):
-		return backupplan.Recovery{Path: s.plainRecoveryPath(), Exposed: s.isKeyProtected()}
+		return computer.Recovery{Path: s.plainRecoveryPath(), Exposed: s.isKeyProtected()}
 	case onDisk(s.lockedRecoveryPath()):
-		return backupplan.Recovery{Path: s.lockedRecoveryPath(), Locked: true}
+		return computer.Recovery{Path: s.lockedRecoveryPath(), Locked: true}
 	}
-	return backupplan.Recovery{}
+	return computer.Recovery{}
 }
 
 // LockRecovery protects the waiting recovery file as this computer's key is protected, if it is.
@@ -154,7 +154,7 @@ func (s *Store) removeRecovery(name string) error {
 func (s *Store) retireUnreadableRecovery() {
 	if path := s.lockedRecoveryPath(); onDisk(path) {
 		if _, err := s.readLockedRecovery(); err != nil {
-			_ = rename.Retry(path, path+".old") // otherwise the task stays
+			_ = disk.Retry(path, path+".old") // otherwise the task stays
 		}
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/marketplace/today"
@@ -35,7 +34,7 @@ type reissue struct {
 	degraded int            // reissued entries that lost part of their effect
 
 	cut  int
-	done taskrows.Reissue
+	done today.Reissue
 }
 
 // newReissue starts a reissue of a device's entries. key opens what was sealed to that device.
@@ -430,7 +429,7 @@ func withTopic(about []string, kind string) []string {
 // WrittenAgain describes, for the user, the result of the last GiveWay or reissue of another device's work.
 func (s *Store) WrittenAgain(ctx context.Context) (said string, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
-		n, err := readNote[taskrows.Reissue](ctx, q, settingAgain)
+		n, err := readNote[today.Reissue](ctx, q, settingAgain)
 		said = today.DescribeReissue(n.What)
 		return err
 	})

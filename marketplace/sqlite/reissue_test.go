@@ -96,7 +96,7 @@ func TestCopiesGoOnUnderTheirOwnNames(t *testing.T) {
 	dates := core.Range{From: today + 40, To: today + 50}
 	var asked [2]core.ID
 	for i := range asked {
-		asked[i] = do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+		asked[i] = do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{theArrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
 	}
 	even(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
@@ -195,7 +195,7 @@ func TestALetterKeepsItsReaders(t *testing.T) {
 	even(t, founder, lead)
 	today := core.DateOf(c.now)
 	booking := do(t, lead, bookings.RequestBooking{
-		Room: room, Arrivals: []core.ID{arrival(t, lead, c, "RXX")}, Dates: core.Range{From: today + 40, To: today + 50},
+		Room: room, Arrivals: []core.ID{theArrival(t, lead, c, "RXX")}, Dates: core.Range{From: today + 40, To: today + 50},
 	}).Began[0]
 	even(t, founder, lead)
 	even(t, founder, host)
@@ -406,7 +406,7 @@ func TestRenewKeepsTheOffers(t *testing.T) {
 	s, c := found(t)
 	offer := do(t, s, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 2}}).Began[0]
 	ask := func() core.ID {
-		return do(t, s, volunteers.AskVolunteer{Offer: offer, Arrival: arrival(t, s, c, "RA2")}).Began[0]
+		return do(t, s, volunteers.AskVolunteer{Offer: offer, Arrival: theArrival(t, s, c, "RA2")}).Began[0]
 	}
 	do(t, s, volunteers.AnswerPairing{Pairing: ask(), Accept: true})
 	for range 2 {
@@ -439,7 +439,7 @@ func TestCopiesKeepAnOffer(t *testing.T) {
 	even(t, founder, host)
 	var asked []core.ID
 	for range 2 {
-		asked = append(asked, do(t, founder, volunteers.AskVolunteer{Offer: offer, Arrival: arrival(t, founder, c, "RA2")}).Began[0])
+		asked = append(asked, do(t, founder, volunteers.AskVolunteer{Offer: offer, Arrival: theArrival(t, founder, c, "RA2")}).Began[0])
 	}
 	even(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
@@ -479,7 +479,7 @@ func TestRenewKeepsTheCalendars(t *testing.T) {
 	s, c := found(t)
 	room := live(t, s, c, 0)
 	id := do(t, s, bookings.RequestBooking{
-		Room: room, Arrivals: []core.ID{arrival(t, s, c, "RA2")}, Dates: core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50},
+		Room: room, Arrivals: []core.ID{theArrival(t, s, c, "RA2")}, Dates: core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50},
 	}).Began[0]
 	done := reissued(t, s)
 	expect.Equal(t, done.Rooms, 1)
@@ -502,7 +502,7 @@ func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 	dates := core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50}
 	even(t, founder, host)
 	even(t, founder, node)
-	asked := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+	asked := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{theArrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
 	even(t, founder, host)
 	do(t, host, bookings.AcceptBooking{Booking: asked})
 	even(t, founder, host)

@@ -71,7 +71,7 @@ func TestWhatALostRegistrarDidIsDoneAgain(t *testing.T) {
 	c.now = c.now.Add(time.Hour)
 	lead := invite(t, lost, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead|core.RoleHost)
 	even(t, lost, lead)
-	arrival(t, lead, c, "RA2")
+	theArrival(t, lead, c, "RA2")
 	do(t, lead, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 	do(t, lost, members.ChangeRoles{Person: personAt(t, witness), Org: "RA2", Roles: core.RoleVolunteer})
 	do(t, lost, members.RevokeDevice{Device: leaver.Device()})
@@ -101,7 +101,7 @@ func TestALostComputerThatIsFoundBringsItsWork(t *testing.T) {
 	founder, c := found(t)
 	lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
 	even(t, founder, lead)
-	arrival(t, lead, c, "RA2")
+	theArrival(t, lead, c, "RA2")
 	do(t, founder, members.RevokeDevice{Device: lead.Device(), Reason: core.ReasonLost})
 	c.now = c.now.Add(time.Hour)
 	inviteBack(t, founder, lead, members.InvitePerson{Person: personAt(t, lead), Found: true})
@@ -138,7 +138,7 @@ func TestTheRecoveryFileUndoesAThief(t *testing.T) {
 func TestWhatAForkCutIsOfferedUntilItIsWrittenAgain(t *testing.T) {
 	for _, by := range []string{"the copy", "a lead", "nobody"} {
 		founder, one, _, c, proof := copiedAs(t, core.RoleLead|core.RoleHost)
-		arrival(t, one, c, "RA2")
+		theArrival(t, one, c, "RA2")
 		even(t, founder, one)
 		want := countArrivals(t, founder)
 		for _, s := range []*sqlite.Store{founder, one} {

@@ -12,12 +12,11 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
 )
@@ -59,20 +58,20 @@ func TestMergingHostsDoesNotDeductADebt(t *testing.T) {
 	do(t, c.store, payment.Set{Booking: c.stays[0].id, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	c.send(c.month(c.today()))
 	c.payFile(c.month(c.today()), false)
-	do(t, c.store, membermerge.Merge{Keep: c.hosts[1], Duplicate: c.hosts[0]})
-	expect.Equal(t, c.month(c.today()).Balances().Total().ToRecover, c.bank[rentpaid.Reference(c.hosts[0])])
+	do(t, c.store, merge.Merge{Keep: c.hosts[1], Duplicate: c.hosts[0]})
+	expect.Equal(t, c.month(c.today()).Balances().Total().ToRecover, c.bank[payment.Reference(c.hosts[0])])
 }
 
 func TestAnUnpaidHostIsNotAskedForMoneyBack(t *testing.T) {
 	c := newClerk(t, 1)
 	c.clock.runOn(t, 3, c.store)
 	c.send(c.month(c.began))
-	do(t, c.store, c.month(c.began).MarkPaidExcept(c.today(), nil, rentpaid.Payee{ID: c.hosts[0]}))
+	do(t, c.store, c.month(c.began).MarkPaidExcept(c.today(), nil, payment.Payee{ID: c.hosts[0]}))
 	c.clock.runOn(t, 30, c.store) // in the same month, the 2 amounts would cancel out
 	for _, stay := range c.stays[:2] {
 		do(t, c.store, payment.Set{Booking: stay.id, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	}
-	expect.Equal(t, c.read(c.month(c.today()), "To recover")[rentpaid.Reference(c.hosts[0])], 0)
+	expect.Equal(t, c.read(c.month(c.today()), "To recover")[payment.Reference(c.hosts[0])], 0)
 	c.sendAsVersion7()
 	for _, day := range []core.Date{c.began, c.today()} {
 		file := rentFile(t, sure(c.month(day).Copy()))
@@ -181,7 +180,7 @@ func (c *clerk) send(month *payment.Month) {
 
 // lowers reports whether a list's new rows lower any rent that another list has still to pay to a host.
 func lowers(list payment.List, other *payment.Month, host string) bool {
-	return slices.ContainsFunc(sure(other.Copy()).Stays(), func(s rentpaid.Stay) bool {
+	return slices.ContainsFunc(sure(other.Copy()).Stays(), func(s payment.RentpaidStay) bool {
 		var change core.Pence
 		for _, r := range list.Rows[len(list.Rows)-list.New:] {
 			if r.Booking == s.Booking && startOfMonth(r.From) == s.Month {
@@ -194,10 +193,10 @@ func lowers(list payment.List, other *payment.Month, host string) bool {
 
 func (c *clerk) checkAgainstOtherLists(month *payment.Month) {
 	toPay, debts := c.read(month, "To pay"), c.read(month, "To recover")
-	for _, other := range month.Months.Where(func(each rentpaid.Month) bool { return each.First != month.Days.From }) {
+	for _, other := range month.Months.Where(func(each payment.RentpaidMonth) bool { return each.First != month.Days.From }) {
 		for _, b := range other.Balances {
 			host := b.Reference()
-			heldHere := slices.ContainsFunc(month.Progress().Missed(), func(own rentpaid.Balance) bool { return own.Payee == b.Payee })
+			heldHere := slices.ContainsFunc(month.Progress().Missed(), func(own payment.Balance) bool { return own.Payee == b.Payee })
 			if b.Missed > 0 && debts[host] > 0 && !heldHere {
 				expect.Equal(c.t, lowers(month.List, c.month(other.First), host), false, "held rent is to be recovered")
 			}
@@ -253,7 +252,7 @@ func (c *clerk) repayEarly() {
 		if debt == 0 {
 			return
 		}
-		expect.Contains(c.t, fmt.Sprint(month.MarkPayee(b, repaid).(rentpaid.Marking).Surprises()), "export "+month.Name()+" again")
+		expect.Contains(c.t, fmt.Sprint(month.MarkPayee(b, repaid).(payment.Marking).Surprises()), "export "+month.Name()+" again")
 		c.send(month)
 		month = c.month(first)
 		do(c.t, c.store, month.MarkPayee(sure(month.FindPayee(host)), repaid))
@@ -270,11 +269,11 @@ func (c *clerk) mislay() {
 }
 
 func (c *clerk) payFile(month *payment.Month, holdOne bool) {
-	file, held := c.tray[month.Days.From], rentpaid.Payee{ID: c.anyHost()}
+	file, held := c.tray[month.Days.From], payment.Payee{ID: c.anyHost()}
 	if len(file) == 0 {
 		return
 	}
-	var except []rentpaid.Payee
+	var except []payment.Payee
 	if holdOne && file[held.Reference()] > 0 {
 		except = append(except, held)
 		delete(file, held.Reference())
@@ -288,7 +287,7 @@ func (c *clerk) payFile(month *payment.Month, holdOne bool) {
 
 // bounce returns a payment. The lead replaces any file that is waiting, because its figure is then out of date.
 func (c *clerk) bounce() {
-	month, host := c.anyMonth(), rentpaid.Reference(c.anyHost())
+	month, host := c.anyMonth(), payment.Reference(c.anyHost())
 	first := month.Days.From
 	if c.latest[first][host] == 0 || c.invoiced[hostMonth{host, first}] {
 		return
@@ -369,7 +368,7 @@ func (c *clerk) finish() {
 	c.wait()
 	for first := startOfMonth(c.began); first <= c.today(); first = startOfMonth(first + 31) {
 		month := c.month(first)
-		if state := month.Progress().State; state == rentpaid.NotSent || state == rentpaid.Changed {
+		if state := month.Progress().State; state == payment.NotSent || state == payment.Changed {
 			c.send(month)
 		}
 		c.payFile(c.month(first), false)
@@ -379,7 +378,7 @@ func (c *clerk) finish() {
 	extra := maps.Clone(c.bank)
 	for _, s := range c.stays {
 		if !s.guestPays {
-			extra[rentpaid.Reference(s.host)] -= nightly * core.Pence(s.nights.Nights())
+			extra[payment.Reference(s.host)] -= nightly * core.Pence(s.nights.Nights())
 		}
 	}
 	for host, pence := range extra {
@@ -389,7 +388,7 @@ func (c *clerk) finish() {
 
 func (c *clerk) checkStatements(other *clerk) {
 	for _, id := range c.hosts {
-		host := rentpaid.Reference(id)
-		expect.Equal(c.t, sure(c.store.HostRent(c.t.Context(), id)).Total(rentpaid.Paid), c.bank[host]+other.bank[host])
+		host := payment.Reference(id)
+		expect.Equal(c.t, sure(c.store.HostRent(c.t.Context(), id)).Total(payment.Paid), c.bank[host]+other.bank[host])
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
@@ -218,11 +217,11 @@ func (h *rentHistory) check() {
 			tasks += task.Title + task.Detail
 		}
 	}
-	want, wrong := map[rentpaid.State]core.Pence{}, map[core.Date]bool{}
+	want, wrong := map[payment.State]core.Pence{}, map[core.Date]bool{}
 	for night, times := range h.unlisted() {
 		first := startOfMonth(night.date)
 		wrong[first] = wrong[first] || times != 0
-		want[rentpaid.NotSent] += core.Pence(times) * nightly
+		want[payment.NotSent] += core.Pence(times) * nightly
 	}
 	for first := range wrong {
 		if first < startOfMonth(h.today()) {
@@ -230,8 +229,8 @@ func (h *rentHistory) check() {
 		}
 	}
 	for first := range h.lists {
-		want[rentpaid.Sent] += h.listed(first) - h.paid[first]
-		want[rentpaid.Paid] += h.paid[first]
+		want[payment.Sent] += h.listed(first) - h.paid[first]
+		want[payment.Paid] += h.paid[first]
 	}
 	rent := sure(h.store.HostRent(h.t.Context(), personAt(h.t, h.store)))
 	for state, pence := range want {

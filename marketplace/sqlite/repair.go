@@ -5,8 +5,8 @@ import (
 	"context"
 	"time"
 
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/clockjump"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/sync/oplog"
 )
@@ -66,9 +66,9 @@ func (s *Store) Health(ctx context.Context) error {
 }
 
 // unconfirmedJump returns how many days the clock has jumped, unless another computer has agreed with it since.
-func unconfirmedJump(d clockjump.Dates, compared noted[query.ClockOff]) int {
+func unconfirmedJump(d computer.Dates, compared noted[query.ClockOff]) int {
 	on := dayOf(time.Unix(compared.At, 0))
-	if on >= max(d.JumpedTo, d.Shown-clockjump.Grace) && compared.What.Ahead <= oplog.FutureLimit {
+	if on >= max(d.JumpedTo, d.Shown-computer.Grace) && compared.What.Ahead <= oplog.FutureLimit {
 		return 0
 	}
 	return d.Doubted()

@@ -36,7 +36,7 @@ func newMishap(t *testing.T) *mishap {
 	p.lead, p.host = member("Tom Price", "RXX", core.RoleLead), member("Siân Rees", "RA2", core.RoleHost)
 	p.node = member("IT", "RA2", core.RoleVolunteer)
 	p.share()
-	p.room, p.guest = live(t, p.host, p.c, 0), arrival(t, p.lead, p.c, "RXX")
+	p.room, p.guest = live(t, p.host, p.c, 0), theArrival(t, p.lead, p.c, "RXX")
 	p.do(p.founder, members.NameNode{Device: p.node.Device()})
 	p.dates = core.Range{From: core.DateOf(p.c.now) + 35, To: core.DateOf(p.c.now) + 63}
 	p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: p.dates})

@@ -20,7 +20,7 @@ import (
 
 var mishaps = map[string]func(*mishap){
 	"the only copy of a name survives a wrong year": func(p *mishap) {
-		p.guest = arrival(p.t, p.lead, p.c, "RXX")
+		p.guest = theArrival(p.t, p.lead, p.c, "RXX")
 		p.setClock(p.lead, fourYears)
 		p.equal(p.readsName(), false)
 		p.setClock(p.lead, 0)
@@ -28,14 +28,14 @@ var mishaps = map[string]func(*mishap){
 	},
 	"a node in the wrong year still passes on details": func(p *mishap) {
 		p.setClock(p.node, fourYears)
-		p.guest = arrival(p.t, p.lead, p.c, "RXX")
+		p.guest = theArrival(p.t, p.lead, p.c, "RXX")
 		p.share()
 		p.equal(p.holdsName(p.founder), true)
 	},
 	"details that were deleted early come back, also to those who were told so": func(p *mishap) {
 		p.setClock(p.node, fourYears)
 		p.setClock(p.node, fourYears+7)
-		p.guest = arrival(p.t, p.lead, p.c, "RXX")
+		p.guest = theArrival(p.t, p.lead, p.c, "RXX")
 		p.share()
 		p.equal(p.holdsName(p.node) || p.holdsName(p.founder), false)
 		p.setClock(p.node, 0)
@@ -81,7 +81,7 @@ var mishaps = map[string]func(*mishap){
 		p.do(p.host, bookings.AcceptBooking{Booking: p.booking})
 		p.do(p.lead, bookings.ConfirmBooking{Booking: p.booking})
 		p.setClock(p.lead, 5)
-		arrival(p.t, p.lead, p.c, "RXX")
+		theArrival(p.t, p.lead, p.c, "RXX")
 		p.do(p.lead, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonPlansChanged})
 		p.reads(p.host, "A computer problem is delaying the booking")
 		p.setClock(p.lead, 0)

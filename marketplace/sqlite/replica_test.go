@@ -41,7 +41,7 @@ func everything(t testing.TB, s *sqlite.Store) []oplog.Range {
 
 func TestReadRunsBringsTheEarliestFirst(t *testing.T) {
 	l := newLogs(t, t.TempDir(), false)
-	history(l.world, rand.New(rand.NewPCG(3, 3)), 60)
+	theHistory(l.world, rand.New(rand.NewPCG(3, 3)), 60)
 	random := rand.New(rand.NewPCG(1, 1))
 	s, ctx := l.follow(t, t.TempDir(), true), context.Background()
 	fill(t, s, random, l.runs(random, false))

@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
-	arrivalpack "settle.example/settle/marketplace/pack"
-	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/notice/reply"
+	"settle.example/settle/marketplace/pack"
 )
 
 // bounce returns a report that an email to the guest has just come back.
@@ -65,7 +65,7 @@ var bouncedPacks = map[string]func(*plan){
 		p.sendPack()
 		p.equal(p.saveReport(p.bounce()), 1)
 		p.reads(p.lead, "the last email to them was not delivered")
-		_, email := sure(arrivalpack.Read(p.t.Context(), p.lead, p.guest, p.c.now)).Mailto()
+		_, email := sure(pack.Read(p.t.Context(), p.lead, p.guest, p.c.now)).Mailto()
 		expect.Contains(p.t, email, "We have updated your arrival")
 		p.sendPack()
 		p.equal(p.packIsSent(), true)
@@ -103,7 +103,7 @@ var bouncedPacks = map[string]func(*plan){
 	},
 	"2 guests have the address": func(p *plan) {
 		p.sendPack()
-		p.guest = arrival(p.t, p.lead, p.c, "RXX")
+		p.guest = theArrival(p.t, p.lead, p.c, "RXX")
 		p.change(p.lead, func(seen *arrivals.ArrivalSeen) { seen.Personal.Given, seen.Personal.Email = "Bea", "ada@example.net" })
 		p.sendPack()
 		p.equal(p.saveReport(p.bounce()), 2)

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/notice/reply"
+	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/today"
 )
 

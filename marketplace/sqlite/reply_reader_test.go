@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/notice/reply"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
 )

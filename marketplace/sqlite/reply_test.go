@@ -13,8 +13,8 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/held"
-	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/notice/reply"
+	"settle.example/settle/marketplace/privacy/held"
 	"settle.example/settle/marketplace/sqlite"
 )
 

@@ -6,19 +6,19 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
-	arrivalpack "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // newBuddyHost has a guest who is booked with Hana, who is also a lead and offers to be a buddy.
@@ -54,7 +54,7 @@ func TestNobodyIsSuggestedToAGuestWhoReportedThem(t *testing.T) {
 			k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana), Note: "Spoken to"})
 		}
 		expect.Len(t, k.buddiesFor(k.lead, k.guest).Candidates, 0)
-		expect.Len(t, k.buddiesFor(k.lead, arrival(t, k.lead, k.c, "RXX")).Candidates, 1)
+		expect.Len(t, k.buddiesFor(k.lead, theArrival(t, k.lead, k.c, "RXX")).Candidates, 1)
 		room := sure(k.lead.BookingDetail(t.Context(), k.own)).Room
 		expect.Equal(t, sure(k.lead.RoomDetail(t.Context(), room)).Avoided, []core.ID{k.guest})
 		unsafe := sure(safety.ReadAll(t.Context(), k.lead, safety.AvoidedForSafety))
@@ -78,7 +78,7 @@ func TestALeadLearnsNothingOfAReportFromProposals(t *testing.T) {
 	k, offer := newBuddyHost(t)
 	own := sure(k.lead.BookingDetail(t.Context(), k.own)).Room
 	k.do(k.lead, bookings.CancelBooking{Booking: k.own, Reason: core.ReasonPlansChanged})
-	other := arrival(t, k.lead, k.c, "RXX")
+	other := theArrival(t, k.lead, k.c, "RXX")
 	k.do(k.hana, rooms.PriceRoom{Room: own, Week: 10000})
 	seenByHana := func() []any {
 		return []any{
@@ -125,7 +125,7 @@ func TestAGuestIsNotToldToCallSomeoneTheyReported(t *testing.T) {
 	k.do(k.hana, volunteers.AcceptPairing{Pairing: buddy, Phone: phone})
 	k.do(k.lead, arrivals.NameTeam{Arrival: k.guest, Role: core.TeamPastoral, Person: k.person(k.hana), Contact: phone})
 	packBy := func(s *sqlite.Store) string {
-		return fmt.Sprint(sure(arrivalpack.Read(t.Context(), s, k.guest, k.c.now)).Document().Sections)
+		return fmt.Sprint(sure(pack.Read(t.Context(), s, k.guest, k.c.now)).Document().Sections)
 	}
 	hers, herPack := sure(k.hana.Today(t.Context())).Tasks, packBy(k.hana)
 

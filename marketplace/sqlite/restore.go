@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -86,7 +86,7 @@ func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 		return nil, Restored{}, errors.Join(err, removeDatabase(coming))
 	}
 	before, _ := identity.Inspect(filepath.Join(dir, keysName)) // a new computer has no key
-	if err := rename.Retry(coming, filepath.Join(dir, fileName)); err != nil {
+	if err := disk.Retry(coming, filepath.Join(dir, fileName)); err != nil {
 		return nil, Restored{}, err
 	}
 	if err := syncDir(dir); err != nil {

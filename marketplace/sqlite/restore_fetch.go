@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"settle.example/settle/internal/filekind"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -79,7 +79,7 @@ func dataFileAt(path string) (string, error) {
 		return "", core.Errorf(core.NotFound, "There is no file at %s. Check the name of the backup.", path)
 	case errors.Is(err, fs.ErrPermission):
 		return "", mayNotRead(path)
-	case err == nil && !filekind.IsOrdinary(info.Mode()):
+	case err == nil && !disk.IsOrdinary(info.Mode()):
 		return "", core.Errorf(core.Invalid, "%s is not a backup file. Choose the backup file instead.", path)
 	}
 	return path, err

@@ -20,13 +20,13 @@ func TestRestoreOfACopiedFolder(t *testing.T) {
 	c := &clock{markettest.Start}
 	live, other := t.TempDir(), t.TempDir()
 	s := foundIn(t, live, c)
-	arrival(t, s, c, "RA2")
+	theArrival(t, s, c, "RA2")
 	do(t, foundIn(t, other, c), pair())
 	if err := sqlite.Tune(s, "PRAGMA wal_checkpoint(TRUNCATE)"); err != nil {
 		t.Fatal(err)
 	}
 	for range many - 1 {
-		arrival(t, s, c, "RA2")
+		theArrival(t, s, c, "RA2")
 	}
 	copied := func(t *testing.T, names ...string) string {
 		t.Helper()

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 )
 
 const (
@@ -28,7 +28,7 @@ func (s *Store) noteRestored(ctx context.Context, self core.DeviceID) error {
 }
 
 // readRestored finds what is left to do after the user has restored their backup on another computer.
-func (a *asking) readRestored(ctx context.Context, u *taskrows.Uncopied, plan backupplan.Plan) error {
+func (a *asking) readRestored(ctx context.Context, u *today.Uncopied, plan computer.Plan) error {
 	note, err := readNote[[32]byte](ctx, a, settingRestoredFrom)
 	old := a.sys.Devices[note.What]
 	if err != nil || old == nil || old.Person != a.me.Person || a.now > note.at()+restoredFor {
@@ -58,7 +58,7 @@ func firstKeyOf(sys *core.System, id core.DeviceID) core.DeviceID {
 
 // leftToDo continues the message after a restore. It is empty on the computer that made the backup.
 func (s *Store) leftToDo(ctx context.Context, usedRecovery bool) (said string) {
-	var rows taskrows.Rows
+	var rows today.Rows
 	var registrar bool
 	_ = s.ask(ctx, func(a *asking) error { // the restore has worked, and Home would report this error
 		registrar = a.me.Roles.Has(core.RoleRegistrar)

@@ -27,7 +27,7 @@ func TestConfidencesReachLeadsAndNoCoordinator(t *testing.T) {
 	coordinator, c := found(t)
 	lead := invite(t, coordinator, c, t.TempDir(), "Bob Lead", "RTP", core.RoleLead)
 	allEven(t, coordinator, lead)
-	ada := arrival(t, lead, c, "RTP")
+	ada := theArrival(t, lead, c, "RTP")
 	do(t, lead, arrivals.RecordAnswers{Arrival: ada, Texts: map[core.Field]string{
 		core.FieldWorries: worry, core.FieldContactBy: "WhatsApp",
 	}})
@@ -50,7 +50,7 @@ func TestConfidencesReachLeadsAndNoCoordinator(t *testing.T) {
 	check("a lead who joined later", later, true)
 	check("a coordinator, after that", coordinator, false)
 
-	other := arrival(t, coordinator, c, "RTP")
+	other := theArrival(t, coordinator, c, "RTP")
 	do(t, coordinator, arrivals.Arrange{Arrival: other, Gap: core.GapPickup})
 	do(t, coordinator, bookings.RequestBooking{
 		Room: live(t, coordinator, c, 0), Arrivals: []core.ID{other},
@@ -70,7 +70,7 @@ func TestOtherComputersFinishAnErasure(t *testing.T) {
 	second := invite(t, founder, c, t.TempDir(), "Lena Lead", "RTP", core.RoleLead)
 	room := live(t, founder, c, 0)
 	allEven(t, founder, first, second)
-	ada, from := arrival(t, first, c, "RTP"), core.DateOf(c.now)+35
+	ada, from := theArrival(t, first, c, "RTP"), core.DateOf(c.now)+35
 	booking := do(t, first, bookings.RequestBooking{Room: room, Arrivals: []core.ID{ada}, Dates: core.Range{From: from, To: from + 28}}).Began[0]
 	do(t, first, bookings.WriteLetter{About: booking, Text: "Adaeze plays the cello."})
 	allEven(t, founder, first, second)
@@ -96,7 +96,7 @@ func TestOtherComputersFinishAnErasure(t *testing.T) {
 func TestAPickupRequestedMeanwhileFollowsAJoin(t *testing.T) {
 	founder, c := found(t)
 	lead := invite(t, founder, c, t.TempDir(), "Bob Lead", "RA2", core.RoleLead)
-	both := []core.ID{arrival(t, founder, c, "RA2"), arrival(t, founder, c, "RA2")}
+	both := []core.ID{theArrival(t, founder, c, "RA2"), theArrival(t, founder, c, "RA2")}
 	offer := do(t, founder, drafts{{
 		Fact: &core.OfferMade{Facts: core.OfferFacts{Kind: core.OfferPickup, Org: "RA2", Volunteer: person(t, founder), Capacity: 1}},
 	}}).Began[0]

@@ -42,7 +42,7 @@ func (w *awayWorld) joins(by *sqlite.Store, who members.InvitePerson) *sqlite.St
 
 // book leaves the host's acceptance and messages on her own computer.
 func (w *awayWorld) book(org string) {
-	guest := arrival(w.t, w.lead, w.c, org)
+	guest := theArrival(w.t, w.lead, w.c, org)
 	w.booking, w.pickup = w.request(guest, 35), w.do(w.lead, volunteers.AskVolunteer{Offer: w.offer, Arrival: guest})
 	even(w.t, w.first, w.lead)
 	w.do(w.first, bookings.AcceptBooking{Booking: w.booking})

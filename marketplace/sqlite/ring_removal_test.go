@@ -126,7 +126,7 @@ func TestDeputyReadsWhatWasSealedBefore(t *testing.T) {
 	s, c := found(t)
 	deputy := invite(t, s, c, t.TempDir(), "Ann Lee", "RA2", core.RoleHost)
 	even(t, s, deputy)
-	before := arrival(t, s, c, "RA2")
+	before := theArrival(t, s, c, "RA2")
 	even(t, s, deputy)
 	reads := func(id core.ID) bool {
 		t.Helper()
@@ -149,7 +149,7 @@ func TestDeputyReadsWhatWasSealedBefore(t *testing.T) {
 		t.Error("a deputy does not read what was sealed before")
 	}
 	do(t, s, members.ChangeRoles{Person: me.Person, Org: "RA2", Roles: core.RoleHost})
-	after := arrival(t, s, c, "RA2")
+	after := theArrival(t, s, c, "RA2")
 	even(t, s, deputy)
 	if reads(after) {
 		t.Error("who is no deputy any more reads what is new")

@@ -49,7 +49,7 @@ func TestWhatWasSealedToAnUndoneRingIsRead(t *testing.T) {
 
 	do(t, lead, members.RevokeDevice{Device: lost.Device(), Reason: core.ReasonLost})
 	share(registrar, lead, other, host) // the registrar makes the leads another ring
-	id := arrival(t, lead, c, "RXX")
+	id := theArrival(t, lead, c, "RXX")
 	share(registrar, lead, other, host)
 	reads := func(by *sqlite.Store) bool {
 		t.Helper()

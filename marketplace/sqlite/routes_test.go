@@ -6,15 +6,14 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -52,9 +51,9 @@ func (s *randomScheme) addHost(story string) {
 	t, guest, limit := s.t, s.guests[s.IntN(len(s.guests))], 1+s.IntN(2)
 	switch story {
 	case "booked":
-		guest, limit = arrival(t, s.lead, s.c, "RA2"), 1
+		guest, limit = theArrival(t, s.lead, s.c, "RA2"), 1
 	case "requested": // a proposal also keeps a place in the home for a request
-		guest, limit = arrival(t, s.lead, s.c, "RA2"), 2
+		guest, limit = theArrival(t, s.lead, s.c, "RA2"), 2
 	}
 	host := invite(t, s.lead, s.c, t.TempDir(), "Hana "+story, "RA2", core.RoleHost)
 	even(t, s.lead, host)
@@ -103,7 +102,7 @@ func hasRoom(hits []bookings.RoomHit, room core.ID) bool {
 }
 
 // compareRoutes asks every route about every room for one guest, and returns all that was found.
-func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (seen fit.Findings) {
+func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (seen rooms.Findings) {
 	t, ctx, guests := s.t, s.t.Context(), []core.ID{p.Arrival}
 	search := core.RoomSearch{Dates: p.Stay, For: guests, Guests: 1}
 	listed := sure(s.lead.FindRooms(ctx, search))
@@ -113,12 +112,12 @@ func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (se
 	expect.Equal(t, sure(s.lead.FindRooms(ctx, search)), suggested[:min(1, len(suggested))], "the limit comes last")
 	for i, id := range s.rooms {
 		page := sure(s.lead.RoomDetail(ctx, id))
-		found := bookings.RoomDetailPlacement(&page, p.Stay, market.Now, &p.ArrivalRow).Check(fit.All &^ fit.Listing)
+		found := bookings.RoomDetailPlacement(&page, p.Stay, market.Now, &p.ArrivalRow).Check(rooms.All &^ rooms.Listing)
 		alone := *market
 		alone.People = []cohort.Person{p}
 		alone.Rooms = slices.DeleteFunc(slices.Clone(market.Rooms), func(r cohort.Room) bool { return r.ID != id })
 		whole, _, _ := alone.Propose(ctx, cohort.Choice{Arrivals: guests}, nil).Counts()
-		can, should := !found.Has(fit.Refuse), !found.Has(fit.Refuse|fit.NeverSuggest)
+		can, should := !found.Has(rooms.Refuse), !found.Has(rooms.Refuse|rooms.NeverSuggest)
 		expect.Equal(t, map[string]bool{
 			"search": hasRoom(listed, id), "suggestion": hasRoom(suggested, id), "proposal": whole == 1,
 			"request": s.allows(bookings.RequestBooking{Room: id, Arrivals: guests, Dates: p.Stay}),
@@ -131,7 +130,7 @@ func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (se
 }
 
 func TestEveryRouteAgreesWhichRoomsWillDo(t *testing.T) {
-	var seen fit.Findings
+	var seen rooms.Findings
 	for seed := range uint64(3) {
 		s := newRandomScheme(t, seed)
 		market := sure(s.lead.Market(t.Context()))
@@ -141,8 +140,8 @@ func TestEveryRouteAgreesWhichRoomsWillDo(t *testing.T) {
 			}
 		}
 	}
-	const drawn = fit.Stopped | fit.TooShort | fit.TooLong | fit.TooSoon | fit.Taken | fit.NoGap | fit.HomeFull | fit.Avoided |
-		fit.TurnedDown | fit.JustDeclined | fit.HostAway | fit.Mismatch | fit.AskedByOthers | fit.AskKitchen
+	const drawn = rooms.Stopped | rooms.TooShort | rooms.TooLong | rooms.TooSoon | rooms.Taken | rooms.NoGap | rooms.HomeFull | rooms.Avoided |
+		rooms.TurnedDown | rooms.JustDeclined | rooms.HostAway | rooms.Mismatch | rooms.AskedByOthers | rooms.AskKitchen
 	expect.Equal(t, drawn&^seen, 0, "findings that never came up")
 }
 
@@ -153,7 +152,7 @@ func TestOnlyReadersOfAnIncidentAreWarnedOfItsHost(t *testing.T) {
 	h.share()
 	for s, knows := range map[*sqlite.Store]bool{h.lead: true, h.other: false, h.host: false} {
 		hits := sure(s.FindRooms(t.Context(), core.RoomSearch{For: []core.ID{h.guest}}))
-		expect.Equal(t, hits[0].Findings.Has(fit.Avoided), knows)
+		expect.Equal(t, hits[0].Findings.Has(rooms.Avoided), knows)
 		expect.Equal(t, len(sure(s.RoomDetail(t.Context(), h.room)).Avoided) > 0, knows)
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -18,7 +17,7 @@ func projectSafety(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own
 	if e == nil {
 		return false, errors.Join(t.exec(ctx, "DELETE FROM safety WHERE statement = ?", a.id), t.noteSafetyChanged(ctx))
 	}
-	key, own := safetyrows.KeyOf(e)
+	key, own := safety.KeyOf(e)
 	if !own {
 		return false, nil
 	}
@@ -27,12 +26,12 @@ func projectSafety(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own
 		err = t.exec(ctx, "INSERT OR REPLACE INTO safety (statement, list, about, entry) VALUES (?, ?, ?, ?)",
 			a.id, int(key.List), key.About[:], entry)
 	}
-	if err != nil || key.List == safetyrows.Answers {
+	if err != nil || key.List == safety.SafetyrowsAnswers {
 		t.safety.Answered = append(t.safety.Answered, key.About)
 		return true, err
 	}
 	t.safety.Lists = append(t.safety.Lists, key)
-	if key.List == safetyrows.Stops { // a search may be waiting for someone who is stopped now
+	if key.List == safety.SafetyrowsStops { // a search may be waiting for someone who is stopped now
 		err = errors.Join(t.exec(ctx, "UPDATE call SET wake = 0 WHERE open AND wake > 0"), t.exec(ctx, "UPDATE help_due SET wake = 0 WHERE wake > 0"))
 	}
 	if f, ok := e.Fact.(*core.LeadsNoted); ok && (f.Open == core.SwitchOff || !f.Of.IsZero()) {
@@ -53,7 +52,7 @@ func (w *logWriter) safetyDuties(ctx context.Context) ([]sealedDraft, error) {
 	if !w.at.IsZero() { // reissued entries keep their original time
 		return nil, nil
 	}
-	w.t.safety, changes.Acted = safetyrows.Changes{}, w.acted
+	w.t.safety, changes.Acted = safety.Changes{}, w.acted
 	before, _ := w.t.sysBefore.ActorOf(w.actor.Device)
 	changes.NewRoles = w.actor.Roles != before.Roles
 	v := &view{ctx: ctx, t: w.t, w: w}

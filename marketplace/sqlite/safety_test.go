@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -141,7 +141,7 @@ func TestNobodyIsAskedToPhoneAStoppedHost(t *testing.T) {
 	h := newPlacement(t, core.RoleHost)
 	first := core.DateOf(h.c.now) + 40
 	do(t, h.lead, bookings.RequestBooking{
-		Room: h.room, Arrivals: []core.ID{arrival(t, h.lead, h.c, "RXX")}, Dates: core.Range{From: first, To: first + 7},
+		Room: h.room, Arrivals: []core.ID{theArrival(t, h.lead, h.c, "RXX")}, Dates: core.Range{From: first, To: first + 7},
 	})
 	h.c.now = h.c.now.Add(60 * time.Hour)
 	calls := func() []notice.Notice {

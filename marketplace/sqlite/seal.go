@@ -7,8 +7,8 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -41,10 +41,10 @@ var errUnsealable = core.Errorf(core.Invalid, "This is too long to save. Shorten
 
 // private returns each draft's encoded private part, or nil if it has none. It finds the readers sequentially, because
 // that may create rings. Sealing takes most of a command's time, so it runs in parallel.
-func (s *sealer) private(ctx context.Context, drafts []core.Draft, limits []keptaway.Limit) ([][]byte, error) {
+func (s *sealer) private(ctx context.Context, drafts []core.Draft, limits []safety.Limit) ([][]byte, error) {
 	plans := make([]sealPlan, len(drafts))
 	for i, d := range drafts {
-		plans[i] = sealPlan{draft: d, label: keptaway.Label{Stops: limits[i].Stops}}
+		plans[i] = sealPlan{draft: d, label: safety.Label{Stops: limits[i].Stops}}
 		for _, seal := range d.Private.Seal {
 			seal, err := s.withStandIns(ctx, seal)
 			if err != nil {
@@ -70,12 +70,12 @@ func (s *sealer) private(ctx context.Context, drafts []core.Draft, limits []kept
 type sealPlan struct {
 	draft   core.Draft
 	readers [][]identity.Recipient
-	label   keptaway.Label
+	label   safety.Label
 }
 
 // leaveOut replaces each audience that includes one of some computers with its other computers. If that affects a lead,
 // it adds the audience to the label.
-func (s *sealer) leaveOut(seal core.Seal, without []core.DeviceID, label *keptaway.Label) core.Seal {
+func (s *sealer) leaveOut(seal core.Seal, without []core.DeviceID, label *safety.Label) core.Seal {
 	if len(without) == 0 {
 		return seal
 	}
@@ -111,7 +111,7 @@ func (p *sealPlan) seal(self *identity.Device) ([]byte, error) {
 	_, isNote := p.draft.Fact.(*core.LeadsNoted) // package safety chooses its later readers
 	text := byNumber(p.draft.Private.Text)
 	if len(p.label.Stops) > 0 && len(p.label.For) > 0 && !isNote {
-		text[uint(keptaway.FieldLabel)] = p.label.String()
+		text[uint(safety.FieldLabel)] = p.label.String()
 	}
 	var boxes []oplog.SealedBox
 	for i, seal := range p.draft.Private.Seal {

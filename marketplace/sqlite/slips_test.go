@@ -10,17 +10,17 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/nights"
-	arrivalpack "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/rooms"
@@ -148,7 +148,7 @@ func (s *slipStory) detail() *bookings.BookingDetail {
 func (s *slipStory) correct(c bookings.CorrectBooking) {
 	s.t.Helper()
 	c.Booking, c.Agreed = s.booking, c.Agreed || s.luck.IntN(2) == 0
-	preview, err := correction.Load(s.t.Context(), s.lead, c, sure(payment.Read(s.t.Context(), s.lead, s.detail())))
+	preview, err := phonecall.Load(s.t.Context(), s.lead, c, sure(payment.Read(s.t.Context(), s.lead, s.detail())))
 	expect.NoError(s.t, err, c)
 	s.do(s.lead, c)
 	if next := s.detail().Fold.Corrected.ReinstatedAs; !next.IsZero() {
@@ -327,6 +327,6 @@ func (s *slipStory) look() {
 	}
 	s.seen = append(s.seen, theNights, saving)
 	for _, guest := range s.guests {
-		s.seen = append(s.seen, sure(arrivalpack.Read(ctx, s.lead, guest, s.clock.now)).Document())
+		s.seen = append(s.seen, sure(pack.Read(ctx, s.lead, guest, s.clock.now)).Document())
 	}
 }

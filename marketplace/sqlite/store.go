@@ -12,9 +12,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/outbox"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite/db"
@@ -93,7 +93,7 @@ type Store struct {
 	owedAfter   atomic.Int64          // the cursor of Owed
 	stalled     atomic.Pointer[error] // see stalledBy
 	watch       watch
-	disk        disk
+	disk        theDisk
 }
 
 // Device is this device's id; zero where it has no key for the system.
@@ -129,7 +129,7 @@ func (s *Store) committed(t *tx) {
 		s.cache.put(t.system)
 	}
 	if t.erased {
-		outbox.Clear(s.dir)
+		disk.Clear(s.dir)
 	}
 	if t.truncate {
 		s.fields.clear()
@@ -173,7 +173,7 @@ func (s *Store) SetSetting(ctx context.Context, key, value string) error {
 	if err != nil {
 		return err
 	}
-	if strings.HasPrefix(key, delivery.SettingFolder) { // Home has tasks about these
+	if strings.HasPrefix(key, computer.SettingFolder) { // Home has tasks about these
 		s.watch.notifyLocal(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}})
 	}
 	return s.Flush(ctx) // waits for the disk without blocking other writers

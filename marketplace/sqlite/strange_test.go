@@ -111,7 +111,7 @@ func TestStrangeEntriesInAnyOrder(t *testing.T) {
 		l := newLogs(rt, filepath.Join(dir, fmt.Sprint(round)), false)
 		seed := rapid.Uint64().Draw(rt, "seed")
 		random := rand.New(rand.NewPCG(seed, 1))
-		history(l.world, random, 15)
+		theHistory(l.world, random, 15)
 		l.take()
 		var subjects []oplog.ID
 		for _, d := range l.devices {

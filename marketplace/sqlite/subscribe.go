@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"settle.example/settle/internal/outbox"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
@@ -208,7 +208,7 @@ func changeOf(changed []changedAggregate) core.Change {
 // Ripen applies the passage of time: it folds future-dated entries that are due, erases expired private parts and
 // performs duties. The same happens with each command, and every minute once there is a subscriber.
 func (s *Store) Ripen(ctx context.Context) error {
-	outbox.Sweep(s.dir, s.now())
+	disk.Sweep(s.dir, s.now())
 	err := s.write(ctx, func(t *tx) error {
 		if err := t.advanceTime(ctx); err != nil {
 			return err

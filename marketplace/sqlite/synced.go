@@ -4,7 +4,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"settle.example/settle/internal/synced"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -15,7 +15,7 @@ func refuseSynced(dir string, o Options) error {
 	if err != nil {
 		return err
 	}
-	by := synced.By(dir)
+	by := disk.By(dir)
 	if by == "" {
 		return nil
 	}
@@ -35,10 +35,10 @@ func refuseSharedRecovery(path string) error {
 	if err != nil {
 		return err
 	}
-	if synced.By(filepath.Dir(path)) != synced.Library {
+	if disk.By(filepath.Dir(path)) != disk.Library {
 		return nil
 	}
-	return core.Errorf(core.Refused, "%s Choose somewhere else, such as a USB stick.", synced.RecoveryRisk(filepath.Dir(path)))
+	return core.Errorf(core.Refused, "%s Choose somewhere else, such as a USB stick.", disk.RecoveryRisk(filepath.Dir(path)))
 }
 
 // suggestedFolder returns the text that suggests a suitable folder.
@@ -51,12 +51,12 @@ func (o Options) suggestedFolder() string {
 
 // Misplaced returns a warning, with advice, if another program synchronises the data folder. Otherwise it returns "".
 func (s *Store) Misplaced() string {
-	by := synced.By(s.dir)
+	by := disk.By(s.dir)
 	if by == "" {
 		return ""
 	}
 	where := "other computers. "
-	if by == synced.Library {
+	if by == disk.Library {
 		where = "other computers, where everyone in the team can open it. "
 	}
 	return by + " automatically copies Settle's data folder to " + where +

@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/accessrows"
+	"settle.example/settle/marketplace/members"
 )
 
 // foldedSystem is the system at one value of meta.members, whichever process wrote that. It is shared and never changes.
@@ -95,8 +95,8 @@ func (s *Store) foldedAt(ctx context.Context, q querier) (*foldedSystem, error) 
 	return s.cache.latest, nil
 }
 
-func newFoldedSystem(fold *core.SystemFold, entries []storedEntry, members int64) *foldedSystem {
-	f := &foldedSystem{SystemFold: fold, members: members, keysSince: members, membership: accessRows(entries, accessrows.IsMembership)}
+func newFoldedSystem(fold *core.SystemFold, entries []storedEntry, theMembers int64) *foldedSystem {
+	f := &foldedSystem{SystemFold: fold, members: theMembers, keysSince: theMembers, membership: accessRows(entries, members.IsMembership)}
 	for i := range entries {
 		switch entries[i].entry.Fact.(type) {
 		case *core.RingMade, *core.RingGranted:

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/accessrows"
+	"settle.example/settle/marketplace/members"
 )
 
 // A new member changes little, so their invitation, join and rings are applied to the folded system directly, and only
@@ -40,7 +40,7 @@ func (t *tx) extendSystem(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	before, next := t.sys, *t.system
-	next.SystemFold, next.newMembership = fold, slices.Concat(next.newMembership, accessRows(added, accessrows.IsMembership))
+	next.SystemFold, next.newMembership = fold, slices.Concat(next.newMembership, accessRows(added, members.IsMembership))
 	t.system, t.sys, t.safetyCache = &next, fold.System, nil
 	if err := t.putSystemChanged(ctx); err != nil {
 		return false, err

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/signup"
@@ -83,7 +83,7 @@ func (p *mailbox) wantsHosts(n int) {
 func TestAHostsWordsAreReadBeforeSheIsAMember(t *testing.T) {
 	t.Parallel()
 	p := newMailbox(t)
-	room, guest, today := p.saves(p.lead, "Priya"), arrival(t, p.other, p.c, "RA2"), core.DateOf(p.c.now)
+	room, guest, today := p.saves(p.lead, "Priya"), theArrival(t, p.other, p.c, "RA2"), core.DateOf(p.c.now)
 	p.share()
 	request := bookings.CallHosts{Rooms: []core.ID{room}, Arrivals: []core.ID{guest}, Nights: core.Range{From: today + 35, To: today + 63}}
 	expect.Contains(t, fmt.Sprint(caution.Load(t.Context(), p.other, request)), "Ladies only")

@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/today"
 )
 
 // twinSearch is the duty to look for records that this computer and another both imported.
@@ -83,7 +83,7 @@ func (s twinSearch) Duties(v command.View) ([]core.Draft, error) {
 }
 
 // readTwins reads the overlapping bookings that a double import or a merge has left.
-func (a *asking) readTwins(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readTwins(ctx context.Context, rows *today.Rows) (err error) {
 	const overlap = ` AND b.state IN ({booking: accepted, confirmed, arrived}) AND c.state IN ({booking: accepted, confirmed, arrived})
 		AND b.ends > ?1 AND c.starts < b.ends AND b.starts < c.ends AND b.guest_org IN (SELECT value FROM json_each(?2))`
 	rows.Twins, err = collect(ctx, a, `SELECT b.id, c.id, 0, 0 FROM booking b CROSS JOIN room x ON x.room = b.room
@@ -97,12 +97,12 @@ func (a *asking) readTwins(ctx context.Context, rows *taskrows.Rows) (err error)
 			CROSS JOIN arrival x ON x.arrival = g.id CROSS JOIN arrival y INDEXED BY arrival_import ON y.import_key = x.import_key
 			CROSS JOIN booking_person p ON p.arrival = y.id CROSS JOIN booking c ON c.booking = p.booking
 			WHERE y.id < x.id AND c.booking <> b.booking`+overlap,
-		[]any{a.today, list(a.affairs(ctx).Orgs)}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest, &t.SameBed} })
+		[]any{a.today, list(a.affairs(ctx).Orgs)}, func(t *today.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest, &t.SameBed} })
 	return err
 }
 
 // readMaybeTwins reads the overlapping bookings in listings that may be one bed, until both guests have arrived.
-func (a *asking) readMaybeTwins(ctx context.Context, rows *taskrows.Rows) error {
+func (a *asking) readMaybeTwins(ctx context.Context, rows *today.Rows) error {
 	index := helpIndex{ctx, a}
 	merges, err := index.Merges()
 	hosts := slices.AppendSeq(slices.Clone(merges.AllKept()), maps.Keys(a.formerUsers()))
@@ -117,7 +117,7 @@ func (a *asking) readMaybeTwins(ctx context.Context, rows *taskrows.Rows) error 
 			AND {booking: confirmed} IN (b.state, c.state) AND b.arrival <> c.arrival
 			AND min(b.ends, c.ends) > max(b.starts, c.starts, ?1) AND b.guest_org IN (SELECT value FROM json_each(?2))
 		ORDER BY c.starts, c.id`,
-		[]any{a.today, list(a.affairs(ctx).Orgs), list(hosts)}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other} })
+		[]any{a.today, list(a.affairs(ctx).Orgs), list(hosts)}, func(t *today.Twin) []any { return []any{&t.Booking, &t.Other} })
 	v := trialView(index)
 	for _, pair := range pairs {
 		room, err := v.RoomOfBooking(pair.Booking)

@@ -25,7 +25,7 @@ func TestRoomOfAHostWhoWasLetInWrongly(t *testing.T) {
 	even(t, founder, reg)
 	today := core.DateOf(c.now)
 	id := do(t, founder, bookings.RequestBooking{
-		Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: core.Range{From: today + 40, To: today + 50},
+		Room: room, Arrivals: []core.ID{theArrival(t, founder, c, "RA2")}, Dates: core.Range{From: today + 40, To: today + 50},
 	}).Began[0]
 	even(t, founder, host)
 	do(t, host, bookings.AcceptBooking{Booking: id})

@@ -6,12 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/feature/catchup"
-	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/catchup"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -204,7 +203,7 @@ func TestAQuestionAboutAStayInDoubtNeverBecomesOld(t *testing.T) {
 	p.onDay(60)
 	arrival := func() string { return shown(t, p.lead, today.Query{Kind: command.TaskMarkArrived}) }
 	expect.Contains(t, arrival(), "[old]")
-	p.do(p.lead, movedin.Never{Booking: p.booking})
+	p.do(p.lead, probable.Never{Booking: p.booking})
 	expect.Contains(t, arrival(), "[] Did Adaeze Nwosu arrive")
 	expect.Contains(t, arrival(), "They had not moved in by")
 

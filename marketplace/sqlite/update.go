@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 )
@@ -105,7 +105,7 @@ func copyBeforeUpdate(c *db.Conn, dir string) error {
 		err = syncFile(part)
 	}
 	if err == nil {
-		err = rename.Retry(part, path)
+		err = disk.Retry(part, path)
 	}
 	return errors.Join(err, removeDatabase(part))
 }

@@ -9,38 +9,38 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/internal/feature/support"
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/roster"
+	"settle.example/settle/marketplace/arrivals/support"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/letterrows"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/speakup/letterrows"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/volunteers/waiting"
 	"settle.example/settle/sync/oplog"
 )
 
-var forLeads = []privateThing{theListing, theStay, theArrival, theMatch, thePause, theBlock, theHoliday, theInvitee}
+var forLeads = []privateThing{theListing, theStay, theTheArrival, theMatch, thePause, theBlock, theHoliday, theInvitee}
 
 // shownTo is everything that each member sees, in all queries together. A host and a volunteer see who they are helping.
 var shownTo = map[string][]privateThing{
 	"a coordinator":        forLeads,
 	"the lead":             forLeads,
 	"another trust's lead": forLeads,
-	"the host":             {theListing, theStay, theArrival, theDraft, thePause, theBlock},
-	"the volunteer":        {theListing, theMatch, theArrival, theHoliday},
-	"the pastoral contact": {theListing, theStay, theArrival, theMatch},
+	"the host":             {theListing, theStay, theTheArrival, theDraft, thePause, theBlock},
+	"the volunteer":        {theListing, theMatch, theTheArrival, theHoliday},
+	"the pastoral contact": {theListing, theStay, theTheArrival, theMatch},
 	"another host":         {theListing},
 	"another volunteer":    {theListing},
 	"a guardian":           {theListing},
@@ -280,7 +280,7 @@ func TestARemovedComputerStaysClosedUntilItIsLetBackIn(t *testing.T) {
 			colleague := invite(t, founder, clock, t.TempDir(), "Cal Colleague", "RA2", core.RoleHost)
 			lead := invite(t, founder, clock, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
 			evenAll(t, founder, colleague, lead)
-			unshared := arrival(t, lead, clock, "RA2")
+			unshared := theArrival(t, lead, clock, "RA2")
 			expect.NoError(t, lead.NoteRemoved(t.Context(), oplog.DeviceID{1}, true))
 			expect.Equal(t, countArrivals(t, lead), 1, "a stranger's word")
 
@@ -306,7 +306,7 @@ func TestAReceiptNamesBrokenPlansOnlyToThoseWhoSeeThem(t *testing.T) {
 		room, landing := live(t, host, c, 0), core.DateOf(c.now)+35
 		evenAll(t, founder, host)
 		booking := do(t, founder, bookings.RequestBooking{
-			Room: room, Arrivals: []core.ID{arrival(t, founder, c, "RA2")}, Dates: core.Range{From: landing, To: landing + 28},
+			Room: room, Arrivals: []core.ID{theArrival(t, founder, c, "RA2")}, Dates: core.Range{From: landing, To: landing + 28},
 		}).Began[0]
 		evenAll(t, founder, host)
 		do(t, host, bookings.AcceptBooking{Booking: booking})

@@ -22,16 +22,16 @@ import (
 type privateThing string
 
 const (
-	theStay     privateThing = "the stay"
-	theArrival  privateThing = "the arrival"
-	theMatch    privateThing = "the match"
-	theDraft    privateThing = "the draft"
-	thePause    privateThing = "the paused listing"
-	theBlock    privateThing = "the blocked nights"
-	theHoliday  privateThing = "the days away"
-	theInvitee  privateThing = "the invitation"
-	theListing  privateThing = "the published listing"
-	removedLead              = "a removed lead"
+	theStay       privateThing = "the stay"
+	theTheArrival privateThing = "the arrival"
+	theMatch      privateThing = "the match"
+	theDraft      privateThing = "the draft"
+	thePause      privateThing = "the paused listing"
+	theBlock      privateThing = "the blocked nights"
+	theHoliday    privateThing = "the days away"
+	theInvitee    privateThing = "the invitation"
+	theListing    privateThing = "the published listing"
+	removedLead                = "a removed lead"
 )
 
 // scheme is a small system with one computer for each kind of member.
@@ -74,7 +74,7 @@ func newScheme(t *testing.T) *scheme {
 	w.offer = do(t, volunteer, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 2}}).Began[0]
 	evenAll(t, founder, lead, host, volunteer)
 
-	w.arrival = arrival(t, lead, c, "RA2")
+	w.arrival = theArrival(t, lead, c, "RA2")
 	nights := core.Range{From: w.today + 37, To: w.today + 59}
 	w.booking = do(t, lead, bookings.RequestBooking{Room: w.room, Arrivals: []core.ID{w.arrival}, Dates: nights}).Began[0]
 	pairing := do(t, lead, volunteers.AskVolunteer{Offer: w.offer, Arrival: w.arrival}).Began[0]
@@ -92,7 +92,7 @@ func newScheme(t *testing.T) *scheme {
 	expect.NoError(t, removed.NoteRemoved(t.Context(), oplog.DeviceID(founder.Device()), true))
 
 	w.traces = map[privateThing][]any{
-		theStay: {w.booking, nights.From}, theArrival: {w.arrival}, theMatch: {pairing}, theDraft: {"Attic once he moves out"},
+		theStay: {w.booking, nights.From}, theTheArrival: {w.arrival}, theMatch: {pairing}, theDraft: {"Attic once he moves out"},
 		thePause: {w.paused}, theBlock: {blocked.From}, theHoliday: {away.From}, theListing: {w.room, w.offer},
 		theInvitee: {expiry},
 	}

@@ -112,12 +112,12 @@ func TestRaceErasedMeansErased(t *testing.T) {
 	var gone []core.ID
 	for i := range many {
 		by := []*sqlite.Store{s, other}[i%2] // so that rows come between others
-		gone = append(gone, arrival(t, by, c, "RA2"), do(t, by, drafts{{
+		gone = append(gone, theArrival(t, by, c, "RA2"), do(t, by, drafts{{
 			Fact:    &core.OfferMade{Facts: core.OfferFacts{Kind: core.OfferTour, Org: "RA2", Volunteer: person(t, by), Capacity: 1}},
 			Private: core.Private{Text: map[core.Field]string{core.FieldTitle: fmt.Sprint(mark, " ", i)}},
 		}}).Began[0])
 		if i%20 == 0 {
-			arrival(t, by, c, "RA2") // which stays
+			theArrival(t, by, c, "RA2") // which stays
 			carry(t, s, other)
 			carry(t, other, s)
 		}

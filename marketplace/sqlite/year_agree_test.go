@@ -9,13 +9,13 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/match"
-	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // The fourth promise: Home, Gaps, search, proposals and packs agree on who has a bed and which rooms will do.
@@ -177,7 +177,7 @@ func (w *week) checkAgreement(desk *leadDesk, g *weekGuest) {
 	if missing := w.bedless(g); len(missing) > 0 {
 		w.checkSearch(desk, g, missing[0])
 	}
-	p, err := packs.Read(w.t.Context(), desk.lead.store, g.ID, w.clock.now)
+	p, err := pack.Read(w.t.Context(), desk.lead.store, g.ID, w.clock.now)
 	expect.NoError(w.t, err)
 	text := textIn(p.Document())
 	for _, b := range where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && b.Dates.To > w.today() }) {

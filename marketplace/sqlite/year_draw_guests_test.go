@@ -5,20 +5,20 @@ package sqlite_test
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 var guestDraws = []commandDraw{
@@ -36,8 +36,8 @@ var guestDraws = []commandDraw{
 		phone := s.phone()
 		return arrivals.EditPersonal{Arrival: s.aGuest().ID, Edit: func(p *core.Personal) { p.Phone = phone }}
 	}).repeated(3),
-	draw(func(s *scene) namedhelp.Note {
-		return namedhelp.Note{Guest: s.aGuest().ID, Kind: anyOf(s.week, arrivals.NamedKinds...), Name: s.unique("Helper%d"), Phone: s.phone()}
+	draw(func(s *scene) named.Note {
+		return named.Note{Guest: s.aGuest().ID, Kind: anyOf(s.week, arrivals.NamedKinds...), Name: s.unique("Helper%d"), Phone: s.phone()}
 	}),
 	draw(func(s *scene) arrivals.CloseArrival {
 		g, open := s.aGuest(), &arrivals.Agreed{}

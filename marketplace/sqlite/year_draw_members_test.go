@@ -3,16 +3,16 @@
 package sqlite_test
 
 import (
-	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/leaver"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/members/leaver"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -107,15 +107,15 @@ var roomDraws = []commandDraw{
 		s.by(host)
 		return rooms.ClaimRoom{Room: r.ID, Home: own.Facts.Home}
 	}),
-	draw(func(s *scene) roomoffer.Claim {
+	draw(func(s *scene) offering.Claim {
 		r, _ := s.roomToClaim()
-		return roomoffer.Claim{Room: r.ID}
+		return offering.Claim{Room: r.ID}
 	}),
-	draw(func(s *scene) roomoffer.Offer {
+	draw(func(s *scene) offering.Offer {
 		s.by(s.memberWho(hasComputer))
-		return roomoffer.Offer{Street: s.address(), Postcode: "GU2 7XX", Area: "Guildford", Week: 10000}
+		return offering.Offer{Street: s.address(), Postcode: "GU2 7XX", Area: "Guildford", Week: 10000}
 	}),
-	draw(func(s *scene) roomoffer.Send { return roomoffer.Send{Room: s.aRoom().ID} }),
+	draw(func(s *scene) offering.Send { return offering.Send{Room: s.aRoom().ID} }),
 }
 
 var memberDraws = []commandDraw{
@@ -167,14 +167,14 @@ var memberDraws = []commandDraw{
 		defer s.by(s.coordinator)
 		return amend.ErasePerson{Person: s.memberWho(func(c *colleague) bool { return c.left }).id}
 	}),
-	draw(func(s *scene) membermerge.Merge {
+	draw(func(s *scene) merge.Merge {
 		s.by(s.coordinator)
-		return membermerge.Merge{Keep: s.memberWho(isCurrent).id, Duplicate: s.duplicate().id}
+		return merge.Merge{Keep: s.memberWho(isCurrent).id, Duplicate: s.duplicate().id}
 	}).repeated(2),
-	draw(func(s *scene) membermerge.Undo {
-		return membermerge.Undo{Duplicate: s.memberWho(func(c *colleague) bool { return c.mergedInto != nil && !c.mergedInto.stopped }).id}
+	draw(func(s *scene) merge.Undo {
+		return merge.Undo{Duplicate: s.memberWho(func(c *colleague) bool { return c.mergedInto != nil && !c.mergedInto.stopped }).id}
 	}),
-	draw(func(s *scene) membermerge.KeepListing {
+	draw(func(s *scene) merge.KeepListing {
 		duplicate := s.duplicate()
 		a := s.roomThat(func(r *core.Room) bool { return r.FirstOwner == duplicate.id && len(s.sameBed) == 0 })
 		b := s.roomThat(func(r *core.Room) bool { return r.FirstOwner != duplicate.id && s.hostOf(r) == duplicate.mergedInto })
@@ -182,7 +182,7 @@ var memberDraws = []commandDraw{
 			a, b = b, a
 		}
 		s.impossible = s.impossible || clashAlready(a, b)
-		return membermerge.KeepListing{Keep: a.ID, Other: b.ID}
+		return merge.KeepListing{Keep: a.ID, Other: b.ID}
 	}).repeated(2),
 }
 

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
@@ -149,7 +149,7 @@ func (w *week) halfRecord(b weekStay) command.Command {
 		arrivals.ChangeArrival{Arrival: g.ID, Facts: later, Personal: &g.personal},
 		arrivals.RecordNoAnswer{Arrival: g.ID},
 		arrivals.Arrange{Arrival: g.ID, Gap: core.GapBed, Nights: core.Range{From: w.today(), To: w.today() + 4}},
-		movedin.Never{Booking: b.ID},
+		probable.Never{Booking: b.ID},
 		bookings.MarkArrived{Booking: b.ID, On: b.Dates.From, AsPlanned: true},
 		arrivals.PlanNextHome{Arrival: g.ID, Home: core.NextHome{State: core.HomeFound, From: w.today() + 1}},
 		arrivals.RecordLeaving{Arrival: g.ID},

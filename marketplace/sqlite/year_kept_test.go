@@ -7,21 +7,21 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
-	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // The second promise: after a stop, nothing new about the guest reaches that person's keys, pages or emails.
@@ -90,7 +90,7 @@ func (w *week) noteSecrets(by *colleague, command command.Command, r command.Rec
 				}
 			}
 		}
-	case namedhelp.Note:
+	case named.Note:
 		news = append(news, secret{text: c.Phone})
 	case arrivals.EditPersonal:
 		var p core.Personal
@@ -217,7 +217,7 @@ func (w *week) pagesOf(c *colleague) map[string]string {
 	for _, g := range where(w.guests, func(g *weekGuest) bool { return g.keptFrom[c] }) {
 		show(s.ArrivalDetail(ctx, g.ID))
 		show(s.Journey(ctx, g.ID))
-		if p, err := packs.Read(ctx, s, g.ID, w.clock.now); err == nil {
+		if p, err := pack.Read(ctx, s, g.ID, w.clock.now); err == nil {
 			show(p.Document(), nil)
 		}
 		for _, b := range w.staysOf(g) {

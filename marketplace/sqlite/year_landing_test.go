@@ -10,11 +10,11 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -139,7 +139,7 @@ func (w *week) expectPaid(parties []lateParty, promised map[core.ID]string, paid
 var billOfARoom = regexp.MustCompile(`(?m)^Your room: .* to (.*)$|^You pay your \w+: (£\S+) for \d+ nights? (from \d+ \w+)`)
 
 // billsIn returns what a pack's email says that the guest pays, by the day on which each stay ends.
-func billsIn(p *packs.Pack) map[string]string {
+func billsIn(p *pack.Pack) map[string]string {
 	_, email := p.Mailto()
 	bills, stay := map[string]string{}, ""
 	for _, found := range billOfARoom.FindAllStringSubmatch(strings.ReplaceAll(email, "\r", ""), -1) {
@@ -152,7 +152,7 @@ func billsIn(p *packs.Pack) map[string]string {
 }
 
 // checkBill is for a guest whom nobody has a task to update. What she last heard must be what she owes.
-func (w *week) checkBill(g *weekGuest, p *packs.Pack, stays []weekStay) {
+func (w *week) checkBill(g *weekGuest, p *pack.Pack, stays []weekStay) {
 	bills := billsIn(p)
 	for _, b := range stays {
 		owes, isInPack := bills[b.Dates.To.Long()]

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
@@ -17,14 +16,15 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/leaver"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/leaver"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/named"
 )
 
 // weekModel is what someone would know who watched every command. It calls none of the rules that it checks.
@@ -216,7 +216,7 @@ func (w *week) noteGuest(by *colleague, command command.Command, r command.Recei
 		w.guest(c.Arrival).keptFrom = maps.Clone(w.guest(c.Arrival).keptFrom)
 	case arrivals.EditPersonal:
 		c.Edit(&w.guest(c.Arrival).personal)
-	case namedhelp.Note:
+	case named.Note:
 		w.guest(c.Guest).personal.SetHelper(c.Kind, c.Name, c.Phone)
 	case payment.Set:
 		if g := w.guest(c.Arrival); g != nil {
@@ -274,7 +274,7 @@ func (w *week) noteMember(command command.Command, r command.Receipt) {
 				owner.removed = true
 			}
 		}
-	case membermerge.Merge:
+	case merge.Merge:
 		keep, other := w.record(c.Keep), w.record(c.Duplicate)
 		for _, p := range where(w.matches(), func(p weekMatch) bool { return p.offer.Facts.Volunteer == other.id }) {
 			// They were asked under their other name, before anyone knew that it was them.
@@ -285,7 +285,7 @@ func (w *week) noteMember(command command.Command, r command.Receipt) {
 		keep.mergedPhones = slices.Concat(keep.mergedPhones, other.mergedPhones, []string{keep.phone, other.phone})
 		other.mergedInto, keep.phone = keep, "" // either number will do, until there is a new one
 		keep.stopped, keep.approved, other.stopped = keep.stopped || other.stopped, keep.approved || other.approved, false
-	case membermerge.Undo:
+	case merge.Undo:
 		other := w.record(c.Duplicate)
 		other.partedFrom, other.mergedInto, other.phone = other.mergedInto, nil, ""
 		clear(w.sameBed)
@@ -293,7 +293,7 @@ func (w *week) noteMember(command command.Command, r command.Receipt) {
 		if c.To == core.RoomLive { // that says that they are two beds after all
 			delete(w.sameBed, c.Room)
 		}
-	case membermerge.KeepListing:
+	case merge.KeepListing:
 		w.sameBed[c.Other], w.wereKept = c.Keep, append(w.wereKept, c.Keep)
 		w.numbers[c.Keep] = cmp.Or(w.numbers[c.Keep], w.numbers[c.Other]) // unless its host manages it
 	}

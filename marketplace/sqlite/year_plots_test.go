@@ -7,8 +7,8 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
@@ -84,11 +84,11 @@ func (w *week) mergeBeds() {
 	}
 	first, _ := w.newGuest()
 	w.book(first, other)
-	w.attempt(w.coordinator, membermerge.Merge{Keep: w.hostOf(keep).id, Duplicate: duplicate.id})
+	w.attempt(w.coordinator, merge.Merge{Keep: w.hostOf(keep).id, Duplicate: duplicate.id})
 	if clashAlready(w.rooms[keep.ID], w.rooms[other.ID]) {
 		return
 	}
-	w.attempt(w.coordinator, membermerge.KeepListing{Keep: keep.ID, Other: other.ID})
+	w.attempt(w.coordinator, merge.KeepListing{Keep: keep.ID, Other: other.ID})
 	w.shareAll()
 	w.attempt(w.coordinator, rooms.OpenDates{Room: keep.ID, Ranges: []core.Range{w.nightsOf(first)}})
 	second, _ := w.newGuest()

@@ -9,14 +9,14 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/notice/reply"
+	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )

@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
@@ -96,7 +96,7 @@ func (w *week) noteStay(theCommand command.Command, r command.Receipt) {
 		case !c.Dates.From.IsZero():
 			s.seen.From, s.neverCame = c.Dates.From, false
 		}
-	case movedin.Stayed:
+	case probable.Stayed:
 		s := w.realStay(c.Booking)
 		s.seen, s.neverCame = c.Nights, false
 	case bookings.NoteStay:

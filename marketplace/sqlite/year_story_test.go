@@ -8,15 +8,15 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/screen/arrival"
+	"settle.example/settle/app/screen/booking"
 	"settle.example/settle/app/ui"
-	arrivalpage "settle.example/settle/app/ui/arrival"
-	bookingpage "settle.example/settle/app/ui/booking"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
-	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/today"
@@ -145,7 +145,7 @@ func (w *week) checkStories() map[core.ID]string {
 			for _, draft := range drafts[reader] {
 				w.expectEmail(b, draft.Body, whole)
 			}
-			page := w.pageText(reader, func(d ui.Desk) ui.Screen { return bookingpage.New(d, reader.store, ui.ToID(ui.PageBooking, b.ID)) })
+			page := w.pageText(reader, func(d ui.Desk) ui.Screen { return booking.New(d, reader.store, ui.ToID(ui.PageBooking, b.ID)) })
 			if shares := w.expectStory(b, "the booking's page", page, whole); len(shares) > 0 {
 				onPage[b.ID] = shares[0]
 			}
@@ -179,12 +179,12 @@ func (w *week) checkDocuments(lead *colleague, b weekStay, whole story) {
 			theirs := w.storyOf(other, id)
 			own.shares, own.lands = append(own.shares, theirs.shares...), min(own.lands, theirs.lands)
 		}
-		p := sure(packs.Read(ctx, lead.store, id, w.clock.now))
+		p := sure(pack.Read(ctx, lead.store, id, w.clock.now))
 		_, email := p.Mailto()
 		w.expectStory(b, "the pack's email", email, own)
 		w.expectStory(b, "the pack", packText(p.Document()), own)
-		w.expectStory(b, "the letter", textIn(sure(packs.Letter(ctx, lead.store, id, w.clock.now))), own)
-		page := w.pageText(lead, func(d ui.Desk) ui.Screen { return arrivalpage.New(d, lead.store, ui.ToID(ui.PageArrival, id)) })
+		w.expectStory(b, "the letter", textIn(sure(pack.Letter(ctx, lead.store, id, w.clock.now))), own)
+		page := w.pageText(lead, func(d ui.Desk) ui.Screen { return arrival.New(d, lead.store, ui.ToID(ui.PageArrival, id)) })
 		w.expectStory(b, "the guest's page", page, own)
 	}
 }

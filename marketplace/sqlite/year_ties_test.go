@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // The first promise: no bed has two guests, and nobody is newly tied to someone who is stopped or lacks a required approval.

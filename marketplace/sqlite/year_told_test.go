@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice"
-	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 )
 
 // The third promise: once the leads have done their tasks, what each host, volunteer and guest believes is true.
@@ -269,7 +269,7 @@ func (w *week) landsLate(b weekStay) bool {
 }
 
 // checkPack sends a guest her first pack, and another whenever someone has a task to. What she then has must be true.
-func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text string) {
+func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *pack.Pack, text string) {
 	if strings.Contains(text, misspelt) {
 		w.breaks("told", "a new pack for %s has a name that was corrected", w.nameOf(g.ID))
 	}
@@ -311,7 +311,7 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 }
 
 // numbersFor returns the phone numbers of a guest's hosts and driver.
-func (w *week) numbersFor(g *weekGuest, p *packs.Pack, stays []weekStay) (all []string) {
+func (w *week) numbersFor(g *weekGuest, p *pack.Pack, stays []weekStay) (all []string) {
 	for _, b := range stays {
 		if !w.mayLackAddress(b.room) { // the number is sent with it
 			listed, host := w.numbers[b.room.ID], w.hostOf(b.room)
@@ -330,7 +330,7 @@ func (w *week) numbersFor(g *weekGuest, p *packs.Pack, stays []weekStay) (all []
 		})
 		meetsHer := pickup.Facts.Arrival == g.ID && pickup.Facts.At == g.Facts.At && p.Arrival.PickupGap.Kind == 0
 		if given, agreed := w.numbers[pickup.ID]; agreed && meetsHer && !others {
-			asked := slices.ContainsFunc(p.Missing(), func(x packs.Missing) bool { return x.Code == "driver_phone" })
+			asked := slices.ContainsFunc(p.Missing(), func(x pack.Missing) bool { return x.Code == "driver_phone" })
 			if given != "" || !w.mayLackNumber[pickup.ID] || !asked {
 				all = append(all, cmp.Or(given, w.person(pickup.offer.Facts.Volunteer).phone))
 			}

@@ -6,10 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/movedin"
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
@@ -37,7 +36,7 @@ func (w *week) noteDenial(command command.Command) {
 	switch c := command.(type) {
 	case bookings.MarkNoShow:
 		w.realStay(c.Booking).unrecorded = nil
-	case movedin.Never:
+	case probable.Never:
 		w.realStay(c.Booking).unrecorded = nil
 	case bookings.NoteStay: // she slept somewhere else
 		for _, guest := range c.Arrivals {
@@ -56,7 +55,7 @@ func (w *week) noteDenial(command command.Command) {
 // neglects reports whether a command is one that a lead who records nothing never gets round to.
 func (w *week) neglects(by *colleague, command command.Command) bool {
 	switch command.(type) {
-	case bookings.MarkArrived, bookings.MarkLeft, bookings.MarkNoShow, movedin.Never:
+	case bookings.MarkArrived, bookings.MarkLeft, bookings.MarkNoShow, probable.Never:
 		return by == w.recordsNothing
 	}
 	return false
@@ -94,7 +93,7 @@ func (w *week) askedOnHome(desk *leadDesk, booking core.ID) (nights []core.Range
 		}
 		for _, way := range t.Ways() {
 			switch c := way.Do.(type) {
-			case movedin.Stayed:
+			case probable.Stayed:
 				nights = append(nights, c.Nights)
 			case bookings.MarkArrived:
 				nights = append(nights, core.Range{From: c.On, To: w.today()})
@@ -108,7 +107,7 @@ func (w *week) askedOnHome(desk *leadDesk, booking core.ID) (nights []core.Range
 // task to record the arrival has to ask instead.
 func (w *week) askedAtExport(desk *leadDesk, b weekStay, night core.Date) []core.Range {
 	month := sure(payment.ReadMonth(ctx, desk.lead.store, desk.lead.org, night, w.today()))
-	asked := slices.ContainsFunc(month.Additions, func(a rentpaid.Addition) bool { return a.Booking == b.ID })
+	asked := slices.ContainsFunc(month.Additions, func(a payment.Addition) bool { return a.Booking == b.ID })
 	if !slices.ContainsFunc(month.Unchecked(), func(l payment.Line) bool { return l.Booking == b.ID }) {
 		asked = slices.ContainsFunc(desk.tasks, func(t command.Task) bool { return t.Kind == command.TaskMarkArrived && t.About == b.ID })
 	}

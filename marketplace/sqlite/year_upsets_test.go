@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -111,7 +111,7 @@ func (w *week) tellEveryone() {
 	w.checkTold()
 	for _, g := range w.guests {
 		lead := w.leads[g.Facts.Org]
-		p := sure(packs.Read(w.t.Context(), lead.store, g.ID, w.clock.now))
+		p := sure(pack.Read(w.t.Context(), lead.store, g.ID, w.clock.now))
 		w.checkPack(&leadDesk{lead: lead}, g, p, textIn(p.Document()))
 	}
 	if again := w.sendEmails(); len(again) > len(w.matches())-asked {

@@ -1,9 +1,9 @@
 package today
 
 import (
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/accesslog"
 )
 
 const (

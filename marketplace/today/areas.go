@@ -4,7 +4,6 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 const (
@@ -34,7 +33,7 @@ func (r *reader) findAreaTasks() {
 	if rooms > 0 {
 		title := "Check the rental area of " + plural.Count(rooms, "room", "rooms")
 		detail := "The rental area does not match the postcode."
-		if rooms >= taskrows.MismatchesCounted {
+		if rooms >= MismatchesCounted {
 			title += " or more"
 		} else if overCap > 0 {
 			detail += " In the area that matches the postcode, " + plural.Count(overCap, "rent is", "rents are") + " over the rent cap."

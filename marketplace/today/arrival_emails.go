@@ -3,11 +3,11 @@ package today
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 const (

@@ -6,18 +6,17 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // booking is a booking with the sides that the reader acts for.
 type booking struct {
-	*taskrows.Booking
+	*Booking
 	forHost, forGuest bool
 }
 
@@ -80,7 +79,7 @@ func (r *reader) addForBooking(b booking, kind core.TaskKind, due core.Instant, 
 // findNextAnswer finds the answer that a booking needs before it is agreed.
 func (r *reader) findNextAnswer(b booking) {
 	switch inTime := b.Deadline >= r.now; {
-	case slices.ContainsFunc(r.rows.Twins, func(t taskrows.Twin) bool { return t.SameBed && t.Booking == b.ID }): // see findTwins
+	case slices.ContainsFunc(r.rows.Twins, func(t Twin) bool { return t.SameBed && t.Booking == b.ID }): // see findTwins
 	case b.Overtaken && inTime:
 		r.addOvertaken(b)
 	case b.State == core.StateRequested && inTime && b.forHost && !slices.Contains(r.rows.Stopped, b.ID):
@@ -126,7 +125,7 @@ func (r *reader) addOvertaken(b booking) {
 			t.ways = []command.Way{{Label: "Decline", Do: decline}}
 			return t
 		}
-		_, _, find := r.expiredBooking(taskrows.Expired{ID: b.ID})
+		_, _, find := r.expiredBooking(Expired{ID: b.ID})
 		t.ways = []command.Way{find, {Label: "Withdraw request", Do: bookings.WithdrawBooking{Booking: b.ID}}}
 		return t
 	})
@@ -173,7 +172,7 @@ func (r *reader) rivalNote(request core.ID) string {
 		return ""
 	}
 	placement := bookings.Placement{Room: room, Party: bookings.Party{Arrivals: b.Guests()}, Nights: b.Dates, Now: r.now}
-	if placement.Check(fit.AskedByOthers) == 0 {
+	if placement.Check(rooms.AskedByOthers) == 0 {
 		return ""
 	}
 	return "The dates clash with another request for this room."

@@ -7,15 +7,14 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/today"
 )
 
 // listBooking gives the page a booking of Sam's room for Ada.
-func (h *home) listBooking(state core.BookingState) *taskrows.Booking {
-	h.Bookings = append(h.Bookings, taskrows.Booking{
+func (h *home) listBooking(state core.BookingState) *today.Booking {
+	h.Bookings = append(h.Bookings, today.Booking{
 		ID: someID, Arrival: h.ada, Host: h.sam.Person, HostOrg: "RA2", GuestOrg: "RXX",
 		State: state, Dates: fortnight, Deadline: at(5, 9),
 	})
@@ -23,7 +22,7 @@ func (h *home) listBooking(state core.BookingState) *taskrows.Booking {
 }
 
 func TestARequestSaysWhoMustAnswerAndByWhen(t *testing.T) {
-	var b *taskrows.Booking
+	var b *today.Booking
 	managed := func(h *home) { h.reader, b.Host = h.maya, core.ID{} }
 	checkHome(t, func(h *home) { h.reader, b = h.sam, h.listBooking(core.StateRequested) }, homeCases{
 		{"the host", asIs, "stay in your room … The trust pays. … by 20 January … will expire"},
@@ -43,12 +42,12 @@ func TestARequestSaysWhoMustAnswerAndByWhen(t *testing.T) {
 			h.reader, b.Overtaken = h.ruth, true
 		}, "[Withdraw request] … never [Decline]"},
 		{"a bed listed twice", func(h *home) {
-			h.Twins = []taskrows.Twin{{Booking: b.ID, SameBed: true}}
+			h.Twins = []today.Twin{{Booking: b.ID, SameBed: true}}
 		}, "is listed twice … never would like to stay"},
 		{"a bed with 2 titles", func(h *home) {
-			h.Twins, h.titles = []taskrows.Twin{{Booking: b.ID, Other: otherID, SameBed: true}}, map[core.ID]string{otherID: "Loft"}
+			h.Twins, h.titles = []today.Twin{{Booking: b.ID, Other: otherID, SameBed: true}}, map[core.ID]string{otherID: "Loft"}
 		}, "is also listed as “Loft”"},
-		{"a guest imported twice", func(h *home) { h.Twins = []taskrows.Twin{{SameGuest: true}} }, "Ada has 2 arrival records"},
+		{"a guest imported twice", func(h *home) { h.Twins = []today.Twin{{SameGuest: true}} }, "Ada has 2 arrival records"},
 	})
 }
 
@@ -84,18 +83,18 @@ func TestAConsentThatWaitsForAnotherComputer(t *testing.T) {
 }
 
 func TestAConfirmedStay(t *testing.T) {
-	var b *taskrows.Booking
+	var b *today.Booking
 	checkHome(t, func(h *home) { h.reader, b = h.sam, h.listBooking(core.StateConfirmed) }, homeCases{
 		{"all is well", asIs, nothing},
-		{"a new rent", func(*home) { b.Changes = []taskrows.Change{{By: core.SideGuest, Dates: fortnight, Week: 9000}} }, "changed to £90"},
+		{"a new rent", func(*home) { b.Changes = []today.Change{{By: core.SideGuest, Dates: fortnight, Week: 9000}} }, "changed to £90"},
 		{"new dates", func(h *home) {
-			h.Bookings[0].Changes = []taskrows.Change{{By: core.SideGuest, Dates: h.w.Stay(36, 7)}}
+			h.Bookings[0].Changes = []today.Change{{By: core.SideGuest, Dates: h.w.Stay(36, 7)}}
 		}, "changed to 20 February"},
 		{"a suspended room", func(h *home) {
 			b.Suspended, h.room = true, &core.Room{}
 		}, "is suspended, but Ada is booked … Reason:"},
 		{"an address that is on its way", func(h *home) {
-			h.reader, h.unread, b.HasHome, b.Dates = h.ruth, unreadable.NotArrived, true, h.w.Stay(2, 7)
+			h.reader, h.unread, b.HasHome, b.Dates = h.ruth, notice.NotArrived, true, h.w.Stay(2, 7)
 		}, "have not reached this computer"},
 		{"the host accepted it", func(h *home) {
 			h.sam.Do(amend.SetContact{LeadsAnswer: core.SwitchOff})
@@ -105,7 +104,7 @@ func TestAConfirmedStay(t *testing.T) {
 }
 
 func TestNewsOfABookingGoesToTheOtherSide(t *testing.T) {
-	var b *taskrows.Booking
+	var b *today.Booking
 	cancelled := func(h *home) {
 		b = h.listBooking(core.StateCancelled)
 		b.ID, b.NewsAt = h.book(), morning
@@ -149,7 +148,7 @@ func (h *home) share() core.ID {
 }
 
 func TestWhenAHostIsAskedToCheckTheRightToRent(t *testing.T) {
-	var b *taskrows.Booking
+	var b *today.Booking
 	start := func(h *home) {
 		h.reader, b = h.sam, h.listBooking(core.StateConfirmed)
 		b.ID, b.NeedsCheck = h.book(), true
@@ -167,7 +166,7 @@ func TestWhenAHostIsAskedToCheckTheRightToRent(t *testing.T) {
 
 func TestAnExpiredRequestCanBeSentAgain(t *testing.T) {
 	expire := func(h *home, id core.ID, help bool) {
-		h.Expired = []taskrows.Expired{{ID: id, Arrival: h.ada, Person: h.sam.Person, IsPairing: help}}
+		h.Expired = []today.Expired{{ID: id, Arrival: h.ada, Person: h.sam.Person, IsPairing: help}}
 		h.w.AdvanceTo(friday + 20)
 	}
 	checkHome(t, asIs, homeCases{

@@ -8,13 +8,12 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 )
 
 // awaitedChangeText words a lead's proposal for a lead who only records the host's answer. It reports false if the
 // reader has to decide.
-func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row bookings.BookingRow, proposed string) (text, bool) {
+func (r *reader) awaitedChangeText(b booking, c Change, row bookings.BookingRow, proposed string) (text, bool) {
 	i := slices.IndexFunc(r.rows.CallSheet, func(n notice.Notice) bool {
 		return n.ID == b.ID && n.Key.Kind == command.TaskAnswerChange
 	})
@@ -42,14 +41,14 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row bookings.Bo
 }
 
 // shortChange is empty for the host, who decides from the whole text.
-func (r *reader) shortChange(b booking, c taskrows.Change, row bookings.BookingRow, proposed string) command.Short {
+func (r *reader) shortChange(b booking, c Change, row bookings.BookingRow, proposed string) command.Short {
 	if b.Host == r.me.Person {
 		return command.Short{}
 	}
 	return command.Short{Title: "Can the booking for " + row.Guest + " be changed?", Detail: sentences(proposed+".", answerBy(c.Deadline))}
 }
 
-func (r *reader) addCorrectedRent(b booking, c taskrows.Change) {
+func (r *reader) addCorrectedRent(b booking, c Change) {
 	r.addForBooking(b, command.TaskAnswerChange, c.Deadline, func(row bookings.BookingRow) text {
 		proposed := core.RentFromNight(c.Week, c.RentFrom)
 		if awaited, ok := r.awaitedChangeText(b, c, row, proposed); ok {

@@ -7,18 +7,17 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
 // proposal is a lead's change to a booking whose host does not use Settle.
-func (c colleagues) proposal(state notice.State, ofTrust bool) taskrows.Rows {
-	b := taskrows.Booking{ID: core.ID{1}, Arrival: core.ID{2}, HostOrg: "RA2", GuestOrg: "RA2", State: core.StateConfirmed, Dates: c.Stay(40, 28)}
-	b.Changes = []taskrows.Change{{By: core.SideGuest, Dates: c.Stay(38, 28), Deadline: c.Instant() + 3600}}
+func (c colleagues) proposal(state notice.State, ofTrust bool) today.Rows {
+	b := today.Booking{ID: core.ID{1}, Arrival: core.ID{2}, HostOrg: "RA2", GuestOrg: "RA2", State: core.StateConfirmed, Dates: c.Stay(40, 28)}
+	b.Changes = []today.Change{{By: core.SideGuest, Dates: c.Stay(38, 28), Deadline: c.Instant() + 3600}}
 	n := notice.Notice{Agreement: &notice.Agreement{ID: b.ID, OfTrust: ofTrust}, Key: core.NoticeKey{Kind: command.TaskAnswerChange}, State: state}
-	return taskrows.Rows{Bookings: []taskrows.Booking{b}, CallSheet: []notice.Notice{n}}
+	return today.Rows{Bookings: []today.Booking{b}, CallSheet: []notice.Notice{n}}
 }
 
 func TestALeadIsNotAskedToDecideOnTheirOwnProposal(t *testing.T) {
@@ -37,9 +36,9 @@ func TestAProposalDoesNotHideThatTheDriverHasTheWrongFlight(t *testing.T) {
 	c := newColleagues(t)
 	rows := c.proposal(notice.Mailed, false)
 	for _, kind := range []core.GapKind{core.GapBed, core.GapPickup} {
-		rows.Gaps = append(rows.Gaps, taskrows.Gap{
+		rows.Gaps = append(rows.Gaps, today.Gap{
 			Gap: command.Gap{Kind: kind, Cause: command.CauseMoved, About: core.ID{1}, Nights: c.Stay(38, 2)}, Org: "RA2",
-			Landing: taskrows.Landing{Arrival: core.ID{2}, At: core.LandingOn(c.Today() + 38)},
+			Landing: today.Landing{Arrival: core.ID{2}, At: core.LandingOn(c.Today() + 38)},
 		})
 	}
 	s := today.AgendaOf(desk{view: c.all["host's lead"].View()}, &rows, today.Query{Summary: true}).Summary
@@ -55,16 +54,16 @@ func TestAProposalDoesNotHideThatTheDriverHasTheWrongFlight(t *testing.T) {
 
 func TestOneProblemIsOneTask(t *testing.T) {
 	c, id, guest := newColleagues(t), core.ID{1}, core.ID{2}
-	for name, rows := range map[string]taskrows.Rows{
+	for name, rows := range map[string]today.Rows{
 		"no safety dates": {
-			Unready:  []taskrows.UnreadyRoom{undated(id)},
-			Listings: []taskrows.Listings{{Problem: taskrows.Incomplete, Own: []taskrows.Listing{{ID: id}}}},
+			Unready:  []today.UnreadyRoom{undated(id)},
+			Listings: []today.Listings{{Problem: today.Incomplete, Own: []today.Listing{{ID: id}}}},
 		},
 		"stopped driver": {
 			Safety: safety.Attention{Displaced: []safety.Displaced{{Guests: []core.ID{guest}, Offer: &core.Offer{}, Pairing: &core.Pairing{ID: id}}}},
-			Gaps: []taskrows.Gap{{
+			Gaps: []today.Gap{{
 				Gap: command.Gap{Kind: core.GapPickup, Cause: command.CauseUnavailable}, Org: "RA2",
-				Landing: taskrows.Landing{Arrival: guest, At: core.LandingOn(c.Today() + 8)},
+				Landing: today.Landing{Arrival: guest, At: core.LandingOn(c.Today() + 8)},
 			}},
 		},
 	} {
@@ -72,7 +71,7 @@ func TestOneProblemIsOneTask(t *testing.T) {
 	}
 }
 
-func undated(room core.ID) (u taskrows.UnreadyRoom) {
+func undated(room core.ID) (u today.UnreadyRoom) {
 	u.Room, u.SafetyDates = room, true
 	return u
 }

@@ -6,10 +6,9 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -69,7 +68,7 @@ func (r *reader) findComing() {
 }
 
 // termsAfter says what the rent would be after a change, and who would pay it.
-func (r *reader) termsAfter(booking core.ID, c taskrows.Change) string {
+func (r *reader) termsAfter(booking core.ID, c Change) string {
 	change := core.BookingChange{RentFrom: c.RentFrom, Facts: core.ChangeProposed{Dates: c.Dates, Week: c.Week}}
 	return payment.InSentences(r.TermsAfter(booking, &change).InBrief()...)
 }

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
 )
 
 // plan adds a stay or some help that the reader has agreed to.

@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/query"
 )
 
@@ -76,7 +75,7 @@ func (r *reader) findComputerTasks() {
 }
 
 // DescribeReissue says what happened when a computer's entries were written again.
-func DescribeReissue(done taskrows.Reissue) string {
+func DescribeReissue(done Reissue) string {
 	var said []string
 	if done.SetBack {
 		said = append(said, "Some changes were missing from this computer, and Settle has recovered them from other "+

@@ -4,15 +4,15 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/internal/undone"
 	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/today"
 )
 
 func TestProblemsWithThisComputer(t *testing.T) {
-	reissued := func(r taskrows.Reissue) func(*home) {
+	reissued := func(r today.Reissue) func(*home) {
 		return func(h *home) { h.Computer.Reissue, h.Computer.ReissuedAt = r, morning }
 	}
 	checkHome(t, asIs, homeCases{
@@ -20,17 +20,17 @@ func TestProblemsWithThisComputer(t *testing.T) {
 		{"a wrong clock", func(h *home) { h.Computer.Clock.Ahead = time.Hour }, "The clock shows"},
 		{"a jump in the date", func(h *home) { h.Computer.DateJumped = true }, "Check that today is 15 January"},
 		{"stalled work", func(h *home) { h.Computer.Stalled = "The disk is full." }, "The disk is full. … IT team"},
-		{"everything restored", reissued(taskrows.Reissue{Again: 2}), nothing},
-		{"some not restored", reissued(taskrows.Reissue{Left: 2, About: []string{"rooms"}}), "2 changes to rooms could not"},
-		{"redated", reissued(taskrows.Reissue{Again: 1, Redated: true}), "date was wrong … the correct date … 1 change was restored"},
-		{"a backup", reissued(taskrows.Reissue{SetBack: true}), "from a backup or copy … new security key … If nobody has restored"},
+		{"everything restored", reissued(today.Reissue{Again: 2}), nothing},
+		{"some not restored", reissued(today.Reissue{Left: 2, About: []string{"rooms"}}), "2 changes to rooms could not"},
+		{"redated", reissued(today.Reissue{Again: 1, Redated: true}), "date was wrong … the correct date … 1 change was restored"},
+		{"a backup", reissued(today.Reissue{SetBack: true}), "from a backup or copy … new security key … If nobody has restored"},
 		{"missing work", func(h *home) { h.Computer.Missing.Noticed = morning }, "may be missing"},
 		{"own work set aside", func(h *home) {
-			h.Computer.SetAside = []taskrows.SetAside{{Device: h.ruth.ID, Entries: 2}}
+			h.Computer.SetAside = []today.SetAside{{Device: h.ruth.ID, Entries: 2}}
 		}, "2 changes made by Ruth … [Restore changes]"},
-		{"another trust's work", func(h *home) { h.Computer.SetAside = []taskrows.SetAside{{Device: h.sam.ID}} }, nothing},
+		{"another trust's work", func(h *home) { h.Computer.SetAside = []today.SetAside{{Device: h.sam.ID}} }, nothing},
 		{"rejoined as someone else", func(h *home) {
-			h.Computer.Rejoined = taskrows.Rejoined{At: morning, Stranger: h.sam.ID}
+			h.Computer.Rejoined = today.Rejoined{At: morning, Stranger: h.sam.ID}
 		}, "used to be set up for Sam"},
 		{"a rejoined node", func(h *home) { h.Computer.Rejoined.WasNode = true }, "cannot send emails yet"},
 		{"waiting for details", func(h *home) { h.Awaited = 2 }, "details of 2 requests"},
@@ -46,10 +46,10 @@ func TestProblemsWithThisComputer(t *testing.T) {
 }
 
 func TestABookingThatAComputerProblemUndid(t *testing.T) {
-	var l *undone.Loss
+	var l *bookings.Loss
 	start := func(h *home) {
-		b := undone.Booking{ID: someID, Arrival: h.ada, Host: h.sam.Person, GuestOrg: "RXX", Dates: fortnight, State: core.StateConfirmed}
-		h.Computer.Undone = []undone.Loss{{Was: b, Is: b, At: morning}}
+		b := bookings.Booking{ID: someID, Arrival: h.ada, Host: h.sam.Person, GuestOrg: "RXX", Dates: fortnight, State: core.StateConfirmed}
+		h.Computer.Undone = []bookings.Loss{{Was: b, Is: b, At: morning}}
 		l = &h.Computer.Undone[0]
 	}
 	went := func(from, to core.BookingState) func(*home) {
@@ -63,16 +63,16 @@ func TestABookingThatAComputerProblemUndid(t *testing.T) {
 		{"new dates, for the host", func(h *home) {
 			h.reader, l.Is.Dates.To = h.sam, friday+40
 		}, "for Ada has gone back to its earlier dates"},
-		{"all of it", func(*home) { l.Is = undone.Booking{} }, "(booking_missing) The booking for Ada is missing"},
+		{"all of it", func(*home) { l.Is = bookings.Booking{} }, "(booking_missing) The booking for Ada is missing"},
 		{"all of it, for the host", func(h *home) {
-			h.reader, l.Is = h.sam, undone.Booking{}
+			h.reader, l.Is = h.sam, bookings.Booking{}
 		}, "may still be relying … never Ada"},
 		{"someone else's", asMaya, nothing},
 	})
 }
 
 func TestABookingThatAComputerProblemDelays(t *testing.T) {
-	checkHome(t, func(h *home) { h.Computer.HeldUp = []taskrows.HeldUp{{Booking: undone.Booking{GuestOrg: "RXX"}}} }, homeCases{
+	checkHome(t, func(h *home) { h.Computer.HeldUp = []today.HeldUp{{Booking: bookings.Booking{GuestOrg: "RXX"}}} }, homeCases{
 		{"a future date", asIs, "future date … check this booking by phone"},
 		{"a restored calendar", func(h *home) { h.Computer.HeldUp[0].Forked = true }, "cannot accept bookings"},
 		{"someone else's", asSam, nothing},
@@ -80,7 +80,7 @@ func TestABookingThatAComputerProblemDelays(t *testing.T) {
 }
 
 func TestAnEditThatWasOverwritten(t *testing.T) {
-	checkHome(t, func(h *home) { h.Edits = []taskrows.Edit{{By: h.maya.Person, Title: "Attic"}} }, homeCases{
+	checkHome(t, func(h *home) { h.Edits = []today.Edit{{By: h.maya.Person, Title: "Attic"}} }, homeCases{
 		{"an arrival", func(h *home) { h.Edits[0].Arrival = h.ada }, "You and Maya both changed the details for Ada"},
 		{"a room", func(h *home) { h.Edits[0].Room, h.query.Kind = someID, command.TaskSeeRoomReplaced }, "both changed “Attic”"},
 		{"an offer", func(h *home) { h.Edits[0].Offer, h.query.Kind = someID, command.TaskSeeOfferReplaced }, "replaced yours"},

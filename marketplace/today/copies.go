@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 )
@@ -49,17 +48,17 @@ func (r *reader) findCopyTasks() {
 	}
 }
 
-func (r *reader) doubtText(x safetyrows.Doubt) text {
+func (r *reader) doubtText(x safety.Doubt) text {
 	guest := r.ArrivalName(x.Guest)
 	unarrange := arrivals.Unarrange{Arrival: x.Guest, Gap: core.GapBed, Said: x.Bed.Said}
 	switch x.Kind {
-	case safetyrows.LaterDeparture:
+	case safety.LaterDeparture:
 		return text{
 			title:  fmt.Sprintf("A stopped host has recorded that %s left on %s", guest, x.Booking.LeftOn.Long()),
 			detail: "Correct the date if it is wrong, or the host will be owed rent until then.",
 			ways:   []command.Way{{Label: "Record departure", Do: bookings.MarkLeft{Booking: x.Booking.ID}, Open: true}},
 		}
-	case safetyrows.OldBed:
+	case safety.OldBed:
 		return text{
 			title:  fmt.Sprintf("%s’s arranged bed from %s is out of date", guest, x.Bed.Days.From.Long()),
 			detail: "Remove it, so that Settle can tell when they have no bed.",
@@ -74,7 +73,7 @@ func (r *reader) doubtText(x safetyrows.Doubt) text {
 }
 
 // GuestTasks is [ArrivalTasks], with the tasks about keeping the guest's room private.
-func GuestTasks(src Source, arrival core.ID, gaps []command.Gap, privacy safetyrows.Privacy) []command.Task {
+func GuestTasks(src Source, arrival core.ID, gaps []command.Gap, privacy safety.Privacy) []command.Task {
 	r := newReader(src, nil)
 	for _, x := range privacy.Exposed {
 		r.addExposed(x)
@@ -87,10 +86,10 @@ func GuestTasks(src Source, arrival core.ID, gaps []command.Gap, privacy safetyr
 }
 
 func (r *reader) isExposed(guest core.ID) bool {
-	return slices.ContainsFunc(r.rows.Safety.Privacy.Exposed, func(x safetyrows.Exposed) bool { return x.Guest == guest })
+	return slices.ContainsFunc(r.rows.Safety.Privacy.Exposed, func(x safety.Exposed) bool { return x.Guest == guest })
 }
 
-func (r *reader) addExposed(x safetyrows.Exposed) {
+func (r *reader) addExposed(x safety.Exposed) {
 	r.add(task{kind: taskRoomExposed, about: x.Guest}, func() text {
 		guest := r.ArrivalName(x.Guest)
 		return text{
@@ -135,15 +134,15 @@ func asksForRoom(w command.Way) bool {
 }
 
 // isSameBed reports whether a gap is only that a bed is both arranged and booked. Its advice would be to cancel.
-func isSameBed(privacy safetyrows.Privacy, g command.Gap) bool {
+func isSameBed(privacy safety.Privacy, g command.Gap) bool {
 	return g.Kind == core.GapDouble && g.Cause == command.CauseArranged && isBookedLate(privacy, g.About)
 }
 
-func isBookedLate(privacy safetyrows.Privacy, booking core.ID) bool {
-	return slices.ContainsFunc(privacy.Beds, func(x safetyrows.LateBed) bool { return x.Booking != nil && x.Booking.ID == booking })
+func isBookedLate(privacy safety.Privacy, booking core.ID) bool {
+	return slices.ContainsFunc(privacy.Beds, func(x safety.LateBed) bool { return x.Booking != nil && x.Booking.ID == booking })
 }
 
-func (r *reader) addLateBed(bed safetyrows.LateBed) {
+func (r *reader) addLateBed(bed safety.LateBed) {
 	t := task{kind: taskBookArranged, about: bed.Guest, urgent: bed.Refused && bed.Booking == nil}
 	switch {
 	case bed.Booking == nil:
@@ -153,7 +152,7 @@ func (r *reader) addLateBed(bed safetyrows.LateBed) {
 	}
 }
 
-func (r *reader) bookBedText(bed safetyrows.LateBed) text {
+func (r *reader) bookBedText(bed safety.LateBed) text {
 	t := text{
 		title:  r.ArrivalName(bed.Guest) + "’s bed is only marked as arranged",
 		detail: "You can now book this bed, if it is a room in Settle.",
@@ -179,7 +178,7 @@ func (r *reader) bookBedText(bed safetyrows.LateBed) text {
 }
 
 // firstNightText asks, because only the lead knows whether the booked room is the bed that was arranged.
-func (r *reader) firstNightText(bed safetyrows.LateBed) text {
+func (r *reader) firstNightText(bed safety.LateBed) text {
 	b, first := bed.Booking, bed.Days.From
 	guest, room := r.ArrivalName(bed.Guest), quoted(r.BookingRow(b.ID).RoomTitle)
 	unarrange := arrivals.Unarrange{Arrival: bed.Guest, Gap: core.GapBed, Said: bed.Said}

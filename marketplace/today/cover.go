@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/catchup"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // findReplacedEdits finds the reader's changes that someone replaced without having seen them.
@@ -22,7 +21,7 @@ func (r *reader) findReplacedEdits() {
 	}
 }
 
-func (r *reader) replacedText(e taskrows.Edit) text {
+func (r *reader) replacedText(e Edit) text {
 	record := "a listing"
 	if !e.Arrival.IsZero() {
 		record = "the details for " + r.ArrivalName(e.Arrival)

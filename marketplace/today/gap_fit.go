@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 const taskCheckPlan core.TaskKind = "check_plan"
@@ -159,13 +158,13 @@ func (r *reader) leftOn(b *bookings.BookingRow, arrival core.ID) core.Date {
 }
 
 // isLeftToCall reports whether a host's refusal needs no early task, because hosts are being asked in turn.
-func (r *reader) isLeftToCall(g *taskrows.Gap) bool {
+func (r *reader) isLeftToCall(g *Gap) bool {
 	return g.Kind == core.GapBed && g.Cause == command.CauseDeclined && g.Nights.From > r.today+guests.BedAhead &&
 		len(r.OpenCalls()[g.Arrival]) > 0
 }
 
 // stillGoing tells a volunteer whose help for one person was cancelled that the same trip still takes place.
-func (r *reader) stillGoing(cancelled taskrows.Pairing) string {
+func (r *reader) stillGoing(cancelled Pairing) string {
 	var names []string
 	for _, p := range r.rows.Pairings {
 		same := p.Volunteer == cancelled.Volunteer && p.Kind == cancelled.Kind && p.Arrival != cancelled.Arrival

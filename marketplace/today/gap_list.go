@@ -7,11 +7,10 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // GapList returns what each person in the reader's care lacks, the most pressing first.
-func GapList(src Source, rows *taskrows.Rows, f arrivals.GapFilter) (arrivals.GapList, error) {
+func GapList(src Source, rows *Rows, f arrivals.GapFilter) (arrivals.GapList, error) {
 	r := newReader(src, rows)
 	all := r.listGaps(f)
 	if f.Org != "" && !r.mayActFor(f.Org) && len(all.Rows)+len(all.Next) == 0 {
@@ -32,7 +31,7 @@ func (r *reader) listGaps(f arrivals.GapFilter) (all arrivals.GapList) {
 	r.eachInCare(f, func(j *arrivals.Journey, gaps []command.Gap) {
 		if row := j.Lacks(gaps, r.now, f.Within); len(row.Lacks) > 0 {
 			all.Rows = append(all.Rows, row)
-		} else if !j.Leads || core.LandedBy(j.Lands) >= r.now && len(all.Next) < taskrows.NextShown {
+		} else if !j.Leads || core.LandedBy(j.Lands) >= r.now && len(all.Next) < NextShown {
 			all.Next = append(all.Next, row)
 		}
 	})

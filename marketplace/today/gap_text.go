@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -292,7 +291,7 @@ func (r *reader) describeBedGap(t *text, a *guests.ArrivalRow, g command.Gap, b 
 			next = fmt.Sprintf("Find a room for %s.", plural.Of(nights.Nights(), "night"))
 		}
 	}
-	overtaken := slices.ContainsFunc(r.rows.Bookings, func(x taskrows.Booking) bool { return x.ID == a.Booking && x.Overtaken })
+	overtaken := slices.ContainsFunc(r.rows.Bookings, func(x Booking) bool { return x.ID == a.Booking && x.Overtaken })
 	if a.BedState == core.StateRequested && !a.Booking.IsZero() && !overtaken {
 		next = r.describeWait(t, a, nights)
 	}

@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/members"
 )
 
@@ -28,7 +27,7 @@ var gapKinds = map[core.GapKind]core.TaskKind{
 
 // plan is an arrival's gaps that concern the reader, the worst first.
 type plan struct {
-	taskrows.Landing
+	Landing
 	org  string
 	gaps []command.Gap
 }
@@ -66,7 +65,7 @@ func isMissing(kind core.GapKind) bool {
 	return kind == core.GapBed || kind == core.GapPickup
 }
 
-func (r *reader) concernsReader(g *taskrows.Gap) bool {
+func (r *reader) concernsReader(g *Gap) bool {
 	broken := g.Cause != command.CauseNone
 	switch {
 	case g.Cause == command.CauseConflict: // the booking has its own task, but not at a trust that she has since moved to
@@ -117,7 +116,7 @@ func (r *reader) findGapTasks() {
 
 // addDriversCall asks for a call to a taxi firm or colleague before the earlier of the old and new landings. It reports
 // whether there is anyone to phone.
-func (r *reader) addDriversCall(l taskrows.Landing, g command.Gap) bool {
+func (r *reader) addDriversCall(l Landing, g command.Gap) bool {
 	if a := r.ArrivalRow(l.Arrival); a.Personal.MakesOwnWay() {
 		return false
 	}

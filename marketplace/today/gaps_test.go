@@ -6,15 +6,14 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
 
 // listGap gives the page a gap in Ada's plans.
-func (h *home) listGap(kind core.GapKind, cause command.GapCause) *taskrows.Gap {
+func (h *home) listGap(kind core.GapKind, cause command.GapCause) *today.Gap {
 	span := core.Span{From: morning, Until: at(60, 9)}
 	g := command.Gap{Kind: kind, Cause: cause, About: someID, Nights: fortnight, Holds: span, Shows: span}
-	h.Gaps = append(h.Gaps, taskrows.Gap{Gap: g, Org: "RXX", Landing: taskrows.Landing{Arrival: h.ada, At: h.arrival.At}})
+	h.Gaps = append(h.Gaps, today.Gap{Gap: g, Org: "RXX", Landing: today.Landing{Arrival: h.ada, At: h.arrival.At}})
 	return &h.Gaps[len(h.Gaps)-1]
 }
 
@@ -124,7 +123,7 @@ func TestHelpThatNoLongerFits(t *testing.T) {
 func TestSomeoneWhoLandsToday(t *testing.T) {
 	start := func(h *home) {
 		h.arrival.At, h.arrival.BedTitle, h.query.Arriving = at(0, 17), "Attic", true
-		h.Landings = []taskrows.Landing{{Arrival: h.ada, At: h.arrival.At}}
+		h.Landings = []today.Landing{{Arrival: h.ada, At: h.arrival.At}}
 	}
 	checkHome(t, start, homeCases{
 		{"booked", func(h *home) { h.arrival.BedState = core.StateConfirmed }, "booked into “Attic”"},

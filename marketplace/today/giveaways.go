@@ -1,9 +1,9 @@
 package today
 
 import (
-	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 const taskGiveaway core.TaskKind = "private_in_listing"

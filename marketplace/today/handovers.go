@@ -2,10 +2,10 @@ package today
 
 import (
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/unreadable"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/privacy/accesslog"
 )
 
 const (
@@ -47,7 +47,7 @@ func (r *reader) unreadableAddress(booking core.ID) string {
 
 // unreadableMessages does the same for messages.
 func (r *reader) unreadableMessages(all []command.UnreadMessage) string {
-	count := map[unreadable.Cause]int{}
+	count := map[notice.UnreadableCause]int{}
 	for _, m := range all {
 		count[r.WhyUnreadable(m.Letter)]++
 	}

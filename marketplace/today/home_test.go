@@ -8,14 +8,13 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
-	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
 )
@@ -24,7 +23,7 @@ import (
 // volunteers at RA2, where Maya is the coordinator and registrar. Ruth is the reader unless a case says otherwise.
 type home struct {
 	stubs
-	taskrows.Rows
+	today.Rows
 	nameless                bool
 	w                       *markettest.World
 	ruth, sam, maya, reader *markettest.Device
@@ -41,7 +40,7 @@ type home struct {
 	calls   map[core.ID][]bookings.CallStatus
 	journey *arrivals.Journey
 	rent    []payment.Change
-	unread  unreadable.Cause
+	unread  notice.UnreadableCause
 }
 
 var (
@@ -73,8 +72,8 @@ func (h *home) Calls(id core.ID) []bookings.CallStatus                { return h
 func (h *home) OpenCalls() map[core.ID][]bookings.CallStatus          { return h.calls }
 func (*home) Market() *cohort.Market                                  { return nil }
 func (h *home) RentChanges(string) []payment.Change                   { return h.rent }
-func (h *home) WhyNoAddress(core.ID) unreadable.Cause                 { return h.unread }
-func (h *home) WhyUnreadable(core.Ref) unreadable.Cause               { return h.unread }
+func (h *home) WhyNoAddress(core.ID) notice.UnreadableCause           { return h.unread }
+func (h *home) WhyUnreadable(core.Ref) notice.UnreadableCause         { return h.unread }
 func (*home) DescribePlan(p *coming.Plan)                             { p.LeadName = "Ruth" }
 func (*home) OwnHelp(id core.ID) coming.Plan                          { return coming.Plan{ID: id, LeadName: "Ruth"} }
 func (*home) WhoPays(core.ID) []string                                { return []string{"The trust pays."} }

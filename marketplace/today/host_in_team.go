@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 const taskHostInTeam core.TaskKind = "host_in_team"
@@ -44,7 +43,7 @@ func (r *reader) standsInFor(host core.ID, org string) bool {
 	return true
 }
 
-func (r *reader) hostInTeamText(l taskrows.Lodger, team []core.TeamMember) (t text) {
+func (r *reader) hostInTeamText(l Lodger, team []core.TeamMember) (t text) {
 	var roles []string
 	for i, member := range team {
 		if member.Person != l.Host {

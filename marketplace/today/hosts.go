@@ -8,9 +8,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/offering"
 )
 
 const (
@@ -37,7 +36,7 @@ func (r *reader) findUnreadyRooms() {
 }
 
 // undatedText names the electrical check if it is the only date that is missing, and lists the room's other open questions.
-func (r *reader) undatedText(u taskrows.UnreadyRoom) text {
+func (r *reader) undatedText(u UnreadyRoom) text {
 	way := rooms.NewCheckWay((&core.Room{ID: u.Room}))
 	way.Label = "Enter dates"
 	room, err := r.View().Room(u.Room)
@@ -50,11 +49,11 @@ func (r *reader) undatedText(u taskrows.UnreadyRoom) text {
 		missing = "electrical check date"
 	}
 	t := r.unreadyText(u, missing, way)
-	t.also = roomoffer.Missing(&rest)
+	t.also = offering.Missing(&rest)
 	return t
 }
 
-func (r *reader) unreadyText(u taskrows.UnreadyRoom, missing string, way command.Way) text {
+func (r *reader) unreadyText(u UnreadyRoom, missing string, way command.Way) text {
 	b := r.BookingRow(u.Booking)
 	t := text{
 		title:  fmt.Sprintf("%s has no %s recorded", quoted(b.RoomTitle), missing),

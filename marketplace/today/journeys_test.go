@@ -9,14 +9,13 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
 
 // listJourney puts someone in the reader's care.
 func (h *home) listJourney(arrival core.ID, landsInDays int) *arrivals.Journey {
 	j := &arrivals.Journey{Arrival: arrival, Org: "RXX", Today: friday, Lands: at(landsInDays, 14), Begun: true, MayTick: true, Leads: true}
-	h.Journeys = append(h.Journeys, taskrows.Journey{Journey: j, InCare: true})
+	h.Journeys = append(h.Journeys, today.Journey{Journey: j, InCare: true})
 	return j
 }
 

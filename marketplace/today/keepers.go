@@ -8,8 +8,8 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/marketplace/volunteers"
 )
 

@@ -5,13 +5,13 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // urgency orders tasks, the most urgent first.
@@ -377,7 +377,7 @@ var kinds = map[core.TaskKind]Kind{
 		"guest has not been told of a change to their stay", "guests have not been told of a change to their stay"),
 	taskGiveNumber: kind(setback, TopicArrival, "View arrival",
 		"new phone number needs passing on", "new phone numbers need passing on"),
-	outing.Task: kind(deadline, TopicArrival, "View arrival",
+	waiting.Task: kind(deadline, TopicArrival, "View arrival",
 		"person needs to be told about an outing", "people need to be told about an outing"),
 	taskNoNextHome: kind(deadline, TopicArrival, "View arrival",
 		"person has no next home recorded", "people have no next home recorded"),

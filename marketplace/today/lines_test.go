@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/today"
 )
@@ -164,7 +163,7 @@ func TestPeopleWhoWaitForHelpAreNamed(t *testing.T) {
 func TestADeadlineAtTheEndOfADayHasNoTime(t *testing.T) {
 	request := func(deadline core.Instant) func(*home) {
 		return func(h *home) {
-			h.Bookings = []taskrows.Booking{{ID: someID, Arrival: h.ada, HostOrg: "RXX", State: core.StateRequested, Deadline: deadline}}
+			h.Bookings = []today.Booking{{ID: someID, Arrival: h.ada, HostOrg: "RXX", State: core.StateRequested, Deadline: deadline}}
 		}
 	}
 	checkHome(t, asIs, homeCases{

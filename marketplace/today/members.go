@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/query"
 )
@@ -134,7 +133,7 @@ func (r *reader) findVoidActions() {
 }
 
 // repeatAction describes a void entry and how to repeat it. The way is empty if that is no longer needed.
-func (r *reader) repeatAction(e taskrows.VoidEntry) (what string, way command.Way) {
+func (r *reader) repeatAction(e VoidEntry) (what string, way command.Way) {
 	at := e.Clock.Instant()
 	switch f := e.Fact.(type) {
 	case *core.MemberInvited:

@@ -5,17 +5,17 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/today"
 )
 
 func TestWhatARegistrarHearsAboutComputers(t *testing.T) {
 	remove := func(by, d *markettest.Device) { by.Do(members.RevokeDevice{Device: d.ID, Reason: core.ReasonOther}) }
 	silent := func(days int) func(*home) {
 		return func(h *home) {
-			h.Computer.Silent = []taskrows.Silence{{Device: h.sam.ID, Heard: at(-days, 9), Tried: morning}}
+			h.Computer.Silent = []today.Silence{{Device: h.sam.ID, Heard: at(-days, 9), Tried: morning}}
 		}
 	}
 	kept := func(h *home) {
@@ -50,7 +50,7 @@ func TestWhatARegistrarHearsAboutComputers(t *testing.T) {
 func TestAChangeOfAccessThatDidNotTakeEffect(t *testing.T) {
 	void := func(h *home, by *markettest.Device, f core.Fact, invitee string) {
 		e := &core.Entry{Ref: by.View().Next(0), Fact: f}
-		h.Members.Void = []taskrows.VoidEntry{{Entry: e, Invitee: invitee}}
+		h.Members.Void = []today.VoidEntry{{Entry: e, Invitee: invitee}}
 	}
 	checkHome(t, asMaya, homeCases{
 		{"an invitation", func(h *home) {

@@ -5,10 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	verdict "settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -79,12 +77,12 @@ func (r *reader) endOfHelp(pairing core.ID) *notice.Agreement {
 }
 
 // endOfHelpWords names the guests, which an email cannot. The title is a format, as in findPairingTasks.
-func (r *reader) endOfHelpWords(p taskrows.Pairing, end *notice.Agreement) (title, detail string) {
+func (r *reader) endOfHelpWords(p Pairing, end *notice.Agreement) (title, detail string) {
 	title, why := "The request to %[2]s has been cancelled", "Their recruitment lead says that plans have changed."
 	switch {
 	case end.Ended:
 		return "There is no longer any need to %[2]s", "Their recruitment lead has ended this match. Thank you for volunteering."
-	case end.Cause == verdict.Expired:
+	case end.Cause == notice.Expired:
 		title, why = "The request to %[2]s has closed", "No answer was recorded in time. If you can still help, tell the recruitment lead."
 	case p.Reason == core.ReasonTooBusy:
 		why = "You had already accepted other requests, and this one would have put you over your limit."

@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/rooms"
@@ -233,7 +232,7 @@ func (r *reader) findExpiredRequests() {
 	}
 }
 
-func (r *reader) expiredBooking(e taskrows.Expired) (what string, again command.Command, other command.Way) {
+func (r *reader) expiredBooking(e Expired) (what string, again command.Command, other command.Way) {
 	room, b := r.Booking(e.ID)
 	if room == nil {
 		return "for the room", nil, other
@@ -247,7 +246,7 @@ func (r *reader) expiredBooking(e taskrows.Expired) (what string, again command.
 	return fmt.Sprintf("for %s from %s", quoted(r.RoomTitle(room.ID)), b.WholeStay()), request, other
 }
 
-func (r *reader) expiredPairing(e taskrows.Expired) (what string, again command.Command, other command.Way) {
+func (r *reader) expiredPairing(e Expired) (what string, again command.Command, other command.Way) {
 	offer, err := r.View().OfferOfPairing(e.ID)
 	if err != nil {
 		return "for help", nil, other

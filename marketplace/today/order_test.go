@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -16,7 +15,7 @@ func TestNoBedComesBeforePaperwork(t *testing.T) {
 		l := newLead(t)
 		for i := range byte(6) {
 			l.withoutBed("Ada", at(days, 12), command.CauseNone)
-			l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{
+			l.rows.Bookings = append(l.rows.Bookings, today.Booking{
 				Arrival: core.ID{9, i}, HostOrg: "RXX", State: core.StateConfirmed, NeedsCheck: true, Dates: core.Range{From: friday, To: friday + 28},
 			})
 		}
@@ -30,7 +29,7 @@ func TestSomeoneWhoHasJustLandedWithoutABedComesBeforeThoseWhoHaveOne(t *testing
 	l := newLead(t)
 	ada, ben := l.withoutBed("Ada", at(-1, 12), command.CauseNone), l.withoutBed("Ben", at(0, 22), command.CauseNone)
 	cy := l.lands("Cy", at(0, 14))
-	l.rows.Landings = []taskrows.Landing{cy, ben}
+	l.rows.Landings = []today.Landing{cy, ben}
 	first := l.agenda(today.Query{Summary: true}).First
 	expect.Equal(t, []core.ID{first[0].About, first[1].About, first[2].About}, []core.ID{ben.Arrival, ada.Arrival, cy.Arrival})
 }
@@ -38,8 +37,8 @@ func TestSomeoneWhoHasJustLandedWithoutABedComesBeforeThoseWhoHaveOne(t *testing
 func TestAnUnrecordedArrivalAndItsPickupAreOneTask(t *testing.T) {
 	for state, pickups := range map[core.BookingState]int{core.StateConfirmed: 0, core.StateArrived: 1} {
 		l, ada := newLead(t), core.ID{1}
-		l.rows.Bookings = []taskrows.Booking{{Arrival: ada, GuestOrg: "RXX", State: state, Dates: core.Range{From: friday - 5, To: friday + 9}}}
-		l.rows.Pairings = []taskrows.Pairing{{Arrival: ada, Kind: core.OfferPickup, State: core.PairingAccepted, At: at(-5, 9)}}
+		l.rows.Bookings = []today.Booking{{Arrival: ada, GuestOrg: "RXX", State: state, Dates: core.Range{From: friday - 5, To: friday + 9}}}
+		l.rows.Pairings = []today.Pairing{{Arrival: ada, Kind: core.OfferPickup, State: core.PairingAccepted, At: at(-5, 9)}}
 		expect.Equal(t, l.agenda(today.Query{Kind: command.TaskFinishPairing}).TotalTasks, pickups)
 		expect.Equal(t, l.agenda(today.Query{Kind: command.TaskMarkArrived}).TotalTasks, 1-pickups)
 	}
@@ -52,7 +51,7 @@ func TestSilenceAndACatchUpAreOneTask(t *testing.T) {
 		silent, steps int
 	}{{"checkin_28", friday - 12, 1, 0}, {"checkin_28", friday, 0, 1}, {"checkin_1", friday - 12, 1, 1}, {"osce_sat", friday - 12, 1, 1}} {
 		l := newLead(t)
-		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &arrivals.Journey{
+		l.rows.Journeys = []today.Journey{{InCare: true, Journey: &arrivals.Journey{
 			Org: "RXX", Today: friday, Begun: true, Short: true, Contact: arrivals.Contact{Since: c.heard, Until: friday + 60},
 			Steps: []arrivals.PlannedStep{stepDue(c.step, 3)},
 		}}}
@@ -64,7 +63,7 @@ func TestSilenceAndACatchUpAreOneTask(t *testing.T) {
 func TestAStayThatEndsWithinAWeekWithNoNextHomeIsForToday(t *testing.T) {
 	for ends, urgent := range map[core.Date]int{friday - 60: 0, friday - 8: 1, friday - 1: 1, friday + 6: 1, friday + 7: 0} {
 		l := newLead(t)
-		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &arrivals.Journey{
+		l.rows.Journeys = []today.Journey{{InCare: true, Journey: &arrivals.Journey{
 			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: ends, MustMoveOn: true,
 			Steps: []arrivals.PlannedStep{{JourneyStep: arrivals.JourneyStep{Key: "next_home"}, Due: friday - 20, Chased: friday - 20}},
 		}}}
@@ -76,10 +75,10 @@ func TestAStayThatEndsWithinAWeekWithNoNextHomeIsForToday(t *testing.T) {
 func TestLateChecksComeAfterHomesAndBeforeJourneySteps(t *testing.T) {
 	l := newLead(t)
 	for i, days := range []core.Date{-10, -10, -10, -10, -10, 10} {
-		l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{
+		l.rows.Bookings = append(l.rows.Bookings, today.Booking{
 			Arrival: core.ID{9, byte(i)}, HostOrg: "RXX", State: core.StateArrived, NeedsCheck: true, Dates: core.Range{From: friday + days, To: friday + 28},
 		})
-		l.rows.Journeys = append(l.rows.Journeys, taskrows.Journey{InCare: true, Journey: &arrivals.Journey{
+		l.rows.Journeys = append(l.rows.Journeys, today.Journey{InCare: true, Journey: &arrivals.Journey{
 			Arrival: core.ID{9, byte(i)}, Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: friday + days, MustMoveOn: days < 0,
 			Steps: []arrivals.PlannedStep{lateStep("next_home", "")},
 		}})
@@ -97,7 +96,7 @@ func TestALaterMissingBedComesBeforeTodaysLandingWithoutHidingIt(t *testing.T) {
 		for range 6 {
 			l.withoutBed("Ada", at(days, 12), command.CauseNone)
 		}
-		l.rows.Landings = []taskrows.Landing{l.lands("Cy", at(0, 14))}
+		l.rows.Landings = []today.Landing{l.lands("Cy", at(0, 14))}
 		a := l.agenda(today.Query{Summary: true})
 		expect.Len(t, a.First, named+1)
 		expect.Equal(t, today.IsLanding(a.First[named].Kind), true)

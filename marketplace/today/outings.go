@@ -4,19 +4,18 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // findOutingNews never sends a guest to meet someone who is stopped.
 func (r *reader) findOutingNews() {
 	type audience struct {
-		outing.Plan
+		waiting.Plan
 		org string // a coordinator may not be shown other trusts' tasks
 	}
 	everyone := map[audience]bookings.RecordNotices{}
@@ -27,7 +26,7 @@ func (r *reader) findOutingNews() {
 		with := audience{n.Plan, n.Org}
 		everyone[with] = append(everyone[with], n.Told())
 		due := cmp.Or(n.At, startOf(n.Day))
-		r.add(task{kind: outing.Task, about: n.Arrival, arrival: n.Arrival, due: due, allDay: true}, func() text {
+		r.add(task{kind: waiting.Task, about: n.Arrival, arrival: n.Arrival, due: due, allDay: true}, func() text {
 			t := r.outingText(n)
 			if all := everyone[with]; len(all) > 1 {
 				t.ways = append(t.ways, command.Way{Label: "Mark all " + plural.Number(len(all)) + " as told", Do: all})
@@ -37,7 +36,7 @@ func (r *reader) findOutingNews() {
 	}
 }
 
-func (r *reader) outingText(n outing.News) text {
+func (r *reader) outingText(n waiting.News) text {
 	news, place := " about "+quoted(n.Title), coming.Line{Label: "Where", Value: cmp.Or(n.Place, "ask the organiser")}
 	if !n.Volunteer.IsZero() && n.Place != "" {
 		place.Label = "Volunteer’s note"
@@ -66,8 +65,8 @@ func (r *reader) outingText(n outing.News) text {
 }
 
 // joinOuting adds a pairing to its outing's task of a kind. It reports whether there was one.
-func (r *reader) joinOuting(p taskrows.Pairing, kind core.TaskKind, due core.Instant) bool {
-	if !outing.Is(p.Kind) || slices.Contains(r.rows.Frozen, p.ID) {
+func (r *reader) joinOuting(p Pairing, kind core.TaskKind, due core.Instant) bool {
+	if !waiting.Is(p.Kind) || slices.Contains(r.rows.Frozen, p.ID) {
 		return false
 	}
 	key := outingOf(p)
@@ -81,15 +80,15 @@ func (r *reader) joinOuting(p taskrows.Pairing, kind core.TaskKind, due core.Ins
 }
 
 // outingOf leaves out a guest for whom there was no place, because their task gives another reason.
-func outingOf(p taskrows.Pairing) outing.Key {
+func outingOf(p Pairing) waiting.Key {
 	if p.Reason == core.ReasonTooBusy {
-		return outing.Key{}
+		return waiting.Key{}
 	}
-	return outing.KeyOf(p.Kind, p.Offer, p.At)
+	return waiting.KeyOf(p.Kind, p.Offer, p.At)
 }
 
 // partyNames names everyone in a cancellation, because the outing may go ahead for the rest.
-func (r *reader) partyNames(first taskrows.Pairing, kind core.TaskKind, others []core.ID) string {
+func (r *reader) partyNames(first Pairing, kind core.TaskKind, others []core.ID) string {
 	names := []string{r.GuestName(first.ID, first.Arrival)}
 	if kind != command.TaskSeePairing && len(others) > 0 {
 		return names[0] + " and " + plural.Count(len(others), "other person", "other people")

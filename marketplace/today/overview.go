@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // OverviewFilter chooses who is in an overview.
@@ -32,7 +31,7 @@ type Person struct {
 
 // Overview returns the people in the reader's care with the state of their needs. The most pressing come first.
 // The store adds the flights.
-func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
+func Overview(src Source, rows *Rows, f OverviewFilter) []Person {
 	r := newReader(src, rows)
 	if f.EveryOrg && r.me.Roles.Has(core.RoleCoordinator) { // closed and old records only have their gaps
 		for i := range rows.Gaps {

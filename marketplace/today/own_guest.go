@@ -3,7 +3,7 @@ package today
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/core"
 )
 

@@ -6,7 +6,6 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/today"
 )
@@ -15,15 +14,15 @@ func TestALeadsOwnRequestsAreNotCountedWithOtherPeoples(t *testing.T) {
 	c := newColleagues(t)
 	lead, now := c.all["host's lead"], c.Instant()
 	by := now + 10*24*3600
-	var rows taskrows.Rows
+	var rows today.Rows
 	var asked []notice.Agreement
 	for i, person := range []core.ID{c.host, c.all["another host"].Person, lead.Person} {
 		stay, help, host := core.ID{1, byte(i)}, core.ID{2, byte(i)}, core.ID{}
 		if person == lead.Person {
 			host = person
 		}
-		rows.Bookings = append(rows.Bookings, taskrows.Booking{ID: stay, Host: host, HostOrg: "RA2", State: core.StateRequested, Deadline: by})
-		rows.Pairings = append(rows.Pairings, taskrows.Pairing{ID: help, Volunteer: person, Kind: core.OfferBuddy, State: core.PairingAsked, Deadline: by})
+		rows.Bookings = append(rows.Bookings, today.Booking{ID: stay, Host: host, HostOrg: "RA2", State: core.StateRequested, Deadline: by})
+		rows.Pairings = append(rows.Pairings, today.Pairing{ID: help, Volunteer: person, Kind: core.OfferBuddy, State: core.PairingAsked, Deadline: by})
 		asked = append(asked,
 			notice.Agreement{ID: stay, Room: stay, Person: person, Stage: notice.Asked, Since: now, AnswerBy: by},
 			notice.Agreement{ID: help, Help: core.OfferBuddy, Person: person, Stage: notice.Asked, Since: now, AnswerBy: by})

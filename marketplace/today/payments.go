@@ -3,7 +3,6 @@ package today
 import (
 	"cmp"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -42,15 +41,15 @@ func (r *reader) findRentChanges() {
 }
 
 // findSentRent names all the months in one task, because a scheme that has just upgraded has marked none as paid.
-func (r *reader) findSentRent(org string, months rentpaid.Months) {
-	if twice := months.Where(func(m rentpaid.Month) bool { return m.Twice }); len(twice) > 0 {
+func (r *reader) findSentRent(org string, months payment.Months) {
+	if twice := months.Where(func(m payment.RentpaidMonth) bool { return m.Twice }); len(twice) > 0 {
 		var advice string
 		for _, m := range twice {
 			advice = sentences(advice, m.TwiceAdvice())
 		}
 		r.addRentTask(taskRentSentTwice, org, "Rent owed for "+twice.Names()+" was exported on 2 computers", advice)
 	}
-	late := months.Where(func(m rentpaid.Month) bool { return m.Waiting() > 0 && m.On+daysToPay <= r.today })
+	late := months.Where(func(m payment.RentpaidMonth) bool { return m.Waiting() > 0 && m.On+daysToPay <= r.today })
 	if len(late) == 0 {
 		return
 	}
@@ -62,7 +61,7 @@ func (r *reader) findSentRent(org string, months rentpaid.Months) {
 		sentences("Check that your finance team has paid the rent for "+late.Names()+".", next))
 }
 
-func (r *reader) findUnsettledHosts(org string, months rentpaid.Months) {
+func (r *reader) findUnsettledHosts(org string, months payment.Months) {
 	accounts := months.Accounts()
 	for _, m := range months {
 		for _, b := range m.Balances {
@@ -74,7 +73,7 @@ func (r *reader) findUnsettledHosts(org string, months rentpaid.Months) {
 	}
 }
 
-func (r *reader) addUnsettledHost(org string, m rentpaid.Month, b rentpaid.Balance, account rentpaid.Account) {
+func (r *reader) addUnsettledHost(org string, m payment.RentpaidMonth, b payment.Balance, account payment.Account) {
 	reference := "The payee reference is " + b.Reference() + "."
 	switch {
 	case b.Lowered > 0:
@@ -82,7 +81,7 @@ func (r *reader) addUnsettledHost(org string, m rentpaid.Month, b rentpaid.Balan
 			sentences("Send the new list to finance. If they have already paid the "+b.ToPay.String()+", mark it as paid instead.", reference))
 	case account.Split():
 		if account.Lowered == 0 && m.First == account.Held[0].First { // once, when the net amount is known
-			r.addSplitAccount(rentpaid.MarkNet{Account: account, Org: org, Name: b.Name, On: r.today}, reference)
+			r.addSplitAccount(payment.MarkNet{Account: account, Org: org, Name: b.Name, On: r.today}, reference)
 		}
 	case b.Missed > 0:
 		r.addRentTask(taskHostNotPaid, org, b.Name+" has not been paid "+b.Missed.String()+" for "+m.Name(),
@@ -94,7 +93,7 @@ func (r *reader) addUnsettledHost(org string, m rentpaid.Month, b rentpaid.Balan
 	}
 }
 
-func (r *reader) addSplitAccount(c rentpaid.MarkNet, reference string) {
+func (r *reader) addSplitAccount(c payment.MarkNet, reference string) {
 	kind, title := taskHostNotPaid, c.Name+"’s unpaid rent and overpayment cancel each other out"
 	if net := c.ToPay - c.ToRecover; net > 0 {
 		title = c.Name + " has not been paid " + net.String()
@@ -106,9 +105,9 @@ func (r *reader) addSplitAccount(c rentpaid.MarkNet, reference string) {
 	r.addRentTask(kind, c.Org, title, detail, command.Way{Label: "Mark as settled", Do: c, Open: true})
 }
 
-func (r *reader) findMissingPayers(org string, months rentpaid.Months) {
+func (r *reader) findMissingPayers(org string, months payment.Months) {
 	stays := "past stays"
-	if ended := months.Where(func(m rentpaid.Month) bool { return m.Ended && m.NoPayer > 0 }); len(ended) > 0 {
+	if ended := months.Where(func(m payment.RentpaidMonth) bool { return m.Ended && m.NoPayer > 0 }); len(ended) > 0 {
 		stays = "stays in " + ended.Names()
 	} else if !r.LacksPayers(org) && !r.RentEstimate(org).NoPayer {
 		return
@@ -117,7 +116,7 @@ func (r *reader) findMissingPayers(org string, months rentpaid.Months) {
 		"so its host may not be paid. Record the payer on the booking, or set who usually pays from an earlier date.")
 }
 
-func (r *reader) findUnsentRent(org string, due rentpaid.Months) {
+func (r *reader) findUnsentRent(org string, due payment.Months) {
 	if len(due) == 0 {
 		return
 	}
@@ -133,7 +132,7 @@ func (r *reader) findUnsentRent(org string, due rentpaid.Months) {
 }
 
 // addEstimatedRent counts doubtful stays too, because their hosts may also be waiting for money.
-func (r *reader) addEstimatedRent(org string, e rentpaid.Estimate) {
+func (r *reader) addEstimatedRent(org string, e payment.Estimate) {
 	title, months := "Send "+e.Next.Time().Format("January")+"’s rent to finance", ""
 	if len(e.Months) > 1 {
 		title, months = "Send "+plural.Of(len(e.Months), "month")+" of rent to finance", "This covers "+e.Months.Names()+"."
@@ -143,7 +142,7 @@ func (r *reader) addEstimatedRent(org string, e rentpaid.Estimate) {
 		amount = "About " + payment.Pounds(pounds*100) + " for " + plural.Of(e.Hosts, "host") + "."
 	}
 	detail := sentences(amount, months, "Check that "+plural.Of(e.Stays, "stay")+" went as booked.")
-	export := command.Way{Label: "Check and export", Do: rentpaid.CheckAndExport{Org: org, Month: e.Next}, Open: true}
+	export := command.Way{Label: "Check and export", Do: payment.CheckAndExport{Org: org, Month: e.Next}, Open: true}
 	r.addRentTask(taskRentNotSent, org, title, detail, export)
 }
 

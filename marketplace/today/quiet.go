@@ -3,11 +3,10 @@ package today
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/catchup"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )
@@ -27,7 +26,7 @@ var lastingSteps = []string{"osce_sat", "osce_passed", "right_to_work", core.Ste
 func (r *reader) isOld(day core.Date) bool { return day+oldDays < r.today }
 
 // quietOfRecord is for a task that asks what happened to a booking. Hosts always see their own.
-func (r *reader) quietOfRecord(t *task, b *taskrows.Booking) command.Quiet {
+func (r *reader) quietOfRecord(t *task, b *Booking) command.Quiet {
 	if b.Host == r.me.Person {
 		return ""
 	}
@@ -113,7 +112,7 @@ func (r *reader) quietOf(t *task) command.Quiet {
 	case taskNoNextHome:
 		return r.quietOfNextHome(r.journeyOf(t.arrival))
 	case command.TaskFinishPairing:
-		isOwn := func(p taskrows.Pairing) bool { return p.ID == t.about && p.Volunteer == r.me.Person }
+		isOwn := func(p Pairing) bool { return p.ID == t.about && p.Volunteer == r.me.Person }
 		if r.isOld(t.due.Date()) && !slices.ContainsFunc(r.rows.Pairings, isOwn) {
 			return query.QuietOld
 		}

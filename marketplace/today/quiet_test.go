@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
@@ -62,13 +61,13 @@ func TestAPackWaitsForANewRoomUntilTheLastWeek(t *testing.T) {
 		j.Steps[0].Changed = "the bed has changed"
 		b := &core.Booking{ID: someID, State: core.StateConfirmed, Facts: core.BookingFacts{GuestOrg: "RXX"}}
 		h.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []core.ID{h.ada}, Room: &core.Room{}, Booking: b, Nights: fortnight}}
-		h.Rehousing = map[core.ID]taskrows.Rehousing{someID: {Guests: []core.ID{h.ada}}}
+		h.Rehousing = map[core.ID]today.Rehousing{someID: {Guests: []core.ID{h.ada}}}
 	}
 	checkText(t, reasons, start, homeCases{
 		{"8 days before", asIs, "/covered: Ada: pack_sent … /: Ada: welcome_call"},
 		{"7 days before", func(*home) { j.Lands = core.LandingOn(friday + 7) }, "/: Ada: pack_sent"},
 		{"another trust finds the room", func(h *home) { h.Safety.Displaced[0].Org = "RTP" }, "/: Ada: pack_sent"},
-		{"a room is confirmed", func(h *home) { h.Rehousing[someID] = taskrows.Rehousing{Confirmed: otherID} }, "/: Ada: pack_sent"},
+		{"a room is confirmed", func(h *home) { h.Rehousing[someID] = today.Rehousing{Confirmed: otherID} }, "/: Ada: pack_sent"},
 	})
 	checkHome(t, start, homeCases{{"the task for the room says so", asIs, "Their pack still gives the old room"}})
 }
@@ -80,7 +79,7 @@ func TestAGuestWhoIsStillThereIsMovedFirst(t *testing.T) {
 		h.Safety.Displaced = append(h.Safety.Displaced,
 			safety.Displaced{Org: "RXX", Guests: []core.ID{h.ada}, Room: &core.Room{}, Booking: b, Nights: core.Range{From: friday, To: friday + 1}})
 	}
-	h.Rehousing = map[core.ID]taskrows.Rehousing{{1}: {Guests: []core.ID{h.ada}}, {2}: {Guests: []core.ID{h.ada}}}
+	h.Rehousing = map[core.ID]today.Rehousing{{1}: {Guests: []core.ID{h.ada}}, {2}: {Guests: []core.ID{h.ada}}}
 	tasks := h.agenda().Tasks
 	expect.Equal(t, tasks[0].About, core.ID{2})
 	expect.Contains(t, tasks[1].Detail, "may have left")
@@ -117,7 +116,7 @@ func TestWhenARightToRentCheckIsQuiet(t *testing.T) {
 	from := func(days core.Date) func(*home) {
 		return func(h *home) {
 			dates := core.Range{From: friday + days, To: friday + days + 28}
-			h.Bookings = []taskrows.Booking{{ID: someID, Arrival: h.ada, HostOrg: "RXX", State: core.StateConfirmed, NeedsCheck: true, Dates: dates}}
+			h.Bookings = []today.Booking{{ID: someID, Arrival: h.ada, HostOrg: "RXX", State: core.StateConfirmed, NeedsCheck: true, Dates: dates}}
 		}
 	}
 	checkText(t, reasons, asIs, homeCases{

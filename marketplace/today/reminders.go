@@ -1,8 +1,8 @@
 package today
 
 import (
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 )
 
 // The reminders that leads write. Their ways name the note.

@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/rooms/offering"
 )
 
 const (
@@ -60,7 +60,7 @@ func (r *reader) askTheHost(row bookings.BookingRow) string {
 func (r *reader) nextStepFor(id core.ID) string {
 	for _, room := range r.rows.Unfinished {
 		if room.ID == id {
-			return roomoffer.ChecklistOf(room, room.Reprice(r.sys, r.today), r.today).Reminder()
+			return offering.ChecklistOf(room, room.Reprice(r.sys, r.today), r.today).Reminder()
 		}
 	}
 	return ""
@@ -84,7 +84,7 @@ func (r *reader) findOfferedRooms() {
 				t.also = "They are approved, so you can book the room once they have finished their listing."
 			}
 			if room, err := r.View().Room(row.Room); err == nil { // the Source keeps the error
-				t.detail = sentences(t.detail, roomoffer.Availability(room, r.today))
+				t.detail = sentences(t.detail, offering.Availability(room, r.today))
 			}
 			return t
 		})

@@ -7,21 +7,20 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/offering"
 )
 
-var listingKinds = map[taskrows.Problem]core.TaskKind{
-	taskrows.Incomplete:  command.TaskCompleteRoom,
-	taskrows.OverCap:     command.TaskReprice,
-	taskrows.Unconfirmed: command.TaskReconfirm,
+var listingKinds = map[Problem]core.TaskKind{
+	Incomplete:  command.TaskCompleteRoom,
+	OverCap:     command.TaskReprice,
+	Unconfirmed: command.TaskReconfirm,
 }
 
-var listingAdvice = map[taskrows.Problem]string{
-	taskrows.Incomplete:  "Check that the listing includes the furniture, shared spaces and safety check dates.",
-	taskrows.OverCap:     "Rooms over the cap are hidden from searches until the rent is lowered. Agreed bookings are not affected.",
-	taskrows.Unconfirmed: "Ask the hosts whether their rooms are still available.",
+var listingAdvice = map[Problem]string{
+	Incomplete:  "Check that the listing includes the furniture, shared spaces and safety check dates.",
+	OverCap:     "Rooms over the cap are hidden from searches until the rent is lowered. Agreed bookings are not affected.",
+	Unconfirmed: "Ask the hosts whether their rooms are still available.",
 }
 
 // findListingTasks gives a host one task a room. An organisation's rooms share one if there are many.
@@ -31,18 +30,18 @@ func (r *reader) findListingTasks() {
 		if l.ManagedCount > len(l.Managed) {
 			l.Managed = nil
 			summary := text{title: kinds[kind].Headline(l.ManagedCount), detail: listingAdvice[l.Problem]}
-			if l.Problem == taskrows.OverCap {
+			if l.Problem == OverCap {
 				summary.detail += r.homesOnlyAdvice()
 			}
 			r.addWorded(task{kind: kind, count: l.ManagedCount}, summary)
 		}
 		for _, room := range slices.Concat(l.Own, l.Managed) {
-			undated := func(u taskrows.UnreadyRoom) bool { return u.Room == room.ID && u.SafetyDates }
-			if l.Problem == taskrows.Incomplete && slices.ContainsFunc(r.rows.Unready, undated) {
+			undated := func(u UnreadyRoom) bool { return u.Room == room.ID && u.SafetyDates }
+			if l.Problem == Incomplete && slices.ContainsFunc(r.rows.Unready, undated) {
 				continue // see findUnreadyRooms
 			}
 			t := task{kind: kind, about: room.ID}
-			if l.Problem == taskrows.Unconfirmed {
+			if l.Problem == Unconfirmed {
 				t.due = startOf(room.Lapses)
 			}
 			r.add(t, func() text { return r.listingText(l.Problem, room) })
@@ -50,12 +49,12 @@ func (r *reader) findListingTasks() {
 	}
 }
 
-func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) text {
+func (r *reader) listingText(problem Problem, room Listing) text {
 	name := quoted(r.RoomTitle(room.ID))
 	switch problem {
-	case taskrows.Incomplete:
+	case Incomplete:
 		return text{title: "Complete the listing for " + name, detail: cmp.Or(r.nextStepFor(room.ID), r.missingFrom(room.ID), listingAdvice[problem])}
-	case taskrows.OverCap:
+	case OverCap:
 		t := text{title: fmt.Sprintf("The rent for %s (%s) is over the cap", name, room.Week.Week()), detail: listingAdvice[problem]}
 		if policy, ok := r.sys.CapOn(r.today); ok {
 			most, _ := policy.LimitWith(room.Area, room.Included)
@@ -88,7 +87,7 @@ func (r *reader) missingFrom(id core.ID) string {
 	if err != nil { // the Source keeps the error
 		return ""
 	}
-	return roomoffer.Missing(room)
+	return offering.Missing(room)
 }
 
 func (r *reader) findExpiringChecks() {

@@ -5,28 +5,28 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/region"
-	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/today"
 )
 
 func TestAListingThatNeedsAttention(t *testing.T) {
-	listing := func(problem taskrows.Problem, lapses core.Date) func(*home) {
-		own := []taskrows.Listing{{ID: someID, Area: "Guildford", Week: 30000, Lapses: lapses}}
-		return func(h *home) { h.Listings = []taskrows.Listings{{Problem: problem, Own: own}} }
+	listing := func(problem today.Problem, lapses core.Date) func(*home) {
+		own := []today.Listing{{ID: someID, Area: "Guildford", Week: 30000, Lapses: lapses}}
+		return func(h *home) { h.Listings = []today.Listings{{Problem: problem, Own: own}} }
 	}
 	checkHome(t, asSam, homeCases{
-		{"incomplete", listing(taskrows.Incomplete, 0), "Complete the listing"},
-		{"over the cap", listing(taskrows.OverCap, 0), "over the cap … The cap for Guildford is now"},
-		{"about to lapse", listing(taskrows.Unconfirmed, friday+1), "confirm before 16 January"},
-		{"lapsed", listing(taskrows.Unconfirmed, friday), "This room is hidden"},
+		{"incomplete", listing(today.Incomplete, 0), "Complete the listing"},
+		{"over the cap", listing(today.OverCap, 0), "over the cap … The cap for Guildford is now"},
+		{"about to lapse", listing(today.Unconfirmed, friday+1), "confirm before 16 January"},
+		{"lapsed", listing(today.Unconfirmed, friday), "This room is hidden"},
 		{"a check's last day", func(h *home) {
-			h.Checks = []taskrows.Check{{Host: h.sam.Person, Until: friday}}
+			h.Checks = []today.Check{{Host: h.sam.Person, Until: friday}}
 		}, "expires on 15 January … never Ask the host"},
 		{"another host's old check", func(h *home) {
-			h.Checks = []taskrows.Check{{Host: h.maya.Person, Until: friday - 1}}
+			h.Checks = []today.Check{{Host: h.maya.Person, Until: friday - 1}}
 		}, "expired on 14 January … Ask the host"},
 		{"an unfinished offer", func(h *home) { h.Unfinished = []*core.Room{{ID: someID}} }, "Finish your offer"},
 		{"a live room is no longer an offer", func(h *home) { h.Unfinished = []*core.Room{h.w.Room(h.sam.Room())} }, nothing},
@@ -34,9 +34,9 @@ func TestAListingThatNeedsAttention(t *testing.T) {
 }
 
 func TestABookedRoomThatLacksDetails(t *testing.T) {
-	var u *taskrows.UnreadyRoom
+	var u *today.UnreadyRoom
 	start := func(h *home) {
-		h.Unready = []taskrows.UnreadyRoom{{Host: h.sam.Person, HostOrg: "RA2", From: friday + 1}}
+		h.Unready = []today.UnreadyRoom{{Host: h.sam.Person, HostOrg: "RA2", From: friday + 1}}
 		u = &h.Unready[0]
 		u.Address = true
 	}
@@ -69,10 +69,10 @@ func TestWhatACoordinatorHearsAboutRents(t *testing.T) {
 	}
 	checkHome(t, asMaya, homeCases{
 		{"areas lost from the cap", func(h *home) {
-			h.CapShortfall = rents.Shortfall{From: friday, Lost: true}
+			h.CapShortfall = rentcap.Shortfall{From: friday, Lost: true}
 		}, "[Restore the missing areas]"},
 		{"rooms in the wrong area", misplaced(2), "of 2 rooms … 1 rent is over"},
-		{"too many to count", misplaced(taskrows.MismatchesCounted), "rooms or more … never 1 rent"},
+		{"too many to count", misplaced(today.MismatchesCounted), "rooms or more … never 1 rent"},
 		{"a changed export", func(h *home) {
 			h.rent = []payment.Change{{Title: "January has changed"}}
 		}, "January has changed … This is for RTP … never for RA2"},
@@ -82,7 +82,7 @@ func TestWhatACoordinatorHearsAboutRents(t *testing.T) {
 func TestAnExpiredCheckIsUrgentWhileAGuestLivesThere(t *testing.T) {
 	start := func(h *home) {
 		h.query.Urgent = true
-		h.Checks = []taskrows.Check{{Host: h.sam.Person, Until: friday - 1, Occupied: true}}
+		h.Checks = []today.Check{{Host: h.sam.Person, Until: friday - 1, Occupied: true}}
 	}
 	checkHome(t, start, homeCases{
 		{"the lead", asIs, "A guest is living there … Ask the host"},
@@ -94,7 +94,7 @@ func TestAnExpiredCheckIsUrgentWhileAGuestLivesThere(t *testing.T) {
 
 func TestAGuestIsGivenANewNumberUnlessItsOwnerIsStopped(t *testing.T) {
 	start := func(h *home) {
-		h.NewNumbers = []taskrows.NewNumber{{About: someID, Person: h.sam.Person, Phone: "07700 900999"}}
+		h.NewNumbers = []today.NewNumber{{About: someID, Person: h.sam.Person, Phone: "07700 900999"}}
 	}
 	checkHome(t, start, homeCases{
 		{"a buddy", asIs, "new phone number for Sam … 07700 900999 … [Mark as passed on]"},

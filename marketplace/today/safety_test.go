@@ -8,14 +8,13 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
 func TestASafetyIncidentComesBeforeTonightsArrivals(t *testing.T) {
 	l := newLead(t)
-	l.rows.Landings = []taskrows.Landing{l.withoutBed("Ada", at(0, 20), command.CauseNone)}
+	l.rows.Landings = []today.Landing{l.withoutBed("Ada", at(0, 20), command.CauseNone)}
 	l.rows.Safety.Incidents = []safety.IncidentDue{
 		{Incident: safety.Incident{ID: core.ID{8}, Kind: safety.KindMoney, Title: "Money incident about Olive"}},
 		{First: true, Quiet: at(-8, 9), Incident: safety.Incident{
@@ -44,7 +43,7 @@ func TestAGuestWhoHasArrivedIsMovedToTheConfirmedRoom(t *testing.T) {
 	old, next := &core.Booking{ID: core.ID{8}}, core.ID{9}
 	old.ArrivedOn, old.Facts.GuestOrg = at(-5, 12).Date(), "RXX"
 	l.rows.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []core.ID{ada.Arrival}, Booking: old, Room: &core.Room{}}}
-	l.rows.Rehousing = map[core.ID]taskrows.Rehousing{old.ID: {Confirmed: next}}
+	l.rows.Rehousing = map[core.ID]today.Rehousing{old.ID: {Confirmed: next}}
 	expect.Equal(t, l.agenda(today.Query{Summary: true}).First[0].Ways(), []command.Way{
 		{Label: "Record move", Do: bookings.MoveBooking{Booking: old.ID, To: next}, Open: true},
 	})
@@ -57,7 +56,7 @@ func TestASafetyMoveComesBeforeNewContacts(t *testing.T) {
 	stay.Facts.GuestOrg = "RXX"
 	tonight := core.Range{From: friday, To: friday + 1}
 	l.rows.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []core.ID{ada.Arrival}, Booking: stay, Room: &core.Room{}, Nights: tonight}}
-	l.rows.Rehousing = map[core.ID]taskrows.Rehousing{stay.ID: {Confirmed: core.ID{9}}}
+	l.rows.Rehousing = map[core.ID]today.Rehousing{stay.ID: {Confirmed: core.ID{9}}}
 	for _, name := range []string{"Bea", "Cy", "Dev", "Eve"} {
 		l.rows.Safety.Vacancies = append(l.rows.Safety.Vacancies, arrivals.NameTeam{Arrival: l.lands(name, at(30, 12)).Arrival})
 	}

@@ -9,9 +9,8 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 const (
@@ -33,7 +32,7 @@ func (r *reader) findSearchTasks() {
 		case s.State == bookings.CallRanOut || s.Stalled:
 		case !r.responsibleFor(s.Org):
 			continue
-		case asking && !s.At.IsZero() && s.At <= r.now+taskrows.UnansweredDays*day:
+		case asking && !s.At.IsZero() && s.At <= r.now+UnansweredDays*day:
 			words.title = "Nobody has agreed to " + help + " yet"
 		case asking && s.Replacing:
 			t.kind, t.due, words.title, words.ways = taskSeeReplacement, 0, "Settle is finding a new volunteer for "+s.Name, nil

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -41,7 +41,7 @@ func (r *reader) findSharingTasks() {
 	r.findMissingNews()
 	r.findCutOff()
 	if s.Unreceived {
-		r.addWorded(task{kind: taskUnreceived}, text{title: delivery.Unreceived, detail: delivery.CheckUploads})
+		r.addWorded(task{kind: taskUnreceived}, text{title: computer.Unreceived, detail: computer.CheckUploads})
 	}
 	r.findUnheardCancellations()
 	for _, stop := range r.rows.UnheardStops {
@@ -73,14 +73,14 @@ func (r *reader) findCutOff() {
 	}
 	r.add(task{kind: taskUpgrade}, func() text {
 		return text{
-			title:  delivery.NeedUpgrading(len(cutOff)),
-			detail: "This affects " + r.listPeople(ownersOf(cutOff)) + ". " + delivery.UntilUpgraded,
+			title:  computer.NeedUpgrading(len(cutOff)),
+			detail: "This affects " + r.listPeople(ownersOf(cutOff)) + ". " + computer.UntilUpgraded,
 			also:   "If a computer is no longer used, remove it on the People page.",
 		}
 	})
 }
 
-func ownersOf(computers []delivery.Computer) (people []core.ID) {
+func ownersOf(computers []computer.Computer) (people []core.ID) {
 	for _, c := range computers {
 		if !slices.Contains(people, c.Person) {
 			people = append(people, c.Person)
@@ -96,13 +96,13 @@ func (r *reader) findMissingNews() {
 	case s.IsBehind():
 		who := "a recruitment lead"
 		if places {
-			risk, who = delivery.StopMayBeAmongThem, r.whoIsAhead()
+			risk, who = computer.StopMayBeAmongThem, r.whoIsAhead()
 		}
-		r.addWorded(task{kind: taskBehind}, text{title: delivery.Behind, detail: sentences(risk, s.Route.FillGap(who))})
+		r.addWorded(task{kind: taskBehind}, text{title: computer.Behind, detail: sentences(risk, s.Route.FillGap(who))})
 	case r.rows.Idle && !s.IsLongSilent(r.now):
 	case s.IsStale(r.now):
 		if places {
-			risk = delivery.StopMayBeMissing
+			risk = computer.StopMayBeMissing
 		}
 		r.addWorded(task{kind: taskNoNews}, text{title: s.NoNews(), detail: sentences(risk, s.Route.CatchUp())})
 	}
@@ -141,7 +141,7 @@ func (r *reader) findUnheardCancellations() {
 
 func (r *reader) findWhoNeedsFile() {
 	s := &r.rows.Delivery
-	people := ownersOf(slices.DeleteFunc(slices.Clone(s.Others), func(c delivery.Computer) bool { return !s.NeedsFile(c) }))
+	people := ownersOf(slices.DeleteFunc(slices.Clone(s.Others), func(c computer.Computer) bool { return !s.NeedsFile(c) }))
 	if len(people) == 0 {
 		return
 	}
@@ -177,7 +177,7 @@ func (r *reader) listPeople(people []core.ID) string {
 
 // advice chooses the words that fit how this computer shares. Opening Settle achieves nothing if that is by hand.
 func (r *reader) advice(automatic, byHand string) string {
-	if r.rows.Delivery.Route == delivery.Hand {
+	if r.rows.Delivery.Route == computer.Hand {
 		return byHand
 	}
 	return automatic

@@ -3,13 +3,13 @@ package today_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/today"
 )
 
 func TestTheSharedFolderHasTasks(t *testing.T) {
-	for want, standing := range map[string]delivery.Standing{
+	for want, standing := range map[string]computer.Standing{
 		"choose_folder":  {FolderAsked: "Team"},
 		"folder_problem": {Folder: "Team", FolderProblem: "The folder is full."},
 		"":               {Folder: "Team", FolderAsked: "Team"},

@@ -1,12 +1,10 @@
 package today_test
 
 import (
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
 )
@@ -22,9 +20,9 @@ func (stubs) TermsAfter(core.ID, *core.BookingChange) payment.Proposal { return 
 func (stubs) GuestShare(_, _ core.ID) core.Pence                       { return 0 }
 func (stubs) DepositBack(core.ID) string                               { return "" }
 func (stubs) RentChanges(string) []payment.Change                      { return nil }
-func (stubs) RentMonths(string) rentpaid.Months                        { return nil }
-func (stubs) RentEstimate(string) rentpaid.Estimate                    { return rentpaid.Estimate{} }
+func (stubs) RentMonths(string) payment.Months                         { return nil }
+func (stubs) RentEstimate(string) payment.Estimate                     { return payment.Estimate{} }
 func (stubs) LacksPayers(string) bool                                  { return false }
-func (stubs) WhyNoAddress(core.ID) unreadable.Cause                    { return 0 }
-func (stubs) WhyUnreadable(core.Ref) unreadable.Cause                  { return 0 }
-func (stubs) SharingRoute() (none delivery.Route)                      { return none }
+func (stubs) WhyNoAddress(core.ID) notice.UnreadableCause              { return 0 }
+func (stubs) WhyUnreadable(core.Ref) notice.UnreadableCause            { return 0 }
+func (stubs) SharingRoute() (none computer.Route)                      { return none }

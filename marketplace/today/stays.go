@@ -10,7 +10,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // findStayTasks finds what an agreed stay needs around its first and last nights.
@@ -51,7 +50,7 @@ func (r *reader) findStayTasks(b booking) {
 	}
 }
 
-func daysOf(b *taskrows.Booking) bookings.StayDays {
+func daysOf(b *Booking) bookings.StayDays {
 	return bookings.DaysOf(&bookings.BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, b.Dues)
 }
 

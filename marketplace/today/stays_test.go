@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -24,7 +23,7 @@ func (landlord) CheckedBooking(core.ID) (*core.Room, *core.Booking) {
 
 func TestARightToRentCheckIsNotLateUntilTheGuestHasMovedIn(t *testing.T) {
 	for arrivedOn, late := range map[core.Date]bool{0: false, friday: true} {
-		rows := taskrows.Rows{Bookings: []taskrows.Booking{{
+		rows := today.Rows{Bookings: []today.Booking{{
 			HostOrg: "RXX", State: core.StateConfirmed, NeedsCheck: true, ArrivedOn: arrivedOn,
 			Dates: core.Range{From: friday, To: friday + 28},
 		}}}
@@ -38,7 +37,7 @@ func TestARightToRentCheckOutlastsThePlannedStay(t *testing.T) {
 	for state, want := range map[core.BookingState]int{
 		core.StateConfirmed: 1, core.StateArrived: 1, core.StateNoShow: 0, core.StateCompleted: 0,
 	} {
-		rows := taskrows.Rows{Bookings: []taskrows.Booking{{
+		rows := today.Rows{Bookings: []today.Booking{{
 			HostOrg: "RXX", State: state, NeedsCheck: true, Dates: core.Range{From: friday - 60, To: friday - 30},
 		}}}
 		expect.Equal(t, today.AgendaOf(landlord{newLead(t)}, &rows, today.Query{Kind: command.TaskRightToRent}).TotalTasks, want)

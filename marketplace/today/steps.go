@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/catchup"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )

@@ -6,8 +6,8 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 )
 
 func TestAnIncidentSaysWhyItNeedsTheReader(t *testing.T) {
@@ -26,15 +26,15 @@ func TestAnIncidentSaysWhyItNeedsTheReader(t *testing.T) {
 
 func TestAGuestWhoseHostIsStopped(t *testing.T) {
 	var x *safety.Displaced
-	plan := func(h *home, p taskrows.Rehousing) {
+	plan := func(h *home, p today.Rehousing) {
 		p.Guests = x.Guests
-		h.Rehousing = map[core.ID]taskrows.Rehousing{someID: p}
+		h.Rehousing = map[core.ID]today.Rehousing{someID: p}
 	}
 	start := func(h *home) {
 		b := &core.Booking{ID: someID, State: core.StateConfirmed, Facts: core.BookingFacts{GuestOrg: "RXX"}}
 		h.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []core.ID{h.ada}, Room: &core.Room{}, Booking: b, Nights: fortnight}}
 		x = &h.Safety.Displaced[0]
-		plan(h, taskrows.Rehousing{})
+		plan(h, today.Rehousing{})
 	}
 	checkHome(t, start, homeCases{
 		{"booked", asIs, "They are booked into … Ask a coordinator before … [Find another room]"},
@@ -42,19 +42,19 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 		{"her lead cannot see it", func(h *home) { h.reader, x.Unseen = h.maya, true }, "phone the lead"},
 		{"now at another trust", func(*home) { x.Org = "RTP" }, nothing},
 		{"a room is free", func(h *home) {
-			plan(h, taskrows.Rehousing{Rooms: []bookings.RoomHit{{Room: h.sam.Room(), Title: "Loft"}}})
+			plan(h, today.Rehousing{Rooms: []bookings.RoomHit{{Room: h.sam.Room(), Title: "Loft"}}})
 		}, "[Request “Loft”]"},
-		{"another was requested", func(h *home) { plan(h, taskrows.Rehousing{Asked: otherID}) }, "has been requested"},
+		{"another was requested", func(h *home) { plan(h, today.Rehousing{Asked: otherID}) }, "has been requested"},
 		{"another has accepted", func(h *home) {
-			plan(h, taskrows.Rehousing{Asked: otherID})
+			plan(h, today.Rehousing{Asked: otherID})
 			h.row.State = core.StateAccepted
 		}, "[Confirm new booking]"},
 		{"ready to move", func(h *home) {
-			plan(h, taskrows.Rehousing{Confirmed: otherID})
+			plan(h, today.Rehousing{Confirmed: otherID})
 			x.Booking.ArrivedOn = friday
 		}, "Record the move once they have left"},
 		{"a lead may not have the stop", func(h *home) {
-			plan(h, taskrows.Rehousing{Confirmed: otherID})
+			plan(h, today.Rehousing{Confirmed: otherID})
 			x.Warning = "Sam may not have the stop."
 		}, "is moving … Sam may not have the stop."},
 		{"housed elsewhere", func(h *home) {
@@ -62,7 +62,7 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 		}, "do not need another room … [Record departure]"},
 		{"sharers who could be traced", func(h *home) {
 			x.Guests, h.arrival.Traceable = []core.ID{h.ada, otherID}, true
-			plan(h, taskrows.Rehousing{})
+			plan(h, today.Rehousing{})
 		}, "Ada and Bea need another … [Mark as arranged for Bea]"},
 		{"a volunteer instead", func(*home) { x.Booking, x.Offer, x.Pairing = nil, &core.Offer{}, &core.Pairing{} }, "Ada needs another volunteer"},
 	})

@@ -10,25 +10,22 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/internal/feature/catchup"
-	"settle.example/settle/internal/feature/delivery"
-	"settle.example/settle/internal/feature/outing"
-	"settle.example/settle/internal/feature/probable"
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/catchup"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/cohort"
-	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/bookings/cohort"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // Source looks up the details of single records in one snapshot. A lookup that fails returns a zero value, and whoever
@@ -77,14 +74,14 @@ type Source interface {
 
 	// RentChanges returns the exported months that have changed, if the person may export the organisation's lists.
 	RentChanges(org string) []payment.Change
-	RentMonths(org string) rentpaid.Months
-	RentEstimate(org string) rentpaid.Estimate
+	RentMonths(org string) payment.Months
+	RentEstimate(org string) payment.Estimate
 	LacksPayers(org string) bool
-	PayeeName(rentpaid.Payee) string
+	PayeeName(payment.Payee) string
 
-	WhyNoAddress(booking core.ID) unreadable.Cause
-	WhyUnreadable(entry core.Ref) unreadable.Cause
-	SharingRoute() delivery.Route
+	WhyNoAddress(booking core.ID) notice.UnreadableCause
+	WhyUnreadable(entry core.Ref) notice.UnreadableCause
+	SharingRoute() computer.Route
 }
 
 // Query chooses the parts of an [Agenda].
@@ -168,7 +165,7 @@ var finders = []func(*reader){
 }
 
 // AgendaOf works out the tasks of the person whom src views.
-func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
+func AgendaOf(src Source, rows *Rows, q Query) Agenda {
 	r := newReader(src, rows)
 	r.every, r.brief, r.noScripts = q.Every, q.Brief, q.NoScripts
 	r.tasks = make([]task, 0, len(rows.Gaps)+len(rows.Bookings)+2*len(rows.Journeys)) // growing a long list is slow
@@ -254,7 +251,7 @@ func (r *reader) sortTasks(onlyCurrent bool) []task {
 // reader is the person whose tasks are being worked out, with the tasks found so far.
 type reader struct {
 	Source
-	rows    *taskrows.Rows
+	rows    *Rows
 	sys     *core.System
 	me      core.Actor
 	affairs core.Affairs
@@ -275,9 +272,9 @@ type reader struct {
 }
 
 // newReader takes nil rows for wording a single task.
-func newReader(src Source, rows *taskrows.Rows) *reader {
+func newReader(src Source, rows *Rows) *reader {
 	if rows == nil {
-		rows = &taskrows.Rows{}
+		rows = &Rows{}
 		rows.Delivery.Route = src.SharingRoute()
 	}
 	v := src.View()
@@ -314,14 +311,14 @@ type task struct {
 	apart   bool               // today's list shows it even if its person has another task there
 	own     bool               // a request for the reader's own room or help
 	bed     arrivals.Provision // for TaskPlaceArrival: as in the grid's Bed column
-	outing  outing.Key
+	outing  waiting.Key
 	others  *[]core.ID // the outing's other pairings, which are found later
 	rank    int
 	found   int // its place before ranking, which settles ties
 	words   func() text
 
 	quiet        command.Quiet
-	booking      *taskrows.Booking
+	booking      *Booking
 	step         *arrivals.PlannedStep // the one that it names
 	group        stepGroup             // of that step
 	call         *catchup.Call         // that it offers
@@ -403,7 +400,7 @@ const (
 )
 
 // isNews reports whether something happened recently enough to be mentioned.
-func (r *reader) isNews(at core.Instant) bool { return at > r.now-taskrows.NewsDays*day }
+func (r *reader) isNews(at core.Instant) bool { return at > r.now-NewsDays*day }
 
 func startOf(d core.Date) core.Instant {
 	year, month, date := d.Time().Date()

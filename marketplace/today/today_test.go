@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/today"
 )
@@ -26,7 +25,7 @@ func at(days, hour int) core.Instant {
 // lead is a lead at 09:00 on Friday. A lookup that these tests do not expect panics.
 type lead struct {
 	stubs
-	rows    taskrows.Rows
+	rows    today.Rows
 	people  map[core.ID]guests.ArrivalRow
 	entered core.Instant
 	roles   core.Roles
@@ -70,16 +69,16 @@ func (l *lead) ArrivalRow(id core.ID) guests.ArrivalRow {
 	return l.people[id]
 }
 
-func (l *lead) lands(name string, when core.Instant) taskrows.Landing {
+func (l *lead) lands(name string, when core.Instant) today.Landing {
 	id := core.ID{byte(len(l.people) + 1)}
 	l.people[id] = guests.ArrivalRow{Arrival: id, Name: name, At: when}
-	return taskrows.Landing{Arrival: id, At: when}
+	return today.Landing{Arrival: id, At: when}
 }
 
-func (l *lead) withoutBed(name string, when core.Instant, cause command.GapCause) taskrows.Landing {
+func (l *lead) withoutBed(name string, when core.Instant, cause command.GapCause) today.Landing {
 	landing, nights := l.lands(name, when), core.Range{From: when.Date(), To: friday + 30}
 	gap := command.Gap{Kind: core.GapBed, Cause: cause, All: true, Nights: nights}
-	l.rows.Gaps = append(l.rows.Gaps, taskrows.Gap{Gap: gap, Landing: landing, Org: "RXX"})
+	l.rows.Gaps = append(l.rows.Gaps, today.Gap{Gap: gap, Landing: landing, Org: "RXX"})
 	return landing
 }
 
@@ -95,8 +94,8 @@ func titles(tasks []command.Task) (all []string) {
 func TestAnEarlierTaskDoesNotHideAMissingBed(t *testing.T) {
 	l := newLead(t)
 	ada := l.withoutBed("Ada", at(0, 20), command.CauseNone)
-	l.rows.Landings = []taskrows.Landing{ada}
-	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: core.StateRequested, Deadline: at(0, 12)}}
+	l.rows.Landings = []today.Landing{ada}
+	l.rows.Bookings = []today.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: core.StateRequested, Deadline: at(0, 12)}}
 	expect.Equal(t, titles(l.agenda(today.Query{Summary: true}).First), []string{"Ada arrives today at 20:00 and has no bed"})
 }
 
@@ -105,7 +104,7 @@ func TestNoBedWithinAWeekIsForToday(t *testing.T) {
 	l.withoutBed("Later", at(7, 12), command.CauseNone)
 	l.withoutBed("Ben", at(5, 12), command.CauseNone)
 	ada := l.withoutBed("Ada", at(6, 12), command.CauseNone)
-	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: core.StateRequested, Deadline: at(0, 12)}}
+	l.rows.Bookings = []today.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: core.StateRequested, Deadline: at(0, 12)}}
 	expect.Equal(t, titles(l.agenda(today.Query{Urgent: true, Limit: 9}).Tasks), []string{
 		"Ben arrives on 20 January 2027 and has no bed", "Ada arrives on 21 January 2027 and has no bed",
 	})
@@ -120,8 +119,8 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 	l.withoutBed("Mo", at(3, 6), command.CauseNone)
 	ada := l.withoutBed("Ada", at(0, 20), command.CauseNone)
 	l.withoutBed("Lin", at(-5, 12), command.CauseSuspended)
-	l.rows.Landings = []taskrows.Landing{ada, l.lands("Ravi", at(1, 1))}
-	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: core.StateRequested, Deadline: at(0, 22)}}
+	l.rows.Landings = []today.Landing{ada, l.lands("Ravi", at(1, 1))}
+	l.rows.Bookings = []today.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: core.StateRequested, Deadline: at(0, 22)}}
 
 	a := l.agenda(today.Query{Summary: true})
 	expect.Equal(t, titles(a.First), []string{
@@ -169,23 +168,23 @@ func TestNothingIsLateBeforeItWasEntered(t *testing.T) {
 func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 	for name, c := range map[string]struct {
 		roles core.Roles
-		setup taskrows.Setup
+		setup today.Setup
 		want  string
 	}{
 		"founder": {
 			core.RoleCoordinator | core.RoleHost,
-			taskrows.Setup{NoPayer: true},
+			today.Setup{NoPayer: true},
 			"[enter_scheme_details import_rooms import_arrivals import_stays view_rent_cap invite_colleagues]",
 		},
-		"working alone":  {core.RoleCoordinator, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[make_backup invite_colleagues]"},
-		"registrar":      {core.RoleRegistrar, taskrows.Setup{}, "[use_shared_folder set_up_always_on invite_colleagues]"},
-		"lists imported": {core.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true}, "[book_first_beds]"},
-		"system in use":  {core.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[]"},
-		"lead":           {core.RoleLead, taskrows.Setup{Rooms: true}, "[import_arrivals]"},
-		"host":           {core.RoleHost | core.RoleVolunteer, taskrows.Setup{Rooms: true, OwnOffers: true}, "[list_room]"},
-		"imported host":  {core.RoleHost, taskrows.Setup{Rooms: true, RoomToClaim: true}, "[claim_room]"},
-		"volunteer":      {core.RoleVolunteer, taskrows.Setup{}, "[offer_help]"},
-		"skipped":        {core.RoleVolunteer, taskrows.Setup{Hidden: []string{today.HideSetting(today.StepOffer)}}, "[]"},
+		"working alone":  {core.RoleCoordinator, today.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[make_backup invite_colleagues]"},
+		"registrar":      {core.RoleRegistrar, today.Setup{}, "[use_shared_folder set_up_always_on invite_colleagues]"},
+		"lists imported": {core.RoleLead, today.Setup{Rooms: true, Arrivals: true}, "[book_first_beds]"},
+		"system in use":  {core.RoleLead, today.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[]"},
+		"lead":           {core.RoleLead, today.Setup{Rooms: true}, "[import_arrivals]"},
+		"host":           {core.RoleHost | core.RoleVolunteer, today.Setup{Rooms: true, OwnOffers: true}, "[list_room]"},
+		"imported host":  {core.RoleHost, today.Setup{Rooms: true, RoomToClaim: true}, "[claim_room]"},
+		"volunteer":      {core.RoleVolunteer, today.Setup{}, "[offer_help]"},
+		"skipped":        {core.RoleVolunteer, today.Setup{Hidden: []string{today.HideSetting(today.StepOffer)}}, "[]"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLead(t)
@@ -205,7 +204,7 @@ func TestArrivalsComeStraightAfterMissingBeds(t *testing.T) {
 	for i, name := range []string{"Ada", "Ben", "Cy", "Di", "Eve"} {
 		l.rows.Landings = append(l.rows.Landings, l.lands(name, at(0, 12+i)))
 	}
-	l.rows.Gaps = append(l.rows.Gaps, taskrows.Gap{Gap: command.Gap{Kind: core.GapPickup}, Landing: l.rows.Landings[4]})
+	l.rows.Gaps = append(l.rows.Gaps, today.Gap{Gap: command.Gap{Kind: core.GapPickup}, Landing: l.rows.Landings[4]})
 	a := l.agenda(today.Query{Summary: true, Arriving: true})
 	expect.Equal(t, titles(a.First)[1:3], []string{"Eve arrives today at 16:00", "Ada arrives today"})
 	expect.Equal(t, []int{a.Arriving, a.ArrivingShown, a.TotalTasks}, []int{5, 3, 5})
@@ -220,7 +219,7 @@ func (l *lead) Booking(core.ID) (*core.Room, *core.Booking) {
 func TestTheFullListSearchesEveryBookingForNews(t *testing.T) {
 	l := newLead(t)
 	for range 70 {
-		l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{HostOrg: "RXX", NewsAt: at(0, 8)})
+		l.rows.Bookings = append(l.rows.Bookings, today.Booking{HostOrg: "RXX", NewsAt: at(0, 8)})
 	}
 	l.agenda(today.Query{Every: true})
 	expect.Equal(t, l.lookups, 70)
@@ -229,7 +228,7 @@ func TestTheFullListSearchesEveryBookingForNews(t *testing.T) {
 
 func TestASharedTaskCountsEachRoom(t *testing.T) {
 	l := newLead(t)
-	l.rows.Listings = []taskrows.Listings{{Managed: make([]taskrows.Listing, taskrows.FewListings), ManagedCount: 85}}
+	l.rows.Listings = []today.Listings{{Managed: make([]today.Listing, today.FewListings), ManagedCount: 85}}
 	expect.Equal(t, l.agenda(today.Query{}).Separate, 85)
 }
 

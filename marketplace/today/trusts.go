@@ -5,13 +5,13 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // Trust is a coordinator's one line for the routine work of a trust's leads.
@@ -27,7 +27,7 @@ var routineKinds = []core.TaskKind{
 	command.TaskAnswerRequest, command.TaskConfirmBooking, command.TaskAnswerChange, command.TaskReleaseNights,
 	command.TaskMarkArrived, command.TaskMarkLeft, arrivals.TaskJourneySteps, taskTelephone, taskExpired,
 	command.TaskAnswerPairing, command.TaskFinishPairing, taskFindVolunteer, taskTwoVolunteers, taskSeeReplacement, taskHelpExpired,
-	command.TaskCompleteRoom, command.TaskReconfirm, command.TaskReprice, outing.Task, taskSendUpdate,
+	command.TaskCompleteRoom, command.TaskReconfirm, command.TaskReprice, waiting.Task, taskSendUpdate,
 }
 
 // leaveToLeads removes other leads' routine work from a coordinator's ranked tasks, and returns it by trust. Today's

@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/today"
 )
@@ -34,7 +33,7 @@ func TestWhatACoordinatorLeavesToLeads(t *testing.T) {
 	checkText(t, briefPage, func(h *home) {
 		asOverseer(h)
 		gap := command.Gap{Kind: core.GapBed, Nights: core.Range{From: friday + 7, To: friday + 30}}
-		h.Gaps = []taskrows.Gap{{Gap: gap, Landing: taskrows.Landing{Arrival: h.ada, At: at(-20, 9)}, Org: "RXX"}}
+		h.Gaps = []today.Gap{{Gap: gap, Landing: today.Landing{Arrival: h.ada, At: at(-20, 9)}, Org: "RXX"}}
 	}, homeCases{
 		{"no bed in a week", asIs, left},
 		{"no bed in 6 days", func(h *home) { h.Gaps[0].Nights.From-- }, kept},
@@ -50,7 +49,7 @@ func TestWhatACoordinatorLeavesToLeads(t *testing.T) {
 	})
 	checkText(t, briefPage, func(h *home) {
 		asOverseer(h)
-		h.Bookings = []taskrows.Booking{{ID: someID, Arrival: h.ada, HostOrg: "RXX", State: core.StateRequested, Dates: fortnight, Deadline: at(5, 9)}}
+		h.Bookings = []today.Booking{{ID: someID, Arrival: h.ada, HostOrg: "RXX", State: core.StateRequested, Dates: fortnight, Deadline: at(5, 9)}}
 	}, homeCases{
 		{"a request", asIs, left},
 		{"it expires today", func(h *home) { h.Bookings[0].Deadline = at(0, 17) }, kept},
@@ -65,14 +64,14 @@ func TestAnUnapprovedHostIsNeverRoutine(t *testing.T) {
 	asOverseer(h)
 	for cause, want := range map[command.GapCause]int{command.CauseUnapproved: 0, command.CauseChanged: 0, command.CauseLeaving: 1} {
 		gap := command.Gap{Kind: core.GapMisfit, Cause: cause, Nights: fortnight}
-		h.Gaps = []taskrows.Gap{{Gap: gap, Landing: taskrows.Landing{Arrival: h.ada, At: at(35, 9)}, Org: "RXX"}}
+		h.Gaps = []today.Gap{{Gap: gap, Landing: today.Landing{Arrival: h.ada, At: at(35, 9)}, Org: "RXX"}}
 		expect.Equal(t, today.AgendaOf(h, &h.Rows, today.Query{Brief: true, Trust: "RXX"}).TotalTasks, want)
 	}
 }
 
 func TestARequestToPhoneAboutHasOneLine(t *testing.T) {
 	checkText(t, briefPage, func(h *home) {
-		h.Bookings = []taskrows.Booking{{ID: someID, HostOrg: "RXX", State: core.StateRequested, Dates: fortnight, Deadline: at(5, 9)}}
+		h.Bookings = []today.Booking{{ID: someID, HostOrg: "RXX", State: core.StateRequested, Dates: fortnight, Deadline: at(5, 9)}}
 		h.CallSheet = []notice.Notice{{Agreement: &notice.Agreement{ID: someID}, Call: "They have no email."}}
 		h.CallSheet[0].Key.Kind = command.TaskAnswerRequest
 	}, homeCases{

@@ -3,11 +3,11 @@ package today
 import (
 	"cmp"
 
-	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/accesslog"
 )
 
 const (
@@ -19,7 +19,7 @@ const (
 
 func (r *reader) needsBackup() bool {
 	u := r.rows.Uncopied
-	return r.hasNoCopy() || !u.Since.IsZero() && backupplan.Overdue(max(u.Since, u.Connected), r.now)
+	return r.hasNoCopy() || !u.Since.IsZero() && computer.Overdue(max(u.Since, u.Connected), r.now)
 }
 
 // hasNoCopy reports whether losing this computer would lose a real scheme altogether.

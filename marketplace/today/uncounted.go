@@ -3,7 +3,7 @@ package today
 import (
 	"fmt"
 
-	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -25,7 +25,7 @@ func (r *reader) findUncountedNights() {
 	}
 }
 
-func waysToDecide(d movedin.Doubt) []command.Way {
+func waysToDecide(d probable.Doubt) []command.Way {
 	return []command.Way{{Label: "They stayed", Do: d.Yes, Open: true}, {Label: "They did not stay", Do: d.No}}
 }
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/undone"
 )
 
 const (
@@ -43,7 +43,7 @@ func (r *reader) findUndoneBookings() {
 }
 
 // lostGuest names the guest, whose record may have gone with the booking.
-func (r *reader) lostGuest(l undone.Loss, forGuest bool) string {
+func (r *reader) lostGuest(l bookings.Loss, forGuest bool) string {
 	if !l.Is.ID.IsZero() {
 		return r.BookingRow(l.Is.ID).Guest
 	}
@@ -54,7 +54,7 @@ func (r *reader) lostGuest(l undone.Loss, forGuest bool) string {
 }
 
 // describeLoss returns a title with a place for the guest's name, and what to do.
-func describeLoss(l undone.Loss, forGuest bool) (title, advice string) {
+func describeLoss(l bookings.Loss, forGuest bool) (title, advice string) {
 	title = "The booking for %s is no longer confirmed"
 	if l.Was.State == core.StateAccepted {
 		title = "The request for %s is no longer accepted"
@@ -89,7 +89,7 @@ func (r *reader) findHeldUpBookings() {
 	r.findChangesAhead()
 	for _, h := range c.HeldUp {
 		forHost, forGuest := r.sidesOf(h.Host, h.HostOrg, h.GuestOrg)
-		if !forHost && !forGuest || slices.ContainsFunc(c.Undone, func(l undone.Loss) bool { return l.Is.ID == h.ID }) {
+		if !forHost && !forGuest || slices.ContainsFunc(c.Undone, func(l bookings.Loss) bool { return l.Is.ID == h.ID }) {
 			continue
 		}
 		r.add(task{kind: taskBookingHeldUp, about: h.ID}, func() text {

@@ -3,12 +3,11 @@ package today
 import (
 	"cmp"
 
-	"settle.example/settle/internal/feature/catchup"
-	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/catchup"
+	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // Silence is not good news. This file finds the guests whom nobody has heard from, and the stays that are in doubt.
@@ -67,7 +66,7 @@ func (r *reader) whyMissing(j *arrivals.Journey) string {
 func UnheardHeadline(n int) string { return "Nobody has heard from " + plural.Of(n, "guest") }
 
 // doubtAbout returns why a guest may not have stayed as booked. It is empty if the reader knows of no reason.
-func (r *reader) doubtAbout(b *taskrows.Booking) string {
+func (r *reader) doubtAbout(b *Booking) string {
 	stay := r.stayOf(b)
 	switch {
 	case len(stay.Journeys) == 0, b.Dates.To <= r.rows.CallsFrom:
@@ -79,7 +78,7 @@ func (r *reader) doubtAbout(b *taskrows.Booking) string {
 }
 
 // stayOf has no journeys unless the reader leads the guests.
-func (r *reader) stayOf(b *taskrows.Booking) probable.Stay {
+func (r *reader) stayOf(b *Booking) probable.Stay {
 	stay := probable.Stay{News: r.stayNews(), Booking: b.ID, Room: b.Room, Host: cmp.Or(b.Host, b.Owner), Org: b.GuestOrg, Dates: b.Dates}
 	guests := []core.ID{b.Arrival}
 	if b.Shared {

@@ -4,12 +4,11 @@ import (
 	"fmt"
 	"testing"
 
-	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/catchup"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -95,7 +94,7 @@ func TestAGuestWhoHadNotMovedInMayBeMissing(t *testing.T) {
 		expect.NoError(t, err)
 		awaited := h.awaitCall(h.ada, 15)
 		j.Lands, j.Steps, j.Begun, j.Leads = awaited.Lands, awaited.Steps, true, true
-		h.Journeys = []taskrows.Journey{{Journey: &j, InCare: true}}
+		h.Journeys = []today.Journey{{Journey: &j, InCare: true}}
 		h.NotMovedIn, h.query.Urgent = map[core.NotMovedIn]core.Date{{Org: "RXX", Booking: someID}: said}, true
 		expect.Equal(t, len(h.agenda().Tasks) > 0, isUrgent, said)
 	}

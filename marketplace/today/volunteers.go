@@ -6,13 +6,12 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 const (
@@ -84,22 +83,22 @@ func (r *reader) findPairingTasks() {
 	}
 }
 
-func (r *reader) isAwayFor(p taskrows.Pairing) bool {
+func (r *reader) isAwayFor(p Pairing) bool {
 	lands, _ := volunteers.NewLanding(r.View(), p.ID)
 	return r.rows.Workload.AwayOn(cmp.Or(lands, p.At).Date())
 }
 
 // asksAgain reports whether next is an open request for the same one-off help as was, which the lead has called off.
-func (r *reader) asksAgain(was, next taskrows.Pairing) bool {
+func (r *reader) asksAgain(was, next Pairing) bool {
 	return !was.CalledOff.IsZero() && !was.AcceptedAgain && !was.At.IsZero() && next.Asked >= was.CalledOff &&
 		next.State == core.PairingAsked && next.Deadline >= r.now &&
 		next.Volunteer == was.Volunteer && next.Arrival == was.Arrival && next.Kind == was.Kind
 }
 
 // question words a request. The title is a format, as in findPairingTasks.
-func (r *reader) question(p taskrows.Pairing) (due core.Instant, title, detail string) {
+func (r *reader) question(p Pairing) (due core.Instant, title, detail string) {
 	due, detail = r.answerDue(p)
-	i := slices.IndexFunc(r.rows.Pairings, func(was taskrows.Pairing) bool { return r.asksAgain(was, p) })
+	i := slices.IndexFunc(r.rows.Pairings, func(was Pairing) bool { return r.asksAgain(was, p) })
 	if i < 0 {
 		return due, "Can %s %s?", detail
 	}
@@ -115,7 +114,7 @@ func (r *reader) question(p taskrows.Pairing) (due core.Instant, title, detail s
 	return due, title, sentences(change, detail, r.leadOfHelp(p.ID))
 }
 
-func (r *reader) answerDue(p taskrows.Pairing) (due core.Instant, detail string) {
+func (r *reader) answerDue(p Pairing) (due core.Instant, detail string) {
 	if due = p.Deadline; p.TurnHours > 0 {
 		due = min(due, match.TurnEnd(p.Asked, p.TurnHours, p.Kind.Latest(p.At)))
 	}
@@ -154,7 +153,7 @@ func (r *reader) findWorkloadTasks() {
 }
 
 // findBuddyTask asks a buddy each week whether they have been in touch, and after 12 weeks whether they will continue.
-func (r *reader) findBuddyTask(p taskrows.Pairing) {
+func (r *reader) findBuddyTask(p Pairing) {
 	j := r.Journey(p.Arrival)
 	if j == nil || j.Stopped || j.Contact.Buddy != r.me.Person {
 		return

@@ -7,15 +7,15 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 func TestWhatAVolunteerIsAsked(t *testing.T) {
-	var p *taskrows.Pairing
+	var p *today.Pairing
 	start := func(h *home) {
-		h.reader, h.Pairings = h.sam, []taskrows.Pairing{{
+		h.reader, h.Pairings = h.sam, []today.Pairing{{
 			ID: someID, Arrival: h.ada, Volunteer: h.sam.Person, Kind: core.OfferPickup, State: core.PairingAsked,
 			At: at(9, 14), Asked: morning, Deadline: at(5, 9), Noted: true,
 		}}
@@ -62,7 +62,7 @@ func TestWhatAVolunteerIsAsked(t *testing.T) {
 
 func TestABuddyIsAskedToKeepInTouch(t *testing.T) {
 	start := func(h *home) {
-		h.Pairings = []taskrows.Pairing{{Arrival: h.ada, Volunteer: h.sam.Person, Kind: core.OfferBuddy, State: core.PairingAccepted}}
+		h.Pairings = []today.Pairing{{Arrival: h.ada, Volunteer: h.sam.Person, Kind: core.OfferBuddy, State: core.PairingAccepted}}
 		h.reader, h.journey = h.sam, &arrivals.Journey{Contact: arrivals.Contact{Buddy: h.sam.Person, Since: friday - 8, Until: friday + 30}}
 	}
 	checkHome(t, start, homeCases{
@@ -82,16 +82,16 @@ func TestHelpThatCannotGoAheadAsAgreed(t *testing.T) {
 		{"over their limit", func(h *home) { h.BusyVolunteers = []match.Workload{busy} }, "Sam has agreed to support 2 people"},
 		{"a full car", func(h *home) { h.BusyVolunteers = []match.Workload{full} }, "more people than the offer allows"},
 		{"one's own silent offer", func(h *home) {
-			h.SilentOffers = []taskrows.SilentOffer{{Volunteer: h.ruth.Person, Heard: friday - 365}}
+			h.SilentOffers = []today.SilentOffer{{Volunteer: h.ruth.Person, Heard: friday - 365}}
 		}, "Is your “Something else” offer"},
 		{"a volunteer's silent offer", func(h *home) {
-			h.SilentOffers = []taskrows.SilentOffer{{Volunteer: h.maya.Person, Heard: friday - 365}}
+			h.SilentOffers = []today.SilentOffer{{Volunteer: h.maya.Person, Heard: friday - 365}}
 		}, "Ask Maya"},
-		{"before she lands", func(h *home) { h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RXX"}} }, "does not arrive until"},
+		{"before she lands", func(h *home) { h.OutdatedHelp = []today.OutdatedHelp{{Org: "RXX"}} }, "does not arrive until"},
 		{"she is not coming", func(h *home) {
-			h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RXX", Closed: true}}
+			h.OutdatedHelp = []today.OutdatedHelp{{Org: "RXX", Closed: true}}
 		}, "has been closed"},
-		{"at another trust", func(h *home) { h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RA2"}} }, nothing},
+		{"at another trust", func(h *home) { h.OutdatedHelp = []today.OutdatedHelp{{Org: "RA2"}} }, nothing},
 	})
 }
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 const (

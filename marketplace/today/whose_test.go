@@ -9,14 +9,13 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -59,12 +58,12 @@ func newColleagues(t *testing.T) colleagues {
 	return colleagues{w, all["host"].Person, all["guest's lead"].Person, all}
 }
 
-func (c colleagues) tasksOf(who string, rows taskrows.Rows) []command.Task {
+func (c colleagues) tasksOf(who string, rows today.Rows) []command.Task {
 	return today.AgendaOf(desk{view: c.all[who].View()}, &rows, today.Query{Every: true, Limit: 50}).Tasks
 }
 
 // whose lists everyone's tasks, as "who: kind".
-func (c colleagues) whose(rows taskrows.Rows) (all []string) {
+func (c colleagues) whose(rows today.Rows) (all []string) {
 	for who := range c.all {
 		for _, task := range c.tasksOf(who, rows) {
 			all = append(all, fmt.Sprint(who, ": ", task.Kind))
@@ -84,8 +83,8 @@ func tasksFor(kind core.TaskKind, people ...string) (all []string) {
 func TestWhoGetsABookingsTasks(t *testing.T) {
 	c := newColleagues(t)
 	now, bothSides := c.Instant(), []string{"guest's lead", "host"}
-	type row = taskrows.Booking
-	change := func(by core.Side) []taskrows.Change { return []taskrows.Change{{By: by, Deadline: now + 1}} }
+	type row = today.Booking
+	change := func(by core.Side) []today.Change { return []today.Change{{By: by, Deadline: now + 1}} }
 	for name, x := range map[string]struct {
 		state  core.BookingState
 		inDays int
@@ -113,24 +112,24 @@ func TestWhoGetsABookingsTasks(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := row{ID: core.ID{1}, Host: c.host, HostOrg: "RA2", GuestOrg: "RXX", State: x.state, Dates: c.Stay(x.inDays, 28), Deadline: now + 1}
 			x.edit(&b)
-			expect.Equal(t, c.whose(taskrows.Rows{Bookings: []row{b}}), x.want)
+			expect.Equal(t, c.whose(today.Rows{Bookings: []row{b}}), x.want)
 		})
 	}
 }
 
 func TestNobodyIsAskedWhetherADelayedGuestHasArrived(t *testing.T) {
 	c := newColleagues(t)
-	b := taskrows.Booking{ID: core.ID{1}, Host: c.host, HostOrg: "RA2", GuestOrg: "RXX", State: core.StateConfirmed, Dates: c.Stay(-1, 28)}
+	b := today.Booking{ID: core.ID{1}, Host: c.host, HostOrg: "RA2", GuestOrg: "RXX", State: core.StateConfirmed, Dates: c.Stay(-1, 28)}
 	delayed := coming.Plan{
 		ID: b.ID, Person: c.host, Room: core.ID{2}, State: coming.Confirmed, Dates: b.Dates, Guests: []coming.Guest{{Lands: core.LandingOn(c.Today() + 3)}},
 	}
-	rows := taskrows.Rows{Bookings: []taskrows.Booking{b}, Plans: []coming.Plan{delayed}}
+	rows := today.Rows{Bookings: []today.Booking{b}, Plans: []coming.Plan{delayed}}
 	expect.Equal(t, today.AgendaOf(desk{view: c.all["host"].View()}, &rows, today.Query{Kind: command.TaskMarkArrived}).TotalTasks, 0)
 }
 
 func TestARegistrarHearsOfAStuckBookingButNotWhoseItIs(t *testing.T) {
 	c := newColleagues(t)
-	rows := taskrows.Rows{Bookings: []taskrows.Booking{{
+	rows := today.Rows{Bookings: []today.Booking{{
 		ID: core.ID{1}, Host: c.host, HostOrg: "RA2", GuestOrg: "RXX", State: core.StateRequested, Dates: c.Stay(40, 28), PendingAt: c.Instant(),
 	}}}
 	expect.Len(t, c.whose(rows), 0)
@@ -152,7 +151,7 @@ func TestWhoIsToldOfAMessage(t *testing.T) {
 		"from the host":      {command.UnreadMessage{Author: c.host, Host: c.host, Org: "RXX"}, tasksFor("read_message", "guest's lead")},
 		"which she has read": {command.UnreadMessage{Author: c.host, Host: c.host, Org: "RXX", ReadBy: []core.ID{c.guestsLead}}, nil},
 	} {
-		expect.Equal(t, c.whose(taskrows.Rows{Messages: []command.UnreadMessage{x.message, x.message}}), x.want, name)
+		expect.Equal(t, c.whose(today.Rows{Messages: []command.UnreadMessage{x.message, x.message}}), x.want, name)
 	}
 }
 
@@ -160,7 +159,7 @@ func TestADriversTasks(t *testing.T) {
 	c := newColleagues(t)
 	const day = 24 * 3600
 	now := c.Instant()
-	type row = taskrows.Pairing
+	type row = today.Pairing
 	for name, x := range map[string]struct {
 		pickup row
 		away   []core.Range
@@ -176,7 +175,7 @@ func TestADriversTasks(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			x.pickup.ID, x.pickup.Volunteer, x.pickup.Kind = core.ID{1}, c.host, core.OfferPickup
-			rows := taskrows.Rows{Pairings: []row{x.pickup}}
+			rows := today.Rows{Pairings: []row{x.pickup}}
 			rows.Workload.Away = x.away
 			var kinds []string
 			for _, task := range c.tasksOf("host", rows) {
@@ -195,7 +194,7 @@ func TestOnlyACallThatIsNeededIsATask(t *testing.T) {
 	emailed := unreachable
 	emailed.ID, emailed.Node.Active, emailed.Contact.EmailIn.Seq = core.ID{2}, true, 1
 	c.all["host"].Do(amend.SetContact{Phone: new("07700 900321")})
-	rows := taskrows.Rows{CallSheet: notice.CallSheet(notice.Of([]notice.Agreement{unreachable, emailed}, c.Instant()))}
+	rows := today.Rows{CallSheet: notice.CallSheet(notice.Of([]notice.Agreement{unreachable, emailed}, c.Instant()))}
 	for who, seesNumber := range map[string]bool{"host's lead": true, "guest's lead": false} {
 		tasks := c.tasksOf(who, rows)
 		expect.Len(t, tasks, 1)
@@ -208,7 +207,7 @@ func TestRegistrarsAreToldWhenEmailsStop(t *testing.T) {
 	c := newColleagues(t)
 	node := c.all["host's lead"].Second()
 	c.Founder.Do(members.NameNode{Device: node.ID})
-	expect.Len(t, c.whose(taskrows.Rows{}), 0)
+	expect.Len(t, c.whose(today.Rows{}), 0)
 	c.Founder.Do(members.RevokeDevice{Device: node.ID, Reason: core.ReasonLost})
-	expect.Equal(t, c.whose(taskrows.Rows{}), tasksFor("name_node", "registrar"))
+	expect.Equal(t, c.whose(today.Rows{}), tasksFor("name_node", "registrar"))
 }

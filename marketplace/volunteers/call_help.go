@@ -4,10 +4,10 @@ import (
 	"regexp"
 	"slices"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/written"
 )
 
 // A call for help asks volunteers in turn with the entries of a call for a bed. Its List holds offers, and its With the

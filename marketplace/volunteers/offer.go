@@ -5,9 +5,9 @@ import (
 	"reflect"
 	"strings"
 
-	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
 )
 
@@ -64,7 +64,7 @@ type OfferRow struct {
 // HideContacts does as [Words] does, except for those who may change the offer. It may be their only note of a number.
 func (r *OfferRow) HideContacts() {
 	if !r.Mine {
-		r.Title, r.Note = reach.Hide(r.Title), reach.Hide(r.Note)
+		r.Title, r.Note = guests.Hide(r.Title), guests.Hide(r.Note)
 	}
 }
 
@@ -215,7 +215,7 @@ func offerText(kind core.OfferKind, title, note string) (map[core.Field]string, 
 		return nil, err
 	}
 	for field, typed := range text {
-		text[field] = reach.Hide(typed)
+		text[field] = guests.Hide(typed)
 	}
 	if text[core.FieldTitle] == "" {
 		text[core.FieldTitle] = kind.Label()

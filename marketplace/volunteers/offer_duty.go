@@ -1,9 +1,9 @@
 package volunteers
 
 import (
-	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -12,7 +12,7 @@ func Words(o *core.Offer, text func(core.Ref) (map[core.Field]string, error)) (m
 	saved, err := core.GatherFields(o.Text, o.Merged.Value().Apart, text)
 	words := make(map[core.Field]string, len(saved))
 	for field, typed := range saved {
-		words[field] = reach.Hide(typed)
+		words[field] = guests.Hide(typed)
 	}
 	return words, err
 }

@@ -1,9 +1,9 @@
 package volunteers
 
 import (
-	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // PairingFilter restricts a list of pairings.
@@ -97,7 +97,7 @@ func (p *PairingRow) Details() (all []string) {
 			add("travelling with family, needs at least ", core.Count(p.Party, "seat"))
 		}
 	}
-	for _, l := range reach.Colleague.Lines(p.Phone, p.Email, p.ContactBy) {
+	for _, l := range guests.Colleague.Lines(p.Phone, p.Email, p.ContactBy) {
 		all = append(all, l.String())
 	}
 	add("note: ", p.Note)

@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/internal/helpfit"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -132,8 +131,8 @@ func (c AskVolunteer) fits(v command.View, o *core.Offer, a *core.Arrival) error
 	if err != nil {
 		return err
 	}
-	found := h.Check(helpfit.Refuse)
-	unavailable := found & (helpfit.Clearance | helpfit.Left | helpfit.NotOffered)
+	found := h.Check(Refuse)
+	unavailable := found & (Clearance | Left | NotOffered)
 	return cmp.Or(h.refusal(unavailable.First(), c.At), c.checkRequest(v, h.Offer, a), h.refusal(found.First(), c.At))
 }
 

@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/written"
 )
 
 func note(o *core.Offer, p *core.Pairing, event uint8) core.Draft {

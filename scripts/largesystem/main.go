@@ -13,7 +13,7 @@ import (
 	"strconv"
 	"time"
 
-	"settle.example/settle/internal/test/storetest/largesystem"
+	"settle.example/settle/bench/largesystem"
 )
 
 func main() {

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"runtime"
 
-	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -173,7 +173,7 @@ func writeFile(dir, name string, data []byte) (err error) {
 	if err = Belong(f.Name()); err != nil {
 		return err
 	}
-	if err = rename.Retry(f.Name(), filepath.Join(dir, name)); err != nil {
+	if err = disk.Retry(f.Name(), filepath.Join(dir, name)); err != nil {
 		return err
 	}
 	return syncDir(dir)

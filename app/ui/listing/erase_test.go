@@ -4,12 +4,12 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/internal/test/storetest"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // erasing is the dialog that one of a room's buttons has opened.

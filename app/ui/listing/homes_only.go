@@ -5,7 +5,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/rentcap"
 )
 
 // NotCapped explains why a room has no rent cap.
@@ -18,8 +18,8 @@ func NotCappedNote() (string, look.Tone) { return "Not capped", look.Warning }
 func HomesOnlyButton(desk ui.Desk, done func()) *xwidget.Button {
 	const action = "Cap homes only"
 	return xwidget.NewButton(xwidget.Secondary, action, func() {
-		desk.Ask(ui.Question{Title: "Cap only the rooms in people’s homes?", Body: rents.HomesOnlyNote, Verb: action}, func() {
-			desk.Act(rents.CapHomesOnly{}, "University and trust rooms are no longer capped.", func(command.Receipt) { done() })
+		desk.Ask(ui.Question{Title: "Cap only the rooms in people’s homes?", Body: rentcap.HomesOnlyNote, Verb: action}, func() {
+			desk.Act(rentcap.CapHomesOnly{}, "University and trust rooms are no longer capped.", func(command.Receipt) { done() })
 		})
 	})
 }

@@ -4,14 +4,13 @@ import (
 	"context"
 	"io"
 
-	"settle.example/settle/app/internal/deskwork"
-	"settle.example/settle/app/internal/statement"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
 )
@@ -57,14 +56,14 @@ func HostOptions(hosts []Host, org string) (options []xwidget.Option) {
 }
 
 // SaveTaxStatement asks where to save a host's statement of income, and writes it. A zero host is the user.
-func SaveTaxStatement(desk ui.Desk, source statement.Source, host core.ID) {
+func SaveTaxStatement(desk ui.Desk, source payment.StatementSource, host core.ID) {
 	me, now, export := desk.Me(), desk.Now(), accesslog.About(accesslog.Income, host, desk.Me().Person)
-	file := deskwork.File{
+	file := ui.File{
 		Title: "Save the income statement", Name: "income-statement-" + core.DateOf(now).String() + ".pdf",
 		What: "The statement", Advice: "Keep it private.",
 	}
 	file.Save(desk, func(ctx context.Context, path string) error {
-		income, err := statement.Read(ctx, source, host, me, now)
+		income, err := payment.StatementRead(ctx, source, host, me, now)
 		if err != nil {
 			return err
 		}

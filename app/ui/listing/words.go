@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -35,7 +34,7 @@ func PriceNote(week, average core.Pence) (string, look.Tone) {
 func Whereabouts(h *bookings.RoomHit) string {
 	where := h.Outcode
 	if h.DistanceKM >= 0 && h.Trip.By == "" {
-		where = commute.Origin{Outcode: h.Outcode, Lat: h.Cell.Lat, Lon: h.Cell.Lon}.Away(h.DistanceKM)
+		where = rooms.CommuteOrigin{Outcode: h.Outcode, Lat: h.Cell.Lat, Lon: h.Cell.Lon}.Away(h.DistanceKM)
 	}
 	if h.Trip.To == "" {
 		return where

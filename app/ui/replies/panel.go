@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/notice/reply"
 )
 
 // Panel is part of a page, which passes on what is pasted or dropped, and tells it to reload. It is hidden until used.

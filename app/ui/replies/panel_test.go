@@ -8,14 +8,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui/replies"
+	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/notice/reply"
 	"settle.example/settle/marketplace/sqlite"
 )
 

@@ -5,14 +5,14 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/colleagueform"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/match"
-	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/notice/reply"
+	"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // supportButton takes a request from the support page to its next step.
@@ -32,7 +32,7 @@ func (p *Panel) supportButton(it *reply.Item) fyne.CanvasObject {
 
 func (p *Panel) addColleague(it reply.Item) {
 	request := *it.Support
-	form := colleagueform.Form{Record: request.Details, Body: it.Summary}
+	form := forms.Form{Record: request.Details, Body: it.Summary}
 	if words := it.Excerpt(); words != "" {
 		form.Body += " They wrote: “" + words + "”"
 	}

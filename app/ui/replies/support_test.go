@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 const supportRequest = "From: Remi Cole <remi@example.org>\nSubject: I would like a mentor (support page)\n\nMy job and where I work: Ward 5"

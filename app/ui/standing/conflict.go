@@ -8,12 +8,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/fittags"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -135,9 +133,9 @@ func (c Conflict) room(desk ui.Desk, h bookings.RoomHit, best bool) fyne.CanvasO
 	words := xwidget.VBox(2, xwidget.Flow(look.Space8, title...),
 		xwidget.NewText(xwidget.Muted, h.Trip.Label()+" · "+h.Outcode),
 		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+core.Rent(h.Week, left.Nights()).String()+" in total. "+c.costs(h)))
-	fittags.AddTo(words, h.Findings)
+	AddTo(words, h.Findings)
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
-	if c.Guest(desk.Me()) && !h.Findings.Has(fit.Traceable) { // the room's own page explains that risk first
+	if c.Guest(desk.Me()) && !h.Findings.Has(rooms.Traceable) { // the room's own page explains that risk first
 		ask := ui.CompactButton(xwidget.Secondary, "Request room", func() { c.Ask(desk, h) })
 		parts = append(parts, ask)
 	}

@@ -5,17 +5,17 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/smallscheme"
-	"settle.example/settle/internal/test/storetest"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // clash is 2 requests for one room, from 9 February. The host has accepted Ngozi's while offline.

@@ -3,7 +3,7 @@ package standing
 import (
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/launch"
+	"settle.example/settle/app/desktop/launch"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"

@@ -6,8 +6,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // Request is how far a request to a host or volunteer has got, as a lead sees it. It is a [State].

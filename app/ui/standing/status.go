@@ -2,9 +2,9 @@ package standing
 
 import (
 	"settle.example/settle/app/look"
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
 )
 
 // State is the state of a booking, a room, an offer, a pairing or a [Request]. An arrival shows those of its bed and its
@@ -71,11 +71,11 @@ var statuses = map[State]status{
 	core.PairingNotDone:   {"Did not happen", look.Danger},
 	core.PairingEnded:     {"Ended", look.Neutral},
 
-	rentpaid.NotSent: {"Not sent", look.Warning},
-	rentpaid.Sent:    {"With finance", look.Info},
-	rentpaid.Changed: {"Changed", look.Warning},
-	rentpaid.NoPayer: {"No payer", look.Warning},
-	rentpaid.Paid:    {"Paid", look.Success},
+	payment.NotSent: {"Not sent", look.Warning},
+	payment.Sent:    {"With finance", look.Info},
+	payment.Changed: {"Changed", look.Warning},
+	payment.NoPayer: {"No payer", look.Warning},
+	payment.Paid:    {"Paid", look.Success},
 
 	RequestNeedsRoom:      {"Needs a room", look.Danger},
 	RequestNeedsVolunteer: {"Needs a volunteer", look.Danger},

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
 )
 
 // statesOf returns each value of a type that has a label of its own. Unknown values all have the same label.
@@ -33,7 +33,7 @@ func TestEveryStateHasARow(t *testing.T) {
 	for _, states := range [][]State{
 		statesOf[core.BookingState](), statesOf[core.RoomState](), statesOf[core.OfferState](),
 		statesOf[core.PairingState](), requests,
-		{rentpaid.NotSent, rentpaid.Sent, rentpaid.Changed, rentpaid.NoPayer, rentpaid.Paid},
+		{payment.NotSent, payment.Sent, payment.Changed, payment.NoPayer, payment.Paid},
 	} {
 		for _, s := range states {
 			if rows++; statuses[s].word == "" {

@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/query"
 )
@@ -22,7 +21,7 @@ func Candidates(ref *assets.Reference, members []query.MemberRow, role core.Team
 		case p.Org == org:
 			own = append(own, o)
 		default:
-			o.Note = orgname.Short(ref.OrganisationName(p.Org))
+			o.Note = assets.Short(ref.OrganisationName(p.Org))
 			others = append(others, o)
 		}
 	}

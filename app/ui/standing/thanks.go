@@ -3,18 +3,17 @@ package standing
 import (
 	"context"
 
-	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/thanks"
+	"settle.example/settle/marketplace/notice/thanks"
 )
 
 // Thank returns the action of a button that drafts an email of thanks and shows it.
 func Thank(desk ui.Desk, draft func(context.Context) (thanks.Email, error)) func() {
 	var latest ui.Latest
 	return func() {
-		deskwork.Load(desk, &latest, draft, func(e thanks.Email) {
+		ui.DeskworkLoad(desk, &latest, draft, func(e thanks.Email) {
 			content := xwidget.VBox(look.Space16)
 			for _, warning := range e.Warnings {
 				content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))

@@ -2,7 +2,7 @@ package standing
 
 import (
 	"settle.example/settle/app/look"
-	"settle.example/settle/marketplace/travel"
+	"settle.example/settle/marketplace/arrivals/travel"
 )
 
 // InNeed is the period of Gaps that lists only the people who need something now.

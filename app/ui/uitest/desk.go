@@ -15,10 +15,10 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/accesslog"
 )
 
 var _ ui.Desk = (*Desk)(nil)

@@ -4,21 +4,21 @@ import (
 	"context"
 	"errors"
 
-	"settle.example/settle/app/internal/folderform"
+	"settle.example/settle/app/ui/forms"
 )
 
 // NoFolder adds what the window adds to a store, for a computer that has no shared folder.
 type NoFolder struct{}
 
-// SharedFolder implements [folderform.Source].
-func (NoFolder) SharedFolder(context.Context) (folderform.State, error) {
-	return folderform.State{}, nil
+// SharedFolder implements [forms.FolderformSource].
+func (NoFolder) SharedFolder(context.Context) (forms.State, error) {
+	return forms.State{}, nil
 }
 
-// UseFolder implements [folderform.Source].
+// UseFolder implements [forms.FolderformSource].
 func (NoFolder) UseFolder(context.Context, string, bool) (string, error) {
 	return "", errors.ErrUnsupported
 }
 
-// StopFolder implements [folderform.Source].
+// StopFolder implements [forms.FolderformSource].
 func (NoFolder) StopFolder(context.Context) error { return nil }

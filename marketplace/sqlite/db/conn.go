@@ -10,7 +10,7 @@ import (
 
 	"github.com/mattn/go-sqlite3"
 
-	"settle.example/settle/marketplace/written"
+	"settle.example/settle/internal/written"
 )
 
 // Scanner copies the columns of the present row into dest: pointers to integers, bool, string, []byte or byte arrays,

@@ -1,6 +1,0 @@
-//go:build !windows
-
-package cliptable
-
-// addHTML does nothing, because here the toolkit owns the clipboard and only offers text.
-func addHTML(string) {}

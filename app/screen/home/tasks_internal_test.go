@@ -1,0 +1,63 @@
+package home
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/sqlite/storetest"
+	"settle.example/settle/marketplace/today"
+)
+
+// rowsFor returns a screen that only words the tasks that it is given.
+func rowsFor(s *smallscheme.Scheme, on *storetest.Computer) (*screen, *uitest.Desk) {
+	s.T.Helper()
+	desk := s.Desk(on)
+	return &screen{desk: desk}, desk
+}
+
+func TestOnlyALeadsTaskIsShortAndHasOneButton(t *testing.T) {
+	s := smallscheme.New(t)
+	task := command.Task{Kind: command.TaskPlaceArrival, Title: "A long title", Detail: "Long words", Short: command.Short{Title: "Brief", Detail: "Few"}}
+	task.MendedBy([]command.Way{{Label: "First way"}, {Label: "Second way"}})
+	for on, want := range map[*storetest.Computer]string{
+		s.Founder: "Brief Few First way More",
+		s.Join("Hana Host", "RA2", core.RoleHost): "A long title Long words First way Second way",
+	} {
+		rows, desk := rowsFor(s, on)
+		desk.Window().SetContent(rows.task(task))
+		desk.Window().Resize(fyne.NewSize(1280, 800))
+		expect.Contains(t, uitest.Painted(desk.Page()), want)
+		uitest.Wants(t, desk.Page(), "Second way")
+	}
+}
+
+func TestEveryKindHasAButtonThatLeadsSomewhere(t *testing.T) {
+	s := smallscheme.New(t)
+	rows, desk := rowsFor(s, s.Founder)
+	for _, kind := range today.Kinds() {
+		if _, inDialog := plannedKinds[kind]; inDialog {
+			continue
+		}
+		desk.Routes = nil
+		uitest.Button(rows.task(command.Task{Kind: kind, Title: "A task"}), today.KindOf(kind).Button).Tapped(nil)
+		expect.NotEqual(t, desk.Routes[0].Page, "", kind)
+	}
+	for _, step := range today.FirstSteps() {
+		expect.NotEqual(t, today.KindOf(step).Button, "", step)
+		expect.NotEqual(t, stepRoutes[step].Page, "", step)
+	}
+}
+
+func TestSafetyTasksOpenTheirTabs(t *testing.T) {
+	for kind, want := range map[core.TaskKind]string{
+		"renew_approval": "people?show=expiring&view=approvals", "approve": "people?show=waiting&view=approvals", "review_stop": "people?view=stops",
+	} {
+		expect.Equal(t, taskRoute(command.Task{Kind: kind, About: core.ID{7}}).String(), want)
+	}
+}

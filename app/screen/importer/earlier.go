@@ -1,0 +1,56 @@
+package importer
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace/imports/intake"
+)
+
+// loadEarlier finds the imports of this kind that can be undone.
+func (s *screen) loadEarlier() {
+	read := func(ctx context.Context) ([]intake.Last, error) { return intake.Imports(ctx, s.store) }
+	ui.Load(s.desk.Work(), &s.latest, read, func(all []intake.Last, _ error) {
+		s.earlier = slices.DeleteFunc(all, func(l intake.Last) bool { return l.What != s.kind.Record })
+		if len(s.earlier) > 0 && s.b.table == nil && !s.importing {
+			s.choose()
+		}
+	})
+}
+
+func (s *screen) earlierCard() fyne.CanvasObject {
+	rows := xwidget.VBox(look.Space8)
+	for _, l := range s.earlier {
+		text := filepath.Base(l.File) + ", " + xwidget.CountOf(l.Rows, "row", "rows")
+		if len(l.Retry) > 0 {
+			text += " (partly undone)"
+		}
+		withdraw := xwidget.NewButton(xwidget.Quiet, "Withdraw requests", func() { s.withdraw(l) })
+		withdraw.Hidden = l.What != intake.Arrivals.Record
+		rows.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Body, text)), withdraw,
+			xwidget.NewButton(xwidget.Secondary, "Undo import", func() { s.undo(l) })))
+	}
+	return xwidget.NewTitledCard("Recent imports on this computer, newest first", rows)
+}
+
+func (s *screen) withdraw(l intake.Last) {
+	s.desk.Ask(ui.Question{
+		Title: "Withdraw the requests for this list?", Verb: "Withdraw requests", Keep: "Keep requests", Destructive: true,
+		Body: "Settle will stop searching for beds and volunteers for the people added from " + filepath.Base(l.File) +
+			". It will withdraw their unanswered requests, except any shared with someone from another list.",
+	}, func() {
+		var stopped int
+		ui.Long(s.desk, "Withdrawing the requests", func(ctx context.Context, _ func(int, int)) (err error) {
+			stopped, err = l.StopSearches(ctx, s.store)
+			return err
+		}, func() {
+			s.desk.Toast("Settle has stopped "+xwidget.CountOf(stopped, "search or request", "searches and requests")+".", nil)
+		})
+	})
+}

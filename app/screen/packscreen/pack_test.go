@@ -1,0 +1,75 @@
+package packscreen_test
+
+import (
+	"path/filepath"
+	"testing"
+
+	"settle.example/settle/app/screen/packscreen"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/pack"
+)
+
+func TestOnePressWritesThePageAndTheCalendar(t *testing.T) {
+	s := smallscheme.New(t)
+	kofi := arrive(s, "RA2", kofiAnsah)
+	s.Do(s.Founder, command.SetWords{Org: "RA2", Topic: "welcome", Language: "ta", Text: "வணக்கம்"})
+	s.Do(s.Founder, readPack(s, kofi).MarkSent())
+	s.ChangeGuest(kofi, landLater)
+	d := s.Desk(s.Founder)
+	d.Prefs[pack.SettingPhone], d.Pick = "+44 7700 900555", t.TempDir()
+	d.Put(packscreen.New(d, s.Founder.Store, ui.ToID(ui.PagePack, kofi)))
+	uitest.Wants(t, d.Page(), "Plans have changed since this pack was sent", "Save pack", "+44 7700 900555")
+	uitest.Lacks(t, uitest.Unfold(d.Page()), "clocks go")
+
+	language := uitest.All[*xwidget.Select](d.Page())[0]
+	language.SetValue("ta")
+	language.OnChanged(xwidget.Option{})
+	uitest.Press(t, d, "Save pack")
+	uitest.Wants(t, d.Page(), "a PDF cannot show Tamil", "Maya Okafor: +44 7700 900555")
+	name := filepath.Join(d.Pick, "arrival-pack-2027-01-20-kofi-ansah-"+kofi.String()[:6])
+	expect.Contains(t, contentOf(t, name+".html"), "வணக்கம்")
+	expect.Contains(t, contentOf(t, name+".ics"), "DTSTART:20270120T130000Z")
+	expect.Len(t, d.Done, 0, "saving ticks nothing")
+	uitest.Press(t, d, "Mark as sent")
+	wantSent(s, kofi)
+}
+
+func openWords(s *smallscheme.Scheme, language string) *uitest.Desk {
+	d := s.Desk(s.Founder)
+	d.Put(packscreen.NewWords(d, s.Founder.Store, ui.To(ui.PageWords).Set("org", "system").Set("language", language)))
+	return d
+}
+
+func TestACoordinatorWritesForTheWholeSystem(t *testing.T) {
+	s := smallscheme.New(t)
+	d := openWords(s, "fr")
+	uitest.Press(t, d, "Edit")
+	uitest.All[*xwidget.TextField](d.LastDialog().Content)[0].SetText("Bienvenue")
+	uitest.Answer(t, d, "Save text")
+	words, err := s.Founder.Words(t.Context(), "RTP")
+	expect.NoError(t, err)
+	expect.Equal(t, words.Current("", "welcome", "fr").Text, "Bienvenue")
+}
+
+func TestPackTextHasTheSafetyContactsAndMarksOneWithoutANumber(t *testing.T) {
+	s := smallscheme.New(t)
+	s.Do(s.Founder, command.SetWords{Topic: "out_of_hours", Text: "Ask for bleep 1234."})
+	uitest.Wants(t, openWords(s, command.English).Page(), "Out-of-hours number", "No phone number", "Packs will not use this text", "Safeguarding contact")
+}
+
+func TestOnePackIsADraftWithItsFilesAttached(t *testing.T) {
+	s := smallscheme.New(t)
+	anjali := arrive(s, "RA2", anjaliMenon)
+	d := openPack(s, s.Founder, anjali)
+	uitest.Press(t, d, "Email pack")
+	draft := contentOf(t, d.Drafts("arrival-pack-2027-01-20-anjali-menon-" + anjali.String()[:6] + ".eml")[0])
+	for _, want := range []string{"anjali@example.org", ".pdf", ".html", ".ics"} {
+		expect.Contains(t, draft, want)
+	}
+	uitest.Lacks(t, d.Page(), "Write email")
+}

@@ -1,0 +1,45 @@
+package people
+
+import (
+	"path/filepath"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/forms"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace/computer"
+)
+
+// adviseOnFolder adds to an invitation's dialog. It offers a shared folder, or says to give the person access to it.
+func (s *screen) adviseOnFolder(content *fyne.Container, name string) {
+	advice := xwidget.VBox(look.Space8)
+	content.Add(advice)
+	var load func()
+	load = func() {
+		ui.Load(s.desk.Work(), new(ui.Latest), s.data.SharedFolder, func(now forms.State, _ error) {
+			advice.Objects = []fyne.CanvasObject{
+				xwidget.NewText(xwidget.Body, "Laptops at different trusts usually cannot connect to each other. "+
+					"To share changes automatically, choose a shared folder before you save the invitation."),
+				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, forms.FolderformLabel, func() { forms.FolderformOpen(s.desk, s.data, load) })),
+			}
+			if now.Path != "" {
+				advice.Objects = []fyne.CanvasObject{xwidget.NewText(xwidget.Strong, "Give "+name+" permission to edit the shared "+
+					"folder “"+filepath.Base(now.Path)+"”. Settle will ask them to choose it.")}
+			}
+			content.Refresh()
+		})
+	}
+	load()
+}
+
+func (s *screen) usesFolder() bool { return s.desk.Sharing().Route == computer.Folder }
+
+// withFolderAccess adds a reminder to the text about a removal.
+func (s *screen) withFolderAccess(text string) string {
+	if s.usesFolder() {
+		return text + " " + computer.RemoveFolderAccess
+	}
+	return text
+}

@@ -1,0 +1,20 @@
+package room_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/ui/bookcall"
+	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/test/expect"
+)
+
+func TestAHostWithNoComputerOrEmailMustBePhoned(t *testing.T) {
+	s := smallscheme.New(t)
+	w := open(s, s.Founder, searched(s.Room(s.Member("Ruth Adams"))).SetID("arrival", s.Guest("Ngozi", 27)))
+	w.press(t, "Book this room")
+	uitest.Button(w.LastDialog().Content, bookcall.NoAnswer).Tapped(nil)
+	expect.Len(t, w.Failed, 0)
+	uitest.Wants(t, w.Page(), "The host has until 8 January 2027, 12:00 to answer. No email address is recorded for them. Phone the host and record their answer")
+	uitest.Lacks(t, w.Page(), "Email the host")
+}

@@ -1,2 +1,0 @@
-// Package arrivals is the recruitment lead's cohort as a grid: who comes when, and what they still need.
-package arrivals

@@ -1,0 +1,250 @@
+package bookcall_test
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui/bookcall"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/probable"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+)
+
+const rentStarts = "Rent starts on the night your guest comes"
+
+// bookedOffice has a stay from 11 March to 8 April, for which the host has been told that the trust pays £360.
+func bookedOffice(t *testing.T) *office {
+	o := newOffice(t)
+	o.Do(o.helen, payment.SetDefault{Org: "RA2", From: core.DateOf(o.Now), Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 28}})
+	o.open()
+	o.wants(payment.NightsStayed)
+	o.press(bookcall.SaidYes)
+	o.press(bookcall.Told)
+	return o
+}
+
+func (o *office) delay(days int) {
+	guest, err := o.helen.ArrivalDetail(o.T.Context(), o.stay.Arrival)
+	expect.NoError(o.T, err)
+	seen := guest.Seen()
+	seen.Facts.At += core.Instant(days * 24 * 3600)
+	o.Do(o.helen, arrivals.ChangeArrival{Arrival: o.stay.Arrival, Facts: seen.Facts, Personal: &seen.Personal})
+}
+
+func (o *office) openDates() (opened bool) {
+	opened, o.desk.Time = true, o.Now
+	bookcall.Dates(o.helen.Store)(o.desk, o.booking, func() { opened = false })
+	return opened
+}
+
+func (o *office) choose(position int) {
+	for range position {
+		uitest.All[*xwidget.RadioGroup](o.dialog().Content)[0].TypedKey(&fyne.KeyEvent{Name: fyne.KeyDown})
+	}
+}
+
+func (o *office) detail(booking core.ID) *bookings.BookingDetail {
+	d, err := o.helen.BookingDetail(o.T.Context(), booking)
+	expect.NoError(o.T, err)
+	return &d
+}
+
+// exported returns the nights that March's export would pay for, and any doubt about them.
+func (o *office) exported() (nights int, doubt string) {
+	o.Now = core.NewDate(2027, 4, 2).Time()
+	month, err := payment.ReadMonth(o.T.Context(), o.helen, "RA2", core.NewDate(2027, 3, 1), core.DateOf(o.Now))
+	expect.NoError(o.T, err)
+	known, err := o.helen.KnownStays(o.T.Context(), []core.ID{o.booking})
+	expect.NoError(o.T, err)
+	_, doubt = probable.Begun(known[o.booking], o.detail(o.booking))
+	return int(month.Days.To - month.Additions[0].FirstNight), doubt
+}
+
+func TestALateFlightIsOneCallAndTheExportPaysWhatWasSaid(t *testing.T) {
+	for position, want := range []struct {
+		said          string
+		nights, inAll int
+	}{{"£360 for 28 nights from 18 March", 14, 28}, {"£270 for 21 nights from 18 March", 14, 21}, {"£360 for 28 nights from 11 March", 21, 28}} {
+		o := bookedOffice(t)
+		o.delay(7)
+		expect.Equal(t, o.callAbout(o.booking).NeedsNewDates(), true)
+		o.openDates()
+		o.choose(position)
+		o.wants("Phone Margaret Okafor", "Thursday 18 March", want.said)
+		o.press("They said yes")
+		expect.Equal(t, o.callAbout(o.booking) == nil, true, want)
+		expect.Equal(t, o.openDates(), false, want)
+		expect.Equal(t, o.detail(o.booking).Dates.Nights(), want.inAll)
+		nights, doubt := o.exported()
+		expect.Equal(t, nights, want.nights)
+		expect.Equal(t, doubt, "")
+	}
+}
+
+func TestWithoutTheCallAHostHearsTheLandingButNoTotal(t *testing.T) {
+	o := bookedOffice(t)
+	o.delay(7)
+	o.openDates()
+	o.press(bookcall.NoAnswer)
+	n, now := o.callAbout(o.booking), core.InstantOf(o.Now)
+	expect.Equal(t, n.Tries.Count, 1)
+	for _, words := range []string{n.Draft(now).Body, n.Summary() + n.ToPassOn(), uitest.Said(bookcall.Script(n.Script(now)))} {
+		expect.Contains(t, words, rentStarts)
+		expect.Contains(t, words, "18 March")
+		expect.Lacks(t, words, "£")
+		expect.Lacks(t, words, "11 March")
+	}
+	nights, _ := o.exported()
+	expect.Equal(t, nights, 14)
+}
+
+func TestANoChangesNothingAndOffersWhatIsLeft(t *testing.T) {
+	o := bookedOffice(t)
+	o.delay(7)
+	o.openDates()
+	for _, refused := range []string{"Move the whole stay", "Start later", "Keep these dates"} {
+		o.wants(refused)
+		o.press(bookcall.SaidNo)
+		uitest.Lacks(t, o.dialog().Content, refused)
+	}
+	o.wants(rentStarts, "Find another room")
+	expect.Equal(t, o.detail(o.booking).Dates, o.stay.Dates)
+	expect.Equal(t, o.callAbout(o.booking) == nil, true)
+	_, doubt := o.exported()
+	expect.Contains(t, doubt, "reminder")
+}
+
+func TestASecondFlightWithdrawsTheFirstProposal(t *testing.T) {
+	for again, want := range map[int]string{4: "Can Ancy come 7 days later", -3: ""} {
+		o := bookedOffice(t)
+		o.delay(3)
+		o.Do(o.helen, bookings.CorrectBooking{Booking: o.booking, Dates: core.Range{From: o.stay.Dates.From + 3, To: o.stay.Dates.To + 3}})
+		expect.Equal(t, o.openDates(), false)
+		o.delay(again)
+		o.desk.SayYes = true
+		expect.Equal(t, o.openDates(), want != "")
+		expect.Equal(t, o.detail(o.booking).HasChange, false)
+		o.wants(want)
+	}
+}
+
+func TestTheCallOnlyOffersFreeDates(t *testing.T) {
+	o := bookedOffice(t)
+	next := core.Range{From: o.stay.Dates.To, To: o.stay.Dates.To + 28}
+	guest := o.Do(o.helen, arrivals.RecordArrival{
+		Facts: core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.LandingOn(next.From), Nights: 28}, Personal: core.Personal{Given: "Fay", Family: "Example"},
+	}).Began
+	o.Do(o.helen, bookings.BookByPhone{Request: &bookings.RequestBooking{Room: o.room, Arrivals: guest, Dates: next}})
+	o.delay(7)
+	o.openDates()
+	o.wants("Start later", "Keep these dates")
+	uitest.Lacks(t, o.dialog().Content, "Move the whole stay")
+}
+
+func TestAnEarlierLandingSaysToAskTheGuestAboutHerShare(t *testing.T) {
+	o := bookedOffice(t)
+	o.delay(-7)
+	o.openDates()
+	o.wants("Start sooner", "Can Ancy come 7 days sooner, and leave as booked?", "rises from £0 to £90. Ask them first", "amend your agreement")
+	o.press(bookcall.EmailInstead)
+	o.wants("Email Margaret")
+	expect.Equal(t, o.detail(o.booking).HasChange, true)
+	expect.Equal(t, o.detail(o.booking).Dates, o.stay.Dates)
+}
+
+func TestALateFlightOpensNoCallToAStoppedHost(t *testing.T) {
+	o := bookedOffice(t)
+	o.Do(o.helen, safety.StopPlacements{Subject: o.room})
+	o.delay(7)
+	expect.Equal(t, o.openDates(), false)
+}
+
+func TestAFirstWorkingDayIsNoLanding(t *testing.T) {
+	for days, want := range map[core.Date]string{7: "", 8: "Their first working day is not until 19 March 2027."} {
+		o := bookedOffice(t)
+		o.delay(3)
+		o.Do(o.helen, arrivals.Start{Arrival: o.stay.Arrival, FirstDay: o.stay.Dates.From + 3, InUK: true})
+		o.Do(o.helen, arrivals.Start{Arrival: o.stay.Arrival, FirstDay: o.stay.Dates.From + days})
+		expect.Equal(t, o.callAbout(o.booking) == nil, true)
+		nights, doubt := o.exported()
+		expect.Equal(t, nights, 21)
+		expect.Equal(t, doubt, want)
+	}
+}
+
+func TestAHostWhoHasAlreadyAgreedStillHearsWhoPays(t *testing.T) {
+	o := bookedOffice(t)
+	o.Do(o.helen, bookings.CorrectBooking{Booking: o.booking, Dates: core.Range{To: o.stay.Dates.To + 7}, Agreed: true})
+	expect.Contains(t, o.callAbout(o.booking).ToPassOn(), "The guest pays you £90")
+	expect.Contains(t, o.callAbout(o.booking).ToPassOn(), payment.AmendAgreement)
+	bookcall.RecordTerms(o.desk, o.helen, o.booking, 0, func() {})
+	expect.Equal(t, o.callAbout(o.booking) == nil, true)
+}
+
+// holdNextRoom has Nora accept a move on the stay's eighth day.
+func (o *office) holdNextRoom() core.ID {
+	o.Now = o.Now.AddDate(0, 0, 17)
+	request := o.request()
+	request.Room, request.Instead = o.addRoom(o.helen, o.addMember("Nora Field", "RA2")), o.booking
+	request.Dates.From = core.DateOf(o.Now)
+	return o.Do(o.helen, bookings.BookByPhone{Request: request}).Began[0]
+}
+
+func TestAMoveSavesNoEarlierNightAndItsHostStillHearsTheConfirmation(t *testing.T) {
+	o := bookedOffice(t)
+	next := o.holdNextRoom()
+	o.Do(o.helen, bookings.MarkArrived{Booking: o.booking, On: o.stay.Dates.From})
+	o.Do(o.helen, bookings.MoveBooking{Booking: o.booking, To: next, On: core.DateOf(o.Now) - 2, Finish: true})
+	expect.Equal(t, o.detail(next).ArrivedOn, core.DateOf(o.Now))
+	n := o.callAbout(next)
+	for _, want := range []string{"It is confirmed", "Ancy Cherian", "bank details", "£270"} {
+		expect.Contains(t, n.ToPassOn(), want)
+	}
+	o.Do(o.helen, n.Told(core.InstantOf(o.Now)))
+	expect.Equal(t, o.callAbout(next) == nil, true)
+}
+
+func TestNotYetNeverCancelsTheOldBooking(t *testing.T) {
+	o := bookedOffice(t)
+	notYet := bookings.ConfirmBooking{Booking: o.holdNextRoom(), KeepOthers: true}
+	o.Do(o.helen, bookings.MoveRoom{Room: o.room, To: core.RoomSuspended, Reason: core.ReasonHomeRepairs})
+	questions, err := probable.Questions(t.Context(), o.helen, notYet)
+	expect.NoError(t, err)
+	expect.Equal(t, questions[0].Words(), "Did Ancy Cherian move in with Margaret Okafor?")
+	plan, err := probable.PlanFor(notYet, []probable.Answer{{Question: questions[0], No: true}})
+	expect.NoError(t, err)
+	o.Do(o.helen, command.Batch{Commands: plan.Last})
+	expect.Equal(t, o.state(o.booking), core.StateConfirmed)
+
+	o.Do(o.helen, safety.StopPlacements{Subject: o.room})
+	questions, err = probable.Questions(t.Context(), o.helen, notYet)
+	expect.NoError(t, err)
+	expect.Len(t, questions, 0)
+}
+
+func TestALateGuestHearsThatHerBillHasFallen(t *testing.T) {
+	for paidNights, wantsUpdate := range map[int]bool{24: true, 28: false} {
+		o := bookedOffice(t)
+		o.Do(o.helen, payment.Set{Booking: o.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: paidNights}})
+		journey := func() *arrivals.Journey {
+			j, err := o.helen.Journey(t.Context(), o.stay.Arrival)
+			expect.NoError(t, err)
+			return &j
+		}
+		o.Do(o.helen, journey().Tick(core.StepPack, core.StepDone, 0))
+		o.Now = core.LandingOn(o.stay.Dates.From + 7).Time()
+		expect.Equal(t, journey().StayUpdate, "")
+		o.Do(o.helen, bookings.MarkArrived{Booking: o.booking, On: o.stay.Dates.From + 6})
+		expect.Equal(t, journey().StayUpdate != "", wantsUpdate)
+		o.Do(o.helen, journey().Tick(core.StepPack, core.StepDone, 0))
+		expect.Equal(t, journey().StayUpdate, "")
+	}
+}

@@ -1,0 +1,73 @@
+// Package forms says where to enter what a pack lacks, for the pack's page and the guest's.
+package forms
+
+import (
+	"settle.example/settle/app/ui"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/pack"
+)
+
+// Fix is a button that opens a field. It has no label if the user has nowhere to go.
+type Fix struct {
+	Label string
+	To    ui.Route
+}
+
+// For returns the fix for a code of [pack.Missing], or of a check before travel.
+func For(p *pack.Pack, code string, me command.Me) Fix {
+	if booking, ownRoom := p.StayLacking(code); !booking.IsZero() {
+		return ofStay(code, booking, ownRoom)
+	}
+	if fix, ok := ofGuest[code]; ok {
+		return Fix{fix.label, ui.ToID(ui.PageArrival, p.Arrival.Arrival).Set("do", fix.do)}
+	}
+	return ofTrust(p, code, me)
+}
+
+var ofGuest = map[string]struct{ label, do string }{
+	"landing_time": {"Enter landing time", "time"},
+	"pickup":       {PickupformLabel, "pickup"},
+	"taxi_phone":   {"Add number", "taxi-phone"},
+	"driver_phone": {"Add number", "driver-phone"},
+	"workplace":    {"Select workplace", "workplace"},
+	"start":        {"Enter first working day", "start"},
+	"phone":        {"Add a number for delays", core.TeamLead.String()},
+	"bed":          {"View arrival", ""},
+	"plans":        {"View arrival", ""},
+	"volunteer":    {"View arrival", ""},
+	"contact":      {"View arrival", ""},
+	"bank_holiday": {"View arrival", ""},
+}
+
+func ofStay(code string, booking, ownRoom core.ID) Fix {
+	view, edit := ui.ToID(ui.PageBooking, booking), ui.ToID(ui.PageListRoom, ownRoom).Set("then", "back")
+	switch {
+	case code == "payer", code == "payment_time":
+		return Fix{"Record who pays", view.Set("do", "payer")}
+	case ownRoom.IsZero(), code == "address":
+		return Fix{"View booking", view}
+	case code == "safety_dates":
+		return Fix{"Enter dates", edit.Set("step", "safety")}
+	case code == "household":
+		return Fix{"Enter who lives there", edit.Set("step", "home").Set("field", "adults")}
+	}
+	return Fix{"Edit listing", edit.Set("step", "safety").Set("field", "premises")}
+}
+
+func ofTrust(p *pack.Pack, code string, me command.Me) Fix {
+	scheme := ui.To(ui.PageScheme).Set("then", "back")
+	ownTrust := p.Arrival.Org == me.Org
+	addsGuardian := code == "guardian" && me.Roles.Has(core.RoleRegistrar)
+	switch {
+	case addsGuardian && ownTrust && len(p.Facts.SpeakUp) == 0:
+		return Fix{"Add guardian", scheme.Set("field", "guardian")}
+	case addsGuardian:
+		return Fix{"Add guardian’s number", ui.To(ui.PageSpeakUp).Set("show", "details")}
+	case code == "out_of_hours" && ownTrust:
+		return Fix{"Add out-of-hours number", scheme}
+	case code == "out_of_hours", code == "language":
+		return Fix{"Edit pack text", ui.To(ui.PageWords).Set("org", p.Arrival.Org).Set("language", p.Language)}
+	}
+	return Fix{}
+}

@@ -1,0 +1,114 @@
+// Package forms asks who will meet someone at the airport. The answer is shown in their arrival pack.
+package forms
+
+import (
+	"cmp"
+	"context"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+)
+
+// PickupformLabel is the question, and the button that asks it.
+const PickupformLabel = "Who will meet them?"
+
+// Data is what the dialog reads.
+type Data interface {
+	ui.ContactSource
+	ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error)
+}
+
+// Dialog records one person's pickup.
+type Dialog struct {
+	Arrival       core.ID
+	FindVolunteer func() // if set, a volunteer is one of the answers
+	Saved         func() // optional
+}
+
+type recorded struct {
+	guest arrivals.ArrivalDetail
+	own   members.ContactDetails
+}
+
+// Open reads what is recorded, and then asks.
+func (d Dialog) Open(desk ui.Desk, data Data) {
+	me := desk.Me()
+	read := func(ctx context.Context) (r recorded, err error) {
+		if r.guest, err = data.ArrivalDetail(ctx, d.Arrival); err != nil {
+			return r, err
+		}
+		r.own, err = listing.OwnContact(ctx, data, me)
+		return r, err
+	}
+	ui.DeskworkLoad(desk, new(ui.Latest), read, func(r recorded) { d.present(desk, r) })
+}
+
+func (d Dialog) present(desk ui.Desk, r recorded) {
+	myPhone := cmp.Or(r.own.AsLead().Phone, desk.Setting(ui.SettingPhone))
+	q := newQuestions(desk, r.guest.Personal, myPhone, d.FindVolunteer != nil)
+	var dismiss func()
+	dismiss = ui.ActForm{
+		Title: "Pickup for " + cmp.Or(r.guest.Name, r.guest.Alias, "this person"), Verb: "Save", Cancel: "Cancel", Toast: "The pickup has been recorded.",
+		Content: []fyne.CanvasObject{q.content}, Fields: q.fields(),
+		Command: func() command.Command {
+			if q.who.Value() == byVolunteer {
+				dismiss()
+				d.FindVolunteer()
+				return nil
+			}
+			if q.who.Value() == byTaxi {
+				q.firm.required("Enter the taxi firm")
+			}
+			pickup := q.read()
+			return command.Batch{Commands: arrange(d.Arrival, func(p *core.Personal) { p.SetPickup(pickup) })}
+		},
+		Done: func(command.Receipt) {
+			if d.Saved != nil {
+				d.Saved()
+			}
+		},
+	}.ShowClosable(desk)
+	q.focusMissingNumber()
+}
+
+// ForAll completes a form that records the same pickup for several people.
+func ForAll(desk ui.Desk, arrivals []core.ID, form ui.ActForm) ui.ActForm {
+	q := newQuestions(desk, core.Personal{}, desk.Setting(ui.SettingPhone), false)
+	q.who.SetValue(byTaxi)
+	q.showDetails()
+	form.Content, form.Fields = []fyne.CanvasObject{q.content}, q.fields()
+	form.Command = func() command.Command {
+		var all command.Batch
+		edit := adding(q.read())
+		for _, arrival := range arrivals {
+			all.Commands = append(all.Commands, arrange(arrival, edit)...)
+		}
+		return all
+	}
+	return form
+}
+
+// adding replaces a pickup. Without a name or a firm, it only changes the details that were entered.
+func adding(entered core.Personal) func(*core.Personal) {
+	return func(p *core.Personal) {
+		if entered.Taxi != "" || entered.MetBy != "" {
+			p.SetPickup(entered)
+			return
+		}
+		p.TaxiPhone = cmp.Or(entered.TaxiPhone, p.TaxiPhone)
+		p.TaxiFare = cmp.Or(entered.TaxiFare, p.TaxiFare)
+	}
+}
+
+func arrange(arrival core.ID, edit func(*core.Personal)) []command.Command {
+	return []command.Command{
+		arrivals.Arrange{Arrival: arrival, Gap: core.GapPickup},
+		arrivals.EditPersonal{Arrival: arrival, Edit: edit},
+	}
+}

@@ -1,2 +1,0 @@
-// Package safetyforms has the forms and notices about guests' safety that several screens share.
-package safetyforms

@@ -1,9 +1,0 @@
-// Package orgname shortens the names of organisations for lists.
-package orgname
-
-import "strings"
-
-// Short returns a name without the ending that all trusts share.
-func Short(name string) string {
-	return strings.TrimSuffix(strings.TrimSuffix(name, " NHS Foundation Trust"), " NHS Trust")
-}

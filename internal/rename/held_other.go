@@ -1,6 +1,0 @@
-//go:build !windows
-
-package rename
-
-// isHeld is false: only Windows refuses to rename an open file.
-func isHeld(error) bool { return false }

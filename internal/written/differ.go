@@ -1,0 +1,84 @@
+// Package written tells a typing slip from another word, and decides which value stays when two records are merged.
+//
+// An unknown value never replaces a known one. Known values that differ are recorded, so that the window can ask
+// which to keep and settlectl can name the one that it drops.
+package written
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Difference is a detail for which two records have different values, in words.
+type Difference struct {
+	Label         string // unique within a merge
+	Kept, Dropped string
+	Fixed         bool // the user cannot choose the other value
+}
+
+// Sentence reports a merge that has been made.
+func (d Difference) Sentence() string {
+	return fmt.Sprintf("%s: Settle kept “%s”, not “%s”.", d.Label, d.Kept, d.Dropped)
+}
+
+// Choices carries a user's answers into a merge, and its differences out. Nil keeps the usual values.
+type Choices struct {
+	Keep  map[string]string // the words of the chosen value, by label
+	Found []Difference
+
+	readOnly bool
+}
+
+// Pick returns the known value. If both are known, it returns usual unless the user chose other. words returns "" for
+// an unknown value, and is not asked about a zero one.
+func Pick[T comparable](c *Choices, label string, usual, other T, words func(T) string) T {
+	var zero T
+	switch {
+	case other == zero:
+		return usual
+	case c != nil && c.readOnly && usual == zero:
+		c.Drop(label, "", words(other))
+		return usual
+	case c != nil && c.readOnly:
+		c.Drop(label, words(usual), words(other))
+		return usual
+	case usual == zero:
+		return other
+	}
+	kept, dropped := words(usual), words(other)
+	if dropped != "" && (kept == "" || c != nil && c.Keep[label] == dropped) {
+		usual, kept, dropped = other, dropped, kept
+	}
+	c.add(Difference{Label: label, Kept: kept, Dropped: dropped})
+	return usual
+}
+
+// Text is [Pick] for text.
+func (c *Choices) Text(label, usual, other string) string {
+	return Pick(c, label, usual, other, strings.TrimSpace)
+}
+
+// Lock is for a record that cannot be changed. From then on, [Pick] drops all of the other record's values.
+func (c *Choices) Lock() {
+	if c != nil {
+		c.readOnly = true
+	}
+}
+
+// Drop records a value that the merge cannot keep.
+func (c *Choices) Drop(label, kept, dropped string) {
+	c.add(Difference{Label: label, Kept: cmp.Or(kept, "Not recorded"), Dropped: dropped, Fixed: true})
+}
+
+func (c *Choices) add(d Difference) {
+	if c != nil && d.Dropped != "" && !Same(d.Kept, d.Dropped) && !slices.Contains(c.Found, d) { // a command may be decided twice
+		c.Found = append(c.Found, d)
+	}
+}
+
+// Same ignores case and spaces, so that "BA 118" is "ba118".
+func Same(a, b string) bool {
+	return strings.EqualFold(strings.Join(strings.Fields(a), ""), strings.Join(strings.Fields(b), ""))
+}

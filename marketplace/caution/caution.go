@@ -1,0 +1,221 @@
+// Package caution answers one question: what must I read before I do this?
+//
+// Refusals belong in a command's Decide. Warnings belong here, because the window (Shell.Try) and settlectl (env.do) ask
+// about every command that they run. A page that shows cautions itself passes them on with [Shown].
+// Pages ask [About] for the same warnings about people.
+package caution
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members/merge"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/volunteers/named"
+)
+
+// rule adds a command's cautions, given what it would write. There are no drafts if it would be refused.
+type rule func(*checker, []core.Draft) error
+
+// ruleFor returns nil for a command that never has cautions.
+func ruleFor(command command.Command) rule {
+	switch command := command.(type) {
+	case bookings.ConfirmBooking:
+		return func(c *checker, drafts []core.Draft) error { return c.confirming(command.Booking, drafts) }
+	case bookings.RequestBooking, bookings.NoteStay:
+		return (*checker).requesting
+	case bookings.AddGuest:
+		return func(c *checker, drafts []core.Draft) error { return c.addingGuest(command.Booking, drafts) }
+	case bookings.AcceptBooking:
+		return func(c *checker, _ []core.Draft) error { return c.accepting(command.Booking) }
+	case bookings.MoveBooking:
+		return func(c *checker, drafts []core.Draft) error { return c.moving(command, drafts) }
+	case payment.Set:
+		return func(c *checker, drafts []core.Draft) error { return c.changingPayer(command, drafts) }
+	case payment.SetDefault:
+		return (*checker).changingDefault
+	case volunteers.AskVolunteer:
+		return func(c *checker, drafts []core.Draft) error { return c.askingVolunteer(command, drafts) }
+	case match.AskInTurn:
+		return func(c *checker, _ []core.Draft) error { return c.askingInTurn(command) }
+	case match.EditProfile, volunteers.DescribeVolunteer:
+		return (*checker).goingAway
+	case arrivals.RecordAnswers:
+		return func(c *checker, _ []core.Draft) error { return c.removingWishes(command) }
+	case bookings.CallHosts:
+		return func(c *checker, _ []core.Draft) error { return c.callingHosts(command) }
+	case arrivals.NameTeam:
+		if command.Role == core.TeamLead {
+			return func(c *checker, _ []core.Draft) error { return c.handingOver(command) }
+		}
+	case bookings.BookOwnRoom, bookings.BookCurrentStay:
+		return (*checker).bookingAtOnce
+	case bookings.BookByPhone:
+		return func(c *checker, drafts []core.Draft) error { return c.bookingByPhone(command, drafts) }
+	case bookings.ProposeChange:
+		return (*checker).proposing
+	case volunteers.AcceptPairing:
+		return func(c *checker, drafts []core.Draft) error {
+			c.acceptingPickup(command.Pairing, drafts)
+			return c.acceptingHelp(command.Pairing)
+		}
+	case bookings.CorrectBooking:
+		return func(c *checker, drafts []core.Draft) error { return c.correcting(command, drafts) }
+	case arrivals.ChangeArrival, arrivals.EditPersonal, named.Note:
+		return (*checker).editingGuest
+	case named.Add:
+		return func(c *checker, _ []core.Draft) error { return c.takingOn(command.Guest, command.Kind) }
+	case named.Match:
+		return func(c *checker, _ []core.Draft) error { return c.takingOn(command.Guest, command.Kind) }
+	case bookings.AnswerChange:
+		return func(c *checker, _ []core.Draft) error { return c.answering(command) }
+	case rooms.ListRoom:
+		return func(c *checker, drafts []core.Draft) error { return c.listingAgain(command, drafts) }
+	case NewListing:
+		return ruleFor(command.Listing())
+	case giveaway.Remove:
+		return (*checker).redacting
+	case volunteers.MakeOffer, volunteers.ChangeOffer, imports.AddVolunteer:
+		return (*checker).offering
+	case imports.AddAwaitedHost:
+		return func(c *checker, _ []core.Draft) error { return c.admitting(nil, command.Room) }
+	case safety.Approve:
+		if !command.Withdraw {
+			return func(c *checker, _ []core.Draft) error { return c.admitting(command.People) }
+		}
+	case amend.ErasePerson:
+		return func(c *checker, drafts []core.Draft) error { return c.erasing(command, drafts) }
+	case merge.Merge:
+		return func(c *checker, _ []core.Draft) error { return c.mergingHosts(command) }
+	case payment.Marking:
+		return func(c *checker, _ []core.Draft) error {
+			c.add(Read, command.Surprises()...)
+			return nil
+		}
+	}
+	return nil
+}
+
+const unchecked = "Settle could not check for warnings, such as whether a room meets a guest’s needs. Check the details yourself before you continue."
+
+// Before returns what the view's actor has still to read before a command, and its refusal if it would be refused.
+// A failure to read is itself a caution, so that it neither blocks the command nor passes for "nothing to check".
+func Before(v command.View, theCommand command.Command) (_ List, refusal error) {
+	switch command := theCommand.(type) {
+	case shown:
+		all, refusal := Before(v, command.like)
+		return slices.DeleteFunc(all, func(c Caution) bool { return slices.Contains(command.sentences, c.Text) }), refusal
+	case command.Batch:
+		var all List
+		for _, each := range command.Commands {
+			if more, refusal := Before(v, each); refusal == nil {
+				all = append(all, more...)
+			}
+		}
+		return all, nil
+	}
+	check := ruleFor(theCommand)
+	if check == nil {
+		return nil, nil
+	}
+	c := newChecker(v)
+	drafts, err := draftsOf(c, theCommand)
+	if _, refused := errors.AsType[*core.Error](err); refused {
+		refusal, err = err, nil
+	}
+	if err != nil || check(c, drafts) != nil {
+		c.add(CheckFirst, unchecked)
+	}
+	slices.SortStableFunc(c.found, func(a, b Caution) int { return int(b.Level - a.Level) })
+	return c.found, refusal
+}
+
+// draftsOf does not decide a search or an acceptance. Their rules need no drafts, and a cohort's would take twice as long.
+func draftsOf(v command.View, command command.Command) ([]core.Draft, error) {
+	switch command.(type) {
+	case bookings.CallHosts, match.AskInTurn, bookings.AcceptBooking:
+		return nil, nil
+	}
+	return command.Decide(v)
+}
+
+// Source is a store.
+type Source interface {
+	WithView(ctx context.Context, read func(command.View) error) error
+}
+
+// Load is [Before] for a command that is about to run. A command that will fail has no cautions, because its error matters more.
+func Load(ctx context.Context, source Source, theCommand command.Command) (all List) {
+	if !Covers(theCommand) {
+		return nil
+	}
+	err := source.WithView(ctx, func(v command.View) (refusal error) {
+		all, refusal = Before(v, theCommand)
+		return refusal
+	})
+	if err != nil {
+		return nil
+	}
+	return all
+}
+
+// Covers reports whether a command can have cautions, without reading the store.
+func Covers(theCommand command.Command) bool {
+	switch command := theCommand.(type) {
+	case shown:
+		return Covers(command.like)
+	case command.Batch:
+		return slices.ContainsFunc(command.Commands, Covers)
+	}
+	return ruleFor(theCommand) != nil
+}
+
+type shown struct {
+	command.Command
+	like      command.Command // whose cautions it has
+	sentences []string
+}
+
+// Shown marks a command with what a page displayed, so that nobody is asked twice. A caution that has arisen or changed
+// since then is still asked about.
+func Shown(command command.Command, sentences ...string) command.Command {
+	return shown{command, command, sentences}
+}
+
+// Instead replaces a command, and keeps what was shown with it.
+func Instead(was, command command.Command) command.Command {
+	marked, _ := was.(shown)
+	return Shown(command, marked.sentences...)
+}
+
+// Like gives a command the cautions of another that it wraps.
+func Like(wrapped, command command.Command) command.Command {
+	return shown{command, wrapped, nil}
+}
+
+// Plain removes the marks of [Shown], which would hide a command's type from the store and from Undo.
+func Plain(theCommand command.Command) command.Command {
+	switch command := theCommand.(type) {
+	case shown:
+		return Plain(command.Command)
+	case command.Batch:
+		command.Commands = slices.Clone(command.Commands)
+		for i, each := range command.Commands {
+			command.Commands[i] = Plain(each)
+		}
+		return command
+	}
+	return theCommand
+}

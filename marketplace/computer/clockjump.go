@@ -1,0 +1,43 @@
+// Package computer decides how far a computer believes its own date before it deletes anything.
+//
+// A computer that was off for a year cannot be told from one whose clock is a year fast. Asking other computers does not
+// settle it either, because they may share a faulty time server. So a jump is believed only once it has lasted.
+package computer
+
+// Day counts days since 1970.
+type Day int64
+
+// Grace is the longest step that is believed at once, and how long a longer one must last, in days.
+const Grace = 7
+
+// Dates is what a computer remembers about its clock. It is stored as JSON.
+type Dates struct {
+	Shown    Day // by the clock, when it was last read
+	Believed Day // the latest day that is taken to have come
+	JumpedTo Day // the first day after a jump that is not believed yet; zero without one
+}
+
+// On returns the dates after the clock has shown today. disputed means that other computers show an earlier date.
+func (d Dates) On(today Day, disputed bool) Dates {
+	switch {
+	case today < d.JumpedTo:
+		d.JumpedTo = 0
+	case d.JumpedTo != 0 && today >= d.JumpedTo+Grace && !disputed:
+		// Today may be another jump, so only the days around the first are believed.
+		d.Believed, d.JumpedTo = min(d.Shown, d.JumpedTo+Grace), 0
+	}
+	switch {
+	case d.Believed == 0, today <= d.Believed+Grace:
+		d.Believed = max(d.Believed, today)
+	case d.JumpedTo == 0:
+		d.JumpedTo = today
+	}
+	d.Shown = today
+	return d
+}
+
+// Certain returns the day by which things may be deleted for good.
+func (d Dates) Certain() Day { return min(d.Shown, d.Believed) }
+
+// Doubted returns by how many days the clock may be fast.
+func (d Dates) Doubted() int { return int(d.Shown - d.Certain()) }

@@ -1,0 +1,109 @@
+package intake
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/xuri/excelize/v2"
+
+	"settle.example/settle/internal/written"
+)
+
+// WriteRejects writes the refused rows, with all their columns and a column that says why, in the order of the file. It
+// is CSV with the separator of the file, in UTF-8 with a byte-order mark, so that a spreadsheet opens it as it is; once
+// it is corrected it can be imported like the file itself. What begins like a formula stays text there and comes back as it
+// was.
+func (p *Plan) WriteRejects(w io.Writer) error {
+	out := written.NewCSV(w, written.CSVForm{Separator: p.table.Separator, Mark: true})
+	p.eachReject(out.Text)
+	return out.Close()
+}
+
+// RejectsAs returns the writer of refused rows for a file name: a workbook of texts for .xlsx, else WriteRejects.
+func (p *Plan) RejectsAs(name string) func(io.Writer) error {
+	if !isWorkbook(name) {
+		return p.WriteRejects
+	}
+	return func(w io.Writer) error { return writeWorkbook(w, p.eachReject) }
+}
+
+func isWorkbook(name string) bool { return strings.EqualFold(filepath.Ext(name), ".xlsx") }
+
+// writeWorkbook writes rows of text, in columns as wide as they need.
+func writeWorkbook(w io.Writer, each func(row func([]string))) (err error) {
+	book, line, widths := excelize.NewFile(), 0, map[int]int{}
+	sheet := book.GetSheetName(0)
+	each(func(cells []string) {
+		line++
+		err = cmp.Or(err, book.SetSheetRow(sheet, "A"+strconv.Itoa(line), &cells))
+		for i, cell := range cells {
+			widths[i] = max(widths[i], min(len(cell), 70))
+		}
+	})
+	for i := range len(widths) {
+		column, wrong := excelize.ColumnNumberToName(i + 1)
+		err = cmp.Or(err, wrong, book.SetColWidth(sheet, column, column, float64(widths[i]+2)))
+	}
+	return errors.Join(err, book.Write(w), book.Close())
+}
+
+// eachReject goes over the headings and the refused rows.
+func (p *Plan) eachReject(row func([]string)) {
+	// An earlier rejects file already has the column.
+	old := slices.IndexFunc(p.table.Header, func(h string) bool { return written.Fold(h) == ReasonColumn })
+	row(withReason(p.table.Header, old, ReasonColumn))
+	rows := slices.Clone(p.Rejected)
+	slices.SortStableFunc(rows, func(a, b Reject) int { return a.Line - b.Line })
+	for _, r := range rows {
+		row(withReason(p.written(r), old, r.Reason))
+	}
+}
+
+// written returns a row as text: a workbook's dates and numbers, so that they mean the same when they are read as typed.
+func (p *Plan) written(r Reject) []string {
+	if !p.table.workbook {
+		return r.Cells
+	}
+	cells := slices.Clone(r.Cells)
+	if at, ok := slices.BinarySearchFunc(p.table.Rows, r.Line, func(row Row, line int) int { return row.Line - line }); ok {
+		for key, i := range p.mapping {
+			key, _, _ = strings.Cut(key, ":else")
+			switch cell := p.table.Rows[at].markup.Of(i); {
+			case kindOfKey[key] == isMoney:
+				cells[i] = cell.AsAmount(cells[i])
+			case kindOfKey[key] == isNights, key == "max_guests", fieldOf(key) == "capacity":
+				cells[i] = cell.AsCount(cells[i])
+			}
+		}
+	}
+	for _, field := range []string{"arrival_local", "from", "to"} {
+		i, ok := p.mapping[field]
+		if !ok {
+			continue
+		}
+		at, timed, ok := fromDays(cells[i], p.table.dates1904)
+		switch {
+		case ok && timed:
+			cells[i] = at.Format("2006-01-02T15:04")
+		case ok:
+			cells[i] = at.Format(time.DateOnly)
+		}
+	}
+	return cells
+}
+
+// withReason puts the reason into the old column for it, or behind the others.
+func withReason(cells []string, old int, reason string) []string {
+	if old < 0 {
+		return append(slices.Clip(cells), reason)
+	}
+	cells = slices.Clone(cells)
+	cells[old] = reason
+	return cells
+}

@@ -1,0 +1,101 @@
+package intake_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/payment"
+)
+
+func (w *trust) owed() *payment.Month {
+	return must(payment.ReadMonth(w.t.Context(), w.here, "RA2", core.DateOf(w.now), core.DateOf(w.now)))(w)
+}
+
+func (w *trust) paysFor(nights int) {
+	w.do(payment.SetDefault{Org: "RA2", From: core.NewDate(2027, 1, 1), Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: nights}})
+}
+
+func TestAListCorrectsACurrentRentFromToday(t *testing.T) {
+	const ana = stayHeadings + "Ana Lopez,Nora Field,2027-03-10,2027-04-10,"
+	w := withHosts(t, false)
+	w.paysFor(0)
+	w.bring("stays", "stays.csv", ana+"70,")
+	expect.Contains(t, w.bring("stays", "stays.csv", ana+"63,"), "Choose whether line 2")
+	w.all = map[string]string{intake.AskReplace: "yes"}
+	expect.Contains(t, w.bring("stays", "stays.csv", ana+"63,"), "only applies from today")
+	expect.Equal(t, w.booked(), "Ana Lopez arrived 31 £63.00")
+	expect.Equal(t, w.owed().Amounts, payment.Amounts{Nights: 10, Owed: 100_00, Booked: 108_00})
+	expect.Equal(t, w.preview("stays", ana+"63,").Unchanged, 1)
+}
+
+func TestAListCorrectsTheHostOfABooking(t *testing.T) {
+	for _, alwaysOn := range []bool{false, true} {
+		list := func(ana, bea string) string {
+			return stayHeadings + "Ana Lopez," + ana + ",2027-03-10,2027-04-10,70,\nBea Cruz," + bea + ",2027-05-01,2027-05-11,70,Confirmed"
+		}
+		w := withHosts(t, alwaysOn)
+		w.paysFor(0)
+		w.bring("stays", "stays.csv", list("Nora Field", "Omar Hill"))
+		w.share()
+		corrected := list("Omar Hill", "Nora Field")
+		expect.Contains(t, w.bring("stays", "stays.csv", corrected), "Move to another room")
+		expect.Equal(t, w.owed().Hosts[0].Name, "Nora Field")
+		w.all = map[string]string{intake.AskReplace: "yes"}
+		said := w.bring("stays", "stays.csv", corrected)
+		w.share()
+		expect.Len(t, w.owed().Hosts, 1, said)
+		expect.Equal(t, w.owed().Hosts[0].Name, "Omar Hill", said)
+		expect.Equal(t, w.nights(), 10)
+		expect.Contains(t, w.booked(), "Bea Cruz cancelled 10 £70.00; Bea Cruz confirmed 10", said)
+		expect.Equal(t, w.preview("stays", corrected).Unchanged, 2)
+	}
+}
+
+func TestAListSaysWhoPays(t *testing.T) {
+	const ana = "Guest,Host,From,To,Weekly rent,Who pays\nAna Lopez,Nora Field,2027-03-10,2027-04-10,70,"
+	w := withHosts(t, false)
+	w.paysFor(7)
+	w.bring("stays", "stays.csv", ana+"Guest")
+	expect.Equal(t, w.owed().Owed, 0)
+	w.undo()
+	expect.Equal(t, w.nights(), 0)
+	for _, step := range []struct {
+		payer, says string
+		owed        core.Pence
+	}{
+		{"Trust", "", 70_00}, // the default's limit applies
+		{"Guest?", "has not recorded who pays", 70_00},
+		{"Guest", "Who pays is now “Guest”", 0},
+		{"Trust", "Who pays is now “Trust”", 70_00},
+	} {
+		expect.Contains(t, w.bring("stays", "stays.csv", ana+step.payer), step.says)
+		expect.Equal(t, w.owed().Owed, step.owed, step)
+		expect.Equal(t, w.preview("stays", ana+step.payer).Unchanged, 1, step)
+	}
+	w.do(payment.Set{Booking: w.owed().Hosts[0].Lines[0].Booking, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
+	expect.Contains(t, w.bring("stays", "stays.csv", ana+"Trust"), "kept a different record of who pays")
+	expect.Equal(t, w.owed().Owed, 0)
+}
+
+func TestRentOwedSaysThatItLeavesOutFinishedStays(t *testing.T) {
+	w := withHosts(t, false)
+	said := w.bring("stays", "stays.csv", stayHeadings+"Ana Lopez,Nora Field,2027-02-10,2027-03-05,70,Finished\n"+
+		"Bea Cruz,Omar Hill,2027-02-10,2027-03-01,84,Left")
+	expect.Contains(t, said, "not in rent owed")
+	expect.Lacks(t, said, "unknown status")
+	expect.Contains(t, fmt.Sprint(w.owed().Warnings()), "leaves out 1 stay that")
+}
+
+func TestIncomeSaysThatItLeavesOutAnUnrecordedArrival(t *testing.T) {
+	w := withHosts(t, false)
+	w.bring("stays", "stays.csv", stayHeadings+"Ana Lopez,Nora Field,2027-04-01,2027-04-15,70,Confirmed")
+	years := func() []nights.HostYear { return must(w.here.HostYears(t.Context(), w.member("Nora Field")))(w) }
+	expect.Equal(t, years()[0].Unrecorded, 0)
+	w.now = w.now.AddDate(0, 2, 0)
+	expect.Contains(t, years()[0].Notes(core.DateOf(w.now))[0], "leave out 5 booked nights")
+	expect.Equal(t, years()[1].Unrecorded, 9)
+}

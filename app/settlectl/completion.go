@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/alecthomas/kong"
+
+	"settle.example/settle/app/settlectl/cli"
 )
 
 // completionCmd prints what a shell needs to complete settlectl's commands.
@@ -45,8 +47,8 @@ complete -c settlectl -a '(__settlectl)'
 }
 
 // Run prints it.
-func (c *completionCmd) Run(e *env) error {
-	_, err := io.WriteString(e.out, completions[c.Shell])
+func (c *completionCmd) Run(e *cli.Env) error {
+	_, err := io.WriteString(e.Out, completions[c.Shell])
 	return err
 }
 
@@ -56,16 +58,16 @@ type completeCmd struct {
 }
 
 // Run prints it.
-func (c *completeCmd) Run(e *env) error {
+func (c *completeCmd) Run(e *cli.Env) error {
 	words := c.Words
 	if len(words) > 0 && words[0] == "--" {
 		words = words[1:]
 	}
-	p := &paper{w: e.out}
-	for _, w := range candidates(e.model, words) {
-		p.f("%s\n", w)
+	p := &cli.Paper{W: e.Out}
+	for _, w := range candidates(e.Model, words) {
+		p.F("%s\n", w)
 	}
-	return p.err
+	return p.Err
 }
 
 // candidates returns the commands, flags or enum values that complete the last word.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/internal/test/expect"
 )
 
@@ -13,8 +14,8 @@ func BenchmarkDemo(b *testing.B) {
 	b.Setenv("SETTLE_KEYRING", "off")
 	for b.Loop() {
 		var messages strings.Builder
-		e := &env{ctx: b.Context(), out: io.Discard, err: &messages}
-		code := e.call([]string{"--data", b.TempDir(), "--now", "2026-11-24T09:00:00Z", "demo"})
+		e := &cli.Env{Ctx: b.Context(), Out: io.Discard, Err: &messages}
+		code := call(e, []string{"--data", b.TempDir(), "--now", "2026-11-24T09:00:00Z", "demo"})
 		expect.Equal(b, code, 0, messages.String())
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
@@ -97,7 +98,7 @@ func ctl(t *testing.T, s *sqlite.Store, answer any, args ...string) {
 	t.Helper()
 	args = append([]string{"--data", s.Dir(), "--now", scriptNow().Format(time.RFC3339), fmt.Sprint("--json=", answer != nil)}, args...)
 	var out, said bytes.Buffer
-	if code := (&env{ctx: t.Context(), out: &out, err: &said}).call(args); code != exitDone {
+	if code := call((&cli.Env{Ctx: t.Context(), Out: &out, Err: &said}), args); code != cli.ExitDone {
 		t.Fatalf("%v ended with %d: %s", args, code, &said)
 	}
 	if answer != nil {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -25,7 +26,7 @@ func TestAnIDIsFoundByItsFirstDigits(t *testing.T) {
 		"what a terminal obeys": {"\x1b[2J\x1b[2J", core.ID{}, "not a valid ID for a room"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := pick("a room", c.typed, page)
+			got, err := cli.Pick("a room", c.typed, page)
 			if c.says == "" && (err != nil || got != c.want) {
 				t.Errorf("found %v, %v", got, err)
 			}
@@ -38,16 +39,16 @@ func TestAnIDIsFoundByItsFirstDigits(t *testing.T) {
 
 func TestWhatIsPrintedStaysOnItsLine(t *testing.T) {
 	var b strings.Builder
-	p := &paper{w: &b}
-	table(p, "TITLE|RENT", [][]string{{"Sunny\nroom\x1b[31m\tred\u009b", "£1"}})
-	if got := b.String(); strings.Count(got, "\n") != 2 || strings.ContainsAny(got, "\x1b\t\u009b") || p.err != nil {
-		t.Errorf("it prints %q, %v", got, p.err)
+	p := &cli.Paper{W: &b}
+	cli.Table(p, "TITLE|RENT", [][]string{{"Sunny\nroom\x1b[31m\tred\u009b", "£1"}})
+	if got := b.String(); strings.Count(got, "\n") != 2 || strings.ContainsAny(got, "\x1b\t\u009b") || p.Err != nil {
+		t.Errorf("it prints %q, %v", got, p.Err)
 	}
 }
 
 func TestPence(t *testing.T) {
 	for typed, want := range map[string]core.Pence{"11500": 11500, "0": 0, "": -1, "-1": -1, "115.00": -1, "£115": 11500, "99999999999999999999": -1} {
-		got, err := parsePence(typed)
+		got, err := cli.ParsePence(typed)
 		if want < 0 && err == nil || want >= 0 && (err != nil || got != want) {
 			t.Errorf("%q is %d, %v", typed, got, err)
 		}
@@ -60,7 +61,7 @@ func TestAListIsReadPageByPage(t *testing.T) {
 		held[i] = i
 	}
 	read := func(limit, offset int) ([]int, error) {
-		if limit > pageRows {
+		if limit > cli.PageRows {
 			t.Errorf("a page of %d rows", limit)
 		}
 		from := min(offset, len(held))
@@ -70,7 +71,7 @@ func TestAListIsReadPageByPage(t *testing.T) {
 		"all": {0, 0, 2500, 0}, "some": {10, 0, 10, 0}, "more than a page": {1500, 100, 1500, 100}, "the end": {0, 2400, 100, 2400}, "nothing": {0, 2500, 0, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := pages(c.limit, c.offset, read)
+			got, err := cli.Pages(c.limit, c.offset, read)
 			if err != nil || len(got) != c.rows || len(got) > 0 && got[0] != c.first {
 				t.Errorf("%d rows, %v", len(got), err)
 			}

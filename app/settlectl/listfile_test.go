@@ -9,6 +9,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/xuri/excelize/v2"
 
+	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -16,8 +17,8 @@ import (
 )
 
 func TestASavedListKeepsTheReleasedStatuses(t *testing.T) {
-	expect.Equal(t, savedStatus(bookings.BookingRow{State: core.StateAccepted}.Status()), report.Text("Accepted"))
-	expect.Equal(t, savedStatus(core.StateConfirmed.Label()), report.Text("Confirmed"))
+	expect.Equal(t, cli.SavedStatus(bookings.BookingRow{State: core.StateAccepted}.Status()), report.Text("Accepted"))
+	expect.Equal(t, cli.SavedStatus(core.StateConfirmed.Label()), report.Text("Confirmed"))
 }
 
 // workbookCells prints the values that a workbook's first sheet stores. Text is in quotes, and a date is Excel's number for it.

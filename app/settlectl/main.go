@@ -11,6 +11,8 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+
+	"settle.example/settle/app/settlectl/cli"
 )
 
 func main() {
@@ -19,9 +21,9 @@ func main() {
 
 // run is main with an exit code.
 func run(args []string) int {
-	handleFileSizeLimit()
+	cli.HandleFileSizeLimit()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	e := &env{ctx: ctx, out: os.Stdout, err: os.Stderr}
-	return e.call(args)
+	e := &cli.Env{Ctx: ctx, Out: os.Stdout, Err: os.Stderr}
+	return call(e, args)
 }

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"settle.example/settle/app/settlectl/cli"
 )
 
 // ownProcess is the name by which scripts start the real program, in the background or with standard input.
@@ -27,7 +29,7 @@ var defaultFolderVariables = []string{"XDG_DATA_HOME", "LocalAppData", "HOME"}
 
 func runScripts(t *testing.T, dir string) {
 	t.Setenv("SETTLE_KEYRING", "off")
-	t.Setenv(passphraseFile, "")
+	t.Setenv(cli.PassphraseFile, "")
 	for _, name := range defaultFolderVariables {
 		t.Setenv(name, "") // restores what the scripts change
 	}
@@ -98,6 +100,6 @@ func runHere(ts *testscript.TestScript, args []string) int {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	e := &env{ctx: ctx, out: ts.Stdout(), err: ts.Stderr()}
-	return e.call(args)
+	e := &cli.Env{Ctx: ctx, Out: ts.Stdout(), Err: ts.Stderr()}
+	return call(e, args)
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/app/setup"
 )
 
@@ -12,26 +13,26 @@ import (
 type manCmd struct{}
 
 // Run prints it in the man macros of roff.
-func (c *manCmd) Run(e *env) error {
-	p := &paper{w: e.out}
-	p.f(".TH SETTLECTL 1 \"\" \"Settle %s\" \"Settle\"\n", setup.Version)
-	p.section("NAME", "settlectl \\- command line tool to find rooms and volunteer help for colleagues from overseas")
-	p.section("SYNOPSIS", ".B settlectl\n[\\fIflags\\fR] \\fIcommand\\fR")
-	p.section("DESCRIPTION", roff(description)+"\n"+roff(manDescription))
-	p.f(".SH FLAGS\n")
-	p.flags(e.model.Flags)
+func (c *manCmd) Run(e *cli.Env) error {
+	p := &cli.Paper{W: e.Out}
+	p.F(".TH SETTLECTL 1 \"\" \"Settle %s\" \"Settle\"\n", setup.Version)
+	p.Section("NAME", "settlectl \\- command line tool to find rooms and volunteer help for colleagues from overseas")
+	p.Section("SYNOPSIS", ".B settlectl\n[\\fIflags\\fR] \\fIcommand\\fR")
+	p.Section("DESCRIPTION", roff(description)+"\n"+roff(manDescription))
+	p.F(".SH FLAGS\n")
+	flags(p, e.Model.Flags)
 	for _, g := range groups {
-		p.f(".SH %s\n", strings.ToUpper(roff(g.Title)))
-		for _, n := range e.model.Children {
+		p.F(".SH %s\n", strings.ToUpper(roff(g.Title)))
+		for _, n := range e.Model.Children {
 			if n.Group != nil && n.Group.Key == g.Key && !n.Hidden {
-				p.command(n)
+				paperCommand(p, n)
 			}
 		}
 	}
 	for _, s := range manSections {
-		p.section(s[0], s[1])
+		p.Section(s[0], s[1])
 	}
-	return p.err
+	return p.Err
 }
 
 const manDescription = "settlectl uses the same data folder as the desktop app, and you can run both at the same time. " +
@@ -55,12 +56,10 @@ var manSections = [][2]string{
 		"keep the key out of the computer's password store, for example on a server or in a script."},
 	{"FILES", ".IP \"Linux\" 10\n$XDG_DATA_HOME/settle, or ~/.local/share/settle if that variable is not set\n.IP \"macOS\" " +
 		"10\n~/Library/Application Support/Settle\n.IP \"Windows\" 10\n%LocalAppData%\\eSettle"},
-	{"EXAMPLES", ".nf\n" + roff(strings.Join(examples, "\n")) + "\n.fi"},
+	{"EXAMPLES", ".nf\n" + roff(strings.Join(cli.Examples, "\n")) + "\n.fi"},
 }
 
-func (p *paper) section(name, text string) { p.f(".SH %s\n%s\n", name, text) }
-
-func (p *paper) flags(flags []*kong.Flag) {
+func flags(p *cli.Paper, flags []*kong.Flag) {
 	for _, f := range flags {
 		if f.Hidden {
 			continue
@@ -69,12 +68,12 @@ func (p *paper) flags(flags []*kong.Flag) {
 		if !f.IsBool() {
 			value = " \\fI" + roff(f.FormatPlaceHolder()) + "\\fR"
 		}
-		p.f(".TP\n\\fB\\-\\-%s\\fR%s\n%s\n", roff(f.Name), value, roff(f.Help))
+		p.F(".TP\n\\fB\\-\\-%s\\fR%s\n%s\n", roff(f.Name), value, roff(f.Help))
 	}
 }
 
-// command writes a command with its arguments and flags, or its subcommands.
-func (p *paper) command(n *kong.Node) {
+// paperCommand writes a command with its arguments and flags, or its subcommands.
+func paperCommand(p *cli.Paper, n *kong.Node) {
 	var leaves []*kong.Node
 	if leaves = n.Leaves(true); len(leaves) == 0 {
 		leaves = []*kong.Node{n}
@@ -84,17 +83,9 @@ func (p *paper) command(n *kong.Node) {
 		for _, a := range leaf.Positional {
 			arguments += " \\fI" + roff(strings.ToUpper(a.Name)) + "\\fR"
 		}
-		p.f(".SS settlectl %s%s\n%s\n", roff(path(leaf)), arguments, roff(leaf.Help))
-		p.flags(leaf.Flags)
+		p.F(".SS settlectl %s%s\n%s\n", roff(cli.Path(leaf)), arguments, roff(leaf.Help))
+		flags(p, leaf.Flags)
 	}
-}
-
-// path returns the words of a command, without its arguments.
-func path(n *kong.Node) string {
-	if n.Parent == nil || n.Parent.Type == kong.ApplicationNode {
-		return n.Name
-	}
-	return path(n.Parent) + " " + n.Name
 }
 
 // roff escapes a text for roff.

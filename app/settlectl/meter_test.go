@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/internal/test/expect"
 )
 
@@ -31,12 +32,12 @@ func TestAStoppedCommandSendsEveryRequestOrSaysItSentNone(t *testing.T) {
 	call := func(ctx context.Context, command string, more ...string) (code int, printed string) {
 		var out bytes.Buffer
 		args := append([]string{"--data", filepath.Join(dir, "data"), "--now=2027-01-04T09:00:00Z"}, strings.Fields(command)...)
-		code = (&env{ctx: ctx, out: &out, err: &out}).call(append(args, more...))
+		code = call((&cli.Env{Ctx: ctx, Out: &out, Err: &out}), append(args, more...))
 		return code, out.String()
 	}
 	do := func(command string, more ...string) string {
 		code, printed := call(t.Context(), command, more...)
-		expect.Equal(t, code, exitDone, printed)
+		expect.Equal(t, code, cli.ExitDone, printed)
 		return printed
 	}
 	do("found --system Trial --org RA2 --person Ada --rehearsal --no-require-approval")

@@ -1,10 +1,14 @@
 package main
 
-import "testing"
+import (
+	"testing"
+
+	"settle.example/settle/app/settlectl/admincmd"
+)
 
 func TestHealthWarnsBelowAGigabyte(t *testing.T) {
 	for free, want := range map[uint64]string{1e9: "", 999e6: "warning: only 999 MB of disk space left\n"} {
-		if got := spaceWarning(free); got != want {
+		if got := admincmd.SpaceWarning(free); got != want {
 			t.Errorf("with %d bytes free it says %q", free, got)
 		}
 	}

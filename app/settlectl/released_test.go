@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/internal/test/expect"
 )
 
@@ -100,8 +101,8 @@ func TestLostValuesAreSeen(t *testing.T) {
 func answerOf(t *testing.T, code int, args ...string) (answer any) {
 	t.Helper()
 	var out, messages bytes.Buffer
-	e := &env{ctx: t.Context(), out: &out, err: &messages}
-	expect.Equal(t, e.call(args), code, args, messages.String())
+	e := &cli.Env{Ctx: t.Context(), Out: &out, Err: &messages}
+	expect.Equal(t, call(e, args), code, args, messages.String())
 	if out.Len() > 0 {
 		expect.NoError(t, json.Unmarshal(out.Bytes(), &answer))
 	}

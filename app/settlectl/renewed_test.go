@@ -3,6 +3,8 @@ package main
 import (
 	"testing"
 
+	"settle.example/settle/app/settlectl/admincmd"
+	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -21,7 +23,7 @@ func TestWhatANewKeyCameTo(t *testing.T) {
 			"4 changes were made after the data folder was copied. Changes made with the old key since then are no longer valid on any computer. 1 change has been saved again with the new key. 2 could not be saved again, so check your most recent work. 1 did not need to be saved again. Earlier changes are not affected.",
 		},
 	} {
-		if got := renewed(c.done); got != c.want {
+		if got := cli.Renewed(c.done); got != c.want {
 			t.Errorf("%s: it says %q", name, got)
 		}
 	}
@@ -29,7 +31,7 @@ func TestWhatANewKeyCameTo(t *testing.T) {
 
 func TestHowMuchABundleHolds(t *testing.T) {
 	for want, c := range map[string][2]int{"1 change": {1, 0}, "2 changes and 1 photo": {2, 1}, "3 photos": {0, 3}, "0 changes": {0, 0}} {
-		if got := entriesAndPhotos(c[0], c[1]); got != want {
+		if got := admincmd.EntriesAndPhotos(c[0], c[1]); got != want {
 			t.Errorf("it says %q, want %q", got, want)
 		}
 	}

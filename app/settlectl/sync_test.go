@@ -4,10 +4,11 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/settlectl/admincmd"
 	"settle.example/settle/internal/test/expect"
 )
 
 func TestARemovedComputerIsToldBeforeItsLinkHasClosed(t *testing.T) {
 	s := replication.Status{Trouble: replication.TroubleRevoked, Peers: []replication.Peer{{Linked: true}}}
-	expect.Contains(t, notInStep(s), "This computer has been removed")
+	expect.Contains(t, admincmd.NotInStep(s), "This computer has been removed")
 }

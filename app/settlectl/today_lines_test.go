@@ -3,6 +3,8 @@ package main
 import (
 	"testing"
 
+	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/app/settlectl/guestcmd"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -10,6 +12,6 @@ import (
 
 func TestTasksToAnswerGiveTheirCommand(t *testing.T) {
 	id := core.ID{0x1a, 0x2b}
-	expect.Equal(t, answerLines(command.Task{Kind: command.TaskAnswerRequest, About: id})[0], "Accept: settlectl book accept "+short(id))
-	expect.Equal(t, answerLines(command.Task{Kind: command.TaskConfirmBooking, About: id}), []string{"Confirm: settlectl book confirm " + short(id)})
+	expect.Equal(t, guestcmd.AnswerLines(command.Task{Kind: command.TaskAnswerRequest, About: id})[0], "Accept: settlectl book accept "+cli.Short(id))
+	expect.Equal(t, guestcmd.AnswerLines(command.Task{Kind: command.TaskConfirmBooking, About: id}), []string{"Confirm: settlectl book confirm " + cli.Short(id)})
 }

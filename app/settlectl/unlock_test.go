@@ -8,6 +8,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
@@ -31,7 +32,7 @@ func eachSavedPassphrase(t *testing.T, test func(t *testing.T, file string)) {
 	} {
 		t.Run(program, func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			t.Setenv(passphraseFile, "")
+			t.Setenv(cli.PassphraseFile, "")
 			file, err := saves.as.NewEncoder().String(savedWords + saves.ending)
 			expect.NoError(t, err)
 			expect.NoError(t, os.WriteFile("words.txt", []byte(file), 0o600))
@@ -48,7 +49,7 @@ func TestAPassphraseIsTheWordsInItsFile(t *testing.T) {
 		answerOf(t, 0, "--data=data", "--json", "backup", "saved.backup")
 		answerOf(t, 0, "--data=data", "--json", "passphrase", "set", "--passphrase-file=words.txt")
 		answerOf(t, 0, "--data=new", "--json", "restore", "saved.backup", "--recovery=key.txt", "--passphrase-file=plain.txt")
-		t.Setenv(passphraseFile, "plain.txt")
+		t.Setenv(cli.PassphraseFile, "plain.txt")
 		answerOf(t, 0, "--data=data", "--json", "rooms")
 	})
 }
@@ -57,11 +58,11 @@ func TestWhatWasLockedWithAFilesBytesStillOpens(t *testing.T) {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	eachSavedPassphrase(t, func(t *testing.T, file string) {
-		founding := setup.Founding{System: "Trial", Org: "RA2", Person: "Ada Price", Recovery: "key.txt", Passphrase: firstLine(file)}
-		s, err := setup.Found(t.Context(), "data", ref, founding, sqlite.Options{Passphrase: firstLine(file)})
+		founding := setup.Founding{System: "Trial", Org: "RA2", Person: "Ada Price", Recovery: "key.txt", Passphrase: cli.FirstLine(file)}
+		s, err := setup.Found(t.Context(), "data", ref, founding, sqlite.Options{Passphrase: cli.FirstLine(file)})
 		expect.NoError(t, err)
 		expect.NoError(t, s.Close())
-		t.Setenv(passphraseFile, "words.txt")
+		t.Setenv(cli.PassphraseFile, "words.txt")
 		answerOf(t, 0, "--data=data", "--json", "backup", "saved.backup")
 		answerOf(t, 0, "--data=data", "--json", "restore", "saved.backup")
 		answerOf(t, 0, "--data=new", "--json", "restore", "saved.backup", "--recovery=key.txt", "--passphrase-file=words.txt")

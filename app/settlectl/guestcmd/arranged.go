@@ -1,0 +1,150 @@
+package guestcmd
+
+import (
+	"errors"
+	"slices"
+
+	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/volunteers/named"
+)
+
+// ArrangedCmd records an arrangement made outside Settle.
+type ArrangedCmd struct {
+	Arrival    string    `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
+	What       string    `arg:"" enum:"bed,pickup,dates,buddy,mentor" help:"What has been arranged: bed, pickup, dates, buddy or mentor. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
+	From       core.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
+	To         core.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
+	Address    string    `placeholder:"TEXT" help:"For a bed, its address and any phone number. This is encrypted, and is shown in the arrival pack."`
+	Taxi       *string   `placeholder:"TEXT" help:"For a pickup, the name of the taxi firm. This is encrypted, and is shown in the arrival pack."`
+	TaxiPhone  *string   `placeholder:"TEXT" help:"For a pickup, the taxi's phone number."`
+	TaxiFare   *string   `placeholder:"TEXT" help:"For a pickup, who pays for the taxi, such as 'The trust'."`
+	MetBy      string    `placeholder:"NAME" help:"For a pickup, the colleague who will meet them, or 'nobody' if they will make their own way. This is encrypted, and is shown in the arrival pack."`
+	MetByPhone string    `placeholder:"TEXT" help:"With --met-by, the colleague's phone number."`
+	Name       string    `placeholder:"NAME" help:"For a buddy or mentor, their name. This is encrypted, and is not shown in the arrival pack."`
+	Phone      string    `placeholder:"TEXT" help:"With --name, their phone number."`
+	Add        bool      `help:"Add the named buddy or mentor as a volunteer."`
+	Confirm    bool      `help:"Match the named buddy or mentor with this person, once they are added and approved."`
+	Undo       bool      `help:"Remove the record of this arrangement, including who was to meet them."`
+	Only       string    `placeholder:"ID" help:"With --undo, remove only the arrangement whose ID a task gives."`
+}
+
+// chosen returns the arrangement that --only names, or zero for all.
+func (c *ArrangedCmd) chosen(e *cli.Env, s *sqlite.Store, arrival core.ID) (said core.Ref, err error) {
+	if c.Only == "" {
+		return said, nil
+	}
+	err = s.WithView(e.Ctx, func(v command.View) error {
+		a, err := v.Arrival(arrival)
+		if err != nil {
+			return err
+		}
+		for _, x := range a.Arranged {
+			if cli.Short(core.SubjectOf(x.Said)) == c.Only {
+				said = x.Said
+				return nil
+			}
+		}
+		return core.Errorf(core.NotFound, "This person has no arrangement with that ID. Check their tasks again.")
+	})
+	return said, err
+}
+
+// runForHelper names a buddy or mentor, or takes one of the steps that follow.
+func (c *ArrangedCmd) runForHelper(e *cli.Env, kind core.OfferKind) error {
+	chosen := slices.DeleteFunc([]bool{c.Name != "", c.Add, c.Confirm, c.Undo}, func(on bool) bool { return !on })
+	others := ArrangedCmd{Arrival: c.Arrival, What: c.What, Name: c.Name, Phone: cli.Known(c.Name != "", c.Phone), Add: c.Add, Confirm: c.Confirm, Undo: c.Undo}
+	if len(chosen) != 1 || *c != others {
+		return cli.UsageError{Err: errors.New("for a buddy or mentor, use only one of --name (with --phone), --add, --confirm and --undo")}
+	}
+	return e.WithID(e.Arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
+		var command command.Command = named.Note{Guest: id, Kind: kind, Name: c.Name, Phone: c.Phone}
+		if c.Add {
+			command = named.Add{Guest: id, Kind: kind}
+		} else if c.Confirm {
+			command = named.Match{Guest: id, Kind: kind}
+		}
+		if _, err := e.Do(s, command); err != nil {
+			return err
+		}
+		return showArrival(e, s, id)
+	})
+}
+
+// Run records it and shows the arrival.
+func (c *ArrangedCmd) Run(e *cli.Env) error {
+	if kind, err := core.ParseOfferKind(c.What); err == nil && slices.Contains(arrivals.NamedKinds, kind) {
+		return c.runForHelper(e, kind)
+	}
+	if c.Name+c.Phone != "" || c.Add || c.Confirm {
+		return cli.UsageError{Err: errors.New("use --name, --phone, --add and --confirm only for a buddy or mentor")}
+	}
+	return c.runForGap(e)
+}
+
+func (c *ArrangedCmd) runForGap(e *cli.Env) error {
+	if c.Only != "" && !c.Undo {
+		return cli.UsageError{Err: errors.New("--only needs --undo")}
+	}
+	var gap core.GapKind
+	for kind, word := range cli.ArrangedWords {
+		if word == c.What {
+			gap = kind
+		}
+	}
+	taxi := c.Taxi != nil || c.TaxiPhone != nil || c.TaxiFare != nil
+	if taxi && (gap != core.GapPickup || c.Undo) {
+		return cli.UsageError{Err: errors.New("use --taxi, --taxi-phone and --taxi-fare only when you record a pickup")}
+	}
+	if c.MetBy != "" && (gap != core.GapPickup || c.Undo || taxi) {
+		return cli.UsageError{Err: errors.New("use --met-by only when you record a pickup without a taxi")}
+	}
+	if c.MetByPhone != "" && c.MetBy == "" {
+		return cli.UsageError{Err: errors.New("--met-by-phone needs --met-by")}
+	}
+	if c.Address != "" && (gap != core.GapBed || c.Undo) {
+		return cli.UsageError{Err: errors.New("use --address only when you record a bed")}
+	}
+	return e.WithID(e.Arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
+		var theCommand command.Command = arrivals.Arrange{Arrival: id, Gap: gap, Nights: core.Range{From: c.From, To: c.To}, Address: c.Address}
+		if c.Undo {
+			said, err := c.chosen(e, s, id)
+			if err != nil {
+				return err
+			}
+			theCommand = arrivals.Unarrange{Arrival: id, Gap: gap, Said: said}
+		}
+		if taxi || c.MetBy != "" {
+			theCommand = command.Batch{Commands: []command.Command{theCommand, arrivals.EditPersonal{Arrival: id, Edit: c.setPickup}}}
+		} else if c.Undo && gap == core.GapPickup {
+			theCommand = command.Batch{Commands: []command.Command{theCommand, arrivals.RemoveTaxi(id)}}
+		}
+		if _, err := e.Do(s, theCommand); err != nil {
+			return err
+		}
+		if gap == core.GapBed && !c.Undo && c.Address == "" {
+			e.Say("To put the address in their pack, run this command again with --address. The address is encrypted.")
+		}
+		return showArrival(e, s, id)
+	})
+}
+
+func (c *ArrangedCmd) setPickup(p *core.Personal) {
+	if c.MetBy != "" {
+		p.SetPickup(core.Personal{MetBy: c.MetBy, MetByPhone: c.MetByPhone})
+		return
+	}
+	p.MetBy, p.MetByPhone = "", ""
+	if c.Taxi != nil {
+		p.Taxi = *c.Taxi
+	}
+	if c.TaxiPhone != nil {
+		p.TaxiPhone = *c.TaxiPhone
+	}
+	if c.TaxiFare != nil {
+		p.TaxiFare = *c.TaxiFare
+	}
+}

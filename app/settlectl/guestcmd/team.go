@@ -1,0 +1,88 @@
+package guestcmd
+
+import (
+	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/app/settlectl/reportcmd"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// TeamCmd shows and names who answers for an arrival.
+type TeamCmd struct {
+	arrivalArg
+	Lead            *string `placeholder:"PERSON" help:"The name or ID of the recruitment lead. To remove the person in this or any other role, leave the option empty, such as --lead \"\"."`
+	Pastoral        *string `placeholder:"PERSON" help:"The name or ID of the person giving pastoral support."`
+	Manager         *string `placeholder:"TEXT" help:"The manager's name and contact details."`
+	Supervisor      *string `placeholder:"TEXT" help:"The supervisor's name and contact details."`
+	PastoralOutside *string `placeholder:"TEXT" help:"The name of the person giving pastoral support, if they do not use Settle."`
+	LeadContact     *string `placeholder:"TEXT" help:"How the new colleague can contact their lead."`
+	PastoralContact *string `placeholder:"TEXT" help:"How the new colleague can contact the person giving pastoral support."`
+	PassOn          bool    `help:"Let the leads at the person's new trust see their answers and private steps. Ask the person for permission first."`
+	ShareWith       string  `placeholder:"PERSON" help:"Share earlier private answers and steps with a lead or pastoral contact who appointed themselves. Enter their name or ID."`
+}
+
+// Run names who is given, and shows the team.
+func (c *TeamCmd) Run(e *cli.Env) error {
+	return withJourneys(e, []string{c.Arrival}, func(s *sqlite.Store, j *arrivals.Journey) (all []command.Command, err error) {
+		for role, given := range []struct{ person, name, contact *string }{
+			{c.Lead, nil, c.LeadContact}, {c.Pastoral, c.PastoralOutside, c.PastoralContact}, {name: c.Manager}, {name: c.Supervisor},
+		} {
+			was, next := j.Team[role], arrivals.NameTeam{Arrival: j.Arrival, Role: core.TeamRole(role)}
+			switch {
+			case given.person != nil:
+				if next.Person, err = reportcmd.Colleague(e, s, *given.person); err != nil {
+					return nil, err
+				}
+			case given.name != nil:
+				next.Name = *given.name
+			case given.contact != nil:
+				next.Person, next.Name = was.Person, was.Name
+			default:
+				continue
+			}
+			if given.contact != nil {
+				next.Contact = *given.contact
+			} else if next.Person == was.Person && (!was.Person.IsZero() || next.Name == was.Name) {
+				next.Contact = was.Contact
+			}
+			all = append(all, next)
+		}
+		if c.PassOn {
+			all = append(all, arrivals.PassOnJourney{Arrival: j.Arrival})
+		}
+		if c.ShareWith != "" {
+			with, err := reportcmd.Colleague(e, s, c.ShareWith)
+			return append(all, arrivals.ShareConfidences{Arrival: j.Arrival, With: with}), err
+		}
+		return all, nil
+	}, func(arg0 *arrivals.Journey) error { return showTeam(e, arg0) })
+}
+
+func showTeam(e *cli.Env, j *arrivals.Journey) error {
+	type member struct {
+		Person  string `json:"person,omitempty"`
+		Name    string `json:"name"`
+		Contact string `json:"contact,omitempty"`
+		Gone    bool   `json:"gone,omitempty"`
+	}
+	out := map[string]any{"arrival": cli.IdText(j.Arrival)}
+	var pairs []string
+	for i, m := range j.Team {
+		role := core.TeamRole(i)
+		if out[role.String()] = nil; m.Named {
+			out[role.String()] = member{cli.IdText(m.Person), m.Name, m.Contact, m.Gone}
+		}
+		pairs = append(pairs, role.Label(), j.TeamLabel(role))
+	}
+	var notShared []member
+	for _, m := range j.NotShared {
+		notShared = append(notShared, member{Person: cli.IdText(m.Person), Name: m.Name})
+		out["not_shared_with"] = notShared
+	}
+	if err := warnNotShared(e, j); err != nil {
+		return err
+	}
+	return e.Answer(out, func(p *cli.Paper) { cli.Lines(p, pairs...) })
+}

@@ -1,0 +1,66 @@
+package importcmd
+
+import (
+	"os"
+	"path/filepath"
+
+	"settle.example/settle/app/invite"
+	"settle.example/settle/app/replication"
+	"settle.example/settle/app/savefile"
+	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/internal/disk"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// ImportPeopleCmd imports hosts and volunteers.
+type ImportPeopleCmd struct {
+	importFlags
+	photoFlags
+	Invite string `placeholder:"FOLDER" type:"path" help:"Also invite people who do not use Settle yet, and save invitations.csv in this folder for a mail merge. Keep the file private."`
+}
+
+// Run imports them.
+func (c *ImportPeopleCmd) Run(e *cli.Env) error {
+	if c.Invite != "" && !c.DryRun {
+		if err := e.OpenStore(); err != nil {
+			return err
+		}
+		if err := savefile.RefuseInvitation(e.Ctx, e.Store, c.Invite); err != nil {
+			return err
+		}
+		if err := os.MkdirAll(c.Invite, 0o700); err != nil {
+			return core.Errorf(core.Invalid, "%s", cli.Line(disk.Folder(c.Invite, err)))
+		}
+		c.afterwards = func(s *sqlite.Store, p *intake.Plan, a *importAnswer) error { return c.invite(e, s, p, a) }
+	}
+	c.emails = c.importEmails
+	return c.run(e, intake.People)
+}
+
+func (c *ImportPeopleCmd) invite(e *cli.Env, s *sqlite.Store, p *intake.Plan, a *importAnswer) (err error) {
+	job := invite.Job{Path: filepath.Join(c.Invite, invite.FileName), Until: core.InstantOf(e.Time().AddDate(0, 0, invite.Days))}
+	if job.People, err = p.Members(e.Ctx, s); err != nil {
+		return err
+	}
+	if job.Addresses, err = replication.Nodes(e.Ctx, s, e.Time()); err != nil {
+		return err
+	}
+	notice, err := safety.Read(e.Ctx, s, safety.ForList, job.People)
+	if err != nil {
+		return err
+	}
+	n, err := job.Run(e.Ctx, s)
+	if n > 0 {
+		e.Say("%s", cli.Line(notice.String()))
+	}
+	if err != nil {
+		e.Say("The people have been imported, but not all of them have been invited. Run this command again to invite the rest.")
+	}
+	if a.Invited = &n; err == nil || n > 0 {
+		e.Say("%s", cli.Line(job.Summary(n)))
+	}
+	return err
+}

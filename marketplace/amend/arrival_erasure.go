@@ -155,7 +155,7 @@ func eraseRecords(v command.View, records []*core.Arrival) ([]core.Draft, error)
 		if a.Erased || !responsible(a) {
 			continue
 		}
-		mark, err := erasureMark(a, v, entries)
+		mark, err := erasureMark(v, a, entries)
 		if err != nil {
 			return nil, err
 		}
@@ -164,7 +164,7 @@ func eraseRecords(v command.View, records []*core.Arrival) ([]core.Draft, error)
 	return drafts, refusal
 }
 
-func erasureMark(a *core.Arrival, v command.View, entries []*core.Entry) (core.Draft, error) {
+func erasureMark(v command.View, a *core.Arrival, entries []*core.Entry) (core.Draft, error) {
 	var traces []string
 	for _, e := range entries {
 		if e.Subject != a.ID || core.OfJourney(e) {

@@ -16,7 +16,7 @@ import (
 
 // JoinsDue moves pairings to the record that their guest's record was joined to. As a duty it also covers a request
 // that a colleague sent before they heard of the join.
-func JoinsDue(o *core.Offer, v command.View) (due []core.Draft, err error) {
+func JoinsDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 	now := core.InstantOf(v.Now())
 	for _, p := range o.Pairings {
 		if s := p.StateAt(now); s != core.PairingAsked && s != core.PairingAccepted || !members.Leads(v, p.Facts.GuestOrg) {
@@ -160,12 +160,12 @@ func includesName(p core.Personal, of core.Personal) bool {
 
 // adoptPlan moves the other record's journey, outside arrangements and volunteers to this one.
 func (t twin) adoptPlan(v command.View, gone twin, choices *written.Choices) ([]core.Draft, error) {
-	if hidden, err := arrivals.HidesConfidences(&gone.Journey, v); err != nil || hidden {
+	if hidden, err := arrivals.HidesConfidences(v, &gone.Journey); err != nil || hidden {
 		return nil, cmp.Or(err, error(core.Errorf(core.Refused,
 			"You cannot merge these records, because one has private answers or steps that you cannot see. "+
 				"Ask a lead at %s to merge them.", command.OrgLabel(gone.Facts.Org))))
 	}
-	drafts, err := adoptJourney(t.Arrival, v, &gone.Journey, choices)
+	drafts, err := adoptJourney(v, t.Arrival, &gone.Journey, choices)
 	if err != nil {
 		return nil, err
 	}
@@ -177,7 +177,7 @@ func (t twin) adoptPlan(v command.View, gone twin, choices *written.Choices) ([]
 		if len(address) == 0 && t.ArrangedFor(x.Gap) {
 			continue
 		}
-		again, err := arrivals.SealAnew(t.Arrival, v, &core.ArrivalStep{Arrival: t.ID, Step: core.GapSteps[x.Gap], State: core.StepNotNeeded, Days: x.Days}, address)
+		again, err := arrivals.SealAnew(v, t.Arrival, &core.ArrivalStep{Arrival: t.ID, Step: core.GapSteps[x.Gap], State: core.StepNotNeeded, Days: x.Days}, address)
 		if err != nil {
 			return nil, err
 		}

@@ -24,7 +24,7 @@ type journeyMerge struct {
 }
 
 // adoptJourney keeps what this record says, unless the user chose otherwise.
-func adoptJourney(a *core.Arrival, v command.View, other *core.JourneyLog, choices *written.Choices) ([]core.Draft, error) {
+func adoptJourney(v command.View, a *core.Arrival, other *core.JourneyLog, choices *written.Choices) ([]core.Draft, error) {
 	m := journeyMerge{v: v, kept: a, other: other, choices: choices}
 	m.team()
 	m.answers()
@@ -41,7 +41,7 @@ func (m *journeyMerge) again(o core.Origin, fact core.Fact, without ...core.Fiel
 	fields, readErr := m.other.Read(m.v.Opened, o.Ref)
 	fields = maps.Clone(fields)
 	maps.DeleteFunc(fields, func(f core.Field, _ string) bool { return slices.Contains(without, f) })
-	have, err := arrivals.ConfidedTo(m.other, m.v, o.Ref, a.Facts.Org)
+	have, err := arrivals.ConfidedTo(m.v, m.other, o.Ref, a.Facts.Org)
 	m.err = cmp.Or(m.err, readErr, err)
 	readers := func() []core.ID { return arrivals.CopyReaders(a, sys, core.DateOf(m.v.Now()), have) }
 	m.drafts = append(m.drafts, arrivals.JourneyDraftFor(a, sys, fact, fields, readers))

@@ -59,7 +59,7 @@ func (c SetRetention) Decide(v command.View) ([]core.Draft, error) {
 
 // ErasuresDue erases what an erasure could not reach, because a colleague wrote it or it was on its way: everything
 // about an erased person, and copies of erased entries. Each computer erases what its person may.
-func ErasuresDue(a *core.Arrival, v command.View, erased []core.Ref) (due []core.Draft, err error) {
+func ErasuresDue(v command.View, a *core.Arrival, erased []core.Ref) (due []core.Draft, err error) {
 	switch {
 	case a.Erased:
 		due, err = EraseSubject{Subject: a.ID}.Decide(v)

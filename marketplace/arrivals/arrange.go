@@ -35,7 +35,7 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 		if n := needOf(a, nil); days.To <= n.LostFrom && n.LostFrom < n.Wanted.To {
 			days = core.Range{n.LostFrom, n.Wanted.To}
 		}
-		if days, err = afterStoppedStay(a, v, days); err != nil {
+		if days, err = afterStoppedStay(v, a, days); err != nil {
 			return nil, err
 		}
 		days = core.Range{cmp.Or(c.Nights.From, days.From), cmp.Or(c.Nights.To, days.To)}
@@ -49,7 +49,7 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil || same >= 0 && len(fields) == 0 && !again {
 		return nil, err
 	}
-	drafts, err := SealAnew(a, v, &core.ArrivalStep{Arrival: a.ID, Step: step, State: core.StepNotNeeded, Days: days}, fields)
+	drafts, err := SealAnew(v, a, &core.ArrivalStep{Arrival: a.ID, Step: step, State: core.StepNotNeeded, Days: days}, fields)
 	for i, x := range a.Arranged {
 		if i == same || c.Gap == core.GapPickup && x.Gap == core.GapPickup { // a guest is only met once
 			drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
@@ -63,7 +63,7 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 
 // afterStoppedStay starts the nights tonight for a guest who lives in a stopped room. An earlier start would look like a
 // bed that they left for that room.
-func afterStoppedStay(a *core.Arrival, v command.View, nights core.Range) (core.Range, error) {
+func afterStoppedStay(v command.View, a *core.Arrival, nights core.Range) (core.Range, error) {
 	today := core.DateOf(v.Now())
 	id, err := v.BookedElsewhere(a.ID, core.Range{today, today + 1}, core.ID{})
 	if id.IsZero() {
@@ -73,7 +73,7 @@ func afterStoppedStay(a *core.Arrival, v command.View, nights core.Range) (core.
 	if err != nil || b.State != core.StateArrived {
 		return nights, command.UnlessMissing(err)
 	}
-	clearance, err := command.RoomClearance(r, v)
+	clearance, err := command.RoomClearance(v, r)
 	if clearance.Stopped {
 		nights = core.Range{today, max(nights.To, b.Dates.To)}
 	}
@@ -95,11 +95,11 @@ func (d *ArrivalDetail) ArrangedWords(a core.Arrangement) string {
 }
 
 // AddressesFor seals those addresses again, for the trust that the arrival is moving to.
-func AddressesFor(a *core.Arrival, v command.View, org string) ([]core.Draft, error) {
-	return sealAddresses(a, v, org, func(core.Arrangement) bool { return true })
+func AddressesFor(v command.View, a *core.Arrival, org string) ([]core.Draft, error) {
+	return sealAddresses(v, a, org, func(core.Arrangement) bool { return true })
 }
 
-func sealAddresses(a *core.Arrival, v command.View, org string, chosen func(core.Arrangement) bool) (drafts []core.Draft, _ error) {
+func sealAddresses(v command.View, a *core.Arrival, org string, chosen func(core.Arrangement) bool) (drafts []core.Draft, _ error) {
 	addresses, err := a.ArrangedAddresses(v.Opened)
 	moved, today := *a, core.DateOf(v.Now())
 	moved.Facts.Org = org

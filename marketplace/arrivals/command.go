@@ -82,7 +82,7 @@ func (c ChangeArrival) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	edited, err := edited(a, v, &facts, private)
+	edited, err := edited(v, a, &facts, private)
 	if err != nil {
 		return nil, err
 	}
@@ -201,7 +201,7 @@ func (c CloseArrival) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "This arrival’s record is already closed.")
 	}
 	if c.Reason == core.ReasonArrivalCancelled {
-		if err := refuseIfArrived(a, v); err != nil {
+		if err := refuseIfArrived(v, a); err != nil {
 			return nil, err
 		}
 	}
@@ -254,7 +254,7 @@ func (c CloseArrival) Decide(v command.View) ([]core.Draft, error) {
 }
 
 // refuseIfArrived includes a stay whose nights have passed, because its rent would still be owed.
-func refuseIfArrived(a *core.Arrival, v command.View) error {
+func refuseIfArrived(v command.View, a *core.Arrival) error {
 	today := core.DateOf(v.Now())
 	for _, nights := range []core.Range{{today, today + core.EarlyArrivalDays}, {today - core.MaxNoteAge, today}} {
 		id, err := v.BookedElsewhere(a.ID, nights, core.ID{})
@@ -262,7 +262,7 @@ func refuseIfArrived(a *core.Arrival, v command.View) error {
 			return err
 		}
 		if _, b, err := bookings.BookingOf(v, id); err == nil && b.State == core.StateArrived && len(b.Guests()) == 1 {
-			return bookings.RefuseEnd(b, v, core.ReasonArrivalCancelled)
+			return bookings.RefuseEnd(v, b, core.ReasonArrivalCancelled)
 		}
 	}
 	return nil
@@ -282,7 +282,7 @@ func (c CloseArrival) endHelp(v command.View, a *core.Arrival, kind core.OfferKi
 }
 
 // edited drafts the RecordEdited for a change, by comparing it with the readable values.
-func edited(a *core.Arrival, v command.View, next *core.ArrivalFacts, private core.Private) (core.Draft, error) {
+func edited(v command.View, a *core.Arrival, next *core.ArrivalFacts, private core.Private) (core.Draft, error) {
 	both := func(text, sealed map[core.Field]string) map[core.Field]string {
 		all := map[core.Field]string{core.FieldAlias: text[core.FieldAlias]}
 		maps.Copy(all, sealed)

@@ -11,24 +11,24 @@ import (
 )
 
 // Ways returns the commands with which the user can close a gap, the best first. It omits those that would be refused.
-func Ways(g *command.Gap, v command.View, arrival core.ID) []command.Way {
+func Ways(v command.View, g *command.Gap, arrival core.ID) []command.Way {
 	a, err := v.Arrival(arrival)
 	if err != nil {
 		return nil
 	}
-	return slices.DeleteFunc(candidates(g, v, a), func(w command.Way) bool { return !w.Passes(v) })
+	return slices.DeleteFunc(candidates(v, g, a), func(w command.Way) bool { return !w.Passes(v) })
 }
 
-func candidates(g *command.Gap, v command.View, a *core.Arrival) []command.Way {
-	if from, to := bookings.PlannedMove(g, v, a.ID); to != nil {
-		return bookings.WaysToMove(from, v, to)
+func candidates(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
+	if from, to := bookings.PlannedMove(v, g, a.ID); to != nil {
+		return bookings.WaysToMove(v, from, to)
 	}
 	if g.Cause == command.CauseArranged {
-		if ways := startLater(g, v, a); ways != nil {
+		if ways := startLater(v, g, a); ways != nil {
 			return ways
 		}
 	}
-	if ways := sharedWays(g, v, a); ways != nil {
+	if ways := sharedWays(v, g, a); ways != nil {
 		return ways
 	}
 	giveBack := func(why core.Reason) []command.Way {
@@ -50,7 +50,7 @@ func candidates(g *command.Gap, v command.View, a *core.Arrival) []command.Way {
 		}
 		return append(giveBack(core.ReasonAlreadyPlaced), keepBooking(g, a)...)
 	case core.GapMisfit:
-		return bookings.MisfitWays(g, v, a)
+		return bookings.MisfitWays(v, g, a)
 	case core.GapCountedTwice:
 		return []command.Way{{Label: "Mark as left on " + g.Nights.From.Long(), Do: bookings.MarkLeft{Booking: g.About, On: g.Nights.From}}}
 	case core.GapAstray:
@@ -58,7 +58,7 @@ func candidates(g *command.Gap, v command.View, a *core.Arrival) []command.Way {
 		if _, b, err := bookings.BookingOf(v, g.About); err == nil && b.State == core.StateArrived {
 			return []command.Way{bookings.CorrectionWay(b.ID), arranged}
 		}
-		return append(append(proposal(g, v, a), giveBack(core.ReasonPlansChanged)...), arranged)
+		return append(append(proposal(v, g, a), giveBack(core.ReasonPlansChanged)...), arranged)
 	case core.GapPickup:
 		ways := []command.Way{{Label: "Ask a volunteer", Do: volunteers.AskVolunteer{Arrival: a.ID, Wanted: core.OfferPickup}, Open: true}, arranged}
 		if (g.Cause == command.CauseMoved || g.Cause == command.CauseGone) && g.About.IsZero() { // a taxi or a colleague
@@ -86,15 +86,15 @@ func candidates(g *command.Gap, v command.View, a *core.Arrival) []command.Way {
 			return append([]command.Way{{Label: "Request longer stay", Do: on}}, ways...)
 		}
 	case command.CauseMoved:
-		return append(proposal(g, v, a), ways...)
+		return append(proposal(v, g, a), ways...)
 	}
 	return ways
 }
 
 // proposal suggests moving the gap's booking to the landing: the whole stay or, if that fails, only its start.
-func proposal(g *command.Gap, v command.View, a *core.Arrival) []command.Way {
+func proposal(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 	r, b, err := bookings.BookingOf(v, g.About)
-	if err != nil || b.AwaitsCalendar() || !bookings.LandTogether(b, v, a) {
+	if err != nil || b.AwaitsCalendar() || !bookings.LandTogether(v, b, a) {
 		return nil
 	}
 	from := max(a.Facts.Wanted().From, core.DateOf(v.Now()))
@@ -121,7 +121,7 @@ func proposal(g *command.Gap, v command.View, a *core.Arrival) []command.Way {
 }
 
 // startLater returns the ways for a guest who has another bed for only the first nights of a booking, or else nil.
-func startLater(g *command.Gap, v command.View, a *core.Arrival) (ways []command.Way) {
+func startLater(v command.View, g *command.Gap, a *core.Arrival) (ways []command.Way) {
 	_, b, err := bookings.BookingOf(v, g.About)
 	if err != nil || g.Nights == b.Dates {
 		return nil
@@ -159,7 +159,7 @@ func keepBooking(g *command.Gap, a *core.Arrival) []command.Way {
 
 // sharedWays returns the ways to close a gap that leave a shared booking in place for the other guests. It returns nil
 // if the gap is not about a shared booking, or its usual ways affect nobody else.
-func sharedWays(g *command.Gap, v command.View, a *core.Arrival) []command.Way {
+func sharedWays(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 	if g.About.IsZero() {
 		return nil
 	}
@@ -179,7 +179,7 @@ func sharedWays(g *command.Gap, v command.View, a *core.Arrival) []command.Way {
 		return []command.Way{leftOn(core.DateOf(v.Now())), remove}
 	case g.Kind == core.GapClosed, g.Kind == core.GapDouble:
 		return append([]command.Way{remove}, keepBooking(g, a)...)
-	case g.Kind == core.GapAstray && !bookings.LandTogether(b, v, a):
+	case g.Kind == core.GapAstray && !bookings.LandTogether(v, b, a):
 		return []command.Way{{Label: "Keep these dates", Do: Arrange{Arrival: a.ID, Gap: core.GapAstray}}, remove}
 	}
 	return nil

@@ -19,7 +19,7 @@ func packBounced(l *core.JourneyLog) bool { return l.AfterPack(StepPackBounced) 
 
 // PackBounce returns the command that records that an email to the guest came back. at is zero if the time is not known.
 // The command is nil unless the email could have had the pack that counts as sent.
-func PackBounce(a *core.Arrival, v command.View, at core.Instant) (command.Command, error) {
+func PackBounce(v command.View, a *core.Arrival, at core.Instant) (command.Command, error) {
 	if a.Closed || a.PackSent() == 0 || packBounced(&a.Journey) {
 		return nil, nil
 	}

@@ -107,7 +107,7 @@ func (p *planner) isOver(step string) bool {
 }
 
 // refuseIfClosed allows a call to a guest who still has their room.
-func refuseIfClosed(a *core.Arrival, v command.View, isCall bool) error {
+func refuseIfClosed(v command.View, a *core.Arrival, isCall bool) error {
 	if !a.Closed {
 		return nil
 	}
@@ -117,7 +117,7 @@ func refuseIfClosed(a *core.Arrival, v command.View, isCall bool) error {
 			return err
 		}
 	}
-	return guests.RefuseClosed(a, v)
+	return guests.RefuseClosed(v, a)
 }
 
 // isRecent keeps a journey that is begun late from asking about the distant past. A guest's first call is never too late.

@@ -42,7 +42,7 @@ func JourneyDraftFor(a *core.Arrival, sys *core.System, fact core.Fact, fields m
 }
 
 // SealAnew is journeyDraft for what a person typed. It refuses what would be deleted at once.
-func SealAnew(a *core.Arrival, v command.View, fact core.Fact, fields map[core.Field]string) ([]core.Draft, error) {
+func SealAnew(v command.View, a *core.Arrival, fact core.Fact, fields map[core.Field]string) ([]core.Draft, error) {
 	d := journeyDraft(a, v.System(), core.DateOf(v.Now()), fact, fields)
 	if len(fields) > 0 && d.DeleteAfter < core.DateOf(v.Now()) {
 		return nil, core.Errorf(core.Invalid, "You can no longer record private details for this person. "+
@@ -102,7 +102,7 @@ func (c NameTeam) Decide(v command.View) ([]core.Draft, error) {
 	if err := cmp.Or(command.RefuseStopped(v, c.Person, c.Role.String()), command.CheckNumbers("contact", next.Contact, was.Contact)); err != nil {
 		return nil, err
 	}
-	return SealAnew(a, v, &core.TeamNamed{Arrival: a.ID, Role: c.Role, Person: c.Person, Sealed: len(fields) > 0}, fields)
+	return SealAnew(v, a, &core.TeamNamed{Arrival: a.ID, Role: c.Role, Person: c.Person, Sealed: len(fields) > 0}, fields)
 }
 
 // RecordAnswers notes answers of the questionnaire. What it leaves out stays; an empty text clears an answer.
@@ -149,7 +149,7 @@ func (c RecordAnswers) Decide(v command.View) ([]core.Draft, error) {
 	// Coordinators need the practical answers to find volunteers, so the confidential ones get an entry of their own.
 	var drafts []core.Draft
 	for _, fields := range splitConfidences(changed) {
-		more, err := SealAnew(a, v, &core.AnswersGiven{Arrival: a.ID, Buddy: c.Buddy}, fields)
+		more, err := SealAnew(v, a, &core.AnswersGiven{Arrival: a.ID, Buddy: c.Buddy}, fields)
 		if err != nil {
 			return nil, err
 		}
@@ -221,7 +221,7 @@ func (c TickStep) Decide(v command.View) ([]core.Draft, error) {
 	if day && c.State == core.StepDone {
 		fact.State = core.StepPlanned
 	}
-	if err := refuseIfClosed(a, v, core.IsCheckIn(c.Step)); err != nil {
+	if err := refuseIfClosed(v, a, core.IsCheckIn(c.Step)); err != nil {
 		return nil, err
 	}
 	switch {
@@ -252,7 +252,7 @@ func (c TickStep) Decide(v command.View) ([]core.Draft, error) {
 		fields = sealed(fact)
 		fact = &core.StepTicked{Arrival: a.ID, Undoes: fact.Undoes}
 	}
-	drafts, err := SealAnew(a, v, fact, fields)
+	drafts, err := SealAnew(v, a, fact, fields)
 	for part := range strings.FieldsSeq(c.Edition) {
 		drafts = append(drafts, core.Draft{Fact: &core.StepTicked{Arrival: a.ID, Step: EditionKey + part, State: core.StepDone, On: today}})
 	}
@@ -285,8 +285,8 @@ func (c TickStep) arrange(v command.View, a *core.Arrival) ([]core.Draft, error)
 		return Unarrange{Arrival: a.ID, Gap: gap}.Decide(v)
 	case gap == core.GapBed:
 		if booked, err := v.BookedElsewhere(a.ID, a.Facts.Wanted(), core.ID{}); err != nil || !booked.IsZero() {
-			return nil, cmp.Or(err, error(command.Instead(core.Errorf(core.Invalid, "This person already has a booking, so Settle will mark this "+
-				"step as done automatically."), v, command.Way{Label: "Confirm booking", Do: bookings.ConfirmBooking{Booking: booked}})))
+			return nil, cmp.Or(err, error(command.Instead(v, core.Errorf(core.Invalid, "This person already has a booking, so Settle will mark this "+
+				"step as done automatically."), command.Way{Label: "Confirm booking", Do: bookings.ConfirmBooking{Booking: booked}})))
 		}
 	}
 	return Arrange{Arrival: a.ID, Gap: gap}.Decide(v)
@@ -325,7 +325,7 @@ func (c PlanNextHome) Decide(v command.View) ([]core.Draft, error) {
 		return drafts, nil
 	}
 	// The fold drops the beds that look like the old home. Those with an address are real.
-	kept, err := sealAddresses(a, v, a.Facts.Org, a.StandsForHome)
+	kept, err := sealAddresses(v, a, a.Facts.Org, a.StandsForHome)
 	return append(drafts, kept...), err
 }
 
@@ -380,11 +380,11 @@ const renewAfter = core.MinRetention / 2
 
 // CopiesDue seals a journey again when the stay was put off. It also seals name, contacts, answers and private steps for a
 // pastoral person who is not among the arrival's leads, and confidences for a new lead.
-func CopiesDue(a *core.Arrival, v command.View) ([]core.Draft, error) {
+func CopiesDue(v command.View, a *core.Arrival) ([]core.Draft, error) {
 	if a.Erased {
 		return nil, nil
 	}
-	if due, err := confidencesDue(a, v); err != nil || len(due) > 0 {
+	if due, err := confidencesDue(v, a); err != nil || len(due) > 0 {
 		return due, err
 	}
 	sys, today := v.System(), core.DateOf(v.Now())
@@ -396,16 +396,16 @@ func CopiesDue(a *core.Arrival, v command.View) ([]core.Draft, error) {
 	owed := func() []core.Origin {
 		return slices.DeleteFunc(a.Journey.Uncopied(to, ends), func(o core.Origin) bool { return slices.Contains(withheld, o) })
 	}
-	due, err := copiesFor(a, sys, v.Opened, to, owed(), laterReaders(a, v))
+	due, err := copiesFor(a, sys, v.Opened, to, owed(), laterReaders(v, a))
 	p := sys.Persons[a.Pastoral()]
 	if err != nil || len(due) > 0 || !sys.Reachable(a.Pastoral()) || (core.Actor{Org: p.Org, Roles: p.Roles}).Speaks(a.Facts.Org) {
 		return due, err
 	}
 	to = readerOf(sys, p.ID)
-	if withheld, err = withheldFrom(a, v, p.ID); err != nil {
+	if withheld, err = withheldFrom(v, a, p.ID); err != nil {
 		return nil, err
 	}
-	due, err = copiesFor(a, sys, v.Opened, to, owed(), laterReaders(a, v))
+	due, err = copiesFor(a, sys, v.Opened, to, owed(), laterReaders(v, a))
 	if err != nil || a.Journey.Copied(core.Ref{}, to, a.Changes, 0) {
 		return due, err
 	}

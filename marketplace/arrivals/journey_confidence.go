@@ -69,7 +69,7 @@ func confide(a *core.Arrival, sys *core.System, people []core.ID, fields map[cor
 
 // ConfidedTo returns the tokens of those at a trust who can open a confidence or one of its copies. It is empty for any
 // other entry.
-func ConfidedTo(l *core.JourneyLog, v command.View, of core.Ref, org string) (tokens []string, _ error) {
+func ConfidedTo(v command.View, l *core.JourneyLog, of core.Ref, org string) (tokens []string, _ error) {
 	refs := []core.Ref{of}
 	for _, c := range l.Copies {
 		if c.Fact.Of == of && c.Fact.For.Org == org {
@@ -92,23 +92,23 @@ func ConfidedTo(l *core.JourneyLog, v command.View, of core.Ref, org string) (to
 type readerChoice = func(core.Ref) ([]core.ID, error)
 
 // laterReaders chooses the readers of copies within the arrival's trust. also holds the tokens of people to add.
-func laterReaders(a *core.Arrival, v command.View, also ...string) readerChoice {
+func laterReaders(v command.View, a *core.Arrival, also ...string) readerChoice {
 	return func(ref core.Ref) ([]core.ID, error) {
-		have, err := ConfidedTo(&a.Journey, v, ref, a.Facts.Org)
+		have, err := ConfidedTo(v, &a.Journey, ref, a.Facts.Org)
 		return CopyReaders(a, v.System(), core.DateOf(v.Now()), append(have, also...)), err
 	}
 }
 
 // confidencesDue seals confidences again when the trust has a lead, or a lead has a computer, that cannot open them.
 // It passes over people who appointed themselves. Only staff do it, because nobody else can tell whether that lead is stopped.
-func confidencesDue(a *core.Arrival, v command.View) ([]core.Draft, error) {
+func confidencesDue(v command.View, a *core.Arrival) ([]core.Draft, error) {
 	sys, today := v.System(), core.DateOf(v.Now())
 	if today > a.Facts.KeptUntil(sys) || !v.Actor().Roles.Has(core.RoleLead|core.RoleCoordinator) || !a.LookedAfterBy(sys, v.Actor(), today) {
 		return nil, nil
 	}
 	var owed []core.Origin
 	for _, o := range a.Journey.Sealed() {
-		have, err := ConfidedTo(&a.Journey, v, o.Ref, a.Facts.Org)
+		have, err := ConfidedTo(v, &a.Journey, o.Ref, a.Facts.Org)
 		if err != nil {
 			return nil, err
 		}
@@ -117,15 +117,15 @@ func confidencesDue(a *core.Arrival, v command.View) ([]core.Draft, error) {
 			owed = append(owed, o)
 		}
 	}
-	due, err := copiesFor(a, sys, v.Opened, core.CopyReader{Org: a.Facts.Org}, owed, laterReaders(a, v))
+	due, err := copiesFor(a, sys, v.Opened, core.CopyReader{Org: a.Facts.Org}, owed, laterReaders(v, a))
 	// A copy that names no readers would stay due for ever.
 	return slices.DeleteFunc(due, func(d core.Draft) bool { return d.Private.Text == nil }), err
 }
 
 // HidesConfidences reports whether the journey has a confidence that does not open here.
-func HidesConfidences(l *core.JourneyLog, v command.View) (bool, error) {
+func HidesConfidences(v command.View, l *core.JourneyLog) (bool, error) {
 	for _, o := range l.Sealed() {
-		readers, err := ConfidedTo(l, v, o.Ref, o.Org)
+		readers, err := ConfidedTo(v, l, o.Ref, o.Org)
 		if err != nil {
 			return false, err
 		}

@@ -23,12 +23,12 @@ func CopyReaders(a *core.Arrival, sys *core.System, on core.Date, have []string)
 }
 
 // withheldFrom returns the confidences that a person who appointed themselves has never been given.
-func withheldFrom(a *core.Arrival, v command.View, person core.ID) (withheld []core.Origin, _ error) {
+func withheldFrom(v command.View, a *core.Arrival, person core.ID) (withheld []core.Origin, _ error) {
 	if a.AppointedByAnother(v.System(), person, core.DateOf(v.Now())) {
 		return nil, nil
 	}
 	for _, o := range a.Journey.Sealed() {
-		have, err := ConfidedTo(&a.Journey, v, o.Ref, a.Facts.Org)
+		have, err := ConfidedTo(v, &a.Journey, o.Ref, a.Facts.Org)
 		if err != nil {
 			return nil, err
 		}
@@ -42,7 +42,7 @@ func withheldFrom(a *core.Arrival, v command.View, person core.ID) (withheld []c
 
 // NotSharedWith returns who appointed themselves and so cannot read earlier confidences, without names. It is empty
 // unless the actor looks after the arrival.
-func NotSharedWith(a *core.Arrival, v command.View) (people []core.TeamMember, _ error) {
+func NotSharedWith(v command.View, a *core.Arrival) (people []core.TeamMember, _ error) {
 	sys, today := v.System(), core.DateOf(v.Now())
 	if !a.LookedAfterBy(sys, v.Actor(), today) {
 		return nil, nil
@@ -52,7 +52,7 @@ func NotSharedWith(a *core.Arrival, v command.View) (people []core.TeamMember, _
 		all = append(all, a.Pastoral())
 	}
 	for _, id := range all {
-		withheld, err := withheldFrom(a, v, id)
+		withheld, err := withheldFrom(v, a, id)
 		if err != nil {
 			return nil, err
 		}
@@ -101,11 +101,11 @@ func (c ShareConfidences) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "You can only share these with a lead at %s or the person giving pastoral support.",
 			command.OrgLabel(a.Facts.Org))
 	}
-	withheld, err := withheldFrom(a, v, c.With)
+	withheld, err := withheldFrom(v, a, c.With)
 	if err != nil {
 		return nil, err
 	}
-	drafts, err := copiesFor(a, sys, v.Opened, to, withheld, laterReaders(a, v, confidantToken(sys, c.With)))
+	drafts, err := copiesFor(a, sys, v.Opened, to, withheld, laterReaders(v, a, confidantToken(sys, c.With)))
 	if err == nil && len(drafts) == 0 {
 		return nil, core.Errorf(core.Refused, "There is nothing to share. They can already see all the private answers and steps that you can.")
 	}

@@ -46,7 +46,7 @@ func (c RecordLeaving) Decide(v command.View) ([]core.Draft, error) {
 	}
 	fields := sealed((&core.StepTicked{Step: core.LeftReasonKey, State: core.StepDone, On: left.On}))
 	fields[core.FieldLeavingReason] = why
-	reason, err := SealAnew(a, v, &core.StepTicked{Arrival: a.ID}, fields)
+	reason, err := SealAnew(v, a, &core.StepTicked{Arrival: a.ID}, fields)
 	return append(reason, drafts...), err
 }
 

@@ -185,7 +185,7 @@ func (c RecordMessage) Decide(v command.View) ([]core.Draft, error) {
 	case messageLabels[c.Topic] == "" || !tick.Valid():
 		return nil, core.Errorf(core.Invalid, "Settle does not know what this message is about. Read the email in your mailbox.")
 	case !takesCalls(a):
-		return nil, guests.RefuseClosed(a, v)
+		return nil, guests.RefuseClosed(v, a)
 	case today >= a.Facts.At.Date()+guests.JourneyLasts:
 		return nil, core.Errorf(core.Refused, "This person arrived over a year ago, so Settle no longer has tasks for them. Reply to their email instead.")
 	}
@@ -207,7 +207,7 @@ func (c RecordMessage) Decide(v command.View) ([]core.Draft, error) {
 		}
 		fields[fieldMessageHost] = room.HostPerson().String()
 	}
-	drafts, err := SealAnew(a, v, fact, fields)
+	drafts, err := SealAnew(v, a, fact, fields)
 	if err == nil && c.Topic == MessageBuddy && a.Journey.Buddy == core.WishNo { // she has changed her mind
 		drafts = append(drafts, core.Draft{Fact: &core.AnswersGiven{Arrival: a.ID, Buddy: core.WishYes}})
 	}
@@ -251,7 +251,7 @@ func (c FollowUpMessage) Decide(v command.View) ([]core.Draft, error) {
 	} else if c.Reopen {
 		tick.State = core.StepOpen
 	}
-	return SealAnew(a, v, fact, sealed(&tick))
+	return SealAnew(v, a, fact, sealed(&tick))
 }
 
 // Undo implements [command.Undoable].

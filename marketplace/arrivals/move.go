@@ -50,7 +50,7 @@ func (c MoveArrival) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	addresses, err := AddressesFor(a, v, c.Org)
+	addresses, err := AddressesFor(v, a, c.Org)
 	return slices.Concat(drafts, ReleaseTeam(a, sys, c.Org, today, nil), addresses), err
 }
 
@@ -84,7 +84,7 @@ func ReleaseTeam(a *core.Arrival, sys *core.System, org string, on core.Date, li
 
 // MoveDue is a coordinator's duty to carry out a lead's request. It also seals the record again if an edit that crossed
 // with the move left some details readable only at the old organisation.
-func MoveDue(a *core.Arrival, v command.View) (due []core.Draft, err error) {
+func MoveDue(v command.View, a *core.Arrival) (due []core.Draft, err error) {
 	switch {
 	case a.Closed || a.Erased || !v.Actor().Roles.Has(core.RoleCoordinator):
 	case a.MovingTo != "":

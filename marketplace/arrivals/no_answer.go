@@ -77,7 +77,7 @@ func (c RecordNoAnswer) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := refuseIfClosed(a, v, true); err != nil {
+	if err := refuseIfClosed(v, a, true); err != nil {
 		return nil, err
 	}
 	tick := core.StepTicked{Step: core.NoAnswerKey + v.Now().In(core.London).Format(core.NoAnswerClock), State: core.StepDone, On: core.DateOf(v.Now())}
@@ -95,7 +95,7 @@ func (c RecordNoAnswer) Decide(v command.View) ([]core.Draft, error) {
 		tick, fact.Undoes = last.Fact, []core.Ref{last.Ref}
 		tick.State = core.StepOpen
 	}
-	return SealAnew(a, v, fact, sealed(&tick))
+	return SealAnew(v, a, fact, sealed(&tick))
 }
 
 // Undo implements [command.Undoable].

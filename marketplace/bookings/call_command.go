@@ -50,7 +50,7 @@ func (c CallHosts) Decide(v command.View) ([]core.Draft, error) {
 	if c.Stay != (core.Range{}) && c.Stay != call.Facts.Stay {
 		return nil, core.Errorf(core.Changed, "The dates for %s have changed. Start a new search for a room.", p.names[0])
 	}
-	running, err := CallsAt(a, v)
+	running, err := CallsAt(v, a)
 	if err != nil || slices.ContainsFunc(running, func(s CallStatus) bool { return s.State == CallAsking && s.Nights.Overlaps(c.Nights) }) {
 		return nil, err
 	}
@@ -99,7 +99,7 @@ func (c AdvanceCalls) Decide(v command.View) (drafts []core.Draft, err error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := CallsAt(a, v)
+	all, err := CallsAt(v, a)
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +194,7 @@ type CallRequest struct {
 }
 
 // CallsAt returns the status of each of the arrival's calls.
-func CallsAt(a *core.Arrival, v command.View) ([]CallStatus, error) {
+func CallsAt(v command.View, a *core.Arrival) ([]CallStatus, error) {
 	all := make([]CallStatus, len(a.Calls))
 	for i := range all {
 		c := &a.Calls[i]
@@ -291,7 +291,7 @@ func (s *CallStatus) readAnswers(v command.View) error {
 		if err != nil {
 			return err
 		}
-		clearance, err := command.RoomClearance(r, v)
+		clearance, err := command.RoomClearance(v, r)
 		if err != nil {
 			return err
 		}

@@ -53,7 +53,7 @@ func (c ProposeChange) Decide(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	for _, added := range c.Dates.Without(b.Dates) {
-		if err := refuseUntold(r, v, added, nil); err != nil {
+		if err := refuseUntold(v, r, added, nil); err != nil {
 			return nil, err
 		}
 	}
@@ -62,7 +62,7 @@ func (c ProposeChange) Decide(v command.View) ([]core.Draft, error) {
 	case c.Week == week:
 		c.Week = b.UnchangedWeek()
 	case c.Dates == dates:
-		return repricing(r, v, b, c.Side, c.Week, now.Date())
+		return repricing(v, r, b, c.Side, c.Week, now.Date())
 	default:
 		return nil, core.Errorf(core.Invalid, "This booking’s rent has been corrected, so change the dates and the rent separately.").On("rent")
 	}
@@ -78,15 +78,15 @@ func (c ProposeChange) check(v command.View, r *core.Room, b *core.Booking, now 
 	if state != core.StateAccepted && state != core.StateConfirmed && state != core.StateArrived {
 		if c.Week != b.Week && !b.ArrivedOn.IsZero() {
 			correct := CorrectBooking{Booking: b.ID, Week: c.Week}
-			return command.Instead(stateError(b, now), v, command.Way{Label: "Correct this booking", Say: "If the rent was wrong, correct the booking.", Do: correct})
+			return command.Instead(v, stateError(b, now), command.Way{Label: "Correct this booking", Say: "If the rent was wrong, correct the booking.", Do: correct})
 		}
 		if state == core.StateRequested && !b.Answered() {
 			return c.refuseRequest(v, b)
 		}
 		if state == core.StateCompleted && c.Dates.To > b.Dates.To {
-			return command.Instead(stateError(b, now), v, command.Way{Label: "Undo departure", Say: "If the guest has not left, undo their departure first.", Do: UndoDeparture{Booking: b.ID}})
+			return command.Instead(v, stateError(b, now), command.Way{Label: "Undo departure", Say: "If the guest has not left, undo their departure first.", Do: UndoDeparture{Booking: b.ID}})
 		}
-		return refuse(b, v, r)
+		return refuse(v, b, r)
 	}
 	if open, ok := b.OpenChange(now); ok {
 		return refuseAnother(open)
@@ -96,17 +96,17 @@ func (c ProposeChange) check(v command.View, r *core.Room, b *core.Booking, now 
 	}
 	_, had := r.CapOf(c.Week)
 	// The first night has passed, but there is no arrival to record yet.
-	isStillToCome := b.ArrivalOverdue(now.Date()) && c.Dates.From == b.Dates.From && BookingFirstNight(b, v).AtDoor > now.Date() && c.Dates.To > now.Date()
+	isStillToCome := b.ArrivalOverdue(now.Date()) && c.Dates.From == b.Dates.From && BookingFirstNight(v, b).AtDoor > now.Date() && c.Dates.To > now.Date()
 	switch {
 	case c.Dates == b.Dates && c.Week == b.Week:
 		return core.Errorf(core.Invalid, "The booking already has these dates and this rent. Enter different dates or a different rent.").On("dates")
 	case state == core.StateArrived && c.Dates.From != b.Dates.From:
 		return core.Errorf(core.Refused, "The guest has arrived, so you cannot change the first night (%s). You can change the leaving date.", b.WholeStay().From.Long()).On("dates")
 	case state == core.StateArrived && c.Dates.To <= max(b.ArrivedOn, now.Date()-1):
-		return command.Offering(core.Errorf(core.Refused, "The leaving date is in the past. If the guest has already left, record their departure instead.").On("dates"), v, command.Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
+		return command.Offering(v, core.Errorf(core.Refused, "The leaving date is in the past. If the guest has already left, record their departure instead.").On("dates"), command.Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
 	case b.ArrivalOverdue(now.Date()) && !isStillToCome && c.Dates != b.Dates && c.Dates.From == b.Dates.From:
-		return command.Offering(core.Errorf(core.Invalid, "The guest’s arrival on %s has not been recorded. If they moved in, record their arrival first. "+
-			"If not, change the first night to today or a later date.", b.Dates.From.Long()).On("dates"), v, arrivalWay(b, v))
+		return command.Offering(v, core.Errorf(core.Invalid, "The guest’s arrival on %s has not been recorded. If they moved in, record their arrival first. "+
+			"If not, change the first night to today or a later date.", b.Dates.From.Long()).On("dates"), arrivalWay(v, b))
 	case state != core.StateArrived && !isStillToCome && c.Dates != b.Dates && c.Dates.From < now.Date():
 		return core.Errorf(core.Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
 	case c.Week <= 0, c.Week > b.Week && !had:
@@ -116,17 +116,17 @@ func (c ProposeChange) check(v command.View, r *core.Room, b *core.Booking, now 
 		return core.Errorf(core.Refused, "You can only increase the rent to an amount that has been shown on the room’s listing. "+
 			"The host needs to change the rent on the listing to %s first.", c.Week.Week()).On("rent")
 	}
-	return checkNewDates(r, v, b, c.Dates)
+	return checkNewDates(v, r, b, c.Dates)
 }
 
 // refuseRequest says how each side can get other terms for a request that has no answer yet.
 func (c ProposeChange) refuseRequest(v command.View, b *core.Booking) error {
 	e := core.Errorf(core.Refused, "You cannot change a request before it is accepted.")
 	if c.Side == core.SideHost {
-		return command.Instead(e, v, command.Way{Open: true, Say: "You can send the lead a message with the dates that suit you, then decline. " +
+		return command.Instead(v, e, command.Way{Open: true, Say: "You can send the lead a message with the dates that suit you, then decline. " +
 			"They can then send a new request."})
 	}
-	return command.Instead(e, v, command.Way{
+	return command.Instead(v, e, command.Way{
 		Label: "Withdraw request", Say: "Withdraw the request and send a new one, or wait for the host to accept.", Do: WithdrawBooking{Booking: b.ID},
 	})
 }
@@ -137,7 +137,7 @@ func refuseAnother(c *core.BookingChange) error {
 }
 
 // checkNewDates lets a stay with a stopped or unapproved host be shortened, but not extended.
-func checkNewDates(r *core.Room, v command.View, b *core.Booking, dates core.Range) error {
+func checkNewDates(v command.View, r *core.Room, b *core.Booking, dates core.Range) error {
 	asked := rooms.Shortening | rooms.Extending.If(len(dates.Without(b.Dates)) > 0)
 	return Placing(r, b, dates).refuse(v, asked&^rooms.Barred.If(b.State == core.StateAccepted)) // confirming checks that
 }
@@ -209,7 +209,7 @@ func (c AnswerChange) Decide(v command.View) ([]core.Draft, error) {
 			return nil, core.Errorf(core.Refused, "The guest arrived on %s, so this change would leave them with no nights. "+
 				"Decline it, and propose new dates if you need to.", b.ArrivedOn.Long())
 		}
-		if err := checkNewDates(r, v, b, change.Facts.Dates); err != nil {
+		if err := checkNewDates(v, r, b, change.Facts.Dates); err != nil {
 			return nil, err
 		}
 	}

@@ -33,7 +33,7 @@ func OnSide(v command.View, id core.ID, side core.Side) (*core.Room, *core.Booki
 	}
 	host, guest := r.Sides(v.System(), b, v.Actor(), core.DateOf(v.Now()))
 	if !guest && (side == core.SideGuest || side == core.SideNone && !host) {
-		if err := refuseNewTrust(b, v, r.ID); err != nil {
+		if err := refuseNewTrust(v, b, r.ID); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -50,26 +50,26 @@ func OnSide(v command.View, id core.ID, side core.Side) (*core.Room, *core.Booki
 }
 
 // refuse returns stateError with a suggestion of what to do instead.
-func refuse(b *core.Booking, v command.View, r *core.Room) *core.Error {
+func refuse(v command.View, b *core.Booking, r *core.Room) *core.Error {
 	now := core.InstantOf(v.Now())
 	e := stateError(b, now)
 	_, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
 	ahead := core.Range{max(b.Dates.From, now.Date()), b.Dates.To}
 	switch state := b.StateAt(now); {
 	case state == core.StateDraft:
-		return command.Instead(e, v, command.Way{Label: "Send request", Say: "Send the request first.", Do: RequestBooking{Booking: b.ID}})
+		return command.Instead(v, e, command.Way{Label: "Send request", Say: "Send the request first.", Do: RequestBooking{Booking: b.ID}})
 	case state == core.StateRequested && b.Answered():
-		if cover := rooms.CoverWay(r, v); cover.Do != nil || cover.Open {
+		if cover := rooms.CoverWay(v, r); cover.Do != nil || cover.Open {
 			cover.Say = strings.TrimSpace("The host has agreed, but the nights are not held yet. " + cover.Say)
-			return command.Instead(e, v, cover)
+			return command.Instead(v, e, cover)
 		}
-		return command.Instead(e, v, command.Way{Say: "The host has agreed. Wait for the computer that manages the room’s calendar to connect.", Open: true})
+		return command.Instead(v, e, command.Way{Say: "The host has agreed. Wait for the computer that manages the room’s calendar to connect.", Open: true})
 	case state == core.StateRequested:
-		return command.Instead(e, v, command.Way{Say: "The host needs to answer first.", Open: true})
+		return command.Instead(v, e, command.Way{Say: "The host needs to answer first.", Open: true})
 	case state.Open() || state == core.StateCompleted || state == core.StateMoved && guest || ahead.Nights() <= 0:
 		return e
 	case !guest:
-		return command.Instead(e, v, command.Way{Say: "The guest’s lead can request the room again.", Open: true})
+		return command.Instead(v, e, command.Way{Say: "The guest’s lead can request the room again.", Open: true})
 	}
 	another := FindRoom("Find another room", b.Guests(), ahead)
 	another.Say = "Request another room."
@@ -77,7 +77,7 @@ func refuse(b *core.Booking, v command.View, r *core.Room) *core.Error {
 	if b.IsCalledOff() { // a plain request would lose its terms
 		again = command.Way{Label: "Correct this booking", Say: "If that was a mistake, reinstate it.", Do: CorrectBooking{Booking: b.ID, Reinstate: true}}
 	}
-	return command.Instead(e, v, again, another)
+	return command.Instead(v, e, again, another)
 }
 
 // endings returns the ways to end a booking. Its state decides which of them is allowed.
@@ -90,17 +90,17 @@ func endings(b *core.Booking, why core.Reason) []command.Way {
 }
 
 // RefuseEnd returns a refusal that suggests the allowed way to end the booking.
-func RefuseEnd(b *core.Booking, v command.View, why core.Reason) *core.Error {
+func RefuseEnd(v command.View, b *core.Booking, why core.Reason) *core.Error {
 	if b.ArrivedOn.IsZero() || !b.LeftOn.IsZero() || b.State == core.StateConflict {
-		return command.Instead(stateError(b, core.InstantOf(v.Now())), v, endings(b, why)...)
+		return command.Instead(v, stateError(b, core.InstantOf(v.Now())), endings(b, why)...)
 	}
 	// The arrival may only have been assumed, and a departure would keep its rent.
 	refusal := core.Errorf(core.Refused, "The guest is recorded as arriving on %s. If they never came, use “Change” to "+
 		"undo the arrival, then try again.", b.ArrivedOn.Long())
 	if NeverCame(why) {
-		return command.Offering(refusal, v, CorrectionWay(b.ID))
+		return command.Offering(v, refusal, CorrectionWay(b.ID))
 	}
-	return command.Instead(refusal, v, command.Way{Label: "Record departure", Say: "Otherwise, record the date they leave.", Do: MarkLeft{Booking: b.ID}})
+	return command.Instead(v, refusal, command.Way{Label: "Record departure", Say: "Otherwise, record the date they leave.", Do: MarkLeft{Booking: b.ID}})
 }
 
 // stateError returns the refusal for a command that the booking's state does not allow.
@@ -133,7 +133,7 @@ func (c WithdrawBooking) Decide(v command.View) ([]core.Draft, error) {
 		withdrawn := core.Draft{Subject: r.ID, Fact: &core.BookingWithdrawn{Booking: b.ID}}
 		return slices.Concat([]core.Draft{withdrawn}, answerWith(r, b, false, now), keepPastNights(b, r.ID, now.Date())), nil
 	}
-	return nil, RefuseEnd(b, v, core.ReasonOther)
+	return nil, RefuseEnd(v, b, core.ReasonOther)
 }
 
 // DeclineBooking declines a request for the host.
@@ -150,7 +150,7 @@ func (c DeclineBooking) Decide(v command.View) ([]core.Draft, error) {
 	}
 	now := core.InstantOf(v.Now())
 	if b.StateAt(now) != core.StateRequested {
-		return nil, RefuseEnd(b, v, c.Reason)
+		return nil, RefuseEnd(v, b, c.Reason)
 	}
 	if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
 		return nil, err
@@ -158,7 +158,7 @@ func (c DeclineBooking) Decide(v command.View) ([]core.Draft, error) {
 	declined := core.Draft{Subject: r.ID, Fact: &core.BookingDeclined{Booking: b.ID, Reason: c.Reason}}
 	drafts := slices.Concat([]core.Draft{declined}, answerWith(r, b, false, now), keepPastNights(b, r.ID, now.Date()))
 	if c.Reason == core.ReasonDatesNoLongerFree && r.MayChange(v.System(), v.Actor(), now.Date()) {
-		drafts = append(drafts, rooms.CalendarDrafts(r, v, r.NightsToBlock(b, now), false)...)
+		drafts = append(drafts, rooms.CalendarDrafts(v, r, r.NightsToBlock(b, now), false)...)
 	}
 	return drafts, nil
 }
@@ -181,19 +181,19 @@ func (c AcceptBooking) Decide(v command.View) ([]core.Draft, error) {
 	if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
 		return nil, err
 	}
-	awaited, err := AwaitsOwnAnswer(r, v, b)
+	awaited, err := AwaitsOwnAnswer(v, r, b)
 	if err != nil {
 		return nil, err
 	}
 	now, actor := core.InstantOf(v.Now()), v.Actor()
 	switch {
 	case awaited && actor.Person == r.Facts.Host:
-		return acceptInPerson(r, v, b)
+		return acceptInPerson(v, r, b)
 	case b.StateAt(now) != core.StateRequested:
-		return nil, refuse(b, v, r)
+		return nil, refuse(v, b, r)
 	case !b.Consent.IsZero():
-		return nil, command.Offering(core.Errorf(core.Refused, "This request has already been accepted. The nights will be held when the computer "+
-			"that manages this room’s calendar connects."), v, rooms.KeeperWays(r, v)...)
+		return nil, command.Offering(v, core.Errorf(core.Refused, "This request has already been accepted. The nights will be held when the computer "+
+			"that manages this room’s calendar connects."), rooms.KeeperWays(v, r)...)
 	case b.Waits:
 		return nil, core.Errorf(core.Refused, "This request has already been accepted, but this computer is not up to date. "+
 			"Connect to the other computers, then check again.")
@@ -201,36 +201,36 @@ func (c AcceptBooking) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "This room’s details were changed using a newer version of Settle. "+
 			"Install the latest version, then accept the request.")
 	}
-	if err := command.RefuseUnread(r, v, b); c.OnlyIfRead && err != nil {
+	if err := command.RefuseUnread(v, r, b); c.OnlyIfRead && err != nil {
 		return nil, err
 	}
 	by := actor.Person
 	if !r.Facts.Host.IsZero() && r.Facts.Host != actor.Person {
 		c.Via, by = core.ViaPhone, r.Facts.Host
 	}
-	if old, err := takenOver(r, v, b); err != nil {
+	if old, err := takenOver(v, r, b); err != nil {
 		return nil, err
 	} else if old != nil && old.Promised() && old.Dates.Overlaps(b.Dates) {
-		return acceptTakeOver(r, v, old, b, c.Via)
+		return acceptTakeOver(v, r, old, b, c.Via)
 	}
-	lost, err := checkFreed(r, v, b)
+	lost, err := checkFreed(v, r, b)
 	if err != nil {
 		return nil, err
 	}
 	if err := Placing(r, b, b.Facts.Dates).refuse(v, rooms.Accepting); err != nil {
 		return nil, err
 	}
-	private, err := rooms.WayIn(r, v, b.Facts.GuestOrg)
+	private, err := rooms.WayIn(v, r, b.Facts.GuestOrg)
 	if err != nil {
 		return nil, err
 	}
 	d := core.Draft{Subject: r.ID, Private: private, DeleteAfter: min(b.Facts.Dates.To+command.BookingKept, core.MaxDate)}
 	if !rooms.KeptBy(r, actor.Device) {
 		d.Fact = &core.BookingConsented{Booking: b.ID, Via: c.Via}
-		return rooms.KeptAlive(r, v, []core.Draft{d}), nil
+		return rooms.KeptAlive(v, r, []core.Draft{d}), nil
 	}
 	d.Fact = &core.KeeperAccepted{Booking: b.ID, By: by, Via: c.Via, Deadline: command.AnswerBy(now, neededBy(b)), Dates: b.Facts.Dates}
-	return rooms.KeptAlive(r, v, append(rooms.ReleaseLost(r, lost, []core.Range{b.Facts.Dates}), d)), nil
+	return rooms.KeptAlive(v, r, append(rooms.ReleaseLost(r, lost, []core.Range{b.Facts.Dates}), d)), nil
 }
 
 // ConfirmBooking is the lead's confirmation of an accepted booking, after which the address is shown. It works offline.
@@ -248,12 +248,12 @@ func (c ConfirmBooking) Decide(v command.View) ([]core.Draft, error) {
 	}
 	now := core.InstantOf(v.Now())
 	if b.StateAt(now) != core.StateAccepted {
-		return nil, refuse(b, v, r)
+		return nil, refuse(v, b, r)
 	}
-	if err := checkSendGuests(r, v, b); err != nil {
+	if err := checkSendGuests(v, r, b); err != nil {
 		return nil, err
 	}
-	drafts := []core.Draft{guests.Confirmation(r, v, b)}
+	drafts := []core.Draft{guests.Confirmation(v, r, b)}
 	if continues(r, b) { // the guest is already there
 		drafts = append(drafts, core.Draft{Subject: r.ID, Fact: &core.BookingArrivedOn{Booking: b.ID, On: b.Dates.From}})
 	}
@@ -263,24 +263,24 @@ func (c ConfirmBooking) Decide(v command.View) ([]core.Draft, error) {
 			return nil, err
 		}
 		if elsewhere != nil && elsewhere.ArrivalOverdue(now.Date()) {
-			return nil, command.Offering(core.Errorf(core.Refused, "This guest has another room from %s, but their arrival there has not been recorded. "+
-				"If they moved in, record that arrival first. If not, record their move on that booking.", elsewhere.Dates), v, arrivalWay(elsewhere, v))
+			return nil, command.Offering(v, core.Errorf(core.Refused, "This guest has another room from %s, but their arrival there has not been recorded. "+
+				"If they moved in, record that arrival first. If not, record their move on that booking.", elsewhere.Dates), arrivalWay(v, elsewhere))
 		}
 		if elsewhere != nil && elsewhere.State == core.StateConfirmed && IsSharedBy(elsewhere, person) {
-			return nil, command.Offering(core.Errorf(core.Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
-				elsewhere.WholeStay()), v, command.Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
+			return nil, command.Offering(v, core.Errorf(core.Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
+				elsewhere.WholeStay()), command.Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
 		}
 		if elsewhere != nil && elsewhere.State == core.StateConfirmed {
-			if old, _ := replaced(b, v); old != nil && old.ID == elsewhere.ID {
-				return nil, command.Offering(core.Errorf(core.Refused, "The booking that this one replaces is still confirmed from %s. End or shorten it first.",
-					old.Dates), v, WaysToMove(old, v, b)...)
+			if old, _ := replaced(v, b); old != nil && old.ID == elsewhere.ID {
+				return nil, command.Offering(v, core.Errorf(core.Refused, "The booking that this one replaces is still confirmed from %s. End or shorten it first.",
+					old.Dates), WaysToMove(v, old, b)...)
 			}
 			return nil, core.Errorf(core.Refused, "This guest already has a confirmed booking for another room from %s. "+
 				"Cancel one of the bookings.", elsewhere.WholeStay())
 		}
 		// Cancel the guest's bookings in unavailable rooms, unless they may have moved in.
 		for _, old := range void {
-			occupied, err := mayBeOccupiedBy(old, v, person)
+			occupied, err := mayBeOccupiedBy(v, old, person)
 			if err != nil {
 				return nil, err
 			}
@@ -293,13 +293,13 @@ func (c ConfirmBooking) Decide(v command.View) ([]core.Draft, error) {
 			}
 		}
 	}
-	checks, err := carryChecks(r, v, b)
+	checks, err := carryChecks(v, r, b)
 	return append(drafts, checks...), err
 }
 
 // mayBeOccupiedBy reports whether cancelling a confirmed booking could lose nights that a guest has slept, or alert a
 // stopped host while the guest is in their home.
-func mayBeOccupiedBy(b *core.Booking, v command.View, guest core.ID) (bool, error) {
+func mayBeOccupiedBy(v command.View, b *core.Booking, guest core.ID) (bool, error) {
 	now := core.InstantOf(v.Now())
 	if b.State != core.StateConfirmed || !b.HasBegun(now.Date()) {
 		return false, nil
@@ -315,7 +315,7 @@ func mayBeOccupiedBy(b *core.Booking, v command.View, guest core.ID) (bool, erro
 	if err != nil {
 		return false, err
 	}
-	clearance, err := command.RoomClearance(r, v)
+	clearance, err := command.RoomClearance(v, r)
 	if err != nil {
 		return false, err
 	}
@@ -323,15 +323,15 @@ func mayBeOccupiedBy(b *core.Booking, v command.View, guest core.ID) (bool, erro
 }
 
 // arrivalWay records that the guests came when they probably did.
-func arrivalWay(b *core.Booking, v command.View) command.Way {
-	return command.Way{Label: "Record arrival", Do: MarkArrived{Booking: b.ID, On: BookingProbableFirstNight(b, v)}}
+func arrivalWay(v command.View, b *core.Booking) command.Way {
+	return command.Way{Label: "Record arrival", Do: MarkArrived{Booking: b.ID, On: BookingProbableFirstNight(v, b)}}
 }
 
 // checkSendGuests checks the room of a booking that is being confirmed, or that guests are moving to. A booking that is
 // already confirmed no longer needs an approved host.
-func checkSendGuests(r *core.Room, v command.View, b *core.Booking) error {
+func checkSendGuests(v command.View, r *core.Room, b *core.Booking) error {
 	if guests.BedOf(r, v.System(), b).Out != command.CauseNone {
-		return command.Instead(core.Errorf(core.Refused, "This room is not available because it has been suspended or its host has left."), v, FindRoom("Find another room", b.Guests(), b.Dates))
+		return command.Instead(v, core.Errorf(core.Refused, "This room is not available because it has been suspended or its host has left."), FindRoom("Find another room", b.Guests(), b.Dates))
 	}
 	return Placing(r, b, b.Dates).refuse(v, rooms.MovingIn|rooms.Confirming.If(b.State == core.StateAccepted))
 }
@@ -354,7 +354,7 @@ func (c ReleaseBooking) Decide(v command.View) ([]core.Draft, error) {
 			"If you want to cancel the booking before then, you must give a reason.", b.ConfirmBy)
 	}
 	if b.State != core.StateAccepted || b.Held.Nights() <= 0 {
-		return nil, refuse(b, v, r)
+		return nil, refuse(v, b, r)
 	}
 	d := core.Draft{Subject: r.ID, Fact: &core.KeeperReleased{Booking: b.ID}}
 	if r.Keeper != v.Actor().Device || !r.Kept.Begun {
@@ -387,7 +387,7 @@ func (c CancelBooking) Decide(v command.View) ([]core.Draft, error) {
 	switch b.StateAt(now) {
 	case core.StateAccepted, core.StateConfirmed, core.StateConflict:
 	default:
-		return nil, RefuseEnd(b, v, c.Reason)
+		return nil, RefuseEnd(v, b, c.Reason)
 	}
 	return []core.Draft{{Subject: r.ID, Fact: &core.BookingCancelled{Booking: b.ID, Side: c.Side, Reason: c.Reason, Notice: notice(b, now)}}}, nil
 }
@@ -409,9 +409,9 @@ func (c MarkNoShow) Decide(v command.View) ([]core.Draft, error) {
 	now := core.InstantOf(v.Now())
 	switch {
 	case b.StateAt(now) == core.StateArrived:
-		return nil, RefuseEnd(b, v, core.ReasonArrivalCancelled)
+		return nil, RefuseEnd(v, b, core.ReasonArrivalCancelled)
 	case b.StateAt(now) != core.StateConfirmed:
-		return nil, refuse(b, v, r)
+		return nil, refuse(v, b, r)
 	case now.Date() < b.Dates.From:
 		return nil, core.Errorf(core.Refused, "It is too early to record that the guest did not arrive. "+
 			"Wait until the first night (%s), or cancel the booking now.", b.Dates.From.Long())
@@ -447,13 +447,13 @@ func (c MoveBooking) Decide(v command.View) ([]core.Draft, error) {
 	switch to.StateAt(now) {
 	case core.StateArrived:
 	case core.StateAccepted, core.StateConfirmed:
-		if err := checkSendGuests(other, v, to); err != nil {
+		if err := checkSendGuests(v, other, to); err != nil {
 			return nil, err
 		}
 	case core.StateRequested:
 		return nil, core.Errorf(core.Refused, "The host has not accepted the request for the new room yet. Wait for them to accept it.")
 	default:
-		return nil, refuse(to, v, other)
+		return nil, refuse(v, to, other)
 	}
 	movers := slices.DeleteFunc(slices.Clone(b.Guests()), func(id core.ID) bool { return !slices.Contains(to.Guests(), id) })
 	switch {
@@ -461,7 +461,7 @@ func (c MoveBooking) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Invalid, "Choose the booking that the guest is moving to. "+
 			"It must be a different booking for the same guest.").On("to")
 	case len(movers) < len(b.Guests()):
-		return moveSome(b, v, movers, c.On)
+		return moveSome(v, b, movers, c.On)
 	case b.State == core.StateArrived:
 		if c.On.IsZero() {
 			c.On = min(now.Date(), b.Dates.To)
@@ -477,7 +477,7 @@ func (c MoveBooking) Decide(v command.View) ([]core.Draft, error) {
 			c.On = to.Dates.From
 		}
 	default:
-		return nil, refuse(b, v, r)
+		return nil, refuse(v, b, r)
 	}
 	return []core.Draft{{Subject: r.ID, Fact: &core.BookingMovedTo{Booking: b.ID, To: to.ID, On: c.On}}}, nil
 }
@@ -492,13 +492,13 @@ func FindRoom(label string, people []core.ID, dates core.Range) command.Way {
 }
 
 // BookingProbableFirstNight returns the date of [BookingFirstNight].
-func BookingProbableFirstNight(b *core.Booking, v command.View) core.Date {
-	return BookingFirstNight(b, v).On
+func BookingProbableFirstNight(v command.View, b *core.Booking) core.Date {
+	return BookingFirstNight(v, b).On
 }
 
 // LostDue releases lost requests whose nights are wanted: by a request to open them, or by a consent or claim for
 // another guest.
-func LostDue(r *core.Room, v command.View) []core.Draft {
+func LostDue(v command.View, r *core.Room) []core.Draft {
 	if len(r.Unasked) == 0 || r.NeedsNewer {
 		return nil
 	}
@@ -511,23 +511,23 @@ func LostDue(r *core.Room, v command.View) []core.Draft {
 	}
 	for _, b := range r.Bookings {
 		if b.State == core.StateRequested && (!b.Claim.IsZero() || !b.Consent.IsZero() && b.AcceptedAt.IsZero()) && !b.Waits {
-			if _, err := checkFreed(r, v, b); err != nil {
+			if _, err := checkFreed(v, r, b); err != nil {
 				continue
 			}
 			nights = append(nights, b.Facts.Dates)
 		}
 	}
-	lost, _ := rooms.LostIn(r, v, nights)
+	lost, _ := rooms.LostIn(v, r, nights)
 	return rooms.ReleaseLost(r, lost, nights)
 }
 
 // checkFreed refuses a request whose nights are taken, unless they are held for lost requests. It returns those.
-func checkFreed(r *core.Room, v command.View, request *core.Booking) (lost []core.Unasked, err error) {
+func checkFreed(v command.View, r *core.Room, request *core.Booking) (lost []core.Unasked, err error) {
 	dates := request.Facts.Dates
 	if r.FreeBut(dates, request.ID) || len(r.Unasked) == 0 {
 		return nil, Placing(r, request, dates).refuse(v, rooms.Taken|rooms.NoGap)
 	}
-	lost, late := rooms.LostIn(r, v, []core.Range{dates})
+	lost, late := rooms.LostIn(v, r, []core.Range{dates})
 	if late.Nights() > 0 {
 		return nil, rooms.ErrLate(late)
 	}

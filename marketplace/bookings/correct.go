@@ -134,7 +134,7 @@ func (x *correcting) remove(r *core.Room, b *core.Booking) error {
 	if b.State != core.StateDraft && NightsInUse(b, x.now).Nights() <= 0 {
 		return nil
 	}
-	drafts, err := TakeBack(b, x.batch, r.ID, core.ReasonAddedByMistake)
+	drafts, err := TakeBack(x.batch, b, r.ID, core.ReasonAddedByMistake)
 	x.batch.Take(drafts)
 	return err
 }
@@ -208,7 +208,7 @@ func (x *correcting) correctTerms(r *core.Room, b *core.Booking) error {
 		}
 	}
 	if reprices {
-		return x.propose(repricing(r, x.batch, b, x.side, x.Week, from))
+		return x.propose(repricing(x.batch, r, b, x.side, x.Week, from))
 	}
 	return nil
 }
@@ -311,7 +311,7 @@ func Counted(b *core.Booking, now core.Instant) (core.Range, core.Pence) {
 }
 
 // TakeBack ends a booking so that none of its nights count.
-func TakeBack(b *core.Booking, v command.View, room core.ID, why core.Reason) ([]core.Draft, error) {
+func TakeBack(v command.View, b *core.Booking, room core.ID, why core.Reason) ([]core.Draft, error) {
 	cancel := CancelBooking{Booking: b.ID, Side: core.SideGuest, Reason: why}
 	switch {
 	case b.State == core.StateArrived:

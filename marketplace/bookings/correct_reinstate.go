@@ -22,7 +22,7 @@ func (x *correcting) bookAgain(r *core.Room, old *core.Booking) error {
 		}
 	}
 	if x.Agreed && blocksNights(old) && rooms.KeptBy(r, x.batch.Actor().Device) { // this computer blocked them
-		x.batch.Take(rooms.CalendarDrafts(r, x.batch, []core.Range{old.Dates}, true))
+		x.batch.Take(rooms.CalendarDrafts(x.batch, r, []core.Range{old.Dates}, true))
 	}
 	v := released{x.batch, old.ID}
 	drafts, err := x.requestAgain(v, r, old, nights)
@@ -57,7 +57,7 @@ func (x *correcting) requestAgain(v command.View, r *core.Room, old *core.Bookin
 	}
 	// Older versions only see a rent that has been listed. If this one cannot be, the link alone carries it.
 	week := old.Facts.Week
-	prices, err := listRent((&core.StayImported{Nights: old.Dates, Week: old.Week}), v, r)
+	prices, err := listRent(v, (&core.StayImported{Nights: old.Dates, Week: old.Week}), r)
 	if err == nil {
 		week = old.Week
 		x.batch.Take(prices)
@@ -92,7 +92,7 @@ func (x *correcting) agreeAgain(v command.View, id core.ID, nights core.Range) e
 	if err := Placing(r, b, b.Dates).refuse(v, rooms.Barred.If(begun)); err != nil {
 		return err
 	}
-	doubt := checkWarnings((&core.StayImported{Nights: nights}), v, r, b)
+	doubt := checkWarnings(v, (&core.StayImported{Nights: nights}), r, b)
 	if doubt != nil && !command.IsRefusal(doubt) {
 		return doubt
 	}

@@ -14,10 +14,10 @@ import (
 const repricingTime = core.Instant(14 * 24 * 60 * 60)
 
 // repricing drafts a proposal of the rent from a night on.
-func repricing(r *core.Room, v command.View, b *core.Booking, side core.Side, week core.Pence, from core.Date) ([]core.Draft, error) {
+func repricing(v command.View, r *core.Room, b *core.Booking, side core.Side, week core.Pence, from core.Date) ([]core.Draft, error) {
 	now := core.InstantOf(v.Now())
 	if b.ArrivedOn.IsZero() && !b.StateAt(now).In(core.StateAccepted, core.StateConfirmed) {
-		return nil, refuse(b, v, r)
+		return nil, refuse(v, b, r)
 	}
 	if side == core.SideHost {
 		if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
@@ -61,7 +61,7 @@ func costs(b *core.Booking, week core.Pence, from core.Date) bool {
 }
 
 // pastRent returns the rent of a stay that was never booked. A zero week means the listed one.
-func pastRent(r *core.Room, v command.View, week core.Pence, first core.Date) (core.Pence, error) {
+func pastRent(v command.View, r *core.Room, week core.Pence, first core.Date) (core.Pence, error) {
 	listed := r.RentOn(first)
 	if week >= 0 && week <= listed {
 		return cmp.Or(week, listed), nil

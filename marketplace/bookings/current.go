@@ -68,7 +68,7 @@ func (c BookCurrentStay) ask(v command.View, r *core.Room) error {
 		reason = placement.Clearance.Unapproved
 	}
 	c.LivesThere = true
-	return command.Offering(core.Errorf(core.Refused, "%s Only record this stay if %s really %s there now.", reason, plural.And(p.names), livesOrLive(len(p.names))), v, command.Way{Label: "They live there now", Do: c})
+	return command.Offering(v, core.Errorf(core.Refused, "%s Only record this stay if %s really %s there now.", reason, plural.And(p.names), livesOrLive(len(p.names))), command.Way{Label: "They live there now", Do: c})
 }
 
 // askIfBegun asks the same of a request, because it records that the guests have moved in.

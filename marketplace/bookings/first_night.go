@@ -63,11 +63,11 @@ func FirstNightOf(booked core.Range, guests ...*core.Arrival) FirstNight {
 }
 
 // BookingFirstNight is as booked if a guest's record cannot be read.
-func BookingFirstNight(b *core.Booking, v command.View) FirstNight {
-	return MarketplaceFirstNightOf(b.Dates, readDues(b, v))
+func BookingFirstNight(v command.View, b *core.Booking) FirstNight {
+	return MarketplaceFirstNightOf(b.Dates, readDues(v, b))
 }
 
-func readDues(b *core.Booking, v command.View) (all []core.Due) {
+func readDues(v command.View, b *core.Booking) (all []core.Due) {
 	for _, id := range b.Guests() {
 		a, err := v.Arrival(id)
 		if err != nil {

@@ -13,15 +13,15 @@ import (
 )
 
 // MisfitOf returns one gap for all that has come to count against a booking, and the guests who have it, if any.
-func MisfitOf(r *core.Room, v command.View, b *core.Booking) (command.Gap, []core.ID, error) {
-	objections, err := Objections(r, v, b)
+func MisfitOf(v command.View, r *core.Room, b *core.Booking) (command.Gap, []core.ID, error) {
+	objections, err := Objections(v, r, b)
 	if len(objections) > 0 {
 		return guests.Misfit(objections[0].Cause, b.ID, b.Dates, core.StartOf(b.Dates.To)), b.Guests(), err
 	}
 	if err != nil {
 		return command.Gap{}, nil, err
 	}
-	short, err := guests.ShortfallOf(r, v, b)
+	short, err := guests.ShortfallOf(v, r, b)
 	if err != nil || short.Gap(b).Kind == 0 || b.State == core.StateRequested && !short.TooSmall { // confirming warns of needs
 		return command.Gap{}, nil, err
 	}
@@ -31,15 +31,15 @@ func MisfitOf(r *core.Room, v command.View, b *core.Booking) (command.Gap, []cor
 
 // OfferMisfitOf returns the gap of help that was declined, has an [command.Objection], or is now for more people than the car takes.
 // Its Kind is zero if there is none. The caller must leave out a declined request that another has replaced.
-func OfferMisfitOf(o *core.Offer, v command.View, p *core.Pairing) (command.Gap, error) {
+func OfferMisfitOf(v command.View, o *core.Offer, p *core.Pairing) (command.Gap, error) {
 	until := cmp.Or(o.Facts.Kind.Latest(p.Facts.At), command.EndOfTime)
 	if p.State == core.PairingDeclined {
 		return guests.Misfit(command.CauseDeclined, p.ID, core.Range{}, until), nil
 	}
-	if p.State != core.PairingAccepted && p.State != core.PairingAsked || volunteers.IsOver(o, v, p) {
+	if p.State != core.PairingAccepted && p.State != core.PairingAsked || volunteers.IsOver(v, o, p) {
 		return command.Gap{}, nil
 	}
-	objections, err := OfferObjections(o, v, p)
+	objections, err := OfferObjections(v, o, p)
 	if len(objections) > 0 {
 		return guests.Misfit(objections[0].Cause, p.ID, core.Range{}, until), err
 	}
@@ -50,7 +50,7 @@ func OfferMisfitOf(o *core.Offer, v command.View, p *core.Pairing) (command.Gap,
 	if err != nil {
 		return command.Gap{}, command.UnlessMissing(err)
 	}
-	if others, err := guests.OtherPassengers(o, v, p); err != nil || needs.Heads(1)+others <= o.Means {
+	if others, err := guests.OtherPassengers(v, o, p); err != nil || needs.Heads(1)+others <= o.Means {
 		return command.Gap{}, err
 	}
 	// Whether one family fits is the driver's decision, so only ask again if it has grown since they decided.
@@ -61,7 +61,7 @@ func OfferMisfitOf(o *core.Offer, v command.View, p *core.Pairing) (command.Gap,
 	return guests.Misfit(command.CauseTooSmall, p.ID, core.Range{}, until), nil
 }
 
-func MisfitWays(g *command.Gap, v command.View, a *core.Arrival) []command.Way {
+func MisfitWays(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 	if _, b, err := BookingOf(v, g.About); err == nil {
 		another := RequestBooking{Arrivals: b.Guests(), Dates: g.Ahead(core.DateOf(v.Now())), Instead: b.ID}
 		ways := []command.Way{{Label: "Find another room", Do: another, Open: true}, {Label: "Keep this room", Do: KeepRoom{Booking: b.ID}}}
@@ -118,15 +118,15 @@ func (c KeepRoom) Decide(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	if !b.StateAt(core.InstantOf(v.Now())).In(sharedStates...) {
-		return nil, refuse(b, v, r)
+		return nil, refuse(v, b, r)
 	}
 	if c.Extended.Valid() {
-		return keepExtraNights(r, v, b, c.Extended)
+		return keepExtraNights(v, r, b, c.Extended)
 	}
 	if c.Checked {
-		return markChecked(r, v, b)
+		return markChecked(v, r, b)
 	}
-	objections, err := Objections(r, v, b)
+	objections, err := Objections(v, r, b)
 	if err != nil {
 		return nil, err
 	}
@@ -134,25 +134,25 @@ func (c KeepRoom) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := guests.RefuseKeeping(r, v, b); err != nil {
+	if err := guests.RefuseKeeping(v, r, b); err != nil {
 		return nil, err
 	}
-	briefing, err := briefOnNeeds(r, v, b)
+	briefing, err := briefOnNeeds(v, r, b)
 	return append(accepted, briefing...), err
 }
 
-func keepExtraNights(r *core.Room, v command.View, b *core.Booking, dates core.Range) ([]core.Draft, error) {
+func keepExtraNights(v command.View, r *core.Room, b *core.Booking, dates core.Range) ([]core.Draft, error) {
 	longer := *b
 	longer.Dates = dates
-	objections := leavingEarly(&longer, v)
+	objections := leavingEarly(v, &longer)
 	if len(objections) == 0 {
 		return nil, nil
 	}
 	return acceptance(v, b.ID, r.HostPerson(), trustsOf(v, b.Facts.GuestOrg, b.Guests()), objections)
 }
 
-func briefOnNeeds(r *core.Room, v command.View, b *core.Booking) ([]core.Draft, error) {
-	if short, err := guests.ShortfallOf(r, v, b); err != nil || short.Gap(b).Kind == 0 {
+func briefOnNeeds(v command.View, r *core.Room, b *core.Booking) ([]core.Draft, error) {
+	if short, err := guests.ShortfallOf(v, r, b); err != nil || short.Gap(b).Kind == 0 {
 		return nil, err
 	}
 	if _, _, err := OnSide(v, b.ID, core.SideGuest); err != nil {
@@ -162,7 +162,7 @@ func briefOnNeeds(r *core.Room, v command.View, b *core.Booking) ([]core.Draft, 
 	if err != nil {
 		return nil, err
 	}
-	needs, err := guests.BookingNeedsNow(b, v)
+	needs, err := guests.BookingNeedsNow(v, b)
 	fields := map[core.Field]string{core.FieldNeeds: guests.Field(needs)}
 	for field, text := range sent {
 		fields[field] = cmp.Or(fields[field], text)

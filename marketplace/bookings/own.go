@@ -46,7 +46,7 @@ func (c BookOwnRoom) agree(batch *command.BatchView, booking core.ID) error {
 		return err
 	}
 	if !r.Facts.BelongsTo(b.Facts.GuestOrg) {
-		return command.Offering(core.Errorf(core.Refused, "This room does not belong to the guest’s trust, so its host needs to agree. Send a request instead."), batch.View, command.Way{Label: "Send request", Do: c.Request})
+		return command.Offering(batch.View, core.Errorf(core.Refused, "This room does not belong to the guest’s trust, so its host needs to agree. Send a request instead."), command.Way{Label: "Send request", Do: c.Request})
 	}
 	if !rooms.KeptBy(r, batch.Actor().Device) {
 		if err := confirmOnceHeld(r, batch, b); err != nil {
@@ -75,7 +75,7 @@ func confirmOnceHeld(r *core.Room, batch *command.BatchView, b *core.Booking) er
 func (c ProposeChange) andAccept(v command.View, r *core.Room, b *core.Booking) ([]core.Draft, error) {
 	c.OwnRoom = false
 	if !r.Facts.BelongsTo(b.Facts.GuestOrg) {
-		return nil, command.Offering(core.Errorf(core.Refused, "This is not the trust’s own room, so both sides need to agree. Propose the change instead."), v, command.Way{Label: "Propose change", Do: c})
+		return nil, command.Offering(v, core.Errorf(core.Refused, "This is not the trust’s own room, so both sides need to agree. Propose the change instead."), command.Way{Label: "Propose change", Do: c})
 	}
 	proposal, err := c.Decide(v)
 	if _, writes := command.ViewAs[command.PastView](v); err != nil || !writes { // a preview only checks the proposal

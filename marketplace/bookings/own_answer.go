@@ -21,7 +21,7 @@ func agreedByHost(r *core.Room, sys *core.System, b *core.Booking) bool {
 
 // WithholdsAddress reports whether the host answers in person and has not agreed to the booking. Losing a computer
 // does not end that.
-func WithholdsAddress(r *core.Room, v command.View, b *core.Booking) (bool, error) {
+func WithholdsAddress(v command.View, r *core.Room, b *core.Booking) (bool, error) {
 	if r.Facts.Host.IsZero() || agreedByHost(r, v.System(), b) {
 		return false, nil
 	}
@@ -32,30 +32,30 @@ func WithholdsAddress(r *core.Room, v command.View, b *core.Booking) (bool, erro
 // AwaitsOwnAnswer reports whether someone else accepted the booking for a host who answers in person. That happens on
 // an older version, on a computer that had not heard of the choice, or while the host had no computer. The nights are
 // held, and the host either accepts too or cancels.
-func AwaitsOwnAnswer(r *core.Room, v command.View, b *core.Booking) (bool, error) {
+func AwaitsOwnAnswer(v command.View, r *core.Room, b *core.Booking) (bool, error) {
 	now := core.InstantOf(v.Now())
 	if b.AcceptedAt.IsZero() || !b.Promised() || !b.StateAt(now).Open() || b.Dates.To <= now.Date() {
 		return false, nil
 	}
-	return WithholdsAddress(r, v, b)
+	return WithholdsAddress(v, r, b)
 }
 
 // acceptInPerson records the host's own agreement to a booking that a lead accepted, and sends the address.
-func acceptInPerson(r *core.Room, v command.View, b *core.Booking) ([]core.Draft, error) {
-	moved, _, err := AddressDue(r, v, b)
+func acceptInPerson(v command.View, r *core.Room, b *core.Booking) ([]core.Draft, error) {
+	moved, _, err := AddressDue(v, r, b)
 	if err != nil {
 		return nil, err
 	}
-	d, err := rooms.WayInDraft(r, v, b, moved)
+	d, err := rooms.WayInDraft(v, r, b, moved)
 	return []core.Draft{d}, err
 }
 
 // AllowedActions is [core.Room.ActionsFor] for the view's actor, taking into account whether the host answers in person.
-func AllowedActions(r *core.Room, v command.View, b *core.Booking) ([]core.BookingAction, error) {
+func AllowedActions(v command.View, r *core.Room, b *core.Booking) ([]core.BookingAction, error) {
 	sys, actor, now := v.System(), v.Actor(), core.InstantOf(v.Now())
 	can := r.ActionsFor(sys, b, actor, now)
 	if r.Facts.Host == actor.Person {
-		awaited, err := AwaitsOwnAnswer(r, v, b)
+		awaited, err := AwaitsOwnAnswer(v, r, b)
 		if awaited {
 			can = slices.Insert(can, 0, core.ActAccept)
 		}
@@ -75,7 +75,7 @@ func AllowedActions(r *core.Room, v command.View, b *core.Booking) ([]core.Booki
 }
 
 // MayAnswer reports whether the view's actor may accept or decline requests for the offer.
-func MayAnswer(o *core.Offer, v command.View) (bool, error) {
+func MayAnswer(v command.View, o *core.Offer) (bool, error) {
 	if !o.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())) {
 		return false, nil
 	}
@@ -84,12 +84,12 @@ func MayAnswer(o *core.Offer, v command.View) (bool, error) {
 }
 
 // AddressDue reports whether this device has an address that a guest's leads lack. moved is their new trusts.
-func AddressDue(r *core.Room, v command.View, b *core.Booking) (moved []string, due bool, err error) {
+func AddressDue(v command.View, r *core.Room, b *core.Booking) (moved []string, due bool, err error) {
 	now := core.InstantOf(v.Now())
 	if r.Facts.Home.IsZero() || !b.Promised() || b.Dates.To <= now.Date() || !r.MayChange(v.System(), v.Actor(), now.Date()) {
 		return moved, false, nil
 	}
-	address, err := rooms.Address(r, v)
+	address, err := rooms.Address(v, r)
 	if address == "" {
 		return moved, false, err
 	}
@@ -118,8 +118,8 @@ func AddressDue(r *core.Room, v command.View, b *core.Booking) (moved []string, 
 			return moved, true, err
 		}
 	}
-	if due, err = rooms.SentWithoutAddress(b, v); !due && err == nil {
-		due, err = volunteers.HasNewNumber(r, v, b, sentAt)
+	if due, err = rooms.SentWithoutAddress(v, b); !due && err == nil {
+		due, err = volunteers.HasNewNumber(v, r, b, sentAt)
 	}
 	return moved, due, err
 }

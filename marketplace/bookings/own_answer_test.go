@@ -29,7 +29,7 @@ func actions(s *fixture.Refusal, d *markettest.Device, booking core.ID) []core.B
 	r, err := d.View().RoomOfBooking(booking)
 	expect.NoError(s.T, err)
 	b, _ := r.BookingByID(booking)
-	can, err := bookings.AllowedActions(r, d.View(), b)
+	can, err := bookings.AllowedActions(d.View(), r, b)
 	expect.NoError(s.T, err)
 	return can
 }

@@ -148,7 +148,7 @@ func (c BookByPhone) reasonToStop(v command.View, r *core.Room, b *core.Booking)
 // replaces returns the booking that the guest would leave, or nil. A batch cannot read its own [core.MovePlanned].
 func (c BookByPhone) replaces(v command.View, b *core.Booking) (*core.Booking, error) {
 	if c.Request == nil || c.Request.Instead.IsZero() {
-		return requestedInsteadOf(b, v)
+		return requestedInsteadOf(v, b)
 	}
 	_, old, err := BookingOf(v, c.Request.Instead)
 	return old, err

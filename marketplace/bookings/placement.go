@@ -295,11 +295,11 @@ func (p *Placement) refuseUnreleased(v command.View) error {
 		return nil
 	}
 	ways := []command.Way{{Say: "Try again when the computer that manages it has connected.", Open: true}}
-	if cover := rooms.CoverWay(p.Room, v); cover.Say != "" {
+	if cover := rooms.CoverWay(v, p.Room); cover.Say != "" {
 		ways = slices.Insert(ways, 0, cover)
 	}
-	return command.Instead(core.Errorf(core.NotFree, "The booking for these nights has ended, but the room’s calendar has not been updated yet.").
-		On("dates"), v, ways...)
+	return command.Instead(v, core.Errorf(core.NotFree, "The booking for these nights has ended, but the room’s calendar has not been updated yet.").
+		On("dates"), ways...)
 }
 
 // newCompany objects if the listing's people or pets have changed since the lead chose the room.
@@ -308,7 +308,7 @@ func (p *Placement) newCompany(v command.View, b *core.Booking) ([]command.Objec
 	if b.Fit.Household == r.HouseholdEdit || !b.State.In(core.StateAccepted, core.StateConfirmed) {
 		return nil, nil
 	}
-	now, err := rooms.ReadHousehold(r, v)
+	now, err := rooms.ReadHousehold(v, r)
 	if err != nil {
 		return nil, err
 	}

@@ -65,16 +65,16 @@ func (p *Placement) Read(v command.View, asked rooms.Findings) (err error) {
 		p.Party.reported = false
 	}
 	if asked.Has(rooms.Clearance) {
-		p.Clearance, err = command.RoomClearance(p.Room, v)
+		p.Clearance, err = command.RoomClearance(v, p.Room)
 	}
 	if err == nil && (asked.Has(rooms.Questions|rooms.ToRead) || asked.Has(rooms.HasPets) && p.Party.Needs&core.NeedNoPets != 0) {
-		p.Household, err = rooms.ReadHousehold(p.Room, v)
+		p.Household, err = rooms.ReadHousehold(v, p.Room)
 	}
 	if err == nil && asked.Has(rooms.Journey) {
 		err = p.readWorkplaces(v)
 	}
 	if err == nil && asked.Has(rooms.Avoided) {
-		p.Avoided, err = avoidedBy(p.Room, v)
+		p.Avoided, err = avoidedBy(v, p.Room)
 	}
 	if err == nil && asked.Has(rooms.HostAway) {
 		p.AwayUntil, err = v.Index().HostAwayUntil(p.Room)
@@ -106,7 +106,7 @@ func (p *Placement) readWorkplaces(v command.View) error {
 }
 
 func (p *Placement) readTwins(v command.View) error {
-	twins, err := twins(p.Room, v)
+	twins, err := twins(v, p.Room)
 	for _, t := range twins {
 		p.twinNights = core.JoinRanges(append(p.twinNights, t.booked...))
 	}
@@ -116,7 +116,7 @@ func (p *Placement) readTwins(v command.View) error {
 	return err
 }
 
-func avoidedBy(r *core.Room, v command.View) ([]core.ID, error) {
+func avoidedBy(v command.View, r *core.Room) ([]core.ID, error) {
 	avoided, err := v.Index().Safeguards().Avoided(v)
 	return slices.Concat(avoided[r.HostPerson()], avoided[r.ID]), err
 }

@@ -20,7 +20,7 @@ func (p *Placement) Reveals() (bookings []core.ID) {
 
 // Reveals is [Placement.Reveals] for someone who has chosen the room. It is empty for its host, who would otherwise learn
 // of the departure from a refusal.
-func Reveals(r *core.Room, v command.View, nights core.Range) ([]core.ID, error) {
+func Reveals(v command.View, r *core.Room, nights core.Range) ([]core.ID, error) {
 	if r.HostPerson() == v.Actor().Person {
 		return nil, nil
 	}
@@ -30,8 +30,8 @@ func Reveals(r *core.Room, v command.View, nights core.Range) ([]core.ID, error)
 }
 
 // refuseUntold lets nights be asked for once the host has been told, which may be in the same call.
-func refuseUntold(r *core.Room, v command.View, nights core.Range, told RecordNotices) error {
-	bookings, err := Reveals(r, v, nights)
+func refuseUntold(v command.View, r *core.Room, nights core.Range, told RecordNotices) error {
+	bookings, err := Reveals(v, r, nights)
 	if err != nil {
 		return err
 	}

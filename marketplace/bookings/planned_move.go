@@ -14,15 +14,15 @@ import (
 // trust takes over her stay: the first booking stands until the host agrees, and keeps the nights that are past.
 
 // replaced returns the booking that this one was requested instead of, while that is still going ahead. It may be nil.
-func replaced(b *core.Booking, v command.View) (*core.Booking, error) {
-	old, err := requestedInsteadOf(b, v)
+func replaced(v command.View, b *core.Booking) (*core.Booking, error) {
+	old, err := requestedInsteadOf(v, b)
 	if old == nil || !old.Promised() {
 		return nil, err
 	}
 	return old, nil
 }
 
-func requestedInsteadOf(b *core.Booking, v command.View) (*core.Booking, error) {
+func requestedInsteadOf(v command.View, b *core.Booking) (*core.Booking, error) {
 	links, err := v.Index().Links(core.MovePlanned{}.Kind(), b.ID)
 	for _, e := range links {
 		if f := e.Fact.(*core.MovePlanned); f.Booking == b.ID && f.Org == b.Facts.GuestOrg {
@@ -34,7 +34,7 @@ func requestedInsteadOf(b *core.Booking, v command.View) (*core.Booking, error) 
 }
 
 // PlannedMove returns the bookings that a guest is moving between, if that is why she has 2 rooms. Otherwise both are nil.
-func PlannedMove(g *command.Gap, v command.View, arrival core.ID) (from, to *core.Booking) {
+func PlannedMove(v command.View, g *command.Gap, arrival core.ID) (from, to *core.Booking) {
 	if g.Kind != core.GapDouble || g.Cause != command.CauseNone {
 		return nil, nil
 	}
@@ -44,7 +44,7 @@ func PlannedMove(g *command.Gap, v command.View, arrival core.ID) (from, to *cor
 		return nil, nil
 	}
 	for _, pair := range [][2]*core.Booking{{other, spare}, {spare, other}} {
-		if old, _ := replaced(pair[1], v); old != nil && old.ID == pair[0].ID {
+		if old, _ := replaced(v, pair[1]); old != nil && old.ID == pair[0].ID {
 			return pair[0], pair[1]
 		}
 	}
@@ -57,8 +57,8 @@ func isDueToMove(b *core.Booking, to *core.Booking, today core.Date) bool {
 }
 
 // MovesFrom returns the booking in another room that the guest can now leave for this one. It is zero if there is none.
-func MovesFrom(b *core.Booking, v command.View) (core.ID, error) {
-	old, err := replaced(b, v)
+func MovesFrom(v command.View, b *core.Booking) (core.ID, error) {
+	old, err := replaced(v, b)
 	if old == nil || old.State == core.StateAccepted || !isDueToMove(old, b, core.DateOf(v.Now())) {
 		return core.ID{}, err
 	}
@@ -108,8 +108,8 @@ func (c MoveBooking) finish(v command.View) ([]core.Draft, error) {
 }
 
 // WaysToMove never ends a booking while the guest still needs its nights, or keeps it for weeks before they land.
-func WaysToMove(b *core.Booking, v command.View, to *core.Booking) []command.Way {
-	today, lands := core.DateOf(v.Now()), FirstLanding(b, v)
+func WaysToMove(v command.View, b *core.Booking, to *core.Booking) []command.Way {
+	today, lands := core.DateOf(v.Now()), FirstLanding(v, b)
 	if !b.ArrivedOn.IsZero() {
 		lands = 0
 	}
@@ -155,7 +155,7 @@ func canBeTakenOver(b *core.Booking, from core.Date) bool {
 
 // acceptTakeOver ends the first booking and accepts the second together. The keeper then passes the nights from one to
 // the other in a single step.
-func acceptTakeOver(r *core.Room, v command.View, old, request *core.Booking, via core.Via) ([]core.Draft, error) {
+func acceptTakeOver(v command.View, r *core.Room, old, request *core.Booking, via core.Via) ([]core.Draft, error) {
 	dates := request.Facts.Dates
 	ending := answerWith(r, request, true, core.InstantOf(v.Now()))
 	if ending == nil {
@@ -171,7 +171,7 @@ func acceptTakeOver(r *core.Room, v command.View, old, request *core.Booking, vi
 	if err := placement.refuse(v, rooms.Lodgers.If(old.IsJoinedBy(&request.Facts))); err != nil {
 		return nil, err
 	}
-	private, err := rooms.WayIn(r, v, request.Facts.GuestOrg)
+	private, err := rooms.WayIn(v, r, request.Facts.GuestOrg)
 	return append(ending, core.Draft{
 		Subject: r.ID, Fact: &core.BookingConsented{Booking: request.ID, Via: via}, Private: private, DeleteAfter: min(dates.To+command.BookingKept, core.MaxDate),
 	}), err
@@ -182,7 +182,7 @@ const TakeOverWords = "Your guest now works for another trust, which would like 
 	"The dates stay the same."
 
 // takenOver returns the booking of this room that a request takes over or adds a guest to, or nil.
-func takenOver(r *core.Room, v command.View, request *core.Booking) (*core.Booking, error) {
+func takenOver(v command.View, r *core.Room, request *core.Booking) (*core.Booking, error) {
 	if old := madeWayFor(r, request); old != nil {
 		return old, nil
 	}
@@ -190,7 +190,7 @@ func takenOver(r *core.Room, v command.View, request *core.Booking) (*core.Booki
 	if !slices.ContainsFunc(r.Bookings, continued) {
 		return nil, nil
 	}
-	old, err := requestedInsteadOf(request, v)
+	old, err := requestedInsteadOf(v, request)
 	if old == nil || !continued(old) {
 		return nil, err
 	}
@@ -199,7 +199,7 @@ func takenOver(r *core.Room, v command.View, request *core.Booking) (*core.Booki
 }
 
 // TakeOverDue gives a stay that has been taken over the confirmation and arrival that it had before.
-func TakeOverDue(r *core.Room, v command.View) ([]core.Draft, error) {
+func TakeOverDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	now := core.InstantOf(v.Now())
 	for _, b := range r.Bookings {
 		if b.StateAt(now) != core.StateAccepted || b.Facts.Lead != v.Actor().Person {
@@ -220,7 +220,7 @@ func TakeOverDue(r *core.Room, v command.View) ([]core.Draft, error) {
 			discount, _ := ProposeChange{Booking: b.ID, Side: core.SideGuest, Week: old.Week}.Decide(command.DryRun{v}) // the bed matters more
 			due = append(due, discount...)
 		} else if old.Week > b.Week {
-			corrected, _ := repricing(r, command.DryRun{v}, b, core.SideGuest, old.Week, core.MinDate)
+			corrected, _ := repricing(command.DryRun{v}, r, b, core.SideGuest, old.Week, core.MinDate)
 			due = append(due, corrected...)
 		}
 		return due, err
@@ -230,14 +230,14 @@ func TakeOverDue(r *core.Room, v command.View) ([]core.Draft, error) {
 
 // refuseNewTrust explains to the lead of a guest who has changed trust why they cannot change her booking. It is nil for
 // anyone else.
-func refuseNewTrust(b *core.Booking, v command.View, room core.ID) error {
+func refuseNewTrust(v command.View, b *core.Booking, room core.ID) error {
 	if !slices.ContainsFunc(b.Guests(), func(id core.ID) bool { _, err := guests.ArrivalToChange(v, id); return err == nil }) {
 		return nil
 	}
-	return command.Instead(core.Errorf(core.NotAllowed, "%s made this booking. Ask a lead there or a coordinator to do this.", command.OrgLabel(b.Facts.GuestOrg)), v, TakeOverWay(b, room, core.DateOf(v.Now())))
+	return command.Instead(v, core.Errorf(core.NotAllowed, "%s made this booking. Ask a lead there or a coordinator to do this.", command.OrgLabel(b.Facts.GuestOrg)), TakeOverWay(b, room, core.DateOf(v.Now())))
 }
 
 // FirstLanding returns when the first of the booking's guests lands. It is zero if a record cannot be read.
-func FirstLanding(b *core.Booking, v command.View) (first core.Instant) {
-	return firstToLand(readDues(b, v))
+func FirstLanding(v command.View, b *core.Booking) (first core.Instant) {
+	return firstToLand(readDues(v, b))
 }

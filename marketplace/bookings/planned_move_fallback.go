@@ -37,7 +37,7 @@ func ConfirmDue(b *core.Booking) core.Instant {
 }
 
 // FallbackDue gives a stay back the nights that it gave up for a request that has ended unconfirmed.
-func FallbackDue(r *core.Room, v command.View) ([]core.Draft, error) {
+func FallbackDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	for _, request := range r.Bookings {
 		failed := request.ConfirmedAt.IsZero() && request.State.In(core.StateWithdrawn, core.StateDeclined, core.StateExpired, core.StateCancelled)
 		if !failed || request.Dates.To <= core.DateOf(v.Now()) {
@@ -47,11 +47,11 @@ func FallbackDue(r *core.Room, v command.View) ([]core.Draft, error) {
 		if old == nil {
 			continue
 		}
-		due := fallback(r, v, old, request)
+		due := fallback(v, r, old, request)
 		if due == nil {
 			continue
 		}
-		housed, err := isHousedElsewhere(old, v, request.Dates)
+		housed, err := isHousedElsewhere(v, old, request.Dates)
 		if err != nil {
 			return nil, err
 		}
@@ -63,7 +63,7 @@ func FallbackDue(r *core.Room, v command.View) ([]core.Draft, error) {
 }
 
 // fallback drafts this computer's part in that, if it has one.
-func fallback(r *core.Room, v command.View, old, request *core.Booking) []core.Draft {
+func fallback(v command.View, r *core.Room, old, request *core.Booking) []core.Draft {
 	now, keeps := core.InstantOf(v.Now()), rooms.KeptBy(r, v.Actor().Device)
 	if c := old.ChangeFor(request); c != nil {
 		shortened := c.State == core.ChangeInEffect && old.Promised() || c.State == core.ChangeRefused && old.State == core.StateConflict
@@ -82,7 +82,7 @@ func fallback(r *core.Room, v command.View, old, request *core.Booking) []core.D
 }
 
 // isHousedElsewhere reports whether all the booking's guests have another bed on some of the nights.
-func isHousedElsewhere(b *core.Booking, v command.View, nights core.Range) (bool, error) {
+func isHousedElsewhere(v command.View, b *core.Booking, nights core.Range) (bool, error) {
 	for _, guest := range b.Guests() {
 		if bed, _, err := bedElsewhere(v, guest, nights, b.ID); bed == nil {
 			return false, err

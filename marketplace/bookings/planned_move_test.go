@@ -105,12 +105,12 @@ func TestAGuestCanMoveOnceTheNewBookingStarts(t *testing.T) {
 		m := fixture.NewMarket(t)
 		old := movedIn(m) // it is now 8 December
 		next := acceptedInstead(m, old, fixture.Nights(first, fixture.Day(1, 18)))
-		leaves, err := bookings.MovesFrom(m.Booking(next), m.Lead.View())
+		leaves, err := bookings.MovesFrom(m.Lead.View(), m.Booking(next))
 		expect.NoError(t, err)
 		expect.Equal(t, leaves == old, canMove, first)
 		for _, about := range []core.ID{old, next} {
 			gap := command.Gap{Kind: core.GapDouble, About: about, Nights: fixture.Nights(first, fixture.Day(1, 4))}
-			from, to := bookings.PlannedMove(&gap, m.Lead.View(), m.ArrivalInner)
+			from, to := bookings.PlannedMove(m.Lead.View(), &gap, m.ArrivalInner)
 			expect.Equal(t, []*core.Booking{from, to}, []*core.Booking{m.Booking(old), m.Booking(next)})
 		}
 	}
@@ -122,7 +122,7 @@ func TestAnotherTrustTakingOverIsNotAMove(t *testing.T) {
 	lead := m.Join("Ruth Vale", "RA2", core.RoleLead)
 	m.Join("Cora Price", "RTP", core.RoleLead|core.RoleCoordinator).Do(arrivals.MoveArrival{Arrival: m.ArrivalInner, Org: "RA2"})
 	request := lead.Do(bookings.TakeOverWay(m.Booking(old), m.RoomInner, m.Today()).Do).Began[0]
-	from, err := bookings.MovesFrom(m.Booking(request), lead.View())
+	from, err := bookings.MovesFrom(lead.View(), m.Booking(request))
 	expect.NoError(t, err)
 	expect.Equal(t, from, core.ID{})
 }

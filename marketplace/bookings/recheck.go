@@ -17,7 +17,7 @@ import (
 const unnamedKey = "other"
 
 // Objections asks [Placement.Check] about a booking again. A stopped room has none, because its guests must move anyway.
-func Objections(r *core.Room, v command.View, b *core.Booking) (all []command.Objection, _ error) {
+func Objections(v command.View, r *core.Room, b *core.Booking) (all []command.Objection, _ error) {
 	party, err := ReadParty(v, b.Guests())
 	if err != nil {
 		return nil, err
@@ -43,17 +43,17 @@ func Objections(r *core.Room, v command.View, b *core.Booking) (all []command.Ob
 	}
 	journeys, errJourneys := p.newJourneys(v, b)
 	company, errCompany := p.newCompany(v, b)
-	changes, errChanges := changesOfHome(r, v, b)
+	changes, errChanges := changesOfHome(v, r, b)
 	if err := cmp.Or(errJourneys, errCompany, errChanges); err != nil {
 		return nil, err
 	}
-	all = slices.Concat(all, changes, journeys, company, leavingEarly(b, v))
+	all = slices.Concat(all, changes, journeys, company, leavingEarly(v, b))
 	if c := overwritten(b); c != nil {
 		words := "2 changes of dates were agreed on different computers. The booking has the older one (" + b.Dates.String() +
 			"). The newer one was " + c.Facts.Dates.String() + ". Ask the host which is right."
 		all = append(all, command.Objection{Cause: command.CauseChanged, Words: words, Key: "change " + c.ID.String()})
 	}
-	all = append(all, resignation(b, v)...)
+	all = append(all, resignation(v, b)...)
 	return unaccepted(v, b.ID, b.Facts.GuestOrg, b.Guests(), slices.Compact(all))
 }
 
@@ -73,7 +73,7 @@ func overwritten(b *core.Booking) (newest *core.BookingChange) {
 }
 
 // resignation objects to a stay whose only guest has left their trust. In a shared room, that is a [core.GapClosed].
-func resignation(b *core.Booking, v command.View) []command.Objection {
+func resignation(v command.View, b *core.Booking) []command.Objection {
 	if b.State != core.StateArrived || len(b.Guests()) != 1 {
 		return nil
 	}
@@ -125,7 +125,7 @@ func (p *Placement) objection(v command.View, b *core.Booking, code rooms.Findin
 	switch {
 	case code.Has(rooms.Clearance):
 		o = p.Clearance.Objection("host")
-		o.Key += " " + p.Room.Facts.Outcode + " " + rooms.House(p.Room, v).String()
+		o.Key += " " + p.Room.Facts.Outcode + " " + rooms.House(v, p.Room).String()
 		if p.Clearance.ApprovedUntil > p.Now {
 			o.Words = "The host’s approval was for another home or trust."
 		}
@@ -165,7 +165,7 @@ func blockedDuring(r *core.Room, b *core.Booking) command.Objection {
 }
 
 // OfferObjections asks [volunteers.Helping.Check] about a pairing again. A stopped volunteer has none, because they must be replaced anyway.
-func OfferObjections(o *core.Offer, v command.View, p *core.Pairing) (all []command.Objection, _ error) {
+func OfferObjections(v command.View, o *core.Offer, p *core.Pairing) (all []command.Objection, _ error) {
 	a, err := v.Arrival(p.Facts.Arrival)
 	if err != nil {
 		return nil, command.UnlessMissing(err)
@@ -276,24 +276,24 @@ func acceptance(v command.View, agreement, giver core.ID, trusts []string, objec
 }
 
 // isUsable reports whether a guest can count on an agreed booking. It is the plan's answer, for a command.
-func isUsable(r *core.Room, v command.View, b *core.Booking) (bool, error) {
-	c, err := command.RoomClearance(r, v)
+func isUsable(v command.View, r *core.Room, b *core.Booking) (bool, error) {
+	c, err := command.RoomClearance(v, r)
 	if err != nil || c.Stopped || guests.BedOf(r, v.System(), b).Out != command.CauseNone {
 		return false, err
 	}
 	if !c.Barred() || !b.ArrivedOn.IsZero() {
 		return true, nil
 	}
-	all, err := Objections(r, v, b)
+	all, err := Objections(v, r, b)
 	return len(all) == 0 || !all[0].Cause.RulesOut(), err
 }
 
 // CanBeCountedOn is false for a pairing whose volunteer is stopped, lacks a required approval or will be away.
-func CanBeCountedOn(o *core.Offer, v command.View, p *core.Pairing) (bool, error) {
-	if c, err := command.OfferClearance(o, v); err != nil || c.Stopped {
+func CanBeCountedOn(v command.View, o *core.Offer, p *core.Pairing) (bool, error) {
+	if c, err := command.OfferClearance(v, o); err != nil || c.Stopped {
 		return false, err
 	}
-	all, err := OfferObjections(o, v, p)
+	all, err := OfferObjections(v, o, p)
 	return len(all) == 0 || !all[0].Cause.RulesOut(), err
 }
 
@@ -312,7 +312,7 @@ func (c KeepVolunteer) Decide(v command.View) ([]core.Draft, error) {
 	if state := p.StateAt(core.InstantOf(v.Now())); state != core.PairingAsked && state != core.PairingAccepted {
 		return nil, core.Errorf(core.Refused, "This help has already ended, so there is nothing to keep.")
 	}
-	all, err := OfferObjections(o, v, p)
+	all, err := OfferObjections(v, o, p)
 	if c.Told {
 		all = []command.Objection{{Key: unnamedKey}} // the key must not point to a stop
 	}
@@ -336,8 +336,8 @@ func WasRedirected(v command.View, pairing core.ID, since core.Instant) (bool, e
 }
 
 // leavingEarly objects to nights that the guests no longer need.
-func leavingEarly(b *core.Booking, v command.View) []command.Objection {
-	from := spareFrom(b, v)
+func leavingEarly(v command.View, b *core.Booking) []command.Objection {
+	from := spareFrom(v, b)
 	if from.IsZero() {
 		return nil
 	}
@@ -354,7 +354,7 @@ func LeavingWarning(h core.NextHome) string {
 }
 
 // spareFrom returns the day from which the only guest of a confirmed stay will not need it, or zero.
-func spareFrom(b *core.Booking, v command.View) core.Date {
+func spareFrom(v command.View, b *core.Booking) core.Date {
 	const daysToMove = 7 // for which someone may want both
 	if b.ConfirmedAt.IsZero() || len(b.Guests()) != 1 {
 		return 0

@@ -8,8 +8,8 @@ import (
 
 // ToCheck returns what a lead would accept by marking a booking's [rooms.Checkable] cautions as checked. It is empty if
 // there are none, or they have been checked since the guests' details and the listing's household last changed.
-func ToCheck(r *core.Room, v command.View, b *core.Booking) (all []command.Objection, _ error) {
-	cautions, err := CautionsAbout(r, v, b, rooms.Checkable)
+func ToCheck(v command.View, r *core.Room, b *core.Booking) (all []command.Objection, _ error) {
+	cautions, err := CautionsAbout(v, r, b, rooms.Checkable)
 	if err != nil || len(cautions) == 0 {
 		return nil, err
 	}
@@ -25,19 +25,19 @@ func ToCheck(r *core.Room, v command.View, b *core.Booking) (all []command.Objec
 }
 
 // uncheckedCautions leaves out the cautions that a lead has checked.
-func uncheckedCautions(r *core.Room, v command.View, b *core.Booking) ([]string, error) {
-	all, err := CautionsAbout(r, v, b, rooms.Cautioning)
+func uncheckedCautions(v command.View, r *core.Room, b *core.Booking) ([]string, error) {
+	all, err := CautionsAbout(v, r, b, rooms.Cautioning)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	if left, err := ToCheck(r, v, b); err != nil || len(left) > 0 {
+	if left, err := ToCheck(v, r, b); err != nil || len(left) > 0 {
 		return all, err
 	}
-	return CautionsAbout(r, v, b, rooms.Cautioning&^rooms.Checkable)
+	return CautionsAbout(v, r, b, rooms.Cautioning&^rooms.Checkable)
 }
 
-func markChecked(r *core.Room, v command.View, b *core.Booking) ([]core.Draft, error) {
-	left, err := ToCheck(r, v, b)
+func markChecked(v command.View, r *core.Room, b *core.Booking) ([]core.Draft, error) {
+	left, err := ToCheck(v, r, b)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func markChecked(r *core.Room, v command.View, b *core.Booking) ([]core.Draft, e
 }
 
 // CautionsAbout words the asked findings for a booking, or for a request that is about to be sent.
-func CautionsAbout(r *core.Room, v command.View, b *core.Booking, asked rooms.Findings) ([]string, error) {
+func CautionsAbout(v command.View, r *core.Room, b *core.Booking, asked rooms.Findings) ([]string, error) {
 	party, err := ReadParty(v, b.Guests())
 	if err != nil {
 		return nil, err
@@ -59,12 +59,12 @@ func CautionsAbout(r *core.Room, v command.View, b *core.Booking, asked rooms.Fi
 }
 
 // Cautions returns what a lead must check about a booking, with its guests' needs as they are now.
-func Cautions(r *core.Room, v command.View, b *core.Booking) ([]string, error) {
-	all, err := uncheckedCautions(r, v, b)
+func Cautions(v command.View, r *core.Room, b *core.Booking) ([]string, error) {
+	all, err := uncheckedCautions(v, r, b)
 	if err != nil {
 		return nil, err
 	}
-	if awaited, err := AwaitsOwnAnswer(r, v, b); err != nil {
+	if awaited, err := AwaitsOwnAnswer(v, r, b); err != nil {
 		return nil, err
 	} else if awaited {
 		all = append(all, "The host has chosen to answer requests themselves, and has not accepted this one yet. "+

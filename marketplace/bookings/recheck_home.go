@@ -10,7 +10,7 @@ import (
 )
 
 // changesOfHome returns what would not stop a new booking, but is not what the guest was told.
-func changesOfHome(r *core.Room, v command.View, b *core.Booking) (all []command.Objection, _ error) {
+func changesOfHome(v command.View, r *core.Room, b *core.Booking) (all []command.Objection, _ error) {
 	then, now := b.Fit, r.Fit()
 	if b.State == core.StateRequested {
 		return nil, nil
@@ -40,7 +40,7 @@ func changesOfHome(r *core.Room, v command.View, b *core.Booking) (all []command
 	if !lostBathroom && lost == 0 {
 		return all, nil
 	}
-	short, err := guests.ShortfallOf(r, v, b) // a loss that goes against a guest's needs has its own words
+	short, err := guests.ShortfallOf(v, r, b) // a loss that goes against a guest's needs has its own words
 	object(lostBathroom && short.Needs&core.NeedOwnBathroom == 0, "bathroom", "The room no longer has its own bathroom. Tell the guest.")
 	for _, feature := range core.AllFeatures() {
 		needed := short.Needs.Unsaid(&core.RoomFacts{Features: feature}) != short.Needs

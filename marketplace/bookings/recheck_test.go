@@ -16,9 +16,9 @@ import (
 // objections returns the gravest cause against the room, and against the driver.
 func objections(p *fixture.Planned, t *testing.T) [2]command.GapCause {
 	t.Helper()
-	room, _, err := bookings.MisfitOf(p.Room(p.RoomIDs()[0]), p.Lead.View(), p.Booking(p.BookingInner))
+	room, _, err := bookings.MisfitOf(p.Lead.View(), p.Room(p.RoomIDs()[0]), p.Booking(p.BookingInner))
 	expect.NoError(t, err)
-	help, err := bookings.OfferMisfitOf(p.Offer(p.OfferIDs()[0]), p.Lead.View(), p.Pairing(p.PairingInner))
+	help, err := bookings.OfferMisfitOf(p.Lead.View(), p.Offer(p.OfferIDs()[0]), p.Pairing(p.PairingInner))
 	expect.NoError(t, err)
 	return [2]command.GapCause{room.Cause, help.Cause}
 }
@@ -92,7 +92,7 @@ func TestASecondWithdrawalIsANewObjection(t *testing.T) {
 		expect.Equal(t, objections(p, t), [2]command.GapCause{})
 		p.SetApproved(false, p.Host, p.Driver)
 		expect.Equal(t, objections(p, t), [2]command.GapCause{command.CauseUnapproved, command.CauseUnapproved})
-		objections, err := bookings.Objections(p.Room(p.RoomIDs()[0]), p.Lead.View(), p.Booking(p.BookingInner))
+		objections, err := bookings.Objections(p.Lead.View(), p.Room(p.RoomIDs()[0]), p.Booking(p.BookingInner))
 		expect.NoError(t, err)
 		expect.Equal(t, objections[0].Words, "The host’s approval has ended.")
 		keepBoth(p)

@@ -131,7 +131,7 @@ func (p *party) request(v command.View, r *core.Room, c RequestBooking) (drafts 
 	if old := p.joins(r, c); old != nil {
 		sealed[core.FieldNote] = strings.TrimSpace(JoinWords + " " + sealed[core.FieldNote])
 		p.facts.Week = r.RentToContinue(old)
-		if drafts, err = makeWay(old, v, r, &p.facts); err != nil {
+		if drafts, err = makeWay(v, old, r, &p.facts); err != nil {
 			return nil, err
 		}
 	}
@@ -186,7 +186,7 @@ func newParty(v command.View, ids []core.ID) (*party, error) {
 	return gatherParty(v, ids, func(id core.ID) (*core.Arrival, error) {
 		a, err := guests.ArrivalToChange(v, id)
 		if err == nil && a.Closed {
-			return nil, guests.RefuseClosed(a, v).On("arrivals")
+			return nil, guests.RefuseClosed(v, a).On("arrivals")
 		}
 		if err == nil && a.Resident {
 			return nil, core.Errorf(core.Invalid, "Add this colleague as an arrival before you book a room for them.").On("arrivals")
@@ -291,7 +291,7 @@ func (p *party) checkRequest(v command.View, r *core.Room, c RequestBooking) err
 		return err
 	}
 	if asked.Has(rooms.Untold) {
-		if err := refuseUntold(r, v, c.Dates, c.Told); err != nil {
+		if err := refuseUntold(v, r, c.Dates, c.Told); err != nil {
 			return err
 		}
 	}
@@ -317,8 +317,8 @@ func (p *party) checkPeople(v command.View, r *core.Room, c RequestBooking, now 
 	for i, id := range p.facts.People {
 		for _, b := range r.Bookings {
 			if b.ID != c.Booking && b.StateAt(now) == core.StateRequested && b.Facts.Dates.Overlaps(c.Dates) && b.Guests()[0] == id {
-				return command.Offering(core.Errorf(core.Refused, "You have already requested this room for %s from %s. "+
-					"Wait for the answer or withdraw the request.", p.names[i], b.Facts.Dates), v, command.Way{Label: "Withdraw request", Do: WithdrawBooking{Booking: b.ID}})
+				return command.Offering(v, core.Errorf(core.Refused, "You have already requested this room for %s from %s. "+
+					"Wait for the answer or withdraw the request.", p.names[i], b.Facts.Dates), command.Way{Label: "Withdraw request", Do: WithdrawBooking{Booking: b.ID}})
 			}
 		}
 		other, _, err := bedElsewhere(v, id, c.Dates, c.Instead)
@@ -348,7 +348,7 @@ func bedElsewhere(v command.View, person core.ID, dates core.Range, except core.
 		if err != nil {
 			return nil, nil, err
 		}
-		if usable, err := isUsable(r, v, b); err != nil || usable {
+		if usable, err := isUsable(v, r, b); err != nil || usable {
 			return b, void, err
 		}
 		void = append(void, b)

@@ -269,6 +269,6 @@ func bookingToCheck(v command.View, id core.ID) (*core.Room, *core.Booking, erro
 	if state := b.StateAt(now); state != core.StateAccepted && state != core.StateConfirmed && state != core.StateArrived {
 		return nil, nil, stateError(b, now)
 	}
-	opened := Landed(b, v)
+	opened := Landed(v, b)
 	return r, opened, opened.OpenChecks(v.Opened)
 }

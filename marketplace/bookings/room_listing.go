@@ -48,7 +48,7 @@ func (c MoveRoom) Decide(v command.View) ([]core.Draft, error) {
 			return nil, err
 		}
 	case core.RoomRetired:
-		if err := refuseWhileBooked(r, v); err != nil {
+		if err := refuseWhileBooked(v, r); err != nil {
 			return nil, err
 		}
 	case core.RoomDraft, core.RoomPaused, core.RoomSuspended, core.RoomLapsed:
@@ -61,7 +61,7 @@ func (c MoveRoom) Decide(v command.View) ([]core.Draft, error) {
 }
 
 // refuseWhileBooked names the guests who count on a room that its host wants to stop offering.
-func refuseWhileBooked(r *core.Room, v command.View) error {
+func refuseWhileBooked(v command.View, r *core.Room) error {
 	now := core.InstantOf(v.Now())
 	var stays []string
 	var ways []command.Way
@@ -83,7 +83,7 @@ func refuseWhileBooked(r *core.Room, v command.View) error {
 	if len(stays) == 0 {
 		return nil
 	}
-	return command.Instead(core.Errorf(core.Refused, "You cannot stop offering the room yet, because it is booked for %s.", plural.And(stays)), v, append(ways,
+	return command.Instead(v, core.Errorf(core.Refused, "You cannot stop offering the room yet, because it is booked for %s.", plural.And(stays)), append(ways,
 		command.Way{Label: "Pause listing", Say: "Pause the listing to stop new requests.", Do: MoveRoom{Room: r.ID, To: core.RoomPaused}},
 		command.Way{Label: "View booking", Say: "Wait until the guest has left, or agree an earlier leaving date.", Open: true})...)
 }

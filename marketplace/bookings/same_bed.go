@@ -19,7 +19,7 @@ type otherListing struct {
 	booked []core.Range // empty once they turn out to be two beds
 }
 
-func twins(r *core.Room, v command.View) (all []otherListing, _ error) {
+func twins(v command.View, r *core.Room) (all []otherListing, _ error) {
 	links, err := v.Index().Links(core.BedShared{}.Kind(), r.ID)
 	for _, e := range slices.Backward(links) {
 		f := e.Fact.(*core.BedShared)
@@ -54,8 +54,8 @@ func twins(r *core.Room, v command.View) (all []otherListing, _ error) {
 
 // LooksLikeTwinOf reports whether another of the host's listings has been joined with this one, or has its title and
 // postcode area. Without a host, only the home shows that it is the same person's.
-func LooksLikeTwinOf(r *core.Room, v command.View, other *core.Room) (bool, error) {
-	twins, err := twins(r, v)
+func LooksLikeTwinOf(v command.View, r *core.Room, other *core.Room) (bool, error) {
+	twins, err := twins(v, r)
 	if joined := slices.ContainsFunc(twins, func(t otherListing) bool { return t.Kept == other.ID || t.Other == other.ID }); joined || err != nil {
 		return joined, err
 	}
@@ -69,7 +69,7 @@ func LooksLikeTwinOf(r *core.Room, v command.View, other *core.Room) (bool, erro
 
 // SparingTwins turns the keeper's yes into a no if the bed's other listing has taken the nights. The computer that agreed
 // to them may have been offline, or too old to know of the other listing.
-func SparingTwins(r *core.Room, v command.View, due []core.Draft) ([]core.Draft, error) {
+func SparingTwins(v command.View, r *core.Room, due []core.Draft) ([]core.Draft, error) {
 	var wanted core.Range
 	switch f := due[0].Fact.(type) {
 	case *core.KeeperAccepted:
@@ -81,7 +81,7 @@ func SparingTwins(r *core.Room, v command.View, due []core.Draft) ([]core.Draft,
 	default:
 		return due, nil
 	}
-	twins, err := twins(r, v)
+	twins, err := twins(v, r)
 	var clashes []core.Range
 	for _, t := range twins {
 		for _, nights := range t.booked {
@@ -98,17 +98,17 @@ func SparingTwins(r *core.Room, v command.View, due []core.Draft) ([]core.Draft,
 	}
 	due = KeeperDuties(&bed, r.Keeper, core.InstantOf(v.Now()))
 	if _, change := due[0].Fact.(*core.KeeperChanged); change { // the fold fails a change only on this room's own calendar
-		due = slices.Concat(rooms.CalendarDrafts(r, v, clashes, false), due, rooms.CalendarDrafts(r, v, clashes, true))
+		due = slices.Concat(rooms.CalendarDrafts(v, r, clashes, false), due, rooms.CalendarDrafts(v, r, clashes, true))
 	}
 	return due, nil
 }
 
 // SameBedDuties is the keeper's duty to make the room's blocked nights follow the bookings of its other listings.
-func SameBedDuties(r *core.Room, v command.View) ([]core.Draft, error) {
+func SameBedDuties(v command.View, r *core.Room) ([]core.Draft, error) {
 	if !rooms.KeptBy(r, v.Actor().Device) || r.NeedsNewer || len(KeeperDuties(r, r.Keeper, core.InstantOf(v.Now()))) > 0 {
 		return nil, nil // the calendar is about to change
 	}
-	twins, err := twins(r, v)
+	twins, err := twins(v, r)
 	past := []core.Range{{core.MinDate, core.DateOf(v.Now())}}
 	for _, t := range twins {
 		was, is := core.SubtractRanges(core.JoinRanges(t.Blocked), past), core.JoinRanges(t.booked)
@@ -118,7 +118,7 @@ func SameBedDuties(r *core.Room, v command.View) ([]core.Draft, error) {
 		if t.Kept != r.ID || slices.Equal(was, is) && len(core.SubtractRanges(is, rooms.Blocked(r))) == 0 {
 			continue
 		}
-		return slices.Concat(rooms.CalendarDrafts(r, v, core.SubtractRanges(was, is), true), rooms.CalendarDrafts(r, v, core.SubtractRanges(is, rooms.Blocked(r)), false),
+		return slices.Concat(rooms.CalendarDrafts(v, r, core.SubtractRanges(was, is), true), rooms.CalendarDrafts(v, r, core.SubtractRanges(is, rooms.Blocked(r)), false),
 			[]core.Draft{{Fact: &core.BedShared{Kept: r.ID, Other: t.Other, Blocked: is}}}), nil
 	}
 	return nil, err

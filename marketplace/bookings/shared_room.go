@@ -37,10 +37,10 @@ func (c RemoveGuest) Decide(v command.View) ([]core.Draft, error) {
 	case was != nil && *was == *fact:
 		return nil, nil
 	case was == nil && len(b.Guests()) == 1:
-		return nil, command.Instead(core.Errorf(core.Refused, "This is the only guest on the booking."), v, append(endings(b, core.ReasonPlansChanged),
+		return nil, command.Instead(v, core.Errorf(core.Refused, "This is the only guest on the booking."), append(endings(b, core.ReasonPlansChanged),
 			command.Way{Label: "Record departure", Say: "Record their departure instead.", Do: MarkLeft{Booking: b.ID, On: c.On}})...)
 	case b.State == core.StateDraft, b.ArrivedOn.IsZero() && !b.StateAt(core.InstantOf(v.Now())).In(sharedStates...):
-		return nil, refuse(b, v, r)
+		return nil, refuse(v, b, r)
 	}
 	if err := c.checkDate(v, b); err != nil {
 		return nil, err
@@ -138,7 +138,7 @@ func RemovalOnClosing(b *core.Booking, arrival core.ID, why core.Reason, now cor
 }
 
 // moveSome drafts a move to another booking that only some of the guests are on.
-func moveSome(b *core.Booking, v command.View, movers []core.ID, on core.Date) (drafts []core.Draft, err error) {
+func moveSome(v command.View, b *core.Booking, movers []core.ID, on core.Date) (drafts []core.Draft, err error) {
 	if on = cmp.Or(on, core.DateOf(v.Now())); b.ArrivedOn.IsZero() {
 		on = 0
 	}
@@ -189,7 +189,7 @@ func (d *BookingDetail) GuestsLeft() (all []string) {
 }
 
 // LandTogether reports whether all the guests need a bed from the same night, so that new dates would suit them all.
-func LandTogether(b *core.Booking, v command.View, a *core.Arrival) bool {
+func LandTogether(v command.View, b *core.Booking, a *core.Arrival) bool {
 	return !slices.ContainsFunc(b.Guests(), func(id core.ID) bool {
 		other, err := v.Arrival(id)
 		return err != nil || other.Facts.Wanted().From != a.Facts.Wanted().From

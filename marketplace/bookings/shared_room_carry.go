@@ -8,8 +8,8 @@ import (
 )
 
 // carryChecks drafts the right to rent checks that a booking lacks, and that its guests had before someone joined them.
-func carryChecks(r *core.Room, v command.View, next *core.Booking) (drafts []core.Draft, _ error) {
-	old, err := takenOver(r, v, next)
+func carryChecks(v command.View, r *core.Room, next *core.Booking) (drafts []core.Draft, _ error) {
+	old, err := takenOver(v, r, next)
 	if old == nil || !old.IsJoinedBy(&next.Facts) {
 		return nil, err
 	}

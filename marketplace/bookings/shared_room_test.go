@@ -46,7 +46,7 @@ func (s *twinRoom) bedGaps(arrival core.ID) (all []command.Gap) {
 func TestClosingOneGuestNeverOffersToCancelForBoth(t *testing.T) {
 	s := newTwinRoom(t, 0)
 	s.lead.Do(arrivals.CloseArrival{Arrival: s.ada, Reason: core.ReasonArrivalCancelled})
-	ways := arrivals.Ways(&s.bedGaps(s.ada)[0], s.lead.View(), s.ada)
+	ways := arrivals.Ways(s.lead.View(), &s.bedGaps(s.ada)[0], s.ada)
 	expect.Len(t, ways, 1)
 	s.lead.Do(ways[0].Do)
 	expect.Equal(t, s.Booking(s.stay).Guests(), []core.ID{s.bea})
@@ -54,7 +54,7 @@ func TestClosingOneGuestNeverOffersToCancelForBoth(t *testing.T) {
 	expect.Len(t, s.bedGaps(s.bea), 0)
 
 	s.lead.Do(arrivals.CloseArrival{Arrival: s.bea, Reason: core.ReasonArrivalCancelled})
-	s.lead.Do(arrivals.Ways(&s.bedGaps(s.bea)[0], s.lead.View(), s.bea)[0].Do)
+	s.lead.Do(arrivals.Ways(s.lead.View(), &s.bedGaps(s.bea)[0], s.bea)[0].Do)
 	expect.Equal(t, s.Booking(s.stay).State, core.StateCancelled)
 }
 
@@ -100,7 +100,7 @@ func TestTwoLeadsCannotEmptyASharedBooking(t *testing.T) {
 func TestAChangedListingIsRaisedUntilTheLeadKeepsTheRoom(t *testing.T) {
 	s := newTwinRoom(t, core.NeedStepFree|core.NeedNoPets)
 	shortfall := func() guests.Shortfall {
-		short, err := guests.ShortfallOf(s.Room(s.room), s.lead.View(), s.Booking(s.stay))
+		short, err := guests.ShortfallOf(s.lead.View(), s.Room(s.room), s.Booking(s.stay))
 		expect.NoError(t, err)
 		return short
 	}

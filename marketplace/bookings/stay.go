@@ -38,20 +38,20 @@ func (c MarkArrived) Decide(v command.View) ([]core.Draft, error) {
 		}
 	}
 	_, guest := r.Sides(v.System(), b, v.Actor(), today)
-	overrules := !c.AsPlanned && b.DueToCome(c.On) && needsOverruling(b.Reports.Came, v, c.On, b.ArrivedOn)
+	overrules := !c.AsPlanned && b.DueToCome(c.On) && needsOverruling(v, b.Reports.Came, c.On, b.ArrivedOn)
 	switch state := b.StateAt(now); {
 	case c.AsPlanned && c.On == b.ArrivedOn:
 		return nil, nil
-	case c.AsPlanned && (state != core.StateConfirmed || c.On != b.Dates.From && c.On != BookingProbableFirstNight(b, v)):
+	case c.AsPlanned && (state != core.StateConfirmed || c.On != b.Dates.From && c.On != BookingProbableFirstNight(v, b)):
 		return nil, errNotAsPlanned()
 	case state == core.StateDraft, c.On >= today && !b.Promised() && m.Came.IsZero():
 		undo := command.Way{Label: "Undo no-show", Say: "If the guest has now come, undo the no-show first.", Do: UndoDeparture{Booking: b.ID}}
-		if e := command.Instead(stateError(b, now), v, undo); state == core.StateNoShow && command.WayIn(e) != nil {
+		if e := command.Instead(v, stateError(b, now), undo); state == core.StateNoShow && command.WayIn(e) != nil {
 			return nil, e
 		}
-		return nil, refuse(b, v, r) // a guest for tonight needs held nights
+		return nil, refuse(v, b, r) // a guest for tonight needs held nights
 	case state == core.StateAccepted && guest:
-		return nil, command.Instead(core.Errorf(core.Refused, "The booking has not been confirmed yet."), v, command.Way{Label: "Confirm booking", Say: "Confirm the booking first.", Do: ConfirmBooking{Booking: b.ID}})
+		return nil, command.Instead(v, core.Errorf(core.Refused, "The booking has not been confirmed yet."), command.Way{Label: "Confirm booking", Say: "Confirm the booking first.", Do: ConfirmBooking{Booking: b.ID}})
 	case c.On == b.ArrivedOn && m.Came == c.On && !overrules:
 		return nil, nil // already recorded
 	}
@@ -74,7 +74,7 @@ func (c MarkArrived) Decide(v command.View) ([]core.Draft, error) {
 		}
 		drafts = append(drafts, core.Draft{Fact: note})
 	}
-	checks, err := carryChecks(r, v, b)
+	checks, err := carryChecks(v, r, b)
 	return slices.Concat(drafts, markArrival(b, r.ID, c.On, today), endJoined(r, b, today), checks), err
 }
 
@@ -134,11 +134,11 @@ func (c MarkLeft) Decide(v command.View) ([]core.Draft, error) {
 	case c.AsPlanned && (!b.LeftOn.IsZero() || c.On != b.Dates.To):
 		return nil, errNotAsPlanned()
 	case b.ArrivedOn.IsZero() && (b.State == core.StateConfirmed || b.State != core.StateDraft && b.Dates.From <= today):
-		return nil, command.Instead(core.Errorf(core.Refused, "The guest’s arrival has not been recorded."), v,
-			command.Way{Label: "Record arrival", Say: "Record their arrival first.", Do: arrivalWay(b, v).Do},
+		return nil, command.Instead(v, core.Errorf(core.Refused, "The guest’s arrival has not been recorded."),
+			command.Way{Label: "Record arrival", Say: "Record their arrival first.", Do: arrivalWay(v, b).Do},
 			command.Way{Label: "Cancel booking", Say: "Cancel the booking if they are not coming.", Do: CancelBooking{Booking: b.ID, Reason: c.Reason}})
 	case b.ArrivedOn.IsZero():
-		return nil, refuse(b, v, r)
+		return nil, refuse(v, b, r)
 	case c.On < b.ArrivedOn:
 		return nil, core.Errorf(core.Invalid, "The guest arrived on %s, so they cannot have left on %s. Correct the date.", b.ArrivedOn.Long(), c.On.Long()).On("on")
 	}
@@ -156,7 +156,7 @@ func (c MarkLeft) Decide(v command.View) ([]core.Draft, error) {
 	// The same date is written again for another reason, or to withdraw an undoing. A private reason cannot be compared.
 	again := !b.Undo.Ask.IsZero() || c.DropReason ||
 		explains && (c.Reason.Plain() != b.Reason || c.Reason != c.Reason.Plain() && c.Reason != core.ReasonSafety)
-	if !c.AsPlanned && b.DueToLeave(c.On) && needsOverruling(b.Reports.Left, v, c.On, b.LeftOn) {
+	if !c.AsPlanned && b.DueToLeave(c.On) && needsOverruling(v, b.Reports.Left, c.On, b.LeftOn) {
 		drafts = append(drafts, core.Draft{Fact: &core.StayNoted{Room: r.ID, Booking: b.ID, Came: b.ArrivedOn, Left: c.On}})
 	} else if (!plain || b.Noted != nil || b.Undo.Noted) && (c.On != b.LeftOn || again) {
 		drafts = append(drafts, core.Draft{Fact: &core.StayNoted{Room: r.ID, Booking: b.ID, Left: c.On}})
@@ -295,7 +295,7 @@ func (p *party) note(v command.View, r *core.Room, nights core.Range, week core.
 	if err != nil {
 		return core.Draft{}, err
 	}
-	if p.facts.Week, err = pastRent(r, v, week, nights.From); err != nil {
+	if p.facts.Week, err = pastRent(v, r, week, nights.From); err != nil {
 		return core.Draft{}, err
 	}
 	p.facts.Deadline = core.InstantOf(v.Now())

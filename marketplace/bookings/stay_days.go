@@ -64,7 +64,7 @@ func (d StayDays) Arrival(label string) (string, core.Date) {
 }
 
 // Landed is [core.Booking.WithDues] for a command. It adds nothing if a guest's record cannot be read.
-func Landed(b *core.Booking, v command.View) *core.Booking { return b.WithDues(readDues(b, v)) }
+func Landed(v command.View, b *core.Booking) *core.Booking { return b.WithDues(readDues(v, b)) }
 
 // Days follows the landing in each booking that the store shows, and in one from [Landed].
 func Days(b *core.Booking) StayDays {

@@ -59,7 +59,7 @@ func disputedArrival(b *core.Booking, came core.StayReport) *Dispute {
 }
 
 // needsOverruling reports whether the report would outlast a plain record of the booked date from this computer.
-func needsOverruling(r core.StayReport, v command.View, booked, counted core.Date) bool {
+func needsOverruling(v command.View, r core.StayReport, booked, counted core.Date) bool {
 	return r.DiffersFrom(booked) && (booked == counted || r.Device != v.Next(0).Device)
 }
 

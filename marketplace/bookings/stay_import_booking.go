@@ -17,7 +17,7 @@ func Book(f *core.StayImported, b *command.BatchView, confirmed bool) ([]core.Dr
 	if err != nil {
 		return nil, err
 	}
-	prices, err := listRent(f, b, r)
+	prices, err := listRent(b, f, r)
 	if err != nil {
 		return nil, err
 	}
@@ -32,7 +32,7 @@ func Book(f *core.StayImported, b *command.BatchView, confirmed bool) ([]core.Dr
 		request[len(request)-1], asked.Deadline = movedIn(r.ID, id, f.Nights.From), command.AnswerBy(core.InstantOf(b.Now()), f.Nights.To)
 	}
 	if begun || confirmed {
-		agreed, err := Agree(f, b, id, slices.Concat(prices, request))
+		agreed, err := Agree(b, f, id, slices.Concat(prices, request))
 		if err == nil {
 			return append(b.Drafts, agreed...), nil
 		}
@@ -44,7 +44,7 @@ func Book(f *core.StayImported, b *command.BatchView, confirmed bool) ([]core.Dr
 }
 
 // listRent sets the stay's weekly rent. A request needs a rent that has been listed, so it may draft a pair of prices.
-func listRent(f *core.StayImported, v command.View, r *core.Room) ([]core.Draft, error) {
+func listRent(v command.View, f *core.StayImported, r *core.Room) ([]core.Draft, error) {
 	if nights := core.Pence(f.Nights.Nights()); f.Total == core.Rent(r.Week, int(nights)) {
 		f.Week = r.Week
 	} else if f.Total > 0 {
@@ -71,7 +71,7 @@ func listRent(f *core.StayImported, v command.View, r *core.Room) ([]core.Draft,
 }
 
 // Agree returns the drafts of a request with the answers of both sides. It fails if someone has to look at it first.
-func Agree(f *core.StayImported, v command.View, id core.ID, request []core.Draft) ([]core.Draft, error) {
+func Agree(v command.View, f *core.StayImported, id core.ID, request []core.Draft) ([]core.Draft, error) {
 	b := command.NewBatchView(v)
 	if err := b.Follow(f.Room); err != nil {
 		return nil, err
@@ -81,7 +81,7 @@ func Agree(f *core.StayImported, v command.View, id core.ID, request []core.Draf
 	if err != nil {
 		return nil, err
 	}
-	if err := checkWarnings(f, v, r, booking); err != nil {
+	if err := checkWarnings(v, f, r, booking); err != nil {
 		return nil, err
 	}
 	waits := !rooms.KeptBy(r, v.Actor().Device)
@@ -95,7 +95,7 @@ func Agree(f *core.StayImported, v command.View, id core.ID, request []core.Draf
 	return append(b.Drafts, confirmed...), err
 }
 
-func checkWarnings(f *core.StayImported, v command.View, r *core.Room, b *core.Booking) error {
+func checkWarnings(v command.View, f *core.StayImported, r *core.Room, b *core.Booking) error {
 	party, err := ReadParty(v, b.Guests())
 	if err != nil || f.Nights.From < b.Dates.From {
 		return err

@@ -27,7 +27,7 @@ func (c UndoDeparture) Decide(v command.View) ([]core.Draft, error) {
 	case b.UndoWaits(now):
 		return nil, nil
 	case !b.Reopens(b.State):
-		return nil, refuseReopening(b, v)
+		return nil, refuseReopening(v, b)
 	case b.Undo.ByLead && !guest:
 		return nil, errLeadUndoes()
 	}
@@ -37,7 +37,7 @@ func (c UndoDeparture) Decide(v command.View) ([]core.Draft, error) {
 			"for someone else. Ask for those nights to be made available, then try again. "+
 			"If the guest left on another date, correct the leaving date instead.")
 	}
-	if err := checkGuestsReturn(r, v, b, nights); err != nil {
+	if err := checkGuestsReturn(v, r, b, nights); err != nil {
 		if !guest && core.CodeOf(err) == core.Refused { // only a lead may learn why
 			return nil, errLeadUndoes()
 		}
@@ -50,7 +50,7 @@ func errLeadUndoes() error {
 	return core.Errorf(core.NotAllowed, "Only the guest’s lead can undo this. Send them a message from the booking.")
 }
 
-func refuseReopening(b *core.Booking, v command.View) error {
+func refuseReopening(v command.View, b *core.Booking) error {
 	if !b.LeftOn.IsZero() {
 		return core.Errorf(core.Refused, "You cannot reopen this stay because the room was not booked for it. Correct the leaving "+
 			"date instead. If the guest is still there, their lead can request the room.")
@@ -62,11 +62,11 @@ func refuseReopening(b *core.Booking, v command.View) error {
 			Do: RestoreGuest{Booking: b.ID, Arrival: left.Arrival},
 		})
 	}
-	return command.Instead(core.Errorf(core.Refused, "There is nothing to undo because this booking has no departure or no-show."), v, ways...)
+	return command.Instead(v, core.Errorf(core.Refused, "There is nothing to undo because this booking has no departure or no-show."), ways...)
 }
 
 // checkGuestsReturn checks that the guests can have the nights again.
-func checkGuestsReturn(r *core.Room, v command.View, b *core.Booking, nights core.Range) error {
+func checkGuestsReturn(v command.View, r *core.Room, b *core.Booking, nights core.Range) error {
 	ahead := core.Range{max(nights.From, core.DateOf(v.Now())), nights.To}
 	for _, id := range b.Guests() {
 		other, _, err := bedElsewhere(v, id, core.Some(nights), b.ID)
@@ -80,7 +80,7 @@ func checkGuestsReturn(r *core.Room, v command.View, b *core.Booking, nights cor
 		case err != nil && core.CodeOf(err) != core.NotFound:
 			return err
 		case err == nil && a.Closed && ahead.Nights() > 0:
-			return guests.RefuseClosed(a, v)
+			return guests.RefuseClosed(v, a)
 		}
 	}
 	if ahead.Nights() <= 0 {
@@ -103,7 +103,7 @@ func (c UndoArrival) Decide(v command.View) ([]core.Draft, error) {
 	case b.ArrivedOn.IsZero():
 		return nil, core.Errorf(core.Refused, "There is nothing to undo because the guest’s arrival has not been recorded.")
 	case b.State != core.StateArrived:
-		return nil, command.Instead(core.Errorf(core.Refused, "You cannot undo the arrival because this booking has ended."), v,
+		return nil, command.Instead(v, core.Errorf(core.Refused, "You cannot undo the arrival because this booking has ended."),
 			command.Way{Label: "Undo departure", Say: "Undo the departure first.", Do: UndoDeparture(c)},
 			command.Way{
 				Label: "Count no nights", Say: "If the guest never stayed, record that they left on the day they arrived.",

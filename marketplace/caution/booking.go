@@ -41,7 +41,7 @@ func (c *checker) requesting(drafts []core.Draft) error {
 		return err
 	}
 	unsent := &core.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
-	doubts, err := bookings.CautionsAbout(r, c, unsent, rooms.NeverSuggest|rooms.Warn)
+	doubts, err := bookings.CautionsAbout(c, r, unsent, rooms.NeverSuggest|rooms.Warn)
 	c.add(Read, doubts...)
 	return errors.Join(err, c.requestTerms(drafts), c.bookedInLookalike(r, unsent), c.warnAbout(request.Facts.People, r.ID), c.letting(r, false))
 }
@@ -79,7 +79,7 @@ func (c *checker) moving(move bookings.MoveBooking, drafts []core.Draft) error {
 // letting adds the host's approval and the kind of tenancy. A host who is also a lead is not told about their own
 // approval, and a refusal already says if it is required.
 func (c *checker) letting(r *core.Room, refused bool) error {
-	clearance, err := command.RoomClearance(r, c)
+	clearance, err := command.RoomClearance(c, r)
 	if r.HostPerson() != c.Actor().Person && !(refused && clearance.Barred()) {
 		c.add(Read, clearance.Warning())
 	}

@@ -100,7 +100,7 @@ func TestASearchThatHasBeenOvertakenIsCheckedFirst(t *testing.T) {
 	s.lead.Do(bookings.CallHosts{Arrivals: []core.ID{guest}, Nights: s.Stay(35, 28), Rooms: rooms})
 	a, err := s.lead.View().Arrival(guest)
 	expect.NoError(t, err)
-	calls, err := bookings.CallsAt(a, s.lead.View())
+	calls, err := bookings.CallsAt(s.lead.View(), a)
 	expect.NoError(t, err)
 	s.Advance(calls[0].TurnEnds.Time().Sub(s.Now()))
 	s.lead.Do(bookings.AdvanceCalls{Arrival: guest, Again: new(core.Instant)})

@@ -56,7 +56,7 @@ func (c *checker) bookingAtOnce(drafts []core.Draft) error {
 	if err := c.sendingGuests(r, b, names, drafts); err != nil {
 		return err
 	}
-	doubts, err := bookings.CautionsAbout(r, c, b, rooms.NeverSuggest&^(rooms.Cautioning|rooms.Clearance))
+	doubts, err := bookings.CautionsAbout(c, r, b, rooms.NeverSuggest&^(rooms.Cautioning|rooms.Clearance))
 	c.add(Read, doubts...)
 	if c.isAskedByOthers(r, b, b.Dates) {
 		c.add(Read, "This room has been requested for another guest on some of these nights. If you book it, they will need another room.")
@@ -94,17 +94,17 @@ func (c *checker) promisedToAnother(r *core.Room, b *core.Booking) {
 }
 
 func (c *checker) suitability(r *core.Room, b *core.Booking) error {
-	doubts, err := bookings.Cautions(r, c, b)
+	doubts, err := bookings.Cautions(c, r, b)
 	if err != nil {
 		return err
 	}
 	c.add(CheckFirst, doubts...)
-	notes, err := bookings.CautionsAbout(r, c, b, rooms.Warn&^(rooms.Cautioning|rooms.Clearance))
+	notes, err := bookings.CautionsAbout(c, r, b, rooms.Warn&^(rooms.Cautioning|rooms.Clearance))
 	if err != nil {
 		return err
 	}
 	c.add(Read, notes...)
-	needs, err := guests.BookingNeedsNow(b, c)
+	needs, err := guests.BookingNeedsNow(c, b)
 	c.add(Read, guests.Question(needs, &r.Facts), r.Facts.Lacks().Warning())
 	return err
 }
@@ -146,7 +146,7 @@ func (c *checker) search(b *core.Booking) (spare []core.ID, _ error) {
 	if err != nil || len(a.Calls) == 0 {
 		return nil, err
 	}
-	calls, err := bookings.CallsAt(a, c)
+	calls, err := bookings.CallsAt(c, a)
 	if err != nil {
 		return nil, err
 	}

@@ -16,7 +16,7 @@ func Awaits(v View, ref core.Ref) (bool, error) {
 
 // OwedDevice returns the device for which a host or volunteer is still owed their guest's details, or zero. That is the
 // replacement of a lost one, or their first if the details were sealed before they joined or claimed their room.
-func OwedDevice(b *core.Briefing, v View, person core.ID, namesIn core.Ref, replacement core.DeviceID) (core.DeviceID, error) {
+func OwedDevice(v View, b *core.Briefing, person core.ID, namesIn core.Ref, replacement core.DeviceID) (core.DeviceID, error) {
 	if b.OwedTo(replacement) {
 		return replacement, nil
 	}
@@ -31,7 +31,7 @@ func OwedDevice(b *core.Briefing, v View, person core.ID, namesIn core.Ref, repl
 
 // AwaitsBriefing reports whether the user took the room over after a booking was requested, and cannot yet read the
 // guest's name, needs or note.
-func AwaitsBriefing(r *core.Room, v View, b *core.Booking) (bool, error) {
+func AwaitsBriefing(v View, r *core.Room, b *core.Booking) (bool, error) {
 	if r.ClaimedOn.IsZero() || r.Facts.Host != v.Actor().Person || !b.Promised() && b.State != core.StateRequested ||
 		b.Dates.To < core.DateOf(v.Now()) {
 		return false, nil
@@ -43,8 +43,8 @@ func AwaitsBriefing(r *core.Room, v View, b *core.Booking) (bool, error) {
 }
 
 // RefuseUnread stops a host from accepting a request whose note may set a condition that they have not seen.
-func RefuseUnread(r *core.Room, v View, b *core.Booking) error {
-	if waiting, err := AwaitsBriefing(r, v, b); err != nil || !waiting {
+func RefuseUnread(v View, r *core.Room, b *core.Booking) error {
+	if waiting, err := AwaitsBriefing(v, r, b); err != nil || !waiting {
 		return err
 	}
 	return core.Errorf(core.Refused, "The guest’s name, their needs and any note from their lead have not reached this computer. "+

@@ -70,17 +70,17 @@ type Safeguards interface {
 }
 
 // RoomClearance returns whether guests may be placed in the room.
-func RoomClearance(r *core.Room, v View) (Clearance, error) {
+func RoomClearance(v View, r *core.Room) (Clearance, error) {
 	return v.Index().Safeguards().RoomClearance(v, r)
 }
 
 // OfferClearance returns whether the volunteer may be asked.
-func OfferClearance(o *core.Offer, v View) (Clearance, error) {
+func OfferClearance(v View, o *core.Offer) (Clearance, error) {
 	return v.Index().Safeguards().OfferClearance(v, o)
 }
 
-func RefuseBarred(o *core.Offer, v View) error {
-	c, err := OfferClearance(o, v)
+func RefuseBarred(v View, o *core.Offer) error {
+	c, err := OfferClearance(v, o)
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func RefuseBarred(o *core.Offer, v View) error {
 
 // RefuseStopped returns an error if placements with a member are stopped, so that they cannot be given a guest to look after.
 func RefuseStopped(v View, person core.ID, field string) error {
-	c, err := OfferClearance((&core.Offer{Facts: core.OfferFacts{Volunteer: person}}), v)
+	c, err := OfferClearance(v, (&core.Offer{Facts: core.OfferFacts{Volunteer: person}}))
 	if c.Stopped {
 		return core.Errorf(core.Refused, "This person is not available. Choose someone else, or ask a coordinator.").On(field)
 	}

@@ -30,8 +30,8 @@ func WayIn(err error) *Way {
 
 // Instead adds to a refusal the first of the ways that passes a dry run. So the advice in a refusal never leads to
 // another refusal.
-func Instead(e *core.Error, v View, ways ...Way) *core.Error {
-	if way := WayIn(Offering(e, v, ways...)); way != nil {
+func Instead(v View, e *core.Error, ways ...Way) *core.Error {
+	if way := WayIn(Offering(v, e, ways...)); way != nil {
 		way.Say = cmp.Or(way.Say, way.Label+".")
 		e.Message += " " + way.Say
 	}
@@ -39,7 +39,7 @@ func Instead(e *core.Error, v View, ways ...Way) *core.Error {
 }
 
 // Offering is like [Instead], but leaves the message unchanged.
-func Offering(e *core.Error, v View, ways ...Way) *core.Error {
+func Offering(v View, e *core.Error, ways ...Way) *core.Error {
 	if _, within := ViewAs[DryRun](v); within {
 		return e // a dry run needs no advice
 	}

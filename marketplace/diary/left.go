@@ -66,7 +66,7 @@ func (d *desk) stay(booking core.ID) Stay {
 		return Stay{}
 	}
 	b, ok := room.BookingByID(booking)
-	clearance, err := command.RoomClearance(room, d.view)
+	clearance, err := command.RoomClearance(d.view, room)
 	if !ok || !d.found(err) {
 		return Stay{}
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // briefsDue drafts the guests' details for a host whose devices lack them.
-func briefsDue(r *core.Room, v command.View) (due []core.Draft, err error) {
+func briefsDue(v command.View, r *core.Room) (due []core.Draft, err error) {
 	if len(r.Bookings) == 0 {
 		return nil, nil
 	}
@@ -24,7 +24,7 @@ func briefsDue(r *core.Room, v command.View) (due []core.Draft, err error) {
 		if !b.Promised() && b.State != core.StateRequested || b.Dates.To < core.DateOf(v.Now()) || !members.Leads(v, b.Facts.GuestOrg) {
 			continue
 		}
-		device, err := command.OwedDevice(&b.Brief, v, r.Facts.Host, b.NamesIn(), replacement)
+		device, err := command.OwedDevice(v, &b.Brief, r.Facts.Host, b.NamesIn(), replacement)
 		if err != nil {
 			return nil, err
 		}
@@ -50,13 +50,13 @@ func briefsDue(r *core.Room, v command.View) (due []core.Draft, err error) {
 }
 
 // offerBriefsDue drafts the guests' details for a volunteer, after they changed or for a device that lacks them.
-func offerBriefsDue(o *core.Offer, v command.View) (due []core.Draft, err error) {
+func offerBriefsDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 	now, replacement := core.InstantOf(v.Now()), v.System().Replacement(o.Facts.Volunteer)
 	for _, p := range o.Pairings {
-		if state := p.StateAt(now); state != core.PairingAsked && state != core.PairingAccepted || !members.BriefedBy(p, v) {
+		if state := p.StateAt(now); state != core.PairingAsked && state != core.PairingAccepted || !members.BriefedBy(v, p) {
 			continue
 		}
-		owed, err := command.OwedDevice(&p.Brief, v, o.Facts.Volunteer, p.NamesIn(), replacement)
+		owed, err := command.OwedDevice(v, &p.Brief, o.Facts.Volunteer, p.NamesIn(), replacement)
 		if err != nil {
 			return nil, err
 		}
@@ -75,18 +75,18 @@ func offerBriefsDue(o *core.Offer, v command.View) (due []core.Draft, err error)
 		if unchanged && shared[core.FieldGivenName]+shared[core.FieldFamilyName] != "" { // a new lead can ask before she can read the name
 			continue
 		}
-		fields, readable, err := members.ForVolunteer(a, v, shared[core.FieldNote])
+		fields, readable, err := members.ForVolunteer(v, a, shared[core.FieldNote])
 		if err == nil {
-			err = volunteers.AddVolunteerDetails(a, v, o.Facts.Kind, fields, shared)
+			err = volunteers.AddVolunteerDetails(v, a, o.Facts.Kind, fields, shared)
 		}
 		if err != nil {
 			return nil, err
 		}
-		replaceable, err := members.MayReplaceDetails(p, v, a, shared)
+		replaceable, err := members.MayReplaceDetails(v, p, a, shared)
 		if err != nil {
 			return nil, err
 		}
-		if readable && replaceable && (!owed.IsZero() || members.IsNews(o, v, shared, fields)) {
+		if readable && replaceable && (!owed.IsZero() || members.IsNews(v, o, shared, fields)) {
 			due = append(due, core.Draft{
 				Fact:    &core.PartyBriefed{Of: o.ID, About: p.ID, People: []core.ID{a.ID}, For: cmp.Or(owed, replacement), Changes: a.Changes},
 				Private: members.Sealed(o, p.Facts.GuestOrg, fields), DeleteAfter: p.AskedAt.Date() + volunteers.PairingKept,
@@ -97,39 +97,39 @@ func offerBriefsDue(o *core.Offer, v command.View) (due []core.Draft, err error)
 }
 
 // Duties returns the entries that this device must write for the offer now, as its keeper or for its guests' leads.
-func Duties(o *core.Offer, v command.View) ([]core.Draft, error) {
+func Duties(v command.View, o *core.Offer) ([]core.Draft, error) {
 	if members.Inherits(v, o.Keeper) {
 		return volunteers.HandOffer{Offer: o.ID, To: v.Actor().Device}.Decide(v)
 	}
-	if due := keeperDuties(o, v); len(due) > 0 {
+	if due := keeperDuties(v, o); len(due) > 0 {
 		return due, nil
 	}
-	if due, err := amend.JoinsDue(o, v); err != nil || len(due) > 0 {
+	if due, err := amend.JoinsDue(v, o); err != nil || len(due) > 0 {
 		return due, err
 	}
-	if due, err := offerBriefsDue(o, v); err != nil || len(due) > 0 {
+	if due, err := offerBriefsDue(v, o); err != nil || len(due) > 0 {
 		return due, err
 	}
-	if due, err := volunteers.ContactNotesDue(o, v); err != nil || len(due) > 0 {
+	if due, err := volunteers.ContactNotesDue(v, o); err != nil || len(due) > 0 {
 		return due, err
 	}
-	if due, err := volunteers.NewNumbersDue(o, v); err != nil || len(due) > 0 {
+	if due, err := volunteers.NewNumbersDue(v, o); err != nil || len(due) > 0 {
 		return due, err
 	}
-	if due, err := volunteers.MovedNumbersDue(o, v); err != nil || len(due) > 0 {
+	if due, err := volunteers.MovedNumbersDue(v, o); err != nil || len(due) > 0 {
 		return due, err
 	}
-	return volunteers.NodeDue(o, v)
+	return volunteers.NodeDue(v, o)
 }
 
 // keeperDuties returns the entries that are due if this device keeps the offer: OfferBegan, then answers to claims. It
 // answers none while the offer has unreadable entries.
-func keeperDuties(o *core.Offer, v command.View) []core.Draft {
+func keeperDuties(v command.View, o *core.Offer) []core.Draft {
 	if v.Actor().Device != o.Keeper {
 		return nil
 	}
 	if !o.Kept.Begun {
-		if !rooms.MayBegin(&o.Kept, v) {
+		if !rooms.MayBegin(v, &o.Kept) {
 			return nil
 		}
 		return []core.Draft{{Subject: o.ID, Fact: &core.OfferBegan{Opened: o.Kept.Opened}}}
@@ -143,7 +143,7 @@ func keeperDuties(o *core.Offer, v command.View) []core.Draft {
 		}
 		// One at a time, because each may take the last slot.
 		freed := volunteers.FreeEnded(o)
-		if raised, err := volunteers.Raise(o, v, len(freed)); err == nil && !volunteers.FullFor(o, v, p) {
+		if raised, err := volunteers.Raise(v, o, len(freed)); err == nil && !volunteers.FullFor(v, o, p) {
 			return append(append(freed, raised...), core.Draft{Subject: o.ID, Fact: &core.PairingAnswered{Pairing: p.ID, Accept: true}})
 		}
 		return []core.Draft{{Subject: o.ID, Fact: &core.PairingAnswered{Pairing: p.ID, Reason: core.ReasonTooBusy}}}

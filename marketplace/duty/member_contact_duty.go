@@ -87,7 +87,7 @@ func contactFromListings(v command.View, p *core.Person, history []*core.Entry, 
 	slices.SortStableFunc(rooms, func(a, b *core.Room) int { return cmp.Compare(a.ListedAt, b.ListedAt) })
 	var change amend.SetContact
 	for _, r := range rooms {
-		typed, err := typedHere(r, v)
+		typed, err := typedHere(v, r)
 		if err != nil {
 			return nil, err
 		}
@@ -102,7 +102,7 @@ func contactFromListings(v command.View, p *core.Person, history []*core.Entry, 
 }
 
 // typedHere returns the listing's sealed fields whose current values were entered on this device.
-func typedHere(r *core.Room, v command.View) (map[core.Field]string, error) {
+func typedHere(v command.View, r *core.Room) (map[core.Field]string, error) {
 	typed := map[core.Field]string{}
 	for _, ref := range r.Sealed {
 		fields, err := v.Opened(ref)

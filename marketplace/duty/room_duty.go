@@ -11,60 +11,60 @@ import (
 
 // RoomDuties returns the entries that this device must write for the room now: as its keeper, under the host's rules, or
 // for its host. Folding them may make more duties due.
-func RoomDuties(r *core.Room, v command.View) ([]core.Draft, error) {
+func RoomDuties(v command.View, r *core.Room) ([]core.Draft, error) {
 	device := v.Actor().Device
 	if members.Inherits(v, r.Keeper) {
 		return rooms.HandKeeper{Room: r.ID, To: device}.Decide(v)
 	}
-	if device == r.Keeper && !r.Kept.Begun && !rooms.MayBegin(&r.Kept, v) {
+	if device == r.Keeper && !r.Kept.Begun && !rooms.MayBegin(v, &r.Kept) {
 		return nil, nil
 	}
 	if device == r.Keeper && r.Kept.Begun {
-		if due := bookings.LostDue(r, v); len(due) > 0 {
+		if due := bookings.LostDue(v, r); len(due) > 0 {
 			return due, nil
 		}
 	}
 	if due := bookings.KeeperDuties(r, device, core.InstantOf(v.Now())); len(due) > 0 {
-		if err := imports.HoldAgreed(r, v, due); err != nil {
+		if err := imports.HoldAgreed(v, r, due); err != nil {
 			return nil, err
 		}
-		due, err := bookings.SparingTwins(r, v, due)
-		return rooms.KeptAlive(r, v, due), err
+		due, err := bookings.SparingTwins(v, r, due)
+		return rooms.KeptAlive(v, r, due), err
 	}
-	if due, err := bookings.FallbackDue(r, v); err != nil || len(due) > 0 {
+	if due, err := bookings.FallbackDue(v, r); err != nil || len(due) > 0 {
 		return due, err
 	}
 	if device == r.Keeper {
-		if due, err := instantDue(r, v); err != nil || len(due) > 0 {
+		if due, err := instantDue(v, r); err != nil || len(due) > 0 {
 			return due, err
 		}
 	}
-	if due, err := bookings.TakeOverDue(r, v); err != nil || len(due) > 0 {
+	if due, err := bookings.TakeOverDue(v, r); err != nil || len(due) > 0 {
 		return due, err
 	}
-	if due, err := imports.AgreedDue(r, v); err != nil || len(due) > 0 {
+	if due, err := imports.AgreedDue(v, r); err != nil || len(due) > 0 {
 		return due, err
 	}
-	if due, err := imports.SleptDue(r, v); err != nil || len(due) > 0 {
+	if due, err := imports.SleptDue(v, r); err != nil || len(due) > 0 {
 		return due, err
 	}
-	if due, err := rooms.OwnRoomDue(r, v); err != nil || len(due) > 0 {
+	if due, err := rooms.OwnRoomDue(v, r); err != nil || len(due) > 0 {
 		return due, err
 	}
-	if due, err := rooms.ChecksDue(r, v); err != nil || len(due) > 0 {
+	if due, err := rooms.ChecksDue(v, r); err != nil || len(due) > 0 {
 		return due, err
 	}
-	home, err := rooms.HomeDue(r, v) // it does not fold the room again, so the briefs cannot wait for another round
+	home, err := rooms.HomeDue(v, r) // it does not fold the room again, so the briefs cannot wait for another round
 	if err != nil {
 		return nil, err
 	}
-	if briefs, err := briefsDue(r, v); err != nil || len(home)+len(briefs) > 0 {
+	if briefs, err := briefsDue(v, r); err != nil || len(home)+len(briefs) > 0 {
 		return append(home, briefs...), err
 	}
-	if due, err := wayInDue(r, v); err != nil || len(due) > 0 {
+	if due, err := wayInDue(v, r); err != nil || len(due) > 0 {
 		return due, err
 	}
-	return nodeDue(r, v), nil
+	return nodeDue(v, r), nil
 }
 
 // owesWayIn reports whether the actor must still send the access details. That is the host's duty or, for a room
@@ -89,7 +89,7 @@ func owesWayIn(r *core.Room, sys *core.System, b *core.Booking, actor core.Actor
 }
 
 // instantDue drafts acceptances for the requests that the current rules cover. The others wait for the host.
-func instantDue(r *core.Room, v command.View) ([]core.Draft, error) {
+func instantDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	now := core.InstantOf(v.Now())
 	if !r.Instant.On || r.NeedsNewer {
 		return nil, nil
@@ -113,7 +113,7 @@ func instantDue(r *core.Room, v command.View) ([]core.Draft, error) {
 		if placement.Lodgers += people; placement.Check(rooms.Refuse&^rooms.Stopped) != 0 {
 			continue
 		}
-		private, err := rooms.WayIn(r, v, b.Facts.GuestOrg)
+		private, err := rooms.WayIn(v, r, b.Facts.GuestOrg)
 		if err != nil {
 			return nil, err
 		}
@@ -129,8 +129,8 @@ func instantDue(r *core.Room, v command.View) ([]core.Draft, error) {
 	return due, nil
 }
 
-func nodeDue(r *core.Room, v command.View) []core.Draft {
-	to, due := members.NodeToHandTo(&r.Kept, v, r.Facts.HostOrg, false)
+func nodeDue(v command.View, r *core.Room) []core.Draft {
+	to, due := members.NodeToHandTo(v, &r.Kept, r.Facts.HostOrg, false)
 	if !due || r.State == core.RoomRetired || r.NeedsNewer {
 		return nil
 	}
@@ -139,22 +139,22 @@ func nodeDue(r *core.Room, v command.View) []core.Draft {
 
 // wayInDue drafts the address and access details for the guest's side if the acceptance lacked them. It does so again
 // after the address or number changes, or the guest moves to another trust.
-func wayInDue(r *core.Room, v command.View) ([]core.Draft, error) {
+func wayInDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	var due []core.Draft
 	for _, b := range r.Bookings {
-		moved, resend, err := bookings.AddressDue(r, v, b)
+		moved, resend, err := bookings.AddressDue(v, r, b)
 		if err != nil {
 			return nil, err
 		}
 		if !resend && !owesWayIn(r, v.System(), b, v.Actor()) {
 			continue
 		}
-		if withheld, err := bookings.WithholdsAddress(r, v, b); err != nil {
+		if withheld, err := bookings.WithholdsAddress(v, r, b); err != nil {
 			return nil, err
 		} else if withheld {
 			continue
 		}
-		d, err := rooms.WayInDraft(r, v, b, moved)
+		d, err := rooms.WayInDraft(v, r, b, moved)
 		if err != nil {
 			return nil, err
 		}

@@ -33,6 +33,6 @@ func ArrivalToChange(v command.View, id core.ID) (*core.Arrival, error) {
 	return a, nil
 }
 
-func RefuseClosed(a *core.Arrival, v command.View) *core.Error {
-	return command.Offering(core.Errorf(core.Refused, "This arrival’s record is closed (%s). Reopen it first.", core.LowerFirst(a.Reason.Label())), v, command.Way{Label: "Reopen arrival", Do: ReopenArrival{Arrival: a.ID}})
+func RefuseClosed(v command.View, a *core.Arrival) *core.Error {
+	return command.Offering(v, core.Errorf(core.Refused, "This arrival’s record is closed (%s). Reopen it first.", core.LowerFirst(a.Reason.Label())), command.Way{Label: "Reopen arrival", Do: ReopenArrival{Arrival: a.ID}})
 }

@@ -27,7 +27,7 @@ func CheckNumbers(p core.Personal, saved core.Personal) error {
 
 // MeeterHasLeft reports whether the colleague who is to meet them has left, or may be someone who is stopped. Only a name
 // is recorded, so nobody has left while any member has that name.
-func MeeterHasLeft(a *core.Arrival, v command.View) (left bool, _ error) {
+func MeeterHasLeft(v command.View, a *core.Arrival) (left bool, _ error) {
 	if !a.ArrangedFor(core.GapPickup) || core.LandedBy(a.Facts.At) < core.InstantOf(v.Now()) {
 		return false, nil
 	}

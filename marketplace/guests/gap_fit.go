@@ -75,7 +75,7 @@ type Shortfall struct {
 
 // ShortfallOf compares the guests and the listing now with both as they were when the host was asked. So it does not
 // repeat a caution that the lead has already seen. It is zero for someone who cannot read the guests' needs.
-func ShortfallOf(r *core.Room, v command.View, b *core.Booking) (s Shortfall, err error) {
+func ShortfallOf(v command.View, r *core.Room, b *core.Booking) (s Shortfall, err error) {
 	sent, err := v.Opened(b.NamesIn())
 	if err != nil || len(sent) == 0 {
 		return s, err
@@ -123,7 +123,7 @@ func NeedsNow(v command.View, arrival core.ID) (core.Needs, error) {
 }
 
 // BookingNeedsNow returns the needs of all a booking's guests, as far as this computer can read them.
-func BookingNeedsNow(b *core.Booking, v command.View) (all core.Needs, err error) {
+func BookingNeedsNow(v command.View, b *core.Booking) (all core.Needs, err error) {
 	for _, id := range b.Guests() {
 		needs, err := NeedsNow(v, id)
 		if command.UnlessMissing(err) != nil {
@@ -151,7 +151,7 @@ func Misfit(cause command.GapCause, about core.ID, nights core.Range, until core
 }
 
 // OtherPassengers counts the people who share the car of a pickup, with their families where this computer can read them.
-func OtherPassengers(o *core.Offer, v command.View, p *core.Pairing) (n int, _ error) {
+func OtherPassengers(v command.View, o *core.Offer, p *core.Pairing) (n int, _ error) {
 	for _, other := range o.Pairings {
 		apart := other.Facts.At - p.Facts.At
 		if other.State != core.PairingAccepted || other.Facts.Arrival == p.Facts.Arrival || max(apart, -apart) >= SameTrip {
@@ -167,8 +167,8 @@ func OtherPassengers(o *core.Offer, v command.View, p *core.Pairing) (n int, _ e
 }
 
 // RefuseKeeping refuses a room that would still be missing from the guest's plan.
-func RefuseKeeping(r *core.Room, v command.View, b *core.Booking) error {
-	c, err := command.RoomClearance(r, v)
+func RefuseKeeping(v command.View, r *core.Room, b *core.Booking) error {
+	c, err := command.RoomClearance(v, r)
 	switch out := BedOf(r, v.System(), b).Out; {
 	case err != nil:
 		return err

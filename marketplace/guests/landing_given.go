@@ -16,7 +16,7 @@ func LandingLine(guest core.ID, f *core.ArrivalFacts) string {
 }
 
 // Confirmation drafts a booking's confirmation.
-func Confirmation(r *core.Room, v command.View, b *core.Booking) core.Draft {
+func Confirmation(v command.View, r *core.Room, b *core.Booking) core.Draft {
 	d, landings := core.Draft{Subject: r.ID, Fact: &core.BookingConfirmed{Booking: b.ID}}, ""
 	for _, guest := range b.Guests() {
 		if a, err := v.Arrival(guest); err == nil {

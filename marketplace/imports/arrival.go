@@ -43,7 +43,7 @@ func (c ImportArrival) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil || c.Journey == nil {
 		return drafts, err
 	}
-	return after(c.Journey, v, id, drafts)
+	return after(v, c.Journey, id, drafts)
 }
 
 func (c ImportArrival) record(v command.View, id core.ID) ([]core.Draft, error) {
@@ -77,7 +77,7 @@ func (c ImportArrival) record(v command.View, id core.ID) ([]core.Draft, error) 
 		facts.Airport, personal.Flight, personal.Terminal = "", "", ""
 	}
 	change := arrivals.ChangeArrival{Arrival: id, Facts: facts, Personal: &personal}
-	former, err := closedByImport(a, v)
+	former, err := closedByImport(v, a)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (c ImportArrival) record(v command.View, id core.ID) ([]core.Draft, error) 
 		return nil, err
 	}
 	if facts.Org != a.Facts.Org {
-		addresses, err := arrivals.AddressesFor(a, v, facts.Org)
+		addresses, err := arrivals.AddressesFor(v, a, facts.Org)
 		if err != nil {
 			return nil, err
 		}
@@ -151,7 +151,7 @@ type ImportedView struct {
 func (v ImportedView) Arrival(core.ID) (*core.Arrival, error) { return v.arrival, nil }
 
 // after appends the journey's entries to the drafts of the row's arrival. id is zero for a new one.
-func after(j *arrivals.ImportedJourney, v command.View, id core.ID, drafts []core.Draft) ([]core.Draft, error) {
+func after(v command.View, j *arrivals.ImportedJourney, id core.ID, drafts []core.Draft) ([]core.Draft, error) {
 	a := core.Arrival{ID: core.SubjectOf(v.Next(0)), By: v.Actor().Person}
 	if !id.IsZero() {
 		was, err := v.Arrival(id)
@@ -174,7 +174,7 @@ func after(j *arrivals.ImportedJourney, v command.View, id core.ID, drafts []cor
 	if a.Closed || a.Facts.ExpiredBy(v.System(), core.DateOf(v.Now())) {
 		return drafts, nil
 	}
-	commands, err := commands(j, v, &a)
+	commands, err := commands(v, j, &a)
 	if err != nil {
 		return nil, err
 	}
@@ -185,7 +185,7 @@ func after(j *arrivals.ImportedJourney, v command.View, id core.ID, drafts []cor
 	return append(drafts, more...), err
 }
 
-func commands(j *arrivals.ImportedJourney, v command.View, a *core.Arrival) (all []command.Command, err error) {
+func commands(v command.View, j *arrivals.ImportedJourney, a *core.Arrival) (all []command.Command, err error) {
 	for role := range core.TeamRoles {
 		m := j.Team[role]
 		if !m.Named {

@@ -35,7 +35,7 @@ func (c ImportOffer) Decide(v command.View) ([]core.Draft, error) {
 		c.Facts.Capacity = cmp.Or(c.Facts.Capacity, 1)
 		offer := volunteers.MakeOffer{Facts: c.Facts, Title: c.Title, Note: c.Note}
 		if c.Awaited.Email != "" {
-			return await(offer, v, c.Awaited)
+			return await(v, offer, c.Awaited)
 		}
 		return offer.Decide(v)
 	}

@@ -67,7 +67,7 @@ func awaitedVolunteer(v command.View, email string) (AwaitedVolunteer, error) {
 }
 
 // await drafts the request to add a volunteer with this offer, unless it has been made.
-func await(c volunteers.MakeOffer, v command.View, who ImportPerson) ([]core.Draft, error) {
+func await(v command.View, c volunteers.MakeOffer, who ImportPerson) ([]core.Draft, error) {
 	if err := command.MayState(v.System(), v.Actor(), c.Facts.Org, core.DateOf(v.Now())); err != nil {
 		return nil, err
 	}
@@ -146,7 +146,7 @@ func (c AddVolunteer) Decide(v command.View) (drafts []core.Draft, _ error) {
 	}
 	for _, offer := range c.Offers {
 		offer.Facts.Org = c.Who.Org
-		saved, err := await(offer, v, c.Who)
+		saved, err := await(v, offer, c.Who)
 		if err != nil {
 			return nil, err
 		}

@@ -236,7 +236,7 @@ func (c ImportRoom) fillAnswers(v command.View, r *core.Room, change *rooms.Chan
 	if c.Corrected == (rooms.RoomSafety{}) && (!r.Facts.Pending && !c.Renew || c.Checks == (rooms.RoomSafety{}) && !consents) {
 		return nil
 	}
-	was, err := rooms.SafetyAnswers(r, v)
+	was, err := rooms.SafetyAnswers(v, r)
 	is, row := was, c.Checks
 	for i, date := range is.Dates() {
 		if date.IsZero() && r.Facts.Pending || c.Renew {
@@ -301,7 +301,7 @@ func (c ImportRoom) addAddress(v *command.BatchView, r *core.Room, change *rooms
 	if c.Address == "" {
 		return nil
 	}
-	was, err := rooms.Address(r, v)
+	was, err := rooms.Address(v, r)
 	if err != nil || !r.Owner.IsZero() && command.AddressKey(was) == command.AddressKey(c.Address) {
 		return err
 	}
@@ -351,7 +351,7 @@ func (c ImportRoom) blocks(v command.View, r *core.Room) []core.Draft {
 	var drafts []core.Draft
 	for len(ranges) > 0 {
 		n := min(len(ranges), core.MaxRanges)
-		drafts = append(drafts, rooms.CalendarDrafts(r, v, ranges[:n], false)...)
+		drafts = append(drafts, rooms.CalendarDrafts(v, r, ranges[:n], false)...)
 		ranges = ranges[n:]
 	}
 	return drafts
@@ -379,7 +379,7 @@ func title(f *core.RoomFacts, number string) string {
 
 // CompareChecks reports whether the list has safety check dates that need Renew, and others that it can never import.
 func (c ImportRoom) CompareChecks(v command.View, r *core.Room) (newer, kept bool) {
-	was, err := rooms.SafetyAnswers(r, v)
+	was, err := rooms.SafetyAnswers(v, r)
 	if err != nil || hidesChecks(r, was) {
 		return false, false
 	}

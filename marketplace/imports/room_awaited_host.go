@@ -39,7 +39,7 @@ func lastHostAwaited(v command.View, like *core.HostAwaited) (last core.HostAwai
 
 // AwaitedHost returns the details of a host who is waiting to be added. They are empty if there is none, or if this
 // computer cannot read them.
-func AwaitedHost(r *core.Room, v command.View) (rooms.RoomContact, error) {
+func AwaitedHost(v command.View, r *core.Room) (rooms.RoomContact, error) {
 	if !r.HostPerson().IsZero() || r.State == core.RoomRetired {
 		return rooms.RoomContact{}, nil
 	}
@@ -66,7 +66,7 @@ func (c AddAwaitedHost) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	host, err := AwaitedHost(r, v)
+	host, err := AwaitedHost(v, r)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +96,7 @@ func (c AddAwaitedHost) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	replaced, err := yieldToListed(r, v, person)
+	replaced, err := yieldToListed(v, r, person)
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +109,7 @@ func (c AddAwaitedHost) Decide(v command.View) ([]core.Draft, error) {
 
 // yieldToListed ends the room if a colleague imported the same offer under another key. Rooms with one key are left to
 // their creators, or both could be retired at once.
-func yieldToListed(r *core.Room, v command.View, host core.ID) ([]core.Draft, error) {
+func yieldToListed(v command.View, r *core.Room, host core.ID) ([]core.Draft, error) {
 	rooms, err := v.Index().RoomsOf(host)
 	for _, id := range rooms {
 		listed, err := v.Room(id)

@@ -14,34 +14,34 @@ import (
 
 // TakeDetails drafts the change that gives a room the details of another listing for the same bed. If the room cannot
 // be changed, as when its host manages it, the choices only name what the other listing says.
-func TakeDetails(r *core.Room, v command.View, other *core.Room, choices *written.Choices) ([]core.Draft, error) {
-	_, refusal := takeDetails(r, v, other, nil)
+func TakeDetails(v command.View, r *core.Room, other *core.Room, choices *written.Choices) ([]core.Draft, error) {
+	_, refusal := takeDetails(v, r, other, nil)
 	if !command.IsRefusal(refusal) {
-		return takeDetails(r, v, other, choices)
+		return takeDetails(v, r, other, choices)
 	}
 	choices.Lock()
-	if _, err := takeDetails(r, v, other, choices); !command.IsRefusal(err) {
+	if _, err := takeDetails(v, r, other, choices); !command.IsRefusal(err) {
 		return nil, err
 	}
 	return nil, nil
 }
 
-func takeDetails(r *core.Room, v command.View, other *core.Room, choices *written.Choices) ([]core.Draft, error) {
+func takeDetails(v command.View, r *core.Room, other *core.Room, choices *written.Choices) ([]core.Draft, error) {
 	change := rooms.ChangeRoom{Room: r.ID, Facts: r.Facts.Clone()}
 	if week := written.Pick(choices, "Rent", r.Week, other.Week, core.Pence.Week); week != r.Week {
 		change.Week = week
 	}
-	if err := takeSealed(&change, v, r, other, choices); err != nil {
+	if err := takeSealed(v, &change, r, other, choices); err != nil {
 		return nil, err
 	}
 	take(&change.Facts, &other.Facts, choices)
-	if err := takeWords(&change, v, r, other, choices); err != nil {
+	if err := takeWords(v, &change, r, other, choices); err != nil {
 		return nil, err
 	}
 	if len(other.Photos) > 0 {
 		choices.Drop("Photos", plural.Of(len(r.Photos), "photo"), plural.Of(len(other.Photos), "photo")+" in the duplicate")
 	}
-	journeys, err := takeCommutes(r, v, other, choices)
+	journeys, err := takeCommutes(v, r, other, choices)
 	if err != nil {
 		return nil, err
 	}
@@ -77,9 +77,9 @@ func take(f *core.RoomFacts, other *core.RoomFacts, choices *written.Choices) {
 	f.Features |= written.Pick(choices, "Guests", f.Features&core.WomenGuests, other.Features&core.WomenGuests, words)
 }
 
-func takeWords(c *rooms.ChangeRoom, v command.View, r, other *core.Room, choices *written.Choices) error {
-	own, ownErr := givenWords(r, v)
-	theirs, err := givenWords(other, v)
+func takeWords(v command.View, c *rooms.ChangeRoom, r, other *core.Room, choices *written.Choices) error {
+	own, ownErr := givenWords(v, r)
+	theirs, err := givenWords(v, other)
 	if theirs.Title != title(&other.Facts, "") {
 		own.Title = choices.Text("Title", own.Title, theirs.Title)
 	}
@@ -93,7 +93,7 @@ func takeWords(c *rooms.ChangeRoom, v command.View, r, other *core.Room, choices
 }
 
 // givenWords also puts the feature NoPets into words.
-func givenWords(r *core.Room, v command.View) (rooms.RoomWords, error) {
+func givenWords(v command.View, r *core.Room) (rooms.RoomWords, error) {
 	text, err := r.Words(v.Text)
 	words := rooms.RoomWords{text[core.FieldTitle], text[core.FieldDescription], text[core.FieldHouseRules], rooms.HouseholdIn(text[core.FieldHousehold], r.Facts.Features)}
 	if r.Facts.Features.Has(core.NoPets) {
@@ -103,7 +103,7 @@ func givenWords(r *core.Room, v command.View) (rooms.RoomWords, error) {
 }
 
 // takeSealed merges the contact details and safety checks. The later date of each check counts.
-func takeSealed(c *rooms.ChangeRoom, v command.View, r, other *core.Room, choices *written.Choices) error {
+func takeSealed(v command.View, c *rooms.ChangeRoom, r, other *core.Room, choices *written.Choices) error {
 	own, ownErr := r.Opened(v.Opened)
 	theirs, otherErr := other.Opened(v.Opened)
 	was := rooms.RoomContact{Phone: own[core.FieldPhone], Email: own[core.FieldEmail], DoorNotes: own[core.FieldDoorNotes]}
@@ -118,7 +118,7 @@ func takeSealed(c *rooms.ChangeRoom, v command.View, r, other *core.Room, choice
 	return cmp.Or(ownErr, otherErr, err)
 }
 
-func takeCommutes(r *core.Room, v command.View, other *core.Room, choices *written.Choices) (drafts []core.Draft, _ error) {
+func takeCommutes(v command.View, r *core.Room, other *core.Room, choices *written.Choices) (drafts []core.Draft, _ error) {
 	ref, err := v.Index().Reference()
 	if err != nil || r.Facts.Outcode != other.Facts.Outcode {
 		return nil, err

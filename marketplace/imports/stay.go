@@ -153,14 +153,14 @@ func reopen(f *core.StayImported, b *command.BatchView, guest core.ID) error {
 	if err != nil {
 		return err
 	}
-	if closed, err := closedByImport(a, b); !closed {
+	if closed, err := closedByImport(b, a); !closed {
 		return err
 	}
 	return cmp.Or(b.Follow(guest), b.Decide(guests.ReopenArrival{Arrival: guest}))
 }
 
 // closedByImport reports whether a list of stays created the record closed, and nobody has closed it since.
-func closedByImport(a *core.Arrival, v command.View) (bool, error) {
+func closedByImport(v command.View, a *core.Arrival) (bool, error) {
 	past, ok := command.ViewAs[command.PastView](v)
 	if !ok || !a.Closed || a.Erased || a.Reason != core.ReasonOther || a.Facts.Import == [16]byte{} {
 		return false, nil
@@ -186,7 +186,7 @@ func (c ImportStay) alreadyBooked(v command.View) (bool, error) {
 		}
 		for _, b := range theBookings {
 			nights := bookings.NightsInUse(b, core.InstantOf(v.Now()))
-			agreed, err := agreement(b, v)
+			agreed, err := agreement(v, b)
 			if err != nil {
 				return false, err
 			}

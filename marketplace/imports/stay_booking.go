@@ -10,14 +10,14 @@ import (
 )
 
 // agreement returns the [core.StayAgreed] of a booking that is waiting to be confirmed, or nil.
-func agreement(b *core.Booking, v command.View) (*core.StayAgreed, error) {
+func agreement(v command.View, b *core.Booking) (*core.StayAgreed, error) {
 	if b.Consent.IsZero() || !b.State.In(core.StateRequested, core.StateAccepted) {
 		return nil, nil
 	}
-	return importedAgreement(b, v)
+	return importedAgreement(v, b)
 }
 
-func importedAgreement(b *core.Booking, v command.View) (*core.StayAgreed, error) {
+func importedAgreement(v command.View, b *core.Booking) (*core.StayAgreed, error) {
 	links, err := v.Index().Links(core.StayAgreed{}.Kind(), b.ID)
 	for _, e := range links {
 		if f := e.Fact.(*core.StayAgreed); f.Booking == b.ID && f.Org == b.Facts.GuestOrg {
@@ -28,13 +28,13 @@ func importedAgreement(b *core.Booking, v command.View) (*core.StayAgreed, error
 }
 
 // HoldAgreed lets the keeper's acceptance of an imported stay last until it ends, because the lead may be offline for days.
-func HoldAgreed(r *core.Room, v command.View, due []core.Draft) error {
+func HoldAgreed(v command.View, r *core.Room, due []core.Draft) error {
 	accepted, ok := due[0].Fact.(*core.KeeperAccepted)
 	if !ok {
 		return nil
 	}
 	b, _ := r.BookingByID(accepted.Booking)
-	agreed, err := agreement(b, v)
+	agreed, err := agreement(v, b)
 	if agreed != nil {
 		accepted.Deadline = core.StartOf(b.Dates.To)
 	}
@@ -42,12 +42,12 @@ func HoldAgreed(r *core.Room, v command.View, due []core.Draft) error {
 }
 
 // AgreedDue confirms a stay that this computer imported, now that the keeper holds its nights.
-func AgreedDue(r *core.Room, v command.View) ([]core.Draft, error) {
+func AgreedDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	for _, b := range r.Bookings {
 		if b.Consent.Device != v.Actor().Device || b.StateAt(core.InstantOf(v.Now())) != core.StateAccepted {
 			continue
 		}
-		agreed, err := agreement(b, v)
+		agreed, err := agreement(v, b)
 		if err != nil {
 			return nil, err
 		}
@@ -64,12 +64,12 @@ func AgreedDue(r *core.Room, v command.View) ([]core.Draft, error) {
 
 // SleptDue records the past nights of a stay that this computer imported, if the keeper gave its other nights to
 // somebody else first.
-func SleptDue(r *core.Room, v command.View) ([]core.Draft, error) {
+func SleptDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	for _, b := range r.Bookings {
 		if b.Consent.Device != v.Actor().Device || b.State != core.StateDeclined || b.Reason != core.ReasonDatesNoLongerFree {
 			continue
 		}
-		agreed, err := importedAgreement(b, v)
+		agreed, err := importedAgreement(v, b)
 		if err != nil {
 			return nil, err
 		}
@@ -111,11 +111,11 @@ func (c ImportStay) correct(v command.View) ([]core.Draft, error) {
 	}
 	switch {
 	case f.Nights == core.Range{}:
-		return bookings.TakeBack(b, v, r.ID, core.ReasonPlansChanged)
+		return bookings.TakeBack(v, b, r.ID, core.ReasonPlansChanged)
 	case b.State == core.StateRequested && f.Room == r.ID && f.Nights == b.Dates && cmp.Or(f.Week, b.Week) == b.Week && !c.Unconfirmed:
-		return bookings.Agree(&f, v, b.ID, nil)
+		return bookings.Agree(v, &f, b.ID, nil)
 	case b.State == core.StateRequested, f.Room != r.ID && !c.Unconfirmed:
-		ended, refusal := bookings.TakeBack(b, v, r.ID, core.ReasonAddedByMistake)
+		ended, refusal := bookings.TakeBack(v, b, r.ID, core.ReasonAddedByMistake)
 		if refusal != nil {
 			return nil, refusal
 		}

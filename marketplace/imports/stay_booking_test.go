@@ -20,7 +20,7 @@ func (c roomDuties) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return duty.RoomDuties(r, v)
+	return duty.RoomDuties(v, r)
 }
 
 func TestAnImportedStayKeepsItsPastNightsIfTheRestAreTaken(t *testing.T) {

@@ -347,5 +347,5 @@ func (u *undoing) room(v command.View) ([]core.Draft, error) {
 	if was.Owner != is.Owner {
 		drafts = append(drafts, core.Draft{Fact: &core.RoomOwner{Of: u.id, Person: was.Owner}})
 	}
-	return append(drafts, rooms.CalendarDrafts(is, v, core.SubtractRanges(rooms.Blocked(is), rooms.Blocked(was)), true)...), nil
+	return append(drafts, rooms.CalendarDrafts(v, is, core.SubtractRanges(rooms.Blocked(is), rooms.Blocked(was)), true)...), nil
 }

@@ -188,7 +188,7 @@ func (c TakeBack) endBooking(v command.View, id core.ID, inRentList bool) ([]cor
 		return nil, core.Errorf(core.Changed, "Settle has kept this stay because its rent has been sent to finance or paid. "+
 			"If the stay never happened, correct the booking, then undo the import again.")
 	}
-	return bookings.TakeBack(b, v, r.ID, core.ReasonAddedByMistake)
+	return bookings.TakeBack(v, b, r.ID, core.ReasonAddedByMistake)
 }
 
 // ofAgreement reports whether an entry is about a request for a record, and so does not change the record itself.

@@ -62,7 +62,7 @@ func (c InvitePerson) Decide(v command.View) ([]core.Draft, error) {
 // invitations stay valid, because one may have been used without this device knowing.
 func (c InvitePerson) again(v command.View, name string) ([]core.Draft, error) {
 	sys := v.System()
-	p, err := expected(sys, v, name, c.Org)
+	p, err := expected(v, sys, name, c.Org)
 	if p == nil || err != nil {
 		return nil, err
 	}
@@ -77,7 +77,7 @@ func (c InvitePerson) again(v command.View, name string) ([]core.Draft, error) {
 }
 
 // expected returns the person with that name and organisation who never had a device; of several, the lowest id.
-func expected(s *core.System, v command.View, name, org string) (found *core.Person, err error) {
+func expected(v command.View, s *core.System, name, org string) (found *core.Person, err error) {
 	had := map[core.ID]bool{}
 	for _, d := range s.Devices {
 		had[d.Person] = true

@@ -134,7 +134,7 @@ func ListedByHost(r *core.Room, sys *core.System) bool {
 
 // MayReplaceDetails reports whether a new copy would lose nothing, such as the lead's note. Either this computer can read
 // the last one, or that was erased and the guest's details have been entered again.
-func MayReplaceDetails(p *core.Pairing, v command.View, a *core.Arrival, shared map[core.Field]string) (bool, error) {
+func MayReplaceDetails(v command.View, p *core.Pairing, a *core.Arrival, shared map[core.Field]string) (bool, error) {
 	if len(shared) > 0 || a.Erased || a.Changes <= p.Brief.Changes {
 		return len(shared) > 0, nil
 	}
@@ -142,7 +142,7 @@ func MayReplaceDetails(p *core.Pairing, v command.View, a *core.Arrival, shared 
 }
 
 // ForVolunteer returns what a volunteer reads of the arrival, with the lead's note to them.
-func ForVolunteer(a *core.Arrival, v command.View, note string) (fields map[core.Field]string, readable bool, err error) {
+func ForVolunteer(v command.View, a *core.Arrival, note string) (fields map[core.Field]string, readable bool, err error) {
 	opened, err := a.Opened(v.Opened)
 	_, readable = opened[core.FieldGivenName]
 	fields = map[core.Field]string{core.FieldGivenName: opened[core.FieldGivenName]}
@@ -164,7 +164,7 @@ func Sealed(o *core.Offer, guestOrg string, fields map[core.Field]string) core.P
 
 // BriefedBy reports whether the actor's computer sends the volunteer new details. Once the guest has moved to another
 // trust, only a coordinator can both read them and write to the pairing.
-func BriefedBy(p *core.Pairing, v command.View) bool {
+func BriefedBy(v command.View, p *core.Pairing) bool {
 	if own := Leads(v, p.Facts.GuestOrg); own || !v.Actor().Roles.Has(core.RoleCoordinator) {
 		return own
 	}
@@ -174,7 +174,7 @@ func BriefedBy(p *core.Pairing, v command.View) bool {
 
 // IsNews reports whether a volunteer's copy of a guest's details is out of date. A driver without Settle is phoned about
 // each new copy, and is only given the email address of a guest with no phone number.
-func IsNews(o *core.Offer, v command.View, shared, fields map[core.Field]string) bool {
+func IsNews(v command.View, o *core.Offer, shared, fields map[core.Field]string) bool {
 	if o.Facts.Kind == core.OfferPickup && !v.System().Reachable(o.Facts.Volunteer) && fields[core.FieldPhone] != "" {
 		shared, fields = maps.Clone(shared), maps.Clone(fields)
 		for _, f := range []core.Field{core.FieldEmail, core.FieldContactBy} {

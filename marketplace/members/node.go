@@ -8,7 +8,7 @@ import (
 )
 
 // Duties returns the reply that a named node owes.
-func Duties(s *core.System, v command.View) ([]core.Draft, error) {
+func Duties(v command.View, s *core.System) ([]core.Draft, error) {
 	if self := v.Actor().Device; !self.IsZero() && s.WasNamed(self) && !slices.Contains(s.Ready, self) {
 		return []core.Draft{{Fact: &core.NodeReady{System: s.ID}}}, nil
 	}
@@ -46,7 +46,7 @@ func (c NameNode) Decide(v command.View) ([]core.Draft, error) {
 
 // NodeToHandTo returns the named node if this device should hand it a calendar or offer. That happens once, so a record
 // that somebody has moved away from the node stays there. again overrides this.
-func NodeToHandTo(e *core.Epoch, v command.View, org string, again bool) (core.DeviceID, bool) {
+func NodeToHandTo(v command.View, e *core.Epoch, org string, again bool) (core.DeviceID, bool) {
 	sys, me := v.System(), v.Actor()
 	node := sys.NodeOf(org, core.DateOf(v.Now()))
 	if !node.Active || node.Device == e.Keeper {

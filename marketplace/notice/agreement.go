@@ -252,7 +252,7 @@ func (a *Agreement) Describe(v command.View) (err error) {
 	a.Tenancy, a.continues = rooms.TenancyWarning(room, today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
 		if b = b.AsAgreed(); !a.FirstNight.On.IsZero() {
-			b = bookings.Landed(b, v)
+			b = bookings.Landed(v, b)
 		}
 		a.booking, a.arrived = b, b.ArrivedOn
 		a.jobs, a.aJob = jobsOf(b)
@@ -283,7 +283,7 @@ func (a *Agreement) Describe(v command.View) (err error) {
 	}
 	if err == nil && (a.Phone == "" && sealed[core.FieldPhone] != "" || a.Email == "" && sealed[core.FieldEmail] != "") {
 		var listed rooms.RoomContact
-		listed, err = rooms.HostContact(room, v, sealed)
+		listed, err = rooms.HostContact(v, room, sealed)
 		a.Phone, a.Email = cmp.Or(a.Phone, written.WithoutMistyped(listed.Phone)), cmp.Or(a.Email, listed.Email)
 	}
 	if err == nil && a.MayAnswer && !a.PhoneUnreadable && len(sealed) == 0 && room.Facts.Host.IsZero() {

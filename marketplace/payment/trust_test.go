@@ -70,7 +70,7 @@ func (x *trust) books() *payment.Books {
 		room := x.Room(id)
 		b.Stays = append(b.Stays, markettest.StaysOf(x.System(), room, b.Today)...)
 		for _, each := range room.Bookings {
-			b.Rooms[each.ID], b.Landings[each.ID] = room, bookings.FirstLanding(each, x.lead.View())
+			b.Rooms[each.ID], b.Landings[each.ID] = room, bookings.FirstLanding(x.lead.View(), each)
 			b.Bookings = append(b.Bookings, payment.Booking{BookingRow: x.row(each.ID), Everyone: each.Facts.People})
 			b.AddOverdue(room, each)
 		}

@@ -116,16 +116,16 @@ func AddressWay(room core.ID) command.Way {
 }
 
 // WayIn seals the address, telephone number and door notes to the leads of the guest's organisation.
-func WayIn(r *core.Room, v command.View, guestOrg string) (core.Private, error) {
+func WayIn(v command.View, r *core.Room, guestOrg string) (core.Private, error) {
 	listed, err := r.Opened(v.Opened)
 	if err != nil {
 		return core.Private{}, err
 	}
-	address, err := Address(r, v)
+	address, err := Address(v, r)
 	if err != nil {
 		return core.Private{}, err
 	}
-	host, err := HostContact(r, v, listed)
+	host, err := HostContact(v, r, listed)
 	if err != nil {
 		return core.Private{}, err
 	}
@@ -158,7 +158,7 @@ func WayIn(r *core.Room, v command.View, guestOrg string) (core.Private, error) 
 }
 
 // Address returns the room's address, if this device can read it.
-func Address(r *core.Room, v command.View) (string, error) {
+func Address(v command.View, r *core.Room) (string, error) {
 	if r.Facts.Home.IsZero() {
 		return "", nil
 	}
@@ -174,8 +174,8 @@ func Address(r *core.Room, v command.View) (string, error) {
 }
 
 // WayInDraft seals the details that this device has to the leads who booked, and to the trusts that guests have moved to.
-func WayInDraft(r *core.Room, v command.View, b *core.Booking, moved []string) (core.Draft, error) {
-	private, err := WayIn(r, v, b.Facts.GuestOrg)
+func WayInDraft(v command.View, r *core.Room, b *core.Booking, moved []string) (core.Draft, error) {
+	private, err := WayIn(v, r, b.Facts.GuestOrg)
 	for i := 0; i < len(moved) && len(private.Seal) > 0; i++ {
 		private.Seal[0].To = append(private.Seal[0].To, core.Audience{Ring: core.RingLeads, Org: moved[i]})
 		private.Seal[0].Fields[core.FieldSentTo] = strings.Join(moved, " ")
@@ -186,7 +186,7 @@ func WayInDraft(r *core.Room, v command.View, b *core.Booking, moved []string) (
 }
 
 // SentWithoutAddress notices an acceptance on a computer that did not have the address yet.
-func SentWithoutAddress(b *core.Booking, v command.View) (bool, error) {
+func SentWithoutAddress(v command.View, b *core.Booking) (bool, error) {
 	for _, ref := range []core.Ref{b.WayIn, b.Consent, b.Accepted} {
 		if ref.IsZero() {
 			continue
@@ -204,7 +204,7 @@ func SentWithoutAddress(b *core.Booking, v command.View) (bool, error) {
 
 // HostContact returns how to reach the room's host, given the listing's sealed fields. The listing's details come first,
 // unless they are ones that the host has since replaced or removed in their contact details.
-func HostContact(r *core.Room, v command.View, listed map[core.Field]string) (RoomContact, error) {
+func HostContact(v command.View, r *core.Room, listed map[core.Field]string) (RoomContact, error) {
 	history, err := members.ContactHistoryOf(v, r.HostPerson())
 	if err != nil {
 		return RoomContact{}, err

@@ -32,7 +32,7 @@ func (c BlockDates) Decide(v command.View) ([]core.Draft, error) {
 			return nil, core.Errorf(core.NotFree, "A guest has a booking from %s. Choose other dates, or end that booking first.", b.Held).On("dates")
 		}
 	}
-	return CalendarDrafts(r, v, ranges, false), nil
+	return CalendarDrafts(v, r, ranges, false), nil
 }
 
 // answersForHostOf reports whether the actor takes calls from a room's host, who has a computer of their own.
@@ -58,11 +58,11 @@ func (c OpenDates) Decide(v command.View) ([]core.Draft, error) {
 	}
 	asked := core.JoinRanges(c.Ranges)
 	ranges := core.SubtractRanges(asked, core.SubtractRanges(asked, Blocked(r)))
-	lost, late := LostIn(r, v, ranges)
+	lost, late := LostIn(v, r, ranges)
 	if late.Nights() > 0 {
 		return nil, ErrLate(late)
 	}
-	drafts := CalendarDrafts(r, v, ranges, true)
+	drafts := CalendarDrafts(v, r, ranges, true)
 	if KeptBy(r, v.Actor().Device) {
 		drafts = append(ReleaseLost(r, lost, ranges), drafts...)
 	}
@@ -82,11 +82,11 @@ func (c undoDates) Decide(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	if last := r.LastAct; last.Ref == c.act || last.Asked == c.act {
-		return CalendarDrafts(r, v, last.Ranges, !last.Open), nil
+		return CalendarDrafts(v, r, last.Ranges, !last.Open), nil
 	}
 	for _, a := range r.Asks {
 		if a.Ref == c.act {
-			return CalendarDrafts(r, v, a.Ranges, !a.Open), nil
+			return CalendarDrafts(v, r, a.Ranges, !a.Open), nil
 		}
 	}
 	return nil, core.Errorf(core.Changed, "You cannot undo this because the calendar has changed since then. "+
@@ -94,7 +94,7 @@ func (c undoDates) Decide(v command.View) ([]core.Draft, error) {
 }
 
 // CalendarDrafts drafts the entry that blocks or opens nights, or asks the keeper to. It returns nil for no nights.
-func CalendarDrafts(r *core.Room, v command.View, ranges []core.Range, open bool) []core.Draft {
+func CalendarDrafts(v command.View, r *core.Room, ranges []core.Range, open bool) []core.Draft {
 	if len(ranges) == 0 {
 		return nil
 	}

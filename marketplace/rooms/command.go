@@ -53,7 +53,7 @@ func (c ListRoom) Decide(v command.View) ([]core.Draft, error) {
 	facts.Pending = facts.Pending && imported
 	report := facts.NeedsElectricalReport(c.Declared.Premises)
 	facts.Guards = answered(&facts) | c.Safety.Guards(report)
-	if err := cmp.Or(roomFactsCheck(&facts, v), c.Declared.Check(facts.Supply, today)); err != nil {
+	if err := cmp.Or(roomFactsCheck(v, &facts), c.Declared.Check(facts.Supply, today)); err != nil {
 		return nil, err
 	}
 	if !facts.MayList(sys, actor, today) {
@@ -127,7 +127,7 @@ func notAllowedToList(f *core.RoomFacts, a core.Actor) error {
 }
 
 // roomFactsCheck validates the user's input.
-func roomFactsCheck(f *core.RoomFacts, v command.View) error {
+func roomFactsCheck(v command.View, f *core.RoomFacts) error {
 	if err := command.KnownOrg(v.System(), f.HostOrg); err != nil {
 		return err
 	}
@@ -153,11 +153,11 @@ func roomFactsCheck(f *core.RoomFacts, v command.View) error {
 			return core.Errorf(core.Invalid, "%s", c.say).On(c.field)
 		}
 	}
-	return checkHome(f, v)
+	return checkHome(v, f)
 }
 
 // checkHome makes sure that the home is the host's own.
-func checkHome(f *core.RoomFacts, v command.View) error {
+func checkHome(v command.View, f *core.RoomFacts) error {
 	if f.Home.IsZero() {
 		return nil
 	}
@@ -226,7 +226,7 @@ func (c ChangeRoom) change(v command.View, r *core.Room, standing map[core.Field
 	if err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(roomFactsCheck(&facts, v), declared.Check(facts.Supply, today)); err != nil {
+	if err := cmp.Or(roomFactsCheck(v, &facts), declared.Check(facts.Supply, today)); err != nil {
 		return nil, err
 	}
 	priced, err := c.price(v.System(), r, &facts, today)
@@ -250,7 +250,7 @@ func (c ChangeRoom) change(v command.View, r *core.Room, standing map[core.Field
 	var contact, safety map[core.Field]string
 	if c.Contact != nil {
 		contact, err = c.Contact.fields()
-		if err := cmp.Or(err, checkNumber(r, v, contact[core.FieldPhone])); err != nil {
+		if err := cmp.Or(err, checkNumber(v, r, contact[core.FieldPhone])); err != nil {
 			return nil, err
 		}
 	}
@@ -267,7 +267,7 @@ func (c ChangeRoom) change(v command.View, r *core.Room, standing map[core.Field
 		return append(priced, declarationDrafts(declared, r.ID, r.Declared())...), nil
 	}
 	private := core.Private{Text: text, Seal: Sealed(&facts, contact, safety)}
-	edited, err := edited(r, v, &facts, private)
+	edited, err := edited(v, r, &facts, private)
 	if err != nil {
 		return nil, err
 	}
@@ -399,7 +399,7 @@ func RoomToChange(v command.View, id core.ID) (*core.Room, error) {
 }
 
 // edited drafts the RecordEdited for a change of the room. The change's seals hold only the edited fields.
-func edited(r *core.Room, v command.View, next *core.RoomFacts, private core.Private) (core.Draft, error) {
+func edited(v command.View, r *core.Room, next *core.RoomFacts, private core.Private) (core.Draft, error) {
 	fact := &core.RecordEdited{Of: r.ID, Facts: core.ChangedFacts(&r.Facts, next)}
 	err := core.RoomShape.Describe(fact, r.Text, r.Merged.Value(), v.Text, private.Text)
 	for _, s := range private.Seal {

@@ -19,7 +19,7 @@ type Keeping struct {
 	Hand, Take       command.Command // to this computer
 }
 
-func keeping(r *core.Room, v command.View) Keeping {
+func keeping(v command.View, r *core.Room) Keeping {
 	return Keeping{
 		Epoch: &r.Kept, Org: r.Facts.HostOrg, Owner: r.HostPerson(), Noun: "calendar", Agreements: "bookings",
 		Hand: HandKeeper{Room: r.ID, To: v.Actor().Device}, Take: TakeKeeper{Room: r.ID},
@@ -105,7 +105,7 @@ func (k Keeping) Cover(v command.View) command.Way {
 
 // CoverWay returns what a lead can do while a booking waits for a colleague's computer. For another trust's lead, it
 // has no command and only says who to ask. It is zero for other users and other computers.
-func CoverWay(r *core.Room, v command.View) command.Way { return keeping(r, v).Cover(v) }
+func CoverWay(v command.View, r *core.Room) command.Way { return keeping(v, r).Cover(v) }
 
 // mostToAsk limits the names in one sentence.
 const mostToAsk = 3
@@ -137,8 +137,8 @@ func LeadsToAsk(v command.View, org string) string {
 }
 
 // KeeperWays returns how this person can move the room's calendar to their own computer, if at all.
-func KeeperWays(r *core.Room, v command.View) []command.Way {
-	if w := keeping(r, v).way(v); w.Do != nil {
+func KeeperWays(v command.View, r *core.Room) []command.Way {
+	if w := keeping(v, r).way(v); w.Do != nil {
 		return []command.Way{w}
 	}
 	return nil

@@ -46,7 +46,7 @@ func TestAColleagueFinishesAWaitingBooking(t *testing.T) {
 	h.dee.Do(bookings.AcceptBooking{Booking: id})
 	_, err := h.dee.Try(bookings.ConfirmBooking{Booking: id})
 	fixture.Sentence(t, err, core.Refused, "take over the calendar")
-	h.dee.Do(rooms.CoverWay(h.Room(h.room), h.dee.View()).Do)
+	h.dee.Do(rooms.CoverWay(h.dee.View(), h.Room(h.room)).Do)
 	h.dee.Do(bookings.ConfirmBooking{Booking: id})
 	h.sue.Online()
 	h.cover(h.sue)
@@ -116,7 +116,7 @@ func TestCoverIsOfferedAgainWhenTheWinnerCannotAnswer(t *testing.T) {
 	room := h.Room(h.room)
 	expect.Equal(t, room.WaitsFor(h.System(), h.Booking(id), h.Instant()), core.WaitsForKeeper)
 	expect.Equal(t, h.Booking(id).PendingDates().Dates, h.Stay(35, 28))
-	h.dee.Do(rooms.CoverWay(room, h.dee.View()).Do)
+	h.dee.Do(rooms.CoverWay(h.dee.View(), room).Do)
 	expect.Equal(t, h.Booking(id).State, core.StateConfirmed)
 }
 
@@ -164,7 +164,7 @@ func TestAColleagueFinishesAWaitingMatch(t *testing.T) {
 	id := h.dee.Ask(offer, h.dee.Arrival())
 	h.dee.Do(volunteers.AcceptPairing{Pairing: id})
 	expect.Equal(t, h.Pairing(id).State, core.PairingAsked)
-	h.dee.Do(volunteers.CoverWay(h.Offer(offer), h.dee.View()).Do)
+	h.dee.Do(volunteers.CoverWay(h.dee.View(), h.Offer(offer)).Do)
 	expect.Equal(t, h.Pairing(id).State, core.PairingAccepted)
 
 	h.Later()

@@ -43,7 +43,7 @@ func (c AddHome) Decide(v command.View) ([]core.Draft, error) {
 		c.Allowance = core.AllowanceFull
 	}
 	facts := core.HomeAdded{Host: c.Host, Org: c.Org, LodgerLimit: c.LodgerLimit, Allowance: c.Allowance}
-	if err := check(&facts, v); err != nil {
+	if err := check(v, &facts); err != nil {
 		return nil, err
 	}
 	if !facts.MayBeWrittenBy(v.System(), actor, core.DateOf(v.Now())) {
@@ -53,7 +53,7 @@ func (c AddHome) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	private, err := sealed(&facts, v, address, core.SwitchKept)
+	private, err := sealed(v, &facts, address, core.SwitchKept)
 	return append([]core.Draft{{Fact: &facts, Private: private}}, OwnerDrafts(core.SubjectOf(v.Next(0)), c.For)...), err
 }
 
@@ -92,7 +92,7 @@ func (c ChangeHome) decide(v command.View, toLeads core.Switch) ([]core.Draft, e
 	if next.Host.IsZero() && !next.MayBeWrittenBy(v.System(), v.Actor(), core.DateOf(v.Now())) {
 		next.Host = v.Actor().Person
 	}
-	if err := check(&next, v); err != nil {
+	if err := check(v, &next); err != nil {
 		return nil, err
 	}
 	address, err := command.Tidy("address", c.Address, core.MaxLine)
@@ -109,7 +109,7 @@ func (c ChangeHome) decide(v command.View, toLeads core.Switch) ([]core.Draft, e
 				"Enter the address again to save your change.").On("address")
 		}
 	}
-	drafts, err := changeTo(h, v, next, address, toLeads)
+	drafts, err := changeTo(v, h, next, address, toLeads)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func (c ChangeHome) decide(v command.View, toLeads core.Switch) ([]core.Draft, e
 }
 
 // changeTo drafts a change of the home. toLeads is as for sealed.
-func changeTo(h *core.Home, v command.View, next core.HomeAdded, address string, toLeads core.Switch) ([]core.Draft, error) {
+func changeTo(v command.View, h *core.Home, next core.HomeAdded, address string, toLeads core.Switch) ([]core.Draft, error) {
 	fact := core.HomeChanged(next)
 	edited := &core.RecordEdited{Of: h.ID, Facts: core.ChangedFacts(&h.Facts, &next), Asked: true}
 	if err := core.HomeShape.Describe(edited, h.Last, h.Merged.Value(), v.Opened, map[core.Field]string{core.FieldAddress: address}); err != nil {
@@ -129,19 +129,19 @@ func changeTo(h *core.Home, v command.View, next core.HomeAdded, address string,
 	if toLeads != core.SwitchKept {
 		edited.Fields = []core.Field{core.FieldAddress} // so that this copy of the address replaces the last
 	}
-	managed, err := hasManagedRoom(h, v, next.Host)
+	managed, err := hasManagedRoom(v, h, next.Host)
 	if err != nil {
 		return nil, err
 	}
 	if managed { // only the leads' computers can send the address to that room's guests
 		toLeads = core.SwitchOn
 	}
-	private, err := sealed(&next, v, address, toLeads)
+	private, err := sealed(v, &next, address, toLeads)
 	return []core.Draft{{Subject: h.ID, Fact: &fact, Private: private}, {Fact: edited}}, err
 }
 
 // hasManagedRoom reports whether the home has a room that its host has not claimed from the leads.
-func hasManagedRoom(h *core.Home, v command.View, host core.ID) (bool, error) {
+func hasManagedRoom(v command.View, h *core.Home, host core.ID) (bool, error) {
 	if host.IsZero() {
 		return false, nil
 	}
@@ -160,11 +160,11 @@ func hasManagedRoom(h *core.Home, v command.View, host core.ID) (bool, error) {
 
 // HomeDue gives a host the home of the room that they claimed, so that they need not enter its address again. Until
 // then only their leads can read the address, so this is the duty of a lead's computer.
-func HomeDue(r *core.Room, v command.View) ([]core.Draft, error) {
+func HomeDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	if r.Owner.IsZero() || r.Owner != r.Facts.Host || !v.System().ActsFor(v.Actor(), r.Facts.HostOrg, core.DateOf(v.Now())) {
 		return nil, nil
 	}
-	address, err := Address(r, v)
+	address, err := Address(v, r)
 	if address == "" {
 		return nil, err
 	}
@@ -185,7 +185,7 @@ func HomeDue(r *core.Room, v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return changeTo(h, v, next, address, members.SwitchTo(choices.SharesAddress))
+	return changeTo(v, h, next, address, members.SwitchTo(choices.SharesAddress))
 }
 
 // managedFor reports whether leads manage the home for a person.
@@ -194,7 +194,7 @@ func managedFor(h *core.Home, person core.ID) bool {
 }
 
 // check validates the user's input.
-func check(f *core.HomeAdded, v command.View) error {
+func check(v command.View, f *core.HomeAdded) error {
 	if err := command.KnownOrg(v.System(), f.Org); err != nil {
 		return err
 	}
@@ -212,7 +212,7 @@ func check(f *core.HomeAdded, v command.View) error {
 
 // sealed seals the address to the home's host or, without one, to the organisation's leads. A host may choose to
 // share it with their leads; toLeads is that choice if it is being made now.
-func sealed(f *core.HomeAdded, v command.View, address string, toLeads core.Switch) (core.Private, error) {
+func sealed(v command.View, f *core.HomeAdded, address string, toLeads core.Switch) (core.Private, error) {
 	to := []core.Audience{{Ring: core.RingPerson, Person: f.Host}, {Ring: core.RingRecovery, Org: f.Org}}
 	if f.Host.IsZero() {
 		to[0] = core.Audience{Ring: core.RingLeads, Org: f.Org}

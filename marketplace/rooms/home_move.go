@@ -93,11 +93,11 @@ func (c ChangeRoom) LeavesHouse(v command.View, r *core.Room) (bool, error) {
 	if c.homeMoved || c.UndoesMove || c.Facts.Home == r.Facts.Home || r.Facts.Home.IsZero() || r.Facts.OfOrganisation() {
 		return c.homeMoved, nil
 	}
-	was, err := Address(r, v)
+	was, err := Address(v, r)
 	if err != nil {
 		return false, err
 	}
-	is, err := Address((&core.Room{Facts: c.Facts}), v)
+	is, err := Address(v, (&core.Room{Facts: c.Facts}))
 	if is == "" {
 		return false, err
 	}
@@ -107,7 +107,7 @@ func (c ChangeRoom) LeavesHouse(v command.View, r *core.Room) (bool, error) {
 // relocate makes a change that moves a room. Another house has none of the old one's safety checks, permission, journeys or way
 // in, so its listing is paused until the checks are entered.
 func (c ChangeRoom) relocate(v command.View, r *core.Room, standing map[core.Field]string) ([]core.Draft, error) {
-	old, err := SafetyAnswers(r, v)
+	old, err := SafetyAnswers(v, r)
 	if err != nil {
 		return nil, err
 	}
@@ -140,7 +140,7 @@ func (c *ChangeRoom) dropClearedChecks(v command.View, r *core.Room) error {
 	if c.Was == nil || c.Safety == nil {
 		return nil
 	}
-	current, err := SafetyAnswers(r, v)
+	current, err := SafetyAnswers(v, r)
 	if err == nil && current.SmokeAlarm.IsZero() && !c.Was.SafetyAnswers().SmokeAlarm.IsZero() {
 		c.Safety = new(c.Safety.without(c.Was.SafetyAnswers()))
 	}
@@ -148,7 +148,7 @@ func (c *ChangeRoom) dropClearedChecks(v command.View, r *core.Room) error {
 }
 
 // House returns an ID that changes whenever the room is in another house.
-func House(r *core.Room, v command.View) core.ID {
+func House(v command.View, r *core.Room) core.ID {
 	if h, err := v.Home(r.Facts.Home); err == nil {
 		return cmp.Or(h.House, h.ID)
 	}
@@ -170,7 +170,7 @@ func at(f *core.RoomFacts, address string) core.RoomFacts {
 
 // Readdress returns a room's facts at an address. A corrected address keeps a host's home, and with it their approval.
 func Readdress(b *command.BatchView, r *core.Room, owner core.ID, address string) (facts core.RoomFacts, _ error) {
-	was, err := Address(r, b)
+	was, err := Address(b, r)
 	if err != nil {
 		return facts, err
 	}
@@ -195,7 +195,7 @@ func Readdress(b *command.BatchView, r *core.Room, owner core.ID, address string
 	return facts, err
 }
 
-func SafetyAnswers(r *core.Room, v command.View) (RoomSafety, error) {
+func SafetyAnswers(v command.View, r *core.Room) (RoomSafety, error) {
 	opened, err := r.Opened(v.Opened)
 	return SafetyIn(&r.Facts, opened), err
 }

@@ -23,7 +23,7 @@ func HouseholdIn(text string, has core.Features) Notes {
 }
 
 // ReadHousehold returns what the listing says about pets, people and when the room is free.
-func ReadHousehold(r *core.Room, v command.View) (Notes, error) {
+func ReadHousehold(v command.View, r *core.Room) (Notes, error) {
 	text, err := v.Text(r.HouseholdEntry())
 	return HouseholdIn(text[core.FieldHousehold], r.Facts.Features), err
 }

@@ -10,7 +10,7 @@ import (
 
 // MayBegin reports whether a new keeper has all entries of the earlier ones. Until then it must not decide, or it could
 // book a night twice.
-func MayBegin(e *core.Epoch, v command.View) bool {
+func MayBegin(v command.View, e *core.Epoch) bool {
 	return !slices.ContainsFunc(e.After, func(last core.Ref) bool { return last.Seq > 0 && !v.Complete(last) })
 }
 
@@ -57,7 +57,7 @@ func (c TakeKeeper) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	transfer, isCover, err := keeping(r, v).TakeOver(v, c.To, "this room’s calendar")
+	transfer, isCover, err := keeping(v, r).TakeOver(v, c.To, "this room’s calendar")
 	if err != nil {
 		return nil, err
 	}

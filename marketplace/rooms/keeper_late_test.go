@@ -110,7 +110,7 @@ func TestNewKeeperWaitsForTheOldOnesLog(t *testing.T) {
 		here uint64
 		due  int
 	}{{"nothing", 0, 0}, {"all but the acceptance", last.Seq - 1, 0}, {"all", last.Seq, 1}} {
-		due, err := duty.RoomDuties(r, lacking{node.View(), map[core.DeviceID]uint64{m.Host.ID: c.here}})
+		due, err := duty.RoomDuties(lacking{node.View(), map[core.DeviceID]uint64{m.Host.ID: c.here}}, r)
 		if err != nil || len(due) != c.due {
 			t.Errorf("with %s of the old keeper's log here %d things are due, want %d (%v)", c.name, len(due), c.due, err)
 		}

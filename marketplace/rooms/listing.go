@@ -26,7 +26,7 @@ func (c ReconfirmRoom) Decide(v command.View) ([]core.Draft, error) {
 }
 
 // KeptAlive adds a reconfirmation to drafts that accept a guest who is still to come, if the actor may give one.
-func KeptAlive(r *core.Room, v command.View, drafts []core.Draft) []core.Draft {
+func KeptAlive(v command.View, r *core.Room, drafts []core.Draft) []core.Draft {
 	today := core.DateOf(v.Now())
 	accepts := func(d core.Draft) bool {
 		switch f := d.Fact.(type) {
@@ -80,7 +80,7 @@ func (c ClaimRoom) Decide(v command.View) ([]core.Draft, error) {
 	}
 	facts := r.Facts
 	facts.Host, facts.Home = actor.Person, c.Home
-	if err := checkHome(&facts, v); err != nil {
+	if err := checkHome(v, &facts); err != nil {
 		return nil, err
 	}
 	return []core.Draft{{Subject: r.ID, Fact: &core.RoomClaimed{Host: actor.Person, Home: c.Home}}}, nil
@@ -100,7 +100,7 @@ func (s RoomSafety) until(report bool) (last core.Date) {
 }
 
 // ChecksDue drafts, on the host's device, the expiry date of safety checks that an older version entered without one.
-func ChecksDue(r *core.Room, v command.View) ([]core.Draft, error) {
+func ChecksDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	if r.Facts.Host.IsZero() || r.Facts.Host != v.Actor().Person || r.CheckedUntil > core.DateOf(v.Now())+CheckAhead {
 		return nil, nil
 	}

@@ -51,7 +51,7 @@ func (s *LostCache) Lost(bookings []core.ID) []core.ID {
 
 // LostIn returns the lost requests that hold any of the nights. late is the range of the first missing request there
 // that may still arrive.
-func LostIn(r *core.Room, v command.View, nights []core.Range) (lost []core.Unasked, late core.Range) {
+func LostIn(v command.View, r *core.Room, nights []core.Range) (lost []core.Unasked, late core.Range) {
 	var there []core.Unasked
 	var ids []core.ID
 	for _, u := range r.Unasked {

@@ -104,11 +104,11 @@ func TestKeeperLetsGoOfALostRequest(t *testing.T) {
 			fact := c.asks(m, phone)
 			asked := fixture.Written(m, phone, []core.Draft{{Subject: m.RoomInner, Fact: fact}})
 			r, _ := m.Lacks(id, asked...)
-			due, err := duty.RoomDuties(r, without{m.Host.View(), r, nil})
+			due, err := duty.RoomDuties(without{m.Host.View(), r, nil}, r)
 			expect.NoError(t, err) // while the request may still arrive
 			expect.Equal(t, slices.ContainsFunc(due, func(d core.Draft) bool { return d.Fact.Kind() == "keeper.released" }), false)
 			for range 2 {
-				due, err = duty.RoomDuties(r, without{m.Host.View(), r, []core.ID{id}})
+				due, err = duty.RoomDuties(without{m.Host.View(), r, []core.ID{id}}, r)
 				expect.NoError(t, err)
 				expect.Len(t, due, 1)
 				asked = append(asked, fixture.Written(m, m.Host, due)...)
@@ -183,7 +183,7 @@ func TestClaimOverLostNights(t *testing.T) {
 		{Subject: m.RoomInner, Fact: &core.KeeperReleased{Booking: lost}},
 		{Subject: m.RoomInner, Fact: &core.KeeperAccepted{Booking: again, By: m.Host.Person, Deadline: m.Instant() + 36000, Dates: m.Dates}},
 	})...)
-	due, err := duty.RoomDuties(r, without{m.Founder.View(), r, []core.ID{lost}})
+	due, err := duty.RoomDuties(without{m.Founder.View(), r, []core.ID{lost}}, r)
 	if err != nil || len(due) == 0 {
 		t.Fatal("nothing is due", err)
 	}
@@ -212,7 +212,7 @@ func TestLostNightsStayWhereAnotherRequestIsLate(t *testing.T) {
 	}
 	yes := fixture.Written(m, m.Host.Second(), []core.Draft{{Subject: m.RoomInner, Fact: &core.BookingConsented{Booking: again}}})
 	r, _ := core.FoldRoom(m.System(), append(here, yes...))
-	due, err := duty.RoomDuties(r, without{m.Host.View(), r, []core.ID{lost}})
+	due, err := duty.RoomDuties(without{m.Host.View(), r, []core.ID{lost}}, r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -241,7 +241,7 @@ func TestLettingGoOfMuch(t *testing.T) {
 		drafts = append(drafts, core.Draft{Subject: m.RoomInner, Fact: &core.RoomBlockAsked{Ranges: part, Open: true}})
 	}
 	r, _ := m.Lacks(core.ID{}, fixture.Written(m, m.Host, drafts)...)
-	due, err := duty.RoomDuties(r, without{m.Host.View(), r, ids})
+	due, err := duty.RoomDuties(without{m.Host.View(), r, ids}, r)
 	if err != nil || len(due) < len(ids)+2 {
 		t.Fatalf("%d entries are due: %v", len(due), err)
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // OwnerContact returns how to reach the member for whom leads manage the room. It is empty for any other room.
-func OwnerContact(r *core.Room, v command.View) (members.ContactDetails, error) {
+func OwnerContact(v command.View, r *core.Room) (members.ContactDetails, error) {
 	if r.Owner.IsZero() || !r.Facts.Host.IsZero() {
 		return members.ContactDetails{}, nil
 	}
@@ -69,7 +69,7 @@ func (c NameOwner) Decide(v command.View) ([]core.Draft, error) {
 // OwnRoomDue makes a host who joins the host of a room that was already in their name. A claim cannot be undone, and
 // brings the address and the guests' details. So a member confirms a room that is put in their name later,
 // when one wrong choice from a list would reach them at once.
-func OwnRoomDue(r *core.Room, v command.View) ([]core.Draft, error) {
+func OwnRoomDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	me := v.Actor()
 	if !r.Facts.Host.IsZero() || r.Owner.IsZero() || r.Owner != me.Person || me.Roles.Has(members.LeadRoles) ||
 		r.State == core.RoomRetired || r.State == core.RoomSuspended || r.NeedsNewer {

@@ -108,7 +108,7 @@ func (c ContactChange) fields() (map[core.Field]string, error) {
 }
 
 // checkNumber only decrypts the room's number if it needs to.
-func checkNumber(r *core.Room, v command.View, phone string) error {
+func checkNumber(v command.View, r *core.Room, phone string) error {
 	if command.CheckNumbers("phone", phone, "") == nil {
 		return nil
 	}

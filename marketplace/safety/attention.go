@@ -84,7 +84,7 @@ func (d *desk) displacedFrom(s *stop, room core.ID) (all []Displaced) {
 }
 
 func (d *desk) cameEarly(r *core.Room, b *core.Booking) bool {
-	if b.State != core.StateConfirmed || b.Dates.From <= d.today || bookings.FirstLanding(b, d.View) > d.now {
+	if b.State != core.StateConfirmed || b.Dates.From <= d.today || bookings.FirstLanding(d.View, b) > d.now {
 		return false
 	}
 	return slices.ContainsFunc(d.feedback(r, b).Given, func(a GivenAnswers) bool {

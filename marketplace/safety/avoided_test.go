@@ -27,7 +27,7 @@ func TestALeadIsWarnedWhileAnIncidentAboutAGuestIsOpen(t *testing.T) {
 			incident := s.do(s.lea, safety.Report{Booking: s.booking, AboutGuest: c.aboutGuest, Kind: c.kind, Text: "Threats."})
 			next := s.do(s.lea, bookings.RequestBooking{Room: room, Arrivals: []core.ID{s.ada}, Dates: s.Stay(28, 28)})
 			warned := func(d *markettest.Device) bool {
-				cautions, err := bookings.Cautions(s.Room(room), d.View(), s.Booking(next))
+				cautions, err := bookings.Cautions(d.View(), s.Room(room), s.Booking(next))
 				expect.NoError(t, err)
 				return strings.Contains(strings.Join(cautions, " "), "Speak to a coordinator about placing")
 			}

@@ -53,7 +53,7 @@ func TestTheGuestHasASayBeforeConfirming(t *testing.T) {
 	s := newScheme(t)
 	next := s.lea.Request(s.room, s.lea.Arrival(), s.Stay(40, 14))
 	cautions := func() []string {
-		all, err := bookings.Cautions(s.Room(s.room), s.lea.View(), s.Booking(next))
+		all, err := bookings.Cautions(s.lea.View(), s.Room(s.room), s.Booking(next))
 		expect.NoError(t, err)
 		return all
 	}

@@ -109,7 +109,7 @@ func (d *desk) lookalikes(who string, details rooms.RoomContact) (all []string) 
 func (d *desk) awaitedHost(room core.ID) (host rooms.RoomContact) {
 	r, err := d.Room(room)
 	if d.found(err) {
-		host, err = imports.AwaitedHost(r, d.View)
+		host, err = imports.AwaitedHost(d.View, r)
 		d.found(err)
 	}
 	return host

@@ -67,7 +67,7 @@ func TestALeadIsAskedAboutEachMove(t *testing.T) {
 	s := newScheme(t)
 	s.do(s.lea, safety.Approve{People: []core.ID{s.hana.Person}, Checks: safety.AllChecks})
 	objections := func(v command.View) ([]command.Objection, error) {
-		return bookings.Objections(s.Room(s.room), v, s.Booking(s.booking))
+		return bookings.Objections(v, s.Room(s.room), s.Booking(s.booking))
 	}
 	by := s.lea // who cannot read the old address
 	for _, address := range []string{"9 Oak Road", "5 Third Avenue"} {

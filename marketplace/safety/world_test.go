@@ -90,7 +90,7 @@ func (s *scheme) clearance(d *markettest.Device, room core.ID) command.Clearance
 	s.t.Helper()
 	r, err := d.View().Room(room)
 	expect.NoError(s.t, err)
-	c, err := command.RoomClearance(r, d.View())
+	c, err := command.RoomClearance(d.View(), r)
 	expect.NoError(s.t, err)
 	return c
 }

@@ -132,13 +132,13 @@ func (d journeyDuties) Duties(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if due, err := amend.ErasuresDue(d.arrival, v, erased); err != nil || len(due) > 0 || slices.Contains(erased, d.arrival.Last) {
+	if due, err := amend.ErasuresDue(v, d.arrival, erased); err != nil || len(due) > 0 || slices.Contains(erased, d.arrival.Last) {
 		return due, err
 	}
-	if due, err := arrivals.MoveDue(d.arrival, v); err != nil || len(due) > 0 {
+	if due, err := arrivals.MoveDue(v, d.arrival); err != nil || len(due) > 0 {
 		return due, err
 	}
-	return arrivals.CopiesDue(d.arrival, v)
+	return arrivals.CopiesDue(v, d.arrival)
 }
 
 // keepErased repeats in the backup s the erasures of the file that it will replace, as far as that can be read. Otherwise

@@ -315,7 +315,7 @@ func (a *asking) bookingWaiting(ctx context.Context, d *bookings.BookingDetail, 
 		return err
 	}
 	if !d.AwaitsGuest {
-		if d.AwaitsGuest, err = command.AwaitsBriefing(r, trialView{ctx, a}, &d.Fold); err != nil {
+		if d.AwaitsGuest, err = command.AwaitsBriefing(trialView{ctx, a}, r, &d.Fold); err != nil {
 			return err
 		}
 	}

@@ -140,7 +140,7 @@ func (d *keyDuties) addressesDue(v command.View, a *asking) (due []core.Draft, _
 		if err != nil {
 			return nil, err
 		}
-		drafts, err := duty.RoomDuties(r, v)
+		drafts, err := duty.RoomDuties(v, r)
 		if err != nil {
 			return nil, err
 		}

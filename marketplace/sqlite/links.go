@@ -69,7 +69,7 @@ func (d *linkDuties) Duties(v command.View) (due []core.Draft, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		drafts, err := bookings.SameBedDuties(r, v)
+		drafts, err := bookings.SameBedDuties(v, r)
 		if err != nil {
 			return nil, err
 		}

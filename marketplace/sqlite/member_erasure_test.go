@@ -182,7 +182,7 @@ var erasedMembers = map[string]func(*plan){
 		p.equal(p.signUp(form).Rooms.New, 1)
 		room := p.roomAt("2 Test").ID
 		expect.NoError(p.t, p.lead.WithView(p.t.Context(), func(v command.View) error {
-			p.equal(sure(command.RoomClearance(sure(v.Room(room)), v)).Stopped, true)
+			p.equal(sure(command.RoomClearance(v, sure(v.Room(room)))).Stopped, true)
 			return nil
 		}))
 	},

@@ -45,7 +45,7 @@ func (s *Store) BookingDetail(ctx context.Context, id core.ID) (bookings.Booking
 		check := bookings.RoomRightToRent(r, b, a.now)
 		d.RTRFrom, d.RTRNeeded = check.From, check.Needed
 		if !a.me.Person.IsZero() {
-			if d.Actions, err = bookings.AllowedActions(r, trialView{ctx, a}, b); err != nil {
+			if d.Actions, err = bookings.AllowedActions(trialView{ctx, a}, r, b); err != nil {
 				return err
 			}
 		}
@@ -63,7 +63,7 @@ func (s *Store) BookingDetail(ctx context.Context, id core.ID) (bookings.Booking
 			}
 		}
 		if d.State.Open() && a.actsFor(b.Facts.GuestOrg) {
-			if d.NeedsNow, err = guests.BookingNeedsNow(b, trialView{ctx, a}); err != nil {
+			if d.NeedsNow, err = guests.BookingNeedsNow(trialView{ctx, a}, b); err != nil {
 				return err
 			}
 		}
@@ -208,7 +208,7 @@ func (a *asking) fillHostSide(ctx context.Context, d *bookings.BookingDetail, r 
 	if err != nil {
 		return err
 	}
-	host, err := rooms.HostContact(r, trialView{ctx, a}, sealed)
+	host, err := rooms.HostContact(trialView{ctx, a}, r, sealed)
 	if err != nil {
 		return err
 	}
@@ -292,10 +292,10 @@ func (a *asking) booking(ctx context.Context, id core.ID) (*core.Room, *core.Boo
 }
 
 func (a *asking) fillCautions(ctx context.Context, d *bookings.BookingDetail, r *core.Room, b *core.Booking) (err error) {
-	if d.Cautions, err = bookings.Cautions(r, trialView{ctx, a}, b); err != nil || len(d.Cautions) == 0 {
+	if d.Cautions, err = bookings.Cautions(trialView{ctx, a}, r, b); err != nil || len(d.Cautions) == 0 {
 		return err
 	}
-	left, err := bookings.ToCheck(r, trialView{ctx, a}, b)
+	left, err := bookings.ToCheck(trialView{ctx, a}, r, b)
 	d.MayCheck = len(left) > 0 && d.State != core.StateDraft
 	return err
 }

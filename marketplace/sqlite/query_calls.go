@@ -48,7 +48,7 @@ func (a *asking) callsOf(ctx context.Context, id core.ID) ([]bookings.CallStatus
 	if err != nil {
 		return nil, err
 	}
-	return bookings.CallsAt(arrival, v)
+	return bookings.CallsAt(v, arrival)
 }
 
 // openCalls returns the calls that have found no bed yet, by each of their arrivals.

@@ -162,7 +162,7 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		if err != nil {
 			return err
 		}
-		clearance, err := command.RoomClearance(r, trialView{ctx, a})
+		clearance, err := command.RoomClearance(trialView{ctx, a}, r)
 		if err != nil {
 			return err
 		}

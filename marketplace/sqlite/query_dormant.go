@@ -49,7 +49,7 @@ func (a *asking) fillDormant(ctx context.Context, m *cohort.Market) error {
 		if err != nil {
 			return err
 		}
-		clearance, err := command.RoomClearance(r, v)
+		clearance, err := command.RoomClearance(v, r)
 		if err != nil {
 			return err
 		}

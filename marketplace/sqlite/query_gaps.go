@@ -112,7 +112,7 @@ func (a *asking) fillBookingGap(ctx context.Context, r *bookings.BookingRow) err
 
 // markMove lets a list tell a planned move from 2 bookings of which one should be cancelled.
 func (a *asking) markMove(ctx context.Context, g *command.Gap, guest core.ID) {
-	from, _ := bookings.PlannedMove(g, trialView{ctx, a}, guest)
+	from, _ := bookings.PlannedMove(trialView{ctx, a}, g, guest)
 	g.Moving = from != nil
 }
 

@@ -67,7 +67,7 @@ func (a *asking) journey(ctx context.Context, id core.ID, unseal bool) (j arriva
 		return j, err
 	}
 	if j, err = arrivals.JourneyOf(in); err == nil && unseal {
-		j.NotShared, err = arrivals.NotSharedWith(in.Arrival, trialView{ctx, a})
+		j.NotShared, err = arrivals.NotSharedWith(trialView{ctx, a}, in.Arrival)
 	}
 	name := func(person core.ID, into *string) {
 		if err == nil && !person.IsZero() {

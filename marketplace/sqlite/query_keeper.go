@@ -91,7 +91,7 @@ func (a *asking) turn(ctx context.Context, r *core.Room, b *core.Booking) (rooms
 		}
 	}
 	if s.For == core.WaitsForKeeper {
-		s.Cover = rooms.CoverWay(r, trialView{ctx, a})
+		s.Cover = rooms.CoverWay(trialView{ctx, a}, r)
 	}
 	if host, guest := r.Sides(a.sys, b, a.me, a.today); s.For == core.WaitsForHost && guest && !host && !a.sys.Reachable(r.Facts.Host) {
 		s.Ask = rooms.LeadsToAsk(trialView{ctx, a}, r.Facts.HostOrg)

@@ -151,7 +151,7 @@ func (a *asking) addRoomMisfit(ctx context.Context, booking core.ID, all gapsByG
 	if b == nil {
 		return err
 	}
-	g, guests, err := bookings.MisfitOf(r, trialView{ctx, a}, b)
+	g, guests, err := bookings.MisfitOf(trialView{ctx, a}, r, b)
 	for _, guest := range guests {
 		all[guest] = append(all[guest], g)
 	}
@@ -186,7 +186,7 @@ func (a *asking) misfitHelp(ctx context.Context, query string, args []any, all g
 			return err
 		}
 		if p, ok := o.PairingByID(c.id); ok {
-			if g, err := bookings.OfferMisfitOf(o, view, p); err != nil {
+			if g, err := bookings.OfferMisfitOf(view, o, p); err != nil {
 				return err
 			} else if g.Kind != 0 {
 				all[c.guest] = append(all[c.guest], g)

@@ -93,7 +93,7 @@ func (a *asking) ongoingHelp(ctx context.Context, pairing core.ID) (*core.Offer,
 	if err != nil {
 		return nil, nil, err
 	}
-	if p, ok := o.PairingByID(pairing); ok && !volunteers.IsOver(o, v, p) {
+	if p, ok := o.PairingByID(pairing); ok && !volunteers.IsOver(v, o, p) {
 		return o, p, nil
 	}
 	return nil, nil, nil

@@ -153,7 +153,7 @@ func (x helpIndex) bookingsOfVacatedTwins(r *core.Room) (all []*core.Booking, _ 
 		if err != nil {
 			return nil, err
 		}
-		twin, err := bookings.LooksLikeTwinOf(r, trialView(x), other)
+		twin, err := bookings.LooksLikeTwinOf(trialView(x), r, other)
 		if err != nil {
 			return nil, err
 		}

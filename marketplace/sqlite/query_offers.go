@@ -180,7 +180,7 @@ func (a *asking) freeFinishedPlaces(ctx context.Context, r *volunteers.OfferRow)
 		return err
 	}
 	for _, p := range o.Pairings {
-		if volunteers.IsOver(o, v, p) {
+		if volunteers.IsOver(v, o, p) {
 			r.Taken--
 		}
 	}

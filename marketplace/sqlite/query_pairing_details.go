@@ -41,7 +41,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *volunteers.PairingRow) 
 		if err != nil {
 			return err
 		}
-		r.Cover = volunteers.CoverWay(offer, trialView{ctx, a})
+		r.Cover = volunteers.CoverWay(trialView{ctx, a}, offer)
 	}
 	if r.AnswerBy = r.Deadline; hours > 0 {
 		r.AnswerBy = min(r.Deadline, match.TurnEnd(asked, hours, r.Kind.Latest(r.At)))

@@ -212,7 +212,7 @@ func (a *asking) readPlan(ctx context.Context, guest core.ID, misfits []command.
 		return nil, err
 	}
 	in.Misfits = misfits
-	if in.MeeterLeft, err = guests.MeeterHasLeft(in.Arrival, trialView{ctx, a}); err != nil {
+	if in.MeeterLeft, err = guests.MeeterHasLeft(trialView{ctx, a}, in.Arrival); err != nil {
 		return nil, err
 	}
 	p.arrival, p.meeterLeft, p.GuestPlan = in.Arrival, in.MeeterLeft, arrivals.PlanOf(in)

@@ -253,7 +253,7 @@ func (s *Store) RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, e
 		d.Room = *f.room
 		d.Bookings = a.mask.shown(d.Bookings)
 		d.StateNow = rooms.StateAt(&d.Room, a.now)
-		if d.Clearance, err = command.RoomClearance(f.room, trialView{ctx, a}); err != nil {
+		if d.Clearance, err = command.RoomClearance(trialView{ctx, a}, f.room); err != nil {
 			return err
 		}
 		d.Mine = !a.me.Person.IsZero() && d.Room.MayChange(a.sys, a.me, a.today)
@@ -261,7 +261,7 @@ func (s *Store) RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, e
 		if d.KeptBy, err = a.keeper(ctx, f.room.Keeper, f.room.Facts.Host); err != nil {
 			return err
 		}
-		if ways := rooms.KeeperWays(f.room, trialView{ctx, a}); len(ways) > 0 {
+		if ways := rooms.KeeperWays(trialView{ctx, a}, f.room); len(ways) > 0 {
 			d.KeptBy.TakeOver = ways[0]
 		}
 		for _, fill := range []func(context.Context, *rooms.RoomDetail) error{
@@ -320,7 +320,7 @@ func (a *asking) fillHost(ctx context.Context, d *rooms.RoomDetail) (err error) 
 	if home.Limited() {
 		d.LodgerLimit = home.LodgerLimit
 	}
-	if d.OwnerDetails, err = rooms.OwnerContact(&d.Room, trialView{ctx, a}); err != nil {
+	if d.OwnerDetails, err = rooms.OwnerContact(trialView{ctx, a}, &d.Room); err != nil {
 		return err
 	}
 	d.HostOrgName, err = a.org(ctx, d.Facts.HostOrg)

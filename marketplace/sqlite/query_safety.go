@@ -107,7 +107,7 @@ func (a *asking) guardBooking(ctx context.Context, d *bookings.BookingDetail, r 
 		}
 		return err
 	}
-	if d.Clearance, err = command.RoomClearance(r, v); !d.Fold.ConfirmedAt.IsZero() || r.HostPerson() == a.me.Person {
+	if d.Clearance, err = command.RoomClearance(v, r); !d.Fold.ConfirmedAt.IsZero() || r.HostPerson() == a.me.Person {
 		d.Clearance.Unapproved = ""
 	}
 	return err

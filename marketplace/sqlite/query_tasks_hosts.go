@@ -49,7 +49,7 @@ func (a *asking) readAwaitedHosts(ctx context.Context, rows *today.Rows) error {
 		if err != nil {
 			return err
 		}
-		if host, err := imports.AwaitedHost(r, v); err != nil {
+		if host, err := imports.AwaitedHost(v, r); err != nil {
 			return err
 		} else if host.HostName != "" {
 			rows.AwaitedHosts = append(rows.AwaitedHosts, today.AwaitedHost{Room: r.ID, Name: host.HostName, Email: host.Email, Phone: host.Phone})

@@ -262,7 +262,7 @@ func checkArrivals(t *testing.T, w *markettest.World, s *sqlite.Store) {
 func finishedBuddies(t *testing.T, s *sqlite.Store, o *core.Offer) (n int) {
 	expect.NoError(t, s.WithView(ctx, func(v command.View) error {
 		for _, p := range o.Pairings {
-			if o.Facts.Kind == core.OfferBuddy && volunteers.IsOver(o, v, p) {
+			if o.Facts.Kind == core.OfferBuddy && volunteers.IsOver(v, o, p) {
 				n++
 			}
 		}

@@ -13,8 +13,8 @@ type (
 	systemDuties struct{ system *core.System }
 )
 
-func (d roomDuties) Duties(v command.View) ([]core.Draft, error)  { return duty.RoomDuties(d.room, v) }
-func (d offerDuties) Duties(v command.View) ([]core.Draft, error) { return duty.Duties(d.offer, v) }
+func (d roomDuties) Duties(v command.View) ([]core.Draft, error)  { return duty.RoomDuties(v, d.room) }
+func (d offerDuties) Duties(v command.View) ([]core.Draft, error) { return duty.Duties(v, d.offer) }
 func (d systemDuties) Duties(v command.View) ([]core.Draft, error) {
-	return members.Duties(d.system, v)
+	return members.Duties(v, d.system)
 }

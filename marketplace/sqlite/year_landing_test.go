@@ -81,11 +81,11 @@ func (w *week) isQuestioned(agreement, guest core.ID, cause command.GapCause) bo
 	var all []command.Objection
 	expect.NoError(w.t, w.leads[w.guest(guest).Facts.Org].store.WithView(w.t.Context(), func(v command.View) (err error) {
 		if b := w.stay(agreement); b.Booking != nil {
-			all, err = bookings.Objections(b.room, v, b.Booking)
+			all, err = bookings.Objections(v, b.room, b.Booking)
 			return err
 		}
 		p := firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == agreement })
-		all, err = bookings.OfferObjections(p.offer, v, p.Pairing)
+		all, err = bookings.OfferObjections(v, p.offer, p.Pairing)
 		return err
 	}))
 	return slices.ContainsFunc(all, func(o command.Objection) bool { return o.Cause == cause })

@@ -286,7 +286,7 @@ func (r *reader) findTwins() {
 		}
 		if same && !listed[b.Booking] {
 			listed[b.Booking] = true
-			t.ways = arrivals.Ways((&command.Gap{Kind: core.GapDouble, About: b.Booking}), r.View(), b.Arrival)
+			t.ways = arrivals.Ways(r.View(), (&command.Gap{Kind: core.GapDouble, About: b.Booking}), b.Arrival)
 			r.addWorded(task{kind: command.TaskImportedTwice, about: b.Booking, arrival: b.Arrival, due: startOf(b.Dates.From)}, t)
 		}
 	}

@@ -28,7 +28,7 @@ func (r *reader) describeMisfit(a *guests.ArrivalRow, g command.Gap) (title, det
 	whyNot := "They declined the request, and nobody else has been asked."
 	var objections []command.Objection
 	if p, ok := offer.PairingByID(g.About); ok {
-		objections, _ = bookings.OfferObjections(offer, r.View(), p) // they have just been read, and the title is true without them
+		objections, _ = bookings.OfferObjections(r.View(), offer, p) // they have just been read, and the title is true without them
 		if !p.CalledOff.IsZero() && p.Reason == core.ReasonTooBusy {
 			whyNot = "They accepted, but were already fully booked. Nobody else has been asked."
 		}
@@ -75,7 +75,7 @@ func (r *reader) describeShortfall(a *guests.ArrivalRow, g command.Gap) (title, 
 	if room == nil {
 		return title, detail
 	}
-	objections, _ := bookings.Objections(room, r.View(), b)
+	objections, _ := bookings.Objections(r.View(), room, b)
 	switch {
 	case b.State == core.StateRequested:
 		title = "The room requested for " + a.Name + " is no longer available"
@@ -96,7 +96,7 @@ func (r *reader) describeShortfall(a *guests.ArrivalRow, g command.Gap) (title, 
 		title, detail = "Check the room booked for "+a.Name, "If the stay can go ahead, keep this room. Otherwise, find another."
 	}
 	detail = sentences(wordsOf(objections), detail)
-	short, _ := guests.ShortfallOf(room, r.View(), b) // it has just been read, and the title is true without it
+	short, _ := guests.ShortfallOf(r.View(), room, b) // it has just been read, and the title is true without it
 	short.Needs &= a.Needs                            // anyone who shares the room has their own task
 	if short.TooSmall {
 		short.Needs &^= core.NeedCouple | core.NeedChildren

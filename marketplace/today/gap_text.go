@@ -24,7 +24,7 @@ func (r *reader) gapText(arrival core.ID, gaps []command.Gap) text {
 		b = r.BookingRow(g.About)
 	}
 	b.RoomTitle = quoted(cmp.Or(b.RoomTitle, "Room"))
-	t := text{ways: arrivals.Ways(&g, r.View(), arrival)}
+	t := text{ways: arrivals.Ways(r.View(), &g, arrival)}
 	switch g.Kind {
 	case core.GapPickup:
 		t.title, t.detail = r.describePickupGap(&t, &a, g)
@@ -90,7 +90,7 @@ func (r *reader) gapText(arrival core.ID, gaps []command.Gap) text {
 		}
 		t.ways = slices.DeleteFunc(t.ways, asksForRoom)
 	}
-	if from, to := bookings.PlannedMove(&g, r.View(), arrival); to != nil {
+	if from, to := bookings.PlannedMove(r.View(), &g, arrival); to != nil {
 		t.title, t.detail = r.describeMove(&a, from, to, t.ways)
 	} else if len(t.ways) == 0 {
 		t.detail += " You cannot do this yourself. The recruitment leads who made the arrangement have also been asked to " +
@@ -148,7 +148,7 @@ func (r *reader) mentionGap(t *text, a *guests.ArrivalRow, g command.Gap) {
 		t.detail = sentences(t.detail, noPickup)
 	}
 	if g.Kind == core.GapTwoDrivers || g.Kind == core.GapMisfit || g.Kind == core.GapPickup && g.Cause != command.CauseNone {
-		if ways := arrivals.Ways(&g, r.View(), a.Arrival); len(ways) > 0 {
+		if ways := arrivals.Ways(r.View(), &g, a.Arrival); len(ways) > 0 {
 			t.ways = append(t.ways, ways[0])
 		}
 	}
@@ -311,7 +311,7 @@ func (r *reader) describeWait(t *text, a *guests.ArrivalRow, needed core.Range) 
 	if first := max(b.Dates.From, r.today); first != needed.From && first != guests.NightOf(a.At) {
 		words += fmt.Sprintf(" The request is for different dates (%s).", b.Dates)
 	}
-	if c, err := command.RoomClearance(room, r.View()); err == nil && c.Barred() && !c.Stopped {
+	if c, err := command.RoomClearance(r.View(), room); err == nil && c.Barred() && !c.Stopped {
 		words = sentences(words, c.Unapproved+" You cannot confirm the booking until the checks are recorded.")
 	}
 	return words
@@ -319,7 +319,7 @@ func (r *reader) describeWait(t *text, a *guests.ArrivalRow, needed core.Range) 
 
 // reachKeeper says how to get a host's answer to the computer that manages the room's calendar.
 func (r *reader) reachKeeper(t *text, room *core.Room) string {
-	cover := rooms.CoverWay(room, r.View())
+	cover := rooms.CoverWay(r.View(), room)
 	if cover.Do != nil {
 		t.ways = slices.Insert(t.ways, 0, cover)
 	}

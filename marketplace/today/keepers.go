@@ -29,7 +29,7 @@ func (r *reader) findPendingDates(b booking) {
 	if room == nil {
 		return
 	}
-	pending, cover := whole.PendingDates(), rooms.CoverWay(room, r.View())
+	pending, cover := whole.PendingDates(), rooms.CoverWay(r.View(), room)
 	switch {
 	case max(b.Dates.To, pending.Dates.To) <= r.today:
 	case pending.Refused:
@@ -53,7 +53,7 @@ func (r *reader) findUnreleased(b booking) {
 	if room == nil || whole.Unreleased().To <= r.today || r.now < whole.EndedAt+day {
 		return
 	}
-	cover, nights := rooms.CoverWay(room, r.View()), whole.Unreleased()
+	cover, nights := rooms.CoverWay(r.View(), room), whole.Unreleased()
 	if cover.Do == nil || slices.Contains(r.rows.Stopped, b.ID) {
 		return
 	}
@@ -101,7 +101,7 @@ func (r *reader) findSilentKeeper(b booking, room *core.Room) {
 		r.addWorded(task{kind: command.TaskAwaitKeeper, due: b.PendingAt + day}, text{
 			title:  "A booking cannot go ahead until the computer that manages its room’s calendar connects",
 			detail: fmt.Sprintf("The computer belongs to %s. If it cannot connect, take over the calendar.", cmp.Or(keeper.Person, "a former member")),
-			ways:   rooms.KeeperWays(room, r.View()),
+			ways:   rooms.KeeperWays(r.View(), room),
 		})
 		return
 	}
@@ -114,7 +114,7 @@ func (r *reader) findSilentKeeper(b booking, room *core.Room) {
 		t := text{
 			title:  fmt.Sprintf("%s for %s cannot go ahead until the computer that manages %s connects", b.waitingPart(), row.Guest, row.RoomTitle),
 			detail: r.advice("Ask "+owner+" to open Settle on that computer.", "Send "+owner+" a transfer file, and import one back."),
-			ways:   rooms.KeeperWays(room, r.View()),
+			ways:   rooms.KeeperWays(r.View(), room),
 		}
 		if keeper.Revoked {
 			t.detail = "That computer has been removed."
@@ -154,7 +154,7 @@ func (r *reader) findWaitingMatches() {
 		if err != nil { // the match's own page reports it
 			continue
 		}
-		cover := volunteers.CoverWay(offer, r.View())
+		cover := volunteers.CoverWay(r.View(), offer)
 		if !r.timeToCover(m.ID, cover, m.Since) {
 			continue
 		}

@@ -26,7 +26,7 @@ func (r *reader) findOwnAnswer(b booking) {
 	if whole == nil {
 		return
 	}
-	if awaited, _ := bookings.AwaitsOwnAnswer(room, r.View(), whole); !awaited {
+	if awaited, _ := bookings.AwaitsOwnAnswer(r.View(), room, whole); !awaited {
 		return
 	}
 	r.addForBooking(b, taskOwnAnswer, startOf(b.Dates.From), func(row bookings.BookingRow) text {

@@ -98,7 +98,7 @@ func (r *reader) findStayToEnd(b booking) {
 	if whole == nil {
 		return
 	}
-	objections, _ := bookings.Objections(room, r.View(), whole) // one unreadable record must not hide every task
+	objections, _ := bookings.Objections(r.View(), room, whole) // one unreadable record must not hide every task
 	if !slices.ContainsFunc(objections, func(o command.Objection) bool { return o.Cause == command.CauseLeaving }) {
 		return
 	}

@@ -42,7 +42,7 @@ func (r *reader) unhappyHostText(a *safety.GivenAnswers) text {
 		ways:   []command.Way{{Label: "Mark as followed up", Do: safety.FollowUpHost{Booking: a.Booking}}},
 	}
 	pause := bookings.MoveRoom{Room: room.ID, To: core.RoomPaused}
-	switch clearance, err := command.RoomClearance(room, r.View()); {
+	switch clearance, err := command.RoomClearance(r.View(), room); {
 	case err != nil || clearance.Stopped:
 		t.also = "Ask " + r.overseer() + " before you contact the host."
 	case a.Again != core.WishNo || room.State != core.RoomLive:

@@ -45,11 +45,11 @@ func CommitmentFor(a *core.Arrival, kind core.OfferKind, at, asked core.Instant)
 }
 
 // IsOver reports whether ongoing help has passed the end of its [Commitment], although nobody has ended it.
-func IsOver(o *core.Offer, v command.View, p *core.Pairing) bool {
+func IsOver(v command.View, o *core.Offer, p *core.Pairing) bool {
 	if p.State != core.PairingAccepted || o.Facts.Kind.OneOff() {
 		return false
 	}
-	c, err := commitmentOf(o, v, p)
+	c, err := commitmentOf(v, o, p)
 	return err == nil && c.Span.Until <= core.InstantOf(v.Now())
 }
 
@@ -63,7 +63,7 @@ func (c *Commitment) extend(contacts []core.ContactLogged) {
 	}
 }
 
-func commitmentOf(o *core.Offer, v command.View, p *core.Pairing) (Commitment, error) {
+func commitmentOf(v command.View, o *core.Offer, p *core.Pairing) (Commitment, error) {
 	a, err := v.Arrival(p.Facts.Arrival)
 	if core.CodeOf(err) == core.NotFound {
 		a, err = &core.Arrival{ID: p.Facts.Arrival}, nil
@@ -154,22 +154,22 @@ func (w *Volunteer) Accepted(except core.ID) []Commitment {
 }
 
 // clashOf checks a pairing against all that its volunteer has accepted.
-func clashOf(o *core.Offer, v command.View, p *core.Pairing) (Clash, *Volunteer, error) {
-	w, err := volunteer(o, v)
+func clashOf(v command.View, o *core.Offer, p *core.Pairing) (Clash, *Volunteer, error) {
+	w, err := volunteer(v, o)
 	if err != nil {
 		return NoClash, nil, err
 	}
-	next, err := commitmentOf(o, v, p)
+	next, err := commitmentOf(v, o, p)
 	return w.ClashWith(o, &next, w.Accepted(p.ID)), w, err
 }
 
 // checkRoomFor returns why the volunteer cannot accept a request.
-func checkRoomFor(o *core.Offer, v command.View, p *core.Pairing) error {
-	filled, err := placeFilled(o, v, p)
+func checkRoomFor(v command.View, o *core.Offer, p *core.Pairing) error {
+	filled, err := placeFilled(v, o, p)
 	if err != nil || filled {
 		return cmp.Or(err, error(core.Errorf(core.Refused, "A volunteer has already accepted this request. Thank you for offering to help.")))
 	}
-	switch clash, w, err := clashOf(o, v, p); {
+	switch clash, w, err := clashOf(v, o, p); {
 	case err != nil || clash == NoClash:
 		return err
 	case clash == ClashElsewhere:
@@ -183,7 +183,7 @@ func checkRoomFor(o *core.Offer, v command.View, p *core.Pairing) error {
 }
 
 // placeFilled reports whether a request was sent in turn, and another request of its call has been accepted.
-func placeFilled(o *core.Offer, v command.View, p *core.Pairing) (bool, error) {
+func placeFilled(v command.View, o *core.Offer, p *core.Pairing) (bool, error) {
 	a, err := v.Arrival(p.Facts.Arrival)
 	if err != nil {
 		return false, command.UnlessMissing(err)
@@ -216,7 +216,7 @@ func (w *Volunteer) Duties(v command.View) (due []core.Draft, err error) {
 			due = append(due, w.declineForNode(v, o, held)...)
 			continue
 		}
-		if leaving, _ := NodeDue(o, v); len(leaving) > 0 { // the offer's own duties report an error
+		if leaving, _ := NodeDue(v, o); len(leaving) > 0 { // the offer's own duties report an error
 			continue // the next keeper answers
 		}
 		answers, err := w.answerConsents(v, o, &held)
@@ -250,7 +250,7 @@ func (w *Volunteer) answerConsents(v command.View, o *core.Offer, held *[]Commit
 	case accepted == 0:
 		return answers, nil
 	}
-	raised, err := Raise(o, v, len(freed)-accepted+1)
+	raised, err := Raise(v, o, len(freed)-accepted+1)
 	if command.IsRefusal(err) {
 		return nil, nil
 	}
@@ -283,7 +283,7 @@ func (w *Volunteer) withdrawExcess(v command.View) (due []core.Draft) {
 	return due
 }
 
-func NodeDue(o *core.Offer, v command.View) (due []core.Draft, err error) {
+func NodeDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
 	hand := func(to core.DeviceID) core.Draft {
 		return core.Draft{Subject: o.ID, Fact: &core.OfferHanded{To: to, Ends: o.Kept.Opened, Last: o.Kept.Last}}
@@ -295,19 +295,19 @@ func NodeDue(o *core.Offer, v command.View) (due []core.Draft, err error) {
 			return []core.Draft{hand(other.Device)}, nil
 		}
 	}
-	to, ok := members.NodeToHandTo(&o.Kept, v, o.Facts.Org, usedUp && mayFree)
+	to, ok := members.NodeToHandTo(v, &o.Kept, o.Facts.Org, usedUp && mayFree)
 	if !ok || o.NeedsNewer || o.State == core.OfferClosed || !slices.Contains(sys.Ready, to) {
 		return nil, nil
 	}
 	if keeps && mayFree {
-		if due, err = openAllSlots(o, v); command.IsRefusal(err) {
+		if due, err = openAllSlots(v, o); command.IsRefusal(err) {
 			return nil, nil
 		}
 	}
 	return append(due, hand(to)), err
 }
 
-func openAllSlots(o *core.Offer, v command.View) ([]core.Draft, error) {
+func openAllSlots(v command.View, o *core.Offer) ([]core.Draft, error) {
 	if o.Facts.Capacity == core.MaxCapacity {
 		return FreeEnded(o), nil
 	}

@@ -12,7 +12,7 @@ import (
 // A guest's pack has the numbers that her host and driver gave when they accepted. These duties pass on a new one.
 
 // HasNewNumber reports whether the host's number or door notes differ from those that the guest's side was sent at a time.
-func HasNewNumber(r *core.Room, v command.View, b *core.Booking, sentAt core.Instant) (bool, error) {
+func HasNewNumber(v command.View, r *core.Room, b *core.Booking, sentAt core.Instant) (bool, error) {
 	contact, err := members.ContactOf(v, r.HostPerson())
 	if err != nil || !contact.PhoneIn.IsZero() && contact.Phone == "" { // this computer could only send an older one
 		return false, err
@@ -27,7 +27,7 @@ func HasNewNumber(r *core.Room, v command.View, b *core.Booking, sentAt core.Ins
 	if err != nil || len(sent) == 0 {
 		return min(contact.PhoneSince.Instant(), core.InstantOf(v.Now())) > sentAt, err
 	}
-	wayIn, err := rooms.WayIn(r, v, b.Facts.GuestOrg)
+	wayIn, err := rooms.WayIn(v, r, b.Facts.GuestOrg)
 	if err != nil || len(wayIn.Seal) == 0 {
 		return false, err
 	}
@@ -40,7 +40,7 @@ func HasNewNumber(r *core.Room, v command.View, b *core.Booking, sentAt core.Ins
 }
 
 // NewNumbersDue brings a volunteer's number on each match up to date.
-func NewNumbersDue(o *core.Offer, v command.View) (due []core.Draft, _ error) {
+func NewNumbersDue(v command.View, o *core.Offer) (due []core.Draft, _ error) {
 	given := slices.DeleteFunc(slices.Clone(o.Pairings), func(p *core.Pairing) bool { return p.State != core.PairingAccepted || p.NotedAt.IsZero() })
 	if len(given) == 0 || !o.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())) {
 		return nil, nil
@@ -61,7 +61,7 @@ func NewNumbersDue(o *core.Offer, v command.View) (due []core.Draft, _ error) {
 			return nil, err
 		}
 		if phone := history.Current(told.VolunteerPhone); phone != told.VolunteerPhone && (phone == "" || fitsPack(phone)) {
-			due = append(due, sealedNote(o, v, p, core.FieldVolunteerPhone, phone))
+			due = append(due, sealedNote(v, o, p, core.FieldVolunteerPhone, phone))
 		}
 	}
 	return due, err

@@ -15,14 +15,14 @@ import (
 const BuddyDays = 12 * 7
 
 // FullFor reports whether the volunteer has no room for a pairing.
-func FullFor(o *core.Offer, v command.View, p *core.Pairing) bool {
-	clash, _, err := clashOf(o, v, p)
+func FullFor(v command.View, o *core.Offer, p *core.Pairing) bool {
+	clash, _, err := clashOf(v, o, p)
 	return err != nil || clash != NoClash
 }
 
 // Raise makes room for an acceptance that does not overlap the others. The fold counts all held slots regardless of
 // time, so if they are full the keeper first raises the capacity to the maximum. Means keeps the real number.
-func Raise(o *core.Offer, v command.View, freed int) ([]core.Draft, error) {
+func Raise(v command.View, o *core.Offer, freed int) ([]core.Draft, error) {
 	if o.Holds-freed < o.Facts.Capacity {
 		return nil, nil
 	}
@@ -92,7 +92,7 @@ func (c MakeOffer) Decide(v command.View) ([]core.Draft, error) {
 	if c.Facts.Org == "" {
 		c.Facts.Org = actor.Org
 	}
-	facts, err := check(c.Facts, v)
+	facts, err := check(v, c.Facts)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +138,7 @@ func (c ChangeOffer) Decide(v command.View) ([]core.Draft, error) {
 	if c.Facts.Org == "" {
 		c.Facts.Org = o.Facts.Org
 	}
-	facts, err := check(c.Facts, v)
+	facts, err := check(v, c.Facts)
 	if err != nil {
 		return nil, err
 	}
@@ -224,7 +224,7 @@ func offerText(kind core.OfferKind, title, note string) (map[core.Field]string, 
 }
 
 // check validates the user's input and returns it normalised.
-func check(f core.OfferFacts, v command.View) (core.OfferFacts, error) {
+func check(v command.View, f core.OfferFacts) (core.OfferFacts, error) {
 	c := f.Clone()
 	for _, codes := range [][]string{c.Outcodes, c.Airports} {
 		for i := range codes {

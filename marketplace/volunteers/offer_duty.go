@@ -57,7 +57,7 @@ func (c TakeOffer) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	transfer, isCover, err := keeping(o, v).TakeOver(v, c.To, "this offer")
+	transfer, isCover, err := keeping(v, o).TakeOver(v, c.To, "this offer")
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func (c TakeOffer) Decide(v command.View) ([]core.Draft, error) {
 	return []core.Draft{{Subject: o.ID, Fact: (*core.OfferTaken)(&transfer)}}, nil
 }
 
-func keeping(o *core.Offer, v command.View) rooms.Keeping {
+func keeping(v command.View, o *core.Offer) rooms.Keeping {
 	return rooms.Keeping{
 		Epoch: &o.Kept, Org: o.Facts.Org, Owner: o.Facts.Volunteer, Noun: "offer", Agreements: "matches",
 		Hand: HandOffer{Offer: o.ID, To: v.Actor().Device}, Take: TakeOffer{Offer: o.ID},
@@ -75,4 +75,4 @@ func keeping(o *core.Offer, v command.View) rooms.Keeping {
 }
 
 // CoverWay is like [rooms.CoverWay], for a match.
-func CoverWay(o *core.Offer, v command.View) command.Way { return keeping(o, v).Cover(v) }
+func CoverWay(v command.View, o *core.Offer) command.Way { return keeping(v, o).Cover(v) }

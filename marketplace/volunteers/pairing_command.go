@@ -70,7 +70,7 @@ func (c AskVolunteer) request(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	if a.Closed {
-		return nil, guests.RefuseClosed(a, v)
+		return nil, guests.RefuseClosed(v, a)
 	}
 	if c.At.IsZero() && o.Facts.Kind == core.OfferPickup {
 		c.At = a.Facts.At
@@ -84,9 +84,9 @@ func (c AskVolunteer) request(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	fields, _, err := members.ForVolunteer(a, v, note)
+	fields, _, err := members.ForVolunteer(v, a, note)
 	if err == nil {
-		err = AddVolunteerDetails(a, v, o.Facts.Kind, fields, nil)
+		err = AddVolunteerDetails(v, a, o.Facts.Kind, fields, nil)
 	}
 	if err != nil {
 		return nil, err
@@ -123,7 +123,7 @@ func (c AskVolunteer) deadline(a *core.Arrival, kind core.OfferKind, now time.Ti
 // fits checks that the volunteer can be asked.
 func (c AskVolunteer) fits(v command.View, o *core.Offer, a *core.Arrival) error {
 	o = without(o, c.Instead)
-	w, err := volunteer(o, v)
+	w, err := volunteer(v, o)
 	if err != nil {
 		return err
 	}
@@ -140,7 +140,7 @@ func (c AskVolunteer) checkRequest(v command.View, o *core.Offer, a *core.Arriva
 	now, kind := core.InstantOf(v.Now()), o.Facts.Kind
 	for _, p := range o.Pairings {
 		if s := p.StateAt(now); p.Facts.Arrival == c.Arrival && (s == core.PairingAsked || s == core.PairingAccepted) {
-			return command.Offering(core.Errorf(core.Refused, "This volunteer has already been asked to help this person. Wait for their answer or withdraw the request."), v, takingBack(p, core.ReasonPlansChanged))
+			return command.Offering(v, core.Errorf(core.Refused, "This volunteer has already been asked to help this person. Wait for their answer or withdraw the request."), takingBack(p, core.ReasonPlansChanged))
 		}
 	}
 	switch {
@@ -163,7 +163,7 @@ func (c AskVolunteer) Helping(v command.View, o *core.Offer, a *core.Arrival, w 
 		}
 		wanted.Seats = needs.Heads(1)
 	}
-	clearance, err := command.OfferClearance(o, v)
+	clearance, err := command.OfferClearance(v, o)
 	left := v.System().HasLeft(o.Facts.Volunteer, 0) || v.System().HasLeft(w.Person, 0) // they differ after a merge
 	return &Helping{
 		Offer: o, State: o.StateAt(now), Volunteer: w, HasLeft: left, Clearance: clearance,
@@ -215,7 +215,7 @@ func (c AnswerPairing) decide(v command.View, mayConsent bool) ([]core.Draft, er
 		if c.Accept {
 			return nil, e
 		}
-		return nil, command.Instead(e, v, takingBack(p, c.Reason))
+		return nil, command.Instead(v, e, takingBack(p, c.Reason))
 	}
 	if err := RefuseAnswerFor(v, o.Facts.Volunteer); err != nil {
 		return nil, err
@@ -230,18 +230,18 @@ func (c AnswerPairing) decide(v command.View, mayConsent bool) ([]core.Draft, er
 		return []core.Draft{answer}, nil
 	}
 	if o.Facts.Volunteer != v.Actor().Person { // a lead who records the answer is placing the guest
-		if err := command.RefuseBarred(o, v); err != nil {
+		if err := command.RefuseBarred(v, o); err != nil {
 			return nil, err
 		}
 	}
 	if _, active := v.System().ActorOf(o.Keeper); mayConsent && active && o.Keeper != v.Actor().Device {
-		if err := checkRoomFor(o, v, p); err != nil || !p.ConsentAt.IsZero() {
+		if err := checkRoomFor(v, o, p); err != nil || !p.ConsentAt.IsZero() {
 			return nil, err
 		}
 		return []core.Draft{note(o, p, core.NoteConsent)}, nil
 	}
 	if o.Keeper != v.Actor().Device {
-		return nil, command.Instead(core.Errorf(core.Refused, "Another computer manages this offer."), v,
+		return nil, command.Instead(v, core.Errorf(core.Refused, "Another computer manages this offer."),
 			command.Way{Label: "Manage on this computer", Say: "Accept the request on that computer, or transfer the offer to this " +
 				"computer first.", Do: HandOffer{Offer: o.ID, To: v.Actor().Device}},
 			command.Way{Label: "Take over offer", Say: "Accept the request on that computer, or take over the offer first.", Do: TakeOffer{Offer: o.ID}},
@@ -253,10 +253,10 @@ func (c AnswerPairing) decide(v command.View, mayConsent bool) ([]core.Draft, er
 			"Connect to the other computers, then try again.")
 	}
 	freed := FreeEnded(o)
-	if err := checkRoomFor(o, v, p); err != nil {
+	if err := checkRoomFor(v, o, p); err != nil {
 		return nil, err
 	}
-	raised, err := Raise(o, v, len(freed))
+	raised, err := Raise(v, o, len(freed))
 	if err != nil {
 		return nil, err
 	}
@@ -321,7 +321,7 @@ func (c FinishPairing) Decide(v command.View) ([]core.Draft, error) {
 	corrects := p.State == core.PairingDone && c.To == core.PairingNotDone
 	switch {
 	case p.State != core.PairingAccepted && !corrects:
-		return nil, command.Instead(core.Errorf(core.Refused, "You can only end a match that is in progress. The status of this one is “%s”.", p.StateAt(core.InstantOf(v.Now())).Label()), v, takingBack(p, core.ReasonOther))
+		return nil, command.Instead(v, core.Errorf(core.Refused, "You can only end a match that is in progress. The status of this one is “%s”.", p.StateAt(core.InstantOf(v.Now())).Label()), takingBack(p, core.ReasonOther))
 	case !slices.Contains(o.Facts.Kind.Endings(), c.To):
 		return nil, core.Errorf(core.Invalid, "That outcome does not apply to this type of help (%s). Choose %s.", o.Facts.Kind.Label(), labelsOf(o.Facts.Kind.Endings())).On("to")
 	case !c.On.Valid() || c.On > today:
@@ -381,7 +381,7 @@ func (c LogContact) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "You do not need to record when you were in touch for one-off help (%s). "+
 			"Mark the help as done instead.", o.Facts.Kind.Label())
 	case p.State != core.PairingAccepted && p.State != core.PairingEnded:
-		return nil, command.Instead(core.Errorf(core.Refused, "You cannot record that you were in touch, because the volunteer has not accepted the request."), v, command.Way{Label: "Accept request", Say: "Accept the request first.", Do: AnswerPairing{Pairing: p.ID, Accept: true}})
+		return nil, command.Instead(v, core.Errorf(core.Refused, "You cannot record that you were in touch, because the volunteer has not accepted the request."), command.Way{Label: "Accept request", Say: "Accept the request first.", Do: AnswerPairing{Pairing: p.ID, Accept: true}})
 	case !c.On.Valid() || c.On > today:
 		return nil, core.Errorf(core.Invalid, "Enter the date you were in touch. It must be today or in the past.").On("on")
 	case c.How > core.ContactMissed:

@@ -18,7 +18,7 @@ func note(o *core.Offer, p *core.Pairing, event uint8) core.Draft {
 	return core.Draft{Fact: &core.PairingNoted{Offer: o.ID, Pairing: p.ID, Arrival: p.Facts.Arrival, Event: event}}
 }
 
-func sealedNote(o *core.Offer, v command.View, p *core.Pairing, field core.Field, text string) core.Draft {
+func sealedNote(v command.View, o *core.Offer, p *core.Pairing, field core.Field, text string) core.Draft {
 	d := note(o, p, core.NoteDetails)
 	d.Private = members.Sealed(o, p.Facts.GuestOrg, map[core.Field]string{field: fmt.Sprintf("%-*s", core.NoteWidth, text)})
 	if a, err := v.Arrival(p.Facts.Arrival); err == nil && a.Facts.Org != p.Facts.GuestOrg && field == core.FieldVolunteerPhone {
@@ -29,7 +29,7 @@ func sealedNote(o *core.Offer, v command.View, p *core.Pairing, field core.Field
 }
 
 // MovedNumbersDue passes a driver's number to the trust that the guest has moved to since it was given.
-func MovedNumbersDue(o *core.Offer, v command.View) (due []core.Draft, _ error) {
+func MovedNumbersDue(v command.View, o *core.Offer) (due []core.Draft, _ error) {
 	for _, p := range o.Pairings {
 		if o.Facts.Kind != core.OfferPickup || p.State != core.PairingAccepted || p.NotedAt.IsZero() || !members.Leads(v, p.Facts.GuestOrg) {
 			continue
@@ -46,7 +46,7 @@ func MovedNumbersDue(o *core.Offer, v command.View) (due []core.Draft, _ error) 
 			return nil, err
 		}
 		if told.VolunteerPhone != "" {
-			due = append(due, sealedNote(o, v, p, core.FieldVolunteerPhone, told.VolunteerPhone))
+			due = append(due, sealedNote(v, o, p, core.FieldVolunteerPhone, told.VolunteerPhone))
 		}
 	}
 	return due, nil
@@ -85,7 +85,7 @@ func ReadPairingDetails(open func(core.Ref) (map[core.Field]string, error), refs
 }
 
 // AddVolunteerDetails adds the party and the way of contact to what a volunteer reads. shared is what they had before.
-func AddVolunteerDetails(a *core.Arrival, v command.View, kind core.OfferKind, fields, shared map[core.Field]string) error {
+func AddVolunteerDetails(v command.View, a *core.Arrival, kind core.OfferKind, fields, shared map[core.Field]string) error {
 	opened, err := a.Opened(v.Opened)
 	if err != nil {
 		return err
@@ -101,7 +101,7 @@ func AddVolunteerDetails(a *core.Arrival, v command.View, kind core.OfferKind, f
 }
 
 // ContactNotesDue tells volunteers when a guest has said, since the request, how they like to be contacted.
-func ContactNotesDue(o *core.Offer, v command.View) (due []core.Draft, err error) {
+func ContactNotesDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 	for _, p := range o.Pairings {
 		if p.State != core.PairingAccepted || o.Facts.Kind.OneOff() || !v.System().ActsFor(v.Actor(), p.Facts.GuestOrg, core.DateOf(v.Now())) {
 			continue
@@ -122,7 +122,7 @@ func ContactNotesDue(o *core.Offer, v command.View) (due []core.Draft, err error
 			return nil, err
 		}
 		if how, given := answers.Texts[core.FieldContactBy]; given && how != told.ContactBy && members.Leads(v, p.Facts.GuestOrg) {
-			d := sealedNote(o, v, p, core.FieldContactBy, how)
+			d := sealedNote(v, o, p, core.FieldContactBy, how)
 			d.Fact.(*core.PairingNoted).Answers = len(a.Journey.Answers)
 			due = append(due, d)
 		}
@@ -202,7 +202,7 @@ func (c GivePhone) Decide(v command.View) ([]core.Draft, error) {
 	if was, err := ReadPairingDetails(v.Opened, p.DetailsIn()); err != nil || was.VolunteerPhone == phone {
 		return nil, err
 	}
-	return []core.Draft{sealedNote(o, v, p, core.FieldVolunteerPhone, phone)}, nil
+	return []core.Draft{sealedNote(v, o, p, core.FieldVolunteerPhone, phone)}, nil
 }
 
 // StopHelping ends a volunteer's part without a reason, and starts the search for a replacement.
@@ -217,7 +217,7 @@ func (c StopHelping) Decide(v command.View) ([]core.Draft, error) {
 	if p.State == core.PairingAsked && p.ConsentAt.IsZero() {
 		return AnswerPairing{Pairing: p.ID}.Decide(v)
 	}
-	commitment, err := commitmentOf(o, v, p)
+	commitment, err := commitmentOf(v, o, p)
 	if err != nil {
 		return nil, err
 	}
@@ -261,7 +261,7 @@ func (c NoteWishToMove) Decide(v command.View) ([]core.Draft, error) {
 	if !slices.Contains(hosts, o.Facts.Volunteer) && v.System().Reachable(o.Facts.Volunteer) {
 		to = append(to, core.Audience{Ring: core.RingPerson, Person: o.Facts.Volunteer})
 	}
-	d := sealedNote(o, v, p, core.FieldWantsMove, strconv.Itoa(int(said)))
+	d := sealedNote(v, o, p, core.FieldWantsMove, strconv.Itoa(int(said)))
 	d.Private.Seal[0].To = to
 	return []core.Draft{d}, nil
 }

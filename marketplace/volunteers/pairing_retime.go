@@ -38,7 +38,7 @@ func (c StillGo) decide(v command.View, expected core.PairingState) ([]core.Draf
 	if p.Retimed != nil && *p.Retimed == *fact || max(a.LandsSince, a.AirportSince).IsZero() && !Outdates(a, p) {
 		return nil, nil
 	}
-	if err := checkRetimed(o, v, *p, c.Lands); err != nil {
+	if err := checkRetimed(v, o, *p, c.Lands); err != nil {
 		return nil, err
 	}
 	return []core.Draft{{Fact: fact}}, nil
@@ -68,19 +68,19 @@ func (c AcceptPairing) withNewLanding(v command.View, answer []core.Draft) ([]co
 }
 
 // checkRetimed applies the checks of an acceptance to a new time.
-func checkRetimed(o *core.Offer, v command.View, p core.Pairing, at core.Instant) error {
+func checkRetimed(v command.View, o *core.Offer, p core.Pairing, at core.Instant) error {
 	if err := RefuseAnswerFor(v, o.Facts.Volunteer); err != nil {
 		return err
 	}
 	if o.Facts.Volunteer != v.Actor().Person {
-		if err := command.RefuseBarred(o, v); err != nil {
+		if err := command.RefuseBarred(v, o); err != nil {
 			return err
 		}
 	}
 	p.Facts.At = at
-	clash, _, err := clashOf(o, v, &p)
+	clash, _, err := clashOf(v, o, &p)
 	if err != nil || clash == NoClash {
 		return err
 	}
-	return command.Instead(core.Errorf(core.Refused, "The new time clashes with other help that has already been agreed."), v, command.Way{Label: "Stop helping", Say: "Stop this pickup, so that Settle can look for another driver.", Do: StopHelping{Pairing: p.ID}})
+	return command.Instead(v, core.Errorf(core.Refused, "The new time clashes with other help that has already been agreed."), command.Way{Label: "Stop helping", Say: "Stop this pickup, so that Settle can look for another driver.", Do: StopHelping{Pairing: p.ID}})
 }

@@ -84,7 +84,7 @@ func DaysAwayOf(v command.View, person core.ID) ([]core.Range, error) {
 }
 
 // volunteer returns the offer's volunteer, including this offer even if no index lists it yet.
-func volunteer(o *core.Offer, v command.View) (*Volunteer, error) {
+func volunteer(v command.View, o *core.Offer) (*Volunteer, error) {
 	volunteer, err := VolunteerOf(v, o.Facts.Volunteer)
 	if err == nil && volunteer.offer(o.ID) == nil {
 		err = volunteer.addOffer(v, o)
@@ -105,7 +105,7 @@ func (w *Volunteer) addOffer(v command.View, o *core.Offer) error {
 		if state := p.StateAt(core.InstantOf(v.Now())); state != core.PairingAsked && state != core.PairingAccepted {
 			continue
 		}
-		c, err := commitmentOf(o, v, p)
+		c, err := commitmentOf(v, o, p)
 		if err != nil {
 			return err
 		}

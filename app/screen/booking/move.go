@@ -29,7 +29,7 @@ func (s *screen) readMovesFrom(ctx context.Context, b *pageData) error {
 		return nil
 	}
 	return s.data.WithView(ctx, func(v command.View) (err error) {
-		b.movesFrom, err = bookings.MovesFrom(&b.Fold, v)
+		b.movesFrom, err = bookings.MovesFrom(v, &b.Fold)
 		if !b.movesFrom.IsZero() && b.Gap.Kind == core.GapDouble { // the page's main button ends it
 			b.Gap = command.Gap{}
 		}

@@ -41,7 +41,7 @@ func heldUpItem(v command.View, b bookings.BookingRow) (*item, error) {
 	if err != nil {
 		return nil, err
 	}
-	cover := rooms.CoverWay(room, v)
+	cover := rooms.CoverWay(v, room)
 	cover.Say = cmp.Or(cover.Say, "The computer that manages the calendar must check them first.")
 	host, err := phonecall.Host(v, room, b.Booking)
 	it := &item{

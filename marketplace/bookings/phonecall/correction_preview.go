@@ -79,7 +79,7 @@ func preview(v command.View, c bookings.CorrectBooking, pay payment.Stay, first 
 	b, _ := r.BookingByID(c.Booking)
 	now := core.InstantOf(v.Now())
 	if len(drafts) > 0 && after.Dates.From == b.Dates.From { // no change at all prices the kept dates
-		b, after = bookings.Landed(b, v), bookings.Landed(after, v)
+		b, after = bookings.Landed(v, b), bookings.Landed(v, after)
 	}
 	p := Preview{Before: totals(b, pay, nil, now), After: totals(after, pay, drafts, now)}
 	p.Changes = len(drafts) > 0

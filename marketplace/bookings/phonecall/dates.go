@@ -51,7 +51,7 @@ func AskDates(ctx context.Context, from BookingSource, booking core.ID, now core
 	}
 	if b.HasChange && b.Side == core.SideGuest && !b.Clearance.Stopped {
 		err = from.WithView(ctx, func(v command.View) error {
-			if change := b.Fold.OutdatedChange(bookings.FirstLanding(&b.Fold, v), now); change != nil {
+			if change := b.Fold.OutdatedChange(bookings.FirstLanding(v, &b.Fold), now); change != nil {
 				d = &Dates{Outdated: change}
 			}
 			return nil
@@ -93,7 +93,7 @@ func datesCall(v command.View, b *bookings.BookingDetail) (*Dates, error) {
 		return nil, err
 	}
 	host, user := request.Agreement, v.Actor().Person
-	host.Stage, host.Sharers, host.FirstNight = notice.Confirmed, nil, bookings.BookingFirstNight(&b.Fold, v)
+	host.Stage, host.Sharers, host.FirstNight = notice.Confirmed, nil, bookings.BookingFirstNight(v, &b.Fold)
 	host.Guest = cmp.Or(plural.And(b.GuestNames()), b.Guest)
 	d := &Dates{Host: host, MayAnswer: MayAnswer(host, user)}
 	for _, id := range b.Fold.Guests() {

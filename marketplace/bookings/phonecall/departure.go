@@ -25,7 +25,7 @@ func DepartureBefore(ctx context.Context, from Source, request bookings.RequestB
 			return err
 		}
 		now = core.InstantOf(v.Now())
-		theBookings, err = bookings.Reveals(room, v, request.Dates)
+		theBookings, err = bookings.Reveals(v, room, request.Dates)
 		return err
 	})
 	if err != nil {

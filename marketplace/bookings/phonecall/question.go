@@ -103,7 +103,7 @@ func unsentRequest(v withRoom, b *core.Booking) (none notice.Notice, _ error) {
 	if err != nil {
 		return none, err
 	}
-	if a.Needs, err = guests.BookingNeedsNow(b, v); err != nil {
+	if a.Needs, err = guests.BookingNeedsNow(v, b); err != nil {
 		return none, err
 	}
 	a.Dates, a.Week = b.Dates, b.Week

@@ -186,7 +186,7 @@ func (f *finder) ask(booking core.ID, q Question) error {
 	if asked || !b.ArrivalOverdue(f.today) || !hosts && !leads {
 		return nil
 	}
-	clearance, err := command.RoomClearance(room, f.view)
+	clearance, err := command.RoomClearance(f.view, room)
 	if err != nil || q.keeps && clearance.Stopped { // its host must see nothing until the guest is out
 		return err
 	}
@@ -211,7 +211,7 @@ func (f *finder) ask(booking core.ID, q Question) error {
 	}
 	q.Uncounted, q.forLead = uncounted(b, nights), leads
 	q.forHost = !leads || room.HostPerson() == f.view.Actor().Person
-	if first := bookings.BookingFirstNight(b, f.view); !q.forHost && first.On == nights.From {
+	if first := bookings.BookingFirstNight(f.view, b); !q.forHost && first.On == nights.From {
 		q.AsAgreed = first.AsAgreed()
 	}
 	q.Guests, q.Room = cmp.Or(plural.And(names), "the guest"), "this room"
@@ -231,7 +231,7 @@ func (f *finder) ask(booking core.ID, q Question) error {
 
 // earliestNight returns the first night that can count. Kept nights only do once the guest has had the chance to come.
 func earliestNight(v command.View, b *core.Booking) core.Date {
-	first, landed := bookings.BookingFirstNight(b, v), guests.NightOf(bookings.FirstLanding(b, v))
+	first, landed := bookings.BookingFirstNight(v, b), guests.NightOf(bookings.FirstLanding(v, b))
 	if first.BeforeWork || first.Kept && landed < cmp.Or(b.EndedAt, core.InstantOf(v.Now())).Date() {
 		return min(first.On, landed)
 	}

@@ -31,7 +31,7 @@ func (x *export) readMembers(ctx context.Context) error {
 			}
 			x.members[m.ID] = m
 			offer := core.Offer{Facts: core.OfferFacts{Volunteer: m.ID, Org: m.Org}}
-			if clearance, err := command.OfferClearance(&offer, v); err != nil {
+			if clearance, err := command.OfferClearance(v, &offer); err != nil {
 				return err
 			} else if clearance.Stopped { // the other system would not know
 				x.Notes = append(x.Notes, m.Name+" has not been exported because they are not available. Ask a coordinator.")

@@ -189,7 +189,7 @@ func (c *Change) note(v command.View, ref *assets.Reference, d *core.Draft) erro
 		c.add("Some details have changed.")
 		if r.Facts.Home != fact.Facts.Home {
 			c.add("There is a new address.")
-			if clearance, err := command.RoomClearance(r, v); err == nil && clearance.Unapproved == "" && !r.HostPerson().IsZero() {
+			if clearance, err := command.RoomClearance(v, r); err == nil && clearance.Unapproved == "" && !r.HostPerson().IsZero() {
 				c.add("The host was approved for the old address, so record their home visit again.")
 			}
 		}

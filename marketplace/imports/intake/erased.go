@@ -38,7 +38,7 @@ func (x *erasedMembers) read(v command.View) (err error) {
 			x.rooms[key] = true
 		}
 		offer := core.Offer{Facts: core.OfferFacts{Volunteer: m.Person, Org: m.Org}}
-		clearance, err := command.OfferClearance(&offer, v)
+		clearance, err := command.OfferClearance(v, &offer)
 		if err != nil {
 			return err
 		}

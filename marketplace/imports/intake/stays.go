@@ -317,7 +317,7 @@ func bookingRemark(v command.View, c imports.ImportStay, drafts []core.Draft) (t
 	if err != nil {
 		return "", err
 	}
-	clearance, err := command.RoomClearance(room, v)
+	clearance, err := command.RoomClearance(v, room)
 	switch {
 	case clearance.Stopped, room.State == core.RoomSuspended:
 		text = "This guest is living in a room that is no longer available, and needs to move. Check Home after the import."

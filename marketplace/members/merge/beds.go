@@ -137,7 +137,7 @@ func (c KeepListing) Decide(v command.View) ([]core.Draft, error) {
 				"blocked on some of those nights. Check with the host. Then move the guest or unblock the nights, and try again.", booked)
 		}
 	}
-	details, err := imports.TakeDetails(keep, v, other, c.Choices)
+	details, err := imports.TakeDetails(v, keep, other, c.Choices)
 	if err != nil {
 		return nil, err
 	}

@@ -55,7 +55,7 @@ func TestALeadDoesNotChangeAHostsOwnListing(t *testing.T) {
 	keep := host.Room(func(c *rooms.ListRoom) { c.Words.HouseRules = "" })
 	other := host.Room(func(c *rooms.ListRoom) { c.Words.HouseRules = "No shoes indoors" })
 	var choices written.Choices
-	drafts, err := imports.TakeDetails(w.Room(keep), w.view(), w.Room(other), &choices)
+	drafts, err := imports.TakeDetails(w.view(), w.Room(keep), w.Room(other), &choices)
 	expect.NoError(t, err)
 	expect.Len(t, drafts, 0)
 	expect.Equal(t, choices.Found, []written.Difference{{Label: "House rules", Kept: "Not recorded", Dropped: "No shoes indoors", Fixed: true}})

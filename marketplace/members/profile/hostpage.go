@@ -121,7 +121,7 @@ func (p *Page) readListed(v command.View, room *core.Room) error {
 	p.Name = cmp.Or(listed[core.FieldName], "Host")
 	p.Phone, p.Email = listed[core.FieldPhone], listed[core.FieldEmail]
 	p.Payee = payment.Reference(cmp.Or(room.Facts.Home, room.ID))
-	clearance, clearanceErr := command.RoomClearance(room, v)
+	clearance, clearanceErr := command.RoomClearance(v, room)
 	p.Stopped = clearance.Stopped
 	return cmp.Or(err, clearanceErr)
 }

@@ -66,7 +66,7 @@ func (p *planner) bouncedPacks(m Message, who sender) (items []Item, _ error) {
 			if err != nil {
 				return err
 			}
-			command, err := arrivals.PackBounce(a, v, at)
+			command, err := arrivals.PackBounce(v, a, at)
 			if err != nil {
 				return err
 			}

@@ -93,7 +93,7 @@ func forHost(v command.View, shown query.Shown, b *bookings.BookingDetail, pay p
 }
 
 func hostConcerns(v command.View, a *notice.Agreement, room *core.Room) ([]string, error) {
-	clearance, err := command.RoomClearance(room, v)
+	clearance, err := command.RoomClearance(v, room)
 	if err != nil {
 		return nil, err
 	}

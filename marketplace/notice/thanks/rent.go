@@ -189,7 +189,7 @@ func (r *rentReader) whyLeftOut(v command.View, s *payment.Statement) (string, e
 		if err != nil {
 			return "", err
 		}
-		clearance, err := command.RoomClearance(room, v)
+		clearance, err := command.RoomClearance(v, room)
 		if err != nil {
 			return "", err
 		}

@@ -42,7 +42,7 @@ func forVolunteer(v command.View, pairing core.ID) (Email, error) {
 	if !Helped(p.State) {
 		return Email{}, core.Errorf(core.Refused, "You can thank the volunteer once their help is recorded as done or finished.")
 	}
-	clearance, err := command.OfferClearance(offer, v)
+	clearance, err := command.OfferClearance(v, offer)
 	if err != nil {
 		return Email{}, err
 	}

@@ -98,7 +98,7 @@ func (r *roster) describeSearch(s *search) Search {
 		}
 	}
 	for _, p := range open {
-		may, err := bookings.MayAnswer(p.offer, r.View)
+		may, err := bookings.MayAnswer(r.View, p.offer)
 		out.Open = append(out.Open, Answer{p.ID, r.personName(p.offer.Facts.Volunteer), r.succeeded(err) && may, !p.ConsentAt.IsZero()})
 	}
 	out.Stalled = s.isStalled()

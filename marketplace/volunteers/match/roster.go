@@ -147,7 +147,7 @@ func (r *roster) offerByID(id core.ID) *offer {
 	if sys := r.System(); sys.HasLeft(o.Facts.Volunteer, 0) || sys.HasLeft(o.by.Person, 0) || r.isConfidential(folded) {
 		o.state = core.OfferClosed
 	}
-	o.clearance, err = command.OfferClearance(folded, r.View)
+	o.clearance, err = command.OfferClearance(r.View, folded)
 	r.succeeded(err)
 	for _, outcode := range o.Facts.Outcodes {
 		if lat, lon, ok := r.ref.OutcodePosition(outcode); ok {

@@ -190,7 +190,7 @@ func (r *roster) findNext(s *search) {
 }
 
 func (r *roster) isStopped(o *core.Offer) bool {
-	clearance, err := command.OfferClearance(o, r.View)
+	clearance, err := command.OfferClearance(r.View, o)
 	return r.succeeded(err) && clearance.Stopped
 }
 

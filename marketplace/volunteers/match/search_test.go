@@ -262,7 +262,7 @@ func TestOnlyTheFamilyThatGrewOutgrowsASharedCar(t *testing.T) {
 		w.lead.Do(arrivals.ChangeArrival{Arrival: asha, Facts: facts, Personal: &core.Personal{Given: "Asha"}})
 		for arrival, want := range map[core.ID]command.GapCause{asha: command.CauseTooSmall, kofi: command.CauseNone} {
 			expect.Equal(w.t, read(w, func(arg0 command.View, arg1 *core.Pairing) (command.Gap, error) {
-				return bookings.OfferMisfitOf(w.Offer(car), arg0, arg1)
+				return bookings.OfferMisfitOf(arg0, w.Offer(car), arg1)
 			}, w.Pairing(w.latest("Ann", arrival))).Cause, want)
 		}
 	}})

@@ -219,7 +219,7 @@ func (r *roster) inState(s *seeker, state core.PairingState) []pairing {
 }
 
 func (r *roster) canCountOn(p pairing) bool {
-	can, err := bookings.CanBeCountedOn(p.offer, r, p.Pairing)
+	can, err := bookings.CanBeCountedOn(r, p.offer, p.Pairing)
 	return !r.succeeded(err) || can
 }
 

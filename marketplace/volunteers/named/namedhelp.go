@@ -82,7 +82,7 @@ func (h *Helper) identify(v command.View) (matched bool, err error) {
 		return false, err
 	}
 	theirs := core.Offer{Facts: core.OfferFacts{Volunteer: member, Kind: h.Kind}}
-	if h.Clearance, err = command.OfferClearance(&theirs, v); err != nil {
+	if h.Clearance, err = command.OfferClearance(v, &theirs); err != nil {
 		return false, err
 	}
 	return h.readOffers(v)

@@ -97,7 +97,7 @@ func TestRaceAMemberOpensFiles(t *testing.T) {
 
 	d.receive(transfer)
 	d.press("Import")
-	d.untilItSays(importSummary(replication.Imported{}))
+	d.untilItSays("This computer already has everything in the transfer file.")
 
 	d.receive(invitation)
 	d.untilItSays("This computer has already joined Surrey")

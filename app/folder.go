@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// SharedFolder implements folderform.Source.
+// SharedFolder implements [forms.FolderformSource].
 func (d data) SharedFolder(ctx context.Context) (_ forms.State, failed error) {
 	read := func(key string) string {
 		value, err := d.Setting(ctx, key)
@@ -25,7 +25,7 @@ func (d data) SharedFolder(ctx context.Context) (_ forms.State, failed error) {
 	return now, failed
 }
 
-// UseFolder implements folderform.Source.
+// UseFolder implements [forms.FolderformSource].
 func (d data) UseFolder(ctx context.Context, path string, sure bool) (string, error) {
 	if apart, err := d.Setting(ctx, ui.SettingApart); err != nil {
 		return "", err
@@ -36,7 +36,7 @@ func (d data) UseFolder(ctx context.Context, path string, sure bool) (string, er
 	return cmp.Or(report.Problem, report.Company()), err
 }
 
-// StopFolder implements folderform.Source.
+// StopFolder implements [forms.FolderformSource].
 func (d data) StopFolder(ctx context.Context) error {
 	return replication.SharedFolder(d.Store, nil).Stop(ctx)
 }

@@ -1,4 +1,5 @@
 // Package backup makes backups in a folder that the user has chosen, for the window and settlectl alike.
+// Start with [MakeIfDue]. [MoveRecovery] keeps the recovery file away from them.
 package backup
 
 import (

@@ -1,4 +1,3 @@
-// Package demo invents a year in the life of a practice system. All of it comes from commands on several stores.
 package demo
 
 import (

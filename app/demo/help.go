@@ -8,7 +8,7 @@ import (
 
 // pastHelp gives earlier cohorts pickups and buddies, so that a shared report of help has more than stars.
 func (s *stage) pastHelp() {
-	const opened, closed = -345, -256 // less than marketplace.OfferLasts apart
+	const opened, closed = -345, -256 // less than core.OfferLasts apart
 	theVolunteers := []struct{ name, org string }{{"Daniel Osei", "RA2"}, {"Ruth Hanley", "RTP"}}
 	offers := map[string]core.ID{}
 	for _, v := range theVolunteers {

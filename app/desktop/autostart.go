@@ -1,7 +1,6 @@
-// Package desktop starts Settle when its user logs on: by the Run key on Windows, and by XDG autostart on Linux.
 package desktop
 
-// Enabled reports whether this command starts at log-on.
+// Enabled reports whether this command starts at log-on: by the Run key on Windows, and by XDG autostart on Linux.
 func Enabled(command []string) bool { return starts(read(), command) }
 
 // Set adds or removes the entry. There is one for each user.

@@ -1,8 +1,3 @@
-// Package desktop lets a second start of Settle pass its file to the window that is already open. It works through the
-// data folder and never through a port, because on a server for many people the port would be somebody else's.
-//
-// The sender copies the file, since a mail program may delete its own copy, and then creates an empty marker. Whoever
-// deletes the marker has the request: the window to open it, or the sender to withdraw it.
 package desktop
 
 import (
@@ -66,7 +61,11 @@ func openRegular(path string) (*os.File, error) {
 	return os.Open(path)
 }
 
-// Inbox receives requests for the one window that holds it.
+// Inbox receives requests for the one window that holds it, so that a second start of Settle can pass its file on. It works
+// through the data folder and never through a port, because on a server for many people the port would be somebody else's.
+//
+// The sender copies the file, since a mail program may delete its own copy, and then creates an empty marker. Whoever
+// deletes the marker has the request: the window to open it, or the sender to withdraw it.
 type Inbox struct {
 	dir     string
 	poll    time.Duration

@@ -1,5 +1,3 @@
-// Package desktop keeps the window's log in the data folder. The log is bounded, holds the causes of errors and crashes,
-// and leaves out personal details, so that anybody can send it on.
 package desktop
 
 import (
@@ -31,6 +29,7 @@ const (
 )
 
 // Start makes the log in dir the default for slog and log. Errors also go to console in full.
+// The log is bounded, holds the causes of errors and crashes, and leaves out personal details, so that anybody can send it on.
 func Start(dir string, console io.Writer) {
 	slog.SetLogLoggerLevel(libraryLevel)
 	slog.SetDefault(slog.New(&handler{file: &logfileFile{dir: dir}, console: console}))

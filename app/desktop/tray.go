@@ -1,5 +1,3 @@
-// Package desktop is Settle's icon beside the clock, and its one notification. It never uses Fyne's notifications: on
-// Windows they pass their text to PowerShell.
 package desktop
 
 import (
@@ -18,7 +16,8 @@ import (
 	"settle.example/settle/internal/plural"
 )
 
-// System is the desktop's own tray. A process can show its icon only once.
+// System is Settle's icon beside the clock, and its one notification. A process can show its icon only once.
+// It never uses Fyne's notifications: on Windows they pass their text to PowerShell.
 type System struct {
 	counts chan int
 	ready  atomic.Bool

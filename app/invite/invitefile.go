@@ -1,5 +1,3 @@
-// Package invite puts a transfer file after the text of an invitation, so that there is one thing to send. The whole
-// file stays text: the invitation, a marker line, and the transfer file in lines of base 64.
 package invite
 
 import (

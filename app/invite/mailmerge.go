@@ -1,4 +1,3 @@
-// Package invite invites many members at once, and writes their codes to one file for a mail merge.
 package invite
 
 import (

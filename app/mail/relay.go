@@ -1,4 +1,5 @@
 // Package mail sends the emails that package notice finds due, through the trust's own SMTP relay.
+// Start with [Sender], which decides when to send and to try again.
 package mail
 
 import (

@@ -8,11 +8,11 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// pollEvery is how often Once checks its progress.
+// pollEvery is how often [Once] checks its progress.
 const pollEvery = 100 * time.Millisecond
 
 // Once connects until all linked peers are in step and all local entries are shared, or until there is no traffic for
-// timeout. If another process holds the connection, Once gives it o.Peers and waits on its status.
+// timeout. If another process holds the connection, it gives that process o.Peers and waits on its status.
 func Once(ctx context.Context, store *sqlite.Store, o Options, timeout time.Duration) (status Status, done bool, err error) {
 	for {
 		service, err := startNetwork(ctx, store, o)

@@ -1,4 +1,3 @@
-// Package savefile saves the emails that hosts and volunteers are waiting for, for a lead to send from their own mailbox.
 package savefile
 
 import (
@@ -68,7 +67,7 @@ type Attachment struct {
 // Attach returns the attachment to [Save] with a draft.
 func Attach(d notice.Draft, file email.File) Attachment { return Attachment{FileName(d), file} }
 
-// Save writes a file for each draft, and a page with all of them.
+// Save writes a file for each draft, and a page with all of them, for a lead to send from their own mailbox.
 func Save(ctx context.Context, folder string, all []notice.Draft, attachments ...Attachment) error {
 	if err := NewFolder(folder); err != nil {
 		return err

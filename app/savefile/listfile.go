@@ -1,4 +1,3 @@
-// Package savefile writes a list of arrivals, bookings or members to a file, for both programs.
 package savefile
 
 import (

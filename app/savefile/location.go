@@ -1,5 +1,3 @@
-// Package savefile decides whether a folder is safe for what Settle is about to save there. Its functions read the
-// disk, so must not run on the UI goroutine.
 package savefile
 
 import (

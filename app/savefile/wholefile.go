@@ -1,4 +1,3 @@
-// Package savefile writes a file completely or not at all, for the window and settlectl alike.
 package savefile
 
 import (

@@ -225,7 +225,7 @@ func otherCommands(args []string) []string {
 	if !found {
 		return nil
 	}
-	return []string{`^cli\.(` + strings.Join(others, "|") + `)$`}
+	return []string{`^grammar\.(` + strings.Join(others, "|") + `)$`}
 }
 
 // call parses the arguments, does what they say and returns the exit code.

@@ -4,6 +4,9 @@
 // Results go to standard output, as a table or with --json as one JSON value. Messages go to standard error. The exit
 // code is 0 for success, 1 for a system failure, 2 for wrong usage, 3 for a refusal by a rule, and 4 for partial
 // success.
+//
+// Start in grammar.go, which lists every command. The commands are in the packages whose names end in cmd. These do not
+// import each other, and package cli has what they share.
 package main
 
 import (

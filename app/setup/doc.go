@@ -1,3 +1,4 @@
-// Package setup holds the start-up code that the desktop and settlectl share: the data folder, opening a store,
-// founding a system with the reference data, and the demo. It has no UI.
+// Package setup decides how the desktop and settlectl start: where the data folder is, what the IT team's policy says, and
+// which keyring keeps this computer's secret. It opens a store, founds a system or builds the demo, and has no UI.
+// Start with [Open] and [Found].
 package setup

@@ -24,7 +24,9 @@ const timeout = 2 * time.Minute
 
 var errTimeout = errors.New("the password store did not respond")
 
-// chain is the keyring of the system.
+// chain keeps the secrets of device keys: in the Credential Manager on Windows, the keychain on macOS, or a Secret
+// Service such as GNOME Keyring or KWallet on Linux. Without one, Settle keeps its key in a file that only its own account
+// may read, or under a passphrase.
 type chain struct{}
 
 var _ sqlite.Vault = chain{}

@@ -1,4 +1,3 @@
-// Package ui has the usual ways for a screen to load, run and save in the background.
 package ui
 
 import (
@@ -29,7 +28,7 @@ func Long(desk Desk, title string, run func(ctx context.Context, progress func(d
 	})
 }
 
-// Checked returns a [ActForm]'s Run for a command that can be refused while it is built.
+// Checked returns an [ActForm]'s Run for a command that can be refused while it is built.
 func Checked(desk Desk, toast string, build func() (command.Command, error)) func(func(command.Receipt), func(error)) {
 	return func(done func(command.Receipt), failed func(error)) {
 		c, err := build()

@@ -1,4 +1,3 @@
-// Package ui keeps a page's help to what its reader can do.
 package ui
 
 import "settle.example/settle/marketplace/core"

@@ -1,6 +1,32 @@
 // Package xwidget holds the widgets and layouts that Fyne lacks or styles differently. It has no domain types. Colours
 // and sizes come from package look. DESIGN.md gives the reasons.
 //
+// # Families
+//
+// The first word of a file's name is its family. The widgets are:
+//
+//   - button: buttons, links and the More menu
+//   - chart: bar and line charts, meters, tiles of figures and the map
+//   - choice: tick boxes, radio buttons, chips, tabs, [Select] and [Lookup]
+//   - date: days, and the fields and picker for dates and times
+//   - field, form: a labelled input, and the [Form] that saves several
+//   - grid, list: the table and the list of rich rows, with their filters
+//   - nav, palette: the menu at the left, and the search for commands
+//   - occupancy, timeline: nights by month, and stays by week
+//   - overlay, toast: dialogs, sheets, popovers and passing messages
+//   - page: a page with its header and help
+//   - photo: loading and showing photos
+//   - status: banners, tags, progress and empty pages
+//   - text: paragraphs, headings, icons, amounts and copying
+//
+// They are built on:
+//
+//   - control: the focus, keys and clicks
+//   - describe: what screen readers are told
+//   - draw: renderers, shapes and themes
+//   - enter: getting onto Fyne's goroutine
+//   - layout, scroll: measuring, placing and scrolling
+//
 // # Conventions
 //
 //   - A widget's exported fields are its state. After changing one, call

@@ -1,4 +1,3 @@
-// Package disk says what to do when a file or folder cannot be saved.
 package disk
 
 import (

@@ -1,4 +1,3 @@
-// Package disk decides what counts as a file that people can choose and Settle can read.
 package disk
 
 import "io/fs"

@@ -1,6 +1,3 @@
-// Package disk is the folder that holds the window's draft emails until they are sent. Its files are not encrypted, so
-// they are kept briefly, on this computer only, and no backup includes them. A file that another program has open is
-// removed on a later try.
 package disk
 
 import (
@@ -11,6 +8,10 @@ import (
 	"strings"
 	"time"
 )
+
+// The outbox is the folder that holds the window's draft emails until they are sent. Its files are not encrypted, so
+// they are kept briefly, on this computer only, and no backup includes them. A file that another program has open is
+// removed on a later try.
 
 const (
 	name     = "outbox"
@@ -58,7 +59,7 @@ func removeWhere(data string, unwanted func(folder string) bool) {
 		folders, _ := os.ReadDir(root) // most computers have none
 		for _, folder := range folders {
 			if unwanted(folder.Name()) {
-				_ = os.RemoveAll(filepath.Join(root, folder.Name())) // Sweep tries again
+				_ = os.RemoveAll(filepath.Join(root, folder.Name())) // the next sweep tries again
 			}
 		}
 	}

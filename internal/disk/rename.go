@@ -1,4 +1,3 @@
-// Package disk renames files on computers where a virus scanner or OneDrive holds each new file for a moment.
 package disk
 
 import (
@@ -11,12 +10,13 @@ import (
 // patience is how long a held file is waited for.
 const patience = 2 * time.Second
 
-// Retry is os.Rename, repeated for up to two seconds while another program holds the file.
+// Retry is os.Rename, repeated for up to two seconds while another program holds the file. A virus scanner or
+// OneDrive may hold each new file for a moment.
 func Retry(from, to string) error {
 	return retry(func() error { return os.Rename(from, to) }, isHeld, time.Sleep)
 }
 
-// RetryOrCopy is like Retry, and then copies the file if the name is free. A crash can leave half a copy, so use it for
+// RetryOrCopy is like [Retry], and then copies the file if the name is free. A crash can leave half a copy, so use it for
 // exports and never for data or keys.
 func RetryOrCopy(from, to string) error {
 	err := Retry(from, to)

@@ -1,4 +1,3 @@
-// Package disk recognises folders that a program such as OneDrive copies to other computers.
 package disk
 
 import (

@@ -1,4 +1,3 @@
-// Package email writes an unsent email as a file, for someone to open and send from their own mailbox.
 package email
 
 import (
@@ -10,7 +9,7 @@ import (
 	"github.com/emersion/go-message"
 )
 
-// Draft has no sender, date or ID, so that the mail program adds its own.
+// Draft is an unsent email. It has no sender, date or ID, so that the mail program adds its own.
 type Draft struct {
 	To, ReplyTo   string // either may be empty
 	Subject, Body string
@@ -18,7 +17,7 @@ type Draft struct {
 	Files         []File
 }
 
-// File is an attachment.
+// File is a file that goes with a draft.
 type File struct {
 	Name, MediaType string
 	Content         []byte

@@ -1,4 +1,3 @@
-// Package email builds the links that start an email (RFC 6068).
 package email
 
 import (
@@ -12,8 +11,8 @@ const maxLink = 2000
 
 const pasteHere = "[This message is too long for a link. Paste the text from Settle here.]"
 
-// Link returns a link that starts an email. Any part may be empty. If the body does not fit, the link has none of it,
-// and asks for it to be pasted.
+// Link returns a link that starts an email (RFC 6068). Any part may be empty. If the body does not fit, the link
+// has none of it, and asks for it to be pasted.
 func Link(address, subject, body string) string {
 	if link := whole(address, subject, body); len(link) < maxLink {
 		return link

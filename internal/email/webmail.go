@@ -1,4 +1,3 @@
-// Package email writes a page of emails to send from Outlook on the web, which cannot open a saved draft.
 package email
 
 import (
@@ -15,7 +14,7 @@ type Email struct {
 	Files                  []string // for the sender to attach, because a link cannot
 }
 
-// Write writes the page.
+// Write writes a page of emails to send from Outlook on the web, which cannot open a saved draft.
 func Write(w io.Writer, all []Email) error {
 	return template.Must(template.New("").Funcs(template.FuncMap{"web": webLink}).Parse(page)).Execute(w, all)
 }

@@ -1,4 +1,3 @@
-// Package plaintext reads a text file, whichever program saved it.
 package plaintext
 
 import (

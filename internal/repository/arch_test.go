@@ -15,7 +15,6 @@ type rule struct {
 	except []string // and those of them that are not
 	only   []string // what they may import themselves; empty means anything
 	never  []string // what they may not reach, by whatever way
-	but    string   // and the one package of those that they may
 	direct []string // what they may not import themselves
 	tests  bool     // their tests are bound by direct as well
 	why    string
@@ -26,24 +25,34 @@ const (
 	fyneApp    = "fyne.io/fyne/v2/app"
 	sqlite     = "github.com/mattn/go-sqlite3"
 	memberlist = "github.com/hashicorp/memberlist"
-	written    = "~/marketplace/written" // knows no domain types
+	written    = "~/internal/written"
 	plural     = "~/internal/plural"
 	measure    = "~/internal/measure"
-	fit        = "~/internal/fit" // codes only
-	helpfit    = "~/marketplace/internal/helpfit"
-	mailto     = "~/marketplace/internal/mailto"
+	store      = "~/marketplace/sqlite/..."
 	speakup    = "~/marketplace/speakup"
-	letterrows = "~/marketplace/internal/letterrows"
+	letterrows = "~/marketplace/speakup/letterrows"
 )
 
-func features(names ...string) (all []string) {
-	for _, name := range names {
-		all = append(all, "~/internal/feature/"+name)
+// floors are the packages of the basic rules. Each imports only earlier ones.
+var floors = []string{
+	"core", "command", "members", "rooms", "guests", "volunteers", "bookings", "nights", "arrivals", "amend", "imports", "duty", "query",
+}
+
+func floorRules() (all []rule) {
+	below := []string{"std", "~/assets", "~/internal/..."}
+	for _, name := range floors {
+		floor := "~/marketplace/" + name
+		all = append(all, rule{
+			from: []string{floor}, only: slices.Clone(below),
+			why: "the basic rules import no library, and only earlier ones of: " + strings.Join(floors, ", ") +
+				". Put what needs more in a sub-package",
+		})
+		below = append(below, floor)
 	}
 	return all
 }
 
-var rules = []rule{
+var rules = append(floorRules(), []rule{
 	{
 		from: []string{"~"}, only: []string{"std", "fyne.io/...", "github.com/go-gl/glfw/...", "~/app"},
 		why: "main.go only opens the door: what is behind it is wired in app, where tests reach it; GLFW gives Orca its keys",
@@ -54,36 +63,28 @@ var rules = []rule{
 		why:    "only main.go may bring OpenGL in, so that every test builds and runs without it",
 	},
 	{
-		from: []string{"~/marketplace"},
-		only: []string{
-			"std", written, plural, measure, fit, helpfit, mailto, "~/assets",
-			"~/internal/differ", "~/internal/reach", "~/marketplace/internal/house", "~/internal/commute", "~/internal/household", "~/marketplace/internal/notelines",
-		},
-		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
+		from: []string{"~/marketplace/core"}, only: []string{"std", plural},
+		why: "every version must fold the same entries alike, whatever its libraries and reference data",
 	},
 	{
-		from: []string{written, plural, measure, fit, helpfit, mailto}, only: []string{"std", measure},
+		from: []string{written, plural, measure}, only: []string{"std", measure},
 		why: "what people write is read alike in files, fields, flags and searches, so the package for it must be light enough for all of them",
 	},
 	{
-		from: []string{"~/marketplace/..."}, except: []string{"~/marketplace/sqlite/..."},
-		never: []string{"~/sync/...", "~/app/...", "~/marketplace/sqlite/...", "database/sql/...", sqlite, fyne},
+		from: []string{"~/marketplace/..."}, except: []string{store},
+		never: []string{"~/sync/...", "~/app/...", store, "database/sql/...", sqlite, fyne},
 		why:   "the market decides what is true; how that is stored, sent and shown is decided elsewhere",
 	},
 	{
-		from: []string{"~/marketplace/sqlite/..."},
-		only: slices.Concat([]string{
-			"std", plural, fit, "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity",
-			"~/internal/commute", "~/internal/household", "~/internal/filekind", "~/internal/outbox", "~/internal/rename", "~/internal/synced",
+		from: []string{store},
+		only: []string{
+			"std", "~/internal/...", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity",
 			sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/...", "github.com/gofrs/flock",
-		}, features(
-			"namedhelp", "backupplan", "caution", "delivery", "diary", "giveaway", "history", "lookup", "movedin", "news", "older", "outing",
-			"probable", "rentpaid", "roomsearch", "roster", "shortage", "support", "waiting",
-		)),
+		},
 		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market with its reference data, the log's bytes and the keys, no window and no network",
 	},
 	{
-		from: []string{"~/..."}, except: []string{"~/marketplace/sqlite/..."}, direct: []string{"database/sql/...", sqlite},
+		from: []string{"~/..."}, except: []string{store}, direct: []string{"database/sql/...", sqlite},
 		why: "one package talks to the database, so that one place answers for durability",
 	},
 	{
@@ -107,15 +108,16 @@ var rules = []rule{
 		why: "gossip only hints; behind one package it can be changed without touching what is true",
 	},
 	{
-		from: []string{"~/app/ui/..."}, never: []string{"~/marketplace/sqlite/...", "~/sync/...", "database/sql/...", sqlite, memberlist}, direct: []string{"net", "net/http/...", "os/exec"},
+		from: []string{"~/app/screen/...", "~/app/ui/..."}, except: []string{"~/app/screen/smallscheme"},
+		never: []string{store, "~/sync/...", "database/sql/...", sqlite, memberlist}, direct: []string{"net", "net/http/...", "os/exec"},
 		why: "a screen asks through the small interface it declares: it never waits for a query or a network of its own",
 	},
 	{
-		from: []string{"~/app/xwidget/..."}, never: []string{"~/marketplace/...", "~/sync/...", "~/app/ui/...", "~/assets/..."}, but: written,
+		from: []string{"~/app/xwidget/..."}, never: []string{"~/marketplace/...", "~/sync/...", "~/app/ui/...", "~/app/screen/...", "~/assets/..."},
 		why: "a widget shows what it is given: without domain types it can be used and tested anywhere",
 	},
 	{
-		from: []string{"~/app/internal/access/..."}, never: []string{fyne, "~/marketplace/..."}, direct: []string{"log/..."},
+		from: []string{"~/app/desktop/access/..."}, never: []string{fyne, "~/marketplace/..."}, direct: []string{"log/..."},
 		why: "screen readers get only the description of the window, which has personal details and must not be logged",
 	},
 	{
@@ -127,11 +129,11 @@ var rules = []rule{
 		why: "settlectl runs on servers that have no display and no OpenGL",
 	},
 	{
-		from: []string{speakup}, only: []string{"std", plural, "~/marketplace", letterrows}, direct: []string{"log/...", "os/...", "net/..."},
+		from: []string{speakup}, only: []string{"std", plural, "~/marketplace/core", "~/marketplace/command", "~/marketplace/members", letterrows}, direct: []string{"log/...", "os/...", "net/..."},
 		why: "a concern leaves its package only on a screen or in a sealed letter: never in a report, a notice, a file or a log",
 	},
 	{
-		from: []string{"~/..."}, except: []string{"~/app", "~/app/settlectl", "~/app/setup/internal/demo", "~/app/ui/concerns", "~/marketplace/sqlite"}, direct: []string{speakup},
+		from: []string{"~/..."}, except: []string{"~/app", "~/app/settlectl/safetycmd", "~/app/demo", "~/app/screen/concerns", "~/marketplace/sqlite"}, direct: []string{speakup},
 		why: "no task, report or notice may mention or count concerns; the store only asks which letters must outlast their expiry",
 	},
 	{
@@ -143,15 +145,18 @@ var rules = []rule{
 		why: "an email leaves the system, so nothing that writes or sends one may reach a concern",
 	},
 	{
-		from: []string{"~/internal/..."}, except: []string{"~/internal/feature/...", "~/internal/test/..."},
-		never: []string{"~/marketplace/...", "~/app/..."}, but: written,
-		why: "small helpers lie under the rules, so anything may use them; what needs the rules goes in internal/feature",
+		from: []string{"~/internal/..."}, never: []string{"~/app/...", "~/marketplace/...", "~/sync/...", "~/assets/..."},
+		why: "small helpers lie under everything else, so anything may use them; what needs the rules goes with its feature",
+	},
+	{
+		from: []string{"~/app/ui/..."}, never: []string{"~/app/screen/..."},
+		why: "the shell and the shared forms serve every screen, so they know none",
 	},
 	{
 		from: []string{"~/assets/..."}, only: []string{"std", "~/assets/...", written, plural, measure},
 		why: "reference data is for everyone, so it depends on no one",
 	},
-}
+}...)
 
 // TestArrows walks the real graph.
 func TestArrows(t *testing.T) {
@@ -185,7 +190,7 @@ func violations(g graph, rules []rule) []string {
 // broken returns the arrows of p that r forbids.
 func (r rule) broken(g graph, p *listed) []string {
 	var found []string
-	if steps := g.chain(p.ImportPath, func(dep string) bool { return matchesAny(r.never, dep) && !matchesAny([]string{r.but}, dep) }); steps != nil {
+	if steps := g.chain(p.ImportPath, func(dep string) bool { return matchesAny(r.never, dep) }); steps != nil {
 		found = append(found, arrows(steps))
 	}
 	imports := p.Imports
@@ -201,22 +206,23 @@ func (r rule) broken(g graph, p *listed) []string {
 	return found
 }
 
-// shared are the packages under app/ui that are no screens: what several of
-// them say or show alike, and what their tests use.
-var shared = map[string]bool{"listing": true, "replies": true, "safetyforms": true, "standing": true, "uitest": true}
-
-// screen names the screen that a package belongs to, or "" for none: the
-// shell, app/ui itself, is none.
+// screen names the screen that a package belongs to, or "" for none.
 func screen(path string) string {
-	rest, ok := strings.CutPrefix(path, module+"/app/ui/")
+	rest, ok := strings.CutPrefix(path, module+"/app/screen/")
 	if !ok {
 		return ""
 	}
 	name, _, _ := strings.Cut(rest, "/")
-	if shared[name] {
-		return ""
-	}
 	return name
+}
+
+func TestAFeatureHasOneFolder(t *testing.T) {
+	for _, p := range load(t).ours() {
+		path := short(p.ImportPath)
+		if path == "marketplace" || strings.Contains(path+"/", "/internal/") {
+			t.Errorf("move %s into the folder of its feature", path)
+		}
+	}
 }
 
 // TestArrowsAreSeen gives the rules a small tree with one forbidden arrow
@@ -228,32 +234,36 @@ func TestArrowsAreSeen(t *testing.T) {
 		want string // "" means that nothing is forbidden
 	}{
 		{"a sound tree", map[string][]string{
-			"~": {"~/app", fyneApp}, "~/app": {"~/marketplace/sqlite", "~/app/ui/home"},
-			"~/app/ui/home": {"~/marketplace", "~/app/xwidget"}, "~/marketplace/sqlite": {"~/marketplace", "~/sync/oplog", sqlite, "database/sql"},
-			"~/marketplace": {"time"}, "~/app/xwidget": {"~/app/look", "fyne.io/fyne/v2"},
+			"~": {"~/app", fyneApp}, "~/app": {"~/marketplace/sqlite", "~/app/screen/home"},
+			"~/app/screen/home": {"~/marketplace/rooms", "~/app/xwidget"}, "~/marketplace/sqlite": {"~/marketplace/rooms", "~/sync/oplog", sqlite, "database/sql"},
+			"~/marketplace/rooms": {"time"}, "~/app/xwidget": {"~/app/look", "fyne.io/fyne/v2"},
 		}, ""},
-		{"the domain uses a library", map[string][]string{"~/marketplace": {"golang.org/x/text/language"}}, "marketplace → golang.org/x/text/language"},
+		{"the domain uses a library", map[string][]string{"~/marketplace/rooms": {"golang.org/x/text/language"}}, "marketplace/rooms → golang.org/x/text/language"},
 		{"the domain reaches SQL through another", map[string][]string{
 			"~/marketplace/report": {"~/marketplace/x"}, "~/marketplace/x": {"example.org/orm"}, "example.org/orm": {"database/sql"},
 		}, "marketplace/report → marketplace/x → example.org/orm → database/sql"},
-		{"replication knows the market", map[string][]string{"~/sync/replica": {"~/marketplace"}}, "sync/replica → marketplace"},
+		{"replication knows the market", map[string][]string{"~/sync/replica": {"~/marketplace/rooms"}}, "sync/replica → marketplace/rooms"},
 		{"the log opens a connection", map[string][]string{"~/sync/oplog": {"net"}}, "sync/oplog → net"},
 		{"the engine opens a connection", map[string][]string{"~/sync/replica": {"net/http"}}, "sync/replica → net/http"},
-		{"a screen asks the database", map[string][]string{"~/app/ui/find": {"~/marketplace/sqlite"}}, "app/ui/find → marketplace/sqlite"},
-		{"a screen knows another", map[string][]string{"~/app/ui/find": {"~/app/ui/home"}}, "app/ui/find → app/ui/home"},
-		{"a widget reads a date", map[string][]string{"~/app/xwidget": {"~/marketplace/written"}, "~/assets": {"~/marketplace/written"}, "~/marketplace": {"~/marketplace/written"}}, ""},
-		{"what people write needs a library", map[string][]string{"~/marketplace/written": {"golang.org/x/text/cases"}}, "marketplace/written → golang.org/x/text/cases"},
-		{"a widget knows a room", map[string][]string{"~/app/xwidget": {"~/marketplace"}}, "app/xwidget → marketplace"},
+		{"a screen asks the database", map[string][]string{"~/app/screen/find": {"~/marketplace/sqlite"}}, "app/screen/find → marketplace/sqlite"},
+		{"a screen knows another", map[string][]string{"~/app/screen/find": {"~/app/screen/home"}}, "app/screen/find → app/screen/home"},
+		{"a widget reads a date", map[string][]string{"~/app/xwidget": {"~/internal/written"}, "~/assets": {"~/internal/written"}, "~/marketplace/rooms": {"~/internal/written"}}, ""},
+		{"what people write needs a library", map[string][]string{"~/internal/written": {"golang.org/x/text/cases"}}, "internal/written → golang.org/x/text/cases"},
+		{"a widget knows a room", map[string][]string{"~/app/xwidget": {"~/marketplace/rooms"}}, "app/xwidget → marketplace/rooms"},
 		{"OpenGL outside main.go", map[string][]string{"~/app": {fyneApp}}, "app → fyne.io/fyne/v2/app"},
 		{"a window in settlectl", map[string][]string{"~/app/settlectl": {"~/app"}, "~/app": {"fyne.io/fyne/v2"}}, "app/settlectl → app → fyne.io/fyne/v2"},
 		{"main.go skips app", map[string][]string{"~": {"~/marketplace/sqlite"}}, "main.go → marketplace/sqlite"},
 		{"gossip in two places", map[string][]string{"~/app": {memberlist}}, "app → github.com/hashicorp/memberlist"},
 		{"the store knows a window", map[string][]string{"~/marketplace/sqlite": {"fyne.io/fyne/v2"}}, "marketplace/sqlite → fyne.io/fyne/v2"},
-		{"reference data knows the market", map[string][]string{"~/assets": {"~/marketplace"}}, "assets → marketplace"},
+		{"reference data knows the market", map[string][]string{"~/assets": {"~/marketplace/rooms"}}, "assets → marketplace/rooms"},
 		{"the theme knows a widget", map[string][]string{"~/app/look": {"~/app/xwidget"}}, "app/look → app/xwidget"},
 		{"a report counts concerns", map[string][]string{"~/marketplace/report": {speakup}}, "marketplace/report → marketplace/speakup"},
 		{"a concern becomes a notice", map[string][]string{speakup: {"~/marketplace/notice"}}, "marketplace/speakup → marketplace/notice"},
-		{"a helper knows the market", map[string][]string{"~/internal/rename": {"~/marketplace"}}, "internal/rename → marketplace"},
+		{"a helper knows the market", map[string][]string{"~/internal/disk": {"~/marketplace/rooms"}}, "internal/disk → marketplace/rooms"},
+		{"a rule knows a later one", map[string][]string{"~/marketplace/rooms": {"~/marketplace/bookings"}}, "marketplace/rooms → marketplace/bookings"},
+		{"a fold reads reference data", map[string][]string{"~/marketplace/core": {"~/assets"}}, "marketplace/core → assets"},
+		{"a rule asks the store", map[string][]string{"~/marketplace/today": {"~/marketplace/sqlite"}}, "marketplace/today → marketplace/sqlite"},
+		{"a form knows a screen", map[string][]string{"~/app/ui/forms": {"~/app/screen/home"}}, "app/ui/forms → app/screen/home"},
 		{"keys know the engine", map[string][]string{"~/sync/identity": {"~/sync/replica"}}, "sync/identity → sync/replica"},
 	}
 	for _, c := range cases {

@@ -17,18 +17,18 @@ import (
 	"settle.example/settle/internal/test/expect"
 )
 
-// TestCoreStandsAlone keeps what all computers must agree on for ever apart from commands and queries, so that a
-// change to a fold is always a change to a core file.
+// records are the kinds of record that have a fold.
+var records = []string{"System", "Home", "Room", "Arrival", "Offer", "Statement", "Erasure"}
+
+// TestCoreStandsAlone keeps what all computers must agree on for ever apart from the files that only read records, so
+// that a change to a read_ file never changes a fold.
 func TestCoreStandsAlone(t *testing.T) {
 	positions := token.NewFileSet()
-	names, err := filepath.Glob(filepath.Join(top, "marketplace", "core_*.go"))
+	names, err := filepath.Glob(filepath.Join(top, "marketplace", "core", "*.go"))
 	expect.NoError(t, err)
-	// An Error can suggest a command, which the core never looks into.
-	command, err := parser.ParseFile(positions, "command.go", "package marketplace\ntype Command any", 0)
-	expect.NoError(t, err)
-	files := []*ast.File{command}
+	var files []*ast.File
 	for _, name := range names {
-		if strings.HasSuffix(name, "_test.go") {
+		if strings.HasSuffix(name, "_test.go") || strings.HasPrefix(filepath.Base(name), "read_") {
 			continue
 		}
 		file, err := parser.ParseFile(positions, name, nil, 0)
@@ -36,18 +36,13 @@ func TestCoreStandsAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 		files = append(files, file)
-		for _, declaration := range file.Decls {
-			if f, ok := declaration.(*ast.FuncDecl); ok && f.Name.Name == "Decide" {
-				t.Errorf("%s: a command belongs outside the core", positions.Position(f.Pos()))
-			}
-		}
 	}
 	config := types.Config{
 		Importer: importer.ForCompiler(positions, "gc", openCoreImport),
 		Error:    func(err error) { t.Errorf("the core does not compile alone: %v", err) },
 	}
 	core, _ := config.Check("core", positions, files, nil) // config.Error reports each error
-	for _, fold := range []string{"System", "Home", "Room", "Arrival", "Offer", "Statement", "Erasure"} {
+	for _, fold := range records {
 		if core.Scope().Lookup("Fold"+fold) == nil {
 			t.Errorf("Fold%s is not in the core", fold)
 		}

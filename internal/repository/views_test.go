@@ -13,7 +13,7 @@ import (
 
 // A wrapper hides every method that View lacks, so a command's view would silently be taken for a query's.
 func TestWrappedViewsLoseNothing(t *testing.T) {
-	view := regexp.MustCompile(`^(marketplace\.)?(Past)?View$`)
+	view := regexp.MustCompile(`^(command\.)?(Past)?View$`)
 	embedsView := func(f *ast.Field) bool { return len(f.Names) == 0 && view.MatchString(types.ExprString(f.Type)) }
 	var wrappers, unwrapped []string
 	for _, p := range load(t).ours() {
@@ -33,7 +33,7 @@ func TestWrappedViewsLoseNothing(t *testing.T) {
 					}
 				case *ast.TypeAssertExpr:
 					if n.Type != nil && view.MatchString(types.ExprString(n.Type)) {
-						t.Errorf("%s/%s: use marketplace.ViewAs instead of %s", p.ImportPath, name, types.ExprString(n))
+						t.Errorf("%s/%s: use command.ViewAs instead of %s", p.ImportPath, name, types.ExprString(n))
 					}
 				}
 			}

@@ -1,7 +1,3 @@
-// Package written tells a typing slip from another word, and decides which value stays when two records are merged.
-//
-// An unknown value never replaces a known one. Known values that differ are recorded, so that the window can ask
-// which to keep and settlectl can name the one that it drops.
 package written
 
 import (
@@ -10,6 +6,9 @@ import (
 	"slices"
 	"strings"
 )
+
+// When two records are merged, an unknown value never replaces a known one. Known values that differ are recorded, so
+// that the window can ask which to keep and settlectl can name the one that it drops.
 
 // Difference is a detail for which two records have different values, in words.
 type Difference struct {

@@ -1,9 +1,8 @@
-// Package written chooses the year of a date that was typed without one.
 package written
 
 import "time"
 
-// Field is the days that a field is for.
+// Field is the days that a field is for. It chooses the year of a date that was typed without one.
 type Field struct {
 	Min, Max time.Time // both included; zero is no bound
 	Soonest  bool      // it wants the first such day from Min on, as the end of a period does

@@ -206,6 +206,7 @@ type twin struct {
 	offers     []*core.Offer // that were asked for it
 }
 
+// TwinOf reads an arrival that the actor may merge. It refuses one that has been merged already.
 func TwinOf(v command.View, id core.ID) (twin, error) {
 	a, err := guests.ArrivalToChange(v, id)
 	if err != nil {

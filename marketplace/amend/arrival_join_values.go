@@ -69,6 +69,7 @@ func mergedWith(f core.ArrivalFacts, other core.ArrivalFacts, ref *assets.Refere
 	return f
 }
 
+// JoinLanguages returns the languages of both records, as many as fit. It reports the rest as dropped.
 func JoinLanguages(own, other []string, choices *written.Choices) []string {
 	all := slices.Clone(own)
 	for _, language := range other {
@@ -181,6 +182,7 @@ func (p flightPlan) words() string {
 // conflict reports whether two texts are both known and differ.
 func conflict(a, b string) bool { return a != "" && b != "" && !written.Same(a, b) }
 
+// JoinKnown joins the parts that are not empty with commas.
 func JoinKnown(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(s string) bool { return s == "" }), ", ")
 }

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/guests"
 )
 
+// GuestFieldLabels names the sealed fields about a newcomer.
 var GuestFieldLabels = map[core.Field]string{
 	core.FieldGivenName: "Given name", core.FieldFamilyName: "Family name", core.FieldName: "Name", core.FieldPhone: "Phone or other contact", core.FieldEmail: "Email",
 	core.FieldFlight: "Flight", core.FieldTerminal: "Terminal", core.FieldNote: "Note", core.FieldReference: "Reference", core.FieldNeeds: "Needs",

@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/marketplace/members"
 )
 
-// NamedKinds are the kinds of help for which a lead can name someone who need not be a member. See package namedhelp.
+// NamedKinds are the kinds of help for which a lead can name someone who need not be a member. See package match.
 var NamedKinds = []core.OfferKind{core.OfferBuddy, core.OfferMentor}
 
 // awaitHelpers marks a guest who has a newly named helper, so that Home need not decrypt every guest to find them.

@@ -1,5 +1,3 @@
-// Package arrivals records a new colleague who is already in the UK. Every version counts steps, nights and erasure from
-// the stored landing, so that holds their first working day, or an earlier first night. See [core.Arrival.InUK].
 package arrivals
 
 import (
@@ -7,6 +5,9 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 )
+
+// A new colleague may already be in the UK. Every version counts steps, nights and erasure from the stored landing, so
+// that holds their first working day, or an earlier first night. See [core.Arrival.InUK].
 
 // Label is what forms, pages and lists call such a person.
 const Label = "Already in the UK"

@@ -149,6 +149,7 @@ func StepsOf(sys *core.System, all []command.Statement, org string, lands core.D
 	return s
 }
 
+// Apply changes the steps as one stored statement says.
 func (s *Steps) Apply(rules []core.StepRule, titles string) {
 	for _, r := range rules {
 		var title string

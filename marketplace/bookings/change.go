@@ -222,7 +222,7 @@ func (b BookingRow) WholeStay() core.Range { return core.WholeStay(b.Dates, b.Ar
 // Total returns the rent of the nights agreed, and of any that the guest stayed before them.
 func Total(b *core.Booking) core.Pence { return TotalIf(b, b.Dates, b.Week, 0) }
 
-// TotalIf returns what Total becomes if dates and week are agreed on a day. Nights before that day keep their rent.
+// TotalIf returns what [Total] becomes if dates and week are agreed on a day. Nights before that day keep their rent.
 func TotalIf(b *core.Booking, dates core.Range, week core.Pence, on core.Date) core.Pence {
 	dates = core.WholeStay(dates, b.ArrivedOn)
 	s := Stay{Week: week, Earlier: b.RentsBefore(week, on), Planned: dates}

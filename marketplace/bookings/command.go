@@ -487,6 +487,7 @@ func NeverCame(r core.Reason) bool {
 	return r == core.ReasonArrivalCancelled || r == core.ReasonAddedByMistake
 }
 
+// FindRoom returns the way that opens a search for a room for some people.
 func FindRoom(label string, people []core.ID, dates core.Range) command.Way {
 	return command.Way{Label: label, Do: RequestBooking{Arrivals: people, Dates: dates}, Open: true}
 }

@@ -19,6 +19,7 @@ type FirstNight struct {
 	BeforeWork bool // a guest is in the UK, and only their first working day is known
 }
 
+// firstToLand returns the earliest landing. It is zero if there are no guests.
 func firstToLand(guests []core.Due) (lands core.Instant) {
 	for i, g := range guests {
 		if i == 0 || g.At < lands {

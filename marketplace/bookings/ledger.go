@@ -51,6 +51,7 @@ func (s *Stay) SleptIn(period core.Range) (count int) {
 	return count
 }
 
+// EachSlept calls take with each run of these nights on which somebody slept in the room.
 func (s *Stay) EachSlept(nights core.Range, take func(core.Range)) {
 	if nights = s.OccupiedInner(nights); len(s.Away) == 0 {
 		take(nights)
@@ -64,6 +65,7 @@ func (s *Stay) EachSlept(nights core.Range, take func(core.Range)) {
 // Occupied returns the past nights since the guests moved in.
 func (s *Stay) Occupied() core.Range { return s.OccupiedInner(s.Paid) }
 
+// OccupiedInner leaves out the nights before the guests moved in.
 func (s *Stay) OccupiedInner(nights core.Range) core.Range {
 	return core.Some(core.Range{max(nights.From, s.EmptyUntil), nights.To})
 }

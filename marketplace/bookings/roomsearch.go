@@ -1,5 +1,3 @@
-// Package bookings is what Find a room and the chart of bookings share: where to look for a guest's room, the order of
-// the results, and why a room is not among them.
 package bookings
 
 import (
@@ -13,6 +11,9 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
 )
+
+// Find a room and the chart of bookings share where to look for a guest's room, the order of the results, and why a room
+// is not among them.
 
 const (
 	// UsualKM is how far to look unless the user chooses otherwise: about half an hour by bus.

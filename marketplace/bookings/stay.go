@@ -229,6 +229,7 @@ func (c NoteStay) Decide(v command.View) ([]core.Draft, error) {
 	return WithTerms(v, drafts, core.ID{})
 }
 
+// DecideInner is Decide for a caller that applies [WithTerms] to all its drafts, or needs no terms.
 func (c NoteStay) DecideInner(v command.View) ([]core.Draft, error) {
 	r, err := v.Room(c.Room)
 	if err != nil {

@@ -1,4 +1,3 @@
-// Package bookings decides which dates and nights a list shows for a booking: what happened, as far as it is recorded.
 package bookings
 
 import (
@@ -6,6 +5,8 @@ import (
 
 	"settle.example/settle/marketplace/core"
 )
+
+// A list shows the dates and nights that happened, as far as they are recorded.
 
 // Dates runs from the guest's arrival to their departure, with the booked date for either until it is recorded. A booking
 // in which nobody stayed keeps its booked dates, so show its status beside them.

@@ -1,5 +1,3 @@
-// Package bookings finds the bookings that a fork has changed behind people's backs, and decides when each has been put
-// right. The log cannot show this, because the entries are gone. So each computer compares what it showed before and after.
 package bookings
 
 import (
@@ -7,6 +5,9 @@ import (
 
 	"settle.example/settle/marketplace/core"
 )
+
+// A fork can change bookings without anyone knowing. The log cannot show this, because the entries are gone. So each
+// computer compares what it showed before and after, until each loss has been put right.
 
 // Booking is what a computer shows of a booking. It has no personal details.
 type Booking struct {

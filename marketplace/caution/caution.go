@@ -1,8 +1,3 @@
-// Package caution answers one question: what must I read before I do this?
-//
-// Refusals belong in a command's Decide. Warnings belong here, because the window (Shell.Try) and settlectl (env.do) ask
-// about every command that they run. A page that shows cautions itself passes them on with [Shown].
-// Pages ask [About] for the same warnings about people.
 package caution
 
 import (
@@ -30,78 +25,78 @@ import (
 type rule func(*checker, []core.Draft) error
 
 // ruleFor returns nil for a command that never has cautions.
-func ruleFor(command command.Command) rule {
-	switch command := command.(type) {
+func ruleFor(cmd command.Command) rule {
+	switch cmd := cmd.(type) {
 	case bookings.ConfirmBooking:
-		return func(c *checker, drafts []core.Draft) error { return c.confirming(command.Booking, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.confirming(cmd.Booking, drafts) }
 	case bookings.RequestBooking, bookings.NoteStay:
 		return (*checker).requesting
 	case bookings.AddGuest:
-		return func(c *checker, drafts []core.Draft) error { return c.addingGuest(command.Booking, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.addingGuest(cmd.Booking, drafts) }
 	case bookings.AcceptBooking:
-		return func(c *checker, _ []core.Draft) error { return c.accepting(command.Booking) }
+		return func(c *checker, _ []core.Draft) error { return c.accepting(cmd.Booking) }
 	case bookings.MoveBooking:
-		return func(c *checker, drafts []core.Draft) error { return c.moving(command, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.moving(cmd, drafts) }
 	case payment.Set:
-		return func(c *checker, drafts []core.Draft) error { return c.changingPayer(command, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.changingPayer(cmd, drafts) }
 	case payment.SetDefault:
 		return (*checker).changingDefault
 	case volunteers.AskVolunteer:
-		return func(c *checker, drafts []core.Draft) error { return c.askingVolunteer(command, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.askingVolunteer(cmd, drafts) }
 	case match.AskInTurn:
-		return func(c *checker, _ []core.Draft) error { return c.askingInTurn(command) }
+		return func(c *checker, _ []core.Draft) error { return c.askingInTurn(cmd) }
 	case match.EditProfile, volunteers.DescribeVolunteer:
 		return (*checker).goingAway
 	case arrivals.RecordAnswers:
-		return func(c *checker, _ []core.Draft) error { return c.removingWishes(command) }
+		return func(c *checker, _ []core.Draft) error { return c.removingWishes(cmd) }
 	case bookings.CallHosts:
-		return func(c *checker, _ []core.Draft) error { return c.callingHosts(command) }
+		return func(c *checker, _ []core.Draft) error { return c.callingHosts(cmd) }
 	case arrivals.NameTeam:
-		if command.Role == core.TeamLead {
-			return func(c *checker, _ []core.Draft) error { return c.handingOver(command) }
+		if cmd.Role == core.TeamLead {
+			return func(c *checker, _ []core.Draft) error { return c.handingOver(cmd) }
 		}
 	case bookings.BookOwnRoom, bookings.BookCurrentStay:
 		return (*checker).bookingAtOnce
 	case bookings.BookByPhone:
-		return func(c *checker, drafts []core.Draft) error { return c.bookingByPhone(command, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.bookingByPhone(cmd, drafts) }
 	case bookings.ProposeChange:
 		return (*checker).proposing
 	case volunteers.AcceptPairing:
 		return func(c *checker, drafts []core.Draft) error {
-			c.acceptingPickup(command.Pairing, drafts)
-			return c.acceptingHelp(command.Pairing)
+			c.acceptingPickup(cmd.Pairing, drafts)
+			return c.acceptingHelp(cmd.Pairing)
 		}
 	case bookings.CorrectBooking:
-		return func(c *checker, drafts []core.Draft) error { return c.correcting(command, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.correcting(cmd, drafts) }
 	case arrivals.ChangeArrival, arrivals.EditPersonal, named.Note:
 		return (*checker).editingGuest
 	case named.Add:
-		return func(c *checker, _ []core.Draft) error { return c.takingOn(command.Guest, command.Kind) }
+		return func(c *checker, _ []core.Draft) error { return c.takingOn(cmd.Guest, cmd.Kind) }
 	case named.Match:
-		return func(c *checker, _ []core.Draft) error { return c.takingOn(command.Guest, command.Kind) }
+		return func(c *checker, _ []core.Draft) error { return c.takingOn(cmd.Guest, cmd.Kind) }
 	case bookings.AnswerChange:
-		return func(c *checker, _ []core.Draft) error { return c.answering(command) }
+		return func(c *checker, _ []core.Draft) error { return c.answering(cmd) }
 	case rooms.ListRoom:
-		return func(c *checker, drafts []core.Draft) error { return c.listingAgain(command, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.listingAgain(cmd, drafts) }
 	case NewListing:
-		return ruleFor(command.Listing())
+		return ruleFor(cmd.Listing())
 	case giveaway.Remove:
 		return (*checker).redacting
 	case volunteers.MakeOffer, volunteers.ChangeOffer, imports.AddVolunteer:
 		return (*checker).offering
 	case imports.AddAwaitedHost:
-		return func(c *checker, _ []core.Draft) error { return c.admitting(nil, command.Room) }
+		return func(c *checker, _ []core.Draft) error { return c.admitting(nil, cmd.Room) }
 	case safety.Approve:
-		if !command.Withdraw {
-			return func(c *checker, _ []core.Draft) error { return c.admitting(command.People) }
+		if !cmd.Withdraw {
+			return func(c *checker, _ []core.Draft) error { return c.admitting(cmd.People) }
 		}
 	case amend.ErasePerson:
-		return func(c *checker, drafts []core.Draft) error { return c.erasing(command, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.erasing(cmd, drafts) }
 	case merge.Merge:
-		return func(c *checker, _ []core.Draft) error { return c.mergingHosts(command) }
+		return func(c *checker, _ []core.Draft) error { return c.mergingHosts(cmd) }
 	case payment.Marking:
 		return func(c *checker, _ []core.Draft) error {
-			c.add(Read, command.Surprises()...)
+			c.add(Read, cmd.Surprises()...)
 			return nil
 		}
 	}
@@ -112,26 +107,26 @@ const unchecked = "Settle could not check for warnings, such as whether a room m
 
 // Before returns what the view's actor has still to read before a command, and its refusal if it would be refused.
 // A failure to read is itself a caution, so that it neither blocks the command nor passes for "nothing to check".
-func Before(v command.View, theCommand command.Command) (_ List, refusal error) {
-	switch command := theCommand.(type) {
+func Before(v command.View, cmd command.Command) (_ List, refusal error) {
+	switch cmd := cmd.(type) {
 	case shown:
-		all, refusal := Before(v, command.like)
-		return slices.DeleteFunc(all, func(c Caution) bool { return slices.Contains(command.sentences, c.Text) }), refusal
+		all, refusal := Before(v, cmd.like)
+		return slices.DeleteFunc(all, func(c Caution) bool { return slices.Contains(cmd.sentences, c.Text) }), refusal
 	case command.Batch:
 		var all List
-		for _, each := range command.Commands {
+		for _, each := range cmd.Commands {
 			if more, refusal := Before(v, each); refusal == nil {
 				all = append(all, more...)
 			}
 		}
 		return all, nil
 	}
-	check := ruleFor(theCommand)
+	check := ruleFor(cmd)
 	if check == nil {
 		return nil, nil
 	}
 	c := newChecker(v)
-	drafts, err := draftsOf(c, theCommand)
+	drafts, err := draftsOf(c, cmd)
 	if _, refused := errors.AsType[*core.Error](err); refused {
 		refusal, err = err, nil
 	}
@@ -143,12 +138,12 @@ func Before(v command.View, theCommand command.Command) (_ List, refusal error) 
 }
 
 // draftsOf does not decide a search or an acceptance. Their rules need no drafts, and a cohort's would take twice as long.
-func draftsOf(v command.View, command command.Command) ([]core.Draft, error) {
-	switch command.(type) {
+func draftsOf(v command.View, cmd command.Command) ([]core.Draft, error) {
+	switch cmd.(type) {
 	case bookings.CallHosts, match.AskInTurn, bookings.AcceptBooking:
 		return nil, nil
 	}
-	return command.Decide(v)
+	return cmd.Decide(v)
 }
 
 // Source is a store.
@@ -157,12 +152,12 @@ type Source interface {
 }
 
 // Load is [Before] for a command that is about to run. A command that will fail has no cautions, because its error matters more.
-func Load(ctx context.Context, source Source, theCommand command.Command) (all List) {
-	if !Covers(theCommand) {
+func Load(ctx context.Context, source Source, cmd command.Command) (all List) {
+	if !Covers(cmd) {
 		return nil
 	}
 	err := source.WithView(ctx, func(v command.View) (refusal error) {
-		all, refusal = Before(v, theCommand)
+		all, refusal = Before(v, cmd)
 		return refusal
 	})
 	if err != nil {
@@ -172,14 +167,14 @@ func Load(ctx context.Context, source Source, theCommand command.Command) (all L
 }
 
 // Covers reports whether a command can have cautions, without reading the store.
-func Covers(theCommand command.Command) bool {
-	switch command := theCommand.(type) {
+func Covers(cmd command.Command) bool {
+	switch cmd := cmd.(type) {
 	case shown:
-		return Covers(command.like)
+		return Covers(cmd.like)
 	case command.Batch:
-		return slices.ContainsFunc(command.Commands, Covers)
+		return slices.ContainsFunc(cmd.Commands, Covers)
 	}
-	return ruleFor(theCommand) != nil
+	return ruleFor(cmd) != nil
 }
 
 type shown struct {
@@ -190,32 +185,32 @@ type shown struct {
 
 // Shown marks a command with what a page displayed, so that nobody is asked twice. A caution that has arisen or changed
 // since then is still asked about.
-func Shown(command command.Command, sentences ...string) command.Command {
-	return shown{command, command, sentences}
+func Shown(cmd command.Command, sentences ...string) command.Command {
+	return shown{cmd, cmd, sentences}
 }
 
 // Instead replaces a command, and keeps what was shown with it.
-func Instead(was, command command.Command) command.Command {
+func Instead(was, cmd command.Command) command.Command {
 	marked, _ := was.(shown)
-	return Shown(command, marked.sentences...)
+	return Shown(cmd, marked.sentences...)
 }
 
 // Like gives a command the cautions of another that it wraps.
-func Like(wrapped, command command.Command) command.Command {
-	return shown{command, wrapped, nil}
+func Like(wrapped, cmd command.Command) command.Command {
+	return shown{cmd, wrapped, nil}
 }
 
 // Plain removes the marks of [Shown], which would hide a command's type from the store and from Undo.
-func Plain(theCommand command.Command) command.Command {
-	switch command := theCommand.(type) {
+func Plain(cmd command.Command) command.Command {
+	switch cmd := cmd.(type) {
 	case shown:
-		return Plain(command.Command)
+		return Plain(cmd.Command)
 	case command.Batch:
-		command.Commands = slices.Clone(command.Commands)
-		for i, each := range command.Commands {
-			command.Commands[i] = Plain(each)
+		cmd.Commands = slices.Clone(cmd.Commands)
+		for i, each := range cmd.Commands {
+			cmd.Commands[i] = Plain(each)
 		}
-		return command
+		return cmd
 	}
-	return theCommand
+	return cmd
 }

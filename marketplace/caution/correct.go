@@ -9,26 +9,26 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-func (c *checker) correcting(command bookings.CorrectBooking, drafts []core.Draft) error {
+func (c *checker) correcting(cmd bookings.CorrectBooking, drafts []core.Draft) error {
 	if len(drafts) == 0 {
 		return nil
 	}
-	r, was, err := c.booking(command.Booking)
+	r, was, err := c.booking(cmd.Booking)
 	if err != nil {
 		return err
 	}
-	b, _, err := command.Preview(c.View)
+	b, _, err := cmd.Preview(c.View)
 	if err != nil {
 		return err
 	}
-	if command.Mistake && len(was.Guests()) > 1 {
+	if cmd.Mistake && len(was.Guests()) > 1 {
 		c.add(Read, "This removes the stay for everyone who shares it. To take off only one person, remove that guest instead.")
 	}
-	if command.Mistake && was.State == core.StateArrived {
+	if cmd.Mistake && was.State == core.StateArrived {
 		c.add(Read, "This guest is recorded as staying now. Their room will become available for other guests.")
 	}
 	if b.ID == was.ID || !b.State.Open() {
-		onlyRent := command.Week != 0 && command.Dates == core.Range{} && command.Pays == nil
+		onlyRent := cmd.Week != 0 && cmd.Dates == core.Range{} && cmd.Pays == nil
 		return errors.Join(c.otherParts(r, was, onlyRent), c.proposing(drafts))
 	}
 	// The booking's own refusal or cancellation is the slip, so it is no reason to doubt the room.

@@ -38,13 +38,13 @@ func (c *checker) lookalikes(r *core.Room, title string) (all []*core.Room, _ er
 	return all, err
 }
 
-func (c *checker) listingAgain(command rooms.ListRoom, drafts []core.Draft) error {
+func (c *checker) listingAgain(cmd rooms.ListRoom, drafts []core.Draft) error {
 	listed, d := drafted[*core.RoomListed](drafts)
 	if listed == nil {
 		return nil
 	}
 	title := d.Private.Text[core.FieldTitle]
-	others, err := c.lookalikes(&core.Room{Facts: listed.Facts, Owner: command.For}, title)
+	others, err := c.lookalikes(&core.Room{Facts: listed.Facts, Owner: cmd.For}, title)
 	if slices.ContainsFunc(others, func(r *core.Room) bool { return r.State != core.RoomRetired }) {
 		c.add(Read, "There is already a listing for “"+title+"” with the same host. "+
 			"A bed that is listed twice can be booked twice. If this is another room, give it a different title. "+howToJoin)

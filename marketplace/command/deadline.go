@@ -101,6 +101,7 @@ func AfterWorkingHours(at core.Instant, hours int) core.Instant {
 	}
 }
 
+// The timing of a call, in which hosts or volunteers are asked in turn.
 const (
 	CallHour    core.Instant = 60 * 60
 	CallStandby              = 12 * CallHour // before another lead's computer takes a turn

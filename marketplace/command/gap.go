@@ -79,6 +79,7 @@ type PlannedBed struct {
 	Shared    bool     // other guests are on it too
 }
 
+// ContinuedBy reports whether next is the same gap, and begins when this one ends.
 func (g *Gap) ContinuedBy(next *Gap) bool {
 	return g.Holds.Until == next.Holds.From && g.Kind == next.Kind && g.Cause == next.Cause && g.About == next.About && g.Nights == next.Nights && g.All == next.All
 }
@@ -94,6 +95,7 @@ func (b *PlannedBed) Awaited(s core.Span) bool {
 	return b.State != core.StateArrived && b.Promised(s) && b.Holds(s)
 }
 
+// Stayed is [core.Booking.Stay], without notes.
 func (b *PlannedBed) Stayed() core.Range {
 	return (&core.Booking{Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}).Stay(nil)
 }

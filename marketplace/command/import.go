@@ -65,10 +65,10 @@ type BatchView struct {
 	Drafts    []core.Draft
 	born      map[core.ID][]*core.Entry // entries of aggregates that the batch began
 	imports   map[[16]byte]core.ID
-	followed  core.ID // see follow
+	followed  core.ID // see [BatchView.Follow]
 	Cancelled core.ID // a stored booking that the batch has cancelled to make way for a new one
 
-	NewHomes, StoredHomes map[string][]core.ID // by addressKey
+	NewHomes, StoredHomes map[string][]core.ID // by [AddressKey]
 }
 
 func NewBatchView(v View) *BatchView {
@@ -84,6 +84,7 @@ func (b *BatchView) Decide(c Command) error {
 	return err
 }
 
+// Take adds drafts to the batch, so that later commands see the records that they create.
 func (b *BatchView) Take(drafts []core.Draft) {
 	for _, d := range drafts {
 		ref := b.View.Next(len(b.Drafts))
@@ -270,7 +271,7 @@ func (b *BatchView) OfferOfPairing(id core.ID) (*core.Offer, error) {
 	return b.View.OfferOfPairing(id)
 }
 
-// Command is a user's action. Decide checks it against the view and returns the entries to write, or an [core.Error] that
+// Command is a user's action. Decide checks it against the view and returns the entries to write, or a [core.Error] that
 // explains the refusal. It has no side effects.
 type Command interface {
 	Decide(v View) ([]core.Draft, error)

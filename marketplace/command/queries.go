@@ -16,7 +16,7 @@ type Me struct {
 // SeesSeveralTrusts reports whether their lists of guests need a filter for trusts.
 func (m Me) SeesSeveralTrusts() bool { return m.Roles.Has(core.RoleCoordinator) && !m.OneTrust }
 
-// The tasks.
+// Tasks about rooms, guests and volunteers.
 const (
 	TaskAnswerRequest  core.TaskKind = "answer_request"  // a host: accept or decline
 	TaskConfirmBooking core.TaskKind = "confirm_booking" // a lead: confirm what a host accepted

@@ -89,13 +89,14 @@ func RefuseBarred(v View, o *core.Offer) error {
 
 // RefuseStopped returns an error if placements with a member are stopped, so that they cannot be given a guest to look after.
 func RefuseStopped(v View, person core.ID, field string) error {
-	c, err := OfferClearance(v, (&core.Offer{Facts: core.OfferFacts{Volunteer: person}}))
+	c, err := OfferClearance(v, &core.Offer{Facts: core.OfferFacts{Volunteer: person}})
 	if c.Stopped {
 		return core.Errorf(core.Refused, "This person is not available. Choose someone else, or ask a coordinator.").On(field)
 	}
 	return err
 }
 
+// Objection returns a missing approval as an objection. role is "host" or "volunteer".
 func (c Clearance) Objection(role string) Objection {
 	o := Objection{Cause: CauseChanged, Words: c.Unapproved, Key: fmt.Sprint("approval ", int64(c.ApprovedUntil), c.Required)}
 	if !c.ApprovedUntil.IsZero() {

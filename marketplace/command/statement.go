@@ -115,7 +115,7 @@ func (w Words) Languages() []string {
 // TopicWhenPaid is a trust's sentence on when it pays hosts. Versions before 0.11.0 keep it, but do not show it.
 const TopicWhenPaid = "when_paid"
 
-// MaxWhenPaid is its most characters.
+// MaxWhenPaid limits the text of [TopicWhenPaid], in characters.
 const MaxWhenPaid = 160
 
 // SetWords writes a paragraph of the arrival pack.
@@ -160,6 +160,7 @@ func (c SetWords) Decide(v View) ([]core.Draft, error) {
 	return StatementDraft(fact, text), nil
 }
 
+// StatementDraft drafts a statement with its text, which may be empty.
 func StatementDraft(fact core.StatementFact, text string) []core.Draft {
 	d := core.Draft{Fact: fact}
 	if text != "" {

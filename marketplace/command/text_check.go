@@ -28,7 +28,7 @@ func Tidy(field, s string, maxLen int) (string, error) {
 	return s, nil
 }
 
-// Needed is tidy for a field that must not be empty.
+// Needed is [Tidy] for a field that must not be empty.
 func Needed(field, s string, maxLen int) (string, error) {
 	s, err := Tidy(field, s, maxLen)
 	if err == nil && s == "" {

@@ -65,6 +65,7 @@ func Erase(v View, about core.ID, want func(*core.Entry) bool) ([]core.Draft, er
 	return EraseEntries(v, slices.DeleteFunc(entries, func(e *core.Entry) bool { return e.Fact == nil || !want(e) }))
 }
 
+// EraseEntries drafts erasures of those of some entries that the actor may erase. It refuses if there are none.
 func EraseEntries(v View, entries []*core.Entry) ([]core.Draft, error) {
 	sys, actor := v.System(), v.Actor()
 	var refs []core.Ref

@@ -1,7 +1,3 @@
-// Package computer keeps this computer's choice of automatic backups, and says when a backup is due.
-//
-// The plan is a file in the data folder, not a setting, so no backup contains it. It survives a new key or a restore in
-// the same folder. A new computer starts without one, and never writes to or deletes from the old computer's folder.
 package computer
 
 import (
@@ -44,6 +40,9 @@ const (
 )
 
 // Plan is where automatic backups go, and how they have gone so far.
+//
+// It is a file in the data folder, not a setting, so no backup contains it. It survives a new key or a restore in the
+// same folder. A new computer starts without one, and never writes to or deletes from the old computer's folder.
 type Plan struct {
 	System  [32]byte  // a data folder can be reused for another system
 	Folder  string    // empty while they are off

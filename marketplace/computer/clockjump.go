@@ -1,7 +1,3 @@
-// Package computer decides how far a computer believes its own date before it deletes anything.
-//
-// A computer that was off for a year cannot be told from one whose clock is a year fast. Asking other computers does not
-// settle it either, because they may share a faulty time server. So a jump is believed only once it has lasted.
 package computer
 
 // Day counts days since 1970.
@@ -10,7 +6,11 @@ type Day int64
 // Grace is the longest step that is believed at once, and how long a longer one must last, in days.
 const Grace = 7
 
-// Dates is what a computer remembers about its clock. It is stored as JSON.
+// Dates is what a computer remembers about its clock, to decide how far to believe it before deleting anything.
+// It is stored as JSON.
+//
+// A computer that was off for a year cannot be told from one whose clock is a year fast. Asking other computers does not
+// settle it either, because they may share a faulty time server. So a jump is believed only once it has lasted.
 type Dates struct {
 	Shown    Day // by the clock, when it was last read
 	Believed Day // the latest day that is taken to have come

@@ -9,7 +9,7 @@ import (
 // Progress is how far a change has got towards one person.
 type Progress uint8
 
-// The stages. All those after Held are awaited.
+// The stages. All those after [Held] are awaited.
 const (
 	Assumed      Progress = iota // no receipt can be expected, as when an always-on computer passes it on
 	Held                         // by one of their computers

@@ -1,4 +1,3 @@
-// Package computer says how this computer shares its changes, and what other computers are known to have received.
 package computer
 
 // Route is a way for changes to pass between computers.

@@ -34,7 +34,7 @@ type Arrival struct {
 	Journey  JourneyLog
 	OrgSince Instant // when it went to another organisation
 
-	Replaced []Replaced // Changes that a concurrent edit overwrote, the newest last
+	Replaced []Replaced // changes that a concurrent edit overwrote, the newest last
 	Heads    []Ref      // see [Merged]
 
 	Former       []FormerOrg // oldest first
@@ -174,6 +174,7 @@ func (ColleagueRecorded) Kind() string { return "colleague.recorded" }
 // Version implements [Fact].
 func (ColleagueRecorded) Version() uint { return 1 }
 
+// RouteKey is the key of the route in [ArrivalFacts], as [RecordEdited] lists it.
 const RouteKey = 4
 
 var ArrivalShape = recordShape{
@@ -383,6 +384,7 @@ var GapSteps = map[GapKind]string{GapBed: "bed_booked", GapPickup: "pickup_arran
 // TaxiFor starts the step that says which landing some transport was arranged for.
 const TaxiFor = "pickup_for "
 
+// LandingKey identifies the time and airport of the landing, in a step that starts with [TaxiFor].
 func (f *ArrivalFacts) LandingKey() string { return fmt.Sprint(int64(f.At), " ", f.Airport) }
 
 const maxArrangements = 32

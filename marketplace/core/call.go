@@ -14,7 +14,7 @@ const (
 // The requests are ordinary bookings, so a host needs no version that knows calls.
 type ArrivalCall struct {
 	Arrival  ID     `cbor:"1,keyasint"`
-	Help     string `cbor:"2,keyasint,omitempty"` // empty for a bed, else a kind of offer: see call_help.go
+	Help     string `cbor:"2,keyasint,omitempty"` // empty for a bed, else a kind of offer: see package volunteers
 	List     []ID   `cbor:"3,keyasint"`
 	Hours    int    `cbor:"4,keyasint"` // of working days, for each turn
 	Nights   Range  `cbor:"5,keyasint,omitzero"`

@@ -307,6 +307,7 @@ const (
 	ContactMissed
 )
 
+// BitNames returns the names of the bits that are set. names starts with the lowest bit.
 func BitNames(bits uint64, names []string) []string {
 	out := []string{}
 	for i, n := range names {

@@ -2,7 +2,7 @@ package core
 
 import "slices"
 
-// Commute is how someone without a car gets from a room to a workplace. Package internal/commute has the codes for By.
+// Commute is how someone without a car gets from a room to a workplace. Package rooms has the codes for By.
 type Commute struct {
 	Site    string `cbor:"1,keyasint"`
 	By      string `cbor:"2,keyasint,omitempty"` // empty withdraws the answer

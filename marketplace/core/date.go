@@ -119,6 +119,7 @@ func (i Instant) String() string {
 	return i.Time().In(London).Format("2 January 2006, 15:04")
 }
 
+// Clip shortens what someone typed, so that a message can quote it.
 func Clip(s string) string {
 	if len(s) > 40 {
 		return s[:40] + "…"

@@ -207,7 +207,7 @@ const FieldLastDay Field = 198
 // FieldConfidants is a plain text beside a confidence: the trust's code, then a token for each person it is sealed to.
 const FieldConfidants Field = 86
 
-// FieldPermission is how long an adult may stay: a date, or permissionUnlimited. Any other value means time-limited
+// FieldPermission is how long an adult may stay: a date, or "indefinite". Any other value means time-limited
 // with an unknown end.
 const FieldPermission Field = 60
 

@@ -56,6 +56,7 @@ func (a *Arrival) noteBed(nights Range, said Ref) {
 	}
 }
 
+// StandsForHome reports whether an arrangement looks like the bed that older versions wrote for an own home.
 func (a *Arrival) StandsForHome(x Arrangement) bool {
 	return slices.Contains(a.Journey.homeBeds, x.Said)
 }

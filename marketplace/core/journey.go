@@ -239,6 +239,7 @@ type Origin struct {
 	Clock Clock
 }
 
+// Signed is a fact with the entry that holds it.
 type Signed[F any] struct {
 	Origin
 	Fact F

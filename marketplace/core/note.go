@@ -1,7 +1,7 @@
 package core
 
 // RecordNoted is a statement that holds a note about a guest or member, or a change to its reminder. Whom it is about,
-// what it says and who can read it are all sealed. Package internal/feature/diary writes and reads it.
+// what it says and who can read it are all sealed. Package diary writes and reads it.
 type RecordNoted struct {
 	Org string `cbor:"1,keyasint"`
 }

@@ -16,7 +16,7 @@ type Offer struct {
 	Pairings    []*Pairing
 	NeedsNewer  bool // has unreadable entries, so the keeper adopts no claims
 
-	Means int // how many the volunteer looks after at one time; Facts.Capacity may have been raised past it, see raise
+	Means int // how many the volunteer looks after at one time; Facts.Capacity may have been raised past it, see [volunteers.Raise]
 
 	Kept  Epoch // the current epoch
 	Epoch int   // its number

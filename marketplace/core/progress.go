@@ -2,7 +2,7 @@ package core
 
 import "slices"
 
-// These statements record how an organisation is doing. Their lists, wording and commands are in package assess.
+// These statements record how an organisation is doing. Their lists, wording and commands are in package progress.
 
 // Rating is an answer in a self-assessment. Zero is no answer.
 type Rating uint8

@@ -23,6 +23,7 @@ func (f *ArrivalFacts) Alias() string {
 	return alias
 }
 
+// KeptUntil returns the last day on which the arrival's names and contacts are kept.
 func (f *ArrivalFacts) KeptUntil(sys *System) Date {
 	return min(f.At.Date()+Date(f.Nights+sys.Retention(f.Org)), MaxDate)
 }
@@ -228,6 +229,7 @@ func (p *Personal) SetHelper(kind OfferKind, name, phone string) {
 	}
 }
 
+// Over returns p with its empty fields taken from old.
 func (p Personal) Over(old Personal) Personal {
 	stored := old.Texts()
 	for i, f := range p.Texts() {

@@ -396,6 +396,7 @@ func (b *Booking) OutdatedChange(lands, now Instant) *BookingChange {
 	return c
 }
 
+// ListingThen returns the room's size, features and bathroom as they were when a lead last chose it.
 func (b *Booking) ListingThen() *RoomFacts {
 	return &RoomFacts{Guests: b.Fit.guests, Features: b.Fit.Features, Bathroom: b.Fit.bathroom}
 }
@@ -572,6 +573,7 @@ func (r StayReport) DiffersFrom(on Date) bool { return !r.By.IsZero() && r.On !=
 // undoPatience is how long an undoing waits for the keeper. By then the guest's lead has made other plans.
 const undoPatience = Instant(14 * 24 * 60 * 60)
 
+// UndoWaits reports whether a [StayUndone] is still waiting for the keeper to hold its nights again.
 func (b *Booking) UndoWaits(now Instant) bool {
 	return !b.Undo.Ask.IsZero() && now <= b.Undo.Step.At+undoPatience
 }

@@ -77,7 +77,7 @@ func RebaseFacts[F any](current, loaded, given F) F {
 	return withFacts(current, &given, ChangedFacts(&loaded, &given))
 }
 
-// Rebase is rebaseFacts for one value.
+// Rebase is [RebaseFacts] for one value.
 func Rebase[T comparable](current, loaded, given T) T {
 	if given == loaded {
 		return current
@@ -85,7 +85,7 @@ func Rebase[T comparable](current, loaded, given T) T {
 	return given
 }
 
-// RebaseLanding is rebase for a landing, whose date and time are entered separately.
+// RebaseLanding is [Rebase] for a landing, whose date and time are entered separately.
 func RebaseLanding(current, loaded, given Instant) Instant {
 	if given == loaded || current == loaded {
 		return Rebase(current, loaded, given)

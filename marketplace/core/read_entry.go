@@ -77,6 +77,7 @@ func RecordOf(subject ID, f Fact) ID {
 // People returns the arrivals for whom the call is.
 func (c *Call) People() []ID { return append([]ID{c.Facts.Arrival}, c.Facts.With...) }
 
+// OwedTo reports whether a device has yet to be briefed. A zero device is owed nothing.
 func (b *Briefing) OwedTo(device DeviceID) bool {
 	return !device.IsZero() && !slices.Contains(b.Devices, device)
 }

@@ -182,7 +182,7 @@ func (f *StepTicked) UnansweredAt() (Instant, bool) {
 
 func IsCheckIn(key string) bool { return strings.HasPrefix(key, "checkin_") }
 
-// Unanswered returns the calls since the last contact, oldest first. ticks is from readTicks.
+// Unanswered returns the calls since the last contact, oldest first. ticks is from [JourneyLog.ReadTicks].
 func (l *JourneyLog) Unanswered(ticks map[string][]Signed[StepTicked]) (calls []Signed[StepTicked]) {
 	var events []Signed[StepTicked]
 	for key, some := range ticks {

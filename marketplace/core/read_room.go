@@ -607,6 +607,7 @@ type RoomSearch struct {
 	ShortNotice bool
 }
 
+// WithGap adds the days that the host keeps free before and after a stay.
 func (r *Room) WithGap(nights Range) Range {
 	return Range{nights.From - Date(r.Facts.GapDays), nights.To + Date(r.Facts.GapDays)}
 }
@@ -625,8 +626,6 @@ func (r *Room) HostAwayUntil() (until Date) {
 	}
 	return until
 }
-
-// What a stay keeps when it continues as a new booking with one more guest.
 
 // SharingRentWarning says that adding a guest to a booking interrupts its discount. It is empty if the rent stays.
 func (r *Room) SharingRentWarning(b *Booking) string {

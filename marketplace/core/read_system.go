@@ -517,8 +517,8 @@ func (s *System) MayOwnPledge(person ID, org string, on Date) bool {
 	return p != nil && !s.HasLeft(person, 0) && (p.Roles.Has(RoleCoordinator) || s.Belongs(Actor{Org: p.Org}, org, on))
 }
 
-// Older versions wrote "a safety concern" as a plain reason. The functions below hide it from people who could not read
-// the incident that it opens today.
+// Older versions wrote "a safety concern" as a plain reason. The HideConcerns methods hide it from people who could not
+// read the incident that it opens today.
 
 // mayKnowConcerns reports whether the actor may know of a safety concern about a guest of org, who was placed with a
 // host or volunteer.
@@ -649,6 +649,7 @@ func (s *System) ActorOf(device DeviceID) (a Actor, ok bool) {
 // Known returns every device that membership entries name, including revoked ones, in no order.
 func (s *System) Known() []DeviceID { return slices.Collect(maps.Keys(Union(s, s))) }
 
+// Union returns every device that either system names.
 func Union(a, b *System) map[DeviceID]bool {
 	all := map[DeviceID]bool{}
 	for _, s := range []*System{a, b} {
@@ -665,6 +666,7 @@ func Union(a, b *System) map[DeviceID]bool {
 	return all
 }
 
+// JudgesAlike reports whether two systems give every entry of a device the same standing.
 func (s *System) JudgesAlike(o *System, id DeviceID) bool {
 	cutS, isCutS := s.cuts[id]
 	cutO, isCutO := o.cuts[id]

@@ -268,7 +268,7 @@ func (f *RoomFacts) MayList(sys *System, a Actor, on Date) bool {
 	return f.Host == a.Person && a.Roles.Has(RoleHost) && sys.Belongs(a, f.HostOrg, on)
 }
 
-// everListed returns a lenient mayList for a room with guests. It accepts any role that the person had up to ref.
+// everListed returns a lenient MayList for a room with guests. It accepts any role that the person had up to ref.
 func (f *RoomFacts) everListed(sys *System, person ID, ref Ref) bool {
 	return slices.ContainsFunc(sys.Persons[person].everTo(ref), func(t Term) bool {
 		if f.Host.IsZero() {
@@ -293,7 +293,7 @@ func (r *Room) MayAnswer(sys *System, a Actor, on Date) bool {
 	return !r.Facts.Host.IsZero() && r.Facts.Host == a.Person || sys.ActsFor(a, r.Facts.HostOrg, on)
 }
 
-// everAnswered returns a lenient mayAnswer for an entry that a keeper has acted on. It accepts any role that the person
+// everAnswered returns a lenient MayAnswer for an entry that a keeper has acted on. It accepts any role that the person
 // had up to ref, and related organisations on any date.
 func (r *Room) everAnswered(sys *System, person ID, ref Ref) bool {
 	if !r.Facts.Host.IsZero() && r.Facts.Host == person {

@@ -315,6 +315,7 @@ func (r *Room) removePhoto(id BlobID) (Outcome, string) {
 	return Applied, ""
 }
 
+// Photo returns where a photo is in [Room.Photos], or -1.
 func (r *Room) Photo(id BlobID) int {
 	return slices.IndexFunc(r.Photos, func(p Photo) bool { return p.Blob == id })
 }

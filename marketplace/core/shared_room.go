@@ -95,6 +95,7 @@ type roomClaims struct {
 	Premises    Premises
 }
 
+// Fit returns the parts of the listing that decide whether it suits a guest.
 func (r *Room) Fit() roomFit {
 	f := &r.Facts
 	said := roomClaims{f.Features, f.Bathroom == BathroomPrivate, f.Bed, f.Shared, r.Declared().Premises}

@@ -18,6 +18,7 @@ func PersonalOf(fields map[core.Field]string) core.Personal {
 	return p
 }
 
+// Fields checks a guest's details, and returns them as fields to seal.
 func Fields(p core.Personal) (map[core.Field]string, error) {
 	var texts []command.FieldText
 	for _, f := range p.Texts() {
@@ -43,6 +44,7 @@ func Private(f *core.ArrivalFacts, alias string, fields map[core.Field]string) c
 	}
 }
 
+// Field returns needs as they are stored in [core.FieldNeeds].
 func Field(n core.Needs) string { return strconv.Itoa(int(n)) }
 
 // Seal moves the sensitive facts into fields and returns the rest. plain and opened are the previous record. Unchanged

@@ -22,6 +22,7 @@ func (c ReopenArrival) Decide(v command.View) ([]core.Draft, error) {
 	return []core.Draft{{Subject: a.ID, Fact: &core.ArrivalReopened{}}}, nil
 }
 
+// ArrivalToChange returns an arrival, if the actor may change it.
 func ArrivalToChange(v command.View, id core.ID) (*core.Arrival, error) {
 	a, err := v.Arrival(id)
 	if err != nil {
@@ -33,6 +34,7 @@ func ArrivalToChange(v command.View, id core.ID) (*core.Arrival, error) {
 	return a, nil
 }
 
+// RefuseClosed returns the refusal for a closed arrival, with a way to reopen it.
 func RefuseClosed(v command.View, a *core.Arrival) *core.Error {
 	return command.Offering(v, core.Errorf(core.Refused, "This arrival’s record is closed (%s). Reopen it first.", core.LowerFirst(a.Reason.Label())), command.Way{Label: "Reopen arrival", Do: ReopenArrival{Arrival: a.ID}})
 }

@@ -16,6 +16,7 @@ func WithoutMistyped(p core.Personal) core.Personal {
 	return p
 }
 
+// CheckNumbers checks each phone number in a guest's details. saved is the details before the change.
 func CheckNumbers(p core.Personal, saved core.Personal) error {
 	if written.WithoutMistypedAbroad(p.Phone) == p.Phone {
 		saved.Phone = p.Phone

@@ -73,6 +73,7 @@ func (p *Plan) Spans() []core.Span {
 	return all
 }
 
+// During returns the gaps in one of the [Plan.Spans].
 func (p *Plan) During(s core.Span) []command.Gap {
 	if p.Arrival.Closed {
 		return append(p.closed(s), p.countedTwice()...)

@@ -9,9 +9,6 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// This file finds arrangements that no longer fit. Where every computer can tell, [arrivals.GapsOf] includes them. Needs and
-// family size are encrypted and days away are a statement, so the gaps that depend on those are worked out when read.
-
 // SameTrip is how close in time 2 of a volunteer's pickups must be to share a car.
 const SameTrip = Clash
 
@@ -51,6 +48,7 @@ func (p *Plan) replacedBeds(s core.Span) (all []command.Gap) {
 	return all
 }
 
+// Replaces reports whether a bed arranged outside Settle covers all the nights.
 func Replaces(a core.Arrangement, nights core.Range) bool {
 	return a.Gap == core.GapBed && a.Days.Clip(nights) == nights
 }
@@ -113,6 +111,7 @@ func (s Shortfall) Affected(v command.View, b *core.Booking) (all []core.ID, _ e
 	return all, nil
 }
 
+// NeedsNow returns a guest's present needs, as far as this computer can read them.
 func NeedsNow(v command.View, arrival core.ID) (core.Needs, error) {
 	a, err := v.Arrival(arrival)
 	if err != nil {
@@ -145,6 +144,9 @@ func (s Shortfall) Gap(b *core.Booking) command.Gap {
 	return command.Gap{}
 }
 
+// Misfit returns the gap for an arrangement that no longer fits. Where every computer can tell, [arrivals.GapsOf]
+// includes it. Needs and family size are encrypted and days away are a statement, so the gaps that depend on those are
+// worked out when read.
 func Misfit(cause command.GapCause, about core.ID, nights core.Range, until core.Instant) command.Gap {
 	during := core.Span{math.MinInt64, until}
 	return command.Gap{Kind: core.GapMisfit, Cause: cause, About: about, Nights: nights, Holds: during, Shows: during}

@@ -33,6 +33,7 @@ func (a Answers) MatchesBy(wish string) bool {
 	return slices.Contains(strings.Split(a.Texts[core.FieldMatchBy], ","), wish)
 }
 
+// HelpWords names the kinds of help wanted.
 func (a Answers) HelpWords() string {
 	help := a.Help()
 	for i, kind := range help {
@@ -41,6 +42,7 @@ func (a Answers) HelpWords() string {
 	return strings.Join(help, ", ")
 }
 
+// MatchByWords turns the text of [core.FieldMatchBy] into words that follow "a volunteer who".
 var MatchByWords = strings.NewReplacer(",", " and ", MatchByLanguage, "speaks their language", MatchByOrigin, "also moved to the UK")
 
 // Pairs is each question's label followed by its answer, which may be empty.

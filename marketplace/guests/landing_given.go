@@ -11,6 +11,7 @@ import (
 // Times of entries cannot show that, because an earlier change can arrive later. Every computer has the landings already.
 const FieldLandings core.Field = 237
 
+// LandingLine returns one guest's line of [FieldLandings].
 func LandingLine(guest core.ID, f *core.ArrivalFacts) string {
 	return guest.String() + " " + f.LandingKey() + "\n"
 }

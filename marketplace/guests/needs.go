@@ -52,6 +52,7 @@ func Question(n core.Needs, f *core.RoomFacts) string {
 	return "Ask the host first about: " + strings.ToLower(strings.Join(n.Labels(), ", ")) + ". Emails to hosts do not mention needs."
 }
 
+// NeedCautions are the needs that have a finding and a caution of their own.
 var NeedCautions = []struct {
 	Need  core.Needs
 	Code  rooms.Findings

@@ -1,4 +1,3 @@
-// Package guests lists the ways to contact a guest, so that every page and message gives a volunteer the same ones.
 package guests
 
 import "slices"
@@ -22,7 +21,7 @@ func For(isHost bool) Who {
 	return Colleague
 }
 
-// Lines returns the details that are known.
+// Lines returns the ways to contact a guest that are known. Every page and message gives a volunteer the same ones.
 func (w Who) Lines(phone, email, preferred string) []Line {
 	all := []Line{{string(w) + "’s phone", phone}, {string(w) + "’s email", email}, {"Preferred contact", preferred}}
 	return slices.DeleteFunc(all, func(l Line) bool { return l.Value == "" })

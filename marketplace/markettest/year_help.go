@@ -255,7 +255,7 @@ func (y *year) performDuties(c *colleague) {
 	}
 	ours := func(p *core.Pairing) bool { return y.isOpen(p) && actor.Speaks(p.Facts.GuestOrg) }
 	for _, id := range idsWhere(r.offers, func(o *core.Offer) bool { return slices.ContainsFunc(o.Pairings, ours) }) {
-		c.d.Do(deciding(func(arg0 command.View) ([]core.Draft, error) { return duty.Duties(arg0, r.offers[id]) }))
+		c.d.Do(deciding(func(v command.View) ([]core.Draft, error) { return duty.Duties(v, r.offers[id]) }))
 	}
 	recent := func(call core.Call) bool { return !call.Ended || call.At > y.Instant()-3*oneDay }
 	for _, id := range idsWhere(r.arrivals, func(a *core.Arrival) bool { return slices.ContainsFunc(a.Calls, recent) }) {

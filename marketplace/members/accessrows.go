@@ -1,4 +1,3 @@
-// Package members says which entries belong in the access log. The store and package accesslog share it.
 package members
 
 import "settle.example/settle/marketplace/core"

@@ -367,7 +367,7 @@ func PhotosOnTheirWay(photos int) string {
 	return "The always-on computer is still waiting for " + core.Count(photos, "photo")
 }
 
-// AccessAdvice is like the function of that name, for a change of roles. A coordinator's computer gives access at once.
+// AccessAdvice is like [command.AccessAdvice], for a change of roles. A coordinator's computer gives access at once.
 func (c ChangeRoles) AccessAdvice(by core.Roles, was core.Person) string {
 	if by.Has(core.RoleCoordinator) || c.Org == was.Org && !(c.Roles&^was.Roles).Has(core.RoleLead|core.RoleCoordinator) {
 		return ""

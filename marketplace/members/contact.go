@@ -52,6 +52,7 @@ func gavePhoneBeforeLeading(p *core.Person, in core.Ref, own bool) bool {
 	return !own || !then.Has(LeadRoles)
 }
 
+// PhoneRemoved reports whether the latest statement about the phone number removed it.
 func (d ContactDetails) PhoneRemoved() bool { return d.PhoneIn.IsZero() && d.PhoneSince != 0 }
 
 // Mail reports whether the member has an email address and accepts emails.
@@ -88,6 +89,7 @@ func ReplayContact(v command.View, person core.ID, wanted func(*core.Entry) (boo
 	return d, err
 }
 
+// Apply adds one statement to the details. own means that the member made it.
 func (d *ContactDetails) Apply(e *core.Entry, f *core.MemberContact, own bool) {
 	holder := [core.SwitchOff + 1]core.Ref{core.SwitchOn: e.Ref}
 	if f.Email != core.SwitchKept {
@@ -114,6 +116,7 @@ func ContactOf(v command.View, person core.ID) (ContactDetails, error) {
 	return d, err
 }
 
+// Open decrypts Email and Phone, as far as this computer can.
 func (d *ContactDetails) Open(v command.View) (err error) {
 	var fields map[core.Field]string
 	if !d.EmailIn.IsZero() {

@@ -101,7 +101,7 @@ func (g *Guardian) applyStatement(sys *core.System, s command.Statement, f *core
 // keyExposed reports whether a device was removed, or a successor, whose folder keeps the device's key.
 func keyExposed(s *core.System, device core.DeviceID) bool {
 	_, member := s.ActorOf(device)
-	return !member || slices.ContainsFunc(s.SuccessorsOf(device), func(arg0 core.DeviceID) bool { return keyExposed(s, arg0) }) ||
+	return !member || slices.ContainsFunc(s.SuccessorsOf(device), func(next core.DeviceID) bool { return keyExposed(s, next) }) ||
 		slices.ContainsFunc(s.Gone, func(d core.Device) bool { return d.Of == device })
 }
 

@@ -1,4 +1,3 @@
-// Package members compares and joins the lines of a note that several people and lists write to.
 package members
 
 import (
@@ -22,7 +21,8 @@ func NotIn(note, text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// Add returns note with the lines of text that it lacks. A line that only continues an earlier one takes its place.
+// Add returns note with the lines of text that it lacks, for a note that several people and lists write to. A line that
+// only continues an earlier one takes its place.
 func Add(note, text string) string {
 	if note == "" {
 		return text

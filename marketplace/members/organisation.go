@@ -51,6 +51,7 @@ func (c RecordOrganisation) Decide(v command.View) ([]core.Draft, error) {
 	return []core.Draft{c.Draft(v.System().ID)}, nil
 }
 
+// Draft returns the entry that records the organisation. It checks nothing.
 func (c RecordOrganisation) Draft(system core.ID) core.Draft {
 	return core.Draft{
 		Subject: system,
@@ -61,6 +62,7 @@ func (c RecordOrganisation) Draft(system core.ID) core.Draft {
 	}
 }
 
+// BadOrgCode returns the error for a text that is not an ODS code.
 func BadOrgCode(code string) *core.Error {
 	return core.Errorf(core.Invalid, "%q is not an organisation code. Enter the ODS code in capital letters and numbers, like RA2.", core.Clip(code)).On("org")
 }

@@ -1,5 +1,3 @@
-// Package nights counts the help that volunteers gave, with the filters and groupings of nights. Its figures are
-// exact: package report suppresses the small ones.
 package nights
 
 import (

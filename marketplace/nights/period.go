@@ -1,7 +1,8 @@
-// Package nights names the periods that reports offer, so that a name means the same dates on every page.
 package nights
 
 import "settle.example/settle/marketplace/core"
+
+// Every report offers the same periods, so that a name means the same dates on every page.
 
 // Keys of the periods, for routes.
 const (

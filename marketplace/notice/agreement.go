@@ -1,7 +1,3 @@
-// Package notice works out what hosts and volunteers must be told, whether they have been, and who must be phoned.
-//
-// There is no queue. A notice follows from the state of a booking or pairing, and is due until the log records it as
-// given. So nothing is lost while a relay is down, and nothing is sent once it is out of date.
 package notice
 
 import (

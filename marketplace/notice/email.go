@@ -45,7 +45,7 @@ type Chore struct {
 	Count int // for a lead
 }
 
-// The kinds of chore that package marketplace has no task for.
+// The kinds of chore that package command has no task for.
 const (
 	TaskTelephone    = "telephone"
 	TaskConfirmOffer = "confirm_offer"

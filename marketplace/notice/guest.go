@@ -2,9 +2,8 @@ package notice
 
 import "cmp"
 
-// This sentence names the guest, so it is only for a lead's screen.
-
-// GuestWords says who a request is for, and when they land unless [Notice.Summary] says so.
+// GuestWords says who a request is for, and when they land unless [Notice.Summary] says so. It names the guest, so it
+// is only for a lead's screen.
 func (n *Notice) GuestWords() string {
 	who := "This is for " + cmp.Or(n.Guest, "a new colleague")
 	switch {

@@ -1,5 +1,3 @@
-// Package notice is the one layout of emails to hosts, volunteers and guests. The plain text and the HTML come from the
-// same value, so they have the same words and a quotation of either can be recognised.
 package notice
 
 import (
@@ -12,7 +10,9 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-// LayoutEmail is read from the top: a heading that says what happened, the terms, the answer, any steps and who to contact.
+// LayoutEmail is the one layout of emails to hosts, volunteers and guests. It is read from the top: a heading that says
+// what happened, the terms, the answer, any steps and who to contact. The plain text and the HTML come from the same
+// value, so they have the same words and a quotation of either can be recognised.
 type LayoutEmail []Part
 
 // Part is one paragraph. It usually has only one field set, and is left out if it has none.

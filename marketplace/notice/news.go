@@ -1,8 +1,9 @@
-// Package notice decides what each state of a booking, change or match means for its host or volunteer: something that
-// they must hear, or a silence with a reason. Package notice words the news, and finds whether they have had it.
 package notice
 
 import "settle.example/settle/marketplace/core"
+
+// Each state of a booking, change or match has a [Verdict] for its host or volunteer: something that they must hear, or
+// a silence with a reason.
 
 // Kind is what someone is told.
 type Kind uint8

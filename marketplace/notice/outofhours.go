@@ -1,4 +1,3 @@
-// Package notice finds the phone number that a trust answers day and night, for packs and emails.
 package notice
 
 import (
@@ -9,7 +8,7 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// Topic is the key of the pack text that holds the number.
+// Topic is the key of the pack text that holds the phone number that a trust answers day and night.
 const Topic = "out_of_hours"
 
 // Dialable finds a whole number that can be dialled from outside a hospital: not 999, an extension or opening hours.

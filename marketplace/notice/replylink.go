@@ -1,7 +1,3 @@
-// Package notice writes and reads the subjects of the emails that people send by selecting a mailto link.
-//
-// A subject such as "Accept (3fa85f6457) [9c1e]" has an action, a reference and a check. The check shows which terms
-// the person saw. It is not a secret, and does not prove who wrote.
 package notice
 
 import (
@@ -12,6 +8,9 @@ import (
 
 	"settle.example/settle/marketplace/core"
 )
+
+// People reply by selecting a mailto link. Its subject, such as "Accept (3fa85f6457) [9c1e]", has an action, a reference
+// and a check. The check shows which terms the person saw. It is not a secret, and does not prove who wrote.
 
 // The actions of hosts and volunteers. Emails that have been sent contain them, so they never change.
 const (

@@ -1,4 +1,3 @@
-// Package notice explains why a computer cannot show something that was sent to its user, and what to do.
 package notice
 
 import (
@@ -9,6 +8,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
+
+// This file explains why a computer cannot show something that was sent to its user, and what to do.
 
 // UnreadableCause is why an entry's sealed details cannot be read. Zero means that they can, or that there are none.
 type UnreadableCause int

@@ -1,4 +1,3 @@
-// Package pack makes what a newcomer carries through the airport: a document and a calendar file. Neither is stored.
 package pack
 
 import (

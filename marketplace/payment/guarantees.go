@@ -1,4 +1,3 @@
-// Package payment lists the people for whom an organisation has agreed, or been asked, to be a guarantor.
 package payment
 
 import (
@@ -19,7 +18,8 @@ type GuaranteesSource interface {
 	WithView(context.Context, func(command.View) error) error
 }
 
-// Guarantee is one person's. Name is their alias if the user cannot read it.
+// Guarantee is a person for whom an organisation has agreed, or been asked, to be a guarantor. Name is their alias if
+// the user cannot read it.
 type Guarantee struct {
 	Arrival core.ID
 	Name    string
@@ -27,7 +27,8 @@ type Guarantee struct {
 	Left    core.Date // the trust
 }
 
-// GuaranteesRead returns those that the user's trust gives or its arrivals have. A guarantee outlasts a closed record.
+// GuaranteesRead returns the guarantees that the user's trust gives or its arrivals have. A guarantee
+// outlasts a closed record.
 func GuaranteesRead(ctx context.Context, src GuaranteesSource) (all []Guarantee, _ error) {
 	rows, err := src.Arrivals(ctx, guests.ArrivalFilter{Closed: true})
 	if err != nil {
@@ -51,7 +52,7 @@ func GuaranteesRead(ctx context.Context, src GuaranteesSource) (all []Guarantee,
 	return all, err
 }
 
-// Report returns the list as a document with one section.
+// Report returns the guarantees as a document with one section.
 func Report(all []Guarantee, ref *assets.Reference, now time.Time) report.Report {
 	table := &report.Table{Columns: []report.Column{
 		{Title: "Name"}, {Title: "Guarantor"}, {Title: "Status"}, {Title: "Moving date"}, {Title: "Left the trust"},

@@ -1,5 +1,3 @@
-// Package payment says how far rent has got from a trust to its host: not sent to finance, sent, or paid. Package
-// payment works it out from the monthly lists. Rent that a guest pays directly to the host is not included.
 package payment
 
 import (
@@ -12,7 +10,8 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// State is how far some rent has got. Scripts read these codes.
+// State is how far some rent has got from a trust to its host, as the monthly lists show. Rent that a guest pays
+// directly to the host has none. Scripts read these codes.
 type State string
 
 // The states. Only a month can have changed, or lack a payer.
@@ -41,7 +40,7 @@ type Amount struct {
 	List             RentpaidList // that has it; zero if it is not sent
 }
 
-// RentpaidList is a trust's list for a month.
+// RentpaidList identifies a trust's list for a month.
 type RentpaidList struct {
 	Org   string
 	Month core.Date

@@ -1,4 +1,3 @@
-// Package payment adds who pays, and when they paid, to a host's income statement.
 package payment
 
 import (
@@ -19,7 +18,7 @@ type StatementSource interface {
 	report.TaxSource
 }
 
-// StatementRead returns a host's statement. A zero host is the user.
+// StatementRead returns a host's income statement, with who pays and when they paid. A zero host is the user.
 func StatementRead(ctx context.Context, source StatementSource, host core.ID, me command.Me, now time.Time) (report.Report, error) {
 	r, err := report.TaxStatement(ctx, source, host, now, func(income nights.HostIncome) (string, error) {
 		stay, err := source.WhoPays(ctx, income.Booking)

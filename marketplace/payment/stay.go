@@ -1,4 +1,3 @@
-// Package payment records who pays the rent of a stay, and works out what a trust owes its hosts. It moves no money.
 package payment
 
 import (

@@ -57,7 +57,7 @@ type Queries interface {
 	Audit(ctx context.Context) ([]AuditRow, error)
 }
 
-// The reasons.
+// The reasons for a task to be quiet.
 const (
 	QuietCovered command.Quiet = "covered" // another task answers it
 	QuietNotYet  command.Quiet = "not_yet" // it cannot be done yet, or is waiting for someone
@@ -124,7 +124,7 @@ type ComputerRow struct {
 	Person   core.ID // its owner; zero if it is not admitted
 	Here     bool
 	AlwaysOn bool // as the device claims
-	Named    bool // its organisation's node; see NameNode
+	Named    bool // its organisation's node; see [members.NameNode]
 	Lost     bool // removed as lost: an invitation may say that it is found
 	Revoked  bool
 	Joined   core.Instant // by its own clock

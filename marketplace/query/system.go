@@ -69,16 +69,16 @@ func (c ClockOff) Consequence() string {
 
 // Endangers reports whether the clock is far enough off to matter to a command: one that sets a deadline or has to meet one.
 // A clock that is over a day fast endangers every command.
-func (c ClockOff) Endangers(theCommand command.Command) bool {
+func (c ClockOff) Endangers(cmd command.Command) bool {
 	if c.Ahead > members.ClockHeldAbove {
 		return true
 	}
-	switch command := theCommand.(type) {
+	switch cmd := cmd.(type) {
 	case bookings.RequestBooking, bookings.AddGuest, bookings.AcceptBooking, bookings.ConfirmBooking, bookings.ProposeChange, bookings.AnswerChange, bookings.CallHosts, bookings.AcceptExpired, bookings.BookOwnRoom,
 		bookings.BookByPhone, bookings.BookCurrentStay, bookings.CorrectBooking, volunteers.AskVolunteer, volunteers.AnswerPairing, volunteers.AcceptPairing, interface{ SetsDeadline() }:
 		return c.Ahead.Abs() > members.ClockAskAbove
 	case command.Batch:
-		return slices.ContainsFunc(command.Commands, c.Endangers)
+		return slices.ContainsFunc(cmd.Commands, c.Endangers)
 	}
 	return false
 }

@@ -1,4 +1,3 @@
-// Package report writes values for the cells of tables, in exported files and in a terminal.
 package report
 
 import (
@@ -8,6 +7,8 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
+// These write values for tables of plain strings, in exported files and in a terminal.
+
 // If returns the text if the condition is true, and otherwise nothing.
 func If(condition bool, text string) string {
 	if condition {
@@ -16,7 +17,7 @@ func If(condition bool, text string) string {
 	return ""
 }
 
-// Number returns nothing for zero.
+// Number returns the digits of a number, or nothing for zero.
 func Number(n int) string { return If(n != 0, strconv.Itoa(n)) }
 
 // Pounds returns an amount without the pound sign.

@@ -1,4 +1,3 @@
-// Package report writes the lines of an iCalendar file (RFC 5545).
 package report
 
 import (
@@ -8,13 +7,13 @@ import (
 	"unicode/utf8"
 )
 
-// Layouts for a time in UTC, and for a day.
+// iCalendar's layouts for a time in UTC, and for a day.
 const (
 	Instant = "20060102T150405Z"
 	Day     = "20060102"
 )
 
-// Write writes a calendar, given its PRODID line and the lines of its events.
+// Write writes an iCalendar file (RFC 5545), given its PRODID line and the lines of its events.
 func Write(w io.Writer, product string, events []string) error {
 	head := []string{"BEGIN:VCALENDAR", "VERSION:2.0", product, "CALSCALE:GREGORIAN"}
 	var out strings.Builder
@@ -25,7 +24,7 @@ func Write(w io.Writer, product string, events []string) error {
 	return err
 }
 
-// Escape makes a TEXT value of one line.
+// Escape makes an iCalendar TEXT value of one line.
 func Escape(s string) string {
 	s = strings.Map(func(c rune) rune { return max(c, ' ') }, s)
 	return strings.NewReplacer(`\`, `\\`, ";", `\;`, ",", `\,`).Replace(s)

@@ -1,5 +1,3 @@
-// Package rooms says how a guest would get from a room to work. Settle plans no routes. It knows what someone has
-// stated, and otherwise only a straight line, which it never presents as a journey.
 package rooms
 
 import (
@@ -84,6 +82,9 @@ func (o CommuteOrigin) isDistrict() bool {
 }
 
 // Trip is all that is known about getting from a room to a workplace. It is zero if the workplace is not known.
+//
+// Settle plans no routes. It knows what someone has stated, and otherwise only a straight line, which it never presents
+// as a journey.
 type Trip struct {
 	Answer
 	From CommuteOrigin

@@ -81,6 +81,7 @@ func TripTo(r *core.Room, work assets.Place) Trip {
 	}
 }
 
+// CheckJourney returns what counts against a trip.
 func CheckJourney(trip Trip) Findings {
 	return LongJourney.If(trip.IsLong()) | UncheckedJourney.If(trip.NeedsChecking())
 }

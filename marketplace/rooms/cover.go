@@ -92,6 +92,7 @@ func (k Keeping) explain(v command.View) string {
 		" so that " + k.Agreements + " can go ahead."
 }
 
+// Cover returns what a lead or coordinator can do while a colleague's computer keeps the record. It may be zero.
 func (k Keeping) Cover(v command.View) command.Way {
 	me := v.Actor()
 	switch {

@@ -1,5 +1,3 @@
-// Package rooms names what can count against a room for some guests, and how much. Placement.Check in package marketplace
-// decides which findings apply. They are never stored, so their values can change.
 package rooms
 
 import (
@@ -7,7 +5,8 @@ import (
 	"math/bits"
 )
 
-// Findings is a set of codes.
+// Findings is a set of codes for what can count against a room for some guests. [bookings.Placement.Check] decides which
+// apply. They are never stored, so their values can change.
 type Findings uint64
 
 // The codes, in the order in which people are told of them.

@@ -9,7 +9,7 @@ const (
 	Accepting = Refuse &^ (agreedTerms | Stopped | HostLeft | Taken | NoGap)
 	// Confirming leaves out what accepting has settled. A room that is out of use has its own advice.
 	Confirming = (Refuse | Barred) &^ (agreedTerms | HostLeft | Taken | NoGap | Lodgers)
-	// MovingIn is for a booking that is confirmed. Anything else that has changed since is a task: see Rechecking.
+	// MovingIn is for a booking that is confirmed. Anything else that has changed since is a task: see [Rechecking].
 	MovingIn = Confirming &^ (Barred | Calendar)
 	// Extending adds nights to a booking, if both sides agree.
 	Extending = (Refuse | Barred) &^ (agreedTerms | HostLeft)

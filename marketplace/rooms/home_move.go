@@ -195,6 +195,7 @@ func Readdress(b *command.BatchView, r *core.Room, owner core.ID, address string
 	return facts, err
 }
 
+// SafetyAnswers returns a room's safety answers, as far as this computer can read them.
 func SafetyAnswers(v command.View, r *core.Room) (RoomSafety, error) {
 	opened, err := r.Opened(v.Opened)
 	return SafetyIn(&r.Facts, opened), err

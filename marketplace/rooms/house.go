@@ -1,4 +1,3 @@
-// Package rooms reads addresses, and tells a corrected one from that of another home. Stops and moves both rely on it.
 package rooms
 
 import (
@@ -18,7 +17,8 @@ const (
 	Another                // the street or the postcode differs
 )
 
-// Compare gives the same verdict in either order. An empty address contradicts none.
+// Compare tells a corrected address from that of another home. Stops and moves both rely on it. It gives the
+// same verdict in either order. An empty address contradicts none.
 func Compare(one, other string) Verdict {
 	if one == "" || other == "" {
 		return Same

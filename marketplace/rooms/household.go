@@ -1,4 +1,3 @@
-// Package rooms holds what a listing says, in the host's words, about who shares the home and when the room is free.
 package rooms
 
 import (
@@ -7,7 +6,8 @@ import (
 	"strings"
 )
 
-// Notes are one line each. Every member's computer has them unencrypted, like a room's description.
+// Notes say, in the host's words, who shares the home and when the room is free. They are one line each.
+// Every member's computer has them unencrypted, like a room's description.
 type Notes struct {
 	Pets         string
 	Residents    string // without names

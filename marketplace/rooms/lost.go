@@ -89,6 +89,7 @@ func ReleaseLost(r *core.Room, lost []core.Unasked, nights []core.Range) []core.
 	return drafts
 }
 
+// ErrLate refuses nights that are held for a request which has not reached this computer yet.
 func ErrLate(nights core.Range) error {
 	return core.Errorf(core.NotFree, "The nights from %s are held for another guest, but this computer does not have the details "+
 		"yet. Connect to the other computers, then check again.",

@@ -26,6 +26,7 @@ func managedHost(v command.View, person core.ID) (*core.Person, error) {
 	return p, err
 }
 
+// OwnerDrafts drafts the entry that names an owner. It returns nil for nobody.
 func OwnerDrafts(of, person core.ID) []core.Draft {
 	if person.IsZero() {
 		return nil

@@ -226,6 +226,7 @@ func BothSides(r *core.Room, guestOrg string) []core.Audience {
 	return []core.Audience{readers(&r.Facts)[0], {Ring: core.RingLeads, Org: guestOrg}, {Ring: core.RingRecovery, Org: guestOrg}}
 }
 
+// Dates returns the dates of the checks, so that they can be changed in a loop.
 func (s *RoomSafety) Dates() [4]*core.Date {
 	return [...]*core.Date{&s.Gas, &s.Electrical, &s.SmokeAlarm, &s.COAlarm}
 }

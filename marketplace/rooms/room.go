@@ -124,7 +124,7 @@ type RoomDetail struct {
 	AvgWeek     core.Pence
 	CapArea     core.CapArea
 	CapPercent  int
-	CapBasis    string // see Cap.Basis
+	CapBasis    string // see [Basis]
 	CapSource   string
 	HostName    string
 	HostOrgName string
@@ -176,6 +176,7 @@ func (d *RoomDetail) LawNotes(today core.Date) []LawNote {
 // is met without those dates.
 func (d *RoomDetail) SafetyAnswers() RoomSafety { return SafetyIn(&d.Facts, d.Safety) }
 
+// SafetyIn reads the safety answers from a room's facts and opened fields.
 func SafetyIn(f *core.RoomFacts, fields map[core.Field]string) RoomSafety {
 	date := func(name core.Field) core.Date {
 		on, _ := core.ParseDate(fields[name]) // zero where there is none

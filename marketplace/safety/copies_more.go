@@ -1,4 +1,3 @@
-// Package safety says what an invitation gives a host or volunteer, and who holds a copy of the records already.
 package safety
 
 import (
@@ -14,12 +13,12 @@ import (
 	"settle.example/settle/marketplace/query"
 )
 
-// IsChoice reports whether someone with these roles could take part without a copy.
+// IsChoice reports whether someone with these roles could take part without a copy of the records.
 func IsChoice(roles core.Roles) bool {
 	return roles&^(core.RoleHost|core.RoleVolunteer) == 0
 }
 
-// Notice is what someone must read before they give a copy. It is zero if there is no choice to make.
+// Notice is what someone must read before they give a copy of the records. It is zero if there is no choice.
 type Notice struct{ Question, Text string }
 
 func (n Notice) String() string { return strings.TrimSpace(n.Question + " " + n.Text) }
@@ -78,7 +77,7 @@ func ForMember(v command.View, person core.ID) (Notice, error) {
 	return n, err
 }
 
-// ForList is ForMember for the people in a list who have no computer.
+// ForList is [ForMember] for the people in a list who have no computer.
 func ForList(v command.View, list []members.KnownMember) (Notice, error) {
 	var people []core.ID
 	for _, p := range list {

@@ -50,7 +50,7 @@ const (
 
 	fieldReason core.Field = 175 // a private reason, beside its plain code in the same entry
 
-	fieldSeen      core.Field = 176 // see keptaway.Seen
+	fieldSeen      core.Field = 176 // see [Seen]
 	fieldSent      core.Field = 177 // a receipt for each order
 	fieldComputers core.Field = 178 // a line each
 

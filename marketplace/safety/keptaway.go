@@ -1,8 +1,3 @@
-// Package safety answers one question: who must be kept from this guest?
-//
-// Someone who is stopped is kept from each guest whom they have been tied to, and every host is kept from what their
-// guest says in confidence. Package safety builds the [Rule] from the stops. The store asks it whenever it seals an
-// entry or answers a query, so no feature needs a check of its own.
 package safety
 
 import (
@@ -13,6 +8,10 @@ import (
 )
 
 // Rule is what one computer knows of who is kept from whom.
+//
+// Someone who is stopped is kept from each guest whom they have been tied to, and every host is kept from what their
+// guest says in confidence. [Guards.KeptAway] builds the rule from the stops. The store asks it whenever it seals an
+// entry or answers a query, so no feature needs a check of its own.
 type Rule struct {
 	Orders map[core.ID][]Order // by guest
 	Ended  map[core.ID]bool    // the stops that have been resumed

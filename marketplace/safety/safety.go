@@ -1,7 +1,3 @@
-// Package safety keeps guests safe. Leads approve hosts and volunteers, record incidents, stop placements with a
-// person, and ask guests and hosts how a stay is going. DESIGN.md gives the reasons.
-//
-// Every function reads one [command.View], and returns only what its actor may know.
 package safety
 
 import (

@@ -1,4 +1,3 @@
-// Package safety is what package safety and the store tell each other, such as where a statement is listed.
 package safety
 
 import (
@@ -8,7 +7,7 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// The lists.
+// The lists in which the store keeps this package's entries.
 const (
 	SafetyrowsStops     = command.SafetyList(core.NoteStop)
 	SafetyrowsIncidents = command.SafetyList(core.NoteIncident)
@@ -20,7 +19,7 @@ const (
 	Merges              command.SafetyList = 103 // of members
 )
 
-// KeyOf returns where an entry is listed, if it is one of package safety's.
+// KeyOf returns where an entry is listed, if it is one of this package's.
 func KeyOf(e *core.Entry) (command.SafetyKey, bool) {
 	switch f := e.Fact.(type) {
 	case *core.LeadsNoted:

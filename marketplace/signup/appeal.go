@@ -1,5 +1,3 @@
-// Package signup asks a trust's staff for rooms and help, as a poster, web page or email. It only says what the scheme
-// has set. Its links open the blank offers of package signup.
 package signup
 
 import (
@@ -28,7 +26,8 @@ type Source interface {
 	WithView(ctx context.Context, f func(command.View) error) error
 }
 
-// Appeal is what one trust's appeal is made from.
+// Appeal asks one trust's staff for rooms and help, as a poster, web page or email. It only says what the scheme has
+// set. Its links open blank offers, such as [BlankRoom].
 type Appeal struct {
 	Mailbox string // where offers go; empty if the trust has not entered one
 	Area    string // whose cap is shown; at first, that of the trust's headquarters

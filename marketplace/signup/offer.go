@@ -1,6 +1,3 @@
-// Package signup lets someone who is not a member offer a room or help by email. [EstimateFor] says what a room could
-// earn, an [Offer] becomes the email, and [Read] finds the answers again in whatever a mail program has made of it.
-// Package intake imports them as the rows of a sign-up form.
 package signup
 
 import (

@@ -28,12 +28,12 @@ func projectMove(ctx context.Context, t *tx, a *aggregate, arrival *core.Arrival
 	return t.exec(ctx, "DELETE FROM arrival_move WHERE arrival = ?", a.id)
 }
 
-// Moved implements marketplace.Index.
+// Moved implements [command.Index].
 func (x helpIndex) Moved() ([]core.ID, error) {
 	return x.a.ids(x.ctx, "SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival ORDER BY a.at, a.id")
 }
 
-// LandingElsewhere implements marketplace.Index.
+// LandingElsewhere implements [command.Index].
 func (x helpIndex) LandingElsewhere(at []core.Instant) (all []command.OtherLanding, _ error) {
 	seconds := make([]int64, len(at)) // JSON would write an instant as text
 	for i := range at {

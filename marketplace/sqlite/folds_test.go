@@ -89,7 +89,7 @@ func TestReleasedRulesStay(t *testing.T) {
 	}
 	switch before, known := was.Rules[sqlite.Rules]; {
 	case known && !maps.Equal(before, now):
-		t.Errorf("folds changed: raise rules in open.go. %d was released with\n%v\nand comes to\n%v", sqlite.Rules, before, now)
+		t.Errorf("folds changed: raise rules in store_open.go. %d was released with\n%v\nand comes to\n%v", sqlite.Rules, before, now)
 	case !known && *released:
 		was.Rules[sqlite.Rules] = now
 		was.write(t)

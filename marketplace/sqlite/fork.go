@@ -20,7 +20,7 @@ type Cut = oplog.Cut
 // third history, it is removed entirely, and peers send it again. Removed entries that this machine wrote are kept. If
 // they are under the current key, the device cannot write until Reissue; if under a former key, they are reissued at
 // once. Fork returns the cut and the remaining log. It fails with oplog's errors if the runs prove no fork.
-// The cut is zero if one history is a false start: see fork_start.go.
+// The cut is zero if one history is a false start: see log_fork_start.go.
 func (s *Store) Fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err error) {
 	err = s.write(ctx, func(t *tx) error {
 		if cut, left, err = t.fork(ctx, a, b); err != nil {

@@ -21,7 +21,8 @@ func (s *Store) WithShown(ctx context.Context, read func(command.View, query.Sho
 	return s.ask(ctx, func(a *asking) error { return read(trialView{ctx, a}, helpIndex{ctx, a}) })
 }
 
-// helpIndex implements [command.Index] for queries and commands alike.
+// helpIndex implements [command.Index] and [query.Shown], for queries and commands alike. Each part of the interface
+// has its own file.
 type helpIndex trialView
 
 func (v trialView) Index() command.Index { return helpIndex(v) }

@@ -16,7 +16,7 @@ func openRequests(column string) string {
 		UNION SELECT p.arrival, lead FROM pairing p WHERE state IN ({pairing: asked, accepted}) AND ` + column + ` IN ` + myPeople + `)`
 }
 
-// Ties implements marketplace.TieIndex. A guest's leads are the one on her page, whether they were named or only entered her,
+// Ties implements [command.TieIndex]. A guest's leads are the one on her page, whether they were named or only entered her,
 // and whoever made her open requests, because hosts and volunteers know them as her lead.
 func (x helpIndex) Ties(guests []core.ID) ([]command.Tie, error) {
 	if len(guests) == 0 {
@@ -44,7 +44,7 @@ func (x helpIndex) Ties(guests []core.ID) ([]command.Tie, error) {
 	return ties, err
 }
 
-// TiedGuests implements marketplace.TieIndex.
+// TiedGuests implements [command.TieIndex].
 func (x helpIndex) TiedGuests(f command.RoomSet) ([]core.ID, error) {
 	return x.a.ids(x.ctx, `SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			WHERE b.room IN (`+roomsInFilter+`)
@@ -59,7 +59,7 @@ const agreementRecord = "SELECT room FROM booking WHERE id = ?1 UNION ALL SELECT
 // statementsNaming selects the entries of one kind of statement that name an ID.
 const statementsNaming = "SELECT s.entry FROM statement s CROSS JOIN entry e ON e.id = s.entry WHERE s.kind = ? AND instr(e.body, ?)"
 
-// Changes implements marketplace.TieIndex.
+// Changes implements [command.TieIndex].
 func (x helpIndex) Changes(guest core.ID) (all []command.GuestChange, _ error) {
 	ties, err := x.Ties([]core.ID{guest})
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// How package keptaway's rule applies to what this computer writes. kept_pages.go applies it to what is shown.
+// How [safety.Rule] applies to what this computer writes. query_mask.go applies it to what is shown.
 
 // settingHeldBack is set once a duty has been left undone because of a stop or an unconfirmed computer.
 const settingHeldBack = "duties.held_back"

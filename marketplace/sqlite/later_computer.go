@@ -18,7 +18,7 @@ import (
 )
 
 // Only a member's own computers can grant their ring. Until one does, a later computer opens single boxes with the keys
-// that leads have passed to it (see later_duties.go).
+// that leads have passed to it (see duty_keys.go).
 
 // boxSum identifies a sealed box.
 type boxSum [8]byte

@@ -38,7 +38,7 @@ func projectMessage(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (ow
 	return false, nil
 }
 
-// UnreadMessages implements [marketplace.MessageIndex].
+// UnreadMessages implements [command.Index].
 func (x helpIndex) UnreadMessages(booking core.ID) ([]command.UnreadMessage, error) {
 	return x.a.unreadMessages(x.ctx, "m.booking = ?", booking)
 }

@@ -234,7 +234,7 @@ func hasNights(b *core.Booking) bool {
 	return !b.ArrivedOn.IsZero() && b.Held.Nights() > 0 || b.Noted != nil && len(b.Noted.Nights) > 0
 }
 
-// packStays encodes what marketplace.EachStay needs of a room and its bookings with nights. packed is nil if there are
+// packStays encodes what [nights.EachStay] needs of a room and its bookings with nights. packed is nil if there are
 // none. held spans all their nights.
 func packStays(ctx context.Context, t *tx, r *core.Room) (held core.Range, bookings int, packed []byte, err error) {
 	rowOf := func(policy core.Ref) (int64, error) { return entryRow(ctx, t, policy) }

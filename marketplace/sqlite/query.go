@@ -80,7 +80,7 @@ type asking struct {
 	folds     map[aggregateOfKind]folded // set by a query that asks for the same records many times, and changes none
 	plans     planCache
 	safety    *safetyCache
-	memo      map[any]any // see helpIndex.Memo
+	memo      map[any]any // see [command.SafetyIndex]
 	mask      *mask
 
 	mailDomains map[string]members.MailDomains // see releaseFor

@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// Parts implements marketplace.View.
+// Parts implements [command.View].
 func (v *view) Parts(about core.ID) ([]*core.Entry, error) {
 	return v.asking().parts(v.ctx, about)
 }

@@ -68,7 +68,7 @@ func accessRows(entries []storedEntry, want func(*core.Entry) bool) (rows []comm
 	return rows
 }
 
-// Membership implements marketplace.Index. The rows are cached with the system that they belong to.
+// Membership implements [command.Index]. The rows are cached with the system that they belong to.
 func (x helpIndex) Membership() ([]command.AccessRow, error) {
 	if f := x.a.s.foldOf(x.a.querier, x.a.sys); f != nil {
 		return f.accessRows(), nil
@@ -77,7 +77,7 @@ func (x helpIndex) Membership() ([]command.AccessRow, error) {
 	return accessRows(entries, members.IsMembership), err
 }
 
-// Stated implements marketplace.Index.
+// Stated implements [command.Index].
 func (x helpIndex) Stated(kind string, about core.ID) ([]command.AccessRow, error) {
 	inEffect, args := "SELECT entry FROM statement WHERE kind = ?2", []any{[]byte(kind), kind}
 	switch kind {
@@ -94,7 +94,7 @@ func (x helpIndex) Stated(kind string, about core.ID) ([]command.AccessRow, erro
 	}), err
 }
 
-// AboutArrivals implements marketplace.Index.
+// AboutArrivals implements [command.Index].
 func (x helpIndex) AboutArrivals(orgs []string) (all []command.AccessRow, _ error) {
 	rule, err := safety.Guards{}.OrdersReceived(trialView(x))
 	if err != nil {
@@ -122,7 +122,7 @@ func (x helpIndex) AboutArrivals(orgs []string) (all []command.AccessRow, _ erro
 	return all, err
 }
 
-// ErasedParts implements marketplace.Index.
+// ErasedParts implements [command.Index].
 func (x helpIndex) ErasedParts() ([]command.AccessRow, error) {
 	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate IN (SELECT id FROM aggregate WHERE kind = ?)", core.AggregateErasure)
 	rows := accessRows(entries, func(e *core.Entry) bool { return e.Kind == core.PartsErased{}.Kind() })
@@ -144,17 +144,17 @@ func (x helpIndex) ErasedParts() ([]command.AccessRow, error) {
 	return rows, err
 }
 
-// ArrivalName implements marketplace.Index.
+// ArrivalName implements [command.Index].
 func (x helpIndex) ArrivalName(id core.ID) (string, error) { return x.a.newcomer(x.ctx, id) }
 
-// FirstArrival implements marketplace.Index.
+// FirstArrival implements [command.Index].
 func (x helpIndex) FirstArrival(orgs []string) (first core.Clock, err error) {
 	_, err = one(x.ctx, x.a, `SELECT coalesce(min(clock), 0) FROM entry
 		WHERE aggregate = (SELECT min(arrival) FROM arrival WHERE org IN (SELECT value FROM json_each(?)))`, []any{list(orgs)}, &first)
 	return first, err
 }
 
-// Upgraded implements marketplace.Index.
+// Upgraded implements [command.Index].
 func (x helpIndex) Upgraded() (clock core.Clock, err error) {
 	_, err = one(x.ctx, x.a, "SELECT CAST(value AS INTEGER) FROM setting WHERE key = ?", []any{settingUpgraded}, &clock)
 	return clock, err

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
-// Arrivals implements marketplace.Queries.
+// Arrivals implements [query.Queries].
 func (s *Store) Arrivals(ctx context.Context, f guests.ArrivalFilter) ([]guests.ArrivalRow, error) {
 	var rows []guests.ArrivalRow
 	err := s.ask(ctx, func(a *asking) error {
@@ -298,7 +298,7 @@ func (a *asking) pairedAs(ctx context.Context, arrival core.ID, kind core.OfferK
 	return state, ok, err
 }
 
-// ArrivalDetail implements marketplace.Queries.
+// ArrivalDetail implements [query.Queries].
 func (s *Store) ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error) {
 	var d arrivals.ArrivalDetail
 	err := s.ask(ctx, func(a *asking) error {

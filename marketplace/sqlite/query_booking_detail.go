@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
-// BookingDetail implements marketplace.Queries. The host's side always sees the address and door notes; the guest's
+// BookingDetail implements [query.Queries]. The host's side always sees the address and door notes; the guest's
 // side sees them once the booking is confirmed.
 func (s *Store) BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error) {
 	var d bookings.BookingDetail

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// Bookings implements marketplace.Queries.
+// Bookings implements [query.Queries].
 func (s *Store) Bookings(ctx context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error) {
 	var rows []bookings.BookingRow
 	err := s.ask(ctx, func(a *asking) error {
@@ -34,7 +34,7 @@ func (s *Store) Bookings(ctx context.Context, f bookings.BookingFilter) ([]booki
 	return rows, err
 }
 
-// CountBookings implements marketplace.Queries.
+// CountBookings implements [query.Queries].
 func (s *Store) CountBookings(ctx context.Context, f bookings.BookingFilter) (int, error) {
 	n := 0
 	err := s.ask(ctx, func(a *asking) error {

@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// overCap is marketplace.Cap.Forbids, for a room r and a row c of cap_area.
+// overCap is [core.Cap.Forbids], for a room r and a row c of cap_area.
 const overCap = `r.area = c.area AND r.included = c.included AND r.week > c.most
 	AND NOT (c.exempts AND r.supply <> {supply: home} AND r.host IS NULL)`
 
@@ -32,7 +32,7 @@ func (a *asking) capToday() *core.Cap {
 	return &core.Cap{}
 }
 
-// CapPolicies implements marketplace.Queries: the latest to come into force first.
+// CapPolicies implements [query.Queries]: the latest to come into force first.
 func (s *Store) CapPolicies(ctx context.Context) ([]rooms.CapPolicy, error) {
 	rows := []rooms.CapPolicy{}
 	err := s.ask(ctx, func(a *asking) error {

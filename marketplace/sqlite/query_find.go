@@ -39,7 +39,7 @@ type candidate struct {
 	distance float64
 }
 
-// FindRooms implements marketplace.Queries. At equal distance the cheapest room comes first. It omits rooms that are
+// FindRooms implements [query.Queries]. At equal distance the cheapest room comes first. It omits rooms that are
 // not live, not reconfirmed, stopped or over the current cap, and those whose home is at its lodger limit. For
 // someone who may not see calendars, it does not check which rooms are free.
 func (s *Store) FindRooms(ctx context.Context, search core.RoomSearch) ([]bookings.RoomHit, error) {

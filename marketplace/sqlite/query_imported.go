@@ -68,7 +68,7 @@ func (a *asking) onlyHostedBy(ctx context.Context, host core.ID, all []bookings.
 	}), err
 }
 
-// describeImported is describe for a stay whose guest and room may have no record.
+// describeImported is describeStays for a stay whose guest and room may have no record.
 func (a *asking) describeImported(ctx context.Context, s *bookings.Stay) (err error) {
 	s.Title = "Imported stay"
 	if a.mask != nil && slices.ContainsFunc(s.Persons, func(id core.ID) bool { return slices.Contains(a.mask.guests, id) }) {

@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/marketplace/privacy/visibility"
 )
 
-// Nights implements marketplace.Queries. The rules of the ledger are NightsReport's.
+// Nights implements [query.Queries]. The rules of the ledger are NightsReport's.
 func (s *Store) Nights(ctx context.Context, f nights.NightsFilter) ([]nights.NightsRow, error) {
 	var rows []nights.NightsRow
 	err := s.ask(ctx, func(a *asking) error {
@@ -50,7 +50,7 @@ func (a *asking) nightsReport(ctx context.Context, f nights.NightsFilter) (*nigh
 	})
 }
 
-// Stays implements marketplace.Queries, in the order of their first nights. Anyone but a lead or coordinator gets only
+// Stays implements [query.Queries], in the order of their first nights. Anyone but a lead or coordinator gets only
 // the stays in their own rooms.
 func (s *Store) Stays(ctx context.Context, f nights.NightsFilter) ([]bookings.Stay, error) {
 	var stays []bookings.Stay
@@ -75,7 +75,7 @@ func (s *Store) Stays(ctx context.Context, f nights.NightsFilter) ([]bookings.St
 	return stays, err
 }
 
-// HostYears implements marketplace.Queries. Only the host may see their income.
+// HostYears implements [query.Queries]. Only the host may see their income.
 func (s *Store) HostYears(ctx context.Context, person core.ID) ([]nights.HostYear, error) {
 	var years []nights.HostYear
 	err := s.ask(ctx, func(a *asking) error {
@@ -217,7 +217,7 @@ func (a *asking) ledger(ctx context.Context, scope stayScope) ([]bookings.Stay, 
 	return stays, err
 }
 
-// eachStay is like ledger, but calls take with one reused Stay. marketplace.EachStay decides which nights are slept and
+// eachStay is like ledger, but calls take with one reused Stay. [nights.EachStay] decides which nights are slept and
 // which are planned.
 func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*bookings.Stay)) error {
 	imported, err := a.importedStays(ctx, scope.since)

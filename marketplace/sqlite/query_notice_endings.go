@@ -42,7 +42,7 @@ const (
 			AND (n.state IN ({pairing: accepted, done}) OR n.state = {pairing: asked} AND n.deadline >= ?)`
 )
 
-// stageBooking gathers what package news needs to know about a booking.
+// stageBooking gathers what package notice needs to know about a booking.
 func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state core.BookingState, facts notice.Facts) error {
 	if !g.Deadline.IsZero() && g.Deadline < a.now {
 		state, g.Since = core.StateExpired, g.Deadline

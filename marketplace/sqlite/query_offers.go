@@ -33,7 +33,7 @@ func ongoingKinds() string {
 	return strings.Join(kinds, ", ")
 }
 
-// Offers implements marketplace.Queries, sorted by kind. In the filter, Mine selects the user's offers; in a row, it
+// Offers implements [query.Queries], sorted by kind. In the filter, Mine selects the user's offers; in a row, it
 // means that they may change it.
 func (s *Store) Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunteers.OfferRow, error) {
 	var rows []volunteers.OfferRow
@@ -48,7 +48,7 @@ func (s *Store) Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunte
 	return rows, err
 }
 
-// OfferDetail implements marketplace.Queries.
+// OfferDetail implements [query.Queries].
 func (s *Store) OfferDetail(ctx context.Context, id core.ID) (volunteers.OfferDetail, error) {
 	var d volunteers.OfferDetail
 	err := s.ask(ctx, func(a *asking) error {
@@ -113,7 +113,7 @@ func (a *asking) whereOffers(ctx context.Context, f volunteers.OfferFilter) (whe
 	return w, nil
 }
 
-// weekdayBit returns the day of the week within marketplace.Weekdays: Monday is the lowest bit. 1 January 1970 was a
+// weekdayBit returns the day of the week within [core.Weekdays]: Monday is the lowest bit. 1 January 1970 was a
 // Thursday.
 func weekdayBit(d core.Date) core.Weekdays {
 	return 1 << (((int(d)+3)%7 + 7) % 7)
@@ -199,7 +199,7 @@ func splitCodes(codes string) []string {
 // pairingStateAt is a pairing's state as Pairing.StateAt has it, with the time as its argument.
 const pairingStateAt = "iif(p.state = {pairing: asked} AND p.deadline < ?, {pairing: expired}, p.state)"
 
-// Pairings implements marketplace.Queries: the latest question first.
+// Pairings implements [query.Queries]: the latest question first.
 func (s *Store) Pairings(ctx context.Context, f volunteers.PairingFilter) ([]volunteers.PairingRow, error) {
 	return get(ctx, s.ask, func(a *asking) ([]volunteers.PairingRow, error) {
 		return a.pairings(ctx, f)

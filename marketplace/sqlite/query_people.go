@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// Me implements marketplace.Queries.
+// Me implements [query.Queries].
 func (s *Store) Me(ctx context.Context) (command.Me, error) {
 	var me command.Me
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
@@ -49,7 +49,7 @@ func (a *asking) hasOneTrust(ctx context.Context) (bool, error) {
 	return !others, err
 }
 
-// Organisations implements marketplace.Queries: by name.
+// Organisations implements [query.Queries]: by name.
 func (s *Store) Organisations(ctx context.Context) ([]members.OrgRow, error) {
 	rows := []members.OrgRow{}
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
@@ -70,7 +70,7 @@ func (s *Store) Organisations(ctx context.Context) ([]members.OrgRow, error) {
 	return rows, err
 }
 
-// Members implements marketplace.Queries: by name.
+// Members implements [query.Queries]: by name.
 func (s *Store) Members(ctx context.Context) ([]query.MemberRow, error) {
 	rows := []query.MemberRow{}
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
@@ -281,7 +281,7 @@ func (s *Store) Invitations(ctx context.Context) ([]query.InvitationRow, error) 
 // maxAudit is how many entries the audit shows.
 const maxAudit = 1000
 
-// Audit implements marketplace.Queries: the latest first, at most 1,000.
+// Audit implements [query.Queries]: the latest first, at most 1,000.
 func (s *Store) Audit(ctx context.Context) ([]query.AuditRow, error) {
 	rows := []query.AuditRow{}
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {

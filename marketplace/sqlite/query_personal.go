@@ -266,7 +266,7 @@ func (s *Store) KnownArrivals(ctx context.Context) ([]amend.KnownArrival, error)
 		}
 		for i := range known {
 			k := &known[i]
-			_, open := opened[i][core.FieldGivenName] // see marketplace.Personal
+			_, open := opened[i][core.FieldGivenName] // see [core.Personal]
 			k.Personal, k.Sealed = guests.PersonalOf(opened[i]), opened[i] != nil && !open
 			if !k.Closed && !k.Erased {
 				continue

@@ -23,7 +23,7 @@ const roomStateAt = "iif(r.state = {room: live} AND r.lapses <= ?, {room: lapsed
 const roomFrom = ` FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
 	LEFT JOIN person p ON p.id = ifnull(r.host, r.owner) LEFT JOIN text n ON n.entry = p.name_entry AND n.field = {field: name}`
 
-// Rooms implements marketplace.Queries: by outcode, then by rent.
+// Rooms implements [query.Queries]: by outcode, then by rent.
 func (s *Store) Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error) {
 	return get(ctx, s.ask, func(a *asking) ([]rooms.RoomRow, error) {
 		w, err := a.whereRooms(ctx, f)
@@ -35,7 +35,7 @@ func (s *Store) Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow,
 	})
 }
 
-// CountRooms implements marketplace.Queries.
+// CountRooms implements [query.Queries].
 func (s *Store) CountRooms(ctx context.Context, f rooms.RoomFilter) (int, error) {
 	n := 0
 	err := s.ask(ctx, func(a *asking) error {
@@ -233,7 +233,7 @@ var safetyFields = []core.Field{
 	core.FieldVouchedBy, core.FieldGasSafety, core.FieldSmokeAlarm, core.FieldCOAlarm, core.FieldElectrical,
 }
 
-// RoomDetail implements marketplace.Queries.
+// RoomDetail implements [query.Queries].
 func (s *Store) RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error) {
 	var d rooms.RoomDetail
 	err := s.ask(ctx, func(a *asking) error {
@@ -398,7 +398,7 @@ func firstOf(people []core.ID) core.ID {
 	return people[0]
 }
 
-// Homes implements marketplace.Queries: this person's own first, then those that they manage as a lead.
+// Homes implements [query.Queries]: this person's own first, then those that they manage as a lead.
 // A coordinator gets every organisation's.
 func (s *Store) Homes(ctx context.Context) ([]rooms.HomeRow, error) {
 	rows := []rooms.HomeRow{}
@@ -435,7 +435,7 @@ func (s *Store) Homes(ctx context.Context) ([]rooms.HomeRow, error) {
 	return rows, err
 }
 
-// Photo implements marketplace.Queries. It finds a photo that a room shows, or that was stored here for a form.
+// Photo implements [query.Queries]. It finds a photo that a room shows, or that was stored here for a form.
 func (s *Store) Photo(ctx context.Context, id core.BlobID) ([]byte, error) {
 	var bytes []byte
 	err := s.ask(ctx, func(a *asking) error {

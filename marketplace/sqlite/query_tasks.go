@@ -13,7 +13,7 @@ import (
 // maxTasks is how many tasks Today returns.
 const maxTasks = 50
 
-// Today implements marketplace.Queries. [Store.Agenda] also reaches the tasks after the first 50.
+// Today implements [query.Queries]. [Store.Agenda] also reaches the tasks after the first 50.
 func (s *Store) Today(ctx context.Context) (query.Today, error) {
 	agenda, err := s.agenda(ctx, today.Query{Limit: maxTasks}, true)
 	return agenda.Today, err

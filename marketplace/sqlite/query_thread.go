@@ -19,7 +19,7 @@ type letterCache struct {
 	about   map[int64]string // by the letter's entry; empty for one that is sealed for others
 }
 
-// Thread implements marketplace.Queries: the earliest letter first.
+// Thread implements [query.Queries]: the earliest letter first.
 func (s *Store) Thread(ctx context.Context, about core.ID) ([]bookings.Letter, error) {
 	letters := []bookings.Letter{}
 	err := s.ask(ctx, func(a *asking) error {

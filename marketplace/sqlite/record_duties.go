@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/members"
 )
 
+// These make a folded record a dutySource. The records cannot be one themselves, because package core knows no duties.
 type (
 	roomDuties   struct{ room *core.Room }
 	offerDuties  struct{ offer *core.Offer }

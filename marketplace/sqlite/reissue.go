@@ -388,7 +388,7 @@ func anyoneMayReissue(e *core.Entry) bool {
 	return !strings.HasPrefix(e.Kind, "keeper.")
 }
 
-// writeAgain carries out a marketplace.WriteAgain.
+// writeAgain carries out an [amend.WriteAgain].
 func (w *logWriter) writeAgain(ctx context.Context, device core.DeviceID) error {
 	all, err := takenOf(ctx, w.t, w.t.sys, device)
 	if err != nil {

@@ -113,13 +113,13 @@ func (x helpIndex) Memo() map[any]any {
 // Safeguards is how commands find the rules of package safety.
 func (helpIndex) Safeguards() command.Safeguards { return safety.Guards{} }
 
-// ListedSince implements marketplace.Index.
+// ListedSince implements [command.Index].
 func (x helpIndex) ListedSince(list command.SafetyList, since core.Instant) ([]*core.Entry, error) {
 	entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM safety WHERE list = ?) AND (clock >> 16) / 1000 >= ?", int(list), since)
 	return foldable(entries), err
 }
 
-// Listed implements marketplace.Index.
+// Listed implements [command.Index].
 func (x helpIndex) Listed(key command.SafetyKey) ([]*core.Entry, error) {
 	query, args := "id IN (SELECT entry FROM safety WHERE list = ?)", []any{int(key.List)}
 	if !key.About.IsZero() {
@@ -140,7 +140,7 @@ func filterArgs(f *command.RoomSet) []any {
 	return []any{list(f.Hosts), list(f.Homes), list(f.IDs), list(f.Outcodes)}
 }
 
-// Rooms implements marketplace.Index.
+// Rooms implements [command.Index].
 func (x helpIndex) Rooms(f command.RoomSet) ([]command.RoomPlace, error) {
 	return collect(x.ctx, x.a, `SELECT r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.state FROM room r
 		WHERE r.room IN (`+roomsInFilter+`) AND (NOT ?5 OR EXISTS (SELECT 1 FROM booking b WHERE b.room = r.room))
@@ -150,25 +150,25 @@ func (x helpIndex) Rooms(f command.RoomSet) ([]command.RoomPlace, error) {
 		})
 }
 
-// House implements marketplace.Index.
+// House implements [command.Index].
 func (x helpIndex) House(home core.ID) (house core.ID, err error) {
 	_, err = one(x.ctx, x.a, "SELECT house FROM home WHERE id = ? AND house IS NOT NULL", []any{home}, &house)
 	return house, err
 }
 
-// HomeChanges implements marketplace.Index.
+// HomeChanges implements [command.Index].
 func (x helpIndex) HomeChanges() ([]*core.Entry, error) {
 	return x.entries(`outcome = {outcome: applied} AND aggregate IN (SELECT h.home FROM home h CROSS JOIN entry l ON l.id = h.last_entry
 		CROSS JOIN entry e ON e.aggregate = h.home WHERE ifnull(h.host, h.owner) IS NOT NULL AND e.clock < l.clock)`)
 }
 
-// Offers implements marketplace.Index.
+// Offers implements [command.Index].
 func (x helpIndex) Offers(volunteers []core.ID) ([]command.OfferedHelp, error) {
 	return collect(x.ctx, x.a, "SELECT volunteer, kind FROM offer WHERE volunteer IN "+myPeople+" AND state <> {offer: closed}",
 		[]any{list(volunteers)}, func(o *command.OfferedHelp) []any { return []any{&o.Volunteer, &o.Kind} })
 }
 
-// EndedForSafety implements marketplace.Index.
+// EndedForSafety implements [command.Index].
 func (x helpIndex) EndedForSafety() ([]core.ID, error) {
 	return x.a.ids(x.ctx, "SELECT id FROM booking WHERE reason = {reason: safety} ORDER BY ended_at, id")
 }
@@ -199,7 +199,7 @@ func (x helpIndex) bookedLodgings(nights core.Range) (all []command.Lodging, _ e
 	return all, err
 }
 
-// Lodgings implements [safetyrows.Lodgings].
+// Lodgings implements [command.Index].
 func (x helpIndex) Lodgings(nights core.Range) ([]command.Lodging, error) {
 	imported, err := x.a.importedStays(x.ctx, nights.From)
 	if err == nil {

@@ -1,5 +1,5 @@
 -- The projections: tables that are made from the log alone and never depend on the time of day. Edit this file in
--- place. A data file with another schema drops these tables and folds the log again (see migrate.go).
+-- place. A data file with another schema drops these tables and folds the log again (see file_migrate.go).
 --
 -- An aggregate's row has the aggregate's number as its key. Columns named "entry" or "…_entry" hold the row of an entry.
 -- There are no foreign keys: a fold replaces all rows of an aggregate, and a rebuild is eight times as fast without them.
@@ -37,7 +37,7 @@ CREATE TABLE cap_area (
     area     TEXT    NOT NULL,
     included INTEGER NOT NULL,
     most     INTEGER NOT NULL, -- pence a week
-    exempts  INTEGER NOT NULL, -- marketplace.Cap.HomesOnly
+    exempts  INTEGER NOT NULL, -- core.Cap.HomesOnly
     PRIMARY KEY (cap, area, included)
 ) STRICT, WITHOUT ROWID;
 
@@ -90,7 +90,7 @@ CREATE TABLE room (
     sealed        TEXT    NOT NULL, -- the entries whose private parts may hold sealed fields, oldest first, as a JSON list
     import_key    BLOB,
     host_left     INTEGER NOT NULL DEFAULT 0, -- the host is no longer a member or a host
-    included      INTEGER NOT NULL DEFAULT 0, -- marketplace.PricedServices
+    included      INTEGER NOT NULL DEFAULT 0, -- rooms.PricedServices
     checked_until INTEGER NOT NULL DEFAULT 0,
     safety_dated  INTEGER NOT NULL DEFAULT 0,
     household_entry INTEGER NOT NULL DEFAULT 0,

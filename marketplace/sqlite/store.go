@@ -48,7 +48,7 @@ type Options struct {
 	RefuseReal error
 }
 
-// Store holds one system in one folder and implements marketplace.Store. It is safe for concurrent use. Call Close when
+// Store holds one system in one folder and implements [query.Store]. It is safe for concurrent use. Call Close when
 // done.
 type Store struct {
 	kept string // see Kept

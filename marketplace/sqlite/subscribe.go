@@ -46,7 +46,7 @@ func (w *watch) init(s *Store) { w.s, w.calls, w.seen = s, map[int]func(core.Cha
 // unseen is an unknown revision. The next poll then reports that everything may have changed.
 const unseen = -1
 
-// Subscribe implements marketplace.Store. Calls come one after another.
+// Subscribe implements [query.Store]. Calls come one after another.
 func (s *Store) Subscribe(f func(core.Change)) (cancel func()) {
 	w := &s.watch
 	w.mu.Lock()

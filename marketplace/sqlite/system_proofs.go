@@ -56,10 +56,10 @@ func admittedJoins(entries []storedEntry) map[core.DeviceID]bool {
 	return admitted
 }
 
-// Founds implements marketplace.Verifier.
+// Founds implements [core.Verifier].
 func (v verifier) Founds(e *core.Entry) bool { return v.hashes[e.Ref] == v.system }
 
-// ProofHolds implements marketplace.Verifier.
+// ProofHolds implements [core.Verifier].
 func (v verifier) ProofHolds(e *core.Entry, j *core.MemberJoined, key [32]byte) bool {
 	at := proofKey{e.Ref, key}
 	if known, ok := v.proofs.Load(at); ok && (known != proofStored || !v.strict) {

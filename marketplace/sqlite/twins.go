@@ -36,7 +36,7 @@ func (t *tx) watchTwins(ctx context.Context, a *aggregate, f *folded, isNew bool
 	return err
 }
 
-// Duties implements kept.
+// Duties implements dutySource.
 func (s twinSearch) Duties(v command.View) ([]core.Draft, error) {
 	device, err := deviceNumber(s.ctx, s.t, s.t.meta.self)
 	if err != nil || !v.Actor().Roles.Has(core.RoleLead|core.RoleCoordinator) {

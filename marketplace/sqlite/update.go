@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
-// An older Settle refuses migrated data, so the data is copied first. copies.go says for how long.
+// An older Settle refuses migrated data, so the data is copied first. file_copies.go says for how long.
 const updateCopyName = "before-update.db"
 
 // ErrNewer is the cause of the error with which data from a newer Settle is refused.

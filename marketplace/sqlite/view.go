@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// view implements marketplace.View on a command's transaction.
+// view implements [command.View] on a command's transaction.
 type view struct {
 	ctx    context.Context // a view lives for one call of Decide
 	t      *tx
@@ -172,7 +172,7 @@ type birthKey struct {
 	cut    uint64
 }
 
-// bornPast is marketplace.BornPast with a cache.
+// bornPast is [rooms.BornPast] with a cache.
 func (s *Store) bornPast(ids []core.ID, device core.DeviceID, cut uint64) (born []core.ID) {
 	var unknown []core.ID
 	for _, id := range ids {
@@ -204,7 +204,7 @@ func (v *view) Text(ref core.Ref) (map[core.Field]string, error) {
 	return v.t.s.text(v.ctx, v.t, ref)
 }
 
-// Queries on the projections that implement marketplace.View.
+// Both views share these queries on the projections.
 
 // lodgersIn returns the largest number of guests that the home has at one time within dates, leaving one booking out.
 func lodgersIn(ctx context.Context, q querier, home core.ID, dates core.Range, except core.ID) (int, error) {

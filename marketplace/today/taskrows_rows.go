@@ -1,5 +1,3 @@
-// Package today has the rows that the store reads and package today turns into tasks. It is internal so that a new
-// task can change them freely.
 package today
 
 import (

@@ -11,7 +11,7 @@ import (
 )
 
 // A call for help asks volunteers in turn with the entries of a call for a bed. Its List holds offers, and its With the
-// pairing that it replaces, if any. Package match decides who is asked.
+// pairing that it replaces, if any.
 
 // MaxCallList is how many rooms or offers a call can list.
 const MaxCallList = core.MaxCallList

@@ -1,8 +1,7 @@
-// Package volunteers names what can count against a volunteer for a guest, as package fit does for rooms. Helping.Check in
-// package marketplace decides which findings apply. They are never stored, so their values can change.
 package volunteers
 
-// Findings is a set of codes.
+// Findings is a set of codes for what can count against a volunteer for a guest. [Helping.Check] decides which apply.
+// They are never stored, so their values can change.
 type Findings uint32
 
 // The codes. The later one is, the nearer the volunteer came to being suitable.

@@ -1,4 +1,3 @@
-// Package volunteers names each type of help inside a sentence.
 package volunteers
 
 import (

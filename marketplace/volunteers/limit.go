@@ -283,6 +283,7 @@ func (w *Volunteer) withdrawExcess(v command.View) (due []core.Draft) {
 	return due
 }
 
+// NodeDue hands an offer to a node when that is due, or to a computer that may free its slots once they are used up.
 func NodeDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
 	hand := func(to core.DeviceID) core.Draft {

@@ -9,9 +9,8 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// A guest's pack has the numbers that her host and driver gave when they accepted. These duties pass on a new one.
-
 // HasNewNumber reports whether the host's number or door notes differ from those that the guest's side was sent at a time.
+// A guest's pack has the ones that the host gave on accepting.
 func HasNewNumber(v command.View, r *core.Room, b *core.Booking, sentAt core.Instant) (bool, error) {
 	contact, err := members.ContactOf(v, r.HostPerson())
 	if err != nil || !contact.PhoneIn.IsZero() && contact.Phone == "" { // this computer could only send an older one
@@ -39,7 +38,8 @@ func HasNewNumber(v command.View, r *core.Room, b *core.Booking, sentAt core.Ins
 	return known && phone != sent[core.FieldPhone], nil
 }
 
-// NewNumbersDue brings a volunteer's number on each match up to date.
+// NewNumbersDue brings a volunteer's number on each match up to date, because a guest's pack has the one that they gave on
+// accepting.
 func NewNumbersDue(v command.View, o *core.Offer) (due []core.Draft, _ error) {
 	given := slices.DeleteFunc(slices.Clone(o.Pairings), func(p *core.Pairing) bool { return p.State != core.PairingAccepted || p.NotedAt.IsZero() })
 	if len(given) == 0 || !o.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())) {

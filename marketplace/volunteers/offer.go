@@ -197,6 +197,7 @@ func (c MoveOffer) Decide(v command.View) ([]core.Draft, error) {
 	return []core.Draft{{Subject: o.ID, Fact: &core.OfferMoved{To: c.To}}}, nil
 }
 
+// MayChangeOffer returns an offer if the actor may change it.
 func MayChangeOffer(v command.View, id core.ID) (*core.Offer, error) {
 	o, err := v.Offer(id)
 	if err != nil {

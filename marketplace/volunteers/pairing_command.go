@@ -393,6 +393,7 @@ func (c LogContact) Decide(v command.View) ([]core.Draft, error) {
 	return []core.Draft{{Subject: o.ID, Fact: &core.ContactLogged{Pairing: p.ID, On: c.On, How: c.How}}}, nil
 }
 
+// PairingOf returns a pairing with its offer.
 func PairingOf(v command.View, id core.ID) (*core.Offer, *core.Pairing, error) {
 	o, err := v.OfferOfPairing(id)
 	if err != nil {
@@ -405,7 +406,7 @@ func PairingOf(v command.View, id core.ID) (*core.Offer, *core.Pairing, error) {
 	return o, p, nil
 }
 
-// PartyTo is pairingOf for the two sides of it: the volunteer and the leads of the guest's organisation.
+// PartyTo is [PairingOf] for the two sides of it: the volunteer and the leads of the guest's organisation.
 func PartyTo(v command.View, id core.ID) (*core.Offer, *core.Pairing, error) {
 	o, p, err := PairingOf(v, id)
 	if err != nil {

@@ -1,4 +1,4 @@
-// Frames counts how many different pictures a virtual screen shows in a second, for scripts/bench.sh.
+// Command frames counts how many different pictures a virtual screen shows in a second, for scripts/bench.sh.
 //
 //	frames FILE SECONDS LEFT TOP HEIGHT
 //

@@ -1,4 +1,4 @@
-// Largesystem writes the data folders of a system of invented members, for trying Settle at that size.
+// Command largesystem writes the data folders of a system of invented members, for trying Settle at that size.
 //
 //	TMPDIR=/dev/shm go run ./scripts/largesystem FOLDER 2000
 //	bin/settle --data FOLDER/registrar

@@ -13,7 +13,7 @@ import (
 )
 
 // givenUse matches the packages that are used whole: those that support tests, and the painter, which `make windows` adds to Fyne.
-var givenUse = regexp.MustCompile(`/(markettest|replicatest|uitest|simnet|memnet|simulation)$|/internal/(test|painter)(/|$)`)
+var givenUse = regexp.MustCompile(`/(markettest|fixture|storetest|replicatest|uitest|smallscheme|simnet|memnet|simulation)$|/bench/|/internal/(test|painter)(/|$)`)
 
 func main() {
 	names, err := unreached("./...")

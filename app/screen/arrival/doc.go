@@ -1,3 +1,3 @@
-// Package arrival is one arrival's page: their progress, their details and the next step. It also has the form that
-// records or changes an arrival.
+// Package arrival is the page of one arrival, titled with their name: their progress, their details and the next step.
+// It also has the form that records or changes an arrival.
 package arrival

@@ -1,2 +1,2 @@
-// Package arrivallist is the recruitment lead's cohort as a grid: who comes when, and what they still need.
+// Package arrivallist is the Arrivals page: a grid of who comes when, and what they still need.
 package arrivallist

@@ -1,4 +1,3 @@
-// Package assessments is the page that compares trusts, and holds their self-assessments, action plans and workforce figures.
 package assessments
 
 import (

@@ -1,5 +1,3 @@
-// Package callsheet is the Requests page, on which a lead phones hosts and volunteers, records their answers and
-// confirms bookings.
 package callsheet
 
 import (

@@ -1,4 +1,3 @@
-// Package capscreen is the page of the rent cap: the policy in force with the figures behind every area's cap, the
-// versions before and after it, and for a coordinator the change of it, with what that would mean for the rooms that
-// are listed.
+// Package capscreen is the Rent cap page: the policy in force, the figures behind every area's cap, and earlier and
+// later versions. A coordinator can change the cap, and first sees what that would mean for the listed rooms.
 package capscreen

@@ -1,4 +1,4 @@
-// Package directoryscreen is the page on which everyone searches the directory, and leads edit it.
+// Package directoryscreen is the Directory page, which everyone can search and leads can edit.
 package directoryscreen
 
 import (

@@ -1,3 +1,3 @@
-// Package find is the room search. A lead enters nights, place, rent and needs, and the results update while they type.
-// Two or three rooms can be compared.
+// Package find is the "Find a room" page. A lead enters nights, place, rent and needs, and the results update while
+// they type. It also has "Compare rooms", for two or three of them.
 package find

@@ -1,5 +1,3 @@
-// Package firstrun is shown before a system is open. It offers to join, found or restore one, and explains why a folder
-// cannot be opened.
 package firstrun
 
 import (

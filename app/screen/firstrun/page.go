@@ -1,3 +1,5 @@
+// Package firstrun is the start page, which is shown before a system is open. It offers to join, set up or restore one,
+// and explains why a folder cannot be opened. It also has "Offer a room" for a member who is not yet a host.
 package firstrun
 
 import (

@@ -1,2 +1,2 @@
-// Package home is the start page: today's tasks, and a few figures at the side.
+// Package home is the Home page: today's tasks, and a few figures at the side.
 package home

@@ -1,3 +1,3 @@
-// Package listroom is the one editor for rooms. It offers, adds, finishes and changes them on a single page, whose
-// optional parts are folded away.
+// Package listroom is the "Offer a room" and "Add a room" page, which is the one editor for rooms. It also finishes and
+// changes them. Its optional parts are folded away.
 package listroom

@@ -18,7 +18,7 @@ import (
 // anotherHome is the option for a home that is not there yet.
 const anotherHome = "new"
 
-// homeStep asks the questions of package roomform, and adds what only a member's computer knows: their homes and the cap.
+// homeStep asks the [listing.Questions], and adds what only a member's computer knows: their homes and the cap.
 type homeStep struct {
 	s      *screen
 	q      *listing.Questions

@@ -1,4 +1,3 @@
-// Package matching is the page on which leads and coordinators find volunteers and ask them.
 package matching
 
 import (

@@ -1,3 +1,3 @@
-// Package myrooms is a host's own pages: their rooms and the requests that wait for an answer, one room with its
-// calendar, price and guests, and what they earn against the Rent a Room limit.
+// Package myrooms is the "My rooms" page, which leads see as "Our rooms": rooms, and the requests that wait for an
+// answer. It also has a host's page of one room, with its calendar, price and guests, and "Income and tax".
 package myrooms

@@ -1,3 +1,3 @@
-// Package nightsreport is the coordinator's page: the nights provided, by month, by whom and for whom, at what saving, with
-// every figure open to the stays behind it.
+// Package nightsreport is the Nights page, under Reports: the nights provided, by month, by whom and for whom, and at
+// what saving. Every figure opens the stays behind it.
 package nightsreport

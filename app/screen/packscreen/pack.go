@@ -1,4 +1,5 @@
-// Package packscreen shows one newcomer's arrival pack, and the paragraphs that a trust writes for all its packs.
+// Package packscreen has three pages: "Arrival pack" for one newcomer, "Arrival packs" for many, and "Pack text", which
+// a trust writes for all its packs.
 package packscreen
 
 import (

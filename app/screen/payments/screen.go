@@ -1,4 +1,4 @@
-// Package payments is the page of who usually pays the rent at a trust, and what the trust owes each host for a month.
+// Package payments is the "Rent owed" page: what a trust owes each host for a month, and who usually pays the rent.
 package payments
 
 import (

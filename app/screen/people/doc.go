@@ -1,2 +1,3 @@
-// Package people is the page of members, with their roles and computers, and of organisations, with their successors.
+// Package people has the People, Safety, Organisations and "Always-on computer" pages, whose tabs are listed in
+// screen.go. It also has the pages of one host or volunteer and of one incident.
 package people

@@ -1,4 +1,4 @@
-// Package placeall is the page on which a lead places many arrivals at once.
+// Package findbeds is the "Find beds" page, on which a lead places many arrivals at once.
 package placeall
 
 import (

@@ -1,5 +1,5 @@
-// Package scheme is the one page that asks what a trust's hosts and guests need to know. It stores nothing of its own:
-// each answer becomes a payment default, pack text, contact detail or list of email domains.
+// Package scheme is the "Scheme details" page, which asks what a trust's hosts and guests need to know. It stores
+// nothing of its own: each answer becomes a payment default, pack text, contact detail or list of email domains.
 package scheme
 
 import (

@@ -1,2 +1,3 @@
-// Package settings is the page about this computer: data folder, backups, verification, theme and sources.
+// Package settings is the "This computer" page, under Settings: data folder, backups, verification, theme and sources.
+// It also has "Keep your records safe".
 package settings

@@ -1,4 +1,3 @@
-// Package sharing is the page that the status line opens: peers, pending changes, sync problems, and bundles.
 package sharing
 
 import (

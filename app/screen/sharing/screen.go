@@ -1,3 +1,5 @@
+// Package sharing is the Sharing page, which the status line opens: other computers, changes that are waiting,
+// problems, the shared folder and transfer files.
 package sharing
 
 import (

@@ -1,4 +1,4 @@
-// Package steps is the page on which a trust edits the steps of its newcomers' journeys.
+// Package steps is the "Arrival steps" page, on which a trust edits the steps of its newcomers' journeys.
 package steps
 
 import (

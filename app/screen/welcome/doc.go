@@ -1,2 +1,3 @@
-// Package welcome has a volunteer's page, and a lead's list of offers and page of one pairing.
+// Package volunteering is the "My volunteering" page. It also has a lead's "All offers" tab of Volunteers, and the page
+// of one pairing.
 package welcome

@@ -30,7 +30,7 @@ var switches = map[string]core.Switch{
 // Run saves any changes, and prints the details.
 func (c *memberContactCmd) Run(e *cli.Env) error {
 	return e.With(func(s *sqlite.Store, me command.Me) error {
-		id, err := cli.ForFlag{c.Person}.Person(e, s)
+		id, err := cli.ForFlag{For: c.Person}.Person(e, s)
 		if err != nil {
 			return err
 		}

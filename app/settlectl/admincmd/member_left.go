@@ -41,7 +41,7 @@ func (c *memberLeftCmd) Run(e *cli.Env) error {
 		if leave.Person, err = e.Person(s, c.Person); err != nil {
 			return err
 		}
-		if leave.Successor, err = (cli.ForFlag{c.Successor}).Person(e, s); err != nil {
+		if leave.Successor, err = (cli.ForFlag{For: c.Successor}).Person(e, s); err != nil {
 			return err
 		}
 		plan, err := safety.Read(e.Ctx, s, leaver.PlanOf, leave)

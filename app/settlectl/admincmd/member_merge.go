@@ -40,7 +40,7 @@ func (c *memberMergeCmd) Run(e *cli.Env) error {
 	})
 }
 
-// anyRecord is person, but also finds records that have been merged into another.
+// anyRecord is [cli.Env.Person], but also finds records that have been merged into another.
 func anyRecord(e *cli.Env, s *sqlite.Store, typed string) (core.ID, error) {
 	return cli.Pick("a person", typed, func(offset int) (all []core.ID, _ error) {
 		if offset > 0 { // they come all at once
@@ -93,7 +93,8 @@ type memberSeparateCmd struct {
 
 // Run undoes it.
 func (c *memberSeparateCmd) Run(e *cli.Env) error {
-	return e.WithID(func(arg0 *sqlite.Store, arg1 string) (core.ID, error) { return anyRecord(e, arg0, arg1) }, c.Duplicate, func(s *sqlite.Store, id core.ID) error {
+	record := func(s *sqlite.Store, typed string) (core.ID, error) { return anyRecord(e, s, typed) }
+	return e.WithID(record, c.Duplicate, func(s *sqlite.Store, id core.ID) error {
 		if _, err := e.Do(s, merge.Undo{Duplicate: id}); err != nil {
 			return err
 		}

@@ -30,9 +30,9 @@ type Env struct {
 	Command  *kong.Node    // nil until one is recognised
 	Store    *sqlite.Store // while it is open
 	openErr  error
-	Warned   []string // see warnOnce
+	Warned   []string // see [Env.WarnOnce]
 
-	warnedOfShared bool // see checkPrivate
+	warnedOfShared bool // see [Env.CheckPrivate]
 
 	meter *meter // the latest one, which a message replaces
 }
@@ -188,7 +188,7 @@ func (e *Env) mark(me command.Me) {
 // Reference returns the places, organisations and rents, with this system's additions and corrections.
 func (e *Env) Reference() (*assets.Reference, error) {
 	if e.OpenStore() != nil {
-		return assets.Builtin() // so that wrong usage is reported first; with then reports the store's error
+		return assets.Builtin() // so that wrong usage is reported first; [Env.With] then reports the store's error
 	}
 	return e.Store.Reference(e.Ctx)
 }

@@ -2,8 +2,8 @@ package cli
 
 import "math"
 
-// handleFileSizeLimit has nothing to do: Windows knows no limit on the size of files of a process.
+// HandleFileSizeLimit has nothing to do: Windows knows no limit on the size of files of a process.
 func HandleFileSizeLimit() {}
 
-// openFileLimit returns more than is ever needed: Windows allows a process millions of handles.
+// OpenFileLimit returns more than is ever needed: Windows allows a process millions of handles.
 func OpenFileLimit() int { return math.MaxInt32 }

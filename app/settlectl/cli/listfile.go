@@ -56,7 +56,7 @@ func (f ListFlag) SaveBookings(e *Env, theBookings []bookings.BookingRow) error 
 	if f.Out == "" {
 		return nil
 	}
-	const status, firstNight, leaves, rent = 1, 2, 3, 7 // in bookingHeadings
+	const status, firstNight, leaves, rent = 1, 2, 3, 7 // in BookingHeadings
 	var rows [][]report.Cell
 	for i, printed := range BookingCells(theBookings) {
 		b, row := &theBookings[i], savefile.Texts(printed...)
@@ -86,7 +86,7 @@ func (f ListFlag) SaveArrivals(e *Env, theArrivals []guests.ArrivalRow, printed 
 	if err != nil {
 		return err
 	}
-	const lands, airport, nights, bed = 4, 5, 6, 7 // in arrivalHeadings
+	const lands, airport, nights, bed = 4, 5, 6, 7 // in ArrivalHeadings
 	var rows [][]report.Cell
 	for i := range theArrivals {
 		a, row := &theArrivals[i], savefile.Texts(printed[i]...)

@@ -34,7 +34,7 @@ var ArrangedWords = map[core.GapKind]string{core.GapBed: "bed", core.GapPickup: 
 
 const ArrivalHeadings = "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM|TRAVEL"
 
-// ExportFile is writeFile for personal details. The file is kept only once the access log has recorded it.
+// ExportFile is [Env.WriteFile] for personal details. The file is kept only once the access log has recorded it.
 func (e *Env) ExportFile(x accesslog.Export, path string, write func(io.Writer) error) error {
 	if err := e.CheckPrivate(path); err != nil {
 		return err

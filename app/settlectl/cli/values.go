@@ -53,7 +53,7 @@ func mappedWithTag[T any](parse func(string, *kong.Tag) (T, error)) kong.Option 
 // Date reads a day as people write it, day first. One without a year is the next such day.
 func (e *Env) Date(s string) (core.Date, error) { return e.dateIn(s, "") }
 
-// dateIn is date for a flag whose year tag may be "past" or "nearest".
+// dateIn is [Env.Date] for a flag whose year tag may be "past" or "nearest".
 func (e *Env) dateIn(s, year string) (_ core.Date, err error) {
 	var at time.Time
 	switch now := e.Time().In(core.London); year {

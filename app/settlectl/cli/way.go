@@ -44,7 +44,7 @@ func (e *Env) Do(s *sqlite.Store, c command.Command) (command.Receipt, error) {
 	return e.DoWith(s, c, caution.Load(e.Ctx, s, c))
 }
 
-// DoWith is do for a command whose cautions have just been read.
+// DoWith is [Env.Do] for a command whose cautions have just been read.
 func (e *Env) DoWith(s *sqlite.Store, c command.Command, cautions caution.List) (command.Receipt, error) {
 	if computer.NeedsWarning(c) {
 		standing, _ := s.Delivery(e.Ctx) // advice must not get in the way of the command

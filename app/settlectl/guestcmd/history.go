@@ -17,7 +17,7 @@ type HistoryOut struct {
 func HistoryOf(lines []history.Line) []HistoryOut {
 	out := make([]HistoryOut, len(lines))
 	for i, l := range lines {
-		out[i] = HistoryOut{safetycmd.StepOut{cli.Instant(l.At), l.Who, l.What}, l.About}
+		out[i] = HistoryOut{safetycmd.StepOut{At: cli.Instant(l.At), Who: l.Who, What: l.What}, l.About}
 	}
 	return out
 }

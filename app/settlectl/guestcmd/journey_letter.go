@@ -5,7 +5,6 @@ import (
 	"io"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/reportcmd"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/privacy/accesslog"
@@ -20,8 +19,8 @@ type agentLetterCmd struct {
 
 // Run saves the letter.
 func (c *agentLetterCmd) Run(e *cli.Env) error {
-	flags := reportcmd.ReportFlags{Format: report.FormatOf(c.Out)}
-	if flags.Format != "pdf" && flags.Format != "html" {
+	format := report.FormatOf(c.Out)
+	if format != "pdf" && format != "html" {
 		return cli.UsageError{Err: errors.New("the file name for --out must end in .pdf or .html")}
 	}
 	return e.WithID(e.Arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
@@ -29,7 +28,7 @@ func (c *agentLetterCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		if word := report.Unprintable(letter); word != "" && flags.Format == "pdf" {
+		if word := report.Unprintable(letter); word != "" && format == "pdf" {
 			return core.Errorf(core.Invalid, "A PDF cannot show “%s”. Use a file name that ends in .html.", cli.Line(word))
 		}
 		warning, err := pack.LetterWarning(e.Ctx, s, id, e.Time())
@@ -37,7 +36,12 @@ func (c *agentLetterCmd) Run(e *cli.Env) error {
 			return err
 		}
 		e.Warn(warning)
-		write := func(w io.Writer) error { return flags.WriteReport(w, letter) }
+		write := func(w io.Writer) error {
+			if format == "pdf" {
+				return report.WritePDF(w, letter)
+			}
+			return report.WriteHTML(w, letter)
+		}
 		if err := e.ExportFile(accesslog.Of(accesslog.Letter, 1), c.Out, write); err != nil {
 			return err
 		}

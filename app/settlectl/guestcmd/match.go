@@ -56,9 +56,8 @@ func candidateRow(c match.Candidate, wish string) candidateOut {
 
 // Run lists them, the best first.
 func (c *VolunteersCmd) Run(e *cli.Env) error {
-	return e.WithID(func(arg0 *sqlite.Store, arg1 string) (core.ID, error) {
-		return safetycmd.ArrivalOrColleague(e, arg0, arg1)
-	}, c.Arrival, func(s *sqlite.Store, id core.ID) error {
+	guest := func(s *sqlite.Store, typed string) (core.ID, error) { return safetycmd.ArrivalOrColleague(e, s, typed) }
+	return e.WithID(guest, c.Arrival, func(s *sqlite.Store, id core.ID) error {
 		ranking, err := match.Read(e.Ctx, s, match.Rank, match.Need{Arrival: id, Kind: c.Kind, At: instantOrZero(c.At)})
 		if err != nil {
 			return err
@@ -158,9 +157,8 @@ func (c *MatchCmd) Run(e *cli.Env) error {
 func (c *MatchCmd) choice(e *cli.Env, s *sqlite.Store) (choice match.Choice, err error) {
 	choice = match.Choice{Kind: c.Kind, At: instantOrZero(c.At), From: c.From, To: c.To, Org: string(c.Org)}
 	if !slices.Contains(c.Arrivals, "all") {
-		if choice.Arrivals, err = cli.ResolveEach(s, c.Arrivals, func(arg0 *sqlite.Store, arg1 string) (core.ID, error) {
-			return safetycmd.ArrivalOrColleague(e, arg0, arg1)
-		}); err != nil {
+		guest := func(s *sqlite.Store, typed string) (core.ID, error) { return safetycmd.ArrivalOrColleague(e, s, typed) }
+		if choice.Arrivals, err = cli.ResolveEach(s, c.Arrivals, guest); err != nil {
 			return choice, err
 		}
 	}
@@ -249,9 +247,8 @@ func (c *SearchesCmd) read(e *cli.Env, s *sqlite.Store, people []core.ID) ([]mat
 func (c *SearchesCmd) stop(e *cli.Env, s *sqlite.Store) (err error) {
 	var people []core.ID
 	if !slices.Contains(c.Stop, "all") {
-		if people, err = cli.ResolveEach(s, c.Stop, func(arg0 *sqlite.Store, arg1 string) (core.ID, error) {
-			return safetycmd.ArrivalOrColleague(e, arg0, arg1)
-		}); err != nil || people == nil {
+		guest := func(s *sqlite.Store, typed string) (core.ID, error) { return safetycmd.ArrivalOrColleague(e, s, typed) }
+		if people, err = cli.ResolveEach(s, c.Stop, guest); err != nil || people == nil {
 			return err
 		}
 	}

@@ -57,7 +57,7 @@ func (c *TeamCmd) Run(e *cli.Env) error {
 			return append(all, arrivals.ShareConfidences{Arrival: j.Arrival, With: with}), err
 		}
 		return all, nil
-	}, func(arg0 *arrivals.Journey) error { return showTeam(e, arg0) })
+	}, func(j *arrivals.Journey) error { return showTeam(e, j) })
 }
 
 func showTeam(e *cli.Env, j *arrivals.Journey) error {

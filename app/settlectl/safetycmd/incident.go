@@ -237,7 +237,7 @@ func incidentDetail(x *safety.Incident) incidentDetailOut {
 		Closed: cli.Instant(x.Closed), KeptUntil: x.KeptUntil.String(), Readers: []readerOut{}, Correction: x.Correction,
 	}
 	for _, step := range x.History {
-		out.History = append(out.History, incidentStepOut{StepOut{cli.Instant(step.At), step.By, step.What}, step.Text})
+		out.History = append(out.History, incidentStepOut{StepOut{At: cli.Instant(step.At), Who: step.By, What: step.What}, step.Text})
 	}
 	for _, r := range x.Readers {
 		out.Readers = append(out.Readers, readerOut{r.Person.String(), r.Name})

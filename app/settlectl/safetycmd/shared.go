@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/marketplace/volunteers/match"
 )
 
-// StepOut is a step of a booking's history.
+// StepOut is a step in the history of a booking, an incident or a person.
 type StepOut struct {
 	At   string `json:"at"`
 	Who  string `json:"who"`

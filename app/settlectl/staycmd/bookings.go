@@ -178,7 +178,7 @@ func (c *BookingCmd) Run(e *cli.Env) error {
 			out.Actions = append(out.Actions, string(a))
 		}
 		for _, step := range d.Steps {
-			out.Steps = append(out.Steps, safetycmd.StepOut{cli.Instant(step.At), step.Who, step.What})
+			out.Steps = append(out.Steps, safetycmd.StepOut{At: cli.Instant(step.At), Who: step.Who, What: step.What})
 		}
 		for _, l := range letters {
 			out.Messages = append(out.Messages, letterOut{cli.Instant(l.At), l.From, l.Text})

@@ -122,7 +122,7 @@ func (c *ListingAddCmd) Run(e *cli.Env) error {
 			return err
 		}
 		e.Say("%s", listingPrivacy)
-		return PrintListingState(e, s, receipt.Began[0], func(arg0 *rooms.RoomDetail) { envCaution(e, arg0) })
+		return PrintListingState(e, s, receipt.Began[0], envCaution)
 	})
 }
 
@@ -197,13 +197,13 @@ func home(e *cli.Env, s *sqlite.Store, typed string, owner core.ID) (core.ID, er
 }
 
 // PrintListingState prints any remarks, then the listing's state.
-func PrintListingState(e *cli.Env, s *sqlite.Store, id core.ID, remarks ...func(*rooms.RoomDetail)) error {
+func PrintListingState(e *cli.Env, s *sqlite.Store, id core.ID, remarks ...func(*cli.Env, *rooms.RoomDetail)) error {
 	d, err := s.RoomDetail(e.Ctx, id)
 	if err != nil {
 		return err
 	}
 	for _, remark := range remarks {
-		remark(&d)
+		remark(e, &d)
 	}
 	return e.Answer(struct {
 		Room  string     `json:"room"`
@@ -224,7 +224,7 @@ func (r *RoomArg) act(e *cli.Env, theCommand func(id core.ID) command.Command) e
 }
 
 // change is act for a command that needs the room's current details.
-func (r *RoomArg) change(e *cli.Env, command func(*rooms.RoomDetail) command.Command, remarks ...func(*rooms.RoomDetail)) error {
+func (r *RoomArg) change(e *cli.Env, command func(*rooms.RoomDetail) command.Command, remarks ...func(*cli.Env, *rooms.RoomDetail)) error {
 	return e.WithID(e.Room, r.Room, func(s *sqlite.Store, id core.ID) error {
 		if err := changeRoom(e, s, id, command); err != nil {
 			return err
@@ -332,7 +332,7 @@ func (c *ListingClaimCmd) Run(e *cli.Env) error {
 		if err := c.do(e, s, claim); err != nil {
 			return err
 		}
-		return PrintListingState(e, s, id, func(arg0 *rooms.RoomDetail) { envCaution(e, arg0) })
+		return PrintListingState(e, s, id, envCaution)
 	})
 }
 

@@ -88,7 +88,7 @@ func (c *ListingDeclareCmd) Run(e *cli.Env) error {
 		if titles != nil {
 			e.Say("The date has also been corrected for %s, at the same address.", plural.And(titles))
 		}
-		return PrintListingState(e, s, id, func(arg0 *rooms.RoomDetail) { envCaution(e, arg0) }, func(d *rooms.RoomDetail) { c.nameOtherRooms(e, s, d) })
+		return PrintListingState(e, s, id, envCaution, func(e *cli.Env, d *rooms.RoomDetail) { c.nameOtherRooms(e, s, d) })
 	})
 }
 

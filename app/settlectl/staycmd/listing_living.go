@@ -32,7 +32,7 @@ func (c *ListingJourneyCmd) Run(e *cli.Env) error {
 		if _, err := e.Do(s, rooms.StateCommute{Room: id, Commute: answer}); err != nil {
 			return err
 		}
-		return PrintListingState(e, s, id, func(d *rooms.RoomDetail) { e.Say("%s", rooms.TripTo(&d.Room, work).Sentence()) })
+		return PrintListingState(e, s, id, func(e *cli.Env, d *rooms.RoomDetail) { e.Say("%s", rooms.TripTo(&d.Room, work).Sentence()) })
 	})
 }
 

@@ -153,7 +153,7 @@ func takeOver(e *cli.Env, s *sqlite.Store, d *rooms.RoomDetail) error {
 	return err
 }
 
-// answerAsHost is simply for accepting or declining a request.
+// answerAsHost is [bookingArg.simply] for accepting or declining a request.
 func (b *bookingArg) answerAsHost(e *cli.Env, theCommand func(core.ID) command.Command) error {
 	return b.act(e, func(s *sqlite.Store, id core.ID) (command.Command, error) {
 		return theCommand(id), prepareToAnswer(e, s, id)
@@ -186,7 +186,7 @@ func (c *ListingAddHostCmd) Run(e *cli.Env) error {
 			return err
 		}
 		e.Say("The room is linked to its host. A lead can record their checks.")
-		return PrintListingState(e, s, id, func(arg0 *rooms.RoomDetail) { envCaution(e, arg0) })
+		return PrintListingState(e, s, id, envCaution)
 	})
 }
 

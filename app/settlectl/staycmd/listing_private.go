@@ -46,5 +46,5 @@ type ListingRedactCmd struct{ RoomArg }
 
 // Run removes private details from a saved listing.
 func (c *ListingRedactCmd) Run(e *cli.Env) error {
-	return c.change(e, func(d *rooms.RoomDetail) command.Command { return giveaway.Remove{Room: d.ID} }, func(arg0 *rooms.RoomDetail) { envCaution(e, arg0) })
+	return c.change(e, func(d *rooms.RoomDetail) command.Command { return giveaway.Remove{Room: d.ID} }, envCaution)
 }

@@ -18,9 +18,8 @@ import (
 
 // tellOfOuting ends the tasks to tell some guests about an outing.
 func (c *ToldCmd) tellOfOuting(e *cli.Env, s *sqlite.Store) error {
-	guests, err := cli.ResolveEach(s, c.Guests, func(arg0 *sqlite.Store, arg1 string) (core.ID, error) {
-		return safetycmd.ArrivalOrColleague(e, arg0, arg1)
-	})
+	guest := func(s *sqlite.Store, typed string) (core.ID, error) { return safetycmd.ArrivalOrColleague(e, s, typed) }
+	guests, err := cli.ResolveEach(s, c.Guests, guest)
 	if err != nil {
 		return err
 	}

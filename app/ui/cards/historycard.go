@@ -1,4 +1,3 @@
-// Package cards shows the History of a guest, booking, host or volunteer.
 package cards
 
 import (
@@ -16,12 +15,12 @@ import (
 // latest is how many lines the card shows. The others are in a sheet.
 const latest = 6
 
-// New returns the card, with the newest line first.
+// New returns the History card of a guest, booking, host or volunteer, with the newest line first.
 func New(desk ui.Desk, lines []history.Line) fyne.CanvasObject {
 	return xwidget.NewTitledCard("History", Body(desk, lines))
 }
 
-// Body is the card's content, for a fold.
+// Body is the History card's content, for a fold.
 func Body(desk ui.Desk, lines []history.Line) fyne.CanvasObject {
 	body := list(desk, lines[max(0, len(lines)-latest):])
 	switch {

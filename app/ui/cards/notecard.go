@@ -1,4 +1,3 @@
-// Package cards shows the notes about a guest or member, and the list of reminders.
 package cards
 
 import (
@@ -17,7 +16,7 @@ import (
 	"settle.example/settle/marketplace/diary"
 )
 
-// Notes is what the card shows.
+// Notes is the notes about a guest or member, as their card shows them.
 type Notes struct {
 	person core.ID
 	all    []diary.Note
@@ -26,7 +25,7 @@ type Notes struct {
 	reminders []diary.Note // about anyone; only read for diary.Nobody
 }
 
-// Read must not be called on the UI goroutine.
+// Read reads the notes about a person. It must not be called on the UI goroutine.
 func Read(ctx context.Context, data caution.Source, person core.ID) (Notes, error) {
 	n := Notes{person: person}
 	err := data.WithView(ctx, func(v command.View) (err error) {

@@ -1,5 +1,3 @@
-// Package cards lays out what a person does as a host or volunteer. My rooms and My volunteering each show one
-// [Section]. Anyone who is not a lead has both on Home, with their other tasks.
 package cards
 
 import (
@@ -30,7 +28,8 @@ type Section interface {
 	ui.Helper
 }
 
-// Page gathers the cards of sections.
+// Page gathers the cards of what a person does as a host or volunteer. My rooms and My volunteering each show one
+// [Section]. Anyone who is not a lead has both on Home, with their other tasks.
 type Page struct {
 	Agenda today.Agenda // empty except on Home
 	Reload func()

@@ -1,4 +1,3 @@
-// Package forms is the dialog that saves an appeal to staff.
 package forms
 
 import (
@@ -17,7 +16,7 @@ import (
 	"settle.example/settle/marketplace/signup"
 )
 
-// Label is for the buttons that open the dialog.
+// Label is for the buttons that call [Open].
 const Label = "Appeal to staff"
 
 type form struct {
@@ -28,7 +27,7 @@ type form struct {
 	fields         map[string]*xwidget.Field // by their names in refusals
 }
 
-// Open reads the scheme's details, then shows the dialog.
+// Open reads the scheme's details, then shows the dialog that saves an appeal to staff.
 func Open(desk ui.Desk, source signup.Source) {
 	me, ref := desk.Me(), desk.Reference()
 	ui.DeskworkLoad(desk, new(ui.Latest), func(ctx context.Context) (signup.Appeal, error) {

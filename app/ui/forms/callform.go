@@ -1,4 +1,3 @@
-// Package forms is the one dialog for a call with a guest. It asks whatever package catchup finds still open.
 package forms
 
 import (
@@ -20,13 +19,14 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// Source is what the form reads. The store is one.
+// Source is what the form of a call reads. The store is one.
 type Source interface {
 	safety.Source
 	Journey(context.Context, core.ID) (arrivals.Journey, error)
 	ArrivalDetail(context.Context, core.ID) (arrivals.ArrivalDetail, error)
 }
 
+// callformForm is the one dialog for a call with a guest. It asks whatever package catchup finds still open.
 type callformForm struct {
 	desk  ui.Desk
 	src   Source

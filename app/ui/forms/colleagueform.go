@@ -1,4 +1,3 @@
-// Package forms is the dialog that adds a colleague who already lives in the UK, or changes their details.
 package forms
 
 import (
@@ -18,7 +17,8 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// Form is the dialog. Only Record is needed.
+// Form is the dialog that adds a colleague who already lives in the UK, or changes their details.
+// Only Record is needed.
 type Form struct {
 	Record      arrivals.RecordColleague // what the fields start with
 	Title, Body string

@@ -1,4 +1,3 @@
-// Package forms asks for the shared folder. Home, Sharing, inviting and joining all use it.
 package forms
 
 import (
@@ -22,7 +21,7 @@ type State struct {
 	Problem string
 }
 
-// FolderformSource is called in the background.
+// FolderformSource reads and changes the shared folder. It is called in the background.
 type FolderformSource interface {
 	SharedFolder(ctx context.Context) (State, error)
 	// UseFolder says who else uses the folder. Unless sure is set, it may fail with [computer.ErrUnfamiliarFolder].
@@ -36,7 +35,7 @@ type folderformForm struct {
 	done   func()
 }
 
-// FolderformOpen explains the folder and asks for it. done is called once one is in use.
+// FolderformOpen explains the shared folder and asks for it. done is called once one is in use.
 func FolderformOpen(desk ui.Desk, source FolderformSource, done func()) {
 	ui.DeskworkLoad(desk, new(ui.Latest), source.SharedFolder, func(now State) {
 		folderformForm{desk, source, done}.explain(now)

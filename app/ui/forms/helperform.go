@@ -1,4 +1,3 @@
-// Package forms asks for the name and number of a buddy or mentor who has already agreed to help.
 package forms
 
 import (
@@ -14,7 +13,8 @@ import (
 // HelperformLabel is the dialog's title, and the button that opens it.
 const HelperformLabel = "Name a buddy or mentor"
 
-// HelperformOpen starts with what the note already has. saved may be nil.
+// HelperformOpen asks for the name and number of a buddy or mentor who has already agreed to help.
+// It starts with what the note already has. saved may be nil.
 func HelperformOpen(desk ui.Desk, note named.Note, saved func(command.Receipt)) {
 	kind := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: core.OfferBuddy.String(), Label: "Buddy"}, {Value: core.OfferMentor.String(), Label: "Mentor"},

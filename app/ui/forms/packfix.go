@@ -1,4 +1,3 @@
-// Package forms says where to enter what a pack lacks, for the pack's page and the guest's.
 package forms
 
 import (
@@ -8,7 +7,8 @@ import (
 	"settle.example/settle/marketplace/pack"
 )
 
-// Fix is a button that opens a field. It has no label if the user has nowhere to go.
+// Fix is a button that opens the field for something that a pack lacks.
+// It has no label if the user has nowhere to go.
 type Fix struct {
 	Label string
 	To    ui.Route

@@ -1,4 +1,3 @@
-// Package forms asks who will meet someone at the airport. The answer is shown in their arrival pack.
 package forms
 
 import (
@@ -18,13 +17,13 @@ import (
 // PickupformLabel is the question, and the button that asks it.
 const PickupformLabel = "Who will meet them?"
 
-// Data is what the dialog reads.
+// Data is what [Dialog] reads.
 type Data interface {
 	ui.ContactSource
 	ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error)
 }
 
-// Dialog records one person's pickup.
+// Dialog asks who will meet someone at the airport. The answer is shown in their arrival pack.
 type Dialog struct {
 	Arrival       core.ID
 	FindVolunteer func() // if set, a volunteer is one of the answers

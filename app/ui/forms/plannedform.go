@@ -1,4 +1,3 @@
-// Package forms is the dialog behind "They arrived" and "They left", which several pages open.
 package forms
 
 import (
@@ -17,7 +16,7 @@ import (
 	"settle.example/settle/marketplace/nights"
 )
 
-// PlannedformLabel names the action.
+// PlannedformLabel names the action: "They arrived" or "They left".
 func PlannedformLabel(kind asplanned.Kind) string {
 	if kind == asplanned.Departure {
 		return "They left"

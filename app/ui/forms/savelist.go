@@ -1,4 +1,3 @@
-// Package forms is the "Save this list" action that the pages with lists share.
 package forms
 
 import (
@@ -27,7 +26,7 @@ const (
 // Reader reads every row of a list. It runs in the background, so it must not use anything that the page changes.
 type Reader func(context.Context) (savefile.List, error)
 
-// Action saves or copies one page's list.
+// Action is "Save this list", which saves or copies one page's list.
 type Action struct {
 	Desk ui.Desk
 	Kind savefile.Kind

@@ -1,4 +1,3 @@
-// Package forms is the dialog that saves the support page.
 package forms
 
 import (
@@ -16,7 +15,7 @@ import (
 
 const supportformLabel = "Save support page"
 
-// Before puts the dialog's button before a page's other actions.
+// Before puts the button that saves the support page before a page's other actions.
 func Before(desk ui.Desk, data pack.SupportSource, others ...fyne.CanvasObject) []fyne.CanvasObject {
 	button := xwidget.NewButton(xwidget.Secondary, supportformLabel, func() {
 		ref, now := desk.Reference(), desk.Now()

@@ -1,4 +1,3 @@
-// Package jobs lists the everyday jobs of each role, and searches them in the words that people use.
 package jobs
 
 import (
@@ -11,7 +10,7 @@ import (
 //go:embed jobs.txt
 var jobsFile string
 
-// Job is something that a person wants to do, and where they start.
+// Job is something that a person wants to do, and where they start. Search finds it by the words that people use.
 type Job struct {
 	Title  string
 	Names  []string // other ways to say it

@@ -1,4 +1,3 @@
-// Package listing asks how a guest would get from a room to work, and shows the answers.
 package listing
 
 import (
@@ -15,7 +14,7 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// Question is the fields for one journey.
+// Question is the fields that ask how a guest would get from a room to work.
 type Question struct {
 	Workplace, Way, Minutes *xwidget.Field
 

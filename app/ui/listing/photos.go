@@ -22,7 +22,7 @@ const (
 	maxPhotoSide  = 4096
 )
 
-// GetPhoto reads a photo's stored bytes, as marketplace.Queries does.
+// GetPhoto reads a photo's stored bytes, as the store does.
 type GetPhoto func(ctx context.Context, id core.BlobID) ([]byte, error)
 
 // Photos loads photos for a screen's widgets in the background, and keeps those used last.

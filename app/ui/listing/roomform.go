@@ -1,5 +1,3 @@
-// Package listing has the questions that offer a room. The start page and the editor both show them, and their labels
-// are the headings of a sign-up form. The answers are enough to propose the room and to complete an arrival pack.
 package listing
 
 import (
@@ -20,7 +18,9 @@ import (
 
 const mostResidents = 20
 
-// Questions is the fields. A page may hide those that do not apply, and they are then not checked.
+// Questions is the fields that offer a room. The start page and the editor both show them, and their labels are the
+// headings of a sign-up form. The answers are enough to propose the room and to complete an arrival pack.
+// A page may hide those that do not apply, and they are then not checked.
 type Questions struct {
 	Address, Postcode, Rent, Adults, Children, From, Until *xwidget.Field
 

@@ -1,4 +1,3 @@
-// Package parts puts rows on the clipboard, for a spreadsheet or an email.
 package parts
 
 import (
@@ -9,13 +8,14 @@ import (
 	"settle.example/settle/internal/written"
 )
 
-// Cell is one value. A spreadsheet may only read it as a date or number if it is a Figure.
+// Cell is one value of a copied table. A spreadsheet may only read it as a date or number if it is a Figure.
 type Cell struct {
 	Text   string
 	Figure bool
 }
 
-// Copy gives the rows to setText, separated by tabs. On Windows it adds them as HTML, which Outlook pastes as a table.
+// Copy puts rows on the clipboard, for a spreadsheet or an email.
+// It gives them to setText, separated by tabs. On Windows it adds them as HTML, which Outlook pastes as a table.
 func Copy(rows [][]Cell, setText func(string)) {
 	setText(asText(rows))
 	addHTML(asHTML(rows))

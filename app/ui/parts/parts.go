@@ -1,4 +1,3 @@
-// Package parts has what the everyday pages are made of: cards, labelled facts and folds.
 package parts
 
 import (

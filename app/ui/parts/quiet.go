@@ -1,4 +1,3 @@
-// Package parts keeps the colour in a list for what needs attention.
 package parts
 
 import (

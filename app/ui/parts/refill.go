@@ -1,4 +1,3 @@
-// Package parts lets a form be built again from a newer record, without losing what the user has entered.
 package parts
 
 import (
@@ -11,7 +10,8 @@ import (
 // Notice is shown once a form has been built again.
 const Notice = "Some details changed while you were on another page. Your own changes are still here. Check them before you save."
 
-// Inputs follows what is entered in a form. Each copy of the form must add its inputs in the same order.
+// Inputs follows what is entered in a form, so that the form can be built again from a newer record without losing it.
+// Each copy of the form must add its inputs in the same order.
 type Inputs struct{ all, earlier []input }
 
 type input struct {

@@ -1,4 +1,3 @@
-// Package replies is the panel in which a lead pastes or drops emailed replies, checks them and saves them all at once.
 package replies
 
 import (
@@ -16,7 +15,8 @@ import (
 	"settle.example/settle/marketplace/notice/reply"
 )
 
-// Panel is part of a page, which passes on what is pasted or dropped, and tells it to reload. It is hidden until used.
+// Panel is where a lead pastes or drops emailed replies, checks them and saves them all at once.
+// The page passes on what is pasted or dropped, and tells it to reload. It is hidden until used.
 type Panel struct {
 	desk    ui.Desk
 	store   reply.Store
@@ -228,7 +228,7 @@ func (p *Panel) show() {
 	p.resized()
 }
 
-// Help returns the help for the page that has the panel.
+// Help returns the help about emailed replies.
 func Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Replies to emails", Body: "Replies go to your team’s mailbox, which Settle does not read. " +

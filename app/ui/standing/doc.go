@@ -1,3 +1,4 @@
-// Package standing gives all screens the same colour and word for a state, the same words for a booking's next step and
-// deadline, and the tabs that several pages share.
+// Package standing shows where things stand, in the same colours and words on every screen: a state, a booking's next
+// step and deadline, a conflict and a warning. It also shows the emails that pass news on, and the tabs that several
+// pages share. Start at [Tag] in status.go.
 package standing

@@ -1,4 +1,3 @@
-// Package standing words what counts against a room as short tags, for every list of rooms in the window.
 package standing
 
 import (
@@ -39,7 +38,7 @@ var labels = map[rooms.Findings]string{
 	rooms.Unapproved:       "Host not approved",
 }
 
-// Of returns the tags, the most important first.
+// Of words what counts against a room as short tags, the most important first.
 func Of(found rooms.Findings) (tags []xwidget.ItemTag) {
 	for code := range found.Each() {
 		tag := xwidget.ItemTag{Text: labels[code], Tone: look.Warning}

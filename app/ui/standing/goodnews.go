@@ -1,4 +1,3 @@
-// Package standing offers a lead the emails that follow an offer, an approval or a payment. None of them is a task.
 package standing
 
 import (
@@ -19,7 +18,7 @@ import (
 	"settle.example/settle/marketplace/privacy/accesslog"
 )
 
-// Email is one that can be drafted.
+// Email is an email that a lead can send after an offer, an approval or a payment. It is never a task.
 type Email struct {
 	To    core.ID
 	Name  string

@@ -1,4 +1,3 @@
-// Package standing lists the colleagues who can be given a role in the team of some arrivals.
 package standing
 
 import (
@@ -14,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// Data is the store.
+// Data is what [Read] reads.
 type Data interface {
 	safety.Source
 	Members(ctx context.Context) ([]query.MemberRow, error)

@@ -1,4 +1,3 @@
-// Package standing shows the warnings about people in the same way on every page.
 package standing
 
 import (

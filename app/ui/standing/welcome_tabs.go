@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/app/ui"
 )
 
-// WelcomeTabs returns the row that leads and coordinators see under the title of the Welcome pages. current is the
+// WelcomeTabs returns the row that leads and coordinators see under the title of the Volunteers pages. current is the
 // view of the route: "cohort", "colleagues", "offers" or "mine".
 func WelcomeTabs(desk ui.Desk, current string) fyne.CanvasObject {
 	view := func(page ui.Page, name, label string) tab { return tab{name, label, ui.To(page).Set("view", name)} }

@@ -1,4 +1,3 @@
-// Package earlier makes transfer files as releases up to 0.12.0 did.
 package earlier
 
 import (

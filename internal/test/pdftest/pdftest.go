@@ -1,4 +1,3 @@
-// Package pdftest reads the words of the PDFs that Settle writes.
 package pdftest
 
 import (

@@ -1,5 +1,5 @@
 // Package support decides who counts as having arrived, and which support each of them received or missed. Its figures
-// are exact. Package assess hides the small ones before they are shared.
+// are exact. Package progress hides the small ones before they are shared.
 package support
 
 import (

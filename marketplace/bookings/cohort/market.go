@@ -1,5 +1,3 @@
-// Package cohort proposes beds for many arrivals at once, and says why. It reads a [Market] and writes nothing: a
-// proposal stays on this computer until its [Proposal.Calls] are done.
 package cohort
 
 import (

@@ -1,6 +1,3 @@
-// Package cohort decides which hospitals will have too few rooms. For each night, it gives as many people as possible
-// a free room within reach of their work, one each. It ignores their needs and budgets, so it can show a shortage but
-// can never promise that there is none.
 package cohort
 
 import (
@@ -10,6 +7,9 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
+
+// For each night, the outlook gives as many people as possible a free room within reach of their work, one each. It
+// ignores their needs and budgets, so it can show a shortage but can never promise that there is none.
 
 // Months is how many months an [Outlook] covers, including the present one.
 const Months = 6

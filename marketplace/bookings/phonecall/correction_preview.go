@@ -1,4 +1,3 @@
-// Package phonecall says what a correction to a booking will do, in the same words for both programs.
 package phonecall
 
 import (

@@ -1,4 +1,3 @@
-// Package phonecall decides which of a cohort's rooms a trust books without asking itself, and says what became of them.
 package phonecall
 
 import (

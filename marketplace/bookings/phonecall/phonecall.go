@@ -1,5 +1,7 @@
-// Package phonecall says who is booked in one phone call, and what became of the call. The window and settlectl share it.
-// [bookings.BookByPhone] decides how far a host's yes takes a booking.
+// Package phonecall tells a lead what booking by phone will do, and what became of it, in the same words for the window and
+// settlectl. Start with [Ask] and [AfterHost]. [bookings.BookByPhone] decides how far a host's yes takes a booking.
+//
+// It does the same for a correction ([Preview]), and for the rooms of a cohort that a trust books without asking itself ([Plan]).
 package phonecall
 
 import (

@@ -1,7 +1,3 @@
-// Package probable keeps the nights of a stay whose arrival nobody recorded, when its booking is changed or ended.
-//
-// Before such a command, the window asks the [Questions] and settlectl prints their warnings. If nobody answers, the
-// nights are [Uncounted], and the guest's lead has a task until they record that the guest [Stayed] or [Never] did.
 package probable
 
 import (
@@ -17,6 +13,10 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 )
+
+// Changing or ending a booking could lose the nights of a stay whose arrival nobody recorded. Before such a command, the
+// window asks the [Questions] and settlectl prints their warnings. If nobody answers, the nights are [Uncounted], and the
+// guest's lead has a task until they record that the guest [Stayed] or [Never] did.
 
 // effect is what a command does to a stay that may have begun.
 type effect int

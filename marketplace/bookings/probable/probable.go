@@ -1,6 +1,7 @@
-// Package probable decides whether a stay is probably going as booked, and owns every reason to doubt it.
+// Package probable decides whether a stay is probably going as booked, and owns every reason to doubt it. Start with [Begun].
 //
-// It records nothing. A computer that was off may not know of a cancellation, so a person has to agree first.
+// It records nothing until a person agrees, because a computer that was off may not know of a cancellation. [Questions]
+// asks whether the guests moved in, before a command that would lose their nights.
 package probable
 
 import (

@@ -243,7 +243,7 @@ type noted struct {
 	answers []core.FormAnswer // one for each command. About is zero for a new record
 }
 
-// Decide implements marketplace.Command.
+// Decide implements [command.Command].
 func (c noted) Decide(v command.View) ([]core.Draft, error) {
 	var answers []core.FormAnswer
 	each, written := c.batch.Each, 0
@@ -278,7 +278,7 @@ type laterAnswers struct {
 	answers []core.FormAnswer
 }
 
-// Decide implements marketplace.Command.
+// Decide implements [command.Command].
 func (c laterAnswers) Decide(v command.View) (drafts []core.Draft, _ error) {
 	for some := range slices.Chunk(c.answers, batchRows) {
 		drafts = append(drafts, c.list.Statement(v, 0, some)...)

@@ -33,7 +33,7 @@ type watched struct {
 	ref *assets.Reference // names employers and workplaces
 }
 
-// Decide implements marketplace.Command.
+// Decide implements [command.Command].
 func (w watched) Decide(v command.View) ([]core.Draft, error) {
 	if c, room := w.Command.(imports.ImportRoom); room && c.RentToAgree {
 		w.Command = w.row.withUsableRent(v, c)

@@ -1,10 +1,29 @@
 // Package intake imports CSV and XLSX files of rooms, their unavailable dates, arrivals, stays, members and volunteers' offers.
 //
 // [ReadList] finds the [Table] in a file, whatever its encoding, separator and position. [Understand] detects its
-// columns, and the user may correct them. [IntakeRooms], [IntakeArrivals] and [IntakeOffers] make a dry run and return a [Plan]. That
-// describes each rejected row, each changed record ([Plan.Changes]) and each possible duplicate ([Plan.Alike]).
-// [Plan.Apply] executes it in transactions of 500 rows. [Plan.WriteRejects] writes the rejected rows to a file that can
-// be corrected and imported again.
+// columns, and the user may correct them. [IntakeRooms], [IntakeArrivals] and [IntakeOffers] make a dry run and return
+// a [Plan]. That describes each rejected row, each changed record ([Plan.Changes]) and each possible duplicate
+// ([Plan.Alike]). [Plan.Apply] executes it in transactions of 500 rows. [Plan.WriteRejects] writes the rejected rows to
+// a file that can be corrected and imported again.
+//
+// # Files
+//
+// [Kind] connects each kind of import to its columns and its planner. The files of one kind start with its name:
+//
+//   - arrivals, rooms, offers, stays, members and directory: the lists of those records
+//   - signups: a form or emails that give people, rooms and offers at once
+//   - rents, figures and steps: tables that are only read here, and have no [Plan]
+//
+// The other families are shared by all kinds:
+//
+//   - read: finding the table in a file
+//   - column: what each column holds
+//   - cell: the value in one cell, such as a date, an amount or a phone number
+//   - reference: trusts, sites, airports and languages, by what people call them
+//   - recognise: which record a row is about
+//   - again: what a list may change when it is imported again
+//   - plan: the dry run, what it tells the user, and applying it
+//   - undo: taking an import back
 //
 // # Showing what was understood, and changing it
 //
@@ -17,7 +36,7 @@
 //	a.All = map[string]string{"trust_ods": "RA2"} // one answer for all rows
 //	o := intake.ArrivalsBy(ref)
 //	o.Mapping, o.Answers = r.Mapping, a
-//	p, err := intake.Arrivals(ctx, store, t, o)
+//	p, err := intake.PlanArrivals(ctx, store, t, o)
 //
 // [Table] gives the sheet, the header's line ([Table.HeaderLine], 0 without a header), the skipped lines with reasons,
 // and the other sheets with tables. [Reading] gives each column's field and whether that is certain, and the order of
@@ -47,15 +66,17 @@
 // birth, competes like a field and is then ignored. A first line that names all the standard columns is always the
 // header.
 //
-// A score alone never supplies a name, date, amount or organisation: evidence.go says what else the heading needs. A
-// field may have several columns, such as a revised and an original date, and each row takes the first that it fills in
-// (alternatives.go). Units, time zones and the order of dates are resolved for each cell (units.go, format.go).
-// Public text and claims about a home need a plain heading (plain.go). testdata/rules has an example of each rule.
+// A score alone never supplies a name, date, amount or organisation: column_evidence.go says what else the heading
+// needs. A field may have several columns, such as a revised and an original date, and each row takes the first that it
+// fills in (column_alternatives.go). Units, time zones and the order of dates are resolved for each cell
+// (cell_units.go, column_format.go). Public text and claims about a home need a plain heading (column_plain.go).
+// testdata/rules has an example of each rule.
 //
 // # Numbers in workbooks
 //
-// A cell's text has its exact number, written in one way whichever program stored it (shown.go). The row remembers that it
-// is a number and how many places are shown, and the column then decides what that means (cell.go).
+// A cell's text has its exact number, written in one way whichever program stored it (package spreadsheet). The row
+// remembers that it is a number and how many places are shown, and the column then decides what that means
+// (cell_markup.go).
 //
 // # Who is who
 //
@@ -76,8 +97,9 @@
 //
 // Before the dry run, package reimport takes out of each row the cells that would undo a later change (again.go). The
 // rows of a form are read in the order of their timestamps, and a person's last answer replaces their others
-// (answers.go). Whatever is assumed about who is who becomes a remark (doubts.go). A row that may come from an old copy
-// waits for an answer (go_back.go), and one that says a guest is not coming saves a reminder (not_coming.go).
+// (again_answers.go). Whatever is assumed about who is who becomes a remark (recognise_doubts.go). A row that may come
+// from an old copy waits for an answer (again_go_back.go), and one that says a guest is not coming saves a reminder
+// (arrivals_not_coming.go).
 //
 // # Stopping, and taking back
 //

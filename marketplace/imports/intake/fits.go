@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// A kind is the type of a column's values. Text matches anything.
+// kind is the type of a column's values. Text matches anything.
 type kind string
 
 const (

@@ -1,5 +1,3 @@
-// Package intake lists the kinds of import, and connects each to its columns and its planner in package intake. The
-// window and settlectl both plan through it, and add only their own words, previews and flags.
 package intake
 
 import "context"
@@ -14,7 +12,8 @@ type List struct {
 	Unavailable *Table // for rooms, the dates on which they are not free; nil for none
 }
 
-// Kind is one kind of import.
+// Kind is one kind of import, with its columns and its planner. The window and settlectl both plan through it, and add
+// only their own words, previews and flags.
 type Kind struct {
 	Name     string // as routes and remembered layouts have it, so it cannot change
 	Record   string // as [Last] has it

@@ -15,7 +15,7 @@ const (
 	sure   = 0.8
 )
 
-// A match is a candidate key for a column, with its score.
+// intakeMatch is a candidate key for a column, with its score.
 type intakeMatch struct {
 	key     string
 	column  int

@@ -301,7 +301,7 @@ type memberIndex struct {
 // inspection is a command that reads the view. It writes nothing.
 type inspection func(command.View) error
 
-// Decide implements marketplace.Command.
+// Decide implements [command.Command].
 func (read inspection) Decide(v command.View) ([]core.Draft, error) { return nil, read(v) }
 
 func indexMembers(ctx context.Context, store IntakeStore) (*memberIndex, error) {

@@ -1,5 +1,3 @@
-// Package intake adds the photos in offer emails to their rooms. A lead chooses each one, because a picture may be
-// a logo or a passport. Every attachment that is left out is named.
 package intake
 
 import (
@@ -18,6 +16,9 @@ import (
 	"settle.example/settle/marketplace/rooms/photo"
 	"settle.example/settle/marketplace/signup"
 )
+
+// The photos in offer emails are added to their rooms. A lead chooses each one, because a picture may be a logo or a
+// passport. Every attachment that is left out is named.
 
 // Warning is for whoever chooses the photos.
 const Warning = "Only keep photos of the room or home, because every member can see them. Settle removes their location data."

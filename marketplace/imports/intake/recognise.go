@@ -193,7 +193,7 @@ func keepBetter(c *imports.ImportArrival, known *amend.KnownArrival, row, here *
 	}
 }
 
-// Alike is a new arrival who may be the same person as a stored one. The user decides, and marketplace.SamePerson
+// Alike is a new arrival who may be the same person as a stored one. The user decides, and [amend.SamePerson]
 // merges the two after the import.
 type Alike struct {
 	Line    int

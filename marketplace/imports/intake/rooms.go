@@ -40,7 +40,7 @@ type RoomOptions struct {
 
 	checkArea func(outcode, named string) (area, warning string, err error) // set by RoomsBy
 	expected  map[string]imports.ImportPerson                               // set by SignUps
-	hosts     *Plan                                                         // set by RoomsAndHosts
+	hosts     *Plan                                                         // set by [RoomsAndHosts]
 	onePass   bool                                                          // the same pass imports the people
 	photos    map[int][]core.RoomPhotoAdded                                 // set by SignUps
 }

@@ -1,5 +1,3 @@
-// Package intake finds each area's median room rent in the Valuation Office Agency's Shadow List of Rents. The list
-// has half a million rows, so it is read as a stream.
 package intake
 
 import (
@@ -19,7 +17,10 @@ import (
 	"settle.example/settle/marketplace/rentcap"
 )
 
-// MaxLine is the most bytes in a line.
+// The Valuation Office Agency's Shadow List of Rents gives each area's median room rent. It has half a million rows, so
+// it is read as a stream.
+
+// MaxLine is the most bytes in a line of the Shadow List.
 const MaxLine = 4096
 
 const (
@@ -49,7 +50,7 @@ func cellsOf(line string) []string {
 	return cells
 }
 
-// Starts reports whether a file begins with the list's headings.
+// Starts reports whether a file begins with the Shadow List's headings.
 func Starts(start []byte) bool {
 	line, _, _ := strings.Cut(string(start), "\n")
 	_, ok := columnsOf(line)

@@ -117,7 +117,7 @@ func (s *formatSection) add(token string) {
 }
 
 // show writes a number with what its format adds to its meaning: 2027-01-14, 20:35, 00123, 25.3%, 425 pcm. It never
-// rounds, because only the column can say whether the digits that are not shown matter. See stored.go.
+// rounds, because only the column can say whether the digits that are not shown matter. See number_stored.go.
 func (f numberFormat) show(cell string, from1904 bool) (text string, c CellMarkup) {
 	n, err := strconv.ParseFloat(cell, 64)
 	if err != nil || math.IsNaN(n) || math.IsInf(n, 0) {

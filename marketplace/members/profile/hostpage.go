@@ -1,4 +1,5 @@
-// Package profile gathers what a lead needs when a host or volunteer phones.
+// Package profile gathers what a lead needs when a host or volunteer phones. [Members] finds the caller by their
+// phone number or email address, and [Read] returns their page.
 package profile
 
 import (

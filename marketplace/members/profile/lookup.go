@@ -1,4 +1,3 @@
-// Package profile recognises a search for a phone number or an email address, however it is typed.
 package profile
 
 import (
@@ -11,10 +10,11 @@ const (
 	localDigits  = 9 // the end of a foreign number, which is the same with or without its country code
 )
 
-// Contact is all or part of a phone number or an email address. The zero Contact matches nothing.
+// Contact is all or part of a phone number or an email address, however it is typed. The zero value
+// matches nothing.
 type Contact struct{ digits, email string }
 
-// Parse returns the zero Contact for any other text, such as a name.
+// Parse returns the zero value for a text that is no phone number or email address, such as a name.
 func Parse(text string) Contact {
 	text = strings.ToLower(strings.TrimSpace(text))
 	if !strings.ContainsFunc(strings.TrimPrefix(text, "tel:"), unicode.IsLetter) {

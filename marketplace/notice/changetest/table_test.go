@@ -1,6 +1,6 @@
 //go:build trials
 
-// Package changes_test tries every change to a host, home, room, volunteer or guest against every stage of a bed, a
+// Package changetest_test tries every change to a host, home, room, volunteer or guest against every stage of a bed, a
 // pickup and a buddy. It checks who hears of the change, that nothing else is cancelled, and what a new pack names.
 package changetest_test
 

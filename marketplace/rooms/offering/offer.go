@@ -1,5 +1,5 @@
 // Package offering takes a host from a short offer of a room to a published listing. It has the offer, what the room
-// could earn, and the checklist that the window, Home and settlectl all show. Package marketplace decides what may be
+// could earn, and the checklist that the window, Home and settlectl all show. Package rooms decides what may be
 // published.
 package offering
 

@@ -1,5 +1,3 @@
-// Package db opens the store's SQLite file: connections, statements, batch inserts, the write-ahead log (WAL), file
-// locks and error messages. It knows no table.
 package db
 
 import (

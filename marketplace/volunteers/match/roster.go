@@ -1,7 +1,3 @@
-// Package match finds volunteers for newcomers. It ranks them with reasons, shares a cohort among them and asks them in
-// turn, without asking anyone for more than they offered.
-//
-// Every function reads one [command.View].
 package match
 
 import (

@@ -1,5 +1,3 @@
-// Package named follows a buddy or mentor whom a lead has written down, until they are added, approved and matched.
-// Before that they are only a sealed name and number in the guest's record, so they are in no pack and are told nothing.
 package named
 
 import (
@@ -13,7 +11,8 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// Helper is someone who has been named for a guest, and is not matched with them yet.
+// Helper is someone who has been named for a guest, and is not matched with them yet. Until they are added, approved
+// and matched, they are only a sealed name and number in the guest's record, so they are in no pack and are told nothing.
 type Helper struct {
 	Guest       core.ID
 	Org         string // the guest's

@@ -1,6 +1,3 @@
-// Package waiting decides which requests for help are one outing, such as a tour for 6, and what its guests must be told.
-//
-// An outing is not stored. It is the pairings of one offer for one time, so every version agrees about each guest.
 package waiting
 
 import (
@@ -10,6 +7,9 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/volunteers"
 )
+
+// An outing, such as a tour for 6, is not stored. It is the pairings of one offer for one time, so every version agrees
+// about each guest.
 
 // Is reports whether guests go out to meet the volunteer for this kind of help. Worship is left out, because it is private.
 func Is(kind core.OfferKind) bool {

@@ -1,0 +1,3 @@
+// Package cards has the cards that several screens show: a record's History, the notes about a person, and the [Page]
+// on which someone sees their own hosting and volunteering.
+package cards
